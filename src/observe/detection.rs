@@ -8,6 +8,8 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Detection {
     crashes: Vec<Crash>,
+    /// By node, as far as any has crashed: which of them lasts. Every node notices every crash, so it is asked for millions of times.
+    lasting: Vec<Option<u32>>,
     /// How often a running node came to take a running one for dead.
     pub false_positives: u64,
     /// How often a running node came to suspect a running one.
@@ -61,12 +63,16 @@ impl Detection {
 
     /// A node crashes.
     pub fn crashed(&mut self, node: NodeId, at: Instant) {
+        self.lasting.resize(self.lasting.len().max(node.index() + 1), None);
+        self.lasting[node.index()] = Some(self.crashes.len() as u32);
         self.crashes.push(Crash { node, at, noticed: 0, first: None, median: None, all: None, lasts: true });
     }
 
     /// A node starts again.
     pub fn returned(&mut self, node: NodeId) {
-        self.crashes.iter_mut().filter(|crash| crash.node == node).for_each(|crash| crash.lasts = false);
+        if let Some(crash) = self.lasting.get_mut(node.index()).and_then(Option::take) {
+            self.crashes[crash as usize].lasts = false;
+        }
     }
 
     /// One of `up` running nodes changes its belief of `subject`.
@@ -79,8 +85,8 @@ impl Detection {
         if is_up {
             self.false_positives += 1;
             self.accused.insert(subject);
-        } else if let Some(crash) = self.crashes.iter_mut().rfind(|crash| crash.node == subject && crash.lasts) {
-            crash.notice(up, now);
+        } else if let Some(Some(crash)) = self.lasting.get(subject.index()) {
+            self.crashes[*crash as usize].notice(up, now);
         }
     }
 }
