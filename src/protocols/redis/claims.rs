@@ -2,7 +2,7 @@
 
 use super::links::State;
 use super::message::{Header, Message};
-use super::slots::Slots;
+use super::slots::{Change, Slots};
 use super::{Ctx, Node, Redis, held, hold};
 use crate::protocol::NodeId;
 
@@ -16,7 +16,7 @@ impl Redis {
         hold(ctx, from, standing.under(header.master), from);
         if standing.is_master() && node.slots.serves(from) {
             // It serves nothing any more. Its heir says so itself, if it has not done so yet.
-            self.reassign(node, ctx, |slots| slots.hand_over(from, NodeId::NOBODY));
+            self.reassign(node, ctx, Change::HandOver(from, NodeId::NOBODY));
         }
         self.judge_state(node, ctx);
     }
@@ -29,22 +29,14 @@ impl Redis {
         if is_new && header.master == NodeId::NOBODY {
             self.believe_claim(node, ctx, from, header.claimed, &header.slots);
         }
-        if is_new && let Some(owner) = self.newer_owner(node, ctx, from, header) {
+        let newer = || newer_owners(node, ctx, claimant, header).find(|owner| *owner != from);
+        if is_new && let Some(owner) = newer() {
             let epoch = held(ctx, owner).epoch;
             if node.links.state(from) == State::Up {
                 ctx.send(from, Message::Update(self.header(node, ctx), owner, epoch));
             }
         }
         self.part_epochs(node, ctx, from, header);
-    }
-
-    /// Who has claimed one of the sender's slots since a newer epoch.
-    fn newer_owner(&self, node: &Node, ctx: &Ctx<'_>, from: NodeId, header: &Header) -> Option<NodeId> {
-        let claimed: Vec<_> = header.slots.of(header.claimant(from)).collect();
-        let overlaps = |first: u16, last: u16| claimed.iter().any(|claim| claim.0 <= last && first <= claim.1);
-        let others = node.slots.ranges().filter(|(.., owner)| *owner != from && *owner != NodeId::NOBODY);
-        let newer = others.filter(|(.., owner)| held(ctx, *owner).epoch > header.claimed);
-        newer.into_iter().find(|(first, last, _)| overlaps(*first, *last)).map(|(.., owner)| owner)
     }
 
     /// `clusterUpdateSlotsConfigWith`: `owner` claims what it has in `claim` since `epoch`. A master that loses its last slot to it becomes its
@@ -59,16 +51,16 @@ impl Redis {
         let mut lost = false;
         let mut gained = Vec::new();
         for (first, last) in claim.of(owner) {
-            let met = node.slots.ranges().filter(|(from, to, _)| *from <= last && first <= *to);
+            let met = node.slots.touching(first, last);
             for (from, to, other) in met.filter(|(.., other)| *other != owner && is_older(*other)) {
                 lost |= other == master;
-                gained.push((from.max(first), to.min(last)));
+                gained.push(Change::Assign(from.max(first), to.min(last), owner));
             }
         }
         if gained.is_empty() {
             return;
         }
-        self.reassign(node, ctx, |slots| gained.iter().for_each(|(first, last)| slots.assign(*first, *last, owner)));
+        gained.into_iter().for_each(|change| self.reassign(node, ctx, change));
         if lost && !node.slots.serves(master) {
             self.follow(node, ctx, owner);
         }
@@ -85,10 +77,8 @@ impl Redis {
     }
 
     /// Changes the map of slots, which nodes share where they agree.
-    pub fn reassign(&self, node: &mut Node, ctx: &mut Ctx<'_>, change: impl FnOnce(&mut Slots)) {
-        let mut slots = (*node.slots).clone();
-        change(&mut slots);
-        node.slots = ctx.commons.slots.share(slots);
+    pub fn reassign(&self, node: &mut Node, ctx: &mut Ctx<'_>, change: Change) {
+        node.slots = ctx.commons.slots.changed(&node.slots, change);
     }
 
     /// Two masters claim at the same epoch: the one with the smaller name takes a new one.
@@ -106,4 +96,10 @@ impl Redis {
         let own = held(ctx, ctx.me);
         hold(ctx, ctx.me, super::Standing { epoch: node.epoch, ..own }, NodeId::NOBODY);
     }
+}
+
+/// Who has claimed, since a newer epoch, any of the slots that a header claims for `claimant`.
+pub fn newer_owners(node: &Node, ctx: &Ctx<'_>, claimant: NodeId, header: &Header) -> impl Iterator<Item = NodeId> {
+    let met = header.slots.of(claimant).flat_map(|(first, last)| node.slots.touching(first, last));
+    met.map(|(.., owner)| owner).filter(|owner| *owner != NodeId::NOBODY && held(ctx, *owner).epoch > header.claimed)
 }

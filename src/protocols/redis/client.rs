@@ -2,7 +2,7 @@
 
 use super::links::State;
 use super::message::Message;
-use super::slots::SLOTS;
+use super::slots::{Change, SLOTS};
 use super::{Ctx, Node, Redis, held};
 use crate::knob::Problem;
 use crate::protocol::{Belief, Deed, Needs, NodeId, Note, Request};
@@ -124,9 +124,8 @@ impl Redis {
         if node.slots.of(ctx.me).any(|(from, to)| from <= last && first <= to) {
             return Some("ERR Slot is already busy: some of these slots are its own");
         }
-        let me = ctx.me;
         self.take_new_epoch(node, ctx);
-        self.reassign(node, ctx, |slots| slots.assign(first, last, me));
+        self.reassign(node, ctx, Change::Assign(first, last, ctx.me));
         self.judge_state(node, ctx);
         self.announce(node, ctx, |_, _| true);
         None

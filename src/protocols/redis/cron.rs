@@ -4,7 +4,7 @@
 
 use super::links::State;
 use super::message::{Greeting, Message};
-use super::{Ctx, Millis, Node, Redis, Timer};
+use super::{Ctx, Millis, Node, Redis, Timer, flags};
 use crate::protocol::NodeId;
 use crate::time::Duration;
 
@@ -40,52 +40,53 @@ impl Redis {
 
     /// Once a second, of five random nodes the one that was not heard of for longest.
     fn ping_one_of_five(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
-        let draws: [NodeId; 5] = std::array::from_fn(|_| node.anybody(ctx));
+        let draws: [NodeId; 5] = std::array::from_fn(|_| self.anybody(node, ctx));
         let fits = |other: &NodeId| {
-            *other != ctx.me && node.peers[other.index()].pinged == 0 && node.links.state(*other) != State::Down
+            *other != ctx.me && !node.peers.awaited().contains(*other) && node.links.state(*other) != State::Down
         };
-        let oldest = draws.into_iter().filter(fits).min_by_key(|other| node.peers[other.index()].pong);
+        let oldest = draws.into_iter().filter(fits).min_by_key(|other| node.peers.pong(*other));
         if let Some(other) = oldest {
             self.ping(node, ctx, other, now);
         }
     }
 
-    /// Looks at every other node: is a ping due, is an answer?
-    fn look_round(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
-        let half = self.config.timeout / 2;
-        for place in 0..node.peers.len() {
-            let peer = node.peers[place];
-            let since = if peer.pinged > 0 { peer.pinged } else { peer.pong };
-            if now.saturating_sub(since) <= half {
-                continue;
-            }
-            let other = NodeId::at(place);
-            match (peer.pinged, node.links.state(other)) {
-                (0, State::Down) => {}
-                (0, _) => self.ping(node, ctx, other, now),
-                _ => self.await_pong(node, ctx, other, now),
+    /// Any node that this one knows, itself included.
+    fn anybody(&self, node: &Node, ctx: &mut Ctx<'_>) -> NodeId {
+        loop {
+            let pick = NodeId::at(ctx.dice.below(self.config.nodes) as usize);
+            if pick == node.me || node.knows(ctx, pick) {
+                return pick;
             }
         }
     }
 
-    /// An answer is due for half a timeout. Whatever comes from a node counts as a sign of life.
-    fn await_pong(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId, now: Millis) {
-        let (peer, timeout) = (node.peers[other.index()], self.config.timeout);
-        let silent = now.saturating_sub(peer.pinged.max(peer.data));
-        if silent <= timeout / 2 {
+    /// Looks at every other node. After half a timeout without a pong a ping is due; after as long without an answer, a new connection; after
+    /// a whole one, suspicion.
+    fn look_round(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
+        let [half, whole] = [self.config.timeout / 2, self.config.timeout].map(|ago| now.saturating_sub(ago));
+        let stale = node.peers.stale(half);
+        let awaited = *node.peers.awaited();
+        if (stale | awaited).is_empty() {
             return;
         }
-        if node.links.state(other) != State::Down && now.saturating_sub(node.links.since(other)) > timeout {
-            node.links.drop(other);
-        }
-        if silent > timeout {
-            self.suspect(node, ctx, other);
+        let broken = node.peers.silent(node.links.older(awaited, whole), half);
+        let late = node.peers.silent(awaited - flags(ctx).suspected - flags(ctx).failed, whole);
+        for other in (stale | broken | late).iter() {
+            if stale.contains(other) && node.links.state(other) != State::Down {
+                self.ping(node, ctx, other, now);
+            }
+            if broken.contains(other) {
+                node.links.drop(other);
+            }
+            if late.contains(other) {
+                self.suspect(node, ctx, other);
+            }
         }
     }
 
     /// Sends a ping, or lets it wait until the link is up.
     pub fn ping(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId, now: Millis) {
-        node.peers[to.index()].pinged = now;
+        node.peers.ping(to, now);
         if node.links.state(to) == State::Up {
             self.greet(node, ctx, to, Greeting::Ping);
         }
@@ -101,8 +102,9 @@ impl Redis {
             let greeting = if std::mem::take(&mut handshake.asks) { Greeting::Meet } else { Greeting::Ping };
             return self.greet(node, ctx, to, greeting);
         }
-        let waiting = node.peers[to.index()].pinged;
-        let now = self.clock(ctx);
-        self.ping(node, ctx, to, if waiting > 0 { waiting } else { now });
+        if !node.peers.awaited().contains(to) {
+            node.peers.ping(to, self.clock(ctx));
+        }
+        self.greet(node, ctx, to, Greeting::Ping);
     }
 }

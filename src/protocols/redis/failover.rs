@@ -1,5 +1,6 @@
 //! A master has failed, or is to rest: one of its replicas takes over, if a majority of masters votes for it.
 
+use super::claims::newer_owners;
 use super::knobs::Version;
 use super::message::{Header, Message};
 use super::{Ctx, Millis, Node, Redis, Timer, held, hold, slots};
@@ -137,8 +138,7 @@ impl Redis {
         drop(runs);
         ctx.note(Note::TookOver { from: master, votes, of: node.state.masters, range });
         node.master = NodeId::NOBODY;
-        let me = ctx.me;
-        self.reassign(node, ctx, |slots| slots.hand_over(master, me));
+        self.reassign(node, ctx, slots::Change::HandOver(master, ctx.me));
         self.judge_state(node, ctx);
         node.handover = None;
         ctx.set_timer(DELAYED_ACK, Timer::Announce);
@@ -155,7 +155,7 @@ impl Redis {
         let now = self.clock(ctx);
         let is_due = by_order || held(ctx, master).belief == Belief::Dead;
         let lately = |(of, at): &(NodeId, Millis)| *of == master && now.saturating_sub(*at) < 2 * self.config.timeout;
-        if !is_due || node.ballots.iter().any(lately) || self.is_outdated(node, ctx, master, header) {
+        if !is_due || node.ballots.iter().any(lately) || newer_owners(node, ctx, master, header).next().is_some() {
             return;
         }
         node.voted = node.epoch;
@@ -164,14 +164,6 @@ impl Redis {
         if node.links.state(from) == super::links::State::Up {
             ctx.send(from, Message::Vote(self.header(node, ctx)));
         }
-    }
-
-    /// Whether any slot that a candidate claims has an owner with a newer claim.
-    fn is_outdated(&self, node: &Node, ctx: &Ctx<'_>, master: NodeId, header: &Header) -> bool {
-        let claimed: Vec<_> = header.slots.of(master).collect();
-        let is_claimed = |first: u16, last: u16| claimed.iter().any(|claim| claim.0 <= last && first <= claim.1);
-        let mut others = node.slots.ranges().filter(|(.., owner)| *owner != NodeId::NOBODY);
-        others.any(|(first, last, owner)| held(ctx, owner).epoch > header.claimed && is_claimed(first, last))
     }
 
     /// A master has voted for this replica.
@@ -205,7 +197,7 @@ impl Redis {
         }
         node.fed = now;
         node.offset += 1;
-        for other in (0..node.peers.len()).map(NodeId::at) {
+        for other in self.everybody() {
             if node.knows(ctx, other) && held(ctx, other).master() == ctx.me {
                 ctx.send(other, Message::Stream(node.offset));
             }

@@ -1,11 +1,14 @@
 //! Pings and pongs: what they say of their sender, and what of a few others.
 
 use super::joining::Handshake;
+use super::knobs::MOST_NODES;
 use super::links::State;
-use super::message::{Greeting, Header, Message, Rumor};
+use super::message::{Gossip, Greeting, Header, Message, Name, Rumor};
 use super::node_set::NodeSet;
-use super::{Ctx, Node, Redis, Standing, held, hold};
+use super::peers::NEVER_DUE;
+use super::{Ctx, Node, Redis, Standing, flags, held, hold};
 use crate::protocol::{Belief, NodeId};
+use std::hint::select_unpredictable;
 use std::rc::Rc;
 
 /// A node tells of a share of all that it knows, and at least of this many.
@@ -30,13 +33,13 @@ impl Redis {
 
     /// `clusterSendPing`.
     pub fn greet(&self, node: &Node, ctx: &mut Ctx<'_>, to: NodeId, greeting: Greeting) {
-        let rumors = rumors(node, ctx, self.config.told);
-        ctx.send(to, Message::Greeting(greeting, self.header(node, ctx), rumors));
+        let gossip = self.gossip(node, ctx);
+        ctx.send(to, Message::Greeting(greeting, self.header(node, ctx), gossip));
     }
 
     /// Tells those to whom a link is up, and who fit, that something about this node has changed: `clusterBroadcastPong`.
     pub fn announce(&self, node: &Node, ctx: &mut Ctx<'_>, fits: impl Fn(&Ctx<'_>, NodeId) -> bool) {
-        for other in (0..node.peers.len()).map(NodeId::at) {
+        for other in self.everybody() {
             if other != ctx.me && node.knows(ctx, other) && node.links.state(other) == State::Up && fits(ctx, other) {
                 self.greet(node, ctx, other, Greeting::Announcement);
             }
@@ -45,7 +48,7 @@ impl Redis {
 
     /// Sends to everybody to whom a link is up.
     pub fn tell_all(&self, node: &Node, ctx: &mut Ctx<'_>, message: &Message) {
-        for other in (0..node.peers.len()).map(NodeId::at) {
+        for other in self.everybody() {
             if other != ctx.me && node.knows(ctx, other) && node.links.state(other) == State::Up {
                 ctx.send(other, message.clone());
             }
@@ -58,7 +61,7 @@ impl Redis {
         if standing.belief == Belief::Unknown || standing.birth != header.birth {
             return false;
         }
-        node.peers[from.index()].data = self.clock(ctx);
+        node.peers.hear_from(from, self.clock(ctx));
         node.epoch = node.epoch.max(header.epoch);
         if header.claimed > standing.epoch {
             hold(ctx, from, Standing { epoch: header.claimed, ..standing }, from);
@@ -76,7 +79,7 @@ impl Redis {
         from: NodeId,
         greeting: Greeting,
         header: &Header,
-        rumors: &[Rumor],
+        gossip: &Gossip,
         is_known: bool,
     ) {
         if matches!(greeting, Greeting::Ping | Greeting::Meet) {
@@ -91,7 +94,7 @@ impl Redis {
         if is_known {
             self.take_role(node, ctx, from, header);
             self.take_claim(node, ctx, from, header);
-            self.take_rumors(node, ctx, from, rumors);
+            self.take_gossip(node, ctx, from, gossip);
         }
     }
 
@@ -108,53 +111,99 @@ impl Redis {
         } else if !is_known {
             // Another node answers at this address: that of the old one is not known any more.
             node.links.set(from, State::Lost, 0);
-            node.peers[from.index()] = super::Peer::STRANGER;
+            node.peers.reset(from, NEVER_DUE);
             return false;
         }
-        let peer = &mut node.peers[from.index()];
-        (peer.pong, peer.pinged) = (self.clock(ctx), 0);
+        node.peers.reset(from, self.clock(ctx));
         self.answered(node, ctx, from);
         is_known
     }
 
     /// `clusterProcessGossipSection`, from a node that is known.
-    fn take_rumors(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, rumors: &[Rumor]) {
-        let from_master = held(ctx, from).is_master();
+    fn take_gossip(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, gossip: &Gossip) {
         let now = self.clock(ctx);
-        let me = node.me;
-        for rumor in rumors.iter().filter(|rumor| rumor.subject != me) {
-            let subject = rumor.subject;
-            let standing = held(ctx, subject);
-            if standing.belief == Belief::Unknown || standing.birth != rumor.birth {
-                if !node.is_banned(subject, now) {
-                    self.acquaint(node, ctx, subject, rumor.birth);
-                }
-                continue;
-            }
-            let is_missed = rumor.belief != Belief::Alive;
-            if from_master {
-                self.reported(node, ctx, subject, from, is_missed);
-            }
-            let peer = node.peers[subject.index()];
-            let is_news = rumor.pong > peer.pong && rumor.pong <= now + 500;
-            if !is_missed && peer.pinged == 0 && is_news && self.reports(node, subject, now) == 0 {
-                node.peers[subject.index()].pong = rumor.pong;
+        let strangers = self.take_strangers(node, ctx, gossip);
+        self.take_reports(node, ctx, from, gossip, &strangers);
+        // Of a node that anybody doubts, only one's own pongs count.
+        let doubted = strangers | *node.peers.awaited() | *node.reports.named();
+        for rumor in &gossip.rumors {
+            let counts = !rumor.has_failed & !doubted.contains(rumor.name.node()) & (rumor.pong <= now + 500);
+            node.peers.hear_of(rumor.name.node(), select_unpredictable(counts, rumor.pong, 0));
+        }
+    }
+
+    /// Gets to know those in a gossip section that are new to this node; the answer is who they are.
+    fn take_strangers(&self, node: &mut Node, ctx: &mut Ctx<'_>, gossip: &Gossip) -> NodeSet {
+        let flags = flags(ctx);
+        if node.known == self.config.nodes && flags.reborn.is_empty() && !gossip.knows_reborn {
+            return NodeSet::default();
+        }
+        let is_strange = |name: &Name| !flags.known.contains(name.node()) || name.birth != birth(ctx, name.node());
+        let names = gossip.rumors.iter().map(|rumor| rumor.name).chain(gossip.suspects.iter().copied());
+        let strangers: Vec<Name> = names.filter(is_strange).collect();
+        for name in &strangers {
+            if name.node() != ctx.me && !node.is_banned(name.node(), self.clock(ctx)) {
+                self.acquaint(node, ctx, name.node(), name.birth);
             }
         }
+        strangers.into_iter().map(Name::node).collect()
+    }
+
+    /// What goes with a ping: nodes drawn by lot; then all that were PFAIL when the cron began.
+    fn gossip(&self, node: &Node, ctx: &mut Ctx<'_>) -> Gossip {
+        let mut rumors = self.draw(node, ctx);
+        let flags = flags(ctx);
+        // All at once: between the draws, each would wait for memory.
+        for rumor in &mut rumors {
+            rumor.has_failed = flags.failed.contains(rumor.name.node());
+            rumor.pong = node.peers.pong(rumor.name.node()) / 1_000 * 1_000;
+        }
+        let knows_reborn = !flags.reborn.is_empty();
+        if knows_reborn {
+            rumors.iter_mut().for_each(|rumor| rumor.name.birth = birth(ctx, rumor.name.node()));
+        }
+        let suspects = match node.counted < node.suspects.len() {
+            true => Rc::new(node.suspects[..node.counted].to_vec()),
+            false => node.suspects.clone(),
+        };
+        Gossip { rumors, suspects, knows_reborn }
+    }
+
+    /// Draws `ping-gossip` of a hundred nodes, each once at most. As in Redis, draws may run out before.
+    fn draw(&self, node: &Node, ctx: &mut Ctx<'_>) -> Box<[Rumor]> {
+        let known = node.known + node.handshakes.len() as u32;
+        let mut fresh = known.saturating_sub(2);
+        let wanted = (known * self.config.told / 100).max(FEWEST_RUMORS).min(fresh) as usize;
+        let (flags, mut dice) = (flags(ctx), *ctx.dice);
+        let hushed = node.links.hushed(node.slots.masters()) - flags.suspected;
+        let mut fit = flags.known - flags.suspected - hushed;
+        fit.remove(node.me);
+        let mut seen = [false; MOST_NODES as usize];
+        let (mut drawn, mut count, mut draws) = (vec![Rumor::default(); wanted], 0, 3 * wanted);
+        while draws > 0 && fresh > 0 && count < wanted {
+            let pick = NodeId::at(dice.below(self.config.nodes) as usize);
+            if flags.known.contains(pick) {
+                // Counted, not asked: a processor can't guess which of millions of draws are taken.
+                let is_taken = fit.contains(pick) & !std::mem::replace(&mut seen[pick.index()], true);
+                drawn[count].name = Name::new(pick, 0);
+                count += usize::from(is_taken);
+                fresh -= u32::from(is_taken | hushed.contains(pick));
+                draws -= 1;
+            }
+        }
+        *ctx.dice = dice;
+        drawn.truncate(count);
+        drawn.into()
     }
 }
 
-impl Node {
-    /// Any node that this one knows, itself included.
-    pub fn anybody(&self, ctx: &mut Ctx<'_>) -> NodeId {
-        loop {
-            let pick = NodeId::at(ctx.dice.below(self.peers.len() as u32) as usize);
-            if pick == self.me || self.knows(ctx, pick) {
-                return pick;
-            }
-        }
-    }
+/// Which identity of a machine this node knows.
+#[inline(always)]
+fn birth(ctx: &Ctx<'_>, of: NodeId) -> u8 {
+    if flags(ctx).reborn.contains(of) { held(ctx, of).birth } else { 0 }
+}
 
+impl Node {
     /// Begins to get in touch with a node; `asks` to be taken in.
     pub fn shake_hands(&mut self, with: NodeId, now: super::Millis, asks: bool) {
         if !self.handshakes.iter().any(|handshake| handshake.with == with) {
@@ -162,51 +211,4 @@ impl Node {
             self.links.drop(with);
         }
     }
-}
-
-/// What goes with a ping: random nodes that are well, `told` of a hundred; then all that were PFAIL when the cron began.
-fn rumors(node: &Node, ctx: &mut Ctx<'_>, told: u32) -> Rc<[Rumor]> {
-    let known = node.known + node.handshakes.len() as u32;
-    let mut fresh = known.saturating_sub(2);
-    let wanted = (known * told / 100).max(FEWEST_RUMORS).min(fresh) as usize;
-    let view = ctx.commons.views.seen_by(ctx.me);
-    let tell = |subject: NodeId, standing: Standing| Rumor {
-        subject,
-        belief: standing.belief,
-        birth: standing.birth,
-        pong: 0,
-    };
-    let mut rumors = Vec::with_capacity(wanted + node.counted);
-    let mut seen = NodeSet::default();
-    for _ in 0..3 * wanted {
-        if fresh == 0 || rumors.len() == wanted {
-            break;
-        }
-        let (pick, standing) = loop {
-            let pick = NodeId::at(ctx.dice.below(node.peers.len() as u32) as usize);
-            let standing = view(pick);
-            if standing.belief != Belief::Unknown {
-                break (pick, standing);
-            }
-        };
-        if pick == node.me || standing.belief == Belief::Suspect {
-            continue;
-        }
-        let link = node.links.state(pick);
-        if link == State::Lost || matches!(link, State::Down | State::Refused) && !node.slots.serves(pick) {
-            fresh -= 1;
-            continue;
-        }
-        if seen.insert(pick) {
-            fresh -= 1;
-            rumors.push(tell(pick, standing));
-        }
-    }
-    let suspects = node.suspects.iter().take(node.counted);
-    rumors.extend(suspects.map(|subject| tell(*subject, view(*subject))));
-    // All at once: one after another, each would wait for memory.
-    for rumor in &mut rumors {
-        rumor.pong = node.peers[rumor.subject.index()].pong / 1_000 * 1_000;
-    }
-    rumors.into()
 }

@@ -1,8 +1,11 @@
 //! How nodes get to know each other, and how they are made to forget.
 
-use super::message::Message;
-use super::{Ctx, FOUNDED, Millis, Node, Peer, Redis, Standing, held, hold};
+use super::message::{Message, Name};
+use super::peers::{NEVER_DUE, Peers};
+use super::slots::Change;
+use super::{Ctx, FOUNDED, Millis, Node, Redis, Standing, held, hold};
 use crate::protocol::{Belief, Means, NodeId, Note, Start};
+use std::rc::Rc;
 
 /// Who was told to forget a node does not take it in again for so long (`CLUSTER_BLACKLIST_TTL`).
 const BAN: Millis = 60_000;
@@ -29,26 +32,24 @@ impl Redis {
         let config = &self.config;
         node.known = config.present;
         node.epoch = config.present;
-        node.slots = ctx.commons.slots.share(super::Slots::shared_by(config.masters));
+        node.slots = config.shares.clone();
         node.master = config.founded(node.me).master();
         node.fed = FOUNDED;
         node.state.accepts = true;
         node.state.masters = config.masters;
         let half = (config.timeout / 2).max(1);
-        node.peers = vec![Peer::STRANGER; config.nodes as usize];
-        for (place, peer) in node.peers[..config.present as usize].iter_mut().enumerate() {
-            if NodeId::at(place) != node.me {
-                // As pongs' ages are spread in a cluster that has been running for long: most about half as old as may be.
-                let pong = FOUNDED - (0..3).map(|_| ctx.dice.below(half)).sum::<u32>() / 3;
-                *peer = Peer { pong, pinged: 0, data: pong };
-            }
-        }
+        // As pongs' ages are spread in a cluster that has been running for long: most about half as old as may be.
+        let pong = |other: NodeId| match other != node.me && other.number() <= config.present {
+            true => FOUNDED - (0..3).map(|_| ctx.dice.below(half)).sum::<u32>() / 3,
+            false => NEVER_DUE,
+        };
+        node.peers = Peers::new(self.everybody().map(pong).collect());
     }
 
     /// A process starts: with `nodes.conf` it goes on as the node that it was; without, it is a new one that knows nobody.
     pub fn boot(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let now = self.clock(ctx);
-        node.peers = vec![Peer::STRANGER; self.config.nodes as usize];
+        node.peers = Peers::new(vec![NEVER_DUE; self.config.nodes as usize]);
         node.state = super::state::State::began(now);
         node.fed = now;
         node.uncopied = Some(now);
@@ -58,23 +59,22 @@ impl Redis {
             node.birth = 1 + ctx.dice.below(255) as u8;
             node.known = 1;
             node.master = NodeId::NOBODY;
-            let own = Standing { belief: Belief::Alive, birth: node.birth, ..Standing::default() };
-            hold(ctx, ctx.me, own, NodeId::NOBODY);
+            hold(ctx, ctx.me, Standing::well(node.birth, 0), NodeId::NOBODY);
         }
         for (place, standing) in saved.iter().flat_map(|saved| saved.iter().enumerate()) {
             let other = NodeId::at(place);
             hold(ctx, other, *standing, NodeId::NOBODY);
             if other != ctx.me && standing.belief != Belief::Unknown {
-                node.peers[place] = Peer { pong: now, pinged: 0, data: 0 };
+                node.peers.reset(other, now);
                 node.links.drop(other);
             }
             match standing.belief {
-                Belief::Suspect => node.suspects.push(other),
+                Belief::Suspect => Rc::make_mut(&mut node.suspects).push(Name::new(other, standing.birth)),
                 Belief::Dead => node.failed.push((other, now)),
                 _ => {}
             }
         }
-        ctx.commons.views.gather(ctx.me);
+        ctx.commons.standings.gather(ctx.me);
         if let Start::Joining(other) = how {
             self.meet(node, ctx, other);
         }
@@ -105,8 +105,9 @@ impl Redis {
         if !node.knows(ctx, other) {
             node.known += 1;
         }
-        hold(ctx, other, Standing { belief: Belief::Alive, birth, ..Standing::default() }, NodeId::NOBODY);
-        node.peers[other.index()] = Peer { pong: 0, pinged: 0, data: 0 };
+        node.acquit(other);
+        hold(ctx, other, Standing::well(birth, 0), NodeId::NOBODY);
+        node.peers.reset(other, 0);
         node.links.drop(other);
     }
 
@@ -125,14 +126,13 @@ impl Redis {
         node.banned.retain(|banned| banned.node != other);
         node.banned.push(Banned { node: other, until });
         node.known -= 1;
-        node.suspects.retain(|suspect| *suspect != other);
-        node.failed.retain(|(failed, _)| *failed != other);
+        node.acquit(other);
         node.reports.forget(other);
         node.links.forget(other);
-        node.peers[other.index()] = Peer::STRANGER;
+        node.peers.reset(other, NEVER_DUE);
         hold(ctx, other, Standing::default(), NodeId::NOBODY);
         if node.slots.serves(other) {
-            self.reassign(node, ctx, |slots| slots.hand_over(other, NodeId::NOBODY));
+            self.reassign(node, ctx, Change::HandOver(other, NodeId::NOBODY));
         }
         self.judge_state(node, ctx);
         None
@@ -141,7 +141,7 @@ impl Redis {
     /// What only a known node may say.
     pub fn told(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         match message {
-            Message::Fail(_, subject) => self.fail(node, ctx, *subject, from),
+            Message::Fail(_, subjects) => self.fail(node, ctx, subjects, from),
             Message::AskVote(header, by_order) => self.vote(node, ctx, from, header, *by_order),
             Message::Vote(header) => self.count_vote(node, ctx, from, header),
             Message::Update(header, owner, epoch) => {

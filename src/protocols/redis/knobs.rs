@@ -4,7 +4,7 @@ use super::slots::Slots;
 use super::{Millis, Standing};
 use crate::dice::{Dice, Purpose};
 use crate::knob::{Kind, Knob, Problem};
-use crate::protocol::{Belief, NodeId};
+use crate::protocol::NodeId;
 use crate::settings::{self, Settings};
 use crate::time::Duration;
 use std::rc::Rc;
@@ -29,6 +29,8 @@ pub struct Config {
     pub phase: u64,
     /// What a new node knows of slots: nothing.
     pub nothing: Rc<Slots>,
+    /// And what those know who are there at the start.
+    pub shares: Rc<Slots>,
 }
 
 /// Of which program it behaves like; later ones do all that earlier ones do.
@@ -83,6 +85,7 @@ impl Config {
             version: Version::named(settings.choice("version")),
             phase: Dice::new(u64::from(settings.seed), Purpose::Clock, 0).bits() % 1_000_000,
             nothing: Rc::new(Slots::unassigned()),
+            shares: Rc::new(Slots::shared_by(masters)),
         })
     }
 
@@ -99,7 +102,7 @@ impl Config {
 
     /// How `node` stands in the cluster as `redis-cli --cluster create` makes it: first the masters, then their replicas in turn.
     pub fn founded(&self, node: NodeId) -> Standing {
-        let standing = Standing { belief: Belief::Alive, birth: 0, master: 0, epoch: node.number() };
+        let standing = Standing::well(0, node.number());
         if node.number() <= self.masters {
             return standing;
         }

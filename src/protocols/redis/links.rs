@@ -28,18 +28,24 @@ pub enum State {
     Lost,
 }
 
-/// A connection that is not simply up.
+/// A connection that is being made, or was made lately.
 #[derive(Clone, Copy, Debug)]
-pub struct Link {
-    pub to: NodeId,
-    pub state: State,
+struct Link {
+    to: u16,
+    state: State,
     /// When it was made.
-    pub since: Millis,
+    since: Millis,
+}
+
+impl Link {
+    fn to(&self) -> NodeId {
+        NodeId::new(u32::from(self.to))
+    }
 }
 
 /// Redis knocks in every cron wherever it was refused. Of more than so many, here each is asked in turn, else a third of a large cluster that is gone
 /// would keep the rest of this program busy; who is back connects to the others, and is asked at once.
-const MOST_ASKED: usize = 20;
+const MOST_ASKED: u32 = 20;
 
 /// After how many seconds TCP asks again, if it has asked so often.
 fn patience(tries: u8) -> Millis {
@@ -50,48 +56,62 @@ fn patience(tries: u8) -> Millis {
 #[derive(Clone, Debug, Default)]
 pub struct Links {
     /// In the order of the nodes.
-    written: Vec<Link>,
-    /// To whom they are.
-    known: NodeSet,
+    young: Vec<Link>,
+    /// To whom there is none, for whatever reason; and for which, where it has one.
+    missing: NodeSet,
+    refused: NodeSet,
+    lost: NodeSet,
 }
 
 impl Links {
-    /// Where the connection to a node stands, or would.
+    /// Where the connection to a node stands among the young ones, or would.
     fn place(&self, to: NodeId) -> Result<usize, usize> {
-        let place = self.known.count_before(to);
-        if self.known.contains(to) { Ok(place) } else { Err(place) }
-    }
-
-    fn retain(&mut self, stays: impl Fn(&Link) -> bool) {
-        let known = &mut self.known;
-        self.written.retain(|link| {
-            let stays = stays(link);
-            if !stays {
-                known.remove(link.to);
-            }
-            stays
-        });
+        self.young.binary_search_by_key(&to, Link::to)
     }
 
     /// How the connection to a node stands.
-    #[inline]
     pub fn state(&self, to: NodeId) -> State {
-        if self.known.contains(to) { self.written[self.known.count_before(to)].state } else { State::Up }
+        if !self.missing.contains(to) {
+            self.place(to).map_or(State::Up, |place| self.young[place].state)
+        } else if self.refused.contains(to) {
+            State::Refused
+        } else if self.lost.contains(to) {
+            State::Lost
+        } else {
+            State::Down
+        }
     }
 
     /// When the connection to a node was made; 0 if long ago.
     pub fn since(&self, to: NodeId) -> Millis {
-        self.place(to).map_or(0, |place| self.written[place].since)
+        self.place(to).map_or(0, |place| self.young[place].since)
+    }
+
+    /// Those of these nodes whose connection was made before then, and is not about to be made anew.
+    pub fn older(&self, nodes: NodeSet, before: Millis) -> NodeSet {
+        nodes
+            - (self.missing - self.lost)
+            - self.young.iter().filter(|link| link.since >= before).map(Link::to).collect()
+    }
+
+    /// Who is not worth gossip: it has no address, or neither a connection nor, as `masters` have, slots.
+    pub fn hushed(&self, masters: NodeSet) -> NodeSet {
+        (self.missing - masters) | self.lost
     }
 
     /// Notes how the connection to a node stands from `since` on.
     pub fn set(&mut self, to: NodeId, state: State, since: Millis) {
-        let link = Link { to, state, since };
-        match self.place(to) {
-            Ok(place) => self.written[place] = link,
-            Err(place) => self.written.insert(place, link),
+        let link = Link { to: to.number() as u16, state, since };
+        let is_there = matches!(state, State::Opening(_) | State::Up);
+        match (self.place(to), is_there) {
+            (Ok(place), true) => self.young[place] = link,
+            (Err(place), true) => self.young.insert(place, link),
+            (Ok(place), false) => _ = self.young.remove(place),
+            (Err(_), false) => {}
         }
-        self.known.insert(to);
+        self.missing.set(to, !is_there);
+        self.refused.set(to, state == State::Refused);
+        self.lost.set(to, state == State::Lost);
     }
 
     /// The connection is gone.
@@ -113,38 +133,33 @@ impl Links {
 
     /// The node is no longer known.
     pub fn forget(&mut self, to: NodeId) {
-        self.retain(|link| link.to != to);
+        self.set(to, State::Up, 0);
     }
 
     /// Makes every missing connection anew, and repeats what TCP repeats. `ask` is called for each packet that leaves.
-    pub fn reopen(&mut self, now: Millis, turn: u32, timeout: Millis, mut ask: impl FnMut(NodeId)) {
-        self.retain(|link| link.state != State::Up || now.saturating_sub(link.since) <= timeout);
-        let refused = self.written.iter().filter(|link| link.state == State::Refused).count();
-        let turns = refused.div_ceil(MOST_ASKED) as u32;
-        let mut place = turn;
-        for link in &mut self.written {
-            match link.state {
-                State::Refused => {
-                    link.since = now;
-                    place = place.wrapping_add(1);
-                    if !place.is_multiple_of(turns) {
-                        continue;
-                    }
-                    link.state = State::Opening(1);
-                }
-                State::Down => (link.state, link.since) = (State::Opening(1), now),
-                State::Opening(tries) if now.saturating_sub(link.since) >= 1_000 * patience(tries) => {
-                    link.state = State::Opening(tries + 1);
-                }
-                _ => continue,
-            }
-            ask(link.to);
+    pub fn reopen(&mut self, now: Millis, turn: u32, timeout: Millis, ask: impl FnMut(NodeId)) {
+        self.young.retain(|link| link.state != State::Up || now.saturating_sub(link.since) <= timeout);
+        if self.young.is_empty() && self.missing.is_empty() {
+            return;
         }
+        let turns = self.refused.count().div_ceil(MOST_ASKED).max(1);
+        let in_turn = self.refused.iter().skip((turns - 1 - turn % turns) as usize).step_by(turns as usize);
+        let mut asked = (self.missing - self.refused - self.lost) | in_turn.collect();
+        asked.iter().for_each(|to| self.set(to, State::Opening(1), now));
+        for link in &mut self.young {
+            if let State::Opening(tries) = link.state
+                && now.saturating_sub(link.since) >= 1_000 * patience(tries)
+            {
+                link.state = State::Opening(tries + 1);
+                asked.insert(link.to());
+            }
+        }
+        asked.iter().for_each(ask);
     }
 
-    /// How many connections are written down.
-    pub fn len(&self) -> usize {
-        self.written.len()
+    /// Roughly how many bytes they take.
+    pub fn size(&self) -> usize {
+        size_of_val(&*self.young)
     }
 }
 

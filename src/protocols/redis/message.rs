@@ -2,7 +2,7 @@
 
 use super::Millis;
 use super::slots::Slots;
-use crate::protocol::{Belief, MessageKind, NodeId, Shape, Update, Wire};
+use crate::protocol::{MessageKind, NodeId, Shape, Update, Wire};
 use std::rc::Rc;
 
 /// What every packet says of its sender: 2,256 bytes, most of them the bitmap of slots.
@@ -33,12 +33,45 @@ impl Header {
     }
 }
 
-/// What a ping or pong says of a third node.
-#[derive(Clone, Copy, Debug)]
-pub struct Rumor {
-    pub subject: NodeId,
-    pub belief: Belief,
+/// What a packet calls a node: its machine, and which of that machine's identities.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[repr(Rust, packed)]
+pub struct Name {
+    number: u16,
     pub birth: u8,
+}
+
+impl Name {
+    #[inline]
+    pub fn new(node: NodeId, birth: u8) -> Self {
+        Self { number: node.number() as u16, birth }
+    }
+
+    #[inline]
+    pub fn node(self) -> NodeId {
+        NodeId::new(u32::from(self.number))
+    }
+}
+
+/// A list that its sender and all who got it share.
+pub type Names = Rc<Vec<Name>>;
+
+/// The gossip section of a ping or pong.
+#[derive(Clone, Debug)]
+pub struct Gossip {
+    /// Of some nodes, drawn by lot.
+    pub rumors: Box<[Rumor]>,
+    /// All that are PFAIL.
+    pub suspects: Names,
+    /// Whether any name may be another than its machine's first. Not on the wire: it spares the receiver a look at each.
+    pub knows_reborn: bool,
+}
+
+/// What a ping or pong says of a third node.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Rumor {
+    pub name: Name,
+    pub has_failed: bool,
     /// When the sender last got a pong of it, or heard of one: in whole seconds.
     pub pong: Millis,
 }
@@ -61,9 +94,9 @@ pub enum Message {
     /// TCP's first and second packet.
     Connect,
     Accept,
-    Greeting(Greeting, Header, Rc<[Rumor]>),
-    /// A majority of masters misses this node.
-    Fail(Header, NodeId),
+    Greeting(Greeting, Header, Gossip),
+    /// A majority of masters misses these nodes: a packet for each, written in one go.
+    Fail(Header, Rc<[NodeId]>),
     /// A replica wants its master's slots; `true`: by order, although the master lives.
     AskVote(Header, bool),
     Vote(Header),
@@ -113,15 +146,15 @@ impl Message {
     /// Kind and size.
     pub fn wire(&self) -> Wire {
         let (kind, payload) = match self {
-            Self::Greeting(greeting, _, rumors) => {
+            Self::Greeting(greeting, _, Gossip { rumors, suspects, .. }) => {
                 let kind = match greeting {
                     Greeting::Ping => 0,
                     Greeting::Pong | Greeting::Announcement => 1,
                     Greeting::Meet => 2,
                 };
-                (kind, HEADER + RUMOR * rumors.len() as u32)
+                (kind, HEADER + RUMOR * (rumors.len() + suspects.len()) as u32)
             }
-            Self::Fail(..) => (3, HEADER + ID),
+            Self::Fail(_, failed) => (3, (HEADER + ID) * failed.len() as u32),
             Self::AskVote(..) => (4, HEADER),
             Self::Vote(_) => (5, HEADER),
             Self::Update(..) => (6, HEADER + 8 + ID + BITMAP),

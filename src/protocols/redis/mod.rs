@@ -14,7 +14,8 @@
 //! | [`cron`] | `clusterCron`, `clusterNodeCronHandleReconnect` | every 100 ms: who is pinged, who is late |
 //! | [`links`] | `createClusterLink`, `clusterLinkConnectHandler` | connections, which break and are made anew |
 //! | [`gossip`] | `clusterSendPing`, `clusterProcessPacket`, `clusterProcessGossipSection` | what pings and pongs say |
-//! | [`failure`] | `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded`, the failure reports | from PFAIL to FAIL and back |
+//! | [`failure`] | `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded` | from PFAIL to FAIL and back |
+//! | [`reports`] | `clusterNodeAddFailureReport` | which masters miss whom |
 //! | [`failover`] | `clusterHandleSlaveFailover`, `clusterSendFailoverAuthIfNeeded`, manual failover | elections |
 //! | [`migration`] | `clusterHandleSlaveMigration` | a replica follows a master that has none |
 //! | [`claims`] | `clusterUpdateSlotsConfigWith`, `clusterHandleConfigEpochCollision`, `clusterSendUpdate` | the newer claim wins |
@@ -22,9 +23,10 @@
 //! | [`state`] | `clusterUpdateState` | when a node refuses its clients |
 //! | [`joining`] | `clusterStartHandshake`, the blacklist | `CLUSTER MEET` and `FORGET` |
 //! | [`client`] | `clusterCommand`, `getNodeByQuery` | what people order, and where a key is |
+//! | [`standings`], [`peers`] | `clusterNode` | what a node has of another: flags, times |
 //! | [`message`] | `cluster.h` | packets and their sizes |
 //!
-//! Times are whole milliseconds of the node's own wall as in Redis; that gossip rounds them down to seconds makes all nodes ping in step.
+//! Times are whole milliseconds of the node's own wall clock, as in Redis; that gossip rounds them down to seconds makes all nodes ping in step.
 //! Left out: keys and their migration, replicas' own replicas, host names, modules.
 
 mod claims;
@@ -39,13 +41,15 @@ mod links;
 mod message;
 mod migration;
 mod node_set;
+mod peers;
+mod reports;
 mod slots;
+mod standings;
 mod state;
 mod view;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
-use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range, Ring, Start,
@@ -54,12 +58,15 @@ use crate::protocol::{
 use crate::settings::Settings;
 use crate::time::Duration;
 use failover::{Election, Handover};
-use failure::Reports;
 use joining::{Banned, Handshake};
 use knobs::Config;
 use links::Links;
-use message::Message;
+use message::{Message, Names};
+use migration::Survey;
+use peers::Peers;
+use reports::Reports;
 use slots::{Common, Slots};
+use standings::{Flags, Standing, Standings};
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -75,54 +82,10 @@ pub struct Redis {
     config: Config,
 }
 
-/// What one node has of another, and of itself.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Standing {
-    /// Suspect is PFAIL, dead is FAIL.
-    pub belief: Belief,
-    /// Which of the identities that its machine has had.
-    pub birth: u8,
-    /// Whose replica it is, by number; 0 for a master.
-    master: u16,
-    /// The newest epoch at which it, or its master, has claimed its slots.
-    pub epoch: u32,
-}
-
-impl Standing {
-    /// Whose replica it is; nobody's, if it is a master.
-    pub fn master(self) -> NodeId {
-        NodeId::new(u32::from(self.master))
-    }
-
-    /// Whether it is a master.
-    pub fn is_master(self) -> bool {
-        self.master == 0
-    }
-
-    /// The same as a replica of `master`, or as a master.
-    pub fn under(self, master: NodeId) -> Self {
-        Self { master: master.number() as u16, ..self }
-    }
-}
-
-impl From<Standing> for Belief {
-    fn from(standing: Standing) -> Self {
-        standing.belief
-    }
-}
-
-impl From<Standing> for u32 {
-    fn from(standing: Standing) -> Self {
-        (standing.epoch << 12 | Self::from(standing.master))
-            ^ (standing.belief as Self) << 29
-            ^ Self::from(standing.birth) << 21
-    }
-}
-
 /// What nodes keep together where they agree.
 #[derive(Clone, Debug, Default)]
 pub struct Commons {
-    views: Views<Standing>,
+    standings: Standings,
     slots: Common,
 }
 
@@ -143,10 +106,10 @@ pub struct Node {
     ballots: Vec<(NodeId, Millis)>,
     /// How often its cron has run.
     turns: u32,
-    peers: Vec<Peer>,
+    peers: Peers,
     links: Links,
     /// Whom it takes for PFAIL, and how many those were when its last cron began: so many ride on each ping.
-    suspects: Vec<NodeId>,
+    suspects: Names,
     counted: usize,
     /// Since when it takes nodes for FAIL.
     failed: Vec<(NodeId, Millis)>,
@@ -161,27 +124,13 @@ pub struct Node {
     uncopied: Option<Millis>,
     election: Election,
     handover: Option<Handover>,
-    /// Masters without a replica, and since when.
-    orphans: Vec<(NodeId, Millis)>,
+    survey: Survey,
     handshakes: Vec<Handshake>,
     banned: Vec<Banned>,
     /// The newest message about each thing that its subscribers have got.
     heard: Vec<(NodeId, u32)>,
     /// `nodes.conf`, while the process is down.
-    saved: Option<Box<[Standing]>>,
-}
-
-/// When a node last heard of another, and since when it waits for an answer; 0 if it does not.
-#[derive(Clone, Copy, Debug)]
-struct Peer {
-    pong: Millis,
-    pinged: Millis,
-    data: Millis,
-}
-
-impl Peer {
-    /// One that is not known: no ping is ever due.
-    const STRANGER: Self = Self { pong: Millis::MAX, pinged: 0, data: 0 };
+    saved: Option<Rc<[Standing]>>,
 }
 
 /// What timers say.
@@ -197,14 +146,19 @@ type Ctx<'a> = Context<'a, Redis>;
 
 /// What this node has of `subject`.
 fn held(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
-    ctx.commons.views.get(ctx.me, subject)
+    ctx.commons.standings.views().get(ctx.me, subject)
+}
+
+/// Its flags of all.
+fn flags<'a>(ctx: &'a Ctx<'_>) -> &'a Flags {
+    ctx.commons.standings.flags(ctx.me)
 }
 
 /// Writes down what this node has of `subject` from now on, and says so if it believes something else.
 fn hold(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
     let before = held(ctx, subject);
     if before != standing {
-        ctx.commons.views.set(ctx.me, subject, standing);
+        ctx.commons.standings.set(ctx.me, subject, standing);
     }
     if before.belief != standing.belief && subject != ctx.me {
         ctx.note(Note::Believes { subject, belief: standing.belief, source });
@@ -253,9 +207,9 @@ impl Protocol for Redis {
             voted: 0,
             ballots: Vec::new(),
             turns: 0,
-            peers: Vec::new(),
+            peers: Peers::default(),
             links: Links::default(),
-            suspects: Vec::new(),
+            suspects: Names::default(),
             counted: 0,
             failed: Vec::new(),
             reports: Reports::default(),
@@ -266,7 +220,7 @@ impl Protocol for Redis {
             uncopied: None,
             election: Election::default(),
             handover: None,
-            orphans: Vec::new(),
+            survey: Survey::default(),
             handshakes: Vec::new(),
             banned: Vec::new(),
             heard: Vec::new(),
@@ -276,9 +230,8 @@ impl Protocol for Redis {
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let config = &self.config;
-        if ctx.commons.slots.size() == 0 {
-            ctx.commons.slots.share(Slots::shared_by(config.masters));
-            ctx.commons.views.found_each(config.nodes, config.present, |node| config.founded(node));
+        if ctx.commons.standings.size() == 0 {
+            ctx.commons.standings = Standings::new(config.nodes, config.present, |node| config.founded(node));
         }
         match how {
             Start::First => self.found(node, ctx),
@@ -290,8 +243,7 @@ impl Protocol for Redis {
     }
 
     fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Commons) {
-        node.saved = Some(commons.views.all(me));
-        commons.views.forget(me);
+        node.saved = Some(commons.standings.save(me));
         node.stop();
     }
 
@@ -316,9 +268,9 @@ impl Protocol for Redis {
                 ctx.send(from, Message::Accept);
             }
             Message::Accept => self.connected(node, ctx, from),
-            Message::Greeting(greeting, header, rumors) => {
+            Message::Greeting(greeting, header, gossip) => {
                 let is_known = self.read_header(node, ctx, from, header);
-                self.greeted(node, ctx, from, *greeting, header, rumors, is_known);
+                self.greeted(node, ctx, from, *greeting, header, gossip, is_known);
             }
             Message::Query(slot, moves) => self.look_up(node, ctx, *slot, *moves),
             Message::Stream(offset) => self.fed(node, ctx, from, *offset),
@@ -380,11 +332,11 @@ impl Protocol for Redis {
     }
 
     fn belief(&self, commons: &Commons, observer: NodeId, subject: NodeId) -> Belief {
-        commons.views.get(observer, subject).belief
+        commons.standings.views().get(observer, subject).belief
     }
 
     fn census<'a>(&self, commons: &'a Commons) -> Option<Cow<'a, Census>> {
-        Some(Cow::Borrowed(commons.views.census()))
+        Some(Cow::Borrowed(commons.standings.views().census()))
     }
 
     fn group(&self, node: &Node) -> usize {
@@ -419,10 +371,8 @@ impl Protocol for Redis {
         for (first, _, owner) in node.slots.ranges() {
             print.add(u64::from(first) << 32 | u64::from(owner.number()));
         }
-        for peer in &node.peers {
-            print.add(u64::from(peer.pong) << 32 | u64::from(peer.pinged));
-        }
-        for (master, since) in &node.orphans {
+        node.peers.fingerprint(print);
+        for (master, since) in &node.survey.orphans {
             print.add(u64::from(master.number()) << 32 | u64::from(*since));
         }
         for (writer, version) in &node.heard {
@@ -431,11 +381,11 @@ impl Protocol for Redis {
     }
 
     fn fingerprint_commons(&self, commons: &Commons, print: &mut Fingerprint) {
-        commons.views.fingerprint(print);
+        commons.standings.views().fingerprint(print);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {
-        nodes.map(Node::size).sum::<usize>() + commons.views.size() + commons.slots.size()
+        nodes.map(Node::size).sum::<usize>() + commons.standings.size() + commons.slots.size()
     }
 }
 
@@ -443,6 +393,11 @@ impl Redis {
     /// What this node's wall clock shows.
     fn clock(&self, ctx: &Ctx<'_>) -> Millis {
         FOUNDED + ((self.config.phase + ctx.now.micros()) / 1_000) as Millis
+    }
+
+    /// All nodes that there could be.
+    fn everybody(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.config.nodes as usize).map(NodeId::at)
     }
 
     /// `PUBLISH lunch …`: to every node that a link leads to, once.
@@ -458,22 +413,22 @@ impl Redis {
 impl Node {
     /// What its process held in memory only.
     fn stop(&mut self) {
-        self.peers = Vec::new();
+        self.peers = Peers::default();
         self.links = Links::default();
-        self.suspects.clear();
+        self.suspects = Names::default();
         self.failed.clear();
         self.reports = Reports::default();
         self.ballots.clear();
         self.election = Election::default();
         self.handover = None;
-        self.orphans.clear();
+        self.survey = Survey::default();
         self.handshakes.clear();
         self.banned.clear();
         self.heard.clear();
     }
 
     fn knows(&self, ctx: &Ctx<'_>, other: NodeId) -> bool {
-        held(ctx, other).belief != Belief::Unknown
+        flags(ctx).known.contains(other)
     }
 
     /// The newest message about `subject` that it has got.
@@ -489,9 +444,8 @@ impl Node {
     }
 
     fn size(&self) -> usize {
-        self.peers.len() * size_of::<Peer>()
-            + self.links.len() * size_of::<links::Link>()
-            + self.reports.size()
-            + self.saved.as_ref().map_or(0, |saved| saved.len() * size_of::<Standing>())
+        let lists = size_of_val(&**self.suspects) + size_of_val(&*self.failed) + size_of_val(&*self.ballots);
+        let saved = self.saved.as_ref().map_or(0, |saved| size_of_val(&**saved) / Rc::strong_count(saved));
+        self.peers.size() + self.links.size() + self.reports.size() + self.slots.share() + lists + saved
     }
 }

@@ -2,17 +2,18 @@
 
 use super::knobs::MOST_NODES;
 use crate::protocol::NodeId;
+use std::ops::{BitAnd, BitOr, Sub};
 
 const WORDS: usize = MOST_NODES as usize / 64 + 1;
 
 /// A set of nodes. Nobody can be in it, too.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NodeSet([u64; WORDS]);
 
 /// The word that has a node's bit, and the bit.
 #[inline]
 fn place(node: NodeId) -> (usize, u64) {
-    (node.number() as usize / 64, 1 << (node.number() % 64))
+    (node.number() as usize / 64 % WORDS, 1 << (node.number() % 64))
 }
 
 impl NodeSet {
@@ -23,19 +24,30 @@ impl NodeSet {
         self.0[word] & bit > 0
     }
 
-    /// Takes a node in; the answer is whether it was not there yet.
+    /// Takes a node in.
     #[inline]
-    pub fn insert(&mut self, node: NodeId) -> bool {
-        let (word, bit) = place(node);
-        let is_new = self.0[word] & bit == 0;
-        self.0[word] |= bit;
-        is_new
+    pub fn insert(&mut self, node: NodeId) {
+        self.set(node, true);
     }
 
-    /// Takes a node out.
-    pub fn remove(&mut self, node: NodeId) {
+    /// Takes a node out; the answer is whether it was there.
+    #[inline]
+    pub fn remove(&mut self, node: NodeId) -> bool {
+        let was_in = self.contains(node);
+        self.set(node, false);
+        was_in
+    }
+
+    /// Takes a node in or out.
+    #[inline]
+    pub fn set(&mut self, node: NodeId, is_in: bool) {
         let (word, bit) = place(node);
-        self.0[word] &= !bit;
+        self.0[word] = self.0[word] & !bit | if is_in { bit } else { 0 };
+    }
+
+    /// How many are in it.
+    pub fn count(&self) -> u32 {
+        self.0.iter().filter(|bits| **bits > 0).map(|bits| bits.count_ones()).sum()
     }
 
     /// How many are in it whose numbers are lower.
@@ -45,19 +57,57 @@ impl NodeSet {
         (whole + (self.0[word] & (bit - 1)).count_ones()) as usize
     }
 
+    /// Whether none is in it.
+    pub fn is_empty(&self) -> bool {
+        self.0.iter().fold(0, |all, bits| all | bits) == 0
+    }
+
     /// All of them, in order.
+    #[inline]
     pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
-        self.0.iter().enumerate().flat_map(|(word, bits)| {
-            let rest = std::iter::successors(Some(*bits), |bits| Some(bits & bits.wrapping_sub(1)));
-            rest.take_while(|bits| *bits > 0).map(move |bits| NodeId::new(word as u32 * 64 + bits.trailing_zeros()))
+        let (mut word, mut bits) = (0, self.0[0]);
+        std::iter::from_fn(move || {
+            while bits == 0 {
+                word += 1;
+                bits = *self.0.get(word)?;
+            }
+            let node = NodeId::new(word as u32 * 64 + bits.trailing_zeros());
+            bits &= bits - 1;
+            Some(node)
         })
+    }
+
+    #[inline]
+    fn with(self, other: Self, join: impl Fn(u64, u64) -> u64) -> Self {
+        Self(std::array::from_fn(|word| join(self.0[word], other.0[word])))
+    }
+}
+
+impl BitOr for NodeSet {
+    type Output = Self;
+    fn bitor(self, other: Self) -> Self {
+        self.with(other, |one, other| one | other)
+    }
+}
+
+impl BitAnd for NodeSet {
+    type Output = Self;
+    fn bitand(self, other: Self) -> Self {
+        self.with(other, |one, other| one & other)
+    }
+}
+
+impl Sub for NodeSet {
+    type Output = Self;
+    fn sub(self, other: Self) -> Self {
+        self.with(other, |one, other| one & !other)
     }
 }
 
 impl FromIterator<NodeId> for NodeSet {
     fn from_iter<I: IntoIterator<Item = NodeId>>(nodes: I) -> Self {
         let mut set = Self::default();
-        nodes.into_iter().for_each(|node| _ = set.insert(node));
+        nodes.into_iter().for_each(|node| set.insert(node));
         set
     }
 }

@@ -5,6 +5,7 @@
 
 use super::node_set::NodeSet;
 use crate::protocol::{NodeId, Range};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// How many slots there are.
@@ -30,15 +31,29 @@ pub struct Slots {
     runs: Vec<Run>,
     /// Who serves any.
     owners: NodeSet,
+    /// By an owner's number: the place of its first run, and that after its last.
+    spans: Vec<(u16, u16)>,
 }
 
-fn owners(runs: &[Run]) -> NodeSet {
-    runs.iter().map(|run| run.owner).collect()
+/// What can happen to a map.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Change {
+    /// The slots from one to another are given to a node.
+    Assign(u16, u16, NodeId),
+    /// All slots of the first node are given to the second.
+    HandOver(NodeId, NodeId),
 }
 
 impl Slots {
-    fn new(runs: Vec<Run>) -> Self {
-        Self { owners: owners(&runs), runs }
+    fn new(mut runs: Vec<Run>) -> Self {
+        runs.dedup_by_key(|run| run.owner);
+        let highest = runs.iter().map(|run| run.owner.number()).max().unwrap_or(0);
+        let mut spans = vec![(SLOTS, 0); highest as usize + 1];
+        for (place, run) in (0..).zip(&runs) {
+            let span = &mut spans[run.owner.number() as usize];
+            *span = (span.0.min(place), place + 1);
+        }
+        Self { owners: runs.iter().map(|run| run.owner).collect(), spans, runs }
     }
 
     /// No slot has an owner: what a new node knows.
@@ -58,19 +73,34 @@ impl Slots {
 
     /// Every run of slots: the first, the last, and who serves them.
     pub fn ranges(&self) -> impl Iterator<Item = (u16, u16, NodeId)> + '_ {
-        let ends = self.runs.iter().skip(1).map(|run| run.first).chain([SLOTS]);
-        self.runs.iter().zip(ends).map(|(run, end)| (run.first, end - 1, run.owner))
+        self.touching(0, SLOTS - 1)
+    }
+
+    /// The same of the runs that have any of the slots from `first` to `last`.
+    pub fn touching(&self, first: u16, last: u16) -> impl Iterator<Item = (u16, u16, NodeId)> + '_ {
+        (self.place(first)..self.runs.len()).map(|place| self.run(place)).take_while(move |run| run.0 <= last)
     }
 
     /// The first and the last slot of each run that `owner` serves.
     pub fn of(&self, owner: NodeId) -> impl Iterator<Item = (u16, u16)> + '_ {
-        self.ranges().filter(move |(.., serves)| *serves == owner).map(|(first, last, _)| (first, last))
+        let (from, to) = self.spans.get(owner.number() as usize).copied().unwrap_or_default();
+        let runs = (from..to).map(|place| self.run(place.into()));
+        runs.filter(move |(.., serves)| *serves == owner).map(|(first, last, _)| (first, last))
     }
 
     /// Who serves this slot.
     pub fn owner(&self, slot: u16) -> NodeId {
-        let after = self.runs.partition_point(|run| run.first <= slot);
-        self.runs[after - 1].owner
+        self.runs[self.place(slot)].owner
+    }
+
+    /// Which run has a slot.
+    fn place(&self, slot: u16) -> usize {
+        self.runs.partition_point(|run| run.first <= slot) - 1
+    }
+
+    fn run(&self, place: usize) -> (u16, u16, NodeId) {
+        let end = self.runs.get(place + 1).map_or(SLOTS, |next| next.first);
+        (self.runs[place].first, end - 1, self.runs[place].owner)
     }
 
     /// Whether `node` serves any slot.
@@ -80,47 +110,57 @@ impl Slots {
     }
 
     /// All who serve any.
-    pub fn masters(&self) -> impl Iterator<Item = NodeId> + '_ {
-        self.owners.iter().filter(|owner| *owner != NodeId::NOBODY)
+    pub fn masters(&self) -> NodeSet {
+        let mut masters = self.owners;
+        masters.remove(NodeId::NOBODY);
+        masters
     }
 
-    /// Gives the slots from `first` to `last` to `owner`.
-    pub fn assign(&mut self, first: u16, last: u16, owner: NodeId) {
-        let after = (last + 1 < SLOTS).then(|| Run { first: last + 1, owner: self.owner(last + 1) });
-        let from = self.runs.partition_point(|run| run.first < first);
-        let to = self.runs.partition_point(|run| run.first <= last + 1);
-        self.runs.splice(from..to, [Run { first, owner }].into_iter().chain(after));
-        self.join();
+    fn changed(&self, change: Change) -> Self {
+        let mut runs = self.runs.clone();
+        match change {
+            Change::Assign(first, last, owner) => {
+                let after = (last + 1 < SLOTS).then(|| Run { first: last + 1, owner: self.owner(last + 1) });
+                let from = runs.partition_point(|run| run.first < first);
+                runs.splice(from..=self.place(last + 1), [Run { first, owner }].into_iter().chain(after));
+            }
+            Change::HandOver(owner, heir) => {
+                runs.iter_mut().filter(|run| run.owner == owner).for_each(|run| run.owner = heir);
+            }
+        }
+        Self::new(runs)
     }
 
-    /// Takes every slot from `owner`; they are `heir`'s from now on.
-    pub fn hand_over(&mut self, owner: NodeId, heir: NodeId) {
-        self.runs.iter_mut().filter(|run| run.owner == owner).for_each(|run| run.owner = heir);
-        self.join();
-    }
-
-    fn join(&mut self) {
-        self.runs.dedup_by_key(|run| run.owner);
-        self.owners = owners(&self.runs);
+    /// Roughly how many bytes each takes of a map that several share.
+    pub fn share(self: &Rc<Self>) -> usize {
+        (size_of::<Self>() + size_of_val(&*self.runs) + size_of_val(&*self.spans)) / Rc::strong_count(self)
     }
 }
 
-/// The map that most nodes have: who comes to have the same shares it.
+/// How many changes are remembered: as many as may be on their way to all at a time, in each of their orders.
+const REMEMBERED: usize = 64;
+
+/// What came of the latest changes, newest first. Every node makes the same ones, so only the first has the work, and all share the result.
 #[derive(Clone, Debug, Default)]
-pub struct Common(Option<Rc<Slots>>);
+pub struct Common(VecDeque<(Rc<Slots>, Change, Rc<Slots>)>);
 
 impl Common {
-    /// The same map, kept once if somebody had it lately.
-    pub fn share(&mut self, slots: Slots) -> Rc<Slots> {
-        match &self.0 {
-            Some(common) if **common == slots => common.clone(),
-            _ => self.0.insert(Rc::new(slots)).clone(),
+    /// A map after a change.
+    pub fn changed(&mut self, before: &Rc<Slots>, change: Change) -> Rc<Slots> {
+        if let Some((.., after)) = self.0.iter().find(|(from, by, _)| *by == change && Rc::ptr_eq(from, before)) {
+            return after.clone();
         }
+        let after = before.changed(change);
+        let same = self.0.iter().map(|(.., made)| made).find(|made| made.owners == after.owners && ***made == after);
+        let after = same.cloned().unwrap_or_else(|| Rc::new(after));
+        self.0.truncate(REMEMBERED - 1);
+        self.0.push_front((before.clone(), change, after.clone()));
+        after
     }
 
     /// Roughly how many bytes it takes.
     pub fn size(&self) -> usize {
-        self.0.as_ref().map_or(0, |slots| slots.runs.len() * size_of::<Run>())
+        self.0.iter().map(|(before, _, after)| before.share() + after.share()).sum()
     }
 }
 
@@ -142,16 +182,16 @@ mod tests {
     #[test]
     fn runs_are_cut_and_joined() {
         let mut slots = Slots::shared_by(2);
-        slots.assign(100, 199, NodeId::new(2));
+        slots = slots.changed(Change::Assign(100, 199, NodeId::new(2)));
         assert_eq!(ranges(&slots), [(0, 99, 1), (100, 199, 2), (200, 8191, 1), (8192, 16383, 2)]);
         assert_eq!(slots.of(NodeId::new(2)).collect::<Vec<_>>(), [(100, 199), (8192, 16383)]);
-        slots.assign(0, 99, NodeId::new(2));
-        slots.assign(200, 8191, NodeId::new(2));
+        slots = slots.changed(Change::Assign(0, 99, NodeId::new(2)));
+        slots = slots.changed(Change::Assign(200, 8191, NodeId::new(2)));
         assert_eq!(ranges(&slots), [(0, 16383, 2)]);
-        assert!(!slots.serves(NodeId::new(1)) && slots.masters().eq([NodeId::new(2)]));
-        slots.hand_over(NodeId::new(2), NodeId::new(7));
+        assert!(!slots.serves(NodeId::new(1)) && slots.masters().iter().eq([NodeId::new(2)]));
+        slots = slots.changed(Change::HandOver(NodeId::new(2), NodeId::new(7)));
         assert_eq!(slots.owner(5), NodeId::new(7));
-        slots.assign(16383, 16383, NodeId::NOBODY);
+        slots = slots.changed(Change::Assign(16383, 16383, NodeId::NOBODY));
         assert_eq!(ranges(&slots), [(0, 16382, 7), (16383, 16383, 0)]);
     }
 }

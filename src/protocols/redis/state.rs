@@ -1,7 +1,7 @@
 //! When a node refuses its clients: a slot has no living master, or it sees only a minority of the masters.
 
-use super::{Ctx, Millis, Node, Redis, held};
-use crate::protocol::{Belief, NodeId, Note};
+use super::{Ctx, Millis, Node, Redis, flags, held};
+use crate::protocol::{NodeId, Note};
 
 /// A master that starts waits so long before it accepts: the others may have given its slots away.
 const WRITABLE_DELAY: Millis = 2_000;
@@ -55,15 +55,10 @@ impl Redis {
         if is_master && !node.state.accepts && now.saturating_sub(node.state.began) < WRITABLE_DELAY {
             return;
         }
-        let view = ctx.commons.views.seen_by(ctx.me);
-        let (mut masters, mut reachable, mut covered) = (0, 0, !node.slots.serves(NodeId::NOBODY));
-        for master in node.slots.masters() {
-            let belief = view(master).belief;
-            masters += 1;
-            reachable += u32::from(belief == Belief::Alive);
-            covered &= belief != Belief::Dead;
-        }
-        drop(view);
+        let (flags, serving) = (flags(ctx), node.slots.masters());
+        let masters = serving.count();
+        let reachable = ((serving & flags.known) - flags.suspected - flags.failed).count();
+        let covered = !node.slots.serves(NodeId::NOBODY) && (serving & flags.failed).is_empty();
         (node.state.masters, node.state.reachable, node.state.covered) = (masters, reachable, covered);
         let has_majority = reachable > masters / 2;
         if !has_majority {

@@ -1,0 +1,179 @@
+//! Which masters have lately said that a node does not answer: Redis' `fail_reports`.
+//!
+//! Redis keeps a list for each node that is missed. With a third of 2,000 gone that is some 200,000 reports at every node, and here all nodes
+//! live in one program. So what a master has said in one packet is kept as it came, shared with all who got the same, and only the counts are
+//! by node.
+
+use super::Millis;
+use super::message::{Name, Names};
+use super::node_set::NodeSet;
+use crate::kit::snug::{give_back, make_room};
+use crate::protocol::NodeId;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// All that one node has been told.
+#[derive(Clone, Debug, Default)]
+pub struct Reports {
+    /// In the order of the masters. No two of one master name the same node.
+    all: Vec<Report>,
+    counts: Counts,
+    /// None is older.
+    oldest: Millis,
+}
+
+/// Whom a master missed, and when it last said so.
+#[derive(Clone, Debug)]
+struct Report {
+    by: NodeId,
+    at: Millis,
+    missed: Names,
+}
+
+/// How many reports name each node, by its number; and whom any does.
+#[derive(Clone, Debug, Default)]
+struct Counts {
+    each: Vec<u16>,
+    named: NodeSet,
+}
+
+impl Counts {
+    fn add(&mut self, node: NodeId) {
+        if node.index() >= self.each.len() {
+            self.each.reserve_exact(node.index() + 1 - self.each.len());
+            self.each.resize(node.index() + 1, 0);
+        }
+        self.each[node.index()] += 1;
+        if self.each[node.index()] == 1 {
+            self.named.insert(node);
+        }
+    }
+
+    fn take(&mut self, node: NodeId) {
+        self.each[node.index()] -= 1;
+        if self.each[node.index()] == 0 {
+            self.named.remove(node);
+        }
+    }
+}
+
+impl Reports {
+    /// How many masters miss a node.
+    pub fn count(&self, of: NodeId) -> u32 {
+        self.counts.each.get(of.index()).map_or(0, |count| u32::from(*count))
+    }
+
+    /// No count is higher.
+    pub fn most(&self) -> u32 {
+        self.all.len() as u32
+    }
+
+    /// Whom any master misses.
+    pub fn named(&self) -> &NodeSet {
+        &self.counts.named
+    }
+
+    /// A master says that these do not answer.
+    pub fn add(&mut self, by: NodeId, missed: &Names, at: Millis) {
+        self.oldest = self.oldest.min(at);
+        let said = self.said(by);
+        if let Some(same) = self.all[said.clone()].iter_mut().find(|report| report.missed == *missed) {
+            same.at = at;
+            return;
+        }
+        missed.iter().for_each(|name| self.counts.add(name.node()));
+        self.strike(said.clone(), missed.iter().map(|name| name.node()));
+        make_room(&mut self.all);
+        self.all.insert(said.start, Report { by, at, missed: missed.clone() });
+    }
+
+    /// A master says that these are well.
+    pub fn take_back(&mut self, by: NodeId, well: impl Iterator<Item = NodeId>) {
+        self.strike(self.said(by), well);
+    }
+
+    /// Nobody says anything of a node any more.
+    pub fn forget(&mut self, node: NodeId) {
+        self.strike(0..self.all.len(), std::iter::once(node));
+    }
+
+    /// What was said before then no longer counts.
+    pub fn expire(&mut self, before: Millis) {
+        if self.oldest < before {
+            for report in self.all.extract_if(.., |report| report.at < before) {
+                report.missed.iter().for_each(|name| self.counts.take(name.node()));
+            }
+            self.oldest = self.all.iter().map(|report| report.at).min().unwrap_or(Millis::MAX);
+            give_back(&mut self.all);
+        }
+    }
+
+    /// Where the reports of a master stand, or would.
+    fn said(&self, by: NodeId) -> Range<usize> {
+        let first = self.all.partition_point(|report| report.by < by);
+        first..first + self.all[first..].iter().take_while(|report| report.by == by).count()
+    }
+
+    /// Strikes nodes from some of the reports.
+    fn strike(&mut self, among: Range<usize>, nodes: impl Iterator<Item = NodeId>) {
+        if among.is_empty() {
+            return;
+        }
+        let nodes = nodes.collect::<NodeSet>() & self.counts.named;
+        if nodes.is_empty() {
+            return;
+        }
+        let is_struck = |name: &&Name| nodes.contains(name.node());
+        let is_void = |report: &mut Report| {
+            let struck = report.missed.iter().filter(is_struck).inspect(|name| self.counts.take(name.node())).count();
+            let left = report.missed.len() - struck;
+            if struck > 0 && left > 0 {
+                Rc::make_mut(&mut report.missed).retain(|name| !is_struck(&name));
+            }
+            left == 0
+        };
+        self.all.extract_if(among, is_void).for_each(drop);
+    }
+
+    /// Roughly how many bytes they take, with their share of what others have, too.
+    pub fn size(&self) -> usize {
+        let share = |report: &Report| size_of_val(&**report.missed) / Rc::strong_count(&report.missed);
+        size_of_val(&*self.all) + size_of_val(&*self.counts.each) + self.all.iter().map(share).sum::<usize>()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use std::collections::BTreeMap;
+
+    proptest! {
+        #[test]
+        fn counts_are_those_of_a_report_for_each_pair(
+            packets in prop::collection::vec((0u8..6, 1u32..5, prop::collection::btree_set(1u32..7, 1..5)), 1..60),
+        ) {
+            let (mut reports, mut pairs) = (Reports::default(), BTreeMap::new());
+            for (now, (what, by, named)) in (10..).zip(packets) {
+                let nodes = named.iter().copied().map(NodeId::new);
+                match what {
+                    0 => nodes.for_each(|node| reports.forget(node)),
+                    1 => reports.take_back(NodeId::new(by), nodes),
+                    _ => reports.add(NodeId::new(by), &Rc::new(nodes.map(|node| Name::new(node, 0)).collect()), now),
+                }
+                match what {
+                    0 | 1 => pairs.retain(|(of, source), _| !named.contains(of) || what == 1 && *source != by),
+                    _ => pairs.extend(named.iter().map(|of| ((*of, by), now))),
+                }
+                reports.expire(now - 10);
+                pairs.retain(|_, at| *at >= now - 10);
+                for node in 1..7 {
+                    let count = pairs.keys().filter(|(of, _)| *of == node).count() as u32;
+                    prop_assert_eq!(reports.count(NodeId::new(node)), count);
+                    prop_assert_eq!(reports.named().contains(NodeId::new(node)), count > 0);
+                    prop_assert!(count <= reports.most());
+                }
+            }
+        }
+    }
+}
