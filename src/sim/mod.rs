@@ -19,6 +19,7 @@ mod obey;
 pub mod queue;
 pub mod scenario;
 mod selection;
+mod slot;
 
 use crate::dice::{self, Dice, Purpose};
 use crate::knob::{Kind, Knob, Problem};
@@ -133,7 +134,7 @@ struct Body {
 }
 
 /// An event.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 enum Happening<T> {
     Timer {
         node: NodeId,
@@ -151,6 +152,7 @@ enum Happening<T> {
     },
     /// The errand at this place.
     Errand(u32),
+    #[default]
     Round,
 }
 

@@ -1,9 +1,8 @@
 //! The event queue: a time wheel that keeps exact order by (microsecond, order of insertion).
 //!
 //! A binary heap costs three to five times as much at 10,000 nodes and twenty times at a million. Here an event
-//! goes into the slot of its 1,024 microseconds, in order of insertion; a slot is sorted when it comes due, by a stable
-//! radix sort on the ten bits that the slot leaves open. Stability is what breaks ties on the sequence number
-//! without storing it.
+//! goes into the slot of its 1,024 microseconds, in order of insertion; when the slot comes due, its events
+//! are dealt out to their microseconds ([`Slot`]). So ties break on the order of insertion without its being stored.
 //!
 //! ```text
 //!  near  2,048 slots of 1.024 ms: this window of 1.05 s and the next
@@ -11,19 +10,16 @@
 //!  later an ordered map of windows beyond that
 //! ```
 
+use super::slot::{SLOT_BITS, Slot};
 use crate::time::Instant;
 use std::collections::BTreeMap;
 
-/// Microseconds in a slot, as a power of two.
-const SLOT_BITS: u32 = 10;
 /// Slots in a window, as a power of two.
 const WINDOW_BITS: u32 = 10;
 const NEAR: usize = 2 << WINDOW_BITS;
 const FAR: u64 = 1_024;
 /// Entries in a block; a slot wastes at most one block less one entry.
 const BLOCK: usize = 32;
-/// Up to this many entries, insertion beats the radix sort.
-const FEW: u32 = 12;
 const NONE: u32 = u32::MAX;
 
 /// Events ordered by time, then by order of insertion.
@@ -31,11 +27,8 @@ const NONE: u32 = u32::MAX;
 pub struct Queue<T: Copy> {
     /// The slot that is being emptied, counted from the start of time.
     slot: u64,
-    /// That slot's entries in order, from `cursor` on; and when each is due within the slot.
-    due: Vec<Entry<T>>,
-    cursor: usize,
-    /// Entries pushed into the current slot before the end of `due`: few, kept sorted from latest to earliest.
-    late: Vec<Entry<T>>,
+    /// What is left of it.
+    due: Slot<T>,
     near: Box<[Chain; NEAR]>,
     /// A bit per near slot that holds something.
     occupied: Box<[u64; NEAR / 64]>,
@@ -43,12 +36,11 @@ pub struct Queue<T: Copy> {
     later: BTreeMap<u64, Vec<Entry<T>>>,
     blocks: Vec<Block<T>>,
     free: u32,
-    scratch: Vec<Entry<T>>,
     len: usize,
 }
 
 /// `at` is the time modulo 2^32 microseconds: enough to tell the place within a window.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 struct Entry<T> {
     at: u32,
     item: T,
@@ -75,22 +67,19 @@ impl<T: Copy> Default for Queue<T> {
     fn default() -> Self {
         Self {
             slot: 0,
-            due: Vec::new(),
-            cursor: 0,
-            late: Vec::new(),
+            due: Slot::default(),
             near: Box::new([EMPTY; NEAR]),
             occupied: Box::new([0; NEAR / 64]),
             far: (0..FAR).map(|_| Vec::new()).collect(),
             later: BTreeMap::new(),
             blocks: Vec::new(),
             free: NONE,
-            scratch: Vec::new(),
             len: 0,
         }
     }
 }
 
-impl<T: Copy> Queue<T> {
+impl<T: Copy + Default> Queue<T> {
     /// How many events wait.
     pub fn len(&self) -> usize {
         self.len
@@ -105,7 +94,7 @@ impl<T: Copy> Queue<T> {
     pub fn size(&self) -> usize {
         let entries: usize = self.far.iter().chain(self.later.values()).map(Vec::len).sum();
         let empty = NEAR * size_of::<Chain>() + self.far.len() * size_of::<Vec<Entry<T>>>();
-        empty + self.blocks.len() * size_of::<Block<T>>() + entries * size_of::<Entry<T>>()
+        empty + self.due.size() + self.blocks.len() * size_of::<Block<T>>() + entries * size_of::<Entry<T>>()
     }
 
     /// Adds an event. It must not lie before the last event that was popped.
@@ -115,78 +104,55 @@ impl<T: Copy> Queue<T> {
         let slot = at.micros() >> SLOT_BITS;
         let is_near = slot >> WINDOW_BITS < (self.slot >> WINDOW_BITS) + 2;
         debug_assert!(slot >= self.slot, "an event at {at} lies in the past");
-        if is_near && slot != self.slot {
-            self.push_near(slot, Entry { at: at.micros() as u32, item });
-        } else {
-            self.push_elsewhere(slot, Entry { at: at.micros() as u32, item });
-        }
+        let at = at.micros() as u32;
+        // The place first: an event that is handed on is put together in memory and copied, for which a processor waits.
+        let place =
+            if is_near && slot != self.slot { self.place_near(slot, at) } else { self.place_elsewhere(slot, at) };
+        *place = item;
     }
 
-    /// Adds what few events are: due in this very slot, or far ahead. Apart, so that the others are written straight into their place.
+    /// A place for what few events are: due in this very slot, or far ahead.
     #[inline(never)]
-    fn push_elsewhere(&mut self, slot: u64, entry: Entry<T>) {
-        let window = slot >> WINDOW_BITS;
-        let current = self.slot >> WINDOW_BITS;
+    fn place_elsewhere(&mut self, slot: u64, at: u32) -> &mut T {
+        let (window, item) = (slot >> WINDOW_BITS, T::default());
         if slot == self.slot {
-            self.push_now(entry);
-        } else if window < current + FAR {
-            self.far[(window % FAR) as usize].push(entry);
+            self.due.push(at, item)
+        } else if window < (self.slot >> WINDOW_BITS) + FAR {
+            &mut self.far[(window % FAR) as usize].push_mut(Entry { at, item }).item
         } else {
-            self.later.entry(window).or_default().push(entry);
+            &mut self.later.entry(window).or_default().push_mut(Entry { at, item }).item
         }
     }
 
     /// Removes the earliest event, if it is due by `until`.
     #[inline(always)]
     pub fn pop(&mut self, until: Instant) -> Option<(Instant, T)> {
-        if self.late.is_empty()
-            && let Some(entry) = self.due.get(self.cursor)
-        {
-            let at = self.time_of(entry);
-            let entry = *entry;
-            let ready = at <= until;
-            self.cursor += usize::from(ready);
-            self.len -= usize::from(ready);
-            return ready.then_some((at, entry.item));
-        }
-        self.pop_slowly(until)
-    }
-
-    fn pop_slowly(&mut self, until: Instant) -> Option<(Instant, T)> {
-        if !self.settle(until) {
+        if self.due.is_empty() && !self.advance(until.micros() >> SLOT_BITS) {
             return None;
         }
-        let (at, from_late) = self.front();
+        let at = Instant::from_micros(self.slot << SLOT_BITS | self.due.front() as u64);
         if at > until {
             return None;
         }
         self.len -= 1;
-        let entry = if from_late { self.late.pop()? } else { self.due[self.cursor] };
-        self.cursor += usize::from(!from_late);
-        Some((at, entry.item))
+        Some((at, self.due.pop()))
     }
 
-    /// When an entry of the current slot is due.
-    #[inline(always)]
-    fn time_of(&self, entry: &Entry<T>) -> Instant {
-        Instant::from_micros(self.slot << SLOT_BITS | u64::from(entry.at) & ((1 << SLOT_BITS) - 1))
-    }
-
-    /// What is left of the current slot, in order; without what was pushed into it late.
+    /// The events of the current slot, in no order; some may have been popped.
     pub fn upcoming(&self) -> impl Iterator<Item = &T> {
-        self.due[self.cursor..].iter().map(|entry| &entry.item)
+        self.due.added()
     }
 
     /// Every event that waits, in no order.
     #[inline(never)]
     pub fn each(&self, visit: &mut dyn FnMut(Instant, &T)) {
         let start = self.slot << SLOT_BITS;
+        self.due.iter().for_each(|(micro, item)| visit(Instant::from_micros(start + micro as u64), item));
         let mut show = |from: u64, entry: &Entry<T>| {
             visit(Instant::from_micros(from + u64::from(entry.at.wrapping_sub(from as u32))), &entry.item);
         };
-        self.due[self.cursor..].iter().chain(&self.late).for_each(|entry| show(start, entry));
         for chain in self.near.iter().filter(|chain| chain.head != NONE) {
-            self.each_block(*chain, |entries| entries.iter().for_each(|entry| show(start, entry)));
+            chain.entries(&self.blocks).for_each(|entry| show(start, entry));
         }
         self.far.iter().flatten().for_each(|entry| show(start, entry));
         for (window, entries) in &self.later {
@@ -200,27 +166,8 @@ impl<T: Copy> Queue<T> {
         self.slot
     }
 
-    /// The time of the earliest entry of the current slot, and whether it is a late one. On a tie the entry in `due`
-    /// was pushed first.
-    fn front(&self) -> (Instant, bool) {
-        let due = self.due.get(self.cursor).map(|entry| self.time_of(entry));
-        let late = self.late.last().map(|entry| self.time_of(entry));
-        match (due, late) {
-            (Some(due), Some(late)) if late < due => (late, true),
-            (Some(due), _) => (due, false),
-            (None, late) => (late.unwrap_or(Instant::NEVER), true),
-        }
-    }
-
     /// Moves on to the next slot that holds something, but not beyond `until`. False if there is none.
-    #[inline]
-    fn settle(&mut self, until: Instant) -> bool {
-        if self.cursor < self.due.len() || !self.late.is_empty() {
-            return true;
-        }
-        self.advance(until.micros() >> SLOT_BITS)
-    }
-
+    #[inline(never)]
     fn advance(&mut self, last: u64) -> bool {
         if self.len == 0 {
             return false;
@@ -276,8 +223,6 @@ impl<T: Copy> Queue<T> {
     #[cold]
     fn open_window(&mut self, current: u64) {
         self.slot = current << WINDOW_BITS;
-        self.due.clear();
-        self.cursor = 0;
         while let Some(first) = self.later.first_entry().filter(|first| *first.key() < current + FAR) {
             let (window, entries) = first.remove_entry();
             self.far[(window % FAR) as usize] = entries;
@@ -285,158 +230,65 @@ impl<T: Copy> Queue<T> {
         let arriving = std::mem::take(&mut self.far[((current + 1) % FAR) as usize]);
         for entry in &arriving {
             let within = u64::from(entry.at >> SLOT_BITS) % (1 << WINDOW_BITS);
-            self.push_near(((current + 1) << WINDOW_BITS) + within, *entry);
+            *self.place_near(((current + 1) << WINDOW_BITS) + within, entry.at) = entry.item;
         }
-        self.take_slot(self.slot);
+        self.load(self.slot);
     }
 
+    /// Enters a near slot.
     fn load(&mut self, slot: u64) {
         self.slot = slot;
-        self.due.clear();
-        self.cursor = 0;
-        self.take_slot(slot);
-    }
-
-    /// Empties a near slot into `due`, in order: a stable radix sort in two passes of five bits, the first of which reads the
-    /// blocks. A slot of a few entries is sorted by insertion.
-    fn take_slot(&mut self, slot: u64) {
         let index = slot as usize % NEAR;
         let chain = std::mem::replace(&mut self.near[index], EMPTY);
         self.occupied[index / 64] &= !(1 << (index % 64));
         if chain.head == NONE {
             return;
         }
-        if chain.head == chain.tail && chain.filled <= FEW {
-            self.due.extend_from_slice(&self.blocks[chain.head as usize].entries[..chain.filled as usize]);
-            insertion_sort(&mut self.due);
-        } else {
-            self.radix_sort(chain);
-        }
+        chain.entries(&self.blocks).for_each(|entry| _ = self.due.push(entry.at, entry.item));
         self.blocks[chain.tail as usize].next = self.free;
         self.free = chain.head;
     }
 
-    fn radix_sort(&mut self, chain: Chain) {
-        let (mut low, mut high) = ([0u32; 32], [0u32; 32]);
-        let mut count = 0;
-        self.each_block(chain, |entries| {
-            count += entries.len();
-            for entry in entries {
-                low[entry.at as usize & 31] += 1;
-                high[entry.at as usize >> 5 & 31] += 1;
-            }
-        });
-        accumulate(&mut low);
-        accumulate(&mut high);
-        let mut scratch = std::mem::take(&mut self.scratch);
-        let filler = self.blocks[chain.head as usize].entries[0];
-        if scratch.len() < count {
-            scratch.resize(count, filler);
-        }
-        self.each_block(chain, |entries| {
-            for entry in entries {
-                let place = &mut low[entry.at as usize & 31];
-                scratch[*place as usize] = *entry;
-                *place += 1;
-            }
-        });
-        self.due.resize(count, filler);
-        for entry in &scratch[..count] {
-            let place = &mut high[entry.at as usize >> 5 & 31];
-            self.due[*place as usize] = *entry;
-            *place += 1;
-        }
-        self.scratch = scratch;
-    }
-
-    /// The entries of a chain, block by block, in order of insertion.
-    #[inline]
-    fn each_block(&self, chain: Chain, mut visit: impl FnMut(&[Entry<T>])) {
-        let mut index = chain.head;
-        while index != chain.tail {
-            let block = &self.blocks[index as usize];
-            visit(&block.entries);
-            index = block.next;
-        }
-        visit(&self.blocks[index as usize].entries[..chain.filled as usize]);
-    }
-
     #[inline(always)]
-    fn push_near(&mut self, slot: u64, entry: Entry<T>) {
+    fn place_near(&mut self, slot: u64, at: u32) -> &mut T {
         let index = slot as usize % NEAR;
-        let mut chain = self.near[index];
-        if chain.filled == BLOCK as u32 {
-            let block = self.allocate(entry);
-            if chain.tail == NONE {
-                chain.head = block;
-                self.occupied[index / 64] |= 1 << (index % 64);
-            } else {
-                self.blocks[chain.tail as usize].next = block;
-            }
-            chain.tail = block;
-            chain.filled = 1;
-        } else {
-            self.blocks[chain.tail as usize].entries[chain.filled as usize] = entry;
-            chain.filled += 1;
+        if self.near[index].filled == BLOCK as u32 {
+            self.begin_block(index);
         }
-        self.near[index] = chain;
+        let chain = &mut self.near[index];
+        let entry = &mut self.blocks[chain.tail as usize].entries[chain.filled as usize % BLOCK];
+        chain.filled += 1;
+        entry.at = at;
+        &mut entry.item
     }
 
-    #[inline(always)]
-    fn allocate(&mut self, first: Entry<T>) -> u32 {
+    /// Adds a block to a near slot.
+    #[inline(never)]
+    fn begin_block(&mut self, index: usize) {
         if self.free == NONE {
-            let block = Block { next: NONE, entries: [first; BLOCK] };
-            self.blocks.push(block);
-            return self.blocks.len() as u32 - 1;
+            self.free = self.blocks.len() as u32;
+            self.blocks.push(Block { next: NONE, entries: [Entry::default(); BLOCK] });
         }
-        let index = self.free;
-        let block = &mut self.blocks[index as usize];
-        self.free = block.next;
-        block.next = NONE;
-        block.entries[0] = first;
-        index
+        let (place, chain) = (self.free, &mut self.near[index]);
+        self.free = self.blocks[place as usize].next;
+        if chain.tail == NONE {
+            chain.head = place;
+            self.occupied[index / 64] |= 1 << (index % 64);
+        } else {
+            self.blocks[chain.tail as usize].next = place;
+        }
+        (chain.tail, chain.filled) = (place, 0);
     }
+}
 
-    /// Into the slot that is being emptied: at the end if it is not before the last, else among the late ones.
+impl Chain {
+    /// The entries of a chain that has any, in order of insertion.
     #[inline]
-    fn push_now(&mut self, entry: Entry<T>) {
-        match self.due.last() {
-            Some(last) if entry.at < last.at && self.cursor < self.due.len() => {
-                let place = self.late.partition_point(|other| other.at > entry.at);
-                self.late.insert(place, entry);
-            }
-            _ if !self.late.is_empty() && self.cursor == self.due.len() => {
-                let place = self.late.partition_point(|other| other.at > entry.at);
-                self.late.insert(place, entry);
-            }
-            _ => {
-                if self.cursor == self.due.len() {
-                    self.due.clear();
-                    self.cursor = 0;
-                }
-                self.due.push(entry);
-            }
-        }
-    }
-}
-
-/// Turns counts into the places where each group starts.
-fn accumulate(counts: &mut [u32; 32]) {
-    let mut sum = 0;
-    for count in counts {
-        sum += std::mem::replace(count, sum);
-    }
-}
-
-fn insertion_sort<T: Copy>(entries: &mut [Entry<T>]) {
-    for i in 1..entries.len() {
-        let entry = entries[i];
-        let mut j = i;
-        while j > 0 && entries[j - 1].at > entry.at {
-            entries[j] = entries[j - 1];
-            j -= 1;
-        }
-        entries[j] = entry;
+    fn entries<T>(self, blocks: &[Block<T>]) -> impl Iterator<Item = &Entry<T>> {
+        let next = move |place: &u32| (*place != self.tail).then(|| blocks[*place as usize].next);
+        std::iter::successors(Some(self.head), next).flat_map(move |place| {
+            &blocks[place as usize].entries[..if place == self.tail { self.filled as usize } else { BLOCK }]
+        })
     }
 }
 
