@@ -3,9 +3,17 @@
 //! The least sent goes first, so that fresh news overtakes stale; among equals the longest, so that packets fill up; then
 //! the newest. News about a subject replaces older news about it. Each piece is sent a limited number of times per node
 //! that holds it, then forgotten: by then it is known to nearly all.
-
-use super::snug::{give_back, make_room};
-use smallvec::SmallVec;
+//!
+//! When hundreds of 10,000 members die, millions of pieces wait and hundreds of millions are sent. So a piece stays where it was put, in
+//! order of age, and what moves through the order of sending are *bundles*: neighbours of one length that were sent equally often, a bit
+//! each.
+//!
+//! ```text
+//!   pieces        a b c d e f      oldest first; c has been replaced by f
+//!   sent twice    1 . . 1 . .
+//!   sent once     . 1 . . 1 .
+//!   never sent    . . . . . 1      the next packet: f, e, b, d, a
+//! ```
 
 /// How often each piece is sent: memberlist `util.go: retransmitLimit`, multiplier × ⌈log₁₀(nodes + 1)⌉, in whole
 /// numbers. RetransmitMult is 4 in LAN and WAN, 2 locally (`config.go`).
@@ -16,171 +24,246 @@ pub fn retransmit_limit(multiplier: u32, nodes: u32) -> u32 {
 
 /// Something to tell, up to 255 times.
 pub trait News: Copy {
-    /// Whether who tells this need not tell `older` any more: memberlist's `Broadcast.Invalidates`.
-    fn replaces(&self, older: &Self) -> bool;
+    /// What it is about, where news of this type replaces older news about the same: memberlist's `Broadcast.Invalidates`.
+    fn topic(&self) -> Option<u16>;
     /// Bytes on the wire, up to 65,535.
     fn bytes(&self) -> u32;
 }
 
-/// Pieces of news, from the last that will be sent to the next.
+/// Pieces of news, and in which order they will be sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BroadcastQueue<M> {
-    waiting: Vec<Piece<M>>,
-    /// How many have been added since it was last empty.
-    added: u32,
+    /// Oldest first. Those that are in no bundle any more are swept out when room is needed.
+    pieces: Vec<M>,
+    /// Their topics, close together: each new piece looks through them.
+    topics: Vec<u16>,
+    /// From the last that will be sent to the next.
+    bundles: Vec<Bundle>,
+    /// How many pieces these have.
+    waiting: u32,
     /// No piece that waits is shorter.
     shortest: u32,
 }
 
-/// Something to tell: of a fact in twelve bytes, for a cluster of 10,000 in which many die has millions waiting.
+/// Some of [`SPAN`] pieces that lie side by side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Piece<M> {
-    /// How often it was sent, above; below how many were added before it, upside down. Of these 2^24 start over, as memberlist's
-    /// (`idGen`) start over when the queue is empty or they are used up.
-    turn: u32,
-    news: M,
+struct Bundle {
+    /// The order of sending in one number, the first the least. From above: times sent; then, upside down, length and place of the span.
+    rank: u64,
+    /// The newest is the lowest bit.
+    members: u64,
 }
 
-/// Where the count of sends begins in [`Piece::turn`].
-const SENT: u32 = 24;
+const SPAN: usize = u64::BITS as usize;
+/// What a send adds to a rank.
+const SEND: u64 = 1 << 48;
 
-impl<M: News> Piece<M> {
-    fn new(number: u32, news: M) -> Self {
-        debug_assert!(news.bytes() <= 0xffff, "news of {} bytes", news.bytes());
-        Self { turn: !number & ((1 << SENT) - 1), news }
-    }
-
-    fn sent(&self) -> u32 {
-        self.turn >> SENT
-    }
-
-    fn count_send(&mut self) {
-        self.turn += 1 << SENT;
-    }
-
-    /// The order of sending in one number, the first the least: times sent, then length, longest first, then age, newest first.
+impl Bundle {
+    /// Of the one piece at `place`.
     #[inline]
-    fn rank(&self) -> u64 {
-        let (turn, shortness) = (u64::from(self.turn), u64::from(!self.news.bytes() & 0xffff));
-        turn >> SENT << 40 | shortness << SENT | turn & ((1 << SENT) - 1)
+    fn of(place: usize, sent: u32, bytes: u32) -> Self {
+        debug_assert!(bytes <= 0xffff, "news of {bytes} bytes");
+        let upside_down = !(u64::from(bytes) << 32 | (place - place % SPAN) as u64) % SEND;
+        Self { rank: u64::from(sent) * SEND + upside_down, members: 1 << (SPAN - 1 - place % SPAN) }
+    }
+
+    fn sent(self) -> u32 {
+        (self.rank / SEND) as u32
+    }
+
+    fn bytes(self) -> u32 {
+        (!self.rank >> 32) as u32 & 0xffff
+    }
+
+    /// Where its span begins.
+    fn start(self) -> usize {
+        !self.rank as u32 as usize
+    }
+
+    /// Where its pieces lie, newest first.
+    #[inline]
+    fn places(self) -> impl Iterator<Item = usize> {
+        let mut rest = self.members;
+        std::iter::from_fn(move || {
+            let place = (rest > 0).then(|| self.start() + SPAN - 1 - rest.trailing_zeros() as usize)?;
+            rest &= rest - 1;
+            Some(place)
+        })
+    }
+
+    /// Takes in another, if that has the same rank or nothing.
+    fn absorbs(&mut self, other: &Self) -> bool {
+        let fits = other.rank == self.rank || other.members == 0;
+        self.members |= if fits { other.members } else { 0 };
+        fits
     }
 }
 
 impl<M> Default for BroadcastQueue<M> {
     fn default() -> Self {
-        Self { waiting: Vec::new(), added: 0, shortest: 0 }
+        Self { pieces: Vec::new(), topics: Vec::new(), bundles: Vec::new(), waiting: 0, shortest: 0xffff }
     }
 }
 
 impl<M: News> BroadcastQueue<M> {
     /// Adds news, in place of what it replaces.
     pub fn push(&mut self, news: M) {
-        make_room(&mut self.waiting);
-        if self.waiting.is_empty() {
-            (self.added, self.shortest) = (0, news.bytes());
+        if self.pieces.len() == self.pieces.capacity() {
+            self.sweep();
         }
-        self.added += 1;
+        if let Some(topic) = news.topic() {
+            self.replace(topic);
+            self.topics.push(topic);
+        }
+        let bundle = Bundle::of(self.pieces.len(), 0, news.bytes());
+        self.pieces.push(news);
+        self.waiting += 1;
         self.shortest = self.shortest.min(news.bytes());
-        let piece = Piece::new(self.added, news);
-        let place = self.place_before(self.waiting.len(), piece.rank());
-        match self.waiting.iter().rposition(|older| news.replaces(&older.news)) {
-            None => self.waiting.insert(place, piece),
-            Some(old) if old < place => {
-                self.waiting[old..place].rotate_left(1);
-                self.waiting[place - 1] = piece;
-            }
-            Some(old) => {
-                self.waiting[place..=old].rotate_right(1);
-                self.waiting[place] = piece;
-            }
+        let place = self.bundles.iter().rposition(|other| other.rank >= bundle.rank).map_or(0, |place| place + 1);
+        if !self.bundles[..place].last_mut().is_some_and(|other| other.absorbs(&bundle)) {
+            self.bundles.insert(place, bundle);
+        }
+    }
+
+    /// Forgets what waits about a topic: that can only be the newest piece about it.
+    fn replace(&mut self, topic: u16) {
+        let (_, runs) = self.topics.as_rchunks::<16>();
+        // Without an early end, a processor compares a whole run at once.
+        let lacks = |run: &&[u16; 16]| run.iter().fold(true, |lacks, other| lacks & (*other != topic));
+        let end = self.topics.len() - 16 * runs.iter().rev().take_while(lacks).count();
+        let Some(place) = self.topics[..end].iter().rposition(|other| *other == topic) else { return };
+        let old = Bundle::of(place, 0, 0);
+        let has_it = |bundle: &&mut Bundle| (bundle.start() == old.start()) & (bundle.members & old.members > 0);
+        if let Some(bundle) = self.bundles.iter_mut().rfind(has_it) {
+            bundle.members &= !old.members;
+            self.waiting -= 1;
         }
     }
 
     /// Hands out what fits into `budget` bytes at `overhead` bytes apiece; pieces that have now been sent `limit` times are
     /// forgotten. Greedy: a piece that doesn't fit leaves room to shorter ones behind it. The answer is what is left of
     /// the budget.
+    #[inline(always)]
     pub fn take(&mut self, mut budget: u32, overhead: u32, limit: u32, mut send: impl FnMut(M)) -> u32 {
-        // What is sent gathers at the end, still in order.
-        let mut sent = self.waiting.len();
-        let mut place = sent;
-        while place > 0 && budget >= overhead + self.shortest {
-            place -= 1;
-            let piece = &mut self.waiting[place];
-            let bytes = piece.news.bytes() + overhead;
+        if self.is_empty() {
+            return budget;
+        }
+        // Where all are sent, all keep their order.
+        let (mut next, mut is_mixed) = (self.bundles.len(), false);
+        while next > 0 && budget >= overhead + self.shortest {
+            next -= 1;
+            let bundle = self.bundles[next];
+            let (bytes, mut left) = (bundle.bytes() + overhead, bundle.members);
             if bytes > budget {
+                is_mixed = true;
                 continue;
             }
-            budget -= bytes;
-            send(piece.news);
-            piece.count_send();
-            sent -= 1;
-            if place < sent {
-                self.waiting[place..=sent].rotate_left(1);
+            let span = &self.pieces[bundle.start()..];
+            while left > 0 && bytes <= budget {
+                budget -= bytes;
+                send(span[SPAN - 1 - left.trailing_zeros() as usize]);
+                left &= left - 1;
+            }
+            let mut sent = Bundle { rank: bundle.rank + SEND, members: bundle.members - left };
+            if sent.sent() >= limit {
+                self.waiting -= std::mem::take(&mut sent.members).count_ones();
+            }
+            is_mixed |= left > 0 || sent.members == 0;
+            self.bundles[next] = sent;
+            if left > 0 {
+                self.bundles.insert(next + 1, Bundle { members: left, ..bundle });
             }
         }
-        let forgotten = self.waiting[sent..].partition_point(|piece| piece.sent() >= limit);
-        self.waiting.drain(sent..sent + forgotten);
-        self.put_back(sent);
-        give_back(&mut self.waiting);
+        if self.is_empty() {
+            *self = Self::default();
+        } else if next > 0 || is_mixed {
+            self.put_back(next);
+        }
         budget
     }
 
-    /// Merges what stands from `start` on, in order by itself, with what stands before it.
+    /// Brings the bundles from `start` on to their places, which are seldom far.
     fn put_back(&mut self, start: usize) {
-        let (before, sent) = self.waiting.split_at(start);
-        let in_order = |last: &Piece<M>| sent.first().is_none_or(|first| last.rank() > first.rank());
-        if before.last().is_none_or(in_order) {
-            return;
-        }
-        let sent: SmallVec<[Piece<M>; 32]> = SmallVec::from_slice(sent);
-        let mut end = start;
-        for (room, piece) in sent.iter().enumerate().rev() {
-            let start = self.place_before(end, piece.rank());
-            if start < end {
-                self.waiting.copy_within(start..end, start + room + 1);
+        let bundles = &mut self.bundles[..];
+        for mut place in start..bundles.len() {
+            let bundle = bundles[place];
+            while place > 0 && bundles[place - 1].rank < bundle.rank {
+                bundles[place] = bundles[place - 1];
+                place -= 1;
             }
-            self.waiting[start + room] = *piece;
-            end = start;
+            bundles[place] = bundle;
         }
+        self.bundles.dedup_by(|bundle, kept| kept.absorbs(bundle));
     }
 
-    /// Where `rank` belongs in what waits before `end`, looked for from there: it is seldom far.
-    fn place_before(&self, end: usize, rank: u64) -> usize {
-        let mut reach = 1;
-        while reach <= end && self.waiting[end - reach].rank() < rank {
-            reach *= 2;
+    /// Closes the gaps of pieces that are forgotten, and leaves room for a quarter more: lists that double would waste a hundred megabytes.
+    #[inline(never)]
+    fn sweep(&mut self) {
+        if self.len() < self.pieces.len() {
+            let mut moves = vec![0u32; self.pieces.len()];
+            self.places().for_each(|place| moves[place] = 1);
+            let mut kept = 0;
+            for (place, to) in moves.iter_mut().enumerate() {
+                self.pieces[kept as usize] = self.pieces[place];
+                kept += std::mem::replace(to, kept);
+            }
+            self.pieces.truncate(kept as usize);
+            self.topics.clear();
+            self.topics.extend(self.pieces.iter().filter_map(M::topic));
+            let mut moved: Vec<Bundle> = Vec::with_capacity(self.bundles.capacity());
+            for bundle in self.bundles.iter().rev() {
+                for place in bundle.places() {
+                    let piece = Bundle::of(moves[place] as usize, bundle.sent(), bundle.bytes());
+                    if !moved.last_mut().is_some_and(|last| last.absorbs(&piece)) {
+                        moved.push(piece);
+                    }
+                }
+            }
+            moved.reverse();
+            self.bundles = moved;
         }
-        if reach == 1 {
-            return end;
+        let room = (self.len() / 4).max(if self.is_empty() { 4 } else { SPAN });
+        self.pieces.reserve_exact(room);
+        if !self.topics.is_empty() {
+            self.topics.reserve_exact(room);
         }
-        let start = end.saturating_sub(reach);
-        start + self.waiting[start..end - reach / 2].partition_point(|other| other.rank() > rank)
     }
 
     /// Forgets the most sent until at most `most` are left (Serf: `MaxQueueDepth`).
     pub fn prune(&mut self, most: usize) {
-        let excess = self.waiting.len().saturating_sub(most);
-        self.waiting.drain(..excess);
+        for bundle in &mut self.bundles {
+            if self.waiting as usize <= most {
+                break;
+            }
+            while bundle.members > 0 && self.waiting as usize > most {
+                bundle.members -= 1 << bundle.members.ilog2();
+                self.waiting -= 1;
+            }
+        }
+    }
+
+    fn places(&self) -> impl Iterator<Item = usize> {
+        self.bundles.iter().flat_map(|bundle| bundle.places())
     }
 
     /// Everything that waits, in no order that matters.
     pub fn iter(&self) -> impl Iterator<Item = &M> {
-        self.waiting.iter().map(|piece| &piece.news)
+        self.places().map(|place| &self.pieces[place])
     }
 
     /// Roughly how many bytes they take.
     pub fn size(&self) -> usize {
-        self.waiting.len() * size_of::<Piece<M>>()
+        size_of_val(&*self.pieces) + size_of_val(&*self.topics) + size_of_val(&*self.bundles)
     }
 
     /// Pieces waiting.
     pub fn len(&self) -> usize {
-        self.waiting.len()
+        self.waiting as usize
     }
 
     /// Whether nothing waits.
     pub fn is_empty(&self) -> bool {
-        self.waiting.is_empty()
+        self.waiting == 0
     }
 }
 
@@ -196,8 +279,8 @@ mod tests {
     struct Note(usize, &'static str, u32);
 
     impl News for Note {
-        fn replaces(&self, older: &Self) -> bool {
-            self.0 == older.0
+        fn topic(&self) -> Option<u16> {
+            Some(self.0 as u16)
         }
         fn bytes(&self) -> u32 {
             self.2
@@ -266,6 +349,41 @@ mod tests {
 
     proptest! {
         #[test]
+        fn packets_are_those_of_a_list_that_is_sorted_each_time(
+            steps in prop::collection::vec((0u8..20, 0usize..300, 1u32..4), 1..800),
+            limit in 1u32..6,
+        ) {
+            let (mut queue, mut list) = (BroadcastQueue::default(), Vec::<(u32, usize, Note)>::new());
+            for (age, (what, number, length)) in steps.into_iter().enumerate() {
+                list.sort_by_key(|(sent, age, note)| (*sent, !note.2, !age));
+                match what {
+                    0 => {
+                        queue.prune(number + 100);
+                        list.truncate(number + 100);
+                    }
+                    1..4 => {
+                        let (mut left, mut packet) = (number as u32, Vec::new());
+                        list.retain_mut(|(sent, _, note)| {
+                            if let Some(rest) = left.checked_sub(note.2 + 2) {
+                                (left, *sent) = (rest, *sent + 1);
+                                packet.push(*note);
+                            }
+                            *sent < limit
+                        });
+                        prop_assert_eq!(take(&mut queue, number as u32, 2, limit), packet);
+                    }
+                    _ => {
+                        let note = Note(number, "", 10 * length);
+                        queue.push(note);
+                        list.retain(|(.., older)| older.0 != number);
+                        list.push((0, age, note));
+                    }
+                }
+                prop_assert_eq!((queue.len(), queue.iter().count()), (list.len(), list.len()));
+            }
+        }
+
+        #[test]
         fn everything_is_sent_exactly_as_often_as_allowed(sizes in prop::collection::vec(1u32..40, 1..20), limit in 1u32..6) {
             let mut queue = BroadcastQueue::default();
             for (subject, bytes) in sizes.iter().enumerate() {
@@ -276,7 +394,6 @@ mod tests {
                 let packet = take(&mut queue, 50, 2, limit);
                 let bytes: u32 = packet.iter().map(|note| note.2 + 2).sum();
                 prop_assert!((1..=50).contains(&bytes));
-                prop_assert!(queue.waiting.is_sorted_by_key(|piece| std::cmp::Reverse(piece.rank())));
                 packet.into_iter().for_each(|note| sent[note.0] += 1);
             }
             prop_assert!(sent.iter().all(|&times| times == limit));

@@ -13,7 +13,12 @@ use std::hint::select_unpredictable;
 pub struct Deck {
     key: u64,
     drawn: u32,
+    /// The next few cards, the very next last, and how many: a hand costs little more than one card, whose rounds wait for each other.
+    hand: [u32; HAND],
+    held: u32,
 }
+
+const HAND: usize = 4;
 
 /// Rounds per bit of the deck's size, and for every deck: with these, orders are uniform as far as our tests see.
 const ROUNDS_PER_BIT: u32 = 2;
@@ -22,22 +27,27 @@ const ROUNDS: u32 = 8;
 impl Deck {
     /// A deck in the order that `key`, 64 random bits, names.
     pub const fn new(key: u64) -> Self {
-        Self { key, drawn: 0 }
+        Self { key, drawn: 0, hand: [0; HAND], held: 0 }
     }
 
-    /// The next of `cards`; nothing when all have been drawn.
+    /// The next of `cards`, which are always as many; nothing when all have been drawn.
     #[inline]
     pub fn draw(&mut self, cards: u32) -> Option<u32> {
         if self.drawn >= cards {
             return None;
         }
+        if self.held == 0 {
+            self.deal(cards);
+        }
         self.drawn += 1;
-        Some(self.card(self.drawn - 1, cards))
+        self.held -= 1;
+        Some(self.hand[self.held as usize])
     }
 
     /// Leaves out the next few.
     pub const fn skip(&mut self, cards: u32) {
         self.drawn += cards;
+        self.held = 0;
     }
 
     /// How many have been drawn, and the key: for digests.
@@ -45,20 +55,22 @@ impl Deck {
         (self.key, self.drawn)
     }
 
-    /// The card at one place.
-    fn card(self, place: u32, cards: u32) -> u32 {
+    /// Takes the next cards into the hand.
+    fn deal(&mut self, cards: u32) {
         let rounds = ROUNDS_PER_BIT * (u32::BITS - cards.leading_zeros()) + ROUNDS;
-        let mut card = place;
+        let mut hand = std::array::from_fn(|place| (self.drawn + (HAND - 1 - place) as u32).min(cards - 1));
         for round in 0..rounds {
             let key = mix(self.key ^ u64::from(round));
-            let sum = scale(key >> 32, cards) + cards - card;
-            // Less `cards` where it is so many: there, a number below zero is a large one.
-            let partner = sum.min(sum.wrapping_sub(cards));
-            // The top bit of a product hangs on all bits of both.
-            let coin = (key ^ u64::from(card.max(partner))).wrapping_mul(COIN) >> 63;
-            card = select_unpredictable(coin == 1, partner, card);
+            hand = hand.map(|card: u32| {
+                let sum = scale(key >> 32, cards) + cards - card;
+                // Less `cards` where it is so many: there, a number below zero is a large one.
+                let partner = sum.min(sum.wrapping_sub(cards));
+                // The top bit of a product hangs on all bits of both.
+                let coin = (key ^ u64::from(card.max(partner))).wrapping_mul(COIN) >> 63;
+                select_unpredictable(coin == 1, partner, card)
+            });
         }
-        card
+        (self.hand, self.held) = (hand, HAND as u32);
     }
 }
 

@@ -16,6 +16,7 @@ use super::snug::{give_back, make_room};
 use crate::dice::{ln, log10};
 use crate::names::NodeId;
 use crate::time::{Duration, Instant};
+use std::cell::Cell;
 
 /// The shortest wait in a cluster of `nodes`: memberlist `util.go: suspicionTimeout`, which cuts the logarithm to three
 /// decimals. `multiplier` is SuspicionMult: 4 in a LAN, 6 in a WAN, 3 locally (`config.go`).
@@ -49,7 +50,7 @@ fn shortened(agreed: f64, min: Duration, max: Duration) -> Duration {
 }
 
 /// How long suspicions last; the same for all of a cluster.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Terms {
     multiplier: u32,
     max_multiplier: u32,
@@ -58,6 +59,9 @@ pub struct Terms {
     /// What so many accusers beyond the first bring about, of as many as the multiplier asks for. Kept, for there are millions of
     /// accusations.
     agreed: [f64; MOST_ACCUSERS + 1],
+    /// And the waits that come of it, for the size of cluster that was asked about last.
+    nodes: Cell<Option<u32>>,
+    waits: [Cell<Duration>; MOST_ACCUSERS + 1],
 }
 
 impl Terms {
@@ -65,7 +69,15 @@ impl Terms {
     /// in shortest ones. If accusers do not count (Lifeguard), the wait is always the shortest.
     pub fn new(multiplier: u32, max_multiplier: u32, probe_interval: Duration, accusers_count: bool) -> Self {
         let agreed = std::array::from_fn(|accusers| agreement(accusers as u32, multiplier.saturating_sub(2)));
-        Self { multiplier, max_multiplier, probe_interval, accusers_count, agreed }
+        Self {
+            multiplier,
+            max_multiplier,
+            probe_interval,
+            accusers_count,
+            agreed,
+            nodes: Cell::default(),
+            waits: Default::default(),
+        }
     }
 
     /// Accusers beyond the first that are waited for, in a cluster of `nodes`.
@@ -75,15 +87,19 @@ impl Terms {
 
     /// The wait after `accusers` beyond the first, in a cluster of `nodes`.
     pub fn wait(&self, accusers: u32, nodes: u32) -> Duration {
-        self.waits(nodes)(accusers)
+        if self.nodes.replace(Some(nodes)) != Some(nodes) {
+            self.reckon(nodes);
+        }
+        self.waits[(accusers as usize).min(MOST_ACCUSERS)].get()
     }
 
-    /// The same for any number of accusers in a cluster of `nodes`.
-    fn waits(&self, nodes: u32) -> impl Fn(u32) -> Duration {
+    #[cold]
+    fn reckon(&self, nodes: u32) {
         let min = shortest(self.multiplier, nodes, self.probe_interval);
         let max = min * u64::from(self.max_multiplier);
-        let agreed = if self.expected(nodes) == 0 { [1.0; MOST_ACCUSERS + 1] } else { self.agreed };
-        move |accusers| shortened(agreed[(accusers as usize).min(MOST_ACCUSERS)], min, max)
+        for (wait, agreed) in self.waits.iter().zip(self.agreed) {
+            wait.set(shortened(if self.expected(nodes) == 0 { 1.0 } else { agreed }, min, max));
+        }
     }
 }
 
@@ -130,7 +146,7 @@ impl Suspicion {
             return Accusation::Known;
         }
         let before = self.confirmations();
-        let wait = terms.waits(nodes);
+        let wait = |accusers| terms.wait(accusers, nodes);
         self.set_deadline(self.deadline() - wait(before) + wait(before + 1));
         if before + 1 >= terms.expected(nodes) {
             return Accusation::Convinces;

@@ -87,6 +87,25 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
     }
 
+    /// For which of up to 32 things `test` holds, given what `observer` believes of its subject: a bit each, the first the lowest. Nothing
+    /// hangs on a single answer, so all beliefs are fetched from memory side by side.
+    #[inline(always)]
+    pub fn which<U>(
+        &self,
+        observer: NodeId,
+        things: impl DoubleEndedIterator<Item = (NodeId, U)>,
+        test: impl Fn(T, U) -> bool,
+    ) -> u32 {
+        let add = |bits: u32, belief, thing| bits << 1 | u32::from(test(belief, thing));
+        if self.apart[observer.index()].is_some() {
+            return things.rfold(0, |bits, (subject, thing)| add(bits, self.get(observer, subject), thing));
+        }
+        things.rfold(0, |bits, (subject, thing)| {
+            let (row, settled) = (self.rows[subject.index()].as_ref(), &self.baseline[subject.index()]);
+            add(bits, *row.map_or(settled, |row| &row.cells[observer.index()]), thing)
+        })
+    }
+
     /// Lets `observer` believe `belief` of `subject`.
     #[inline]
     pub fn set(&mut self, observer: NodeId, subject: NodeId, belief: T) {
@@ -128,7 +147,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
     pub fn all(&self, observer: NodeId) -> Box<[T]> {
         match &self.apart[observer.index()] {
             Some(own) if !own.is_empty() => own.clone(),
-            _ => (0..self.baseline.len()).map(|subject| self.get(observer, NodeId::at(subject))).collect(),
+            _ => (0..self.baseline.len()).map(NodeId::at).map(self.seen_by(observer)).collect(),
         }
     }
 

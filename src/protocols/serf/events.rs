@@ -25,8 +25,8 @@ pub struct Event {
 
 impl News for Event {
     /// Serf's broadcasts never replace each other (`broadcast.go: Invalidates`).
-    fn replaces(&self, _: &Self) -> bool {
-        false
+    fn topic(&self) -> Option<u16> {
+        None
     }
 
     fn bytes(&self) -> u32 {

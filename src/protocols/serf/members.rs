@@ -103,8 +103,8 @@ pub enum Kind {
 
 impl News for Intent {
     /// Serf's broadcasts never replace each other (`broadcast.go: Invalidates`).
-    fn replaces(&self, _: &Self) -> bool {
-        false
+    fn topic(&self) -> Option<u16> {
+        None
     }
 
     /// `messages.go: messageJoin, messageLeave`, in MessagePack, for a name of twelve characters.

@@ -33,9 +33,9 @@ impl Swim {
     }
 
     /// Whom to gossip to: also those that died a short while ago, so that they can refute.
-    fn choose_listeners(&self, node: &mut Node, ctx: &mut Ctx<'_>) -> Chosen {
+    fn choose_listeners(&self, node: &Node, ctx: &mut Ctx<'_>) -> Chosen {
         let recent = self.config.gossip_to_the_dead;
-        let graves = std::mem::take(&mut node.graves);
+        let graves = &node.graves;
         let is_fresh =
             |ctx: &Ctx<'_>, subject| graves.iter().any(|grave| grave.is_of(subject) && grave.age(ctx.steady) <= recent);
         let listens = |ctx: &Ctx<'_>, target| match standing(ctx, target).state() {
@@ -43,9 +43,7 @@ impl Swim {
             Some(State::Dead) => is_fresh(ctx, target),
             _ => false,
         };
-        let chosen = self.choose(node, ctx, self.config.gossip_nodes, listens);
-        node.graves = graves;
-        chosen
+        self.choose(node, ctx, self.config.gossip_nodes, listens)
     }
 
     /// Up to `count` distinct members that fit, at random. As memberlist does, a small cluster is searched through, a large
@@ -99,21 +97,26 @@ impl Swim {
     }
 
     /// Fills a datagram with news of members first, then with users' broadcasts: under churn these starve.
+    #[inline(always)]
     pub(super) fn pack(&self, node: &mut Node, ctx: &mut Ctx<'_>, body: Body) -> Message {
-        let own = body.bytes(0);
-        let mut packet = Message { body, facts: Vec::new(), told: Vec::new(), bytes: own };
-        if node.facts.is_empty() && node.broadcasts.is_empty() {
-            return packet;
+        let mut packet = Message { bytes: body.bytes(0), body, facts: Vec::new(), told: Vec::new() };
+        if !node.facts.is_empty() || !node.broadcasts.is_empty() {
+            self.fill(node, ctx, &mut packet);
         }
+        packet
+    }
+
+    #[inline(never)]
+    fn fill(&self, node: &mut Node, ctx: &mut Ctx<'_>, packet: &mut Message) {
         let limit = retransmit_limit(self.config.retransmit_mult, node.members);
-        let budget = self.config.packet_bytes - own - COMPOUND;
-        packet.facts.reserve_exact(node.facts.len().min((budget / LEAST) as usize));
-        let left = node.facts.take(budget, COMPOUND, limit, |fact| packet.facts.push(fact));
+        let budget = self.config.packet_bytes - packet.bytes - COMPOUND;
+        let mut facts = Vec::with_capacity(node.facts.len().min((budget / LEAST) as usize));
+        let left = node.facts.take(budget, COMPOUND, limit, |fact| facts.push(fact));
+        packet.facts = facts;
         let spreading = node.broadcasts.len();
         let left = node.broadcasts.take(left, COMPOUND, limit, |broadcast| packet.told.push(broadcast.update));
         (node.broadcasts.len()..spreading).for_each(|_| ctx.note(Note::Spreading(false)));
         packet.bytes += budget - left + if budget == left { 0 } else { COMPOUND };
-        packet
     }
 
     /// A user's broadcast, from here.

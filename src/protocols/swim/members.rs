@@ -15,7 +15,6 @@ use crate::kit::snug::{give_back, make_room};
 use crate::kit::suspicion::{Accusation, Suspicion};
 use crate::protocol::{NodeId, Note};
 use crate::time::{Duration, Instant};
-use smallvec::SmallVec;
 
 /// By how much a timer may ring before its time on a clock that drifts.
 const ROUNDING: Duration = Duration::from_millis(1);
@@ -58,11 +57,14 @@ impl Swim {
     /// News of members, of which most is old.
     #[inline]
     pub(super) fn learn_all(&self, node: &mut Node, ctx: &mut Ctx<'_>, facts: &[Fact]) {
-        let news: SmallVec<[Fact; 16]> = {
-            let held = ctx.commons.seen_by(ctx.me);
-            facts.iter().filter(|fact| held(fact.subject()).yields_to(fact.standing())).copied().collect()
-        };
-        news.into_iter().for_each(|fact| self.learn(node, ctx, fact));
+        for facts in facts.chunks(u32::BITS as usize) {
+            let told = facts.iter().map(|fact| (fact.subject(), fact.standing()));
+            let mut news = ctx.commons.which(ctx.me, told, Standing::may_yield_to);
+            while news > 0 {
+                self.learn(node, ctx, facts[news.trailing_zeros() as usize]);
+                news &= news - 1;
+            }
+        }
     }
 
     /// News of a member.

@@ -180,8 +180,8 @@ impl Fact {
 
 impl News for Fact {
     #[inline]
-    fn replaces(&self, older: &Self) -> bool {
-        self.subject == older.subject
+    fn topic(&self) -> Option<u16> {
+        Some(self.subject)
     }
     #[inline]
     fn bytes(&self) -> u32 {
@@ -202,8 +202,8 @@ pub struct Broadcast {
 pub const EVENT: u32 = 31;
 
 impl News for Broadcast {
-    fn replaces(&self, older: &Self) -> bool {
-        self.update.subject == older.update.subject
+    fn topic(&self) -> Option<u16> {
+        Some(self.update.subject.number() as u16)
     }
     fn bytes(&self) -> u32 {
         self.bytes

@@ -88,6 +88,13 @@ impl Standing {
         }
     }
 
+    /// True wherever [`yields_to`](Self::yields_to) is, and seldom else; a single comparison, since codes are in the order of precedence.
+    #[inline]
+    pub fn may_yield_to(self, news: Self) -> bool {
+        let confirms = news.code % (1 << STATE_BITS) == State::Suspect as u16;
+        news.code + u16::from(confirms) > self.code
+    }
+
     /// The state, of one who is known.
     #[inline]
     pub fn state(self) -> Option<State> {
@@ -160,6 +167,19 @@ impl From<Standing> for u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_quick_look_misses_no_news() {
+        let each = |states: &'static [State]| {
+            [1, 2, 3, MOST].into_iter().flat_map(|number| states.iter().map(move |state| Standing::new(*state, number)))
+        };
+        let held = each(&[State::Alive, State::Suspect, State::Condemned, State::Dead, State::Left]);
+        for held in held.chain([Standing::UNKNOWN]) {
+            for news in each(&[State::Alive, State::Suspect, State::Dead, State::Left]) {
+                assert!(held.may_yield_to(news) || !held.yields_to(news), "{held:?} {news:?}");
+            }
+        }
+    }
 
     #[test]
     fn the_table_of_precedence() {

@@ -29,11 +29,10 @@ impl Swim {
 
     /// Takes over what another believes. Whom it takes for dead is only suspected here, which gives the accused a chance.
     pub(super) fn merge(&self, node: &mut Node, ctx: &mut Ctx<'_>, theirs: &[Standing]) {
-        for (subject, theirs) in theirs.iter().enumerate() {
-            let subject = NodeId::at(subject);
-            if *theirs == standing(ctx, subject) && theirs.is_alive() {
-                continue;
-            }
+        let held = ctx.commons.all(ctx.me);
+        let is_agreed = |subject: &usize| theirs[*subject] == held[*subject] && held[*subject].is_alive();
+        for subject in (0..theirs.len()).filter(|subject| !is_agreed(subject)) {
+            let (subject, theirs) = (NodeId::at(subject), theirs[subject]);
             let incarnation = theirs.incarnation();
             let fact = match theirs.state() {
                 None => continue,
