@@ -423,7 +423,8 @@ impl<P: Protocol> Engine for Run<P> {
     }
 
     fn detection(&self) -> DetectionView {
-        minds::detection(&self.present().tally().detection, self.present().observer().accusations())
+        let run = self.present();
+        minds::detection(&run.tally().detection, run.observer().accusations(), run.shards())
     }
 
     fn series(&self) -> Vec<(String, Cow<'_, [f64]>)> {

@@ -3,6 +3,7 @@
 use crate::belief::{Belief, Census, Countdown};
 use crate::observe::accusations::{Accusations, Case};
 use crate::observe::detection::{Crash, Detection};
+use crate::observe::shards::Shards;
 use crate::protocol::{Alarm, NodeId};
 use crate::time::{Duration, Instant};
 use serde::Serialize;
@@ -76,6 +77,8 @@ pub struct DetectionView {
     pub accused: usize,
     /// The latest cases, the newest first.
     pub cases: Vec<CaseView>,
+    /// What the crashes have left of the shards, where there are any.
+    pub shards: Option<Shards>,
 }
 
 /// One crash; delays are in microseconds, and missing while they last.
@@ -164,11 +167,12 @@ fn is_mistaken(belief: Belief, is_up: bool) -> bool {
 }
 
 /// How crashes were found out, and who was wrongly suspected.
-pub fn detection(detection: &Detection, accusations: &Accusations) -> DetectionView {
+pub fn detection(detection: &Detection, accusations: &Accusations, shards: Option<Shards>) -> DetectionView {
     let crashes = detection.crashes();
     let mut cases: Vec<_> = accusations.cases().iter().collect();
     cases.sort_by_key(|(node, case)| (std::cmp::Reverse(case.at), **node));
     DetectionView {
+        shards,
         crashed: crashes.len(),
         crashes: crashes[crashes.len().saturating_sub(LISTED)..].iter().map(crash_view).collect(),
         false_suspicions: detection.false_suspicions as f64,

@@ -10,6 +10,7 @@ pub mod frame;
 pub mod outage;
 pub mod recorder;
 pub mod series;
+pub mod shards;
 pub mod staleness;
 pub mod tally;
 

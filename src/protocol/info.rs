@@ -104,11 +104,13 @@ pub struct Ring {
     pub label: &'static str,
     /// How many there are, counted from 0.
     pub places: f64,
+    /// Whether one node answers for each part, and those with a copy only once they have taken over.
+    pub has_shards: bool,
 }
 
 impl Ring {
     /// One of 2^64 places, of which each node has some.
-    pub const TOKENS: Self = Self { label: "tokens", places: 18_446_744_073_709_551_616.0 };
+    pub const TOKENS: Self = Self { label: "tokens", places: 18_446_744_073_709_551_616.0, has_shards: false };
 }
 
 /// A part of a [`Ring`], from its first place to its last. It may go past the end, and on from the start.

@@ -6,6 +6,7 @@ use super::letters::Letter;
 use super::{Host, Simulation, interval};
 use crate::belief::{Census, Countdown};
 use crate::fingerprint::Fingerprint;
+use crate::observe::shards::Shards;
 use crate::observe::{Observer, Tally};
 use crate::protocol::{Alarm, Belief, Knowledge, NodeId, Protocol, Range, Update};
 use crate::settings::Settings;
@@ -229,6 +230,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// The parts of the protocol's ring that a node has, and whether it answers for each.
     pub fn ranges(&self, node: NodeId) -> Vec<(Range, bool)> {
         self.protocol.ranges(node, &self.nodes[node.index()].state, &self.commons)
+    }
+
+    /// How its shards stand, if the protocol has any.
+    pub fn shards(&self) -> Option<Shards> {
+        self.protocol.ring().filter(|ring| ring.has_shards)?;
+        Some(Shards::of(&mut self.ids().map(|node| (self.is_up(node), self.ranges(node)))))
     }
 
     /// To whom a node passes news on, at once or only if asked.

@@ -330,6 +330,14 @@ export interface Detection {
   accused: number;
   /** The newest first. */
   cases: Case[];
+  shards: Shards | null;
+}
+
+/** Where a copy must take over: how many parts of the ring there are, for how many nobody answers, and of how many of those no copy lives. */
+export interface Shards {
+  all: number;
+  orphaned: number;
+  lost: number;
 }
 
 /** Columns of equal length, one row per sample. */

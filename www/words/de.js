@@ -239,6 +239,8 @@ export default {
     takesOver: (/** @type {number} */ node, /** @type {number} */ from, /** @type {string} */ part, /** @type {number} */ votes, /** @type {number} */ of) => `Knoten ${node} übernimmt ${part && `${part} `}von Knoten ${from}, mit ${votes} von ${of} Stimmen.`,
     answers: (/** @type {number} */ node) => `Knoten ${node} hat den Schlüssel und antwortet dem Client.`,
     sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `Knoten ${node} schickt den Client zu Knoten ${owner}, der den Schlüssel hat.`,
+    orphaned: (/** @type {number} */ parts, /** @type {number} */ all, /** @type {number} */ lost) => `${count(parts)} von ${count(all)} Shards ${parts > 1 ? 'haben' : 'hat'} keinen Master${lost > 0 ? `, ${count(lost)} davon auch keine Replik.` : '. Wann übernehmen Repliken?'}`,
+    lost: (/** @type {number} */ parts, /** @type {number} */ all) => `${count(parts)} von ${count(all)} Shards ${parts > 1 ? 'bleiben' : 'bleibt'} weg: Master und Repliken sind tot.`,
     tooFew: (/** @type {number} */ left, /** @type {number} */ of) => `Von ${spelled(of)} Mastern ${left > 1 ? `sind noch ${spelled(left)}` : left === 1 ? 'ist noch einer' : 'ist keiner mehr'} da, und niemand kann übernehmen.`,
     refuse: (/** @type {string} */ part, /** @type {number} */ parts) => `Alle weisen ihre Clients ab: Für ${part}${parts > 1 ? ' und andere' : ''} ist niemand da.`,
   },

@@ -261,6 +261,8 @@ export default {
     takesOver: (/** @type {number} */ node, /** @type {number} */ from, /** @type {string} */ part, /** @type {number} */ votes, /** @type {number} */ of) => `Node ${node} takes over ${part && `${part} `}from node ${from}, by ${votes} ${votes === 1 ? 'vote' : 'votes'} of ${of}.`,
     answers: (/** @type {number} */ node) => `Node ${node} has the key, and answers the client.`,
     sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `Node ${node} sends the client to node ${owner}, which has the key.`,
+    orphaned: (/** @type {number} */ parts, /** @type {number} */ all, /** @type {number} */ lost) => `${count(parts)} of ${count(all)} shards ${parts > 1 ? 'have' : 'has'} no master${lost > 0 ? `, and ${count(lost)} of them no replica either.` : '. When do replicas take over?'}`,
+    lost: (/** @type {number} */ parts, /** @type {number} */ all) => `${count(parts)} of ${count(all)} shards ${parts > 1 ? 'stay' : 'stays'} down: master and replicas are all dead.`,
     tooFew: (/** @type {number} */ left, /** @type {number} */ of) => `${upper(spelled(left))} ${left > 1 ? 'masters' : 'master'} of ${spelled(of)} ${left > 1 ? 'are' : 'is'} left, and nobody can take over.`,
     refuse: (/** @type {string} */ part, /** @type {number} */ parts) => `All refuse their clients: nobody answers for ${part}${parts > 1 ? ' and others' : ''}.`,
   },

@@ -241,6 +241,8 @@ export default {
     takesOver: (/** @type {number} */ node, /** @type {number} */ from, /** @type {string} */ part, /** @type {number} */ votes, /** @type {number} */ of) => `El nodo ${node} releva al ${from}${part && ` en ${part}`}, con ${votes} de ${of} votos.`,
     answers: (/** @type {number} */ node) => `El nodo ${node} tiene la clave y responde al cliente.`,
     sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `El nodo ${node} manda al cliente al ${owner}, que tiene la clave.`,
+    orphaned: (/** @type {number} */ parts, /** @type {number} */ all, /** @type {number} */ lost) => `${count(parts)} de ${count(all)} shards no ${parts > 1 ? 'tienen' : 'tiene'} maestro${lost > 0 ? `; ${count(lost)} de ellos, tampoco réplica.` : '. ¿Cuándo llega el relevo?'}`,
+    lost: (/** @type {number} */ parts, /** @type {number} */ all) => `${count(parts)} de ${count(all)} shards no ${parts > 1 ? 'vuelven' : 'vuelve'}: maestro y réplicas han caído.`,
     tooFew: (/** @type {number} */ left, /** @type {number} */ of) => `${left > 1 ? `Quedan ${spelled(left)}` : left === 1 ? 'Queda uno' : 'No queda ninguno'} de ${spelled(of)} maestros, y nadie puede tomar el relevo.`,
     refuse: (/** @type {string} */ part, /** @type {number} */ parts) => `Todos rechazan a sus clientes: nadie responde por ${part}${parts > 1 ? ' y otras' : ''}.`,
   },

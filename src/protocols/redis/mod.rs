@@ -348,7 +348,7 @@ impl Protocol for Redis {
     }
 
     fn ring(&self) -> Option<Ring> {
-        Some(Ring { label: "slots", places: f64::from(slots::SLOTS) })
+        Some(Ring { label: "slots", places: f64::from(slots::SLOTS), has_shards: true })
     }
 
     fn ranges(&self, _: NodeId, node: &Node, _: &Commons) -> Vec<(Range, bool)> {

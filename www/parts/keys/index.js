@@ -16,6 +16,8 @@ import { drawTraces } from './traces.js';
 export default (app) => {
   /** @type {readonly Case[]} */
   let cases = [];
+  /** @type {import('../../engine/types.js').Shards | null} */
+  let shards = null;
   const ring = () => app.protocol?.ring ?? null;
   /** @returns {Told} */
   const told = () => ({ ring: ring(), lines: app.journal.lines, cases });
@@ -47,8 +49,9 @@ export default (app) => {
       above: [mark(drawVotes), mark(drawSearch), mark(drawChronicle)],
     },
     async read() {
-      cases = ring() ? (await app.client.ask('detection')).cases.toReversed() : [];
+      const found = ring() && (await app.client.ask('detection'));
+      [cases, shards] = [found?.cases.toReversed() ?? [], found?.shards ?? null];
     },
-    sentence: () => keysStory(app),
+    sentence: () => keysStory(app, shards),
   };
 };
