@@ -33,8 +33,12 @@ pub struct Memory {
 }
 
 const SEEDS: u32 = 1_000;
+/// Events in a call.
+const WHOLE: u64 = u64::MAX;
+const SLICE: u64 = 2_048;
 
 /// Every workload of the targets. W3 is plain, so that bare runs sprint; `W3 general` is what other bare runs of its kind cost.
+/// These and `W3 recorded` go to their end in one call, where old news is only counted; `W3 played` is recorded in slices, as the page plays.
 pub const WORKLOADS: &[Workload] = &[
     rounds("W1 push", "message", 1_000, floor_push, |n, m| sprint("push", n, m)),
     rounds("W1 push", "message", 100_000, floor_push, |n, m| sprint("push", n, m)),
@@ -45,12 +49,13 @@ pub const WORKLOADS: &[Workload] = &[
     events("W3 bare", 10_000, Some(2.5), |n, m| sprint(TIMERS, n, m)),
     events("W3 bare", 100_000, Some(2.5), |n, m| sprint(TIMERS, n, m)),
     events("W3 bare", 1_000_000, Some(2.5), |n, m| sprint(TIMERS, n, m)),
-    events("W3 general", 10_000, None, timers::<Bare>),
-    events("W3 general", 100_000, None, timers::<Bare>),
-    events("W3 recorded", 10_000, Some(4.0), timers::<Recorder>),
-    events("W3 recorded", 100_000, Some(4.0), timers::<Recorder>),
-    members("W4 bare", 1_000, Some(10.0), swim::<Bare>),
-    members("W4 bare", 10_000, Some(10.0), swim::<Bare>),
+    events("W3 general", 10_000, None, timers::<Bare, WHOLE>),
+    events("W3 general", 100_000, None, timers::<Bare, WHOLE>),
+    events("W3 recorded", 10_000, Some(4.0), timers::<Recorder, WHOLE>),
+    events("W3 recorded", 100_000, Some(4.0), timers::<Recorder, WHOLE>),
+    events("W3 played", 10_000, None, timers::<Recorder, SLICE>),
+    members("W4 bare", 1_000, Some(5.0), swim::<Bare>),
+    members("W4 bare", 10_000, Some(5.0), swim::<Bare>),
     members("W4 recorded", 1_000, None, swim::<Recorder>),
     members("W4 recorded", 10_000, None, swim::<Recorder>),
     rounds("W5 1,000 seeds", "message", 1_000, floor_sweep, engine_sweep),
@@ -129,10 +134,10 @@ fn sprint(mode: &'static str, nodes: u32, memory: &mut Memory) -> Done {
     Done { units }
 }
 
-fn timers<O: Observer>(nodes: u32, memory: &mut Memory) -> Done {
+fn timers<O: Observer, const MOST: u64>(nodes: u32, memory: &mut Memory) -> Done {
     let setup = setup("rumor", nodes, memory.next() as u32, W3, "0s inject 1");
     let mut run = begin::<Rumor, O>(&setup);
-    run.advance(Instant::from_micros(SECONDS * 1_000_000), u64::MAX);
+    while run.advance(Instant::from_micros(SECONDS * 1_000_000), MOST) >= MOST {}
     Done { units: run.tally().events }
 }
 

@@ -84,7 +84,7 @@ impl Add<Duration> for Instant {
     #[inline]
     fn add(self, length: Duration) -> Self {
         let sum = self.0.checked_add(length.0);
-        Self(sum.unwrap_or_else(|| panic!("{self:?} + {length:?} is beyond the end of time")))
+        Self(sum.unwrap_or_else(move || panic!("{self:?} + {length:?} is beyond the end of time")))
     }
 }
 

@@ -1,8 +1,8 @@
-//! A protocol's faster way through plain runs is the general engine, number by number.
+//! The short cuts are the general engine, number by number: a protocol's own way through plain runs, and old news that does not travel.
 
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::lab::{Plan, Until, drive};
-use gossip_workshop::observe::{Bare, Tally};
+use gossip_workshop::observe::{Bare, Tally, frame::Frame, recorder::Recorder};
 use gossip_workshop::protocol::{Course, NodeId, Protocol};
 use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::registry::prepare;
@@ -112,4 +112,52 @@ fn what_is_not_plain_is_left_to_the_general_engine() {
             assert!(Rumor::sprint(&settings).is_none(), "{clock}: {name} {value}");
         }
     }
+}
+
+/// Plays a run in jumps, where old news is only counted, and in slices as the page does, where all messages travel.
+fn compare_jumps(nodes: u32, knobs: &[(&str, &str)], commands: &[&str], stops: &[u64]) {
+    let mut setup = setup(nodes, 5, 1, &[&[("fanout", "3")], knobs].concat());
+    setup.commands.extend(commands.iter().map(|command| command.to_string()));
+    let (settings, timed) = prepare::<Rumor>(&setup).expect("a run");
+    let mut jumping = Simulation::<Rumor, Recorder>::new(settings, timed).expect("a run");
+    let mut sliced = jumping.clone();
+    let shown = |run: &Simulation<Rumor, Recorder>| {
+        let log: Vec<_> = run.observer().log(0).1.collect();
+        format!("{:?}", (run.digest(), run.in_flight(), Frame::new(run, Instant::ZERO), run.observer().series(), log))
+    };
+    for until in stops.iter().map(|millis| Instant::from_micros(1_000 * millis)) {
+        jumping.advance(until, u64::MAX);
+        while sliced.advance(until, 500) >= 500 {}
+        assert_eq!(jumping.tally(), sliced.tally(), "{knobs:?} {commands:?} at {until}");
+        assert!(shown(&jumping) == shown(&sliced), "{knobs:?} {commands:?} at {until}");
+        jumping.audit().expect("counts that add up");
+    }
+}
+
+#[test]
+fn a_jump_shows_all_that_playing_would_have() {
+    let knobs: [&[(&str, &str)]; 10] = [
+        &[("loss", "5%"), ("duplication", "10%")],
+        &[("latency", "0ms"), ("checksum", "off")],
+        &[("latency", "exp(700ms)"), ("clock", "poisson")],
+        &[("mode", "pull")],
+        &[("mode", "push-pull"), ("anti-entropy", "on")],
+        &[("stop", "sends"), ("k", "12")],
+        &[("stop", "counter")],
+        &[("stop", "heard")],
+        &[("limit", "2")],
+        &[("clock", "rounds")],
+    ];
+    let commands: [&[&str]; 4] = [
+        &["5.3s inject 7", "5.4s inject 1", "8.2s set stop heard"],
+        &["5.3s kill 1-60", "6.5s restart all empty", "6.6s inject 1", "7s isolate 1-90"],
+        &["4.5s rolling 1-100 10 330ms 200ms"],
+        &["5.5s corrupt 1-3", "9.1s freeze 4", "10.5s thaw 4"],
+    ];
+    for (knobs, commands) in knobs.iter().flat_map(|knobs| commands.map(|commands| (knobs, commands))) {
+        compare_jumps(150, knobs, commands, &[4_000, 7_777, 12_000]);
+    }
+    // Each arrival is a line of the log; and more are on their way than are kept to be drawn.
+    compare_jumps(20, &[], &[], &[9_000]);
+    compare_jumps(8_000, &[("fanout", "16"), ("latency", "100ms..900ms")], &[], &[7_000]);
 }

@@ -40,8 +40,11 @@ impl Accusations {
 
     /// A node changes its belief of `subject`; true if that opens a case.
     pub fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> bool {
-        let open = self.cases.get_mut(&subject).filter(|case| case.closed.is_none());
         let found_out = source == NodeId::NOBODY && matches!(belief, Belief::Suspect | Belief::Dead);
+        if !found_out && belief != Belief::Alive {
+            return false;
+        }
+        let open = self.cases.get_mut(&subject).filter(|case| case.closed.is_none());
         let condemned = (belief == Belief::Dead).then_some((node, at));
         match open {
             Some(case) if belief == Belief::Alive => case.closed = Some(at),

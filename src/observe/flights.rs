@@ -3,6 +3,7 @@
 use super::{Effectiveness, Fate};
 use crate::names::NodeId;
 use crate::time::Instant;
+use std::collections::BTreeMap;
 
 /// Messages kept, on their way or just ended.
 const FLIGHTS: usize = 1 << 16;
@@ -49,7 +50,7 @@ impl Marks {
 impl Flight {
     /// Notes its end.
     #[inline(always)]
-    pub fn end(&mut self, fate: Fate, effect: Effectiveness) {
+    fn end(&mut self, fate: Fate, effect: Effectiveness) {
         self.fate = fate;
         let mark = |thing, mark| if effect.has(thing) { mark } else { 0 };
         self.marks.0 |= ENDED | mark(Effectiveness::USEFUL, USEFUL) | mark(Effectiveness::REDUNDANT, REDUNDANT);
@@ -83,6 +84,8 @@ pub struct Flights {
     ring: Vec<Flight>,
     /// How many there have been, modulo 2^32.
     count: u32,
+    /// By number, those that had to make room before their end: they are not shown, but still counted when they arrive.
+    ousted: BTreeMap<u32, Flight>,
 }
 
 impl Flights {
@@ -90,19 +93,45 @@ impl Flights {
     #[inline(always)]
     pub fn push(&mut self, flight: Flight) -> u32 {
         let number = self.count;
-        match self.ring.get_mut(number as usize % FLIGHTS) {
-            Some(place) => *place = flight,
-            None => self.ring.push(flight),
+        if self.ring.get(number as usize % FLIGHTS).is_none_or(|old| !old.has_ended() && old.fate == Fate::Arrives) {
+            self.make_room();
         }
+        self.ring[number as usize % FLIGHTS] = flight;
         self.count = number.wrapping_add(1);
         number
     }
 
-    /// The message of this number, unless it has been replaced.
+    /// Frees the next place, or adds it. Apart from what goes there, which would else be put together elsewhere and copied.
+    #[cold]
+    fn make_room(&mut self) {
+        if let Some(old) = self.ring.get(self.count as usize % FLIGHTS) {
+            self.ousted.insert(self.count.wrapping_sub(FLIGHTS as u32), *old);
+            return;
+        }
+        let (at, node, marks) = (Instant::ZERO, NodeId::NOBODY, Marks(ENDED));
+        self.ring.push(Flight {
+            sent: at,
+            arrives: at,
+            from: node,
+            to: node,
+            bytes: 0,
+            kind: 0,
+            fate: Fate::Lost,
+            marks,
+        });
+    }
+
+    /// Notes the end of the message of this number; the answer is its sender, its size, its kind, and whether it tells the watched update.
     #[inline(always)]
-    pub fn get_mut(&mut self, number: u32) -> Option<&mut Flight> {
-        let is_kept = self.count.wrapping_sub(number) <= FLIGHTS as u32;
-        self.ring.get_mut(number as usize % FLIGHTS).filter(|_| is_kept)
+    pub fn end(&mut self, number: u32, fate: Fate, effect: Effectiveness) -> Option<(NodeId, u32, u8, bool)> {
+        let about = |flight: &Flight| (flight.from, flight.bytes, flight.kind, flight.carries());
+        if self.count.wrapping_sub(number) > FLIGHTS as u32 {
+            std::hint::cold_path();
+            return self.ousted.remove(&number).as_ref().map(about);
+        }
+        let flight = self.ring.get_mut(number as usize % FLIGHTS)?;
+        flight.end(fate, effect);
+        Some(about(flight))
     }
 
     /// What lies where the message of this number lay.
@@ -113,7 +142,7 @@ impl Flights {
 
     /// Roughly how many bytes a copy takes.
     pub fn size(&self) -> usize {
-        self.ring.len() * size_of::<Flight>()
+        (self.ring.len() + self.ousted.len()) * size_of::<Flight>()
     }
 
     /// Those that are kept, in the order they were sent.
@@ -133,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn the_oldest_makes_room_and_is_not_found_any_more() {
+    fn the_oldest_makes_room_and_is_kept_apart_until_it_ends() {
         let flight = |bytes| {
             let (node, at) = (NodeId::new(1), Instant::ZERO);
             let marks = Marks::leaving(false);
@@ -141,8 +170,8 @@ mod tests {
         };
         let mut flights = Flights::default();
         let numbers: Vec<u32> = (0..FLIGHTS as u32 + 2).map(|n| flights.push(flight(n))).collect();
-        assert_eq!(flights.get_mut(numbers[1]).map(|flight| flight.bytes), None);
-        assert_eq!(flights.get_mut(numbers[2]).map(|flight| flight.bytes), Some(2));
+        let mut end = |n: usize| flights.end(numbers[n], Fate::Arrives, Effectiveness::default()).map(|about| about.1);
+        assert_eq!([end(1), end(1), end(2)], [Some(1), None, Some(2)]);
         let order: Vec<u32> = flights.iter().map(|flight| flight.bytes).collect();
         assert!(order.is_sorted() && order.len() == FLIGHTS);
     }

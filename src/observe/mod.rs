@@ -76,6 +76,12 @@ pub trait Observer: Clone + 'static {
     fn sent(&mut self, flight: &Flight) -> u32;
     /// A message that was to arrive has come to its end.
     fn ended(&mut self, flight: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness);
+    /// Whether it is all the same to this observer if it is told now of a message's end that lies ahead, at `at`.
+    #[inline]
+    fn may_hear_early(&self, at: Instant) -> bool {
+        let _ = at;
+        false
+    }
     /// A node has something new.
     fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means);
     /// A node now believes something else of another; `source` said so.
@@ -121,6 +127,10 @@ impl Observer for Bare {
     }
     #[inline]
     fn ended(&mut self, _: u32, _: Instant, _: NodeId, _: Fate, _: Effectiveness) {}
+    #[inline]
+    fn may_hear_early(&self, _: Instant) -> bool {
+        true
+    }
     #[inline]
     fn learned(&mut self, _: Instant, _: NodeId, _: Update, _: u32, _: NodeId, _: Means) {}
     #[inline]

@@ -14,6 +14,8 @@ const STORIES: usize = 8;
 const LINES: usize = 1 << 13;
 /// Up to this many nodes, each arrival is a line in the log.
 const CHATTY: u32 = 120;
+/// Among more, so many in a row are told of who find out the same about a node.
+const FINDERS: u8 = 3;
 
 /// Records a run for the page.
 #[derive(Clone, Debug)]
@@ -39,6 +41,8 @@ pub struct Recorder {
     log: VecDeque<Line>,
     lines: u64,
     accusations: Accusations,
+    /// By subject, as far as there are any: what was found out about it last, and by how many in a row.
+    findings: Vec<(Belief, u8)>,
 }
 
 /// How one update reached each node.
@@ -139,6 +143,7 @@ impl Recorder {
             + self.flights.size()
             + self.log.len() * size_of::<Line>()
             + self.loads.len() * (size_of::<Load>() + size_of::<u32>())
+            + size_of_val(&*self.findings)
             + self.series.size()
             + self.accusations.size()
     }
@@ -150,13 +155,12 @@ impl Recorder {
         }
     }
 
-    /// What will not arrive is told when it is sent: nothing happens to it afterwards.
-    #[cold]
-    fn note_failed(&mut self, flight: &Flight) {
-        let Flight { sent, from, to, kind, fate, .. } = *flight;
-        if self.nodes <= CHATTY {
-            self.note(sent, to, from, Event::Message(kind, fate, Effectiveness::default()));
-        }
+    /// One more has found this out by itself.
+    fn is_among_first(&mut self, subject: NodeId, belief: Belief) -> bool {
+        self.findings.resize(self.nodes as usize, Default::default());
+        let (found, finders) = &mut self.findings[subject.index()];
+        (*found, *finders) = (belief, if *found == belief { finders.saturating_add(1) } else { 1 });
+        *finders <= FINDERS
     }
 
     fn note(&mut self, at: Instant, node: NodeId, peer: NodeId, event: Event) {
@@ -221,6 +225,7 @@ impl Observer for Recorder {
             log: VecDeque::new(),
             lines: 0,
             accusations: Accusations::default(),
+            findings: Vec::new(),
         }
     }
 
@@ -233,18 +238,17 @@ impl Observer for Recorder {
             self.kinds.resize(kind + 1, 0);
         }
         self.kinds[kind] += 1;
-        if flight.fate != Fate::Arrives {
-            self.note_failed(flight);
+        // What will not arrive is told when it is sent: nothing happens to it afterwards.
+        if flight.fate != Fate::Arrives && self.nodes <= CHATTY {
+            let event = Event::Message(flight.kind, flight.fate, Effectiveness::default());
+            self.note(flight.sent, flight.to, flight.from, event);
         }
         self.flights.push(*flight)
     }
 
     #[inline(always)]
     fn ended(&mut self, number: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness) {
-        let Some(flight) = self.flights.get_mut(number) else { return };
-        let Flight { from, bytes, kind, .. } = *flight;
-        let carries = flight.carries();
-        flight.end(fate, effect);
+        let Some((from, bytes, kind, carries)) = self.flights.end(number, fate, effect) else { return };
         if fate == Fate::Arrives {
             let load = &mut self.loads[to.index()];
             load.messages += 1;
@@ -257,6 +261,12 @@ impl Observer for Recorder {
         if self.nodes <= CHATTY {
             self.note(at, to, from, Event::Message(kind, fate, effect));
         }
+    }
+
+    /// Sums do not mind the order; samples and the lines of the log do.
+    #[inline(always)]
+    fn may_hear_early(&self, at: Instant) -> bool {
+        at <= self.next_sample && self.nodes > CHATTY
     }
 
     fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means) {
@@ -286,8 +296,8 @@ impl Observer for Recorder {
     fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {
         if self.accusations.believed(at, node, subject, belief, source) {
             self.note(at, node, subject, Event::Accused(belief));
-        } else if self.nodes <= CHATTY || source == NodeId::NOBODY {
-            // In a large cluster, who found out itself is the story; who heard of it would drown it.
+        } else if self.nodes <= CHATTY || source == NodeId::NOBODY && self.is_among_first(subject, belief) {
+            // In a large cluster, who found out first is the story; the others would drown it.
             self.note(at, node, subject, Event::Believed(belief, source));
         }
     }
@@ -303,9 +313,9 @@ impl Observer for Recorder {
 
     #[inline(always)]
     fn look(&self, node: NodeId, flight: Option<u32>) -> u32 {
-        let flight = flight.and_then(|number| self.flights.look(number));
+        let Some(flight) = flight.and_then(|number| self.flights.look(number)) else { return self.sent[node.index()] };
         let times = self.stories.back().map_or(0, |story| u32::from(story.times[node.index()]));
-        times ^ self.loads[node.index()].messages ^ self.sent[node.index()] ^ flight.map_or(0, |flight| flight.bytes)
+        times ^ self.loads[node.index()].messages ^ flight.bytes
     }
 
     #[inline]
@@ -395,6 +405,17 @@ mod tests {
         recorder.clock(second(3), &Tally::new(3), || 0);
         recorder.clock(second(4), &Tally::new(3), || 0);
         assert_eq!(recorder.series.deepest_inbox, [0.0, 5.0, 4.0, 0.0]);
+    }
+
+    #[test]
+    fn of_hundreds_who_find_out_the_same_the_log_names_the_first() {
+        let mut recorder = Recorder::new(500, Duration::from_secs(1));
+        for belief in [Belief::Suspect, Belief::Dead] {
+            for finder in (2..=500).map(NodeId::new) {
+                recorder.believed(Instant::ZERO, finder, NodeId::new(1), belief, NodeId::NOBODY);
+            }
+        }
+        assert_eq!(recorder.log(0).1.map(|line| line.node.number()).collect::<Vec<_>>(), [2, 3, 4, 5, 2, 3, 4]);
     }
 
     #[test]

@@ -205,21 +205,16 @@ impl<P: Protocol> Context<'_, P> {
 
     /// Up to `count` distinct neighbours, uniformly: all of them if there are no more. `count` is at most
     /// [`MAX_PEERS`].
+    #[inline(always)]
     pub fn choose(&mut self, count: u32) -> Peers {
         let degree = self.topology.degree(self.me);
         let mut peers = Peers { chosen: [NodeId::NOBODY; MAX_PEERS], count: 0 };
-        if count >= degree {
-            for position in 0..degree.min(MAX_PEERS as u32) {
-                peers.chosen[peers.count] = self.topology.neighbour(self.me, position);
+        while peers.count < count.min(degree).min(MAX_PEERS as u32) as usize {
+            let position = if count >= degree { peers.count as u32 } else { self.dice.below(degree) };
+            let peer = self.topology.neighbour(self.me, position);
+            if !peers.contains(&peer) {
+                peers.chosen[peers.count] = peer;
                 peers.count += 1;
-            }
-        } else {
-            while peers.count < count as usize {
-                let peer = self.topology.neighbour(self.me, self.dice.below(degree));
-                if !peers.contains(&peer) {
-                    peers.chosen[peers.count] = peer;
-                    peers.count += 1;
-                }
             }
         }
         peers

@@ -165,6 +165,13 @@ pub trait Protocol: Clone + Sized + 'static {
         false
     }
 
+    /// Whether all that this message does to a node that knows every update is [`Context::knew_it`]; the world may then spare itself the
+    /// handler. Only where no node ever writes, forgets or stops without an order.
+    fn merely_tells(&self, message: &Self::Message) -> bool {
+        let _ = message;
+        false
+    }
+
     /// How a node stands to `update` or something newer about the same.
     fn knowledge(&self, node: &Self::Node, update: Update) -> Knowledge {
         let _ = (node, update);
@@ -344,6 +351,8 @@ impl Wire {
         if self.stream {
             let segments = self.payload.div_ceil(MTU - IP - TCP);
             self.payload + (IP + TCP) * if segments == 0 { 1 } else { segments }
+        } else if self.payload + UDP + IP <= MTU {
+            self.payload + UDP + IP
         } else {
             self.payload + UDP + IP * (self.payload + UDP).div_ceil(MTU - IP)
         }

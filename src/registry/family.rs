@@ -213,6 +213,13 @@ macro_rules! family {
                 }
             }
 
+            fn merely_tells(&self, message: &Message) -> bool {
+                match (self, message) {
+                    $((Self::$name(protocol), Message::$name(message)) => protocol.merely_tells(message),)*
+                    _ => strange(),
+                }
+            }
+
             fn knowledge(&self, node: &Node, update: Update) -> Knowledge {
                 match (self, node) {
                     $((Self::$name(protocol), Node::$name(node)) => protocol.knowledge(node, update),)*

@@ -12,7 +12,7 @@ use crate::time::{Duration, Instant};
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline(never)]
     pub(super) fn ring(&mut self, node: NodeId, life: u16, timer: P::Timer) {
-        let body = self.nodes[node.index()].body;
+        let body = &self.nodes[node.index()].body;
         if !body.up || body.life != life {
             return;
         }
@@ -44,6 +44,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let effect = self.handle(to, Cause::Other, |protocol, state, ctx, letters| {
             protocol.message(state, ctx, from, &letters.look(place).message);
         });
+        if self.protocol.merely_tells(&self.letters.look(place).message) {
+            self.note_sated(to);
+        }
         self.letters.discard(place);
         self.tally.told(effect);
         let is_refused = effect.has(Effectiveness::REFUSED);

@@ -8,10 +8,13 @@ use crate::dice::Dice;
 use crate::observe::flights::Marks;
 use crate::observe::{Effectiveness, Fate, Flight, Observer, Occasion};
 use crate::protocol::{Context, Effect, Knowledge, Means, NodeId, Note, Protocol, Update, Wire};
-use crate::time::Duration;
+use crate::time::{Duration, Instant};
 
 /// A protocol's answer to something that happens seldom.
 type Handler<'h, P> = dyn Fn(&P, &mut <P as Protocol>::Node, &mut Context<'_, P>) + 'h;
+
+/// When a message arrives, and its letter without it; nothing if it needs none.
+type Departure = Option<(Instant, Letter<()>)>;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// [`handle`](Self::handle) for what happens seldom: one copy of the code, called, instead of one at each place.
@@ -60,17 +63,25 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     fn apply(&mut self, node: NodeId, cause: Cause, effectiveness: &mut Effectiveness) {
         let mut effects = std::mem::take(&mut self.effects);
         let mut end = None;
-        for (position, effect) in effects.drain(..).enumerate() {
+        for (position, effect) in effects.iter_mut().enumerate() {
             match effect {
-                Effect::Send(to, message) => self.send(node, to, message),
-                Effect::Timer(after, timer) => self.set_timer(node, after, timer),
-                Effect::Tick(every, timer) => self.tick(node, cause, position as u64, every, timer),
+                // A message is looked at where it lies, and moved only if it becomes a letter.
+                Effect::Send(to, message) => {
+                    if let Some((arrives, envelope)) = self.send(node, *to, message)
+                        && let Effect::Send(_, message) = std::mem::replace(effect, Effect::Quit)
+                    {
+                        self.post(arrives, envelope, message);
+                    }
+                }
+                Effect::Timer(after, timer) => self.set_timer(node, *after, *timer),
+                Effect::Tick(every, timer) => self.tick(node, cause, position as u64, *every, *timer),
                 Effect::Note(note) => self.take_note(node, note, effectiveness),
                 Effect::Quit => end = Some(Occasion::Left),
-                Effect::Fault(why) => end = Some(Occasion::Failed(why)),
-                Effect::Say(answer) => self.observer.befell(self.now, node, Occasion::Said(answer)),
+                Effect::Fault(why) => end = Some(Occasion::Failed(why.clone())),
+                Effect::Say(answer) => self.observer.befell(self.now, node, Occasion::Said(answer.clone())),
             }
         }
+        effects.clear();
         self.effects = effects;
         if let Some(occasion) = end {
             self.stop(node, occasion);
@@ -102,15 +113,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     #[inline(always)]
-    pub(super) fn send(&mut self, from: NodeId, to: NodeId, mut message: P::Message) {
-        let wire = self.protocol.wire(&message);
+    fn send(&mut self, from: NodeId, to: NodeId, message: &mut P::Message) -> Departure {
+        let wire = self.protocol.wire(message);
         if !self.corrupting.is_empty() && wire.tells {
-            message = self.corrupt(from, message);
+            self.corrupt(from, message);
         }
         let mut dice = self.road_dice(from);
-        let bytes = wire.bytes();
         self.tally.sent += 1;
-        self.tally.bytes += u64::from(bytes);
+        self.tally.bytes += u64::from(wire.bytes());
         self.tally.telling += u64::from(wire.tells);
         self.tally.pings += u64::from(self.ping == Some(wire.kind));
         let verdict = match self.clock.period() {
@@ -120,9 +130,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if let Verdict::Arrives(_) = verdict
             && self.network.duplicates()
         {
-            self.double(from, to, wire, &message, &mut dice);
+            self.double(from, to, message, dice);
         }
-        self.post(from, to, wire, bytes, verdict, message);
+        self.depart(from, to, wire, verdict, message)
     }
 
     /// What becomes of a message that takes time.
@@ -137,14 +147,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Sends a message that arrives a second time, if the dice say so.
     #[inline(never)]
-    fn double(&mut self, from: NodeId, to: NodeId, wire: Wire, message: &P::Message, dice: &mut Dice) {
+    fn double(&mut self, from: NodeId, to: NodeId, message: &P::Message, mut dice: Dice) {
+        // Only the message itself was counted as sent, so only its refusal may be taken off again.
+        let wire = Wire { tells: false, ..self.protocol.wire(message) };
         if !wire.stream
             && self.clock.period().is_none()
-            && let Some(delay) = self.network.second_copy(from, to, dice)
+            && let Some(delay) = self.network.second_copy(from, to, &mut dice)
+            && let Some((arrives, envelope)) = self.depart(from, to, wire, Verdict::Arrives(delay), message)
         {
-            // Only the message itself was counted as sent, so only its refusal may be taken off again.
-            let copy = Wire { tells: false, ..wire };
-            self.post(from, to, copy, wire.bytes(), Verdict::Arrives(delay), message.clone());
+            self.post(arrives, envelope, message.clone());
         }
     }
 
@@ -159,23 +170,17 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Flips a bit in the first news of a node that has it coming. Without a checksum it arrives like that; with one, what
     /// arrives is what was sent, as far as anybody can tell: the flipped copy is thrown away and sent again.
     #[cold]
-    pub(super) fn corrupt(&mut self, from: NodeId, message: P::Message) -> P::Message {
-        let Some(place) = self.corrupting.iter().position(|node| *node == from) else { return message };
+    fn corrupt(&mut self, from: NodeId, message: &mut P::Message) {
+        let Some(place) = self.corrupting.iter().position(|node| *node == from) else { return };
         self.corrupting.swap_remove(place);
-        let unprotected = !self.settings.on("checksum");
-        self.protocol.corrupted(&message).filter(|_| unprotected).unwrap_or(message)
+        if let Some(flipped) = self.protocol.corrupted(message).filter(|_| !self.settings.on("checksum")) {
+            *message = flipped;
+        }
     }
 
+    /// Records that a message leaves, and counts it if that is all there is to it.
     #[inline(always)]
-    pub(super) fn post(
-        &mut self,
-        from: NodeId,
-        to: NodeId,
-        wire: Wire,
-        bytes: u32,
-        verdict: Verdict,
-        message: P::Message,
-    ) {
+    fn depart(&mut self, from: NodeId, to: NodeId, wire: Wire, verdict: Verdict, message: &P::Message) -> Departure {
         let (delay, fate) = match verdict {
             Verdict::Arrives(delay) => (delay, Fate::Arrives),
             Verdict::Lost(delay) => (delay, Fate::Lost),
@@ -184,22 +189,28 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         };
         let arrives = self.now + delay;
         let flight = if O::RECORDS {
-            let carries = self.observer.watched().is_some_and(|update| self.protocol.carries(&message, update));
-            let marks = Marks::leaving(carries);
+            let carries = self.observer.watched().is_some_and(|update| self.protocol.carries(message, update));
+            let (bytes, marks) = (wire.bytes(), Marks::leaving(carries));
             self.observer.sent(&Flight { sent: self.now, arrives, from, to, bytes, kind: wire.kind, fate, marks })
         } else {
             0
         };
         match fate {
-            Fate::Arrives => {
-                let place = self.letters.post(Letter { from, to, flight, tells: wire.tells, message });
-                match self.clock.period() {
-                    Some(_) => self.instant.push_back(place),
-                    None => self.queue.push(arrives, Happening::Arrival(place)),
-                }
-            }
+            Fate::Arrives if self.is_old_news(to, message, arrives) => self.count_old_news(flight, to, arrives),
+            Fate::Arrives => return Some((arrives, Letter { from, to, flight, tells: wire.tells, message: () })),
             Fate::Lost => self.tally.lost += 1,
             _ => self.tally.undeliverable += 1,
+        }
+        None
+    }
+
+    #[inline(always)]
+    fn post(&mut self, arrives: Instant, envelope: Letter<()>, message: P::Message) {
+        let Letter { from, to, flight, tells, .. } = envelope;
+        let place = self.letters.post(Letter { from, to, flight, tells, message });
+        match self.clock.period() {
+            Some(_) => self.instant.push_back(place),
+            None => self.queue.push(arrives, Happening::Arrival(place)),
         }
     }
 
@@ -211,9 +222,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.tally.born(update, self.now, knowing);
     }
 
-    #[inline]
-    pub(super) fn take_note(&mut self, node: NodeId, note: Note, effect: &mut Effectiveness) {
-        match note {
+    #[inline(never)]
+    pub(super) fn take_note(&mut self, node: NodeId, note: &Note, effect: &mut Effectiveness) {
+        match *note {
             Note::Learned { update, held, from, means } => {
                 if means == Means::Own {
                     self.born(node, update);

@@ -109,7 +109,9 @@ impl<P: Protocol> History<P> {
     pub fn advance(&mut self, until: Instant, most: u64) -> u64 {
         let mut events = 0;
         loop {
-            events += self.simulation.advance(until.min(self.due), most - events);
+            // Without a limit the run can take short cuts.
+            let left = if most == u64::MAX { most } else { most - events };
+            events += self.simulation.advance(until.min(self.due), left);
             if events >= most || self.simulation.now() < self.due || until <= self.due {
                 break;
             }

@@ -16,6 +16,7 @@ mod look;
 pub mod machine;
 pub mod network;
 mod obey;
+mod old_news;
 pub mod queue;
 pub mod scenario;
 mod selection;
@@ -34,6 +35,7 @@ use letters::Letters;
 use machine::Machines;
 use network::Network;
 pub use obey::{check, check_clock};
+use old_news::OldNews;
 use queue::Queue;
 use slab::Slab;
 use std::collections::{BTreeMap, VecDeque};
@@ -63,8 +65,8 @@ pub const KNOBS: &[Knob] = &[
     },
 ];
 
-/// The nodes of clusters below this size stay in a core's first cache.
-const FITS_IN_NEAR_CACHE: usize = 1_024;
+/// So many bytes of nodes stay in a core's first cache.
+const FITS_IN_NEAR_CACHE: usize = 48 << 10;
 /// What is recorded of clusters up to this size stays in its second.
 const FITS_IN_CACHE: usize = 16_384;
 
@@ -78,6 +80,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     queue: Queue<Happening<P::Timer>>,
     errands: Slab<Errand>,
     letters: Letters<P::Message>,
+    old_news: OldNews,
     nodes: Vec<Host<P::Node>>,
     commons: P::Commons,
     network: Network,
@@ -117,6 +120,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
 /// A node: what the world keeps of it, and what the protocol does. They lie together, so that an arrival touches one
 /// place in memory.
 #[derive(Clone)]
+#[repr(C)]
 struct Host<N> {
     body: Body,
     state: N,
@@ -204,6 +208,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             queue: Queue::default(),
             errands: Slab::new(),
             letters: Letters::default(),
+            old_news: OldNews::default(),
             nodes: nodes.iter().map(host).collect(),
             commons: P::Commons::default(),
             network: Network::new(&settings),
@@ -251,7 +256,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             if self.is_amid_round {
                 self.go_on_with_round();
             }
+            self.unwatched_until((most == u64::MAX && deadline != Instant::NEVER).then_some(deadline));
             while self.tally.events < last && self.next_event(deadline) {}
+            self.unwatched_until(None);
             if self.tally.events >= last {
                 break;
             }
@@ -296,14 +303,19 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let timed = self.commands[self.next_command].clone();
         self.next_command += 1;
         self.observer.commanded(self.now, timed.text().to_string());
+        self.old_news.forget();
         self.obey(&timed.command);
     }
 
     #[inline(always)]
     fn next_event(&mut self, until: Instant) -> bool {
         let Some((at, happening)) = self.queue.pop(until) else { return false };
+        let is_new_slot = self.queue.slot() != self.warmed;
+        if O::RECORDS && (is_new_slot || !self.observer.may_hear_early(at)) {
+            self.report_old_news();
+        }
         self.pass(at);
-        if self.queue.slot() != self.warmed {
+        if is_new_slot {
             self.warm();
         }
         match happening {
@@ -339,12 +351,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// instead of one after the other. Changes nothing.
     fn warm(&mut self) {
         self.warmed = self.queue.slot();
-        if self.nodes.len() < FITS_IN_NEAR_CACHE {
+        if size_of_val(&*self.nodes) < FITS_IN_NEAR_CACHE {
             return;
         }
         let is_far = self.nodes.len() > FITS_IN_CACHE;
         let look = |node: NodeId, flight| {
-            let sent = self.nodes[node.index()].body.sent;
+            // Its state lies between its own body and the next one.
+            let next = self.nodes.get(node.index() + 1).map_or(0, |next| next.body.dice.state());
+            let sent = (self.nodes[node.index()].body.dice.state() ^ next) as u32;
             if is_far { sent ^ self.observer.look(node, flight) } else { sent }
         };
         let touched = self.queue.upcoming().map(|happening| match happening {

@@ -105,8 +105,9 @@ const HOT: Heat = Heat { hot: true, count: 0, wanted: false, unwanted: false };
 /// Heat of an update that is not.
 const COLD: Heat = Heat { hot: false, ..HOT };
 
-/// What travels.
+/// What travels. Its tag is a whole word: after a single byte the rest would be copied in other pieces than it was written, which stalls.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[repr(u64)]
 pub enum Message<V = ()> {
     /// News.
     Push(Updates<V>),
@@ -291,7 +292,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     fn wire(&self, message: &Message<V>) -> Wire {
         let told = message.updates();
         let named = match message {
@@ -330,6 +331,13 @@ impl<V: Payload> Protocol for RumorOf<V> {
 
     fn carries(&self, message: &Message<V>, update: Update) -> bool {
         message.updates().iter().any(|told| told.update.covers(update))
+    }
+
+    #[inline(always)]
+    fn merely_tells(&self, message: &Message<V>) -> bool {
+        let counts = self.limit > 0 || self.listens() || matches!(self.stop, Stop::Heard(_));
+        // Where updates have contents, deletions are forgotten.
+        size_of::<V>() == 0 && !counts && matches!(message, Message::Push(_) | Message::Reply(_))
     }
 
     fn knowledge(&self, node: &Node<V>, update: Update) -> Knowledge {
