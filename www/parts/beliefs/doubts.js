@@ -8,6 +8,7 @@ import { disc, drawCross, ring, write } from '../../stage/marks/nodes.js';
 /** @import { Frame } from '../../engine/types.js' */
 /** @import { Scene } from '../../stage/scene.js' */
 /** @import { Palette } from '../../stage/palette.js' */
+/** How much of all others believes what. @typedef {{ dead: number, suspect: number }} Shares */
 /** @typedef {CanvasRenderingContext2D} Context */
 
 /** From this radius on, in pixels, there is room for the time that is left, and for marks. */
@@ -15,31 +16,57 @@ const ROOM_FOR_ARC = 11;
 /** Distance from the middle to the ring and to the arc, in radii. */
 const RING = 1.13;
 const ARC = 1.25;
+/** Where more dots than this are doubted, rings would run into each other. Then each keeps to its own cell, and shows shares in so many steps. */
+const CROWD = 30;
+const STEPS = 16;
 const TOP = -Math.PI / 2;
 const ROUND = 2 * Math.PI;
 
 /** @param {Context} context @param {Scene} scene */
 export function drawDoubts(context, scene) {
-  const { frame, layout: { x, y, radius, count }, size, palette } = scene;
+  const { frame, layout: { x, y, radius, count, style }, size, palette } = scene;
   if (!frame.believes || frame.eyes) return;
+  const isCrowd = style === 'dots' && frame.dead.filter((dead, i) => dead + frame.suspect[i] > 0).length > CROWD;
   for (let i = 0; i < count; i += 1) {
     if (frame.suspect[i] + frame.dead[i] === 0 || x[i] < -radius || y[i] < -radius || x[i] > size.width + radius || y[i] > size.height + radius) continue;
-    drawRing(context, x[i], y[i], radius, frame, i, palette);
-    if (radius >= ROOM_FOR_ARC) drawMark(context, x[i], y[i], radius, frame, i, palette);
+    const whole = Math.max(1, others(frame, i));
+    const shares = { dead: frame.dead[i] / whole, suspect: frame.suspect[i] / whole };
+    if (isCrowd) stampRing(context, x[i], y[i], shares, scene);
+    else drawRing(context, x[i], y[i], Math.max(radius * RING, radius + 3.5), Math.max(2.5, radius * 0.085), shares, palette);
+    if (radius >= ROOM_FOR_ARC && !isCrowd) drawMark(context, x[i], y[i], radius, frame, i, palette);
   }
   if (radius >= ROOM_FOR_ARC) drawCountdowns(context, scene);
 }
 
-/** @param {Context} context @param {number} x @param {number} y @param {number} radius @param {Frame} frame @param {number} i @param {Palette} palette */
-function drawRing(context, x, y, radius, frame, i, palette) {
-  const whole = Math.max(1, others(frame, i));
-  const reach = Math.max(radius * RING, radius + 3.5);
-  const wide = Math.max(2.5, radius * 0.085);
-  const dead = TOP + (ROUND * frame.dead[i]) / whole;
-  const suspect = dead + (ROUND * frame.suspect[i]) / whole;
+/** The rings of a crowd by their shares, and what they were drawn for. @type {{ palette?: Palette, side?: number, rings: Map<number, HTMLCanvasElement> }} */
+let stamps = { rings: new Map() };
+
+/**
+ * Each ring of a crowd is drawn once and then copied: hundreds of dashed arcs take a browser without a graphics card several frames.
+ * @param {Context} context @param {number} x @param {number} y @param {Shares} shares @param {Scene} scene
+ */
+function stampRing(context, x, y, shares, { layout: { radius }, size: { ratio }, palette }) {
+  const side = Math.ceil(2 * radius * ratio) + 2;
+  if (stamps.palette !== palette || stamps.side !== side) stamps = { palette, side, rings: new Map() };
+  const [dead, suspect] = [Math.round(STEPS * shares.dead), Math.round(STEPS * shares.suspect)];
+  const key = dead * (STEPS + 1) + suspect;
+  let stamp = stamps.rings.get(key);
+  if (!stamp) {
+    stamps.rings.set(key, (stamp = Object.assign(document.createElement('canvas'), { width: side, height: side })));
+    const [own, half] = [/** @type {Context} */ (stamp.getContext('2d')), side / 2];
+    arc(own, half, half, 0.78 * half, 0, ROUND, 0.44 * half, palette.paper);
+    drawRing(own, half, half, 0.83 * half, 0.2 * half, { dead: dead / STEPS, suspect: suspect / STEPS }, palette);
+  }
+  context.drawImage(stamp, Math.round(x * ratio - side / 2) / ratio, Math.round(y * ratio - side / 2) / ratio, side / ratio, side / ratio);
+}
+
+/** @param {Context} context @param {number} x @param {number} y @param {number} reach @param {number} wide @param {Shares} shares @param {Palette} palette */
+function drawRing(context, x, y, reach, wide, shares, palette) {
+  const dead = TOP + ROUND * shares.dead;
+  const suspect = dead + ROUND * shares.suspect;
   arc(context, x, y, reach, TOP, TOP + ROUND, wide, palette.line);
-  if (frame.dead[i] > 0) arc(context, x, y, reach, TOP, dead, wide, palette.ink);
-  if (frame.suspect[i] === 0) return;
+  if (shares.dead > 0) arc(context, x, y, reach, TOP, dead, wide, palette.ink);
+  if (shares.suspect === 0) return;
   context.setLineDash([Math.max(3, wide * 0.9), Math.max(2.5, wide * 0.7)]);
   arc(context, x, y, reach, dead, suspect, wide, palette.ink);
   context.setLineDash([]);
