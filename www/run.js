@@ -281,7 +281,8 @@ export class Run {
   }
 
   async #follow() {
-    if (this.#pending === 0) this.#show(await this.#move('advance', this.clock, this.#tail()));
+    // An engine that lags behind goes on at once, not with the next picture.
+    for (let lags = true; lags && this.#pending === 0; lags = this.#amid && this.playing) this.#show(await this.#move('advance', this.clock, this.#tail()));
   }
 
   /**

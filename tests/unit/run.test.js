@@ -53,6 +53,20 @@ test('the engine is asked for moments that it can reach, and left alone once the
   assert.ok(asked[4] > 4.9 * 16.7 * 727);
 });
 
+test('an engine that lags behind is asked again at once, until it has caught up', async () => {
+  let now = 0;
+  const ask = async (/** @type {string} */ name, /** @type {number} */ until) => {
+    if (name === 'advance') now = Math.min(until, now + 3000);
+    return { frame: { now, nodes: 4 }, tables: [], amid: now < until };
+  };
+  const run = new Run(/** @type {any} */ ({ ask }));
+  await run.create(/** @type {any} */ ({}));
+  run.playing = true;
+  run.tick(16);
+  await new Promise(setImmediate);
+  assert.equal(run.frame.now, 16_000);
+});
+
 test('a round in which hundreds hear at once is played to its end, in as many requests as it takes', async () => {
   const { Workshop } = await loadEngine();
   const setup = { protocol: 'rumor', nodes: 500, seed: 1, topology: 'mesh', knobs: { clock: 'rounds', fanout: '3' }, commands: ['0s inject 1'] };

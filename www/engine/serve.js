@@ -10,8 +10,8 @@ import { BROKEN } from './problem.js';
 
 /** @import { Glue, Snapshot, WorkerApi, Workshop } from './types.js' */
 
-/** Wall time that one `advance` may take: half a frame at 60 Hz leaves room for the copy and the drawing. */
-const SLICE_MS = 8;
+/** Wall time that one `advance` may take: a frame and a half at 60 Hz. An engine that keeps up needs less; one that doesn't would else mostly wait for the page. */
+const SLICE_MS = 25;
 /** Above a dozen nodes their tables are not printed, so they need not be sent. */
 const PRINTED_TABLES = 12;
 
