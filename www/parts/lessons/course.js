@@ -1,4 +1,5 @@
 /** The course: all lessons, in groups, in order. A new lesson is its own file in `course/` and one word here. */
+import aThirdDies from './course/a-third-dies.js';
 import askAnyNode from './course/ask-any-node.js';
 import cassandra from './course/cassandra.js';
 import disease from './course/disease.js';
@@ -33,7 +34,7 @@ export const GROUPS = Object.freeze({
   speed: [whispers, textbook, pushPull, thousand, whatBuysSpeed, disease],
   use: [oneMaster, whoIsAlive, joinAndLeave, askAnyNode, repair, merge],
   wrong: [storm, oneWay, splitAndHeal, poisoned],
-  systems: [replicaTakesOver, lostItsCrown, twoMastersDie, cassandra, dynamo, riak, sameFailure],
+  systems: [replicaTakesOver, lostItsCrown, twoMastersDie, aThirdDies, cassandra, dynamo, riak, sameFailure],
 });
 
 /** @type {readonly import('./types.js').Lesson[]} */
