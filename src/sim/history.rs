@@ -136,6 +136,8 @@ impl<P: Protocol> History<P> {
         while look(&self.simulation) == before && unseen < MOST_UNSEEN {
             unseen += 1;
             if !self.simulation.happen(deadline) {
+                // The queue has looked that far: a checkpoint on the way would have it ahead of its time.
+                self.simulation.advance(deadline, u64::MAX);
                 self.advance(deadline, u64::MAX);
                 return false;
             }
@@ -162,6 +164,8 @@ impl<P: Protocol> History<P> {
         }
         let (simulation, now) = (&self.simulation, self.simulation.now());
         check(simulation.protocol(), simulation.settings(), &Timed::new(now, text)?.command)?;
+        // A step may stand amid an instant. What is left of it comes first, as it has in a checkpoint of this instant.
+        self.simulation.advance(now, u64::MAX);
         if now < self.seen {
             let commands = self.simulation.commands().to_vec();
             self.branches.push(Branch { commands, parted: now, seen: self.seen });
