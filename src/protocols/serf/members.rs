@@ -257,6 +257,7 @@ impl Serf {
         if status == Status::None || subject == ctx.me {
             return;
         }
+        ctx.commons.erased.insert(subject);
         node.known -= 1;
         node.leaving -= u32::from(status == Status::Leaving);
         node.gone.retain(|gone| gone.subject != subject);

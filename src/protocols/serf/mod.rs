@@ -54,6 +54,7 @@ use members::{Gone, Heard, Intent, Record, Status};
 use packets::Above;
 pub use packets::Packet;
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 /// The protocol with its settings.
 #[derive(Clone, Debug)]
@@ -95,6 +96,8 @@ pub struct Node {
 pub struct Commons {
     standings: Views<swim::Standing>,
     records: Views<Record>,
+    /// Whom anybody has ever taken off Serf's list. For the census alone: no handler reads it.
+    erased: BTreeSet<NodeId>,
 }
 
 /// What timers say.
@@ -311,7 +314,8 @@ impl Protocol for Serf {
         for (subject, (opinion, standing)) in opinions.iter_mut().zip(standings).enumerate() {
             let mut suspects = standing.of(Belief::Suspect);
             // Who has pruned a member from Serf's list still has it on memberlist's, and may suspect it there.
-            if suspects > 0 && standing.of(Belief::Alive) + suspects != opinion.of(Belief::Alive) {
+            let lists_differ = standing.of(Belief::Alive) + suspects != opinion.of(Belief::Alive);
+            if suspects > 0 && (lists_differ || commons.erased.contains(&NodeId::at(subject))) {
                 let believes = |observer| self.belief(commons, observer, NodeId::at(subject));
                 let observers = (0..standings.len()).map(NodeId::at);
                 suspects = observers.filter(|observer| believes(*observer) == Belief::Suspect).count() as u32;
