@@ -13,11 +13,16 @@
 use crate::dice::{Dice, Purpose, mix};
 use crate::names::NodeId;
 use smallvec::SmallVec;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Tokens in the order of their places; the last is followed by the first. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ring(Rc<[(u64, NodeId)]>);
+pub struct Ring {
+    tokens: Rc<[(u64, NodeId)]>,
+    /// How many nodes have any: whoever has met them all need not go on around.
+    owners: usize,
+}
 
 impl Ring {
     /// Each of so many nodes has so many tokens, at places that follow from the seed and its number.
@@ -31,43 +36,66 @@ impl Ring {
 
     /// Everybody on the way around from `place`, each once: first whose key it is, then who comes next.
     pub fn from(&self, place: u64) -> impl Iterator<Item = NodeId> + '_ {
-        let first = self.0.partition_point(|(token, _)| *token < place);
-        let (before, after) = self.0.split_at(first);
-        let mut met = SmallVec::<[NodeId; 8]>::new();
-        after.iter().chain(before).map(|(_, owner)| *owner).filter(move |owner| {
-            let is_new = !met.contains(owner);
-            met.extend(is_new.then_some(*owner));
-            is_new
-        })
+        let first = self.tokens.partition_point(|(token, _)| *token < place);
+        let (before, after) = self.tokens.split_at(first);
+        each_once(after.iter().chain(before).map(|(_, owner)| *owner)).take(self.owners)
     }
 
     /// The parts of the ring that are `node`'s if all have tokens who `count`: each from behind the token before to one of its own. A part may go
     /// past the end, and on from the start.
     pub fn parts<R: From<(u64, u64)>>(&self, node: NodeId, counts: impl Fn(NodeId) -> bool) -> Vec<R> {
-        let counted: Vec<_> = self.0.iter().filter(|(_, owner)| counts(*owner)).collect();
+        let counted: Vec<_> = self.tokens.iter().filter(|(_, owner)| counts(*owner)).collect();
         let before = counted.iter().skip(counted.len().saturating_sub(1)).chain(&counted);
         let own = before.zip(&counted).filter(|(_, (_, owner))| *owner == node);
         own.map(|((before, _), (token, _))| (before.wrapping_add(1), *token).into()).collect()
     }
 
+    /// Who has any key together with `node`, if each has so many `copies` among those who are `counted`: the next few on both sides of each of
+    /// its tokens.
+    pub fn fellows(&self, node: NodeId, copies: usize, counted: &[bool]) -> BTreeSet<NodeId> {
+        let owners: Vec<_> =
+            self.tokens.iter().map(|(_, owner)| *owner).filter(|owner| counted[owner.index()]).collect();
+        let others = counted.iter().filter(|counts| **counts).count().saturating_sub(1);
+        let mut fellows = BTreeSet::new();
+        for own in (0..owners.len()).filter(|place| owners[*place] == node) {
+            let around = owners[own..].iter().chain(&owners[..own]).copied().filter(|owner| *owner != node);
+            fellows.extend(each_once(around.clone()).take(copies - 1));
+            fellows.extend(each_once(around.rev()).take(copies - 1));
+            if fellows.len() == others {
+                break;
+            }
+        }
+        fellows
+    }
+
     /// All tokens, with whose they are.
     pub fn tokens(&self) -> &[(u64, NodeId)] {
-        &self.0
+        &self.tokens
     }
 
     /// The first token from `place` on. All places that share it are one range, which the same nodes have.
     pub fn token(&self, place: u64) -> u64 {
-        let first = self.0.partition_point(|(token, _)| *token < place);
-        self.0.get(first).or(self.0.first()).map_or(place, |(token, _)| *token)
+        let first = self.tokens.partition_point(|(token, _)| *token < place);
+        self.tokens.get(first).or(self.tokens.first()).map_or(place, |(token, _)| *token)
     }
 }
 
 impl FromIterator<(u64, NodeId)> for Ring {
     fn from_iter<I: IntoIterator<Item = (u64, NodeId)>>(tokens: I) -> Self {
         let mut tokens: Vec<_> = tokens.into_iter().collect();
+        let owners = tokens.iter().map(|(_, owner)| *owner).collect::<BTreeSet<_>>().len();
         tokens.sort_unstable();
-        Self(tokens.into())
+        Self { tokens: tokens.into(), owners }
     }
+}
+
+fn each_once(owners: impl Iterator<Item = NodeId>) -> impl Iterator<Item = NodeId> {
+    let mut met = SmallVec::<[NodeId; 8]>::new();
+    owners.filter(move |owner| {
+        let is_new = !met.contains(owner);
+        met.extend(is_new.then_some(*owner));
+        is_new
+    })
 }
 
 /// Where a key lies on the ring.
@@ -79,6 +107,17 @@ pub fn place(key: &str) -> u64 {
 mod tests {
     use super::*;
     use proptest::prelude::*;
+
+    #[test]
+    fn fellows_are_those_who_have_any_range_together() {
+        for seed in 0..200 {
+            let (ring, node, copies) = (Ring::random(seed, 12, 1 + seed % 3), NodeId::new(1), 1 + seed as usize % 5);
+            let counted: Vec<_> = (0..12).map(|other| mix(u64::from(seed) + 1) >> other & 1 == 1).collect();
+            let have = |token| ring.from(token).filter(|owner| counted[owner.index()]).take(copies).collect::<Vec<_>>();
+            let shared = ring.tokens.iter().map(|(token, _)| have(*token)).filter(|owners| owners.contains(&node));
+            assert_eq!(ring.fellows(node, copies, &counted), shared.flatten().filter(|other| *other != node).collect());
+        }
+    }
 
     #[test]
     fn a_key_belongs_to_the_first_token_from_its_place_on() {
@@ -100,7 +139,7 @@ mod tests {
             let mut sorted = all.clone();
             sorted.sort_unstable();
             prop_assert_eq!(sorted, (1..=nodes).map(NodeId::new).collect::<Vec<_>>());
-            let rest = ring.0.iter().copied().filter(|(_, owner)| owner.number() != gone).collect();
+            let rest = ring.tokens.iter().copied().filter(|(_, owner)| owner.number() != gone).collect();
             prop_assert_eq!(walk(rest), all.into_iter().filter(|node| node.number() != gone).collect::<Vec<_>>());
         }
     }

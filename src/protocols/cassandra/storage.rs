@@ -95,11 +95,17 @@ impl Storage {
     }
 }
 
+impl Node {
+    /// Whether another has its place on the ring, if those do whose status says so.
+    pub fn counts(&self, ctx: &Ctx<'_>, other: NodeId, counts: fn(Status) -> bool) -> bool {
+        self.digests[other.index()] == Digest::SAVED || counts(self.values_of(ctx, other).status)
+    }
+}
+
 impl Cassandra {
     /// The nodes that have the copies of what lies at this place of the ring, if those count whose status says so, as far as this node knows.
     pub fn owners(&self, node: &Node, ctx: &Ctx<'_>, place: u64, counts: fn(Status) -> bool) -> Vec<NodeId> {
-        let has_share =
-            |owner: &NodeId| node.digests[owner.index()] == Digest::SAVED || counts(node.values_of(ctx, *owner).status);
+        let has_share = |owner: &NodeId| node.counts(ctx, *owner, counts);
         self.config.ring.from(place).filter(has_share).take(self.config.copies as usize).collect()
     }
 

@@ -86,9 +86,9 @@ impl Cassandra {
 
     /// `nodetool repair`: compares what both are to have with everybody who shares a range with this node.
     pub fn repair(&self, node: &Node, ctx: &mut Ctx<'_>) {
-        let ranges = self.config.ring.tokens().iter();
-        let ranges = ranges.map(|(token, _)| self.owners(node, ctx, *token, Status::has_tokens));
-        let sharing: Vec<_> = ranges.filter(|owners| owners.contains(&ctx.me)).flatten().collect();
+        let counts = |other| node.counts(ctx, NodeId::at(other), Status::has_tokens);
+        let counted: Vec<_> = (0..node.digests.len()).map(counts).collect();
+        let sharing = self.config.ring.fellows(ctx.me, self.config.copies as usize, &counted);
         for other in node.live.iter().copied().filter(|other| sharing.contains(other)) {
             let hashes = node.storage.data.open(SHAPE, |key| self.both_have(node, ctx, other, key));
             ctx.send(other, Message::Compare(Rc::new(hashes)));
