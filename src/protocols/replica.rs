@@ -120,6 +120,10 @@ impl Replicas {
         (from, means): (NodeId, Means),
         purge: P::Timer,
     ) -> bool {
+        // Nearly all that is told is known, and a writer's newest version takes a look at each of its keys.
+        if replica.table.rival(told.update, self.keys).is_some_and(|row| row.update.covers(told.update)) {
+            return false;
+        }
         let held = replica.table.version(told.update.subject);
         let round = ctx.frozen_round.unwrap_or(0);
         let Some(replaced) = replica.table.take(told, self.keys, round, true) else { return false };
@@ -141,7 +145,7 @@ impl Replicas {
 
     /// Whether `update` was news at the start of this round, although it has come twice since.
     fn is_news(&self, replica: &Replica, update: Update, frozen_round: Option<u32>) -> bool {
-        let row = replica.table.rival(update, self.keys);
+        let row = frozen_round.and_then(|_| replica.table.rival(update, self.keys));
         row.is_some_and(|row| row.update == update && frozen_round == Some(row.round))
     }
 }

@@ -35,7 +35,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     #[inline(never)]
     pub(super) fn deliver(&mut self, place: u32) {
-        let Letter { from, to, flight, tells, .. } = *self.letters.look(place);
+        let Letter { from, to, flight, tells, weight, .. } = *self.letters.look(place);
+        self.weigh(weight);
         self.tally.events += 1;
         if !self.nodes[to.index()].body.up {
             return self.return_letter(place);

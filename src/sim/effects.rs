@@ -10,6 +10,9 @@ use crate::observe::{Effectiveness, Fate, Flight, Observer, Occasion};
 use crate::protocol::{Context, Effect, Knowledge, Means, NodeId, Note, Protocol, Update, Wire};
 use crate::time::{Duration, Instant};
 
+/// From so many bytes on, a message is as much work as an event for each kilobyte, to its sender and to its target: a whole table takes milliseconds.
+const HEAVY: u32 = 1 << 17;
+
 /// A protocol's answer to something that happens seldom.
 type Handler<'h, P> = dyn Fn(&P, &mut <P as Protocol>::Node, &mut Context<'_, P>) + 'h;
 
@@ -197,7 +200,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         };
         match fate {
             Fate::Arrives if self.is_old_news(to, message, arrives) => self.count_old_news(flight, to, arrives),
-            Fate::Arrives => return Some((arrives, Letter { from, to, flight, tells: wire.tells, message: () })),
+            Fate::Arrives => {
+                let weight = if wire.payload < HEAVY { 0 } else { (wire.payload >> 10).try_into().unwrap_or(u16::MAX) };
+                self.weigh(weight);
+                return Some((arrives, Letter { from, to, flight, tells: wire.tells, weight, message: () }));
+            }
             Fate::Lost => self.tally.lost += 1,
             _ => self.tally.undeliverable += 1,
         }
@@ -206,8 +213,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     #[inline(always)]
     fn post(&mut self, arrives: Instant, envelope: Letter<()>, message: P::Message) {
-        let Letter { from, to, flight, tells, .. } = envelope;
-        let place = self.letters.post(Letter { from, to, flight, tells, message });
+        let Letter { from, to, flight, tells, weight, .. } = envelope;
+        let place = self.letters.post(Letter { from, to, flight, tells, weight, message });
         match self.clock.period() {
             Some(_) => self.instant.push_back(place),
             None => self.queue.push(arrives, Happening::Arrival(place)),

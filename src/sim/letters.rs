@@ -14,6 +14,8 @@ pub struct Letter<M> {
     pub flight: u32,
     /// Whether it counts as a sent update.
     pub tells: bool,
+    /// For how many events more it counts in a call's limit.
+    pub weight: u16,
     /// What it says.
     pub message: M,
 }

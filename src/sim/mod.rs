@@ -93,8 +93,10 @@ pub struct Simulation<P: Protocol, O: Observer> {
     /// Those of the present round that are still to be taken, and whether it is under way.
     due: VecDeque<Turn<P::Timer>>,
     is_amid_round: bool,
-    /// With which event the present call ends, if it does so amid a round.
+    /// With which event the present call ends.
     last_event: u64,
+    /// For how many events heavy messages have counted so far.
+    weight: u64,
     /// The slot of the queue that [`warm`](Self::warm) has looked at.
     warmed: u64,
     /// Letters that arrive in this very instant, under a round clock.
@@ -118,7 +120,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
 }
 
 /// A node: what the world keeps of it, and what the protocol does. They lie together, so that an arrival touches one
-/// place in memory.
+/// place in memory; and in this order, which [`Simulation::warm`] relies on.
 #[derive(Clone)]
 #[repr(C)]
 struct Host<N> {
@@ -219,6 +221,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             due: VecDeque::new(),
             is_amid_round: false,
             last_event: u64::MAX,
+            weight: 0,
             warmed: u64::MAX,
             instant: VecDeque::new(),
             corrupting: Vec::new(),
@@ -244,22 +247,22 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Runs until nothing is left that is due by `until`, or about `most` events have happened; the answer is how many did. A
-    /// command counts as an event of every node, since it may touch each.
+    /// command counts as an event of every node, since it may touch each, and a heavy message as many.
     /// Afterwards [`now`](Self::now) is `until`, unless `most` was reached or the run stood later already.
+    /// Without a limit (`u64::MAX`) it takes the short cut of [`old_news`].
     pub fn advance(&mut self, until: Instant, most: u64) -> u64 {
         let start = self.happened();
         while self.happened() - start < most {
             let command = self.next_command_by(until);
             let deadline = command.unwrap_or(until);
-            let last = self.tally.events.saturating_add(most - (self.happened() - start));
-            self.last_event = last;
+            self.last_event = self.tally.events.saturating_add(most - (self.happened() - start));
             if self.is_amid_round {
                 self.go_on_with_round();
             }
             self.unwatched_until((most == u64::MAX && deadline != Instant::NEVER).then_some(deadline));
-            while self.tally.events < last && self.next_event(deadline) {}
+            while self.tally.events < self.last_event && self.next_event(deadline) {}
             self.unwatched_until(None);
-            if self.tally.events >= last {
+            if self.tally.events >= self.last_event {
                 break;
             }
             if command.is_none() {
@@ -273,9 +276,18 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.happened() - start
     }
 
-    /// Events so far, and commands, each as an event of every node.
+    /// Events so far, the weight of messages, and commands, each as an event of every node.
     fn happened(&self) -> u64 {
-        self.tally.events + self.next_command as u64 * u64::from(self.settings.nodes)
+        self.tally.events + self.weight + self.next_command as u64 * u64::from(self.settings.nodes)
+    }
+
+    /// Brings the end of the present call nearer.
+    #[inline(always)]
+    fn weigh(&mut self, weight: u16) {
+        if weight > 0 {
+            self.weight += u64::from(weight);
+            self.last_event = self.last_event.saturating_sub(u64::from(weight));
+        }
     }
 
     /// Lets the next event or command happen, if it is due by `until`.
