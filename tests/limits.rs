@@ -150,3 +150,48 @@ fn a_round_of_a_large_cluster_is_done_a_slice_at_a_time() {
     }
     assert_eq!(slices.digest(), run(4, text).digest());
 }
+
+#[test]
+fn a_command_between_two_of_the_same_instant_loses_neither() {
+    let mut run = run(5, "gossip 1; nodes 4; at 2s kill 1; at 2s kill 2");
+    run.seek(second(1));
+    run.step();
+    assert_eq!((run.now(), run.status().up), (second(2), 3));
+    run.command("kill 3").expect("node 3 runs");
+    run.advance(second(4), u64::MAX);
+    run.seek(Instant::from_micros(2_500_000));
+    assert_eq!((run.status().up, run.setup().commands.len()), (1, 3));
+}
+
+#[test]
+fn a_step_through_a_long_silence_can_be_rewound_and_acted_in() {
+    let text = "gossip 1; nodes 1; at 0s rolling 1 1 0s 10.6s";
+    let mut stepped = run(0, text);
+    assert!(!stepped.step(), "nothing is to be seen for ten rounds");
+    stepped.seek(second(3));
+    stepped.command("restart 1").expect("node 1 is down");
+    stepped.advance(second(5), u64::MAX);
+    assert_eq!(stepped.digest(), run(5, &format!("{text}; at 3s restart 1")).digest());
+}
+
+#[test]
+fn a_member_that_leaves_after_it_was_pruned_is_counted_right() {
+    let mut run = begin(
+        "gossip 4; protocol consul; nodes 2; seed 2533170518; at 16us force-leave random prune; \
+         at 32802us set suspicion-mult 2; at 32802us force-leave all; at 1s slow 1-2 10s; at 2s leave 2",
+    );
+    for tenth in 1..100 {
+        run.advance(Instant::from_micros(100_000 * tenth), u64::MAX);
+        run.audit().expect("counts that add up");
+    }
+}
+
+#[test]
+fn a_call_ends_after_a_few_messages_that_carry_whole_tables() {
+    let text = "gossip 1; protocol anti-entropy; nodes 11; set keys 1024; set preload on";
+    let mut sliced = begin(text);
+    assert!(sliced.advance(second(2), 2_048) >= 2_048, "it says that there is more");
+    assert!(sliced.status().delivered <= 1.0);
+    while sliced.advance(second(2), 2_048) >= 2_048 {}
+    assert_eq!(sliced.digest(), run(2, text).digest());
+}
