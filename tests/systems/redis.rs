@@ -6,7 +6,8 @@
 
 use gossip_workshop::lab::metrics::METRICS;
 use gossip_workshop::lab::{Plan, Until};
-use gossip_workshop::observe::{Effectiveness, Fate, Flight, Observer, Occasion, Tally};
+use gossip_workshop::observe::shards::Shards;
+use gossip_workshop::observe::{Bare, Effectiveness, Fate, Flight, Observer, Occasion, Tally};
 use gossip_workshop::protocol::{Belief, Means, NodeId, Protocol, Update};
 use gossip_workshop::protocols::redis::Redis;
 use gossip_workshop::registry::{self, prepare};
@@ -283,6 +284,39 @@ fn two_of_six_masters_can_be_replaced_at_once_and_half_of_them_never() {
             measure(&setup, 10, Some(50), ["suspect_first", "fail_first", "recovered"]);
         assert_eq!((suspected.len(), failed.len(), recovered.len()), (10, 0, 0), "there is no majority to say FAIL");
     }
+}
+
+/// Twelve real clusters of 30, measured when the engine stood as it does: five masters and the replicas of five others were killed.
+#[test]
+fn a_third_of_the_nodes_is_replaced_as_fast_as_in_real_clusters() {
+    let setup = setup(30, 1, &[("node-timeout", "2s")], &["12.37s kill 1-5,21-25"]);
+    let names = ["fail_first", "takeover", "recovered"];
+    let real = ["2.27 3.24 3.95 0.35", "2.90 3.88 4.91 0.40", "3.64 4.35 5.53 0.46"];
+    for ((name, found), real) in names.iter().zip(measure(&setup, 30, Some(30), names)).zip(real) {
+        compare(name, &found, 30, read(real));
+    }
+}
+
+/// Few nodes of so many hear from most masters in time, but who does finds out all the dead at once.
+#[test]
+fn a_third_of_2000_nodes_is_found_out_within_64_megabytes() {
+    let (settings, commands) = prepare::<Redis>(&setup(2_000, 1, &[], &["2s kill 1-333,1334-1666"])).expect("a run");
+    let mut run = Simulation::<Redis, Bare>::new(settings, commands).expect("prepared");
+    for second in 1..=35 {
+        run.advance(Instant::from_micros(second * 1_000_000), u64::MAX);
+        assert!(run.size() < 64_000_000, "{} bytes after {second} s", run.size());
+    }
+    assert!(run.tally().detection.all_noticed());
+    let shards = run.shards().expect("Redis has shards");
+    assert!(shards.orphaned < 333 / 2, "most win their first election: {shards:?}");
+}
+
+#[test]
+fn a_shard_is_lost_when_its_master_and_its_replica_are() {
+    let commands = ["0.5s move-slots 3 100-199", "1s kill 1,2,7", "20s restart 1,2"];
+    let setup = setup(12, 1, &[("node-timeout", "2s")], &commands);
+    let shards = |orphaned, lost| Some(Shards { all: 6, orphaned, lost });
+    assert_eq!([2, 19, 25].map(|seconds| run(&setup, seconds).0.shards()), [shards(2, 1), shards(1, 1), shards(0, 0)]);
 }
 
 /// Both replicas ask in the same epoch, the masters are divided, and the loser waits for four timeouts.

@@ -4,6 +4,7 @@ use super::claims::newer_owners;
 use super::knobs::Version;
 use super::message::{Header, Message};
 use super::{Ctx, Millis, Node, Redis, Timer, held, hold, slots};
+use crate::kit::snug::make_room;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::time::Duration;
 
@@ -160,6 +161,7 @@ impl Redis {
         }
         node.voted = node.epoch;
         node.ballots.retain(|(of, _)| *of != master);
+        make_room(&mut node.ballots);
         node.ballots.push((master, now));
         if node.links.state(from) == super::links::State::Up {
             ctx.send(from, Message::Vote(self.header(node, ctx)));

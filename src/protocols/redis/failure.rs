@@ -68,10 +68,10 @@ impl Redis {
     /// From now on these are taken for FAIL, because `source` has said so.
     pub fn fail(&self, node: &mut Node, ctx: &mut Ctx<'_>, subjects: &[NodeId], source: NodeId) {
         let (before, now) = (node.failed.len(), self.clock(ctx));
+        node.failed.reserve_exact(subjects.len());
         for subject in subjects.iter().copied() {
             if subject != ctx.me && node.knows(ctx, subject) && !flags(ctx).failed.contains(subject) {
                 judge(ctx, subject, Belief::Dead, source);
-                make_room(&mut node.failed);
                 node.failed.push((subject, now));
             }
         }

@@ -1,12 +1,11 @@
 //! Pings and pongs: what they say of their sender, and what of a few others.
 
 use super::joining::Handshake;
-use super::knobs::MOST_NODES;
 use super::links::State;
 use super::message::{Gossip, Greeting, Header, Message, Name, Rumor};
 use super::node_set::NodeSet;
 use super::peers::NEVER_DUE;
-use super::{Ctx, Node, Redis, Standing, flags, held, hold};
+use super::{Ctx, MOST_NODES, Node, Redis, Standing, flags, held, hold};
 use crate::protocol::{Belief, NodeId};
 use std::hint::select_unpredictable;
 use std::rc::Rc;

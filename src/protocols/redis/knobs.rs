@@ -1,7 +1,7 @@
 //! What can be set, by Redis' own names without their `cluster-`, and what follows from it.
 
 use super::slots::Slots;
-use super::{Millis, Standing};
+use super::{MOST_NODES, Millis, Standing};
 use crate::dice::{Dice, Purpose};
 use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::NodeId;
@@ -55,9 +55,6 @@ impl Version {
         }
     }
 }
-
-/// Every node has a connection to every other; Redis itself recommends no more than a thousand.
-pub const MOST_NODES: u32 = 2_000;
 
 impl Config {
     /// Reads the settings, and refuses what contradicts each other.

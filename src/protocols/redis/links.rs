@@ -12,6 +12,7 @@
 
 use super::Millis;
 use super::node_set::NodeSet;
+use crate::kit::snug::give_back;
 use crate::protocol::NodeId;
 
 /// How a connection stands.
@@ -140,6 +141,7 @@ impl Links {
     pub fn reopen(&mut self, now: Millis, turn: u32, timeout: Millis, ask: impl FnMut(NodeId)) {
         self.young.retain(|link| link.state != State::Up || now.saturating_sub(link.since) <= timeout);
         if self.young.is_empty() && self.missing.is_empty() {
+            self.young.shrink_to_fit();
             return;
         }
         let turns = self.refused.count().div_ceil(MOST_ASKED).max(1);
@@ -154,6 +156,7 @@ impl Links {
                 asked.insert(link.to());
             }
         }
+        give_back(&mut self.young);
         asked.iter().for_each(ask);
     }
 

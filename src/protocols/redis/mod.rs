@@ -74,6 +74,9 @@ use std::rc::Rc;
 /// to have happened later is taken for just now.
 pub type Millis = u32;
 
+/// Every node has a connection to every other; Redis itself recommends no more than a thousand.
+const MOST_NODES: u32 = 2_000;
+
 const FOUNDED: Millis = 10 * 86_400_000;
 
 /// The protocol with its settings.

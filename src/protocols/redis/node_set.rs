@@ -1,6 +1,6 @@
 //! Some of the nodes, a bit for each: every ping asks about hundreds.
 
-use super::knobs::MOST_NODES;
+use super::MOST_NODES;
 use crate::protocol::NodeId;
 use std::ops::{BitAnd, BitOr, Sub};
 
