@@ -195,3 +195,17 @@ fn a_call_ends_after_a_few_messages_that_carry_whole_tables() {
     while sliced.advance(second(2), 2_048) >= 2_048 {}
     assert_eq!(sliced.digest(), run(2, text).digest());
 }
+
+#[test]
+fn who_stops_while_it_reads_a_message_keeps_nothing_of_it_for_later() {
+    let text =
+        "gossip 4; protocol swim; nodes 9; seed 4197462917; set handling 3145us; at 18us leave all; at 2954us inject 1";
+    run(10, text).audit().expect("counts that add up");
+}
+
+#[test]
+fn a_writer_that_holds_a_flipped_version_counts_as_knowing_what_it_writes() {
+    let text = "gossip 1; protocol anti-entropy; nodes 6; seed 758322173; set checksum false; set keys 344; \
+                at 1s inject 1 pizza; at 5s corrupt 1; at 30s inject 5 sushi";
+    run(31, text).audit().expect("counts that add up");
+}

@@ -153,7 +153,7 @@ impl Tally {
         found.ok().map(|index| &self.updates[index])
     }
 
-    /// A node has written `update`. `knowing`: how many other running nodes seem to know it already, because they hold something
+    /// A node has written `update`. `knowing`: how many running nodes seem to know it already, because they hold something
     /// newer that nobody has written.
     pub fn born(&mut self, update: Update, at: Instant, knowing: u32) {
         self.order.push(update);

@@ -120,7 +120,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let takes_time = self.machines.as_ref().is_some_and(|machines| machines.takes_time(to));
         let aside = if takes_time { self.protocol.put_aside(&mut letter.message) } else { Vec::new() };
         self.deliver(place);
-        let Some(machines) = &mut self.machines else { return };
+        // The handler may have ended the process.
+        let Some(machines) = self.machines.as_mut().filter(|_| self.nodes[to.index()].body.up) else { return };
         for (urgency, piece) in aside {
             self.tally.overflowed += u64::from(!machines.put_aside(to, urgency, from, piece));
         }

@@ -222,11 +222,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     #[cold]
-    fn born(&mut self, writer: NodeId, update: Update) {
+    fn born(&mut self, writer: NodeId, update: Update, held: u32) {
         let seems_known = |node: &NodeId| self.is_up(*node) && self.knowledge(*node, update) != Knowledge::Susceptible;
         let others = || self.ids().filter(|node| *node != writer).filter(seems_known).count() as u32;
         let knowing = if self.tally.holds_unwritten { others() } else { 0 };
-        self.tally.born(update, self.now, knowing);
+        // Under another key the writer itself may hold what looks newer: then it has learned nothing that would count.
+        self.tally.born(update, self.now, knowing + u32::from(held >= update.version));
     }
 
     #[inline(never)]
@@ -234,7 +235,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         match *note {
             Note::Learned { update, held, from, means } => {
                 if means == Means::Own {
-                    self.born(node, update);
+                    self.born(node, update, held);
                 }
                 self.tally.learned(update, held, means == Means::Own, self.now);
                 self.observer.learned(self.now, node, update, held, from, means);
