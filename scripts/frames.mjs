@@ -2,7 +2,7 @@
 //
 //   npm run frames [seconds] [part...]      after `cargo xtask build`; $CHROMIUM may name the browser
 //
-// Parts are start, scenes, engine, members and memory; without any, all are measured.
+// Parts are start, scenes, engine, members, redis and memory; without any, all are measured.
 //
 // Beside each run stands an empty page, measured before and after on the same machine: where that one is late too, the
 // machine was busy, not the page. The processor time that a frame takes on each thread hardly depends on who else runs.
@@ -14,6 +14,7 @@ import { measureEngine } from './frames/engine.mjs';
 import { frameTimes, median, quantile, responseTime } from './frames/measure.mjs';
 import { measureMembers } from './frames/members.mjs';
 import { measureMemory } from './frames/memory.mjs';
+import { KILL_S, measureRedis } from './frames/redis.mjs';
 import { blank, openSpreading, startUp } from './frames/scenes.mjs';
 import { threadTimes } from './frames/threads.mjs';
 
@@ -40,7 +41,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const index = pathToFileURL(`${root}/index.html`).href;
 const browser = await chromium.launch(config.use?.launchOptions);
 /** @type {Record<string, () => Promise<void>>} */
-const PARTS = { start: reportStart, scenes: reportScenes, engine: reportEngine, members: reportMembers, memory: reportMemories };
+const PARTS = { start: reportStart, scenes: reportScenes, engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
 try {
   console.log(`Chromium ${browser.version()}, ${SCREEN.width} by ${SCREEN.height}, software drawing, ${SECONDS} s a scene`);
   const wanted = WORDS.filter((word) => word in PARTS);
@@ -106,6 +107,14 @@ async function reportMembers() {
   console.log(`\nSWIM in the browser: ${MEMBERS} members, 5 % killed after 20 of 60 s`);
   console.log(`  idle ${times(idle)}, from the kill on ${times(kill)} (budget: at least 1: ${kill >= 1 ? 'kept' : 'MISSED'}), in the slowest second ${times(slowest)}`);
   console.log(`  memory of the wasm: ${(bytes / 2 ** 20).toFixed(0)} MiB (budget ${MEMBERS_BYTES / 2 ** 20}: ${bytes <= MEMBERS_BYTES ? 'kept' : 'MISSED'})`);
+}
+
+async function reportRedis() {
+  const seconds = await measureRedis(browser, SCREEN, index);
+  const [idle, kill] = [seconds.slice(0, KILL_S), seconds.slice(KILL_S)].map((some) => some.length / some.reduce((sum, second) => sum + second));
+  console.log(`\nRedis Cluster on the page: 2000 nodes, a third killed after ${KILL_S} of ${seconds.length} s; the page asks for 2 times real time`);
+  console.log(`  idle ${idle.toFixed(2)} times real time, from the kill on ${kill.toFixed(2)} (budget: at least 1: ${kill >= 1 ? 'kept' : 'MISSED'})`);
+  console.log(`  each second took: ${seconds.map((second) => second.toFixed(1)).join(' ')}`);
 }
 
 async function reportMemories() {
