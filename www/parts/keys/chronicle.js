@@ -31,7 +31,8 @@ function eventsOf({ lines, cases, clock, frame }) {
   const events = [{ at: last.at_us, text: say.crash(crashed), mark: 'crash' }];
   if (found) events.push({ at: found.at, text: say.suspects(found.accuser), mark: 'doubt' });
   if (found?.condemned_at) events.push({ at: found.condemned_at, text: say.condemns(found.condemned_by), mark: 'doubt' });
-  const heirs = lines.filter(({ kind, at_us: at }) => kind === 'takeover' && at >= last.at_us);
+  // Below the axis there is room for the first and the latest of many.
+  const heirs = lines.filter(({ kind, at_us: at }) => kind === 'takeover' && at >= last.at_us).filter((_, i, { length }) => i === 0 || i === length - 1);
   events.push(...heirs.map(({ node, at_us: at }) => ({ at, text: say.takesOver(node), mark: /** @type {const} */ ('heir') })));
   return events.filter(({ at }) => at <= clock);
 }
