@@ -72,11 +72,9 @@ test('who is not there yet looks like nobody who crashed, and a click lets it jo
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeDisabled();
 });
 
-test('of a Redis Cluster too large for its ring to be drawn, the sentence counts the shards', async ({ page }) => {
-  const lines = 'protocol redis\nnodes 150\nseed 1\nset node-timeout 5s\nat 1s kill 1-25,96-120';
-  await stand(page, 2, lines);
-  await expect(sentence(page)).toHaveText('25 of 75 shards have no master, and 5 of them no replica either.');
-  await page.goto('about:blank');
-  await stand(page, 40, lines);
-  await expect(sentence(page)).toHaveText('5 of 75 shards stay down: master and replicas are all dead.');
-});
+for (const [second, said] of [[2, '25 of 75 shards have no master, and 5 of them no replica either.'], [14, '5 of 75 shards stay down: master and replicas are all dead.']]) {
+  test(`of a Redis Cluster too large for its ring to be drawn, the sentence counts the shards at ${second} s`, async ({ page }) => {
+    await stand(page, second, 'protocol redis\nnodes 150\nseed 1\nset node-timeout 5s\nat 1s kill 1-25,96-120');
+    await expect(sentence(page)).toHaveText(said);
+  });
+}
