@@ -2,14 +2,15 @@
 
 use crate::workloads::{Memory, WORKLOADS, Workload};
 use std::alloc::{GlobalAlloc, Layout, System};
-use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, AtomicIsize, AtomicUsize, Ordering::Relaxed};
 use std::time::Instant;
 
-/// The system's allocator, with a count of what it does.
+/// The system's allocator, with a count of what it does, once times have been taken: counting costs as much as allocating.
 struct Counting;
 
-static LIVE: AtomicUsize = AtomicUsize::new(0);
-static PEAK: AtomicUsize = AtomicUsize::new(0);
+static COUNTS: AtomicBool = AtomicBool::new(false);
+static LIVE: AtomicIsize = AtomicIsize::new(0);
+static PEAK: AtomicIsize = AtomicIsize::new(0);
 static ALLOCATIONS: AtomicUsize = AtomicUsize::new(0);
 
 #[global_allocator]
@@ -18,17 +19,22 @@ static COUNTING: Counting = Counting;
 // SAFETY: all work is the system's.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        ALLOCATIONS.fetch_add(1, Relaxed);
-        let live = LIVE.fetch_add(layout.size(), Relaxed) + layout.size();
-        PEAK.fetch_max(live, Relaxed);
+        count(layout.size().cast_signed());
         // SAFETY: the caller's promise.
         unsafe { System.alloc(layout) }
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
-        LIVE.fetch_sub(layout.size(), Relaxed);
+        count(-layout.size().cast_signed());
         // SAFETY: the caller's promise.
         unsafe { System.dealloc(block, layout) }
+    }
+}
+
+fn count(bytes: isize) {
+    if COUNTS.load(Relaxed) {
+        ALLOCATIONS.fetch_add(usize::from(bytes > 0), Relaxed);
+        PEAK.fetch_max(LIVE.fetch_add(bytes, Relaxed) + bytes, Relaxed);
     }
 }
 
@@ -48,6 +54,7 @@ fn find(name: &str, nodes: u32) -> &'static Workload {
 /// Prints it all.
 pub fn print() {
     println!();
+    COUNTS.store(true, Relaxed);
     for (name, most) in [("W1 push", 16.0), ("W2 push-pull", 16.0), ("W3 bare", 64.0)] {
         let bytes = peak(find(name, 1_000_000)) / 1e6;
         println!("{name}: {bytes:.1} bytes per node at 1,000,000 nodes, at most {most}");
