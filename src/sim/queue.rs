@@ -1,11 +1,11 @@
 //! The event queue: a time wheel that keeps exact order by (microsecond, order of insertion).
 //!
 //! A binary heap costs three to five times as much at 10,000 nodes and twenty times at a million. Here an event
-//! goes into the slot of its 1,024 microseconds, in order of insertion; when the slot comes due, its events
+//! goes into the slot of its 4,096 microseconds, in order of insertion; when the slot comes due, its events
 //! are dealt out to their microseconds ([`Slot`]). So ties break on the order of insertion without its being stored.
 //!
 //! ```text
-//!  near  2,048 slots of 1.024 ms: this window of 1.05 s and the next
+//!  near  512 slots of 4.096 ms: this window of 1.05 s and the next
 //!  far   1,024 windows of 1.05 s: the next 18 minutes, each moved into `near` one window before it comes due
 //!  later an ordered map of windows beyond that
 //! ```
@@ -15,7 +15,7 @@ use crate::time::Instant;
 use std::collections::BTreeMap;
 
 /// Slots in a window, as a power of two.
-const WINDOW_BITS: u32 = 10;
+const WINDOW_BITS: u32 = 8;
 const NEAR: usize = 2 << WINDOW_BITS;
 const FAR: u64 = 1_024;
 /// Entries in a block; a slot wastes at most one block less one entry.

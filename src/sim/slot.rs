@@ -1,10 +1,10 @@
-//! The events of the millisecond that a run is in: a list for each of its microseconds.
+//! The events of the four milliseconds that a run is in: a list for each of their microseconds.
 //!
 //! Nothing is compared or sorted, and an event that is made within the slot costs what any other does. In one datacenter most are: a
 //! message takes less than a slot, and a node may send thousands at once.
 
 /// Microseconds in a slot, as a power of two.
-pub const SLOT_BITS: u32 = 10;
+pub const SLOT_BITS: u32 = 12;
 const MICROS: usize = 1 << SLOT_BITS;
 
 /// Events by microsecond, then by order of insertion.
@@ -16,7 +16,7 @@ pub struct Slot<T> {
     ends: Box<[(u32, u32); MICROS]>,
     /// A bit for each such microsecond, and one for each word of these that has any.
     micros: [u64; MICROS / 64],
-    words: u32,
+    words: u64,
 }
 
 impl<T> Default for Slot<T> {
@@ -64,7 +64,7 @@ impl<T: Copy> Slot<T> {
         self.ends[micro].0 = next;
         let word = &mut self.micros[micro / 64];
         *word &= *word - u64::from(first == last);
-        self.words &= self.words - u32::from(*word == 0);
+        self.words &= self.words - u64::from(*word == 0);
         if self.is_empty() {
             self.events.clear();
         }
