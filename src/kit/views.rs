@@ -26,7 +26,7 @@ use crate::names::NodeId;
 pub struct Views<T> {
     /// By subject.
     baseline: Vec<T>,
-    rows: Vec<Option<Row<T>>>,
+    rows: Vec<Row<T>>,
     /// By observer: the list, by subject, of one that stands apart; empty, if it knows nobody.
     apart: Vec<Option<Box<[T]>>>,
     /// Observers that don't stand apart.
@@ -34,7 +34,7 @@ pub struct Views<T> {
     census: Census,
 }
 
-/// One cell per observer; those of observers that stand apart mean nothing.
+/// One cell per observer, or none while all hold the candidate; those of observers that stand apart mean nothing.
 #[derive(Clone, Debug)]
 struct Row<T> {
     cells: Box<[T]>,
@@ -62,7 +62,11 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
             let (nodes, present) = (nodes as usize, present as usize);
             self.baseline = (0..present).map(|subject| belief(NodeId::at(subject))).collect();
             self.baseline.resize(nodes, T::default());
-            self.rows = vec![None; nodes];
+            self.rows = self
+                .baseline
+                .iter()
+                .map(|agreed| Row { cells: Box::default(), candidate: *agreed, holders: 0 })
+                .collect();
             self.apart = vec![None; present];
             self.apart.resize(nodes, Some(Box::default()));
             self.together = present as u32;
@@ -80,10 +84,9 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
     #[inline]
     pub fn seen_by(&self, observer: NodeId) -> impl Fn(NodeId) -> T {
         let own = self.apart[observer.index()].as_deref();
-        move |subject| match (own, &self.rows[subject.index()]) {
-            (Some(own), _) => own.get(subject.index()).copied().unwrap_or_default(),
-            (None, Some(row)) => row.cells[observer.index()],
-            (None, None) => self.baseline[subject.index()],
+        move |subject| match own {
+            Some(own) => own.get(subject.index()).copied().unwrap_or_default(),
+            None => self.rows[subject.index()].of(observer),
         }
     }
 
@@ -96,14 +99,8 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         things: impl DoubleEndedIterator<Item = (NodeId, U)>,
         test: impl Fn(T, U) -> bool,
     ) -> u32 {
-        let add = |bits: u32, belief, thing| bits << 1 | u32::from(test(belief, thing));
-        if self.apart[observer.index()].is_some() {
-            return things.rfold(0, |bits, (subject, thing)| add(bits, self.get(observer, subject), thing));
-        }
-        things.rfold(0, |bits, (subject, thing)| {
-            let (row, settled) = (self.rows[subject.index()].as_ref(), &self.baseline[subject.index()]);
-            add(bits, *row.map_or(settled, |row| &row.cells[observer.index()]), thing)
-        })
+        let seen = self.seen_by(observer);
+        things.rfold(0, |bits, (subject, thing)| bits << 1 | u32::from(test(seen(subject), thing)))
     }
 
     /// Lets `observer` believe `belief` of `subject`.
@@ -122,18 +119,18 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
             }
             return std::mem::replace(&mut own[subject.index()], belief);
         }
-        let settled = self.baseline[subject.index()];
-        let slot = &mut self.rows[subject.index()];
-        if slot.is_none() && belief == settled {
-            return settled;
+        let row = &mut self.rows[subject.index()];
+        if row.is_settled() {
+            if belief == row.candidate {
+                return belief;
+            }
+            (row.cells, row.holders) = (vec![row.candidate; self.apart.len()].into(), self.together);
         }
-        let cells = || vec![settled; self.apart.len()].into_boxed_slice();
-        let row = slot.get_or_insert_with(|| Row { cells: cells(), candidate: settled, holders: self.together });
         let held = std::mem::replace(&mut row.cells[observer.index()], belief);
         row.count(held, belief, &self.apart);
         if row.holders == self.together {
             self.baseline[subject.index()] = row.candidate;
-            *slot = None;
+            row.cells = Box::default();
         }
         held
     }
@@ -147,7 +144,8 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
     pub fn all(&self, observer: NodeId) -> Box<[T]> {
         match &self.apart[observer.index()] {
             Some(own) if !own.is_empty() => own.clone(),
-            _ => (0..self.baseline.len()).map(NodeId::at).map(self.seen_by(observer)).collect(),
+            Some(_) => vec![T::default(); self.baseline.len()].into(),
+            None => self.rows.iter().map(|row| row.of(observer)).collect(),
         }
     }
 
@@ -162,9 +160,11 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
         self.together -= 1;
         for subject in 0..self.rows.len() {
-            let Some(row) = &mut self.rows[subject] else { continue };
-            row.holders -= u32::from(row.cells[observer.index()] == row.candidate);
-            self.settle(subject);
+            let row = &mut self.rows[subject];
+            if !row.is_settled() {
+                row.holders -= u32::from(row.of(observer) == row.candidate);
+                self.settle(subject);
+            }
         }
     }
 
@@ -172,14 +172,15 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
     pub fn gather(&mut self, observer: NodeId) {
         let Some(own) = self.apart[observer.index()].take() else { return };
         let differs =
-            |(subject, belief): &(usize, &T)| self.rows[*subject].is_none() && self.baseline[*subject] != **belief;
+            |(subject, belief): &(usize, &T)| self.rows[*subject].is_settled() && self.baseline[*subject] != **belief;
         if own.is_empty() || own.iter().enumerate().filter(differs).count() > own.len() / 100 {
             self.apart[observer.index()] = Some(own);
             return;
         }
         self.together += 1;
         for (subject, belief) in own.iter().enumerate() {
-            if let Some(row) = &mut self.rows[subject] {
+            let row = &mut self.rows[subject];
+            if !row.is_settled() {
                 row.cells[observer.index()] = *belief;
                 row.holders += u32::from(*belief == row.candidate);
                 self.settle(subject);
@@ -192,7 +193,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
 
     /// Drops a row on which all agree, after observers have come or gone.
     fn settle(&mut self, subject: usize) {
-        let Some(row) = &mut self.rows[subject] else { return };
+        let row = &mut self.rows[subject];
         let mut counting = row.cells.iter().zip(&self.apart).filter(|(_, apart)| apart.is_none());
         if row.holders == 0
             && let Some((belief, _)) = counting.next()
@@ -202,15 +203,15 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
         if row.holders == self.together && self.together > 0 {
             self.baseline[subject] = row.candidate;
-            self.rows[subject] = None;
+            row.cells = Box::default();
         }
     }
 
     /// Roughly how many bytes this takes.
     pub fn size(&self) -> usize {
         let own = self.apart.iter().flatten().filter(|own| !own.is_empty());
-        let lists = self.rows.iter().flatten().count() + own.count();
-        let fixed = size_of::<T>() + size_of::<Opinion>() + size_of::<Option<Row<T>>>() + size_of::<Option<Box<[T]>>>();
+        let lists = self.rows.iter().filter(|row| !row.is_settled()).count() + own.count();
+        let fixed = size_of::<T>() + size_of::<Opinion>() + size_of::<Row<T>>() + size_of::<Option<Box<[T]>>>();
         self.baseline.len() * (fixed + lists * size_of::<T>())
     }
 
@@ -219,12 +220,22 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         let mut add =
             |beliefs: &[T]| beliefs.iter().for_each(|belief| print.add(u64::from(Into::<u32>::into(*belief))));
         add(&self.baseline);
-        self.rows.iter().flatten().for_each(|row| add(&row.cells));
+        self.rows.iter().for_each(|row| add(&row.cells));
         self.apart.iter().flatten().for_each(|own| add(own));
     }
 }
 
 impl<T: Copy + Eq> Row<T> {
+    /// What an observer believes that stands with the others.
+    #[inline(always)]
+    fn of(&self, observer: NodeId) -> T {
+        *self.cells.get(observer.index()).unwrap_or(&self.candidate)
+    }
+
+    fn is_settled(&self) -> bool {
+        self.cells.is_empty()
+    }
+
     /// Keeps `holders` right after a cell has changed. When nobody is left with the candidate, the newest belief takes its
     /// place: it is the one on its way to all.
     #[inline]
@@ -314,11 +325,11 @@ mod tests {
         for observer in [0, 2, 1] {
             views.set(NodeId::at(observer), NodeId::at(1), 3);
         }
-        assert_eq!(views.rows.iter().flatten().count(), 0, "all agree on something new");
+        assert!(views.rows.iter().all(Row::is_settled), "all agree on something new");
         views.forget(NodeId::at(1));
         views.set(NodeId::at(0), NodeId::at(1), 5);
         views.set(NodeId::at(2), NodeId::at(1), 5);
-        assert_eq!(views.rows.iter().flatten().count(), 0, "who has stopped does not count");
+        assert!(views.rows.iter().all(Row::is_settled), "who has stopped does not count");
     }
 
     #[test]
@@ -343,6 +354,6 @@ mod tests {
         (0..3).for_each(|subject| views.set(NodeId::at(0), NodeId::at(subject), 1));
         views.gather(NodeId::at(0));
         assert!(views.apart[0].is_none());
-        assert_eq!(views.rows.iter().flatten().count(), 0);
+        assert!(views.rows.iter().all(Row::is_settled));
     }
 }

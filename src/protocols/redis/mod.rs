@@ -233,7 +233,7 @@ impl Protocol for Redis {
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let config = &self.config;
-        if ctx.commons.standings.size() == 0 {
+        if ctx.commons.standings.views().census().opinions().is_empty() {
             ctx.commons.standings = Standings::new(config.nodes, config.present, |node| config.founded(node));
         }
         match how {
