@@ -15,6 +15,9 @@
 //!   never sent    . . . . . 1      the next packet: f, e, b, d, a
 //! ```
 
+use super::few::Few;
+use std::rc::Rc;
+
 /// How often each piece is sent: memberlist `util.go: retransmitLimit`, multiplier × ⌈log₁₀(nodes + 1)⌉, in whole
 /// numbers. RetransmitMult is 4 in LAN and WAN, 2 locally (`config.go`).
 pub fn retransmit_limit(multiplier: u32, nodes: u32) -> u32 {
@@ -22,7 +25,7 @@ pub fn retransmit_limit(multiplier: u32, nodes: u32) -> u32 {
     multiplier * digits
 }
 
-/// Something to tell, up to 255 times.
+/// Something to tell.
 pub trait News: Copy {
     /// What it is about, where news of this type replaces older news about the same: memberlist's `Broadcast.Invalidates`.
     fn topic(&self) -> Option<u16>;
@@ -30,19 +33,27 @@ pub trait News: Copy {
     fn bytes(&self) -> u32;
 }
 
+/// News that waits. Mostly there is none, and every tick asks: then it takes a word of its node.
+#[derive(Clone, Debug)]
+pub struct BroadcastQueue<M>(Option<Box<Backlog<M>>>);
+
 /// Pieces of news, and in which order they will be sent.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BroadcastQueue<M> {
+#[derive(Clone, Debug)]
+struct Backlog<M> {
     /// Oldest first. Those that are in no bundle any more are swept out when room is needed.
     pieces: Vec<M>,
     /// Their topics, close together: each new piece looks through them.
     topics: Vec<u16>,
     /// From the last that will be sent to the next.
     bundles: Vec<Bundle>,
-    /// How many pieces these have.
+    /// How many pieces these have, and how long all are together.
     waiting: u32,
+    bytes: u64,
     /// No piece that waits is shorter.
     shortest: u32,
+    /// The last packet, if all fitted into it; and whether it still begins with all that waits.
+    packet: Option<Rc<Vec<M>>>,
+    is_packed: bool,
 }
 
 /// Some of [`SPAN`] pieces that lie side by side.
@@ -101,13 +112,69 @@ impl Bundle {
 
 impl<M> Default for BroadcastQueue<M> {
     fn default() -> Self {
-        Self { pieces: Vec::new(), topics: Vec::new(), bundles: Vec::new(), waiting: 0, shortest: 0xffff }
+        Self(None)
     }
 }
 
 impl<M: News> BroadcastQueue<M> {
     /// Adds news, in place of what it replaces.
     pub fn push(&mut self, news: M) {
+        self.0.get_or_insert_with(Backlog::new).push(news);
+    }
+
+    /// Hands out what fits into `budget` bytes at `overhead` bytes apiece; pieces that have now been sent `limit` times are
+    /// forgotten. Greedy: a piece that doesn't fit leaves room to shorter ones behind it. What is handed out is taken off
+    /// the budget.
+    #[inline(always)]
+    pub fn take(&mut self, budget: &mut u32, overhead: u32, limit: u32) -> Few<M> {
+        let Some(backlog) = &mut self.0 else { return Few::None };
+        let all = backlog.bytes + u64::from(backlog.waiting * overhead);
+        let taken = if all <= u64::from(*budget) {
+            *budget -= all as u32;
+            backlog.take_all(limit)
+        } else {
+            backlog.take_some(budget, overhead, limit).into()
+        };
+        self.0.take_if(|backlog| backlog.waiting == 0);
+        taken
+    }
+
+    /// Forgets the most sent until at most `most` are left (Serf: `MaxQueueDepth`).
+    pub fn prune(&mut self, most: usize) {
+        self.0.iter_mut().for_each(|backlog| backlog.prune(most));
+        self.0.take_if(|backlog| backlog.waiting == 0);
+    }
+
+    /// Everything that waits, in no order that matters.
+    pub fn iter(&self) -> impl Iterator<Item = &M> {
+        self.0.iter().flat_map(|backlog| backlog.places().map(|place| &backlog.pieces[place]))
+    }
+
+    /// Roughly how many bytes they take.
+    pub fn size(&self) -> usize {
+        let Some(backlog @ Backlog { pieces, topics, bundles, packet, .. }) = self.0.as_deref() else { return 0 };
+        let copies = pieces.len() + packet.as_ref().map_or(0, |packet| packet.len());
+        size_of_val(backlog) + copies * size_of::<M>() + size_of_val(&**topics) + size_of_val(&**bundles)
+    }
+
+    /// Pieces waiting.
+    pub fn len(&self) -> usize {
+        self.0.as_ref().map_or(0, |backlog| backlog.waiting as usize)
+    }
+
+    /// Whether nothing waits.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_none()
+    }
+}
+
+impl<M: News> Backlog<M> {
+    fn new() -> Box<Self> {
+        let (pieces, topics, bundles, packet) = Default::default();
+        Box::new(Self { pieces, topics, bundles, waiting: 0, bytes: 0, shortest: 0xffff, packet, is_packed: false })
+    }
+
+    fn push(&mut self, news: M) {
         if self.pieces.len() == self.pieces.capacity() {
             self.sweep();
         }
@@ -118,6 +185,8 @@ impl<M: News> BroadcastQueue<M> {
         let bundle = Bundle::of(self.pieces.len(), 0, news.bytes());
         self.pieces.push(news);
         self.waiting += 1;
+        self.bytes += u64::from(news.bytes());
+        self.is_packed = false;
         self.shortest = self.shortest.min(news.bytes());
         let place = self.bundles.iter().rposition(|other| other.rank >= bundle.rank).map_or(0, |place| place + 1);
         if !self.bundles[..place].last_mut().is_some_and(|other| other.absorbs(&bundle)) {
@@ -136,50 +205,76 @@ impl<M: News> BroadcastQueue<M> {
         let has_it = |bundle: &&mut Bundle| (bundle.start() == old.start()) & (bundle.members & old.members > 0);
         if let Some(bundle) = self.bundles.iter_mut().rfind(has_it) {
             bundle.members &= !old.members;
+            self.bytes -= u64::from(bundle.bytes());
             self.waiting -= 1;
         }
     }
 
-    /// Hands out what fits into `budget` bytes at `overhead` bytes apiece; pieces that have now been sent `limit` times are
-    /// forgotten. Greedy: a piece that doesn't fit leaves room to shorter ones behind it. The answer is what is left of
-    /// the budget.
+    /// Where all are sent, all keep their order, and the last are the first to be forgotten: until news comes, packets share one list.
     #[inline(always)]
-    pub fn take(&mut self, mut budget: u32, overhead: u32, limit: u32, mut send: impl FnMut(M)) -> u32 {
-        if self.is_empty() {
-            return budget;
+    fn take_all(&mut self, limit: u32) -> Few<M> {
+        let packet = self.packet.get_or_insert_default();
+        if !std::mem::replace(&mut self.is_packed, true) {
+            if Rc::get_mut(packet).is_none() {
+                *packet = Rc::default();
+            }
+            let list = Rc::make_mut(packet);
+            list.clear();
+            list.reserve(self.waiting as usize);
+            for bundle in self.bundles.iter().rev() {
+                bundle.places().for_each(|place| list.push(self.pieces[place]));
+            }
         }
-        // Where all are sent, all keep their order.
-        let (mut next, mut is_mixed) = (self.bundles.len(), false);
+        let taken = Few::Many(self.waiting, packet.clone());
+        self.bundles.iter_mut().for_each(|bundle| bundle.rank += SEND);
+        while self.bundles.first().is_some_and(|bundle| bundle.sent() >= limit) {
+            let bundle = self.bundles.remove(0);
+            self.forget(bundle);
+        }
+        taken
+    }
+
+    /// These wait no longer.
+    #[inline(always)]
+    fn forget(&mut self, bundle: Bundle) {
+        self.waiting -= bundle.members.count_ones();
+        self.bytes -= u64::from(bundle.members.count_ones() * bundle.bytes());
+    }
+
+    #[inline(never)]
+    fn take_some(&mut self, room: &mut u32, overhead: u32, limit: u32) -> Vec<M> {
+        (self.packet, self.is_packed) = (None, false);
+        let (mut next, mut budget) = (self.bundles.len(), *room);
+        let mut taken = vec![self.pieces[0]; (budget / (overhead + self.shortest)) as usize];
+        let mut count = 0;
         while next > 0 && budget >= overhead + self.shortest {
             next -= 1;
             let bundle = self.bundles[next];
             let (bytes, mut left) = (bundle.bytes() + overhead, bundle.members);
             if bytes > budget {
-                is_mixed = true;
                 continue;
             }
             let span = &self.pieces[bundle.start()..];
             while left > 0 && bytes <= budget {
                 budget -= bytes;
-                send(span[SPAN - 1 - left.trailing_zeros() as usize]);
+                taken[count] = span[SPAN - 1 - left.trailing_zeros() as usize];
+                count += 1;
                 left &= left - 1;
             }
             let mut sent = Bundle { rank: bundle.rank + SEND, members: bundle.members - left };
             if sent.sent() >= limit {
-                self.waiting -= std::mem::take(&mut sent.members).count_ones();
+                self.forget(sent);
+                sent.members = 0;
             }
-            is_mixed |= left > 0 || sent.members == 0;
             self.bundles[next] = sent;
             if left > 0 {
                 self.bundles.insert(next + 1, Bundle { members: left, ..bundle });
             }
         }
-        if self.is_empty() {
-            *self = Self::default();
-        } else if next > 0 || is_mixed {
-            self.put_back(next);
-        }
-        budget
+        self.put_back(next);
+        *room = budget;
+        taken.truncate(count);
+        taken
     }
 
     /// Brings the bundles from `start` on to their places, which are seldom far.
@@ -199,7 +294,7 @@ impl<M: News> BroadcastQueue<M> {
     /// Closes the gaps of pieces that are forgotten, and leaves room for a quarter more: lists that double would waste a hundred megabytes.
     #[inline(never)]
     fn sweep(&mut self) {
-        if self.len() < self.pieces.len() {
+        if (self.waiting as usize) < self.pieces.len() {
             let mut moves = vec![0u32; self.pieces.len()];
             self.places().for_each(|place| moves[place] = 1);
             let mut kept = 0;
@@ -222,21 +317,21 @@ impl<M: News> BroadcastQueue<M> {
             moved.reverse();
             self.bundles = moved;
         }
-        let room = (self.len() / 4).max(if self.is_empty() { 4 } else { SPAN });
+        let room = (self.waiting as usize / 4).max(if self.waiting == 0 { 4 } else { SPAN });
         self.pieces.reserve_exact(room);
         if !self.topics.is_empty() {
             self.topics.reserve_exact(room);
         }
     }
 
-    /// Forgets the most sent until at most `most` are left (Serf: `MaxQueueDepth`).
-    pub fn prune(&mut self, most: usize) {
+    fn prune(&mut self, most: usize) {
         for bundle in &mut self.bundles {
             if self.waiting as usize <= most {
                 break;
             }
             while bundle.members > 0 && self.waiting as usize > most {
                 bundle.members -= 1 << bundle.members.ilog2();
+                self.bytes -= u64::from(bundle.bytes());
                 self.waiting -= 1;
             }
         }
@@ -244,26 +339,6 @@ impl<M: News> BroadcastQueue<M> {
 
     fn places(&self) -> impl Iterator<Item = usize> {
         self.bundles.iter().flat_map(|bundle| bundle.places())
-    }
-
-    /// Everything that waits, in no order that matters.
-    pub fn iter(&self) -> impl Iterator<Item = &M> {
-        self.places().map(|place| &self.pieces[place])
-    }
-
-    /// Roughly how many bytes they take.
-    pub fn size(&self) -> usize {
-        size_of_val(&*self.pieces) + size_of_val(&*self.topics) + size_of_val(&*self.bundles)
-    }
-
-    /// Pieces waiting.
-    pub fn len(&self) -> usize {
-        self.waiting as usize
-    }
-
-    /// Whether nothing waits.
-    pub fn is_empty(&self) -> bool {
-        self.waiting == 0
     }
 }
 
@@ -287,10 +362,8 @@ mod tests {
         }
     }
 
-    fn take(queue: &mut BroadcastQueue<Note>, budget: u32, overhead: u32, limit: u32) -> Vec<Note> {
-        let mut taken = Vec::new();
-        queue.take(budget, overhead, limit, |note| taken.push(note));
-        taken
+    fn take(queue: &mut BroadcastQueue<Note>, mut budget: u32, overhead: u32, limit: u32) -> Vec<Note> {
+        queue.take(&mut budget, overhead, limit).to_vec()
     }
 
     fn texts(queue: &mut BroadcastQueue<Note>) -> Vec<&'static str> {

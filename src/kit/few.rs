@@ -9,15 +9,27 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 /// An immutable list; cheap to move and to clone.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub enum Few<T> {
     /// Nothing.
     #[default]
     None,
     /// One entry, in place.
     One(T),
-    /// Several, shared.
-    Many(Rc<Vec<T>>),
+    /// The first so many of a shared list.
+    Many(u32, Rc<Vec<T>>),
+}
+
+impl<T: PartialEq> PartialEq for Few<T> {
+    fn eq(&self, other: &Self) -> bool {
+        **self == **other
+    }
+}
+
+impl<T> From<Vec<T>> for Few<T> {
+    fn from(entries: Vec<T>) -> Self {
+        Self::Many(entries.len() as u32, Rc::new(entries))
+    }
 }
 
 impl<T> Deref for Few<T> {
@@ -28,19 +40,19 @@ impl<T> Deref for Few<T> {
         match self {
             Self::None => &[],
             Self::One(entry) => std::slice::from_ref(entry),
-            Self::Many(entries) => entries,
+            Self::Many(count, entries) => &entries[..*count as usize],
         }
     }
 }
 
 impl<T> FromIterator<T> for Few<T> {
-    #[inline]
+    #[inline(always)]
     fn from_iter<I: IntoIterator<Item = T>>(entries: I) -> Self {
         let mut entries = entries.into_iter();
         let Some(first) = entries.next() else { return Self::None };
         match entries.next() {
             None => Self::One(first),
-            Some(second) => Self::Many(Rc::new([first, second].into_iter().chain(entries).collect())),
+            Some(second) => Vec::from_iter([first, second].into_iter().chain(entries)).into(),
         }
     }
 }

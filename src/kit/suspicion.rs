@@ -141,10 +141,10 @@ impl Suspicion {
 
     /// Another accusation, while there are not enough.
     pub fn accuse(&mut self, accuser: NodeId, terms: &Terms) -> Accusation {
-        let (accuser, nodes) = (accuser.number() as u16, u32::from(self.nodes));
-        if self.accusers.contains(&accuser) {
+        if self.has_heard(accuser) {
             return Accusation::Known;
         }
+        let (accuser, nodes) = (accuser.number() as u16, u32::from(self.nodes));
         let before = self.confirmations();
         let wait = |accusers| terms.wait(accusers, nodes);
         self.set_deadline(self.deadline() - wait(before) + wait(before + 1));
@@ -153,6 +153,12 @@ impl Suspicion {
         }
         self.accusers[before as usize + 1] = accuser;
         Accusation::Counts
+    }
+
+    /// Whether this accuser has been counted.
+    #[inline]
+    pub fn has_heard(&self, accuser: NodeId) -> bool {
+        self.accusers.iter().fold(false, |found, known| found | (*known == accuser.number() as u16))
     }
 
     /// Accusers beyond the first.

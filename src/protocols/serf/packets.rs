@@ -6,6 +6,7 @@ use super::events::Event;
 use super::members::{Intent, Kind, Record, Status};
 use super::swim::{COMPOUND, Message};
 use super::{Ctx, Node, Serf};
+use crate::kit::few::Few;
 use crate::protocol::{Means, NodeId, Update};
 use serde::{Deserialize, Serialize};
 
@@ -34,8 +35,8 @@ pub enum Above {
 /// Broadcasts.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct News {
-    pub intents: Vec<Intent>,
-    events: Vec<Event>,
+    pub intents: Few<Intent>,
+    events: Few<Event>,
 }
 
 /// `messages.go: messagePushPull`.
@@ -72,15 +73,15 @@ impl Packet {
     /// These updates as events of long ago.
     pub fn telling(updates: Vec<Update>) -> Self {
         let events = updates.into_iter().map(|update| Event { ltime: 1, update, bytes: EVENT }).collect();
-        Self { below: Message::idle(), above: Above::News(Box::new(News { intents: Vec::new(), events })), extra: 0 }
+        Self { below: Message::idle(), above: Above::News(Box::new(News { intents: Few::None, events })), extra: 0 }
     }
 
     /// Takes all broadcasts out of a datagram, each as a packet of its own: to memberlist they are news like its own.
     pub fn take_news(&mut self) -> Vec<Self> {
         let Above::News(news) = &mut self.above else { return Vec::new() };
         let News { intents, events } = std::mem::take(&mut **news);
-        let intents = intents.into_iter().map(|intent| News { intents: vec![intent], events: Vec::new() });
-        let events = events.into_iter().map(|event| News { intents: Vec::new(), events: vec![event] });
+        let intents = intents.iter().map(|intent| News { intents: Few::One(*intent), events: Few::None });
+        let events = events.iter().map(|event| News { intents: Few::None, events: Few::One(*event) });
         let alone = |news| Self { below: Message::idle(), above: Above::News(Box::new(news)), extra: 0 };
         intents.chain(events).map(alone).collect()
     }
@@ -127,24 +128,23 @@ impl Serf {
         }
         let limit = self.swim.retransmits(&node.member);
         let (room, framing) = self.swim.room(&packet.below, packet.extra);
-        let mut news = Box::<News>::default();
-        let left = node.intents.take(room, COMPOUND, limit, |intent| news.intents.push(intent));
-        let left = self
-            .count_spread(node, ctx, |node| node.events.take(left, COMPOUND, limit, |event| news.events.push(event)));
+        let mut left = room;
+        let intents = node.intents.take(&mut left, COMPOUND, limit);
+        let events = self.count_spread(node, ctx, |node| node.events.take(&mut left, COMPOUND, limit));
         if left < room {
             packet.extra += room - left + framing;
-            packet.above = Above::News(news);
+            packet.above = Above::News(Box::new(News { intents, events }));
         }
     }
 
     /// `delegate.go: NotifyMsg`: what was new is passed on.
     pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, news: &News) {
-        for intent in &news.intents {
+        for intent in news.intents.iter() {
             if self.take_intent(node, ctx, *intent) {
                 node.intents.push(*intent);
             }
         }
-        for event in &news.events {
+        for event in news.events.iter() {
             if self.take_event(node, ctx, *event, from, Means::Rumor) {
                 self.spread(node, ctx, *event);
             }

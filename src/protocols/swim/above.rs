@@ -7,13 +7,14 @@ use super::message::{Body, COMPOUND, Message};
 use super::{Ctx, Node, Swim};
 use crate::dice::Dice;
 use crate::kit::broadcast_queue::retransmit_limit;
+use crate::kit::few::Few;
 use crate::protocol::{NodeId, Start};
 use crate::time::Duration;
 
 impl Message {
     /// One that says nothing by itself.
     pub fn idle() -> Self {
-        Self { body: Body::Gossip, facts: Vec::new(), told: Vec::new(), bytes: 0 }
+        Self { body: Body::Gossip, facts: Few::None, told: Few::None, bytes: 0 }
     }
 
     /// Whether it is a push or a pull: the layer adds its own state.

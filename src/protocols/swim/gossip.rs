@@ -5,12 +5,10 @@ use super::message::{Body, Broadcast, COMPOUND, EVENT, Fact, Message};
 use super::standing::State;
 use super::{Ctx, Node, Swim, Timer, standing};
 use crate::kit::broadcast_queue::{News, retransmit_limit};
+use crate::kit::few::Few;
 use crate::kit::table::{Keys, Told};
 use crate::protocol::{Means, NodeId, Note, Update};
 use smallvec::SmallVec;
-
-/// No news takes fewer bytes of a packet.
-const LEAST: u32 = 27 + 2 * 12 + COMPOUND;
 
 /// A few members.
 pub type Chosen = SmallVec<[NodeId; 4]>;
@@ -18,7 +16,9 @@ pub type Chosen = SmallVec<[NodeId; 4]>;
 impl Swim {
     pub(super) fn gossip_tick(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(self.config.gossip_interval, Timer::Gossip);
-        self.quit_when_said(node, ctx);
+        if node.leaving {
+            self.quit_when_said(node, ctx);
+        }
         let has_news = !node.facts.is_empty() || !node.broadcasts.is_empty() || node.carries;
         if !self.config.gossip || !has_news {
             return;
@@ -83,13 +83,13 @@ impl Swim {
     /// Sends a datagram with one fact and nothing else.
     pub(super) fn send_with(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, fact: Fact) {
         let bytes = body.bytes(0) + fact.bytes() + 3 * COMPOUND;
-        ctx.send(to, Message { body, facts: vec![fact], told: Vec::new(), bytes });
+        ctx.send(to, Message { body, facts: Few::One(fact), told: Few::None, bytes });
     }
 
     /// Sends over TCP.
     pub(super) fn send_stream(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, told: &[Update]) {
         let bytes = body.bytes(self.config.metadata_bytes) + told.len() as u32 * (EVENT + self.config.payload_bytes);
-        let mut message = Message { body, facts: Vec::new(), told: told.to_vec(), bytes };
+        let mut message = Message { body, facts: Few::None, told: told.iter().copied().collect(), bytes };
         if message.is_state() {
             message.bytes = self.compressed(bytes);
         }
@@ -99,23 +99,23 @@ impl Swim {
     /// Fills a datagram with news of members first, then with users' broadcasts: under churn these starve.
     #[inline(always)]
     pub(super) fn pack(&self, node: &mut Node, ctx: &mut Ctx<'_>, body: Body) -> Message {
-        let mut packet = Message { bytes: body.bytes(0), body, facts: Vec::new(), told: Vec::new() };
+        let mut packet = Message { bytes: body.bytes(0), body, facts: Few::None, told: Few::None };
         if !node.facts.is_empty() || !node.broadcasts.is_empty() {
             self.fill(node, ctx, &mut packet);
         }
         packet
     }
 
-    #[inline(never)]
+    #[inline(always)]
     fn fill(&self, node: &mut Node, ctx: &mut Ctx<'_>, packet: &mut Message) {
         let limit = retransmit_limit(self.config.retransmit_mult, node.members);
         let budget = self.config.packet_bytes - packet.bytes - COMPOUND;
-        let mut facts = Vec::with_capacity(node.facts.len().min((budget / LEAST) as usize));
-        let left = node.facts.take(budget, COMPOUND, limit, |fact| facts.push(fact));
-        packet.facts = facts;
-        let spreading = node.broadcasts.len();
-        let left = node.broadcasts.take(left, COMPOUND, limit, |broadcast| packet.told.push(broadcast.update));
-        (node.broadcasts.len()..spreading).for_each(|_| ctx.note(Note::Spreading(false)));
+        let mut left = budget;
+        packet.facts = node.facts.take(&mut left, COMPOUND, limit);
+        if let spreading @ 1.. = node.broadcasts.len() {
+            packet.told = node.broadcasts.take(&mut left, COMPOUND, limit).iter().map(|told| told.update).collect();
+            (node.broadcasts.len()..spreading).for_each(|_| ctx.note(Note::Spreading(false)));
+        }
         packet.bytes += budget - left + if budget == left { 0 } else { COMPOUND };
     }
 

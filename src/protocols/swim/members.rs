@@ -61,7 +61,10 @@ impl Swim {
             let told = facts.iter().map(|fact| (fact.subject(), fact.standing()));
             let mut news = ctx.commons.which(ctx.me, told, Standing::may_yield_to);
             while news > 0 {
-                self.learn(node, ctx, facts[news.trailing_zeros() as usize]);
+                let fact = facts[news.trailing_zeros() as usize];
+                if !is_repeated(node, standing(ctx, fact.subject()), fact) {
+                    self.learn(node, ctx, fact);
+                }
                 news &= news - 1;
             }
         }
@@ -193,6 +196,13 @@ impl Swim {
         }
         give_back(&mut node.graves);
     }
+}
+
+/// Whether this very accusation has been counted, as most have that may be news.
+#[inline(always)]
+fn is_repeated(node: &mut Node, held: Standing, fact: Fact) -> bool {
+    let is_held = held.code() == fact.standing().code() && held.is_suspect();
+    is_held && node.suspicions.at_mut(held.place()).has_heard(fact.source())
 }
 
 /// Ends a suspicion, whatever came of it. Another may move into its place.

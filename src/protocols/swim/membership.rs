@@ -114,10 +114,11 @@ impl Swim {
     }
 
     /// Stops once the goodbye has been sent as often as any broadcast, or if there is nobody to hear it.
+    #[cold]
     pub(super) fn quit_when_said(&self, node: &Node, ctx: &mut Ctx<'_>) {
         let is_said = || !node.facts.iter().any(|fact| fact.subject() == ctx.me);
         let is_heard = || (1..=self.config.nodes).map(NodeId::new).any(|other| standing(ctx, other).is_alive());
-        if node.leaving && (is_said() || !is_heard()) {
+        if is_said() || !is_heard() {
             ctx.quit();
         }
     }

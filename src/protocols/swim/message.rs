@@ -5,6 +5,7 @@
 
 use super::standing::{Standing, State};
 use crate::kit::broadcast_queue::News;
+use crate::kit::few::Few;
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Urgency};
 use serde::{Deserialize, Serialize};
 
@@ -14,9 +15,9 @@ pub struct Message {
     /// What it is for.
     pub body: Body,
     /// News of members.
-    pub facts: Vec<Fact>,
+    pub facts: Few<Fact>,
     /// Users' broadcasts.
-    pub told: Vec<Update>,
+    pub told: Few<Update>,
     /// Its size, without the transport's headers.
     pub bytes: u32,
 }
@@ -53,10 +54,9 @@ impl Message {
         }
         let piece = |facts, told| Self { facts, told, ..Self::idle() };
         let urgency = |fact: &Fact| if fact.standing().is_alive() { Urgency::Urgent } else { Urgency::Plain };
-        let facts = std::mem::take(&mut self.facts).into_iter();
-        let facts = facts.map(|fact| (urgency(&fact), piece(vec![fact], Vec::new())));
-        let told = std::mem::take(&mut self.told).into_iter();
-        facts.chain(told.map(|update| (Urgency::Plain, piece(Vec::new(), vec![update])))).collect()
+        let (facts, told) = (std::mem::take(&mut self.facts), std::mem::take(&mut self.told));
+        let facts = facts.iter().map(|fact| (urgency(fact), piece(Few::One(*fact), Few::None)));
+        facts.chain(told.iter().map(|update| (Urgency::Plain, piece(Few::None, Few::One(*update))))).collect()
     }
 }
 

@@ -80,20 +80,37 @@ pub struct Swim {
     config: Config,
 }
 
-/// What one member holds, besides its beliefs, which stand in common storage.
+/// What one member holds, besides its beliefs, which stand in common storage. It lies in this order: first what every event
+/// looks at, so that most touch one line of the cache.
 #[derive(Clone, Debug)]
+#[repr(C)]
 pub struct Node {
-    /// Whom it knows, itself and the dead included, until they are erased: memberlist's `estNumNodes`.
-    members: u32,
-    /// Its own incarnation: what it says of itself beats what others said at a lower one.
-    incarnation: u32,
+    /// What it still sends: news of members, and users' broadcasts.
+    facts: BroadcastQueue<Fact>,
+    broadcasts: BroadcastQueue<Broadcast>,
+    /// Whether a layer above has news that wait for a ride.
+    carries: bool,
     /// Whether it is about to stop, and no longer refutes that it is gone.
     leaving: bool,
-    /// The one that it was told to join through, if it was told.
-    seed: NodeId,
+    /// Whether a probe should have begun while the last still ran.
+    probe_due: bool,
+    /// Whom it knows, itself and the dead included, until they are erased: memberlist's `estNumNodes`.
+    members: u32,
+    /// Numbers its pings.
+    sequence: u32,
+    probe: Option<Probe>,
     health: Awareness,
     /// The order in which it probes.
     order: Deck,
+    suspicions: Suspicions,
+    /// When the timer for suspicions rings.
+    alarm: Instant,
+    /// The dead and those who left, in order of time, until they are erased.
+    graves: Vec<Grave>,
+    /// Its own incarnation: what it says of itself beats what others said at a lower one.
+    incarnation: u32,
+    /// The one that it was told to join through, if it was told.
+    seed: NodeId,
     /// Whether it can join through anybody.
     knows_addresses: bool,
     /// Whom it has asked to join through, if it waits for an answer; how many more it may ask before it pauses; and how often it has
@@ -101,24 +118,10 @@ pub struct Node {
     asked: NodeId,
     tries: u32,
     attempts: u32,
-    /// Numbers its pings.
-    sequence: u32,
-    probe: Option<Probe>,
-    /// Whether a probe should have begun while the last still ran.
-    probe_due: bool,
     /// Pings sent for others.
     relays: SmallVec<[Relay; 2]>,
-    suspicions: Suspicions,
-    /// When the timer for suspicions rings.
-    alarm: Instant,
-    /// The dead and those who left, in order of time, until they are erased.
-    graves: Vec<Grave>,
-    facts: BroadcastQueue<Fact>,
-    /// Users' broadcasts: all that it has heard, and those that it still sends.
+    /// All users' broadcasts that it has heard.
     heard: Table<()>,
-    broadcasts: BroadcastQueue<Broadcast>,
-    /// Whether a layer above has news that wait for a ride.
-    carries: bool,
     /// Probes that only TCP answered: the network drops datagrams.
     tcp_only: u32,
 }

@@ -19,7 +19,7 @@ impl Portable for Swim {
     }
 
     fn telling(&self, told: Vec<Update>) -> Option<Message> {
-        Some(Message { told, ..Message::idle() })
+        Some(Message { told: told.into(), ..Message::idle() })
     }
 }
 

@@ -98,7 +98,7 @@ impl Standing {
     /// The state, of one who is known.
     #[inline]
     pub fn state(self) -> Option<State> {
-        if self == Self::UNKNOWN {
+        if self.code == Self::UNKNOWN.code {
             return None;
         }
         Some(match self.code & ((1 << STATE_BITS) - 1) {

@@ -30,9 +30,11 @@ impl Swim {
     /// Takes over what another believes. Whom it takes for dead is only suspected here, which gives the accused a chance.
     pub(super) fn merge(&self, node: &mut Node, ctx: &mut Ctx<'_>, theirs: &[Standing]) {
         let held = ctx.commons.all(ctx.me);
-        let is_agreed = |subject: &usize| theirs[*subject] == held[*subject] && held[*subject].is_alive();
-        for subject in (0..theirs.len()).filter(|subject| !is_agreed(subject)) {
-            let (subject, theirs) = (NodeId::at(subject), theirs[subject]);
+        let pairs = theirs.iter().zip(&held).enumerate();
+        for (subject, (theirs, _)) in
+            pairs.filter(|(_, (theirs, held))| theirs.code() != held.code() || held.is_suspect())
+        {
+            let subject = NodeId::at(subject);
             let incarnation = theirs.incarnation();
             let fact = match theirs.state() {
                 None => continue,
