@@ -161,7 +161,7 @@ impl<P: Portable> Member for Real<P> {
             Effect::Say(answer) => Wish::Say(answer),
             Effect::Quit => Wish::Quit,
             Effect::Fault(why) => Wish::Fault(why),
-            Effect::Timer(..) | Effect::Tick(..) => unreachable!("a host keeps timers to itself"),
+            Effect::Timer(..) | Effect::Tick(..) | Effect::Again(_) => unreachable!("a host sees to these itself"),
         };
         wishes.into_iter().map(wish).collect()
     }

@@ -50,7 +50,7 @@ impl Marks {
 impl Flight {
     /// Notes its end.
     #[inline(always)]
-    fn end(&mut self, fate: Fate, effect: Effectiveness) {
+    pub(super) fn end(&mut self, fate: Fate, effect: Effectiveness) {
         self.fate = fate;
         let mark = |thing, mark| if effect.has(thing) { mark } else { 0 };
         self.marks.0 |= ENDED | mark(Effectiveness::USEFUL, USEFUL) | mark(Effectiveness::REDUNDANT, REDUNDANT);

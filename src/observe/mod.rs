@@ -65,50 +65,44 @@ pub enum Occasion {
     Asked(u64),
 }
 
-/// Who watches a run, beyond the tally.
+/// Who watches a run, beyond the tally. What it does not ask for passes unseen.
+#[allow(unused_variables)]
 pub trait Observer: Clone + 'static {
-    /// Whether this observer needs to know what a message carries.
-    const RECORDS: bool;
-
     /// For a cluster of this many nodes whose rounds are about `interval` long.
     fn new(nodes: u32, interval: Duration) -> Self;
     /// A message leaves; the answer names it later.
-    fn sent(&mut self, flight: &Flight) -> u32;
+    fn sent(&mut self, flight: &Flight) -> u32 {
+        0
+    }
     /// A message that was to arrive has come to its end.
-    fn ended(&mut self, flight: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness);
-    /// Whether it is all the same to this observer if it is told now of a message's end that lies ahead, at `at`.
-    #[inline]
-    fn may_hear_early(&self, at: Instant) -> bool {
-        let _ = at;
-        false
+    fn ended(&mut self, flight: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness) {}
+    /// A message leaves that will arrive and tell nothing new. The tally has counted that already, and no more is said of it.
+    fn sent_in_vain(&mut self, flight: Flight) {}
+    /// Before when such a message must arrive.
+    fn foresight(&self) -> Instant {
+        Instant::ZERO
     }
     /// A node has something new.
-    fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means);
+    fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means) {}
     /// A node now believes something else of another; `source` said so.
-    #[inline]
-    fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {
-        let _ = (at, node, subject, belief, source);
-    }
+    fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {}
     /// Something befell a node.
-    fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion);
+    fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {}
     /// Somebody at the keyboard, or the scenario, gave a command.
-    fn commanded(&mut self, at: Instant, text: String);
+    fn commanded(&mut self, at: Instant, text: String) {}
     /// Reads what an event at `node`, or the end of this flight there, will touch, so that a large cluster's is fetched from
     /// memory in time. Changes nothing.
-    #[inline]
     fn look(&self, node: NodeId, flight: Option<u32>) -> u32 {
-        let _ = (node, flight);
         0
     }
     /// The update that the columns talk about, if any.
-    fn watched(&self) -> Option<Update>;
-    /// Time has moved on to `now`; called before whatever happens then. `waiting` looks how many messages wait where most do.
-    fn clock(&mut self, now: Instant, tally: &Tally, waiting: impl Fn() -> usize);
-    /// So many messages wait at some node.
-    #[inline]
-    fn waits(&mut self, waiting: usize) {
-        let _ = waiting;
+    fn watched(&self) -> Option<Update> {
+        None
     }
+    /// Time has moved on to `now`; called before whatever happens then. `waiting` looks how many messages wait where most do.
+    fn clock(&mut self, now: Instant, tally: &Tally, waiting: impl Fn() -> usize) {}
+    /// So many messages wait at some node.
+    fn waits(&mut self, waiting: usize) {}
 }
 
 /// Keeps nothing.
@@ -116,30 +110,11 @@ pub trait Observer: Clone + 'static {
 pub struct Bare;
 
 impl Observer for Bare {
-    const RECORDS: bool = false;
-
     fn new(_: u32, _: Duration) -> Self {
         Self
     }
-    #[inline]
-    fn sent(&mut self, _: &Flight) -> u32 {
-        0
+
+    fn foresight(&self) -> Instant {
+        Instant::NEVER
     }
-    #[inline]
-    fn ended(&mut self, _: u32, _: Instant, _: NodeId, _: Fate, _: Effectiveness) {}
-    #[inline]
-    fn may_hear_early(&self, _: Instant) -> bool {
-        true
-    }
-    #[inline]
-    fn learned(&mut self, _: Instant, _: NodeId, _: Update, _: u32, _: NodeId, _: Means) {}
-    #[inline]
-    fn befell(&mut self, _: Instant, _: NodeId, _: Occasion) {}
-    fn commanded(&mut self, _: Instant, _: String) {}
-    #[inline]
-    fn watched(&self) -> Option<Update> {
-        None
-    }
-    #[inline]
-    fn clock(&mut self, _: Instant, _: &Tally, _: impl Fn() -> usize) {}
 }

@@ -33,6 +33,10 @@ pub struct Recorder {
     period: Duration,
     next_sample: Instant,
     loads: Vec<Load>,
+    /// What was sent in vain and is still to be counted at its target: before the next sample, and after it.
+    foreseen: [Vec<Heard>; 2],
+    /// Until then there is nothing to do about these or a sample.
+    next_look: Instant,
     /// Bytes that each node has sent since the last sample. Apart from `loads`: a message touches the one as it leaves, the other
     /// as it ends.
     sent: Vec<u32>,
@@ -66,6 +70,9 @@ struct Load {
     messages: u32,
     bytes: u32,
 }
+
+/// A message's target, its size, and whether it tells the watched update.
+type Heard = (NodeId, u32, bool);
 
 /// A line of the log.
 #[derive(Clone, Debug, PartialEq)]
@@ -155,6 +162,38 @@ impl Recorder {
         }
     }
 
+    /// Counts messages at their targets. In such short loops the counters of many are fetched from memory side by side.
+    #[inline(always)]
+    fn hear(&mut self, messages: &[Heard]) {
+        let loads = &mut self.loads[..];
+        for (to, bytes, _) in messages {
+            let load = &mut loads[to.index()];
+            *load = Load { messages: load.messages + 1, bytes: load.bytes.saturating_add(*bytes) };
+        }
+        let Some(times) = self.story_in_view().map(|story| &mut story.times[..]) else { return };
+        for (to, ..) in messages.iter().filter(|(.., carries)| *carries) {
+            times[to.index()] = times[to.index()].saturating_add(1);
+        }
+    }
+
+    /// Counts what was foreseen, and takes the samples that lie before `now`.
+    #[inline(never)]
+    fn catch_up(&mut self, now: Instant, tally: &Tally, waiting: &dyn Fn() -> usize) {
+        loop {
+            let mut heard = std::mem::take(&mut self.foreseen[0]);
+            self.hear(&heard);
+            heard.clear();
+            self.foreseen[0] = heard;
+            if now <= self.next_sample {
+                break;
+            }
+            self.sample(tally, waiting());
+            self.next_sample = self.next_sample + self.period;
+            self.foreseen.reverse();
+        }
+        self.next_look = self.next_sample;
+    }
+
     /// One more has found this out by itself.
     fn is_among_first(&mut self, subject: NodeId, belief: Belief) -> bool {
         self.findings.resize(self.nodes as usize, Default::default());
@@ -173,7 +212,7 @@ impl Recorder {
 
     /// `waiting`: how many messages wait where most do.
     fn sample(&mut self, tally: &Tally, waiting: usize) {
-        let mut sample = Sample::of(tally, self.nodes, self.next_sample);
+        let mut sample = Sample::of(tally, self.foreseen[1].len() as u64, self.nodes, self.next_sample);
         let rounds = self.period.micros() as f64 / self.interval.micros() as f64;
         let mut heard: Vec<u32> = self.loads.iter().map(|load| load.bytes).collect();
         [sample.bytes_in_mean, sample.bytes_in_p95, sample.bytes_in_max] = spread(&mut heard).map(|b| b / rounds);
@@ -205,8 +244,6 @@ impl Story {
 }
 
 impl Observer for Recorder {
-    const RECORDS: bool = true;
-
     fn new(nodes: u32, interval: Duration) -> Self {
         Self {
             nodes,
@@ -221,6 +258,8 @@ impl Observer for Recorder {
             next_sample: Instant::ZERO,
             loads: vec![Load::default(); nodes as usize],
             sent: vec![0; nodes as usize],
+            foreseen: Default::default(),
+            next_look: Instant::ZERO,
             deepest: 0,
             log: VecDeque::new(),
             lines: 0,
@@ -250,23 +289,30 @@ impl Observer for Recorder {
     fn ended(&mut self, number: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness) {
         let Some((from, bytes, kind, carries)) = self.flights.end(number, fate, effect) else { return };
         if fate == Fate::Arrives {
-            let load = &mut self.loads[to.index()];
-            load.messages += 1;
-            load.bytes = load.bytes.saturating_add(bytes);
-            if carries && let Some(story) = self.story_in_view() {
-                let times = &mut story.times[to.index()];
-                *times = times.saturating_add(1);
-            }
+            self.hear(&[(to, bytes, carries)]);
         }
         if self.nodes <= CHATTY {
             self.note(at, to, from, Event::Message(kind, fate, effect));
         }
     }
 
-    /// Sums do not mind the order; samples and the lines of the log do.
     #[inline(always)]
-    fn may_hear_early(&self, at: Instant) -> bool {
-        at <= self.next_sample && self.nodes > CHATTY
+    fn sent_in_vain(&mut self, mut flight: Flight) {
+        flight.end(Fate::Arrives, Effectiveness::REDUNDANT);
+        self.sent(&flight);
+        let heard = (flight.to, flight.bytes, flight.carries());
+        if flight.arrives > self.next_sample {
+            self.foreseen[1].push(heard);
+        } else {
+            self.foreseen[0].push(heard);
+            self.next_look = self.next_look.min(flight.arrives);
+        }
+    }
+
+    /// Sums do not mind the order; the lines of the log do.
+    #[inline(always)]
+    fn foresight(&self) -> Instant {
+        if self.nodes > CHATTY { self.next_sample + self.period } else { Instant::ZERO }
     }
 
     fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means) {
@@ -325,9 +371,8 @@ impl Observer for Recorder {
 
     #[inline]
     fn clock(&mut self, now: Instant, tally: &Tally, waiting: impl Fn() -> usize) {
-        while now > self.next_sample {
-            self.sample(tally, waiting());
-            self.next_sample = self.next_sample + self.period;
+        if now > self.next_look {
+            self.catch_up(now, tally, &waiting);
         }
     }
 

@@ -140,8 +140,10 @@ fn thin(column: &mut Vec<f64>) {
 }
 
 impl Sample {
-    /// What the counters say at `now` of a cluster of so many nodes; nothing yet of what passed through each.
-    pub fn of(tally: &Tally, nodes: u32, now: Instant) -> Self {
+    /// What the counters say at `now` of a cluster of so many nodes; nothing yet of what passed through each. `early`: how many
+    /// redundant messages they count that have not arrived.
+    pub fn of(tally: &Tally, early: u64, nodes: u32, now: Instant) -> Self {
+        let redundant = tally.redundant - early;
         let mut sample = Self {
             at: now.seconds(),
             update: tally.updates().len() as f64,
@@ -149,8 +151,8 @@ impl Sample {
             sent: tally.sent as f64,
             lost: tally.lost as f64,
             useful: tally.useful as f64,
-            redundant: tally.redundant as f64,
-            times_heard: (tally.useful + tally.redundant) as f64 / f64::from(nodes),
+            redundant: redundant as f64,
+            times_heard: (tally.useful + redundant) as f64 / f64::from(nodes),
             bytes: tally.bytes as f64,
             staleness: Staleness::of(tally, now).mean,
             noticed: tally.detection.noticed(tally.up),

@@ -58,6 +58,8 @@ impl Effectiveness {
 pub enum Effect<P: Protocol> {
     /// Hand a message to the network.
     Send(NodeId, P::Message),
+    /// Hand the message just sent to it again, for this node. Only the simulator meets these: others get them [spelled out](spell_out).
+    Again(NodeId),
     /// Fire a timer after a length of this node's own clock.
     Timer(Duration, P::Timer),
     /// Fire a timer at this node's next turn under the `clock` knob, whose turns are about this far apart.
@@ -70,6 +72,15 @@ pub enum Effect<P: Protocol> {
     Fault(Rc<str>),
     /// Answer somebody at the keyboard.
     Say(Rc<str>),
+}
+
+/// Gives each [`Effect::Again`] a message of its own.
+pub(crate) fn spell_out<P: Protocol>(effects: &mut [Effect<P>]) {
+    for place in 1..effects.len() {
+        if let (Effect::Send(_, message), Effect::Again(to)) = (&effects[place - 1], &effects[place]) {
+            effects[place] = Effect::Send(*to, message.clone());
+        }
+    }
 }
 
 /// What a protocol tells the observers. Notes change nothing.
@@ -130,6 +141,16 @@ impl<P: Protocol> Context<'_, P> {
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         debug_assert_ne!(to, self.me, "a node sends to itself");
         self.effects.push(Effect::Send(to, message));
+    }
+
+    /// Sends the same to each of `peers`, in order. Cheaper than one by one: it is measured once, and copied only where it travels.
+    #[inline(always)]
+    pub fn send_each(&mut self, peers: &[NodeId], message: P::Message) {
+        debug_assert!(!peers.contains(&self.me), "a node sends to itself");
+        if let [first, others @ ..] = peers {
+            self.send(*first, message);
+            self.effects.extend(others.iter().map(|peer| Effect::Again(*peer)));
+        }
     }
 
     /// Fires `timer` after a length of this node's own clock.
@@ -200,6 +221,7 @@ impl<P: Protocol> Context<'_, P> {
         };
         handler(&mut inner);
         self.effect = inner.effect;
+        spell_out(&mut effects);
         effects
     }
 

@@ -35,6 +35,7 @@ use crate::knob::Problem;
 pub use crate::names::{NodeId, Update};
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
+pub(crate) use context::spell_out;
 pub use context::{Context, Effect, Effectiveness, MAX_PEERS, Means, Note, Peers};
 pub use info::{Alarm, Deed, Group, Info, MessageKind, Needs, Range, Ring, Shape};
 pub use portable::Portable;

@@ -31,6 +31,7 @@ fn lead<P: Protocol>(
         Effect::Send(to, own) => Effect::Send(to, message(own)),
         Effect::Timer(after, own) => Effect::Timer(after, timer(own)),
         Effect::Tick(every, own) => Effect::Tick(every, timer(own)),
+        Effect::Again(to) => Effect::Again(to),
         Effect::Note(note) => Effect::Note(note),
         Effect::Quit => Effect::Quit,
         Effect::Fault(why) => Effect::Fault(why),

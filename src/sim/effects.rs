@@ -7,8 +7,9 @@ use super::{Cause, Happening, Simulation};
 use crate::dice::Dice;
 use crate::observe::flights::Marks;
 use crate::observe::{Effectiveness, Fate, Flight, Observer, Occasion};
-use crate::protocol::{Context, Effect, Knowledge, Means, NodeId, Note, Protocol, Update, Wire};
+use crate::protocol::{Context, Effect, Knowledge, Means, NodeId, Note, Protocol, Update, Wire, spell_out};
 use crate::time::{Duration, Instant};
+use std::slice::IterMut;
 
 /// From so many bytes on, a message is as much work as an event for each kilobyte, to its sender and to its target: a whole table takes milliseconds.
 const HEAVY: u32 = 1 << 17;
@@ -16,8 +17,19 @@ const HEAVY: u32 = 1 << 17;
 /// A protocol's answer to something that happens seldom.
 type Handler<'h, P> = dyn Fn(&P, &mut <P as Protocol>::Node, &mut Context<'_, P>) + 'h;
 
-/// When a message arrives, and its letter without it; nothing if it needs none.
-type Departure = Option<(Instant, Letter<()>)>;
+/// When a message arrives, and the observer's name for it.
+type Departure = (Instant, u32);
+
+/// What the world must know of a message, to whomever it goes.
+#[derive(Clone, Copy)]
+struct Label {
+    from: NodeId,
+    wire: Wire,
+    bytes: u32,
+    marks: Marks,
+    /// If it arrives before this at a node that knows all, it need not travel: see [`old_news`](super::old_news).
+    spared_before: Instant,
+}
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// [`handle`](Self::handle) for what happens seldom: one copy of the code, called, instead of one at each place.
@@ -55,8 +67,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         };
         handler(&self.protocol, &mut host.state, &mut ctx, &self.letters);
         let mut effectiveness = ctx.effect;
-        if !self.effects.is_empty() {
-            self.apply(node, cause, &mut effectiveness);
+        match self.effects[..] {
+            [] => {}
+            // Most ticks find nothing to do.
+            [Effect::Timer(after, timer)] => {
+                // It owns nothing; to drop it, it would be copied and looked at again.
+                std::mem::forget(self.effects.pop());
+                self.set_timer(node, after, timer);
+            }
+            _ => self.apply(node, cause, &mut effectiveness),
         }
         effectiveness
     }
@@ -66,16 +85,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     fn apply(&mut self, node: NodeId, cause: Cause, effectiveness: &mut Effectiveness) {
         let mut effects = std::mem::take(&mut self.effects);
         let mut end = None;
-        for (position, effect) in effects.iter_mut().enumerate() {
+        if !self.corrupting.is_empty() {
+            self.corrupt(node, &mut effects);
+        }
+        let (all, mut rest) = (effects.len(), effects.iter_mut());
+        while let Some(effect) = rest.next() {
+            let position = all - 1 - rest.len();
             match effect {
-                // A message is looked at where it lies, and moved only if it becomes a letter.
-                Effect::Send(to, message) => {
-                    if let Some((arrives, envelope)) = self.send(node, *to, message)
-                        && let Effect::Send(_, message) = std::mem::replace(effect, Effect::Quit)
-                    {
-                        self.post(arrives, envelope, message);
-                    }
-                }
+                Effect::Send(..) | Effect::Again(_) => self.send_each(node, effect, &mut rest),
                 Effect::Timer(after, timer) => self.set_timer(node, *after, *timer),
                 Effect::Tick(every, timer) => self.tick(node, cause, position as u64, *every, *timer),
                 Effect::Note(note) => self.take_note(node, note, effectiveness),
@@ -91,7 +108,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn set_timer(&mut self, node: NodeId, after: Duration, timer: P::Timer) {
         let life = self.nodes[node.index()].body.life;
         let after = match &self.machines {
@@ -115,17 +132,43 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.set_timer(node, gap, timer);
     }
 
+    /// Sends a message, and again as long as `rest` says so. It is looked at where it lies, and moved only if it becomes a letter.
     #[inline(always)]
-    fn send(&mut self, from: NodeId, to: NodeId, message: &mut P::Message) -> Departure {
-        let wire = self.protocol.wire(message);
-        if !self.corrupting.is_empty() && wire.tells {
-            self.corrupt(from, message);
+    fn send_each(&mut self, from: NodeId, send: &mut Effect<P>, rest: &mut IterMut<'_, Effect<P>>) {
+        let Effect::Send(to, message) = send else { unreachable!("again, before anything was sent") };
+        let (label, mut to, mut copies) = (self.label(from, message), *to, 1);
+        let last = loop {
+            let departure = self.send(label, to, message);
+            let Some(Effect::Again(next)) = rest.as_slice().first() else { break departure };
+            if let Some(departure) = departure {
+                self.post(label, to, departure, message.clone());
+            }
+            (to, copies) = (*next, copies + 1);
+            rest.next();
+        };
+        if let Some(departure) = last
+            && let Effect::Send(_, message) = std::mem::replace(send, Effect::Quit)
+        {
+            self.post(label, to, departure, message);
         }
+        self.tally.sent += copies;
+        self.tally.bytes += copies * u64::from(label.bytes);
+        self.tally.telling += copies * u64::from(label.wire.tells);
+        self.tally.pings += copies * u64::from(self.ping == Some(label.wire.kind));
+    }
+
+    #[inline(always)]
+    fn label(&self, from: NodeId, message: &P::Message) -> Label {
+        let wire = self.protocol.wire(message);
+        let carries = self.observer.watched().is_some_and(|update| self.protocol.carries(message, update));
+        let spared_before = self.spared_before(message);
+        Label { from, wire, bytes: wire.bytes(), marks: Marks::leaving(carries), spared_before }
+    }
+
+    #[inline(always)]
+    fn send(&mut self, label: Label, to: NodeId, message: &P::Message) -> Option<Departure> {
+        let Label { from, wire, .. } = label;
         let mut dice = self.road_dice(from);
-        self.tally.sent += 1;
-        self.tally.bytes += u64::from(wire.bytes());
-        self.tally.telling += u64::from(wire.tells);
-        self.tally.pings += u64::from(self.ping == Some(wire.kind));
         let verdict = match self.clock.period() {
             Some(_) => self.network.contact(from, to, wire.opens, &mut dice),
             None => self.travel(from, to, wire, &mut dice),
@@ -135,7 +178,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         {
             self.double(from, to, message, dice);
         }
-        self.depart(from, to, wire, verdict, message)
+        self.depart(label, to, verdict)
     }
 
     /// What becomes of a message that takes time.
@@ -151,14 +194,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Sends a message that arrives a second time, if the dice say so.
     #[inline(never)]
     fn double(&mut self, from: NodeId, to: NodeId, message: &P::Message, mut dice: Dice) {
+        let mut label = self.label(from, message);
         // Only the message itself was counted as sent, so only its refusal may be taken off again.
-        let wire = Wire { tells: false, ..self.protocol.wire(message) };
-        if !wire.stream
+        label.wire.tells = false;
+        if !label.wire.stream
             && self.clock.period().is_none()
             && let Some(delay) = self.network.second_copy(from, to, &mut dice)
-            && let Some((arrives, envelope)) = self.depart(from, to, wire, Verdict::Arrives(delay), message)
+            && let Some(departure) = self.depart(label, to, Verdict::Arrives(delay))
         {
-            self.post(arrives, envelope, message.clone());
+            self.post(label, to, departure, message.clone());
         }
     }
 
@@ -173,38 +217,39 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Flips a bit in the first news of a node that has it coming. Without a checksum it arrives like that; with one, what
     /// arrives is what was sent, as far as anybody can tell: the flipped copy is thrown away and sent again.
     #[cold]
-    fn corrupt(&mut self, from: NodeId, message: &mut P::Message) {
-        let Some(place) = self.corrupting.iter().position(|node| *node == from) else { return };
-        self.corrupting.swap_remove(place);
-        if let Some(flipped) = self.protocol.corrupted(message).filter(|_| !self.settings.on("checksum")) {
-            *message = flipped;
+    fn corrupt(&mut self, from: NodeId, effects: &mut [Effect<P>]) {
+        spell_out(effects);
+        for effect in effects {
+            if let Effect::Send(_, message) = effect
+                && self.protocol.wire(message).tells
+                && let Some(place) = self.corrupting.iter().position(|node| *node == from)
+            {
+                self.corrupting.swap_remove(place);
+                if let Some(flipped) = self.protocol.corrupted(message).filter(|_| !self.settings.on("checksum")) {
+                    *message = flipped;
+                }
+            }
         }
     }
 
     /// Records that a message leaves, and counts it if that is all there is to it.
     #[inline(always)]
-    fn depart(&mut self, from: NodeId, to: NodeId, wire: Wire, verdict: Verdict, message: &P::Message) -> Departure {
+    fn depart(&mut self, label: Label, to: NodeId, verdict: Verdict) -> Option<Departure> {
         let (delay, fate) = match verdict {
             Verdict::Arrives(delay) => (delay, Fate::Arrives),
             Verdict::Lost(delay) => (delay, Fate::Lost),
             Verdict::Cut => (Duration::ZERO, Fate::Cut),
             Verdict::Full => (Duration::ZERO, Fate::Refused),
         };
-        let arrives = self.now + delay;
-        let flight = if O::RECORDS {
-            let carries = self.observer.watched().is_some_and(|update| self.protocol.carries(message, update));
-            let (bytes, marks) = (wire.bytes(), Marks::leaving(carries));
-            self.observer.sent(&Flight { sent: self.now, arrives, from, to, bytes, kind: wire.kind, fate, marks })
-        } else {
-            0
-        };
+        let (Label { from, wire, bytes, marks, .. }, arrives) = (label, self.now + delay);
+        let flight = Flight { sent: self.now, arrives, from, to, bytes, kind: wire.kind, fate, marks };
+        if fate == Fate::Arrives && arrives < label.spared_before && self.old_news.is_sated(to) {
+            self.count_old_news(flight);
+            return None;
+        }
+        let flight = self.observer.sent(&flight);
         match fate {
-            Fate::Arrives if self.is_old_news(to, message, arrives) => self.count_old_news(flight, to, arrives),
-            Fate::Arrives => {
-                let weight = if wire.payload < HEAVY { 0 } else { (wire.payload >> 10).try_into().unwrap_or(u16::MAX) };
-                self.weigh(weight);
-                return Some((arrives, Letter { from, to, flight, tells: wire.tells, weight, message: () }));
-            }
+            Fate::Arrives => return Some((arrives, flight)),
             Fate::Lost => self.tally.lost += 1,
             _ => self.tally.undeliverable += 1,
         }
@@ -212,8 +257,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     #[inline(always)]
-    fn post(&mut self, arrives: Instant, envelope: Letter<()>, message: P::Message) {
-        let Letter { from, to, flight, tells, weight, .. } = envelope;
+    fn post(&mut self, label: Label, to: NodeId, (arrives, flight): Departure, message: P::Message) {
+        let Label { from, wire: Wire { payload, tells, .. }, .. } = label;
+        let weight = if payload < HEAVY { 0 } else { (payload >> 10).try_into().unwrap_or(u16::MAX) };
+        self.weigh(weight);
         let place = self.letters.post(Letter { from, to, flight, tells, weight, message });
         match self.clock.period() {
             Some(_) => self.instant.push_back(place),

@@ -164,6 +164,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
 
     /// Puts a message on the sender's link: how long until it has left, or `None` if the buffer is full. What travels on a
     /// stream is never dropped: its sender holds it back, and it waits all the longer.
+    #[inline(never)]
     pub fn depart(&mut self, from: NodeId, wire: Wire, now: Instant) -> Option<Duration> {
         let buffer = if wire.stream { u64::MAX } else { self.buffer };
         pass(&mut self.machines[from.index()].out_free, self.capacity, buffer, wire.bytes(), now)

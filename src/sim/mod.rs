@@ -322,12 +322,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline(always)]
     fn next_event(&mut self, until: Instant) -> bool {
         let Some((at, happening)) = self.queue.pop(until) else { return false };
-        let is_new_slot = self.queue.slot() != self.warmed;
-        if O::RECORDS && (is_new_slot || !self.observer.may_hear_early(at)) {
-            self.report_old_news();
-        }
         self.pass(at);
-        if is_new_slot {
+        if self.queue.slot() != self.warmed {
             self.warm();
         }
         match happening {

@@ -2,11 +2,11 @@
 //!
 //! Nearly all messages of an epidemic tell their targets what these know. Where the protocol says that such a message [changes
 //! nothing](Protocol::merely_tells), it does not matter when it is handled: so it is counted and recorded as it leaves, and needs no letter, no
-//! event and no look at its target. That holds for what arrives before the next command, the observer's next sample and the end of the call.
-//! At each of these, all is as if every message had travelled; `tests/sprint.rs` compares the two.
+//! event and no look at its target. That holds for what arrives before the next command and the end of the call.
+//! At each of these, and in the observer's samples, all is as if every message had travelled; `tests/sprint.rs` compares the two.
 
 use super::Simulation;
-use crate::observe::{Effectiveness, Fate, Observer};
+use crate::observe::{Effectiveness, Flight, Observer};
 use crate::protocol::{Knowledge, NodeId, Protocol};
 use crate::time::Instant;
 
@@ -16,8 +16,6 @@ pub(super) struct OldNews {
     until: Option<Instant>,
     /// A bit for each node that was found, since the last command, to run and to know all that there is.
     sated: Vec<u64>,
-    /// Flight, target and arrival of what the observer is still to hear of. In a row, its counters are fetched from memory side by side.
-    unreported: Vec<(u32, NodeId, Instant)>,
 }
 
 impl OldNews {
@@ -27,7 +25,7 @@ impl OldNews {
     }
 
     #[inline(always)]
-    fn is_sated(&self, node: NodeId) -> bool {
+    pub(super) fn is_sated(&self, node: NodeId) -> bool {
         self.sated.get(node.index() / 64).is_some_and(|bits| bits >> (node.index() % 64) & 1 == 1)
     }
 }
@@ -35,7 +33,6 @@ impl OldNews {
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// From now on nobody looks and no command acts before `deadline`; without one, somebody may at any time.
     pub(super) fn unwatched_until(&mut self, deadline: Option<Instant>) {
-        self.report_old_news();
         let is_calm = self.machines.is_none() && self.errands.is_empty() && self.corrupting.is_empty();
         self.old_news.until = deadline.filter(|_| is_calm && self.clock.period().is_none());
     }
@@ -53,32 +50,19 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.tally.order().iter().rev().all(|update| self.knowledge(node, *update) != Knowledge::Susceptible)
     }
 
-    /// Whether a message that arrives then may be counted now.
+    /// Before when a message must arrive, at a node that knows all, to be counted now.
     #[inline(always)]
-    pub(super) fn is_old_news(&self, to: NodeId, message: &P::Message, arrives: Instant) -> bool {
-        self.old_news.until.is_some_and(|until| arrives <= until)
-            && self.protocol.merely_tells(message)
-            && self.observer.may_hear_early(arrives)
-            && !self.tally.holds_unwritten
-            && self.old_news.is_sated(to)
+    pub(super) fn spared_before(&self, message: &P::Message) -> Instant {
+        let until = self.old_news.until.filter(|_| self.protocol.merely_tells(message) && !self.tally.holds_unwritten);
+        until.map_or(Instant::ZERO, |until| until.min(self.observer.foresight()))
     }
 
     /// Counts what its arrival would.
     #[inline(always)]
-    pub(super) fn count_old_news(&mut self, flight: u32, to: NodeId, arrives: Instant) {
+    pub(super) fn count_old_news(&mut self, flight: Flight) {
         self.tally.events += 1;
         self.tally.delivered += 1;
         self.tally.told(Effectiveness::REDUNDANT);
-        if O::RECORDS {
-            self.old_news.unreported.push((flight, to, arrives));
-        }
-    }
-
-    /// Tells the observer what has been counted.
-    #[inline(never)]
-    pub(super) fn report_old_news(&mut self) {
-        for (flight, to, arrives) in self.old_news.unreported.drain(..) {
-            self.observer.ended(flight, arrives, to, Fate::Arrives, Effectiveness::REDUNDANT);
-        }
+        self.observer.sent_in_vain(flight);
     }
 }

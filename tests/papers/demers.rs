@@ -17,8 +17,8 @@
 use super::lab::{
     Lab, NEWS, POISSON, ROUNDS, Run, Sample, all_know, close, informed, knowing, quiet, round_by_round, rumor,
 };
-use gossip_workshop::observe::{Effectiveness, Fate, Flight, Observer, Occasion, Tally};
-use gossip_workshop::protocol::{Means, NodeId, Update};
+use gossip_workshop::observe::{Effectiveness, Fate, Flight, Observer};
+use gossip_workshop::protocol::NodeId;
 use gossip_workshop::protocols::rumor::Rumor;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::{Duration, Instant};
@@ -241,8 +241,6 @@ struct Calls {
 const CALLS: [u8; 2] = [1, 2];
 
 impl Observer for Calls {
-    const RECORDS: bool = true;
-
     fn new(_: u32, _: Duration) -> Self {
         Self { heard: Vec::new() }
     }
@@ -254,13 +252,6 @@ impl Observer for Calls {
             self.heard.push((NodeId::new(caller), to));
         }
     }
-    fn learned(&mut self, _: Instant, _: NodeId, _: Update, _: u32, _: NodeId, _: Means) {}
-    fn befell(&mut self, _: Instant, _: NodeId, _: Occasion) {}
-    fn commanded(&mut self, _: Instant, _: String) {}
-    fn watched(&self) -> Option<Update> {
-        None
-    }
-    fn clock(&mut self, _: Instant, _: &Tally, _: impl Fn() -> usize) {}
 }
 
 /// The calls of each of `cycles` synchronous cycles of pull.

@@ -7,8 +7,8 @@
 use gossip_workshop::lab::metrics::METRICS;
 use gossip_workshop::lab::{Plan, Until};
 use gossip_workshop::observe::shards::Shards;
-use gossip_workshop::observe::{Bare, Effectiveness, Fate, Flight, Observer, Occasion, Tally};
-use gossip_workshop::protocol::{Belief, Means, NodeId, Protocol, Update};
+use gossip_workshop::observe::{Bare, Observer, Occasion};
+use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::redis::Redis;
 use gossip_workshop::registry::{self, prepare};
 use gossip_workshop::settings::Setup;
@@ -120,26 +120,15 @@ enum Fact {
 }
 
 impl Observer for Watch {
-    const RECORDS: bool = false;
     fn new(_: u32, _: Duration) -> Self {
         Self::default()
     }
-    fn sent(&mut self, _: &Flight) -> u32 {
-        0
-    }
-    fn ended(&mut self, _: u32, _: Instant, _: NodeId, _: Fate, _: Effectiveness) {}
-    fn learned(&mut self, _: Instant, _: NodeId, _: Update, _: u32, _: NodeId, _: Means) {}
     fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, _: NodeId) {
         self.0.push((at, Fact::Believes(node.number(), subject.number(), belief)));
     }
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
         self.0.push((at, Fact::Befell(node.number(), occasion)));
     }
-    fn commanded(&mut self, _: Instant, _: String) {}
-    fn watched(&self) -> Option<Update> {
-        None
-    }
-    fn clock(&mut self, _: Instant, _: &Tally, _: impl Fn() -> usize) {}
 }
 
 type Run = Simulation<Redis, Watch>;

@@ -9,7 +9,7 @@ mod lifeguard;
 #[path = "swim_paper.rs"]
 mod swim_paper;
 
-use gossip_workshop::observe::{Effectiveness, Fate, Flight, Observer, Occasion, Tally};
+use gossip_workshop::observe::{Flight, Observer};
 use gossip_workshop::protocol::{Belief, Means, NodeId, Protocol, Update};
 use gossip_workshop::protocols::swim::Swim;
 use gossip_workshop::registry::prepare;
@@ -32,8 +32,6 @@ struct Watch {
 }
 
 impl Observer for Watch {
-    const RECORDS: bool = true;
-
     fn new(_: u32, _: Duration) -> Self {
         Self::default()
     }
@@ -44,19 +42,12 @@ impl Observer for Watch {
         }
         0
     }
-    fn ended(&mut self, _: u32, _: Instant, _: NodeId, _: Fate, _: Effectiveness) {}
     fn learned(&mut self, at: Instant, _: NodeId, _: Update, _: u32, _: NodeId, _: Means) {
         self.heard.push(at);
     }
     fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {
         self.beliefs.push((at, node, subject, belief, source));
     }
-    fn befell(&mut self, _: Instant, _: NodeId, _: Occasion) {}
-    fn commanded(&mut self, _: Instant, _: String) {}
-    fn watched(&self) -> Option<Update> {
-        None
-    }
-    fn clock(&mut self, _: Instant, _: &Tally, _: impl Fn() -> usize) {}
 }
 
 /// A cluster on a quick network that stands at time zero.

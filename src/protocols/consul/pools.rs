@@ -65,6 +65,7 @@ impl Consul {
                     ctx.quit();
                 }
             }
+            (Effect::Again(_), _) => unreachable!("`within` spells it out"),
             (Effect::Fault(why), _) => ctx.fail(&why),
             (Effect::Say(answer), _) => ctx.say(answer),
             // Nobody sends user events here, and no timer of memberlist's follows the clock knob.

@@ -430,6 +430,7 @@ impl Rumor {
 
 impl<V> Message<V> {
     /// The updates told.
+    #[inline(always)]
     pub fn updates(&self) -> &[Told<V>] {
         match self {
             Self::Push(updates) | Self::Exchange(updates) | Self::Reply(updates) => updates,

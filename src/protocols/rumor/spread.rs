@@ -18,23 +18,23 @@ impl<V: Payload> RumorOf<V> {
             return;
         }
         let peers = ctx.choose(self.fanout);
-        let mut news = hot(node, ctx);
+        if self.mode == Direction::Pull || !self.is_blind() {
+            return self.contact(node, ctx, &peers);
+        }
         for peer in peers.iter() {
-            self.contact(ctx, *peer, news.clone());
-            if self.mode != Direction::Pull && self.is_blind() {
-                self.told(node, ctx);
-                news = hot(node, ctx);
-            }
+            self.contact(node, ctx, &[*peer]);
+            self.told(node, ctx);
         }
     }
 
     #[inline(always)]
-    pub(super) fn contact(&self, ctx: &mut Context<'_, Self>, peer: NodeId, news: Updates<V>) {
+    fn contact(&self, node: &Node<V>, ctx: &mut Context<'_, Self>, peers: &[NodeId]) {
+        let news = hot(node, ctx);
         match self.mode {
             Direction::Push if news.is_empty() => {}
-            Direction::Push => ctx.send(peer, Message::Push(news)),
-            Direction::Pull => ctx.send(peer, Message::Request),
-            Direction::PushPull => ctx.send(peer, Message::Exchange(news)),
+            Direction::Push => ctx.send_each(peers, Message::Push(news)),
+            Direction::Pull => ctx.send_each(peers, Message::Request),
+            Direction::PushPull => ctx.send_each(peers, Message::Exchange(news)),
         }
     }
 
@@ -71,9 +71,8 @@ impl<V: Payload> RumorOf<V> {
     pub(super) fn hunt(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
         if node.hunts > 0 {
             node.hunts -= 1;
-            if let Some(peer) = ctx.choose(1).first() {
-                self.contact(ctx, *peer, hot(node, ctx));
-            }
+            let peer = ctx.choose(1);
+            self.contact(node, ctx, &peer);
         }
     }
 
@@ -258,7 +257,7 @@ pub(super) fn is_news<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>,
 }
 
 /// What the node would tell now.
-#[inline]
+#[inline(always)]
 pub(super) fn hot<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>) -> Updates<V> {
     let told = node.table.rows().iter().filter(|row| row.mark.hot && !is_fresh(row, ctx.frozen_round));
     told.map(Row::told).collect()

@@ -394,6 +394,7 @@ impl Serf {
     fn pass(&self, node: &mut Node, ctx: &mut Ctx<'_>, to_ping: bool, want: Effect<Swim>) {
         match want {
             Effect::Send(to, below) => self.send(node, ctx, to, below, to_ping),
+            Effect::Again(_) => unreachable!("`within` spells it out"),
             Effect::Timer(after, timer) => ctx.set_timer(after, Timer::Member(timer)),
             Effect::Tick(every, timer) => ctx.tick(every, Timer::Member(timer)),
             Effect::Note(Note::Believes { subject, belief, source }) => {
