@@ -1,6 +1,7 @@
 //! Text as it was meant: what people paste has been through chats, comments and the wrong format.
 
-use super::text::DEEPEST;
+/// No real file nests so deeply.
+pub const DEEPEST: usize = 64;
 
 /// More lines than this are not left out one by one.
 const MOST_MISTAKES: usize = 20;

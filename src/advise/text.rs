@@ -4,7 +4,7 @@
 //! `shlex`; Redis' own form, a name and a value a line, needs no parser. Both parsers were chosen by weight: `serde-saphyr` and
 //! `hcl-rs` bring 310 and 210 kB into the page, packed, these two 49 and 130.
 
-use super::mended::{one_a_line, readable, straightened, toml_as_blocks, uncommented, untabbed};
+use super::mended::{DEEPEST, one_a_line, readable, straightened, toml_as_blocks, uncommented, untabbed};
 use crate::knob::Problem;
 use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::structure::{Body, Structure};
@@ -12,8 +12,6 @@ use saphyr_parser::{Event, Parser, ScanError};
 
 /// More is no configuration, or holds much else.
 const MOST_BYTES: usize = 1_000_000;
-/// No real file nests so deeply.
-pub const DEEPEST: usize = 64;
 
 /// One thing that is set.
 #[derive(Clone, Debug, PartialEq, Eq)]

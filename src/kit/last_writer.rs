@@ -4,8 +4,7 @@
 //! wins against writes that came after its own, and its later peers' writes are lost *where they are made*. Cassandra's
 //! cells work like this. Equal timestamps fall to the larger node id, so that all copies still agree.
 
-use super::store::Stored;
-use super::{Merge, NODE_BYTES, Node, VALUE_BYTES, Value};
+use super::{Merge, NODE_BYTES, Node, Stored, VALUE_BYTES, Value};
 use crate::fingerprint::Fingerprint;
 use crate::time::Instant;
 use std::fmt;

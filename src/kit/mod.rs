@@ -68,3 +68,9 @@ pub trait Merge: Clone + Eq {
     /// Bytes on the wire: ids, counters and values of 4 bytes each, without framing.
     fn size(&self) -> usize;
 }
+
+/// What stands under a key of a [`store`].
+pub trait Stored: Merge + Default {
+    /// All of it in one number: two copies share it only if they are the same.
+    fn digest(&self) -> u64;
+}

@@ -4,9 +4,8 @@
 //! is Dynamo's and Riak's answer to what last-writer-wins loses. Kept as a dotted version vector set (Almeida et al.
 //! 2014): per node a counter and that node's standing values, newest first, so that position tells the dot.
 
-use super::store::Stored;
 use super::version_vector::VersionVector;
-use super::{COUNTER_BYTES, Merge, NODE_BYTES, Node, VALUE_BYTES, Value};
+use super::{COUNTER_BYTES, Merge, NODE_BYTES, Node, Stored, VALUE_BYTES, Value};
 use crate::fingerprint::Fingerprint;
 use std::collections::BTreeMap;
 use std::fmt;

@@ -8,20 +8,14 @@
 //!                    ◀──── Differing what A lacks of them
 //! ```
 
-use super::Merge;
 use super::hints::Hints;
 use super::merkle_tree::{Finding, INDEX_BYTES, MerkleTree, Shown, bucket_of};
 use super::ring::place;
 use super::siblings::Siblings;
+use super::{Merge, Stored};
 use crate::names::NodeId;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-
-/// What stands under a key.
-pub trait Stored: Merge + Default {
-    /// All of it in one number: two copies share it only if they are the same.
-    fn digest(&self) -> u64;
-}
 
 /// A key with what stands under it.
 pub type Entry<T = Siblings> = (Rc<str>, T);

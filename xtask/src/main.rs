@@ -37,7 +37,7 @@ fn main() -> ExitCode {
 
 /// Whether all went well; what is false has already been reported.
 fn dispatch(words: &[&str]) -> Result<bool> {
-    let shell = Shell::new()?;
+    let shell = Shell::new(tools::private_folders)?;
     match words {
         ["demo"] => page::demo(&shell)?,
         ["build"] => page::build(&shell)?,

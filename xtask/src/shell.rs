@@ -1,6 +1,5 @@
 //! Child processes: every command that is run is shown first, and a failure names the command that failed.
 
-use crate::tools;
 use std::ffi::{OsStr, OsString};
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -20,11 +19,12 @@ pub struct Shell {
 }
 
 impl Shell {
-    pub fn new() -> Result<Self> {
+    /// `private_folders`: where, given the root, programs are looked for first.
+    pub fn new(private_folders: fn(&Path) -> Result<Vec<PathBuf>>) -> Result<Self> {
         let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
         let root = manifest.parent().ok_or("xtask/ has no parent")?.to_owned();
         let inherited = std::env::var_os("PATH").unwrap_or_default();
-        let folders = tools::private_folders(&root)?.into_iter();
+        let folders = private_folders(&root)?.into_iter();
         let path = std::env::join_paths(folders.chain(std::env::split_paths(&inherited)))
             .map_err(|problem| format!("PATH can't be extended: {problem}"))?;
         Ok(Self { root, path, log: None })

@@ -1,7 +1,6 @@
 //! A row for each run: for whoever counts for themselves, and for `summarise`, which makes one sweep of the files of its shards.
 
 use crate::report::{delays_in, digest};
-use crate::sweep::Outcomes;
 use csv::{Reader, StringRecord, Writer};
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::knob::Problem;
@@ -19,6 +18,9 @@ use std::path::Path;
 const BEFORE: [[&str; 2]; 2] = [["protocol", "nodes"], ["seed", "ended"]];
 /// Columns after the metrics. The last one always has sixteen digits: a file that breaks off shows it.
 const AFTER: [&str; 7] = ["delays_in", "digest", "scenario", "run", "runs", "shards", "sweep"];
+
+/// Seeds, and what came of each.
+pub type Outcomes = Vec<(u32, Outcome)>;
 
 /// Which part of a sweep: one of so many, which take its runs in turns.
 #[derive(Clone, Copy, Debug)]

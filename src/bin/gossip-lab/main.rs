@@ -8,6 +8,7 @@ mod grade;
 mod list;
 mod replay;
 mod report;
+mod run;
 mod summarise;
 mod sweep;
 mod table;
@@ -44,7 +45,7 @@ fn main() -> ExitCode {
     let mut out = io::stdout().lock();
     let done = match Cli::parse().task {
         Task::List(list) => list::list(&list, &mut out),
-        Task::Run(run) => report::run(&run, &mut out),
+        Task::Run(run) => run::run(&run, &mut out),
         Task::Sweep(sweep) => sweep::sweep(&sweep, &mut out),
         Task::Summarise(summarise) => summarise::summarise(&summarise, &mut out),
         Task::Replay(replay) => replay::replay(&replay, &mut out),

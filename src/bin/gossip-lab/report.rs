@@ -1,32 +1,12 @@
 //! What is said of runs, in JSON and in words.
 
 use crate::Failure;
-use crate::args::Run;
-use crate::course::Course;
-use crate::table;
-use gossip_workshop::lab::metrics::{METRICS, Metric, Unit};
-use gossip_workshop::lab::{Digest, Ending, Outcome, Plan};
+use gossip_workshop::lab::{Ending, Outcome, Plan};
 use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;
 use serde::{Serialize, Serializer};
-use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io::Write;
-
-/// `gossip-lab run`.
-pub fn run(args: &Run, out: &mut impl Write) -> Result<(), Failure> {
-    let setup = args.world.setup()?;
-    let outcome = outcome(&setup, args.plan.plan(Digest::Whole))?;
-    if outcome.ending == Ending::Cap {
-        eprintln!("note: {}", ending(Ending::Cap));
-    }
-    let course = args.series.then(|| Course::of(&setup, &outcome)).transpose()?;
-    match (args.json, course) {
-        (true, course) => write_json(&RunReport::new(&setup, &outcome, course.map(Course::by_name)), out),
-        (false, Some(course)) => course.write_csv(out),
-        (false, None) => Ok(out.write_all(in_words(&setup, &outcome).as_bytes())?),
-    }
-}
 
 /// Runs a set-up once, with its own seed.
 pub fn outcome(setup: &Setup, plan: Plan) -> Result<Outcome, Failure> {
@@ -40,41 +20,6 @@ pub fn outcome(setup: &Setup, plan: Plan) -> Result<Outcome, Failure> {
 pub fn write_json(value: &impl Serialize, out: &mut impl Write) -> Result<(), Failure> {
     serde_json::to_writer_pretty(&mut *out, value).map_err(std::io::Error::from)?;
     Ok(writeln!(out)?)
-}
-
-#[derive(Serialize)]
-struct RunReport<'a> {
-    #[serde(flatten)]
-    described: Described<'a>,
-    ended: Ending,
-    delays_in: &'static str,
-    #[serde(flatten)]
-    metrics: ByName<Value>,
-    digest: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    series: Option<ByName<Vec<f64>, String>>,
-}
-
-impl<'a> RunReport<'a> {
-    fn new(setup: &'a Setup, outcome: &Outcome, series: Option<ByName<Vec<f64>, String>>) -> Self {
-        let values = METRICS.iter().zip(outcome.values);
-        Self {
-            described: Described::new(setup),
-            ended: outcome.ending,
-            delays_in: delays_in(outcome.in_rounds),
-            metrics: ByName(values.map(|(metric, value)| (metric.name, figure(metric, value))).collect()),
-            digest: digest(outcome.digest),
-            series,
-        }
-    }
-}
-
-/// A value as JSON writes it: whole numbers without a point.
-fn figure(metric: &Metric, value: Option<f64>) -> Value {
-    match (metric.unit, value) {
-        (Unit::Count, Some(count)) => json!(count as u64),
-        (_, value) => json!(value),
-    }
 }
 
 /// A checked set-up, as JSON.
@@ -132,18 +77,4 @@ pub fn ending(ending: Ending) -> &'static str {
         Ending::Time => "it was time",
         Ending::Cap => "what was waited for had not come by the cap; --cap moves it",
     }
-}
-
-fn in_words(setup: &Setup, outcome: &Outcome) -> String {
-    let rows = METRICS.iter().zip(outcome.values).map(|(metric, value)| {
-        [table::title(metric, delays_in(outcome.in_rounds)), table::number(value), metric.help.to_string()]
-    });
-    format!(
-        "{}\nended at {}: {}\n\n{}\ndigest {}\n",
-        Described::new(setup).line(),
-        outcome.at,
-        ending(outcome.ending),
-        table::columns(["", "value", ""].map(String::from), rows, &[1]),
-        digest(outcome.digest)
-    )
 }

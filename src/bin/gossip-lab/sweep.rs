@@ -2,7 +2,7 @@
 
 use crate::Failure;
 use crate::args::{Form, Sweep};
-use crate::each::{self, Shard};
+use crate::each::{self, Outcomes, Shard};
 use crate::report::{self, ByName, Described, delays_in, digest, write_json};
 use crate::table;
 use gossip_workshop::fingerprint::Fingerprint;
@@ -76,8 +76,6 @@ impl Queue {
         (seed < self.end).then_some(seed as u32)
     }
 }
-
-pub type Outcomes = Vec<(u32, Outcome)>;
 
 /// The outcomes of each cell, in the order of their seeds, as far as they are the shard's. Threads go through the cells side by side, so that none waits
 /// for another before the very end.

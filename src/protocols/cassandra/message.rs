@@ -2,11 +2,13 @@
 //! `locator/InetAddressAndPort.java`).
 
 use super::state::{Digest, Place};
-use super::storage::Entry;
 use crate::kit::last_writer::LastWriter;
-use crate::kit::store::{Comparison, entry_bytes};
+use crate::kit::store::{self, Comparison, entry_bytes};
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Wire};
 use std::rc::Rc;
+
+/// A key with its value.
+pub type Entry = store::Entry<LastWriter>;
 
 /// What one node tells another of a third: its heartbeat, and what has changed since the version that was asked for.
 #[derive(Clone, Copy, Debug)]

@@ -1,7 +1,7 @@
 //! Reads and writes (`service/StorageProxy.java`). Whoever a client asks coordinates: a write goes to all who are to have the key, a read to as many
 //! as must answer, and of two answers the later write counts. Nobody stands in for who is down: the coordinator keeps a hint for it.
 
-use super::message::Message;
+use super::message::{Entry, Message};
 use super::state::{Digest, Status};
 use super::{Cassandra, Ctx, Node, Timer, client};
 use crate::fingerprint::Fingerprint;
@@ -9,14 +9,11 @@ use crate::kit::hints::Hints;
 use crate::kit::last_writer::LastWriter;
 use crate::kit::quorum::Quorum;
 use crate::kit::ring::place;
-use crate::kit::store::{self, Store, Stored};
-use crate::kit::{Merge, shop};
+use crate::kit::store::Store;
+use crate::kit::{Merge, Stored, shop};
 use crate::protocol::{NodeId, Request};
 use crate::time::Duration;
 use std::rc::Rc;
-
-/// A key with its value.
-pub type Entry = store::Entry<LastWriter>;
 
 /// `write_request_timeout` and `read_request_timeout`.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(2);

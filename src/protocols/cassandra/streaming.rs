@@ -1,9 +1,8 @@
 //! How data get where they belong: hints to who was down (`hints/HintsDispatchTrigger.java`), a share to who joins, all that one had to the next
 //! when it leaves (`service/RangeRelocator.java`, `dht/BootStrapper.java`), and whatever else is missing when an operator orders a repair.
 
-use super::message::Message;
+use super::message::{Entry, Message};
 use super::state::Status;
-use super::storage::Entry;
 use super::{Cassandra, Ctx, Node, Timer};
 use crate::kit::last_writer::LastWriter;
 use crate::kit::ring::place;

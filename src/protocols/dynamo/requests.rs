@@ -9,8 +9,8 @@ use super::{Ctx, Dynamo, Node};
 use crate::kit::quorum::Quorum;
 use crate::kit::ring::place;
 use crate::kit::siblings::Siblings;
-use crate::kit::store::{Entry, Stored};
-use crate::kit::{Merge, Value};
+use crate::kit::store::Entry;
+use crate::kit::{Merge, Stored, Value};
 use crate::protocol::NodeId;
 use std::rc::Rc;
 

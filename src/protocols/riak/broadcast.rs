@@ -9,27 +9,18 @@
 //!
 //! What is left of the links is a tree, in which everybody hears everything once. If a node of it crashes, the lazy links mend it.
 
-use super::message::Message;
+use super::message::{Message, Notice};
 use super::{Ctx, Node, Riak, Timer};
 use crate::dice::{self, Dice};
 use crate::fingerprint::Fingerprint;
 use crate::kit::table::{Keys, Row, Told};
-use crate::protocol::{Means, NodeId, Note, Update};
+use crate::protocol::{Means, NodeId, Note};
 use crate::time::Duration;
 use std::rc::Rc;
 
 /// `broadcast_lazy_timer`, `broadcast_exchange_timer`.
 pub const LAZY: Duration = Duration::from_secs(1);
 pub const EXCHANGE: Duration = Duration::from_secs(10);
-
-/// A piece of news on its way.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Notice {
-    pub update: Update,
-    /// In whose tree, and how far from there.
-    pub root: NodeId,
-    pub round: u32,
-}
 
 /// Whom a node tells at once, and whom later.
 #[derive(Clone, Debug, Default)]

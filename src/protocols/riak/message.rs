@@ -1,8 +1,7 @@
 //! What travels, all of it over the one connection between two nodes. Sizes are estimates by Erlang's external term format, in which a node's
 //! name takes 2 or 3 bytes once it was sent.
 
-use super::broadcast::Notice;
-use super::orders::Errand;
+use super::claimant::Change;
 use super::ring::Document;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::{Comparison, Entry, entry_bytes};
@@ -11,6 +10,22 @@ use crate::kit::version_vector::VersionVector;
 use crate::kit::{Merge, Value};
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Wire};
 use std::rc::Rc;
+
+/// A piece of news on its way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Notice {
+    pub update: Update,
+    /// In whose tree, and how far from there.
+    pub root: NodeId,
+    pub round: u32,
+}
+
+/// What an operator wants of the claimant.
+#[derive(Clone, Copy, Debug)]
+pub enum Errand {
+    Plan(NodeId, Change),
+    Commit,
+}
 
 /// What a client wants: a key's value, or a new one in place of what it has read.
 #[derive(Clone, Debug)]

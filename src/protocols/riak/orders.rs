@@ -2,7 +2,7 @@
 //! steps: changes are planned, then all begin at once.
 
 use super::claimant::Change;
-use super::message::Message;
+use super::message::{Errand, Message};
 use super::ring::{Document, Status};
 use super::watcher::is_up;
 use super::{Ctx, Node, Riak};
@@ -71,13 +71,6 @@ pub const DOWN: Deed = Deed {
     help: "The others need not wait for these nodes any more before the ring changes. They keep their keys, and are let in again when they are back.",
     needs: Needs::Down,
 };
-
-/// What an operator wants of the claimant.
-#[derive(Clone, Copy, Debug)]
-pub enum Errand {
-    Plan(NodeId, Change),
-    Commit,
-}
 
 impl Riak {
     /// An operator comes to this node: the claimant does what is wanted.

@@ -1,39 +1,12 @@
 //! How an agent goes: Serf's `serf.go: Leave`. First all hear that it means to, then memberlist says that it is gone, then it waits
 //! for that to spread; only then the process stops.
 
-use super::members::{Intent, Kind};
+use super::members::{BROADCAST_TIMEOUT, Intent, Kind, Phase};
 use super::{Ctx, Node, Serf, Timer};
 use crate::time::Duration;
-use std::fmt;
 
-/// How long an agent waits for a broadcast of its own to go out (`config.go: BroadcastTimeout`).
-pub const BROADCAST_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long an agent stays after it has said goodbye, to answer those who have not heard (`config.go: LeavePropagateDelay`).
 pub const LEAVE_PROPAGATE_DELAY: Duration = Duration::from_secs(1);
-
-/// How far an agent has gone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Phase {
-    /// Not at all.
-    Alive,
-    /// Its leave intent is going out.
-    Intends,
-    /// memberlist is saying that it has left.
-    Leaves,
-    /// All is said.
-    Lingers,
-}
-
-impl fmt::Display for Phase {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Alive => "alive",
-            Self::Intends => "leaving: tells its intent",
-            Self::Leaves => "leaving: says goodbye",
-            Self::Lingers => "left: lets that spread",
-        })
-    }
-}
 
 impl Serf {
     /// Begins to leave.

@@ -76,7 +76,7 @@ impl Node {
 impl Serf {
     /// A user sends an event, from here.
     pub(super) fn send_event(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update) {
-        let bytes = super::packets::EVENT + self.swim.payload_bytes();
+        let bytes = super::swim::EVENT + self.swim.payload_bytes();
         let event = Event { ltime: node.event_clock.tick(), update, bytes };
         self.take_event(node, ctx, event, NodeId::NOBODY, Means::Own);
         self.spread(node, ctx, event);

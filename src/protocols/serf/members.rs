@@ -1,13 +1,15 @@
 //! Who is alive, leaving, left or failed: Serf's `serf.go: handleNodeJoin, handleNodeLeave, handleNodeJoinIntent,
 //! handleNodeLeaveIntent, forceLeave, reconnect, reap`.
 
-use super::departure::{BROADCAST_TIMEOUT, Phase};
 use super::{Ctx, Node, REAP_INTERVAL, Serf, Timer};
 use crate::kit::broadcast_queue::News;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
+use std::fmt;
 
+/// How long an agent waits for a broadcast of its own to go out (`config.go: BroadcastTimeout`).
+pub const BROADCAST_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long the intents of strangers are kept (`config.go: RecentIntentTimeout`).
 const RECENT_INTENT: Duration = Duration::from_secs(300);
 
@@ -158,6 +160,30 @@ impl Node {
 
     fn failed(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.gone.iter().filter(|gone| gone.failed).map(|gone| gone.subject)
+    }
+}
+
+/// How far an agent has gone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// Not at all.
+    Alive,
+    /// Its leave intent is going out.
+    Intends,
+    /// memberlist is saying that it has left.
+    Leaves,
+    /// All is said.
+    Lingers,
+}
+
+impl fmt::Display for Phase {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Alive => "alive",
+            Self::Intends => "leaving: tells its intent",
+            Self::Leaves => "leaving: says goodbye",
+            Self::Lingers => "left: lets that spread",
+        })
     }
 }
 

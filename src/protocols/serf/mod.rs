@@ -47,10 +47,10 @@ use crate::protocol::{
 };
 use crate::settings::Settings;
 use crate::time::Duration;
-use departure::{LEAVE_PROPAGATE_DELAY, Phase};
+use departure::LEAVE_PROPAGATE_DELAY;
 use events::{Buffer, Event};
 pub use knobs::OWN_KNOBS;
-use members::{Gone, Heard, Intent, Record, Status};
+use members::{Gone, Heard, Intent, Phase, Record, Status};
 use packets::Above;
 pub use packets::Packet;
 use std::borrow::Cow;

@@ -1,10 +1,9 @@
 //! What rides on memberlist's messages: Serf's `delegate.go`, `messages.go`. Datagrams are filled up with intents first, then with
 //! user events, which starve while members come and go; pushes and pulls carry clocks, status times and recent events.
 
-use super::departure::Phase;
 use super::events::Event;
-use super::members::{Intent, Kind, Record, Status};
-use super::swim::{COMPOUND, Message};
+use super::members::{Intent, Kind, Phase, Record, Status};
+use super::swim::{COMPOUND, EVENT, Message};
 use super::{Ctx, Node, Serf};
 use crate::kit::few::Few;
 use crate::protocol::{Means, NodeId, Update};
@@ -48,8 +47,6 @@ pub struct State {
     events: Vec<Event>,
 }
 
-/// Bytes of a user event besides its payload (`messages.go: messageUserEvent`, of a short name).
-pub const EVENT: u32 = super::swim::EVENT;
 /// Bytes of the network coordinate in the answer to a ping: eight dimensions as doubles (`ping_delegate.go: AckPayload`).
 const COORDINATE: u32 = 132;
 /// Bytes of a member's name and status time in a push or pull.
