@@ -9,7 +9,7 @@ mod storms;
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::observe::frame::bits;
-use gossip_workshop::protocol::Belief;
+use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::{Duration, Instant};
@@ -118,7 +118,7 @@ impl Storm {
             run.advance(run.now() + Duration::from_secs(10), u64::MAX);
             guard.look(run, false)?;
             let kept = match promise {
-                Promise::SameTables => all_same(&guard.known) && (self.loses_disks() || all_same(&guard.values)),
+                Promise::SameTables => all_same(&guard.known) && (self.may_hide_values() || all_same(&guard.values)),
                 Promise::AllAlive => self.strangers(run) == 0,
                 Promise::Nothing => return Ok(()),
             };
@@ -172,5 +172,26 @@ fn who_was_poisoned_counts_as_knowing_what_comes_after() {
     counts_what_nodes_say(
         "gossip 1; protocol anti-entropy; nodes 8; seed 1; set checksum false; set budget 2; \
          at 1s inject all; at 2s corrupt 1; at 3s inject all; at 5s kill 1-8; at 7s restart all empty; at 9s inject 3",
+    );
+}
+
+/// Found by storms, and true of Scuttlebutt: a digest names a writer's highest version only. Behind one that nobody wrote, what it writes
+/// under its other keys is never asked for. Whole tables heal that, and a checksum prevents it.
+#[test]
+fn a_flipped_version_hides_a_writer_s_other_keys_from_digests() {
+    let values_agree = |compare: &str, checksum: bool| {
+        let text = format!(
+            "gossip 1; protocol anti-entropy; nodes 10; seed 832232243; set compare {compare}; set checksum {checksum}; \
+             set budget 2; set keys 4; set merge union; set order scuttle-breadth; set preload true; \
+             at 2s partition 1 | 2-10; at 6s corrupt 3; at 7s inject all; at 8s cut 1-6 > 7-10; at 9s inject all; at 17s heal"
+        );
+        let mut run = registry::begin(&scenario::read(&text).expect("a scenario")).expect("a set-up that runs");
+        run.advance(Instant::from_micros(400_000_000), u64::MAX);
+        let facts = (1..=10).flat_map(|node| run.inspect(NodeId::new(node)).expect("a node").facts);
+        all_same(&facts.filter(|(name, _)| name == "Value").collect::<Vec<_>>())
+    };
+    assert_eq!(
+        [values_agree("versions", false), values_agree("full", false), values_agree("versions", true)],
+        [false, true, true]
     );
 }

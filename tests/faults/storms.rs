@@ -90,6 +90,13 @@ impl Storm {
         self.faults.iter().any(|fault| fault.ends_with("empty"))
     }
 
+    /// Whether nodes may agree on every writer's highest version for good, and not on the values: after a lost disk, or where digests
+    /// stand for several keys and a version has flipped.
+    pub fn may_hide_values(&self) -> bool {
+        let has_keys = self.knobs.iter().any(|(knob, keys)| *knob == "keys" && *keys != "1");
+        self.loses_disks() || self.may_be_poisoned() && has_keys && self.knobs.contains(&("compare", "versions"))
+    }
+
     /// Whether a node of Redis may become another one, for which nobody waits, while all go on waiting for the old one: without its
     /// nodes.conf, and so when it comes anew by `meet`; or whether somebody was told to forget it.
     fn renames(&self) -> bool {
