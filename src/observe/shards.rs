@@ -16,23 +16,31 @@ pub struct Shards {
 }
 
 impl Shards {
-    /// `nodes`: whether each runs, and its [`ranges`](crate::protocol::Protocol::ranges). A shard is known by where it begins.
+    /// `nodes`: whether each runs, and its [`ranges`](crate::protocol::Protocol::ranges).
     pub fn of(nodes: &mut dyn Iterator<Item = (bool, Vec<(Range, bool)>)>) -> Self {
-        // Whether anybody claims it, a running node answers for it, and one has it.
-        let mut shards = BTreeMap::<u64, [bool; 3]>::new();
-        for (is_up, ranges) in nodes {
-            for (place, (range, answers)) in ranges.into_iter().enumerate() {
-                let [claimed, served, kept] = shards.entry(range.first).or_default();
-                *claimed |= answers && place == 0;
-                *served |= answers && is_up;
-                *kept |= is_up;
+        // The living first: what the dead remember as theirs may have moved on.
+        let (living, dead): (Vec<_>, Vec<_>) = nodes.partition(|(is_up, _)| *is_up);
+        // The ring, cut wherever a range begins or ends: whether anybody has claimed a piece, and whether a running node has it.
+        let mut pieces = BTreeMap::<u64, (bool, bool)>::new();
+        for (range, _) in living.iter().chain(&dead).flat_map(|(_, ranges)| ranges) {
+            pieces.extend([range.first, range.last.saturating_add(1)].map(|cut| (cut, (false, false))));
+        }
+        let mut shards = Self::default();
+        for (is_up, ranges) in living.into_iter().chain(dead) {
+            let (mut is_shard, mut is_lost) = (false, false);
+            for (Range { first, last }, answers) in ranges {
+                // One that goes past the end is judged by what lies before it.
+                for (_, (claimed, kept)) in pieces.range_mut(first..=if first <= last { last } else { u64::MAX }) {
+                    *kept |= is_up;
+                    if answers && !std::mem::replace(claimed, true) {
+                        (is_shard, is_lost) = (true, is_lost || !*kept);
+                    }
+                }
             }
+            shards.all += usize::from(is_shard);
+            shards.orphaned += usize::from(is_shard && !is_up);
+            shards.lost += usize::from(is_lost);
         }
-        let claimed = || shards.values().filter(|[claimed, ..]| *claimed);
-        Self {
-            all: claimed().count(),
-            orphaned: claimed().filter(|[_, served, _]| !served).count(),
-            lost: claimed().filter(|[.., kept]| !kept).count(),
-        }
+        shards
     }
 }

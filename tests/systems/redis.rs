@@ -308,6 +308,13 @@ fn a_shard_is_lost_when_its_master_and_its_replica_are() {
     assert_eq!([2, 19, 25].map(|seconds| run(&setup, seconds).0.shards()), [shards(2, 1), shards(1, 1), shards(0, 0)]);
 }
 
+#[test]
+fn what_a_dead_master_remembers_of_slots_that_have_moved_on_is_no_shard() {
+    let setup = setup(12, 1, &[("node-timeout", "2s")], &["1s kill 2", "10s move-slots 1 2731-2799", "15s kill 8"]);
+    let shards = |lost| Some(Shards { all: 6, orphaned: lost, lost });
+    assert_eq!([14, 20].map(|seconds| run(&setup, seconds).0.shards()), [shards(0), shards(1)]);
+}
+
 /// Both replicas ask in the same epoch, the masters are divided, and the loser waits for four timeouts.
 #[test]
 fn replicas_of_two_masters_can_stand_in_each_other_s_way() {
