@@ -1,12 +1,15 @@
 //! What every protocol owes, whatever it is: all of the registry, by name, behind the one object-safe [`Engine`].
 
 use gossip_workshop::engine::{Engine, Status};
+use gossip_workshop::kit::{content, repair};
 use gossip_workshop::knob::{Kind, Knob, Latency, Value};
+use gossip_workshop::lab::{self, Plan};
 use gossip_workshop::observe::Fate;
 use gossip_workshop::protocol::NodeId;
+use gossip_workshop::protocols::mail::Mail;
 use gossip_workshop::registry::{self, Entry, REGISTRY};
-use gossip_workshop::settings::Setup;
-use gossip_workshop::sim::scenario;
+use gossip_workshop::settings::{ABSENT, Settings, Setup};
+use gossip_workshop::sim::{self, clock, machine, network, scenario};
 use gossip_workshop::time::{Duration, Instant};
 
 const NODES: u32 = 20;
@@ -355,4 +358,36 @@ fn what_is_refused_changes_nothing() {
         assert!(run.enter(7).is_err() && run.watch(700).is_err() && run.inspect(NodeId::new(99)).is_err());
         assert_eq!((run.digest(), run.setup()), before, "{}", entry.info.name);
     }
+}
+
+/// The world, the page and real nodes read these by name, whoever has declared them.
+#[test]
+fn a_knob_with_the_name_of_a_shared_one_is_of_its_kind() {
+    let shared =
+        [clock::KNOBS, network::KNOBS, machine::KNOBS, sim::KNOBS, &[ABSENT, repair::SWITCH, content::MERGE]].concat();
+    for (entry, own) in REGISTRY.iter().flat_map(|entry| entry.info.knobs.iter().map(move |own| (entry, own))) {
+        let fits = |knob: &Knob| match (own.kind, knob.kind) {
+            (Kind::Choice(own), Kind::Choice(words)) => own.iter().all(|word| words.contains(word)),
+            (own, kind) => std::mem::discriminant(&own) == std::mem::discriminant(&kind),
+        };
+        let taken = shared.iter().find(|knob| knob.name == own.name);
+        assert!(taken.is_none_or(fits), "{}: the name `{}` is taken; choose another", entry.info.name, own.name);
+    }
+}
+
+/// The lab once took any knob called `stop` for that of rumors, and panicked.
+#[test]
+fn all_other_names_of_knobs_are_free() {
+    let mail = registry::find("mail").expect("direct mail");
+    let setup = setup(mail, NODES, 1, &[], &["0s inject 1"]);
+    let (plain, commands) = registry::prepare::<Mail>(&setup).expect("a run");
+    let others = REGISTRY.iter().flat_map(|entry| entry.info.knobs).filter(|knob| !plain.has(knob.name));
+    let numbers = others.map(|knob| Knob { default: "0", kind: Kind::Int(0, 1), ..*knob });
+    let with_all = Settings::check(&setup, &[mail.knobs(), numbers.collect()].concat()).expect("a run");
+    let mut outcomes = Vec::new();
+    for settings in [plain, with_all] {
+        let mut report = |_, outcome| outcomes.push(outcome);
+        lab::trials::<Mail>(&settings, &commands, Plan::default(), &mut (1..2), &mut report).expect("a run");
+    }
+    assert_eq!(outcomes[0], outcomes[1]);
 }

@@ -89,11 +89,6 @@ impl Plan {
         Self { until: self.until.or_else(horizon), ..self }
     }
 
-    fn until(&self, settings: &Settings) -> Until {
-        let stops = settings.has("stop") && settings.choice("stop") != "never";
-        self.until.unwrap_or(if stops { Until::Quiet } else { Until::All })
-    }
-
     fn latest(&self, until: Until, round: Duration) -> Instant {
         match until {
             Until::Time(at) => at,

@@ -48,7 +48,7 @@ pub fn trials<P: Protocol>(
 
 /// Brings a run to its end: to the very microsecond in which what it waits for came true, and no further.
 pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -> Ending {
-    let until = plan.until(run.settings());
+    let until = plan.until.unwrap_or(if run.protocol().silence().comes { Until::Quiet } else { Until::All });
     let latest = plan.latest(until, run.interval());
     // Unless somebody says when to end, nodes that watch each other are also to notice who has crashed.
     let watches = plan.until.is_none() && run.census().is_some();
@@ -75,18 +75,13 @@ fn ending<P: Protocol, O: Observer>(run: &Simulation<P, O>, until: Until) -> Opt
     if until == Until::All && run.tally().all_know() {
         return Some(Ending::All);
     }
-    let over = is_quiet(run) && (until == Until::Quiet || only_rumors_spread(run.settings()));
+    let over = is_quiet(run) && (until == Until::Quiet || run.protocol().silence().is_final);
     over.then_some(Ending::Quiet)
 }
 
 #[inline]
 fn is_quiet<P: Protocol, O: Observer>(run: &Simulation<P, O>) -> bool {
     run.tally().spreading == 0 && !run.telling_in_flight()
-}
-
-/// Whether news travels by nodes that are spreading it and in no other way, so that quiet is for ever.
-fn only_rumors_spread(settings: &Settings) -> bool {
-    settings.has("stop") && !(settings.has("anti-entropy") && settings.on("anti-entropy"))
 }
 
 fn fingerprint(tally: &Tally) -> Fingerprint {
@@ -107,7 +102,7 @@ struct Shortcut {
 
 impl Shortcut {
     fn new<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<Self> {
-        let until = plan.until(settings);
+        let until = plan.until.unwrap_or(Until::All);
         if matches!(until, Until::Quiet | Until::Detected) {
             return None;
         }

@@ -15,7 +15,8 @@ pub struct Info {
     pub label: &'static str,
     /// What it is and where it comes from.
     pub help: &'static str,
-    /// Its own knobs.
+    /// Its own knobs. One with the name of a shared knob, such as `latency`, takes its place; `tests/contract.rs` lists these, and sees
+    /// to it that the kinds agree.
     pub knobs: &'static [Knob],
     /// Its messages; [`Wire::kind`](super::Wire::kind) is a position here.
     pub messages: &'static [MessageKind<'static>],
@@ -34,7 +35,7 @@ pub struct Info {
 /// One kind of message.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct MessageKind<'a> {
-    /// One word.
+    /// One word. What is called `ping` has a rate of its own in the lab.
     pub name: &'a str,
     /// What it says, in a few words.
     pub label: &'a str,

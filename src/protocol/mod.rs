@@ -241,7 +241,13 @@ pub trait Protocol: Clone + Sized + 'static {
         None
     }
 
-    /// A faster way through runs of these settings, if the protocol has one. It must end in the same digest.
+    /// What to make of it when nobody spreads anything.
+    fn silence(&self) -> Silence {
+        Silence::default()
+    }
+
+    /// A faster way through runs of these settings, if the protocol has one. It must end in the same digest, and
+    /// is for runs in which no [`silence`](Self::silence) comes.
     fn sprint(settings: &Settings) -> Option<Box<dyn Sprint>> {
         let _ = settings;
         None
@@ -257,6 +263,15 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// Roughly how many bytes nodes hold on the heap and in common storage: checkpoints have a budget.
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, commons: &Self::Commons) -> usize;
+}
+
+/// That no node is [spreading](Protocol::spreading) anything: where a measurement may end.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Silence {
+    /// Whether nodes lose interest by themselves, so that it is worth waiting for.
+    pub comes: bool,
+    /// Whether news travels in no other way, so that who has not heard by then never will.
+    pub is_final: bool,
 }
 
 /// How a process comes up.

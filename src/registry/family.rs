@@ -8,7 +8,7 @@ use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Answer, Belief, Context, Deed, Effect, Group, Info, Knowledge, MessageKind, NodeId, Order, Protocol, Range,
-    Ring, Start, Update, Urgency, View, Wire,
+    Ring, Silence, Start, Update, Urgency, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, program, push_sum, riak};
 use crate::settings::Settings;
@@ -248,6 +248,10 @@ macro_rules! family {
                     $((Self::$name(protocol), Node::$name(node)) => protocol.countdowns(node),)*
                     _ => strange(),
                 }
+            }
+
+            fn silence(&self) -> Silence {
+                match self { $(Self::$name(protocol) => protocol.silence(),)* }
             }
 
             fn horizon(settings: &Settings) -> Option<Duration> {

@@ -234,7 +234,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             tally: Tally::new(present),
             observer: O::new(settings.nodes, interval(&settings)),
             keys: Keys { network: dice::key(seed, Purpose::Network), clock: dice::key(seed, Purpose::Clock) },
-            ping: P::INFO.messages.iter().position(|kind| kind.name == "ping").map(|kind| kind as u8),
+            ping: protocol.messages().iter().position(|kind| kind.name == "ping").map(|kind| kind as u8),
             protocol,
             settings,
         };

@@ -25,8 +25,8 @@ use crate::kit::repair::{self, Direction, Exchange};
 use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Row, Table, Told, Updates, VALUE_BYTES, told_bytes};
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Shape, Sprint,
-    Start, Update, View, Wire,
+    Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Shape, Silence,
+    Sprint, Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -374,6 +374,10 @@ impl<V: Payload> Protocol for RumorOf<V> {
             known: node.table.rows().iter().map(known).collect(),
             facts: value.into_iter().chain(interest).collect(),
         }
+    }
+
+    fn silence(&self) -> Silence {
+        Silence { comes: self.stop != Stop::Never, is_final: !self.repairing }
     }
 
     fn sprint(settings: &Settings) -> Option<Box<dyn Sprint>> {
