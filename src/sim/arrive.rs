@@ -1,10 +1,9 @@
 //! What comes to a node: timers, letters, turns.
 
 use super::clock::{self, Clock};
-use super::letters::Letter;
 use super::machine::{Admission, Waiting};
 use super::network::Verdict;
-use super::{Cause, Errand, Happening, Simulation};
+use super::{Cause, Errand, Happening, Letter, Simulation};
 use crate::observe::{Effectiveness, Fate, Observer};
 use crate::protocol::{Context, NodeId, Protocol};
 use crate::time::{Duration, Instant};
@@ -35,7 +34,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     #[inline(never)]
     pub(super) fn deliver(&mut self, place: u32) {
-        let Letter { from, to, flight, tells, weight, .. } = *self.letters.look(place);
+        let Letter { from, to, flight, tells, weight, .. } = self.letters[place as usize];
         self.weigh(weight);
         self.tally.events += 1;
         if !self.nodes[to.index()].body.up {
@@ -43,12 +42,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         self.tally.delivered += 1;
         let effect = self.handle(to, Cause::Other, |protocol, state, ctx, letters| {
-            protocol.message(state, ctx, from, &letters.look(place).message);
+            protocol.message(state, ctx, from, &letters[place as usize].message);
         });
-        if self.protocol.merely_tells(&self.letters.look(place).message) {
+        if self.protocol.merely_tells(&self.letters[place as usize].message) {
             self.note_sated(to);
         }
-        self.letters.discard(place);
+        self.letters.remove(place as usize);
         self.tally.told(effect);
         let is_refused = effect.has(Effectiveness::REFUSED);
         self.tally.telling -= u64::from(is_refused && tells);
@@ -59,7 +58,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// A letter has come to a node that is down.
     #[cold]
     fn return_letter(&mut self, place: u32) {
-        let letter = self.letters.look(place);
+        let letter = &self.letters[place as usize];
         let (from, to) = (letter.from, letter.to);
         if self.protocol.wire(&letter.message).stream {
             self.refuse(from, to);
@@ -69,7 +68,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     #[cold]
     pub(super) fn land(&mut self, place: u32) {
-        let letter = self.letters.look(place);
+        let letter = &self.letters[place as usize];
         let (to, wire) = (letter.to, self.protocol.wire(&letter.message));
         let Some(machines) = self.machines.as_mut().filter(|_| self.nodes[to.index()].body.up) else {
             return self.deliver(place);
@@ -84,7 +83,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     pub(super) fn admit(&mut self, place: u32) {
-        let to = self.letters.look(place).to;
+        let to = self.letters[place as usize].to;
         let body = self.nodes[to.index()].body;
         let Some(machines) = self.machines.as_mut().filter(|_| body.up) else { return self.deliver(place) };
         let admission = machines.admit(to, place);
@@ -115,7 +114,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// A machine that takes time for a letter has read it: what can wait is put aside, the rest is handled.
     fn read(&mut self, place: u32) {
-        let letter = self.letters.look_mut(place);
+        let letter = &mut self.letters[place as usize];
         let (from, to) = (letter.from, letter.to);
         let takes_time = self.machines.as_ref().is_some_and(|machines| machines.takes_time(to));
         let aside = if takes_time { self.protocol.put_aside(&mut letter.message) } else { Vec::new() };
@@ -178,8 +177,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     fn fail(&mut self, place: u32, fate: Fate) {
-        let Letter { to, flight, .. } = *self.letters.look(place);
-        self.letters.discard(place);
+        let Letter { to, flight, .. } = self.letters[place as usize];
+        self.letters.remove(place as usize);
         self.tally.undeliverable += 1;
         self.observer.ended(flight, self.now, to, fate, Effectiveness::default());
     }

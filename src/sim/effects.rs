@@ -1,14 +1,14 @@
 //! What a node does: one handler is run, and its effects are applied, in order.
 
 use super::clock::{Clock, Turn};
-use super::letters::{Letter, Letters};
 use super::network::Verdict;
-use super::{Cause, Happening, Simulation};
+use super::{Cause, Happening, Letter, Simulation};
 use crate::dice::Dice;
 use crate::observe::flights::Marks;
 use crate::observe::{Effectiveness, Fate, Flight, Observer, Occasion};
 use crate::protocol::{Context, Effect, Knowledge, Means, NodeId, Note, Protocol, Update, Wire, spell_out};
 use crate::time::{Duration, Instant};
+use slab::Slab;
 use std::slice::IterMut;
 
 /// From so many bytes on, a message is as much work as an event for each kilobyte, to its sender and to its target: a whole table takes milliseconds.
@@ -44,7 +44,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         &mut self,
         node: NodeId,
         cause: Cause,
-        handler: impl FnOnce(&P, &mut P::Node, &mut Context<'_, P>, &Letters<P::Message>),
+        handler: impl FnOnce(&P, &mut P::Node, &mut Context<'_, P>, &Slab<Letter<P::Message>>),
     ) -> Effectiveness {
         let (now, steady) = match &self.machines {
             Some(machines) => (machines.local(node, self.now), machines.steady(node, self.now)),
@@ -261,7 +261,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let Label { from, wire: Wire { payload, tells, .. }, .. } = label;
         let weight = if payload < HEAVY { 0 } else { (payload >> 10).try_into().unwrap_or(u16::MAX) };
         self.weigh(weight);
-        let place = self.letters.post(Letter { from, to, flight, tells, weight, message });
+        let place = self.letters.insert(Letter { from, to, flight, tells, weight, message }) as u32;
         match self.clock.period() {
             Some(_) => self.instant.push_back(place),
             None => self.queue.push(arrives, Happening::Arrival(place)),

@@ -2,8 +2,7 @@
 
 use super::Happening;
 use super::command::Timed;
-use super::letters::Letter;
-use super::{Host, Simulation, interval};
+use super::{Host, Letter, Simulation, interval};
 use crate::belief::{Census, Countdown};
 use crate::fingerprint::Fingerprint;
 use crate::observe::shards::Shards;
@@ -127,7 +126,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Whether a message on its way carries an update.
     pub fn telling_in_flight(&self) -> bool {
-        self.letters.iter().any(|letter| self.protocol.wire(&letter.message).tells)
+        self.letters.iter().any(|(_, letter)| self.protocol.wire(&letter.message).tells)
     }
 
     /// The round that the run is in: `now` divided by `interval`, where the protocol has one, else by a second.

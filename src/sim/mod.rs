@@ -11,7 +11,6 @@ pub mod clock;
 pub mod command;
 mod effects;
 pub mod history;
-pub mod letters;
 mod look;
 pub mod machine;
 pub mod network;
@@ -31,7 +30,6 @@ use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use clock::{Clock, Turn};
 use command::Timed;
-use letters::Letters;
 use machine::Machines;
 use network::Network;
 pub use obey::{check, check_clock};
@@ -79,7 +77,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     now: Instant,
     queue: Queue<Happening<P::Timer>>,
     errands: Slab<Errand>,
-    letters: Letters<P::Message>,
+    letters: Slab<Letter<P::Message>>,
     old_news: OldNews,
     nodes: Vec<Host<P::Node>>,
     commons: P::Commons,
@@ -137,6 +135,23 @@ struct Body {
     /// How often it has crashed; timers of an earlier life are void.
     life: u16,
     up: bool,
+}
+
+/// A message on its way, kept apart from the queue so that an event stays small.
+#[derive(Clone, Debug)]
+struct Letter<M> {
+    /// Who sent it.
+    from: NodeId,
+    /// To whom.
+    to: NodeId,
+    /// The observer's name for it.
+    flight: u32,
+    /// Whether it counts as a sent update.
+    tells: bool,
+    /// For how many events more it counts in a call's limit.
+    weight: u16,
+    /// What it says.
+    message: M,
 }
 
 /// An event.
@@ -209,7 +224,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             now: Instant::ZERO,
             queue: Queue::default(),
             errands: Slab::new(),
-            letters: Letters::default(),
+            letters: Slab::new(),
             old_news: OldNews::default(),
             nodes: nodes.iter().map(host).collect(),
             commons: P::Commons::default(),
@@ -372,7 +387,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let touched = self.queue.upcoming().map(|happening| match happening {
             Happening::Timer { node, .. } => look(*node, None),
             Happening::Arrival(place) => {
-                let letter = self.letters.look(*place);
+                let letter = &self.letters[*place as usize];
                 look(letter.to, Some(letter.flight))
             }
             _ => 0,
