@@ -44,6 +44,20 @@ fn strange() -> ! {
     unreachable!("all nodes of a run have its protocol")
 }
 
+/// What is inside a node, message or timer of this member.
+macro_rules! own {
+    ($variant:path, $any:expr) => {
+        if let $variant(own) = $any { own } else { strange() }
+    };
+}
+
+/// [`lead`] for a member by name.
+macro_rules! lead {
+    ($name:ident: $protocol:ty, $ctx:ident, $handler:expr) => {
+        lead::<$protocol>($ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |$ctx| $handler)
+    };
+}
+
 macro_rules! family {
     ($($name:ident: $protocol:ty,)*) => {
         /// One of them.
@@ -112,46 +126,31 @@ macro_rules! family {
             }
 
             fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => {
-                        lead::<$protocol>(ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |ctx| protocol.start(node, ctx, how));
-                    })*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.start(own!(Node::$name, node), ctx, how)),)* }
             }
 
             fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, timer: Timer) {
-                match (self, node, timer) {
-                    $((Self::$name(protocol), Node::$name(node), Timer::$name(timer)) => {
-                        lead::<$protocol>(ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |ctx| protocol.timer(node, ctx, timer));
-                    })*
-                    _ => strange(),
+                match self {
+                    $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.timer(own!(Node::$name, node), ctx, own!(Timer::$name, timer))),)*
                 }
             }
 
             fn alarm(&self, timer: Timer) -> Alarm<'_> {
-                match (self, timer) {
-                    $((Self::$name(protocol), Timer::$name(timer)) => protocol.alarm(timer),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.alarm(own!(Timer::$name, timer)),)* }
             }
 
             fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
-                match (self, node, message) {
-                    $((Self::$name(protocol), Node::$name(node), Message::$name(message)) => {
-                        lead::<$protocol>(ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |ctx| protocol.message(node, ctx, from, message));
-                    })*
-                    _ => strange(),
+                match self {
+                    $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.message(own!(Node::$name, node), ctx, from, own!(Message::$name, message))),)*
                 }
             }
 
             fn put_aside(&self, message: &mut Message) -> Vec<(Urgency, Message)> {
-                match (self, message) {
-                    $((Self::$name(protocol), Message::$name(message)) => {
-                        let pieces = protocol.put_aside(message).into_iter();
+                match self {
+                    $(Self::$name(protocol) => {
+                        let pieces = protocol.put_aside(own!(Message::$name, message)).into_iter();
                         pieces.map(|(urgency, piece)| (urgency, Message::$name(piece))).collect()
                     })*
-                    _ => strange(),
                 }
             }
 
@@ -160,79 +159,45 @@ macro_rules! family {
             }
 
             fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => {
-                        lead::<$protocol>(ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |ctx| protocol.refused(node, ctx, to));
-                    })*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.refused(own!(Node::$name, node), ctx, to)),)* }
             }
 
             fn order(&self, node: &mut Node, ctx: &mut Ctx<'_>, order: Order<'_>) {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => {
-                        lead::<$protocol>(ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |ctx| protocol.order(node, ctx, order));
-                    })*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.order(own!(Node::$name, node), ctx, order)),)* }
             }
 
             fn adapt(&self, before: &Self, node: &mut Node, ctx: &mut Ctx<'_>) {
-                match (self, before, node) {
-                    $((Self::$name(protocol), Self::$name(before), Node::$name(node)) => {
-                        lead::<$protocol>(ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |ctx| protocol.adapt(before, node, ctx));
-                    })*
-                    _ => strange(),
+                match self {
+                    $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.adapt(own!(Self::$name, before), own!(Node::$name, node), ctx)),)*
                 }
             }
 
             fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Commons) {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.crashed(me, node, &mut commons.$name),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.crashed(me, own!(Node::$name, node), &mut commons.$name),)* }
             }
 
             fn wire(&self, message: &Message) -> Wire {
-                match (self, message) {
-                    $((Self::$name(protocol), Message::$name(message)) => protocol.wire(message),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.wire(own!(Message::$name, message)),)* }
             }
 
             fn corrupted(&self, message: &Message) -> Option<Message> {
-                match (self, message) {
-                    $((Self::$name(protocol), Message::$name(message)) => protocol.corrupted(message).map(Message::$name),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.corrupted(own!(Message::$name, message)).map(Message::$name),)* }
             }
 
             fn carries(&self, message: &Message, update: Update) -> bool {
-                match (self, message) {
-                    $((Self::$name(protocol), Message::$name(message)) => protocol.carries(message, update),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.carries(own!(Message::$name, message), update),)* }
             }
 
             fn merely_tells(&self, message: &Message) -> bool {
-                match (self, message) {
-                    $((Self::$name(protocol), Message::$name(message)) => protocol.merely_tells(message),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.merely_tells(own!(Message::$name, message)),)* }
             }
 
             fn knowledge(&self, node: &Node, update: Update) -> Knowledge {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.knowledge(node, update),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.knowledge(own!(Node::$name, node), update),)* }
             }
 
             fn spreading(&self, node: &Node) -> u32 {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.spreading(node),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.spreading(own!(Node::$name, node)),)* }
             }
 
             fn belief(&self, commons: &Commons, observer: NodeId, subject: NodeId) -> Belief {
@@ -244,10 +209,7 @@ macro_rules! family {
             }
 
             fn countdowns(&self, node: &Node) -> Vec<Countdown> {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.countdowns(node),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.countdowns(own!(Node::$name, node)),)* }
             }
 
             fn silence(&self) -> Silence {
@@ -262,10 +224,7 @@ macro_rules! family {
             }
 
             fn group(&self, node: &Node) -> usize {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.group(node),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.group(own!(Node::$name, node)),)* }
             }
 
             fn ring(&self) -> Option<Ring> {
@@ -273,38 +232,23 @@ macro_rules! family {
             }
 
             fn ranges(&self, me: NodeId, node: &Node, commons: &Commons) -> Vec<(Range, bool)> {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.ranges(me, node, &commons.$name),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.ranges(me, own!(Node::$name, node), &commons.$name),)* }
             }
 
             fn links(&self, node: &Node) -> Vec<(NodeId, bool)> {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.links(node),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.links(own!(Node::$name, node)),)* }
             }
 
             fn view(&self, node: &Node) -> View {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.view(node),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.view(own!(Node::$name, node)),)* }
             }
 
             fn answer(&self, node: &Node) -> Option<Answer> {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.answer(node),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.answer(own!(Node::$name, node)),)* }
             }
 
             fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-                match (self, node) {
-                    $((Self::$name(protocol), Node::$name(node)) => protocol.fingerprint(node, print),)*
-                    _ => strange(),
-                }
+                match self { $(Self::$name(protocol) => protocol.fingerprint(own!(Node::$name, node), print),)* }
             }
 
             fn fingerprint_commons(&self, commons: &Commons, print: &mut Fingerprint) {
@@ -313,10 +257,7 @@ macro_rules! family {
 
             fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {
                 match self {
-                    $(Self::$name(protocol) => {
-                        let own = |node: &'a Node| match node { Node::$name(node) => node, _ => strange() };
-                        protocol.heap(nodes.map(own), &commons.$name)
-                    })*
+                    $(Self::$name(protocol) => protocol.heap(nodes.map(|node| own!(Node::$name, node)), &commons.$name),)*
                 }
             }
         }
