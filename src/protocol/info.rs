@@ -32,6 +32,22 @@ pub struct Info {
     pub groups: &'static [Group<'static>],
 }
 
+impl Info {
+    /// What most leave as it is: `Info { name, label, help, messages, ..Info::PLAIN }` is all that a protocol must say.
+    pub const PLAIN: Self = Self {
+        name: "",
+        label: "",
+        help: "",
+        knobs: &[],
+        messages: &[],
+        ticks_by_clock: false,
+        crashed: "dead",
+        tells_crashes: false,
+        deeds: &[],
+        groups: &[],
+    };
+}
+
 /// One kind of message.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct MessageKind<'a> {

@@ -44,6 +44,7 @@ pub use sprint::{Course, Sprint, Sprinted};
 use std::borrow::Cow;
 
 /// One node's view of a gossip protocol, and what the workshop must know to show it.
+#[allow(unused_variables)]
 pub trait Protocol: Clone + Sized + 'static {
     /// How it describes itself.
     const INFO: Info;
@@ -60,7 +61,6 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// Takes in more of what the settings' program has begun, where that is still being written. What was played up to `played` stays.
     fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
-        let _ = (text, played);
         Err(Problem::new("program", "Only a run of real nodes goes on being written."))
     }
 
@@ -110,7 +110,6 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Takes out of a message that a node has just read what it keeps for when it has nothing better to do, each piece a
     /// message of its own; the rest it handles now. Asked only where handling takes time. By default all is handled now.
     fn put_aside(&self, message: &mut Self::Message) -> Vec<(Urgency, Self::Message)> {
-        let _ = message;
         Vec::new()
     }
 
@@ -120,9 +119,7 @@ pub trait Protocol: Clone + Sized + 'static {
     }
 
     /// A stream could not be opened, or was closed: no process listens at `to`, whose machine answers all the same.
-    fn refused(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, to: NodeId) {
-        let _ = (node, ctx, to);
-    }
+    fn refused(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, to: NodeId) {}
 
     /// Refuses, with the reason, what nodes of this protocol cannot do. Only its own [`Deed`]s come here, as they are written.
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
@@ -136,9 +133,7 @@ pub trait Protocol: Clone + Sized + 'static {
     fn order(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, order: Order<'_>);
 
     /// The process of `me` has crashed: what stood in its memory is gone, what is on its disk stays.
-    fn crashed(&self, me: NodeId, node: &mut Self::Node, commons: &mut Self::Commons) {
-        let _ = (me, node, commons);
-    }
+    fn crashed(&self, me: NodeId, node: &mut Self::Node, commons: &mut Self::Commons) {}
 
     /// The same protocol after a live knob has turned.
     fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
@@ -146,9 +141,7 @@ pub trait Protocol: Clone + Sized + 'static {
     }
 
     /// A live knob has turned, and `self` was `before`. Called for every running node, so that it may start a timer.
-    fn adapt(&self, before: &Self, node: &mut Self::Node, ctx: &mut Context<'_, Self>) {
-        let _ = (before, node, ctx);
-    }
+    fn adapt(&self, before: &Self, node: &mut Self::Node, ctx: &mut Context<'_, Self>) {}
 
     /// Kind and size of a message by the real system's format.
     fn wire(&self, message: &Self::Message) -> Wire;
@@ -156,56 +149,47 @@ pub trait Protocol: Clone + Sized + 'static {
     /// What becomes of a message in which a bit has flipped, and that still reads: where `checksum` is off, it reaches its target
     /// like this. `None` if the protocol's messages are protected anyway.
     fn corrupted(&self, message: &Self::Message) -> Option<Self::Message> {
-        let _ = message;
         None
     }
 
     /// Whether a message tells `update` or something newer about the same.
     fn carries(&self, message: &Self::Message, update: Update) -> bool {
-        let _ = (message, update);
         false
     }
 
     /// Whether all that this message does to a node that knows every update is [`Context::knew_it`]; the world may then spare itself the
     /// handler. Only where no node ever writes, forgets or stops without an order.
     fn merely_tells(&self, message: &Self::Message) -> bool {
-        let _ = message;
         false
     }
 
     /// How a node stands to `update` or something newer about the same.
     fn knowledge(&self, node: &Self::Node, update: Update) -> Knowledge {
-        let _ = (node, update);
         Knowledge::Susceptible
     }
 
     /// How many updates a node is spreading: as many as it has said [`Note::Spreading`] of, less those that it has taken back.
     fn spreading(&self, node: &Self::Node) -> u32 {
-        let _ = node;
         0
     }
 
     /// What `observer` believes of `subject`, where a protocol tells the living from the dead.
     fn belief(&self, commons: &Self::Commons, observer: NodeId, subject: NodeId) -> Belief {
-        let _ = (commons, observer, subject);
         Belief::Unknown
     }
 
     /// How many believe what of each node; `None` if the protocol does not tell the living from the dead.
     fn census<'a>(&self, commons: &'a Self::Commons) -> Option<Cow<'a, Census>> {
-        let _ = commons;
         None
     }
 
     /// A node's suspicions that run out.
     fn countdowns(&self, node: &Self::Node) -> Vec<Countdown> {
-        let _ = node;
         Vec::new()
     }
 
     /// Which of the protocol's [`groups`](Self::groups) a node belongs to, by its position there.
     fn group(&self, node: &Self::Node) -> usize {
-        let _ = node;
         0
     }
 
@@ -216,13 +200,11 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// The parts of the ring that `me` has by its own word, and of each whether it answers for it; else it keeps a copy for who does.
     fn ranges(&self, me: NodeId, node: &Self::Node, commons: &Self::Commons) -> Vec<(Range, bool)> {
-        let _ = (me, node, commons);
         Vec::new()
     }
 
     /// To whom a node passes news on, where its protocol grows trees for that: at once (true), or only if asked. None before there were news.
     fn links(&self, node: &Self::Node) -> Vec<(NodeId, bool)> {
-        let _ = node;
         Vec::new()
     }
 
@@ -231,13 +213,11 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// What would have been the right answer to the last question that was asked at a node, if it has been answered.
     fn answer(&self, node: &Self::Node) -> Option<Answer> {
-        let _ = node;
         None
     }
 
     /// For how long after the last command a run is worth measuring, if nobody says. `None`: until all know what was written.
     fn horizon(settings: &Settings) -> Option<Duration> {
-        let _ = settings;
         None
     }
 
@@ -249,7 +229,6 @@ pub trait Protocol: Clone + Sized + 'static {
     /// A faster way through runs of these settings, if the protocol has one. It must end in the same digest, and
     /// is for runs in which no [`silence`](Self::silence) comes.
     fn sprint(settings: &Settings) -> Option<Box<dyn Sprint>> {
-        let _ = settings;
         None
     }
 
@@ -257,9 +236,7 @@ pub trait Protocol: Clone + Sized + 'static {
     fn fingerprint(&self, node: &Self::Node, print: &mut Fingerprint);
 
     /// Adds what nodes keep in common storage.
-    fn fingerprint_commons(&self, commons: &Self::Commons, print: &mut Fingerprint) {
-        let _ = (commons, print);
-    }
+    fn fingerprint_commons(&self, commons: &Self::Commons, print: &mut Fingerprint) {}
 
     /// Roughly how many bytes nodes hold on the heap and in common storage: checkpoints have a budget.
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, commons: &Self::Commons) -> usize;

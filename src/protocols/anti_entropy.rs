@@ -45,10 +45,7 @@ impl Protocol for AntiEntropy {
         knobs: KNOBS,
         messages: &repair::MESSAGES,
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Replica;

@@ -74,13 +74,11 @@ impl Protocol for Central {
             MessageKind { name: "write", label: "news for the master", shape: Shape::Push },
         ],
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
         groups: &[
             Group { name: "master", label: "master: everybody asks it" },
             Group { name: "other", label: "asks the master" },
         ],
+        ..Info::PLAIN
     };
 
     type Node = Node;

@@ -91,10 +91,7 @@ impl Protocol for Heartbeat {
         knobs: KNOBS,
         messages: &[MessageKind { name: "heartbeat", label: "I am here", shape: Shape::Probe }],
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Node;

@@ -106,10 +106,7 @@ impl Protocol for Heartbeats {
         knobs: KNOBS,
         messages: &[MessageKind { name: "counts", label: "the highest counts I have heard", shape: Shape::Push }],
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Node;

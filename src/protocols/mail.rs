@@ -66,10 +66,7 @@ impl Protocol for Mail {
             MessageKind { name: "mail", label: "news from its writer", shape: Shape::Push },
         ],
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Replica;

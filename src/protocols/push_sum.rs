@@ -78,13 +78,12 @@ impl Protocol for PushSum {
         knobs: KNOBS,
         messages: &[MessageKind { name: "half", label: "half of what I have", shape: Shape::Push }],
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
         deeds: &[READ],
         groups: &[
             Group { name: "moving", label: "estimate still moves" },
             Group { name: "still", label: "estimate stands still" },
         ],
+        ..Info::PLAIN
     };
 
     type Node = Node;

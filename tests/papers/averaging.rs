@@ -30,16 +30,12 @@ impl Protocol for Averaging {
         name: "averaging",
         label: "Averaging",
         help: "Two nodes meet and both take the mean of their numbers.",
-        knobs: &[],
         messages: &[
             MessageKind { name: "mine", label: "my number", shape: Shape::Exchange },
             MessageKind { name: "and-mine", label: "and mine", shape: Shape::Reply },
         ],
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = f64;

@@ -26,13 +26,9 @@ impl Protocol for Lists {
         name: "lists",
         label: "Heartbeat lists",
         help: "One member sends all heartbeats that it has heard to another.",
-        knobs: &[],
         messages: &[MessageKind { name: "list", label: "heartbeats", shape: Shape::Push }],
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     /// Bit i: the first heartbeat of member i has been heard.

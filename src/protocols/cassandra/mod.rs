@@ -168,9 +168,7 @@ impl Protocol for Cassandra {
         help: "Each second every node compares with another what it knows of all; who is silent for improbably long counts as down.",
         knobs: knobs::KNOBS,
         messages: message::KINDS,
-        ticks_by_clock: false,
         crashed: "down",
-        tells_crashes: false,
         deeds: &[
             client::PUT,
             client::GET,
@@ -187,6 +185,7 @@ impl Protocol for Cassandra {
             Group { name: "member", label: "other members" },
             Group { name: "joining", label: "nodes that take over their share" },
         ],
+        ..Info::PLAIN
     };
 
     type Node = Node;

@@ -149,11 +149,11 @@ impl Protocol for Consul {
                agent can be asked.",
         knobs: knobs::KNOBS,
         messages: KINDS,
-        ticks_by_clock: false,
         crashed: "failed",
         tells_crashes: true,
         deeds: &[JOIN, LEAVE, FORCE_LEAVE, ASK],
         groups: &[Group { name: "server", label: "server" }, Group { name: "client", label: "client" }],
+        ..Info::PLAIN
     };
 
     type Node = Node;

@@ -148,15 +148,14 @@ impl Protocol for Dynamo {
         help: "Shopping carts that can always be written. Nodes gossip who belongs to the ring; who keeps a cart follows from that. (Amazon's DynamoDB is another system, without gossip.)",
         knobs: knobs::KNOBS,
         messages: message::KINDS,
-        ticks_by_clock: false,
         crashed: "unreachable",
-        tells_crashes: false,
         deeds: &[cart::PUT, cart::TAKE, cart::GET, gossip::JOIN, gossip::LEAVE, gossip::REMOVE],
         groups: &[
             Group { name: "keeps", label: "keeps the cart “lunch”" },
             Group { name: "stands-in", label: "keeps it for another" },
             Group { name: "other", label: "others" },
         ],
+        ..Info::PLAIN
     };
 
     type Node = Node;

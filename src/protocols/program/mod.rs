@@ -85,11 +85,7 @@ impl Protocol for Program {
             MessageKind { name: "news", label: "news", shape: Shape::Push },
             MessageKind { name: "other", label: "a question or an answer", shape: Shape::Request },
         ],
-        ticks_by_clock: false,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Node;

@@ -98,11 +98,8 @@ impl Protocol for Recorded {
         help: "What real nodes did, as each of them told it.",
         knobs: KNOBS,
         messages: &[],
-        ticks_by_clock: false,
-        crashed: "dead",
         tells_crashes: true,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Node;

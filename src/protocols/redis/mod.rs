@@ -175,7 +175,6 @@ impl Protocol for Redis {
         help: "Masters serve shares of the keys. A majority of them says who has failed, and elects a replica to take over.",
         knobs: knobs::KNOBS,
         messages: message::KINDS,
-        ticks_by_clock: false,
         crashed: "failed",
         tells_crashes: true,
         deeds: &[client::GET, client::FAILOVER, client::MEET, client::FORGET, client::MOVE_SLOTS],
@@ -184,6 +183,7 @@ impl Protocol for Redis {
             Group { name: "replica", label: "replicas" },
             Group { name: "spare", label: "masters without slots" },
         ],
+        ..Info::PLAIN
     };
 
     type Node = Node;

@@ -136,15 +136,14 @@ impl Protocol for Riak {
         help: "All have the ring, which says who owns which keys; one node changes it, once all have seen it. News travel by trees that mend themselves.",
         knobs: knobs::KNOBS,
         messages: message::KINDS,
-        ticks_by_clock: false,
         crashed: "unreachable",
-        tells_crashes: false,
         deeds: &[orders::PUT, orders::GET, orders::JOIN, orders::LEAVE, orders::REMOVE, orders::COMMIT, orders::DOWN],
         groups: &[
             Group { name: "claimant", label: "decides who owns what" },
             Group { name: "member", label: "other members" },
             Group { name: "moving", label: "nodes that join or leave" },
         ],
+        ..Info::PLAIN
     };
 
     type Node = Node;

@@ -162,10 +162,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
             repair::MESSAGES[3],
         ],
         ticks_by_clock: true,
-        crashed: "dead",
-        tells_crashes: false,
-        deeds: &[],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Node<V>;

@@ -139,11 +139,10 @@ impl Protocol for Serf {
                again.",
         knobs: knobs::KNOBS,
         messages: swim::KINDS,
-        ticks_by_clock: false,
         crashed: "failed",
         tells_crashes: true,
         deeds: &[JOIN, LEAVE, FORCE_LEAVE],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Node;

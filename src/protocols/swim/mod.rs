@@ -159,11 +159,9 @@ impl Protocol for Swim {
                memberlist, Serf and Consul run it with Lifeguard.",
         knobs: config::KNOBS,
         messages: message::KINDS,
-        ticks_by_clock: false,
-        crashed: "dead",
         tells_crashes: true,
         deeds: &[JOIN, LEAVE],
-        groups: &[],
+        ..Info::PLAIN
     };
 
     type Node = Node;
