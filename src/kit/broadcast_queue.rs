@@ -424,18 +424,21 @@ mod tests {
         #[test]
         fn packets_are_those_of_a_list_that_is_sorted_each_time(
             steps in prop::collection::vec((0u8..20, 0usize..300, 1u32..4), 1..800),
+            // Where all fit and little is new, packets share their list.
+            (room, takes, kept) in prop_oneof![Just((1, 4, 100)), Just((3, 12, 0))],
             limit in 1u32..6,
         ) {
             let (mut queue, mut list) = (BroadcastQueue::default(), Vec::<(u32, usize, Note)>::new());
             for (age, (what, number, length)) in steps.into_iter().enumerate() {
                 list.sort_by_key(|(sent, age, note)| (*sent, !note.2, !age));
+                let (most, budget) = (kept + number % (kept + 6), room * number as u32);
                 match what {
                     0 => {
-                        queue.prune(number + 100);
-                        list.truncate(number + 100);
+                        queue.prune(most);
+                        list.truncate(most);
                     }
-                    1..4 => {
-                        let (mut left, mut packet) = (number as u32, Vec::new());
+                    _ if what < takes => {
+                        let (mut left, mut packet) = (budget, Vec::new());
                         list.retain_mut(|(sent, _, note)| {
                             if let Some(rest) = left.checked_sub(note.2 + 2) {
                                 (left, *sent) = (rest, *sent + 1);
@@ -443,7 +446,7 @@ mod tests {
                             }
                             *sent < limit
                         });
-                        prop_assert_eq!(take(&mut queue, number as u32, 2, limit), packet);
+                        prop_assert_eq!(take(&mut queue, budget, 2, limit), packet);
                     }
                     _ => {
                         let note = Note(number, "", 10 * length);
