@@ -211,7 +211,6 @@ impl<M: News> Backlog<M> {
     }
 
     /// Where all are sent, all keep their order, and the last are the first to be forgotten: until news comes, packets share one list.
-    #[inline(always)]
     fn take_all(&mut self, limit: u32) -> Few<M> {
         let packet = self.packet.get_or_insert_default();
         if !std::mem::replace(&mut self.is_packed, true) {

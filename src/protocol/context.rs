@@ -127,6 +127,10 @@ pub struct Peers {
     count: usize,
 }
 
+impl Peers {
+    const NONE: Self = Self { chosen: [NodeId::NOBODY; MAX_PEERS], count: 0 };
+}
+
 impl std::ops::Deref for Peers {
     type Target = [NodeId];
     #[inline]
@@ -143,11 +147,13 @@ impl<P: Protocol> Context<'_, P> {
         self.effects.push(Effect::Send(to, message));
     }
 
-    /// Sends the same to each of `peers`, in order. Cheaper than one by one: it is measured once, and copied only where it travels.
+    /// Sends the same to `count` neighbours, as [`choose`](Self::choose) draws them. Cheaper than one by one: it is measured once, and
+    /// copied only where it travels.
     #[inline(always)]
-    pub fn send_each(&mut self, peers: &[NodeId], message: P::Message) {
-        debug_assert!(!peers.contains(&self.me), "a node sends to itself");
-        if let [first, others @ ..] = peers {
+    pub fn gossip(&mut self, count: u32, message: P::Message) {
+        let mut peers = Peers::NONE;
+        self.draw(&mut peers, count);
+        if let [first, others @ ..] = &*peers {
             self.send(*first, message);
             self.effects.extend(others.iter().map(|peer| Effect::Again(*peer)));
         }
@@ -229,8 +235,15 @@ impl<P: Protocol> Context<'_, P> {
     /// [`MAX_PEERS`].
     #[inline(always)]
     pub fn choose(&mut self, count: u32) -> Peers {
+        let mut peers = Peers::NONE;
+        self.draw(&mut peers, count);
+        peers
+    }
+
+    /// In place: a processor waits before it copies what it has just written in pieces.
+    #[inline(always)]
+    fn draw(&mut self, peers: &mut Peers, count: u32) {
         let degree = self.topology.degree(self.me);
-        let mut peers = Peers { chosen: [NodeId::NOBODY; MAX_PEERS], count: 0 };
         while peers.count < count.min(degree).min(MAX_PEERS as u32) as usize {
             let position = if count >= degree { peers.count as u32 } else { self.dice.below(degree) };
             let peer = self.topology.neighbour(self.me, position);
@@ -239,6 +252,5 @@ impl<P: Protocol> Context<'_, P> {
                 peers.count += 1;
             }
         }
-        peers
     }
 }

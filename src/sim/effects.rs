@@ -108,7 +108,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn set_timer(&mut self, node: NodeId, after: Duration, timer: P::Timer) {
         let life = self.nodes[node.index()].body.life;
         let after = match &self.machines {
@@ -137,19 +137,16 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     fn send_each(&mut self, from: NodeId, send: &mut Effect<P>, rest: &mut IterMut<'_, Effect<P>>) {
         let Effect::Send(to, message) = send else { unreachable!("again, before anything was sent") };
         let (label, mut to, mut copies) = (self.label(from, message), *to, 1);
-        let last = loop {
+        while let Effect::Send(_, message) = send {
             let departure = self.send(label, to, message);
-            let Some(Effect::Again(next)) = rest.as_slice().first() else { break departure };
+            let next = if let [Effect::Again(next), ..] = rest.as_slice() { Some(*next) } else { None };
             if let Some(departure) = departure {
-                self.post(label, to, departure, message.clone());
+                let message = if next.is_some() { message.clone() } else { take_message(send) };
+                self.post(label, to, departure, message);
             }
-            (to, copies) = (*next, copies + 1);
+            let Some(next) = next else { break };
+            (to, copies) = (next, copies + 1);
             rest.next();
-        };
-        if let Some(departure) = last
-            && let Effect::Send(_, message) = std::mem::replace(send, Effect::Quit)
-        {
-            self.post(label, to, departure, message);
         }
         self.tally.sent += copies;
         self.tally.bytes += copies * u64::from(label.bytes);
@@ -313,4 +310,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             Note::Asked(place) => self.observer.befell(self.now, node, Occasion::Asked(place)),
         }
     }
+}
+
+/// Takes the message out of an effect that sends one, and is then done with.
+#[inline(always)]
+fn take_message<P: Protocol>(send: &mut Effect<P>) -> P::Message {
+    let Effect::Send(_, message) = std::mem::replace(send, Effect::Quit) else { unreachable!("it was being sent") };
+    message
 }

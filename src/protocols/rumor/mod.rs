@@ -227,7 +227,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     fn timer(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, timer: Timer) {
         match timer {
             Timer::Turn => {
@@ -326,6 +326,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
         }
     }
 
+    #[inline(always)]
     fn carries(&self, message: &Message<V>, update: Update) -> bool {
         message.updates().iter().any(|told| told.update.covers(update))
     }

@@ -17,24 +17,35 @@ impl<V: Payload> RumorOf<V> {
         if self.mode == Direction::Push && !node.table.rows().iter().any(|row| row.mark.hot) {
             return;
         }
-        let peers = ctx.choose(self.fanout);
-        if self.mode == Direction::Pull || !self.is_blind() {
-            return self.contact(node, ctx, &peers);
-        }
-        for peer in peers.iter() {
-            self.contact(node, ctx, &[*peer]);
-            self.told(node, ctx);
+        let counts = self.mode != Direction::Pull && self.is_blind();
+        if !counts && let Some(message) = self.opening(node, ctx) {
+            ctx.gossip(self.fanout, message);
+        } else {
+            self.contact(node, ctx, self.fanout, counts);
         }
     }
 
+    /// What the node would open a contact with now.
     #[inline(always)]
-    fn contact(&self, node: &Node<V>, ctx: &mut Context<'_, Self>, peers: &[NodeId]) {
+    fn opening(&self, node: &Node<V>, ctx: &Context<'_, Self>) -> Option<Message<V>> {
         let news = hot(node, ctx);
         match self.mode {
-            Direction::Push if news.is_empty() => {}
-            Direction::Push => ctx.send_each(peers, Message::Push(news)),
-            Direction::Pull => ctx.send_each(peers, Message::Request),
-            Direction::PushPull => ctx.send_each(peers, Message::Exchange(news)),
+            Direction::Push => (!news.is_empty()).then_some(Message::Push(news)),
+            Direction::Pull => Some(Message::Request),
+            Direction::PushPull => Some(Message::Exchange(news)),
+        }
+    }
+
+    /// So many contacts, one after the other: where each `counts`, the node may lose interest in between.
+    #[inline(never)]
+    fn contact(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, peers: u32, counts: bool) {
+        for peer in ctx.choose(peers).iter() {
+            if let Some(message) = self.opening(node, ctx) {
+                ctx.send(*peer, message);
+            }
+            if counts {
+                self.told(node, ctx);
+            }
         }
     }
 
@@ -71,8 +82,7 @@ impl<V: Payload> RumorOf<V> {
     pub(super) fn hunt(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
         if node.hunts > 0 {
             node.hunts -= 1;
-            let peer = ctx.choose(1);
-            self.contact(node, ctx, &peer);
+            self.contact(node, ctx, 1, false);
         }
     }
 
