@@ -51,9 +51,8 @@ struct Backlog<M> {
     bytes: u64,
     /// No piece that waits is shorter.
     shortest: u32,
-    /// The last packet, if all fitted into it; and whether it still begins with all that waits.
-    packet: Option<Rc<Vec<M>>>,
-    is_packed: bool,
+    /// The last packet, for as long as it begins with all that waits.
+    packet: Option<Rc<[M]>>,
 }
 
 /// Some of [`SPAN`] pieces that lie side by side.
@@ -133,7 +132,7 @@ impl<M: News> BroadcastQueue<M> {
             *budget -= all as u32;
             backlog.take_all(limit)
         } else {
-            backlog.take_some(budget, overhead, limit).into()
+            backlog.take_some(budget, overhead, limit)
         };
         self.0.take_if(|backlog| backlog.waiting == 0);
         taken
@@ -171,7 +170,7 @@ impl<M: News> BroadcastQueue<M> {
 impl<M: News> Backlog<M> {
     fn new() -> Box<Self> {
         let (pieces, topics, bundles, packet) = Default::default();
-        Box::new(Self { pieces, topics, bundles, waiting: 0, bytes: 0, shortest: 0xffff, packet, is_packed: false })
+        Box::new(Self { pieces, topics, bundles, waiting: 0, bytes: 0, shortest: 0xffff, packet })
     }
 
     fn push(&mut self, news: M) {
@@ -186,7 +185,7 @@ impl<M: News> Backlog<M> {
         self.pieces.push(news);
         self.waiting += 1;
         self.bytes += u64::from(news.bytes());
-        self.is_packed = false;
+        self.packet = None;
         self.shortest = self.shortest.min(news.bytes());
         let place = self.bundles.iter().rposition(|other| other.rank >= bundle.rank).map_or(0, |place| place + 1);
         if !self.bundles[..place].last_mut().is_some_and(|other| other.absorbs(&bundle)) {
@@ -212,19 +211,12 @@ impl<M: News> Backlog<M> {
 
     /// Where all are sent, all keep their order, and the last are the first to be forgotten: until news comes, packets share one list.
     fn take_all(&mut self, limit: u32) -> Few<M> {
-        let packet = self.packet.get_or_insert_default();
-        if !std::mem::replace(&mut self.is_packed, true) {
-            if Rc::get_mut(packet).is_none() {
-                *packet = Rc::default();
-            }
-            let list = Rc::make_mut(packet);
-            list.clear();
-            list.reserve(self.waiting as usize);
-            for bundle in self.bundles.iter().rev() {
-                bundle.places().for_each(|place| list.push(self.pieces[place]));
-            }
-        }
-        let taken = Few::Many(self.waiting, packet.clone());
+        let packet = self.packet.take().unwrap_or_else(|| {
+            let mut places = self.bundles.iter().rev().flat_map(|bundle| bundle.places());
+            // Counted, so that the list is written where it will lie.
+            (0..self.waiting).map(|_| self.pieces[places.next().expect("as many as wait")]).collect()
+        });
+        let taken = Few::Many(self.waiting, self.packet.insert(packet).clone());
         self.bundles.iter_mut().for_each(|bundle| bundle.rank += SEND);
         while self.bundles.first().is_some_and(|bundle| bundle.sent() >= limit) {
             let bundle = self.bundles.remove(0);
@@ -241,11 +233,12 @@ impl<M: News> Backlog<M> {
     }
 
     #[inline(never)]
-    fn take_some(&mut self, room: &mut u32, overhead: u32, limit: u32) -> Vec<M> {
-        (self.packet, self.is_packed) = (None, false);
+    fn take_some(&mut self, room: &mut u32, overhead: u32, limit: u32) -> Few<M> {
+        self.packet = None;
         let (mut next, mut budget) = (self.bundles.len(), *room);
-        let mut taken = vec![self.pieces[0]; (budget / (overhead + self.shortest)) as usize];
-        let mut count = 0;
+        let (any, most) = (self.pieces[self.pieces.len() - 1], budget / (overhead + self.shortest));
+        let mut packet: Rc<[M]> = std::iter::repeat_n(any, most as usize).collect();
+        let (taken, mut count) = (Rc::get_mut(&mut packet).expect("nobody else has it yet"), 0);
         while next > 0 && budget >= overhead + self.shortest {
             next -= 1;
             let bundle = self.bundles[next];
@@ -272,8 +265,7 @@ impl<M: News> Backlog<M> {
         }
         self.put_back(next);
         *room = budget;
-        taken.truncate(count);
-        taken
+        Few::Many(count as u32, packet)
     }
 
     /// Brings the bundles from `start` on to their places, which are seldom far.

@@ -1,8 +1,8 @@
 //! A short list that is made once and then read: what messages carry.
 //!
-//! Most messages of a large run carry one entry. [`Few`] holds it in place, in two words, so that a message can be moved
+//! Most messages of a large run carry one entry. [`Few`] holds it in place, in three words, so that a message can be moved
 //! cheaply on its way through effects, letters and handlers; longer lists are shared, so that telling the same news to
-//! several peers copies nothing. General small vectors are half as large again, because they can grow.
+//! several peers copies nothing.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::Deref;
@@ -17,7 +17,7 @@ pub enum Few<T> {
     /// One entry, in place.
     One(T),
     /// The first so many of a shared list.
-    Many(u32, Rc<Vec<T>>),
+    Many(u32, Rc<[T]>),
 }
 
 impl<T: PartialEq> PartialEq for Few<T> {
@@ -28,7 +28,7 @@ impl<T: PartialEq> PartialEq for Few<T> {
 
 impl<T> From<Vec<T>> for Few<T> {
     fn from(entries: Vec<T>) -> Self {
-        Self::Many(entries.len() as u32, Rc::new(entries))
+        Self::Many(entries.len() as u32, entries.into())
     }
 }
 
@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn it_takes_two_words() {
-        assert_eq!(size_of::<Few<[u32; 3]>>(), 16);
+    fn it_takes_three_words() {
+        assert_eq!(size_of::<Few<[u32; 3]>>(), 24);
     }
 }
