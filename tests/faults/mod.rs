@@ -195,3 +195,11 @@ fn a_flipped_version_hides_a_writer_s_other_keys_from_digests() {
         [false, true, true]
     );
 }
+
+/// Found by storms, whose calm sent everybody to the one node that stood outside.
+#[test]
+fn a_node_of_riak_that_joined_through_a_dead_one_is_brought_back() {
+    let faults = ["kill 1,3", "join 1 via 3"].map(String::from).to_vec();
+    let storm = Storm { protocol: "riak", nodes: 5, seed: 1, topology: "mesh", knobs: Vec::new(), faults };
+    storm.rage().expect("agreement");
+}

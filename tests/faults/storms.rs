@@ -120,7 +120,11 @@ impl Storm {
         let calm = self.faults.len() as u64 + 8;
         let entry = registry::find(self.protocol).expect("a protocol of the registry");
         let word = entry.info.deeds.iter().find(|deed| INTRODUCE.contains(&deed.name));
-        let introduced = word.map(|deed| format!("{} 2-{} via 1", deed.name, self.nodes));
+        // A node of Riak whose own joining has failed is a cluster by itself, which no member of another may join.
+        let has_joined = |node: &u32| self.faults.iter().any(|fault| fault.starts_with(&format!("join {node} ")));
+        let door = (1..=self.nodes).find(|node| self.protocol != "riak" || !has_joined(node)).unwrap_or(1);
+        let others: Vec<_> = (1..=self.nodes).filter(|node| *node != door).map(|node| node.to_string()).collect();
+        let introduced = word.map(|deed| format!("{} {} via {door}", deed.name, others.join(",")));
         let clock = |command: &&&str| self.has_timers() || !needs_timers(command);
         let calming = CALM.iter().filter(clock).map(ToString::to_string).chain(introduced);
         (1..).zip(self.faults.iter().cloned()).chain((calm..).zip(calming)).collect()
