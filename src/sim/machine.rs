@@ -308,11 +308,11 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         Instant::from_micros(clock.show(now).micros().saturating_add_signed(-clock.moved))
     }
 
-    /// How long `after`, measured by a node's clock, really is.
+    /// How long `after`, measured by a node's clock, really is. Some time is never none, or a timer could ring for ever in one instant.
     pub fn real(&self, node: NodeId, after: Duration) -> Duration {
         let drift = self.machines[node.index()].clock.drift;
         let real = i128::from(after.micros()) * 1_000_000 / i128::from(1_000_000 + drift);
-        Duration::from_micros(u64::try_from(real).unwrap_or(u64::MAX / 2))
+        Duration::from_micros(u64::try_from(real).unwrap_or(u64::MAX / 2).max(after.micros().min(1)))
     }
 
     /// How many letters wait in all inboxes.

@@ -22,6 +22,8 @@ use words::{command, knob};
 const SCENARIOS: u32 = 4_000;
 /// Events that a visitor lets pass at a time, at most.
 const STRIDE: u64 = 400;
+/// No instant of so small a cluster has so many events, unless it never ends.
+const ENDLESS: u64 = 50_000_000;
 /// What a call of the engine may take, in CPU time: the page waits for it with everything that a visitor does.
 const LONGEST_CALL: Duration = Duration::from_millis(50);
 /// What takes longer is not given more events at a time (www/engine/serve.js).
@@ -61,6 +63,16 @@ fn no_scenario_breaks_anything() {
 #[ignore = "goes on for as long as one likes: cargo xtask soak"]
 fn no_scenario_breaks_anything_or_takes_long() {
     for_minutes(|seed| search(seed, SCENARIOS, LONGEST_CALL));
+}
+
+/// Found by the soak: a fast clock made no time of a microsecond, and in the same instant the same gap was drawn again.
+#[test]
+fn time_goes_on_under_a_fast_clock() {
+    let text = "gossip 1; protocol rumor; nodes 4; seed 1; set clock poisson; set interval 1ms; at 0s drift all +5%";
+    let mut run = registry::begin(&scenario::read(text).expect("a scenario")).expect("a set-up that runs");
+    let end = Instant::ZERO + Duration::from_secs(2);
+    run.advance(end, 100_000);
+    assert_eq!(run.now(), end);
 }
 
 /// Plays scenarios drawn from this seed. `patience`: what a call of the engine may take.
@@ -154,7 +166,7 @@ impl Scenario {
             run.audit().map_err(|wrong| TestCaseError::fail(format!("after {deed:?}: {wrong}")))?;
         }
         // Whoever stops amid an instant stands where no replay can go.
-        run.seek(run.now());
+        prop_assert!(run.advance(run.now(), ENDLESS) < ENDLESS, "time stands still at {}", run.now());
         let text = scenario::write(&run.setup());
         let setup = scenario::read(&text).map_err(|problem| TestCaseError::fail(format!("{problem}\n{text}")))?;
         let mut again =
