@@ -24,3 +24,17 @@ test('somebody’s own settings get an answer, and their cluster goes on the sta
   await expect(status(page)).toContainText('of 10');
   await expect(page.locator('#sentence'), 'the crash, and nothing else').toContainText(/node 1 is dead/i);
 });
+
+test('a choice counts although what was read moves it away under the held button', async ({ page }) => {
+  await page.goto('');
+  await expect(status(page)).toContainText('up');
+  await press(page, 'More');
+  await press(page, 'My cluster');
+  const ten = page.getByRole('button', { name: '10', exact: true });
+  await ten.hover();
+  await page.mouse.down();
+  await page.getByLabel('Settings').fill('gossip_lan {\n  probe_interval = "2s"\n  gosip_nodes = 3\n}');
+  await expect(page.getByRole('dialog', { name: 'Consul' })).toContainText('Do you mean gossip_nodes?');
+  await page.mouse.up();
+  await expect(ten).toHaveAttribute('aria-pressed', 'true');
+});

@@ -35,6 +35,9 @@ const bytes = ({ bytes_rate: rate }) => Math.round(rate?.p50 ?? 0);
 /** In how many pauses somebody took the member for dead. @param {Answer} answer */
 const dead = ({ buried, false_verdicts: pauses }) => Math.round((buried ?? 0) * (pauses?.count ?? 0));
 
+/** What was read comes a moment after the last key, and may push a button away while it is held. @param {PointerEvent} event */
+const holdOn = ({ currentTarget, pointerId }) => /** @type {Element} */ (currentTarget).setPointerCapture(pointerId);
+
 export class Panel {
   #app;
   #dialog = el('dialog', { id: 'cluster', 'aria-labelledby': 'cluster-title' });
@@ -191,7 +194,7 @@ export class Panel {
     const say = words.mine;
     const choice = (/** @type {string} */ title, /** @type {{ label: string, is: boolean, ask: Partial<Asked> }[]} */ options, more = /** @type {unknown} */ (nothing)) =>
       html`<div class="choice" role="group" aria-label=${title}><span>${title}</span><div>${options.map(({ label, is, ask }) =>
-        html`<button type="button" aria-pressed=${String(is)} @click=${() => this.#ask(ask)}>${label}</button>`)}${more}</div></div>`;
+        html`<button type="button" aria-pressed=${String(is)} @pointerdown=${holdOn} @click=${() => this.#ask(ask)}>${label}</button>`)}${more}</div></div>`;
     const other = (/** @type {Event} */ { target }) => {
       const wanted = Math.round(Number(/** @type {HTMLInputElement} */ (target).value));
       if (!(wanted > 0)) return;
