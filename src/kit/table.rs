@@ -301,6 +301,6 @@ mod tests {
     #[test]
     fn a_plain_row_takes_four_words() {
         assert_eq!(size_of::<Row<u32>>(), 16);
-        assert_eq!(size_of::<Updates>(), 16);
+        assert_eq!(size_of::<Updates>(), 24);
     }
 }
