@@ -45,6 +45,7 @@ const STEPS: &[Step] = &[
     Step { name: "lint-wasm", lane: Lane::Engine, check: lint_wasm, quick: None },
     Step { name: "build", lane: Lane::Page, check: build, quick: Some(build) },
     Step { name: "size", lane: Lane::Page, check: size, quick: Some(size) },
+    Step { name: "lint-js", lane: Lane::Page, check: lint_js, quick: Some(lint_js) },
     Step { name: "types", lane: Lane::Page, check: types, quick: Some(types) },
     Step { name: "units", lane: Lane::Page, check: units, quick: Some(units_quick) },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
@@ -208,6 +209,14 @@ fn size(shell: &Shell) -> Result<Outcome> {
 fn mentions(bytes: &[u8], folder: &Path) -> bool {
     let text = format!("{}/", folder.display());
     bytes.windows(text.len()).any(|window| window == text.as_bytes())
+}
+
+/// Lints and checks the format of every script and style sheet not listed in `biome.exempt.json`, then checks that
+/// the vendored libraries match their pinned packages.
+fn lint_js(shell: &Shell) -> Result<Outcome> {
+    tools::page_packages(shell)?;
+    run(shell.node("node_modules/@biomejs/biome/bin/biome").args(["ci", "--error-on-warnings"]))?;
+    passed(run(shell.node("scripts/vendor.mjs").arg("--check")))
 }
 
 fn types(shell: &Shell) -> Result<Outcome> {
