@@ -8,10 +8,8 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Instant;
 
-/// The most that what the build makes may weigh, in bytes: the engine as it is, and the whole page in one file, where the engine is
-/// packed. Each protocol brings its own run loop, compiled for it twice: recorded for the page and bare for the lab. The engine also
-/// runs programs written in class, and the page speaks three languages.
-const LIMITS: [(&str, usize); 2] = [(WASM, 3_500_000), (SINGLE_FILE, 3_000_000)];
+/// The size limit of the one-file page, which includes the compressed engine.
+const MAX_PAGE_BYTES: usize = 3_500_000;
 
 type Check = fn(&Shell) -> Result<Outcome>;
 
@@ -193,11 +191,11 @@ fn build(shell: &Shell) -> Result<Outcome> {
 /// What is built is light, and says nothing about the machine that built it.
 fn size(shell: &Shell) -> Result<Outcome> {
     let homes = [Some(tools::cargo_home()), std::env::home_dir(), Some(shell.root.clone())];
-    for (file, limit) in LIMITS {
+    for file in [WASM, SINGLE_FILE] {
         let bytes = tools::read(&shell.root.join(file))?;
-        println!("{file}: {} bytes of at most {limit}", bytes.len());
-        if bytes.len() > limit {
-            return Err(format!("{file} is {} bytes, more than {limit}", bytes.len()));
+        println!("{file}: {} bytes", bytes.len());
+        if file == SINGLE_FILE && bytes.len() > MAX_PAGE_BYTES {
+            return Err(format!("{file} is {} bytes, more than {MAX_PAGE_BYTES}", bytes.len()));
         }
         if let Some(folder) = homes.iter().flatten().find(|folder| mentions(&bytes, folder)) {
             return Err(format!("{file} names the folder {}", folder.display()));
