@@ -3,6 +3,7 @@ import beliefs from './beliefs/index.js';
 import closer from './closer/index.js';
 import cluster from './cluster/index.js';
 import compare from './compare/index.js';
+import glossary from './glossary/index.js';
 import help from './help/index.js';
 import keys from './keys/index.js';
 import lab from './lab/index.js';
@@ -18,5 +19,5 @@ import workbench from './workbench/index.js';
 
 /** @type {readonly import('../app.js').Part[]} */
 export const PARTS = [
-  lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, help, onward,
+  lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
 ];

@@ -2,6 +2,7 @@
  * Every sentence of the page, in English; a lesson's own stand in the lesson's file. American spelling, sentence case, no
  * exclamation marks. A translation is one file like this one, with the same names.
  */
+import glossary from './en/glossary.js';
 import { numbersIn } from './numbers.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('en-US');
@@ -22,6 +23,8 @@ const by = (these, one, several) => (these.length === 1 ? one : several);
 export default {
   name: 'English',
   locale: 'en-US',
+
+  glossary,
 
   nodes,
   named,
@@ -132,6 +135,7 @@ export default {
 
   /** What a visitor can do: the button's name, and the line in the help. */
   actions: {
+    glossary: ['Glossary', 'Look up the standard terms'],
     play: ['Play', 'play or pause'],
     pause: ['Pause', 'play or pause'],
     step: ['Step', 'one event forward; one round, if there are many nodes'],
