@@ -8,6 +8,7 @@
 //! | --- | --- |
 //! | [`time`], [`dice`], [`fingerprint`] | whole microseconds, seeded streams, the digest: what everything stands on |
 //! | [`names`] | what everybody calls a node and a piece of news |
+//! | [`text`] | decoding input files, and escaping user text for terminals |
 //! | [`knob`], [`settings`], [`topology`] | what can be turned, as data; a set-up that was checked; who is whose neighbour |
 //! | [`belief`], [`protocol`] | the boundary: one node's view as a state machine without I/O, and the words that all share |
 //! | [`kit`] | pure parts that protocols share, each one noun |
@@ -48,6 +49,7 @@ pub mod registry;
 pub mod relayed;
 pub mod settings;
 pub mod sim;
+pub mod text;
 pub mod theory;
 pub mod time;
 pub mod topology;

@@ -13,7 +13,8 @@ use syn::visit::{self, Visit};
 
 /// Who may import whom, beside itself. A row is for a module and all below it or, with `*`, for each of a module's children; where
 /// several fit, all count. `protocol::Order` is that item only.
-const MAY_IMPORT: [(&str, &[&str]); 34] = [
+const MAY_IMPORT: &[(&str, &[&str])] = &[
+    ("text", &[]),
     ("time", &[]),
     ("dice", &[]),
     ("names", &[]),

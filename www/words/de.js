@@ -600,6 +600,7 @@ export default {
   },
 
   notice: {
+    encoding: 'Diese Datei ist kein UTF-8- oder UTF-16-Text. Speichere sie als UTF-8.',
     close: 'Schließen',
     fresh: 'Neuen Lauf anfangen',
     untouched: 'Der Lauf auf dem Bildschirm bleibt, wie er ist.',

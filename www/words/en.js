@@ -643,6 +643,7 @@ export default {
 
   /** Over the page, until it is closed. */
   notice: {
+    encoding: 'This file is not UTF-8 or UTF-16 text. Save it as UTF-8.',
     close: 'Close',
     fresh: 'Start a fresh run',
     untouched: 'The run on screen is untouched.',

@@ -602,6 +602,7 @@ export default {
   },
 
   notice: {
+    encoding: 'Este archivo no es texto UTF-8 ni UTF-16. Guárdalo como UTF-8.',
     close: 'Cerrar',
     fresh: 'Empezar una prueba nueva',
     untouched: 'La prueba en pantalla sigue como estaba.',

@@ -1,4 +1,5 @@
 /** Runs that come from outside: in the page's address, or as a file that is dropped on it. */
+import { readText } from '../../text.js';
 import { words } from '../../words.js';
 import { LONGEST_TEXT, unpack } from './link.js';
 
@@ -40,7 +41,7 @@ export class Arrivals {
   openFile(file) {
     return this.#open(() => {
       if (file.size > LONGEST_TEXT) throw new Error(words.share.longFile(file.name));
-      return file.text();
+      return readText(file);
     });
   }
 
