@@ -1,0 +1,168 @@
+/** Shows views side by side in an element and keeps them in step with their runs. An empty host does no work. */
+import { el } from '../dom.js';
+import { Refusal } from '../engine/client.js';
+import { html, render } from '../vendor/lit-html-3.3.3.js';
+import { translated, words } from '../words.js';
+import { figure } from './figure.js';
+import { VIEW_KINDS } from './kinds.js';
+import { FONT } from './text.js';
+
+/** @import { Canvas, HostOptions, Source, ViewKind, ViewSpec } from './types.js' */
+
+const MIN_RELOAD_MS = 80;
+/** After a load, a view waits this many times as long as the load took, which leaves the engine to the run. */
+const RELOAD_BACKOFF = 4;
+
+/** One view: its element, and the data that was last loaded for it. */
+class Panel {
+  element = el('div', { className: 'view' });
+  /** @type {{ spec: ViewSpec, kind: ViewKind, source: Source, key: string } | null} */
+  #wanted = null;
+  /** @type {{ spec: ViewSpec, kind: ViewKind, source: Source, data?: unknown, refusal?: string } | null} */
+  loaded = null;
+  #version = -1;
+  #loading = false;
+  #nextLoadMs = 0;
+  #drawnClock = -1;
+
+  /**
+   * @param {ViewSpec} spec
+   * @param {ViewKind} kind
+   * @param {Source} source
+   */
+  show(spec, kind, source) {
+    const key = JSON.stringify(spec);
+    if (key === this.#wanted?.key && source.run === this.#wanted.source.run) return;
+    this.#wanted = { spec, kind, source, key };
+    this.#version = -1;
+    this.#nextLoadMs = 0;
+    this.element.style.flexGrow = String(spec.weight ?? 1);
+    this.element.ariaBusy = 'true';
+  }
+
+  /**
+   * Loads new data if the run has moved.
+   * @param {() => void} onLoad
+   */
+  async refresh(onLoad) {
+    const wanted = this.#wanted;
+    const started = performance.now();
+    if (!wanted || this.#loading || started < this.#nextLoadMs) return;
+    const { spec, kind, source } = wanted;
+    if (!source.run.shown || source.run.version === this.#version) return;
+    this.#version = source.run.version;
+    this.#loading = true;
+    try {
+      this.loaded = { ...wanted, data: await kind.load(source, spec) };
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      this.loaded = { ...wanted, refusal: error.message };
+    } finally {
+      this.#loading = false;
+    }
+    if (wanted === this.#wanted) {
+      this.#nextLoadMs = performance.now() + Math.max(MIN_RELOAD_MS, RELOAD_BACKOFF * (performance.now() - started));
+      this.element.ariaBusy = 'false';
+    }
+    onLoad();
+  }
+
+  get needsFrame() {
+    return Boolean(this.loaded?.kind.animated) && this.loaded?.source.run.clock !== this.#drawnClock;
+  }
+
+  /** @param {Pick<Canvas, 'press' | 'peers'>} shared */
+  draw(shared) {
+    const { element, loaded } = this;
+    if (!loaded || element.clientWidth === 0 || element.clientHeight === 0) return;
+    const { spec, kind, source, data, refusal } = loaded;
+    this.#drawnClock = source.run.clock;
+    element.dataset.view = spec.kind;
+    if (refusal !== undefined) {
+      render(html`<p class="hint">${translated(refusal)}</p>`, element);
+      return;
+    }
+    const scale = Number.parseFloat(getComputedStyle(element).fontSize) / FONT;
+    const [width, height] = [element.clientWidth, element.clientHeight - 2].map((side) => Math.floor(side / scale));
+    const canvas = { ...shared, width, height, clock: source.run.clock };
+    const drawing = kind.draw(data, spec, canvas);
+    const scrolls = (drawing.height ?? 0) > height + 1;
+    element.classList.toggle('scrolls', scrolls);
+    if (scrolls) element.tabIndex = 0;
+    else element.removeAttribute('tabindex');
+    render(figure(drawing, canvas), element);
+  }
+}
+
+export class ViewHost {
+  #element;
+  #source;
+  /** @type {Panel[]} */
+  #panels = [];
+  #resizes = new ResizeObserver(() => this.#invalidate());
+  #frameRequest = 0;
+  #dirty = false;
+  #visible = true;
+  /** The language and text size of the last drawing. */
+  #appearance = '';
+
+  /**
+   * @param {HTMLElement} element An empty element whose size does not depend on its content.
+   * @param {Source & Pick<Canvas, 'press'>} source Usually the app.
+   */
+  constructor(element, source) {
+    this.#element = element;
+    this.#source = source;
+    element.classList.add('views');
+  }
+
+  /**
+   * Replaces the views; an empty list closes the host. Calling it again with equal specs is cheap.
+   * @param {ViewSpec[]} specs
+   * @param {HostOptions} [options]
+   */
+  show(specs, { sources = {}, kinds = {} } = {}) {
+    for (const { element } of this.#panels.splice(specs.length)) {
+      this.#resizes.unobserve(element);
+      element.remove();
+    }
+    specs.forEach((spec, index) => {
+      const kind = kinds[spec.kind] ?? VIEW_KINDS[spec.kind];
+      const source = spec.source ? sources[spec.source] : this.#source;
+      if (!kind) throw new Error(`Unknown kind of view: ${spec.kind}`);
+      if (!source) throw new Error(`Unknown source of a view: ${spec.source}`);
+      (this.#panels[index] ?? this.#addPanel()).show(spec, kind, source);
+    });
+    if (specs.length > 0) this.#frameRequest ||= requestAnimationFrame(() => this.#frame());
+  }
+
+  #addPanel() {
+    const panel = new Panel();
+    this.#panels.push(panel);
+    this.#element.append(panel.element);
+    this.#resizes.observe(panel.element);
+    return panel;
+  }
+
+  #invalidate() {
+    this.#visible = this.#element.clientWidth > 0;
+    this.#dirty = true;
+  }
+
+  #frame() {
+    this.#frameRequest = this.#panels.length > 0 ? requestAnimationFrame(() => this.#frame()) : 0;
+    if (!this.#visible) return;
+    const appearance = `${words.locale} ${document.documentElement.style.cssText}`;
+    const dirty = this.#dirty || appearance !== this.#appearance;
+    this.#dirty = false;
+    this.#appearance = appearance;
+    for (const panel of this.#panels) {
+      panel.refresh(() => this.#invalidate());
+      if (!dirty && !panel.needsFrame) continue;
+      const peers = this.#panels.flatMap(({ loaded }) =>
+        loaded?.data && loaded.kind === panel.loaded?.kind ? [loaded.data] : [],
+      );
+      panel.draw({ peers, press: this.#source.press?.bind(this.#source) });
+    }
+  }
+}

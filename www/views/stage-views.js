@@ -1,0 +1,36 @@
+/** Puts views in the place of the cluster stage, or beside it. Parts share this place: the last to open is shown. */
+import { byId, el } from '../dom.js';
+import { ViewHost } from './host.js';
+
+/** @import { Composition } from './types.js' */
+
+/**
+ * By owner, in the order they were opened.
+ * @type {Map<string, Composition>}
+ */
+const compositions = new Map();
+/** @type {ViewHost | undefined} */
+let host;
+
+/**
+ * Opens or updates the views of `owner`. null closes them, which uncovers those of the previous owner.
+ * @param {import('../app.js').App} app
+ * @param {string} owner
+ * @param {Composition | null} composition
+ */
+export function showViews(app, owner, composition) {
+  if (composition) compositions.set(owner, composition);
+  else if (!compositions.delete(owner)) return;
+  if (!host) {
+    const element = el('section', { id: 'views' });
+    byId('stage').after(element);
+    host = new ViewHost(element, app);
+  }
+  const { views = [], stage = 0, ...options } = [...compositions.values()].at(-1) ?? {};
+  const { dataset, style } = document.documentElement;
+  const mode = stage > 0 ? 'beside' : 'alone';
+  if (views.length === 0) delete dataset.views;
+  else if (dataset.views !== mode) dataset.views = mode;
+  style.setProperty('--stage-share', String(stage));
+  host.show(views, options);
+}

@@ -1,0 +1,170 @@
+/**
+ * The contract between views and their hosts. See docs/views.md.
+ *
+ *     spec ──load(source, spec)──▶ data ──draw(data, spec, canvas)──▶ drawing ──figure()──▶ <svg>
+ *
+ * Specs and data are plain values. Times are microseconds of simulated time, and nodes count from 1.
+ */
+import type { EngineClient } from '../engine/client.js';
+import type { MessageName } from '../engine/types.js';
+import type { Run } from '../run.js';
+import type { Row } from './reports.js';
+
+/** A run and the engine that plays it. `app` and `app.beside` are sources. */
+export interface Source {
+  client: Pick<EngineClient, 'ask'>;
+  run: Pick<Run, 'shown' | 'clock' | 'version' | 'protocol' | 'acts'>;
+}
+
+export interface BaseSpec {
+  /** A key of `VIEW_KINDS` (kinds.js), or of the host's own `kinds`. */
+  kind: string;
+  /** Replaces the view's own title. An empty string hides it, for use under a headline. */
+  title?: string;
+  /** The nodes to show. By default the view picks the few that matter. */
+  nodes?: number[];
+  /** Start of the time window. What changed since then is marked. */
+  since?: number;
+  /** End of the time axis, so that it holds still while the run plays. */
+  until?: number;
+  /** Width relative to the other views of a host. Default: 1. */
+  weight?: number;
+  /** A key of the host's `sources`. Default: the host's main source. */
+  source?: string;
+}
+
+/** What nodes hold and what messages carry. */
+export interface StateSpec extends BaseSpec {
+  kind: 'state';
+  /** Keeps only rows of these sections. */
+  sections?: Row['section'][];
+  /** Keeps only rows with these keys. */
+  keys?: string[];
+  /** With two nodes: how many of the latest messages between them to draw. Default: 3. */
+  messages?: number;
+  /** Keeps only messages of these kinds, by name. */
+  messageKinds?: string[];
+  /** Shows this one message between its sender and its receiver. */
+  message?: MessageName;
+  /** With two nodes: shows the row `value` as "had", "received" and the result, which gets this label. */
+  merge?: string;
+}
+
+/** A gauge over time. Charts of one gauge in one host share their y axis. */
+export interface ChartSpec extends BaseSpec {
+  kind: 'chart';
+  /** Default: the run's most specific gauge. */
+  gauge?: string;
+  observer?: number;
+  subject?: number;
+  /** The y axis reaches at least this far. */
+  max?: number;
+  /** Adds a large count of false positives under the chart. */
+  tally?: boolean;
+}
+
+/** Lines from data that the caller already has, such as a sweep. */
+export interface PlotSpec extends BaseSpec {
+  kind: 'plot';
+  plot: Plot;
+}
+
+export interface TopologySpec extends BaseSpec {
+  kind: 'topology';
+  /** Default: `neighbors`. */
+  graph?: string;
+  key?: string;
+  /** Lets the user add and remove links, by the action `toggleLink`. */
+  editable?: boolean;
+}
+
+/** Other kinds declare their fields beside their code. */
+export type ViewSpec = StateSpec | ChartSpec | PlotSpec | TopologySpec | (BaseSpec & Record<string, unknown>);
+
+export interface Axis {
+  label: string;
+  /** Follows each tick's number: " s", "%". */
+  suffix?: string;
+  min?: number;
+  max?: number;
+  log?: boolean;
+}
+
+export interface PlotLine {
+  /** Shown in the legend, unless it is empty. */
+  label: string;
+  x: number[];
+  /** null leaves a gap. */
+  y: (number | null)[];
+  /** A value of `COLOR` (shapes.js). Default: by position. */
+  color?: string;
+  dashed?: boolean;
+  stepped?: boolean;
+  /** Fills the area under the line. */
+  area?: boolean;
+  /** Marks each sample. */
+  dots?: boolean;
+}
+
+export interface Plot {
+  title: string;
+  x: Axis;
+  y: Axis;
+  lines: PlotLine[];
+  /** `values` follows the first line's `x` if the threshold moves. `excess` names and fills the area above it. */
+  threshold?: { label: string; value: number; values?: (number | null)[]; excess?: string } | null;
+  marks?: { x: number; y: number; label: string; shape: 'dot' | 'ring' | 'cross' }[];
+  /** Shaded ranges, such as a prediction interval. */
+  bands?: { x: number[]; low: number[]; high: number[] }[];
+}
+
+/**
+ * The space to draw in, in design units: one unit is a pixel at 1366 × 768, and no text is smaller than 20.
+ * The host scales units to the screen and the user's text size. A phone is about 450 units wide.
+ */
+export interface Canvas {
+  width: number;
+  height: number;
+  /** The moment on screen. */
+  clock: number;
+  /** Runs an action of the page. Absent in exported figures. */
+  press?: (action: string, ...args: unknown[]) => unknown;
+  /** The data of every view of this kind in the host, for shared scales. */
+  peers?: unknown[];
+}
+
+export interface Drawing {
+  /** The accessible name. The view draws its visible title itself, with `heading` (shapes.js). */
+  title: string;
+  /** The text alternative: what the picture shows, in sentences. */
+  description: string;
+  /** lit-html `svg` templates, styled by attributes alone so that they survive export. */
+  body: unknown;
+  /** The height needed. If it exceeds the canvas, the view scrolls. */
+  height?: number;
+  /** Whether the body contains controls. */
+  interactive?: boolean;
+}
+
+export interface ViewKind<Spec = any, Data = any> {
+  /** Called when the run has moved, one call at a time. The host displays a refusal in place of the view. */
+  load(source: Source, spec: Spec): Promise<Data>;
+  /** A pure function that needs no DOM. */
+  draw(data: Data, spec: Spec, canvas: Canvas): Drawing;
+  /** Redraws whenever the clock moves, rather than only with new data. */
+  animated?: boolean;
+}
+
+export interface HostOptions {
+  /** Other runs that specs can name. */
+  sources?: Record<string, Source>;
+  /** Kinds beyond the built-in ones. */
+  kinds?: Record<string, ViewKind>;
+}
+
+/** What `showViews` (stage-views.js) puts in the stage's place. */
+export interface Composition extends HostOptions {
+  views: ViewSpec[];
+  /** The share of the width that the cluster stage keeps, on the left. Default: 0. Phones drop the stage. */
+  stage?: number;
+}
