@@ -1,5 +1,6 @@
 /** Alles, was die Seite sagt, auf Deutsch: für eine Klasse, in der Du-Form. Dieselben Namen wie in en.js. */
 import glossary from './de/glossary.js';
+import views from './de/views.js';
 import lessons from './de/lessons.js';
 import { numbersIn } from './numbers.js';
 
@@ -26,6 +27,7 @@ export default {
   locale: 'de-DE',
 
   glossary,
+  views,
 
   nodes,
   named,

@@ -3,6 +3,7 @@
  * exclamation marks. A translation is one file like this one, with the same names.
  */
 import glossary from './en/glossary.js';
+import views from './en/views.js';
 import { numbersIn } from './numbers.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('en-US');
@@ -25,6 +26,7 @@ export default {
   locale: 'en-US',
 
   glossary,
+  views,
 
   nodes,
   named,

@@ -1,5 +1,6 @@
 /** Todo lo que dice la página, en español y de tú, como en clase. Los mismos nombres que en en.js. */
 import glossary from './es/glossary.js';
+import views from './es/views.js';
 import lessons from './es/lessons.js';
 import { numbersIn } from './numbers.js';
 
@@ -28,6 +29,7 @@ export default {
   locale: 'es-ES',
 
   glossary,
+  views,
 
   nodes,
   named,
