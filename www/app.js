@@ -111,6 +111,7 @@ export class App {
     return new Stage(host, this.view, {
       act: (node) => this.press('strike', node),
       inspect: (node) => this.inspect(node),
+      menu: (node, at) => this.press('nodeMenu', node, at),
       select: (node) => this.select(node),
       choose: (nodes) => this.choose(nodes),
       track: (name) => this.track(name),
@@ -150,7 +151,6 @@ export class App {
     this.journal.rewind(-1);
     this.view.forget();
     this.stage.reset();
-    this.#deck.forget();
     for (const { opened } of this.#parts) opened?.();
     this.run.playing = true;
     this.say('');

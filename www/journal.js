@@ -10,6 +10,8 @@ const TALK = new Set(['message', 'useful', 'redundant', 'lost', 'refused']);
 export class Journal {
   /** Oldest first. What nodes say, which fills it in seconds, makes room for what happened to them. @type {readonly LogLine[]} */
   lines = [];
+  /** The latest suspicions and crashes, where a part reads them. @type {Pick<import('./engine/types.js').Detection, 'cases' | 'crashes'>} */
+  detection = { cases: [], crashes: [] };
   #client;
   /** Index of the next line to ask for. */
   #next = 0;

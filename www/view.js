@@ -22,6 +22,12 @@ export class View {
   number = true;
   /** Whether a number would say anything: a lesson about deleting has none. */
   counts = true;
+  /** The nodes to highlight. @type {readonly number[]} */
+  focus = [];
+  /** Draws only the messages to or from these nodes, and of these kinds (by name); null draws all. @type {{ nodes?: readonly number[], kinds?: readonly string[] } | null} */
+  traffic = null;
+  /** Whether a lesson asks for the event list beside the stage. */
+  events = false;
 
   /** All that Kill, Restart and Inject act on: a group, else the selected node. @returns {readonly number[]} */
   get chosen() {
@@ -50,6 +56,8 @@ export class View {
     this.select(0);
     this.eyes = this.followed = 0;
     this.proposed = [];
-    this.at = null;
+    this.at = this.traffic = null;
+    this.focus = [];
+    this.events = false;
   }
 }

@@ -19,7 +19,7 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
   await hurry(page);
   await test.step('one sentence, one thing to press', async () => {
     await expect(sentence(page)).toHaveText('One node hears about lunch. How do the others find out?');
-    await expect(button(page, 'Inject')).toHaveText('Inject “pizza”');
+    await expect(button(page, 'Inject “pizza”')).toBeVisible();
     await press(page, 'Inject');
   });
   await test.step('all hear; node 3 dies', async () => {
@@ -29,8 +29,7 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
     await expect(sentence(page)).toHaveText('Node 3 is dead. Now change what’s for lunch.');
   });
   await test.step('lunch changes without it, and it comes back when the gossip has died down', async () => {
-    await expect(button(page, 'Inject')).toHaveText('Inject “sushi”');
-    await press(page, 'Inject');
+    await press(page, 'Inject “sushi”');
     await expect(sentence(page)).toHaveText('The gossip has died down. Now click node 3 to restart it.');
     await expect(status(page)).toContainText('3 of 4 know, 1 down');
     await click(page, 3);

@@ -3,6 +3,7 @@ import beliefs from './beliefs/index.js';
 import closer from './closer/index.js';
 import cluster from './cluster/index.js';
 import compare from './compare/index.js';
+import events from './events/index.js';
 import glossary from './glossary/index.js';
 import help from './help/index.js';
 import keys from './keys/index.js';
@@ -10,6 +11,7 @@ import lab from './lab/index.js';
 import lessons from './lessons/index.js';
 import looks from './looks/index.js';
 import network from './network/index.js';
+import nodeMenu from './node-menu/index.js';
 import onward from './onward/index.js';
 import program from './program/index.js';
 import real from './real/index.js';
@@ -20,4 +22,5 @@ import workbench from './workbench/index.js';
 /** @type {readonly import('../app.js').Part[]} */
 export const PARTS = [
   lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
+  nodeMenu, events,
 ];

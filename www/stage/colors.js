@@ -17,6 +17,7 @@ import { stateWord, words } from '../words.js';
  * @property {0 | 1 | 2} size  Of its dot: what matters most is largest.
  * @property {boolean} [rings]  Learned by comparing notes.
  * @property {boolean} [cross]  Dead.
+ * @property {boolean} [paused]
  * @property {boolean} [ghost]  The edge is dashed.
  */
 /** A row of the legend. `rare`: where there is none of them, nothing is said of it. @typedef {{ label: string, look: Look, down?: boolean, rare?: boolean }} Row */
@@ -31,36 +32,41 @@ import { stateWord, words } from '../words.js';
  * @property {(frame: Frame, selected: number) => number} [about]  The node of which all shall tell what they believe.
  */
 
-/** @type {Record<'empty' | 'fresh' | 'knows' | 'repaired' | 'down' | 'absent', Look>} */
+/** @type {Record<'empty' | 'fresh' | 'knows' | 'repaired' | 'down' | 'absent' | 'paused', Look>} */
 export const LOOKS = Object.freeze({
   empty: { fill: 'empty', ink: 'on-empty', edge: 'edge', dot: 'speck', size: 0 },
   fresh: { fill: 'fresh', ink: 'on-fresh', size: 2 },
   knows: { fill: 'knows', ink: 'on-knows', size: 1 },
   repaired: { fill: 'knows', ink: 'on-knows', rings: true, size: 1 },
   down: { fill: 'dead', ink: 'on-dead', cross: true, size: 1 },
+  paused: { fill: 'line', ink: 'ink', edge: 'ink', dot: 'edge', paused: true, size: 1 },
   absent: { fill: 'paper', ink: 'soft', edge: 'speck', dot: 'line', size: 0, ghost: true },
 });
 
 /** @returns {Row[]} */
-const notRunning = () => [{ label: words.state.down, look: LOOKS.down, down: true }, { label: words.state.absent, look: LOOKS.absent, rare: true }];
+const notRunning = () => [{ label: words.state.down, look: LOOKS.down, down: true }, { label: words.state.absent, look: LOOKS.absent, rare: true },
+  { label: words.state.frozen, look: LOOKS.paused, rare: true }];
 
 /**
- * A coloring by kinds: of the living, or of all where it does not speak of the truth.
- * @param {Pick<Coloring, 'name' | 'look' | 'word' | 'reigns' | 'about'> & { rows: (frame: Frame) => Row[], ofAll?: boolean }} kinds
+ * A coloring by kinds of running nodes.
+ * @param {Pick<Coloring, 'name' | 'look' | 'word' | 'reigns' | 'about'> & { rows: (frame: Frame) => Row[] }} kinds
  * @returns {Coloring}
  */
-export function sorting({ look, word, rows, ofAll = false, ...rest }) {
+export function sorting({ look, word, rows, ...rest }) {
   /** @type {Coloring['look']} */
-  const lookOf = (frame, i, clock) => (ofAll || isUp(frame, i) ? look(frame, i, clock) : LOOKS[frame.state[i] & NODE.ABSENT ? 'absent' : 'down']);
+  const lookOf = (frame, i, clock) => {
+    if (!isUp(frame, i)) return LOOKS[frame.state[i] & NODE.ABSENT ? 'absent' : 'down'];
+    return frame.state[i] & NODE.FROZEN ? LOOKS.paused : look(frame, i, clock);
+  };
   return {
     ...rest,
     look: lookOf,
-    word: (frame, i) => (ofAll || isUp(frame, i) ? word(frame, i) : stateWord(frame.state[i], true)),
+    word: (frame, i) => (isUp(frame, i) ? word(frame, i) : stateWord(frame.state[i], true)),
     legend(frame, clock) {
       /** @type {Map<Look, number>} */
       const nodes = new Map();
       for (let i = 0; i < frame.nodes; i += 1) nodes.set(lookOf(frame, i, clock), (nodes.get(lookOf(frame, i, clock)) ?? 0) + 1);
-      return [...rows(frame), ...(ofAll ? [] : notRunning())].map((row) => ({ ...row, nodes: nodes.get(row.look) ?? 0 })).filter(({ rare, nodes: some }) => !rare || some > 0);
+      return [...rows(frame), ...notRunning()].map((row) => ({ ...row, nodes: nodes.get(row.look) ?? 0 })).filter(({ rare, nodes: some }) => !rare || some > 0);
     },
   };
 }

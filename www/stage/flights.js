@@ -2,7 +2,7 @@
 import { FATE, NODE, fateOf, progress } from '../engine/frame.js';
 
 /** @import { Frame } from '../engine/types.js' */
-/** What decides which messages are seen. @typedef {Pick<import('./scene.js').Scene, 'flights' | 'clock' | 'layout' | 'size' | 'motion'>} Sight */
+/** What decides which messages are seen. @typedef {Pick<import('./scene.js').Scene, 'flights' | 'clock' | 'layout' | 'size' | 'motion' | 'view' | 'kinds'>} Sight */
 
 /** More arrows are a grey cloth: then only news is drawn. */
 const MOST = 300;
@@ -10,12 +10,21 @@ const MOST = 300;
 /** It tells the newest news to somebody who does not know it. @param {Frame} frame @param {number} i */
 export const mayBeNews = (frame, i) => frame.carries[i] === 1 && !(frame.state[frame.to[i] - 1] & NODE.KNOWS);
 
+/** Whether a message passes the view's traffic filter. @param {Pick<Sight, 'flights' | 'view' | 'kinds'>} sight @param {number} i */
+export function passesFilter({ flights, view, kinds }, i) {
+  if (!view?.traffic) return true;
+  const { nodes, kinds: names } = view.traffic;
+  const touchesNode = !nodes || nodes.includes(flights.from[i]) || nodes.includes(flights.to[i]);
+  return touchesNode && (!names || names.includes(kinds[flights.kind[i]]?.name));
+}
+
 /** Messages on their way and in sight. Among more than a hundred nodes none is drawn. @param {Sight} sight @returns {number[]} */
-export function underWay({ flights, clock, layout, size }) {
+export function underWay(sight) {
+  const { flights, clock, layout, size } = sight;
   if (layout.style === 'dots') return [];
   const found = [];
   for (let i = 0; i < flights.from.length; i += 1) {
-    if (clock >= flights.sent_at[i] && clock < flights.arrives_at[i] && crosses(layout, flights.from[i] - 1, flights.to[i] - 1, size)) found.push(i);
+    if (clock >= flights.sent_at[i] && clock < flights.arrives_at[i] && crosses(layout, flights.from[i] - 1, flights.to[i] - 1, size) && passesFilter(sight, i)) found.push(i);
   }
   return found.length > MOST ? found.filter((i) => mayBeNews(flights, i)) : found;
 }

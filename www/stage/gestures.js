@@ -1,5 +1,5 @@
 /**
- * What hands do on the stage. A click acts on a node, or follows a message, and a long press looks inside a node; a drag draws with the chosen tool, or
+ * What hands do on the stage. A click acts on a node, or follows a message, and a right-click or long press opens a node's menu; a drag draws with the chosen tool, or
  * moves the map with a second button, a modifier or, once it is zoomed, one finger; two fingers zoom.
  */
 
@@ -13,6 +13,7 @@
  * @typedef {object} Callbacks
  * @property {(node: number) => void} act
  * @property {(node: number) => void} inspect
+ * @property {(node: number) => void} menu
  * @property {(event: MouseEvent) => number} nodeUnder
  * @property {(event: MouseEvent) => MessageName | null} messageUnder  None where there is a node.
  * @property {(name: MessageName) => void} track
@@ -50,7 +51,7 @@ export class Gestures {
     host.addEventListener('pointerup', (event) => this.#end(event, true));
     host.addEventListener('pointercancel', (event) => this.#end(event, false));
     host.addEventListener('pointerleave', () => callbacks.hover(0, null));
-    host.addEventListener('contextmenu', (event) => event.preventDefault());
+    host.addEventListener('contextmenu', (event) => this.#contextMenu(event));
     host.addEventListener('click', (event) => this.#click(event));
   }
 
@@ -82,7 +83,7 @@ export class Gestures {
     this.#timer = window.setTimeout(() => {
       this.#spent = true;
       this.#drag = null;
-      this.#callbacks.inspect(node);
+      this.#callbacks.menu(node);
     }, LONG_PRESS_MS);
   }
 
@@ -111,7 +112,7 @@ export class Gestures {
       drag.kind = this.#meaning(event);
       this.#host.setPointerCapture(event.pointerId);
     }
-    this.#spent = true;
+    this.#spent ||= Math.hypot(at.x - drag.start.x, at.y - drag.start.y) >= STILL;
     if (drag.kind === 'draw') this.#callbacks.show({ tool: this.#view.tool, from: drag.start, to: at });
     else this.#callbacks.pan(at.x - drag.last.x, at.y - drag.last.y);
     drag.last = at;
@@ -142,7 +143,21 @@ export class Gestures {
     const drag = this.#drag;
     this.#drag = null;
     this.#callbacks.show(null);
+    if (done && event.button === 2 && !this.#spent) this.#openMenu(event);
     if (done && drag?.kind === 'draw') this.#callbacks.draw({ tool: this.#view.tool, from: drag.start, to: this.#at(event) });
+  }
+
+  /** The right button also pans, so its menu waits until it is released. @param {MouseEvent} event */
+  #contextMenu(event) {
+    event.preventDefault();
+    if (event.button !== 2 || event.ctrlKey) this.#openMenu(event);
+  }
+
+  /** @param {MouseEvent} event */
+  #openMenu(event) {
+    const node = this.#callbacks.nodeUnder(event);
+    this.#spent = true;
+    if (node) this.#callbacks.menu(node);
   }
 
   /** @param {MouseEvent} event */

@@ -3,7 +3,7 @@ import { KNOWS } from './colors.js';
 import { place } from './layout/layout.js';
 import { drawEndings } from './marks/endings.js';
 import { drawMessages } from './marks/messages.js';
-import { drawAim, drawChosen } from './marks/pointer.js';
+import { drawAim, drawChosen, drawFocus } from './marks/pointer.js';
 
 /** @import { Frame } from '../engine/types.js' */
 /** @import { Coloring } from './colors.js' */
@@ -51,7 +51,7 @@ export class Repertoire {
   /** @type {Arrangement[]} */
   arrangements = [{ name: 'usual', place: ({ nodes }, size, zones) => place(nodes, size, zones) }];
   /** @type {Record<'below' | 'behind' | 'above', Mark[]>} */
-  marks = { below: [], behind: [drawMessages, drawEndings], above: [drawAim, drawChosen] };
+  marks = { below: [], behind: [drawMessages, drawEndings], above: [drawFocus, drawAim, drawChosen] };
   /** @type {Partial<Pick<Additions, 'kin' | 'camera' | 'messageAt' | 'dots'>>} */
   tools = {};
   /** @type {Additions['colorings'][]} */

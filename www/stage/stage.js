@@ -30,6 +30,7 @@ import { nodeAt, nodesWithin } from './picking.js';
  * @typedef {object} Callbacks  What the visitor does here is the page's to carry out.
  * @property {(node: number) => void} act
  * @property {(node: number) => void} inspect
+ * @property {(node: number, at: { x: number, y: number }) => void} menu
  * @property {(node: number) => void} select  The keyboard has come to it.
  * @property {(nodes: number[]) => void} choose
  * @property {(name: MessageName) => void} track  Follow this message.
@@ -109,6 +110,7 @@ export class Stage {
     this.#gestures = new Gestures(host, view, {
       act: callbacks.act,
       inspect: callbacks.inspect,
+      menu: (node) => callbacks.menu(node, this.positionOf(node)),
       track: callbacks.track,
       nodeUnder: (event) => nodeOf(event.target) || (this.scene ? nodeAt(this.scene.layout, ...this.#placeOf(event)) : 0),
       messageUnder: (event) => this.#messageUnder(event),
@@ -156,6 +158,12 @@ export class Stage {
       eyes: frame.believes && view.eyes <= frame.nodes ? view.eyes : 0,
       about: coloring.about?.(frame, view.selected) ?? 0,
     };
+  }
+
+  /** A node's center, in viewport coordinates. @param {number} node */
+  positionOf(node) {
+    const { left, top } = this.#host.getBoundingClientRect();
+    return { x: left + (this.scene?.layout.x[node - 1] ?? 0), y: top + (this.scene?.layout.y[node - 1] ?? 0) };
   }
 
   /** Drops what a drag has begun. */

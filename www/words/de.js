@@ -3,6 +3,7 @@ import glossary from './de/glossary.js';
 import views from './de/views.js';
 import lessons from './de/lessons.js';
 import { numbersIn } from './numbers.js';
+import { badges, eventList, nodeMenu } from './de/stage.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('de-DE');
 
@@ -131,6 +132,9 @@ export default {
     start: ['Zum Anfang', 'an den Anfang des Laufs'],
     end: ['Zum Ende', 'so weit der Lauf schon zu sehen war'],
     inject: ['Eingeben', 'dem gewählten Knoten etwas Neues sagen, sonst dem ersten lebenden'],
+    nodeMenu: ['Knotenmenü', 'Das Menü des gewählten Knotens öffnen; auch per Rechtsklick oder langem Drücken'],
+    pauseNode: ['Knoten anhalten', 'Den gewählten Knoten anhalten, wie bei einer langen Garbage Collection'],
+    resumeNode: ['Knoten fortsetzen', 'Einen angehaltenen Knoten fortsetzen'],
     kill: ['Ausschalten', 'die gewählten Knoten ausschalten, sonst einen zufälligen'],
     killTenth: ['10 % ausschalten', 'ein Zehntel der Knoten ausschalten, zufällig gewählt'],
     restart: ['Neustart', 'die gewählten Knoten neu starten, sonst einen zufälligen'],
@@ -252,12 +256,9 @@ export default {
     refuse: (/** @type {string} */ part, /** @type {number} */ parts) => `Alle weisen ihre Clients ab: Für ${part}${parts > 1 ? ' und andere' : ''} ist niemand da.`,
   },
 
-  chronicle: {
-    crash: (/** @type {readonly number[]} */ ids) => `${named(ids)} ${by(ids, 'fällt', 'fallen')} aus`,
-    suspects: (/** @type {number} */ node) => `Knoten ${node} wartet vergeblich`,
-    condemns: (/** @type {number} */ node) => `Knoten ${node} erklärt ihn für tot`,
-    takesOver: (/** @type {number} */ node) => `Knoten ${node} übernimmt`,
-  },
+  badges,
+  eventList,
+  nodeMenu,
 
   did: {
     injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => `Du hast ${named(ids)} ${word ? `${word} gesagt` : 'etwas Neues gesagt'}.`,
@@ -681,7 +682,7 @@ export default {
   stage: {
     deleted: 'gelöscht',
     value: (/** @type {number} */ place) => (place === 1 ? 'Wert' : `Wert ${place}`),
-    colors: /** @type {Record<string, string>} */ ({ knows: 'wer es weiß', heard: 'in welcher Runde gehört', times: 'wie oft gehört', inbox: 'wartende Nachrichten', group: 'Rolle', part: 'Teil des Rings', share: 'Anteil am Ring', others: 'was die anderen glauben', about: 'was alle vom gewählten Knoten glauben', eyes: 'durch die Augen eines Knotens' }),
+    colors: /** @type {Record<string, string>} */ ({ knows: 'wer es weiß', heard: 'in welcher Runde gehört', times: 'wie oft gehört', inbox: 'wartende Nachrichten', group: 'Rolle', part: 'Teil des Rings', share: 'Anteil am Ring', others: 'läuft oder ausgefallen', about: 'was alle vom gewählten Knoten glauben', eyes: 'durch die Augen eines Knotens' }),
     arrangements: /** @type {Record<string, string>} */ ({ usual: 'wie üblich', rounds: 'nach der Runde, in der sie es hörten', tree: 'wer es wem gesagt hat', heard: 'wer es zuerst gehört hat' }),
     cluster: 'Cluster',
     zones: 'Namen der Zonen',
@@ -708,7 +709,6 @@ export default {
     selectZone: (/** @type {string} */ zone, /** @type {number} */ number) => `${zone} wählen, ${nodes(number)}`,
     hovered: (/** @type {number} */ node, /** @type {string} */ state) => (state ? `Knoten ${node} · ${state}` : `Knoten ${node}`),
     forSome: (/** @type {string} */ belief) => `${belief}, für manche`,
-    forOthers: (/** @type {string} */ belief) => `${belief}, sagen die anderen`,
     aboutNode: (/** @type {number} */ node, /** @type {string} */ belief) => `sagt, Knoten ${node} ist ${belief}`,
     lost: 'verloren',
     nobody: 'niemand da',

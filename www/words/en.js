@@ -5,6 +5,7 @@
 import glossary from './en/glossary.js';
 import views from './en/views.js';
 import { numbersIn } from './numbers.js';
+import { badges, eventList, nodeMenu } from './en/stage.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('en-US');
 
@@ -145,6 +146,9 @@ export default {
     start: ['To the start', 'to the start of the run'],
     end: ['To the end', 'as far as the run has been seen'],
     inject: ['Inject', 'tell the selected node something new, or the first living one'],
+    nodeMenu: ['Node menu', 'Open the selected node’s menu; a right-click or long press opens it too'],
+    pauseNode: ['Pause node', 'Pause the selected node, as a long garbage collection would'],
+    resumeNode: ['Resume node', 'Resume a paused node'],
     kill: ['Kill', 'kill the selected nodes, or a random one'],
     sort: ['Sort by who heard first', 'who heard first in the middle, who heard last at the rim; again: back to the grid'],
     live: ['Back to now', 'see the real nodes as they are'],
@@ -274,12 +278,9 @@ export default {
   },
 
   /** Beside the stage, after the times at which it happened. */
-  chronicle: {
-    crash: (/** @type {readonly number[]} */ ids) => `${named(ids)} ${by(ids, 'crashes', 'crash')}`,
-    suspects: (/** @type {number} */ node) => `node ${node} gets no answer`,
-    condemns: (/** @type {number} */ node) => `node ${node} calls it dead`,
-    takesOver: (/** @type {number} */ node) => `node ${node} takes over`,
-  },
+  badges,
+  eventList,
+  nodeMenu,
 
   /** What somebody has just done. */
   did: {
@@ -729,7 +730,7 @@ export default {
   stage: {
     deleted: 'deleted',
     value: (/** @type {number} */ place) => (place === 1 ? 'value' : `value ${place}`),
-    colors: /** @type {Record<string, string>} */ ({ knows: 'who knows', heard: 'round heard', times: 'times heard', inbox: 'messages waiting', group: 'role', part: 'part of the ring', share: 'share of the ring', others: 'what the others believe', about: 'beliefs about the selected node', eyes: 'one node’s eyes' }),
+    colors: /** @type {Record<string, string>} */ ({ knows: 'who knows', heard: 'round heard', times: 'times heard', inbox: 'messages waiting', group: 'role', part: 'part of the ring', share: 'share of the ring', others: 'running or down', about: 'beliefs about the selected node', eyes: 'one node’s eyes' }),
     arrangements: /** @type {Record<string, string>} */ ({ usual: 'as usual', rounds: 'by round heard', tree: 'who told whom', heard: 'who heard first' }),
     cluster: 'Cluster',
     zones: 'Names of zones',
@@ -756,7 +757,6 @@ export default {
     selectZone: (/** @type {string} */ zone, /** @type {number} */ number) => `Select ${zone}, ${nodes(number)}`,
     hovered: (/** @type {number} */ node, /** @type {string} */ state) => (state ? `node ${node} · ${state}` : `node ${node}`),
     forSome: (/** @type {string} */ belief) => `${belief}, for some`,
-    forOthers: (/** @type {string} */ belief) => `${belief}, say the others`,
     aboutNode: (/** @type {number} */ node, /** @type {string} */ belief) => `says that node ${node} is ${belief}`,
     // What came of the followed message.
     lost: 'lost',

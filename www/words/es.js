@@ -3,6 +3,7 @@ import glossary from './es/glossary.js';
 import views from './es/views.js';
 import lessons from './es/lessons.js';
 import { numbersIn } from './numbers.js';
+import { badges, eventList, nodeMenu } from './es/stage.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('es-ES');
 
@@ -133,6 +134,9 @@ export default {
     start: ['Al principio', 'al principio de la prueba'],
     end: ['Al final', 'hasta donde se ha visto la prueba'],
     inject: ['Contar', 'contar algo nuevo al nodo elegido, o al primero vivo'],
+    nodeMenu: ['Menú del nodo', 'Abrir el menú del nodo seleccionado; también con clic derecho o pulsación larga'],
+    pauseNode: ['Pausar nodo', 'Pausar el nodo seleccionado, como en una recolección de basura larga'],
+    resumeNode: ['Reanudar nodo', 'Reanudar un nodo en pausa'],
     kill: ['Apagar', 'apagar los nodos elegidos, o uno al azar'],
     killTenth: ['Apagar el 10 %', 'apagar una décima parte de los nodos, al azar'],
     restart: ['Encender', 'encender otra vez los nodos elegidos, o uno al azar'],
@@ -254,12 +258,9 @@ export default {
     refuse: (/** @type {string} */ part, /** @type {number} */ parts) => `Todos rechazan a sus clientes: nadie responde por ${part}${parts > 1 ? ' y otras' : ''}.`,
   },
 
-  chronicle: {
-    crash: (/** @type {readonly number[]} */ ids) => `${by(ids, 'cae', 'caen')} ${named(ids)}`,
-    suspects: (/** @type {number} */ node) => `el nodo ${node} espera en vano`,
-    condemns: (/** @type {number} */ node) => `el nodo ${node} lo da por muerto`,
-    takesOver: (/** @type {number} */ node) => `el nodo ${node} toma el relevo`,
-  },
+  badges,
+  eventList,
+  nodeMenu,
 
   did: {
     injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => joined(`Has contado ${word ? `«${word}»` : 'algo nuevo'} a ${named(ids)}.`),
@@ -683,7 +684,7 @@ export default {
   stage: {
     deleted: 'borrado',
     value: (/** @type {number} */ place) => (place === 1 ? 'valor' : `valor ${place}`),
-    colors: /** @type {Record<string, string>} */ ({ knows: 'quién lo sabe', heard: 'en qué ronda lo oyeron', times: 'cuántas veces lo oyeron', inbox: 'mensajes en espera', group: 'papel', part: 'parte del anillo', share: 'porción del anillo', others: 'lo que creen los demás', about: 'lo que se cree del nodo elegido', eyes: 'los ojos de un nodo' }),
+    colors: /** @type {Record<string, string>} */ ({ knows: 'quién lo sabe', heard: 'en qué ronda lo oyeron', times: 'cuántas veces lo oyeron', inbox: 'mensajes en espera', group: 'papel', part: 'parte del anillo', share: 'porción del anillo', others: 'activo o caído', about: 'lo que se cree del nodo elegido', eyes: 'los ojos de un nodo' }),
     arrangements: /** @type {Record<string, string>} */ ({ usual: 'como siempre', rounds: 'por la ronda en que lo oyeron', tree: 'quién se lo contó a quién', heard: 'quién lo oyó antes' }),
     cluster: 'Clúster',
     zones: 'Nombres de las zonas',
@@ -710,7 +711,6 @@ export default {
     selectZone: (/** @type {string} */ zone, /** @type {number} */ number) => `Elegir ${zone}, ${nodes(number)}`,
     hovered: (/** @type {number} */ node, /** @type {string} */ state) => (state ? `nodo ${node} · ${state}` : `nodo ${node}`),
     forSome: (/** @type {string} */ belief) => `${belief}, para algunos`,
-    forOthers: (/** @type {string} */ belief) => `${belief}, dicen los demás`,
     aboutNode: (/** @type {number} */ node, /** @type {string} */ belief) => `dice que el nodo ${node} está ${belief}`,
     lost: 'perdido',
     nobody: 'no hay nadie',

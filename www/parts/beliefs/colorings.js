@@ -1,55 +1,37 @@
-/** Colorings of beliefs. Color speaks of the truth; what somebody believes is told in ink, by fill and rim alone. */
-import { BELIEF, others } from '../../engine/frame.js';
-import { sorting } from '../../stage/colors.js';
+/** Colorings for failure detection. Only a node that is really down gets the black disc; badges.js shows beliefs. */
+import { BELIEF } from '../../engine/frame.js';
+import { LOOKS, sorting } from '../../stage/colors.js';
 import { beliefWord, words } from '../../words.js';
 
 /** @import { Frame } from '../../engine/types.js' */
-/** @import { Look } from '../../stage/colors.js' */
+/** @import { Coloring, Look } from '../../stage/colors.js' */
 
-/** By belief: unknown, alive, suspect, dead, left. @type {readonly Look[]} */
-const LOOKS = Object.freeze([
-  { fill: 'paper', ink: 'soft', edge: 'speck', dot: 'line', size: 0, ghost: true },
-  { fill: 'wash', ink: 'ink', edge: 'edge', dot: 'speck', size: 0 },
+const RUNNING = sorting({ name: 'others', look: () => LOOKS.knows, word: () => '', rows: () => [{ label: words.state.up, look: LOOKS.knows }] });
+/** @type {Coloring} */
+const RUNNING_BY_DEFAULT = { ...RUNNING, reigns: ({ color }) => color === 'knows' };
+
+/** Running nodes are blue. This is the default until an update spreads. @param {Frame} frame */
+export const running = ({ updates }) => (updates === 0 ? RUNNING_BY_DEFAULT : RUNNING);
+
+/** By the belief that a node holds: unknown, alive, suspect, dead, left. @type {readonly Look[]} */
+const HOLDS = Object.freeze([
+  LOOKS.empty,
+  LOOKS.knows,
   { fill: 'line', ink: 'ink', edge: 'ink', dot: 'edge', size: 1, ghost: true },
-  { fill: 'dead', ink: 'on-dead', cross: true, size: 2 },
-  { fill: 'paper', ink: 'soft', edge: 'edge', dot: 'line', size: 1, ghost: true },
+  LOOKS.fresh,
+  { fill: 'paper', ink: 'ink', edge: 'fresh', dot: 'line', size: 1 },
 ]);
 /** In the order in which they are listed. */
 const LISTED = Object.freeze([BELIEF.ALIVE, BELIEF.SUSPECT, BELIEF.DEAD, BELIEF.LEFT, BELIEF.UNKNOWN]);
 
-/**
- * @param {Partial<import('../../stage/colors.js').Coloring> & { name: string, ofAll: boolean, belief: (frame: Frame, index: number) => number,
- *   label: (word: string, frame: Frame) => string }} believed
- */
-const byBelief = ({ belief, label, ...rest }) => sorting({
-  ...rest,
-  look: (frame, i) => LOOKS[belief(frame, i)],
-  word: (frame, i) => beliefWord(belief(frame, i)),
-  // Nobody has left in most runs; then nothing is said of it.
-  rows: (frame) => LISTED.map((one) => ({ label: label(beliefWord(one), frame), look: LOOKS[one], down: one === BELIEF.DEAD, rare: one === BELIEF.LEFT })),
-});
-
-/** The whole cluster as one node believes it to be. */
-export const EYES = byBelief({
-  name: 'eyes', ofAll: true, reigns: ({ eyes }) => eyes > 0, belief: ({ sight }, i) => sight[i] ?? 0, label: (word, { eyes }) => words.eyes.says(word, eyes),
-});
-
-/** What most others believe of a node: what at least half of them do, else that they differ. @param {Frame} frame @param {number} index */
-function mostBelieve(frame, index) {
-  const half = others(frame, index) / 2;
-  if (frame.dead[index] > half) return BELIEF.DEAD;
-  if (frame.left[index] > half) return BELIEF.LEFT;
-  if (frame.suspect[index] + frame.dead[index] > 0) return BELIEF.SUSPECT;
-  return frame.alive[index] > 0 || half === 0 ? BELIEF.ALIVE : BELIEF.UNKNOWN;
-}
-
 /** Whom most others doubt. @param {Frame} frame */
 const mostDoubted = ({ suspect, dead }) => dead.reduce((most, _, i) => (suspect[i] + dead[i] > suspect[most] + dead[most] ? i : most), 0) + 1;
 
-export const colorings = Object.freeze([
-  byBelief({ name: 'others', ofAll: true, belief: mostBelieve, label: (word) => words.stage.forOthers(word) }),
-  byBelief({
-    name: 'about', ofAll: false, belief: ({ held }, i) => held[i] ?? 0, label: (word, { subject }) => words.stage.aboutNode(subject, word),
-    about: (frame, selected) => Math.min(frame.nodes, selected || mostDoubted(frame)),
-  }),
-]);
+/** Colors each running node by what its own member list says about one node. */
+export const ABOUT = sorting({
+  name: 'about',
+  look: ({ held }, i) => HOLDS[held[i] ?? 0],
+  word: ({ held, subject }, i) => `${subject}: ${beliefWord(held[i] ?? 0)}`,
+  rows: ({ subject }) => LISTED.map((one) => ({ label: words.stage.aboutNode(subject, beliefWord(one)), look: HOLDS[one], rare: one === BELIEF.LEFT })),
+  about: (frame, selected) => Math.min(frame.nodes, selected || mostDoubted(frame)),
+});

@@ -2,8 +2,8 @@
  * What the others believe of a node, as a ring around it, since the fill is what is so: the part of them that takes it for dead (ink), that
  * suspects it (dashed, with a “?”). Nobody doubts most nodes: those have no ring. A suspicion runs out on an arc outside of that.
  */
-import { isUp, others } from '../../engine/frame.js';
-import { disc, drawCross, ring, write } from '../../stage/marks/nodes.js';
+import { BELIEF, isUp, others } from '../../engine/frame.js';
+import { disc, ring, write } from '../../stage/marks/nodes.js';
 
 /** @import { Frame } from '../../engine/types.js' */
 /** @import { Scene } from '../../stage/scene.js' */
@@ -24,18 +24,25 @@ const ROUND = 2 * Math.PI;
 
 /** @param {Context} context @param {Scene} scene */
 export function drawDoubts(context, scene) {
-  const { frame, layout: { x, y, radius, count, style }, size, palette } = scene;
-  if (!frame.believes || frame.eyes) return;
+  const { layout: { x, y, radius, count, style }, size, palette } = scene;
+  if (!scene.frame.believes) return;
+  const frame = scene.frame.eyes ? asSeenByOne(scene.frame) : scene.frame;
   const isCrowd = style === 'dots' && frame.dead.filter((dead, i) => dead + frame.suspect[i] > 0).length > CROWD;
   for (let i = 0; i < count; i += 1) {
     if (frame.suspect[i] + frame.dead[i] === 0 || x[i] < -radius || y[i] < -radius || x[i] > size.width + radius || y[i] > size.height + radius) continue;
-    const whole = Math.max(1, others(frame, i));
+    const whole = frame.eyes ? 1 : Math.max(1, others(frame, i));
     const shares = { dead: frame.dead[i] / whole, suspect: frame.suspect[i] / whole };
     if (isCrowd) stampRing(context, x[i], y[i], shares, scene);
     else drawRing(context, x[i], y[i], Math.max(radius * RING, radius + 3.5), Math.max(2.5, radius * 0.085), shares, palette);
     if (radius >= ROOM_FOR_ARC && !isCrowd) drawMark(context, x[i], y[i], radius, frame, i, palette);
   }
-  if (radius >= ROOM_FOR_ARC) drawCountdowns(context, scene);
+  if (radius >= ROOM_FOR_ARC && !frame.eyes) drawCountdowns(context, scene);
+}
+
+/** Counts only the beliefs of the node whose view is shown. @param {Frame} frame @returns {Frame} */
+function asSeenByOne(frame) {
+  const holds = (/** @type {number} */ belief) => frame.dead.map((_, i) => Number(frame.sight[i] === belief));
+  return { ...frame, dead: holds(BELIEF.DEAD), suspect: holds(BELIEF.SUSPECT) };
 }
 
 /** The rings of a crowd by their shares, and what they were drawn for. @type {{ palette?: Palette, side?: number, rings: Map<number, HTMLCanvasElement> }} */
@@ -72,7 +79,7 @@ function drawRing(context, x, y, reach, wide, shares, palette) {
   context.setLineDash([]);
 }
 
-/** A “?” on who is suspected, a cross on who is taken for dead and lives. @param {Context} context @param {number} centreX @param {number} centreY @param {number} radius @param {Frame} frame @param {number} i @param {Palette} palette */
+/** A “?” on who is suspected, a “!” on who is taken for dead and lives. @param {Context} context @param {number} centreX @param {number} centreY @param {number} radius @param {Frame} frame @param {number} i @param {Palette} palette */
 function drawMark(context, centreX, centreY, radius, frame, i, palette) {
   const suspected = frame.suspect[i] > 0;
   if (!suspected && !(frame.dead[i] > 0 && isUp(frame, i))) return;
@@ -80,14 +87,13 @@ function drawMark(context, centreX, centreY, radius, frame, i, palette) {
   const x = centreX + radius * RING * 0.72;
   const y = centreY - radius * RING * 0.72;
   disc(context, x, y, size + 2.5, palette.paper);
-  disc(context, x, y, size, suspected ? palette.paper : palette.ink);
-  if (!suspected) return drawCross(context, x, y, size * 0.4, size * 0.24, palette.paper);
+  disc(context, x, y, size, palette.paper);
   context.lineWidth = Math.max(1.5, size * 0.16);
   ring(context, x, y, size, palette.ink);
   context.fillStyle = palette.ink;
   context.textAlign = 'center';
   context.textBaseline = 'middle';
-  write(context, '?', x, y, 750, size * 1.45);
+  write(context, suspected ? '?' : '!', x, y, 750, size * 1.45);
 }
 
 /**

@@ -1,7 +1,8 @@
 /** Where nodes tell the living from the dead: what they believe of each other, and the story of how a crash is found out. */
 import { firstLiving, isMistaken, isUp } from '../../engine/frame.js';
 import { beliefWord, count, presence, words } from '../../words.js';
-import { EYES, colorings } from './colorings.js';
+import { drawBeliefBadges } from './badges.js';
+import { ABOUT, running } from './colorings.js';
 import { drawDoubts } from './doubts.js';
 import { Suspense } from './suspense.js';
 
@@ -40,17 +41,15 @@ function watchStory(frame, { cases, crashes }, tells, first) {
 export default (app) => {
   const { run, journal } = app;
   const suspense = new Suspense(app);
-  /** How crashes were found out. @type {Pick<Detection, 'cases' | 'crashes'>} */
-  let detection = NOTHING;
   const isWatched = () => run.shown.believes && run.shown.nodes <= WATCHED_NODES;
   const isStory = () => isWatched() || (run.shown.believes && run.acts.some(({ at, verb }) => verb === 'kill' && at <= run.shown.now));
   return {
-    stage: { colorings: (frame) => (frame.believes ? [EYES, ...colorings] : []), above: [drawDoubts] },
+    stage: { colorings: (frame) => (frame.believes ? [running(frame), ABOUT] : []), above: [drawDoubts, drawBeliefBadges] },
     paint() {
       if (run.shown.believes) run.tempo = isWatched() ? suspense.tempo : 1;
     },
     async read() {
-      detection = isStory() ? await app.client.ask('detection') : NOTHING;
+      journal.detection = isStory() ? await app.client.ask('detection') : NOTHING;
     },
     sentence() {
       const { shown } = run;
@@ -58,7 +57,7 @@ export default (app) => {
       const isTold = ['takeover', 'said'].includes(journal.lines.findLast(({ kind }) => /^(down|up|takeover|said|wrote)$/.test(kind))?.kind ?? '');
       const { own } = app.gate.actions;
       const first = own?.place === 'deck' ? own.name?.(app) : '';
-      return isStory() && shown.updates === 0 && shown.up > 0 && !isTold ? watchStory(shown, detection, app.protocol.tells_crashes, first) : '';
+      return isStory() && shown.updates === 0 && shown.up > 0 && !isTold ? watchStory(shown, journal.detection, app.protocol.tells_crashes, first) : '';
     },
     actions: {
       /** The cluster as the selected node, or the first living one, believes it to be; once more, as it is. */

@@ -22,10 +22,10 @@ const CLEAR = 4;
 /** How strong the band is along the way of the followed message, and of one that a click would follow. */
 const BAND = Object.freeze({ followed: 0.28, pointed: 0.14 });
 
-/** While time stands still each message says what it is; one that carries its word on a card has said it. @param {Context} context @param {Scene} scene */
+/** While time stands still, and always under a failure detector, each message says what it is; one that carries its word on a card has said it. @param {Context} context @param {Scene} scene */
 export function drawLabels(context, scene) {
   const { flights, layout, kinds, palette, letters, motion, run } = scene;
-  if (motion === 'flight' || layout.count > LABELED || layout.style === 'dots') return;
+  if ((motion === 'flight' && !flights.believes) || layout.count > LABELED || layout.style === 'dots') return;
   const taken = numberIn(scene);
   context.font = `600 ${letters}px ${FONT}`;
   context.textAlign = 'left';

@@ -2,6 +2,7 @@
  * Within one rack a message flies for less than a blink: where it went is seen for a moment after it has arrived. Among many nodes what all do
  * all the time is left out.
  */
+import { passesFilter } from '../../stage/flights.js';
 import { drawMessage } from '../../stage/marks/messages.js';
 
 /** @import { Scene } from '../../stage/scene.js' */
@@ -30,7 +31,7 @@ export function drawTraces(context, scene) {
   if (layout.style === 'dots') return;
   for (let i = 0; i < flights.from.length; i += 1) {
     const strength = traceOf(scene, i);
-    if (strength === 0) continue;
+    if (strength === 0 || !passesFilter(scene, i)) continue;
     context.globalAlpha = strength;
     drawMessage(context, scene, flights, i, layout.count <= 8);
   }

@@ -1,8 +1,8 @@
 /** What the log tells of the ring of keys: who took over last, and where a client was sent that looked for a key. */
 
-/** @import { Case, LogLine, Ring } from '../../engine/types.js' */
-/** What marks of this part may look at, beside the scene: the ring that nodes share, what has happened, and who was suspected, the newest last. @typedef {import('../../stage/scene.js').Scene & Told} Keyed */
-/** @typedef {{ ring: Ring | null, lines: readonly LogLine[], cases: readonly Case[] }} Told */
+/** @import { LogLine, Ring } from '../../engine/types.js' */
+/** What marks of this part may look at, beside the scene: the ring that nodes share, and what has happened, the newest last. @typedef {import('../../stage/scene.js').Scene & Told} Keyed */
+/** @typedef {{ ring: Ring | null, lines: readonly LogLine[] }} Told */
 /** One node has taken the place of another, by so many votes of so many. @typedef {{ node: number, at: number, votes: [number, number] }} Takeover */
 /** A client's way to a key: where that lies on the ring, who was asked, in order, what they answered, and when it asked last. @typedef {{ place: number, asked: number[], answers: string[], at: number }} Search */
 

@@ -56,14 +56,14 @@ export default (app) => {
     stage: { above: [drawPair] },
     actions: {
       inject: { ...inject, act: async (one) => (await carry(one), inject.act(one)) },
-      forward: { ...forward, act: (one) => (isShown() ? one.gate.now('why') : one.scene ? goOn(one) : forward.act(one)) },
+      forward: { ...forward, act: (one) => (isShown() ? one.gate.now('repairLesson') : one.scene ? goOn(one) : forward.act(one)) },
       playOn: {
         act({ run }) {
           leave();
           run.playing = true;
         },
       },
-      why: { needs: 'turn', act: () => void (location.hash = LESSON) },
+      repairLesson: { needs: 'turn', act: () => void (location.hash = LESSON) },
       fifty: { act: () => bigger(app, 50, { stop: 'sends', k: '7' }) },
       thousands: { act: () => bigger(app, 10_000, { zones: '5' }) },
     },
@@ -86,7 +86,7 @@ export default (app) => {
       const way = (/** @type {string} */ name, /** @type {unknown} */ sign, /** @type {readonly string[]} */ [title, about]) =>
         button(app, name, { look: 'way', text: html`${sign}<span><b>${title}</b><i>${about}</i></span>` });
       const { why, fifty, thousands, playOn } = words.onward;
-      render(html`${way('why', WHY, why)}${way('fifty', FIFTY, fifty)}${way('thousands', THOUSANDS, thousands)}
+      render(html`${way('repairLesson', WHY, why)}${way('fifty', FIFTY, fifty)}${way('thousands', THOUSANDS, thousands)}
         ${button(app, 'playOn', { text: html`${picture('play')}${playOn}` })}`, host);
     },
   };

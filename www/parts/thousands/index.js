@@ -46,7 +46,6 @@ export default (app) => {
   const host = el('section', { className: 'sorted', 'aria-label': words.sorted.name });
   app.region('over').append(host);
   host.addEventListener('mousedown', keepFocus);
-  const { strike } = app.gate.actions;
   const isSorted = () => view.arrange === SORTED;
   /** Of the run as it was sorted. */
   let times = new Float64Array();
@@ -89,8 +88,6 @@ export default (app) => {
     stage: { dots: (context) => new Dots(context), arrangements: [{ name: SORTED, moves: true, place: placeDisc }], above: [drawSectors] },
     actions: {
       sort: { needs: 'picture', can: ({ run: { shown } }) => isSorted() || isDone(shown), act: () => (isSorted() ? leave() : sort()) },
-      // Among sorted nodes a click shows how the news came to that one.
-      strike: { ...strike, act: (one, /** @type {number} */ node) => (isSorted() ? (view.followed = node) : strike.act(one, node)) },
     },
     opened: () => isSorted() && leave(),
     frame(elapsed) {

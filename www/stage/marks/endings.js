@@ -3,7 +3,7 @@
  * network, the bounce of a refused one, the blink of a node that already knew. It ages by the shown clock, so it holds still while the run is paused.
  */
 import { FATE, fateOf, wasRedundant } from '../../engine/frame.js';
-import { endOf } from '../flights.js';
+import { endOf, passesFilter } from '../flights.js';
 import { angleAt, pathBetween, pointAt } from '../layout/paths.js';
 import { FONT } from '../scene.js';
 import { disc, drawCross } from './nodes.js';
@@ -28,7 +28,7 @@ export function drawEndings(context, scene) {
     const fate = fateOf(flights.fate[i]);
     const ended = flights.sent_at[i] + (flights.arrives_at[i] - flights.sent_at[i]) * endOf(fate);
     const age = (clock - ended) / (1000 * scene.run.rate);
-    if (clock < ended || age >= LASTS) continue;
+    if (clock < ended || age >= LASTS || !passesFilter(scene, i)) continue;
     const notes = kinds[flights.kind[i]]?.shape === 'repair';
     const path = pathBetween(layout, flights.from[i] - 1, flights.to[i] - 1, notes);
     if (fate === FATE.ARRIVES) {

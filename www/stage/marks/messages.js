@@ -70,6 +70,8 @@ function drawNews(context, scene, frame, i, path, share) {
   const unit = layout.unit;
   const slow = (frame.arrives_at[i] - frame.sent_at[i]) / (1000 * run.rate) >= READABLE_MS;
   const word = layout.cards && (slow || scene.motion === 'paused') ? (frame.watched_says ?? entry(run, frame.watched_origin, frame.watched_version)) : '';
+  // The line back to the sender shows where a curved path began.
+  strokePart(context, path, 0, share, palette.fresh, Math.max(2.5, 4 * unit));
   drawComet(context, path, share, palette.fresh, unit);
   if (share < 0.94) {
     context.setLineDash(word ? [2 * unit, 12 * unit] : [1, 7]);

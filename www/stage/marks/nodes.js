@@ -69,7 +69,7 @@ export const entry = ({ protocol }, writer, version) => `${protocol?.name === 'p
 /** What a node holds, in words: of news that can be read the word, else each writer's version. @param {Scene} scene @param {number} index */
 function linesOf({ frame, run, coloring, layout }, index) {
   if (layout.radius < ROOM_FOR_WORD) return [];
-  if (coloring.name !== 'knows' || frame.state[index] & NODE.FROZEN) return [coloring.word(frame, index)].filter(Boolean);
+  if (coloring.name !== 'knows') return [coloring.word(frame, index)].filter(Boolean);
   const { known = [], facts = [] } = run.tables.find(({ node }) => node === index + 1) ?? {};
   const spoken = known.filter(({ says }) => says);
   if (spoken.length > 0) return [String(spoken[spoken.length - 1].says)];
@@ -118,9 +118,16 @@ export function drawNode(context, { layout, palette, kin }, i, face) {
   context.textAlign = 'center';
   context.textBaseline = 'middle';
   if (look.cross) drawDead(context, { ...layout, radius: whole }, x, y, i, palette);
+  else if (look.paused && radius >= ROOM_FOR_NUMBER) drawPaused(context, x, y, radius, i);
   else if (radius >= ROOM_FOR_WORD) drawWords(context, x, y, k, String(i + 1), face.lines);
   else if (radius >= ROOM_FOR_NUMBER) writeFitting(context, String(i + 1), x, y, { weight: 600, size: radius * 0.94, least: 5, room: radius * 1.6 });
   context.globalAlpha = 1;
+}
+
+/** The node's number above a pause symbol. @param {Context} context @param {number} x @param {number} y @param {number} radius @param {number} i */
+function drawPaused(context, x, y, radius, i) {
+  write(context, String(i + 1), x, y - radius * 0.46, 600, radius * 0.56);
+  for (const left of [-0.32, 0.1]) context.fillRect(x + left * radius, y - radius * 0.06, radius * 0.22, radius * 0.7);
 }
 
 /** The one that a click is proposed for. @param {Context} context @param {number} x @param {number} y @param {number} radius @param {string} color */

@@ -18,6 +18,15 @@ export function drawChosen(context, { chosen, frame, layout: { x, y, radius, pit
   context.setLineDash([]);
 }
 
+/** A halo behind each node in focus. @param {Context} context @param {Scene} scene */
+export function drawFocus(context, { view, layout: { x, y, radius }, palette }) {
+  const width = Math.max(8, Math.min(20, radius * 0.3));
+  context.lineWidth = width;
+  context.globalAlpha = 0.4;
+  for (const node of view.focus) ring(context, x[node - 1], y[node - 1], radius + width / 2, palette.fresh);
+  context.globalAlpha = 1;
+}
+
 /** A dotted arrow from the middle to the node on which the button there will act. @param {Context} context @param {Scene} scene */
 export function drawAim(context, { aim, layout, palette }) {
   if (aim < 1 || aim > layout.count || layout.style !== 'ring') return;

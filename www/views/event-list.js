@@ -1,0 +1,17 @@
+/** The event list: the latest milestones of the run on screen, for any protocol. */
+import { html } from '../vendor/lit-html-3.3.3.js';
+import { decimal, words } from '../words.js';
+import { milestonesOf } from './milestones.js';
+
+/**
+ * @param {import('../app.js').App} app
+ * @param {number} [limit] The number of events to show.
+ */
+export function eventList({ journal, run }, limit = 7) {
+  const events = milestonesOf(journal, run.acts, run.clock).slice(-limit);
+  if (events.length === 0) return html`<p class="event-list empty">${words.eventList.empty}</p>`;
+  const items = events.map(
+    ({ at, mark, text }) => html`<li data-mark=${mark}><b>${decimal(at / 1e6, 1, 1)}&nbsp;s</b> ${text}</li>`,
+  );
+  return html`<ol class="event-list" aria-label=${words.eventList.title}>${items}</ol>`;
+}

@@ -1,0 +1,56 @@
+/** Text on and beside the stage: belief badges, the node menu and the event list. */
+import { numbersIn } from '../numbers.js';
+
+const { count } = numbersIn('de-DE');
+
+export const badges = {
+  suspect: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} von ${count(total)} ${n === 1 ? 'verdächtigt' : 'verdächtigen'} ihn`,
+  dead: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} von ${count(total)} ${n === 1 ? 'hält' : 'halten'} ihn für tot`,
+  alive: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} von ${count(total)} ${n === 1 ? 'glaubt' : 'glauben'}, er läuft`,
+  left: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} von ${count(total)} ${n === 1 ? 'glaubt' : 'glauben'}, er ging`,
+  known: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} von ${count(total)} ${n === 1 ? 'kennt' : 'kennen'} ihn`,
+  observer: (/** @type {number} */ node, /** @type {string} */ belief) => `laut Knoten ${node}: ${belief}`,
+};
+
+export const nodeMenu = {
+  why: 'Warum glaubt er das?',
+  inspect: (/** @type {number} */ node) => `Knoten ${node} untersuchen`,
+  follow: 'Weg des Updates zeigen',
+  unfollow: 'Weg des Updates ausblenden',
+  pauseNode: (/** @type {number} */ node) => `Knoten ${node} anhalten`,
+  resumeNode: (/** @type {number} */ node) => `Knoten ${node} fortsetzen`,
+  kill: (/** @type {number} */ node) => `Knoten ${node} beenden`,
+  restart: (/** @type {number} */ node) => `Knoten ${node} neu starten`,
+  join: (/** @type {number} */ node) => `Knoten ${node} aufnehmen`,
+  paused: (/** @type {string} */ nodes) => `Du hast ${nodes} angehalten.`,
+  resumed: (/** @type {string} */ nodes) => `Du hast ${nodes} fortgesetzt.`,
+};
+
+export const eventList = {
+  title: 'Ereignisse',
+  empty: 'Noch keine Ereignisse.',
+  stopped: (/** @type {number} */ n) => `${count(n)} Knoten sind ausgefallen`,
+  started: (/** @type {number} */ n) => `${count(n)} Knoten sind gestartet`,
+  spread: (/** @type {number} */ node) => `Gossip erreichte weitere Knoten, zuletzt Knoten ${node}`,
+  suspected: (/** @type {number} */ by, /** @type {number} */ node) => `Knoten ${by} verdächtigte Knoten ${node}`,
+  declaredDead: (/** @type {number} */ by, /** @type {number} */ node) =>
+    `Knoten ${by} erklärte Knoten ${node} für tot`,
+  cleared: (/** @type {number} */ node) => `Knoten ${node} gilt wieder als lebendig`,
+  knownToAll: (/** @type {number} */ node) => `Alle wussten, dass Knoten ${node} tot ist`,
+  tookOver: (/** @type {number} */ node, /** @type {number} */ votes, /** @type {number} */ total) =>
+    `Knoten ${node} übernahm mit ${votes} von ${total} Stimmen`,
+  commands: {
+    partition: (/** @type {string} */ target) => `Partition: ${target}`,
+    isolate: (/** @type {string} */ target) => `Partition: ${target} abgeschnitten`,
+    cut: (/** @type {string} */ target) => `Verbindung getrennt: ${target}`,
+    heal: () => 'Die Partition ist behoben',
+    freeze: (/** @type {string} */ target) => `Angehalten: Knoten ${target}`,
+    thaw: (/** @type {string} */ target) => `Fortgesetzt: Knoten ${target}`,
+    drop: () => 'Du hast eine Nachricht verworfen',
+  },
+};

@@ -1,0 +1,56 @@
+/** Text on and beside the stage: belief badges, the node menu and the event list. */
+import { numbersIn } from '../numbers.js';
+
+const { count } = numbersIn('es-ES');
+
+export const badges = {
+  suspect: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} de ${count(total)} ${n === 1 ? 'sospecha' : 'sospechan'} de él`,
+  dead: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} de ${count(total)} lo ${n === 1 ? 'cree' : 'creen'} muerto`,
+  alive: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} de ${count(total)} lo ${n === 1 ? 'cree' : 'creen'} vivo`,
+  left: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} de ${count(total)} ${n === 1 ? 'cree' : 'creen'} que salió`,
+  known: (/** @type {number} */ n, /** @type {number} */ total) =>
+    `${count(n)} de ${count(total)} lo ${n === 1 ? 'conoce' : 'conocen'}`,
+  observer: (/** @type {number} */ node, /** @type {string} */ belief) => `según el nodo ${node}: ${belief}`,
+};
+
+export const nodeMenu = {
+  why: '¿Por qué cree esto?',
+  inspect: (/** @type {number} */ node) => `Inspeccionar el nodo ${node}`,
+  follow: 'Mostrar la ruta de la actualización',
+  unfollow: 'Ocultar la ruta de la actualización',
+  pauseNode: (/** @type {number} */ node) => `Pausar el nodo ${node}`,
+  resumeNode: (/** @type {number} */ node) => `Reanudar el nodo ${node}`,
+  kill: (/** @type {number} */ node) => `Matar el nodo ${node}`,
+  restart: (/** @type {number} */ node) => `Reiniciar el nodo ${node}`,
+  join: (/** @type {number} */ node) => `Añadir el nodo ${node} al clúster`,
+  paused: (/** @type {string} */ nodes) => `Has pausado ${nodes}.`,
+  resumed: (/** @type {string} */ nodes) => `Has reanudado ${nodes}.`,
+};
+
+export const eventList = {
+  title: 'Eventos',
+  empty: 'Aún no hay eventos.',
+  stopped: (/** @type {number} */ n) => `Cayeron ${count(n)} nodos`,
+  started: (/** @type {number} */ n) => `Arrancaron ${count(n)} nodos`,
+  spread: (/** @type {number} */ node) => `El gossip llegó a más nodos; el último, el ${node}`,
+  suspected: (/** @type {number} */ by, /** @type {number} */ node) => `El nodo ${by} sospechó del nodo ${node}`,
+  declaredDead: (/** @type {number} */ by, /** @type {number} */ node) =>
+    `El nodo ${by} declaró muerto al nodo ${node}`,
+  cleared: (/** @type {number} */ node) => `El nodo ${node} vuelve a constar como vivo`,
+  knownToAll: (/** @type {number} */ node) => `Todos supieron que el nodo ${node} había caído`,
+  tookOver: (/** @type {number} */ node, /** @type {number} */ votes, /** @type {number} */ total) =>
+    `El nodo ${node} ascendió con ${votes} de ${total} votos`,
+  commands: {
+    partition: (/** @type {string} */ target) => `Partición: ${target}`,
+    isolate: (/** @type {string} */ target) => `Partición: ${target} sin conexión`,
+    cut: (/** @type {string} */ target) => `Enlace cortado: ${target}`,
+    heal: () => 'La partición terminó',
+    freeze: (/** @type {string} */ target) => `En pausa: nodo ${target}`,
+    thaw: (/** @type {string} */ target) => `Reanudado: nodo ${target}`,
+    drop: () => 'Has descartado un mensaje',
+  },
+};
