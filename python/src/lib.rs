@@ -89,6 +89,13 @@ pub trait Host {
     fn now(&self, steady: bool) -> f64;
     /// Shows a line.
     fn print(&mut self, line: &str);
+    /// Receives the steps used by each [`Program::begin`] and [`Program::call`], even one that fails. Garbage
+    /// collection is included.
+    fn spent(&mut self, _steps: u64) {}
+    /// Returns global variables that are set before the program's first line, as `me` is.
+    fn globals(&self) -> Vec<(&str, Data)> {
+        Vec::new()
+    }
 }
 
 /// A program that was read and can be run.
@@ -144,31 +151,53 @@ impl Program {
                 memory.globals[name] = value;
             }
         }
-        self.run(&mut memory, host).main()?;
-        memory.clean();
+        let presets: Vec<_> =
+            host.globals().into_iter().filter_map(|(name, data)| Some((self.name(name)?, data))).collect();
+        self.metered(&mut memory, host, &|run| {
+            for (name, data) in &presets {
+                run.memory.globals[*name] = run.inward(data)?;
+            }
+            run.main()
+        })?;
         Ok(memory)
     }
 
     /// Calls one of the program's functions. The answer is how many steps it took.
     pub fn call(&self, memory: &mut Memory, host: &mut dyn Host, function: &str, given: &[Data]) -> Outcome<u64> {
         let value = self.name(function).and_then(|name| memory.globals.get(name)).cloned().unwrap_or_default();
-        let mut run = self.run(memory, host);
-        if matches!(value, Value::Unset) {
-            return run.fail("NameError", format!("the program has no function {function}()"));
-        }
-        let plain = given.iter().map(|data| run.inward(data)).collect::<Outcome<_>>()?;
-        run.call(&value, Given { plain, named: Vec::new() }).map_err(|mut fault| {
+        let outcome = self.metered(memory, host, &|run| {
+            if matches!(value, Value::Unset) {
+                return run.fail("NameError", format!("the program has no function {function}()"));
+            }
+            let plain = given.iter().map(|data| run.inward(data)).collect::<Outcome<_>>()?;
+            run.call(&value, Given { plain, named: Vec::new() }).map(drop)
+        });
+        outcome.map_err(|mut fault| {
             // It takes other values than it is given.
             if fault.line == 0 {
                 fault.line = self.defines(function).unwrap_or_default();
             }
             fault
-        })?;
+        })
+    }
+
+    /// Runs `task`, collects garbage when due, and reports the cost to the host. Returns the steps of `task` alone.
+    fn metered(
+        &self,
+        memory: &mut Memory,
+        host: &mut dyn Host,
+        task: &dyn Fn(&mut Run) -> Outcome<()>,
+    ) -> Outcome<u64> {
+        let mut run = self.run(memory, host);
+        let outcome = task(&mut run);
         let steps = STEPS - run.steps;
-        if memory.cells > memory.full {
+        let mut collection = 0;
+        if outcome.is_ok() && (memory.cells > memory.full || memory.full == 0) {
+            collection = u64::from(memory.cells / 16);
             memory.clean();
         }
-        Ok(steps)
+        host.spent(steps + collection);
+        outcome.map(|()| steps)
     }
 
     /// What a variable of the program holds; `None` if it has no value, or one that can't travel.

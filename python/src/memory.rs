@@ -36,6 +36,11 @@ impl Memory {
         (self.globals.len() + self.cells as usize) * size_of::<Value>()
     }
 
+    /// Returns how many values it holds, uncollected garbage included. The count is the same on every platform.
+    pub fn cells(&self) -> u32 {
+        self.cells
+    }
+
     /// Tells `print` everything that can make a difference later, as numbers. What no variable leads to can't.
     pub fn fingerprint(&self, print: &mut dyn FnMut(u64)) {
         let mut held = self.clone();
