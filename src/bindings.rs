@@ -32,7 +32,13 @@ pub struct Workshop {
 /// Everything static: limits, topologies, protocols with their knobs, commands.
 #[wasm_bindgen]
 pub fn catalog() -> JsValue {
-    to_js(&catalog::catalog())
+    let catalog = to_js(&catalog::catalog());
+    // Set here because a new field on `ProtocolEntry` would break Rust callers.
+    let protocols = Reflect::get(&catalog, &"protocols".into()).expect("the catalog is an object");
+    for (protocol, entry) in Array::from(&protocols).iter().zip(registry::REGISTRY.iter()) {
+        Reflect::set(&protocol, &"default_nodes".into(), &entry.default_nodes.into()).expect("a protocol is an object");
+    }
+    catalog
 }
 
 /// A seed that nobody chose, from the browser's own source of chance. The only place where a run is not a function of

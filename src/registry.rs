@@ -26,13 +26,13 @@ pub const REGISTRY: &[Entry] = &[
     Entry::shared::<push_sum::PushSum>(),
     Entry::of::<heartbeat::Heartbeat>(),
     Entry::shared::<heartbeats::Heartbeats>(),
-    Entry::of::<swim::Swim>(),
-    Entry::of::<serf::Serf>(),
-    Entry::of::<consul::Consul>(),
-    Entry::of::<redis::Redis>(),
-    Entry::shared::<dynamo::Dynamo>(),
-    Entry::shared::<cassandra::Cassandra>(),
-    Entry::shared::<riak::Riak>(),
+    Entry::of::<swim::Swim>().with_default_nodes(6),
+    Entry::of::<serf::Serf>().with_default_nodes(6),
+    Entry::of::<consul::Consul>().with_default_nodes(8),
+    Entry::of::<redis::Redis>().with_default_nodes(6),
+    Entry::shared::<dynamo::Dynamo>().with_default_nodes(8),
+    Entry::shared::<cassandra::Cassandra>().with_default_nodes(6),
+    Entry::shared::<riak::Riak>().with_default_nodes(8),
     Entry::shared::<program::Program>(),
 ];
 
@@ -67,6 +67,8 @@ fn needs_contents(setup: &Setup) -> bool {
 pub struct Entry {
     /// What is fixed about it.
     pub info: Info,
+    /// The cluster size that the page starts with: large enough to show the protocol's mechanism.
+    pub default_nodes: u32,
     check: fn(&Setup) -> Result<(), Problems>,
     begin: fn(&Setup) -> Result<Box<dyn Engine>, Problems>,
     trials: Trials,
@@ -81,7 +83,7 @@ pub type Problems = Vec<Problem>;
 impl Entry {
     const fn of<P: Protocol>() -> Self {
         let check = |setup: &Setup| prepare::<P>(setup).map(|_| ());
-        Self { info: P::INFO, check, begin: begin_recorded::<P>, trials: run_trials::<P> }
+        Self { info: P::INFO, default_nodes: 4, check, begin: begin_recorded::<P>, trials: run_trials::<P> }
     }
 
     /// One that needs no world of its own; it has a line in [`family`], too.
@@ -89,6 +91,10 @@ impl Entry {
         // A page must be light. On the command line, sweeps go by the million.
         let trials: Trials = if cfg!(target_arch = "wasm32") { run_trials::<Family> } else { run_trials::<P> };
         Self { info: P::INFO, trials, ..Self::of::<Family>() }
+    }
+
+    const fn with_default_nodes(self, default_nodes: u32) -> Self {
+        Self { default_nodes, ..self }
     }
 
     /// All knobs that a run of this protocol has: its own, and those of clock, network and world.

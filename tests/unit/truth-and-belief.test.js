@@ -31,7 +31,9 @@ test('a disc shows the truth and its badge shows the belief', () => {
 });
 
 test('the event list tells a Redis failover in order, at the engine’s times', () => {
-  const { events, journal } = runUntil(40, 'redis', ['2s kill 1']);
+  const { default_nodes: nodes } = glue.catalog().protocols.find(({ name }) => name === 'redis');
+  assert.equal(nodes, 6);
+  const { events, journal } = runUntil(40, 'redis', ['2s kill 1'], nodes);
   const story = events.map(({ text }) => text).join('\n');
   assert.match(story, /^Node 1 .*\n.*suspected node 1\n.*declared node 1 dead\n.*\nNode 4 was promoted/);
   assert.equal(events.at(-1).at, journal.lines.find(({ kind }) => kind === 'takeover').at_us);

@@ -73,6 +73,8 @@ export interface Ring {
 
 export interface Protocol extends Choice {
   knobs: Knob[];
+  /** In the catalog only: a cluster size that is large enough to show the protocol's mechanism. */
+  default_nodes?: number;
   /** Indexed by `Frame.kind`. */
   messages: MessageKind[];
   /** Its own commands, given as `NAME NODES`. */

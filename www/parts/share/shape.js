@@ -27,9 +27,11 @@ export const recipe = (link) =>
  */
 export function described(query, { protocols }) {
   const name = query.get('protocol') ?? 'rumor';
-  const knobs = protocols.find((one) => one.name === name)?.knobs ?? [];
+  const { knobs = [], default_nodes: nodes } = protocols.find((one) => one.name === name) ?? {};
   const basics = ['protocol', 'nodes', 'seed', 'topology'].filter((key) => query.has(key)).map((key) => `${key} ${query.get(key)}`);
   const settings = knobs.filter((knob) => query.has(knob.name)).map((knob) => `set ${knob.name} ${query.get(knob.name)}`);
   const lines = [...basics, ...settings];
+  // An address that names more than a protocol may depend on the scenario format's own default size.
+  if (nodes && query.has('protocol') && lines.length === 1) lines.push(`nodes ${nodes}`);
   return lines.length > 0 ? `gossip 4\n${lines.map((line) => line.replace(/[\n;#]/g, ' ')).join('\n')}\n` : null;
 }
