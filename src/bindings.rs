@@ -8,6 +8,7 @@ mod advise;
 mod grade;
 mod lab;
 mod phone;
+mod trace;
 
 use crate::catalog;
 use crate::engine::Engine;

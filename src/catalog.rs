@@ -7,6 +7,7 @@ use crate::protocol::Info;
 use crate::registry::{self, Entry, REGISTRY};
 use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE};
 use crate::sim::command::COMMANDS;
+use crate::sim::dropping::DROP;
 use crate::topology::SHAPES;
 use serde::Serialize;
 
@@ -121,7 +122,7 @@ pub fn catalog() -> Catalog {
         limits: Limits { nodes: [1, MAX_NODES], nodes_on_page: [1, MAX_NODES_ON_PAGE], seed: [0, u32::MAX] },
         topologies: SHAPES.iter().map(named).collect(),
         protocols: protocols.collect(),
-        commands: COMMANDS.iter().map(named).collect(),
+        commands: COMMANDS.iter().chain([&DROP]).map(named).collect(),
         metrics: METRICS.iter().map(metric_entry).collect(),
     }
 }

@@ -4,6 +4,8 @@ mod branches;
 pub mod log;
 pub mod message;
 pub mod minds;
+pub mod trace;
+pub mod why;
 
 use crate::knob::Problem;
 use crate::observe::Tally;
@@ -77,6 +79,10 @@ pub trait Engine {
     fn digest(&self) -> u64;
     /// The run as it can be shared: what it started from, and all commands.
     fn setup(&self) -> Setup;
+    /// Returns access to the run's past, for [`trace`] and [`why`].
+    fn past(&self) -> Option<trace::Past<'_>> {
+        None
+    }
     /// Says what does not add up in it, if anything does not: see [`Simulation::audit`].
     #[cfg(not(target_arch = "wasm32"))]
     fn audit(&self) -> Result<(), String>;
@@ -437,6 +443,10 @@ impl<P: Protocol> Engine for Run<P> {
         let (first, lines) = run.observer().log(from);
         let told = |(offset, line)| log::tell(run, first + offset as u64, line);
         lines.take(most).enumerate().map(told).collect()
+    }
+
+    fn past(&self) -> Option<trace::Past<'_>> {
+        Some(trace::Past::new(self))
     }
 
     fn digest(&self) -> u64 {

@@ -55,7 +55,7 @@ pub fn look(
     tell: &dyn Fn(u64, &Line) -> LogLine,
 ) -> Option<MessageView> {
     let flight = recorder.flights(name.sent).find(|flight| is(flight, name))?;
-    let (ended, caused) = end_of(recorder, flight);
+    let (ended, caused) = if flight.has_ended() { end_of(recorder, flight) } else { (None, Vec::new()) };
     let ended = match flight.fate {
         _ if flight.has_ended() => Some(ended.unwrap_or(flight.arrives)),
         Fate::Arrives => None,

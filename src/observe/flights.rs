@@ -134,6 +134,16 @@ impl Flights {
         Some(about(flight))
     }
 
+    /// Marks the message with this number as lost, and returns it.
+    pub(super) fn lose(&mut self, number: u32) -> Option<Flight> {
+        if self.count.wrapping_sub(number) > FLIGHTS as u32 {
+            return self.ousted.remove(&number);
+        }
+        let flight = self.ring.get_mut(number as usize % FLIGHTS)?;
+        flight.fate = Fate::Lost;
+        Some(*flight)
+    }
+
     /// What lies where the message of this number lay.
     #[inline(always)]
     pub fn look(&self, number: u32) -> Option<&Flight> {

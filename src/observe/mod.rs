@@ -5,6 +5,7 @@
 
 pub mod accusations;
 pub mod detection;
+pub(crate) mod event;
 pub mod flights;
 pub mod frame;
 pub mod outage;
@@ -13,6 +14,7 @@ pub mod series;
 pub mod shards;
 pub mod staleness;
 pub mod tally;
+pub(crate) mod tracer;
 
 pub use flights::Flight;
 pub use tally::Tally;
@@ -68,6 +70,9 @@ pub enum Occasion {
 /// Who watches a run, beyond the tally. What it does not ask for passes unseen.
 #[allow(unused_variables)]
 pub trait Observer: Clone + 'static {
+    /// Whether a run under this observer can be traced. If not, the hooks for that are compiled out.
+    const TRACEABLE: bool = false;
+
     /// For a cluster of this many nodes whose rounds are about `interval` long.
     fn new(nodes: u32, interval: Duration) -> Self;
     /// A message leaves; the answer names it later.
@@ -76,6 +81,8 @@ pub trait Observer: Clone + 'static {
     }
     /// A message that was to arrive has come to its end.
     fn ended(&mut self, flight: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness) {}
+    /// A command has dropped a message in flight. No more is said of it.
+    fn dropped(&mut self, flight: u32, at: Instant) {}
     /// A message leaves that will arrive and tell nothing new. The tally has counted that already, and no more is said of it.
     fn sent_in_vain(&mut self, flight: Flight) {}
     /// Before when such a message must arrive.

@@ -47,6 +47,8 @@ pub struct Recorder {
     accusations: Accusations,
     /// By subject, as far as there are any: what was found out about it last, and by how many in a row.
     findings: Vec<(Belief, u8)>,
+    /// By subject, when any node last changed its verdict on it. Tells a replay where it can stop.
+    last_verdicts: Vec<Instant>,
 }
 
 /// How one update reached each node.
@@ -131,6 +133,11 @@ impl Recorder {
         &self.accusations
     }
 
+    /// Returns when any node last changed its verdict on `subject`.
+    pub(crate) fn last_verdict_on(&self, subject: NodeId) -> Option<Instant> {
+        self.last_verdicts.get(subject.index()).copied().filter(|at| *at != Instant::NEVER)
+    }
+
     /// The samples so far.
     pub fn series(&self) -> &Series {
         &self.series
@@ -151,6 +158,7 @@ impl Recorder {
             + self.log.len() * size_of::<Line>()
             + self.loads.len() * (size_of::<Load>() + size_of::<u32>())
             + size_of_val(&*self.findings)
+            + size_of_val(&*self.last_verdicts)
             + self.series.size()
             + self.accusations.size()
     }
@@ -244,6 +252,8 @@ impl Story {
 }
 
 impl Observer for Recorder {
+    const TRACEABLE: bool = true;
+
     fn new(nodes: u32, interval: Duration) -> Self {
         Self {
             nodes,
@@ -265,6 +275,7 @@ impl Observer for Recorder {
             lines: 0,
             accusations: Accusations::default(),
             findings: Vec::new(),
+            last_verdicts: Vec::new(),
         }
     }
 
@@ -293,6 +304,12 @@ impl Observer for Recorder {
         }
         if self.nodes <= CHATTY {
             self.note(at, to, from, Event::Message(kind, fate, effect));
+        }
+    }
+
+    fn dropped(&mut self, number: u32, at: Instant) {
+        if let Some(flight) = self.flights.lose(number) {
+            self.note(at, flight.to, flight.from, Event::Message(flight.kind, Fate::Lost, Effectiveness::default()));
         }
     }
 
@@ -340,6 +357,10 @@ impl Observer for Recorder {
     }
 
     fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {
+        if self.last_verdicts.len() <= subject.index() {
+            self.last_verdicts.resize(subject.index() + 1, Instant::NEVER);
+        }
+        self.last_verdicts[subject.index()] = at;
         if self.accusations.believed(at, node, subject, belief, source) {
             self.note(at, node, subject, Event::Accused(belief));
         } else if self.nodes <= CHATTY || source == NodeId::NOBODY && self.is_among_first(subject, belief) {

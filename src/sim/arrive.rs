@@ -19,6 +19,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             return;
         }
         self.tally.events += 1;
+        if self.is_traced() {
+            self.trace_timer(node, timer, None);
+        }
         self.handle(node, Cause::Other, |protocol, state, ctx, _| protocol.timer(state, ctx, timer));
     }
 
@@ -34,13 +37,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     #[inline(never)]
     pub(super) fn deliver(&mut self, place: u32) {
-        let Letter { from, to, flight, tells, weight, .. } = self.letters[place as usize];
+        let Letter { from, to, flight, tells, dropped, weight, .. } = self.letters[place as usize];
         self.weigh(weight);
         self.tally.events += 1;
-        if !self.nodes[to.index()].body.up {
+        if dropped || !self.nodes[to.index()].body.up {
             return self.return_letter(place);
         }
         self.tally.delivered += 1;
+        self.trace(|tracer, now| tracer.received(now, place, from, to));
         let effect = self.handle(to, Cause::Other, |protocol, state, ctx, letters| {
             protocol.message(state, ctx, from, &letters[place as usize].message);
         });
@@ -55,10 +59,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.observer.ended(flight, self.now, to, fate, effect);
     }
 
-    /// A letter has come to a node that is down.
+    /// A letter has come to a node that is down, or was dropped on the way.
     #[cold]
     fn return_letter(&mut self, place: u32) {
         let letter = &self.letters[place as usize];
+        if letter.dropped {
+            self.letters.remove(place as usize);
+            self.tally.lost += 1;
+            return;
+        }
         let (from, to) = (letter.from, letter.to);
         if self.protocol.wire(&letter.message).stream {
             self.refuse(from, to);
@@ -70,7 +79,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub(super) fn land(&mut self, place: u32) {
         let letter = &self.letters[place as usize];
         let (to, wire) = (letter.to, self.protocol.wire(&letter.message));
-        let Some(machines) = self.machines.as_mut().filter(|_| self.nodes[to.index()].body.up) else {
+        let Some(machines) = self.machines.as_mut().filter(|_| self.nodes[to.index()].body.up && !letter.dropped)
+        else {
             return self.deliver(place);
         };
         let passes = machines.receive(to, wire, self.now);
@@ -122,7 +132,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         // The handler may have ended the process.
         let Some(machines) = self.machines.as_mut().filter(|_| self.nodes[to.index()].body.up) else { return };
         for (urgency, piece) in aside {
-            self.tally.overflowed += u64::from(!machines.put_aside(to, urgency, from, piece));
+            let has_room = machines.put_aside(to, urgency, from, piece);
+            self.tally.overflowed += u64::from(!has_room);
+            if let Some(tracer) = self.tracer.as_mut().filter(|_| has_room) {
+                tracer.deferred(to, urgency);
+            }
         }
         let depth = machines.depth(to);
         self.wait(depth);
@@ -137,6 +151,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// A machine has come to a piece of a message of `from` that it had put aside.
     fn take_up(&mut self, node: NodeId, from: NodeId, piece: &P::Message) {
         self.tally.events += 1;
+        self.trace(|tracer, now| tracer.resumed(now, node, from));
         let handler = |protocol: &P, state: &mut P::Node, ctx: &mut Context<'_, P>| {
             protocol.message(state, ctx, from, piece);
         };
@@ -172,6 +187,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub(super) fn hear_refusal(&mut self, node: NodeId, life: u16, by: NodeId) {
         let body = self.nodes[node.index()].body;
         if body.up && body.life == life {
+            self.trace(|tracer, now| tracer.disconnected(now, node, by));
             self.prompt(node, Cause::Other, &|protocol, state, ctx| protocol.refused(state, ctx, by));
         }
     }
@@ -180,6 +196,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let Letter { to, flight, .. } = self.letters[place as usize];
         self.letters.remove(place as usize);
         self.tally.undeliverable += 1;
+        self.trace(|tracer, now| tracer.failed(now, place, fate.into()));
         self.observer.ended(flight, self.now, to, fate, Effectiveness::default());
     }
 

@@ -9,11 +9,12 @@
 //! anti-entropy on     set loss 30%        partition 1,2 | 3,4
 //! cut 1 > 2-4         isolate 3           heal               delay zone 1 > zone 2 80ms
 //! freeze 3            thaw 3              slow 3 50ms        clock 3 +2s         drift 3 -200ppm
-//! corrupt 3           rolling all 10 5s 2s
+//! corrupt 3           rolling all 10 5s 2s                   drop 1 > 2 ping
 //! ```
 //!
 //! Any other name is a protocol's own command ([`Deed`](crate::protocol::Deed)): `join 5-8 via 1`.
 
+use super::dropping::{self, DROP};
 use crate::knob::{Latency, Problem, nearest, parse_duration, parse_latency};
 use crate::time::{Duration, Instant};
 use std::fmt;
@@ -261,6 +262,7 @@ impl Command {
             "thaw" => nodes().map(Self::Thaw),
             "corrupt" => nodes().map(Self::Corrupt),
             "rolling" => Rolling::parse(rest).map(Self::Rolling),
+            "drop" if rest.contains('>') => dropping::parse(rest),
             // Any switch: “anti-entropy on”.
             _ if matches!(rest, "on" | "off") => Some(Self::Set(name.into(), rest.into())),
             "slow" | "clock" | "drift" => Self::read_amount(name, rest),
@@ -364,7 +366,7 @@ fn arrow(text: &str) -> Option<(Selection, Selection)> {
 }
 
 fn misused(name: &str, text: &str) -> Problem {
-    let message = match COMMANDS.iter().find(|(known, ..)| *known == name) {
+    let message = match COMMANDS.iter().chain([&DROP]).find(|(known, ..)| *known == name) {
         Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => {
             format!("“{text}” does not read: words may hold no quotes, semicolons or hash marks.")
         }
@@ -376,7 +378,7 @@ fn misused(name: &str, text: &str) -> Problem {
 
 /// Refuses a name that is neither a command nor among these, the protocol's own.
 pub fn unknown(name: &str, own: &[&str]) -> Problem {
-    let names = [&COMMANDS.map(|(known, ..)| known), own].concat();
+    let names = [&COMMANDS.map(|(known, ..)| known)[..], &[DROP.0], own].concat();
     let hint = nearest(name, names.iter().copied()).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
     Problem::new("command", format!("There is no command “{name}” here; there are {}.{hint}", names.join(", ")))
 }

@@ -67,6 +67,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         };
         handler(&self.protocol, &mut host.state, &mut ctx, &self.letters);
         let mut effectiveness = ctx.effect;
+        if self.is_traced() {
+            self.trace_handler(node);
+        }
         match self.effects[..] {
             [] => {}
             // Most ticks find nothing to do.
@@ -115,6 +118,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             Some(machines) => machines.real(node, after),
             None => after,
         };
+        if self.is_traced() {
+            self.trace_timer(node, timer, Some(self.now + after));
+        }
         self.queue.push(self.now + after, Happening::Timer { node, life, timer });
     }
 
@@ -165,6 +171,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline(always)]
     fn send(&mut self, label: Label, to: NodeId, message: &P::Message) -> Option<Departure> {
         let Label { from, wire, .. } = label;
+        if self.is_traced() {
+            self.capture(from, to, message);
+        }
         let mut dice = self.road_dice(from);
         let verdict = match self.clock.period() {
             Some(_) => self.network.contact(from, to, wire.opens, &mut dice),
@@ -244,6 +253,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             self.count_old_news(flight);
             return None;
         }
+        self.trace(|tracer, _| tracer.sent(flight));
         let flight = self.observer.sent(&flight);
         match fate {
             Fate::Arrives => return Some((arrives, flight)),
@@ -258,7 +268,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let Label { from, wire: Wire { payload, tells, .. }, .. } = label;
         let weight = if payload < HEAVY { 0 } else { (payload >> 10).try_into().unwrap_or(u16::MAX) };
         self.weigh(weight);
-        let place = self.letters.insert(Letter { from, to, flight, tells, weight, message }) as u32;
+        let place = self.letters.insert(Letter { from, to, flight, tells, dropped: false, weight, message }) as u32;
+        self.trace(|tracer, _| tracer.posted(place));
         match self.clock.period() {
             Some(_) => self.instant.push_back(place),
             None => self.queue.push(arrives, Happening::Arrival(place)),

@@ -1,6 +1,7 @@
 //! Rewind and branch. The truth is settings, seed and commands; checkpoints only make seeking fast.
 
 use super::command::{self, Timed};
+use super::dropping::Target;
 use super::{Simulation, check};
 use crate::knob::Problem;
 use crate::observe::recorder::Recorder;
@@ -94,6 +95,14 @@ impl<P: Protocol> History<P> {
         &mut self.simulation
     }
 
+    /// Returns a copy of the last checkpoint before `at`, or of the first, with this branch's commands planned.
+    pub(crate) fn replay_from(&self, at: Instant) -> Simulation<P, Recorder> {
+        let index = self.checkpoints.partition_point(|checkpoint| checkpoint.run.now() < at).saturating_sub(1);
+        let mut replay = self.checkpoints[index].run.clone();
+        replay.plan(self.simulation.commands().to_vec());
+        replay
+    }
+
     /// Futures that were left.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
@@ -163,9 +172,13 @@ impl<P: Protocol> History<P> {
             return Err(Problem::new("command", message));
         }
         let (simulation, now) = (&self.simulation, self.simulation.now());
-        check(simulation.protocol(), simulation.settings(), &Timed::new(now, text)?.command)?;
+        let command = Timed::new(now, text)?.command;
+        check(simulation.protocol(), simulation.settings(), &command)?;
         // A step may stand amid an instant. What is left of it comes first, as it has in a checkpoint of this instant.
         self.simulation.advance(now, u64::MAX);
+        if let Some(target) = Target::of(&command) {
+            self.simulation.find_in_flight(&target).ok_or_else(|| target.not_in_flight())?;
+        }
         if now < self.seen {
             let commands = self.simulation.commands().to_vec();
             self.branches.push(Branch { commands, parted: now, seen: self.seen });

@@ -9,6 +9,7 @@ mod arrive;
 mod audit;
 pub mod clock;
 pub mod command;
+pub(crate) mod dropping;
 mod effects;
 pub mod history;
 mod look;
@@ -20,9 +21,11 @@ pub mod queue;
 pub mod scenario;
 mod selection;
 mod slot;
+mod tracing;
 
 use crate::dice::{self, Dice, Purpose};
 use crate::knob::{Kind, Knob, Problem};
+use crate::observe::tracer::Tracer;
 use crate::observe::{Observer, Occasion, Tally};
 use crate::protocol::{Effect, NodeId, Protocol, Start};
 use crate::settings::{self, Settings};
@@ -115,6 +118,10 @@ pub struct Simulation<P: Protocol, O: Observer> {
     keys: Keys,
     /// Which kind of message is a ping.
     ping: Option<u8>,
+    /// Only in a replay that is traced.
+    tracer: Option<Box<Tracer>>,
+    /// The node whose messages a replay copies, and the copies.
+    captured: (NodeId, Vec<tracing::Captured<P::Message>>),
 }
 
 /// A node: what the world keeps of it, and what the protocol does. They lie together, so that an arrival touches one
@@ -148,6 +155,8 @@ struct Letter<M> {
     flight: u32,
     /// Whether it counts as a sent update.
     tells: bool,
+    /// Whether a command has dropped it.
+    dropped: bool,
     /// For how many events more it counts in a call's limit.
     weight: u16,
     /// What it says.
@@ -250,6 +259,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             observer: O::new(settings.nodes, interval(&settings)),
             keys: Keys { network: dice::key(seed, Purpose::Network), clock: dice::key(seed, Purpose::Clock) },
             ping: protocol.messages().iter().position(|kind| kind.name == "ping").map(|kind| kind as u8),
+            tracer: None,
+            captured: (NodeId::NOBODY, Vec::new()),
             protocol,
             settings,
         };
@@ -330,6 +341,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let timed = self.commands[self.next_command].clone();
         self.next_command += 1;
         self.observer.commanded(self.now, timed.text().to_string());
+        self.trace(|tracer, now| tracer.command(now, timed.text()));
         self.old_news.forget();
         self.obey(&timed.command);
     }
@@ -354,6 +366,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     #[cold]
     fn run_errand(&mut self, place: u32) {
+        self.trace(|tracer, _| tracer.enter(None));
         match self.errands.remove(place as usize) {
             Errand::Refused { node, life, by } => self.hear_refusal(node, life, by),
             Errand::Stop(node) => self.stop(node, Occasion::Killed),

@@ -3,10 +3,12 @@
 use super::Simulation;
 use super::clock::Clock;
 use super::command::{Command, LONGEST_ROLL, Own, Rolling, Selection, unknown};
+use super::dropping::{DROP, Target};
 use super::machine::{self, Machines, Waiting};
 use super::{Body, Cause, Errand};
 use crate::dice::{Dice, Purpose};
 use crate::knob::Problem;
+use crate::observe::event::Process;
 use crate::observe::{Observer, Occasion};
 use crate::protocol::{Knowledge, Needs, NodeId, Order, Protocol, Request, Start, Update};
 use crate::settings::Settings;
@@ -26,7 +28,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 let how = if *empty { Start::Wiped } else { Start::Recovered };
                 self.select(selection, &|body| !body.up).into_iter().for_each(|node| self.start(node, how));
             }
-            Command::Own(own) => self.obey_own(own),
+            Command::Own(own) => match Target::of(command) {
+                Some(target) => self.drop_in_flight(&target),
+                None => self.obey_own(own),
+            },
             Command::Rolling(rolling) => self.roll(rolling),
             Command::Set(knob, value) => self.set(knob, value),
             Command::Heal => self.network.heal(),
@@ -137,6 +142,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 Command::Drift(_, drift) => machines.set_drift(node, drift.millionths(), now),
                 _ => {}
             }
+            match command {
+                Command::Freeze(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Pause)),
+                Command::Thaw(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Resume)),
+                _ => {}
+            }
             self.resume(node);
         }
     }
@@ -176,6 +186,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         body.up = false;
         body.life = body.life.wrapping_add(1);
         self.count(node, false);
+        self.trace(|tracer, now| tracer.process(now, node, Process::of(&occasion)));
         let waiting = self.machines.as_mut().map(|machines| machines.crash(node)).unwrap_or_default();
         for waiting in waiting {
             if let Waiting::Letter(place) = waiting {
@@ -219,6 +230,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         self.count(node, true);
         self.tally.returned(node);
+        self.trace(|tracer, now| tracer.process(now, node, Process::of(&occasion)));
         self.observer.befell(self.now, node, occasion);
         self.prompt(node, Cause::Start, &|protocol, state, ctx| protocol.start(state, ctx, how));
     }
@@ -271,7 +283,11 @@ pub fn check<P: Protocol>(protocol: &P, settings: &Settings, command: &Command) 
         }
         Command::Inject(_, Some(_)) => protocol.check(Order::Tell(Update::default())),
         Command::Remove(_) => protocol.check(Order::Remove),
-        Command::Own(own) => check_own(protocol, own),
+        Command::Own(own) => match Target::of(command) {
+            Some(_) if Clock::new(settings).period().is_some() => Err(timeless("command")),
+            Some(target) => target.check(&protocol.messages()),
+            None => check_own(protocol, own),
+        },
         Command::Delay(..) | Command::Slow(..) if Clock::new(settings).period().is_some() => Err(timeless("command")),
         Command::Delay(.., latency) => check_as(settings, "latency", &latency.to_string()),
         Command::Slow(_, handling) => check_as(settings, "handling", &handling.to_string()),
@@ -307,6 +323,9 @@ fn timeless(field: &str) -> Problem {
 fn check_own<P: Protocol>(protocol: &P, own: &Own) -> Result<(), Problem> {
     let deeds = protocol.deeds();
     let Some(deed) = deeds.iter().find(|deed| deed.name == own.deed) else {
+        if own.deed == DROP.0 {
+            return Err(Problem::new("command", format!("“{}” is written “{}”.", DROP.0, DROP.1)));
+        }
         return Err(unknown(&own.deed, &deeds.iter().map(|deed| deed.name).collect::<Vec<_>>()));
     };
     let has_door = own.others.as_ref().is_none_or(|(door, _)| deed.usage.contains(door));

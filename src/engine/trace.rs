@@ -1,0 +1,281 @@
+//! The events of a run with their causes, computed by replay on request.
+//!
+//! A run is deterministic, so nothing is traced while it plays. A [`Trace`] copies a checkpoint and replays it in
+//! slices, which lets a caller show progress and cancel. The run itself is not touched.
+
+use super::{Engine, Run, exists};
+use crate::knob::Problem;
+use crate::observe::Tally;
+pub use crate::observe::event::Delivery;
+use crate::observe::event::{Event, Kind, Process};
+use crate::observe::recorder::Recorder;
+use crate::observe::tracer::{Filter, StateReader, Topic, Tracer};
+use crate::protocol::{Belief, Knowledge, MessageKind, NodeId, Protocol, Shape, Update};
+use crate::sim::Simulation;
+use crate::sim::history::History;
+use crate::time::Instant;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Access to a run's past; see [`Engine::past`].
+#[derive(Clone, Copy)]
+pub struct Past<'a>(pub(super) &'a dyn Source);
+
+/// A run's history, with the protocol erased.
+pub(super) trait Source {
+    /// Returns a traced copy of the last checkpoint before `from`.
+    fn replay(&self, from: Instant, filter: Filter) -> Box<dyn Replay>;
+    fn present(&self) -> (&Tally, &Recorder, &dyn StateReader);
+    fn is_up(&self, node: NodeId) -> bool;
+    fn knows(&self, node: NodeId, update: Update) -> bool;
+}
+
+/// A traced copy of a run, with the protocol erased.
+pub(super) trait Replay {
+    /// Returns whether `until` was reached within about `max_events`.
+    fn run(&mut self, until: Instant, max_events: u32) -> bool;
+    fn time(&self) -> Instant;
+    fn traced(&self) -> &Tracer;
+}
+
+impl<P: Protocol> Source for History<P> {
+    fn replay(&self, from: Instant, filter: Filter) -> Box<dyn Replay> {
+        let mut replay = Box::new(self.replay_from(from));
+        replay.observer_mut().watch(if let Topic::Value(update) = filter.topic { Some(update) } else { None });
+        replay.start_trace(filter);
+        replay
+    }
+
+    fn present(&self) -> (&Tally, &Recorder, &dyn StateReader) {
+        let run = History::present(self);
+        (run.tally(), run.observer(), run)
+    }
+
+    fn is_up(&self, node: NodeId) -> bool {
+        History::present(self).is_up(node)
+    }
+
+    fn knows(&self, node: NodeId, update: Update) -> bool {
+        History::present(self).knowledge(node, update) != Knowledge::Susceptible
+    }
+}
+
+impl<P: Protocol> Replay for Simulation<P, Recorder> {
+    fn run(&mut self, until: Instant, max_events: u32) -> bool {
+        self.advance(until, max_events.into()) < max_events.into()
+    }
+
+    fn time(&self) -> Instant {
+        self.now()
+    }
+
+    fn traced(&self) -> &Tracer {
+        self.tracer().expect("a replay is traced from its start")
+    }
+}
+
+impl<'a> Past<'a> {
+    pub(super) fn new<P: Protocol>(run: &'a Run<P>) -> Self {
+        Self(&run.history)
+    }
+
+    pub(super) fn of(engine: &'a dyn Engine) -> Result<Self, Problem> {
+        engine.past().ok_or_else(|| Problem::new("trace", "This run cannot be replayed."))
+    }
+}
+
+/// An event as callers see it. Times are in microseconds.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct TraceEvent {
+    /// When it happened.
+    pub at: f64,
+    /// Where it happened; 0 for a command.
+    pub node: NodeId,
+    /// `command`, `order`, `timer`, `timeout`, `send`, `receive`, `disconnect`, `verdict`, `counter`, `write`, `learn`,
+    /// `state`, `takeover`, `crash`, `leave`, `join`, `restart`, `wipe`, `pause` or `resume`.
+    pub kind: &'static str,
+    /// The command's text, the name of the timer, message or update, or the new value of a state row.
+    pub name: String,
+    /// The other end of a message or connection, or the subject of a verdict or counter; otherwise 0.
+    pub peer: NodeId,
+    /// The index of the event that triggered this one, if it is listed.
+    pub cause: Option<usize>,
+    /// In an explanation, the index of the earlier event that this one passes on or builds on.
+    pub basis: Option<usize>,
+    /// The new verdict.
+    pub belief: Option<Belief>,
+    /// The name and value of the subject's incarnation number or heartbeat count.
+    pub counter: Option<(&'static str, f64)>,
+    /// The message that a `send` sends.
+    pub message: Option<TraceMessage>,
+}
+
+/// A traced message.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct TraceMessage {
+    /// Position in the protocol's list of message kinds.
+    pub kind: u8,
+    /// How it is drawn.
+    pub shape: Shape,
+    /// What has become of it.
+    pub delivery: Delivery,
+    /// When it arrives, or would have, in microseconds.
+    pub due: f64,
+    /// Whether it holds the latest update, or the one being explained.
+    pub carries: bool,
+}
+
+/// A replay that lists what some nodes did.
+pub struct Trace {
+    replay: Box<dyn Replay>,
+    start: Instant,
+}
+
+impl Trace {
+    /// Starts a trace at or before `from`. It keeps the last `capacity` events that involve `nodes` (all, if empty).
+    pub fn new(engine: &dyn Engine, from: Instant, nodes: &[NodeId], capacity: usize) -> Result<Self, Problem> {
+        let count = engine.status().nodes;
+        nodes.iter().try_for_each(|node| exists(*node, count))?;
+        let filter = Filter { topic: Topic::Everything, nodes: nodes.to_vec(), capacity };
+        let replay = Past::of(engine)?.0.replay(from, filter);
+        Ok(Self { start: replay.time(), replay })
+    }
+
+    /// Replays about `max_events` toward `until`. Returns the share that is done, which is 1 only at the end.
+    pub fn advance(&mut self, until: Instant, max_events: u32) -> f64 {
+        if self.replay.run(until, max_events) { 1.0 } else { share(self.start, self.replay.time(), until) }
+    }
+
+    /// Returns the kept events at or after `from`, with their causes, in order.
+    pub fn events(&self, engine: &dyn Engine, from: Instant) -> Vec<TraceEvent> {
+        let tracer = self.replay.traced();
+        let mut selection = Selection::default();
+        for event in tracer.events.iter().filter(|event| event.at >= from) {
+            event.lineage().for_each(|event| selection.add(event));
+        }
+        selection.export(&Outcomes::new(tracer), &engine.describe().messages)
+    }
+}
+
+/// Returns how far an unfinished replay has come, from 0 to just below 1.
+pub(super) fn share(start: Instant, now: Instant, end: Instant) -> f64 {
+    now.since(start).micros() as f64 / (end.since(start).micros() + 1) as f64
+}
+
+/// The arrival or failure of each kept message, by the number of its send.
+pub(super) struct Outcomes(BTreeMap<u64, Rc<Event>>);
+
+impl Outcomes {
+    pub fn new(tracer: &Tracer) -> Self {
+        let mut outcomes = BTreeMap::new();
+        for event in &tracer.events {
+            if let (Kind::Receive(_) | Kind::Failure(_), Some(send)) = (&event.kind, &event.cause) {
+                outcomes.insert(send.id, event.clone());
+            }
+        }
+        Self(outcomes)
+    }
+
+    pub fn of(&self, send: &Event) -> Option<&Rc<Event>> {
+        self.0.get(&send.id)
+    }
+
+    pub fn delivery(&self, send: &Event) -> Delivery {
+        match self.of(send).map(|outcome| &outcome.kind) {
+            Some(Kind::Failure(delivery)) => *delivery,
+            Some(_) => Delivery::Delivered,
+            None => Delivery::Pending,
+        }
+    }
+}
+
+/// Events chosen for a caller.
+#[derive(Default)]
+pub(super) struct Selection {
+    events: BTreeMap<u64, Rc<Event>>,
+    /// The basis of each event that has one, by the event's number.
+    bases: BTreeMap<u64, Rc<Event>>,
+}
+
+impl Selection {
+    /// Adds an event. A failure is not listed by itself: it is the delivery of its message.
+    pub fn add(&mut self, event: &Rc<Event>) {
+        if !matches!(event.kind, Kind::Failure(_)) {
+            self.events.insert(event.id, event.clone());
+        }
+    }
+
+    /// Adds `basis`, and notes that `event` builds on it.
+    pub fn link(&mut self, event: &Event, basis: &Rc<Event>) {
+        self.add(basis);
+        self.bases.insert(event.id, basis.clone());
+    }
+
+    pub fn export(&self, outcomes: &Outcomes, kinds: &[MessageKind<'_>]) -> Vec<TraceEvent> {
+        let ids: Vec<u64> = self.events.keys().copied().collect();
+        let index = |event: Option<&Rc<Event>>| ids.binary_search(&event?.id).ok();
+        let mut list: Vec<TraceEvent> = Vec::new();
+        for event in self.events.values() {
+            let mut entry = describe(event, outcomes, kinds);
+            entry.cause = index(event.cause.as_ref());
+            entry.basis = index(self.bases.get(&event.id));
+            // A message that was kept only as a cause has no recorded outcome, but here is its arrival.
+            if let Some(send) = entry.cause.map(|cause| &mut list[cause])
+                && let Some(message) = &mut send.message
+            {
+                message.delivery = Delivery::Delivered;
+                entry.name.clone_from(&send.name);
+            }
+            list.push(entry);
+        }
+        list
+    }
+}
+
+fn describe(event: &Event, outcomes: &Outcomes, kinds: &[MessageKind<'_>]) -> TraceEvent {
+    let mut entry = TraceEvent { at: event.at.micros() as f64, node: event.node, ..TraceEvent::default() };
+    let nobody = NodeId::NOBODY;
+    let (kind, name, peer): (_, &str, _) = match &event.kind {
+        Kind::Command(text) => ("command", text, nobody),
+        Kind::Order(text) => ("order", text, nobody),
+        Kind::Timer { name, timeout } => (if *timeout { "timeout" } else { "timer" }, name, nobody),
+        &Kind::Send { to, kind, due, carries } => {
+            let MessageKind { name, shape, .. } = kinds[usize::from(kind)];
+            let (delivery, due) = (outcomes.delivery(event), due.micros() as f64);
+            entry.message = Some(TraceMessage { kind, shape, delivery, due, carries });
+            ("send", name, to)
+        }
+        Kind::Receive(from) => ("receive", "", *from),
+        Kind::Failure(_) => unreachable!("a selection holds no failures"),
+        Kind::Disconnect(peer) => ("disconnect", "", *peer),
+        Kind::Verdict { subject, belief, counter, .. } => {
+            entry.belief = Some(*belief);
+            entry.counter = counter.map(|(name, value)| (name, value as f64));
+            ("verdict", "", *subject)
+        }
+        Kind::Counter { subject, counter: (name, value) } => {
+            entry.counter = Some((name, *value as f64));
+            ("counter", "", *subject)
+        }
+        Kind::Learn { name, from, own, .. } => (if *own { "write" } else { "learn" }, name, *from),
+        Kind::State(value) => ("state", value, nobody),
+        Kind::Takeover(from) => ("takeover", "", *from),
+        Kind::Process(change) => (process_name(*change), "", nobody),
+    };
+    TraceEvent { kind, name: name.into(), peer, ..entry }
+}
+
+fn process_name(change: Process) -> &'static str {
+    match change {
+        Process::Crash => "crash",
+        Process::Leave => "leave",
+        Process::Join => "join",
+        Process::Restart => "restart",
+        Process::Wipe => "wipe",
+        Process::Pause => "pause",
+        Process::Resume => "resume",
+    }
+}

@@ -1,0 +1,222 @@
+//! Walks back from a belief to where it began.
+//!
+//! Each change of belief has a trigger, which the trace knows exactly. If that is a message, the walk continues with
+//! the change that gave the sender the same belief: the message's *basis*. It ends at a write, a command, or a node's
+//! own finding, for which [`evidence`](super::evidence) adds the messages that went unanswered.
+
+use super::{About, Claim};
+use crate::engine::trace::{Outcomes, Selection};
+use crate::observe::event::{Event, Kind, Process};
+use crate::observe::tracer::Tracer;
+use crate::protocol::{Belief, MessageKind, NodeId, Update};
+use std::rc::Rc;
+
+/// The most events shown of the exchange that prompted a message: enough for a descent through a Merkle tree.
+const MAX_EXCHANGE: usize = 24;
+
+pub(super) type Link<'a> = &'a Rc<Event>;
+
+/// An explanation under construction.
+pub(super) struct Chain<'a> {
+    pub tracer: &'a Tracer,
+    pub kinds: &'a [MessageKind<'a>],
+    followed: Vec<NodeId>,
+    pub outcomes: Outcomes,
+    pub selection: Selection,
+    pub attempts: usize,
+    /// Whether the chain goes on before the trace begins.
+    pub needs_past: bool,
+    /// A node that the trace must follow for the chain to go on.
+    pub needs_node: Option<NodeId>,
+}
+
+impl<'a> Chain<'a> {
+    /// Explains `claim` from a trace that kept the messages of the `followed` nodes.
+    pub fn explain(claim: &Claim, tracer: &'a Tracer, followed: &[NodeId], kinds: &'a [MessageKind<'a>]) -> Self {
+        let mut chain = Self {
+            tracer,
+            kinds,
+            followed: followed.to_vec(),
+            outcomes: Outcomes::new(tracer),
+            selection: Selection::default(),
+            attempts: 0,
+            needs_past: false,
+            needs_node: None,
+        };
+        let last = |is_wanted: &dyn Fn(&Kind) -> bool| chain.last(claim.node, u64::MAX, is_wanted);
+        match claim.about {
+            About::Value(_) if claim.stale => chain.add_missed_update(claim.node, claim.update),
+            About::Value(_) => chain.walk(last(&|kind| learns(kind, claim.update))),
+            About::State(_) => chain.walk(last(&|kind| matches!(kind, Kind::State(_)))),
+            About::Node(subject) => {
+                let verdict = last(&|kind| belief(kind) == claim.belief);
+                let is_alive = claim.belief == Some(Belief::Alive);
+                let sign = chain.sign_of_life(claim.node, subject, u64::MAX).filter(|_| is_alive);
+                chain.walk(verdict.or(sign));
+                if claim.stale {
+                    chain.add_missed_verdict(claim.node, subject, is_alive, verdict);
+                }
+            }
+        }
+        chain
+    }
+
+    /// Returns the kept events whose numbers lie strictly between `after` and `before`.
+    pub fn between(&self, after: u64, before: u64) -> std::collections::vec_deque::Iter<'a, Rc<Event>> {
+        let events = &self.tracer.events;
+        let end = events.partition_point(|event| event.id < before);
+        events.range(events.partition_point(|event| event.id <= after).min(end)..end)
+    }
+
+    /// Returns the last matching event at `node` before event number `before`.
+    pub fn last(&self, node: NodeId, before: u64, is_wanted: &dyn Fn(&Kind) -> bool) -> Option<Link<'a>> {
+        self.between(0, before).rfind(|event| event.node == node && is_wanted(&event.kind))
+    }
+
+    fn follow(&mut self, node: NodeId) {
+        if !self.followed.contains(&node) {
+            self.needs_node.get_or_insert(node);
+        }
+    }
+
+    /// Adds a change and everything behind it.
+    pub fn walk(&mut self, mut next: Option<Link<'a>>) {
+        self.needs_past |= next.is_none();
+        while let Some(change) = next {
+            self.selection.add(change);
+            next = self.step_back(change);
+        }
+    }
+
+    /// Adds what triggered `change`, and returns the earlier change to explain next.
+    fn step_back(&mut self, change: Link<'a>) -> Option<Link<'a>> {
+        let trigger = change.cause.as_ref()?;
+        let informant = match change.kind {
+            Kind::Learn { from, .. } | Kind::Verdict { source: from, .. } if from != change.node => from,
+            _ => NodeId::NOBODY,
+        };
+        match (&trigger.kind, &change.kind) {
+            (Kind::Send { .. }, _) => self.selection.add(trigger),
+            (Kind::Receive(_), _) => return self.cross_message(change, trigger),
+            // The node acts on a message some time after it arrived, as in a recording of real nodes.
+            (Kind::Timer { .. }, _) if informant != NodeId::NOBODY => {
+                self.follow(change.node);
+                let is_informed = |send: Link<'a>| self.basis(change, send).is_some();
+                let arrivals = self.between(0, change.id).filter(|event| event.node == change.node);
+                let is_sender = |from| from == informant || belief(&change.kind).is_some();
+                let mut arrivals = arrivals.filter(|event| event.sender().is_some_and(is_sender));
+                let arrival = arrivals.rfind(|event| event.cause.as_ref().is_some_and(is_informed));
+                self.needs_past |= arrival.is_none();
+                self.selection.link(change, arrival?);
+                return self.cross_message(change, arrival?);
+            }
+            (Kind::Timer { .. } | Kind::Disconnect(_), Kind::Verdict { subject, .. }) if *subject != change.node => {
+                return self.add_finding(change, trigger, *subject);
+            }
+            (Kind::Timer { timeout: false, .. }, Kind::Counter { .. }) => {}
+            _ => self.add_causes(trigger),
+        }
+        None
+    }
+
+    /// Adds an event with its direct causes.
+    fn add_causes(&mut self, event: Link<'a>) {
+        for (count, event) in event.lineage().enumerate() {
+            self.selection.add(event);
+            self.needs_past |= has_untraced_cause(event);
+            if count >= MAX_EXCHANGE && event.sender().is_none() {
+                break;
+            }
+        }
+    }
+
+    /// Adds the message that brought `change`, through any nodes that only forwarded it, and returns its basis.
+    fn cross_message(&mut self, change: Link<'a>, arrival: Link<'a>) -> Option<Link<'a>> {
+        self.add_own_suspicion(change);
+        let sends = || arrival.lineage().take(MAX_EXCHANGE).filter(|event| event.receiver().is_some());
+        let is_state = matches!(change.kind, Kind::State(_));
+        if let Some(sender) = arrival.sender().filter(|_| is_state) {
+            self.follow(sender);
+        }
+        let mut relays = sends().take_while(|send| send.node != change.node);
+        let Some((send, basis)) = relays.find_map(|send| Some((send, self.basis(change, send)?))) else {
+            let is_firsthand = match change.kind {
+                Kind::Verdict { subject, .. } | Kind::Counter { subject, .. } => arrival.sender() == Some(subject),
+                Kind::Learn { own, .. } => own,
+                _ => false,
+            };
+            self.needs_past |= !is_firsthand;
+            self.add_causes(arrival);
+            return None;
+        };
+        // A value that was pulled is shown with the request for it. A verdict merely rides on other traffic.
+        let is_value = is_state || matches!(change.kind, Kind::Learn { .. });
+        let pair = [Some(send.node), send.receiver()];
+        let is_exchange = |event: &Event| is_value && pair.contains(&Some(event.node)) && pair.contains(&event.peer());
+        for event in arrival.lineage().take(MAX_EXCHANGE).take_while(|event| event.id >= send.id || is_exchange(event))
+        {
+            self.selection.add(event);
+            self.needs_past |= has_untraced_cause(event);
+        }
+        self.selection.link(send, basis);
+        Some(basis)
+    }
+
+    /// A node that declares another dead by itself on hearing a report, as in a quorum, also counts its own suspicion.
+    fn add_own_suspicion(&mut self, change: Link<'a>) {
+        if let Kind::Verdict { belief: Belief::Dead, source: NodeId::NOBODY, .. } = change.kind
+            && let Some(suspicion) = self.last(change.node, change.id, &|kind| belief(kind).is_some())
+            && belief(&suspicion.kind) == Some(Belief::Suspect)
+        {
+            self.selection.link(change, suspicion);
+            self.walk(Some(suspicion));
+        }
+    }
+
+    /// Returns the change at the sender that `send` passed on to cause `change`.
+    fn basis(&self, change: &Event, send: &Event) -> Option<Link<'a>> {
+        let last = |is_wanted: &dyn Fn(&Kind) -> bool| self.last(send.node, send.id, is_wanted);
+        let accusation = || last(&|kind| matches!(belief(kind), Some(Belief::Suspect | Belief::Dead | Belief::Left)));
+        match &change.kind {
+            Kind::Learn { own: false, update, .. } => last(&|kind| learns(kind, *update)),
+            Kind::State(value) => last(&|kind| matches!(kind, Kind::State(_)))
+                .filter(|held| matches!(&held.kind, Kind::State(held) if !held.is_empty() && value.contains(&**held))),
+            // A refutation answers an accusation.
+            Kind::Counter { subject, .. } if *subject == change.node => accusation(),
+            Kind::Counter { counter, .. } | Kind::Verdict { belief: Belief::Alive, counter: Some(counter), .. } => {
+                last(&|kind| match kind {
+                    Kind::Counter { counter: held, .. } => held == counter,
+                    Kind::Verdict { belief: Belief::Alive, counter: held, subject, .. } => {
+                        *held == Some(*counter) && *subject != send.node
+                    }
+                    _ => false,
+                })
+            }
+            Kind::Verdict { belief: Belief::Alive, subject, .. } if *subject == send.node => {
+                let doubt = self.last(change.node, change.id, &|kind| belief(kind).is_some());
+                last(&is_comeback).filter(|comeback| doubt.is_none_or(|doubt| doubt.id < comeback.id))
+            }
+            Kind::Verdict { belief: Belief::Suspect | Belief::Dead, .. } => accusation(),
+            Kind::Verdict { belief: wanted, .. } => last(&|kind| belief(kind) == Some(*wanted)),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn belief(kind: &Kind) -> Option<Belief> {
+    if let Kind::Verdict { belief, .. } = kind { Some(*belief) } else { None }
+}
+
+/// Whether `kind` is the learning of `wanted`. A bit that flipped on the way does not make it another update.
+pub(super) fn learns(kind: &Kind, wanted: Update) -> bool {
+    matches!(kind, Kind::Learn { update, .. } if *update == wanted || update.poisoned() == wanted)
+}
+
+pub(super) fn is_comeback(kind: &Kind) -> bool {
+    matches!(kind, Kind::Process(Process::Join | Process::Restart | Process::Wipe | Process::Resume))
+}
+
+pub(super) fn has_untraced_cause(event: &Event) -> bool {
+    event.cause.is_none()
+        && matches!(event.kind, Kind::Receive(_) | Kind::Disconnect(_) | Kind::Timer { timeout: true, .. })
+}

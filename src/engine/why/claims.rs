@@ -1,0 +1,110 @@
+//! The beliefs of a node that can be explained.
+
+use crate::engine::trace::Past;
+use crate::engine::{Engine, exists};
+use crate::knob::Problem;
+use crate::protocol::{Belief, Known, NodeId, Update};
+use serde::Serialize;
+
+/// The most claims listed at each rank. Any other can still be asked about.
+const MAX_PER_RANK: usize = 120;
+
+/// What a belief is about.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum About {
+    /// Whether this node is alive.
+    Node(NodeId),
+    /// The value that this node writes; 0 for the value that all share.
+    Value(NodeId),
+    /// The row of the node's state with this label.
+    State(String),
+}
+
+/// One thing that a node believes.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Claim {
+    /// Who believes it.
+    pub node: NodeId,
+    /// What it is about.
+    pub about: About,
+    /// The verdict, if it is about a node.
+    pub belief: Option<Belief>,
+    /// The row's value, or the name of the update that the node holds or, if it is stale, lacks.
+    pub value: String,
+    /// Whether the node lacks the newest update, or its verdict contradicts the truth.
+    pub stale: bool,
+    #[serde(skip)]
+    pub(super) update: Update,
+}
+
+impl Claim {
+    fn new(node: NodeId, about: About, value: String) -> Self {
+        Self { node, about, belief: None, value, stale: false, update: Update::default() }
+    }
+
+    /// Mistakes come first, then accusations and values, then what is unremarkable.
+    fn rank(&self) -> usize {
+        match (&self.about, self.belief, self.stale) {
+            (_, Some(Belief::Suspect | Belief::Dead), true) => 0,
+            (About::Value(_), _, true) => 1,
+            (_, Some(Belief::Suspect | Belief::Dead | Belief::Left), _) => 2,
+            (_, Some(Belief::Alive), true) => 3,
+            (About::Value(_), ..) => 4,
+            (_, Some(Belief::Alive), _) => 5,
+            _ => 6,
+        }
+    }
+}
+
+/// Returns what `node` believes now, the most telling belief first.
+pub fn claims(engine: &dyn Engine, node: NodeId) -> Result<Vec<Claim>, Problem> {
+    let all = all_claims(engine, node)?;
+    let of_rank = |rank| all.iter().filter(move |claim| claim.rank() == rank).take(MAX_PER_RANK);
+    Ok((0..=6).flat_map(of_rank).cloned().collect())
+}
+
+/// Returns the claim about `about`, or the most telling one.
+pub(super) fn find(engine: &dyn Engine, node: NodeId, about: Option<About>) -> Result<Claim, Problem> {
+    if let Some(About::Node(subject)) = about {
+        exists(subject, engine.status().nodes)?;
+    }
+    let is_wanted = |claim: &Claim| about.as_ref().is_none_or(|about| *about == claim.about);
+    let found = all_claims(engine, node)?.into_iter().filter(is_wanted).min_by_key(Claim::rank);
+    found.ok_or_else(|| Problem::new("about", format!("Node {node} holds no such value or verdict.")))
+}
+
+fn all_claims(engine: &dyn Engine, node: NodeId) -> Result<Vec<Claim>, Problem> {
+    let (view, status) = (engine.inspect(node)?, engine.status());
+    let past = Past::of(engine)?.0;
+    let (tally, _, state) = past.present();
+    let mut claims = Vec::new();
+    let mut listed = vec![false; status.nodes as usize + 1];
+    let held_update = |known: &Known| Update { subject: known.origin, version: known.version };
+    for newest in tally.order().iter().rev().copied().chain(view.known.iter().map(held_update)) {
+        if listed.get_mut(newest.subject.number() as usize).is_none_or(|listed| std::mem::replace(listed, true)) {
+            continue;
+        }
+        let held = view.known.iter().map(held_update).find(|held| held.covers(newest));
+        let stale = held.is_none() && !past.knows(node, newest);
+        // A deletion whose tombstone has expired is not missing.
+        if !(stale && tally.of(newest).is_some_and(|entry| entry.forgotten)) {
+            let update = held.unwrap_or(newest);
+            let claim = Claim::new(node, About::Value(update.subject), state.update_name(update));
+            claims.push(Claim { stale, update, ..claim });
+        }
+    }
+    if status.believes && view.up {
+        for subject in (1..=status.nodes).map(NodeId::new).filter(|subject| *subject != node) {
+            let belief = state.verdict(node, subject);
+            let stale = past.is_up(subject) != (belief == Belief::Alive);
+            claims.push(Claim { belief: Some(belief), stale, ..Claim::new(node, About::Node(subject), String::new()) });
+        }
+    }
+    if view.up {
+        claims.extend(state.rows(node).into_iter().map(|(label, value)| Claim::new(node, About::State(label), value)));
+    }
+    Ok(claims)
+}

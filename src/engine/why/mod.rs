@@ -1,0 +1,132 @@
+//! “Why does it believe this?”: the chain of events behind one value or verdict at one node.
+//!
+//! A [`Why`] replays the stretch of the run in which the belief probably formed, then walks back from it. If the chain
+//! leaves what was traced, it replays a longer stretch.
+
+mod chain;
+mod claims;
+mod evidence;
+
+use super::Engine;
+use super::trace::{Past, Replay, TraceEvent, share};
+use crate::knob::Problem;
+use crate::observe::tracer::{Filter, Topic};
+use crate::protocol::{Belief, NodeId};
+use crate::time::{Duration, Instant};
+use chain::Chain;
+pub use claims::{About, Claim, claims};
+use serde::Serialize;
+
+/// How far before a belief formed the first replay begins.
+const LEAD: Duration = Duration::from_secs(8);
+/// For this long after an accusation, “alive” is explained by the refutation; later, by the latest sign of life.
+const RECENT: Duration = Duration::from_secs(60);
+/// Events kept in one replay: some 50 MB at most.
+const CAPACITY: usize = 250_000;
+/// The most nodes whose messages and state are followed for one question.
+const MAX_FOLLOWED: usize = 12;
+
+/// The answer to a [`Why`].
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Explanation {
+    /// The belief that is explained.
+    pub claim: Claim,
+    /// The chain, in order. Empty if the node has believed this since the run began.
+    pub events: Vec<TraceEvent>,
+    /// For a stale belief, how many messages could have corrected it and did not. Only the first few are listed.
+    pub attempts: usize,
+    /// Whether the chain's beginning is missing because the trace was too long to keep.
+    pub truncated: bool,
+}
+
+/// A question that is being answered. Drop it to cancel.
+pub struct Why {
+    claim: Claim,
+    filter: Filter,
+    replay: Box<dyn Replay>,
+    start: Instant,
+    until: Instant,
+    /// The progress reported before the current replay began.
+    earlier: f64,
+}
+
+impl Why {
+    /// Asks why `node` believes what it does now about `about`, or about its first [claim](claims).
+    pub fn new(engine: &dyn Engine, node: NodeId, about: Option<About>) -> Result<Self, Problem> {
+        let claim = claims::find(engine, node, about)?;
+        let (topic, nodes) = match &claim.about {
+            About::Node(subject) => (Topic::Verdict(*subject), vec![node, *subject]),
+            About::Value(_) => (Topic::Value(claim.update), vec![node]),
+            About::State(label) => (Topic::State(label.clone()), vec![node]),
+        };
+        let filter = Filter { topic, nodes, capacity: CAPACITY };
+        let (from, until) = window(engine, &claim)?;
+        let replay = Past::of(engine)?.0.replay(from, filter.clone());
+        Ok(Self { claim, filter, start: replay.time(), replay, until, earlier: 0.0 })
+    }
+
+    /// Returns an estimate of the share that is done. It never decreases.
+    pub fn progress(&self) -> f64 {
+        // Unless this replay began at time zero, another may follow.
+        let weight = if self.start == Instant::ZERO { 0.95 } else { 0.6 };
+        self.earlier + (1.0 - self.earlier) * weight * share(self.start, self.replay.time(), self.until)
+    }
+
+    /// Replays about `max_events`, and returns the answer once it is known. `engine` may have moved since
+    /// [`new`](Self::new), but must be on the same branch.
+    pub fn advance(&mut self, engine: &dyn Engine, max_events: u32) -> Option<Explanation> {
+        if !self.replay.run(self.until, max_events) {
+            return None;
+        }
+        let (tracer, kinds) = (self.replay.traced(), engine.describe().messages);
+        let chain = Chain::explain(&self.claim, tracer, &self.filter.nodes, &kinds);
+        let can_widen = self.start > Instant::ZERO && !tracer.overflowed;
+        let from = match chain.needs_node.filter(|_| self.filter.nodes.len() < MAX_FOLLOWED) {
+            Some(node) => {
+                self.filter.nodes.push(node);
+                self.start
+            }
+            None if chain.needs_past && can_widen => before(self.start, self.until.since(self.start).max(LEAD) * 2),
+            None => {
+                return Some(Explanation {
+                    claim: self.claim.clone(),
+                    events: chain.selection.export(&chain.outcomes, &kinds),
+                    attempts: chain.attempts,
+                    truncated: chain.needs_past && tracer.overflowed || chain.needs_node.is_some(),
+                });
+            }
+        };
+        self.earlier = self.progress();
+        self.replay = engine.past()?.0.replay(from, self.filter.clone());
+        self.start = self.replay.time();
+        None
+    }
+}
+
+/// Returns a guess at when the chain begins, and a time by which it has certainly ended.
+fn window(engine: &dyn Engine, claim: &Claim) -> Result<(Instant, Instant), Problem> {
+    let (tally, recorder, _) = Past::of(engine)?.0.present();
+    let now = engine.now();
+    // A restart changes a node's beliefs without the recorder hearing of it.
+    let never_stopped = engine.inspect(claim.node)?.life == 0;
+    Ok(match claim.about {
+        About::Node(subject) => {
+            let last = recorder.last_verdict_on(subject);
+            let is_settled = never_stopped && !claim.stale && matches!(claim.belief, Some(Belief::Dead | Belief::Left));
+            let until = last.filter(|_| is_settled).unwrap_or(now);
+            let accused = recorder.accusations().cases().get(&subject).map(|case| case.at);
+            (before(accused.filter(|at| until.since(*at) < RECENT).unwrap_or(until), LEAD), until)
+        }
+        About::Value(_) => match tally.of(claim.update) {
+            Some(entry) if never_stopped && !claim.stale => (entry.born, entry.last.max(entry.born)),
+            Some(entry) => (entry.born, now),
+            None => (before(now, LEAD), now),
+        },
+        About::State(_) => (before(now, LEAD), now),
+    })
+}
+
+fn before(at: Instant, length: Duration) -> Instant {
+    Instant::from_micros(at.micros().saturating_sub(length.micros()))
+}

@@ -1,0 +1,378 @@
+//! Records the events of a replay with their causes.
+//!
+//! Nothing here is generic over the protocol, so it is compiled once. Every event is created, but only those that pass
+//! the [`Filter`] are kept, along with their causes. Memory therefore follows the question, not the cluster's traffic.
+
+use super::event::{Counter, Delivery, Event, Kind, Process};
+use super::{Fate, Flight, Occasion};
+use crate::protocol::{Alarm, Belief, Means, NodeId, Note, Update, Urgency};
+use crate::time::Instant;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// A chain of direct causes is cut at this length: two nodes may answer each other forever.
+const MAX_DEPTH: u8 = 96;
+
+/// The changes of state that a trace follows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Topic {
+    /// Every verdict and update, at the filter's nodes.
+    Everything,
+    /// Verdicts on this node, everywhere.
+    Verdict(NodeId),
+    /// Updates with the same subject as this one, everywhere.
+    Value(Update),
+    /// The state row with this label, at the filter's nodes.
+    State(String),
+}
+
+/// Selects the events to keep.
+#[derive(Clone, Debug)]
+pub(crate) struct Filter {
+    pub topic: Topic,
+    /// Messages from or to these nodes are kept. Empty means all nodes.
+    pub nodes: Vec<NodeId>,
+    /// Beyond this many events, the oldest are discarded.
+    pub capacity: usize,
+}
+
+/// Reads the state of the run that is being traced.
+pub(crate) trait StateReader {
+    fn verdict(&self, node: NodeId, subject: NodeId) -> Belief;
+    fn counter(&self, node: NodeId, subject: NodeId) -> Option<Counter>;
+    /// Returns the label and value of each row of a node's state.
+    fn rows(&self, node: NodeId) -> Vec<(String, String)>;
+    fn update_name(&self, update: Update) -> String;
+}
+
+/// The events of one replay.
+#[derive(Clone)]
+pub(crate) struct Tracer {
+    filter: Filter,
+    /// The kept events, in order.
+    pub events: VecDeque<Rc<Event>>,
+    /// Whether events were discarded for lack of capacity.
+    pub overflowed: bool,
+    next_id: u64,
+    /// The event whose effects are being applied.
+    current: Option<Rc<Event>>,
+    /// The latest command, until an unrelated event begins.
+    command: Option<Rc<Event>>,
+    last_send: Option<Sent>,
+    /// Messages in flight, by their slot in the simulator.
+    in_flight: Vec<Option<Sent>>,
+    timer_names: Vec<Rc<str>>,
+    nodes: Vec<NodeTrace>,
+}
+
+#[derive(Clone)]
+struct Sent {
+    event: Rc<Event>,
+    kept: bool,
+}
+
+#[derive(Clone, Default)]
+struct NodeTrace {
+    selected: bool,
+    timers: Vec<PendingTimer>,
+    /// The arrivals whose pieces wait in the node's two heaps.
+    deferred: [Vec<Rc<Event>>; 2],
+    stopped: Option<Rc<Event>>,
+    verdict: Belief,
+    counter: Option<Counter>,
+    row: String,
+}
+
+#[derive(Clone)]
+struct PendingTimer {
+    due: Instant,
+    name: Rc<str>,
+    cause: Option<Rc<Event>>,
+}
+
+impl Tracer {
+    /// Starts a trace of a cluster of `nodes` in its present state.
+    pub fn new(filter: Filter, nodes: u32, state: &dyn StateReader) -> Box<Self> {
+        let baseline = |node: NodeId| {
+            let selected = filter.nodes.is_empty() || filter.nodes.contains(&node);
+            let mut trace = NodeTrace { selected, ..NodeTrace::default() };
+            match &filter.topic {
+                Topic::Verdict(subject) => {
+                    trace.verdict = state.verdict(node, *subject);
+                    trace.counter = state.counter(node, *subject);
+                }
+                Topic::Everything => trace.counter = state.counter(node, node),
+                Topic::State(label) if selected => trace.row = row(state, node, label),
+                _ => {}
+            }
+            trace
+        };
+        Box::new(Self {
+            nodes: (1..=nodes).map(NodeId::new).map(baseline).collect(),
+            filter,
+            events: VecDeque::new(),
+            overflowed: false,
+            next_id: 0,
+            current: None,
+            command: None,
+            last_send: None,
+            in_flight: Vec::new(),
+            timer_names: Vec::new(),
+        })
+    }
+
+    fn create(&mut self, at: Instant, node: NodeId, cause: Option<Rc<Event>>, kind: Kind) -> Rc<Event> {
+        // Chains are cut only at a send or a timer, so that an arrival always has its message.
+        let may_cut = matches!(kind, Kind::Send { .. } | Kind::Timer { .. });
+        let cause = cause.filter(|cause| cause.depth < MAX_DEPTH || !may_cut);
+        let depth = cause.as_ref().map_or(0, |cause| cause.depth.saturating_add(1));
+        self.next_id += 1;
+        Rc::new(Event { id: self.next_id, at, node, cause, depth, kind })
+    }
+
+    fn keep(&mut self, event: &Rc<Event>) {
+        if self.events.len() >= self.filter.capacity {
+            self.events.pop_front();
+            self.overflowed = true;
+        }
+        self.events.push_back(event.clone());
+    }
+
+    /// Keeps an effect of the current event.
+    fn record(&mut self, at: Instant, node: NodeId, kind: Kind) -> Rc<Event> {
+        let event = self.create(at, node, self.current.clone(), kind);
+        self.keep(&event);
+        event
+    }
+
+    fn is_selected(&self, node: NodeId) -> bool {
+        self.nodes[node.index()].selected
+    }
+
+    /// Makes `event` the cause of what follows.
+    pub fn enter(&mut self, event: Option<Rc<Event>>) {
+        self.command = None;
+        self.current = event;
+    }
+
+    #[cold]
+    pub fn command(&mut self, at: Instant, text: &str) {
+        self.current = None;
+        self.command = Some(self.record(at, NodeId::NOBODY, Kind::Command(text.into())));
+        self.current = self.command.clone();
+    }
+
+    fn timer_name(&mut self, alarm: &Alarm<'_>) -> Rc<str> {
+        let known = self.timer_names.iter().find(|name| ***name == *alarm.says).cloned();
+        known.unwrap_or_else(|| self.timer_names.push_mut(Rc::from(&*alarm.says)).clone())
+    }
+
+    /// Remembers who set a timer. A periodic timer has no cause, whether it is declared so or merely sets itself again.
+    #[cold]
+    pub fn timer_set(&mut self, node: NodeId, due: Instant, alarm: &Alarm<'_>) {
+        if alarm.every.is_some() {
+            return;
+        }
+        let name = self.timer_name(alarm);
+        let repeats = |event: &Event| matches!(&event.kind, Kind::Timer { name: own, .. } if *own == name);
+        let cause = self.current.clone().filter(|event| alarm.awaits || !repeats(event));
+        self.nodes[node.index()].timers.push(PendingTimer { due, name, cause });
+    }
+
+    /// Timers of one name fire in order of their due times, even those that a pause has delayed.
+    #[cold]
+    pub fn timer_fired(&mut self, at: Instant, node: NodeId, alarm: &Alarm<'_>) {
+        let name = self.timer_name(alarm);
+        let timers = &mut self.nodes[node.index()].timers;
+        let due = timers.iter().enumerate().filter(|(_, timer)| timer.due <= at && timer.name == name);
+        let first = due.min_by_key(|(_, timer)| timer.due).map(|(index, _)| index);
+        let cause = first.and_then(|index| timers.remove(index).cause);
+        let event = self.create(at, node, cause, Kind::Timer { name, timeout: alarm.awaits });
+        self.enter(Some(event));
+    }
+
+    /// Records a message. One that a selected node's message prompted is kept too: it may relay a request or its answer.
+    #[cold]
+    pub fn sent(&mut self, flight: Flight) {
+        let Flight { sent, from, to, kind, arrives, .. } = flight;
+        let prompter = self.current.as_ref().and_then(|event| event.sender());
+        let kept = [from, to].into_iter().chain(prompter).any(|node| self.is_selected(node));
+        let send = Kind::Send { to, kind, due: arrives, carries: flight.carries() };
+        let event = self.create(sent, from, self.current.clone(), send);
+        if kept {
+            self.keep(&event);
+        }
+        match flight.fate {
+            Fate::Arrives => self.last_send = Some(Sent { event, kept }),
+            fate => self.record_failure(sent, Sent { event, kept }, fate.into()),
+        }
+    }
+
+    /// The message just sent travels in `slot`.
+    #[cold]
+    pub fn posted(&mut self, slot: u32) {
+        self.in_flight.resize(self.in_flight.len().max(slot as usize + 1), None);
+        self.in_flight[slot as usize] = self.last_send.take();
+    }
+
+    fn take_message(&mut self, slot: u32) -> Option<Sent> {
+        self.in_flight.get_mut(slot as usize)?.take()
+    }
+
+    #[cold]
+    pub fn received(&mut self, at: Instant, slot: u32, from: NodeId, to: NodeId) {
+        let sent = self.take_message(slot);
+        let kept = sent.as_ref().is_some_and(|sent| sent.kept);
+        let event = self.create(at, to, sent.map(|sent| sent.event), Kind::Receive(from));
+        if kept {
+            self.keep(&event);
+        }
+        self.enter(Some(event));
+    }
+
+    #[cold]
+    pub fn failed(&mut self, at: Instant, slot: u32, delivery: Delivery) {
+        if let Some(sent) = self.take_message(slot) {
+            self.record_failure(at, sent, delivery);
+        }
+    }
+
+    fn record_failure(&mut self, at: Instant, sent: Sent, delivery: Delivery) {
+        if sent.kept {
+            let failure = self.create(at, sent.event.node, Some(sent.event), Kind::Failure(delivery));
+            self.keep(&failure);
+        }
+    }
+
+    /// A piece of the message just received is put aside.
+    #[cold]
+    pub fn deferred(&mut self, node: NodeId, urgency: Urgency) {
+        self.nodes[node.index()].deferred[urgency as usize].extend(self.current.clone());
+    }
+
+    /// The node handles a piece that it had put aside: the newest of its most urgent heap.
+    #[cold]
+    pub fn resumed(&mut self, at: Instant, node: NodeId, from: NodeId) {
+        let heap = self.nodes[node.index()].deferred.iter_mut().find(|heap| !heap.is_empty());
+        let arrival = heap.and_then(|heap| heap.pop_if(|arrival| arrival.sender() == Some(from)));
+        let arrival = arrival.unwrap_or_else(|| self.create(at, node, None, Kind::Receive(from)));
+        self.enter(Some(arrival));
+    }
+
+    #[cold]
+    pub fn disconnected(&mut self, at: Instant, node: NodeId, peer: NodeId) {
+        let event = self.create(at, node, self.nodes[peer.index()].stopped.clone(), Kind::Disconnect(peer));
+        self.enter(Some(event));
+    }
+
+    #[cold]
+    pub fn process(&mut self, at: Instant, node: NodeId, change: Process) {
+        self.current = self.command.clone().or(self.current.take());
+        let event = self.record(at, node, Kind::Process(change));
+        let trace = &mut self.nodes[node.index()];
+        match change {
+            Process::Crash | Process::Leave => {
+                let row = std::mem::take(&mut trace.row);
+                *trace = NodeTrace { selected: trace.selected, stopped: Some(event), row, ..NodeTrace::default() };
+            }
+            Process::Join | Process::Restart | Process::Wipe => self.current = Some(event),
+            Process::Pause | Process::Resume => {}
+        }
+    }
+
+    /// Records what a handler changed at `node`, before its messages leave.
+    #[cold]
+    pub fn handled(&mut self, at: Instant, node: NodeId, notes: &[Note], state: &dyn StateReader) {
+        if let Some(command) = self.command.clone()
+            && let Kind::Command(text) = &command.kind
+            && self.current.as_ref().is_none_or(|event| event.node != node)
+        {
+            let order = self.create(at, node, Some(command.clone()), Kind::Order(text.clone()));
+            self.current = Some(order);
+        }
+        self.poll_counter(at, node, state);
+        for note in notes {
+            self.record_note(at, node, *note, state);
+        }
+        let trace = &mut self.nodes[node.index()];
+        match &self.filter.topic {
+            // Protocols do not announce every change, such as forgetting a node or what they assume on a restart.
+            &Topic::Verdict(subject) => {
+                let belief = state.verdict(node, subject);
+                if belief != trace.verdict {
+                    self.record_note(at, node, Note::Believes { subject, belief, source: NodeId::NOBODY }, state);
+                }
+            }
+            Topic::State(label) if trace.selected => {
+                let value = row(state, node, label);
+                if value != std::mem::replace(&mut trace.row, value.clone()) {
+                    self.record(at, node, Kind::State(value.into()));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Without a subject, only a refutation is recorded: a node raising its own counter in answer to a message.
+    fn poll_counter(&mut self, at: Instant, node: NodeId, state: &dyn StateReader) {
+        let (subject, wanted) = match self.filter.topic {
+            Topic::Verdict(subject) => (subject, true),
+            Topic::Everything if self.is_selected(node) => {
+                (node, self.current.as_ref().is_some_and(|event| event.sender().is_some()))
+            }
+            _ => return,
+        };
+        let counter = state.counter(node, subject);
+        let changed = counter != std::mem::replace(&mut self.nodes[node.index()].counter, counter);
+        if let Some(counter) = counter.filter(|_| changed && wanted) {
+            self.record(at, node, Kind::Counter { subject, counter });
+        }
+    }
+
+    fn record_note(&mut self, at: Instant, node: NodeId, note: Note, state: &dyn StateReader) {
+        let topic = &self.filter.topic;
+        let everything = *topic == Topic::Everything && self.is_selected(node);
+        let is_topic = |update: Update| matches!(topic, Topic::Value(value) if value.subject == update.subject);
+        let kind = match note {
+            Note::Believes { subject, belief, source } if everything || *topic == Topic::Verdict(subject) => {
+                self.nodes[node.index()].verdict = belief;
+                Kind::Verdict { subject, belief, source, counter: state.counter(node, subject) }
+            }
+            Note::Learned { update, from, means, .. } if everything || is_topic(update) => {
+                Kind::Learn { update, name: state.update_name(update).into(), from, own: means == Means::Own }
+            }
+            Note::TookOver { from, .. } if everything => Kind::Takeover(from),
+            _ => return,
+        };
+        self.record(at, node, kind);
+    }
+}
+
+fn row(state: &dyn StateReader, node: NodeId, label: &str) -> String {
+    state.rows(node).into_iter().find(|(name, _)| name == label).map(|(_, value)| value).unwrap_or_default()
+}
+
+impl From<Fate> for Delivery {
+    fn from(fate: Fate) -> Self {
+        match fate {
+            Fate::Arrives => Self::Delivered,
+            Fate::Lost => Self::Lost,
+            Fate::Down => Self::Down,
+            Fate::Cut => Self::Cut,
+            Fate::Refused => Self::Full,
+        }
+    }
+}
+
+impl Process {
+    /// Returns the change for an occasion on which a process starts or stops.
+    pub fn of(occasion: &Occasion) -> Self {
+        match occasion {
+            Occasion::Left => Self::Leave,
+            Occasion::Joined(_) => Self::Join,
+            Occasion::Restarted => Self::Restart,
+            Occasion::Wiped => Self::Wipe,
+            _ => Self::Crash,
+        }
+    }
+}

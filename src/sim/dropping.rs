@@ -1,0 +1,109 @@
+//! The `drop` command: loses one chosen message in flight.
+//!
+//! ```text
+//! drop 1 > 2                 the next message from node 1 to arrive at node 2
+//! drop 1 > 2 ping            the next ping
+//! drop 1 > 2 ping 1.043s     the ping that is due at 1.043 s
+//! ```
+//!
+//! A message is named by its arrival time, which the queue knows under every observer. [`Command`] is a public,
+//! exhaustive enum, so a drop is stored as a [`Command::Own`] with the separator `>`, which no protocol's command has.
+
+use super::command::{Command, Own, Selection};
+use super::{Happening, Simulation};
+use crate::knob::{Problem, parse_duration};
+use crate::observe::Observer;
+use crate::observe::event::Delivery;
+use crate::protocol::{MessageKind, NodeId, Protocol};
+use crate::time::Instant;
+
+/// The command's name, usage and meaning.
+pub(crate) const DROP: (&str, &str, &str) = (
+    "drop",
+    "drop NODE > NODE [MESSAGE] [TIME]",
+    "Drops one message in flight: the next to arrive, or the one with this name and arrival time.",
+);
+
+/// The message that a `drop` command names.
+pub(super) struct Target<'a> {
+    from: NodeId,
+    to: NodeId,
+    name: Option<&'a str>,
+    due: Option<Instant>,
+}
+
+/// Parses what follows the word `drop`.
+pub(super) fn parse(text: &str) -> Option<Command> {
+    let (from, rest) = text.split_once('>')?;
+    let mut words = rest.split_whitespace();
+    let (nodes, to) = (Selection::parse(from.trim())?, Selection::parse(words.next()?)?);
+    let words = words.map(String::from).collect();
+    let command = Command::Own(Own { deed: DROP.0.into(), nodes, others: Some((">", to)), words });
+    Target::of(&command).is_some().then_some(command)
+}
+
+impl<'a> Target<'a> {
+    /// Returns the target of `command`, if it is a drop.
+    pub fn of(command: &'a Command) -> Option<Self> {
+        let Command::Own(Own { nodes, others: Some((">", to)), words, .. }) = command else { return None };
+        let due = words.last().and_then(|word| parse_duration(word)).map(|time| Instant::from_micros(time.micros()));
+        let name = match &words[..words.len() - usize::from(due.is_some())] {
+            [] => None,
+            [name] => Some(name.as_str()),
+            _ => return None,
+        };
+        Some(Self { from: single(nodes)?, to: single(to)?, name, due })
+    }
+
+    /// Refuses a message name that the protocol does not have.
+    pub fn check(&self, kinds: &[MessageKind<'_>]) -> Result<(), Problem> {
+        let names: Vec<_> = kinds.iter().map(|kind| kind.name).collect();
+        let Some(name) = self.name.filter(|name| !names.contains(name)) else { return Ok(()) };
+        Err(Problem::new("command", format!("This protocol has no message “{name}”; it has {}.", names.join(", "))))
+    }
+
+    /// Returns the error for a drop that matches no message.
+    pub fn not_in_flight(&self) -> Problem {
+        Problem::new("command", format!("No such message is in flight from node {} to node {}.", self.from, self.to))
+    }
+}
+
+fn single(selection: &Selection) -> Option<NodeId> {
+    let Selection::Numbers(ranges) = selection else { return None };
+    match ranges[..] {
+        [(first, last)] if first == last => Some(NodeId::new(first)),
+        _ => None,
+    }
+}
+
+impl<P: Protocol, O: Observer> Simulation<P, O> {
+    /// Returns the slot of the first message to arrive that matches `target`.
+    #[inline(never)]
+    pub(super) fn find_in_flight(&self, target: &Target<'_>) -> Option<u32> {
+        let kinds = self.protocol.messages();
+        let mut first: Option<(Instant, u32)> = None;
+        self.queue.each(&mut |due, happening| {
+            let Happening::Arrival(slot) = *happening else { return };
+            let letter = &self.letters[slot as usize];
+            let is_named = |name| kinds[usize::from(self.protocol.wire(&letter.message).kind)].name == name;
+            if (letter.from, letter.to, letter.dropped) == (target.from, target.to, false)
+                && target.due.is_none_or(|wanted| wanted == due)
+                && target.name.is_none_or(is_named)
+                && first.is_none_or(|(earliest, _)| due < earliest)
+            {
+                first = Some((due, slot));
+            }
+        });
+        first.map(|(_, slot)| slot)
+    }
+
+    /// Marks the message as lost; it is discarded when it is due. Does nothing if there is none, as under another seed.
+    #[cold]
+    pub(super) fn drop_in_flight(&mut self, target: &Target<'_>) {
+        let Some(slot) = self.find_in_flight(target) else { return };
+        let letter = &mut self.letters[slot as usize];
+        letter.dropped = true;
+        self.observer.dropped(letter.flight, self.now);
+        self.trace(|tracer, now| tracer.failed(now, slot, Delivery::Dropped));
+    }
+}

@@ -1,0 +1,113 @@
+//! Connects a replay to a [`Tracer`].
+//!
+//! A traced run uses the same compiled loop as the run on screen. There, each hook is one test of a null pointer; under
+//! an observer without [`Observer::TRACEABLE`], the hooks are compiled out.
+
+use super::{Happening, Simulation};
+use crate::observe::Observer;
+use crate::observe::event::Counter;
+use crate::observe::tracer::{Filter, StateReader, Topic, Tracer};
+use crate::protocol::{Belief, Effect, NodeId, Protocol, Update};
+use crate::time::Instant;
+
+/// A captured message: when it was sent, by whom, to whom, and its contents.
+pub(crate) type Captured<M> = (Instant, NodeId, NodeId, M);
+
+impl<P: Protocol, O: Observer> Simulation<P, O> {
+    /// Traces the run from now on. Advance it with an event limit: without one, redundant messages are skipped.
+    pub(crate) fn start_trace(&mut self, filter: Filter) {
+        let mut tracer = Tracer::new(filter, self.settings.nodes, self);
+        self.queue.each(&mut |due, happening| {
+            if let Happening::Timer { node, life, timer } = *happening
+                && life == self.life(node)
+            {
+                tracer.timer_set(node, due, &self.protocol.alarm(timer));
+            }
+        });
+        self.tracer = Some(tracer);
+    }
+
+    /// Returns the trace so far, if one was started.
+    pub(crate) fn tracer(&self) -> Option<&Tracer> {
+        self.tracer.as_deref()
+    }
+
+    /// Keeps a copy of every message that `node` sends from now on, including those that will be lost.
+    pub(crate) fn capture_sends(&mut self, node: NodeId) {
+        self.start_trace(Filter { topic: Topic::Everything, nodes: vec![node], capacity: 1 });
+        self.captured = (node, Vec::new());
+    }
+
+    /// Returns the messages captured since the last call.
+    pub(crate) fn take_sends(&mut self) -> Vec<Captured<P::Message>> {
+        std::mem::take(&mut self.captured.1)
+    }
+
+    #[inline(always)]
+    pub(super) fn is_traced(&self) -> bool {
+        O::TRACEABLE && self.tracer.is_some()
+    }
+
+    /// Calls `hook` with the tracer and the time, if the run is traced.
+    #[inline(always)]
+    pub(super) fn trace(&mut self, hook: impl FnOnce(&mut Tracer, Instant)) {
+        if O::TRACEABLE
+            && let Some(tracer) = &mut self.tracer
+        {
+            hook(tracer, self.now);
+        }
+    }
+
+    /// Reports a timer that is set for `due`, or that fires now if `due` is `None`.
+    #[cold]
+    #[inline(never)]
+    pub(super) fn trace_timer(&mut self, node: NodeId, timer: P::Timer, due: Option<Instant>) {
+        let Some(tracer) = &mut self.tracer else { return };
+        let alarm = self.protocol.alarm(timer);
+        match due {
+            Some(due) => tracer.timer_set(node, due, &alarm),
+            None => tracer.timer_fired(self.now, node, &alarm),
+        }
+    }
+
+    /// Reports the handler that has just run, before its effects are applied.
+    #[cold]
+    #[inline(never)]
+    pub(super) fn trace_handler(&mut self, node: NodeId) {
+        let Some(mut tracer) = self.tracer.take() else { return };
+        let mut notes = Vec::new();
+        for effect in &self.effects {
+            if let Effect::Note(note) = effect {
+                notes.push(*note);
+            }
+        }
+        tracer.handled(self.now, node, &notes, self);
+        self.tracer = Some(tracer);
+    }
+
+    #[cold]
+    #[inline(never)]
+    pub(super) fn capture(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
+        if from == self.captured.0 {
+            self.captured.1.push((self.now, from, to, message.clone()));
+        }
+    }
+}
+
+impl<P: Protocol, O: Observer> StateReader for Simulation<P, O> {
+    fn verdict(&self, node: NodeId, subject: NodeId) -> Belief {
+        self.belief(node, subject)
+    }
+
+    fn counter(&self, _node: NodeId, _subject: NodeId) -> Option<Counter> {
+        None
+    }
+
+    fn rows(&self, node: NodeId) -> Vec<(String, String)> {
+        self.protocol.view(self.node(node)).facts
+    }
+
+    fn update_name(&self, update: Update) -> String {
+        self.name(update)
+    }
+}
