@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { namesOf } from '../../www/acts.js';
 import { NODE } from '../../www/engine/frame.js';
-import { EYES } from '../../www/parts/beliefs/colorings.js';
+import { badgesOf } from '../../www/parts/beliefs/badges.js';
 import beliefs, { eyesSentence } from '../../www/parts/beliefs/index.js';
 import { OVERVIEW, between, closest, kept, project, stretch, zoomed } from '../../www/parts/closer/camera.js';
 import looks from '../../www/parts/looks/index.js';
@@ -33,7 +33,7 @@ const NOW = 3.5;
 const stage = new Repertoire();
 for (const part of [looks, beliefs]) stage.add(part(/** @type {any} */ ({})).stage);
 stage.add({ arrangements: [{ name: 'heard', place: placeDisc }] });
-const colorsFor = (frame, groups = []) => stage.colorsFor(frame, groups).filter((one) => one !== EYES);
+const colorsFor = (frame, groups = []) => stage.colorsFor(frame, groups);
 const COLORINGS = colorsFor(FRAME);
 /** @param {number} count @param {number} zones */
 const zonesOf = (count, zones) => Uint16Array.from({ length: count }, (_, i) => 1 + Math.floor((i * zones) / count));
@@ -176,10 +176,10 @@ const BELIEFS = {
 test('beliefs have looks of their own, counts, and words', () => {
   const [others, about] = colorsFor(BELIEFS).slice(COLORINGS.length);
   const words = (colouring) => [0, 1, 2, 3].map((i) => colouring.word(BELIEFS, i));
-  assert.deepEqual(words(EYES), ['alive', 'alive', 'suspect', 'dead']);
-  assert.deepEqual(words(others), ['alive', 'alive', 'suspect', 'dead']);
-  assert.deepEqual(words(about), ['dead', 'dead', 'alive', 'down']);
-  for (const colouring of [EYES, others, about]) {
+  assert.deepEqual(badgesOf(BELIEFS, []), [{ node: 3, lines: ['node 1’s view: suspect'] }, { node: 4, lines: ['node 1’s view: dead'] }]);
+  assert.deepEqual(words(others), ['', '', '', 'down']);
+  assert.deepEqual(words(about), ['4: dead', '4: dead', '4: alive', 'down']);
+  for (const colouring of [others, about]) {
     const rows = colouring.legend(BELIEFS);
     assert.equal(rows.reduce((sum, { nodes }) => sum + nodes, 0), 4, colouring.name);
     for (let i = 0; i < 4; i += 1) assert.ok(rows.some(({ look }) => look === colouring.look(BELIEFS, i)), colouring.name);
