@@ -2,6 +2,8 @@
 import { rehearse } from '../../www/parts/lessons/rehearse.js';
 import { factsOf, filled, scriptsOf, takesOf } from '../../www/parts/lessons/takes.js';
 import { waitFor } from '../../www/parts/lessons/waits.js';
+import { VIEW_KINDS } from '../../www/views/kinds.js';
+import glossary from '../../www/words/en/glossary.js';
 import beliefs from '../../www/parts/beliefs/index.js';
 import looks from '../../www/parts/looks/index.js';
 import { Repertoire } from '../../www/stage/repertoire.js';
@@ -14,11 +16,11 @@ for (const part of [looks, beliefs]) stage.add(part(/** @type {any} */ ({})).sta
 
 const WORDS = ['name', 'question', 'why', 'teacher', 'next'];
 /** Two lines over the stage, and the question's place beside its answers. */
-export const LONGEST = { sentence: 96, question: 60, option: 32 };
+export const LONGEST = { sentence: 96, question: 60, option: 32, why: 210, takeaway: 80 };
 
 /** Everything wrong with a lesson; where it cannot even run, only that. @param {any} glue @param {Lesson} lesson @returns {Mistake[]} */
 export function mistakesIn(glue, lesson) {
-  const stops = [...scenarioMistakes(glue, lesson), ...stepMistakes(glue, lesson)];
+  const stops = [...scenarioMistakes(glue, lesson), ...stepMistakes(glue, lesson), ...panelMistakes(lesson)];
   if (stops.length > 0) return stops;
   const found = play(glue, lesson);
   return 'takes' in found ? [...wordMistakes(lesson, found.takes), ...storyMistakes(lesson, found.takes)] : [found];
@@ -49,9 +51,23 @@ function stepMistakes(glue, { scenario, steps, words, casts = {} }) {
       .map((cast) => ({ about: `'${cast}'`, message: `step “${name}” is on “${cast}”, which is no cast` })),
     ...(words.steps[name] ? [] : [{ about: `name: '${name}'`, message: `step “${name}” has no sentence in words.steps` }]),
     ...asks.filter((option) => !words.options?.[option]).map((option) => ({ about: `'${option}'`, message: `option “${option}” has no words` })),
-    ...(until === undefined || /round/.test(until) || Array.isArray(words.steps[name]) ? [] : [{ about: `${name}:`, message: `step “${name}” waits for “${until}”: it needs a sentence for before and one for after` }]),
-    ...(until === undefined ? [] : waitMistakes(until)),
+    ...(typeof until !== 'string' || /^[\d.]+ ?(round|m?s)/.test(until) || Array.isArray(words.steps[name]) ? [] : [{ about: `${name}:`, message: `step “${name}” waits for “${until}”: it needs a sentence for before and one for after` }]),
+    ...(typeof until !== 'string' ? [] : waitMistakes(until)),
   ]);
+}
+
+/** Names in `show` and `terms` that refer to nothing. */
+function panelMistakes({ steps, show = [], words, casts = {}, bars = {}, plots = {}, terms = [] }) {
+  const names = Object.fromEntries(steps.map((step) => [step.name, step]));
+  const { labels = {} } = words;
+  const known = {
+    kind: VIEW_KINDS, since: names, until: names, step: names, source: { main: {}, ...casts },
+    title: labels, merge: labels, of: bars, plot: plots, term: glossary.terms,
+  };
+  const specs = [...show, ...steps.flatMap((step) => [step.show ?? [], step.during ?? []].flat())];
+  return [...specs, ...terms.map((term) => ({ term }))].flatMap(Object.entries)
+    .filter(([field, name]) => field in known && name && typeof name === 'string' && !(name in known[field]))
+    .map(([field, name]) => ({ about: `'${name}'`, message: `unknown ${field} “${name}”` }));
 }
 
 /** What the stage does not know. */
@@ -90,7 +106,7 @@ function wordMistakes(lesson, takes) {
   const { words } = lesson;
   const facts = { ...factsOf(lesson, takes), expected: '8 to 9 rounds' };
   const sentences = Object.values(words.steps).flat();
-  const texts = [...WORDS.map((name) => words[name]), words.result, words.so, words.axis, ...sentences, ...Object.values(words.options), ...(words.table ?? []).flat()];
+  const texts = [...WORDS.map((name) => words[name]), words.result, words.so, words.axis, words.takeaway, ...Object.values(words.labels ?? {}), ...sentences, ...Object.values(words.options), ...(words.table ?? []).flat()];
   const unknown = texts.flatMap((text) => [...(text ?? '').matchAll(/\{(\w+)\}/g)]).filter(([, name]) => !(name in facts));
   const early = Object.values(words.steps).filter(Array.isArray)
     .flatMap(([watch]) => [...watch.matchAll(/\{(\w+)\}/g)]).filter(([, name]) => name in lesson.facts(takes));
@@ -99,6 +115,7 @@ function wordMistakes(lesson, takes) {
     ...unknown.map(([brace, name]) => ({ about: brace, message: `there is no fact “${name}”` })),
     ...early.map(([brace]) => ({ about: brace, message: `“${brace}” is told before it has come` })),
     ...[...tooLong(sentences, LONGEST.sentence, facts), ...tooLong([words.question], LONGEST.question, facts), ...tooLong(Object.values(words.options), LONGEST.option, facts)],
+    ...(lesson.terms ? [...tooLong([words.why], LONGEST.why, facts), ...tooLong([words.takeaway], LONGEST.takeaway, facts)] : []),
     ...Object.keys(words.steps).filter((name) => !lesson.steps.some((step) => step.name === name))
       .map((name) => ({ about: `${name}:`, message: `no step is called “${name}”` })),
   ];

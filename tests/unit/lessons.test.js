@@ -5,8 +5,9 @@ import { after, test } from 'node:test';
 import { addressOf, placeIn } from '../../www/parts/lessons/address.js';
 import { COURSE, after as following } from '../../www/parts/lessons/course.js';
 import { guideHtml } from '../../www/parts/lessons/guide.js';
-import { heapsOf } from '../../www/parts/lessons/other-dice.js';
-import { roundByRound } from '../../www/parts/lessons/reading.js';
+import { binsOf } from '../../www/parts/lessons/figures/histogram.js';
+import { informedByRound } from '../../www/parts/lessons/reading.js';
+import { rehearse } from '../../www/parts/lessons/rehearse.js';
 import { bandOf } from '../../www/parts/lessons/theory.js';
 import { located, mistakesIn } from '../lessons/check.js';
 import { loadEngine } from '../lessons/engine.js';
@@ -74,6 +75,8 @@ test('a mistake in a lesson is named with its line', () => {
   assert.match(spoilt({ steps: [{ ...first, on: 'stage' }, ...rest] }), /lesson\.js:[1-9]\d+: step “talk” is on “stage”, which is no cast/);
   assert.match(spoilt({ steps: [{ ...first, view: { arrange: 'forest' } }, ...rest] }), /lesson\.js:[1-9]\d+: “forest” is no arrangement of the stage/);
   assert.match(spoilt({ casts: { other: { knobs: { fanuot: '2' } } } }), /lesson\.js:\d+: .*fanuot/);
+  assert.match(spoilt({ show: [{ kind: 'state', since: 'never' }] }), /lesson\.js:[1-9]\d+: unknown since “never”/);
+  assert.match(spoilt({ terms: ['hearsay'] }), /unknown term “hearsay”/);
   assert.match(spoilt({ picked: () => false }), /lesson\.js:\d+: this is not what the seed was chosen for/);
   assert.match(spoilt({ holds: () => false }), /lesson\.js:\d+: the claim is false for the shipped seed/);
   assert.match(spoilt({ words: { ...words, steps: {} } }), /lesson\.js:[1-9]\d*: step “talk” has no sentence/);
@@ -97,17 +100,38 @@ test('theory’s band holds a moment on the curve, or says nothing', () => {
   assert.equal(bandOf({ at: [], mean: [], low: [], high: [], sentence: 'no theory' }, 0.5, 100), null);
 });
 
-test('who has heard is counted round by round from the step’s beginning', () => {
-  const frame = { interval: 10, heard_round: Uint16Array.from([3, 4, 4, 6, 0]) };
-  assert.deepEqual(roundByRound({ from: 20, at: 50, frame }), [1, 3, 3, 4]);
+test('informed nodes are counted by round, starting when the update is written', () => {
+  const frame = { now: 90, interval: 10, heard_at: Float64Array.from([20, 30, 24, 50, NaN]) };
+  assert.deepEqual(informedByRound({ frame }), [1, 3, 3, 4]);
 });
 
-test('bars count every value, in at most sixteen heaps', () => {
+test('a histogram counts every value, in twelve bins', () => {
   const values = Array.from({ length: 500 }, (_, i) => (i * 37) % 101);
-  const heaps = heapsOf(values);
-  assert.ok(heaps.length <= 16);
-  assert.equal(heaps.reduce((sum, { times }) => sum + times, 0), values.length);
-  assert.deepEqual(heapsOf([2, 2, 4]), [{ label: '2', times: 2 }, { label: '3', times: 0 }, { label: '4', times: 1 }]);
+  const bins = binsOf(values);
+  assert.equal(bins.length, 12);
+  assert.equal(bins.reduce((sum, { times }) => sum + times, 0), values.length);
+  assert.deepEqual(binsOf([2, 2, 4]).slice(2, 5).map(({ from, times }) => [from, times]), [[2, 2], [3, 0], [4, 1]]);
+});
+
+test('a step ends exactly at the message, event or time that it waits for', () => {
+  const setup = glue.parse_scenario('gossip 4; protocol swim; nodes 5; seed 4; set latency 50ms');
+  const play = (...steps) => rehearse(glue, { setup, steps });
+  const [time, ping, ack, down, accused, never] = play(
+    { until: '1500 ms' },
+    { until: { message: 'ping', from: 1 } },
+    { until: { message: 'ack', to: 1 } },
+    { does: ['kill 3'], until: { event: 'down', node: 3 } },
+    { until: { event: 'accused', peer: 3 } },
+    { until: { event: 'down' } },
+  );
+  assert.equal(time.at, 1_500_000);
+  assert.equal(ack.at - ping.at, 50_000);
+  assert.equal(down.at, ack.at);
+  assert.equal(accused.frame.suspect[2], 1);
+  assert.equal(never.came, false);
+  const until = { message: 'ping', from: 1 };
+  assert.equal(play({ until: { ...until, count: 2 } })[0].at, play({ until }, { until })[1].at);
+  assert.throws(() => play({ until: { message: 'pong' } }), /no message “pong”.*ping/);
 });
 
 test('a lesson and a step come out of an address as they went in', () => {

@@ -1,4 +1,5 @@
 /** Alles, was die Seite sagt, auf Deutsch: für eine Klasse, in der Du-Form. Dieselben Namen wie in en.js. */
+import course from './de/course.js';
 import glossary from './de/glossary.js';
 import views from './de/views.js';
 import lessons from './de/lessons.js';
@@ -38,46 +39,10 @@ export default {
   news: ['Pizza', 'Sushi', 'Curry', 'Suppe', 'Döner', 'Salat'],
   values: { pizza: 'Pizza', sushi: 'Sushi', oak: 'Eichenweg', elm: 'Ulmenweg', lake: 'Seeweg' },
 
-  course: {
-    title: 'Lektionen',
-    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} von ${count(all)} geschafft`,
-    minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
-    finished: 'geschafft',
-    continue: (/** @type {string} */ name) => `Weiter: ${name}`,
-    begin: (/** @type {string} */ name) => `Los: ${name}`,
-    groups: { four: 'Vier Knoten', speed: 'Wie schnell es geht', use: 'Wozu es gut ist', wrong: 'Wenn es schiefgeht', systems: 'Echte Systeme' },
-    close: 'Schließen',
-    guide: 'Leitfaden zum Drucken',
-    forget: 'Von vorn anfangen',
-    unknown: (/** @type {string} */ id) => `Es gibt keine Lektion „${id}“. Alle, die es gibt, stehen oben unter „Lektionen“.`,
-  },
+  ...course,
 
   lesson: {
-    step: (/** @type {number} */ step, /** @type {number} */ steps) => `Schritt ${count(step)} von ${count(steps)}`,
-    preparing: 'Einen Moment …',
-    previous: 'Zurück',
-    next: 'Weiter',
-    nextLesson: 'Nächste Lektion',
-    allDone: 'Alle Lektionen',
-    write: 'Schreib den Knoten selbst',
-    leave: 'Verlassen',
-    playOn: 'Weiterspielen',
-    return: 'Zurück zur Lektion',
-    strayed: 'Jetzt bist du allein unterwegs. Die Lektion wartet.',
-    held: 'Wähl erst eine Antwort und leg dich fest.',
-    lock: 'Festlegen',
-    choose: 'Was meint ihr? Bild auf wählt eine Antwort, Bild ab geht weiter.',
-    guess: (/** @type {string} */ guess) => `Eure Antwort: ${guess}.`,
-    right: 'Genau das habt ihr gesagt.',
-    why: 'Warum?',
-    tryNext: (/** @type {string} */ next) => `Jetzt du: ${next}`,
-    otherDice: 'Dasselbe mit anderen Würfeln',
-    bars: (/** @type {string} */ axis, /** @type {number} */ mean, /** @type {number} */ least, /** @type {number} */ most) =>
-      `${axis}: im Schnitt ${decimal(mean, 1)}, von ${count(least)} bis ${count(most)}`,
-    runs: (/** @type {number} */ number) => plural(number, { one: 'in # Lauf', other: 'in # Läufen' }),
-    round: (/** @type {number} */ round) => `Runde ${count(round)}`,
-    dots: (/** @type {number} */ nodes) => `Jeder Punkt steht für ${count(nodes)} Knoten.`,
-    columns: (/** @type {readonly number[]} */ counts) => `Knoten, die es nach jeder Runde wissen: ${counts.map(count).join(', ')}`,
+    ...course.lesson,
     failure: {
       counts: 'zählt noch auf die Toten',
       wrong: 'gibt den auf, der nur pausiert',
@@ -91,26 +56,6 @@ export default {
       runs: (/** @type {number} */ runs, /** @type {number} */ others) =>
         `Jede Linie ist einer der ${count(others)} anderen Knoten. Die Zahlen sind Mediane aus ${count(runs)} Läufen; Nachrichten und Bytes sind die eines Knotens.`,
     },
-    between: (/** @type {number} */ from, /** @type {number} */ to) => (from === to ? `${decimal(to, 1, 0)} Runden` : `${decimal(from, 1, 0)} bis ${decimal(to, 1, 0)} Runden`),
-  },
-
-  speaker: {
-    title: 'Ansicht zum Vortragen',
-    blocked: 'Der Browser hat das zweite Fenster verhindert. Erlaube Pop-ups für diese Seite und versuch es noch einmal.',
-    now: 'An der Wand',
-    next: 'Als Nächstes',
-    notes: 'Notizen',
-    answer: 'Antwort',
-    end: 'Ende der Lektion',
-    noLesson: 'Öffne eine Lektion, dann stehen hier ihre Notizen.',
-  },
-
-  guide: {
-    title: 'Gossip Workshop: Leitfaden für den Unterricht',
-    intro: 'Jede Lektion fragt, lässt die Klasse raten, rechnet mit der echten Maschine und löst auf. Eine Lücke (…) ist eine Zahl, die die Seite aus dem Lauf liest.',
-    answer: 'Antwort.',
-    notes: 'Notizen.',
-    try: 'Zum Ausprobieren.',
   },
 
   top: {
@@ -782,18 +727,6 @@ export default {
     theory: { dashed: 'Gestrichelt, Theorie:', dotted: 'Gepunktet die wichtigsten Glieder der veröffentlichten Formel, ohne ihre Konstante; beim Weitersagen an k andere log(k+1) n + (ln n)/k.', elsewhere: 'Sonst keine Theorie:', none: 'Keine Theorie im Bild:' },
     band: (/** @type {number} */ runs) => `Jeder Punkt ist der Median von ${plural(runs, { one: '# Lauf', other: '# Läufen' })}, mit dem Band von neun in zehn.`,
     open: 'Im Labor öffnen',
-  },
-
-  epidemic: {
-    rules: { never: 'keiner hört auf (SI)', feedback: 'Münzwurf nach jedem vergeblichen Kontakt (SIR)', blind: 'Münzwurf nach jedem Kontakt (SIR)' },
-    know: 'wissen es, im Lauf',
-    spread: 'sagen es weiter, im Lauf',
-    theory: 'dasselbe nach den Gleichungen',
-    fanout: 'Kontakte pro Runde (Fanout)',
-    k: 'k der Regel zum Aufhören',
-    rule: 'Wann ein Knoten aufhört',
-    left: (/** @type {string} */ here, /** @type {string} */ theory) => `In diesem Lauf haben es ${here} nie gehört${theory ? `; die Gleichungen lassen ${theory} aus` : ''}.`,
-    diedOut: 'Es ist ausgestorben, bevor es richtig losging; davon wissen die Gleichungen nichts.',
   },
 
   matrix: {

@@ -2,6 +2,7 @@
  * Every sentence of the page, in English; a lesson's own stand in the lesson's file. American spelling, sentence case, no
  * exclamation marks. A translation is one file like this one, with the same names.
  */
+import course from './en/course.js';
 import glossary from './en/glossary.js';
 import views from './en/views.js';
 import { numbersIn } from './numbers.js';
@@ -46,47 +47,10 @@ export default {
   /** The lessons' words in other languages, by their ids; English ones stand in the lessons' own files. */
   lessons: /** @type {Record<string, import('../parts/lessons/types.js').Words>} */ ({}),
 
-  /** Around the lessons. */
-  course: {
-    title: 'Lessons',
-    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} of ${count(all)} done`,
-    minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
-    finished: 'done',
-    continue: (/** @type {string} */ name) => `Continue: ${name}`,
-    begin: (/** @type {string} */ name) => `Start: ${name}`,
-    groups: { four: 'Four nodes', speed: 'How fast it spreads', use: 'What it is good for', wrong: 'When it goes wrong', systems: 'Real systems' },
-    close: 'Close',
-    guide: 'Teacher’s guide to print',
-    forget: 'Start over',
-    unknown: (/** @type {string} */ id) => `There is no lesson “${id}”. All that there are stand under Lessons, above.`,
-  },
+  ...course,
 
   lesson: {
-    step: (/** @type {number} */ step, /** @type {number} */ steps) => `Step ${count(step)} of ${count(steps)}`,
-    preparing: 'One moment …',
-    previous: 'Previous',
-    next: 'Next',
-    nextLesson: 'Next lesson',
-    allDone: 'All lessons',
-    write: 'Write the node yourself',
-    leave: 'Leave',
-    playOn: 'Play on',
-    return: 'Return to the lesson',
-    strayed: 'You’re on your own now. The lesson waits.',
-    held: 'First choose an answer, and lock it in.',
-    lock: 'Lock it in',
-    choose: 'What do you think? Page Up picks an answer, Page Down goes on.',
-    guess: (/** @type {string} */ guess) => `You said: ${guess}.`,
-    right: 'That’s what you said.',
-    why: 'Why?',
-    tryNext: (/** @type {string} */ next) => `Now you: ${next}`,
-    otherDice: 'The same with other dice',
-    bars: (/** @type {string} */ axis, /** @type {number} */ mean, /** @type {number} */ least, /** @type {number} */ most) =>
-      `${axis}: ${decimal(mean, 1)} on average, from ${count(least)} to ${count(most)}`,
-    runs: (/** @type {number} */ number) => plural(number, { one: 'in # run', other: 'in # runs' }),
-    round: (/** @type {number} */ round) => `round ${count(round)}`,
-    dots: (/** @type {number} */ nodes) => `Each dot is ${count(nodes)} nodes.`,
-    columns: (/** @type {readonly number[]} */ counts) => `Nodes that know after each round: ${counts.map(count).join(', ')}`,
+    ...course.lesson,
     /** How several systems took the same failure. */
     failure: {
       counts: 'still counts on the dead',
@@ -101,28 +65,6 @@ export default {
       runs: (/** @type {number} */ runs, /** @type {number} */ others) =>
         `Each line is one of the ${count(others)} other nodes. Numbers are medians of ${count(runs)} runs; messages and bytes are what one node sends.`,
     },
-    between: (/** @type {number} */ from, /** @type {number} */ to) => (from === to ? `${decimal(to, 1, 0)} rounds` : `${decimal(from, 1, 0)} to ${decimal(to, 1, 0)} rounds`),
-  },
-
-  /** The second window, for whoever speaks. */
-  speaker: {
-    title: 'Speaker’s view',
-    blocked: 'The browser did not let a second window open. Allow pop-ups for this page, then try again.',
-    now: 'On the screen',
-    next: 'Next',
-    notes: 'Notes',
-    answer: 'Answer',
-    end: 'End of the lesson',
-    noLesson: 'Open a lesson to see its notes here.',
-  },
-
-  /** The teacher’s guide on paper. */
-  guide: {
-    title: 'Gossip Workshop: teacher’s guide',
-    intro: 'Each lesson asks, lets the class guess, runs the real engine, and answers. A gap (…) is a number that the page reads from the run.',
-    answer: 'Answer.',
-    notes: 'Notes.',
-    try: 'Try next.',
   },
 
   /** The top line. */
@@ -833,19 +775,6 @@ export default {
     theory: { dashed: 'Dashed, theory:', dotted: 'Dotted, the leading terms of the published formula, without its constant; for push at fanout k, log(k+1) n + (ln n)/k.', elsewhere: 'Elsewhere no theory:', none: 'No theory is drawn:' },
     band: (/** @type {number} */ runs) => `Each point is the median of ${plural(runs, { one: '# run', other: '# runs' })}, with the band of nine in ten.`,
     open: 'Open in the lab',
-  },
-
-  /** Gossip over the equations of a disease. */
-  epidemic: {
-    rules: { never: 'nobody stops (SI)', feedback: 'a coin after each useless contact (SIR)', blind: 'a coin after each contact (SIR)' },
-    know: 'know, in the engine',
-    spread: 'tell, in the engine',
-    theory: 'the same by the equations',
-    fanout: 'Contacts a turn (fanout)',
-    k: 'k of the stop rule',
-    rule: 'When a node stops telling',
-    left: (/** @type {string} */ here, /** @type {string} */ theory) => `In this run ${here} never heard${theory ? `; the equations leave out ${theory}` : ''}.`,
-    diedOut: 'It died out before it took off, which the equations know nothing of.',
   },
 
   /** Who believes what of whom, as a square. */

@@ -1,4 +1,5 @@
 /** Todo lo que dice la página, en español y de tú, como en clase. Los mismos nombres que en en.js. */
+import course from './es/course.js';
 import glossary from './es/glossary.js';
 import views from './es/views.js';
 import lessons from './es/lessons.js';
@@ -40,46 +41,10 @@ export default {
   news: ['pizza', 'sushi', 'curry', 'sopa', 'tacos', 'ensalada'],
   values: { pizza: 'pizza', sushi: 'sushi', oak: 'Calle Roble', elm: 'Calle Olmo', lake: 'Calle Lago' },
 
-  course: {
-    title: 'Lecciones',
-    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} de ${count(all)} hechas`,
-    minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
-    finished: 'hecha',
-    continue: (/** @type {string} */ name) => `Seguir: ${name}`,
-    begin: (/** @type {string} */ name) => `Empezar: ${name}`,
-    groups: { four: 'Cuatro nodos', speed: 'A qué velocidad corre', use: 'Para qué sirve', wrong: 'Cuando algo falla', systems: 'Sistemas reales' },
-    close: 'Cerrar',
-    guide: 'Guía para imprimir',
-    forget: 'Empezar de cero',
-    unknown: (/** @type {string} */ id) => `No hay ninguna lección «${id}». Todas las que hay están arriba, en «Lecciones».`,
-  },
+  ...course,
 
   lesson: {
-    step: (/** @type {number} */ step, /** @type {number} */ steps) => `Paso ${count(step)} de ${count(steps)}`,
-    preparing: 'Un momento …',
-    previous: 'Anterior',
-    next: 'Siguiente',
-    nextLesson: 'Otra lección',
-    allDone: 'Todas las lecciones',
-    write: 'Escribe tú el nodo',
-    leave: 'Salir',
-    playOn: 'Seguir jugando',
-    return: 'Volver a la lección',
-    strayed: 'Ahora vas por tu cuenta. La lección espera.',
-    held: 'Primero elige una respuesta y confírmala.',
-    lock: 'Confirmar',
-    choose: '¿Qué pensáis? Re Pág elige una respuesta, Av Pág sigue.',
-    guess: (/** @type {string} */ guess) => `Habéis dicho: ${guess}.`,
-    right: 'Justo lo que habéis dicho.',
-    why: '¿Por qué?',
-    tryNext: (/** @type {string} */ next) => `Ahora tú: ${next}`,
-    otherDice: 'Lo mismo con otros dados',
-    bars: (/** @type {string} */ axis, /** @type {number} */ mean, /** @type {number} */ least, /** @type {number} */ most) =>
-      `${axis}: ${decimal(mean, 1)} de media, de ${count(least)} a ${count(most)}`,
-    runs: (/** @type {number} */ number) => plural(number, { one: 'en # prueba', other: 'en # pruebas' }),
-    round: (/** @type {number} */ round) => `ronda ${count(round)}`,
-    dots: (/** @type {number} */ nodes) => `Cada punto son ${count(nodes)} nodos.`,
-    columns: (/** @type {readonly number[]} */ counts) => `Nodos que lo saben tras cada ronda: ${counts.map(count).join(', ')}`,
+    ...course.lesson,
     failure: {
       counts: 'aún cuenta con los muertos',
       wrong: 'da por perdido al que solo hace una pausa',
@@ -93,26 +58,6 @@ export default {
       runs: (/** @type {number} */ runs, /** @type {number} */ others) =>
         `Cada línea es uno de los otros ${count(others)} nodos. Las cifras son medianas de ${count(runs)} ejecuciones; los mensajes y los bytes son los que envía un nodo.`,
     },
-    between: (/** @type {number} */ from, /** @type {number} */ to) => (from === to ? `${decimal(to, 1, 0)} rondas` : `de ${decimal(from, 1, 0)} a ${decimal(to, 1, 0)} rondas`),
-  },
-
-  speaker: {
-    title: 'Vista del presentador',
-    blocked: 'El navegador no ha dejado abrir otra ventana. Permite las ventanas emergentes para esta página e inténtalo otra vez.',
-    now: 'En la pantalla',
-    next: 'A continuación',
-    notes: 'Notas',
-    answer: 'Respuesta',
-    end: 'Fin de la lección',
-    noLesson: 'Abre una lección para ver aquí sus notas.',
-  },
-
-  guide: {
-    title: 'Gossip Workshop: guía para el profesorado',
-    intro: 'Cada lección pregunta, deja que la clase adivine, usa el motor real y responde. Un hueco (…) es un número que la página lee de la prueba.',
-    answer: 'Respuesta.',
-    notes: 'Notas.',
-    try: 'Para probar.',
   },
 
   top: {
@@ -784,18 +729,6 @@ export default {
     theory: { dashed: 'A rayas, la teoría:', dotted: 'A puntos, los términos principales de la fórmula publicada, sin su constante; al contárselo a k, log(k+1) n + (ln n)/k.', elsewhere: 'En lo demás no hay teoría:', none: 'No se dibuja la teoría:' },
     band: (/** @type {number} */ runs) => `Cada punto es la mediana de ${plural(runs, { one: '# prueba', other: '# pruebas' })}, con la banda de nueve de cada diez.`,
     open: 'Abrir en el laboratorio',
-  },
-
-  epidemic: {
-    rules: { never: 'nadie para (SI)', feedback: 'una moneda tras cada contacto inútil (SIR)', blind: 'una moneda tras cada contacto (SIR)' },
-    know: 'lo saben, en el motor',
-    spread: 'lo cuentan, en el motor',
-    theory: 'lo mismo según las ecuaciones',
-    fanout: 'Contactos por turno (fanout)',
-    k: 'k de la regla para parar',
-    rule: 'Cuándo deja de contarlo un nodo',
-    left: (/** @type {string} */ here, /** @type {string} */ theory) => `En esta prueba, el ${here} no lo oyó nunca${theory ? `; las ecuaciones dejan fuera al ${theory}` : ''}.`,
-    diedOut: 'Se apagó antes de despegar, y de eso las ecuaciones no saben nada.',
   },
 
   matrix: {

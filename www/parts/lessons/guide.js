@@ -29,8 +29,9 @@ ${course.map(lessonHtml).join('\n')}
 /** @param {Lesson} lesson */
 function lessonHtml(lesson) {
   const { id, minutes, steps, scenario } = lesson;
-  const { name, steps: sentences, question, options, why, table = [], teacher, next } = wordsOf(lesson);
+  const { name, steps: sentences, question, options, why, takeaway = '', table = [], teacher, next } = wordsOf(lesson);
   const said = (/** @type {string} */ text) => escaped(filled(text, shares(lesson)).replace(/\{\w+\}/g, '…'));
+  const terms = (lesson.terms ?? []).map((term) => words.glossary.terms[term]);
   const told = steps.map((step) => {
     const deeds = step.does ? ` <code>${said(step.does.join('; '))}</code>` : '';
     const asked = step.asks ? `<p class="ask"><b>${said(question)}</b><br>${step.asks.map((option) => `☐ ${said(options[option])}`).join('<br>')}</p>` : '';
@@ -39,6 +40,8 @@ function lessonHtml(lesson) {
   return `<article><h2>${escaped(name)} <small>${words.course.minutes(minutes)}</small></h2>
 <ol>${told.join('\n')}</ol>
 <p><b>${words.guide.answer}</b> ${said(why)}</p>
+<p><b>${words.lesson.takeaway}.</b> ${said(takeaway)}</p>
+${terms.map(({ term, definition }) => `<p><b>${escaped(term)}:</b> ${escaped(definition)}</p>`).join('')}
 <table>${table.map((row) => `<tr>${row.map((cell) => `<td>${said(cell)}</td>`).join('')}</tr>`).join('')}</table>
 <p><b>${words.guide.notes}</b> ${said(teacher)}</p>
 <p><b>${words.guide.try}</b> ${said(next)}</p>

@@ -1,14 +1,12 @@
 /** The lessons: a strip at the stage's foot, the answer as a picture, the list of all lessons, and a second window for whoever speaks. */
 import { el } from '../../dom.js';
 import { keepFocus } from '../../ui.js';
-import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { html, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words.js';
 import { darkens, wakes } from './blank.js';
-import { Figure } from './figure.js';
+import { Board } from './board.js';
 import { Lessons } from './lessons.js';
 import { Menu } from './menu.js';
-import { OtherDice } from './other-dice.js';
-import { reasons } from './reasons.js';
 import { Speaker } from './speaker.js';
 import { coming, strip } from './strip.js';
 import { wordsOf } from './takes.js';
@@ -17,28 +15,24 @@ import { wordsOf } from './takes.js';
 export default (app) => {
   const { forward, backward } = app.gate.actions;
   const host = el('section', { className: 'lesson', hidden: true });
-  const card = el('section', { className: 'reasons', hidden: true });
   app.region('foot').append(host);
-  app.region('over').append(card);
   host.addEventListener('mousedown', keepFocus);
   const menu = new Menu((id) => lessons.open(id), app);
   const lessons = new Lessons(app, () => menu.open());
   const speaker = new Speaker(app, lessons);
-  const figure = new Figure(app, lessons);
-  const dice = new OtherDice((script) => lessons.rehearse(script));
+  const board = new Board(app, lessons);
 
   function paint() {
     const { track } = lessons;
     lessons.update();
     document.documentElement.toggleAttribute('data-lesson', track ? !track.strayed : lessons.coming !== '');
     host.hidden = !track && !lessons.coming;
+    host.setAttribute('aria-busy', String(track?.runs ?? true));
+    host.dataset.step = track && !track.moving ? `${track.lesson.id}/${track.place + 1}` : '';
     host.classList.toggle('asks', lessons.asks);
     host.setAttribute('aria-label', track ? wordsOf(track.lesson).name : lessons.coming);
     render(html`<div class="strip">${track ? strip(lessons, track) : coming(lessons.coming)}</div>`, host);
-    figure.update();
-    card.hidden = !lessons.explains;
-    card.setAttribute('aria-label', words.lesson.why);
-    render(track && lessons.explains ? reasons(track, dice.of(track)) : nothing, card);
+    board.update();
     speaker.update();
   }
 
@@ -63,7 +57,7 @@ export default (app) => {
     holds: () => (lessons.asks ? words.lesson.held : ''),
     key: (event) => wakes() || lessons.key(event) || darkens(event),
     paint,
-    restyle: () => figure.restyle(),
+    frame: () => lessons.keepPace(),
     address: () => lessons.openAddress(),
   };
 };

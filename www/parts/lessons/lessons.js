@@ -2,7 +2,7 @@
 import { View } from '../../view.js';
 import { words } from '../../words.js';
 import { addressOf, placeIn } from './address.js';
-import { COURSE, after } from './course.js';
+import { COURSE, after, before } from './course.js';
 import { bandOf } from './theory.js';
 import { finish, finished } from './progress.js';
 import { scriptsOf, takesLong, takesOf, wordsOf } from './takes.js';
@@ -13,7 +13,7 @@ import { Track } from './track.js';
 
 /** Whoever presses at the very instant at which an answer appears did not mean to skip it. */
 const READ_MS = 600;
-const LETTERS = 'abcd';
+const LETTERS = 'abcde';
 
 export class Lessons {
   /** @type {Track | null} */
@@ -22,8 +22,8 @@ export class Lessons {
   coming = '';
   /** How many lessons were finished, with the one that just was. */
   done = 0;
-  /** Whether the reasons are unfolded. */
-  explains = false;
+  /** Whether the remote has moved past the last answer, onto “Previous”. */
+  offersBack = false;
   /** Whether somebody wanted to go on from a question without an answer. */
   urged = false;
   #app;
@@ -36,6 +36,8 @@ export class Lessons {
   #openings = 0;
   /** When the answer came into sight. */
   #answered = 0;
+  /** The visitor's speed while a step sets its own; otherwise 0. */
+  #ownSpeed = 0;
   /** The move that is under way; whoever presses again meanwhile is heeded after it. */
   #moves = Promise.resolve();
 
@@ -58,6 +60,7 @@ export class Lessons {
 
   /** What stands over the stage. */
   get sentence() {
+    if (this.offersBack) return words.lesson.goBack;
     return this.track?.strayed === false ? this.track.sentence : this.coming;
   }
 
@@ -66,7 +69,9 @@ export class Lessons {
     const wanted = placeIn(location.hash);
     if (wanted === null) return false;
     const known = COURSE.some(({ id }) => id === wanted.id);
-    if (known) await this.open(wanted.id, wanted.place);
+    const { track } = this;
+    if (track?.lesson.id === wanted.id) await this.#go(() => track.go(wanted.place));
+    else if (known) await this.open(wanted.id, wanted.place);
     else this.#app.refuse(words.course.unknown(wanted.id));
     return known;
   }
@@ -75,8 +80,7 @@ export class Lessons {
   async open(id, place = 0) {
     const app = this.#app;
     const lesson = /** @type {Lesson} */ (COURSE.find((one) => one.id === id));
-    this.#view({});
-    this.track = null;
+    this.#leave();
     this.coming = wordsOf(lesson).name;
     const opening = ++this.#openings;
     const setup = await app.client.ask('parse', lesson.scenario);
@@ -115,13 +119,12 @@ export class Lessons {
   /** The run stays as it is, and the visitor plays on. */
   close() {
     if (!this.track) return;
-    this.#view({});
-    this.track = null;
+    this.#leave();
     history.replaceState(null, '', location.pathname + location.search);
     this.#app.refresh();
   }
 
-  /** On: over the answer and its reasons to the next step, and at the end to the next lesson. */
+  /** On: to the next step, and at the end to the next lesson. */
   next() {
     const { track } = this;
     if (!track) return;
@@ -136,36 +139,53 @@ export class Lessons {
     else this.#menu();
   }
 
-  /** What a presenter's remote sends; it also unfolds the reasons for an answer. */
+  /** The remote's forward key confirms whatever its back key has selected. */
   forward() {
-    if (this.track?.answers && !this.explains) return this.explain();
-    return this.next();
+    return this.offersBack ? this.back() : this.next();
   }
 
-  /** A remote has two keys: while a question is open, this one goes through the answers before it leads back. */
+  /** At an open question, the remote's back key cycles through the answers and “Previous”. */
   backward() {
     const { track } = this;
-    if (!track) return;
+    if (!track?.asks || track.strayed) return this.back();
     const { asks = [] } = track.step;
-    const following = track.asks ? asks[track.guess === null ? 0 : asks.indexOf(track.guess) + 1] : undefined;
-    return following ? this.choose(following) : this.back();
+    return this.choose(asks[asks.indexOf(track.guess ?? '') + 1] ?? null);
   }
 
+  /** Goes to the previous step or, from the first, to the end of the previous lesson. */
   back() {
     const { track } = this;
-    return track && this.#go(() => track.back());
+    if (!track) return;
+    const previous = track.isFirst && before(track.lesson.id);
+    return previous ? this.open(previous.id, previous.steps.length - 1) : this.#go(() => track.back());
   }
 
-  /** @param {string} option */
+  /** @param {string | null} option  Null selects “Previous”. */
   choose(option) {
     this.track?.choose(option);
-    this.#app.refresh();
+    this.offersBack = option === null;
+    this.#app.say('');
   }
 
-  explain() {
-    if (performance.now() - this.#answered < READ_MS) return;
-    this.explains = !this.explains;
-    this.#app.refresh();
+  /** Plays a step that has a `duration` in that time, however much simulated time it covers. */
+  keepPace() {
+    const { track } = this;
+    if (!track?.step.duration || track.moving || !track.runs) return this.#restoreSpeed();
+    const { run } = this.#app;
+    this.#ownSpeed ||= run.speed;
+    run.speed = (track.moment.at - track.moment.from) / (track.step.duration * 1_000_000) / run.tempo;
+  }
+
+  #restoreSpeed() {
+    if (this.#ownSpeed) this.#app.run.speed = this.#ownSpeed;
+    this.#ownSpeed = 0;
+  }
+
+  #leave() {
+    this.#view({});
+    this.#restoreSpeed();
+    this.offersBack = false;
+    this.track = null;
   }
 
   /** A question takes digits, letters and Enter; on the way, arrows and space lead through the lesson. @param {KeyboardEvent} event @returns {boolean} whether the key was meant for the lesson */
@@ -183,7 +203,7 @@ export class Lessons {
     }
     if (/^[1-9]$/.test(key)) return true; // a late answer must not lead away
     if (wanted.closest('[type=radio]')) return false;
-    if (key === 'ArrowRight' || (key === ' ' && !track.runs)) this.next();
+    if (key === 'ArrowRight' || (key === ' ' && !track.runs)) this.forward();
     else if (key === 'ArrowLeft') this.back();
     else return false;
     return true;
@@ -192,7 +212,8 @@ export class Lessons {
   /** Follows the run, which may have come to the end of a step. */
   update() {
     const { track } = this;
-    if (!track?.answers) [this.#answered, this.explains] = [0, false];
+    if (track?.strayed) Object.assign(this.#app.view, { focus: [], traffic: null });
+    if (!track?.answers) this.#answered = 0;
     else if (this.#answered === 0) this.#answered = performance.now();
     if (!track?.over || this.#finished === track) return;
     this.#finished = track;
@@ -219,14 +240,15 @@ export class Lessons {
     const { track } = this;
     const moved = this.#moves.then(async () => {
       if (!track || this.track !== track) return;
-      this.urged = false;
+      this.urged = this.offersBack = false;
+      this.#restoreSpeed();
       const done = move();
       this.#app.say('');
-      this.#view(track.step.view ?? {});
+      this.#view(track.view);
       await done; // which may have opened another run, seen through nobody's eyes
       if (this.track !== track) return;
       history.replaceState(null, '', addressOf(track.lesson.id, track.place));
-      this.#view(track.step.view ?? {});
+      this.#view(track.view);
       this.#app.refresh();
     });
     this.#moves = moved.catch(() => {}); // whoever asked for it hears of it
@@ -234,9 +256,11 @@ export class Lessons {
   }
 
   /** Most lessons leave the view to the teacher. @param {NonNullable<import('./types.js').Step['view']>} view */
-  #view(view) {
-    const { arrange, color, eyes, counts } = new View();
-    if (this.track?.lesson.steps.some((step) => step.view)) Object.assign(this.#app.view, { arrange, color, eyes, counts }, view);
+  #view({ rounds, ...view }) {
+    const { arrange, color, eyes, counts, focus, traffic, events } = new View();
+    const lesson = this.track?.lesson;
+    if (!lesson?.view && !lesson?.steps.some((step) => step.view)) return;
+    Object.assign(this.#app.view, { arrange, color, eyes, counts, focus, traffic, events }, view);
   }
 }
 

@@ -24,13 +24,22 @@ export const lasted = ({ from, at }) => at - from;
 /** How long a step took, in rounds. @param {Moment} moment */
 export const roundsOf = ({ from, at, frame }) => (at - from) / frame.interval;
 
-/** How many had heard the watched update at the end of each round of a step, the moment before it first. @param {Moment} moment @returns {number[]} */
-export function roundByRound({ from, at, frame }) {
-  const before = Math.round(from / frame.interval);
-  const counts = Array.from({ length: Math.round(at / frame.interval) - before + 1 }, () => 0);
-  for (const heard of frame.heard_round) if (heard > 0) counts[Math.max(0, heard - 1 - before)] += 1;
-  counts.forEach((_, round) => (counts[round] += counts[round - 1] ?? 0));
-  return counts;
+/**
+ * Returns when the watched update was written, or the present time if no node has it.
+ * @param {Moment['frame']} frame
+ */
+export const writtenAt = ({ heard_at: heard, now }) => heard.reduce((first, at) => (at < first ? at : first), now);
+
+/**
+ * Counts the nodes that have the watched update after each round, from its writing until the last one gets it.
+ * @param {Moment} moment
+ * @returns {number[]}
+ */
+export function informedByRound({ frame }) {
+  const start = writtenAt(frame);
+  const rounds = frame.heard_at.filter((at) => at >= start).map((at) => Math.ceil((at - start) / frame.interval));
+  const last = rounds.reduce((max, round) => Math.max(max, round), 0);
+  return Array.from({ length: last + 1 }, (_, round) => rounds.filter((heard) => heard <= round).length);
 }
 
 /** Who answers for a place of the ring, by their own word. @param {Moment} moment @param {number} place @returns {number[]} */

@@ -4,6 +4,7 @@
  */
 import { survey } from '../lab/survey.js';
 import { noticing } from './noticing.js';
+import { watch } from './occurrences.js';
 import { waitFor } from './waits.js';
 
 /** @import { Moment, Script } from './types.js' */
@@ -40,11 +41,36 @@ export function rehearse(glue, { setup, steps }) {
 /** @param {Workshop} engine @param {Script['steps'][number]} step @returns {Moment} */
 function perform(engine, { name, does = [], until }) {
   const from = engine.now();
+  const wait = prepare(engine, until);
   for (const command of does) engine.command(command);
-  const came = until === undefined || reach(engine, waitFor(until));
+  const came = wait();
   engine.advance(engine.now(), Infinity); // to the end of the instant, where the page will stand
   const frame = engine.frame(engine.now());
   return { name, from, at: engine.now(), came, frame, tables: frame.nodes <= TABLED ? engine.tables() : [], series: engine.series(), beliefs: beliefsOf(engine, frame), commands: engine.setup().commands };
+}
+
+/**
+ * Returns a function that advances to the end of a step and reports whether what it waits for happened.
+ * Call this before the step's commands, whose effects count as part of the step.
+ * @param {Workshop} engine
+ * @param {import('./types.js').Step['until']} until
+ * @returns {() => boolean}
+ */
+function prepare(engine, until) {
+  if (until === undefined) return () => true;
+  if (typeof until === 'string') return () => reach(engine, waitFor(until));
+  const poll = watch(engine, until);
+  const { count = 1 } = until;
+  return () => {
+    const { interval } = engine.frame(engine.now());
+    const times = poll();
+    for (let look = 0; look < PATIENCE_ROUNDS * LOOKS && times.length < count; look += 1) {
+      engine.advance(engine.now() + interval / LOOKS, Infinity);
+      times.push(...poll());
+    }
+    if (times.length >= count) engine.seek(times[count - 1]);
+    return times.length >= count;
+  };
 }
 
 /** @param {Workshop} engine @param {import('../../engine/types.js').Frame} frame */
@@ -56,8 +82,8 @@ function beliefsOf(engine, { believes, nodes }) {
 /** @param {Workshop} engine @param {ReturnType<typeof waitFor>} wait @returns {boolean} whether it came */
 function reach(engine, wait) {
   const { now: start, interval, nodes } = engine.frame(engine.now());
-  if (typeof wait === 'number') {
-    engine.advance(start + wait * interval, Infinity);
+  if (typeof wait === 'object') {
+    engine.advance(start + wait.rounds * interval + wait.us, Infinity);
     return true;
   }
   const came = () => wait(engine.frame(engine.now()));

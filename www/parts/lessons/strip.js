@@ -1,7 +1,7 @@
 /** The lesson at the stage's foot: where the class stands, the question with its answers, what came, and the way on. */
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words.js';
-import { COURSE, after } from './course.js';
+import { COURSE, after, before } from './course.js';
 import { wordsOf } from './takes.js';
 
 /** @import { Lessons } from './lessons.js' */
@@ -35,7 +35,7 @@ function question(lessons, track) {
         <span><kbd aria-hidden="true">${'ABCDE'[place]}</kbd> ${counts ? largeNumber(track.option(name)) : track.option(name)}</span></label>
       ${track.guess === name ? way(words.lesson.lock, () => lessons.next(), 'lock') : nothing}
     </div>`)}
-  </fieldset>`;
+  </fieldset>${lessons.offersBack ? way(words.lesson.previous, () => lessons.back(), 'primary') : nothing}`;
 }
 
 /** @param {Lessons} lessons @param {Track} track */
@@ -45,9 +45,8 @@ function tale(lessons, track) {
       ${track.over ? words.course.done(lessons.done, COURSE.length) : words.lesson.step(place + 1, lesson.steps.length)}</p>
     ${track.over ? html`<p class="try">${words.lesson.tryNext(track.words(wordsOf(lesson).next))}</p>` : nothing}`;
   return html`${shown}<div class="ways">
-    ${way(words.lesson.previous, () => lessons.back(), 'aside', track.isFirst)}
+    ${way(words.lesson.previous, () => lessons.back(), 'aside', track.isFirst && !before(lesson.id))}
     ${track.over ? way(words.lesson.playOn, () => lessons.close(), 'aside') : nothing}
-    ${track.answers ? html`<button type="button" class="button" aria-expanded=${String(lessons.explains)} @click=${() => lessons.explain()}>${words.lesson.why}</button>` : nothing}
     ${way(track.over ? lastWay(lessons, lesson.id) : words.lesson.next, () => lessons.next(), track.runs ? '' : 'primary')}</div>`;
 }
 
@@ -57,13 +56,12 @@ const lastWay = (lessons, id) => (after(id) ? words.lesson.nextLesson : lessons.
 /** What was asked, what came, and what was said. @param {Track} track */
 function answer(track) {
   const { question, result, so = '' } = wordsOf(track.lesson);
-  return html`<p class="answer"><i>${track.words(question)}</i> <b>${result ? track.words(result) : track.option(track.answer)}</b> <span>${verdict(track)} ${track.words(so)}</span></p>`;
-}
-
-/** @param {Track} track */
-function verdict(track) {
-  if (track.guess === null) return '';
-  return track.guess === track.answer ? words.lesson.right : words.lesson.guess(track.option(track.guess));
+  const guessed = track.guess !== null;
+  const correct = guessed && track.guess === track.answer;
+  return html`<p class="answer"><i>${track.words(question)}</i>
+    ${correct ? html`<strong class="correct">${words.lesson.correct}</strong>` : nothing}
+    <b>${result ? track.words(result) : track.option(track.answer)}</b>
+    <span>${guessed && !correct ? words.lesson.guess(track.option(track.guess)) : ''} ${track.words(so)}</span></p>`;
 }
 
 /** “about 8”: where all answers are like that, the number is what the back row must read. */

@@ -38,6 +38,32 @@ export class Track {
     return this.lesson.steps[this.place];
   }
 
+  /** The name of the run on screen. */
+  get cast() {
+    return shownOn(this.step);
+  }
+
+  /** The stage's settings: the lesson's, overridden by the step's. */
+  get view() {
+    return { ...this.lesson.view, ...this.step.view };
+  }
+
+  /**
+   * What is on screen now, from left to right.
+   * @returns {import('./types.js').Shown[]}
+   */
+  get shows() {
+    const { step, lesson } = this;
+    if (lesson.figure && this.answers) return [{ figure: lesson.figure }];
+    if (!lesson.terms && lesson.words.table && this.over) return [{ figure: 'table' }];
+    return (this.runs ? step.during : undefined) ?? step.show ?? lesson.show ?? ['stage'];
+  }
+
+  /** Whether the run is being brought to a step. */
+  get moving() {
+    return this.#moving;
+  }
+
   get isFirst() {
     return this.place === 0;
   }
@@ -89,6 +115,14 @@ export class Track {
     return filled(text, { ...facts, expected: this.expected });
   }
 
+  /**
+   * Returns one of the lesson's `labels`, with its facts filled in.
+   * @param {string} name
+   */
+  label(name) {
+    return this.words(wordsOf(this.lesson).labels?.[name] ?? name);
+  }
+
   /** The option that comes true, once that is known. */
   get answer() {
     return this.#pending ? null : this.lesson.answer(this.takes);
@@ -117,7 +151,7 @@ export class Track {
     return this.#scripts[cast].setup;
   }
 
-  /** @param {string} guess */
+  /** @param {string | null} guess */
   choose(guess) {
     if (this.asks) this.guess = guess;
   }

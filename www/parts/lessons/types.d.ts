@@ -1,7 +1,8 @@
 /**
  * What a lesson is. CONTRIBUTING.md says how to write one; tests/unit/lessons.test.js holds each against the engine.
  */
-import type { Frame, NodeView, Series, Setup } from '../../engine/types.js';
+import type { Frame, LogLine, NodeView, Series, Setup } from '../../engine/types.js';
+import type { View } from '../../view.js';
 import type { Plan, Survey } from '../lab/types.js';
 
 /** One step on the track: what is done, then what is waited for. */
@@ -13,7 +14,13 @@ export interface Step {
   /** Commands, in the scenario grammar without a time. `{pizza}` stands for that word in the visitor's language. */
   does?: string[];
   /** See waits.js. Without it the step stands where it began. */
-  until?: string;
+  until?: string | MessageWait | EventWait;
+  /** Real seconds that the step takes to play. Default: the page's speed. */
+  duration?: number;
+  /** What is on screen, from left to right; the stage always comes first. Default: the lesson's `show`. */
+  show?: Shown[];
+  /** Replaces `show` until the step has finished playing. */
+  during?: Shown[];
   /** Here the class predicts: by one of the options, named as in `words.options`. */
   asks?: string[];
   /** A sweep, made beside the run when the step is over; drawn with the answer. See www/parts/lab/types.d.ts. */
@@ -22,8 +29,103 @@ export interface Step {
   watches?: Watch;
   /** When this step is over, the answer is shown. */
   reveals?: boolean;
-  /** How the stage stands and what its colors tell, by the names of its arrangements and colorings, and through whose eyes it is seen. */
-  view?: { arrange?: string; color?: string; eyes?: number; counts?: boolean };
+  view?: StageView;
+}
+
+/** Ends when a message arrives, or would have if it is lost. `message` is the name of its kind, or `any`. */
+export interface MessageWait {
+  message: string;
+  from?: number;
+  to?: number;
+  /** Waits for this many. Default: 1. */
+  count?: number;
+}
+
+/** Ends at a line of the engine's log. */
+export interface EventWait {
+  event: LogLine['kind'];
+  node?: number;
+  peer?: number;
+  /** A part of the line's English text. */
+  text?: string;
+  count?: number;
+}
+
+/** Settings of the stage; see www/view.js. */
+export interface StageView
+  extends Partial<Pick<View, 'arrange' | 'color' | 'eyes' | 'counts' | 'focus' | 'traffic' | 'events'>> {
+  /** Shows the number of rounds since the latest update was written. */
+  rounds?: boolean;
+}
+
+export type Shown = 'stage' | PanelSpec;
+
+/** `weight` is a panel's width relative to the others. Default: 1. */
+export type PanelSpec = (ViewSpec | FigureSpec) & { weight?: number };
+
+/** A spec of www/views/types.d.ts. The fields listed here take names; all others are passed on unchanged. */
+export interface ViewSpec {
+  kind: string;
+  /** The start of the named step, or microseconds. */
+  since?: string | number;
+  /** The end of the named step, or microseconds. */
+  until?: string | number;
+  /** Keys of `words.labels`. */
+  title?: string;
+  merge?: string;
+  /** A cast other than the one on screen; at most one per step. */
+  source?: string;
+  /** A key of `Lesson.plots`. */
+  plot?: string;
+  [field: string]: unknown;
+}
+
+/** The options of each figure in figures/. */
+export interface FigureSpecs {
+  /** `of` is a key of both `Lesson.bars` and `words.labels`. */
+  bars: { of: string };
+  /** The spread that ends with `step`. Several casts are named by `words.labels`. */
+  columns: { step: string; casts?: string[] };
+  epidemic: object;
+  failure: object;
+  histogram: object;
+  sweep: object;
+  table: object;
+}
+
+export type FigureSpec = { [Name in keyof FigureSpecs]: { figure: Name } & FigureSpecs[Name] }[keyof FigureSpecs];
+
+export interface PanelContext {
+  track: import('./track.js').Track;
+  app: import('../../app.js').App;
+  lessons: import('./lessons.js').Lessons;
+}
+
+/** In pixels; `em` is the font size. */
+export interface Size {
+  width: number;
+  height: number;
+  em: number;
+}
+
+/** Called when the figure appears. Returns the function that draws it. `signal` aborts when it is removed. */
+export type Figure<Name extends keyof FigureSpecs> = (
+  spec: FigureSpecs[Name],
+  context: PanelContext & { redraw(): void; signal: AbortSignal },
+) => (size: Size) => unknown;
+
+export interface Bar {
+  /** A key of `words.labels`, or text that is already translated. */
+  label: string;
+  value: number;
+  /** The value with its unit. */
+  text: string;
+  highlight?: boolean;
+}
+
+export interface Spread {
+  runs: number;
+  measure(take: Take): number;
 }
 
 /** A failure that the scenario's own commands bring, and who is looked at. */
@@ -79,6 +181,8 @@ export type Take = Record<string, Moment>;
 export interface Cast {
   /** Another protocol, which keeps none of the scenario's knobs. */
   protocol?: string;
+  nodes?: number;
+  topology?: string;
   knobs?: Record<string, string>;
   /** Commands to be given in place of others. */
   instead?: Record<string, string>;
@@ -103,9 +207,13 @@ export interface Words {
   result?: string;
   /** A short sentence more, beside the result. */
   so?: string;
-  /** Behind “Why?”: two or three sentences. */
+  /** The explanation beside the last step: two or three short sentences. */
   why: string;
-  /** Shown with the reasons: a row of headings, then rows whose first cell names them. */
+  /** The one sentence to remember. */
+  takeaway?: string;
+  /** Titles of views and labels in figures. */
+  labels?: Record<string, string>;
+  /** For the `table` figure: a row of headings, then rows whose first cell names them. */
   table?: string[][];
   /** What is particular about each cast, where the answer compares them. */
   casts?: Record<string, string>;
@@ -132,7 +240,17 @@ export interface Lesson {
   words: Words;
   /** In the shareable text form, lines ended by semicolons. */
   scenario: string;
+  /** The last step shows the explanation, terms and takeaway beside its picture. */
   steps: Step[];
+  /** The glossary terms that the lesson teaches. */
+  terms?: (keyof import('../../words.js').Words['glossary']['terms'])[];
+  /** Defaults for every step. Without `show`, steps show the stage. */
+  show?: Shown[];
+  view?: StageView;
+  /** The data of each `bars` figure, read from the runs. */
+  bars?: Record<string, (takes: Takes) => Bar[]>;
+  /** The data of each `plot` view. `label` looks up `words.labels`. */
+  plots?: Record<string, (takes: Takes, label: (name: string) => string) => import('../../views/types.js').Plot>;
   /** Beside `main`, which is the scenario as it stands. */
   casts?: Record<string, Cast>;
   /** What the words may name, read from the runs. */
@@ -147,12 +265,12 @@ export interface Lesson {
   others?: { nodes?: number; seeds?: number };
   /** Claims that hold only sometimes; their shares are facts too, by name. */
   odds?: Record<string, Odds>;
-  /** A number of each run, gathered over many seeds while the class reads the reasons. */
-  spread?: { runs: number; measure(take: Take): number };
+  /** A number of each run, gathered over many seeds for the `histogram` figure. */
+  spread?: Spread;
   /** Theory says when so many know; the words may name that as `{expected}`. */
   expects?: { on: string; share: number; rounds(takes: Takes): number };
-  /** The answer as a picture in the place of the stage: the nodes in a column for each round, the step's sweep, a disease beside the run, or how each cast took a failure. */
-  figure?: 'columns' | 'sweep' | 'epidemic' | 'failure';
+  /** The answer as a picture in the place of the stage: the step's sweep, a disease beside the run, or how each cast took a failure. */
+  figure?: 'sweep' | 'epidemic' | 'failure';
 }
 
 /** What the engine's side needs of a lesson. */

@@ -28,15 +28,18 @@ const WAITS = Object.freeze([
   },
 ]);
 const ROUNDS = /^(\d+) rounds?$/;
+const DURATION = /^(\d+(?:\.\d+)?) ?(ms|s)$/;
 
-/** Something that comes, or a number of rounds that go by. @param {string} text @returns {Wait | number} */
+/** Something that comes, or a time that passes. @param {string} text @returns {Wait | { rounds: number, us: number }} */
 export function waitFor(text) {
   const rounds = ROUNDS.exec(text);
-  if (rounds) return Number(rounds[1]);
+  if (rounds) return { rounds: Number(rounds[1]), us: 0 };
+  const time = DURATION.exec(text);
+  if (time) return { rounds: 0, us: Math.round(Number(time[1]) * (time[2] === 's' ? 1_000_000 : 1000)) };
   for (const { form, wait } of WAITS) {
     const found = form.exec(text);
     if (found) return wait(Number(found[1]), found[2]);
   }
-  const known = ['5 rounds', ...WAITS.map(({ says }) => says)];
+  const known = ['5 rounds', '300 ms', '2 s', ...WAITS.map(({ says }) => says)];
   throw new Error(`“${text}” cannot be waited for; there are ${known.map((says) => `“${says}”`).join(', ')}`);
 }

@@ -1,5 +1,5 @@
 import { bytes, count, decimal } from '../../../words.js';
-import { allLivingKnow, most, roundByRound, roundsOf } from '../reading.js';
+import { allLivingKnow, most, informedByRound, roundsOf } from '../reading.js';
 
 /** Nobody in 14 s of gossip among 10,000 gets more: so many contacts at one node in a round have a chance below 10^-12. */
 const FEW = 20;
@@ -43,7 +43,7 @@ export default {
     { name: 'write', on: 'main', does: ['inject 2'], until: 'all know' },
     { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds' },
     { name: 'guess', on: 'gossip', does: ['inject 2'], asks: ['tens', 'hundreds', 'thousands', 'never'] },
-    { name: 'all', on: 'gossip', until: 'all know', reveals: true },
+    { name: 'all', on: 'gossip', until: 'all know', reveals: true, show: [{ figure: 'columns', step: 'all', casts: ['gossip'] }] },
     { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know' },
   ],
   casts: { gossip: { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } } },
@@ -56,7 +56,7 @@ export default {
     busiest: count(most(gossip.all, 'busiest')),
     gossipIn: bytes(most(gossip.all, 'bytes_in_max')),
     gossipOut: bytes(most(gossip.all, 'bytes_out_max')),
-    half: count(roundByRound(gossip.all).findIndex((know) => 2 * know >= gossip.all.frame.up)),
+    half: count(informedByRound(gossip.all).findIndex((know) => 2 * know >= gossip.all.frame.up)),
     all: count(roundsOf(gossip.all)),
   }),
   answer: ({ gossip: { all } }) => (!all.came ? 'never' : roundsOf(all) < 32 ? 'tens' : roundsOf(all) < 320 ? 'hundreds' : 'thousands'),
@@ -66,6 +66,5 @@ export default {
     allLivingKnow(gossip.all) && allLivingKnow(gossip.kill) && gossip.kill.frame.up === gossip.kill.frame.nodes - 1 &&
     [gossip.all, gossip.kill].every((moment) => most(moment, 'busiest') <= FEW),
   expects: { on: 'gossip', share: 1, rounds: ({ gossip }) => roundsOf(gossip.all) },
-  figure: 'columns',
   others: { nodes: 500 },
 };

@@ -8,35 +8,53 @@ const doubling = Math.log(NODES) / Math.log(FANOUT + 1);
 /** And the rounds at the end in which most whispers meet somebody who knows (Pittel 1987 for a fanout of one). */
 const ending = Math.log(NODES) / FANOUT;
 
+const COLUMNS = /** @type {const} */ ({ figure: 'columns', step: 'all' });
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'thousand',
   minutes: 3,
+  terms: ['exponentialGrowth'],
   words: {
-    name: 'A thousand nodes',
+    name: 'Exponential growth',
     steps: {
-      guess: '1,000 nodes. Each round, whoever says {pizza} tells 3 others.',
-      all: ['One tells three, four tell twelve …', 'Every dot is a node. The orange ones have just heard.'],
+      guess: '1,000 nodes. Each round, every informed node tells 3 random peers.',
+      all: [
+        'One node tells three, then four nodes tell twelve.',
+        'The count multiplies each round, until few nodes are left.',
+      ],
+      seeds: 'That was not luck: theory predicts {expected} in 90% of runs.',
+      end: 'Gossip reaches all 1,000 nodes in {rounds}.',
     },
-    question: 'How many rounds until all say it?',
-    options: { eight: 'about 8', thirty: 'about 30', hundred: 'about 100', hundreds: 'about 300' },
+    question: 'How many rounds until every node has it?',
+    options: {
+      eight: 'about 8',
+      thirty: 'about 30',
+      hundred: 'about 100',
+      hundreds: 'about 300',
+    },
     result: '{rounds}',
-    so: 'After {number}, nobody is left to tell.',
-    why: 'It grows up to fourfold each round, so {doubling} rounds would do. The last few nodes take longer, because most messages reach somebody who already knew. ' +
-      'Theory says {expected} in nine runs of ten.',
-    axis: 'rounds until all say it',
-    teacher: 'One often hears “guaranteed after log n rounds”. Nothing is guaranteed: every number of rounds has some chance of leaving somebody out, and each further round makes it about 20 times smaller. ' +
-      'The formula is log₄ n + (ln n)/3 = {doubling} + {ending} (Pittel 1987). By the end, {wasted} of the messages had told nothing new.',
-    next: 'Ten times as many nodes: how many more rounds?',
+    why:
+      'Every informed node tells three others, so at first the count quadruples each round. The last few ' +
+      'nodes take longer, because most messages are duplicates by then.',
+    takeaway: 'Gossip converges in O(log N) rounds.',
+    axis: 'Rounds until every node has the update',
+    teacher:
+      'Gossip is often described as “guaranteed in log N rounds”. It is only very likely: some chance of ' +
+      'missing a node always remains, and each extra round makes it about 20 times smaller. The estimate is ' +
+      'log₄ N + (ln N)/3 = {doubling} + {ending} rounds (Pittel 1987). In this run, {wasted} of the messages ' +
+      'were duplicates.',
+    next: 'Try 10,000 nodes. How many more rounds does it take?',
   },
   scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 1; set mode push; set fanout ${FANOUT}; set clock rounds`,
   steps: [
     { name: 'guess', does: ['inject 523 {pizza}'], asks: ['eight', 'thirty', 'hundred', 'hundreds'] },
-    { name: 'all', until: 'all know', reveals: true },
+    { name: 'all', until: 'all know', reveals: true, duration: 5, show: [COLUMNS] },
+    { name: 'seeds', show: [{ figure: 'histogram' }] },
+    { name: 'end', show: [COLUMNS] },
   ],
   facts: ({ main: { all } }) => ({
     rounds: words.rounds(roundsOf(all)),
-    number: count(roundsOf(all)),
     doubling: decimal(doubling, 1, 0),
     ending: decimal(ending, 1, 0),
     wasted: percent(all.frame.redundant, all.frame.redundant + all.frame.useful),
@@ -47,6 +65,5 @@ export default {
   },
   holds: ({ main: { all } }) => allLivingKnow(all) && roundsOf(all) >= doubling && roundsOf(all) < 16,
   expects: { on: 'main', share: 1, rounds: ({ main: { all } }) => roundsOf(all) },
-  figure: 'columns',
   spread: { runs: 200, measure: ({ all }) => Math.round(roundsOf(all)) },
 };

@@ -1,22 +1,31 @@
 export default {
-  name: 'Tausend Knoten',
+  name: 'Exponentielles Wachstum',
   steps: {
-    guess: '1.000 Knoten. Wer {pizza} sagt, sagt es in jeder Runde 3 anderen.',
+    guess: '1.000 Knoten. Pro Runde sendet jeder informierte Knoten an 3 zufällige andere.',
     all: [
-      'Einer sagt es drei anderen, vier sagen es zwölf …',
-      'Jeder Punkt ist ein Knoten. Die orangen haben es gerade gehört.',
+      'Ein Knoten sendet an drei, dann senden vier an zwölf.',
+      'Die Zahl vervielfacht sich pro Runde, bis kaum Knoten übrig sind.',
     ],
+    seeds: 'Das war kein Glück: Laut Theorie sind es in 90 % der Läufe {expected}.',
+    end: 'Gossip erreicht alle 1.000 Knoten in {rounds}.',
   },
-  question: 'Wie viele Runden, bis alle es sagen?',
-  options: { eight: 'etwa 8', thirty: 'etwa 30', hundred: 'etwa 100', hundreds: 'etwa 300' },
+  question: 'Nach wie vielen Runden sind alle informiert?',
+  options: {
+    eight: 'etwa 8',
+    thirty: 'etwa 30',
+    hundred: 'etwa 100',
+    hundreds: 'etwa 300',
+  },
   result: '{rounds}',
-  so: 'Nach {number} ist keiner mehr übrig.',
   why:
-    'Es wächst in jeder Runde bis auf das Vierfache, also würden {doubling} Runden reichen. Die letzten Knoten dauern länger, weil die meisten Nachrichten jemanden erreichen, der es schon weiß. ' +
-    'Die Theorie sagt: {expected} in neun von zehn Läufen.',
-  axis: 'Runden, bis alle es sagen',
+    'Jeder informierte Knoten sendet an drei andere, also vervierfacht sich die Zahl anfangs pro Runde. Am ' +
+    'Ende sind die meisten Nachrichten Duplikate.',
+  takeaway: 'Gossip konvergiert in O(log N) Runden.',
+  axis: 'Runden, bis alle Knoten das Update haben',
   teacher:
-    'Oft hört man „garantiert nach log n Runden“. Garantiert ist nichts: Nach jeder Zahl von Runden kann noch jemand fehlen, und jede weitere Runde macht das etwa 20-mal unwahrscheinlicher. ' +
-    'Die Formel ist log₄ n + (ln n)/3 = {doubling} + {ending} (Pittel 1987). Am Ende hatten {wasted} der Nachrichten nichts Neues gebracht.',
-  next: 'Zehnmal so viele Knoten: wie viele Runden mehr?',
+    'Oft heißt es, Gossip sei „garantiert nach log N Runden“ fertig. Das ist nur sehr wahrscheinlich: Jede ' +
+    'weitere Runde macht das Risiko, einen Knoten zu verfehlen, etwa 20-mal kleiner. Die Schätzung ist log₄ ' +
+    'N + (ln N)/3 = {doubling} + {ending} Runden (Pittel 1987). In diesem Lauf waren {wasted} der ' +
+    'Nachrichten Duplikate.',
+  next: 'Nimm 10.000 Knoten. Wie viele Runden kommen dazu?',
 };

@@ -1,19 +1,31 @@
 export default {
-  name: 'Mil nodos',
+  name: 'Crecimiento exponencial',
   steps: {
-    guess: '1000 nodos. En cada ronda, quien dice {pizza} se lo cuenta a otros 3.',
-    all: ['Uno se lo cuenta a tres, cuatro a doce …', 'Cada punto es un nodo. Los naranjas lo acaban de oír.'],
+    guess: '1000 nodos. En cada ronda, cada nodo informado avisa a otros 3 al azar.',
+    all: [
+      'Un nodo avisa a tres; luego, cuatro avisan a doce.',
+      'El número se multiplica en cada ronda, hasta que quedan pocos nodos.',
+    ],
+    seeds: 'No fue suerte: la teoría predice {expected} en el 90 % de los casos.',
+    end: 'El gossip llega a los 1000 nodos en {rounds}.',
   },
-  question: '¿Cuántas rondas hasta que todos lo digan?',
-  options: { eight: 'unas 8', thirty: 'unas 30', hundred: 'unas 100', hundreds: 'unas 300' },
+  question: '¿Cuántas rondas hasta llegar a todos?',
+  options: {
+    eight: 'unas 8',
+    thirty: 'unas 30',
+    hundred: 'unas 100',
+    hundreds: 'unas 300',
+  },
   result: '{rounds}',
-  so: 'Tras {number}, ya no queda nadie.',
   why:
-    'Crece hasta cuatro veces en cada ronda, así que bastarían {doubling} rondas. Los últimos nodos tardan más, porque casi todos los mensajes llegan a quien ya lo sabía. ' +
-    'La teoría dice {expected} en nueve de cada diez pruebas.',
-  axis: 'rondas hasta que todos lo dicen',
+    'Cada nodo informado avisa a otros tres, así que al principio el número se cuadruplica por ronda. Al ' +
+    'final, casi todos los mensajes son duplicados.',
+  takeaway: 'El gossip converge en O(log N) rondas.',
+  axis: 'Rondas hasta llegar a todos los nodos',
   teacher:
-    'A menudo se oye «garantizado tras log n rondas». No hay garantías: tras cualquier número de rondas puede faltar alguien, y cada ronda más lo hace unas 20 veces menos probable. ' +
-    'La fórmula es log₄ n + (ln n)/3 = {doubling} + {ending} (Pittel 1987). Al final, el {wasted} de los mensajes no había aportado nada nuevo.',
-  next: 'Diez veces más nodos: ¿cuántas rondas más?',
+    'Suele decirse que el gossip está «garantizado en log N rondas». Solo es muy probable: cada ronda ' +
+    'adicional reduce unas 20 veces el riesgo de omitir un nodo. La estimación es log₄ N + (ln N)/3 = ' +
+    '{doubling} + {ending} rondas (Pittel 1987). En esta ejecución, el {wasted} de los mensajes fueron ' +
+    'duplicados.',
+  next: 'Prueba con 10.000 nodos. ¿Cuántas rondas más tarda?',
 };

@@ -1,0 +1,109 @@
+/** The text around the lessons: menu, player, figures, speaker's view and guide. */
+import { numbersIn } from '../numbers.js';
+
+const { count, decimal, plural } = numbersIn('de-DE');
+
+export default {
+  course: {
+    title: 'Lektionen',
+    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} von ${count(all)} geschafft`,
+    minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
+    finished: 'geschafft',
+    continue: (/** @type {string} */ name) => `Weiter: ${name}`,
+    begin: (/** @type {string} */ name) => `Los: ${name}`,
+    groups: {
+      four: 'Grundlagen',
+      speed: 'Tempo und Kosten',
+      use: 'Anwendungen',
+      wrong: 'Fehlerfälle',
+      systems: 'Echte Systeme',
+    },
+    close: 'Schließen',
+    guide: 'Leitfaden zum Drucken',
+    forget: 'Von vorn anfangen',
+    unknown: (/** @type {string} */ id) =>
+      `Es gibt keine Lektion „${id}“. Alle, die es gibt, stehen oben unter „Lektionen“.`,
+  },
+
+  lesson: {
+    step: (/** @type {number} */ step, /** @type {number} */ steps) => `Schritt ${count(step)} von ${count(steps)}`,
+    preparing: 'Einen Moment …',
+    previous: 'Zurück',
+    next: 'Weiter',
+    nextLesson: 'Nächste Lektion',
+    allDone: 'Alle Lektionen',
+    write: 'Schreib den Knoten selbst',
+    leave: 'Verlassen',
+    playOn: 'Ausprobieren',
+    return: 'Zurück zur Lektion',
+    strayed: 'Jetzt bist du allein unterwegs. Die Lektion wartet.',
+    held: 'Wähl erst eine Antwort und leg dich fest.',
+    lock: 'Festlegen',
+    choose: 'Was meint ihr? Bild auf wählt eine Antwort, Bild ab geht weiter.',
+    guess: (/** @type {string} */ guess) => `Eure Antwort: ${guess}.`,
+    correct: 'Richtig:',
+    goBack: 'Zurück? Bild ab bestätigt, Bild auf wählt wieder Antwort A.',
+    why: 'Warum',
+    takeaway: 'Merksatz',
+    legend: 'Legende',
+    terms: (/** @type {number} */ terms) => plural(terms, { one: 'Fachbegriff', other: 'Fachbegriffe' }),
+    tryNext: (/** @type {string} */ next) => `Jetzt du: ${next}`,
+    round: (/** @type {number} */ round) => `Runde ${count(round)}`,
+    between: (/** @type {number} */ from, /** @type {number} */ to) =>
+      from === to ? `${decimal(to, 1, 0)} Runden` : `${decimal(from, 1, 0)} bis ${decimal(to, 1, 0)} Runden`,
+  },
+
+  speaker: {
+    title: 'Ansicht zum Vortragen',
+    blocked:
+      'Der Browser hat das zweite Fenster verhindert. Erlaube Pop-ups für diese Seite und versuch es noch einmal.',
+    now: 'Auf dem Projektor',
+    next: 'Als Nächstes',
+    notes: 'Notizen',
+    answer: 'Antwort',
+    end: 'Ende der Lektion',
+    noLesson: 'Öffne eine Lektion, dann stehen hier ihre Notizen.',
+  },
+
+  guide: {
+    title: 'Gossip Workshop: Leitfaden für den Unterricht',
+    intro:
+      'Jede Lektion fragt, lässt die Klasse raten, rechnet mit der echten Maschine und löst auf. Eine Lücke (…) ist eine Zahl, die die Seite aus dem Lauf liest.',
+    answer: 'Antwort.',
+    notes: 'Notizen.',
+    try: 'Zum Ausprobieren.',
+  },
+
+  epidemic: {
+    rules: {
+      never: 'keiner hört auf (SI)',
+      feedback: 'Münzwurf nach jedem vergeblichen Kontakt (SIR)',
+      blind: 'Münzwurf nach jedem Kontakt (SIR)',
+    },
+    know: 'wissen es, im Lauf',
+    spread: 'sagen es weiter, im Lauf',
+    theory: 'dasselbe nach den Gleichungen',
+    fanout: 'Kontakte pro Runde (Fanout)',
+    k: 'k der Regel zum Aufhören',
+    rule: 'Wann ein Knoten aufhört',
+    left: (/** @type {string} */ here, /** @type {string} */ theory) =>
+      `In diesem Lauf haben es ${here} nie gehört${theory ? `; die Gleichungen lassen ${theory} aus` : ''}.`,
+    diedOut: 'Es ist ausgestorben, bevor es richtig losging; davon wissen die Gleichungen nichts.',
+  },
+
+  figures: {
+    informed: 'Informierte Knoten',
+    fresh: 'neu in dieser Runde',
+    old: 'schon informiert',
+    round: 'Runde',
+    toGo: 'noch:',
+    perDot: (/** @type {number} */ nodes) => plural(nodes, { one: '1 Punkt = 1 Knoten', other: '1 Punkt = # Knoten' }),
+    columns: (/** @type {readonly number[]} */ counts) =>
+      `Informierte Knoten nach jeder Runde: ${counts.map(count).join(', ')}`,
+    modes: { push: 'sendet', pull: 'fragt nach', 'push-pull': 'beides' },
+    seeds: (/** @type {number} */ runs) => plural(runs, { one: '# Lauf', other: '# Läufe mit verschiedenen Seeds' }),
+    summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
+      `Mittelwert ${decimal(mean, 1)}; Spanne ${count(min)}–${count(max)}.`,
+    thisRun: (/** @type {number} */ value) => `Dieser Lauf: ${count(value)}`,
+  },
+};

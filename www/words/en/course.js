@@ -1,0 +1,108 @@
+/** The text around the lessons: menu, player, figures, speaker's view and guide. */
+import { numbersIn } from '../numbers.js';
+
+const { count, decimal, plural } = numbersIn('en-US');
+
+export default {
+  course: {
+    title: 'Lessons',
+    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} of ${count(all)} done`,
+    minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
+    finished: 'done',
+    continue: (/** @type {string} */ name) => `Continue: ${name}`,
+    begin: (/** @type {string} */ name) => `Start: ${name}`,
+    groups: {
+      four: 'The basics',
+      speed: 'Speed and cost',
+      use: 'Uses of gossip',
+      wrong: 'Failure modes',
+      systems: 'Real systems',
+    },
+    close: 'Close',
+    guide: 'Printable teacher’s guide',
+    forget: 'Start over',
+    unknown: (/** @type {string} */ id) => `There is no lesson “${id}”. Open Lessons for the full list.`,
+  },
+
+  lesson: {
+    step: (/** @type {number} */ step, /** @type {number} */ steps) => `Step ${count(step)} of ${count(steps)}`,
+    preparing: 'One moment …',
+    previous: 'Previous',
+    next: 'Next',
+    nextLesson: 'Next lesson',
+    allDone: 'All lessons',
+    write: 'Write your own node',
+    leave: 'Leave',
+    playOn: 'Free play',
+    return: 'Return to the lesson',
+    strayed: 'You’re exploring on your own. The lesson is paused.',
+    held: 'Choose an answer and lock it in first.',
+    lock: 'Lock it in',
+    choose: 'What do you think? Page Up picks an answer; Page Down continues.',
+    guess: (/** @type {string} */ guess) => `You said: ${guess}.`,
+    correct: 'Correct:',
+    goBack: 'Go back? Page Down confirms; Page Up returns to answer A.',
+    why: 'Why',
+    takeaway: 'Takeaway',
+    legend: 'Legend',
+    terms: (/** @type {number} */ terms) => plural(terms, { one: 'Standard term', other: 'Standard terms' }),
+    tryNext: (/** @type {string} */ next) => `Your turn: ${next}`,
+    round: (/** @type {number} */ round) => `Round ${count(round)}`,
+    between: (/** @type {number} */ from, /** @type {number} */ to) =>
+      from === to ? `${decimal(to, 1, 0)} rounds` : `${decimal(from, 1, 0)} to ${decimal(to, 1, 0)} rounds`,
+  },
+
+  speaker: {
+    title: 'Speaker’s view',
+    blocked: 'The browser blocked the second window. Allow pop-ups for this page, then try again.',
+    now: 'On the screen',
+    next: 'Next',
+    notes: 'Notes',
+    answer: 'Answer',
+    end: 'End of the lesson',
+    noLesson: 'Open a lesson to see its notes here.',
+  },
+
+  guide: {
+    title: 'Gossip Workshop: teacher’s guide',
+    intro:
+      'Each lesson asks the class for a prediction, runs the simulation, and explains the result. A gap (…) is a number that the page reads from the run.',
+    answer: 'Answer.',
+    notes: 'Notes.',
+    try: 'Try next.',
+  },
+
+  epidemic: {
+    rules: {
+      never: 'nobody stops (SI)',
+      feedback: 'a coin after each useless contact (SIR)',
+      blind: 'a coin after each contact (SIR)',
+    },
+    know: 'know, in the engine',
+    spread: 'tell, in the engine',
+    theory: 'the same by the equations',
+    fanout: 'Contacts a turn (fanout)',
+    k: 'k of the stop rule',
+    rule: 'When a node stops telling',
+    left: (/** @type {string} */ here, /** @type {string} */ theory) =>
+      `In this run ${here} never heard${theory ? `; the equations leave out ${theory}` : ''}.`,
+    diedOut: 'It died out before it took off, which the equations know nothing of.',
+  },
+
+  figures: {
+    informed: 'Informed nodes',
+    fresh: 'got it this round',
+    old: 'already had it',
+    round: 'round',
+    toGo: 'to go:',
+    perDot: (/** @type {number} */ nodes) =>
+      plural(nodes, { one: 'One dot is one node.', other: 'One dot is # nodes.' }),
+    columns: (/** @type {readonly number[]} */ counts) =>
+      `Informed nodes after each round: ${counts.map(count).join(', ')}`,
+    modes: { push: 'sends', pull: 'asks for it', 'push-pull': 'both ways' },
+    seeds: (/** @type {number} */ runs) => plural(runs, { one: '# run', other: '# runs with different seeds' }),
+    summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
+      `Mean ${decimal(mean, 1)}; range ${count(min)}–${count(max)}.`,
+    thisRun: (/** @type {number} */ value) => `This run: ${count(value)}`,
+  },
+};

@@ -1,0 +1,110 @@
+/** The text around the lessons: menu, player, figures, speaker's view and guide. */
+import { numbersIn } from '../numbers.js';
+
+const { count, decimal, plural } = numbersIn('es-ES');
+
+export default {
+  course: {
+    title: 'Lecciones',
+    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} de ${count(all)} hechas`,
+    minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
+    finished: 'hecha',
+    continue: (/** @type {string} */ name) => `Seguir: ${name}`,
+    begin: (/** @type {string} */ name) => `Empezar: ${name}`,
+    groups: {
+      four: 'Fundamentos',
+      speed: 'Velocidad y coste',
+      use: 'Para qué sirve',
+      wrong: 'Cuando algo falla',
+      systems: 'Sistemas reales',
+    },
+    close: 'Cerrar',
+    guide: 'Guía para imprimir',
+    forget: 'Empezar de cero',
+    unknown: (/** @type {string} */ id) =>
+      `No hay ninguna lección «${id}». Todas las que hay están arriba, en «Lecciones».`,
+  },
+
+  lesson: {
+    step: (/** @type {number} */ step, /** @type {number} */ steps) => `Paso ${count(step)} de ${count(steps)}`,
+    preparing: 'Un momento …',
+    previous: 'Anterior',
+    next: 'Siguiente',
+    nextLesson: 'Otra lección',
+    allDone: 'Todas las lecciones',
+    write: 'Escribe tú el nodo',
+    leave: 'Salir',
+    playOn: 'Modo libre',
+    return: 'Volver a la lección',
+    strayed: 'Ahora vas por tu cuenta. La lección espera.',
+    held: 'Primero elige una respuesta y confírmala.',
+    lock: 'Confirmar',
+    choose: '¿Qué pensáis? Re Pág elige una respuesta, Av Pág sigue.',
+    guess: (/** @type {string} */ guess) => `Habéis dicho: ${guess}.`,
+    correct: 'Correcto:',
+    goBack: '¿Volver? Av Pág confirma; Re Pág regresa a la respuesta A.',
+    why: 'Por qué',
+    takeaway: 'Idea clave',
+    legend: 'Leyenda',
+    terms: (/** @type {number} */ terms) => plural(terms, { one: 'Término técnico', other: 'Términos técnicos' }),
+    tryNext: (/** @type {string} */ next) => `Ahora tú: ${next}`,
+    round: (/** @type {number} */ round) => `Ronda ${count(round)}`,
+    between: (/** @type {number} */ from, /** @type {number} */ to) =>
+      from === to ? `${decimal(to, 1, 0)} rondas` : `de ${decimal(from, 1, 0)} a ${decimal(to, 1, 0)} rondas`,
+  },
+
+  speaker: {
+    title: 'Vista del presentador',
+    blocked:
+      'El navegador no ha dejado abrir otra ventana. Permite las ventanas emergentes para esta página e inténtalo otra vez.',
+    now: 'En la pantalla',
+    next: 'A continuación',
+    notes: 'Notas',
+    answer: 'Respuesta',
+    end: 'Fin de la lección',
+    noLesson: 'Abre una lección para ver aquí sus notas.',
+  },
+
+  guide: {
+    title: 'Gossip Workshop: guía para el profesorado',
+    intro:
+      'Cada lección pregunta, deja que la clase adivine, usa el motor real y responde. Un hueco (…) es un número que la página lee de la prueba.',
+    answer: 'Respuesta.',
+    notes: 'Notas.',
+    try: 'Para probar.',
+  },
+
+  epidemic: {
+    rules: {
+      never: 'nadie para (SI)',
+      feedback: 'una moneda tras cada contacto inútil (SIR)',
+      blind: 'una moneda tras cada contacto (SIR)',
+    },
+    know: 'lo saben, en el motor',
+    spread: 'lo cuentan, en el motor',
+    theory: 'lo mismo según las ecuaciones',
+    fanout: 'Contactos por turno (fanout)',
+    k: 'k de la regla para parar',
+    rule: 'Cuándo deja de contarlo un nodo',
+    left: (/** @type {string} */ here, /** @type {string} */ theory) =>
+      `En esta prueba, el ${here} no lo oyó nunca${theory ? `; las ecuaciones dejan fuera al ${theory}` : ''}.`,
+    diedOut: 'Se apagó antes de despegar, y de eso las ecuaciones no saben nada.',
+  },
+
+  figures: {
+    informed: 'Nodos informados',
+    fresh: 'nuevos en esta ronda',
+    old: 'ya informados',
+    round: 'ronda',
+    toGo: 'faltan:',
+    perDot: (/** @type {number} */ nodes) => plural(nodes, { one: '1 punto = 1 nodo', other: '1 punto = # nodos' }),
+    columns: (/** @type {readonly number[]} */ counts) =>
+      `Nodos informados tras cada ronda: ${counts.map(count).join(', ')}`,
+    modes: { push: 'envía', pull: 'pregunta', 'push-pull': 'ambas cosas' },
+    seeds: (/** @type {number} */ runs) =>
+      plural(runs, { one: '# ejecución', other: '# ejecuciones con distintas semillas' }),
+    summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
+      `Media ${decimal(mean, 1)}; rango ${count(min)}–${count(max)}.`,
+    thisRun: (/** @type {number} */ value) => `Esta ejecución: ${count(value)}`,
+  },
+};
