@@ -8,7 +8,7 @@
 import type { EngineClient } from '../engine/client.js';
 import type { MessageName } from '../engine/types.js';
 import type { Run } from '../run.js';
-import type { Row } from './reports.js';
+import type { Graph, Row } from './reports.js';
 
 /** A run and the engine that plays it. `app` and `app.beside` are sources. */
 export interface Source {
@@ -76,6 +76,8 @@ export interface TopologySpec extends BaseSpec {
   key?: string;
   /** Lets the user add and remove links, by the action `toggleLink`. */
   editable?: boolean;
+  /** Takes the positions from this graph of the same nodes, so that they hold still while links are edited. */
+  layoutLike?: Graph;
 }
 
 /** Other kinds declare their fields beside their code. */
@@ -146,7 +148,7 @@ export interface Drawing {
   interactive?: boolean;
 }
 
-export interface ViewKind<Spec = any, Data = any> {
+export interface ViewKind<Spec = BaseSpec, Data = unknown> {
   /** Called when the run has moved, one call at a time. The host displays a refusal in place of the view. */
   load(source: Source, spec: Spec): Promise<Data>;
   /** A pure function that needs no DOM. */

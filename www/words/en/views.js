@@ -1,1 +1,45 @@
-export default {};
+/** The State, Chart and Topology views. */
+import { numbersIn } from '../numbers.js';
+
+const { count, plural } = numbersIn('en-US');
+
+export default {
+  status: {
+    current: 'up to date',
+    new: 'just changed',
+    stale: 'stale',
+    missing: 'missing',
+    hint: 'held for another node',
+  },
+  truth: {
+    running: 'running',
+    paused: 'paused',
+    crashed: 'crashed',
+  },
+  outcome: {
+    'in-flight': 'in flight',
+    delivered: 'delivered',
+    lost: 'not delivered',
+  },
+  stateOf: (/** @type {number} */ total, /** @type {string} */ nodes) =>
+    `State of ${total === 1 ? 'node' : 'nodes'} ${nodes}`,
+  empty: 'no data',
+  more: (/** @type {number} */ total) => `+${count(total)} more`,
+  had: 'had',
+  received: 'received',
+  onBoth: 'on both nodes',
+  noData: 'no readings yet',
+  lineSummary: (/** @type {string} */ name, /** @type {string} */ last, /** @type {string} */ peak) =>
+    `${name}: last value ${last}, peak ${peak}`,
+  heartbeats: 'heartbeats',
+  silence: 'silence',
+  monitors: (/** @type {number} */ node) => `monitors node\u00a0${node}`,
+  falsePositives: (/** @type {number} */ total) =>
+    plural(total, { one: 'live node declared dead', other: 'live nodes declared dead' }),
+  bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
+  links: (/** @type {number} */ total) => plural(total, { one: '# link', other: '# links' }),
+  notShown: (/** @type {number} */ total) => `${count(total)} more not shown.`,
+  noGraph: 'Nothing to show yet. Inject an update first.',
+  editHint: 'Drag between two nodes to add or remove a link.',
+  linkHandle: (/** @type {number} */ node) => `Link node ${node}: press Enter here, then on another node`,
+};

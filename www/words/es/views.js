@@ -1,1 +1,44 @@
-export default {};
+/** The State, Chart and Topology views. */
+import { numbersIn } from '../numbers.js';
+
+const { count, plural } = numbersIn('es-ES');
+
+export default {
+  status: {
+    current: 'al día',
+    new: 'recién cambiado',
+    stale: 'obsoleto',
+    missing: 'falta',
+    hint: 'guardado para otro nodo',
+  },
+  truth: {
+    running: 'activo',
+    paused: 'en pausa',
+    crashed: 'caído',
+  },
+  outcome: {
+    'in-flight': 'en tránsito',
+    delivered: 'entregado',
+    lost: 'no entregado',
+  },
+  stateOf: (/** @type {number} */ total, /** @type {string} */ nodes) =>
+    `Estado ${total === 1 ? 'del nodo' : 'de los nodos'} ${nodes}`,
+  empty: 'sin datos',
+  more: (/** @type {number} */ total) => `+${count(total)} más`,
+  had: 'tenía',
+  received: 'recibió',
+  onBoth: 'en ambos nodos',
+  noData: 'aún sin lecturas',
+  lineSummary: (/** @type {string} */ name, /** @type {string} */ last, /** @type {string} */ peak) =>
+    `${name}: último valor ${last}, máximo ${peak}`,
+  heartbeats: 'latidos',
+  silence: 'silencio',
+  monitors: (/** @type {number} */ node) => `vigila al nodo\u00a0${node}`,
+  falsePositives: (/** @type {number} */ total) => plural(total, { one: 'falso positivo', other: 'falsos positivos' }),
+  bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
+  links: (/** @type {number} */ total) => plural(total, { one: '# enlace', other: '# enlaces' }),
+  notShown: (/** @type {number} */ total) => `${count(total)} más sin mostrar.`,
+  noGraph: 'Aún no hay nada. Inyecta primero una actualización.',
+  editHint: 'Arrastra entre dos nodos para añadir o quitar un enlace.',
+  linkHandle: (/** @type {number} */ node) => `Enlazar el nodo ${node}: pulsa Intro aquí y luego en otro nodo`,
+};

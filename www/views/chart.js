@@ -1,0 +1,168 @@
+/** The Chart view: a gauge over time against its threshold, under lanes that show what was really happening. */
+import { nothing } from '../vendor/lit-html-3.3.3.js';
+import { count, translated, words } from '../words.js';
+import { describePlot, drawPlot } from './plot.js';
+import { COLOR, disc, heading, label, paragraph, path, rectangle, STATUS_STYLE } from './shapes.js';
+import { textWidth } from './text.js';
+
+/** @import { Gauge } from './reports.js' */
+/** @import { ChartSpec, Plot, ViewKind } from './types.js' */
+
+const SECOND_US = 1_000_000;
+const MIN_SPAN_US = 5 * SECOND_US;
+const LANE = 48;
+/** Smaller charts have no room for lanes, or for the two nodes beside them. */
+const MIN_HEIGHT_FOR_LANES = 340;
+const MIN_WIDTH_FOR_NODES = 900;
+const NODES_WIDTH = 180;
+const TALLY_HEIGHT = 76;
+const MARK_SHAPES = /** @type {const} */ ({
+  dead: 'dot',
+  'false-positive': 'cross',
+  suspect: 'ring',
+  alive: 'ring',
+  peak: 'ring',
+});
+const TRUTH_STYLE = {
+  running: STATUS_STYLE.current,
+  paused: STATUS_STYLE.stale,
+  crashed: { fill: COLOR.ink, stroke: COLOR.ink, text: COLOR.paper },
+};
+
+/**
+ * The top of a gauge's y axis, with room for labels above the threshold.
+ * @param {Gauge} gauge
+ */
+function ceilingOf({ values, threshold }) {
+  const highest = (/** @type {(number | null)[]} */ all) => Math.max(0, ...all.map(Number));
+  return Math.max(1.05 * highest(values), threshold ? 1.25 * highest([threshold.value, ...threshold.values]) : 0);
+}
+
+/**
+ * @param {Gauge} gauge
+ * @param {ChartSpec} spec
+ * @param {Gauge[]} peers
+ * @returns {Plot}
+ */
+function plotOf(gauge, spec, peers) {
+  const { threshold, since } = gauge;
+  const [title, unit] = [translated(gauge.title), translated(gauge.unit)];
+  const until = spec.until ?? since + Math.max(1, Math.ceil((gauge.until - since) / MIN_SPAN_US)) * MIN_SPAN_US;
+  const alike = [gauge, ...peers.filter(({ name }) => name === gauge.name)];
+  return {
+    title,
+    x: { label: '', suffix: ' s', min: since / SECOND_US, max: until / SECOND_US },
+    y: {
+      label: spec.title === undefined ? unit : `${title} (${unit})`,
+      max: Math.max(spec.max ?? 0, ...alike.map(ceilingOf)),
+    },
+    lines: [
+      { label: '', x: gauge.at.map((at) => at / SECOND_US), y: gauge.values, stepped: gauge.stepped, area: true },
+    ],
+    threshold: threshold && { ...threshold, label: translated(threshold.label), excess: translated(threshold.excess) },
+    marks: gauge.marks.map((mark) => ({
+      x: mark.at / SECOND_US,
+      y: mark.value,
+      label: translated(mark.label),
+      shape: MARK_SHAPES[mark.kind],
+    })),
+  };
+}
+
+/**
+ * @param {Gauge} gauge
+ * @param {(us: number) => number} x
+ * @param {number} top
+ */
+function drawTruthLane({ truth, subject }, x, top) {
+  return truth.map(({ since, until, state }) => {
+    const box = { x: x(since) + 2, y: top + 4, width: x(until) - x(since) - 4, height: LANE - 10 };
+    const style = TRUTH_STYLE[state];
+    const name = words.views.truth[state];
+    const text = [`${words.node(subject)}: ${name}`, name].find((one) => textWidth(one) + 8 < box.width) ?? '';
+    return [
+      rectangle(box, { ...style, radius: 8 }),
+      label(box.x + box.width / 2, top + LANE / 2 - 1, text, { weight: 600, color: style.text, anchor: 'middle' }),
+    ];
+  });
+}
+
+/**
+ * @param {Gauge} gauge
+ * @param {(us: number) => number} x
+ * @param {number} top
+ */
+function drawHeartbeatLane({ ticks, until, truth }, x, top) {
+  const { silence } = words.views;
+  const gaps = ticks.map((at, i) => {
+    const next = ticks[i + 1] ?? until;
+    const inOutage = truth.some((span) => span.state !== 'running' && span.since < next && span.until > at);
+    if (!inOutage || x(next) - x(at) < textWidth(silence) + 20) return nothing;
+    return label((x(at) + x(next)) / 2, top + LANE / 2, silence, { color: COLOR.soft, anchor: 'middle' });
+  });
+  return [path(ticks.map((at) => `M${x(at)} ${top + 10}v28`).join(''), { color: COLOR.current, width: 4 }), gaps];
+}
+
+/**
+ * The subject beside its lanes, and the observer beside its curve.
+ * @param {Gauge} gauge
+ * @param {number} top
+ * @param {number} middle
+ */
+function drawNodes({ subject, observer, truth, ticks }, top, middle) {
+  const x = NODES_WIDTH / 2 - 10;
+  const say = words.views;
+  const style = /** @type {const} */ ({ size: 22, anchor: 'middle' });
+  return [
+    disc({ x, y: top + 30 }, 29, { node: subject, truth: truth.at(-1)?.state }),
+    label(x, top + 1.6 * LANE, ticks.length > 0 ? say.heartbeats : '', { ...style, weight: 600, color: COLOR.current }),
+    disc({ x, y: middle - 30 }, 38, { node: observer }),
+    paragraph(x, middle + 18, say.monitors(subject), NODES_WIDTH - 24, style).body,
+  ];
+}
+
+/**
+ * Counts the running nodes that were declared dead.
+ * @param {Gauge} gauge
+ * @param {number} top
+ */
+function drawTally({ marks }, top) {
+  const total = new Set(marks.filter(({ kind }) => kind === 'false-positive').map(({ node }) => node)).size;
+  const y = top + TALLY_HEIGHT / 2;
+  return [
+    label(2, y, count(total), { size: 64, weight: 700 }),
+    label(textWidth(count(total), 64) + 20, y, words.views.falsePositives(total), { size: 26, weight: 600 }),
+  ];
+}
+
+/** @type {ViewKind<ChartSpec, Gauge>} */
+export const chartView = {
+  async load({ client }, { gauge, observer, subject, nodes, since }) {
+    const name = gauge ?? (await client.ask('reports')).gauges[0].name;
+    return client.ask('gauge', { name, observer, subject, nodes, since });
+  },
+
+  draw(gauge, spec, { width, height, peers = [] }) {
+    const plot = plotOf(gauge, spec, /** @type {Gauge[]} */ (peers));
+    const head = heading(spec.title ?? plot.title, width);
+    const hasLanes = gauge.truth.length > 0 && height >= MIN_HEIGHT_FOR_LANES;
+    const lanes = hasLanes ? [drawTruthLane, ...(gauge.ticks.length > 0 ? [drawHeartbeatLane] : [])] : [];
+    const left = hasLanes && gauge.observer > 0 && width >= MIN_WIDTH_FOR_NODES ? NODES_WIDTH : 0;
+    const top = head.height + lanes.length * LANE;
+    const tally = spec.tally ? TALLY_HEIGHT : 0;
+    const box = { x: left, y: top, width: width - left, height: height - top - tally };
+    const { body, scales, bottom } = drawPlot(plot, box);
+    return {
+      title: spec.title || plot.title,
+      description: describePlot(plot),
+      height: bottom + tally,
+      body: [
+        head.body,
+        lanes.map((draw, i) => draw(gauge, (us) => scales.x(us / SECOND_US), head.height + i * LANE)),
+        left > 0 ? drawNodes(gauge, head.height, (top + bottom) / 2) : nothing,
+        body,
+        spec.tally ? drawTally(gauge, bottom) : nothing,
+      ],
+    };
+  },
+};

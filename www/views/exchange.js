@@ -1,0 +1,119 @@
+/** The State view of two nodes: their cards, and between them the messages they exchanged. */
+import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
+import { drawCard, drawMatchingCards, fittingSize, holderStatus } from './card.js';
+import { arrow, COLOR, cross, disc, label, NARROW, path, toward, translate } from './shapes.js';
+import { truncate } from './text.js';
+
+/** @import { NamedMessage, StateData } from './state.js' */
+/** @import { Point } from './shapes.js' */
+
+/** From this width on, discs and lifelines fit beside the cards. */
+const WIDE = 1050;
+const NAME_HEIGHT = 34;
+
+/** @param {NamedMessage} message */
+function messageColor({ rows, outcome }) {
+  if (outcome === 'lost') return COLOR.ink;
+  return rows.some(({ section, status }) => section === 'data' && status === 'new') ? COLOR.changed : COLOR.compare;
+}
+
+/**
+ * A message's arrow: dashed while it is in flight, and ending in a cross if it was not delivered.
+ * @param {NamedMessage} message
+ * @param {Point} from
+ * @param {Point} to
+ * @param {Point} [via]
+ */
+export function messageArrow(message, from, to, via) {
+  const { outcome } = message;
+  const color = messageColor(message);
+  const lost = outcome === 'lost';
+  const dash = outcome === 'in-flight' ? '2 10' : undefined;
+  const style = { color, width: 5, via, dash, head: !lost, double: color === COLOR.compare && !dash };
+  return svg`<g data-outcome=${outcome}>${arrow(from, lost ? toward(to, via ?? from, 26) : to, style)}
+    ${lost ? cross(toward(to, via ?? from, 10), 8) : nothing}</g>`;
+}
+
+/**
+ * Draws the cards of messages so that together they fit in `height`.
+ * @param {NamedMessage[]} messages
+ * @param {{ width: number, height: number, size: number }} space
+ */
+export function messageCards(messages, { width, height, size }) {
+  const natural = messages.map((message) => drawCard(message, { width }).height);
+  const spare = (height - natural.reduce((sum, one) => sum + one, 0)) / messages.length;
+  const limits = natural.map((own) => (spare >= 0 ? own + spare : height / messages.length));
+  const shared = Math.min(...messages.map((one, i) => fittingSize([one], { width, size, maxHeight: limits[i] })));
+  return messages.map((message, i) => {
+    const frame = { stroke: messageColor(message), width: 3 };
+    return drawCard(message, { width, maxHeight: limits[i], size: shared, shrink: true, frame });
+  });
+}
+
+/**
+ * @param {StateData} data
+ * @param {number} width
+ * @param {number} height
+ */
+function drawStacked({ cards, messages }, width, height) {
+  const indent = 72;
+  const ends = cards.map((card) => drawCard(card, { width: width - indent - 2, maxHeight: Math.max(190, height / 3) }));
+  const holder = (/** @type {number} */ side, /** @type {number} */ top) => [
+    disc({ x: 31, y: top + 30 }, 28, { ...cards[side], status: holderStatus(cards[side]) }),
+    translate(indent, top, ends[side].body),
+  ];
+  let y = Math.max(60, ends[0].height) + 8;
+  const space = { width: width - indent - 2, height: 140 * messages.length, size: 20 };
+  const between = messageCards(messages, space).map((card, i) => {
+    const top = y;
+    y += NAME_HEIGHT + card.height + 4;
+    const [from, to] = messages[i].from === cards[0].node ? [top + 14, y - 4] : [y - 4, top + 14];
+    return [
+      messageArrow(messages[i], { x: 31, y: from }, { x: 31, y: to }),
+      label(indent, top + 18, truncate(messages[i].name, space.width), { weight: 650 }),
+      translate(indent, top + NAME_HEIGHT, card.body),
+    ];
+  });
+  return { body: [holder(0, 2), between, holder(1, y + 12)], height: y + 16 + Math.max(60, ends[1].height) };
+}
+
+/**
+ * @param {StateData} data
+ * @param {number} width
+ * @param {number} height
+ */
+export function drawExchange(data, width, height) {
+  if (width < NARROW) return drawStacked(data, width, height);
+  const { cards, messages } = data;
+  const wide = width >= WIDE;
+  const cardWidth = width * (wide ? 0.25 : 0.3);
+  const top = wide ? 4 : 74;
+  const lifeline = cardWidth + (wide ? 64 : 2);
+  const mirrored = (/** @type {number} */ side, /** @type {number} */ x) => (side === 0 ? x : width - x);
+  const space = { width: cardWidth, maxHeight: height - top - 4, minHeight: wide ? 80 : height - top - 4, size: 26 };
+  const holders = drawMatchingCards(cards, space).map(({ body }, side) => {
+    const center = { x: mirrored(side, wide ? lifeline : cardWidth / 2), y: wide ? 42 : 33 };
+    return [
+      path(`M${center.x} ${center.y}V${wide ? height - 4 : top}`, { color: COLOR.line, width: 4 }),
+      wide ? path(`M${center.x} ${center.y}H${mirrored(side, cardWidth)}`) : nothing,
+      disc(center, wide ? 38 : 30, { ...cards[side], status: holderStatus(cards[side]) }),
+      translate(side === 0 ? 1 : width - cardWidth - 1, top, body),
+    ];
+  });
+  const span = width - 2 * lifeline;
+  let y = 40;
+  const room = height - y - messages.length * (NAME_HEIGHT + 12);
+  const between = messageCards(messages, { width: span - (wide ? 130 : 64), height: room, size: 26 }).map((card, i) => {
+    const side = messages[i].from === cards[0].node ? 0 : 1;
+    const cardTop = y + NAME_HEIGHT;
+    const middle = cardTop + card.height / 2;
+    const from = { x: mirrored(side, lifeline + 4), y: middle - 12 };
+    y = cardTop + card.height + 12;
+    return [
+      messageArrow(messages[i], from, { x: width - from.x, y: middle + 12 }),
+      label(width / 2, cardTop - 18, truncate(messages[i].name, span, 22), { size: 22, weight: 650, anchor: 'middle' }),
+      translate((width - card.width) / 2, cardTop, card.body),
+    ];
+  });
+  return { body: [holders, between], height: y - 8 };
+}

@@ -1,0 +1,116 @@
+/** Positions a graph's vertices by its shape. The same graph always gets the same positions. */
+import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from '../vendor/d3-force-3.0.1.js';
+import { hierarchy, tree } from '../vendor/d3-hierarchy-3.1.3.js';
+
+/** @import { Graph, Vertex } from './reports.js' */
+/** @import { Point } from './shapes.js' */
+
+const FORCE_TICKS = 200;
+const MAX_RADIUS = 40;
+/** How far a layout may be stretched along one axis to fill the canvas. */
+const MAX_STRETCH = 1.7;
+
+/**
+ * A point on the unit circle, clockwise from the top.
+ * @param {number} turn From 0 to 1.
+ */
+export const onCircle = (turn) => ({ x: Math.sin(2 * Math.PI * turn), y: -Math.cos(2 * Math.PI * turn) });
+
+/**
+ * A tidy forest in which siblings are 1 apart and `y` is the depth.
+ * @param {Vertex[]} vertices
+ * @param {number} [cousinGap]
+ * @returns {Point[]}
+ */
+export function forestLayout(vertices, cousinGap = 1.2) {
+  const ids = new Set(vertices.map(({ id }) => id));
+  const children = Map.groupBy(vertices, ({ parent }) => (parent !== null && ids.has(parent) ? parent : ''));
+  const root = hierarchy({ id: '' }, ({ id }) => children.get(id));
+  const layout = /** @type {import('../vendor/d3-hierarchy-3.1.3.js').TreeLayout<{ id: string }>} */ (tree());
+  const placed = layout.nodeSize([1, 1]).separation((a, b) => (a.parent === b.parent ? 1 : cousinGap))(root);
+  const points = new Map(placed.descendants().map(({ data, x, depth }) => [data.id, { x, y: depth - 1 }]));
+  return vertices.map(({ id }, index) => points.get(id) ?? { x: index, y: root.height });
+}
+
+/** The simulation is too slow to repeat for every drawing. */
+let lastForceLayout = { key: '', points: /** @type {Point[]} */ ([]) };
+
+/** @param {Graph} graph */
+function forceLayout({ vertices, edges }) {
+  const indexes = new Map(vertices.map(({ id }, index) => [id, index]));
+  const links = edges.map(({ from, to }) => ({ source: indexes.get(from) ?? 0, target: indexes.get(to) ?? 0 }));
+  const key = JSON.stringify([vertices.length, links]);
+  if (key !== lastForceLayout.key) {
+    const points = vertices.map(() => ({ x: NaN, y: NaN }));
+    forceSimulation(points)
+      .force('links', forceLink(links).distance(60))
+      .force('charge', forceManyBody().strength(-300))
+      .force('collide', forceCollide(34))
+      .force('x', forceX())
+      .force('y', forceY())
+      .stop()
+      .tick(FORCE_TICKS);
+    lastForceLayout = { key, points };
+  }
+  return lastForceLayout.points;
+}
+
+/**
+ * A long line winds back and forth.
+ * @param {number} index
+ * @param {number} columns
+ */
+function onWindingLine(index, columns) {
+  const [row, column] = [Math.floor(index / columns), index % columns];
+  return { x: row % 2 === 0 ? column : columns - 1 - column, y: row };
+}
+
+/**
+ * @param {Graph} graph
+ * @param {number} width
+ * @returns {Point[]}
+ */
+function unscaledLayout(graph, width) {
+  const { vertices, columns } = graph;
+  switch (graph.layout) {
+    case 'tree':
+      return forestLayout(vertices);
+    case 'force':
+      return forceLayout(graph);
+    case 'grid':
+      return vertices.map((_, i) => ({ x: i % columns, y: Math.floor(i / columns) }));
+    case 'line':
+      return vertices.map((_, i) => onWindingLine(i, Math.max(2, Math.floor(width / 72))));
+    case 'star':
+      return vertices.map((_, i) => (i === 0 ? { x: 0, y: 0 } : onCircle((i - 1) / (vertices.length - 1))));
+    default:
+      return vertices.map((_, i) => onCircle((i - 0.5) / vertices.length));
+  }
+}
+
+/**
+ * Returns each vertex's center within the given size, and a radius at which no two discs touch.
+ * @param {Graph} graph
+ * @param {number} width
+ * @param {number} height
+ */
+export function layOut(graph, width, height) {
+  const unscaled = unscaledLayout(graph, width);
+  const [xs, ys] = [unscaled.map(({ x }) => x), unscaled.map(({ y }) => y)];
+  const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
+  const stretch = graph.layout === 'tree' ? 2 * MAX_STRETCH : MAX_STRETCH;
+  const fit = (/** @type {number} */ maxRadius) => {
+    const scaleX = (width - 2 * maxRadius - 16) / Math.max(right - left, 0.01);
+    const scaleY = (height - 2 * maxRadius - 16) / Math.max(bottom - top, 0.01);
+    const points = unscaled.map(({ x, y }) => ({
+      x: width / 2 + (x - (left + right) / 2) * Math.min(scaleX, scaleY * stretch),
+      y: height / 2 + (y - (top + bottom) / 2) * Math.min(scaleY, scaleX * stretch),
+    }));
+    const gaps = points.map((a, i) => Math.min(...points.slice(0, i).map((b) => Math.hypot(a.x - b.x, a.y - b.y))));
+    const closest = Math.min(...gaps);
+    // Crowded discs give up the space between them before they give up their numbers.
+    return { points, radius: Math.min(maxRadius, Math.max(closest * 0.34, Math.min(17, closest * 0.48))) };
+  };
+  const { points, radius } = fit(Math.max(17, fit(MAX_RADIUS).radius));
+  return { centers: new Map(graph.vertices.map(({ id }, i) => [id, points[i]])), radius };
+}

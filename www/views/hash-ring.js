@@ -1,0 +1,116 @@
+/** A key's place on a hash ring, the walk to its replicas, and each replica's copy. */
+import { nothing } from '../vendor/lit-html-3.3.3.js';
+import { translated, words } from '../words.js';
+import { onCircle } from './graph-layout.js';
+import { drawNotes } from './graph-notes.js';
+import { EDGE_STYLE } from './node-graph.js';
+import { drawRow } from './rows.js';
+import { COLOR, circle, disc, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
+import { textWidth, truncate } from './text.js';
+
+/** @import { Graph, Vertex } from './reports.js' */
+
+const CARD_GAP = 12;
+
+/**
+ * Returns how far around the ring each vertex is drawn: in true order, with the key on top, but spaced for legibility.
+ * The nodes up to the last one with a card share the right half.
+ * @param {Vertex[]} vertices
+ */
+function turnsOf(vertices) {
+  const start = vertices.find(({ shape }) => shape === 'point')?.position ?? 0;
+  const offset = (/** @type {Vertex} */ { position }) => ((position ?? 0) - start + 1) % 1;
+  const nodes = vertices.filter(({ shape }) => shape !== 'point').sort((a, b) => offset(a) - offset(b));
+  const walked = nodes.findLastIndex(({ card }) => card) + 1;
+  const share = Math.max(0.5, (walked + 1) / (nodes.length + 4));
+  const step = share / (walked + 1);
+  const restStep = (1 - walked * step) / (nodes.length - walked + 1);
+  const turn = (/** @type {number} */ i) => (i < walked ? (i + 1) * step : walked * step + (i - walked + 1) * restStep);
+  return { nodes, step, restStep, turns: new Map(nodes.map(({ id }, i) => [id, turn(i)])) };
+}
+
+/**
+ * A replica's role and its copy, side by side if there is room.
+ * @param {Vertex} vertex
+ * @param {number} width
+ * @param {number} minHeight
+ */
+function drawCopy({ card, node, status }, width, minHeight) {
+  const wide = width >= NARROW;
+  const hint = status === 'hint' || card?.rows.some((row) => row.status === 'hint');
+  const role = translated(card?.title ?? '');
+  const style = { size: wide ? 24 : 20, weight: 650, color: hint ? COLOR.changed : COLOR.ink };
+  const left = wide ? 230 : 14;
+  const text = wide ? role : [words.node(node), role].filter(Boolean).join(' · ');
+  const title = paragraph(wide ? 20 : 14, 0, text, (wide ? left : width) - 28, style);
+  let y = 0;
+  const rows = (card?.rows ?? []).map((row) => {
+    const drawn = drawRow({ ...row, label: '' }, { width: width - left - 10, size: wide ? 26 : 20 });
+    y += drawn.height;
+    return translate(left, y - drawn.height, drawn.body);
+  });
+  const content = rows.length > 0 ? rows : label(left, 16, words.views.empty, { color: COLOR.soft });
+  y ||= 32;
+  const needed = wide ? Math.max(title.height, y) : title.height + y;
+  const height = Math.max(minHeight, needed + 10);
+  const titleTop = (height - (wide ? title.height : needed)) / 2;
+  const body = [
+    rectangle({ x: 0, y: 0, width, height }, hint ? { stroke: COLOR.changed, dash: '9 6', width: 3 } : {}),
+    translate(0, titleTop, title.body),
+    translate(0, wide ? (height - y) / 2 : titleTop + title.height, content),
+  ];
+  return { body, height };
+}
+
+/**
+ * @param {Graph} graph
+ * @param {number} width
+ * @param {number} height
+ */
+export function drawHashRing({ vertices, edges, notes }, width, height) {
+  const narrow = width < NARROW;
+  const side = narrow ? Math.min(width, 340) : Math.max(260, Math.min(height, width * 0.46));
+  const radius = side / 2 - 36;
+  const center = { x: narrow ? width / 2 : side / 2 - 6, y: (narrow ? side : Math.max(side, height)) / 2 + 8 };
+  const { nodes, step, restStep, turns } = turnsOf(vertices);
+  const turnOf = (/** @type {string} */ id) => turns.get(id) ?? 0;
+  const at = (/** @type {string} */ id) => {
+    const { x, y } = onCircle(turnOf(id));
+    return { x: center.x + radius * x, y: center.y + radius * y };
+  };
+  const arcs = edges.map(({ from, to, style }) => {
+    const long = Number((turnOf(to) - turnOf(from) + 1) % 1 > 0.5);
+    const d = `M${at(from).x} ${at(from).y}A${radius} ${radius} 0 ${long} 1 ${at(to).x} ${at(to).y}`;
+    return path(d, { ...EDGE_STYLE[style], width: 11, dash: style === 'dotted' ? '1 17' : undefined });
+  });
+  const holders = nodes.filter(({ card }) => card);
+  const left = narrow ? 2 : side + width * 0.03;
+  const pitch = narrow ? 0 : Math.min(124, (height + CARD_GAP - 4) / holders.length);
+  const copies = holders.map((vertex) => drawCopy(vertex, width - left - 2, pitch - CARD_GAP));
+  const total = copies.reduce((sum, copy) => sum + copy.height + CARD_GAP, -CARD_GAP);
+  let y = narrow ? side + 8 : Math.max(2, (height - total) / 2);
+  const cards = copies.map((copy, i) => {
+    const [from, top] = [at(holders[i].id), y];
+    y += copy.height + CARD_GAP;
+    const end = Math.max(top + 16, Math.min(from.y, top + copy.height - 16));
+    return [narrow ? nothing : path(`M${from.x} ${from.y}L${left} ${end}`), translate(left, top, copy.body)];
+  });
+  const keys = vertices
+    .filter(({ shape }) => shape === 'point')
+    .map((key) => {
+      const text = `hash(“${truncate(key.label, side - textWidth('hash(“”)', 26), 22)}”)`;
+      const style = /** @type {const} */ ({ size: 22, weight: 650, anchor: 'middle' });
+      return [circle(at(key.id), 11, { width: 4 }), label(center.x, center.y - radius - 31, text, style)];
+    });
+  const discs = nodes.map((vertex) => {
+    const size = vertex.card
+      ? Math.min(38, 2.3 * radius * step)
+      : Math.min(24, 2.8 * radius * Math.min(step, restStep));
+    return disc(at(vertex.id), size, vertex);
+  });
+  const ring = circle(center, radius, { fill: 'none', stroke: COLOR.line, width: 8 });
+  return {
+    body: [ring, arcs, cards, keys, discs, drawNotes(notes, { ...center, x: center.x - 8 }, 2 * radius - 70)],
+    height: Math.max(side, y - CARD_GAP + 2),
+  };
+}

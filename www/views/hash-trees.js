@@ -1,0 +1,147 @@
+/** Hash trees side by side, with the path that differs lit. */
+import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
+import { translated } from '../words.js';
+import { forestLayout } from './graph-layout.js';
+import { itemText, rowLabel } from './rows.js';
+import { arrow, COLOR, disc, label, NARROW, path, pill, rectangle, STATUS_STYLE, translate } from './shapes.js';
+import { textWidth, truncate } from './text.js';
+
+/** @import { Graph, Vertex } from './reports.js' */
+/** @import { Point } from './shapes.js' */
+
+const CHIP_WIDTH = 64;
+const ROOT_Y = 36;
+const CAPTION_HEIGHT = 62;
+const MIN_LEVEL_HEIGHT = 52;
+const CHIP_STYLE = {
+  current: { fill: COLOR.area, stroke: COLOR.current, text: COLOR.ink, width: 2 },
+  new: { ...STATUS_STYLE.new, width: 4 },
+  hint: { ...STATUS_STYLE.new, width: 4 },
+  stale: { fill: COLOR.wash, stroke: COLOR.changed, text: COLOR.ink, width: 4 },
+  missing: { fill: COLOR.paper, stroke: COLOR.edge, text: COLOR.soft, width: 1.5 },
+};
+
+/** @param {Vertex} vertex */
+const differs = ({ status }) => status === 'new' || status === 'stale';
+
+/**
+ * @param {Vertex} root
+ * @param {Vertex[]} vertices
+ * @param {(vertex: Vertex) => boolean} [expands]
+ * @returns {Vertex[]}
+ */
+function subtree(root, vertices, expands = () => true) {
+  const children = expands(root) ? vertices.filter(({ parent }) => parent === root.id) : [];
+  return [root, ...children.flatMap((child) => subtree(child, vertices, expands))];
+}
+
+/**
+ * Draws what the leaves hold and brackets skipped subtrees, as far as the captions fit side by side.
+ * @param {Vertex[]} vertices
+ * @param {(vertex: Vertex) => Point} at
+ * @param {number} y
+ */
+function drawCaptions(vertices, at, y) {
+  /** @type {{ x: number, width: number }[]} */
+  const taken = [];
+  const caption = (/** @type {number} */ x, /** @type {string} */ text, /** @type {string} */ color) => {
+    const width = textWidth(text, 22);
+    if (taken.some((one) => Math.abs(one.x - x) < (one.width + width) / 2 + 4)) return nothing;
+    taken.push({ x, width });
+    return label(x, y + 18, text, { size: 22, weight: 600, color, anchor: 'middle' });
+  };
+  const entries = vertices.map((vertex) => {
+    const texts = vertex.card?.rows.map((row) => row.items.map(itemText).join(', ') || rowLabel(row)) ?? [];
+    const color = vertex.status === 'new' ? COLOR.changed : COLOR.ink;
+    return texts.length > 0 ? caption(at(vertex).x, truncate(texts.join(', '), 130, 22), color) : nothing;
+  });
+  const notes = vertices.map((vertex) => {
+    if (!vertex.note) return nothing;
+    const xs = subtree(vertex, vertices).map((one) => at(one).x);
+    const [left, right] = [Math.min(...xs) - 28, Math.max(...xs) + 28];
+    const text = translated(vertex.note);
+    if (textWidth(text, 22) > right - left + 40) return nothing;
+    return [
+      path(`M${left} ${y - 6}v6H${right}v-6`, { color: COLOR.current }),
+      caption((left + right) / 2, text, COLOR.current),
+    ];
+  });
+  return [entries, notes];
+}
+
+/**
+ * Draws one tree. If it is too wide, the subtrees that do not differ fold into their roots.
+ * @param {Vertex} root
+ * @param {Vertex[]} all
+ * @param {{ width: number, height: number, ownerOnRight: boolean }} space
+ */
+function drawTree(root, all, { width, height, ownerOnRight }) {
+  const arrange = (/** @type {Vertex[]} */ vertices) => {
+    const points = forestLayout(vertices, 1);
+    const [left, right] = [Math.min(...points.map(({ x }) => x)), Math.max(...points.map(({ x }) => x))];
+    return { vertices, points, middle: (left + right) / 2, pitch: Math.min(130, width / (right - left + 1)) };
+  };
+  const whole = arrange(subtree(root, all));
+  const { vertices, points, middle, pitch } =
+    whole.pitch >= CHIP_WIDTH - 10 ? whole : arrange(subtree(root, all, differs));
+  const depth = Math.max(1, ...whole.points.map(({ y }) => y));
+  const level = Math.max(MIN_LEVEL_HEIGHT, Math.min(120, (height - ROOT_Y - CAPTION_HEIGHT) / depth));
+  const at = (/** @type {Vertex} */ vertex) => {
+    const { x, y } = points[vertices.indexOf(vertex)];
+    return { x: width / 2 + (x - middle) * pitch, y: ROOT_Y + y * level };
+  };
+  const edges = vertices.slice(1).map((vertex) => {
+    const from = at(vertices.find(({ id }) => id === vertex.parent) ?? root);
+    const quiet = { color: vertex.status === 'current' ? COLOR.current : COLOR.line, width: 3 };
+    const style = differs(vertex) ? { color: COLOR.changed, width: 7 } : quiet;
+    return path(`M${from.x} ${from.y}L${at(vertex).x} ${at(vertex).y}`, style);
+  });
+  const chips = vertices.map((vertex) => {
+    const { x, y } = at(vertex);
+    const style = CHIP_STYLE[vertex.status];
+    const wide = vertex === root ? CHIP_WIDTH + 12 : Math.min(CHIP_WIDTH + 12, pitch - Math.min(6, pitch / 4));
+    const size = wide >= CHIP_WIDTH ? 24 : 20;
+    const text = textWidth(vertex.label, size) < wide ? vertex.label : '';
+    const weight = vertex.status === 'missing' ? 400 : 650;
+    return svg`<g data-vertex=${vertex.id} data-status=${vertex.status}>
+      ${rectangle({ x: x - wide / 2, y: y - 20, width: wide, height: 40 }, { ...style, radius: 8 })}
+      ${label(x, y, text, { size, weight, color: style.text, anchor: 'middle' })}</g>`;
+  });
+  const owner = { x: ownerOnRight ? width - 34 : 34, y: ROOT_Y };
+  const bottom = ROOT_Y + depth * level;
+  const body = [
+    path(`M${owner.x} ${ROOT_Y}H${at(root).x}`),
+    disc(owner, 32, { ...root, status: differs(root) ? root.status : 'current' }),
+    edges,
+    chips,
+    drawCaptions(vertices, at, bottom + 30),
+  ];
+  return { body, rootX: at(root).x, height: bottom + CAPTION_HEIGHT };
+}
+
+/**
+ * @param {Graph} graph
+ * @param {number} width
+ * @param {number} height
+ */
+export function drawHashTrees({ vertices, edges }, width, height) {
+  const roots = vertices.filter(({ shape, parent }) => shape === 'chip' && parent === null);
+  if (width < NARROW) {
+    const trees = roots.map((root) => drawTree(root, vertices, { width, height: height / 2, ownerOnRight: false }));
+    const pitch = Math.max(...trees.map((one) => one.height));
+    return { body: trees.map(({ body }, i) => translate(0, i * pitch, body)), height: pitch * trees.length };
+  }
+  const gap = width * 0.05;
+  const pitch = (width + gap) / roots.length;
+  const trees = roots.map((root, i) => drawTree(root, vertices, { width: pitch - gap, height, ownerOnRight: i > 0 }));
+  const comparison = edges.find(({ style }) => style === 'compare');
+  /** @type {unknown[]} */
+  const body = trees.map((one, i) => translate(i * pitch, 0, one.body));
+  if (comparison && trees.length === 2) {
+    const [from, to] = [trees[0].rootX + 52, pitch + trees[1].rootX - 52];
+    body.push(arrow({ x: from, y: ROOT_Y }, { x: to, y: ROOT_Y }, { color: COLOR.compare, double: true, head: false }));
+    if (comparison.label)
+      body.push(pill({ x: (from + to) / 2, y: ROOT_Y }, translated(comparison.label), COLOR.compare));
+  }
+  return { body, height: Math.max(...trees.map((one) => one.height)) };
+}

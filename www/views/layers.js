@@ -1,0 +1,92 @@
+/** Cards in layers, from top to bottom: the versions of a value, and which descends from which. */
+import { nothing } from '../vendor/lit-html-3.3.3.js';
+import { translated } from '../words.js';
+import { drawCard, fittingSize } from './card.js';
+import { drawNotes, noteText } from './graph-notes.js';
+import { arrow, disc, label, paragraph, path, translate } from './shapes.js';
+
+/** @import { Edge, Graph, Vertex } from './reports.js' */
+/** @import { Box } from './shapes.js' */
+
+const MIN_GAP = 44;
+const MAX_GAP = 110;
+const MIN_LAYER_HEIGHT = 140;
+/** From this width on there is room for the writers' discs and for notes between two siblings. */
+const WIDE = 1000;
+
+/** @param {Vertex} vertex */
+const cardOf = ({ card }) => ({
+  title: '',
+  omitted: card?.omitted ?? 0,
+  rows: card?.rows.map((row) => ({ ...row, label: '' })) ?? [],
+});
+
+/**
+ * @param {Edge} edge
+ * @param {Box} parent
+ * @param {Box} child
+ * @param {number} width
+ * @param {boolean} labeled
+ */
+function drawEdge(edge, parent, child, width, labeled) {
+  const shift = child.x + child.width / 2 - (parent.x + parent.width / 2);
+  const lean = Math.abs(shift) < 1 ? 0 : Math.sign(shift) * 0.2;
+  const from = { x: parent.x + parent.width * (0.5 + lean), y: parent.y + parent.height + 2 };
+  const to = { x: child.x + child.width * (0.5 - lean), y: child.y - 5 };
+  const onLeft = (from.x + to.x) / 2 < width / 2 - 1;
+  const x = onLeft ? Math.min(from.x, to.x) - 16 : Math.max(from.x, to.x) + 16;
+  const style = /** @type {const} */ ({ size: width < WIDE ? 20 : 24, anchor: onLeft ? 'end' : 'start' });
+  const text = paragraph(x, 0, labeled ? translated(edge.label) : '', onLeft ? x : width - x, style);
+  return [arrow(from, to), translate(0, (from.y + to.y - text.height) / 2, text.body)];
+}
+
+/**
+ * Draws the latest layers that fit, and at least three.
+ * @param {Graph} graph
+ * @param {number} width
+ * @param {number} height
+ */
+export function drawLayers({ vertices, edges, notes }, width, height) {
+  const sorted = vertices.toSorted((a, b) => Number(a.layer) - Number(b.layer));
+  const shown = Math.max(3, Math.floor(height / MIN_LAYER_HEIGHT));
+  const layers = [...Map.groupBy(sorted, ({ layer }) => layer).values()].slice(-shown);
+  const pair = width >= WIDE ? layers.findLast((layer) => layer.length === 2) : undefined;
+  const footer = pair ? '' : notes.map(noteText).join(' · ');
+  const room = height - (footer ? 40 : 4);
+  const optionsOf = (/** @type {Vertex[]} */ layer) => ({
+    width: layer === pair ? width * 0.31 : width / layer.length - 12,
+    maxHeight: (room + MIN_GAP) / layers.length - MIN_GAP,
+    size: Math.max(22, Math.min(30, (room / layers.length - MIN_GAP - 20) / 3.4)),
+    shrink: true,
+    clockBelow: true,
+  });
+  const size = Math.min(...layers.map((layer) => fittingSize(layer.map(cardOf), optionsOf(layer))));
+  const cards = layers.map((layer) => layer.map((vertex) => drawCard(cardOf(vertex), { ...optionsOf(layer), size })));
+  const heights = cards.map((layer) => Math.max(...layer.map((card) => card.height)));
+  const spare = room - heights.reduce((sum, one) => sum + one, 0);
+  const gap = Math.max(MIN_GAP, Math.min(MAX_GAP, spare / Math.max(1, layers.length - 1)));
+  /** @type {Map<string, Box>} */
+  const boxes = new Map();
+  let y = 2;
+  const drawn = layers.map((layer, depth) => {
+    const middle = y + heights[depth] / 2;
+    const row = layer.map((vertex, i) => {
+      const card = cards[depth][i];
+      const x = (width * (i + 0.5)) / layer.length;
+      boxes.set(vertex.id, { ...card, x: x - card.width / 2, y });
+      const writer = { x: i === 0 ? 42 : width - 42, y: middle };
+      const tie = [path(`M${writer.x} ${middle}H${x}`), disc(writer, 40, { ...vertex, status: 'current' })];
+      return [layer === pair && vertex.node ? tie : nothing, translate(x - card.width / 2, y, card.body)];
+    });
+    y += heights[depth] + gap;
+    return [row, layer === pair ? drawNotes(notes, { x: width / 2, y: middle }, width * 0.18) : nothing];
+  });
+  const arrows = edges.map((edge) => {
+    const [parent, child] = [boxes.get(edge.from), boxes.get(edge.to)];
+    const labeled = edges.findLast((one) => one.to === edge.to && one.label === edge.label) === edge;
+    return parent && child ? drawEdge(edge, parent, child, width, labeled) : nothing;
+  });
+  const bottom = Math.max(0, y - gap);
+  const note = label(width / 2, bottom + 22, footer, { size: 24, weight: 650, anchor: 'middle' });
+  return { body: [arrows, drawn, note], height: bottom + (footer ? 38 : 2) };
+}

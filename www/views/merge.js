@@ -1,0 +1,130 @@
+/** The State view of a merge, written out like a sum: what each of two nodes had, what it received, and the result. */
+import { nothing } from '../vendor/lit-html-3.3.3.js';
+import { words } from '../words.js';
+import { holderStatus } from './card.js';
+import { messageArrow, messageCards } from './exchange.js';
+import { chip, itemText } from './rows.js';
+import { COLOR, disc, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
+import { FONT, textWidth } from './text.js';
+
+/** @import { Item, NodeCard, Row } from './reports.js' */
+/** @import { NamedMessage, StateData } from './state.js' */
+
+/** @param {Row[]} rows */
+const valueRows = (rows) => rows.filter(({ key, status }) => key === 'value' && status !== 'missing');
+/** @param {Row[]} rows */
+const valueItems = (rows) => valueRows(rows).flatMap(({ items }) => items.filter(({ status }) => status !== 'missing'));
+
+/**
+ * Returns the three lines of a node's sum. Items that it did not have are marked as new.
+ * @param {NodeCard} card
+ * @param {NamedMessage[]} messages
+ * @returns {Item[][]}
+ */
+function sumOf(card, messages) {
+  const had = valueItems(card.before);
+  const received = messages.findLast(({ to, outcome }) => to === card.node && outcome === 'delivered');
+  return [had, valueItems(received?.rows ?? []), valueItems(card.rows)].map((items) =>
+    items.map((item) => ({ ...item, status: had.some(({ text }) => text === item.text) ? 'current' : 'new' })),
+  );
+}
+
+/**
+ * Equal items line up in columns where there is room for that.
+ * @param {Item[][]} sum
+ * @param {string[]} columns
+ * @param {string} resultLabel
+ * @param {{ width: number, height: number }} box
+ */
+function drawSum(sum, columns, resultLabel, { width, height }) {
+  const names = [words.views.had, words.views.received, resultLabel];
+  const left = 34 + Math.max(...names.map((name) => textWidth(name, 24)));
+  const step = (height - 32) / 3;
+  const room = width - left - 8;
+  const span = (/** @type {string[]} */ texts, /** @type {number} */ size, limit = Infinity) =>
+    texts.reduce((total, text) => total + chip(text, 'current', size, limit).width + 8, 0);
+  const aligned = span(columns, 24) <= room;
+  const slots = sum.map((items) => (aligned ? columns : items.map(itemText)));
+  const fits = (/** @type {number} */ size) => size * 1.75 < step && slots.every((texts) => span(texts, size) <= room);
+  const size = [38, 32, 28, 24].find(fits) ?? FONT;
+  const lines = sum.map((items, line) => {
+    const y = 8 + (line + 0.5) * step + (line === 2 ? 16 : 0);
+    const limit = span(slots[line], size) <= room ? Infinity : room / items.length - 8;
+    const chips = items.map((item, index) => {
+      const earlier = slots[line].slice(0, aligned ? columns.indexOf(itemText(item)) : index);
+      return translate(left + span(earlier, size, limit), y, chip(itemText(item), item.status, size, limit).body);
+    });
+    return [label(20, y, names[line], line === 2 ? { size: 24, weight: 700 } : { size: 24, color: COLOR.soft }), chips];
+  });
+  const rule = path(`M20 ${16 + 2 * step}H${width - 20}`, { color: COLOR.ink, width: 3 });
+  return [rectangle({ x: 0, y: 0, width, height }), rule, lines];
+}
+
+/**
+ * The value that both nodes hold, once they agree.
+ * @param {Item[][][]} sums
+ * @param {number} width
+ */
+function drawAgreement(sums, width) {
+  const [first, second] = sums.map((sum) => sum[2].map(itemText).sort().join(', '));
+  if (first === '' || first !== second || width < 160) return nothing;
+  const text = sums[0][2].length > 1 ? `{${first}}` : first;
+  const size = Math.max(24, Math.min(68, width / textWidth(text, 1.05)));
+  const value = paragraph(0, 0, text, width, { size, weight: 700, anchor: 'middle' });
+  const style = /** @type {const} */ ({ size: 26, color: COLOR.soft, anchor: 'middle' });
+  return [value.body, paragraph(0, value.height, words.views.onBoth, width, style).body];
+}
+
+/**
+ * @param {StateData} data
+ * @param {string} resultLabel
+ * @param {number} width
+ * @param {number} height
+ */
+export function drawMerge({ cards, messages: all }, resultLabel, width, height) {
+  const carrying = all
+    .map((message) => ({ ...message, title: '', rows: valueRows(message.rows).map((row) => ({ ...row, label: '' })) }))
+    .filter(({ rows }) => rows.length > 0);
+  // Later messages only repeat the result, so prefer the one that brought something new.
+  const messages = cards.flatMap(({ node }) => {
+    const sent = carrying.filter(({ from }) => from === node);
+    return sent.findLast(({ rows }) => rows.some(({ status }) => status === 'new')) ?? sent[0] ?? [];
+  });
+  const sums = cards.map((card) => sumOf(card, messages));
+  const columns = [...new Set(sums.flat(2).map(itemText))].sort();
+  const narrow = width < NARROW;
+  const band = narrow ? 150 : Math.max(150, height * 0.42);
+  const box = narrow
+    ? { width: width - 74, height: 170 }
+    : { width: Math.min(420, width * 0.48), height: Math.max(170, height - band - 4) };
+  const radius = narrow ? 28 : Math.min(band * 0.36, width * 0.06);
+  const inset = width < 1000 ? radius + 24 : box.width / 2;
+  const holders = cards.map((card, side) => {
+    const corner = narrow
+      ? { x: 72, y: 2 + side * (box.height + band) }
+      : { x: 1 + side * (width - box.width - 2), y: band };
+    const center = narrow ? { x: 31, y: corner.y + 85 } : { x: side ? width - inset : inset, y: band / 2 - 4 };
+    return [
+      path(`M${center.x} ${center.y}${narrow ? `H${corner.x}` : `V${corner.y}`}`),
+      disc(center, radius, { ...card, status: holderStatus(card) }),
+      translate(corner.x, corner.y, drawSum(sums[side], columns, resultLabel, box)),
+    ];
+  });
+  const space = { width: width * 0.38, height: messages.length * (band / 2 - 12), size: narrow ? 20 : 34 };
+  const between = messageCards(messages, space).map((card, i) => {
+    const sign = messages[i].from === cards[0].node ? -1 : 1;
+    const middle = narrow
+      ? { x: 72 + box.width * (0.5 + sign / 4), y: box.height + 2 + band / 2 }
+      : { x: width / 2, y: band / 2 - 4 + sign * band * 0.24 };
+    const [from, to] = [sign, -sign].map((end) =>
+      narrow
+        ? { x: middle.x, y: middle.y + end * (band / 2 - 6) }
+        : { x: middle.x + end * (width / 2 - inset - radius - 12), y: band / 2 - 4 + sign * 18 },
+    );
+    const via = narrow ? middle : { x: middle.x, y: 2 * middle.y - from.y };
+    const placed = translate(middle.x - card.width / 2, middle.y - card.height / 2, card.body);
+    return [messageArrow(messages[i], from, to, via), placed];
+  });
+  const agreement = translate(width / 2, band + box.height / 4, drawAgreement(sums, width - 2 * box.width - 40));
+  return { body: [holders, between, agreement], height: band + box.height * (narrow ? 2 : 1) + 4 };
+}

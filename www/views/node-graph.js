@@ -1,0 +1,107 @@
+/** A graph of nodes and their links: a network's shape, or a broadcast tree. */
+import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
+import { translated } from '../words.js';
+import { arrow, COLOR, disc, pill, toward } from './shapes.js';
+
+/** @import { Edge, Graph } from './reports.js' */
+/** @import { LineStyle, Point } from './shapes.js' */
+/** @typedef {{ centers: Map<string, Point>, radius: number, width: number, height: number }} Layout */
+
+/** @type {Record<Edge['style'], LineStyle & { width: number }>} */
+export const EDGE_STYLE = {
+  solid: { color: COLOR.current, width: 5 },
+  dotted: { color: COLOR.edge, width: 3, dash: '2 9' },
+  lit: { color: COLOR.changed, width: 7 },
+  broken: { color: COLOR.line, width: 5 },
+  compare: { color: COLOR.compare, width: 5 },
+  message: { color: COLOR.ink, width: 3.5 },
+};
+
+const MAX_MINOR_EDGES = 4;
+/** Beyond this many edges, all are straight and thin. */
+const DENSE = 60;
+/** Offsets of a curve's control point to try, in disc radii. */
+const BENDS = [0, 2, -2, 3.5, -3.5, 5, -5, 7, -7, 9, -9, 12, -12];
+const SAMPLES = Array.from({ length: 15 }, (_, i) => (i + 1) / 16);
+
+/**
+ * @param {Point} a
+ * @param {Point} b
+ */
+const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
+
+/**
+ * Finds the flattest curve that stays on the canvas and clears the other discs and the middles of `rivals`.
+ * @param {Point} from
+ * @param {Point} to
+ * @param {Layout} layout
+ * @param {{ rivals: Point[], labeled: boolean }} constraints
+ */
+function route(from, to, { centers, radius, width, height }, { rivals, labeled }) {
+  const discs = [...centers.values()];
+  const obstacles = discs.filter((point) => point !== from && point !== to);
+  let best = { via: from, middle: from, cost: Infinity };
+  for (const bend of BENDS) {
+    const offset = (bend * radius) / (distance(from, to) || 1);
+    const via = {
+      x: (from.x + to.x) / 2 + (to.y - from.y) * offset,
+      y: (from.y + to.y) / 2 - (to.x - from.x) * offset,
+    };
+    const at = (/** @type {number} */ t) => ({
+      x: (1 - t) ** 2 * from.x + 2 * t * (1 - t) * via.x + t ** 2 * to.x,
+      y: (1 - t) ** 2 * from.y + 2 * t * (1 - t) * via.y + t ** 2 * to.y,
+    });
+    const middle = at(0.5);
+    const near = (/** @type {Point} */ point, reach = 0) =>
+      Math.abs(point.x - middle.x) < 56 + reach && Math.abs(point.y - middle.y) < 24 + reach;
+    const points = SAMPLES.map(at);
+    const margin = labeled ? 56 : 0;
+    const outside = middle.x < margin || middle.x > width - margin || points.some(({ y }) => y < 16 || y > height - 16);
+    const cost =
+      obstacles.filter((one) => points.some((point) => distance(point, one) < radius + 4)).length +
+      2 * rivals.filter((one) => near(one, labeled ? 24 : 0)).length +
+      2 * (labeled ? discs.filter((one) => near(one, radius)).length : 0) +
+      (outside ? 10 : 0);
+    if (cost < best.cost) best = { via, middle, cost };
+    if (cost === 0) break;
+  }
+  return best;
+}
+
+/**
+ * @param {Graph} graph
+ * @param {Layout} layout
+ */
+export function drawNodeGraph(graph, layout) {
+  const { centers, radius } = layout;
+  const crowded = graph.layout === 'tree' && graph.edges.filter(({ minor }) => minor).length > MAX_MINOR_EDGES;
+  const edges = graph.edges
+    .filter(({ minor }) => !(minor && crowded))
+    .sort((a, b) => Number(a.style === 'message') - Number(b.style === 'message'));
+  const dense = edges.length > DENSE;
+  const thinning = Math.max(0.15, Math.min(1, radius / 30, 24 / edges.length));
+  /** @type {{ ends: Point[], middle: Point, text: string }[]} */
+  const routed = [];
+  const lines = edges.map((edge) => {
+    const [from, to] = [centers.get(edge.from), centers.get(edge.to)];
+    if (!from || !to) return nothing;
+    const text = translated(edge.label);
+    let via = toward(from, to, distance(from, to) / 2);
+    if (!dense || text) {
+      const rivals = routed.filter((one) => (text && one.text) || (one.ends.includes(from) && one.ends.includes(to)));
+      const found = route(from, to, layout, { rivals: rivals.map(({ middle }) => middle), labeled: text !== '' });
+      routed.push({ ends: [from, to], middle: found.middle, text });
+      via = found.via;
+    }
+    const style = EDGE_STYLE[edge.style];
+    const head = edge.directed && edge.style !== 'broken';
+    const [start, end] = [toward(from, via, radius), toward(to, via, radius + (head ? 3 : 0))];
+    return svg`<g data-edge="${edge.from} ${edge.to}" data-style=${edge.style}>
+      ${arrow(start, end, { ...style, width: style.width * thinning, via, head })}</g>`;
+  });
+  return [
+    lines,
+    graph.vertices.map((vertex) => disc(centers.get(vertex.id) ?? { x: 0, y: 0 }, radius, vertex)),
+    routed.filter(({ text }) => text).map(({ middle, text }) => pill(middle, text)),
+  ];
+}

@@ -1,0 +1,291 @@
+/** Lines over two labeled axes, with a threshold and marks. It knows nothing of the engine. */
+import { scaleLinear, scaleLog } from '../vendor/d3-scale-4.0.3.js';
+import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
+import { decimal, words } from '../words.js';
+import { COLOR, circle, cross, heading, label, legend, NARROW, path, translate } from './shapes.js';
+import { FONT, textWidth, truncate } from './text.js';
+
+/** @import { Box, Point } from './shapes.js' */
+/** @import { Axis, Plot, PlotLine, PlotSpec, ViewKind } from './types.js' */
+/** @typedef {{ x: ReturnType<typeof scaleOf>, y: ReturnType<typeof scaleOf>, area: Box }} Scales */
+
+const LINE_COLORS = [COLOR.current, COLOR.changed, COLOR.compare, COLOR.ink];
+const DASHES = ['10 9', '1 8', '16 8 1 8', '5 14'];
+const ROW = 30;
+const MIN_HEIGHT = 170;
+
+/** @param {number} value */
+const formatValue = (value) => decimal(value, Math.abs(value) < 1 ? 3 : Math.abs(value) < 100 ? 1 : 0, 0);
+/**
+ * @param {number} value
+ * @param {Axis} axis
+ */
+const tickText = (value, axis) => formatValue(value) + (axis.suffix ?? '');
+
+/**
+ * @param {Axis} axis
+ * @param {(number | null)[]} values
+ */
+function scaleOf(axis, values) {
+  const known = values.filter((value) => value !== null).filter((value) => !axis.log || value > 0);
+  const min = axis.min ?? known.reduce((a, b) => Math.min(a, b), axis.log ? (known[0] ?? 1) : 0);
+  const max = axis.max ?? known.reduce((a, b) => Math.max(a, b), min);
+  return (axis.log ? scaleLog() : scaleLinear()).domain([min, max > min ? max : min + 1]).clamp(true);
+}
+
+/**
+ * @param {Scales['x']} scale
+ * @param {Axis} axis
+ * @param {number} count
+ */
+function ticksOf(scale, axis, count) {
+  if (axis.log) {
+    const powers = scale.ticks().filter((value) => Number.isInteger(Math.log10(value)));
+    return powers.length > 1 ? powers : scale.domain();
+  }
+  const ticks = scale.ticks(Math.max(2, Math.floor(count)));
+  const whole = ticks.filter(Number.isInteger);
+  return whole.length > 2 ? whole : ticks;
+}
+
+/**
+ * Returns the unbroken stretches of a line, as points on the canvas.
+ * @param {Pick<PlotLine, 'x' | 'y' | 'stepped'>} line
+ * @param {Scales} scales
+ */
+function stretchesOf(line, { x, y }) {
+  /** @type {Point[][]} */
+  const stretches = [[]];
+  const [first, last] = x.domain();
+  line.y.forEach((value, i) => {
+    if (line.x[i + 1] < first || line.x[i - 1] >= last) return;
+    const points = stretches[stretches.length - 1];
+    const previous = points.at(-1);
+    if (line.stepped && previous) points.push({ x: x(line.x[i]), y: previous.y });
+    if (value === null) stretches.push([]);
+    else points.push({ x: x(line.x[i]), y: y(value) });
+  });
+  return stretches.filter((points) => points.length > 0);
+}
+
+/** @param {Point[]} points */
+const polyline = (points) => points.map(({ x, y }, i) => `${i ? 'L' : 'M'}${x.toFixed(1)} ${y.toFixed(1)}`).join('');
+
+/**
+ * Fills what lies below the points and above `base`.
+ * @param {Point[]} points
+ * @param {number} base
+ * @param {string} color
+ */
+function fillDownTo(points, base, color) {
+  const above = points.map(({ x, y }) => ({ x, y: Math.min(y, base) }));
+  return svg`<path d="${polyline(above)}V${base}H${points[0].x}z" fill=${color} />`;
+}
+
+/**
+ * @param {PlotLine} line
+ * @param {PlotLine[]} lines
+ */
+function lineStyle(line, lines) {
+  const color = line.color ?? LINE_COLORS[lines.indexOf(line) % LINE_COLORS.length];
+  const dash = DASHES[lines.filter(({ dashed }) => dashed).indexOf(line) % DASHES.length];
+  return { color, dash, width: line.dashed ? 3.5 : 4.5 };
+}
+
+/**
+ * @param {Plot} plot
+ * @param {Scales} scales
+ */
+function drawLines({ lines, bands = [], threshold }, scales) {
+  const { area, y } = scales;
+  const stretches = lines.map((line) => stretchesOf(line, scales));
+  const filled = stretches.filter((_, i) => lines[i].area).flat();
+  const shaded = bands.map((band) => {
+    const [high, low] = [band.high, band.low].map((edge) => stretchesOf({ x: band.x, y: edge }, scales).flat());
+    return svg`<path d=${polyline([...high, ...low.reverse()])} fill=${COLOR.compare} opacity="0.16" />`;
+  });
+  const strokes = lines.map((line, i) => {
+    const style = lineStyle(line, lines);
+    const dots = line.dots ? stretches[i].flat() : [];
+    return svg`<g data-line=${line.label}>${path(stretches[i].map(polyline).join(''), style)}
+      ${dots.map((point) => circle(point, 7, { fill: style.color, stroke: COLOR.paper, width: 2 }))}</g>`;
+  });
+  return [
+    filled.map((points) => fillDownTo(points, area.y + area.height, COLOR.area)),
+    threshold?.excess ? filled.map((points) => fillDownTo(points, y(threshold.value), COLOR.ink)) : nothing,
+    shaded,
+    strokes.reverse(),
+  ];
+}
+
+/**
+ * @param {Plot} plot
+ * @param {Scales} scales
+ */
+function drawAxes(plot, { x, y, area }) {
+  const bottom = area.y + area.height;
+  const limit = plot.threshold?.value;
+  const xTicks = ticksOf(x, plot.x, area.width / 130).map((value) => [
+    path(`M${x(value)} ${bottom}v6`),
+    label(x(value), bottom + 21, tickText(value, plot.x), { color: COLOR.soft, anchor: 'middle' }),
+  ]);
+  const yTicks = ticksOf(y, plot.y, area.height / 80)
+    .filter((value) => limit === undefined || Math.abs(y(value) - y(limit)) > 24)
+    .map((value) => label(area.x - 10, y(value), tickText(value, plot.y), { color: COLOR.soft, anchor: 'end' }));
+  return [path(`M${area.x} ${area.y}V${bottom}h${area.width}`), xTicks, yTicks];
+}
+
+/**
+ * Returns a function that draws a label near a point, inside the area and clear of earlier labels, or not at all.
+ * @param {Box} area
+ */
+function labelPlacer(area) {
+  /** @type {(Point & { width: number })[]} */
+  const taken = [];
+  return (/** @type {Point} */ near, /** @type {string} */ text, /** @type {string} */ color, size = FONT) => {
+    const shown = truncate(text, area.width - 8, size);
+    const width = textWidth(shown, size);
+    const x = Math.max(area.x + 10 + width / 2, Math.min(near.x, area.x + area.width - width / 2));
+    const isFree = (/** @type {number} */ y) =>
+      y >= area.y - 6 &&
+      y <= area.y + area.height - 12 &&
+      taken.every((one) => Math.abs(one.y - y) >= 26 || Math.abs(one.x - x) > (one.width + width) / 2 + 8);
+    const y = [near.y - 24, near.y - 52, near.y + 28].find(isFree);
+    if (y === undefined || !text) return nothing;
+    taken.push({ x, y, width });
+    return label(x, y, shown, { size, color, weight: 650, anchor: 'middle', halo: true });
+  };
+}
+
+/**
+ * Names the area above the threshold, where it is large enough to hold the name.
+ * @param {string} name
+ * @param {Point[]} points
+ * @param {number} level
+ */
+function drawExcessLabel(name, points, level) {
+  let widest = { from: 0, to: 0 };
+  let from = Infinity;
+  for (const { x, y } of points) {
+    from = y < level - 36 ? Math.min(from, x) : Infinity;
+    if (x - from > widest.to - widest.from) widest = { from, to: x };
+  }
+  if (widest.to - widest.from < textWidth(name, 24) + 8) return nothing;
+  const style = /** @type {const} */ ({ size: 24, weight: 700, color: COLOR.paper, anchor: 'middle' });
+  return label((widest.from + widest.to) / 2, level - 20, name, style);
+}
+
+/**
+ * @param {Plot} plot
+ * @param {Scales} scales
+ * @param {ReturnType<typeof labelPlacer>} place
+ */
+function drawThreshold({ threshold, lines: [line], y: axis }, scales, place) {
+  if (!threshold || !line) return nothing;
+  const { area } = scales;
+  const level = scales.y(threshold.value);
+  const moving = stretchesOf({ x: line.x, y: threshold.values ?? [], stepped: true }, scales);
+  const d = moving.map(polyline).join('') || `M${area.x} ${level}h${area.width}`;
+  const anchor = moving[0]?.[0] ?? { x: threshold.excess ? Infinity : 0, y: level };
+  return [
+    path(d, { color: COLOR.ink, width: 3, dash: '9 9' }),
+    label(area.x - 10, level, tickText(threshold.value, axis), { weight: 700, anchor: 'end' }),
+    place({ x: anchor.x, y: anchor.y + 6 }, threshold.label, COLOR.ink, area.width < NARROW ? FONT : 22),
+    drawExcessLabel(threshold.excess ?? '', stretchesOf(line, scales).flat(), level),
+  ];
+}
+
+/**
+ * The latest marks are labeled first, and a repeated label appears once.
+ * @param {Plot} plot
+ * @param {Scales} scales
+ * @param {ReturnType<typeof labelPlacer>} place
+ */
+function drawMarks({ marks = [] }, { x, y, area }, place) {
+  const [first, last] = x.domain();
+  const visible = marks.filter((mark) => mark.x >= first && mark.x <= last).reverse();
+  return visible.map((mark) => {
+    const point = { x: x(mark.x), y: y(mark.y) };
+    const text = visible.find((one) => one.label === mark.label) === mark ? mark.label : '';
+    const size = area.width < NARROW ? FONT : 26;
+    if (mark.shape === 'ring') return [circle(point, 9, { width: 3.5 }), place(point, text, COLOR.ink, size)];
+    if (mark.shape === 'cross') {
+      const raised = { x: point.x, y: Math.min(point.y, area.y + area.height - 14) };
+      return [cross(raised, 8), place(raised, text, COLOR.ink)];
+    }
+    const before = { x: point.x - textWidth(text, size) / 2 - 8, y: point.y };
+    return [circle(point, 13, { fill: COLOR.changed, stroke: COLOR.paper }), place(before, text, COLOR.changed, size)];
+  });
+}
+
+/**
+ * Draws everything but the title into a box.
+ * @param {Plot} plot
+ * @param {Box} box
+ */
+export function drawPlot(plot, box) {
+  const { lines, threshold } = plot;
+  const named = lines.filter((line) => line.label).map((line) => ({ text: line.label, line: lineStyle(line, lines) }));
+  const key = legend(named, box.width);
+  const limits = threshold ? [threshold.value * 1.2, ...(threshold.values ?? [])] : [];
+  const x = scaleOf(
+    plot.x,
+    lines.flatMap((line) => line.x),
+  );
+  const y = scaleOf(plot.y, [...lines.flatMap((line) => line.y), ...limits]);
+  const tickWidths = [...y.ticks(5), threshold?.value ?? 0].map((value) => textWidth(tickText(value, plot.y)));
+  const left = Math.max(...tickWidths) + 14;
+  const right = textWidth(tickText(Math.round(x.domain()[1]), plot.x)) / 2 + 4;
+  const top = plot.y.label ? ROW + 10 : 12;
+  const below = ROW + 6 + (plot.x.label ? ROW - 4 : 0);
+  const height = Math.max(box.height, MIN_HEIGHT + key.height);
+  const area = {
+    x: box.x + left,
+    y: box.y + top,
+    width: box.width - left - right,
+    height: height - top - below - key.height,
+  };
+  const bottom = area.y + area.height;
+  x.range([area.x, area.x + area.width]);
+  y.range([bottom, area.y]);
+  const scales = { x, y, area };
+  const place = labelPlacer(area);
+  const body = [
+    label(box.x + 2, box.y + 13, truncate(plot.y.label, box.width), { color: COLOR.soft }),
+    label(area.x + area.width / 2, bottom + ROW + 17, plot.x.label, { color: COLOR.soft, anchor: 'middle' }),
+    drawLines(plot, scales),
+    drawAxes(plot, scales),
+    drawThreshold(plot, scales, place),
+    drawMarks(plot, scales, place),
+    translate(box.x, bottom + below, key.body),
+  ];
+  return { body, scales, bottom: box.y + height };
+}
+
+/** @param {Plot} plot */
+export function describePlot({ title, lines, threshold, marks = [], x, y }) {
+  const summaries = lines.map((line) => {
+    const values = line.y.filter((value) => value !== null);
+    if (values.length === 0) return `${line.label || title}: ${words.views.noData}`;
+    const [last, peak] = [values[values.length - 1], values.reduce((a, b) => Math.max(a, b))];
+    return words.views.lineSummary(line.label || y.label || title, tickText(last, y), tickText(peak, y));
+  });
+  const limit = threshold ? [`${threshold.label}: ${tickText(threshold.value, y)}`] : [];
+  const events = marks.slice(-8).map((mark) => `${tickText(mark.x, x)}: ${mark.label}`);
+  return `${[...summaries, ...limit, ...events].join('. ')}.`;
+}
+
+/** @type {ViewKind<PlotSpec, Plot>} */
+export const plotView = {
+  load: async (_source, spec) => spec.plot,
+  draw(plot, spec, { width, height }) {
+    const head = heading(spec.title ?? plot.title, width);
+    const { body, bottom } = drawPlot(plot, { x: 0, y: head.height, width, height: height - head.height });
+    return {
+      title: spec.title || plot.title,
+      description: describePlot(plot),
+      body: [head.body, body],
+      height: bottom,
+    };
+  },
+};

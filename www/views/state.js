@@ -1,0 +1,129 @@
+/** The State view: what nodes hold and what their messages carry, with changes marked. */
+import { list, words } from '../words.js';
+import { describeCard, drawMatchingCards, holderStatus } from './card.js';
+import { drawExchange } from './exchange.js';
+import { focusNodes } from './focus.js';
+import { drawMerge } from './merge.js';
+import { disc, heading, legend, path, STATUS_STYLE, translate } from './shapes.js';
+
+/** @import { Card, MessageCard, NodeCard, Status } from './reports.js' */
+/** @import { Source, StateSpec, ViewKind } from './types.js' */
+/** @typedef {MessageCard & { name: string }} NamedMessage */
+/** @typedef {{ cards: NodeCard[], messages: NamedMessage[] }} StateData */
+
+const DEFAULT_NODES = 4;
+const MAX_NODES = 12;
+const DEFAULT_MESSAGES = 3;
+/** Without `since`, a conversation reaches back this many rounds. */
+const CONVERSATION_ROUNDS = 5;
+const MIN_CARD_WIDTH = 230;
+const MAX_CARD_WIDTH = 520;
+const GAP = 20;
+
+/**
+ * @template {Card} Kind
+ * @param {Kind} card
+ * @param {StateSpec} spec
+ * @returns {Kind}
+ */
+function filterRows(card, { sections, keys }) {
+  const wanted = (/** @type {Card['rows'][number]} */ row) =>
+    (sections?.includes(row.section) ?? true) && (keys?.includes(row.key) ?? true);
+  // Omitted rows continue the last one's section.
+  const continues = !keys && card.rows.slice(-1).every(wanted);
+  return { ...card, rows: card.rows.filter(wanted), omitted: continues ? card.omitted : 0 };
+}
+
+/**
+ * @param {Source} source
+ * @param {StateSpec} spec
+ * @param {number[]} nodes
+ * @returns {Promise<NamedMessage[]>}
+ */
+async function loadMessages({ client, run }, spec, nodes) {
+  if (nodes.length !== 2 || spec.messages === 0) return [];
+  const since = spec.since ?? Math.max(0, run.shown.now - CONVERSATION_ROUNDS * run.shown.interval);
+  const kinds = run.protocol?.messages ?? [];
+  const messages = await client.ask('contents', spec.message ?? { nodes, since });
+  return messages
+    .filter(({ kind }) => spec.messageKinds?.includes(kinds[kind]?.name) ?? true)
+    .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
+    .map((message) => ({ ...filterRows(message, spec), name: kinds[message.kind]?.label ?? '' }));
+}
+
+/**
+ * One row of cards has its discs on top; several rows have them on the left.
+ * @param {NodeCard[]} cards
+ * @param {number} width
+ * @param {number} height
+ */
+function drawGrid(cards, width, height) {
+  const single = cards.length * (MIN_CARD_WIDTH + GAP) <= width + GAP;
+  const radius = single ? Math.max(28, Math.min(52, height / 9)) : 27;
+  const [indent, top] = single ? [0, 2 * radius + 20] : [2 * radius + 12, 2];
+  const rows = Math.ceil(cards.length / Math.max(1, Math.floor((width + GAP) / (MIN_CARD_WIDTH + indent + GAP))));
+  const columns = Math.ceil(cards.length / rows);
+  const pitch = Math.min(MAX_CARD_WIDTH + indent, (width + GAP - 4) / columns);
+  const maxHeight = cards.length === 1 ? Infinity : Math.max(130, (height + GAP) / rows - GAP - top - 2);
+  const size = cards.some((card) => card.rows.length > 4) ? 24 : 34;
+  const drawn = drawMatchingCards(cards, { width: pitch - GAP - indent, maxHeight, minHeight: 56, size });
+  const rowPitch = top + (drawn[0]?.height ?? 0) + GAP;
+  const needed = rows * rowPitch - GAP + 2;
+  const body = drawn.map((card, i) => {
+    const center = { x: single ? card.width / 2 : radius, y: radius + 3 };
+    const x = (width + GAP - columns * pitch) / 2 + (i % columns) * pitch;
+    return translate(x, Math.max(0, height - needed) / 3 + Math.floor(i / columns) * rowPitch, [
+      path(`M${center.x} ${center.y}${single ? `V${top}` : `H${indent}`}`),
+      disc(center, radius, { ...cards[i], status: holderStatus(cards[i]) }),
+      translate(indent, top, card.body),
+    ]);
+  });
+  return { body, height: needed };
+}
+
+/** @param {StateData} data */
+function describe({ cards, messages }) {
+  const say = words.views;
+  return [
+    ...cards.map((card) => `${words.node(card.node)} (${say.truth[card.truth]}): ${describeCard(card)}.`),
+    ...messages.map(
+      (one) => `${one.from} → ${one.to} ${one.name} (${say.outcome[one.outcome]}): ${describeCard(one)}.`,
+    ),
+  ].join(' ');
+}
+
+/** @type {ViewKind<StateSpec, StateData>} */
+export const stateView = {
+  async load(source, spec) {
+    const { shown } = source.run;
+    const wanted = spec.message ? [spec.message.from, spec.message.to] : spec.nodes;
+    const nodes = wanted?.length ? wanted.slice(0, MAX_NODES) : focusNodes(shown, DEFAULT_NODES);
+    const since = spec.since ?? Math.max(0, shown.now - shown.interval);
+    const [cards, messages] = await Promise.all([
+      source.client.ask('cards', { nodes, since }),
+      loadMessages(source, spec, nodes),
+    ]);
+    return { cards: cards.map((card) => filterRows(card, spec)), messages };
+  },
+
+  draw(data, spec, { width, height }) {
+    const say = words.views;
+    const title = spec.title || say.stateOf(data.cards.length, list(data.cards.map(({ node }) => node)));
+    const head = heading(spec.title ?? title, width);
+    /** @type {Status[]} */
+    const statuses = ['current', 'new', 'stale'];
+    const entries = statuses.map((status) => ({ text: say.status[status], swatch: STATUS_STYLE[status] }));
+    const key = legend(entries, width);
+    const room = height - head.height - key.height - 6;
+    let content;
+    if (data.cards.length !== 2 || spec.messages === 0) content = drawGrid(data.cards, width, room);
+    else content = spec.merge ? drawMerge(data, spec.merge, width, room) : drawExchange(data, width, room);
+    const bottom = head.height + Math.max(room, content.height || 0) + 6;
+    return {
+      title,
+      description: describe(data),
+      body: [head.body, translate(0, head.height, content.body), translate(0, bottom, key.body)],
+      height: bottom + key.height,
+    };
+  },
+};

@@ -1,0 +1,84 @@
+/** The Topology view: any graph that a run reports, drawn according to its layout. */
+import { nothing } from '../vendor/lit-html-3.3.3.js';
+import { translated, words } from '../words.js';
+import { describeCard } from './card.js';
+import { layOut } from './graph-layout.js';
+import { barBytes, drawBars, noteText } from './graph-notes.js';
+import { drawHashRing } from './hash-ring.js';
+import { drawHashTrees } from './hash-trees.js';
+import { drawLayers } from './layers.js';
+import { linkEditor, MAX_EDITABLE_NODES } from './link-editor.js';
+import { drawNodeGraph, EDGE_STYLE } from './node-graph.js';
+import { COLOR, heading, legend, paragraph, translate } from './shapes.js';
+
+/** @import { Graph } from './reports.js' */
+/** @import { Canvas, TopologySpec, ViewKind } from './types.js' */
+
+const MAX_DESCRIBED_EDGES = 60;
+const MIN_HEIGHT = 220;
+
+/** @param {Graph} graph */
+function describe({ vertices, edges, notes, bars, legend: meanings }) {
+  const say = words.views;
+  const names = new Map(vertices.map(({ id, label }) => [id, label || id]));
+  const links = edges.slice(0, MAX_DESCRIBED_EDGES).map(({ from, to, directed, label, style }) => {
+    const meaning = translated(label || (meanings.find((one) => one.style === style)?.label ?? ''));
+    return `${names.get(from)} ${directed ? '→' : '–'} ${names.get(to)}${meaning ? ` (${meaning})` : ''}`;
+  });
+  if (edges.length > links.length) links.push(say.more(edges.length - links.length));
+  const stopped = vertices.filter(({ shape, truth }) => shape === 'disc' && truth !== 'running');
+  return [
+    ...notes.map(noteText),
+    ...stopped.map(({ node, truth }) => `${words.node(node)}: ${say.truth[truth]}`),
+    ...vertices.flatMap(({ id, card }) => (card ? `${names.get(id)}: ${describeCard(card)}` : [])),
+    ...bars.map((bar) => `${translated(bar.label)}: ${say.bytes(barBytes(bar))}`),
+    `${say.links(edges.length)}${links.length > 0 ? ': ' : ''}${links.join(', ')}.`,
+  ].join('. ');
+}
+
+/**
+ * @param {Graph} graph
+ * @param {TopologySpec} spec
+ * @param {Pick<Canvas, 'width' | 'height' | 'press'>} canvas With `press`, links can be edited.
+ * @returns {{ body: unknown, height: number }}
+ */
+function drawGraph(graph, spec, { width, height, press }) {
+  if (graph.vertices.length === 0) {
+    return paragraph(width / 2, height / 3, words.views.noGraph, width, { color: COLOR.soft, anchor: 'middle' });
+  }
+  if (graph.layout === 'hash-ring') return drawHashRing(graph, width, height);
+  if (graph.layout === 'layers') return drawLayers(graph, width, height);
+  if (graph.vertices.some(({ shape }) => shape === 'chip')) return drawHashTrees(graph, width, height);
+  const layout = { ...layOut(spec.layoutLike ?? graph, width, height), width, height };
+  const handles = graph.vertices.map(({ id, node }) => ({ x: 0, y: 0, ...layout.centers.get(id), node }));
+  return { body: [drawNodeGraph(graph, layout), press ? linkEditor(handles, layout.radius, press) : nothing], height };
+}
+
+/** @type {ViewKind<TopologySpec, Graph>} */
+export const topologyView = {
+  load: ({ client }, { graph = 'neighbors', nodes, key, since }) =>
+    client.ask('graph', { name: graph, nodes, key, since }),
+
+  draw(graph, spec, { width, height, press }) {
+    const say = words.views;
+    const title = spec.title || translated(graph.title);
+    const complete = graph.name === 'neighbors' && graph.omitted === 0 && graph.vertices.length <= MAX_EDITABLE_NODES;
+    const editable = Boolean(spec.editable && press && complete);
+    const head = heading(spec.title ?? title, width);
+    const entries = graph.legend.map(({ style, label }) => ({ text: translated(label), line: EDGE_STYLE[style] }));
+    const remarks = [graph.omitted > 0 ? say.notShown(graph.omitted) : '', editable ? say.editHint : ''];
+    const footers = [
+      drawBars(graph.bars, width),
+      legend(entries, width),
+      paragraph(2, 0, remarks.join(' '), width, { color: COLOR.soft }),
+    ];
+    const room = Math.max(MIN_HEIGHT, height - head.height - footers.reduce((sum, one) => sum + one.height, 0));
+    const content = drawGraph(graph, spec, { width, height: room, press: editable ? press : undefined });
+    let y = 0;
+    const body = [head, { ...content, height: Math.max(room, content.height) }, ...footers].map((part) => {
+      y += part.height;
+      return translate(0, y - part.height, part.body);
+    });
+    return { title, description: describe(graph), body, height: y, interactive: editable };
+  },
+};
