@@ -2,7 +2,6 @@
 import { rehearse } from '../../www/parts/lessons/rehearse.js';
 import { factsOf, filled, scriptsOf, takesOf } from '../../www/parts/lessons/takes.js';
 import { waitFor } from '../../www/parts/lessons/waits.js';
-import { VIEW_KINDS } from '../../www/views/kinds.js';
 import glossary from '../../www/words/en/glossary.js';
 import beliefs from '../../www/parts/beliefs/index.js';
 import looks from '../../www/parts/looks/index.js';
@@ -61,7 +60,7 @@ function panelMistakes({ steps, show = [], words, casts = {}, bars = {}, plots =
   const names = Object.fromEntries(steps.map((step) => [step.name, step]));
   const { labels = {} } = words;
   const known = {
-    kind: VIEW_KINDS, since: names, until: names, step: names, source: { main: {}, ...casts },
+    since: names, until: names, step: names, source: { main: {}, ...casts },
     title: labels, merge: labels, of: bars, plot: plots, term: glossary.terms,
   };
   const specs = [...show, ...steps.flatMap((step) => [step.show ?? [], step.during ?? []].flat())];

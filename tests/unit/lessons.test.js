@@ -5,7 +5,7 @@ import { after, test } from 'node:test';
 import { addressOf, placeIn } from '../../www/parts/lessons/address.js';
 import { COURSE, after as following } from '../../www/parts/lessons/course.js';
 import { guideHtml } from '../../www/parts/lessons/guide.js';
-import { binsOf } from '../../www/parts/lessons/figures/histogram.js';
+import { binsOf } from '../../www/parts/lessons/figures/bins.js';
 import { informedByRound } from '../../www/parts/lessons/reading.js';
 import { rehearse } from '../../www/parts/lessons/rehearse.js';
 import { bandOf } from '../../www/parts/lessons/theory.js';

@@ -2,9 +2,7 @@
 import { html, nothing } from '../../../vendor/lit-html-3.3.3.js';
 import { count, words } from '../../../words.js';
 import { scriptsOf, takesOf, wordsOf } from '../takes.js';
-
-/** More bars than this would be too thin for the back row. */
-const BINS = 12;
+import { binsOf } from './bins.js';
 
 /** @type {import('../types.js').Figure<'histogram'>} */
 export function histogram(_, { track, lessons, redraw, signal }) {
@@ -39,18 +37,4 @@ export function histogram(_, { track, lessons, redraw, signal }) {
       )}</div>
       <p class="axis-title">${axis}</p></figure>`;
   };
-}
-
-/**
- * Counts values in bins of equal whole-number width. A bin includes `from` and excludes `to`.
- * @param {readonly number[]} values
- */
-export function binsOf(values) {
-  const [min, max] = [Math.min(...values), Math.max(...values)].map(Math.floor);
-  const width = Math.ceil((max - min + 1) / BINS);
-  const first = Math.max(0, Math.ceil((min + max + 1 - BINS * width) / 2));
-  return Array.from({ length: BINS }, (_, i) => {
-    const [from, to] = [first + i * width, first + (i + 1) * width];
-    return { from, to, times: values.filter((value) => from <= value && value < to).length };
-  });
 }
