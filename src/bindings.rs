@@ -8,6 +8,7 @@ mod advise;
 mod grade;
 mod lab;
 mod phone;
+mod reports;
 mod trace;
 
 use crate::catalog;

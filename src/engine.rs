@@ -4,6 +4,7 @@ mod branches;
 pub mod log;
 pub mod message;
 pub mod minds;
+pub mod reports;
 pub mod trace;
 pub mod why;
 
@@ -81,6 +82,10 @@ pub trait Engine {
     fn setup(&self) -> Setup;
     /// Returns access to the run's past, for [`trace`] and [`why`].
     fn past(&self) -> Option<trace::Past<'_>> {
+        None
+    }
+    /// Returns the run's state cards, gauges and graphs.
+    fn reports(&self) -> Option<reports::Reports<'_>> {
         None
     }
     /// Says what does not add up in it, if anything does not: see [`Simulation::audit`].
@@ -206,6 +211,7 @@ pub struct Run<P: Protocol> {
     history: History<P>,
     /// The number of the update that somebody chose to watch, from 1; 0 is always the latest.
     watched: usize,
+    samplers: reports::Samplers,
 }
 
 /// How many neighbours the inspector lists.
@@ -215,7 +221,7 @@ impl<P: Protocol> Run<P> {
     /// A run that stands at time zero, with futures that were left.
     pub fn new(setup: Setup, simulation: Simulation<P, Recorder>, branches: Vec<Branch>) -> Self {
         let planned = simulation.commands().to_vec();
-        Self { setup, planned, history: History::new(simulation, branches), watched: 0 }
+        Self { setup, planned, history: History::new(simulation, branches), watched: 0, samplers: Default::default() }
     }
 
     fn present(&self) -> &Simulation<P, Recorder> {
@@ -447,6 +453,10 @@ impl<P: Protocol> Engine for Run<P> {
 
     fn past(&self) -> Option<trace::Past<'_>> {
         Some(trace::Past::new(self))
+    }
+
+    fn reports(&self) -> Option<reports::Reports<'_>> {
+        Some(reports::Reports::new(&self.history, &self.samplers))
     }
 
     fn digest(&self) -> u64 {

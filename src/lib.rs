@@ -11,6 +11,7 @@
 //! | [`text`] | decoding input files, and escaping user text for terminals |
 //! | [`knob`], [`settings`], [`topology`] | what can be turned, as data; a set-up that was checked; who is whose neighbour |
 //! | [`belief`], [`protocol`] | the boundary: one node's view as a state machine without I/O, and the words that all share |
+//! | [`report`] | state cards and the other values in which a protocol describes itself for drawing |
 //! | [`kit`] | pure parts that protocols share, each one noun |
 //! | [`protocols`] | one file or folder each |
 //! | [`sim`] | the world: queue, network, machines, clocks, commands, history; it knows no protocol |
@@ -47,6 +48,7 @@ pub mod protocol;
 pub mod protocols;
 pub mod registry;
 pub mod relayed;
+pub mod report;
 pub mod settings;
 pub mod sim;
 pub mod text;

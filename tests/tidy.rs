@@ -26,6 +26,14 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("belief", &["names", "time"]),
     ("protocol", &["belief", "dice", "fingerprint", "knob", "names", "settings", "time", "topology"]),
     ("kit", &["belief", "dice", "fingerprint", "knob", "names", "settings", "time"]),
+    // How a protocol describes itself for drawing.
+    ("report", &["belief", "names", "time"]),
+    ("protocol", &["report"]),
+    ("kit", &["report"]),
+    ("protocols::*", &["report"]),
+    ("sim", &["report::Clocks"]),
+    ("registry", &["report"]),
+    ("engine::reports", &["kit::shop::LUNCH", "report", "topology"]),
     // Words of the boundary, without the trait: what is ordered, and how a message is drawn.
     ("kit", &["protocol::MessageKind", "protocol::Order", "protocol::Shape"]),
     // Not the simulator, not the observers, not one another; `replica` is what anti-entropy and mail share.

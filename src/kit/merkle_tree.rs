@@ -14,6 +14,8 @@
 //! rather than a recount. Two replicas are taken for equal wrongly once in 2^64; nobody here attacks the hash.
 //! Shapes of real trees: Riak 1024 × 1024 segments (riak_core `hashtree.erl: NUM_SEGMENTS, WIDTH`).
 
+mod report;
+
 use crate::dice::{mix, scale};
 use serde::{Deserialize, Serialize};
 

@@ -15,6 +15,7 @@
 //!
 //! [`content`] puts each behind the `merge` knob, and [`tombstone`] with them: deletions.
 
+pub(crate) mod cards;
 pub mod content;
 pub mod few;
 pub mod repair;

@@ -6,6 +6,7 @@
 
 use crate::dice::log10;
 use crate::fingerprint::Fingerprint;
+use crate::report::Reading;
 use crate::time::{Duration, Instant};
 use core::f64::consts::{LOG10_E, SQRT_2};
 
@@ -84,6 +85,11 @@ impl Rhythm {
     #[inline]
     pub fn exponential(&self, now: Instant) -> f64 {
         exponential(f64::from(clock(now).wrapping_sub(self.last)), f64::from(self.mean))
+    }
+
+    /// Returns a reading for charts, using the given formula.
+    pub(crate) fn reading(self, now: Instant, formula: fn(&Self, Instant) -> f64) -> Reading {
+        Reading { heartbeat: self.last.into(), value_after: Box::new(move |more| formula(&self, now + more)) }
     }
 
     /// Adds all of it to a run's digest.

@@ -49,6 +49,18 @@ impl Siblings {
         self.0.values().flat_map(|writes| writes.values.iter().copied())
     }
 
+    /// Returns each sibling with its dot: the writer and its counter.
+    pub(crate) fn dotted(&self) -> impl Iterator<Item = ((Node, u32), Value)> {
+        self.0.iter().flat_map(|(&node, writes)| {
+            (1..=writes.count).rev().map(move |counter| (node, counter)).zip(writes.values.iter().copied())
+        })
+    }
+
+    /// Returns how many of each writer's writes have been replaced.
+    pub(crate) fn superseded(&self) -> impl Iterator<Item = (Node, u32)> {
+        self.0.iter().map(|(&node, writes)| (node, writes.settled()))
+    }
+
     /// Adds it to a digest: a run's, or its own.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         for (node, writes) in &self.0 {

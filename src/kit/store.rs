@@ -8,12 +8,14 @@
 //!                    ◀──── Differing what A lacks of them
 //! ```
 
+use super::cards::StoredRows;
 use super::hints::Hints;
 use super::merkle_tree::{Finding, INDEX_BYTES, MerkleTree, Shown, bucket_of};
 use super::ring::place;
 use super::siblings::Siblings;
 use super::{Merge, Stored};
 use crate::names::NodeId;
+use crate::report::{Merkle, MerkleEntry};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -99,6 +101,19 @@ impl<T: Stored> Store<T> {
                 (*asks && !lacking.is_empty()).then(|| Comparison::Differing(buckets.clone(), lacking, false))
             }
         }
+    }
+
+    /// Returns the Merkle tree over a range of keys, for drawing.
+    pub(crate) fn report(&self, shape: Shape, range: u64, is_in_range: &dyn Fn(&str) -> bool) -> Merkle
+    where
+        T: StoredRows,
+    {
+        let entries = self.0.iter().filter(|(key, _)| is_in_range(key)).map(|(key, value)| MerkleEntry {
+            leaf: bucket_of(number(key), shape.0.pow(shape.1)),
+            rows: value.rows(key),
+            bytes: (key.len() + value.size()) as u32,
+        });
+        self.tree(shape, is_in_range).report(range, entries.collect())
     }
 
     fn tree(&self, (fanout, depth): Shape, is_meant: impl Fn(&str) -> bool) -> MerkleTree {

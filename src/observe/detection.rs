@@ -53,6 +53,11 @@ impl Detection {
         self.accused.len()
     }
 
+    /// Returns the nodes that were ever declared dead while they were running.
+    pub(crate) fn accused(&self) -> &BTreeSet<NodeId> {
+        &self.accused
+    }
+
     /// The share of pairs of a running and a crashed node where the first takes the second for dead; 1 if none is down.
     pub fn noticed(&self, up: u32) -> f64 {
         let lasting = self.crashes.iter().filter(|crash| crash.lasts);

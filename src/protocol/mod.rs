@@ -26,6 +26,7 @@
 mod context;
 mod info;
 mod portable;
+mod reporter;
 mod sprint;
 
 pub use crate::belief::Belief;
@@ -39,6 +40,7 @@ pub(crate) use context::spell_out;
 pub use context::{Context, Effect, Effectiveness, MAX_PEERS, Means, Note, Peers};
 pub use info::{Alarm, Deed, Group, Info, MessageKind, Needs, Range, Ring, Shape};
 pub use portable::Portable;
+pub use reporter::Reporter;
 use serde::Serialize;
 pub use sprint::{Course, Sprint, Sprinted};
 use std::borrow::Cow;
@@ -210,6 +212,11 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// What the inspector shows.
     fn view(&self, node: &Self::Node) -> View;
+
+    /// Returns what describes nodes and messages for the State, Chart and Topology views.
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        &reporter::DefaultReporter
+    }
 
     /// What would have been the right answer to the last question that was asked at a node, if it has been answered.
     fn answer(&self, node: &Self::Node) -> Option<Answer> {

@@ -6,13 +6,17 @@
 //!
 //! Source: Demers et al. 1987, section 1.3 (“simple epidemics”); van Renesse et al. 2008.
 
+mod report;
+
 use super::replica::{Replica, Replicas};
 use crate::fingerprint::Fingerprint;
 use crate::kit::content::{Content, GRACE, MERGE};
 use crate::kit::repair::{self, DIRECTIONS, Exchange};
 use crate::kit::table::{Keys, Told, VALUE_BYTES};
 use crate::knob::{Kind, Knob, Problem};
-use crate::protocol::{Alarm, Context, Info, Knowledge, NodeId, Order, Portable, Protocol, Start, Update, View, Wire};
+use crate::protocol::{
+    Alarm, Context, Info, Knowledge, NodeId, Order, Portable, Protocol, Reporter, Start, Update, View, Wire,
+};
 use crate::settings::Settings;
 use crate::time::Duration;
 
@@ -147,6 +151,10 @@ impl Protocol for AntiEntropy {
 
     fn spreading(&self, node: &Replica) -> u32 {
         node.learned()
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Replica) -> View {

@@ -11,13 +11,15 @@
 //! `If-None-Match`); so a master that has lost its disk is told again by the writers, once an answer lacks what they
 //! wrote.
 
+mod report;
+
 use crate::dice::mix;
 use crate::fingerprint::Fingerprint;
 use crate::kit::table::{HEADER_BYTES, Keys, Row, Table, Told, Updates, VALUE_BYTES, told_bytes};
 use crate::knob::{Knob, Problem};
 use crate::protocol::{
-    Alarm, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Portable, Protocol, Shape,
-    Start, Update, View, Wire,
+    Alarm, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Portable, Protocol,
+    Reporter, Shape, Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -180,6 +182,10 @@ impl Protocol for Central {
 
     fn group(&self, node: &Node) -> usize {
         usize::from(!node.is_master)
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

@@ -10,13 +10,15 @@
 //! 2), and the baseline that van Renesse, Minsky and Hayden 1998 gossip instead of. A heartbeat also carries the newest of
 //! what its sender wrote.
 
+mod report;
+
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
 use crate::kit::views::Views;
 use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::{
-    Alarm, Belief, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Portable, Protocol, Shape,
-    Start, Update, View, Wire,
+    Alarm, Belief, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Portable, Protocol,
+    Reporter, Shape, Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
@@ -202,6 +204,10 @@ impl Protocol for Heartbeat {
 
     fn census<'a>(&self, commons: &'a Views<Verdict>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

@@ -11,14 +11,16 @@
 //! Instead of by a timeout, each node may judge by the rhythm in which it hears of another (Hayashibara et al. 2004). Who loses its disk
 //! counts from 1 again, and is not believed until it is forgotten: that is what Cassandra has generations for.
 
+mod report;
+
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
 use crate::kit::phi::Rhythm;
 use crate::kit::views::Views;
 use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::{
-    Alarm, Belief, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Shape, Start,
-    Update, View, Wire,
+    Alarm, Belief, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Reporter, Shape,
+    Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -244,6 +246,10 @@ impl Protocol for Heartbeats {
 
     fn census<'a>(&self, commons: &'a Views<Verdict>) -> Option<Cow<'a, Census>> {
         Some(Cow::Borrowed(commons.census()))
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

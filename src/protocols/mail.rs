@@ -9,6 +9,8 @@
 //!
 //! Source: Demers et al. 1987, section 1.2.
 
+mod report;
+
 use super::replica::{Replica, Replicas};
 use crate::fingerprint::Fingerprint;
 use crate::kit::content::{Content, GRACE, MERGE, Payload};
@@ -16,8 +18,8 @@ use crate::kit::repair::{self, Exchange};
 use crate::kit::table::{HEADER_BYTES, Keys, Told, VALUE_BYTES, told_bytes};
 use crate::knob::{Knob, Problem};
 use crate::protocol::{
-    Alarm, Context, Info, Knowledge, Means, MessageKind, NodeId, Order, Portable, Protocol, Shape, Start, Update, View,
-    Wire,
+    Alarm, Context, Info, Knowledge, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter, Shape, Start,
+    Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -188,6 +190,10 @@ impl Protocol for Mail {
 
     fn knowledge(&self, node: &Replica, update: Update) -> Knowledge {
         if node.knows(update) { Knowledge::Removed } else { Knowledge::Susceptible }
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Replica) -> View {

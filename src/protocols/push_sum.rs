@@ -12,11 +12,13 @@
 //!
 //! Source: Kempe, Dobra, Gehrke 2003, *Gossip-based computation of aggregate information*, section 2.
 
+mod report;
+
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::{
     Alarm, Context, Deed, Group, Info, Knowledge, Known, Means, MessageKind, Needs, NodeId, Note, Order, Portable,
-    Protocol, Shape, Start, Update, View, Wire,
+    Protocol, Reporter, Shape, Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -170,6 +172,10 @@ impl Protocol for PushSum {
 
     fn group(&self, node: &Node) -> usize {
         usize::from(node.still >= STILL)
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

@@ -8,9 +8,10 @@ use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Answer, Belief, Context, Deed, Effect, Group, Info, Knowledge, MessageKind, NodeId, Order, Protocol, Range,
-    Ring, Silence, Start, Update, Urgency, View, Wire,
+    Reporter, Ring, Silence, Start, Update, Urgency, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, program, push_sum, riak};
+use crate::report::{Card, Clocks, Detector, Merkle, Placement, Reading, Row};
 use crate::settings::Settings;
 use crate::time::Duration;
 use small_python::Data;
@@ -243,6 +244,10 @@ macro_rules! family {
                 match self { $(Self::$name(protocol) => protocol.view(own!(Node::$name, node)),)* }
             }
 
+            fn reporter(&self) -> &dyn Reporter<Self> {
+                self
+            }
+
             fn answer(&self, node: &Node) -> Option<Answer> {
                 match self { $(Self::$name(protocol) => protocol.answer(own!(Node::$name, node)),)* }
             }
@@ -259,6 +264,62 @@ macro_rules! family {
                 match self {
                     $(Self::$name(protocol) => protocol.heap(nodes.map(|node| own!(Node::$name, node)), &commons.$name),)*
                 }
+            }
+        }
+
+        impl Reporter<Self> for Family {
+            fn state(&self, node: &Node) -> Option<Card> {
+                match self { $(Self::$name(one) => one.reporter().state(own!(Node::$name, node)),)* }
+            }
+
+            fn contents(&self, from: NodeId, message: &Message) -> Option<Card> {
+                match self { $(Self::$name(one) => one.reporter().contents(from, own!(Message::$name, message)),)* }
+            }
+
+            fn liveness_counter(
+                &self, me: NodeId, node: &Node, commons: &Commons, member: NodeId,
+            ) -> Option<(&'static str, u32)> {
+                match self {
+                    $(Self::$name(one) => {
+                        one.reporter().liveness_counter(me, own!(Node::$name, node), &commons.$name, member)
+                    })*
+                }
+            }
+
+            fn detector(&self) -> Option<Detector> {
+                match self { $(Self::$name(one) => one.reporter().detector(),)* }
+            }
+
+            fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
+                match self { $(Self::$name(one) => one.reporter().reading(own!(Node::$name, node), subject, clocks),)* }
+            }
+
+            fn keys(&self, node: &Node) -> Vec<String> {
+                match self { $(Self::$name(one) => one.reporter().keys(own!(Node::$name, node)),)* }
+            }
+
+            fn copies(&self, node: &Node, key: &str) -> Vec<Row> {
+                match self { $(Self::$name(one) => one.reporter().copies(own!(Node::$name, node), key),)* }
+            }
+
+            fn placement(&self, me: NodeId, node: &Node, commons: &Commons, key: &str) -> Option<Placement> {
+                match self {
+                    $(Self::$name(one) => {
+                        one.reporter().placement(me, own!(Node::$name, node), &commons.$name, key)
+                    })*
+                }
+            }
+
+            fn merkle(&self, node: &Node, commons: &Commons, peer: NodeId, key: &str) -> Option<Merkle> {
+                match self {
+                    $(Self::$name(one) => {
+                        one.reporter().merkle(own!(Node::$name, node), &commons.$name, peer, key)
+                    })*
+                }
+            }
+
+            fn tree_repairs(&self) -> &'static [&'static str] {
+                match self { $(Self::$name(one) => one.reporter().tree_repairs(),)* }
             }
         }
     };

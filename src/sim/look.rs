@@ -8,6 +8,7 @@ use crate::fingerprint::Fingerprint;
 use crate::observe::shards::Shards;
 use crate::observe::{Observer, Tally};
 use crate::protocol::{Alarm, Belief, Knowledge, NodeId, Protocol, Range, Update};
+use crate::report::Clocks;
 use crate::settings::Settings;
 use crate::sim::clock::Turn;
 use crate::sim::network::Cuts;
@@ -49,6 +50,19 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// One node's state.
     pub fn node(&self, node: NodeId) -> &P::Node {
         &self.nodes[node.index()].state
+    }
+
+    /// Returns the storage that nodes share.
+    pub(crate) fn commons(&self) -> &P::Commons {
+        &self.commons
+    }
+
+    /// Returns the time on a node's own clocks.
+    pub(crate) fn clocks(&self, node: NodeId) -> Clocks {
+        match &self.machines {
+            Some(machines) => Clocks { wall: machines.local(node, self.now), steady: machines.steady(node, self.now) },
+            None => Clocks { wall: self.now, steady: self.now },
+        }
     }
 
     /// Whether a node is up.

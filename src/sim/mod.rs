@@ -121,7 +121,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     /// Only in a replay that is traced.
     tracer: Option<Box<Tracer>>,
     /// The node whose messages a replay copies, and the copies.
-    captured: (NodeId, Vec<tracing::Captured<P::Message>>),
+    captured: Option<Vec<tracing::Captured<P::Message>>>,
 }
 
 /// A node: what the world keeps of it, and what the protocol does. They lie together, so that an arrival touches one
@@ -260,7 +260,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             keys: Keys { network: dice::key(seed, Purpose::Network), clock: dice::key(seed, Purpose::Clock) },
             ping: protocol.messages().iter().position(|kind| kind.name == "ping").map(|kind| kind as u8),
             tracer: None,
-            captured: (NodeId::NOBODY, Vec::new()),
+            captured: None,
             protocol,
             settings,
         };

@@ -32,15 +32,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.tracer.as_deref()
     }
 
-    /// Keeps a copy of every message that `node` sends from now on, including those that will be lost.
-    pub(crate) fn capture_sends(&mut self, node: NodeId) {
-        self.start_trace(Filter { topic: Topic::Everything, nodes: vec![node], capacity: 1 });
-        self.captured = (node, Vec::new());
+    /// Keeps a copy of every message sent from now on, including those that will be lost.
+    pub(crate) fn capture_sends(&mut self) {
+        self.start_trace(Filter { topic: Topic::Everything, nodes: vec![NodeId::new(1)], capacity: 1 });
+        self.captured = Some(Vec::new());
     }
 
     /// Returns the messages captured since the last call.
     pub(crate) fn take_sends(&mut self) -> Vec<Captured<P::Message>> {
-        std::mem::take(&mut self.captured.1)
+        self.captured.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
     #[inline(always)]
@@ -88,8 +88,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[cold]
     #[inline(never)]
     pub(super) fn capture(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
-        if from == self.captured.0 {
-            self.captured.1.push((self.now, from, to, message.clone()));
+        if let Some(captured) = &mut self.captured {
+            captured.push((self.now, from, to, message.clone()));
         }
     }
 }

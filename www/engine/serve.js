@@ -91,7 +91,7 @@ function workerApi(loadGlue) {
 /**
  * What is asked of the run on screen.
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'share'>}
+ * @returns {Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'share'> & import('../views/reports.js').ReportApi}
  */
 function runApi(glue) {
   /** @type {Played} */
@@ -140,6 +140,11 @@ function runApi(glue) {
       return run.snapshot(tailUs);
     },
     cuts: () => run.engine.cuts(),
+    reports: () => run.engine.reports(),
+    cards: (query) => run.engine.cards(query),
+    contents: (query) => run.engine.contents(query),
+    gauge: (query) => run.engine.gauge(query),
+    graph: (query) => run.engine.graph(query),
     look(nodes) {
       run.looked = nodes;
       return nodes.map((node) => run.engine.inspect(node));

@@ -2,6 +2,7 @@
  * The shapes that cross from the engine (`src/bindings.rs`) to the page; the page reads what is listed here.
  * Nodes are numbered from 1; 0 means none. Times are microseconds of simulated time.
  */
+import type { ReportApi } from '../views/reports.js';
 
 /** Everything that makes a run: a run is a pure function of this. */
 export interface Setup {
@@ -481,7 +482,7 @@ export interface Snapshot {
 }
 
 /** The class that wasm-bindgen exports. */
-export interface Workshop {
+export interface Workshop extends ReportApi {
   advance(untilUs: number, mostEvents: number): number;
   step(): boolean;
   now(): number;
@@ -660,7 +661,7 @@ export interface Verdict {
 }
 
 /** What the page may ask of the worker; each call is answered exactly once. */
-export interface WorkerApi extends ClusterGlue {
+export interface WorkerApi extends ClusterGlue, ReportApi {
   open(wasm: BufferSource | null): Promise<Catalog>;
   freshSeed(): number;
   check(setup: Setup): Problem[];

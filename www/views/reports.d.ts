@@ -104,6 +104,8 @@ export interface MessageCard extends Card {
   kind: number;
   sent_at: number;
   bytes: number;
+  /** `unknown`: more than 65,536 messages ago. */
+  outcome: 'in-flight' | 'delivered' | 'lost' | 'unknown';
 }
 
 export interface GaugeQuery {

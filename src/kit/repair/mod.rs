@@ -23,6 +23,7 @@
 mod knobs;
 mod message;
 pub mod order;
+mod report;
 
 pub use knobs::{BUDGET, COMPARE, INTERVAL, MERKLE_DEPTH, MERKLE_FANOUT, MODE, ORDER, SWITCH};
 pub use message::{Deltas, Digest, Hashes, MESSAGES, Message};

@@ -31,6 +31,7 @@ mod joining;
 mod knobs;
 mod members;
 mod message;
+mod report;
 mod schema;
 mod state;
 mod storage;
@@ -43,8 +44,8 @@ use crate::kit::phi::Rhythm;
 use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Belief, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range, Ring, Start,
-    Update, View, Wire,
+    Alarm, Belief, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range, Reporter, Ring,
+    Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
@@ -383,6 +384,10 @@ impl Protocol for Cassandra {
         let is_up = |other: NodeId| other == me || commons.views.get(me, other).0 == Belief::Alive;
         let parts = self.config.ring.parts(me, |other| is_up(other) && has_tokens(other));
         parts.into_iter().map(|part| (part, true)).collect()
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

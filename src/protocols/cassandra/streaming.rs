@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// `HintsDispatchTrigger`: every ten seconds.
 const DISPATCH: Duration = Duration::from_secs(10);
 /// Of the trees (`repair/ValidationManager.java`): as many leaves as there are keys, at most; here, enough for a few hundred.
-const SHAPE: Shape = (16, 2);
+pub(super) const SHAPE: Shape = (16, 2);
 
 impl Node {
     /// Keeps this for another, who gets it within ten seconds if it is up.

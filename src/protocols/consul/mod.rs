@@ -34,6 +34,7 @@ mod catalog;
 mod datacentres;
 mod knobs;
 mod pools;
+mod report;
 
 use super::serf::{self, FORCE_LEAVE, Serf};
 use super::swim::{self, JOIN, LEAVE};
@@ -43,7 +44,7 @@ use crate::kit::table::{Keys, Table, Told};
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Answer, Belief, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol,
-    Shape, Start, Update, Urgency, View, Wire,
+    Reporter, Shape, Start, Update, Urgency, View, Wire,
 };
 use crate::settings::Settings;
 use answers::{ASK, Asked, Found};
@@ -391,6 +392,10 @@ impl Protocol for Consul {
 
     fn group(&self, node: &Node) -> usize {
         usize::from(node.server.is_none())
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

@@ -10,7 +10,7 @@ use crate::protocol::{Belief, NodeId};
 use std::rc::Rc;
 
 /// The shape of the trees, of which the paper says nothing: 256 buckets for a range of keys.
-const SHAPE: Shape = (16, 2);
+pub(super) const SHAPE: Shape = (16, 2);
 
 impl Dynamo {
     /// The members of the ring, on the way around from here.
@@ -76,7 +76,7 @@ impl Dynamo {
     }
 
     /// Which carts lie in the range that ends with this token.
-    fn lies_before(&self, token: u64) -> impl Fn(&str) -> bool {
+    pub(super) fn lies_before(&self, token: u64) -> impl Fn(&str) -> bool {
         move |cart| self.config.ring.token(place(cart)) == token
     }
 }

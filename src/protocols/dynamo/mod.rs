@@ -23,6 +23,7 @@ mod gossip;
 mod handover;
 mod knobs;
 mod message;
+mod report;
 mod requests;
 mod silence;
 
@@ -38,8 +39,8 @@ use crate::kit::table::Table;
 use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Belief, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range, Ring, Start,
-    Update, View, Wire,
+    Alarm, Belief, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range, Reporter, Ring,
+    Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -309,6 +310,10 @@ impl Protocol for Dynamo {
         let standing_of = commons.seen_by(me);
         let parts = self.config.ring.parts(me, |other| standing_of(other).belief == Belief::Alive);
         parts.into_iter().map(|part| (part, true)).collect()
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

@@ -14,12 +14,13 @@
 
 mod port;
 mod portable;
+mod report;
 
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Kind, Knob, Problem, edits};
 use crate::protocol::{
-    Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Shape, Start, Update,
-    View, Wire,
+    Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Reporter, Shape, Start,
+    Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -173,6 +174,10 @@ impl Protocol for Program {
     fn knowledge(&self, node: &Node, update: Update) -> Knowledge {
         let knows = node.known.iter().any(|known| known.covers(update));
         if knows { Knowledge::Removed } else { Knowledge::Susceptible }
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

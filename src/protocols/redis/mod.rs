@@ -42,6 +42,7 @@ mod message;
 mod migration;
 mod node_set;
 mod peers;
+mod report;
 mod reports;
 mod slots;
 mod standings;
@@ -52,8 +53,8 @@ use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Belief, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range, Ring, Start,
-    Update, View, Wire,
+    Alarm, Belief, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range, Reporter, Ring,
+    Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -360,6 +361,10 @@ impl Protocol for Redis {
         node.slots.of(owner).map(|run| (slots::range(run), is_master)).collect()
     }
 
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
+    }
+
     fn view(&self, node: &Node) -> View {
         let known = node.heard.iter().map(|(subject, version)| {
             let update = Update { subject: *subject, version: *version };
@@ -395,7 +400,11 @@ impl Protocol for Redis {
 impl Redis {
     /// What this node's wall clock shows.
     fn clock(&self, ctx: &Ctx<'_>) -> Millis {
-        FOUNDED + ((self.config.phase + ctx.now.micros()) / 1_000) as Millis
+        self.millis(ctx.now)
+    }
+
+    fn millis(&self, wall: crate::time::Instant) -> Millis {
+        FOUNDED + ((self.config.phase + wall.micros()) / 1_000) as Millis
     }
 
     /// All nodes that there could be.

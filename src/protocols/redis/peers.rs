@@ -84,6 +84,11 @@ impl Peers {
         }
     }
 
+    /// Returns since when a node has been silent, if a ping to it is unanswered.
+    pub(super) fn silent_since(&self, node: NodeId) -> Option<Millis> {
+        self.awaited.contains(node).then(|| self.pings[self.awaited.count_before(node)].silent)
+    }
+
     /// Who of these owes an answer and has been silent since before then.
     pub fn silent(&self, among: NodeSet, before: Millis) -> NodeSet {
         if among.is_empty() {

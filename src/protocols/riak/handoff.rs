@@ -15,7 +15,7 @@ use std::rc::Rc;
 /// `vnode_management_timer`.
 pub const MANAGEMENT: Duration = Duration::from_secs(10);
 /// `riak_core: hashtree.erl`: `WIDTH` children on each of two levels, `NUM_SEGMENTS` in all.
-const SHAPE: Shape = (1_024, 2);
+pub(super) const SHAPE: Shape = (1_024, 2);
 
 impl Document {
     /// The nodes that are to have what lies here: the owners of the next partitions, each node once.
@@ -24,7 +24,7 @@ impl Document {
     }
 
     /// The partition that a key lies in.
-    fn partition(&self, key: &str) -> usize {
+    pub(super) fn partition(&self, key: &str) -> usize {
         let end = self.owners.token(place(key));
         self.owners.tokens().partition_point(|(token, _)| *token < end)
     }

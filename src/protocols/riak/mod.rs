@@ -29,6 +29,7 @@ mod handoff;
 mod knobs;
 mod message;
 mod orders;
+mod report;
 mod requests;
 mod ring;
 mod watcher;
@@ -45,8 +46,8 @@ use crate::kit::version_vector::VersionVector;
 use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Belief, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range, Ring, Start, Update, View,
-    Wire,
+    Alarm, Belief, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range, Reporter, Ring, Start,
+    Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
@@ -359,6 +360,10 @@ impl Protocol for Riak {
         }
         let Links { eager, lazy } = node.trees.links(node.latest);
         eager.iter().map(|to| (*to, true)).chain(lazy.iter().map(|to| (*to, false))).collect()
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

@@ -14,6 +14,7 @@
 //! `tests/papers/demers.rs`.
 
 mod knobs;
+mod report;
 mod spread;
 mod sprint;
 
@@ -25,8 +26,8 @@ use crate::kit::repair::{self, Direction, Exchange};
 use crate::kit::table::{HEADER_BYTES, Keys, NAME_BYTES, Row, Table, Told, Updates, VALUE_BYTES, told_bytes};
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Shape, Silence,
-    Sprint, Start, Update, View, Wire,
+    Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Order, Portable, Protocol, Reporter, Shape,
+    Silence, Sprint, Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -349,6 +350,10 @@ impl<V: Payload> Protocol for RumorOf<V> {
 
     fn spreading(&self, node: &Node<V>) -> u32 {
         node.table.rows().iter().filter(|row| row.mark.hot).count() as u32
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node<V>) -> View {

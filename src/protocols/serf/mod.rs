@@ -32,6 +32,7 @@ mod knobs;
 mod members;
 mod packets;
 mod portable;
+mod report;
 
 use super::swim::{self, JOIN, LEAVE, Swim};
 use crate::belief::{Census, Countdown};
@@ -42,8 +43,8 @@ use crate::kit::table::Table;
 use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Belief, Context, Deed, Effect, Info, Knowledge, Known, Needs, NodeId, Note, Order, Protocol, Start, Update,
-    Urgency, View, Wire,
+    Alarm, Belief, Context, Deed, Effect, Info, Knowledge, Known, Needs, NodeId, Note, Order, Protocol, Reporter,
+    Start, Update, Urgency, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -326,6 +327,10 @@ impl Protocol for Serf {
 
     fn countdowns(&self, node: &Node) -> Vec<Countdown> {
         self.swim.countdowns(&node.member)
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

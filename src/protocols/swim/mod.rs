@@ -45,6 +45,7 @@ mod membership;
 mod message;
 mod portable;
 mod probe;
+mod report;
 mod standing;
 mod sync;
 
@@ -58,8 +59,8 @@ use crate::kit::table::Table;
 use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Belief, Context, Info, Knowledge, Known, Means, NodeId, Order, Protocol, Request, Start, Update, Urgency,
-    View, Wire,
+    Alarm, Belief, Context, Info, Knowledge, Known, Means, NodeId, Order, Protocol, Reporter, Request, Start, Update,
+    Urgency, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
@@ -353,6 +354,10 @@ impl Protocol for Swim {
             longest: self.config.terms.wait(0, suspicion.members()),
         };
         node.suspicions.iter().map(countdown).collect()
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
     }
 
     fn view(&self, node: &Node) -> View {

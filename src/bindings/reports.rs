@@ -1,0 +1,48 @@
+//! State cards, gauges and graphs for JavaScript. `www/views/reports.d.ts` describes queries and results.
+
+use super::{Workshop, refusal, to_js};
+use crate::engine::reports::{Query, Reports};
+use crate::knob::Problem;
+use serde::Serialize;
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen]
+impl Workshop {
+    /// Lists the run's gauges and graphs.
+    pub fn reports(&self) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.catalog()))
+    }
+
+    /// Returns what some nodes hold.
+    pub fn cards(&self, query: JsValue) -> Result<JsValue, JsValue> {
+        respond(reports_of(self)?.cards(&parse(query)?))
+    }
+
+    /// Returns what some messages carried.
+    pub fn contents(&self, query: JsValue) -> Result<JsValue, JsValue> {
+        respond(reports_of(self)?.contents(&parse(query)?))
+    }
+
+    /// Returns a quantity over time.
+    pub fn gauge(&self, query: JsValue) -> Result<JsValue, JsValue> {
+        respond(reports_of(self)?.gauge(&parse(query)?))
+    }
+
+    /// Returns a structure to draw.
+    pub fn graph(&self, query: JsValue) -> Result<JsValue, JsValue> {
+        respond(reports_of(self)?.graph(&parse(query)?))
+    }
+}
+
+fn reports_of(workshop: &Workshop) -> Result<Reports<'_>, JsValue> {
+    workshop.engine.reports().ok_or_else(|| refusal(&Problem::new("query", "This run has no reports.")))
+}
+
+fn parse(query: JsValue) -> Result<Query, JsValue> {
+    serde_wasm_bindgen::from_value(query)
+        .map_err(|error| refusal(&Problem::new("query", format!("Invalid query: {error}."))))
+}
+
+fn respond(result: Result<impl Serialize, Problem>) -> Result<JsValue, JsValue> {
+    result.map(|report| to_js(&report)).map_err(|problem| refusal(&problem))
+}

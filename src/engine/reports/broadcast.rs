@@ -1,0 +1,120 @@
+//! The tree along which the watched update spreads, with Plumtree's eager and lazy links.
+
+use super::graph::{Edge, EdgeStyle, Graph, Layout, LegendEntry, Vertex};
+use super::world::World;
+use super::{Reports, Truth};
+use crate::observe::recorder::Story;
+use crate::protocol::NodeId;
+use crate::time::Instant;
+
+const MAX_VERTICES: usize = 40;
+const LEGEND: [LegendEntry; 2] = [
+    LegendEntry { style: EdgeStyle::Solid, label: "eager: sends the update" },
+    LegendEntry { style: EdgeStyle::Dotted, label: "lazy: sends only its ID" },
+];
+
+impl Reports<'_> {
+    pub(super) fn broadcast(&self, focus: &[NodeId], since: Option<Instant>) -> Graph {
+        let world = self.present;
+        let story = world.recorder().watched_story();
+        let parents = story.map_or_else(|| vec![NodeId::NOBODY; world.settings().nodes as usize], |s| self.parents(s));
+        let nodes = select(world, &parents, focus);
+        let vertex = |&node: &NodeId| {
+            let parent = Some(parents[node.index()]).filter(|parent| nodes.contains(parent));
+            Vertex { parent: parent.map(|parent| parent.to_string()), ..Vertex::informed(world, node, since) }
+        };
+        let (vertices, omitted) = (nodes.iter().map(vertex).collect(), parents.len() - nodes.len());
+        let mut graph = Graph { layout: Layout::Tree, vertices, omitted, ..Graph::default() };
+        let Some(story) = story else { return graph };
+        for (index, &node) in nodes.iter().enumerate() {
+            graph.edges.extend(nodes[..index].iter().filter_map(|&other| link(world, story, [other, node], since)));
+        }
+        if !world.tree_repairs().is_empty() {
+            graph.edges.extend(repairs(world, story, &nodes, since.unwrap_or(world.now())));
+            graph.legend = LEGEND.into();
+        }
+        graph
+    }
+
+    /// Returns each node's parent in the layout. A protocol that maintains a tree is laid out along the route of the
+    /// origin's previous update, so that nodes keep their places while the tree breaks and heals.
+    fn parents(&self, story: &Story) -> Vec<NodeId> {
+        let origin = self.present.origin().filter(|_| !self.present.tree_repairs().is_empty());
+        let past = origin.map(|origin| self.rewind(story.heard[origin.index()].min(self.present.now())));
+        let previous = past.as_deref().filter(|past| past.origin() == origin);
+        let previous = previous.and_then(|past| past.recorder().watched_story()).unwrap_or(story);
+        let mut parents = vec![NodeId::NOBODY; story.parent.len()];
+        for route in [previous, story] {
+            for (node, &parent) in self.present.nodes().zip(&route.parent) {
+                // A node that lost its disk can learn the update again from its own descendant.
+                if parents[node.index()] == NodeId::NOBODY && ancestry(&parents, parent).all(|above| above != node) {
+                    parents[node.index()] = parent;
+                }
+            }
+        }
+        parents
+    }
+}
+
+/// Returns a node and the nodes above it.
+fn ancestry(parents: &[NodeId], node: NodeId) -> impl Iterator<Item = NodeId> {
+    let existing = |node: NodeId| (node != NodeId::NOBODY).then_some(node);
+    std::iter::successors(existing(node), move |node| existing(parents[node.index()]))
+}
+
+/// Chooses the nodes to draw: the paths to `focus`, then the top of the tree, then nodes outside it.
+fn select(world: &dyn World, parents: &[NodeId], focus: &[NodeId]) -> Vec<NodeId> {
+    let mut top: Vec<_> = world.origin().into_iter().collect();
+    let mut next = 0;
+    while next < top.len() && top.len() < MAX_VERTICES {
+        let parent = top[next];
+        top.extend(world.nodes().filter(|node| parents[node.index()] == parent));
+        next += 1;
+    }
+    let mut nodes = Vec::new();
+    for node in focus.iter().flat_map(|node| ancestry(parents, *node)).chain(top).chain(world.nodes()) {
+        if nodes.len() < MAX_VERTICES
+            && let Err(index) = nodes.binary_search(&node)
+        {
+            nodes.insert(index, node);
+        }
+    }
+    nodes
+}
+
+/// Returns the edge between two nodes: an arrow if the update took it, else their eager or lazy link.
+fn link(world: &dyn World, story: &Story, [a, b]: [NodeId; 2], since: Option<Instant>) -> Option<Edge> {
+    let is_broken = [a, b].iter().any(|end| world.truth(*end) == Truth::Crashed);
+    let solid = if is_broken { EdgeStyle::Broken } else { EdgeStyle::Solid };
+    let directions = [(a, b), (b, a)];
+    if let Some((from, to)) = directions.into_iter().find(|(from, to)| story.parent[to.index()] == *from) {
+        let is_new = !is_broken && since.is_some_and(|since| story.heard[to.index()] >= since);
+        return Some(Edge::arrow(from, to, if is_new { EdgeStyle::Lit } else { solid }));
+    }
+    let links = directions.into_iter().filter(|(from, _)| world.truth(*from) != Truth::Crashed);
+    let links = links.filter_map(|(from, to)| world.links(from).into_iter().find(|(peer, _)| *peer == to));
+    if links.map(|(_, is_eager)| is_eager).max()? {
+        return Some(Edge::line(a, b, solid));
+    }
+    let can_repair = !is_broken && world.knows(a, story.update) != world.knows(b, story.update);
+    Some(Edge { minor: !can_repair, ..Edge::line(a, b, EdgeStyle::Dotted) })
+}
+
+/// Returns the latest repair message between each pair of nodes of which just one had the update.
+fn repairs(world: &dyn World, story: &Story, nodes: &[NodeId], since: Instant) -> Vec<Edge> {
+    let kinds = world.kinds();
+    let mut edges: Vec<Edge> = Vec::new();
+    for flight in world.recorder().flights(since) {
+        let (kind, ends) = (kinds[usize::from(flight.kind)], [flight.from, flight.to]);
+        let had_update = ends.map(|end| story.heard[end.index()] <= flight.sent);
+        if world.tree_repairs().contains(&kind.name)
+            && had_update[0] != had_update[1]
+            && ends.iter().all(|end| nodes.contains(end) && world.truth(*end) != Truth::Crashed)
+        {
+            let edge = Edge { label: kind.label.into(), ..Edge::arrow(flight.from, flight.to, EdgeStyle::Message) };
+            edges.retain(|old| [&old.from, &old.to].iter().any(|end| **end != edge.from && **end != edge.to));
+            edges.push(edge);
+        }
+    }
+    edges
+}

@@ -1,0 +1,204 @@
+//! Nodes' state cards, compared with each other and with the past.
+
+use super::world::World;
+use super::{Query, Reports, Truth};
+use crate::knob::Problem;
+use crate::protocol::{Belief, NodeId, Update};
+use crate::report::{Card, Causality, Item, Row, Section, Status};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The most rows in each section of a card.
+const MAX_ROWS: [(Section, usize); 3] = [(Section::Data, 32), (Section::Members, 16), (Section::Details, 16)];
+const MAX_ITEMS: usize = 16;
+const MAX_CHARS: usize = 80;
+/// Up to this size, a card is compared with every node. Above it, with the selected nodes and the latest writer.
+const SMALL_CLUSTER: u32 = 32;
+
+/// What one node holds.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct NodeCard {
+    /// The node.
+    pub node: NodeId,
+    /// Whether it is running.
+    pub truth: Truth,
+    /// Its state.
+    #[serde(flatten)]
+    pub card: Card,
+    /// Its rows at the query's `since`.
+    pub before: Vec<Row>,
+}
+
+impl Reports<'_> {
+    /// Returns the cards of `query.nodes`.
+    pub fn cards(&self, query: &Query) -> Result<Vec<NodeCard>, Problem> {
+        self.check(query)?;
+        let world = self.present;
+        let peers: Vec<_> = if world.settings().nodes <= SMALL_CLUSTER {
+            world.nodes().collect()
+        } else {
+            query.nodes().iter().copied().chain(world.origin()).collect()
+        };
+        let elsewhere: Vec<_> = peers.into_iter().flat_map(|peer| world.state(peer).rows).collect();
+        let elsewhere = Index::new(&elsewhere);
+        let past = self.since(query).map(|since| self.rewind(since));
+        let card = |&node: &NodeId| {
+            let mut card = full_state(world, node);
+            let before = past.as_deref().map(|past| full_state(past, node));
+            elsewhere.mark_stale(&mut card.rows);
+            if let Some(before) = &before {
+                Index::new(&before.rows).mark_new(&mut card.rows);
+            }
+            elsewhere.add_missing(&mut card.rows);
+            let before = finish(world, before.unwrap_or_default()).rows;
+            NodeCard { node, truth: world.truth(node), card: finish(world, card), before }
+        };
+        Ok(query.nodes().iter().map(card).collect())
+    }
+}
+
+/// Returns a node's own card and its beliefs. A belief that contradicts the truth is stale.
+pub(super) fn full_state(world: &dyn World, node: NodeId) -> Card {
+    let members = world.nodes().filter_map(|member| {
+        let belief = Some(world.belief(node, member)).filter(|belief| *belief != Belief::Unknown)?;
+        let mut row = Row::member(member, belief, world.member_version(node, member));
+        if (belief == Belief::Alive) == (world.truth(member) == Truth::Crashed) {
+            set_status(&mut row, Status::Stale);
+        }
+        Some(row)
+    });
+    world.state(node).with(members)
+}
+
+/// Rows to compare with, by key.
+pub(super) struct Index<'a>(BTreeMap<&'a str, Vec<&'a Row>>);
+
+impl<'a> Index<'a> {
+    pub fn new(rows: &'a [Row]) -> Self {
+        let mut index = BTreeMap::<_, Vec<_>>::new();
+        for row in rows {
+            index.entry(&*row.key).or_default().push(row);
+        }
+        Self(index)
+    }
+
+    pub fn matching(&self, row: &Row) -> &[&'a Row] {
+        self.0.get(&*row.key).map_or(&[], Vec::as_slice)
+    }
+
+    /// Marks the rows that one of these supersedes.
+    pub fn mark_stale(&self, rows: &mut [Row]) {
+        for row in rows {
+            if self.matching(row).iter().any(|other| other.supersedes(row)) {
+                set_status(row, Status::Stale);
+            }
+        }
+    }
+
+    /// Marks the rows, items and counters that are not among these.
+    pub fn mark_new(&self, rows: &mut [Row]) {
+        for row in rows {
+            mark_changes(row, self.matching(row));
+        }
+    }
+
+    /// Adds a placeholder for each update that is among these but not in `rows`.
+    fn add_missing(&self, rows: &mut Vec<Row>) {
+        let held = Index::new(rows);
+        let latest = self.0.values().filter_map(|copies| copies.iter().max_by_key(|row| row.version));
+        let missing = latest.filter(|row| update_of(row).is_some() && held.matching(row).is_empty());
+        let placeholder = |row: &&Row| Row { items: Vec::new(), status: Status::Missing, ..(*row).clone() };
+        let missing: Vec<_> = missing.map(placeholder).collect();
+        rows.extend(missing);
+    }
+}
+
+/// Marks what `row` has and no row in `old` has.
+pub(super) fn mark_changes(row: &mut Row, old: &[&Row]) {
+    let same = |a: &Item, b: &Item| a.write == b.write && a.text == b.text;
+    let mut changed = !old.iter().any(|old| old.version == row.version && old.items.len() == row.items.len());
+    for item in row.items.iter_mut().take(MAX_ITEMS) {
+        if !old.iter().flat_map(|old| &old.items).any(|other| same(item, other)) {
+            item.status = Status::New;
+            changed = true;
+        }
+    }
+    for entry in &mut row.clock {
+        let mut counters = old.iter().flat_map(|old| &old.clock);
+        entry.changed = !counters.any(|other| other.node == entry.node && other.counter >= entry.counter);
+        changed |= entry.changed;
+    }
+    if changed && row.status != Status::Hint {
+        row.status = Status::New;
+    }
+}
+
+/// Sets the status of a row and its items. A hint stays a hint.
+pub(super) fn set_status(row: &mut Row, status: Status) {
+    row.items.iter_mut().for_each(|item| item.status = status);
+    if row.status != Status::Hint {
+        row.status = status;
+    }
+}
+
+fn update_of(row: &Row) -> Option<Update> {
+    if let Causality::Update(update) = row.causality { Some(update) } else { None }
+}
+
+/// Orders a card's rows, drops those that don't fit (unremarkable ones first), and fills in the text of writes.
+pub(super) fn finish(world: &dyn World, mut card: Card) -> Card {
+    let mut rows = std::mem::take(&mut card.rows);
+    rows.sort_by_key(|row| (update_of(row).is_none(), update_of(row)));
+    let is_notable = |row: &Row| {
+        let is_down = row.section == Section::Members && row.items.iter().any(|item| item.text != "alive");
+        row.status != Status::Current || is_down
+    };
+    for (section, limit) in MAX_ROWS {
+        let section = rows.iter().filter(|row| row.section == section);
+        let notable = section.clone().filter(|row| is_notable(row)).count().min(limit);
+        let mut room = [limit - notable, notable];
+        for row in section {
+            let room = &mut room[usize::from(is_notable(row))];
+            if *room > 0 {
+                *room -= 1;
+                card.rows.push(with_text(world, row.clone()));
+            }
+        }
+    }
+    card.omitted = rows.len() - card.rows.len();
+    card
+}
+
+fn with_text(world: &dyn World, mut row: Row) -> Row {
+    if row.items.len() > MAX_ITEMS {
+        let more = row.items.drain(MAX_ITEMS - 1..).len();
+        row.items.push(Item::literal(format!("+{more}")));
+    }
+    for item in &mut row.items {
+        if let Some(text) = item.write.and_then(|update| write_text(world, update)) {
+            item.text = text;
+        }
+        shorten(&mut item.text);
+    }
+    // Preloaded entries have a version but no text.
+    row.items.retain(|item| !item.text.is_empty());
+    shorten(&mut row.label);
+    row
+}
+
+/// Returns the injected text of a write, or else A, B, … Z, A2, B2 … by its position among all writes.
+fn write_text(world: &dyn World, update: Update) -> Option<String> {
+    if let Some(word) = world.word(update) {
+        return Some(word.into());
+    }
+    let index = world.tally().order().iter().position(|written| [update, update.poisoned()].contains(written))?;
+    let letter = char::from(b'A' + (index % 26) as u8);
+    Some(if index < 26 { letter.into() } else { format!("{letter}{}", index / 26 + 1) })
+}
+
+fn shorten(text: &mut String) {
+    if let Some((end, _)) = text.char_indices().nth(MAX_CHARS) {
+        text.replace_range(end.., "…");
+    }
+}

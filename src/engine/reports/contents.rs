@@ -1,0 +1,146 @@
+//! The contents of past messages, recovered by replay.
+
+use super::cards::{Index, finish, full_state, mark_changes, set_status};
+use super::world::{Sent, World};
+use super::{Query, Reports, earlier, instant, micros};
+use crate::knob::Problem;
+use crate::observe::Fate;
+use crate::protocol::NodeId;
+use crate::report::{Card, Causality, Row, Section, Status};
+use crate::time::{Duration, Instant};
+use serde::Serialize;
+use std::collections::VecDeque;
+
+const DEFAULT_LIMIT: u32 = 16;
+
+/// What one message carries.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct MessageCard {
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// The index of its kind.
+    pub kind: u8,
+    /// When it was sent.
+    pub sent_at: f64,
+    /// Its size on the wire.
+    pub bytes: u32,
+    /// What has become of it so far.
+    pub outcome: Outcome,
+    /// Its contents, compared with what the receiver held when it was sent.
+    #[serde(flatten)]
+    pub card: Card,
+}
+
+/// What has become of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Outcome {
+    /// It is on its way, or waits in an inbox.
+    InFlight,
+    /// The receiver has handled it.
+    Delivered,
+    /// It was not delivered, for whatever reason.
+    Lost,
+    /// It is too old: the recorder keeps a limited number of messages.
+    Unknown,
+}
+
+impl Reports<'_> {
+    /// Returns the latest messages that match the query, oldest first, whether or not they were delivered.
+    pub fn contents(&self, query: &Query) -> Result<Vec<MessageCard>, Problem> {
+        self.check(query)?;
+        if query.nodes.is_none() && query.from.is_none() && query.to.is_none() {
+            return Err(Problem::new("nodes", "Select the nodes whose messages to show."));
+        }
+        let now = self.present.now();
+        let period = match query.sent_at.map(instant) {
+            Some(at) if at > now => return Ok(Vec::new()),
+            Some(at) => (at, at),
+            None => (self.since(query).unwrap_or_else(|| self.recent(1)), now),
+        };
+        let matches = |sent: Sent| {
+            query.from.is_none_or(|from| from == sent.from)
+                && query.to.is_none_or(|to| to == sent.to)
+                && query.kind.is_none_or(|kind| kind == sent.wire.kind)
+                && query.nodes.as_ref().is_none_or(|nodes| nodes.contains(&sent.from) && nodes.contains(&sent.to))
+        };
+        let mut found = VecDeque::new();
+        self.replay_messages(period, &matches, &mut |world, sent, mut card| {
+            compare_with_receiver(&mut card.rows, &full_state(world, sent.to).rows);
+            found.push_back((sent, card));
+            if found.len() > query.limit.unwrap_or(DEFAULT_LIMIT) as usize {
+                found.pop_front();
+            }
+        });
+        let cards = found.into_iter().map(|(sent, card)| MessageCard {
+            from: sent.from,
+            to: sent.to,
+            kind: sent.wire.kind,
+            sent_at: micros(sent.at),
+            bytes: sent.wire.bytes(),
+            outcome: self.outcome(sent),
+            card: finish(self.present, card),
+        });
+        Ok(cards.collect())
+    }
+
+    fn outcome(&self, sent: Sent) -> Outcome {
+        match self.present.recorder().flights(sent.at).find(|flight| sent.is(flight)) {
+            None => Outcome::Unknown,
+            Some(flight) if flight.arrives > self.present.now() => Outcome::InFlight,
+            Some(flight) if flight.fate != Fate::Arrives => Outcome::Lost,
+            Some(flight) if flight.has_ended() => Outcome::Delivered,
+            Some(_) => Outcome::InFlight,
+        }
+    }
+
+    /// Visits each matching message sent in a period, ends included, with the run as it was just after sending.
+    pub(super) fn replay_messages(
+        &self,
+        (since, until): (Instant, Instant),
+        matches: &dyn Fn(Sent) -> bool,
+        visit: &mut dyn FnMut(&dyn World, Sent, Card),
+    ) {
+        let mut world = self.rewind(earlier(since, Duration::from_micros(1)));
+        world.capture_sends();
+        loop {
+            let events = world.advance(until, 1);
+            let mut found = Vec::new();
+            world.drain_sends(&mut |sent, card| {
+                if sent.at >= since && matches(sent) {
+                    found.push((sent, card()));
+                }
+            });
+            for (sent, card) in found {
+                visit(&*world, sent, card);
+            }
+            if events == 0 {
+                return;
+            }
+        }
+    }
+}
+
+/// Marks what is new to the receiver, and what it has a later version of.
+fn compare_with_receiver(rows: &mut [Row], held: &[Row]) {
+    let held = Index::new(held);
+    for row in rows {
+        let copies = held.matching(row);
+        let is_member = row.section == Section::Members;
+        let is_replicated = row.causality != Causality::None;
+        if copies.iter().any(|copy| copy.supersedes(row) || is_member && copy.version > row.version) {
+            set_status(row, Status::Stale);
+        } else if row.items.is_empty() {
+            let is_compared = is_replicated || is_member && !copies.is_empty();
+            if is_compared && copies.iter().all(|copy| copy.version < row.version) {
+                row.status = Status::New;
+            }
+        } else if is_replicated || copies.iter().any(|copy| copy.section == row.section) {
+            mark_changes(row, copies);
+        }
+    }
+}

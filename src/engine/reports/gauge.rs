@@ -1,0 +1,198 @@
+//! Gauges: one quantity over time, with its threshold.
+
+use super::sampler::{Sampler, Source};
+use super::{Query, Reports, Truth, earlier, find, micros};
+use crate::knob::Problem;
+use crate::protocol::NodeId;
+use crate::report::Detector;
+use crate::time::{Duration, Instant};
+use serde::Serialize;
+
+const DEFAULT_ROUNDS: u64 = 60;
+/// A longer gauge is sampled less often than once a round.
+const MAX_ROUNDS: u64 = 256;
+
+/// A quantity over time.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Gauge {
+    /// Its name in the catalog.
+    pub name: &'static str,
+    /// What it measures.
+    pub title: String,
+    /// The unit of its values.
+    pub unit: &'static str,
+    /// The node whose detector it shows, or 0.
+    pub observer: NodeId,
+    /// The monitored node, or 0.
+    pub subject: NodeId,
+    /// The start of the period.
+    pub since: f64,
+    /// The present.
+    pub until: f64,
+    /// The times of the samples. A jump is two samples at the same time.
+    pub at: Vec<f64>,
+    /// The samples; `None` where there is no reading.
+    pub values: Vec<Option<f64>>,
+    /// Whether each value holds until the next sample.
+    pub stepped: bool,
+    /// The level that the values are judged against.
+    pub threshold: Option<Threshold>,
+    /// When new heartbeats arrived.
+    pub ticks: Vec<f64>,
+    /// What the subject was really doing.
+    pub truth: Vec<Period>,
+    /// Verdicts and other events.
+    pub marks: Vec<Mark>,
+}
+
+/// The level that a gauge is judged against.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Threshold {
+    /// Its name.
+    pub label: &'static str,
+    /// Its latest value.
+    pub value: f64,
+    /// Its value at each sample; empty if it is constant.
+    pub values: Vec<Option<f64>>,
+    /// The name of the area above it; may be empty.
+    pub excess: &'static str,
+}
+
+/// A period in which a node's true state did not change.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub struct Period {
+    pub since: f64,
+    pub until: f64,
+    pub state: Truth,
+}
+
+/// An event on a gauge.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Mark {
+    /// When it happened.
+    pub at: f64,
+    /// The gauge's value then.
+    pub value: f64,
+    /// What happened.
+    pub kind: MarkKind,
+    /// The same in words.
+    pub label: String,
+    /// The node that it is about.
+    pub node: NodeId,
+}
+
+/// The kinds of [`Mark`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum MarkKind {
+    /// The subject became a suspect.
+    Suspect,
+    /// A crashed node was declared dead.
+    Dead,
+    /// The subject is considered alive again.
+    Alive,
+    /// A live node was declared dead.
+    FalsePositive,
+    /// The highest reading of an outage that ended without a verdict.
+    Peak,
+}
+
+impl Reports<'_> {
+    /// Returns the gauge `query.name`, up to the present.
+    pub fn gauge(&self, query: &Query) -> Result<Gauge, Problem> {
+        self.check(query)?;
+        let info = find(&self.gauges(), &query.name)?;
+        let since = self.since(query);
+        let gauge = match info.name {
+            "informed" => Gauge { title: info.title.into(), ..self.informed(since.unwrap_or(Instant::ZERO)) },
+            "load" => {
+                let (gauge, limits) = self.sample(Source::Load(query.nodes().to_vec()), since);
+                let threshold = threshold("link capacity", "backlog", limits);
+                Gauge { title: info.title.into(), unit: "kB/s", stepped: true, threshold, ..gauge }
+            }
+            _ => self.detector(query)?,
+        };
+        Ok(Gauge { name: info.name, until: micros(self.present.now()), ..gauge })
+    }
+
+    fn detector(&self, query: &Query) -> Result<Gauge, Problem> {
+        let world = self.present;
+        let is_running = |node: &NodeId| world.truth(*node) == Truth::Running;
+        let others = |than: Option<NodeId>| world.nodes().filter(move |node| Some(*node) != than);
+        let crashed = world.tally().detection.crashes().iter().map(|crash| crash.node);
+        let subject = query
+            .subject
+            .or_else(|| others(query.observer).find(|node| !is_running(node)))
+            .or_else(|| crashed.rev().find(|node| Some(*node) != query.observer))
+            .or_else(|| others(query.observer).last());
+        let observer = query.observer.or_else(|| others(subject).min_by_key(|node| !is_running(node)));
+        let Some((observer, subject)) = observer.zip(subject).filter(|(observer, subject)| observer != subject) else {
+            return Err(Problem::new("subject", "Select two different nodes."));
+        };
+        let (title, unit, label) = match world.detector() {
+            Some(Detector::Phi(_)) => {
+                (format!("How strongly node {observer} suspects node {subject}"), "φ", "threshold")
+            }
+            Some(Detector::Timeout(_)) => {
+                (format!("How long node {observer} has waited for node {subject}"), "s", "timeout")
+            }
+            _ => (format!("How long node {observer} has suspected node {subject}"), "s", "suspicion timeout"),
+        };
+        let (gauge, limits) = self.sample(Source::Detector { observer, subject }, self.since(query));
+        Ok(Gauge { title, unit, observer, subject, threshold: threshold(label, "", limits), ..gauge })
+    }
+
+    /// Returns the samples of a source, and the threshold at each.
+    fn sample(&self, source: Source, since: Option<Instant>) -> (Gauge, Vec<Option<f64>>) {
+        let (now, round) = (self.present.now(), self.present.interval().micros());
+        let since = since.unwrap_or_else(|| self.recent(DEFAULT_ROUNDS));
+        let period = round * (now.since(since).micros() / round).div_ceil(MAX_ROUNDS).next_power_of_two();
+        let since = Instant::from_micros(since.micros() / period * period);
+        let period = Duration::from_micros(period);
+        let mut sampler = self.samplers.take(&source, since, period, self.present).unwrap_or_else(|| {
+            let mut world = self.rewind(since);
+            // A suspicion does not store its start, so the replay has to see it begin.
+            if let Source::Detector { observer, subject } = source
+                && let Some(countdown) = world.countdowns(observer).iter().find(|one| one.subject == subject)
+            {
+                world = self.rewind(earlier(since, countdown.longest));
+            }
+            Sampler::new(source, period, world)
+        });
+        let samples = sampler.sample(since, self.present);
+        self.samplers.put(sampler);
+        samples
+    }
+
+    /// The recorder samples this gauge anyway, so it needs no replay.
+    fn informed(&self, since: Instant) -> Gauge {
+        let (series, tally, now) = (self.present.recorder().series(), self.present.tally(), self.present.now());
+        let mut gauge = Gauge { unit: "nodes", since: micros(since), stepped: true, ..Gauge::default() };
+        let mut running = Vec::new();
+        let past = series.at.iter().zip(&series.knows).zip(&series.up);
+        let past = past.map(|((seconds, share), up)| ((seconds * 1e6).round(), (share * up).round(), *up));
+        let informed = tally.order().last().and_then(|update| tally.of(*update)).map_or(0, |entry| entry.knowing);
+        for (at, informed, up) in past.chain([(micros(now), informed.into(), tally.up.into())]) {
+            if at >= gauge.since {
+                gauge.at.push(at);
+                gauge.values.push(Some(informed));
+                running.push(Some(up));
+            }
+        }
+        Gauge { threshold: threshold("running nodes", "", running), ..gauge }
+    }
+}
+
+fn threshold(label: &'static str, excess: &'static str, mut values: Vec<Option<f64>>) -> Option<Threshold> {
+    let value = *values.iter().flatten().next_back()?;
+    if values.iter().all(|other| *other == Some(value)) {
+        values.clear();
+    }
+    Some(Threshold { label, value, values, excess })
+}

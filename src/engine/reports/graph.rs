@@ -1,0 +1,216 @@
+//! Graphs: vertices and edges, with the kind of layout that suits them.
+
+use super::world::World;
+use super::{LUNCH, Query, Reports, Truth, find};
+use crate::knob::Problem;
+use crate::protocol::NodeId;
+use crate::report::{Card, Status};
+use crate::time::Instant;
+use serde::Serialize;
+
+/// A structure to draw.
+#[derive(Clone, Debug, Default, Serialize)]
+#[non_exhaustive]
+pub struct Graph {
+    /// Its name in the catalog.
+    pub name: &'static str,
+    /// What it shows.
+    pub title: &'static str,
+    /// How to arrange the vertices.
+    pub layout: Layout,
+    /// The width of a grid.
+    pub columns: u32,
+    /// The vertices, in drawing order.
+    pub vertices: Vec<Vertex>,
+    /// The edges between them.
+    pub edges: Vec<Edge>,
+    /// How many nodes, versions or subtrees are left out.
+    pub omitted: usize,
+    /// Text for the middle of the picture.
+    pub notes: Vec<Note>,
+    /// What the edge styles mean.
+    pub legend: Vec<LegendEntry>,
+    /// Byte counts to compare.
+    pub bars: Vec<Bar>,
+}
+
+/// How to arrange a graph.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub enum Layout {
+    Mesh,
+    Ring,
+    Line,
+    Star,
+    Grid,
+    #[default]
+    Force,
+    Tree,
+    HashRing,
+    Layers,
+}
+
+/// A node, a hash, a version or a key.
+#[derive(Clone, Debug, Default, Serialize)]
+#[non_exhaustive]
+pub struct Vertex {
+    /// Unique in the graph, and stable over time.
+    pub id: String,
+    /// How to draw it.
+    pub shape: VertexShape,
+    /// Its text, which is not translated.
+    pub label: String,
+    /// The node that it is or belongs to, or 0.
+    pub node: NodeId,
+    /// Whether that node is running.
+    pub truth: Truth,
+    /// Whether it is up to date.
+    pub status: Status,
+    /// The vertex above it in a tree.
+    pub parent: Option<String>,
+    /// Its position on a hash ring, clockwise from 0 to 1.
+    pub position: Option<f64>,
+    /// Its layer, from the top.
+    pub layer: Option<u32>,
+    /// What it holds.
+    pub card: Option<Card>,
+    /// A remark; may be empty.
+    pub note: &'static str,
+}
+
+/// How to draw a vertex.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub enum VertexShape {
+    #[default]
+    Disc,
+    Chip,
+    Card,
+    Point,
+}
+
+/// A link between two vertices.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Edge {
+    /// The ID of its first vertex.
+    pub from: String,
+    /// The ID of its second vertex.
+    pub to: String,
+    /// How to draw it.
+    pub style: EdgeStyle,
+    /// Whether it is an arrow.
+    pub directed: bool,
+    /// Its text; may be empty.
+    pub label: String,
+    /// Whether a crowded picture can do without it.
+    pub minor: bool,
+}
+
+/// How to draw an edge.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub enum EdgeStyle {
+    Solid,
+    Dotted,
+    Lit,
+    Broken,
+    Compare,
+    Message,
+}
+
+/// A labeled value that sums up a graph.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub struct Note {
+    pub label: &'static str,
+    pub text: String,
+    pub status: Status,
+}
+
+/// The meaning of an edge style.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub struct LegendEntry {
+    pub style: EdgeStyle,
+    pub label: &'static str,
+}
+
+/// A stacked bar of byte counts.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub struct Bar {
+    pub label: &'static str,
+    pub parts: Vec<BarPart>,
+}
+
+/// One segment of a [`Bar`].
+#[derive(Clone, Copy, Debug, Serialize)]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub struct BarPart {
+    pub label: &'static str,
+    pub bytes: f64,
+    pub status: Status,
+}
+
+impl Reports<'_> {
+    /// Returns the graph `query.name`.
+    pub fn graph(&self, query: &Query) -> Result<Graph, Problem> {
+        self.check(query)?;
+        let keys = self.keys();
+        let info = find(&self.graphs(&keys), &query.name)?;
+        let key = query.key.as_ref().or(keys.first()).map_or(LUNCH, String::as_str);
+        let since = self.since(query);
+        let graph = match info.name {
+            "broadcast" => self.broadcast(query.nodes(), since),
+            "preference-list" => self.preference_list(key, since),
+            "versions" => self.versions(key, since),
+            "merkle" => self.merkle(query.nodes(), key, since)?,
+            _ => self.neighbors(query.nodes(), since),
+        };
+        Ok(Graph { name: info.name, title: info.title, ..graph })
+    }
+}
+
+impl Vertex {
+    pub(super) fn disc(world: &dyn World, node: NodeId, status: Status) -> Self {
+        Self {
+            id: node.to_string(),
+            label: node.to_string(),
+            node,
+            truth: world.truth(node),
+            status,
+            ..Self::default()
+        }
+    }
+
+    /// Returns a disc whose status tells whether the node has the watched update.
+    pub(super) fn informed(world: &dyn World, node: NodeId, since: Option<Instant>) -> Self {
+        let status = match world.recorder().watched_story() {
+            Some(story) if !world.knows(node, story.update) => Status::Stale,
+            Some(story) if since.is_some_and(|since| story.heard[node.index()] >= since) => Status::New,
+            _ => Status::Current,
+        };
+        Self::disc(world, node, status)
+    }
+}
+
+impl Edge {
+    pub(super) fn line(from: impl ToString, to: impl ToString, style: EdgeStyle) -> Self {
+        Self { from: from.to_string(), to: to.to_string(), style, directed: false, label: String::new(), minor: false }
+    }
+
+    pub(super) fn arrow(from: impl ToString, to: impl ToString, style: EdgeStyle) -> Self {
+        Self { directed: true, ..Self::line(from, to, style) }
+    }
+}

@@ -1,0 +1,226 @@
+//! State cards, gauges and graphs of a run. `www/views/reports.d.ts` describes their JSON.
+//!
+//! Nothing is recorded for them while a run plays. A report reads the present state, and replays a copy of the run from
+//! a checkpoint for anything about the past. Times in queries and results are microseconds.
+
+mod broadcast;
+mod cards;
+mod contents;
+mod gauge;
+mod graph;
+mod merkle;
+mod neighbors;
+mod preference_list;
+mod sampler;
+mod versions;
+mod world;
+
+pub use cards::NodeCard;
+pub use contents::{MessageCard, Outcome};
+pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
+pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
+pub(super) use sampler::Samplers;
+
+use crate::kit::shop::LUNCH;
+use crate::knob::Problem;
+use crate::protocol::{NodeId, Protocol};
+use crate::report::Detector;
+use crate::sim::history::History;
+use crate::time::{Duration, Instant};
+use serde::{Deserialize, Serialize};
+use world::World;
+
+/// The most nodes that a query may list.
+const MAX_NODES: usize = 32;
+/// The most keys in the catalog.
+const MAX_KEYS: usize = 32;
+/// About how many events a report replays when the query sets no start.
+const REPLAY_EVENTS: u64 = 200_000;
+
+/// Answers queries about a run.
+pub struct Reports<'a> {
+    present: &'a dyn World,
+    /// Returns a copy of the run from before the given time.
+    checkpoint: Box<dyn Fn(Instant) -> Box<dyn World> + 'a>,
+    samplers: &'a Samplers,
+}
+
+/// Selects a report. Each kind of report reads only some of the fields.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Query {
+    /// The gauge or graph, as the [`Catalog`] names it.
+    pub name: String,
+    /// The nodes to show.
+    pub nodes: Option<Vec<NodeId>>,
+    /// The start of a gauge or a conversation; for cards and graphs, the time after which changes are marked.
+    pub since: Option<f64>,
+    /// The node whose failure detector is charted.
+    pub observer: Option<NodeId>,
+    /// The node that it monitors.
+    pub subject: Option<NodeId>,
+    /// A stored key.
+    pub key: Option<String>,
+    /// A message's sender.
+    pub from: Option<NodeId>,
+    /// A message's receiver.
+    pub to: Option<NodeId>,
+    /// A message's kind.
+    pub kind: Option<u8>,
+    /// When a message was sent.
+    pub sent_at: Option<f64>,
+    /// The most messages to return.
+    pub limit: Option<u32>,
+}
+
+/// The gauges and graphs of a run, the most specific first.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Catalog {
+    /// What [`Reports::gauge`] accepts.
+    pub gauges: Vec<ReportInfo>,
+    /// What [`Reports::graph`] accepts.
+    pub graphs: Vec<ReportInfo>,
+    /// Some of the stored keys.
+    pub keys: Vec<String>,
+}
+
+/// An entry of the [`Catalog`].
+#[derive(Clone, Copy, Debug, Serialize)]
+#[non_exhaustive]
+pub struct ReportInfo {
+    /// Its name in a query.
+    pub name: &'static str,
+    /// Its name in a menu.
+    pub title: &'static str,
+    /// The query fields that it reads.
+    pub parameters: &'static [&'static str],
+}
+
+/// What a node is really doing, whatever others believe.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub enum Truth {
+    #[default]
+    Running,
+    Paused,
+    Crashed,
+}
+
+impl<'a> Reports<'a> {
+    pub(super) fn new<P: Protocol>(history: &'a History<P>, samplers: &'a Samplers) -> Self {
+        Self { present: history.present(), checkpoint: Box::new(|at| Box::new(history.replay_from(at))), samplers }
+    }
+
+    /// Lists the gauges and graphs that this run has now.
+    pub fn catalog(&self) -> Catalog {
+        let keys = self.keys();
+        Catalog { gauges: self.gauges(), graphs: self.graphs(&keys), keys }
+    }
+
+    fn gauges(&self) -> Vec<ReportInfo> {
+        let pair = &["observer", "subject"];
+        let detector = self.present.detector().filter(|_| self.present.settings().nodes > 1).map(|kind| match kind {
+            Detector::Phi(_) => info("detector", "Suspicion level φ", pair),
+            Detector::Timeout(_) => info("detector", "Silence and timeout", pair),
+            Detector::Suspicion => info("suspicion", "Suspicion timeout", pair),
+        });
+        let common = [info("informed", "Informed nodes", &[]), info("load", "Offered load per node", &["nodes"])];
+        detector.into_iter().chain(common).collect()
+    }
+
+    fn graphs(&self, keys: &[String]) -> Vec<ReportInfo> {
+        let (world, node) = (self.present, self.present.first_running());
+        let key = keys.first().map_or(LUNCH, String::as_str);
+        let has_ring = world.placement(node, key).is_some();
+        let has_clocks = world.nodes().any(|node| world.copies(node, key).iter().any(|row| !row.clock.is_empty()));
+        let has_merkle = world.settings().nodes > 1 && world.merkle(node, node, key).is_some();
+        let has_tree = !world.tree_repairs().is_empty();
+        let broadcast = info("broadcast", "Broadcast tree", &[]);
+        let all = [
+            (has_tree, broadcast),
+            (has_ring, info("preference-list", "Preference list", &["key"])),
+            (has_clocks, info("versions", "Version history", &["key"])),
+            (has_merkle, info("merkle", "Merkle trees", if has_ring { &["nodes", "key"] } else { &["nodes"] })),
+            (true, info("neighbors", "Neighbors", &[])),
+            (!has_tree, broadcast),
+        ];
+        all.into_iter().filter_map(|(exists, info)| exists.then_some(info)).collect()
+    }
+
+    /// Returns stored keys in alphabetical order, except that the default key comes first.
+    fn keys(&self) -> Vec<String> {
+        let mut keys = Vec::new();
+        for key in self.present.nodes().flat_map(|node| self.present.keys(node)) {
+            let rank = (key != LUNCH, &key);
+            if let Err(index) = keys.binary_search_by(|other: &String| (other != LUNCH, other).cmp(&rank)) {
+                keys.insert(index, key);
+                keys.truncate(MAX_KEYS);
+            }
+        }
+        keys
+    }
+
+    /// Returns a copy of the run after the events at `at`, but before the commands given at that time.
+    fn rewind(&self, at: Instant) -> Box<dyn World> {
+        let (mut world, commands) = ((self.checkpoint)(at), self.present.commands());
+        world.plan(&commands[..commands.partition_point(|command| command.at < at)]);
+        world.advance(at, u64::MAX);
+        world.plan(commands);
+        world
+    }
+
+    fn since(&self, query: &Query) -> Option<Instant> {
+        query.since.map(|since| instant(since).min(self.present.now()))
+    }
+
+    /// Returns the time `rounds` ago, or a later one if that would replay more than [`REPLAY_EVENTS`].
+    fn recent(&self, rounds: u64) -> Instant {
+        let (now, round) = (self.present.now(), self.present.interval().micros());
+        let affordable = now.micros().saturating_mul(REPLAY_EVENTS) / self.present.tally().events.max(1);
+        earlier(now, Duration::from_micros(affordable.max(4 * round).min(rounds * round)))
+    }
+
+    fn check(&self, query: &Query) -> Result<(), Problem> {
+        if query.nodes().len() > MAX_NODES {
+            let message = format!("Select at most {MAX_NODES} nodes, not {}.", query.nodes().len());
+            return Err(Problem::new("nodes", message));
+        }
+        let single = [query.observer, query.subject, query.from, query.to];
+        let mut all = query.nodes().iter().chain(single.iter().flatten());
+        all.try_for_each(|node| super::exists(*node, self.present.settings().nodes))
+    }
+}
+
+impl Query {
+    fn nodes(&self) -> &[NodeId] {
+        self.nodes.as_deref().unwrap_or_default()
+    }
+}
+
+fn info(name: &'static str, title: &'static str, parameters: &'static [&'static str]) -> ReportInfo {
+    ReportInfo { name, title, parameters }
+}
+
+fn find(available: &[ReportInfo], name: &str) -> Result<ReportInfo, Problem> {
+    available.iter().find(|info| info.name == name).copied().ok_or_else(|| {
+        let names: Vec<_> = available.iter().map(|info| info.name).collect();
+        Problem::new("name", format!("This run has no report “{name}”. Choose one of: {}.", names.join(", ")))
+    })
+}
+
+/// The cast saturates, so negative numbers and NaN mean the start of the run.
+fn instant(micros: f64) -> Instant {
+    Instant::from_micros(micros as u64)
+}
+
+fn micros(at: Instant) -> f64 {
+    at.micros() as f64
+}
+
+fn earlier(at: Instant, by: Duration) -> Instant {
+    Instant::from_micros(at.micros().saturating_sub(by.micros()))
+}

@@ -1,0 +1,225 @@
+//! A simulation with its protocol's type erased, so that the reports are compiled once and not for every protocol.
+
+use super::Truth;
+use crate::belief::Countdown;
+use crate::observe::recorder::Recorder;
+use crate::observe::{Flight, Tally};
+use crate::protocol::{Belief, Knowledge, MessageKind, NodeId, Protocol, Update, View, Wire};
+use crate::report::{Card, Detector, Merkle, Placement, Reading, Row};
+use crate::settings::Settings;
+use crate::sim::Simulation;
+use crate::sim::command::Timed;
+use crate::time::{Duration, Instant};
+use crate::topology::Topology;
+use std::borrow::Cow;
+
+/// A message sent during a replay.
+#[derive(Clone, Copy)]
+pub(super) struct Sent {
+    pub at: Instant,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub wire: Wire,
+}
+
+impl Sent {
+    pub fn is(&self, flight: &Flight) -> bool {
+        (self.at, self.from, self.to, self.wire.kind) == (flight.sent, flight.from, flight.to, flight.kind)
+    }
+}
+
+/// Receives a message, and a function that builds its card.
+type SendVisitor<'a> = dyn FnMut(Sent, &dyn Fn() -> Card) + 'a;
+
+/// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that reports use.
+pub(super) trait World {
+    fn now(&self) -> Instant;
+    fn interval(&self) -> Duration;
+    fn settings(&self) -> &Settings;
+    fn topology(&self) -> &Topology;
+    fn tally(&self) -> &Tally;
+    fn recorder(&self) -> &Recorder;
+    fn commands(&self) -> &[Timed];
+    fn acted(&self) -> usize;
+    fn kinds(&self) -> Cow<'_, [MessageKind<'_>]>;
+    fn word(&self, update: Update) -> Option<&str>;
+    fn truth(&self, node: NodeId) -> Truth;
+    fn knows(&self, node: NodeId, update: Update) -> bool;
+    fn belief(&self, observer: NodeId, subject: NodeId) -> Belief;
+    fn countdowns(&self, observer: NodeId) -> Vec<Countdown>;
+    fn links(&self, node: NodeId) -> Vec<(NodeId, bool)>;
+    fn state(&self, node: NodeId) -> Card;
+    fn member_version(&self, node: NodeId, member: NodeId) -> Option<u32>;
+    fn detector(&self) -> Option<Detector>;
+    fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading>;
+    fn keys(&self, node: NodeId) -> Vec<String>;
+    fn copies(&self, node: NodeId, key: &str) -> Vec<Row>;
+    fn placement(&self, node: NodeId, key: &str) -> Option<Placement>;
+    fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle>;
+    fn tree_repairs(&self) -> &'static [&'static str];
+    fn plan(&mut self, commands: &[Timed]);
+    fn advance(&mut self, until: Instant, max_events: u64) -> u64;
+    fn happen(&mut self, until: Instant) -> bool;
+    fn capture_sends(&mut self);
+    fn drain_sends(&mut self, visit: &mut SendVisitor<'_>);
+}
+
+impl dyn World + '_ {
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (1..=self.settings().nodes).map(NodeId::new)
+    }
+
+    /// Returns the first running node, or node 1 if there is none.
+    pub fn first_running(&self) -> NodeId {
+        self.nodes().find(|node| self.truth(*node) == Truth::Running).unwrap_or(NodeId::new(1))
+    }
+
+    /// Returns the first node to have the watched update.
+    pub fn origin(&self) -> Option<NodeId> {
+        let story = self.recorder().watched_story()?;
+        self.nodes().min_by_key(|node| (story.heard[node.index()], story.parent[node.index()]))
+    }
+}
+
+impl<P: Protocol> World for Simulation<P, Recorder> {
+    fn now(&self) -> Instant {
+        self.now()
+    }
+
+    fn interval(&self) -> Duration {
+        self.interval()
+    }
+
+    fn settings(&self) -> &Settings {
+        self.settings()
+    }
+
+    fn topology(&self) -> &Topology {
+        self.topology()
+    }
+
+    fn tally(&self) -> &Tally {
+        self.tally()
+    }
+
+    fn recorder(&self) -> &Recorder {
+        self.observer()
+    }
+
+    fn commands(&self) -> &[Timed] {
+        self.commands()
+    }
+
+    fn acted(&self) -> usize {
+        self.acted()
+    }
+
+    fn kinds(&self) -> Cow<'_, [MessageKind<'_>]> {
+        self.protocol().messages()
+    }
+
+    fn word(&self, update: Update) -> Option<&str> {
+        self.word(update)
+    }
+
+    fn truth(&self, node: NodeId) -> Truth {
+        match (self.is_up(node), self.is_frozen(node)) {
+            (false, _) => Truth::Crashed,
+            (true, true) => Truth::Paused,
+            (true, false) => Truth::Running,
+        }
+    }
+
+    fn knows(&self, node: NodeId, update: Update) -> bool {
+        self.knowledge(node, update) != Knowledge::Susceptible
+    }
+
+    fn belief(&self, observer: NodeId, subject: NodeId) -> Belief {
+        self.belief(observer, subject)
+    }
+
+    fn countdowns(&self, observer: NodeId) -> Vec<Countdown> {
+        self.countdowns(observer)
+    }
+
+    fn links(&self, node: NodeId) -> Vec<(NodeId, bool)> {
+        self.links(node)
+    }
+
+    fn state(&self, node: NodeId) -> Card {
+        let (protocol, node) = (self.protocol(), self.node(node));
+        protocol.reporter().state(node).unwrap_or_else(|| default_state(protocol.view(node)))
+    }
+
+    fn member_version(&self, node: NodeId, member: NodeId) -> Option<u32> {
+        self.protocol()
+            .reporter()
+            .liveness_counter(node, self.node(node), self.commons(), member)
+            .map(|counter| counter.1)
+    }
+
+    fn detector(&self) -> Option<Detector> {
+        self.protocol().reporter().detector()
+    }
+
+    fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading> {
+        self.protocol().reporter().reading(self.node(observer), subject, self.clocks(observer))
+    }
+
+    fn keys(&self, node: NodeId) -> Vec<String> {
+        self.protocol().reporter().keys(self.node(node))
+    }
+
+    fn copies(&self, node: NodeId, key: &str) -> Vec<Row> {
+        self.protocol().reporter().copies(self.node(node), key)
+    }
+
+    fn placement(&self, node: NodeId, key: &str) -> Option<Placement> {
+        self.protocol().reporter().placement(node, self.node(node), self.commons(), key)
+    }
+
+    fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle> {
+        self.protocol().reporter().merkle(self.node(node), self.commons(), peer, key)
+    }
+
+    fn tree_repairs(&self) -> &'static [&'static str] {
+        self.protocol().reporter().tree_repairs()
+    }
+
+    fn plan(&mut self, commands: &[Timed]) {
+        self.plan(commands.to_vec());
+    }
+
+    fn advance(&mut self, until: Instant, max_events: u64) -> u64 {
+        self.advance(until, max_events)
+    }
+
+    fn happen(&mut self, until: Instant) -> bool {
+        self.happen(until)
+    }
+
+    fn capture_sends(&mut self) {
+        self.capture_sends();
+    }
+
+    fn drain_sends(&mut self, visit: &mut SendVisitor<'_>) {
+        for (at, from, to, message) in self.take_sends() {
+            let protocol = self.protocol();
+            let carried = || default_contents(self.tally(), &|update| protocol.carries(&message, update));
+            let card = || protocol.reporter().contents(from, &message).unwrap_or_else(carried);
+            visit(Sent { at, from, to, wire: protocol.wire(&message) }, &card);
+        }
+    }
+}
+
+fn default_state(view: View) -> Card {
+    let updates = view.known.iter().map(|known| Row::update(Update { subject: known.origin, version: known.version }));
+    Card::new(updates).with(view.facts.iter().map(|(label, value)| Row::detail(label, value)))
+}
+
+/// Returns the latest update of each writer that a message carries.
+fn default_contents(tally: &Tally, carries: &dyn Fn(Update) -> bool) -> Card {
+    let writers = tally.updates().chunk_by(|a, b| a.update.subject == b.update.subject);
+    let latest = writers.filter_map(|entries| entries.iter().rfind(|entry| carries(entry.update)));
+    Card::new(latest.map(|entry| Row::update(entry.update)))
+}

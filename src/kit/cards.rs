@@ -1,0 +1,158 @@
+//! State cards for the data structures that protocols share.
+
+use super::content::{self, Merged, Payload};
+use super::hints::Hints;
+use super::last_writer::LastWriter;
+use super::shop::ITEMS;
+use super::siblings::Siblings;
+use super::store::{Comparison, Entry, Store};
+use super::table::{Keys, Table, Told};
+use super::tombstone::Cell;
+use super::{Stored, Value};
+use crate::names::{NodeId, Update};
+use crate::report::{Card, Causality, Counter, Item, MerkleStep, Row, Section, Status};
+
+/// A writer's ID in a stored version vector holds its node number in these bits, and an epoch above them.
+const NODE_MASK: u32 = (1 << 14) - 1;
+
+/// Returns a table's card, titled with the latest version if one writer has several entries.
+pub(crate) fn table<T: Copy, V: Payload>(table: &Table<T, V>, keys: Keys) -> Card {
+    let told: Vec<_> = table.rows().iter().map(|row| row.told()).collect();
+    let mut card = updates(&told, keys);
+    if let [first, .., last] = &told[..]
+        && first.update.subject == last.update.subject
+    {
+        card.title = format!("At version {}", table.version(first.update.subject));
+    }
+    card
+}
+
+/// Returns one row per update. Under a merge rule the merged value is the data, and its updates are details.
+pub(crate) fn updates<V: Payload>(told: &[Told<V>], keys: Keys) -> Card {
+    let row = |told: &Told<V>| {
+        let row = Row::update_in(told.update, keys.slot(told.update.version));
+        if told.says.merged().is_some() { Row { section: Section::Details, items: Vec::new(), ..row } } else { row }
+    };
+    let value = content::sum(told.iter().map(|told| &told.says));
+    Card::new(value.as_ref().map(merged).unwrap_or_default()).with(told.iter().map(row))
+}
+
+fn merged(value: &Merged) -> Vec<Row> {
+    // The inverse of `Writer::value`.
+    let item = |value: Value| Item {
+        text: value.to_string(),
+        ..Item::write(Update { subject: NodeId::new(value / 1_000), version: value % 1_000 })
+    };
+    let row = |items| Row::new("Value", items);
+    match value {
+        Merged::LastWriter(register) => register.get().map_or_else(Vec::new, |write| {
+            let timestamp = Row::new("Timestamp", vec![Item::new(format!("{:.1} s", write.at.seconds()))]);
+            let order = Causality::Timestamp(write.at.micros());
+            vec![row(vec![item(write.value)]).ordered_by(order.clone()), timestamp.ordered_by(order)]
+        }),
+        Merged::Union(set) => vec![row(set.iter().map(item).collect())],
+        Merged::Counter(counter) => vec![row(vec![Item::new(counter.value())])],
+        Merged::OrSet(set) => vec![row(set.elements().into_iter().map(item).collect())],
+        Merged::Siblings(versions) => siblings(versions, u32::MAX, &|value| row(vec![item(value)])),
+        Merged::Tombstones(store) => {
+            let items = store.iter().map(|(_, _, cell)| match cell {
+                Cell::Live(value) => item(value),
+                Cell::Deleted(_) => Item::new("tombstone"),
+            });
+            vec![row(items.collect())]
+        }
+    }
+}
+
+/// Returns one row per sibling. A dotted version vector set keeps one history for all its siblings, so a row's clock
+/// is that shared history plus the sibling's own write.
+fn siblings(versions: &Siblings, node_mask: u32, row: &dyn Fn(Value) -> Row) -> Vec<Row> {
+    let past: Vec<_> = versions.superseded().collect();
+    let sibling = |(dot, value): ((u32, u32), Value)| {
+        let mut clock: Vec<Counter> = Vec::new();
+        for &(writer, counter) in &past {
+            let (node, counter) = (NodeId::new(writer & node_mask), if writer == dot.0 { dot.1 } else { counter });
+            match clock.binary_search_by_key(&node, |entry| entry.node) {
+                Ok(index) => clock[index].counter += counter,
+                Err(index) if counter > 0 => clock.insert(index, Counter { node, counter, changed: false }),
+                Err(_) => {}
+            }
+        }
+        let coordinator = NodeId::new(dot.0 & node_mask);
+        Row { clock, ..row(value) }.ordered_by(Causality::Dotted { dot, past: past.clone(), coordinator })
+    };
+    versions.dotted().map(sibling).collect()
+}
+
+/// A value that clients store under a key.
+pub(crate) trait StoredRows: Stored {
+    /// Returns one row per version.
+    fn rows(&self, key: &str) -> Vec<Row>;
+}
+
+impl StoredRows for Siblings {
+    fn rows(&self, key: &str) -> Vec<Row> {
+        siblings(self, NODE_MASK, &|value| Row::named(key, shop_items(value)))
+    }
+}
+
+impl StoredRows for LastWriter {
+    fn rows(&self, key: &str) -> Vec<Row> {
+        let Some(write) = self.get() else { return Vec::new() };
+        vec![Row::named(key, shop_items(write.value)).ordered_by(Causality::Timestamp(write.at.micros()))]
+    }
+}
+
+/// Returns one chip per item in a set of shop items.
+pub(crate) fn shop_items(set: Value) -> Vec<Item> {
+    (0..).zip(ITEMS).filter(|(bit, _)| set >> bit & 1 == 1).map(|(_, name)| Item::new(name)).collect()
+}
+
+/// Returns the rows of a node's data and hints: of one key, or of all.
+pub(crate) fn stored<T: StoredRows>(store: &Store<T>, hints: &Hints<T>, only: Option<&str>) -> Vec<Row> {
+    let mut rows = match only {
+        Some(key) => store.get(key).map(|value| value.rows(key)).unwrap_or_default(),
+        None => store.iter().flat_map(|(key, value)| value.rows(key)).collect(),
+    };
+    for (owner, key, value) in hints.iter().filter(|(_, key, _)| only.is_none_or(|only| only == &***key)) {
+        let label = format!("Hint for node {owner}");
+        let label = if only.is_some() { label } else { format!("{label}: “{key}”") };
+        let hint = |row| Row { label: label.clone(), literal: false, status: Status::Hint, ..row };
+        rows.extend(value.rows(key).into_iter().map(hint));
+    }
+    rows
+}
+
+/// Returns a store's keys.
+pub(crate) fn keys<T: Stored>(store: &Store<T>) -> Vec<String> {
+    store.iter().map(|(key, _)| key.to_string()).collect()
+}
+
+/// Returns the card of a message that carries stored entries.
+pub(crate) fn entries<T: StoredRows>(entries: &[Entry<T>]) -> Card {
+    Card::new(entries.iter().flat_map(|(key, value)| value.rows(key)))
+}
+
+/// Returns the card of a message that only names a key.
+pub(crate) fn key(key: &str) -> Card {
+    Card::new([Row::new("Key", vec![Item::literal(key)])])
+}
+
+/// Returns the card of one step in comparing a key range.
+pub(crate) fn comparison<T: StoredRows>(comparison: &Comparison<T>, range: u64) -> Card {
+    match comparison {
+        Comparison::Hashes(shown) => shown.card(range),
+        Comparison::Differing(_, differing, _) => {
+            entries(differing).in_comparison(MerkleStep { range, cells: Vec::new() })
+        }
+    }
+}
+
+/// Returns the card of a reply to a read, which does not repeat the key.
+pub(crate) fn read_result(versions: &Siblings) -> Card {
+    let rows = siblings(versions, NODE_MASK, &|value| Row::new("Value", shop_items(value)));
+    if rows.is_empty() {
+        return Card::titled("I have no entries.");
+    }
+    Card::new(rows.into_iter().map(|row| row.ordered_by(Causality::None)))
+}

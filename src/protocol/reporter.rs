@@ -1,0 +1,70 @@
+//! The optional half of a protocol: describing itself for the State, Chart and Topology views.
+
+use super::{NodeId, Protocol};
+use crate::report::{Card, Clocks, Detector, Merkle, Placement, Reading, Row};
+
+/// Describes the nodes and messages of protocol `P`. It is called only on request, and cannot change a run.
+#[allow(unused_variables)]
+pub trait Reporter<P: Protocol> {
+    /// Returns what a node holds. `None` shows its [`view`](Protocol::view). The engine adds its beliefs.
+    fn state(&self, node: &P::Node) -> Option<Card> {
+        None
+    }
+
+    /// Returns what a message carries. `None` shows the updates that it [`carries`](Protocol::carries).
+    fn contents(&self, from: NodeId, message: &P::Message) -> Option<Card> {
+        None
+    }
+
+    /// Returns the counter by which `member` proves that it is alive, as `me` holds it, and its name: "incarnation" or
+    /// "heartbeat". `member` may be `me`. A trace calls this after every event.
+    fn liveness_counter(
+        &self,
+        me: NodeId,
+        node: &P::Node,
+        commons: &P::Commons,
+        member: NodeId,
+    ) -> Option<(&'static str, u32)> {
+        None
+    }
+
+    /// Returns the kind of failure detector, if it can be charted.
+    fn detector(&self) -> Option<Detector> {
+        None
+    }
+
+    /// Reads a running node's failure detector for another node that it knows.
+    fn reading(&self, node: &P::Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
+        None
+    }
+
+    /// Returns the keys that a node stores for clients.
+    fn keys(&self, node: &P::Node) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns a node's copies of a key, including siblings and hints.
+    fn copies(&self, node: &P::Node, key: &str) -> Vec<Row> {
+        Vec::new()
+    }
+
+    /// Returns where `me` believes that a key belongs.
+    fn placement(&self, me: NodeId, node: &P::Node, commons: &P::Commons, key: &str) -> Option<Placement> {
+        None
+    }
+
+    /// Returns the Merkle tree that a node would compare with `peer` to repair `key`.
+    fn merkle(&self, node: &P::Node, commons: &P::Commons, peer: NodeId, key: &str) -> Option<Merkle> {
+        None
+    }
+
+    /// Returns the names of the message kinds that repair a broadcast tree.
+    fn tree_repairs(&self) -> &'static [&'static str] {
+        &[]
+    }
+}
+
+/// The reporter of a protocol that has none of its own.
+pub(super) struct DefaultReporter;
+
+impl<P: Protocol> Reporter<P> for DefaultReporter {}

@@ -1,0 +1,22 @@
+//! Describes anti-entropy for drawing.
+
+use super::{AntiEntropy, Replica};
+use crate::kit::cards;
+use crate::kit::content::Content;
+use crate::kit::repair::Message;
+use crate::protocol::{NodeId, Reporter};
+use crate::report::{Card, Merkle};
+
+impl Reporter<Self> for AntiEntropy {
+    fn state(&self, node: &Replica) -> Option<Card> {
+        Some(cards::table(&node.table, self.replicas.keys))
+    }
+
+    fn contents(&self, _: NodeId, message: &Message<Content>) -> Option<Card> {
+        Some(self.replicas.exchange.card(message))
+    }
+
+    fn merkle(&self, node: &Replica, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
+        self.replicas.exchange.merkle(&node.table)
+    }
+}

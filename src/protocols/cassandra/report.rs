@@ -1,0 +1,95 @@
+//! Describes Cassandra for drawing.
+
+use super::message::Message;
+use super::state::Digest;
+use super::streaming::SHAPE;
+use super::{Cassandra, Commons, Node};
+use crate::kit::cards::{self, StoredRows};
+use crate::kit::phi::Rhythm;
+use crate::kit::ring::place;
+use crate::protocol::{Belief, NodeId, Reporter, Update};
+use crate::report::{Card, Clocks, Detector, Item, Merkle, Placement, Reading, Row};
+
+impl Reporter<Self> for Cassandra {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let updates = node.heard.iter().map(|&(subject, version)| Row::update(Update { subject, version }));
+        let data = cards::stored(&node.storage.data, &node.storage.hints, None);
+        let details = [Row::detail("Generation", node.generation), Row::detail("Version", node.version)];
+        Some(Card::new(updates).with(data).with(details))
+    }
+
+    fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
+        let member = |node, digest: &Digest| Row::member(node, Belief::Unknown, Some(digest.version));
+        Some(match message {
+            Message::Syn(digests, _) if digests.is_empty() => Card::titled("Send me everything you have."),
+            Message::Syn(digests, _) => {
+                let known = (1..).map(NodeId::new).zip(digests.iter()).filter(|(_, digest)| digest.is_known());
+                Card::titled("I have these versions.").with(known.map(|(node, digest)| member(node, digest)))
+            }
+            Message::Ack(answer) | Message::Ack2(answer) if answer.deltas.is_empty() && answer.requests.is_empty() => {
+                Card::titled("No updates.")
+            }
+            Message::Ack(answer) | Message::Ack2(answer) => {
+                let request = |(node, digest): &(NodeId, Digest)| Row {
+                    key: format!("request:{node}"),
+                    items: vec![Item::new("send newer")],
+                    ..member(*node, digest)
+                };
+                Card::new(answer.news.iter().copied().map(Row::update))
+                    .with(answer.deltas.iter().map(|delta| member(delta.subject, &delta.digest)))
+                    .with(answer.requests.iter().map(request))
+            }
+            Message::Echo => Card::titled("Are you alive?"),
+            Message::EchoReply => Card::titled("I am alive."),
+            Message::Shutdown => Card::titled("I am shutting down."),
+            Message::Schema(version) => Card::new([Row::update(Update { subject: NodeId::NOBODY, version: *version })]),
+            Message::AskSchema => Card::titled("Send me your schema."),
+            Message::Found(_, entry) if entry.1.get().is_none() => Card::titled("I have no entries."),
+            Message::Write(_, entry) | Message::Found(_, entry) => Card::new(entry.1.rows(&entry.0)),
+            Message::Written(_, entry) => cards::key(&entry.0),
+            Message::Read(_, key) => cards::key(key),
+            Message::AskShare => Card::titled("Send me the data for my token ranges."),
+            Message::Share(entries) => cards::entries(entries),
+            Message::Compare(comparison) => cards::comparison(comparison, 0),
+        })
+    }
+
+    fn liveness_counter(&self, _: NodeId, node: &Node, _: &Commons, member: NodeId) -> Option<(&'static str, u32)> {
+        node.digests.get(member.index()).map(|digest| ("heartbeat", digest.version))
+    }
+
+    fn detector(&self) -> Option<Detector> {
+        Some(Detector::Phi(self.config.threshold))
+    }
+
+    fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
+        let peer = node.peers.get(subject.index()).filter(|peer| peer.rhythm.mean().micros() > 0)?;
+        Some(peer.rhythm.reading(clocks.steady, Rhythm::exponential))
+    }
+
+    fn keys(&self, node: &Node) -> Vec<String> {
+        cards::keys(&node.storage.data)
+    }
+
+    fn copies(&self, node: &Node, key: &str) -> Vec<Row> {
+        cards::stored(&node.storage.data, &node.storage.hints, Some(key))
+    }
+
+    fn placement(&self, _: NodeId, node: &Node, commons: &Commons, key: &str) -> Option<Placement> {
+        // A crashed node has no gossip state, only the peers saved on its disk.
+        let has_tokens = |other: &NodeId| match node.peers.get(other.index()) {
+            Some(_) if node.digests[other.index()] == Digest::SAVED => true,
+            Some(peer) => commons.pool.get(peer.values).status.has_tokens(),
+            None => *other == node.me || node.saved.contains(other),
+        };
+        Some(Placement::new(self.config.ring.from(place(key)).filter(has_tokens), self.config.copies))
+    }
+
+    fn merkle(&self, node: &Node, commons: &Commons, peer: NodeId, _: &str) -> Option<Merkle> {
+        let both_store = |key: &str| {
+            let placement = self.placement(node.me, node, commons, key);
+            placement.is_some_and(|placement| [node.me, peer].iter().all(|end| placement.owners().contains(end)))
+        };
+        Some(node.storage.data.report(SHAPE, 0, &both_store))
+    }
+}

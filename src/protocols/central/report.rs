@@ -1,0 +1,18 @@
+//! Describes polling a central server for drawing.
+
+use super::{Central, Message};
+use crate::kit::cards;
+use crate::kit::table::Keys;
+use crate::protocol::{NodeId, Reporter};
+use crate::report::{Card, Row};
+
+impl Reporter<Self> for Central {
+    fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
+        Some(match message {
+            Message::Poll(_) => Card::titled("Has anything changed?"),
+            Message::Answer(updates) => cards::updates(updates, Keys::ONE),
+            Message::Unchanged => Card::titled("No updates."),
+            Message::Write(told) => Card::new([Row::update(told.update)]),
+        })
+    }
+}

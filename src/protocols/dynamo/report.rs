@@ -1,0 +1,64 @@
+//! Describes Dynamo for drawing.
+
+use super::cart::Wish;
+use super::handover::SHAPE;
+use super::{Dynamo, Message, Node, Standing};
+use crate::kit::cards::{self, StoredRows};
+use crate::kit::ring::place;
+use crate::kit::table::Keys;
+use crate::kit::views::Views;
+use crate::protocol::{Belief, NodeId, Reporter};
+use crate::report::{Card, Item, Merkle, Placement, Row, Section, short_hash};
+
+impl Reporter<Self> for Dynamo {
+    fn state(&self, node: &Node) -> Option<Card> {
+        Some(cards::table(&node.notes, Keys::ONE).with(cards::stored(&node.carts, &node.hints, None)))
+    }
+
+    fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
+        Some(match message {
+            Message::Offer(hash) | Message::Same(hash) => Card::new([Row::detail("Hash", short_hash(*hash))]),
+            Message::History(history) | Message::Rest(history) => {
+                let members = history.members.iter().filter(|(_, standing)| is_member(*standing));
+                let members = Row::new("Ring members", members.map(|(node, _)| Item::new(node)).collect());
+                cards::updates(&history.notes, Keys::ONE).with([Row { section: Section::Members, ..members }])
+            }
+            Message::Order(_, task) => cards::key(&task.cart).with(match task.wish {
+                Wish::Look => None,
+                Wish::Put(items) => Some(Row::new("Add", cards::shop_items(items))),
+                Wish::Take(items) => Some(Row::new("Remove", cards::shop_items(items))),
+            }),
+            Message::Answer(_, answer) => {
+                Card::new([Row::new("Value", cards::shop_items(answer.holds)), Row::detail("Replies", answer.answers)])
+            }
+            Message::Read(_, cart) | Message::Written(_, cart, _) => cards::key(cart),
+            Message::Found(_, versions) => cards::read_result(versions),
+            Message::Write(_, owner, cart) => {
+                Card::new(cart.1.rows(&cart.0)).with([Row::detail("Owner", format!("node {owner}"))])
+            }
+            Message::Compare(token, comparison) => cards::comparison(comparison, *token),
+        })
+    }
+
+    fn keys(&self, node: &Node) -> Vec<String> {
+        cards::keys(&node.carts)
+    }
+
+    fn copies(&self, node: &Node, key: &str) -> Vec<Row> {
+        cards::stored(&node.carts, &node.hints, Some(key))
+    }
+
+    fn placement(&self, me: NodeId, _: &Node, commons: &Views<Standing>, key: &str) -> Option<Placement> {
+        let members = self.config.ring.from(place(key)).filter(|node| is_member(commons.get(me, *node)));
+        Some(Placement::new(members, self.config.copies))
+    }
+
+    fn merkle(&self, node: &Node, _: &Views<Standing>, _: NodeId, key: &str) -> Option<Merkle> {
+        let token = self.config.ring.token(place(key));
+        Some(node.carts.report(SHAPE, token, &self.lies_before(token)))
+    }
+}
+
+fn is_member(standing: Standing) -> bool {
+    matches!(standing.belief, Belief::Alive | Belief::Dead)
+}

@@ -1,0 +1,21 @@
+//! Describes all-to-all heartbeats for drawing.
+
+use super::{Beat, Heartbeat, Node};
+use crate::protocol::{NodeId, Reporter, Update};
+use crate::report::{Card, Clocks, Detector, Reading, Row};
+
+impl Reporter<Self> for Heartbeat {
+    fn contents(&self, _: NodeId, beat: &Beat) -> Option<Card> {
+        let update = Update { subject: beat.sender, version: beat.written };
+        Some(Card::titled("I am alive.").with((beat.written > 0).then(|| Row::update(update))))
+    }
+
+    fn detector(&self) -> Option<Detector> {
+        Some(Detector::Timeout(self.timeout))
+    }
+
+    fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
+        let last = node.heard[node.heard.binary_search_by_key(&subject, |heard| heard.from).ok()?].at;
+        Some(Reading::silence(last.micros(), clocks.steady.since(last)))
+    }
+}

@@ -1,0 +1,44 @@
+//! Describes gossiped heartbeats for drawing.
+
+use super::{Detector, Heartbeats, List, Node, Verdict};
+use crate::kit::phi::Rhythm;
+use crate::kit::views::Views;
+use crate::protocol::{Belief, NodeId, Reporter, Update};
+use crate::report::{self, Card, Clocks, Reading, Row};
+
+impl Reporter<Self> for Heartbeats {
+    fn contents(&self, _: NodeId, list: &List) -> Option<Card> {
+        let mut card = Card::titled("Heartbeat counters");
+        for (subject, count) in (1..).map(NodeId::new).zip(list.iter()) {
+            card.rows.extend((count.written > 0).then(|| Row::update(Update { subject, version: count.written })));
+            card.rows.extend((count.beats > 0).then(|| Row::member(subject, Belief::Unknown, Some(count.beats))));
+        }
+        Some(card)
+    }
+
+    fn liveness_counter(
+        &self,
+        _: NodeId,
+        node: &Node,
+        _: &Views<Verdict>,
+        member: NodeId,
+    ) -> Option<(&'static str, u32)> {
+        Some(("heartbeat", node.count(member).beats))
+    }
+
+    fn detector(&self) -> Option<report::Detector> {
+        Some(match self.detector {
+            Detector::Timeout(timeout) => report::Detector::Timeout(timeout),
+            Detector::Normal(threshold) | Detector::Exponential(threshold) => report::Detector::Phi(threshold),
+        })
+    }
+
+    fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
+        let rhythm = node.members.get(subject.index())?.rhythm;
+        Some(match self.detector {
+            Detector::Timeout(_) => rhythm.reading(clocks.steady, |rhythm, now| rhythm.silence(now).seconds()),
+            Detector::Normal(_) => rhythm.reading(clocks.steady, Rhythm::normal),
+            Detector::Exponential(_) => rhythm.reading(clocks.steady, Rhythm::exponential),
+        })
+    }
+}

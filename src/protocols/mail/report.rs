@@ -1,0 +1,23 @@
+//! Describes direct mail for drawing.
+
+use super::{Mail, Message, Replica};
+use crate::kit::cards;
+use crate::protocol::{NodeId, Reporter};
+use crate::report::{Card, Merkle};
+
+impl Reporter<Self> for Mail {
+    fn state(&self, node: &Replica) -> Option<Card> {
+        Some(cards::table(&node.table, self.replicas.keys))
+    }
+
+    fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
+        Some(match message {
+            Message::Mail(told) => cards::updates(std::slice::from_ref(told), self.replicas.keys),
+            Message::Repair(repair) => self.replicas.exchange.card(repair),
+        })
+    }
+
+    fn merkle(&self, node: &Replica, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
+        self.replicas.exchange.merkle(&node.table)
+    }
+}

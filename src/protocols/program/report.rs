@@ -1,0 +1,35 @@
+//! Describes a student's program for drawing: its global variables, and the values that it sends.
+
+use super::{Message, Node, Program};
+use crate::protocol::{NodeId, Reporter};
+use crate::report::{Card, Item, Row};
+use small_python::Data;
+
+impl Reporter<Self> for Program {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let variables = self.code.variables(&node.memory);
+        let updates = node.known.iter().copied().map(Row::update);
+        Some(Card::new(updates).with(variables.iter().map(|(name, data)| Row::named(name, items(data)))))
+    }
+
+    fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
+        let field = |(key, value): &(Data, Data)| Row::named(&key.to_string(), items(value));
+        Some(match &message.data {
+            Data::Dict(fields) if !fields.is_empty() => Card::new(fields.iter().map(field)),
+            data => Card::new([Row::named("", items(data))]),
+        })
+    }
+}
+
+/// Returns one chip per element of a collection, so that a change marks only that element.
+fn items(data: &Data) -> Vec<Item> {
+    match data {
+        Data::Tuple(parts) | Data::List(parts) | Data::Set(parts) if !parts.is_empty() => {
+            parts.iter().map(Item::literal).collect()
+        }
+        Data::Dict(pairs) if !pairs.is_empty() => {
+            pairs.iter().map(|(key, value)| Item::literal(format!("{key}: {value}"))).collect()
+        }
+        _ => vec![Item::literal(data)],
+    }
+}

@@ -1,0 +1,20 @@
+//! Describes push-sum for drawing.
+
+use super::{Half, Node, PushSum};
+use crate::protocol::{NodeId, Reporter};
+use crate::report::{Card, Item, Row};
+
+impl Reporter<Self> for PushSum {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let shares = [row("Sum", node.sum), row("Weight", node.weight)];
+        Some(Card::new([row("Own value", node.reading), row("Estimate", node.estimate())]).with(shares))
+    }
+
+    fn contents(&self, _: NodeId, half: &Half) -> Option<Card> {
+        Some(Card::new([row("Sum", half.sum), row("Weight", half.weight)]))
+    }
+}
+
+fn row(label: &str, value: f64) -> Row {
+    Row::new(label, vec![Item::new(format!("{value:.3}"))])
+}

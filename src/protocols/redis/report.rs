@@ -1,0 +1,54 @@
+//! Describes Redis Cluster for drawing.
+
+use super::message::{Header, Message};
+use super::{Node, Redis};
+use crate::protocol::{Belief, NodeId, Reporter};
+use crate::report::{Card, Clocks, Detector, Item, Reading, Row};
+use crate::time::Duration;
+
+impl Reporter<Self> for Redis {
+    fn contents(&self, from: NodeId, message: &Message) -> Option<Card> {
+        let member = |node, belief| Row::member(node, belief, None);
+        Some(match message {
+            Message::Connect | Message::Accept => Card::titled("TCP handshake"),
+            Message::Greeting(_, header, gossip) => {
+                let suspects = gossip.suspects.iter().map(|name| member(name.node(), Belief::Suspect));
+                let belief = |has_failed| if has_failed { Belief::Dead } else { Belief::Alive };
+                let others = gossip.rumors.iter().map(|rumor| member(rumor.name.node(), belief(rumor.has_failed)));
+                header.card(from).with(suspects.chain(others))
+            }
+            Message::Fail(header, nodes) => {
+                header.card(from).with(nodes.iter().map(|node| member(*node, Belief::Dead)))
+            }
+            Message::AskVote(header, _) | Message::Vote(header) | Message::StartHandover(header) => header.card(from),
+            Message::Update(_, owner, epoch) => {
+                Card::new([Row::detail("Owner", format!("node {owner}")), Row::detail("Config epoch", epoch)])
+            }
+            Message::Query(slot, _) => Card::new([Row::detail("Hash slot", slot)]),
+            Message::Stream(offset) => Card::new([Row::detail("Replication offset", offset)]),
+            Message::Publish(_, update) => Card::new([Row::update(*update)]),
+        })
+    }
+
+    fn detector(&self) -> Option<Detector> {
+        Some(Detector::Timeout(Duration::from_millis(self.config.timeout.into())))
+    }
+
+    /// Redis counts silence only while a ping is unanswered.
+    fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
+        let heartbeat = node.peers.pong(subject).into();
+        let Some(since) = node.peers.silent_since(subject) else {
+            return Some(Reading { heartbeat, value_after: Box::new(|_| 0.0) });
+        };
+        let silence = self.millis(clocks.wall).saturating_sub(since);
+        Some(Reading::silence(heartbeat, Duration::from_millis(silence.into())))
+    }
+}
+
+impl Header {
+    fn card(&self, from: NodeId) -> Card {
+        let slots = self.slots.of(self.claimant(from)).map(|(first, last)| Item::literal(format!("{first}–{last}")));
+        let epochs = [Row::detail("Epoch", self.epoch), Row::detail("Config epoch", self.claimed)];
+        Card::new([Row::new("Slots", slots.collect())]).with(epochs)
+    }
+}

@@ -1,0 +1,86 @@
+//! Describes Riak for drawing.
+
+use super::handoff::SHAPE;
+use super::message::{Errand, Message, Notice};
+use super::ring::Document;
+use super::{Node, Riak, Verdict};
+use crate::kit::cards::{self, StoredRows};
+use crate::kit::ring::place;
+use crate::kit::table::Keys;
+use crate::kit::views::Views;
+use crate::protocol::{NodeId, Reporter};
+use crate::report::{Card, Item, Merkle, Placement, Row, Section, short_hash};
+
+impl Reporter<Self> for Riak {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let links = node.trees.links(node.latest);
+        let peers = [nodes("Eager peers", &links.eager), nodes("Lazy peers", &links.lazy)];
+        let data = cards::stored(&node.data, &node.hints, None);
+        Some(cards::table(&node.metadata, Keys::ONE).with(data).with(peers).with(ring(&node.ring)))
+    }
+
+    fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
+        let id_only = |title: &str, notice: &Notice| {
+            Card::titled(title).with([Row { items: Vec::new(), ..Row::update(notice.update) }])
+        };
+        Some(match message {
+            Message::Ring(sent) | Message::Rejoin(sent) | Message::Welcome(sent) => Card::new(ring(sent)),
+            Message::Ask => Card::titled("Send me your ring."),
+            Message::Removed => Card::titled("You were removed from the cluster."),
+            Message::Errand(Errand::Plan(node, _)) => Card::titled(format!("Stage a change for node {node}.")),
+            Message::Errand(Errand::Commit) => Card::titled("Commit the staged changes."),
+            Message::Answer(answer) => Card::titled(&**answer),
+            Message::Tick | Message::Up => Card::titled("I am alive."),
+            Message::Closed => Card::titled("The connection is closed."),
+            Message::News(notice) => Card::new([Row::update(notice.update)]),
+            Message::Have(notice) => id_only("I have a new update.", notice),
+            Message::Graft(notice) => id_only("Send me your updates.", notice),
+            Message::Known(notice) => id_only("Already known", notice),
+            Message::Prune(_) => Card::titled("Send me only IDs from now on."),
+            Message::Compare(hash) => Card::new([Row::detail("Hash", short_hash(*hash))]),
+            Message::Metadata(told) if told.0.is_empty() => Card::titled("No updates."),
+            Message::Metadata(told) => cards::updates(&told.0, Keys::ONE),
+            Message::Task(_, task) => {
+                cards::key(&task.key).with(task.value.map(|value| Row::new("Value", cards::shop_items(value))))
+            }
+            Message::Outcome(_, outcome) => cards::read_result(&outcome.read),
+            Message::Found(_, versions) => cards::read_result(versions),
+            Message::Read(_, key) | Message::Written(_, key, _) => cards::key(key),
+            Message::Write(_, owner, entry) => {
+                Card::new(entry.1.rows(&entry.0)).with([Row::detail("Owner", format!("node {owner}"))])
+            }
+            Message::Handoff(index, entries) => cards::entries(entries).with([Row::detail("Ring partition", index)]),
+            Message::Taken(index) => Card::new([Row::detail("Ring partition", index)]),
+            Message::Compared(index, comparison) => cards::comparison(comparison, *index as u64),
+        })
+    }
+
+    fn keys(&self, node: &Node) -> Vec<String> {
+        cards::keys(&node.data)
+    }
+
+    fn copies(&self, node: &Node, key: &str) -> Vec<Row> {
+        cards::stored(&node.data, &node.hints, Some(key))
+    }
+
+    fn placement(&self, _: NodeId, node: &Node, _: &Views<Verdict>, key: &str) -> Option<Placement> {
+        Some(Placement::new(node.ring.owners.from(place(key)), self.config.copies))
+    }
+
+    fn merkle(&self, node: &Node, _: &Views<Verdict>, _: NodeId, key: &str) -> Option<Merkle> {
+        let partition = node.ring.partition(key);
+        Some(node.data.report(SHAPE, partition as u64, &|key| node.ring.partition(key) == partition))
+    }
+
+    fn tree_repairs(&self) -> &'static [&'static str] {
+        &["i-have", "graft"]
+    }
+}
+
+fn nodes(label: &str, nodes: &[NodeId]) -> Row {
+    Row { section: Section::Details, ..Row::new(label, nodes.iter().map(Item::new).collect()) }
+}
+
+fn ring(ring: &Document) -> [Row; 2] {
+    [nodes("Ring members", &ring.all()), nodes("Claimant", &[ring.claimant])]
+}

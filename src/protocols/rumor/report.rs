@@ -1,0 +1,35 @@
+//! Describes rumor mongering for drawing.
+
+use super::{Message, Node, RumorOf};
+use crate::kit::cards;
+use crate::kit::content::Payload;
+use crate::kit::table::Keys;
+use crate::protocol::{NodeId, Reporter};
+use crate::report::{Card, Item, Merkle, Row, Section};
+
+impl<V: Payload> Reporter<Self> for RumorOf<V> {
+    fn state(&self, node: &Node<V>) -> Option<Card> {
+        let hot = node.table.rows().iter().filter(|row| row.mark.hot);
+        let items: Vec<_> = hot.map(|row| Item::write(row.update)).collect();
+        let spreading = (!items.is_empty()).then(|| Row { section: Section::Details, ..Row::new("Spreading", items) });
+        Some(cards::table(&node.table, Keys::ONE).with(spreading))
+    }
+
+    fn contents(&self, _: NodeId, message: &Message<V>) -> Option<Card> {
+        Some(match message {
+            Message::Repair(repair) => self.repair.card(repair),
+            Message::Request => Card::titled("Send me your updates."),
+            Message::Busy => Card::titled("I am at my connection limit."),
+            Message::Feedback { judged, .. } => Card::new(judged.iter().map(|judged| {
+                let label = if judged.needed { "New to me" } else { "Already known" };
+                Row::new(label, vec![Item::write(judged.update)])
+            })),
+            _ if message.updates().is_empty() => Card::titled("No updates."),
+            _ => cards::updates(message.updates(), Keys::ONE),
+        })
+    }
+
+    fn merkle(&self, node: &Node<V>, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
+        self.repair.merkle(&node.table)
+    }
+}

@@ -1,0 +1,42 @@
+//! Describes Serf for drawing.
+
+use super::members::Kind;
+use super::packets::Above;
+use super::{Commons, Node, Packet, Serf};
+use crate::protocol::{NodeId, Reporter};
+use crate::report::{Card, Detector, Row};
+
+impl Reporter<Self> for Serf {
+    fn contents(&self, _: NodeId, packet: &Packet) -> Option<Card> {
+        Some(packet.card(&|node| node))
+    }
+
+    fn liveness_counter(
+        &self,
+        me: NodeId,
+        node: &Node,
+        commons: &Commons,
+        member: NodeId,
+    ) -> Option<(&'static str, u32)> {
+        self.swim.liveness_counter(me, &node.member, &commons.standings, member)
+    }
+
+    fn detector(&self) -> Option<Detector> {
+        Some(Detector::Suspicion)
+    }
+}
+
+impl Packet {
+    /// Returns what the packet carries. `global` maps a number in its gossip pool to a number in the cluster.
+    pub(crate) fn card(&self, global: &dyn Fn(NodeId) -> NodeId) -> Card {
+        let card = self.below.card(global).with(self.events().map(|event| Row::update(event.update)));
+        match &self.above {
+            Above::Nothing => card,
+            Above::State(state) => card.with([Row::detail("Lamport time", state.ltime)]),
+            Above::News(news) => card.with(news.intents.iter().map(|intent| {
+                let label = if matches!(intent.kind, Kind::Join) { "Join intent" } else { "Leave intent" };
+                Row { version: Some(intent.ltime), ..Row::detail(label, format!("node {}", global(intent.subject))) }
+            })),
+        }
+    }
+}

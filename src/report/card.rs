@@ -1,0 +1,219 @@
+//! State cards: what a node holds or a message carries, as rows of chips.
+
+use super::MerkleStep;
+use crate::belief::Belief;
+use crate::names::{NodeId, Update};
+use serde::Serialize;
+
+/// The contents of a node or a message.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Card {
+    /// A one-line summary; may be empty.
+    pub title: String,
+    /// The contents.
+    pub rows: Vec<Row>,
+    /// How many rows the engine left out.
+    pub omitted: usize,
+    #[serde(skip)]
+    pub(crate) merkle_step: Option<MerkleStep>,
+}
+
+/// One value on a card.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Row {
+    /// Identifies the row across nodes, messages and time. Siblings share a key.
+    pub key: String,
+    /// The part of the card that it belongs to.
+    pub section: Section,
+    /// Its name; may be empty.
+    pub label: String,
+    /// Whether the label is the user's text, which is not translated.
+    pub literal: bool,
+    /// Its value.
+    pub items: Vec<Item>,
+    /// Its version, if it has one.
+    pub version: Option<u32>,
+    /// Its vector clock; empty if it has none.
+    pub clock: Vec<Counter>,
+    /// How it compares with other nodes and with the past.
+    pub status: Status,
+    #[serde(skip)]
+    pub(crate) causality: Causality,
+}
+
+/// One chip in a row.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Item {
+    /// What it shows.
+    pub text: String,
+    /// Whether the text is the user's, which is not translated.
+    pub literal: bool,
+    /// How it compares with other nodes and with the past.
+    pub status: Status,
+    /// The write that it stands for. Only the engine knows that write's text.
+    #[serde(skip)]
+    pub(crate) write: Option<Update>,
+}
+
+/// One entry of a vector clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Counter {
+    /// The node that coordinated the writes.
+    pub node: NodeId,
+    /// How many there were.
+    pub counter: u32,
+    /// Whether it has just advanced.
+    pub changed: bool,
+}
+
+/// The parts of a card, in order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Section {
+    /// Replicated data.
+    #[default]
+    Data,
+    /// Beliefs about other nodes.
+    Members,
+    /// Everything else.
+    Details,
+}
+
+/// How a value compares with other nodes and with the past.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Status {
+    /// Up to date.
+    #[default]
+    Current,
+    /// Just changed; in a message, new to the receiver.
+    New,
+    /// Superseded on another node.
+    Stale,
+    /// Held only by other nodes.
+    Missing,
+    /// Held for another node.
+    Hint,
+}
+
+/// Decides which of two rows with the same key replaces the other.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Causality {
+    /// Neither: the value is local.
+    #[default]
+    None,
+    /// The higher version. Every node should have the row.
+    Update(Update),
+    /// The higher timestamp.
+    Timestamp(u64),
+    /// The one whose `past` covers the other's `dot`. Both hold pairs of writer and counter.
+    Dotted { dot: (u32, u32), past: Vec<(u32, u32)>, coordinator: NodeId },
+}
+
+impl Card {
+    /// Returns a card without a title.
+    pub fn new(rows: impl IntoIterator<Item = Row>) -> Self {
+        Self { rows: rows.into_iter().collect(), ..Self::default() }
+    }
+
+    /// Returns a card without rows.
+    pub fn titled(title: impl Into<String>) -> Self {
+        Self { title: title.into(), ..Self::default() }
+    }
+
+    /// Appends rows.
+    pub fn with(mut self, rows: impl IntoIterator<Item = Row>) -> Self {
+        self.rows.extend(rows);
+        self
+    }
+
+    /// Marks a message as part of a Merkle tree comparison.
+    pub fn in_comparison(self, step: MerkleStep) -> Self {
+        Self { merkle_step: Some(step), ..self }
+    }
+}
+
+impl Row {
+    /// Returns a row of data, keyed by its label.
+    pub fn new(label: &str, items: Vec<Item>) -> Self {
+        Self { key: label.to_lowercase(), label: label.into(), items, ..Self::default() }
+    }
+
+    /// Returns a row of data under a name that the user chose.
+    pub fn named(name: &str, items: Vec<Item>) -> Self {
+        Self { key: format!("name:{name}"), label: name.into(), literal: true, items, ..Self::default() }
+    }
+
+    /// Returns a row with one number or phrase.
+    pub fn detail(label: &str, value: impl ToString) -> Self {
+        Self { section: Section::Details, ..Self::new(label, vec![Item::new(value)]) }
+    }
+
+    /// Returns the row of an update that replaces its writer's previous one.
+    pub fn update(update: Update) -> Self {
+        Self::update_in(update, 0)
+    }
+
+    /// Returns the row of an update to one of its writer's keys.
+    pub fn update_in(update: Update, slot: u32) -> Self {
+        let writer = update.subject;
+        Self {
+            key: format!("update:{writer}:{slot}"),
+            label: if writer == NodeId::NOBODY { String::new() } else { format!("node {writer}") },
+            items: vec![Item::write(update)],
+            version: Some(update.version),
+            causality: Causality::Update(update),
+            ..Self::default()
+        }
+    }
+
+    /// Returns a row about a member. [`Belief::Unknown`] shows only the version.
+    pub fn member(node: NodeId, belief: Belief, version: Option<u32>) -> Self {
+        let text = match belief {
+            Belief::Unknown => None,
+            Belief::Alive => Some("alive"),
+            Belief::Suspect => Some("suspect"),
+            Belief::Dead => Some("dead"),
+            Belief::Left => Some("left"),
+        };
+        let items = text.map(Item::new).into_iter().collect();
+        Self { section: Section::Members, version, ..Self::new(&format!("node {node}"), items) }
+    }
+
+    /// Sets how the row is ordered against other copies.
+    pub fn ordered_by(self, causality: Causality) -> Self {
+        Self { causality, ..self }
+    }
+
+    /// Returns whether this row replaces `other`, which has the same key.
+    pub(crate) fn supersedes(&self, other: &Self) -> bool {
+        match (&self.causality, &other.causality) {
+            (Causality::Update(mine), Causality::Update(theirs)) => mine.version > theirs.version,
+            (Causality::Timestamp(mine), Causality::Timestamp(theirs)) => mine > theirs,
+            (Causality::Dotted { past, .. }, Causality::Dotted { dot, .. }) => {
+                past.iter().any(|(writer, counter)| *writer == dot.0 && *counter >= dot.1)
+            }
+            _ => false,
+        }
+    }
+}
+
+impl Item {
+    /// Returns a chip with a number or an English phrase.
+    pub fn new(text: impl ToString) -> Self {
+        Self { text: text.to_string(), ..Self::default() }
+    }
+
+    /// Returns a chip whose text is never translated.
+    pub fn literal(text: impl ToString) -> Self {
+        Self { literal: true, ..Self::new(text) }
+    }
+
+    /// Returns a chip that the engine fills with the text of a write.
+    pub fn write(update: Update) -> Self {
+        Self { literal: true, write: Some(update), ..Self::default() }
+    }
+}

@@ -1,0 +1,114 @@
+//! The vocabulary in which a protocol describes its state and messages for drawing.
+//!
+//! A protocol returns these values from its [`Reporter`](crate::protocol::Reporter). It only describes one node or one
+//! message; [`engine::reports`](crate::engine::reports) compares nodes and follows them over time.
+
+mod card;
+
+pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
+
+use crate::names::NodeId;
+use crate::time::{Duration, Instant};
+use std::collections::BTreeMap;
+
+/// How a protocol decides that a node has failed.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Detector {
+    /// φ exceeds this threshold.
+    Phi(f64),
+    /// The node is silent for longer than this.
+    Timeout(Duration),
+    /// A suspicion is not refuted in time: see [`countdowns`](crate::protocol::Protocol::countdowns).
+    Suspicion,
+}
+
+/// The time on a node's own clocks.
+#[derive(Clone, Copy, Debug)]
+pub struct Clocks {
+    /// The wall clock, which can be set.
+    pub wall: Instant,
+    /// The monotonic clock.
+    pub steady: Instant,
+}
+
+/// One observer's failure detector for one subject.
+pub struct Reading {
+    /// Changes whenever a new heartbeat arrives.
+    pub heartbeat: u64,
+    /// Returns φ, or the silence in seconds, after this much more time without a heartbeat.
+    pub value_after: Box<dyn Fn(Duration) -> f64>,
+}
+
+impl Reading {
+    /// Returns the reading of a plain timeout.
+    pub fn silence(heartbeat: u64, silence: Duration) -> Self {
+        Self { heartbeat, value_after: Box::new(move |more| (silence + more).seconds()) }
+    }
+}
+
+/// Where a key belongs under consistent hashing.
+#[derive(Clone, Debug)]
+pub struct Placement {
+    pub(crate) clockwise: Vec<NodeId>,
+    pub(crate) replicas: usize,
+}
+
+impl Placement {
+    /// How many nodes after the replicas are worth drawing.
+    const SUCCESSORS: usize = 7;
+
+    /// Takes the ring's members clockwise from the key, each once. The first `replicas` store the key.
+    pub fn new(clockwise: impl Iterator<Item = NodeId>, replicas: u32) -> Self {
+        let clockwise: Vec<_> = clockwise.take(replicas as usize + Self::SUCCESSORS).collect();
+        Self { replicas: clockwise.len().min(replicas as usize), clockwise }
+    }
+
+    /// Returns the nodes that store the key.
+    pub fn owners(&self) -> &[NodeId] {
+        &self.clockwise[..self.replicas]
+    }
+}
+
+/// A position in a Merkle tree: the level, with the root at 0, and the index within that level.
+pub type Cell = (u32, u32);
+
+/// One replica's Merkle tree.
+#[derive(Clone, Debug)]
+pub struct Merkle {
+    /// Identifies the key range that the tree covers.
+    pub range: u64,
+    /// Children per cell.
+    pub fanout: u32,
+    /// Levels below the root.
+    pub depth: u32,
+    /// The hash of every cell that has entries below it.
+    pub hashes: BTreeMap<Cell, u64>,
+    /// The entries that were hashed.
+    pub entries: Vec<MerkleEntry>,
+}
+
+/// An entry under a Merkle tree.
+#[derive(Clone, Debug)]
+pub struct MerkleEntry {
+    /// The index of its leaf.
+    pub leaf: u32,
+    /// Its value, or one row per sibling.
+    pub rows: Vec<Row>,
+    /// Its size in a message.
+    pub bytes: u32,
+}
+
+/// A message's part in comparing two Merkle trees.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct MerkleStep {
+    /// See [`Merkle::range`].
+    pub range: u64,
+    /// The cells whose hashes it carries; empty once the comparison has reached the entries.
+    pub cells: Vec<Cell>,
+}
+
+/// Abbreviates a hash to its first three hexadecimal digits.
+pub fn short_hash(hash: u64) -> String {
+    format!("{:03x}", hash >> 52)
+}
