@@ -108,8 +108,8 @@ impl Protocol for AntiEntropy {
 
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
-            Timer::Turn => Alarm::turn("compare all", self.interval),
-            Timer::Purge => Alarm::once("forget a deletion"),
+            Timer::Turn => Alarm::turn("anti-entropy", self.interval),
+            Timer::Purge => Alarm::once("tombstone expiry"),
         }
     }
 

@@ -70,10 +70,10 @@ impl Protocol for Central {
         help: "Everybody polls node 1 every interval, and writes go there first: simple, and only as strong as node 1.",
         knobs: KNOBS,
         messages: &[
-            MessageKind { name: "poll", label: "what is new?", shape: Shape::Request },
-            MessageKind { name: "answer", label: "all the master has", shape: Shape::Reply },
-            MessageKind { name: "unchanged", label: "nothing new", shape: Shape::Probe },
-            MessageKind { name: "write", label: "news for the master", shape: Shape::Push },
+            MessageKind { name: "poll", label: "poll", shape: Shape::Request },
+            MessageKind { name: "answer", label: "full state", shape: Shape::Reply },
+            MessageKind { name: "unchanged", label: "not modified", shape: Shape::Probe },
+            MessageKind { name: "write", label: "write", shape: Shape::Push },
         ],
         ticks_by_clock: true,
         groups: &[
@@ -111,7 +111,7 @@ impl Protocol for Central {
     }
 
     fn alarm(&self, Turn: Turn) -> Alarm<'_> {
-        Alarm::turn("ask the master", self.interval)
+        Alarm::turn("poll", self.interval)
     }
 
     fn message(&self, node: &mut Node, ctx: &mut Context<'_, Self>, from: NodeId, message: &Message) {

@@ -91,7 +91,7 @@ impl Protocol for Heartbeat {
         label: "Heartbeats to all",
         help: "Every node tells each neighbor that it lives; who is silent for too long is taken for dead.",
         knobs: KNOBS,
-        messages: &[MessageKind { name: "heartbeat", label: "I am here", shape: Shape::Probe }],
+        messages: &[MessageKind { name: "heartbeat", label: "heartbeat", shape: Shape::Probe }],
         ticks_by_clock: true,
         ..Info::PLAIN
     };
@@ -143,7 +143,7 @@ impl Protocol for Heartbeat {
     }
 
     fn alarm(&self, Turn: Turn) -> Alarm<'_> {
-        Alarm::turn("tell all that it lives", self.interval)
+        Alarm::turn("heartbeat", self.interval)
     }
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, beat: &Beat) {

@@ -106,7 +106,7 @@ impl Protocol for Heartbeats {
         label: "Gossiped heartbeats",
         help: "Each node counts its heartbeats and gossips the highest counts that it has heard; whose count stands still is taken for dead.",
         knobs: KNOBS,
-        messages: &[MessageKind { name: "counts", label: "the highest counts I have heard", shape: Shape::Push }],
+        messages: &[MessageKind { name: "counts", label: "heartbeat counters", shape: Shape::Push }],
         ticks_by_clock: true,
         ..Info::PLAIN
     };
@@ -177,7 +177,7 @@ impl Protocol for Heartbeats {
     }
 
     fn alarm(&self, Turn: Turn) -> Alarm<'_> {
-        Alarm::turn("tell the counts", self.interval)
+        Alarm::turn("heartbeat", self.interval)
     }
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, list: &List) {

@@ -65,7 +65,7 @@ impl Protocol for Mail {
             repair::MESSAGES[1],
             repair::MESSAGES[2],
             repair::MESSAGES[3],
-            MessageKind { name: "mail", label: "news from its writer", shape: Shape::Push },
+            MessageKind { name: "mail", label: "update", shape: Shape::Push },
         ],
         ticks_by_clock: true,
         ..Info::PLAIN
@@ -126,9 +126,9 @@ impl Protocol for Mail {
 
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
-            Timer::Repair if self.repairing => Alarm::turn("compare all", self.repair_interval),
-            Timer::Repair => Alarm::once("compare all, if anti-entropy is on"),
-            Timer::Purge => Alarm::once("forget a deletion"),
+            Timer::Repair if self.repairing => Alarm::turn("anti-entropy", self.repair_interval),
+            Timer::Repair => Alarm::once("anti-entropy, if enabled"),
+            Timer::Purge => Alarm::once("tombstone expiry"),
         }
     }
 

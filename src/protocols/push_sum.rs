@@ -78,7 +78,7 @@ impl Protocol for PushSum {
         label: "Push-sum",
         help: "Nodes find the average of all their readings by giving half of what they have to each other (Kempe et al. 2003).",
         knobs: KNOBS,
-        messages: &[MessageKind { name: "half", label: "half of what I have", shape: Shape::Push }],
+        messages: &[MessageKind { name: "half", label: "sum and weight", shape: Shape::Push }],
         ticks_by_clock: true,
         deeds: &[READ],
         groups: &[
@@ -117,7 +117,7 @@ impl Protocol for PushSum {
     }
 
     fn alarm(&self, Turn: Turn) -> Alarm<'_> {
-        Alarm::turn("give away half", self.interval)
+        Alarm::turn("gossip", self.interval)
     }
 
     fn message(&self, node: &mut Node, ctx: &mut Context<'_, Self>, from: NodeId, half: &Half) {

@@ -76,10 +76,10 @@ const TIME_BYTES: u32 = 8;
 
 /// The kinds of message; a [`Message::kind`] is a position here.
 pub const MESSAGES: [MessageKind; 4] = [
-    MessageKind { name: "state", label: "updates that differ, or all", shape: Shape::Repair },
-    MessageKind { name: "ask", label: "what do you have?", shape: Shape::Request },
-    MessageKind { name: "digest", label: "versions I have", shape: Shape::Exchange },
-    MessageKind { name: "hashes", label: "hashes of what I have", shape: Shape::Probe },
+    MessageKind { name: "state", label: "entries", shape: Shape::Repair },
+    MessageKind { name: "ask", label: "state request", shape: Shape::Request },
+    MessageKind { name: "digest", label: "digest", shape: Shape::Exchange },
+    MessageKind { name: "hashes", label: "Merkle hashes", shape: Shape::Probe },
 ];
 
 impl<V> Message<V> {

@@ -60,21 +60,21 @@ pub enum Message {
 
 /// One word and a few for each kind, in the order of [`Message::wire`].
 pub const KINDS: &[MessageKind] = &[
-    MessageKind { name: "syn", label: "this much I know of everybody", shape: Shape::Request },
-    MessageKind { name: "ack", label: "here is what you lack; tell me what I lack", shape: Shape::Exchange },
-    MessageKind { name: "ack2", label: "here is what you lacked", shape: Shape::Push },
-    MessageKind { name: "echo", label: "do you hear me?", shape: Shape::Probe },
-    MessageKind { name: "echo-reply", label: "I do", shape: Shape::Reply },
-    MessageKind { name: "shutdown", label: "I stop", shape: Shape::Push },
-    MessageKind { name: "schema", label: "the schema has changed", shape: Shape::Repair },
-    MessageKind { name: "ask-schema", label: "send me your schema", shape: Shape::Request },
-    MessageKind { name: "write", label: "write this key down", shape: Shape::Push },
-    MessageKind { name: "written", label: "that is done", shape: Shape::Reply },
-    MessageKind { name: "read", label: "what have you got of this key?", shape: Shape::Request },
-    MessageKind { name: "found", label: "the key, as I have it", shape: Shape::Reply },
-    MessageKind { name: "ask-share", label: "give me my share of the keys", shape: Shape::Request },
-    MessageKind { name: "share", label: "your share of the keys", shape: Shape::Repair },
-    MessageKind { name: "compare", label: "hashes over the keys that we both have", shape: Shape::Repair },
+    MessageKind { name: "syn", label: "SYN", shape: Shape::Request },
+    MessageKind { name: "ack", label: "ACK", shape: Shape::Exchange },
+    MessageKind { name: "ack2", label: "ACK2", shape: Shape::Push },
+    MessageKind { name: "echo", label: "ECHO", shape: Shape::Probe },
+    MessageKind { name: "echo-reply", label: "ECHO reply", shape: Shape::Reply },
+    MessageKind { name: "shutdown", label: "SHUTDOWN", shape: Shape::Push },
+    MessageKind { name: "schema", label: "schema push", shape: Shape::Repair },
+    MessageKind { name: "ask-schema", label: "schema pull", shape: Shape::Request },
+    MessageKind { name: "write", label: "write", shape: Shape::Push },
+    MessageKind { name: "written", label: "write ack", shape: Shape::Reply },
+    MessageKind { name: "read", label: "read", shape: Shape::Request },
+    MessageKind { name: "found", label: "read reply", shape: Shape::Reply },
+    MessageKind { name: "ask-share", label: "stream request", shape: Shape::Request },
+    MessageKind { name: "share", label: "data stream", shape: Shape::Repair },
+    MessageKind { name: "compare", label: "Merkle exchange", shape: Shape::Repair },
 ];
 
 /// Six bytes before a frame and four behind it (`net/FrameEncoderCrc.java`), and a header of about sixteen.

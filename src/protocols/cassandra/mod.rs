@@ -273,16 +273,16 @@ impl Protocol for Cassandra {
 
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
-            Timer::Gossip => Alarm::turn("gossip, and look who is silent", INTERVAL),
-            Timer::Shadow => Alarm::once("look whether anybody has answered"),
-            Timer::Load => Alarm::once("say how much data it has"),
-            Timer::Joined => Alarm::once("take its share of the keys"),
-            Timer::Depart | Timer::HandedOn => Alarm::once("go"),
-            Timer::Remove(_) => Alarm::awaits("declare a node removed, unless it shows up"),
-            Timer::PullSchema(_) => Alarm::awaits("ask for a newer schema"),
-            Timer::Hints => Alarm::once("send hints to who is back"),
-            Timer::Speculate(_) => Alarm::awaits("ask another replica"),
-            Timer::Expire(_) => Alarm::awaits("tell the client that it takes too long"),
+            Timer::Gossip => Alarm::turn("gossip and φ check", INTERVAL),
+            Timer::Shadow => Alarm::once("shadow round"),
+            Timer::Load => Alarm::once("load report"),
+            Timer::Joined => Alarm::once("bootstrap"),
+            Timer::Depart | Timer::HandedOn => Alarm::once("decommission"),
+            Timer::Remove(_) => Alarm::awaits("member removal"),
+            Timer::PullSchema(_) => Alarm::awaits("schema pull"),
+            Timer::Hints => Alarm::once("hinted handoff"),
+            Timer::Speculate(_) => Alarm::awaits("speculative retry"),
+            Timer::Expire(_) => Alarm::awaits("request timeout"),
         }
     }
 

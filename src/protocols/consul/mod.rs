@@ -128,12 +128,12 @@ pub enum Timer {
 type Ctx<'a> = Context<'a, Consul>;
 
 const OWN_KINDS: [MessageKind; 6] = [
-    MessageKind { name: "register", label: "my service is here", shape: Shape::Push },
-    MessageKind { name: "registered", label: "the catalog has it", shape: Shape::Reply },
-    MessageKind { name: "replicate", label: "the leader's catalog", shape: Shape::Repair },
-    MessageKind { name: "behind", label: "my catalog is behind", shape: Shape::Request },
-    MessageKind { name: "ask", label: "where is this service?", shape: Shape::Request },
-    MessageKind { name: "found", label: "there", shape: Shape::Reply },
+    MessageKind { name: "register", label: "register service", shape: Shape::Push },
+    MessageKind { name: "registered", label: "register ack", shape: Shape::Reply },
+    MessageKind { name: "replicate", label: "catalog replication", shape: Shape::Repair },
+    MessageKind { name: "behind", label: "catch-up request", shape: Shape::Request },
+    MessageKind { name: "ask", label: "service query", shape: Shape::Request },
+    MessageKind { name: "found", label: "query result", shape: Shape::Reply },
 ];
 const KINDS: &[MessageKind] =
     &crate::knob::joined::<MessageKind, { swim::KINDS.len() + OWN_KINDS.len() }>(swim::KINDS, &OWN_KINDS);
@@ -243,9 +243,9 @@ impl Protocol for Consul {
             Timer::Lan(timer) => self.lans[0].alarm(timer),
             // The turns that are shown are those of the LAN.
             Timer::Wan(timer) => Alarm { every: None, ..self.wan.alarm(timer) },
-            Timer::Sync => Alarm::once("compare its service with the catalog"),
-            Timer::Lead => Alarm::once("tell the servers that it leads"),
-            Timer::Reconcile => Alarm::once("compare the catalog with the members"),
+            Timer::Sync => Alarm::once("catalog sync"),
+            Timer::Lead => Alarm::once("leader heartbeat"),
+            Timer::Reconcile => Alarm::once("catalog reconciliation"),
         }
     }
 

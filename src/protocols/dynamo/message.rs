@@ -52,16 +52,16 @@ const NUMBER_BYTES: u32 = 8;
 
 /// The kinds of message; [`Wire::kind`] is a position here.
 pub const KINDS: &[MessageKind] = &[
-    MessageKind { name: "offer", label: "do we know the same of the ring?", shape: Shape::Exchange },
-    MessageKind { name: "history", label: "who belongs to the ring", shape: Shape::Push },
-    MessageKind { name: "order", label: "a customer's wish, for who keeps the cart", shape: Shape::Request },
-    MessageKind { name: "answer", label: "what came of it", shape: Shape::Reply },
-    MessageKind { name: "read", label: "what have you got of this cart?", shape: Shape::Request },
-    MessageKind { name: "found", label: "the cart, as I have it", shape: Shape::Reply },
-    MessageKind { name: "write", label: "write this cart down", shape: Shape::Push },
-    MessageKind { name: "written", label: "it is written", shape: Shape::Reply },
-    MessageKind { name: "compare", label: "hashes over the carts of a range", shape: Shape::Repair },
-    MessageKind { name: "differing", label: "carts that differ", shape: Shape::Repair },
+    MessageKind { name: "offer", label: "membership digest", shape: Shape::Exchange },
+    MessageKind { name: "history", label: "membership history", shape: Shape::Push },
+    MessageKind { name: "order", label: "client request", shape: Shape::Request },
+    MessageKind { name: "answer", label: "client reply", shape: Shape::Reply },
+    MessageKind { name: "read", label: "read", shape: Shape::Request },
+    MessageKind { name: "found", label: "read reply", shape: Shape::Reply },
+    MessageKind { name: "write", label: "write", shape: Shape::Push },
+    MessageKind { name: "written", label: "write ack", shape: Shape::Reply },
+    MessageKind { name: "compare", label: "Merkle hashes", shape: Shape::Repair },
+    MessageKind { name: "differing", label: "entries", shape: Shape::Repair },
 ];
 
 impl Message {

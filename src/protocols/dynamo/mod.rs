@@ -210,11 +210,11 @@ impl Protocol for Dynamo {
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         let turn = |says| Alarm::turn(says, self.every(timer).unwrap_or_default());
         match timer {
-            Timer::Gossip => turn("compares with another who belongs to the ring"),
-            Timer::Retry => turn("asks the silent again, and hands over what it keeps for others"),
-            Timer::Compare => turn("compares a range of its carts"),
-            Timer::Customer => Alarm::once("a customer comes"),
-            Timer::Patience(_) => Alarm::awaits("an answer is due"),
+            Timer::Gossip => turn("gossip"),
+            Timer::Retry => turn("retry and handoff"),
+            Timer::Compare => turn("anti-entropy"),
+            Timer::Customer => Alarm::once("client request"),
+            Timer::Patience(_) => Alarm::awaits("request timeout"),
         }
     }
 

@@ -83,8 +83,8 @@ impl Protocol for Program {
         help: "Every node runs the same small Python program, which you write.",
         knobs: KNOBS,
         messages: &[
-            MessageKind { name: "news", label: "news", shape: Shape::Push },
-            MessageKind { name: "other", label: "a question or an answer", shape: Shape::Request },
+            MessageKind { name: "news", label: "update", shape: Shape::Push },
+            MessageKind { name: "other", label: "message", shape: Shape::Request },
         ],
         ..Info::PLAIN
     };

@@ -149,7 +149,7 @@ impl Protocol for Recorded {
     }
 
     fn alarm(&self, _: Next) -> Alarm<'_> {
-        Alarm::once("what it did next")
+        Alarm::once("recorded event")
     }
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {

@@ -114,19 +114,19 @@ pub enum Message {
 
 /// One word and a few for each kind, in the order of [`Message::wire`].
 pub const KINDS: &[MessageKind] = &[
-    MessageKind { name: "ping", label: "are you there? and what I hear of others", shape: Shape::Exchange },
-    MessageKind { name: "pong", label: "I am, and what I hear of others", shape: Shape::Reply },
-    MessageKind { name: "meet", label: "take me in", shape: Shape::Request },
-    MessageKind { name: "fail", label: "most masters miss it", shape: Shape::Push },
-    MessageKind { name: "ask-vote", label: "let me take over my master's slots", shape: Shape::Request },
-    MessageKind { name: "vote", label: "you have my vote", shape: Shape::Push },
-    MessageKind { name: "update", label: "your slots have a newer owner", shape: Shape::Repair },
-    MessageKind { name: "handover", label: "stop writing, I take over", shape: Shape::Request },
-    MessageKind { name: "publish", label: "a message for all subscribers", shape: Shape::Push },
-    MessageKind { name: "connect", label: "opens a connection", shape: Shape::Probe },
-    MessageKind { name: "accept", label: "the connection is open", shape: Shape::Probe },
-    MessageKind { name: "stream", label: "the master's writes", shape: Shape::Push },
-    MessageKind { name: "get", label: "a client that was sent on", shape: Shape::Request },
+    MessageKind { name: "ping", label: "PING", shape: Shape::Exchange },
+    MessageKind { name: "pong", label: "PONG", shape: Shape::Reply },
+    MessageKind { name: "meet", label: "MEET", shape: Shape::Request },
+    MessageKind { name: "fail", label: "FAIL", shape: Shape::Push },
+    MessageKind { name: "ask-vote", label: "vote request", shape: Shape::Request },
+    MessageKind { name: "vote", label: "vote", shape: Shape::Push },
+    MessageKind { name: "update", label: "UPDATE", shape: Shape::Repair },
+    MessageKind { name: "handover", label: "MFSTART", shape: Shape::Request },
+    MessageKind { name: "publish", label: "PUBLISH", shape: Shape::Push },
+    MessageKind { name: "connect", label: "TCP SYN", shape: Shape::Probe },
+    MessageKind { name: "accept", label: "TCP SYN-ACK", shape: Shape::Probe },
+    MessageKind { name: "stream", label: "replication", shape: Shape::Push },
+    MessageKind { name: "get", label: "redirected GET", shape: Shape::Request },
 ];
 
 const HEADER: u32 = 2_256;

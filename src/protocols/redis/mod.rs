@@ -260,8 +260,8 @@ impl Protocol for Redis {
 
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
-            Timer::Cron => Alarm::turn("pings, and looks who is late", cron::PERIOD),
-            Timer::Announce => Alarm::once("tells everybody that it has taken over"),
+            Timer::Cron => Alarm::turn("cron", cron::PERIOD),
+            Timer::Announce => Alarm::once("failover announcement"),
         }
     }
 

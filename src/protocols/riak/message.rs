@@ -89,22 +89,22 @@ pub enum Message {
 
 /// The kinds of message; [`Wire::kind`] is a position here.
 pub const KINDS: &[MessageKind] = &[
-    MessageKind { name: "ring", label: "the ring, as I have it", shape: Shape::Push },
-    MessageKind { name: "member", label: "who joins, and who has to go", shape: Shape::Request },
-    MessageKind { name: "admin", label: "an operator's wish, for who decides", shape: Shape::Request },
-    MessageKind { name: "tick", label: "so that the connection is not silent", shape: Shape::Probe },
-    MessageKind { name: "up", label: "I serve requests", shape: Shape::Probe },
-    MessageKind { name: "broadcast", label: "news, down the tree", shape: Shape::Push },
-    MessageKind { name: "i-have", label: "I have news, if you lack them", shape: Shape::Request },
-    MessageKind { name: "graft", label: "I lacked them: be my branch", shape: Shape::Exchange },
-    MessageKind { name: "prune", label: "I had them: only mention them", shape: Shape::Reply },
-    MessageKind { name: "exchange", label: "compare all metadata", shape: Shape::Repair },
-    MessageKind { name: "request", label: "a client's wish, for who has the key", shape: Shape::Request },
-    MessageKind { name: "read", label: "what have you got of this key?", shape: Shape::Request },
-    MessageKind { name: "write", label: "write this key down", shape: Shape::Push },
-    MessageKind { name: "reply", label: "that is done", shape: Shape::Reply },
-    MessageKind { name: "handoff", label: "a partition moves", shape: Shape::Push },
-    MessageKind { name: "entropy", label: "compare a partition", shape: Shape::Repair },
+    MessageKind { name: "ring", label: "ring gossip", shape: Shape::Push },
+    MessageKind { name: "member", label: "membership change", shape: Shape::Request },
+    MessageKind { name: "admin", label: "admin request", shape: Shape::Request },
+    MessageKind { name: "tick", label: "net tick", shape: Shape::Probe },
+    MessageKind { name: "up", label: "service up", shape: Shape::Probe },
+    MessageKind { name: "broadcast", label: "broadcast", shape: Shape::Push },
+    MessageKind { name: "i-have", label: "IHAVE", shape: Shape::Request },
+    MessageKind { name: "graft", label: "GRAFT", shape: Shape::Exchange },
+    MessageKind { name: "prune", label: "PRUNE or ack", shape: Shape::Reply },
+    MessageKind { name: "exchange", label: "metadata exchange", shape: Shape::Repair },
+    MessageKind { name: "request", label: "client request", shape: Shape::Request },
+    MessageKind { name: "read", label: "read", shape: Shape::Request },
+    MessageKind { name: "write", label: "write", shape: Shape::Push },
+    MessageKind { name: "reply", label: "reply", shape: Shape::Reply },
+    MessageKind { name: "handoff", label: "handoff", shape: Shape::Push },
+    MessageKind { name: "entropy", label: "Merkle exchange", shape: Shape::Repair },
 ];
 
 /// What each has around it: to which process of the other it goes, and what it is.

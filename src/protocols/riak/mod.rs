@@ -246,14 +246,14 @@ impl Protocol for Riak {
 
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
-            Timer::Tokens => Alarm::turn("pushes the ring to somebody", self.config.gossip_period),
-            Timer::Tick => Alarm::once("looks which connections are silent"),
-            Timer::Report(_) => Alarm::awaits("says that it serves requests"),
-            Timer::Lazy => Alarm::once("mentions what others may lack"),
-            Timer::Exchange => Alarm::once("compares all metadata with another"),
-            Timer::Manage => Alarm::once("looks what it can hand over"),
-            Timer::Entropy => Alarm::once("compares a partition"),
-            Timer::Timeout(_) => Alarm::awaits("a client gives up"),
+            Timer::Tokens => Alarm::turn("ring gossip", self.config.gossip_period),
+            Timer::Tick => Alarm::once("net tick"),
+            Timer::Report(_) => Alarm::awaits("service announcement"),
+            Timer::Lazy => Alarm::once("lazy push"),
+            Timer::Exchange => Alarm::once("metadata exchange"),
+            Timer::Manage => Alarm::once("handoff"),
+            Timer::Entropy => Alarm::once("anti-entropy"),
+            Timer::Timeout(_) => Alarm::awaits("request timeout"),
         }
     }
 

@@ -151,12 +151,12 @@ impl<V: Payload> Protocol for RumorOf<V> {
         help: "Nodes tell hot news to random neighbors until they lose interest (Demers et al. 1987).",
         knobs: knobs::KNOBS,
         messages: &[
-            MessageKind { name: "push", label: "news", shape: Shape::Push },
-            MessageKind { name: "request", label: "what is new?", shape: Shape::Request },
-            MessageKind { name: "exchange", label: "here’s mine, what’s yours?", shape: Shape::Exchange },
-            MessageKind { name: "reply", label: "answer", shape: Shape::Reply },
-            MessageKind { name: "feedback", label: "knew it or not", shape: Shape::Probe },
-            MessageKind { name: "busy", label: "no more contacts", shape: Shape::Probe },
+            MessageKind { name: "push", label: "push", shape: Shape::Push },
+            MessageKind { name: "request", label: "pull", shape: Shape::Request },
+            MessageKind { name: "exchange", label: "push-pull", shape: Shape::Exchange },
+            MessageKind { name: "reply", label: "reply", shape: Shape::Reply },
+            MessageKind { name: "feedback", label: "feedback", shape: Shape::Probe },
+            MessageKind { name: "busy", label: "busy", shape: Shape::Probe },
             repair::MESSAGES[0],
             repair::MESSAGES[1],
             repair::MESSAGES[2],
@@ -251,8 +251,8 @@ impl<V: Payload> Protocol for RumorOf<V> {
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
             Timer::Turn => Alarm::turn("gossip", self.interval),
-            Timer::Repair => Alarm::once("compare all, if anti-entropy is on"),
-            Timer::Purge => Alarm::once("forget a deletion"),
+            Timer::Repair => Alarm::once("anti-entropy, if enabled"),
+            Timer::Purge => Alarm::once("tombstone expiry"),
         }
     }
 

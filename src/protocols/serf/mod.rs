@@ -221,11 +221,11 @@ impl Protocol for Serf {
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
             Timer::Member(timer) => self.swim.alarm(timer),
-            Timer::Reconnect => Alarm::once("seek somebody who failed"),
-            Timer::Reap => Alarm::once("forget those who are long gone"),
-            Timer::IntentOut => Alarm::awaits("leave, whether its intent is out or not"),
-            Timer::Stop => Alarm::once("stop"),
-            Timer::Prune(_) => Alarm::once("forget one who was to leave"),
+            Timer::Reconnect => Alarm::once("reconnect"),
+            Timer::Reap => Alarm::once("member cleanup"),
+            Timer::IntentOut => Alarm::awaits("leave intent timeout"),
+            Timer::Stop => Alarm::once("shutdown"),
+            Timer::Prune(_) => Alarm::once("member removal"),
         }
     }
 

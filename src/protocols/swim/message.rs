@@ -62,15 +62,15 @@ impl Message {
 
 /// The kinds of [`Body`], in its order.
 pub const KINDS: &[MessageKind] = &[
-    MessageKind { name: "gossip", label: "news of members", shape: Shape::Push },
-    MessageKind { name: "ping", label: "are you there?", shape: Shape::Probe },
-    MessageKind { name: "indirect-ping", label: "ask it for me", shape: Shape::Request },
-    MessageKind { name: "ack", label: "alive", shape: Shape::Reply },
-    MessageKind { name: "nack", label: "no answer so far", shape: Shape::Reply },
-    MessageKind { name: "tcp-ping", label: "are you there? (TCP)", shape: Shape::Probe },
-    MessageKind { name: "tcp-ack", label: "alive (TCP)", shape: Shape::Reply },
-    MessageKind { name: "push-pull", label: "all I know, and you?", shape: Shape::Repair },
-    MessageKind { name: "push-pull-reply", label: "all I know", shape: Shape::Repair },
+    MessageKind { name: "gossip", label: "gossip", shape: Shape::Push },
+    MessageKind { name: "ping", label: "ping", shape: Shape::Probe },
+    MessageKind { name: "indirect-ping", label: "ping-req", shape: Shape::Request },
+    MessageKind { name: "ack", label: "ack", shape: Shape::Reply },
+    MessageKind { name: "nack", label: "nack", shape: Shape::Reply },
+    MessageKind { name: "tcp-ping", label: "TCP ping", shape: Shape::Probe },
+    MessageKind { name: "tcp-ack", label: "TCP ack", shape: Shape::Reply },
+    MessageKind { name: "push-pull", label: "push-pull", shape: Shape::Repair },
+    MessageKind { name: "push-pull-reply", label: "push-pull reply", shape: Shape::Repair },
 ];
 
 /// Bytes of a member's name.

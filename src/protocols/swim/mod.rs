@@ -250,15 +250,15 @@ impl Protocol for Swim {
 
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
-            Timer::Probe => Alarm::turn("probe somebody", self.config.probe_interval),
-            Timer::ProbeTimeout(_) => Alarm::awaits("ask others to probe"),
-            Timer::ProbeDeadline(_) => Alarm::awaits("suspect who was probed"),
-            Timer::RelayTimeout(_) => Alarm::awaits("tell the asker that nobody answered"),
-            Timer::Suspicions => Alarm::awaits("give up whom it suspects"),
+            Timer::Probe => Alarm::turn("probe", self.config.probe_interval),
+            Timer::ProbeTimeout(_) => Alarm::awaits("probe timeout"),
+            Timer::ProbeDeadline(_) => Alarm::awaits("probe deadline"),
+            Timer::RelayTimeout(_) => Alarm::awaits("relay timeout"),
+            Timer::Suspicions => Alarm::awaits("suspicion timeout"),
             Timer::Gossip => Alarm::once("gossip"),
-            Timer::PushPull => Alarm::once("swap everything with somebody"),
-            Timer::Join(_) => Alarm::awaits("try again to join"),
-            Timer::Quit => Alarm::awaits("stop, whether its goodbye is out or not"),
+            Timer::PushPull => Alarm::once("push-pull"),
+            Timer::Join(_) => Alarm::awaits("join retry"),
+            Timer::Quit => Alarm::awaits("leave timeout"),
         }
     }
 
