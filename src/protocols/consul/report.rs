@@ -43,7 +43,7 @@ impl Reporter<Self> for Consul {
         member: NodeId,
     ) -> Option<(&'static str, u32)> {
         let datacenter = Some(self.centres.of(me)).filter(|own| *own == self.centres.of(member))?;
-        let [me, member] = [me, member].map(|node| NodeId::new(node.number() - self.centres.first[datacenter]));
+        let [me, member] = [me, member].map(|node| self.centres.local(node));
         self.lans[datacenter].liveness_counter(me, &node.lan, commons.lans.get(datacenter)?, member)
     }
 
