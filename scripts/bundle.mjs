@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { inlined } from './inline.mjs';
 import { notices } from './notices.mjs';
+import { sourceHashTag } from './source-hash.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -62,7 +63,7 @@ const builtAt = lastCommit();
 const worker = await bundle('scripts/bundle/worker.js');
 const code = await bundle('scripts/bundle/page.js', { WORKER_SOURCE: JSON.stringify(worker), BUILT_AT: String(builtAt) });
 const script = `/*!\n${(await notices(root)).replaceAll('*/', '* /')}\n*/\n${code}`;
-const index = await readFile(`${root}/index.html`, 'utf8');
+const index = (await readFile(`${root}/index.html`, 'utf8')).replace('<title>', `${await sourceHashTag(root)}\n  <title>`);
 const single = await inlined(process.env.SITE ? withPreview(index, process.env.SITE) : index, script, bundle);
 
 await mkdir(`${root}/www/dist`, { recursive: true });

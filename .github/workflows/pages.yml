@@ -15,7 +15,11 @@ concurrency:
   group: pages
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   publish:
+    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 30
     environment:

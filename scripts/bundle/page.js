@@ -2,16 +2,35 @@
 // and becomes a Blob; it must be a classic worker, because Chromium refuses module workers from a local Blob. The wasm
 // is in here once, packed, and is handed to the worker when the page opens the engine.
 import packed from '../../pkg/gossip_workshop_bg.wasm';
+import { EngineClient } from '../../www/engine/client.js';
+import { showEngineNote } from '../../www/local-engine/note.js';
+import { packedWasmOf, storedEngine } from '../../www/local-engine/package.js';
 import { start } from '../../www/main.js';
 import { offerCopies } from './copies.js';
-import { sayInstead } from './instead.js';
 
 /* global BUILT_AT, WORKER_SOURCE */
-const source = URL.createObjectURL(new Blob([WORKER_SOURCE], { type: 'text/javascript' }));
-const unpacked = async () => {
-  const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return new Response(stream).arrayBuffer();
-};
-offerCopies(document.currentScript);
-start({ worker: () => new Worker(source), wasm: unpacked });
-sayInstead(BUILT_AT);
+/** @typedef {import('../../www/local-engine/package.js').LocalEngine} LocalEngine */
+
+/** @param {LocalEngine | null} local  Replaces the built-in engine. */
+function engineOf(local) {
+  const source = URL.createObjectURL(new Blob([local?.glue ?? '', WORKER_SOURCE], { type: 'text/javascript' }));
+  const unpacked = async () => {
+    const stream = new Blob([local ? packedWasmOf(local) : packed]).stream().pipeThrough(new DecompressionStream('gzip'));
+    return new Response(stream).arrayBuffer();
+  };
+  return { worker: () => new Worker(source), wasm: unpacked };
+}
+
+/** @param {LocalEngine} local */
+async function verify(local) {
+  const { worker, wasm } = engineOf(local);
+  const bytes = await wasm();
+  const client = new EngineClient(worker);
+  await client.ask('open', bytes).finally(() => client.end());
+}
+
+// A saved copy always contains and runs the built-in engine.
+const local = document.documentElement.dataset.run ? null : storedEngine();
+if (!local) offerCopies(document.currentScript);
+start(engineOf(local));
+showEngineNote({ builtAt: BUILT_AT * 1000, local, verify });

@@ -31,32 +31,32 @@ async function built(text, at) {
 }
 
 for (const [when, prepare, sentence] of [
-  ['before any build', async () => {}, /^Built on [A-Z][a-z]+ \d+, \d{4}\. ✕$/],
-  ['after plain wasm-pack build', packed, /without your new engine/],
+  ['before any build', async () => {}, /prebuilt page from [A-Z][a-z]+ \d+, \d{4}\./],
+  ['after plain wasm-pack build', packed, /if you changed the Rust code/],
   ['after an engine that is newer than the page', async () => {
     await packed();
     await built(await readFile(join(root, 'www/dist/gossip-workshop.html')), 9e9);
-  }, /without your new engine/],
+  }, /if you changed the Rust code/],
   ['over a page of an older version', async () => {
     await writeFile(join(clone, 'pkg/.gitignore'), '// bundled');
     await built('an older page', 1);
-  }, /^Built on/],
+  }, /prebuilt page from/],
   ['over what says of no page when it was built', async () => {
     await rm(join(clone, 'www/dist/built.js'));
     await writeFile(join(clone, 'www/dist/app.js'), 'document.getElementById("status").textContent = "an older page"');
-  }, /^Built on/],
+  }, /prebuilt page from/],
 ]) {
   test(`a clone opens ${when}, and says what it shows`, async ({ page }) => {
     await prepare();
     const errors = [];
     page.on('pageerror', (error) => errors.push(String(error)));
     await page.goto(`${pathToFileURL(clone)}/${linkTo('gossip 2\nnodes 9\n', '?theme=dark')}`);
-    const note = page.getByRole('button', { name: /^Built on/ });
+    const note = page.getByRole('complementary', { name: 'Engine in use' });
     await expect(note).toHaveText(sentence);
     await expect(status(page)).toContainText('9 of 9 up');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     expect(page.url()).not.toContain('instead');
-    await press(page, await note.textContent());
+    await press(page, 'Dismiss');
     await expect(note).toBeHidden();
     expect(errors).toEqual([]);
   });

@@ -2,6 +2,7 @@
 // Firefox's rules for local files differ from Chromium's, and Playwright drives only a patched Firefox.
 import { pathToFileURL } from 'node:url';
 import { launch } from 'puppeteer-core';
+import { CHANGED_LABEL, withChangedEngine } from './changed-engine.js';
 
 // Puppeteer relaxes the rule that this test is about.
 const STRICT = { 'security.fileuri.strict_origin_policy': true };
@@ -13,6 +14,7 @@ const browser = await launch({
 });
 try {
   for (const file of process.argv.slice(2)) await opens(file);
+  await withChangedEngine((_, files) => loadsEngine(process.argv.at(-1), files));
 } finally {
   await browser.close();
 }
@@ -29,4 +31,18 @@ async function opens(file) {
   console.log(`${file}: ${sentence}`);
   if (errors.length > 0) throw new Error(`${file}: ${errors.join('; ')}`);
   await page.close();
+}
+
+/** @param {string} file  The one-file page. @param {string[]} files  Of a changed engine. */
+async function loadsEngine(file, files) {
+  const page = await browser.newPage();
+  await page.goto(`${pathToFileURL(file).href}?instead=engine`);
+  const picker = await page.waitForSelector('.engine-note input');
+  // The driver passes the folder's files one by one.
+  await picker.evaluate((input) => void Object.assign(input, { webkitdirectory: false, multiple: true }));
+  await Promise.all([page.waitForNavigation(), picker.uploadFile(...files)]);
+  await page.waitForSelector('.handle');
+  await page.keyboard.press('s');
+  await page.waitForFunction((label) => document.getElementById('side').textContent.includes(label), {}, CHANGED_LABEL);
+  console.log(`${file}: runs the engine from a chosen pkg/`);
 }

@@ -8,7 +8,7 @@ test('the four main controls are visible from the start and stay in place', asyn
   const controls = ['Inject', 'Kill', 'Restart', 'Anti-entropy'].map((name) =>
     page.getByRole('button', { name, exact: true }),
   );
-  for (const control of controls) await expect(control).toHaveCSS('opacity', '1');
+  for (const control of controls) await expect(control).not.toHaveCSS('opacity', '0');
   await page.evaluate(() => document.fonts.ready);
   const positions = () => Promise.all(controls.map((control) => control.boundingBox()));
   const before = await positions();

@@ -8,9 +8,10 @@
  */
 export async function instantiate(glue, bytes) {
   const source = bytes ?? (await fetchWasm());
-  const { instance } = await WebAssembly.instantiate(source, {
-    './gossip_workshop_bg.js': /** @type {any} */ (glue),
-  });
+  const compiled = await WebAssembly.compile(source);
+  // The glue is named after its crate, which may be one that builds on ours.
+  const imports = WebAssembly.Module.imports(compiled).map(({ module }) => [module, glue]);
+  const instance = await WebAssembly.instantiate(compiled, Object.fromEntries(imports));
   glue.__wbg_set_wasm(instance.exports);
   // Missing from a stripped wasm, which has nothing to prepare.
   /** @type {any} */ (instance.exports).__wbindgen_start?.();

@@ -5,6 +5,7 @@ import views from './de/views.js';
 import lessons from './de/lessons.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, nodeMenu } from './de/stage.js';
+import localEngine from './de/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('de-DE');
 
@@ -850,10 +851,7 @@ export default {
       (suspect + unaware === 0 ? 'Du bist tot, und alle wissen es.' : `Du bist tot. Es vermuten ${count(suspect)}, sicher sind ${count(sure)}, nichts bemerkt haben ${count(unaware)}.`),
   },
 
-  built: {
-    on: (/** @type {string} */ day) => `Gebaut am ${day}.`,
-    before: (/** @type {string} */ day) => `Gebaut am ${day}, ohne deine neue Maschine in pkg/. „cargo xtask demo“ setzt sie ein.`,
-  },
+  localEngine,
 
   engine: {
     spread: 'Ausbreitung',

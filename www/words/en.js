@@ -7,6 +7,7 @@ import glossary from './en/glossary.js';
 import views from './en/views.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, nodeMenu } from './en/stage.js';
+import localEngine from './en/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('en-US');
 
@@ -909,9 +910,5 @@ export default {
       (suspect + unaware === 0 ? 'You’re dead, and all know it.' : `You’re dead. ${count(suspect)} suspect it, ${count(sure)} are sure, ${count(unaware)} haven’t noticed.`),
   },
 
-  /** In the corner of a built page that stands in for one that was not built. */
-  built: {
-    on: (/** @type {string} */ day) => `Built on ${day}.`,
-    before: (/** @type {string} */ day) => `Built on ${day}, without your new engine in pkg/. “cargo xtask demo” puts it in.`,
-  },
+  localEngine,
 };

@@ -5,6 +5,7 @@ import views from './es/views.js';
 import lessons from './es/lessons.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, nodeMenu } from './es/stage.js';
+import localEngine from './es/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('es-ES');
 
@@ -852,10 +853,7 @@ export default {
       (suspect + unaware === 0 ? 'Has muerto, y todos lo saben.' : `Has muerto. Lo sospechan ${count(suspect)}, lo saben ${count(sure)}, no lo han notado ${count(unaware)}.`),
   },
 
-  built: {
-    on: (/** @type {string} */ day) => `Hecho el ${day}.`,
-    before: (/** @type {string} */ day) => `Hecho el ${day}, sin tu motor nuevo de pkg/. «cargo xtask demo» lo pone dentro.`,
-  },
+  localEngine,
 
   engine: {
     spread: 'difusión',

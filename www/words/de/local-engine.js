@@ -1,0 +1,14 @@
+/** The note about which engine is running. */
+export default {
+  title: 'Verwendete Engine',
+  prebuilt: (/** @type {string} */ text) => `Bereit. Dies ist die vorgebaute Seite vom ${text}.`,
+  available:
+    'Bereit, mit der vorgebauten Engine. Deinen Build musst du nur laden, wenn du den Rust-Code geändert hast.',
+  running: (/** @type {string} */ text) => `Deine Engine läuft, gebaut am ${text}.`,
+  load: 'Ordner pkg laden',
+  useBuiltIn: 'Vorgebaute Engine verwenden',
+  dismiss: 'Ausblenden',
+  failed: (/** @type {string} */ text) => `Die Engine ließ sich nicht laden: ${text}`,
+  missing: 'Im Ordner fehlen die Dateien _bg.wasm und _bg.js, die „wasm-pack build“ nach pkg schreibt.',
+  several: 'Der Ordner enthält mehrere Engines. Wähle einen einzelnen Ordner pkg.',
+};

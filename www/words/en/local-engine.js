@@ -1,0 +1,13 @@
+/** The note about which engine is running. */
+export default {
+  title: 'Engine in use',
+  prebuilt: (/** @type {string} */ text) => `Ready. This is the prebuilt page from ${text}.`,
+  available: 'Ready, with the prebuilt engine. You only need to load your own build if you changed the Rust code.',
+  running: (/** @type {string} */ text) => `Running your engine, built ${text}.`,
+  load: 'Load pkg folder',
+  useBuiltIn: 'Use the prebuilt engine',
+  dismiss: 'Dismiss',
+  failed: (/** @type {string} */ text) => `Could not load the engine: ${text}`,
+  missing: 'the folder needs the _bg.wasm and _bg.js files that “wasm-pack build” writes to pkg.',
+  several: 'the folder contains more than one engine. Choose a single pkg folder.',
+};

@@ -1,0 +1,13 @@
+/** The note about which engine is running. */
+export default {
+  title: 'Motor en uso',
+  prebuilt: (/** @type {string} */ text) => `Listo. Esta es la página precompilada del ${text}.`,
+  available: 'Listo, con el motor precompilado. Solo necesitas cargar tu compilación si cambiaste el código Rust.',
+  running: (/** @type {string} */ text) => `Se ejecuta tu motor, compilado el ${text}.`,
+  load: 'Cargar la carpeta pkg',
+  useBuiltIn: 'Usar el motor precompilado',
+  dismiss: 'Ocultar',
+  failed: (/** @type {string} */ text) => `No se pudo cargar el motor: ${text}`,
+  missing: 'faltan los archivos _bg.wasm y _bg.js que «wasm-pack build» escribe en pkg.',
+  several: 'la carpeta contiene varios motores. Elige una sola carpeta pkg.',
+};
