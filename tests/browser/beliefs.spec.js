@@ -3,7 +3,7 @@ import { expect, linkTo, press, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 const sentence = (page) => page.getByRole('heading', { level: 1 });
-const side = (page) => page.getByRole('complementary', { name: 'Workbench' });
+const side = (page) => page.getByRole('complementary', { name: 'Details' });
 
 /** The scenario, standing at a second, with the workbench open. */
 async function stand(page, second, lines) {
@@ -21,25 +21,26 @@ test('a crash is found out by all, and the matrix says each cell', async ({ page
   await stand(page, 28, TEN);
   await expect(status(page)).toContainText('1 of 1 down known to all');
   await expect(node(page, 3)).toHaveText(/down.*dead for 9/);
-  await press(page, 'Who believes what');
+  await press(page, 'Belief matrix');
   await expect(page.getByRole('table', { name: 'Crashes' }).getByRole('row').nth(1)).toHaveText(/^node 35.00 s[\d.]+ s[\d.]+ s[\d.]+ s$/);
   await page.getByRole('application', { name: 'Belief matrix' }).focus();
+  for (const axis of ['rows', 'columns']) await expect(page.locator(`.matrix-${axis}`)).toHaveText('12345678910');
   const said = side(page).locator('output');
   await expect(said).toHaveText('Node 1 itself.');
   for (let i = 0; i < 2; i += 1) await page.keyboard.press('ArrowRight');
-  await expect(said).toHaveText('For node 1, node 3 is dead. Node 3 is down.');
+  await expect(said).toHaveText('Node 1 believes node 3 is dead. Node 3 is down.');
   for (let i = 0; i < 2; i += 1) await page.keyboard.press('ArrowDown');
-  await expect(said).toHaveText('Node 3 is down and believes nothing.');
+  await expect(said).toHaveText('Node 3 is down and has no view.');
 });
 
 test('a frozen node is wrongly suspected, and everybody sees who began', async ({ page }) => {
   await stand(page, 34, TEN);
   await expect(status(page)).toContainText('1 living suspected');
   await expect(node(page, 7)).toHaveText(/frozen.*suspected by \d/);
-  await press(page, 'Who believes what');
-  await expect(page.getByRole('table', { name: 'In doubt' }).getByRole('row').nth(1)).toHaveText(/^node 7frozen\d+0by \d+, 3/);
-  await press(page, 'Back to the workbench');
-  await press(page, 'Every message');
+  await press(page, 'Belief matrix');
+  await expect(page.getByRole('table', { name: 'Suspected nodes' }).getByRole('row').nth(1)).toHaveText(/^node 7frozen\d+0by \d+, 3/);
+  await press(page, 'Back to events');
+  await press(page, 'All messages');
   await expect(side(page)).toContainText(/suspects node 7: its own finding, and the first to say so/);
 });
 
@@ -56,7 +57,7 @@ test('through one node’s eyes the stage shows what it believes, and says so', 
 
 test('a large cluster is a sample, and says so', async ({ page }) => {
   await stand(page, 12, 'protocol swim\nnodes 3000\nseed 3\nset zones 3\nat 2s kill 3,1500');
-  await press(page, 'Who believes what');
+  await press(page, 'Belief matrix');
   await expect(side(page)).toContainText('A sample: 60 of 3,000 nodes');
 });
 

@@ -34,7 +34,28 @@ test('a future that was left stands beside the one that replaced it', async ({ p
   await expect(status(page)).toContainText('100 of 100 up');
   await page.keyboard.press('k');
   await expect(status(page)).toContainText('99 of 100 up');
-  await page.getByRole('button', { name: /^Compare with the future from/ }).click({ delay: 120 });
-  await expect(right(page)).toHaveText('the other future');
-  await expect(status(page)).toContainText(/the other future: \d+ of 100 know/, { timeout: 15_000 });
+  await page.getByRole('button', { name: /^Compare with the branch from/ }).click({ delay: 120 });
+  await expect(right(page)).toHaveText('the other branch');
+  await expect(status(page)).toContainText(/the other branch: \d+ of 100 know/, { timeout: 15_000 });
+});
+
+test('the protocol, the size and the topology can differ', async ({ page }) => {
+  await openRun(page, 'protocol rumor\nnodes 9\nseed 1\nset fanout 2\nat 0s inject 1 pizza');
+  const dialog = page.getByRole('dialog', { name: 'Side by side' });
+  const compare = async (setting, choose) => {
+    await page.keyboard.press('v');
+    await dialog.getByLabel('Setting').selectOption(setting);
+    await choose(dialog.getByLabel('On the right'));
+    await press(page, 'Run both');
+  };
+  await compare('protocol', (field) => field.selectOption('central'));
+  await expect(right(page)).toContainText('Central');
+  await page.keyboard.press('v');
+  await compare('topology', (field) => field.selectOption('line'));
+  await expect(right(page)).toHaveText('line');
+  await page.keyboard.press('v');
+  await compare('nodes', (field) => field.fill('4'));
+  await expect(page.locator('#twin').getByRole('button', { name: /^Node \d/ })).toHaveCount(4);
+  await page.getByRole('button', { name: /^Node 9,/ }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Applied on the left only.');
 });

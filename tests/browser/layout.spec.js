@@ -24,7 +24,9 @@ const faults = () => {
     if (one.checkVisibility() && (one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1)) found.push(`“${one.textContent}” is cut off`);
   }
   const stage = /** @type {HTMLElement} */ (document.getElementById('stage')).getBoundingClientRect();
-  if (stage.width < 0.6 * innerWidth) found.push(`the stage has ${Math.round((100 * stage.width) / innerWidth)}% of the width`);
+  // The workbench has a column on each side of the stage.
+  const share = document.querySelector('.details').checkVisibility() ? 0.48 : 0.6;
+  if (stage.width < share * innerWidth) found.push(`the stage has ${Math.round((100 * stage.width) / innerWidth)}% of the width`);
   return found;
 };
 

@@ -1,4 +1,4 @@
-// The workbench: settings as sentences, costs, the log, and time with the futures that were left. Every press rests for a tenth of a second.
+// The workbench: settings, costs, the log, and time with the futures that were left. Every press rests for a tenth of a second.
 import { expect, expectAccessible, linkTo, press, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -45,7 +45,7 @@ test('what is refused is said at the field, what may change at once does, and th
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Who notices first');
     await press(page, 'Kill');
     await field(page, 'Protocol').selectOption('rumor');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Press New run to see it.');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Press New run to apply this change.');
   });
 });
 
@@ -65,18 +65,18 @@ test('a hand on the line goes to any moment that was seen; acting in the past ke
   await drag(0.3, 0);
   await expect(status(page)).toContainText('round 0: nothing injected yet');
   await node(page, 2).click({ delay: 120 });
-  const other = page.getByRole('group', { name: 'Other futures' }).getByRole('button', { name: /^Other future.*inject 1, kill 3/ });
+  const other = page.getByRole('group', { name: 'Other branches' }).getByRole('button', { name: /^Branch from.*inject 1, kill 3/ });
   await other.click({ delay: 120 });
   await expect(status(page)).toContainText('0 down');
   await line(page).focus();
   await page.keyboard.press('End');
   await expect(status(page)).toContainText('5 of 6 know, 1 down');
-  await expect(line(page)).toHaveAttribute('aria-valuetext', /last done: kill 3 at/);
+  await expect(line(page)).toHaveAttribute('aria-valuetext', /last action: kill 3 at/);
 });
 
 test('a line of the log that is pressed while the run plays is the line that acts', async ({ page }) => {
   await open(page);
-  await press(page, 'Every message');
+  await press(page, 'All messages');
   const lines = page.getByRole('listitem').getByRole('button');
   await expect.poll(() => lines.count()).toBeGreaterThan(5);
   await lines.nth(3).hover();
@@ -92,22 +92,22 @@ test('a node is looked at from the inside, and loses its disk at one press while
   await open(page);
   await expect(status(page)).toContainText('5 of 6 know, 1 down');
   await node(page, 3).click({ modifiers: ['Shift'] });
-  const side = page.getByRole('complementary', { name: 'Workbench' });
+  const side = page.getByRole('complementary', { name: 'Details' });
   await expect(side).toContainText('Node 3, down');
-  await press(page, 'Start it with an empty disk');
+  await press(page, 'Restart with an empty disk');
   await expect(side).toContainText('Node 3, up');
   await expect(status(page)).toContainText('6 of 6 know, 0 down');
 });
 
 test('every sheet unfolds, nothing keeps anybody out, and it is remembered that it was open', async ({ page }) => {
   await open(page, 'gossip 2\nprotocol swim\nnodes 30\nset zones 3\nat 1s kill 3\n');
-  const side = page.getByRole('complementary', { name: 'Workbench' });
-  for (const [name, holds] of [['All settings', 'Protocol'], ['All actions', 'Crash 10%'], ['Every number', 'false suspicions'], ['Who believes what', 'Crashes']]) {
+  const side = page.getByRole('complementary', { name: 'Details' });
+  for (const [name, holds] of [['Colors and layout', 'Color'], ['All actions', 'Crash 10%'], ['Statistics', 'false suspicions'], ['Belief matrix', 'Failure detection']]) {
     await press(page, name);
     await expect(side).toContainText(holds);
-    await press(page, 'Back to the workbench');
+    await press(page, 'Back to events');
   }
   await expectAccessible(page);
   await page.reload();
-  await expect(side.getByRole('heading', { name: 'Cluster' })).toBeVisible();
+  await expect(side.getByRole('heading', { name: 'Events' })).toBeVisible();
 });

@@ -24,13 +24,20 @@ export function showViews(app, owner, composition) {
   if (!host) {
     const element = el('section', { id: 'views' });
     byId('stage').after(element);
+    // A click on a node does what it does on the stage.
+    element.addEventListener('click', ({ target }) => {
+      const node = /** @type {Element} */ (target).closest('[data-node][data-truth]')?.getAttribute('data-node');
+      if (node && !app.beside) app.press('strike', Number(node));
+    });
     host = new ViewHost(element, app);
   }
-  const { views = [], stage = 0, ...options } = [...compositions.values()].at(-1) ?? {};
+  const { views = [], stage = 0, tab, ...options } = [...compositions.values()].at(-1) ?? {};
   const { dataset, style } = document.documentElement;
   const mode = stage > 0 ? 'beside' : 'alone';
   if (views.length === 0) delete dataset.views;
   else if (dataset.views !== mode) dataset.views = mode;
   style.setProperty('--stage-share', String(stage));
+  byId('views').role = tab ? 'tabpanel' : null;
+  byId('views').setAttribute('aria-labelledby', tab ?? 'sentence');
   host.show(views, options);
 }

@@ -169,4 +169,6 @@ export interface Composition extends HostOptions {
   views: ViewSpec[];
   /** The share of the width that the cluster stage keeps, on the left. Default: 0. Phones drop the stage. */
   stage?: number;
+  /** The id of the tab whose panel the views are. */
+  tab?: string;
 }

@@ -2,6 +2,7 @@
 import course from './de/course.js';
 import glossary from './de/glossary.js';
 import views from './de/views.js';
+import workbench from './de/workbench.js';
 import lessons from './de/lessons.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, nodeMenu } from './de/stage.js';
@@ -22,8 +23,6 @@ const nodes = (number) => plural(number, { one: '# Knoten', other: '# Knoten' })
 const named = (ids) => (ids.length > 2 ? nodes(ids.length) : `Knoten ${list([...ids])}`);
 /** @param {readonly unknown[]} these @param {string} one @param {string} several */
 const by = (these, one, several) => (these.length === 1 ? one : several);
-/** @param {number} number */
-const times = (number) => (number === 1 ? 'einmal' : `${count(number)}-mal`);
 
 export default {
   name: 'Deutsch',
@@ -31,6 +30,7 @@ export default {
 
   glossary,
   views,
+  ...workbench,
 
   nodes,
   named,
@@ -253,187 +253,6 @@ export default {
     },
   },
 
-  workbench: {
-    cluster: 'Cluster',
-    sentences: [
-      '{nodes} [Knoten|Knoten] in {zones} [Zone|Zonen] betreiben {protocol}.',
-      'Alle {interval} sagt es jeder {fanout} [anderen|anderen].',
-      'Das Netz braucht {latency} und verliert {loss}.',
-      'Zu sehen: {color}, {arrange}, Tempo {speed}, Startwert {seed}.',
-    ],
-    allSettings: 'Alle Einstellungen',
-    allActions: 'Alle Aktionen',
-    beliefs: 'Wer was glaubt',
-    cost: 'Kosten',
-    everyNumber: 'Alle Zahlen',
-    log: 'Logbuch',
-    everyMessage: 'Alle Nachrichten',
-    settings: 'Einstellungen',
-    actions: 'Aktionen',
-    back: 'Zurück zur Werkbank',
-    curve: 'Ausbreitung',
-    time: 'Zeit',
-    speed: ['Tempo', 'Wie schnell die simulierte Zeit auf dem Bildschirm vergeht.'],
-    colors: 'Was die Farben bedeuten',
-  },
-
-  settings: {
-    cluster: 'Cluster',
-    labels: /** @type {Record<string, string>} */ ({ nodes: 'Knoten', protocol: 'Protokoll', topology: 'Nachbarn', seed: 'Startwert' }),
-    nodes: (/** @type {number} */ least, /** @type {number} */ most) => `Wie viele Knoten es sind, ${count(least)} bis ${count(most)}.`,
-    topology: 'Mit wem ein Knoten überhaupt reden darf.',
-    seed: 'Gleiche Einstellungen, gleicher Startwert, gleicher Lauf: Ereignis für Ereignis, auf jedem Rechner.',
-    dice: 'Würfeln',
-    waits: 'Drück auf Neuer Lauf, um es zu sehen.',
-    help: (/** @type {string} */ help, /** @type {string} */ usual, /** @type {string} */ source, /** @type {boolean} */ live) =>
-      `${help} Üblich ist ${usual} (${source}).${live ? ' Wirkt sofort.' : ''}`,
-  },
-
-  costs: {
-    each: /** @type {Record<string, [string, string]>} */ ({
-      sends: ['ein Knoten sendet', 'Bytes, die ein Knoten pro simulierter Sekunde verschickt, im Schnitt der letzten Runde.'],
-      again: ['schon gehört', 'Anteil der Nachrichten mit der Neuigkeit, die einen Knoten erreichten, der sie schon kannte.'],
-      lost: ['unterwegs verloren', 'Nachrichten, die nie ankamen: verloren, oder das Ziel war tot oder abgeschnitten.'],
-      messages: ['Nachrichten verschickt', 'Alle Nachrichten bisher.'],
-      missing: ['wissen es nicht', 'Lebende Knoten, die die Neuigkeit nicht kennen.'],
-      busiest: ['am meisten an einen Knoten pro Runde', 'Nachrichten, die der am stärksten belastete Knoten in der letzten Runde bekam.'],
-      inbox: ['vollster Posteingang', 'So viele Nachrichten warteten in der letzten Runde höchstens bei einem Knoten.'],
-      falseSuspicions: ['falsche Verdächte', 'Wie oft ein lebender Knoten einen anderen lebenden verdächtigte.'],
-      falseDeaths: ['falsche Alarme', 'Wie oft ein lebender Knoten einen anderen lebenden für tot hielt.'],
-    }),
-    perNode: 'Pro Knoten',
-    perNodeTable: 'Kosten pro Knoten',
-    heads: ['in der letzten Runde', 'Mittel', '95 %', 'höchstens'],
-    out: 'Bytes pro Sekunde gesendet',
-    in: 'Bytes pro Sekunde empfangen',
-    told: 'wie oft bisher gehört',
-    waiting: 'wartet im Posteingang',
-  },
-
-  log: {
-    title: 'Alle Nachrichten',
-    short(/** @type {{ kind: string, node: number, peer: number, text: string }} */ { kind, node, peer, text }) {
-      switch (kind) {
-        case 'learned': return `${peer} an ${node}`;
-        case 'redundant': return `${peer} an ${node}, erneut`;
-        case 'repaired': return `${node} und ${peer} abgeglichen`;
-        case 'lost': return `${peer} an ${node}: verloren`;
-        case 'refused': return `${peer} an ${node}: vergeblich`;
-        case 'down': return `${node} fällt aus`;
-        case 'up': return `${node} ist zurück`;
-        case 'wrote': return `du an ${node}`;
-        default: return text;
-      }
-    },
-    show: 'Im Logbuch zeigen',
-    find: 'Im Logbuch suchen',
-    example: 'Knoten 7',
-    filters: /** @type {Record<string, string>} */ ({
-      everything: 'Alles', yours: 'Was du getan hast', news: 'Neuigkeiten', crashes: 'Ausfälle und Neustarts', accusers: 'Wer zuerst beschuldigt hat',
-      beliefs: 'Was geglaubt wird', messages: 'Nachrichten', failed: 'Fehlgeschlagene Nachrichten',
-    }),
-  },
-
-  inspector: {
-    hint: 'Kein Knoten gewählt. Umschalt-Klick auf einen, länger drücken, oder mit Tab und den Pfeiltasten hingehen.',
-    title: (/** @type {number} */ node, /** @type {string} */ state) => `Knoten ${node}, ${state}`,
-    deeds: /** @type {Record<string, string>} */ ({
-      leave: 'Gehen lassen', ask: 'Fragen, wo ein Dienst ist', join: 'Durch einen Knoten dazuholen', 'force-leave': 'Für gegangen erklären', wipe: 'Mit leerer Platte starten',
-    }),
-    last: 'zuletzt geändert',
-    lastLine: (/** @type {string} */ text, /** @type {number} */ at) => `${text}, bei ${seconds(at)}`,
-    nothingYet: 'bisher nichts',
-    news: 'die Neuigkeit',
-    notHeard: 'nicht gehört',
-    heard: (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ number) =>
-      `${from ? `gehört bei ${seconds(at)}, von Knoten ${from}` : `seine eigene, bei ${seconds(at)}`}${number > 0 ? `, ${times(number)} gesagt bekommen` : ''}`,
-    inbox: 'Posteingang',
-    empty: 'leer',
-    waiting: (/** @type {number} */ number) => `${count(number)} warten`,
-    zone: 'Zone',
-    stopped: 'bisher angehalten',
-    times,
-    neighbors: 'darf reden mit',
-    alive: 'Wer lebt, und was davon stimmt',
-    believes: 'er glaubt',
-    believesNothing: 'nichts: Er läuft nicht',
-    wrong: 'davon falsch',
-    nothing: 'nichts',
-    mistake: (/** @type {number} */ node, /** @type {string} */ belief) => `${node} ist nicht ${belief}`,
-    mistakes: (/** @type {number} */ wrong, /** @type {string[]} */ first, /** @type {number} */ rest) => `${count(wrong)}: ${first.join(', ')}${rest > 0 ? ` und ${count(rest)} mehr` : ''}`,
-    believedOf: 'andere halten ihn für',
-    givesUp: 'gibt auf',
-    givesUpAt: (/** @type {number} */ node, /** @type {number} */ at) => `Knoten ${node} bei ${seconds(at)}`,
-    firstAccused: 'zuerst beschuldigt',
-    accused: (/** @type {string} */ dead, /** @type {number} */ who, /** @type {number} */ at, /** @type {boolean} */ falsely) =>
-      `${dead ? `für ${dead} gehalten` : 'verdächtigt'} von Knoten ${who} bei ${seconds(at)}${falsely ? ', zu Unrecht' : ''}`,
-    givenUpBy: (/** @type {number} */ who, /** @type {number} */ at) => `aufgegeben von Knoten ${who} bei ${seconds(at)}`,
-    aliveAgain: (/** @type {number} */ at) => `gilt ab ${seconds(at)} wieder als lebend`,
-    timers: 'Seine Wecker',
-    at: (/** @type {number} */ at) => `bei ${seconds(at)}`,
-    noTimers: 'Keine: Er wartet auf Nachrichten.',
-    neverOff: 'Ein Wecker klingelt auch dann, wenn die Antwort schon da ist; dann wird er überhört.',
-    holds: 'Was er hat, und was davon stimmt',
-    holdsNothing: 'Noch nichts.',
-    heads: ['von', 'er hat', 'richtig', ''],
-    shared: 'gemeinsam',
-    holding: { behind: 'veraltet', invented: 'wurde nie geschrieben', telling: 'sagt es weiter', quiet: 'still' },
-  },
-
-  message: {
-    sent: 'abgeschickt',
-    arrives: 'kommt an',
-    size: 'Größe',
-    news: 'die Neuigkeit',
-    carried: 'ist darin',
-    notInIt: 'ist nicht darin',
-  },
-
-  curve: {
-    now: 'dieser Lauf',
-    theory: 'Theorie',
-    about: 'Zur Theorie',
-    none: 'Warum keine Theorie',
-    secret: 'Die Theorie antwortet nach der Klasse.',
-  },
-
-  timeline: {
-    name: 'Zeitachse',
-    futures: 'Andere Zukünfte',
-    done(/** @type {string} */ verb, /** @type {string[]} */ given) {
-      const [whom, what] = given;
-      if (verb === 'inject') return what ? `${what.replaceAll('"', '')} an ${whom}` : `Neues an ${whom}`;
-      if (verb === 'kill') return `${whom} ausgeschaltet`;
-      if (verb === 'restart') return `${whom} neu gestartet`;
-      if (verb === 'anti-entropy') return `Anti-Entropie ${whom === 'on' ? 'an' : 'aus'}`;
-      return /** @type {Record<string, string>} */ ({ partition: 'getrennt', cut: 'einseitig', heal: 'verbunden' })[verb] ?? [verb, ...given].join(' ');
-    },
-    nothingMore: 'nichts geschah',
-    more: (/** @type {number} */ number) => `und ${count(number)} mehr`,
-    future: (/** @type {number} */ from, /** @type {number} */ to, /** @type {string} */ done) => `Andere Zukunft, ab ${seconds(from)}, zu sehen bis ${seconds(to)}: ${done}`,
-    compare: (/** @type {number} */ from) => `Mit der Zukunft ab ${seconds(from)} vergleichen`,
-    standing: (/** @type {number} */ now, /** @type {number} */ seen, /** @type {{ text: string, at: number } | undefined} */ last) =>
-      `${seconds(now)} von ${seconds(seen)} gesehen${last ? `; zuletzt getan: ${last.text} bei ${seconds(last.at)}` : ''}`,
-  },
-
-  beliefSheet: {
-    eyes: (/** @type {number} */ node) => (node ? `Durch die Augen von Knoten ${node} sehen` : 'Durch die Augen eines Knotens sehen'),
-    found: 'Entdeckte Ausfälle und falsche Alarme',
-    summary: (/** @type {number} */ suspicions, /** @type {number} */ deaths, /** @type {number} */ accused) =>
-      `Bisher ${plural(suspicions, { one: '# falscher Verdacht', other: '# falsche Verdächte' })} und ${plural(deaths, { one: '# falscher Alarm', other: '# falsche Alarme' })}${accused > 0 ? `: ${nodes(accused)} ${accused === 1 ? 'galt' : 'galten'} lebend als tot` : ''}.`,
-    latest: (/** @type {number} */ shown, /** @type {number} */ all) => `Die letzten ${shown} von ${count(all)} Ausfällen:`,
-    crashes: 'Ausfälle',
-    crashHeads: ['ausgefallen', 'bei', 'erster', 'Hälfte', 'alle'],
-    crashed: (/** @type {number} */ node, /** @type {boolean} */ lasts) => `Knoten ${node}${lasts ? '' : ' (zurück)'}`,
-    notYet: 'noch nicht',
-    doubted: 'Wer im Zweifel steht, und wer zuerst beschuldigt hat',
-    nobody: 'Keiner zweifelt an jemandem.',
-    inDoubt: 'Im Zweifel',
-    doubtHeads: ['Knoten', 'ist', 'Verdacht', 'tot', 'zuerst beschuldigt'],
-    by: (/** @type {number} */ node, /** @type {number} */ at) => `von ${node}, ${seconds(at)}`,
-    notLately: 'schon länger nicht',
-  },
-
   help: {
     title: 'So benutzt du den Workshop',
     paragraphs: [
@@ -447,17 +266,6 @@ export default {
       `?theme=light oder dark, ?text=1.5 für größere Schrift, ?present zum Vorführen, ?embed in einer anderen Seite, ?hide=… für weniger auf dem Bildschirm: ${list([...hideable])}. Mehreres verbindet &.`,
     simplified: 'Was vereinfacht ist',
     ofTruth: 'Die Zeit ist simuliert: Die Knoten handeln unabhängig voneinander, Nachrichten brauchen eine zufällige Zeit aus dem Bereich der Latenz, und Rechnen braucht keine. Partner werden zufällig unter den Nachbarn gewählt. Gleiche Einstellungen und gleicher Startwert geben auf jedem Rechner denselben Lauf.',
-  },
-
-  compare: {
-    thisFuture: 'diese Zukunft',
-    otherFuture: 'die andere Zukunft',
-    title: 'Nebeneinander',
-    about: 'Zwei Läufe mit demselben Startwert und denselben Aktionen, nach einer Uhr. Eines ist anders:',
-    setting: 'Einstellung',
-    left: (/** @type {string} */ value) => `Links: ${value}.`,
-    right: 'Rechts',
-    both: 'Beide starten',
   },
 
   mine: {
@@ -730,25 +538,6 @@ export default {
     open: 'Im Labor öffnen',
   },
 
-  matrix: {
-    name: 'Wer was glaubt, als Quadrat',
-    title: 'Wer was von wem glaubt',
-    notAsked: 'nicht gefragt: tot, oder er selbst',
-    of: 'Quadrat von',
-    some: 'einigen Knoten',
-    zones: 'Zone für Zone',
-    under: (/** @type {string} */ share) => `unter ${share}`,
-    zone: (/** @type {number} */ observer, /** @type {number} */ subject, /** @type {string[]} */ beliefs, /** @type {string} */ wrong) => `Zone ${observer} über Zone ${subject}: ${beliefs.join(', ') || 'keiner läuft'}; ${wrong} davon falsch.`,
-    silent: (/** @type {number} */ node, /** @type {string} */ state) => `Knoten ${node}: ${state}, er glaubt nichts.`,
-    itself: (/** @type {number} */ node) => `Knoten ${node} selbst.`,
-    pair: (/** @type {number} */ observer, /** @type {number} */ subject, /** @type {string} */ belief, /** @type {string} */ state, /** @type {boolean} */ mistaken) =>
-      `Für Knoten ${observer} ist Knoten ${subject} ${belief}. Knoten ${subject}: ${state}${mistaken ? `; Knoten ${observer} irrt sich` : ''}.`,
-    aboutZones: (/** @type {number} */ asked, /** @type {number} */ all, /** @type {number} */ zones) =>
-      `Eine Stichprobe: Aus jeder Zone sagen ${asked} laufende Knoten, was sie von allen ${count(all)} glauben. Zeilen beobachten, Spalten werden beobachtet; die Breiten sind Anteile der ${zones} Zonen. Ein Querstrich heißt: stimmt nicht. Die Pfeiltasten gehen weiter.`,
-    aboutNodes: (/** @type {number} */ asked, /** @type {number} */ all) =>
-      `${asked === all ? 'Alle Paare.' : `Eine Stichprobe: ${asked} von ${count(all)} Knoten, die gewählten, die zweifelhaftesten und andere gleichmäßig verteilt.`} Zeilen beobachten, Spalten werden beobachtet. Ein Querstrich heißt: stimmt nicht. Die Pfeiltasten gehen weiter; Enter wählt den Beobachter.`,
-  },
-
   link: {
     noRun: 'Dieser Link enthält keinen Lauf, den diese Seite lesen kann: Am Anfang steht keine Version.',
     newer: (/** @type {number} */ version, /** @type {number} */ ours) => `Dieser Link hat Version ${version}; diese Seite liest Version ${ours}. Öffne ihn mit einer neueren Seite.`,
@@ -796,21 +585,6 @@ export default {
     faster: (/** @type {string} */ times) => `${times}-mal schneller als in echt`,
     slower: (/** @type {string} */ times) => `${times}-mal langsamer als in echt`,
     limit: 'so schnell dieser Rechner kann',
-  },
-
-  fate: {
-    title: (/** @type {string} */ label, /** @type {number} */ from, /** @type {number} */ to) => `„${label}“ von Knoten ${from} an Knoten ${to}`,
-    leaves: (/** @type {number} */ us) => `sie geht bei ${seconds(us)} ab`,
-    unknown: 'diese Zukunft hat keine solche Nachricht, oder es ist zu lange her',
-    due: (/** @type {number} */ us) => `unterwegs, kommt bei ${seconds(us)} an`,
-    waits: (/** @type {number} */ node) => `sie wartet bei Knoten ${node}`,
-    lost: 'unterwegs verloren',
-    down: (/** @type {number} */ node) => `Knoten ${node} ist tot: Keiner nimmt sie an`,
-    cut: 'hier ist das Netz getrennt',
-    refused: (/** @type {number} */ node) => `Knoten ${node} hat sie abgewiesen`,
-    useful: (/** @type {number} */ node) => `sie hat Knoten ${node} etwas Neues gesagt`,
-    redundant: (/** @type {number} */ node) => `Knoten ${node} wusste es schon`,
-    empty: 'sie kam an und brachte nichts Neues',
   },
 
   real: {

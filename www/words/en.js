@@ -5,6 +5,7 @@
 import course from './en/course.js';
 import glossary from './en/glossary.js';
 import views from './en/views.js';
+import workbench from './en/workbench.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, nodeMenu } from './en/stage.js';
 import localEngine from './en/local-engine.js';
@@ -30,6 +31,7 @@ export default {
 
   glossary,
   views,
+  ...workbench,
 
   nodes,
   named,
@@ -276,198 +278,6 @@ export default {
     selected: (/** @type {number} */ number) => `${upper(nodes(number))} selected: Kill, Restart, Inject, and Partition act on them.`,
   },
 
-  /** The workbench. In a sentence, {name} is a field, and [one|other] goes by the number before it. */
-  workbench: {
-    cluster: 'Cluster',
-    sentences: [
-      '{nodes} [node|nodes] in {zones} [zone|zones] run {protocol}.',
-      'Every {interval} each tells {fanout} [other|others].',
-      'The network takes {latency} and loses {loss}.',
-      'You see {color}, {arrange}, at {speed}, with seed {seed}.',
-    ],
-    allSettings: 'All settings',
-    allActions: 'All actions',
-    beliefs: 'Who believes what',
-    cost: 'Cost',
-    everyNumber: 'Every number',
-    log: 'Log',
-    everyMessage: 'Every message',
-    settings: 'Settings',
-    actions: 'Actions',
-    back: 'Back to the workbench',
-    curve: 'Spread curve',
-    time: 'Time',
-    speed: ['Speed', 'How fast simulated time passes on screen.'],
-    colors: 'What the colors mean',
-  },
-
-  /** The settings that are no protocol's own, and what is said about all of them. */
-  settings: {
-    cluster: 'cluster',
-    labels: /** @type {Record<string, string>} */ ({ nodes: 'Nodes', protocol: 'Protocol', topology: 'Neighbors', seed: 'Seed' }),
-    nodes: (/** @type {number} */ least, /** @type {number} */ most) => `How many nodes gossip, ${count(least)} to ${count(most)}.`,
-    topology: 'Whom a node may talk to at all.',
-    seed: 'Same settings, same seed, same run: event by event, on every machine.',
-    dice: 'Roll dice',
-    waits: 'Press New run to see it.',
-    help: (/** @type {string} */ help, /** @type {string} */ usual, /** @type {string} */ source, /** @type {boolean} */ live) =>
-      `${help} Default ${usual} (${source}).${live ? ' Takes effect at once.' : ''}`,
-  },
-
-  /** What a run costs: each number's name, and what it means. */
-  costs: {
-    each: /** @type {Record<string, [string, string]>} */ ({
-      sends: ['a node sends', 'Bytes that a node sends per simulated second, on average over the last round.'],
-      again: ['had heard before', 'Of the messages that carried the news, the share that reached a node that already knew.'],
-      lost: ['lost on the way', 'Messages that never arrived: lost, or their target was dead or cut off.'],
-      messages: ['messages sent', 'All messages so far.'],
-      missing: ['have not heard', 'Living nodes that do not know the news.'],
-      busiest: ['busiest node, messages per round', 'Messages that the busiest node received in the last round.'],
-      inbox: ['deepest inbox', 'The most messages that waited at one node in the last round.'],
-      falseSuspicions: ['false suspicions', 'How often a living node came to suspect another living one.'],
-      falseDeaths: ['false alarms', 'How often a living node declared another living one dead.'],
-    }),
-    perNode: 'Per node',
-    perNodeTable: 'Cost per node',
-    heads: ['in the last round', 'mean', '95%', 'most'],
-    out: 'bytes sent per second',
-    in: 'bytes received per second',
-    told: 'times told so far',
-    waiting: 'waiting in the inbox',
-  },
-
-  /** The log and what narrows it down. */
-  log: {
-    title: 'Every message',
-    /** A line in a few words; `node` is who it happened to, `peer` who did it. */
-    short(/** @type {{ kind: string, node: number, peer: number, text: string }} */ { kind, node, peer, text }) {
-      switch (kind) {
-        case 'learned': return `${peer} told ${node}`;
-        case 'redundant': return `${peer} told ${node} again`;
-        case 'repaired': return `${node} compared notes with ${peer}`;
-        case 'lost': return `${peer} told ${node}: lost`;
-        case 'refused': return `${peer} told ${node}: in vain`;
-        case 'down': return `${node} died`;
-        case 'up': return `${node} is back`;
-        case 'wrote': return `${node} was told by you`;
-        default: return text;
-      }
-    },
-    show: 'Show in the log',
-    find: 'Find in the log',
-    example: 'node 7',
-    filters: /** @type {Record<string, string>} */ ({
-      everything: 'Everything', yours: 'What you did', news: 'News', crashes: 'Crashes and restarts', accusers: 'Who accused first',
-      beliefs: 'Beliefs', messages: 'Messages', failed: 'Messages that failed',
-    }),
-  },
-
-  /** One node from the inside. */
-  inspector: {
-    hint: 'No node selected. Shift-click one, press and hold it, or walk to it with Tab and the arrow keys.',
-    title: (/** @type {number} */ node, /** @type {string} */ state) => `Node ${node}, ${state}`,
-    deeds: /** @type {Record<string, string>} */ ({
-      leave: 'Let it leave', ask: 'Ask it where a service is', join: 'Let it join through one node', 'force-leave': 'Declare that it has left', wipe: 'Start it with an empty disk',
-    }),
-    last: 'changed last',
-    lastLine: (/** @type {string} */ text, /** @type {number} */ at) => `${text}, at ${seconds(at)}`,
-    nothingYet: 'nothing so far',
-    news: 'the news',
-    notHeard: 'not heard',
-    heard: (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ times) =>
-      `${from ? `heard at ${seconds(at)}, from node ${from}` : `its own, at ${seconds(at)}`}${times > 0 ? `, ${plural(times, { one: 'once', other: '# times' })} in all` : ''}`,
-    inbox: 'inbox',
-    empty: 'empty',
-    waiting: (/** @type {number} */ number) => `${count(number)} waiting`,
-    zone: 'zone',
-    stopped: 'stopped so far',
-    times: (/** @type {number} */ number) => plural(number, { one: 'once', other: '# times' }),
-    neighbors: 'may talk to',
-    alive: 'Who is alive, against the truth',
-    believes: 'it believes',
-    believesNothing: 'nothing: it does not run',
-    wrong: 'of that, wrong',
-    nothing: 'nothing',
-    mistake: (/** @type {number} */ node, /** @type {string} */ belief) => `${node} is not ${belief}`,
-    mistakes: (/** @type {number} */ wrong, /** @type {string[]} */ first, /** @type {number} */ rest) => `${count(wrong)}: ${first.join(', ')}${rest > 0 ? ` and ${count(rest)} more` : ''}`,
-    believedOf: 'others believe it is',
-    givesUp: 'gives up',
-    givesUpAt: (/** @type {number} */ node, /** @type {number} */ at) => `node ${node} at ${seconds(at)}`,
-    firstAccused: 'first accused',
-    accused: (/** @type {string} */ dead, /** @type {number} */ who, /** @type {number} */ at, /** @type {boolean} */ falsely) =>
-      `${dead ? `taken for ${dead}` : 'suspected'} by node ${who} at ${seconds(at)}${falsely ? ', wrongly' : ''}`,
-    givenUpBy: (/** @type {number} */ who, /** @type {number} */ at) => `given up by node ${who} at ${seconds(at)}`,
-    aliveAgain: (/** @type {number} */ at) => `taken for alive again from ${seconds(at)}`,
-    timers: 'Its timers',
-    at: (/** @type {number} */ at) => `at ${seconds(at)}`,
-    noTimers: 'None: it waits for messages.',
-    neverOff: 'A timeout goes off even when the answer has come; then it is ignored.',
-    holds: 'What it holds, against the truth',
-    holdsNothing: 'Nothing yet.',
-    heads: ['writer', 'it has', 'truth', ''],
-    shared: 'shared',
-    holding: { behind: 'behind', invented: 'was never written', telling: 'telling', quiet: 'quiet' },
-  },
-
-  /** The followed message. */
-  message: {
-    sent: 'sent',
-    arrives: 'arrives',
-    size: 'size',
-    news: 'the news',
-    carried: 'in it',
-    notInIt: 'not in it',
-  },
-
-  /** The curve over the timeline. */
-  curve: {
-    now: 'this run',
-    theory: 'theory',
-    about: 'About the theory',
-    none: 'Why no theory',
-    secret: 'Theory answers after the class.',
-  },
-
-  /** Time as a line. */
-  timeline: {
-    name: 'Timeline',
-    futures: 'Other futures',
-    /** What was done there, in a word or two: the verb of the command, and what it was given. */
-    done(/** @type {string} */ verb, /** @type {string[]} */ given) {
-      const [whom, what] = given;
-      if (verb === 'inject') return what ? `${what.replaceAll('"', '')} at ${whom}` : `news at ${whom}`;
-      if (verb === 'kill') return `${whom} killed`;
-      if (verb === 'restart') return `${whom} restarted`;
-      if (verb === 'anti-entropy') return `anti-entropy ${whom}`;
-      return /** @type {Record<string, string>} */ ({ partition: 'split', cut: 'one way', heal: 'healed' })[verb] ?? [verb, ...given].join(' ');
-    },
-    nothingMore: 'nothing happened',
-    more: (/** @type {number} */ number) => `and ${count(number)} more`,
-    future: (/** @type {number} */ from, /** @type {number} */ to, /** @type {string} */ done) => `Other future, from ${seconds(from)}, seen to ${seconds(to)}: ${done}`,
-    compare: (/** @type {number} */ from) => `Compare with the future from ${seconds(from)}`,
-    standing: (/** @type {number} */ now, /** @type {number} */ seen, /** @type {{ text: string, at: number } | undefined} */ last) =>
-      `${seconds(now)} of ${seconds(seen)} seen${last ? `; last done: ${last.text} at ${seconds(last.at)}` : ''}`,
-  },
-
-  /** Who believes what, and how crashes were found out. */
-  beliefSheet: {
-    eyes: (/** @type {number} */ node) => (node ? `See through node ${node}’s eyes` : 'See through a node’s eyes'),
-    found: 'Crashes detected, and false alarms',
-    summary: (/** @type {number} */ suspicions, /** @type {number} */ deaths, /** @type {number} */ accused) =>
-      `${plural(suspicions, { one: '# false suspicion', other: '# false suspicions' })} and ${plural(deaths, { one: '# false alarm', other: '# false alarms' })} so far${accused > 0 ? `: ${nodes(accused)} declared dead while alive` : ''}.`,
-    latest: (/** @type {number} */ shown, /** @type {number} */ all) => `The last ${shown} of ${count(all)} crashes:`,
-    crashes: 'Crashes',
-    crashHeads: ['crashed', 'at', 'first', 'half', 'all'],
-    crashed: (/** @type {number} */ node, /** @type {boolean} */ lasts) => `node ${node}${lasts ? '' : ' (back)'}`,
-    notYet: 'not yet',
-    doubted: 'Who is in doubt, and who accused first',
-    nobody: 'Nobody doubts anybody.',
-    inDoubt: 'In doubt',
-    doubtHeads: ['node', 'is', 'suspect', 'dead', 'first accused'],
-    by: (/** @type {number} */ node, /** @type {number} */ at) => `by ${node}, ${seconds(at)}`,
-    notLately: 'not lately',
-  },
-
   /** The help, beside the lines about actions. */
   help: {
     title: 'How to use the workshop',
@@ -482,18 +292,6 @@ export default {
       `?theme=light or dark, ?text=1.5 for larger text, ?present for presenter mode, ?embed inside another page, ?hide=… for less on screen: ${list([...hideable])}. Join several with &.`,
     simplified: 'What is simplified',
     ofTruth: 'Time is simulated: nodes take their turns independently of one another, messages take a random time from the latency range, and processing takes none. Peers are picked at random among the neighbors. The same settings and seed give the same run on every machine.',
-  },
-
-  /** Two runs side by side. */
-  compare: {
-    thisFuture: 'this future',
-    otherFuture: 'the other future',
-    title: 'Side by side',
-    about: 'Two runs with the same seed and the same actions, on one clock. One thing differs:',
-    setting: 'Setting',
-    left: (/** @type {string} */ value) => `On the left: ${value}.`,
-    right: 'On the right',
-    both: 'Run both',
   },
 
   /** My cluster: a configuration, and what it comes to. */
@@ -778,26 +576,6 @@ export default {
     open: 'Open in the lab',
   },
 
-  /** Who believes what of whom, as a square. */
-  matrix: {
-    name: 'Belief matrix',
-    title: 'Who believes what of whom',
-    notAsked: 'not asked: dead, or itself',
-    of: 'Matrix of',
-    some: 'some of the nodes',
-    zones: 'zone by zone',
-    under: (/** @type {string} */ share) => `under ${share}`,
-    zone: (/** @type {number} */ observer, /** @type {number} */ subject, /** @type {string[]} */ beliefs, /** @type {string} */ wrong) => `Zone ${observer} of zone ${subject}: ${beliefs.join(', ') || 'nobody is up'}; ${wrong} of it wrong.`,
-    silent: (/** @type {number} */ node, /** @type {string} */ state) => `Node ${node} is ${state} and believes nothing.`,
-    itself: (/** @type {number} */ node) => `Node ${node} itself.`,
-    pair: (/** @type {number} */ observer, /** @type {number} */ subject, /** @type {string} */ belief, /** @type {string} */ state, /** @type {boolean} */ mistaken) =>
-      `For node ${observer}, node ${subject} is ${belief}. Node ${subject} is ${state}${mistaken ? `: node ${observer} is wrong` : ''}.`,
-    aboutZones: (/** @type {number} */ asked, /** @type {number} */ all, /** @type {number} */ zones) =>
-      `A sample: of each zone’s nodes ${asked} that run say what they believe of all ${count(all)}. Rows observe, columns are observed; widths are shares of the ${zones} zones. A bar across: against the truth. Arrow keys walk.`,
-    aboutNodes: (/** @type {number} */ asked, /** @type {number} */ all) =>
-      `${asked === all ? 'Every pair.' : `A sample: ${asked} of ${count(all)} nodes, the selected, those most in doubt, and the rest evenly spread.`} Rows observe, columns are observed. A bar across: against the truth. Arrow keys walk; Enter selects the observer.`,
-  },
-
   /** Why a link cannot be opened. */
   link: {
     noRun: 'This link holds no run that this page can read: it does not begin with a version.',
@@ -851,22 +629,6 @@ export default {
     faster: (/** @type {string} */ times) => `${times} times faster than real`,
     slower: (/** @type {string} */ times) => `${times} times slower than real`,
     limit: 'as fast as this machine can',
-  },
-
-  /** What came of a message. */
-  fate: {
-    title: (/** @type {string} */ label, /** @type {number} */ from, /** @type {number} */ to) => `“${label}” from node ${from} to node ${to}`,
-    leaves: (/** @type {number} */ us) => `it leaves at ${seconds(us)}`,
-    unknown: 'this future has no such message, or it was too long ago',
-    due: (/** @type {number} */ us) => `on its way, due at ${seconds(us)}`,
-    waits: (/** @type {number} */ node) => `it waits at node ${node}`,
-    lost: 'lost on the way',
-    down: (/** @type {number} */ node) => `node ${node} is dead: nobody takes it`,
-    cut: 'the network is split here',
-    refused: (/** @type {number} */ node) => `node ${node} turned it away`,
-    useful: (/** @type {number} */ node) => `it told node ${node} something new`,
-    redundant: (/** @type {number} */ node) => `node ${node} already knew`,
-    empty: 'it arrived, and brought no news',
   },
 
   /** Real nodes, which the page watches. */

@@ -1,8 +1,10 @@
 /** A second run beside the first: the same seed and the same actions, one thing different, one clock. */
 import { byId, el, say } from '../../dom.js';
+import { Refusal } from '../../engine/client.js';
 import { latestRound } from '../../engine/frame.js';
+import { inLanguage } from '../../language.js';
 import { Run } from '../../run.js';
-import { words } from '../../words.js';
+import { translated, words } from '../../words.js';
 import { difference } from '../../runs.js';
 
 /** @import { App } from '../../app.js' */
@@ -41,7 +43,10 @@ export class Comparison {
     const others = difference(right, app.done, usual);
     const same = others === 'same settings';
     this.#words = { left: same ? words.compare.thisFuture : difference(app.done, right, usual), right: same ? words.compare.otherFuture : others };
-    second.stage.protocol = app.stage.protocol;
+    const protocol = inLanguage(second.run.protocol) ?? app.protocol;
+    if (right.protocol !== app.setup.protocol) this.#words = { left: app.protocol.label, right: protocol.label };
+    second.stage.protocol = protocol;
+    second.stage.reset();
     await app.run.seek(0);
     this.#on = true;
     app.beside = { run: second.run, client: second.client, words: this.#words.right };
@@ -60,7 +65,13 @@ export class Comparison {
     const { run } = this;
     if (!run) return;
     await run.seek(this.#app.run.frame.now);
-    await run.command(text);
+    try {
+      await run.command(text);
+    } catch (error) {
+      // The other run may lack this node, knob or command.
+      if (!(error instanceof Refusal)) throw error;
+      throw new Refusal({ field: error.field, message: words.compare.leftOnly(translated(error.message)) });
+    }
   }
 
   /** One animation frame, before the first stage is drawn: both are measured by one scale, and the clock of both waits for the slower engine. @param {number} elapsed */
@@ -72,7 +83,8 @@ export class Comparison {
     first.leash = run.frame.now;
     run.speed = first.speed;
     run.chase(first.clock);
-    run.track(first.tracked);
+    const alike = run.protocol?.name === first.protocol?.name && run.shown.nodes === first.shown.nodes;
+    run.track(alike ? first.tracked : null);
     const stage = /** @type {Stage} */ (this.#second?.stage);
     stage.draw(run, motion);
     run.heed(stage.needs);

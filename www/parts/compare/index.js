@@ -19,7 +19,7 @@ export default (app) => {
     app.run.playing = true;
   };
   const versus = new Versus(dialog, {
-    current: () => ({ setup: app.done, knobs: app.protocol.knobs }),
+    current: () => ({ setup: app.done, knobs: app.protocol.knobs, catalog: app.catalog }),
     check: (wanted) => app.client.ask('check', wanted),
     begin: (right) => app.press('runBoth', right),
   });

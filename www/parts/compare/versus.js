@@ -1,15 +1,16 @@
 /** The dialog before two runs stand side by side: which one thing shall differ? */
 import { el } from '../../dom.js';
 import { translated, words } from '../../words.js';
+import { variablesOf, varied } from './variables.js';
 
-/** @import { Knob, Problem, Setup } from '../../engine/types.js' */
+/** @import { Catalog, Knob, Problem, Setup } from '../../engine/types.js' */
 
 /** The class's first question. */
 const FIRST = 'fanout';
 
 /**
  * @typedef {object} Doors
- * @property {() => { setup: Setup, knobs: Knob[] }} current
+ * @property {() => { setup: Setup, knobs: Knob[], catalog: Catalog }} current
  * @property {(setup: Setup) => Promise<Problem[]>} check
  * @property {(right: Setup) => void} begin
  */
@@ -43,7 +44,7 @@ export class Versus {
   }
 
   open() {
-    const { knobs } = this.#doors.current();
+    const knobs = variablesOf(this.#doors.current());
     const chosen = knobs.some(({ name }) => name === this.#knob.value) ? this.#knob.value : FIRST;
     this.#knob.replaceChildren(...knobs.map(({ name, label }) => el('option', { value: name, selected: name === chosen }, label)));
     this.#ask();
@@ -51,29 +52,27 @@ export class Versus {
   }
 
   #chosen() {
-    const { setup, knobs } = this.#doors.current();
-    const knob = /** @type {Knob} */ (knobs.find(({ name }) => name === this.#knob.value));
-    return { setup, knob, left: setup.knobs[knob.name] ?? knob.default };
+    const variables = variablesOf(this.#doors.current());
+    return variables.find(({ name }) => name === this.#knob.value) ?? variables[0];
   }
 
   /** A field for the value on the right, of the kind that the knob has. */
   #ask() {
-    const { knob, left } = this.#chosen();
-    const choices = knob.kind === 'switch' ? ['true', 'false'] : knob.choices;
-    const other = choices.find((choice) => choice !== left);
+    const { choices, value, suggestion, help } = this.#chosen();
+    const left = choices.find(({ name }) => name === value)?.label ?? value;
     this.#value = choices.length > 0
-      ? el('select', {}, ...choices.map((choice) => el('option', { value: choice, selected: choice === other }, choice)))
-      : el('input', { type: 'text', value: another(knob, left), autocomplete: 'off', spellcheck: false });
+      ? el('select', {}, ...choices.map(({ name, label }) => el('option', { value: name, selected: name === suggestion }, label)))
+      : el('input', { type: 'text', value: suggestion, autocomplete: 'off', spellcheck: false });
     this.#value.id = 'versus-value';
     this.#value.setAttribute('aria-describedby', 'versus-error');
-    this.#left.textContent = `${words.compare.left(left)} ${knob.help}`;
+    this.#left.textContent = `${words.compare.left(left)} ${help}`;
     this.#error.textContent = '';
     this.#slot.replaceChildren(el('label', { for: 'versus-value' }, words.compare.right), this.#value, this.#error);
   }
 
   async #submit() {
-    const { setup, knob } = this.#chosen();
-    const right = { ...setup, knobs: { ...setup.knobs, [knob.name]: this.#value.value.trim() } };
+    const { setup, catalog } = this.#doors.current();
+    const right = varied(setup, this.#chosen().name, this.#value.value.trim(), catalog);
     const [problem] = await this.#doors.check(right);
     this.#error.textContent = translated(problem?.message ?? '');
     this.#value.setAttribute('aria-invalid', String(Boolean(problem)));
@@ -82,6 +81,3 @@ export class Versus {
     this.#doors.begin(right);
   }
 }
-
-/** Something to begin with: of a number the next but one, as far as it may go. @param {Knob} knob @param {string} left */
-const another = ({ kind, range }, left) => (kind === 'int' && range ? String(Math.min(range[1], Number(left) + 2)) : left);

@@ -19,7 +19,7 @@ const believes = (frame) => frame.believes;
 /** Counted by the round. @param {Frame} frame @param {Float64Array} column */
 const aSecond = ({ interval }, column) => (column.at(-1) ?? 0) / (interval / MICROSECONDS);
 
-/** The first three are always in sight. @type {readonly Cost[]} */
+/** @type {readonly Cost[]} */
 export const COSTS = Object.freeze([
   { name: 'sends', value: (frame, series) => `${bytes(aSecond(frame, series.bytes_out_mean))}/s` },
   { name: 'again', value: (frame) => percent(frame.redundant, frame.redundant + frame.useful), where: isNews },

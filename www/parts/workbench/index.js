@@ -1,14 +1,17 @@
-/** The workbench: the settings as sentences, what the run costs, its log, and time with the curve over it. Each unfolds over the left column. */
+/** The workbench: settings on the left, view tabs and the timeline in the middle, events and details on the right. */
 import { el } from '../../dom.js';
-import { csv, logText, picture, textFile } from '../../files.js';
+import { csv, logText, textFile } from '../../files.js';
 import { button, keepFocus, named } from '../../ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
-import { headline, statusSentence, words } from '../../words.js';
+import { eventList } from '../../views/event-list.js';
+import { svgToPng, viewAsSvg } from '../../views/export.js';
+import { ViewHost } from '../../views/host.js';
+import { VIEW_KINDS } from '../../views/kinds.js';
+import { headline, words } from '../../words.js';
 import { BeliefSheet } from './beliefs.js';
 import { COSTS, perNode } from './costs.js';
-import { Curve } from './curve.js';
 import { DEEDS, ownDeeds } from './deeds.js';
-import { formOf, sentenceOf } from './fields.js';
+import { fieldOf, formOf } from './fields.js';
 import { Legend } from './legend.js';
 import { Log } from './log.js';
 import { lookFields } from './looks.js';
@@ -16,28 +19,40 @@ import { messageSentence, messageSheet } from './message.js';
 import { nodeSheet } from './node.js';
 import { isOpen, show, toggle, wasOpen } from './open.js';
 import { Settings } from './settings.js';
+import { SpreadView } from './spread.js';
+import { Tabs } from './tabs.js';
 import { Timeline } from './timeline.js';
 
 /** @import { App } from '../../app.js' */
-/** @typedef {'overview' | 'settings' | 'actions' | 'colors' | 'costs' | 'log' | 'node' | 'beliefs'} Sheet */
+/** @typedef {'events' | 'actions' | 'colors' | 'costs' | 'log' | 'node' | 'beliefs'} Sheet */
 
 /** Up to so many nodes of one zone stand in a ring, with the number in its middle. */
 const RING = 60;
-/** Of the costs, so many are always in sight. */
-const IN_SIGHT = 3;
+/** Gauges are sampled by replay, so above this size the small chart shows the spread, which costs nothing. */
+const MAX_NODES_FOR_SMALL_GAUGE = 100;
+const EVENTS = 12;
+
+const root = document.documentElement;
 
 class Workbench {
-  /** What covers the left column. @type {Sheet} */
-  #sheet = 'overview';
+  /** What the right column shows. @type {Sheet} */
+  #sheet = 'events';
+  #showsAllSettings = false;
   #app;
   #side = el('div', { className: 'sheet' });
+  #detail = el('div', { className: 'sheet' });
+  #chart = el('div', { id: 'curve' });
+  #right = el('aside', { className: 'details' }, this.#detail, this.#chart);
+  #sheetButtons = el('div', { className: 'group' });
   #number = el('p', { className: 'count' });
   #settings;
   #log;
   #beliefs;
   #colors = el('div', { id: 'legend' });
   #legend = new Legend(this.#colors);
-  #curve;
+  #spread;
+  #tabs;
+  #chartHost;
   #timeline;
   /** @type {import('../../engine/types.js').Series | null} */
   #series = null;
@@ -51,16 +66,18 @@ class Workbench {
     this.#app = app;
     this.#settings = new Settings(app);
     this.#log = new Log(app);
-    this.#log.hold(this.#side);
+    this.#log.hold(this.#detail);
     this.#beliefs = new BeliefSheet(app);
-    const curve = el('section', { id: 'curve', 'aria-label': words.workbench.curve });
     const time = el('section', { id: 'timeline', className: 'timeline', 'aria-label': words.workbench.time });
     app.region('side').append(this.#side);
-    app.region('foot').append(el('div', { className: 'workbench' }, this.#number, curve, time));
-    this.#side.addEventListener('mousedown', keepFocus);
-    this.#curve = new Curve(curve);
+    app.region('side').after(this.#right);
+    app.region('foot').append(el('div', { className: 'workbench' }, this.#number, time, this.#sheetButtons));
+    for (const column of [this.#side, this.#detail]) column.addEventListener('mousedown', keepFocus);
+    this.#spread = new SpreadView(app);
+    this.#tabs = new Tabs(app, this.#spread);
+    this.#chartHost = new ViewHost(this.#chart, app);
     this.#timeline = new Timeline(time, app);
-    if (wasOpen()) document.documentElement.toggleAttribute('data-workbench', true);
+    if (wasOpen()) root.toggleAttribute('data-workbench', true);
   }
 
   /** @returns {import('../../app.js').Hooks['actions']} */
@@ -75,12 +92,24 @@ class Workbench {
         needs: 'picture',
         act: (app, opens = true) => {
           if (opens) show(app, true);
-          this.#unfold('node');
+          if (opens || app.run.tracked) this.#unfold('node');
+          if (opens) this.#raise(this.#right);
+          app.refresh();
         },
       },
+      /** Opens the State tab on the given node, or else on the followed message. */
+      showState: {
+        needs: 'picture',
+        act: (_, node = '') => {
+          this.#tabs.options.values.focus = String(node);
+          this.#tabs.select('state');
+          this.#raise(null);
+        },
+      },
+      toggleLink: { commands: true, act: (_, a, b) => this.#tabs.toggleLink(a, b) },
       letGo: { needs: 'picture', act: (app) => app.track(null) },
       /** What comes is another story: the curve compares it with nothing that was. */
-      forgetRuns: { needs: 'nothing', act: () => this.#curve.forget() },
+      forgetRuns: { needs: 'nothing', act: () => this.#spread.forget() },
     };
   }
 
@@ -88,7 +117,30 @@ class Workbench {
   async #newRun() {
     if (await this.#settings.submit()) return;
     show(this.#app, true);
-    this.#unfold('settings');
+    this.#showSettings(true);
+    this.#raise(this.#app.region('side'));
+  }
+
+  /** @param {boolean} all */
+  #showSettings(all) {
+    this.#showsAllSettings = all;
+    this.#app.refresh();
+  }
+
+  /**
+   * On a phone, shows one column as a bottom sheet.
+   * @param {HTMLElement | null} column
+   */
+  #raise(column) {
+    for (const one of [this.#app.region('side'), this.#right]) one.classList.toggle('raised', one === column);
+  }
+
+  /**
+   * @param {HTMLElement | null} column
+   * @param {string} text
+   */
+  #raiseButton(column, text) {
+    return html`<button type="button" class="button phone-only" @click=${() => this.#raise(column)}>${text}</button>`;
   }
 
   /** @param {Sheet} sheet */
@@ -97,13 +149,12 @@ class Workbench {
     this.#app.refresh();
   }
 
-  async opened() {
-    const { client, setup } = this.#app;
+  opened() {
     this.#settings.forget();
     this.#legend.protocol(this.#app.protocol.messages);
     this.#inside = null;
-    if (this.#sheet === 'node' || this.#sheet === 'beliefs') this.#sheet = 'overview';
-    this.#curve.nextRun(setup, await client.ask('forecast', { ...setup, commands: [] }), (name) => this.#app.usual(name));
+    if (this.#sheet === 'node' || this.#sheet === 'beliefs') this.#sheet = 'events';
+    this.#spread.nextRun();
   }
 
   frame() {
@@ -114,12 +165,33 @@ class Workbench {
     const { shown, zones } = this.#app.run;
     this.#tellMessage();
     this.#app.numberAside = isOpen() && (shown.nodes > RING || (zones.at(-1) ?? 1) > 1);
+    this.#paintViews();
     if (!isOpen()) return;
-    this.#curve.hush(this.#app.held !== '');
     this.#timeline.update();
     this.#number.textContent = this.#app.numberAside ? numberOf(shown) : '';
     if (this.#sheet === 'colors') this.#legend.update(this.#app.run, this.#app.beside?.run ?? null, this.#app.repertoire.coloringOf(shown, this.#app.view, this.#app.protocol.groups));
-    render(this.#content(), this.#side);
+    const say = words.workbench;
+    const close = this.#raiseButton(null, say.close);
+    this.#right.dataset.sheet = this.#sheet;
+    this.#right.ariaLabel = say.details;
+    render([close, this.#showsAllSettings ? this.#allSettings() : this.#mainSettings()], this.#side);
+    render([close, this.#content()], this.#detail);
+    const settings = this.#raiseButton(this.#app.region('side'), say.settings);
+    render([settings, this.#raiseButton(this.#right, words.eventList.title)], this.#sheetButtons);
+  }
+
+  /** Presenting keeps the selected view; lessons and the editor bring their own. */
+  #paintViews() {
+    const active = isOpen() && !root.matches('[data-lesson], [data-writing], [data-embed]');
+    if (active) this.#tabs.paint();
+    else this.#tabs.hide();
+    const hidden = !active || this.#sheet !== 'events' || this.#tabs.selected === 'chart';
+    this.#chart.toggleAttribute('hidden', hidden);
+    if (hidden) return this.#chartHost.show([]);
+    const { run, beside } = this.#app;
+    const hasGauge = run.shown.nodes <= MAX_NODES_FOR_SMALL_GAUGE && !beside;
+    const spec = hasGauge ? this.#tabs.options.spec('chart') : { kind: 'spread' };
+    this.#chartHost.show([spec], { kinds: { spread: this.#spread } });
   }
 
   /** What comes of the followed message is said whenever it changes. */
@@ -130,28 +202,38 @@ class Workbench {
   }
 
   #content() {
-    const back = html`<button type="button" class="button small back" @click=${() => this.#unfold('overview')}>${words.workbench.back}</button>`;
+    const back = html`<button type="button" class="button small back" @click=${() => this.#unfold('events')}>${words.workbench.back}</button>`;
     switch (this.#sheet) {
-      case 'settings': return html`${back}${this.#allSettings()}`;
       case 'actions': return html`${back}${this.#allActions()}`;
-      case 'colors': return html`${back}<h2>${words.workbench.colors}</h2>${this.#colors}`;
+      case 'colors': return html`${back}<h2>${words.workbench.colors}</h2>${this.#fields(['color', 'arrange'])}${this.#colors}`;
       case 'costs': return html`${back}${this.#allCosts()}`;
       case 'log': return html`${back}${this.#log.sheet()}`;
       case 'beliefs': return html`${back}${this.#beliefs.element}`;
       case 'node': return html`${back}${messageSheet(this.#app)}${this.#inside ? nodeSheet(this.#app, this.#inside) : html`<p class="hint">${words.inspector.hint}</p>`}`;
-      default: return this.#overview();
+      default: return this.#events();
     }
   }
 
-  #overview() {
-    const app = this.#app;
+  #events() {
     const say = words.workbench;
-    const fields = [...this.#settings.fields, ...lookFields(app)];
-    const change = (/** @type {string} */ name, /** @type {string} */ value) => this.#change(name, value);
-    return html`<div class="overview"><section aria-label=${say.cluster}><h2>${say.cluster}</h2>${say.sentences.map((template) => sentenceOf(template, fields, change))}
-      ${this.#link('settings', say.allSettings)} ${this.#link('actions', say.allActions)} ${this.#link('colors', say.colors)} ${app.run.shown.believes ? this.#link('beliefs', say.beliefs) : nothing}
-      </section><section aria-label=${say.cost}><h2>${say.cost}</h2>${this.#costs(IN_SIGHT)}${this.#link('costs', say.everyNumber)}</section>
-      <section class="latest" aria-label=${say.log}><h2>${say.log}</h2>${this.#log.list()}${this.#link('log', say.everyMessage)}</section></div>`;
+    return html`<header><h2>${words.eventList.title}</h2>${this.#link('log', words.log.title)}</header>
+      ${eventList(this.#app, EVENTS)}
+      <p class="more">${this.#link('actions', say.allActions)} ${this.#link('costs', say.statistics)}
+        ${this.#link('colors', say.colors)} ${this.#app.run.shown.believes ? this.#link('beliefs', say.beliefs) : nothing}</p>`;
+  }
+
+  /** @param {string[]} names */
+  #fields(names) {
+    const all = [...this.#settings.fields, ...lookFields(this.#app)];
+    const fields = names.flatMap((name) => all.find((field) => field.name === name) ?? []);
+    return fields.map((field) => fieldOf(field, (name, value) => this.#change(name, value)));
+  }
+
+  #mainSettings() {
+    // A real cluster has no simulated settings.
+    const names = root.hasAttribute('data-real') ? [] : this.#settings.mainNames;
+    return html`<div class="overview">${this.#fields([...names, 'speed'])}<p class="error">${this.#settings.problem}</p>
+      <button type="button" class="button" @click=${() => this.#showSettings(true)}>${words.workbench.allSettings}</button></div>`;
   }
 
   /** @param {Sheet} sheet @param {string} text */
@@ -173,7 +255,8 @@ class Workbench {
       event.preventDefault();
       this.#app.press('newRun');
     };
-    return html`<form novalidate @submit=${submit}><h2>${words.workbench.settings}</h2><p class="error">${settings.problem}</p>
+    return html`<button type="button" class="button small back" @click=${() => this.#showSettings(false)}>${words.workbench.mainSettings}</button>
+      <form novalidate @submit=${submit}><h2>${words.workbench.settings}</h2><p class="error">${settings.problem}</p>
       ${formOf(settings.fields, (name, value) => settings.change(name, value), () => settings.roll())}
       <button type="submit" hidden></button></form>`; // for the Enter key: the deck has the one that is seen
   }
@@ -187,32 +270,30 @@ class Workbench {
     return html`<h2>${words.workbench.actions}</h2><dl class="facts">${names.map((name) => html`<dt>${button(this.#app, name, { look: 'small' })}</dt><dd>${named(this.#app, name)[1]}</dd>`)}</dl>`;
   }
 
-  /** @param {number} [most] */
-  #costs(most) {
+  #costs() {
     const { shown } = this.#app.run;
     const series = this.#series;
     if (!series) return nothing;
-    const rows = COSTS.filter(({ where }) => where?.(shown) ?? true).slice(0, most);
+    const rows = COSTS.filter(({ where }) => where?.(shown) ?? true);
     const beside = this.#app.beside?.run.shown;
     return html`<dl class="costs">${rows.map(({ name, value }) => html`<dt title=${words.costs.each[name][1]}>${words.costs.each[name][0]}</dt>
-      <dd>${value(shown, series)}${beside && !most ? html` <small>${value(beside, series)}</small>` : nothing}</dd>`)}</dl>`;
+      <dd>${value(shown, series)}${beside ? html` <small>${value(beside, series)}</small>` : nothing}</dd>`)}</dl>`;
   }
 
   #allCosts() {
     const { shown } = this.#app.run;
     const say = words.costs;
-    return html`<h2>${words.workbench.cost}</h2>${this.#costs()}
+    return html`<h2>${words.workbench.statistics}</h2>${this.#costs()}
       <h3>${say.perNode}</h3><table class="known" aria-label=${say.perNodeTable}><thead><tr>${say.heads.map((head) => html`<th>${head}</th>`)}</tr></thead>
       <tbody>${this.#series ? perNode(shown, this.#series).map(({ name, values }) => html`<tr><th>${name}</th>${values.map((value) => html`<td>${value}</td>`)}</tr>`) : nothing}</tbody></table>`;
   }
 
   async read() {
     if (!isOpen()) return;
-    const { client, run, beside, view, journal } = this.#app;
+    const { client, view, journal } = this.#app;
     this.#series = await client.ask('series');
-    const told = run.acts.find(({ at, verb }) => verb === 'inject' && at <= run.shown.now);
-    this.#curve.update(this.#series, run.shown, told?.at ?? null, this.#timeline.span);
-    this.#curve.beside(beside && { words: beside.words, frame: beside.run.shown, series: await beside.client.ask('series') });
+    this.#spread.record(this.#series);
+    this.#tabs.options.catalog = await client.ask('reports');
     const { selected } = view;
     if (this.#sheet === 'node' && selected) {
       const [inside, mind] = await Promise.all([client.ask('inspect', selected), client.ask('mind', selected)]);
@@ -222,15 +303,16 @@ class Workbench {
     if (this.#sheet === 'beliefs') await this.#beliefs.update();
   }
 
-  restyle() {
-    this.#curve.restyle();
-  }
-
   /** @returns {ReturnType<NonNullable<import('../../app.js').Hooks['exports']>>} */
   exports() {
     const { client, run, journal } = this.#app;
+    const asSvg = (/** @type {import('../../views/types.js').ViewSpec} */ spec) =>
+      viewAsSvg(VIEW_KINDS[spec.kind] ?? this.#spread, this.#app, spec);
+    const { spec, selected } = this.#tabs;
+    const label = words.workbench.exportView(words.workbench.tabs[selected]);
     return [
-      { label: words.share.curve, ending: '-curve.png', make: () => picture([this.#curve.canvas], statusSentence(run.shown)) },
+      ...(spec && isOpen() ? [{ label, ending: `-${selected}.svg`, make: () => asSvg(spec) }] : []),
+      { label: words.share.curve, ending: '-curve.png', make: () => asSvg({ kind: 'spread' }).then(svgToPng) },
       { label: words.share.table, ending: '.csv', make: async () => textFile(csv(await client.ask('series'), run.shown.interval), 'text/csv') },
       { label: words.share.log, ending: '-log.txt', make: async () => textFile(logText(await journal.from(0))) },
     ];
@@ -246,11 +328,10 @@ export default (app) => {
   const workbench = new Workbench(app);
   return {
     actions: workbench.actions,
-    opened: () => void workbench.opened(),
+    opened: () => workbench.opened(),
     frame: () => workbench.frame(),
     paint: () => workbench.paint(),
     read: () => workbench.read(),
-    restyle: () => workbench.restyle(),
     exports: () => workbench.exports(),
   };
 };

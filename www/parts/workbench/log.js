@@ -1,4 +1,4 @@
-/** The log: its newest lines, or all of it with a filter. A line leads to its moment and its node. */
+/** The log: its newest lines, with a filter. A line leads to its moment and its node. */
 import { html } from '../../vendor/lit-html-3.3.3.js';
 import { seconds, translated, words } from '../../words.js';
 import { matching } from './matching.js';
@@ -8,7 +8,6 @@ import { matching } from './matching.js';
 
 /** More than these nobody reads on screen. */
 const SHOWN = 150;
-const LATEST = 3;
 /** A hand that has just let go still means the line that it pressed. */
 const REST_MS = 400;
 
@@ -24,14 +23,11 @@ const FILTERS = Object.freeze({
   failed: ['lost', 'refused'],
 });
 
-/** In short, everything is said once: not that somebody was told, then that it heard; not that you killed, then that it died. @param {LogLine} line */
-const isNews = ({ kind, text }) => kind !== 'useful' && kind !== 'message' && !(kind === 'command' && /^\w+: (inject|kill|restart)\b/.test(text));
-
 export class Log {
   #app;
   #filter = { kinds: 'everything', words: '' };
   /** Lines stay where they are while a hand is on them: else it would press what has just moved there. */
-  #held = { until: 0, all: false };
+  #held = { until: 0 };
   /** What is on screen. @type {readonly LogLine[]} */
   #lines = [];
 
@@ -51,17 +47,16 @@ export class Log {
     host.addEventListener('pointercancel', off);
   }
 
-  /** The newest first. @param {boolean} [all]  Else only a few of them. */
-  list(all = false) {
+  /** The newest first. */
+  #list() {
     const { lines } = this.#app.journal;
-    const wanted = all ? matching(FILTERS[this.#filter.kinds], this.#filter.words) : isNews;
+    const wanted = matching(FILTERS[this.#filter.kinds], this.#filter.words);
     const isTurnedBack = (this.#lines.at(0)?.index ?? 0) > (lines.at(-1)?.index ?? 0);
-    if (performance.now() > this.#held.until || this.#held.all !== all || isTurnedBack) {
-      this.#held.all = all;
-      this.#lines = lines.filter(wanted).slice(all ? -SHOWN : -LATEST).reverse();
+    if (performance.now() > this.#held.until || isTurnedBack) {
+      this.#lines = lines.filter(wanted).slice(-SHOWN).reverse();
     }
     return html`<ol class="lines">${this.#lines.map((line) => html`<li class=${line.kind}><button type="button" @click=${() => this.#visit(line)}>
-      <time>${seconds(line.at_us)}</time><span title=${translated(line.text)}>${all ? translated(line.text) : words.log.short(line)}</span></button></li>`)}</ol>`;
+      <time>${seconds(line.at_us)}</time><span>${translated(line.text)}</span></button></li>`)}</ol>`;
   }
 
   /** All of it, with what narrows it down. */
@@ -76,7 +71,7 @@ export class Log {
       <select aria-label=${say.show} @change=${(/** @type {Event} */ { target }) => set({ kinds: /** @type {HTMLSelectElement} */ (target).value })}>
         ${Object.keys(FILTERS).map((name) => html`<option value=${name}>${say.filters[name]}</option>`)}</select>
       <input type="search" aria-label=${say.find} placeholder=${say.example} autocomplete="off" @input=${(/** @type {Event} */ { target }) => set({ words: /** @type {HTMLInputElement} */ (target).value })}></div>
-      ${this.list(true)}`;
+      ${this.#list()}`;
   }
 
   /** @param {LogLine} line */

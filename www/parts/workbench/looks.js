@@ -1,5 +1,5 @@
 /** What one sees, as fields: colors, places, pace. They change the picture at once, and never the run. */
-import { pace, words } from '../../words.js';
+import { decimal, pace, words } from '../../words.js';
 
 /** @import { Field } from './settings.js' */
 
@@ -17,6 +17,6 @@ export function lookFields({ view, run, protocol, repertoire }) {
   return [
     field('color', words.actions.color, view.color, named(repertoire.colorsFor(run.shown, protocol.groups), words.stage.colors)),
     field('arrange', words.actions.arrange, view.arrange, named(repertoire.arrangements, words.stage.arrangements)),
-    field('speed', words.workbench.speed, rounded(run.speed), speeds.map((speed) => ({ name: String(speed), label: pace(speed) }))),
+    field('speed', [words.workbench.speed, pace(run.pace.speed, run.pace.held)], rounded(run.speed), speeds.map((speed) => ({ name: String(speed), label: `${decimal(speed, 4, 0)}×` }))),
   ];
 }

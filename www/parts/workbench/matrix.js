@@ -20,6 +20,7 @@ const INKS = Object.freeze(['--ink', '--on-alive', '--on-suspect', '--on-dead', 
 
 export class Matrix {
   #canvas = el('canvas', { className: 'matrix', role: 'application', tabIndex: 0, 'aria-label': words.matrix.name, 'aria-describedby': 'matrix-help' });
+  #axes = ['columns', 'rows'].map((name) => el('div', { className: `matrix-${name}`, 'aria-hidden': 'true' }));
   #said = el('output', { className: 'cell', 'aria-live': 'polite' });
   #key = el('ul', { className: 'swatches' }, ...[...LISTED.map((belief) => [COLOURS[belief], beliefWord(belief)]), ['--line', words.matrix.notAsked]]
     .map(([colour, word]) => el('li', {}, el('i', { style: `background: var(${colour})` }), word)));
@@ -37,7 +38,7 @@ export class Matrix {
    */
   constructor(host, doors) {
     this.#doors = doors;
-    host.append(el('h2', {}, words.matrix.title), this.#field, this.#canvas, this.#key, this.#said, this.#about);
+    host.append(el('h2', {}, words.matrix.title), this.#field, el('div', { className: 'matrix-frame' }, ...this.#axes, this.#canvas), this.#key, this.#said, this.#about);
     this.#by.addEventListener('change', doors.refresh);
     this.#canvas.addEventListener('pointermove', (event) => this.#point(event));
     this.#canvas.addEventListener('click', (event) => {
@@ -82,6 +83,7 @@ export class Matrix {
     context.fillRect(0, 0, side, side);
     const places = shown.columns.length;
     const size = side / places;
+    this.#number(shown, size);
     const gap = size > 8 ? 1 : size > 4 ? 0.5 : 0;
     shown.cells.forEach((parts, cell) => {
       const top = Math.floor(cell / places) * size;
@@ -101,6 +103,20 @@ export class Matrix {
     context.lineWidth = 3;
     context.strokeStyle = colour('--ink');
     context.strokeRect(this.#cursor.column * size - 1, this.#cursor.row * size - 1, size + 1, size + 1);
+  }
+
+  /**
+   * Numbers the rows and columns: all of them if they fit, otherwise every few.
+   * @param {Answer} shown
+   * @param {number} size The side of a cell, in pixels.
+   */
+  #number({ columns, subjects, zones, byZone }, size) {
+    const numbers = columns.map(([first]) => String(byZone ? zones[subjects[first] - 1] : subjects[first]));
+    const fontSize = parseFloat(getComputedStyle(this.#canvas).fontSize);
+    const every = Math.ceil((fontSize * (0.6 * (numbers.at(-1)?.length ?? 1) + 0.4)) / size);
+    for (const axis of this.#axes) {
+      axis.replaceChildren(...numbers.map((number, place) => el('span', {}, place % every === 0 ? number : '')));
+    }
   }
 
   /** @param {PointerEvent | MouseEvent} event */

@@ -34,5 +34,6 @@ export function messageSheet(app) {
   ];
   return html`<h2>${title}</h2><p aria-live="polite">${fate}.</p>
     <dl class="facts">${rows.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>
-    <p class="group">${button(app, 'letGo', { look: 'small' })}</p>`;
+    <p class="group">${button(app, 'showState', { look: 'small', text: say.showContents })}
+      ${button(app, 'letGo', { look: 'small' })}</p>`;
 }

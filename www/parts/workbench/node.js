@@ -1,13 +1,12 @@
-/** One node from the inside: how it is, what it believes against the truth, what it holds, who told it, its timers. */
+/** One node from the inside: how it is, what it believes against the truth, who told it, its timers. */
 import { BELIEF } from '../../engine/frame.js';
 import { button } from '../../ui.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { beliefWord, count, list, seconds, translated, words } from '../../words.js';
 import { deedName } from './deeds.js';
-import { holdings } from './holdings.js';
 
 /** @import { App } from '../../app.js' */
-/** @import { Deed, Frame, LogLine, Mind, NodeView } from '../../engine/types.js' */
+/** @import { Deed, LogLine, Mind, NodeView } from '../../engine/types.js' */
 /** @typedef {{ view: NodeView, mind: Mind, last?: LogLine }} Inside  `last`: what changed last, as far as the log goes back. */
 /** @typedef {readonly (readonly [string, string])[]} Rows */
 
@@ -21,13 +20,13 @@ export function nodeSheet(app, { view, mind, last }) {
   const state = mind.frozen ? words.state.frozen : view.up ? words.state.up : isAbsent(view) ? words.state.notThere : words.state.down;
   return html`<h2>${say.title(view.node, state)}</h2>${view.fault ? html`<p class="error">${view.fault}</p>` : nothing}
     ${terms(facts(view, mind, last))}
-    <p class="group">${offered(view, app.protocol.deeds).map((deed) => button(app, 'deed', { look: 'small', text: deedName(deed), args: [deed, [view.node]] }))}
+    <p class="group">${button(app, 'showState', { look: 'small', text: say.showState, args: [view.node] })}
+      ${offered(view, app.protocol.deeds).map((deed) => button(app, 'deed', { look: 'small', text: deedName(deed), args: [deed, [view.node]] }))}
       ${view.up || isAbsent(view) ? nothing : button(app, 'wipe', { look: 'small', text: say.deeds.wipe, args: [[view.node]] })}</p>
     ${mind.beliefs ? html`<h3>${say.alive}</h3>${terms(believed(view.up, mind.beliefs))}` : nothing}
     <h3>${say.timers}</h3>
     ${mind.timers.length > 0 ? terms(mind.timers.slice(0, TIMERS).map(([name, at]) => [name, say.at(at)])) : html`<p class="hint">${say.noTimers}</p>`}
-    ${mind.timers.some(([, , awaits]) => awaits) ? html`<p class="hint">${say.neverOff}</p>` : nothing}
-    <h3>${say.holds}</h3>${known(view, app.run.shown)}`;
+    ${mind.timers.some(([, , awaits]) => awaits) ? html`<p class="hint">${say.neverOff}</p>` : nothing}`;
 }
 
 /** The commands of the protocol's own that fit the node as it is. @param {NodeView} view @param {readonly Deed[]} deeds */
@@ -85,18 +84,4 @@ const counted = (counts) => list(counts.flatMap((number, belief) => (number > 0 
 function heard({ heard_at: at, parent, times_heard: times }) {
   const say = words.inspector;
   return at === null ? say.notHeard : say.heard(at, parent, times);
-}
-
-/** A row for each matter of which the node or the truth knows. @param {NodeView} view @param {Frame} frame */
-function known(view, { watched_origin: watched, watched_version: newest, watched_says: word }) {
-  const say = words.inspector;
-  const rows = holdings(view);
-  if (rows.length === 0) return html`<p class="hint">${say.holdsNothing}</p>`;
-  const inTruth = (/** @type {(typeof rows)[number]} */ { writer, says, has, truth }) => (has === truth && says) || (writer === watched && truth === newest && word) || count(truth);
-  return html`<table class="known"><thead><tr>${say.heads.map((head) => html`<th>${head}</th>`)}</tr></thead>
-    <tbody>${rows.map((row) => {
-      const { writer, says, has, truth, state } = row;
-      return html`<tr class=${has === truth ? '' : 'stale'}>
-      <td>${writer === 0 ? say.shared : count(writer)}</td><td>${has === 0 ? '–' : (says ?? count(has))}</td><td>${truth === 0 ? '–' : inTruth(row)}</td><td>${say.holding[state]}</td></tr>`;
-    })}</tbody></table>`;
 }

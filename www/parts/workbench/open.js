@@ -11,8 +11,6 @@ export function show(app, open) {
   if (open === isOpen()) return;
   root.toggleAttribute('data-workbench', open);
   app.restyle();
-  // On a phone it lies below the stage: who opens it wants to see it.
-  if (open && matchMedia('(max-aspect-ratio: 3/4)').matches) app.region('foot').scrollIntoView({ behavior: 'smooth' });
 }
 
 /** @param {import('../../app.js').App} app */

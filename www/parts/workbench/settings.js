@@ -16,6 +16,9 @@ import { lastSet } from './marks.js';
  * @property {string} value
  * @property {readonly { name: string, label: string }[]} choices  Empty where it is written.
  * @property {Knob['kind']} [kind]
+ * @property {Knob['range']} [range]
+ * @property {string} [placeholder]
+ * @property {boolean} [cosmetic] Changes only the view, so a link cannot lock it.
  * @property {string} problem  Why the engine refuses it; '' = it does not.
  * @property {string} group
  */
@@ -58,6 +61,14 @@ export class Settings {
     return catalog.protocols.find(({ name }) => name === wanted) ?? catalog.protocols[0];
   }
 
+  /** The settings that are always in view: the common ones, the protocol's leading knob, and any that was refused. */
+  get mainNames() {
+    const [first, second] = this.#protocol.knobs.filter(({ name }) => name !== ELSEWHERE);
+    const leading = [first, second].find(({ kind }) => kind === 'int' || kind === 'duration') ?? second;
+    const refused = this.#problems.map(({ field }) => field);
+    return [...new Set(['protocol', 'nodes', 'topology', 'latency', 'loss', leading.name, 'seed', ...refused])];
+  }
+
   /** All that can be set, in the order in which it is asked for. @returns {Field[]} */
   get fields() {
     const { catalog, setup, run } = this.#app;
@@ -71,7 +82,7 @@ export class Settings {
       return (isSame && run.shown && lastSet(run.acts, knob.name, run.clock)) || begun;
     };
     return [
-      own('nodes', setup.nodes, say.nodes(least, most)),
+      { ...own('nodes', setup.nodes, say.nodes(least, most)), kind: 'int', range: [least, most] },
       own('protocol', setup.protocol, this.#protocol.help, catalog.protocols),
       own('topology', setup.topology || catalog.topologies[0].name, say.topology, catalog.topologies),
       own('seed', setup.seed, say.seed),
@@ -82,6 +93,7 @@ export class Settings {
         value: valueOf(knob),
         choices: knob.choices.map((name) => ({ name, label: name })),
         kind: knob.kind,
+        range: knob.range,
         group: knob.group,
       })),
     ];
@@ -106,6 +118,8 @@ export class Settings {
   async change(name, value) {
     if (name === 'protocol') this.#wanted = new Map([...this.#wanted].filter(([one]) => one === 'nodes' || one === 'seed' || one === 'topology'));
     this.#wanted.set(name, value.trim());
+    const needed = this.#protocol.default_nodes ?? 0;
+    if (name === 'protocol' && Number(this.#next.nodes) < needed) this.#wanted.set('nodes', String(needed));
     this.#problems = await this.#app.client.ask('check', this.#next);
     const knob = this.#app.protocol.knobs.find((one) => one.name === name);
     const isRefused = this.#problems.some(({ field }) => field === name);

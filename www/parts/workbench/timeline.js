@@ -1,9 +1,9 @@
-/** Time as a line below the curve: where the run stands, how far it was seen, what was done when, and the futures that were left. */
+/** Time as a line: where the run stands, how far it was seen, what was done when, and the futures that were left. */
 import { readAct } from '../../acts.js';
 import { el } from '../../dom.js';
 import { picture } from '../../ui.js';
 import { html, render } from '../../vendor/lit-html-3.3.3.js';
-import { seconds, words } from '../../words.js';
+import { decimal, seconds, words } from '../../words.js';
 import { lastBefore, marksOf, nextAct, spanOf } from './marks.js';
 
 /** @import { App } from '../../app.js' */
@@ -47,7 +47,9 @@ export class Timeline {
     this.#track.setAttribute('aria-valuemax', String(Math.round(shown.seen)));
     this.#track.setAttribute('aria-valuenow', String(Math.round(run.clock)));
     this.#track.setAttribute('aria-valuetext', inWords(run));
-    this.#now.textContent = seconds(run.clock);
+    // The page fast-forwards through quiet stretches, whatever the Speed field says.
+    const rate = run.playing && run.tempo > 1 ? ` · ${decimal(run.rate, 1, 0)}×` : '';
+    this.#now.textContent = seconds(run.clock) + rate;
   }
 
   /** One animation frame. */

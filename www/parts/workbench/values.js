@@ -18,3 +18,18 @@ export function written(text) {
   if (least) return `${least}${unit || unitToo}..${most}${unitToo}`;
   return value.replace(/^([\d.]+)\s+([a-zµ]+|%)$/, '$1$2');
 }
+
+const SHARE_STEP_PERCENT = 5;
+
+/**
+ * Returns the next value up or down, or null if there is none.
+ * @param {Pick<import('./settings.js').Field, 'value' | 'kind' | 'range'>} field
+ * @param {number} direction 1 or -1.
+ */
+export function stepped({ value, kind, range }, direction) {
+  if (!range || (kind !== 'int' && kind !== 'share')) return null;
+  const [scale, step, unit] = kind === 'share' ? [100, SHARE_STEP_PERCENT, '%'] : [1, 1, ''];
+  const current = value.endsWith('%') ? Number(value.slice(0, -1)) : Number(value) * scale;
+  const next = Math.max(range[0] * scale, Math.min(range[1] * scale, Math.round(current) + direction * step));
+  return Number.isNaN(next) || next === current ? null : `${next}${unit}`;
+}

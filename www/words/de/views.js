@@ -17,6 +17,7 @@ export default {
     crashed: 'abgestürzt',
   },
   outcome: {
+    unknown: 'gesendet',
     'in-flight': 'unterwegs',
     delivered: 'zugestellt',
     lost: 'nicht zugestellt',

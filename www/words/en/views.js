@@ -17,6 +17,7 @@ export default {
     crashed: 'crashed',
   },
   outcome: {
+    unknown: 'sent',
     'in-flight': 'in flight',
     delivered: 'delivered',
     lost: 'not delivered',

@@ -17,6 +17,7 @@ export default {
     crashed: 'caído',
   },
   outcome: {
+    unknown: 'enviado',
     'in-flight': 'en tránsito',
     delivered: 'entregado',
     lost: 'no entregado',

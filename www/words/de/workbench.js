@@ -1,0 +1,296 @@
+/** The workbench and the comparison of two runs. */
+import { numbersIn } from '../numbers.js';
+
+const { count, plural, seconds } = numbersIn('de-DE');
+/** @param {number} number */
+const nodes = (number) => plural(number, { one: '# Knoten', other: '# Knoten' });
+/** @param {number} number */
+const times = (number) => (number === 1 ? 'einmal' : `${count(number)}-mal`);
+
+export default {
+  workbench: {
+    views: 'Ansichten',
+    tabs: {
+      cluster: 'Cluster',
+      sequence: 'Sequenz',
+      state: 'Zustand',
+      chart: 'Diagramm',
+      topology: 'Topologie',
+    },
+    options: {
+      gauge: 'Zeige',
+      graph: 'Zeige',
+      focus: 'Fokus auf',
+      observer: 'Beobachter',
+      subject: 'Ziel',
+      key: 'Schlüssel',
+    },
+    automatic: 'auto',
+    enterNode: (/** @type {number} */ last) => `Gib eine Knotennummer von 1 bis ${last} ein.`,
+    enterNodes: (/** @type {number} */ limit, /** @type {number} */ last) =>
+      `Gib bis zu ${limit} Knotennummern von 1 bis ${last} ein, etwa „1, 2“.`,
+    linked: (/** @type {number} */ a, /** @type {number} */ b) => `Knoten ${a} und ${b} verbunden, Lauf wiederholt.`,
+    unlinked: (/** @type {number} */ a, /** @type {number} */ b) => `Knoten ${a} und ${b} getrennt, Lauf wiederholt.`,
+    exportView: (/** @type {string} */ view) => `Ansicht „${view}“ als SVG`,
+    settings: 'Einstellungen',
+    allSettings: 'Alle Einstellungen',
+    mainSettings: 'Übersicht',
+    actions: 'Aktionen',
+    allActions: 'Alle Aktionen',
+    beliefs: 'Wer was glaubt',
+    statistics: 'Statistik',
+    colors: 'Darstellung',
+    details: 'Details',
+    back: 'Zurück zu den Ereignissen',
+    close: 'Schließen',
+    time: 'Zeit',
+    speed: 'Tempo',
+  },
+
+  curve: {
+    informed: 'Informierte Knoten',
+    detected: 'Ausfall erkannt von',
+    rounds: 'Runden',
+    now: 'dieser Lauf',
+    theory: 'Theorie',
+    about: 'Zur Theorie',
+  },
+
+  settings: {
+    custom: 'Eigene',
+    cluster: 'Cluster',
+    labels: /** @type {Record<string, string>} */ ({
+      nodes: 'Knoten',
+      protocol: 'Protokoll',
+      topology: 'Topologie',
+      seed: 'Seed',
+    }),
+    nodes: (/** @type {number} */ least, /** @type {number} */ most) =>
+      `Wie viele Knoten es sind, ${count(least)} bis ${count(most)}.`,
+    topology: 'Mit wem ein Knoten überhaupt reden darf.',
+    seed: 'Gleiche Einstellungen, gleicher Seed, gleicher Lauf: Ereignis für Ereignis, auf jedem Rechner.',
+    dice: 'Zufälliger Seed',
+    waits: 'Drück auf Neuer Lauf, um es zu sehen.',
+    help: (
+      /** @type {string} */ help,
+      /** @type {string} */ usual,
+      /** @type {string} */ source,
+      /** @type {boolean} */ live,
+    ) => `${help} Üblich ist ${usual} (${source}).${live ? ' Wirkt sofort.' : ''}`,
+  },
+
+  costs: {
+    each: /** @type {Record<string, [string, string]>} */ ({
+      sends: [
+        'ein Knoten sendet',
+        'Bytes, die ein Knoten pro simulierter Sekunde verschickt, im Schnitt der letzten Runde.',
+      ],
+      again: [
+        'schon gehört',
+        'Anteil der Nachrichten mit der Neuigkeit, die einen Knoten erreichten, der sie schon kannte.',
+      ],
+      lost: ['unterwegs verloren', 'Nachrichten, die nie ankamen: verloren, oder das Ziel war tot oder abgeschnitten.'],
+      messages: ['Nachrichten verschickt', 'Alle Nachrichten bisher.'],
+      missing: ['wissen es nicht', 'Lebende Knoten, die die Neuigkeit nicht kennen.'],
+      busiest: [
+        'am meisten an einen Knoten pro Runde',
+        'Nachrichten, die der am stärksten belastete Knoten in der letzten Runde bekam.',
+      ],
+      inbox: ['vollster Posteingang', 'So viele Nachrichten warteten in der letzten Runde höchstens bei einem Knoten.'],
+      falseSuspicions: ['falsche Verdächte', 'Wie oft ein lebender Knoten einen anderen lebenden verdächtigte.'],
+      falseDeaths: ['falsche Alarme', 'Wie oft ein lebender Knoten einen anderen lebenden für tot hielt.'],
+    }),
+    perNode: 'Pro Knoten',
+    perNodeTable: 'Kosten pro Knoten',
+    heads: ['in der letzten Runde', 'Mittel', '95 %', 'höchstens'],
+    out: 'Bytes pro Sekunde gesendet',
+    in: 'Bytes pro Sekunde empfangen',
+    told: 'wie oft bisher gehört',
+    waiting: 'wartet im Posteingang',
+  },
+
+  log: {
+    title: 'Alle Nachrichten',
+    show: 'Im Logbuch zeigen',
+    find: 'Im Logbuch suchen',
+    example: 'Knoten 7',
+    filters: /** @type {Record<string, string>} */ ({
+      everything: 'Alles',
+      yours: 'Was du getan hast',
+      news: 'Neuigkeiten',
+      crashes: 'Ausfälle und Neustarts',
+      accusers: 'Wer zuerst beschuldigt hat',
+      beliefs: 'Was geglaubt wird',
+      messages: 'Nachrichten',
+      failed: 'Fehlgeschlagene Nachrichten',
+    }),
+  },
+
+  inspector: {
+    hint: 'Kein Knoten gewählt. Umschalt-Klick auf einen, länger drücken, oder mit Tab und den Pfeiltasten hingehen.',
+    title: (/** @type {number} */ node, /** @type {string} */ state) => `Knoten ${node}, ${state}`,
+    deeds: /** @type {Record<string, string>} */ ({
+      leave: 'Gehen lassen',
+      ask: 'Fragen, wo ein Dienst ist',
+      join: 'Durch einen Knoten dazuholen',
+      'force-leave': 'Für gegangen erklären',
+      wipe: 'Mit leerer Platte starten',
+    }),
+    last: 'zuletzt geändert',
+    lastLine: (/** @type {string} */ text, /** @type {number} */ at) => `${text}, bei ${seconds(at)}`,
+    nothingYet: 'bisher nichts',
+    news: 'die Neuigkeit',
+    notHeard: 'nicht gehört',
+    heard: (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ number) =>
+      `${from ? `gehört bei ${seconds(at)}, von Knoten ${from}` : `seine eigene, bei ${seconds(at)}`}${number > 0 ? `, ${times(number)} gesagt bekommen` : ''}`,
+    inbox: 'Posteingang',
+    empty: 'leer',
+    waiting: (/** @type {number} */ number) => `${count(number)} warten`,
+    zone: 'Zone',
+    stopped: 'bisher angehalten',
+    times,
+    neighbors: 'darf reden mit',
+    alive: 'Wer lebt, und was davon stimmt',
+    believes: 'er glaubt',
+    believesNothing: 'nichts: Er läuft nicht',
+    wrong: 'davon falsch',
+    nothing: 'nichts',
+    mistake: (/** @type {number} */ node, /** @type {string} */ belief) => `${node} ist nicht ${belief}`,
+    mistakes: (/** @type {number} */ wrong, /** @type {string[]} */ first, /** @type {number} */ rest) =>
+      `${count(wrong)}: ${first.join(', ')}${rest > 0 ? ` und ${count(rest)} mehr` : ''}`,
+    believedOf: 'andere halten ihn für',
+    givesUp: 'gibt auf',
+    givesUpAt: (/** @type {number} */ node, /** @type {number} */ at) => `Knoten ${node} bei ${seconds(at)}`,
+    firstAccused: 'zuerst beschuldigt',
+    accused: (
+      /** @type {string} */ dead,
+      /** @type {number} */ who,
+      /** @type {number} */ at,
+      /** @type {boolean} */ falsely,
+    ) =>
+      `${dead ? `für ${dead} gehalten` : 'verdächtigt'} von Knoten ${who} bei ${seconds(at)}${falsely ? ', zu Unrecht' : ''}`,
+    givenUpBy: (/** @type {number} */ who, /** @type {number} */ at) =>
+      `aufgegeben von Knoten ${who} bei ${seconds(at)}`,
+    aliveAgain: (/** @type {number} */ at) => `gilt ab ${seconds(at)} wieder als lebend`,
+    timers: 'Seine Wecker',
+    at: (/** @type {number} */ at) => `bei ${seconds(at)}`,
+    noTimers: 'Keine: Er wartet auf Nachrichten.',
+    neverOff: 'Ein Wecker klingelt auch dann, wenn die Antwort schon da ist; dann wird er überhört.',
+    showState: 'Zustand zeigen',
+  },
+
+  message: {
+    showContents: 'Inhalt zeigen',
+    sent: 'abgeschickt',
+    arrives: 'kommt an',
+    size: 'Größe',
+    news: 'die Neuigkeit',
+    carried: 'ist darin',
+    notInIt: 'ist nicht darin',
+  },
+
+  fate: {
+    title: (/** @type {string} */ label, /** @type {number} */ from, /** @type {number} */ to) =>
+      `„${label}“ von Knoten ${from} an Knoten ${to}`,
+    leaves: (/** @type {number} */ us) => `sie geht bei ${seconds(us)} ab`,
+    unknown: 'diese Zukunft hat keine solche Nachricht, oder es ist zu lange her',
+    due: (/** @type {number} */ us) => `unterwegs, kommt bei ${seconds(us)} an`,
+    waits: (/** @type {number} */ node) => `sie wartet bei Knoten ${node}`,
+    lost: 'unterwegs verloren',
+    down: (/** @type {number} */ node) => `Knoten ${node} ist tot: Keiner nimmt sie an`,
+    cut: 'hier ist das Netz getrennt',
+    refused: (/** @type {number} */ node) => `Knoten ${node} hat sie abgewiesen`,
+    useful: (/** @type {number} */ node) => `sie hat Knoten ${node} etwas Neues gesagt`,
+    redundant: (/** @type {number} */ node) => `Knoten ${node} wusste es schon`,
+    empty: 'sie kam an und brachte nichts Neues',
+  },
+
+  timeline: {
+    name: 'Zeitachse',
+    futures: 'Andere Zweige',
+    done(/** @type {string} */ verb, /** @type {string[]} */ given) {
+      const [whom, what] = given;
+      if (verb === 'inject') return what ? `${what.replaceAll('"', '')} an ${whom}` : `Neues an ${whom}`;
+      if (verb === 'kill') return `${whom} ausgeschaltet`;
+      if (verb === 'restart') return `${whom} neu gestartet`;
+      if (verb === 'anti-entropy') return `Anti-Entropie ${whom === 'on' ? 'an' : 'aus'}`;
+      return (
+        /** @type {Record<string, string>} */ ({ partition: 'getrennt', cut: 'einseitig', heal: 'verbunden' })[verb] ??
+        [verb, ...given].join(' ')
+      );
+    },
+    nothingMore: 'nichts geschah',
+    more: (/** @type {number} */ number) => `und ${count(number)} mehr`,
+    future: (/** @type {number} */ from, /** @type {number} */ to, /** @type {string} */ done) =>
+      `Anderer Zweig, ab ${seconds(from)}, zu sehen bis ${seconds(to)}: ${done}`,
+    compare: (/** @type {number} */ from) => `Mit dem Zweig ab ${seconds(from)} vergleichen`,
+    standing: (
+      /** @type {number} */ now,
+      /** @type {number} */ seen,
+      /** @type {{ text: string, at: number } | undefined} */ last,
+    ) =>
+      `${seconds(now)} von ${seconds(seen)} gesehen${last ? `; zuletzt getan: ${last.text} bei ${seconds(last.at)}` : ''}`,
+  },
+
+  beliefSheet: {
+    eyes: (/** @type {number} */ node) =>
+      node ? `Durch die Augen von Knoten ${node} sehen` : 'Durch die Augen eines Knotens sehen',
+    found: 'Entdeckte Ausfälle und falsche Alarme',
+    summary: (/** @type {number} */ suspicions, /** @type {number} */ deaths, /** @type {number} */ accused) =>
+      `Bisher ${plural(suspicions, { one: '# falscher Verdacht', other: '# falsche Verdächte' })} und ${plural(deaths, { one: '# falscher Alarm', other: '# falsche Alarme' })}${accused > 0 ? `: ${nodes(accused)} ${accused === 1 ? 'galt' : 'galten'} lebend als tot` : ''}.`,
+    latest: (/** @type {number} */ shown, /** @type {number} */ all) =>
+      `Die letzten ${shown} von ${count(all)} Ausfällen:`,
+    crashes: 'Ausfälle',
+    crashHeads: ['ausgefallen', 'bei', 'erster', 'Hälfte', 'alle'],
+    crashed: (/** @type {number} */ node, /** @type {boolean} */ lasts) => `Knoten ${node}${lasts ? '' : ' (zurück)'}`,
+    notYet: 'noch nicht',
+    doubted: 'Wer im Zweifel steht, und wer zuerst beschuldigt hat',
+    nobody: 'Keiner zweifelt an jemandem.',
+    inDoubt: 'Im Zweifel',
+    doubtHeads: ['Knoten', 'ist', 'Verdacht', 'tot', 'zuerst beschuldigt'],
+    by: (/** @type {number} */ node, /** @type {number} */ at) => `von ${node}, ${seconds(at)}`,
+    notLately: 'schon länger nicht',
+  },
+
+  matrix: {
+    name: 'Wer was glaubt, als Quadrat',
+    title: 'Wer was von wem glaubt',
+    notAsked: 'nicht gefragt: tot, oder er selbst',
+    of: 'Quadrat von',
+    some: 'einigen Knoten',
+    zones: 'Zone für Zone',
+    under: (/** @type {string} */ share) => `unter ${share}`,
+    zone: (
+      /** @type {number} */ observer,
+      /** @type {number} */ subject,
+      /** @type {string[]} */ beliefs,
+      /** @type {string} */ wrong,
+    ) => `Zone ${observer} über Zone ${subject}: ${beliefs.join(', ') || 'keiner läuft'}; ${wrong} davon falsch.`,
+    silent: (/** @type {number} */ node, /** @type {string} */ state) => `Knoten ${node}: ${state}, er glaubt nichts.`,
+    itself: (/** @type {number} */ node) => `Knoten ${node} selbst.`,
+    pair: (
+      /** @type {number} */ observer,
+      /** @type {number} */ subject,
+      /** @type {string} */ belief,
+      /** @type {string} */ state,
+      /** @type {boolean} */ mistaken,
+    ) =>
+      `Für Knoten ${observer} ist Knoten ${subject} ${belief}. Knoten ${subject}: ${state}${mistaken ? `; Knoten ${observer} irrt sich` : ''}.`,
+    aboutZones: (/** @type {number} */ asked, /** @type {number} */ all, /** @type {number} */ zones) =>
+      `Eine Stichprobe: Aus jeder Zone sagen ${asked} laufende Knoten, was sie von allen ${count(all)} glauben. Zeilen beobachten, Spalten werden beobachtet; die Breiten sind Anteile der ${zones} Zonen. Ein Querstrich heißt: stimmt nicht. Die Pfeiltasten gehen weiter.`,
+    aboutNodes: (/** @type {number} */ asked, /** @type {number} */ all) =>
+      `${asked === all ? 'Alle Paare.' : `Eine Stichprobe: ${asked} von ${count(all)} Knoten, die gewählten, die zweifelhaftesten und andere gleichmäßig verteilt.`} Zeilen beobachten, Spalten werden beobachtet. Ein Querstrich heißt: stimmt nicht. Die Pfeiltasten gehen weiter; Enter wählt den Beobachter.`,
+  },
+
+  compare: {
+    leftOnly: (/** @type {string} */ reason) => `Nur links ausgeführt. ${reason}`,
+    thisFuture: 'dieser Zweig',
+    otherFuture: 'der andere Zweig',
+    title: 'Nebeneinander',
+    about: 'Zwei Läufe mit denselben Aktionen, nach einer Uhr. Eines ist anders:',
+    setting: 'Einstellung',
+    left: (/** @type {string} */ value) => `Links: ${value}.`,
+    right: 'Rechts',
+    both: 'Beide starten',
+  },
+};
