@@ -1,3 +1,4 @@
+import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { shareFound } from '../../www/parts/workbench/spread.js';

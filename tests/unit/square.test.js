@@ -31,9 +31,9 @@ test('zone by zone everybody is observed, by some of each zone that run', () => 
   assert.ok(DEAD.every((node) => !question.observers.includes(node)));
   question.rows.forEach((row, zone) => row.forEach((place) => assert.equal(zones[question.observers[place] - 1], zone + 1)));
   const answer = answered(question, beliefsIn(question), frame, zones, true);
-  assert.equal(cellWords(answer, 3, 1), 'Zone 4 of zone 2: 100% alive, under 1% dead; 0% of it wrong.');
-  assert.equal(cellWords(answer, 3, 3), 'Zone 4 of zone 4: 100% alive; 0% of it wrong.');
-  assert.match(aboutWords(answer), /^A sample: of each zone’s nodes 10 that run say what they believe of all 10,000/);
+  assert.equal(cellWords(answer, 3, 1), 'Zone 4’s view of zone 2: 100% alive, under 1% dead; 0% incorrect.');
+  assert.equal(cellWords(answer, 3, 3), 'Zone 4’s view of zone 4: 100% alive; 0% incorrect.');
+  assert.match(aboutWords(answer), /^A sample: 10 live nodes in each of 4 zones report on all 10,000/);
 });
 
 test('node by node the doubted are among the sixty, and it is said that they are a sample', () => {
@@ -44,9 +44,9 @@ test('node by node the doubted are among the sixty, and it is said that they are
   const answer = answered(question, beliefsIn(question), frame, zones, false);
   assert.match(aboutWords(answer), /^A sample: 60 of 10,000 nodes/);
   const place = question.observers.indexOf(4);
-  assert.equal(cellWords(answer, place, 0), 'Node 4 is down and believes nothing.');
-  assert.equal(cellWords(answer, 0, place), 'For node 1, node 4 is dead. Node 4 is down.');
-  assert.match(aboutWords(answered(nodeByNode(clusterOf(60), new Set()), new Uint8Array(3600), clusterOf(60), zones, false)), /^Every pair\./);
+  assert.equal(cellWords(answer, place, 0), 'Node 4 is down and has no view.');
+  assert.equal(cellWords(answer, 0, place), 'Node 1 believes node 4 is dead. Node 4 is down.');
+  assert.match(aboutWords(answered(nodeByNode(clusterOf(60), new Set()), new Uint8Array(3600), clusterOf(60), zones, false)), /^All nodes are shown\./);
 });
 
 test('a sliver of a cell can be seen, and the parts fill the cell', () => {

@@ -51,11 +51,11 @@ test('a followed message is told of by where it is, then by what came of it', ()
   const name = { from: 3, to: 5, kind: 0, sent_at: 1e6 };
   const message = { ...name, arrives_at: 2e6, fate: FATE.ARRIVES, carries: true, bytes: 52, ended_at: null, caused: [] };
   const told = (changes, over, clock) => fateSentence(name, { ...message, ...changes }, over, clock);
-  assert.equal(fateSentence(name, null, false, 0.5e6), 'it leaves at 1.00 s');
-  assert.match(fateSentence(name, null, false, 3e6), /no such message/);
-  assert.equal(told({}, false, 1.5e6), 'on its way, due at 2.00 s');
-  assert.equal(told({}, false, 2.5e6), 'it waits at node 5');
-  const ends = { 0: /no news/, 64: /node 5 already knew/, 128: /told node 5 something new/, 1: /lost/, 2: /dead/, 3: /split/, 4: /turned it away/ };
+  assert.equal(fateSentence(name, null, false, 0.5e6), 'will be sent at 1.00 s');
+  assert.match(fateSentence(name, null, false, 3e6), /not in this branch/);
+  assert.equal(told({}, false, 1.5e6), 'in flight, due at 2.00 s');
+  assert.equal(told({}, false, 2.5e6), 'queued at node 5');
+  const ends = { 0: /no update/, 64: /node 5 already had/, 128: /an update to node 5/, 1: /lost/, 2: /down/, 3: /partition/, 4: /rejected/ };
   for (const [fate, words] of Object.entries(ends)) assert.match(told({ fate: Number(fate), ended_at: 2e6 }, true, 2e6), words);
   assert.equal(told({ fate: 128, caused: [{ text: 'Node 5 heard 1:1 from node 3' }] }, true, 2e6), 'Node 5 heard 1:1 from node 3');
 });

@@ -21,7 +21,7 @@ const PAD_X = 14;
 const PAD_Y = 8;
 const NOTE_HEIGHT = 28;
 const FONT_SIZES = [34, 30, 26, 24, 22];
-const SECTION_RANK = { data: 0, members: 2, details: 4 };
+const SECTION_RANK = { data: 0, members: 4, details: 8 };
 
 /** @param {Card} card */
 export function describeCard({ title, rows, omitted }) {
@@ -56,9 +56,14 @@ const totalHeight = (parts) => parts.reduce((sum, { height }) => sum + height, 0
  * @param {Parameters<typeof drawRow>[1]} options
  */
 function fitRows({ rows, omitted }, room, options) {
+  // Among many members that are alive, the one that is dead matters most.
+  const byValue = Map.groupBy(rows, ({ items }) => items[0]?.text);
+  const commonest = [...byValue.values()].reduce((a, b) => (b.length > Math.max(1, a.length) ? b : a), []);
+  const isRoutine = (/** @type {FoldedRow} */ row) =>
+    row.section === 'members' && commonest.includes(row) && row.status !== 'stale';
   const draw = (/** @type {FoldedRow} */ row) => ({
     ...drawRow(row, options),
-    rank: SECTION_RANK[row.section] + Number(row.status === 'current'),
+    rank: SECTION_RANK[row.section] + 2 * Number(isRoutine(row)) + Number(row.status === 'current'),
     count: row.firstVersion ? Number(row.version) - row.firstVersion + 1 : 1,
   });
   let kept = rows.map(draw);

@@ -46,7 +46,7 @@ function ceilingOf({ values, threshold }) {
  */
 function plotOf(gauge, spec, peers) {
   const { threshold, since } = gauge;
-  const [title, unit] = [translated(gauge.title), translated(gauge.unit)];
+  const [title, unit] = [translated(gauge.title), gauge.unit === 's' ? words.views.seconds : translated(gauge.unit)];
   const until = spec.until ?? since + Math.max(1, Math.ceil((gauge.until - since) / MIN_SPAN_US)) * MIN_SPAN_US;
   const alike = [gauge, ...peers.filter(({ name }) => name === gauge.name)];
   return {

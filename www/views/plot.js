@@ -13,6 +13,7 @@ const LINE_COLORS = [COLOR.current, COLOR.changed, COLOR.compare, COLOR.ink];
 const DASHES = ['10 9', '1 8', '16 8 1 8', '5 14'];
 const ROW = 30;
 const MIN_HEIGHT = 170;
+const MIN_WIDTH_FOR_MARK_LABELS = 320;
 
 /** @param {number} value */
 const formatValue = (value) => decimal(value, Math.abs(value) < 1 ? 3 : Math.abs(value) < 100 ? 1 : 0, 0);
@@ -206,7 +207,8 @@ function drawMarks({ marks = [] }, { x, y, area }, place) {
   const visible = marks.filter((mark) => mark.x >= first && mark.x <= last).reverse();
   return visible.map((mark) => {
     const point = { x: x(mark.x), y: y(mark.y) };
-    const text = visible.find((one) => one.label === mark.label) === mark ? mark.label : '';
+    const isLatest = visible.find((one) => one.label === mark.label) === mark;
+    const text = isLatest && area.width >= MIN_WIDTH_FOR_MARK_LABELS ? mark.label : '';
     const size = area.width < NARROW ? FONT : 26;
     if (mark.shape === 'ring') return [circle(point, 9, { width: 3.5 }), place(point, text, COLOR.ink, size)];
     if (mark.shape === 'cross') {

@@ -18,7 +18,7 @@ const DEFAULT_MESSAGES = 3;
 const CONVERSATION_ROUNDS = 5;
 const MIN_CARD_WIDTH = 230;
 const MAX_CARD_WIDTH = 520;
-const GAP = 20;
+const GAP = 14;
 
 /**
  * @template {Card} Kind

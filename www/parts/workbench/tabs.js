@@ -72,8 +72,10 @@ export class Tabs {
     render(this.#template(spec), this.#element);
     if (!spec) return this.hide();
     const other = beside && spec.kind !== 'spread' ? [{ ...spec, source: 'beside', title: beside.words }] : [];
+    // The tab and its fields already name these two views.
+    const untitled = !beside && (spec.kind === 'state' || spec.kind === 'topology');
     showViews(this.#app, 'workbench', {
-      views: [spec, ...other],
+      views: [untitled ? { ...spec, title: '' } : spec, ...other],
       sources: beside ? { beside } : {},
       kinds: { spread: this.#spread },
       tab: `tab-${this.selected}`,

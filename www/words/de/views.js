@@ -33,7 +33,8 @@ export default {
   lineSummary: (/** @type {string} */ name, /** @type {string} */ last, /** @type {string} */ peak) =>
     `${name}: zuletzt ${last}, Höchstwert ${peak}`,
   heartbeats: 'Heartbeats',
-  silence: 'Stille',
+  silence: 'keine Heartbeats',
+  seconds: 'Sekunden',
   monitors: (/** @type {number} */ node) => `überwacht Knoten\u00a0${node}`,
   falsePositives: (/** @type {number} */ total) => plural(total, { one: 'Fehlalarm', other: 'Fehlalarme' }),
   bytes: (/** @type {number} */ total) => `${count(total)} Bytes`,

@@ -33,7 +33,8 @@ export default {
   lineSummary: (/** @type {string} */ name, /** @type {string} */ last, /** @type {string} */ peak) =>
     `${name}: last value ${last}, peak ${peak}`,
   heartbeats: 'heartbeats',
-  silence: 'silence',
+  silence: 'no heartbeats',
+  seconds: 'seconds',
   monitors: (/** @type {number} */ node) => `monitors node\u00a0${node}`,
   falsePositives: (/** @type {number} */ total) =>
     plural(total, { one: 'live node declared dead', other: 'live nodes declared dead' }),

@@ -33,7 +33,8 @@ export default {
   lineSummary: (/** @type {string} */ name, /** @type {string} */ last, /** @type {string} */ peak) =>
     `${name}: último valor ${last}, máximo ${peak}`,
   heartbeats: 'latidos',
-  silence: 'silencio',
+  silence: 'sin latidos',
+  seconds: 'segundos',
   monitors: (/** @type {number} */ node) => `vigila al nodo\u00a0${node}`,
   falsePositives: (/** @type {number} */ total) => plural(total, { one: 'falso positivo', other: 'falsos positivos' }),
   bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
