@@ -7,6 +7,7 @@ import { answersOf } from '../parts/worker.js';
 import { instantiate } from './load.js';
 import { playFor } from './play.js';
 import { BROKEN } from './problem.js';
+import { traceApi } from './tracing.js';
 
 /** @import { Glue, Snapshot, WorkerApi, Workshop } from './types.js' */
 
@@ -91,12 +92,13 @@ function workerApi(loadGlue) {
 /**
  * What is asked of the run on screen.
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'share'> & import('../views/reports.js').ReportApi}
+ * @returns {import('../views/trace.js').TraceApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'share'> & import('../views/reports.js').ReportApi}
  */
 function runApi(glue) {
   /** @type {Played} */
   let run;
   return {
+    ...traceApi(glue, () => run.engine),
     create(setup) {
       const { Workshop } = glue();
       const engine = new Workshop(setup); // throws before the running engine is touched

@@ -3,6 +3,7 @@
  * Nodes are numbered from 1; 0 means none. Times are microseconds of simulated time.
  */
 import type { ReportApi } from '../views/reports.js';
+import type { TraceApi, Tracing } from '../views/trace.js';
 
 /** Everything that makes a run: a run is a pure function of this. */
 export interface Setup {
@@ -482,7 +483,7 @@ export interface Snapshot {
 }
 
 /** The class that wasm-bindgen exports. */
-export interface Workshop extends ReportApi {
+export interface Workshop extends Tracing, ReportApi {
   advance(untilUs: number, mostEvents: number): number;
   step(): boolean;
   now(): number;
@@ -661,7 +662,7 @@ export interface Verdict {
 }
 
 /** What the page may ask of the worker; each call is answered exactly once. */
-export interface WorkerApi extends ClusterGlue, ReportApi {
+export interface WorkerApi extends TraceApi, ClusterGlue, ReportApi {
   open(wasm: BufferSource | null): Promise<Catalog>;
   freshSeed(): number;
   check(setup: Setup): Problem[];

@@ -3,6 +3,7 @@ import beliefs from './beliefs/index.js';
 import closer from './closer/index.js';
 import cluster from './cluster/index.js';
 import compare from './compare/index.js';
+import drop from './drop/index.js';
 import events from './events/index.js';
 import glossary from './glossary/index.js';
 import help from './help/index.js';
@@ -17,10 +18,11 @@ import program from './program/index.js';
 import real from './real/index.js';
 import share from './share/index.js';
 import thousands from './thousands/index.js';
+import why from './why/index.js';
 import workbench from './workbench/index.js';
 
 /** @type {readonly import('../app.js').Part[]} */
 export const PARTS = [
-  lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
-  nodeMenu, events,
+  why, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
+  nodeMenu, events, drop,
 ];

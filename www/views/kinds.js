@@ -1,11 +1,13 @@
 /** The built-in views, by the `kind` of their specs. */
 import { chartView } from './chart.js';
 import { plotView } from './plot.js';
+import { sequenceView } from './sequence.js';
 import { stateView } from './state.js';
 import { topologyView } from './topology.js';
 
 /** @type {Record<string, import('./types.js').ViewKind>} */
 export const VIEW_KINDS = {
+  sequence: sequenceView,
   state: stateView,
   chart: chartView,
   plot: plotView,

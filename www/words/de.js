@@ -4,6 +4,7 @@ import glossary from './de/glossary.js';
 import views from './de/views.js';
 import workbench from './de/workbench.js';
 import lessons from './de/lessons.js';
+import { sequence, traceActions, traceEngine, why } from './de/trace.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, nodeMenu } from './de/stage.js';
 import localEngine from './de/local-engine.js';
@@ -29,6 +30,8 @@ export default {
   locale: 'de-DE',
 
   glossary,
+  sequence,
+  why,
   views,
   ...workbench,
 
@@ -70,6 +73,7 @@ export default {
   },
 
   actions: {
+    ...traceActions,
     glossary: ['Glossar', 'Fachbegriffe nachschlagen'],
     play: ['Abspielen', 'abspielen oder anhalten'],
     pause: ['Pause', 'abspielen oder anhalten'],
@@ -116,7 +120,7 @@ export default {
     larger: ['Größere Schrift', 'größere Schrift'],
     smaller: ['Kleinere Schrift', 'kleinere Schrift'],
     playOn: ['Weiterspielen', 'mit diesem Lauf weitermachen'],
-    why: ['Warum das geht', 'eine Lektion darüber'],
+    repairLesson: ['Warum das geht', 'eine Lektion darüber'],
     fifty: ['50 Knoten', 'dieselbe Neuigkeit unter fünfzig'],
     thousands: ['10.000 Knoten', 'dieselbe Neuigkeit unter zehntausend'],
     help: ['Hilfe', 'Tasten und Erklärungen'],
@@ -628,6 +632,7 @@ export default {
   localEngine,
 
   engine: {
+    ...traceEngine,
     spread: 'Ausbreitung',
     stop: 'Aufhören',
     repair: 'Abgleich',

@@ -6,6 +6,7 @@ import course from './en/course.js';
 import glossary from './en/glossary.js';
 import views from './en/views.js';
 import workbench from './en/workbench.js';
+import { sequence, traceActions, why } from './en/trace.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, nodeMenu } from './en/stage.js';
 import localEngine from './en/local-engine.js';
@@ -30,6 +31,8 @@ export default {
   locale: 'en-US',
 
   glossary,
+  sequence,
+  why,
   views,
   ...workbench,
 
@@ -83,6 +86,7 @@ export default {
 
   /** What a visitor can do: the button's name, and the line in the help. */
   actions: {
+    ...traceActions,
     glossary: ['Glossary', 'Look up the standard terms'],
     play: ['Play', 'play or pause'],
     pause: ['Pause', 'play or pause'],
@@ -133,7 +137,7 @@ export default {
     larger: ['Larger text', 'larger text'],
     smaller: ['Smaller text', 'smaller text'],
     playOn: ['Play on', 'go on with this run'],
-    why: ['Why it works', 'a lesson about it'],
+    repairLesson: ['Why it works', 'a lesson about it'],
     fifty: ['50 nodes', 'the same news among fifty'],
     thousands: ['10,000 nodes', 'the same news among ten thousand'],
     help: ['Help', 'keys and explanations'],

@@ -4,6 +4,7 @@ import glossary from './es/glossary.js';
 import views from './es/views.js';
 import workbench from './es/workbench.js';
 import lessons from './es/lessons.js';
+import { sequence, traceActions, traceEngine, why } from './es/trace.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, nodeMenu } from './es/stage.js';
 import localEngine from './es/local-engine.js';
@@ -31,6 +32,8 @@ export default {
   locale: 'es-ES',
 
   glossary,
+  sequence,
+  why,
   views,
   ...workbench,
 
@@ -72,6 +75,7 @@ export default {
   },
 
   actions: {
+    ...traceActions,
     glossary: ['Glosario', 'Consultar los términos técnicos'],
     play: ['Seguir', 'seguir o parar'],
     pause: ['Pausa', 'seguir o parar'],
@@ -118,7 +122,7 @@ export default {
     larger: ['Letra más grande', 'letra más grande'],
     smaller: ['Letra más pequeña', 'letra más pequeña'],
     playOn: ['Seguir jugando', 'seguir con esta prueba'],
-    why: ['Por qué funciona', 'una lección sobre ello'],
+    repairLesson: ['Por qué funciona', 'una lección sobre ello'],
     fifty: ['50 nodos', 'la misma noticia entre cincuenta'],
     thousands: ['10 000 nodos', 'la misma noticia entre diez mil'],
     help: ['Ayuda', 'teclas y explicaciones'],
@@ -630,6 +634,7 @@ export default {
   localEngine,
 
   engine: {
+    ...traceEngine,
     spread: 'difusión',
     stop: 'parar',
     repair: 'reparación',

@@ -1,0 +1,109 @@
+/** Loads the events of a Sequence view, and keeps those that its spec asks for. */
+
+/** @import { LinkedEvent, SequenceData, SequenceSpec, Slice, TraceEvent } from './trace.js' */
+/** @import { Source } from './types.js' */
+
+/** Up to this many nodes, all have a lifeline by default. */
+const SMALL_CLUSTER = 6;
+/** Events kept of the latest traffic, and of a window that a spec names. */
+const CAPACITY = { latest: 200, window: 4000 };
+/** How far back the latest traffic reaches, in rounds. A large cluster is slow to replay. */
+const LOOKBACK = { usual: 60, large: 5 };
+const LARGE_CLUSTER = 120;
+/** These are shown only if something that is shown came of them. */
+const TRIGGERS = new Set(['order', 'timer', 'timeout', 'disconnect']);
+
+/**
+ * @param {Source} source
+ * @param {SequenceSpec} spec
+ * @returns {Promise<SequenceData>}
+ */
+export async function loadSequence({ client, run }, spec) {
+  const { shown, acts } = run;
+  const until = spec.until ?? shown.now;
+  /**
+   * Asks for slices until the result is there, or the run has changed.
+   * @template Result
+   * @param {() => Promise<Slice<Result>>} ask
+   */
+  async function finish(ask) {
+    for (;;) {
+      const { result } = await ask();
+      if (result || run.acts !== acts) return result;
+    }
+  }
+  const selected = /** @type {Partial<import('../run.js').Run>} */ (run).tracked ?? null;
+  const common = { states: shown.state, hasUpdate: shown.updates > 0, now: shown.now, selected };
+  const { why } = spec;
+  const explanation = spec.explanation ?? (why && (await finish(() => client.ask('why', { ...why, at: until }))));
+  if (explanation) {
+    const { node, about } = explanation.claim;
+    const nodes = spec.nodes ?? (about.node ? [node, about.node] : [node]);
+    return { ...common, explanation, nodes, events: select(link(explanation.events, run), spec, spec.nodes ?? []) };
+  }
+  const nodes = spec.nodes?.length ? spec.nodes : defaultNodes(run);
+  const rounds = shown.nodes > LARGE_CLUSTER ? LOOKBACK.large : LOOKBACK.usual;
+  const since = Math.min(until, spec.since ?? Math.max(0, until - rounds * shown.interval));
+  const isFiltered = spec.since !== undefined || spec.messageKinds || (nodes.length > 1 && nodes.length < shown.nodes);
+  const capacity = isFiltered ? CAPACITY.window : CAPACITY.latest;
+  const events = await finish(() => client.ask('trace', { nodes, since, until, capacity }));
+  return { ...common, explanation: null, nodes, events: select(link(events ?? [], run), spec, nodes) };
+}
+
+/**
+ * All nodes of a small cluster; otherwise the node that was last acted on.
+ * @param {Source['run']} run
+ */
+function defaultNodes({ shown, acts }) {
+  if (shown.nodes <= SMALL_CLUSTER) return Array.from({ length: shown.nodes }, (_, index) => index + 1);
+  const targets = acts.filter(({ at }) => at <= shown.now).map(({ text }) => Number(text.split(/[ ,]/)[1]));
+  return [targets.findLast((node) => node >= 1 && node <= shown.nodes) ?? 1];
+}
+
+/**
+ * @param {LinkedEvent[]} events
+ * @param {SequenceSpec} spec
+ * @param {number[]} nodes Empty for all.
+ */
+function select(events, { since = 0, messageKinds, subject, hide = [] }, nodes) {
+  const isShown = (/** @type {number} */ node) => nodes.length === 0 || nodes.includes(node);
+  const executed = new Set(events.map(({ cause }) => cause));
+  /**
+   * @param {LinkedEvent} event
+   * @returns {boolean}
+   */
+  function isWanted(event) {
+    const { kind, node, peer, cause } = event;
+    if (event.at < since || hide.includes(kind)) return false;
+    if (kind === 'command') return !executed.has(event);
+    if (kind === 'receive') return cause !== undefined && isWanted(cause);
+    if (kind !== 'send') return isShown(node) && (kind !== 'verdict' || !subject || peer === subject);
+    const isRelayed = cause?.kind === 'receive' && isShown(cause.peer);
+    const hasEnds = nodes.length === 1 ? isShown(node) || isShown(peer) || isRelayed : isShown(node) && isShown(peer);
+    return hasEnds && (messageKinds?.includes(event.name) ?? true);
+  }
+  const causes = new Set();
+  const kept = [];
+  for (const event of events.reverse()) {
+    if (!isWanted(event) || (TRIGGERS.has(event.kind) && !causes.has(event))) continue;
+    kept.push(event);
+    causes.add(event.cause);
+  }
+  return kept.reverse();
+}
+
+/**
+ * @param {TraceEvent[]} trace
+ * @param {Source['run']} run
+ */
+function link(trace, { protocol }) {
+  /** @type {LinkedEvent[]} */
+  const events = [];
+  for (const entry of trace) {
+    const label = protocol?.messages[entry.message?.kind ?? -1]?.label ?? entry.name;
+    const event = { ...entry, label, cause: events[entry.cause ?? -1], basis: events[entry.basis ?? -1] };
+    if (event.kind === 'receive' && event.cause) event.cause.arrival = event;
+    events.push(event);
+  }
+  return events;
+}

@@ -1,0 +1,133 @@
+/** The Sequence view: a space-time diagram of messages, timers and what they changed. */
+import { words } from '../words.js';
+import { loadSequence } from './sequence-data.js';
+import { layOut } from './sequence-layout.js';
+import { deliveryAt, HEAD_RADIUS, leader, lifeline, messageArrow, row, waitBar } from './sequence-marks.js';
+import { footnote, messageText, rowText, timeText } from './sequence-text.js';
+import { COLOR, heading, NARROW, paragraph } from './shapes.js';
+import { FONT, textWidth } from './text.js';
+
+/** @import { LinkedEvent, SequenceData, SequenceSpec } from './trace.js' */
+/** @import { Canvas } from './types.js' */
+
+const MIN_SPACING = 105;
+const MAX_SPACING = 520;
+const MAX_STRETCH = 2.2;
+const MAX_FONT = 28;
+/** The most of the width that row labels take. */
+const GUTTER_SHARE = 0.44;
+/** No more of the latest events than this fit on any screen. */
+const MAX_LATEST = 80;
+
+/** @type {import('./types.js').ViewKind<SequenceSpec, SequenceData>} */
+export const sequenceView = {
+  animated: true,
+  load: loadSequence,
+  draw(data, spec, canvas) {
+    const title = heading(spec.title ?? '', canvas.width);
+    const isOver = spec.until === undefined || canvas.clock >= spec.until;
+    const text = spec.why ? '' : footnote(data.explanation, data.events.length === 0 && isOver);
+    const note = (/** @type {number} */ top) =>
+      paragraph(canvas.width / 2, top, text, canvas.width, { size: 22, color: COLOR.soft, anchor: 'middle' });
+    const noteHeight = note(0).height;
+    const diagram = arrange(data, spec, canvas, title.height + 2 * HEAD_RADIUS + 4, canvas.height - noteHeight - 4);
+    const { layout, clock, bottom } = diagram;
+    const past = data.events.filter((event) => layout.y.has(event) && event.at <= clock);
+    const rows = layout.rows.filter(({ at }) => at <= clock);
+    const sentence = (/** @type {LinkedEvent} */ event) =>
+      `${diagram.time(event)}: ${event.message ? messageText(event, deliveryAt(event, clock)) : rowText(event)}.`;
+    return {
+      title: spec.title || words.sequence.title,
+      description: [...past.filter((event) => event.message || rows.includes(event)).map(sentence), text].join(' '),
+      height: bottom + 4 + noteHeight,
+      interactive: Boolean(diagram.press),
+      body: [
+        title.body,
+        rows.map((event) => leader(diagram, event)),
+        layout.columns.map((nodes) => lifeline(diagram, nodes)),
+        layout.waits.map((wait) => waitBar(diagram, wait)),
+        past.map((event) => messageArrow(diagram, event)),
+        rows.map((event) => row(diagram, event, event === rows.at(-1))),
+        note(bottom + 4).body,
+      ],
+    };
+  },
+};
+
+/**
+ * Fits the diagram between `top` and `limit`. A chain or a fixed window is shown whole, and scrolls if it must.
+ * Otherwise the oldest events make room.
+ * @param {SequenceData} data
+ * @param {SequenceSpec} spec
+ * @param {Canvas} canvas
+ * @param {number} top
+ * @param {number} limit
+ * @returns {import('./sequence-marks.js').Diagram}
+ */
+function arrange(data, spec, { width, clock, press }, top, limit) {
+  const stacked = width < NARROW;
+  const isWhole = data.explanation !== null || spec.until !== undefined;
+  const room = limit - top - 20;
+  const maxColumns = Math.max(4, stacked ? 0 : Math.floor((width - 240) / MIN_SPACING));
+  const place = (/** @type {LinkedEvent[]} */ events) =>
+    layOut(events, { order: nodeOrder(events, data, spec), pinned: data.nodes, maxColumns, stacked });
+  let layout = place(isWhole ? data.events : latest(data.events, MAX_LATEST));
+  for (let count = MAX_LATEST; !isWhole && layout.height > room && count > 2; ) {
+    count = Math.min(count, data.events.length) - 1;
+    layout = place(latest(data.events, count));
+  }
+  const stretch = isWhole ? Math.max(1, Math.min(MAX_STRETCH, room / layout.height)) : 1;
+  const span = (layout.rows.at(-1)?.at ?? 0) - (layout.rows[0]?.at ?? 0);
+  const origin = spec.relative ? (spec.since ?? 0) : 0;
+  const time = (/** @type {LinkedEvent} */ { at }) => timeText(at - origin, isWhole && span > 1_500_000 ? 1 : 2);
+  const timeWidth = Math.max(0, ...layout.rows.map((event) => textWidth(time(event).replaceAll('1', '0')))) + 14;
+  const labelEms = isWhole ? Math.max(1, ...layout.rows.map((event) => textWidth(rowText(event), 1))) : 11;
+  const fitting = ((stacked ? 1 : GUTTER_SHARE) * width - timeWidth) / labelEms;
+  const size = stacked ? FONT : Math.max(FONT, Math.min(MAX_FONT, 21 * stretch, fitting));
+  const gutter = stacked ? 0 : Math.min(GUTTER_SHARE * width, timeWidth + labelEms * size);
+  const gaps = layout.columns.length - 1;
+  const usable = width - gutter - 2 * (HEAD_RADIUS + 8);
+  const spacing = Math.min(MAX_SPACING, usable / Math.max(1, gaps));
+  const left = gutter + HEAD_RADIUS + 8 + (usable - gaps * spacing) / 2;
+  return {
+    data,
+    layout,
+    x: (node) => left + (layout.columnOf.get(node) ?? 0) * spacing,
+    y: (event) => top + (layout.y.get(event) ?? 0) * stretch,
+    time,
+    clock,
+    top,
+    bottom: Math.max(limit, top + layout.height * stretch + 20),
+    width,
+    timeWidth,
+    gutter,
+    spacing,
+    stretch,
+    size,
+    press: spec.since === undefined && spec.until === undefined ? press : undefined,
+  };
+}
+
+/**
+ * The last `count` events, without arrivals whose messages were sent earlier.
+ * @param {LinkedEvent[]} events
+ * @param {number} count
+ */
+function latest(events, count) {
+  const tail = events.slice(-count);
+  return tail.filter(({ kind, cause }) => kind !== 'receive' || (cause && tail.includes(cause)));
+}
+
+/**
+ * Named nodes keep their order. A chain reads from left to right, with the node under judgment last.
+ * @param {LinkedEvent[]} events
+ * @param {SequenceData} data
+ * @param {SequenceSpec} spec
+ */
+function nodeOrder(events, { nodes, explanation }, spec) {
+  const involved = events.flatMap(({ node, peer, message }) => (message ? [node, peer] : [node])).filter(Boolean);
+  if (!explanation || spec.nodes) return [...new Set([...nodes, ...involved])];
+  const { claim } = explanation;
+  const last = claim.about.node ?? claim.node;
+  return [...new Set([...involved, claim.node].filter((node) => node !== last)), last];
+}

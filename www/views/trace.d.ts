@@ -1,0 +1,141 @@
+/** Traces and explanations. The Rust side is src/engine/trace.rs and src/engine/why/. Times are microseconds. */
+import type { MessageName, Workshop } from '../engine/types.js';
+import type { BaseSpec } from './types.js';
+
+export type Verdict = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left';
+export type Delivery = 'pending' | 'delivered' | 'lost' | 'down' | 'cut' | 'full' | 'dropped';
+type Trigger = 'command' | 'order' | 'timer' | 'timeout' | 'receive' | 'disconnect';
+type Change = 'verdict' | 'counter' | 'write' | 'learn' | 'state' | 'takeover';
+type ProcessChange = 'crash' | 'leave' | 'join' | 'restart' | 'wipe' | 'pause' | 'resume';
+
+export interface TraceEvent {
+  at: number;
+  /** 0 for a command. */
+  node: number;
+  kind: Trigger | Change | ProcessChange | 'send';
+  /** The command's text, the name of the timer, message or update, or the new value of a state row. */
+  name: string;
+  /** The other end of a message, or the subject of a verdict or counter. */
+  peer: number;
+  /** The index of the event that triggered this one. */
+  cause: number | null;
+  /** The index of the earlier event that this one passes on or builds on. */
+  basis: number | null;
+  belief: Verdict | null;
+  counter: [name: string, value: number] | null;
+  message: { kind: number; shape: string; delivery: Delivery; due: number; carries: boolean } | null;
+}
+
+/** One of: a verdict on `node`; the `value` written by that node (0: the shared value); the `state` row of that key. */
+export interface About {
+  node?: number;
+  value?: number;
+  state?: string;
+}
+
+export interface Claim {
+  node: number;
+  about: About;
+  belief: Verdict | null;
+  /** The label of a state row. */
+  label: string;
+  value: string;
+  stale: boolean;
+}
+
+export interface Explanation {
+  claim: Claim;
+  events: TraceEvent[];
+  attempts: number;
+  truncated: boolean;
+}
+
+export interface TraceQuery {
+  /** Empty for all. */
+  nodes: number[];
+  since: number;
+  until: number;
+  capacity: number;
+}
+
+export interface WhyQuery {
+  node: number;
+  about?: About;
+  /** The moment of the belief. Any but the present costs a replay from the start. */
+  at: number;
+}
+
+/** Ask again with the same query until there is a result. */
+export interface Slice<Result> {
+  progress: number;
+  result: Result | null;
+}
+
+/** Requests to the worker. */
+export interface TraceApi {
+  trace(query: TraceQuery): Slice<TraceEvent[]>;
+  claims(node: number): Claim[];
+  why(query: WhyQuery): Slice<Explanation>;
+  cancelWhy(query: WhyQuery): void;
+}
+
+/** Methods of `Workshop`. */
+export interface Tracing {
+  trace(since: number, nodes: Uint32Array, capacity: number): TraceJob;
+  claims(node: number): Claim[];
+  why(node: number, subject?: number, writer?: number, key?: string): WhyJob;
+}
+
+export interface TraceJob {
+  advance(until: number, maxEvents: number): number;
+  events(workshop: Workshop, since: number): TraceEvent[];
+  free(): void;
+}
+
+export interface WhyJob {
+  advance(workshop: Workshop, maxEvents: number): Explanation | null;
+  progress(): number;
+  free(): void;
+}
+
+/**
+ * A space-time diagram. Two or more `nodes` are its lifelines, in that order; one node is shown with its peers.
+ * With `until`, the whole window is laid out at once and revealed as the clock moves. Without, it shows the latest events.
+ */
+export interface SequenceSpec extends BaseSpec {
+  kind: 'sequence';
+  /** Shows only the chain behind this belief, as it is held at `until` or now. */
+  why?: { node: number; about?: About };
+  /** Shows a chain that the caller already has. */
+  explanation?: Explanation;
+  /** Keeps only messages of these kinds, by name. */
+  messageKinds?: string[];
+  /** Keeps only verdicts on this node. */
+  subject?: number;
+  /** Leaves out events of these kinds. */
+  hide?: TraceEvent['kind'][];
+  /** Counts time from `since` rather than from the start of the run. */
+  relative?: boolean;
+}
+
+/** An event whose links are references. */
+export interface LinkedEvent extends Omit<TraceEvent, 'cause' | 'basis'> {
+  /** What a message is called on the page. */
+  label: string;
+  cause?: LinkedEvent;
+  basis?: LinkedEvent;
+  /** Of a send that was delivered. */
+  arrival?: LinkedEvent;
+}
+
+export interface SequenceData {
+  events: LinkedEvent[];
+  /** Nodes that have a lifeline even without events. */
+  nodes: number[];
+  explanation: Explanation | null;
+  /** The frame's state bits, and whether an update is spreading. */
+  states: Uint8Array;
+  hasUpdate: boolean;
+  now: number;
+  selected: MessageName | null;
+}
