@@ -1,6 +1,6 @@
 /** The Chart view: a gauge over time against its threshold, under lanes that show what was really happening. */
 import { nothing } from '../vendor/lit-html-3.3.3.js';
-import { count, translated, words } from '../words.js';
+import { count, decimal, translated, words } from '../words.js';
 import { describePlot, drawPlot } from './plot.js';
 import { COLOR, disc, heading, label, paragraph, path, rectangle, STATUS_STYLE } from './shapes.js';
 import { textWidth } from './text.js';
@@ -63,7 +63,7 @@ function plotOf(gauge, spec, peers) {
     marks: gauge.marks.map((mark) => ({
       x: mark.at / SECOND_US,
       y: mark.value,
-      label: translated(mark.label),
+      label: `${mark.kind === 'peak' ? `${words.views.peak} ${decimal(mark.value, 1)}: ` : ''}${translated(mark.label)}`,
       shape: MARK_SHAPES[mark.kind],
     })),
   };
@@ -74,12 +74,12 @@ function plotOf(gauge, spec, peers) {
  * @param {(us: number) => number} x
  * @param {number} top
  */
-function drawTruthLane({ truth, subject }, x, top) {
+function drawTruthLane({ truth }, x, top) {
   return truth.map(({ since, until, state }) => {
     const box = { x: x(since) + 2, y: top + 4, width: x(until) - x(since) - 4, height: LANE - 10 };
     const style = TRUTH_STYLE[state];
     const name = words.views.truth[state];
-    const text = [`${words.node(subject)}: ${name}`, name].find((one) => textWidth(one) + 8 < box.width) ?? '';
+    const text = textWidth(name) < box.width + 2 ? name : '';
     return [
       rectangle(box, { ...style, radius: 8 }),
       label(box.x + box.width / 2, top + LANE / 2 - 1, text, { weight: 600, color: style.text, anchor: 'middle' }),

@@ -81,6 +81,7 @@ function drawStacked({ cards, messages }, width, height) {
  * @param {StateData} data
  * @param {number} width
  * @param {number} height
+ * @returns {{ body: unknown, height: number }}
  */
 export function drawExchange(data, width, height) {
   if (width < NARROW) return drawStacked(data, width, height);
@@ -115,5 +116,7 @@ export function drawExchange(data, width, height) {
       translate((width - card.width) / 2, cardTop, card.body),
     ];
   });
+  // A presenter cannot scroll, so the oldest message makes room.
+  if (y - 8 > height && messages.length > 1) return drawExchange({ cards, messages: messages.slice(1) }, width, height);
   return { body: [holders, between], height: y - 8 };
 }

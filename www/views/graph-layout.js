@@ -19,13 +19,14 @@ export const onCircle = (turn) => ({ x: Math.sin(2 * Math.PI * turn), y: -Math.c
 /**
  * A tidy forest in which siblings are 1 apart and `y` is the depth.
  * @param {Vertex[]} vertices
- * @param {number} [cousinGap]
+ * @param {{ cousinGap?: number, deepestLast?: boolean }} [options] The last subtree has free space beside it.
  * @returns {Point[]}
  */
-export function forestLayout(vertices, cousinGap = 1.2) {
+export function forestLayout(vertices, { cousinGap = 1.2, deepestLast = false } = {}) {
   const ids = new Set(vertices.map(({ id }) => id));
   const children = Map.groupBy(vertices, ({ parent }) => (parent !== null && ids.has(parent) ? parent : ''));
   const root = hierarchy({ id: '' }, ({ id }) => children.get(id));
+  if (deepestLast) root.sort((a, b) => a.height - b.height);
   const layout = /** @type {import('../vendor/d3-hierarchy-3.1.3.js').TreeLayout<{ id: string }>} */ (tree());
   const placed = layout.nodeSize([1, 1]).separation((a, b) => (a.parent === b.parent ? 1 : cousinGap))(root);
   const points = new Map(placed.descendants().map(({ data, x, depth }) => [data.id, { x, y: depth - 1 }]));
@@ -45,11 +46,13 @@ function forceLayout({ vertices, edges }) {
     forceSimulation(points)
       .force('links', forceLink(links).distance(60))
       .force('charge', forceManyBody().strength(-300))
-      .force('collide', forceCollide(34))
       .force('x', forceX())
       .force('y', forceY())
       .stop()
-      .tick(FORCE_TICKS);
+      .tick(FORCE_TICKS)
+      // Collisions come last, because they would keep nodes from passing each other to untangle.
+      .force('collide', forceCollide(34))
+      .tick(FORCE_TICKS / 4);
     lastForceLayout = { key, points };
   }
   return lastForceLayout.points;
@@ -74,7 +77,7 @@ function unscaledLayout(graph, width) {
   const { vertices, columns } = graph;
   switch (graph.layout) {
     case 'tree':
-      return forestLayout(vertices);
+      return forestLayout(vertices, { deepestLast: graph.name !== 'neighbors' });
     case 'force':
       return forceLayout(graph);
     case 'grid':
@@ -98,7 +101,7 @@ export function layOut(graph, width, height) {
   const unscaled = unscaledLayout(graph, width);
   const [xs, ys] = [unscaled.map(({ x }) => x), unscaled.map(({ y }) => y)];
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
-  const stretch = graph.layout === 'tree' ? 2 * MAX_STRETCH : MAX_STRETCH;
+  const stretch = graph.layout === 'tree' ? 1.3 * MAX_STRETCH : MAX_STRETCH;
   const fit = (/** @type {number} */ maxRadius) => {
     const scaleX = (width - 2 * maxRadius - 16) / Math.max(right - left, 0.01);
     const scaleY = (height - 2 * maxRadius - 16) / Math.max(bottom - top, 0.01);

@@ -6,11 +6,14 @@ import { drawNotes } from './graph-notes.js';
 import { EDGE_STYLE } from './node-graph.js';
 import { drawRow } from './rows.js';
 import { COLOR, circle, disc, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
-import { textWidth, truncate } from './text.js';
+import { truncate } from './text.js';
 
 /** @import { Graph, Vertex } from './reports.js' */
 
 const CARD_GAP = 12;
+
+/** @param {Vertex} vertex */
+const holdsHint = ({ status, card }) => status === 'hint' || card?.rows.some((row) => row.status === 'hint');
 
 /**
  * Returns how far around the ring each vertex is drawn: in true order, with the key on top, but spaced for legibility.
@@ -35,9 +38,10 @@ function turnsOf(vertices) {
  * @param {number} width
  * @param {number} minHeight
  */
-function drawCopy({ card, node, status }, width, minHeight) {
+function drawCopy(vertex, width, minHeight) {
+  const { card, node } = vertex;
   const wide = width >= NARROW;
-  const hint = status === 'hint' || card?.rows.some((row) => row.status === 'hint');
+  const hint = holdsHint(vertex);
   const role = translated(card?.title ?? '');
   const style = { size: wide ? 24 : 20, weight: 650, color: hint ? COLOR.changed : COLOR.ink };
   const left = wide ? 230 : 14;
@@ -98,7 +102,7 @@ export function drawHashRing({ vertices, edges, notes }, width, height) {
   const keys = vertices
     .filter(({ shape }) => shape === 'point')
     .map((key) => {
-      const text = `hash(“${truncate(key.label, side - textWidth('hash(“”)', 26), 22)}”)`;
+      const text = `hash(“${truncate(key.label, side / 2, 22)}”)`;
       const style = /** @type {const} */ ({ size: 22, weight: 650, anchor: 'middle' });
       return [circle(at(key.id), 11, { width: 4 }), label(center.x, center.y - radius - 31, text, style)];
     });
@@ -106,7 +110,9 @@ export function drawHashRing({ vertices, edges, notes }, width, height) {
     const size = vertex.card
       ? Math.min(38, 2.3 * radius * step)
       : Math.min(24, 2.8 * radius * Math.min(step, restStep));
-    return disc(at(vertex.id), size, vertex);
+    // The cards mark what changed, which leaves orange for the node that holds a hint.
+    const status = vertex.status === 'new' && !holdsHint(vertex) ? 'current' : vertex.status;
+    return disc(at(vertex.id), size, { ...vertex, status });
   });
   const ring = circle(center, radius, { fill: 'none', stroke: COLOR.line, width: 8 });
   return {

@@ -77,7 +77,7 @@ function drawCaptions(vertices, at, y) {
  */
 function drawTree(root, all, { width, height, ownerOnRight }) {
   const arrange = (/** @type {Vertex[]} */ vertices) => {
-    const points = forestLayout(vertices, 1);
+    const points = forestLayout(vertices, { cousinGap: 1 });
     const [left, right] = [Math.min(...points.map(({ x }) => x)), Math.max(...points.map(({ x }) => x))];
     return { vertices, points, middle: (left + right) / 2, pitch: Math.min(130, width / (right - left + 1)) };
   };
@@ -88,7 +88,7 @@ function drawTree(root, all, { width, height, ownerOnRight }) {
   const level = Math.max(MIN_LEVEL_HEIGHT, Math.min(120, (height - ROOT_Y - CAPTION_HEIGHT) / depth));
   const at = (/** @type {Vertex} */ vertex) => {
     const { x, y } = points[vertices.indexOf(vertex)];
-    return { x: width / 2 + (x - middle) * pitch, y: ROOT_Y + y * level };
+    return { x: width / 2 + (vertex === root ? 0 : (x - middle) * pitch), y: ROOT_Y + y * level };
   };
   const edges = vertices.slice(1).map((vertex) => {
     const from = at(vertices.find(({ id }) => id === vertex.parent) ?? root);

@@ -151,7 +151,7 @@ function labelPlacer(area) {
       y >= area.y - 6 &&
       y <= area.y + area.height - 12 &&
       taken.every((one) => Math.abs(one.y - y) >= 26 || Math.abs(one.x - x) > (one.width + width) / 2 + 8);
-    const y = [near.y - 24, near.y - 52, near.y + 28].find(isFree);
+    const y = [near.y - size - 3, near.y - 54, near.y + 28].find(isFree);
     if (y === undefined || !text) return nothing;
     taken.push({ x, y, width });
     return label(x, y, shown, { size, color, weight: 650, anchor: 'middle', halo: true });

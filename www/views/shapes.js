@@ -135,7 +135,7 @@ export function disc(center, radius, { node, truth = 'running', status = 'curren
       ? cross(at, reach, color)
       : path(`M${at.x - reach / 2} ${at.y - reach}v${2 * reach}m${reach} 0v${-2 * reach}`, { color, width: reach / 2 });
   let face = [number(0, Math.max(FONT, Math.min(fitting, radius * 0.85)))];
-  if (truth !== 'running' && radius >= 27) {
+  if (truth !== 'running' && radius >= 24) {
     face = [number(-radius * 0.42, FONT), sign({ x, y: y + radius * 0.33 }, radius * 0.26, style.text)];
   } else if (truth !== 'running') {
     face.push(sign({ x: x + radius + 4, y: y - radius + 2 }, 5, COLOR.ink));

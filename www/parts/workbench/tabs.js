@@ -44,6 +44,7 @@ export class Tabs {
   /** @param {Tab} tab */
   select(tab) {
     this.selected = tab;
+    this.#app.press('closeWhy');
     this.#app.refresh();
   }
 

@@ -33,6 +33,7 @@ export default {
   lineSummary: (/** @type {string} */ name, /** @type {string} */ last, /** @type {string} */ peak) =>
     `${name}: zuletzt ${last}, Höchstwert ${peak}`,
   heartbeats: 'Heartbeats',
+  peak: 'Spitze',
   silence: 'keine Heartbeats',
   seconds: 'Sekunden',
   monitors: (/** @type {number} */ node) => `überwacht Knoten\u00a0${node}`,

@@ -33,6 +33,7 @@ export default {
   lineSummary: (/** @type {string} */ name, /** @type {string} */ last, /** @type {string} */ peak) =>
     `${name}: last value ${last}, peak ${peak}`,
   heartbeats: 'heartbeats',
+  peak: 'peak',
   silence: 'no heartbeats',
   seconds: 'seconds',
   monitors: (/** @type {number} */ node) => `monitors node\u00a0${node}`,

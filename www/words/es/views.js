@@ -33,6 +33,7 @@ export default {
   lineSummary: (/** @type {string} */ name, /** @type {string} */ last, /** @type {string} */ peak) =>
     `${name}: último valor ${last}, máximo ${peak}`,
   heartbeats: 'latidos',
+  peak: 'pico',
   silence: 'sin latidos',
   seconds: 'segundos',
   monitors: (/** @type {number} */ node) => `vigila al nodo\u00a0${node}`,
