@@ -1,7 +1,7 @@
 // What only a browser knows of the lessons: that a remote, a finger and a second window lead through them, and that they are in sight.
 // What they say is held against the engine by tests/unit/lessons.test.js.
 import { COURSE } from '../../www/parts/lessons/course.js';
-import { expect, press, status, test } from './fixtures.js';
+import { expect, expectAccessible, press, status, test } from './fixtures.js';
 
 const sentence = (page) => page.getByRole('heading', { level: 1 });
 const strip = (page, name) => page.getByRole('region', { name, exact: true });
@@ -12,56 +12,81 @@ test('a remote alone answers, locks, reveals, explains, and goes on to the next 
     await page.keyboard.press('PageDown');
     await expect(sentence(page)).toHaveText(expected);
   };
-  await expect(sentence(page)).toHaveText(/^Node 1 hears “pizza”/);
-  await next('All four say pizza.'); // brought to its end
-  await next(/Now lunch will change to sushi\.$/);
+  await expect(sentence(page)).toHaveText(/^Node 1 writes “pizza”/);
+  await next('All four nodes say pizza.'); // brought to its end
+  await expect(page.getByRole('list', { name: 'Legend' }).getByRole('listitem')).not.toHaveCount(0);
+  await next(/will change lunch to sushi\.$/);
   await next(/^What do you think?/); // nobody has answered yet
   await page.keyboard.press('PageUp');
-  await page.keyboard.press('PageUp');
-  await expect(page.getByRole('radio', { name: 'No', exact: true })).toBeChecked();
-  await next(/^Node 1 hears “sushi”/);
-  await next(/^Node 4 heard it from node \d/);
-  await expect(strip(page, 'Node 3 dies')).toContainText('You said: No.');
-  await expect(async () => { // whoever presses at the very instant of the answer did not mean to skip it
-    await page.keyboard.press('PageDown');
-    await expect(strip(page, 'Why?')).toContainText('no single node can block it', { timeout: 100 });
-  }).toPass();
-  await next(/^Only node 3 missed it/);
+  await expect(page.getByRole('radio', { name: 'Yes', exact: true })).toBeChecked();
+  await next(/^Node 1 writes “sushi”/);
+  await next(/^The update reaches node 4 through node 2/);
+  await expect(strip(page, 'Fault tolerance')).toContainText('Correct: Yes');
+  await page.waitForTimeout(700); // A press just as the answer appears is ignored.
+  await next(/^Only the crashed node/);
+  await expect(strip(page, 'Takeaway')).toContainText(/no single node can block it.*redundancy.*routes around/s);
   await page.keyboard.press('PageDown');
-  await expect(strip(page, 'Node 3 comes back')).toBeVisible();
+  await expect(strip(page, 'Crash recovery')).toBeVisible();
+});
+
+test('the remote cycles through the answers, and can go back to the previous lesson', async ({ page }) => {
+  await page.goto('index.html?present#lesson=thousand');
+  await expect(page.getByRole('radio')).toHaveCount(4);
+  for (let lap = 0; lap < 2; lap += 1) {
+    for (const answer of await page.getByRole('radio').all()) {
+      await page.keyboard.press('PageUp');
+      await expect(answer).toBeChecked();
+    }
+    await page.keyboard.press('PageUp');
+    await expect(sentence(page)).toHaveText(/^Go back\?/);
+  }
+  await page.keyboard.press('PageDown');
+  await expect(strip(page, 'Takeaway')).toContainText('push-pull');
+  await expectAccessible(page);
+});
+
+test('the epidemic figure reruns the simulation when a control changes', async ({ page }) => {
+  await page.goto('index.html#lesson=disease&step=3');
+  await expect(page.getByText('20% never informed', { exact: true })).toBeVisible();
+  await page.getByLabel('A node may stop').selectOption('never');
+  await expect(page.getByText('0% never informed', { exact: true })).toBeVisible();
 });
 
 test('a finger opens a lesson, answers it, strays, and returns to the very moment', async ({ page }) => {
   await page.goto('index.html');
   await expect(status(page)).toContainText('round');
   await press(page, 'Lessons');
-  await press(page, 'A thousand nodes 3 min');
-  await expect(page.getByRole('group', { name: 'How many rounds until all say it?' })).toBeVisible();
+  await press(page, 'Exponential growth 3 min');
+  await expect(page.getByRole('group', { name: 'How many rounds until every node has it?' })).toBeVisible();
   await expect(status(page)).toContainText('1 of 1,000 know');
   await page.keyboard.press('i');
-  await expect(sentence(page)).toHaveText('First choose an answer, and lock it in.');
+  await expect(sentence(page)).toHaveText('Choose an answer and lock it in first.');
   await expect(status(page)).toContainText('1 of 1,000 know');
   await page.getByText('about 30', { exact: true }).click({ delay: 120 });
   await press(page, 'Lock it in');
   await press(page, 'Next'); // the run is brought to its end
-  await expect(strip(page, 'A thousand nodes')).toContainText('8 rounds You said: about 30. After 8, nobody is left to tell.');
-  await expect(page.getByRole('img', { name: /^Nodes that know after each round: 1, 4, / })).toBeVisible();
+  await expect(strip(page, 'Exponential growth')).toContainText('8 rounds You said: about 30.');
+  await expect(page.getByRole('img', { name: /^Informed nodes after each round: 1, 4, / })).toBeVisible();
   await page.keyboard.press('k');
-  await expect(strip(page, 'A thousand nodes')).toContainText('on your own');
+  await expect(strip(page, 'Exponential growth')).toContainText('on your own');
   await press(page, 'Return to the lesson');
   await expect(status(page)).toContainText('1,000 of 1,000 know, 0 down');
-  await press(page, 'Play on');
-  await expect(strip(page, 'A thousand nodes')).toBeHidden();
+  await page.waitForTimeout(700);
+  await press(page, 'Next');
+  await expect(page.getByRole('img', { name: /^Rounds until every node.*Mean 8/ })).toBeVisible();
+  await press(page, 'Next');
+  await press(page, 'Free play');
+  await expect(strip(page, 'Exponential growth')).toBeHidden();
   await press(page, 'Lessons');
   await expect(page.getByRole('dialog', { name: 'Lessons' })).toContainText(/1 of \d+ done/);
 });
 
 test('systems stand side by side in one table, and each opens on the stage and leads back', async ({ page }) => {
   await page.goto('index.html#lesson=same-failure&step=3');
-  const row = page.getByRole('row', { name: /^Redis Cluster/ });
-  await expect(row.getByRole('cell')).toHaveText([/^\s*$/, /^2\d\ss$/, /^2\d\ss$/, '0', /^\d\.\d$/, /^\d+\skB$/], { timeout: 40_000 });
+  const row = page.getByRole('row', { name: /^Redis/ });
+  await expect(row.getByRole('cell')).toHaveText([/^\s*2\d\ss$/, '0'], { timeout: 40_000 });
   await row.getByRole('button').press('Enter');
-  await expect(strip(page, 'One failure, side by side')).toContainText('on your own');
+  await expect(strip(page, 'Failure detectors compared')).toContainText('on your own');
   await expect(status(page)).toContainText('3 down');
   await press(page, 'Return to the lesson');
   await expect(row).toBeVisible();
@@ -69,8 +94,8 @@ test('systems stand side by side in one table, and each opens on the stage and l
 
 test('the lesson is in sight and whole, whatever else is open, at any size of window and text', async ({ page }) => {
   await page.goto('index.html#lesson=restart-node-3&step=3');
-  const lesson = strip(page, 'Node 3 comes back');
-  await expect(lesson.getByRole('radio')).toHaveCount(4);
+  const lesson = strip(page, 'Crash recovery');
+  await expect(lesson.getByRole('radio')).toHaveCount(3);
   await page.keyboard.press('2');
   for (const [width, height] of [[1920, 1080], [1366, 768], [1024, 768], [820, 1180], [390, 844]]) {
     await page.setViewportSize({ width, height });
@@ -96,14 +121,14 @@ test('the lesson is in sight and whole, whatever else is open, at any size of wi
 
 test('the speaker’s window shows the same run, and leads it @disk', async ({ page }) => {
   await page.goto('index.html#lesson=kill-node-3');
-  await expect(sentence(page)).toHaveText(/^Node 1 hears/);
+  await expect(sentence(page)).toHaveText(/^Node 1 writes/);
   await press(page, 'More');
   const [speaker] = await Promise.all([page.waitForEvent('popup'), press(page, 'Speaker’s view')]);
   await expect(speaker.getByText('Yes.')).toBeVisible(); // the answer
   await press(speaker, 'Next');
   await press(speaker, 'Next');
-  await expect(sentence(page)).toHaveText(/Now lunch will change/);
-  await expect(speaker.locator('.now')).toHaveText(/Now lunch will change/);
+  await expect(sentence(page)).toHaveText(/will change lunch/);
+  await expect(speaker.locator('.now')).toHaveText(/will change lunch/);
   await speaker.keyboard.press('1');
   await expect(page.getByRole('radio', { name: 'Yes', exact: true })).toBeChecked();
 });
@@ -117,6 +142,6 @@ test('an address that names no lesson says so', async ({ page }) => {
 test('the guide opens on its own page', async ({ page, context }) => {
   await page.goto('index.html');
   await press(page, 'Lessons');
-  const [guide] = await Promise.all([context.waitForEvent('page'), press(page, 'Teacher’s guide to print')]);
+  const [guide] = await Promise.all([context.waitForEvent('page'), press(page, 'Printable teacher’s guide')]);
   await expect(guide.getByRole('heading', { level: 2 })).toHaveCount(COURSE.length);
 });

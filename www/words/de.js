@@ -45,23 +45,6 @@ export default {
 
   ...course,
 
-  lesson: {
-    ...course.lesson,
-    failure: {
-      counts: 'zählt noch auf die Toten',
-      wrong: 'gibt den auf, der nur pausiert',
-      first: 'erster weiß es',
-      all: 'alle wissen es',
-      gaveUp: 'geben den Lebenden auf',
-      messages: 'Nachrichten pro Sekunde',
-      bytes: 'Bytes pro Sekunde',
-      of: (/** @type {number} */ part, /** @type {number} */ whole) => `${count(part)} von ${count(whole)}`,
-      never: 'noch nicht',
-      runs: (/** @type {number} */ runs, /** @type {number} */ others) =>
-        `Jede Linie ist einer der ${count(others)} anderen Knoten. Die Zahlen sind Mediane aus ${count(runs)} Läufen; Nachrichten und Bytes sind die eines Knotens.`,
-    },
-  },
-
   top: {
     title: 'Gossip Workshop',
     lessons: 'Lektionen',

@@ -55,24 +55,6 @@ export default {
 
   ...course,
 
-  lesson: {
-    ...course.lesson,
-    /** How several systems took the same failure. */
-    failure: {
-      counts: 'still counts on the dead',
-      wrong: 'gave up on the one that only paused',
-      first: 'first knows',
-      all: 'all know',
-      gaveUp: 'gave up on the living one',
-      messages: 'messages a second',
-      bytes: 'bytes a second',
-      of: (/** @type {number} */ part, /** @type {number} */ whole) => `${count(part)} of ${count(whole)}`,
-      never: 'not yet',
-      runs: (/** @type {number} */ runs, /** @type {number} */ others) =>
-        `Each line is one of the ${count(others)} other nodes. Numbers are medians of ${count(runs)} runs; messages and bytes are what one node sends.`,
-    },
-  },
-
   /** The top line. */
   top: {
     title: 'Gossip Workshop',

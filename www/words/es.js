@@ -47,23 +47,6 @@ export default {
 
   ...course,
 
-  lesson: {
-    ...course.lesson,
-    failure: {
-      counts: 'aún cuenta con los muertos',
-      wrong: 'da por perdido al que solo hace una pausa',
-      first: 'el primero lo sabe',
-      all: 'todos lo saben',
-      gaveUp: 'dan por perdido al vivo',
-      messages: 'mensajes por segundo',
-      bytes: 'bytes por segundo',
-      of: (/** @type {number} */ part, /** @type {number} */ whole) => `${count(part)} de ${count(whole)}`,
-      never: 'aún no',
-      runs: (/** @type {number} */ runs, /** @type {number} */ others) =>
-        `Cada línea es uno de los otros ${count(others)} nodos. Las cifras son medianas de ${count(runs)} ejecuciones; los mensajes y los bytes son los que envía un nodo.`,
-    },
-  },
-
   top: {
     title: 'Gossip Workshop',
     lessons: 'Lecciones',

@@ -6,6 +6,7 @@ import disease from './course/disease.js';
 import dynamo from './course/dynamo.js';
 import fourNodes from './course/four-nodes.js';
 import joinAndLeave from './course/join-and-leave.js';
+import lastWriterWins from './course/last-writer-wins.js';
 import lost from './course/lost.js';
 import lostItsCrown from './course/lost-its-crown.js';
 import merge from './course/merge.js';
@@ -13,8 +14,10 @@ import node3Dies from './course/node-3-dies.js';
 import node3Returns from './course/node-3-returns.js';
 import oneMaster from './course/one-master.js';
 import oneWay from './course/one-way.js';
+import partners from './course/partners.js';
 import poisoned from './course/poisoned.js';
 import pushPull from './course/push-pull.js';
+import recap from './course/recap.js';
 import repair from './course/repair.js';
 import replicaTakesOver from './course/replica-takes-over.js';
 import riak from './course/riak.js';
@@ -23,6 +26,7 @@ import splitAndHeal from './course/split-and-heal.js';
 import storm from './course/storm.js';
 import textbook from './course/textbook.js';
 import thousand from './course/thousand.js';
+import tombstones from './course/tombstones.js';
 import twoMastersDie from './course/two-masters-die.js';
 import whatBuysSpeed from './course/what-buys-speed.js';
 import whispers from './course/whispers.js';
@@ -32,9 +36,9 @@ import whoIsAlive from './course/who-is-alive.js';
 export const GROUPS = Object.freeze({
   four: [fourNodes, node3Dies, node3Returns, lost],
   speed: [whispers, textbook, pushPull, thousand, whatBuysSpeed, disease],
-  use: [oneMaster, whoIsAlive, joinAndLeave, askAnyNode, repair, merge],
-  wrong: [storm, oneWay, splitAndHeal, poisoned],
-  systems: [replicaTakesOver, lostItsCrown, twoMastersDie, aThirdDies, cassandra, dynamo, riak, sameFailure],
+  use: [oneMaster, whoIsAlive, joinAndLeave, askAnyNode, repair, lastWriterWins, merge],
+  wrong: [storm, oneWay, partners, splitAndHeal, tombstones, poisoned],
+  systems: [replicaTakesOver, lostItsCrown, twoMastersDie, aThirdDies, cassandra, dynamo, riak, sameFailure, recap],
 });
 
 /** @type {readonly import('./types.js').Lesson[]} */

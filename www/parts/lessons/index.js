@@ -22,12 +22,14 @@ export default (app) => {
   const speaker = new Speaker(app, lessons);
   const board = new Board(app, lessons);
 
+  const isBusy = () => lessons.track?.runs ?? lessons.coming !== '';
+
   function paint() {
     const { track } = lessons;
     lessons.update();
     document.documentElement.toggleAttribute('data-lesson', track ? !track.strayed : lessons.coming !== '');
     host.hidden = !track && !lessons.coming;
-    host.setAttribute('aria-busy', String(track?.runs ?? true));
+    host.ariaBusy = String(isBusy());
     host.dataset.step = track && !track.moving ? `${track.lesson.id}/${track.place + 1}` : '';
     host.classList.toggle('asks', lessons.asks);
     host.setAttribute('aria-label', track ? wordsOf(track.lesson).name : lessons.coming);
@@ -57,7 +59,10 @@ export default (app) => {
     holds: () => (lessons.asks ? words.lesson.held : ''),
     key: (event) => wakes() || lessons.key(event) || darkens(event),
     paint,
-    frame: () => lessons.keepPace(),
+    frame() {
+      lessons.keepPace();
+      if (host.ariaBusy !== String(isBusy())) app.refresh(); // What Next does changes when a step ends.
+    },
     address: () => lessons.openAddress(),
   };
 };

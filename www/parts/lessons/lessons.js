@@ -38,6 +38,8 @@ export class Lessons {
   #answered = 0;
   /** The visitor's speed while a step sets its own; otherwise 0. */
   #ownSpeed = 0;
+  /** Whether the visitor was exploring at the last update. */
+  #strayed = false;
   /** The move that is under way; whoever presses again meanwhile is heeded after it. */
   #moves = Promise.resolve();
 
@@ -167,6 +169,11 @@ export class Lessons {
     this.#app.say('');
   }
 
+  /** @param {import('../lab/types.js').Plan} plan */
+  openLab(plan) {
+    return this.#app.press('lab', plan);
+  }
+
   /** Plays a step that has a `duration` in that time, however much simulated time it covers. */
   keepPace() {
     const { track } = this;
@@ -212,7 +219,9 @@ export class Lessons {
   /** Follows the run, which may have come to the end of a step. */
   update() {
     const { track } = this;
-    if (track?.strayed) Object.assign(this.#app.view, { focus: [], traffic: null });
+    const strayed = track?.strayed ?? false;
+    if (strayed && !this.#strayed) Object.assign(this.#app.view, { focus: [], traffic: null, followed: 0 });
+    this.#strayed = strayed;
     if (!track?.answers) this.#answered = 0;
     else if (this.#answered === 0) this.#answered = performance.now();
     if (!track?.over || this.#finished === track) return;
@@ -257,10 +266,10 @@ export class Lessons {
 
   /** Most lessons leave the view to the teacher. @param {NonNullable<import('./types.js').Step['view']>} view */
   #view({ rounds, ...view }) {
-    const { arrange, color, eyes, counts, focus, traffic, events } = new View();
+    const { arrange, color, eyes, followed, counts, focus, traffic, events } = new View();
     const lesson = this.track?.lesson;
     if (!lesson?.view && !lesson?.steps.some((step) => step.view)) return;
-    Object.assign(this.#app.view, { arrange, color, eyes, counts, focus, traffic, events }, view);
+    Object.assign(this.#app.view, { arrange, color, eyes, followed, counts, focus, traffic, events }, view);
   }
 }
 

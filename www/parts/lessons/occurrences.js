@@ -1,10 +1,20 @@
-/** Finds the message or log event that a step waits for. */
+/** Finds messages and log events in a run. */
 
 /** @import { Workshop } from '../../engine/types.js' */
 /** @import { EventWait, MessageWait } from './types.js' */
 
 /** More lines than the engine's log keeps. */
 const WHOLE_LOG = 1 << 16;
+
+/**
+ * Lists the messages that have delivered an update, whether or not it was new.
+ * @param {Workshop} engine
+ */
+export const deliveriesOf = (engine) =>
+  engine
+    .log(0, WHOLE_LOG)
+    .filter(({ kind }) => kind === 'useful' || kind === 'redundant')
+    .map((line) => ({ from: line.peer, to: line.node, at: line.at_us }));
 
 /**
  * Starts watching the run. The result returns the times of the matches since it was last called.

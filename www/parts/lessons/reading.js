@@ -42,9 +42,21 @@ export function informedByRound({ frame }) {
   return Array.from({ length: last + 1 }, (_, round) => rounds.filter((heard) => heard <= round).length);
 }
 
-/** Who answers for a place of the ring, by their own word. @param {Moment} moment @param {number} place @returns {number[]} */
+/** Who answers for a place of the ring, by their own word. @param {Pick<Moment, 'frame'>} moment @param {number} place @returns {number[]} */
 export const servedBy = ({ frame }, place) => [...frame.range_node].filter((node, k) =>
   isUp(frame, node - 1) && frame.range_answers[k] === 1 && frame.range_first[k] <= place && place <= frame.range_last[k]);
+
+/**
+ * Lists the ring's shards: where each starts, and the nodes that store it, master first.
+ * @param {Moment} moment
+ */
+export function shardsOf({ frame: { range_node: nodes, range_first: firsts, range_answers: answers } }) {
+  const ranges = [...nodes.keys()].sort((a, b) => answers[b] - answers[a]);
+  return [...new Set(firsts.slice().sort())].map((place) => ({
+    place,
+    nodes: ranges.filter((k) => firsts[k] === place).map((k) => nodes[k]),
+  }));
+}
 
 /** The most that a sample of a step shows. @param {Moment} moment @param {'busiest' | 'bytes_in_max' | 'bytes_out_max'} column */
 export function most({ series, from, at }, column) {
@@ -61,6 +73,16 @@ export function mournedBy({ frame, beliefs }, observer) {
 export function valueAt({ tables }, node) {
   return tables[node - 1].facts.find(([label]) => label === 'Value')?.[1] ?? '';
 }
+
+/**
+ * Returns each node's merged value as its state card shows it, such as “A, B”.
+ * @param {Moment} moment
+ */
+export const valuesOf = ({ cards }) =>
+  cards.map(({ rows }) => {
+    const items = rows.find(({ key }) => key === 'value')?.items ?? [];
+    return items.filter(({ status }) => status !== 'missing').map(({ text }) => text).join(', ');
+  });
 
 /** Who told a node the watched update first; 0 if nobody did. @param {Moment} moment @param {number} node */
 export const parentOf = ({ frame }, node) => frame.parent[node - 1];

@@ -4,7 +4,7 @@
  */
 import { survey } from '../lab/survey.js';
 import { noticing } from './noticing.js';
-import { watch } from './occurrences.js';
+import { deliveriesOf, watch } from './occurrences.js';
 import { waitFor } from './waits.js';
 
 /** @import { Moment, Script } from './types.js' */
@@ -19,6 +19,7 @@ const WATCHED_CLOSELY = 120;
 /** Up to so many nodes what each holds is kept too; and up to so many, what each believes of each. */
 const TABLED = 16;
 const MATRIX = 32;
+const MAX_CARDS = 4;
 
 /**
  * @param {Pick<import('../../engine/types.js').Glue, 'Workshop'> & import('../lab/survey.js').Teller} glue
@@ -46,7 +47,9 @@ function perform(engine, { name, does = [], until }) {
   const came = wait();
   engine.advance(engine.now(), Infinity); // to the end of the instant, where the page will stand
   const frame = engine.frame(engine.now());
-  return { name, from, at: engine.now(), came, frame, tables: frame.nodes <= TABLED ? engine.tables() : [], series: engine.series(), beliefs: beliefsOf(engine, frame), commands: engine.setup().commands };
+  const [tables, deliveries] = frame.nodes <= TABLED ? [engine.tables(), deliveriesOf(engine)] : [[], []];
+  const cards = frame.nodes <= MAX_CARDS ? engine.cards({ nodes: tables.map(({ node }) => node) }) : [];
+  return { name, from, at: engine.now(), came, frame, tables, cards, deliveries, series: engine.series(), beliefs: beliefsOf(engine, frame), commands: engine.setup().commands };
 }
 
 /**

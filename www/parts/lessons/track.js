@@ -25,6 +25,7 @@ export class Track {
   #app;
   /** While the run is being brought to a step, nothing that it does is a visitor's doing. */
   #moving = false;
+  #paused = false;
 
   /** @param {Lesson} lesson @param {[name: string, script: Script][]} scripts @param {Takes} takes @param {{ run: Run, setup: Setup, open: (setup: Setup) => Promise<void> }} app */
   constructor(lesson, scripts, takes, app) {
@@ -54,7 +55,6 @@ export class Track {
    */
   get shows() {
     const { step, lesson } = this;
-    if (lesson.figure && this.answers) return [{ figure: lesson.figure }];
     if (!lesson.terms && lesson.words.table && this.over) return [{ figure: 'table' }];
     return (this.runs ? step.during : undefined) ?? step.show ?? lesson.show ?? ['stage'];
   }
@@ -171,6 +171,11 @@ export class Track {
     });
   }
 
+  /** Hands the run to the visitor until the lesson moves again. */
+  pause() {
+    this.#paused = true;
+  }
+
   /** To where the step before stood when it was over. */
   async back() {
     if (!this.isFirst) await this.go(this.place - 1);
@@ -227,6 +232,7 @@ export class Track {
   /** @param {() => Promise<void>} how */
   async #move(how) {
     this.#moving = true;
+    this.#paused = false;
     try {
       await how();
     } finally {
@@ -246,7 +252,7 @@ export class Track {
 
   get #onScript() {
     const { commands } = this.#app.run.history;
-    if (this.#app.setup.protocol !== this.setup().protocol) return false;
+    if (this.#paused || this.#app.setup.protocol !== this.setup().protocol) return false;
     return commands.length === this.moment.commands.length && commands.every((command, i) => command === this.moment.commands[i]);
   }
 }

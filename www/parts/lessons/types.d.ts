@@ -53,7 +53,7 @@ export interface EventWait {
 
 /** Settings of the stage; see www/view.js. */
 export interface StageView
-  extends Partial<Pick<View, 'arrange' | 'color' | 'eyes' | 'counts' | 'focus' | 'traffic' | 'events'>> {
+  extends Partial<Pick<View, 'arrange' | 'color' | 'eyes' | 'followed' | 'counts' | 'focus' | 'traffic' | 'events'>> {
   /** Shows the number of rounds since the latest update was written. */
   rounds?: boolean;
 }
@@ -86,11 +86,17 @@ export interface FigureSpecs {
   bars: { of: string };
   /** The spread that ends with `step`. Several casts are named by `words.labels`. */
   columns: { step: string; casts?: string[] };
-  epidemic: object;
-  failure: object;
+  epidemic: { controls?: boolean };
+  /** `step` is the one that `watches`. Casts are named by `words.options`. */
+  failure: { step: string };
   histogram: object;
-  sweep: object;
+  /** The peak during `step`. `hub` is the node in the middle, if it is always the same. */
+  load: { step: string; cast: string; hub?: number };
+  /** `zones` lists the nodes in each zone. */
+  shards: { zones?: number[][] };
   table: object;
+  /** Grows until the end of `step`. */
+  tree: { step: string; ideal?: boolean };
 }
 
 export type FigureSpec = { [Name in keyof FigureSpecs]: { figure: Name } & FigureSpecs[Name] }[keyof FigureSpecs];
@@ -162,6 +168,10 @@ export interface Moment {
   frame: Frame;
   /** Empty where there are more than 16 nodes. */
   tables: NodeView[];
+  /** What the State view shows. Empty above 4 nodes. */
+  cards: import('../../views/reports.js').NodeCard[];
+  /** Every message so far that delivered an update. Empty above 16 nodes. */
+  deliveries: { from: number; to: number; at: number }[];
   /** What each believes of each, observer by observer; empty where nobody does, or where there are more than 32 nodes. */
   beliefs: Uint8Array;
   /** One sample a round, from the start of the run. */
@@ -215,8 +225,6 @@ export interface Words {
   labels?: Record<string, string>;
   /** For the `table` figure: a row of headings, then rows whose first cell names them. */
   table?: string[][];
-  /** What is particular about each cast, where the answer compares them. */
-  casts?: Record<string, string>;
   /** Under the bars of `spread`: what they count. */
   axis?: string;
   /** For the speaker's eyes only. */
@@ -269,8 +277,6 @@ export interface Lesson {
   spread?: Spread;
   /** Theory says when so many know; the words may name that as `{expected}`. */
   expects?: { on: string; share: number; rounds(takes: Takes): number };
-  /** The answer as a picture in the place of the stage: the step's sweep, a disease beside the run, or how each cast took a failure. */
-  figure?: 'sweep' | 'epidemic' | 'failure';
 }
 
 /** What the engine's side needs of a lesson. */

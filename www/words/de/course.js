@@ -75,20 +75,17 @@ export default {
   },
 
   epidemic: {
-    rules: {
-      never: 'keiner hört auf (SI)',
-      feedback: 'Münzwurf nach jedem vergeblichen Kontakt (SIR)',
-      blind: 'Münzwurf nach jedem Kontakt (SIR)',
-    },
-    know: 'wissen es, im Lauf',
-    spread: 'sagen es weiter, im Lauf',
-    theory: 'dasselbe nach den Gleichungen',
-    fanout: 'Kontakte pro Runde (Fanout)',
-    k: 'k der Regel zum Aufhören',
-    rule: 'Wann ein Knoten aufhört',
-    left: (/** @type {string} */ here, /** @type {string} */ theory) =>
-      `In diesem Lauf haben es ${here} nie gehört${theory ? `; die Gleichungen lassen ${theory} aus` : ''}.`,
-    diedOut: 'Es ist ausgestorben, bevor es richtig losging; davon wissen die Gleichungen nichts.',
+    rule: 'Aufhören möglich',
+    rules: { never: 'nie (SI)', feedback: 'nach Duplikat', blind: 'nach jedem Kontakt' },
+    fanout: (/** @type {string} */ fanout) => `Fanout ${fanout}`,
+    k: (/** @type {string} */ k) => `Stoppchance 1/${k}`,
+    informed: 'informiert',
+    spreading: 'senden noch',
+    model: 'Epidemiemodell',
+    rounds: 'Runden',
+    share: 'Anteil der Knoten',
+    missed: (/** @type {string} */ share) => `${share} nie informiert`,
+    diedOut: 'Das Gerücht ist zufällig früh ausgestorben.',
   },
 
   figures: {
@@ -104,6 +101,27 @@ export default {
     seeds: (/** @type {number} */ runs) => plural(runs, { one: '# Lauf', other: '# Läufe mit verschiedenen Seeds' }),
     summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
       `Mittelwert ${decimal(mean, 1)}; Spanne ${count(min)}–${count(max)}.`,
+    idealTree: 'Idealer Baum',
+    realTree: 'Zufällige Partner',
+    total: 'gesamt',
+    duplicates: (/** @type {number} */ n) => plural(n, { one: '# Duplikat', other: '# Duplikate' }),
+    received: 'Nachrichten/s',
+    unanswered: 'verloren pro Sekunde',
+    reach: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} von ${count(all)} informiert`,
+    shard: 'Shard',
+    zone: (/** @type {number} */ zone) => `Zone ${zone}`,
+    roles: {
+      master: 'Master',
+      replica: 'Replikat',
+      promoted: 'befördert',
+      crashed: 'abgestürzt',
+      down: 'Shard ausgefallen',
+    },
+    shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
+      `${count(up)} von ${count(all)} Shards haben einen Master`,
+    medians: (/** @type {number} */ runs) => `Mediane aus ${count(runs)} Läufen`,
+    detectionTime: 'Zeit, bis alle die Abstürze erkennen',
+    falsePositives: (/** @type {number} */ nodes) => `Fehlalarme bei ${count(nodes)} Knoten`,
     thisRun: (/** @type {number} */ value) => `Dieser Lauf: ${count(value)}`,
   },
 };

@@ -73,20 +73,17 @@ export default {
   },
 
   epidemic: {
-    rules: {
-      never: 'nobody stops (SI)',
-      feedback: 'a coin after each useless contact (SIR)',
-      blind: 'a coin after each contact (SIR)',
-    },
-    know: 'know, in the engine',
-    spread: 'tell, in the engine',
-    theory: 'the same by the equations',
-    fanout: 'Contacts a turn (fanout)',
-    k: 'k of the stop rule',
-    rule: 'When a node stops telling',
-    left: (/** @type {string} */ here, /** @type {string} */ theory) =>
-      `In this run ${here} never heard${theory ? `; the equations leave out ${theory}` : ''}.`,
-    diedOut: 'It died out before it took off, which the equations know nothing of.',
+    rule: 'A node may stop',
+    rules: { never: 'never (SI)', feedback: 'after a duplicate', blind: 'after any contact' },
+    fanout: (/** @type {string} */ fanout) => `Fanout ${fanout}`,
+    k: (/** @type {string} */ k) => `Stop chance 1/${k}`,
+    informed: 'informed',
+    spreading: 'still spreading',
+    model: 'epidemic model',
+    rounds: 'Rounds',
+    share: 'Share of nodes',
+    missed: (/** @type {string} */ share) => `${share} never informed`,
+    diedOut: 'The rumor died out early, by chance.',
   },
 
   figures: {
@@ -103,6 +100,21 @@ export default {
     seeds: (/** @type {number} */ runs) => plural(runs, { one: '# run', other: '# runs with different seeds' }),
     summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
       `Mean ${decimal(mean, 1)}; range ${count(min)}–${count(max)}.`,
+    idealTree: 'Ideal tree',
+    realTree: 'Random peers',
+    total: 'total',
+    duplicates: (/** @type {number} */ n) => plural(n, { one: '# duplicate', other: '# duplicates' }),
+    received: 'messages per second',
+    unanswered: 'lost per second',
+    reach: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} of ${count(all)} informed`,
+    shard: 'Shard',
+    zone: (/** @type {number} */ zone) => `Zone ${zone}`,
+    roles: { master: 'master', replica: 'replica', promoted: 'promoted', crashed: 'crashed', down: 'shard down' },
+    shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
+      `${count(up)} of ${count(all)} shards have a master`,
+    medians: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,
+    detectionTime: 'Time until all detect the crashes',
+    falsePositives: (/** @type {number} */ nodes) => `False positives among ${count(nodes)} nodes`,
     thisRun: (/** @type {number} */ value) => `This run: ${count(value)}`,
   },
 };

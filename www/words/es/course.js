@@ -75,20 +75,17 @@ export default {
   },
 
   epidemic: {
-    rules: {
-      never: 'nadie para (SI)',
-      feedback: 'una moneda tras cada contacto inútil (SIR)',
-      blind: 'una moneda tras cada contacto (SIR)',
-    },
-    know: 'lo saben, en el motor',
-    spread: 'lo cuentan, en el motor',
-    theory: 'lo mismo según las ecuaciones',
-    fanout: 'Contactos por turno (fanout)',
-    k: 'k de la regla para parar',
-    rule: 'Cuándo deja de contarlo un nodo',
-    left: (/** @type {string} */ here, /** @type {string} */ theory) =>
-      `En esta prueba, el ${here} no lo oyó nunca${theory ? `; las ecuaciones dejan fuera al ${theory}` : ''}.`,
-    diedOut: 'Se apagó antes de despegar, y de eso las ecuaciones no saben nada.',
+    rule: 'Puede parar',
+    rules: { never: 'nunca (SI)', feedback: 'tras un duplicado', blind: 'tras cada contacto' },
+    fanout: (/** @type {string} */ fanout) => `Fanout ${fanout}`,
+    k: (/** @type {string} */ k) => `Prob. de parar 1/${k}`,
+    informed: 'informados',
+    spreading: 'aún difunden',
+    model: 'modelo epidémico',
+    rounds: 'Rondas',
+    share: 'Proporción de nodos',
+    missed: (/** @type {string} */ share) => `${share} sin informar`,
+    diedOut: 'El rumor se extinguió pronto, por azar.',
   },
 
   figures: {
@@ -105,6 +102,21 @@ export default {
       plural(runs, { one: '# ejecución', other: '# ejecuciones con distintas semillas' }),
     summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
       `Media ${decimal(mean, 1)}; rango ${count(min)}–${count(max)}.`,
+    idealTree: 'Árbol ideal',
+    realTree: 'Pares al azar',
+    total: 'total',
+    duplicates: (/** @type {number} */ n) => plural(n, { one: '# duplicado', other: '# duplicados' }),
+    received: 'mensajes/s',
+    unanswered: 'perdidos por segundo',
+    reach: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} de ${count(all)} informados`,
+    shard: 'Shard',
+    zone: (/** @type {number} */ zone) => `Zona ${zone}`,
+    roles: { master: 'maestro', replica: 'réplica', promoted: 'promovida', crashed: 'caído', down: 'shard caído' },
+    shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
+      `${count(up)} de ${count(all)} shards tienen maestro`,
+    medians: (/** @type {number} */ runs) => `Medianas de ${count(runs)} ejecuciones`,
+    detectionTime: 'Hasta que todos detectan las caídas',
+    falsePositives: (/** @type {number} */ nodes) => `Falsos positivos entre ${count(nodes)} nodos`,
     thisRun: (/** @type {number} */ value) => `Esta ejecución: ${count(value)}`,
   },
 };

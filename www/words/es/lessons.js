@@ -7,13 +7,16 @@ import dynamo from './lessons/dynamo.js';
 import fourNodes from './lessons/four-nodes.js';
 import joinAndLeave from './lessons/join-and-leave.js';
 import killNode3 from './lessons/kill-node-3.js';
+import lastWriterWins from './lessons/last-writer-wins.js';
 import lost from './lessons/lost.js';
 import lostItsCrown from './lessons/lost-its-crown.js';
 import merge from './lessons/merge.js';
 import oneMaster from './lessons/one-master.js';
 import oneWay from './lessons/one-way.js';
+import partners from './lessons/partners.js';
 import poisoned from './lessons/poisoned.js';
 import pushPull from './lessons/push-pull.js';
+import recap from './lessons/recap.js';
 import repair from './lessons/repair.js';
 import replicaTakesOver from './lessons/replica-takes-over.js';
 import restartNode3 from './lessons/restart-node-3.js';
@@ -22,6 +25,7 @@ import sameFailure from './lessons/same-failure.js';
 import splitAndHeal from './lessons/split-and-heal.js';
 import storm from './lessons/storm.js';
 import thousand from './lessons/thousand.js';
+import tombstones from './lessons/tombstones.js';
 import twoMastersDie from './lessons/two-masters-die.js';
 import whatBuysSpeed from './lessons/what-buys-speed.js';
 import whispers from './lessons/whispers.js';
@@ -38,7 +42,11 @@ export default {
   'four-nodes': fourNodes,
   'join-and-leave': joinAndLeave,
   'kill-node-3': killNode3,
+  'last-writer-wins': lastWriterWins,
   lost,
+  partners,
+  recap,
+  tombstones,
   'lost-its-crown': lostItsCrown,
   merge,
   'one-master': oneMaster,

@@ -12,35 +12,58 @@ const wiped = ({ frame }) => SHARDS.filter((nodes) => nodes.every((node) => !isU
 /** Shards for which nobody answers. @param {Moment} moment */
 const down = ({ frame }) => SHARDS.length - frame.range_node.filter((node, k) => frame.range_answers[k] && isUp(frame, node - 1)).length;
 
+/** Masters take the three zones in turn, and each replica is in the zone before its master's. */
+const ZONES = [0, 1, 2].map((zone) => SHARDS.flatMap((nodes, i) => nodes.filter((_, copy) => (i + 2 * copy) % 3 === zone)));
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'a-third-dies',
   minutes: 4,
+  terms: ['failureDomain'],
   words: {
-    name: 'A third dies at once',
+    name: 'Redis: failure domains',
     steps: {
-      calm: 'The keys are split into 15 shards. Each has a master and a replica.',
-      guess: 'Ten of the 30 nodes are about to die, picked at random.',
-      kill: ['Ten nodes are dead. Where a master is missing, its replica asks for votes.', '{down} shards stay down: master and replica both died.'],
-      apart: 'Once more, with the nodes in three buildings, and no replica in the same one as its master.',
-      power: ['One building loses power: ten nodes again.', 'Every shard is back after {outage}.'],
+      calm: 'The keys are split into 15 shards, each with a master and a replica.',
+      guess: 'Ten of the 30 nodes, chosen at random, are about to crash.',
+      kill: [
+        'Where a master has crashed, its replica starts a failover.',
+        '{down} shards stay down because they lost both master and replica.',
+      ],
+      apart: 'Now each replica runs in a different zone from its master.',
+      power: [
+        'Zone 1 loses power, which also takes down ten nodes.',
+        'Zone 1 is down, but every shard recovers within {outage}.',
+      ],
+      end: 'Which nodes fail together matters as much as how many.',
     },
-    question: 'How many of the 15 shards stay down?',
-    options: { none: 'None: there are replicas', few: '1 to 3', many: '4 or more' },
+    question: 'How many shards will probably stay down?',
+    options: {
+      none: 'None',
+      few: '1 to 3',
+      many: '4 or more',
+    },
     result: '{down} of 15',
-    why: 'A third of the masters die, and about a third of those lose their replica, too. No election brings such a shard back. At least one is lost in {loses} of {runs} such crashes.',
-    teacher: 'Twelve real clusters of 30 that lost ten such nodes were whole again after 3.6 to 5.5 seconds. Valkey aims at 2,000 nodes and a timeout of 15 seconds. ' +
-      'Simulated at that size, a random third takes about one shard in nine with it. After the loss of a building all come back, but 333 replicas ask for votes at once, ' +
-      'and each loser waits a minute: two and a half minutes in all.',
-    next: 'Make it 45 nodes, with two replicas for each master. How many shards does a third take now?',
+    why:
+      'Ten random crashes hit both copies of some shard in {loses} of {runs} runs. A zone outage hits at most ' +
+      'one copy of each, and leaves a majority of masters to vote.',
+    takeaway: 'Put a master and its replica in different failure domains.',
+    teacher:
+      'A third of the masters crash, and about a third of those also lose their replica. Zones do not help ' +
+      'against independent crashes; more replicas do. Twelve real 30-node clusters that lost ten nodes but no ' +
+      'whole shard recovered in 3.6 to 5.5 seconds. Valkey targets 2,000 nodes with a 15-second timeout. ' +
+      'Simulated at that size, a zone outage takes two and a half minutes to repair: 333 replicas request ' +
+      'votes at once, and each loser waits a minute.',
+    next: 'Try 45 nodes with two replicas per master.',
   },
   scenario: 'gossip 2; protocol redis; nodes 30; seed 5; set node-timeout 2s',
+  show: [{ figure: 'shards', zones: ZONES }],
   steps: [
-    { name: 'calm', on: 'main', until: '2 rounds' },
-    { name: 'guess', on: 'main', asks: ['none', 'few', 'many'] },
-    { name: 'kill', on: 'main', does: ['kill 34%'], until: '15 rounds', reveals: true },
+    { name: 'calm', on: 'main', until: '2 rounds', show: [{ figure: 'shards' }] },
+    { name: 'guess', on: 'main', asks: ['none', 'few', 'many'], show: [{ figure: 'shards' }] },
+    { name: 'kill', on: 'main', does: ['kill 34%'], until: '15 rounds', duration: 8, reveals: true, show: [{ figure: 'shards' }] },
     { name: 'apart', on: 'apart', until: '2 rounds' },
-    { name: 'power', on: 'apart', does: ['kill 1,4,7,10,13,17,20,23,26,29'], until: 'all keys are served' },
+    { name: 'power', on: 'apart', does: [`kill ${ZONES[0].join()}`], until: 'all keys are served', duration: 4 },
+    { name: 'end', on: 'apart' },
   ],
   casts: { apart: {} },
   facts: ({ main, apart }) => ({ down: count(down(main.kill)), outage: seconds(lasted(apart.power)), runs: count(1000) }),

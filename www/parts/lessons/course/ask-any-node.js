@@ -9,23 +9,40 @@ const [SHOP, ASKED] = [3, 8];
 export default {
   id: 'ask-any-node',
   minutes: 3,
+  terms: ['eventualConsistency', 'staleRead'],
   words: {
-    name: 'Ask any node',
+    name: 'Eventual consistency',
     steps: {
-      meet: ['Node 3 tells the others where the shop is: {oak}.', 'Ask any of the eight: the shop is at {oak}.'],
-      guess: 'Now the shop moves to {elm}. One round later, somebody asks node 8.',
-      move: ['Node 3 says {elm}.', '{stale} of 8 still say {oak}, and node 8 is one of them.'],
-      late: ['How long until node 8 has heard?', 'Node 8 says {elm}, {late} after the move.'],
-      apart: ['Node 8 is cut off, and the shop moves to {lake}.', 'After {old}, node 8 still says {elm}. It has no way to know better.'],
-      heal: ['The network is whole again.', 'All eight say {lake}.'],
+      meet: ['Node 3 publishes a shop’s address: {oak}.', 'You can ask any node for the shop’s address: {oak}.'],
+      guess: 'The shop moves to {elm}. One round later, a client asks node 8.',
+      move: ['Node 3 publishes the new address.', 'Node 8 still answers {oak}. This is called a stale read.'],
+      late: ['The update keeps spreading.', 'Node 8 learns the new address {late} after the move.'],
+      apart: [
+        'Node 8 is cut off, and the shop moves to {lake}.',
+        'Cut off for {old}, node 8 can’t tell that {elm} is out of date.',
+      ],
+      heal: ['Node 8 is reconnected.', 'Once node 8 is reconnected, all eight nodes say {lake}.'],
+      seeds: 'One round after an update, most nodes are usually still stale.',
+      end: 'After each update, the nodes disagree for a while, then converge.',
     },
-    question: 'Where does node 8 say the shop is?',
-    options: { new: '{elm}', old: '{oak}', relay: 'It asks node 3 first', pass: '“I’m not sure”' },
-    why: 'A node answers at once with what it believes, and asks nobody. After one round, node 8 is still wrong in {stale8} of {runs} runs, and nobody can tell.',
-    axis: 'nodes that still say {oak}',
-    teacher: 'Old answers are harmless if whoever is asked by mistake can say so. Redis Cluster does it this way: a node that no longer owns a slot answers “MOVED”, and the client corrects itself. ' +
-      'Consul’s service catalog is not gossiped: gossip says who is alive, and servers agree on services by consensus.',
-    next: 'Make the nodes talk more often. How old can an answer get now?',
+    question: 'What will node 8 most likely answer?',
+    options: {
+      new: '{elm}',
+      old: '{oak}',
+      relay: 'It asks node 3 first',
+      pass: '“I’m not sure”',
+    },
+    so: '{stale} of 8 nodes are stale.',
+    why:
+      'A node answers from its own copy without checking with anyone. One round after an update, node 8 was ' +
+      'still stale in {stale8} of {runs} runs.',
+    takeaway: 'Any node can answer right away, but its answer may be old.',
+    axis: 'Stale nodes after one round',
+    teacher:
+      'A stale address is harmless if the old owner can redirect the client. In Redis Cluster, a node that no ' +
+      'longer owns a slot replies MOVED. Consul does not gossip its service catalog: gossip tracks ' +
+      'membership, and the servers agree on services by consensus.',
+    next: 'Raise the fanout. How long do reads stay stale?',
   },
   scenario: 'gossip 1; protocol rumor; nodes 8; seed 16; set mode push-pull; set latency 100ms..200ms',
   steps: [
@@ -33,9 +50,12 @@ export default {
     { name: 'guess', asks: ['new', 'old', 'relay', 'pass'] },
     { name: 'move', does: [`inject ${SHOP} "{elm}"`], until: '1 round', reveals: true },
     { name: 'late', until: `node ${ASKED} knows` },
-    { name: 'apart', does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`], until: '10 rounds' },
+    { name: 'apart', does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`], until: '10 rounds', duration: 8 },
     { name: 'heal', does: ['heal'], until: 'all know' },
+    { name: 'seeds', show: [{ figure: 'histogram' }] },
+    { name: 'end', show: [{ kind: 'chart', gauge: 'informed', since: 'meet' }] },
   ],
+  view: { focus: [ASKED], rounds: true },
   facts: ({ main }) => ({
     stale: count(unaware(main.move)),
     late: seconds(main.late.at - main.move.from),

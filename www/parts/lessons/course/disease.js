@@ -11,27 +11,44 @@ const left = Array.from({ length: 200 }).reduce((/** @type {number} */ s) => Mat
 export default {
   id: 'disease',
   minutes: 5,
+  terms: ['epidemic'],
   words: {
-    name: 'Like a disease',
+    name: 'Epidemic protocols',
     steps: {
-      guess: '1,000 nodes. Each calls others until it reaches one that already knew.',
-      quiet: ['It grows like a disease, until callers mostly reach those who know.', 'Nobody calls anymore, and {missing} of {nodes} never heard.'],
+      guess: 'Each node spreads the update until it meets a peer that has it.',
+      quiet: [
+        'The update spreads like an infection.',
+        'The spread has stopped, and {missing} of {nodes} nodes were missed.',
+      ],
+      model: 'The equations for an epidemic predict the whole curve.',
+      end: 'Like an epidemic, the rumor ends before it reaches everyone.',
     },
-    question: 'How many never hear?',
-    options: { none: 'None', six: 'About 6%', fifth: 'About 20%', half: 'About half' },
+    question: 'How many nodes never get the update?',
+    options: {
+      none: 'None',
+      fifth: 'A sizable minority',
+      most: 'Most of them',
+    },
     result: '{share}',
-    so: 'Doctors’ equations say {theory}.',
-    why: 'On average, a node makes two calls: one that brings news, and one that doesn’t, and silences it. Two calls per node leave out a fifth, however large the cluster. ' +
-      'Move the sliders: what changes how fast it spreads, and what changes how far?',
-    teacher: 'Doctors count the susceptible, the infective and the removed; here they are the ones who have not heard, who tell, and who are silent. ' +
-      'The equations are those of Kermack and McKendrick 1927, for rumors in Demers et al. 1987, section 1.4: s = e^(−(k+1)(1−s)), which is 20% for k = 1, 6% for two, 2% for three. ' +
-      'They know no chance: single runs follow them early or late, so the figure lays both over each other where 30% know. All was quiet after {rounds} rounds.',
-    next: 'Set the sliders so that nobody is left out. What does it cost?',
+    so: 'The model predicts {theory}.',
+    why:
+      'On average, an informed node sends two messages: one that informs a peer, and one duplicate that makes ' +
+      'it stop. That misses about a fifth of any large cluster.',
+    takeaway: 'The stop rule determines how far a rumor spreads.',
+    teacher:
+      'In the SIR model, nodes are susceptible (uninformed), infective (spreading), or removed (stopped). See ' +
+      'Kermack and McKendrick 1927 and, for rumors, Demers et al. 1987, section 1.4. The share missed solves ' +
+      's = e^(−(k+1)(1−s)): 20% for k = 1, 6% for k = 2, and 2% for k = 3. The equations are deterministic, ' +
+      'while a run takes off early or late, so the curves are aligned at 30% of their final height. This run ' +
+      'lasted {rounds} rounds.',
+    next: 'Go back one step. Which settings reach every node?',
   },
   scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 1; set mode push; set clock poisson; set latency 1ms; set stop coin; set k ${K}`,
   steps: [
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['none', 'six', 'fifth', 'half'] },
+    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['none', 'fifth', 'most'] },
     { name: 'quiet', until: 'quiet', reveals: true },
+    { name: 'model', show: [{ figure: 'epidemic', controls: true }] },
+    { name: 'end', show: [{ figure: 'epidemic' }] },
   ],
   facts: ({ main: { quiet } }) => ({
     nodes: count(NODES),
@@ -42,9 +59,8 @@ export default {
   }),
   answer: ({ main: { quiet } }) => {
     const share = unaware(quiet) / NODES;
-    return share === 0 ? 'none' : share < 0.12 ? 'six' : share < 0.35 ? 'fifth' : 'half';
+    return share === 0 ? 'none' : share < 0.5 ? 'fifth' : 'most';
   },
   /** Among a thousand nodes the share differs from run to run by 1.7 % on the standard deviation. */
   holds: ({ main: { quiet } }) => quiet.came && Math.abs(unaware(quiet) / NODES - left) < 0.09,
-  figure: 'epidemic',
 };

@@ -5,33 +5,49 @@ import { allLivingKnow, allSay, roundsOf } from '../reading.js';
 export default {
   id: 'four-nodes',
   minutes: 3,
+  terms: ['gossip', 'convergence'],
   words: {
-    name: 'How news travels',
+    name: 'Gossip and convergence',
     steps: {
-      talk: 'Every second, each node picks another at random, and the two compare notes.',
-      guess: 'Node 1 hears “{pizza}”. Nobody else has heard it yet.',
-      spread: ['Whoever has heard it passes it on.', 'All four say {pizza}.'],
-      again: ['Lunch has changed: node 2 hears “{sushi}”.', 'The newer word wins: all four say {sushi}.'],
+      talk: 'Once per round, each node exchanges updates with a random peer.',
+      guess: 'Node 1 gets an update: lunch is {pizza}.',
+      spread: [
+        'Every node that has the update passes it on.',
+        'All four nodes say {pizza}: the cluster has converged.',
+      ],
+      again: ['Lunch changes: node 2 writes “{sushi}”.', 'A newer update replaces the old one: all four say {sushi}.'],
+      end: 'All four nodes agree, and none of them is in charge.',
     },
     question: 'How many rounds until all four say {pizza}?',
-    options: { one: '1 round', two: '2 rounds', three: '3 rounds', more: 'More' },
+    options: {
+      few: '1 to 3',
+      some: '4 to 9',
+      many: '10 or more',
+    },
     result: '{rounds}',
-    why: 'Everybody who has heard passes it on, so it spreads faster and faster. Chance decides the rest: 2 rounds were enough in {two} of {runs} runs.',
-    teacher: 'Nobody is in charge, and nobody has a list of who knows. Ask the class: how does node 1 find out that everybody has heard? It never does. ' +
-      'Hold Shift and click a node to see all that it knows. Let somebody play a node: they may look at their own notes only.',
-    next: 'Kill a node, then tell node 1 something new.',
+    why:
+      'Every informed node helps spread the update. Peers are chosen at random, so the time varies: two ' +
+      'rounds were enough in {two} of {runs} runs.',
+    takeaway: 'Random exchanges reach every node without a coordinator.',
+    teacher:
+      'No node tracks which peers have the update. Ask how node 1 learns that the cluster has converged: it ' +
+      'never does. Right-click a node to inspect its state. Have a student play a node, using only that ' +
+      'node’s state.',
+    next: 'Kill a node, then inject another update.',
   },
   scenario: 'gossip 1; protocol rumor; nodes 4; seed 1; set mode push-pull; set latency 200ms..400ms',
+  view: { rounds: true },
   steps: [
     { name: 'talk', until: '2 rounds' },
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['one', 'two', 'three', 'more'] },
+    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['few', 'some', 'many'] },
     { name: 'spread', until: 'all know', reveals: true },
     { name: 'again', does: ['inject 2 {sushi}'], until: 'all know' },
+    { name: 'end', view: { traffic: { kinds: [] } } },
   ],
   facts: ({ main }) => ({ rounds: words.rounds(Math.ceil(roundsOf(main.spread))), runs: count(2000) }),
   answer: ({ main }) => {
     const rounds = roundsOf(main.spread);
-    return rounds <= 1 ? 'one' : rounds <= 2 ? 'two' : rounds <= 3 ? 'three' : 'more';
+    return rounds <= 3 ? 'few' : rounds <= 9 ? 'some' : 'many';
   },
   holds: ({ main }) =>
     main.talk.frame.updates === 0 && allLivingKnow(main.spread) && allSay(main.spread, words.values.pizza) &&

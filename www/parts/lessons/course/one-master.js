@@ -1,4 +1,4 @@
-import { bytes, count, decimal } from '../../../words.js';
+import { count, decimal } from '../../../words.js';
 import { allLivingKnow, most, informedByRound, roundsOf } from '../reading.js';
 
 /** Nobody in 14 s of gossip among 10,000 gets more: so many contacts at one node in a round have a chance below 10^-12. */
@@ -7,55 +7,74 @@ const FEW = 20;
 /** @param {import('../types.js').Moment} moment  Messages that a node receives in a second. */
 const mean = ({ frame: { delivered, nodes, now } }) => (delivered * 1_000_000) / (nodes * now);
 
+const SERVER = /** @type {const} */ ({ figure: 'load', cast: 'main', hub: 1, step: 'poll' });
+const COLUMNS = /** @type {const} */ ({ figure: 'columns', step: 'all' });
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'one-master',
   minutes: 4,
+  terms: ['singlePointOfFailure'],
   words: {
-    name: 'Without a master',
+    name: 'Central server vs. gossip',
     steps: {
-      poll: ['10,000 nodes. Once a second, each asks node 1 whether there is news.', 'Node 1 gets {polls} questions a second, and there was no news at all.'],
-      write: ['Node 2 tells node 1 something new.', 'Everybody asked, so everybody knows.'],
-      dead: ['Node 1 crashes, and node 3 has news.', 'All still ask. Nobody answers, and nobody learns.'],
-      guess: 'Now without a master: once a second, each node compares notes with a random other.',
-      all: ['One node has news. Then two, then four …', 'All 10,000 know, and no node was ever swamped.'],
-      kill: ['Node 1 crashes here, too, and node 3 has news.', 'All living nodes know. Nothing depends on node 1.'],
+      poll: [
+        'Each of 10,000 nodes polls one server once per second.',
+        'One server handles {polls} polls per second, even with no updates.',
+      ],
+      write: ['Node 2 sends an update to the server.', 'Every node gets an update with its next poll.'],
+      dead: ['The server crashes, and node 3 has a new update.', 'With the server down, no update reaches anyone.'],
+      guess: 'Now there is no server. Each node gossips with one peer per second.',
+      all: [
+        'The number of informed nodes multiplies every second.',
+        'Gossip reaches all 10,000 nodes in {all} seconds.',
+      ],
+      kill: [
+        'Node 1 crashes here too, and node 3 has a new update.',
+        'With node 1 down, gossip still reaches every live node.',
+      ],
+      end: 'The busiest node gets {busiest} messages per second instead of {polls}.',
     },
-    question: 'How many seconds until all 10,000 know?',
-    options: { tens: 'about 10', hundreds: 'about 100', thousands: 'about 1,000', never: 'Never all' },
+    question: 'How many seconds to reach all 10,000?',
+    options: {
+      tens: 'about 10',
+      hundreds: 'about 100',
+      thousands: 'about 1,000',
+      never: 'Never',
+    },
     result: '{all} s',
-    so: 'Half knew after {half} s.',
-    why: 'There are no more messages than with a master. They are only spread evenly.',
-    table: [
-      ['A second', 'master', 'gossip'],
-      ['messages to the busiest node', '{polls}', '{busiest}'],
-      ['messages to a node, on average', '{mean}', '{gossipMean}'],
-      ['most bytes into one node', '{writeIn}', '{gossipIn}'],
-      ['most bytes out of one node', '{writeOut}', '{gossipOut}'],
-    ],
-    teacher: 'What counts is the load of the busiest node. A master can be made larger, or three, or be asked less often: many systems do that, and do well. ' +
-      'But its load grows with the number of nodes. With gossip no node’s load grows; only the time does, a little.',
-    next: 'Kill a tenth of the nodes, and tell one something new.',
+    so: 'Half had it after {half} s.',
+    why:
+      'The average load is similar: {mean} messages per node per second with a server, {gossipMean} with ' +
+      'gossip. But gossip spreads that load evenly and depends on no particular node.',
+    takeaway: 'Gossip has no bottleneck and no single point of failure.',
+    labels: {
+      main: 'Central server',
+      gossip: 'Busiest gossip node',
+    },
+    teacher:
+      'The busiest node sets the limit. A central server can be scaled up, replicated, or polled less often, ' +
+      'and many systems do this successfully. Its load still grows in proportion to the cluster. With gossip, ' +
+      'the load per node stays nearly constant. The figure draws a sample of the nodes and at most 1,500 ' +
+      'messages.',
+    next: 'Kill a tenth of the nodes, then inject an update.',
   },
   scenario: 'gossip 1; protocol central; nodes 10000; seed 1',
   steps: [
-    { name: 'poll', on: 'main', until: '3 rounds' },
-    { name: 'write', on: 'main', does: ['inject 2'], until: 'all know' },
-    { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds' },
+    { name: 'poll', on: 'main', until: '3 rounds', show: [SERVER] },
+    { name: 'write', on: 'main', does: ['inject 2'], until: 'all know', show: [{ ...SERVER, step: 'write' }] },
+    { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds', show: [{ ...SERVER, step: 'dead' }] },
     { name: 'guess', on: 'gossip', does: ['inject 2'], asks: ['tens', 'hundreds', 'thousands', 'never'] },
-    { name: 'all', on: 'gossip', until: 'all know', reveals: true, show: [{ figure: 'columns', step: 'all', casts: ['gossip'] }] },
+    { name: 'all', on: 'gossip', until: 'all know', reveals: true, show: [COLUMNS] },
     { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know' },
+    { name: 'end', on: 'gossip', show: [{ ...SERVER, step: 'write' }, { figure: 'load', cast: 'gossip', step: 'all' }] },
   ],
   casts: { gossip: { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } } },
   facts: ({ main, gossip }) => ({
     polls: count(Number(most(main.poll, 'busiest').toPrecision(2))),
-    writeIn: bytes(Math.max(most(main.write, 'bytes_in_max'), most(main.poll, 'bytes_in_max'))),
-    writeOut: bytes(Math.max(most(main.write, 'bytes_out_max'), most(main.poll, 'bytes_out_max'))),
     mean: decimal(mean(main.write), 1),
     gossipMean: decimal(mean(gossip.all), 1),
     busiest: count(most(gossip.all, 'busiest')),
-    gossipIn: bytes(most(gossip.all, 'bytes_in_max')),
-    gossipOut: bytes(most(gossip.all, 'bytes_out_max')),
     half: count(informedByRound(gossip.all).findIndex((know) => 2 * know >= gossip.all.frame.up)),
     all: count(roundsOf(gossip.all)),
   }),

@@ -1,45 +1,78 @@
 import { count, words } from '../../../words.js';
-import { allSay } from '../reading.js';
+import { allSay, says } from '../reading.js';
 
 /** Which bit the engine flips in a version. */
 const FLIPPED = 2 ** 30;
+
+/** @param {string} since */
+const cards = (since) => [{ kind: 'state', title: '', nodes: [1, 2, 3, 4], sections: ['data'], since }];
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'poisoned',
   minutes: 4,
+  terms: ['checksum'],
   words: {
-    name: 'The poisoned rumor',
+    name: 'Corrupt gossip: Amazon S3',
     steps: {
-      first: ['Node 1 hears “{pizza}”: word number 1. The highest number counts as newest.', 'All eight say {pizza}.'],
-      flip: ['In one message from node 1, a single bit flips.', 'They still say {pizza}. But now it is word number {high}.'],
-      guess: 'Now lunch changes to {sushi}: word number 2.',
-      change: ['Node 5 hears “{sushi}”.', 'Nobody says {sushi}, not even node 5: {high} is more than 2.'],
-      restart: ['One after another, the nodes restart and forget everything.', 'All eight say {pizza} again. The others told them.'],
-      stop: 'So all have to stop at once.',
-      begin: ['All start again with nothing, and node 5 hears “{sushi}”.', 'All eight say {sushi}.'],
+      first: 'Node 1 writes “{pizza}” as version 1. The highest version wins.',
+      flip: [
+        'A single bit flips in one message from node 1.',
+        'One flipped bit turns version 1 into {high} on every node.',
+      ],
+      guess: 'Next, a client will write “{sushi}” as version 2.',
+      change: ['Node 3 receives “{sushi}”, version 2.', 'Version 2 looks older than {high}, so {sushi} is ignored.'],
+      restart: [
+        'The operators wipe and restart one node at a time.',
+        'Wiping one node at a time fails: its peers reinfect it.',
+      ],
+      stop: 'Every node has to stop at once, as Amazon S3’s did in 2008.',
+      begin: [
+        'All nodes restart empty, and the client writes “{sushi}” again.',
+        'After a full wipe and restart, the cluster accepts {sushi}.',
+      ],
+      end: 'A checksum would have stopped the corrupt message.',
     },
-    question: 'What do they say eight rounds later?',
-    options: { new: 'All {sushi}', old: 'All {pizza}', both: 'Some this, some that' },
-    why: 'A node believes whatever looks newest, and passes it on. With a checksum, whoever gets the message sees that it is damaged, and all would say {safe}.',
-    teacher: 'This happened to Amazon S3 on July 20, 2008: a few messages between its servers had one wrong bit, and still made sense. ' +
-      'Customers’ data had checksums, this gossip had none. Amazon had to stop all servers, clear what they believed, and start again; it took eight hours.',
-    next: 'Kill all eight and restart them. Does anybody remember {sushi}?',
+    question: 'What will the nodes say afterward?',
+    options: {
+      new: 'All say {sushi}',
+      old: 'All say {pizza}',
+      both: 'Some of each',
+    },
+    why:
+      'A node accepts whatever looks newest and passes it on. In 2008, a few gossip messages with one flipped ' +
+      'bit took Amazon S3 down for about eight hours.',
+    takeaway: 'Gossip spreads bad data as reliably as good data.',
+    table: [
+      ['After writing {sushi}', 'Value', 'Version'],
+      ['No checksum', '{poisoned}', '{high}'],
+      ['With a checksum', '{safe}', '{low}'],
+    ],
+    teacher:
+      'On July 20, 2008, a few messages between S3 servers had a single corrupted bit but still parsed. ' +
+      'Customer data had checksums; this internal state did not. Amazon had to stop the servers, clear their ' +
+      'state, and restart them. The corrupted version number is our illustration, not a detail from that ' +
+      'incident.',
+    next: 'Kill and restart all four nodes. Does {sushi} survive?',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 8; seed 3; set mode push-pull; set stop never; set checksum off',
+  scenario: 'gossip 1; protocol rumor; nodes 4; seed 3; set mode push-pull; set stop never; set checksum off',
+  show: cards('flip'),
   steps: [
-    { name: 'first', does: ['inject 1 {pizza}'], until: '8 rounds' },
-    { name: 'flip', does: ['corrupt 1'], until: '8 rounds' },
+    { name: 'first', does: ['inject 1 {pizza}'], until: '8 rounds', duration: 4, show: cards('first') },
+    { name: 'flip', does: ['corrupt 1'], until: '8 rounds', duration: 6 },
     { name: 'guess', asks: ['new', 'old', 'both'] },
-    { name: 'change', does: ['inject 5 {sushi}'], until: '8 rounds', reveals: true },
-    { name: 'restart', does: ['rolling all 1 2s 1s empty'], until: '20 rounds' },
-    { name: 'stop', does: ['kill all'], until: '1 round' },
-    { name: 'begin', does: ['restart all empty', 'inject 5 {sushi}'], until: '8 rounds' },
+    { name: 'change', does: ['inject 3 {sushi}'], until: '8 rounds', duration: 4, reveals: true },
+    { name: 'restart', does: ['rolling all 1 3s 1s empty'], until: '14 rounds', duration: 10 },
+    { name: 'stop', does: ['kill all'], until: '1 round', duration: 1 },
+    { name: 'begin', does: ['restart all empty', 'inject 3 {sushi}'], until: '8 rounds', duration: 4 },
+    { name: 'end', show: [{ figure: 'table' }] },
   ],
   casts: { safe: { knobs: { checksum: 'on' } } },
-  facts: ({ safe }) => ({
-    high: count(FLIPPED + 1),
-    safe: allSay(safe.change, words.values.sushi) ? words.values.sushi : words.values.pizza,
+  facts: ({ main, safe }) => ({
+    high: count(main.change.tables[0].known[0].version),
+    low: count(safe.change.tables[0].known[0].version),
+    poisoned: says(main.change, 1),
+    safe: says(safe.change, 1),
   }),
   answer: ({ main: { change } }) => (allSay(change, words.values.sushi) ? 'new' : allSay(change, words.values.pizza) ? 'old' : 'both'),
   holds: ({ main, safe }) =>

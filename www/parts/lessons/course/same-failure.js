@@ -4,8 +4,7 @@ import { summed } from '../noticing.js';
 /** When the failure comes, and whom it meets. A machine without power answers nobody, and closes no connection. */
 const FAILURE = Object.freeze({ from: 6, seconds: 100, dead: [6, 17, 25], paused: 12, runs: 9 });
 
-/** Colors tell what the others believe of each. */
-const OTHERS = Object.freeze({ color: 'others' });
+const COMPARISON = /** @type {const} */ ({ figure: 'failure', step: 'crash' });
 
 /** Medians of a cast. @param {import('../types.js').Takes} takes @param {string} cast */
 const of = (takes, cast) => summed(takes[cast].crash.noticed ?? []);
@@ -17,47 +16,78 @@ const fastest = (takes) => Object.keys(takes).sort((one, other) => of(takes, one
 export default {
   id: 'same-failure',
   minutes: 5,
+  terms: ['failureDetector', 'falsePositive'],
   words: {
-    name: 'One failure, side by side',
+    name: 'Failure detectors compared',
     steps: {
-      calm: 'Thirty machines run Consul. Soon three will lose power, and a fourth will pause for 10 s.',
-      guess: 'The same will happen to other systems, each with its own settings.',
-      crash: ['Nodes 6, 17 and 25 lose power. Node 12 only pauses.', 'Three of 30 machines lose power. Who notices, and when?'],
-      end: 'Giving up early means giving up on some that live. Each system chose what costs it less.',
+      calm: 'Three of 30 nodes will lose power. A fourth will pause for 10 s.',
+      guess: 'Five systems face the same failure, each with its default settings.',
+      crash: [
+        'In Consul, nodes 6, 17, and 25 lose power. Node 12 only pauses.',
+        'Consul is fastest, but it also declares the paused node dead.',
+      ],
+      cost: 'The five systems also differ widely in bandwidth.',
+      end: 'No failure detector is both fast and always right.',
     },
-    question: 'In which system do all the others know first?',
-    options: { main: 'Consul', redis: 'Redis Cluster', cassandra: 'Cassandra', dynamo: 'Dynamo', riak: 'Riak' },
-    so: 'After {all}. But {gaveUp} of {others} also gave up on the machine that only paused.',
-    casts: {
-      main: 'some agree, gossip tells the rest',
-      redis: 'most masters must agree',
-      cassandra: 'each waits for heartbeats',
-      dynamo: 'each asks only whom it needs',
-      riak: 'each listens to its connections',
+    question: 'In which system do all nodes find out first?',
+    options: {
+      main: 'Consul',
+      redis: 'Redis',
+      cassandra: 'Cassandra',
+      dynamo: 'Dynamo',
+      riak: 'Riak',
     },
-    why: 'Consul asks others before it gives up on a node, and lets it object, but only for seconds. Redis waits 15 seconds for an answer, then for a majority; Cassandra waits until so long a silence is all but impossible. ' +
-      'In Dynamo nobody tells: a node notices when it needs the other for a request, here one a second. In Riak a connection must be silent for about a minute.',
-    teacher: 'Ask what a mistake costs. In Consul it takes a healthy server out of service for a few seconds; in Redis another takes over its data. In Dynamo it costs next to nothing, so a node may judge after half a second. ' +
-      'Without customers, Dynamo’s last node takes two or three minutes to notice. Redis sends {redisBytes} a second and node, Consul {consulBytes}. ' +
-      'Had only the programs crashed, and not the machines, all nodes of Riak would know at once: their connections would be closed.',
-    next: 'Go back one step, and click a system to watch it fail.',
+    so: 'It takes {all}.',
+    why:
+      'A pause looks like a crash until it ends. Consul and Dynamo time out sooner than that; the others ' +
+      'wait. Dynamo is still slow, because its nodes don’t share their verdicts.',
+    takeaway: 'Shorter timeouts mean more false positives.',
+    table: [
+      ['System', 'Declares a node dead after', 'Tells others?'],
+      ['Consul', 'a few seconds of suspicion', 'yes'],
+      ['Redis', '15 s of silence, if a majority agrees', 'yes'],
+      ['Cassandra', 'about 18 missed heartbeats', 'no'],
+      ['Dynamo', 'a request that happens to need it fails', 'no'],
+      ['Riak', 'about a minute of silence', 'no'],
+    ],
+    labels: {
+      traffic: 'Bytes sent per node',
+      main: 'Consul',
+      redis: 'Redis',
+      cassandra: 'Cassandra',
+      dynamo: 'Dynamo',
+      riak: 'Riak',
+    },
+    teacher:
+      'Ask what a false positive costs. In Consul, where {gaveUp} of {others} nodes made one, a healthy ' +
+      'server is out of service for a few seconds. In Redis it triggers a failover. In Dynamo it costs almost ' +
+      'nothing, so the timeout can be half a second. Dynamo handles one request per second here; with no ' +
+      'clients, its last node takes two or three minutes. If only the processes had crashed, Riak would ' +
+      'notice immediately, because their connections would close.',
+    next: 'Click a system’s name to watch its run.',
   },
   scenario: 'gossip 1; protocol consul; nodes 30; seed 1; at 6s isolate 6,17,25; at 6s kill 6,17,25; at 6s freeze 12; at 16s thaw 12',
+  view: { focus: [...FAILURE.dead, FAILURE.paused], traffic: { kinds: [] } },
   steps: [
-    { name: 'calm', until: '5 rounds', view: OTHERS },
-    { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], view: OTHERS },
-    { name: 'crash', until: '12 rounds', watches: FAILURE, reveals: true, view: OTHERS },
-    { name: 'end', view: OTHERS },
+    { name: 'calm', until: '5 rounds', duration: 1 },
+    { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], show: [{ figure: 'table' }] },
+    { name: 'crash', until: '12 rounds', watches: FAILURE, reveals: true, during: ['stage'], show: [COMPARISON] },
+    { name: 'cost', show: [{ figure: 'bars', of: 'traffic' }] },
+    { name: 'end', show: [COMPARISON] },
   ],
   casts: { redis: { protocol: 'redis' }, cassandra: { protocol: 'cassandra' }, dynamo: { protocol: 'dynamo', knobs: { requests: '1' } }, riak: { protocol: 'riak' } },
+  bars: {
+    traffic: (takes) => Object.keys(takes).map((cast) => {
+      const value = of(takes, cast).bytes;
+      return { label: cast, value, text: `${bytes(value)}/s` };
+    }),
+  },
   facts: (takes) => {
     const { all, gaveUp, others } = of(takes, fastest(takes));
     return {
       all: decimal(all, 1) + '\u00a0s',
       gaveUp: count(gaveUp),
       others: count(others),
-      redisBytes: bytes(of(takes, 'redis').bytes),
-      consulBytes: bytes(of(takes, 'main').bytes),
     };
   },
   answer: fastest,
@@ -70,5 +100,4 @@ export default {
       dynamo.first < 2 && dynamo.all > 30 && dynamo.gaveUp > 5 &&
       riak.first > 40 && riak.all < 80 && riak.gaveUp === 0;
   },
-  figure: 'failure',
 };

@@ -1,56 +1,75 @@
 import { count, seconds, words } from '../../../words.js';
-import { allLivingKnow, allSay, lasted, says, valueAt } from '../reading.js';
+import { allLivingKnow, allSay, lasted, says } from '../reading.js';
 
-/** The runs in which rumors are told; in the other, deletions are marked. */
-const RUMORS = ['main', 'never'];
-/** How long a deletion is remembered. */
-const GRACE_S = 20;
 const NODES = Array.from({ length: 16 }, (_, i) => i + 1);
-
-/** Nodes that hold a value of node 1, not deleted. @param {import('../types.js').Moment} moment */
-const holdValue = (moment) => NODES.filter((node) => valueAt(moment, node).startsWith('1=')).length;
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'split-and-heal',
   minutes: 5,
+  terms: ['partition', 'antiEntropy'],
   words: {
-    name: 'Split and healed',
+    name: 'Network partitions',
     steps: {
-      cut: ['A link breaks: nodes 1 to 8 cannot reach nodes 9 to 16.', 'Both sides keep talking, but nothing gets across.'],
-      write: ['Node 1 hears “{pizza}”. On the other side, node 9 hears “{sushi}”, which is newer.', 'One side says {pizza}, the other {sushi}. The gossip has died down.'],
-      guess: 'Now the link will be repaired.',
-      heal: ['The network is whole again.', 'Still {healed} of 16. The network is healed, the data is not.'],
-      repair: ['Anti-entropy: random pairs compare notes.', 'All 16 say {sushi}, {repaired} later.'],
-      value: ['One more danger. Node 1 writes a value, and it spreads.', 'All 16 hold it.'],
-      delete: ['Node 16 is cut off, and node 1 deletes the value.', 'The others hold a note instead: “deleted”. It is called a tombstone.'],
-      forget: ['To save room, old tombstones are thrown away.', 'The notes are gone. Only node 16 still has the value.'],
-      zombie: ['Node 16 is back.', 'So is the deleted value: all 16 hold it again.'],
+      cut: 'A network partition separates nodes 1–8 from nodes 9–16.',
+      write: [
+        'Node 1 writes “{pizza}”. Then node 9 writes “{sushi}”.',
+        'One side says {pizza}. The other has the newer value, {sushi}.',
+      ],
+      guess: 'Both sides have stopped forwarding. Now the partition will heal.',
+      heal: ['Messages can cross again.', 'The network is healed, but the data is not.'],
+      repair: [
+        'Anti-entropy: random pairs of nodes compare all their data.',
+        'Anti-entropy brings {sushi} to all 16 nodes in {repaired}.',
+      ],
+      end: 'The two sides converge only when anti-entropy runs.',
     },
-    question: 'How many of the 16 say {sushi} eight rounds later?',
-    options: { none: '8, as before', some: '9 to 15', all: 'All 16' },
+    question: 'How many nodes say {sushi} eight rounds later?',
+    options: {
+      none: 'Still 8',
+      some: '9 to 15',
+      all: 'All 16',
+    },
     result: '{healed} of 16',
-    why: 'A rumor is told only while it is news. Both sides had lost interest before the link was back. If nobody ever stopped telling, {never} of 16 would say {sushi}.',
-    teacher: 'Cassandra, Consul and Riak all run a slow comparison beside their rumors for this reason. ' +
-      'The value that came back is no fault of the comparison: without a tombstone, “deleted” and “never heard of” look alike. ' +
-      'So a tombstone must outlive any absence: Cassandra keeps it for ten days, and wants a repair within them.',
-    next: 'Split the cluster with anti-entropy on. Can it bridge the gap?',
+    why:
+      'Nodes forward a rumor only while it is new. Both sides had stopped before the partition healed, so ' +
+      'nothing carried the update across.',
+    takeaway: 'A partition can outlast a rumor, so run anti-entropy too.',
+    labels: {
+      informed: 'Nodes that say {sushi}',
+      healed: 'partition heals',
+      repair: 'anti-entropy on',
+    },
+    teacher:
+      'This is why Cassandra, Consul, and Riak all have an anti-entropy mechanism. If nodes never stopped ' +
+      'forwarding, {never} of 16 would say {sushi} after eight rounds, at the cost of endless duplicates.',
+    next: 'Partition the cluster again. Can anti-entropy cross it?',
   },
   scenario: 'gossip 1; protocol rumor; nodes 16; seed 1; set mode push-pull; set stop counter; set k 6; set repair-interval 1s',
   steps: [
-    { name: 'cut', on: RUMORS, does: ['partition 1-8 | 9-16'], until: '1 round' },
-    { name: 'write', on: RUMORS, does: ['inject 1 {pizza}', 'inject 9 {sushi}'], until: '25 rounds' },
-    { name: 'guess', on: RUMORS, asks: ['none', 'some', 'all'] },
-    { name: 'heal', on: RUMORS, does: ['heal'], until: '8 rounds', reveals: true },
-    { name: 'repair', on: RUMORS, does: ['anti-entropy on'], until: 'all know' },
-    { name: 'value', on: 'marks', does: ['inject 1'], until: '10 rounds' },
-    { name: 'delete', on: 'marks', does: ['isolate 16', 'remove 1'], until: '10 rounds', view: { counts: false } },
-    { name: 'forget', on: 'marks', until: '20 rounds', view: { counts: false } },
-    { name: 'zombie', on: 'marks', does: ['heal'], until: '10 rounds', view: { counts: false } },
+    { name: 'cut', does: ['partition 1-8 | 9-16'], until: '1 round' },
+    { name: 'write', does: ['inject 1 {pizza}', 'inject 9 {sushi}'], until: '25 rounds', duration: 9 },
+    { name: 'guess', asks: ['none', 'some', 'all'] },
+    { name: 'heal', does: ['heal'], until: '8 rounds', reveals: true },
+    { name: 'repair', does: ['anti-entropy on'], until: 'all know' },
+    { name: 'end', show: [{ kind: 'plot', plot: 'informed' }] },
   ],
   casts: {
     never: { knobs: { stop: 'never' } },
-    marks: { protocol: 'anti-entropy', knobs: { merge: 'tombstones', grace: `${GRACE_S}s` } },
+  },
+  plots: {
+    informed({ main: { write, heal, repair: { series, frame } } }, label) {
+      const marks = Object.entries({ healed: write, repair: heal });
+      const x = [...series.at, frame.now / 1e6];
+      const y = [...series.knows.map((share) => share * frame.up || 0), frame.knows];
+      return {
+        title: label('informed'),
+        x: { label: '', suffix: ' s' },
+        y: { label: '' },
+        lines: [{ label: '', x, y, area: true }],
+        marks: marks.map(([name, { at, frame }]) => ({ x: at / 1e6, y: frame.knows, label: label(name), shape: 'ring' })),
+      };
+    },
   },
   facts: ({ main, never }) => ({
     healed: count(main.heal.frame.knows),
@@ -58,8 +77,7 @@ export default {
     repaired: seconds(lasted(main.repair)),
   }),
   answer: ({ main: { heal: { frame } } }) => (frame.knows <= 8 ? 'none' : frame.knows < NODES.length ? 'some' : 'all'),
-  holds: ({ main, never, marks }) =>
-    holdValue(marks.value) === NODES.length && holdValue(marks.delete) === 1 && holdValue(marks.forget) === 1 && holdValue(marks.zombie) === NODES.length &&
+  holds: ({ main, never }) =>
     [main, never].every(({ write }) => NODES.every((node) => ['', node <= 8 ? words.values.pizza : words.values.sushi].includes(says(write, node)))) &&
     main.heal.frame.knows === main.write.frame.knows && never.heal.frame.knows > 12 && allLivingKnow(main.repair) && allSay(main.repair, words.values.sushi),
   /** One run in a hundred leaves out somebody even before the link is back. */

@@ -14,67 +14,91 @@ function mostMourned({ frame }) {
   return { node: mourners.indexOf(most) + 1, mourners: most };
 }
 
+const LOAD = { kind: 'chart', gauge: 'load', nodes: [1, 2, 3], since: 'roll', tally: true };
+const STORM = { ...LOAD, title: 'fast', until: 'echo' };
+const COMPARED = [STORM, { ...STORM, title: 'slow', source: 'slow' }];
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'storm',
   minutes: 4,
+  terms: ['gossipStorm', 'falsePositive'],
   words: {
-    name: 'The restart storm',
+    name: 'Gossip storm',
     steps: {
-      meet: 'A hundred nodes run Consul’s protocol. Whoever starts joins through node 1, 2, or 3.',
-      guess: 'For an upgrade, the other 97 restart: ten a second, and each is down for a second.',
-      roll: ['Everyone who comes back asks for the list of all members.', 'All 100 are running. Yet {mourners} of them think that node {victim} is dead.'],
-      calm: ['The links still have a backlog.', 'Calm again. {fast} healthy nodes were declared dead on the way.'],
-      slow: ['The same upgrade, with one restart a second.', 'Nobody was declared dead. Slowing down is all it takes.'],
+      meet: '100 nodes rejoin through 3 servers. Each rejoin transfers {join}.',
+      guess: 'A rollout restarts ten nodes per second. Each link carries {carries}/s.',
+      roll: [
+        'Every restarted node fetches the member list from a server.',
+        'The rejoins exceed the servers’ capacity, so messages queue up.',
+      ],
+      echo: [
+        'The restarts are over, but late acks cause suspicions and more gossip.',
+        'Late acks cause more gossip, and {mourners} nodes declare server {victim} dead.',
+      ],
+      compare: 'At one restart per second, the load stays below capacity.',
+      slow: [
+        'The slow rollout continues through all 97 nodes.',
+        'The slow rollout finishes without a single false positive.',
+      ],
+      end: 'A fast rollout floods the links, so healthy servers look dead.',
     },
-    question: 'How many healthy nodes are declared dead?',
-    options: { none: 'None', few: '1 to 10', many: 'More than 10' },
+    question: 'How many healthy nodes will be declared dead?',
+    options: {
+      none: 'None',
+      few: 'A few',
+      many: 'Dozens',
+    },
     result: '{victims}',
-    why: 'Each return costs a server {join} each way, and ten a second need {need}/s of every link that carries {carries}/s. The words “I’m alive” wait in the same queue, and come too late.',
-    table: [
-      ['Restarts', '10 a second', '1 a second'],
-      ['healthy nodes declared dead', '{fast}', '{slow}'],
-      ['longest wait for a link', '{fastWait}', '{slowWait}'],
-      ['most messages waiting at a node', '{fastInbox}', '{slowInbox}'],
-    ],
-    teacher: 'People tell this story of Slack’s outage on 22 February 2022. The public report names no gossip storm: agents were restarted a quarter at a time, their cache hosts left the catalog and were replaced by empty ones, ' +
-      'and the database drowned in misses. So call this a storm of the same pattern, not what happened at Slack. ' +
-      'Both the size of a join and the number of joins grow with the cluster. At one restart a second, nobody is declared dead in {none} of runs.',
-    next: 'Crash a tenth of the nodes. Is any healthy one declared dead?',
+    why:
+      'Messages queue for up to {fastWait}, so probes fail, and each suspicion adds traffic. Slack’s 2022 ' +
+      'outage also began with a Consul rollout, but there the database was overloaded.',
+    takeaway: 'Overload looks like failure, so limit the restart rate.',
+    labels: {
+      fast: '10 restarts per second',
+      slow: '1 restart per second',
+    },
+    teacher:
+      'Each server needs {need}/s for rejoins alone but has only {carries}/s. Both the size and the number of ' +
+      'rejoins grow with the cluster. At one restart per second, the longest wait is {slowWait}, and {none} ' +
+      'of runs have no false positives. Slack’s outage of February 22, 2022 is often called a gossip storm, ' +
+      'but the public report describes none: agents were restarted a quarter at a time, their cache hosts ' +
+      'were replaced by empty ones, and cache misses overloaded the database. Present this run as a similar ' +
+      'feedback loop, not a reconstruction.',
+    next: 'Let the run continue. When do the servers recover?',
   },
   scenario: 'gossip 4; protocol swim; nodes 100; seed 2; set latency 0.5ms..2ms; set contacts 3; set metadata-bytes 87; set compression off; ' +
     `set handling 1ms; set capacity ${CAPACITY}`,
+  view: { focus: [1, 2, 3], traffic: { kinds: [] } },
   steps: [
-    { name: 'meet', until: '5 rounds', view: { color: 'others' } },
-    { name: 'guess', asks: ['none', 'few', 'many'], view: { color: 'others' } },
-    { name: 'roll', on: 'main', does: [FAST], until: '21 rounds', reveals: true, view: { color: 'others' } },
-    { name: 'calm', on: 'main', until: '19 rounds', view: { color: 'others' } },
-    { name: 'slow', on: 'slow', does: [SLOW], until: '105 rounds', view: { color: 'others' } },
+    { name: 'meet', until: '5 rounds' },
+    { name: 'guess', asks: ['none', 'few', 'many'] },
+    { name: 'roll', does: [FAST], until: '11 rounds', show: [STORM] },
+    { name: 'echo', until: '10 rounds', reveals: true, show: [STORM] },
+    { name: 'compare', show: COMPARED },
+    { name: 'slow', on: 'slow', until: '84 rounds', duration: 6, show: [{ ...LOAD, title: 'slow', until: 'slow' }] },
+    { name: 'end', on: 'main', show: COMPARED },
   ],
-  casts: { slow: {} },
-  facts: ({ main: { roll, calm }, slow }) => ({
+  casts: { slow: { instead: { [FAST]: SLOW } } },
+  facts: ({ main: { echo }, slow }) => ({
     carries: bytes(CAPACITY),
     join: bytes(JOIN),
     need: bytes((10 * JOIN) / SERVERS),
-    victim: String(mostMourned(roll).node),
-    mourners: count(mostMourned(roll).mourners),
-    victims: words.nodes(calm.frame.falsely_accused),
-    fast: count(calm.frame.falsely_accused),
-    slow: count(slow.slow.frame.falsely_accused),
-    fastWait: seconds(calm.frame.slowest_link),
+    victim: String(mostMourned(echo).node),
+    mourners: count(mostMourned(echo).mourners),
+    victims: words.nodes(echo.frame.falsely_accused),
+    fastWait: seconds(echo.frame.slowest_link),
     slowWait: seconds(slow.slow.frame.slowest_link),
-    fastInbox: count(calm.frame.deepest_ever),
-    slowInbox: count(slow.slow.frame.deepest_ever),
   }),
-  answer: ({ main: { calm } }) => {
-    const dead = calm.frame.falsely_accused;
+  answer: ({ main: { echo } }) => {
+    const dead = echo.frame.falsely_accused;
     return dead === 0 ? 'none' : dead <= 10 ? 'few' : 'many';
   },
-  holds: ({ main: { calm }, slow }) =>
-    calm.frame.falsely_accused > slow.slow.frame.falsely_accused &&
-    calm.frame.up === calm.frame.nodes && slow.slow.frame.up === slow.slow.frame.nodes &&
-    calm.frame.slowest_link > 2 * slow.slow.frame.slowest_link,
-  picked: ({ main: { roll }, slow }) => roll.frame.up === 100 && mostMourned(roll).mourners > 50 && slow.slow.frame.falsely_accused === 0,
+  holds: ({ main: { echo }, slow }) =>
+    echo.frame.falsely_accused > slow.slow.frame.falsely_accused &&
+    echo.frame.up === echo.frame.nodes && slow.slow.frame.up === slow.slow.frame.nodes &&
+    echo.frame.slowest_link > 2 * slow.slow.frame.slowest_link,
+  picked: ({ main: { echo }, slow }) => echo.frame.up === 100 && mostMourned(echo).mourners > 50 && slow.slow.frame.falsely_accused === 0,
   others: { seeds: 50 },
   odds: {
     none: { share: 0.995, runs: 200, happens: ({ slow }) => slow.slow.frame.falsely_accused === 0 },

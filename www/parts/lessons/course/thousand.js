@@ -37,7 +37,7 @@ export default {
     why:
       'Every informed node tells three others, so at first the count quadruples each round. The last few ' +
       'nodes take longer, because most messages are duplicates by then.',
-    takeaway: 'Gossip converges in O(log N) rounds.',
+    takeaway: 'Gossip converges in O(log\u00a0N) rounds.',
     axis: 'Rounds until every node has the update',
     teacher:
       'Gossip is often described as “guaranteed in log N rounds”. It is only very likely: some chance of ' +

@@ -15,7 +15,8 @@ const FILL = 0.88;
 const DIGIT = 0.62;
 
 /** @type {Figure<'columns'>} */
-export function columns({ step, casts = ['main'] }, { track, app }) {
+export function columns(spec, { track, app }) {
+  const { step, casts = [track.cast] } = spec;
   const runs = casts.map((cast) => informedByRound(track.takes[cast][step]));
   const { frame } = track.takes[casts[0]][step];
   const start = writtenAt(frame);

@@ -1,22 +1,35 @@
 export default {
-  name: 'Ein Drittel stirbt auf einmal',
+  name: 'Redis: Ausfalldomänen',
   steps: {
-    calm: 'Die Schlüssel sind auf 15 Shards verteilt. Jeder hat einen Master und eine Replik.',
-    guess: 'Gleich sterben zehn der 30 Knoten, zufällig gewählt.',
+    calm: 'Die Schlüssel liegen in 15 Shards mit je einem Master und einem Replikat.',
+    guess: 'Gleich stürzen zehn zufällig gewählte der 30 Knoten ab.',
     kill: [
-      'Zehn Knoten sind tot. Wo ein Master fehlt, bittet seine Replik um Stimmen.',
-      '{down} Shards bleiben weg: Master und Replik sind beide tot.',
+      'Wo ein Master fehlt, startet sein Replikat ein Failover.',
+      '{down} Shards bleiben ausgefallen: Master und Replikat sind abgestürzt.',
     ],
-    apart: 'Noch einmal, in drei Gebäuden. Keine Replik steht im selben wie ihr Master.',
-    power: ['In einem Gebäude fällt der Strom aus: wieder zehn Knoten.', 'Nach {outage} sind alle Shards wieder da.'],
+    apart: 'Jetzt läuft jedes Replikat in einer anderen Zone als sein Master.',
+    power: [
+      'In Zone 1 fällt der Strom aus: wieder zehn Knoten.',
+      'Zone 1 ist ausgefallen, aber nach {outage} sind alle Shards zurück.',
+    ],
+    end: 'Es zählt nicht nur, wie viele Knoten ausfallen, sondern welche.',
   },
-  question: 'Wie viele der 15 Shards bleiben weg?',
-  options: { none: 'Keiner: Es gibt Repliken', few: '1 bis 3', many: '4 oder mehr' },
+  question: 'Wie viele Shards bleiben wohl ausgefallen?',
+  options: {
+    none: 'Keiner',
+    few: '1 bis 3',
+    many: '4 oder mehr',
+  },
   result: '{down} von 15',
-  why: 'Ein Drittel der Master stirbt, und etwa ein Drittel davon verliert auch die Replik. Einen solchen Shard bringt keine Wahl zurück. Bei {loses} von {runs} solchen Abstürzen geht mindestens einer verloren.',
+  why:
+    'Zehn zufällige Abstürze trafen in {loses} von {runs} Läufen beide Kopien eines Shards. Ein ' +
+    'Zonenausfall trifft höchstens eine, und die Mehrheit der Master kann wählen.',
+  takeaway: 'Master und Replikat gehören in verschiedene Ausfalldomänen.',
   teacher:
-    'Zwölf echte Cluster mit 30 Knoten, die zehn solche Knoten verloren, waren nach 3,6 bis 5,5 Sekunden wieder vollständig. Valkey strebt 2.000 Knoten bei 15 Sekunden Timeout an. ' +
-    'In dieser Größe simuliert, kostet ein zufälliges Drittel etwa jeden neunten Shard. Fällt ein Gebäude aus, kommen alle zurück, aber 333 Repliken bitten zugleich um Stimmen, ' +
-    'und wer verliert, wartet eine Minute: insgesamt zweieinhalb Minuten.',
-  next: 'Nimm 45 Knoten und zwei Repliken je Master. Wie viele Shards kostet ein Drittel jetzt?',
+    'Ein Drittel der Master stürzt ab, und etwa ein Drittel davon verliert auch das Replikat. Gegen ' +
+    'unabhängige Abstürze helfen keine Zonen, sondern mehr Replikate. Zwölf echte Cluster mit 30 Knoten, ' +
+    'die zehn Knoten, aber keinen ganzen Shard verloren, erholten sich in 3,6 bis 5,5 Sekunden. Valkey ' +
+    'strebt 2.000 Knoten bei 15 Sekunden Timeout an. So groß simuliert, dauert die Erholung zweieinhalb ' +
+    'Minuten: 333 Replikate bitten zugleich um Stimmen, und jeder Verlierer wartet eine Minute.',
+  next: 'Nimm 45 Knoten mit zwei Replikaten pro Master.',
 };

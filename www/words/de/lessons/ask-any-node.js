@@ -1,22 +1,37 @@
 export default {
-  name: 'Frag irgendeinen',
+  name: 'Eventual Consistency',
   steps: {
-    meet: ['Knoten 3 sagt den anderen, wo der Laden ist: {oak}.', 'Frag irgendeinen der acht: Der Laden ist im {oak}.'],
-    guess: 'Jetzt zieht der Laden um: {elm}. Eine Runde später fragt jemand Knoten 8.',
-    move: ['Knoten 3 sagt {elm}.', '{stale} von 8 sagen noch {oak}, und Knoten 8 ist einer davon.'],
-    late: ['Wann hat es Knoten 8 gehört?', 'Knoten 8 sagt {elm}, {late} nach dem Umzug.'],
-    apart: [
-      'Knoten 8 ist abgeschnitten, und der Laden zieht um: {lake}.',
-      'Nach {old} sagt Knoten 8 immer noch {elm}. Er kann es nicht besser wissen.',
+    meet: [
+      'Knoten 3 veröffentlicht die Adresse eines Ladens: {oak}.',
+      'Jeder Knoten kennt die Adresse des Ladens: {oak}.',
     ],
-    heal: ['Das Netz ist wieder ganz.', 'Alle acht sagen {lake}.'],
+    guess: 'Der Laden zieht in den {elm}. Eine Runde später fragt ein Client Knoten 8.',
+    move: ['Knoten 3 veröffentlicht die neue Adresse.', 'Knoten 8 antwortet noch {oak}: ein veralteter Lesezugriff.'],
+    late: ['Das Update verbreitet sich weiter.', 'Knoten 8 erfährt die neue Adresse {late} nach dem Umzug.'],
+    apart: [
+      'Knoten 8 ist abgeschnitten, und der Laden zieht in den {lake}.',
+      'Seit {old} abgeschnitten, merkt Knoten 8 nicht, dass {elm} veraltet ist.',
+    ],
+    heal: ['Knoten 8 ist wieder verbunden.', 'Sobald Knoten 8 wieder verbunden ist, sagen alle acht {lake}.'],
+    seeds: 'Eine Runde nach einem Update ist meist die Mehrheit noch veraltet.',
+    end: 'Nach jedem Update weichen die Knoten eine Weile ab und konvergieren dann.',
   },
-  question: 'Was sagt Knoten 8, wo der Laden ist?',
-  options: { new: '{elm}', old: '{oak}', relay: 'Er fragt erst Knoten 3', pass: '„Ich weiß nicht genau“' },
-  why: 'Ein Knoten antwortet sofort mit dem, was er glaubt, und fragt keinen. Nach einer Runde liegt Knoten 8 in {stale8} von {runs} Läufen noch falsch, und keiner weiß, wer falsch liegt.',
-  axis: 'Knoten, die noch {oak} sagen',
+  question: 'Was antwortet Knoten 8 am ehesten?',
+  options: {
+    new: '{elm}',
+    old: '{oak}',
+    relay: 'Er fragt erst Knoten 3',
+    pass: '„Weiß nicht“',
+  },
+  so: '{stale} von 8 sind veraltet.',
+  why:
+    'Ein Knoten antwortet ohne Rückfrage aus seiner Kopie. Nach einer Runde war Knoten 8 in {stale8} von ' +
+    '{runs} Läufen noch veraltet.',
+  takeaway: 'Jeder Knoten antwortet sofort, aber vielleicht veraltet.',
+  axis: 'Veraltete Knoten nach einer Runde',
   teacher:
-    'Alte Antworten schaden nicht, wenn der falsch Gefragte das sagen kann. So macht es Redis Cluster: Ein Knoten, dem ein Slot nicht mehr gehört, antwortet „MOVED“, und der Client berichtigt sich. ' +
-    'Consuls Verzeichnis der Dienste wird nicht weitergetratscht: Gossip sagt, wer lebt, und über Dienste einigen sich Server per Konsens.',
-  next: 'Lass die Knoten öfter reden. Wie alt kann eine Antwort jetzt werden?',
+    'Eine veraltete Adresse ist harmlos, wenn der alte Besitzer den Client umleitet. In Redis Cluster ' +
+    'antwortet ein Knoten für einen abgegebenen Slot mit MOVED. Consul verteilt seinen Dienstkatalog nicht ' +
+    'per Gossip: Gossip verfolgt die Mitgliedschaft, über Dienste entscheiden die Server per Konsens.',
+  next: 'Erhöhe den Fanout. Wie lange bleiben Antworten alt?',
 };

@@ -1,20 +1,36 @@
 export default {
-  name: 'Das Lehrbuchbild',
+  name: 'Ideale und echte Bäume',
   steps: {
-    guess: 'Im Lehrbuch sagt 1 es 2 und 3, dann sagt es 2 der 4 und 3 der 5. Hier wählt der Zufall.',
-    first: ['Knoten 1 sagt es zwei zufällig gewählten anderen.', 'Den Knoten 2 und 3: genau wie im Buch.'],
-    second: [
-      'Jetzt sagen es die Knoten 2 und 3 je zwei anderen.',
-      'Da ist es. Einer von {rarity} Läufen zeichnet dieses Bild.',
+    guess: 'Im Lehrbuch sendet Knoten 1 an 2 und 3, dann 2 an 4 und 3 an 5.',
+    first: [
+      'Jeder Knoten sendet an zwei zufällige andere: Der Fanout ist 2.',
+      'Mit diesem ausgesuchten Seed sendet Knoten 1 an 2 und 3.',
     ],
-    again: ['Dasselbe mit anderen Würfeln …', '… gibt ein anderes Bild.'],
+    second: [
+      'Knoten 2 und 3 senden an je zwei andere.',
+      'Das ist der Lehrbuchbaum, samt {wasted} Duplikaten, die im Buch fehlen.',
+    ],
+    again: 'Ein anderer Seed ergibt einen anderen Baum.',
+    large: [
+      'Jetzt mit 15 Knoten. Der ideale Baum verschwendet keine Nachricht.',
+      'Der ideale Baum wächst 1, 3, 7, 15. Der Zufall erreicht nur {reached}.',
+    ],
+    end: 'Der Lehrbuchbaum ist der beste Fall und tritt selten ein.',
   },
-  question: 'Wie oft zeichnet der Zufall das Bild aus dem Buch?',
-  options: { always: 'Jedes Mal', half: '1 von 2 Läufen', tenth: '1 von 10 Läufen', rare: '1 von 50 Läufen' },
-  result: '1 von {rarity}',
-  why: 'Es wurde sechsmal geflüstert, nicht viermal: Das Buch lässt die {wasted} weg, die nichts Neues brachten. In {all} von {runs} Läufen wissen es nach zwei Runden alle fünf.',
+  question: 'Wie oft ergibt der Zufall genau diesen Baum?',
+  options: {
+    always: 'Immer',
+    half: 'Etwa jedes zweite Mal',
+    rare: 'Selten',
+  },
+  result: '1 von {rarity} Läufen',
+  why:
+    'Ein idealer Baum braucht einen Plan, und ein Absturz kappt einen ganzen Ast. Der Zufall braucht keinen ' +
+    'Plan, trifft aber auch schon informierte Knoten.',
+  takeaway: 'Duplikate sind der Preis für den Verzicht auf Koordination.',
   teacher:
-    'Die Würfel dieses Laufs wurden gesucht: Anders kommt man mit echtem Zufall nicht zum Bild aus dem Lehrbuch. ' +
-    'Lass die Klasse den Baum des zweiten Laufs neben den ersten zeichnen. Wer hat es zweimal gehört?',
-  next: 'Starte einen neuen Lauf, sag Knoten 1 etwas und zeichne, wer es wem sagt.',
+    'Der erste Seed wurde passend zum Lehrbuch ausgesucht. Die Wahrscheinlichkeit ist 1/6 × 1/3 × 1/3. Auf ' +
+    'beliebigem Weg erreichen zwei Runden in {all} von {runs} Läufen alle fünf Knoten. Frag, welche Knoten ' +
+    'das Update doppelt erhielten.',
+  next: 'Speise ein Update ein und zeichne seinen Baum.',
 };

@@ -1,22 +1,31 @@
 export default {
-  name: 'Wie eine Krankheit',
+  name: 'Epidemische Protokolle',
   steps: {
-    guess: '1.000 Knoten. Wer jemanden anruft, der es schon weiß, ruft nie wieder an.',
+    guess: 'Jeder Knoten sendet das Update, bis er einen schon informierten trifft.',
     quiet: [
-      'Es wächst wie eine Krankheit, bis die Anrufer fast nur noch Eingeweihte treffen.',
-      'Keiner ruft mehr an, und {missing} von {nodes} haben es nie gehört.',
+      'Das Update breitet sich aus wie eine Infektion.',
+      'Die Ausbreitung ist vorbei, und {missing} von {nodes} Knoten fehlt das Update.',
     ],
+    model: 'Die Gleichungen einer Epidemie sagen die ganze Kurve voraus.',
+    end: 'Wie eine Epidemie endet das Gerücht, bevor es alle erreicht.',
   },
-  question: 'Wie viele hören es nie?',
-  options: { none: 'Keiner', six: 'Etwa 6 %', fifth: 'Etwa 20 %', half: 'Etwa die Hälfte' },
+  question: 'Wie viele Knoten erhalten das Update nie?',
+  options: {
+    none: 'Keiner',
+    fifth: 'Eine deutliche Minderheit',
+    most: 'Die meisten',
+  },
   result: '{share}',
-  so: 'Die Gleichungen der Ärzte sagen {theory}.',
+  so: 'Das Modell sagt {theory} voraus.',
   why:
-    'Im Schnitt macht ein Knoten zwei Anrufe: einen, der Neues bringt, und einen, der nichts bringt und ihn verstummen lässt. Zwei Anrufe pro Knoten lassen ein Fünftel aus, egal wie groß der Cluster ist. ' +
-    'Bewege die Regler: Was ändert, wie schnell es geht, und was, wie weit?',
+    'Ein informierter Knoten sendet im Mittel zwei Nachrichten: eine nützliche und ein Duplikat, nach dem ' +
+    'er aufhört. So fehlt in großen Clustern etwa ein Fünftel.',
+  takeaway: 'Die Stoppregel bestimmt, wie weit ein Gerücht kommt.',
   teacher:
-    'Ärzte zählen Anfällige, Ansteckende und Genesene; hier sind es die, die es nicht gehört haben, die es weitersagen und die verstummt sind. ' +
-    'Die Gleichungen stammen von Kermack und McKendrick 1927, für Gerüchte von Demers u. a. 1987, Abschnitt 1.4: s = e^(−(k+1)(1−s)), also 20 % für k = 1, 6 % für zwei, 2 % für drei. ' +
-    'Sie kennen keinen Zufall: Einzelne Läufe folgen ihnen früher oder später, deshalb legt das Bild beide dort übereinander, wo es 30 % wissen. Nach {rounds} Runden war alles still.',
-  next: 'Stell die Regler so, dass keiner übrig bleibt. Was kostet das?',
+    'Im SIR-Modell sind Knoten anfällig (uninformiert), ansteckend (sendend) oder ausgeschieden. Siehe ' +
+    'Kermack und McKendrick 1927 sowie Demers et al. 1987, Abschnitt 1.4. Der verfehlte Anteil löst s = ' +
+    'e^(−(k+1)(1−s)): 20 % für k = 1, 6 % für k = 2 und 2 % für k = 3. Die Gleichungen sind ' +
+    'deterministisch, ein Lauf startet mal früher, mal später; daher sind die Kurven bei 30 % ihrer Endhöhe ' +
+    'ausgerichtet. Dieser Lauf dauerte {rounds} Runden.',
+  next: 'Geh einen Schritt zurück. Womit erreichst du alle?',
 };

@@ -1,17 +1,32 @@
 export default {
-  name: 'Es spricht sich rum',
+  name: 'Gossip und Konvergenz',
   steps: {
-    talk: 'Jede Sekunde wählt jeder Knoten zufällig einen anderen, und die beiden gleichen sich ab.',
-    guess: 'Knoten 1 hört „{pizza}“. Sonst weiß es noch keiner.',
-    spread: ['Wer es gehört hat, sagt es weiter.', 'Alle vier sagen {pizza}.'],
-    again: ['Es gibt etwas anderes: Knoten 2 hört „{sushi}“.', 'Das Neuere gilt: Alle vier sagen {sushi}.'],
+    talk: 'Pro Runde tauscht jeder Knoten mit einem zufälligen anderen Updates aus.',
+    guess: 'Knoten 1 erhält ein Update: Es gibt {pizza}.',
+    spread: [
+      'Jeder Knoten, der das Update hat, gibt es weiter.',
+      'Alle vier Knoten sagen {pizza}: Der Cluster ist konvergiert.',
+    ],
+    again: [
+      'Planänderung: Knoten 2 schreibt „{sushi}“.',
+      'Ein neueres Update ersetzt das alte: Alle vier sagen {sushi}.',
+    ],
+    end: 'Alle vier Knoten sind sich einig, ganz ohne Koordinator.',
   },
-  question: 'Wie viele Runden, bis alle vier {pizza} sagen?',
-  options: { one: '1 Runde', two: '2 Runden', three: '3 Runden', more: 'Mehr' },
+  question: 'Nach wie vielen Runden sagen alle {pizza}?',
+  options: {
+    few: '1 bis 3',
+    some: '4 bis 9',
+    many: '10 oder mehr',
+  },
   result: '{rounds}',
-  why: 'Wer es gehört hat, sagt es weiter, deshalb geht es immer schneller. Den Rest entscheidet der Zufall: In {two} von {runs} Läufen reichten 2 Runden.',
+  why:
+    'Jeder informierte Knoten verbreitet das Update mit. Die Partner sind zufällig, also schwankt die ' +
+    'Dauer: In {two} von {runs} Läufen reichten zwei Runden.',
+  takeaway: 'Zufälliger Austausch erreicht alle, ohne Koordinator.',
   teacher:
-    'Niemand hat die Leitung, und niemand hat eine Liste, wer es schon weiß. Frag die Klasse: Woran merkt Knoten 1, dass alle es gehört haben? Er merkt es nie. ' +
-    'Umschalt und Klick auf einen Knoten zeigt alles, was er weiß. Lass jemanden einen Knoten spielen, der nur in die eigenen Notizen schauen darf.',
-  next: 'Schalte einen Knoten aus und sag Knoten 1 etwas Neues.',
+    'Kein Knoten weiß, wer das Update schon hat. Frag, wie Knoten 1 von der Konvergenz erfährt: gar nicht. ' +
+    'Per Rechtsklick lässt sich ein Knoten untersuchen. Lass jemanden einen Knoten spielen, nur mit dessen ' +
+    'Zustand.',
+  next: 'Schalte einen Knoten aus und speise ein Update ein.',
 };

@@ -1,19 +1,26 @@
 export default {
-  name: 'Knoten 3 fällt aus',
+  name: 'Fehlertoleranz',
   steps: {
-    meet: ['Knoten 1 hört „{pizza}“ und sagt es weiter.', 'Alle vier sagen {pizza}.'],
-    guess: 'Knoten 3 fällt aus, und keiner sagt es den anderen. Gleich gibt es {sushi} statt {pizza}.',
+    meet: ['Knoten 1 schreibt „{pizza}“ und gibt es weiter.', 'Alle vier Knoten sagen {pizza}.'],
+    guess: 'Knoten 3 stürzt ab. Gleich schreibt Knoten 1 „{sushi}“.',
     write: [
-      'Knoten 1 hört „{sushi}“. Nachrichten an Knoten 3 sind vergeblich.',
-      'Knoten 4 hat es von Knoten {teller} gehört, nach {time}.',
+      'Knoten 1 schreibt „{sushi}“. Nachrichten an Knoten 3 kommen nicht an.',
+      'Das Update erreicht Knoten 4 über Knoten {teller}, nach {time}.',
     ],
-    left: 'Nur Knoten 3 hat es verpasst: Auf seiner Platte steht noch {pizza}.',
+    end: 'Nur der abgestürzte Knoten verpasst das Update.',
   },
-  question: 'Erfährt Knoten 4 von {sushi}?',
-  options: { yes: 'Ja', no: 'Nein', later: 'Erst wenn Knoten 3 zurück ist' },
-  why: 'Neuigkeiten haben keinen festen Weg, also kann kein einzelner Knoten sie aufhalten. In {around} der Läufe hört Knoten 4 es von Knoten 2, sonst von Knoten 1 selbst.',
+  question: 'Erreicht das Update Knoten 4?',
+  options: {
+    yes: 'Ja',
+    no: 'Nein',
+    later: 'Erst nach Neustart von 3',
+  },
+  why:
+    'Ein Update hat keine feste Route, also kann kein einzelner Knoten es aufhalten. In {around} der Läufe ' +
+    'kommt es über Knoten 2, sonst direkt von Knoten 1.',
+  takeaway: 'Gossip umgeht einen Absturz, ohne ihn erkennen zu müssen.',
   teacher:
-    'Nachrichten, die in einem Kreuz enden, gingen an den toten Knoten. Niemand muss wissen, dass er tot ist: Die anderen reden einfach weiter. ' +
-    'Frag, was geschehen wäre, wenn alles über Knoten 3 laufen müsste.',
-  next: 'Schalte auch Knoten 2 aus und ändere das Essen noch einmal.',
+    'Nachrichten, die in einem Kreuz enden, gingen an den abgestürzten Knoten. Die anderen wissen nichts ' +
+    'vom Absturz und machen weiter. Frag, was passiert, wenn jedes Update über Knoten 3 laufen muss.',
+  next: 'Schalte auch Knoten 2 aus und speise ein Update ein.',
 };

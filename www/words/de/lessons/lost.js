@@ -1,26 +1,40 @@
 export default {
-  name: 'Verlorene Post',
+  name: 'Verlust und Anti-Entropie',
   steps: {
-    meet: 'Fünfzig Knoten und ein schlechtes Netz: 3 von 10 Nachrichten gehen verloren.',
-    guess: 'Wer es jemandem sagt, der es schon weiß, sagt es nicht mehr weiter.',
+    meet: 'Das Netz dieser 50 Knoten verliert die Hälfte aller Nachrichten.',
+    guess: 'Jeder Knoten sendet ein Update viermal weiter und hört dann auf.',
     spread: [
-      'Knoten 1 hört „{pizza}“. Am Anfang geht es schnell.',
-      'Keiner sagt es mehr weiter, und {left} von {nodes} haben es nie gehört.',
+      'Knoten 1 schreibt „{pizza}“. Jede zweite Nachricht geht verloren.',
+      'Niemand sendet mehr, und {left} von {nodes} Knoten fehlt das Update.',
     ],
+    seeds: 'Meist fehlen einige Knoten. Manchmal stirbt das Update früh aus.',
     repair: [
-      'Anti-Entropie: Ab und zu vergleichen zwei zufällige Knoten alles, was sie haben.',
-      'Alle fünfzig sagen {pizza}.',
+      'Anti-Entropie: Zufällige Paare vergleichen alle ihre Daten.',
+      'Anti-Entropie repariert jeden Knoten, dem das Update fehlte.',
     ],
-    end: 'Weitersagen ist schnell und billig, Abgleichen langsam und sicher. Echte Systeme tun beides.',
+    end: 'Paketverlust hinterlässt Lücken, Anti-Entropie schließt sie.',
   },
-  question: 'Wie viele der fünfzig hören es nie?',
-  options: { none: 'Keiner', few: '1 bis 5', some: '6 bis 15', many: 'Mehr als 15' },
+  question: 'Wie viele Knoten verpassen wohl das Update?',
+  options: {
+    none: 'Keiner',
+    some: 'Einige, unter der Hälfte',
+    most: 'Die meisten',
+  },
   result: '{missed}',
-  why: 'Ein Gerücht, das irgendwann keiner mehr erzählt, kann immer jemanden verfehlen: Nur in {nobody} von {runs} Läufen kam es bei allen an. Selbst ohne Verluste wären es hier {calm}.',
-  axis: 'Knoten, die es nie gehört haben',
+  why:
+    'Etwa zwei von vier Nachrichten kommen an. So breitet sich das Update aus, verfehlt aber einige Knoten. ' +
+    'Anti-Entropie hört nie auf; Verlust bremst sie nur.',
+  takeaway: 'Gerüchte sind schnell, Anti-Entropie ist vollständig.',
+  axis: 'Knoten ohne das Update',
+  labels: {
+    missed: 'Knoten ohne das Update',
+    reliable: 'Kein Verlust',
+    lossy: '50 % Verlust',
+    repaired: '50 % Verlust, mit Anti-Entropie',
+  },
   teacher:
-    'Das Fachwort für die Übergangenen ist residue, der Rest. Jeder Knoten hat im Schnitt {messages} Nachrichten damit verschickt. ' +
-    'Wer länger weitersagt, macht den Rest kleiner, aber nie sicher null; ein Vergleich von allem schafft es in jedem Netz, das manche Nachricht durchlässt. ' +
-    'Ohne Verluste bleibt in der Theorie ein Fünftel sehr vieler Knoten übrig (Demers u. a. 1987, Abschnitt 1.4).',
-  next: 'Schalte die Anti-Entropie aus und sag Knoten 1 etwas Neues.',
+    'Der Anteil der verfehlten Knoten heißt Residuum (Demers et al. 1987, Abschnitt 1.4). Ohne Verlust sind ' +
+    'es bei diesem Seed {calm}. Häufigeres Senden verkleinert das Residuum, garantiert aber nie null. ' +
+    'Anti-Entropie konvergiert, solange überhaupt Nachrichten ankommen.',
+  next: 'Schalte Anti-Entropie aus und speise ein Update ein.',
 };

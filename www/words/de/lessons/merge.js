@@ -1,32 +1,35 @@
 export default {
-  name: 'Zwei auf einmal',
+  name: 'Zusammenführen: CRDTs',
   steps: {
-    cut: 'Acht Knoten einigen sich aufs Essen. Eine Leitung bricht: 1 bis 4 erreichen 5 bis 8 nicht.',
-    left: ['Knoten 1 schreibt „{pizza}“.', 'Seine Hälfte sagt {pizza}.'],
-    right: [
-      'Drei Sekunden später schreibt Knoten 5 „{sushi}“.',
-      'Jede Hälfte hat ihr eigenes Essen und weiß nichts von der anderen.',
-    ],
-    guess: 'Gleich ist die Leitung repariert. Dann müssen sich die Hälften einigen.',
+    first: 'Knoten 1 fügt A zu einer Menge hinzu, Knoten 2 fügt B hinzu. Nur B kommt durch.',
+    second: 'Die Verbindung fällt ganz aus, und Knoten 2 fügt C hinzu.',
+    guess: 'Gleich steht die Verbindung wieder, und die Mengen werden zusammengeführt.',
     heal: [
-      'Die Leitung ist zurück, und alle gleichen sich ab.',
-      'Der Letzte gewinnt: Alle sagen {sushi}, und {pizza} ist verloren.',
+      'Jeder Knoten sendet dem anderen seine Menge.',
+      'Jeder Knoten bildet die Vereinigung, also geht nichts verloren.',
     ],
-    clocks: 'Geht die Uhr von Knoten 1 zehn Sekunden vor, gewinnt stattdessen {wrong}: das Ältere.',
+    again: 'Erneutes Zusammenführen ändert nichts: Duplikate sind harmlos.',
+    counter: 'Auch ein Zähler lässt sich zusammenführen: pro Knoten zählen, dann addieren.',
+    end: 'Beide Knoten kommen ohne Absprache zur selben Menge.',
   },
-  question: 'Welche Regel verliert, was jemand schrieb?',
-  options: { last: 'Der Letzte gewinnt', set: 'Alles sammeln', counter: 'Stimmen zählen', none: 'Keine davon' },
-  why: 'Mengen und Zähler verlieren nichts, egal in welcher Reihenfolge sich die Hälften treffen. Und es ist keine stille Post: Keiner erzählt die Nachricht mit eigenen Worten nach.',
-  table: [
-    ['Regel', 'linke Hälfte', 'rechte Hälfte', 'zusammen'],
-    ['der Letzte gewinnt', '{lastLeft}', '{lastRight}', '{last}'],
-    ['dasselbe mit falscher Uhr', '{clockLeft}', '{clockRight}', '{clock}'],
-    ['alles sammeln', '{unionLeft}', '{unionRight}', '{union}'],
-    ['Stimmen zählen', '{counterLeft}', '{counterRight}', '{counter}'],
-    ['beides behalten, Menschen wählen', '{siblingsLeft}', '{siblingsRight}', '{siblings}'],
-  ],
+  question: 'Welches Ergebnis enthält jeden Eintrag genau einmal?',
+  options: {
+    common: 'B',
+    latest: 'B, C',
+    union: 'A, B, C',
+    twice: 'A, B, B, C',
+  },
+  why:
+    'Gossip liefert Updates spät, ungeordnet und mehrfach. Die Vereinigung ergibt trotzdem immer dasselbe: ' +
+    'Diese Menge ist ein konfliktfreier replizierter Datentyp.',
+  takeaway: 'Beim Zusammenführen dürfen Reihenfolge und Duplikate nicht zählen.',
+  labels: {
+    result: 'vereinigt',
+  },
   teacher:
-    'Die Regeln, die nichts verlieren, heißen CRDTs (Shapiro u. a. 2011): Reihenfolge und Wiederholung sind ihnen egal. ' +
-    '„Beides behalten“ überlässt die Wahl dem, der liest; so macht es Dynamos Einkaufswagen. Bei Cassandra gewinnt der Letzte, deshalb zählen dort die Uhren.',
-  next: 'Trenne den Cluster selbst und schreib auf beiden Seiten.',
+    'Das Zusammenführen eines CRDT ist kommutativ, assoziativ und idempotent (Shapiro et al. 2011). Diese ' +
+    'Menge kann nur wachsen; zum Löschen braucht es Tombstones. Der Zähler behält pro Knoten den höchsten ' +
+    'Stand, zusammen also {total}. Anders als bei „Stille Post“ werden Werte exakt kopiert. Dynamo behält ' +
+    'stattdessen widersprüchliche Versionen für den Client.',
+  next: 'Trenne die Knoten, schreib auf beide, verbinde sie.',
 };

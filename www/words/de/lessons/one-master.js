@@ -1,36 +1,44 @@
 export default {
-  name: 'Ohne Zentrale',
+  name: 'Zentrale oder Gossip',
   steps: {
     poll: [
-      '10.000 Knoten. Einmal pro Sekunde fragt jeder Knoten 1, ob es Neues gibt.',
-      '{polls} Fragen pro Sekunde erreichen Knoten 1, und es gab gar nichts Neues.',
+      '10.000 Knoten fragen jede Sekunde denselben Server.',
+      'Ein Server erhält {polls} Anfragen pro Sekunde, auch ohne Updates.',
     ],
-    write: ['Knoten 2 sagt Knoten 1 etwas Neues.', 'Alle haben gefragt, also wissen es alle.'],
-    dead: [
-      'Knoten 1 fällt aus, und Knoten 3 hat Neues.',
-      'Alle fragen weiter. Keiner antwortet, keiner erfährt etwas.',
+    write: ['Knoten 2 sendet ein Update an den Server.', 'Jeder Knoten erhält ein Update mit seiner nächsten Anfrage.'],
+    dead: ['Der Server stürzt ab, und Knoten 3 hat ein neues Update.', 'Ohne den Server kommt kein Update mehr an.'],
+    guess: 'Jetzt ohne Server: Jeder Knoten tauscht sich pro Sekunde mit einem anderen aus.',
+    all: [
+      'Die Zahl der informierten Knoten vervielfacht sich jede Sekunde.',
+      'Gossip erreicht alle 10.000 Knoten in {all} Sekunden.',
     ],
-    guess: 'Jetzt ohne Zentrale: Einmal pro Sekunde gleicht sich jeder mit einem zufälligen anderen ab.',
-    all: ['Einer hat Neues. Dann zwei, dann vier …', 'Alle 10.000 wissen es, und keiner wurde von allen gefragt.'],
     kill: [
-      'Auch hier fällt Knoten 1 aus, und Knoten 3 hat Neues.',
-      'Alle lebenden Knoten wissen es. Nichts hängt an Knoten 1.',
+      'Auch hier stürzt Knoten 1 ab, und Knoten 3 hat ein Update.',
+      'Auch ohne Knoten 1 erreicht Gossip alle laufenden Knoten.',
     ],
+    end: 'Die Spitzenlast sinkt von {polls} auf {busiest} Nachrichten pro Sekunde.',
   },
-  question: 'Wie viele Sekunden, bis alle 10.000 es wissen?',
-  options: { tens: 'etwa 10', hundreds: 'etwa 100', thousands: 'etwa 1.000', never: 'Nie alle' },
+  question: 'Wie viele Sekunden bis zu allen 10.000?',
+  options: {
+    tens: 'etwa 10',
+    hundreds: 'etwa 100',
+    thousands: 'etwa 1.000',
+    never: 'Nie',
+  },
   result: '{all} s',
-  so: 'Die Hälfte wusste es nach {half} s.',
-  why: 'Es sind nicht mehr Nachrichten als mit einer Zentrale. Sie sind nur gleichmäßig verteilt.',
-  table: [
-    ['Pro Sekunde', 'Zentrale', 'Gossip'],
-    ['Nachrichten an den Knoten mit den meisten', '{polls}', '{busiest}'],
-    ['Nachrichten an einen Knoten im Schnitt', '{mean}', '{gossipMean}'],
-    ['am meisten Bytes an einen Knoten', '{writeIn}', '{gossipIn}'],
-    ['am meisten Bytes von einem Knoten', '{writeOut}', '{gossipOut}'],
-  ],
+  so: 'Die Hälfte nach {half} s.',
+  why:
+    'Die mittlere Last ist ähnlich: {mean} Nachrichten pro Knoten und Sekunde mit Server, {gossipMean} mit ' +
+    'Gossip. Gossip verteilt sie aber gleichmäßig.',
+  takeaway: 'Gossip hat keinen Engpass und keinen Single Point of Failure.',
+  labels: {
+    main: 'Zentraler Server',
+    gossip: 'Spitzenlast bei Gossip',
+  },
   teacher:
-    'Es zählt die Last des am stärksten belasteten Knotens. Man kann die Zentrale größer machen, drei davon nehmen oder seltener fragen: Viele Systeme tun das, und es geht gut. ' +
-    'Aber ihre Last wächst mit der Zahl der Knoten. Bei Gossip wächst die Last keines Knotens; nur die Zeit wächst ein wenig.',
-  next: 'Schalte ein Zehntel der Knoten aus und sag einem etwas Neues.',
+    'Der am stärksten belastete Knoten setzt die Grenze. Einen Server kann man vergrößern, replizieren oder ' +
+    'seltener fragen, und viele Systeme tun das mit Erfolg. Seine Last wächst trotzdem mit dem Cluster; bei ' +
+    'Gossip bleibt sie fast konstant. Die Abbildung zeigt eine Stichprobe der Knoten und höchstens 1.500 ' +
+    'Nachrichten.',
+  next: 'Schalte ein Zehntel aus und speise ein Update ein.',
 };

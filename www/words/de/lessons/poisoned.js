@@ -1,25 +1,43 @@
 export default {
-  name: 'Gift im Gerücht',
+  name: 'Bitfehler: Amazon S3',
   steps: {
-    first: ['Knoten 1 hört „{pizza}“: Wort Nummer 1. Die höchste Nummer gilt als neueste.', 'Alle acht sagen {pizza}.'],
+    first: 'Knoten 1 schreibt „{pizza}“ als Version 1. Die höchste Version gewinnt.',
     flip: [
-      'In einer Nachricht von Knoten 1 kippt ein einziges Bit.',
-      'Sie sagen weiter {pizza}. Aber jetzt ist es Wort Nummer {high}.',
+      'In einer Nachricht von Knoten 1 kippt ein Bit.',
+      'Ein gekipptes Bit macht überall aus Version 1 die Version {high}.',
     ],
-    guess: 'Jetzt gibt es doch {sushi}: Wort Nummer 2.',
-    change: ['Knoten 5 hört „{sushi}“.', 'Keiner sagt {sushi}, nicht einmal Knoten 5: {high} ist mehr als 2.'],
+    guess: 'Gleich schreibt ein Client „{sushi}“ als Version 2.',
+    change: ['Knoten 3 erhält „{sushi}“, Version 2.', 'Version 2 wirkt älter als {high}, also wird {sushi} ignoriert.'],
     restart: [
-      'Ein Knoten nach dem anderen startet neu und vergisst alles.',
-      'Alle acht sagen wieder {pizza}. Die anderen haben es ihnen gesagt.',
+      'Die Knoten werden einzeln geleert und neu gestartet.',
+      'Knoten einzeln zu leeren hilft nicht: Die anderen stecken sie wieder an.',
     ],
-    stop: 'Also müssen alle auf einmal anhalten.',
-    begin: ['Alle fangen bei null an, und Knoten 5 hört „{sushi}“.', 'Alle acht sagen {sushi}.'],
+    stop: 'Alle Knoten müssen zugleich anhalten, wie 2008 bei Amazon S3.',
+    begin: [
+      'Alle starten leer, und der Client schreibt erneut „{sushi}“.',
+      'Nach dem leeren Neustart aller Knoten nimmt der Cluster {sushi} an.',
+    ],
+    end: 'Eine Prüfsumme hätte die beschädigte Nachricht abgefangen.',
   },
-  question: 'Was sagen sie acht Runden später?',
-  options: { new: 'Alle {sushi}', old: 'Alle {pizza}', both: 'Manche dies, manche das' },
-  why: 'Ein Knoten glaubt, was am neuesten aussieht, und sagt es weiter. Mit einer Prüfsumme merkt der Empfänger, dass die Nachricht beschädigt ist, und alle würden {safe} sagen.',
+  question: 'Was sagen die Knoten danach?',
+  options: {
+    new: 'Alle {sushi}',
+    old: 'Alle {pizza}',
+    both: 'Teils, teils',
+  },
+  why:
+    'Ein Knoten übernimmt, was am neuesten aussieht, und gibt es weiter. 2008 legten wenige Nachrichten mit ' +
+    'einem gekippten Bit Amazon S3 rund acht Stunden lahm.',
+  takeaway: 'Gossip verbreitet falsche Daten so zuverlässig wie richtige.',
+  table: [
+    ['Nach „{sushi}“', 'Wert', 'Version'],
+    ['Ohne Prüfsumme', '{poisoned}', '{high}'],
+    ['Mit Prüfsumme', '{safe}', '{low}'],
+  ],
   teacher:
-    'So ging es Amazon S3 am 20. Juli 2008: In ein paar Nachrichten zwischen den Servern war ein Bit falsch, und sie ergaben trotzdem Sinn. ' +
-    'Die Daten der Kunden hatten Prüfsummen, dieser Tratsch nicht. Amazon musste alle Server anhalten, ihr Wissen löschen und neu beginnen; das dauerte acht Stunden.',
-  next: 'Schalte alle acht aus und starte sie neu. Weiß noch jemand von {sushi}?',
+    'Am 20. Juli 2008 enthielten einige Nachrichten zwischen S3-Servern ein falsches Bit, blieben aber ' +
+    'lesbar. Kundendaten hatten Prüfsummen, dieser interne Zustand nicht. Amazon musste die Server ' +
+    'anhalten, ihren Zustand löschen und neu starten. Die verfälschte Versionsnummer ist unser Beispiel, ' +
+    'kein Detail des Vorfalls.',
+  next: 'Starte alle vier Knoten neu. Bleibt {sushi} erhalten?',
 };

@@ -1,28 +1,33 @@
 export default {
-  name: 'Sagen oder fragen?',
+  name: 'Push, Pull und Push-Pull',
   steps: {
-    guess: '500 Knoten, und einer sagt {pizza}. In jeder Runde trifft jeder einen anderen.',
-    half: [
-      'Hier tut jeder, der einen trifft, beides: sagen und fragen.',
-      'Die Hälfte sagt es. Bis hierher waren Sagen und Fragen etwa gleich gut.',
-    ],
+    guess: '500 Knoten, ein Update. Pro Runde kontaktiert jeder Knoten einen anderen.',
+    half: 'Anfangs verdoppeln Push und Pull die Zahl etwa in jeder Runde.',
     all: [
-      'Von jetzt an ist Fragen besser: Fast jeder kennt die Antwort.',
-      'Beides zusammen brauchte {bothAll} Runden. Nur fragen braucht {pullAll}, nur sagen {pushAll}.',
+      'Achte darauf, wie lange die letzten Knoten brauchen.',
+      'Push erreicht die letzten Knoten nur langsam. Pull ist schnell fertig.',
     ],
+    end: 'Push braucht {pushAll} Runden, Pull {pullAll} und Push-Pull nur {bothAll}.',
   },
-  question: 'Was erreicht zuerst alle 500?',
-  options: { push: 'Nur sagen', pull: 'Nur fragen', same: 'Kein Unterschied' },
-  why: 'Gegen Ende trifft Sagen meist auf Knoten, die es schon wissen, Fragen geht fast nie schief. Bis zur Hälfte liegt keins klar vorn: Sagen war in {start} von {runs} Läufen schneller.',
-  table: [
-    ['Runden bis', 'zur Hälfte', 'zu allen'],
-    ['nur sagen', '{pushHalf}', '{pushAll}'],
-    ['nur fragen', '{pullHalf}', '{pullAll}'],
-    ['beides', '{bothHalf}', '{bothAll}'],
-  ],
+  question: 'Push oder Pull: Was erreicht die letzten Knoten schneller?',
+  options: {
+    push: 'Push',
+    pull: 'Pull',
+    same: 'Kein Unterschied',
+  },
+  why:
+    'Gegen Ende haben fast alle das Update. Ein Push trifft selten einen der wenigen übrigen Knoten, ein ' +
+    'Pull findet fast immer einen informierten.',
+  takeaway: 'Pull ist eher fertig als Push. Beides zusammen ist am schnellsten.',
+  labels: {
+    push: 'Push',
+    pull: 'Pull',
+    main: 'Push-Pull',
+  },
   teacher:
-    'In Lehrbüchern heißt es push (sagen) und pull (fragen). Weiß es ein Anteil p noch nicht, lässt eine Runde Fragen p² übrig, eine Runde Sagen mindestens p/e: ' +
-    'Gegen Ende gewinnt das Quadrat (Demers u. a. 1987, Abschnitt 1.3). Fragen kostet: Es wird auch gefragt, wenn es nichts Neues gibt. ' +
-    'Bis alle es wussten, haben die Knoten mit beidem {bothBytes} verschickt, mit Fragen {pullBytes}, mit Sagen {pushBytes}.',
-  next: 'Vergleiche zwei Läufe nebeneinander: einen, der sagt, und einen, der fragt.',
+    'Ist ein Anteil p uninformiert, lässt eine Runde Pull p² übrig, eine Runde Push mindestens p/e (Demers ' +
+    'et al. 1987, Abschnitt 1.3). Anfangs liegt keins klar vorn: Push erreichte die Hälfte in {start} von ' +
+    '{runs} Läufen zuerst. Pull fragt auch, wenn es keine Updates gibt. Gesendet wurden {pushBytes} bei ' +
+    'Push, {pullBytes} bei Pull und {bothBytes} bei Push-Pull.',
+  next: 'Vergleiche Push und Pull bei 30 % Verlust.',
 };

@@ -1,32 +1,37 @@
 export default {
-  name: 'Knoten 3 ist zurück',
+  name: 'Aufholen nach Absturz',
   steps: {
-    know: ['Knoten 1 hört „{pizza}“ und sagt es weiter.', 'Alle vier sagen {pizza}.'],
-    miss: [
-      'Knoten 3 fällt aus, und es gibt {sushi} statt {pizza}.',
-      'Die anderen sagen {sushi}. Auf der Platte von Knoten 3 steht noch {pizza}.',
-    ],
-    guess: 'Gleich startet Knoten 3 neu. Er kann fragen oder warten, bis es ihm jemand sagt.',
+    know: ['Knoten 1 schreibt „{pizza}“, und das Update verbreitet sich.', 'Alle vier Knoten sagen {pizza}.'],
+    miss: ['Knoten 3 stürzt ab, und nun gibt es {sushi}.', 'Knoten 3 hat den Wechsel zu {sushi} verpasst.'],
+    guess: 'Nach dem Neustart kann Knoten 3 warten oder selbst nachfragen.',
     back: [
-      'Knoten 3 ist zurück und sagt noch {pizza}.',
-      'Knoten 3 sagt {sushi}: Er fragt, und die anderen sagen es ihm.',
+      'Knoten 3 startet neu, mit {pizza} auf der Platte.',
+      'Knoten 3 fragt Knoten {peer} und erhält {sushi}. Das heißt Pull.',
     ],
     wipe: [
-      'Noch einmal, und schlimmer: Die Platte ist verloren. Knoten 3 startet mit nichts.',
-      'Knoten 3 hat alles nachgeholt.',
+      'Knoten 3 stürzt wieder ab und verliert diesmal seine Platte.',
+      'Auch mit leerer Platte holt Knoten 3 mit einem Pull auf.',
     ],
+    end: 'Ein Pull braucht eine Runde. Auf einen Push zu warten ist Glückssache.',
   },
-  question: 'Was geht sicher schnell?',
-  options: { push: 'Warten', pull: 'Fragen', either: 'Beides', neither: 'Keins von beiden' },
-  why: 'Wer fragt, hat die Antwort nach höchstens {bound}. Wer wartet, muss zufällig gewählt werden: In {late} von {runs} Läufen hat das länger gedauert.',
-  table: [
-    ['Knoten 3 holt auf durch', 'nach'],
-    ['Fragen', '{pull}'],
-    ['Warten', '{push}'],
-    ['beides', '{both}'],
-  ],
+  question: 'Was geht ohne Paketverlust immer schnell?',
+  options: {
+    push: 'Warten (Push)',
+    pull: 'Fragen (Pull)',
+    neither: 'Keins von beiden',
+  },
+  why:
+    'Alle anderen haben das Update, also gelingt ein Pull binnen {bound}. Bei Push muss der Zufall Knoten 3 ' +
+    'treffen. Das dauerte in {late} von {runs} Läufen länger, so auch hier.',
+  takeaway: 'Nach einem Neustart holt man Verpasstes per Pull.',
+  labels: {
+    stale: 'Zeit, bis Knoten 3 aufgeholt hat',
+    pull: 'Pull: Er fragt nach',
+    push: 'Push: Er wartet',
+  },
   teacher:
-    'Die drei Zeiten kommen aus drei Läufen mit denselben Würfeln bis zum Neustart. In Lehrbüchern heißt es pull (fragen) und push (sagen). ' +
-    'Es wird schlimmer, wenn die Knoten nach einer Weile aufhören: Dann sagt es Knoten 3 vielleicht nie jemand. Das ist die nächste Lektion, und der Grund für Anti-Entropie.',
-  next: 'Schalte zwei Knoten aus, ändere das Essen und starte beide neu.',
+    'Die Balken stammen aus zwei Läufen mit demselben Seed, ausgewählt für einen langsamen Push. Push ist ' +
+    'oft so schnell wie Pull, hat aber keine Obergrenze. Werden alte Updates nicht mehr gesendet, erfährt ' +
+    'Knoten 3 sie vielleicht nie. Dafür gibt es Anti-Entropie, das Thema der nächsten Lektion.',
+  next: 'Schalte zwei Knoten aus, ändere den Wert, starte sie neu.',
 };

@@ -1,30 +1,49 @@
 export default {
-  name: 'Derselbe Ausfall überall',
+  name: 'Fehlerdetektoren im Vergleich',
   steps: {
-    calm: 'Auf dreißig Maschinen läuft Consul. Gleich fällt bei dreien der Strom aus, eine vierte pausiert.',
-    guess: 'Dasselbe geschieht dann anderen Systemen, jedem mit seinen eigenen Einstellungen.',
+    calm: 'Drei von 30 Knoten verlieren gleich den Strom. Ein vierter pausiert 10 s.',
+    guess: 'Fünf Systeme erleben denselben Ausfall, jedes mit seinen Standardwerten.',
     crash: [
-      'Bei Knoten 6, 17 und 25 fällt der Strom aus. Knoten 12 pausiert nur.',
-      'Drei von 30 Maschinen fallen aus. Wer merkt es, und wann?',
+      'In Consul verlieren Knoten 6, 17 und 25 den Strom. Knoten 12 pausiert nur.',
+      'Consul ist am schnellsten, erklärt aber auch den pausierten Knoten für tot.',
     ],
-    end: 'Wer schnell aufgibt, gibt auch Lebende auf. Jedes System hat gewählt, was es weniger kostet.',
+    cost: 'Auch bei der Bandbreite unterscheiden sich die fünf Systeme stark.',
+    end: 'Kein Fehlerdetektor ist schnell und zugleich unfehlbar.',
   },
-  question: 'In welchem System wissen es zuerst alle anderen?',
-  options: { main: 'Consul', redis: 'Redis Cluster', cassandra: 'Cassandra', dynamo: 'Dynamo', riak: 'Riak' },
-  so: 'Nach {all}. Aber {gaveUp} von {others} gaben auch die Maschine auf, die nur pausierte.',
-  casts: {
-    main: 'einige merken es, Gossip sagt es',
-    redis: 'eine Mehrheit muss zustimmen',
-    cassandra: 'jeder wartet auf Herzschläge',
-    dynamo: 'jeder fragt nur, wen er braucht',
-    riak: 'jeder horcht auf seine Verbindungen',
+  question: 'In welchem System wissen es alle zuerst?',
+  options: {
+    main: 'Consul',
+    redis: 'Redis',
+    cassandra: 'Cassandra',
+    dynamo: 'Dynamo',
+    riak: 'Riak',
   },
+  so: 'Es dauert {all}.',
   why:
-    'Consul fragt andere, bevor es einen Knoten aufgibt, und lässt ihn widersprechen, aber nur für Sekunden. Redis wartet 15 Sekunden auf eine Antwort und dann auf eine Mehrheit; Cassandra wartet, bis eine so lange Stille so gut wie unmöglich ist. ' +
-    'In Dynamo sagt es keiner weiter: Ein Knoten merkt es, wenn er den anderen für eine Anfrage braucht, hier eine pro Sekunde. In Riak muss eine Verbindung etwa eine Minute lang still sein.',
+    'Eine Pause sieht aus wie ein Absturz. Consul und Dynamo urteilen vor ihrem Ende, die anderen warten. ' +
+    'Dynamo ist trotzdem langsam, weil es Urteile nicht weitergibt.',
+  takeaway: 'Kürzere Timeouts bedeuten mehr Fehlalarme.',
+  table: [
+    ['System', 'Erklärt für tot nach', 'Sagt es weiter?'],
+    ['Consul', 'einigen Sekunden Verdacht', 'ja'],
+    ['Redis', '15 s Stille, mit Mehrheit', 'ja'],
+    ['Cassandra', 'etwa 18 fehlenden Heartbeats', 'nein'],
+    ['Dynamo', 'einer zufälligen, gescheiterten Anfrage', 'nein'],
+    ['Riak', 'etwa einer Minute Stille', 'nein'],
+  ],
+  labels: {
+    traffic: 'Gesendete Bytes pro Knoten',
+    main: 'Consul',
+    redis: 'Redis',
+    cassandra: 'Cassandra',
+    dynamo: 'Dynamo',
+    riak: 'Riak',
+  },
   teacher:
-    'Frag, was ein Irrtum kostet. In Consul fehlt ein gesunder Server für ein paar Sekunden; in Redis übernimmt ein anderer seine Daten. In Dynamo kostet er fast nichts, also darf ein Knoten schon nach einer halben Sekunde urteilen. ' +
-    'Ohne Kunden braucht Dynamos letzter Knoten zwei bis drei Minuten. Redis sendet pro Knoten und Sekunde {redisBytes}, Consul {consulBytes}. ' +
-    'Wären nur die Programme abgestürzt und nicht die Maschinen, wüssten es bei Riak alle sofort: Ihre Verbindungen würden geschlossen.',
-  next: 'Geh einen Schritt zurück und klick auf ein System, um seinen Ausfall zu sehen.',
+    'Frag, was ein Fehlalarm kostet. In Consul, wo {gaveUp} von {others} Knoten irrten, fehlt ein gesunder ' +
+    'Server für Sekunden. In Redis folgt ein Failover. In Dynamo kostet er fast nichts, also genügt eine ' +
+    'halbe Sekunde Timeout. Dynamo erhält hier eine Anfrage pro Sekunde; ohne Clients braucht der letzte ' +
+    'Knoten zwei bis drei Minuten. Wären nur die Prozesse abgestürzt, merkte Riak es sofort an den ' +
+    'geschlossenen Verbindungen.',
+  next: 'Klick auf ein System, um seinen Lauf zu sehen.',
 };

@@ -1,28 +1,44 @@
 export default {
-  name: 'Der Neustart-Sturm',
+  name: 'Gossip-Sturm',
   steps: {
-    meet: 'Hundert Knoten mit dem Protokoll von Consul. Wer startet, meldet sich bei Knoten 1, 2 oder 3.',
-    guess: 'Für ein Update starten die anderen 97 neu: zehn pro Sekunde, jeder fehlt eine Sekunde.',
+    meet: '100 Knoten treten über 3 Server bei. Jeder Beitritt überträgt {join}.',
+    guess: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Jede Leitung schafft {carries}/s.',
     roll: [
-      'Wer zurückkommt, holt sich die Liste aller Mitglieder.',
-      'Alle 100 laufen. Trotzdem halten {mourners} von ihnen Knoten {victim} für tot.',
+      'Jeder neu gestartete Knoten holt die Mitgliederliste von einem Server.',
+      'Die Beitritte überlasten die Server, und Nachrichten stauen sich.',
     ],
-    calm: ['In den Leitungen staut es sich noch.', 'Wieder Ruhe. Unterwegs galten {fast} gesunde Knoten als tot.'],
-    slow: ['Dasselbe Update, ein Neustart pro Sekunde.', 'Keiner galt als tot. Langsamer ist schon die ganze Lösung.'],
+    echo: [
+      'Die Neustarts sind vorbei, doch späte Acks erzeugen Verdacht und mehr Gossip.',
+      'Späte Acks erzeugen mehr Gossip, und {mourners} Knoten erklären Server {victim} für tot.',
+    ],
+    compare: 'Bei einem Neustart pro Sekunde bleibt die Last unter der Kapazität.',
+    slow: [
+      'Der langsame Rollout läuft durch alle 97 Knoten.',
+      'Der langsame Rollout endet ohne einen einzigen Fehlalarm.',
+    ],
+    end: 'Ein schneller Rollout flutet die Leitungen, und gesunde Server wirken tot.',
   },
-  question: 'Wie viele gesunde Knoten gelten plötzlich als tot?',
-  options: { none: 'Keiner', few: '1 bis 10', many: 'Mehr als 10' },
+  question: 'Wie viele gesunde Knoten werden für tot erklärt?',
+  options: {
+    none: 'Keiner',
+    few: 'Einige wenige',
+    many: 'Dutzende',
+  },
   result: '{victims}',
-  why: 'Jede Rückkehr kostet einen Server {join} in jede Richtung. Zehn pro Sekunde brauchen {need}/s auf jeder Leitung, und die schafft {carries}/s. Die Worte „Ich lebe“ stehen in derselben Schlange und kommen zu spät.',
-  table: [
-    ['Neustarts', '10 pro Sekunde', '1 pro Sekunde'],
-    ['gesunde Knoten für tot erklärt', '{fast}', '{slow}'],
-    ['längstes Warten auf eine Leitung', '{fastWait}', '{slowWait}'],
-    ['am meisten wartende Nachrichten', '{fastInbox}', '{slowInbox}'],
-  ],
+  why:
+    'Nachrichten warten bis zu {fastWait}, Proben scheitern, jeder Verdacht erzeugt Last. Auch Slacks ' +
+    'Ausfall 2022 begann mit einem Consul-Rollout; dort traf es die Datenbank.',
+  takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
+  labels: {
+    fast: '10 Neustarts/s',
+    slow: '1 Neustart/s',
+  },
   teacher:
-    'So erzählt man sich den Ausfall von Slack am 22. Februar 2022. Der öffentliche Bericht nennt keinen Gossip-Sturm: Die Agenten wurden viertelweise neu gestartet, ihre Cache-Rechner fielen aus dem Verzeichnis und wurden durch leere ersetzt, ' +
-    'und die Datenbank ertrank in Anfragen. Nenn es also einen Sturm nach demselben Muster, nicht das, was bei Slack geschah. ' +
-    'Mit dem Cluster wachsen die Größe einer Anmeldung und ihre Zahl. Bei einem Neustart pro Sekunde gilt in {none} der Läufe keiner als tot.',
-  next: 'Schalte 10 % der Knoten aus. Wird ein gesunder für tot gehalten?',
+    'Jeder Server braucht allein für Beitritte {need}/s, hat aber nur {carries}/s. Größe und Zahl der ' +
+    'Beitritte wachsen mit dem Cluster. Bei einem Neustart pro Sekunde beträgt die längste Wartezeit ' +
+    '{slowWait}, und {none} der Läufe bleiben ohne Fehlalarm. Slacks Ausfall vom 22. Februar 2022 gilt oft ' +
+    'als Gossip-Sturm, doch der öffentliche Bericht nennt keinen: Agenten wurden viertelweise neu ' +
+    'gestartet, ihre Caches durch leere ersetzt, und Cache-Misses überlasteten die Datenbank. Dieser Lauf ' +
+    'zeigt eine ähnliche Rückkopplung, keine Rekonstruktion.',
+  next: 'Lass den Lauf weitergehen. Wann erholen sich die Server?',
 };

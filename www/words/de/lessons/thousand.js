@@ -20,7 +20,7 @@ export default {
   why:
     'Jeder informierte Knoten sendet an drei andere, also vervierfacht sich die Zahl anfangs pro Runde. Am ' +
     'Ende sind die meisten Nachrichten Duplikate.',
-  takeaway: 'Gossip konvergiert in O(log N) Runden.',
+  takeaway: 'Gossip konvergiert in O(log\u00a0N) Runden.',
   axis: 'Runden, bis alle Knoten das Update haben',
   teacher:
     'Oft heißt es, Gossip sei „garantiert nach log N Runden“ fertig. Das ist nur sehr wahrscheinlich: Jede ' +

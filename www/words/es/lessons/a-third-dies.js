@@ -1,22 +1,35 @@
 export default {
-  name: 'Un tercio muere de golpe',
+  name: 'Redis: dominios de fallo',
   steps: {
-    calm: 'Las claves se reparten en 15 shards. Cada uno tiene un maestro y una réplica.',
-    guess: 'Van a morir diez de los 30 nodos, elegidos al azar.',
+    calm: 'Las claves se reparten en 15 shards, cada uno con maestro y réplica.',
+    guess: 'Van a caerse diez de los 30 nodos, elegidos al azar.',
     kill: [
-      'Han muerto diez nodos. Donde falta un maestro, su réplica pide votos.',
-      '{down} shards no vuelven: murieron el maestro y su réplica.',
+      'Donde cae un maestro, su réplica inicia una conmutación.',
+      '{down} shards siguen caídos: perdieron el maestro y la réplica.',
     ],
-    apart: 'Otra vez, en tres edificios. Ninguna réplica está en el mismo que su maestro.',
-    power: ['Un edificio se queda sin luz: de nuevo diez nodos.', 'Todos los shards vuelven tras {outage}.'],
+    apart: 'Ahora cada réplica está en una zona distinta de la de su maestro.',
+    power: [
+      'La zona 1 se queda sin luz: otra vez diez nodos.',
+      'La zona 1 está caída, pero todos los shards vuelven en {outage}.',
+    ],
+    end: 'No solo importa cuántos nodos fallan, sino cuáles.',
   },
-  question: '¿Cuántos de los 15 shards no vuelven?',
-  options: { none: 'Ninguno: hay réplicas', few: 'De 1 a 3', many: '4 o más' },
+  question: '¿Cuántos shards quedarán caídos?',
+  options: {
+    none: 'Ninguno',
+    few: 'De 1 a 3',
+    many: '4 o más',
+  },
   result: '{down} de 15',
-  why: 'Muere un tercio de los maestros, y cerca de un tercio de ellos pierde también su réplica. Ninguna elección recupera un shard así. Se pierde al menos uno en el {loses} de {runs} caídas como esta.',
+  why:
+    'Diez caídas al azar afectaron a las dos copias de algún shard en el {loses} de {runs} ejecuciones. ' +
+    'Perder una zona afecta a una como mucho, y queda mayoría para votar.',
+  takeaway: 'Separa maestro y réplica en dominios de fallo distintos.',
   teacher:
-    'Doce clústeres reales de 30 nodos que perdieron diez nodos así se recuperaron en 3,6 a 5,5 segundos. Valkey aspira a 2000 nodos con un plazo de 15 segundos. ' +
-    'Simulado a ese tamaño, un tercio al azar se lleva más o menos uno de cada nueve shards. Si cae un edificio vuelven todos, pero 333 réplicas piden votos a la vez, ' +
-    'y la que pierde espera un minuto: dos minutos y medio en total.',
-  next: 'Prueba con 45 nodos y dos réplicas por maestro. ¿Cuántos shards se lleva ahora un tercio?',
+    'Cae un tercio de los maestros, y cerca de un tercio de ellos pierde también su réplica. Contra caídas ' +
+    'independientes no ayudan las zonas, sino más réplicas. Doce clústeres reales de 30 nodos que perdieron ' +
+    'diez, pero ningún shard entero, se recuperaron en 3,6 a 5,5 segundos. Valkey aspira a 2000 nodos con ' +
+    'un plazo de 15 segundos. Simulado a ese tamaño, recuperarse lleva dos minutos y medio: 333 réplicas ' +
+    'piden votos a la vez, y cada perdedora espera un minuto.',
+  next: 'Prueba 45 nodos con dos réplicas por maestro.',
 };

@@ -1,25 +1,40 @@
 export default {
-  name: 'Pregunta a cualquiera',
+  name: 'Consistencia eventual',
   steps: {
     meet: [
-      'El nodo 3 cuenta a los demás dónde está la tienda: {oak}.',
-      'Pregunta a cualquiera de los ocho: la tienda está en {oak}.',
+      'El nodo 3 publica la dirección de una tienda: {oak}.',
+      'Cualquier nodo sabe la dirección de la tienda: {oak}.',
     ],
-    guess: 'Ahora la tienda se muda a {elm}. Una ronda después, alguien pregunta al nodo 8.',
-    move: ['El nodo 3 dice {elm}.', '{stale} de 8 aún dicen {oak}, y el nodo 8 es uno de ellos.'],
-    late: ['¿Cuánto tarda el nodo 8 en enterarse?', 'El nodo 8 dice {elm}, {late} después de la mudanza.'],
+    guess: 'La tienda se muda a {elm}. Una ronda después, un cliente pregunta al nodo 8.',
+    move: ['El nodo 3 publica la nueva dirección.', 'El nodo 8 aún responde {oak}: es una lectura obsoleta.'],
+    late: [
+      'La actualización sigue difundiéndose.',
+      'El nodo 8 conoce la nueva dirección {late} después de la mudanza.',
+    ],
     apart: [
       'El nodo 8 queda aislado, y la tienda se muda a {lake}.',
-      'A los {old}, el nodo 8 sigue diciendo {elm}. No puede saber otra cosa.',
+      'Aislado durante {old}, el nodo 8 no sabe que {elm} ya no vale.',
     ],
-    heal: ['La red vuelve a estar entera.', 'Los ocho dicen {lake}.'],
+    heal: ['El nodo 8 vuelve a conectarse.', 'Al reconectarse el nodo 8, los ocho dicen {lake}.'],
+    seeds: 'Una ronda después de un cambio, la mayoría suele seguir obsoleta.',
+    end: 'Tras cada cambio, los nodos discrepan un tiempo y luego convergen.',
   },
-  question: '¿Dónde está la tienda según el nodo 8?',
-  options: { new: '{elm}', old: '{oak}', relay: 'Antes pregunta al nodo 3', pass: '«No estoy seguro»' },
-  why: 'Un nodo contesta enseguida con lo que cree, y no pregunta a nadie. Tras una ronda, el nodo 8 sigue equivocado en el {stale8} de {runs} pruebas, y nadie sabe quién lo está.',
-  axis: 'nodos que aún dicen {oak}',
+  question: '¿Qué es más probable que responda?',
+  options: {
+    new: '{elm}',
+    old: '{oak}',
+    relay: 'Consulta al nodo 3',
+    pass: '«No lo sé»',
+  },
+  so: '{stale} de 8 están obsoletos.',
+  why:
+    'Un nodo responde con su copia, sin consultar a nadie. Tras una ronda, el nodo 8 seguía obsoleto en el ' +
+    '{stale8} de {runs} ejecuciones.',
+  takeaway: 'Todo nodo responde al instante, quizá con un valor viejo.',
+  axis: 'Nodos obsoletos tras una ronda',
   teacher:
-    'Las respuestas viejas no hacen daño si el nodo equivocado puede decirlo. Así lo hace Redis Cluster: un nodo que ya no tiene una ranura contesta «MOVED», y el cliente se corrige. ' +
-    'El catálogo de servicios de Consul no viaja como rumor: los rumores dicen quién está vivo, y sobre los servicios los servidores se ponen de acuerdo por consenso.',
-  next: 'Haz que los nodos hablen más a menudo. ¿Cómo de vieja puede ser ahora una respuesta?',
+    'Una dirección obsoleta es inofensiva si el antiguo dueño redirige al cliente. En Redis Cluster, un ' +
+    'nodo que ya no tiene un slot responde MOVED. Consul no difunde su catálogo por gossip: el gossip lleva ' +
+    'la membresía y los servidores acuerdan los servicios por consenso.',
+  next: 'Sube el fanout. ¿Cuánto duran los valores viejos?',
 };

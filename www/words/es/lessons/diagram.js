@@ -1,20 +1,36 @@
 export default {
-  name: 'El dibujo del libro',
+  name: 'Árboles ideales y reales',
   steps: {
-    guess: 'En los libros, 1 se lo dice a 2 y 3; luego 2 a 4, y 3 a 5. Aquí elige el azar.',
-    first: ['El nodo 1 se lo dice a otros dos, elegidos al azar.', 'A los nodos 2 y 3: igual que en el libro.'],
-    second: [
-      'Ahora los nodos 2 y 3 se lo dicen a dos cada uno.',
-      'Ahí está. Una de cada {rarity} pruebas dibuja esto.',
+    guess: 'En el libro, el nodo 1 avisa al 2 y al 3; luego, el 2 al 4 y el 3 al 5.',
+    first: [
+      'Cada nodo avisa a dos al azar: el fanout es 2.',
+      'Con esta semilla escogida, el nodo 1 avisa al 2 y al 3.',
     ],
-    again: ['Lo mismo con otros dados …', '… da otro dibujo.'],
+    second: [
+      'Los nodos 2 y 3 avisan a dos cada uno.',
+      'Este es el árbol del libro, más {wasted} duplicados que el libro omite.',
+    ],
+    again: 'Otra semilla produce otro árbol.',
+    large: [
+      'Ahora con 15 nodos. El árbol ideal no desperdicia mensajes.',
+      'El árbol ideal crece 1, 3, 7, 15. El azar solo llega a {reached}.',
+    ],
+    end: 'El árbol del libro es el mejor caso, y rara vez ocurre.',
   },
-  question: '¿Cada cuánto sale el dibujo del libro?',
-  options: { always: 'Siempre', half: '1 vez de cada 2', tenth: '1 vez de cada 10', rare: '1 vez de cada 50' },
+  question: '¿Con qué frecuencia sale justo ese árbol?',
+  options: {
+    always: 'Siempre',
+    half: 'La mitad de las veces',
+    rare: 'Rara vez',
+  },
   result: '1 de cada {rarity}',
-  why: 'Hubo seis susurros, no cuatro: el libro se salta los {wasted} que no aportaron nada. En el {all} de {runs} pruebas, los cinco lo saben tras dos rondas.',
+  why:
+    'Un árbol ideal exige un plan, y una caída corta una rama entera. El azar no necesita plan, pero ' +
+    'algunos mensajes van a nodos ya informados.',
+  takeaway: 'Los duplicados son el precio de no tener coordinador.',
   teacher:
-    'Los dados de esta prueba se buscaron: no hay otra forma de sacar el dibujo del libro con azar de verdad. ' +
-    'Que la clase dibuje el árbol de la segunda prueba al lado del primero. ¿A quién se lo dijeron dos veces?',
-  next: 'Empieza de nuevo, cuéntale algo al nodo 1 y dibuja quién se lo dice a quién.',
+    'La primera semilla se escogió para coincidir con el libro. La probabilidad es 1/6 × 1/3 × 1/3. Por ' +
+    'cualquier ruta, dos rondas llegan a los cinco nodos en el {all} de {runs} ejecuciones. Pregunta qué ' +
+    'nodos recibieron duplicados.',
+  next: 'Inyecta otro valor y dibuja su árbol.',
 };

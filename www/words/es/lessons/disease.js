@@ -1,22 +1,31 @@
 export default {
-  name: 'Como una enfermedad',
+  name: 'Protocolos epidémicos',
   steps: {
-    guess: '1000 nodos. Quien llama a alguien que ya lo sabía no vuelve a llamar nunca.',
+    guess: 'Cada nodo difunde el valor hasta dar con otro que ya lo tiene.',
     quiet: [
-      'Crece como una enfermedad, hasta que casi todas las llamadas dan con quien ya lo sabe.',
-      'Ya nadie llama, y {missing} de {nodes} no lo oyeron nunca.',
+      'El valor se propaga como una infección.',
+      'La difusión ha cesado, y {missing} de {nodes} nodos siguen sin el valor.',
     ],
+    model: 'Las ecuaciones de una epidemia predicen toda la curva.',
+    end: 'Como una epidemia, el rumor acaba antes de llegar a todos.',
   },
-  question: '¿Cuántos no lo oyen nunca?',
-  options: { none: 'Ninguno', six: 'Un 6 %', fifth: 'Un 20 %', half: 'La mitad' },
+  question: '¿Cuántos nodos no lo reciben nunca?',
+  options: {
+    none: 'Ninguno',
+    fifth: 'Una minoría notable',
+    most: 'La mayoría',
+  },
   result: '{share}',
-  so: 'Las ecuaciones de los médicos dicen {theory}.',
+  so: 'El modelo predice el {theory}.',
   why:
-    'De media, un nodo hace dos llamadas: una que lleva la noticia, y otra que no aporta nada y lo hace callar. Dos llamadas por nodo dejan fuera a una quinta parte, sea cual sea el tamaño. ' +
-    'Mueve los controles: ¿qué cambia la velocidad, y qué cambia hasta dónde llega?',
+    'Un nodo informado envía de media dos mensajes: uno útil y un duplicado que lo detiene. Así queda fuera ' +
+    'una quinta parte de cualquier clúster grande.',
+  takeaway: 'La regla de parada decide hasta dónde llega un rumor.',
   teacher:
-    'Los médicos cuentan susceptibles, infecciosos y recuperados; aquí son los que no lo han oído, los que lo cuentan y los que ya callan. ' +
-    'Las ecuaciones son de Kermack y McKendrick 1927, y para rumores de Demers y otros 1987, sección 1.4: s = e^(−(k+1)(1−s)), que da 20 % con k = 1, 6 % con dos, 2 % con tres. ' +
-    'No conocen el azar: cada prueba las sigue antes o después, así que la figura las superpone donde lo sabe el 30 %. Todo quedó en silencio tras {rounds} rondas.',
-  next: 'Pon los controles de modo que no falte nadie. ¿Cuánto cuesta?',
+    'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. ' +
+    'Véanse Kermack y McKendrick 1927 y Demers et al. 1987, sección 1.4. La proporción omitida cumple s = ' +
+    'e^(−(k+1)(1−s)): 20 % para k = 1, 6 % para k = 2 y 2 % para k = 3. Las ecuaciones son deterministas y ' +
+    'una ejecución despega antes o después, por lo que las curvas se alinean al 30 % de su altura final. ' +
+    'Esta duró {rounds} rondas.',
+  next: 'Vuelve un paso. ¿Qué ajustes llegan a todos?',
 };

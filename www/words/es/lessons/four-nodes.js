@@ -1,17 +1,32 @@
 export default {
-  name: 'Cómo corre la noticia',
+  name: 'Gossip y convergencia',
   steps: {
-    talk: 'Cada segundo, cada nodo elige a otro al azar, y los dos comparan lo que saben.',
-    guess: 'El nodo 1 oye «{pizza}». Nadie más lo sabe todavía.',
-    spread: ['Quien lo ha oído lo cuenta.', 'Los cuatro dicen {pizza}.'],
-    again: ['Cambia la comida: el nodo 2 oye «{sushi}».', 'Gana lo más nuevo: los cuatro dicen {sushi}.'],
+    talk: 'En cada ronda, cada nodo intercambia actualizaciones con otro al azar.',
+    guess: 'El nodo 1 recibe una actualización: hoy toca {pizza}.',
+    spread: [
+      'Cada nodo que tiene la actualización la reenvía.',
+      'Los cuatro nodos dicen {pizza}: el clúster ha convergido.',
+    ],
+    again: [
+      'Cambio de menú: el nodo 2 escribe «{sushi}».',
+      'El valor nuevo sustituye al antiguo: los cuatro dicen {sushi}.',
+    ],
+    end: 'Los cuatro nodos coinciden, sin que ninguno mande.',
   },
-  question: '¿Cuántas rondas hasta que los cuatro digan {pizza}?',
-  options: { one: '1 ronda', two: '2 rondas', three: '3 rondas', more: 'Más' },
+  question: '¿Cuántas rondas hasta que todos digan {pizza}?',
+  options: {
+    few: 'De 1 a 3',
+    some: 'De 4 a 9',
+    many: '10 o más',
+  },
   result: '{rounds}',
-  why: 'Quien lo ha oído lo cuenta, así que corre cada vez más rápido. El resto lo decide el azar: bastaron 2 rondas en el {two} de {runs} pruebas.',
+  why:
+    'Cada nodo informado ayuda a difundir el valor. Los pares se eligen al azar y el tiempo varía: dos ' +
+    'rondas bastaron en el {two} de {runs} ejecuciones.',
+  takeaway: 'Los intercambios al azar llegan a todos sin coordinador.',
   teacher:
-    'Nadie manda, y nadie tiene una lista de quién lo sabe. Pregunta a la clase: ¿cómo se entera el nodo 1 de que todos lo han oído? Nunca se entera. ' +
-    'Con Mayúsculas y un clic en un nodo ves todo lo que sabe. Que alguien haga de nodo: solo puede mirar sus propias notas.',
-  next: 'Apaga un nodo y cuéntale algo nuevo al nodo 1.',
+    'Ningún nodo registra quién tiene la actualización. Pregunta cómo sabe el nodo 1 que el clúster ha ' +
+    'convergido: nunca lo sabe. Haz clic derecho en un nodo para ver su estado. Pide a alguien que haga de ' +
+    'nodo usando solo ese estado.',
+  next: 'Apaga un nodo e inyecta otra actualización.',
 };

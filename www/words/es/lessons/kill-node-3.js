@@ -1,19 +1,26 @@
 export default {
-  name: 'El nodo 3 se cae',
+  name: 'Tolerancia a fallos',
   steps: {
-    meet: ['El nodo 1 oye «{pizza}» y lo cuenta.', 'Los cuatro dicen {pizza}.'],
-    guess: 'El nodo 3 se cae, y nadie avisa a los demás. Ahora la comida va a ser {sushi}.',
+    meet: ['El nodo 1 escribe «{pizza}» y lo difunde.', 'Los cuatro nodos dicen {pizza}.'],
+    guess: 'El nodo 3 se cae. Ahora el nodo 1 va a escribir «{sushi}».',
     write: [
-      'El nodo 1 oye «{sushi}». Los mensajes al nodo 3 se pierden.',
-      'El nodo 4 lo oyó del nodo {teller}, {time} después del cambio.',
+      'El nodo 1 escribe «{sushi}». Los mensajes al nodo 3 no llegan.',
+      'El valor llega al nodo 4 a través del nodo {teller}, en {time}.',
     ],
-    left: 'Solo el nodo 3 no se ha enterado: en su disco sigue {pizza}.',
+    end: 'Solo el nodo caído se pierde la actualización.',
   },
-  question: '¿Se enterará el nodo 4 de que hay {sushi}?',
-  options: { yes: 'Sí', no: 'No', later: 'Solo cuando vuelva el nodo 3' },
-  why: 'Las noticias no tienen un camino fijo, así que ningún nodo solo puede cortarlas. En el {around} de las pruebas el nodo 4 lo oye del nodo 2; en las demás, del propio nodo 1.',
+  question: '¿Llegará el valor al nodo 4?',
+  options: {
+    yes: 'Sí',
+    no: 'No',
+    later: 'Solo si vuelve el nodo 3',
+  },
+  why:
+    'No hay una ruta fija, así que ningún nodo puede bloquearla. El valor pasa por el nodo 2 en el {around} ' +
+    'de las ejecuciones; en el resto llega directamente.',
+  takeaway: 'El gossip esquiva una caída sin tener que detectarla.',
   teacher:
-    'Los mensajes que acaban en una cruz iban al nodo muerto. Nadie necesita saber que está muerto: los demás siguen hablando. ' +
-    'Pregunta qué habría pasado si todas las noticias tuvieran que pasar por el nodo 3.',
-  next: 'Apaga también el nodo 2 y cambia otra vez la comida.',
+    'Los mensajes que acaban en una cruz iban al nodo caído. Los demás no saben que ha caído y siguen ' +
+    'adelante. Pregunta qué ocurriría si todo tuviera que pasar por el nodo 3.',
+  next: 'Apaga también el nodo 2 e inyecta otro valor.',
 };

@@ -1,26 +1,40 @@
 export default {
-  name: 'Mensajes perdidos',
+  name: 'Pérdidas y antientropía',
   steps: {
-    meet: 'Cincuenta nodos y una red mala: se pierden 3 de cada 10 mensajes.',
-    guess: 'Quien se lo cuenta a alguien que ya lo sabía deja de contarlo.',
+    meet: 'La red de estos 50 nodos pierde la mitad de los mensajes.',
+    guess: 'Cada nodo reenvía una actualización cuatro veces y se detiene.',
     spread: [
-      'El nodo 1 oye «{pizza}». Al principio corre deprisa.',
-      'Ya nadie lo cuenta, y {left} de {nodes} no lo oyeron nunca.',
+      'El nodo 1 escribe «{pizza}». Se pierde la mitad de los mensajes.',
+      'El gossip ha cesado, y a {left} de {nodes} nodos les falta el valor.',
     ],
+    seeds: 'Casi siempre faltan algunos nodos. A veces el rumor se extingue pronto.',
     repair: [
-      'Antientropía: de vez en cuando, dos nodos al azar comparan todo lo que tienen.',
-      'Los cincuenta dicen {pizza}.',
+      'Antientropía: parejas al azar comparan todos sus datos.',
+      'La antientropía repara todos los nodos que faltaban.',
     ],
-    end: 'El rumor es rápido y barato; la antientropía, lenta y segura. Los sistemas reales usan ambas.',
+    end: 'Las pérdidas dejan huecos, y la antientropía los llena.',
   },
-  question: '¿Cuántos de los cincuenta no lo oyen nunca?',
-  options: { none: 'Ninguno', few: 'De 1 a 5', some: 'De 6 a 15', many: 'Más de 15' },
+  question: '¿Cuántos nodos quedarán sin el valor?',
+  options: {
+    none: 'Ninguno',
+    some: 'Algunos, menos de la mitad',
+    most: 'La mayoría',
+  },
   result: '{missed}',
-  why: 'Un rumor que se deja de contar siempre puede saltarse a alguien: llegó a todos en solo el {nobody} de {runs} pruebas. Incluso sin pérdidas, aquí habrían faltado {calm}.',
-  axis: 'nodos que no lo oyeron nunca',
+  why:
+    'Llegan unos dos de cada cuatro mensajes. El valor se extiende, pero omite algunos nodos. La ' +
+    'antientropía nunca se detiene; las pérdidas solo la retrasan.',
+  takeaway: 'Los rumores dan rapidez; la antientropía, cobertura total.',
+  axis: 'Nodos sin la actualización',
+  labels: {
+    missed: 'Nodos sin la actualización',
+    reliable: 'Sin pérdidas',
+    lossy: '50 % de pérdidas',
+    repaired: '50 % de pérdidas, con antientropía',
+  },
   teacher:
-    'En los libros, los que faltan se llaman residuo. Cada nodo había enviado {messages} mensajes con la noticia de media. ' +
-    'Contarlo más tiempo hace el residuo más pequeño, pero nunca cero seguro; compararlo todo sí, en cualquier red que deje pasar algunos mensajes. ' +
-    'Sin pérdidas, la teoría deja fuera a una quinta parte de muchísimos nodos (Demers y otros 1987, sección 1.4).',
-  next: 'Apaga la antientropía y cuéntale algo nuevo al nodo 1.',
+    'La proporción de nodos omitidos se llama residuo (Demers et al. 1987, sección 1.4). Sin pérdidas, esta ' +
+    'semilla omite {calm}. Reenviar más veces reduce el residuo, pero nunca garantiza cero. La antientropía ' +
+    'converge mientras lleguen algunos mensajes.',
+  next: 'Desactiva la antientropía e inyecta otro valor.',
 };

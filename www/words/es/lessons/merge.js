@@ -1,32 +1,32 @@
 export default {
-  name: 'Dos escriben a la vez',
+  name: 'Fusionar estado: CRDT',
   steps: {
-    cut: 'Ocho nodos deciden la comida. Se rompe un enlace: de 1 a 4 no llegan a 5 a 8.',
-    left: ['El nodo 1 escribe «{pizza}».', 'Su mitad dice {pizza}.'],
-    right: [
-      'Tres segundos después, el nodo 5 escribe «{sushi}».',
-      'Cada mitad tiene su comida, y no sabe nada de la otra.',
-    ],
-    guess: 'El enlace se va a reparar. Entonces las dos mitades tendrán que ponerse de acuerdo.',
-    heal: [
-      'El enlace ha vuelto, y todos comparan lo que tienen.',
-      'Gana el último en escribir: todos dicen {sushi}, y {pizza} se pierde.',
-    ],
-    clocks: 'Si el reloj del nodo 1 va diez segundos adelantado, gana {wrong}: lo más viejo.',
+    first: 'El nodo 1 añade A a un conjunto; el nodo 2 añade B. Solo B llega al otro lado.',
+    second: 'El enlace falla del todo, y el nodo 2 añade C.',
+    guess: 'El enlace va a volver, y hay que fusionar los dos conjuntos.',
+    heal: ['Cada nodo envía su conjunto al otro.', 'Cada nodo toma la unión de ambos conjuntos: no se pierde nada.'],
+    again: 'Volver a fusionar no cambia nada: los duplicados son inofensivos.',
+    counter: 'Un contador también se fusiona: una cuenta por nodo, y luego se suman.',
+    end: 'Ambos nodos acaban con el mismo conjunto, sin coordinarse.',
   },
-  question: '¿Qué regla pierde algo que alguien escribió?',
-  options: { last: 'Gana el último', set: 'Juntarlo todo', counter: 'Contar votos', none: 'Ninguna' },
-  why: 'Los conjuntos y los contadores no pierden nada, en cualquier orden en que se junten las mitades. Y no es el teléfono escacharrado: nadie cuenta la noticia con sus propias palabras.',
-  table: [
-    ['Regla', 'mitad izquierda', 'mitad derecha', 'juntas'],
-    ['gana el último', '{lastLeft}', '{lastRight}', '{last}'],
-    ['lo mismo, con un reloj mal', '{clockLeft}', '{clockRight}', '{clock}'],
-    ['juntarlo todo', '{unionLeft}', '{unionRight}', '{union}'],
-    ['contar votos', '{counterLeft}', '{counterRight}', '{counter}'],
-    ['guardar ambas y que elija alguien', '{siblingsLeft}', '{siblingsRight}', '{siblings}'],
-  ],
+  question: '¿Qué resultado guarda cada escritura una sola vez?',
+  options: {
+    common: 'B',
+    latest: 'B, C',
+    union: 'A, B, C',
+    twice: 'A, B, B, C',
+  },
+  why:
+    'El gossip entrega tarde, en desorden y con duplicados. La unión siempre da el mismo resultado: este ' +
+    'conjunto es un tipo de dato replicado sin conflictos.',
+  takeaway: 'La fusión no debe depender del orden ni de los duplicados.',
+  labels: {
+    result: 'unión',
+  },
   teacher:
-    'Las reglas que no pierden nada se llaman CRDT (Shapiro y otros 2011): les dan igual el orden y las repeticiones. ' +
-    '«Guardar ambas» deja la elección a quien lee; así funciona el carrito de Dynamo. En Cassandra gana el último, así que allí importan los relojes.',
-  next: 'Divide tú el clúster y escribe en los dos lados.',
+    'La fusión de un CRDT es conmutativa, asociativa e idempotente (Shapiro et al. 2011). Este conjunto ' +
+    'solo crece; para borrar hacen falta lápidas. El contador guarda la cuenta más alta de cada nodo, que ' +
+    'suman {total}. A diferencia del teléfono roto, los valores se copian tal cual. Dynamo, en cambio, ' +
+    'guarda las versiones en conflicto para el cliente.',
+  next: 'Separa los nodos, escribe en ambos y reconéctalos.',
 };

@@ -1,36 +1,46 @@
 export default {
-  name: 'Sin un jefe',
+  name: 'Servidor central o gossip',
   steps: {
     poll: [
-      '10 000 nodos. Una vez por segundo, cada uno pregunta al nodo 1 si hay algo nuevo.',
-      'Al nodo 1 le llegan {polls} preguntas por segundo, y no había nada nuevo.',
+      '10.000 nodos consultan un mismo servidor cada segundo.',
+      'Un servidor atiende {polls} consultas por segundo, aun sin novedades.',
     ],
-    write: ['El nodo 2 le cuenta algo nuevo al nodo 1.', 'Todos preguntaron, así que todos lo saben.'],
+    write: [
+      'El nodo 2 envía una actualización al servidor.',
+      'Cada nodo recibe la actualización en su siguiente consulta.',
+    ],
     dead: [
-      'El nodo 1 se cae, y el nodo 3 tiene una noticia.',
-      'Todos siguen preguntando. Nadie contesta, y nadie se entera.',
+      'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
+      'Con el servidor caído, ninguna actualización llega a nadie.',
     ],
-    guess: 'Ahora sin jefe: una vez por segundo, cada nodo compara lo que sabe con otro al azar.',
-    all: ['Uno tiene una noticia. Luego dos, luego cuatro …', 'Los 10 000 lo saben, y a nadie le preguntaron todos.'],
+    guess: 'Ahora sin servidor: cada nodo habla con otro una vez por segundo.',
+    all: ['Los nodos informados se multiplican cada segundo.', 'El gossip llega a los 10.000 nodos en {all} segundos.'],
     kill: [
-      'Aquí también se cae el nodo 1, y el nodo 3 tiene una noticia.',
-      'Todos los nodos vivos lo saben. Nada depende del nodo 1.',
+      'El nodo 1 también se cae aquí, y el nodo 3 tiene un valor nuevo.',
+      'Sin el nodo 1, el gossip sigue llegando a todos los nodos vivos.',
     ],
+    end: 'El nodo más cargado recibe {busiest} mensajes por segundo, no {polls}.',
   },
-  question: '¿Cuántos segundos hasta que lo sepan los 10 000?',
-  options: { tens: 'unos 10', hundreds: 'unos 100', thousands: 'unos 1000', never: 'Nunca todos' },
+  question: '¿Cuántos segundos para llegar a los 10.000?',
+  options: {
+    tens: 'unos 10',
+    hundreds: 'unos 100',
+    thousands: 'unos 1000',
+    never: 'Nunca',
+  },
   result: '{all} s',
-  so: 'La mitad lo sabía a los {half} s.',
-  why: 'No hay más mensajes que con un jefe. Solo están repartidos por igual.',
-  table: [
-    ['Por segundo', 'con jefe', 'con rumores'],
-    ['mensajes al nodo más ocupado', '{polls}', '{busiest}'],
-    ['mensajes a un nodo, de media', '{mean}', '{gossipMean}'],
-    ['máximo de bytes hacia un nodo', '{writeIn}', '{gossipIn}'],
-    ['máximo de bytes desde un nodo', '{writeOut}', '{gossipOut}'],
-  ],
+  so: 'La mitad, en {half} s.',
+  why:
+    'La carga media es parecida: {mean} mensajes por nodo y segundo con servidor, {gossipMean} con gossip. ' +
+    'Pero el gossip la reparte y no depende de ningún nodo.',
+  takeaway: 'El gossip no tiene cuello de botella ni punto único de fallo.',
+  labels: {
+    main: 'Servidor central',
+    gossip: 'Máximo con gossip',
+  },
   teacher:
-    'Lo que cuenta es la carga del nodo más ocupado. El jefe puede ser más grande, o pueden ser tres, o se le pregunta menos: muchos sistemas lo hacen, y les va bien. ' +
-    'Pero su carga crece con el número de nodos. Con rumores no crece la carga de ningún nodo; solo crece un poco el tiempo.',
-  next: 'Apaga una décima parte de los nodos y cuéntale algo nuevo a uno.',
+    'El nodo más cargado marca el límite. Un servidor se puede ampliar, replicar o consultar menos, y ' +
+    'muchos sistemas lo hacen con éxito. Aun así, su carga crece con el clúster; con gossip es casi ' +
+    'constante. La figura dibuja una muestra de los nodos y 1500 mensajes como máximo.',
+  next: 'Apaga el 10 % de los nodos e inyecta un valor.',
 };

@@ -1,28 +1,46 @@
 export default {
-  name: 'El rumor envenenado',
+  name: 'Corrupción: Amazon S3',
   steps: {
-    first: [
-      'El nodo 1 oye «{pizza}»: palabra número 1. El número más alto es lo más nuevo.',
-      'Los ocho dicen {pizza}.',
-    ],
+    first: 'El nodo 1 escribe «{pizza}» como versión 1. Gana la versión más alta.',
     flip: [
-      'En un mensaje del nodo 1 cambia un solo bit.',
-      'Siguen diciendo {pizza}. Pero ahora es la palabra número {high}.',
+      'Un solo bit cambia en un mensaje del nodo 1.',
+      'Un bit alterado convierte la versión 1 en {high} en todos los nodos.',
     ],
-    guess: 'Ahora toca {sushi}: palabra número 2.',
-    change: ['El nodo 5 oye «{sushi}».', 'Nadie dice {sushi}, ni siquiera el nodo 5: {high} es más que 2.'],
+    guess: 'Ahora un cliente va a escribir «{sushi}» como versión 2.',
+    change: [
+      'El nodo 3 recibe «{sushi}», versión 2.',
+      'La versión 2 parece anterior a la {high}, y {sushi} se ignora.',
+    ],
     restart: [
-      'Uno tras otro, los nodos se reinician y lo olvidan todo.',
-      'Los ocho vuelven a decir {pizza}. Se lo han dicho los demás.',
+      'Los nodos se vacían y reinician de uno en uno.',
+      'Vaciar los nodos de uno en uno no sirve: los demás los reinfectan.',
     ],
-    stop: 'Así que todos tienen que parar a la vez.',
-    begin: ['Todos empiezan de cero, y el nodo 5 oye «{sushi}».', 'Los ocho dicen {sushi}.'],
+    stop: 'Hay que parar todos los nodos a la vez, como en Amazon S3 en 2008.',
+    begin: [
+      'Todos arrancan vacíos, y el cliente vuelve a escribir «{sushi}».',
+      'Tras vaciarlo y reiniciarlo todo, el clúster acepta {sushi}.',
+    ],
+    end: 'Una suma de verificación habría frenado el mensaje corrupto.',
   },
-  question: '¿Qué dicen ocho rondas después?',
-  options: { new: 'Todos {sushi}', old: 'Todos {pizza}', both: 'Unos esto, otros aquello' },
-  why: 'Un nodo cree lo que parece más nuevo, y lo pasa. Con una suma de comprobación, quien recibe el mensaje ve que está dañado, y todos dirían {safe}.',
+  question: '¿Qué dirán los nodos después?',
+  options: {
+    new: 'Todos, {sushi}',
+    old: 'Todos, {pizza}',
+    both: 'De todo un poco',
+  },
+  why:
+    'Un nodo acepta lo que parece más nuevo y lo reenvía. En 2008, unos pocos mensajes con un bit alterado ' +
+    'pararon Amazon S3 unas ocho horas.',
+  takeaway: 'El gossip difunde los errores tan bien como los datos.',
+  table: [
+    ['Tras escribir {sushi}', 'Valor', 'Versión'],
+    ['Sin verificación', '{poisoned}', '{high}'],
+    ['Con verificación', '{safe}', '{low}'],
+  ],
   teacher:
-    'Le pasó a Amazon S3 el 20 de julio de 2008: unos pocos mensajes entre sus servidores llevaban un bit equivocado, y aun así tenían sentido. ' +
-    'Los datos de los clientes tenían sumas de comprobación; este cotilleo, no. Amazon tuvo que parar todos los servidores, borrar lo que creían y empezar de nuevo; tardó ocho horas.',
-  next: 'Apaga los ocho y enciéndelos de nuevo. ¿Alguien se acuerda de {sushi}?',
+    'El 20 de julio de 2008, algunos mensajes entre servidores de S3 tenían un bit erróneo, pero seguían ' +
+    'siendo legibles. Los datos de clientes tenían sumas de verificación; este estado interno, no. Amazon ' +
+    'tuvo que parar los servidores, borrar su estado y reiniciarlos. La versión corrupta es un ejemplo ' +
+    'nuestro, no un detalle del incidente.',
+  next: 'Reinicia los cuatro nodos. ¿Se conserva {sushi}?',
 };

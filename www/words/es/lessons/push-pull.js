@@ -1,28 +1,30 @@
 export default {
-  name: '¿Contar o preguntar?',
+  name: 'Push, pull y push-pull',
   steps: {
-    guess: '500 nodos, y uno dice {pizza}. En cada ronda, cada uno se encuentra con otro.',
-    half: [
-      'Aquí, en cada encuentro se hacen las dos cosas: contar y preguntar.',
-      'La mitad lo dice. Hasta ahora, contar y preguntar iban más o menos igual.',
-    ],
-    all: [
-      'A partir de ahora es mejor preguntar: casi todos saben la respuesta.',
-      'Hacer las dos cosas llevó {bothAll} rondas. Solo preguntar lleva {pullAll}, solo contar {pushAll}.',
-    ],
+    guess: '500 nodos, un valor nuevo. En cada ronda, cada nodo contacta con otro.',
+    half: 'Al principio, push y pull duplican más o menos el número por ronda.',
+    all: ['Observa cuánto tardan los últimos nodos.', 'Push tarda en llegar a los últimos nodos. Pull termina rápido.'],
+    end: 'Push tarda {pushAll} rondas; pull, {pullAll}; y push-pull, solo {bothAll}.',
   },
-  question: '¿Qué llega antes a los 500?',
-  options: { push: 'Solo contar', pull: 'Solo preguntar', same: 'Da igual' },
-  why: 'Al final, contar da casi siempre con nodos que ya lo sabían, y preguntar casi nunca falla. Hasta la mitad ninguna va claramente por delante: contar ganó en el {start} de {runs} pruebas.',
-  table: [
-    ['Rondas hasta', 'la mitad', 'todos'],
-    ['solo contar', '{pushHalf}', '{pushAll}'],
-    ['solo preguntar', '{pullHalf}', '{pullAll}'],
-    ['ambas', '{bothHalf}', '{bothAll}'],
-  ],
+  question: '¿Push o pull: cuál llega antes a los últimos nodos?',
+  options: {
+    push: 'Push',
+    pull: 'Pull',
+    same: 'Da igual',
+  },
+  why:
+    'Hacia el final, casi todos tienen el valor. Un push rara vez acierta con los pocos que faltan, pero un ' +
+    'pull casi siempre da con un nodo informado.',
+  takeaway: 'Pull termina antes que push. Combinarlos es lo más rápido.',
+  labels: {
+    push: 'Push',
+    pull: 'Pull',
+    main: 'Push-pull',
+  },
   teacher:
-    'En los libros se llaman push (contar) y pull (preguntar). Si no lo sabe una parte p, una ronda de preguntas deja p², una de contar al menos p/e: ' +
-    'cerca del final gana el cuadrado (Demers y otros 1987, sección 1.3). Preguntar no es gratis: se pregunta aunque no haya nada nuevo. ' +
-    'Hasta que todos lo supieron, los nodos enviaron {bothBytes} con ambas, {pullBytes} preguntando, {pushBytes} contando.',
-  next: 'Compara dos pruebas lado a lado: una que cuenta y otra que pregunta.',
+    'Si falta una proporción p, una ronda de pull deja p² y una de push, al menos p/e (Demers et al. 1987, ' +
+    'sección 1.3). Al principio ninguno destaca: push llegó antes a la mitad en el {start} de {runs} ' +
+    'ejecuciones. Pull pregunta aunque no haya novedades. El tráfico fue de {pushBytes} con push, ' +
+    '{pullBytes} con pull y {bothBytes} con push-pull.',
+  next: 'Compara push y pull con un 30 % de pérdidas.',
 };

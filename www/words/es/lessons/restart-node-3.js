@@ -1,29 +1,37 @@
 export default {
-  name: 'El nodo 3 vuelve',
+  name: 'Recuperación de caídas',
   steps: {
-    know: ['El nodo 1 oye «{pizza}» y lo cuenta.', 'Los cuatro dicen {pizza}.'],
-    miss: [
-      'El nodo 3 se cae, y la comida cambia a {sushi}.',
-      'Los demás dicen {sushi}. En el disco del nodo 3 sigue {pizza}.',
+    know: ['El nodo 1 escribe «{pizza}» y el valor se difunde.', 'Los cuatro nodos dicen {pizza}.'],
+    miss: ['El nodo 3 se cae y el menú cambia a {sushi}.', 'El nodo 3 estaba caído cuando el menú cambió a {sushi}.'],
+    guess: 'Al reiniciarse, el nodo 3 puede esperar un aviso o preguntar.',
+    back: [
+      'El nodo 3 se reinicia con {pizza} en su disco.',
+      'El nodo 3 pregunta al nodo {peer} y recibe {sushi}. Esto se llama pull.',
     ],
-    guess: 'El nodo 3 está a punto de volver. Puede preguntar, o esperar a que se lo cuenten.',
-    back: ['El nodo 3 ha vuelto, y todavía dice {pizza}.', 'El nodo 3 dice {sushi}: pregunta, y se lo cuentan.'],
     wipe: [
-      'Otra vez, y peor: se pierde su disco. El nodo 3 vuelve sin nada.',
-      'El nodo 3 se ha puesto al día desde cero.',
+      'El nodo 3 vuelve a caerse, y esta vez pierde el disco.',
+      'Incluso con el disco vacío, al nodo 3 le basta un pull.',
     ],
+    end: 'Un pull tarda un turno. Esperar un push es cuestión de suerte.',
   },
-  question: '¿Qué es rápido con seguridad?',
-  options: { push: 'Esperar', pull: 'Preguntar', either: 'Las dos cosas', neither: 'Ninguna' },
-  why: 'Quien pregunta tiene la respuesta en {bound} como mucho. Quien espera depende del azar: en el {late} de {runs} pruebas tardó más.',
-  table: [
-    ['El nodo 3 se puso al día', 'en'],
-    ['preguntando', '{pull}'],
-    ['esperando', '{push}'],
-    ['con las dos cosas', '{both}'],
-  ],
+  question: 'Sin mensajes perdidos, ¿qué es siempre rápido?',
+  options: {
+    push: 'Esperar (push)',
+    pull: 'Preguntar (pull)',
+    neither: 'Ninguno',
+  },
+  why:
+    'Todos los demás tienen el valor: un pull tarda como mucho {bound}. Con push, alguien debe elegir al ' +
+    'nodo 3 al azar. Eso tardó más en el {late} de {runs} ejecuciones, como aquí.',
+  takeaway: 'Un nodo reiniciado debe pedir lo que se perdió.',
+  labels: {
+    stale: 'Tiempo hasta ponerse al día',
+    pull: 'Pull: pregunta a otro nodo',
+    push: 'Push: espera a que lo elijan',
+  },
   teacher:
-    'Los tres tiempos vienen de tres pruebas con los mismos dados hasta el reinicio. En los libros se llaman pull (preguntar) y push (contar). ' +
-    'Es peor si los nodos dejan de contarlo al cabo de un rato: puede que nadie se lo diga nunca al nodo 3. Esa es la próxima lección, y la razón de la antientropía.',
-  next: 'Apaga dos nodos, cambia la comida y enciéndelos otra vez.',
+    'Las barras vienen de dos ejecuciones con la misma semilla, elegida para mostrar un push lento. Push ' +
+    'suele ser tan rápido como pull, pero no tiene límite. Si los nodos dejan de reenviar valores antiguos, ' +
+    'el nodo 3 quizá nunca los reciba. Para eso existe la antientropía, tema de la próxima lección.',
+  next: 'Apaga dos nodos, cambia el valor y reinícialos.',
 };

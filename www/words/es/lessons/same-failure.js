@@ -1,30 +1,49 @@
 export default {
-  name: 'El mismo fallo en todos',
+  name: 'Comparar detectores de fallos',
   steps: {
-    calm: 'Treinta máquinas ejecutan Consul. Pronto tres se quedarán sin luz, y una cuarta hará una pausa.',
-    guess: 'Lo mismo les pasará a otros sistemas, cada uno con sus propios ajustes.',
+    calm: 'Tres de 30 nodos van a quedarse sin luz. Otro hará una pausa de 10 s.',
+    guess: 'Cinco sistemas sufren el mismo fallo, con sus ajustes por defecto.',
     crash: [
-      'Los nodos 6, 17 y 25 se quedan sin luz. El 12 solo hace una pausa.',
-      'Tres de 30 máquinas se quedan sin luz. ¿Quién lo nota, y cuándo?',
+      'En Consul, los nodos 6, 17 y 25 se apagan. El 12 solo hace una pausa.',
+      'Consul es el más rápido, pero también declara muerto al nodo en pausa.',
     ],
-    end: 'Quien se rinde pronto también pierde a vivos. Cada sistema eligió lo que menos le cuesta.',
+    cost: 'Los cinco sistemas también difieren mucho en ancho de banda.',
+    end: 'Ningún detector de fallos es rápido e infalible a la vez.',
   },
-  question: '¿En qué sistema lo saben antes todos los demás?',
-  options: { main: 'Consul', redis: 'Redis Cluster', cassandra: 'Cassandra', dynamo: 'Dynamo', riak: 'Riak' },
-  so: 'Tras {all}. Pero {gaveUp} de {others} dieron por perdida también a la máquina que solo hacía una pausa.',
-  casts: {
-    main: 'algunos lo notan, gossip lo cuenta',
-    redis: 'la mayoría de maestros decide',
-    cassandra: 'cada uno espera latidos',
-    dynamo: 'cada uno pregunta a quien necesita',
-    riak: 'cada uno escucha sus conexiones',
+  question: '¿En qué sistema se enteran antes todos?',
+  options: {
+    main: 'Consul',
+    redis: 'Redis',
+    cassandra: 'Cassandra',
+    dynamo: 'Dynamo',
+    riak: 'Riak',
   },
+  so: 'Tarda {all}.',
   why:
-    'Consul pregunta a otros antes de dar por perdido a un nodo, y le deja protestar, pero solo unos segundos. Redis espera 15 segundos una respuesta, y luego a una mayoría; Cassandra espera hasta que un silencio tan largo es casi imposible. ' +
-    'En Dynamo nadie lo cuenta: un nodo lo nota cuando necesita al otro para una petición, aquí una por segundo. En Riak una conexión debe callar más o menos un minuto.',
+    'Una pausa parece una caída. Consul y Dynamo deciden antes de que acabe; los demás esperan. Dynamo es ' +
+    'lento porque no comparte sus veredictos.',
+  takeaway: 'Plazos más cortos dan más falsos positivos.',
+  table: [
+    ['Sistema', 'Declara muerto tras', '¿Avisa?'],
+    ['Consul', 'unos segundos de sospecha', 'sí'],
+    ['Redis', '15 s de silencio, con mayoría', 'sí'],
+    ['Cassandra', 'unos 18 latidos perdidos', 'no'],
+    ['Dynamo', 'fallar una petición que lo necesite', 'no'],
+    ['Riak', 'cerca de un minuto de silencio', 'no'],
+  ],
+  labels: {
+    traffic: 'Bytes enviados por nodo',
+    main: 'Consul',
+    redis: 'Redis',
+    cassandra: 'Cassandra',
+    dynamo: 'Dynamo',
+    riak: 'Riak',
+  },
   teacher:
-    'Pregunta cuánto cuesta un error. En Consul falta unos segundos un servidor sano; en Redis otro se queda con sus datos. En Dynamo no cuesta casi nada, así que un nodo puede juzgar tras medio segundo. ' +
-    'Sin clientes, el último nodo de Dynamo tarda dos o tres minutos en notarlo. Redis envía {redisBytes} por nodo y segundo; Consul, {consulBytes}. ' +
-    'Si solo hubieran fallado los programas y no las máquinas, en Riak lo sabrían todos al instante: sus conexiones se habrían cerrado.',
-  next: 'Vuelve un paso atrás y haz clic en un sistema para verlo fallar.',
+    'Pregunta cuánto cuesta un falso positivo. En Consul, donde erraron {gaveUp} de {others} nodos, un ' +
+    'servidor sano falta unos segundos. En Redis provoca una conmutación. En Dynamo casi no cuesta nada, y ' +
+    'basta medio segundo de plazo. Aquí Dynamo recibe una petición por segundo; sin clientes, el último ' +
+    'nodo tarda dos o tres minutos. Si solo cayeran los procesos, Riak lo notaría al instante por el cierre ' +
+    'de las conexiones.',
+  next: 'Pulsa un sistema para ver su ejecución.',
 };

@@ -1,34 +1,41 @@
 export default {
-  name: 'Tormenta de reinicios',
+  name: 'Tormenta de gossip',
   steps: {
-    meet: 'Cien nodos con el protocolo de Consul. Quien arranca entra por el nodo 1, 2 o 3.',
-    guess: 'Por una actualización se reinician los otros 97: diez por segundo, y cada uno falta uno.',
+    meet: '100 nodos se unen a través de 3 servidores. Cada unión transfiere {join}.',
+    guess: 'Un despliegue reinicia diez nodos por segundo. Cada enlace admite {carries}/s.',
     roll: [
-      'Quien vuelve pide la lista de todos los miembros.',
-      'Los 100 funcionan. Pero {mourners} de ellos creen que el nodo {victim} ha muerto.',
+      'Cada nodo reiniciado pide la lista de miembros a un servidor.',
+      'Las uniones saturan los servidores, y los mensajes hacen cola.',
     ],
-    calm: [
-      'En los enlaces aún hay atasco.',
-      'Vuelve la calma. Por el camino, {fast} nodos sanos se dieron por muertos.',
+    echo: [
+      'Ya no hay reinicios, pero los acks tardíos generan sospechas y más gossip.',
+      'Los acks tardíos generan más gossip, y {mourners} nodos declaran muerto al servidor {victim}.',
     ],
-    slow: [
-      'La misma actualización, con un reinicio por segundo.',
-      'Nadie se dio por muerto. Ir despacio es todo el remedio.',
-    ],
+    compare: 'Con un reinicio por segundo, la carga no supera la capacidad.',
+    slow: ['El despliegue lento recorre los 97 nodos.', 'El despliegue lento termina sin un solo falso positivo.'],
+    end: 'Un despliegue rápido satura los enlaces, y servidores sanos parecen muertos.',
   },
-  question: '¿Cuántos nodos sanos se dan por muertos?',
-  options: { none: 'Ninguno', few: 'De 1 a 10', many: 'Más de 10' },
+  question: '¿Cuántos nodos sanos se declararán muertos?',
+  options: {
+    none: 'Ninguno',
+    few: 'Unos pocos',
+    many: 'Decenas',
+  },
   result: '{victims}',
-  why: 'Cada regreso le cuesta a un servidor {join} en cada sentido. Diez por segundo necesitan {need}/s en enlaces que llevan {carries}/s. El «estoy vivo» espera en la misma cola y llega tarde.',
-  table: [
-    ['Reinicios', '10 por segundo', '1 por segundo'],
-    ['nodos sanos dados por muertos', '{fast}', '{slow}'],
-    ['espera más larga en un enlace', '{fastWait}', '{slowWait}'],
-    ['máximo de mensajes en espera', '{fastInbox}', '{slowInbox}'],
-  ],
+  why:
+    'Los mensajes esperan hasta {fastWait} y cada sospecha añade tráfico. La caída de Slack de 2022 también ' +
+    'empezó con un despliegue de Consul, pero saturó la base de datos.',
+  takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
+  labels: {
+    fast: '10 reinicios/s',
+    slow: '1 reinicio/s',
+  },
   teacher:
-    'Así se cuenta la caída de Slack del 22 de febrero de 2022. El informe público no habla de una tormenta de rumores: los agentes se reiniciaron por cuartos, sus cachés salieron del catálogo y se sustituyeron por otras vacías, ' +
-    'y la base de datos se ahogó en peticiones. Así que llámala una tormenta del mismo tipo, no lo que pasó en Slack. ' +
-    'Con el clúster crecen el tamaño de cada entrada y su número. Con un reinicio por segundo, en el {none} de las pruebas nadie se da por muerto.',
-  next: 'Apaga el 10 % de los nodos. ¿Dan por muerto a alguno sano?',
+    'Cada servidor necesita {need}/s solo para las uniones, pero tiene {carries}/s. El tamaño y el número ' +
+    'de uniones crecen con el clúster. Con un reinicio por segundo, la espera máxima es de {slowWait} y el ' +
+    '{none} de las ejecuciones no tiene falsos positivos. La caída de Slack del 22 de febrero de 2022 suele ' +
+    'llamarse tormenta de gossip, pero el informe público no describe ninguna: los agentes se reiniciaron ' +
+    'por cuartos, sus cachés se sustituyeron por otras vacías y la base de datos se saturó. Esto es una ' +
+    'realimentación parecida, no una reconstrucción.',
+  next: 'Deja que siga. ¿Cuándo se recuperan los servidores?',
 };

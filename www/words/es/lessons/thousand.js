@@ -20,7 +20,7 @@ export default {
   why:
     'Cada nodo informado avisa a otros tres, así que al principio el número se cuadruplica por ronda. Al ' +
     'final, casi todos los mensajes son duplicados.',
-  takeaway: 'El gossip converge en O(log N) rondas.',
+  takeaway: 'El gossip converge en O(log\u00a0N) rondas.',
   axis: 'Rondas hasta llegar a todos los nodos',
   teacher:
     'Suele decirse que el gossip está «garantizado en log N rondas». Solo es muy probable: cada ronda ' +

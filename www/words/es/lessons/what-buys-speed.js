@@ -1,20 +1,38 @@
 export default {
-  name: '¿Qué da velocidad?',
+  name: 'Fanout y O(log N)',
   steps: {
-    guess: '1000 nodos, y quien lo sabe se lo cuenta a 3 por ronda. ¿Y si fueran 10, o 10 000?',
-    all: ['Primero, una prueba con 1000 nodos.', 'Ahora lo mismo con otros tamaños, muchas veces.'],
-    sweep: 'De {small} rondas a {large}: por diez veces más nodos, {step} rondas más.',
-    end: 'El tamaño cuesta poco tiempo. Contárselo a más nodos ahorra algo, y cuesta bytes.',
+    guess: 'En cada ronda, cada nodo informado avisa a otros 3: el fanout es 3.',
+    all: ['Primero, una ejecución con 1000 nodos.', 'Los 1000 nodos tienen el valor. Ahora variamos el tamaño.'],
+    sweep: 'Diez veces más nodos solo necesitan {step} rondas más.',
+    cost: 'Un fanout mayor es más rápido, pero gasta más ancho de banda.',
+    end: 'Con cualquier fanout, el tiempo solo crece como log N.',
   },
-  question: 'De 10 nodos a 10 000: ¿cuánto más tarda?',
-  options: { thousand: '1000 veces', hundred: '100 veces', ten: '10 veces', few: '4 veces' },
+  question: '¿Cuánto más tardan 10.000 nodos que 10?',
+  options: {
+    thousand: '1000 veces',
+    hundred: '100 veces',
+    few: 'Unas 4 veces',
+  },
   so: '{large} rondas en vez de {small}.',
   why:
-    'Cada línea es a cuántos se lo cuenta cada uno por ronda, de uno a cinco. Con cinco en vez de uno, 10 000 nodos tardan {large5} rondas en lugar de {large1}, ' +
-    'pero envían {times} veces más bytes por segundo.',
+    'Cada ronda multiplica los nodos informados. Con 10.000 nodos, subir el fanout de 1 a 5 reduce las ' +
+    'rondas de {large1} a {large5}, pero multiplica el tráfico por {times}.',
+  takeaway: 'El tamaño cuesta poco tiempo. La velocidad cuesta tráfico.',
+  labels: {
+    rounds: 'Rondas hasta llegar a todos',
+    nodes: 'Nodos (escala logarítmica)',
+    median: 'mediana de 10 ejecuciones',
+    theory: 'teoría',
+    time: 'Tiempo con 10.000 nodos',
+    traffic: 'Ancho de banda por nodo',
+    fanout1: 'Fanout 1',
+    fanout3: 'Fanout 3',
+    fanout5: 'Fanout 5',
+  },
   teacher:
-    'Diez veces más nodos añaden ln 10 / ln(k + 1) + (ln 10)/k rondas si cada uno se lo cuenta a k: 5,6 con uno, 2,4 con tres, 1,7 con cinco (Pittel 1987; Doerr y Kostrygin 2017). ' +
-    'La palanca más simple es el intervalo: medio intervalo es medio tiempo, con el doble de bytes por segundo ({bytes1} con uno, {bytes5} con cinco). ' +
-    'A rayas está la teoría exacta; a puntos, sus términos principales.',
-  next: 'Abre la figura en el laboratorio y sube las pérdidas de 0 a 50 %.',
+    'Con fanout k, diez veces más nodos añaden ln 10 / ln(k + 1) + (ln 10)/k rondas: 5,6 para k = 1, 2,4 ' +
+    'para k = 3 y 1,7 para k = 5 (Pittel 1987; Doerr y Kostrygin 2017). Cada nodo envía {bytes1} por ' +
+    'segundo con fanout 1 y {bytes5} con fanout 5. La mitad de intervalo supone la mitad de tiempo y el ' +
+    'doble de tráfico.',
+  next: 'En el laboratorio, varía las pérdidas del 0 al 50 %.',
 };

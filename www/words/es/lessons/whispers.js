@@ -1,22 +1,34 @@
 export default {
-  name: 'Susurros en clase',
+  name: 'Propagación de rumores',
   steps: {
-    guess: 'La niña 1 susurra «{pizza}» a otros dos. Quien lo oye se lo dice a dos más, una vez.',
-    first: ['La niña 1 elige a dos al azar.', 'Lo saben tres. Por ahora parece un árbol perfecto.'],
-    second: ['Esos dos se lo dicen a dos cada uno.', 'Ahora lo saben {second}. En un árbol perfecto serían 7.'],
-    third: ['Y los siguientes …', 'Tras tres rondas lo saben {third}. En un árbol perfecto serían 15.'],
-    rest: [
-      'Los últimos que lo oyeron aún se lo dicen a dos cada uno.',
-      'Ahora hay silencio, y {left} no lo oyeron nunca.',
+    guess: 'Cada niño que oye el secreto se lo cuenta una vez a otros dos al azar.',
+    first: ['El niño 1 elige a dos niños al azar.', 'Tras una ronda, tres niños conocen el secreto.'],
+    second: [
+      'Esos dos se lo cuentan a otros dos cada uno.',
+      'Tras dos rondas lo saben {second}. Un árbol perfecto llegaría a 7.',
     ],
+    third: [
+      'Les toca a los que acaban de oírlo.',
+      'Tras tres rondas lo saben {third}. Un árbol perfecto llegaría a 15.',
+    ],
+    rest: ['Les toca a los últimos en oírlo.', 'El rumor se ha apagado, y {left} niños nunca lo oyeron.'],
+    seeds: 'Solo una de cada {perfect} ejecuciones llega a los 15 en tres rondas.',
+    end: 'Los susurros al azar llegan a la mayoría, pero rara vez a todos.',
   },
-  question: '¿Cuántos de los 15 lo saben tras tres rondas?',
-  options: { all: 'Los 15', most: 'De 11 a 14', some: 'De 7 a 10', few: 'Menos de 7' },
+  question: '¿Cuántos de los 15 lo sabrán tras tres rondas?',
+  options: {
+    all: 'Los 15',
+    some: 'De 7 a 14',
+    few: 'Menos de 7',
+  },
   result: '{third} de 15',
-  why: 'Nadie sabe quién lo ha oído ya: {wasted} de {told} susurros no aportaron nada nuevo. Que los 15 lo sepan tras tres rondas pasa en una de cada {perfect} pruebas, más o menos.',
-  axis: 'niños que lo saben tras tres rondas',
+  why:
+    'Los niños no saben quién lo ha oído ya. En las tres primeras rondas, {wasted} de {told} susurros ' +
+    'fueron duplicados, y cada duplicado corta una rama del árbol.',
+  takeaway: 'Si los nodos paran pronto, algunos quedan sin informar.',
+  axis: 'Niños que lo saben tras tres rondas',
   teacher:
-    'Jugadlo primero en clase: quien lo sabe se levanta, se lo susurra a dos más y se calla. ' +
-    'Contarlo una sola vez es demasiado tímido para un rumor. Los protocolos reales siguen un rato, o para siempre.',
-  next: 'Cuéntale otro secreto a la niña 1. ¿Se lo pierde la misma persona?',
+    'Representadlo primero: quien oye el secreto se lo susurra a otros dos y luego calla. Un turno por nodo ' +
+    'es poco. Los protocolos reales reenvían durante varias rondas, o indefinidamente.',
+  next: 'Inyecta otro secreto. ¿Se lo pierden los mismos?',
 };

@@ -1,0 +1,32 @@
+export default {
+  name: 'Topologie und Vernetzung',
+  steps: {
+    ring: 'In diesem Ring hat jeder Knoten nur zwei Partner.',
+    guess: 'Knoten 4 und 10 stürzen ab, und Knoten 1 hat ein Update.',
+    stuck: [
+      'Das Update kann nur den Verbindungen folgen.',
+      'Zwei Abstürze teilen den Ring, und das Update erreicht nur {reached} Knoten.',
+    ],
+    more: [
+      'Dieselben Abstürze, aber jeder Knoten hat jetzt vier Partner.',
+      'Mit je vier Partnern erreicht das Update alle {live} laufenden Knoten.',
+    ],
+    end: 'Zusätzliche Verbindungen führen um jeden Ausfall herum.',
+  },
+  question: 'Wie viele laufende Knoten erhalten es?',
+  options: {
+    all: 'Alle',
+    half: 'Die Hälfte',
+    three: 'Nur drei',
+  },
+  result: '{reached} von {live}',
+  why:
+    'Gossip braucht einen Pfad aus laufenden Knoten; Wiederholen ersetzt ihn nicht. Bei zwei Partnern ' +
+    'teilen zwei Abstürze den Ring, bei vier Partnern erst vier.',
+  takeaway: 'Gegen schlechte Vernetzung helfen mehr Partner.',
+  teacher:
+    'Jeder Knoten kontaktiert weiterhin einen Partner pro Runde; die Zahl der Kontakte bleibt gleich. ' +
+    'Firewall-Regeln kappen Pfade genauso wie Abstürze. Eine vollständige Netzwerkpartition überbrücken ' +
+    'auch noch so viele Partner nicht.',
+  next: 'Welche zwei weiteren Abstürze teilen den Cluster?',
+};

@@ -1,0 +1,41 @@
+export default {
+  name: 'Rückblick: Warum Gossip?',
+  steps: {
+    guess: 'Gossip hat eine Regel: Tausche laufend Updates mit zufälligen Partnern aus.',
+    crash: [
+      'Ein Drittel der Knoten stürzt ab, und ein Update breitet sich aus.',
+      'Gossip ist dezentral: Es funktioniert auch ohne ein Drittel der Knoten.',
+    ],
+    scale: ['Dieselbe Regel läuft in drei Clustergrößen.', 'Gossip skaliert: Es braucht nur O(log N) Runden.'],
+    split: [
+      'Eine Partition teilt den Cluster, und eine Seite erhält ein Update.',
+      'Gossip kennt keine Frist: In der Partition bleiben {stale} Knoten veraltet.',
+    ],
+    heal: ['Die Partition endet.', 'Eventual Consistency: Wieder verbundene Knoten konvergieren.'],
+    end: 'Gossip ist dezentral, skalierbar und letztlich konsistent.',
+  },
+  question: 'Was kann Gossip zusichern?',
+  options: {
+    instant: 'Nie veraltete Antworten',
+    deadline: 'Zustellung in fester Frist',
+    eventual: 'Verbundene Knoten konvergieren',
+  },
+  why:
+    'Kein Knoten ist besonders, jeder informierte hilft mit, und der Austausch endet nie. Der Preis sind ' +
+    'Duplikate und veraltete Antworten.',
+  takeaway: 'Nimm Gossip, wenn Verfügbarkeit vor sofortiger Einigkeit geht.',
+  table: [
+    ['Eigenschaft', 'Beobachtung'],
+    ['Dezentral', 'alle {live} übrigen informiert'],
+    ['O(log N)', '1.000 Knoten in {large}'],
+    ['Letztlich konsistent', '{healed} nach der Partition einig'],
+  ],
+  labels: {
+    rounds: 'Runden, bis alle informiert sind',
+  },
+  teacher:
+    'Frag nach Daten, die zu Gossip passen (Mitgliedschaft, Zustand, Konfiguration), und solchen, die nicht ' +
+    'passen (Sperren, Kontostände). Wer beides braucht, kombiniert Gossip mit Abstimmungen, wie Consul und ' +
+    'Redis Cluster.',
+  next: 'Schreib einen Knoten in Python.',
+};

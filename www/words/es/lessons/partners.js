@@ -1,0 +1,31 @@
+export default {
+  name: 'Topología y conectividad',
+  steps: {
+    ring: 'En este anillo, cada nodo solo habla con dos vecinos.',
+    guess: 'Los nodos 4 y 10 se caen, y el nodo 1 tiene un valor nuevo.',
+    stuck: [
+      'El valor solo puede viajar por los enlaces.',
+      'Dos caídas parten el anillo, y el valor solo llega a {reached} nodos.',
+    ],
+    more: [
+      'Las mismas caídas, pero ahora cada nodo tiene cuatro vecinos.',
+      'Con cuatro vecinos, el valor llega a los {live} nodos vivos.',
+    ],
+    end: 'Los enlaces adicionales permiten rodear cada fallo.',
+  },
+  question: '¿Cuántos nodos vivos lo recibirán?',
+  options: {
+    all: 'Todos',
+    half: 'La mitad',
+    three: 'Solo tres',
+  },
+  result: '{reached} de {live}',
+  why:
+    'El gossip necesita un camino de nodos vivos; reintentar no lo sustituye. Con dos vecinos, dos caídas ' +
+    'parten el anillo. Con cuatro, hacen falta cuatro.',
+  takeaway: 'La mala conectividad se cura con más vecinos.',
+  teacher:
+    'Cada nodo sigue contactando con un vecino por ronda, así que no hay más contactos. Un cortafuegos ' +
+    'elimina caminos igual que una caída. Ningún número de vecinos salva una partición de red completa.',
+  next: '¿Qué otras dos caídas partirían este clúster?',
+};

@@ -1,0 +1,40 @@
+export default {
+  name: 'Repaso: ¿por qué gossip?',
+  steps: {
+    guess: 'El gossip tiene una regla: intercambiar valores con nodos al azar, sin parar.',
+    crash: [
+      'Cae un tercio de los nodos, y un valor empieza a difundirse.',
+      'El gossip es descentralizado: funciona con un tercio de los nodos caído.',
+    ],
+    scale: ['La misma regla, en tres tamaños de clúster.', 'El gossip es escalable: solo necesita O(log N) rondas.'],
+    split: [
+      'Una partición divide el clúster, y un lado recibe un valor.',
+      'El gossip no tiene plazo: una partición deja {stale} nodos obsoletos.',
+    ],
+    heal: ['La partición termina.', 'Consistencia eventual: los nodos reconectados convergen.'],
+    end: 'El gossip es descentralizado, escalable y de consistencia eventual.',
+  },
+  question: '¿Qué puede prometer el gossip?',
+  options: {
+    instant: 'Ninguna lectura obsoleta',
+    deadline: 'Entrega en un plazo fijo',
+    eventual: 'Los nodos conectados convergen',
+  },
+  why:
+    'Ningún nodo es especial, todos ayudan y los intercambios nunca cesan. El precio son los duplicados y ' +
+    'las lecturas obsoletas.',
+  takeaway: 'Usa gossip si la disponibilidad importa más que el acuerdo inmediato.',
+  table: [
+    ['Propiedad', 'Lo que vimos'],
+    ['Descentralizado', 'los {live} vivos, informados'],
+    ['O(log N)', '1000 nodos en {large}'],
+    ['Consistencia eventual', 'converge {healed} tras la partición'],
+  ],
+  labels: {
+    rounds: 'Rondas hasta llegar a todos',
+  },
+  teacher:
+    'Pide ejemplos de datos aptos para gossip (membresía, salud, configuración) y no aptos (bloqueos, ' +
+    'saldos). Los sistemas que necesitan ambos combinan gossip y votaciones, como Consul y Redis Cluster.',
+  next: 'Escribe un nodo en Python.',
+};
