@@ -2,7 +2,7 @@
 import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { count, decimal, translated, words } from '../words.js';
 import { describePlot, drawPlot } from './plot.js';
-import { COLOR, disc, heading, label, paragraph, path, rectangle, STATUS_STYLE } from './shapes.js';
+import { COLOR, disc, heading, label, paragraph, path, rectangle, STATUS_STYLE, translate } from './shapes.js';
 import { textWidth } from './text.js';
 
 /** @import { Gauge } from './reports.js' */
@@ -125,14 +125,14 @@ function drawNodes({ subject, observer, truth, ticks }, top, middle) {
  * Counts the running nodes that were declared dead.
  * @param {Gauge} gauge
  * @param {number} top
+ * @param {number} width
  */
-function drawTally({ marks }, top) {
+function drawTally({ marks }, top, width) {
   const total = new Set(marks.filter(({ kind }) => kind === 'false-positive').map(({ node }) => node)).size;
   const y = top + TALLY_HEIGHT / 2;
-  return [
-    label(2, y, count(total), { size: 64, weight: 700 }),
-    label(textWidth(count(total), 64) + 20, y, words.views.falsePositives(total), { size: 26, weight: 600 }),
-  ];
+  const left = textWidth(count(total), 64) + 20;
+  const caption = paragraph(0, 0, words.views.falsePositives(total), width - left - 16, { size: 24, weight: 600 });
+  return [label(2, y, count(total), { size: 64, weight: 700 }), translate(left, y - caption.height / 2, caption.body)];
 }
 
 /** @type {ViewKind<ChartSpec, Gauge>} */
@@ -161,7 +161,7 @@ export const chartView = {
         lanes.map((draw, i) => draw(gauge, (us) => scales.x(us / SECOND_US), head.height + i * LANE)),
         left > 0 ? drawNodes(gauge, head.height, (top + bottom) / 2) : nothing,
         body,
-        spec.tally ? drawTally(gauge, bottom) : nothing,
+        spec.tally ? drawTally(gauge, bottom, width) : nothing,
       ],
     };
   },

@@ -49,7 +49,8 @@ function drawGraph(graph, spec, { width, height, press }) {
   if (graph.layout === 'hash-ring') return drawHashRing(graph, width, height);
   if (graph.layout === 'layers') return drawLayers(graph, width, height);
   if (graph.vertices.some(({ shape }) => shape === 'chip')) return drawHashTrees(graph, width, height);
-  const layout = { ...layOut(spec.layoutLike ?? graph, width, height), width, height };
+  const model = spec.layoutLike ?? { ...graph, layout: spec.layout ?? graph.layout };
+  const layout = { ...layOut(model, width, height), width, height };
   const handles = graph.vertices.map(({ id, node }) => ({ x: 0, y: 0, ...layout.centers.get(id), node }));
   return { body: [drawNodeGraph(graph, layout), press ? linkEditor(handles, layout.radius, press) : nothing], height };
 }
