@@ -32,6 +32,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("kit", &["report"]),
     ("protocols::*", &["report"]),
     ("sim", &["report::Clocks"]),
+    ("observe::state_row", &["report"]),
     ("registry", &["report"]),
     ("engine::reports", &["kit::shop::LUNCH", "report", "topology"]),
     // Words of the boundary, without the trait: what is ordered, and how a message is drawn.

@@ -27,17 +27,17 @@ impl Workshop {
         why::claims(&*self.engine, NodeId::new(node)).map(|claims| to_js(&claims)).map_err(|problem| refusal(&problem))
     }
 
-    /// Asks about a node's verdict on `subject`, its value from `writer`, or its state row `label`. With none of them,
+    /// Asks about a node's verdict on `subject`, its value from `writer`, or its state row `key`. With none of them,
     /// asks about its most telling belief. Throws a problem.
     pub fn why(
         &self,
         node: u32,
         subject: Option<u32>,
         writer: Option<u32>,
-        label: Option<String>,
+        key: Option<String>,
     ) -> Result<WhyJob, JsValue> {
         let (subject, writer) = (subject.map(NodeId::new), writer.map(NodeId::new));
-        let about = subject.map(About::Node).or(writer.map(About::Value)).or(label.map(About::State));
+        let about = subject.map(About::Node).or(writer.map(About::Value)).or(key.map(About::State));
         Why::new(&*self.engine, NodeId::new(node), about).map(WhyJob).map_err(|problem| refusal(&problem))
     }
 }

@@ -27,6 +27,8 @@ pub(super) trait Source {
     /// Returns a traced copy of the last checkpoint before `from`.
     fn replay(&self, from: Instant, filter: Filter) -> Box<dyn Replay>;
     fn present(&self) -> (&Tally, &Recorder, &dyn StateReader);
+    /// Returns the time of the latest checkpoint whose state passes `test`.
+    fn last_when(&self, test: &dyn Fn(&dyn StateReader) -> bool) -> Option<Instant>;
     fn is_up(&self, node: NodeId) -> bool;
     fn knows(&self, node: NodeId, update: Update) -> bool;
 }
@@ -50,6 +52,10 @@ impl<P: Protocol> Source for History<P> {
     fn present(&self) -> (&Tally, &Recorder, &dyn StateReader) {
         let run = History::present(self);
         (run.tally(), run.observer(), run)
+    }
+
+    fn last_when(&self, test: &dyn Fn(&dyn StateReader) -> bool) -> Option<Instant> {
+        self.earlier().find(|run| test(*run)).map(Simulation::now)
     }
 
     fn is_up(&self, node: NodeId) -> bool {
@@ -107,7 +113,7 @@ pub struct TraceEvent {
     /// The new verdict.
     pub belief: Option<Belief>,
     /// The name and value of the subject's incarnation number or heartbeat count.
-    pub counter: Option<(&'static str, f64)>,
+    pub counter: Option<(&'static str, u32)>,
     /// The message that a `send` sends.
     pub message: Option<TraceMessage>,
 }
@@ -253,11 +259,11 @@ fn describe(event: &Event, outcomes: &Outcomes, kinds: &[MessageKind<'_>]) -> Tr
         Kind::Disconnect(peer) => ("disconnect", "", *peer),
         Kind::Verdict { subject, belief, counter, .. } => {
             entry.belief = Some(*belief);
-            entry.counter = counter.map(|(name, value)| (name, value as f64));
+            entry.counter = *counter;
             ("verdict", "", *subject)
         }
-        Kind::Counter { subject, counter: (name, value) } => {
-            entry.counter = Some((name, *value as f64));
+        Kind::Counter { subject, counter } => {
+            entry.counter = Some(*counter);
             ("counter", "", *subject)
         }
         Kind::Learn { name, from, own, .. } => (if *own { "write" } else { "learn" }, name, *from),

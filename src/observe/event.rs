@@ -52,7 +52,7 @@ pub(crate) enum Kind {
 }
 
 /// The name and value of an incarnation number or a heartbeat count.
-pub(crate) type Counter = (&'static str, u64);
+pub(crate) type Counter = (&'static str, u32);
 
 /// A change to a node's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

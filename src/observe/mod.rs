@@ -13,6 +13,7 @@ pub mod recorder;
 pub mod series;
 pub mod shards;
 pub mod staleness;
+pub(crate) mod state_row;
 pub mod tally;
 pub(crate) mod tracer;
 

@@ -4,6 +4,7 @@
 //! the [`Filter`] are kept, along with their causes. Memory therefore follows the question, not the cluster's traffic.
 
 use super::event::{Counter, Delivery, Event, Kind, Process};
+use super::state_row::StateRow;
 use super::{Fate, Flight, Occasion};
 use crate::protocol::{Alarm, Belief, Means, NodeId, Note, Update, Urgency};
 use crate::time::Instant;
@@ -22,7 +23,7 @@ pub(crate) enum Topic {
     Verdict(NodeId),
     /// Updates with the same subject as this one, everywhere.
     Value(Update),
-    /// The state row with this label, at the filter's nodes.
+    /// The state row with this key, at the filter's nodes.
     State(String),
 }
 
@@ -40,8 +41,7 @@ pub(crate) struct Filter {
 pub(crate) trait StateReader {
     fn verdict(&self, node: NodeId, subject: NodeId) -> Belief;
     fn counter(&self, node: NodeId, subject: NodeId) -> Option<Counter>;
-    /// Returns the label and value of each row of a node's state.
-    fn rows(&self, node: NodeId) -> Vec<(String, String)>;
+    fn rows(&self, node: NodeId) -> Vec<StateRow>;
     fn update_name(&self, update: Update) -> String;
 }
 
@@ -58,6 +58,8 @@ pub(crate) struct Tracer {
     current: Option<Rc<Event>>,
     /// The latest command, until an unrelated event begins.
     command: Option<Rc<Event>>,
+    /// Whether that is one of the protocol's own commands, such as `leave`.
+    is_own_command: bool,
     last_send: Option<Sent>,
     /// Messages in flight, by their slot in the simulator.
     in_flight: Vec<Option<Sent>>,
@@ -102,7 +104,7 @@ impl Tracer {
                     trace.counter = state.counter(node, *subject);
                 }
                 Topic::Everything => trace.counter = state.counter(node, node),
-                Topic::State(label) if selected => trace.row = row(state, node, label),
+                Topic::State(key) if selected => trace.row = row(state, node, key),
                 _ => {}
             }
             trace
@@ -115,6 +117,7 @@ impl Tracer {
             next_id: 0,
             current: None,
             command: None,
+            is_own_command: false,
             last_send: None,
             in_flight: Vec::new(),
             timer_names: Vec::new(),
@@ -156,7 +159,8 @@ impl Tracer {
     }
 
     #[cold]
-    pub fn command(&mut self, at: Instant, text: &str) {
+    pub fn command(&mut self, at: Instant, text: &str, is_own: bool) {
+        self.is_own_command = is_own;
         self.current = None;
         self.command = Some(self.record(at, NodeId::NOBODY, Kind::Command(text.into())));
         self.current = self.command.clone();
@@ -288,6 +292,9 @@ impl Tracer {
             && self.current.as_ref().is_none_or(|event| event.node != node)
         {
             let order = self.create(at, node, Some(command.clone()), Kind::Order(text.clone()));
+            if self.is_own_command && self.filter.topic == Topic::Verdict(node) {
+                self.keep(&order);
+            }
             self.current = Some(order);
         }
         self.poll_counter(at, node, state);
@@ -303,8 +310,8 @@ impl Tracer {
                     self.record_note(at, node, Note::Believes { subject, belief, source: NodeId::NOBODY }, state);
                 }
             }
-            Topic::State(label) if trace.selected => {
-                let value = row(state, node, label);
+            Topic::State(key) if trace.selected => {
+                let value = row(state, node, key);
                 if value != std::mem::replace(&mut trace.row, value.clone()) {
                     self.record(at, node, Kind::State(value.into()));
                 }
@@ -348,8 +355,9 @@ impl Tracer {
     }
 }
 
-fn row(state: &dyn StateReader, node: NodeId, label: &str) -> String {
-    state.rows(node).into_iter().find(|(name, _)| name == label).map(|(_, value)| value).unwrap_or_default()
+/// Returns the value of a node's row with this key; empty if there is none.
+pub(crate) fn row(state: &dyn StateReader, node: NodeId, key: &str) -> String {
+    state.rows(node).into_iter().find(|row| row.key == key).map(|row| row.value).unwrap_or_default()
 }
 
 impl From<Fate> for Delivery {

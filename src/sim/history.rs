@@ -103,6 +103,11 @@ impl<P: Protocol> History<P> {
         replay
     }
 
+    /// Returns the checkpoints before the present, the latest first.
+    pub(crate) fn earlier(&self) -> impl Iterator<Item = &Simulation<P, Recorder>> {
+        self.checkpoints.iter().rev().map(|checkpoint| &checkpoint.run).filter(|run| run.now() < self.simulation.now())
+    }
+
     /// Futures that were left.
     pub fn branches(&self) -> &[Branch] {
         &self.branches

@@ -341,7 +341,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let timed = self.commands[self.next_command].clone();
         self.next_command += 1;
         self.observer.commanded(self.now, timed.text().to_string());
-        self.trace(|tracer, now| tracer.command(now, timed.text()));
+        self.trace(|tracer, now| tracer.command(now, timed.text(), matches!(timed.command, command::Command::Own(_))));
         self.old_news.forget();
         self.obey(&timed.command);
     }

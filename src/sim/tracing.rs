@@ -6,6 +6,7 @@
 use super::{Happening, Simulation};
 use crate::observe::Observer;
 use crate::observe::event::Counter;
+use crate::observe::state_row::{self, StateRow};
 use crate::observe::tracer::{Filter, StateReader, Topic, Tracer};
 use crate::protocol::{Belief, Effect, NodeId, Protocol, Update};
 use crate::time::Instant;
@@ -99,12 +100,17 @@ impl<P: Protocol, O: Observer> StateReader for Simulation<P, O> {
         self.belief(node, subject)
     }
 
-    fn counter(&self, _node: NodeId, _subject: NodeId) -> Option<Counter> {
-        None
+    fn counter(&self, node: NodeId, subject: NodeId) -> Option<Counter> {
+        if !self.is_up(node) {
+            return None;
+        }
+        self.protocol.reporter().liveness_counter(node, self.node(node), &self.commons, subject)
     }
 
-    fn rows(&self, node: NodeId) -> Vec<(String, String)> {
-        self.protocol.view(self.node(node)).facts
+    fn rows(&self, node: NodeId) -> Vec<StateRow> {
+        let (protocol, node) = (&self.protocol, self.node(node));
+        let card = protocol.reporter().state(node).unwrap_or_else(|| state_row::card_of(&protocol.view(node).facts));
+        state_row::from_card(card, &|update| self.name(update))
     }
 
     fn update_name(&self, update: Update) -> String {

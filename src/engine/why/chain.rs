@@ -53,6 +53,10 @@ impl<'a> Chain<'a> {
                 let is_alive = claim.belief == Some(Belief::Alive);
                 let sign = chain.sign_of_life(claim.node, subject, u64::MAX).filter(|_| is_alive);
                 chain.walk(verdict.or(sign));
+                let recovery = verdict.filter(|_| is_alive);
+                if let Some(comeback) = recovery.and_then(|verdict| chain.last(subject, verdict.id, &is_comeback)) {
+                    chain.selection.add(comeback);
+                }
                 if claim.stale {
                     chain.add_missed_verdict(claim.node, subject, is_alive, verdict);
                 }
@@ -141,9 +145,12 @@ impl<'a> Chain<'a> {
         let mut relays = sends().take_while(|send| send.node != change.node);
         let Some((send, basis)) = relays.find_map(|send| Some((send, self.basis(change, send)?))) else {
             let is_firsthand = match change.kind {
-                Kind::Verdict { subject, .. } | Kind::Counter { subject, .. } => arrival.sender() == Some(subject),
+                Kind::Verdict { belief: Belief::Alive, counter: Some(_), .. } => false,
+                Kind::Verdict { subject, .. } | Kind::Counter { subject, .. } => {
+                    arrival.sender() == Some(subject) && belief(&change.kind) != Some(Belief::Left)
+                }
                 Kind::Learn { own, .. } => own,
-                _ => false,
+                _ => arrival.lineage().any(|event| matches!(event.kind, Kind::Command(_))),
             };
             self.needs_past |= !is_firsthand;
             self.add_causes(arrival);
@@ -183,6 +190,10 @@ impl<'a> Chain<'a> {
                 .filter(|held| matches!(&held.kind, Kind::State(held) if !held.is_empty() && value.contains(&**held))),
             // A refutation answers an accusation.
             Kind::Counter { subject, .. } if *subject == change.node => accusation(),
+            // The subject itself may be ahead of the count that its peer holds.
+            Kind::Verdict { belief: Belief::Alive, counter: Some(_), subject, .. } if *subject == send.node => {
+                last(&|kind| matches!(kind, Kind::Counter { .. }))
+            }
             Kind::Counter { counter, .. } | Kind::Verdict { belief: Belief::Alive, counter: Some(counter), .. } => {
                 last(&|kind| match kind {
                     Kind::Counter { counter: held, .. } => held == counter,
@@ -197,6 +208,9 @@ impl<'a> Chain<'a> {
                 last(&is_comeback).filter(|comeback| doubt.is_none_or(|doubt| doubt.id < comeback.id))
             }
             Kind::Verdict { belief: Belief::Suspect | Belief::Dead, .. } => accusation(),
+            Kind::Verdict { belief: Belief::Left, subject, .. } if *subject == send.node => {
+                last(&|kind| belief(kind) == Some(Belief::Left) || matches!(kind, Kind::Order(_)))
+            }
             Kind::Verdict { belief: wanted, .. } => last(&|kind| belief(kind) == Some(*wanted)),
             _ => None,
         }

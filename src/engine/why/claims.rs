@@ -3,6 +3,7 @@
 use crate::engine::trace::Past;
 use crate::engine::{Engine, exists};
 use crate::knob::Problem;
+use crate::observe::state_row::StateRow;
 use crate::protocol::{Belief, Known, NodeId, Update};
 use serde::Serialize;
 
@@ -18,7 +19,7 @@ pub enum About {
     Node(NodeId),
     /// The value that this node writes; 0 for the value that all share.
     Value(NodeId),
-    /// The row of the node's state with this label.
+    /// The row of the node's state with this key.
     State(String),
 }
 
@@ -32,17 +33,30 @@ pub struct Claim {
     pub about: About,
     /// The verdict, if it is about a node.
     pub belief: Option<Belief>,
+    /// The row's label, if it is about a row.
+    pub label: String,
     /// The row's value, or the name of the update that the node holds or, if it is stale, lacks.
     pub value: String,
     /// Whether the node lacks the newest update, or its verdict contradicts the truth.
     pub stale: bool,
     #[serde(skip)]
     pub(super) update: Update,
+    #[serde(skip)]
+    is_data: bool,
 }
 
 impl Claim {
     fn new(node: NodeId, about: About, value: String) -> Self {
-        Self { node, about, belief: None, value, stale: false, update: Update::default() }
+        Self {
+            node,
+            about,
+            belief: None,
+            label: String::new(),
+            is_data: false,
+            value,
+            stale: false,
+            update: Update::default(),
+        }
     }
 
     /// Mistakes come first, then accusations and values, then what is unremarkable.
@@ -53,6 +67,7 @@ impl Claim {
             (_, Some(Belief::Suspect | Belief::Dead | Belief::Left), _) => 2,
             (_, Some(Belief::Alive), true) => 3,
             (About::Value(_), ..) => 4,
+            _ if self.is_data => 4,
             (_, Some(Belief::Alive), _) => 5,
             _ => 6,
         }
@@ -104,7 +119,9 @@ fn all_claims(engine: &dyn Engine, node: NodeId) -> Result<Vec<Claim>, Problem> 
         }
     }
     if view.up {
-        claims.extend(state.rows(node).into_iter().map(|(label, value)| Claim::new(node, About::State(label), value)));
+        for StateRow { key, label, value, is_data } in state.rows(node) {
+            claims.push(Claim { label, is_data, ..Claim::new(node, About::State(key), value) });
+        }
     }
     Ok(claims)
 }

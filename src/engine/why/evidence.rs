@@ -22,7 +22,15 @@ impl<'a> Chain<'a> {
         }
         self.needs_past |= has_untraced_cause(trigger) || !is_accusation;
         self.add_outage(subject, verdict.id);
-        if is_accusation && !matches!(trigger.kind, Kind::Disconnect(_)) && !self.add_probe(trigger, subject) {
+        if matches!(trigger.kind, Kind::Disconnect(_)) {
+            let refused =
+                self.last(verdict.node, trigger.id, &|kind| matches!(kind, Kind::Send { to, .. } if *to == subject));
+            if let Some(refused) = refused
+                .filter(|send| self.outcomes.of(send).is_some_and(|end| end.id < trigger.id) && self.has_failed(send))
+            {
+                self.add_attempt(refused);
+            }
+        } else if is_accusation && !self.add_probe(trigger, subject) {
             // A timeout without a probe ends a suspicion that began before the trace.
             self.needs_past |= matches!(trigger.kind, Kind::Timer { timeout: true, .. });
             self.add_silence(verdict, subject);
@@ -69,13 +77,16 @@ impl<'a> Chain<'a> {
         let node = verdict.node;
         let sign = self.sign_of_life(node, subject, verdict.id);
         self.walk(sign);
+        // Where heartbeats are counted, a mere message is not the last of them.
+        let counts = matches!(verdict.kind, Kind::Verdict { counter: Some(_), .. });
+        self.needs_past |= counts && sign.is_some_and(|sign| sign.sender().is_some());
         if let Some(sign) = sign {
             self.selection.link(verdict, sign);
         }
         let since = self.between(sign.map_or(0, |sign| sign.id), verdict.id);
         let is_relevant = |send: &Event| {
             let ends = (send.node, send.receiver());
-            ends == (subject, Some(node)) || ends == (node, Some(subject)) && self.asks(send)
+            ends == (subject, Some(node)) || ends == (node, Some(subject)) && self.asks(send) && !counts
         };
         let failed = since.filter(|send| is_relevant(send) && self.outcomes.delivery(send) != Delivery::Delivered);
         for send in failed.take(MAX_UNANSWERED).collect::<Vec<_>>() {
@@ -111,9 +122,9 @@ impl<'a> Chain<'a> {
         change.filter(|change| !is_comeback(&change.kind)).inspect(|outage| self.selection.add(outage))
     }
 
-    fn add_attempts(&mut self, attempts: &[Link<'a>]) {
+    fn add_attempts(&mut self, attempts: &[Link<'a>], listed: usize) {
         self.attempts = attempts.len();
-        attempts.iter().take(MAX_ATTEMPTS).for_each(|send| self.add_attempt(send));
+        attempts.iter().take(listed).for_each(|send| self.add_attempt(send));
     }
 
     /// Explains why `node` lacks `update`: the write, and the messages that could have brought it and did not.
@@ -135,7 +146,7 @@ impl<'a> Chain<'a> {
             _ => false,
         };
         let attempts: Vec<_> = self.between(since, u64::MAX).filter(is_attempt).collect();
-        self.add_attempts(&attempts);
+        self.add_attempts(&attempts, MAX_ATTEMPTS);
         let comeback = self.last(node, u64::MAX, &is_comeback).filter(|comeback| comeback.id > since);
         comeback.iter().for_each(|comeback| self.selection.add(comeback));
         self.add_outage(node, comeback.map_or(u64::MAX, |comeback| comeback.id));
@@ -157,7 +168,7 @@ impl<'a> Chain<'a> {
             |send: &Event| send.node == subject || informed.get(send.node.index()).is_some_and(|id| *id < send.id);
         let is_attempt = |send: &Link<'a>| send.receiver() == Some(node) && knew(send) && self.has_failed(send);
         let attempts: Vec<_> = self.between(since, u64::MAX).filter(is_attempt).collect();
-        self.add_attempts(&attempts);
+        self.add_attempts(&attempts, if is_down { MAX_ATTEMPTS } else { 1 });
     }
 
     /// Returns, by node index, the number of the first matching event after number `after`; `u64::MAX` if none.

@@ -10,7 +10,7 @@ mod evidence;
 use super::Engine;
 use super::trace::{Past, Replay, TraceEvent, share};
 use crate::knob::Problem;
-use crate::observe::tracer::{Filter, Topic};
+use crate::observe::tracer::{Filter, Topic, row};
 use crate::protocol::{Belief, NodeId};
 use crate::time::{Duration, Instant};
 use chain::Chain;
@@ -58,7 +58,7 @@ impl Why {
         let (topic, nodes) = match &claim.about {
             About::Node(subject) => (Topic::Verdict(*subject), vec![node, *subject]),
             About::Value(_) => (Topic::Value(claim.update), vec![node]),
-            About::State(label) => (Topic::State(label.clone()), vec![node]),
+            About::State(key) => (Topic::State(key.clone()), vec![node]),
         };
         let filter = Filter { topic, nodes, capacity: CAPACITY };
         let (from, until) = window(engine, &claim)?;
@@ -106,7 +106,8 @@ impl Why {
 
 /// Returns a guess at when the chain begins, and a time by which it has certainly ended.
 fn window(engine: &dyn Engine, claim: &Claim) -> Result<(Instant, Instant), Problem> {
-    let (tally, recorder, _) = Past::of(engine)?.0.present();
+    let past = Past::of(engine)?.0;
+    let (tally, recorder, _) = past.present();
     let now = engine.now();
     // A restart changes a node's beliefs without the recorder hearing of it.
     let never_stopped = engine.inspect(claim.node)?.life == 0;
@@ -123,7 +124,10 @@ fn window(engine: &dyn Engine, claim: &Claim) -> Result<(Instant, Instant), Prob
             Some(entry) => (entry.born, now),
             None => (before(now, LEAD), now),
         },
-        About::State(_) => (before(now, LEAD), now),
+        About::State(ref key) => {
+            let differed = past.last_when(&|state| row(state, claim.node, key) != claim.value);
+            (differed.unwrap_or(Instant::ZERO), now)
+        }
     })
 }
 

@@ -10,6 +10,7 @@ export default (app) => {
     sentence: () => inquiry.question,
     key: ({ key }) => key === 'Escape' && inquiry.close(),
     actions: {
+      closeWhy: { needs: 'picture', act: () => inquiry.close() },
       why: {
         tool: true,
         needs: 'picture',

@@ -1,0 +1,66 @@
+// The Sequence view, held to the trace under every protocol.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { layOut } from '../../www/views/sequence-layout.js';
+import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
+import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
+
+const kind = 'sequence';
+const arrows = ({ markup }) =>
+  [...markup.matchAll(/data-message="(.*?)" data-from="(\d+)" data-to="(\d+)" data-delivery="(\w+)"/g)].map((match) =>
+    match.slice(1).join(),
+  );
+const messages = (events, clock) =>
+  events
+    .filter(({ message, at }) => message && at <= clock)
+    .map(({ name, node, peer, message }) =>
+      [name, node, peer, message.due > clock ? 'pending' : message.delivery].join(),
+    );
+
+for (const protocol of PROTOCOLS) {
+  test(`${protocol}: the diagram draws the messages of the trace, in causal order`, async () => {
+    const source = traced(eventful(protocol), 26);
+    const all = messages(source.trace(), 26e6);
+    for (const canvas of [PROJECTOR, WORKBENCH, PHONE]) {
+      const latest = await view(source, { kind }, canvas);
+      assert.deepEqual(arrows(latest), all.slice(-arrows(latest).length));
+      assert.ok(latest.height <= canvas.height);
+      for (const node of [5, 6]) {
+        const chain = await view(source, { kind, why: { node } }, canvas);
+        assert.deepEqual(arrows(chain), messages(source.why(node).events, 26e6));
+        assert.doesNotMatch(chain.markup + latest.markup + chain.description, /NaN|undefined|Infinity/);
+      }
+    }
+    const { events, nodes } = (await view(source, { kind, since: 0, until: 11e6 })).data;
+    const { y } = layOut(events, { order: nodes, pinned: nodes, maxColumns: 6, stacked: false });
+    const lastOn = new Map();
+    for (const event of events) {
+      assert.ok(y.get(event) >= Math.max(y.get(event.cause) ?? 0, lastOn.get(event.node) ?? 0));
+      lastOn.set(event.node, y.get(event));
+    }
+  });
+}
+
+test('a window shows only its nodes and kinds, and nothing after the clock', async () => {
+  const source = traced('protocol swim; nodes 5', 10);
+  const drawn = await view(source, { kind, nodes: [2, 1], since: 2e6, until: 20e6, messageKinds: ['ping'] });
+  const wanted = source.trace().filter(({ at, name, node, peer }) => at >= 2e6 && name === 'ping' && node + peer === 3);
+  assert.ok(wanted.length > 1);
+  assert.deepEqual(arrows(drawn), messages(wanted, 10e6));
+  assert.deepEqual(drawn.all(/data-node="(\d+)"/g), ['2', '1']);
+});
+
+test('a timeout is a bar as long as the wait, and only a crashed node is drawn as crashed', async () => {
+  const source = traced('protocol swim; nodes 3; at 2s kill 3', 12);
+  const { accuser, at, condemned_at: declared } = source.engine.detection().cases[0];
+  const drawn = await view(source, { kind, why: { node: accuser } });
+  assert.equal(Number(drawn.all(/data-wait="(\d+)"/g).at(-1)), declared - at);
+  assert.ok(drawn.texts.includes('suspicion timeout: 4.0 s'));
+  assert.deepEqual(drawn.all(/data-node="(\d+)" data-truth="crashed"/g), ['3']);
+});
+
+test('a trace that follows the run equals one made afresh', () => {
+  const source = traced(eventful('swim'), 12);
+  for (const until of [2e6, 9e6, 5e6]) source.trace({ until });
+  assert.deepEqual(source.trace(), traced(eventful('swim'), 12).trace());
+});
