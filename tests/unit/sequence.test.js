@@ -22,7 +22,7 @@ for (const protocol of PROTOCOLS) {
     const source = traced(eventful(protocol), 26);
     const all = messages(source.trace(), 26e6);
     for (const canvas of [PROJECTOR, WORKBENCH, PHONE]) {
-      const latest = await view(source, { kind }, canvas);
+      const latest = await view(source, { kind, nodes: [1, 2, 3, 4, 5, 6] }, canvas);
       assert.deepEqual(arrows(latest), all.slice(-arrows(latest).length));
       assert.ok(latest.height <= canvas.height);
       for (const node of [5, 6]) {
@@ -31,7 +31,7 @@ for (const protocol of PROTOCOLS) {
         assert.doesNotMatch(chain.markup + latest.markup + chain.description, /NaN|undefined|Infinity/);
       }
     }
-    const { events, nodes } = (await view(source, { kind, since: 0, until: 11e6 })).data;
+    const { events, nodes } = (await view(source, { kind, nodes: [1, 2, 3, 4, 5, 6], since: 0, until: 11e6 })).data;
     const { y } = layOut(events, { order: nodes, pinned: nodes, maxColumns: 6, stacked: false });
     const lastOn = new Map();
     for (const event of events) {
@@ -40,6 +40,13 @@ for (const protocol of PROTOCOLS) {
     }
   });
 }
+
+test('a large cluster is shown as one running node and its latest peers', async () => {
+  const drawn = await view(traced('protocol cassandra; nodes 50; at 1s kill 1', 10), { kind }, WORKBENCH);
+  const lifelines = drawn.all(/data-node="(\d+)"/g);
+  assert.ok(lifelines[0] === '2' && lifelines.length <= 6 && arrows(drawn).length > 3);
+  assert.ok(arrows(drawn).every((arrow) => arrow.split(',').includes('2')));
+});
 
 test('a window shows only its nodes and kinds, and nothing after the clock', async () => {
   const source = traced('protocol swim; nodes 5', 10);

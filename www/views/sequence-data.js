@@ -1,9 +1,13 @@
 /** Loads the events of a Sequence view, and keeps those that its spec asks for. */
 
+import { isUp } from '../engine/frame.js';
+
 /** @import { LinkedEvent, SequenceData, SequenceSpec, Slice, TraceEvent } from './trace.js' */
 /** @import { Source } from './types.js' */
 
-/** Up to this many nodes, all have a lifeline by default. */
+/** Up to this many nodes, all traffic is shown by default. With more, it is a tangle. */
+const TINY_CLUSTER = 4;
+/** Up to this many nodes, all of a node's peers keep a lifeline, so that the diagram holds still. */
 const SMALL_CLUSTER = 6;
 /** Events kept of the latest traffic, and of a window that a spec names. */
 const CAPACITY = { latest: 200, window: 4000 };
@@ -47,17 +51,23 @@ export async function loadSequence({ client, run }, spec) {
   const isFiltered = spec.since !== undefined || spec.messageKinds || (nodes.length > 1 && nodes.length < shown.nodes);
   const capacity = isFiltered ? CAPACITY.window : CAPACITY.latest;
   const events = await finish(() => client.ask('trace', { nodes, since, until, capacity }));
-  return { ...common, explanation: null, nodes, events: select(link(events ?? [], run), spec, nodes) };
+  const showsAll = nodes.length === 1 && shown.nodes <= SMALL_CLUSTER && spec.until === undefined;
+  const lifelines = showsAll ? [...new Set([...nodes, ...allNodes(shown)])] : nodes;
+  return { ...common, explanation: null, nodes: lifelines, events: select(link(events ?? [], run), spec, nodes) };
 }
 
+/** @param {{ nodes: number }} frame */
+const allNodes = ({ nodes }) => Array.from({ length: nodes }, (_, index) => index + 1);
+
 /**
- * All nodes of a small cluster; otherwise the node that was last acted on.
+ * All nodes of a tiny cluster; otherwise the running node that was last acted on.
  * @param {Source['run']} run
  */
 function defaultNodes({ shown, acts }) {
-  if (shown.nodes <= SMALL_CLUSTER) return Array.from({ length: shown.nodes }, (_, index) => index + 1);
+  if (shown.nodes <= TINY_CLUSTER) return allNodes(shown);
   const targets = acts.filter(({ at }) => at <= shown.now).map(({ text }) => Number(text.split(/[ ,]/)[1]));
-  return [targets.findLast((node) => node >= 1 && node <= shown.nodes) ?? 1];
+  const isRunning = (/** @type {number} */ node) => isUp(shown, node - 1);
+  return [targets.findLast(isRunning) ?? allNodes(shown).find(isRunning) ?? 1];
 }
 
 /**
@@ -65,7 +75,7 @@ function defaultNodes({ shown, acts }) {
  * @param {SequenceSpec} spec
  * @param {number[]} nodes Empty for all.
  */
-function select(events, { since = 0, messageKinds, subject, hide = [] }, nodes) {
+function select(events, { since = 0, messageKinds, startedBy, subject, hide = [] }, nodes) {
   const isShown = (/** @type {number} */ node) => nodes.length === 0 || nodes.includes(node);
   const executed = new Set(events.map(({ cause }) => cause));
   /**
@@ -76,11 +86,12 @@ function select(events, { since = 0, messageKinds, subject, hide = [] }, nodes) 
     const { kind, node, peer, cause } = event;
     if (event.at < since || hide.includes(kind)) return false;
     if (kind === 'command') return !executed.has(event);
+    if (kind === 'counter' && subject) return peer === subject && isShown(node);
     if (kind === 'receive') return cause !== undefined && isWanted(cause);
     if (kind !== 'send') return isShown(node) && (kind !== 'verdict' || !subject || peer === subject);
     const isRelayed = cause?.kind === 'receive' && isShown(cause.peer);
     const hasEnds = nodes.length === 1 ? isShown(node) || isShown(peer) || isRelayed : isShown(node) && isShown(peer);
-    return hasEnds && (messageKinds?.includes(event.name) ?? true);
+    return hasEnds && (messageKinds?.includes(event.name) ?? true) && (startedBy?.includes(initiator(event)) ?? true);
   }
   const causes = new Set();
   const kept = [];
@@ -91,6 +102,13 @@ function select(events, { since = 0, messageKinds, subject, hide = [] }, nodes) 
   }
   return kept.reverse();
 }
+
+/**
+ * The node that sent the first message of the exchange to which `event` belongs.
+ * @param {LinkedEvent} event
+ * @returns {number}
+ */
+const initiator = ({ node, cause }) => (cause?.kind === 'send' || cause?.kind === 'receive' ? initiator(cause) : node);
 
 /**
  * @param {TraceEvent[]} trace

@@ -35,7 +35,8 @@ export function layOut(events, { order, pinned, maxColumns, stacked }) {
   /** @type {Layout} */
   const layout = { columns, columnOf, y: new Map(), rows: [], waits: [], height: 0 };
   const results = firstResults(events);
-  const bottoms = columns.map(() => 0);
+  /** @type {Map<number, number>} */
+  const bottoms = new Map();
   /** @type {{ left: number, right: number, y: number }[]} */
   const arrows = [];
   let lastRow = -MIN_GAP;
@@ -43,17 +44,20 @@ export function layOut(events, { order, pinned, maxColumns, stacked }) {
     if (layout.y.has(event)) continue;
     const column = columnOf.get(event.node) ?? 0;
     const causeY = event.cause && layout.y.get(event.cause);
-    const continues = event.kind === 'send' && causeY === bottoms[column];
+    const bottom = bottoms.get(event.node) ?? 0;
+    const continues = event.kind === 'send' && causeY === bottom;
     const gap = columns[column].length > 1 ? PITCH - SLOPE : MIN_GAP;
-    let y = Math.max(lastRow, bottoms[column] + (continues ? 0 : gap));
+    let y = Math.max(lastRow, bottom + (continues ? 0 : gap));
     if (event.kind === 'receive') y = Math.max(y, (causeY ?? 0) + SLOPE);
     const row = results.get(event) ?? (event.kind === 'send' || event.kind === 'receive' ? null : event);
     if (row) {
       const wait = waitBefore(event, row, layout.y);
       if (wait) layout.waits.push(wait);
       const isArrival = event.kind === 'receive';
-      const clearance = (isArrival ? 0 : PITCH - SLOPE) + (wait?.labeled ? PITCH : 0) + (stacked ? PITCH : 0);
+      const clearance = isArrival ? 0 : PITCH - SLOPE + (wait?.labeled ? PITCH : 0) + (stacked ? PITCH : 0);
       y = lastRow = Math.max(y, lastRow + PITCH, layout.height + clearance);
+      // A stacked label stands above its row, or below it where an arrow comes in.
+      if (stacked && isArrival) lastRow += PITCH;
       layout.rows.push(row);
       layout.y.set(row, y);
     } else if (event.kind === 'send') {
@@ -65,8 +69,8 @@ export function layOut(events, { order, pinned, maxColumns, stacked }) {
       arrows.push({ left, right, y });
     }
     layout.y.set(event, y);
-    bottoms[column] = y;
-    layout.height = Math.max(layout.height, y + (event.kind === 'send' ? SLOPE : 0));
+    bottoms.set(event.node, y);
+    layout.height = Math.max(layout.height, lastRow, y + (event.kind === 'send' ? SLOPE : 0));
   }
   return layout;
 }

@@ -121,8 +121,8 @@ export function messageArrow(diagram, send) {
     role=${press ? 'button' : nothing} tabindex=${press ? 0 : nothing} cursor=${press ? 'pointer' : nothing}
     aria-label=${press ? messageText(send, delivery) : nothing} @click=${select} @keydown=${onKey}>
     ${path(`M${from.x} ${from.y}L${to.x} ${to.y}`, { color: isSelected ? COLOR.area : 'transparent', width: 26 })}
-    ${label(labelX, middle.y - size * 0.72, text, { size, weight: 600, color, anchor: 'middle', halo: true })}
     ${arrow(from, tip, { color, double: message.shape === 'repair' && !failed })}
+    ${label(labelX, middle.y - size * 0.8, text, { size, weight: 600, color, anchor: 'middle', halo: true })}
     ${failed ? cross(toward(to, from, margin(diagram, send.peer) + 14), 9) : nothing}
     ${nodeTag(diagram, send.node, from)}${nodeTag(diagram, send.peer, to)}</g>`;
 }
@@ -194,14 +194,16 @@ export function row(diagram, event, isLatest) {
   const point = { x: x(event.node), y: y(event) };
   const isStop = event.kind === 'crash' || event.kind === 'leave';
   const color = isLatest && !isStop ? COLOR.changed : COLOR.ink;
-  const lift = gutter ? 0 : event.cause?.kind === 'receive' ? -PITCH * 0.8 : PITCH * 1.2;
-  const text = truncate(rowText(event), (gutter || width) - timeWidth, size);
+  const isArrival = event.cause?.kind === 'receive' && y(event.cause) === point.y;
+  const lift = gutter ? 0 : isArrival ? -PITCH * 0.8 : PITCH * 1.15;
+  const indent = gutter ? 0 : 2 * HEAD_RADIUS - 6;
+  const text = truncate(rowText(event), (gutter || width) - indent - timeWidth, size);
   const dot = isStop
     ? [circle(point, 12, { fill: COLOR.ink }), cross(point, 5, COLOR.paper)]
     : circle(point, 10, { fill: isLatest ? color : COLOR.paper, stroke: color, width: 3.5 });
   const mark = sharesLifeline(diagram, event.node) ? nodeTag(diagram, event.node, point) : dot;
   return svg`<g data-event=${event.kind} data-at=${event.at}><title>${rowText(event)}</title>
-    ${label(0, point.y - lift, diagram.time(event), { size: FONT, color: COLOR.soft, halo: true })}
-    ${label(timeWidth, point.y - lift, text, { size, weight: 650, color, halo: true })}
+    ${label(indent, point.y - lift, diagram.time(event), { size: FONT, color: COLOR.soft, halo: true })}
+    ${label(indent + timeWidth, point.y - lift, text, { size, weight: 650, color, halo: true })}
     ${event.node ? mark : nothing}</g>`;
 }

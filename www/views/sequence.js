@@ -10,7 +10,7 @@ import { FONT, textWidth } from './text.js';
 /** @import { LinkedEvent, SequenceData, SequenceSpec } from './trace.js' */
 /** @import { Canvas } from './types.js' */
 
-const MIN_SPACING = 105;
+const MIN_SPACING = 76;
 const MAX_SPACING = 520;
 const MAX_STRETCH = 2.2;
 const MAX_FONT = 28;
@@ -68,11 +68,12 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const stacked = width < NARROW;
   const isWhole = data.explanation !== null || spec.until !== undefined;
   const room = limit - top - 20;
-  const maxColumns = Math.max(4, stacked ? 0 : Math.floor((width - 240) / MIN_SPACING));
+  const maxColumns = Math.max(4, Math.round((stacked ? width : width - 260) / MIN_SPACING));
   const place = (/** @type {LinkedEvent[]} */ events) =>
     layOut(events, { order: nodeOrder(events, data, spec), pinned: data.nodes, maxColumns, stacked });
   let layout = place(isWhole ? data.events : latest(data.events, MAX_LATEST));
-  for (let count = MAX_LATEST; !isWhole && layout.height > room && count > 2; ) {
+  const overflows = () => layout.height > room || layout.columnOf.size > Math.max(maxColumns, data.nodes.length);
+  for (let count = MAX_LATEST; !isWhole && overflows() && count > 2; ) {
     count = Math.min(count, data.events.length) - 1;
     layout = place(latest(data.events, count));
   }
@@ -81,7 +82,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const origin = spec.relative ? (spec.since ?? 0) : 0;
   const time = (/** @type {LinkedEvent} */ { at }) => timeText(at - origin, isWhole && span > 1_500_000 ? 1 : 2);
   const timeWidth = Math.max(0, ...layout.rows.map((event) => textWidth(time(event).replaceAll('1', '0')))) + 14;
-  const labelEms = isWhole ? Math.max(1, ...layout.rows.map((event) => textWidth(rowText(event), 1))) : 11;
+  const labelEms = isWhole ? Math.max(1, ...layout.rows.map((event) => textWidth(rowText(event), 1))) : 9;
   const fitting = ((stacked ? 1 : GUTTER_SHARE) * width - timeWidth) / labelEms;
   const size = stacked ? FONT : Math.max(FONT, Math.min(MAX_FONT, 21 * stretch, fitting));
   const gutter = stacked ? 0 : Math.min(GUTTER_SHARE * width, timeWidth + labelEms * size);
@@ -126,7 +127,7 @@ function latest(events, count) {
  */
 function nodeOrder(events, { nodes, explanation }, spec) {
   const involved = events.flatMap(({ node, peer, message }) => (message ? [node, peer] : [node])).filter(Boolean);
-  if (!explanation || spec.nodes) return [...new Set([...nodes, ...involved])];
+  if (!explanation || spec.nodes) return [...new Set([...nodes, ...involved.sort((a, b) => a - b)])];
   const { claim } = explanation;
   const last = claim.about.node ?? claim.node;
   return [...new Set([...involved, claim.node].filter((node) => node !== last)), last];

@@ -110,6 +110,8 @@ export interface SequenceSpec extends BaseSpec {
   explanation?: Explanation;
   /** Keeps only messages of these kinds, by name. */
   messageKinds?: string[];
+  /** Keeps only messages of exchanges that these nodes began. */
+  startedBy?: number[];
   /** Keeps only verdicts on this node. */
   subject?: number;
   /** Leaves out events of these kinds. */

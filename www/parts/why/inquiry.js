@@ -14,6 +14,9 @@ import { translated, words } from '../../words.js';
  * @property {unknown} acts The run's commands when it was asked.
  */
 
+/** From this width on, a chart has room beside the chain. */
+const WIDE_PX = 1100;
+
 export class Inquiry {
   #app;
   #bar = el('div', { className: 'why-bar', hidden: true });
@@ -74,7 +77,8 @@ export class Inquiry {
       if (!result || this.#open !== open) continue;
       if (!open.claim) open.claims.unshift(result.claim);
       open.claim ??= result.claim;
-      showViews(this.#app, 'why', { views: [{ kind: 'sequence', explanation: result }] });
+      const charts = this.#bar.clientWidth >= WIDE_PX ? detectorCharts(result) : [];
+      showViews(this.#app, 'why', { views: [{ kind: 'sequence', explanation: result, weight: 1.8 }, ...charts] });
     }
   }
 
@@ -125,6 +129,18 @@ export class Inquiry {
       this.#bar,
     );
   }
+}
+
+/**
+ * The failure detector's curve, if the chain ends in a verdict on overdue heartbeats.
+ * @param {import('../../views/trace.js').Explanation} explanation
+ */
+function detectorCharts({ events }) {
+  const verdict = events.findLast(({ kind }) => kind === 'verdict');
+  const heartbeat = events[verdict?.basis ?? -1];
+  if (!verdict || heartbeat?.kind !== 'counter') return [];
+  const since = Math.max(0, Math.round(heartbeat.at - (verdict.at - heartbeat.at) / 2));
+  return [{ kind: 'chart', gauge: 'detector', observer: verdict.node, subject: verdict.peer, since }];
 }
 
 /** @param {Claim} claim */
