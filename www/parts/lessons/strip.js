@@ -42,14 +42,15 @@ function question(lessons, track) {
 function tale(lessons, track) {
   const { lesson, place } = track;
   const plan = lesson.steps.find(({ sweeps }) => sweeps)?.sweeps;
-  const explore = plan ? way(words.lab.open, () => lessons.openLab(plan), 'aside') : nothing;
+  const explore = plan
+    ? way(words.lab.open, () => lessons.openLab(plan), 'aside')
+    : way(words.lesson.playOn, () => lessons.close(), 'aside');
   const shown = track.answers ? answer(track) : html`<p class="where"><b>${wordsOf(lesson).name}</b>
       ${track.over ? words.course.done(lessons.done, COURSE.length) : words.lesson.step(place + 1, lesson.steps.length)}</p>
     ${track.over ? html`<p class="try">${words.lesson.tryNext(track.words(wordsOf(lesson).next))}</p>` : nothing}`;
   return html`${shown}<div class="ways">
     ${way(words.lesson.previous, () => lessons.back(), 'aside', track.isFirst && !before(lesson.id))}
-    ${track.step.show && !track.isLast ? explore : nothing}
-    ${track.over ? way(words.lesson.playOn, () => lessons.close(), 'aside') : nothing}
+    ${track.over ? explore : nothing}
     ${way(track.over ? lastWay(lessons, lesson.id) : words.lesson.next, () => lessons.next(), track.runs ? '' : 'primary')}</div>`;
 }
 

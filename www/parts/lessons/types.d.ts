@@ -95,8 +95,8 @@ export interface FigureSpecs {
   /** `zones` lists the nodes in each zone. */
   shards: { zones?: number[][] };
   table: object;
-  /** Grows until the end of `step`. */
-  tree: { step: string; ideal?: boolean };
+  /** Grows until the end of `step`. `preview` shows it finished, without its duplicates. */
+  tree: { step: string; ideal?: boolean; preview?: boolean };
 }
 
 export type FigureSpec = { [Name in keyof FigureSpecs]: { figure: Name } & FigureSpecs[Name] }[keyof FigureSpecs];

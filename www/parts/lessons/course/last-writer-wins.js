@@ -1,7 +1,9 @@
 import { valuesOf } from '../reading.js';
 
 /** @param {string} since */
-const cards = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], messages: 0, since }];
+const cards = (since) => [
+  { kind: 'state', title: '', nodes: [1, 2], keys: ['value', 'timestamp'], messages: 0, since },
+];
 /** @param {string} since */
 const merged = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], merge: 'result', since }];
 

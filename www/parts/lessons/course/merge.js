@@ -1,7 +1,9 @@
 import { valuesOf } from '../reading.js';
 
 /** @param {string} since */
-const cards = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], messages: 0, since }];
+const cards = (since) => [{ kind: 'state', title: '', nodes: [1, 2], sections: ['data'], messages: 0, since }];
+/** @param {string} since */
+const exchange = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], messages: 2, since }];
 /** @param {string} since */
 const merged = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], merge: 'result', since }];
 
@@ -23,10 +25,10 @@ export default {
     },
     question: 'Which result keeps every write exactly once?',
     options: {
-      common: 'B',
-      latest: 'B, C',
-      union: 'A, B, C',
-      twice: 'A, B, B, C',
+      common: 'Only B',
+      latest: '{B, C}',
+      union: '{A, B, C}',
+      twice: '{A, B, B, C}',
     },
     why:
       'Gossip delivers updates late, out of order, and more than once. A union gives the same result ' +
@@ -44,8 +46,8 @@ export default {
   },
   scenario: 'gossip 4; protocol anti-entropy; nodes 2; seed 1; set merge union; set mode push; set latency 600ms',
   steps: [
-    { name: 'first', does: ['cut 1 > 2', 'inject 1', 'inject 2'], until: '2 rounds', duration: 3, show: cards('first') },
-    { name: 'second', does: ['partition 1 | 2', 'inject 2'], until: '1 round', duration: 1, show: cards('second') },
+    { name: 'first', does: ['cut 1 > 2', 'inject 1', 'inject 2'], until: '1600 ms', duration: 3, show: exchange('first') },
+    { name: 'second', does: ['partition 1 | 2', 'inject 2'], until: '1400 ms', duration: 1, show: exchange('second') },
     { name: 'guess', asks: ['common', 'latest', 'union', 'twice'], show: cards('guess') },
     { name: 'heal', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: merged('heal') },
     { name: 'again', on: 'again', until: '2 rounds', duration: 4, show: merged('again') },

@@ -36,7 +36,7 @@ export default {
   steps: [
     { name: 'meet', does: ['inject 1 {pizza}'], until: 'all know' },
     { name: 'guess', does: ['kill 3'], asks: ['yes', 'no', 'later'], until: '1 round' },
-    { name: 'write', does: ['inject 1 {sushi}'], until: 'all know', reveals: true, view: { followed: 4, counts: false } },
+    { name: 'write', does: ['inject 1 {sushi}'], until: 'all know', reveals: true, view: { focus: [4] } },
     { name: 'end', view: { followed: 4, counts: false, traffic: { kinds: [] } } },
   ],
   facts: ({ main }) => ({ teller: String(pathTo(main.write, 4).at(-2)), time: seconds(lasted(main.write)) }),

@@ -52,7 +52,7 @@ export default {
       'is the reason for anti-entropy, the subject of the next lesson.',
     next: 'Kill two nodes, inject an update, and restart them.',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 4; seed 5; set mode pull; set latency 200ms..400ms',
+  scenario: 'gossip 1; protocol rumor; nodes 4; seed 50; set mode pull; set latency 200ms..400ms',
   steps: [
     { name: 'know', does: ['inject 1 {pizza}'], until: 'all know' },
     { name: 'miss', does: ['kill 3', 'inject 1 {sushi}'], until: 'all know' },
@@ -75,8 +75,7 @@ export default {
       allLivingKnow(take.back) && says(take.wipe, 3) === words.values.sushi) &&
     lasted(main.back) <= PULL_AT_MOST_US && lasted(main.wipe) <= PULL_AT_MOST_US,
   picked: ({ main, push }) =>
-    [main.back, main.wipe].every((moment) => parentOf(moment, 3) === PEER &&
-      !moment.deliveries.some(({ from, at }) => from === 3 && at > moment.from)) &&
+    [main.back, main.wipe].every(({ deliveries }) => deliveries.at(-1)?.from === PEER) &&
     lasted(push.back) > PULL_AT_MOST_US,
   odds: {
     late: { share: 0.1745, runs: 2000, happens: ({ push }) => lasted(push.back) > PULL_AT_MOST_US },

@@ -45,7 +45,7 @@ export default {
     next: 'Which two extra crashes would split this cluster?',
   },
   scenario: `gossip 4; protocol rumor; nodes ${NODES}; seed 1; topology ring; set mode push-pull`,
-  show: [{ kind: 'topology', title: '' }],
+  show: [{ kind: 'topology', title: '', layout: 'ring' }],
   steps: [
     { name: 'ring' },
     { name: 'guess', does: ['kill 4,10', 'inject 1 {pizza}'], asks: ['all', 'half', 'three'] },

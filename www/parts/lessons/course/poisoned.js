@@ -4,8 +4,9 @@ import { allSay, says } from '../reading.js';
 /** Which bit the engine flips in a version. */
 const FLIPPED = 2 ** 30;
 
+const CARDS = { kind: 'state', title: '', nodes: [1, 2, 3], sections: ['data'] };
 /** @param {string} since */
-const cards = (since) => [{ kind: 'state', title: '', nodes: [1, 2, 3, 4], sections: ['data'], since }];
+const cards = (since) => [{ ...CARDS, since }];
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -22,10 +23,8 @@ export default {
       ],
       guess: 'Next, a client will write “{sushi}” as version 2.',
       change: ['Node 3 receives “{sushi}”, version 2.', 'Version 2 looks older than {high}, so {sushi} is ignored.'],
-      restart: [
-        'The operators wipe and restart one node at a time.',
-        'Wiping one node at a time fails: its peers reinfect it.',
-      ],
+      wipe: 'An operator wipes node 3. For a moment, it accepts {sushi}.',
+      restart: ['Node 3 starts to gossip again.', 'Wiping one node at a time fails: its peers reinfect it.'],
       stop: 'Every node has to stop at once, as Amazon S3’s did in 2008.',
       begin: [
         'All nodes restart empty, and the client writes “{sushi}” again.',
@@ -43,37 +42,33 @@ export default {
       'A node accepts whatever looks newest and passes it on. In 2008, a few gossip messages with one flipped ' +
       'bit took Amazon S3 down for about eight hours.',
     takeaway: 'Gossip spreads bad data as reliably as good data.',
-    table: [
-      ['After writing {sushi}', 'Value', 'Version'],
-      ['No checksum', '{poisoned}', '{high}'],
-      ['With a checksum', '{safe}', '{low}'],
-    ],
+    labels: {
+      unsafe: 'No checksum',
+      safe: 'With a checksum',
+    },
     teacher:
       'On July 20, 2008, a few messages between S3 servers had a single corrupted bit but still parsed. ' +
       'Customer data had checksums; this internal state did not. Amazon had to stop the servers, clear their ' +
       'state, and restart them. The corrupted version number is our illustration, not a detail from that ' +
       'incident.',
-    next: 'Kill and restart all four nodes. Does {sushi} survive?',
+    next: 'Kill and restart every node. Does {sushi} survive?',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 4; seed 3; set mode push-pull; set stop never; set checksum off',
+  scenario: 'gossip 1; protocol rumor; nodes 3; seed 3; set mode push-pull; set stop never; set checksum off',
   show: cards('flip'),
   steps: [
     { name: 'first', does: ['inject 1 {pizza}'], until: '8 rounds', duration: 4, show: cards('first') },
     { name: 'flip', does: ['corrupt 1'], until: '8 rounds', duration: 6 },
     { name: 'guess', asks: ['new', 'old', 'both'] },
     { name: 'change', does: ['inject 3 {sushi}'], until: '8 rounds', duration: 4, reveals: true },
-    { name: 'restart', does: ['rolling all 1 3s 1s empty'], until: '14 rounds', duration: 10 },
-    { name: 'stop', does: ['kill all'], until: '1 round', duration: 1 },
-    { name: 'begin', does: ['restart all empty', 'inject 3 {sushi}'], until: '8 rounds', duration: 4 },
-    { name: 'end', show: [{ figure: 'table' }] },
+    { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty', 'inject 3 {sushi}'], until: '1 ms', show: cards('wipe') },
+    { name: 'restart', on: 'main', until: '4 rounds', duration: 4, show: cards('restart') },
+    { name: 'stop', on: 'main', does: ['kill all'], until: '1 round', duration: 1 },
+    { name: 'begin', on: 'main', does: ['restart all empty', 'inject 3 {sushi}'], until: '8 rounds', duration: 4 },
+    { name: 'end', on: 'safe', show: [{ ...CARDS, title: 'unsafe', source: 'unsafe' }, { ...CARDS, title: 'safe' }] },
   ],
-  casts: { safe: { knobs: { checksum: 'on' } } },
-  facts: ({ main, safe }) => ({
-    high: count(main.change.tables[0].known[0].version),
-    low: count(safe.change.tables[0].known[0].version),
-    poisoned: says(main.change, 1),
-    safe: says(safe.change, 1),
-  }),
+  casts: { unsafe: {}, safe: { knobs: { checksum: 'on' } } },
+  facts: ({ main }) => ({ high: count(main.change.tables[0].known[0].version) }),
+  picked: ({ main }) => says(main.wipe, 3) === words.values.sushi,
   answer: ({ main: { change } }) => (allSay(change, words.values.sushi) ? 'new' : allSay(change, words.values.pizza) ? 'old' : 'both'),
   holds: ({ main, safe }) =>
     [main.first, main.flip, main.change, main.restart, safe.flip].every((moment) => allSay(moment, words.values.pizza)) &&

@@ -64,7 +64,7 @@ export default {
       const y = [...series.knows.map((share) => share * frame.up || 0), frame.knows];
       return {
         title: label('informed'),
-        x: { label: '', suffix: ' s' },
+        x: { label: '', suffix: ' s', min: (write.at - lasted(heal) / 2) / 1e6 },
         y: { label: '' },
         lines: [{ label: '', x, y, area: true }],
         marks: marks.map(([name, { at, frame }]) => ({ x: at / 1e6, y: frame.knows, label: label(name), shape: 'ring' })),

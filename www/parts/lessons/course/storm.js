@@ -14,6 +14,19 @@ function mostMourned({ frame }) {
   return { node: mourners.indexOf(most) + 1, mourners: most };
 }
 
+/** @param {import('../types.js').Take} take */
+const sentAfterRollout = ({ roll, echo }) => echo.frame.sent - roll.frame.sent;
+
+/**
+ * Compares the storm with the same rollout on links that cannot be overloaded.
+ * @param {import('../types.js').Takes} takes
+ * @param {typeof sentAfterRollout} measure
+ */
+const barsOf = (takes, measure) => ['unlimited', 'main'].map((label) => {
+  const value = measure(takes[label]);
+  return { label, value, text: count(value), highlight: label === 'main' };
+});
+
 const LOAD = { kind: 'chart', gauge: 'load', nodes: [1, 2, 3], since: 'roll', tally: true };
 const STORM = { ...LOAD, title: 'fast', until: 'echo' };
 const COMPARED = [STORM, { ...STORM, title: 'slow', source: 'slow' }];
@@ -33,9 +46,10 @@ export default {
         'The rejoins exceed the servers’ capacity, so messages queue up.',
       ],
       echo: [
-        'The restarts are over, but late acks cause suspicions and more gossip.',
-        'Late acks cause more gossip, and {mourners} nodes declare server {victim} dead.',
+        'The restarts are over, but acks are still stuck in the queue.',
+        'Acks arrive too late, so {mourners} nodes declare server {victim} dead.',
       ],
+      feedback: 'The storm feeds itself: delays cause suspicions and more messages.',
       compare: 'At one restart per second, the load stays below capacity.',
       slow: [
         'The slow rollout continues through all 97 nodes.',
@@ -55,6 +69,10 @@ export default {
       'outage also began with a Consul rollout, but there the database was overloaded.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
+      suspicions: 'False suspicions',
+      messages: 'Messages after the rollout',
+      unlimited: 'Same rollout, unlimited links',
+      main: 'Overloaded links',
       fast: '10 restarts per second',
       slow: '1 restart per second',
     },
@@ -75,11 +93,16 @@ export default {
     { name: 'guess', asks: ['none', 'few', 'many'] },
     { name: 'roll', does: [FAST], until: '11 rounds', show: [STORM] },
     { name: 'echo', until: '10 rounds', reveals: true, show: [STORM] },
+    { name: 'feedback', show: [{ figure: 'bars', of: 'suspicions' }, { figure: 'bars', of: 'messages' }] },
     { name: 'compare', show: COMPARED },
     { name: 'slow', on: 'slow', until: '84 rounds', duration: 6, show: [{ ...LOAD, title: 'slow', until: 'slow' }] },
     { name: 'end', on: 'main', show: COMPARED },
   ],
-  casts: { slow: { instead: { [FAST]: SLOW } } },
+  casts: { slow: { instead: { [FAST]: SLOW } }, unlimited: { knobs: { capacity: '0' } } },
+  bars: {
+    suspicions: (takes) => barsOf(takes, ({ echo }) => echo.frame.false_suspicions),
+    messages: (takes) => barsOf(takes, sentAfterRollout),
+  },
   facts: ({ main: { echo }, slow }) => ({
     carries: bytes(CAPACITY),
     join: bytes(JOIN),
@@ -94,7 +117,8 @@ export default {
     const dead = echo.frame.falsely_accused;
     return dead === 0 ? 'none' : dead <= 10 ? 'few' : 'many';
   },
-  holds: ({ main: { echo }, slow }) =>
+  holds: ({ main, main: { echo }, slow, unlimited }) =>
+    sentAfterRollout(main) > sentAfterRollout(unlimited) &&
     echo.frame.falsely_accused > slow.slow.frame.falsely_accused &&
     echo.frame.up === echo.frame.nodes && slow.slow.frame.up === slow.slow.frame.nodes &&
     echo.frame.slowest_link > 2 * slow.slow.frame.slowest_link,

@@ -61,16 +61,15 @@ export default {
     next: 'Inject another update and sketch its tree.',
   },
   scenario: 'gossip 1; protocol rumor; nodes 5; seed 381; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
-  view: { rounds: true },
   steps: [
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['always', 'half', 'rare'] },
+    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['always', 'half', 'rare'], show: [{ ...SMALL, preview: true }] },
     { name: 'first', on: 'main', until: '1 round', duration: 2, show: [SMALL] },
     { name: 'second', on: 'main', until: '1 round', duration: 2, reveals: true, show: [SMALL] },
     { name: 'again', on: 'again', until: '2 rounds', duration: 3, show: [{ figure: 'tree', step: 'again' }] },
     { name: 'large', on: 'large', until: '3 rounds', duration: 5, show: [IDEAL, REAL] },
     { name: 'end', on: 'large', show: [IDEAL, REAL] },
   ],
-  casts: { again: { dice: 1 }, large: { nodes: 15 } },
+  casts: { again: { dice: 1 }, large: { nodes: 15, dice: 2 } },
   facts: ({ main, large }) => ({
     wasted: count(wasted(main.second)),
     reached: count(large.large.frame.knows),

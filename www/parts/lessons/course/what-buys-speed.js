@@ -112,7 +112,7 @@ export default {
   view: { rounds: true },
   plots: {
     size: (takes, label) => plotOf(takes, label, [ASKED]),
-    fanouts: (takes, label) => plotOf(takes, label, FANOUTS),
+    fanouts: (takes, label) => plotOf(takes, label, ['1', '5']),
   },
   bars: {
     time: (takes) => barsOf(takes, rounds, words.rounds),

@@ -19,7 +19,7 @@ export function histogram(_, { track, lessons, redraw, signal }) {
   }
   gather();
 
-  return () => {
+  return ({ width, em }) => {
     if (values.length === 0) return nothing;
     const bins = binsOf(values);
     const highest = Math.max(...bins.map(({ times }) => times));
@@ -33,7 +33,7 @@ export function histogram(_, { track, lessons, redraw, signal }) {
       <div role="img" aria-label="${axis}. ${summary}">${bins.map(
         ({ from, to, times }) => html`<div><small>${times ? count(times) : ''}</small>
           <i class=${from <= own && own < to ? 'highlight' : ''} style="--share: ${times / highest}"></i>
-          <b>${count(from)}</b></div>`,
+          <b>${count(from)}${to > from + 1 && width > 45 * em ? `–${count(to - 1)}` : ''}</b></div>`,
       )}</div>
       <p class="axis-title">${axis}</p></figure>`;
   };

@@ -6,7 +6,7 @@ import { words } from '../../../words.js';
 import { idealTree, realTree } from './tree-data.js';
 
 /** @type {import('../types.js').Figure<'tree'>} */
-export function tree({ step, ideal = false }, { track, app }) {
+export function tree({ step, ideal = false, preview = false }, { track, app }) {
   const moment = track.takes[track.cast][step];
   const data = ideal ? idealTree(moment.frame.nodes, Number(track.setup().knobs.fanout)) : realTree(moment);
 
@@ -14,14 +14,14 @@ export function tree({ step, ideal = false }, { track, app }) {
     const text = words.figures;
     /** @type {import('../../../vendor/d3-hierarchy-3.1.3.js').TreeLayout<typeof data>} */
     const layout = treeLayout();
-    const room = width - 2.6 * em;
+    const room = width - 3 * em;
     const root = layout.size([room, 1]).separation(() => 1)(hierarchy(data));
     const pitch = (height - (ideal && height < 15 * em ? 1.6 : 3.2) * em) / (root.height + 1);
     const radius = Math.min(0.36 * pitch, (0.45 * room) / root.leaves().length, 2.2 * em);
     const rowY = (/** @type {number} */ depth) => 1.6 * em + (depth + 0.5) * pitch;
     for (const vertex of root) vertex.y = rowY(vertex.depth);
-    const round = Math.floor(app.run.shown.round);
-    const shown = root.descendants().filter((vertex) => vertex.data.round <= round);
+    const round = preview ? Infinity : Math.floor(app.run.shown.round);
+    const shown = root.descendants().filter(({ data }) => data.round <= round && !(preview && data.duplicate));
     const informed = shown.filter((vertex) => !vertex.data.duplicate);
     const rows = [...new Set(shown.map(({ depth }) => depth))];
     const totals = rows.map((row) => informed.filter(({ depth }) => depth <= row).length);
@@ -33,7 +33,7 @@ export function tree({ step, ideal = false }, { track, app }) {
         <circle class=${duplicate ? 'duplicate' : 'current'} cx=${x} cy=${y} r=${radius} />
         ${radius > 0.6 * em ? svg`<text class="on-disc" x=${x} y=${y} font-size=${Math.max(em, radius)}>${node}</text>` : nothing}`;
     });
-    const title = ideal ? text.idealTree : text.realTree;
+    const title = ideal || preview ? text.idealTree : text.realTree;
     const duplicates = shown.length - informed.length;
     const key = svg`<circle class="duplicate" cx=${0.6 * em} cy=${height - 0.7 * em} r=${0.5 * em} />
       <text class="strong" x=${1.5 * em} y=${height - 0.35 * em}>${text.duplicates(duplicates)}</text>`;

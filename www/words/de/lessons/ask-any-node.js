@@ -14,7 +14,7 @@ export default {
     ],
     heal: ['Knoten 8 ist wieder verbunden.', 'Sobald Knoten 8 wieder verbunden ist, sagen alle acht {lake}.'],
     seeds: 'Eine Runde nach einem Update ist meist die Mehrheit noch veraltet.',
-    end: 'Nach jedem Update weichen die Knoten eine Weile ab und konvergieren dann.',
+    end: 'Bis zur Konvergenz hängt die Antwort davon ab, wen man fragt.',
   },
   question: 'Was antwortet Knoten 8 am ehesten?',
   options: {

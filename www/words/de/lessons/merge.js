@@ -14,10 +14,10 @@ export default {
   },
   question: 'Welches Ergebnis enthält jeden Eintrag genau einmal?',
   options: {
-    common: 'B',
-    latest: 'B, C',
-    union: 'A, B, C',
-    twice: 'A, B, B, C',
+    common: 'Nur B',
+    latest: '{B, C}',
+    union: '{A, B, C}',
+    twice: '{A, B, B, C}',
   },
   why:
     'Gossip liefert Updates spät, ungeordnet und mehrfach. Die Vereinigung ergibt trotzdem immer dasselbe: ' +

@@ -8,8 +8,9 @@ export default {
     ],
     guess: 'Gleich schreibt ein Client „{sushi}“ als Version 2.',
     change: ['Knoten 3 erhält „{sushi}“, Version 2.', 'Version 2 wirkt älter als {high}, also wird {sushi} ignoriert.'],
+    wipe: 'Knoten 3 wird geleert. Für einen Moment nimmt er {sushi} an.',
     restart: [
-      'Die Knoten werden einzeln geleert und neu gestartet.',
+      'Knoten 3 tauscht sich wieder aus.',
       'Knoten einzeln zu leeren hilft nicht: Die anderen stecken sie wieder an.',
     ],
     stop: 'Alle Knoten müssen zugleich anhalten, wie 2008 bei Amazon S3.',
@@ -29,15 +30,14 @@ export default {
     'Ein Knoten übernimmt, was am neuesten aussieht, und gibt es weiter. 2008 legten wenige Nachrichten mit ' +
     'einem gekippten Bit Amazon S3 rund acht Stunden lahm.',
   takeaway: 'Gossip verbreitet falsche Daten so zuverlässig wie richtige.',
-  table: [
-    ['Nach „{sushi}“', 'Wert', 'Version'],
-    ['Ohne Prüfsumme', '{poisoned}', '{high}'],
-    ['Mit Prüfsumme', '{safe}', '{low}'],
-  ],
+  labels: {
+    unsafe: 'Ohne Prüfsumme',
+    safe: 'Mit Prüfsumme',
+  },
   teacher:
     'Am 20. Juli 2008 enthielten einige Nachrichten zwischen S3-Servern ein falsches Bit, blieben aber ' +
     'lesbar. Kundendaten hatten Prüfsummen, dieser interne Zustand nicht. Amazon musste die Server ' +
     'anhalten, ihren Zustand löschen und neu starten. Die verfälschte Versionsnummer ist unser Beispiel, ' +
     'kein Detail des Vorfalls.',
-  next: 'Starte alle vier Knoten neu. Bleibt {sushi} erhalten?',
+  next: 'Starte alle Knoten neu. Bleibt {sushi} erhalten?',
 };

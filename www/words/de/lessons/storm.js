@@ -8,9 +8,10 @@ export default {
       'Die Beitritte überlasten die Server, und Nachrichten stauen sich.',
     ],
     echo: [
-      'Die Neustarts sind vorbei, doch späte Acks erzeugen Verdacht und mehr Gossip.',
-      'Späte Acks erzeugen mehr Gossip, und {mourners} Knoten erklären Server {victim} für tot.',
+      'Die Neustarts sind vorbei, doch die Acks stecken noch im Stau.',
+      'Acks kommen zu spät, und {mourners} Knoten erklären Server {victim} für tot.',
     ],
+    feedback: 'Der Sturm nährt sich selbst: Stau erzeugt Verdacht und mehr Nachrichten.',
     compare: 'Bei einem Neustart pro Sekunde bleibt die Last unter der Kapazität.',
     slow: [
       'Der langsame Rollout läuft durch alle 97 Knoten.',
@@ -30,6 +31,10 @@ export default {
     'Ausfall 2022 begann mit einem Consul-Rollout; dort traf es die Datenbank.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
+    suspicions: 'Falsche Verdächtigungen',
+    messages: 'Nachrichten nach dem Rollout',
+    unlimited: 'Gleicher Rollout, freie Leitungen',
+    main: 'Überlastete Leitungen',
     fast: '10 Neustarts/s',
     slow: '1 Neustart/s',
   },

@@ -17,7 +17,7 @@ export default {
     ],
     heal: ['El nodo 8 vuelve a conectarse.', 'Al reconectarse el nodo 8, los ocho dicen {lake}.'],
     seeds: 'Una ronda después de un cambio, la mayoría suele seguir obsoleta.',
-    end: 'Tras cada cambio, los nodos discrepan un tiempo y luego convergen.',
+    end: 'Hasta que converjan, la respuesta depende del nodo consultado.',
   },
   question: '¿Qué es más probable que responda?',
   options: {

@@ -11,10 +11,10 @@ export default {
   },
   question: '¿Qué resultado guarda cada escritura una sola vez?',
   options: {
-    common: 'B',
-    latest: 'B, C',
-    union: 'A, B, C',
-    twice: 'A, B, B, C',
+    common: 'Solo B',
+    latest: '{B, C}',
+    union: '{A, B, C}',
+    twice: '{A, B, B, C}',
   },
   why:
     'El gossip entrega tarde, en desorden y con duplicados. La unión siempre da el mismo resultado: este ' +

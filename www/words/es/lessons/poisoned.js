@@ -11,8 +11,9 @@ export default {
       'El nodo 3 recibe «{sushi}», versión 2.',
       'La versión 2 parece anterior a la {high}, y {sushi} se ignora.',
     ],
+    wipe: 'Un operador vacía el nodo 3. Por un momento, acepta {sushi}.',
     restart: [
-      'Los nodos se vacían y reinician de uno en uno.',
+      'El nodo 3 vuelve a hablar con los demás.',
       'Vaciar los nodos de uno en uno no sirve: los demás los reinfectan.',
     ],
     stop: 'Hay que parar todos los nodos a la vez, como en Amazon S3 en 2008.',
@@ -32,15 +33,14 @@ export default {
     'Un nodo acepta lo que parece más nuevo y lo reenvía. En 2008, unos pocos mensajes con un bit alterado ' +
     'pararon Amazon S3 unas ocho horas.',
   takeaway: 'El gossip difunde los errores tan bien como los datos.',
-  table: [
-    ['Tras escribir {sushi}', 'Valor', 'Versión'],
-    ['Sin verificación', '{poisoned}', '{high}'],
-    ['Con verificación', '{safe}', '{low}'],
-  ],
+  labels: {
+    unsafe: 'Sin verificación',
+    safe: 'Con verificación',
+  },
   teacher:
     'El 20 de julio de 2008, algunos mensajes entre servidores de S3 tenían un bit erróneo, pero seguían ' +
     'siendo legibles. Los datos de clientes tenían sumas de verificación; este estado interno, no. Amazon ' +
     'tuvo que parar los servidores, borrar su estado y reiniciarlos. La versión corrupta es un ejemplo ' +
     'nuestro, no un detalle del incidente.',
-  next: 'Reinicia los cuatro nodos. ¿Se conserva {sushi}?',
+  next: 'Reinicia todos los nodos. ¿Se conserva {sushi}?',
 };

@@ -8,9 +8,10 @@ export default {
       'Las uniones saturan los servidores, y los mensajes hacen cola.',
     ],
     echo: [
-      'Ya no hay reinicios, pero los acks tardíos generan sospechas y más gossip.',
-      'Los acks tardíos generan más gossip, y {mourners} nodos declaran muerto al servidor {victim}.',
+      'Ya no hay reinicios, pero los acks siguen en la cola.',
+      'Los acks llegan tarde, y {mourners} nodos declaran muerto al servidor {victim}.',
     ],
+    feedback: 'La tormenta se realimenta: los retrasos causan sospechas y más mensajes.',
     compare: 'Con un reinicio por segundo, la carga no supera la capacidad.',
     slow: ['El despliegue lento recorre los 97 nodos.', 'El despliegue lento termina sin un solo falso positivo.'],
     end: 'Un despliegue rápido satura los enlaces, y servidores sanos parecen muertos.',
@@ -27,6 +28,10 @@ export default {
     'empezó con un despliegue de Consul, pero saturó la base de datos.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
+    suspicions: 'Sospechas falsas',
+    messages: 'Mensajes tras el despliegue',
+    unlimited: 'Mismo despliegue, enlaces sin límite',
+    main: 'Enlaces saturados',
     fast: '10 reinicios/s',
     slow: '1 reinicio/s',
   },
