@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
-/** @typedef {{ seed: number, holds: boolean, happened: Record<string, boolean>, inBand: boolean | null }} Verdict */
+/** @typedef {{ seed: number, answer: string, holds: boolean, happened: Record<string, boolean>, inBand: boolean | null }} Verdict */
 
 export class Juries {
   #workers = Array.from({ length: availableParallelism() }, () => new Worker(new URL('jury.js', import.meta.url)));

@@ -23,7 +23,7 @@ function judge(lesson, setup, seed, band) {
   const happened = Object.entries(lesson.odds ?? {}).map(([name, { happens }]) => [name, happens(takes)]);
   const came = lesson.expects?.rounds(takes);
   const inBand = band && band[0] <= came && came <= band[1];
-  return { seed, holds: lesson.holds(takes), happened: Object.fromEntries(happened), inBand };
+  return { seed, answer: lesson.answer(takes), holds: lesson.holds(takes), happened: Object.fromEntries(happened), inBand };
 }
 
 /** A sweep goes no further than the cluster that the tests play with. */

@@ -6,6 +6,7 @@ import { addressOf, placeIn } from '../../www/parts/lessons/address.js';
 import { COURSE, after as following } from '../../www/parts/lessons/course.js';
 import { guideHtml } from '../../www/parts/lessons/guide.js';
 import { binsOf } from '../../www/parts/lessons/figures/bins.js';
+import { idealTree, realTree } from '../../www/parts/lessons/figures/tree-data.js';
 import { informedByRound } from '../../www/parts/lessons/reading.js';
 import { rehearse } from '../../www/parts/lessons/rehearse.js';
 import { bandOf } from '../../www/parts/lessons/theory.js';
@@ -20,6 +21,8 @@ const OTHERS = Number(process.env.SEEDS ?? 40);
 const FIRST_OTHER = 1_000_001;
 /** Standard deviations: one share in 1,400 lies farther out by chance. */
 const FAR = 3.4;
+/** With this many seeds, the accepted answer must also be the outcome of most runs. */
+const MIN_POLL = 20;
 
 const glue = await loadEngine();
 const folder = new URL('../../www/parts/lessons/course/', import.meta.url);
@@ -48,6 +51,12 @@ for (const file of files) {
     const verdicts = await juries.hear(file, { from: FIRST_OTHER, to: FIRST_OTHER + others, each: seedsOf(lesson) });
     assert.ok(verdicts.length >= others / seedsOf(lesson), `${verdicts.length} verdicts`);
     assert.deepEqual(verdicts.filter(({ holds }) => !holds).map(({ seed }) => seed), [], 'seeds for which the claim is false');
+    if (verdicts.length >= MIN_POLL) {
+      const seed = Number(glue.parse_scenario(lesson.scenario).seed);
+      const [own] = await juries.hear(file, { from: seed, to: seed + 1, each: seedsOf(lesson) });
+      const agree = verdicts.filter(({ answer }) => answer === own.answer).length;
+      assert.ok(2 * agree > verdicts.length, `the accepted answer is right in only ${agree} of ${verdicts.length} runs`);
+    }
     for (const [name, { share, runs }] of Object.entries(lesson.odds ?? {})) {
       const hits = verdicts.filter(({ happened }) => happened[name]).length;
       const deviation = Math.sqrt(share * (1 - share) * (1 / verdicts.length + 1 / runs));
@@ -105,6 +114,19 @@ test('informed nodes are counted by round, starting when the update is written',
   assert.deepEqual(informedByRound({ frame }), [1, 3, 3, 4]);
 });
 
+test('a gossip tree has each informed node once, and a branch for every message', () => {
+  const flatten = (branch) => [branch, ...branch.children.flatMap(flatten)];
+  const setup = glue.parse_scenario(COURSE.find(({ id }) => id === 'whispers').scenario);
+  for (let seed = 1; seed <= 20; seed += 1) {
+    const [moment] = rehearse(glue, { setup: { ...setup, seed }, steps: [{ does: ['inject 1'], until: '3 rounds' }] });
+    const branches = flatten(realTree(moment));
+    assert.equal(branches.length - 1, moment.frame.delivered);
+    assert.equal(branches.filter(({ duplicate }) => !duplicate).length, moment.frame.knows);
+  }
+  const ideal = flatten(idealTree(15, 2));
+  assert.deepEqual([0, 1, 2, 3].map((last) => ideal.filter(({ round }) => round <= last).length), [1, 3, 7, 15]);
+});
+
 test('a histogram counts every value, in twelve bins', () => {
   const values = Array.from({ length: 500 }, (_, i) => (i * 37) % 101);
   const bins = binsOf(values);
@@ -138,5 +160,6 @@ test('a lesson and a step come out of an address as they went in', () => {
   assert.deepEqual(placeIn(addressOf('lost', 3)), { id: 'lost', place: 3 });
   assert.deepEqual(placeIn('#lesson=lost'), { id: 'lost', place: 0 });
   assert.deepEqual(placeIn('#lesson=lost&step=last'), { id: 'lost', place: 0 });
+  assert.deepEqual(placeIn('#lesson=split-and-heal&step=7'), { id: 'tombstones', place: 1 });
   assert.equal(placeIn('#run=1.abc'), null);
 });

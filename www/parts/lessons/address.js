@@ -3,9 +3,14 @@
 /** @param {string} id @param {number} place */
 export const addressOf = (id, place) => `#lesson=${id}&step=${place + 1}`;
 
+/** Released links can name the tombstone steps as part of `split-and-heal`, which now ends at this place. */
+const TOMBSTONES_START = 5;
+
 /** @param {string} hash @returns {{ id: string, place: number } | null} */
 export function placeIn(hash) {
   const query = new URLSearchParams(hash.replace(/^#/, ''));
   const id = query.get('lesson');
-  return id === null ? null : { id, place: Math.max(0, Math.trunc(Number(query.get('step') ?? 1)) - 1 || 0) };
+  const place = Math.max(0, Math.trunc(Number(query.get('step') ?? 1)) - 1 || 0);
+  if (id === 'split-and-heal' && place > TOMBSTONES_START) return { id: 'tombstones', place: place - TOMBSTONES_START };
+  return id === null ? null : { id, place };
 }

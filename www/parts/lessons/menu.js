@@ -39,10 +39,10 @@ export class Menu {
       ${way(say.close, () => this.#dialog.close(), 'close')}</header>
       <main>${Object.entries(GROUPS).map(([name, lessons]) => {
         const group = /** @type {keyof typeof GROUPS} */ (name);
-        return html`<section class=${group}>${group === 'systems' ? nothing : PICTURES[group]}<h3>${say.groups[group]}</h3>
-          ${group === 'systems' ? systems(this.#app, () => this.#dialog.close()) : nothing}
+        return html`<section class=${group}>${PICTURES[group]}<h3>${say.groups[group]}</h3>
           <ul>${lessons.map((lesson) => this.#entry(lesson, done.has(lesson.id), lesson === next))}</ul></section>`;
       })}</main>
+      ${systems(this.#app, () => this.#dialog.close())}
       <footer>${way(say.guide, openGuide, 'plain')}
         ${done.size > 0 ? way(say.forget, () => { forgetProgress(); this.#draw(); }, 'plain') : nothing}</footer>`, this.#dialog);
   }

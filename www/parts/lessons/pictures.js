@@ -22,6 +22,10 @@ export const PICTURES = Object.freeze({
     const [x, y] = [60 + 46 * Math.cos((i * Math.PI) / 3), 60 + 46 * Math.sin((i * Math.PI) / 3)];
     return i === 1 ? svg`${dot(x, y, 9, 'knows')}<circle cx=${x} cy=${y} r="13" fill="none" stroke="var(--repaired)" stroke-width="3"></circle>` : dot(x, y, 12, 'knows');
   })]),
+  systems: picture([
+    svg`<circle cx="60" cy="60" r="42" fill="none" stroke="var(--speck)" stroke-width="7"></circle>`,
+    dot(60, 18, 17, 'fresh'), dot(96, 81, 17, 'knows'), dot(24, 81, 17, 'knows'),
+  ]),
   wrong: picture([...SIX.flatMap((i) => [dot(16 + (i % 2) * 28, 22 + Math.floor(i / 2) * 38, 11, 'knows'), dot(78 + (i % 2) * 28, 22 + Math.floor(i / 2) * 38, 11, 'speck')]),
     svg`<path d="M61 4V116" stroke="var(--ink)" stroke-width="7" stroke-linecap="round"></path>`]),
 });

@@ -35,6 +35,7 @@ export default {
       'regardless, which makes this set a conflict-free replicated data type.',
     takeaway: 'Replicas converge if merging ignores order and repetition.',
     labels: {
+      total: 'total',
       result: 'union',
     },
     teacher:
@@ -51,7 +52,7 @@ export default {
     { name: 'guess', asks: ['common', 'latest', 'union', 'twice'], show: cards('guess') },
     { name: 'heal', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: merged('heal') },
     { name: 'again', on: 'again', until: '2 rounds', duration: 4, show: merged('again') },
-    { name: 'counter', on: 'counter', show: cards('heal') },
+    { name: 'counter', on: 'counter', show: merged('heal').map((spec) => ({ ...spec, merge: 'total' })) },
     { name: 'end', show: merged('heal') },
   ],
   casts: { again: {}, counter: { knobs: { merge: 'counter' } } },

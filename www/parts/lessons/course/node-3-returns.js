@@ -52,7 +52,7 @@ export default {
       'is the reason for anti-entropy, the subject of the next lesson.',
     next: 'Kill two nodes, inject an update, and restart them.',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 4; seed 50; set mode pull; set latency 200ms..400ms',
+  scenario: 'gossip 1; protocol rumor; nodes 4; seed 106; set mode pull; set latency 200ms..400ms',
   steps: [
     { name: 'know', does: ['inject 1 {pizza}'], until: 'all know' },
     { name: 'miss', does: ['kill 3', 'inject 1 {sushi}'], until: 'all know' },

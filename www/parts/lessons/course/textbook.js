@@ -69,7 +69,7 @@ export default {
     { name: 'large', on: 'large', until: '3 rounds', duration: 5, show: [IDEAL, REAL] },
     { name: 'end', on: 'large', show: [IDEAL, REAL] },
   ],
-  casts: { again: { dice: 1 }, large: { nodes: 15, dice: 2 } },
+  casts: { again: { dice: 1 }, large: { nodes: 15, dice: 1 } },
   facts: ({ main, large }) => ({
     wasted: count(wasted(main.second)),
     reached: count(large.large.frame.knows),

@@ -57,7 +57,8 @@ function drawRow(counts, { slots, perDot, nodes, compared }, { width, height, em
   const room = Math.max(1, height - 1.6 * em);
   const across = Math.max(1, Math.ceil(Math.sqrt((FILL * slot * nodes) / perDot / room)));
   const pitch = Math.min((FILL * slot) / across, room / Math.ceil(nodes / perDot / across));
-  const tail = counts.findIndex((informed) => informed >= 0.75 * nodes);
+  const fits = (/** @type {number} */ value) => count(value).length * DIGIT * em <= slot;
+  const tail = counts.findIndex((informed) => informed >= 0.75 * nodes && fits(nodes - informed));
   const drawn = counts.map((informed, round) => {
     const middle = (round + 0.5) * slot;
     const before = counts[round - 1] ?? 0;
@@ -68,8 +69,8 @@ function drawRow(counts, { slots, perDot, nodes, compared }, { width, height, em
       height - (Math.floor(i / across) + 0.5) * pitch,
     ]);
     const label = count(compared ? nodes - informed : informed);
-    const fits = label.length * DIGIT * em <= slot || round === counts.length - 1;
-    const labeled = fits && (!compared || (tail >= 0 && round >= tail));
+    const hasRoom = round === counts.length - 1 || fits(counts[round + 1]);
+    const labeled = compared ? tail >= 0 && round >= tail : hasRoom;
     const y = compared ? 1.3 * em : height - Math.ceil(total / across) * pitch - 0.3 * em;
     const x = Math.min(middle, width - (label.length * DIGIT * em) / 2);
     return svg`${dots(points.slice(0, old), 0.9 * pitch, 'knows')}${dots(points.slice(old), 0.95 * pitch, 'fresh')}

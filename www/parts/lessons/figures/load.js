@@ -24,8 +24,8 @@ export function load({ step, cast, hub }, { track, app }) {
     const messages = crashed ? moment.frame.undeliverable / ((moment.at - moment.from) / frame.interval) : received;
     // The numbers go under the ring in a tall panel, and beside it in a wide one.
     const wide = width > 1.3 * height;
-    const radius = Math.max(em, wide ? Math.min(height / 2, width / 4) : Math.min(width, height - 6.6 * em) / 2) - 5;
-    const center = wide ? { x: width / 4, y: height / 2 } : { x: width / 2, y: radius + 5 };
+    const radius = Math.max(em, wide ? Math.min(height / 2, width / 5) : Math.min(width, height - 6.6 * em) / 2) - 5;
+    const center = wide ? { x: width / 5, y: height / 2 } : { x: width / 2, y: radius + 5 };
     const point = (/** @type {number} */ i, /** @type {number} */ share) => [
       center.x + share * radius * Math.cos(i * GOLDEN_ANGLE),
       center.y + share * radius * Math.sin(i * GOLDEN_ANGLE),
@@ -36,7 +36,7 @@ export function load({ step, cast, hub }, { track, app }) {
     const amount = count(Number(messages.toPrecision(2)));
     const unit = crashed ? text.unanswered : text.received;
     const reach = frame.updates > 0 ? text.reach(frame.knows, frame.up) : words.nodes(frame.nodes);
-    const [x, y] = wide ? [0.75 * width, height / 2 - 3 * em] : [width / 2, 2 * radius + 14];
+    const [x, y] = wide ? [0.7 * width, height / 2 - 3 * em] : [width / 2, 2 * radius + 14];
     return html`<svg role="img" aria-label="${track.label(cast)}: ${amount} ${unit}. ${reach}">
       <path d=${lines.join('')} stroke="var(--${crashed ? 'speck' : 'fresh'})"
         stroke-width=${messages > RING_DOTS ? radius / 400 : 3} />

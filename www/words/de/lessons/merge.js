@@ -24,6 +24,7 @@ export default {
     'Diese Menge ist ein konfliktfreier replizierter Datentyp.',
   takeaway: 'Beim Zusammenführen dürfen Reihenfolge und Duplikate nicht zählen.',
   labels: {
+    total: 'Summe',
     result: 'vereinigt',
   },
   teacher:

@@ -21,6 +21,7 @@ export default {
     'conjunto es un tipo de dato replicado sin conflictos.',
   takeaway: 'La fusión no debe depender del orden ni de los duplicados.',
   labels: {
+    total: 'total',
     result: 'unión',
   },
   teacher:
