@@ -27,7 +27,7 @@ impl Reports<'_> {
         let omitted = world.settings().nodes as usize - nodes.len();
         let mut graph = Graph { layout: Layout::HashRing, omitted, ..Graph::default() };
         let point = Vertex { id: KEY_ID.into(), shape: VertexShape::Point, position: Some(0.0), ..Vertex::default() };
-        graph.vertices.push(Vertex { label: format!("hash(“{key}”)"), ..point });
+        graph.vertices.push(Vertex { label: key.into(), ..point });
         for (index, &node) in nodes.iter().enumerate() {
             let mut rows = world.copies(node, key);
             Index::new(&copies).mark_stale(&mut rows);
