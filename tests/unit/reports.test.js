@@ -358,10 +358,10 @@ test('a Merkle graph shows the hashes that were sent, one level per message', ()
     );
     assert.equal(compared.filter(({ node }) => node === 2).length, 1 + 2 * level);
   }
-  run.seek(messages[5].sent_at + 10_000);
+  run.seek(messages[6].sent_at + 10_000);
   const { bars, edges } = run.graph({ name: 'merkle', since: 0 });
   const UDP_AND_IP = 28;
-  assert.equal(sum(bars[1].parts.map(({ bytes }) => bytes)), run.frame(0).bytes - 6 * UDP_AND_IP);
+  assert.equal(sum(bars[1].parts.map(({ bytes }) => bytes)), run.frame(0).bytes - 7 * UDP_AND_IP);
   assert.equal(edges.at(-1).label, 'roots match');
 });
 

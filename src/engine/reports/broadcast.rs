@@ -91,12 +91,14 @@ fn link(world: &dyn World, story: &Story, [a, b]: [NodeId; 2], since: Option<Ins
         let is_new = !is_broken && since.is_some_and(|since| story.heard[to.index()] >= since);
         return Some(Edge::arrow(from, to, if is_new { EdgeStyle::Lit } else { solid }));
     }
-    let links = directions.into_iter().filter(|(from, _)| world.truth(*from) != Truth::Crashed);
+    let can_repair = !is_broken && world.knows(a, story.update) != world.knows(b, story.update);
+    // Each end has its own view of a link. If only one has the update, its view decides what is sent.
+    let decides = |node| if can_repair { world.knows(node, story.update) } else { world.truth(node) != Truth::Crashed };
+    let links = directions.into_iter().filter(|(from, _)| decides(*from));
     let links = links.filter_map(|(from, to)| world.links(from).into_iter().find(|(peer, _)| *peer == to));
     if links.map(|(_, is_eager)| is_eager).max()? {
         return Some(Edge::line(a, b, solid));
     }
-    let can_repair = !is_broken && world.knows(a, story.update) != world.knows(b, story.update);
     Some(Edge { minor: !can_repair, ..Edge::line(a, b, EdgeStyle::Dotted) })
 }
 
@@ -104,7 +106,8 @@ fn link(world: &dyn World, story: &Story, [a, b]: [NodeId; 2], since: Option<Ins
 fn repairs(world: &dyn World, story: &Story, nodes: &[NodeId], since: Instant) -> Vec<Edge> {
     let kinds = world.kinds();
     let mut edges: Vec<Edge> = Vec::new();
-    for flight in world.recorder().flights(since) {
+    // An answer sent at this very instant would hide the message that has just arrived.
+    for flight in world.recorder().flights(since).filter(|flight| flight.sent < world.now()) {
         let (kind, ends) = (kinds[usize::from(flight.kind)], [flight.from, flight.to]);
         let had_update = ends.map(|end| story.heard[end.index()] <= flight.sent);
         if world.tree_repairs().contains(&kind.name)

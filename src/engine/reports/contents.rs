@@ -139,7 +139,7 @@ fn compare_with_receiver(rows: &mut [Row], held: &[Row]) {
             if is_compared && copies.iter().all(|copy| copy.version < row.version) {
                 row.status = Status::New;
             }
-        } else if is_replicated || copies.iter().any(|copy| copy.section == row.section) {
+        } else if is_replicated || !copies.is_empty() && (is_member || row.key == "value") {
             mark_changes(row, copies);
         }
     }

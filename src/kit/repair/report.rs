@@ -16,6 +16,7 @@ impl Exchange {
             Message::Ask => Card::titled("Send me everything you have."),
             Message::Digest(digest) => digest.card(),
             Message::Deltas(deltas) => deltas.wants.card(),
+            _ if message.updates().is_empty() => Card::titled("I have no entries."),
             Message::State(_) | Message::Swap(_) | Message::Rest(_) => Card::default(),
         };
         card.with(cards::updates(message.updates(), self.keys).rows).in_comparison(MerkleStep::default())

@@ -1,12 +1,24 @@
 //! Describes Consul for drawing.
 
-use super::catalog::Health;
+use super::catalog::{Entry, Health};
 use super::datacentres::Pool;
 use super::{Commons, Consul, Message, Node};
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::{Card, Detector, Item, Row};
 
 impl Reporter<Self> for Consul {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let datacenter = self.centres.of(node.me);
+        let details = [
+            Row::detail("Role", if node.server.is_some() { "server" } else { "client" }),
+            Row::detail("Datacenter", datacenter + 1),
+            Row::detail("Service", self.service(node.me)),
+        ];
+        let catalog = node.server.iter().flat_map(|server| &server.catalog).map(|(agent, entry)| entry.row(*agent));
+        let card = Card::new(node.heard.rows().iter().map(|row| Row::update(row.update)));
+        Some(card.with(catalog).with(details).with(self.lans[datacenter].state(&node.lan)?.rows))
+    }
+
     fn contents(&self, from: NodeId, message: &Message) -> Option<Card> {
         Some(match message {
             Message::Lan(packet) => packet.card(&|node| self.global(Pool::Lan, from, node)),
@@ -16,22 +28,17 @@ impl Reporter<Self> for Consul {
             }
             Message::Registered { version } => Card::new([Row::detail("Version", version)]),
             Message::Replicate { index, entries } => {
-                let rows = entries.iter().map(|(agent, entry)| {
-                    let health = match entry.health {
-                        Health::Passing => "passing",
-                        Health::Critical => "critical",
-                        Health::Gone => "deregistered",
-                    };
-                    let row = Row::new(&format!("Service on node {agent}"), vec![Item::literal(health)]);
-                    Row { version: Some(entry.version), ..row }
-                });
+                let rows = entries.iter().map(|(agent, entry)| entry.row(*agent));
                 Card::new(rows).with([Row::detail("Catalog index", index)])
             }
             Message::Behind => Card::titled("Send me everything you have."),
             Message::Ask(asked) => {
                 Card::new([Row::detail("Service", asked.service), Row::detail("Datacenter", asked.centre + 1)])
             }
-            Message::Found(found) => Card::titled(found.in_words()),
+            Message::Found(found) => {
+                let nodes = found.named.iter().map(|named| Item::new(named.subject));
+                Card::new([Row::new("Healthy nodes", nodes.collect()), Row::detail("Service", found.asked.service)])
+            }
         })
     }
 
@@ -49,5 +56,17 @@ impl Reporter<Self> for Consul {
 
     fn detector(&self) -> Option<Detector> {
         Some(Detector::Suspicion)
+    }
+}
+
+impl Entry {
+    fn row(&self, agent: NodeId) -> Row {
+        let health = match self.health {
+            Health::Passing => "passing",
+            Health::Critical => "critical",
+            Health::Gone => "deregistered",
+        };
+        let row = Row::new(&format!("Service on node {agent}"), vec![Item::literal(health)]);
+        Row { version: Some(self.version), ..row }
     }
 }

@@ -7,6 +7,12 @@ use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::{self, Card, Clocks, Reading, Row};
 
 impl Reporter<Self> for Heartbeats {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let latest = |subject| Update { subject, version: node.count(subject).written };
+        let updates = (1..=self.nodes).map(NodeId::new).map(latest).filter(|update| update.version > 0);
+        Some(Card::new(updates.map(Row::update)))
+    }
+
     fn contents(&self, _: NodeId, list: &List) -> Option<Card> {
         let mut card = Card::titled("Heartbeat counters");
         for (subject, count) in (1..).map(NodeId::new).zip(list.iter()) {

@@ -13,7 +13,10 @@ impl Reporter<Self> for Program {
     }
 
     fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
-        let field = |(key, value): &(Data, Data)| Row::named(&key.to_string(), items(value));
+        let field = |(key, value): &(Data, Data)| match key {
+            Data::Text(name) => Row::named(name, items(value)),
+            _ => Row::named(&key.to_string(), items(value)),
+        };
         Some(match &message.data {
             Data::Dict(fields) if !fields.is_empty() => Card::new(fields.iter().map(field)),
             data => Card::new([Row::named("", items(data))]),

@@ -1,12 +1,28 @@
 //! Describes Redis Cluster for drawing.
 
 use super::message::{Header, Message};
+use super::slots::Slots;
 use super::{Node, Redis};
-use crate::protocol::{Belief, NodeId, Reporter};
+use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::{Card, Clocks, Detector, Item, Reading, Row};
 use crate::time::Duration;
 
 impl Reporter<Self> for Redis {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let (role, owner) = match node.master {
+            NodeId::NOBODY => ("master".into(), node.me),
+            master => (format!("replica of node {master}"), master),
+        };
+        let updates = node.heard.iter().map(|&(subject, version)| Row::update(Update { subject, version }));
+        Some(Card::new(updates).with([
+            Row::new("Role", vec![Item::new(role)]),
+            slots(&node.slots, owner),
+            Row::detail("Epoch", node.epoch),
+            Row::detail("Voted in epoch", node.voted),
+            Row::detail("Replication offset", node.offset),
+        ]))
+    }
+
     fn contents(&self, from: NodeId, message: &Message) -> Option<Card> {
         let member = |node, belief| Row::member(node, belief, None);
         Some(match message {
@@ -47,8 +63,11 @@ impl Reporter<Self> for Redis {
 
 impl Header {
     fn card(&self, from: NodeId) -> Card {
-        let slots = self.slots.of(self.claimant(from)).map(|(first, last)| Item::literal(format!("{first}–{last}")));
         let epochs = [Row::detail("Epoch", self.epoch), Row::detail("Config epoch", self.claimed)];
-        Card::new([Row::new("Slots", slots.collect())]).with(epochs)
+        Card::new([slots(&self.slots, self.claimant(from))]).with(epochs)
     }
+}
+
+fn slots(slots: &Slots, owner: NodeId) -> Row {
+    Row::new("Slots", slots.of(owner).map(|(first, last)| Item::literal(format!("{first}–{last}"))).collect())
 }

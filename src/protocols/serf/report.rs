@@ -7,6 +7,11 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::{Card, Detector, Row};
 
 impl Reporter<Self> for Serf {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let card = Card::new(node.heard.rows().iter().map(|row| Row::update(row.update)));
+        Some(card.with(self.swim.state(&node.member)?.rows).with([Row::detail("Lamport time", node.clock.time())]))
+    }
+
     fn contents(&self, _: NodeId, packet: &Packet) -> Option<Card> {
         Some(packet.card(&|node| node))
     }

@@ -7,6 +7,16 @@ use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::{Card, Detector, Row};
 
 impl Reporter<Self> for Swim {
+    fn state(&self, node: &Node) -> Option<Card> {
+        let queued = node.facts.len() + node.broadcasts.len();
+        let details = [
+            Row::detail("Incarnation", node.incarnation),
+            Row::detail("Health score", node.health.score()),
+            Row::detail("Queued broadcasts", queued),
+        ];
+        Some(Card::new(node.heard.rows().iter().map(|row| Row::update(row.update))).with(details))
+    }
+
     fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
         Some(message.card(&|node| node))
     }

@@ -135,6 +135,15 @@ export default {
   'Eager peers': 'Eager-Nachbarn',
   'Lazy peers': 'Lazy-Nachbarn',
   'send newer': 'Neueres senden',
+  Incarnation: 'Inkarnation',
+  'Health score': 'Health-Score',
+  'Queued broadcasts': 'Wartende Broadcasts',
+  Role: 'Rolle',
+  'replica of node #': 'Replikat von Knoten #',
+  'Voted in epoch': 'Gewählt in Epoche',
+  'Healthy nodes': 'Gesunde Knoten',
+  Term: 'Amtszeit',
+  'Vote granted': 'Stimme erteilt',
 
   // Shop items
   pizza: 'Pizza',

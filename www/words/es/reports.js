@@ -135,6 +135,15 @@ export default {
   'Eager peers': 'Vecinos inmediatos',
   'Lazy peers': 'Vecinos diferidos',
   'send newer': 'envía lo nuevo',
+  Incarnation: 'Encarnación',
+  'Health score': 'Índice de salud',
+  'Queued broadcasts': 'Difusiones en cola',
+  Role: 'Rol',
+  'replica of node #': 'réplica del nodo #',
+  'Voted in epoch': 'Votó en la época',
+  'Healthy nodes': 'Nodos sanos',
+  Term: 'Mandato',
+  'Vote granted': 'Voto concedido',
 
   // Shop items
   pizza: 'pizza',
