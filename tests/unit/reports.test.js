@@ -332,7 +332,7 @@ test('concurrent writes are siblings with one parent, and the next write merges 
     'put 4 item tea',
     10,
   );
-  assert.equal(run.graph({ name: 'versions' }).notes[0].text, '2');
+  assert.equal(run.graph({ name: 'versions' }).notes[0].text, 'siblings');
   const { vertices, edges, notes } = play(run, 'heal', 40, 'put 2 item pizza', 42).graph({ name: 'versions' });
   assert.deepEqual(
     vertices.map(({ layer, card: { rows } }) => `${layer}: ${texts(rows[0])} [${clock(rows[0])}]`).sort(),

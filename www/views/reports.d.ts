@@ -113,7 +113,7 @@ export interface GaugeQuery {
   name: string;
   /** Default: the first running node other than the subject. */
   observer?: number;
-  /** Default: the first node that is crashed or paused, else the last node. */
+  /** Default: the first node that is crashed or paused, else the latest to have crashed, else the last node. */
   subject?: number;
   /** `load` is the mean over these nodes. Default: all. */
   nodes?: number[];
@@ -155,7 +155,10 @@ export interface Gauge {
 export interface GraphQuery {
   /** `neighbors`, `broadcast`, `preference-list`, `versions` or `merkle`. */
   name: string;
-  /** `merkle`: the two replicas. `neighbors`, `broadcast`: the nodes to keep if the cluster is too large to draw. */
+  /**
+   * `merkle`: the two replicas. `neighbors`, `broadcast`: the nodes to keep if the cluster is too large to draw.
+   * Given two or more, `broadcast` marks all lazy links as `minor` except those between them.
+   */
   nodes?: number[];
   key?: string;
   /** Marks what changed at or after this time. */
@@ -175,7 +178,7 @@ export interface Graph {
   edges: Edge[];
   /** Nodes or subtrees that are not drawn. */
   omitted: number;
-  /** Text for the middle of the picture: "preference list" and "2, 3, 4"; "fallback" and "5"; "siblings" and "2". */
+  /** Text for the middle of the picture: "preference list" and "2, 3, 4"; "hint on" and "5". */
   notes: { label: string; text: string; status: Status }[];
   legend: { style: Edge['style']; label: string }[];
   /** Byte counts to draw as bars on one scale: a full exchange, and this Merkle exchange so far. */

@@ -27,10 +27,16 @@ impl Reports<'_> {
         let mut graph = Graph { layout: Layout::Tree, vertices, omitted, ..Graph::default() };
         let Some(story) = story else { return graph };
         for (index, &node) in nodes.iter().enumerate() {
-            graph.edges.extend(nodes[..index].iter().filter_map(|&other| link(world, story, [other, node], since)));
+            graph
+                .edges
+                .extend(nodes[..index].iter().filter_map(|&other| link(world, story, [other, node], focus, since)));
         }
         if !world.tree_repairs().is_empty() {
-            graph.edges.extend(repairs(world, story, &nodes, since.unwrap_or(world.now())));
+            for message in repairs(world, story, &nodes, since.unwrap_or(world.now())) {
+                // The message's arrow stands for the lazy link that it travels on.
+                graph.edges.retain(|edge| edge.style != EdgeStyle::Dotted || !same_ends(edge, &message));
+                graph.edges.push(message);
+            }
             graph.legend = LEGEND.into();
         }
         graph
@@ -83,7 +89,13 @@ fn select(world: &dyn World, parents: &[NodeId], focus: &[NodeId]) -> Vec<NodeId
 }
 
 /// Returns the edge between two nodes: an arrow if the update took it, else their eager or lazy link.
-fn link(world: &dyn World, story: &Story, [a, b]: [NodeId; 2], since: Option<Instant>) -> Option<Edge> {
+fn link(
+    world: &dyn World,
+    story: &Story,
+    [a, b]: [NodeId; 2],
+    focus: &[NodeId],
+    since: Option<Instant>,
+) -> Option<Edge> {
     let is_broken = [a, b].iter().any(|end| world.truth(*end) == Truth::Crashed);
     let solid = if is_broken { EdgeStyle::Broken } else { EdgeStyle::Solid };
     let directions = [(a, b), (b, a)];
@@ -99,7 +111,8 @@ fn link(world: &dyn World, story: &Story, [a, b]: [NodeId; 2], since: Option<Ins
     if links.map(|(_, is_eager)| is_eager).max()? {
         return Some(Edge::line(a, b, solid));
     }
-    Some(Edge { minor: !can_repair, ..Edge::line(a, b, EdgeStyle::Dotted) })
+    let matters = if focus.len() < 2 { can_repair } else { focus.contains(&a) && focus.contains(&b) };
+    Some(Edge { minor: !matters, ..Edge::line(a, b, EdgeStyle::Dotted) })
 }
 
 /// Returns the latest repair message between each pair of nodes of which just one had the update.
@@ -115,9 +128,13 @@ fn repairs(world: &dyn World, story: &Story, nodes: &[NodeId], since: Instant) -
             && ends.iter().all(|end| nodes.contains(end) && world.truth(*end) != Truth::Crashed)
         {
             let edge = Edge { label: kind.label.into(), ..Edge::arrow(flight.from, flight.to, EdgeStyle::Message) };
-            edges.retain(|old| [&old.from, &old.to].iter().any(|end| **end != edge.from && **end != edge.to));
+            edges.retain(|old| !same_ends(old, &edge));
             edges.push(edge);
         }
     }
     edges
+}
+
+fn same_ends(a: &Edge, b: &Edge) -> bool {
+    [&a.from, &a.to].iter().all(|end| **end == b.from || **end == b.to)
 }

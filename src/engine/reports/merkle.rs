@@ -17,7 +17,7 @@ const ROOT: Cell = (0, 0);
 /// The most cells drawn on one level of one tree.
 const MAX_WIDTH: usize = 8;
 /// Up to this many entries, each gets its own segment in the bar of a full exchange.
-const MAX_SEGMENTS: usize = 16;
+const MAX_SEGMENTS: usize = 40;
 
 struct Comparison<'a> {
     world: &'a dyn World,

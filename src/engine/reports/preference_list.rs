@@ -31,16 +31,19 @@ impl Reports<'_> {
         for (index, &node) in nodes.iter().enumerate() {
             let mut rows = world.copies(node, key);
             Index::new(&copies).mark_stale(&mut rows);
-            if let Some(past) = &past {
-                Index::new(&past.copies(node, key)).mark_new(&mut rows);
+            let before = past.as_ref().map(|past| past.copies(node, key));
+            if let Some(before) = &before {
+                Index::new(before).mark_new(&mut rows);
             }
+            let had_hint = before.iter().flatten().any(|row| row.status == Status::Hint);
             let is_replica = index < placement.replicas;
             if is_replica || nodes[index..].iter().any(|later| holders.contains(later)) {
                 let style = if is_replica { EdgeStyle::Solid } else { EdgeStyle::Dotted };
                 graph.edges.push(Edge::line(&graph.vertices[index].id, node, style));
             }
-            let disc = Vertex::disc(world, node, rows.first().map_or(Status::Missing, |row| row.status));
-            let card = (is_replica || !rows.is_empty()).then(|| finish(world, role_card(rows, is_replica)));
+            let status = rows.iter().map(|row| row.status).min_by_key(|status| *status == Status::Current);
+            let disc = Vertex::disc(world, node, status.unwrap_or(Status::Missing));
+            let card = (is_replica || had_hint || !rows.is_empty()).then(|| finish(world, role_card(rows, is_replica)));
             graph.vertices.push(Vertex { card, position: Some((index + 1) as f64 / (nodes.len() + 1) as f64), ..disc });
         }
         let list = |nodes: &[NodeId]| nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(", ");
@@ -57,7 +60,8 @@ fn role_card(mut rows: Vec<Row>, is_replica: bool) -> Card {
     let title = match rows.first() {
         _ if is_replica => "Replica".into(),
         Some(row) if row.status == Status::Hint => row.label.clone(),
-        _ => "Former replica".into(),
+        Some(_) => "Former replica".into(),
+        None => "Hint released".into(),
     };
     rows.iter_mut().filter(|row| row.literal || row.label == title).for_each(|row| row.label.clear());
     Card::titled(title).with(rows)

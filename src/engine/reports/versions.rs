@@ -56,7 +56,7 @@ impl Reports<'_> {
         graph.omitted = all.len() - graph.vertices.len();
         let siblings = versions.iter().filter(|version| is_latest(version)).count();
         if siblings > 1 {
-            graph.notes.push(Note { label: "siblings", text: siblings.to_string(), status: Status::Current });
+            graph.notes.push(Note { label: "concurrent writes", text: "siblings".into(), status: Status::Current });
         }
         graph
     }

@@ -222,6 +222,8 @@ export default {
   'Former replica': 'Früheres Replikat',
   'Version history': 'Versionsverlauf',
   siblings: 'Siblings',
+  'concurrent writes': 'nebenläufige Versionen',
+  'Hint released': 'Hint abgegeben',
   'node # adds #': 'Knoten # fügt # hinzu',
   'node # removes #': 'Knoten # entfernt #',
   'node # overwrites it': 'Knoten # überschreibt sie',
