@@ -47,6 +47,7 @@ async function loadMessages({ client, run }, spec, nodes) {
   const messages = await client.ask('contents', spec.message ?? { nodes, since });
   return messages
     .filter(({ kind }) => spec.messageKinds?.includes(kinds[kind]?.name) ?? true)
+    .filter(({ outcome }) => spec.inFlight !== false || outcome !== 'in-flight')
     .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
     .map((message) => ({ ...filterRows(message, spec), name: kinds[message.kind]?.label ?? '' }));
 }

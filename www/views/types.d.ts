@@ -44,6 +44,8 @@ export interface StateSpec extends BaseSpec {
   messages?: number;
   /** Keeps only messages of these kinds, by name. */
   messageKinds?: string[];
+  /** `false` hides a message until it arrives, so that a lesson can add one per step. */
+  inFlight?: boolean;
   /** Shows this one message between its sender and its receiver. */
   message?: MessageName;
   /** With two nodes: shows the row `value` as "had", "received" and the result, which gets this label. */

@@ -42,7 +42,10 @@ export default {
   rounds: (/** @type {number} */ number) => `${decimal(number, 1, 0)} ${number === 1 ? 'Runde' : 'Runden'}`,
 
   news: ['Pizza', 'Sushi', 'Curry', 'Suppe', 'Döner', 'Salat'],
-  values: { pizza: 'Pizza', sushi: 'Sushi', oak: 'Eichenweg', elm: 'Ulmenweg', lake: 'Seeweg' },
+  values: {
+    pizza: 'Pizza', sushi: 'Sushi', oak: 'Eichenweg', elm: 'Ulmenweg', lake: 'Seeweg',
+    pasta: 'Pasta', tacos: 'Tacos', curry: 'Curry', ramen: 'Ramen', paella: 'Paella',
+  },
 
   ...course,
 

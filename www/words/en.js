@@ -45,7 +45,10 @@ export default {
   news: ['pizza', 'sushi', 'curry', 'soup', 'tacos', 'salad'],
 
   /** What nodes say in lessons: `{pizza}` in a lesson's words and commands. One word or two, and short. */
-  values: { pizza: 'pizza', sushi: 'sushi', oak: 'Oak St', elm: 'Elm St', lake: 'Lake Rd' },
+  values: {
+    pizza: 'pizza', sushi: 'sushi', oak: 'Oak St', elm: 'Elm St', lake: 'Lake Rd',
+    pasta: 'pasta', tacos: 'tacos', curry: 'curry', ramen: 'ramen', paella: 'paella',
+  },
 
   /** What the engine calls its settings, protocols and messages, by its own English words: those need no other. */
   engine: /** @type {Record<string, string>} */ ({}),

@@ -44,7 +44,10 @@ export default {
   rounds: (/** @type {number} */ number) => `${decimal(number, 1, 0)} ${number === 1 ? 'ronda' : 'rondas'}`,
 
   news: ['pizza', 'sushi', 'curry', 'sopa', 'tacos', 'ensalada'],
-  values: { pizza: 'pizza', sushi: 'sushi', oak: 'Calle Roble', elm: 'Calle Olmo', lake: 'Calle Lago' },
+  values: {
+    pizza: 'pizza', sushi: 'sushi', oak: 'Calle Roble', elm: 'Calle Olmo', lake: 'Calle Lago',
+    pasta: 'pasta', tacos: 'tacos', curry: 'curry', ramen: 'ramen', paella: 'paella',
+  },
 
   ...course,
 

@@ -10,6 +10,7 @@ import lastWriterWins from './course/last-writer-wins.js';
 import lost from './course/lost.js';
 import lostItsCrown from './course/lost-its-crown.js';
 import merge from './course/merge.js';
+import merkle from './course/merkle.js';
 import node3Dies from './course/node-3-dies.js';
 import node3Returns from './course/node-3-returns.js';
 import oneMaster from './course/one-master.js';
@@ -28,6 +29,7 @@ import textbook from './course/textbook.js';
 import thousand from './course/thousand.js';
 import tombstones from './course/tombstones.js';
 import twoMastersDie from './course/two-masters-die.js';
+import vectorClocks from './course/vector-clocks.js';
 import whatBuysSpeed from './course/what-buys-speed.js';
 import whispers from './course/whispers.js';
 import whoIsAlive from './course/who-is-alive.js';
@@ -36,9 +38,12 @@ import whoIsAlive from './course/who-is-alive.js';
 export const GROUPS = Object.freeze({
   four: [fourNodes, node3Dies, node3Returns, lost],
   speed: [whispers, textbook, pushPull, thousand, whatBuysSpeed, disease],
-  use: [oneMaster, whoIsAlive, joinAndLeave, askAnyNode, repair, lastWriterWins, merge],
+  use: [oneMaster, whoIsAlive, joinAndLeave, askAnyNode, repair, merkle, lastWriterWins, merge],
   wrong: [storm, oneWay, partners, splitAndHeal, tombstones, poisoned],
-  systems: [replicaTakesOver, lostItsCrown, twoMastersDie, aThirdDies, cassandra, dynamo, riak, sameFailure, recap],
+  systems: [
+    replicaTakesOver, lostItsCrown, twoMastersDie, aThirdDies,
+    cassandra, dynamo, vectorClocks, riak, sameFailure, recap,
+  ],
 });
 
 /** @type {readonly import('./types.js').Lesson[]} */

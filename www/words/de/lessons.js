@@ -11,6 +11,7 @@ import lastWriterWins from './lessons/last-writer-wins.js';
 import lost from './lessons/lost.js';
 import lostItsCrown from './lessons/lost-its-crown.js';
 import merge from './lessons/merge.js';
+import merkle from './lessons/merkle.js';
 import oneMaster from './lessons/one-master.js';
 import oneWay from './lessons/one-way.js';
 import partners from './lessons/partners.js';
@@ -27,6 +28,7 @@ import storm from './lessons/storm.js';
 import thousand from './lessons/thousand.js';
 import tombstones from './lessons/tombstones.js';
 import twoMastersDie from './lessons/two-masters-die.js';
+import vectorClocks from './lessons/vector-clocks.js';
 import whatBuysSpeed from './lessons/what-buys-speed.js';
 import whispers from './lessons/whispers.js';
 import whoIsAlive from './lessons/who-is-alive.js';
@@ -49,6 +51,7 @@ export default {
   tombstones,
   'lost-its-crown': lostItsCrown,
   merge,
+  merkle,
   'one-master': oneMaster,
   'one-way': oneWay,
   poisoned,
@@ -62,6 +65,7 @@ export default {
   storm,
   thousand,
   'two-masters-die': twoMastersDie,
+  'vector-clocks': vectorClocks,
   'what-buys-speed': whatBuysSpeed,
   whispers,
   'who-is-alive': whoIsAlive,

@@ -1,56 +1,80 @@
 import { seconds } from '../../../words.js';
 import { lasted } from '../reading.js';
 
-const [CRASHED, PAUSED] = [3, 7];
-
-/** Colors tell what the others believe of each. */
-const OTHERS = Object.freeze({ color: 'others' });
+const [OBSERVER, SUBJECT] = [1, 3];
+const PHI = { kind: 'chart', gauge: 'detector', observer: OBSERVER, subject: SUBJECT, since: 'calm' };
+/** The time axis grows only after the question, which it would otherwise answer. */
+const BEFORE_CRASH = [{ ...PHI, until: 'resume' }];
+const CASTS = ['quick', 'main', 'patient'];
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'cassandra',
   minutes: 4,
+  terms: ['phiAccrual'],
   words: {
-    name: 'Cassandra',
+    name: 'Cassandra: phi accrual',
     steps: {
-      calm: 'Ten nodes of Cassandra. Once a second, each compares notes with another about all ten.',
-      guess: 'Node 3 is about to crash. Nobody announces who is down: each node judges by itself.',
-      crash: ['Node 3 has crashed. The others wait for its next heartbeat.', 'After {crashed}, all count node 3 as down.'],
-      back: ['Node 3 starts again, and asks a seed who is there.', 'After {back}, all count it as up. Its new start has a higher number.'],
-      pause: 'Node 7 pauses for ten seconds to clean up its memory. Nobody gives up on it.',
+      calm: 'Node 1 rates its suspicion of node 3 as φ. Each heartbeat resets φ to 0.',
+      pause: 'Node 3 pauses for 10 seconds. Silence drives φ up.',
+      resume: 'Node 3 resumes before φ reaches 8: no false positive.',
+      guess: 'Node 3 is about to crash. Look at how fast φ rose during the pause.',
+      crash: ['Node 3 crashes, and φ climbs again.', 'When φ passes 8, node 1 declares node 3 dead.'],
+      tune: 'A lower threshold detects crashes sooner but tolerates shorter pauses.',
+      end: 'A short pause stays under the threshold. A crash crosses it.',
     },
-    question: 'When do all nine count node 3 as down?',
-    options: { one: 'After a second', five: 'After 5 seconds', twenty: 'After about 20 seconds', minute: 'After a minute' },
-    why: 'φ says how improbable a silence is. At 8, one in a hundred million, a node counts as down. Its heartbeats come about once a second, so that takes 18 to 25 seconds.',
-    table: [
-      ['phi_convict_threshold', 'all notice the crash'],
-      ['5', '{quick}'],
-      ['8, the default', '{crashed}'],
-      ['12', '{patient}'],
-    ],
-    teacher: 'Cassandra can afford to be slow: a write needs only some of the copies, and the rest are made up for later. A node that gives up sooner mistakes every long pause for a crash. ' +
-      'Then play on, and press “Who has a key?”: a node answers from what it has heard, without asking anybody.',
-    next: 'Freeze node 7 for half a minute. What do the others think of it, and it of them?',
+    question: 'How long until node 1 declares it dead?',
+    options: {
+      one: 'About 1 s',
+      five: 'About 5 s',
+      twenty: 'About 20 s',
+      minute: 'About 60 s',
+    },
+    why:
+      'φ compares the current silence with the usual gap between heartbeats. A threshold of 8 means about 18 ' +
+      'gaps, so the timeout adapts to a slow network.',
+    takeaway: 'The threshold trades detection speed for fewer false positives.',
+    labels: {
+      detection: 'Time until every node has detected the crash',
+      quick: 'threshold 5',
+      main: 'threshold 8 (default)',
+      patient: 'threshold 12',
+    },
+    teacher:
+      'Cassandra computes φ = silence / (mean gap × ln 10); the setting is phi_convict_threshold. Heartbeats ' +
+      'travel by gossip, so one can still arrive after the crash. Verdicts are not gossiped: each node decides ' +
+      'for itself. Cassandra can afford slow detection because a write needs only some of the replicas.',
+    next: 'Right-click node 5 and pause it for 30 seconds. Is it declared dead?',
   },
-  scenario: 'gossip 1; protocol cassandra; nodes 10; seed 1',
+  scenario: 'gossip 1; protocol cassandra; nodes 6; seed 1',
+  show: [{ ...PHI, until: 'crash' }],
   steps: [
-    { name: 'calm', until: '5 rounds', view: OTHERS },
-    { name: 'guess', asks: ['one', 'five', 'twenty', 'minute'], view: OTHERS },
-    { name: 'crash', does: [`kill ${CRASHED}`], until: `node ${CRASHED} counts as dead`, reveals: true, view: OTHERS },
-    { name: 'back', does: [`restart ${CRASHED}`], until: `node ${CRASHED} counts as alive`, view: OTHERS },
-    { name: 'pause', does: [`freeze ${PAUSED}`], until: '10 rounds', view: OTHERS },
+    { name: 'calm', until: '8 s', duration: 4, show: BEFORE_CRASH },
+    { name: 'pause', does: [`freeze ${SUBJECT}`], until: '10 s', duration: 4, show: BEFORE_CRASH },
+    { name: 'resume', does: [`thaw ${SUBJECT}`], until: '10 s', duration: 3, show: BEFORE_CRASH },
+    { name: 'guess', asks: ['one', 'five', 'twenty', 'minute'], show: BEFORE_CRASH },
+    { name: 'crash', does: [`kill ${SUBJECT}`], until: `node ${SUBJECT} counts as dead`, duration: 6, reveals: true },
+    { name: 'tune', show: [{ figure: 'bars', of: 'detection' }] },
+    { name: 'end' },
   ],
   casts: { quick: { knobs: { 'phi-convict-threshold': '5' } }, patient: { knobs: { 'phi-convict-threshold': '12' } } },
-  facts: ({ main, quick, patient }) => ({
-    crashed: seconds(lasted(main.crash)),
-    back: seconds(lasted(main.back)),
-    quick: seconds(lasted(quick.crash)),
-    patient: seconds(lasted(patient.crash)),
-  }),
-  answer: ({ main }) => (lasted(main.crash) > 12e6 && lasted(main.crash) < 35e6 ? 'twenty' : 'minute'),
+  bars: {
+    detection: (takes) =>
+      CASTS.map((label) => {
+        const value = lasted(takes[label].crash);
+        return { label, value, text: seconds(value), highlight: label === 'main' };
+      }),
+  },
+  facts: () => ({}),
+  answer: ({ main: { crash } }) => {
+    if (lasted(crash) < 12e6) return lasted(crash) < 3e6 ? 'one' : 'five';
+    return lasted(crash) < 35e6 ? 'twenty' : 'minute';
+  },
   holds: ({ main, quick, patient }) =>
-    [main.crash, main.back, quick.crash, patient.crash].every(({ came }) => came) &&
-    lasted(quick.crash) < lasted(main.crash) && lasted(main.crash) < lasted(patient.crash) &&
-    lasted(main.crash) > 17e6 && lasted(main.crash) < 27e6 && lasted(main.back) < 12e6 &&
-    main.pause.frame.dead[PAUSED - 1] === 0,
+    patient.crash.came &&
+    main.resume.frame.false_positives === 0 &&
+    lasted(quick.crash) < lasted(main.crash) &&
+    lasted(main.crash) < lasted(patient.crash) &&
+    lasted(main.crash) > 15e6 &&
+    lasted(main.crash) < 27e6,
 };

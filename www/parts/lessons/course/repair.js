@@ -1,64 +1,83 @@
 import { bytes } from '../../../words.js';
-import { allLivingKnow } from '../reading.js';
+import { allLivingKnow, knows } from '../reading.js';
 
-const WAYS = /** @type {const} */ (['main', 'versions', 'merkle']);
-const PHASES = /** @type {const} */ (['none', 'many', 'few', 'one']);
+/** A digest with one version: the IP, UDP and message headers, a writer and a number. */
+const ONE_VERSION_BYTES = 20 + 8 + 4 + 8;
 
-/** What a node sent in this step, on average. @param {import('../types.js').Take} take @param {(typeof PHASES)[number]} phase */
-const sent = ({ start, ...take }, phase) => {
-  const before = take[PHASES[PHASES.indexOf(phase) - 1]] ?? start;
-  return (take[phase].frame.bytes - before.frame.bytes) / take[phase].frame.nodes;
-};
+/** @param {string[]} dishes */
+const write = (dishes) => dishes.map((dish) => `inject 1 {${dish}}`);
+
+/** @param {import('../types.js').Take} take */
+const repairBytes = ({ write, delta }) => delta.frame.bytes - write.frame.bytes;
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'repair',
-  minutes: 5,
+  minutes: 3,
+  terms: ['digest'],
   words: {
-    name: 'Repairing copies',
+    name: 'Anti-entropy with digests',
     steps: {
-      start: 'Thirty nodes, each with a copy of the same thirty entries.',
-      none: ['Each round, each node compares its copy with another node’s.', 'Nothing differed. They keep comparing all the same, forever.'],
-      guess: 'They could send everything, a list of versions, or fingerprints of ever smaller parts.',
-      many: ['26 of the 30 entries change.', 'All copies match again. With so much to repair, the list is cheapest.'],
-      few: ['Three entries change.', 'All copies match again. This time, fingerprints are cheapest.'],
-      one: ['One entry changes.', 'The less differs, the more fingerprints save.'],
+      start: [
+        'Node 1 writes five entries, each with the next version number.',
+        'Two replicas hold the same five entries, numbered by version.',
+      ],
+      write: 'Node 1 writes versions 6 and 7. It does not know what node 2 has.',
+      digest: 'Node 1 sends a digest: its latest version number, and no data.',
+      request: 'Node 2 answers: “I have version 5. Send me 6 and 7.”',
+      delta: ['Node 1 sends the missing entries.', 'One version number told node 1 which two entries to send.'],
+      cost: 'The digest adds a round trip but saves most of the bytes.',
+      end: 'Three messages bring node 2 from version 5 to version 7.',
     },
-    question: 'Which sends the fewest bytes?',
-    options: { full: 'Everything', versions: 'The list', merkle: 'Fingerprints', depends: 'It depends' },
-    why: 'A list costs the same even if nothing differs. Fingerprints then cost next to nothing, but every difference has to be tracked down.',
-    table: [
-      ['Entries that differ', 'everything', 'list', 'fingerprints'],
-      ['26 of 30', '{manyMain}', '{manyVersions}', '{manyMerkle}'],
-      ['3', '{fewMain}', '{fewVersions}', '{fewMerkle}'],
-      ['1', '{oneMain}', '{oneVersions}', '{oneMerkle}'],
-      ['none', '{noneMain}', '{noneVersions}', '{noneMerkle}'],
-    ],
-    teacher: 'The table has the bytes that a node sent in eight rounds. The fingerprints form a Merkle tree: a hash of everything, of each half, of each quarter … ' +
-      'Cassandra’s gossip sends versions, since each node alone writes its own entries. Dynamo, Riak and Cassandra’s repair compare stored keys by the million, with Merkle trees.',
-    next: 'Change the way they compare, and watch the bytes a second.',
+    question: 'What is the least that node 2 needs to report?',
+    options: {
+      entries: 'All five entries',
+      five: 'Five version numbers',
+      one: 'One version number',
+    },
+    why:
+      'A writer numbers its updates, and they are sent in order. One number per writer therefore describes ' +
+      'everything a replica has.',
+    takeaway: 'Compare versions first, then send only what is missing.',
+    labels: {
+      cost: 'Bytes sent for this repair',
+      full: 'send everything',
+      main: 'digest first',
+    },
+    teacher:
+      'Cassandra calls these three messages SYN, ACK and ACK2. A real digest lists one version per node, and ' +
+      'the second message can carry data too (Scuttlebutt: van Renesse et al. 2008). This works because each ' +
+      'entry has a single writer. Here an entry is 1 kB, and only node 1 starts exchanges.',
+    next: 'Let the run continue. How many messages does an exchange take when nothing differs?',
   },
-  scenario: 'gossip 1; protocol anti-entropy; nodes 30; seed 1; set clock rounds; set preload true',
+  scenario:
+    'gossip 1; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare versions; set keys 16; ' +
+    'set value-bytes 1000; set latency 100ms',
+  show: [{ kind: 'state', nodes: [1, 2], sections: ['data'], inFlight: false, since: 'write', title: '' }],
   steps: [
-    { name: 'start', until: '1 round' },
-    { name: 'none', until: '8 rounds' },
-    { name: 'guess', asks: ['full', 'versions', 'merkle', 'depends'] },
-    { name: 'many', does: ['inject 1-26'], until: '8 rounds' },
-    { name: 'few', does: ['inject 1-3'], until: '8 rounds' },
-    { name: 'one', does: ['inject 1'], until: '8 rounds', reveals: true },
+    { name: 'start', does: write(['pizza', 'pasta', 'tacos', 'curry', 'ramen']), until: 'all know', duration: 2 },
+    { name: 'write', does: write(['sushi', 'paella']), asks: ['entries', 'five', 'one'] },
+    { name: 'digest', on: 'main', until: { message: 'digest', from: 1 }, duration: 1 },
+    { name: 'request', on: 'main', until: { message: 'digest', from: 2 }, duration: 1 },
+    { name: 'delta', until: 'all know', duration: 1, reveals: true },
+    { name: 'cost', show: [{ figure: 'bars', of: 'cost' }] },
+    { name: 'end' },
   ],
-  casts: { versions: { knobs: { compare: 'versions' } }, merkle: { knobs: { compare: 'merkle' } } },
-  facts: (takes) => {
-    const cells = PHASES.flatMap((phase) => WAYS.map((way) => [`${phase}${way[0].toUpperCase()}${way.slice(1)}`, bytes(sent(takes[way], phase))]));
-    return Object.fromEntries(cells);
+  casts: { full: { knobs: { compare: 'full' } } },
+  bars: {
+    cost: (takes) =>
+      ['full', 'main'].map((label) => {
+        const value = repairBytes(takes[label]);
+        return { label, value, text: bytes(value), highlight: label === 'main' };
+      }),
   },
-  answer: (takes) => {
-    const best = PHASES.map((phase) => WAYS.toSorted((a, b) => sent(takes[a], phase) - sent(takes[b], phase))[0]);
-    return best.every((way) => way === best[0]) ? (best[0] === 'main' ? 'full' : best[0]) : 'depends';
-  },
-  holds: ({ main, versions, merkle }) =>
-    [main, versions, merkle].every(({ many, few, one }) => [many, few, one].every(allLivingKnow)) &&
-    PHASES.every((phase) => sent(main, phase) > sent(versions, phase) && sent(main, phase) > sent(merkle, phase)) &&
-    sent(versions, 'many') < sent(merkle, 'many') &&
-    sent(merkle, 'few') < sent(versions, 'few') && sent(merkle, 'one') < sent(versions, 'one') && sent(merkle, 'none') < sent(versions, 'none') / 5,
+  facts: () => ({}),
+  // Node 2's request is sent as the digest arrives, so that step pays for both.
+  answer: ({ main: { write, digest } }) =>
+    digest.frame.bytes - write.frame.bytes === 2 * ONE_VERSION_BYTES ? 'one' : 'five',
+  holds: ({ main, full }) =>
+    !knows(main.request, 2) &&
+    allLivingKnow(main.delta) &&
+    main.delta.frame.sent - main.write.frame.sent === 3 &&
+    repairBytes(main) < repairBytes(full) / 2,
 };

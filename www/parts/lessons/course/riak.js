@@ -1,45 +1,103 @@
-import { count, seconds } from '../../../words.js';
-import { allLivingKnow, lasted } from '../reading.js';
+import { count } from '../../../words.js';
+import { allLivingKnow, parentOf, unaware } from '../reading.js';
 
-/** @typedef {import('../types.js').Moment} Moment */
-
-/** It passes news on to others. */
-const BRANCH = 3;
 const NODES = 12;
+/** The seed was chosen so that one graft, between the last two nodes, repairs the crash of the first. */
+const [CRASHED, ANNOUNCER, GRAFTER] = [9, 3, 12];
+/** After the first step, lazy links are drawn only between these nodes. */
+const WITH_LAZY_LINKS = [ANNOUNCER, GRAFTER, 8, 11];
+const ALL = Array.from({ length: NODES }, (_, index) => index + 1);
 
-/** How often the newest news were told. @param {Moment} moment */
-const told = ({ frame }) => frame.times_heard.reduce((sum, times) => sum + times, 0);
+/** @param {string} [since] */
+const tree = (since) => ({ kind: 'topology', graph: 'broadcast', nodes: WITH_LAZY_LINKS, title: '', since, weight: 2 });
+
+/** @param {import('../types.js').Moment} moment */
+const deliveries = ({ frame }) => frame.times_heard.reduce((sum, times) => sum + times, 0);
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'riak',
   minutes: 4,
+  terms: ['eagerLazyPush'],
   words: {
-    name: 'Riak, and trees that mend',
+    name: 'Riak: Plumtree broadcast',
     steps: {
-      first: ['Node 1 has news. It tells a few nodes at once, and they tell others.', 'All twelve have heard it, some more than once. That took {first} messages.'],
-      second: ['Node 1 has newer news.', 'This time {second} messages are enough: links that brought nothing new are thin now.'],
-      guess: 'The thick links are a tree. Node 3 is a branch of it, and about to crash.',
-      crash: ['Node 3 has crashed, and node 1 has news again.', 'All eleven have it after {mended}: a thin link has become a thick one.'],
+      first: [
+        'Node 1 floods an update over every eager link.',
+        'Flooding took {first} messages. Links that carried duplicates became lazy.',
+      ],
+      second: [
+        'Node 1 sends a second update.',
+        'The eager links form a tree: the next update takes only {second} messages.',
+      ],
+      guess: 'Node 9 crashes. Lazy links still announce new updates once a second.',
+      stall: 'The next update stalls: three nodes are cut off from the tree.',
+      announce: 'Node 3 announces the update over a lazy link: IHAVE.',
+      graft: ['Node 12 requests the update: GRAFT.', 'Node 12’s GRAFT turns the lazy link eager and repairs the tree.'],
+      end: 'The tree has repaired itself around the crashed node.',
     },
-    question: 'Who hears the next news?',
-    options: { some: 'Not those behind node 3', late: 'All, some a second later', same: 'All, as fast as before', repair: 'All, after a repair by hand' },
-    why: 'Over a thin link a node only says, once a second, that it has news. Who lacks them asks for them, and the link becomes a thick one. Whenever news come twice, the link that brought them in vain becomes thin.',
-    teacher: 'This is Plumtree, of 2007, and Riak spreads its settings by it. Who owns which keys stands in another document, the ring: whoever has a newer one pushes it to two others, 45 times in ten seconds at most. ' +
-      'Stored values are compared all the time, partition by partition, by Merkle trees. The colors of the rim show who answers for a part of the keys: for node 3, others stand in.',
-    next: 'Plan for node 5 to leave, and begin the plan; then for node 6. What does that wait for? Mark node 3 as down, and try again.',
+    question: 'Will the nodes below it get the next update?',
+    options: {
+      never: 'No',
+      late: 'Yes, but later',
+      same: 'Yes, with no delay',
+    },
+    why:
+      'A link that delivers a duplicate is pruned from the tree. A node that hears of an update it lacks grafts ' +
+      'that link back on.',
+    takeaway: 'A tree makes broadcast cheap. Gossip repairs the tree.',
+    labels: {
+      cost: 'Copies sent',
+      first: 'flood',
+      second: 'tree',
+    },
+    teacher:
+      'Riak spreads cluster metadata with Plumtree (Leitão, Pereira and Rodrigues 2007). The counts include ' +
+      'only messages that carry the update, not IHAVE or PRUNE. This seed was chosen for its single graft; ' +
+      'usually several nodes graft at once. Key ownership is gossiped separately, and stored values are ' +
+      'compared with Merkle trees.',
+    next: 'Kill node 3 and inject another update. How does the tree change?',
   },
-  scenario: `gossip 1; protocol riak; nodes ${NODES}; seed 20`,
+  scenario: `gossip 1; protocol riak; nodes ${NODES}; seed 35`,
+  show: [tree()],
   steps: [
-    { name: 'first', does: ['inject 1 {pizza}'], until: '2 rounds' },
-    { name: 'second', does: ['inject 1 {sushi}'], until: '2 rounds' },
-    { name: 'guess', asks: ['some', 'late', 'same', 'repair'] },
-    { name: 'crash', does: [`kill ${BRANCH}`, 'inject 1 {pizza}'], until: 'all know', reveals: true },
+    {
+      name: 'first',
+      does: ['inject 1 {pizza}'],
+      until: '2 s',
+      duration: 6,
+      during: ['stage'],
+      show: [{ ...tree(), nodes: ALL }],
+    },
+    {
+      name: 'second',
+      does: ['inject 1 {sushi}'],
+      until: '2 s',
+      duration: 5,
+      show: [tree('second'), { figure: 'bars', of: 'cost' }],
+    },
+    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['never', 'late', 'same'] },
+    { name: 'stall', does: ['inject 1 {pizza}'], until: '300 ms', duration: 3 },
+    { name: 'announce', until: { message: 'i-have', to: GRAFTER }, duration: 2, show: [tree('announce')] },
+    { name: 'graft', until: 'all know', duration: 4, reveals: true, show: [tree('graft')] },
+    { name: 'end' },
   ],
-  facts: ({ main: { first, second, crash } }) => ({ first: count(told(first)), second: count(told(second)), mended: seconds(lasted(crash)) }),
-  answer: ({ main: { crash } }) => (allLivingKnow(crash) ? 'late' : 'some'),
-  holds: ({ main: { first, second, crash } }) =>
-    [first, second, crash].every(allLivingKnow) && told(first) > told(second) && lasted(crash) < 4e6,
-  /** A mention that overtakes the news may leave a link too many. */
-  picked: ({ main: { second, crash } }) => told(second) === NODES - 1 && second.frame.parent.includes(BRANCH) && lasted(crash) > 0.5e6,
+  bars: {
+    cost: ({ main }) =>
+      ['first', 'second'].map((label) => {
+        const value = deliveries(main[label]);
+        return { label, value, text: count(value), highlight: label === 'second' };
+      }),
+  },
+  facts: ({ main: { first, second } }) => ({ first: count(deliveries(first)), second: count(deliveries(second)) }),
+  answer: ({ main: { stall, graft } }) => {
+    if (!allLivingKnow(graft)) return 'never';
+    return unaware(stall) > 0 ? 'late' : 'same';
+  },
+  holds: ({ main: { first, second, stall, graft } }) =>
+    [first, second, graft].every(allLivingKnow) &&
+    deliveries(first) > deliveries(second) &&
+    !graft.frame.heard_at.some((at) => at > stall.from + 4e6),
+  picked: ({ main: { second, announce, graft } }) =>
+    deliveries(second) === NODES - 1 && unaware(announce) === 3 && parentOf(graft, GRAFTER) === ANNOUNCER,
 };

@@ -1,34 +1,35 @@
 export default {
-  name: 'Cassandra',
+  name: 'Cassandra: Phi Accrual',
   steps: {
-    calm: 'Zehn Knoten von Cassandra. Jede Sekunde vergleicht jeder mit einem anderen, was er weiß.',
-    guess: 'Gleich fällt Knoten 3 aus. Niemand gibt bekannt, wer ausgefallen ist: Jeder urteilt für sich.',
-    crash: [
-      'Knoten 3 ist ausgefallen. Die anderen warten auf seinen nächsten Herzschlag.',
-      'Nach {crashed} halten alle Knoten 3 für ausgefallen.',
-    ],
-    back: [
-      'Knoten 3 startet wieder und fragt einen Seed, wer da ist.',
-      'Nach {back} zählt er wieder für alle. Sein neuer Start hat eine höhere Nummer.',
-    ],
-    pause: 'Knoten 7 steht zehn Sekunden still und räumt seinen Speicher auf. Niemand gibt ihn auf.',
+    calm: 'Knoten 1 misst seinen Verdacht gegen Knoten 3 als φ. Jeder Heartbeat setzt φ auf 0.',
+    pause: 'Knoten 3 pausiert 10 Sekunden. Die Stille treibt φ hoch.',
+    resume: 'Knoten 3 läuft weiter, bevor φ 8 erreicht: kein Fehlalarm.',
+    guess: 'Gleich stürzt Knoten 3 ab. Sieh dir an, wie schnell φ in der Pause stieg.',
+    crash: ['Knoten 3 stürzt ab, und φ steigt wieder.', 'Als φ 8 überschreitet, erklärt Knoten 1 Knoten 3 für tot.'],
+    tune: 'Eine niedrigere Schwelle erkennt Abstürze früher, verträgt aber nur kürzere Pausen.',
+    end: 'Eine kurze Pause bleibt unter der Schwelle. Ein Absturz überschreitet sie.',
   },
-  question: 'Wann halten alle neun Knoten 3 für ausgefallen?',
+  question: 'Wann erklärt Knoten 1 ihn für tot?',
   options: {
-    one: 'Nach einer Sekunde',
-    five: 'Nach 5 Sekunden',
-    twenty: 'Nach etwa 20 Sekunden',
-    minute: 'Nach einer Minute',
+    one: 'Nach etwa 1 s',
+    five: 'Nach etwa 5 s',
+    twenty: 'Nach etwa 20 s',
+    minute: 'Nach etwa 60 s',
   },
-  why: 'φ sagt, wie unwahrscheinlich eine Stille ist. Bei 8, eins zu hundert Millionen, gilt ein Knoten als ausgefallen. Seine Herzschläge kommen etwa jede Sekunde, also dauert das 18 bis 25 Sekunden.',
-  table: [
-    ['phi_convict_threshold', 'alle merken den Ausfall'],
-    ['5', '{quick}'],
-    ['8, die Vorgabe', '{crashed}'],
-    ['12', '{patient}'],
-  ],
+  why:
+    'φ vergleicht die Stille mit dem üblichen Abstand der Heartbeats. Die Schwelle 8 entspricht etwa 18 ' +
+    'Abständen, also passt sich der Timeout einem langsamen Netz an.',
+  takeaway: 'Die Schwelle wägt schnelle Erkennung gegen Fehlalarme ab.',
+  labels: {
+    detection: 'Zeit, bis jeder Knoten den Absturz erkannt hat',
+    quick: 'Schwelle 5',
+    main: 'Schwelle 8 (Standard)',
+    patient: 'Schwelle 12',
+  },
   teacher:
-    'Cassandra kann es sich leisten, langsam zu sein: Zum Schreiben genügen einige der Kopien, die übrigen werden später nachgeholt. Wer früher aufgibt, hält jede lange Pause für einen Ausfall. ' +
-    'Spielt danach weiter und drück „Wer hat einen Schlüssel?“: Ein Knoten antwortet aus dem, was er gehört hat, und fragt niemanden.',
-  next: 'Lass Knoten 7 eine halbe Minute stillstehen. Was halten die anderen von ihm, und er von ihnen?',
+    'Cassandra rechnet φ = Stille / (mittlerer Abstand × ln 10); die Einstellung heißt phi_convict_threshold. ' +
+    'Heartbeats reisen per Gossip, daher kann einer noch nach dem Absturz ankommen. Urteile werden nicht ' +
+    'verbreitet: Jeder Knoten entscheidet selbst. Cassandra kann sich die langsame Erkennung leisten, weil ' +
+    'ein Schreibzugriff nur einen Teil der Replikate braucht.',
+  next: 'Pausiere Knoten 5 per Rechtsklick für 30 Sekunden. Wird er für tot erklärt?',
 };

@@ -1,25 +1,27 @@
 export default {
-  name: 'Dynamos Einkaufswagen',
+  name: 'Dynamo: Hinted Handoff',
   steps: {
-    buy: 'Eine Kundin legt Pizza in einen Einkaufswagen. Drei der acht Knoten bewahren ihn auf.',
-    crash: 'Knoten 3 fällt aus. Er ist einer der drei.',
-    guess: 'Die Kundin möchte noch Suppe hineinlegen.',
-    more: 'Der nächste Knoten auf dem Ring bewahrt Pizza und Suppe auf, bis Knoten 3 zurück ist.',
-    back: 'Knoten 3 ist zurück und hat seinen Wagen bekommen.',
-    split: 'Das Netz ist geteilt. In denselben Wagen kommt auf einer Seite Salat, auf der anderen Tee.',
-    heal: 'Das Netz ist wieder ganz, und jemand schaut in den Wagen.',
-    look: 'Alles liegt darin, von beiden Seiten: Pizza, Suppe, Salat und Tee.',
+    ring: 'Der Schlüssel eines Warenkorbs wird auf einen Ring gehasht. Die nächsten drei speichern ihn.',
+    write: 'Ein Kunde legt Pizza hinein. Knoten 2 schreibt sie auf alle drei Replikate.',
+    quorum: 'Knoten 2 antwortet nach einer Bestätigung: Zwei von drei Kopien sind ein Quorum.',
+    guess: 'Knoten 3 ist abgestürzt, und der Kunde will Suppe hinzufügen.',
+    hint: 'Das Schreiben gelingt. Knoten 5 verwahrt die Kopie für Knoten 3 als Hint.',
+    handoff: 'Knoten 3 startet neu, und Knoten 5 übergibt ihm die Kopie.',
+    end: 'Knoten 3 hat die Suppe, die während seines Ausfalls hinzukam.',
   },
-  question: 'Einer der drei fehlt. Was wird aus der Bestellung?',
+  question: 'Was passiert mit dem Schreibzugriff?',
   options: {
-    refused: 'Sie wird abgelehnt',
-    waits: 'Sie wartet auf Knoten 3',
-    other: 'Ein anderer springt ein',
-    lost: 'Sie geht verloren',
+    refused: 'Er wird abgelehnt',
+    waits: 'Er wartet auf Knoten 3',
+    succeeds: 'Er gelingt',
   },
-  why: 'Ein Wagen gehört den ersten drei Knoten auf dem Weg um den Ring. Antwortet einer nicht, springt der nächste ein und übergibt den Wagen später. Zwei von drei Antworten genügen.',
+  why: 'Fällt ein Replikat aus, speichert der nächste Knoten im Ring dessen Kopie und liefert sie nach.',
+  takeaway: 'Ein Ausfall blockiert das Schreiben nicht.',
   teacher:
-    'So hat es Amazon 2007 beschrieben. Zwei Fassungen eines Wagens vereint, wer sie als Nächstes liest; was hineingelegt wurde, geht also nie verloren, aber was jemand herausnahm, kann zurückkommen. ' +
-    'Gossip sagt nur, wer zum Ring gehört, und das ändert nur ein Administrator: ein Ausfall nicht. Amazons Dienst DynamoDB trägt den Namen, wählt aber Leader und kommt ohne Gossip aus.',
-  next: 'Trenne Knoten 1 bis 3 ab, nimm bei 2 Pizza heraus und leg bei 7 Brot hinein. Was liegt nach dem Heilen im Wagen?',
+    'Das ist Amazons Dynamo (2007) mit N = 3 und R = W = 2. Ein Hint zählt für W mit, daher heißt das Quorum ' +
+    '„sloppy“: Ein Lesezugriff kann einen neuen Wert verfehlen. Jeder Knoten hat hier ein Token, in richtiger ' +
+    'Reihenfolge, aber nicht maßstäblich; echte Knoten haben viele. Gossip verbreitet nur die ' +
+    'Ringmitgliedschaft, die ein Absturz nicht ändert. DynamoDB ist ein anderes System: Es wählt Leader und ' +
+    'nutzt kein Gossip.',
+  next: 'Beende Knoten 3 und 4 und lege etwas in den Korb. Welche Knoten halten Hints?',
 };

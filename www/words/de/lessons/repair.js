@@ -1,31 +1,39 @@
 export default {
-  name: 'Kopien reparieren',
+  name: 'Anti-Entropie mit Digests',
   steps: {
-    start: 'Dreißig Knoten, jeder mit einer Kopie derselben dreißig Einträge.',
-    none: [
-      'In jeder Runde vergleicht jeder Knoten seine Kopie mit der eines anderen.',
-      'Nichts war anders. Sie vergleichen trotzdem, immer weiter.',
+    start: [
+      'Knoten 1 schreibt fünf Einträge, jeden mit der nächsten Versionsnummer.',
+      'Zwei Replikate halten dieselben fünf Einträge, nach Version nummeriert.',
     ],
-    guess: 'Sie könnten alles schicken, eine Liste der Versionen, oder Fingerabdrücke immer kleinerer Teile.',
-    many: [
-      '26 der 30 Einträge ändern sich.',
-      'Alle Kopien sind wieder gleich. Bei so viel Arbeit ist die Liste am billigsten.',
+    write: 'Knoten 1 schreibt Version 6 und 7. Er weiß nicht, was Knoten 2 hat.',
+    digest: 'Knoten 1 sendet einen Digest: seine neueste Versionsnummer, ohne Daten.',
+    request: 'Knoten 2 antwortet: „Ich habe Version 5. Schick mir 6 und 7.“',
+    delta: [
+      'Knoten 1 sendet die fehlenden Einträge.',
+      'Eine Versionsnummer verriet Knoten 1, welche zwei Einträge fehlen.',
     ],
-    few: ['Drei Einträge ändern sich.', 'Wieder gleich. Jetzt sind Fingerabdrücke am billigsten.'],
-    one: ['Ein Eintrag ändert sich.', 'Je weniger sich unterscheidet, desto mehr sparen Fingerabdrücke.'],
+    cost: 'Der Digest kostet einen Roundtrip mehr, spart aber die meisten Bytes.',
+    end: 'Drei Nachrichten bringen Knoten 2 von Version 5 auf Version 7.',
   },
-  question: 'Was braucht am wenigsten Bytes?',
-  options: { full: 'Alles schicken', versions: 'Die Liste', merkle: 'Fingerabdrücke', depends: 'Es kommt darauf an' },
-  why: 'Eine Liste kostet immer gleich viel, auch wenn nichts anders ist. Fingerabdrücke kosten dann fast nichts, aber jeder Unterschied muss aufgespürt werden.',
-  table: [
-    ['Geänderte Einträge', 'alles', 'Liste', 'Fingerabdrücke'],
-    ['26 von 30', '{manyMain}', '{manyVersions}', '{manyMerkle}'],
-    ['3', '{fewMain}', '{fewVersions}', '{fewMerkle}'],
-    ['1', '{oneMain}', '{oneVersions}', '{oneMerkle}'],
-    ['keiner', '{noneMain}', '{noneVersions}', '{noneMerkle}'],
-  ],
+  question: 'Was muss Knoten 2 mindestens mitteilen?',
+  options: {
+    entries: 'Alle fünf Einträge',
+    five: 'Fünf Versionsnummern',
+    one: 'Eine Versionsnummer',
+  },
+  why:
+    'Ein Schreiber nummeriert seine Updates, und sie werden der Reihe nach gesendet. Eine Zahl pro Schreiber ' +
+    'beschreibt daher alles, was ein Replikat hat.',
+  takeaway: 'Erst Versionen vergleichen, dann nur Fehlendes senden.',
+  labels: {
+    cost: 'Gesendete Bytes für diese Reparatur',
+    full: 'alles senden',
+    main: 'erst der Digest',
+  },
   teacher:
-    'Die Tabelle zeigt, wie viele Bytes ein Knoten in acht Runden verschickt hat. Die Fingerabdrücke bilden einen Merkle-Baum: ein Hash von allem, von jeder Hälfte, von jedem Viertel … ' +
-    'Cassandras Gossip schickt Versionen, denn jeder Knoten schreibt nur seine eigenen Einträge. Dynamo, Riak und Cassandras Reparatur vergleichen Millionen gespeicherter Schlüssel mit Merkle-Bäumen.',
-  next: 'Ändere, wie sie vergleichen, und achte auf die Bytes pro Sekunde.',
+    'Cassandra nennt diese drei Nachrichten SYN, ACK und ACK2. Ein echter Digest nennt eine Version pro ' +
+    'Knoten, und auch die zweite Nachricht kann Daten tragen (Scuttlebutt: van Renesse et al. 2008). Das ' +
+    'funktioniert, weil jeder Eintrag nur einen Schreiber hat. Hier hat ein Eintrag 1 kB, und nur Knoten 1 ' +
+    'beginnt einen Abgleich.',
+  next: 'Lass den Lauf weitergehen. Wie viele Nachrichten braucht ein Abgleich ohne Unterschiede?',
 };

@@ -1,30 +1,42 @@
 export default {
-  name: 'Riak und Bäume, die heilen',
+  name: 'Riak: Plumtree-Broadcast',
   steps: {
     first: [
-      'Knoten 1 weiß etwas Neues. Er sagt es sofort einigen, und die sagen es weiter.',
-      'Alle zwölf wissen es, manche doppelt. Das brauchte {first} Nachrichten.',
+      'Knoten 1 flutet ein Update über alle Eager-Verbindungen.',
+      'Das Fluten kostete {first} Nachrichten. Verbindungen mit Duplikaten wurden lazy.',
     ],
     second: [
-      'Knoten 1 weiß wieder etwas Neues.',
-      'Diesmal genügen {second} Nachrichten: Verbindungen, die nichts Neues brachten, sind jetzt dünn.',
+      'Knoten 1 sendet ein zweites Update.',
+      'Die Eager-Verbindungen bilden einen Baum: Das nächste Update kostet nur {second} Nachrichten.',
     ],
-    guess: 'Die dicken Verbindungen sind ein Baum. Knoten 3 ist ein Ast davon und fällt gleich aus.',
-    crash: [
-      'Knoten 3 ist ausgefallen, und Knoten 1 weiß wieder etwas Neues.',
-      'Nach {mended} wissen es alle elf: Aus einer dünnen Verbindung wurde eine dicke.',
+    guess: 'Knoten 9 stürzt ab. Lazy-Verbindungen kündigen neue Updates weiter jede Sekunde an.',
+    stall: 'Das nächste Update stockt: Drei Knoten sind vom Baum abgeschnitten.',
+    announce: 'Knoten 3 kündigt das Update über eine Lazy-Verbindung an: IHAVE.',
+    graft: [
+      'Knoten 12 fordert das Update an: GRAFT.',
+      'Das GRAFT von Knoten 12 macht die Verbindung eager und repariert den Baum.',
     ],
+    end: 'Der Baum hat sich um den abgestürzten Knoten herum repariert.',
   },
-  question: 'Wer erfährt das nächste Neue?',
+  question: 'Erhalten die Knoten darunter das nächste Update?',
   options: {
-    some: 'Nicht die hinter Knoten 3',
-    late: 'Alle, manche etwas später',
-    same: 'Alle, so schnell wie zuvor',
-    repair: 'Alle, nach Reparatur von Hand',
+    never: 'Nein',
+    late: 'Ja, aber später',
+    same: 'Ja, ohne Verzögerung',
   },
-  why: 'Über eine dünne Verbindung sagt ein Knoten nur einmal pro Sekunde, dass er etwas Neues weiß. Wem es fehlt, der fragt danach, und die Verbindung wird dick. Kommt etwas doppelt, wird die Verbindung dünn, die es vergeblich brachte.',
+  why:
+    'Eine Verbindung, die ein Duplikat liefert, fällt aus dem Baum. Hört ein Knoten von einem Update, das ihm ' +
+    'fehlt, nimmt er sie wieder auf.',
+  takeaway: 'Ein Baum macht Broadcasts günstig. Gossip repariert den Baum.',
+  labels: {
+    cost: 'Gesendete Kopien',
+    first: 'Fluten',
+    second: 'Baum',
+  },
   teacher:
-    'Das ist Plumtree, von 2007, und Riak verbreitet damit seine Einstellungen. Wem welche Schlüssel gehören, steht in einem eigenen Dokument, dem Ring: Wer einen neueren hat, schickt ihn an zwei andere, höchstens 45-mal in zehn Sekunden. ' +
-    'Gespeicherte Werte werden ständig verglichen, Partition für Partition, mit Merkle-Bäumen. Die Farben am Rand zeigen, wer für einen Teil der Schlüssel antwortet: Für Knoten 3 springen andere ein.',
-  next: 'Plane den Abschied von Knoten 5 und beginne den Plan, dann den von Knoten 6. Worauf wartet der? Vermerke Knoten 3 als ausgefallen und versuch es noch einmal.',
+    'Riak verbreitet Cluster-Metadaten mit Plumtree (Leitão, Pereira und Rodrigues 2007). Gezählt sind nur ' +
+    'Nachrichten mit dem Update, nicht IHAVE oder PRUNE. Dieser Seed wurde gewählt, weil ein einziges GRAFT ' +
+    'genügt; meist senden mehrere Knoten eines. Die Zuordnung der Schlüssel wird getrennt verbreitet, und ' +
+    'gespeicherte Werte werden mit Merkle-Bäumen verglichen.',
+  next: 'Beende Knoten 3 und sende ein weiteres Update. Wie ändert sich der Baum?',
 };

@@ -1,34 +1,35 @@
 export default {
-  name: 'Cassandra',
+  name: 'Cassandra: phi accrual',
   steps: {
-    calm: 'Diez nodos de Cassandra. Cada segundo, cada uno compara con otro lo que sabe de los diez.',
-    guess: 'El nodo 3 está a punto de caer. Nadie anuncia quién ha caído: cada nodo juzga por sí mismo.',
-    crash: [
-      'El nodo 3 ha caído. Los demás esperan su próximo latido.',
-      'Tras {crashed}, todos dan por caído al nodo 3.',
-    ],
-    back: [
-      'El nodo 3 arranca de nuevo y pregunta a una semilla quién está.',
-      'Tras {back}, vuelve a contar para todos. Su nuevo arranque lleva un número mayor.',
-    ],
-    pause: 'El nodo 7 se queda parado diez segundos para limpiar su memoria. Nadie lo da por perdido.',
+    calm: 'El nodo 1 mide su sospecha del nodo 3 con φ. Cada latido devuelve φ a 0.',
+    pause: 'El nodo 3 se pausa 10 segundos. El silencio hace subir φ.',
+    resume: 'El nodo 3 vuelve antes de que φ llegue a 8: no hay falso positivo.',
+    guess: 'El nodo 3 está a punto de caer. Mira a qué ritmo subió φ durante la pausa.',
+    crash: ['El nodo 3 cae y φ vuelve a subir.', 'Cuando φ supera 8, el nodo 1 declara muerto al nodo 3.'],
+    tune: 'Un umbral más bajo detecta antes las caídas, pero tolera pausas más cortas.',
+    end: 'Una pausa corta no alcanza el umbral. Una caída lo supera.',
   },
-  question: '¿Cuándo dan los nueve por caído al nodo 3?',
+  question: '¿Cuánto tarda el nodo 1 en declararlo muerto?',
   options: {
-    one: 'Tras un segundo',
-    five: 'Tras 5 segundos',
-    twenty: 'Tras unos 20 segundos',
-    minute: 'Tras un minuto',
+    one: 'Cerca de 1 s',
+    five: 'Unos 5 s',
+    twenty: 'Unos 20 s',
+    minute: 'Unos 60 s',
   },
-  why: 'φ dice cuán improbable es un silencio. Con 8, una entre cien millones, el nodo cuenta como caído. Sus latidos llegan más o menos cada segundo, así que eso tarda de 18 a 25 segundos.',
-  table: [
-    ['phi_convict_threshold', 'todos notan la caída'],
-    ['5', '{quick}'],
-    ['8, el valor habitual', '{crashed}'],
-    ['12', '{patient}'],
-  ],
+  why:
+    'φ compara el silencio actual con el intervalo habitual entre latidos. Un umbral de 8 equivale a unos 18 ' +
+    'intervalos, así que el plazo se adapta a una red lenta.',
+  takeaway: 'El umbral cambia rapidez de detección por menos falsos positivos.',
+  labels: {
+    detection: 'Tiempo hasta que todos detectan la caída',
+    quick: 'umbral 5',
+    main: 'umbral 8 (por defecto)',
+    patient: 'umbral 12',
+  },
   teacher:
-    'Cassandra puede permitirse ser lenta: para escribir bastan algunas de las copias, y el resto se recupera después. Quien se rinde antes toma cada pausa larga por una caída. ' +
-    'Después sigue jugando y pulsa «¿Quién tiene una clave?»: un nodo responde con lo que ha oído, sin preguntar a nadie.',
-  next: 'Deja parado al nodo 7 medio minuto. ¿Qué piensan de él los demás, y él de ellos?',
+    'Cassandra calcula φ = silencio / (intervalo medio × ln 10); el ajuste es phi_convict_threshold. Los ' +
+    'latidos viajan por gossip, así que alguno puede llegar después de la caída. Los veredictos no se ' +
+    'propagan: cada nodo decide por sí mismo. Cassandra puede permitirse una detección lenta porque una ' +
+    'escritura solo necesita algunas réplicas.',
+  next: 'Pausa el nodo 5 durante 30 segundos con el botón derecho. ¿Lo declaran muerto?',
 };

@@ -1,20 +1,26 @@
 export default {
-  name: 'El carrito de Dynamo',
+  name: 'Dynamo: hinted handoff',
   steps: {
-    buy: 'Una clienta mete pizza en un carrito. Tres de los ocho nodos lo guardan.',
-    crash: 'El nodo 3 se cae. Es uno de los tres.',
-    guess: 'La clienta quiere meter también sopa.',
-    more: 'El siguiente nodo del anillo guarda la pizza y la sopa por el nodo 3, y recuerda de quién son.',
-    back: 'El nodo 3 ha vuelto, y ha recibido su carrito.',
-    split: 'La red se parte en dos. En el mismo carrito, un lado mete ensalada y el otro, té.',
-    heal: 'La red vuelve a estar entera, y alguien mira el carrito.',
-    look: 'Está todo, lo de los dos lados: pizza, sopa, ensalada y té.',
+    ring: 'El hash de la clave sitúa un carrito en el anillo. Lo guardan los tres nodos siguientes.',
+    write: 'Un cliente añade pizza. El nodo 2 la escribe en las tres réplicas.',
+    quorum: 'El nodo 2 responde tras una confirmación: dos copias de tres forman cuórum.',
+    guess: 'El nodo 3 ha caído y el cliente quiere añadir sopa.',
+    hint: 'La escritura tiene éxito. El nodo 5 guarda la copia del nodo 3 como hint.',
+    handoff: 'El nodo 3 se reinicia y el nodo 5 le entrega la escritura.',
+    end: 'El nodo 3 tiene la sopa que se añadió mientras estaba caído.',
   },
-  question: 'Falta uno de los tres. ¿Qué pasa con el pedido?',
-  options: { refused: 'Se rechaza', waits: 'Espera al nodo 3', other: 'Otro nodo lo sustituye', lost: 'Se pierde' },
-  why: 'Un carrito es de los tres primeros nodos en la vuelta al anillo. Si uno no responde, el siguiente ocupa su lugar y se lo entrega después. Bastan dos respuestas de tres.',
+  question: '¿Qué pasa con la escritura?',
+  options: {
+    refused: 'Se rechaza',
+    waits: 'Espera al nodo 3',
+    succeeds: 'Tiene éxito',
+  },
+  why: 'Si una réplica cae, el siguiente nodo del anillo guarda su copia y se la entrega después.',
+  takeaway: 'Una réplica caída no bloquea escrituras.',
   teacher:
-    'Así lo describió Amazon en 2007. Quien lee después une las dos versiones de un carrito: lo que se metió nunca se pierde, pero lo que alguien sacó puede volver. ' +
-    'El gossip solo dice quién pertenece al anillo, y eso solo lo cambia un administrador: una caída, no. El servicio DynamoDB de Amazon lleva el nombre, pero elige líderes y no usa gossip.',
-  next: 'Separa los nodos 1 a 3, saca la pizza en el 2 y mete pan en el 7. ¿Qué hay en el carrito tras reparar la red?',
+    'Este es Dynamo, de Amazon (2007), con N = 3 y R = W = 2. Un hint cuenta para W, por lo que el cuórum es ' +
+    '«laxo»: una lectura puede no ver una escritura reciente. Aquí cada nodo tiene un token, dibujado en ' +
+    'orden pero no a escala; los nodos reales tienen muchos. El gossip solo propaga la membresía del anillo, ' +
+    'que no cambia con una caída. DynamoDB es otro sistema: elige líderes y no usa gossip.',
+  next: 'Mata los nodos 3 y 4 y añade un artículo. ¿Qué nodos guardan hints?',
 };

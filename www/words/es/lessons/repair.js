@@ -1,31 +1,38 @@
 export default {
-  name: 'Reparar copias',
+  name: 'Antientropía con resúmenes',
   steps: {
-    start: 'Treinta nodos, cada uno con una copia de las mismas treinta entradas.',
-    none: [
-      'En cada ronda, cada nodo compara su copia con la de otro.',
-      'No había diferencias. Comparan igualmente, siempre.',
+    start: [
+      'El nodo 1 escribe cinco entradas, cada una con el siguiente número de versión.',
+      'Dos réplicas tienen las mismas cinco entradas, numeradas por versión.',
     ],
-    guess: 'Podrían enviar todo, una lista de versiones, o huellas de partes cada vez más pequeñas.',
-    many: [
-      'Cambian 26 de las 30 entradas.',
-      'Todas las copias vuelven a ser iguales. Con tanto que reparar, gana la lista.',
+    write: 'El nodo 1 escribe las versiones 6 y 7. No sabe qué tiene el nodo 2.',
+    digest: 'El nodo 1 envía un resumen: su último número de versión, sin datos.',
+    request: 'El nodo 2 responde: «Tengo la versión 5. Envíame la 6 y la 7».',
+    delta: [
+      'El nodo 1 envía las entradas que faltan.',
+      'Un número de versión le indicó al nodo 1 qué dos entradas enviar.',
     ],
-    few: ['Cambian tres entradas.', 'Otra vez iguales. Ahora lo más barato son las huellas.'],
-    one: ['Cambia una entrada.', 'Cuanto menos difieren, más ahorran las huellas.'],
+    cost: 'El resumen añade una ida y vuelta, pero ahorra la mayoría de los bytes.',
+    end: 'Tres mensajes llevan el nodo 2 de la versión 5 a la 7.',
   },
-  question: '¿Qué envía menos bytes?',
-  options: { full: 'Enviar todo', versions: 'La lista', merkle: 'Las huellas', depends: 'Depende' },
-  why: 'Una lista cuesta lo mismo aunque nada sea distinto. Las huellas no cuestan entonces casi nada, pero cada diferencia hay que buscarla.',
-  table: [
-    ['Entradas distintas', 'todo', 'lista', 'huellas'],
-    ['26 de 30', '{manyMain}', '{manyVersions}', '{manyMerkle}'],
-    ['3', '{fewMain}', '{fewVersions}', '{fewMerkle}'],
-    ['1', '{oneMain}', '{oneVersions}', '{oneMerkle}'],
-    ['ninguna', '{noneMain}', '{noneVersions}', '{noneMerkle}'],
-  ],
+  question: '¿Qué es lo mínimo que debe comunicar el nodo 2?',
+  options: {
+    entries: 'Las cinco entradas',
+    five: 'Cinco números de versión',
+    one: 'Un número de versión',
+  },
+  why:
+    'Cada escritor numera sus actualizaciones y estas se envían en orden. Por eso, un número por escritor ' +
+    'describe todo lo que tiene una réplica.',
+  takeaway: 'Compara primero las versiones y envía solo lo que falta.',
+  labels: {
+    cost: 'Bytes enviados en esta reparación',
+    full: 'enviar todo',
+    main: 'primero el resumen',
+  },
   teacher:
-    'La tabla da los bytes que envió un nodo en ocho rondas. Las huellas forman un árbol de Merkle: un hash de todo, de cada mitad, de cada cuarto … ' +
-    'Los rumores de Cassandra envían versiones, porque cada nodo escribe solo sus propias entradas. Dynamo, Riak y la reparación de Cassandra comparan millones de claves con árboles de Merkle.',
-  next: 'Cambia la forma de comparar y mira los bytes por segundo.',
+    'Cassandra llama a estos tres mensajes SYN, ACK y ACK2. Un resumen real lleva una versión por nodo, y el ' +
+    'segundo mensaje también puede llevar datos (Scuttlebutt: van Renesse et al. 2008). Funciona porque cada ' +
+    'entrada tiene un solo escritor. Aquí una entrada ocupa 1 kB y solo el nodo 1 inicia intercambios.',
+  next: 'Deja que siga la ejecución. ¿Cuántos mensajes cuesta un intercambio si no hay diferencias?',
 };

@@ -1,30 +1,42 @@
 export default {
-  name: 'Riak y árboles que sanan',
+  name: 'Riak: difusión con Plumtree',
   steps: {
     first: [
-      'El nodo 1 tiene noticias. Las cuenta enseguida a unos pocos, y ellos a otros.',
-      'Los doce las saben, algunos por partida doble. Hicieron falta {first} mensajes.',
+      'El nodo 1 envía una actualización por todos los enlaces inmediatos.',
+      'Inundar costó {first} mensajes. Los enlaces con duplicados pasaron a ser diferidos.',
     ],
     second: [
-      'El nodo 1 tiene noticias más nuevas.',
-      'Ahora bastan {second} mensajes: los enlaces que no traían nada nuevo ya son finos.',
+      'El nodo 1 envía una segunda actualización.',
+      'Los enlaces inmediatos forman un árbol: ahora bastan {second} mensajes.',
     ],
-    guess: 'Los enlaces gruesos forman un árbol. El nodo 3 es una rama, y está a punto de caer.',
-    crash: [
-      'El nodo 3 ha caído, y el nodo 1 vuelve a tener noticias.',
-      'Tras {mended} las saben los once: un enlace fino se ha vuelto grueso.',
+    guess: 'El nodo 9 cae. Los enlaces diferidos siguen anunciando las novedades cada segundo.',
+    stall: 'La siguiente actualización se atasca: tres nodos quedan fuera del árbol.',
+    announce: 'El nodo 3 anuncia la actualización por un enlace diferido: IHAVE.',
+    graft: [
+      'El nodo 12 pide la actualización: GRAFT.',
+      'El GRAFT del nodo 12 vuelve inmediato el enlace y repara el árbol.',
     ],
+    end: 'El árbol se ha reparado rodeando el nodo caído.',
   },
-  question: '¿Quién se entera de las próximas noticias?',
+  question: '¿Llegará la próxima actualización a los nodos de debajo?',
   options: {
-    some: 'No los de detrás del nodo 3',
-    late: 'Todos, algunos algo después',
-    same: 'Todos, tan rápido como antes',
-    repair: 'Todos, tras repararlo a mano',
+    never: 'No',
+    late: 'Sí, pero más tarde',
+    same: 'Sí, sin retraso',
   },
-  why: 'Por un enlace fino un nodo solo dice, una vez por segundo, que tiene noticias. A quien le faltan, las pide, y el enlace se vuelve grueso. Cuando algo llega dos veces, se vuelve fino el enlace que lo trajo en vano.',
+  why:
+    'Un enlace que entrega un duplicado se poda del árbol. Si un nodo oye de una actualización que le falta, ' +
+    'vuelve a injertar ese enlace.',
+  takeaway: 'Un árbol abarata la difusión. El gossip repara el árbol.',
+  labels: {
+    cost: 'Copias enviadas',
+    first: 'inundación',
+    second: 'árbol',
+  },
   teacher:
-    'Esto es Plumtree, de 2007, y Riak difunde así sus ajustes. De quién es cada clave está en otro documento, el anillo: quien tiene uno más nuevo lo envía a otros dos, 45 veces en diez segundos como mucho. ' +
-    'Los valores guardados se comparan sin parar, partición por partición, con árboles de Merkle. Los colores del borde muestran quién responde por cada parte de las claves: por el nodo 3 responden otros.',
-  next: 'Planea la salida del nodo 5 y empieza el plan; luego, la del nodo 6. ¿A qué espera esa? Marca el nodo 3 como caído e inténtalo otra vez.',
+    'Riak propaga los metadatos del clúster con Plumtree (Leitão, Pereira y Rodrigues 2007). Solo se cuentan ' +
+    'los mensajes que llevan la actualización, no IHAVE ni PRUNE. Esta semilla se eligió porque basta un ' +
+    'GRAFT; lo habitual es que haya varios. El reparto de las claves se propaga aparte y los valores se ' +
+    'comparan con árboles de Merkle.',
+  next: 'Mata el nodo 3 e inyecta otra actualización. ¿Cómo cambia el árbol?',
 };

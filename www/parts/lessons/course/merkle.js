@@ -1,0 +1,66 @@
+import { allLivingKnow, knows } from '../reading.js';
+
+const HASHES = { message: 'hashes' };
+
+/**
+ * Counts the messages from the roots to the leaves. Each compares one level.
+ * @param {import('../types.js').Take} take
+ */
+const levels = ({ write, leaves }) => leaves.frame.delivered - write.frame.delivered;
+
+/** @type {import('../types.js').Lesson} */
+export default {
+  id: 'merkle',
+  minutes: 4,
+  terms: ['merkleTree'],
+  words: {
+    name: 'Merkle trees',
+    steps: {
+      start: 'Each leaf hashes a few entries. Each parent hashes its two children.',
+      write: 'Node 1 writes {sushi}. Every hash from that leaf to the root changes.',
+      guess: 'The nodes compare from the top, and check both children of a mismatch.',
+      roots: 'The roots differ, so at least one entry differs.',
+      halves: 'One half has the same hash on both nodes, so it is skipped.',
+      quarters: 'Follow the hashes that differ. Skip the subtrees that match.',
+      leaves: 'The root and two hashes per level lead to the leaf that differs.',
+      repair: ['The nodes compare the entries in that leaf.', 'Node 1 sends only {sushi}, and the trees match again.'],
+      end: 'A few hashes found the one entry that had to be sent.',
+    },
+    question: 'How many of the 15 hashes do they compare?',
+    options: {
+      one: '1',
+      seven: '7',
+      eleven: '11',
+      all: 'All 15',
+    },
+    why:
+      'A matching hash rules out everything below it, so each level halves the search. With a million leaves, ' +
+      'one difference takes 41 hashes to find.',
+    takeaway: 'The fewer the differences, the more a Merkle tree saves.',
+    teacher:
+      'Each level costs a message, and when most entries differ, a list of versions is cheaper. At this size a ' +
+      'digest would be cheaper too. Dynamo, Riak and Cassandra’s repair use Merkle trees because they compare ' +
+      'millions of keys that any node may write. The picture shows three digits of each 64-bit hash; byte ' +
+      'counts exclude IP and UDP headers.',
+    next: 'Pause, inject several updates, and open the Topology tab. How many subtrees still match?',
+  },
+  scenario:
+    'gossip 1; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare merkle; set merkle-fanout 2; ' +
+    'set merkle-depth 3; set keys 16; set preload true; set value-bytes 1000; set latency 50ms',
+  show: [{ kind: 'topology', graph: 'merkle', nodes: [1, 2], since: 'write', title: '' }],
+  steps: [
+    { name: 'start', until: HASHES, duration: 0.5 },
+    { name: 'write', does: ['inject 1 {sushi}'] },
+    { name: 'guess', asks: ['one', 'seven', 'eleven', 'all'] },
+    { name: 'roots', until: HASHES, duration: 0.5 },
+    { name: 'halves', until: HASHES, duration: 0.5 },
+    { name: 'quarters', until: HASHES, duration: 0.5 },
+    { name: 'leaves', until: HASHES, duration: 0.5, reveals: true },
+    { name: 'repair', until: 'all know', duration: 2 },
+    { name: 'end' },
+  ],
+  facts: () => ({}),
+  answer: ({ main }) => (1 + 2 * (levels(main) - 1) === 7 ? 'seven' : 'all'),
+  holds: ({ main: { write, leaves, repair } }) =>
+    !knows(leaves, 2) && allLivingKnow(repair) && repair.frame.bytes - write.frame.bytes < 2000,
+};
