@@ -46,7 +46,7 @@ export default {
       until: '6 s',
       duration: 2,
       show: ['stage', VERSIONS],
-      view: { focus: [2, 4], traffic: ['write'] },
+      view: { focus: [2, 4], traffic: { kinds: ['write'] } },
     },
     { name: 'right', does: ['put 4 item tea'], until: '6 s', duration: 2 },
     { name: 'guess', asks: ['salad', 'tea', 'both'] },
