@@ -20,7 +20,7 @@ import { FONT, textWidth } from './text.js';
 const PAD_X = 14;
 const PAD_Y = 8;
 const NOTE_HEIGHT = 28;
-const FONT_SIZES = [34, 30, 26, 24, 22];
+const FONT_SIZES = [44, 38, 34, 30, 26, 24, 22];
 const SECTION_RANK = { data: 0, members: 4, details: 8 };
 
 /** @param {Card} card */
@@ -46,9 +46,6 @@ function foldVersions(rows) {
   return folded;
 }
 
-/** @param {{ height: number }[]} parts */
-const totalHeight = (parts) => parts.reduce((sum, { height }) => sum + height, 0);
-
 /**
  * Returns the rows that fit in `room`, at least one, and how many are left out.
  * @param {Card} card
@@ -61,22 +58,29 @@ function fitRows({ rows, omitted }, room, options) {
   const commonest = [...byValue.values()].reduce((a, b) => (b.length > Math.max(1, a.length) ? b : a), []);
   const isRoutine = (/** @type {FoldedRow} */ row) =>
     row.section === 'members' && commonest.includes(row) && row.status !== 'stale';
-  const draw = (/** @type {FoldedRow} */ row) => ({
-    ...drawRow(row, options),
-    rank: SECTION_RANK[row.section] + 2 * Number(isRoutine(row)) + Number(row.status === 'current'),
-    count: row.firstVersion ? Number(row.version) - row.firstVersion + 1 : 1,
-  });
-  let kept = rows.map(draw);
-  let hidden = omitted;
-  const overflows = () => totalHeight(kept) + (hidden > 0 ? NOTE_HEIGHT : 0) > room;
-  const complete = !overflows();
-  if (!complete) kept = foldVersions(rows).map(draw);
-  while (overflows() && kept.length > 1) {
-    const least = kept.reduce((worst, row) => (row.rank >= worst.rank ? row : worst));
-    kept.splice(kept.indexOf(least), 1);
-    hidden += least.count;
-  }
-  return { kept, hidden, complete };
+  const rank = (/** @type {FoldedRow} */ row) =>
+    SECTION_RANK[row.section] + 2 * Number(isRoutine(row)) + Number(row.status === 'current');
+  const fill = (/** @type {FoldedRow[]} */ candidates) => {
+    /** @type {Map<FoldedRow, ReturnType<typeof drawRow>>} */
+    const kept = new Map();
+    let hidden = omitted + rows.length;
+    let used = 0;
+    for (const row of candidates.toSorted((a, b) => rank(a) - rank(b))) {
+      const drawn = drawRow(row, options);
+      const remaining = hidden - (row.firstVersion ? Number(row.version) - row.firstVersion + 1 : 1);
+      if (kept.size > 0 && used + drawn.height + (remaining > 0 ? NOTE_HEIGHT : 0) > room) break;
+      kept.set(row, drawn);
+      used += drawn.height;
+      hidden = remaining;
+    }
+    return {
+      kept: candidates.flatMap((row) => kept.get(row) ?? []),
+      hidden,
+      complete: hidden === omitted && used <= room,
+    };
+  };
+  const unfolded = fill(rows);
+  return unfolded.complete ? unfolded : { ...fill(foldVersions(rows)), complete: false };
 }
 
 /**
@@ -107,7 +111,9 @@ export function drawCard(card, { width, maxHeight = Infinity, minHeight = 0, siz
     width: shrink ? Math.min(inner, content) + 2 * PAD_X : width,
     height: Math.max(minHeight, y + (note ? NOTE_HEIGHT : 0) + PAD_Y),
   };
-  const footer = label(PAD_X, y + NOTE_HEIGHT / 2, note, { color: COLOR.soft });
+  const fillsCard = !shrink && !text && kept.length === 0;
+  const noteY = fillsCard ? box.height / 2 : y + NOTE_HEIGHT / 2;
+  const footer = label(PAD_X, noteY, note, { size: fillsCard ? titleSize : FONT, color: COLOR.soft });
   return {
     ...box,
     roomy: complete && kept.every((row) => row.lines <= (clockBelow ? 2 : 1) && row.width < inner - size / 2),

@@ -102,11 +102,13 @@ export function layOut(graph, width, height) {
   const [xs, ys] = [unscaled.map(({ x }) => x), unscaled.map(({ y }) => y)];
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
   const stretch = graph.layout === 'tree' ? 1.3 * MAX_STRETCH : MAX_STRETCH;
+  // Messages curve around the right side of a small broadcast tree.
+  const reserve = graph.name === 'broadcast' && right - left < 8 ? width * 0.14 : 0;
   const fit = (/** @type {number} */ maxRadius) => {
-    const scaleX = (width - 2 * maxRadius - 16) / Math.max(right - left, 0.01);
+    const scaleX = (width - reserve - 2 * maxRadius - 16) / Math.max(right - left, 0.01);
     const scaleY = (height - 2 * maxRadius - 16) / Math.max(bottom - top, 0.01);
     const points = unscaled.map(({ x, y }) => ({
-      x: width / 2 + (x - (left + right) / 2) * Math.min(scaleX, scaleY * stretch),
+      x: (width - reserve) / 2 + (x - (left + right) / 2) * Math.min(scaleX, scaleY * stretch),
       y: height / 2 + (y - (top + bottom) / 2) * Math.min(scaleY, scaleX * stretch),
     }));
     const gaps = points.map((a, i) => Math.min(...points.slice(0, i).map((b) => Math.hypot(a.x - b.x, a.y - b.y))));

@@ -11,6 +11,8 @@ import { truncate } from './text.js';
 /** @import { Graph, Vertex } from './reports.js' */
 
 const CARD_GAP = 12;
+/** Room for three replicas and a fallback, so that no node moves when a hint appears. */
+const MIN_WALKED = 4;
 
 /** @param {Vertex} vertex */
 const holdsHint = ({ status, card }) => status === 'hint' || card?.rows.some((row) => row.status === 'hint');
@@ -24,7 +26,7 @@ function turnsOf(vertices) {
   const start = vertices.find(({ shape }) => shape === 'point')?.position ?? 0;
   const offset = (/** @type {Vertex} */ { position }) => ((position ?? 0) - start + 1) % 1;
   const nodes = vertices.filter(({ shape }) => shape !== 'point').sort((a, b) => offset(a) - offset(b));
-  const walked = nodes.findLastIndex(({ card }) => card) + 1;
+  const walked = Math.max(nodes.findLastIndex(({ card }) => card) + 1, Math.min(MIN_WALKED, nodes.length - 1));
   const share = Math.max(0.5, (walked + 1) / (nodes.length + 4));
   const step = share / (walked + 1);
   const restStep = (1 - walked * step) / (nodes.length - walked + 1);
@@ -110,8 +112,8 @@ export function drawHashRing({ vertices, edges, notes }, width, height) {
     const size = vertex.card
       ? Math.min(38, 2.3 * radius * step)
       : Math.min(24, 2.8 * radius * Math.min(step, restStep));
-    // The cards mark what changed, which leaves orange for the node that holds a hint.
-    const status = vertex.status === 'new' && !holdsHint(vertex) ? 'current' : vertex.status;
+    // While a node holds a hint, it is the only orange one.
+    const status = vertex.status === 'new' && nodes.some(holdsHint) && !holdsHint(vertex) ? 'current' : vertex.status;
     return disc(at(vertex.id), size, { ...vertex, status });
   });
   const ring = circle(center, radius, { fill: 'none', stroke: COLOR.line, width: 8 });

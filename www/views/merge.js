@@ -16,7 +16,7 @@ const valueRows = (rows) => rows.filter(({ key, status }) => key === 'value' && 
 const valueItems = (rows) => valueRows(rows).flatMap(({ items }) => items.filter(({ status }) => status !== 'missing'));
 
 /**
- * Returns the three lines of a node's sum. Items that it did not have are marked as new.
+ * Returns the three lines of a node's sum. Items that it did not have are new, or stale if it discarded them.
  * @param {NodeCard} card
  * @param {NamedMessage[]} messages
  * @returns {Item[][]}
@@ -24,9 +24,13 @@ const valueItems = (rows) => valueRows(rows).flatMap(({ items }) => items.filter
 function sumOf(card, messages) {
   const had = valueItems(card.before);
   const received = messages.findLast(({ to, outcome }) => to === card.node && outcome === 'delivered');
-  return [had, valueItems(received?.rows ?? []), valueItems(card.rows)].map((items) =>
-    items.map((item) => ({ ...item, status: had.some(({ text }) => text === item.text) ? 'current' : 'new' })),
-  );
+  const result = valueItems(card.rows);
+  const statusOf = (/** @type {Item} */ item) => {
+    if (had.some(({ text }) => text === item.text)) return 'current';
+    return result.some(({ text }) => text === item.text) ? 'new' : 'stale';
+  };
+  const lines = [had, valueItems(received?.rows ?? []), result];
+  return lines.map((items) => items.map((item) => ({ ...item, status: statusOf(item) })));
 }
 
 /**

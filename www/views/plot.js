@@ -208,7 +208,7 @@ function drawMarks({ marks = [] }, { x, y, area }, place) {
   return visible.map((mark) => {
     const point = { x: x(mark.x), y: y(mark.y) };
     const isLatest = visible.find((one) => one.label === mark.label) === mark;
-    const text = isLatest && area.width >= MIN_WIDTH_FOR_MARK_LABELS ? mark.label : '';
+    const text = isLatest && (mark.shape === 'cross' || area.width >= MIN_WIDTH_FOR_MARK_LABELS) ? mark.label : '';
     const size = area.width < NARROW ? FONT : 26;
     if (mark.shape === 'ring') return [circle(point, 9, { width: 3.5 }), place(point, text, COLOR.ink, size)];
     if (mark.shape === 'cross') {

@@ -18,6 +18,8 @@ const DEFAULT_MESSAGES = 3;
 const CONVERSATION_ROUNDS = 5;
 const MIN_CARD_WIDTH = 230;
 const MAX_CARD_WIDTH = 520;
+const MAX_LIST_WIDTH = 640;
+const MIN_LIST_PITCH = 96;
 const GAP = 14;
 
 /**
@@ -66,7 +68,7 @@ function drawGrid(cards, width, height) {
   const columns = Math.ceil(cards.length / rows);
   const pitch = Math.min(MAX_CARD_WIDTH + indent, (width + GAP - 4) / columns);
   const maxHeight = cards.length === 1 ? Infinity : Math.max(130, (height + GAP) / rows - GAP - top - 2);
-  const size = cards.some((card) => card.rows.length > 4) ? 24 : 34;
+  const size = cards.some((card) => card.rows.length > 4) ? 24 : 44;
   const drawn = drawMatchingCards(cards, { width: pitch - GAP - indent, maxHeight, minHeight: 56, size });
   const rowPitch = top + (drawn[0]?.height ?? 0) + GAP;
   const needed = rows * rowPitch - GAP + 2;
@@ -80,6 +82,42 @@ function drawGrid(cards, width, height) {
     ]);
   });
   return { body, height: needed };
+}
+
+/**
+ * Cards of one line each, large and one below the other, so that their values line up.
+ * @param {NodeCard[]} cards
+ * @param {number} width
+ * @param {number} height
+ */
+function drawList(cards, width, height) {
+  const pitch = Math.min(140, height / cards.length);
+  const radius = Math.min(pitch * 0.42, width / 12);
+  const indent = 2 * radius + 24;
+  const space = { width: Math.min(MAX_LIST_WIDTH, width - indent - 4), maxHeight: pitch - GAP, minHeight: 70 };
+  const body = drawMatchingCards(cards, space).map((card, i) =>
+    translate((width - indent - card.width) / 2, height / 2 + (i + 0.5 - cards.length / 2) * pitch, [
+      path(`M${radius} 0H${indent}`),
+      disc({ x: radius, y: 0 }, radius, { ...cards[i], status: holderStatus(cards[i]) }),
+      translate(indent, -card.height / 2, card.body),
+    ]),
+  );
+  return { body, height };
+}
+
+/**
+ * @param {StateData} data
+ * @param {StateSpec} spec
+ * @param {number} width
+ * @param {number} height
+ */
+function drawCards(data, spec, width, height) {
+  const { cards } = data;
+  if (cards.length === 2 && spec.messages !== 0) {
+    return spec.merge ? drawMerge(data, spec.merge, width, height) : drawExchange(data, width, height);
+  }
+  const short = cards.every(({ title, rows }) => !title && rows.length <= 1 && (rows[0]?.items.length ?? 0) <= 3);
+  return (short && height / cards.length >= MIN_LIST_PITCH ? drawList : drawGrid)(cards, width, height);
 }
 
 /** @param {StateData} data */
@@ -116,9 +154,7 @@ export const stateView = {
     const entries = statuses.map((status) => ({ text: say.status[status], swatch: STATUS_STYLE[status] }));
     const key = legend(entries, width);
     const room = height - head.height - key.height - 6;
-    let content;
-    if (data.cards.length !== 2 || spec.messages === 0) content = drawGrid(data.cards, width, room);
-    else content = spec.merge ? drawMerge(data, spec.merge, width, room) : drawExchange(data, width, room);
+    const content = drawCards(data, spec, width, room);
     const bottom = head.height + Math.max(room, content.height || 0) + 6;
     return {
       title,
