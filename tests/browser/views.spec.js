@@ -91,3 +91,12 @@ test('on a phone the settings and the events are bottom sheets', async ({ page }
   await expect(page.getByRole('list', { name: 'Events' })).toContainText(/node 3/i);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
+
+test('Chart draws the spread beside the theory and the run before', async ({ page }) => {
+  await openTab(page, 'protocol rumor\nnodes 100\nset clock rounds\nat 0s inject 1', 'Chart');
+  await expect(panel(page).locator('[data-line="theory"]')).toBeVisible();
+  await page.getByLabel('Nodes', { exact: true }).press('ArrowUp');
+  await expect(page.getByLabel('Nodes', { exact: true })).toHaveValue('101');
+  await press(page, 'New run');
+  await expect(panel(page).locator('[data-line="100 nodes"]')).toBeAttached();
+});

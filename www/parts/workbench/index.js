@@ -132,7 +132,8 @@ class Workbench {
    * @param {HTMLElement | null} column
    */
   #raise(column) {
-    for (const one of [this.#app.region('side'), this.#right]) one.classList.toggle('raised', one === column);
+    const raised = matchMedia('(max-aspect-ratio: 3/4)').matches ? column : null;
+    for (const one of [this.#app.region('side'), this.#right]) one.classList.toggle('raised', one === raised);
   }
 
   /**
