@@ -84,6 +84,9 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("catalog", &["engine", "knob", "lab", "protocol", "registry", "settings", "sim", "topology"]),
     ("advise", &["knob", "lab", "registry", "settings", "time"]),
     ("bindings", &["advise", "host::Times", "relayed"]),
+    ("bin", &["observe", "protocol", "protocols::program", "text"]),
+    ("grade", &["text"]),
+    ("protocols::program", &["text"]),
     ("bin", &["advise"]),
     (
         "bindings",

@@ -1,22 +1,38 @@
 //! Challenges for JavaScript: what there is to do, and how a program did.
 
 use super::{refusal, to_js};
-use crate::grade::{self, challenges};
+use crate::grade::{self, Assignment, challenges};
 use crate::knob::Problem;
 use wasm_bindgen::prelude::*;
 
 /// Every challenge with its rows.
 #[wasm_bindgen(js_name = challenges)]
 pub fn all() -> JsValue {
-    to_js(&challenges::ALL)
+    to_js(&challenges::ALL.iter().map(Assignment::from).collect::<Vec<_>>())
+}
+
+/// Parses a challenge file. Throws a list of problems if it is invalid.
+#[wasm_bindgen(js_name = parseChallenge)]
+pub fn parse_challenge(file: &str) -> Result<JsValue, JsValue> {
+    Assignment::parse(file).map(|assignment| to_js(&assignment)).map_err(|problem| refusal(&problem))
 }
 
 /// Runs a program `runs` times through one row of a challenge. Throws a list of problems, where the program can't run.
+///
+/// `seed` fixes the faults. `file` is the text of a challenge file, which takes the place of the built-in `challenge`.
 #[wasm_bindgen]
-pub fn grade(program: &str, challenge: &str, row: &str, runs: u32) -> Result<JsValue, JsValue> {
-    let challenge = grade::find(challenge).map_err(|problem| refusal(&problem))?;
-    let found = challenge.rows.iter().find(|other| other.name == row);
-    let missing = || refusal(&Problem::new("row", format!("The challenge “{}” has no row “{row}”.", challenge.name)));
-    let verdict = grade::grade_row(found.ok_or_else(missing)?, program, runs).map_err(|problems| to_js(&problems))?;
-    Ok(to_js(&verdict))
+pub fn grade(
+    program: &str,
+    challenge: &str,
+    row: &str,
+    runs: u32,
+    seed: Option<u32>,
+    file: Option<String>,
+) -> Result<JsValue, JsValue> {
+    let assignment = file.map_or_else(|| grade::find(challenge).map(Assignment::from), |file| Assignment::parse(&file));
+    let assignment = assignment.map_err(|problem| refusal(&problem))?;
+    let test = assignment.tests.iter().find(|test| test.name == row);
+    let missing = || refusal(&Problem::new("row", format!("The challenge “{challenge}” has no row “{row}”.")));
+    let result = test.ok_or_else(missing)?.grade(program, runs, seed).map_err(|problems| to_js(&problems))?;
+    Ok(to_js(&result))
 }

@@ -1,25 +1,29 @@
-//! Puts a program through faults, and says what it lacks.
+//! Tests a program with fault injection and explains its failures.
 //!
-//! A [`Challenge`] is a task with a few [`Row`]s, each a kind of trouble. A row runs the program with seeds that come from the
-//! program's own text: nobody knows them beforehand, and everybody who grades the same text gets the same verdict. Where it fails, the
-//! smallest cluster that fails is looked for, and the run is explained in one sentence that shows the gap and gives nothing away.
+//! ```text
+//!   challenges (built in) ─┐                   seed         run        property
+//!                          ├─▶ Assignment ─▶ Test ─▶ Plan ─▶ simulation ─▶ Gap ─▶ shrink, explain ─▶ TestResult
+//!   file (a teacher's) ────┘
+//! ```
+//!
+//! Each run draws its writes and faults from its seed, and has counted budgets for messages, steps and memory.
 
+mod assignment;
 pub mod challenges;
+mod explain;
+mod file;
 mod gap;
 mod plan;
+mod property;
+mod run;
 
+pub use assignment::{Assignment, Test, TestResult};
 pub use gap::{Gap, entry};
 pub use plan::{Demand, Look, Plan};
 
-use crate::dice;
 use crate::knob::{Problem, nearest};
-use crate::observe::recorder::Recorder;
-use crate::protocols::program;
-use crate::registry::family::Family;
-use crate::registry::{Problems, prepare};
-use crate::settings::Setup;
-use crate::sim::{Simulation, command, scenario};
-use crate::time::{Duration, Instant};
+use crate::registry::Problems;
+use crate::time::Instant;
 use serde::Serialize;
 
 /// A task for a program.
@@ -101,12 +105,6 @@ pub struct Failure {
     pub scenario: String,
 }
 
-/// The sizes that are tried when the smallest failing cluster is looked for.
-const SIZES: [u32; 10] = [2, 3, 4, 5, 6, 8, 12, 20, 50, 100];
-/// How many seeds are tried for each.
-const TRIES: u32 = 10;
-const SECOND: Duration = Duration::from_millis(1_000);
-
 /// The challenge of this name; the first one if there is none.
 pub fn find(name: &str) -> Result<&'static Challenge, Problem> {
     let names = || challenges::ALL.iter().map(|challenge| challenge.name);
@@ -142,86 +140,8 @@ impl Verdict {
 
 /// Grades a program in one row.
 pub fn grade_row(row: &Row, text: &str, runs: u32) -> Result<Verdict, Problems> {
-    program::read(text).map_err(|problem| vec![problem])?;
-    let (mut passed, mut first) = (Vec::new(), None);
-    for run in 0..runs {
-        let seed = seed(text, row.name, run);
-        let gap = attempt(row, text, row.nodes, seed)?;
-        passed.push(gap.is_none());
-        first = first.or(gap.map(|gap| (row.nodes, seed, gap)));
-    }
-    let Some(first) = first else {
-        return Ok(Verdict::new(row, passed));
-    };
-    let (nodes, seed, gap) = smaller(row, text, &first.2)?.unwrap_or(first);
-    let failure = Some(explain(row, text, nodes, seed, &gap)?);
-    Ok(Verdict { seed: Some(seed), failure, ..Verdict::new(row, passed) })
-}
-
-/// The seed of one run: a function of the program's text, so that it is new for every program and the same for everybody.
-fn seed(text: &str, row: &str, run: u32) -> u32 {
-    let mixed = text.bytes().chain(row.bytes()).fold(u64::from(run), |sum, byte| dice::mix(sum ^ u64::from(byte)));
-    (mixed >> 32) as u32
-}
-
-/// Looks for a run with fewer nodes that fails in the same way: one that names nodes 1 to 4 makes another mistake among two.
-fn smaller(row: &Row, text: &str, first: &Gap) -> Result<Option<(u32, u32, Gap)>, Problems> {
-    for nodes in SIZES.into_iter().filter(|nodes| (row.smallest..row.nodes).contains(nodes)) {
-        for run in 0..TRIES {
-            let seed = seed(text, row.name, run);
-            if let Some(gap) = attempt(row, text, nodes, seed)?.filter(|gap| gap.resembles(first)) {
-                return Ok(Some((nodes, seed, gap)));
-            }
-        }
-    }
-    Ok(None)
-}
-
-/// The run that a row plans for a seed.
-fn plan(row: &Row, text: &str, nodes: u32, seed: u32) -> Plan {
-    let mut plan = Plan::new(nodes, seed, text);
-    (row.plan)(&mut plan);
-    plan
-}
-
-fn begin(setup: &Setup) -> Result<Simulation<Family, Recorder>, Problems> {
-    let (settings, mut commands) = prepare::<Family>(setup)?;
-    command::sort(&mut commands);
-    Simulation::new(settings, commands).map_err(|problem| vec![problem])
-}
-
-/// Runs once; the answer is what was missing, if anything was.
-fn attempt(row: &Row, text: &str, nodes: u32, seed: u32) -> Result<Option<Gap>, Problems> {
-    let plan = plan(row, text, nodes, seed);
-    let mut run = begin(&plan.setup)?;
-    Ok(judge(&plan, &mut run))
-}
-
-fn judge(plan: &Plan, run: &mut Simulation<Family, Recorder>) -> Option<Gap> {
-    for (from, until, demand) in &plan.demands {
-        let mut at = *from;
-        loop {
-            run.advance(at, u64::MAX);
-            let look = Look { run };
-            match look.fault().or_else(|| look.lacks(demand)) {
-                None => break,
-                Some(gap) if at >= *until || look.fault().is_some() => return Some(gap),
-                Some(_) => at = at + SECOND,
-            }
-        }
-    }
-    None
-}
-
-/// Runs a failing run again and watches what went wrong in it.
-fn explain(row: &Row, text: &str, nodes: u32, seed: u32, gap: &Gap) -> Result<Failure, Problems> {
-    let plan = plan(row, text, nodes, seed);
-    let mut run = begin(&plan.setup)?;
-    run.observer_mut().watch(gap.news);
-    judge(&plan, &mut run);
-    let (says, at) = gap.explained(&run);
-    let scenario = scenario::write(&plan.setup);
-    Ok(Failure { nodes, says, at: at.micros() as f64, node: gap.node.number(), scenario })
+    let TestResult { runs, seed, failure, .. } = Test::from(row).grade(text, runs, None)?;
+    Ok(Verdict { seed, failure, ..Verdict::new(row, runs) })
 }
 
 /// A moment of a run, so many seconds after its beginning.

@@ -1,13 +1,15 @@
 //! What a run of a row holds: faults as commands, and what is demanded when.
 
+use super::property::Property;
 use super::{Gap, seconds};
 use crate::dice::{Dice, Purpose};
 use crate::observe::recorder::Recorder;
-use crate::protocol::{Knowledge, NodeId, Update};
+use crate::protocol::NodeId;
 use crate::registry::family::Family;
 use crate::settings::Setup;
 use crate::sim::Simulation;
 use crate::time::Instant;
+use rand::seq::SliceRandom;
 use small_python::Data;
 
 /// A run in the making. Its dice are those of its seed, so that every run has other writers and other victims.
@@ -17,8 +19,26 @@ pub struct Plan {
     /// For whatever is left to chance.
     pub dice: Dice,
     pub(super) setup: Setup,
-    /// From when on, until when at the latest, and what.
-    pub(super) demands: Vec<(Instant, Instant, Demand)>,
+    pub(super) requirements: Vec<Requirement>,
+    /// The budgets that differ from their defaults, by name.
+    pub(super) budgets: Vec<(String, String)>,
+}
+
+/// A property, and the period in which it is checked once per second.
+#[derive(Clone, Copy)]
+pub(super) struct Requirement {
+    pub from: Instant,
+    pub until: Instant,
+    pub timing: Timing,
+    pub property: Property,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Timing {
+    /// One check must pass.
+    Eventually,
+    /// Every check must pass.
+    Always,
 }
 
 /// What is to be true at a moment.
@@ -43,7 +63,8 @@ impl Plan {
             program: program.into(),
             ..Setup::default()
         };
-        Self { nodes, dice: Dice::new(u64::from(seed), Purpose::Order, 0), setup, demands: Vec::new() }
+        let dice = Dice::new(u64::from(seed), Purpose::Order, 0);
+        Self { nodes, dice, setup, requirements: Vec::new(), budgets: Vec::new() }
     }
 
     /// Turns a knob.
@@ -69,7 +90,7 @@ impl Plan {
     /// So many writes between two moments, each at a node that chance chooses.
     pub fn write(&mut self, count: u32, from: f64, to: f64) {
         for _ in 0..count {
-            let (at, node) = (from + (to - from) * self.dice.unit(), self.anyone());
+            let (at, node) = (self.between(from, to), self.anyone());
             self.at(at, &format!("inject {node}"));
         }
     }
@@ -81,8 +102,61 @@ impl Plan {
 
     /// Demands that something comes true sooner or later between two moments.
     pub fn demand_within(&mut self, from: f64, to: f64, demand: Demand) {
-        self.demands.push((seconds(from), seconds(to), demand));
+        let (timing, property) = (Timing::Eventually, Property::Demand(demand));
+        self.requirements.push(Requirement { from: seconds(from), until: seconds(to), timing, property });
     }
+
+    pub(super) fn require(&mut self, at: f64, property: Property) {
+        self.require_during(at, at, property);
+    }
+
+    pub(super) fn require_during(&mut self, from: f64, to: f64, property: Property) {
+        let timing = Timing::Always;
+        self.requirements.push(Requirement { from: seconds(from), until: seconds(to), timing, property });
+    }
+
+    /// Returns a uniformly random time.
+    pub(super) fn between(&mut self, from: f64, to: f64) -> f64 {
+        from + (to - from) * self.dice.unit()
+    }
+
+    /// Returns a random time that is usually near `from`. Rare long runs expose time limits at a low average cost.
+    pub(super) fn long_tailed(&mut self, from: f64, to: f64) -> f64 {
+        let unit = self.dice.unit();
+        from + (to - from) * unit * unit * unit * unit
+    }
+
+    /// Returns all nodes in random order.
+    pub(super) fn shuffled(&mut self) -> Vec<u32> {
+        let mut nodes: Vec<_> = (1..=self.nodes).collect();
+        nodes.shuffle(&mut self.dice);
+        nodes
+    }
+
+    /// Returns a command that splits the cluster into two random halves.
+    pub(super) fn random_partition(&mut self) -> String {
+        let nodes = self.shuffled();
+        let (left, right) = nodes.split_at(nodes.len() / 2);
+        format!("partition {} | {}", selection(left), selection(right))
+    }
+
+    /// Splits the cluster into two random halves for a period.
+    pub(super) fn partition(&mut self, from: f64, to: f64) {
+        let command = self.random_partition();
+        self.at(from, &command);
+        self.at(to, "heal");
+    }
+
+    /// Crashes a node and restarts it.
+    pub(super) fn outage(&mut self, node: u32, from: f64, to: f64) {
+        self.at(from, &format!("kill {node}"));
+        self.at(to, &format!("restart {node}"));
+    }
+}
+
+/// Formats nodes for a command.
+pub(super) fn selection(nodes: &[u32]) -> String {
+    nodes.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
 }
 
 /// A look at a run that stands still.
@@ -105,60 +179,5 @@ impl Look<'_> {
     /// What a variable of a node's program holds.
     pub fn read(&self, node: NodeId, variable: &str) -> Option<Data> {
         self.run.protocol().read(self.run.node(node), variable)
-    }
-
-    /// A node that stopped because its program made a mistake.
-    pub(super) fn fault(&self) -> Option<Gap> {
-        let fault = |node| self.run.fault(node).map(|why| Gap::new(node, format!("Node {node} stopped: {why}")));
-        self.nodes().find_map(fault)
-    }
-
-    pub(super) fn lacks(&self, demand: &Demand) -> Option<Gap> {
-        match demand {
-            Demand::AllKnow => self.ignorant().or_else(|| self.invented()),
-            Demand::NothingInvented => self.invented(),
-            Demand::Bytes(most) => {
-                let each = self.run.tally().bytes / u64::from(self.run.settings().nodes);
-                let says =
-                    || format!("Each node sent {each} bytes in {:.0} s; {most} are enough.", self.run.now().seconds());
-                (each > *most).then(|| Gap::new(NodeId::NOBODY, says()))
-            }
-            Demand::That(lacks) => lacks(self),
-        }
-    }
-
-    /// A running node that lacks something.
-    fn ignorant(&self) -> Option<Gap> {
-        let keeps_none = |node: &NodeId| !matches!(self.read(*node, "known"), Some(Data::Dict(_)));
-        if let Some(node) = self.running().find(keeps_none) {
-            return Some(Gap::new(node, format!("Node {node} has no dict in its variable known.")));
-        }
-        let newest = |place: usize, update: Update| {
-            !self.run.tally().order()[place + 1..].iter().any(|later| later.covers(update))
-        };
-        let written = self.run.tally().order().iter().enumerate().filter(|(place, update)| newest(*place, **update));
-        let lacks = |(_, update): (usize, &Update)| {
-            let lacking = |node: &NodeId| self.run.knowledge(*node, *update) == Knowledge::Susceptible;
-            self.running().find(lacking).map(|node| Gap::news(node, *update))
-        };
-        written.filter_map(lacks).next()
-    }
-
-    /// A node that knows what nobody wrote.
-    fn invented(&self) -> Option<Gap> {
-        self.running().find_map(|node| {
-            let known = self.read(node, "known")?;
-            let mut wrong = None;
-            known.numbers(&mut |key, number| {
-                let written = self.run.tally().order().iter().any(|update| {
-                    let told = crate::protocols::program::news(key, number);
-                    told.is_some_and(|told| update.covers(told))
-                });
-                if !written && wrong.is_none() {
-                    wrong = Some(Gap::new(node, format!("Node {node} knows {key} = {number}, which nobody wrote.")));
-                }
-            });
-            wrong
-        })
     }
 }

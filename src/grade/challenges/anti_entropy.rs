@@ -1,12 +1,15 @@
 //! The workshop's own challenge: the node that gossips already is to repair what gossip misses.
 
-use crate::grade::{Challenge, Demand, Row};
+use crate::grade::plan::selection;
+use crate::grade::property::Property;
+use crate::grade::{Challenge, Demand, Plan, Row};
 use crate::protocols::program::STARTER;
 
 pub const CHALLENGE: Challenge = Challenge {
     name: "anti-entropy",
     label: "Make every node learn every update, whatever gets lost.",
-    task: "These nodes gossip, and now and then one misses something for good.",
+    task: "These nodes push each update once, so a node that misses it never catches up. Add anti-entropy. Any node \
+           may crash, and writes may come at any time.",
     starter: STARTER,
     rows: &[
         Row {
@@ -28,9 +31,8 @@ pub const CHALLENGE: Challenge = Challenge {
                 plan.set("loss", "20%");
                 plan.set("duplication", "20%");
                 plan.write(10, 1.0, 9.0);
-                let victim = plan.anyone();
-                plan.at(6.0, &format!("kill {victim}"));
-                plan.at(8.0, &format!("restart {victim}"));
+                let (victim, crash) = (plan.anyone(), plan.between(3.0, 8.0));
+                plan.outage(victim, crash, crash + 2.0);
                 plan.demand(12.0, Demand::NothingInvented);
             },
         },
@@ -53,25 +55,29 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.write(4, 1.0, 4.0);
                 // By now somebody else has heard what the victim wrote, also where nodes only ask.
-                let victim = plan.anyone();
-                plan.at(15.0, &format!("kill {victim}"));
-                plan.at(18.0, &format!("restart {victim}"));
-                plan.demand(50.0, Demand::AllKnow);
+                let (victim, crash) = (plan.anyone(), plan.between(18.0, 30.0));
+                let restart = crash + plan.between(0.1, 6.0);
+                plan.outage(victim, crash, restart);
+                converge(plan, restart);
             },
         },
         Row {
             name: "partition",
-            label: "A split network",
+            label: "Network partition",
             nodes: 8,
             smallest: 2,
             plan: |plan| {
-                let half = plan.nodes / 2;
-                plan.at(2.0, &format!("partition 1-{half} | {}-{}", half + 1, plan.nodes));
+                let heal = plan.long_tailed(12.0, 150.0);
+                plan.partition(2.0, heal);
                 plan.write(6, 3.0, 9.0);
-                plan.at(12.0, "heal");
-                plan.demand(45.0, Demand::AllKnow);
+                converge(plan, heal);
             },
         },
+        Row { name: "dead-nodes", label: "Nodes stay dead", nodes: 8, smallest: 3, plan: dead_nodes },
+        Row { name: "restart-write", label: "Write after restart", nodes: 4, smallest: 2, plan: write_after_restart },
+        Row { name: "many-writes", label: "Many writes", nodes: 4, smallest: 2, plan: many_writes },
+        Row { name: "late-writes", label: "Late writes", nodes: 3, smallest: 2, plan: late_writes },
+        Row { name: "random-faults", label: "Random faults", nodes: 6, smallest: 3, plan: random_faults },
         Row {
             name: "two-hundred",
             label: "200 nodes",
@@ -79,7 +85,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 4,
             plan: |plan| {
                 plan.write(3, 0.2, 1.0);
-                plan.demand_within(2.0, 60.0, Demand::AllKnow);
+                plan.demand_within(5.0, 60.0, Demand::AllKnow);
             },
         },
         Row {
@@ -95,12 +101,92 @@ pub const CHALLENGE: Challenge = Challenge {
                 (1..=plan.nodes).for_each(|node| plan.at(1.0 + f64::from(node) / 10.0, &format!("inject {node}")));
                 plan.write(5, 4.0, 5.0);
                 plan.demand(30.0, Demand::AllKnow);
-                let victim = plan.anyone();
-                plan.at(80.0, &format!("kill {victim}"));
-                plan.at(85.0, &format!("restart {victim}"));
-                plan.demand(100.0, Demand::AllKnow);
-                plan.demand(110.0, Demand::Bytes(12_000));
+                let (victim, crash) = (plan.anyone(), plan.between(60.0, 80.0));
+                plan.outage(victim, crash, crash + 5.0);
+                plan.demand(crash + 20.0, Demand::AllKnow);
+                plan.require_during(1.0, 110.0, Property::Demand(Demand::Bytes(12_000)));
             },
         },
     ],
 };
+
+/// Requires convergence after the last write or fault. The deadline is generous, and the run ends once it is met.
+fn converge(plan: &mut Plan, last_event: f64) {
+    plan.demand_within(last_event + 5.0, last_event + 90.0, Demand::AllKnow);
+}
+
+/// At least half of the nodes crash for good. The survivors must spread their own writes and those of the dead.
+fn dead_nodes(plan: &mut Plan) {
+    let nodes = plan.shuffled();
+    let (survivors, dead) = nodes.split_at((1 + plan.dice.below(plan.nodes / 2) as usize).max(2));
+    plan.at(1.0, &format!("inject {}", dead[0]));
+    let crash = plan.between(25.0, 35.0);
+    plan.at(crash, &format!("kill {}", selection(dead)));
+    plan.outage(survivors[0], crash + 1.0, crash + 2.0);
+    plan.at(crash + 3.0, &format!("inject {}", selection(survivors)));
+    // Most messages now go to dead nodes, so this takes longer.
+    plan.demand_within(crash + 8.0, crash + 240.0, Demand::AllKnow);
+}
+
+/// A node writes again before it can have heard about its earlier writes.
+fn write_after_restart(plan: &mut Plan) {
+    let writer = plan.anyone();
+    let write = format!("inject {writer}");
+    for second in 0..=plan.dice.below(4) {
+        plan.at(f64::from(1 + second), &write);
+    }
+    plan.write(1, 1.0, 4.0);
+    let crash = plan.between(18.0, 25.0);
+    let restart = crash + plan.between(0.1, 4.0);
+    plan.outage(writer, crash, restart);
+    plan.at(restart + 0.001, &write);
+    converge(plan, restart);
+}
+
+/// One key's version grows to two or three digits, while messages overtake each other.
+fn many_writes(plan: &mut Plan) {
+    plan.set("latency", "10ms..900ms");
+    plan.set("duplication", "10%");
+    let write = format!("inject {}", plan.anyone());
+    let mut at = 1.0;
+    for version in 1..=plan.long_tailed(12.0, 400.0) as u32 {
+        // The first versions come slowly, so that every node holds a one-digit version for a while.
+        at += plan.between(0.0, if version < 10 { 2.0 } else { 0.5 });
+        plan.at(at, &write);
+    }
+    converge(plan, at);
+}
+
+/// After minutes without writes, a write misses part of the cluster.
+fn late_writes(plan: &mut Plan) {
+    plan.write(1, 1.0, 4.0);
+    let at = plan.long_tailed(100.0, 1_800.0);
+    plan.partition(at - 1.0, at + 3.0);
+    plan.write(2, at, at + 1.0);
+    converge(plan, at + 3.0);
+}
+
+/// A random series of faults on a lossy network. No write is lost with its writer: a node that restarts writes again.
+fn random_faults(plan: &mut Plan) {
+    let loss = plan.dice.below(25);
+    plan.set("loss", &format!("{loss}%"));
+    plan.set("latency", "10ms..500ms");
+    let mut from = 1.0;
+    for _ in 0..5 {
+        let (nodes, to) = (plan.shuffled(), from + plan.between(1.0, 10.0));
+        match plan.dice.below(3) {
+            0 => plan.partition(from, to),
+            1 => {
+                plan.at(from, &format!("cut {} > {}", selection(&nodes[1..]), nodes[0]));
+                plan.at(to, "heal");
+            }
+            _ => {
+                plan.outage(nodes[0], from, to);
+                plan.at(to + 0.001, &format!("inject {}", nodes[0]));
+            }
+        }
+        plan.write(2, from, to);
+        from = to + plan.between(0.1, 2.0);
+    }
+    converge(plan, from);
+}

@@ -1,7 +1,7 @@
-average = me               # what this node takes for the average of all
+average = me               # this node's estimate of the average
 
 def on_message(sender, message):
-    pass                   # your turn: nobody ever sees all numbers
+    pass                   # your turn: no node may collect all the values
 
 def on_tick():             # once a second
     pass

@@ -2,30 +2,18 @@
 //! average though none ever sees all values.
 
 use super::cube;
-use crate::grade::{Challenge, Demand, Gap, Look, Row};
-use small_python::Data;
+use crate::grade::property::Property;
+use crate::grade::{Challenge, Plan, Row};
 
 pub const CHALLENGE: Challenge = Challenge {
     name: "push-sum",
-    label: "Find the average, though nobody ever sees all numbers.",
-    task: "Each node begins with its own number, me. Make every node find the average of all: its variable average is to be right to \
-           one in a hundred.",
+    label: "Compute the average without collecting all the values.",
+    task: "Each node starts with one random number: its ID, me. Make the variable average on every node come within \
+           1% of the average of all IDs. Send only to neighbors, and at most 200 bytes per message.",
     starter: include_str!("average.py"),
     rows: &[
-        Row {
-            name: "four-nodes",
-            label: "Four nodes",
-            nodes: 4,
-            smallest: 2,
-            plan: |plan| plan.demand(40.0, Demand::That(wrong)),
-        },
-        Row {
-            name: "hundred",
-            label: "100 nodes",
-            nodes: 100,
-            smallest: 2,
-            plan: |plan| plan.demand(60.0, Demand::That(wrong)),
-        },
+        Row { name: "four-nodes", label: "Four nodes", nodes: 4, smallest: 2, plan: |plan| average_by(plan, 40.0) },
+        Row { name: "hundred", label: "100 nodes", nodes: 100, smallest: 2, plan: |plan| average_by(plan, 60.0) },
         Row {
             name: "line",
             label: "Line",
@@ -33,7 +21,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 3,
             plan: |plan| {
                 plan.topology("line");
-                plan.demand(300.0, Demand::That(wrong));
+                average_by(plan, 300.0);
             },
         },
         Row {
@@ -43,7 +31,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 27,
             plan: |plan| {
                 cube(plan, 3, false);
-                plan.demand(90.0, Demand::That(wrong));
+                average_by(plan, 90.0);
             },
         },
         Row {
@@ -53,22 +41,18 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 27,
             plan: |plan| {
                 cube(plan, 3, true);
-                plan.demand(90.0, Demand::That(wrong));
+                average_by(plan, 90.0);
             },
         },
     ],
 };
 
-/// A node whose average is off.
-fn wrong(look: &Look) -> Option<Gap> {
-    let truth = f64::from(look.run.settings().nodes + 1) / 2.0;
-    look.running().find_map(|node| {
-        let found = match look.read(node, "average") {
-            Some(Data::Int(number)) => number as f64,
-            Some(Data::Float(number)) => number,
-            _ => return Some(Gap::new(node, format!("Node {node} has no number in its variable average."))),
-        };
-        let says = || format!("Node {node} says {found:.2}, and the average is {truth}.");
-        ((found - truth).abs().is_nan() || (found - truth).abs() > truth / 100.0).then(|| Gap::new(node, says()))
-    })
+fn average_by(plan: &mut Plan, deadline: f64) {
+    plan.set("random-ids", "true");
+    for property in [Property::MaxMessageSize(200), Property::NeighborsOnly] {
+        // The early check saves simulating a program that floods the cluster with values.
+        plan.require(5.0, property);
+        plan.require(deadline, property);
+    }
+    plan.require(deadline, Property::Average(0.01));
 }

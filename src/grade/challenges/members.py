@@ -1,7 +1,7 @@
-alive = [me]               # the nodes that this one takes for alive
+alive = [me]               # the nodes that this node believes are alive
 
 def on_message(sender, message):
-    pass                   # your turn: who has given a sign of life?
+    pass                   # your turn: which nodes have you heard from?
 
 def on_tick():             # once a second
     pass

@@ -1,45 +1,42 @@
 //! Who is there? The rules of the University of Illinois' first machine problem (also Coursera's “Cloud Computing Concepts”): all joins are
 //! seen, the dead are removed, nobody alive is.
 
-use crate::grade::{Challenge, Demand, Gap, Look, Row};
-use crate::protocol::NodeId;
-use small_python::Data;
+use crate::grade::property::Property;
+use crate::grade::{Challenge, Row};
+use crate::time::Duration;
+
+const JOINED: Property = Property::Membership(Duration::from_secs(12));
+const ACCURATE: Property = Property::Membership(Duration::from_secs(20));
 
 pub const CHALLENGE: Challenge = Challenge {
     name: "members",
-    label: "Keep a list of who is alive, and never miss anybody.",
-    task: "Make each node keep a list of the nodes that are alive, itself included, in its variable alive. A dead node must be off \
-           every list after twenty seconds, and a living one must never be missed.",
+    label: "Keep an accurate list of the nodes that are alive.",
+    task: "Make each node list the live nodes, including itself, in its variable alive. Every list must be complete \
+           after 12 seconds and reflect a crash or a restart within 20 seconds. Never drop a live node.",
     starter: include_str!("members.py"),
     rows: &[
-        Row {
-            name: "join",
-            label: "Ten nodes meet",
-            nodes: 10,
-            smallest: 2,
-            plan: |plan| plan.demand(12.0, Demand::That(mistaken)),
-        },
+        Row { name: "join", label: "Ten nodes join", nodes: 10, smallest: 2, plan: |plan| plan.require(12.0, JOINED) },
         Row {
             name: "one-dies",
-            label: "One dies",
+            label: "One node crashes",
             nodes: 10,
             smallest: 2,
             plan: |plan| {
-                let victim = plan.anyone();
-                plan.at(20.0, &format!("kill {victim}"));
-                plan.demand(19.0, Demand::That(mistaken));
-                plan.demand(40.0, Demand::That(mistaken));
+                let (victim, crash) = (plan.anyone(), plan.long_tailed(13.0, 120.0));
+                plan.at(crash, &format!("kill {victim}"));
+                plan.require_during(crash, crash + 30.0, ACCURATE);
             },
         },
         Row {
             name: "half-die",
-            label: "Half of them die",
+            label: "Half the nodes crash",
             nodes: 10,
             smallest: 4,
             plan: |plan| {
-                plan.at(20.0, "kill 50%");
-                plan.demand(19.0, Demand::That(mistaken));
-                plan.demand(40.0, Demand::That(mistaken));
+                let crash = plan.between(13.0, 25.0);
+                plan.at(crash, "kill 50%");
+                plan.require(crash, JOINED);
+                plan.require(crash + 20.0, ACCURATE);
             },
         },
         Row {
@@ -49,28 +46,20 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 2,
             plan: |plan| {
                 plan.set("loss", "20%");
-                (15..=60).for_each(|second| plan.demand(f64::from(second), Demand::That(mistaken)));
+                plan.require_during(15.0, 60.0, JOINED);
+            },
+        },
+        Row {
+            name: "restart",
+            label: "A node restarts",
+            nodes: 5,
+            smallest: 2,
+            plan: |plan| {
+                let (victim, crash) = (plan.anyone(), plan.between(13.0, 50.0));
+                let restart = crash + plan.between(10.0, 40.0);
+                plan.outage(victim, crash, restart);
+                plan.require_during(crash, restart + 25.0, ACCURATE);
             },
         },
     ],
 };
-
-/// A node whose list lacks somebody alive or holds somebody dead.
-fn mistaken(look: &Look) -> Option<Gap> {
-    look.running().find_map(|node| {
-        let Some(Data::List(alive) | Data::Set(alive) | Data::Tuple(alive)) = look.read(node, "alive") else {
-            return Some(Gap::new(node, format!("Node {node} has no list in its variable alive.")));
-        };
-        let listed = |other: NodeId| alive.contains(&Data::Int(i64::from(other.number())));
-        let now = look.run.now().seconds();
-        look.nodes().find_map(|other| match (look.run.is_up(other), listed(other)) {
-            (true, false) => {
-                Some(Gap::new(node, format!("Node {node} doesn't list node {other} at {now:.0} s, which is alive.")))
-            }
-            (false, true) => {
-                Some(Gap::new(node, format!("Node {node} still lists node {other} at {now:.0} s, which is dead.")))
-            }
-            _ => None,
-        })
-    })
-}

@@ -1,16 +1,14 @@
 //! Pull: who wants to know, asks.
 
-use crate::grade::{Challenge, Demand, Gap, Look, Row};
-use crate::observe::Fate;
-use crate::observe::flights::Flight;
-use crate::time::Instant;
-use std::collections::BTreeMap;
+use crate::grade::plan::selection;
+use crate::grade::property::Property;
+use crate::grade::{Challenge, Demand, Plan, Row};
 
 pub const CHALLENGE: Challenge = Challenge {
     name: "only-pull",
-    label: "Make all know everything, and speak only when asked.",
-    task: "A node may tell news only as the answer to a question, one answer for each. A question holds no news. Make every node know \
-           everything all the same.",
+    label: "Spread every update by pull alone.",
+    task: "A node may send updates only in reply to a request, one reply per request. A request must not contain \
+           entries of known. Every node must still learn every update.",
     starter: include_str!("pull.py"),
     rows: &[
         Row {
@@ -21,7 +19,7 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.write(3, 1.0, 5.0);
                 plan.demand(25.0, Demand::AllKnow);
-                plan.demand(25.0, Demand::That(unasked));
+                plan.require(25.0, Property::OnlyPull);
             },
         },
         Row {
@@ -33,7 +31,7 @@ pub const CHALLENGE: Challenge = Challenge {
                 plan.set("loss", "33%");
                 plan.write(6, 1.0, 8.0);
                 plan.demand(45.0, Demand::AllKnow);
-                plan.demand(45.0, Demand::That(unasked));
+                plan.require(45.0, Property::OnlyPull);
             },
         },
         Row {
@@ -44,32 +42,31 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.write(3, 1.0, 3.0);
                 plan.demand(30.0, Demand::AllKnow);
-                plan.demand(30.0, Demand::That(unasked));
+                plan.require(30.0, Property::OnlyPull);
             },
         },
+        Row { name: "blocked-requests", label: "Blocked requests", nodes: 4, smallest: 2, plan: blocked_requests },
+        Row { name: "late-writes", label: "Late writes", nodes: 4, smallest: 3, plan: late_writes },
     ],
 };
 
-/// News that nobody had asked for.
-fn unasked(look: &Look) -> Option<Gap> {
-    // News, in whatever words: it says so, or it taught somebody something.
-    let tells = |flight: &&Flight| flight.kind == 0 || flight.was_useful();
-    // Questions that have arrived, by who was asked and who asked, the earliest last.
-    let mut asked: BTreeMap<_, Vec<Instant>> = BTreeMap::new();
-    let flights = || look.run.observer().flights(Instant::ZERO);
-    for question in flights().filter(|flight| !tells(flight) && flight.fate == Fate::Arrives) {
-        asked.entry((question.to, question.from)).or_default().push(question.arrives);
-    }
-    asked.values_mut().for_each(|times| times.sort_unstable_by(|a, b| b.cmp(a)));
-    flights().filter(tells).find_map(|news| {
-        let question = asked.get_mut(&(news.from, news.to)).and_then(Vec::pop);
-        let (teller, told) = (news.from, news.to);
-        let says = || {
-            format!(
-                "Node {teller} told node {told} news at {:.1} s, and node {told} had not asked.",
-                news.sent.seconds()
-            )
-        };
-        question.is_none_or(|asked| asked > news.sent).then(|| Gap::at(teller, says(), news.sent))
-    })
+/// One node can receive but not send, so anything that it learns in that time was pushed.
+fn blocked_requests(plan: &mut Plan) {
+    let (nodes, heal) = (plan.shuffled(), plan.between(10.0, 20.0));
+    plan.at(0.0, &format!("cut {} > {}", nodes[0], selection(&nodes[1..])));
+    plan.at(1.0, &format!("inject {}", nodes[1]));
+    plan.at(heal, "heal");
+    plan.demand(heal + 20.0, Demand::AllKnow);
+    plan.require(heal + 20.0, Property::OnlyPull);
+}
+
+/// Long after the first write, one node crashes for good and another writes a dozen times.
+fn late_writes(plan: &mut Plan) {
+    let (nodes, crash) = (plan.shuffled(), plan.long_tailed(30.0, 500.0));
+    let write = format!("inject {}", nodes[1]);
+    plan.at(1.0, &write);
+    plan.at(crash, &format!("kill {}", nodes[0]));
+    (1..=12).for_each(|second| plan.at(crash + f64::from(second), &write));
+    plan.demand_within(crash + 15.0, crash + 100.0, Demand::AllKnow);
+    plan.require(crash + 15.0, Property::OnlyPull);
 }

@@ -1,12 +1,14 @@
 //! Knowing when to stop.
 
-use crate::grade::{Challenge, Demand, Gap, Look, Row};
-use crate::time::Instant;
+use crate::grade::property::Property;
+use crate::grade::{Challenge, Demand, Plan, Row};
+use crate::time::Duration;
 
 pub const CHALLENGE: Challenge = Challenge {
     name: "quiet",
-    label: "Fall silent once all know everything, and not before.",
-    task: "These nodes repair whatever gets lost, and never stop talking. Make them stop once every node knows everything.",
+    label: "Stop sending once every node has every update.",
+    task: "These nodes repair every loss but never stop sending. Make them go silent once every node has every \
+           update, and start again when a client writes.",
     starter: include_str!("quiet.py"),
     rows: &[
         Row {
@@ -16,8 +18,8 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 2,
             plan: |plan| {
                 plan.write(3, 1.0, 5.0);
-                plan.demand(40.0, Demand::AllKnow);
-                plan.demand(40.0, Demand::That(talks));
+                let silence = plan.long_tailed(20.0, 200.0);
+                settle(plan, 30.0, silence);
             },
         },
         Row {
@@ -28,37 +30,52 @@ pub const CHALLENGE: Challenge = Challenge {
             plan: |plan| {
                 plan.set("loss", "33%");
                 plan.write(6, 1.0, 8.0);
-                plan.demand(60.0, Demand::AllKnow);
-                plan.demand(60.0, Demand::That(talks));
+                settle(plan, 50.0, 10.0);
             },
         },
         Row {
             name: "partition",
-            label: "A split network",
-            nodes: 8,
+            label: "Network partition",
+            nodes: 6,
             smallest: 2,
             plan: |plan| {
-                let half = plan.nodes / 2;
-                plan.at(2.0, &format!("partition 1-{half} | {}-{}", half + 1, plan.nodes));
+                let heal = plan.long_tailed(20.0, 150.0);
+                plan.partition(2.0, heal);
                 plan.write(4, 3.0, 9.0);
-                plan.at(30.0, "heal");
-                plan.demand(60.0, Demand::AllKnow);
-                plan.demand(60.0, Demand::That(talks));
+                settle(plan, heal + 25.0, 10.0);
+            },
+        },
+        Row {
+            name: "late-writes",
+            label: "Late writes",
+            nodes: 3,
+            smallest: 2,
+            plan: |plan| {
+                plan.write(2, 1.0, 5.0);
+                let at = plan.long_tailed(50.0, 400.0);
+                plan.partition(at - 1.0, at + 4.0);
+                plan.write(3, at, at + 2.0);
+                settle(plan, at + 30.0, 10.0);
+            },
+        },
+        Row {
+            name: "many-writes",
+            label: "Many writes",
+            nodes: 3,
+            smallest: 2,
+            // An acknowledgment may arrive after a newer write.
+            plan: |plan| {
+                plan.set("latency", "10ms..900ms");
+                plan.write(36, 1.0, 9.0);
+                settle(plan, 35.0, 10.0);
             },
         },
     ],
 };
 
-/// Somebody who still sends, long after the last news.
-fn talks(look: &Look) -> Option<Gap> {
-    let since = Instant::from_micros(look.run.now().micros().saturating_sub(10_000_000));
-    let mut late = look.run.observer().flights(since).filter(|flight| flight.sent >= since);
-    let last = late.next()?;
-    let says = format!(
-        "Node {} sent node {} a message at {:.1} s, and there was nothing left to say.",
-        last.from,
-        last.to,
-        last.sent.seconds()
-    );
-    Some(Gap::at(last.from, says, last.sent))
+/// Requires `silence` seconds without messages from `deadline` on, with every node up to date at their end.
+fn settle(plan: &mut Plan, deadline: f64, silence: f64) {
+    let end = deadline + silence.floor();
+    plan.demand(end, Demand::AllKnow);
+    plan.require(end, Property::SilentFor(Duration::from_secs(silence as u64)));
 }

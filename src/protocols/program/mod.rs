@@ -12,9 +12,14 @@
 //! The program is run by [`small_python`], which counts steps instead of time. A program that makes a mistake crashes its node, and
 //! the log says why.
 
+pub(crate) mod budget;
+mod ids;
+pub(crate) mod monitor;
 mod port;
 mod portable;
+pub(crate) mod probe;
 mod report;
+mod storm;
 
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Kind, Knob, Problem, edits};
@@ -23,10 +28,17 @@ use crate::protocol::{
     Update, View, Wire,
 };
 use crate::settings::Settings;
+use crate::text;
 use crate::time::Duration;
-use port::Port;
-use small_python::{Data, Memory, Program as Code};
+use budget::Budgets;
+use ids::{Ids, RANDOM_IDS};
+use monitor::{Change, Halt, Monitor, Reason};
+use port::{Port, Usage};
+use small_python::{Data, Fault, Memory, Outcome, Program as Code};
+use std::cell::{Ref, RefCell, RefMut};
+use std::panic::AssertUnwindSafe;
 use std::rc::Rc;
+use storm::StormGuard;
 
 /// What runs where no program is given: the one that the challenge starts from.
 pub const STARTER: &str = include_str!("starter.py");
@@ -38,6 +50,9 @@ const SLIPS: usize = 2;
 
 /// How many printed lines a node shows.
 const PRINTED: usize = 20;
+/// How many characters of an error or a printed line reach the log or the terminal.
+const MAX_OUTPUT_LENGTH: usize = 1_000;
+const SECOND: Duration = Duration::from_secs(1);
 
 /// The protocol with its settings.
 #[derive(Clone, Debug)]
@@ -46,6 +61,9 @@ pub struct Program {
     /// How often `on_tick` is called; never if there is none.
     interval: Option<Duration>,
     nodes: u32,
+    ids: Ids,
+    /// Present only while the program is being graded, where no panic is caught.
+    monitor: Option<Rc<AssertUnwindSafe<RefCell<Monitor>>>>,
 }
 
 /// What one node holds.
@@ -59,6 +77,7 @@ pub struct Node {
     written: u32,
     /// The newest lines that it printed.
     printed: Vec<Rc<str>>,
+    storm_guard: StormGuard,
 }
 
 /// What travels.
@@ -68,6 +87,10 @@ pub struct Message {
     payload: u32,
     /// Whether it holds anything that `known` could.
     tells: bool,
+    /// How many calls of `on_message` in a row led to it.
+    depth: u8,
+    /// Its position in [`Monitor::sent`].
+    index: u32,
 }
 
 /// Time for `on_tick`.
@@ -98,7 +121,13 @@ impl Protocol for Program {
         let text = if settings.program.trim().is_empty() { STARTER } else { &settings.program };
         let code = read(text)?;
         let interval = code.defines("on_tick").map(|_| settings.time(INTERVAL.name));
-        Ok(Self { code: code.into(), interval, nodes: settings.nodes })
+        let monitor = Budgets::new(settings).map(|budgets| Rc::new(AssertUnwindSafe(Monitor::new(budgets).into())));
+        Ok(Self { code: code.into(), interval, nodes: settings.nodes, ids: Ids::new(settings), monitor })
+    }
+
+    /// None of the program's own settings can change during a run.
+    fn turned(&self, _: &Settings) -> Result<Self, Problem> {
+        Ok(self.clone())
     }
 
     fn node(&self, _: NodeId) -> Node {
@@ -106,11 +135,16 @@ impl Protocol for Program {
     }
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
-        match self.code.begin(&mut Port { ctx, nodes: self.nodes, printed: &mut node.printed }) {
-            Ok(memory) => node.memory = memory,
-            Err(fault) => return ctx.fail(&fault.to_string()),
+        node.storm_guard = StormGuard::default();
+        let mut started = false;
+        self.execute(node, ctx, Cause::Itself, &mut |memory, port| {
+            *memory = self.code.begin(port)?;
+            started = true;
+            Ok(())
+        });
+        if !started {
+            return;
         }
-        self.look(node, ctx, Cause::Itself);
         // Nobody's second begins when everybody's does.
         if let Some(interval) = self.interval {
             let phase = interval.micros() * u64::from(ctx.dice.below(1_000)) / 1_000;
@@ -130,8 +164,11 @@ impl Protocol for Program {
     }
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
-        let sender = Data::Int(i64::from(from.number()));
-        let learned = self.call(node, ctx, Cause::Message(from), "on_message", &[sender, message.data.clone()]);
+        let given = [Data::Int(self.ids.of(from)), message.data.clone()];
+        let learned = self.call(node, ctx, Cause::Message(from, message.depth), "on_message", &given);
+        if let Some(mut monitor) = self.monitor_mut() {
+            monitor.record_delivery(ctx.steady, message, learned);
+        }
         if message.tells && !learned {
             ctx.knew_it();
         }
@@ -146,6 +183,9 @@ impl Protocol for Program {
             Order::Tell(update) => update,
             _ => return,
         };
+        if let Some(mut monitor) = self.monitor_mut() {
+            monitor.writes.insert(update, ctx.steady);
+        }
         let given = [Data::Text(key(update.subject).into()), Data::Int(i64::from(update.version))];
         self.call(node, ctx, Cause::Write(update), "on_write", &given);
     }
@@ -200,11 +240,18 @@ impl Protocol for Program {
     }
 }
 
+impl Node {
+    /// Returns the last lines that the program printed, oldest first.
+    pub(crate) fn printed(&self) -> &[Rc<str>] {
+        &self.printed
+    }
+}
+
 impl Message {
     fn new(data: Data) -> Self {
         let mut tells = false;
         data.numbers(&mut |key, number| tells |= news(key, number).is_some());
-        Self { payload: data.bytes(), data, tells }
+        Self { payload: data.bytes(), data, tells, depth: 0, index: 0 }
     }
 }
 
@@ -214,15 +261,63 @@ impl Program {
         self.code.read(&node.memory, variable)
     }
 
+    /// Returns the value of `me` on a node.
+    pub(crate) fn id(&self, node: NodeId) -> i64 {
+        self.ids.of(node)
+    }
+
+    pub(crate) fn monitor(&self) -> Option<Ref<'_, Monitor>> {
+        self.monitor.as_ref().map(|monitor| monitor.borrow())
+    }
+
+    pub(crate) fn monitor_mut(&self) -> Option<RefMut<'_, Monitor>> {
+        self.monitor.as_ref().map(|monitor| monitor.borrow_mut())
+    }
+
     /// Calls a handler; whether the node learned anything by that.
     fn call(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause, handler: &str, given: &[Data]) -> bool {
-        let mut port = Port { ctx, nodes: self.nodes, printed: &mut node.printed };
-        let done = self.code.call(&mut node.memory, &mut port, handler, given);
+        self.execute(node, ctx, cause, &mut |memory, port| self.code.call(memory, port, handler, given).map(drop))
+    }
+
+    /// Runs part of the program, and crashes the node on an error. Returns whether `known` gained or changed an entry.
+    fn execute(
+        &self,
+        node: &mut Node,
+        ctx: &mut Ctx<'_>,
+        cause: Cause,
+        code: &mut dyn FnMut(&mut Memory, &mut Port<'_, '_>) -> Outcome<()>,
+    ) -> bool {
+        if self.monitor().is_some_and(|monitor| monitor.halt.is_some()) {
+            return false;
+        }
+        let depth = if let Cause::Message(_, depth) = cause { depth.saturating_add(1) } else { 0 };
+        let mut port = Port { ctx, program: self, printed: &mut node.printed, depth, usage: Usage::default() };
+        let result = code(&mut node.memory, &mut port);
+        let usage = port.usage;
         let learned = self.look(node, ctx, cause);
-        if let Err(fault) = done {
-            ctx.fail(&fault.to_string());
+
+        let multiplied = if depth > 0 && !learned { usage.sent_after_first } else { 0 };
+        node.storm_guard.advance(ctx.steady, self.interval.map_or(SECOND, |interval| interval.min(SECOND)));
+        let storm = node.storm_guard.count(usage.sent, multiplied, self.nodes);
+        let crash = result.err().map(|fault| crash_reason(&fault)).or(storm.map(Reason::Limit));
+        if let Some(Reason::Error(error) | Reason::Limit(error)) = &crash {
+            ctx.fail(error);
+        }
+        if let Some(mut monitor) = self.monitor_mut() {
+            match crash {
+                // An infinite loop that sends is reported at its line, not as the traffic that it caused.
+                Some(reason @ Reason::Limit(_)) => monitor.halt = Some(Halt { at: ctx.steady, node: ctx.me, reason }),
+                Some(reason) => monitor.stop(ctx, reason),
+                None => monitor.record_call(ctx, usage.steps, node.memory.cells()),
+            }
         }
         learned
+    }
+
+    fn record_change(&self, ctx: &Ctx<'_>, entry: Update, from: NodeId) {
+        if let Some(mut monitor) = self.monitor_mut() {
+            monitor.changes.push(Change { at: ctx.steady, node: ctx.me, entry, from });
+        }
     }
 
     /// Looks at what `known` holds now, and tells the observers what has changed; whether the node learned anything.
@@ -234,8 +329,12 @@ impl Program {
             && !known.iter().any(|known| known.covers(update))
         {
             // The program ignores it. It was written all the same, and all are to hear of it.
-            ctx.note(Note::Learned { update, held: update.version - 1, from: NodeId::NOBODY, means: Means::Own });
-            ctx.note(Note::Dropped(update));
+            // The two notes must cancel out for the older versions too, unless the entry's own drop follows below.
+            let held = node.known.iter().find(|old| old.covers(update)).map_or(0, |old| old.version);
+            ctx.note(Note::Learned { update, held, from: NodeId::NOBODY, means: Means::Own });
+            if held == 0 {
+                ctx.note(Note::Dropped(update));
+            }
         }
         if known == node.known {
             return false;
@@ -244,6 +343,9 @@ impl Program {
         for old in &before {
             if !node.known.iter().any(|new| new.covers(*old)) {
                 ctx.note(Note::Dropped(*old));
+                if node.known.iter().all(|new| new.subject != old.subject) {
+                    self.record_change(ctx, Update { version: 0, ..*old }, NodeId::NOBODY);
+                }
             }
         }
         let mut learned = false;
@@ -254,13 +356,14 @@ impl Program {
             }
             let (from, means) = match cause {
                 Cause::Write(written) if written == *update => (NodeId::NOBODY, Means::Own),
-                Cause::Message(from) => (from, Means::Rumor),
+                Cause::Message(from, _) => (from, Means::Rumor),
                 _ => (NodeId::NOBODY, Means::Rumor),
             };
             // What was dropped is learned from the beginning.
             let held = if held < update.version { held } else { 0 };
             ctx.note(Note::Learned { update: *update, held, from, means });
-            if matches!(cause, Cause::Message(_)) {
+            self.record_change(ctx, *update, from);
+            if matches!(cause, Cause::Message(..)) {
                 ctx.note(Note::Needed(*update));
             }
             learned = true;
@@ -274,15 +377,28 @@ impl Program {
 enum Cause {
     /// A client wrote this.
     Write(Update),
-    /// A message came from this node.
-    Message(NodeId),
+    /// A message came from this node, with this [`Message::depth`].
+    Message(NodeId, u8),
     /// The node's own doing.
     Itself,
 }
 
+fn crash_reason(fault: &Fault) -> Reason {
+    let error = one_line(&fault.to_string());
+    if matches!(fault.name, "TimeoutError" | "MemoryError") { Reason::Limit(error) } else { Reason::Error(error) }
+}
+
+/// Shortens a program's text to one line that cannot move a terminal's cursor or imitate a line of our own output.
+pub(crate) fn one_line(text: &str) -> String {
+    let (kept, ellipsis) =
+        text.char_indices().nth(MAX_OUTPUT_LENGTH).map_or((text, ""), |(end, _)| (&text[..end], "…"));
+    text::escape_controls(kept).replace('\n', "\\n") + ellipsis
+}
+
 /// Reads a program, and refuses one that could never learn anything.
 pub fn read(text: &str) -> Result<Code, Problem> {
-    let code = Code::new(text).map_err(|fault| Problem::new("program", fault.to_string()))?;
+    let code =
+        Code::new(&text::normalize(text)).map_err(|fault| Problem::new("program", one_line(&fault.to_string())))?;
     for handler in HANDLERS.into_iter().filter(|handler| code.defines(handler).is_none()) {
         let is_slip = |name: &str| !HANDLERS.contains(&name) && edits(&name.to_lowercase(), handler) <= SLIPS;
         if let Some((name, line)) = code.functions().find(|(name, _)| is_slip(name)) {
@@ -331,4 +447,4 @@ const INTERVAL: Knob = Knob {
     live: false,
 };
 
-const KNOBS: &[Knob] = &[INTERVAL];
+const KNOBS: &[Knob] = &[INTERVAL, RANDOM_IDS];

@@ -1,38 +1,63 @@
 //! What a program can do to the world: the engine's context as a [`Host`].
 
-use super::{Ctx, Message, PRINTED};
+use super::storm::StormGuard;
+use super::{Ctx, Message, PRINTED, Program, one_line};
 use crate::protocol::{MAX_PEERS, NodeId};
 use small_python::{Data, Host};
+use std::cmp::Ordering;
 use std::rc::Rc;
 
 /// The longest line that is kept, in letters.
 const LONGEST_LINE: usize = 200;
+/// How many lines of one call reach the log or the terminal.
+const MAX_LINES_PER_CALL: u32 = 100;
 
 pub(super) struct Port<'a, 'b> {
     pub ctx: &'a mut Ctx<'b>,
-    pub nodes: u32,
+    pub program: &'a Program,
     pub printed: &'a mut Vec<Rc<str>>,
+    /// The [`Message::depth`] of what this call sends.
+    pub depth: u8,
+    pub usage: Usage,
+}
+
+/// What one call has used.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Usage {
+    pub steps: u64,
+    /// Messages, by their [weight](StormGuard::weight).
+    pub sent: u32,
+    pub sent_after_first: u32,
+    lines: u32,
 }
 
 impl Host for Port<'_, '_> {
     fn me(&self) -> i64 {
-        i64::from(self.ctx.me.number())
+        self.program.ids.of(self.ctx.me)
     }
 
     fn send(&mut self, to: i64, data: Data) -> Result<(), String> {
-        let number = u32::try_from(to).ok().filter(|number| (1..=self.nodes).contains(number));
-        let Some(number) = number else {
-            return Err(format!("there is no node {to}: they are numbered 1 to {}", self.nodes));
-        };
-        if NodeId::new(number) == self.ctx.me {
-            return Err(format!("node {to} sends to itself: random_peers() gives others only"));
+        let receiver = self.program.ids.node(to)?;
+        if receiver == self.ctx.me {
+            return Err(format!("node {to} cannot send to itself: use random_peers() to pick another node"));
         }
-        self.ctx.send(NodeId::new(number), Message::new(data));
+        let mut message = Message { depth: self.depth, ..Message::new(data) };
+        if let Some(mut monitor) = self.program.monitor_mut() {
+            if monitor.halt.is_some() {
+                return Ok(());
+            }
+            monitor.record_send(self.program, self.ctx, receiver, &mut message);
+        }
+        if self.usage.sent > 0 {
+            self.usage.sent_after_first += StormGuard::weight(&message);
+        }
+        self.usage.sent += StormGuard::weight(&message);
+        self.ctx.send(receiver, message);
         Ok(())
     }
 
     fn peers(&mut self, count: usize) -> Vec<i64> {
-        let number = |node: &NodeId| i64::from(node.number());
+        let number = |node: &NodeId| self.program.ids.of(*node);
         let degree = self.ctx.topology.degree(self.ctx.me) as usize;
         if count <= MAX_PEERS && count < degree {
             return self.ctx.choose(count as u32).iter().map(number).collect();
@@ -58,5 +83,20 @@ impl Host for Port<'_, '_> {
             self.printed.remove(0);
         }
         self.printed.push(line.chars().take(LONGEST_LINE).collect::<String>().into());
+        if self.program.monitor.is_some() {
+            return;
+        }
+        for line in line.split('\n') {
+            match self.usage.lines.cmp(&MAX_LINES_PER_CALL) {
+                Ordering::Less => self.ctx.say(one_line(line)),
+                Ordering::Equal => self.ctx.say("(further output of this call omitted)"),
+                Ordering::Greater => return,
+            }
+            self.usage.lines += 1;
+        }
+    }
+
+    fn spent(&mut self, steps: u64) {
+        self.usage.steps += steps;
     }
 }

@@ -1,0 +1,213 @@
+//! Grades a program against a built-in challenge or a teacher's own.
+
+use super::file::Schedule;
+use super::run::Run;
+use super::{Challenge, Failure, Gap, Plan, Row, explain};
+use crate::protocols::program::{self, probe::Probe};
+use crate::registry::Problems;
+use crate::sim::scenario;
+use crate::time::Instant;
+use crate::{dice, text};
+use serde::Serialize;
+
+/// The cluster sizes that are tried to shrink a failure, and how many seeds each gets.
+const SHRINK_SIZES: [u32; 10] = [2, 3, 4, 5, 6, 8, 12, 20, 50, 100];
+const SHRINK_SEEDS: u32 = 10;
+/// A run over budget is expensive, so it gets one try, in a cluster that is just large enough to show a storm.
+const OVER_BUDGET_SIZE: u32 = 4;
+
+/// A challenge that is ready for grading: converted from a [`Challenge`], or [parsed](Self::parse) from a file.
+#[derive(Clone, Serialize)]
+#[non_exhaustive]
+pub struct Assignment {
+    /// The identifier in links and reports.
+    pub name: String,
+    /// The goal, in one sentence.
+    pub label: String,
+    /// The full task.
+    pub task: String,
+    /// The program that students start from.
+    pub starter: String,
+    /// The scenarios that a program must pass.
+    #[serde(rename = "rows")]
+    pub tests: Vec<Test>,
+}
+
+/// One scenario of an assignment. Each run draws its own faults and writes.
+#[derive(Clone, Serialize)]
+pub struct Test {
+    /// The identifier in reports.
+    pub name: String,
+    /// What happens, in a few words.
+    pub label: String,
+    /// What a program earns by passing every run.
+    pub points: u32,
+    pub(super) nodes: u32,
+    pub(super) smallest: u32,
+    /// The seed that the challenge file fixes.
+    #[serde(skip)]
+    pub(super) seed: Option<u32>,
+    #[serde(skip)]
+    pub(super) planner: Planner,
+}
+
+#[derive(Clone)]
+pub(super) enum Planner {
+    BuiltIn(fn(&mut Plan)),
+    File(Schedule),
+}
+
+/// How a program did in one test. Serializes to a superset of [`Verdict`](super::Verdict).
+#[derive(Clone, Debug, Default, Serialize)]
+#[non_exhaustive]
+pub struct TestResult {
+    /// The test's name.
+    pub name: String,
+    /// The test's label.
+    pub label: String,
+    /// How many runs passed.
+    pub passed: u32,
+    /// How many runs were requested.
+    pub of: u32,
+    /// How many runs, the last ones, were not made. A test stops at the first run that exceeds a budget.
+    pub skipped: u32,
+    /// Whether each run passed.
+    pub runs: Vec<bool>,
+    /// The points earned: all or none.
+    pub score: u32,
+    /// The points available.
+    pub max_score: u32,
+    /// The seed of the run in `failure`.
+    pub seed: Option<u32>,
+    /// The smallest failing run that was found.
+    #[serde(flatten)]
+    pub failure: Option<Failure>,
+    /// When that run's traffic began to grow, in microseconds, if it exceeded the message budget.
+    pub onset: Option<f64>,
+    /// The last lines that the failing node printed.
+    pub printed: Vec<String>,
+}
+
+/// A run that failed.
+struct Counterexample {
+    plan: Plan,
+    seed: u32,
+    gap: Gap,
+    ended: Instant,
+    printed: Vec<String>,
+}
+
+impl From<&Challenge> for Assignment {
+    fn from(challenge: &Challenge) -> Self {
+        Self {
+            name: challenge.name.into(),
+            label: challenge.label.into(),
+            task: challenge.task.into(),
+            starter: challenge.starter.into(),
+            tests: challenge.rows.iter().map(Test::from).collect(),
+        }
+    }
+}
+
+impl From<&Row> for Test {
+    fn from(&Row { name, label, nodes, smallest, plan }: &Row) -> Self {
+        let planner = Planner::BuiltIn(plan);
+        Self { name: name.into(), label: label.into(), points: 1, nodes, smallest, seed: None, planner }
+    }
+}
+
+impl Test {
+    /// Runs a program `runs` times. Returns an error if the program cannot run at all.
+    ///
+    /// The runs' seeds derive from `seed`, else from the challenge file's seed, else from the program's text.
+    pub fn grade(&self, program: &str, runs: u32, seed: Option<u32>) -> Result<TestResult, Problems> {
+        let program = &text::normalize(program);
+        program::read(program).map_err(|problem| vec![problem])?;
+        let source = seed.or(self.seed).map_or_else(|| program.clone(), |seed| seed.to_string());
+        let seed_of = |run: u32| {
+            let bytes = source.bytes().chain(self.name.bytes());
+            (bytes.fold(dice::mix(run.into()), |hash, byte| dice::mix(hash ^ u64::from(byte))) >> 32) as u32
+        };
+        let (mut result, mut shown) = (self.skipped(runs), None);
+        for run in 0..runs {
+            result.skipped -= 1;
+            match self.attempt(program, self.nodes, seed_of(run))? {
+                None => {
+                    result.runs[run as usize] = true;
+                    result.passed += 1;
+                }
+                Some(failed) if failed.gap.over_budget => {
+                    shown = Some(failed);
+                    break;
+                }
+                failed => shown = shown.or(failed),
+            }
+        }
+        match shown {
+            Some(failed) => self.shrink(program, &failed.gap, &seed_of).unwrap_or(failed).report(result),
+            None => Ok(TestResult { score: self.points, ..result }),
+        }
+    }
+
+    /// Returns the result for a program that was not run.
+    pub fn skipped(&self, runs: u32) -> TestResult {
+        TestResult {
+            name: self.name.clone(),
+            label: self.label.clone(),
+            of: runs,
+            skipped: runs,
+            runs: vec![false; runs as usize],
+            max_score: self.points,
+            ..TestResult::default()
+        }
+    }
+
+    fn attempt(&self, program: &str, nodes: u32, seed: u32) -> Result<Option<Counterexample>, Problems> {
+        let mut plan = Plan::new(nodes, seed, program);
+        match &self.planner {
+            Planner::BuiltIn(fill) => fill(&mut plan),
+            Planner::File(schedule) => schedule.fill(&mut plan),
+        }
+        let mut run = Run::start(&plan)?;
+        let gap = run.judge(&plan);
+        Ok(gap.map(|gap| Counterexample { plan, seed, ended: run.now(), printed: run.printed(gap.node), gap }))
+    }
+
+    /// Looks for a smaller cluster that fails in the same way. Skips sizes that the scenario does not fit.
+    fn shrink(&self, program: &str, gap: &Gap, seed_of: &dyn Fn(u32) -> u32) -> Option<Counterexample> {
+        let (sizes, seeds): (&[u32], _) =
+            if gap.over_budget { (&[OVER_BUDGET_SIZE], 1) } else { (&SHRINK_SIZES, SHRINK_SEEDS) };
+        for &nodes in sizes.iter().filter(|nodes| (self.smallest..self.nodes).contains(nodes)) {
+            for run in 0..seeds {
+                match self.attempt(program, nodes, seed_of(run)) {
+                    Ok(Some(failed)) if failed.gap.resembles(gap) => return Some(failed),
+                    Ok(Some(failed)) if failed.gap.over_budget => break,
+                    _ => {}
+                }
+            }
+        }
+        None
+    }
+}
+
+impl Counterexample {
+    /// Adds the explanation and the replay to a result.
+    fn report(self, result: TestResult) -> Result<TestResult, Problems> {
+        let Self { plan, seed, mut gap, ended, printed } = self;
+        if let Some(update) = gap.news {
+            let mut run = Run::start(&plan)?;
+            run.install(Probe::targeting(gap.node, update));
+            run.advance(ended);
+            gap = explain::missing_update(&run, gap.node, update);
+        }
+        let failure = Failure {
+            nodes: plan.nodes,
+            says: gap.says,
+            at: gap.at.unwrap_or(ended).micros() as f64,
+            node: gap.node.number(),
+            scenario: scenario::write(&plan.setup),
+        };
+        let onset = gap.onset.map(|onset| onset.micros() as f64);
+        Ok(TestResult { seed: Some(seed), failure: Some(failure), onset, printed, ..result })
+    }
+}

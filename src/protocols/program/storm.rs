@@ -1,0 +1,42 @@
+//! Crashes a node whose messages multiply, before they exhaust the memory of the page or the process.
+//!
+//! These limits apply to every run and are far above what a working protocol sends. The grader has tighter ones.
+
+use super::Message;
+use crate::time::{Duration, Instant};
+
+/// Counts what one node has sent in the current window of time.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct StormGuard {
+    window_start: Instant,
+    sent: u32,
+    /// Messages beyond the first with which the node reacted to a message that taught it nothing.
+    multiplied: u32,
+}
+
+impl StormGuard {
+    /// A large message counts once more for each kilobyte.
+    pub fn weight(message: &Message) -> u32 {
+        1 + message.payload / 1_024
+    }
+
+    /// Starts a new window if the current one has ended.
+    pub fn advance(&mut self, now: Instant, window: Duration) {
+        if now >= self.window_start + window {
+            *self = Self { window_start: now, ..Self::default() };
+        }
+    }
+
+    /// Counts what one call sent. Returns the error that the node crashes with, if it is over a limit.
+    pub fn count(&mut self, sent: u32, multiplied: u32, nodes: u32) -> Option<String> {
+        self.sent = self.sent.saturating_add(sent);
+        self.multiplied = self.multiplied.saturating_add(multiplied);
+        if self.multiplied > (200_000 / nodes).clamp(100, 5_000) {
+            Some("message storm: on_message() multiplies messages that contain nothing new".into())
+        } else if self.sent > 20_000 + 10 * nodes {
+            Some("message storm: this node sent too many messages within a second".into())
+        } else {
+            None
+        }
+    }
+}
