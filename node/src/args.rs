@@ -127,8 +127,9 @@ impl ClusterArgs {
 
 /// The text of a program; none if there is no file.
 pub fn read_program(file: Option<&Path>) -> Result<String, String> {
-    file.map_or(Ok(String::new()), std::fs::read_to_string)
-        .map_err(|error| format!("The program cannot be read: {error}."))
+    let bytes = file.map_or(Ok(Vec::new()), std::fs::read);
+    let bytes = bytes.map_err(|error| format!("The program cannot be read: {error}."))?;
+    gossip_workshop::text::decode(&bytes).map_err(|error| format!("The program cannot be read. {error}"))
 }
 
 fn parse_pair(text: &str) -> Result<(String, String), String> {

@@ -178,6 +178,8 @@ struct Process {
     is_attached: bool,
     has_begun: bool,
     is_over: bool,
+    /// The error that ended the node's program.
+    crash: Option<String>,
 }
 
 impl Process {
@@ -213,6 +215,7 @@ impl Process {
             is_attached: false,
             has_begun: false,
             is_over: false,
+            crash: None,
         })
     }
 
@@ -285,7 +288,7 @@ impl Process {
         // What was said last is still to reach those who watch.
         self.watchers.clear();
         thread::sleep(Duration::from_millis(50));
-        Ok(())
+        self.crash.take().map_or(Ok(()), Err)
     }
 
     /// How long there is nothing to do.
@@ -363,7 +366,7 @@ impl Process {
                 self.is_over = true;
             }
             Wish::Fault(why) => {
-                say!("Node {} ends by a fault of its program: {why}", self.me);
+                self.crash = Some(format!("Node {} crashed: {why}", self.me));
                 self.is_over = true;
             }
             Wish::Note(_) => {}

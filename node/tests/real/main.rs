@@ -4,4 +4,5 @@ mod class;
 mod cluster;
 mod detection;
 mod exercise;
+mod program;
 mod same;

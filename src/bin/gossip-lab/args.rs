@@ -1,11 +1,11 @@
 //! What may stand on the command line, and the set-up that it means.
 
 use crate::each::Shard;
+use crate::grade::Grade;
 use clap::builder::PossibleValuesParser;
 use clap::{Args, Parser, Subcommand, value_parser};
 use gossip_workshop::advise::PLACES;
 use gossip_workshop::advise::products::PRODUCTS;
-use gossip_workshop::grade::challenges;
 use gossip_workshop::knob::{Problem, parse_duration};
 use gossip_workshop::lab::grid::Axis;
 use gossip_workshop::lab::{Digest, Plan, Until};
@@ -51,7 +51,7 @@ pub enum Task {
     Summarise(Summarise),
     /// Runs a scenario and prints its story, line by line, and its digest
     Replay(Replay),
-    /// Puts a program through faults, and says in which it fails; exit status 1 if it fails in any
+    /// Tests Python nodes with fault injection; exit status 1 if any test fails
     #[command(after_help = GRADE_EXAMPLES)]
     Grade(Grade),
     /// Says what a real cluster's configuration comes to, and which setting would change that most
@@ -95,6 +95,8 @@ const GRADE_EXAMPLES: &str = "\
 Examples:
   gossip-lab grade my_node.py
   gossip-lab grade my_node.py --challenge anti-entropy --runs 100 --json
+  gossip-lab grade submissions/ --seed 7 --csv > grades.csv
+  gossip-lab grade my_node.py --challenge homework.yaml --gradescope > results.json
   gossip-lab run --program my_node.py --nodes 20 --set loss=30% --until 60s";
 
 const RUN_EXAMPLES: &str = "\
@@ -186,21 +188,6 @@ pub struct Replay {
     pub file: PathBuf,
     #[command(flatten)]
     pub plan: PlanArgs,
-}
-
-#[derive(Args)]
-pub struct Grade {
-    /// The program: Python with on_write, on_message and on_tick; - reads it from the standard input
-    pub file: PathBuf,
-    /// What it is to do
-    #[arg(long, value_name = "NAME", default_value = challenges::ALL[0].name, value_parser = PossibleValuesParser::new(challenges::ALL.iter().map(|challenge| challenge.name)))]
-    pub challenge: String,
-    /// Runs in each kind of trouble. Their seeds come from the program's text: the same program gets the same verdict everywhere
-    #[arg(long, value_name = "R", default_value_t = 20, value_parser = value_parser!(u32).range(1..=10_000))]
-    pub runs: u32,
-    /// Prints JSON
-    #[arg(long)]
-    pub json: bool,
 }
 
 /// What is run. Flags win over the scenario.

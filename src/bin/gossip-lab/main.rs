@@ -2,6 +2,7 @@
 
 mod advise;
 mod args;
+mod console;
 mod course;
 mod each;
 mod grade;

@@ -2,6 +2,7 @@
 
 use crate::Failure;
 use crate::args::Run;
+use crate::console::{self, ProgramError};
 use crate::course::Course;
 use crate::report::{ByName, Described, delays_in, digest, ending, outcome, write_json};
 use crate::table;
@@ -15,16 +16,25 @@ use std::io::Write;
 /// `gossip-lab run`.
 pub fn run(args: &Run, out: &mut impl Write) -> Result<(), Failure> {
     let setup = args.world.setup()?;
-    let outcome = outcome(&setup, args.plan.plan(Digest::Whole))?;
+    let plan = args.plan.plan(Digest::Whole);
+    let (outcome, error) =
+        if setup.protocol == "program" { console::run(&setup, plan)? } else { (outcome(&setup, plan)?, None) };
     if outcome.ending == Ending::Cap {
         eprintln!("note: {}", ending(Ending::Cap));
     }
     let course = args.series.then(|| Course::of(&setup, &outcome)).transpose()?;
     match (args.json, course) {
-        (true, course) => write_json(&RunReport::new(&setup, &outcome, course.map(Course::by_name)), out),
-        (false, Some(course)) => course.write_csv(out),
-        (false, None) => Ok(out.write_all(in_words(&setup, &outcome).as_bytes())?),
+        (true, course) => {
+            let report = RunReport::new(&setup, &outcome, course.map(Course::by_name));
+            write_json(&RunReport { error: error.as_ref(), ..report }, out)?;
+        }
+        (false, Some(course)) => course.write_csv(out)?,
+        (false, None) => out.write_all(in_words(&setup, &outcome, error.as_ref()).as_bytes())?,
     }
+    let Some(error) = error else { return Ok(()) };
+    out.flush()?;
+    eprintln!("error: {error}");
+    Err(Failure::Failed)
 }
 
 #[derive(Serialize)]
@@ -32,6 +42,8 @@ struct RunReport<'a> {
     #[serde(flatten)]
     described: Described<'a>,
     ended: Ending,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<&'a ProgramError>,
     delays_in: &'static str,
     #[serde(flatten)]
     metrics: ByName<Value>,
@@ -46,6 +58,7 @@ impl<'a> RunReport<'a> {
         Self {
             described: Described::new(setup),
             ended: outcome.ending,
+            error: None,
             delays_in: delays_in(outcome.in_rounds),
             metrics: ByName(values.map(|(metric, value)| (metric.name, figure(metric, value))).collect()),
             digest: digest(outcome.digest),
@@ -62,7 +75,7 @@ fn figure(metric: &Metric, value: Option<f64>) -> Value {
     }
 }
 
-fn in_words(setup: &Setup, outcome: &Outcome) -> String {
+fn in_words(setup: &Setup, outcome: &Outcome, error: Option<&ProgramError>) -> String {
     let rows = METRICS.iter().zip(outcome.values).map(|(metric, value)| {
         [table::title(metric, delays_in(outcome.in_rounds)), table::number(value), metric.help.to_string()]
     });
@@ -70,7 +83,7 @@ fn in_words(setup: &Setup, outcome: &Outcome) -> String {
         "{}\nended at {}: {}\n\n{}\ndigest {}\n",
         Described::new(setup).line(),
         outcome.at,
-        ending(outcome.ending),
+        error.map_or_else(|| ending(outcome.ending).into(), ProgramError::to_string),
         table::columns(["", "value", ""].map(String::from), rows, &[1]),
         digest(outcome.digest)
     )

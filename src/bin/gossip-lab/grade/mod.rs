@@ -1,0 +1,232 @@
+//! `gossip-lab grade`: tests one program or a whole class.
+
+mod output;
+
+use crate::Failure;
+use clap::builder::{PossibleValue, TypedValueParser};
+use clap::{Args, value_parser};
+use gossip_workshop::grade::{self, Assignment, TestResult, challenges};
+use gossip_workshop::knob::Problem;
+use gossip_workshop::registry::Problems;
+use gossip_workshop::text;
+use output::printable;
+use serde::Serialize;
+use std::ffi::OsStr;
+use std::io::{self, Read, Write};
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::{fs, thread};
+
+/// How many tests run at once. Each has its own budgets, so this bounds the memory of the process.
+const MAX_THREADS: usize = 4;
+/// Far more than any program or challenge file that the engine accepts.
+const MAX_FILE_BYTES: u64 = 1 << 20;
+
+#[derive(Args)]
+pub struct Grade {
+    /// Python programs, or folders to search for .py files; - reads a program from the standard input
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<PathBuf>,
+    /// The path of a challenge file, or a built-in challenge
+    #[arg(long, value_name = "NAME|FILE", default_value = challenges::ALL[0].name, value_parser = NameOrFile)]
+    challenge: PathBuf,
+    /// Runs per test
+    #[arg(long, value_name = "R", default_value_t = 20, value_parser = value_parser!(u32).range(1..=10_000))]
+    runs: u32,
+    /// Gives every program the same faults [default: the challenge file's seed, or a hash of the program]
+    #[arg(long, value_name = "S")]
+    seed: Option<u32>,
+    /// Prints JSON: an object for one file, an array for several files or a folder
+    #[arg(long, group = "format")]
+    json: bool,
+    /// Prints CSV, one row per program
+    #[arg(long, group = "format")]
+    csv: bool,
+    /// Prints Gradescope's results.json for one program
+    #[arg(long, group = "format")]
+    gradescope: bool,
+}
+
+/// Accepts any path, and lists the built-in challenges in the help.
+#[derive(Clone)]
+struct NameOrFile;
+
+impl TypedValueParser for NameOrFile {
+    type Value = PathBuf;
+
+    fn parse_ref(&self, _: &clap::Command, _: Option<&clap::Arg>, value: &OsStr) -> Result<PathBuf, clap::Error> {
+        Ok(value.into())
+    }
+
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        Some(Box::new(challenges::ALL.iter().map(|challenge| PossibleValue::new(challenge.name))))
+    }
+}
+
+/// How one program did.
+#[derive(Serialize)]
+struct Submission<'a> {
+    file: String,
+    challenge: &'a str,
+    passed: bool,
+    score: u32,
+    max_score: u32,
+    /// Why the program cannot run at all.
+    problem: Option<String>,
+    rows: Vec<TestResult>,
+}
+
+pub fn grade(args: &Grade, out: &mut impl Write) -> Result<(), Failure> {
+    let assignment = load_challenge(&args.challenge).map_err(|problem| vec![problem])?;
+    let files = match find_programs(args) {
+        Ok(files) => files,
+        Err(message) => {
+            if args.gradescope {
+                output::gradescope_error(&message, out)?;
+            }
+            return Err(vec![Problem::new("program", message)].into());
+        }
+    };
+    let is_class = args.files.len() > 1 || files != args.files;
+    let mut submissions = Vec::new();
+    for file in &files {
+        let program = read(file);
+        if let (Err(message), false) = (&program, is_class || args.csv || args.gradescope) {
+            return Err(vec![Problem::new("program", message)].into());
+        }
+        let submission = grade_program(file, program, &assignment, args);
+        if !(args.json || args.csv || args.gradescope) {
+            output::text(&submission, is_class, out)?;
+        }
+        submissions.push(submission);
+    }
+    let passed = submissions.iter().filter(|submission| submission.passed).count();
+    match args {
+        Grade { csv: true, .. } => output::csv(&assignment, &submissions, out)?,
+        Grade { gradescope: true, .. } => output::gradescope(&submissions[0], out)?,
+        Grade { json: true, .. } if is_class => crate::report::write_json(&submissions, out)?,
+        Grade { json: true, .. } => crate::report::write_json(&submissions[0], out)?,
+        _ if is_class => writeln!(out, "{passed} of {} programs passed.", files.len())?,
+        _ => {}
+    }
+    out.flush()?;
+    if passed == files.len() { Ok(()) } else { Err(Failure::Failed) }
+}
+
+fn load_challenge(path: &Path) -> Result<Assignment, Problem> {
+    match grade::find(&printable(path)) {
+        Ok(challenge) => Ok(challenge.into()),
+        Err(unknown) if !path.exists() && path.extension().is_none() => Err(unknown),
+        Err(_) => {
+            let file = read(path).map_err(|message| Problem::new("challenge", message))?;
+            Assignment::parse(&file).map_err(|problem| Problem::new(&printable(path), problem.message))
+        }
+    }
+}
+
+fn unreadable(path: &Path, error: &io::Error) -> String {
+    format!("{} cannot be read: {error}.", printable(path))
+}
+
+fn read(path: &Path) -> Result<String, String> {
+    let mut bytes = Vec::new();
+    let length = match path.to_str() {
+        Some("-") => io::stdin().take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes),
+        _ => fs::File::open(path).and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)),
+    };
+    if length.map_err(|error| unreadable(path, &error))? as u64 > MAX_FILE_BYTES {
+        return Err(format!("{} is too large: it has more than {MAX_FILE_BYTES} bytes.", printable(path)));
+    }
+    text::decode(&bytes).map_err(|error| format!("{}: {error}", printable(path)))
+}
+
+fn find_programs(args: &Grade) -> Result<Vec<PathBuf>, String> {
+    let mut programs = Vec::new();
+    for path in &args.files {
+        let name = printable(path);
+        if path.extension().is_some_and(|extension| extension == "csv" || extension == "json") {
+            return Err(format!(
+                "{name} is not a program. To save the results there, end the command with “> {name}”."
+            ));
+        }
+        if name == "-" || !fs::metadata(path).map_err(|error| unreadable(path, &error))?.is_dir() {
+            programs.push(path.clone());
+            continue;
+        }
+        let found = search(path).map_err(|error| unreadable(path, &error))?;
+        if found.is_empty() {
+            return Err(format!("{name} contains no .py file."));
+        }
+        programs.extend(found);
+    }
+    if args.gradescope && programs.len() > 1 {
+        return Err(format!(
+            "A Gradescope submission must have exactly one .py file, but there are {}.",
+            programs.len()
+        ));
+    }
+    Ok(programs)
+}
+
+/// Returns the Python files below a folder, sorted by path. Skips hidden entries and symbolic links.
+fn search(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut programs = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        let (path, kind) = (entry.path(), entry.file_type()?);
+        if entry.file_name().to_string_lossy().starts_with('.') {
+            continue;
+        }
+        if kind.is_symlink() {
+            eprintln!("note: skipped the symbolic link {}", printable(&path));
+        } else if kind.is_dir() {
+            programs.extend(search(&path)?);
+        } else if kind.is_file() && path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("py")) {
+            programs.push(path);
+        }
+    }
+    programs.sort();
+    Ok(programs)
+}
+
+fn grade_program<'a>(
+    file: &Path,
+    program: Result<String, String>,
+    assignment: &'a Assignment,
+    args: &Grade,
+) -> Submission<'a> {
+    let join = |problems: Problems| problems.into_iter().map(|problem| problem.message).collect::<Vec<_>>().join(" ");
+    let (rows, problem) = match program.and_then(|program| run_tests(&program, assignment, args).map_err(join)) {
+        Ok(rows) => (rows, None),
+        Err(problem) => (assignment.tests.iter().map(|test| test.skipped(args.runs)).collect(), Some(problem)),
+    };
+    Submission {
+        file: printable(file),
+        challenge: &assignment.name,
+        passed: rows.iter().all(|row| row.passed == row.of),
+        score: rows.iter().map(|row| row.score).sum(),
+        max_score: rows.iter().map(|row| row.max_score).sum(),
+        problem,
+        rows,
+    }
+}
+
+fn run_tests(program: &str, assignment: &Assignment, args: &Grade) -> Result<Vec<TestResult>, Problems> {
+    // The largest tests come last and start first.
+    let jobs: Vec<_> = assignment.tests.iter().rev().map(|test| (test, OnceLock::new())).collect();
+    let next = AtomicUsize::new(0);
+    let work = || {
+        while let Some((test, result)) = jobs.get(next.fetch_add(1, Ordering::Relaxed)) {
+            result.get_or_init(|| test.grade(program, args.runs, args.seed));
+        }
+    };
+    thread::scope(|scope| {
+        for _ in 1..thread::available_parallelism().map_or(1, usize::from).min(MAX_THREADS) {
+            // If the system refuses a thread, the others take its share.
+            let _ = thread::Builder::new().spawn_scoped(scope, work);
+        }
+        work();
+    });
+    jobs.into_iter().rev().map(|(_, result)| result.into_inner().expect("every test has run")).collect()
+}
