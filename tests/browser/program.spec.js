@@ -3,15 +3,29 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, expectAccessible, press, test } from './fixtures.js';
 
-const SOLVED = readFileSync(fileURLToPath(new URL('../challenges/anti_entropy.py', import.meta.url)), 'utf8');
+const read = (path) => readFileSync(fileURLToPath(new URL(path, import.meta.url)), 'utf8');
+const SOLVED = read('../challenges/anti_entropy.py');
 const editor = (page) => page.getByRole('textbox', { name: 'Program of every node' });
 const row = (page, label) => page.locator('.trials li').filter({ hasText: label });
+const saveStatus = (page) => page.locator('#save-status');
+
+async function switchAndReturn(page) {
+  await page.getByRole('combobox', { name: 'Challenge' }).selectOption({ index: 1 });
+  await expect(editor(page)).toHaveValue(/your turn: ask/);
+  await page.getByRole('combobox', { name: 'Challenge' }).selectOption({ index: 0 });
+}
+
+const drop = (page, name, text) => page.evaluate(([name, text]) => {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([text], name));
+  document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+}, [name, text]);
 
 test('a program that repairs nothing fails, and the run that shows it is on the stage', async ({ page }) => {
   await page.goto('index.html#write');
   await press(page, 'Run the tests');
   await expect(row(page, 'Four nodes')).toContainText('20 of 20');
-  await expect(row(page, 'Lost messages')).toContainText('and nobody told it again.', { timeout: 30_000 });
+  await expect(row(page, 'Lost messages')).toContainText('but the message was lost.', { timeout: 30_000 });
   await expect(page.getByRole('status').first()).toContainText('of 2 ');
   await expectAccessible(page);
 });
@@ -19,7 +33,7 @@ test('a program that repairs nothing fails, and the run that shows it is on the 
 test('what a program lacks is told in the visitor\'s language', async ({ page }) => {
   await page.goto('index.html?lang=de#write');
   await press(page, 'Tests starten');
-  await expect(row(page, 'Verlorene Nachrichten')).toContainText(/ nach \d+,\d s verloren, und niemand hat es ihm noch einmal gesagt\./, { timeout: 30_000 });
+  await expect(row(page, 'Verlorene Nachrichten')).toContainText(/ bei \d+,\d s gesendet, aber die Nachricht ging verloren\./, { timeout: 30_000 });
 });
 
 test('a mistake is told at its line, and the program outlives the page', async ({ page }) => {
@@ -49,7 +63,7 @@ test('who writes on what came by a link loses neither that nor a program of thei
   await press(page, 'Link');
   await expect(page).toHaveURL(/#write=1\./);
   const link = page.url();
-  await press(page, 'Start over');
+  await editor(page).fill('# newer');
   await expect(page, 'the address follows').not.toHaveURL(link);
   await page.goto('about:blank');
   await page.goto(link);
@@ -61,15 +75,87 @@ test('who writes on what came by a link loses neither that nor a program of thei
   await expect(editor(page)).toHaveValue(/# shared/);
   await page.goto('about:blank');
   await page.goto('index.html#write');
-  await expect(editor(page)).toHaveValue(/your turn/);
+  await expect(editor(page)).toHaveValue(/# shared/);
+  await press(page, 'Versions');
+  await page.locator('#versions button').click();
+  await expect(editor(page)).toHaveValue('# newer');
 });
 
-test('a click on a node shows what it holds and prints, and kills nobody', async ({ page }) => {
+test('an edit of one\'s own link survives a change of challenge', async ({ page }) => {
+  await page.goto('index.html#write');
+  await editor(page).fill('# v1');
+  await press(page, 'Link');
+  await expect(page).toHaveURL(/#write=1\./);
+  await page.reload();
+  await editor(page).fill('# v2');
+  await expect(saveStatus(page)).toHaveText('Saved');
+  await switchAndReturn(page);
+  await editor(page).press('Control+z');
+  await expect(editor(page), 'undo does not reach into another challenge').toHaveValue('# v2');
+});
+
+test('a second tab follows the first', async ({ page, context }) => {
+  const older = await context.newPage();
+  await older.goto('index.html#write');
+  await expect(editor(older)).toHaveValue(/your turn/);
+  await page.goto('index.html#write');
+  await editor(page).fill('# an hour of work');
+  await expect(editor(older)).toHaveValue('# an hour of work');
+  await editor(older).press('End');
+  await editor(older).press('!');
+  await expect(editor(page)).toHaveValue('# an hour of work!');
+});
+
+test('without storage the editor says so, and keeps the program while the tab is open', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(window, 'localStorage', { get: () => { throw new Error('denied'); } }));
+  await page.goto('index.html#write');
+  await editor(page).fill('# mine');
+  await switchAndReturn(page);
+  await expect(editor(page)).toHaveValue('# mine');
+  await expect(saveStatus(page)).toContainText('Not saved');
+});
+
+test('a message storm gets a verdict and a replay', async ({ page }) => {
+  await page.goto('index.html#write');
+  await editor(page).fill(read('../cases/programs/wrong-storm-b.py'));
+  await press(page, 'Run the tests');
+  await expect(row(page, 'Four nodes')).toContainText('Your messages multiply', { timeout: 30_000 });
+  const clock = async () => Number(await page.locator('.moment input').inputValue());
+  await expect(page.getByRole('button', { name: 'Run the tests' })).toBeVisible();
+  const [, peak] = /and ([\d.]+) s\./.exec(await row(page, 'Four nodes').textContent());
+  await expect.poll(async () => Math.abs((await clock()) / 1e6 - peak)).toBeLessThan(0.06);
+  await press(page, 'Replay');
+  await expect.poll(clock).toBeLessThan((peak - 0.2) * 1e6);
+});
+
+test('a dropped challenge file is graded, kept, and asked for by its links', async ({ page }) => {
+  const example = read('../../examples/sensor-ring.yaml');
+  await page.goto('index.html#write');
+  await expect(editor(page)).toBeVisible();
+  await drop(page, 'ring.yaml', example.replace('points:', 'pionts:'));
+  await expect(page.getByText(/ring.yaml: Line \d+: Unknown key “pionts”/)).toBeVisible();
+  await drop(page, 'ring.yaml', example);
+  await expect(editor(page)).toHaveValue(/each sensor/);
+  await drop(page, 'mine.py', SOLVED);
+  await expect(saveStatus(page)).toHaveText('Saved');
+  await page.reload();
+  await expect(row(page, 'Battery life')).toContainText('2 points');
+  await press(page, 'Link');
+  await expect(page).toHaveURL(/#write=1\./);
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await expect(page.getByText('This link is for the challenge “sensor-ring”')).toBeVisible();
+  await drop(page, 'ring.yaml', example);
+  await expect(page.locator('.trials li.passed')).toHaveCount(3, { timeout: 30_000 });
+});
+
+test('inspecting a node shows what it holds and prints', async ({ page }) => {
   await page.goto('index.html#write');
   await editor(page).fill(`${SOLVED}\nprint("here is", me)`);
   await page.reload();
   await expect(page.locator('.moment')).toContainText('here is 4');
-  await page.locator('.handle').last().click();
+  await page.locator('.handle').last().click({ button: 'right' });
+  await page.getByText('Inspect node 4').click();
   await expect(page.locator('.moment')).toContainText('known');
   await expect(page.locator('.moment')).not.toContainText('here is 1');
   await expect(page.getByRole('status').first()).toContainText('0 down');
@@ -83,13 +169,13 @@ test('whoever opens the link of a solution sees it pass', async ({ page, browser
   await expect(page).toHaveURL(/#write=1\./);
   const other = await (await browser.newContext()).newPage();
   await other.goto(page.url());
-  await expect(other.locator('.trials li.passed')).toHaveCount(7, { timeout: 100_000 });
+  await expect(other.locator('.trials li.passed')).toHaveCount(12, { timeout: 100_000 });
   await press(page, 'Check a class');
-  await page.getByRole('textbox', { name: /One link a line/ }).fill(`Ada ${page.url()}\nsent nothing`);
+  await page.getByRole('textbox', { name: /One link per line/ }).fill(`Ada ${page.url()}\nsent nothing`);
   await press(page, 'Check');
   await press(page, 'Check');
   await expect(page.locator('#classroom dt'), 'who asks again begins again').toHaveCount(2, { timeout: 60_000 });
-  await expect(page.locator('#classroom li').filter({ hasText: '✓' })).toHaveCount(7, { timeout: 60_000 });
+  await expect(page.locator('#classroom li').filter({ hasText: '✓' })).toHaveCount(12, { timeout: 60_000 });
   await expect(page.locator('#classroom dl')).toContainText('There is no link in this line.');
   await other.goto('about:blank');
   await other.goto(page.url().replace(/#.*/, '#write'));

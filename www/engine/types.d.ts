@@ -606,7 +606,8 @@ export interface Glue extends ClusterGlue {
   /** What there is to do for a program that somebody writes. */
   challenges(): Challenge[];
   /** Runs a program so many times through one row of a challenge; throws problems where it can't run. */
-  grade(program: string, challenge: string, row: string, runs: number): Verdict;
+  grade(program: string, challenge: string, row: string, runs: number, seed?: number, file?: string): Verdict;
+  parseChallenge(file: string): Challenge;
   Workshop: new (setup: Setup) => Workshop;
   Phone: new (setup: Setup, number: number, door: number, wallUs: number, steadyUs: number) => Phone;
 }
@@ -638,7 +639,9 @@ export interface Challenge {
   /** The program that it begins with. */
   starter: string;
   /** Kinds of trouble, the least first. */
-  rows: { name: string; label: string; nodes: number; smallest: number }[];
+  rows: { name: string; label: string; nodes: number; smallest: number; points: number }[];
+  /** The text of the challenge file, unless the challenge is built in. */
+  file?: string;
 }
 
 /** How a program did in one kind of trouble; what follows `runs` is there only where it failed. */
@@ -647,6 +650,12 @@ export interface Verdict {
   label: string;
   passed: number;
   of: number;
+  /** How many runs, the last ones, were not made because one exceeded a budget. */
+  skipped: number;
+  score: number;
+  max_score: number;
+  /** When a message storm began, in microseconds. */
+  onset: number | null;
   /** Run by run, whether it passed. */
   runs: boolean[];
   /** Of the smallest run that failed. */
@@ -700,7 +709,8 @@ export interface WorkerApi extends TraceApi, ClusterGlue, ReportApi {
   log(from: number, most: number): LogLine[];
   /** See `Glue`. */
   challenges(): Challenge[];
-  grade(program: string, challenge: string, row: string, runs: number): Verdict;
+  grade(program: string, challenge: string, row: string, runs: number, seed?: number, file?: string): Verdict;
+  parseChallenge(file: string): Challenge;
   /** Reads the text form of a run; throws a problem. */
   parse(text: string): Setup;
   /** Runs a lesson's script apart from the run on screen. */

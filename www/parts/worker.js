@@ -7,7 +7,7 @@ import { phone } from './real/node.js';
 
 /**
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'forecast' | 'cells' | 'trials' | 'summaries' | 'expected' | 'epidemic' | 'coverage' | 'rehearse' | 'challenges' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
+ * @returns {Pick<WorkerApi, 'forecast' | 'cells' | 'trials' | 'summaries' | 'expected' | 'epidemic' | 'coverage' | 'rehearse' | 'challenges' | 'parseChallenge' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
  */
 export const answersOf = (glue) => ({
   forecast: (setup) => glue().forecast(setup),
@@ -19,7 +19,8 @@ export const answersOf = (glue) => ({
   coverage: (setup) => coverage(glue().Workshop, setup),
   rehearse: (script) => rehearse(glue(), script),
   challenges: () => glue().challenges(),
-  grade: (program, challenge, row, runs) => glue().grade(program, challenge, row, runs),
+  parseChallenge: (file) => glue().parseChallenge(file),
+  grade: (...args) => glue().grade(...args),
   advisable: () => glue().advisable(),
   advise: (asked, found) => glue().advise(asked, found),
   ...phone(glue),

@@ -4,6 +4,7 @@
  */
 import course from './en/course.js';
 import glossary from './en/glossary.js';
+import { program } from './en/program.js';
 import views from './en/views.js';
 import workbench from './en/workbench.js';
 import { sequence, traceActions, why } from './en/trace.js';
@@ -394,41 +395,7 @@ export default {
     up: () => 'up',
   },
 
-  program: {
-    editor: 'Program of every node',
-    challenge: 'Challenge',
-    saved: 'saved',
-    copied: 'link copied',
-    inAddress: 'the link stands in the address bar',
-    run: 'Run the tests',
-    stop: 'Stop',
-    next: 'running',
-    replay: 'Replay',
-    wayOut: 'Esc, then Tab, leaves the editor.',
-    functions: 'Functions',
-    calls: {
-      'send(peer, message)': 'sends anything to another node',
-      'random_peers(3)': 'three other nodes, at random',
-      'me': 'this node’s number',
-      'random()': 'a number from 0 to 1, at random',
-      'checksum(data)': 'a short number, the same wherever the data are the same',
-      'time.time()': 'the node’s own clock, in seconds',
-      'print(data)': 'shows it below the nodes',
-    },
-    prints: (/** @type {number} */ node) => `node ${node} prints`,
-    share: 'Link',
-    save: 'Save',
-    open: 'Open',
-    again: 'Start over',
-    close: 'Close',
-    classroom: 'Check a class',
-    links: 'One link a line. Before it may stand whose it is. Every program is run again here.',
-    check: 'Check',
-    noLink: 'There is no link in this line.',
-    link: (/** @type {number} */ place) => `Link ${place}`,
-    score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} of ${of}`,
-    verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) => `${label}: ${score}. ${says}`,
-  },
+  program,
   /** After the opening exercise: where to go from there. */
   onward: {
     why: ['Why it works', 'lesson, 4 min'],

@@ -2,15 +2,20 @@
 import { byId, el } from '../../dom.js';
 import { Refusal } from '../../engine/client.js';
 import { save, textFile } from '../../files.js';
-import { inLanguage } from '../../language.js';
 import { remember, remembered } from '../../look.js';
-import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { readText } from '../../text.js';
+import { html, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words.js';
+import { LONGEST_TEXT } from '../share/link.js';
+import { Challenges } from './challenges.js';
 import { Classroom } from './classroom.js';
+import { Drafts } from './drafts.js';
 import { Editor } from './editor.js';
 import { Moment } from './moment.js';
-import { RUNS, Trials } from './trials.js';
+import { results } from './results.js';
+import { Trials } from './trials.js';
 import { holdsProgram, linkOf } from './travel.js';
+import { versionMenu } from './versions.js';
 
 /** @import { Challenge, Verdict } from '../../engine/types.js' */
 
@@ -20,8 +25,8 @@ const AFTER_US = 1_500_000;
 /** After the last key, before a program's address follows it. */
 const PATIENCE_MS = 300;
 const FILE = 'my_node.py';
-/** @param {string} challenge */
-const keyOf = (challenge) => `program:${challenge}`;
+/** How long the replay of a message storm takes on screen. */
+const STORM_REPLAY_US = 10_000_000;
 
 export class Desk {
   #app;
@@ -33,17 +38,27 @@ export class Desk {
   #editor;
   #trials;
   #classroom;
-  /** @type {readonly Challenge[]} */
-  #challenges = [];
+  #challenges;
+  #drafts = new Drafts(() => localStorage);
   /** @type {Challenge | null} */
   #challenge = null;
   /** @type {Verdict[]} */
   #verdicts = [];
   #problem = '';
-  /** What was done last: saved, or a link made. */
+  /** Says where the link went, until the next edit. */
   #note = '';
-  /** Whether the program came by a link: then the visitor's own one is kept as it was. */
-  #isGuest = false;
+  /**
+   * The editor's text before the latest change; null while it is being replaced as a whole.
+   * @type {string | null}
+   */
+  #base = null;
+  /** Whether the editor shows a program from a link that has not been edited yet. */
+  #isFromLink = false;
+  /**
+   * A link that waits for its challenge file.
+   * @type {import('./travel.js').Solution | null}
+   */
+  #pendingLink = null;
   #timer = 0;
   /** Whether the run that opens now is this part's own. */
   opening = false;
@@ -57,7 +72,10 @@ export class Desk {
     document.body.append(this.#left, this.#moment.element, this.#right);
     this.#editor = new Editor(host, { run: () => this.run(), changed: (text) => this.#keep(text) });
     this.#trials = new Trials(app.another);
-    this.#classroom = new Classroom(app, () => this.#challenges);
+    this.#challenges = new Challenges(app);
+    this.#classroom = new Classroom(app, this.#challenges);
+    addEventListener('storage', () => this.#followOtherTab());
+    addEventListener('beforeunload', (event) => this.#drafts.hasUnsaved && event.preventDefault());
   }
 
   get isOpen() {
@@ -70,12 +88,33 @@ export class Desk {
 
   /** @param {{ challenge: string, program: string } | null} solution  From a link; it is run at once. */
   async open(solution = null) {
-    if (this.#challenges.length === 0) this.#challenges = inLanguage(await this.#app.client.ask('challenges'));
-    const chosen = this.#challenges.find(({ name }) => name === (solution?.challenge ?? remembered('challenge')));
-    this.#show(true);
-    this.#trials.prepare();
-    await this.#begin(chosen ?? this.#challenges[0], solution?.program);
-    if (solution) await this.run();
+    await this.#challenges.load();
+    const chosen = this.#challenges.find(solution?.challenge ?? this.#challenge?.name ?? remembered('challenge'));
+    this.#pendingLink = chosen ? null : solution;
+    await this.#begin(chosen ?? this.#challenges.all[0], chosen && solution?.program);
+    if (this.#pendingLink) this.#app.notice.show(words.program.needsFile(this.#pendingLink.challenge), []);
+    else if (solution) await this.run();
+  }
+
+  /**
+   * Opens a program or a challenge file.
+   * @param {File} file
+   */
+  async openFile(file) {
+    try {
+      if (file.size > LONGEST_TEXT) throw new Error(words.program.tooLarge);
+      const text = await readText(file);
+      this.#app.notice.clear();
+      if (/\.ya?ml$/i.test(file.name) || /^gossip-challenge:/m.test(text)) {
+        const challenge = await this.#challenges.add(text);
+        await (this.#pendingLink?.challenge === challenge.name ? this.open(this.#pendingLink) : this.#choose(challenge));
+      } else {
+        if (!this.isOpen) await this.open();
+        this.#replace(text);
+      }
+    } catch (error) {
+      this.#app.notice.show(`${file.name}: ${/** @type {Error} */ (error).message}`, []);
+    }
   }
 
   close() {
@@ -92,14 +131,47 @@ export class Desk {
 
   /** @param {Challenge} challenge @param {string} [program]  Else what was written last. */
   async #begin(challenge, program) {
-    this.#challenge = null;
-    this.#isGuest = program !== undefined;
-    this.#editor.text = program ?? remembered(keyOf(challenge.name)) ?? challenge.starter;
+    const own = this.#drafts.current(challenge.name);
     this.#challenge = challenge;
+    this.#isFromLink = program !== undefined && program !== own;
     remember('challenge', challenge.name);
-    [this.#verdicts, this.#problem, this.#note] = [[], '', ''];
-    this.#paint();
+    this.#show(true);
+    this.#display(program ?? own ?? challenge.starter);
+    this.#trials.prepare();
     await this.#demonstrate(challenge.starter);
+  }
+
+  /** @param {Challenge} challenge */
+  #choose(challenge) {
+    history.replaceState(null, '', '#write'); // the address may hold another program
+    return this.#begin(challenge);
+  }
+
+  /**
+   * Shows a text without saving it.
+   * @param {string} text
+   */
+  #display(text) {
+    this.#editor.text = text;
+    this.#base = text;
+    this.#clearResults();
+  }
+
+  /**
+   * Replaces the program, and keeps the old one as a version.
+   * @param {string} text
+   */
+  #replace(text) {
+    this.#base = null;
+    this.#editor.replace(text);
+  }
+
+  #followOtherTab() {
+    if (!this.#challenge || !this.isOpen) return;
+    const text = this.#drafts.current(this.#challenge.name);
+    if (text === null || text === this.#base || this.#isFromLink) return this.#paint();
+    this.#display(text);
+    this.#updateAddressSoon();
   }
 
   /** Four nodes that run the program. @param {string} [otherwise] */
@@ -125,16 +197,29 @@ export class Desk {
   /** @param {string} text */
   #keep(text) {
     if (!this.#challenge) return;
-    if (!this.#isGuest) remember(keyOf(this.#challenge.name), text);
-    if (holdsProgram(location.hash)) {
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => holdsProgram(location.hash) && this.#address(), PATIENCE_MS);
-    }
+    this.#drafts.save(this.#challenge.name, text, this.#base);
+    this.#base = text;
+    this.#isFromLink = false;
+    this.#updateAddressSoon();
+    this.#clearResults();
+  }
+
+  #updateAddressSoon() {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => holdsProgram(location.hash) && this.#address(), PATIENCE_MS);
+  }
+
+  #clearResults() {
     if (this.#trials.busy) this.#trials.stop();
-    this.#verdicts = [];
-    this.#problem = '';
-    this.#note = words.program.saved;
+    [this.#verdicts, this.#problem, this.#note] = [[], '', ''];
     this.#paint();
+  }
+
+  /** @param {string} challenge */
+  #saveStatus(challenge) {
+    if (this.#isFromLink) return words.program.fromLink;
+    if (this.#drafts.isUnsaved(challenge)) return words.program.notSaved;
+    return this.#drafts.current(challenge) === this.#editor.text ? words.program.saved : '';
   }
 
   /** A mistake, in words and at its line. @param {string} sentence */
@@ -156,6 +241,7 @@ export class Desk {
       this.#verdicts.push(verdict);
       if (verdict.says) this.#editor.mark(Number(/\bline (\d+): /.exec(verdict.says)?.[1] ?? 0));
       this.#paint();
+      this.#revealResult();
       return verdict.passed === verdict.of;
     });
     this.#paint();
@@ -166,17 +252,25 @@ export class Desk {
     else if (this.#verdicts.length === this.#challenge.rows.length) await this.#demonstrate();
   }
 
+  /** Scrolls the list of tests, but not the page, to the latest result. */
+  #revealResult() {
+    const row = this.#right.querySelectorAll('li')[this.#verdicts.length - 1];
+    this.#right.scrollTop += row.getBoundingClientRect().bottom - this.#right.getBoundingClientRect().bottom;
+  }
+
   /** The failing run, from shortly before what went wrong. @param {Verdict} verdict @param {boolean} plays */
-  async #replay({ scenario = '', at = 0, node = 0 }, plays) {
+  async #replay({ scenario = '', at = 0, node = 0, onset }, plays) {
     const setup = await this.#app.client.ask('parse', scenario);
     await this.#stage(setup);
     this.#app.run.playing = false;
     const { speed } = this.#app.run;
-    await this.#app.run.seek(plays ? Math.max(0, at - BEFORE_US * speed) : at);
+    const [from, to] = onset === null ? [Math.max(0, at - BEFORE_US * speed), at + AFTER_US * speed] : [onset, at];
+    await this.#app.run.seek(plays ? from : at);
     if (node) this.#app.view.select(node);
     if (plays) {
       byId('stage').scrollIntoView({ block: 'nearest' }); // on a phone it stands below
-      this.#app.run.playTo(at + AFTER_US * speed);
+      if (onset !== null && to > from) this.#app.run.tempo = (to - from) / STORM_REPLAY_US / speed;
+      this.#app.run.playTo(to);
     }
     this.#app.refresh();
   }
@@ -198,7 +292,7 @@ export class Desk {
   async #load({ target }) {
     const input = /** @type {HTMLInputElement} */ (target);
     const [file] = input.files ?? [];
-    if (file) this.#editor.replace(await file.text());
+    if (file) await this.openFile(file);
     input.value = ''; // whoever works on the file elsewhere opens it again
   }
 
@@ -216,41 +310,29 @@ export class Desk {
   }
 
   #paint() {
+    if (!this.#challenge) return;
     const { program: said } = words;
     const [label, act] = this.#trials.busy ? [said.stop, () => this.run()] : [said.run, () => this.run()];
-    const choose = (/** @type {Event} */ { target }) => {
-      if (holdsProgram(location.hash)) history.replaceState(null, '', '#write'); // it has another one
-      return this.#begin(this.#challenges[/** @type {HTMLSelectElement} */ (target).selectedIndex]);
-    };
+    const { all } = this.#challenges;
+    const choose = (/** @type {Event} */ { target }) => this.#choose(all[/** @type {HTMLSelectElement} */ (target).selectedIndex]);
     const plain = (/** @type {string} */ text, /** @type {() => unknown} */ does) => html`<button type="button" class="link" @click=${does}>${text}</button>`;
-    const { starter = '', name: chosen } = this.#challenge ?? {};
-    const latest = this.#verdicts.at(-1);
-    render(html`<b>${FILE}</b><span class="hint">${this.#note}</span>
-      <select aria-label=${said.challenge} @change=${choose}>${this.#challenges.map(({ name, label }) => html`<option ?selected=${name === chosen}>${label}</option>`)}</select>
+    const { starter, name: chosen } = this.#challenge;
+    const status = [this.#saveStatus(chosen), this.#note].filter(Boolean).join(' · ');
+    render(html`<b>${FILE}</b><span id="save-status" class=${this.#drafts.isUnsaved(chosen) ? 'error' : 'hint'} aria-live="polite">${status}</span>
+      <select aria-label=${said.challenge} @change=${choose}>${all.map(({ name, label }) => html`<option .selected=${name === chosen}>${label}</option>`)}</select>
       ${plain(said.close, () => this.close())}
       <p class="hint">${this.#challenge?.task}</p>`, this.#bar);
     render(html`<button type="button" class="button primary" @click=${act}>${label}</button><kbd>Ctrl ↵</kbd>
       ${plain(said.share, () => this.#share())}${plain(said.save, () => save(FILE, textFile(this.#editor.text)))}
-      <label class="link">${said.open}<input type="file" accept=".py,text/*" class="unseen" @change=${(/** @type {Event} */ event) => this.#load(event)}></label>
-      ${plain(said.again, () => this.#editor.replace(starter))}${plain(said.classroom, () => this.#classroom.open())}
+      <label class="link">${said.open}<input type="file" accept=".py,.yaml,.yml,text/*" class="unseen" @change=${(/** @type {Event} */ event) => this.#load(event)}></label>
+      ${plain(said.again, () => this.#replace(starter))}
+      ${versionMenu(this.#drafts, chosen, this.#editor.text, (text) => this.#replace(text))}
+      ${plain(said.classroom, () => this.#classroom.open())}
       <button type="button" class="link" popovertarget="functions">${said.functions}</button>
       <dl id="functions" class="menu" popover>${Object.entries(said.calls).map(([call, does]) => html`<dt>${call}</dt><dd>${does}</dd>`)}</dl>
       <span class="hint">${said.wayOut}</span>
       <p role="alert" class="error">${this.#problem}</p>`, this.#foot);
-    render(html`<ol>${this.#challenge?.rows.map((row, place) => this.#row(row, place))}</ol>
-      <p class="unseen" role="status">${latest ? said.verdict(latest.label, said.score(latest.passed, latest.of), latest.says ?? '') : nothing}</p>`, this.#right);
-  }
-
-  /** @param {{ label: string }} row @param {number} place */
-  #row({ label }, place) {
-    const { program: said } = words;
-    const verdict = this.#verdicts[place];
-    const passed = verdict && verdict.passed === verdict.of;
-    const state = verdict ? (passed ? 'passed' : 'failed') : '';
-    const dots = Array.from({ length: RUNS }, (_, run) => html`<i class=${verdict ? (verdict.runs[run] ? 'good' : 'bad') : ''}></i>`);
-    const next = this.#trials.busy && place === this.#verdicts.length;
-    return html`<li class=${state}><span aria-hidden="true">${passed ? '✓' : verdict ? '✕' : ''}</span><b>${label}</b>
-      <span class="dots" aria-hidden="true">${dots}</span><span class="score">${verdict ? said.score(verdict.passed, verdict.of) : next ? said.next : ''}</span>
-      ${verdict?.says ? html`<p>${verdict.says}</p><button type="button" class="button" @click=${() => this.#replay(verdict, true)}>${said.replay}</button>` : nothing}</li>`;
+    const replay = (/** @type {Verdict} */ verdict) => this.#replay(verdict, true);
+    render(results(this.#challenge, this.#verdicts, this.#trials.busy, replay), this.#right);
   }
 }

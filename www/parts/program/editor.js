@@ -6,6 +6,8 @@ export class Editor {
   #editor;
   /** The line that is marked; 0 = none. */
   #wrong = 0;
+  /** Whether the text is being set, which is not an edit. */
+  #isLoading = false;
 
   /** @param {HTMLElement} host @param {{ run: () => void, changed: (text: string) => void }} callbacks */
   constructor(host, { run, changed }) {
@@ -13,7 +15,7 @@ export class Editor {
     const onUpdate = (/** @type {string} */ text) => {
       if (!this.#editor) return; // it is still being made
       this.mark(0);
-      changed(text);
+      if (!this.#isLoading) changed(text);
     };
     this.#editor = createEditor(host, { language: 'python', value: '', tabSize: 4, onUpdate }, editorCommands(keys), editHistory());
     const { textarea } = this.#editor;
@@ -29,7 +31,9 @@ export class Editor {
 
   /** @param {string} text */
   set text(text) {
+    this.#isLoading = true;
     if (text !== this.#editor.value) this.#editor.setOptions({ value: text });
+    this.#isLoading = false;
   }
 
   /** Puts another program in the place of the visitor's in one step, as if it were typed: undoing brings that back. @param {string} text */

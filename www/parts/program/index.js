@@ -17,12 +17,17 @@ export default (app) => {
     return true;
   }
   addEventListener('hashchange', address);
-  const { strike } = app.gate.actions;
+  // Other dropped files bubble on to the window, where they open as runs.
+  document.addEventListener('drop', (event) => {
+    const file = event.dataTransfer?.files[0];
+    if (!file || !/\.(py|ya?ml)$/i.test(file.name)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    desk.openFile(file);
+  });
   return {
     actions: {
       program: { keys: ['h'], needs: 'turn', place: 'more', on: () => desk.isOpen, act: () => (desk.isOpen ? desk.close() : desk.open()) },
-      // Whoever writes a program clicks on a node to see what it holds.
-      strike: { ...strike, act: (app, node) => (desk.isOpen ? app.view.select(node === app.view.selected ? 0 : node) : strike.act(app, node)) },
     },
     address,
     sentence: () => desk.sentence,

@@ -1,7 +1,5 @@
 /** A program goes through the rows of a challenge, in an engine of its own, so that the run on screen goes on meanwhile. */
 
-import { inLanguage } from '../../language.js';
-
 /** @import { EngineClient } from '../../engine/client.js' */
 /** @import { Challenge, Verdict } from '../../engine/types.js' */
 
@@ -33,8 +31,9 @@ export class Trials {
    * Runs a program through the rows.
    * @param {Challenge} challenge @param {string} program
    * @param {(verdict: Verdict) => boolean} came  Gets each verdict, in the order of the rows; whether the next one is wanted.
+   * @param {number} [seed]  Gives every program the same faults, like `--seed`.
    */
-  async run({ name, rows }, program, came) {
+  async run({ name, rows, file }, program, came, seed) {
     const round = (this.#round += 1);
     this.busy = true;
     this.prepare();
@@ -45,7 +44,8 @@ export class Trials {
       const { client } = await engine;
       while (round === this.#round && next < rows.length) {
         const row = next++;
-        verdicts[row] = inLanguage(await client.ask('grade', program, name, rows[row].name, RUNS));
+        const verdict = await client.ask('grade', program, name, rows[row].name, RUNS, seed, file);
+        verdicts[row] = { ...verdict, label: rows[row].label };
         while (round === this.#round && verdicts[told]) if (!came(verdicts[told++])) this.stop(engine);
       }
     };
