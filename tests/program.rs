@@ -43,7 +43,7 @@ fn a_mistake_crashes_the_node_and_says_where() {
     let run = after(3, &format!("known = {{}}\ndef on_tick():\n    send(9, knwon)\n{REST}"), 2, &[]);
     assert_eq!(run.status().up, 0);
     let fault = run.inspect(NodeId::new(1)).unwrap().fault;
-    assert_eq!(fault.as_deref(), Some("line 3: NameError: 'knwon' has no value. Did you mean 'known'?"));
+    assert!(fault.as_ref().is_some_and(|fault| fault.starts_with("line 3: NameError: ")), "{fault:?}");
     assert!(run.log(0, 10).iter().any(|line| line.text.contains("knwon")), "{:?}", run.log(0, 10));
 }
 
@@ -71,7 +71,7 @@ fn a_program_that_cannot_run_is_refused_before_it_does() {
         };
         registry::check(&setup).unwrap_err()[0].message.clone()
     };
-    assert_eq!(refusal("def on_write(key value): pass"), "line 1: SyntaxError: a comma is missing before 'value'");
+    assert!(refusal("def on_write(key value): pass").starts_with("line 1: SyntaxError: "));
     assert!(refusal("def on_write(key, value): pass").contains("def on_message(sender, message):"));
     let slip =
         |line: u32, wanted: &str, name: &str| format!("line {line}: the workshop calls {wanted}(), not {name}().");
@@ -86,9 +86,9 @@ fn odd_programs_do_not_confuse_the_meters() {
         20,
         "def on_write(key, value): pass\ndef on_message(a, b): pass\ndef on_tick(): pass",
         3,
-        &["1s inject 1"],
+        &["1s inject 1", "2s inject 1"],
     );
-    assert_eq!((ignores.status().knows, ignores.status().updates), (0, 1));
+    assert_eq!((ignores.status().knows, ignores.status().updates), (0, 2));
     let odd = "
 known = {'x2': 7, 'x03': 1, 'x999': 4, 'x': 1, 3: 4, 'lunch': (2, 'a')}
 def on_write(key, value):

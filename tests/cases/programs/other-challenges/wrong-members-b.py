@@ -1,0 +1,13 @@
+# Lists a node that does not exist.
+import time
+last_seen = {}
+alive = {me}
+
+def on_message(sender, message):
+    last_seen[sender] = time.time()
+
+def on_tick():
+    global alive
+    alive = {me, 99} | {node for node, seen in last_seen.items() if time.time() - seen < 15}
+    for peer in random_peers(1000):
+        send(peer, "ping")

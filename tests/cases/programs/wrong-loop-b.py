@@ -1,0 +1,20 @@
+# Gossips in an infinite loop.
+known = {}
+
+def on_write(key, value):
+    known[key] = value
+
+def merge(theirs):
+    for key, value in theirs.items():
+        if value > known.get(key, 0):
+            known[key] = value
+
+def on_message(sender, message):
+    if isinstance(message, dict):
+        merge(message)
+    elif message != checksum(known):
+        send(sender, known)
+
+def on_tick():
+    while True:
+        send(random_peers(1)[0], known)

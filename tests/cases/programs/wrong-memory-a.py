@@ -1,0 +1,22 @@
+# Leaks memory on every tick.
+known = {}
+
+def on_write(key, value):
+    known[key] = value
+
+def merge(theirs):
+    for key, value in theirs.items():
+        if value > known.get(key, 0):
+            known[key] = value
+
+def on_message(sender, message):
+    if isinstance(message, dict):
+        merge(message)
+    elif message != checksum(known):
+        send(sender, known)
+
+history = []
+
+def on_tick():
+    history.append([0] * 5000)
+    send(random_peers(1)[0], checksum(known))
