@@ -13,7 +13,8 @@ const WORDS = Object.freeze({ nodes: (value) => `${value} nodes`, seed: (value) 
  * @param {(knob: string) => string} usual  A knob's default.
  */
 export function difference(then, now, usual) {
-  const said = (/** @type {any} */ setup, /** @type {string} */ part) => String(setup[part]);
+  const said = (/** @type {any} */ setup, /** @type {string} */ part) =>
+    part === 'topology' ? setup.topology || 'mesh' : String(setup[part]);
   const parts = PARTS.filter((part) => said(then, part) !== said(now, part)).map((part) => (WORDS[part] ?? String)(said(then, part)));
   const knobs = new Set([...Object.keys(then.knobs), ...Object.keys(now.knobs)]);
   const value = (/** @type {Setup} */ setup, /** @type {string} */ knob) => setup.knobs[knob] ?? usual(knob);

@@ -53,6 +53,7 @@ test('the protocol, the size and the topology can differ', async ({ page }) => {
   await page.keyboard.press('v');
   await compare('topology', (field) => field.selectOption('line'));
   await expect(right(page)).toHaveText('line');
+  await expect(page.locator('.versus.left')).toHaveText('mesh');
   await page.keyboard.press('v');
   await compare('nodes', (field) => field.fill('4'));
   await expect(page.locator('#twin').getByRole('button', { name: /^Node \d/ })).toHaveCount(4);

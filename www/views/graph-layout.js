@@ -109,7 +109,8 @@ export function layOut(graph, width, height) {
     const scaleY = (height - 2 * maxRadius - 16) / Math.max(bottom - top, 0.01);
     const points = unscaled.map(({ x, y }) => ({
       x: (width - reserve) / 2 + (x - (left + right) / 2) * Math.min(scaleX, scaleY * stretch),
-      y: height / 2 + (y - (top + bottom) / 2) * Math.min(scaleY, scaleX * stretch),
+      y:
+        height / 2 + (y - (top + bottom) / 2) * (graph.layout === 'tree' ? scaleY : Math.min(scaleY, scaleX * stretch)),
     }));
     const gaps = points.map((a, i) => Math.min(...points.slice(0, i).map((b) => Math.hypot(a.x - b.x, a.y - b.y))));
     const closest = Math.min(...gaps);

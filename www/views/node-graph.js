@@ -35,11 +35,11 @@ const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
  * @param {Point} from
  * @param {Point} to
  * @param {Layout} layout
- * @param {{ rivals: Point[], labeled: boolean }} constraints
+ * @param {{ rivals: Point[], branches: Point[], labeled: boolean }} constraints `branches` are also avoided.
  */
-function route(from, to, { centers, radius, width, height }, { rivals, labeled }) {
+function route(from, to, { centers, radius, width, height }, { rivals, branches, labeled }) {
   const discs = [...centers.values()];
-  const obstacles = discs.filter((point) => point !== from && point !== to);
+  const obstacles = [...discs, ...branches].filter((point) => point !== from && point !== to);
   let best = { via: from, middle: from, cost: Infinity };
   for (const bend of BENDS) {
     const offset = (bend * radius) / (distance(from, to) || 1);
@@ -78,6 +78,10 @@ export function drawNodeGraph(graph, layout) {
   const edges = graph.edges
     .filter(({ minor }) => !(minor && crowded))
     .sort((a, b) => Number(a.style === 'message') - Number(b.style === 'message'));
+  const branchEnds = graph.vertices.flatMap(({ id, parent }) => {
+    const [child, above] = [centers.get(id), centers.get(parent ?? '')];
+    return child && above ? [[child, above]] : [];
+  });
   const dense = edges.length > DENSE;
   const thinning = Math.max(0.15, Math.min(1, radius / 30, 24 / edges.length));
   /** @type {{ ends: Point[], middle: Point, text: string }[]} */
@@ -87,9 +91,17 @@ export function drawNodeGraph(graph, layout) {
     if (!from || !to) return nothing;
     const text = translated(edge.label);
     let via = toward(from, to, distance(from, to) / 2);
-    if (!dense || text) {
+    const isBranch = branchEnds.some((ends) => ends.includes(from) && ends.includes(to));
+    if (text || !(dense || isBranch)) {
+      const branches = branchEnds
+        .filter((ends) => !ends.includes(from) && !ends.includes(to))
+        .map(([a, b]) => toward(a, b, distance(a, b) / 2));
       const rivals = routed.filter((one) => (text && one.text) || (one.ends.includes(from) && one.ends.includes(to)));
-      const found = route(from, to, layout, { rivals: rivals.map(({ middle }) => middle), labeled: text !== '' });
+      const found = route(from, to, layout, {
+        rivals: rivals.map(({ middle }) => middle),
+        branches,
+        labeled: text !== '',
+      });
       routed.push({ ends: [from, to], middle: found.middle, text });
       via = found.via;
     }

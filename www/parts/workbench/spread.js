@@ -18,7 +18,7 @@ const NO_FORECAST = Object.freeze({ at: [], mean: [], low: [], high: [], sentenc
 const percentages = (shares) => Array.from(shares, (share) => share && 100 * share);
 /** @param {Setup} setup */
 const identity = ({ protocol, nodes, seed, topology, knobs }) =>
-  JSON.stringify([protocol, nodes, seed, topology, knobs]);
+  JSON.stringify([protocol, Number(nodes), Number(seed), topology || 'mesh', knobs]);
 /**
  * Until there is an update, what spreads in a membership protocol is the news of a crash.
  * @param {Source} source
