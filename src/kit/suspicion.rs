@@ -65,7 +65,7 @@ pub struct Terms {
 }
 
 impl Terms {
-    /// `multiplier` is SuspicionMult, up to [`MOST_ACCUSERS`] + 2; `max_multiplier` is SuspicionMaxTimeoutMult: the longest wait,
+    /// `multiplier` is SuspicionMult; `max_multiplier` is SuspicionMaxTimeoutMult: the longest wait,
     /// in shortest ones. If accusers do not count (Lifeguard), the wait is always the shortest.
     pub fn new(multiplier: u32, max_multiplier: u32, probe_interval: Duration, accusers_count: bool) -> Self {
         let agreed = std::array::from_fn(|accusers| agreement(accusers as u32, multiplier.saturating_sub(2)));
@@ -90,20 +90,34 @@ impl Terms {
         if self.nodes.replace(Some(nodes)) != Some(nodes) {
             self.reckon(nodes);
         }
-        self.waits[(accusers as usize).min(MOST_ACCUSERS)].get()
+        self.waits.get(accusers as usize).map_or_else(|| self.uncached_wait(accusers, nodes), Cell::get)
+    }
+
+    #[cold]
+    fn uncached_wait(&self, accusers: u32, nodes: u32) -> Duration {
+        let (min, max) = self.bounds(nodes);
+        timeout(accusers, self.expected(nodes), min, max)
+    }
+
+    /// Returns the shortest and the longest wait.
+    fn bounds(&self, nodes: u32) -> (Duration, Duration) {
+        let min = shortest(self.multiplier, nodes, self.probe_interval).min(MAX_WAIT);
+        (min, (min * u64::from(self.max_multiplier)).min(MAX_WAIT))
     }
 
     #[cold]
     fn reckon(&self, nodes: u32) {
-        let min = shortest(self.multiplier, nodes, self.probe_interval);
-        let max = min * u64::from(self.max_multiplier);
+        let (min, max) = self.bounds(nodes);
         for (wait, agreed) in self.waits.iter().zip(self.agreed) {
             wait.set(shortened(if self.expected(nodes) == 0 { 1.0 } else { agreed }, min, max));
         }
     }
 }
 
-/// The most accusers that can be waited for beyond the first.
+/// Over four years: half of what a deadline can hold.
+const MAX_WAIT: Duration = Duration::from_micros(1 << 47);
+
+/// The number of accusers that a [`Suspicion`] stores itself. [`Suspicions`] stores any others.
 pub const MOST_ACCUSERS: usize = 4;
 
 /// One member's suspicion of another, in 18 bytes: when five of a hundred nodes of 10,000 die, there are five million.
@@ -141,17 +155,24 @@ impl Suspicion {
 
     /// Another accusation, while there are not enough.
     pub fn accuse(&mut self, accuser: NodeId, terms: &Terms) -> Accusation {
+        self.confirm(accuser, 0, terms)
+    }
+
+    /// Counts an accusation, given the number of accusers that are stored elsewhere.
+    fn confirm(&mut self, accuser: NodeId, overflow: u32, terms: &Terms) -> Accusation {
         if self.has_heard(accuser) {
             return Accusation::Known;
         }
         let (accuser, nodes) = (accuser.number() as u16, u32::from(self.nodes));
-        let before = self.confirmations();
+        let before = self.confirmations() + overflow;
         let wait = |accusers| terms.wait(accusers, nodes);
         self.set_deadline(self.deadline() - wait(before) + wait(before + 1));
         if before + 1 >= terms.expected(nodes) {
             return Accusation::Convinces;
         }
-        self.accusers[before as usize + 1] = accuser;
+        if let Some(slot) = self.accusers.get_mut(before as usize + 1) {
+            *slot = accuser;
+        }
         Accusation::Counts
     }
 
@@ -198,6 +219,8 @@ impl Suspicion {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Suspicions {
     all: Vec<Suspicion>,
+    /// Sorted pairs of subject and accuser that do not fit into their suspicion. Empty up to a multiplier of 6.
+    overflow: Vec<(u16, u16)>,
 }
 
 impl Suspicions {
@@ -213,8 +236,30 @@ impl Suspicions {
         &mut self.all[place]
     }
 
+    /// Counts an accusation toward the suspicion at `place`, for any number of expected accusers.
+    pub(crate) fn accuse(&mut self, place: usize, accuser: NodeId, terms: &Terms) -> Accusation {
+        if self.all[place].accusers[MOST_ACCUSERS - 1] == 0 {
+            return self.all[place].accuse(accuser, terms);
+        }
+        let pair = (self.all[place].subject, accuser.number() as u16);
+        let Err(position) = self.overflow.binary_search(&pair) else { return Accusation::Known };
+        let overflow = self.overflow_of(place).len() as u32;
+        let accusation = self.all[place].confirm(accuser, overflow, terms);
+        if accusation == Accusation::Counts {
+            self.overflow.insert(position, pair);
+        }
+        accusation
+    }
+
+    fn overflow_of(&self, place: usize) -> std::ops::Range<usize> {
+        let subject = self.all[place].subject;
+        let start = self.overflow.partition_point(|(other, _)| *other < subject);
+        start..self.overflow.partition_point(|(other, _)| *other <= subject)
+    }
+
     /// Drops the suspicion at `place`. The answer is the subject of the one that has moved there, if one has.
     pub fn remove(&mut self, place: usize) -> Option<NodeId> {
+        self.overflow.drain(self.overflow_of(place));
         self.all.swap_remove(place);
         give_back(&mut self.all);
         self.all.get(place).map(Suspicion::subject)
@@ -306,6 +351,23 @@ mod tests {
         assert_eq!(suspicion.deadline(), Instant::from_micros(22_762_000));
         assert_eq!(suspicion.accuse(node(3), &terms), Accusation::Convinces);
         assert_eq!(suspicion.deadline(), Instant::ZERO + SECOND * 8);
+    }
+
+    #[test]
+    fn a_multiplier_of_ten_waits_for_eight_distinct_confirmations() {
+        let (terms, node) = (Terms::new(10, 6, SECOND, true), NodeId::new);
+        let mut suspicions = Suspicions::default();
+        suspicions.insert(Suspicion::new(node(99), node(1), Instant::ZERO, 100, &terms));
+        for accuser in 2..=8 {
+            assert_eq!(suspicions.accuse(0, node(accuser), &terms), Accusation::Counts);
+            assert_eq!(suspicions.accuse(0, node(accuser), &terms), Accusation::Known);
+            let wait = timeout(accuser - 1, 8, SECOND * 20, SECOND * 120);
+            assert_eq!(suspicions.next_deadline(), Some(Instant::ZERO + wait));
+        }
+        assert_eq!(suspicions.accuse(0, node(9), &terms), Accusation::Convinces);
+        assert_eq!(suspicions.next_deadline(), Some(Instant::ZERO + SECOND * 20));
+        suspicions.remove(0);
+        assert_eq!(suspicions, Suspicions::default());
     }
 
     #[test]

@@ -36,7 +36,7 @@ const fn long(
     source: &'static str,
     default: &'static str,
 ) -> Knob {
-    let kind = Kind::Time(Duration::from_secs(1), Duration::from_secs(10 * 86_400));
+    let kind = Kind::Time(Duration::from_millis(1), Duration::from_secs(3_650 * 86_400));
     Knob { name, label, help, source, default, kind, group: "repair", live: true }
 }
 

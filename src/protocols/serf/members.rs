@@ -110,8 +110,9 @@ impl News for Intent {
     }
 
     /// `messages.go: messageJoin, messageLeave`, in MessagePack, for a name of twelve characters.
+    /// Excludes the subject's name, whose length is a setting.
     fn bytes(&self) -> u32 {
-        if self.kind == Kind::Join { 28 } else { 35 }
+        if self.kind == Kind::Join { 16 } else { 23 }
     }
 }
 

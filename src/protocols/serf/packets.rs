@@ -3,7 +3,7 @@
 
 use super::events::Event;
 use super::members::{Intent, Kind, Phase, Record, Status};
-use super::swim::{COMPOUND, EVENT, Message};
+use super::swim::{COMPOUND, EVENT, Message, Swim};
 use super::{Ctx, Node, Serf};
 use crate::kit::few::Few;
 use crate::protocol::{Means, NodeId, Update};
@@ -49,10 +49,8 @@ pub struct State {
 
 /// Bytes of the network coordinate in the answer to a ping: eight dimensions as doubles (`ping_delegate.go: AckPayload`).
 const COORDINATE: u32 = 132;
-/// Bytes of a member's name and status time in a push or pull.
-const STATUS_TIME: u32 = 12 + 3;
-/// Bytes of a name in the list of those who left.
-const NAME: u32 = 12 + 1;
+/// Bytes of a member's status time in a push or pull, besides its name.
+const STATUS_TIME: u32 = 3;
 /// Bytes of the event buffer's empty slots: one each.
 const EMPTY_BUFFER: u32 = 512;
 
@@ -85,11 +83,13 @@ impl Packet {
 }
 
 impl State {
-    fn bytes(&self) -> u32 {
+    fn bytes(&self, swim: &Swim) -> u32 {
         let left = self.records.iter().filter(|record| record.status() == Status::Left).count() as u32;
         let known = self.records.iter().filter(|record| record.status() != Status::None).count() as u32;
         let events: u32 = self.events.iter().map(|event| event.bytes).sum();
-        EMPTY_BUFFER + known * STATUS_TIME + left * NAME + events
+        let name = swim.format().name_bytes;
+        let times = swim.format().compressed_status_times(known).unwrap_or(EMPTY_BUFFER + known * (name + STATUS_TIME));
+        times + swim.compressed(left * (name + 1) + events)
     }
 }
 
@@ -99,7 +99,7 @@ impl Serf {
         let mut packet = Packet { below, above: Above::Nothing, extra: 0 };
         if packet.below.is_state() {
             let state = self.state(node, ctx);
-            packet.extra = self.swim.compressed(state.bytes());
+            packet.extra = state.bytes(&self.swim);
             packet.above = Above::State(Box::new(state));
         } else if !packet.below.is_stream() {
             if node.phase == Phase::Leaves {
@@ -126,7 +126,7 @@ impl Serf {
         let limit = self.swim.retransmits(&node.member);
         let (room, framing) = self.swim.room(&packet.below, packet.extra);
         let mut left = room;
-        let intents = node.intents.take(&mut left, COMPOUND, limit);
+        let intents = node.intents.take(&mut left, COMPOUND + self.swim.format().name_bytes, limit);
         let events = self.count_spread(node, ctx, |node| node.events.take(&mut left, COMPOUND, limit));
         if left < room {
             packet.extra += room - left + framing;

@@ -4,6 +4,7 @@
 //! of its own.
 
 use super::message::{Body, COMPOUND, Message};
+use super::wire::Format;
 use super::{Ctx, Node, Swim};
 use crate::dice::Dice;
 use crate::kit::broadcast_queue::retransmit_limit;
@@ -89,9 +90,14 @@ impl Swim {
         self.config.measured
     }
 
-    /// Bytes of a push or pull on the wire. memberlist compresses streams, whatever comes of it (`net.go: rawSendMsgStream`).
+    /// Bytes of user data in a push or pull on the wire. memberlist compresses streams, whatever comes of it (`net.go: rawSendMsgStream`).
     pub fn compressed(&self, bytes: u32) -> u32 {
-        if self.config.compression { bytes * 3 / 10 } else { bytes }
+        self.config.format.user_data_bytes(bytes)
+    }
+
+    /// Returns the settings that determine message sizes.
+    pub(crate) fn format(&self) -> &Format {
+        &self.config.format
     }
 
     /// Fills a gossip packet that had nothing to say, if there is something by now: the layer may have given memberlist news while

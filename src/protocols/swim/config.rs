@@ -3,8 +3,9 @@
 //! A knob at 0 leaves its constant to the profile. Source of all: hashicorp/memberlist `config.go: DefaultLANConfig,
 //! DefaultWANConfig, DefaultLocalConfig`.
 
-use crate::kit::suspicion::{MOST_ACCUSERS, Terms};
-use crate::knob::{Kind, Knob, Problem};
+use super::wire::{self, Format};
+use crate::kit::suspicion::Terms;
+use crate::knob::{Kind, Knob, Problem, joined};
 use crate::settings::{ABSENT, Settings, present};
 use crate::time::Duration;
 use crate::topology::Shape;
@@ -41,8 +42,7 @@ pub struct Config {
     pub packet_bytes: u32,
     pub push_pull: bool,
     pub push_pull_interval: Duration,
-    pub compression: bool,
-    pub metadata_bytes: u32,
+    pub format: Format,
     pub payload_bytes: u32,
 }
 
@@ -126,6 +126,7 @@ impl Config {
         let detector = settings.choice("detector");
         let lifeguard = |part| settings.on(part) && detector == "lifeguard";
         let health = lifeguard("health");
+        let format = Format::new(settings);
         Self {
             nodes: settings.nodes,
             present: present(settings),
@@ -157,11 +158,10 @@ impl Config {
             gossip_nodes: int("gossip-nodes", profile.gossip_nodes),
             gossip_to_the_dead: time("gossip-to-the-dead", profile.gossip_to_the_dead),
             retransmit_mult: int("retransmit-mult", profile.retransmit_mult),
-            packet_bytes: settings.int("packet-bytes"),
+            packet_bytes: settings.int("packet-bytes").saturating_sub(format.packet_overhead()),
             push_pull: settings.on("anti-entropy"),
             push_pull_interval: time("push-pull-interval", profile.push_pull_interval),
-            compression: settings.on("compression"),
-            metadata_bytes: settings.int("metadata-bytes"),
+            format,
             payload_bytes: settings.int("payload-bytes"),
         }
     }
@@ -183,10 +183,13 @@ fn push_pull_scale(members: u32) -> u32 {
 const TIMES: &[&str] =
     &["probe-interval", "probe-timeout", "tcp-timeout", "gossip-interval", "gossip-to-the-dead", "push-pull-interval"];
 
-const HOUR: Duration = Duration::from_secs(3_600);
+/// memberlist itself has no upper limits. These keep timers and counters from overflowing.
+pub const MAX_TIME: Duration = Duration::from_secs(30 * 86_400);
+pub const MAX_MULTIPLIER: u64 = 1_000;
+pub const MAX_FANOUT: u64 = u16::MAX as u64;
 
 const fn time(name: &'static str, label: &'static str, help: &'static str, source: &'static str) -> Knob {
-    let kind = Kind::Time(Duration::ZERO, HOUR);
+    let kind = Kind::Time(Duration::ZERO, MAX_TIME);
     Knob { name, label, help, source, default: "0ms", kind, group: "timing", live: true }
 }
 
@@ -199,7 +202,9 @@ const fn switch(name: &'static str, label: &'static str, help: &'static str, sou
 }
 
 /// SWIM's knobs.
-pub const KNOBS: &[Knob] = &[
+pub const KNOBS: &[Knob] = &joined::<Knob, { OWN.len() + wire::KNOBS.len() }>(OWN, &wire::KNOBS);
+
+const OWN: &[Knob] = &[
     Knob {
         name: "profile",
         label: "Profile",
@@ -330,7 +335,7 @@ pub const KNOBS: &[Knob] = &[
         "Indirect checks",
         "How many others are asked. More excuse more lost messages.",
         "memberlist's IndirectChecks: lan 3, wan 3, local 1",
-        16,
+        MAX_FANOUT,
     ),
     time(
         "tcp-timeout",
@@ -343,11 +348,11 @@ pub const KNOBS: &[Knob] = &[
         "Suspicion multiplier",
         "Suspicion lasts at least this times log10(n) probe intervals. More finds the dead later and the living dead less often.",
         "memberlist's SuspicionMult: lan 4, wan 6, local 3",
-        MOST_ACCUSERS as u64 + 2,
+        MAX_MULTIPLIER,
     ),
     Knob {
         default: "6",
-        kind: Kind::Int(1, 100),
+        kind: Kind::Int(1, MAX_MULTIPLIER),
         ..number(
             "suspicion-max-mult",
             "Suspicion maximum",
@@ -358,7 +363,7 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         default: "8",
-        kind: Kind::Int(1, 64),
+        kind: Kind::Int(1, MAX_MULTIPLIER),
         ..number(
             "awareness-max",
             "Health multiplier",
@@ -384,7 +389,7 @@ pub const KNOBS: &[Knob] = &[
         "Fanout",
         "To how many others a node with news sends it each time.",
         "memberlist's GossipNodes: lan 3, wan 4, local 3",
-        16,
+        MAX_FANOUT,
     ),
     time(
         "gossip-to-the-dead",
@@ -397,11 +402,11 @@ pub const KNOBS: &[Knob] = &[
         "Retransmit multiplier",
         "Each node sends each piece of news this times ⌈log10(n+1)⌉ times. More is surer and costs more bytes.",
         "memberlist's RetransmitMult: lan 4, wan 4, local 2",
-        16,
+        MAX_MULTIPLIER,
     ),
     Knob {
         default: "1400",
-        kind: Kind::Int(600, 65_000),
+        kind: Kind::Int(1, 1 << 24),
         ..number(
             "packet-bytes",
             "Packet bytes",
@@ -433,8 +438,8 @@ pub const KNOBS: &[Knob] = &[
         ..switch(
             "compression",
             "Compression",
-            "Whether pushes and pulls are compressed, to a third.",
-            "on: memberlist's EnableCompression; 50 agents of Serf swap 2.9 kB, three tenths of what they say",
+            "Compresses push/pull messages with LZW. Longer member lists compress better.",
+            "on: memberlist's EnableCompression",
         )
     },
     Knob {
@@ -444,7 +449,7 @@ pub const KNOBS: &[Knob] = &[
             "metadata-bytes",
             "Metadata bytes",
             "How much every member says of itself. More makes news of the living and every push/pull larger.",
-            "none; memberlist allows 512 (net.go MetaMaxSize), Consul's tags take about 87",
+            "none; memberlist allows 512 (net.go MetaMaxSize)",
             512,
         )
     },

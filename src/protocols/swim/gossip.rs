@@ -82,24 +82,22 @@ impl Swim {
 
     /// Sends a datagram with one fact and nothing else.
     pub(super) fn send_with(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, fact: Fact) {
-        let bytes = body.bytes(0) + fact.bytes() + 3 * COMPOUND;
+        let bytes = self.config.format.body_bytes(&body) + fact.bytes() + 3 * COMPOUND;
         ctx.send(to, Message { body, facts: Few::One(fact), told: Few::None, bytes });
     }
 
     /// Sends over TCP.
     pub(super) fn send_stream(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, told: &[Update]) {
-        let bytes = body.bytes(self.config.metadata_bytes) + told.len() as u32 * (EVENT + self.config.payload_bytes);
-        let mut message = Message { body, facts: Few::None, told: told.iter().copied().collect(), bytes };
-        if message.is_state() {
-            message.bytes = self.compressed(bytes);
-        }
-        ctx.send(to, message);
+        let events = self.compressed(told.len() as u32 * (EVENT + self.config.payload_bytes));
+        let bytes = self.config.format.body_bytes(&body) + events;
+        ctx.send(to, Message { body, facts: Few::None, told: told.iter().copied().collect(), bytes });
     }
 
     /// Fills a datagram with news of members first, then with users' broadcasts: under churn these starve.
     #[inline(always)]
     pub(super) fn pack(&self, node: &mut Node, ctx: &mut Ctx<'_>, body: Body) -> Message {
-        let mut packet = Message { bytes: body.bytes(0), body, facts: Few::None, told: Few::None };
+        let mut packet =
+            Message { bytes: self.config.format.body_bytes(&body), body, facts: Few::None, told: Few::None };
         if !node.facts.is_empty() || !node.broadcasts.is_empty() {
             self.fill(node, ctx, &mut packet);
         }
@@ -109,7 +107,7 @@ impl Swim {
     #[inline(always)]
     fn fill(&self, node: &mut Node, ctx: &mut Ctx<'_>, packet: &mut Message) {
         let limit = retransmit_limit(self.config.retransmit_mult, node.members);
-        let budget = self.config.packet_bytes - packet.bytes - COMPOUND;
+        let budget = self.config.packet_bytes.saturating_sub(packet.bytes + COMPOUND);
         let mut left = budget;
         packet.facts = node.facts.take(&mut left, COMPOUND, limit);
         if let spreading @ 1.. = node.broadcasts.len() {

@@ -116,12 +116,11 @@ impl Swim {
 
     /// Another accuser of one who is suspected.
     fn confirm(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
-        let suspicion = node.suspicions.at_mut(held.place());
-        let accusation = suspicion.accuse(fact.source(), &self.config.terms);
+        let accusation = node.suspicions.accuse(held.place(), fact.source(), &self.config.terms);
         if accusation == Accusation::Known {
             return;
         }
-        let deadline = suspicion.deadline();
+        let deadline = node.suspicions.at_mut(held.place()).deadline();
         if accusation == Accusation::Convinces {
             let condemned = Standing::new(State::Condemned, held.incarnation());
             ctx.commons.set(ctx.me, fact.subject(), condemned.with_place(held.place()));
@@ -156,14 +155,14 @@ impl Swim {
         node.incarnation = node.incarnation.max(accused) + 1;
         ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
         node.health.worsen(1);
-        node.facts.push(Fact::alive(ctx.me, node.incarnation, self.config.metadata_bytes));
+        node.facts.push(Fact::alive(ctx.me, node.incarnation, &self.config.format));
     }
 
     /// A process that has just started knows itself, at incarnation 1, and nobody else.
     pub(super) fn introduce(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.members = 1;
         ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
-        node.facts.push(Fact::alive(ctx.me, node.incarnation, self.config.metadata_bytes));
+        node.facts.push(Fact::alive(ctx.me, node.incarnation, &self.config.format));
     }
 
     /// The alarm rings: who has not refuted in time is dead.
@@ -179,7 +178,7 @@ impl Swim {
             place = due;
             let subject = node.suspicions.subject(due);
             let held = standing(ctx, subject);
-            self.bury(node, ctx, Fact::dead(subject, held.incarnation(), ctx.me), held);
+            self.bury(node, ctx, Fact::dead(subject, held.incarnation(), ctx.me, &self.config.format), held);
         }
         if let Some(deadline) = node.suspicions.next_deadline() {
             set_alarm(node, ctx, deadline);
@@ -223,13 +222,14 @@ fn set_alarm(node: &mut Node, ctx: &mut Ctx<'_>, deadline: Instant) {
 
 #[cfg(test)]
 mod tests {
+    use super::super::wire::Format;
     use super::*;
 
     #[test]
     fn a_grave_is_no_older_than_it_is_after_fifty_days() {
         for days in [0, 49, 50, 400] {
             let dug = Instant::ZERO + Duration::from_secs(86_400 * days);
-            let grave = Grave::new(Fact::dead(NodeId::new(1), 1, NodeId::new(2)), dug);
+            let grave = Grave::new(Fact::dead(NodeId::new(1), 1, NodeId::new(2), &Format::with_metadata(0)), dug);
             assert_eq!(grave.age(dug + Duration::from_micros(30_000_123)), Duration::from_micros(30_000_123), "{days}");
         }
     }

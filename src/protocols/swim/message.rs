@@ -1,9 +1,10 @@
 //! What travels, and how many bytes memberlist needs for it.
 //!
 //! Sizes are those of memberlist's MessagePack with field names spelled out (`net.go`, `util.go: encode`), for names of twelve
-//! characters, IPv4 and small incarnations; without encryption, compression and labels.
+//! characters, IPv4 and small incarnations; [`Format`] adjusts them to the settings.
 
 use super::standing::{Standing, State};
+use super::wire::Format;
 use crate::kit::broadcast_queue::News;
 use crate::kit::few::Few;
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Urgency};
@@ -74,7 +75,9 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 /// Bytes of a member's name.
-const NAME: u32 = 12;
+pub const NAME: u32 = 12;
+/// The size of a member's entry in a push/pull, without its name and metadata.
+pub const MEMBER: u32 = 62;
 /// Before the parts of a packet of several, and before each part (`util.go: makeCompoundMessage`).
 pub const COMPOUND: u32 = 2;
 /// The checksum that gossip packets carry.
@@ -112,7 +115,7 @@ impl Body {
             Self::Nack { .. } => 11,
             Self::Sync(members) | Self::SyncReply(members) => {
                 let known = members.iter().filter(|standing| **standing != Standing::UNKNOWN).count() as u32;
-                31 + known * (74 + raw(metadata))
+                31 + known * (MEMBER + NAME + raw(metadata))
             }
         }
     }
@@ -134,20 +137,20 @@ pub struct Fact {
 }
 
 impl Fact {
-    /// `subject` is alive at this incarnation; `metadata` bytes go with it.
-    pub fn alive(subject: NodeId, incarnation: u32, metadata: u32) -> Self {
-        Self::new(subject, subject, Standing::alive(incarnation), 56 + NAME + raw(metadata))
+    /// `subject` is alive at this incarnation; its metadata goes with it.
+    pub fn alive(subject: NodeId, incarnation: u32, format: &Format) -> Self {
+        Self::new(subject, subject, Standing::alive(incarnation), 56 + format.name_bytes + raw(format.metadata_bytes))
     }
 
     /// `source` suspects `subject`.
-    pub fn suspect(subject: NodeId, incarnation: u32, source: NodeId) -> Self {
-        Self::new(subject, source, Standing::new(State::Suspect, incarnation), 27 + 2 * NAME)
+    pub fn suspect(subject: NodeId, incarnation: u32, source: NodeId, format: &Format) -> Self {
+        Self::new(subject, source, Standing::new(State::Suspect, incarnation), 27 + 2 * format.name_bytes)
     }
 
     /// `source` takes `subject` for dead; if both are one, it has left.
-    pub fn dead(subject: NodeId, incarnation: u32, source: NodeId) -> Self {
+    pub fn dead(subject: NodeId, incarnation: u32, source: NodeId, format: &Format) -> Self {
         let state = if source == subject { State::Left } else { State::Dead };
-        Self::new(subject, source, Standing::new(state, incarnation), 27 + 2 * NAME)
+        Self::new(subject, source, Standing::new(state, incarnation), 27 + 2 * format.name_bytes)
     }
 
     fn new(subject: NodeId, source: NodeId, standing: Standing, bytes: u32) -> Self {
@@ -220,8 +223,17 @@ mod tests {
         assert_eq!(Body::Ping { sequence }.bytes(0), 83);
         assert_eq!(Body::IndirectPing { sequence, target, nack: true }.bytes(0), 109);
         assert_eq!((Body::Ack { sequence }.bytes(0), Body::Nack { sequence }.bytes(0)), (20, 11));
-        assert_eq!((Fact::suspect(node, 1, target).bytes(), Fact::dead(node, 1, target).bytes()), (51, 51));
-        assert_eq!([0, 100, 512].map(|metadata| Fact::alive(node, 1, metadata).bytes()), [68, 170, 582]);
+        assert_eq!(
+            (
+                Fact::suspect(node, 1, target, &Format::with_metadata(0)).bytes(),
+                Fact::dead(node, 1, target, &Format::with_metadata(0)).bytes()
+            ),
+            (51, 51)
+        );
+        assert_eq!(
+            [0, 100, 512].map(|metadata| Fact::alive(node, 1, &Format::with_metadata(metadata)).bytes()),
+            [68, 170, 582]
+        );
         let members = vec![Standing::alive(1); 100].into_boxed_slice();
         // The sheet's 16.3 kB of 100 nodes with 87 bytes of tags each.
         assert_eq!(Body::Sync(members).bytes(87), 31 + 100 * (74 + 89));

@@ -28,6 +28,7 @@
 //! | [`probe`] | `state.go: probe, probeNode`, `net.go: handleIndirectPing` | who answers |
 //! | [`gossip`] | `state.go: gossip`, `net.go: sendMsg`, `queue.go` | how news travels |
 //! | [`message`] | `net.go: handleCommand, getNextMessage` | what travels; what is done as it is read, and what is put aside |
+//! | [`wire`], [`compression`] | `net.go: rawSendMsgPacket, rawSendMsgStream` | message sizes |
 //! | [`sync`] | `state.go: pushPull, mergeState` | how two members swap everything |
 //! | [`membership`] | `memberlist.go: Join, Leave` | how a member comes and goes |
 //! | [`above`] | `delegate.go` | what a layer above may see and do |
@@ -35,9 +36,10 @@
 //! Sources: hashicorp/memberlist at 1b4c746c; Das, Gupta, Motivala 2002 (SWIM); Dadgar, Phillips, Currey 2018 (Lifeguard).
 //! With `suspicion`, `confirmations`, `health`, `buddy` off it is the detector of the papers that these came after.
 //!
-//! Left out: encryption, protocol versions, conflicting addresses, and the limit of 128 pushes and pulls at a time.
+//! Left out: protocol versions, conflicting addresses, and the limit of 128 pushes and pulls at a time.
 
 mod above;
+mod compression;
 mod config;
 mod gossip;
 mod members;
@@ -48,6 +50,7 @@ mod probe;
 mod report;
 mod standing;
 mod sync;
+mod wire;
 
 use crate::belief::{Census, Countdown};
 use crate::fingerprint::Fingerprint;
@@ -66,6 +69,7 @@ use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use config::Config;
 pub use config::KNOBS;
+pub(crate) use config::{MAX_FANOUT, MAX_MULTIPLIER, MAX_TIME};
 use members::Grave;
 pub use membership::{JOIN, LEAVE};
 use message::{Body, Broadcast, Fact};
@@ -312,13 +316,7 @@ impl Protocol for Swim {
 
     #[inline]
     fn wire(&self, message: &Message) -> Wire {
-        Wire {
-            kind: message.body.kind(),
-            payload: message.bytes,
-            tells: !message.told.is_empty(),
-            opens: true,
-            stream: message.body.is_stream(),
-        }
+        self.config.format.wire(message)
     }
 
     fn carries(&self, message: &Message, update: Update) -> bool {

@@ -50,7 +50,7 @@ impl Swim {
         node.probe = Some(Probe { target, sequence, incarnation, nacks_due: 0, nacks: 0, tcp: false });
         if self.config.buddy && held.is_suspect() {
             // In one packet with the ping, so that who lives can refute at once.
-            let accusation = Fact::suspect(target, incarnation, ctx.me);
+            let accusation = Fact::suspect(target, incarnation, ctx.me, &self.config.format);
             self.send_with(ctx, target, Body::Ping { sequence }, accusation);
         } else {
             self.send(node, ctx, target, Body::Ping { sequence });
@@ -149,7 +149,7 @@ impl Swim {
 
     fn accuse(&self, node: &mut Node, ctx: &mut Ctx<'_>, probe: &Probe) {
         let verdict = if self.config.suspicion { Fact::suspect } else { Fact::dead };
-        self.learn(node, ctx, verdict(probe.target, probe.incarnation, ctx.me));
+        self.learn(node, ctx, verdict(probe.target, probe.incarnation, ctx.me, &self.config.format));
     }
 
     /// One tick that came while the probe ran is made up for at once, as Go's tickers do; more are lost.

@@ -38,9 +38,9 @@ impl Swim {
             let incarnation = theirs.incarnation();
             let fact = match theirs.state() {
                 None => continue,
-                Some(State::Alive) => Fact::alive(subject, incarnation, self.config.metadata_bytes),
-                Some(State::Left) => Fact::dead(subject, incarnation, subject),
-                Some(_) => Fact::suspect(subject, incarnation, ctx.me),
+                Some(State::Alive) => Fact::alive(subject, incarnation, &self.config.format),
+                Some(State::Left) => Fact::dead(subject, incarnation, subject, &self.config.format),
+                Some(_) => Fact::suspect(subject, incarnation, ctx.me, &self.config.format),
             };
             self.learn(node, ctx, fact);
         }

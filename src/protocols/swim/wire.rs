@@ -1,0 +1,177 @@
+//! What a message costs on the network: names, tags, compression, encryption, labels and TCP connections.
+
+use super::compression::CompressedList;
+use super::message::{Body, Message, NAME};
+use super::standing::Standing;
+use crate::knob::{Kind, Knob};
+use crate::protocol::Wire;
+use crate::settings::Settings;
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+/// A version byte, a nonce and an AES-GCM tag (`security.go: encryptOverhead`).
+const ENCRYPTION: u32 = 1 + 12 + 16;
+/// The type and length in front of an encrypted stream (`net.go: encryptLocalState`).
+const ENCRYPTED_STREAM: u32 = 1 + 4;
+/// The type and length in front of a label (`label.go`).
+const LABEL_HEADER: u32 = 2;
+/// The envelope around compressed data (`net.go: compress`).
+const COMPRESSION_HEADER: u32 = 15;
+/// A type, the sender's address as text, and an MD5 digest (grafana/dskit `tcp_transport.go`).
+const TCP_PACKET_HEADER: u32 = 2 + 15 + 16;
+/// An empty TCP segment with its IP header, as Linux sends it. A SYN has 8 more bytes of options.
+const ACK: u32 = 52;
+/// SYN, SYN-ACK and ACK to open a connection; FIN, FIN and ACK to close it.
+const CONNECTION: u32 = 2 * (ACK + 8) + 4 * ACK;
+/// A receiver acknowledges every second full segment (RFC 5681, section 4.2).
+const BYTES_PER_ACK: u32 = 2 * 1_448;
+
+/// The settings that determine message sizes.
+#[derive(Clone, Debug)]
+pub struct Format {
+    nodes: u32,
+    pub name_bytes: u32,
+    pub metadata_bytes: u32,
+    /// Includes the label's header; 0 without a label.
+    label_bytes: u32,
+    compression: bool,
+    encryption: bool,
+    tcp_only: bool,
+    /// False for `model=early`, which counts data segments only.
+    counts_connections: bool,
+    /// Computed at the first push/pull.
+    members: Rc<OnceCell<CompressedList>>,
+    status_times: Rc<OnceCell<CompressedList>>,
+}
+
+impl Format {
+    /// Reads the knobs.
+    pub fn new(settings: &Settings) -> Self {
+        let label = settings.int("label-bytes");
+        Self {
+            nodes: settings.nodes,
+            name_bytes: settings.int("name-bytes"),
+            metadata_bytes: settings.int("metadata-bytes"),
+            label_bytes: if label == 0 { 0 } else { LABEL_HEADER + label },
+            compression: settings.on("compression"),
+            encryption: settings.on("encryption"),
+            tcp_only: settings.choice("transport") == "tcp",
+            counts_connections: settings.choice("model") == "measured",
+            members: Rc::default(),
+            status_times: Rc::default(),
+        }
+    }
+
+    /// Returns the size of a message without piggybacked updates.
+    #[inline]
+    pub fn body_bytes(&self, body: &Body) -> u32 {
+        let names = match body {
+            Body::Ping { .. } | Body::StreamPing { .. } | Body::IndirectPing { .. } => 2,
+            Body::Sync(members) | Body::SyncReply(members) => {
+                let known = members.iter().filter(|standing| **standing != Standing::UNKNOWN).count() as u32;
+                if self.compression {
+                    return COMPRESSION_HEADER + self.members().bytes(known);
+                }
+                known
+            }
+            _ => 0,
+        };
+        body.bytes(self.metadata_bytes) + names * self.name_bytes - names * NAME
+    }
+
+    fn members(&self) -> &CompressedList {
+        self.members.get_or_init(|| CompressedList::members(self.nodes, self.name_bytes, self.metadata_bytes))
+    }
+
+    /// Returns the size of Serf's status times in a push/pull, or `None` if compression is off.
+    pub fn compressed_status_times(&self, members: u32) -> Option<u32> {
+        let measure = || CompressedList::status_times(self.nodes, self.name_bytes);
+        self.compression.then(|| self.status_times.get_or_init(measure).bytes(members))
+    }
+
+    /// Returns the size of user data in a push/pull. Its content is unknown, so it gets the member list's ratio.
+    pub fn user_data_bytes(&self, bytes: u32) -> u32 {
+        if !self.compression || bytes == 0 {
+            return bytes;
+        }
+        let entry = super::message::MEMBER + self.name_bytes + self.metadata_bytes;
+        (u64::from(bytes) * u64::from(self.members().bytes(self.nodes)) / u64::from(self.nodes * entry)) as u32
+    }
+
+    /// Returns the bytes that the label and encryption add to every packet.
+    #[inline]
+    pub fn packet_overhead(&self) -> u32 {
+        self.label_bytes + u32::from(self.encryption) * ENCRYPTION
+    }
+
+    /// Describes a message to the network. memberlist never reuses a connection, and the network counts only data
+    /// segments, so the payload includes the segments that open, acknowledge and close.
+    #[inline]
+    pub fn wire(&self, message: &Message) -> Wire {
+        let stream = self.tcp_only || message.is_stream();
+        let overhead = self.packet_overhead() + if stream { self.stream_overhead(message) } else { 0 };
+        let payload = message.bytes.saturating_add(overhead);
+        Wire { kind: message.body.kind(), payload, tells: !message.told.is_empty(), opens: true, stream }
+    }
+
+    fn stream_overhead(&self, message: &Message) -> u32 {
+        // A request and its reply share a connection; a packet has one to itself.
+        let (header, connection) = match message.is_stream() {
+            true => (u32::from(self.encryption) * ENCRYPTED_STREAM, CONNECTION / 2),
+            false => (TCP_PACKET_HEADER, CONNECTION),
+        };
+        header + if self.counts_connections { connection + ACK * message.bytes.div_ceil(BYTES_PER_ACK) } else { 0 }
+    }
+}
+
+/// The knobs that change only the wire format.
+pub const KNOBS: [Knob; 4] = [
+    Knob {
+        name: "name-bytes",
+        label: "Name length",
+        help: "The length of a node name in bytes. Every ping carries two names.",
+        source: "12: a short host name; Alertmanager's generated names have 26",
+        default: "12",
+        kind: Kind::Int(1, 255),
+        group: "network",
+        live: false,
+    },
+    Knob {
+        name: "label-bytes",
+        label: "Label length",
+        help: "The length of the cluster label in bytes. Every packet starts with the label.",
+        source: "none; memberlist allows 255 (label.go LabelMaxSize)",
+        default: "0",
+        kind: Kind::Int(0, 255),
+        group: "network",
+        live: false,
+    },
+    Knob {
+        name: "encryption",
+        label: "Encryption",
+        help: "Encrypts gossip with a shared key, which adds 29 bytes to every packet.",
+        source: "off: memberlist's SecretKey (security.go encryptOverhead)",
+        default: "false",
+        kind: Kind::Switch,
+        group: "network",
+        live: true,
+    },
+    Knob {
+        name: "transport",
+        label: "Transport",
+        help: "With tcp, every packet opens its own connection. This costs more bytes, but packets are not lost.",
+        source: "udp: memberlist's NetTransport; Mimir, Loki and Tempo use tcp (grafana/dskit tcp_transport.go)",
+        default: "udp",
+        kind: Kind::Choice(&["udp", "tcp"]),
+        group: "network",
+        live: false,
+    },
+];
+
+#[cfg(test)]
+impl Format {
+    pub fn with_metadata(metadata_bytes: u32) -> Self {
+        let setup = crate::settings::Setup { nodes: "3".into(), seed: "1".into(), ..Default::default() };
+        Self { metadata_bytes, ..Self::new(&Settings::check(&setup, super::KNOBS).expect("the defaults")) }
+    }
+}
