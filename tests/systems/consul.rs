@@ -59,7 +59,11 @@ fn a_client_knows_its_datacentre_and_a_server_the_others_servers() {
         (belief(&run, 1, 9), belief(&run, 1, 16), belief(&run, 9, 3)),
         (Belief::Alive, Belief::Unknown, Belief::Dead)
     );
-    assert_eq!(fact(&run, 5, "LAN: Serf members"), "6 alive, 0 leaving, 0 left, 2 failed");
+    assert_eq!(
+        fact(&run, 5, "LAN: Serf members"),
+        "6 alive, 0 leaving, 1 left, 1 failed",
+        "autopilot removed the server"
+    );
     assert_eq!(fact(&run, 9, "WAN: Serf members"), "5 alive, 0 leaving, 0 left, 1 failed");
     assert_eq!(run.tally().detection.false_positives, 0);
 }

@@ -3,13 +3,14 @@
 //! otherwise (`agent/config: dns_config.allow_stale`). Only agents whose health passes are named.
 
 use super::catalog::Health;
+use super::rpc::Request;
 use super::{Consul, Ctx, Message, Node};
 use crate::knob::Problem;
 use crate::protocol::{Deed, Means, Needs, NodeId, Update};
 use crate::time::{Duration, Instant};
 
 /// A question on its way.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Asked {
     pub service: u32,
     /// The datacentre that is asked about, from 0.
@@ -87,12 +88,7 @@ impl Consul {
         if node.server.is_some() {
             return self.answer(node, ctx, asked);
         }
-        let servers = self.running_servers(ctx);
-        if servers.is_empty() {
-            return self.give_up(node, ctx, asked);
-        }
-        let server = servers[ctx.dice.below(servers.len() as u32) as usize];
-        ctx.send(server, Message::Ask(asked));
+        self.call(node, ctx, Request::Lookup(asked));
     }
 
     /// Refuses a service or a zone that does not exist.
@@ -113,10 +109,7 @@ impl Consul {
     pub(super) fn answer(&self, node: &mut Node, ctx: &mut Ctx<'_>, asked: Asked) {
         let Some(server) = &node.server else { return ctx.refuse() };
         if asked.centre != self.centres.of(ctx.me) {
-            return match self.server_in(ctx, asked.centre) {
-                Some(other) => ctx.send(other, Message::Ask(Asked { via: ctx.me, ..asked })),
-                None => self.give_up(node, ctx, asked),
-            };
+            return self.call(node, ctx, Request::Lookup(Asked { via: ctx.me, ..asked }));
         }
         let passing = server.catalog.iter().filter(|(_, entry)| entry.health == Health::Passing);
         let named = passing.map(|(agent, entry)| Update { subject: *agent, version: entry.version });
@@ -127,7 +120,7 @@ impl Consul {
     }
 
     /// There is nobody who could answer.
-    fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, asked: Asked) {
+    pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, asked: Asked) {
         let found = Found { asked, named: Vec::new(), by: NodeId::NOBODY, age: Duration::ZERO, at: ctx.steady };
         self.hand_on(node, ctx, found);
     }
@@ -145,6 +138,8 @@ impl Consul {
 
     /// An answer comes.
     pub(super) fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, mut found: Box<Found>) {
+        let via = if found.asked.via == ctx.me { ctx.me } else { NodeId::NOBODY };
+        node.calls.finish(Request::Lookup(Asked { via, ..found.asked }));
         if found.asked.asker != ctx.me {
             return ctx.send(found.asked.asker, Message::Found(found));
         }

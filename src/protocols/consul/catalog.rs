@@ -1,11 +1,13 @@
 //! How services come into the catalog and out of it: `agent/ae` (an agent compares its services with the catalog and registers what
 //! differs), `agent/consul/leader.go: reconcile` (the leader strikes out who failed or left).
 
-use super::datacentres::Pool;
-use super::knobs::{HEARTBEAT, RECONCILE_INTERVAL, RETRY_FAIL, SYNC_INTERVAL};
+use super::autopilot::Autopilot;
+use super::knobs::RECONCILE_INTERVAL;
+use super::raft::Raft;
+use super::rpc::{Request, jitter};
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;
-use crate::protocol::{Belief, Means, NodeId, Protocol, Update};
+use crate::protocol::{Belief, Means, NodeId, Protocol, Start, Update};
 use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 
@@ -39,25 +41,31 @@ pub enum Health {
 pub struct Server {
     pub catalog: BTreeMap<NodeId, Entry>,
     /// How many changes the catalog has seen.
-    index: u32,
+    pub index: u32,
     /// When the leader was last heard of, on this server's steady clock.
     pub contact: Instant,
-    /// Whether this server led when it last looked.
-    leads: bool,
+    pub raft: Raft,
+    pub autopilot: Autopilot,
 }
 
 impl Server {
     /// With a catalog in which these agents' services stand.
     pub fn new(agents: impl Iterator<Item = NodeId>) -> Self {
         let entry = Entry { version: 0, health: Health::Passing, stamp: 0 };
-        Self { catalog: agents.map(|agent| (agent, entry)).collect(), index: 0, contact: Instant::ZERO, leads: false }
+        Self {
+            catalog: agents.map(|agent| (agent, entry)).collect(),
+            index: 0,
+            contact: Instant::ZERO,
+            raft: Raft::new(Vec::new()),
+            autopilot: Autopilot::new(Instant::ZERO),
+        }
     }
 
     /// The catalog in a few words.
-    pub fn in_words(&self) -> String {
+    pub fn in_words(&self, me: NodeId) -> String {
         let count = |health| self.catalog.values().filter(|entry| entry.health == health).count();
         let (passing, critical) = (count(Health::Passing), count(Health::Critical));
-        let role = if self.leads { "leads" } else { "follows" };
+        let role = if self.raft.leader == Some(me) { "leads" } else { "follows" };
         format!("{passing} passing, {critical} critical, {} gone; index {}, {role}", count(Health::Gone), self.index)
     }
 
@@ -68,10 +76,17 @@ impl Server {
 
     /// Adds everything to a run's digest.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
-        print.add(u64::from(self.index) << 1 | u64::from(self.leads));
+        print.add(u64::from(self.index));
+        self.raft.fingerprint(print);
         for (agent, entry) in &self.catalog {
             print.add(u64::from(agent.number()) << 32 | u64::from(entry.version) << 2 | entry.health as u64);
         }
+    }
+
+    /// Marks the catalog as outdated, so that a new leader's copy overrides it.
+    pub fn await_snapshot(&mut self) {
+        self.index = 0;
+        self.catalog.values_mut().for_each(|entry| entry.stamp = 0);
     }
 
     /// Writes what the leader says about an agent.
@@ -87,18 +102,19 @@ impl Server {
 }
 
 impl Consul {
-    pub(super) fn start_timers(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        self.set_first(ctx, SYNC_INTERVAL, Timer::Sync);
+    pub(super) fn start_timers(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
+        self.start_syncing(node, ctx, how);
         if let Some(server) = &mut node.server {
-            (server.contact, server.leads) = (ctx.steady, false);
-            self.set_first(ctx, HEARTBEAT, Timer::Lead);
-            self.set_first(ctx, RECONCILE_INTERVAL, Timer::Reconcile);
+            if how == Start::First {
+                let present = self.centres.present(self.centres.of(ctx.me));
+                server.raft = Raft::new(present.take_while(|agent| self.centres.is_server(*agent)).collect());
+            }
+            server.contact = ctx.steady;
+            server.raft.reset_timer(ctx, self.raft_timeout);
+            ctx.set_timer(Duration::ZERO, Timer::Lead);
+            let wait = jitter(ctx, RECONCILE_INTERVAL);
+            ctx.set_timer(wait, Timer::Reconcile);
         }
-    }
-
-    fn set_first(&self, ctx: &mut Ctx<'_>, period: Duration, timer: Timer) {
-        let wait = Duration::from_micros(ctx.dice.bits() % period.micros());
-        ctx.set_timer(wait, timer);
     }
 
     /// Those servers of this datacentre that this agent takes for running, itself perhaps among them.
@@ -112,13 +128,6 @@ impl Consul {
         other == ctx.me || matches!(self.belief(ctx.commons, ctx.me, other), Belief::Alive | Belief::Suspect)
     }
 
-    /// Who leads this datacentre, as far as this server can tell; nobody without a majority of its servers.
-    fn leader(&self, ctx: &Ctx<'_>) -> Option<NodeId> {
-        let running = self.running_servers(ctx);
-        let all = self.centres.servers(self.centres.of(ctx.me)).count();
-        running.first().copied().filter(|_| 2 * running.len() > all)
-    }
-
     /// The service here has changed: it is registered at once.
     pub(super) fn renew(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.version += 1;
@@ -128,48 +137,38 @@ impl Consul {
         self.send_registration(node, ctx);
     }
 
-    /// Compares the service here with what was confirmed, and registers it (again).
-    pub(super) fn sync(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        if !node.registered {
-            self.send_registration(node, ctx);
-        }
-        ctx.set_timer(if node.registered { SYNC_INTERVAL } else { RETRY_FAIL }, Timer::Sync);
+    pub(super) fn send_registration(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        self.call(node, ctx, Request::Register { agent: ctx.me, version: node.version, hops: 0 });
     }
 
-    fn send_registration(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        let (agent, version) = (ctx.me, node.version);
-        if node.server.is_some() {
-            return self.register(node, ctx, agent, version, 0);
+    /// The leader writes a registration down, and a follower forwards it. Returns false if there is no leader.
+    pub(super) fn register(&self, node: &mut Node, ctx: &mut Ctx<'_>, agent: NodeId, version: u32, hops: u32) -> bool {
+        let Some(server) = &node.server else { return false };
+        if !server.raft.can_write(ctx.me) {
+            let Some(leader) = server.raft.leader.filter(|leader| *leader != ctx.me) else { return false };
+            if hops < MOST_HOPS {
+                ctx.send(leader, Message::Register { agent, version, hops: hops + 1 });
+            }
+            return true;
         }
-        let servers = self.running_servers(ctx);
-        if !servers.is_empty() {
-            let server = servers[ctx.dice.below(servers.len() as u32) as usize];
-            ctx.send(server, Message::Register { agent, version, hops: 0 });
+        let held = server.catalog.get(&agent).copied();
+        if held.is_none_or(|entry| entry.version < version) {
+            self.record(node, ctx, &[(agent, version, held.map_or(Health::Passing, |entry| entry.health))]);
         }
-    }
-
-    /// A server is asked to register a service: the leader writes it down, others pass it on.
-    pub(super) fn register(&self, node: &mut Node, ctx: &mut Ctx<'_>, agent: NodeId, version: u32, hops: u32) {
-        let Some(leader) = self.leader(ctx).filter(|_| node.server.is_some() && hops <= MOST_HOPS) else {
-            return ctx.refuse();
-        };
-        if leader != ctx.me {
-            return ctx.send(leader, Message::Register { agent, version, hops: hops + 1 });
-        }
-        self.record(node, ctx, &[(agent, version, Health::Passing)]);
-        let written = node.server.as_ref().and_then(|server| server.catalog.get(&agent)).map(|entry| entry.version);
-        let version = written.unwrap_or(version);
+        let version = held.map_or(version, |entry| entry.version.max(version));
         if agent == ctx.me {
             self.confirm(node, ctx, agent, version);
         } else {
             ctx.send(agent, Message::Registered { version });
         }
+        true
     }
 
     /// The catalog has the service here, registered for the `version`-th time: more often than is known here, if that was forgotten
     /// with the disk.
     pub(super) fn confirm(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, version: u32) {
         if version >= node.version {
+            node.calls.finish(Request::Register { agent: ctx.me, version: node.version, hops: 0 });
             (node.version, node.registered) = (version, true);
             self.learn(node, ctx, Update { subject: ctx.me, version }, from, Means::Repair);
         }
@@ -200,23 +199,6 @@ impl Consul {
         }
     }
 
-    /// Now and then a leader says that it lives; one that has just become it looks at all that may have happened before.
-    pub(super) fn lead(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        // hashicorp/raft replication.go: between one and two tenths of the heartbeat timeout.
-        let wait = HEARTBEAT.micros() + ctx.dice.bits() % HEARTBEAT.micros();
-        ctx.set_timer(Duration::from_micros(wait), Timer::Lead);
-        let leads = self.leader(ctx) == Some(ctx.me);
-        let Some(server) = &mut node.server else { return };
-        let is_new = leads && !std::mem::replace(&mut server.leads, leads);
-        if leads {
-            server.contact = ctx.steady;
-            self.replicate(node, ctx, &[]);
-        }
-        if is_new {
-            self.reconcile(node, ctx);
-        }
-    }
-
     /// A server hears of the leader.
     pub(super) fn follow(
         &self,
@@ -227,11 +209,14 @@ impl Consul {
         entries: &[(NodeId, Entry)],
     ) {
         let Some(server) = &mut node.server else { return ctx.refuse() };
-        server.contact = ctx.steady;
-        entries.iter().for_each(|(agent, entry)| server.write(*agent, *entry));
-        if server.index < index {
-            ctx.send(from, Message::Behind);
+        // After a gap, the next heartbeat shows that this server is behind, and it fetches the whole catalog.
+        let has_gap = entries.len() < server.catalog.len() && server.index + (entries.len() as u32) < index;
+        if server.raft.leader != Some(from) {
+            return ctx.refuse();
         }
+        let before = server.index;
+        entries.iter().for_each(|(agent, entry)| server.write(*agent, *entry));
+        server.index = if has_gap { before } else { before.max(index) };
         for (agent, entry) in entries {
             let update = Update { subject: *agent, version: entry.version };
             self.learn(node, ctx, update, from, Means::Rumor);
@@ -252,12 +237,11 @@ impl Consul {
 
     /// The leader brings the catalog in line with its LAN pool: who failed is critical, who left is gone, who is there passes.
     pub(super) fn reconcile(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        if !node.server.as_ref().is_some_and(|server| server.leads) || self.leader(ctx) != Some(ctx.me) {
-            return;
-        }
+        let Some(server) = node.server.as_mut().filter(|server| server.raft.can_write(ctx.me)) else { return };
+        server.raft.voters.retain(|voter| *voter == ctx.me || self.belief(ctx.commons, ctx.me, *voter) != Belief::Left);
         let mut changes = Vec::new();
         for agent in self.centres.nodes(self.centres.of(ctx.me)) {
-            let held = node.server.as_ref().and_then(|server| server.catalog.get(&agent)).copied();
+            let held = server.catalog.get(&agent).copied();
             let wanted = match self.belief(ctx.commons, ctx.me, agent) {
                 Belief::Alive | Belief::Suspect => Health::Passing,
                 Belief::Dead => Health::Critical,
@@ -272,13 +256,5 @@ impl Consul {
         if !changes.is_empty() {
             self.record(node, ctx, &changes);
         }
-    }
-
-    /// A server of another datacentre that this server takes for running, if it knows any.
-    pub(super) fn server_in(&self, ctx: &mut Ctx<'_>, centre: usize) -> Option<NodeId> {
-        let known = |server: &NodeId| self.local(Pool::Wan, ctx.me, *server).is_some() && self.is_there(ctx, *server);
-        let servers: Vec<NodeId> = self.centres.servers(centre).filter(known).collect();
-        let count = servers.len() as u32;
-        (count > 0).then(|| servers[ctx.dice.below(count) as usize])
     }
 }

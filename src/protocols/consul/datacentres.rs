@@ -2,6 +2,7 @@
 //! from 1: a pool is a cluster of its own.
 
 use super::Consul;
+use super::knobs::{LAN_ONLY, WAN};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::settings::{ABSENT, Settings, present};
@@ -56,7 +57,7 @@ impl Datacentres {
     }
 
     /// All nodes of a datacentre.
-    pub fn nodes(&self, centre: usize) -> impl Iterator<Item = NodeId> + use<> {
+    pub fn nodes(&self, centre: usize) -> impl ExactSizeIterator<Item = NodeId> + use<> {
         (self.first[centre]..self.first[centre + 1]).map(|index| NodeId::at(index as usize))
     }
 
@@ -99,12 +100,19 @@ impl Datacentres {
         pool(settings, self.nodes(centre).count(), self.present(centre).count())
     }
 
-    /// The settings of the WAN pool: its profile is wan, whatever the LANs' is (`agent/consul/config.go: SerfWANConfig`).
+    /// The settings of the WAN pool: its timing is independent of the LAN pools' (`agent/consul/config.go: SerfWANConfig`).
     pub fn wan_settings(&self, settings: &Settings) -> Result<Settings, Problem> {
         let servers = || (0..self.count()).flat_map(|centre| self.servers(centre));
         let present = servers().filter(|server| server.number() <= self.present).count();
         let mut settings = pool(settings, servers().count(), present)?;
         settings.set("profile", "wan")?;
+        for name in LAN_ONLY {
+            settings.set(name, settings.knob(name)?.default)?;
+        }
+        for knob in WAN {
+            let changed = settings.changed().find(|(name, _)| *name == knob.name).map(|(_, value)| value);
+            settings.set(knob.name.trim_start_matches("wan-"), changed.as_deref().unwrap_or(knob.default))?;
+        }
         Ok(settings)
     }
 }

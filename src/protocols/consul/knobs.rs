@@ -12,10 +12,45 @@ pub const SYNC_INTERVAL: Duration = Duration::from_secs(60);
 pub const RETRY_FAIL: Duration = Duration::from_secs(15);
 /// How often the leader compares the catalog with its LAN pool (`agent/consul/config.go: ReconcileInterval`).
 pub const RECONCILE_INTERVAL: Duration = Duration::from_secs(60);
-/// A tenth of Raft's heartbeat timeout, which Consul stretches to 5 s (`raft_multiplier` 5).
-pub const HEARTBEAT: Duration = Duration::from_millis(500);
 
-const OWN: [Knob; 5] = [
+/// Timing knobs that do not affect the WAN pool and have no counterpart in `gossip_wan`.
+pub const LAN_ONLY: [&str; 6] = [
+    "indirect-checks",
+    "tcp-timeout",
+    "gossip-to-the-dead",
+    "push-pull-interval",
+    "suspicion-max-mult",
+    "awareness-max",
+];
+
+const TIME: Kind = Kind::Time(Duration::from_millis(1), swim::MAX_TIME);
+const MULTIPLIER: Kind = Kind::Int(1, swim::MAX_MULTIPLIER);
+
+/// The keys of `gossip_wan`. Each is named after the LAN pool's knob.
+pub const WAN: [Knob; 6] = [
+    wan("wan-probe-interval", "WAN probe interval", "5s", TIME),
+    wan("wan-probe-timeout", "WAN probe timeout", "3s", TIME),
+    wan("wan-suspicion-mult", "WAN suspicion multiplier", "6", MULTIPLIER),
+    wan("wan-gossip-interval", "WAN gossip interval", "500ms", TIME),
+    wan("wan-gossip-nodes", "WAN fanout", "3", Kind::Int(1, swim::MAX_FANOUT)),
+    wan("wan-retransmit-mult", "WAN retransmit multiplier", "4", MULTIPLIER),
+];
+
+const fn wan(name: &'static str, label: &'static str, default: &'static str, kind: Kind) -> Knob {
+    let help = "Applies only to the WAN pool, which connects the servers of all datacenters.";
+    Knob {
+        name,
+        label,
+        help,
+        source: "gossip_wan: agent/config/default.go",
+        default,
+        kind,
+        group: "timing",
+        live: true,
+    }
+}
+
+const OWN: [Knob; 7] = [
     serf::OWN_KNOBS[0],
     Knob { default: "72h", source: "72 h: agent/consul/config.go ReconnectTimeout", ..serf::OWN_KNOBS[1] },
     serf::OWN_KNOBS[2],
@@ -26,7 +61,7 @@ const OWN: [Knob; 5] = [
                crashes; without most of them nothing can be registered.",
         source: "3: Consul's reference architecture has 3 or 5",
         default: "3",
-        kind: Kind::Int(1, 7),
+        kind: Kind::Int(1, 255),
         group: "catalog",
         live: false,
     },
@@ -40,7 +75,39 @@ const OWN: [Knob; 5] = [
         group: "catalog",
         live: false,
     },
+    Knob {
+        name: "raft-multiplier",
+        label: "Raft multiplier",
+        help: "Raft's heartbeat and election timeout in seconds. Lower values replace a failed leader sooner.",
+        source: "5: performance.raft_multiplier",
+        default: "5",
+        kind: Kind::Int(1, 10),
+        group: "catalog",
+        live: false,
+    },
+    Knob {
+        name: "cleanup-dead-servers",
+        label: "Remove dead servers",
+        help: "Autopilot removes failed servers, so they no longer count toward the quorum.",
+        source: "on: autopilot.cleanup_dead_servers",
+        default: "true",
+        kind: Kind::Switch,
+        group: "catalog",
+        live: true,
+    },
 ];
 
+/// memberlist's knobs, with Consul's tags as the default metadata, followed by Consul's own.
+const LAN: [Knob; swim::KNOBS.len() + OWN.len()] = {
+    let mut knobs = joined(swim::KNOBS, &OWN);
+    let mut position = 0;
+    while !matches!(swim::KNOBS[position].name.as_bytes(), b"metadata-bytes") {
+        position += 1;
+    }
+    let source = "140: between the tags of a client and a server of Consul 1.7.3";
+    knobs[position] = Knob { default: "140", source, ..swim::KNOBS[position] };
+    knobs
+};
+
 /// All of them.
-pub const KNOBS: &[Knob] = &joined::<Knob, { swim::KNOBS.len() + OWN.len() }>(swim::KNOBS, &OWN);
+pub const KNOBS: &[Knob] = &joined::<Knob, { LAN.len() + WAN.len() }>(&LAN, &WAN);

@@ -19,10 +19,10 @@
 //! | [`pools`] | `agent/consul/server_serf.go`, `client_serf.go` | what passes between an agent and its two Serf agents |
 //! | [`catalog`] | `agent/ae`, `agent/consul/leader.go: reconcile`, `catalog_endpoint.go` | how services come into the catalog and out of it |
 //! | [`answers`] | `rpc.go: ForwardRPC`, `health_endpoint.go` | where is service X, and how old the answer is |
+//! | [`rpc`] | `client.go: RPC`, `agent/ae` | retries and the sync schedule |
+//! | [`raft`], [`autopilot`] | hashicorp/raft, `agent/consul/autopilot` | leader election and the set of voters |
 //!
-//! Left out is Raft. Real servers elect their leader and commit an entry once most have stored it. Here the leader is the
-//! lowest-numbered server that a server takes for running, and it writes only while it takes most of them for running: without
-//! a majority nothing is registered, as in Consul, and all can still ask. Left out, too: sessions, keys and values, intentions,
+//! Without a quorum nothing is registered, but lookups still work. Left out: Raft's log, sessions, keys and values, intentions,
 //! health checks but for Serf's own, and access rights. An agent that starts again with its disk knows all addresses of its pools: they
 //! stand in Serf's snapshots, which Consul always keeps (`agent/consul/server_serf.go: SnapshotPath`).
 //!
@@ -30,11 +30,15 @@
 //! Sizes of these calls are an estimate, for names of twelve characters in MessagePack.
 
 mod answers;
+mod autopilot;
 mod catalog;
 mod datacentres;
 mod knobs;
 mod pools;
+mod raft;
 mod report;
+mod rpc;
+mod wire;
 
 use super::serf::{self, FORCE_LEAVE, Serf};
 use super::swim::{self, JOIN, LEAVE};
@@ -47,9 +51,11 @@ use crate::protocol::{
     Reporter, Shape, Start, Update, Urgency, View, Wire,
 };
 use crate::settings::Settings;
-use answers::{ASK, Asked, Found};
+use crate::time::Duration;
+use answers::{ASK, Found};
 use catalog::{Entry, Server};
 use datacentres::{Datacentres, Pool};
+use rpc::{Calls, Request, Rpc};
 use std::borrow::Cow;
 
 /// The protocol with its settings.
@@ -60,6 +66,9 @@ pub struct Consul {
     lans: Vec<Serf>,
     wan: Serf,
     services: u32,
+    /// Raft's heartbeat and election timeout.
+    raft_timeout: Duration,
+    cleanup_dead_servers: bool,
 }
 
 /// What one agent holds.
@@ -80,6 +89,7 @@ pub struct Node {
     heard: Table<()>,
     /// The last answer to a question that was asked here.
     found: Option<Box<Found>>,
+    calls: Calls,
 }
 
 /// What all agents keep together, pool by pool.
@@ -104,8 +114,8 @@ pub enum Message {
     Replicate { index: u32, entries: Vec<(NodeId, Entry)> },
     /// This server's catalog is behind the leader's.
     Behind,
-    /// Where is this service?
-    Ask(Asked),
+    /// A service lookup, or a message of the leader election.
+    Ask(Rpc),
     /// There.
     Found(Box<Found>),
 }
@@ -117,9 +127,9 @@ pub enum Timer {
     Lan(serf::Timer),
     /// One of the WAN pool's.
     Wan(serf::Timer),
-    /// Time to compare the own service with the catalog.
+    /// Time to compare the own service with the catalog, or to retry a call.
     Sync,
-    /// Time for a leader to say that it lives.
+    /// Time for a leader to send heartbeats, and for a follower to check on them.
     Lead,
     /// Time for a leader to compare the catalog with the LAN pool.
     Reconcile,
@@ -127,20 +137,19 @@ pub enum Timer {
 
 type Ctx<'a> = Context<'a, Consul>;
 
-const OWN_KINDS: [MessageKind; 6] = [
+const OWN_KINDS: [MessageKind; 9] = [
     MessageKind { name: "register", label: "register service", shape: Shape::Push },
     MessageKind { name: "registered", label: "register ack", shape: Shape::Reply },
     MessageKind { name: "replicate", label: "catalog replication", shape: Shape::Repair },
     MessageKind { name: "behind", label: "catch-up request", shape: Shape::Request },
     MessageKind { name: "ask", label: "service query", shape: Shape::Request },
     MessageKind { name: "found", label: "query result", shape: Shape::Reply },
+    MessageKind { name: "raft-ack", label: "heartbeat ack", shape: Shape::Reply },
+    MessageKind { name: "request-vote", label: "vote request", shape: Shape::Request },
+    MessageKind { name: "vote", label: "vote", shape: Shape::Reply },
 ];
 const KINDS: &[MessageKind] =
     &crate::knob::joined::<MessageKind, { swim::KINDS.len() + OWN_KINDS.len() }>(swim::KINDS, &OWN_KINDS);
-
-/// Bytes of a call, and of each entry of the catalog in it.
-const CALL: u32 = 200;
-const ENTRY: u32 = 150;
 
 impl Protocol for Consul {
     const INFO: Info = Info {
@@ -169,6 +178,8 @@ impl Protocol for Consul {
             lans: (0..centres.count()).map(lan).collect::<Result<_, _>>()?,
             wan: Serf::new(&centres.wan_settings(settings)?)?.lingering(knobs::LEAVE_PROPAGATE),
             services: settings.int("services"),
+            raft_timeout: Duration::from_secs(settings.whole("raft-multiplier")),
+            cleanup_dead_servers: settings.on("cleanup-dead-servers"),
             centres,
         })
     }
@@ -186,6 +197,7 @@ impl Protocol for Consul {
             registered: true,
             heard: Table::default(),
             found: None,
+            calls: Calls::default(),
         }
     }
 
@@ -207,7 +219,7 @@ impl Protocol for Consul {
         }
         // Whoever has lost its disk does not know how often it had registered: the catalog does.
         node.registered = how == Start::First || how != Start::Wiped && node.version == 0;
-        self.start_timers(node, ctx);
+        self.start_timers(node, ctx, how);
     }
 
     fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Commons) {
@@ -218,7 +230,10 @@ impl Protocol for Consul {
         }
         node.left = 0;
         node.found = None;
-        if node.server.is_none() {
+        node.calls = Calls::default();
+        if let Some(server) = &mut node.server {
+            server.raft.step_down();
+        } else {
             node.heard = Table::default();
             node.hear_own();
         }
@@ -233,7 +248,7 @@ impl Protocol for Consul {
                 self.ask_pool(node, ctx, Pool::Wan, |serf, member, ctx| serf.timer(member, ctx, timer))
             }
             Timer::Sync => self.sync(node, ctx),
-            Timer::Lead => self.lead(node, ctx),
+            Timer::Lead => self.raft_tick(node, ctx),
             Timer::Reconcile => self.reconcile_now_and_then(node, ctx),
         }
     }
@@ -253,11 +268,14 @@ impl Protocol for Consul {
         match message {
             Message::Lan(packet) => self.receive(node, ctx, Pool::Lan, from, packet),
             Message::Wan(packet) => self.receive(node, ctx, Pool::Wan, from, packet),
-            Message::Register { agent, version, hops } => self.register(node, ctx, *agent, *version, *hops),
+            &Message::Register { agent, version, hops } => {
+                self.call(node, ctx, Request::Register { agent, version, hops })
+            }
             Message::Registered { version } => self.confirm(node, ctx, from, *version),
             Message::Replicate { index, entries } => self.follow(node, ctx, from, *index, entries),
             Message::Behind => self.catch_up(node, ctx, from),
-            Message::Ask(asked) => self.answer(node, ctx, *asked),
+            Message::Ask(Rpc::Lookup(asked)) => self.answer(node, ctx, *asked),
+            Message::Ask(Rpc::Raft(term, message)) => self.raft_message(node, ctx, from, *term, message),
             Message::Found(found) => self.found(node, ctx, from, found.clone()),
         }
     }
@@ -273,6 +291,8 @@ impl Protocol for Consul {
 
     /// Of which pool the stream was is not said: who has asked nobody there does not mind.
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
+        node.calls.refused(ctx, to);
+        node.server.iter_mut().for_each(|server| server.raft.followers.retain(|(follower, _)| *follower != to));
         for pool in [Pool::Lan, Pool::Wan] {
             if let Some(to) = self.local(pool, ctx.me, to) {
                 self.ask_pool(node, ctx, pool, |serf, member, ctx| serf.refused(member, ctx, to));
@@ -298,6 +318,7 @@ impl Protocol for Consul {
             Order::Tell(_) | Order::Remove => {}
             Order::Do(request) if request.deed == ASK.name => self.ask(node, ctx, request.words),
             Order::Do(request) if request.deed == LEAVE.name => {
+                self.resign(node, ctx);
                 for pool in [Pool::Wan, Pool::Lan] {
                     self.ask_pool(node, ctx, pool, |serf, member, ctx| serf.order(member, ctx, order));
                 }
@@ -307,24 +328,7 @@ impl Protocol for Consul {
     }
 
     fn wire(&self, message: &Message) -> Wire {
-        let call = |kind: usize, entries: usize, tells| Wire {
-            kind: (swim::KINDS.len() + kind) as u8,
-            payload: CALL + ENTRY * entries as u32,
-            tells,
-            opens: true,
-            stream: true,
-        };
-        match message {
-            Message::Lan(packet) | Message::Wan(packet) => self.wan.wire(packet),
-            Message::Register { version, .. } => call(0, 1, *version > 0),
-            Message::Registered { .. } => call(1, 0, false),
-            Message::Replicate { entries, .. } => {
-                call(2, entries.len(), entries.iter().any(|(_, entry)| entry.version > 0))
-            }
-            Message::Behind => call(3, 0, false),
-            Message::Ask(_) => call(4, 0, false),
-            Message::Found(found) => call(5, found.named.len(), found.named.iter().any(|told| told.version > 0)),
-        }
+        self.measure(message)
     }
 
     fn carries(&self, message: &Message, update: Update) -> bool {
@@ -408,7 +412,7 @@ impl Protocol for Consul {
             fact("Consul agent", format!("{role} of datacenter {}", self.centres.of(node.me) + 1)),
             fact("Service", format!("{}, registration {}: {state}", self.service(node.me), node.version)),
         ];
-        facts.extend(node.server.as_ref().map(|server| fact("Catalog", server.in_words())));
+        facts.extend(node.server.as_ref().map(|server| fact("Catalog", server.in_words(node.me))));
         facts.extend(node.found.as_ref().map(|found| fact("Was told", found.in_words())));
         let named = |pool: &str, view: View| {
             let named = |(label, value)| (format!("{pool}: {label}"), value);
@@ -431,6 +435,7 @@ impl Protocol for Consul {
         print.add(u64::from(node.version) << 2 | u64::from(node.registered) << 1 | u64::from(node.left));
         node.heard.fingerprint(print, |()| 0);
         node.server.iter().for_each(|server| server.fingerprint(print));
+        node.calls.fingerprint(print);
         node.found.iter().for_each(|found| print.add(found.at.micros()));
     }
 

@@ -2,7 +2,7 @@
 
 use super::datacentres::Pool;
 use super::{Commons, Consul, Ctx, Message, Node, Timer};
-use crate::protocol::{Context, Effect, NodeId, Note, Order, Protocol, Request};
+use crate::protocol::{Belief, Context, Effect, NodeId, Note, Order, Protocol, Request};
 use crate::protocols::serf::{self, Serf};
 
 impl Consul {
@@ -30,6 +30,8 @@ impl Consul {
     ) {
         let centre = self.centres.of(ctx.me);
         let Some(local) = self.local(pool, ctx.me, ctx.me) else { return };
+        // User events are not updates of the catalog, so a duplicate must not count as a redundant message.
+        let effect = ctx.effect;
         let wants = match (pool, &mut node.wan) {
             (Pool::Lan, _) => {
                 let (serf, member) = (&self.lans[centre], &mut node.lan);
@@ -40,6 +42,7 @@ impl Consul {
             }
             (Pool::Wan, None) => return,
         };
+        ctx.effect = effect;
         wants.into_iter().for_each(|want| self.pass(node, ctx, pool, want));
     }
 
@@ -58,7 +61,12 @@ impl Consul {
                     ctx.note(Note::Believes { subject, belief, source });
                 }
                 self.reconcile(node, ctx);
+                if pool == Pool::Lan && belief == Belief::Alive && self.centres.is_server(subject) {
+                    self.sync_soon(node, ctx);
+                }
             }
+            // The only user event announces a new leader.
+            (Effect::Note(Note::Learned { .. }), _) => self.sync_soon(node, ctx),
             (Effect::Quit, _) => {
                 node.left += 1;
                 if node.left == 1 + u32::from(node.wan.is_some()) {
@@ -68,7 +76,7 @@ impl Consul {
             (Effect::Again(_), _) => unreachable!("`within` spells it out"),
             (Effect::Fault(why), _) => ctx.fail(&why),
             (Effect::Say(answer), _) => ctx.say(answer),
-            // Nobody sends user events here, and no timer of memberlist's follows the clock knob.
+            // No timer of memberlist's follows the clock knob.
             (Effect::Tick(..) | Effect::Note(_), _) => {}
         }
     }

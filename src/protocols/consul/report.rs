@@ -2,6 +2,8 @@
 
 use super::catalog::{Entry, Health};
 use super::datacentres::Pool;
+use super::raft::RaftMessage;
+use super::rpc::Rpc;
 use super::{Commons, Consul, Message, Node};
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::{Card, Detector, Item, Row};
@@ -32,7 +34,14 @@ impl Reporter<Self> for Consul {
                 Card::new(rows).with([Row::detail("Catalog index", index)])
             }
             Message::Behind => Card::titled("Send me everything you have."),
-            Message::Ask(asked) => {
+            Message::Ask(Rpc::Raft(term, message)) => Card::new([Row::detail("Term", term)]).with(match message {
+                RaftMessage::Heartbeat { index, .. } | RaftMessage::RequestVote { progress: (_, index) } => {
+                    Some(Row::detail("Catalog index", index))
+                }
+                RaftMessage::Vote { granted } => Some(Row::detail("Vote granted", granted)),
+                RaftMessage::Ack => None,
+            }),
+            Message::Ask(Rpc::Lookup(asked)) => {
                 Card::new([Row::detail("Service", asked.service), Row::detail("Datacenter", asked.centre + 1)])
             }
             Message::Found(found) => {

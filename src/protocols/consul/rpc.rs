@@ -1,0 +1,178 @@
+//! Calls to servers, and when an agent repeats them.
+//!
+//! A call that finds a dead server is retried on another (`agent/consul/client.go: RPC`), and a server without a leader
+//! holds a write (`rpc.go: forward`), each for up to seven seconds. A registration that still fails waits for the
+//! agent's next full sync (`agent/ae/ae.go`).
+
+use super::answers::Asked;
+use super::knobs::{RETRY_FAIL, SYNC_INTERVAL};
+use super::raft::RaftMessage;
+use super::{Consul, Ctx, Message, Node, Timer};
+use crate::fingerprint::Fingerprint;
+use crate::protocol::{NodeId, Start};
+use crate::time::{Duration, Instant};
+
+/// `rpc_hold_timeout`.
+const HOLD_TIMEOUT: Duration = Duration::from_secs(7);
+/// The longest pause before a retry (`JitterFraction`).
+const RETRY_JITTER: Duration = Duration::from_micros(HOLD_TIMEOUT.micros() / 16);
+/// An agent syncs within this time after a server joins or a leader is elected (`serverUpIntv`).
+const SERVER_UP_INTERVAL: Duration = Duration::from_secs(3);
+/// Larger clusters spread their syncs over more time (`scaleThreshold`).
+const SCALE_THRESHOLD: usize = 128;
+
+/// A message to a server's RPC port, which serves both queries and Raft.
+#[derive(Clone, Debug)]
+pub enum Rpc {
+    Lookup(Asked),
+    /// The sender's term and its message.
+    Raft(u32, RaftMessage),
+}
+
+/// What a call asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Request {
+    Lookup(Asked),
+    /// `hops` servers have forwarded it.
+    Register {
+        agent: NodeId,
+        version: u32,
+        hops: u32,
+    },
+}
+
+/// A call that may have to be repeated.
+#[derive(Clone, Debug)]
+struct Call {
+    request: Request,
+    expires: Instant,
+    /// The servers that were tried, the current one last.
+    tried: Vec<NodeId>,
+    /// `None` while a reply is expected.
+    retry_at: Option<Instant>,
+}
+
+/// An agent's open calls and its sync schedule.
+#[derive(Clone, Debug, Default)]
+pub struct Calls {
+    open: Vec<Call>,
+    next_sync: Instant,
+    /// The number of [`Timer::Sync`] that have yet to fire.
+    timers: u32,
+}
+
+impl Calls {
+    /// Forgets a call that was answered.
+    pub fn finish(&mut self, request: Request) {
+        if let Some(position) = self.open.iter().position(|call| call.request == request) {
+            self.open.remove(position);
+        }
+    }
+
+    /// Schedules a retry of each call that was waiting for `server`.
+    pub fn refused(&mut self, ctx: &mut Ctx<'_>, server: NodeId) {
+        let is_waiting = |call: &mut Call| call.retry_at.is_none() && call.tried.last() == Some(&server);
+        for call in self.open.extract_if(.., is_waiting).collect::<Vec<_>>() {
+            self.retry_later(ctx, call);
+        }
+    }
+
+    fn retry_later(&mut self, ctx: &mut Ctx<'_>, call: Call) {
+        if ctx.steady < call.expires {
+            let wait = jitter(ctx, RETRY_JITTER);
+            let retry_at = Some(self.wake_after(ctx, wait));
+            self.open.push(Call { retry_at, ..call });
+        }
+    }
+
+    /// Sets a timer and returns its deadline. A drifting clock rounds timers, so it fires a millisecond after that.
+    fn wake_after(&mut self, ctx: &mut Ctx<'_>, wait: Duration) -> Instant {
+        self.timers += 1;
+        ctx.set_timer(wait + Duration::from_millis(1), Timer::Sync);
+        ctx.steady + wait
+    }
+
+    /// Adds the state to a run's digest.
+    pub fn fingerprint(&self, print: &mut Fingerprint) {
+        print.add(self.next_sync.micros());
+        self.open.iter().for_each(|call| print.add(call.retry_at.unwrap_or(call.expires).micros()));
+    }
+}
+
+/// Returns a uniformly random duration below `max`.
+pub fn jitter(ctx: &mut Ctx<'_>, max: Duration) -> Duration {
+    Duration::from_micros(ctx.dice.bits() % max.micros())
+}
+
+impl Consul {
+    /// Starts a call.
+    pub(super) fn call(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request) {
+        node.calls.open.retain(|call| ctx.steady < call.expires);
+        self.attempt(
+            node,
+            ctx,
+            Call { request, expires: ctx.steady + HOLD_TIMEOUT, tried: Vec::new(), retry_at: None },
+        );
+    }
+
+    fn attempt(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut call: Call) {
+        let home = self.centres.of(ctx.me);
+        let (datacenter, message) = match call.request {
+            Request::Register { agent, version, hops } if node.server.is_some() => {
+                if !self.register(node, ctx, agent, version, hops) {
+                    node.calls.retry_later(ctx, call);
+                }
+                return;
+            }
+            Request::Register { agent, version, hops } => (home, Message::Register { agent, version, hops }),
+            Request::Lookup(asked) if node.server.is_some() => (asked.centre, Message::Ask(Rpc::Lookup(asked))),
+            Request::Lookup(asked) => (home, Message::Ask(Rpc::Lookup(asked))),
+        };
+        let is_candidate = |server: &NodeId| self.is_there(ctx, *server) && !call.tried.contains(server);
+        let servers: Vec<_> = self.centres.servers(datacenter).filter(is_candidate).collect();
+        if !servers.is_empty() {
+            let server = servers[ctx.dice.below(servers.len() as u32) as usize];
+            ctx.send(server, message);
+            call.tried.push(server);
+            node.calls.open.push(Call { retry_at: None, ..call });
+        } else if let Request::Lookup(asked) = call.request {
+            self.give_up(node, ctx, asked);
+        }
+    }
+
+    /// Runs the retries and the full sync that are due.
+    pub(super) fn sync(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        node.calls.timers = node.calls.timers.saturating_sub(1);
+        let is_due = |call: &mut Call| call.retry_at.is_some_and(|at| at <= ctx.steady);
+        for call in node.calls.open.extract_if(.., is_due).collect::<Vec<_>>() {
+            self.attempt(node, ctx, call);
+        }
+        if node.calls.next_sync <= ctx.steady || node.calls.timers == 0 {
+            let interval = if node.registered { SYNC_INTERVAL } else { RETRY_FAIL };
+            let wait = interval + self.stagger(ctx, interval);
+            node.calls.next_sync = node.calls.wake_after(ctx, wait);
+            self.send_registration(node, ctx);
+        }
+    }
+
+    /// Schedules a process's first full sync.
+    pub(super) fn start_syncing(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
+        let wait = self.stagger(ctx, if how == Start::First { SYNC_INTERVAL * 2 } else { SERVER_UP_INTERVAL });
+        node.calls.next_sync = node.calls.wake_after(ctx, wait);
+    }
+
+    /// Brings the next full sync forward because a server has joined or a leader was elected.
+    pub(super) fn sync_soon(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        let wait = self.stagger(ctx, SERVER_UP_INTERVAL);
+        if ctx.steady + wait < node.calls.next_sync {
+            node.calls.next_sync = node.calls.wake_after(ctx, wait);
+        }
+    }
+
+    /// Returns a random delay below `interval`, plus one `interval` for each doubling beyond the threshold.
+    fn stagger(&self, ctx: &mut Ctx<'_>, interval: Duration) -> Duration {
+        let agents = self.centres.nodes(self.centres.of(ctx.me)).len();
+        let doublings = agents.div_ceil(SCALE_THRESHOLD).next_power_of_two().ilog2();
+        jitter(ctx, interval * u64::from(doublings + 1))
+    }
+}
