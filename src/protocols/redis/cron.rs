@@ -2,6 +2,7 @@
 //!
 //! Pings that fall due in one cron all leave before any answer is read.
 
+use super::knobs::Version;
 use super::links::State;
 use super::message::{Greeting, Message};
 use super::{Ctx, Millis, Node, Redis, Timer, flags};
@@ -23,6 +24,9 @@ impl Redis {
         node.turns = node.turns.wrapping_add(1);
         node.counted = node.suspects.len();
         self.end_handshakes(node, now);
+        if self.config.version >= Version::Valkey90 {
+            self.throttle_reconnects(node, now);
+        }
         node.links.reopen(now, node.turns, self.config.timeout, |to| ctx.send(to, Message::Connect));
         if node.turns.is_multiple_of(10) {
             self.ping_one_of_five(node, ctx, now);
@@ -41,9 +45,8 @@ impl Redis {
     /// Once a second, of five random nodes the one that was not heard of for longest.
     fn ping_one_of_five(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         let draws: [NodeId; 5] = std::array::from_fn(|_| self.anybody(node, ctx));
-        let fits = |other: &NodeId| {
-            *other != ctx.me && !node.peers.awaited().contains(*other) && node.links.state(*other) != State::Down
-        };
+        let fits =
+            |other: &NodeId| *other != ctx.me && !node.peers.awaited().contains(*other) && node.links.can_ping(*other);
         let oldest = draws.into_iter().filter(fits).min_by_key(|other| node.peers.pong(*other));
         if let Some(other) = oldest {
             self.ping(node, ctx, other, now);
@@ -64,7 +67,7 @@ impl Redis {
     /// a whole one, suspicion.
     fn look_round(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         let [half, whole] = [self.config.timeout / 2, self.config.timeout].map(|ago| now.saturating_sub(ago));
-        let stale = node.peers.stale(half);
+        let stale = node.peers.stale(now.saturating_sub(self.config.ping_interval));
         let awaited = *node.peers.awaited();
         if (stale | awaited).is_empty() {
             return;
@@ -72,7 +75,7 @@ impl Redis {
         let broken = node.peers.silent(node.links.older(awaited, whole), half);
         let late = node.peers.silent(awaited - flags(ctx).suspected - flags(ctx).failed, whole);
         for other in (stale | broken | late).iter() {
-            if stale.contains(other) && node.links.state(other) != State::Down {
+            if stale.contains(other) && node.links.can_ping(other) {
                 self.ping(node, ctx, other, now);
             }
             if broken.contains(other) {

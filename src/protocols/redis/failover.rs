@@ -8,12 +8,6 @@ use crate::kit::snug::make_room;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::time::Duration;
 
-/// A replica waits so long after FAIL, so that the word gets round; up to so much longer by lot; and so much for each fellow that has more data.
-const DELAY: Millis = 500;
-const LOT: Millis = 500;
-const DELAY_BY_RANK: Millis = 1_000;
-/// And for each failed master whose shard comes before its own.
-const DELAY_BY_SHARD: Millis = 500;
 /// A replica whose process has started waits so long for a copy of its master's data, for others might want one, too
 /// (`repl-diskless-sync-delay`, and up to a second until the master looks). Until then it can't take over.
 const COPY_DELAY: Millis = 5_500;
@@ -29,14 +23,16 @@ const DELAYED_ACK: Duration = Duration::from_millis(40);
 #[derive(Clone, Debug, Default)]
 pub struct Election {
     /// When it asks for votes.
-    at: Millis,
+    pub at: Millis,
     /// How much of that wait lets others go first.
-    lag: Millis,
+    pub lag: Millis,
     /// In which epoch it has asked; 0 if it has not yet.
-    epoch: u32,
+    pub epoch: u32,
     votes: u32,
     /// How much data its fellow replicas have, as they say.
     fellows: Vec<(NodeId, u32)>,
+    /// The fellow replicas that have marked their master FAIL.
+    pub informed: Vec<NodeId>,
 }
 
 /// A failover that somebody has ordered.
@@ -65,8 +61,12 @@ impl Redis {
         let window = (2 * self.config.timeout).max(2_000);
         let age = now.saturating_sub(node.election.at);
         if age > 2 * window && now > node.election.at {
-            return self.call_election(node, ctx, now, by_order);
+            self.call_election(node, ctx, now, by_order);
+            if self.config.version < Version::Valkey91 {
+                return;
+            }
         }
+        let has_expired = now.saturating_sub(node.election.at) > window;
         if node.election.epoch == 0 && !by_order {
             let lag = self.lag(node, ctx);
             // Redis only ever waits longer.
@@ -74,8 +74,11 @@ impl Redis {
                 node.election.at = node.election.at + lag - node.election.lag;
                 node.election.lag = lag;
             }
+            if self.is_best_replica(node, ctx) {
+                node.election.at = node.election.at.min(now);
+            }
         }
-        if now < node.election.at || age > window {
+        if now < node.election.at || has_expired {
             return;
         }
         if node.election.epoch == 0 {
@@ -103,7 +106,8 @@ impl Redis {
     /// Sets the time at which this replica will ask for votes, and tells its fellows how much it has.
     fn call_election(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis, by_order: bool) {
         let lag = if by_order { 0 } else { self.lag(node, ctx) };
-        let delay = if by_order { 0 } else { DELAY + ctx.dice.below(LOT) + lag };
+        let unit = self.config.election_delay();
+        let delay = if by_order { 0 } else { unit + ctx.dice.below(unit) + lag };
         let election = &mut node.election;
         (election.at, election.lag, election.epoch, election.votes) = (now + delay, lag, 0, 0);
         let master = held(ctx, ctx.me).master();
@@ -120,12 +124,13 @@ impl Redis {
         };
         let fellows = node.election.fellows.iter().filter(is_ahead).count() as u32;
         let is_before = |(failed, since): &&(NodeId, Millis)| {
-            let is_old = self.clock(ctx).saturating_sub(*since) > self.config.timeout * self.config.validity;
+            let is_old =
+                self.clock(ctx).saturating_sub(*since) > self.config.timeout.saturating_mul(self.config.validity);
             let counts = *failed < master && held(ctx, *failed).is_master() && node.slots.serves(*failed);
             counts && self.config.had_replicas(*failed) && (self.config.validity == 0 || !is_old)
         };
         let shards = if in_turn { node.failed.iter().filter(is_before).count() as u32 } else { 0 };
-        fellows * DELAY_BY_RANK + shards * DELAY_BY_SHARD
+        (2 * fellows + shards) * self.config.election_delay()
     }
 
     /// Most masters have voted for this replica: `clusterFailoverReplaceYourMaster`.
@@ -148,6 +153,10 @@ impl Redis {
     /// `clusterSendFailoverAuthIfNeeded`.
     pub fn vote(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header, by_order: bool) {
         let master = held(ctx, from).master();
+        // A Valkey 9 replica sends FAIL just before this request. TCP keeps that order; the simulated network may not.
+        if self.config.version >= Version::Valkey90 && header.master_failed {
+            self.fail(node, ctx, &[header.master], from);
+        }
         let may_vote = held(ctx, ctx.me).is_master() && node.slots.serves(ctx.me);
         let is_first = header.epoch >= node.epoch && node.voted != node.epoch;
         if !may_vote || !is_first || master == NodeId::NOBODY {
@@ -156,7 +165,8 @@ impl Redis {
         let now = self.clock(ctx);
         let is_due = by_order || held(ctx, master).belief == Belief::Dead;
         let lately = |(of, at): &(NodeId, Millis)| *of == master && now.saturating_sub(*at) < 2 * self.config.timeout;
-        if !is_due || node.ballots.iter().any(lately) || newer_owners(node, ctx, master, header).next().is_some() {
+        let is_too_soon = self.config.version < Version::Valkey90 && node.ballots.iter().any(lately);
+        if !is_due || is_too_soon || newer_owners(node, ctx, master, header).next().is_some() {
             return;
         }
         node.voted = node.epoch;
@@ -219,6 +229,9 @@ impl Redis {
         let master = held(ctx, ctx.me).master();
         if master == NodeId::NOBODY {
             return;
+        }
+        if self.config.version >= Version::Valkey90 {
+            self.track_election(node, from, header);
         }
         if from == master {
             if node.offset < header.offset {

@@ -1,5 +1,6 @@
 //! From PFAIL, one node's suspicion, to FAIL, the verdict of most masters, and back.
 
+use super::knobs::Version;
 use super::message::{Gossip, Message, Name, Names};
 use super::node_set::NodeSet;
 use super::{Ctx, Millis, Node, Redis, flags, held, hold};
@@ -80,6 +81,9 @@ impl Redis {
             suspects.retain(|name| flags(ctx).suspected.contains(name.node()));
             give_back(suspects);
             self.judge_state(node, ctx);
+            if self.config.version >= Version::Valkey90 && node.failed[before..].contains(&(node.master, now)) {
+                self.start_failover_now(node, ctx, now);
+            }
         }
     }
 

@@ -27,6 +27,7 @@ impl Redis {
             offset: node.offset,
             abstains: self.config.abstains,
             paused: own.is_master() && node.handover.is_some(),
+            master_failed: claimant.belief == Belief::Dead,
         }
     }
 

@@ -37,7 +37,7 @@ impl Redis {
         node.fed = FOUNDED;
         node.state.accepts = true;
         node.state.masters = config.masters;
-        let half = (config.timeout / 2).max(1);
+        let half = config.ping_interval.max(1);
         // As pongs' ages are spread in a cluster that has been running for long: most about half as old as may be.
         let pong = |other: NodeId| match other != node.me && other.number() <= config.present {
             true => FOUNDED - (0..3).map(|_| ctx.dice.below(half)).sum::<u32>() / 3,

@@ -17,6 +17,8 @@ pub struct Config {
     pub present: u32,
     pub masters: u32,
     pub timeout: Millis,
+    /// A node is pinged once its last pong is this old.
+    pub ping_interval: Millis,
     /// Of how many of a hundred nodes each ping tells.
     pub told: u32,
     pub validity: u32,
@@ -42,16 +44,22 @@ pub enum Version {
     Redis72,
     /// Replicas of several failed masters stand for election one after the other.
     Valkey81,
+    /// Reconnects are throttled, and the election delay scales with the node timeout.
+    Valkey90,
+    /// The best replica skips the election delay.
+    Valkey91,
 }
 
-const VERSIONS: [&str; 3] = ["redis-7.0", "redis-7.2", "valkey-8.1"];
+const VERSIONS: [&str; 5] = ["redis-7.0", "redis-7.2", "valkey-8.1", "valkey-9.0", "valkey-9.1"];
 
 impl Version {
     fn named(name: &str) -> Self {
         match name {
             "redis-7.0" => Self::Redis70,
             "redis-7.2" => Self::Redis72,
-            _ => Self::Valkey81,
+            "valkey-8.1" => Self::Valkey81,
+            "valkey-9.0" => Self::Valkey90,
+            _ => Self::Valkey91,
         }
     }
 }
@@ -69,11 +77,14 @@ impl Config {
         let present = settings::present(settings);
         let (wanted, replicas) = (settings.int("masters"), settings.int("replicas"));
         let masters = if wanted > 0 { wanted.min(present) } else { (present / (1 + replicas)).max(1) };
+        let [timeout, ping_interval] =
+            ["node-timeout", "ping-interval"].map(|name| (settings.time(name).micros() / 1_000) as Millis);
         Ok(Self {
             nodes: settings.nodes,
             present,
             masters,
-            timeout: (settings.time("node-timeout").micros() / 1_000) as Millis,
+            timeout,
+            ping_interval: if ping_interval == 0 { timeout / 2 } else { ping_interval },
             told: settings.int("ping-gossip"),
             validity: settings.int("replica-validity-factor"),
             barrier: settings.int("migration-barrier"),
@@ -88,7 +99,13 @@ impl Config {
 
     /// For how long after the last command a run is measured, if nobody says: until a second election would be over.
     pub fn horizon(settings: &Settings) -> Duration {
-        settings.time("node-timeout") * 8 + Duration::from_secs(10)
+        settings.time("node-timeout") * 8 + settings.time("ping-interval") * 2 + Duration::from_secs(10)
+    }
+
+    /// Returns the unit of a replica's wait before an election. It waits one to two units so that FAIL can spread, two
+    /// more for each better replica, and one for each failed shard ahead of its own (valkey-io/valkey pull 2449).
+    pub fn election_delay(&self) -> Millis {
+        if self.version >= Version::Valkey90 { (self.timeout / 30).clamp(1, 500) } else { 500 }
     }
 
     /// Whether a master is meant to have replicas: it once had one, or was one.
@@ -108,12 +125,16 @@ impl Config {
     }
 }
 
+/// Redis has no upper limit. This one keeps multiples of the timeout within the 32-bit clock.
+const MAX_TIME: Duration = Duration::from_secs(2 * 86_400);
+
 /// The protocol's knobs.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "version",
         label: "Version",
-        help: "Redis 7.2 sends 48 bytes more in each ping. Valkey 8.1 also lets the replicas of several dead masters ask for votes in turn.",
+        help: "Redis 7.2 adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes \
+               less often, and 9.1 lets the best replica start its election immediately.",
         source: "the version that real clusters were measured with; Valkey: clusterGetFailedPrimaryRank (valkey-io/valkey 8.1: src/cluster_legacy.c)",
         default: "redis-7.0",
         kind: Kind::Choice(&VERSIONS),
@@ -126,7 +147,7 @@ pub const KNOBS: &[Knob] = &[
         help: "How long a node may be silent before the others suspect it. Shorter finds crashes sooner, and costs more pings.",
         source: "15 s: cluster-node-timeout (redis/redis 7.0.15: src/config.c)",
         default: "15s",
-        kind: Kind::Time(Duration::from_millis(100), Duration::from_secs(3_600)),
+        kind: Kind::Time(Duration::ZERO, MAX_TIME),
         group: "detector",
         live: true,
     },
@@ -166,7 +187,7 @@ pub const KNOBS: &[Knob] = &[
         help: "A replica that has not heard from its master for so many timeouts, and 10 s, does not stand for election. 0: it always does.",
         source: "10: cluster-replica-validity-factor (redis/redis 7.0.15: src/config.c)",
         default: "10",
-        kind: Kind::Int(0, 1_000),
+        kind: Kind::Int(0, i32::MAX as u64),
         group: "failover",
         live: true,
     },
@@ -176,7 +197,7 @@ pub const KNOBS: &[Knob] = &[
         help: "A master that has more replicas than this gives one to a master that has lost its last.",
         source: "1: cluster-migration-barrier (redis/redis 7.0.15: src/config.c)",
         default: "1",
-        kind: Kind::Int(1, 1_000),
+        kind: Kind::Int(0, i32::MAX as u64),
         group: "failover",
         live: true,
     },
@@ -208,6 +229,16 @@ pub const KNOBS: &[Knob] = &[
         default: "0.1ms..0.5ms",
         kind: Kind::Latency(Duration::from_secs(3_600)),
         group: "network",
+        live: true,
+    },
+    Knob {
+        name: "ping-interval",
+        label: "Ping interval",
+        help: "A node is pinged once its last pong is this old. 0 means half the node timeout.",
+        source: "0: cluster-ping-interval, a hidden setting (valkey-io/valkey 8.0: src/config.c)",
+        default: "0ms",
+        kind: Kind::Time(Duration::ZERO, MAX_TIME),
+        group: "detector",
         live: true,
     },
     settings::ABSENT,

@@ -12,6 +12,7 @@
 
 use super::Millis;
 use super::node_set::NodeSet;
+use super::valkey::Throttle;
 use crate::kit::snug::give_back;
 use crate::protocol::NodeId;
 
@@ -62,6 +63,7 @@ pub struct Links {
     missing: NodeSet,
     refused: NodeSet,
     lost: NodeSet,
+    pub throttle: Throttle,
 }
 
 impl Links {
@@ -81,6 +83,16 @@ impl Links {
         } else {
             State::Down
         }
+    }
+
+    /// Returns whether the current cron has a link to queue a ping on, even one that is about to be refused.
+    pub fn can_ping(&self, to: NodeId) -> bool {
+        self.state(to) != State::Down && !self.throttle.skipped.contains(to)
+    }
+
+    /// Returns the nodes that refused the last connection attempt.
+    pub fn refused(&self) -> NodeSet {
+        self.refused
     }
 
     /// When the connection to a node was made; 0 if long ago.
@@ -146,7 +158,8 @@ impl Links {
         }
         let turns = self.refused.count().div_ceil(MOST_ASKED).max(1);
         let in_turn = self.refused.iter().skip((turns - 1 - turn % turns) as usize).step_by(turns as usize);
-        let mut asked = (self.missing - self.refused - self.lost) | in_turn.collect();
+        let mut asked =
+            (self.missing - self.refused - self.lost) | (in_turn.collect::<NodeSet>() - self.throttle.skipped);
         asked.iter().for_each(|to| self.set(to, State::Opening(1), now));
         for link in &mut self.young {
             if let State::Opening(tries) = link.state
@@ -162,7 +175,7 @@ impl Links {
 
     /// Roughly how many bytes they take.
     pub fn size(&self) -> usize {
-        size_of_val(&*self.young)
+        size_of_val(&*self.young) + self.throttle.size()
     }
 }
 

@@ -24,6 +24,8 @@ pub struct Header {
     pub abstains: bool,
     /// Whether it has stopped taking writes, so that a replica can catch up.
     pub paused: bool,
+    /// Whether it has marked its master FAIL. Only Valkey 9 uses this.
+    pub master_failed: bool,
 }
 
 impl Header {

@@ -29,7 +29,8 @@ impl Redis {
         if node.survey.after != flags(ctx).changes {
             node.survey = self.survey(&node.survey, ctx, now);
         }
-        if node.survey.spare > self.config.barrier
+        // `clusterCron` never moves a master's only replica, even with a barrier of 0.
+        if node.survey.spare > self.config.barrier.max(1)
             && let Some(&(master, since)) = node.survey.orphans.iter().find(|(master, _)| node.slots.serves(*master))
             && now.saturating_sub(since) > DELAY
         {

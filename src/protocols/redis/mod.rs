@@ -24,6 +24,7 @@
 //! | [`joining`] | `clusterStartHandshake`, the blacklist | `CLUSTER MEET` and `FORGET` |
 //! | [`client`] | `clusterCommand`, `getNodeByQuery` | what people order, and where a key is |
 //! | [`standings`], [`peers`] | `clusterNode` | what a node has of another: flags, times |
+//! | [`valkey`] | Valkey's `cluster_legacy.c` | what Valkey 9 does differently |
 //! | [`message`] | `cluster.h` | packets and their sizes |
 //!
 //! Times are whole milliseconds of the node's own wall clock, as in Redis; that gossip rounds them down to seconds makes all nodes ping in step.
@@ -47,6 +48,7 @@ mod reports;
 mod slots;
 mod standings;
 mod state;
+mod valkey;
 mod view;
 
 use crate::belief::Census;
@@ -291,8 +293,17 @@ impl Protocol for Redis {
         }
     }
 
-    fn refused(&self, node: &mut Node, _: &mut Ctx<'_>, to: NodeId) {
-        node.links.refuse(to);
+    /// Redis redials in every cron, so it makes no difference there when a node notices that a link has closed.
+    fn keeps_connections(&self) -> bool {
+        self.config.version >= knobs::Version::Valkey90
+    }
+
+    fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
+        // Every node hears of a closed connection, but only those that had one redial.
+        let had_link = node.knows(ctx, to) || node.handshakes.iter().any(|handshake| handshake.with == to);
+        if had_link || !self.keeps_connections() {
+            node.links.refuse(to);
+        }
     }
 
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {

@@ -1,0 +1,78 @@
+//! What Valkey 9 does differently from Redis. The numbers are pull requests of valkey-io/valkey.
+
+use super::knobs::Version;
+use super::message::{Header, Message};
+use super::node_set::NodeSet;
+use super::{Ctx, Millis, Node, Redis, cron, flags, held};
+use crate::protocol::NodeId;
+
+/// `NODE_CONNECTION_RETRIES_PER_TIMEOUT`: connection attempts per ping interval.
+const RETRIES: u32 = 10;
+
+/// Limits the attempts to reconnect to nodes that refuse connections (2154).
+///
+/// A node without a link is not pinged, and the node timeout only starts with a ping. So a small Valkey cluster
+/// detects a killed process later than Redis does.
+#[derive(Clone, Debug, Default)]
+pub struct Throttle {
+    /// The time of the last attempt, by node. Empty while no attempt needs throttling.
+    attempts: Vec<Millis>,
+    /// The nodes that the current cron does not dial.
+    pub skipped: NodeSet,
+}
+
+impl Throttle {
+    /// Returns its approximate heap size in bytes.
+    pub fn size(&self) -> usize {
+        size_of_val(&*self.attempts)
+    }
+}
+
+impl Redis {
+    /// Chooses the nodes that this cron does not dial. Large clusters get a budget of unthrottled attempts.
+    pub(super) fn throttle_reconnects(&self, node: &mut Node, now: Millis) {
+        let interval = self.config.ping_interval.max(1);
+        let budget = node.known * (cron::PERIOD.micros() / 1_000) as u32 / interval * RETRIES;
+        let refused = node.links.refused();
+        let throttle = &mut node.links.throttle;
+        throttle.skipped = NodeSet::default();
+        for other in refused.iter().skip(budget as usize) {
+            throttle.attempts.resize(self.config.nodes as usize, 0);
+            let attempt = &mut throttle.attempts[other.index()];
+            if now.saturating_sub(*attempt) < interval / RETRIES {
+                throttle.skipped.insert(other);
+            } else {
+                *attempt = now;
+            }
+        }
+    }
+
+    /// A replica whose master has just failed repeats the verdict and does not wait for its next cron (2209).
+    pub(super) fn start_failover_now(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
+        let verdict = Message::Fail(self.header(node, ctx), [node.master].into());
+        self.tell_all(node, ctx, &verdict);
+        self.stand(node, ctx, now);
+    }
+
+    /// Returns whether a replica may skip the election delay: it ranks first, and its siblings' offsets are final
+    /// because they all know that the master has failed (2227).
+    pub(super) fn is_best_replica(&self, node: &Node, ctx: &Ctx<'_>) -> bool {
+        let is_sibling = |other: &NodeId| *other != ctx.me && held(ctx, *other).master() == node.master;
+        self.config.version >= Version::Valkey91
+            && node.election.lag == 0
+            && node.uncopied.is_none()
+            && flags(ctx).known.iter().filter(is_sibling).all(|other| node.election.informed.contains(&other))
+    }
+
+    /// Notes whether a sibling knows of the failure, and restarts an election whose epoch another node has won (1009).
+    pub(super) fn track_election(&self, node: &mut Node, from: NodeId, header: &Header) {
+        let election = &mut node.election;
+        election.informed.retain(|sibling| *sibling != from);
+        if header.master == node.master && header.master_failed {
+            election.informed.push(from);
+        }
+        if header.master == NodeId::NOBODY && (1..=header.claimed).contains(&election.epoch) {
+            (election.at, election.epoch) = (0, 0);
+        }
+    }
+}
