@@ -84,9 +84,9 @@ fn one_who_has_crashed_holds_up_every_change_until_it_is_marked_as_down() {
         ];
         let mut run = RIAK.run(6, seed, &[], &commands, 299);
         let told = said(&run);
-        assert!(told[1].starts_with("The plan begins: 11 of 64 partitions move"), "seed {seed}: {told:?}");
+        assert!(told[1].starts_with("The plan begins: 51 of 64 partitions move"), "seed {seed}: {told:?}");
         assert!(told[3].ends_with("have not seen the ring: 5."), "seed {seed}: {told:?}");
-        assert_eq!(facts(&run, 6, "Partitions")[3].2, "11", "seed {seed}: what has moved is not given away yet");
+        assert_eq!(facts(&run, 6, "Partitions")[3].2, "11", "seed {seed}: nothing moves yet");
         advance(&mut run, 900);
         let states: Vec<_> = facts(&run, 6, "State").into_iter().map(|(.., state)| state).collect();
         assert_eq!((&*states[4], run.inspect(NodeId::new(4)).expect("a node").up), ("valid", false), "seed {seed}");
@@ -142,7 +142,7 @@ fn copies(run: &Run, nodes: u32, key: &str) -> Vec<u32> {
 }
 
 #[test]
-fn who_stands_in_gives_back_after_a_minute_of_rest_and_a_lost_disk_is_filled_again() {
+fn who_stands_in_gives_back_after_one_to_two_idle_minutes_and_a_lost_disk_is_filled_again() {
     for seed in 1..=10 {
         let keepers = copies(&RIAK.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
         assert_eq!(keepers.len(), 3);
@@ -154,7 +154,7 @@ fn who_stands_in_gives_back_after_a_minute_of_rest_and_a_lost_disk_is_filled_aga
             let run = RIAK.run(8, seed, &[], &commands.each_ref().map(String::as_str), seconds);
             (copies(&run, 8, "lunch").len(), facts(&run, 8, "“lunch” for node").len())
         };
-        assert_eq!([after(60), after(80)], [(2, 1), (3, 0)], "seed {seed}");
+        assert_eq!([after(60), after(123)], [(2, 1), (3, 0)], "seed {seed}");
         let loss = ["1s put 1".to_string(), format!("5s kill {victim}"), format!("6s restart {victim} empty")];
         let lost = |seconds| copies(&RIAK.run(8, seed, &[], &loss.each_ref().map(String::as_str), seconds), 8, "lunch");
         assert_eq!((lost(10).len(), lost(1_200)), (2, keepers), "seed {seed}");
@@ -188,4 +188,43 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
         assert!(lost.is_empty(), "seed {seed}: {lost:?} of {} lost: {}", put.len(), commands.join("; "));
     }
     assert!(stored > 2_000, "only {stored} writes were acknowledged in a hundred runs");
+}
+
+/// The expected counts come from running riak_core's own claim functions on 64 partitions.
+#[test]
+fn a_leave_or_join_moves_as_many_partitions_as_in_riak() {
+    let real = [(3, 32, 21), (4, 46, 12), (5, 48, 10), (6, 50, 9), (8, 55, 7), (10, 51, 5), (11, 6, 5), (12, 5, 4)];
+    for (nodes, leave, join) in real {
+        for (command, moved, members) in
+            [(format!("1s leave {nodes}"), leave, nodes - 1), (format!("1s join {} via 1", nodes + 1), join, nodes + 1)]
+        {
+            let run = RIAK.run(nodes + 1, 1, &[NEAR, ("absent", "1")], &[&command, "30s commit 1"], 600);
+            assert!(
+                said(&run).iter().any(|line| line.contains(&format!(" {moved} of 64 "))),
+                "{command}: {:?}",
+                said(&run)
+            );
+            let owned: Vec<u32> =
+                facts(&run, members, "Partitions").iter().map(|fact| fact.2.parse().unwrap()).collect();
+            assert!(
+                owned.iter().sum::<u32>() == 64 && owned.iter().all(|count| *count >= 64 / members),
+                "{command}: {owned:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn handoff_waits_for_a_ready_ring_and_starts_at_most_eight_transfers() {
+    let handoffs = |commands: &[&str], seconds| {
+        let run = RIAK.run(10, 1, &[NEAR, ("ring-size", "256")], commands, seconds);
+        let kind = run.describe().messages.iter().position(|kind| kind.name == "handoff").unwrap();
+        let mut times: Vec<_> = sent(&run, kind as u8, 0).into_iter().map(|(.., at)| at).collect();
+        times.sort_by(f64::total_cmp);
+        times
+    };
+    assert_eq!(handoffs(&["1s kill 5", "2s leave 9,10", "3s commit 1"], 100).len(), 0);
+    // The next batch needs a reply and a new ring, which takes at least three messages of 2 ms.
+    let times = handoffs(&["2s leave 7-10", "3s commit 1"], 30);
+    assert!(times.len() > 8 && times[8] - times[0] >= 0.006, "{times:?}");
 }

@@ -7,6 +7,7 @@
 //!                                       converged again: the new owners answer for them
 //! ```
 
+use super::claim::Claim;
 use super::ring::{Document, Status, Transfer, advance};
 use crate::protocol::NodeId;
 
@@ -74,8 +75,32 @@ impl Document {
         }
         let before = self.owners();
         self.share_out(me, spacing);
-        let moved = before.iter().zip(self.owners()).filter(|(before, after)| *before != after).count();
-        moved + self.transfers.len()
+        let (mut after, members) = (self.owners(), self.claimers());
+        self.transfers.iter().for_each(|transfer| after[transfer.partition] = transfer.to);
+        if !members.is_empty() {
+            after = Claim { members: &members, spacing }.balance(&after);
+        }
+        before.iter().zip(after).filter(|(before, after)| *before != after).count()
+    }
+
+    /// Returns the nodes that should own partitions.
+    fn claimers(&self) -> Vec<NodeId> {
+        self.with(|status| matches!(status, Status::Joining | Status::Valid | Status::Down))
+    }
+
+    /// Returns the owners after the next transition. Departing nodes are emptied first; balancing is a second step.
+    fn next_owners(&self, owners: &[NodeId], claim: Claim<'_>) -> Vec<NodeId> {
+        let mut next = claim.vacate(owners, |node| claim.members.binary_search(&node).is_err());
+        if next == owners {
+            return claim.balance(owners);
+        }
+        // A leaving node does not wait for a node that is marked down (`handle_down_nodes`).
+        let is_stuck = |(to, from): &(&mut NodeId, &NodeId)| {
+            self.status(**from) == Status::Leaving && self.status(**to) == Status::Down
+        };
+        let substitutes = self.with(|status| status == Status::Valid).into_iter().cycle();
+        next.iter_mut().zip(owners).filter(is_stuck).zip(substitutes).for_each(|((to, _), node)| *to = node);
+        next
     }
 
     /// Gives partitions that have moved to their new owners, and plans which are to move next (`update_ring`). What somebody had who was removed
@@ -91,14 +116,18 @@ impl Document {
         for done in planned.iter().filter(|transfer| transfer.is_done && !is(transfer.to, Status::Invalid)) {
             owners[done.partition] = done.to;
         }
-        let claimers = self.with(|status| matches!(status, Status::Joining | Status::Valid | Status::Down));
-        let is_calm = transfers.is_empty();
-        for (partition, to) in claim(&owners, &claimers, spacing).into_iter().enumerate() {
-            let owner = owners[partition];
-            if is(owner, Status::Invalid) {
-                owners[partition] = to;
-            } else if is_calm && owner != to && !is(owner, Status::Down) && !is(to, Status::Down) {
-                transfers.push(Transfer { partition, to, is_done: false });
+        let members = self.claimers();
+        if !members.is_empty() {
+            let is_calm = transfers.is_empty();
+            for (partition, to) in
+                self.next_owners(&owners, Claim { members: &members, spacing }).into_iter().enumerate()
+            {
+                let owner = owners[partition];
+                if is(owner, Status::Invalid) {
+                    owners[partition] = to;
+                } else if is_calm && owner != to && !is(owner, Status::Down) && !is(to, Status::Down) {
+                    transfers.push(Transfer { partition, to, is_done: false });
+                }
             }
         }
         let changed = owners != held || transfers != planned;
@@ -108,59 +137,5 @@ impl Document {
             advance(&mut self.claims, me);
         }
         changed
-    }
-}
-
-/// Shares partitions evenly among `claimers`, and moves no more of them than it must. Of any `spacing` neighboring ones each is to have another
-/// owner, as far as that goes.
-pub fn claim(owners: &[NodeId], claimers: &[NodeId], spacing: usize) -> Vec<NodeId> {
-    let (mut owners, partitions) = (owners.to_vec(), owners.len());
-    loop {
-        let share = |node: &NodeId| owners.iter().filter(|owner| *owner == node).count();
-        let shares: Vec<_> = claimers.iter().map(share).collect();
-        let most = shares.iter().copied().max().unwrap_or_default();
-        let Some((least, poorest)) = shares.iter().copied().zip(claimers).min_by_key(|(share, _)| *share) else {
-            break;
-        };
-        let is_stray = |place: &usize| claimers.binary_search(&owners[*place]).is_err();
-        let strays: Vec<_> = (0..partitions).filter(is_stray).collect();
-        if strays.is_empty() && most <= least + 1 {
-            break;
-        }
-        let has_most = |place: &usize| share(&owners[*place]) == most;
-        let given = if strays.is_empty() { (0..partitions).filter(has_most).collect() } else { strays };
-        let is_near = |place: usize, step: usize| {
-            [place + step, place + 2 * partitions - step].iter().any(|near| owners[near % partitions] == *poorest)
-        };
-        let near = |place: &usize| (1..spacing).filter(|step| is_near(*place, *step)).count();
-        let Some(place) = given.into_iter().min_by_key(near) else { break };
-        owners[place] = *poorest;
-    }
-    owners
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn partitions_are_shared_evenly_and_no_more_of_them_move_than_must() {
-        let nodes = |count| (1..=count).map(NodeId::new).collect::<Vec<_>>();
-        for count in 2..20 {
-            let (few, more) = (nodes(count), nodes(count + 1));
-            let share = |owners: &[NodeId], node: NodeId| owners.iter().filter(|owner| **owner == node).count();
-            let moved =
-                |one: &[NodeId], other: &[NodeId]| one.iter().zip(other).filter(|(one, other)| one != other).count();
-            let before = claim(&[few[0]; 64], &few, 4);
-            let after = claim(&before, &more, 4);
-            assert_eq!(claim(&after, &more, 4), after, "who has its share keeps it");
-            assert_eq!(moved(&before, &after), 64 / more.len(), "{count} nodes, and one comes");
-            for goer in &more {
-                let rest: Vec<_> = more.iter().copied().filter(|node| node != goer).collect();
-                let left = claim(&after, &rest, 4);
-                assert_eq!(moved(&after, &left), share(&after, *goer), "of {} nodes {goer} goes", more.len());
-                assert!(rest.iter().all(|node| (64 / rest.len()..=64 / rest.len() + 1).contains(&share(&left, *node))));
-            }
-        }
     }
 }

@@ -100,6 +100,9 @@ impl Riak {
         if before.owners != ring.owners {
             self.sort(node, ctx);
         }
+        if !before.can_transfer(ctx.me) {
+            self.hand_partitions(node, ctx);
+        }
     }
 
     /// This node is no member any more: its process ends, and it would be a cluster of its own if it were started again.

@@ -1,11 +1,12 @@
 //! How keys get where they belong. Three ways: partitions change hands when the ring does; who has stood in for another gives back what it got
-//! meanwhile, once nothing new has come for it for a minute; and owners compare their copies, slowly but always (*active anti-entropy*).
+//! meanwhile, once nothing new has come for it for a minute or two; and owners compare their copies, slowly but always (*active anti-entropy*).
 //! `riak_core: riak_core_vnode_manager.erl`; `riak_kv: riak_kv_entropy_manager.erl`, `riak_kv_exchange_fsm.erl`.
 
 use super::message::Message;
 use super::ring::{Document, Status};
 use super::watcher::is_up;
 use super::{Ctx, Node, Riak, Timer};
+use crate::dice::mix;
 use crate::kit::ring::place;
 use crate::kit::store::{Comparison, Entry, Shape};
 use crate::protocol::{Belief, NodeId};
@@ -14,6 +15,8 @@ use std::rc::Rc;
 
 /// `vnode_management_timer`.
 pub const MANAGEMENT: Duration = Duration::from_secs(10);
+/// `forced_ownership_handoff`: only this many of the cluster's pending transfers, the first ones, are started.
+const MAX_FORCED_TRANSFERS: usize = 8;
 /// `riak_core: hashtree.erl`: `WIDTH` children on each of two levels, `NUM_SEGMENTS` in all.
 pub(super) const SHAPE: Shape = (1_024, 2);
 
@@ -29,12 +32,32 @@ impl Document {
         self.owners.tokens().partition_point(|(token, _)| *token < end)
     }
 
+    /// Returns the partition in which `owner` stores `key`.
+    fn vnode(&self, owner: NodeId, key: &str) -> usize {
+        let (tokens, first) = (self.owners.tokens(), self.partition(key));
+        (first..tokens.len()).chain(0..first).find(|partition| tokens[*partition].1 == owner).unwrap_or(first)
+    }
+
+    /// Returns whether there are transfers to start. None starts until every member has seen the ring.
+    pub(super) fn can_transfer(&self, me: NodeId) -> bool {
+        !self.transfers.is_empty() && self.waits_for().iter().all(|member| *member == me)
+    }
+
     /// Which partitions' keys a node has copies of.
     fn kept_by(&self, node: NodeId, copies: u32) -> impl Iterator<Item = usize> {
         let tokens = self.owners.tokens().iter().enumerate();
         tokens
             .filter(move |(_, (token, _))| self.keepers(*token, copies).contains(&node))
             .map(|(partition, _)| partition)
+    }
+}
+
+impl Node {
+    /// Restarts the idle timer of each fallback vnode that holds `key`.
+    pub(super) fn touch_fallbacks(&mut self, ctx: &Ctx<'_>, key: &str) {
+        for (owner, ..) in self.hints.iter().filter(|(_, name, _)| ***name == *key) {
+            self.fallback_used.insert(self.ring.vnode(owner, key), ctx.steady);
+        }
     }
 }
 
@@ -52,11 +75,7 @@ impl Riak {
     pub(super) fn manage(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(MANAGEMENT, Timer::Manage);
         self.hand_partitions(node, ctx);
-        if ctx.steady.since(node.asked_aside) >= self.config.inactivity {
-            let hints = node.hints.iter().filter(|(owner, ..)| is_up(ctx, *owner));
-            let hints: Vec<_> = hints.map(|(owner, key, held)| (owner, Rc::new((key.clone(), held.clone())))).collect();
-            hints.into_iter().for_each(|(owner, entry)| node.tell(ctx, owner, Message::Write(0, owner, entry)));
-        }
+        self.return_hints(node, ctx);
         let owns = node.ring.owners.tokens().iter().any(|(_, owner)| *owner == ctx.me);
         if node.ring.status(ctx.me) == Status::Leaving && !owns && node.data.is_empty() && node.hints.is_empty() {
             let mut ring = Document::clone(&node.ring);
@@ -66,11 +85,28 @@ impl Riak {
         }
     }
 
+    /// Sends the data of idle fallback vnodes to its owners. Each vnode has its own timeout, between one and two times
+    /// the setting (`riak_core_vnode.erl: do_init`). The wait for the next management tick counts toward it.
+    fn return_hints(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        let spread = self.config.inactivity.micros().saturating_sub(MANAGEMENT.micros()) + 1;
+        let salt = mix(u64::from(self.config.seed) << 32 | u64::from(ctx.me.number()));
+        let timeout = |vnode: usize| self.config.inactivity + Duration::from_micros(mix(salt ^ vnode as u64) % spread);
+        node.fallback_used.retain(|vnode, used| ctx.steady.since(*used) < timeout(*vnode));
+        let is_idle = |owner, key: &str| !node.fallback_used.contains_key(&node.ring.vnode(owner, key));
+        let hints = node.hints.iter().filter(|(owner, key, _)| is_up(ctx, *owner) && is_idle(*owner, key));
+        let hints: Vec<_> = hints.map(|(owner, key, held)| (owner, Rc::new((key.clone(), held.clone())))).collect();
+        hints.into_iter().for_each(|(owner, entry)| node.tell(ctx, owner, Message::Write(0, owner, entry)));
+    }
+
     /// Gives the next owners all that lies in partitions of this node, a few at a time.
-    fn hand_partitions(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+    pub(super) fn hand_partitions(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        if !node.ring.can_transfer(ctx.me) {
+            return;
+        }
         let ring = node.ring.clone();
         let is_own = |partition: usize| ring.owners.tokens()[partition].1 == ctx.me;
-        let due = ring.transfers.iter().filter(|transfer| !transfer.is_done && is_own(transfer.partition));
+        let forced = ring.transfers.iter().take(MAX_FORCED_TRANSFERS);
+        let due = forced.filter(|transfer| !transfer.is_done && is_own(transfer.partition));
         let due = due.filter(|transfer| is_up(ctx, transfer.to)).take(self.config.transfers as usize);
         for transfer in due.copied().collect::<Vec<_>>() {
             let partitions = ring.owners.tokens().len();

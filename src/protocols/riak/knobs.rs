@@ -1,5 +1,6 @@
 //! What can be set, by the names of `riak.conf` and of the programs' settings, and what follows from it.
 
+use super::claim::Claim;
 use super::ring::Document;
 use super::watcher::TICKS;
 use crate::knob::{Kind, Knob, Problem};
@@ -12,6 +13,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct Config {
     pub nodes: u32,
+    pub seed: u32,
     pub partitions: u32,
     pub spacing: usize,
     /// N, R and W.
@@ -45,12 +47,14 @@ impl Config {
         let partitions = settings.choice("ring-size").parse().unwrap_or(64);
         let members: Vec<_> = (1..=settings::present(settings)).map(NodeId::new).collect();
         let mut founding = Document::new(NodeId::NOBODY, settings.nodes, &members, partitions);
-        founding.give(&members.iter().copied().cycle().take(partitions as usize).collect::<Vec<_>>());
+        let spacing = settings.int("target-n-val") as usize;
+        founding.give(&Claim { members: &members, spacing }.initial(partitions as usize));
         let copies = settings.int("n-val");
         Ok(Self {
             nodes: settings.nodes,
+            seed: settings.seed,
             partitions,
-            spacing: settings.int("target-n-val") as usize,
+            spacing,
             copies,
             reads: settings.int("r").min(copies),
             writes: settings.int("w").min(copies),
@@ -175,7 +179,7 @@ pub const KNOBS: &[Knob] = &[
     time(
         "vnode-inactivity-timeout",
         "Rest before handoff",
-        "How long nobody must have asked for what a node keeps for others before it gives it back.",
+        "A fallback partition hands its data back after being idle for one to two times this long.",
         "1 min: vnode_inactivity_timeout (riak_core: riak_core.app.src)",
         "60s",
         "repair",

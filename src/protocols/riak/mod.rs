@@ -11,7 +11,7 @@
 //! | --- | --- | --- |
 //! | [`ring`] | `riak_core_ring` | the document, and how copies of it are merged |
 //! | [`gossip`] | `riak_core_gossip` | who pushes it to whom |
-//! | [`claimant`] | `riak_core_claimant` | who owns what |
+//! | [`claimant`], [`claim`] | `riak_core_claimant` | who owns what |
 //! | [`broadcast`] | `riak_core_broadcast` | metadata by broadcast trees |
 //! | [`watcher`] | `riak_core_node_watcher`, `dist_util` | who is up |
 //! | [`requests`] | `riak_kv_get_fsm`, `riak_kv_put_fsm` | reads and writes |
@@ -23,6 +23,7 @@
 //! and got its ring back from a backup.
 
 mod broadcast;
+mod claim;
 mod claimant;
 mod gossip;
 mod handoff;
@@ -58,6 +59,7 @@ use message::{Errand, Message, Task};
 use requests::Job;
 use ring::{Document, Status};
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use watcher::Line;
 
@@ -101,8 +103,8 @@ pub struct Node {
     latest: NodeId,
     data: Store,
     hints: Hints<Siblings>,
-    /// When somebody last asked for a hint.
-    asked_aside: Instant,
+    /// When each busy fallback vnode last served a request, by partition.
+    fallback_used: BTreeMap<usize, Instant>,
     /// How many partitions it has compared.
     comparisons: u32,
     /// How often it has begun to count its writes anew.
@@ -179,7 +181,7 @@ impl Protocol for Riak {
             latest: NodeId::NOBODY,
             data: Store::default(),
             hints: Hints::default(),
-            asked_aside: Instant::ZERO,
+            fallback_used: BTreeMap::new(),
             comparisons: 0,
             epochs: 0,
             asked: 0,
@@ -417,6 +419,7 @@ impl Riak {
             Message::Task(errand, task) => self.take_on(node, ctx, from, *errand, task),
             Message::Outcome(errand, outcome) => self.finish(node, ctx, *errand, outcome),
             Message::Read(job, key) => {
+                node.touch_fallbacks(ctx, key);
                 let versions = Rc::new(node.versions(key));
                 node.tell(ctx, from, Message::Found(*job, versions));
             }

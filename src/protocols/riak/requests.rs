@@ -66,7 +66,7 @@ impl Node {
             self.data.keep(&entry.0, &entry.1);
         } else {
             self.hints.keep(owner, &entry.0, &entry.1);
-            self.asked_aside = ctx.steady;
+            self.touch_fallbacks(ctx, &entry.0);
         }
     }
 }
@@ -131,7 +131,10 @@ impl Riak {
                     node.keep(ctx, keeper.owner, &entry);
                     job.quorum.answer(ctx.me);
                 }
-                (false, true) => job.read_from(ctx.me, &node.versions(&task.key)),
+                (false, true) => {
+                    node.touch_fallbacks(ctx, &task.key);
+                    job.read_from(ctx.me, &node.versions(&task.key));
+                }
                 (true, false) => node.tell(ctx, keeper.node, Message::Write(job.number, keeper.owner, entry.clone())),
                 (false, false) => node.tell(ctx, keeper.node, Message::Read(job.number, task.key.clone())),
             }
