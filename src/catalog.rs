@@ -94,7 +94,7 @@ pub struct KnobEntry {
     pub source: &'static str,
     /// Its default, as it is written.
     pub default: &'static str,
-    /// `choice`, `int`, `share`, `duration`, `latency` or `switch`.
+    /// `choice`, `int`, `number`, `share`, `duration`, `latency` or `switch`.
     pub kind: &'static str,
     /// The words of a choice.
     pub choices: &'static [&'static str],
@@ -154,7 +154,7 @@ fn knob_entry(knob: &Knob) -> KnobEntry {
     let (kind, choices, range): (_, &[&str], _) = match knob.kind {
         Kind::Choice(words) => ("choice", words, None),
         Kind::Int(min, max) => ("int", &[], Some([min as f64, max as f64])),
-        Kind::Share(min, max) => ("share", &[], Some([min, max])),
+        Kind::Share(min, max) => (if max > 1.0 { "number" } else { "share" }, &[], Some([min, max])),
         Kind::Time(min, max) => ("duration", &[], Some([min.micros() as f64, max.micros() as f64])),
         Kind::Latency(max) => ("latency", &[], Some([0.0, max.micros() as f64])),
         Kind::Switch => ("switch", &[], None),

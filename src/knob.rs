@@ -35,7 +35,7 @@ pub enum Kind {
     Choice(&'static [&'static str]),
     /// A whole number, both ends included.
     Int(u64, u64),
-    /// A share from 0 to 1, written `0.3` or `30%`; both ends included.
+    /// A share from 0 to 1, written `0.3` or `30%`; both ends included. With an upper end above 1, a decimal number.
     Share(f64, f64),
     /// A length of time in whole microseconds, both ends included.
     Time(Duration, Duration),
@@ -166,6 +166,7 @@ impl fmt::Display for Kind {
         match self {
             Kind::Choice(words) => write!(f, "one of {}", words.join(", ")),
             Kind::Int(min, max) => write!(f, "a whole number from {min} to {max}"),
+            Kind::Share(min, max) if *max > 1.0 => write!(f, "a number from {min} to {max}"),
             Kind::Share(min, max) => write!(f, "a share from {}% to {}%", min * 100.0, max * 100.0),
             Kind::Time(min, max) => write!(f, "a time from {min} to {max}, such as 500ms or 2s"),
             Kind::Latency(max) => {

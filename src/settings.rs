@@ -170,6 +170,8 @@ impl Settings {
     pub fn whole(&self, name: &str) -> u64 {
         match self.value(name) {
             Value::Int(number) => number,
+            // A knob that accepts fractions can still be read this way while it holds none.
+            Value::Share(number) if number == number as u64 as f64 => number as u64,
             other => panic!("knob {name} holds {other:?}, not a whole number"),
         }
     }

@@ -35,13 +35,21 @@ pub struct Rhythm {
     mean: f32,
     variance: f32,
     count: u16,
+    /// The microseconds that `last` leaves out. Many gaps are within a millisecond of the longest that counts.
+    micros: u16,
 }
 
 impl Rhythm {
     /// The first heartbeat, at `now`, with a guess at the gaps to come and at how far they stray.
     pub fn new(now: Instant, gap: Duration, strays: Duration) -> Self {
         let (mean, deviation) = (millis(gap), millis(strays));
-        Self { last: clock(now), mean, variance: deviation * deviation, count: 1 }
+        Self {
+            last: clock(now),
+            mean,
+            variance: deviation * deviation,
+            count: 1,
+            micros: (now.micros() % 1_000) as u16,
+        }
     }
 
     /// The same as after so many gaps like the first: one that is out of the ordinary changes little.
@@ -52,12 +60,13 @@ impl Rhythm {
     /// A heartbeat at `now`. A gap that is longer than `longest` is a pause, not a rhythm, and does not count.
     #[inline]
     pub fn beat(&mut self, now: Instant, longest: Duration) {
-        let now = clock(now);
-        let gap = now.wrapping_sub(self.last) as f32;
-        self.last = now;
-        if gap <= millis(longest) {
+        let (now, micros) = (clock(now), now.micros() % 1_000);
+        let gap = now.wrapping_sub(self.last);
+        let exact = (u64::from(gap) * 1_000 + micros).saturating_sub(self.micros.into());
+        (self.last, self.micros) = (now, micros as u16);
+        if exact <= longest.micros() {
             self.count = (self.count + 1).min(WINDOW);
-            let (share, off) = (1.0 / f32::from(self.count), gap - self.mean);
+            let (share, off) = (1.0 / f32::from(self.count), gap as f32 - self.mean);
             self.mean += share * off;
             self.variance = (1.0 - share) * (self.variance + share * off * off);
         }

@@ -48,7 +48,7 @@ pub const ASSASSINATE: Deed = Deed {
     name: "assassinate",
     label: "Assassinate",
     usage: "assassinate NODES [at NODE]",
-    help: "The last resort: the other makes everybody believe that these nodes have left, if it hears nothing of them for half a minute.",
+    help: "The last resort: removes these nodes even if they are alive. The node that runs the command stops answering gossip for 34 s.",
     needs: Needs::Down,
 };
 

@@ -9,6 +9,9 @@ use std::rc::Rc;
 
 /// `Gossiper.intervalInMillis`.
 pub const INTERVAL: Duration = Duration::from_secs(1);
+/// The time from one round to the next. `Gossiper.start` uses `scheduleWithFixedDelay`, so the interval begins when the
+/// task ends, and two rounds take slightly longer than the default `fd-max-interval`. The task's 0.5 ms is an estimate.
+pub const ROUND: Duration = Duration::from_micros(INTERVAL.micros() + 500);
 
 impl Cassandra {
     /// Once a second: the own heartbeat, a SYN to one to three others, and a look at who is silent.
@@ -16,9 +19,13 @@ impl Cassandra {
         let version = node.next_version();
         node.peers[ctx.me.index()].heartbeat = version;
         self.call(node, ctx);
-        self.check_all(node, ctx);
+        self.resume_stage(node, ctx);
+        // `doStatusCheck` convicts no peer while the gossip stage has a backlog.
+        if node.blocked.is_none() {
+            self.check_all(node, ctx);
+        }
         ctx.commons.views.gather(ctx.me);
-        ctx.set_timer(INTERVAL, Timer::Gossip);
+        ctx.set_timer(ROUND, Timer::Gossip);
     }
 
     /// One live node; perhaps one of the lost, the likelier the more are; and a seed, if the first was none, as likely as the first would have

@@ -53,7 +53,7 @@ impl Cassandra {
     pub fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let present = self.config.present as usize;
         let values = Values { status: Status::Normal, ..Values::default() }.at(Key::Fixed, 1).at(Key::Status, 2);
-        let rhythm = Rhythm::new(ctx.steady, self.usual_gap(), Duration::ZERO).settled(60);
+        let rhythm = Rhythm::new(ctx.steady, self.config.usual_gap, Duration::ZERO).settled(60);
         let peer = Peer { rhythm, heartbeat: HOUR, values: ctx.commons.pool.keep(values) };
         (node.generation, node.version, node.phase) = (FOUNDED, HOUR, Phase::Gossips);
         node.has_joined = true;
@@ -65,12 +65,6 @@ impl Cassandra {
             let wait = Duration::from_micros(ctx.dice.bits() % period.micros());
             ctx.set_timer(wait, timer);
         }
-    }
-
-    /// What the mean gap between a node's heartbeats comes to in a cluster of this size, gaps beyond 2 s left out: in larger ones they take
-    /// detours. A fit to this engine's own runs, so that who crashes early in a run is missed as soon as who crashes late.
-    fn usual_gap(&self) -> Duration {
-        Duration::from_millis(u64::from(1_160 - 480 / self.config.present.max(3)))
     }
 
     /// A process starts, and asks before it says anything of itself.
@@ -176,7 +170,7 @@ impl Cassandra {
         if self.has_share(node, ctx, begins) {
             self.join_ring(node, ctx);
         } else {
-            ctx.set_timer(self.config.ring_delay, Timer::Joined);
+            ctx.set_timer(self.config.ring_delay.max(INTERVAL), Timer::Joined);
         }
     }
 
@@ -227,11 +221,14 @@ impl Cassandra {
         if !digest.is_known() {
             return Some(format!("Host ID not found: node {subject} is no member here."));
         }
-        if !assassinates && node.live.contains(&subject) {
+        if subject == ctx.me || !assassinates && node.live.contains(&subject) {
             return Some(format!("Node {subject} is alive. Use decommission to remove it from the ring."));
         }
         node.removals.retain(|removal| removal.subject != subject);
         node.removals.push(Removal { subject, digest, assassinates });
+        if assassinates {
+            self.block_stage(node, ctx);
+        }
         ctx.set_timer(self.config.ring_delay, Timer::Remove(subject));
         None
     }
@@ -242,7 +239,7 @@ impl Cassandra {
         let Removal { digest, assassinates, .. } = node.removals[place];
         let held = node.digests[subject.index()];
         let was_removing = node.values_of(ctx, subject).status == Status::Removing;
-        if !was_removing && (held.generation != digest.generation || assassinates && held.version != digest.version) {
+        if !was_removing && held.generation != digest.generation {
             node.removals.swap_remove(place);
             return ctx.say(format!("Node {subject} is still alive: it has changed while it was to be removed."));
         }

@@ -17,6 +17,8 @@ pub struct Config {
     pub threshold: f64,
     pub first_interval: Duration,
     pub longest_interval: Duration,
+    /// The mean gap between heartbeats that the failure detectors have learned before the run starts.
+    pub usual_gap: Duration,
     pub longest_pause: Duration,
     pub ring_delay: Duration,
     pub shutdown_announce: Duration,
@@ -47,9 +49,10 @@ impl Config {
             nodes: settings.nodes,
             present,
             seeds: settings.int("seeds").min(present),
-            threshold: f64::from(settings.int("phi-convict-threshold")),
+            threshold: settings.share("phi-convict-threshold"),
             first_interval: settings.time("fd-initial-value"),
             longest_interval: settings.time("fd-max-interval"),
+            usual_gap: super::warmup::mean_gap(settings),
             longest_pause: settings.time("max-local-pause"),
             ring_delay: settings.time("ring-delay"),
             shutdown_announce: settings.time("shutdown-announce"),
@@ -62,7 +65,7 @@ impl Config {
 
     /// For how long after the last command a run is measured, if nobody says: until even a peer that was seen only once is given up.
     pub fn horizon(settings: &Settings) -> Duration {
-        let intervals = f64::from(settings.int("phi-convict-threshold")) * core::f64::consts::LN_10;
+        let intervals = settings.share("phi-convict-threshold") * core::f64::consts::LN_10;
         let longest = intervals * settings.time("fd-initial-value").seconds().max(1.0);
         Duration::from_secs(longest as u64 + 10)
     }
@@ -90,7 +93,7 @@ const fn time(
     default: &'static str,
     group: &'static str,
 ) -> Knob {
-    let kind = Kind::Time(Duration::from_millis(1), Duration::from_secs(86_400));
+    let kind = Kind::Time(Duration::ZERO, Duration::from_secs(30 * 86_400));
     Knob { name, label, help, source, default, kind, group, live: true }
 }
 
@@ -102,7 +105,7 @@ pub const KNOBS: &[Knob] = &[
         help: "How improbable a silence must be before a node is taken for down. 8 comes to 18.4 times the mean gap between its heartbeats, 12 to 27.6.",
         source: "8: phi_convict_threshold (apache/cassandra: config/Config.java; 5 to 16: config/DatabaseDescriptor.java)",
         default: "8",
-        kind: Kind::Int(5, 16),
+        kind: Kind::Share(5.0, 16.0),
         group: "detector",
         live: true,
     },
@@ -146,7 +149,7 @@ pub const KNOBS: &[Knob] = &[
         help: "At how many places of the ring a node begins a range of keys that it has. More share the keys more evenly.",
         source: "16: num_tokens (apache/cassandra 4.0: conf/cassandra.yaml)",
         default: "16",
-        kind: Kind::Int(1, 256),
+        kind: Kind::Int(1, 1_536),
         group: "cluster",
         live: false,
     },

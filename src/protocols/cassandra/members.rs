@@ -74,6 +74,10 @@ impl Cassandra {
             }
             _ if status.is_dead() => {}
             _ if restarted || !is_up(ctx, subject) || node.asked.contains(&subject) => {
+                // `StorageService.onRestart`: a peer that restarts before it is convicted is reported down, then up.
+                if restarted && is_up(ctx, subject) {
+                    mark_down(node, ctx, subject, Belief::Dead, from);
+                }
                 self.ask_for_life(node, ctx, subject);
             }
             _ => {}

@@ -22,7 +22,7 @@
 //! | [`client`] | `nodetool` | what people order and ask |
 //! | [`message`] | the serializers | what travels |
 //!
-//! Left out: how data lie on disk, deletions, snitches, the backlog of the gossip stage. `restart … empty` stands for a start with
+//! Left out: how data lie on disk, deletions, snitches, a gossip stage under load. `restart … empty` stands for a start with
 //! `-Dcassandra.replace_address` of the node itself: without, Cassandra refuses to start in a place that somebody had.
 
 mod client;
@@ -33,10 +33,12 @@ mod members;
 mod message;
 mod report;
 mod schema;
+mod stage;
 mod state;
 mod storage;
 mod streaming;
 mod view;
+mod warmup;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
@@ -109,6 +111,7 @@ pub struct Node {
     checked: Instant,
     paused: Option<Instant>,
     removals: Vec<Removal>,
+    blocked: Option<stage::BlockedStage>,
     /// When its process started; nothing, if that was before the run.
     began: Option<Instant>,
     /// Whether it has its share of the keys.
@@ -218,6 +221,7 @@ impl Protocol for Cassandra {
             checked: Instant::ZERO,
             paused: None,
             removals: Vec::new(),
+            blocked: None,
             began: None,
             has_joined: false,
             door: NodeId::NOBODY,
@@ -288,6 +292,7 @@ impl Protocol for Cassandra {
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         match message {
+            _ if node.defer(from, message) => {}
             Message::Syn(digests, _) => self.answer_syn(node, ctx, from, digests),
             Message::Ack(answer) => self.answer_ack(node, ctx, from, answer),
             // Else a late word of somebody who has not heard its goodbye would bring it back (`net/EchoVerbHandler`).
@@ -309,13 +314,6 @@ impl Protocol for Cassandra {
             Message::AskShare => self.give_share(node, ctx, from),
             Message::Share(share) => self.take_share(node, ctx, from, share),
             Message::Compare(theirs) => self.compared(node, ctx, from, theirs),
-        }
-    }
-
-    /// Cassandra goes on gossiping with somebody who restarted and crashed again at once, but sends it no requests: to its clients it is down.
-    fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
-        if node.asked.contains(&to) && node.live.contains(&to) {
-            members::mark_down(node, ctx, to, Belief::Dead, NodeId::NOBODY);
         }
     }
 

@@ -27,7 +27,7 @@ export function variablesOf({ setup, knobs, catalog }) {
   const own = knobs.map(({ name, label, help, kind, range, ...knob }) => {
     const value = setup.knobs[name] ?? knob.default;
     const choices = (kind === 'switch' ? ['true', 'false'] : knob.choices).map((one) => ({ name: one, label: one }));
-    const next = kind === 'int' && range ? Math.min(range[1], Number(value) + 2) : undefined;
+    const next = ['int', 'number'].includes(kind) && range ? Math.min(range[1], Number(value) + 2) : undefined;
     return { name, label, help, value, choices, next };
   });
   return [...general, ...own].map(({ next, choices = [], ...variable }) => {

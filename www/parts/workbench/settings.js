@@ -64,7 +64,7 @@ export class Settings {
   /** The settings that are always in view: the common ones, the protocol's leading knob, and any that was refused. */
   get mainNames() {
     const [first, second] = this.#protocol.knobs.filter(({ name }) => name !== ELSEWHERE);
-    const leading = [first, second].find(({ kind }) => kind === 'int' || kind === 'duration') ?? second;
+    const leading = [first, second].find(({ kind }) => ['int', 'number', 'duration'].includes(kind)) ?? second;
     const refused = this.#problems.map(({ field }) => field);
     return [...new Set(['protocol', 'nodes', 'topology', 'latency', 'loss', leading.name, 'seed', ...refused])];
   }
