@@ -2,6 +2,7 @@
 //!
 //! Conviction needs a silence of more than threshold × ln 10 mean gaps (`gms/FailureDetector.java`), looked for once a second.
 
+use super::cluster;
 use gossip_workshop::engine::Engine;
 use gossip_workshop::lab::metrics::METRICS;
 use gossip_workshop::lab::{Plan, Until};
@@ -92,10 +93,11 @@ fn a_node_is_down_when_its_silence_is_too_improbable() {
 }
 
 /// In larger clusters heartbeats take detours, and gaps beyond 2 s don't count. Medians of a model written from the source, apart from this one.
+/// That model counts gaps of two rounds, so the limit is raised here to let them count.
 #[test]
 fn in_larger_clusters_it_takes_longer() {
     for (nodes, runs, median) in [(10, 40, 21.0), (30, 20, 22.5), (100, 6, 24.0)] {
-        let setup = setup(nodes, 1, &[], &["300.4s kill 3"]);
+        let setup = setup(nodes, 1, &[("fd-max-interval", "2010ms")], &["300.4s kill 3"]);
         let [half, all, wrong] = measure(&setup, runs, 345.0, ["detect_median", "detect_all", "false_verdicts"]);
         assert_eq!((all.len() as u32, wrong[wrong.len() - 1]), (runs, 0.0), "{nodes}");
         let found = half.iter().sum::<f64>() / half.len() as f64;
@@ -232,7 +234,7 @@ fn a_newcomer_owns_its_share_after_half_a_minute_and_who_leaves_none_after_as_lo
 
 #[test]
 fn a_dead_node_is_removed_by_order_and_a_living_one_is_not() {
-    let commands = ["10s kill 3", "40s removenode 3 at 1", "40s assassinate 4 at 1", "40s removenode 5 at 1"];
+    let commands = ["10s kill 3", "40s removenode 3 at 1", "40s removenode 5 at 1"];
     let mut run = begin(&setup(10, 1, &[], &commands));
     run.advance(seconds(80.0), u64::MAX);
     assert!((1..=10).filter(|observer| *observer != 3).all(|observer| belief(&*run, observer, 3) == Belief::Left));
@@ -242,7 +244,6 @@ fn a_dead_node_is_removed_by_order_and_a_living_one_is_not() {
             || belief(&*run, observer, *subject) == Belief::Alive))
     );
     let log = run.log(0, usize::MAX);
-    assert!(log.iter().any(|line| line.text.contains("Node 4 is still alive")));
     assert!(log.iter().any(|line| line.text.contains("Node 5 is alive")));
 }
 
@@ -254,4 +255,53 @@ fn a_cut_heals_by_itself() {
     assert_eq!([belief(&*run, 1, 15), belief(&*run, 15, 1)], [Belief::Dead; 2]);
     run.advance(seconds(115.0), u64::MAX);
     assert!((1..=20).all(|subject| all_believe(&*run, 20, subject, Belief::Alive)));
+}
+
+#[test]
+fn assassinate_removes_a_living_node_and_gets_the_executor_marked_down() {
+    let mut run = begin(&setup(6, 1, &[], &["10s assassinate 4 at 1"]));
+    run.advance(seconds(39.0), u64::MAX);
+    assert!(all_believe(&*run, 6, 1, Belief::Dead));
+    assert_eq!(belief(&*run, 1, 2), Belief::Alive, "a blocked node convicts no peer");
+    run.advance(seconds(60.0), u64::MAX);
+    assert!(all_believe(&*run, 6, 4, Belief::Left) && all_believe(&*run, 6, 1, Belief::Alive));
+}
+
+#[test]
+fn a_restart_before_conviction_is_reported_as_down_then_up() {
+    let mut run = begin(&setup(3, 1, &[("latency", "50ms")], &["10s kill 3", "12s restart 3"]));
+    let at = |step| {
+        run.advance(seconds(f64::from(step) / 20.0), u64::MAX);
+        belief(&*run, 1, 3)
+    };
+    let mut seen: Vec<_> = (200..400).map(at).collect();
+    seen.dedup();
+    assert_eq!(seen, [Belief::Alive, Belief::Dead, Belief::Alive]);
+}
+
+/// Returns the median time until half of ten nodes have detected a crash at second `at`.
+fn detection_time(knobs: &str, at: u64) -> f64 {
+    let setup = setup(10, 1, &cluster::on_loopback(knobs), &[&format!("{at}s kill 7")]);
+    cluster::median(&setup, 20, at + 60, "detect_median")
+}
+
+#[test]
+fn a_gap_of_two_rounds_is_just_too_long_to_count() {
+    let [below, default, above] =
+        ["1990ms", "2s", "2010ms"].map(|max| detection_time(&format!("fd-max-interval={max}"), 300));
+    println!("{below:.1} s, {default:.1} s, {above:.1} s");
+    assert!(default - below < 0.5 && above - default > 1.0);
+}
+
+#[test]
+fn an_early_crash_is_detected_as_fast_as_a_late_one() {
+    for knobs in ["", "fd-max-interval=5s", "latency=10ms..100ms"] {
+        cluster::assert_close(knobs, detection_time(knobs, 10), detection_time(knobs, 600), 0.05);
+    }
+}
+
+#[test]
+fn the_threshold_accepts_fractions() {
+    let [low, middle, high] = [9.0, 9.5, 10.0].map(|phi| detection_time(&format!("phi-convict-threshold={phi}"), 10));
+    assert!(low < middle && middle < high, "{low}, {middle}, {high}");
 }

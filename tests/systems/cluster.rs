@@ -3,8 +3,8 @@
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::kit::shop::ITEMS;
-use gossip_workshop::lab::Plan;
 use gossip_workshop::lab::metrics::METRICS;
+use gossip_workshop::lab::{Plan, Until};
 use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;
@@ -62,9 +62,32 @@ pub fn believes(run: &Run, nodes: u32, belief: Belief) -> Vec<(u32, u32)> {
 
 /// What a metric says of many runs, sorted.
 pub fn measure(setup: &Setup, runs: u32, name: &str) -> Vec<f64> {
+    measure_by(Plan::default(), setup, runs, name)
+}
+
+/// Returns the median of a metric over runs that end after `seconds`.
+pub fn median(setup: &Setup, runs: u32, seconds: u64, name: &str) -> f64 {
+    let until = Some(Until::Time(Instant::from_micros(seconds * 1_000_000)));
+    measure_by(Plan { until, ..Plan::default() }, setup, runs, name)[runs as usize / 2]
+}
+
+/// Checks a simulated figure against a real one, with a relative tolerance. `--nocapture` shows both.
+#[track_caller]
+pub fn assert_close(what: &str, simulated: f64, real: f64, tolerance: f64) {
+    println!("{what}: real {real}, simulated {simulated:.2}");
+    assert!((simulated / real - 1.0).abs() <= tolerance, "{what}: real {real}, simulated {simulated:.2}");
+}
+
+/// Parses `name=value` pairs, for a network that is as fast as loopback.
+pub fn on_loopback(knobs: &str) -> Vec<(&str, &str)> {
+    let knobs = knobs.split_whitespace().map(|knob| knob.split_once('=').expect("name=value"));
+    [("latency", "0.2ms..1ms")].into_iter().chain(knobs).collect()
+}
+
+fn measure_by(plan: Plan, setup: &Setup, runs: u32, name: &str) -> Vec<f64> {
     let place = METRICS.iter().position(|metric| metric.name == name).expect(name);
     let mut values = Vec::new();
-    registry::trials(setup, Plan::default(), &mut (1..=runs), &mut |_, outcome| values.extend(outcome.values[place]))
+    registry::trials(setup, plan, &mut (1..=runs), &mut |_, outcome| values.extend(outcome.values[place]))
         .unwrap_or_else(|problems| panic!("{problems:?}"));
     assert_eq!(values.len(), runs as usize, "{name} has no value in some runs");
     values.sort_by(f64::total_cmp);

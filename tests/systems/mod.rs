@@ -4,12 +4,17 @@ mod cassandra;
 mod cassandra_data;
 mod cluster;
 mod consul;
+mod consul_real;
+#[cfg(feature = "cli")]
+mod corrected;
 mod dynamo;
 mod heartbeat;
 mod heartbeats;
+mod memberlist_real;
 mod redis;
 mod riak;
 mod serf;
 mod serf_real;
 mod storm;
 mod swim;
+mod valkey;

@@ -54,6 +54,7 @@ fn compare(what: &str, simulated: &[f64], runs: u32, (least, median, most, toler
 
 /// Least, median and most after a crash, and the median's tolerance where it was reckoned. What stands from the timeout of 1 s on was measured when
 /// the engine had been fitted to the rest.
+/// Recovery with 15 nodes has no tolerance because the model is too fast there: see `docs/validation.md`.
 const KILLS: &str = include_str!("redis_kills.csv");
 const RUNS: u32 = 60;
 

@@ -1,0 +1,51 @@
+//! Valkey 9 against real processes. `docs/validation.md` describes the method.
+
+use super::cluster::{System, assert_close, believes, median};
+use gossip_workshop::protocol::Belief;
+
+const REDIS: System = System("redis");
+
+#[test]
+fn failover_takes_within_10_percent_of_the_real_time() {
+    for line in include_str!("valkey_failovers.csv").lines().skip(1) {
+        let cells: Vec<_> = line.split(',').collect();
+        let timeout: u64 = cells[2].trim_end_matches('s').parse().unwrap();
+        let knobs = [("version", cells[0]), ("masters", "3"), ("node-timeout", cells[2])];
+        let setup = REDIS.setup(cells[1].parse().unwrap(), 1, &knobs, &["20.37s kill 1"]);
+        for (metric, real) in ["fail_first", "takeover"].into_iter().zip(&cells[4..]) {
+            assert_close(line, median(&setup, 60, 25 + 2 * timeout, metric), real.parse().unwrap(), 0.1);
+        }
+    }
+}
+
+#[test]
+fn the_election_delay_shrinks_in_9_0_and_disappears_in_9_1() {
+    for (version, expected) in [("valkey-8.1", 0.5..1.2), ("valkey-9.0", 0.166..0.44), ("valkey-9.1", 0.0..0.05)] {
+        let setup = REDIS.setup(6, 1, &[("version", version), ("node-timeout", "5s")], &["5s kill 1"]);
+        let delay = median(&setup, 20, 20, "takeover") - median(&setup, 20, 20, "fail_first");
+        assert!(expected.contains(&delay), "{version}: {delay} s");
+    }
+}
+
+#[test]
+fn simultaneous_failovers_finish_without_waiting_for_a_second_election() {
+    let setup = REDIS.setup(30, 1, &[("version", "valkey-9.1"), ("node-timeout", "2s")], &["5s kill 1-5"]);
+    assert!(median(&setup, 10, 30, "recovered") < 5.0);
+}
+
+#[test]
+fn a_short_ping_interval_starts_the_timeout_sooner() {
+    let setup = REDIS.setup(6, 1, &[("version", "valkey-9.1"), ("ping-interval", "1s")], &["5s kill 1"]);
+    assert!((15.0..17.0).contains(&median(&setup, 20, 30, "fail_first")));
+}
+
+/// A frozen master keeps its connections, so the throttle does not apply. The real median was 17.7 s.
+#[test]
+fn a_frozen_master_is_detected_sooner_than_a_killed_one() {
+    let detected = |fault| {
+        let run = |seed| REDIS.run(6, seed, &[("version", "valkey-9.1")], &[fault], 40);
+        (1..=30).filter(|seed| !believes(&run(*seed), 6, Belief::Dead).is_empty()).count()
+    };
+    let [frozen, killed] = ["20s freeze 1", "20s kill 1"].map(detected);
+    assert!(frozen > 15 && killed < 8, "within 20 s: {frozen} and {killed} of 30");
+}
