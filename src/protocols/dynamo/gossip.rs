@@ -70,6 +70,7 @@ impl Dynamo {
     /// Changes what this node knows of a member.
     fn change(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
         node.digest ^= self.digest(subject, held(ctx, subject)) ^ self.digest(subject, standing);
+        node.changes.set(subject, self.digest(subject, standing) != 0);
         if standing.belief == Belief::Left {
             node.silent.retain(|silent| *silent != subject);
         }
@@ -98,6 +99,7 @@ impl Dynamo {
             None => {
                 let all = (1..=self.config.nodes).map(NodeId::new);
                 node.digest ^= all.fold(0, |sum, other| sum ^ self.digest(other, Standing::default()));
+                (1..=self.config.present).for_each(|founder| node.changes.set(NodeId::new(founder), true));
                 // Nothing that it wrote before may pass for what it writes now.
                 node.name = ctx.dice.below(super::requests::NAMES);
             }
@@ -175,25 +177,31 @@ impl Dynamo {
 
     /// Somebody offers what it knows.
     pub(super) fn reconcile(&self, node: &Node, ctx: &mut Ctx<'_>, from: NodeId, digest: u64) {
-        let history = || Message::History(self.history(node, ctx, &History::default()));
+        let history = || Message::History(self.history(node, ctx));
         let message = if node.digest == digest { Message::Same(digest) } else { history() };
         ctx.send(from, message);
     }
 
-    /// What somebody lacks who knows this.
-    fn history(&self, node: &Node, ctx: &Ctx<'_>, theirs: &History) -> Rc<History> {
-        let standing_of = ctx.commons.seen_by(ctx.me);
-        let known = (1..=self.config.nodes).map(NodeId::new).map(|subject| (subject, standing_of(subject)));
+    /// Returns everything that this node knows.
+    fn history(&self, node: &Node, ctx: &Ctx<'_>) -> Rc<History> {
+        let members = node.changes.union(&[]).map(|subject| (subject, held(ctx, subject))).collect();
+        let notes = node.notes.rows().iter().map(Row::told).collect();
+        Rc::new(History { founders: self.config.present, members, notes })
+    }
+
+    /// Returns what is missing from another node's full history.
+    fn missing_from(&self, node: &Node, ctx: &Ctx<'_>, theirs: &History) -> Rc<History> {
+        let known = node.changes.union(&theirs.members).map(|subject| (subject, held(ctx, subject)));
         let members = known.filter(|(subject, standing)| standing.rank() > theirs.standing(*subject).rank());
         let lacks = |row: &&Row<()>| !theirs.notes.iter().any(|told| told.update.covers(row.update));
         let notes = node.notes.rows().iter().filter(lacks).map(Row::told);
-        Rc::new(History { members: members.collect(), notes: notes.collect() })
+        Rc::new(History { founders: 0, members: members.collect(), notes: notes.collect() })
     }
 
     /// The answer to an offer is all that the other knows.
     pub(super) fn reconciled(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
         self.hear(node, ctx, from, theirs);
-        let rest = self.history(node, ctx, theirs);
+        let rest = self.missing_from(node, ctx, theirs);
         if !rest.is_empty() {
             ctx.send(from, Message::Rest(rest));
         }
@@ -209,8 +217,8 @@ impl Dynamo {
 
     /// Takes over what is newer.
     pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
-        for (subject, told) in &theirs.members {
-            let mine = held(ctx, *subject);
+        for subject in node.changes.union(&theirs.members) {
+            let (mine, told) = (held(ctx, subject), theirs.standing(subject));
             if told.rank() <= mine.rank() {
                 continue;
             }
@@ -220,8 +228,8 @@ impl Dynamo {
                 (_, Belief::Dead) => Belief::Dead,
                 _ => Belief::Alive,
             };
-            self.change(node, ctx, *subject, Standing { at: told.at, belief }, from);
-            if *subject == ctx.me && belief == Belief::Left {
+            self.change(node, ctx, subject, Standing { at: told.at, belief }, from);
+            if subject == ctx.me && belief == Belief::Left {
                 if node.joins {
                     self.decide(node, ctx, ctx.me, Belief::Alive);
                 } else {

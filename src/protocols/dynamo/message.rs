@@ -7,7 +7,7 @@ use crate::kit::Merge;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::{Comparison, Entry, entry_bytes};
 use crate::kit::table::{HEADER_BYTES, NAME_BYTES, Told};
-use crate::protocol::{MessageKind, NodeId, Shape, Update, Wire};
+use crate::protocol::{Belief, MessageKind, NodeId, Shape, Update, Wire};
 use std::rc::Rc;
 
 /// What travels.
@@ -40,6 +40,9 @@ pub enum Message {
 /// What a node knows of the ring.
 #[derive(Clone, Debug, Default)]
 pub struct History {
+    /// The nodes up to this number are members since the start, unless `members` says otherwise.
+    pub founders: u32,
+    /// Sorted by node.
     pub members: Vec<(NodeId, Standing)>,
     /// What else operators have written.
     pub notes: Vec<Told>,
@@ -103,7 +106,7 @@ impl Message {
     pub fn poisoned(&self) -> Option<Self> {
         let poison = |history: &History| {
             let notes = history.notes.iter().map(Told::poisoned).collect();
-            Rc::new(History { members: history.members.clone(), notes })
+            Rc::new(History { members: history.members.clone(), notes, ..*history })
         };
         match self {
             Self::History(history) => Some(Self::History(poison(history))),
@@ -117,15 +120,23 @@ impl History {
     /// What it says of a member.
     pub fn standing(&self, subject: NodeId) -> Standing {
         let place = self.members.binary_search_by_key(&subject, |(member, _)| *member);
-        place.map_or_else(|_| Standing::default(), |place| self.members[place].1)
+        let belief = if subject.number() <= self.founders { Belief::Alive } else { Belief::Unknown };
+        place.map_or(Standing { at: 0, belief }, |place| self.members[place].1)
     }
 
     /// Whether it says nothing.
     pub fn is_empty(&self) -> bool {
-        self.members.is_empty() && self.notes.is_empty()
+        self.member_count() == 0 && self.notes.is_empty()
+    }
+
+    /// Returns the number of members that it lists on the wire.
+    fn member_count(&self) -> u32 {
+        let overridden = self.members.partition_point(|(member, _)| member.number() <= self.founders);
+        let known = self.members.iter().filter(|(_, standing)| standing.belief != Belief::Unknown).count();
+        self.founders - overridden as u32 + known as u32
     }
 
     fn bytes(&self) -> u32 {
-        self.members.len() as u32 * CHANGE_BYTES + self.notes.len() as u32 * NAME_BYTES
+        self.member_count() * CHANGE_BYTES + self.notes.len() as u32 * NAME_BYTES
     }
 }

@@ -19,6 +19,7 @@
 //! Left out: physical nodes behind the tokens, the client library, and that old entries of a version vector are dropped.
 
 mod cart;
+mod changes;
 mod gossip;
 mod handover;
 mod knobs;
@@ -93,6 +94,7 @@ pub struct Node {
     saved: Option<Box<[Standing]>>,
     /// A digest of what it knows of the ring.
     digest: u64,
+    changes: changes::Changes,
     /// Whether it is to belong to the ring, whatever it hears first.
     joins: bool,
     /// Whether somebody has heard that it leaves.
@@ -391,6 +393,9 @@ impl Node {
         // A cart has a name, and mostly one version by one or two nodes.
         const CART: usize = 200;
         let saved = self.saved.as_ref().map_or(0, |saved| size_of_val(&**saved));
-        (self.carts.iter().len() + self.hints.iter().count()) * CART + self.jobs.len() * size_of::<Job>() + saved
+        (self.carts.iter().len() + self.hints.iter().count()) * CART
+            + self.jobs.len() * size_of::<Job>()
+            + saved
+            + self.changes.size()
     }
 }

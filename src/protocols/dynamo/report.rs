@@ -19,8 +19,9 @@ impl Reporter<Self> for Dynamo {
         Some(match message {
             Message::Offer(hash) | Message::Same(hash) => Card::new([Row::detail("Hash", short_hash(*hash))]),
             Message::History(history) | Message::Rest(history) => {
-                let members = history.members.iter().filter(|(_, standing)| is_member(*standing));
-                let members = Row::new("Ring members", members.map(|(node, _)| Item::new(node)).collect());
+                let members =
+                    (1..=self.config.nodes).map(NodeId::new).filter(|node| is_member(history.standing(*node)));
+                let members = Row::new("Ring members", members.map(Item::new).collect());
                 cards::updates(&history.notes, Keys::ONE).with([Row { section: Section::Members, ..members }])
             }
             Message::Order(_, task) => cards::key(&task.cart).with(match task.wish {
