@@ -10,6 +10,8 @@
 mod floor;
 mod members;
 #[cfg(not(target_arch = "wasm32"))]
+mod scaling;
+#[cfg(not(target_arch = "wasm32"))]
 mod thrift;
 mod workloads;
 
@@ -35,6 +37,9 @@ fn main() {
     if wanted.is_empty() {
         print_growth(&times);
         thrift::print();
+    }
+    if wanted.is_empty() || wanted.iter().any(|part| part == "scaling") {
+        scaling::print();
     }
     in_node(&times);
 }

@@ -148,7 +148,7 @@ fn swim<O: Observer>(nodes: u32, memory: &mut Memory) -> Done {
     Done { units: u64::from(nodes) * 60 }
 }
 
-fn begin<P: Protocol, O: Observer>(setup: &Setup) -> Simulation<P, O> {
+pub fn begin<P: Protocol, O: Observer>(setup: &Setup) -> Simulation<P, O> {
     let (settings, commands) = prepare::<P>(setup).expect("a run");
     Simulation::new(settings, commands).expect("a run")
 }

@@ -97,10 +97,9 @@ impl Redis {
 
     /// A connection has come about: a ping goes out at once. One that was waited for already keeps its time.
     pub fn connected(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
-        if !matches!(node.links.state(to), State::Opening(_)) {
+        if !node.links.establish(to) {
             return;
         }
-        node.links.set(to, State::Up, node.links.since(to));
         if let Some(handshake) = node.handshakes.iter_mut().find(|handshake| handshake.with == to) {
             let greeting = if std::mem::take(&mut handshake.asks) { Greeting::Meet } else { Greeting::Ping };
             return self.greet(node, ctx, to, greeting);

@@ -6,6 +6,7 @@ use super::message::{Gossip, Greeting, Header, Message, Name, Rumor};
 use super::node_set::NodeSet;
 use super::peers::NEVER_DUE;
 use super::{Ctx, MOST_NODES, Node, Redis, Standing, flags, held, hold};
+use crate::dice::Dice;
 use crate::protocol::{Belief, NodeId};
 use std::hint::select_unpredictable;
 use std::rc::Rc;
@@ -178,6 +179,9 @@ impl Redis {
         let hushed = node.links.hushed(node.slots.masters()) - flags.suspected;
         let mut fit = flags.known - flags.suspected - hushed;
         fit.remove(node.me);
+        if node.known == self.config.nodes && fresh as usize > 3 * wanted {
+            return draw_among_all(fit, node.known, wanted, ctx.dice);
+        }
         let mut seen = [false; MOST_NODES as usize];
         let (mut drawn, mut count, mut draws) = (vec![Rumor::default(); wanted], 0, 3 * wanted);
         while draws > 0 && fresh > 0 && count < wanted {
@@ -195,6 +199,20 @@ impl Redis {
         drawn.truncate(count);
         drawn.into()
     }
+}
+
+/// Makes the same draws as [`Redis::draw`] in the usual case: every node is known, and the candidates cannot run out.
+fn draw_among_all(mut fit: NodeSet, nodes: u32, wanted: usize, source: &mut Dice) -> Box<[Rumor]> {
+    let (mut drawn, mut count, mut dice) = (vec![Rumor::default(); wanted], 0, *source);
+    for _ in 0..3 * wanted {
+        let Some(rumor) = drawn.get_mut(count) else { break };
+        let pick = NodeId::at(dice.below(nodes) as usize);
+        rumor.name = Name::new(pick, 0);
+        count += usize::from(fit.remove(pick));
+    }
+    *source = dice;
+    drawn.truncate(count);
+    drawn.into()
 }
 
 /// Which identity of a machine this node knows.

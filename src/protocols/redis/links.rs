@@ -23,8 +23,7 @@ pub enum State {
     Down,
     /// The same, because nobody listens there.
     Refused,
-    /// Asked for this often.
-    Opening(u8),
+    Opening,
     Up,
     /// Another node answers at its address: it is not tried again.
     Lost,
@@ -34,7 +33,8 @@ pub enum State {
 #[derive(Clone, Copy, Debug)]
 struct Link {
     to: u16,
-    state: State,
+    /// How often TCP has asked for it.
+    tries: u8,
     /// When it was made.
     since: Millis,
 }
@@ -59,6 +59,8 @@ fn patience(tries: u8) -> Millis {
 pub struct Links {
     /// In the order of the nodes.
     young: Vec<Link>,
+    /// The young ones that are not up yet. Every packet asks for this, and searching the list would be slow.
+    opening: NodeSet,
     /// To whom there is none, for whatever reason; and for which, where it has one.
     missing: NodeSet,
     refused: NodeSet,
@@ -75,7 +77,7 @@ impl Links {
     /// How the connection to a node stands.
     pub fn state(&self, to: NodeId) -> State {
         if !self.missing.contains(to) {
-            self.place(to).map_or(State::Up, |place| self.young[place].state)
+            if self.opening.contains(to) { State::Opening } else { State::Up }
         } else if self.refused.contains(to) {
             State::Refused
         } else if self.lost.contains(to) {
@@ -95,9 +97,9 @@ impl Links {
         self.refused
     }
 
-    /// When the connection to a node was made; 0 if long ago.
-    pub fn since(&self, to: NodeId) -> Millis {
-        self.place(to).map_or(0, |place| self.young[place].since)
+    /// Marks a connection as up. Returns false if it was not being opened.
+    pub fn establish(&mut self, to: NodeId) -> bool {
+        self.opening.remove(to)
     }
 
     /// Those of these nodes whose connection was made before then, and is not about to be made anew.
@@ -114,14 +116,15 @@ impl Links {
 
     /// Notes how the connection to a node stands from `since` on.
     pub fn set(&mut self, to: NodeId, state: State, since: Millis) {
-        let link = Link { to: to.number() as u16, state, since };
-        let is_there = matches!(state, State::Opening(_) | State::Up);
+        let link = Link { to: to.number() as u16, tries: 1, since };
+        let is_there = matches!(state, State::Opening | State::Up);
         match (self.place(to), is_there) {
             (Ok(place), true) => self.young[place] = link,
             (Err(place), true) => self.young.insert(place, link),
             (Ok(place), false) => _ = self.young.remove(place),
             (Err(_), false) => {}
         }
+        self.opening.set(to, state == State::Opening);
         self.missing.set(to, !is_there);
         self.refused.set(to, state == State::Refused);
         self.lost.set(to, state == State::Lost);
@@ -151,7 +154,7 @@ impl Links {
 
     /// Makes every missing connection anew, and repeats what TCP repeats. `ask` is called for each packet that leaves.
     pub fn reopen(&mut self, now: Millis, turn: u32, timeout: Millis, ask: impl FnMut(NodeId)) {
-        self.young.retain(|link| link.state != State::Up || now.saturating_sub(link.since) <= timeout);
+        self.young.retain(|link| self.opening.contains(link.to()) || now.saturating_sub(link.since) <= timeout);
         if self.young.is_empty() && self.missing.is_empty() {
             self.young.shrink_to_fit();
             return;
@@ -160,12 +163,10 @@ impl Links {
         let in_turn = self.refused.iter().skip((turns - 1 - turn % turns) as usize).step_by(turns as usize);
         let mut asked =
             (self.missing - self.refused - self.lost) | (in_turn.collect::<NodeSet>() - self.throttle.skipped);
-        asked.iter().for_each(|to| self.set(to, State::Opening(1), now));
+        asked.iter().for_each(|to| self.set(to, State::Opening, now));
         for link in &mut self.young {
-            if let State::Opening(tries) = link.state
-                && now.saturating_sub(link.since) >= 1_000 * patience(tries)
-            {
-                link.state = State::Opening(tries + 1);
+            if self.opening.contains(link.to()) && now.saturating_sub(link.since) >= 1_000 * patience(link.tries) {
+                link.tries += 1;
                 asked.insert(link.to());
             }
         }

@@ -50,11 +50,10 @@ impl NodeSet {
         self.0.iter().filter(|bits| **bits > 0).map(|bits| bits.count_ones()).sum()
     }
 
-    /// How many are in it whose numbers are lower.
-    pub fn count_before(&self, node: NodeId) -> usize {
+    /// Returns the block of 64 nodes that `node` belongs to, and how many members of that block come before it.
+    pub fn rank_in_block(&self, node: NodeId) -> (usize, usize) {
         let (word, bit) = place(node);
-        let whole: u32 = self.0[..word].iter().map(|bits| bits.count_ones()).sum();
-        (whole + (self.0[word] & (bit - 1)).count_ones()) as usize
+        (word, (self.0[word] & (bit - 1)).count_ones() as usize)
     }
 
     /// Whether none is in it.

@@ -5,7 +5,7 @@
 use super::Millis;
 use super::node_set::NodeSet;
 use crate::fingerprint::Fingerprint;
-use crate::kit::snug::{give_back, make_room};
+use crate::kit::snug::give_back;
 use crate::protocol::NodeId;
 use std::hint::select_unpredictable;
 
@@ -20,7 +20,8 @@ pub struct Peers {
     oldest: Millis,
     /// Whose answers are awaited; and the same in order, each with its times.
     awaited: NodeSet,
-    pings: Vec<Ping>,
+    /// In blocks of 64 nodes, so that an insertion stays cheap when a restarted node pings all others.
+    pings: Vec<Vec<Ping>>,
 }
 
 /// A ping that has not been answered.
@@ -34,7 +35,7 @@ struct Ping {
 impl Peers {
     /// With these pongs, by node, and no ping under way.
     pub fn new(pongs: Vec<Millis>) -> Self {
-        Self { pongs, ..Self::default() }
+        Self { pings: vec![Vec::new(); pongs.len() / 64 + 1], pongs, ..Self::default() }
     }
 
     /// When the last pong of a node came, here or elsewhere.
@@ -55,7 +56,8 @@ impl Peers {
         self.pongs[of.index()] = pong;
         self.oldest = self.oldest.min(pong);
         if self.awaited.remove(of) {
-            self.pings.remove(self.awaited.count_before(of));
+            let (block, place) = self.awaited.rank_in_block(of);
+            self.pings[block].remove(place);
         }
     }
 
@@ -66,12 +68,11 @@ impl Peers {
 
     /// From now on an answer is awaited.
     pub fn ping(&mut self, to: NodeId, now: Millis) {
-        let (place, ping) = (self.awaited.count_before(to), Ping { sent: now, silent: now });
+        let ((block, place), ping) = (self.awaited.rank_in_block(to), Ping { sent: now, silent: now });
         if self.awaited.contains(to) {
-            self.pings[place] = ping;
+            self.pings[block][place] = ping;
         } else {
-            make_room(&mut self.pings);
-            self.pings.insert(place, ping);
+            self.pings[block].insert(place, ping);
             self.awaited.insert(to);
         }
     }
@@ -79,14 +80,16 @@ impl Peers {
     /// Whatever comes from a node counts as a sign of life.
     pub fn hear_from(&mut self, from: NodeId, now: Millis) {
         if self.awaited.contains(from) {
-            let ping = &mut self.pings[self.awaited.count_before(from)];
+            let (block, place) = self.awaited.rank_in_block(from);
+            let ping = &mut self.pings[block][place];
             ping.silent = ping.sent.max(now);
         }
     }
 
     /// Returns since when a node has been silent, if a ping to it is unanswered.
     pub(super) fn silent_since(&self, node: NodeId) -> Option<Millis> {
-        self.awaited.contains(node).then(|| self.pings[self.awaited.count_before(node)].silent)
+        let (block, place) = self.awaited.rank_in_block(node);
+        self.awaited.contains(node).then(|| self.pings[block][place].silent)
     }
 
     /// Who of these owes an answer and has been silent since before then.
@@ -94,7 +97,7 @@ impl Peers {
         if among.is_empty() {
             return among;
         }
-        let pings = self.awaited.iter().zip(&self.pings);
+        let pings = self.awaited.iter().zip(self.pings.iter().flatten());
         among & pings.filter(|(_, ping)| ping.silent < before).map(|(to, _)| to).collect()
     }
 
@@ -102,7 +105,7 @@ impl Peers {
     pub fn stale(&mut self, before: Millis) -> NodeSet {
         let mut stale = NodeSet::default();
         if self.oldest < before {
-            give_back(&mut self.pings);
+            self.pings.iter_mut().for_each(give_back);
             let mut oldest = NEVER_DUE;
             for (place, pong) in self.pongs.iter().enumerate() {
                 let pong = select_unpredictable(self.awaited.contains(NodeId::at(place)), NEVER_DUE, *pong);
@@ -118,7 +121,7 @@ impl Peers {
 
     /// Adds them to a run's digest.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
-        let mut pings = self.awaited.iter().zip(&self.pings).peekable();
+        let mut pings = self.awaited.iter().zip(self.pings.iter().flatten()).peekable();
         for (place, pong) in self.pongs.iter().enumerate() {
             let sent = pings.next_if(|(to, _)| to.index() == place).map_or(0, |(_, ping)| ping.sent);
             print.add(u64::from(*pong) << 32 | u64::from(sent));
@@ -127,6 +130,6 @@ impl Peers {
 
     /// Roughly how many bytes they take.
     pub fn size(&self) -> usize {
-        size_of_val(&*self.pongs) + size_of_val(&*self.pings)
+        size_of_val(&*self.pongs) + size_of_val(&*self.pings) + self.awaited.count() as usize * size_of::<Ping>()
     }
 }

@@ -116,7 +116,27 @@ impl Slots {
         masters
     }
 
+    /// The usual failover, without rebuilding the index: an owner's only run goes to a node that has none.
+    fn with_heir(&self, first: u16, last: u16, heir: NodeId) -> Option<Self> {
+        let owner = self.owner(first);
+        if self.serves(heir) || !self.of(owner).eq([(first, last)]) {
+            return None;
+        }
+        let mut slots = self.clone();
+        slots.runs[self.place(first)].owner = heir;
+        slots.owners.remove(owner);
+        slots.owners.insert(heir);
+        slots.spans.resize(self.spans.len().max(heir.number() as usize + 1), (SLOTS, 0));
+        slots.spans.swap(owner.number() as usize, heir.number() as usize);
+        Some(slots)
+    }
+
     fn changed(&self, change: Change) -> Self {
+        if let Change::Assign(first, last, heir) = change
+            && let Some(slots) = self.with_heir(first, last, heir)
+        {
+            return slots;
+        }
         let mut runs = self.runs.clone();
         match change {
             Change::Assign(first, last, owner) => {
@@ -151,7 +171,8 @@ impl Common {
             return after.clone();
         }
         let after = before.changed(change);
-        let same = self.0.iter().map(|(.., made)| made).find(|made| made.owners == after.owners && ***made == after);
+        let same =
+            self.0.iter().map(|(.., made)| made).find(|made| made.owners == after.owners && made.runs == after.runs);
         let after = same.cloned().unwrap_or_else(|| Rc::new(after));
         self.0.truncate(REMEMBERED - 1);
         self.0.push_front((before.clone(), change, after.clone()));
