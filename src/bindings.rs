@@ -256,6 +256,11 @@ impl Workshop {
         format!("{:016x}", self.engine.digest())
     }
 
+    /// Returns what was corrected in this protocol's model since earlier releases, if anything.
+    pub fn correction(&self) -> Option<String> {
+        crate::registry::corrections::correction(&self.engine.setup().protocol).map(String::from)
+    }
+
     /// The run as it can be shared: what it started from, and all commands.
     pub fn setup(&self) -> JsValue {
         to_js(&self.engine.setup())

@@ -1,5 +1,6 @@
 //! Every protocol behind one face: one line each; and how runs of them begin.
 
+pub mod corrections;
 pub mod family;
 
 use crate::engine::{Engine, Run};

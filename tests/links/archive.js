@@ -8,7 +8,7 @@ import { RUNS } from './runs.js';
 /** @typedef {import('../../www/engine/types.js').Glue} Glue */
 /** @typedef {import('../../www/engine/types.js').MessageName} MessageName */
 /** @typedef {{ digest: string, futures: string[], fate: unknown }} Outcome  Of the run where it stood, of its other futures, of a message that was followed. */
-/** @typedef {{ what: string, link: string, followed: MessageName | null, outcome: Outcome }} Kept */
+/** @typedef {{ what: string, link: string, followed: MessageName | null, outcome: Outcome, corrected?: Outcome }} Kept */
 
 const FILE = new URL('archive.json', import.meta.url);
 

@@ -157,7 +157,7 @@ function runApi(glue) {
       const { engine } = run;
       // A step may stand amid the events of one instant; a replay can only go to the end of it.
       engine.seek(engine.now());
-      return { scenario: glue().scenario_text(engine.setup()), at: engine.now(), digest: engine.digest() };
+      return { scenario: glue().scenario_text(engine.setup()), at: engine.now(), digest: engine.digest(), correction: engine.correction() };
     },
   };
 }

@@ -37,7 +37,7 @@ export interface Choice {
 export interface Knob extends Choice {
   source: string;
   default: string;
-  kind: 'choice' | 'int' | 'share' | 'duration' | 'latency' | 'switch';
+  kind: 'choice' | 'int' | 'number' | 'share' | 'duration' | 'latency' | 'switch';
   /** The words of a choice; else empty. */
   choices: string[];
   /** Least and most: whole numbers, shares, or microseconds. */
@@ -460,6 +460,8 @@ export interface Epidemic {
 
 /** A run as it can be shared. */
 export interface Shared {
+  /** What was corrected in the protocol's model since earlier releases. */
+  correction?: string;
   /** The text form of settings, seed and commands. */
   scenario: string;
   /** Where the run stands, and its sixteen hexadecimal digits there. */
@@ -511,6 +513,7 @@ export interface Workshop extends Tracing, ReportApi {
   log(from: number, most: number): LogLine[];
   setup(): Setup;
   digest(): string;
+  correction(): string | undefined;
   free(): void;
 }
 

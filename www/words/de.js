@@ -1,5 +1,6 @@
 /** Alles, was die Seite sagt, auf Deutsch: für eine Klasse, in der Du-Form. Dieselben Namen wie in en.js. */
 import course from './de/course.js';
+import models from './de/models.js';
 import glossary from './de/glossary.js';
 import reports from './de/reports.js';
 import { grading, program } from './de/program.js';
@@ -313,6 +314,7 @@ export default {
   share: {
     replaying: (/** @type {string} */ share) => `Der geteilte Lauf wird wiederholt: ${share}.`,
     same: 'Der geteilte Lauf, gleich bis zur letzten Stelle. Drück auf Abspielen, und er geht weiter.',
+    corrected: 'Das Ergebnis dieses Laufs hat sich seit dem Speichern geändert.',
     differs: (/** @type {string} */ here, /** @type {string} */ there) =>
       `Dieser Lauf kam hier anders heraus (${here}) als dort, wo er geteilt wurde (${there}): Die beiden Seiten haben verschiedene Versionen.`,
     stage: 'Bühne als Bild',
@@ -587,6 +589,7 @@ export default {
 
   engine: {
     ...reports,
+    ...models,
     ...traceEngine,
     spread: 'Ausbreitung',
     stop: 'Aufhören',
@@ -738,7 +741,6 @@ export default {
     'Model': 'Modell',
     'measured: timed as real agents were. early: as the workshop ran memberlist until December 2026, for links from then. There all begin a round of probes at the same moment, and a goodbye waits for the next tick.': 'measured: mit den Zeiten, die an echten Agenten gemessen wurden. early: so, wie diese Seite memberlist bis Dezember 2026 simuliert hat, für Links von damals. Dort beginnen alle im selben Augenblick eine Runde von Prüfungen, und ein Abschied wartet auf den nächsten Takt.',
     'Compression': 'Kompression',
-    'Whether pushes and pulls are compressed, to a third.': 'Ob ein vollständiger Austausch komprimiert wird, auf ein Drittel.',
     'Metadata bytes': 'Bytes über sich selbst',
     'How much every member says of itself. More makes news of the living and every push/pull larger.': 'Wie viel jedes Mitglied über sich sagt. Mehr macht Neues über Lebende und jeden Austausch größer.',
     'Bytes per broadcast': 'Bytes pro Rundruf',
@@ -841,7 +843,6 @@ export default {
     'Migration barrier': 'Grenze für den Wechsel',
     'A master that has more replicas than this gives one to a master that has lost its last.': 'Ein Master mit mehr Repliken als so vielen gibt eine an einen ab, der seine letzte verloren hat.',
     'Of how many of a hundred nodes each ping and pong tells, but of three at least. Who is suspected is always in it.': 'Von wie vielen von hundert Knoten jeder Ping und jeder Pong erzählt, mindestens aber von dreien. Wer verdächtigt wird, steht immer darin.',
-    'Redis 7.2 sends 48 bytes more in each ping. Valkey 8.1 also lets the replicas of several dead masters ask for votes in turn.': 'Redis 7.2 sendet mit jedem Ping 48 Bytes mehr. Valkey 8.1 lässt außerdem die Repliken mehrerer toter Master nacheinander um Stimmen bitten.',
     'Version': 'Version',
     'Staleness in the end, 95th percentile': 'Alter am Ende, 95. Perzentil',
     'The same: nineteen of twenty pairs of living node and writer are no staler.': 'Dasselbe: Neunzehn von zwanzig Paaren aus lebendem Knoten und Schreiber sind nicht älter.',
@@ -1028,7 +1029,6 @@ export default {
     'These nodes hand over their keys and leave for good. It takes a minute.': 'Diese Knoten übergeben ihre Schlüssel und gehen für immer. Das dauert eine Minute.',
     'Remove node': 'Knoten entfernen',
     'The other declares that these nodes, which are down, are no longer members; the rest take over their keys.': 'Der andere erklärt, dass diese ausgefallenen Knoten keine Mitglieder mehr sind; die übrigen übernehmen ihre Schlüssel.',
-    'The last resort: the other makes everybody believe that these nodes have left, if it hears nothing of them for half a minute.': 'Das letzte Mittel: Der andere macht alle glauben, dass diese Knoten gegangen sind, wenn er eine halbe Minute lang nichts von ihnen hört.',
     'seeds, whom new nodes ask': 'Seeds, die von Neuen gefragt werden',
     'other members': 'andere Mitglieder',
     'nodes that take over their share': 'Knoten, die ihren Teil übernehmen',
@@ -1072,7 +1072,6 @@ export default {
     'Tick time': 'Tick-Zeit',
     'How long a machine must be silent until its connections count as broken: a quarter more or less. If only the process ends, all know at once.': 'Wie lange eine Maschine schweigen muss, bis ihre Verbindungen als tot gelten, ein Viertel mehr oder weniger. Endet nur der Prozess, wissen es alle sofort.',
     'Rest before handoff': 'Ruhe vor der Rückgabe',
-    'How long nobody must have asked for what a node keeps for others before it gives it back.': 'Wie lange niemand etwas für andere Aufbewahrtes gebraucht haben darf, bevor der Knoten es zurückgibt.',
     'Transfers at a time': 'Übergaben zugleich',
     'How many partitions a node hands over at the same time, when the ring changes.': 'Wie viele Partitionen ein Knoten gleichzeitig übergibt, wenn sich der Ring ändert.',
     'How often a node compares one partition with one of the others that have copies of it.': 'Wie oft ein Knoten eine Partition mit einem der anderen vergleicht, die Kopien davon haben.',

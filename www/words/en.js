@@ -367,6 +367,7 @@ export default {
     takeHome: 'Take home',
     replaying: (/** @type {string} */ share) => `Replaying the shared run: ${share}.`,
     same: 'The shared run, the same to the last digit. Press Play to go on.',
+    corrected: 'This run’s result has changed since it was saved.',
     differs: (/** @type {string} */ here, /** @type {string} */ there) =>
       `This run came out differently here (${here}) than where it was shared (${there}): the two pages are of different versions.`,
     stage: 'Stage as a picture',

@@ -1,5 +1,6 @@
 /** Todo lo que dice la página, en español y de tú, como en clase. Los mismos nombres que en en.js. */
 import course from './es/course.js';
+import models from './es/models.js';
 import glossary from './es/glossary.js';
 import reports from './es/reports.js';
 import { grading, program } from './es/program.js';
@@ -315,6 +316,7 @@ export default {
   share: {
     replaying: (/** @type {string} */ share) => `Se repite la prueba compartida: ${share}.`,
     same: 'La prueba compartida, igual hasta la última cifra. Pulsa Seguir para continuar.',
+    corrected: 'El resultado de esta ejecución ha cambiado desde que se guardó.',
     differs: (/** @type {string} */ here, /** @type {string} */ there) =>
       `Esta prueba ha salido distinta aquí (${here}) que donde se compartió (${there}): las dos páginas son de versiones distintas.`,
     stage: 'Escena como imagen',
@@ -589,6 +591,7 @@ export default {
 
   engine: {
     ...reports,
+    ...models,
     ...traceEngine,
     spread: 'difusión',
     stop: 'parar',
@@ -740,7 +743,6 @@ export default {
     'Model': 'Modelo',
     'measured: timed as real agents were. early: as the workshop ran memberlist until December 2026, for links from then. There all begin a round of probes at the same moment, and a goodbye waits for the next tick.': 'measured: con los tiempos medidos en agentes reales. early: como esta página simulaba memberlist hasta diciembre de 2026, para los enlaces de entonces. Ahí todos empiezan una ronda de sondeos en el mismo instante, y una despedida espera al siguiente compás.',
     'Compression': 'Compresión',
-    'Whether pushes and pulls are compressed, to a third.': 'Si los intercambios completos se comprimen, a un tercio.',
     'Metadata bytes': 'Bytes sobre sí mismo',
     'How much every member says of itself. More makes news of the living and every push/pull larger.': 'Cuánto dice cada miembro de sí mismo. Más hace más grandes las noticias de los vivos y cada intercambio.',
     'Bytes per broadcast': 'Bytes por difusión',
@@ -844,7 +846,6 @@ export default {
     'Migration barrier': 'Límite de migración',
     'A master that has more replicas than this gives one to a master that has lost its last.': 'Un maestro con más réplicas que estas cede una al que ha perdido la última.',
     'Of how many of a hundred nodes each ping and pong tells, but of three at least. Who is suspected is always in it.': 'De cuántos nodos de cada cien habla cada ping y cada pong, aunque al menos de tres. Los sospechosos van siempre.',
-    'Redis 7.2 sends 48 bytes more in each ping. Valkey 8.1 also lets the replicas of several dead masters ask for votes in turn.': 'Redis 7.2 envía 48 bytes más en cada ping. Valkey 8.1 hace además que las réplicas de varios maestros muertos pidan votos por turnos.',
     'Version': 'Versión',
     'Staleness in the end, 95th percentile': 'Atraso al final, percentil 95',
     'The same: nineteen of twenty pairs of living node and writer are no staler.': 'Lo mismo: diecinueve de cada veinte parejas de nodo vivo y autor no van más atrasadas.',
@@ -1031,7 +1032,6 @@ export default {
     'These nodes hand over their keys and leave for good. It takes a minute.': 'Estos nodos entregan sus claves y se van para siempre. Tarda un minuto.',
     'Remove node': 'Quitar el nodo',
     'The other declares that these nodes, which are down, are no longer members; the rest take over their keys.': 'El otro declara que estos nodos caídos ya no son miembros; los demás asumen sus claves.',
-    'The last resort: the other makes everybody believe that these nodes have left, if it hears nothing of them for half a minute.': 'El último recurso: el otro hace creer a todos que estos nodos se fueron, si no sabe nada de ellos durante medio minuto.',
     'seeds, whom new nodes ask': 'semillas, a las que preguntan los nuevos',
     'other members': 'otros miembros',
     'nodes that take over their share': 'nodos que asumen su parte',
@@ -1075,7 +1075,6 @@ export default {
     'Tick time': 'Tiempo de tic',
     'How long a machine must be silent until its connections count as broken: a quarter more or less. If only the process ends, all know at once.': 'Cuánto debe callar una máquina hasta dar por rotas sus conexiones: un cuarto más o menos. Si solo termina el proceso, todos lo saben al instante.',
     'Rest before handoff': 'Reposo antes de devolver',
-    'How long nobody must have asked for what a node keeps for others before it gives it back.': 'Cuánto tiempo sin que nadie use lo que un nodo guarda para otros debe pasar antes de que lo devuelva.',
     'Transfers at a time': 'Traspasos a la vez',
     'How many partitions a node hands over at the same time, when the ring changes.': 'Cuántas particiones entrega un nodo al mismo tiempo cuando cambia el anillo.',
     'How often a node compares one partition with one of the others that have copies of it.': 'Cada cuánto compara un nodo una partición con otro que tiene copias de ella.',

@@ -293,7 +293,12 @@ impl World {
 
 /// Reads a scenario.
 pub fn read(file: &Path) -> Result<Setup, Vec<Problem>> {
-    scenario::read(&text("scenario", file)?).map_err(|problem| vec![problem])
+    let text = text("scenario", file)?;
+    let setup = scenario::read(&text).map_err(|problem| vec![problem])?;
+    if let Some(note) = crate::corrected::note(&text, &setup) {
+        eprintln!("note: {note}");
+    }
+    Ok(setup)
 }
 
 /// Reads a file, or the standard input where it is called `-`.

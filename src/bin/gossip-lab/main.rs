@@ -3,6 +3,7 @@
 mod advise;
 mod args;
 mod console;
+mod corrected;
 mod course;
 mod each;
 mod grade;

@@ -1,7 +1,7 @@
 /** A run travels: as a link, as a code to scan, as a file; and what arrives so is shown. */
 import { byId, el } from '../../dom.js';
 import { picture } from '../../files.js';
-import { percent, statusSentence, words } from '../../words.js';
+import { percent, statusSentence, translated, words } from '../../words.js';
 import { Arrivals } from './arrivals.js';
 import { standingOf } from './link.js';
 import { lookAs } from './seen.js';
@@ -20,8 +20,9 @@ async function openText(app, text) {
   app.run.playing = false;
   const progress = (/** @type {number} */ share) => app.say(words.share.replaying(percent(share)));
   if (!(await app.run.replay(standing.at, progress))) return;
-  const { digest } = await app.client.ask('share');
+  const { digest, correction } = await app.client.ask('share');
   if (digest === standing.digest) app.say(words.share.same);
+  else if (correction) app.notice.show(`${words.share.corrected} ${translated(correction)}`, []);
   else app.notice.show(words.share.differs(digest, standing.digest), []);
 }
 

@@ -1,0 +1,53 @@
+/** Engine text about the models of real systems: their settings, messages and corrections. */
+export default {
+  'The memberlist model was corrected: traffic now accounts for TCP overhead and LZW compression.':
+    'Das memberlist-Modell wurde korrigiert: Der Datenverkehr berücksichtigt jetzt TCP-Overhead und LZW-Kompression.',
+  'The Consul model was corrected: it now has leader elections, retries and autopilot.':
+    'Das Consul-Modell wurde korrigiert: Es enthält jetzt Leader-Wahlen, Wiederholungen und Autopilot.',
+  'The Cassandra model was corrected: round timing, restarts and assassinate now follow its source.':
+    'Das Cassandra-Modell wurde korrigiert: Rundendauer, Neustarts und assassinate folgen jetzt dem Quellcode.',
+  'The Riak model was corrected: partition assignment and handoff now follow its source.':
+    'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
+  'a number from # to #': 'eine Zahl von # bis #',
+  'Name length': 'Namenslänge',
+  'The length of a node name in bytes. Every ping carries two names.':
+    'Die Länge eines Knotennamens in Bytes. Jeder Ping enthält zwei Namen.',
+  'Label length': 'Label-Länge',
+  'The length of the cluster label in bytes. Every packet starts with the label.':
+    'Die Länge des Cluster-Labels in Bytes. Jedes Paket beginnt damit.',
+  Encryption: 'Verschlüsselung',
+  'Encrypts gossip with a shared key, which adds 29 bytes to every packet.':
+    'Verschlüsselt Gossip mit einem gemeinsamen Schlüssel. Jedes Paket wird 29 Bytes größer.',
+  Transport: 'Transport',
+  'With tcp, every packet opens its own connection. This costs more bytes, but packets are not lost.':
+    'Mit tcp öffnet jedes Paket eine eigene Verbindung. Das kostet mehr Bytes, aber kein Paket geht verloren.',
+  'Compresses push/pull messages with LZW. Longer member lists compress better.':
+    'Komprimiert Push/Pull-Nachrichten mit LZW. Längere Mitgliederlisten schrumpfen stärker.',
+  'WAN probe interval': 'WAN-Prüfintervall',
+  'WAN probe timeout': 'WAN-Prüf-Timeout',
+  'WAN suspicion multiplier': 'WAN-Verdachtsfaktor',
+  'WAN gossip interval': 'WAN-Gossip-Intervall',
+  'WAN fanout': 'WAN-Fanout',
+  'WAN retransmit multiplier': 'WAN-Wiederholungsfaktor',
+  'Applies only to the WAN pool, which connects the servers of all datacenters.':
+    'Gilt nur für den WAN-Pool, der die Server aller Rechenzentren verbindet.',
+  'Raft multiplier': 'Raft-Faktor',
+  "Raft's heartbeat and election timeout in seconds. Lower values replace a failed leader sooner.":
+    'Heartbeat- und Wahl-Timeout von Raft in Sekunden. Kleinere Werte ersetzen einen ausgefallenen Leader früher.',
+  'Remove dead servers': 'Tote Server entfernen',
+  'Autopilot removes failed servers, so they no longer count toward the quorum.':
+    'Autopilot entfernt ausgefallene Server, sodass sie nicht mehr zum Quorum zählen.',
+  'heartbeat ack': 'Heartbeat-Bestätigung',
+  'vote request': 'Stimmanfrage',
+  Term: 'Amtszeit',
+  'Vote granted': 'Stimme erteilt',
+  'Ping interval': 'Ping-Intervall',
+  'A node is pinged once its last pong is this old. 0 means half the node timeout.':
+    'Ein Knoten wird angepingt, sobald sein letzter Pong so alt ist. 0 bedeutet das halbe Knoten-Timeout.',
+  'Redis 7.2 adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes less often, and 9.1 lets the best replica start its election immediately.':
+    'Redis 7.2 sendet 48 Bytes mehr pro Ping. Valkey 8.1 staffelt gleichzeitige Wahlen, 9.0 wählt tote Knoten seltener an, und in 9.1 startet das beste Replikat seine Wahl sofort.',
+  'The last resort: removes these nodes even if they are alive. The node that runs the command stops answering gossip for 34 s.':
+    'Das letzte Mittel: entfernt diese Knoten, auch wenn sie laufen. Der ausführende Knoten beantwortet 34 s lang keinen Gossip.',
+  'A fallback partition hands its data back after being idle for one to two times this long.':
+    'Eine Ersatzpartition gibt ihre Daten zurück, wenn sie ein- bis zweimal so lange ungenutzt war.',
+};

@@ -1,0 +1,53 @@
+/** Engine text about the models of real systems: their settings, messages and corrections. */
+export default {
+  'The memberlist model was corrected: traffic now accounts for TCP overhead and LZW compression.':
+    'Se corrigió el modelo de memberlist: el tráfico ya tiene en cuenta la sobrecarga de TCP y la compresión LZW.',
+  'The Consul model was corrected: it now has leader elections, retries and autopilot.':
+    'Se corrigió el modelo de Consul: ahora incluye elecciones de líder, reintentos y autopilot.',
+  'The Cassandra model was corrected: round timing, restarts and assassinate now follow its source.':
+    'Se corrigió el modelo de Cassandra: las rondas, los reinicios y assassinate ahora siguen su código fuente.',
+  'The Riak model was corrected: partition assignment and handoff now follow its source.':
+    'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
+  'a number from # to #': 'un número de # a #',
+  'Name length': 'Longitud del nombre',
+  'The length of a node name in bytes. Every ping carries two names.':
+    'La longitud del nombre de un nodo en bytes. Cada ping lleva dos nombres.',
+  'Label length': 'Longitud de la etiqueta',
+  'The length of the cluster label in bytes. Every packet starts with the label.':
+    'La longitud de la etiqueta del clúster en bytes. Cada paquete empieza con ella.',
+  Encryption: 'Cifrado',
+  'Encrypts gossip with a shared key, which adds 29 bytes to every packet.':
+    'Cifra el gossip con una clave compartida, lo que añade 29 bytes a cada paquete.',
+  Transport: 'Transporte',
+  'With tcp, every packet opens its own connection. This costs more bytes, but packets are not lost.':
+    'Con tcp, cada paquete abre su propia conexión. Cuesta más bytes, pero no se pierden paquetes.',
+  'Compresses push/pull messages with LZW. Longer member lists compress better.':
+    'Comprime los mensajes push/pull con LZW. Las listas de miembros largas se comprimen mejor.',
+  'WAN probe interval': 'Intervalo de sondeo WAN',
+  'WAN probe timeout': 'Tiempo límite de sondeo WAN',
+  'WAN suspicion multiplier': 'Multiplicador de sospecha WAN',
+  'WAN gossip interval': 'Intervalo de gossip WAN',
+  'WAN fanout': 'Fanout WAN',
+  'WAN retransmit multiplier': 'Multiplicador de retransmisión WAN',
+  'Applies only to the WAN pool, which connects the servers of all datacenters.':
+    'Solo se aplica al grupo WAN, que conecta los servidores de todos los centros de datos.',
+  'Raft multiplier': 'Multiplicador de Raft',
+  "Raft's heartbeat and election timeout in seconds. Lower values replace a failed leader sooner.":
+    'Tiempo límite de latido y elección de Raft, en segundos. Un valor menor reemplaza antes a un líder caído.',
+  'Remove dead servers': 'Eliminar servidores caídos',
+  'Autopilot removes failed servers, so they no longer count toward the quorum.':
+    'Autopilot elimina los servidores caídos, de modo que ya no cuentan para el quórum.',
+  'heartbeat ack': 'confirmación de latido',
+  'vote request': 'solicitud de voto',
+  Term: 'Mandato',
+  'Vote granted': 'Voto concedido',
+  'Ping interval': 'Intervalo de ping',
+  'A node is pinged once its last pong is this old. 0 means half the node timeout.':
+    'Se envía un ping a un nodo cuando su último pong tiene esta antigüedad. 0 es la mitad del tiempo límite.',
+  'Redis 7.2 adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes less often, and 9.1 lets the best replica start its election immediately.':
+    'Redis 7.2 añade 48 bytes a cada ping. Valkey 8.1 escalona las elecciones simultáneas, 9.0 reconecta menos con los nodos caídos y en 9.1 la mejor réplica inicia su elección de inmediato.',
+  'The last resort: removes these nodes even if they are alive. The node that runs the command stops answering gossip for 34 s.':
+    'El último recurso: elimina estos nodos aunque estén vivos. El nodo que ejecuta la orden deja de responder al gossip durante 34 s.',
+  'A fallback partition hands its data back after being idle for one to two times this long.':
+    'Una partición de respaldo devuelve sus datos tras estar inactiva entre una y dos veces este tiempo.',
+};
