@@ -30,7 +30,7 @@ function textInput(field, change) {
     .value=${readable(value, kind)} placeholder=${placeholder ?? nothing} autocomplete="off" spellcheck="false"
     aria-invalid=${problem !== ''} aria-describedby="set-${name}-problem" @keydown=${onKey}
     @change=${(/** @type {Event} */ event) => change(name, written(inputOf(event).value))}>`;
-  if (!['int', 'number', 'share'].includes(kind)) return input;
+  if (!['int', 'number', 'share'].includes(kind ?? '')) return input;
   const stepButton = (/** @type {number} */ direction, /** @type {string} */ sign) =>
     html`<button type="button" tabindex="-1" aria-hidden="true" @click=${() => step(direction)}
       ?disabled=${isDisabled(field) || stepped(field, direction) === null}>${sign}</button>`;

@@ -27,7 +27,7 @@ const SHARE_STEP_PERCENT = 5;
  * @param {number} direction 1 or -1.
  */
 export function stepped({ value, kind, range }, direction) {
-  if (!range || !['int', 'number', 'share'].includes(kind)) return null;
+  if (!range || !['int', 'number', 'share'].includes(kind ?? '')) return null;
   const [scale, step, unit] = kind === 'share' ? [100, SHARE_STEP_PERCENT, '%'] : [1, 1, ''];
   const current = value.endsWith('%') ? Number(value.slice(0, -1)) : Number(value) * scale;
   const next = Math.max(range[0] * scale, Math.min(range[1] * scale, Math.round(current) + direction * step));
