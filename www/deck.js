@@ -74,7 +74,8 @@ export class Deck {
     if (shape === this.#shape) return;
     this.#shape = shape;
     host.className = 'deck';
-    for (const size of ['tight', 'tighter']) if (host.scrollWidth > host.clientWidth) host.classList.add(size);
+    const overflows = () => host.scrollWidth > host.clientWidth + parseFloat(getComputedStyle(host).marginRight);
+    for (const size of ['tight', 'tighter']) if (overflows()) host.classList.add(size);
   }
 
   /** The large button in the middle of the stage. @param {string} name */

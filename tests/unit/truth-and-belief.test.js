@@ -15,7 +15,7 @@ function runUntil(seconds, protocol, commands, nodes = 6) {
   const frame = engine.frame(engine.now());
   const journal = { lines: engine.log(0, 8192), detection: engine.detection() };
   engine.free();
-  return { frame, journal, events: milestonesOf(journal, commands.map(readAct), frame.now) };
+  return { frame, journal, events: milestonesOf(journal, commands.map(readAct), frame) };
 }
 
 test('a disc shows the truth and its badge shows the belief', () => {
@@ -37,6 +37,13 @@ test('the event list tells a Redis failover in order, at the engine’s times', 
   const story = events.map(({ text }) => text).join('\n');
   assert.match(story, /^Node 1 .*\n.*suspected node 1\n.*declared node 1 dead\n.*\nNode 4 was promoted/);
   assert.equal(events.at(-1).at, journal.lines.find(({ kind }) => kind === 'takeover').at_us);
+});
+
+test('a large cluster lists when the update reached half of the nodes and all of them', () => {
+  const { events, frame } = runUntil(60, 'rumor', ['0s inject 1'], 1000);
+  const [half, all] = events.slice(-2);
+  assert.equal(frame.heard_at.filter((at) => at <= half.at).length, 500);
+  assert.deepEqual([all.at, all.text], [Math.max(...frame.heard_at), 'The update reached 1,000 of 1,000 nodes']);
 });
 
 test('every protocol lists a crash, and every failure detector lists its verdict', () => {

@@ -8,7 +8,7 @@ import { milestonesOf } from './milestones.js';
  * @param {number} [limit] The number of events to show.
  */
 export function eventList({ journal, run }, limit = 7) {
-  const events = milestonesOf(journal, run.acts, run.clock).slice(-limit);
+  const events = milestonesOf(journal, run.acts, run.shown).slice(-limit);
   if (events.length === 0) return html`<p class="event-list empty">${words.eventList.empty}</p>`;
   const items = events.map(
     ({ at, mark, text }) => html`<li data-mark=${mark}><b>${decimal(at / 1e6, 1, 1)}&nbsp;s</b> ${text}</li>`,

@@ -2,7 +2,7 @@
 import { translated, words } from '../words.js';
 
 /** @import { Act } from '../acts.js' */
-/** @import { Detection, LogLine } from '../engine/types.js' */
+/** @import { Detection, Frame, LogLine } from '../engine/types.js' */
 /** @typedef {'crash' | 'doubt' | 'change' | 'action'} Mark */
 /** @typedef {{ at: number, mark: Mark, text: string }} Milestone `at` is in microseconds. */
 
@@ -85,14 +85,33 @@ function fromCommand({ at, verb, text }) {
 }
 
 /**
- * Returns the milestones up to `now`, oldest first.
- * @param {Pick<import('../journal.js').Journal, 'lines' | 'detection'>} journal
- * @param {readonly Act[]} acts
- * @param {number} now
+ * Returns when the update reached half of the nodes, and all live ones. A large cluster's log omits single arrivals.
+ * @param {Frame} frame
  * @returns {Milestone[]}
  */
-export function milestonesOf({ lines, detection }, acts, now) {
+function fromSpread({ heard_at: heardAt, nodes, knows, up }) {
+  const times = heardAt.filter(Number.isFinite).sort();
+  const counts = new Set([Math.ceil(nodes / 2), knows === up ? times.length : 0]);
+  return [...counts]
+    .filter((count) => count > MAX_RECEIVERS && count <= times.length)
+    .map((count) => ({ at: times[count - 1], mark: 'change', text: words.eventList.reached(count, nodes) }));
+}
+
+/**
+ * Returns the milestones up to the frame's time, oldest first.
+ * @param {Pick<import('../journal.js').Journal, 'lines' | 'detection'>} journal
+ * @param {readonly Act[]} acts
+ * @param {Frame} frame
+ * @returns {Milestone[]}
+ */
+export function milestonesOf({ lines, detection }, acts, frame) {
+  const { now } = frame;
   const listed = lines.filter(({ kind, at_us: at }) => kind in MARKS && at <= now);
-  const all = [...acts.flatMap(fromCommand), ...grouped(listed).map(fromLog), ...fromDetection(detection)];
+  const all = [
+    ...acts.flatMap(fromCommand),
+    ...grouped(listed).map(fromLog),
+    ...fromDetection(detection),
+    ...fromSpread(frame),
+  ];
   return all.filter(({ at }) => at <= now).sort((a, b) => a.at - b.at);
 }
