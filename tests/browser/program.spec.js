@@ -120,12 +120,11 @@ test('a message storm gets a verdict and a replay', async ({ page }) => {
   await editor(page).fill(read('../cases/programs/wrong-storm-b.py'));
   await press(page, 'Run the tests');
   await expect(row(page, 'Four nodes')).toContainText('Your messages multiply', { timeout: 30_000 });
-  const clock = async () => Number(await page.locator('.moment input').inputValue());
-  await expect(page.getByRole('button', { name: 'Run the tests' })).toBeVisible();
-  const [, peak] = /and ([\d.]+) s\./.exec(await row(page, 'Four nodes').textContent());
-  await expect.poll(async () => Math.abs((await clock()) / 1e6 - peak)).toBeLessThan(0.06);
+  const inFlight = async () => Number((await page.locator('.in-flight').textContent()).replace(/\D/g, ''));
+  await expect.poll(inFlight).toBeGreaterThan(500);
   await press(page, 'Replay');
-  await expect.poll(clock).toBeLessThan((peak - 0.2) * 1e6);
+  await expect.poll(inFlight).toBeLessThan(20);
+  await expect.poll(inFlight, { timeout: 30_000 }).toBeGreaterThan(100);
 });
 
 test('a dropped challenge file is graded, kept, and asked for by its links', async ({ page }) => {

@@ -59,6 +59,8 @@ export class Desk {
    * @type {import('./travel.js').Solution | null}
    */
   #pendingLink = null;
+  #stormSpeed = 0;
+  #speedBeforeStorm = 0;
   #timer = 0;
   /** Whether the run that opens now is this part's own. */
   opening = false;
@@ -118,6 +120,7 @@ export class Desk {
   }
 
   close() {
+    this.#restoreSpeed();
     this.#show(false);
     this.#trials.stop();
     this.#app.refresh();
@@ -182,6 +185,7 @@ export class Desk {
 
   /** Shows a run of the program, else of one that surely runs. @param {Omit<import('../../engine/types.js').Setup, 'protocol'>} setup @param {string} [otherwise] */
   async #stage(setup, otherwise) {
+    this.#restoreSpeed();
     this.opening = true;
     try {
       await this.#app.open({ protocol: 'program', program: this.#editor.text, ...setup });
@@ -269,10 +273,18 @@ export class Desk {
     if (node) this.#app.view.select(node);
     if (plays) {
       byId('stage').scrollIntoView({ block: 'nearest' }); // on a phone it stands below
-      if (onset !== null && to > from) this.#app.run.tempo = (to - from) / STORM_REPLAY_US / speed;
+      if (onset !== null && to > from) {
+        this.#speedBeforeStorm = speed;
+        this.#app.run.speed = this.#stormSpeed = (to - from) / STORM_REPLAY_US;
+      }
       this.#app.run.playTo(to);
     }
     this.#app.refresh();
+  }
+
+  /** Undoes the speed of a storm's replay, unless something else has changed the speed since. */
+  #restoreSpeed() {
+    if (this.#app.run.speed === this.#stormSpeed) this.#app.run.speed = this.#speedBeforeStorm;
   }
 
   /** Puts the program into the page's address. */

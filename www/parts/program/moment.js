@@ -2,7 +2,7 @@
 import { el } from '../../dom.js';
 import { button, picture } from '../../ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
-import { seconds, words } from '../../words.js';
+import { count, seconds, words } from '../../words.js';
 
 /** @import { NodeView } from '../../engine/types.js' */
 
@@ -43,6 +43,7 @@ export class Moment {
     });
     render(html`<div>${button(app, 'play', { look: 'plain', text: picture(run.playing ? 'pause' : 'play') })}
         <input type="range" min="0" max=${Math.ceil(Math.max(run.clock, run.shown.seen))} aria-label=${words.timeline.name} aria-valuetext=${seconds(run.clock)} .value=${String(run.clock)} @input=${seek}>
+        <span class="in-flight">${said.inFlight(count(run.shown.in_flight))}</span>
         <output>${seconds(run.clock)}</output></div>
       ${lines.length > 0 ? html`<dl>${lines}</dl>` : nothing}`, this.element);
   }

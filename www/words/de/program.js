@@ -38,6 +38,7 @@ export const program = {
   fromLink: 'Aus einem Link',
   versions: 'Versionen',
   ownProgram: 'Dein aktuelles Programm',
+  inFlight: (/** @type {string} */ messages) => `${messages} unterwegs`,
   tests: 'Tests',
   seed: 'Seed (optional)',
   tooLarge: 'Diese Datei ist zu groß.',

@@ -38,6 +38,7 @@ export const program = {
   fromLink: 'From a link',
   versions: 'Versions',
   ownProgram: 'Your current program',
+  inFlight: (/** @type {string} */ messages) => `${messages} in flight`,
   tests: 'Tests',
   seed: 'Seed (optional)',
   tooLarge: 'This file is too large.',

@@ -38,6 +38,7 @@ export const program = {
   fromLink: 'De un enlace',
   versions: 'Versiones',
   ownProgram: 'Tu programa actual',
+  inFlight: (/** @type {string} */ messages) => `${messages} en tránsito`,
   tests: 'Pruebas',
   seed: 'Semilla (opcional)',
   tooLarge: 'Este archivo es demasiado grande.',
