@@ -55,7 +55,7 @@ export default {
     { name: 'counter', on: 'counter', show: merged('heal').map((spec) => ({ ...spec, merge: 'total' })) },
     { name: 'end', show: merged('heal') },
   ],
-  casts: { again: {}, counter: { knobs: { merge: 'counter' } } },
+  casts: { again: {}, counter: { knobs: { merge: 'counter' }, instead: { 'cut 1 > 2': 'partition 1 | 2' } } },
   facts: ({ counter }) => ({ total: valuesOf(counter.heal)[0] }),
   answer: () => 'union',
   holds: ({ main, again, counter }) =>
