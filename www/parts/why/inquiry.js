@@ -30,6 +30,8 @@ export class Inquiry {
   constructor(app) {
     this.#app = app;
     byId('stage').before(this.#bar);
+    // The page leaves all keys to a focused menu of options.
+    this.#bar.addEventListener('keydown', ({ key }) => key === 'Escape' && this.close());
   }
 
   /** The headline; empty while nothing is asked. */
