@@ -1,6 +1,7 @@
 // The Sequence view, held to the trace under every protocol.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import splitVote from '../../www/parts/lessons/course/two-masters-die.js';
 import { layOut } from '../../www/views/sequence-layout.js';
 import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
 import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
@@ -64,6 +65,12 @@ test('a timeout is a bar as long as the wait, and only a crashed node is drawn a
   assert.equal(Number(drawn.all(/data-wait="(\d+)"/g).at(-1)), declared - at);
   assert.ok(drawn.texts.includes('suspicion timeout: 4.0 s'));
   assert.deepEqual(drawn.all(/data-node="(\d+)" data-truth="crashed"/g), ['3']);
+});
+
+test('the split-vote lesson draws two votes for one replica and one for the other', async () => {
+  const source = traced(`${splitVote.scenario.replace(/^gossip \d+;/, '')}; at 2s kill 1,2`, 8);
+  const drawn = await view(source, { kind, nodes: [3, 4, 5, 6, 7], since: 2e6, until: 8e6, messageKinds: ['vote'] });
+  assert.deepEqual(drawn.all(/data-to="(\d+)"/g).sort(), ['6', '6', '7']);
 });
 
 test('a trace that follows the run equals one made afresh', () => {

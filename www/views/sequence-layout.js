@@ -18,6 +18,8 @@
 export const PITCH = 33;
 /** How far an arrow descends at least. */
 export const SLOPE = 7;
+/** The height of a row's second line. */
+const DETAIL = 20;
 const MIN_GAP = 8;
 
 /**
@@ -27,19 +29,22 @@ const MIN_GAP = 8;
  * @param {number[]} options.pinned Nodes that never share a lifeline.
  * @param {number} options.maxColumns
  * @param {boolean} options.stacked Whether labels stand above their rows rather than beside them.
+ * @param {(event: LinkedEvent) => string} [options.detail] A row's second line, if any.
  * @returns {Layout}
  */
-export function layOut(events, { order, pinned, maxColumns, stacked }) {
+export function layOut(events, { order, pinned, maxColumns, stacked, detail }) {
   const columns = assignColumns(events, order, pinned, maxColumns);
   const columnOf = new Map(columns.flatMap((nodes, column) => nodes.map((node) => [node, column])));
   /** @type {Layout} */
   const layout = { columns, columnOf, y: new Map(), rows: [], waits: [], height: 0 };
   const results = firstResults(events);
+  const senders = new Set(events.filter(({ message }) => message).map(({ cause }) => cause));
   /** @type {Map<number, number>} */
   const bottoms = new Map();
   /** @type {{ left: number, right: number, y: number }[]} */
   const arrows = [];
   let lastRow = -MIN_GAP;
+  let labelEnd = lastRow;
   for (const event of events) {
     if (layout.y.has(event)) continue;
     const column = columnOf.get(event.node) ?? 0;
@@ -55,9 +60,12 @@ export function layOut(events, { order, pinned, maxColumns, stacked }) {
       if (wait) layout.waits.push(wait);
       const isArrival = event.kind === 'receive';
       const clearance = isArrival ? 0 : PITCH - SLOPE + (wait?.labeled ? PITCH : 0) + (stacked ? PITCH : 0);
-      y = lastRow = Math.max(y, lastRow + PITCH, layout.height + clearance);
+      // Leaves room for the row's first message to start at its dot.
+      if (!isArrival && senders.has(event)) y = Math.max(y, ...arrows.map((arrow) => arrow.y + PITCH + SLOPE));
+      y = lastRow = Math.max(y, Math.max(lastRow, labelEnd) + PITCH, layout.height + clearance);
       // A stacked label stands above its row, or below it where an arrow comes in.
       if (stacked && isArrival) lastRow += PITCH;
+      if (!stacked && detail?.(row)) labelEnd = y + DETAIL;
       layout.rows.push(row);
       layout.y.set(row, y);
     } else if (event.kind === 'send') {
@@ -70,7 +78,7 @@ export function layOut(events, { order, pinned, maxColumns, stacked }) {
     }
     layout.y.set(event, y);
     bottoms.set(event.node, y);
-    layout.height = Math.max(layout.height, lastRow, y + (event.kind === 'send' ? SLOPE : 0));
+    layout.height = Math.max(layout.height, lastRow, labelEnd, y + (event.kind === 'send' ? SLOPE : 0));
   }
   return layout;
 }

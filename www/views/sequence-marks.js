@@ -15,6 +15,7 @@ import { FONT, textWidth, truncate } from './text.js';
  * @property {(node: number) => number} x
  * @property {(event: LinkedEvent) => number} y
  * @property {(event: LinkedEvent) => string} time
+ * @property {(event: LinkedEvent) => string} detail
  * @property {number} clock
  * @property {number} top Where the lifelines begin.
  * @property {number} bottom
@@ -107,7 +108,8 @@ export function messageArrow(diagram, send) {
   const hasReason = failed && delivery !== 'down';
   const text = hasReason ? `${messageName(send)}: ${words.sequence.deliveries[delivery]}` : messageName(send);
   const half = textWidth(text, size) / 2;
-  const middle = toward(from, to, Math.max(Math.min(spacing / 2, half + 60), half + 16));
+  const nearSender = Math.max(Math.min(spacing / 2, half + 60), half + 20);
+  const middle = toward(from, to, Math.min(nearSender, Math.abs(to.x - from.x) / 2 + 6));
   const labelX = Math.max(diagram.gutter + half, Math.min(diagram.width - half, middle.x));
   const name = { from: send.node, to: send.peer, kind: message.kind, sent_at: send.at };
   const isSelected = sameMessage(name, data.selected);
@@ -197,7 +199,9 @@ export function row(diagram, event, isLatest) {
   const isArrival = event.cause?.kind === 'receive' && y(event.cause) === point.y;
   const lift = gutter ? 0 : isArrival ? -PITCH * 0.8 : PITCH * 1.15;
   const indent = gutter ? 0 : 2 * HEAD_RADIUS - 6;
-  const text = truncate(rowText(event), (gutter || width) - indent - timeWidth, size);
+  const detail = diagram.detail(event);
+  const full = detail && !gutter ? `${rowText(event)}: ${detail}` : rowText(event);
+  const text = truncate(full, (gutter || width) - indent - timeWidth, size);
   const dot = isStop
     ? [circle(point, 12, { fill: COLOR.ink }), cross(point, 5, COLOR.paper)]
     : circle(point, 10, { fill: isLatest ? color : COLOR.paper, stroke: color, width: 3.5 });
@@ -205,5 +209,6 @@ export function row(diagram, event, isLatest) {
   return svg`<g data-event=${event.kind} data-at=${event.at}><title>${rowText(event)}</title>
     ${label(indent, point.y - lift, diagram.time(event), { size: FONT, color: COLOR.soft, halo: true })}
     ${label(indent + timeWidth, point.y - lift, text, { size, weight: 650, color, halo: true })}
+    ${label(timeWidth, point.y + size * 1.1, gutter ? detail : '', { size, color })}
     ${event.node ? mark : nothing}</g>`;
 }

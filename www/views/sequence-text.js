@@ -10,7 +10,19 @@ import { count, decimal, translated, words } from '../words.js';
 export const timeText = (us, digits = 1) => `${decimal(us / 1_000_000, digits, digits)} s`;
 
 /** @param {LinkedEvent} event */
-export const counterText = ({ counter }) => (counter ? `${translated(counter[0])} ${count(counter[1])}` : '');
+const counterText = ({ counter }) => (counter ? `${translated(counter[0])} ${count(counter[1])}` : '');
+
+/** @param {LinkedEvent} event */
+export const isRefutation = ({ kind, node, peer, cause }) =>
+  kind === 'counter' && node === peer && cause?.kind === 'receive';
+
+/**
+ * A row's second line.
+ * @param {LinkedEvent} event
+ * @param {boolean} counters Whether verdicts name their counters.
+ */
+export const detailText = (event, counters) =>
+  isRefutation(event) || (counters && event.kind === 'verdict') ? counterText(event) : '';
 
 /**
  * The label of an event's row.
@@ -24,11 +36,11 @@ export function rowText(event) {
       if (node === peer && event.belief === 'left') return say.announcesLeave(node);
       return say.verdicts[event.belief ?? 'unknown'](node, peer);
     case 'counter':
-      if (node === peer && event.cause?.kind === 'receive') return say.refutes(node, counterText(event));
+      if (isRefutation(event)) return say.refutes(node);
       return node === peer ? `${node}: ${counterText(event)}` : say.learn(node, counterText(event));
     case 'write':
     case 'learn':
-      return say[kind](node, name);
+      return say[kind](node, updateText(name));
     case 'state':
       return `${node}: ${name || '–'}`;
     case 'disconnect':
@@ -46,6 +58,12 @@ export function rowText(event) {
       return say.process[kind](node);
   }
 }
+
+/**
+ * An update is named by its text, which is quoted, or else by its number.
+ * @param {string} name
+ */
+export const updateText = (name) => (name.startsWith('“') ? name : words.sequence.update(name.split(' ').at(-1) ?? ''));
 
 /** @param {LinkedEvent} send */
 export const messageName = ({ label }) => translated(label);
@@ -66,8 +84,10 @@ export function messageText(send, delivery) {
  * @param {number} clock
  */
 export function waitText(from, to, clock) {
-  const length = timeText(Math.min(clock, to.at) - from.at);
-  if (from.kind !== 'verdict') return words.sequence.silence(length);
+  const elapsed = Math.min(clock, to.at) - from.at;
+  // A silence that has only just begun is not worth naming.
+  if (from.kind !== 'verdict') return 2 * elapsed < to.at - from.at ? '' : words.sequence.silence(timeText(elapsed));
+  const length = timeText(to.at - from.at);
   return to.cause?.kind === 'timeout' ? `${translated(to.cause.name)}: ${length}` : words.sequence.later(length);
 }
 

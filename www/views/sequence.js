@@ -3,7 +3,7 @@ import { words } from '../words.js';
 import { loadSequence } from './sequence-data.js';
 import { layOut } from './sequence-layout.js';
 import { deliveryAt, HEAD_RADIUS, leader, lifeline, messageArrow, row, waitBar } from './sequence-marks.js';
-import { footnote, messageText, rowText, timeText } from './sequence-text.js';
+import { detailText, footnote, isRefutation, messageText, rowText, timeText } from './sequence-text.js';
 import { COLOR, heading, NARROW, paragraph } from './shapes.js';
 import { FONT, textWidth } from './text.js';
 
@@ -34,8 +34,9 @@ export const sequenceView = {
     const { layout, clock, bottom } = diagram;
     const past = data.events.filter((event) => layout.y.has(event) && event.at <= clock);
     const rows = layout.rows.filter(({ at }) => at <= clock);
+    const labelOf = (/** @type {LinkedEvent} */ event) => `${rowText(event)} ${diagram.detail(event)}`.trim();
     const sentence = (/** @type {LinkedEvent} */ event) =>
-      `${diagram.time(event)}: ${event.message ? messageText(event, deliveryAt(event, clock)) : rowText(event)}.`;
+      `${diagram.time(event)}: ${event.message ? messageText(event, deliveryAt(event, clock)) : labelOf(event)}.`;
     return {
       title: spec.title || words.sequence.title,
       description: [...past.filter((event) => event.message || rows.includes(event)).map(sentence), text].join(' '),
@@ -69,8 +70,10 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const isWhole = data.explanation !== null || spec.until !== undefined;
   const room = limit - top - 20;
   const maxColumns = Math.max(4, Math.round((stacked ? width : width - 260) / MIN_SPACING));
+  const counters = spec.counters ?? (data.explanation !== null && data.events.some(isRefutation));
+  const detail = (/** @type {LinkedEvent} */ event) => detailText(event, counters);
   const place = (/** @type {LinkedEvent[]} */ events) =>
-    layOut(events, { order: nodeOrder(events, data, spec), pinned: data.nodes, maxColumns, stacked });
+    layOut(events, { order: nodeOrder(events, data, spec), pinned: data.nodes, maxColumns, stacked, detail });
   let layout = place(isWhole ? data.events : latest(data.events, MAX_LATEST));
   const overflows = () => layout.height > room || layout.columnOf.size > Math.max(maxColumns, data.nodes.length);
   for (let count = MAX_LATEST; !isWhole && overflows() && count > 2; ) {
@@ -82,7 +85,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const origin = spec.relative ? (spec.since ?? 0) : 0;
   const time = (/** @type {LinkedEvent} */ { at }) => timeText(at - origin, isWhole && span > 1_500_000 ? 1 : 2);
   const timeWidth = Math.max(0, ...layout.rows.map((event) => textWidth(time(event).replaceAll('1', '0')))) + 14;
-  const labelEms = isWhole ? Math.max(1, ...layout.rows.map((event) => textWidth(rowText(event), 1))) : 9;
+  const labelEms = isWhole ? Math.max(1, ...layout.rows.map((event) => textWidth(rowText(event), 1))) : 10;
   const fitting = ((stacked ? 1 : GUTTER_SHARE) * width - timeWidth) / labelEms;
   const size = stacked ? FONT : Math.max(FONT, Math.min(MAX_FONT, 21 * stretch, fitting));
   const gutter = stacked ? 0 : Math.min(GUTTER_SHARE * width, timeWidth + labelEms * size);
@@ -96,6 +99,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
     x: (node) => left + (layout.columnOf.get(node) ?? 0) * spacing,
     y: (event) => top + (layout.y.get(event) ?? 0) * stretch,
     time,
+    detail,
     clock,
     top,
     bottom: Math.max(limit, top + layout.height * stretch + 20),
@@ -120,7 +124,7 @@ function latest(events, count) {
 }
 
 /**
- * Named nodes keep their order. A chain reads from left to right, with the node under judgment last.
+ * Named nodes keep their order. A chain reads from left to right, and ends at the node that was probed or asked.
  * @param {LinkedEvent[]} events
  * @param {SequenceData} data
  * @param {SequenceSpec} spec
@@ -129,6 +133,7 @@ function nodeOrder(events, { nodes, explanation }, spec) {
   const involved = events.flatMap(({ node, peer, message }) => (message ? [node, peer] : [node])).filter(Boolean);
   if (!explanation || spec.nodes) return [...new Set([...nodes, ...involved.sort((a, b) => a - b)])];
   const { claim } = explanation;
-  const last = claim.about.node ?? claim.node;
+  const isAnnounced = events.find(({ message }) => message)?.node === claim.about.node;
+  const last = (!isAnnounced && claim.about.node) || claim.node;
   return [...new Set([...involved, claim.node].filter((node) => node !== last)), last];
 }

@@ -116,6 +116,8 @@ export interface SequenceSpec extends BaseSpec {
   subject?: number;
   /** Leaves out events of these kinds. */
   hide?: TraceEvent['kind'][];
+  /** Names the incarnation number of each verdict. Default: only in a chain with a refutation. */
+  counters?: boolean;
   /** Counts time from `since` rather than from the start of the run. */
   relative?: boolean;
 }

@@ -19,12 +19,14 @@ import partners from './course/partners.js';
 import poisoned from './course/poisoned.js';
 import pushPull from './course/push-pull.js';
 import recap from './course/recap.js';
+import refutation from './course/refutation.js';
 import repair from './course/repair.js';
 import replicaTakesOver from './course/replica-takes-over.js';
 import riak from './course/riak.js';
 import sameFailure from './course/same-failure.js';
 import splitAndHeal from './course/split-and-heal.js';
 import storm from './course/storm.js';
+import swim from './course/swim.js';
 import textbook from './course/textbook.js';
 import thousand from './course/thousand.js';
 import tombstones from './course/tombstones.js';
@@ -38,7 +40,7 @@ import whoIsAlive from './course/who-is-alive.js';
 export const GROUPS = Object.freeze({
   four: [fourNodes, node3Dies, node3Returns, lost],
   speed: [whispers, textbook, pushPull, thousand, whatBuysSpeed, disease],
-  use: [oneMaster, whoIsAlive, joinAndLeave, askAnyNode, repair, merkle, lastWriterWins, merge],
+  use: [oneMaster, whoIsAlive, swim, refutation, joinAndLeave, askAnyNode, repair, merkle, lastWriterWins, merge],
   wrong: [storm, oneWay, partners, splitAndHeal, tombstones, poisoned],
   systems: [
     replicaTakesOver, lostItsCrown, twoMastersDie, aThirdDies,

@@ -1,6 +1,7 @@
 /** The open question: its progress, its answer, and the bar from which to choose another belief. */
 import { byId, el } from '../../dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { updateText } from '../../views/sequence-text.js';
 import { showViews } from '../../views/stage-views.js';
 import { translated, words } from '../../words.js';
 
@@ -40,7 +41,10 @@ export class Inquiry {
     if (!claim) return '';
     const say = words.why.questions;
     if (claim.belief) return say[claim.belief](claim.node, claim.about.node ?? 0);
-    return (claim.stale ? say.lacks : say.has)(claim.node, claim.about.state ? claimText(claim) : claim.value);
+    return (claim.stale ? say.lacks : say.has)(
+      claim.node,
+      claim.about.state ? claimText(claim) : updateText(claim.value),
+    );
   }
 
   /**
@@ -150,5 +154,5 @@ function claimText({ about, belief, label, value, stale }) {
   const say = words.why.claims;
   if (belief) return say[belief](about.node ?? 0);
   if (about.state) return [translated(label), value].filter(Boolean).join(': ');
-  return stale ? say.lacks(value) : say.has(value);
+  return (stale ? say.lacks : say.has)(updateText(value));
 }

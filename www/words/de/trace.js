@@ -46,7 +46,9 @@ export const sequence = {
   /** @type {Phrase} */
   announcesLeave: (node) => `${node} meldet sich ab`,
   /** @type {Phrase} */
-  refutes: (node, counter) => `${node} widerlegt: ${counter}`,
+  refutes: (node) => `${node} widerlegt`,
+  /** @type {Phrase} */
+  update: (name) => `Update ${name}`,
   /** @type {Phrase} */
   write: (node, value) => `${node} schreibt ${value}`,
   /** @type {Phrase} */
@@ -119,6 +121,7 @@ export const traceActions = {
 };
 
 export const traceEngine = {
+  incarnation: 'Inkarnation',
   'No such message is in flight from node # to node #.':
     'Keine solche Nachricht ist von Knoten # zu Knoten # unterwegs.',
   'This protocol has no message “#”; it has #.': 'Dieses Protokoll hat keine Nachricht „#“; es hat #.',

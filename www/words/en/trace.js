@@ -46,7 +46,9 @@ export const sequence = {
   /** @type {Phrase} */
   announcesLeave: (node) => `${node} leaves`,
   /** @type {Phrase} */
-  refutes: (node, counter) => `${node} refutes: ${counter}`,
+  refutes: (node) => `${node} refutes`,
+  /** @type {Phrase} */
+  update: (name) => `update ${name}`,
   /** @type {Phrase} */
   write: (node, value) => `${node} writes ${value}`,
   /** @type {Phrase} */
@@ -60,7 +62,7 @@ export const sequence = {
   /** @type {Phrase} */
   later: (time) => `${time} later`,
   /** @type {Phrase} */
-  attempts: (node, count) => `Failed attempts to update node ${node}: ${count}.`,
+  attempts: (node, count) => `${count} ${count === 1 ? 'attempt' : 'attempts'} to update node ${node} failed.`,
   /** @type {Phrase} */
   noAttempts: (node) => `No node has sent the update to node ${node} since then.`,
   /** @type {Phrase} */

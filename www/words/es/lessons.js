@@ -18,6 +18,7 @@ import partners from './lessons/partners.js';
 import poisoned from './lessons/poisoned.js';
 import pushPull from './lessons/push-pull.js';
 import recap from './lessons/recap.js';
+import refutation from './lessons/refutation.js';
 import repair from './lessons/repair.js';
 import replicaTakesOver from './lessons/replica-takes-over.js';
 import restartNode3 from './lessons/restart-node-3.js';
@@ -25,6 +26,7 @@ import riak from './lessons/riak.js';
 import sameFailure from './lessons/same-failure.js';
 import splitAndHeal from './lessons/split-and-heal.js';
 import storm from './lessons/storm.js';
+import swim from './lessons/swim.js';
 import thousand from './lessons/thousand.js';
 import tombstones from './lessons/tombstones.js';
 import twoMastersDie from './lessons/two-masters-die.js';
@@ -69,4 +71,6 @@ export default {
   'what-buys-speed': whatBuysSpeed,
   whispers,
   'who-is-alive': whoIsAlive,
+  swim,
+  refutation,
 };

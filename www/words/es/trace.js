@@ -46,7 +46,9 @@ export const sequence = {
   /** @type {Phrase} */
   announcesLeave: (node) => `${node} anuncia su salida`,
   /** @type {Phrase} */
-  refutes: (node, counter) => `${node} refuta: ${counter}`,
+  refutes: (node) => `${node} refuta`,
+  /** @type {Phrase} */
+  update: (name) => `la versión ${name}`,
   /** @type {Phrase} */
   write: (node, value) => `${node} escribe ${value}`,
   /** @type {Phrase} */
@@ -60,7 +62,7 @@ export const sequence = {
   /** @type {Phrase} */
   later: (time) => `${time} después`,
   /** @type {Phrase} */
-  attempts: (node, count) => `Intentos fallidos de actualizar el nodo ${node}: ${count}.`,
+  attempts: (node, count) => `El nodo ${node} no se actualizó. Intentos fallidos: ${count}.`,
   /** @type {Phrase} */
   noAttempts: (node) => `Desde entonces, nadie ha enviado la actualización al nodo ${node}.`,
   /** @type {Phrase} */
@@ -119,6 +121,7 @@ export const traceActions = {
 };
 
 export const traceEngine = {
+  incarnation: 'encarnación',
   'No such message is in flight from node # to node #.': 'No hay ningún mensaje así en tránsito del nodo # al nodo #.',
   'This protocol has no message “#”; it has #.': 'Este protocolo no tiene el mensaje «#»; tiene #.',
   'Node # holds no such value or verdict.': 'El nodo # no tiene ese valor ni ese veredicto.',

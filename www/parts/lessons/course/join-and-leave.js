@@ -1,49 +1,108 @@
 import { seconds } from '../../../words.js';
 import { lasted } from '../reading.js';
 
-const NODES = 12;
-const [LEFT, CRASHED, NEW] = [3, 5, NODES];
+const [OBSERVER, LEFT, CRASHED, NEW] = [2, 3, 5, 8];
+/** The shortest suspicion timeout at this size. */
+const SUSPICION_US = 4e6;
+const CHANGES = ['join', 'leave', 'crash'];
 
-/** Colors tell what the others believe of each. */
-const OTHERS = Object.freeze({ color: 'others' });
+/**
+ * Shows how the observer came to its verdict on `node` during a step.
+ * @param {number} node
+ * @param {string} step
+ * @param {object} [filter]
+ * @returns {Pick<import('../types.js').Step, 'show' | 'view' | 'duration'>}
+ */
+function explaining(node, step, filter) {
+  const why = { node: OBSERVER, about: { node } };
+  return {
+    show: ['stage', { kind: 'sequence', why, since: step, until: step, relative: true, weight: 1.6, ...filter }],
+    view: { focus: [node], traffic: { kinds: [] } },
+    duration: 5,
+  };
+}
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'join-and-leave',
   minutes: 3,
   words: {
-    name: 'Joining and leaving',
+    name: 'Membership: join, leave, crash',
     steps: {
-      meet: 'Eleven nodes know each other. Nobody has heard of node 12 yet.',
-      guess: 'Node 12 is about to start. It knows a single address: node 1’s.',
-      join: ['Node 12 starts, and calls node 1.', 'After {joined}, all of them know node 12.'],
-      leave: ['Node 3 says goodbye, and stops.', 'After {left}, all know that node 3 has left.'],
-      crash: ['Node 5 crashes, and says nothing.', 'Only after {crashed} do all know that node 5 is dead.'],
-      back: ['Node 5 restarts, and joins through node 1.', 'All count node 5 as alive again.'],
+      meet: 'Seven nodes form a cluster. Node 8 is not a member yet.',
+      guess: 'Node 8 is about to start. It knows only node 1’s address.',
+      join: ['Node 8 starts and contacts node 1.', 'Node 8 joins through node 1. Gossip tells the rest in {join}.'],
+      leave: [
+        'Node 3 announces that it is leaving.',
+        'Node 3 announces that it is leaving. Everyone knows in {leave}.',
+      ],
+      crash: ['Node 5 crashes without warning.', 'Node 5’s crash must be detected first, so it takes {crash}.'],
+      end: 'An announcement is much faster than a timeout.',
     },
-    question: 'Who tells the other ten about node 12?',
-    options: { self: 'Node 12 calls each', seed: 'Node 1 calls each', gossip: 'Whoever knows tells a few', poll: 'They ask node 1' },
-    why: 'Nodes 1 and 12 swap all that they know, once. From there it is a rumor like any other, passed on to a few others at a time.',
-    teacher: 'A goodbye is news, and takes {left}. A crash is a conclusion from silence, and takes {crashed}: a probe must miss the node first, then it is suspected for a while. ' +
-      'Operators who stop machines without a goodbye pay for a crash each time. Any living node will do as the first address; real systems name several.',
-    next: 'Kill one node and let another leave. Which is missed first?',
+    question: 'Which way of announcing it spreads the work best?',
+    options: {
+      self: 'Node 8 tells everyone',
+      seed: 'Node 1 tells everyone',
+      gossip: 'Each node tells a few',
+    },
+    why:
+      'Joins and departures are updates, and spread by gossip. A crashed node announces nothing: a probe must ' +
+      'fail and a suspicion must time out first.',
+    takeaway: 'Leave gracefully: a crash costs a timeout.',
+    labels: {
+      times: 'Time until every node knows',
+      join: 'Join',
+      leave: 'Leave',
+      crash: 'Crash',
+    },
+    teacher:
+      'Each diagram shows how the change reached node 2. A new node exchanges the full member list with its first' +
+      ' contact (push-pull). Any live member can be that contact; real deployments configure several. To keep the' +
+      ' picture small, a probe here has one helper and no TCP fallback. ' +
+      'In {missed} of runs, gossip misses a node, and the departure takes seconds too.',
+    next: 'Restart node 5. How do the others learn that it is back?',
   },
-  scenario: `gossip 4; protocol swim; nodes ${NODES}; seed 1; set absent 1`,
+  terms: ['membership'],
+  scenario: `gossip 4; protocol swim; nodes ${NEW}; seed 11; set absent 1; set indirect-checks 1; set tcp-fallback false`,
+  view: { focus: [NEW], traffic: { kinds: [] } },
   steps: [
-    { name: 'meet', until: '2 rounds', view: OTHERS },
-    { name: 'guess', asks: ['self', 'seed', 'gossip', 'poll'], view: OTHERS },
-    { name: 'join', does: [`join ${NEW} via 1`], until: `node ${NEW} counts as alive`, reveals: true, view: OTHERS },
-    { name: 'leave', does: [`leave ${LEFT}`], until: `node ${LEFT} counts as left`, view: OTHERS },
-    { name: 'crash', does: [`kill ${CRASHED}`], until: `node ${CRASHED} counts as dead`, view: OTHERS },
-    { name: 'back', does: [`join ${CRASHED} via 1`], until: `node ${CRASHED} counts as alive`, view: OTHERS },
+    { name: 'meet', until: '2 s', duration: 1 },
+    { name: 'guess', asks: ['self', 'seed', 'gossip'] },
+    {
+      name: 'join',
+      does: [`join ${NEW} via 1`],
+      until: `node ${NEW} counts as alive`,
+      reveals: true,
+      ...explaining(NEW, 'join', { hide: ['counter'] }),
+    },
+    { name: 'leave', does: [`leave ${LEFT}`], until: `node ${LEFT} counts as left`, ...explaining(LEFT, 'leave') },
+    {
+      name: 'crash',
+      does: [`kill ${CRASHED}`],
+      until: `node ${CRASHED} counts as dead`,
+      ...explaining(CRASHED, 'crash'),
+    },
+    { name: 'end', show: [{ figure: 'bars', of: 'times' }] },
   ],
-  facts: ({ main: { join, leave, crash } }) => ({
-    joined: seconds(lasted(join)),
-    left: seconds(lasted(leave)),
-    crashed: seconds(lasted(crash)),
-  }),
+  bars: {
+    times: ({ main }) =>
+      CHANGES.map((label) => ({
+        label,
+        value: lasted(main[label]),
+        text: seconds(lasted(main[label])),
+        highlight: label === 'crash',
+      })),
+  },
+  facts: ({ main }) => Object.fromEntries(CHANGES.map((name) => [name, seconds(lasted(main[name]))])),
   answer: () => 'gossip',
-  holds: ({ main: { join, leave, crash, back } }) =>
-    [join, leave, crash, back].every(({ came }) => came) && join.frame.up === NODES && back.frame.up === NODES - 1 &&
-    lasted(leave) < lasted(crash) / 2,
+  holds: ({ main: { join, leave, crash } }) =>
+    join.came &&
+    crash.came &&
+    join.frame.up === NEW &&
+    leave.frame.false_positives === 0 &&
+    lasted(crash) > SUSPICION_US,
+  picked: ({ main: { join, leave } }) => lasted(join) < 1e6 && lasted(leave) < 1e6,
+  odds: {
+    missed: { share: 0.0225, runs: 400, happens: ({ main: { leave, crash } }) => lasted(leave) >= lasted(crash) / 2 },
+  },
 };

@@ -1,73 +1,95 @@
-import { count, words } from '../../../words.js';
+import { BELIEF } from '../../../engine/frame.js';
+import { count } from '../../../words.js';
 import { mournedBy } from '../reading.js';
 
-const DEAF = 4;
-const OTHERS = [1, 2, 3, 5, 6, 7, 8, 9, 10, 11, 12];
+const CUT_OFF = 4;
+const OTHERS = [1, 2, 3, 5];
+const CHAIN = { kind: 'sequence', since: 'accuse', relative: true, weight: 2.2 };
+const ACCUSATION = { ...CHAIN, why: { node: CUT_OFF, about: { node: 1 } }, until: 'accuse' };
+const REFUTATION = { ...CHAIN, why: { node: 2, about: { node: 1 } }, since: 'refute', until: 'refute' };
+const VERDICT = { ...CHAIN, why: { node: 1, about: { node: CUT_OFF } }, until: 'verdict' };
+const DETOUR = { ...CHAIN, nodes: [CUT_OFF, 2, 1], startedBy: [CUT_OFF], since: 'detour', until: 'detour' };
 
-/** Of the nodes that hear, those that take nobody but the deaf one for dead. @param {import('../types.js').Moment} moment */
-const clear = (moment) => OTHERS.filter((node) => mournedBy(moment, node).join() === String(DEAF)).length;
-
-/** Colors tell what the others believe of each. */
-const BELIEFS = Object.freeze({ color: 'others' });
+/** Whether every other node has declared the cut-off node dead, and no one else. */
+const agree = (/** @type {import('../types.js').Moment} */ moment) =>
+  OTHERS.every((node) => mournedBy(moment, node).join() === String(CUT_OFF));
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'one-way',
   minutes: 4,
   words: {
-    name: 'The half-deaf node',
+    name: 'One-way network failures',
     steps: {
-      meet: 'Twelve nodes check on each other. All is well.',
-      guess: 'A firewall rule goes wrong: node 4 can still speak, but hears nothing.',
-      deaf: ['Node 4 asks the others whether they are alive, and hears no answer.', 'All {clear} others think that node 4 is dead. It thinks the same of {mourned}.'],
-      heal: ['The rule is fixed.', 'Node 4 heard that it counts as dead, and objected. All is well again.'],
-      pair: ['A smaller mistake: only messages from node 4 to node 7 get lost.', 'No harm done: the others vouched for node 7.'],
+      pair: 'A bad firewall rule blocks messages from node 4 to node 1.',
+      detour: 'No harm done: the ping-req goes around the blocked link.',
+      guess: 'A worse rule: node 4 can send, but receives nothing.',
+      accuse: ['Node 4 probes node 1.', 'No ack reaches node 4, so it suspects healthy node 1.'],
+      refute: 'Node 1 hears that it is suspected, and refutes it.',
+      verdict: [
+        'Meanwhile, the others suspect node 4.',
+        'Node 4 never hears that it is suspected, and is declared dead.',
+      ],
+      end: 'Node 4 is running, but the cluster has declared it dead.',
     },
-    question: 'Half a minute later, who do the others think is dead?',
-    options: { none: 'Nobody', deaf: 'Only node 4', some: 'Each other' },
-    why: 'Node 4 accuses everybody, and is heard. But the accused hear it, too, and object. An old accusation does not count against a newer “I’m alive”.',
-    table: [
-      ['In half a minute', 'SWIM as in Consul', 'plain SWIM', 'heartbeats'],
-      ['living nodes declared dead', '{accused}', '{plainAccused}', '{heartbeatAccused}'],
-      ['false verdicts', '{mistakes}', '{plain}', '{heartbeat}'],
-    ],
-    teacher: 'With heartbeats the views split for good: node 4 thinks all the others dead, and they think it alive, for they hear it. ' +
-      'Plain SWIM does not wait before a verdict, so each failed probe of node 4 is believed until the accused objects. ' +
-      'This is Consul’s issue 5928: one half-connected agent made healthy ones fail. In {agreed} of runs all eleven agree; in the rest one of them missed an objection.',
-    next: 'Cut the cluster in two. Who is right about whom?',
+    question: 'Which nodes will the other four declare dead?',
+    options: {
+      none: 'None',
+      one: 'Only node 4',
+      all: 'Each other',
+    },
+    why:
+      'Both sides suspect each other. The healthy nodes hear the suspicions and refute them. Node 4 hears ' +
+      'nothing, so it cannot.',
+    takeaway: 'To a failure detector, unreachable means dead.',
+    teacher:
+      'Heartbeats give the opposite result: the others still hear node 4 and keep it, while it declares all ' +
+      '{heartbeat} of them dead. Under SWIM, node 4 goes on accusing healthy nodes; in Consul’s issue 5928, one ' +
+      'half-connected agent made healthy ones fail. To keep the picture small, a probe here has one helper and no' +
+      ' TCP fallback.',
+    next: 'Heal the network. How does node 4 get back in?',
   },
-  scenario: 'gossip 4; protocol swim; nodes 12; seed 1; set latency 0.5ms..2ms',
+  terms: ['falsePositive'],
+  scenario:
+    'gossip 4; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; set tcp-fallback false',
+  view: { focus: [CUT_OFF], traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack', 'indirect-ping'] } },
   steps: [
-    { name: 'meet', until: '3 rounds', view: BELIEFS },
-    { name: 'guess', asks: ['none', 'deaf', 'some'], view: BELIEFS },
-    { name: 'deaf', does: ['cut 1-3,5-12 > 4'], until: '30 rounds', reveals: true, view: BELIEFS },
-    { name: 'heal', does: ['heal'], until: '45 rounds', view: BELIEFS },
-    { name: 'pair', does: ['cut 4 > 7'], until: '40 rounds', view: BELIEFS },
+    {
+      name: 'pair',
+      on: 'link',
+      does: [`cut ${CUT_OFF} > 1`],
+      until: { message: 'ping', from: CUT_OFF, to: 1 },
+      duration: 2,
+    },
+    { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: ['stage', DETOUR] },
+    { name: 'guess', on: ['main', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], asks: ['none', 'one', 'all'] },
+    {
+      name: 'accuse',
+      on: 'main',
+      until: { event: 'accused', node: CUT_OFF },
+      duration: 4,
+      show: ['stage', ACCUSATION],
+    },
+    { name: 'refute', on: 'main', until: '800 ms', duration: 4, show: ['stage', REFUTATION] },
+    {
+      name: 'verdict',
+      on: 'main',
+      until: `node ${CUT_OFF} counts as dead`,
+      duration: 5,
+      reveals: true,
+      show: ['stage', VERDICT],
+    },
+    { name: 'end', on: ['main', 'heartbeat'], until: '8 s', duration: 1 },
   ],
-  casts: { plain: { knobs: { detector: 'plain' } }, heartbeat: { protocol: 'heartbeat' } },
-  facts: ({ main, plain, heartbeat }) => ({
-    clear: count(clear(main.deaf)),
-    mourned: words.named(mournedBy(main.deaf, DEAF)),
-    mistakes: count(main.deaf.frame.false_positives),
-    plain: count(plain.deaf.frame.false_positives),
-    heartbeat: count(heartbeat.deaf.frame.false_positives),
-    accused: count(main.deaf.frame.falsely_accused),
-    plainAccused: count(plain.deaf.frame.falsely_accused),
-    heartbeatAccused: count(heartbeat.deaf.frame.falsely_accused),
-  }),
-  answer: ({ main: { deaf } }) => {
-    const most = Math.max(...OTHERS.map((node) => mournedBy(deaf, node).length));
-    return most === 0 ? 'none' : most === 1 ? 'deaf' : 'some';
-  },
-  holds: ({ main, plain, heartbeat }) =>
-    clear(main.deaf) >= OTHERS.length - 1 &&
-    plain.deaf.frame.false_positives > 2 * main.deaf.frame.false_positives &&
-    heartbeat.deaf.frame.false_positives === OTHERS.length && heartbeat.deaf.frame.falsely_accused === OTHERS.length &&
-    OTHERS.every((node) => mournedBy(main.heal, node).length === 0) &&
-    main.pair.frame.false_positives === main.heal.frame.false_positives &&
-    heartbeat.pair.frame.false_positives === heartbeat.heal.frame.false_positives + 1,
-  picked: ({ main }) => clear(main.deaf) === OTHERS.length && mournedBy(main.deaf, DEAF).length > 0,
-  odds: {
-    agreed: { share: 0.9975, runs: 400, happens: ({ main }) => clear(main.deaf) === OTHERS.length },
-  },
+  casts: { link: {}, heartbeat: { protocol: 'heartbeat' } },
+  facts: ({ heartbeat }) => ({ heartbeat: count(mournedBy(heartbeat.end, CUT_OFF).length) }),
+  answer: ({ main: { verdict } }) => (agree(verdict) ? 'one' : verdict.came ? 'all' : 'none'),
+  holds: ({ main, link, heartbeat }) =>
+    agree(main.verdict) &&
+    link.detour.frame.false_suspicions === 0 &&
+    OTHERS.every((node) => mournedBy(heartbeat.end, node).length === 0),
+  picked: ({ main: { accuse, refute, end } }) =>
+    accuse.beliefs[(CUT_OFF - 1) * accuse.frame.nodes] === BELIEF.SUSPECT &&
+    refute.frame.suspect[0] === 1 &&
+    agree(end),
 };

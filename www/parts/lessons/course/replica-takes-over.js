@@ -2,43 +2,80 @@ import { seconds } from '../../../words.js';
 import { servedBy } from '../reading.js';
 
 const [MASTER, REPLICA] = [1, 4];
+const FAILOVER = {
+  kind: 'sequence',
+  nodes: [2, REPLICA, 3],
+  messageKinds: ['ask-vote', 'vote'],
+  subject: MASTER,
+  hide: ['timer', 'command'],
+  since: 'kill',
+  until: 'vote',
+  relative: true,
+};
 
-/** From the crash until all keys were served again, in microseconds. @param {import('../types.js').Take} take */
-const outage = ({ kill, vote }) => vote.at - kill.from;
+/** From the crash until all keys were served again, in microseconds. */
+const outage = (/** @type {import('../types.js').Take} */ { kill, vote }) => vote.at - kill.from;
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'replica-takes-over',
   minutes: 4,
   words: {
-    name: 'A replica takes over',
+    name: 'Redis: failover',
     steps: {
-      shares: 'Redis Cluster: nodes 1, 2 and 3 share all keys. Each has a replica with a copy.',
-      guess: 'Node 1 is about to die. Nobody is in charge, and nobody is watching.',
-      kill: ['Node 1 is dead. Nobody answers for a third of the keys.', 'Two of three masters got no answer for two seconds. A majority: node 1 counts as dead.'],
-      vote: ['Node 4 has a copy. It asks the masters to vote for it.', 'Node 4 takes over with 2 of 3 votes, {outage} after the crash.'],
-      client: 'A client asks node 3 for a key that node 1 had. Node 3 sends it to node 4.',
-      back: ['Node 1 comes back.', 'Its place is taken. Node 1 is a replica now, and copies from node 4.'],
+      shares: 'Redis Cluster: three masters share the keys. Each has a replica.',
+      guess: 'Node 1 is about to crash. The timeout is 2 s, and an election takes about 1 s.',
+      kill: [
+        'Node 1 crashes. A third of the keys have no master.',
+        'Two of three masters suspect node 1, so PFAIL becomes FAIL.',
+      ],
+      vote: [
+        'Node 4, its replica, asks the masters for their votes.',
+        'Node 4 takes over with 2 of 3 votes, {outage} after the crash.',
+      ],
+      client: 'A client asks node 3 for one of node 1’s keys and is redirected to node 4.',
+      back: ['Node 1 restarts.', 'Node 1 returns as a replica of node 4.'],
+      end: 'Suspect, agree, vote: the failover took {outage}.',
     },
     question: 'How long until its keys are served again?',
-    options: { one: 'About 1 second', four: 'About 4 seconds', minute: 'About a minute', never: 'Until node 1 is back' },
-    why: 'Two seconds pass before anybody suspects node 1, up to one more until most masters have said so, and then the replica waits half a second to a second before it asks for votes.',
-    teacher: 'Here masters wait two seconds; Redis waits 15 by default, and then all of this takes 16 to 25. In 47 real clusters with the same timeout the keys were back after 3.2 to 4.8 seconds. ' +
-      'Only masters vote, and more than half of all must agree, the dead ones included. So no two replicas can both win, and a part of the cluster that was cut off elects nobody.',
+    options: {
+      one: 'Under 2 seconds',
+      four: '3 to 5 seconds',
+      minute: 'About a minute',
+      never: 'Until node 1 is back',
+    },
+    why:
+      'The timeout takes 2 s and agreement up to 1 s more. The replica then waits 0.5 to 1 s before it asks for ' +
+      'votes.',
+    takeaway: 'Gossip detects the failure; a majority decides.',
+    teacher:
+      'The timeout here is 2 seconds. With Redis’s default of 15, a failover takes 16 to 25. In 47 real clusters ' +
+      'with a 2-second timeout, the keys were back after 3.2 to 4.8 seconds. Only masters vote, and a winner ' +
+      'needs a majority of all masters, including failed ones. So two replicas cannot both win, and a minority ' +
+      'partition elects no one.',
     next: 'Kill two of the three masters at once. Who takes over now?',
   },
+  terms: ['failover', 'pfail'],
   scenario: 'gossip 2; protocol redis; nodes 6; seed 1; set node-timeout 2s',
+  view: { events: true, traffic: { kinds: ['fail', 'ask-vote', 'vote', 'get'] } },
   steps: [
-    { name: 'shares', until: '2 rounds' },
-    { name: 'guess', asks: ['one', 'four', 'minute', 'never'] },
+    { name: 'shares', until: '2 rounds', view: { events: false } },
+    { name: 'guess', asks: ['one', 'four', 'minute', 'never'], view: { events: false } },
     { name: 'kill', does: [`kill ${MASTER}`], until: `node ${MASTER} counts as dead` },
     { name: 'vote', until: 'all keys are served', reveals: true },
-    { name: 'client', does: ['get 3 key bar'], until: '1 round' },
-    { name: 'back', does: [`restart ${MASTER}`], until: '3 rounds' },
+    { name: 'client', does: ['get 3 key bar'], until: '1 round', view: { events: false } },
+    { name: 'back', does: [`restart ${MASTER}`], until: '3 rounds', view: { events: false, focus: [MASTER] } },
+    { name: 'end', show: [FAILOVER], view: { events: false } },
   ],
   facts: ({ main }) => ({ outage: seconds(outage(main)) }),
-  answer: ({ main }) => (!main.vote.came ? 'never' : outage(main) < 2e6 ? 'one' : outage(main) < 10e6 ? 'four' : 'minute'),
+  answer: ({ main }) =>
+    !main.vote.came ? 'never' : outage(main) < 2e6 ? 'one' : outage(main) < 10e6 ? 'four' : 'minute',
   holds: ({ main }) =>
-    main.kill.came && main.vote.came && main.vote.frame.refusing === 0 && outage(main) > 2.8e6 && outage(main) < 5.3e6 &&
-    [main.vote, main.back].every((moment) => servedBy(moment, 0).join() === String(REPLICA)) && main.back.frame.up === 6,
+    main.kill.came &&
+    main.vote.came &&
+    main.vote.frame.refusing === 0 &&
+    outage(main) > 2.8e6 &&
+    outage(main) < 5.3e6 &&
+    [main.vote, main.back].every((moment) => servedBy(moment, 0).join() === String(REPLICA)) &&
+    main.back.frame.up === 6,
 };

@@ -1,43 +1,84 @@
 import { count, seconds } from '../../../words.js';
 
-/** From the crash until all keys were served again, in microseconds. @param {import('../types.js').Take} take */
-const outage = ({ kill, vote }) => vote.at - kill.from;
-/** Between a first election and a second there are four timeouts. */
-const LATE_US = 8e6;
+/** A second election begins four timeouts after the first. */
+const RETRY_US = 8e6;
+const ELECTION = { kind: 'sequence', nodes: [6, 3, 4, 5, 7], hide: ['timer', 'verdict'] };
+const SPLIT = { ...ELECTION, messageKinds: ['vote'], since: 'split', until: 'split' };
+const RETRY = { ...ELECTION, messageKinds: ['vote'], since: 'vote', until: 'vote' };
+
+const hasWinner = (/** @type {import('../types.js').Moment} */ { frame }) =>
+  frame.range_node.some((node, i) => (node === 6 || node === 7) && frame.range_answers[i] === 1);
+
+/** From the crash until all keys were served again, in microseconds. */
+const outage = (/** @type {import('../types.js').Take} */ { kill, vote }) => vote.at - kill.from;
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'two-masters-die',
   minutes: 4,
   words: {
-    name: 'Two masters die at once',
+    name: 'Redis: a split vote',
     steps: {
-      calm: 'Six masters, each with a replica. If one dies, its keys are back after 4 seconds.',
-      guess: 'Now nodes 1 and 2 die in the same second.',
-      kill: ['Nodes 1 and 2 are dead.', 'Most masters hear from neither. Their replicas, nodes 7 and 8, will ask for votes.'],
-      vote: ['Whoever gets a majority takes over. Each master votes for one at a time.', 'All keys are served after {outage}. In another run it took {usual}.'],
+      calm: 'Five masters, five replicas. A failover needs a majority of all five.',
+      kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 are down. Three masters are left to vote.'],
+      guess: 'Replicas 6 and 7 run in the same epoch. Each master has one vote per epoch.',
+      split: 'Node 6 gets two votes and node 7 gets one. Each needed three.',
+      vote: [
+        'Both replicas wait four timeouts before they try again.',
+        'They retry in separate epochs, and both replicas win.',
+      ],
+      end: 'The split vote stretched the outage to {outage}.',
     },
-    question: 'How long until all keys are served again?',
-    options: { four: 'About 4 seconds', eight: '8: one after the other', dozen: 'More than 10', never: 'Never: too many are dead' },
-    why: 'Both replicas asked for votes within a few milliseconds, so the votes were split. Whoever gets too few waits for four timeouts before asking again. That happens in {collide} of {runs} such crashes.',
-    teacher: 'Of 24 real clusters that lost two of six masters at once, one needed 13.2 seconds; the others needed 3.7 to 4.7. ' +
-      'Replicas wait for a random time before they ask, as Raft’s candidates do, so that two seldom ask at once. The farther apart the nodes are, the more often it happens: here a message takes 5 to 15 ms.',
-    next: 'Kill three of the six masters. How many votes can a replica get?',
+    question: 'If the votes split two to one, which replica wins?',
+    options: {
+      both: 'Both',
+      one: 'The one with two votes',
+      neither: 'Neither',
+    },
+    why:
+      'Each replica waits a random time before it runs, so collisions are rare: {collide} of {runs} such runs ' +
+      'needed a retry.',
+    takeaway: 'One vote per epoch is safe, but can cost a retry.',
+    labels: {
+      outage: 'Time until all keys are served',
+      usual: 'No collision',
+      main: 'Split vote',
+    },
+    teacher:
+      'This seed was chosen for its split vote. The diagrams show only the votes; each master votes for the ' +
+      'request that reaches it first. Of 24 real clusters that lost two of six masters at once, one needed 13.2 ' +
+      'seconds and the others 3.7 to 4.7. Raft uses a random delay for the same reason. Higher latency makes ' +
+      'collisions more likely; here it is 5 to 15 ms.',
+    next: 'Kill three of the five masters. How many votes can a replica get?',
   },
-  scenario: 'gossip 2; protocol redis; nodes 12; seed 18; set masters 6; set node-timeout 2s; set latency 5ms..15ms',
+  terms: ['epoch', 'quorum'],
+  scenario: 'gossip 2; protocol redis; nodes 10; seed 256; set masters 5; set node-timeout 2s; set latency 5ms..15ms',
+  view: { traffic: { kinds: ['vote'] } },
   steps: [
-    { name: 'calm', on: ['main', 'usual'], until: '2 rounds' },
-    { name: 'guess', on: ['main', 'usual'], asks: ['four', 'eight', 'dozen', 'never'] },
-    { name: 'kill', on: ['main', 'usual'], does: ['kill 1,2'], until: 'node 2 counts as dead' },
-    { name: 'vote', on: ['main', 'usual'], until: 'all keys are served', reveals: true },
+    { name: 'calm', until: '2 rounds' },
+    { name: 'kill', does: ['kill 1,2'], until: 'node 2 counts as dead' },
+    { name: 'guess', asks: ['both', 'one', 'neither'], view: { focus: [6, 7] } },
+    { name: 'split', until: '1100 ms', duration: 3, reveals: true, show: ['stage', SPLIT] },
+    { name: 'vote', until: 'all keys are served', duration: 5, show: [RETRY] },
+    { name: 'end', show: [{ figure: 'bars', of: 'outage' }] },
   ],
   casts: { usual: { dice: 1 } },
-  facts: ({ main, usual }) => ({ outage: seconds(outage(main)), usual: seconds(outage(usual)), runs: count(1000) }),
-  answer: ({ main }) => (!main.vote.came ? 'never' : outage(main) < 6e6 ? 'four' : outage(main) < 10e6 ? 'eight' : 'dozen'),
-  /** Soon, or four timeouts later, or eight; or never, since after that a replica’s data counts as too old. */
-  holds: ({ main }) => main.kill.came && (outage(main) < 6e6 || outage(main) > LATE_US),
-  picked: ({ main, usual }) => outage(main) > 10e6 && outage(usual) < 5e6,
+  bars: {
+    outage: (takes) =>
+      ['usual', 'main'].map((label) => ({
+        label,
+        value: outage(takes[label]),
+        text: seconds(outage(takes[label])),
+        highlight: label === 'main',
+      })),
+  },
+  facts: ({ main }) => ({ outage: seconds(outage(main)), runs: count(1000) }),
+  /** The question assumes a split vote, which `picked` holds this seed to. */
+  answer: () => 'neither',
+  /** The keys are back after one election, or not before the retry. */
+  holds: ({ main }) => main.kill.came && (outage(main) < 6e6 || outage(main) > RETRY_US),
+  picked: ({ main, usual }) => !hasWinner(main.split) && outage(main) > 10e6 && outage(usual) < 5e6,
   odds: {
-    collide: { share: 0.023, runs: 1000, happens: ({ main }) => outage(main) > LATE_US },
+    collide: { share: 0.018, runs: 1000, happens: ({ main }) => outage(main) > RETRY_US },
   },
 };

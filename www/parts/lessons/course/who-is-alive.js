@@ -1,72 +1,135 @@
-import { count, decimal, seconds, words } from '../../../words.js';
+import { count, decimal, seconds } from '../../../words.js';
 import { lasted, mournedBy } from '../reading.js';
 
-const [CRASHED, STALLED, OBSERVER] = [7, 12, 13];
+/** @import { Take, Takes } from '../types.js' */
 
-/** @param {import('../types.js').Moment} moment  How often a living node was taken for dead by a living one. */
-const alarms = ({ frame }) => frame.false_positives;
+const DETECTORS = ['short', 'long', 'swim'];
+const CHAIN = { kind: 'sequence', why: { node: 1, about: { node: 3 } }, until: 'wrong', weight: 2.2 };
+const PAIR = { focus: [3], traffic: { nodes: [3] } };
+const NO_TRAFFIC = { traffic: { kinds: [] } };
+/** @type {import('../types.js').Shown} */
+const MISTAKES = { figure: 'bars', of: 'mistakes' };
 
-/** Messages that a node sent a second. @param {import('../types.js').Moment} moment */
-const traffic = ({ frame: { sent, nodes, now } }) => (sent * 1_000_000) / (nodes * now);
+const falsePositives = (/** @type {Take} */ { calm }) => calm.frame.false_positives;
+const detection = (/** @type {Take} */ { kill }) => lasted(kill);
+/** Messages per node and second. */
+const traffic = (/** @type {Take} */ { calm: { frame } }) => (frame.sent * 1_000_000) / (frame.nodes * frame.now);
 
-/** Colors tell what the others believe of each. */
-const OTHERS = Object.freeze({ color: 'others' });
+/**
+ * @param {(take: Take) => number} measure
+ * @param {(value: number) => string} format
+ */
+const compare = (measure, format) => (/** @type {Takes} */ takes) =>
+  DETECTORS.map((label) => ({ label, value: measure(takes[label]), text: format(measure(takes[label])) }));
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'who-is-alive',
-  minutes: 5,
+  minutes: 4,
   words: {
-    name: 'Who is alive?',
+    name: 'Heartbeats and false positives',
     steps: {
-      calm: ['Once a second, each node tells all others “I’m alive”. One message in five gets lost.', 'Whoever is silent for two seconds counts as dead. Nobody has crashed yet.'],
-      guess: 'Should they wait longer? Or check with others first, as SWIM does?',
-      kill: ['Node 7 crashes. Who notices?', 'All know that node 7 is dead. But there were {shortFalse} false alarms before that.'],
-      eyes: 'Node 13 also believes that {mourned} are dead. They are alive.',
-      swim: 'SWIM: once a second, each node pings one other. No answer? Three others try.',
-      stall: ['Node 12 freezes for four seconds.', 'The others suspect it, but wait before they give up on it.'],
-      refute: ['Node 12 wakes up, and hears that it is suspected.', 'It objected in time. Nobody gave up on it.'],
+      beat: 'Node 3 sends every other node a heartbeat once a second.',
+      lost: 'The network loses two heartbeats to node 1 in a row.',
+      wrong: ['Node 1 has a timeout of 2 seconds.', 'A false positive: node 1 declares a live node dead.'],
+      guess: '20 nodes, 20% loss. SWIM asks three other nodes to check, then waits 5 s or more.',
+      calm: [
+        'Each detector runs for 30 seconds. No node crashes.',
+        'Waiting longer helps. A second opinion helps more.',
+      ],
+      kill: ['Now node 7 really crashes.', 'The fastest detector makes the most mistakes.'],
+      pause: [
+        'Under SWIM, node 12 pauses for a long time.',
+        'SWIM makes mistakes too: it declares paused node 12 dead.',
+      ],
+      end: 'Every failure detector trades speed for accuracy.',
     },
-    question: 'Which never declares a living node dead?',
-    options: { short: 'Waiting 2 s', long: 'Waiting 5 s', swim: 'SWIM', none: 'None of these' },
-    why: 'A short timeout finds crashes fast, and raises many false alarms. A long one is slow, and still makes mistakes. SWIM asks three others first, and listens to objections.',
-    table: [
-      ['Dead after', 'crash found', 'false alarms', 'messages a second'],
-      ['2 s of silence', '{shortAll}', '{shortFalse}', '{shortSent}'],
-      ['5 s of silence', '{longAll}', '{longFalse}', '{longSent}'],
-      ['SWIM', '{swimAll}', '{swimFalse}', '{swimSent}'],
-    ],
-    teacher: 'False alarms: how often, in half a minute without a crash, somebody declared a living node dead. In {spared} of {runs} runs, nobody gives up on the frozen node. ' +
-      'If everybody tells everybody, a cluster’s messages grow with n²; a SWIM node’s do not grow (Das, Gupta, Motivala 2002). ' +
-      'No detector is both sure and quick on a network that loses messages: each one just chooses which mistakes to make.',
-    next: 'Kill a node, and restart it before the others give up on it.',
+    question: 'Which gives the fewest false positives?',
+    options: {
+      short: 'Heartbeats, 2 s timeout',
+      long: 'Heartbeats, 5 s timeout',
+      swim: 'SWIM',
+    },
+    why:
+      'A crash and a run of lost messages look the same: silence. More evidence makes mistakes rarer, but takes ' +
+      'time.',
+    takeaway: 'No detector is always right, not even SWIM.',
+    labels: {
+      short: '2 s timeout',
+      long: '5 s timeout',
+      swim: 'SWIM',
+      mistakes: 'False positives in 30 s',
+      detection: 'Time to detect a crash',
+    },
+    teacher:
+      'A false positive is counted each time one live node declares another dead. SWIM, here as memberlist runs ' +
+      'it with a TCP fallback, still makes them when a node is paused, overloaded or cut off. Each node sends ' +
+      '{shortSent} messages per second with heartbeats and {swimSent} with SWIM, whose load per node does not ' +
+      'grow with the cluster (Das, Gupta, Motivala 2002).',
+    next: 'Raise the timeout until the false positives stop. Then kill a node.',
   },
-  scenario: 'gossip 1; protocol heartbeat; nodes 20; seed 1; set timeout 2s; set loss 20%',
+  terms: ['failureDetector', 'falsePositive'],
+  scenario: 'gossip 4; protocol heartbeat; nodes 4; seed 2; set timeout 2s; set loss 20%',
   steps: [
-    { name: 'calm', until: '30 rounds', view: OTHERS },
-    { name: 'guess', asks: ['short', 'long', 'swim', 'none'], view: OTHERS },
-    { name: 'kill', does: [`kill ${CRASHED}`], until: `node ${CRASHED} counts as dead`, reveals: true, view: OTHERS },
-    { name: 'eyes', on: 'main', view: { eyes: OBSERVER } },
-    { name: 'swim', on: 'swim', until: '2 rounds', view: OTHERS },
-    { name: 'stall', on: 'swim', does: [`freeze ${STALLED}`], until: '4 rounds', view: OTHERS },
-    { name: 'refute', on: 'swim', does: [`thaw ${STALLED}`], until: '8 rounds', view: OTHERS },
+    { name: 'beat', on: 'main', until: '2600 ms', duration: 4, show: ['stage', CHAIN], view: PAIR },
+    { name: 'lost', on: 'main', until: '2 s', duration: 4, show: ['stage', CHAIN], view: PAIR },
+    {
+      name: 'wrong',
+      on: 'main',
+      until: { event: 'accused' },
+      duration: 2,
+      show: ['stage', CHAIN],
+      view: { ...PAIR, ...NO_TRAFFIC },
+    },
+    { name: 'guess', on: DETECTORS, asks: DETECTORS },
+    {
+      name: 'calm',
+      on: DETECTORS,
+      until: '30 s',
+      duration: 5,
+      reveals: true,
+      during: ['stage'],
+      show: [MISTAKES],
+      view: NO_TRAFFIC,
+    },
+    {
+      name: 'kill',
+      on: DETECTORS,
+      does: ['kill 7'],
+      until: 'node 7 counts as dead',
+      duration: 3,
+      during: ['stage'],
+      show: [MISTAKES, { figure: 'bars', of: 'detection' }],
+      view: { ...NO_TRAFFIC, focus: [7] },
+    },
+    {
+      name: 'pause',
+      on: 'swim',
+      does: ['freeze 12'],
+      until: 'node 12 counts as dead',
+      duration: 4,
+      view: { ...NO_TRAFFIC, focus: [12] },
+    },
+    { name: 'end', on: DETECTORS, show: [MISTAKES, { figure: 'bars', of: 'detection' }] },
   ],
-  casts: { long: { knobs: { timeout: '5s' } }, swim: { protocol: 'swim', knobs: { loss: '20%' } } },
-  facts: ({ main, long, swim }) => {
-    const named = Object.entries({ short: main, long, swim }).flatMap(([name, { calm, kill }]) => [
-      [`${name}All`, seconds(lasted(kill))],
-      [`${name}False`, count(alarms(calm))],
-      [`${name}Sent`, decimal(traffic(calm), 1)],
-    ]);
-    return { mourned: words.named(mournedBy(main.eyes, OBSERVER)), runs: count(1000), ...Object.fromEntries(named) };
+  casts: {
+    short: { nodes: 20 },
+    long: { nodes: 20, knobs: { timeout: '5s' } },
+    swim: { nodes: 20, protocol: 'swim', knobs: { loss: '20%' } },
   },
-  answer: ({ swim }) => (alarms(swim.calm) > 0 ? 'none' : 'swim'),
-  holds: ({ main, long, swim }) =>
-    [main, long, swim].every(({ kill }) => kill.came) && lasted(main.kill) < lasted(long.kill) &&
-    alarms(main.calm) > 100 && alarms(main.calm) > 10 * alarms(long.calm) && traffic(swim.calm) < traffic(main.calm) / 2 &&
-    alarms(swim.calm) === 0,
-  picked: ({ main, long, swim }) => mournedBy(main.eyes, OBSERVER).length > 1 && alarms(long.calm) > 0 && alarms(swim.refute) === 0 && swim.stall.frame.suspect[STALLED - 1] > 0 && swim.refute.frame.suspect[STALLED - 1] === 0,
-  odds: {
-    spared: { share: 0.981, runs: 1000, happens: ({ swim }) => alarms(swim.refute) === 0 },
-  },
+  bars: { mistakes: compare(falsePositives, count), detection: compare(detection, seconds) },
+  facts: ({ short, swim }) => ({ shortSent: decimal(traffic(short), 1), swimSent: decimal(traffic(swim), 1) }),
+  answer: (takes) =>
+    DETECTORS.reduce((best, name) => (falsePositives(takes[name]) <= falsePositives(takes[best]) ? name : best)),
+  holds: ({ short, long, swim }) =>
+    [short, long, swim].every(({ kill }) => kill.came) &&
+    swim.pause.frame.false_positives > 0 &&
+    detection(short) < Math.min(detection(long), detection(swim)) &&
+    falsePositives(short) > 10 * falsePositives(long) &&
+    falsePositives(swim) <= falsePositives(long) &&
+    traffic(swim) < traffic(short) / 2,
+  picked: ({ main, long, swim }) =>
+    main.lost.frame.false_positives === 0 &&
+    mournedBy(main.wrong, 1).join() === '3' &&
+    falsePositives(swim) < falsePositives(long),
 };

@@ -1,23 +1,39 @@
 export default {
-  name: 'Kommen und gehen',
+  name: 'Beitritt, Austritt, Absturz',
   steps: {
-    meet: 'Elf Knoten kennen einander. Von Knoten 12 hat noch keiner gehört.',
-    guess: 'Gleich startet Knoten 12. Er kennt eine einzige Adresse: die von Knoten 1.',
-    join: ['Knoten 12 startet und meldet sich bei Knoten 1.', 'Nach {joined} kennen alle Knoten 12.'],
-    leave: ['Knoten 3 verabschiedet sich und hält an.', 'Nach {left} wissen alle, dass Knoten 3 gegangen ist.'],
-    crash: ['Knoten 5 fällt aus und sagt nichts.', 'Erst nach {crashed} wissen alle, dass Knoten 5 tot ist.'],
-    back: ['Knoten 5 startet neu und meldet sich bei Knoten 1.', 'Für alle lebt Knoten 5 wieder.'],
+    meet: 'Sieben Knoten bilden einen Cluster. Knoten 8 gehört noch nicht dazu.',
+    guess: 'Knoten 8 startet gleich. Er kennt nur die Adresse von Knoten 1.',
+    join: [
+      'Knoten 8 startet und meldet sich bei Knoten 1.',
+      'Knoten 8 tritt über Knoten 1 bei. Gossip informiert den Rest in {join}.',
+    ],
+    leave: ['Knoten 3 meldet sich ab.', 'Knoten 3 meldet sich ab. Nach {leave} wissen es alle.'],
+    crash: [
+      'Knoten 5 stürzt ohne Vorwarnung ab.',
+      'Der Absturz von Knoten 5 muss erst erkannt werden. Das dauert {crash}.',
+    ],
+    end: 'Eine Ankündigung ist viel schneller als ein Timeout.',
   },
-  question: 'Wer sagt den anderen zehn, dass es Knoten 12 gibt?',
+  question: 'Welche Bekanntgabe verteilt die Arbeit am besten?',
   options: {
-    self: 'Knoten 12 ruft jeden an',
-    seed: 'Knoten 1 ruft jeden an',
-    gossip: 'Wer es weiß, sagt es einigen',
-    poll: 'Sie fragen Knoten 1',
+    self: 'Knoten 8 sagt es allen',
+    seed: 'Knoten 1 sagt es allen',
+    gossip: 'Jeder sagt es einigen',
   },
-  why: 'Knoten 1 und 12 tauschen einmal alles aus, was sie wissen. Von da an ist es ein Gerücht wie jedes andere, das immer einigen weitergesagt wird.',
+  why:
+    'Beitritt und Austritt sind Updates und verbreiten sich per Gossip. Ein abgestürzter Knoten meldet nichts: ' +
+    'Erst muss eine Probe scheitern und ein Verdacht ablaufen.',
+  takeaway: 'Sauber abmelden: Ein Absturz kostet einen Timeout.',
+  labels: {
+    times: 'Zeit, bis alle Knoten es wissen',
+    join: 'Beitritt',
+    leave: 'Austritt',
+    crash: 'Absturz',
+  },
   teacher:
-    'Ein Abschied ist eine Nachricht und braucht {left}. Ein Ausfall ist ein Schluss aus der Stille und braucht {crashed}: Erst muss ein Ping fehlschlagen, dann steht der Knoten eine Weile unter Verdacht. ' +
-    'Wer Maschinen ohne Abschied anhält, bezahlt jedes Mal den Preis eines Ausfalls. Als erste Adresse taugt jeder lebende Knoten; echte Systeme nennen mehrere.',
-  next: 'Schalte einen Knoten aus und lass einen anderen gehen. Wer fehlt zuerst?',
+    'Jedes Diagramm zeigt, wie die Änderung Knoten 2 erreicht hat. Ein neuer Knoten tauscht mit seinem ersten ' +
+    'Kontakt die ganze Mitgliederliste aus (Push-Pull). Jedes laufende Mitglied eignet sich dafür; in der ' +
+    'Praxis trägt man mehrere ein. Der Übersicht halber hat eine Probe hier nur einen Helfer und kein TCP. ' +
+    'In {missed} der Läufe verfehlt der Gossip einen Knoten, und auch der Austritt dauert Sekunden.',
+  next: 'Starte Knoten 5 neu. Wie erfahren die anderen, dass er zurück ist?',
 };

@@ -1,22 +1,27 @@
 export default {
-  name: 'Rechtzeitig zurück und doch zu spät',
+  name: 'Redis: eine kurze Partition',
   steps: {
-    calm: 'Drei Master teilen sich alle Schlüssel. Knoten 1 hat eine Replik: Knoten 4.',
-    cut: 'Drei Sekunden lang kommt nichts zu Knoten 1 und nichts von ihm. Er lebt, gilt aber als tot.',
-    guess: 'Jetzt ist das Netz wieder ganz, und Knoten 4 hat noch nicht übernommen.',
-    heal: ['Alle erreichen Knoten 1 wieder.', 'Knoten 4 übernimmt trotzdem, {late} nachdem Knoten 1 zurück war.'],
-    after: 'Knoten 1 hört, dass jemand seine Schlüssel hat, und wird zur Replik.',
+    calm: 'Knoten 1 ist Master, Knoten 4 seine Replik. Der Timeout beträgt 2 s.',
+    cut: 'Knoten 1 ist 3 s lang abgetrennt. Er läuft, wird aber als FAIL markiert.',
+    guess: 'Das Netz ist repariert. FAIL gilt 4 s lang, und die Wahl von Knoten 4 beginnt binnen 1 s.',
+    heal: ['Alle erreichen Knoten 1 wieder.', 'Knoten 4 übernimmt trotzdem, {late} nach der Reparatur.'],
+    after: 'Knoten 1 erfährt, dass Knoten 4 seine Schlüssel hat, und wird Replik.',
+    end: 'Die Partition war vorbei, doch der Failover lief weiter.',
   },
-  question: 'Wer hat in Zukunft die Schlüssel von Knoten 1?',
+  question: 'Wer hat am Ende die Schlüssel von Knoten 1?',
   options: {
-    master: 'Knoten 1: Er war ja zurück',
+    master: 'Knoten 1',
     replica: 'Knoten 4',
     both: 'Beide',
-    nobody: 'Niemand, bis jemand entscheidet',
+    nobody: 'Keiner',
   },
-  why: 'Dass ein Master tot ist, gilt zwei Timeouts lang, auch wenn er wieder antwortet, und eine begonnene Wahl geht weiter. In {lost} von {runs} solchen Fällen verliert Knoten 1 seinen Platz.',
+  why:
+    'Ein Master bleibt zwei Timeouts lang FAIL, auch wenn er antwortet. Knoten 1 verlor seine Rolle in {lost} ' +
+    'von {runs} Läufen.',
+  takeaway: 'Ein kurzer Timeout macht aus einer Störung einen Failover.',
   teacher:
-    'In sechs von sechs echten Clustern mit denselben Einstellungen verlor der Master seine Rolle 0,5 bis 1,3 Sekunden nach seiner Rückkehr. ' +
-    'Was Clients zuletzt nur ihm geschrieben haben, ist verloren: Redis kopiert erst, nachdem es geantwortet hat. Ein längerer Timeout macht das seltener und jeden echten Absturz teurer.',
-  next: 'Trenne Knoten 1 nur eine Sekunde lang ab, oder zehn. Was ändert sich?',
+    'In sechs von sechs echten Clustern mit denselben Einstellungen verlor der Master seine Rolle 0,5 bis 1,3 ' +
+    'Sekunden nach seiner Rückkehr. Was Knoten 1 während der Partition annahm, ist verloren, denn Redis ' +
+    'repliziert asynchron. Ein längerer Timeout macht das seltener, verlängert aber jeden echten Ausfall.',
+  next: 'Trenne einen Master eine Sekunde lang ab, dann zehn. Was ändert sich?',
 };

@@ -1,32 +1,31 @@
 export default {
-  name: 'Der taube Knoten',
+  name: 'Einseitige Netzausfälle',
   steps: {
-    meet: 'Zwölf Knoten sehen nacheinander. Alles ist gut.',
-    guess: 'Eine Firewall-Regel ist falsch: Knoten 4 kann noch sprechen, hört aber nichts.',
-    deaf: [
-      'Knoten 4 fragt die anderen, ob sie leben, und hört keine Antwort.',
-      'Alle {clear} anderen halten Knoten 4 für tot. Er glaubt dasselbe von {mourned}.',
+    pair: 'Eine falsche Firewall-Regel blockiert Nachrichten von Knoten 4 an Knoten 1.',
+    detour: 'Kein Schaden: Das Ping-Req umgeht die blockierte Verbindung.',
+    guess: 'Eine schlimmere Regel: Knoten 4 kann senden, empfängt aber nichts.',
+    accuse: ['Knoten 4 prüft Knoten 1.', 'Kein Ack erreicht Knoten 4, also verdächtigt er den gesunden Knoten 1.'],
+    refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn.',
+    verdict: [
+      'Inzwischen verdächtigen die anderen Knoten 4.',
+      'Knoten 4 erfährt nie von dem Verdacht und wird für tot erklärt.',
     ],
-    heal: [
-      'Die Regel ist berichtigt.',
-      'Knoten 4 hat gehört, dass er als tot gilt, und widersprochen. Alles ist wieder gut.',
-    ],
-    pair: [
-      'Ein kleinerer Fehler: Nur Nachrichten von Knoten 4 an Knoten 7 gehen verloren.',
-      'Keiner hat es gemerkt. Andere haben für Knoten 7 geantwortet.',
-    ],
+    end: 'Knoten 4 läuft, doch der Cluster hat ihn für tot erklärt.',
   },
-  question: 'Wen halten die anderen nach einer halben Minute für tot?',
-  options: { none: 'Keinen', deaf: 'Nur Knoten 4', some: 'Einander' },
-  why: 'Knoten 4 beschuldigt alle und wird gehört. Aber auch die Beschuldigten hören es und widersprechen. Eine alte Anklage zählt nicht gegen ein neueres „Ich lebe“.',
-  table: [
-    ['In einer halben Minute', 'SWIM wie in Consul', 'einfaches SWIM', 'Herzschläge'],
-    ['lebende Knoten für tot erklärt', '{accused}', '{plainAccused}', '{heartbeatAccused}'],
-    ['falsche Urteile', '{mistakes}', '{plain}', '{heartbeat}'],
-  ],
+  question: 'Wen erklären die anderen vier für tot?',
+  options: {
+    none: 'Niemanden',
+    one: 'Nur Knoten 4',
+    all: 'Sich gegenseitig',
+  },
+  why:
+    'Beide Seiten verdächtigen einander. Die gesunden Knoten erfahren davon und widerlegen es. Knoten 4 ' +
+    'empfängt nichts und kann das nicht.',
+  takeaway: 'Für einen Fehlerdetektor heißt unerreichbar tot.',
   teacher:
-    'Mit Herzschlägen trennen sich die Ansichten für immer: Knoten 4 hält alle anderen für tot, und sie halten ihn für lebendig, denn sie hören ihn. ' +
-    'Einfaches SWIM wartet nicht vor dem Urteil, also wird jeder Fehlversuch von Knoten 4 geglaubt, bis der Beschuldigte widerspricht. ' +
-    'Das ist Consuls Issue 5928: Ein halb verbundener Agent ließ gesunde als ausgefallen gelten. In {agreed} der Läufe sind sich alle elf einig; sonst hat einer einen Widerspruch verpasst.',
-  next: 'Trenne den Cluster in zwei Teile. Wer hat recht, und über wen?',
+    'Mit Heartbeats ist es umgekehrt: Die anderen hören Knoten 4 weiter und behalten ihn, während er alle ' +
+    '{heartbeat} für tot erklärt. Unter SWIM beschuldigt Knoten 4 weiter gesunde Knoten; in Consuls Issue 5928 ' +
+    'ließ ein halb verbundener Agent gesunde ausfallen. Der Übersicht halber hat eine Probe hier nur einen ' +
+    'Helfer und kein TCP.',
+  next: 'Repariere das Netz. Wie kommt Knoten 4 zurück?',
 };

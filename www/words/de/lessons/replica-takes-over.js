@@ -1,29 +1,35 @@
 export default {
-  name: 'Eine Replik übernimmt',
+  name: 'Redis: Failover',
   steps: {
-    shares: 'Redis Cluster: Die Knoten 1, 2 und 3 teilen sich alle Schlüssel. Jeder hat eine Replik.',
-    guess: 'Gleich stirbt Knoten 1. Niemand ist der Chef, und niemand passt auf.',
+    shares: 'Redis Cluster: Drei Master teilen sich die Schlüssel. Jeder hat eine Replik.',
+    guess: 'Gleich stürzt Knoten 1 ab. Der Timeout beträgt 2 s, eine Wahl dauert etwa 1 s.',
     kill: [
-      'Knoten 1 ist tot. Für ein Drittel der Schlüssel ist niemand da.',
-      'Zwei von drei Mastern warten seit zwei Sekunden. Das ist die Mehrheit: Knoten 1 gilt als tot.',
+      'Knoten 1 stürzt ab. Ein Drittel der Schlüssel hat keinen Master.',
+      'Zwei von drei Mastern verdächtigen Knoten 1: Aus PFAIL wird FAIL.',
     ],
     vote: [
-      'Knoten 4 hat eine Kopie. Er bittet die Master um ihre Stimmen.',
+      'Seine Replik, Knoten 4, bittet die Master um ihre Stimmen.',
       'Knoten 4 übernimmt mit 2 von 3 Stimmen, {outage} nach dem Absturz.',
     ],
-    client: 'Ein Client fragt Knoten 3 nach einem Schlüssel von Knoten 1. Der schickt ihn zu Knoten 4.',
-    back: ['Knoten 1 kommt zurück.', 'Sein Platz ist vergeben. Er ist jetzt Replik und kopiert von Knoten 4.'],
+    client: 'Ein Client fragt Knoten 3 nach einem Schlüssel von Knoten 1 und wird zu Knoten 4 umgeleitet.',
+    back: ['Knoten 1 startet neu.', 'Knoten 1 kehrt als Replik von Knoten 4 zurück.'],
+    end: 'Verdacht, Einigung, Wahl: Der Failover dauerte {outage}.',
   },
-  question: 'Wann sind seine Schlüssel wieder zu haben?',
+  question: 'Wann sind seine Schlüssel wieder verfügbar?',
   options: {
-    one: 'Nach etwa 1 Sekunde',
-    four: 'Nach etwa 4 Sekunden',
-    minute: 'Nach etwa einer Minute',
+    one: 'In unter 2 Sekunden',
+    four: 'In 3 bis 5 Sekunden',
+    minute: 'In etwa einer Minute',
     never: 'Wenn Knoten 1 zurück ist',
   },
-  why: 'Zwei Sekunden lang verdächtigt niemand Knoten 1, bis zu einer weiteren dauert es, bis die Mehrheit der Master es gesagt hat, und dann wartet die Replik noch eine halbe bis eine Sekunde, bevor sie um Stimmen bittet.',
+  why:
+    'Der Timeout dauert 2 s, die Einigung bis zu 1 s. Dann wartet die Replik 0,5 bis 1 s, bevor sie um Stimmen ' +
+    'bittet.',
+  takeaway: 'Gossip erkennt den Ausfall, die Mehrheit entscheidet.',
   teacher:
-    'Hier warten die Master zwei Sekunden; Redis wartet von sich aus 15, und dann dauert alles 16 bis 25. In 47 echten Clustern mit derselben Einstellung waren die Schlüssel nach 3,2 bis 4,8 Sekunden wieder da. ' +
-    'Nur Master stimmen ab, und mehr als die Hälfte aller muss zustimmen, die toten mitgezählt. So können nie zwei Repliken gewinnen, und ein abgetrennter Teil des Clusters wählt niemanden.',
+    'Der Timeout beträgt hier 2 Sekunden. Mit den voreingestellten 15 dauert ein Failover 16 bis 25. In 47 ' +
+    'echten Clustern mit 2 Sekunden Timeout waren die Schlüssel nach 3,2 bis 4,8 Sekunden zurück. Nur Master ' +
+    'stimmen ab, und nötig ist die Mehrheit aller, ausgefallene eingeschlossen. So gewinnen nie zwei Repliken, ' +
+    'und eine abgetrennte Minderheit wählt niemanden.',
   next: 'Schalte zwei der drei Master zugleich aus. Wer übernimmt jetzt?',
 };

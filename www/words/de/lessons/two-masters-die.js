@@ -1,27 +1,38 @@
 export default {
-  name: 'Zwei Master sterben zugleich',
+  name: 'Redis: geteilte Stimmen',
   steps: {
-    calm: 'Sechs Master mit je einer Replik. Stirbt einer, sind seine Schlüssel nach 4 Sekunden wieder da.',
-    guess: 'Jetzt sterben die Knoten 1 und 2 in derselben Sekunde.',
+    calm: 'Fünf Master, fünf Repliken. Ein Failover braucht die Mehrheit aller fünf.',
     kill: [
-      'Die Knoten 1 und 2 sind tot.',
-      'Die meisten Master vermissen beide. Ihre Repliken, 7 und 8, bitten gleich um Stimmen.',
+      'Die Master 1 und 2 stürzen zugleich ab.',
+      'Die Master 1 und 2 sind ausgefallen. Drei Master können noch abstimmen.',
     ],
+    guess: 'Die Repliken 6 und 7 kandidieren in derselben Epoche. Jeder Master hat eine Stimme pro Epoche.',
+    split: 'Knoten 6 erhält zwei Stimmen, Knoten 7 eine. Nötig wären je drei.',
     vote: [
-      'Wer die meisten Stimmen hat, übernimmt. Jeder Master stimmt immer nur für einen.',
-      'Nach {outage} sind alle Schlüssel wieder da. In einem anderen Lauf dauerte es {usual}.',
+      'Beide Repliken warten vier Timeouts bis zum nächsten Versuch.',
+      'Beim zweiten Versuch hat jede Replik ihre eigene Epoche, und beide gewinnen.',
     ],
+    end: 'Die geteilten Stimmen verlängerten den Ausfall auf {outage}.',
   },
-  question: 'Wann sind alle Schlüssel wieder zu haben?',
+  question: 'Wer gewinnt, wenn die Stimmen zwei zu eins ausfallen?',
   options: {
-    four: 'Nach 4 Sekunden, wie immer',
-    eight: 'Nach 8: einer nach dem anderen',
-    dozen: 'Nach mehr als 10',
-    never: 'Nie: Es sind zu viele tot',
+    both: 'Beide',
+    one: 'Die mit zwei Stimmen',
+    neither: 'Keine',
   },
-  why: 'Beide Repliken baten binnen weniger Millisekunden um Stimmen, und die verteilten sich auf beide. Wer zu wenige hat, wartet vier Timeouts, bevor er wieder bittet. Das geschieht bei {collide} von {runs} solchen Abstürzen.',
+  why:
+    'Jede Replik wartet eine zufällige Zeit, daher sind Kollisionen selten: {collide} von {runs} Läufen ' +
+    'brauchten eine zweite Wahl.',
+  takeaway: 'Eine Stimme pro Epoche ist sicher, kann aber Zeit kosten.',
+  labels: {
+    outage: 'Zeit, bis alle Schlüssel verfügbar sind',
+    usual: 'Ohne Kollision',
+    main: 'Geteilte Stimmen',
+  },
   teacher:
-    'Von 24 echten Clustern, die zwei von sechs Mastern zugleich verloren, brauchte einer 13,2 Sekunden, die anderen 3,7 bis 4,7. ' +
-    'Repliken warten eine zufällige Zeit, bevor sie bitten, wie die Kandidaten von Raft; so bitten selten zwei zugleich. Je weiter die Knoten auseinander stehen, desto öfter geschieht es: Hier ist eine Nachricht 5 bis 15 ms unterwegs.',
-  next: 'Schalte drei der sechs Master aus. Wie viele Stimmen kann eine Replik noch bekommen?',
+    'Der Seed wurde wegen der geteilten Stimmen gewählt. Die Diagramme zeigen nur die Stimmen; jeder Master ' +
+    'stimmt für die Anfrage, die ihn zuerst erreicht. Von 24 echten Clustern, die zwei von sechs Mastern ' +
+    'zugleich verloren, brauchte einer 13,2 Sekunden, die anderen 3,7 bis 4,7. Raft wartet aus demselben Grund ' +
+    'zufällig lange. Höhere Latenz macht Kollisionen häufiger; hier beträgt sie 5 bis 15 ms.',
+  next: 'Schalte drei der fünf Master aus. Wie viele Stimmen kann eine Replik bekommen?',
 };

@@ -1,38 +1,42 @@
 export default {
-  name: 'Wer lebt noch?',
+  name: 'Heartbeats und Fehlalarme',
   steps: {
+    beat: 'Knoten 3 sendet allen anderen jede Sekunde einen Heartbeat.',
+    lost: 'Zwei Heartbeats an Knoten 1 gehen nacheinander verloren.',
+    wrong: [
+      'Knoten 1 hat einen Timeout von 2 Sekunden.',
+      'Ein Fehlalarm: Knoten 1 erklärt einen laufenden Knoten für tot.',
+    ],
+    guess: '20 Knoten, 20 % Verlust. SWIM lässt drei andere nachprüfen und wartet dann mindestens 5 s.',
     calm: [
-      'Jede Sekunde sagt jeder allen anderen „Ich lebe“. Eine von fünf Nachrichten geht verloren.',
-      'Wer zwei Sekunden schweigt, gilt als tot. Noch ist keiner ausgefallen.',
+      'Jeder Detektor läuft 30 Sekunden. Kein Knoten stürzt ab.',
+      'Länger warten hilft. Eine zweite Meinung hilft mehr.',
     ],
-    guess: 'Sollten sie länger warten? Oder es machen wie SWIM: erst andere fragen, dann zweifeln?',
-    kill: [
-      'Knoten 7 fällt aus. Wer merkt es?',
-      'Alle wissen, dass Knoten 7 tot ist. Aber vorher gab es {shortFalse} falsche Alarme.',
-    ],
-    eyes: 'Knoten 13 hält auch {mourned} für tot. Sie leben.',
-    swim: 'SWIM: Jede Sekunde pingt jeder einen anderen. Keine Antwort? Drei andere versuchen es.',
-    stall: [
-      'Knoten 12 friert für vier Sekunden ein.',
-      'Die anderen verdächtigen ihn und warten, bevor sie ihn aufgeben.',
-    ],
-    refute: [
-      'Knoten 12 läuft weiter und hört, dass er verdächtigt wird.',
-      'Er hat rechtzeitig widersprochen: Keiner hat ihn aufgegeben.',
-    ],
+    kill: ['Jetzt stürzt Knoten 7 wirklich ab.', 'Der schnellste Detektor macht die meisten Fehler.'],
+    pause: ['Unter SWIM pausiert Knoten 12 lange.', 'Auch SWIM irrt: Es erklärt den pausierten Knoten 12 für tot.'],
+    end: 'Jeder Fehlerdetektor wägt Tempo gegen Genauigkeit ab.',
   },
-  question: 'Was hält nie einen lebenden Knoten für tot?',
-  options: { short: '2 s warten', long: '5 s warten', swim: 'SWIM', none: 'Nichts davon' },
-  why: 'Wer kurz wartet, findet Ausfälle schnell und schlägt oft falschen Alarm. Wer lange wartet, ist langsam und irrt sich trotzdem. SWIM fragt erst drei andere und hört Widerspruch.',
-  table: [
-    ['Tot nach', 'Ausfall entdeckt', 'falsche Alarme', 'Nachrichten pro Sekunde'],
-    ['2 s Stille', '{shortAll}', '{shortFalse}', '{shortSent}'],
-    ['5 s Stille', '{longAll}', '{longFalse}', '{longSent}'],
-    ['SWIM', '{swimAll}', '{swimFalse}', '{swimSent}'],
-  ],
+  question: 'Was gibt die wenigsten Fehlalarme?',
+  options: {
+    short: 'Heartbeats, 2 s Timeout',
+    long: 'Heartbeats, 5 s Timeout',
+    swim: 'SWIM',
+  },
+  why:
+    'Absturz und Nachrichtenverlust sehen gleich aus: Stille. Mehr Belege machen Fehler seltener, kosten aber ' +
+    'Zeit.',
+  takeaway: 'Kein Detektor hat immer recht, auch SWIM nicht.',
+  labels: {
+    short: '2 s Timeout',
+    long: '5 s Timeout',
+    swim: 'SWIM',
+    mistakes: 'Fehlalarme in 30 s',
+    detection: 'Erkennungszeit',
+  },
   teacher:
-    'Falsche Alarme: wie oft in einer halben Minute ohne Ausfall jemand einen lebenden Knoten für tot hielt. In {spared} von {runs} Läufen gibt keiner den eingefrorenen Knoten auf. ' +
-    'Wenn es jeder allen sagt, wachsen die Nachrichten des Clusters mit n²; die eines SWIM-Knotens wachsen nicht (Das, Gupta, Motivala 2002). ' +
-    'Kein Verfahren ist in einem Netz mit Verlusten zugleich sicher und schnell: Jedes wählt nur seine Fehler.',
-  next: 'Schalte einen Knoten aus und starte ihn neu, bevor die anderen ihn aufgeben.',
+    'Als Fehlalarm zählt jedes Mal, wenn ein laufender Knoten einen anderen für tot erklärt. Auch SWIM, hier ' +
+    'wie in memberlist mit TCP als Ausweichweg, irrt bei pausierten, überlasteten oder abgetrennten Knoten. ' +
+    'Jeder Knoten sendet mit Heartbeats {shortSent} Nachrichten pro Sekunde, mit SWIM {swimSent}; dort wächst ' +
+    'die Last pro Knoten nicht mit dem Cluster (Das, Gupta, Motivala 2002).',
+  next: 'Erhöhe den Timeout, bis die Fehlalarme aufhören. Schalte dann einen Knoten aus.',
 };

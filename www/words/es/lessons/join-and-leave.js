@@ -1,23 +1,36 @@
 export default {
-  name: 'Llegar e irse',
+  name: 'Membresía: altas, bajas y caídas',
   steps: {
-    meet: 'Once nodos se conocen. Del nodo 12 nadie ha oído hablar todavía.',
-    guess: 'El nodo 12 está a punto de arrancar. Conoce una sola dirección: la del nodo 1.',
-    join: ['El nodo 12 arranca y llama al nodo 1.', 'A los {joined}, todos conocen al nodo 12.'],
-    leave: ['El nodo 3 se despide y se para.', 'A los {left}, todos saben que el nodo 3 se ha ido.'],
-    crash: ['El nodo 5 se cae y no dice nada.', 'Hasta los {crashed} no saben todos que el nodo 5 ha muerto.'],
-    back: ['El nodo 5 arranca de nuevo y entra por el nodo 1.', 'Para todos, el nodo 5 vuelve a estar vivo.'],
+    meet: 'Siete nodos forman un clúster. El nodo 8 aún no es miembro.',
+    guess: 'El nodo 8 va a arrancar. Solo conoce la dirección del nodo 1.',
+    join: [
+      'El nodo 8 arranca y contacta con el nodo 1.',
+      'El nodo 8 entra por el nodo 1. El gossip avisa al resto en {join}.',
+    ],
+    leave: ['El nodo 3 anuncia su salida.', 'El nodo 3 anuncia su salida. Todos lo saben en {leave}.'],
+    crash: ['El nodo 5 se cae sin avisar.', 'La caída del nodo 5 hay que detectarla, y eso lleva {crash}.'],
+    end: 'Un anuncio es mucho más rápido que un tiempo de espera.',
   },
-  question: '¿Quién avisa a los otros diez de que está el nodo 12?',
+  question: '¿Qué forma de anunciarlo reparte mejor el trabajo?',
   options: {
-    self: 'El nodo 12 llama a todos',
-    seed: 'El nodo 1 llama a todos',
-    gossip: 'Quien lo sabe avisa a unos pocos',
-    poll: 'Preguntan al nodo 1',
+    self: 'El nodo 8 avisa a todos',
+    seed: 'El nodo 1 avisa a todos',
+    gossip: 'Cada nodo avisa a unos pocos',
   },
-  why: 'Los nodos 1 y 12 se cuentan todo lo que saben, una vez. A partir de ahí es un rumor como cualquier otro, que pasa cada vez a unos pocos.',
+  why:
+    'Las altas y bajas son actualizaciones y se difunden por gossip. Un nodo caído no anuncia nada: antes debe ' +
+    'fallar un sondeo y vencer una sospecha.',
+  takeaway: 'Sal avisando: una caída cuesta un tiempo de espera.',
+  labels: {
+    times: 'Tiempo hasta que todos lo saben',
+    join: 'Alta',
+    leave: 'Baja',
+    crash: 'Caída',
+  },
   teacher:
-    'Una despedida es una noticia, y tarda {left}. Una caída se deduce del silencio, y tarda {crashed}: primero tiene que fallar una llamada, y luego el nodo está un rato bajo sospecha. ' +
-    'Quien para máquinas sin despedirse paga una caída cada vez. Como primera dirección sirve cualquier nodo vivo; los sistemas reales nombran varios.',
-  next: 'Apaga un nodo y deja que otro se vaya. ¿A cuál echan antes de menos?',
+    'Cada diagrama muestra cómo llegó el cambio al nodo 2. Un nodo nuevo intercambia toda la lista de miembros ' +
+    'con su primer contacto (push-pull). Sirve cualquier miembro vivo; en la práctica se configuran varios. ' +
+    'Para simplificar, aquí un sondeo tiene un solo ayudante y no usa TCP. ' +
+    'En el {missed} de las ejecuciones, el gossip no llega a un nodo y la baja también tarda segundos.',
+  next: 'Reinicia el nodo 5. ¿Cómo se enteran los demás de que ha vuelto?',
 };

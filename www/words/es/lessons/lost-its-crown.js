@@ -1,25 +1,27 @@
 export default {
-  name: 'Volvió a tiempo, y aun así tarde',
+  name: 'Redis: una partición breve',
   steps: {
-    calm: 'Tres maestros se reparten todas las claves. El nodo 1 tiene una réplica: el nodo 4.',
-    cut: 'Durante tres segundos nada llega al nodo 1 ni sale de él. Vive, y la mayoría lo da por muerto.',
-    guess: 'La red vuelve a estar entera, y el nodo 4 todavía no ha tomado el relevo.',
-    heal: [
-      'Todos vuelven a hablar con el nodo 1.',
-      'El nodo 4 toma el relevo de todos modos, {late} después de que volviera el 1.',
-    ],
-    after: 'El nodo 1 oye que otro tiene sus claves, y se convierte en réplica.',
+    calm: 'El nodo 1 es maestro y el 4 es su réplica. El tiempo de espera es de 2 s.',
+    cut: 'El nodo 1 queda aislado 3 s. Funciona, pero lo marcan como FAIL.',
+    guess: 'La red se repara. La marca FAIL dura 4 s y la elección del nodo 4 empieza antes de 1 s.',
+    heal: ['Todos vuelven a alcanzar al nodo 1.', 'El nodo 4 toma el relevo igualmente, {late} tras repararse la red.'],
+    after: 'El nodo 1 ve que el nodo 4 tiene sus claves y pasa a ser réplica.',
+    end: 'La partición terminó, pero el relevo siguió adelante.',
   },
-  question: '¿Quién servirá las claves del nodo 1?',
+  question: '¿Quién acabará sirviendo las claves del nodo 1?',
   options: {
-    master: 'El nodo 1: volvió a tiempo',
+    master: 'El nodo 1',
     replica: 'El nodo 4',
     both: 'Los dos',
-    nobody: 'Nadie, hasta que alguien decida',
+    nobody: 'Ninguno',
   },
-  why: 'Que un maestro ha muerto vale durante dos plazos, aunque vuelva a contestar, y una votación empezada sigue adelante. En el {lost} de {runs} cortes así, el nodo 1 pierde su puesto.',
+  why:
+    'Un maestro sigue en FAIL dos tiempos de espera, aunque responda. El nodo 1 perdió su papel en el {lost} de' +
+    ' {runs} ejecuciones.',
+  takeaway: 'Una espera corta convierte un corte en un relevo.',
   teacher:
-    'En seis de seis clústeres reales con los mismos ajustes, el maestro perdió su papel entre 0,5 y 1,3 segundos después de volver. ' +
-    'Lo último que los clientes le escribieron solo a él se pierde: Redis copia después de contestar. Un plazo más largo lo hace más raro, y más cara cada caída de verdad.',
-  next: 'Aísla el nodo 1 solo un segundo, o diez. ¿Qué cambia?',
+    'En seis de seis clústeres reales con los mismos ajustes, el maestro perdió su papel entre 0,5 y 1,3 ' +
+    'segundos después de volver. Las escrituras que aceptó aislado se pierden, porque Redis replica de forma ' +
+    'asíncrona. Una espera más larga lo hace más raro, pero alarga cada caída real.',
+  next: 'Aísla un maestro un segundo, y luego diez. ¿Qué cambia?',
 };

@@ -1,32 +1,31 @@
 export default {
-  name: 'El nodo medio sordo',
+  name: 'Fallos de red en un solo sentido',
   steps: {
-    meet: 'Doce nodos se vigilan unos a otros. Todo va bien.',
-    guess: 'Una regla del cortafuegos está mal: el nodo 4 puede hablar, pero no oye nada.',
-    deaf: [
-      'El nodo 4 pregunta a los demás si están vivos, y no oye respuesta.',
-      'Los otros {clear} creen que el nodo 4 ha muerto. Él cree lo mismo de: {mourned}.',
+    pair: 'Una regla errónea del cortafuegos bloquea los mensajes del nodo 4 al 1.',
+    detour: 'No pasa nada: el ping-req rodea el enlace bloqueado.',
+    guess: 'Una regla peor: el nodo 4 puede enviar, pero no recibe nada.',
+    accuse: ['El nodo 4 sondea al nodo 1.', 'Ningún ack llega al nodo 4, que sospecha del nodo 1, sano.'],
+    refute: 'El nodo 1 se entera de la sospecha y la refuta.',
+    verdict: [
+      'Mientras tanto, los demás sospechan del nodo 4.',
+      'El nodo 4 nunca se entera de la sospecha y es declarado muerto.',
     ],
-    heal: [
-      'La regla está corregida.',
-      'El nodo 4 ha oído que lo dan por muerto, y ha protestado. Todo vuelve a ir bien.',
-    ],
-    pair: [
-      'Un fallo más pequeño: solo se pierden los mensajes del nodo 4 al nodo 7.',
-      'Nadie lo ha notado. Otros contestaron por el nodo 7.',
-    ],
+    end: 'El nodo 4 funciona, pero el clúster lo ha declarado muerto.',
   },
-  question: 'Medio minuto después, ¿a quién dan por muerto los demás?',
-  options: { none: 'A nadie', deaf: 'Solo al nodo 4', some: 'Unos a otros' },
-  why: 'El nodo 4 acusa a todos, y lo oyen. Pero los acusados también lo oyen, y protestan. Una acusación vieja no vale contra un «estoy vivo» más nuevo.',
-  table: [
-    ['En medio minuto', 'SWIM como en Consul', 'SWIM simple', 'latidos'],
-    ['nodos vivos dados por muertos', '{accused}', '{plainAccused}', '{heartbeatAccused}'],
-    ['veredictos falsos', '{mistakes}', '{plain}', '{heartbeat}'],
-  ],
+  question: '¿A quién declararán muerto los otros cuatro?',
+  options: {
+    none: 'A nadie',
+    one: 'Solo al nodo 4',
+    all: 'Unos a otros',
+  },
+  why:
+    'Ambos lados sospechan del otro. Los nodos sanos se enteran y lo refutan. El nodo 4 no recibe nada, así que' +
+    ' no puede.',
+  takeaway: 'Para un detector de fallos, inalcanzable significa muerto.',
   teacher:
-    'Con latidos, las opiniones se separan para siempre: el nodo 4 da por muertos a todos los demás, y ellos lo creen vivo, porque lo oyen. ' +
-    'El SWIM simple no espera antes del veredicto, así que cada intento fallido del nodo 4 se cree hasta que el acusado protesta. ' +
-    'Es el problema 5928 de Consul: un agente medio conectado hizo caer a otros sanos. En el {agreed} de las pruebas los once están de acuerdo; en el resto, uno no oyó una protesta.',
-  next: 'Corta el clúster en dos. ¿Quién tiene razón sobre quién?',
+    'Con latidos ocurre lo contrario: los demás siguen oyendo al nodo 4 y lo conservan, mientras él declara ' +
+    'muertos a los {heartbeat}. Con SWIM, el nodo 4 sigue acusando a nodos sanos; en la incidencia 5928 de ' +
+    'Consul, un agente conectado a medias hizo fallar a otros sanos. Para simplificar, aquí un sondeo tiene un ' +
+    'solo ayudante y no usa TCP.',
+  next: 'Repara la red. ¿Cómo vuelve a entrar el nodo 4?',
 };

@@ -1,29 +1,33 @@
 export default {
-  name: 'Una réplica toma el relevo',
+  name: 'Redis: conmutación por error',
   steps: {
-    shares: 'Redis Cluster: los nodos 1, 2 y 3 se reparten todas las claves. Cada uno tiene una réplica.',
-    guess: 'El nodo 1 está a punto de morir. Nadie manda y nadie vigila.',
+    shares: 'Redis Cluster: tres maestros se reparten las claves. Cada uno tiene una réplica.',
+    guess: 'El nodo 1 va a caerse. El tiempo de espera es de 2 s y una elección dura cerca de 1 s.',
     kill: [
-      'El nodo 1 ha muerto. Nadie responde por un tercio de las claves.',
-      'Dos de tres maestros no reciben respuesta. Son mayoría: el nodo 1 cuenta como muerto.',
+      'El nodo 1 se cae. Un tercio de las claves queda sin maestro.',
+      'Dos de tres maestros sospechan del nodo 1: PFAIL pasa a FAIL.',
     ],
     vote: [
-      'El nodo 4 tiene una copia. Pide a los maestros que voten por él.',
-      'El nodo 4 toma el relevo con 2 de 3 votos, {outage} después de la caída.',
+      'Su réplica, el nodo 4, pide el voto a los maestros.',
+      'El nodo 4 toma el relevo con 2 de 3 votos, {outage} tras la caída.',
     ],
-    client: 'Un cliente pide al nodo 3 una clave que era del nodo 1. El nodo 3 lo manda al 4.',
-    back: ['El nodo 1 vuelve.', 'Su puesto está ocupado. Ahora es una réplica y copia del nodo 4.'],
+    client: 'Un cliente pide al nodo 3 una clave del nodo 1 y es redirigido al nodo 4.',
+    back: ['El nodo 1 se reinicia.', 'El nodo 1 vuelve como réplica del nodo 4.'],
+    end: 'Sospecha, acuerdo y votación: el relevo llevó {outage}.',
   },
-  question: '¿Cuándo vuelve a haber quien sirva sus claves?',
+  question: '¿Cuándo vuelven a servirse sus claves?',
   options: {
-    one: 'En 1 segundo, más o menos',
-    four: 'En unos 4 segundos',
-    minute: 'En un minuto, más o menos',
+    one: 'En menos de 2 segundos',
+    four: 'En 3 a 5 segundos',
+    minute: 'En cerca de un minuto',
     never: 'Cuando vuelva el nodo 1',
   },
-  why: 'Pasan dos segundos antes de que alguien sospeche del nodo 1, hasta uno más antes de que lo diga la mayoría de los maestros, y luego la réplica espera entre medio segundo y uno antes de pedir votos.',
+  why: 'La espera dura 2 s y el acuerdo hasta 1 s más. Luego la réplica espera de 0,5 a 1 s antes de pedir votos.',
+  takeaway: 'El gossip detecta el fallo; la mayoría decide.',
   teacher:
-    'Aquí los maestros esperan dos segundos; Redis espera 15 si nadie lo cambia, y entonces todo esto tarda de 16 a 25. En 47 clústeres reales con el mismo ajuste, las claves volvieron tras 3,2 a 4,8 segundos. ' +
-    'Solo votan los maestros, y tiene que estar de acuerdo más de la mitad de todos, contando a los muertos. Así nunca ganan dos réplicas, y una parte aislada del clúster no elige a nadie.',
+    'Aquí el tiempo de espera es de 2 segundos. Con los 15 por defecto de Redis, el relevo tarda de 16 a 25. En' +
+    ' 47 clústeres reales con 2 segundos, las claves volvieron tras 3,2 a 4,8 segundos. Solo votan los ' +
+    'maestros, y hace falta la mayoría de todos, incluidos los caídos. Así nunca ganan dos réplicas, y una ' +
+    'minoría aislada no elige a nadie.',
   next: 'Apaga a la vez dos de los tres maestros. ¿Quién toma el relevo ahora?',
 };

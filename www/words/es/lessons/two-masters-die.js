@@ -1,27 +1,35 @@
 export default {
-  name: 'Dos maestros mueren a la vez',
+  name: 'Redis: un voto dividido',
   steps: {
-    calm: 'Seis maestros, cada uno con su réplica. Si muere uno, sus claves vuelven en 4 segundos.',
-    guess: 'Ahora mueren los nodos 1 y 2 en el mismo segundo.',
-    kill: [
-      'Los nodos 1 y 2 han muerto.',
-      'La mayoría de los maestros echa en falta a los dos. Sus réplicas, 7 y 8, van a pedir votos.',
-    ],
+    calm: 'Cinco maestros y cinco réplicas. Un relevo exige la mayoría de los cinco.',
+    kill: ['Los maestros 1 y 2 se caen a la vez.', 'Los maestros 1 y 2 han caído. Quedan tres para votar.'],
+    guess: 'Las réplicas 6 y 7 se presentan en la misma época. Cada maestro tiene un voto por época.',
+    split: 'El nodo 6 recibe dos votos y el 7, uno. Cada uno necesitaba tres.',
     vote: [
-      'Quien reúne la mayoría toma el relevo. Cada maestro vota solo por uno cada vez.',
-      'Todas las claves vuelven tras {outage}. En otra prueba fueron {usual}.',
+      'Las dos réplicas dejan pasar cuatro tiempos de espera antes de reintentar.',
+      'Reintentan en épocas distintas y ganan las dos réplicas.',
     ],
+    end: 'El voto dividido alargó la interrupción a {outage}.',
   },
-  question: '¿Cuándo vuelven a servirse todas las claves?',
+  question: 'Si los votos quedan dos a uno, ¿qué réplica gana?',
   options: {
-    four: 'En 4 segundos, como siempre',
-    eight: 'En 8: una tras otra',
-    dozen: 'En más de 10',
-    never: 'Nunca: han muerto demasiados',
+    both: 'Las dos',
+    one: 'La que tiene dos votos',
+    neither: 'Ninguna',
   },
-  why: 'Las dos réplicas pidieron votos con pocos milisegundos de diferencia, y los votos se repartieron. Quien reúne pocos espera cuatro plazos antes de volver a pedirlos. Pasa en el {collide} de {runs} caídas así.',
+  why:
+    'Cada réplica espera un tiempo al azar, así que rara vez coinciden: el {collide} de {runs} ejecuciones ' +
+    'necesitó otro intento.',
+  takeaway: 'Un voto por época es seguro, pero puede costar tiempo.',
+  labels: {
+    outage: 'Tiempo hasta servir todas las claves',
+    usual: 'Sin colisión',
+    main: 'Voto dividido',
+  },
   teacher:
-    'De 24 clústeres reales que perdieron a la vez dos de seis maestros, uno necesitó 13,2 segundos; los demás, de 3,7 a 4,7. ' +
-    'Las réplicas esperan un tiempo al azar antes de pedir votos, como los candidatos de Raft, y así casi nunca coinciden. Cuanto más lejos están los nodos, más a menudo pasa: aquí un mensaje tarda de 5 a 15 ms.',
-  next: 'Apaga tres de los seis maestros. ¿Cuántos votos puede reunir una réplica?',
+    'La semilla se eligió por su voto dividido. Los diagramas solo muestran los votos; cada maestro vota por la' +
+    ' primera petición que recibe. De 24 clústeres reales que perdieron a la vez dos de seis maestros, uno ' +
+    'necesitó 13,2 segundos y los demás, de 3,7 a 4,7. Raft usa una espera aleatoria por el mismo motivo. Más ' +
+    'latencia causa más colisiones; aquí es de 5 a 15 ms.',
+  next: 'Apaga tres de los cinco maestros. ¿Cuántos votos puede reunir una réplica?',
 };

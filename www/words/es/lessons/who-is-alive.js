@@ -1,32 +1,45 @@
 export default {
-  name: '¿Quién sigue vivo?',
+  name: 'Latidos y falsos positivos',
   steps: {
+    beat: 'El nodo 3 envía un latido por segundo a los demás.',
+    lost: 'La red pierde dos latidos seguidos hacia el nodo 1.',
+    wrong: [
+      'El nodo 1 tiene un tiempo de espera de 2 segundos.',
+      'Un falso positivo: el nodo 1 declara muerto a un nodo vivo.',
+    ],
+    guess: '20 nodos, 20 % de pérdida. SWIM pide a otros tres que comprueben y espera 5 s o más.',
     calm: [
-      'Cada segundo, cada nodo dice a todos «estoy vivo». Se pierde un mensaje de cada cinco.',
-      'Quien calla dos segundos cuenta como muerto. Todavía no se ha caído nadie.',
+      'Cada detector funciona 30 segundos. Ningún nodo se cae.',
+      'Esperar más ayuda. Una segunda opinión ayuda aún más.',
     ],
-    guess: '¿Deberían esperar más? ¿O hacer como SWIM: preguntar a otros antes de dudar?',
-    kill: [
-      'El nodo 7 se cae. ¿Quién lo nota?',
-      'Todos saben que el nodo 7 ha muerto. Pero antes hubo {shortFalse} falsas alarmas.',
+    kill: ['Ahora el nodo 7 se cae de verdad.', 'El detector más rápido es el que más se equivoca.'],
+    pause: [
+      'Con SWIM, el nodo 12 hace una pausa larga.',
+      'SWIM también se equivoca: declara muerto al nodo 12, que está en pausa.',
     ],
-    eyes: 'El nodo 13 también da por muertos a {mourned}. Están vivos.',
-    swim: 'SWIM: cada segundo, cada nodo llama a otro. ¿No contesta? Lo intentan otros tres.',
-    stall: ['El nodo 12 se congela cuatro segundos.', 'Los demás sospechan, y esperan antes de darlo por muerto.'],
-    refute: ['El nodo 12 sigue, y oye que sospechan de él.', 'Ha protestado a tiempo: nadie lo dio por muerto.'],
+    end: 'Todo detector de fallos elige entre rapidez y precisión.',
   },
-  question: '¿Qué no da nunca por muerto a un nodo vivo?',
-  options: { short: 'Esperar 2 s', long: 'Esperar 5 s', swim: 'SWIM', none: 'Nada de eso' },
-  why: 'Una espera corta detecta pronto las caídas y da muchas falsas alarmas. Una larga es lenta, y aun así falla. SWIM pregunta antes a otros tres y escucha las protestas.',
-  table: [
-    ['Muerto tras', 'caída detectada en', 'falsas alarmas', 'mensajes por segundo'],
-    ['2 s de silencio', '{shortAll}', '{shortFalse}', '{shortSent}'],
-    ['5 s de silencio', '{longAll}', '{longFalse}', '{longSent}'],
-    ['SWIM', '{swimAll}', '{swimFalse}', '{swimSent}'],
-  ],
+  question: '¿Cuál da menos falsos positivos?',
+  options: {
+    short: 'Latidos, espera de 2 s',
+    long: 'Latidos, espera de 5 s',
+    swim: 'SWIM',
+  },
+  why:
+    'Una caída y varios mensajes perdidos se ven igual: silencio. Reunir más pruebas reduce los errores, pero ' +
+    'lleva tiempo.',
+  takeaway: 'Ningún detector acierta siempre, ni siquiera SWIM.',
+  labels: {
+    short: 'Espera de 2 s',
+    long: 'Espera de 5 s',
+    swim: 'SWIM',
+    mistakes: 'Falsos positivos en 30 s',
+    detection: 'Tiempo de detección',
+  },
   teacher:
-    'Falsas alarmas: cuántas veces, en medio minuto sin caídas, alguien dio por muerto a un nodo vivo. En el {spared} de {runs} pruebas nadie da por muerto al nodo congelado. ' +
-    'Si todos avisan a todos, los mensajes crecen con n²; los de un nodo SWIM no crecen (Das, Gupta, Motivala 2002). ' +
-    'Ningún detector es a la vez seguro y rápido en una red que pierde mensajes: cada uno solo elige sus errores.',
-  next: 'Apaga un nodo y enciéndelo antes de que los demás lo den por perdido.',
+    'Se cuenta un falso positivo cada vez que un nodo vivo declara muerto a otro. SWIM, aquí como en memberlist' +
+    ' y con TCP de respaldo, también se equivoca con nodos pausados, saturados o aislados. Cada nodo envía ' +
+    '{shortSent} mensajes por segundo con latidos y {swimSent} con SWIM, cuya carga por nodo no crece con el ' +
+    'clúster (Das, Gupta, Motivala 2002).',
+  next: 'Sube el tiempo de espera hasta que cesen los falsos positivos. Luego apaga un nodo.',
 };

@@ -1,0 +1,31 @@
+export default {
+  name: 'Ausfallerkennung mit SWIM',
+  steps: {
+    calm: 'Bei SWIM pingt jeder Knoten pro Sekunde einen anderen an und erhält ein Ack.',
+    ping: ['Knoten 3 stürzt ab.', 'Knoten 3 ist abgestürzt; der Ping von Knoten 1 bleibt ohne Ack.'],
+    guess: 'Für Knoten 1 sehen Absturz und defekte Verbindung gleich aus.',
+    indirect: 'Knoten 1 sendet ein Ping-Req: Zwei andere pingen Knoten 3 für ihn an.',
+    suspect: 'Auf keinem Weg kommt ein Ack. Knoten 1 verdächtigt Knoten 3 und verbreitet das.',
+    dead: [
+      'Knoten 3 hat bis zum Ablauf des Verdachts Zeit zu antworten.',
+      'Der Verdacht läuft ab, und Knoten 1 erklärt Knoten 3 für tot.',
+    ],
+    end: 'Ping, Ping-Req, verdächtig, tot: {detected} nach dem Absturz.',
+  },
+  question: 'Wie schließt Knoten 1 eine defekte Verbindung aus?',
+  options: {
+    again: 'Knoten 3 erneut anpingen',
+    others: 'Andere pingen lassen',
+    wait: 'Länger warten',
+  },
+  why:
+    'Ein fehlendes Ack beweist wenig, also probiert SWIM erst andere Wege. Auch dann folgt nur ein Verdacht, ' +
+    'sodass ein langsamer Knoten noch antworten kann.',
+  takeaway: 'Erst eine zweite Meinung einholen, dann für tot erklären.',
+  teacher:
+    'Das ist SWIM mit Verdacht (Das, Gupta, Motivala 2002). Das Diagramm zeigt nur die Ereignisse hinter dem ' +
+    'Urteil von Knoten 1; auch die anderen prüfen. Der Seed ist so gewählt, dass Knoten 1 der erste ist. ' +
+    'memberlist fragt standardmäßig drei Knoten, versucht auch TCP und nutzt Lifeguard, dessen Timeout mit ' +
+    'jeder Bestätigung schrumpft.',
+  next: 'Öffne das Menü von Knoten 5 und frage, warum er Knoten 3 für tot hält.',
+};

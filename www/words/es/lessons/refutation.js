@@ -1,0 +1,32 @@
+export default {
+  name: 'SWIM: números de encarnación',
+  steps: {
+    pause: [
+      'El nodo 3 se pausa, como en una recolección de basura larga.',
+      'El nodo 3 solo está en pausa, pero el nodo 1 sospecha de él.',
+    ],
+    guess: 'Pronto circularán a la vez «3 es sospechoso» y «3 está vivo».',
+    spread: 'La sospecha se difunde con la encarnación del nodo 3: {before}.',
+    refute: 'El nodo 3 se reanuda, ve la sospecha y pasa a la encarnación {after}.',
+    cleared: [
+      'El nodo 3 difunde que está vivo.',
+      '«Vivo» con encarnación {after} anula «sospechoso» con encarnación {before}.',
+    ],
+    end: 'El nodo 3 refutó la sospecha antes de que venciera.',
+  },
+  question: '¿Qué indica con certeza cuál es más reciente?',
+  options: {
+    last: 'El orden de llegada',
+    clock: 'El reloj de cada emisor',
+    counter: 'Un contador del nodo 3',
+  },
+  why:
+    'Los mensajes llegan desordenados y los relojes difieren. Pero solo el nodo 3 sube su número de ' +
+    'encarnación: uno mayor es una señal de vida más reciente.',
+  takeaway: 'Solo el nodo sospechoso puede limpiar su nombre.',
+  teacher:
+    'Con la misma encarnación, «sospechoso» anula «vivo», así que un ack tardío no levanta la sospecha. Los ' +
+    'mensajes a un nodo pausado esperan en su cola; por eso sus flechas son empinadas. Una pausa más larga que ' +
+    'la sospecha acaba en un falso positivo.',
+  next: 'Pausa un nodo desde su menú. ¿Cuánto tardan en declararlo muerto?',
+};

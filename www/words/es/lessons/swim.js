@@ -1,0 +1,31 @@
+export default {
+  name: 'Detección de fallos con SWIM',
+  steps: {
+    calm: 'En SWIM, cada nodo envía un ping por segundo a otro y recibe un ack.',
+    ping: ['El nodo 3 se cae.', 'El nodo 3 se ha caído y el ping del nodo 1 no recibe ack.'],
+    guess: 'Para el nodo 1, una caída y un enlace roto se ven igual.',
+    indirect: 'El nodo 1 envía un ping-req: otros dos nodos sondean al nodo 3.',
+    suspect: 'Sin ack por ninguna ruta, el nodo 1 sospecha del 3 y lo difunde.',
+    dead: [
+      'El nodo 3 puede responder hasta que venza la sospecha.',
+      'La sospecha vence y el nodo 1 declara muerto al nodo 3.',
+    ],
+    end: 'Ping, ping-req, sospechoso, muerto: {detected} tras la caída.',
+  },
+  question: '¿Cómo puede el nodo 1 descartar un enlace roto?',
+  options: {
+    again: 'Repetir el ping',
+    others: 'Pedir a otros que hagan ping',
+    wait: 'Esperar más',
+  },
+  why:
+    'Un ack ausente prueba poco, así que SWIM intenta otras rutas. Aun entonces solo sospecha, lo que da tiempo' +
+    ' de responder a un nodo lento.',
+  takeaway: 'Pide una segunda opinión antes de declarar muerto a un nodo.',
+  teacher:
+    'Es SWIM con sospecha (Das, Gupta, Motivala 2002). El diagrama solo muestra los eventos que llevan al ' +
+    'veredicto del nodo 1; los demás también sondean. La semilla se eligió para que el nodo 1 sea el primero. ' +
+    'Por defecto, memberlist pregunta a tres nodos, prueba también TCP y añade Lifeguard, cuya espera se acorta' +
+    ' con cada confirmación.',
+  next: 'Abre el menú del nodo 5 y pregunta por qué cree que el nodo 3 está muerto.',
+};
