@@ -460,9 +460,7 @@ fn a_program_is_graded_and_run_like_any_protocol() {
     assert_eq!((&report["passed"], row["passed"].as_u64(), row["seed"].is_u64()), (&Value::Bool(false), Some(0), true));
     let broken = lab_reading(&["grade", "-"], "def on_message(sender message): pass");
     assert_eq!(broken.status.code(), Some(1));
-    assert!(
-        String::from_utf8_lossy(&broken.stdout).contains("line 1: SyntaxError: a comma is missing before 'message'")
-    );
+    assert!(String::from_utf8_lossy(&broken.stdout).contains("line 1: SyntaxError: invalid syntax. Perhaps you"));
     let run = json(&["run", "--program", solution, "--nodes", "20", "--set", "loss=30%", "--until", "all", "--json"]);
     assert_eq!(run["protocol"], "program");
 }

@@ -1,12 +1,18 @@
 //! What travels between nodes: plain data, which no two nodes can share and change.
 
-use crate::run::{quoted, written};
-use crate::value::Mixer;
+use crate::run::{bytes_repr, quoted, written};
+use crate::value::{Mixer, short_name};
 use std::fmt::{self, Write};
 use std::hash::Hasher;
 use std::rc::Rc;
 
+/// Starts the first item of a tuple that encodes an instance.
+pub(crate) const INSTANCE_TAG: &str = "\0class ";
+
 /// A message, or what a program is called with.
+///
+/// `bytes` and instances of classes are encoded as tuples: a tag with the class's name, the primitive value that the
+/// instance extends or `None`, and then a name and a value for each attribute. The methods here decode them.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(missing_docs)]
 pub enum Data {
@@ -22,8 +28,37 @@ pub enum Data {
 }
 
 impl Data {
+    /// Decodes an instance into its class's name, its primitive value and its attributes.
+    pub(crate) fn as_instance(&self) -> Option<(&str, &Self, &[[Self; 2]])> {
+        let Self::Tuple(parts) = self else { return None };
+        let [Self::Text(tag), base, attributes @ ..] = &parts[..] else { return None };
+        Some((tag.strip_prefix(INSTANCE_TAG)?, base, attributes.as_chunks().0))
+    }
+
+    /// Returns the primitive value of an instance that has no attributes, such as a named tuple, or else `self`.
+    fn primitive(&self) -> &Self {
+        if let Some((_, base, [])) = self.as_instance() { base } else { self }
+    }
+
+    /// Returns what an instance holds, as plain data.
+    fn contents(&self) -> Option<Self> {
+        let (_, base, attributes) = self.as_instance()?;
+        let dict = || Self::Dict(attributes.iter().map(|[name, value]| (name.clone(), value.clone())).collect());
+        Some(match base {
+            Self::None => dict(),
+            _ if attributes.is_empty() => base.clone(),
+            _ => Self::List([base.clone(), dict()].into()),
+        })
+    }
+
     /// How many bytes it takes as JSON, without blanks.
     pub fn bytes(&self) -> u32 {
+        if let Some(("bytes", Self::Text(bytes), [])) = self.as_instance() {
+            return bytes.chars().count() as u32 + 2;
+        }
+        if let Some(contents) = self.contents() {
+            return contents.bytes();
+        }
         let inside = |parts: &Rc<[Self]>| parts.iter().map(|part| part.bytes() + 1).sum::<u32>().max(1) + 1;
         match self {
             Self::None | Self::Bool(true) => 4,
@@ -55,6 +90,9 @@ impl Data {
     }
 
     fn mixed(&self) -> u64 {
+        if let Some(contents) = self.contents() {
+            return contents.mixed();
+        }
         let mix = |kind: u64, word: u64| {
             let mut mixer = Mixer::default();
             mixer.write_u64(kind);
@@ -85,7 +123,10 @@ impl Data {
 
     /// Tells `each` all numbers that stand beside a text, in dicts and in pairs, however deep.
     pub fn numbers(&self, each: &mut dyn FnMut(&str, i64)) {
-        let pair = |key: &Self, value: &Self, each: &mut dyn FnMut(&str, i64)| match (key, value) {
+        if let Some(contents) = self.contents() {
+            return contents.numbers(each);
+        }
+        let pair = |key: &Self, value: &Self, each: &mut dyn FnMut(&str, i64)| match (key, value.primitive()) {
             (Self::Text(key), Self::Int(number)) => each(key, *number),
             (Self::Text(key), Self::Tuple(parts) | Self::List(parts)) => match parts.first() {
                 Some(Self::Int(number)) => each(key, *number),
@@ -107,6 +148,11 @@ impl Data {
 /// As Python would print it.
 impl fmt::Display for Data {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (self.as_instance(), self.contents()) {
+            (Some(("bytes", Self::Text(bytes), _)), _) => return f.write_str(&bytes_repr(bytes)),
+            (Some((class, ..)), Some(contents)) => return write!(f, "{}({contents})", short_name(class)),
+            _ => {}
+        }
         let row = |f: &mut fmt::Formatter<'_>, parts: &[Self], open: &str, close: &str| {
             f.write_str(open)?;
             for (place, part) in parts.iter().enumerate() {

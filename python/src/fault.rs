@@ -21,7 +21,7 @@ impl fmt::Display for Fault {
         if self.line > 0 {
             write!(f, "line {}: ", self.line)?;
         }
-        write!(f, "{}: {}", self.name, self.says)
+        if self.says.is_empty() { f.write_str(self.name) } else { write!(f, "{}: {}", self.name, self.says) }
     }
 }
 
@@ -30,45 +30,33 @@ pub(crate) fn syntax<T>(line: u32, says: impl Into<String>) -> Outcome<T> {
     Err(Box::new(Fault { line, name: "SyntaxError", says: says.into() }))
 }
 
-/// The errors that a program can raise and catch by name.
-pub(crate) const NAMES: [&str; 17] = [
-    "Exception",
-    "ArithmeticError",
-    "AssertionError",
-    "AttributeError",
-    "IndexError",
-    "KeyError",
-    "LookupError",
-    "MemoryError",
-    "NameError",
-    "NotImplementedError",
-    "OverflowError",
-    "RecursionError",
-    "RuntimeError",
-    "StopIteration",
-    "TypeError",
-    "ValueError",
-    "ZeroDivisionError",
-];
-
-/// Whether `except caught` takes an error called `name`.
-pub(crate) fn catches(caught: &str, name: &str) -> bool {
-    match caught {
-        "Exception" => true,
-        "LookupError" => matches!(name, "LookupError" | "KeyError" | "IndexError"),
-        "ArithmeticError" => matches!(name, "ArithmeticError" | "ZeroDivisionError" | "OverflowError"),
-        "RuntimeError" => matches!(name, "RuntimeError" | "RecursionError" | "NotImplementedError"),
-        "NameError" => matches!(name, "NameError" | "UnboundLocalError"),
-        _ => caught == name,
-    }
+/// A fault in the indentation, which is found before the program runs.
+pub(crate) fn indentation<T>(line: u32, says: impl Into<String>) -> Outcome<T> {
+    Err(Box::new(Fault { line, name: "IndentationError", says: says.into() }))
 }
 
-/// “ Did you mean 'known'?”, if one of `names` is a slip of the finger away from `name`, else nothing.
+/// The name of the fault for valid Python that this interpreter does not implement.
+pub(crate) const UNSUPPORTED: &str = "UnsupportedFeature";
+/// The feature that an integer overflow is reported as.
+pub(crate) const BIG_INTEGER: &str = "an integer beyond 64 bits";
+
+/// Words the refusal of `feature`, with advice if there is any.
+pub(crate) fn refusal(feature: &str, advice: &str) -> String {
+    format!("{feature} is not supported{}{advice}", if advice.is_empty() { "" } else { ". " })
+}
+
+/// Refuses `feature` before the program runs.
+pub(crate) fn unsupported<T>(line: u32, feature: &str, advice: &str) -> Outcome<T> {
+    Err(Box::new(Fault { line, name: UNSUPPORTED, says: refusal(feature, advice) }))
+}
+
+/// “Did you mean: 'known'?”, if one of `names` is a slip of the finger away from `name`, else nothing.
 pub(crate) fn did_you_mean<'a>(name: &str, names: impl Iterator<Item = &'a str>) -> String {
     let allowed = if name.chars().count() < 5 { 1 } else { 2 };
+    let names = names.filter(|other| other.len().abs_diff(name.len()) <= allowed);
     let near = names.map(|other| (distance(name, other), other)).min_by_key(|(distance, _)| *distance);
     match near {
-        Some((distance, other)) if distance <= allowed && name.len() > 1 => format!(" Did you mean '{other}'?"),
+        Some((distance, other)) if distance <= allowed && name.len() > 1 => format!("Did you mean: '{other}'?"),
         _ => String::new(),
     }
 }
@@ -100,8 +88,8 @@ mod tests {
     fn a_slip_of_the_finger_is_seen_and_another_word_is_not() {
         let names = ["known", "push", "on_tick", "news"];
         let hint = |name: &str| did_you_mean(name, names.into_iter());
-        assert_eq!(hint("knwon"), " Did you mean 'known'?");
-        assert_eq!(hint("new"), " Did you mean 'news'?");
+        assert_eq!(hint("knwon"), "Did you mean: 'known'?");
+        assert_eq!(hint("new"), "Did you mean: 'news'?");
         assert_eq!(hint("pear"), "");
         assert_eq!(hint("x"), "");
     }

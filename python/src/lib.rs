@@ -32,17 +32,11 @@
 //!
 //! # What is Python here, and what is not
 //!
-//! Functions with defaults, `*args` and `**named`, inner functions, classes, `if`, `for`, `while`, `try`, comprehensions, slices, f-texts,
-//! `:=`, and numbers, texts, tuples, lists, dicts and sets with their usual methods mean what they mean in Python, as do the most used parts
-//! of `random`, `math`, `time`, `copy`, `collections` and `functools`; tests hold them to CPython. The differences:
+//! A program behaves as it does in CPython 3.11, or it ends with a [`Fault`] called `UnsupportedFeature` that names the
+//! feature and its line. No `except` catches that fault. `docs/python.md` lists the subset and the known differences.
 //!
-//! * no generators, `with`, `match` and decorators, and no other modules: a sentence says what to use instead;
-//! * no class inherits, and of the methods that Python calls by itself there are `__init__`, `__str__` and `__repr__`;
-//! * whole numbers end at 64 bits, with an `OverflowError`;
-//! * what is lazy in Python (`map`, `zip`, `range`, `iter()`, expressions with `for` in round brackets) is a list, and a `deque` is one, too;
-//! * `except … as error` gives what the error says, as a text;
-//! * a set keeps the order in which its values came;
-//! * `upper()` and `lower()` know the letters a to z.
+//! The syntax tree is interpreted directly (`run`). Operators and the most used builtins are Rust; the rest of the
+//! library is Python (`stdlib`), parsed once per thread and shared by all nodes.
 //!
 //! # Limits
 //!
@@ -55,11 +49,13 @@
 //! no limit but the clock, so that the same program would pass on one machine and fail on the next.
 
 mod data;
+mod export;
 mod fault;
 mod memory;
 mod parse;
 mod run;
 mod scope;
+mod stdlib;
 mod token;
 mod tree;
 mod value;
@@ -68,8 +64,11 @@ pub use data::Data;
 pub use fault::{Fault, Outcome};
 pub use memory::Memory;
 
-use run::{BUILTINS, Given, Run};
+use export::{Export, Purpose};
+use parse::Origin;
+use run::{Given, Run};
 use std::rc::Rc;
+use stdlib::LIBRARY;
 use value::Value;
 
 /// How many steps a call has: about a thousandth of a second.
@@ -92,10 +91,6 @@ pub trait Host {
     /// Receives the steps used by each [`Program::begin`] and [`Program::call`], even one that fails. Garbage
     /// collection is included.
     fn spent(&mut self, _steps: u64) {}
-    /// Returns global variables that are set before the program's first line, as `me` is.
-    fn globals(&self) -> Vec<(&str, Data)> {
-        Vec::new()
-    }
 }
 
 /// A program that was read and can be run.
@@ -104,36 +99,39 @@ pub struct Program {
     codes: Vec<tree::Code>,
     names: Vec<Rc<str>>,
     /// What each name means as long as the program gives it no value.
-    builtins: Vec<Option<u8>>,
+    builtins: Vec<Value>,
+    /// Whether an undefined name might be an unsupported one that `import *` would have provided.
+    has_star_import: bool,
 }
 
 impl Program {
     /// Reads a program.
     pub fn new(text: &str) -> Outcome<Self> {
-        let mut parsed = parse::parse(text)?;
-        scope::resolve(&mut parsed)?;
-        let builtin =
-            |name: &Rc<str>| BUILTINS.iter().position(|builtin| builtin.is_there(name)).map(|place| place as u8);
-        let builtins = parsed.names.iter().map(builtin).collect();
-        Ok(Self { codes: parsed.codes, names: parsed.names, builtins })
+        let text = text.strip_prefix('\u{feff}').unwrap_or(text).replace("\r\n", "\n").replace('\r', "\n");
+        LIBRARY.with(|library| {
+            let mut parsed = parse::parse(&text, library, Origin::default())?;
+            scope::resolve(&mut parsed, Origin::default())?;
+            let builtin = |name: &Rc<str>| match parsed.type_names.iter().find(|(other, _)| other == name) {
+                Some((_, value)) => value.clone(),
+                None if **name == *"__doc__" => parsed.codes[0].docstring(),
+                None => library.builtin(name),
+            };
+            let builtins = parsed.names.iter().map(builtin).collect();
+            Ok(Self { codes: parsed.codes, names: parsed.names, builtins, has_star_import: parsed.has_star_import })
+        })
     }
 
     /// The line where the program defines this function, if it does so outside all others.
     pub fn defines(&self, function: &str) -> Option<u32> {
         let name = self.name(function)?;
-        let defines = |statement: &&tree::Statement| match &statement.kind {
-            tree::Kind::Assign(targets, _) => {
-                matches!(targets[..], [tree::Target::Name(tree::Place::Global(place))] if usize::from(place) == name)
-            }
-            _ => false,
-        };
-        self.codes[0].body.iter().find(defines).map(|statement| statement.line)
+        let module = &self.codes[0];
+        module.bound.iter().position(|bound| usize::from(*bound) == name).map(|index| module.bound_at[index])
     }
 
     /// The functions that the program defines outside all others, and where.
     pub fn functions(&self) -> impl Iterator<Item = (&str, u32)> {
         self.codes[0].body.iter().filter_map(|statement| match &statement.kind {
-            tree::Kind::Assign(targets, tree::Expr::Function(..)) => match targets[..] {
+            tree::Kind::Assign(targets, tree::Expr::Function(..) | tree::Expr::Decorated(..)) => match targets[..] {
                 [tree::Target::Name(tree::Place::Global(place))] => {
                     Some((&*self.names[usize::from(place)], statement.line))
                 }
@@ -151,14 +149,7 @@ impl Program {
                 memory.globals[name] = value;
             }
         }
-        let presets: Vec<_> =
-            host.globals().into_iter().filter_map(|(name, data)| Some((self.name(name)?, data))).collect();
-        self.metered(&mut memory, host, &|run| {
-            for (name, data) in &presets {
-                run.memory.globals[*name] = run.inward(data)?;
-            }
-            run.main()
-        })?;
+        self.metered(&mut memory, host, &|run| run.main())?;
         Ok(memory)
     }
 
@@ -169,7 +160,7 @@ impl Program {
             if matches!(value, Value::Unset) {
                 return run.fail("NameError", format!("the program has no function {function}()"));
             }
-            let plain = given.iter().map(|data| run.inward(data)).collect::<Outcome<_>>()?;
+            let plain = given.iter().map(|data| run.inward(data)).collect::<run::Outcome<_>>()?;
             run.call(&value, Given { plain, named: Vec::new() }).map(drop)
         });
         outcome.map_err(|mut fault| {
@@ -186,11 +177,14 @@ impl Program {
         &self,
         memory: &mut Memory,
         host: &mut dyn Host,
-        task: &dyn Fn(&mut Run) -> Outcome<()>,
+        task: &dyn Fn(&mut Run) -> run::Outcome<()>,
     ) -> Outcome<u64> {
-        let mut run = self.run(memory, host);
-        let outcome = task(&mut run);
-        let steps = STEPS - run.steps;
+        let (outcome, steps) = LIBRARY.with(|library| {
+            let mut run = Run::new(self, library, memory, host);
+            let outcome = task(&mut run).map_err(|error| run.report(*error));
+            run.flush();
+            (outcome, STEPS - run.steps)
+        });
         let mut collection = 0;
         if outcome.is_ok() && (memory.cells > memory.full || memory.full == 0) {
             collection = u64::from(memory.cells / 16);
@@ -202,7 +196,7 @@ impl Program {
 
     /// What a variable of the program holds; `None` if it has no value, or one that can't travel.
     pub fn read(&self, memory: &Memory, variable: &str) -> Option<Data> {
-        memory.copy(memory.look(self.name(variable)?)?, 0, &mut u32::MAX.clone()).ok()
+        inspect(memory, memory.look(self.name(variable)?)?, 2_000_000)
     }
 
     /// Tells `each` the entries of a dict in a variable whose key is a text and whose value is a whole number, or begins with one.
@@ -216,15 +210,16 @@ impl Program {
     pub fn variables(&self, memory: &Memory) -> Vec<(Rc<str>, Data)> {
         let named = self.names.iter().zip(&memory.globals).filter(|(name, _)| !matches!(&***name, "me" | "__name__"));
         // What nobody could read needn't be copied.
-        let data = |value: &Value| memory.copy(value, 0, &mut 5_000).ok();
+        let data = |value: &Value| inspect(memory, value, 5_000);
         named.filter_map(|(name, value)| Some((name.clone(), data(value)?))).collect()
     }
 
     fn name(&self, name: &str) -> Option<usize> {
         self.names.iter().position(|other| **other == *name)
     }
+}
 
-    fn run<'a>(&'a self, memory: &'a mut Memory, host: &'a mut dyn Host) -> Run<'a> {
-        Run { program: self, memory, host, steps: STEPS, depth: 0, line: 0, inside: 0, caught: None }
-    }
+/// Copies a value for an observer, unless it holds more than `limit` values.
+fn inspect(memory: &Memory, value: &Value, limit: u32) -> Option<Data> {
+    LIBRARY.with(|library| Export { memory, library, purpose: Purpose::Inspection, left: limit }.copy(value, 0).ok())
 }

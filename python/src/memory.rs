@@ -1,7 +1,8 @@
 //! All that a node holds: its variables, and the lists, dicts and sets that they point to.
 
-use crate::Data;
-use crate::value::{DEEPEST_DATA, Dict, Key, Object, Tuple, Value};
+use crate::run::Walk;
+use crate::stdlib::has_stable_id;
+use crate::value::{Dict, Instance, Key, Object, Tuple, Value};
 use std::rc::Rc;
 
 /// A node's whole memory. To keep a moment, clone it: nothing in it is shared with another node.
@@ -9,6 +10,10 @@ use std::rc::Rc;
 pub struct Memory {
     pub(crate) globals: Vec<Value>,
     pub(crate) heap: Vec<Object>,
+    /// The dict in which the library keeps its state, such as loggers; unset until it is needed.
+    pub(crate) state: Value,
+    /// The hash and address of each distinct key that defines `__eq__`, sorted by hash. These references are weak.
+    pub(crate) interned: Vec<(i64, u32)>,
     /// Room that was taken since the last clean-up, and what was left then, in values.
     pub(crate) cells: u32,
     /// When to clean up next.
@@ -19,12 +24,17 @@ impl Object {
     /// The room that it takes, in values.
     pub(crate) fn weight(&self) -> u32 {
         let sum = |sum: u32, value: &Value| sum.saturating_add(value.weight());
+        let all = |entries: &Dict| {
+            entries.iter().fold(2, |so_far, (key, value)| sum(sum(so_far, &key.0), value).saturating_add(1))
+        };
         match self {
-            Self::List(values) | Self::Function(_, values, _) => values.iter().fold(2, sum),
-            Self::Method(thing, _) => 2 + thing.weight(),
-            Self::Dict(entries) | Self::Set(entries) | Self::Class(_, entries) | Self::Thing(_, entries) => {
-                entries.iter().fold(2, |so_far, (key, value)| sum(sum(so_far, &key.0), value).saturating_add(1))
-            }
+            Self::List(values) | Self::Function(_, values, ..) => values.iter().fold(2, sum),
+            Self::Method(thing, ..) => 2 + thing.weight(),
+            Self::Dict(entries) | Self::Set(entries) => all(entries),
+            Self::Class(class) => class.ancestors.iter().fold(all(&class.members), sum),
+            Self::Thing(instance) => sum(all(&instance.attributes), &instance.base),
+            Self::Super(..) | Self::View(..) | Self::Range(_) => 3,
+            Self::Iterator(_, walk) => walk.weight(),
             Self::Variable(value) => 2 + value.weight(),
         }
     }
@@ -44,31 +54,20 @@ impl Memory {
     /// Tells `print` everything that can make a difference later, as numbers. What no variable leads to can't.
     pub fn fingerprint(&self, print: &mut dyn FnMut(u64)) {
         let mut held = self.clone();
+        // Saved digests count a `Counter` or an unbounded `deque` as the dict or list that it holds.
+        for object in &mut held.heap {
+            if let Object::Thing(instance) = object
+                && has_stable_id(&instance.class)
+                && instance.attributes.is_empty()
+                && let Some(base) = self.object(&instance.base)
+            {
+                *object = base.clone();
+            }
+        }
         held.clean();
         held.globals.iter().for_each(|value| print_value(value, print));
         for object in &held.heap {
-            match object {
-                Object::List(values) => values.iter().for_each(|value| print_value(value, print)),
-                Object::Function(code, values, shared) => {
-                    print(u64::from(*code) + 1);
-                    values.iter().for_each(|value| print_value(value, print));
-                    shared.iter().for_each(|variable| print(u64::from(*variable)));
-                }
-                Object::Method(thing, name) => {
-                    print_value(thing, print);
-                    print_value(&Value::Text(name.clone()), print);
-                }
-                Object::Dict(entries)
-                | Object::Set(entries)
-                | Object::Class(_, entries)
-                | Object::Thing(_, entries) => {
-                    entries.iter().for_each(|(key, value)| {
-                        print_value(&key.0, print);
-                        print_value(value, print);
-                    });
-                }
-                Object::Variable(value) => print_value(value, print),
-            }
+            print_object(object, print);
             print(12 << 50);
         }
     }
@@ -78,6 +77,7 @@ impl Memory {
         let old = std::mem::take(&mut self.heap).into_iter().map(Some).collect::<Vec<_>>();
         let mut mover = Mover { moved: vec![0; old.len()], old, kept: Vec::new() };
         self.globals.iter_mut().for_each(|value| mover.value(value));
+        mover.value(&mut self.state);
         let mut at = 0;
         while at < mover.kept.len() {
             let mut object = std::mem::replace(&mut mover.kept[at], Object::List(Vec::new()));
@@ -85,55 +85,52 @@ impl Memory {
             mover.kept[at] = object;
             at += 1;
         }
+        self.interned.retain(|(_, place)| mover.moved[*place as usize] > 0);
+        self.interned.iter_mut().for_each(|(_, place)| mover.place(place));
         self.heap = mover.kept;
         let held = self.globals.iter().map(Value::weight).chain(self.heap.iter().map(Object::weight));
         self.cells = held.fold(0, u32::saturating_add);
         self.full = self.cells.saturating_mul(2).saturating_add(1_000);
     }
-}
 
-/// Why a value can't leave the memory.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum NoCopy {
-    TooLong,
-    TooDeep,
-    Function,
-    Thing,
-}
+    #[inline]
+    pub(crate) fn object(&self, value: &Value) -> Option<&Object> {
+        if let Value::Object(place) = value { self.heap.get(*place as usize) } else { None }
+    }
 
-impl Memory {
-    /// Copies a value with all that is in it, at most `left` values.
-    pub(crate) fn copy(&self, value: &Value, depth: u32, left: &mut u32) -> Result<Data, NoCopy> {
-        if depth > DEEPEST_DATA {
-            return Err(NoCopy::TooDeep);
-        }
-        *left = left.checked_sub(value.weight()).ok_or(NoCopy::TooLong)?;
-        let mut row = |values: &[Value]| -> Result<Rc<[Data]>, NoCopy> {
-            values.iter().map(|value| self.copy(value, depth + 1, left)).collect()
-        };
-        Ok(match value {
-            Value::None => Data::None,
-            Value::Bool(truth) => Data::Bool(*truth),
-            Value::Int(number) => Data::Int(*number),
-            Value::Float(number) => Data::Float(*number),
-            Value::Text(text) => Data::Text(text.clone()),
-            Value::Tuple(tuple) => Data::Tuple(row(&tuple.values)?),
-            Value::Object(place) => match &self.heap[*place as usize] {
-                Object::List(values) => Data::List(row(values)?),
-                Object::Set(entries) => {
-                    Data::Set(entries.keys().map(|key| self.copy(&key.0, depth + 1, left)).collect::<Result<_, _>>()?)
-                }
-                Object::Dict(entries) => {
-                    let pair = |(key, value): (&Key, &Value)| {
-                        Ok((self.copy(&key.0, depth + 1, left)?, self.copy(value, depth + 1, left)?))
-                    };
-                    Data::Dict(entries.iter().map(pair).collect::<Result<_, _>>()?)
-                }
-                Object::Thing(..) => return Err(NoCopy::Thing),
-                _ => return Err(NoCopy::Function),
-            },
-            _ => return Err(NoCopy::Function),
-        })
+    pub(crate) fn object_mut(&mut self, value: &Value) -> Option<&mut Object> {
+        if let Value::Object(place) = value { self.heap.get_mut(*place as usize) } else { None }
+    }
+
+    #[inline]
+    pub(crate) fn instance(&self, value: &Value) -> Option<&Instance> {
+        if let Object::Thing(instance) = self.object(value)? { Some(instance) } else { None }
+    }
+
+    /// Returns the primitive value that an instance extends.
+    pub(crate) fn base(&self, value: &Value) -> Option<Value> {
+        Some(self.instance(value)?.base.clone()).filter(|base| !matches!(base, Value::Unset))
+    }
+
+    /// Returns the primitive value that `value` extends, or else `value` itself.
+    pub(crate) fn unwrapped(&self, value: &Value) -> Value {
+        self.base(value).unwrap_or_else(|| value.clone())
+    }
+
+    /// Returns the entries of a dict or a set.
+    #[inline]
+    pub(crate) fn entries(&self, value: &Value) -> Option<&Dict> {
+        if let Object::Dict(entries) | Object::Set(entries) = self.object(value)? { Some(entries) } else { None }
+    }
+
+    pub(crate) fn entries_mut(&mut self, value: &Value) -> Option<&mut Dict> {
+        if let Object::Dict(entries) | Object::Set(entries) = self.object_mut(value)? { Some(entries) } else { None }
+    }
+
+    /// Returns an instance's own attributes.
+    pub(crate) fn attributes(&self, value: &Value) -> Option<&Dict> {
+        let instance = self.instance(value)?;
+        instance.exposed.map_or(Some(&instance.attributes), |place| self.entries(&Value::Object(place)))
     }
 
     /// What a variable holds, if it holds anything.
@@ -142,10 +139,9 @@ impl Memory {
     }
 
     pub(crate) fn numbers(&self, dict: &Value, each: &mut dyn FnMut(&str, i64)) {
-        let Value::Object(place) = dict else { return };
-        let Some(Object::Dict(entries)) = self.heap.get(*place as usize) else { return };
+        let Some(Object::Dict(entries)) = self.object(&self.unwrapped(dict)) else { return };
         for (key, value) in entries.iter() {
-            let first = match value {
+            let first = match self.instance(value).map_or(value, |instance| &instance.base) {
                 Value::Tuple(tuple) => tuple.values.first(),
                 Value::Object(place) => match &self.heap[*place as usize] {
                     Object::List(values) => values.first(),
@@ -181,6 +177,7 @@ impl Mover {
     fn value(&mut self, value: &mut Value) {
         match value {
             Value::Object(place) | Value::Shared(place) => self.place(place),
+            Value::Keyed(pair) => Rc::make_mut(pair).iter_mut().for_each(|value| self.value(value)),
             Value::Tuple(tuple) if leads_on(tuple) => {
                 let mut values = tuple.values.clone();
                 values.iter_mut().for_each(|value| self.value(value));
@@ -195,23 +192,48 @@ impl Mover {
     fn entries(&mut self, entries: &mut Dict) {
         self.value(&mut entries.missing);
         entries.values_mut().for_each(|value| self.value(value));
+        // Objects are hashed by address, so moving one means rehashing.
+        if entries.keys().any(|key| matches!(key.0, Value::Keyed(_))) {
+            for (Key(mut key), value) in std::mem::take(&mut entries.entries) {
+                self.value(&mut key);
+                entries.insert(Key(key), value);
+            }
+        }
+    }
+
+    fn walk(&mut self, walk: &mut Walk) {
+        self.value(&mut walk.subject);
+        walk.values.iter_mut().for_each(|value| self.value(value));
+        walk.inner.iter_mut().for_each(|inner| self.walk(inner));
     }
 
     fn inside(&mut self, object: &mut Object) {
         match object {
             Object::List(values) => values.iter_mut().for_each(|value| self.value(value)),
-            Object::Function(_, values, shared) => {
+            Object::Function(_, values, shared, attributes) => {
+                self.value(attributes);
                 values.iter_mut().for_each(|value| self.value(value));
                 shared.iter_mut().for_each(|place| self.place(place));
             }
-            // Keys never lead on.
-            Object::Dict(entries) | Object::Class(_, entries) => self.entries(entries),
-            Object::Thing(class, entries) => {
-                self.place(class);
-                self.entries(entries);
+            Object::Dict(entries) | Object::Set(entries) => self.entries(entries),
+            Object::Class(class) => {
+                class.ancestors.iter_mut().for_each(|value| self.value(value));
+                self.entries(&mut class.members);
             }
-            Object::Set(_) => {}
-            Object::Variable(value) | Object::Method(value, _) => self.value(value),
+            Object::Thing(instance) => {
+                self.value(&mut instance.class);
+                self.value(&mut instance.base);
+                self.entries(&mut instance.attributes);
+                instance.exposed.iter_mut().for_each(|place| self.place(place));
+            }
+            Object::Method(first, _, second) | Object::Super(first, second) => {
+                self.value(first);
+                self.value(second);
+            }
+            Object::View(dict, _) => self.place(dict),
+            Object::Iterator(_, walk) => self.walk(walk),
+            Object::Variable(value) => self.value(value),
+            Object::Range(_) => {}
         }
     }
 }
@@ -225,9 +247,57 @@ fn leads_on(tuple: &Rc<Tuple>) -> bool {
     })
 }
 
+fn print_object(object: &Object, print: &mut dyn FnMut(u64)) {
+    match object {
+        Object::List(values) => values.iter().for_each(|value| print_value(value, print)),
+        Object::Function(code, values, shared, _) => {
+            print(u64::from(*code) + 1);
+            values.iter().for_each(|value| print_value(value, print));
+            shared.iter().for_each(|variable| print(u64::from(*variable)));
+        }
+        Object::Method(thing, name, _) => {
+            print_value(thing, print);
+            print_value(&Value::Text(name.clone()), print);
+        }
+        Object::Dict(entries) | Object::Set(entries) => print_entries(entries, print),
+        Object::Class(class) => print_entries(&class.members, print),
+        Object::Thing(instance) => {
+            print_entries(&instance.attributes, print);
+            if !matches!(instance.base, Value::Unset) {
+                print_value(&instance.base, print);
+            }
+        }
+        Object::Variable(value) | Object::Super(_, value) => print_value(value, print),
+        Object::View(dict, part) => print(u64::from(*dict) << 2 | *part as u64),
+        // Saved digests count a range as the list of its values.
+        Object::Range(range) if range.len() <= 100_000 => range.values().for_each(|value| print_value(&value, print)),
+        Object::Range(range) => [range.start, range.stop, range.step].iter().for_each(|part| print(*part as u64)),
+        Object::Iterator(_, walk) => print_walk(walk, print),
+    }
+}
+
+fn print_entries(entries: &Dict, print: &mut dyn FnMut(u64)) {
+    for (key, value) in entries.iter() {
+        print_value(&key.0, print);
+        print_value(value, print);
+    }
+}
+
+fn print_walk(walk: &Walk, print: &mut dyn FnMut(u64)) {
+    print(walk.at as u64);
+    print_value(&walk.subject, print);
+    walk.values.iter().for_each(|value| print_value(value, print));
+    walk.inner.iter().for_each(|inner| print_walk(inner, print));
+}
+
 fn print_value(value: &Value, print: &mut dyn FnMut(u64)) {
     match value {
-        Value::Unset => print(1),
+        Value::Unset | Value::Missing(_) => print(1),
+        Value::Keyed(pair) => print_value(&pair[1], print),
+        Value::Bytes(bytes) => {
+            print(13 << 50);
+            print_value(&Value::Text(bytes.clone()), print);
+        }
         Value::None => print(2),
         Value::Bool(truth) => print(3 + u64::from(*truth)),
         Value::Int(number) => print(*number as u64 ^ 5 << 60),

@@ -5,14 +5,21 @@
 //! what nobody has is global. The names of a comprehension are its own.
 
 use crate::fault::{Outcome, syntax};
-use crate::parse::Parsed;
-use crate::tree::{Arguments, Code, Comprehension, Expr, Kind, Place, Statement, Target, Trailer};
+use crate::parse::{Origin, Parsed};
+use crate::tree::{
+    Arguments, Code, Comprehension, Expr, Kind, Pattern, Piece, Place, Shape, Statement, Target, Trailer,
+};
+use crate::value::Value;
+use std::rc::Rc;
 
 /// Stands for a place in a frame that no name leads to any more.
 const NAMELESS: u16 = u16::MAX;
 
 struct Scopes<'a> {
     codes: &'a mut Vec<Code>,
+    names: &'a [Rc<str>],
+    origin: Origin,
+    line: u32,
     open: Vec<Scope>,
 }
 
@@ -24,13 +31,14 @@ struct Scope {
 }
 
 /// Replaces every name in the program by its place.
-pub(crate) fn resolve(parsed: &mut Parsed) -> Outcome<()> {
-    let mut scopes = Scopes { codes: &mut parsed.codes, open: Vec::new() };
-    scopes.enter(0)
+pub(crate) fn resolve(parsed: &mut Parsed, origin: Origin) -> Outcome<()> {
+    let mut scopes = Scopes { codes: &mut parsed.codes, names: &parsed.names, origin, line: 0, open: Vec::new() };
+    scopes.enter(origin.code)
 }
 
 impl Scopes<'_> {
     fn enter(&mut self, position: u16) -> Outcome<()> {
+        let position = position - self.origin.code;
         let mut code = std::mem::take(&mut self.codes[usize::from(position)]);
         if position > 0 {
             let elsewhere = |name: &u16| code.globals.contains(name) || code.outer.contains(name);
@@ -42,12 +50,14 @@ impl Scopes<'_> {
         let level = self.open.len() - 1;
         for name in self.open[level].code.outer.clone() {
             if level == 0 || self.local(level, name).is_none() {
-                return syntax(line, "'nonlocal' names a variable of the function around this one, and there is none");
+                return syntax(line, format!("no binding for nonlocal '{}' found", self.names[usize::from(name)]));
             }
         }
         self.block(&mut body)?;
         if let Some(Scope { mut code, .. }) = self.open.pop() {
             code.body = body;
+            let text = |name: &u16| self.names.get(usize::from(*name)).cloned().unwrap_or_default();
+            code.local_names = code.locals.iter().map(text).collect();
             self.codes[usize::from(position)] = code;
         }
         Ok(())
@@ -65,11 +75,17 @@ impl Scopes<'_> {
         if let Some(place) = scope.code.locals.iter().position(|local| *local == name) {
             return Some(place as u16);
         }
-        // What a class has, its functions reach by `self` only; classes stand outside all functions.
-        let outside = level.checked_sub(1).filter(|outside| !self.open[*outside].code.is_class)?;
-        let outside = self.local(outside, name)?;
+        self.capture(level, name)
+    }
+
+    /// Gives the scope at `level` a slot that shares `name` with an enclosing function, if one has it.
+    fn capture(&mut self, level: usize, name: u16) -> Option<u16> {
+        let enclosing = &self.open[level.checked_sub(1)?];
+        // Methods do not see the names of their class body, which only passes outer variables through.
+        let is_hidden = enclosing.code.is_class && enclosing.aliases.iter().all(|(alias, _)| *alias != name);
+        let outside = if is_hidden { self.capture(level - 1, name)? } else { self.local(level - 1, name)? };
         let code = &mut self.open[level].code;
-        code.locals.push(name);
+        code.locals.push(if code.is_class { NAMELESS } else { name });
         let place = code.locals.len() as u16 - 1;
         code.shared.push((outside, place));
         Some(place)
@@ -77,17 +93,21 @@ impl Scopes<'_> {
 
     fn place(&mut self, place: &mut Place) {
         if let Place::Named(name) = *place {
-            *place = self.local(self.open.len() - 1, name).map_or(Place::Global(name), Place::Local);
+            let global = self.origin.constant.map_or(Place::Global(name), |first| Place::Library(first + name));
+            *place = self.local(self.open.len() - 1, name).map_or(global, Place::Local);
         }
     }
 
     fn block(&mut self, body: &mut [Statement]) -> Outcome<()> {
-        body.iter_mut().try_for_each(|statement| self.statement(&mut statement.kind))
+        body.iter_mut().try_for_each(|statement| {
+            self.line = statement.line;
+            self.statement(&mut statement.kind)
+        })
     }
 
     fn statement(&mut self, kind: &mut Kind) -> Outcome<()> {
         match kind {
-            Kind::Expression(value) | Kind::Return(Some(value)) => self.expression(value),
+            Kind::Expression(value) | Kind::Return(Some(value)) | Kind::Yield(value) => self.expression(value),
             Kind::Assign(targets, value) => {
                 self.expression(value)?;
                 self.targets(targets)
@@ -97,7 +117,8 @@ impl Scopes<'_> {
                 self.target(target)
             }
             Kind::If(branches, otherwise) => {
-                for (condition, body) in branches {
+                for (condition, body, line) in branches {
+                    self.line = *line;
                     self.expression(condition)?;
                     self.block(body)?;
                 }
@@ -118,18 +139,32 @@ impl Scopes<'_> {
             Kind::Try(attempt) => {
                 self.block(&mut attempt.body)?;
                 for handler in &mut attempt.handlers {
+                    self.all(handler.catches.as_mut_slice())?;
                     handler.name.iter_mut().for_each(|name| self.place(name));
                     self.block(&mut handler.body)?;
                 }
                 self.block(&mut attempt.otherwise)?;
                 self.block(&mut attempt.finally)
             }
-            Kind::Raise(Some((_, Some(says)))) => self.expression(says),
+            Kind::Raise(parts) => self.all(parts),
+            Kind::With(manager, target, body) => {
+                self.expression(manager)?;
+                self.targets(target.as_mut_slice())?;
+                self.block(body)
+            }
+            Kind::Match(subject, cases) => {
+                self.expression(subject)?;
+                cases.iter_mut().try_for_each(|case| {
+                    self.pattern(&mut case.pattern)?;
+                    self.all(case.guard.as_mut_slice())?;
+                    self.block(&mut case.body)
+                })
+            }
             Kind::Assert(condition, says) => {
                 self.expression(condition)?;
                 says.iter_mut().try_for_each(|says| self.expression(says))
             }
-            Kind::Return(None) | Kind::Break | Kind::Continue | Kind::Pass | Kind::Raise(_) => Ok(()),
+            Kind::Return(None) | Kind::Break | Kind::Continue | Kind::Pass => Ok(()),
         }
     }
 
@@ -163,7 +198,7 @@ impl Scopes<'_> {
 
     fn expression(&mut self, expression: &mut Expr) -> Outcome<()> {
         match expression {
-            Expr::Constant(_) => Ok(()),
+            Expr::Constant(_) | Expr::Super | Expr::Generator(..) => Ok(()),
             Expr::Name(place) => {
                 self.place(place);
                 Ok(())
@@ -179,7 +214,7 @@ impl Scopes<'_> {
             Expr::And(parts) | Expr::Or(parts) | Expr::List(parts) | Expr::Tuple(parts) | Expr::Set(parts) => {
                 self.all(parts)
             }
-            Expr::Not(value) | Expr::Negative(value) | Expr::Spread(value) => self.expression(value),
+            Expr::Not(value) | Expr::Unary(_, value) | Expr::Spread(value) => self.expression(value),
             Expr::If(parts) => self.all(&mut parts[..]),
             Expr::Postfix(object, trailers) => {
                 self.expression(object)?;
@@ -189,27 +224,91 @@ impl Scopes<'_> {
                 self.expression(key)?;
                 self.expression(value)
             }),
+            Expr::Comprehension(comprehension) if comprehension.shape == Shape::Generator => {
+                *expression = self.generator(comprehension)?;
+                Ok(())
+            }
             Expr::Comprehension(comprehension) => self.comprehension(comprehension),
             Expr::Function(code, defaults) => {
                 self.all(defaults)?;
                 self.enter(*code)
             }
-            Expr::Class(code) => self.enter(*code),
+            Expr::Class(code, bases) => {
+                self.arguments(bases)?;
+                self.enter(*code)
+            }
+            Expr::Decorated(decorators, definition) => {
+                decorators.iter_mut().try_for_each(|(decorator, _)| self.expression(decorator))?;
+                self.expression(definition)
+            }
             Expr::Named(place, value) => {
                 self.place(place);
                 self.expression(value)
             }
-            Expr::Format(pieces) => pieces.iter_mut().try_for_each(|piece| self.expression(&mut piece.value)),
+            Expr::Format(pieces) => self.pieces(pieces),
         }
+    }
+
+    fn pieces(&mut self, pieces: &mut [Piece]) -> Outcome<()> {
+        pieces.iter_mut().try_for_each(|piece| {
+            self.expression(&mut piece.value)?;
+            self.pieces(&mut piece.style)
+        })
+    }
+
+    fn arguments(&mut self, Arguments { plain, named }: &mut Arguments) -> Outcome<()> {
+        self.all(plain)?;
+        named.iter_mut().try_for_each(|(_, value)| self.expression(value))
+    }
+
+    fn pattern(&mut self, pattern: &mut Pattern) -> Outcome<()> {
+        match pattern {
+            Pattern::Wildcard => Ok(()),
+            Pattern::Capture(inner, place) => {
+                self.place(place);
+                self.pattern(inner)
+            }
+            Pattern::Value(value) => self.expression(value),
+            Pattern::Or(parts) | Pattern::Sequence(parts, _) => {
+                parts.iter_mut().try_for_each(|part| self.pattern(part))
+            }
+            Pattern::Mapping(entries, rest) => {
+                rest.iter_mut().for_each(|place| self.place(place));
+                entries.iter_mut().try_for_each(|(key, value)| self.expression(key).and_then(|()| self.pattern(value)))
+            }
+            Pattern::Class(class, attributes) => {
+                self.expression(class)?;
+                attributes.iter_mut().try_for_each(|(_, value)| self.pattern(value))
+            }
+        }
+    }
+
+    /// Rewrites a generator expression as a generator function. Its first iterable belongs to the enclosing scope.
+    fn generator(&mut self, comprehension: &mut Comprehension) -> Outcome<Expr> {
+        let take = |expression: &mut Expr| std::mem::replace(expression, Expr::Constant(Value::None));
+        let mut source = take(&mut comprehension.clauses[0].source);
+        self.expression(&mut source)?;
+        let block = |kind| vec![Statement { line: self.line, kind }];
+        let (mut body, mut bound) = (block(Kind::Yield(take(&mut comprehension.item))), Vec::new());
+        while let Some(mut clause) = comprehension.clauses.pop() {
+            if clause.conditions.len() > 1 {
+                clause.conditions = vec![Expr::And(clause.conditions)];
+            }
+            if let Some(condition) = clause.conditions.pop() {
+                body = block(Kind::If(vec![(condition, body, self.line)], Vec::new()));
+            }
+            collect_names(&clause.target, &mut bound);
+            body = block(Kind::For(clause.target, clause.source, body, Vec::new()));
+        }
+        let position = self.origin.code + self.codes.len() as u16;
+        self.codes.push(Code { name: "<genexpr>".into(), body, bound, is_generator: true, ..Code::default() });
+        self.enter(position)?;
+        Ok(Expr::Generator(position, Box::new(source)))
     }
 
     fn trailer(&mut self, trailer: &mut Trailer) -> Outcome<()> {
         match trailer {
-            Trailer::Call(arguments, _) | Trailer::Method(_, arguments, _) => {
-                let Arguments { plain, named } = arguments;
-                self.all(plain)?;
-                named.iter_mut().try_for_each(|(_, value)| self.expression(value))
-            }
+            Trailer::Call(arguments, _) | Trailer::Method(_, arguments, _) => self.arguments(arguments),
             Trailer::Attribute(_) => Ok(()),
             Trailer::Index(index) => self.expression(index),
             Trailer::Slice(parts) => parts.iter_mut().flatten().try_for_each(|part| self.expression(part)),
@@ -246,5 +345,14 @@ impl Scopes<'_> {
             Target::Rest(rest) => self.own(rest, own),
             _ => {}
         }
+    }
+}
+
+fn collect_names(target: &Target, names: &mut Vec<u16>) {
+    match target {
+        Target::Name(Place::Named(name)) => names.push(*name),
+        Target::Several(targets) => targets.iter().for_each(|target| collect_names(target, names)),
+        Target::Rest(rest) => collect_names(rest, names),
+        _ => {}
     }
 }

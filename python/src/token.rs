@@ -1,6 +1,6 @@
 //! From text to words: names, numbers, signs, and where lines and blocks begin and end.
 
-use crate::fault::{Outcome, syntax};
+use crate::fault::{BIG_INTEGER, Outcome, indentation, syntax, unsupported};
 use std::rc::Rc;
 
 /// One word of a program.
@@ -14,6 +14,7 @@ pub(crate) enum Token {
     Int(i64),
     Float(f64),
     Text(Rc<str>),
+    Bytes(Rc<str>),
     /// What stands between the quotes of an f-text, its backslashes still as written.
     Format(Rc<str>),
     /// The end of a line that says something.
@@ -35,6 +36,9 @@ const SIGNS: [&str; 46] = [
     "^=", "->", ":=", "<<", ">>", "+", "-", "*", "/", "%", "(", ")", "[", "]", "{", "}", ",", ":", ".", "=", "<", ">",
     "|", "&", "^", "~", ";", "@",
 ];
+
+/// The letters that may precede a string literal.
+const PREFIXES: [&str; 8] = ["b", "br", "f", "fr", "r", "rb", "rf", "u"];
 
 struct Lexer<'a> {
     text: &'a str,
@@ -58,7 +62,7 @@ pub(crate) fn tokens(text: &str, first_line: u32) -> Outcome<Vec<(Token, u32)>> 
         }
     }
     if let Some((bracket, line)) = lexer.brackets.last() {
-        return syntax(*line, format!("this '{bracket}' is never closed"));
+        return syntax(*line, format!("'{bracket}' was never closed"));
     }
     if lexer.tokens.last().is_some_and(|(last, _)| !matches!(last, Token::Line | Token::Dedent)) {
         lexer.push(Token::Line);
@@ -114,7 +118,7 @@ impl Lexer<'_> {
             self.indents.pop();
             self.push(Token::Dedent);
             if self.indents.last().is_some_and(|indent| width > *indent) {
-                return syntax(self.line, "this line's indentation fits no line above it");
+                return indentation(self.line, "unindent does not match any outer indentation level");
             }
         }
         Ok(true)
@@ -152,7 +156,7 @@ impl Lexer<'_> {
 
     fn name(&mut self) -> Outcome<()> {
         let name: Rc<str> = self.take(|letter| letter.is_alphanumeric() || letter == '_').into();
-        if matches!(self.peek(), Some('"' | '\'')) && name.len() <= 2 {
+        if matches!(self.peek(), Some('"' | '\'')) && PREFIXES.iter().any(|prefix| name.eq_ignore_ascii_case(prefix)) {
             return self.quoted(&name.to_ascii_lowercase());
         }
         let word = WORDS.iter().find(|word| **word == &*name);
@@ -163,11 +167,11 @@ impl Lexer<'_> {
     fn sign(&mut self, letter: char) -> Outcome<()> {
         let Some(sign) = SIGNS.iter().find(|sign| self.rest().starts_with(**sign)) else {
             let hint = match letter {
-                '“' | '”' | '„' | '‘' | '’' | '«' | '»' => ": Python wants straight quotes, \" or '",
-                '&' | '|' | '!' => ": Python writes 'and', 'or' and 'not'",
+                '“' | '”' | '„' | '‘' | '’' | '«' | '»' => ". Use straight quotes: \" or '",
+                '&' | '|' | '!' => ". Python uses 'and', 'or' and 'not'",
                 _ => "",
             };
-            return syntax(self.line, format!("'{letter}' means nothing in Python{hint}"));
+            return syntax(self.line, format!("invalid character '{letter}' (U+{:04X}){hint}", u32::from(letter)));
         };
         match *sign {
             "(" | "[" | "{" => self.brackets.push((sign, self.line)),
@@ -183,8 +187,11 @@ impl Lexer<'_> {
         let fits = |open: &str| matches!((open, sign), ("(", ")") | ("[", "]") | ("{", "}"));
         match self.brackets.pop() {
             Some((open, _)) if fits(open) => Ok(()),
-            Some((open, line)) => syntax(self.line, format!("this '{sign}' doesn't fit the '{open}' of line {line}")),
-            None => syntax(self.line, format!("this '{sign}' closes nothing")),
+            Some((open, line)) => syntax(
+                self.line,
+                format!("closing parenthesis '{sign}' does not match opening parenthesis '{open}' on line {line}"),
+            ),
+            None => syntax(self.line, format!("unmatched '{sign}'")),
         }
     }
 
@@ -194,13 +201,16 @@ impl Lexer<'_> {
         let prefix = self.rest().get(..2).unwrap_or_default().to_ascii_lowercase();
         if let Some(radix) = [("0x", 16), ("0b", 2), ("0o", 8)].iter().find(|(name, _)| **name == prefix) {
             self.at += 2;
-            let digits = self.take(char::is_alphanumeric).to_string();
+            let digits = self.take(|letter| letter.is_alphanumeric() || letter == '_').replace('_', "");
             return match i64::from_str_radix(&digits, radix.1) {
                 Ok(number) => {
                     self.push(Token::Int(number));
                     Ok(())
                 }
-                Err(_) => syntax(self.line, format!("'{prefix}{digits}' is no whole number that fits 64 bits")),
+                Err(error) if *error.kind() == std::num::IntErrorKind::PosOverflow => {
+                    unsupported(self.line, BIG_INTEGER, "")
+                }
+                Err(_) => syntax(self.line, format!("invalid integer literal '{prefix}{digits}'")),
             };
         }
         self.take(digit);
@@ -217,14 +227,13 @@ impl Lexer<'_> {
             self.take(digit);
         }
         let digits = self.text[start..self.at].replace('_', "");
-        if self.peek().is_some_and(char::is_alphabetic) {
-            return syntax(self.line, format!("a name can't begin with a digit, and '{digits}' can't go on like this"));
+        match self.peek() {
+            Some('j' | 'J') => return unsupported(self.line, "a complex number", ""),
+            Some(letter) if letter.is_alphabetic() => return syntax(self.line, "invalid decimal literal"),
+            _ => {}
         }
         if whole && digits.len() > 1 && digits.starts_with('0') && digits.bytes().any(|digit| digit != b'0') {
-            return syntax(
-                self.line,
-                format!("a whole number can't begin with 0: write {}", digits.trim_start_matches('0')),
-            );
+            return syntax(self.line, "leading zeros in decimal integer literals are not permitted");
         }
         let read = if whole { digits.parse().map(Token::Int).ok() } else { digits.parse().map(Token::Float).ok() };
         match read {
@@ -232,15 +241,18 @@ impl Lexer<'_> {
                 self.push(token);
                 Ok(())
             }
-            None => syntax(self.line, "this number is too large: whole numbers end at 64 bits here"),
+            None => unsupported(self.line, BIG_INTEGER, ""),
         }
+    }
+
+    /// Moves to the last character of an f-string's field, which may contain the string's own quotes (Python 3.12).
+    fn skip_field(&mut self) {
+        let rest = self.rest()[1..].split('\n').next().unwrap_or_default();
+        self.at += if rest.starts_with('{') { 1 } else { field_end(rest).map_or(0, |(_, end)| end + 1) };
     }
 
     /// Reads a text from its opening quote on; `prefix` is what stands before it, such as `f`.
     fn quoted(&mut self, prefix: &str) -> Outcome<()> {
-        if !matches!(prefix, "" | "f" | "r" | "fr" | "rf" | "u") {
-            return syntax(self.line, format!("texts that begin with {prefix} are not in this small Python"));
-        }
         let (first, quote) = (self.line, &self.rest()[..1]);
         let triple = quote.repeat(3);
         let end = if self.rest().starts_with(&triple) { triple } else { quote.to_string() };
@@ -248,8 +260,9 @@ impl Lexer<'_> {
         let start = self.at;
         while !self.rest().starts_with(&end) {
             match self.peek() {
-                None => return syntax(first, "this text has no closing quote"),
-                Some('\n') if end.len() == 1 => return syntax(first, "this text has no closing quote"),
+                Some('{') if prefix.contains('f') => self.skip_field(),
+                None => return syntax(first, "unterminated string literal"),
+                Some('\n') if end.len() == 1 => return syntax(first, "unterminated string literal"),
                 Some('\n') => self.line += 1,
                 Some('\\') => {
                     self.at += 1;
@@ -265,8 +278,14 @@ impl Lexer<'_> {
             // A raw one's backslashes are doubled, so that they are read as backslashes.
             true if raw => Token::Format(text.replace('\\', "\\\\").into()),
             true => Token::Format(text.into()),
+            false if prefix.contains('b') => {
+                if !text.is_ascii() {
+                    return syntax(line, "bytes can only contain ASCII literal characters");
+                }
+                Token::Bytes(if raw { text.into() } else { unescape(text, line, true)?.into() })
+            }
             false if raw => Token::Text(text.into()),
-            false => Token::Text(unescape(text, line)?.into()),
+            false => Token::Text(unescape(text, line, false)?.into()),
         };
         self.at += end.len();
         self.tokens.push((token, first));
@@ -275,12 +294,12 @@ impl Lexer<'_> {
 }
 
 /// Reads what backslashes mean in a text.
-pub(crate) fn unescape(text: &str, line: u32) -> Outcome<String> {
+pub(crate) fn unescape(text: &str, line: u32, is_bytes: bool) -> Outcome<String> {
     if !text.contains('\\') {
         return Ok(text.into());
     }
     let mut read = String::with_capacity(text.len());
-    let mut letters = text.chars();
+    let mut letters = text.chars().peekable();
     while let Some(letter) = letters.next() {
         if letter != '\\' {
             read.push(letter);
@@ -292,7 +311,17 @@ pub(crate) fn unescape(text: &str, line: u32) -> Outcome<String> {
             'n' => read.push('\n'),
             't' => read.push('\t'),
             'r' => read.push('\r'),
-            '0' => read.push('\0'),
+            'a' => read.push('\x07'),
+            'b' => read.push('\x08'),
+            'f' => read.push('\x0c'),
+            'v' => read.push('\x0b'),
+            '0'..='7' => {
+                let more = std::iter::from_fn(|| letters.next_if(|digit| digit.is_digit(8))).take(2);
+                let code = more.fold(next as u32 - 48, |code, digit| code * 8 + digit as u32 - 48);
+                read.extend(char::from_u32(if is_bytes { code % 256 } else { code }));
+            }
+            'u' | 'U' | 'N' if is_bytes => read.extend(['\\', next]),
+            'N' => return unsupported(line, "the escape \\N{...}", "Type the character itself"),
             '\\' | '\'' | '"' => read.push(next),
             'x' | 'u' | 'U' => {
                 let length = if next == 'x' {
@@ -307,11 +336,29 @@ pub(crate) fn unescape(text: &str, line: u32) -> Outcome<String> {
                     u32::from_str_radix(&code, 16).ok().filter(|_| code.len() == length).and_then(char::from_u32);
                 match meant {
                     Some(meant) => read.push(meant),
-                    None => return syntax(line, format!("'\\{next}{code}' stands for no letter")),
+                    None => return syntax(line, format!("invalid escape sequence '\\{next}{code}'")),
                 }
             }
             other => read.extend(['\\', other]),
         }
     }
     Ok(read)
+}
+
+/// Scans a replacement field from after its `{`. Returns the offsets of the `:` before its format spec and of its `}`.
+pub(crate) fn field_end(text: &str) -> Option<(Option<usize>, usize)> {
+    let (mut depth, mut quote, mut colon) = (0, None, None);
+    for (at, letter) in text.char_indices() {
+        match (quote, letter) {
+            (Some(open), _) if open == letter => quote = None,
+            (Some(_), _) => {}
+            (None, '\'' | '"') if colon.is_none() => quote = Some(letter),
+            (None, '(' | '[' | '{') => depth += 1,
+            (None, ')' | ']' | '}') if depth > 0 => depth -= 1,
+            (None, ':') if depth == 0 && colon.is_none() => colon = Some(at),
+            (None, '}') => return Some((colon, at)),
+            _ => {}
+        }
+    }
+    None
 }

@@ -14,13 +14,35 @@ pub(crate) enum Place {
     Local(u16),
     /// In the node's memory.
     Global(u16),
+    /// A global name in library code: an index into the library's constants.
+    Library(u16),
 }
 
 /// One function, or the program itself (the first).
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Code {
     pub name: Rc<str>,
+    /// Python's `__qualname__`.
+    pub qualified: Rc<str>,
     pub parameters: Vec<u16>,
+    /// How many parameters come before `/`.
+    pub positional_only: usize,
+    /// How many parameters come before `*`.
+    pub positional: usize,
+    /// The indices of the parameters that have a default.
+    pub optional: Vec<usize>,
+    /// The defaults of a library function, which are constants.
+    pub defaults: Vec<Value>,
+    pub binding: Binding,
+    pub is_generator: bool,
+    /// The class body that encloses this function, for `super()`.
+    pub owner: Option<u16>,
+    /// A class body's annotated names, each with `ClassVar`, `InitVar`, `KW_ONLY` or "".
+    pub annotations: Vec<(Rc<str>, &'static str)>,
+    /// The line where each name in `bound` is first assigned.
+    pub bound_at: Vec<u32>,
+    /// `locals` as text; empty for a slot that has no name.
+    pub local_names: Vec<Rc<str>>,
     /// Whether `*values` and `**named` follow the parameters, and take what is left.
     pub takes_more: [bool; 2],
     /// Whether it is the block of a class, whose names belong to that.
@@ -36,10 +58,23 @@ pub(crate) struct Code {
     pub shared: Vec<(u16, u16)>,
 }
 
+/// How a method of a library class binds to its receiver. Programs use the ordinary decorators instead.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Binding {
+    #[default]
+    Instance,
+    Class,
+    Static,
+    Property,
+}
+
 impl Code {
-    /// Whether it can only be called with empty brackets.
-    pub fn takes_nothing(&self) -> bool {
-        self.parameters.is_empty() && !self.takes_more[0]
+    /// Returns the docstring, or `None`.
+    pub fn docstring(&self) -> Value {
+        match self.body.first().map(|statement| &statement.kind) {
+            Some(Kind::Expression(Expr::Constant(text @ Value::Text(_)))) => text.clone(),
+            _ => Value::None,
+        }
     }
 }
 
@@ -55,7 +90,8 @@ pub(crate) enum Kind {
     Assign(Vec<Target>, Expr),
     Change(Target, Operator, Expr),
     Return(Option<Expr>),
-    If(Vec<(Expr, Vec<Statement>)>, Vec<Statement>),
+    /// Each branch has the line of its condition.
+    If(Vec<(Expr, Vec<Statement>, u32)>, Vec<Statement>),
     While(Expr, Vec<Statement>, Vec<Statement>),
     For(Target, Expr, Vec<Statement>, Vec<Statement>),
     Break,
@@ -63,8 +99,35 @@ pub(crate) enum Kind {
     Pass,
     Delete(Vec<Target>),
     Try(Box<Try>),
-    Raise(Option<(&'static str, Option<Expr>)>),
+    /// The exception and its cause, as far as they are given.
+    Raise(Vec<Expr>),
     Assert(Expr, Option<Expr>),
+    With(Expr, Option<Target>, Vec<Statement>),
+    Match(Expr, Vec<Case>),
+    Yield(Expr),
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Case {
+    pub line: u32,
+    pub pattern: Pattern,
+    pub guard: Option<Expr>,
+    pub body: Vec<Statement>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Pattern {
+    Wildcard,
+    /// `pattern as name`. A bare name is `_ as name`.
+    Capture(Box<Pattern>, Place),
+    Value(Expr),
+    Or(Vec<Pattern>),
+    /// The items, and the index of the starred one.
+    Sequence(Vec<Pattern>, Option<usize>),
+    /// The entries, and `**rest`.
+    Mapping(Vec<(Expr, Pattern)>, Option<Place>),
+    /// The class and its attributes; positional ones have no name.
+    Class(Expr, Vec<(Option<Rc<str>>, Pattern)>),
 }
 
 #[derive(Clone, Debug)]
@@ -78,7 +141,8 @@ pub(crate) struct Try {
 #[derive(Clone, Debug)]
 pub(crate) struct Handler {
     /// The errors that it takes; all if there are none.
-    pub catches: Vec<&'static str>,
+    pub catches: Option<Expr>,
+    pub line: u32,
     pub name: Option<Place>,
     pub body: Vec<Statement>,
 }
@@ -104,7 +168,8 @@ pub(crate) enum Expr {
     And(Vec<Expr>),
     Or(Vec<Expr>),
     Not(Box<Expr>),
-    Negative(Box<Expr>),
+    /// `-`, `+` or `~`, and its operand.
+    Unary(char, Box<Expr>),
     /// Condition, value, other value.
     If(Box<[Expr; 3]>),
     Postfix(Box<Expr>, Vec<Trailer>),
@@ -118,7 +183,14 @@ pub(crate) enum Expr {
     Comprehension(Box<Comprehension>),
     /// A function's position in the program, and the defaults of its last parameters.
     Function(u16, Vec<Expr>),
-    Class(u16),
+    /// A class body, and its bases and keywords.
+    Class(u16, Box<Arguments>),
+    /// Decorators with their lines, and the function or class.
+    Decorated(Vec<(Expr, u32)>, Box<Expr>),
+    /// A generator expression: its body, which is one `for` statement, and that loop's iterable.
+    Generator(u16, Box<Expr>),
+    /// `super()` without arguments.
+    Super,
     /// `name := value`.
     Named(Place, Box<Expr>),
     Format(Vec<Piece>),
@@ -145,6 +217,8 @@ pub(crate) enum Shape {
     List,
     Set,
     Dict,
+    /// Only until [`crate::scope`] turns it into an [`Expr::Generator`].
+    Generator,
 }
 
 #[derive(Clone, Debug)]
@@ -171,9 +245,9 @@ pub(crate) struct Clause {
 #[derive(Clone, Debug)]
 pub(crate) struct Piece {
     pub value: Expr,
-    /// `!r`: as it would be written in a program.
-    pub quoted: bool,
-    pub style: Rc<str>,
+    /// The letter after `!`.
+    pub conversion: Option<char>,
+    pub style: Vec<Piece>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

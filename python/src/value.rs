@@ -3,7 +3,8 @@
 //! Nothing here owns a chain of boxes that could be as long as the program likes, so that dropping a value never runs out of
 //! stack: tuples count how deep they lie in each other.
 
-use indexmap::IndexMap;
+use crate::run::{Part, Range, Walk};
+use indexmap::{Equivalent, IndexMap};
 use std::hash::{BuildHasherDefault, Hash, Hasher};
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
@@ -32,8 +33,14 @@ pub enum Value {
     Shared(u32),
     /// A function of the program.
     Function(u16),
-    /// A function that is always there.
-    Builtin(u8),
+    /// A function, class or module of the library.
+    Builtin(u16),
+    /// `bytes`, one character below 256 for each byte, so that they share the code for strings.
+    Bytes(Rc<str>),
+    /// The name of something unsupported. It can be imported, but reading it ends the program.
+    Missing(Rc<str>),
+    /// Only inside a [`Key`] that refers to objects: the value it is compared by, and the program's own value.
+    Keyed(Rc<[Value; 2]>),
 }
 
 /// What lies in a node's memory.
@@ -43,16 +50,51 @@ pub(crate) enum Object {
     Dict(Dict),
     /// The values are all `None`.
     Set(Dict),
-    /// A function with the defaults of its last parameters and the variables that it shares.
-    Function(u16, Vec<Value>, Vec<u32>),
-    /// What `thing.name` is where that can be called: the thing, and the name.
-    Method(Value, Rc<str>),
-    /// A class: its position among the program's functions, and what belongs to it.
-    Class(u16, Dict),
-    /// A thing of a class, and what belongs to it alone.
-    Thing(u32, Dict),
+    /// A function with its defaults, the variables that it shares, and the dict of its attributes if it has any.
+    Function(u16, Vec<Value>, Vec<u32>, Value),
+    /// A bound method: the receiver, the name, and the function.
+    Method(Value, Rc<str>, Value),
+    Class(Box<Class>),
+    Thing(Box<Instance>),
+    /// `super()`: the class after which the lookup starts, and the receiver.
+    Super(Value, Value),
+    /// `keys()`, `values()` or `items()` of the dict at this address.
+    View(u32, Part),
+    Range(Range),
+    /// An iterator, with the library name of its class.
+    Iterator(&'static str, Box<Walk>),
     /// A variable that two functions share.
     Variable(Value),
+}
+
+/// A class of the program or of the library.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Class {
+    /// The qualified name. A library class's includes its module.
+    pub name: Rc<str>,
+    /// The class body; 0 for a class that was built at run time.
+    pub code: u16,
+    /// The method resolution order, without the class itself.
+    pub ancestors: Vec<Value>,
+    pub members: Dict,
+    /// Whether the interpreter implements its operators directly, as for `dict` and `int`.
+    pub is_primitive: bool,
+}
+
+/// An instance of a class that is not primitive.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Instance {
+    pub class: Value,
+    /// The primitive value that it extends, such as the dict of a `Counter`; otherwise unset.
+    pub base: Value,
+    pub attributes: Dict,
+    /// The address of the dict that holds the attributes instead, once the program has asked for `__dict__`.
+    pub exposed: Option<u32>,
+}
+
+/// Returns the last part of a dotted name.
+pub(crate) fn short_name(name: &str) -> &str {
+    name.rsplit('.').next().unwrap_or(name)
 }
 
 /// A dict keeps the order in which its keys came.
@@ -61,8 +103,47 @@ pub(crate) struct Dict {
     pub entries: IndexMap<Key, Value, BuildHasherDefault<Mixer>>,
     /// What makes a value for a key that isn't there, as `defaultdict` has it.
     pub missing: Value,
-    /// Python's name for what `keys()` and `items()` give: sets that can be joined with anything.
-    pub view: &'static str,
+}
+
+impl Dict {
+    /// Looks up a string key without allocating.
+    pub fn named(&self, name: &str) -> Option<&Value> {
+        // Comparing a few lengths is faster than hashing.
+        if self.len() <= 12 {
+            return self.iter().find(|(key, _)| key.0.as_str() == Some(name)).map(|(_, value)| value);
+        }
+        self.entries.get(&Name(name))
+    }
+
+    pub fn define(&mut self, name: &str, value: Value) {
+        self.entries.insert(Key(name.into()), value);
+    }
+
+    /// Returns the keys that are strings.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.keys().filter_map(|key| key.0.as_str())
+    }
+}
+
+/// A borrowed string key.
+struct Name<'a>(&'a str);
+
+impl Hash for Name<'_> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        state.write(self.0.as_bytes());
+    }
+}
+
+impl Equivalent<Key> for Name<'_> {
+    fn equivalent(&self, key: &Key) -> bool {
+        key.0.as_str() == Some(self.0)
+    }
+}
+
+impl From<&str> for Value {
+    fn from(text: &str) -> Self {
+        Self::Text(text.into())
+    }
 }
 
 impl Deref for Dict {
@@ -115,13 +196,18 @@ impl Value {
     /// The room that it takes, in values.
     pub(crate) fn weight(&self) -> u32 {
         match self {
-            Self::Text(text) => 1 + (text.len() / 16) as u32,
+            Self::Keyed(pair) => pair[1].weight(),
+            Self::Text(text) | Self::Bytes(text) => 1 + (text.len() / 16) as u32,
             Self::Tuple(tuple) => tuple.weight,
             _ => 1,
         }
     }
 
-    /// Whether it can be a key: nothing in it can change.
+    pub(crate) fn as_str(&self) -> Option<&str> {
+        if let Self::Text(text) = self { Some(text) } else { None }
+    }
+
+    /// Whether it can be a key as it is: it refers to no object.
     pub(crate) fn is_key(&self) -> bool {
         match self {
             Self::Unset | Self::Object(_) | Self::Shared(_) => false,
@@ -135,9 +221,20 @@ impl Value {
 #[derive(Clone, Debug)]
 pub(crate) struct Key(pub Value);
 
+impl Key {
+    /// Returns the key as the program sees it.
+    pub fn value(&self) -> Value {
+        if let Value::Keyed(pair) = &self.0 { pair[1].clone() } else { self.0.clone() }
+    }
+
+    fn canonical(&self) -> &Value {
+        if let Value::Keyed(pair) = &self.0 { &pair[0] } else { &self.0 }
+    }
+}
+
 impl PartialEq for Key {
     fn eq(&self, other: &Self) -> bool {
-        same(&self.0, &other.0)
+        same(self.canonical(), other.canonical())
     }
 }
 
@@ -145,8 +242,8 @@ impl Eq for Key {}
 
 impl Hash for Key {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        match &self.0 {
-            Value::Text(text) => state.write(text.as_bytes()),
+        match self.canonical() {
+            Value::Text(text) | Value::Bytes(text) => state.write(text.as_bytes()),
             Value::Tuple(tuple) => tuple.values.iter().for_each(|value| Key(value.clone()).hash(state)),
             value => match number(value) {
                 // Equal numbers are equal keys, whatever their kind: 1, 1.0 and True.
@@ -154,6 +251,7 @@ impl Hash for Key {
                 None => state.write_u64(match value {
                     Value::Function(code) => 1 + u64::from(*code),
                     Value::Builtin(place) => 1 << 20 | u64::from(*place),
+                    Value::Object(place) => 1 << 32 | u64::from(*place),
                     _ => 1 << 21,
                 }),
             },
@@ -165,7 +263,7 @@ impl Hash for Key {
 pub(crate) fn same(a: &Value, b: &Value) -> bool {
     match (a, b) {
         (Value::Int(a), Value::Int(b)) => a == b,
-        (Value::Text(a), Value::Text(b)) => a == b,
+        (Value::Text(a), Value::Text(b)) | (Value::Bytes(a), Value::Bytes(b)) => a == b,
         (Value::Tuple(a), Value::Tuple(b)) => {
             Rc::ptr_eq(a, b)
                 || a.values.len() == b.values.len() && a.values.iter().zip(&b.values).all(|(a, b)| same(a, b))
@@ -174,8 +272,15 @@ pub(crate) fn same(a: &Value, b: &Value) -> bool {
         (Value::Function(a), Value::Function(b)) => a == b,
         (Value::Builtin(a), Value::Builtin(b)) => a == b,
         (Value::Object(a), Value::Object(b)) => a == b,
-        _ => matches!((number(a), number(b)), (Some(a), Some(b)) if a == b),
+        _ => numeric_order(a, b).is_some_and(|order| order.is_eq()),
     }
+}
+
+/// Orders two numbers exactly, even where a float cannot represent the integer. `None` for NaN and other types.
+pub(crate) fn numeric_order(a: &Value, b: &Value) -> Option<std::cmp::Ordering> {
+    let (first, second) = (number(a)?, number(b)?);
+    let exact = |value: &Value| whole(value).map_or(first as i128, i128::from);
+    Some(first.partial_cmp(&second)?.then_with(|| exact(a).cmp(&exact(b))))
 }
 
 /// The value as a number, if it is one.

@@ -208,13 +208,6 @@ fn real(program: &str) -> Option<Vec<String>> {
     Some(String::from_utf8_lossy(&output.stdout).lines().map(String::from).collect())
 }
 
-/// Whether the documentation names what our Python says here as a difference.
-fn is_named(line: &str) -> bool {
-    ["64 bits", "too much", "small Python", "complex", "too deep", "used up all its steps", "holds too much"]
-        .iter()
-        .any(|part| line.contains(part))
-}
-
 /// Compares what both print, case by case: a mistake is a mistake, in whatever words.
 fn compare(programs: &[String]) {
     let mut whole = String::from("import resource\nresource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30))\n");
@@ -228,16 +221,17 @@ fn compare(programs: &[String]) {
         eprintln!("no python3 here: nothing to compare with");
         return;
     };
-    let mut wrong = Vec::new();
+    let (mut wrong, mut refusals) = (Vec::new(), 0);
     for (theirs, program) in lines.split(|line| line.starts_with("--")).zip(programs) {
         let (mut ours, fault) = printed(program);
-        let refused =
-            fault.as_ref().is_some_and(|fault| is_named(&fault.says)) || ours.iter().any(|line| is_named(line));
+        let refused = fault.as_ref().is_some_and(|fault| matches!(fault.name, "UnsupportedFeature" | "MemoryError"));
+        refusals += usize::from(refused);
         ours.extend(fault.map(|_| "ERR".to_string()));
         if ours != theirs && !refused {
             wrong.push(format!("{program}\n  Python {theirs:?}\n  we     {ours:?}"));
         }
     }
+    assert!(refusals * 20 < programs.len(), "{refusals} of {} are refused", programs.len());
     assert!(
         wrong.is_empty(),
         "{} of {} differ\n{}",
@@ -267,4 +261,86 @@ fn programs_do_the_same() {
         programs.push(format!("{VARIABLES}{program}print(repr(x), repr(y), repr(d), repr(l), dict(m), c.x)\n"));
     }
     compare(&programs);
+}
+
+#[test]
+fn library_types_combine_the_same() {
+    const PRELUDE: &str = "import copy, enum, json
+from collections import Counter, deque, namedtuple
+P = namedtuple('P', 'x y')
+class I(enum.IntEnum): A = 1
+class S(str, enum.Enum): A = 'a'
+class D(dict): pass
+class L(list): pass
+";
+    const VALUES: &str = "0; 2; None; 'a'; b'a'; []; [1, 2]; (1, 2); {'a': 1}; {1}; frozenset([1]); range(3); \
+        deque([1, 2]); deque([1], 1); Counter('aab'); Counter(a=3); {'a': 1}.keys(); {'a': 1}.items(); P(1, 2); I.A; \
+        S.A; D(a=2); L([1])";
+    const OPERATIONS: &str = "r = a + b; r = a - b; r = a * b; r = a | b; r = a & b; r = a ^ b; r += b; r -= b; \
+        r |= b; r &= b; r = a == b; r = a <= b; r = a in b; r = a[b]; r = a[b:]; a[b] = 1; r = {a: 1}.get(b); \
+        a.update(b); a.extend(b); r = json.dumps([a, b]); r = copy.deepcopy([a, b]); r = list(zip(a, reversed(b))); \
+        r = isinstance(a, type(b)); r = Counter(a) | Counter(b); r = max(a, b)";
+    const SHOW: &str = "for x in r, a: print(type(x).__name__, sorted(map(repr, x)) if hasattr(x, 'union') else [x])";
+    let [values, operations] = [VALUES, OPERATIONS].map(|list| list.split("; ").collect::<Vec<_>>());
+    let mut author = Author(3);
+    let program = |_| {
+        let (a, b) = (author.one(&values), author.one(&values));
+        format!("{PRELUDE}r = a = {a}\nb = {b}\n{}\n{SHOW}\n", author.one(&operations))
+    };
+    compare(&(0..cases() / 2).map(program).collect::<Vec<_>>());
+}
+
+/// An `AttributeError` or `NameError` for something that CPython has could be swallowed by `except`.
+#[test]
+fn every_public_name_works_or_is_refused() {
+    const IMPORTS: &str = "import collections as c, hashlib, logging, sys, threading as t";
+    const VALUES: &str = "1; 1.0; ''; b''; (); []; {}; set(); frozenset(); range(1); {}.keys(); (x for x in ''); \
+        KeyError(); c.Counter(); c.deque(); c.defaultdict(); c.OrderedDict(); c.namedtuple('P', 'x')(1); sys.stderr; \
+        hashlib.md5(); logging.getLogger(); logging.StreamHandler(); logging.Formatter(); t.Lock(); t.Event(); sys";
+    let script = format!(
+        "{IMPORTS}\nfor v in {VALUES:?}.split('; '): [print(f'({{v}}).{{n}}') for n in dir(eval(v)) if n[0] != '_']\n\
+         [print(n) for n in dir(__builtins__) if n[0] != '_']"
+    );
+    let Some(mut names) = real(&script) else { return eprintln!("no python3 here: nothing to compare with") };
+    assert!(names.len() > 500);
+    names.retain(|name| {
+        printed(&format!("{IMPORTS}\n{name}")).1.is_some_and(|fault| fault.name != "UnsupportedFeature")
+    });
+    assert_eq!(names, [""; 0]);
+}
+
+/// Expands `? expression` and `! statement`, which print the value or the exception.
+fn expand(line: &str) -> String {
+    let (indent, rest) = line.split_at(line.len() - line.trim_start().len());
+    let statement = match rest.split_once(' ') {
+        Some(("?", expression)) => format!("print(repr(({expression})))"),
+        Some(("!", statement)) => statement.into(),
+        _ => return format!("{line}\n"),
+    };
+    format!(
+        "{indent}try:\n{indent}    {statement}\n{indent}except Exception as error: print(type(error).__name__, error)\n"
+    )
+}
+
+/// Each program in `cases/` prints its `.out` file, which is what CPython 3.11 prints, error messages included. Where
+/// that version is installed the files are checked too, and `REWRITE=1` records them.
+#[test]
+fn cases_print_what_cpython_prints() {
+    let has_reference = real("import sys; print(sys.version_info[:2])").is_some_and(|lines| lines == ["(3, 11)"]);
+    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases")).unwrap();
+    for path in folder.map(|entry| entry.unwrap().path()).filter(|path| path.extension() == Some("txt".as_ref())) {
+        let program: String = std::fs::read_to_string(&path).unwrap().lines().map(expand).collect();
+        let script = format!("import sys; sys.stderr = sys.stdout; {program}");
+        let reference = has_reference.then(|| real(&script).unwrap().join("\n") + "\n");
+        if let (Some(reference), Ok(_)) = (&reference, std::env::var("REWRITE")) {
+            std::fs::write(path.with_extension("out"), reference).unwrap();
+        }
+        let recorded = std::fs::read_to_string(path.with_extension("out")).unwrap();
+        let (lines, fault) = printed(&program);
+        assert_eq!(fault, None, "{path:?}");
+        for output in reference.into_iter().chain([lines.join("\n")]) {
+            output.lines().zip(recorded.lines()).for_each(|(line, expected)| assert_eq!(line, expected, "{path:?}"));
+            assert_eq!(output.lines().count(), recorded.lines().count(), "{path:?}");
+        }
+    }
 }

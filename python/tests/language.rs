@@ -67,74 +67,50 @@ fn functions_share_variables_as_pythons_do() {
 #[test]
 fn changing_a_dict_while_going_through_it_is_a_mistake() {
     let program = "known = {'a': 1, 'b': 2}\nfor key in known:\n    del known[key]\n";
-    assert!(says(program).starts_with("line 2: RuntimeError: this was changed while the loop"), "{}", says(program));
+    assert!(says(program).starts_with("line 2: RuntimeError: dictionary changed size"), "{}", says(program));
 }
 
 #[test]
 fn mistakes_are_told_to_a_beginner() {
     let told = [
-        ("known = {}\nknwon.update({})", "line 2: NameError: 'knwon' has no value. Did you mean 'known'?"),
+        ("known = {}\nknwon.update({})", "line 2: NameError: name 'knwon' is not defined. Did you mean: 'known'?"),
+        ("json.dumps(1)", "line 1: NameError: name 'json' is not defined. Did you forget to import 'json'?"),
         ("news = 1\nif news\n    pass", "line 2: SyntaxError: expected ':' after the condition of 'if'"),
-        ("news = 1\nif news = 1:\n    pass", "line 2: SyntaxError: '=' gives a name its value; to compare, write '=='"),
+        ("if news = 1:\n    pass", "line 1: SyntaxError: invalid syntax. Maybe you meant '==' instead of '='?"),
         (
             "count = 0\ndef on_tick():\n    count += 1\non_tick()",
-            "line 3: UnboundLocalError: 'count' has no value yet: this function has a 'count' of its own. If you mean the one outside, write 'global count' first",
+            "line 3: UnboundLocalError: cannot access local variable 'count' where it is not associated with a value. \
+             To assign to the global variable, add 'global count' to this function",
         ),
-        (
-            "def f():\n    while True:\n        pass\nf()",
-            "line 3: TimeoutError: this never comes to an end: it used up all its steps",
-        ),
+        ("while True:\n    pass", "line 1: TimeoutError: step limit exceeded. Is there an infinite loop?"),
         (
             "def f(): f()\nf()",
-            "line 1: RecursionError: functions call each other too deep here: does this one ever stop calling itself?",
+            "line 1: RecursionError: maximum recursion depth exceeded. The limit here is about 60 calls",
         ),
-        ("def f(a b): pass", "line 1: SyntaxError: a comma is missing before 'b'"),
-        ("peer = 2\nsend(peer news)", "line 2: SyntaxError: a comma is missing before 'news'"),
-        ("print 'x'", "line 1: SyntaxError: print wants brackets: print(…)"),
-        (
-            "class Node(Peer):\n    pass",
-            "line 1: SyntaxError: this small Python has no classes that inherit: give this one all that it needs",
-        ),
-        (
-            "def f(x):\nreturn x",
-            "line 1: SyntaxError: after the line with 'def' comes an indented block; write 'pass' if nothing is to happen",
-        ),
-        ("x = [1, 2\ny = 3", "line 1: SyntaxError: this '[' is never closed"),
-        ("x = 'abc", "line 1: SyntaxError: this text has no closing quote"),
-        ("x = {}\nx.apend(1)", "line 2: AttributeError: a dict has no apend()."),
-        ("x = []\nx.apend(1)", "line 2: AttributeError: a list has no apend(). Did you mean 'append'?"),
-        ("x = {}\nprint(x['a'])", "line 2: KeyError: 'a' is not in this dict. get(key, 0) gives 0 then"),
-        (
-            "print('a' + 1)",
-            "line 1: TypeError: '+' can't join a text and a whole number: str(…) makes a text of anything",
-        ),
-        (
-            "import json",
-            "line 1: SyntaxError: a message needs no translation here: send(peer, known) sends a dict as it is",
-        ),
+        ("def f(a b): pass", "line 1: SyntaxError: invalid syntax. Perhaps you forgot a comma before 'b'?"),
+        ("send(peer news)", "line 1: SyntaxError: invalid syntax. Perhaps you forgot a comma before 'news'?"),
+        ("print 'x'", "line 1: SyntaxError: Missing parentheses in call to 'print'. Did you mean print(...)?"),
+        ("def f(x):\nreturn x", "line 1: IndentationError: expected an indented block after function definition"),
+        ("x = [1, 2\ny = 3", "line 1: SyntaxError: '[' was never closed"),
+        ("x = 'abc", "line 1: SyntaxError: unterminated string literal"),
+        ("[].apend(1)", "line 1: AttributeError: 'list' object has no attribute 'apend'. Did you mean: 'append'?"),
+        ("if 0: pass\nelif {}['a']: pass", "line 2: KeyError: 'a'"),
+        ("print('a' + 1)", "line 1: TypeError: can only concatenate str (not \"int\") to str"),
         (
             "class Node:\n    def tell():\n        pass\nNode().tell()",
-            "line 4: TypeError: a function of a class is given the object first: def tell(self)",
+            "line 4: TypeError: Node.tell() takes 0 positional arguments but 1 was given. \
+             Did you forget 'self' in the method's definition?",
         ),
+        ("{'kind': 1}.kind", "line 1: AttributeError: 'dict' object has no attribute 'kind'. Did you mean: ['kind']?"),
+        ("x = 1\nx++", "line 2: SyntaxError: invalid syntax. Use '+= 1' instead of '++'"),
+        ("x = [0] * 10000000", "line 1: MemoryError: memory limit exceeded: a node can hold one million values"),
+        ("print(“x”)", "line 1: SyntaxError: invalid character '“' (U+201C). Use straight quotes: \" or '"),
+        ("class Stale(ValueError): pass\nraise Stale('x1')", "line 2: ValueError: Stale: x1"),
+        ("import hashlib\n\nhashlib.md5('a')", "line 3: TypeError: Strings must be encoded before hashing"),
         (
-            "message = {'kind': 1}\nmessage.kind",
-            "line 2: AttributeError: a dict has no 'kind'. Its entry is thing['kind'].",
+            "match 1:\n    case PUSH: pass\n    case PULL: pass",
+            "line 2: SyntaxError: name capture 'PUSH' makes remaining patterns unreachable",
         ),
-        (
-            "def f(a, *, b): pass",
-            "line 1: SyntaxError: this small Python has no parameters after '*': put them before it",
-        ),
-        ("x = [1]\nprint(hasattr(x, 'a'))", "line 2: NameError: this small Python lacks this function"),
-        (
-            "import random\nrandom.seed(4)",
-            "line 2: AttributeError: leave this out: chance is the run's own here, and the same whenever it is repeated",
-        ),
-        ("print(type('a').__name__)", "line 1: AttributeError: str has no '__name__' in this small Python."),
-        ("x = 1\nx++", "line 2: SyntaxError: Python has no '++': write += 1"),
-        ("def push(a, b): pass\npush(1)", "line 2: TypeError: push() also needs a value for 'b'"),
-        ("x = [0] * 10000000", "line 1: MemoryError: this node holds too much: a million values are the limit"),
-        ("send(3, send)", "line 1: TypeError: a function can't travel in a message"),
-        ("print(“x”)", "line 1: SyntaxError: '“' means nothing in Python: Python wants straight quotes, \" or '"),
     ];
     for (program, expected) in told {
         assert_eq!(says(program), expected);
@@ -181,6 +157,17 @@ fn the_deepest_program_runs_on_a_small_stack() {
         "x = (1,)\nfor i in range(60):\n    x = (x, x)".to_string(),
         "x = []\nx.append(x)\ny = [x]\nprint(x == y, x < y)".to_string(),
         "def f():\n    return f\nfor i in range(5000):\n    f = lambda g=f: g".to_string(),
+        "x = [1]\nfor i in range(1000):\n    x = map(abs, x)\nlist(x)".into(),
+        "x = [1]\nfor i in range(1000):\n    x = (y for y in x)\nnext(x)".into(),
+        "def f():\n    yield from f()\nlist(f())".into(),
+        "class A: pass\nA.__call__ = A()\nA()()".into(),
+        "class A: pass\nA.__init__ = A\nA()".into(),
+        "class A:\n    def __getattr__(self, name): return self.x\nA().x".into(),
+        "class A:\n    def __hash__(self): return {(self,)}\n    def __eq__(self, o): pass\n{A()}".into(),
+        "def f():\n    class A(f()): pass\nf()".into(),
+        "import json\ndef f():\n    json.loads('[' * 120 + ']' * 120)\n    f()\nf()".into(),
+        "import json\njson.dumps({1}, default=lambda x: {2})".into(),
+        "import copy\nx = []\nfor i in range(1000):\n    x = {1: x}\ncopy.deepcopy(x)".into(),
         brackets(39),
         brackets(20_000),
         format!("x = {}1", "-".repeat(20_000)),

@@ -5,11 +5,12 @@ mod common;
 use common::begin;
 use small_python::{Data, STEPS};
 
-const SOURCES: [&str; 4] = [
+const SOURCES: [&str; 5] = [
     include_str!("programs/starter.py"),
     include_str!("programs/solved.py"),
     include_str!("programs/habits.py"),
     include_str!("programs/objects.py"),
+    include_str!("programs/typed.py"),
 ];
 
 fn words(source: &'static str) -> Vec<&'static str> {
@@ -52,7 +53,7 @@ fn calls_come_back(program: &str) -> bool {
     for (function, given) in calls {
         match program.call(&mut memory, &mut world, function, given) {
             Ok(steps) => assert!(steps <= STEPS),
-            Err(fault) => assert!(!fault.says.is_empty() || fault.name == "AssertionError"),
+            Err(fault) => assert!(!fault.says.is_empty() || matches!(fault.name, "AssertionError" | "StopIteration")),
         }
     }
     true

@@ -11,7 +11,7 @@ use crate::value::Value;
 /// How strongly a sign before a value binds: `-2 ** 2` is `-(2 ** 2)`.
 const SIGN: u8 = 7;
 
-impl Parser {
+impl Parser<'_> {
     /// One expression, or several with commas between them, which make a tuple.
     pub(super) fn several(&mut self) -> Outcome<Expr> {
         let first = self.item()?;
@@ -44,7 +44,7 @@ impl Parser {
 
     fn conditional(&mut self) -> Outcome<Expr> {
         if self.eat("lambda") {
-            return self.function("lambda".into(), ":");
+            return self.function("<lambda>".into(), ":");
         }
         if let (Token::Name(name), Some((Token::Sign(":="), _))) = (self.peek().clone(), self.tokens.get(self.at + 1)) {
             self.advance();
@@ -57,7 +57,7 @@ impl Parser {
             return Ok(value);
         }
         let condition = self.any()?;
-        self.expect("else", "after the condition: a value needs one for each case")?;
+        self.expect("else", "after 'if' expression")?;
         Ok(Expr::If(Box::new([condition, value, self.expression()?])))
     }
 
@@ -161,24 +161,21 @@ impl Parser {
         Ok(if links.is_empty() { chain } else { Expr::Chain(Box::new(chain), links) })
     }
 
-    fn signed(&mut self) -> Outcome<Expr> {
-        let negative = self.is("-");
-        if !negative && !self.is("+") {
-            if self.is("~") {
-                return syntax(self.line(), "this small Python has no '~'");
-            }
-            return self.postfix();
-        }
+    pub(super) fn signed(&mut self) -> Outcome<Expr> {
+        let sign = match self.peek() {
+            Token::Sign("-") => '-',
+            Token::Sign("+") => '+',
+            Token::Sign("~") => '~',
+            _ => return self.postfix(),
+        };
         self.advance();
         let depth = self.depth;
         self.deeper()?;
         let value = self.chain(SIGN)?;
         self.depth = depth;
         Ok(match value {
-            // `+value` is the value, if it is a number: as what is less than nothing twice.
-            value if !negative => Expr::Negative(Box::new(Expr::Negative(Box::new(value)))),
-            Expr::Constant(Value::Int(number)) => Expr::Constant(Value::Int(number.wrapping_neg())),
-            value => Expr::Negative(Box::new(value)),
+            Expr::Constant(Value::Int(number)) if sign == '-' => Expr::Constant(Value::Int(number.wrapping_neg())),
+            value => Expr::Unary(sign, Box::new(value)),
         })
     }
 
@@ -193,7 +190,7 @@ impl Parser {
             } else if self.eat(".") {
                 let Token::Name(name) = self.peek().clone() else { return self.surprise() };
                 self.advance();
-                let called = self.eat("(");
+                let (name, called) = (self.mangled(&name), self.eat("("));
                 trailers.push(if called {
                     Trailer::Method(name, self.arguments()?, line)
                 } else {
@@ -207,7 +204,7 @@ impl Parser {
         }
     }
 
-    fn arguments(&mut self) -> Outcome<Arguments> {
+    pub(super) fn arguments(&mut self) -> Outcome<Arguments> {
         let mut arguments = Arguments::default();
         while !self.is(")") {
             let named = matches!(self.tokens.get(self.at + 1), Some((Token::Sign("="), _)));
@@ -217,16 +214,16 @@ impl Parser {
                 self.advance();
                 self.advance();
                 if arguments.named.iter().any(|(other, _)| *other == name) {
-                    return syntax(self.line(), format!("'{name}' is given twice"));
+                    return syntax(self.line(), format!("keyword argument repeated: {name}"));
                 }
                 arguments.named.push((name, self.expression()?));
             } else {
                 let value = self.item()?;
-                if !arguments.named.is_empty() {
-                    return syntax(self.last_line(), "a value without a name can't follow one that has it");
+                if !arguments.named.is_empty() && !matches!(value, Expr::Spread(_)) {
+                    return syntax(self.last_line(), "positional argument follows keyword argument");
                 }
                 let list = self.is("for");
-                arguments.plain.push(if list { self.comprehension(Shape::List, value, None)? } else { value });
+                arguments.plain.push(if list { self.comprehension(Shape::Generator, value, None)? } else { value });
             }
             if !self.eat(",") {
                 break;
@@ -254,7 +251,7 @@ impl Parser {
         self.expect("]", "after the key")?;
         match parts {
             [Some(index), None, None] if part == 0 => Ok(Trailer::Index(index)),
-            _ if part == 0 => syntax(self.last_line(), "between '[' and ']' belongs a key"),
+            _ if part == 0 => syntax(self.last_line(), "expected an index or a key between '[' and ']'"),
             parts => Ok(Trailer::Slice(Box::new(parts))),
         }
     }
@@ -267,6 +264,14 @@ impl Parser {
             Token::Word("True") => Value::Bool(true),
             Token::Word("False") => Value::Bool(false),
             Token::Word("None") => Value::None,
+            Token::Sign("...") => self.library.get("Ellipsis"),
+            Token::Bytes(bytes) => Value::Bytes(bytes),
+            Token::Name(name)
+                if *name == *"super" && *self.ahead(1) == Token::Sign("(") && *self.ahead(2) == Token::Sign(")") =>
+            {
+                self.at += 3;
+                return Ok(Expr::Super);
+            }
             Token::Text(_) | Token::Format(_) => return self.text(),
             Token::Name(name) => {
                 self.advance();
@@ -291,8 +296,8 @@ impl Parser {
             return Ok(Expr::Tuple(Vec::new()));
         }
         let value = self.several()?;
-        let value = if self.is("for") { self.comprehension(Shape::List, value, None)? } else { value };
-        self.expect(")", "to close the bracket")?;
+        let value = if self.is("for") { self.comprehension(Shape::Generator, value, None)? } else { value };
+        self.expect(")", "to close the parenthesis")?;
         Ok(value)
     }
 
@@ -330,7 +335,7 @@ impl Parser {
             if self.is("for") && entries.is_empty() && values.is_empty() && !spread {
                 let shape = if value.is_some() { Shape::Dict } else { Shape::Set };
                 let made = self.comprehension(shape, key, value)?;
-                self.expect("}", "to close this")?;
+                self.expect("}", "to close the comprehension")?;
                 return Ok(made);
             }
             match value {
@@ -341,9 +346,9 @@ impl Parser {
                 break;
             }
         }
-        self.expect("}", "to close this, or ',' before the next entry")?;
+        self.expect("}", "or ',' after an entry")?;
         match (entries.is_empty(), values.is_empty()) {
-            (false, false) => syntax(self.last_line(), "every entry of a dict needs a value: {key: value}"),
+            (false, false) => syntax(self.last_line(), "':' expected after dictionary key"),
             (_, true) => Ok(Expr::Dict(entries)),
             _ => Ok(Expr::Set(values)),
         }
@@ -354,8 +359,9 @@ impl Parser {
         if matches!(item, Expr::Spread(_)) {
             return self.surprise();
         }
-        let mut clauses = Vec::new();
+        let (depth, mut clauses) = (self.depth, Vec::new());
         while self.eat("for") {
+            self.deeper()?;
             let target = self.loop_target(false)?;
             self.expect("in", "after the name in 'for'")?;
             let source = self.any()?;
@@ -365,6 +371,7 @@ impl Parser {
             }
             clauses.push(Clause { target, source, conditions });
         }
+        self.depth = depth;
         Ok(Expr::Comprehension(Box::new(Comprehension { shape, item, value, clauses, own: Vec::new() })))
     }
 
@@ -374,12 +381,16 @@ impl Parser {
         let mut several = false;
         loop {
             let rest = self.eat("*");
-            if self.eat("(") {
+            let close = if self.is("[") { "]" } else { ")" };
+            if self.eat("(") || self.eat("[") {
                 let depth = self.depth;
                 self.deeper()?;
-                parts.push(self.loop_target(binds)?);
+                parts.push(match self.loop_target(binds)? {
+                    only @ Target::Name(_) if close == "]" => Target::Several(vec![only]),
+                    target => target,
+                });
                 self.depth = depth;
-                self.expect(")", "after the names")?;
+                self.expect(close, "after the names")?;
             } else {
                 let name = self.name("after 'for'")?;
                 let name = Target::Name(if binds { self.bind(name) } else { Place::Named(name) });

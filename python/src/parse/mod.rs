@@ -1,12 +1,17 @@
 //! From words to a tree: blocks here, what fits on a line in [`simple`], expressions in [`expression`].
 
+mod definition;
 mod expression;
+mod import;
+mod pattern;
 mod simple;
 mod text;
 
-use crate::fault::{self, Outcome, did_you_mean, syntax};
+use crate::fault::{Outcome, indentation, syntax, unsupported};
+use crate::stdlib::Library;
 use crate::token::{Token, tokens};
-use crate::tree::{Code, Expr, Handler, Kind, Place, Statement, Target, Try};
+use crate::tree::{Code, Handler, Kind, Place, Statement, Try};
+use crate::value::Value;
 use std::rc::Rc;
 
 /// How deep brackets and blocks may lie in each other: the parser and the interpreter call themselves once for each.
@@ -18,9 +23,27 @@ const LONGEST: usize = 100_000;
 pub(crate) struct Parsed {
     pub codes: Vec<Code>,
     pub names: Vec<Rc<str>>,
+    /// Names imported from `typing`. They act as builtins, so they take no room in a node's memory.
+    pub type_names: Vec<(Rc<str>, Value)>,
+    pub has_star_import: bool,
 }
 
-struct Parser {
+/// Where the numbering of a source file starts. Library modules are numbered after any program.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Origin {
+    pub line: u32,
+    pub code: u16,
+    /// The first of a library module's constants; `None` for a program.
+    pub constant: Option<u16>,
+}
+
+struct Parser<'a> {
+    library: &'a Library,
+    origin: Origin,
+    type_names: Vec<(Rc<str>, Value)>,
+    has_star_import: bool,
+    /// How many `try` and `with` statements are open in the innermost function.
+    guards: u32,
     tokens: Vec<(Token, u32)>,
     at: usize,
     depth: u32,
@@ -33,15 +56,20 @@ struct Parser {
 }
 
 /// Reads a program.
-pub(crate) fn parse(text: &str) -> Outcome<Parsed> {
+pub(crate) fn parse(text: &str, library: &Library, origin: Origin) -> Outcome<Parsed> {
     if text.len() > LONGEST {
         return syntax(0, format!("this program is longer than {LONGEST} bytes"));
     }
     let mut parser = Parser {
-        tokens: tokens(text, 1)?,
+        library,
+        origin,
+        type_names: Vec::new(),
+        has_star_import: false,
+        guards: 0,
+        tokens: tokens(text, origin.line + 1)?,
         at: 0,
         depth: 0,
-        codes: vec![Code { name: "the program".into(), ..Code::default() }],
+        codes: vec![Code { name: "<module>".into(), ..Code::default() }],
         open: vec![0],
         loops: 0,
         names: Vec::new(),
@@ -51,12 +79,27 @@ pub(crate) fn parse(text: &str) -> Outcome<Parsed> {
         parser.statement(&mut body)?;
     }
     parser.codes[0].body = body;
-    Ok(Parsed { codes: parser.codes, names: parser.names })
+    Ok(Parsed {
+        codes: parser.codes,
+        names: parser.names,
+        type_names: parser.type_names,
+        has_star_import: parser.has_star_import,
+    })
 }
 
-impl Parser {
+impl Parser<'_> {
     fn peek(&self) -> &Token {
         &self.tokens[self.at].0
+    }
+
+    /// Returns the token `distance` places after the current one.
+    fn ahead(&self, distance: usize) -> &Token {
+        self.tokens.get(self.at + distance).map_or(&Token::End, |(token, _)| token)
+    }
+
+    /// Whether the current token is the soft keyword `word`.
+    fn is_name(&self, word: &str) -> bool {
+        matches!(self.peek(), Token::Name(name) if **name == *word)
     }
 
     fn line(&self) -> u32 {
@@ -89,10 +132,10 @@ impl Parser {
             return Ok(());
         }
         if text == ":" && self.is("=") {
-            return syntax(self.line(), "'=' gives a name its value; to compare, write '=='");
+            return syntax(self.line(), "invalid syntax. Maybe you meant '==' instead of '='?");
         }
         if let (")" | "]" | "}", Token::Name(name)) = (text, self.peek()) {
-            return syntax(self.line(), format!("a comma is missing before '{name}'"));
+            return syntax(self.line(), format!("invalid syntax. Perhaps you forgot a comma before '{name}'?"));
         }
         syntax(self.last_line(), format!("expected '{text}' {place}"))
     }
@@ -100,11 +143,7 @@ impl Parser {
     /// Goes one bracket or block deeper; whoever calls this comes up again by [`Self::depth`].
     fn deeper(&mut self) -> Outcome<()> {
         self.depth += 1;
-        if self.depth > DEEPEST {
-            syntax(self.line(), "too much lies inside each other here: split it up")
-        } else {
-            Ok(())
-        }
+        if self.depth > DEEPEST { unsupported(self.line(), "nesting deeper than 40 levels", "") } else { Ok(()) }
     }
 
     fn name(&mut self, place: &str) -> Outcome<u16> {
@@ -113,15 +152,14 @@ impl Parser {
                 self.advance();
                 self.number(&name)
             }
-            Token::Word(word) => {
-                syntax(self.line(), format!("'{word}' means something in Python, so it can't be a name"))
-            }
+            Token::Word(word) => syntax(self.line(), format!("'{word}' is a keyword and cannot be used as a name")),
             _ => syntax(self.last_line(), format!("expected a name {place}")),
         }
     }
 
     /// The number of a name in the program's list.
     fn number(&mut self, name: &Rc<str>) -> Outcome<u16> {
+        let name = &self.mangled(name);
         if let Some(known) = self.names.iter().position(|other| other == name) {
             return Ok(known as u16);
         }
@@ -139,9 +177,10 @@ impl Parser {
 
     /// Notes that the innermost function gives this name a value.
     fn bind(&mut self, name: u16) -> Place {
-        let bound = &mut self.code().bound;
-        if !bound.contains(&name) {
-            bound.push(name);
+        let (line, code) = (self.last_line(), self.code());
+        if !code.bound.contains(&name) {
+            code.bound.push(name);
+            code.bound_at.push(line);
         }
         Place::Named(name)
     }
@@ -155,11 +194,7 @@ impl Parser {
         }
         self.advance();
         if *self.peek() != Token::Indent {
-            let line = self.last_line();
-            return syntax(
-                line,
-                format!("after {after} comes an indented block; write 'pass' if nothing is to happen"),
-            );
+            return indentation(self.last_line(), format!("expected an indented block after {after}"));
         }
         self.advance();
         let depth = self.depth;
@@ -182,8 +217,10 @@ impl Parser {
     fn statement(&mut self, body: &mut Vec<Statement>) -> Outcome<()> {
         let line = self.line();
         let kind = match self.peek().clone() {
-            Token::Indent => return syntax(line, "this line is indented more than the one above, without a reason"),
-            Token::Word(word @ ("def" | "class" | "if" | "while" | "for" | "try")) => {
+            Token::Indent => return indentation(line, "unexpected indent"),
+            Token::Sign("@") => self.decorated()?,
+            Token::Name(_) if self.is_match() => self.match_statement()?,
+            Token::Word(word @ ("def" | "class" | "if" | "while" | "for" | "try" | "with")) => {
                 self.advance();
                 match word {
                     "def" => self.define()?,
@@ -198,19 +235,20 @@ impl Parser {
                         let target = self.loop_target(true)?;
                         self.expect("in", "after the name in 'for'")?;
                         let source = self.several()?;
-                        let (body, otherwise) = self.loop_block("'for … in …'")?;
+                        let (body, otherwise) = self.loop_block("'for' statement")?;
                         Kind::For(target, source, body, otherwise)
                     }
-                    _ => self.attempt()?,
+                    _ => {
+                        self.guards += 1;
+                        let kind = if word == "try" { self.attempt()? } else { self.with()? };
+                        self.guards -= 1;
+                        kind
+                    }
                 }
             }
             Token::Word(word @ ("else" | "elif" | "except" | "finally")) => {
-                return syntax(line, format!("this '{word}' belongs to nothing above it: look at the indentation"));
+                return syntax(line, format!("'{word}' has no matching statement. Check its indentation"));
             }
-            Token::Word(word) => match refusal(word) {
-                Some(reason) => return syntax(line, reason),
-                None => return self.line_of_statements(body),
-            },
             _ => return self.line_of_statements(body),
         };
         body.push(Statement { line, kind });
@@ -220,8 +258,8 @@ impl Parser {
     fn branches(&mut self) -> Outcome<Kind> {
         let mut branches = Vec::new();
         loop {
-            let condition = self.expression()?;
-            branches.push((condition, self.block("the condition of 'if'")?));
+            let (line, condition) = (self.line(), self.expression()?);
+            branches.push((condition, self.block("the condition of 'if'")?, line));
             if self.eat("else") {
                 return Ok(Kind::If(branches, self.block("else")?));
             }
@@ -231,156 +269,59 @@ impl Parser {
         }
     }
 
-    fn define(&mut self) -> Outcome<Kind> {
-        let name = self.name("after def")?;
-        let known = ["__init__", "__repr__", "__str__"];
-        if let Some(special) = self.names[usize::from(name)].strip_prefix("__")
-            && special.ends_with("__")
-            && !known.iter().any(|known| known[2..] == *special)
-        {
-            let says = format!("this small Python has no '__{special}': give it a name of your own, and call that");
-            return syntax(self.last_line(), says);
-        }
-        let place = self.bind(name);
-        self.expect("(", "after the function's name")?;
-        let function = self.function(self.names[usize::from(name)].clone(), ")")?;
-        Ok(Kind::Assign(vec![Target::Name(place)], function))
-    }
-
-    /// Reads a function from its first parameter on; `end` is what closes the parameters.
-    fn function(&mut self, name: Rc<str>, end: &str) -> Outcome<Expr> {
-        let (depth, loops) = (self.depth, std::mem::take(&mut self.loops));
-        self.deeper()?;
-        let (mut parameters, mut defaults) = (Vec::new(), Vec::new());
-        while !self.is(end) && !self.is("*") && !self.is("**") {
-            let parameter = self.name("among the parameters")?;
-            if parameters.contains(&parameter) {
-                return syntax(self.line(), "two parameters have the same name");
-            }
-            parameters.push(parameter);
-            if end == ")" && self.eat(":") {
-                self.expression()?;
-            }
-            if self.eat("=") {
-                defaults.push(self.expression()?);
-            } else if !defaults.is_empty() {
-                return syntax(self.line(), "a parameter without a default can't follow one that has it");
-            }
-            if !self.eat(",") {
+    /// Reads a `with` statement. Several context managers become nested statements.
+    fn with(&mut self) -> Outcome<Kind> {
+        let parenthesized = self.is("(") && *self.ahead(self.bracket_length()) == Token::Sign(":") && self.eat("(");
+        let (depth, mut managers) = (self.depth, Vec::new());
+        loop {
+            self.deeper()?;
+            let (line, manager) = (self.line(), self.expression()?);
+            let target = if self.eat("as") { Some(self.expression()?) } else { None };
+            managers.push((line, manager, target.map(|target| self.target(target)).transpose()?));
+            if !self.eat(",") || self.is(")") {
                 break;
             }
         }
-        let (mut bound, mut takes_more) = (parameters.clone(), [false; 2]);
-        for (takes, stars) in takes_more.iter_mut().zip(["*", "**"]) {
-            if self.eat(stars) {
-                *takes = true;
-                if self.is(",") {
-                    break;
-                }
-                bound.push(self.name("after the star")?);
-                self.eat(",");
-            }
+        if parenthesized {
+            self.expect(")", "after the context managers")?;
         }
-        if takes_more[0] && !self.is(end) {
-            return syntax(self.line(), "this small Python has no parameters after '*': put them before it");
+        let mut body = self.block("'with' statement")?;
+        self.depth = depth;
+        for (line, manager, target) in managers.into_iter().rev() {
+            body = vec![Statement { line, kind: Kind::With(manager, target, body) }];
         }
-        self.expect(end, "after the parameters")?;
-        let place = self.codes.len();
-        self.codes.push(Code { name, bound, parameters, takes_more, ..Code::default() });
-        self.open.push(place);
-        let body = if end == ")" {
-            if self.eat("->") {
-                self.expression()?;
-            }
-            self.block("the line with 'def'")?
-        } else {
-            let line = self.line();
-            vec![Statement { line, kind: Kind::Return(Some(self.expression()?)) }]
-        };
-        self.open.pop();
-        self.codes[place].body = body;
-        (self.depth, self.loops) = (depth, loops);
-        if place > 1_000 {
-            return syntax(self.line(), "this program has more than 1,000 functions");
-        }
-        Ok(Expr::Function(place as u16, defaults))
+        Ok(body.remove(0).kind)
     }
 
-    fn class(&mut self) -> Outcome<Kind> {
-        let line = self.line();
-        if self.open.len() > 1 {
-            return syntax(line, "this small Python has classes outside of functions only");
-        }
-        let name = self.name("after class")?;
-        let target = Target::Name(self.bind(name));
-        if self.eat("(") {
-            if !self.is(")") && !matches!(self.peek(), Token::Name(parent) if **parent == *"object") {
-                let says = "this small Python has no classes that inherit: give this one all that it needs";
-                return syntax(line, says);
-            }
-            while !self.eat(")") {
-                self.advance();
-            }
-        }
-        let place = self.codes.len();
-        let name = self.names[usize::from(name)].clone();
-        self.codes.push(Code { name, is_class: true, ..Code::default() });
-        self.open.push(place);
-        let body = self.block("the line with 'class'")?;
-        self.open.pop();
-        self.codes[place].body = body;
-        Ok(Kind::Assign(vec![target], Expr::Class(place as u16)))
+    /// Counts the tokens from the current opening bracket through its closing one.
+    fn bracket_length(&self) -> usize {
+        let mut depth = 0;
+        let closes = |(token, _): &(Token, u32)| {
+            depth += i32::from(matches!(token, Token::Sign("(" | "[" | "{")));
+            depth -= i32::from(matches!(token, Token::Sign(")" | "]" | "}")));
+            depth == 0
+        };
+        self.tokens[self.at..].iter().position(closes).map_or(0, |last| last + 1)
     }
 
     fn attempt(&mut self) -> Outcome<Kind> {
         let body = self.block("'try'")?;
         let mut handlers = Vec::new();
         while self.eat("except") {
-            let mut catches = Vec::new();
-            if !self.is(":") {
-                let several = self.eat("(");
-                loop {
-                    catches.push(self.error_name()?);
-                    if !several || !self.eat(",") {
-                        break;
-                    }
-                }
-                if several {
-                    self.expect(")", "after the errors")?;
-                }
+            let line = self.line();
+            if self.is("*") {
+                return unsupported(line, "'except*'", "");
             }
+            let catches = if self.is(":") { None } else { Some(self.expression()?) };
             let name = if self.eat("as") { Some(self.name("after 'as'")?) } else { None };
             let name = name.map(|name| self.bind(name));
-            handlers.push(Handler { catches, name, body: self.block("'except'")? });
+            handlers.push(Handler { catches, line, name, body: self.block("'except'")? });
         }
         let otherwise = if self.eat("else") { self.block("else")? } else { Vec::new() };
         let finally = if self.eat("finally") { self.block("finally")? } else { Vec::new() };
         if handlers.is_empty() && finally.is_empty() {
-            return syntax(self.last_line(), "after the block of 'try' comes 'except'");
+            return syntax(self.last_line(), "expected 'except' or 'finally' block");
         }
         Ok(Kind::Try(Box::new(Try { body, handlers, otherwise, finally })))
     }
-
-    fn error_name(&mut self) -> Outcome<&'static str> {
-        let line = self.line();
-        let name = self.name("of an error, such as KeyError")?;
-        let name = &self.names[usize::from(name)];
-        match fault::NAMES.iter().find(|known| ***known == **name) {
-            Some(known) => Ok(known),
-            None => {
-                let hint = did_you_mean(name, fault::NAMES.into_iter());
-                syntax(line, format!("this small Python has no error called {name}.{hint}"))
-            }
-        }
-    }
-}
-
-/// What a word of the whole Python is answered with that this one lacks.
-fn refusal(word: &str) -> Option<&'static str> {
-    Some(match word {
-        "with" => "this small Python has no 'with': there are no files here, and nothing that needs a lock",
-        "yield" => "this small Python has no 'yield': build a list and return it",
-        "async" | "await" => "nothing waits here: send a message, and on_message() is called with the answer",
-        _ => return None,
-    })
 }

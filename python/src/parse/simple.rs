@@ -1,16 +1,12 @@
 //! Statements that fit on a line.
 
-use super::{Parser, refusal};
-use crate::fault::{Fault, Outcome, did_you_mean, syntax};
-use crate::run::modules;
+use super::Parser;
+use crate::fault::{Outcome, did_you_mean, syntax, unsupported};
 use crate::token::Token;
 use crate::tree::{Expr, Kind, OPERATORS, Place, Statement, Target, Trailer};
 use crate::value::Value;
 
-/// Gives an imported thing its name.
-type Give<'a> = dyn FnMut(&mut Parser, u16, Value) -> Outcome<()> + 'a;
-
-impl Parser {
+impl Parser<'_> {
     /// Reads a line of statements that have no block, with `;` between them.
     pub(super) fn line_of_statements(&mut self, body: &mut Vec<Statement>) -> Outcome<()> {
         loop {
@@ -33,30 +29,37 @@ impl Parser {
         let before = self.at.checked_sub(1).map(|at| &self.tokens[at].0);
         let says = match (before, self.peek()) {
             (Some(Token::Name(name)), Token::Name(_) | Token::Text(_) | Token::Int(_)) if &**name == "print" => {
-                "print wants brackets: print(…)".into()
-            }
-            (Some(Token::Name(name)), Token::Name(_)) if &**name == "match" => {
-                "this small Python has no 'match': write if and elif".into()
+                "Missing parentheses in call to 'print'. Did you mean print(...)?".into()
             }
             (Some(Token::Sign("+")), Token::Line | Token::Sign(_))
                 if self.at > 1 && self.tokens[self.at - 2].0 == Token::Sign("+") =>
             {
-                "Python has no '++': write += 1".into()
+                "invalid syntax. Use '+= 1' instead of '++'".into()
             }
-            (Some(Token::Sign("&" | "|")), Token::Sign("&" | "|")) => "Python writes 'and' and 'or'".into(),
-            (_, Token::Sign("@")) => "this small Python has no '@': leave that line out".into(),
+            (Some(Token::Sign("&" | "|")), Token::Sign("&" | "|")) => {
+                "invalid syntax. Use 'and' and 'or' instead of '&&' and '||'".into()
+            }
+            (_, Token::Sign("@")) => return unsupported(self.line(), "the '@' operator", ""),
+            (_, Token::Word("yield")) => {
+                return unsupported(self.line(), "'yield' as an expression", "Put it on a line of its own");
+            }
+            (_, Token::Word(word @ ("async" | "await"))) => {
+                let advice = "Send a message; on_message() is called when the reply arrives";
+                return unsupported(self.line(), &format!("'{word}'"), advice);
+            }
             (Some(Token::Name(name)), Token::Name(_)) => {
                 let hint = did_you_mean(name, ["def", "for", "while", "return", "if", "global", "import"].into_iter());
-                format!("something is missing after '{name}'.{hint}")
+                format!("invalid syntax after '{name}'. {hint}").trim_end().into()
             }
-            (_, Token::Sign("=")) => "'=' gives a name its value; to compare, write '=='".into(),
-            (_, Token::Sign(sign)) => format!("'{sign}' makes no sense here"),
-            (_, Token::Word(word)) => refusal(word).map_or(format!("'{word}' makes no sense here"), String::from),
+            (_, Token::Sign("=")) => "invalid syntax. Maybe you meant '==' instead of '='?".into(),
+            (_, Token::Sign(text) | Token::Word(text)) => format!("invalid syntax at '{text}'"),
             (_, Token::Name(name)) => {
-                format!("'{name}' makes no sense here: is a comma or an operator missing before it?")
+                format!("invalid syntax. Perhaps you forgot a comma or an operator before '{name}'?")
             }
-            (_, Token::Line | Token::End | Token::Dedent | Token::Indent) => "this line ends too early".into(),
-            _ => "an operator or a comma is missing here".into(),
+            (_, Token::Line | Token::End | Token::Dedent | Token::Indent) => {
+                "invalid syntax: unexpected end of line".into()
+            }
+            _ => "invalid syntax. Perhaps you forgot a comma or an operator?".into(),
         };
         let ended = matches!(self.peek(), Token::Line | Token::End | Token::Dedent | Token::Indent);
         syntax(if ended { self.last_line() } else { self.line() }, says)
@@ -68,20 +71,23 @@ impl Parser {
             _ => "",
         };
         let line = self.line();
-        if self.eat("...") {
-            return Ok(Kind::Pass);
+        if self.is_name("type") && matches!(self.ahead(1), Token::Name(_)) {
+            return self.type_alias();
         }
         match word {
             "pass" | "break" | "continue" | "return" | "del" | "global" | "nonlocal" | "raise" | "assert"
-            | "import" | "from" => self.advance(),
+            | "import" | "from" | "yield" => self.advance(),
             _ => return self.assignment(),
         }
         match word {
             "pass" => Ok(Kind::Pass),
-            "break" | "continue" if self.loops == 0 => syntax(line, format!("'{word}' belongs into a loop")),
+            "break" | "continue" if self.loops == 0 => syntax(line, format!("'{word}' outside loop")),
             "break" => Ok(Kind::Break),
             "continue" => Ok(Kind::Continue),
-            "return" if self.open.len() == 1 => syntax(line, "'return' belongs into a function"),
+            "return" | "yield" if self.open.len() == 1 || self.code().is_class => {
+                syntax(line, format!("'{word}' outside function"))
+            }
+            "yield" => self.yield_statement(line),
             "return" if matches!(self.peek(), Token::Line | Token::Sign(";")) => Ok(Kind::Return(None)),
             "return" => Ok(Kind::Return(Some(self.several()?))),
             "del" => {
@@ -98,16 +104,20 @@ impl Parser {
                 let says = if self.eat(",") { Some(self.expression()?) } else { None };
                 Ok(Kind::Assert(condition, says))
             }
-            _ => self.import(word == "from"),
+            "from" => self.import_from(),
+            _ => self.import(),
         }
     }
 
     fn declare(&mut self, word: &str) -> Outcome<Kind> {
         loop {
             let name = self.name(&format!("after {word}"))?;
-            let code = self.code();
+            let (text, code) = (self.names[usize::from(name)].clone(), self.code());
             if code.parameters.contains(&name) {
-                return syntax(self.last_line(), format!("a parameter can't be '{word}', too"));
+                return syntax(self.last_line(), format!("name '{text}' is parameter and {word}"));
+            }
+            if code.bound.contains(&name) && !code.globals.contains(&name) && !code.outer.contains(&name) {
+                return syntax(self.last_line(), format!("name '{text}' is assigned to before {word} declaration"));
             }
             if word == "global" {
                 code.globals.push(name)
@@ -121,81 +131,36 @@ impl Parser {
     }
 
     fn raise(&mut self) -> Outcome<Kind> {
-        if *self.peek() == Token::Line {
-            return Ok(Kind::Raise(None));
-        }
-        let name = self.error_name()?;
-        let mut says = None;
-        if self.eat("(") {
-            if !self.is(")") {
-                says = Some(self.expression()?);
+        let mut parts = Vec::new();
+        if !matches!(self.peek(), Token::Line | Token::Sign(";")) {
+            parts.push(self.expression()?);
+            if self.eat("from") {
+                parts.push(self.expression()?);
             }
-            self.expect(")", "after what the error says")?;
         }
-        Ok(Kind::Raise(Some((name, says))))
+        Ok(Kind::Raise(parts))
     }
 
-    /// An import gives names to what is there anyway.
-    fn import(&mut self, from: bool) -> Outcome<Kind> {
-        let (mut targets, mut values) = (Vec::new(), Vec::new());
-        let mut give = |parser: &mut Self, name: u16, value: Value| {
-            let name = if parser.eat("as") { parser.name("after 'as'")? } else { name };
-            targets.push(Target::Name(parser.bind(name)));
-            values.push(Expr::Constant(value));
-            Ok::<(), Box<Fault>>(())
-        };
-        loop {
-            let (line, number) = (self.line(), self.name("after import")?);
-            let module = self.names[usize::from(number)].clone();
-            if matches!(&*module, "typing" | "__future__") {
-                // What names are said to hold is for readers.
-                while *self.peek() != Token::Line {
-                    self.advance();
-                }
-            } else if let Some(value) = modules::find(&module) {
-                if from {
-                    self.expect("import", "after the module's name")?;
-                    self.import_from(&module, &mut give)?;
-                } else {
-                    give(self, number, value)?;
-                }
-            } else {
-                return syntax(line, modules::missing(&module));
-            }
-            if from || !self.eat(",") {
-                return Ok(Kind::Assign(vec![Target::Several(targets)], Expr::Tuple(values)));
-            }
+    fn yield_statement(&mut self, line: u32) -> Outcome<Kind> {
+        // CPython unwinds these blocks when it frees an unfinished generator, which takes reference counting.
+        if self.guards > 0 {
+            return unsupported(line, "'yield' inside 'try' or 'with'", "");
         }
-    }
-
-    fn import_from(&mut self, module: &str, give: &mut Give<'_>) -> Outcome<()> {
-        if self.eat("*") {
-            for name in modules::members(module) {
-                let number = self.number(&name.into())?;
-                give(self, number, modules::member(module, name).unwrap_or_default())?;
-            }
-            return Ok(());
+        self.code().is_generator = true;
+        if self.eat("from") {
+            let item = self.number(&"<item>".into())?;
+            let item = self.bind(item);
+            let body = vec![Statement { line, kind: Kind::Yield(Expr::Name(item)) }];
+            return Ok(Kind::For(Target::Name(item), self.expression()?, body, Vec::new()));
         }
-        let several = self.eat("(");
-        while !self.is(")") {
-            let (line, number) = (self.line(), self.name("after import")?);
-            let name = self.names[usize::from(number)].clone();
-            match modules::member(module, &name) {
-                Some(value) => give(self, number, value)?,
-                None => return syntax(line, modules::no_member(module, &name)),
-            }
-            if !self.eat(",") {
-                break;
-            }
-        }
-        if several { self.expect(")", "after the names") } else { Ok(()) }
+        let is_bare = matches!(self.peek(), Token::Line | Token::Sign(";"));
+        Ok(Kind::Yield(if is_bare { Expr::Constant(Value::None) } else { self.several()? }))
     }
 
     fn assignment(&mut self) -> Outcome<Kind> {
         let first = self.several()?;
         if self.eat(":") {
-            // What a name is said to hold is for readers.
-            self.expression()?;
+            self.annotation(&first)?;
             if !self.is("=") {
                 return Ok(Kind::Pass);
             }
@@ -218,7 +183,7 @@ impl Parser {
                 self.advance();
                 let target = self.target(first)?;
                 if matches!(target, Target::Several(_)) {
-                    return syntax(self.line(), "only one thing can be changed at a time");
+                    return syntax(self.line(), "illegal expression for augmented assignment");
                 }
                 Ok(Kind::Change(target, *operator, self.several()?))
             }
@@ -231,19 +196,22 @@ impl Parser {
         match expression {
             Expr::Name(Place::Named(name)) => Ok(Target::Name(self.bind(name))),
             Expr::Tuple(parts) | Expr::List(parts) => {
+                if parts.iter().filter(|part| matches!(part, Expr::Spread(_))).count() > 1 {
+                    return syntax(self.last_line(), "multiple starred expressions in assignment");
+                }
                 parts.into_iter().map(|part| self.target(part)).collect::<Outcome<_>>().map(Target::Several)
             }
             Expr::Postfix(object, mut trailers) => match trailers.pop() {
                 Some(Trailer::Index(index)) => Ok(Target::Index(rest(object, trailers), index)),
                 Some(Trailer::Call(..) | Trailer::Method(..)) => {
-                    syntax(self.last_line(), "a call can't be given a value; to compare, write '=='")
+                    syntax(self.last_line(), "cannot assign to function call. Maybe you meant '==' instead of '='?")
                 }
                 Some(Trailer::Attribute(name)) => Ok(Target::Attribute(rest(object, trailers), name)),
                 Some(Trailer::Slice(parts)) => Ok(Target::Slice(rest(object, trailers), parts)),
-                None => syntax(self.last_line(), "this can't be given a value"),
+                None => syntax(self.last_line(), "cannot assign to expression"),
             },
             Expr::Spread(several) => Ok(Target::Rest(Box::new(self.target(*several)?))),
-            _ => syntax(self.last_line(), "only a name or an entry such as known[key] can be given a value"),
+            _ => syntax(self.last_line(), "cannot assign to expression. Maybe you meant '==' instead of '='?"),
         }
     }
 }

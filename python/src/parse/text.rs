@@ -2,11 +2,11 @@
 
 use super::Parser;
 use crate::fault::{Outcome, syntax};
-use crate::token::{Token, tokens, unescape};
+use crate::token::{Token, field_end, tokens, unescape};
 use crate::tree::{Expr, Piece};
 use crate::value::Value;
 
-impl Parser {
+impl Parser<'_> {
     /// One text or several side by side, which are one.
     pub(super) fn text(&mut self) -> Outcome<Expr> {
         let mut plain = String::new();
@@ -30,7 +30,7 @@ impl Parser {
     fn format(&mut self, text: &str, line: u32, plain: &mut String, pieces: &mut Vec<Piece>) -> Outcome<()> {
         let mut rest = text;
         while let Some(brace) = rest.find(['{', '}']) {
-            *plain += &unescape(&rest[..brace], line)?;
+            *plain += &unescape(&rest[..brace], line, false)?;
             let (doubled, opens) =
                 (rest[brace + 1..].starts_with(&rest[brace..=brace]), rest[brace..].starts_with('{'));
             if doubled {
@@ -39,32 +39,41 @@ impl Parser {
                 continue;
             }
             if !opens {
-                return syntax(line, "this '}' closes nothing: write '}}' for the sign itself");
+                return syntax(line, "f-string: single '}' is not allowed");
             }
             rest = &rest[brace + 1..];
-            let (code, quoted, style, length) = split(rest, line)?;
+            let Some((colon, end)) = field_end(rest) else { return syntax(line, "f-string: expecting '}'") };
+            let mut code = &rest[..colon.unwrap_or(end)];
+            let mut conversion = None;
+            if let Some((before, letter @ ("r" | "s" | "a"))) = code.rsplit_once('!') {
+                (code, conversion) = (before, letter.chars().next());
+            }
+            if let Some(shown) = code.trim_end().strip_suffix('=') {
+                *plain += code;
+                code = shown;
+                conversion = conversion.or(colon.is_none().then_some('r'));
+            }
             settle(plain, pieces);
-            let (value, quoted) = match code.trim_end().strip_suffix('=') {
-                Some(shown) if !shown.ends_with(['=', '!', '<', '>']) => {
-                    *plain += code;
-                    settle(plain, pieces);
-                    (self.inner(shown, line)?, quoted || style.is_empty())
-                }
-                _ => (self.inner(code, line)?, quoted),
-            };
-            pieces.push(Piece { value, quoted, style: style.into() });
-            rest = &rest[length..];
+            let (value, mut style) = (self.inner(code, line)?, Vec::new());
+            if let Some(colon) = colon {
+                self.deeper()?;
+                self.format(&rest[colon + 1..end], line, plain, &mut style)?;
+                settle(plain, &mut style);
+                self.depth -= 1;
+            }
+            pieces.push(Piece { value, conversion, style });
+            rest = &rest[end + 1..];
         }
-        *plain += &unescape(rest, line)?;
+        *plain += &unescape(rest, line, false)?;
         Ok(())
     }
 
     /// Reads the expression inside a pair of braces.
     fn inner(&mut self, code: &str, line: u32) -> Outcome<Expr> {
         if code.trim().is_empty() {
-            return syntax(line, "between '{' and '}' belongs a value");
+            return syntax(line, "f-string: empty expression not allowed");
         }
-        let inner = tokens(code.trim(), line)?;
+        let inner = tokens(&format!("({code})"), line)?;
         let (outside, at) = (std::mem::replace(&mut self.tokens, inner), std::mem::take(&mut self.at));
         let value = self.several();
         let ended = matches!(self.peek(), Token::Line | Token::End);
@@ -78,31 +87,6 @@ impl Parser {
 fn settle(plain: &mut String, pieces: &mut Vec<Piece>) {
     if !plain.is_empty() {
         let value = Expr::Constant(Value::Text(std::mem::take(plain).into()));
-        pieces.push(Piece { value, quoted: false, style: "".into() });
+        pieces.push(Piece { value, conversion: None, style: Vec::new() });
     }
-}
-
-/// Splits `code!r:style}…`; the last answer is how long all that was.
-fn split(text: &str, line: u32) -> Outcome<(&str, bool, &str, usize)> {
-    let (mut depth, mut quote, mut style) = (0, None, None);
-    for (at, letter) in text.char_indices() {
-        match (quote, letter) {
-            (Some(open), _) if open == letter => quote = None,
-            (Some(_), _) => {}
-            (None, '\'' | '"') if style.is_none() => quote = Some(letter),
-            (None, '(' | '[' | '{') => depth += 1,
-            (None, ')' | ']' | '}') if depth > 0 => depth -= 1,
-            (None, ':') if depth == 0 && style.is_none() => style = Some(at),
-            (None, '}') => {
-                let code = &text[..style.unwrap_or(at)];
-                let (code, quoted) = match code.strip_suffix("!r") {
-                    Some(code) => (code, true),
-                    None => (code.strip_suffix("!s").unwrap_or(code), false),
-                };
-                return Ok((code, quoted, style.map_or("", |colon| &text[colon + 1..at]), at + 1));
-            }
-            _ => {}
-        }
-    }
-    syntax(line, "this f-text has no closing '}'")
 }

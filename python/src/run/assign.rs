@@ -1,7 +1,6 @@
 //! What stands left of `=`: names, entries, attributes, slices, and several of them.
 
-use super::{Frame, Run};
-use crate::fault::Outcome;
+use super::{Frame, Outcome, Run};
 use crate::tree::{Expr, Operator, Target};
 use crate::value::Value;
 
@@ -30,7 +29,7 @@ impl Run<'_> {
                 let new = self.change_by(operator, old, value)?;
                 self.set_attribute(&object, name, new)
             }
-            _ => self.fail("TypeError", "only one thing can be changed at a time"),
+            _ => self.unsupported("augmented assignment to a slice", ""),
         }
     }
 
@@ -49,34 +48,55 @@ impl Run<'_> {
             Target::Slice(object, parts) => {
                 let object = self.expression(object, frame)?;
                 let (bounds, values) = (self.bounds(parts, frame)?, self.items(&value)?);
-                self.replace(&object, &bounds, values)?;
+                self.replace(&object, &bounds, Some(values))?;
             }
             Target::Several(targets) => self.spread(targets, &value, frame)?,
-            Target::Rest(_) => return self.fail("SyntaxError", "'*' wants other names beside it"),
+            Target::Rest(_) => {
+                return self.abort("SyntaxError", "starred assignment target must be in a list or tuple");
+            }
         }
         Ok(())
     }
 
     /// `first, *others, last = values`.
     fn spread(&mut self, targets: &[Target], value: &Value, frame: &mut Frame) -> Outcome<()> {
-        let mut values = self.items(value)?;
-        let rest = targets.iter().position(|target| matches!(target, Target::Rest(_)));
-        if if rest.is_some() { values.len() + 1 < targets.len() } else { values.len() != targets.len() } {
-            let pairs = if matches!(value, Value::Text(_)) { ": items() gives keys and values of a dict" } else { "" };
-            let [left, right] = [targets.len(), values.len()];
-            let says = format!("{left} names on the left, but {right} on the right{pairs}");
-            return self.fail("ValueError", says);
+        if !self.is_iterable(value) {
+            return self.type_error("cannot unpack non-iterable {} object", &[value]);
         }
-        if let Some(rest) = rest {
-            let end = values.len() + 1 - (targets.len() - rest);
-            let middle = values.drain(rest..end).collect();
-            let middle = self.list(middle)?;
-            values.insert(rest, middle);
+        let rest = targets.iter().position(|target| matches!(target, Target::Rest(_)));
+        let mut values = Vec::new();
+        if rest.is_some() || matches!(value, Value::Tuple(_)) {
+            values = self.items(value)?;
+        } else {
+            self.exists(value, &mut |_, item| {
+                values.push(item);
+                Ok(values.len() > targets.len())
+            })?;
+        }
+        if !self.fit(&mut values, targets.len(), rest)? {
+            let hint =
+                if matches!(value, Value::Text(_)) { "Use items() for the keys and values of a dict" } else { "" };
+            let (expected, got) = (targets.len(), values.len());
+            let says = match rest {
+                Some(_) => format!("not enough values to unpack (expected at least {}, got {got})", expected - 1),
+                None if got < expected => format!("not enough values to unpack (expected {expected}, got {got})"),
+                None => format!("too many values to unpack (expected {expected})"),
+            };
+            return self.fail("ValueError", format!("{says}\n{hint}"));
         }
         for (target, value) in targets.iter().zip(values) {
             self.assign(if let Target::Rest(target) = target { target } else { target }, value, frame)?;
         }
         Ok(())
+    }
+
+    /// Gathers the values for a starred target into a list. Returns whether there are then `count` values.
+    pub fn fit(&mut self, values: &mut Vec<Value>, count: usize, star: Option<usize>) -> Outcome<bool> {
+        if let Some((star, extra)) = star.zip((values.len() + 1).checked_sub(count)) {
+            let middle = self.list(values.drain(star..star + extra).collect())?;
+            values.insert(star, middle);
+        }
+        Ok(values.len() == count)
     }
 
     pub fn delete(&mut self, target: &Target, frame: &mut Frame) -> Outcome<()> {
@@ -94,10 +114,14 @@ impl Run<'_> {
             Target::Slice(object, parts) => {
                 let object = self.expression(object, frame)?;
                 let bounds = self.bounds(parts, frame)?;
-                self.replace(&object, &bounds, Vec::new())
+                self.replace(&object, &bounds, None)
             }
             Target::Several(targets) => targets.iter().try_for_each(|target| self.delete(target, frame)),
-            _ => self.fail("TypeError", "this can't be deleted: give it another value"),
+            Target::Attribute(object, name) => {
+                let object = self.expression(object, frame)?;
+                self.set_attribute(&object, name, Value::Unset)
+            }
+            Target::Rest(_) => self.abort("SyntaxError", "cannot delete starred"),
         }
     }
 }

@@ -1,185 +1,229 @@
 //! What is equal, what is less, what is in what.
 
-use super::Run;
-use crate::fault::Outcome;
+use super::{Outcome, Part, Run};
 use crate::tree::Comparison;
-use crate::value::{DEEPEST_DATA, Dict, Key, Object, Value, number, same};
+use crate::value::{Key, Object, Value, number, numeric_order, same};
 use std::cmp::Ordering;
 
 impl Run<'_> {
-    pub fn truth(&self, value: &Value) -> bool {
-        match value {
+    #[inline]
+    pub fn truth(&mut self, value: &Value) -> Outcome<bool> {
+        Ok(match value {
+            Value::Bool(truth) => *truth,
             Value::Unset | Value::None => false,
-            Value::Text(text) => !text.is_empty(),
+            Value::Text(text) | Value::Bytes(text) => !text.is_empty(),
             Value::Tuple(tuple) => !tuple.values.is_empty(),
-            Value::Object(place) => match &self.memory.heap[*place as usize] {
-                Object::List(values) => !values.is_empty(),
-                Object::Dict(entries) | Object::Set(entries) => !entries.is_empty(),
-                _ => true,
-            },
+            Value::Object(_) => return self.object_truth(value),
             value => number(value).is_none_or(|number| number != 0.0),
+        })
+    }
+
+    fn object_truth(&mut self, value: &Value) -> Outcome<bool> {
+        match self.memory.object(value) {
+            Some(Object::List(_) | Object::Dict(_) | Object::Set(_) | Object::View(..) | Object::Range(_)) => {
+                Ok(self.length(value)? > 0)
+            }
+            Some(Object::Thing(_)) => match self.call_special(value, "__bool__", &[])? {
+                Some(Value::Bool(truth)) => Ok(truth),
+                Some(other) => self.type_error("__bool__ should return bool, returned {}", &[&other]),
+                None if self.special(value, "__len__").is_some() => Ok(self.length(value)? > 0),
+                None => self.memory.base(value).map_or(Ok(true), |base| self.truth(&base)),
+            },
+            _ => Ok(true),
         }
     }
 
     pub fn compare(&mut self, comparison: Comparison, a: &Value, b: &Value) -> Outcome<bool> {
-        Ok(match comparison {
-            Comparison::Equal => self.equal(a, b)?,
-            Comparison::Unequal => !self.equal(a, b)?,
-            Comparison::In => self.contains(b, a)?,
-            Comparison::NotIn => !self.contains(b, a)?,
-            Comparison::Is | Comparison::IsNot => {
-                let one = std::mem::discriminant(a) == std::mem::discriminant(b) && same(a, b);
-                one == (comparison == Comparison::Is)
+        match (comparison, a, b) {
+            (Comparison::In | Comparison::NotIn, ..) => Ok(self.contains(b, a)? == (comparison == Comparison::In)),
+            (Comparison::Is | Comparison::IsNot, ..) => Ok(is(a, b) == (comparison == Comparison::Is)),
+            (_, Value::Int(a), Value::Int(b)) => Ok(holds(comparison, Some(a.cmp(b)))),
+            (_, Value::Text(a), Value::Text(b)) | (_, Value::Bytes(a), Value::Bytes(b)) => {
+                self.work(a.len().min(b.len()) as u64 / 512)?;
+                Ok(holds(comparison, Some(a.cmp(b))))
             }
-            _ => {
-                let sign = sign(comparison);
-                let Some(order) = self.order(a, b, sign)? else { return Ok(false) };
-                match comparison {
-                    Comparison::Less => order.is_lt(),
-                    Comparison::LessOrEqual => order.is_le(),
-                    Comparison::Greater => order.is_gt(),
-                    _ => order.is_ge(),
+            _ if number(a).is_some() && number(b).is_some() => Ok(holds(comparison, numeric_order(a, b))),
+            _ => self.nested(|run| run.compare_objects(comparison, a, b)),
+        }
+    }
+
+    /// Compares as containers do: an object always equals itself.
+    pub fn equal(&mut self, a: &Value, b: &Value) -> Outcome<bool> {
+        match (a, b) {
+            (Value::Object(a), Value::Object(b)) if a == b => Ok(true),
+            _ => self.compare(Comparison::Equal, a, b),
+        }
+    }
+
+    #[inline(never)]
+    fn compare_objects(&mut self, comparison: Comparison, a: &Value, b: &Value) -> Outcome<bool> {
+        let (sign, method, reflected) = spelling(comparison);
+        if self.has_specials(a) || self.has_specials(b) {
+            let mut attempts = [(a, method, b), (b, reflected, a)];
+            if self.is_more_derived(b, a) {
+                attempts.reverse();
+            }
+            for (receiver, method, other) in attempts {
+                let negates = method == "__ne__" && self.special(receiver, method).is_none();
+                if let Some(result) = self.call_operator(receiver, if negates { "__eq__" } else { method }, other)? {
+                    return Ok(self.truth(&result)? != negates);
                 }
             }
+            if self.memory.base(a).or(self.memory.base(b)).is_some() {
+                return self.compare(comparison, &self.memory.unwrapped(a), &self.memory.unwrapped(b));
+            }
+        }
+        match (a, b, self.memory.object(a), self.memory.object(b)) {
+            (Value::Tuple(a), Value::Tuple(b), ..) => self.compare_rows(comparison, &a.values, &b.values),
+            (.., Some(Object::List(a)), Some(Object::List(b))) => self.compare_rows(comparison, &a.clone(), &b.clone()),
+            _ if self.is_set_like(a) && self.is_set_like(b) => {
+                let order = self.length(a)?.cmp(&self.length(b)?);
+                let (small, large) = if order.is_le() { (a, b) } else { (b, a) };
+                let has_extra = self.exists(small, &mut |run, value| Ok(!run.contains(large, &value)?))?;
+                Ok(holds(comparison, (!has_extra).then_some(order)))
+            }
+            _ if is_equality(comparison) => Ok(self.equal_objects(a, b)? == (comparison == Comparison::Equal)),
+            _ => {
+                let has_none = matches!((a, b), (Value::None, _) | (_, Value::None));
+                let hint = if has_none { "If a key may be missing, use get(key, 0)" } else { "" };
+                self.type_error(
+                    &format!("'{sign}' not supported between instances of '{{}}' and '{{}}'\n{hint}"),
+                    &[a, b],
+                )
+            }
+        }
+    }
+
+    /// Whether the class of `a` is a proper subclass of that of `b`, which gives its operators priority.
+    pub fn is_more_derived(&self, a: &Value, b: &Value) -> bool {
+        let (a, b) = (self.type_of(a), self.type_of(b));
+        !same(&a, &b) && self.derives(&a, &b)
+    }
+
+    pub fn is_set_like(&self, value: &Value) -> bool {
+        matches!(self.memory.object(value), Some(Object::Set(_) | Object::View(_, Part::Key | Part::Both)))
+    }
+
+    fn equal_objects(&mut self, a: &Value, b: &Value) -> Outcome<bool> {
+        Ok(match (self.memory.object(a), self.memory.object(b)) {
+            (Some(Object::Dict(a)), Some(Object::Dict(b))) if a.len() == b.len() => {
+                let first: Vec<_> = a.values().cloned().collect();
+                let second: Vec<_> = a.keys().map_while(|key| b.get(key).cloned()).collect();
+                self.compare_rows(Comparison::Equal, &first, &second)?
+            }
+            (Some(Object::Range(a)), Some(Object::Range(b))) => {
+                a.len() == b.len() && (0..a.len().min(2)).all(|index| a.at(index) == b.at(index))
+            }
+            (Some(Object::Method(a, _, first)), Some(Object::Method(b, _, second))) => is(a, b) && is(first, second),
+            _ => same(a, b),
         })
     }
 
-    pub fn equal(&mut self, a: &Value, b: &Value) -> Outcome<bool> {
-        self.equal_at(a, b, 0)
-    }
-
-    fn equal_at(&mut self, a: &Value, b: &Value, depth: u32) -> Outcome<bool> {
-        if depth > DEEPEST_DATA {
-            return self.fail("RecursionError", "too much lies inside each other to be compared");
-        }
-        let (first, second) = match (a, b) {
-            (Value::Object(first), Value::Object(second)) if first != second => (*first as usize, *second as usize),
-            (Value::Tuple(first), Value::Tuple(second)) => {
-                let (first, second) = (first.clone(), second.clone());
-                return self.equal_rows(&first.values, &second.values, depth);
-            }
-            _ => return Ok(same(a, b)),
-        };
-        match (&self.memory.heap[first], &self.memory.heap[second]) {
-            (Object::List(first), Object::List(second)) => {
-                let (first, second) = (first.clone(), second.clone());
-                self.equal_rows(&first, &second, depth)
-            }
-            (Object::Set(first), Object::Set(second)) => {
-                Ok(first.len() == second.len() && first.keys().all(|key| second.contains_key(key)))
-            }
-            (Object::Dict(first), Object::Dict(second)) => {
-                if first.len() != second.len() {
-                    return Ok(false);
-                }
-                let pair = |(key, value): (&Key, &Value)| Some((value.clone(), second.get(key)?.clone()));
-                let Some(pairs) = first.iter().map(pair).collect::<Option<Vec<_>>>() else { return Ok(false) };
-                let (first, second): (Vec<_>, Vec<_>) = pairs.into_iter().unzip();
-                self.equal_rows(&first, &second, depth)
-            }
-            _ => Ok(false),
-        }
-    }
-
-    fn equal_rows(&mut self, a: &[Value], b: &[Value], depth: u32) -> Outcome<bool> {
-        if a.len() != b.len() {
-            return Ok(false);
-        }
-        self.work(a.len() as u64 / 4 + 1)?;
-        for (a, b) in a.iter().zip(b) {
-            if !self.equal_at(a, b, depth + 1)? {
-                return Ok(false);
-            }
-        }
-        Ok(true)
-    }
-
-    /// How two values are ordered: sets by what they hold, everything else by size. `None` if neither is more than the other, as with
-    /// `nan`.
-    pub fn order(&mut self, a: &Value, b: &Value, sign: &str) -> Outcome<Option<Ordering>> {
-        match (a, b) {
-            (Value::Int(a), Value::Int(b)) => return Ok(Some(a.cmp(b))),
-            (Value::Text(a), Value::Text(b)) => return Ok(Some(a.cmp(b))),
-            _ => {}
-        }
-        if let (Some(a), Some(b)) = (number(a), number(b)) {
-            return Ok(a.partial_cmp(&b));
-        }
-        if let (Value::Object(a), Value::Object(b)) = (a, b)
-            && let (Object::Set(a), Object::Set(b)) = (&self.memory.heap[*a as usize], &self.memory.heap[*b as usize])
-        {
-            let within = |a: &Dict, b: &Dict| a.keys().all(|key| b.contains_key(key));
-            return Ok((within(a, b) || within(b, a)).then(|| a.len().cmp(&b.len())));
-        }
-        let rows = match (a, b) {
-            (Value::Tuple(a), Value::Tuple(b)) => Some((a.values.clone(), b.values.clone())),
-            (Value::Object(a), Value::Object(b)) => {
-                match (&self.memory.heap[*a as usize], &self.memory.heap[*b as usize]) {
-                    (Object::List(a), Object::List(b)) => Some((a.clone(), b.clone())),
-                    _ => None,
+    fn compare_rows(&mut self, comparison: Comparison, a: &[Value], b: &[Value]) -> Outcome<bool> {
+        self.work((a.len() + b.len()) as u64 / 8 + 1)?;
+        if a.len() == b.len() || !is_equality(comparison) {
+            for (a, b) in a.iter().zip(b) {
+                if !self.equal(a, b)? {
+                    return if is_equality(comparison) {
+                        Ok(holds(comparison, None))
+                    } else {
+                        self.compare(comparison, a, b)
+                    };
                 }
             }
-            _ => None,
-        };
-        let Some((first, second)) = rows else {
-            let (a, b) = (self.a_kind(a), self.a_kind(b));
-            let hint =
-                if a == "None" || b == "None" { ": does this key exist? get(key, 0) gives 0 if not" } else { "" };
-            return self.fail("TypeError", format!("'{sign}' can't compare {a} with {b}{hint}"));
-        };
-        self.work(first.len().min(second.len()) as u64 / 4 + 1)?;
-        if self.depth >= super::DEEPEST {
-            return self.fail("RecursionError", "too much lies inside each other to be compared");
         }
-        for (a, b) in first.iter().zip(&second) {
-            if !self.equal(a, b)? {
-                self.depth += 1;
-                let order = self.order(a, b, sign);
-                self.depth -= 1;
-                return order;
-            }
-        }
-        Ok(Some(first.len().cmp(&second.len())))
+        Ok(holds(comparison, Some(a.len().cmp(&b.len()))))
     }
 
-    fn contains(&mut self, all: &Value, one: &Value) -> Outcome<bool> {
-        match all {
-            Value::Text(text) => match one {
-                Value::Text(part) => {
-                    self.work(text.len() as u64 / 64)?;
-                    Ok(text.contains(&**part))
+    pub fn contains(&mut self, all: &Value, one: &Value) -> Outcome<bool> {
+        match self.memory.object(all) {
+            Some(Object::Set(_)) if matches!(self.memory.object(one), Some(Object::Set(_))) => {
+                let frozen = self.call_library("frozenset", &[one])?;
+                self.contains(all, &frozen)
+            }
+            Some(Object::Dict(_) | Object::Set(_)) => Ok(self.find_entry(all, one)?.is_some()),
+            Some(&Object::View(dict, Part::Key)) => self.contains(&Value::Object(dict), one),
+            Some(&Object::View(dict, Part::Both)) => match self.memory.unwrapped(one) {
+                Value::Tuple(pair) if pair.values.len() == 2 => {
+                    let found = self.find_entry(&Value::Object(dict), &pair.values[0])?;
+                    found.map_or(Ok(false), |value| self.equal(&value, &pair.values[1]))
                 }
-                _ => self.fail("TypeError", format!("a text can hold only a text, not {}", self.a_kind(one))),
+                _ => Ok(false),
             },
-            Value::Object(place) if !matches!(self.memory.heap[*place as usize], Object::List(_)) => {
-                if let (Object::Set(_), Value::Object(one)) = (&self.memory.heap[*place as usize], one)
-                    && matches!(self.memory.heap[*one as usize], Object::Set(_))
-                {
-                    return Ok(false);
-                }
-                let key = self.key(one.clone())?;
-                match &self.memory.heap[*place as usize] {
-                    Object::Dict(entries) | Object::Set(entries) => Ok(entries.contains_key(&key)),
-                    _ => self.fail("TypeError", "a function holds nothing"),
-                }
+            Some(Object::Range(range)) if let Value::Int(number) = one => {
+                let index = number.abs_diff(range.start) / range.step.unsigned_abs();
+                Ok(index < range.len() && range.at(index) == *number)
             }
-            _ => {
-                for value in self.items(all)? {
-                    if self.equal(&value, one)? {
-                        return Ok(true);
-                    }
-                }
-                Ok(false)
-            }
+            _ => self.scan(all, one),
         }
+    }
+
+    fn scan(&mut self, all: &Value, one: &Value) -> Outcome<bool> {
+        if let Some(result) = self.call_special(all, "__contains__", &[one])? {
+            return self.truth(&result);
+        }
+        if let Some(base) = self.memory.base(all) {
+            return self.contains(&base, one);
+        }
+        match (all, &self.memory.unwrapped(one)) {
+            (Value::Text(text), Value::Text(part)) | (Value::Bytes(text), Value::Bytes(part)) => {
+                self.work(text.len() as u64 / 64)?;
+                Ok(text.contains(&**part))
+            }
+            (Value::Text(_), _) => self.type_error("'in <string>' requires string as left operand, not {}", &[one]),
+            (Value::Bytes(_), Value::Int(..0 | 256..)) => self.fail("ValueError", "byte must be in range(0, 256)"),
+            (Value::Bytes(_), part) if !matches!(part, Value::Int(_) | Value::Bool(_)) => {
+                self.type_error("a bytes-like object is required, not '{}'", &[one])
+            }
+            _ if !self.is_iterable(all) => self.type_error("argument of type '{}' is not iterable", &[all]),
+            _ => self.exists(all, &mut |run, value| run.equal(&value, one)),
+        }
+    }
+
+    pub fn is_iterable(&self, value: &Value) -> bool {
+        matches!((value, self.memory.object(value)), (Value::Tuple(_), _) | (_, Some(Object::List(_))))
+            || ["__iter__", "__getitem__"].iter().any(|method| self.lookup(&self.type_of(value), method).is_some())
+    }
+
+    /// Looks up `key` in a dict or a set.
+    pub fn find_entry(&mut self, dict: &Value, key: &Value) -> Outcome<Option<Value>> {
+        let key: Key = self.key(key.clone())?;
+        Ok(self.memory.entries(dict).and_then(|entries| entries.get(&key)).cloned())
     }
 }
 
-fn sign(comparison: Comparison) -> &'static str {
+/// Python's `is`. Equal numbers, strings and tuples count as one object.
+pub(super) fn is(a: &Value, b: &Value) -> bool {
+    match (a, b) {
+        (Value::Float(a), Value::Float(b)) => a.to_bits() == b.to_bits() || a.is_nan() && b.is_nan(),
+        _ => std::mem::discriminant(a) == std::mem::discriminant(b) && same(a, b),
+    }
+}
+
+fn is_equality(comparison: Comparison) -> bool {
+    matches!(comparison, Comparison::Equal | Comparison::Unequal)
+}
+
+fn holds(comparison: Comparison, order: Option<Ordering>) -> bool {
+    let Some(order) = order else { return comparison == Comparison::Unequal };
     match comparison {
-        Comparison::Less => "<",
-        Comparison::LessOrEqual => "<=",
-        Comparison::Greater => ">",
-        _ => ">=",
+        Comparison::Equal => order.is_eq(),
+        Comparison::Unequal => order.is_ne(),
+        Comparison::Less => order.is_lt(),
+        Comparison::LessOrEqual => order.is_le(),
+        Comparison::Greater => order.is_gt(),
+        _ => order.is_ge(),
+    }
+}
+
+/// Returns a comparison's sign, its special method, and the reflected method.
+fn spelling(comparison: Comparison) -> (&'static str, &'static str, &'static str) {
+    match comparison {
+        Comparison::Equal => ("==", "__eq__", "__eq__"),
+        Comparison::Unequal => ("!=", "__ne__", "__ne__"),
+        Comparison::Less => ("<", "__lt__", "__gt__"),
+        Comparison::LessOrEqual => ("<=", "__le__", "__ge__"),
+        Comparison::Greater => (">", "__gt__", "__lt__"),
+        _ => (">=", "__ge__", "__le__"),
     }
 }

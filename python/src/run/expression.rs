@@ -1,9 +1,8 @@
 //! What expressions are worth.
 
-use super::{Frame, Given, Run};
-use crate::fault::Outcome;
-use crate::tree::{Arguments, Comprehension, Expr, Piece, Shape, Trailer};
-use crate::value::{Dict, Key, Object, Value};
+use super::{Frame, Given, Outcome, Run};
+use crate::tree::{Arguments, Comprehension, Expr, Shape, Trailer};
+use crate::value::{Dict, Object, Value};
 
 impl Run<'_> {
     pub fn expression(&mut self, expression: &Expr, frame: &mut Frame) -> Outcome<Value> {
@@ -46,19 +45,22 @@ impl Run<'_> {
             Expr::Or(parts) => self.joined(parts, true, frame),
             Expr::Not(value) => {
                 let value = self.expression(value, frame)?;
-                Ok(Value::Bool(!self.truth(&value)))
+                Ok(Value::Bool(!self.truth(&value)?))
             }
-            Expr::Negative(value) => {
+            Expr::Unary(sign, value) => {
                 let value = self.expression(value, frame)?;
-                self.negative(&value)
+                self.unary(*sign, &value)
             }
             Expr::If(parts) => {
                 let [condition, value, other] = &**parts;
-                let condition = self.expression(condition, frame)?;
-                self.expression(if self.truth(&condition) { value } else { other }, frame)
+                let holds = self.condition(condition, frame)?;
+                self.expression(if holds { value } else { other }, frame)
             }
             Expr::Function(code, defaults) => self.function(*code, defaults, frame),
-            Expr::Class(code) => self.class(*code),
+            Expr::Class(code, bases) => self.class(*code, bases, frame),
+            Expr::Decorated(decorators, definition) => self.decorate(decorators, definition, frame),
+            Expr::Generator(code, source) => self.generator_expression(*code, source, frame),
+            Expr::Super => self.implicit_super(frame),
             Expr::Named(place, value) => {
                 let value = self.expression(value, frame)?;
                 self.write(*place, value.clone(), frame);
@@ -87,7 +89,7 @@ impl Run<'_> {
                 for (key, value) in entries {
                     if let Expr::Spread(other) = key {
                         let other = self.expression(other, frame)?;
-                        let other = self.dict_of(other)?;
+                        let other = self.dict_of(&other)?;
                         dict.extend(other.iter().map(|(key, value)| (key.clone(), value.clone())));
                     } else {
                         let key = self.expression(key, frame)?;
@@ -97,16 +99,16 @@ impl Run<'_> {
                 self.new_object(Object::Dict(dict))
             }
             Expr::Comprehension(comprehension) => self.comprehension(comprehension, frame),
-            Expr::Format(pieces) => self.format(pieces, frame),
-            _ => self.fail("SyntaxError", "'*' makes no sense here"),
+            Expr::Format(pieces) => self.format(pieces, frame).and_then(|text| self.text(text)),
+            _ => self.abort("SyntaxError", "can't use starred expression here"),
         }
     }
 
     fn joined(&mut self, parts: &[Expr], until: bool, frame: &mut Frame) -> Outcome<Value> {
         let mut value = Value::None;
-        for part in parts {
+        for (index, part) in parts.iter().enumerate() {
             value = self.expression(part, frame)?;
-            if self.truth(&value) == until {
+            if index + 1 < parts.len() && self.truth(&value)? == until {
                 break;
             }
         }
@@ -114,7 +116,7 @@ impl Run<'_> {
     }
 
     /// The values of several expressions, with lists after `*` spread out.
-    fn all(&mut self, parts: &[Expr], frame: &mut Frame) -> Outcome<Vec<Value>> {
+    pub fn all(&mut self, parts: &[Expr], frame: &mut Frame) -> Outcome<Vec<Value>> {
         let mut values = Vec::with_capacity(parts.len());
         for part in parts {
             if let Expr::Spread(list) = part {
@@ -127,23 +129,36 @@ impl Run<'_> {
         Ok(values)
     }
 
-    /// A value that can be a key.
-    pub fn key(&mut self, value: Value) -> Outcome<Key> {
-        if !value.is_key() {
-            let hint = if matches!(value, Value::Tuple(_)) { "what is in this tuple" } else { &self.a_kind(&value) };
-            return self.fail("TypeError", format!("{hint} can change, so it can't be a key: use a tuple or a text"));
+    #[inline(never)]
+    fn decorate(&mut self, decorators: &[(Expr, u32)], definition: &Expr, frame: &mut Frame) -> Outcome<Value> {
+        let mut functions = Vec::new();
+        for (decorator, line) in decorators {
+            self.reach(*line);
+            functions.push((self.expression(decorator, frame)?, *line));
         }
-        self.work(u64::from(value.weight() / 4))?;
-        Ok(Key(value))
+        let mut value = self.expression(definition, frame)?;
+        // A decorator may set attributes on the function, which takes an object of its own.
+        if let Value::Function(code) = value {
+            value = self.new_object(Object::Function(code, Vec::new(), Vec::new(), Value::Unset))?;
+        }
+        for (function, line) in functions.iter().rev() {
+            self.reach(*line);
+            value = self.call(function, Given::of(&[&value]))?;
+        }
+        Ok(value)
     }
 
     fn function(&mut self, code: u16, defaults: &[Expr], frame: &mut Frame) -> Outcome<Value> {
-        let program = self.program;
-        let shared = &program.codes[usize::from(code)].shared;
-        if defaults.is_empty() && shared.is_empty() {
+        if defaults.is_empty() && self.code(code).shared.is_empty() {
             return Ok(Value::Function(code));
         }
-        let defaults = self.all(defaults, frame)?;
+        let (defaults, variables) = (self.all(defaults, frame)?, self.share(code, frame)?);
+        self.new_object(Object::Function(code, defaults, variables, Value::Unset))
+    }
+
+    /// Moves the variables that `code` captures from `frame` to the heap, and returns their addresses.
+    pub fn share(&mut self, code: u16, frame: &mut Frame) -> Outcome<Vec<u32>> {
+        let shared = &self.code(code).shared;
         let mut variables = Vec::with_capacity(shared.len());
         for (place, _) in shared {
             let place = usize::from(*place);
@@ -157,10 +172,10 @@ impl Run<'_> {
                 variables.push(variable);
             }
         }
-        self.new_object(Object::Function(code, defaults, variables))
+        Ok(variables)
     }
 
-    fn arguments(&mut self, arguments: &Arguments, frame: &mut Frame) -> Outcome<Given> {
+    pub fn arguments(&mut self, arguments: &Arguments, frame: &mut Frame) -> Outcome<Given> {
         let plain = self.all(&arguments.plain, frame)?;
         let mut named = Vec::with_capacity(arguments.named.len());
         for (name, value) in &arguments.named {
@@ -169,11 +184,17 @@ impl Run<'_> {
                 named.push((name.clone(), value));
                 continue;
             }
-            for (key, value) in self.dict_of(value)?.iter() {
-                match &key.0 {
+            for (key, value) in self.dict_of(&value)?.iter() {
+                match &self.memory.unwrapped(&key.value()) {
                     Value::Text(name) => named.push((name.clone(), value.clone())),
-                    _ => return self.fail("TypeError", "after '**' belongs a dict whose keys are texts"),
+                    _ => return self.fail("TypeError", "keywords must be strings"),
                 }
+            }
+        }
+        for (index, (name, _)) in named.iter().enumerate().skip(1) {
+            self.work(index as u64 / 16)?;
+            if named[..index].iter().any(|(other, _)| other == name) {
+                return self.fail("TypeError", format!("got multiple values for keyword argument '{name}'"));
             }
         }
         Ok(Given { plain, named })
@@ -185,13 +206,13 @@ impl Run<'_> {
             value = match trailer {
                 Trailer::Call(arguments, line) => {
                     let given = self.arguments(arguments, frame)?;
-                    self.line = *line;
+                    self.reach(*line);
                     self.work(1)?;
                     self.call(&value, given)?
                 }
                 Trailer::Method(name, arguments, line) => {
                     let given = self.arguments(arguments, frame)?;
-                    self.line = *line;
+                    self.reach(*line);
                     self.work(1)?;
                     self.method(&value, name, given)?
                 }
@@ -227,7 +248,7 @@ impl Run<'_> {
         let (mut list, mut dict) = (Vec::new(), Dict::default());
         self.clauses(comprehension, 0, frame, &mut list, &mut dict)?;
         match comprehension.shape {
-            Shape::List => self.list(list),
+            Shape::List | Shape::Generator => self.list(list),
             Shape::Set => self.new_object(Object::Set(dict)),
             Shape::Dict => self.new_object(Object::Dict(dict)),
         }
@@ -258,22 +279,16 @@ impl Run<'_> {
             self.work(1)?;
             for condition in &this.conditions {
                 let condition = self.expression(condition, frame)?;
-                if !self.truth(&condition) {
+                if !self.truth(&condition)? {
                     continue 'next;
                 }
             }
-            self.clauses(comprehension, clause + 1, frame, list, dict)?;
+            if clause == 0 {
+                self.clauses(comprehension, 1, frame, list, dict)?;
+            } else {
+                self.nested(|run| run.clauses(comprehension, clause + 1, frame, list, dict))?;
+            }
         }
         Ok(())
-    }
-
-    fn format(&mut self, pieces: &[Piece], frame: &mut Frame) -> Outcome<Value> {
-        let mut text = String::new();
-        for piece in pieces {
-            let value = self.expression(&piece.value, frame)?;
-            let written = if piece.quoted { Value::Text(self.quoted(&value)?.into()) } else { value };
-            text += &self.styled(&written, &piece.style)?;
-        }
-        self.text(text)
     }
 }

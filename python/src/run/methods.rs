@@ -1,469 +1,256 @@
-//! What lists, dicts, sets and texts can do.
+//! The most used methods of lists, dicts and sets. The others are in `stdlib/primitives.py`.
+//!
+//! Each function returns `None` for a name or for arguments that it does not handle.
 
-use super::{Given, Run};
-use crate::fault::{Outcome, did_you_mean};
-use crate::value::{Dict, Key, Object, Value, whole};
-
-pub(super) const LIST: [&str; 13] = [
-    "append",
-    "appendleft",
-    "clear",
-    "copy",
-    "count",
-    "extend",
-    "index",
-    "insert",
-    "pop",
-    "popleft",
-    "remove",
-    "reverse",
-    "sort",
-];
-pub(super) const DICT: [&str; 11] =
-    ["clear", "copy", "get", "items", "keys", "most_common", "pop", "popitem", "setdefault", "update", "values"];
-pub(super) const SET: [&str; 14] = [
-    "add",
-    "clear",
-    "copy",
-    "difference",
-    "discard",
-    "intersection",
-    "isdisjoint",
-    "issubset",
-    "issuperset",
-    "pop",
-    "remove",
-    "symmetric_difference",
-    "union",
-    "update",
-];
-pub(super) const TEXT: [&str; 24] = [
-    "capitalize",
-    "center",
-    "count",
-    "endswith",
-    "find",
-    "format",
-    "index",
-    "isalpha",
-    "isdigit",
-    "join",
-    "ljust",
-    "lower",
-    "lstrip",
-    "partition",
-    "replace",
-    "rjust",
-    "rstrip",
-    "split",
-    "splitlines",
-    "startswith",
-    "strip",
-    "title",
-    "upper",
-    "zfill",
-];
+use super::{Given, Outcome, Run, walk};
+use crate::tree::{Comparison, Operator};
+use crate::value::{Dict, Instance, Object, Value};
 
 impl Run<'_> {
-    pub fn method(&mut self, object: &Value, name: &str, given: Given) -> Outcome<Value> {
-        match object {
-            Value::Text(text) => {
-                let text = text.clone();
-                self.text_method(&text, name, given)
-            }
-            Value::Builtin(_) if name == "fromkeys" && !given.plain.is_empty() => {
-                let value = given.plain.get(1).cloned().unwrap_or(Value::None);
-                let mut dict = Dict::default();
-                for key in self.items(&given.plain[0])? {
-                    dict.insert(self.key(key)?, value.clone());
-                }
-                self.new_object(Object::Dict(dict))
-            }
-            Value::Builtin(_) => match self.attribute(object, name)? {
-                // `str.upper(text)` is `text.upper()`.
-                Value::Object(_) if !given.plain.is_empty() => {
-                    let mut given = given;
-                    let first = given.plain.remove(0);
-                    self.method(&first, name, given)
-                }
-                function => self.call(&function, given),
-            },
-            Value::Object(place) => {
-                let index = *place as usize;
-                // Keyword arguments are known to `sort` and `update` only.
-                let plain = matches!(self.memory.heap[index], Object::List(_) | Object::Dict(_) | Object::Set(_));
-                if plain && !given.named.is_empty() && !matches!(name, "sort" | "update") {
-                    return self.fail("TypeError", format!("{name}() takes no values with names"));
-                }
-                match &self.memory.heap[index] {
-                    Object::List(_) => self.list_method(object, index, name, given),
-                    Object::Dict(_) => self.dict_method(object, index, name, given),
-                    Object::Set(_) => self.set_method(object, index, name, given),
-                    Object::Class(..) | Object::Thing(..) => self.own_method(object, name, given),
-                    _ => self.no_method(object, name, &[]),
-                }
-            }
-            Value::Tuple(tuple) if matches!(name, "count" | "index") => {
-                let list = self.list(tuple.values.clone())?;
-                self.method(&list, name, given)
-            }
-            _ => self.no_method(object, name, &[]),
+    pub fn native_method(&mut self, object: &Value, name: &str, given: &Given) -> Outcome<Option<Value>> {
+        if !given.named.is_empty() && !matches!(name, "sort" | "update" | "format") {
+            return Ok(None);
+        }
+        match (object, self.memory.object(object)) {
+            (Value::Text(text), _) => self.text_method(text, name, given),
+            (Value::Object(place), Some(Object::Dict(_))) => self.dict_method(*place, name, given),
+            (_, Some(Object::List(_))) => self.list_method(object, name, given),
+            (_, Some(Object::Set(_))) if given.named.is_empty() => self.set_method(object, name, given),
+            (Value::Tuple(_), _) if matches!(name, "count" | "index") => self.list_method(object, name, given),
+            _ => Ok(None),
         }
     }
 
-    #[cold]
-    fn no_method<T>(&self, object: &Value, name: &str, known: &[&str]) -> Outcome<T> {
-        let hint = did_you_mean(name, known.iter().copied());
-        let says = if known.contains(&name) {
-            format!("{name}() of {} doesn't take these values", self.a_kind(object))
-        } else {
-            format!("{} has no {name}().{hint}", self.a_kind(object))
-        };
-        self.fail(if known.contains(&name) { "TypeError" } else { "AttributeError" }, says)
-    }
-
-    fn list_method(&mut self, object: &Value, index: usize, name: &str, given: Given) -> Outcome<Value> {
-        let mut plain = given.plain.into_iter();
-        let (first, second) = (plain.next(), plain.next());
-        let Object::List(values) = &mut self.memory.heap[index] else { return Ok(Value::None) };
-        let length = values.len();
-        match (name, first, second) {
-            ("append", Some(value), None) => {
-                let room = value.weight();
-                values.push(value);
-                self.take_room(room)?;
-            }
-            ("appendleft", Some(value), None) => {
-                let room = value.weight() + length as u32 / 16;
-                values.insert(0, value);
-                self.take_room(room)?;
-            }
-            ("clear", None, None) => values.clear(),
-            ("reverse", None, None) => {
-                values.reverse();
+    #[inline(never)]
+    fn list_method(&mut self, list: &Value, name: &str, given: &Given) -> Outcome<Option<Value>> {
+        let length = self.length(list)?;
+        match (name, &given[..]) {
+            ("append", [value]) => self.append(list, value.clone())?,
+            ("clear", []) => self.list_mut(list)?.clear(),
+            ("reverse", []) => {
+                self.list_mut(list)?.reverse();
                 self.work(length as u64 / 16)?;
             }
-            ("copy", None, None) => {
-                let copy = values.clone();
-                return self.list(copy);
+            ("copy", []) => return self.copied(list).map(Some),
+            ("extend", [more]) => self.extend(list, more)?,
+            ("insert", [index, value]) => {
+                let index = self.count(index)?;
+                let index = if index < 0 { index + length } else { index }.clamp(0, length);
+                self.list_mut(list)?.insert(index as usize, value.clone());
+                self.take_room(value.weight() + length as u32 / 16)?;
             }
-            ("extend", Some(more), None) => {
-                self.change_by(crate::tree::Operator::Add, object.clone(), more)?;
+            ("pop", [] | [_]) => {
+                let index = given.first().map_or(Ok(-1), |index| self.count(index))?;
+                if length == 0 {
+                    return self.fail("IndexError", "pop from empty list");
+                }
+                return self.take_item(list, &Value::Int(index), "pop").map(Some);
             }
-            ("insert", Some(place), Some(value)) => {
-                let Some(place) = whole(&place) else { return self.no_method(object, name, &LIST) };
-                let place = if place < 0 { place.saturating_add(length as i64) } else { place };
-                let room = value.weight() + length as u32 / 16;
-                values.insert(place.clamp(0, length as i64) as usize, value);
-                self.take_room(room)?;
+            ("sort", []) if given.named.iter().all(|(name, _)| matches!(&**name, "key" | "reverse")) => {
+                *self.list_mut(list)? = self.sorted(list, given)?;
             }
-            ("pop" | "popleft", _, None) if length == 0 => {
-                return self.fail("IndexError", "there is nothing left in this list");
-            }
-            ("popleft", None, None) if length > 0 => return self.remove_entry(object, &Value::Int(0)),
-            ("pop", place, None) => return self.remove_entry(object, &place.unwrap_or(Value::Int(-1))),
-            ("sort", None, None) => {
-                let sorted = self.sorted(object, &given.named)?;
-                self.memory.heap[index] = Object::List(sorted);
-            }
-            ("count" | "index" | "remove", Some(value), None) => return self.search(object, index, name, &value),
-            _ => return self.no_method(object, name, &LIST),
+            ("count" | "index" | "remove", [value]) => return self.search(list, name, value).map(Some),
+            _ => return Ok(None),
         }
-        Ok(Value::None)
+        Ok(Some(Value::None))
     }
 
-    fn search(&mut self, object: &Value, index: usize, name: &str, value: &Value) -> Outcome<Value> {
-        let (mut count, mut first) = (0, None);
-        for (place, other) in self.items(object)?.iter().enumerate() {
-            if self.equal(other, value)? {
-                count += 1;
-                first = first.or(Some(place));
-                if name != "count" {
-                    break;
-                }
-            }
-        }
-        match (name, first) {
-            ("count", _) => Ok(Value::Int(count)),
-            (_, None) => self.fail("ValueError", "this list doesn't hold that value"),
-            ("index", Some(place)) => Ok(Value::Int(place as i64)),
-            (_, Some(place)) => {
-                if let Object::List(values) = &mut self.memory.heap[index] {
-                    values.remove(place);
-                }
-                Ok(Value::None)
-            }
-        }
-    }
-
-    fn dict_method(&mut self, object: &Value, index: usize, name: &str, given: Given) -> Outcome<Value> {
-        let count = given.plain.len();
-        let mut plain = given.plain.into_iter();
-        let (first, second) = (plain.next(), plain.next());
-        match (name, first, second) {
-            ("get", Some(key), otherwise) if count <= 2 => {
-                let key = self.key(key)?;
-                let Object::Dict(entries) = &self.memory.heap[index] else { return Ok(Value::None) };
-                Ok(entries.get(&key).cloned().or(otherwise).unwrap_or(Value::None))
-            }
-            ("keys" | "values" | "items", None, None) => self.parts(index, name),
-            ("most_common", most, None) => {
-                let mut pairs = self.pairs(index)?;
-                let count = |pair: &Value| if let Value::Tuple(pair) = pair { whole(&pair.values[1]) } else { None };
-                pairs.sort_by_key(|pair| std::cmp::Reverse(count(pair)));
-                let most = most.as_ref().and_then(whole).and_then(|most| usize::try_from(most).ok());
-                pairs.truncate(most.unwrap_or(usize::MAX));
-                self.list(pairs)
-            }
-            ("update", other, None) => {
-                let mut more = other.map_or(Ok(Dict::default()), |other| self.dict_of(other))?;
-                more.extend(given.named.into_iter().map(|(name, value)| (Key(Value::Text(name)), value)));
-                self.take_room(more.len() as u32 * 3)?;
-                if let Object::Dict(entries) = &mut self.memory.heap[index] {
-                    entries.extend(more.iter().map(|(key, value)| (key.clone(), value.clone())));
-                }
-                Ok(Value::None)
-            }
-            ("pop", Some(key), otherwise) if count <= 2 => {
-                let key = self.key(key)?;
-                match (&self.memory.heap[index], otherwise) {
-                    (Object::Dict(entries), Some(otherwise)) if !entries.contains_key(&key) => Ok(otherwise),
-                    _ => self.remove_entry(object, &key.0),
-                }
-            }
-            ("setdefault", Some(key), value) if count <= 2 => {
-                let key = self.key(key)?;
-                if let Object::Dict(entries) = &self.memory.heap[index]
-                    && let Some(value) = entries.get(&key)
-                {
-                    return Ok(value.clone());
-                }
-                let value = value.unwrap_or(Value::None);
-                self.set_entry(object, key.0, value.clone())?;
-                Ok(value)
-            }
-            ("popitem", None, None) => {
-                let Object::Dict(entries) = &mut self.memory.heap[index] else { return Ok(Value::None) };
-                match entries.pop() {
-                    Some((key, value)) => self.tuple(vec![key.0, value]),
-                    None => self.fail("KeyError", "there is nothing left in this dict"),
-                }
-            }
-            ("clear", None, None) => {
-                self.memory.heap[index] = Object::Dict(Dict::default());
-                Ok(Value::None)
-            }
-            ("copy", None, None) => {
-                let copy = self.memory.heap[index].clone();
-                self.new_object(copy)
-            }
-            _ => self.no_method(object, name, &DICT),
-        }
-    }
-
-    /// Values as a list; keys and pairs as a set, if they can be one.
-    fn parts(&mut self, index: usize, name: &str) -> Outcome<Value> {
-        let Object::Dict(entries) = &self.memory.heap[index] else { return Ok(Value::None) };
-        if name == "keys" {
-            let keys: Dict = entries.keys().map(|key| (key.clone(), Value::None)).collect();
-            return self.new_object(Object::Set(Dict { view: "dict_keys", ..keys }));
-        }
-        if name == "values" {
-            let values = entries.values().cloned().collect();
-            return self.list(values);
-        }
-        let pairs = self.pairs(index)?;
-        if !pairs.iter().all(Value::is_key) {
-            return self.list(pairs);
-        }
-        let pairs: Dict = pairs.into_iter().map(|pair| (Key(pair), Value::None)).collect();
-        self.new_object(Object::Set(Dict { view: "dict_items", ..pairs }))
-    }
-
-    /// The entries of a dict as tuples.
-    fn pairs(&mut self, index: usize) -> Outcome<Vec<Value>> {
-        let Object::Dict(entries) = &self.memory.heap[index] else { return Ok(Vec::new()) };
-        let entries: Vec<_> = entries.iter().map(|(key, value)| vec![key.0.clone(), value.clone()]).collect();
-        entries.into_iter().map(|pair| self.tuple(pair)).collect()
-    }
-
-    fn set_method(&mut self, object: &Value, index: usize, name: &str, given: Given) -> Outcome<Value> {
-        let mut plain = given.plain.into_iter();
-        let (first, second) = (plain.next(), plain.next());
-        match (name, first, second) {
-            ("add" | "discard" | "remove", Some(value), None) => {
-                let key = self.key(value)?;
-                self.take_room(key.0.weight() + 2)?;
-                let Object::Set(entries) = &mut self.memory.heap[index] else { return Ok(Value::None) };
-                let had = entries.contains_key(&key);
-                match name {
-                    "add" => drop(entries.insert(key, Value::None)),
-                    "remove" if !had => return self.fail("KeyError", "this set doesn't hold that value"),
-                    _ => drop(entries.shift_remove(&key)),
-                }
-                Ok(Value::None)
-            }
-            ("pop", None, None) => {
-                let Object::Set(entries) = &mut self.memory.heap[index] else { return Ok(Value::None) };
-                match entries.pop() {
-                    Some((key, _)) => Ok(key.0),
-                    None => self.fail("KeyError", "there is nothing left in this set"),
-                }
-            }
-            ("clear", None, None) => {
-                self.memory.heap[index] = Object::Set(Dict::default());
-                Ok(Value::None)
-            }
-            ("copy", None, None) => {
-                let copy = self.memory.heap[index].clone();
-                self.new_object(copy)
-            }
-            (_, Some(other), None) if SET.contains(&name) => {
-                use crate::tree::{Comparison, Operator};
-                let other = self.items(&other)?;
-                let other = self.set_of(other)?;
-                match name {
-                    "union" => self.operate(Operator::BitOr, object.clone(), other),
-                    "intersection" => self.operate(Operator::BitAnd, object.clone(), other),
-                    "difference" => self.operate(Operator::Subtract, object.clone(), other),
-                    "symmetric_difference" => self.operate(Operator::BitXor, object.clone(), other),
-                    "update" => self.change_by(Operator::BitOr, object.clone(), other).map(|_| Value::None),
-                    "issubset" => self.compare(Comparison::LessOrEqual, object, &other).map(Value::Bool),
-                    "issuperset" => self.compare(Comparison::GreaterOrEqual, object, &other).map(Value::Bool),
-                    _ => {
-                        let both = self.operate(Operator::BitAnd, object.clone(), other)?;
-                        Ok(Value::Bool(!self.truth(&both)))
-                    }
-                }
-            }
-            _ => self.no_method(object, name, &SET),
-        }
-    }
-
-    fn text_method(&mut self, text: &str, name: &str, given: Given) -> Outcome<Value> {
-        self.work(text.len() as u64 / 32)?;
-        let texts: Vec<Option<&str>> =
-            given.plain.iter().map(|value| if let Value::Text(text) = value { Some(&**text) } else { None }).collect();
-        let made = match (name, &texts[..]) {
-            ("upper", []) => text.to_ascii_uppercase(),
-            ("lower", []) => text.to_ascii_lowercase(),
-            ("strip", []) => text.trim().into(),
-            ("lstrip", []) => text.trim_start().into(),
-            ("rstrip", []) => text.trim_end().into(),
-            ("strip", [Some(signs)]) => text.trim_matches(|letter| signs.contains(letter)).into(),
-            ("lstrip", [Some(signs)]) => text.trim_start_matches(|letter| signs.contains(letter)).into(),
-            ("rstrip", [Some(signs)]) => text.trim_end_matches(|letter| signs.contains(letter)).into(),
-            ("replace", [Some(old), Some(new)]) => {
-                self.take_room((text.matches(old).count() * new.len() / 16) as u32)?;
-                text.replace(old, new)
-            }
-            ("startswith", [Some(part)]) => return Ok(Value::Bool(text.starts_with(part))),
-            ("endswith", [Some(part)]) => return Ok(Value::Bool(text.ends_with(part))),
-            ("count", [Some(part)]) if !part.is_empty() => return Ok(Value::Int(text.matches(part).count() as i64)),
-            ("capitalize", []) => capital(text),
-            ("title", []) => text.split_inclusive(|letter: char| !letter.is_alphabetic()).map(capital).collect(),
-            ("ljust" | "rjust" | "center" | "zfill", [None]) if whole(&given.plain[0]).is_some() => {
-                let sign = match name {
-                    "ljust" => "<",
-                    "rjust" => ">",
-                    "center" => "^",
-                    _ => "0>",
-                };
-                let width = whole(&given.plain[0]).unwrap_or_default().max(0);
-                return self
-                    .styled(&Value::Text(text.into()), &format!("{sign}{width}"))
-                    .and_then(|text| self.text(text));
-            }
-            ("partition", [Some(between)]) => {
-                let (before, after) = text.split_once(between).unwrap_or((text, ""));
-                let between = if before.len() == text.len() { "" } else { between };
-                return self.tuple([before, between, after].map(|part| Value::Text(part.into())).into());
-            }
-            ("index", [Some(part)]) if !text.contains(part) => {
-                return self.fail("ValueError", "this text doesn't hold that one: find() gives -1 then");
-            }
-            ("find" | "index", [Some(part)]) => {
-                return Ok(Value::Int(text.find(part).map_or(-1, |at| text[..at].chars().count() as i64)));
-            }
-            ("isdigit", []) => {
-                return Ok(Value::Bool(!text.is_empty() && text.chars().all(|letter| letter.is_ascii_digit())));
-            }
-            ("isalpha", []) => return Ok(Value::Bool(!text.is_empty() && text.chars().all(char::is_alphabetic))),
-            ("split" | "splitlines", _) => return self.split(text, name, &given.plain),
-            ("join", [_]) => return self.join(text, &given.plain[0]),
-            ("format", _) => return self.format_method(text, &given),
-            _ => return self.no_method(&Value::Text(text.into()), name, &TEXT),
+    /// A shortcut for the most used methods of a `Counter` and of an unbounded `deque`.
+    #[inline(never)]
+    pub fn collection_method(&mut self, object: &Value, name: &str, given: &Given) -> Outcome<Option<Value>> {
+        let Some(Instance { class: Value::Builtin(id), base, attributes, exposed: None }) =
+            self.memory.instance(object)
+        else {
+            return Ok(None);
         };
-        self.text(made)
+        let base = base.clone();
+        let has_items = matches!(self.memory.object(&base), Some(Object::List(items)) if !items.is_empty());
+        match (&*self.library.item(*id).class.name, name) {
+            _ if !attributes.is_empty() || !given.named.is_empty() => Ok(None),
+            ("collections.Counter", "get" | "items" | "keys" | "values")
+            | ("collections.deque", "append" | "extend") => self.native_method(&base, name, given),
+            ("collections.deque", "pop" | "popleft") if has_items && given.is_empty() => {
+                self.take_item(&base, &Value::Int(if name == "pop" { -1 } else { 0 }), "").map(Some)
+            }
+            _ => Ok(None),
+        }
     }
 
-    fn split(&mut self, text: &str, name: &str, given: &[Value]) -> Outcome<Value> {
-        let parts: Vec<&str> = match given {
-            [] if name == "splitlines" => text.lines().collect(),
-            [] => text.split_whitespace().collect(),
-            [Value::Text(between)] if !between.is_empty() => text.split(&**between).collect(),
-            [Value::Text(between), most] if !between.is_empty() => match whole(most) {
-                Some(most) if most >= 0 => text.splitn(most as usize + 1, &**between).collect(),
-                _ => text.split(&**between).collect(),
+    fn append(&mut self, list: &Value, value: Value) -> Outcome<()> {
+        self.take_room(value.weight())?;
+        self.list_mut(list).map(|values| values.push(value))
+    }
+
+    pub fn extend(&mut self, list: &Value, more: &Value) -> Outcome<()> {
+        // A generator may look at the list while it grows.
+        if matches!(self.memory.object(more), Some(Object::Iterator(..))) {
+            return self.each(more, &mut |run, value| run.append(list, value));
+        }
+        let more = self.items(more)?;
+        self.take_room(more.len() as u32)?;
+        self.list_mut(list).map(|values| values.extend(more))
+    }
+
+    fn search(&mut self, object: &Value, name: &str, value: &Value) -> Outcome<Value> {
+        let (mut count, mut index) = (0, -1);
+        let found = self.exists(object, &mut |run, other| {
+            index += 1;
+            count += i64::from(run.equal(&other, value)?);
+            Ok(count > 0 && name != "count")
+        })?;
+        match (name, found, object) {
+            ("count", ..) => Ok(Value::Int(count)),
+            ("index", true, _) => Ok(Value::Int(index)),
+            (_, true, _) => self.remove_entry(object, &Value::Int(index)).map(|_| Value::None),
+            ("index", _, Value::Object(_)) => {
+                let value = self.quoted(value)?;
+                self.fail("ValueError", format!("{value} is not in list"))
+            }
+            _ => self.fail("ValueError", format!("{0}.{name}(x): x not in {0}", self.type_name(object))),
+        }
+    }
+
+    #[inline(never)]
+    fn dict_method(&mut self, place: u32, name: &str, given: &Given) -> Outcome<Option<Value>> {
+        let dict = &Value::Object(place);
+        let default = || given.get(1).cloned().unwrap_or(Value::None);
+        Ok(Some(match (name, &given[..]) {
+            ("get", [key] | [key, _]) => self.find_entry(dict, key)?.unwrap_or_else(default),
+            (_, []) if let Some(part) = walk::part(name) => self.new_object(Object::View(place, part))?,
+            ("update", [] | [_]) => self.fill(dict, given.first(), given).map(|()| Value::None)?,
+            ("pop", [key]) => self.remove_entry(dict, key)?,
+            ("pop", [key, _]) => self.take_entry(dict, key)?.unwrap_or_else(default),
+            ("setdefault", [key] | [key, _]) => match self.find_entry(dict, key)? {
+                Some(value) => value,
+                None => self.insert(dict, key.clone(), default()).map(|()| default())?,
             },
-            _ => return self.fail("ValueError", "split() wants the text that stands between the parts"),
-        };
-        self.list(parts.into_iter().map(|part| Value::Text(part.into())).collect())
+            ("popitem", []) => match self.memory.entries_mut(dict).and_then(|entries| entries.pop()) {
+                Some((key, value)) => self.tuple(vec![key.value(), value])?,
+                None => self.no_key(&"popitem(): dictionary is empty".into())?,
+            },
+            ("clear", []) => self.clear(dict),
+            ("copy", []) => self.copied(dict)?,
+            _ => return Ok(None),
+        }))
     }
 
-    fn join(&mut self, between: &str, parts: &Value) -> Outcome<Value> {
-        let mut joined = String::new();
-        for (place, part) in self.items(parts)?.iter().enumerate() {
-            let Value::Text(part) = part else {
-                let kind = self.a_kind(part);
-                return self.fail(
-                    "TypeError",
-                    format!("join() joins texts only, and here is {kind}: str(…) makes a text of anything"),
-                );
-            };
-            if place > 0 {
-                joined += between;
-            }
-            joined += part;
-            self.take_room((part.len() + between.len()) as u32 / 16)?;
+    fn clear(&mut self, object: &Value) -> Value {
+        if let Some(dict) = self.memory.entries_mut(object) {
+            dict.entries = Default::default();
         }
-        self.text(joined)
+        Value::None
     }
 
-    /// `"{} knows {}".format(me, news)`.
-    fn format_method(&mut self, pattern: &str, given: &Given) -> Outcome<Value> {
-        let (mut text, mut rest, mut next) = (String::new(), pattern, 0);
-        while let Some(brace) = rest.find(['{', '}']) {
-            text += &rest[..brace];
-            let sign = &rest[brace..=brace];
-            rest = &rest[brace + 1..];
-            if let Some(after) = rest.strip_prefix(sign) {
-                text += sign;
-                rest = after;
-                continue;
+    /// Adds `source` and the keyword arguments to a dict.
+    pub fn fill(&mut self, dict: &Value, source: Option<&Value>, given: &Given) -> Outcome<()> {
+        source.map_or(Ok(()), |source| self.update(dict, source))?;
+        given.named.iter().try_for_each(|(name, value)| self.insert(dict, Value::Text(name.clone()), value.clone()))
+    }
+
+    /// Adds a mapping, or an iterable of pairs, to a dict.
+    pub fn update(&mut self, dict: &Value, source: &Value) -> Outcome<()> {
+        if matches!(self.memory.object(source), Some(Object::Dict(_))) || self.is_mapping(source) {
+            let more = self.dict_of(source)?.entries;
+            self.take_room(more.len() as u32 * 3)?;
+            match self.memory.entries_mut(dict) {
+                Some(dict) if dict.is_empty() => dict.entries = more,
+                Some(dict) => dict.extend(more),
+                None => {}
             }
-            let Some(end) = rest.find('}').filter(|_| sign == "{") else {
-                return self.fail("ValueError", "a brace in this text has no partner");
-            };
-            let (name, style) = rest[..end].split_once(':').unwrap_or((&rest[..end], ""));
-            let value = match name.parse::<usize>() {
-                Ok(place) => given.plain.get(place),
-                Err(_) if name.is_empty() => given.plain.get(next),
-                Err(_) => given.named.iter().find(|(other, _)| **other == *name).map(|(_, value)| value),
-            };
-            let Some(value) = value else {
-                return self.fail("IndexError", format!("format() has no value for '{{{name}}}'"));
-            };
-            next += 1;
-            text += &self.styled(value, style)?;
-            rest = &rest[end + 1..];
+            return Ok(());
         }
-        self.text(text + rest)
+        let mut index = -1;
+        self.each(source, &mut |run, pair| {
+            index += 1;
+            let element = "dictionary update sequence element";
+            if !run.is_iterable(&pair) {
+                return run.fail("TypeError", format!("cannot convert {element} #{index} to a sequence"));
+            }
+            match <[Value; 2]>::try_from(run.items(&pair)?) {
+                Ok([key, value]) => run.insert(dict, key, value),
+                Err(parts) => {
+                    run.fail("ValueError", format!("{element} #{index} has length {}; 2 is required", parts.len()))
+                }
+            }
+        })
     }
-}
 
-/// A word with its first letter large and the others small.
-fn capital(word: &str) -> String {
-    let first = word.chars().next().map_or(0, char::len_utf8);
-    word[..first].to_ascii_uppercase() + &word[first..].to_ascii_lowercase()
+    fn is_mapping(&self, value: &Value) -> bool {
+        self.memory.instance(value).is_some_and(|instance| self.lookup(&instance.class, "keys").is_some())
+    }
+
+    /// The entries of a mapping.
+    pub fn dict_of(&mut self, source: &Value) -> Outcome<Dict> {
+        if let Some(Object::Dict(entries)) = self.memory.object(&self.memory.unwrapped(source)) {
+            let entries = Dict { missing: Value::Unset, ..entries.clone() };
+            return self.work(entries.len() as u64 / 8).map(|()| entries);
+        }
+        if !self.is_mapping(source) {
+            return self.type_error("'{}' object is not a mapping", &[source]);
+        }
+        let (keys, mut dict) = (self.method(source, "keys", Given::default())?, Dict::default());
+        for key in self.items(&keys)? {
+            dict.insert(self.key(key.clone())?, self.entry(source, &key)?);
+        }
+        Ok(dict)
+    }
+
+    #[inline(never)]
+    fn set_method(&mut self, set: &Value, name: &str, given: &[Value]) -> Outcome<Option<Value>> {
+        Ok(Some(match (name, given) {
+            ("add", [value]) => self.insert(set, value.clone(), Value::None).map(|()| Value::None)?,
+            ("discard" | "remove", [value]) if matches!(self.memory.object(value), Some(Object::Set(_))) => {
+                let frozen = self.call_library("frozenset", &[value])?;
+                return self.set_method(set, name, &[frozen]);
+            }
+            ("discard", [value]) => self.take_entry(set, value).map(|_| Value::None)?,
+            ("remove", [value]) => self.take_entry(set, value)?.map_or_else(|| self.no_key(value), Ok)?,
+            ("pop", []) => match self.memory.entries_mut(set).and_then(|entries| entries.pop()) {
+                Some((key, _)) => key.value(),
+                None => self.no_key(&"pop from an empty set".into())?,
+            },
+            ("clear", []) => self.clear(set),
+            ("copy" | "union" | "intersection" | "difference", []) => self.copied(set)?,
+            ("update", _) => given.iter().try_for_each(|more| self.add_all(set, more)).map(|()| Value::None)?,
+            ("union", _) => self.combine(Operator::BitOr, set, given)?,
+            ("intersection", _) => self.combine(Operator::BitAnd, set, given)?,
+            ("difference", _) => self.combine(Operator::Subtract, set, given)?,
+            ("symmetric_difference", [_]) => self.combine(Operator::BitXor, set, given)?,
+            ("issubset", [other]) => {
+                let other = self.set_from(other)?;
+                Value::Bool(self.compare(Comparison::LessOrEqual, set, &other)?)
+            }
+            ("issuperset" | "isdisjoint", [other]) => {
+                let violates =
+                    &mut |run: &mut Self, value| Ok(run.find_entry(set, &value)?.is_some() == (name == "isdisjoint"));
+                Value::Bool(!self.exists(other, violates)?)
+            }
+            _ => return Ok(None),
+        }))
+    }
+
+    fn combine(&mut self, operator: Operator, set: &Value, others: &[Value]) -> Outcome<Value> {
+        others.iter().try_fold(set.clone(), |result, other| {
+            let other = self.set_from(other)?;
+            self.operate(operator, result, other)
+        })
+    }
+
+    pub fn add_all(&mut self, set: &Value, source: &Value) -> Outcome<()> {
+        self.each(source, &mut |run, value| run.insert(set, value, Value::None))
+    }
+
+    pub fn set_from(&mut self, source: &Value) -> Outcome<Value> {
+        let values = self.items(source)?;
+        self.set_of(values)
+    }
+
+    pub fn set_of(&mut self, values: Vec<Value>) -> Outcome<Value> {
+        let mut set = Dict::default();
+        set.reserve(values.len().min(64));
+        for value in values {
+            set.insert(self.key(value)?, Value::None);
+        }
+        self.new_object(Object::Set(set))
+    }
 }

@@ -1,29 +1,46 @@
 //! Runs a program: calls, statements, and the limits that hold for them.
 
 mod assign;
+mod attributes;
 mod builtins;
+mod call;
 mod classes;
 mod compare;
+mod convert;
+mod copy;
 mod dice;
+mod exceptions;
 mod expression;
-mod library;
+mod format;
+mod generator;
+mod intrinsics;
+mod json;
+mod keys;
 mod methods;
-pub(crate) mod modules;
 mod numbers;
 mod operators;
+mod pattern;
 mod print;
+mod strings;
+mod subscript;
 mod travel;
 mod walk;
 
-use crate::fault::{Fault, Outcome, catches, did_you_mean};
+use crate::fault::did_you_mean;
 use crate::memory::Memory;
-use crate::tree::{Expr, Handler, Kind, Place, Statement, Target, Try};
-use crate::value::{Dict, Key, Object, Tuple, Value};
-use crate::{Host, Program};
-pub(crate) use builtins::BUILTINS;
+use crate::stdlib::{FIRST_CODE, FIRST_LINE, Library};
+use crate::tree::{Code, Expr, Kind, Place, Statement, Target};
+use crate::value::{Object, Tuple, Value};
+use crate::{Host, Program, STEPS};
+pub(crate) use builtins::{Builtin, natives};
+pub(crate) use call::Given;
+use exceptions::Error;
+pub(crate) use exceptions::Outcome;
+use generator::ELSE;
 pub(crate) use numbers::written;
-pub(crate) use print::quoted;
+pub(crate) use print::{bytes_repr, quoted};
 use std::rc::Rc;
+pub(crate) use walk::{Part, Range, Source, Walk};
 
 /// How many expressions may be unfinished inside each other. It keeps the interpreter within the stack of a browser's worker; a
 /// function that calls itself gets some sixty calls deep.
@@ -42,18 +59,24 @@ pub(crate) struct Run<'a> {
     /// The function that runs: its position in the program.
     pub inside: u16,
     /// The mistake that an `except` takes care of.
-    pub caught: Option<Box<Fault>>,
+    pub caught: Option<Box<Error>>,
+    library: &'a Library,
+    /// The innermost running function that is not part of the library.
+    caller: u16,
+    /// The path to the `yield` that is suspending a generator, innermost step first.
+    path: Vec<Walk>,
+    /// Collects the values of a generator that runs to its end without being suspended.
+    sink: Option<Vec<Value>>,
+    /// The objects whose `repr()` is being computed, to detect cycles.
+    printing: Vec<u32>,
+    /// Whether a dict or a set is hashing a key.
+    is_hashing: bool,
+    /// Output that has not ended with a newline yet.
+    pending_output: String,
 }
 
 /// The variables of one function.
 type Frame = Vec<Value>;
-
-/// What a call is given.
-#[derive(Default)]
-pub(crate) struct Given {
-    pub plain: Vec<Value>,
-    pub named: Vec<(Rc<str>, Value)>,
-}
 
 /// How a statement ends.
 enum Flow {
@@ -61,18 +84,50 @@ enum Flow {
     Break,
     Continue,
     Return(Value),
+    Yield(Value),
 }
 
-impl Run<'_> {
-    pub fn fail<T>(&self, name: &'static str, says: impl Into<String>) -> Outcome<T> {
-        Err(Box::new(Fault { line: self.line, name, says: says.into() }))
+impl<'a> Run<'a> {
+    pub fn new(program: &'a Program, library: &'a Library, memory: &'a mut Memory, host: &'a mut dyn Host) -> Self {
+        Self {
+            program,
+            library,
+            memory,
+            host,
+            steps: STEPS,
+            depth: 0,
+            line: 0,
+            inside: 0,
+            caller: 0,
+            caught: None,
+            path: Vec::new(),
+            sink: None,
+            printing: Vec::new(),
+            is_hashing: false,
+            pending_output: String::new(),
+        }
+    }
+
+    fn code(&self, position: u16) -> &'a Code {
+        match position.checked_sub(FIRST_CODE) {
+            Some(index) => &self.library.codes[usize::from(index)],
+            None => &self.program.codes[usize::from(position)],
+        }
+    }
+
+    /// Notes the current line, unless it is in the library.
+    #[inline]
+    fn reach(&mut self, line: u32) {
+        if line < FIRST_LINE {
+            self.line = line;
+        }
     }
 
     /// Counts steps, which end an endless loop at the same place on every machine.
     pub fn work(&mut self, steps: u64) -> Outcome<()> {
         if self.steps < steps {
             self.steps = 0;
-            return self.fail("TimeoutError", "this never comes to an end: it used up all its steps");
+            return self.abort("TimeoutError", "step limit exceeded. Is there an infinite loop?");
         }
         self.steps -= steps;
         Ok(())
@@ -82,9 +137,14 @@ impl Run<'_> {
     pub fn take_room(&mut self, cells: u32) -> Outcome<()> {
         self.memory.cells = self.memory.cells.saturating_add(cells);
         if self.memory.cells > ROOM {
-            return self.fail("MemoryError", "this node holds too much: a million values are the limit");
+            return self.abort("MemoryError", "memory limit exceeded: a node can hold one million values");
         }
         self.work(u64::from(cells / 16))
+    }
+
+    /// Counts room for a value that may be huge, before it is built.
+    pub fn reserve(&mut self, cells: u64) -> Outcome<()> {
+        self.take_room(u32::try_from(cells).unwrap_or(u32::MAX))
     }
 
     pub fn new_object(&mut self, object: Object) -> Outcome<Value> {
@@ -99,7 +159,7 @@ impl Run<'_> {
 
     pub fn tuple(&mut self, values: Vec<Value>) -> Outcome<Value> {
         let Some(tuple) = Tuple::of(values) else {
-            return self.fail("MemoryError", "these tuples hold too much: use a list");
+            return self.abort("MemoryError", "tuple too large or too deeply nested. Use a list");
         };
         self.take_room(tuple.weight())?;
         Ok(tuple)
@@ -113,63 +173,66 @@ impl Run<'_> {
         Ok(text)
     }
 
-    /// The program's name of a variable.
-    fn called(&self, name: u16) -> &str {
-        self.program.names.get(usize::from(name)).map_or("", |name| name)
-    }
-
     fn read(&mut self, place: Place, frame: &Frame) -> Outcome<Value> {
-        match place {
+        let value = match place {
             Place::Local(local) => match &frame[usize::from(local)] {
-                Value::Unset => self.unset(local),
                 Value::Shared(variable) => match &self.memory.heap[*variable as usize] {
-                    Object::Variable(Value::Unset) => self.unset(local),
-                    Object::Variable(value) => Ok(value.clone()),
-                    _ => self.unset(local),
+                    Object::Variable(value) => value,
+                    _ => &Value::Unset,
                 },
-                value => Ok(value.clone()),
+                value => value,
             },
             Place::Global(name) | Place::Named(name) => match &self.memory.globals[usize::from(name)] {
-                Value::Unset => match self.program.builtins[usize::from(name)] {
-                    Some(builtin) => Ok(Value::Builtin(builtin)),
-                    None => self.unknown(name),
-                },
-                value => Ok(value.clone()),
+                Value::Unset => &self.program.builtins[usize::from(name)],
+                value => value,
             },
-        }
-    }
-
-    #[cold]
-    fn unset<T>(&self, local: u16) -> Outcome<T> {
-        let name = self.program.codes[usize::from(self.inside)].locals.get(usize::from(local)).copied();
-        let name = name.map_or("this", |name| self.called(name));
-        let is_global = |(other, value): (&Rc<str>, &Value)| **other == *name && !matches!(value, Value::Unset);
-        let outside = self.program.names.iter().zip(&self.memory.globals).any(is_global);
-        let hint = if outside {
-            format!(
-                ": this function has a '{name}' of its own. If you mean the one outside, write 'global {name}' first"
-            )
-        } else {
-            String::new()
+            Place::Library(index) => &self.library.constants[usize::from(index)],
         };
-        self.fail("UnboundLocalError", format!("'{name}' has no value yet{hint}"))
+        match (value, place) {
+            (Value::Unset, Place::Local(local)) => self.unset(local),
+            (Value::Unset, Place::Global(name)) => self.unknown(name),
+            (Value::Unset, _) => self.abort("SystemError", "the library uses a name that it does not define"),
+            (Value::Missing(name), _) => self.unsupported_name(name),
+            _ => Ok(value.clone()),
+        }
     }
 
     #[cold]
-    fn unknown<T>(&self, name: u16) -> Outcome<T> {
-        let called = self.called(name);
-        if modules::find(called).is_some() {
-            return self.fail("NameError", format!("write 'import {called}' at the top first"));
-        }
-        let instead = modules::without(called);
-        if !instead.is_empty() {
-            return self.fail("NameError", instead);
-        }
+    fn unset(&mut self, local: u16) -> Outcome<Value> {
+        let code = self.code(self.inside);
+        let name = &code.local_names[usize::from(local)];
+        let hint = match self.program.name(name) {
+            // In a class body, `known = known` reads the global.
+            Some(global) if code.is_class => return self.read(Place::Global(global as u16), &Vec::new()),
+            Some(global) if self.memory.look(global).is_some() => {
+                format!("To assign to the global variable, add 'global {name}' to this function")
+            }
+            _ => String::new(),
+        };
+        let says = format!("cannot access local variable '{name}' where it is not associated with a value\n{hint}");
+        self.fail("UnboundLocalError", says)
+    }
+
+    #[cold]
+    fn unknown(&mut self, name: u16) -> Outcome<Value> {
+        // The search for a similar name is slow.
+        self.work(500)?;
+        let name = &self.program.names[usize::from(name)];
         let has_value = |(_, value): &(&Rc<str>, &Value)| !matches!(value, Value::Unset);
         let known = self.program.names.iter().zip(&self.memory.globals).filter(has_value).map(|(name, _)| &**name);
-        let builtins = BUILTINS.iter().map(|builtin| builtin.name).chain(["True", "False", "None"]);
-        let hint = did_you_mean(called, known.chain(builtins));
-        self.fail("NameError", format!("'{called}' has no value.{hint}"))
+        let locals = self.code(self.inside).local_names.iter().map(|name| &**name);
+        let hint = match self.library.module(name) {
+            Value::Builtin(_) => format!("Did you forget to import '{name}'?"),
+            _ => did_you_mean(
+                name,
+                locals.chain(known).chain(["True", "False", "None"]).chain(self.library.builtin_names()),
+            ),
+        };
+        if self.program.has_star_import {
+            let says = format!("name '{name}' is not defined, or comes from 'import *' and is not supported\n{hint}");
+            return self.abort("NameError", &says);
+        }
+        self.fail("NameError", format!("name '{name}' is not defined\n{hint}"))
     }
 
     fn write(&mut self, place: Place, value: Value, frame: &mut Frame) {
@@ -179,78 +242,8 @@ impl Run<'_> {
                 variable => *variable = value,
             },
             Place::Global(name) | Place::Named(name) => self.memory.globals[usize::from(name)] = value,
+            Place::Library(_) => {}
         }
-    }
-
-    /// Calls anything that can be called.
-    pub fn call(&mut self, function: &Value, given: Given) -> Outcome<Value> {
-        match function {
-            Value::Function(code) => self.enter(*code, &[], &[], given),
-            Value::Builtin(place) => self.builtin(*place, given),
-            Value::Object(place) => match &self.memory.heap[*place as usize] {
-                Object::Function(code, defaults, shared) => {
-                    let (code, defaults, shared) = (*code, defaults.clone(), shared.clone());
-                    self.enter(code, &defaults, &shared, given)
-                }
-                Object::Method(thing, name) => {
-                    let (thing, name) = (thing.clone(), name.clone());
-                    self.method(&thing, &name, given)
-                }
-                Object::Class(..) => self.thing(*place, given),
-                _ => self.fail("TypeError", format!("{} can't be called", self.a_kind(function))),
-            },
-            _ => self.fail("TypeError", format!("{} can't be called: leave the brackets out", self.a_kind(function))),
-        }
-    }
-
-    fn enter(&mut self, position: u16, defaults: &[Value], shared: &[u32], given: Given) -> Outcome<Value> {
-        let program = self.program;
-        let code = &program.codes[usize::from(position)];
-        let Given { plain: mut frame, named } = given;
-        let wanted = code.parameters.len();
-        let more = frame.split_off(wanted.min(frame.len()));
-        if !more.is_empty() && !code.takes_more[0] {
-            let count = wanted + more.len();
-            let values = if wanted == 1 { "value" } else { "values" };
-            return self.fail("TypeError", format!("{}() takes {wanted} {values}, not {count}", code.name));
-        }
-        frame.resize(code.locals.len(), Value::Unset);
-        if code.takes_more[0] {
-            frame[wanted] = self.tuple(more)?;
-        }
-        let mut others = Dict::default();
-        for (name, value) in named {
-            let place = code.parameters.iter().position(|parameter| *self.called(*parameter) == *name);
-            match place {
-                Some(place) if matches!(frame[place], Value::Unset) => frame[place] = value,
-                Some(_) => return self.fail("TypeError", format!("{}() is given '{name}' twice", code.name)),
-                None if code.takes_more[1] => drop(others.insert(Key(Value::Text(name)), value)),
-                None => return self.fail("TypeError", format!("{}() has no parameter '{name}'", code.name)),
-            }
-        }
-        if code.takes_more[1] {
-            frame[wanted + usize::from(code.takes_more[0])] = self.new_object(Object::Dict(others))?;
-        }
-        for (place, value) in frame.iter_mut().enumerate().take(wanted) {
-            if matches!(value, Value::Unset) {
-                match (place + defaults.len()).checked_sub(wanted) {
-                    Some(default) => *value = defaults[default].clone(),
-                    None => {
-                        let missing = self.called(code.parameters[place]);
-                        return self.fail("TypeError", format!("{}() also needs a value for '{missing}'", code.name));
-                    }
-                }
-            }
-        }
-        for ((_, place), variable) in code.shared.iter().zip(shared) {
-            frame[usize::from(*place)] = Value::Shared(*variable);
-        }
-        let (line, inside) = (self.line, std::mem::replace(&mut self.inside, position));
-        let flow = self.block(&code.body, &mut frame);
-        self.inside = inside;
-        let flow = flow?;
-        self.line = line;
-        Ok(if let Flow::Return(value) = flow { value } else { Value::None })
     }
 
     pub fn main(&mut self) -> Outcome<()> {
@@ -262,25 +255,48 @@ impl Run<'_> {
     /// Goes one expression or block deeper; whoever calls this comes up again.
     fn deeper(&mut self) -> Outcome<()> {
         if self.depth == DEEPEST {
-            let says = "functions call each other too deep here: does this one ever stop calling itself?";
-            return self.fail("RecursionError", says);
+            let says = "maximum recursion depth exceeded. The limit here is about 60 calls";
+            return self.abort("RecursionError", says);
         }
         self.depth += 1;
         Ok(())
     }
 
-    fn block(&mut self, body: &[Statement], frame: &mut Frame) -> Outcome<Flow> {
+    /// Runs `inner` one level deeper. Every recursion in the interpreter must be counted.
+    #[inline]
+    fn nested<T>(&mut self, inner: impl FnOnce(&mut Self) -> Outcome<T>) -> Outcome<T> {
         self.deeper()?;
-        let mut flow = Ok(Flow::Next);
-        for statement in body {
-            self.line = statement.line;
-            flow = self.work(1).and_then(|()| self.statement(&statement.kind, frame));
+        let outcome = inner(self);
+        self.depth -= 1;
+        outcome
+    }
+
+    fn block(&mut self, body: &[Statement], frame: &mut Frame) -> Outcome<Flow> {
+        self.block_from(body, 0, frame)
+    }
+
+    fn block_from(&mut self, body: &[Statement], mut index: usize, frame: &mut Frame) -> Outcome<Flow> {
+        self.deeper()?;
+        while let Some(statement) = body.get(index) {
+            self.reach(statement.line);
+            let flow = self.work(1).and_then(|()| self.statement(&statement.kind, frame));
             if !matches!(flow, Ok(Flow::Next)) {
-                break;
+                self.depth -= 1;
+                return Ok(self.mark(flow?, index));
             }
+            index += 1;
         }
         self.depth -= 1;
-        flow
+        Ok(Flow::Next)
+    }
+
+    /// Runs the branch number `index` of a statement.
+    fn branch(&mut self, body: &[Statement], index: usize, frame: &mut Frame) -> Outcome<Flow> {
+        if body.is_empty() {
+            return Ok(Flow::Next);
+        }
+        let flow = self.block(body, frame)?;
+        Ok(self.mark(flow, index))
     }
 
     fn statement(&mut self, kind: &Kind, frame: &mut Frame) -> Outcome<Flow> {
@@ -300,16 +316,20 @@ impl Run<'_> {
                 return Ok(Flow::Return(value));
             }
             Kind::If(branches, otherwise) => {
-                for (condition, body) in branches {
+                for (index, (condition, body, line)) in branches.iter().enumerate() {
+                    self.reach(*line);
                     if self.condition(condition, frame)? {
-                        return self.block(body, frame);
+                        return self.branch(body, index, frame);
                     }
                 }
-                return self.block(otherwise, frame);
+                return self.branch(otherwise, ELSE, frame);
             }
-            Kind::While(condition, body, otherwise) => return self.repeat(condition, body, otherwise, frame),
+            Kind::While(condition, body, otherwise) => {
+                return self.repeat(Flow::Next, condition, [body, otherwise], frame);
+            }
             Kind::For(target, source, body, otherwise) => {
-                return self.walk_on(target, source, [body, otherwise], frame);
+                let mut walk = self.walk(source, frame)?;
+                return self.walk_on(Flow::Next, target, &mut walk, [body, otherwise], frame);
             }
             Kind::Break => return Ok(Flow::Break),
             Kind::Continue => return Ok(Flow::Continue),
@@ -320,104 +340,67 @@ impl Run<'_> {
                 }
             }
             Kind::Try(attempt) => return self.attempt(attempt, frame),
-            Kind::Raise(Some((name, says))) => {
-                let says = says.as_ref().map_or(Ok(Value::Text("".into())), |says| self.expression(says, frame))?;
-                let says = self.written(&says)?;
-                return self.fail(name, says);
-            }
-            Kind::Raise(None) => {
-                let says = "'raise' alone belongs into an 'except': it passes that mistake on";
-                return self.caught.clone().map_or_else(|| self.fail("RuntimeError", says), Err);
-            }
+            Kind::With(manager, target, body) => return self.with(manager, target.as_ref(), body, frame),
+            Kind::Match(subject, cases) => return self.match_statement(subject, cases, frame),
+            Kind::Raise(parts) => return self.raise(parts, frame),
             Kind::Assert(condition, says) => {
                 if !self.condition(condition, frame)? {
-                    let says = says.as_ref().map_or(Ok(Value::Text("".into())), |says| self.expression(says, frame))?;
-                    let says = self.written(&says)?;
-                    return self.fail("AssertionError", says);
+                    return self.failed_assertion(says.as_slice(), frame);
                 }
             }
+            Kind::Yield(value) => match (self.expression(value, frame)?, &mut self.sink) {
+                (value, Some(sink)) => sink.push(value),
+                (value, None) => return Ok(Flow::Yield(value)),
+            },
         }
         Ok(Flow::Next)
     }
 
     fn condition(&mut self, condition: &Expr, frame: &mut Frame) -> Outcome<bool> {
         let value = self.expression(condition, frame)?;
-        Ok(self.truth(&value))
+        self.truth(&value)
     }
 
+    /// Continues a `while` loop whose body has ended with `flow`.
     fn repeat(
         &mut self,
+        mut flow: Flow,
         condition: &Expr,
-        body: &[Statement],
-        otherwise: &[Statement],
-        frame: &mut Frame,
-    ) -> Outcome<Flow> {
-        let line = self.line;
-        while self.condition(condition, frame)? {
-            match self.block(body, frame)? {
-                Flow::Next | Flow::Continue => {}
-                Flow::Break => return Ok(Flow::Next),
-                flow => return Ok(flow),
-            }
-            self.line = line;
-            self.work(1)?;
-        }
-        self.block(otherwise, frame)
-    }
-
-    fn walk_on(
-        &mut self,
-        target: &Target,
-        source: &Expr,
         [body, otherwise]: [&[Statement]; 2],
         frame: &mut Frame,
     ) -> Outcome<Flow> {
         let line = self.line;
-        let mut walk = self.walk(source, frame)?;
-        while self.next_into(&mut walk, target, frame)? {
-            match self.block(body, frame)? {
-                Flow::Next | Flow::Continue => {}
-                Flow::Break => return Ok(Flow::Next),
-                flow => return Ok(flow),
+        while matches!(flow, Flow::Next | Flow::Continue) {
+            if !self.condition(condition, frame)? {
+                return self.branch(otherwise, ELSE, frame);
             }
+            flow = self.block(body, frame)?;
+            self.line = line;
+            self.work(1)?;
+        }
+        Ok(if matches!(flow, Flow::Break) { Flow::Next } else { self.mark(flow, 0) })
+    }
+
+    /// Continues a `for` loop whose body has ended with `flow`.
+    fn walk_on(
+        &mut self,
+        mut flow: Flow,
+        target: &Target,
+        walk: &mut Walk,
+        [body, otherwise]: [&[Statement]; 2],
+        frame: &mut Frame,
+    ) -> Outcome<Flow> {
+        let line = self.line;
+        while matches!(flow, Flow::Next | Flow::Continue) {
+            if !self.next_into(walk, target, frame)? {
+                return self.branch(otherwise, ELSE, frame);
+            }
+            flow = self.block(body, frame)?;
             self.line = line;
         }
-        self.block(otherwise, frame)
-    }
-
-    fn attempt(&mut self, attempt: &Try, frame: &mut Frame) -> Outcome<Flow> {
-        let depth = self.depth;
-        let flow = match self.block(&attempt.body, frame) {
-            Ok(Flow::Next) => self.block(&attempt.otherwise, frame),
-            Err(fault) => {
-                let takes = |handler: &&Handler| {
-                    handler.catches.is_empty() || handler.catches.iter().any(|name| catches(name, fault.name))
-                };
-                // Steps that are used up are no error of Python's, and nothing can go on without any.
-                match attempt.handlers.iter().find(takes).filter(|_| self.steps > 0) {
-                    Some(handler) => {
-                        self.depth = depth;
-                        self.handle(handler, &fault, frame)
-                    }
-                    None => Err(fault),
-                }
-            }
-            flow => flow,
-        };
-        match self.block(&attempt.finally, frame)? {
-            Flow::Next => flow,
-            other => Ok(other),
+        if matches!(flow, Flow::Yield(_)) {
+            self.path.push(std::mem::take(walk));
         }
-    }
-
-    fn handle(&mut self, handler: &Handler, fault: &Fault, frame: &mut Frame) -> Outcome<Flow> {
-        if let Some(name) = handler.name {
-            let says = self.text(&*fault.says)?;
-            self.write(name, says, frame);
-        }
-        let before = self.caught.replace(Box::new(fault.clone()));
-        let flow = self.block(&handler.body, frame);
-        self.caught = before;
-        flow
+        Ok(if matches!(flow, Flow::Break) { Flow::Next } else { flow })
     }
 }

@@ -1,9 +1,8 @@
 //! Between a node's memory and the world: messages are copies, so that no node reaches into another.
 
-use super::Run;
+use super::{Given, Outcome, Run, Walk};
 use crate::Data;
-use crate::fault::Outcome;
-use crate::memory::NoCopy;
+use crate::export::{Export, NoCopy, Purpose};
 use crate::value::{Dict, Object, Value};
 
 /// The longest message, in values.
@@ -12,20 +11,48 @@ const LONGEST: u32 = 20_000;
 impl Run<'_> {
     /// Copies a value out of the memory.
     pub fn outward(&mut self, value: &Value) -> Outcome<Data> {
-        let mut left = LONGEST;
-        let copy = self.memory.copy(value, 0, &mut left);
-        self.work(u64::from(LONGEST - left) / 8)?;
-        match copy {
-            Ok(data) => Ok(data),
-            Err(NoCopy::TooLong) => {
-                self.fail("ValueError", format!("this message is too long: {LONGEST} values are the limit"))
-            }
-            Err(NoCopy::TooDeep) => self.fail("ValueError", "too much lies inside each other in this message"),
-            Err(NoCopy::Function) => self.fail("TypeError", "a function can't travel in a message"),
-            Err(NoCopy::Thing) => {
-                self.fail("TypeError", "an object can't travel in a message: send what it holds, as a dict or a tuple")
+        loop {
+            let mut export =
+                Export { memory: self.memory, library: self.library, purpose: Purpose::Message, left: LONGEST };
+            let copy = export.copy(value, 0);
+            self.work(u64::from(LONGEST - export.left) / 8)?;
+            match copy {
+                Ok(data) => return Ok(data),
+                Err(NoCopy::Pending(iterator)) => {
+                    let values = self.items(&iterator)?;
+                    self.reserve(values.len() as u64)?;
+                    self.swap_state(&iterator, &mut Walk::over(values));
+                }
+                Err(NoCopy::TooLong) => {
+                    return self.abort("ValueError", &format!("message too long: the limit is {LONGEST} values"));
+                }
+                Err(NoCopy::TooDeep) => return self.abort("ValueError", "message too deeply nested, or circular"),
+                Err(NoCopy::Opaque(part)) => {
+                    let feature = format!("a '{}' object in a message or checksum", self.type_name(&part));
+                    return self.unsupported(&feature, "Use plain data, or instances of top-level classes");
+                }
             }
         }
+    }
+
+    /// Rebuilds an instance from this node's class of the same name. Like `pickle`, it does not call `__init__`.
+    fn rebuild(&mut self, name: &str, base: &Data, attributes: &[[Data; 2]]) -> Outcome<Value> {
+        if let ("bytes", Data::Text(bytes)) = (name, base) {
+            return self.bytes(&bytes.chars().map(|byte| byte as u8).collect::<Vec<_>>());
+        }
+        let (class, base) = (self.library.find_class(self.memory, name), self.inward(base)?);
+        if self.lookup(&class, "__members__").is_some() {
+            return self.call(&class, Given::of(&[&base]));
+        }
+        if matches!(class, Value::Unset) || self.has_specials(&base) {
+            return self.fail("NameError", format!("the message contains a {name}, which this node does not define"));
+        }
+        let instance = self.new_instance(class, if matches!(base, Value::None) { Value::Unset } else { base })?;
+        for [name, value] in attributes {
+            let (name, value) = (self.inward(name)?, self.inward(value)?);
+            self.store_attribute(&instance, &self.string(&name)?, value)?;
+        }
+        Ok(instance)
     }
 
     /// Copies data into the memory.
@@ -36,6 +63,9 @@ impl Run<'_> {
             Data::Int(number) => Ok(Value::Int(*number)),
             Data::Float(number) => Ok(Value::Float(*number)),
             Data::Text(text) => self.text(text.clone()),
+            Data::Tuple(_) if let Some((class, base, attributes)) = data.as_instance() => {
+                self.rebuild(class, base, attributes)
+            }
             Data::Tuple(parts) => {
                 let parts = self.all_inward(parts)?;
                 self.tuple(parts)

@@ -1,32 +1,107 @@
 //! Going through the values of something, one by one.
 
-use super::{Frame, Run};
-use crate::fault::Outcome;
-use crate::tree::{Expr, Target, Trailer};
-use crate::value::{Object, Value};
+use super::{Frame, Given, Outcome, Run};
+use crate::tree::{Expr, Operator, Target, Trailer};
+use crate::value::{Key, Object, Value};
 
-/// Where a loop stands.
-pub(crate) enum Walk {
-    /// In a list, which may grow meanwhile: its place, and the next position.
-    List(u32, usize),
-    /// In a dict or a set, which may not: its place, the next position, its size, and what is wanted of it.
-    Dict(u32, usize, usize, Part),
-    /// In values that nobody can change.
-    Values(std::vec::IntoIter<Value>),
+/// Where a loop stands: the state of an iterator. The default one is exhausted.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Walk {
+    pub source: Source,
+    /// How many values it has produced.
+    pub at: usize,
+    pub subject: Value,
+    pub values: Vec<Value>,
+    pub inner: Vec<Walk>,
+}
+
+/// Where a [`Walk`] gets its values.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) enum Source {
+    /// Its own `values`.
+    #[default]
+    Values,
+    /// The list `subject`, which may change meanwhile.
+    List,
+    /// The list `subject`, backward from this length.
+    Reversed(usize),
+    /// The list `subject` of a deque, which must keep this length and the first item in `values`.
+    Deque(usize),
+    /// The dict or set `subject`, which must keep this size.
+    Dict(usize, Part),
+    ReversedDict(usize, Part),
+    Range(Range),
+    /// The iterator `subject`, which others may advance too.
+    Shared,
+    /// `subject.__next__()`.
+    Custom,
+    Zip,
+    /// The function `subject`, applied to the values of `inner`.
+    Map,
+    Filter,
+    /// The values of `inner`, counted from `subject`.
+    Enumerate,
+    /// This function, with its frame in `values` and the path to its `yield` in `inner`.
+    Generator(u16),
+    /// A step of such a path: the statement or branch number `at`.
+    Branch,
+    /// Stands in for an iterator while it runs.
+    Running,
+    Exhausted,
 }
 
 /// What is wanted of each entry.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Part {
     Key,
     Value,
     Both,
 }
 
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Range {
+    pub start: i64,
+    pub stop: i64,
+    /// Never 0.
+    pub step: i64,
+}
+
+impl Range {
+    pub fn len(self) -> u64 {
+        let is_empty = (self.step > 0) != (self.start < self.stop);
+        if is_empty { 0 } else { self.start.abs_diff(self.stop).div_ceil(self.step.unsigned_abs()) }
+    }
+
+    /// Returns the item at `index`, which must be less than the length.
+    pub fn at(self, index: u64) -> i64 {
+        self.start.wrapping_add(self.step.wrapping_mul(index as i64))
+    }
+
+    pub fn values(self) -> impl Iterator<Item = Value> {
+        (0..self.len()).map(move |index| Value::Int(self.at(index)))
+    }
+}
+
+impl Walk {
+    pub fn new(source: Source, subject: Value) -> Self {
+        Self { source, subject, ..Self::default() }
+    }
+
+    pub fn over(values: Vec<Value>) -> Self {
+        Self { values, ..Self::default() }
+    }
+
+    /// The room that it takes, in values.
+    pub fn weight(&self) -> u32 {
+        self.values.iter().map(Value::weight).chain(self.inner.iter().map(Self::weight)).fold(4, u32::saturating_add)
+    }
+}
+
 impl Run<'_> {
     /// Begins to go through what an expression is worth.
+    #[inline(never)]
     pub fn walk(&mut self, source: &Expr, frame: &mut Frame) -> Outcome<Walk> {
-        // `known.items()` and its like go through the dict itself, without a copy.
+        // `known.items()` and its like go through the dict itself, without a view.
         if let Expr::Postfix(object, trailers) = source
             && let [Trailer::Method(name, arguments, line)] = &trailers[..]
             && let Some(part) = part(name)
@@ -34,101 +109,272 @@ impl Run<'_> {
             && arguments.named.is_empty()
         {
             let dict = self.expression(object, frame)?;
-            self.line = *line;
-            if let Value::Object(place) = dict
-                && let Object::Dict(entries) = &self.memory.heap[place as usize]
-            {
-                return Ok(Walk::Dict(place, 0, entries.len(), part));
+            self.reach(*line);
+            if let Some(Object::Dict(entries)) = self.memory.object(&dict) {
+                return Ok(Walk::new(Source::Dict(entries.len(), part), dict));
             }
-            let values = self.method(&dict, name, super::Given::default())?;
+            let values = self.nested(|run| run.method(&dict, name, Given::default()))?;
             return self.walk_through(&values);
         }
         let values = self.expression(source, frame)?;
         self.walk_through(&values)
     }
 
-    fn walk_through(&mut self, values: &Value) -> Outcome<Walk> {
-        if let Value::Object(place) = values {
-            match &self.memory.heap[*place as usize] {
-                Object::List(_) => return Ok(Walk::List(*place, 0)),
-                Object::Dict(entries) | Object::Set(entries) => {
-                    return Ok(Walk::Dict(*place, 0, entries.len(), Part::Key));
-                }
-                _ => {}
+    pub fn walk_through(&mut self, values: &Value) -> Outcome<Walk> {
+        let source = match (values, self.memory.object(values)) {
+            (_, Some(Object::List(_))) => Source::List,
+            (_, Some(Object::Dict(entries) | Object::Set(entries))) => Source::Dict(entries.len(), Part::Key),
+            (_, Some(Object::Range(range))) => Source::Range(*range),
+            (_, Some(Object::Iterator(..))) => Source::Shared,
+            (_, Some(&Object::View(dict, part))) => {
+                let dict = Value::Object(dict);
+                return Ok(Walk::new(Source::Dict(self.length(&dict)? as usize, part), dict));
             }
+            (Value::Tuple(_) | Value::Text(_) | Value::Bytes(_), _) => return self.items(values).map(Walk::over),
+            _ => return self.walk_instance(values),
+        };
+        Ok(Walk::new(source, values.clone()))
+    }
+
+    fn walk_instance(&mut self, value: &Value) -> Outcome<Walk> {
+        if let Some(iterator) = self.call_special(value, "__iter__", &[])? {
+            return self.walk_iterator(&iterator, "iter() returned non-iterator of type '{}'");
         }
-        Ok(Walk::Values(self.items(values)?.into_iter()))
+        if let Some(base) = self.memory.base(value) {
+            return match self.memory.object(&base) {
+                Some(Object::List(items)) if self.is_a(value, "collections.deque") => Ok(Walk {
+                    values: items.iter().take(1).cloned().collect(),
+                    ..Walk::new(Source::Deque(items.len()), base)
+                }),
+                _ => self.walk_through(&base),
+            };
+        }
+        if self.as_class(value).is_none() && self.special(value, "__getitem__").is_some() {
+            return Ok(Walk::new(Source::Shared, self.call_library("_by_index", &[value])?));
+        }
+        let hint = match self.type_name(value) {
+            "int" => "Use range(n) to count",
+            "function" | "method" | "builtin_function_or_method" => "Did you forget the parentheses to call it?",
+            _ => "",
+        };
+        self.type_error(&format!("'{{}}' object is not iterable\n{hint}"), &[value])
+    }
+
+    /// Continues an iterator; raises `complaint` for any other value.
+    pub fn walk_iterator(&mut self, iterator: &Value, complaint: &str) -> Outcome<Walk> {
+        match self.memory.object(iterator) {
+            Some(Object::Iterator(..)) => Ok(Walk::new(Source::Shared, iterator.clone())),
+            _ if self.special(iterator, "__next__").is_some() => Ok(Walk::new(Source::Custom, iterator.clone())),
+            _ => self.type_error(complaint, &[iterator]),
+        }
+    }
+
+    /// Returns `walk` as an instance of the library class `class`.
+    pub fn iterator(&mut self, class: &'static str, walk: Walk) -> Outcome<Value> {
+        match walk.source {
+            Source::Shared | Source::Custom => Ok(walk.subject),
+            _ => self.new_object(Object::Iterator(class, Box::new(walk))),
+        }
+    }
+
+    /// Creates a `zip`, `map`, `filter` or `enumerate` over `iterables`.
+    pub fn adapter(
+        &mut self,
+        class: &'static str,
+        source: Source,
+        subject: &Value,
+        iterables: &[Value],
+    ) -> Outcome<Value> {
+        let mut walk = Walk::new(source, subject.clone());
+        for iterable in iterables {
+            walk.inner.push(self.walk_through(iterable)?);
+        }
+        self.iterator(class, walk)
     }
 
     /// Gives `target` the next value; false if there is none.
     pub fn next_into(&mut self, walk: &mut Walk, target: &Target, frame: &mut Frame) -> Outcome<bool> {
-        let value = match walk {
-            Walk::List(place, at) => {
-                let Object::List(values) = &self.memory.heap[*place as usize] else { return Ok(false) };
-                *at += 1;
-                values.get(*at - 1).cloned()
-            }
-            Walk::Dict(place, at, size, part) => {
-                let (Object::Dict(entries) | Object::Set(entries)) = &self.memory.heap[*place as usize] else {
-                    return Ok(false);
-                };
-                if entries.len() != *size {
-                    let says = "this was changed while the loop went through it: loop over list(…) of it instead";
-                    return self.fail("RuntimeError", says);
-                }
-                *at += 1;
-                let Some((key, value)) = entries.get_index(*at - 1) else { return Ok(false) };
-                match (part, target) {
-                    (Part::Key, _) => Some(key.0.clone()),
-                    (Part::Value, _) => Some(value.clone()),
-                    (Part::Both, Target::Several(names)) if names.len() == 2 => {
-                        let (key, value) = (key.0.clone(), value.clone());
-                        self.assign(&names[0], key, frame)?;
-                        self.assign(&names[1], value, frame)?;
-                        return Ok(true);
-                    }
-                    (Part::Both, _) => {
-                        let pair = vec![key.0.clone(), value.clone()];
-                        Some(self.tuple(pair)?)
-                    }
-                }
-            }
-            Walk::Values(values) => values.next(),
-        };
-        let Some(value) = value else { return Ok(false) };
+        // `for key, value in ...items()` needs no tuple.
+        if let (Source::Dict(size, Part::Both), Target::Several(names)) = (&walk.source, target)
+            && let [Target::Name(first), Target::Name(second)] = names[..]
+        {
+            let Some((key, value)) = self.entry_at(walk, *size)? else { return Ok(false) };
+            let (key, value) = (key.value(), value.clone());
+            walk.at += 1;
+            self.write(first, key, frame);
+            self.write(second, value, frame);
+            return Ok(true);
+        }
+        let Some(value) = self.advance(walk)? else { return Ok(false) };
         self.assign(target, value, frame)?;
         Ok(true)
     }
 
+    fn entry_at(&self, walk: &Walk, size: usize) -> Outcome<Option<(&Key, &Value)>> {
+        let index = if matches!(walk.source, Source::Dict(..)) { walk.at } else { size.wrapping_sub(walk.at + 1) };
+        match self.memory.entries(&walk.subject) {
+            Some(entries) if entries.len() == size => Ok(entries.get_index(index)),
+            _ => {
+                let kind = if self.is_a(&walk.subject, "set") { "Set" } else { "dictionary" };
+                self.fail("RuntimeError", format!("{kind} changed size during iteration\nLoop over a copy: list(...)"))
+            }
+        }
+    }
+
+    /// Returns the next value for a builtin, at the cost of one step for every few values.
+    pub fn pull(&mut self, walk: &mut Walk) -> Outcome<Option<Value>> {
+        self.work(u64::from(walk.at % 8 == 7))?;
+        self.advance(walk)
+    }
+
+    fn advance(&mut self, walk: &mut Walk) -> Outcome<Option<Value>> {
+        let list = if let Some(Object::List(values)) = self.memory.object(&walk.subject) { &values[..] } else { &[] };
+        let value = match walk.source {
+            Source::Values => walk.values.get(walk.at).cloned(),
+            Source::Deque(length)
+                if length != list.len() || length > 0 && !super::compare::is(&list[0], &walk.values[0]) =>
+            {
+                return self.fail("RuntimeError", "deque mutated during iteration");
+            }
+            Source::List | Source::Deque(_) => list.get(walk.at).cloned(),
+            Source::Reversed(length) => length.checked_sub(walk.at + 1).and_then(|index| list.get(index)).cloned(),
+            Source::Range(range) => {
+                Some(walk.at as u64).filter(|at| *at < range.len()).map(|at| Value::Int(range.at(at)))
+            }
+            Source::Dict(size, part) | Source::ReversedDict(size, part) => match (self.entry_at(walk, size)?, part) {
+                (None, _) => None,
+                (Some((key, _)), Part::Key) => Some(key.value()),
+                (Some((_, value)), Part::Value) => Some(value.clone()),
+                (Some((key, value)), Part::Both) => Some(self.tuple(vec![key.value(), value.clone()])?),
+            },
+            _ => self.nested(|run| run.advance_lazy(walk))?,
+        };
+        match value {
+            Some(_) => walk.at += 1,
+            None => walk.source = Source::Exhausted,
+        }
+        Ok(value)
+    }
+
+    #[inline(never)]
+    fn advance_lazy(&mut self, walk: &mut Walk) -> Outcome<Option<Value>> {
+        match walk.source {
+            Source::Shared => self.advance_shared(&walk.subject, &mut None),
+            Source::Custom => {
+                let next = self.call_special(&walk.subject, "__next__", &[]);
+                Ok(self.rescue(next, "StopIteration")?.flatten())
+            }
+            Source::Filter => {
+                while let Some(value) = self.pull(&mut walk.inner[0])? {
+                    let keep = self.apply(&walk.subject, &value)?;
+                    if self.truth(&keep)? {
+                        return Ok(Some(value));
+                    }
+                }
+                Ok(None)
+            }
+            Source::Zip | Source::Map | Source::Enumerate if !walk.inner.is_empty() => {
+                let mut plain = Vec::with_capacity(2);
+                if matches!(walk.source, Source::Enumerate) {
+                    plain.push(self.operate(Operator::Add, walk.subject.clone(), Value::Int(walk.at as i64))?);
+                }
+                for inner in &mut walk.inner {
+                    let Some(value) = self.pull(inner)? else { return Ok(None) };
+                    plain.push(value);
+                }
+                if !matches!(walk.source, Source::Map) {
+                    return self.tuple(plain).map(Some);
+                }
+                self.work(1)?;
+                self.call(&walk.subject, Given { plain, named: Vec::new() }).map(Some)
+            }
+            Source::Running => self.fail("ValueError", "generator already executing"),
+            _ => Ok(None),
+        }
+    }
+
+    /// Advances an iterator on the heap. A generator runs to its end if there is a `sink` for its values.
+    fn advance_shared(&mut self, iterator: &Value, sink: &mut Option<Vec<Value>>) -> Outcome<Option<Value>> {
+        let mut walk = Walk::new(Source::Running, Value::Unset);
+        self.swap_state(iterator, &mut walk);
+        let next = match walk.source {
+            Source::Generator(code) => self.resume(code, &mut walk, sink),
+            _ => self.advance(&mut walk),
+        };
+        self.swap_state(iterator, &mut walk);
+        next
+    }
+
+    pub fn swap_state(&mut self, iterator: &Value, walk: &mut Walk) {
+        if let Some(Object::Iterator(_, state)) = self.memory.object_mut(iterator) {
+            std::mem::swap(&mut **state, walk);
+        }
+    }
+
+    /// Calls `function` with one value. `None` stands for the identity.
+    pub fn apply(&mut self, function: &Value, value: &Value) -> Outcome<Value> {
+        if matches!(function, Value::None) {
+            return Ok(value.clone());
+        }
+        self.work(1)?;
+        self.call(function, Given::of(&[value]))
+    }
+
+    /// Whether `test` holds for any value of `source`. Stops at the first.
+    pub fn exists(&mut self, source: &Value, test: &mut dyn FnMut(&mut Self, Value) -> Outcome<bool>) -> Outcome<bool> {
+        let mut walk = self.walk_through(source)?;
+        while let Some(value) = self.pull(&mut walk)? {
+            if test(self, value)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Calls `visit` with each value of `source` as soon as it is produced.
+    pub fn each(&mut self, source: &Value, visit: &mut dyn FnMut(&mut Self, Value) -> Outcome<()>) -> Outcome<()> {
+        self.exists(source, &mut |run, value| visit(run, value).map(|()| false)).map(drop)
+    }
+
+    /// Maps `values` one level deeper in the recursion.
+    pub fn map_values(
+        &mut self,
+        values: &[Value],
+        map: &mut dyn FnMut(&mut Self, &Value) -> Outcome<Value>,
+    ) -> Outcome<Vec<Value>> {
+        self.work(values.len() as u64 / 8)?;
+        self.nested(|run| values.iter().map(|value| map(run, value)).collect())
+    }
+
     /// All values of something that can be gone through.
     pub fn items(&mut self, source: &Value) -> Outcome<Vec<Value>> {
-        let values = match source {
-            Value::Tuple(tuple) => tuple.values.clone(),
-            Value::Text(text) => {
+        let values = match (source, self.memory.object(source)) {
+            (Value::Tuple(tuple), _) => tuple.values.clone(),
+            (Value::Text(text), _) => {
                 self.take_room(text.len() as u32)?;
                 text.chars().map(|letter| Value::Text(letter.encode_utf8(&mut [0; 4]).into())).collect()
             }
-            Value::Object(place) => match &self.memory.heap[*place as usize] {
-                Object::List(values) => values.clone(),
-                Object::Dict(entries) | Object::Set(entries) => entries.keys().map(|key| key.0.clone()).collect(),
-                _ => return self.no_values(source),
-            },
-            _ => return self.no_values(source),
+            (Value::Bytes(bytes), _) => {
+                self.take_room(bytes.len() as u32)?;
+                bytes.chars().map(|byte| Value::Int(byte as i64)).collect()
+            }
+            (_, Some(Object::List(values))) => values.clone(),
+            (_, Some(Object::Dict(entries) | Object::Set(entries))) => entries.keys().map(Key::value).collect(),
+            (_, Some(Object::Iterator(_, walk))) if matches!(walk.source, Source::Generator(_)) => {
+                let mut sink = Some(Vec::new());
+                self.nested(|run| run.advance_shared(source, &mut sink))?;
+                sink.unwrap_or_default()
+            }
+            _ => {
+                let (mut walk, mut values) = (self.walk_through(source)?, Vec::new());
+                while let Some(value) = self.pull(&mut walk)? {
+                    values.push(value);
+                }
+                return Ok(values);
+            }
         };
         self.work(values.len() as u64 / 8)?;
         Ok(values)
-    }
-
-    #[cold]
-    fn no_values<T>(&self, source: &Value) -> Outcome<T> {
-        let hint = match source {
-            Value::Int(_) => ": write range(…) to count",
-            Value::Object(_) | Value::Function(_) | Value::Builtin(_) if self.a_kind(source) == "a function" => {
-                ": write brackets behind its name to call it"
-            }
-            _ => "",
-        };
-        self.fail("TypeError", format!("there is nothing to go through in {}{hint}", self.a_kind(source)))
     }
 }
 

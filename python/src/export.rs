@@ -1,0 +1,125 @@
+//! Copies values out of a node's memory as [`Data`].
+
+use crate::data::INSTANCE_TAG;
+use crate::run::{Part, Source};
+use crate::stdlib::Library;
+use crate::value::{DEEPEST_DATA, Dict, Instance, Key, Object, Value, same};
+use crate::{Data, Memory};
+use std::rc::Rc;
+
+/// Why a value can't leave the memory.
+pub(crate) enum NoCopy {
+    TooLong,
+    TooDeep,
+    /// This iterator has to be run to its end first.
+    Pending(Value),
+    /// This value is no data, or the receiver could not find its class by name.
+    Opaque(Value),
+}
+
+#[derive(PartialEq)]
+pub(crate) enum Purpose {
+    /// Instances are tagged with their class, so that the receiver can rebuild them.
+    Message,
+    /// Instances become the plain data that they hold.
+    Inspection,
+}
+
+pub(crate) struct Export<'a> {
+    pub memory: &'a Memory,
+    pub library: &'a Library,
+    pub purpose: Purpose,
+    /// How many more values may be copied.
+    pub left: u32,
+}
+
+impl Export<'_> {
+    pub fn copy(&mut self, value: &Value, depth: u32) -> Result<Data, NoCopy> {
+        if depth > DEEPEST_DATA {
+            return Err(NoCopy::TooDeep);
+        }
+        self.left = self.left.checked_sub(value.weight()).ok_or(NoCopy::TooLong)?;
+        let memory = self.memory;
+        Ok(match value {
+            Value::None => Data::None,
+            Value::Bool(truth) => Data::Bool(*truth),
+            Value::Int(number) => Data::Int(*number),
+            Value::Float(number) => Data::Float(*number),
+            // A forged tag would carry bytes that are not counted.
+            Value::Text(text) if !text.starts_with(INSTANCE_TAG) => Data::Text(text.clone()),
+            Value::Bytes(bytes) => Data::Tuple([tag("bytes"), Data::Text(bytes.clone())].into()),
+            Value::Tuple(tuple) => Data::Tuple(self.all(&mut tuple.values.iter().cloned(), depth)?),
+            Value::Keyed(pair) => self.copy(&pair[1], depth)?,
+            _ => match memory.object(value) {
+                Some(Object::List(values)) => Data::List(self.all(&mut values.iter().cloned(), depth)?),
+                Some(Object::Set(entries)) => self.view(entries, Part::Key, depth)?,
+                Some(Object::Dict(entries)) => Data::Dict(self.pairs(entries, depth)?.into()),
+                Some(Object::Range(range)) => Data::List(self.all(&mut range.values(), depth)?),
+                Some(Object::View(dict, part)) => match memory.entries(&Value::Object(*dict)) {
+                    Some(entries) => self.view(entries, *part, depth)?,
+                    None => Data::None,
+                },
+                Some(Object::Iterator(_, walk)) if matches!(walk.source, Source::Values) => {
+                    Data::List(self.all(&mut walk.values.iter().skip(walk.at).cloned(), depth)?)
+                }
+                Some(Object::Iterator(..)) => return Err(NoCopy::Pending(value.clone())),
+                Some(Object::Thing(instance)) => self.instance(value, instance, depth)?,
+                _ => return Err(NoCopy::Opaque(value.clone())),
+            },
+        })
+    }
+
+    fn all(&mut self, values: &mut dyn Iterator<Item = Value>, depth: u32) -> Result<Rc<[Data]>, NoCopy> {
+        values.map(|value| self.copy(&value, depth + 1)).collect()
+    }
+
+    fn pairs(&mut self, entries: &Dict, depth: u32) -> Result<Vec<(Data, Data)>, NoCopy> {
+        let mut pairs = Vec::with_capacity(entries.len());
+        for (key, value) in entries.iter() {
+            pairs.push((self.copy(&key.0, depth + 1)?, self.copy(value, depth + 1)?));
+        }
+        Ok(pairs)
+    }
+
+    /// Copies values as a list, and keys and items as a set if they are hashable.
+    fn view(&mut self, entries: &Dict, part: Part, depth: u32) -> Result<Data, NoCopy> {
+        Ok(match part {
+            Part::Key => Data::Set(self.all(&mut entries.keys().map(Key::value), depth)?),
+            Part::Value => Data::List(self.all(&mut entries.values().cloned(), depth)?),
+            Part::Both => {
+                let pairs = self.pairs(entries, depth + 1)?.into_iter();
+                let items = pairs.map(|(key, value)| Data::Tuple([key, value].into())).collect();
+                if entries.values().all(Value::is_key) { Data::Set(items) } else { Data::List(items) }
+            }
+        })
+    }
+
+    fn instance(&mut self, value: &Value, instance: &Instance, depth: u32) -> Result<Data, NoCopy> {
+        let (memory, opaque) = (self.memory, || NoCopy::Opaque(value.clone()));
+        let class = self.library.class(memory, &instance.class).ok_or_else(opaque)?;
+        let attributes = memory.attributes(value).ok_or_else(opaque)?;
+        // An enum member travels as its value alone.
+        let member = class.members.named("__members__").and(attributes.named("_value_"));
+        let base =
+            member.cloned().or_else(|| memory.base(value)).map(|base| self.copy(&base, depth + 1)).transpose()?;
+        if self.purpose == Purpose::Inspection {
+            return match base {
+                Some(base) => Ok(base),
+                None if matches!(instance.class, Value::Builtin(_)) => Err(opaque()),
+                None => Ok(Data::Dict(self.pairs(attributes, depth)?.into())),
+            };
+        }
+        if class.name.contains('<') || !same(&self.library.find_class(memory, &class.name), &instance.class) {
+            return Err(opaque());
+        }
+        let mut parts = vec![tag(&class.name), base.unwrap_or(Data::None)];
+        if member.is_none() {
+            self.pairs(attributes, depth)?.into_iter().for_each(|(name, value)| parts.extend([name, value]));
+        }
+        Ok(Data::Tuple(parts.into()))
+    }
+}
+
+fn tag(class: &str) -> Data {
+    Data::Text([INSTANCE_TAG, class].concat().into())
+}

@@ -1,0 +1,91 @@
+//! Generators.
+//!
+//! A `yield` unwinds the interpreter's stack, and each enclosing statement records where it was in `Run::path`: a block
+//! the index of its statement, an `if` or `match` its branch, a `for` loop its iterator. Resuming retraces that path.
+
+use super::call::complete_frame;
+use super::{Flow, Frame, Outcome, Run, Source, Walk};
+use crate::tree::{Expr, Kind, Statement};
+use crate::value::Value;
+
+/// The branch index of an `else` block.
+pub(super) const ELSE: usize = u32::MAX as usize;
+
+fn branch(index: usize) -> Walk {
+    Walk { at: index, ..Walk::new(Source::Branch, Value::Unset) }
+}
+
+impl Run<'_> {
+    #[inline(never)]
+    pub fn generator(&mut self, code: u16, frame: Frame, path: Vec<Walk>) -> Outcome<Value> {
+        self.iterator(
+            "types.generator",
+            Walk { values: frame, inner: path, ..Walk::new(Source::Generator(code), Value::Unset) },
+        )
+    }
+
+    /// Creates a generator that is suspended at the end of its loop's body, before the first item of `source`.
+    #[inline(never)]
+    pub fn generator_expression(&mut self, code: u16, source: &Expr, outer: &mut Frame) -> Outcome<Value> {
+        let (walk, shared, mut frame) = (self.walk(source, outer)?, self.share(code, outer)?, Vec::new());
+        complete_frame(&mut frame, self.code(code), &shared);
+        self.generator(code, frame, vec![branch(1), walk, branch(0)])
+    }
+
+    /// Records `index` if the generator is being suspended.
+    pub(super) fn mark(&mut self, flow: Flow, index: usize) -> Flow {
+        if matches!(flow, Flow::Yield(_)) {
+            self.path.push(branch(index));
+        }
+        flow
+    }
+
+    /// Runs a generator to its next `yield`. Given a `sink`, runs it to the end and collects its values there.
+    pub fn resume(&mut self, code: u16, walk: &mut Walk, sink: &mut Option<Vec<Value>>) -> Outcome<Option<Value>> {
+        let body = &self.code(code).body;
+        std::mem::swap(&mut self.sink, sink);
+        let flow = self.within(code, |run| run.resume_block(body, &mut walk.values, &mut walk.inner));
+        std::mem::swap(&mut self.sink, sink);
+        if let Ok(Flow::Yield(value)) = flow {
+            walk.inner.append(&mut self.path);
+            return Ok(Some(value));
+        }
+        *walk = Walk::default();
+        match self.rescue(flow, "StopIteration")? {
+            Some(_) => Ok(None),
+            None => self.fail("RuntimeError", "generator raised StopIteration"),
+        }
+    }
+
+    fn resume_block(&mut self, body: &[Statement], frame: &mut Frame, path: &mut Vec<Walk>) -> Outcome<Flow> {
+        let Some(Walk { at, .. }) = path.pop() else { return self.block(body, frame) };
+        let Some(statement) = body.get(at) else { return Ok(Flow::Next) };
+        self.reach(statement.line);
+        match self.nested(|run| run.resume_statement(&statement.kind, frame, path))? {
+            Flow::Next => self.block_from(body, at + 1, frame),
+            flow => Ok(self.mark(flow, at)),
+        }
+    }
+
+    fn resume_statement(&mut self, kind: &Kind, frame: &mut Frame, path: &mut Vec<Walk>) -> Outcome<Flow> {
+        // The path ends at the `yield` itself.
+        let Some(mut step) = path.pop() else { return Ok(Flow::Next) };
+        let (line, in_else) = (self.line, matches!(step.source, Source::Branch) && step.at == ELSE);
+        let body = match kind {
+            Kind::If(_, otherwise) | Kind::While(.., otherwise) | Kind::For(.., otherwise) if in_else => otherwise,
+            Kind::If(branches, _) => &branches[step.at].1,
+            Kind::Match(_, cases) => &cases[step.at].body,
+            Kind::While(_, body, _) | Kind::For(_, _, body, _) => body,
+            _ => return Ok(Flow::Next),
+        };
+        let flow = self.resume_block(body, frame, path)?;
+        self.line = line;
+        match kind {
+            Kind::While(condition, _, otherwise) if !in_else => self.repeat(flow, condition, [body, otherwise], frame),
+            Kind::For(target, _, _, otherwise) if !in_else => {
+                self.walk_on(flow, target, &mut step, [body, otherwise], frame)
+            }
+            _ => Ok(self.mark(flow, step.at)),
+        }
+    }
+}
