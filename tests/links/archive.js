@@ -28,7 +28,7 @@ export async function opened(glue, link, followed) {
     return engine.digest();
   });
   engine.free();
-  return { digest, futures, fate: followed && { from, to, fate, ended } };
+  return { digest, futures, fate: from === undefined ? null : { from, to, fate, ended } };
 }
 
 /** The link that the page would have made of a run. @param {Glue} glue @param {string} until @param {string} scenario */

@@ -170,7 +170,7 @@ pub const KNOBS: [Knob; 4] = [
 
 #[cfg(test)]
 impl Format {
-    pub fn with_metadata(metadata_bytes: u32) -> Self {
+    pub(super) fn with_metadata(metadata_bytes: u32) -> Self {
         let setup = crate::settings::Setup { nodes: "3".into(), seed: "1".into(), ..Default::default() };
         Self { metadata_bytes, ..Self::new(&Settings::check(&setup, super::KNOBS).expect("the defaults")) }
     }
