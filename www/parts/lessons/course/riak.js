@@ -5,7 +5,7 @@ const NODES = 12;
 /** The seed was chosen so that one graft, between the last two nodes, repairs the crash of the first. */
 const [CRASHED, ANNOUNCER, GRAFTER] = [9, 3, 12];
 /** After the first step, lazy links are drawn only between these nodes. */
-const WITH_LAZY_LINKS = [ANNOUNCER, GRAFTER, 8, 11];
+const WITH_LAZY_LINKS = [ANNOUNCER, GRAFTER, 10, 11];
 const ALL = Array.from({ length: NODES }, (_, index) => index + 1);
 
 /** @param {string} [since] */
@@ -36,11 +36,11 @@ export default {
       graft: ['Node 12 requests the update: GRAFT.', 'Node 12’s GRAFT turns the lazy link eager and repairs the tree.'],
       end: 'The tree has repaired itself around the crashed node.',
     },
-    question: 'Will the nodes below it get the next update?',
+    question: 'Which running nodes will get the next update?',
     options: {
-      never: 'No',
-      late: 'Yes, but later',
-      same: 'Yes, with no delay',
+      none: 'Only node 1',
+      some: 'Not those below node 9',
+      all: 'All of them',
     },
     why:
       'A link that delivers a duplicate is pruned from the tree. A node that hears of an update it lacks grafts ' +
@@ -76,7 +76,7 @@ export default {
       duration: 5,
       show: [tree('second'), { figure: 'bars', of: 'cost' }],
     },
-    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['never', 'late', 'same'] },
+    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['none', 'some', 'all'] },
     { name: 'stall', does: ['inject 1 {pizza}'], until: '300 ms', duration: 3 },
     { name: 'announce', until: { message: 'i-have', to: GRAFTER }, duration: 2, show: [tree('announce')] },
     { name: 'graft', until: 'all know', duration: 4, reveals: true, show: [tree('graft')] },
@@ -90,10 +90,7 @@ export default {
       }),
   },
   facts: ({ main: { first, second } }) => ({ first: count(deliveries(first)), second: count(deliveries(second)) }),
-  answer: ({ main: { stall, graft } }) => {
-    if (!allLivingKnow(graft)) return 'never';
-    return unaware(stall) > 0 ? 'late' : 'same';
-  },
+  answer: ({ main: { graft } }) => (allLivingKnow(graft) ? 'all' : 'some'),
   holds: ({ main: { first, second, stall, graft } }) =>
     [first, second, graft].every(allLivingKnow) &&
     deliveries(first) > deliveries(second) &&

@@ -18,11 +18,11 @@ export default {
     ],
     end: 'Der Baum hat sich um den abgestürzten Knoten herum repariert.',
   },
-  question: 'Erhalten die Knoten darunter das nächste Update?',
+  question: 'Welche laufenden Knoten erhalten das nächste Update?',
   options: {
-    never: 'Nein',
-    late: 'Ja, aber später',
-    same: 'Ja, ohne Verzögerung',
+    none: 'Nur Knoten 1',
+    some: 'Nicht die unter Knoten 9',
+    all: 'Alle',
   },
   why:
     'Eine Verbindung, die ein Duplikat liefert, fällt aus dem Baum. Hört ein Knoten von einem Update, das ihm ' +

@@ -18,11 +18,11 @@ export default {
     ],
     end: 'El árbol se ha reparado rodeando el nodo caído.',
   },
-  question: '¿Llegará la próxima actualización a los nodos de debajo?',
+  question: '¿Qué nodos activos recibirán la próxima actualización?',
   options: {
-    never: 'No',
-    late: 'Sí, pero más tarde',
-    same: 'Sí, sin retraso',
+    none: 'Solo el nodo 1',
+    some: 'No los que cuelgan del 9',
+    all: 'Todos',
   },
   why:
     'Un enlace que entrega un duplicado se poda del árbol. Si un nodo oye de una actualización que le falta, ' +
