@@ -68,6 +68,8 @@ export class App {
   beside = null;
   /** Whether a part shows the number beside the stage. */
   numberAside = false;
+  /** Whether the page is reloading in order to get rid of its run. */
+  discardsRun = false;
   notice = new Notice(byId('notice'));
   #usual;
   #sentence = new Sentence(this);
@@ -313,7 +315,7 @@ export class App {
     if (stuck === this.#warned) return;
     this.#warned = stuck;
     const back = { label: words.notice.back, act: () => this.client.revive() };
-    const fresh = { label: words.notice.fresh, act: startAgain };
+    const fresh = { label: words.notice.fresh, act: () => startAgain(this) };
     if (stuck) this.notice.show(broken ? words.notice.broken : words.notice.busy, broken ? [fresh] : [back, fresh]);
     else this.notice.clear();
   }
@@ -348,8 +350,9 @@ export class App {
   }
 }
 
-/** A worker that does not answer cannot be asked to stop; leaving the page stops it. */
-function startAgain() {
+/** A worker that does not answer cannot be asked to stop; leaving the page stops it. @param {App} app */
+function startAgain(app) {
+  app.discardsRun = true;
   history.replaceState(null, '', location.pathname + location.search);
   location.reload();
 }

@@ -24,7 +24,7 @@ export function listen(app) {
  * @param {HTMLElement} target @param {string} key
  */
 function wants(target, key) {
-  if (target.closest('dialog, select, textarea, input:not([type=range], [type=checkbox])')) return true;
+  if (target.closest('dialog[open], select, textarea, input:not([type=range], [type=checkbox])')) return true;
   if (target.closest('[type=range]')) return key.startsWith('Arrow');
   return key === ' ' && target.closest('button, summary, [type=checkbox]') !== null;
 }

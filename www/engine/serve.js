@@ -92,7 +92,7 @@ function workerApi(loadGlue) {
 /**
  * What is asked of the run on screen.
  * @param {() => Glue} glue
- * @returns {import('../views/trace.js').TraceApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'share'> & import('../views/reports.js').ReportApi}
+ * @returns {import('../views/trace.js').TraceApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
  */
 function runApi(glue) {
   /** @type {Played} */
@@ -153,6 +153,7 @@ function runApi(glue) {
     },
     series: () => run.engine.series(),
     log: (from, max) => run.engine.log(from, max),
+    setup: () => run.engine.setup(),
     share() {
       const { engine } = run;
       // A step may stand amid the events of one instant; a replay can only go to the end of it.

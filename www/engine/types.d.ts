@@ -719,6 +719,8 @@ export interface WorkerApi extends TraceApi, ClusterGlue, ReportApi {
   /** Runs a lesson's script apart from the run on screen. */
   rehearse(script: import('../parts/lessons/types.js').Script): import('../parts/lessons/types.js').Moment[];
   share(): Shared;
+  /** The run so far, with its commands and branches. */
+  setup(): Setup;
   /** Starts the node of a phone; it knows `door`. */
   bear(setup: Setup, number: number, door: number): Told;
   hear(lines: string[]): Told;

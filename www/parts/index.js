@@ -17,12 +17,13 @@ import onward from './onward/index.js';
 import program from './program/index.js';
 import real from './real/index.js';
 import share from './share/index.js';
+import reload from './share/reload.js';
 import thousands from './thousands/index.js';
 import why from './why/index.js';
 import workbench from './workbench/index.js';
 
 /** @type {readonly import('../app.js').Part[]} */
 export const PARTS = [
-  why, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
+  why, lessons, program, network, real, reload, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
   nodeMenu, events, drop,
 ];

@@ -33,7 +33,7 @@ export function usualValues({ kind, choices, range, default: usual }) {
 
 /** Where a value lies on an axis; null where it is a word. @param {string} kind @param {string} text */
 export function placeOf(kind, text) {
-  const read = { int: Number, share: shareOf, duration: durationUs, latency: (/** @type {string} */ value) => (/^[\d.]+\w+$/.test(value) ? durationUs(value) : NaN) };
+  const read = { int: Number, number: Number, share: shareOf, duration: durationUs, latency: (/** @type {string} */ value) => (/^[\d.]+[\wµ]+$/.test(value) ? durationUs(value) : NaN) };
   const place = read[/** @type {keyof typeof read} */ (kind)]?.(text) ?? NaN;
   return Number.isFinite(place) ? place : null;
 }

@@ -13,7 +13,7 @@ import { Share } from './share.js';
 /** A shared run: replayed to where it stood, and held against the digest that it had there. @param {App} app @param {string} text */
 async function openText(app, text) {
   await app.open(await app.client.ask('parse', text));
-  lookAs(app.view, text);
+  lookAs(app.view, text, app.run.shown.nodes);
   app.notice.clear();
   const standing = standingOf(text);
   if (!standing) return;

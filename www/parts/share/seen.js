@@ -12,10 +12,10 @@ export function seenLine(view) {
   return told.length > 0 ? `# seen ${told.join(' ')}\n` : '';
 }
 
-/** Looks as somebody else did; names that there are none of mean the usual. @param {View} view @param {string} text  Of a run. */
-export function lookAs(view, text) {
+/** Looks as somebody else did; names that there are none of mean the usual. @param {View} view @param {string} text  Of a run. @param {number} [nodes]  In that run. */
+export function lookAs(view, text, nodes = Infinity) {
   const told = Object.fromEntries((SEEN.exec(text)?.[1] ?? '').split(' ').map((pair) => pair.split('=')));
   const { color, arrange } = new View();
-  const node = (/** @type {string} */ name) => Math.trunc(Number(told[name])) || 0;
+  const node = (/** @type {string} */ name) => (/^\d{1,7}$/.test(told[name]) && Number(told[name]) <= nodes ? Number(told[name]) : 0);
   Object.assign(view, { color: told.color ?? color, arrange: told.arrange ?? arrange, eyes: node('eyes'), followed: node('followed') });
 }

@@ -238,7 +238,7 @@ class Workbench {
   }
 
   /** @param {Sheet} sheet @param {string} text */
-  #link = (sheet, text) => html`<button type="button" class="link" @click=${() => this.#unfold(sheet)}>${text}</button>`;
+  #link = (sheet, text) => html`<button type="button" class="link" data-sheet=${sheet} @click=${() => this.#unfold(sheet)}>${text}</button>`;
 
   /** What one sees changes at once; the rest is the settings' to judge. @param {string} name @param {string} value */
   #change(name, value) {
