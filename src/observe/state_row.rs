@@ -8,8 +8,10 @@ pub(crate) struct StateRow {
     pub key: String,
     pub label: String,
     pub value: String,
-    /// Whether it is replicated data that is not simply one update.
+    /// Whether it is replicated data.
     pub is_data: bool,
+    /// The update that it shows, if it is simply that.
+    pub update: Option<Update>,
 }
 
 /// Flattens a card. `name` returns the text of a write.
@@ -21,8 +23,8 @@ pub(crate) fn from_card(card: Card, name: &dyn Fn(Update) -> String) -> Vec<Stat
         match rows.last_mut().filter(|row| row.key == key) {
             Some(sibling) => sibling.value = format!("{} | {value}", sibling.value),
             None => {
-                let is_data = section == Section::Data && !matches!(causality, Causality::Update(_));
-                rows.push(StateRow { key, label, value, is_data });
+                let update = if let Causality::Update(update) = causality { Some(update) } else { None };
+                rows.push(StateRow { key, label, value, is_data: section == Section::Data, update });
             }
         }
     }

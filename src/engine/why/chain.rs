@@ -21,6 +21,8 @@ pub(super) struct Chain<'a> {
     pub tracer: &'a Tracer,
     pub kinds: &'a [MessageKind<'a>],
     followed: Vec<NodeId>,
+    /// Whether the claim is about a row that nodes copy from each other. Other rows are equal only by chance.
+    is_replicated: bool,
     pub outcomes: Outcomes,
     pub selection: Selection,
     pub attempts: usize,
@@ -37,6 +39,7 @@ impl<'a> Chain<'a> {
             tracer,
             kinds,
             followed: followed.to_vec(),
+            is_replicated: claim.is_data,
             outcomes: Outcomes::new(tracer),
             selection: Selection::default(),
             attempts: 0,
@@ -139,7 +142,7 @@ impl<'a> Chain<'a> {
         self.add_own_suspicion(change);
         let sends = || arrival.lineage().take(MAX_EXCHANGE).filter(|event| event.receiver().is_some());
         let is_state = matches!(change.kind, Kind::State(_));
-        if let Some(sender) = arrival.sender().filter(|_| is_state) {
+        if let Some(sender) = arrival.sender().filter(|_| self.is_replicated) {
             self.follow(sender);
         }
         let mut relays = sends().take_while(|send| send.node != change.node);
@@ -150,6 +153,7 @@ impl<'a> Chain<'a> {
                     arrival.sender() == Some(subject) && belief(&change.kind) != Some(Belief::Left)
                 }
                 Kind::Learn { own, .. } => own,
+                Kind::State(_) if !self.is_replicated => true,
                 _ => arrival.lineage().any(|event| matches!(event.kind, Kind::Command(_))),
             };
             self.needs_past |= !is_firsthand;
@@ -186,8 +190,8 @@ impl<'a> Chain<'a> {
         let accusation = || last(&|kind| matches!(belief(kind), Some(Belief::Suspect | Belief::Dead | Belief::Left)));
         match &change.kind {
             Kind::Learn { own: false, update, .. } => last(&|kind| learns(kind, *update)),
-            Kind::State(value) => last(&|kind| matches!(kind, Kind::State(_)))
-                .filter(|held| matches!(&held.kind, Kind::State(held) if !held.is_empty() && value.contains(&**held))),
+            Kind::State(value) if self.is_replicated => last(&|kind| matches!(kind, Kind::State(_)))
+                .filter(|held| matches!(&held.kind, Kind::State(held) if includes(value, held))),
             // A refutation answers an accusation.
             Kind::Counter { subject, .. } if *subject == change.node => accusation(),
             // The subject itself may be ahead of the count that its peer holds.
@@ -215,6 +219,12 @@ impl<'a> Chain<'a> {
             _ => None,
         }
     }
+}
+
+/// Whether a row's `value` has every item of `part`.
+fn includes(value: &str, part: &str) -> bool {
+    let items: Vec<_> = value.split([',', '|']).map(str::trim).collect();
+    !part.is_empty() && part.split([',', '|']).all(|item| items.contains(&item.trim()))
 }
 
 pub(super) fn belief(kind: &Kind) -> Option<Belief> {

@@ -42,7 +42,7 @@ pub struct Claim {
     #[serde(skip)]
     pub(super) update: Update,
     #[serde(skip)]
-    is_data: bool,
+    pub(super) is_data: bool,
 }
 
 impl Claim {
@@ -119,7 +119,11 @@ fn all_claims(engine: &dyn Engine, node: NodeId) -> Result<Vec<Claim>, Problem> 
         }
     }
     if view.up {
-        for StateRow { key, label, value, is_data } in state.rows(node) {
+        for StateRow { key, label, value, is_data, update } in state.rows(node) {
+            // An update is already listed as a value.
+            if update.is_some_and(|update| claims.iter().any(|claim| claim.update == update)) {
+                continue;
+            }
             claims.push(Claim { label, is_data, ..Claim::new(node, About::State(key), value) });
         }
     }

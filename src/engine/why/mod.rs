@@ -10,6 +10,7 @@ mod evidence;
 use super::Engine;
 use super::trace::{Past, Replay, TraceEvent, share};
 use crate::knob::Problem;
+use crate::observe::event::Kind;
 use crate::observe::tracer::{Filter, Topic, row};
 use crate::protocol::{Belief, NodeId};
 use crate::time::{Duration, Instant};
@@ -81,10 +82,14 @@ impl Why {
         }
         let (tracer, kinds) = (self.replay.traced(), engine.describe().messages);
         let chain = Chain::explain(&self.claim, tracer, &self.filter.nodes, &kinds);
+        let progress = self.progress();
         let can_widen = self.start > Instant::ZERO && !tracer.overflowed;
         let from = match chain.needs_node.filter(|_| self.filter.nodes.len() < MAX_FOLLOWED) {
             Some(node) => {
                 self.filter.nodes.push(node);
+                // The row's last change is known now, and nothing after it matters.
+                let change = chain.last(self.claim.node, u64::MAX, &|kind| matches!(kind, Kind::State(_)));
+                self.until = change.map_or(self.until, |change| change.at);
                 self.start
             }
             None if chain.needs_past && can_widen => before(self.start, self.until.since(self.start).max(LEAD) * 2),
@@ -97,7 +102,7 @@ impl Why {
                 });
             }
         };
-        self.earlier = self.progress();
+        self.earlier = progress;
         self.replay = engine.past()?.0.replay(from, self.filter.clone());
         self.start = self.replay.time();
         None
