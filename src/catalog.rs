@@ -4,7 +4,7 @@ use crate::engine::{Description, Engine};
 use crate::knob::{Kind, Knob};
 use crate::lab::metrics::{METRICS, Metric};
 use crate::protocol::Info;
-use crate::registry::{self, Entry, REGISTRY};
+use crate::registry::{Entry, Registry};
 use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE};
 use crate::sim::command::COMMANDS;
 use crate::sim::dropping::DROP;
@@ -108,10 +108,15 @@ pub struct KnobEntry {
     pub group: &'static str,
 }
 
-/// Collects everything.
+/// Returns the catalog of the built-in protocols.
 pub fn catalog() -> Catalog {
+    of_registry(&Registry::builtin())
+}
+
+/// Returns the catalog of a registry's protocols.
+pub fn of_registry(registry: &Registry) -> Catalog {
     let named = |&(name, label, help): &(&'static str, &'static str, &'static str)| Named { name, label, help };
-    let protocols = REGISTRY.iter().map(|entry| {
+    let protocols = registry.entries().iter().map(|entry| {
         let Info { messages, deeds, groups, .. } = entry.info;
         describe(
             entry,
@@ -129,7 +134,12 @@ pub fn catalog() -> Catalog {
 
 /// The protocol of a run, with the names that it has there.
 pub fn of_run(run: &dyn Engine) -> Option<ProtocolEntry<'_>> {
-    Some(describe(registry::find(&run.setup().protocol).ok()?, run.describe()))
+    of_run_in(&Registry::builtin(), run)
+}
+
+/// Like [`of_run`], for a run that `registry` started.
+pub fn of_run_in<'a>(registry: &Registry, run: &'a dyn Engine) -> Option<ProtocolEntry<'a>> {
+    Some(describe(registry.find(&run.setup().protocol).ok()?, run.describe()))
 }
 
 fn describe<'a>(entry: &Entry, names: Description<'a>) -> ProtocolEntry<'a> {
@@ -169,7 +179,7 @@ mod tests {
 
     #[test]
     fn no_two_knobs_of_a_protocol_share_a_name_and_all_defaults_read() {
-        for entry in REGISTRY {
+        for entry in Registry::builtin().entries() {
             let knobs = entry.knobs();
             for (index, knob) in knobs.iter().enumerate() {
                 knob.default_value();

@@ -1,11 +1,16 @@
 //! Every protocol behind one face: one line each; and how runs of them begin.
 
 pub mod corrections;
+mod error;
 pub mod family;
+mod list;
+
+pub use error::SetupError;
+pub use list::Registry;
 
 use crate::engine::{Engine, Run};
 use crate::kit::content::Content;
-use crate::knob::{Knob, Problem, nearest, parse_duration};
+use crate::knob::{Knob, Problem, parse_duration};
 use crate::lab::{self, Outcome, Plan};
 use crate::observe::recorder::Recorder;
 use crate::protocol::{Info, Protocol};
@@ -36,6 +41,9 @@ pub const REGISTRY: &[Entry] = &[
     Entry::shared::<riak::Riak>().with_default_nodes(8),
     Entry::shared::<program::Program>(),
 ];
+
+/// The registry that the functions of this module use.
+static BUILTIN: Registry = Registry::builtin();
 
 /// What real nodes did: no menu offers it, for it needs some.
 const RECORDED: Entry = Entry {
@@ -82,7 +90,8 @@ type Trials = fn(&Setup, Plan, &mut dyn Iterator<Item = u32>, &mut dyn FnMut(u32
 pub type Problems = Vec<Problem>;
 
 impl Entry {
-    const fn of<P: Protocol>() -> Self {
+    /// Returns the entry of protocol `P`, for [`Registry::with`].
+    pub const fn of<P: Protocol>() -> Self {
         let check = |setup: &Setup| prepare::<P>(setup).map(|_| ());
         Self { info: P::INFO, default_nodes: 4, check, begin: begin_recorded::<P>, trials: run_trials::<P> }
     }
@@ -94,7 +103,9 @@ impl Entry {
         Self { info: P::INFO, trials, ..Self::of::<Family>() }
     }
 
-    const fn with_default_nodes(self, default_nodes: u32) -> Self {
+    /// Sets the cluster size that the page starts with.
+    #[must_use]
+    pub const fn with_default_nodes(self, default_nodes: u32) -> Self {
         Self { default_nodes, ..self }
     }
 
@@ -106,23 +117,17 @@ impl Entry {
 
 /// The protocol of this name.
 pub fn find(name: &str) -> Result<&'static Entry, Problem> {
-    REGISTRY.iter().chain([&RECORDED]).find(|entry| entry.info.name == name).ok_or_else(|| {
-        let names = REGISTRY.iter().map(|entry| entry.info.name);
-        let hint = nearest(name, names.clone()).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
-        let message =
-            format!("There is no protocol “{name}”; there are {}.{hint}", names.collect::<Vec<_>>().join(", "));
-        Problem::new("protocol", message)
-    })
+    BUILTIN.find(name)
 }
 
 /// Says everything that is wrong with a set-up, without beginning the run.
 pub fn check(setup: &Setup) -> Result<(), Problems> {
-    (find(&setup.protocol).map_err(|problem| vec![problem])?.check)(setup)
+    Ok(BUILTIN.check(setup)?)
 }
 
 /// Begins a recorded run that stands at time zero.
 pub fn begin(setup: &Setup) -> Result<Box<dyn Engine>, Problems> {
-    (find(&setup.protocol).map_err(|problem| vec![problem])?.begin)(setup)
+    Ok(BUILTIN.begin(setup)?)
 }
 
 /// Runs a set-up bare, once for each of `seeds` instead of its own; `report` gets each outcome.
@@ -132,7 +137,7 @@ pub fn trials(
     seeds: &mut dyn Iterator<Item = u32>,
     report: &mut dyn FnMut(u32, Outcome),
 ) -> Result<(), Problems> {
-    (find(&setup.protocol).map_err(|problem| vec![problem])?.trials)(setup, plan, seeds, report)
+    Ok(BUILTIN.trials(setup, plan, seeds, report)?)
 }
 
 /// Checks a set-up for protocol `P`: its settings, its commands, and how they fit together.
