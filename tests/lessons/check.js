@@ -13,7 +13,7 @@ import { Repertoire } from '../../www/stage/repertoire.js';
 const stage = new Repertoire();
 for (const part of [looks, beliefs]) stage.add(part(/** @type {any} */ ({})).stage);
 
-const WORDS = ['name', 'question', 'why', 'teacher', 'next'];
+const WORDS = ['name', 'question', 'why', 'takeaway', 'teacher', 'next'];
 /** Two lines over the stage, and the question's place beside its answers. */
 export const LONGEST = { sentence: 96, question: 60, option: 32, why: 210, takeaway: 80 };
 
@@ -105,7 +105,7 @@ function wordMistakes(lesson, takes) {
   const { words } = lesson;
   const facts = { ...factsOf(lesson, takes), expected: '8 to 9 rounds' };
   const sentences = Object.values(words.steps).flat();
-  const texts = [...WORDS.map((name) => words[name]), words.result, words.so, words.axis, words.takeaway, ...Object.values(words.labels ?? {}), ...sentences, ...Object.values(words.options), ...(words.table ?? []).flat()];
+  const texts = [...WORDS.map((name) => words[name]), words.result, words.so, words.axis, ...Object.values(words.labels ?? {}), ...sentences, ...Object.values(words.options), ...(words.table ?? []).flat()];
   const unknown = texts.flatMap((text) => [...(text ?? '').matchAll(/\{(\w+)\}/g)]).filter(([, name]) => !(name in facts));
   const early = Object.values(words.steps).filter(Array.isArray)
     .flatMap(([watch]) => [...watch.matchAll(/\{(\w+)\}/g)]).filter(([, name]) => name in lesson.facts(takes));
@@ -114,7 +114,8 @@ function wordMistakes(lesson, takes) {
     ...unknown.map(([brace, name]) => ({ about: brace, message: `there is no fact “${name}”` })),
     ...early.map(([brace]) => ({ about: brace, message: `“${brace}” is told before it has come` })),
     ...[...tooLong(sentences, LONGEST.sentence, facts), ...tooLong([words.question], LONGEST.question, facts), ...tooLong(Object.values(words.options), LONGEST.option, facts)],
-    ...(lesson.terms ? [...tooLong([words.why], LONGEST.why, facts), ...tooLong([words.takeaway], LONGEST.takeaway, facts)] : []),
+    ...tooLong([words.why ?? ''], LONGEST.why, facts),
+    ...tooLong([words.takeaway ?? ''], LONGEST.takeaway, facts),
     ...Object.keys(words.steps).filter((name) => !lesson.steps.some((step) => step.name === name))
       .map((name) => ({ about: `${name}:`, message: `no step is called “${name}”` })),
   ];

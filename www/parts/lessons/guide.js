@@ -29,9 +29,9 @@ ${course.map(lessonHtml).join('\n')}
 /** @param {Lesson} lesson */
 function lessonHtml(lesson) {
   const { id, minutes, steps, scenario } = lesson;
-  const { name, steps: sentences, question, options, why, takeaway = '', table = [], teacher, next } = wordsOf(lesson);
+  const { name, steps: sentences, question, options, why, takeaway, table = [], teacher, next } = wordsOf(lesson);
   const said = (/** @type {string} */ text) => escaped(filled(text, shares(lesson)).replace(/\{\w+\}/g, '…'));
-  const terms = (lesson.terms ?? []).map((term) => words.glossary.terms[term]);
+  const terms = lesson.terms.map((term) => words.glossary.terms[term]);
   const told = steps.map((step) => {
     const deeds = step.does ? ` <code>${said(step.does.join('; '))}</code>` : '';
     const asked = step.asks ? `<p class="ask"><b>${said(question)}</b><br>${step.asks.map((option) => `☐ ${said(options[option])}`).join('<br>')}</p>` : '';

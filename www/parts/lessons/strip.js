@@ -45,9 +45,9 @@ function tale(lessons, track) {
   const explore = plan
     ? way(words.lab.open, () => lessons.openLab(plan), 'aside')
     : way(words.lesson.playOn, () => lessons.close(), 'aside');
-  const shown = track.answers ? answer(track) : html`<p class="where"><b>${wordsOf(lesson).name}</b>
+  const shown = track.answers ? answer(track) : html`<div class="about"><p class="where"><b>${wordsOf(lesson).name}</b>
       ${track.over ? words.course.done(lessons.done, COURSE.length) : words.lesson.step(place + 1, lesson.steps.length)}</p>
-    ${track.over ? html`<p class="try">${words.lesson.tryNext(track.words(wordsOf(lesson).next))}</p>` : nothing}`;
+    ${track.over ? html`<p class="try">${words.lesson.tryNext(track.words(wordsOf(lesson).next))}</p>` : nothing}</div>`;
   return html`${shown}<div class="ways">
     ${way(words.lesson.previous, () => lessons.back(), 'aside', track.isFirst && !before(lesson.id))}
     ${track.over ? explore : nothing}

@@ -55,7 +55,6 @@ export class Track {
    */
   get shows() {
     const { step, lesson } = this;
-    if (!lesson.terms && lesson.words.table && this.over) return [{ figure: 'table' }];
     return (this.runs ? step.during : undefined) ?? step.show ?? lesson.show ?? ['stage'];
   }
 

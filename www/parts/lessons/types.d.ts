@@ -220,7 +220,7 @@ export interface Words {
   /** The explanation beside the last step: two or three short sentences. */
   why: string;
   /** The one sentence to remember. */
-  takeaway?: string;
+  takeaway: string;
   /** Titles of views and labels in figures. */
   labels?: Record<string, string>;
   /** For the `table` figure: a row of headings, then rows whose first cell names them. */
@@ -251,7 +251,7 @@ export interface Lesson {
   /** The last step shows the explanation, terms and takeaway beside its picture. */
   steps: Step[];
   /** The glossary terms that the lesson teaches. */
-  terms?: (keyof import('../../words.js').Words['glossary']['terms'])[];
+  terms: (keyof import('../../words.js').Words['glossary']['terms'])[];
   /** Defaults for every step. Without `show`, steps show the stage. */
   show?: Shown[];
   view?: StageView;
