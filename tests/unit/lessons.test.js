@@ -4,6 +4,7 @@ import { readFile, readdir } from 'node:fs/promises';
 import { after, test } from 'node:test';
 import { addressOf, placeIn } from '../../www/parts/lessons/address.js';
 import { COURSE, after as following } from '../../www/parts/lessons/course.js';
+import storm, { JOIN } from '../../www/parts/lessons/course/storm.js';
 import { guideHtml } from '../../www/parts/lessons/guide.js';
 import { binsOf } from '../../www/parts/lessons/figures/bins.js';
 import { idealTree, realTree } from '../../www/parts/lessons/figures/tree-data.js';
@@ -125,6 +126,14 @@ test('a gossip tree has each informed node once, and a branch for every message'
   }
   const ideal = flatten(idealTree(15, 2));
   assert.deepEqual([0, 1, 2, 3].map((last) => ideal.filter(({ round }) => round <= last).length), [1, 3, 7, 15]);
+});
+
+test('a rejoin has the size that the storm lesson states', () => {
+  const engine = new glue.Workshop(glue.parse_scenario(`${storm.scenario}; at 1s rolling 4-30 1 100ms 1s`));
+  engine.advance(4_000_000, Infinity);
+  const kind = engine.protocol().messages.findIndex(({ name }) => name === 'push-pull-reply');
+  assert.equal(engine.contents({ from: 1, kind, since: 2_000_000 })[0].bytes, JOIN);
+  engine.free();
 });
 
 test('a histogram counts every value, in twelve bins', () => {

@@ -2,9 +2,10 @@ import { bytes, count, seconds, words } from '../../../words.js';
 
 const FAST = 'rolling 4-100 1 100ms 1s';
 const SLOW = 'rolling 4-100 1 1s 1s';
-/** Bytes a second that a link carries; and that a join brings to a server: 100 members with 87 bytes of tags each. */
+/** Bytes per second that a link carries. */
 const CAPACITY = 31_250;
-const JOIN = 31 + 100 * (74 + 87 + 2);
+/** Bytes in a server's reply to a rejoin. A test compares this with the engine's messages. */
+export const JOIN = 17_431;
 const SERVERS = 3;
 
 /** The running node that most take for dead, and how many do. @param {import('../types.js').Moment} moment */
