@@ -1,7 +1,7 @@
 //! Writes grades for a terminal, a spreadsheet or Gradescope. The engine has already escaped the programs' text.
 
-use super::Submission;
 use crate::Failure;
+use crate::grade::Submission;
 use crate::report::write_json;
 use gossip_workshop::grade::{Assignment, TestResult};
 use gossip_workshop::text;
