@@ -13,7 +13,17 @@ const LICENCES = [/^LICENSE-MIT/, /^LICEN[CS]E/];
 
 /** @param {string} root @returns {Promise<string>} */
 export async function notices(root) {
-  const parts = [...(await vendored(join(root, 'www/vendor'))), ...(await crates(root))];
+  return format([...(await vendored(join(root, 'www/vendor'))), ...(await crates(root))]);
+}
+
+/**
+ * Returns the notices for the wasm alone.
+ * @param {string} root
+ */
+export const engineNotices = async (root) => format(await crates(root));
+
+/** @param {{ name: string, text: string }[]} parts */
+function format(parts) {
   /** @type {Map<string, string[]>} */
   const owners = new Map();
   for (const { name, text } of parts) owners.set(text, [...(owners.get(text) ?? []), name]);
@@ -51,7 +61,8 @@ async function licenceOf({ name, version, license, authors, manifest_path: manif
     return { name, text: `Copyright ${authors.join(', ')}, under the MIT licence as it stands under “serde”.` };
   }
   if (!file) throw new Error(`the crate ${name} ${version} brings no licence; the page may not carry it`);
-  return { name, text: await textOf(join(dirname(manifest), file)) };
+  // The REUSE layout has a folder with one file per license.
+  return { name, text: await textOf(join(dirname(manifest), file === 'LICENSES' ? 'LICENSES/MIT.txt' : file)) };
 }
 
 /** @param {string} file */
