@@ -54,7 +54,7 @@ impl<P: Protocol> Host<P> {
         if clock.period().is_some() {
             return Err(Problem::new(
                 "clock",
-                "Real nodes have no common rounds; leave the clock at timers or poisson.",
+                "Real nodes cannot run in synchronous rounds. Set clock to timers or poisson.",
             ));
         }
         let protocol = P::new(settings)?;
@@ -93,7 +93,7 @@ impl<P: Protocol> Host<P> {
         if let Order::Do(Request { deed, .. }) = order
             && !self.protocol.deeds().iter().any(|own| own.name == deed)
         {
-            return Err(Problem::new("command", format!("Nodes of this protocol do not know how to {deed}.")));
+            return Err(Problem::new("command", format!("This protocol has no {deed} command.")));
         }
         self.protocol.check(order)?;
         self.run(now, false, |protocol, node, ctx| protocol.order(node, ctx, order));

@@ -90,8 +90,7 @@ struct Real<P: Portable> {
 fn open<P: Portable>(setup: &Setup, me: NodeId, luck: u64) -> Opened {
     let (settings, _) = prepare::<P>(setup)?;
     if settings.has("merge") && settings.choice("merge") != "newest" {
-        let message =
-            "Real nodes tell each other versions only; leave the merge rule at newest, or see it in the simulation.";
+        let message = "Real nodes support only merge=newest. Use the simulation for other merge rules.";
         return Err(vec![Problem::new("merge", message)]);
     }
     let host = Host::<P>::new(&settings, me, luck).map_err(|problem| vec![problem])?;
@@ -115,7 +114,7 @@ impl<P: Portable> Member for Real<P> {
     }
 
     fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<Effectiveness> {
-        let message = self.host.protocol().telling(updates)?;
+        let message = self.host.protocol().foreign_gossip(updates)?;
         let is_plausible = self.host.protocol().is_plausible(&message, self.me, self.nodes);
         is_plausible.then(|| self.host.message(now, from, &message))
     }

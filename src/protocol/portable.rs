@@ -16,6 +16,11 @@ pub trait Portable: Protocol<Message: Serialize + DeserializeOwned> {
         None
     }
 
+    /// Returns the message that delivers a foreign node's JSON gossip, or `None` if the protocol cannot accept it.
+    fn foreign_gossip(&self, updates: Vec<Update>) -> Option<Self::Message> {
+        self.telling(updates)
+    }
+
     /// Goes on counting where an earlier process has stopped: others remember so many writes of this node, and it is not told of them by a
     /// message.
     fn recall(&self, node: &mut Self::Node, writes: u32) {

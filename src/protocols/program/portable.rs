@@ -2,7 +2,7 @@
 //! falls on its reader.
 
 use super::{Message, Node, Program};
-use crate::protocol::{NodeId, Portable};
+use crate::protocol::{NodeId, Portable, Update};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use small_python::Data;
@@ -28,6 +28,12 @@ impl Portable for Program {
     /// Whatever can be read a program could have sent: it is the program's own business.
     fn is_plausible(&self, _: &Message, _: NodeId, _: u32) -> bool {
         true
+    }
+
+    /// A dict with the same form as `known`.
+    fn foreign_gossip(&self, updates: Vec<Update>) -> Option<Message> {
+        let entry = |update: Update| (Data::Text(super::key(update.subject).into()), Data::Int(update.version.into()));
+        Some(Message::new(Data::Dict(updates.into_iter().map(entry).collect())))
     }
 
     fn recall(&self, node: &mut Node, writes: u32) {

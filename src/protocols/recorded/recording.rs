@@ -1,4 +1,4 @@
-//! The text of a recording: what real nodes tell of themselves, a line each (`node/src/report.rs` writes them).
+//! The text of a recording: what real nodes tell of themselves, a line each (`report.rs` writes them).
 //!
 //! ```text
 //! since 1734433200000000                     microseconds since 1970 at which the recording begins
@@ -78,11 +78,11 @@ impl Recording {
     /// Takes in some lines. What should have happened before `soonest` happens then.
     pub fn read(&mut self, text: &str, soonest: Instant) -> Result<(), Problem> {
         if self.text.len() + text.len() > MOST_BYTES {
-            return Err(Problem::new("program", "This recording is full; begin another."));
+            return Err(Problem::new("program", "The recording has reached its limit of 256 MiB."));
         }
         for line in text.lines().filter(|line| !line.trim().is_empty()) {
             if self.read_line(line, soonest).is_none() {
-                return Err(Problem::new("program", format!("“{line}” is no line of a recording.")));
+                return Err(Problem::new("program", format!("Invalid line in the recording: “{line}”.")));
             }
         }
         Ok(())
