@@ -6,9 +6,9 @@ use clap::{Args, Parser, Subcommand};
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
-/// Runs the workshop's nodes as real processes, which gossip over UDP.
+/// Run Gossip Workshop's protocols as real processes.
 ///
-/// Each listens on one port: for gossip, for curl, and for a browser, which shows the whole cluster.
+/// Each node uses one port for both UDP gossip and HTTP. Open it in a browser to watch the cluster.
 #[derive(Parser)]
 #[command(name = "gossip-node", version, args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 #[command(after_help = "Examples:
@@ -24,22 +24,22 @@ pub struct Cli {
 
 #[derive(Subcommand)]
 pub enum Task {
-    /// Starts several nodes that know each other; Ctrl+C ends them all
+    /// Start a cluster on this machine; Ctrl+C stops it
     Up(UpArgs),
-    /// Makes a node of each phone in the room: they scan a code on the projector
+    /// Host a classroom cluster that phones join by scanning a QR code
     Class(ClassArgs),
 }
 
 /// One node.
 #[derive(Args, Clone)]
 pub struct NodeArgs {
-    /// Listens here
+    /// Port to listen on
     #[arg(long, value_name = "PORT", required = true)]
     pub port: Option<u16>,
-    /// Its number, from 1
+    /// This node's ID, from 1 to 10000
     #[arg(long, value_name = "N", required = true, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub id: Option<u32>,
-    /// Whom it knows: ports of this machine, whose nodes are numbered like their ports; or 2@HOST:PORT
+    /// Comma-separated neighbors: ID@HOST:PORT, or local ports (consecutive ports have consecutive IDs)
     #[arg(long, value_name = "PORTS", value_delimiter = ',')]
     pub neighbors: Vec<String>,
     #[command(flatten)]
@@ -52,10 +52,10 @@ pub struct NodeArgs {
 /// Several nodes.
 #[derive(Args)]
 pub struct UpArgs {
-    /// How many
+    /// Number of nodes, from 1 to 500
     #[arg(value_name = "NODES", value_parser = clap::value_parser!(u16).range(1..=500))]
     pub count: u16,
-    /// The first one's port; the others follow
+    /// Port of node 1; the other nodes use the following ports
     #[arg(long, value_name = "PORT", default_value_t = 7001)]
     pub port: u16,
     #[command(flatten)]
@@ -65,22 +65,22 @@ pub struct UpArgs {
 /// Phones as nodes.
 #[derive(Args)]
 pub struct ClassArgs {
-    /// Listens here
+    /// Port to listen on
     #[arg(long, value_name = "PORT", default_value_t = 7070)]
     pub port: u16,
-    /// How many nodes run on this machine: they stay awake when phones fall asleep
+    /// Number of nodes to run on this machine; they keep the cluster alive while phones sleep
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=50))]
     pub awake: u32,
-    /// Lets phones run this Python program instead of SWIM
+    /// Run this Python program on every node instead of SWIM
     #[arg(long, value_name = "FILE")]
     pub program: Option<PathBuf>,
-    /// Turns a knob of the protocol or of the network, as in gossip-lab; repeatable
+    /// Change a protocol or network setting (see gossip-lab list); repeatable
     #[arg(long, value_name = "KNOB=VALUE", value_parser = parse_pair)]
     pub set: Vec<(String, String)>,
-    /// Listens at this address only; phones find no way to 127.0.0.1
+    /// IP address to listen on; phones cannot reach 127.0.0.1
     #[arg(long, value_name = "ADDRESS", default_value = "0.0.0.0")]
     pub host: IpAddr,
-    /// The page that browsers get, if it lies somewhere else
+    /// Serve this HTML file instead of the built-in page
     #[arg(long, value_name = "FILE")]
     pub page: Option<PathBuf>,
 }
@@ -88,24 +88,27 @@ pub struct ClassArgs {
 /// What all nodes of a cluster have in common.
 #[derive(Args, Clone)]
 pub struct ClusterArgs {
-    /// What they speak
+    /// Protocol to run; all nodes must use the same one
     #[arg(long, value_name = "P", default_value = "rumor", value_parser = PossibleValuesParser::new(PROTOCOLS.iter().map(|entry| entry.info.name)))]
     pub protocol: String,
-    /// Turns a knob, as in gossip-lab; repeatable. With loss=30% or latency=200ms the node treats its own messages so
+    /// Change a setting (see gossip-lab list); repeatable. Loss and latency apply to outgoing messages
     #[arg(long, value_name = "KNOB=VALUE", value_parser = parse_pair)]
     pub set: Vec<(String, String)>,
-    /// Runs this Python program as the node: the protocol "program"
+    /// Run this Python program instead of a built-in protocol
     #[arg(long, value_name = "FILE", conflicts_with = "protocol")]
     pub program: Option<PathBuf>,
-    /// How many nodes there can be, those that are still to come included
+    /// Highest node ID allowed, including nodes that join later
     #[arg(long, value_name = "N", default_value_t = 64, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub nodes: u32,
-    /// Listens at this address of the machine, or at all with 0.0.0.0: then everybody in the network can write here
+    /// IP address to listen on. With 0.0.0.0, anyone on the network can write to the node
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1")]
     pub host: IpAddr,
-    /// The page that browsers get, if it lies somewhere else
+    /// Serve this HTML file instead of the built-in page
     #[arg(long, value_name = "FILE")]
     pub page: Option<PathBuf>,
+    /// Let HTML files opened from disk read the node. This also lets any website read it from a sandboxed frame
+    #[arg(long)]
+    pub allow_null_origin: bool,
 }
 
 impl ClusterArgs {
@@ -121,18 +124,22 @@ impl ClusterArgs {
         let set = self.set.iter().map(|(knob, value)| ("--set", format!("{knob}={value}")));
         let files = [("--program", &self.program), ("--page", &self.page)];
         let files = files.into_iter().filter_map(|(flag, file)| Some((flag, file.as_ref()?.display().to_string())));
-        flags.chain(set).chain(files).flat_map(|(flag, value)| [flag.to_string(), value]).collect()
+        let switch = self.allow_null_origin.then(|| "--allow-null-origin".to_string());
+        flags.chain(set).chain(files).flat_map(|(flag, value)| [flag.to_string(), value]).chain(switch).collect()
     }
 }
 
 /// The text of a program; none if there is no file.
 pub fn read_program(file: Option<&Path>) -> Result<String, String> {
-    let bytes = file.map_or(Ok(Vec::new()), std::fs::read);
-    let bytes = bytes.map_err(|error| format!("The program cannot be read: {error}."))?;
-    gossip_workshop::text::decode(&bytes).map_err(|error| format!("The program cannot be read. {error}"))
+    file.map_or(Ok(String::new()), read_text)
+}
+
+pub fn read_text(file: &Path) -> Result<String, String> {
+    let bytes = std::fs::read(file).map_err(|error| format!("Cannot read {}: {error}.", file.display()))?;
+    gossip_workshop::text::decode(&bytes).map_err(|error| format!("Cannot read {}. {error}", file.display()))
 }
 
 fn parse_pair(text: &str) -> Result<(String, String), String> {
-    let (knob, value) = text.split_once('=').ok_or("write it as KNOB=VALUE, such as fanout=3")?;
+    let (knob, value) = text.split_once('=').ok_or("expected KNOB=VALUE, such as fanout=3")?;
     Ok((knob.trim().to_string(), value.trim().to_string()))
 }

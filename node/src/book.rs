@@ -1,7 +1,7 @@
 //! Who is where.
 
 use std::collections::BTreeMap;
-use std::net::{IpAddr, SocketAddr, ToSocketAddrs};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs};
 
 /// The addresses of the other nodes, by number.
 #[derive(Debug)]
@@ -9,37 +9,80 @@ pub struct Book {
     known: BTreeMap<u32, SocketAddr>,
     /// Node 0's port would be this, if all nodes stand in a row on this machine.
     row: Option<(IpAddr, i32)>,
+    /// Every address of each configured neighbor. A host name may have several.
+    resolved: BTreeMap<u32, Vec<SocketAddr>>,
+    host: IpAddr,
+}
+
+/// Returns the address at which this machine reaches its own server on `host`.
+pub fn local_address(host: IpAddr) -> IpAddr {
+    match host {
+        IpAddr::V4(Ipv4Addr::UNSPECIFIED) => Ipv4Addr::LOCALHOST.into(),
+        IpAddr::V6(Ipv6Addr::UNSPECIFIED) => Ipv6Addr::LOCALHOST.into(),
+        host => host,
+    }
+}
+
+/// Returns the URL at which this machine reaches its own server.
+pub fn local_url(host: IpAddr, port: u16) -> String {
+    format!("http://{}", SocketAddr::new(local_address(host), port)).replace("//127.0.0.1:", "//localhost:")
 }
 
 impl Book {
     /// Reads `7002,7003` or `2@10.0.0.7:7000`. `me` is at `port` of `host`.
     pub fn read(me: u32, host: IpAddr, port: u16, neighbors: &[String]) -> Result<Self, String> {
-        let near = if host.is_unspecified() { IpAddr::from([127, 0, 0, 1]) } else { host };
+        let near = local_address(host);
         let first = i32::from(port) - me as i32;
-        let mut book = Self { known: BTreeMap::new(), row: Some((near, first)) };
+        let mut book = Self { known: BTreeMap::new(), row: Some((near, first)), resolved: BTreeMap::new(), host };
         for written in neighbors.iter().map(|text| text.trim()).filter(|text| !text.is_empty()) {
-            let (number, address) = match (written.split_once('@'), written.parse::<u16>()) {
+            let (number, addresses) = match (written.split_once('@'), written.parse::<u16>()) {
                 (Some((number, address)), _) => {
                     book.row = None;
-                    let address =
-                        address.to_socket_addrs().map_err(|error| format!("{written} is not to be found: {error}."))?;
-                    (number.parse::<u32>().ok(), address.into_iter().next())
+                    let addresses =
+                        address.to_socket_addrs().map_err(|error| format!("Cannot resolve {written}: {error}."))?;
+                    (number.parse::<u32>().ok(), addresses.collect())
                 }
-                (None, Ok(port)) => (u32::try_from(i32::from(port) - first).ok(), Some(SocketAddr::new(near, port))),
-                _ => return Err(format!("“{written}” is no neighbor; write a port such as 7002, or 2@HOST:PORT.")),
+                (None, Ok(port)) => (u32::try_from(i32::from(port) - first).ok(), vec![SocketAddr::new(near, port)]),
+                _ => return Err(format!("Invalid neighbor “{written}”. Use a port such as 7002, or ID@HOST:PORT.")),
             };
-            match (number, address) {
-                (Some(number @ 1..), Some(address)) if number != me => _ = book.known.insert(number, address),
+            match number {
+                Some(number) if number == me => {
+                    return Err(format!("Neighbor {written} has this node's own ID, {me}."));
+                }
+                Some(number @ 1..) => book.add(number, addresses),
                 _ => {
                     return Err(format!(
-                        "{written} would be node {}, which can't be a neighbor of node {me} at port {port}. \
-                                         Nodes are numbered like their ports; else write 2@HOST:PORT.",
-                        number.unwrap_or(0)
+                        "Neighbor {written} has no valid ID. IDs start at 1 and follow the ports (node {me} is on \
+                         port {port}). To set an ID, use ID@HOST:PORT."
                     ));
                 }
             }
         }
         Ok(book)
+    }
+
+    /// Prefers an address that the UDP socket can reach: `localhost` often resolves to `::1` first.
+    fn add(&mut self, node: u32, mut addresses: Vec<SocketAddr>) {
+        addresses.sort_by_key(|address| !self.is_same_family(*address));
+        self.known.extend(addresses.first().map(|address| (node, *address)));
+        self.resolved.insert(node, addresses);
+    }
+
+    /// Whether `address` has the same IP version as this node.
+    pub fn is_same_family(&self, address: SocketAddr) -> bool {
+        address.is_ipv4() == self.host.is_ipv4()
+    }
+
+    /// Returns the addresses at which a node may be listening, the current one first.
+    pub fn candidates(&self, node: u32) -> Vec<SocketAddr> {
+        let current = self.find(node);
+        let others = self.resolved.get(&node).into_iter().flatten().filter(|address| Some(**address) != current);
+        current.into_iter().chain(others.copied()).collect()
+    }
+
+    /// Records the candidate at which a node responded.
+    pub fn confirm(&mut self, node: u32, address: SocketAddr) {
+        self.known.insert(node, address);
     }
 
     /// Where a node is, as far as anybody can tell.
@@ -52,7 +95,8 @@ impl Book {
     }
 
     /// Whether a message in the name of `node` may come from here. A stranger is written down.
-    pub fn admits(&mut self, node: u32, from: SocketAddr) -> bool {
+    pub fn admits(&mut self, node: u32, mut from: SocketAddr) -> bool {
+        from.set_ip(from.ip().to_canonical());
         self.find(node).is_none_or(|known| known == from) && *self.known.entry(node).or_insert(from) == from
     }
 
@@ -80,6 +124,16 @@ mod tests {
         for wrong in ["7001", "7000", "seven", "0@127.0.0.1:9"] {
             assert!(read(1, 7001, wrong).is_err(), "{wrong}");
         }
+    }
+
+    #[test]
+    fn a_host_name_prefers_the_nodes_own_ip_version() {
+        let [v6, v4] = ["[::1]:7002", "127.0.0.1:7002"].map(|address| address.parse::<SocketAddr>().unwrap());
+        let mut book = read(1, 7001, "").unwrap();
+        book.add(2, vec![v6, v4]);
+        assert_eq!((book.find(2), book.candidates(2)), (Some(v4), vec![v4, v6]));
+        book.confirm(2, v6);
+        assert_eq!((book.find(2), book.candidates(2)), (Some(v6), vec![v6, v4]));
     }
 
     #[test]

@@ -15,8 +15,10 @@ mod clock;
 mod door;
 mod http;
 mod letter;
+mod page;
 mod process;
 mod protocols;
+mod startup;
 mod up;
 
 use args::{Cli, Task};
@@ -33,7 +35,7 @@ fn main() -> ExitCode {
     match done {
         Ok(()) => ExitCode::SUCCESS,
         Err(sentence) => {
-            eprintln!("{sentence}");
+            eprintln!("{}", gossip_workshop::text::escape_controls(&sentence));
             ExitCode::from(2)
         }
     }

@@ -1,10 +1,13 @@
 //! Several nodes at once, each a process of its own.
 
 use crate::args::UpArgs;
-use crate::process;
-use std::io::ErrorKind;
-use std::net::{Ipv4Addr, SocketAddr, TcpStream};
-use std::process::{Child, Command, Stdio};
+use crate::book::{Book, local_address, local_url};
+use crate::page::Page;
+use crate::{clock, startup};
+use gossip_workshop::protocol::NodeId;
+use std::io::{ErrorKind, PipeReader};
+use std::net::{SocketAddr, TcpStream};
+use std::process::{Child, Command};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -19,35 +22,36 @@ struct Node {
     flags: Vec<String>,
     /// While it runs.
     process: Option<Child>,
+    /// Whether it last exited with an error, as opposed to leaving or being killed.
+    has_failed: bool,
 }
 
 /// Runs nodes until all have ended. Who types a node's number ends it, or starts it again.
 pub fn up(args: &UpArgs) -> Result<(), String> {
-    let last = args.port.checked_add(args.count - 1).ok_or("Ports end at 65535; choose a lower first one.")?;
+    let last = args.port.checked_add(args.count - 1).ok_or("The last port would be above 65535. Lower --port.")?;
     // Some nodes of a cluster, beside somebody else's, would be worse than none.
-    (args.port..=last).try_for_each(|port| process::listen(args.cluster.host, port).map(drop))?;
+    (args.port..=last).try_for_each(|port| startup::listen(args.cluster.host, port).map(drop))?;
+    check(args, last)?;
+    // The nodes exit when this pipe closes. They share it, so that a large cluster needs no more open files.
+    let (input, _writer) = std::io::pipe().map_err(|error| format!("Cannot start the nodes: {error}."))?;
     let mut nodes = Vec::new();
     for (port, number) in (args.port..=last).zip(1..) {
-        let mut node = Node { number, flags: flags(args, port, args.port..=last), process: None };
-        node.start()?;
+        let mut node = Node { number, flags: flags(args, port, args.port..=last), process: None, has_failed: false };
+        node.start(&input)?;
         nodes.push(node);
         if port == args.port {
-            let host = args.cluster.host;
-            await_answer(SocketAddr::new(if host.is_unspecified() { Ipv4Addr::LOCALHOST.into() } else { host }, port));
+            await_answer(SocketAddr::new(local_address(args.cluster.host), port));
         }
     }
     let typed = typed();
-    say!(
-        "Watch them at http://localhost:{0}. Type {1} and Enter to kill node {1}, and again to start it; Ctrl+C ends all.",
-        args.port,
-        args.count.min(3)
-    );
+    say!("Watch the cluster at {}", local_url(args.cluster.host, args.port));
+    say!("Enter a node's ID to kill it, and again to restart it. Press Ctrl+C to stop all nodes.");
     loop {
         let is_over = match typed.recv_timeout(LOOK) {
             Ok(line) => {
                 match line.trim().parse::<usize>().ok().and_then(|number| nodes.get_mut(number.checked_sub(1)?)) {
-                    Some(node) => node.toggle()?,
-                    None => say!("Nodes are numbered 1 to {}.", args.count),
+                    Some(node) => node.toggle(&input)?,
+                    None => say!("Enter a node ID from 1 to {}.", args.count),
                 }
                 false
             }
@@ -58,39 +62,53 @@ pub fn up(args: &UpArgs) -> Result<(), String> {
                 nodes.iter().all(|node| node.process.is_none())
             }
         };
-        if is_over {
-            return Ok(());
-        }
         nodes.iter_mut().for_each(Node::look);
+        let failed = nodes.iter().filter(|node| node.has_failed).count();
+        if is_over || failed == nodes.len() {
+            return if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} nodes failed.", nodes.len())) };
+        }
     }
+}
+
+/// Reports once what would keep every node from starting.
+fn check(args: &UpArgs, last_port: u16) -> Result<(), String> {
+    Page::find(args.cluster.page.as_deref())?;
+    let neighbors: Vec<String> = (args.port..=last_port).skip(1).map(|port| port.to_string()).collect();
+    let book = Book::read(1, args.cluster.host, args.port, &neighbors)?;
+    let (_, _, node) = startup::open_node(&args.cluster, NodeId::new(1), &book, clock::luck())?;
+    startup::dry_run(&*node)
 }
 
 impl Node {
     /// It ends with this process: its standard input is held open here.
-    fn start(&mut self) -> Result<(), String> {
-        let program = std::env::current_exe().map_err(|error| format!("This program can't find itself: {error}."))?;
-        let process = Command::new(program).args(&self.flags).arg("--attached").stdin(Stdio::piped()).spawn();
-        self.process = Some(process.map_err(|error| format!("No further process can be started: {error}."))?);
+    fn start(&mut self, input: &PipeReader) -> Result<(), String> {
+        let process = std::env::current_exe().and_then(|program| {
+            Command::new(program).args(&self.flags).arg("--attached").stdin(input.try_clone()?).spawn()
+        });
+        self.process = Some(process.map_err(|error| format!("Cannot start node {}: {error}.", self.number))?);
+        self.has_failed = false;
         Ok(())
     }
 
-    fn toggle(&mut self) -> Result<(), String> {
-        match &mut self.process {
-            Some(process) => process.kill().map_err(|error| format!("Node {} can't be ended: {error}.", self.number)),
-            None => self.start(),
-        }
+    fn toggle(&mut self, input: &PipeReader) -> Result<(), String> {
+        let Some(mut process) = self.process.take() else { return self.start(input) };
+        let killed = process.kill().and_then(|()| process.wait());
+        killed.map_err(|error| format!("Cannot kill node {}: {error}.", self.number))?;
+        self.report_exit();
+        Ok(())
     }
 
     /// Says so if it has ended.
     fn look(&mut self) {
-        if self.process.as_mut().is_some_and(|process| !matches!(process.try_wait(), Ok(None))) {
+        if let Some(Ok(Some(status))) = self.process.as_mut().map(Child::try_wait) {
             self.process = None;
-            say!(
-                "Node {0} has ended. To start it again, type {0}, or: gossip-node {1}",
-                self.number,
-                self.flags.join(" ")
-            );
+            self.has_failed = status.code().is_some_and(|code| code != 0);
+            self.report_exit();
         }
+    }
+
+    fn report_exit(&self) {
+        say!("Node {0} stopped. To restart it, enter {0} or run: gossip-node {1}", self.number, self.flags.join(" "));
     }
 }
 

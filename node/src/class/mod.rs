@@ -10,17 +10,18 @@ mod room;
 mod seat;
 
 use crate::args::ClassArgs;
-use crate::door::{self, Page, Reply};
-use crate::http::{Answer, Request};
+use crate::book::local_url;
+use crate::http::{self, Answer, Reply, Request};
+use crate::page::Page;
+use crate::startup;
 use room::{Asked, Room};
 use std::collections::hash_map::RandomState;
 use std::hash::BuildHasher;
-use std::io::ErrorKind;
-use std::net::{IpAddr, TcpListener};
+use std::net::{IpAddr, SocketAddr, TcpListener};
 use std::sync::Arc;
 use std::sync::mpsc::{Sender, channel};
-use std::thread;
 use std::time::Duration;
+use tokio::sync::oneshot;
 
 /// Whoever guesses waits so long each time.
 const WRONG: Duration = Duration::from_millis(500);
@@ -36,31 +37,29 @@ struct Tokens {
 /// Runs until it is stopped; nothing is kept.
 pub fn run(args: &ClassArgs) -> Result<(), String> {
     let (host, port) = (args.host, args.port);
-    let listener = TcpListener::bind((host, port)).map_err(|error| match error.kind() {
-        ErrorKind::AddrInUse => format!("Port {port} is taken; choose another with --port."),
-        _ => format!("Nothing can listen at {host}:{port}: {error}."),
-    })?;
+    let listener = TcpListener::bind((host, port)).map_err(|error| startup::explain_bind_error(host, port, &error))?;
     let page = Page::find(args.page.as_deref())?;
     let tokens = Tokens { phone: token(6), projector: token(16) };
-    let links: Vec<String> = addresses(host).iter().map(|at| format!("http://{at}:{port}/{}", tokens.phone)).collect();
-    say!("On the projector, open\n  http://localhost:{port}/{}\n", tokens.projector);
+    let link = |address| format!("http://{}/{}", SocketAddr::new(address, port), tokens.phone);
+    let links: Vec<String> = addresses(host).into_iter().map(link).collect();
+    let mut room = Room::new(args, links.clone())?;
+    say!("On the projector, open\n  {}/{}\n", local_url(host, port), tokens.projector);
     match links.is_empty() {
-        true => say!(
-            "This machine is in no network. Switch on a hotspot, or connect to a spare router; then start this again."
-        ),
-        false => say!("Phones in the same network scan the code there, or open\n  {}\n", links.join("\n  ")),
+        true => say!("This machine is not on a network. Connect to a hotspot or router, then run this command again."),
+        false => say!("Phones on the same network can scan the QR code, or open\n  {}\n", links.join("\n  ")),
     }
-    say!("{NO_PHONE}\nCtrl+C ends the class. Nothing is kept.");
-    let mut room = Room::new(args, links)?;
+    say!("{NO_PHONE}\nPress Ctrl+C to end the class. Nothing is saved.");
     let (questions, inbox) = channel();
     let shared = Arc::new((page, tokens));
-    door::open(listener, move |request, from| answer(request, from, &shared, &questions));
+    http::serve(&http::start_runtime()?, listener, false, move |request, from| {
+        answer(request, from, shared.clone(), questions.clone())
+    })?;
     room.live(&inbox);
     Ok(())
 }
 
-const NO_PHONE: &str = "If no phone gets through: many school networks keep devices apart, and a firewall may ask whether to let them in. Let all \
-                        join the hotspot of one phone, or a spare router; it needs no internet.";
+const NO_PHONE: &str = "If phones cannot connect, check this machine's firewall. Many campus networks also block \
+                        traffic between devices: use a phone's hotspot or a spare router. No internet is needed.";
 
 /// Letters and digits that nobody mixes up.
 fn token(length: usize) -> String {
@@ -87,17 +86,17 @@ fn addresses(host: IpAddr) -> Vec<IpAddr> {
     found.into_iter().map(|(_, address)| address).collect()
 }
 
-fn answer(request: &Request, from: IpAddr, (page, tokens): &(Page, Tokens), room: &Sender<Asked>) -> Reply {
-    let (path, key) = request.path.split_once('?').unwrap_or((&request.path, ""));
-    let path = path.trim_start_matches('/');
+async fn answer(request: Request, from: IpAddr, shared: Arc<(Page, Tokens)>, room: Sender<Asked>) -> Reply {
+    let (page, tokens) = &*shared;
+    let (path, key) = (request.path.trim_start_matches('/'), request.query.as_str());
     let (token, what) = path.split_once('/').unwrap_or((path, ""));
     let text = || String::from_utf8_lossy(&request.body).into_owned();
     let is_phone = token == tokens.phone;
     if !is_phone && token != tokens.projector {
-        thread::sleep(WRONG);
-        return Reply::Answer(Answer::refuse(404, "Scan the code on the wall."));
+        tokio::time::sleep(WRONG).await;
+        return Reply::Answer(Answer::refuse(404, "This link is not valid. Scan the QR code on the projector."));
     }
-    let (reply, answer) = channel();
+    let (reply, answer) = oneshot::channel();
     let asked = match (request.method.as_str(), is_phone, what) {
         ("GET", true, "") => return Reply::Answer(page.read("data-phone")),
         ("GET", false, "") => return Reply::Answer(page.read("data-node data-class")),
@@ -105,9 +104,9 @@ fn answer(request: &Request, from: IpAddr, (page, tokens): &(Page, Tokens), room
         ("POST", true, "say") if request.body.len() <= LONGEST => Asked::Said(key.into(), text(), reply),
         ("GET", false, "events") => Asked::Watch(reply),
         ("POST", false, "command") => Asked::Command(text(), reply),
-        _ => return Reply::Answer(Answer::refuse(400, "This means nothing here.")),
+        _ => return Reply::Answer(Answer::refuse(400, "Invalid request for this link.")),
     };
     // It ends with the process.
     let _ = room.send(asked);
-    answer.recv().unwrap_or_else(|_| Reply::Answer(Answer::refuse(400, "The class is over.")))
+    answer.await.unwrap_or_else(|_| Reply::Answer(Answer::refuse(400, "The class is over.")))
 }

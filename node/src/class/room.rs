@@ -3,8 +3,8 @@
 use super::seat::{Road, Seat};
 use crate::args::{ClassArgs, read_program};
 use crate::clock::{self, Clock};
-use crate::door::Reply;
-use crate::http::Answer;
+use crate::http::{Answer, Reply, ServerEvent};
+use crate::startup;
 use gossip_workshop::dice::{self, Dice, Purpose};
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::protocols::recorded;
@@ -17,9 +17,10 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::net::{IpAddr, Ipv4Addr};
-use std::sync::Arc;
-use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender, sync_channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::Duration;
+use tokio::sync::mpsc;
+use tokio::sync::oneshot::Sender;
 
 /// The largest class.
 const SEATS: usize = 128;
@@ -73,7 +74,7 @@ pub struct Room {
     /// All that happened: what nodes told, and what befell them.
     record: String,
     befell: Vec<String>,
-    projectors: Vec<SyncSender<Arc<str>>>,
+    projectors: Vec<mpsc::Sender<ServerEvent>>,
 }
 
 impl Room {
@@ -88,10 +89,8 @@ impl Room {
         setup.knobs.insert("latency".into(), "0ms".into());
         setup.knobs.extend(args.set.iter().cloned());
         let luck = clock::luck();
-        let (settings, node) = protocol.open(&setup, NodeId::new(1), luck).map_err(|problems| {
-            let sentences = problems.iter().map(|problem| format!("{}: {}", problem.field, problem.message));
-            sentences.collect::<Vec<_>>().join("\n")
-        })?;
+        let (settings, node) = protocol.open(&setup, NodeId::new(1), luck).map_err(startup::explain_problems)?;
+        startup::dry_run(&*node)?;
         let clock = Clock::start();
         let mut record = format!("since {}\n{}", clock.since, if node.believes() { "believes\n" } else { "" });
         for kind in protocol.info.messages {
@@ -130,10 +129,10 @@ impl Room {
                 Ok(Asked::Said(key, text, reply)) => {
                     let seat = self.seats.iter().position(|seat| seat.key == key && !key.is_empty());
                     seat.into_iter().for_each(|index| self.said(index as u32 + 1, &text));
-                    _ = reply.send(done(seat.map(|_| ()).ok_or("Sit down first.".into())));
+                    _ = reply.send(done(seat.map(|_| ()).ok_or("This phone has not joined the class.".into())));
                 }
                 Ok(Asked::Watch(reply)) => {
-                    let (projector, news) = sync_channel(MOST_UNREAD);
+                    let (projector, news) = mpsc::channel(MOST_UNREAD);
                     self.projectors.push(projector);
                     _ = reply.send(Reply::Stream(self.hello().to_string(), news));
                 }
@@ -186,8 +185,8 @@ impl Room {
     /// A phone sits down where it sat before, on a new seat, or on one that was left.
     fn seat(&mut self, key: String, from: IpAddr) -> Reply {
         // The phone says so, and asks again.
-        let refuse = || Reply::Stream(json!({ "full": true }).to_string(), sync_channel(0).1);
-        let (phone, letters) = sync_channel(MOST_UNREAD);
+        let refuse = || Reply::Stream(json!({ "full": true }).to_string(), mpsc::channel(1).1);
+        let (phone, letters) = mpsc::channel(MOST_UNREAD);
         let own = self.seats.iter().position(|seat| seat.key == key);
         let index = match own {
             Some(index) => index,
@@ -208,7 +207,7 @@ impl Room {
                 }
             }
         };
-        self.seats[index].road = Road::Phone(phone);
+        self.seats[index].connect(phone);
         let number = index as u32 + 1;
         let door = self.door(number);
         if own.is_none() {
@@ -336,7 +335,7 @@ impl Room {
     }
 
     fn tell(&mut self, line: &str) {
-        let line: Arc<str> = line.into();
+        let line = ServerEvent::message(line);
         self.projectors.retain(|projector| projector.try_send(line.clone()).is_ok());
     }
 
@@ -368,7 +367,7 @@ impl Room {
 
     fn obey(&mut self, text: &str) -> Result<(), String> {
         if let Some(number) = text.strip_prefix("unname ").and_then(|number| number.parse::<usize>().ok()) {
-            let seat = number.checked_sub(1).and_then(|index| self.seats.get_mut(index)).ok_or("Nobody sits there.")?;
+            let seat = number.checked_sub(1).and_then(|index| self.seats.get_mut(index)).ok_or("No such node.")?;
             (seat.name, seat.may_be_named) = (String::new(), false);
             self.tell(&self.faces().to_string());
             return Ok(());
@@ -391,7 +390,7 @@ impl Room {
                 self.network.heal();
                 self.happen(timed.text());
             }
-            _ => return Err("Real phones don’t obey that.".into()),
+            _ => return Err("This command works only in a simulation.".into()),
         }
         Ok(())
     }

@@ -1,13 +1,14 @@
 //! One place in the room: a phone, or a node on this machine.
 
+use crate::http::ServerEvent;
 use gossip_workshop::host::Times;
 use gossip_workshop::relayed::Relayed;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Arc;
-use std::sync::mpsc::{SyncSender, TrySendError};
+use tokio::sync::mpsc::Sender;
+use tokio::sync::mpsc::error::TrySendError;
 
 /// Bytes that a phone may say in a second, and at once. A member of a class of thirty says a few hundred.
 const BYTES: f64 = 50_000.0;
@@ -20,7 +21,7 @@ const LONGEST_NAME: usize = 20;
 pub enum Road {
     /// Nobody listens.
     None,
-    Phone(SyncSender<Arc<str>>),
+    Phone(Sender<ServerEvent>),
     /// It runs here.
     Here(Box<Relayed>),
 }
@@ -58,10 +59,16 @@ impl Seat {
         }
     }
 
+    /// Attaches a phone's event stream. A reloaded page has forgotten what the others believe, so that is sent again.
+    pub fn connect(&mut self, phone: Sender<ServerEvent>) {
+        self.road = Road::Phone(phone);
+        self.regard = Value::Null;
+    }
+
     /// Hands it a line; whoever does not read loses it.
     pub fn hear(&mut self, now: Times, line: &str) {
         match &mut self.road {
-            Road::Phone(phone) => _ = phone.try_send(line.into()),
+            Road::Phone(phone) => _ = phone.try_send(ServerEvent::message(line)),
             // What a stranger has made up may break it down: then it is as dead as a phone would be.
             Road::Here(node) if self.is_up => {
                 self.is_up = catch_unwind(AssertUnwindSafe(|| node.hear(now, line))).is_ok();
@@ -109,9 +116,10 @@ impl Seat {
     pub fn regard(&mut self, believed: Value) {
         let Road::Phone(phone) = &self.road else { return };
         let line = if believed == self.regard { String::new() } else { believed.to_string() };
-        if let Err(TrySendError::Disconnected(_)) = phone.try_send(line.into()) {
-            self.road = Road::None;
+        match phone.try_send(ServerEvent::message(&line)) {
+            Ok(()) => self.regard = believed,
+            Err(TrySendError::Closed(_)) => self.road = Road::None,
+            Err(TrySendError::Full(_)) => {}
         }
-        self.regard = believed;
     }
 }

@@ -1,36 +1,38 @@
 //! One node with its sockets. Threads read; the node itself lives in the main thread, which sleeps until a timer, a letter or a question.
 
 mod answers;
+mod foreign;
+mod neighbors;
+mod writes;
 
-use crate::args::{ClusterArgs, NodeArgs, read_program};
+use crate::args::{ClusterArgs, NodeArgs};
 use crate::book::Book;
 use crate::clock::{self, Clock};
-use crate::door::{self, Asked, Page, Question};
-use crate::http;
+use crate::door::{self, Asked, Question};
+use crate::http::{self, Client, ServerEvent};
 use crate::letter::{self, Head};
-use crate::protocols::PROTOCOLS;
+use crate::page::Page;
+use crate::startup;
+use foreign::States;
 use gossip_workshop::dice::{self, Dice, Purpose};
 use gossip_workshop::member::{Entry, Member, Wish};
-use gossip_workshop::protocol::{Effectiveness, Means, NodeId, Note, Start, Update, Wire};
+use gossip_workshop::protocol::{Belief, Effectiveness, Means, NodeId, Note, Start, Update, Wire};
 use gossip_workshop::protocols::recorded::report;
-use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::network::{Network, Verdict};
+use neighbors::{Neighbors, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{ErrorKind, Read};
-use std::net::{IpAddr, SocketAddr, TcpListener, UdpSocket};
+use std::net::{SocketAddr, UdpSocket};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender, channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::thread;
 use std::time::Duration;
+use writes::{History, Writes};
 
 /// What does not fit into one packet of an Ethernet goes by stream: a datagram in pieces is lost with any of them.
 const LONGEST_DATAGRAM: usize = 1_472;
-/// How long another node may take to answer a question or to take a stream.
-const PATIENCE: Duration = Duration::from_secs(1);
-/// How often neighbours are asked that have not answered yet.
-const AGAIN: Duration = Duration::from_secs(3);
 /// More letters than this do not wait to be read: as from a socket's own queue, what comes then is lost.
 const MOST_WAITING: usize = 10_000;
 /// Who watches and does not read is let go after so many lines.
@@ -43,38 +45,29 @@ enum Event {
     /// Nothing listens at this node.
     Refused(NodeId),
     Asked(Asked),
-    /// Neighbours have answered for the first time.
-    Met(BTreeMap<u32, Met>),
+    /// A poll of this neighbor has finished.
+    Polled(u32, std::io::Result<Snapshot>),
     /// What a node knows that speaks no more than JSON.
-    Knows(u32, BTreeMap<String, u32>),
-}
-
-/// What a neighbour has answered.
-struct Met {
-    /// The newest version of each writer that it has.
-    states: BTreeMap<String, u32>,
-    /// Whether it speaks no more than JSON, as the workshop's own Python node.
-    is_plain: bool,
+    Knows(u32, States),
 }
 
 /// Runs a node until it leaves or is stopped.
 pub fn run(args: &NodeArgs) -> Result<(), String> {
-    let (port, me) = args.port.zip(args.id).ok_or("A node needs a port and a number.")?;
-    let (socket, listener) = listen(args.cluster.host, port)?;
+    let (port, me) = args.port.zip(args.id).ok_or("Both --port and --id are required.")?;
+    let (socket, listener) = startup::listen(args.cluster.host, port)?;
     let page = Page::find(args.cluster.page.as_deref())?;
     let book = Book::read(me, args.cluster.host, port, &args.neighbors)?;
     let (events, inbox) = channel();
-    ask_around(&book, events.clone());
-    let mut process = Process::new(&args.cluster, me, book, socket)?;
-    let door = events.clone();
-    let page = Arc::new(page);
-    let node = move |asked| door.send(Event::Asked(asked)).is_ok();
-    door::open(listener, move |request, _| door::answer(request, &page, &node));
-    let reader = process.socket.try_clone().map_err(|error| format!("The socket can't be shared: {error}."))?;
-    let letters = events.clone();
+    let runtime = http::start_runtime()?;
+    let mut process = Process::new(&args.cluster, me, book, socket, events.clone(), Client(runtime.clone()))?;
+    let (door, page) = (events.clone(), Arc::new(page));
+    http::serve(&runtime, listener, args.cluster.allow_null_origin, move |request, _| {
+        let door = door.clone();
+        door::answer(request, page.clone(), move |asked| _ = door.send(Event::Asked(asked)))
+    })?;
+    let reader = process.socket.try_clone().map_err(|error| format!("Cannot read from the UDP socket: {error}."))?;
     let waiting = process.waiting.clone();
-    thread::spawn(move || read(&reader, &letters, &waiting));
-    process.events = Some(events);
+    thread::spawn(move || read(&reader, &events, &waiting));
     process.is_attached = args.attached;
     if args.attached {
         thread::spawn(|| {
@@ -83,21 +76,6 @@ pub fn run(args: &NodeArgs) -> Result<(), String> {
         });
     }
     process.live(&inbox)
-}
-
-pub fn listen(host: IpAddr, port: u16) -> Result<(UdpSocket, TcpListener), String> {
-    let sentence = |error: std::io::Error| match error.kind() {
-        ErrorKind::AddrInUse => format!(
-            "Port {port} is taken: another node or program listens there. End that one, or choose another with --port."
-        ),
-        ErrorKind::PermissionDenied => format!("Port {port} is not for everybody; choose one from 1024 on."),
-        ErrorKind::AddrNotAvailable => {
-            format!("{host} is no address of this machine; leave out --host, or take 0.0.0.0 for all.")
-        }
-        _ => format!("Nothing can listen at {host}:{port}: {error}."),
-    };
-    let listener = TcpListener::bind((host, port)).map_err(sentence)?;
-    Ok((UdpSocket::bind((host, port)).map_err(sentence)?, listener))
 }
 
 fn read(socket: &UdpSocket, letters: &Sender<Event>, waiting: &AtomicUsize) {
@@ -113,38 +91,6 @@ fn read(socket: &UdpSocket, letters: &Sender<Event>, waiting: &AtomicUsize) {
             return;
         }
     }
-}
-
-/// Asks the neighbours who they are, and what they know of everybody's writes: a process that starts anew remembers nothing, and must not
-/// count from one again. They may be about to ask the same, so nobody waits for this to answer others.
-fn ask_around(book: &Book, events: Sender<Event>) {
-    let ask = |(node, at): (u32, SocketAddr)| {
-        let ask = move || {
-            let answer = http::call(at, "GET", "/", b"", PATIENCE).ok()?;
-            let mut state: serde_json::Value = serde_json::from_slice(&answer).ok()?;
-            let states = serde_json::from_value(state["states"].take()).ok()?;
-            Some(Met { states, is_plain: state["protocol"].is_null() })
-        };
-        (node, at, thread::spawn(ask))
-    };
-    let mut silent: Vec<_> = book.all().iter().map(|(node, at)| (*node, *at)).collect();
-    thread::spawn(move || {
-        loop {
-            let asked: Vec<_> = std::mem::take(&mut silent).into_iter().map(ask).collect();
-            let mut met = BTreeMap::new();
-            for (node, at, answer) in asked {
-                match answer.join().ok().flatten() {
-                    Some(answer) => _ = met.insert(node, answer),
-                    None => silent.push((node, at)),
-                }
-            }
-            // A node that has ended in the meantime need not know.
-            if events.send(Event::Met(met)).is_err() || silent.is_empty() {
-                return;
-            }
-            thread::sleep(AGAIN);
-        }
-    });
 }
 
 struct Process {
@@ -166,12 +112,20 @@ struct Process {
     waiting: Arc<AtomicUsize>,
     /// Messages that are to take longer, by when they leave.
     held: BTreeMap<(u64, u64), (NodeId, Vec<u8>, bool)>,
-    watchers: Vec<SyncSender<Arc<str>>>,
-    /// Who speaks no more than JSON.
-    plain: BTreeSet<u32>,
+    watchers: Vec<tokio::sync::mpsc::Sender<ServerEvent>>,
+    neighbors: Neighbors,
+    /// The nodes known to exist. The state lists them with version 0 until they write.
+    writers: BTreeSet<u32>,
+    writes: Writes,
+    history: History,
+    /// Whether this process has heard from any node. Until then, no foreign node can have its writes.
+    has_had_contact: bool,
+    /// Whether the message being handled came without a sender.
+    is_sender_unknown: bool,
     /// Who speaks, but not our language.
     strangers: BTreeSet<SocketAddr>,
-    events: Option<Sender<Event>>,
+    events: Sender<Event>,
+    client: Client,
     /// Who wanted something before the node had started.
     early: Vec<Asked>,
     /// Whether it was started together with its neighbours, which can't all answer yet.
@@ -183,20 +137,21 @@ struct Process {
 }
 
 impl Process {
-    fn new(args: &ClusterArgs, me: u32, book: Book, socket: UdpSocket) -> Result<Self, String> {
+    fn new(
+        args: &ClusterArgs,
+        me: u32,
+        book: Book,
+        socket: UdpSocket,
+        events: Sender<Event>,
+        client: Client,
+    ) -> Result<Self, String> {
         let (clock, luck) = (Clock::start(), clock::luck());
         let me = NodeId::new(me);
-        let protocol = if args.program.is_some() { "program" } else { &args.protocol };
-        let entry = PROTOCOLS.iter().find(|entry| entry.info.name == protocol).ok_or("There is no such protocol.")?;
-        let setup = setup(args, entry, me.number(), &book)?;
-        let (settings, node) = entry.open(&setup, me, luck).map_err(|problems| {
-            let sentences = problems.iter().map(|problem| format!("{}: {}", problem.field, problem.message));
-            sentences.collect::<Vec<_>>().join("\n")
-        })?;
+        let (entry, settings, node) = startup::open_node(args, me, &book, luck)?;
         Ok(Self {
             me,
             nodes: settings.nodes,
-            entry: *entry,
+            entry,
             node,
             book,
             socket,
@@ -208,9 +163,15 @@ impl Process {
             waiting: Arc::default(),
             held: BTreeMap::new(),
             watchers: Vec::new(),
-            plain: BTreeSet::new(),
+            neighbors: Neighbors::default(),
+            writers: BTreeSet::from([me.number()]),
+            writes: Writes::default(),
+            history: History::default(),
+            has_had_contact: false,
+            is_sender_unknown: false,
             strangers: BTreeSet::new(),
-            events: None,
+            events,
+            client,
             early: Vec::new(),
             is_attached: false,
             has_begun: false,
@@ -220,35 +181,30 @@ impl Process {
     }
 
     /// The others have answered, or do not.
-    fn begin(&mut self, memories: &BTreeMap<u32, Met>) {
-        let neighbors: Vec<String> = self.book.all().keys().map(u32::to_string).collect();
-        say!("Node {} listens at http://{}, and knows {}.", self.me, self.address(), list(&neighbors));
-        let silent: Vec<_> =
-            neighbors.iter().filter(|node| !memories.keys().any(|heard| heard.to_string() == **node)).collect();
+    fn begin(&mut self) {
+        let neighbors: Vec<u32> = self.book.all().keys().copied().collect();
+        say!("Node {} is listening at http://{} (neighbors: {}).", self.me, self.address(), list(&neighbors));
+        let silent: Vec<u32> = neighbors.iter().copied().filter(|node| !self.neighbors.is_up(*node)).collect();
         if !silent.is_empty() && !self.is_attached {
-            say!("Node {}: no answer yet from {}.", self.me, list(&silent));
+            say!("Node {} has not reached these neighbors yet: {}.", self.me, list(&silent));
         }
-        let how = match memories.keys().chain(self.book.all().keys()).next() {
+        let seed = neighbors.iter().min_by_key(|&&node| (self.neighbors.is_foreign(node), !self.neighbors.is_up(node)));
+        let how = match seed {
             Some(seed) if self.entry.has_members() => Start::Joining(NodeId::new(*seed)),
             None if self.entry.has_members() => Start::Recovered,
             _ => Start::First,
         };
         self.node.start(self.clock.now(), how);
         self.has_begun = true;
-        let of_mine = |met: &Met| met.states.get(&self.me.to_string()).copied().unwrap_or(0);
-        let newest = memories.iter().map(|(node, met)| (of_mine(met), *node)).max();
-        if let Some((writes @ 1.., from)) = newest {
-            say!("Node {}: node {from} remembers that I wrote {writes}; I go on from there.", self.me);
-            self.node.recall(self.clock.now(), NodeId::new(from), writes);
-        }
-        self.carry_out(None);
+        self.carry_out();
+        self.recover_writes();
         for asked in std::mem::take(&mut self.early) {
             self.reply(asked);
         }
     }
 
     fn reply(&mut self, (question, reply): Asked) {
-        if !self.has_begun && !matches!(question, Question::State | Question::Watch) {
+        if !self.has_begun && !matches!(question, Question::State(_) | Question::Watch) {
             return self.early.push((question, reply));
         }
         let answer = self.answer(question);
@@ -263,12 +219,8 @@ impl Process {
     fn live(&mut self, inbox: &Receiver<Event>) -> Result<(), String> {
         while !self.is_over {
             match inbox.recv_timeout(self.rest()) {
-                Ok(Event::Met(met)) => {
-                    self.plain.extend(met.iter().filter(|(_, met)| met.is_plain).map(|(node, _)| node));
-                    if !self.has_begun {
-                        self.begin(&met);
-                    }
-                }
+                Ok(Event::Polled(node, Ok(snapshot))) => self.poll_succeeded(node, snapshot),
+                Ok(Event::Polled(node, Err(error))) => self.poll_failed(node, &error),
                 Ok(Event::Knows(node, states)) => self.speak_for(node, &states),
                 Ok(Event::Asked(asked)) => self.reply(asked),
                 Ok(Event::Letter(from, letter)) => {
@@ -281,8 +233,13 @@ impl Process {
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return Ok(()),
             }
+            self.poll_neighbors();
+            if !self.has_begun && self.neighbors.is_first_round_over() {
+                self.begin();
+            }
             self.node.wake(self.clock.now());
-            self.carry_out(None);
+            self.carry_out();
+            self.recover_writes();
             self.post_held();
         }
         // What was said last is still to reach those who watch.
@@ -294,9 +251,9 @@ impl Process {
     /// How long there is nothing to do.
     fn rest(&self) -> Duration {
         let held = self.held.first_key_value().map(|((at, _), _)| *at);
-        let next = [self.node.due(), held].into_iter().flatten().min();
+        let next = [self.node.due(), held].into_iter().flatten().fold(self.neighbors.next_poll, u64::min);
         let now = self.clock.now().steady.micros();
-        next.map_or(Duration::from_secs(3_600), |at| Duration::from_micros(at.saturating_sub(now)))
+        Duration::from_micros(next.saturating_sub(now))
     }
 
     fn hear(&mut self, at: SocketAddr, letter: &[u8]) {
@@ -304,7 +261,7 @@ impl Process {
             Ok((Head { from, sent }, body)) if self.book.admits(from, at) => self.take_in(from, sent, body),
             Ok(_) => {}
             Err(why) if self.strangers.len() < 100 && self.strangers.insert(at) => {
-                say!("Node {}: what comes from {at} is not read: {why}.", self.me);
+                say!("Node {} is ignoring messages from {at}: {why}.", self.me);
             }
             Err(_) => {}
         }
@@ -313,17 +270,16 @@ impl Process {
     /// Head and body of a letter, or why it has none for us.
     fn open<'a>(&self, letter: &'a [u8]) -> Result<(Head, &'a [u8]), String> {
         let read = letter::open(letter, self.entry.info.name);
-        let (head, body) = read.ok_or("another protocol, another version, or no node at all")?;
+        let (head, body) = read.ok_or("the sender uses a different protocol or version")?;
         match head.from {
-            from if from == self.me.number() => Err("its number is mine".into()),
+            from if from == self.me.number() => Err("the sender has the same ID as this node".into()),
             from if (1..=self.nodes).contains(&from) => Ok((head, body)),
-            from => {
-                Err(format!("it is node {from}, and there is room for {}; start all with a larger --nodes", self.nodes))
-            }
+            from => Err(format!("ID {from} is outside 1 to {}; restart the cluster with a larger --nodes", self.nodes)),
         }
     }
 
     fn take_in(&mut self, from: u32, sent: u64, body: &[u8]) {
+        self.has_had_contact = true;
         let now = self.clock.now();
         if let Some(effect) = self.try_to(|node| node.hear(now, NodeId::new(from), body)) {
             self.heard(from, sent, effect);
@@ -347,13 +303,11 @@ impl Process {
     }
 
     /// Does what the node wants, and tells who watches what it did. The answer is what it said, if anything.
-    fn carry_out(&mut self, answer: Option<&mut Vec<Note>>) {
+    fn carry_out(&mut self) -> Vec<Note> {
         let (notes, wishes) = sorted(self.node.wishes());
         self.tell(self.clock.now().wall.micros(), &notes, report::does(&notes));
         wishes.into_iter().for_each(|wish| self.grant(wish));
-        if let Some(answer) = answer {
-            *answer = notes;
-        }
+        notes
     }
 
     fn grant(&mut self, wish: Wish) {
@@ -361,7 +315,7 @@ impl Process {
             Wish::Send { to, bytes, wire, tells } => self.send(to, &bytes, wire, &tells),
             Wish::Say(answer) => say!("Node {}: {answer}", self.me),
             Wish::Quit => {
-                say!("Node {} has said goodbye, and ends.", self.me);
+                say!("Node {} left the cluster.", self.me);
                 self.tell(self.clock.now().wall.micros(), &[], Some("leaves".into()));
                 self.is_over = true;
             }
@@ -380,7 +334,7 @@ impl Process {
     }
 
     fn send(&mut self, to: NodeId, body: &[u8], wire: Wire, tells: &[Update]) {
-        let is_plain = self.plain.contains(&to.number());
+        let is_plain = self.neighbors.is_foreign(to.number());
         if is_plain && tells.is_empty() {
             return;
         }
@@ -388,7 +342,7 @@ impl Process {
         self.letters += 1;
         let head = Head { from: self.me.number(), sent: self.stamp() };
         let letter = match is_plain {
-            true => answers::states(tells).to_string().into(),
+            true => foreign::encode(tells),
             false => letter::seal(head, self.entry.info.name, body),
         };
         let size = (wire.kind, letter.len() as u32);
@@ -414,17 +368,18 @@ impl Process {
 
     fn post(&self, to: NodeId, letter: Vec<u8>, by_stream: bool) {
         let Some(at) = self.book.find(to.number()) else { return };
-        if !by_stream {
+        // A UDP socket cannot reach the other IP version, but HTTP can.
+        if !by_stream && self.book.is_same_family(at) {
             // A datagram that can't leave is lost, as many are.
             let _ = self.socket.send_to(&letter, at);
             return;
         }
-        let Some(events) = self.events.clone() else { return };
-        let path = if self.plain.contains(&to.number()) { "/gossip" } else { "/letter" };
-        thread::spawn(move || {
-            let event = match http::call(at, "POST", path, &letter, PATIENCE) {
-                Ok(answer) => answers::knows(&answer).map(|states| Event::Knows(to.number(), states)),
-                Err(error) => (error.kind() == ErrorKind::ConnectionRefused).then_some(Event::Refused(to)),
+        let events = self.events.clone();
+        let path = if self.neighbors.is_foreign(to.number()) { "/gossip" } else { "/letter" };
+        self.client.post(at, path, letter, move |response| {
+            let event = match response {
+                Ok(body) => foreign::read_reply(&body).map(|states| Event::Knows(to.number(), states)),
+                Err(error) => (by_stream && error.kind() == ErrorKind::ConnectionRefused).then_some(Event::Refused(to)),
             };
             // A node that has ended in the meantime need not know.
             event.into_iter().for_each(|event| _ = events.send(event));
@@ -435,11 +390,19 @@ impl Process {
     fn tell(&mut self, at: u64, notes: &[Note], deed: Option<String>) {
         for note in notes {
             match note {
-                Note::Learned { update, from, means, .. } if *means != Means::Own => {
-                    say!("Node {} learned {}:{} from node {from}", self.me, update.subject, update.version);
+                Note::Learned { update, from, means, .. } => {
+                    self.track_update(*update, *from);
+                    if *means != Means::Own {
+                        let has_sender = !self.is_sender_unknown && *from != NodeId::NOBODY;
+                        let source = if has_sender { format!(" from node {from}") } else { String::new() };
+                        say!("Node {} learned {}:{}{source}", self.me, update.subject, update.version);
+                    }
+                }
+                Note::Believes { subject, belief: Belief::Dead, .. } => {
+                    say!("Node {} declared node {subject} dead", self.me);
                 }
                 Note::Believes { subject, belief, .. } => {
-                    say!("Node {} takes node {subject} for {}", self.me, report::belief_word(*belief));
+                    say!("Node {} marked node {subject} as {}", self.me, report::belief_word(*belief));
                 }
                 _ => {}
             }
@@ -449,9 +412,12 @@ impl Process {
 
     fn report(&mut self, at: u64, node: u32, deed: &str) {
         if !self.watchers.is_empty() {
-            let line: Arc<str> = format!("{at} {node} {deed}").into();
-            self.watchers.retain(|watcher| watcher.try_send(line.clone()).is_ok());
+            self.notify_watchers(&ServerEvent::message(&format!("{at} {node} {deed}")));
         }
+    }
+
+    fn notify_watchers(&mut self, event: &ServerEvent) {
+        self.watchers.retain(|watcher| watcher.try_send(event.clone()).is_ok());
     }
 }
 
@@ -469,29 +435,7 @@ fn sorted(wishes: Vec<Wish>) -> (Vec<Note>, Vec<Wish>) {
     (notes, rest)
 }
 
-fn list(names: &[impl AsRef<str>]) -> String {
-    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
-    if names.is_empty() { "nobody".into() } else { names.join(", ") }
-}
-
-/// The settings under which this node runs. The world is the real one, unless a knob makes it worse.
-fn setup(args: &ClusterArgs, entry: &Entry, me: u32, book: &Book) -> Result<Setup, String> {
-    let nodes = book.all().keys().copied().chain([me, args.nodes]).max().unwrap_or(me);
-    let mut knobs = BTreeMap::from([("latency".to_string(), "0ms".to_string())]);
-    if entry.has_members() {
-        knobs.insert("absent".into(), (nodes - 1).to_string());
-    }
-    knobs.extend(args.set.iter().cloned());
-    let neighbors: Vec<String> = book.all().keys().map(u32::to_string).collect();
-    // Members find each other.
-    let topology = if entry.has_members() { "mesh".into() } else { format!("lists {me}:{}", neighbors.join(",")) };
-    Ok(Setup {
-        protocol: entry.info.name.into(),
-        nodes: nodes.to_string(),
-        seed: "1".into(),
-        topology,
-        knobs,
-        program: read_program(args.program.as_deref())?,
-        ..Setup::default()
-    })
+fn list(nodes: &[u32]) -> String {
+    let names: Vec<String> = nodes.iter().map(u32::to_string).collect();
+    if names.is_empty() { "none".into() } else { names.join(", ") }
 }

@@ -193,3 +193,13 @@ fn a_class_is_for_who_has_its_link() {
     class.command("kill 2");
     until("the laptop finds out", || (ana.believed("dead") == 1).then_some(()));
 }
+
+#[test]
+fn a_reconnected_phone_is_told_what_the_others_believe() {
+    let class = Class::start(&[]);
+    let phone = Phone::open(&class, 1);
+    until("the laptop knows the phone", || (phone.believed("alive") == 1).then_some(()));
+    let stream = request(class.port, "GET", &format!("/{}/hear?the-key-of-phone-1", class.phone), "").unwrap();
+    let mut objects = BufReader::new(stream).lines().map(Result::unwrap).filter(|line| line.starts_with("data: {"));
+    assert_eq!(objects.nth(1).unwrap(), r#"data: {"alive":1}"#);
+}

@@ -1,7 +1,7 @@
 //! Real processes, and what `curl` would ask them.
 
 use serde_json::Value;
-use std::io::{Read, Write};
+use std::io::Write;
 use std::net::{Ipv4Addr, TcpListener, TcpStream, UdpSocket};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU16, Ordering};
@@ -21,7 +21,7 @@ pub fn free_ports(count: u16) -> u16 {
     let is_free = |port: u16| {
         TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok() && UdpSocket::bind((Ipv4Addr::LOCALHOST, port)).is_ok()
     };
-    let own = (std::process::id() % 22) as u16 * 1_000 + TAKEN.fetch_add(1_000, Ordering::Relaxed);
+    let own = (std::process::id() % 22) as u16 * 1_000 + TAKEN.fetch_add(10, Ordering::Relaxed);
     let from = 10_000 + own % 22_000;
     let mut firsts = (from..32_000).step_by(usize::from(count));
     firsts.find(|first| (*first..first + count).all(is_free)).expect("free ports")
@@ -30,10 +30,15 @@ pub fn free_ports(count: u16) -> u16 {
 impl Cluster {
     /// Starts node after node, each with these flags besides its own.
     pub fn start(count: u16, flags: &[&str]) -> Self {
-        let flags = flags.iter().map(ToString::to_string).collect();
-        let mut cluster = Self { first_port: free_ports(count), nodes: (0..count).map(|_| None).collect(), flags };
+        let mut cluster = Self::stopped(count, flags);
         (1..=count).for_each(|node| cluster.restart(node));
         cluster
+    }
+
+    /// Chooses the ports, but starts no node.
+    pub fn stopped(count: u16, flags: &[&str]) -> Self {
+        let flags = flags.iter().map(ToString::to_string).collect();
+        Self { first_port: free_ports(count), nodes: (0..count).map(|_| None).collect(), flags }
     }
 
     pub fn port(&self, node: u16) -> u16 {
@@ -47,11 +52,21 @@ impl Cluster {
         let (port, id) = (self.port(node).to_string(), node.to_string());
         let mut command = Command::new(env!("CARGO_BIN_EXE_gossip-node"));
         command.args(["--port", &port, "--id", &id, "--neighbors", &neighbors]).args(&self.flags);
+        self.spawn(node, &mut command);
+    }
+
+    /// Runs any program as a node, and waits until it responds.
+    pub fn spawn(&mut self, node: u16, command: &mut Command) {
         // Who has left may still be about to end, and has the port until then.
         let place = &mut self.nodes[usize::from(node) - 1];
         place.iter_mut().for_each(|process| _ = process.wait().expect("it has ended"));
         *place = Some(command.stdout(Stdio::null()).spawn().expect("a process"));
         until("it listens", || self.ask(node, "GET", "/state").map(|_| ()));
+    }
+
+    pub fn signal(&self, node: u16, signal: &str) {
+        let process = self.nodes[usize::from(node) - 1].as_ref().expect("a running node").id();
+        assert!(Command::new("sh").args(["-c", &format!("kill -{signal} {process}")]).status().unwrap().success());
     }
 
     /// `kill -9`.
@@ -66,12 +81,17 @@ impl Cluster {
         self.send(node, method, path, "")
     }
 
-    pub fn send(&self, node: u16, method: &str, path: &str, body: &str) -> Option<Value> {
+    /// Sends a request in HTTP/1.0, so that the response is not chunked.
+    pub fn open(&self, node: u16, method: &str, path: &str, body: &str) -> Option<TcpStream> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port(node))).ok()?;
         let length = body.len();
-        write!(stream, "{method} {path} HTTP/1.1\r\nhost: localhost\r\ncontent-length: {length}\r\n\r\n{body}").ok()?;
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).ok()?;
+        let request = format!("{method} {path} HTTP/1.0\r\nhost: localhost\r\ncontent-length: {length}\r\n\r\n{body}");
+        stream.write_all(request.as_bytes()).ok()?;
+        Some(stream)
+    }
+
+    pub fn send(&self, node: u16, method: &str, path: &str, body: &str) -> Option<Value> {
+        let answer = std::io::read_to_string(self.open(node, method, path, body)?).ok()?;
         serde_json::from_str(answer.split_once("\r\n\r\n")?.1).ok()
     }
 

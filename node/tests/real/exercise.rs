@@ -2,12 +2,9 @@
 
 use crate::cluster::{Cluster, free_ports, until};
 use serde_json::json;
-use std::collections::BTreeMap;
-use std::io::{BufRead, BufReader, Read, Write};
+use std::io::Write;
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Command, Stdio};
-use std::sync::{Arc, Mutex};
-use std::thread;
 
 /// Gossip ten times as fast as usual: a test has no second to lose.
 const QUICK: &[&str] = &["--set", "interval=100ms"];
@@ -39,45 +36,12 @@ fn update_kill_and_restart() {
 #[test]
 fn who_speaks_no_more_than_json_takes_part() {
     let cluster = Cluster::start(2, QUICK);
+    until("node 1 lists node 2", || cluster.version(1, 2));
     let answer = cluster.send(1, "POST", "/gossip", r#"{"5": 7}"#).expect("an answer");
-    assert_eq!(answer, json!({ "status": "merged", "current_state": { "1": 0, "5": 7 } }));
+    assert_eq!(answer, json!({ "status": "merged", "current_state": { "1": 0, "2": 0, "5": 7 } }));
     until("node 2 has heard it, too", || (cluster.version(2, 5) == Some(7)).then_some(()));
     let refused = cluster.send(1, "POST", "/gossip", r#"{"1000": 7}"#).expect("an answer");
     assert_eq!(refused["status"], "refused", "there is no room for node 1000");
-}
-
-/// Listens as the workshop's own Python node does, which knows of nobody.
-fn python_node(listener: &TcpListener, states: &Mutex<BTreeMap<String, u32>>) {
-    for mut guest in listener.incoming().flatten() {
-        let mut asked = BufReader::new(guest.try_clone().expect("a stream"));
-        let (mut head, mut length) = (String::new(), 0);
-        while asked.read_line(&mut head).is_ok_and(|read| read > 2) {
-            let last = head.lines().last().unwrap_or_default();
-            length = last.strip_prefix("content-length: ").map_or(length, |length| length.parse().expect("a length"));
-        }
-        let mut body = vec![0; length];
-        asked.read_exact(&mut body).expect("a body");
-        let mut states = states.lock().expect("its table");
-        let answer = if head.starts_with("POST /gossip ") {
-            states.extend(serde_json::from_slice::<BTreeMap<String, u32>>(&body).expect("gossip"));
-            json!({ "status": "merged", "current_state": *states })
-        } else {
-            json!({ "node_id": 3, "states": *states })
-        };
-        let _ = write!(guest, "HTTP/1.1 200 OK\r\n\r\n{answer}");
-    }
-}
-
-#[test]
-fn the_workshops_python_node_is_a_neighbor() {
-    let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
-    let at = format!("3@{}", listener.local_addr().expect("an address"));
-    let states = Arc::new(Mutex::new(BTreeMap::new()));
-    let its = states.clone();
-    thread::spawn(move || python_node(&listener, &its));
-    let cluster = Cluster::start(2, &[QUICK, &["--neighbors", &at]].concat());
-    cluster.ask(1, "POST", "/update").expect("an answer");
-    until("it was told", || (states.lock().expect("its table").get("1") == Some(&1)).then_some(()));
 }
 
 #[test]

@@ -1,0 +1,67 @@
+//! The HTTP server and client, built on hyper. Both run on one background thread.
+
+mod access;
+mod body;
+mod client;
+mod server;
+
+pub use body::ServerEvent;
+pub use client::Client;
+pub use server::serve;
+
+use hyper::body::Bytes;
+use tokio::runtime::{Builder, Handle};
+use tokio::sync::mpsc::Receiver;
+
+/// Applies to requests and responses. A full state exchange in a large cluster takes a few hundred kilobytes.
+const MAX_BODY_BYTES: usize = 1 << 20;
+/// Asks a node to add to its state when it learned the latest versions of this writer.
+const HISTORY_HEADER: &str = "gossip-history";
+
+/// A complete request that passed the Host and Origin checks.
+pub struct Request {
+    /// `GET` for a `HEAD` request too.
+    pub method: String,
+    pub path: String,
+    pub query: String,
+    pub body: Vec<u8>,
+    /// Whether the client accepts HTML.
+    pub wants_page: bool,
+    /// The value of [`HISTORY_HEADER`].
+    pub history_of: Option<u32>,
+}
+
+pub enum Reply {
+    Answer(Answer),
+    /// Server-sent events: the data of the `hello` event, and the events that follow it.
+    Stream(String, Receiver<ServerEvent>),
+}
+
+/// A response of known length.
+pub struct Answer {
+    pub status: u16,
+    /// The content type.
+    pub kind: &'static str,
+    pub body: Vec<Bytes>,
+}
+
+impl Answer {
+    pub fn json(value: &serde_json::Value) -> Self {
+        Self { status: 200, kind: "application/json", body: vec![value.to_string().into()] }
+    }
+
+    /// Returns an error response that explains itself in `detail`.
+    pub fn refuse(status: u16, detail: impl Into<String>) -> Self {
+        let body = serde_json::json!({ "status": "refused", "detail": detail.into() });
+        Self { status, ..Self::json(&body) }
+    }
+}
+
+/// Starts the background thread, which runs until the process exits.
+pub fn start_runtime() -> Result<Handle, String> {
+    let runtime = Builder::new_current_thread().enable_all().build();
+    let runtime = runtime.map_err(|error| format!("Cannot start the HTTP server: {error}."))?;
+    let handle = runtime.handle().clone();
+    std::thread::spawn(move || runtime.block_on(std::future::pending::<()>()));
+    Ok(handle)
+}

@@ -1,0 +1,137 @@
+//! Gossip with foreign nodes: other programs that exchange tables such as `{"1": 3}` over HTTP.
+
+use super::Process;
+use crate::http::Answer;
+use gossip_workshop::member::Wish;
+use gossip_workshop::protocol::{Effectiveness, NodeId, Update};
+use gossip_workshop::protocols::recorded::report;
+use gossip_workshop::text;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// The latest version of each writer.
+pub type States = BTreeMap<u32, u32>;
+
+impl Process {
+    /// Handles `POST /gossip`. Invalid gossip changes nothing.
+    pub(super) fn gossip(&mut self, body: &[u8], from: Option<u32>) -> Result<Answer, String> {
+        let states = parse_gossip(body, self.nodes)?;
+        let updates = updates(&states);
+        let from = from.filter(|node| self.may_speak(*node));
+        let sender = from.map_or_else(|| self.anonymous_sender(), NodeId::new);
+        let effect = self.merge(sender, &updates)?;
+        self.observe_states(sender, &states);
+        if let Some(from) = from {
+            self.speak_for(from, &states);
+            let sent = self.stamp();
+            self.report(sent, from, &report::sends(self.me, (0, body.len() as u32), &updates));
+            self.heard(from, sent, effect);
+        } else {
+            self.is_sender_unknown = true;
+            self.carry_out();
+            self.is_sender_unknown = false;
+        }
+        self.recover_writes();
+        let mut current = self.states();
+        current.remove(&NodeId::NOBODY.number());
+        Ok(Answer::json(&json!({ "status": "merged", "current_state": current })))
+    }
+
+    fn merge(&mut self, sender: NodeId, updates: &[Update]) -> Result<Effectiveness, String> {
+        if updates.is_empty() {
+            return Ok(Effectiveness::default());
+        }
+        let (before, now, protocol) = (self.node.copy(), self.clock.now(), self.entry.info.name);
+        let effect = self.try_to(|node| node.listen(now, sender, updates.to_vec()));
+        // A program with its own message format should survive a neighbor that does not use it.
+        if let Some(Wish::Fault(error)) = self.node.copy().wishes().iter().find(|wish| matches!(wish, Wish::Fault(_))) {
+            self.node = before;
+            return Err(format!("The program's on_message failed on a message of the form {{\"x1\": 3}}: {error}"));
+        }
+        effect.ok_or_else(|| format!("The {protocol} protocol does not accept JSON gossip. Try --protocol rumor."))
+    }
+
+    /// Learns from another node's table which writers exist, and which version of this node it has.
+    pub(super) fn observe_states(&mut self, holder: NodeId, states: &States) {
+        self.writers.extend(states.range(1..=self.nodes).map(|(writer, _)| *writer));
+        let version = states.get(&self.me.number()).copied().unwrap_or(0);
+        if std::mem::replace(&mut self.has_had_contact, true) {
+            self.writes.observe(version, holder);
+        } else {
+            self.writes.observe_earlier(version, holder);
+        }
+    }
+
+    /// Whether a node has no other way to speak than JSON.
+    fn may_speak(&self, node: u32) -> bool {
+        let is_other = (1..=self.nodes).contains(&node) && node != self.me.number();
+        is_other && (self.neighbors.is_foreign(node) || !self.book.all().contains_key(&node))
+    }
+
+    /// Returns where the protocol sends its replies to gossip without a sender. Logs and events never name this node.
+    pub(super) fn anonymous_sender(&self) -> NodeId {
+        let is_live_foreign = |node: &u32| self.neighbors.is_foreign(*node) && self.neighbors.is_up(*node);
+        let other = if self.me.number() == 1 { 2 } else { 1 };
+        NodeId::new(self.book.all().keys().copied().find(is_live_foreign).unwrap_or(other))
+    }
+
+    /// Tells who watches what a node knows that can't tell it itself.
+    pub(super) fn speak_for(&mut self, node: u32, states: &States) {
+        let word = |update: Update| {
+            let word = if update.subject.number() == node { "wrote" } else { "learned" };
+            format!(" {word}:{}:{}", update.subject, update.version)
+        };
+        let words: String = updates(states).into_iter().map(word).collect();
+        let at = self.stamp();
+        self.report(at, node, &format!("does{words}"));
+    }
+}
+
+fn parse_gossip(body: &[u8], nodes: u32) -> Result<States, String> {
+    let body = text::decode(body).map_err(|error| error.to_string())?;
+    let entries: BTreeMap<String, u32> = serde_json::from_str(&body)
+        .map_err(|error| format!("Expected a JSON object of node IDs and versions, such as {{\"1\": 3}}: {error}."))?;
+    let check = |(key, version): (String, u32)| match key.parse::<u32>() {
+        Ok(0) | Err(_) => Err(format!("“{key:.40}” is not a node ID. Use a number from 1 to {nodes}.")),
+        Ok(node) if node > nodes && version > 0 => {
+            Err(format!("Node {node} is over the limit of {nodes}. Restart the cluster with a larger --nodes."))
+        }
+        Ok(_) if version >= Update::POISON => {
+            Err(format!("Version {version} is over the limit of {}.", Update::POISON - 1))
+        }
+        Ok(node) => Ok((node, version)),
+    };
+    entries.into_iter().map(check).collect()
+}
+
+/// Reads the table in a neighbor's response, skipping entries that are not a node ID and a version.
+pub fn read_states(table: &Value) -> Option<States> {
+    let entry = |(key, version): (&String, &Value)| Some((key.parse().ok()?, u32::try_from(version.as_u64()?).ok()?));
+    Some(table.as_object()?.iter().filter_map(entry).collect())
+}
+
+/// Reads the table in a response to `POST /gossip`.
+pub fn read_reply(body: &[u8]) -> Option<States> {
+    read_states(&serde_json::from_slice::<Value>(body).ok()?["current_state"])
+}
+
+/// Returns the body of a `POST /gossip` that carries `updates`.
+pub fn encode(updates: &[Update]) -> Vec<u8> {
+    let written = updates.iter().filter(|update| update.subject != NodeId::NOBODY);
+    json!(latest(written.map(|update| (update.subject.number(), update.version)))).to_string().into()
+}
+
+/// Keeps the highest version of each writer. A writer has several if the protocol stores more than one key.
+pub fn latest(versions: impl Iterator<Item = (u32, u32)>) -> States {
+    let mut states = States::new();
+    for (writer, version) in versions {
+        let highest = states.entry(writer).or_default();
+        *highest = version.max(*highest);
+    }
+    states
+}
+
+fn updates(states: &States) -> Vec<Update> {
+    let written = states.iter().filter(|(_, version)| **version > 0);
+    written.map(|(writer, version)| Update { subject: NodeId::new(*writer), version: *version }).collect()
+}
