@@ -54,3 +54,9 @@ test('a newer version, strange signs and a bomb are refused, each for its reason
   const bomb = deflateRawSync(Buffer.alloc(50_000_000)).toString('base64url');
   await assert.rejects(unpack(`#run=1.${bomb}`), /unpacks to more than/);
 });
+
+test('a long recording in a saved page unpacks', async () => {
+  const lines = Array.from({ length: 50_000 }, (_, i) => `| ${1_798_181_575_260_794 + 977 * i} 1 sends 2 0 20 1:1\n`);
+  const text = `gossip 3\nprotocol recorded\n${lines.join('')}`;
+  assert.equal(await unpack(`#${await pack(text)}`), text);
+});

@@ -1,7 +1,7 @@
 /** Runs that come from outside: in the page's address, or as a file that is dropped on it. */
 import { readText } from '../../text.js';
 import { words } from '../../words.js';
-import { LONGEST_TEXT, unpack } from './link.js';
+import { MAX_RECORDING_BYTES, unpack } from './link.js';
 
 /**
  * @typedef {object} Doors
@@ -40,7 +40,7 @@ export class Arrivals {
   /** @param {File} file */
   openFile(file) {
     return this.#open(() => {
-      if (file.size > LONGEST_TEXT) throw new Error(words.share.longFile(file.name));
+      if (file.size > MAX_RECORDING_BYTES) throw new Error(words.share.longFile(file.name));
       return readText(file);
     });
   }

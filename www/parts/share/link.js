@@ -13,8 +13,14 @@ const NAME = 'run';
 export const LONGEST_LINK = 8_000;
 /** A link unpacks to no more than this: a few bytes could else become gigabytes. */
 const LONGEST_LINKED = 1 << 17;
+/** A saved page may hold a longer run, as long as it unpacks to no more than this many times its size. */
+const MAX_EXPANSION = 100;
+/** A saved page opens its run through the address, which browsers limit. */
+export const MAX_SAVED_PAGE_HASH = 1_000_000;
 /** The engine reads no longer text. */
 export const LONGEST_TEXT = 1 << 20;
+/** The limit for a recording of real nodes, as in src/sim/scenario.rs. */
+export const MAX_RECORDING_BYTES = 320 << 20;
 
 const STANDING = /^# stands at (\d{1,15}) us, digest ([0-9a-f]{16})$/m;
 
@@ -48,11 +54,12 @@ export async function unpack(hash) {
   }
   if (Number(version) < VERSION) throw new Error(words.link.noSuch(Number(version)));
   const bytes = fromBase64url(body);
+  const limit = Math.max(LONGEST_LINKED, MAX_EXPANSION * bytes.length);
   try {
     const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
-    return new TextDecoder('utf-8', { fatal: true }).decode(await collect(stream, LONGEST_LINKED));
+    return new TextDecoder('utf-8', { fatal: true }).decode(await collect(stream, limit));
   } catch (error) {
-    if (error instanceof RangeError) throw new Error(words.link.tooLarge(LONGEST_LINKED));
+    if (error instanceof RangeError) throw new Error(words.link.tooLarge(limit));
     throw new Error(words.link.changed);
   }
 }

@@ -6,7 +6,7 @@ import { generate } from '../../vendor/lean-qr-2.7.4.esm.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { seconds, words } from '../../words.js';
 import { self } from './copies.js';
-import { LONGEST_LINK, LONGEST_TEXT, pack, withStanding } from './link.js';
+import { LONGEST_LINK, LONGEST_TEXT, MAX_SAVED_PAGE_HASH, pack, withStanding } from './link.js';
 import { seenLine } from './seen.js';
 import { recipe, shaped } from './shape.js';
 
@@ -91,7 +91,7 @@ export class Share {
   /** @param {string} link @param {boolean} scans */
   #advice(link, scans) {
     const say = words.share;
-    if (this.#text.length > LONGEST_TEXT) return say.tooMuch;
+    if (this.#text.length > LONGEST_TEXT && !this.#text.includes('\nprotocol recorded\n')) return say.tooMuch;
     if (!link) return say.tooLong;
     if (link.startsWith('file:')) return say.fromDisk;
     return scans ? '' : say.noCode;
@@ -129,7 +129,7 @@ export class Share {
     };
     return html`<div class="group">
         ${button(say.saveRun, () => save(`${name}.gossip`, textFile(this.#text)))}
-        ${self.copy ? button(say.savePage, () => save(`${name}.html`, /** @type {Blob} */ (self.copy?.(this.#hash)))) : nothing}
+        ${self.copy && this.#hash.length <= MAX_SAVED_PAGE_HASH ? button(say.savePage, () => save(`${name}.html`, /** @type {Blob} */ (self.copy?.(this.#hash)))) : nothing}
         ${button(say.openFile, () => /** @type {HTMLElement} */ (this.#dialog.querySelector('[type=file]')).click())}
         <input type="file" accept=".gossip,.txt,text/plain" class="unseen" tabindex="-1" aria-hidden="true" @change=${chosen}>
       </div>
