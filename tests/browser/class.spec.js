@@ -25,22 +25,31 @@ test('a phone becomes a node, dies, and the others find out', async ({ page, bro
     await expect.poll(() => links().length).toBeGreaterThan(1);
     const [projector, link] = links().map((found) => found.trim());
     await page.goto(projector);
-    await expect(page.getByRole('img', { name: 'Code that phones scan to take part' })).toBeVisible();
-    await expect(page.getByText('No phone gets through?')).toBeVisible();
+    await expect(page.getByRole('img', { name: 'QR code for joining the cluster' })).toBeVisible();
+    await expect(page.getByText('Phones can’t connect?')).toBeVisible();
     const phones = await Promise.all([1, 2].map(async () => (await browser.newContext(PHONE)).newPage()));
+    await phones[0].addInitScript(() => {
+      const get = () => {
+        throw new DOMException('Storage is blocked', 'SecurityError');
+      };
+      for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get });
+    });
     for (const phone of phones) await phone.goto(link);
     const [ana] = phones;
-    await expect(ana.getByRole('status')).toContainText('2 others know that you’re alive.');
+    await expect(ana.getByRole('status')).toContainText('2 other nodes know that you’re alive.');
     await ana.getByLabel('Your name').fill('Ana');
     await ana.getByLabel('Your name').press('Enter');
     await expect(page.getByRole('listitem').filter({ hasText: 'Ana' })).toBeVisible();
+    await ana.reload();
+    await expect(ana.getByLabel('Your name')).toHaveValue('Ana');
+    await expect(ana.getByRole('status')).toContainText('2 other nodes know that you’re alive.');
     await page.getByRole('button', { name: 'Inject' }).click();
     await expect(status(page)).toContainText('3 of 3 know');
-    await ana.getByRole('button', { name: 'Die' }).tap();
-    await expect(ana.getByRole('status')).toContainText('all know it', { timeout: 30_000 });
+    await ana.getByRole('button', { name: 'Crash' }).tap();
+    await expect(ana.getByRole('status')).toContainText('every node has declared you dead', { timeout: 30_000 });
     await expect(status(page)).toContainText('1 down');
-    await ana.getByRole('button', { name: 'Come back' }).tap();
-    await expect(ana.getByRole('status')).toContainText('2 others know that you’re alive.', { timeout: 30_000 });
+    await ana.getByRole('button', { name: 'Restart' }).tap();
+    await expect(ana.getByRole('status')).toContainText('2 other nodes know that you’re alive.', { timeout: 30_000 });
   } finally {
     laptop.kill();
   }

@@ -2,7 +2,9 @@
 import { expect, test } from '@playwright/test';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
+import words from '../../www/words/en.js';
 import { status } from './fixtures.js';
 
 const PROGRAM = 'target/debug/gossip-node';
@@ -51,5 +53,37 @@ test('four real nodes: update, Ctrl+C and restart', async ({ page }) => {
     });
   } finally {
     for (const node of nodes) node?.kill();
+  }
+});
+
+test('the page shows which foreign nodes are up, and reopens its recording', async ({ page }) => {
+  const ports = await freePorts();
+  const foreign = (id) => spawn(process.execPath, ['node/tests/foreign/neighbor.mjs', id, ports[id - 1], ports[0]]);
+  const first = spawn(PROGRAM, ['--port', ports[0], '--id', 1, '--neighbors', ports.slice(1).join(','), '--set', 'interval=200ms']);
+  const nodes = [first, ...[2, 3, 4].map(foreign)];
+  try {
+    await once(first.stdout, 'data');
+    await page.goto(`http://localhost:${ports[0]}/`);
+    await expect(page.getByText('Live', { exact: true })).toBeVisible();
+    await expect(status(page)).toContainText('0 down');
+    nodes[1].kill();
+    await expect(status(page)).toContainText('1 down');
+    await fetch(`http://127.0.0.1:${ports[2]}/update`, { method: 'POST' });
+    await expect(status(page)).toContainText('3 of 4 know, 1 down');
+    nodes[1] = foreign(2);
+    await expect(status(page)).toContainText('4 of 4 know, 0 down');
+
+    await page.keyboard.press('l');
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: words.share.saveRun }).click();
+    const saved = await readFile(await (await download).path(), 'utf8');
+    // Lines that happen an hour later take the file past the size limit of other scenarios.
+    const later = `| ${(Date.now() + 3_600_000) * 1000} 1 sends 2 0 20 3:1\n`.repeat(40_000);
+    const file = { name: 'long.gossip', mimeType: 'text/plain', buffer: Buffer.from(saved + later) };
+    await page.locator('#share [type=file]').setInputFiles(file);
+    await expect(page.getByText(words.share.same).first()).toBeVisible();
+    await expect(status(page)).toContainText('4 of 4 know, 0 down');
+  } finally {
+    for (const node of nodes) node.kill();
   }
 });

@@ -12,6 +12,7 @@ import { Recording } from './recording.js';
  * @property {{ name: string, label: string, shape: string }[]} messages
  * @property {Record<string, string>} nodes  Addresses of the others, by number.
  * @property {{ states: Record<string, number>, beliefs: Record<string, string> }} state
+ * @property {Record<string, { up: boolean, states: Record<string, number> }>} [foreign]  Its foreign neighbors, by ID.
  */
 
 /** What this page understands; a node says which version it speaks. */
@@ -20,6 +21,8 @@ const VERSION = 1;
 const PATIENCE_MS = 1500;
 /** A node that only others tell of, and that they have not heard for so long, counts as dead, too. */
 const SILENT_MS = 10_000;
+/** Browsers do not retry a stream after a response of another type, such as a foreign node's. */
+const RECONNECT_MS = 3000;
 
 export class Cluster extends Recording {
   /** The address of each node that is known, by number. @type {Map<number, string>} */
@@ -28,8 +31,19 @@ export class Cluster extends Recording {
   #up = new Set();
   /** When others last told of a node that does not tell of itself: it was written in class, and speaks no more than JSON. @type {Map<number, number>} */
   #told = new Map();
-  /** @type {EventSource[]} */
-  #streams = [];
+  /**
+   * The foreign nodes that a neighbor polls. They stay up until it reports otherwise.
+   * @type {Set<number>}
+   */
+  #polled = new Set();
+  /**
+   * The nodes whose own stream is open.
+   * @type {Set<number>}
+   */
+  #connected = new Set();
+  /** @type {Map<string, EventSource>} */
+  #streams = new Map();
+  #reconnectTimer = 0;
   /** How many there were at the beginning. */
   #first = 0;
 
@@ -43,7 +57,7 @@ export class Cluster extends Recording {
     if (!hello) throw 'silent';
     if (hello.version !== VERSION) throw 'version';
     this.addresses.set(hello.node, address);
-    const host = address.split(':')[0];
+    const host = address.replace(/:\d+$/, '');
     // What a node calls this machine is another one to who looks on from afar.
     for (const [node, at] of Object.entries(hello.nodes)) this.addresses.set(Number(node), at.replace(/^(127\.0\.0\.1|localhost)(?=:)/, host));
     const others = [...this.addresses].filter(([node]) => node !== hello.node);
@@ -51,12 +65,18 @@ export class Cluster extends Recording {
     this.#first = this.size;
     const dead = Array.from({ length: this.#first }, (_, i) => i + 1).filter((node) => !this.#up.has(node));
     const head = [`since ${hello.at}`, ...(hello.believes ? ['believes'] : []), ...hello.messages.map(({ shape, name, label }) => `message ${shape} ${name} ${label}`)];
-    this.begin(hello.at, hello.at, [...head, ...hellos.map((one) => soFar(one))], dead.length > 0 ? [`0s kill ${dead}`] : []);
+    this.begin(hello.at, hello.at, [...head, ...hellos.flatMap(initialLines)], dead.length > 0 ? [`0s kill ${dead}`] : []);
+    this.#reconnectTimer = setInterval(() => this.#reconnect(), RECONNECT_MS);
     return this.setup;
   }
 
+  /** @param {number} node */
+  isForeign(node) {
+    return !this.#connected.has(node) && (this.#polled.has(node) || this.#told.has(node));
+  }
+
   get size() {
-    return Math.max(...this.addresses.keys(), ...this.#told.keys());
+    return Math.max(...this.addresses.keys(), ...this.#told.keys(), ...this.#polled);
   }
 
   get setup() {
@@ -69,13 +89,31 @@ export class Cluster extends Recording {
   }
 
   close() {
-    for (const stream of this.#streams) stream.close();
+    clearInterval(this.#reconnectTimer);
+    for (const stream of this.#streams.values()) stream.close();
+  }
+
+  /** Looks for a gossip-node wherever a foreign node has stopped. */
+  #reconnect() {
+    for (const [node, address] of this.addresses) {
+      const isClosed = this.#streams.get(address)?.readyState === EventSource.CLOSED;
+      if (isClosed && !this.#up.has(node)) this.#listen(address, PATIENCE_MS);
+    }
+  }
+
+  /** @param {{ node: number, up: boolean, at: number }} report A neighbor's finding about a foreign node. */
+  #setLiveness({ node, up, at }) {
+    if (this.#connected.has(node)) return;
+    this.#polled.add(node);
+    this.#told.delete(node);
+    if (up) this.#live(node, at - 1);
+    else this.#die(node);
   }
 
   /** Listens to a node from now on; the browser tries again by itself whenever it ends. @param {string} address @param {number} ms @returns {Promise<Hello | null>} */
   #listen(address, ms) {
     const stream = new EventSource(`http://${address}/events`);
-    this.#streams.push(stream);
+    this.#streams.set(address, stream);
     let node = 0;
     return new Promise((resolve) => {
       setTimeout(() => resolve(null), ms);
@@ -84,12 +122,18 @@ export class Cluster extends Recording {
         const hello = JSON.parse(data);
         node = hello.node;
         this.#live(node, hello.since);
-        if (this.since) this.note(soFar(hello));
+        this.#connected.add(node);
+        this.#told.delete(node);
+        for (const [other, { up }] of Object.entries(hello.foreign ?? {})) {
+          this.#setLiveness({ node: Number(other), up, at: hello.at });
+        }
+        if (this.since) for (const line of initialLines(hello)) this.note(line);
         resolve(hello);
       });
       stream.addEventListener('message', ({ data }) => data.split('\n').forEach((/** @type {string} */ line) => this.#take(line, node)));
+      stream.addEventListener('foreign', ({ data }) => this.#setLiveness(JSON.parse(data)));
       stream.addEventListener('error', () => {
-        this.#die(node);
+        if (this.#connected.delete(node)) this.#die(node);
         if (node === 0) resolve(null);
       });
     });
@@ -98,7 +142,7 @@ export class Cluster extends Recording {
   /** @param {string} line @param {number} teller */
   #take(line, teller) {
     const [at, node] = line.split(' ', 2).map(Number);
-    if (node !== teller) {
+    if (node !== teller && !this.#polled.has(node) && !this.#connected.has(node)) {
       this.#live(node, at - 1);
       this.#told.set(node, Date.now());
     }
@@ -116,6 +160,16 @@ export class Cluster extends Recording {
   #die(node) {
     if (this.#up.delete(node) && this.since) this.befall(`${Math.max(0, Math.round(this.now))}us kill ${node}`);
   }
+}
+
+/**
+ * Returns the lines that record what a node and its foreign neighbors knew when its stream opened.
+ * @param {Hello} hello
+ */
+function initialLines(hello) {
+  const foreign = Object.entries(hello.foreign ?? {}).filter(([, { up }]) => up);
+  const others = foreign.map(([node, { states }]) => ({ ...hello, node: Number(node), state: { states, beliefs: {} } }));
+  return [hello, ...others].map(soFar);
 }
 
 /** All that a node knew when it began to tell, as a line. @param {Hello} hello */

@@ -35,7 +35,10 @@ export default (app) => {
   /** @param {string} name @param {(...args: any[]) => unknown} act  In the place of its usual deed, while real processes are on screen. */
   const instead = (name, act) => ({ ...usual[name], act: (/** @type {App} */ one, /** @type {any[]} */ ...args) => (watching.isOn && !watching.room ? act(...args) : usual[name].act(one, ...args)) });
   /** How to do it. @param {number} node */
-  const strike = (node) => app.say(isUp(run.shown, node - 1) ? words.real.kill(node) : words.real.restart(node, watching.port(node)));
+  const strike = (node) => {
+    if (watching.isForeign(node)) return app.say(words.real.deaf(node));
+    return app.say(isUp(run.shown, node - 1) ? words.real.kill(node) : words.real.restart(node, watching.port(node)));
+  };
   const firstDead = () => run.shown.state.findIndex((_, i) => !isUp(run.shown, i)) + 1;
   const classroom = comesFromClass() ? ofClass(app, watching) : null;
 

@@ -15,11 +15,17 @@ const KEY = 'gossip-workshop.seat';
 
 /** Says who this is, as long as the tab is open: another load of the page is the same phone. */
 function ownKey() {
-  const kept = sessionStorage.getItem(KEY);
-  if (kept) return kept;
-  const key = Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('').padEnd(16, '0');
-  sessionStorage.setItem(KEY, key);
-  return key;
+  const fresh = Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('').padEnd(16, '0');
+  try {
+    const key = sessionStorage.getItem(KEY) ?? fresh;
+    sessionStorage.setItem(KEY, key);
+    return key;
+  } catch {
+    // Storage is blocked, but the history entry also survives a reload.
+    const key = history.state?.[KEY] ?? fresh;
+    history.replaceState({ [KEY]: key }, '');
+    return key;
+  }
 }
 
 export class Phone {

@@ -116,7 +116,7 @@ export class Watching {
     if (this.room) return this.#app.command(`inject ${nodes}`, words.did.injected(nodes, ''));
     for (const node of nodes) {
       const address = this.#cluster?.addresses.get(node);
-      if (!address) return this.#app.say(words.real.deaf(node));
+      if (!address || this.isForeign(node)) return this.#app.say(words.real.deaf(node));
       try {
         const answer = await fetch(`http://${address}/update`, { method: 'POST' });
         if (!answer.ok) this.#app.say((await answer.json()).detail);
@@ -124,6 +124,11 @@ export class Watching {
         this.#app.say(words.real.silent(address));
       }
     }
+  }
+
+  /** @param {number} node */
+  isForeign(node) {
+    return this.#cluster instanceof Cluster && this.#cluster.isForeign(node);
   }
 
   /** @param {number} node */
