@@ -1,7 +1,9 @@
 //! A row for each run: for whoever counts for themselves, and for `summarise`, which makes one sweep of the files of its shards.
 
+mod resaved;
+
 use crate::report::{delays_in, digest};
-use csv::{Reader, StringRecord, Writer};
+use csv::{StringRecord, Writer};
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::knob::Problem;
 use gossip_workshop::lab::grid::Cell;
@@ -9,6 +11,7 @@ use gossip_workshop::lab::metrics::METRICS;
 use gossip_workshop::lab::{Ending, Outcome, Plan};
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::scenario;
+use gossip_workshop::text::decode;
 use gossip_workshop::time::Instant;
 use std::fs::File;
 use std::ops::Range;
@@ -146,18 +149,22 @@ fn in_a_line(setup: &Setup) -> String {
 /// Reads a file of rows, each with the sweep that it is of. None stand in the file of a shard that was broken off.
 pub fn read(path: &Path) -> Result<Vec<(Sweep, Row)>, Problem> {
     let refused = |says: String| Problem::new("file", format!("{} {says}", path.display()));
-    let mut file = Reader::from_path(path).map_err(|error| refused(format!("cannot be read: {error}.")))?;
-    let names = file.headers().map_err(|error| refused(format!("cannot be read: {error}.")))?.clone();
+    let bytes = std::fs::read(path).map_err(|error| refused(format!("cannot be read: {error}.")))?;
+    let text = decode(&bytes).map_err(|error| refused(format!("cannot be read: {error}")))?;
+    if text.trim().is_empty() {
+        return Ok(Vec::new());
+    }
+    let (names, records) = resaved::read(&text).map_err(refused)?;
     let fixed = heading([].into_iter()).len();
     let knobs: Vec<_> = names.iter().skip(2).take(names.len().saturating_sub(fixed)).collect();
-    if !names.is_empty() && names != heading(knobs.iter().copied()) {
-        return Err(refused("doesn't have the columns that this version's `gossip-lab sweep --each` writes.".into()));
+    if names != heading(knobs.iter().copied()) {
+        let required = heading([].into_iter());
+        let missing = required.iter().find(|name| !names.iter().any(|present| present == *name));
+        let cause = missing.map_or("some were added or moved".to_string(), |name| format!("{name} is missing"));
+        return Err(refused(format!("doesn't have the columns that `gossip-lab sweep --each` writes: {cause}.")));
     }
-    let row = |record: Result<StringRecord, csv::Error>| row(&record?, &knobs);
-    let broken = |(place, row): (usize, Result<_, csv::Error>)| {
-        row.map_err(|_| refused(format!("is broken off or was changed at run {}: run its shard again.", place + 1)))
-    };
-    file.records().map(row).enumerate().map(broken).collect()
+    let broken = |run: usize| refused(format!("is broken off or was changed at run {run}: run its shard again."));
+    records.zip(1..).map(|(record, run)| row(&record.map_err(refused)?, &knobs).map_err(|_| broken(run))).collect()
 }
 
 fn row(record: &StringRecord, knobs: &[&str]) -> Result<(Sweep, Row), csv::Error> {
