@@ -3,6 +3,7 @@
 //! `cargo test --test engine -- repair::` runs those of one file. Alone stand `determinism.rs`, which is quick to build, and `tidy.rs`,
 //! which reads the sources.
 
+mod advise;
 mod central;
 mod contract;
 mod faults;

@@ -82,7 +82,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("theory", &["dice"]),
     ("forecast", &["kit", "lab", "protocols::rumor", "registry", "settings", "sim", "theory", "topology"]),
     ("catalog", &["engine", "knob", "lab", "protocol", "registry", "settings", "sim", "topology"]),
-    ("advise", &["knob", "lab", "registry", "settings", "time"]),
+    ("advise", &["knob", "lab", "registry", "settings", "text", "time"]),
     ("bindings", &["advise", "host::Times", "relayed"]),
     ("bin", &["observe", "protocol", "protocols::program", "text"]),
     ("grade", &["text"]),

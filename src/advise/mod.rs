@@ -1,15 +1,29 @@
-//! My cluster: somebody's own configuration, and what it comes to.
+//! My cluster: reads a real product's configuration and predicts how that cluster handles a crash.
 //!
-//! [`reading::read`] understands what was pasted; [`Question`] adds what no file holds (how many members, where, how long they may
-//! pause); [`Search`] says which runs to make next, and what they come to, down to the one setting that is worth a change. The runs
-//! themselves are the lab's: page and command line make the same ones, and each can be repeated by `gossip-lab sweep`.
+//! ```text
+//! files ─ parse ─▶ trees ─ unwrap ─▶ entries ─ schema ─▶ Config ─ Study ─▶ Findings
+//! ```
+//!
+//! [`Config::read`] runs the reader's three stages, and returns a [`Refusal`] rather than guess. A [`Question`] adds
+//! what no file holds: the cluster's size, its network and its pauses. A [`Study`] says which runs to make next and
+//! what they show, using [`Search`] to find the one setting worth changing. The caller makes the runs, so the page and
+//! the command line get the same figures, and `gossip-lab sweep` can repeat them.
 
-mod mended;
+mod config;
+mod messages;
+mod parse;
 pub mod products;
 mod question;
 pub mod reading;
+mod schema;
 mod search;
+mod study;
 pub mod text;
+mod unwrap;
 
+pub use config::{Basis, Config, Refusal};
 pub use question::{Change, PLACES, Place, Question};
+pub use schema::Ring;
 pub use search::{Advice, Answer, Event, Found, MEASURES, Search, Stage, Told};
+pub use study::{Figures, Findings, STUDY_METRICS, Study};
+pub use unwrap::{File, MAX_INPUT_BYTES};

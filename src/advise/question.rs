@@ -173,6 +173,18 @@ impl Question<'_> {
 
     fn other_values(&self, key: &str, knob: &'static str, fixed: bool) -> Vec<Change> {
         let now = self.reading.all_knobs(self.members);
+        if knob == "profile" && key.ends_with("profile") && !fixed {
+            let others = ["lan", "wan"].into_iter().filter(|name| *name != now.get(knob).map_or("lan", String::as_str));
+            let change = |name: &str| Change {
+                key: key.into(),
+                knob,
+                value: name.into(),
+                written: name.into(),
+                fixed,
+                also: None,
+            };
+            return others.map(change).collect();
+        }
         let wan = now.get("profile").is_some_and(|profile| profile == "wan");
         let Some((_, near, far)) = USUAL.iter().find(|(name, ..)| *name == knob) else { return Vec::new() };
         let usual = if wan { far } else { near };
@@ -218,8 +230,8 @@ fn is_more_than_none(kind: Kind, value: Value) -> bool {
 }
 
 fn scaled(text: &str, factor: f64) -> Option<String> {
-    if let Ok(number) = text.parse::<u32>() {
-        return Some(((f64::from(number) * factor).round() as u32).to_string());
+    if let Ok(number) = text.parse::<f64>() {
+        return Some(((number * factor).round() as u32).to_string());
     }
     let time = parse_duration(text)?;
     Some(Duration::from_micros((time.micros() as f64 * factor) as u64).to_string())

@@ -342,12 +342,12 @@ mod tests {
     #[test]
     fn where_the_living_are_buried_sparing_them_comes_first() {
         let runs = |change: Option<&Change>| match change.map(|change| (change.knob, change.value.as_str())) {
-            Some(("suspicion-mult", "6")) => (20.0, 0.0),
+            Some(("suspicion-mult", "8")) => (20.0, 0.0),
             Some(("probe-interval", "2s")) => (30.0, 0.0),
             Some(("gossip-nodes", _)) => (5.0, 1.0),
             _ => (10.0, 1.0),
         };
-        assert_eq!(conclude("", "consul", runs).unwrap().value, "6");
+        assert_eq!(conclude("", "consul", runs).unwrap().value, "8");
     }
 
     #[test]

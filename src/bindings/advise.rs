@@ -2,8 +2,8 @@
 
 use super::{refusal, to_js};
 use crate::advise::products::PRODUCTS;
-use crate::advise::reading::{self, Line, Reading};
-use crate::advise::{Found, MEASURES, PLACES, Question, Search, Stage, Told};
+use crate::advise::reading::{Line, Reading};
+use crate::advise::{Basis, Config, Event, File, Findings, PLACES, Question, STUDY_METRICS, Search, Stage, Study};
 use crate::knob::{Problem, parse_duration};
 use crate::settings::Setup;
 use serde::{Deserialize, Serialize};
@@ -14,6 +14,9 @@ use wasm_bindgen::prelude::*;
 #[derive(Deserialize)]
 struct Asked {
     text: String,
+    /// Named files, which are read instead of `text`.
+    #[serde(default)]
+    files: Vec<File>,
     /// Empty where the text must tell.
     product: String,
     nodes: u32,
@@ -21,11 +24,22 @@ struct Asked {
     pause: String,
 }
 
+/// The results of one variant's runs: a row of [`STUDY_METRICS`] each.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Rows {
+    crash: Vec<Vec<f64>>,
+    trial: Vec<Vec<f64>>,
+    calm: Vec<Vec<f64>>,
+    pause: Vec<Vec<f64>>,
+}
+
 /// What it gets.
 #[derive(Serialize)]
 struct Understood {
     product: &'static str,
     label: &'static str,
+    basis: Basis,
     lines: Vec<Line>,
     others: usize,
     remarks: Vec<String>,
@@ -34,41 +48,51 @@ struct Understood {
     /// Its crash, to be watched.
     run: Setup,
     /// What the runs so far come to, and which to make next.
-    told: Told,
+    told: Findings,
     next: Option<Stage>,
     /// What is to be read of each run.
-    measures: [&'static str; MEASURES.len()],
+    measures: [&'static str; STUDY_METRICS.len()],
 }
 
 /// Reads a configuration, and says what it comes to as far as runs have shown, and which to make next. `asked` is `{ text, product,
-/// nodes, place, pause }`; `found` holds for each variant what its runs came to, and is empty at first. Throws a problem.
+/// nodes, place, pause }`; `found` holds for each variant what its runs came to, and is empty at first. Throws a problem,
+/// with `candidates` if choosing a product would resolve it.
 #[wasm_bindgen]
 pub fn advise(asked: JsValue, found: JsValue) -> Result<JsValue, JsValue> {
     let asked: Asked = serde_wasm_bindgen::from_value(asked)?;
-    let found: Vec<Found> = serde_wasm_bindgen::from_value(found)?;
+    let found: Vec<Rows> = serde_wasm_bindgen::from_value(found)?;
     let wrong = |field: &str, message: &str| refusal(&Problem::new(field, message));
     let product = Some(asked.product.as_str()).filter(|name| !name.is_empty());
-    let reading = reading::read(&asked.text, product).map_err(|problem| refusal(&problem))?;
+    let files = if asked.files.is_empty() { vec![File::new("", &asked.text)] } else { asked.files };
+    let config = Config::read(&files, product).map_err(|refused| to_js(&refused))?;
+    let reading = &config.reading;
     let place = PLACES.iter().find(|place| place.name == asked.place);
     let question = Question {
-        reading: &reading,
+        reading,
         members: asked.nodes,
         place: place.ok_or_else(|| wrong("place", "There is no such place."))?,
         pause: parse_duration(&asked.pause).ok_or_else(|| wrong("pause", "Write a time such as 1s."))?,
     };
-    let search = Search::new(&question, Search::usual_crashes(asked.nodes), found);
-    let Reading { product, lines, others, remarks, .. } = &reading;
+    let mut study = Study::new(&config, &question, Search::usual_crashes(asked.nodes));
+    for (variant, Rows { crash, trial, calm, pause }) in found.iter().enumerate() {
+        for (event, rows) in [(Event::Crash, crash), (Event::Trial, trial), (Event::Calm, calm), (Event::Pause, pause)]
+        {
+            rows.iter().for_each(|row| study.record(event, variant, row));
+        }
+    }
+    let Reading { product, lines, others, remarks, .. } = reading;
     Ok(to_js(&Understood {
         product: product.name,
         label: product.label,
+        basis: config.basis.clone(),
         lines: lines.clone(),
         others: *others,
         remarks: remarks.clone(),
         own: reading.fixed(asked.nodes),
         run: question.watched(),
-        told: search.told(),
-        next: search.next(),
-        measures: MEASURES,
+        told: study.findings(),
+        next: study.next(),
+        measures: STUDY_METRICS,
     }))
 }
 

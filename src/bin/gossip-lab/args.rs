@@ -60,17 +60,23 @@ pub enum Task {
 }
 
 const ADVISE_EXAMPLES: &str = "\
-It reads Consul's gossip_lan and gossip_wan (HCL or JSON), Serf's configuration, Alertmanager's --cluster flags, MetalLB's
-MEMBERLIST_ variables, the memberlist block of Mimir, Loki and Tempo, redis.conf and cassandra.yaml:
-  gossip-lab advise consul.hcl --nodes 100
+Reads the product's own files, Kubernetes manifests, Helm values, Compose files, systemd units and command lines, up to
+1,000,000 bytes. Exits with status 2 if the product is ambiguous or unsupported, or if gossip is turned off.
+
+Examples:
+  gossip-lab advise /etc/consul.d --nodes 100
+  gossip-lab advise redis.conf --product valkey --nodes 6
   gossip-lab advise mimir.yaml --nodes 300 --where zones --json
   gossip-lab advise before.yaml after.yaml --nodes 100";
 
 #[derive(Args)]
 pub struct Advise {
-    /// One configuration, or two to be compared; - reads it from the standard input
-    #[arg(value_name = "FILE", required = true, num_args = 1..=2)]
+    /// A file, a directory, or - for standard input. Two are compared; more are merged in order
+    #[arg(value_name = "FILE", required = true)]
     pub files: Vec<PathBuf>,
+    /// Merges two files into one configuration instead of comparing them
+    #[arg(long)]
+    pub merge: bool,
     /// Members of the cluster
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = value_parser!(u32).range(2..=10_000))]
     pub nodes: u32,
@@ -80,7 +86,7 @@ pub struct Advise {
     /// How long a healthy member may stand still, by garbage collection or a busy host
     #[arg(long, value_name = "TIME", default_value = "1s", value_parser = parse_cap)]
     pub pause: Duration,
-    /// Whose configuration it is, if the file does not tell
+    /// The product to answer for, if the input fits several or none
     #[arg(long, value_name = "P", value_parser = PossibleValuesParser::new(PRODUCTS.iter().map(|product| product.name)))]
     pub product: Option<String>,
     /// Crashes to simulate [default: 200, fewer in clusters of more than 300]

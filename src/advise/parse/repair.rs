@@ -1,7 +1,6 @@
 //! Text as it was meant: what people paste has been through chats, comments and the wrong format.
 
-/// No real file nests so deeply.
-pub const DEEPEST: usize = 64;
+use super::tree::MAX_DEPTH;
 
 /// More lines than this are not left out one by one.
 const MOST_MISTAKES: usize = 20;
@@ -71,7 +70,8 @@ pub fn uncommented(text: &str) -> String {
 pub fn toml_as_blocks(text: &str) -> Option<String> {
     let heading = |line: &str| {
         let name = line.trim().strip_prefix('[')?.strip_suffix(']')?;
-        (!name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-.".contains(c))).then(|| name.to_string())
+        (name.starts_with(char::is_lowercase) && name.chars().all(|c| c.is_alphanumeric() || "_-.".contains(c)))
+            .then(|| name.to_string())
     };
     let is_value = |text: &str| text.trim_start().starts_with(|c: char| c.is_ascii_digit() || "\"'[{tf".contains(c));
     let says = |line: &&str| line.split_once('=').is_some_and(|(_, value)| is_value(value)) || heading(line).is_some();
@@ -92,21 +92,12 @@ pub fn toml_as_blocks(text: &str) -> Option<String> {
     Some(blocks.join("\n") + "\n}\n")
 }
 
-/// HCL with a setting a line.
-pub fn one_a_line(text: &str) -> String {
-    let line = |part: &str| {
-        let name = part.trim_end().trim_end_matches(|c: char| c.is_alphanumeric() || c == '_').len();
-        format!("{}\n{}", &part[..name], &part[name..])
-    };
-    text.split('=').map(line).collect::<Vec<_>>().join("=").replace('}', "\n}\n")
-}
-
 /// The lines above `line`, with every block closed that is open there.
 fn closed(text: &str, line: usize) -> String {
     let above: Vec<_> = text.lines().take(line.saturating_sub(1)).collect();
     let above = above.join("\n");
     let open = above.matches('{').count().saturating_sub(above.matches('}').count());
-    format!("{above}\n{}", "}\n".repeat(open.min(DEEPEST)))
+    format!("{above}\n{}", "}\n".repeat(open.min(MAX_DEPTH)))
 }
 
 /// The same with blanks for the tabs at the beginnings of lines.

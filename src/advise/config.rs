@@ -1,0 +1,179 @@
+//! Runs the reader's three stages, and decides between an answer, a question and a refusal.
+
+use super::messages::{self, fill};
+use super::parse::Format;
+use super::schema::{self, Candidate, Identification, Matcher, Reading, Ring, SCHEMAS, Schema, Signature};
+use super::unwrap::{Entry, File, Input, Layer, describe, unwrap};
+use crate::knob::Problem;
+use serde::Serialize;
+
+/// A product's configuration.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Config {
+    /// The product, its knobs, what became of each key, and the warnings to show above the answer.
+    pub reading: Reading,
+    /// What the answer rests on.
+    pub basis: Basis,
+    /// The hash ring, for the products that judge health by one.
+    pub ring: Option<Ring>,
+}
+
+/// What an answer rests on.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Basis {
+    /// The version that is modeled.
+    pub version: &'static str,
+    /// What identified the product. Empty if only the user did.
+    pub evidence: Vec<String>,
+    /// Whether this model was compared with a real cluster of the product.
+    pub validated: bool,
+    /// The same as a sentence.
+    pub validation: String,
+    /// What the answer assumes or leaves out, a sentence each.
+    pub notes: Vec<&'static str>,
+    /// Other products that the same input can be read as.
+    pub alternatives: Vec<&'static str>,
+    /// Assignments that give the same answer when read as this product. They hold no names, addresses or secrets.
+    pub settings: Vec<String>,
+}
+
+/// Why there is no answer.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Refusal {
+    /// The explanation.
+    #[serde(flatten)]
+    pub problem: Problem,
+    /// The products that the user can choose from to get an answer.
+    pub candidates: Vec<&'static str>,
+    /// Whether gossip is turned off, so that the candidate's answer would be hypothetical.
+    pub off: bool,
+}
+
+impl Refusal {
+    fn new(message: String, candidates: Vec<&'static str>) -> Self {
+        Self { problem: Problem::new("file", message), candidates, off: false }
+    }
+
+    /// The refusal of an input larger than [`MAX_INPUT_BYTES`](super::MAX_INPUT_BYTES).
+    pub fn too_large() -> Self {
+        Self::new(messages::TOO_LARGE.to_string(), Vec::new())
+    }
+}
+
+impl Config {
+    /// Reads `files` as one configuration, in which later files override earlier ones.
+    ///
+    /// Without `product`, refuses unless they identify exactly one supported product, with gossip turned on.
+    pub fn read(files: &[File], product: Option<&str>) -> Result<Self, Refusal> {
+        let signatures = schema::signatures();
+        let programs: Vec<_> = signatures.iter().map(|signature| signature.program).collect();
+        let input = unwrap(files, &programs).map_err(|message| Refusal::new(message, Vec::new()))?;
+        let found = Identification::new(&input, &signatures);
+        let name = product.map_or_else(|| sole_product(&found, &input), Ok)?;
+        let schema = schema::find(name).map_err(|problem| Refusal { problem, candidates: Vec::new(), off: false })?;
+        let program = schema.signature.program.name;
+        let is_assignment =
+            |entry: &Entry| entry.origin.format == Format::Lines && entry.origin.layer != Layer::Environment;
+        let is_excerpt = found.candidates.is_empty() || product.is_some() && input.entries.iter().all(is_assignment);
+        let mut matcher = Matcher::run(schema, &input, &|entry| !found.belongs_to_other(entry, program), is_excerpt);
+        let mut warnings = input_warnings(&input, &matcher, files.len() > 1);
+        match (matcher.off.take(), product) {
+            (Some(why), None) => {
+                warnings.insert(0, why);
+                return Err(Refusal { off: true, ..Refusal::new(warnings.join(" "), vec![schema.product.name]) });
+            }
+            (Some(why), Some(_)) => warnings.insert(0, fill(messages::HYPOTHETICAL, &[&why])),
+            (None, None) if name != program => warnings.push(messages::CONSUL_WAN.to_string()),
+            (None, _) => {}
+        }
+        warnings.extend(product_warnings(&found, schema.signature));
+        matcher.reading.remarks.splice(..0, warnings);
+        Ok(Self { basis: basis(&matcher, &found), reading: matcher.reading, ring: matcher.ring })
+    }
+}
+
+fn unsupported(candidate: &Candidate) -> Option<String> {
+    candidate.signature.unsupported.map(|message| {
+        if message.contains('#') { fill(message, &[candidate.signature.label]) } else { message.to_string() }
+    })
+}
+
+fn supported(found: &Identification) -> Vec<&'static Signature> {
+    found.candidates.iter().map(|candidate| candidate.signature).filter(|it| it.unsupported.is_none()).collect()
+}
+
+fn labels(signatures: &[&Signature]) -> String {
+    signatures.iter().map(|signature| signature.label).collect::<Vec<_>>().join(", ")
+}
+
+fn sole_product(found: &Identification, input: &Input) -> Result<&'static str, Refusal> {
+    let supported = supported(found);
+    let names: Vec<_> = supported.iter().map(|signature| signature.program.name).collect();
+    match names[..] {
+        ["consul"] if schema::tunes_only_wan(input) => Ok("consul-wan"),
+        [name] => Ok(name),
+        [] if let Some(message) = found.candidates.iter().find_map(unsupported) => Err(Refusal::new(message, names)),
+        [] => {
+            let message = input.faults.first().map_or(messages::UNRECOGNIZED.into(), |(_, fault)| describe(*fault));
+            Err(Refusal::new(message, SCHEMAS.iter().map(|schema| schema.product.name).collect()))
+        }
+        _ => Err(Refusal::new(fill(messages::AMBIGUOUS, &[&labels(&supported)]), names)),
+    }
+}
+
+/// Warns about the parts of the input that could not be read exactly.
+fn input_warnings(input: &Input, matcher: &Matcher, names_files: bool) -> Vec<String> {
+    let files = input.faults.iter().map(|(name, fault)| {
+        if names_files { fill(messages::IN_FILE, &[name, &describe(*fault)]) } else { describe(*fault) }
+    });
+    let relevant = input.embedded_faults.iter().filter(|(entries, _)| entries.clone().any(|at| matcher.is_listed(at)));
+    let embedded = relevant.map(|(_, fault)| fill(messages::IN_EMBEDDED_FILE, &[&describe(*fault)]));
+    let mut warnings: Vec<_> = files.chain(embedded).map(|fault| fill(messages::PARTLY_READ, &[&fault])).collect();
+    if input.has_conditions && (matcher.off.is_some() || !matcher.reading.turned().is_empty()) {
+        warnings.push(messages::CONDITIONS.to_string());
+    }
+    warnings
+}
+
+/// Warns about unsupported products in the input, and about a choice that contradicts the evidence.
+fn product_warnings(found: &Identification, chosen: &Signature) -> Vec<String> {
+    let mut warnings: Vec<_> = found.candidates.iter().filter_map(unsupported).collect();
+    let supported = supported(found);
+    let fits = |other: &&Signature| [Some(chosen.program.name), chosen.fork_of].contains(&Some(other.program.name));
+    if !supported.is_empty() && !supported.iter().any(fits) {
+        warnings.push(fill(messages::LOOKS_LIKE, &[&labels(&supported), chosen.label]));
+    }
+    warnings
+}
+
+fn basis(matcher: &Matcher, found: &Identification) -> Basis {
+    let Schema { product, signature, .. } = matcher.schema;
+    let measured = matcher.measured;
+    let validation = match (measured, product.protocol) {
+        (Some(release), _) => fill(messages::VALIDATED, &[&format!("{} {release}", signature.label)]),
+        (None, "swim" | "serf") => fill(messages::LIBRARY_VALIDATED, &[product.label]),
+        (None, _) => fill(messages::NOT_VALIDATED, &[&format!("{} {}", signature.label, matcher.version)]),
+    };
+    let family = |signature: &Signature| signature.fork_of.unwrap_or(signature.program.name);
+    let is_alternative = |other: &&Schema| {
+        other.product.name != product.name
+            && (family(other.signature) == family(signature) || found.candidate(other.product.name).is_some())
+    };
+    // Flags are matched with one dash, but most programs need two.
+    let assignment = |(key, value): (&String, &String)| {
+        let dash = if key.starts_with('-') && !key.starts_with("-D") && !key.starts_with("--") { "-" } else { "" };
+        format!("{dash}{key}={value}")
+    };
+    Basis {
+        version: matcher.version,
+        evidence: found.candidate(signature.program.name).map(|it| it.evidence.clone()).unwrap_or_default(),
+        validated: measured.is_some(),
+        validation,
+        notes: matcher.notes.clone(),
+        alternatives: SCHEMAS.iter().filter(is_alternative).map(|other| other.product.name).collect(),
+        settings: matcher.settings.iter().map(assignment).collect(),
+    }
+}

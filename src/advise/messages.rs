@@ -1,0 +1,131 @@
+//! Every sentence of the reader. `#` is a placeholder, as in the page's translations (`www/words/*/cluster-engine.js`).
+
+/// Replaces each `#` in `message` with the next of `values`.
+pub fn fill(message: &str, values: &[&str]) -> String {
+    let values = values.iter().copied().chain(std::iter::repeat(""));
+    message.split('#').zip(values).flat_map(|(text, value)| [text, value]).collect()
+}
+
+// Input that cannot be read.
+pub const TOO_LARGE: &str =
+    "The input is larger than the limit of 1,000,000 bytes. Provide only the part that configures the cluster.";
+pub const TOO_DEEP: &str = "The input is nested deeper than the limit of # levels.";
+pub const TOO_EXPANDED: &str = "With its aliases and embedded files expanded, the input exceeds the limit of # MB.";
+pub const SYNTAX: &str = "Line # is not valid #.";
+pub const TAB: &str = "Line # is indented with a tab, which YAML does not allow.";
+pub const TOML: &str = "This is TOML, which none of the supported products reads.";
+pub const PARTLY_READ: &str = "# Some settings may be missing from the answer as a result.";
+pub const IN_FILE: &str = "In the file named #: #";
+pub const IN_EMBEDDED_FILE: &str = "In an embedded file: #";
+pub const CONDITIONS: &str =
+    "This is a template, and all branches of its conditions were read. Render it first for an exact answer.";
+pub const FILE_MISSING: &str =
+    "The input refers to a configuration file that it does not contain. Settings in that file were not applied.";
+
+// Identification.
+pub const UNRECOGNIZED: &str = "Nothing in this text is about gossip in a product that could be identified.";
+pub const AMBIGUOUS: &str = "This input fits more than one product: #.";
+pub const NO_SUCH_PRODUCT: &str = "Unknown product. The supported products are: #.";
+pub const LOOKS_LIKE: &str = "This input looks like a configuration for #, not #.";
+pub const BY_IMAGE: &str = "the # image or chart";
+pub const BY_COMMAND: &str = "the # command line";
+pub const BY_NAME: &str = "# under the name #";
+pub const SCYLLA: &str = "ScyllaDB is not supported. Unlike Cassandra, it does not use phi: it marks a node down \
+    after about 2 s plus failure_detector_timeout_in_ms.";
+pub const NO_GOSSIP: &str = "# is not supported: it does not detect failures by cluster gossip.";
+pub const UNSUPPORTED: &str = "# is not supported: its gossip settings and defaults are not modeled.";
+
+// Gossip that is turned off.
+pub const HYPOTHETICAL: &str = "# The figures below do not describe this configuration: they show what would \
+    happen in a cluster where gossip is turned on.";
+pub const OFF: &str = "Gossip is off in # because of #.";
+pub const CLUSTER_MODE_OFF: &str =
+    "Cluster mode is off, so # does not gossip: the input does not set cluster-enabled yes.";
+pub const CLUSTER_MODE_ASSUMED: &str = "The input does not set cluster-enabled yes. Unless it is set elsewhere, \
+    cluster mode is off and nothing gossips.";
+pub const NOMAD_CLIENT: &str =
+    "This Nomad agent is not a server. Clients do not gossip: they send heartbeats to the servers.";
+pub const METALLB_UNBOUND: &str = "Gossip is off: without METALLB_ML_BIND_ADDR, the speaker does not start memberlist.";
+pub const RING_IN_MEMORY: &str = "Gossip is off for the ring: this # keeps it in memory.";
+pub const RING_IN_STORE: &str = "Gossip is off for the ring: this # keeps it in an external store (#).";
+pub const TEMPO_SINGLE: &str = "Gossip is off: with no target and no memberlist block, Tempo is a single binary \
+    that keeps its ring in memory.";
+pub const MEMBERLIST_ASSUMED: &str =
+    "The input does not configure memberlist. Unless that is done elsewhere, nothing gossips.";
+pub const SINGLE_REPLICA: &str = "The input asks for a single replica, which has no peer to gossip with.";
+
+// Why a setting that could change the answer was not applied.
+pub const NOT_APPLIED: &str = "Not applied: # — #.";
+pub const UNKNOWN_KEY: &str = "no such key is known for #";
+pub const MISSPELLED: &str = "unknown key, probably meant to be #";
+pub const MISPLACED: &str = "not in a place where # is known to read it";
+pub const NOT_RELEASED: &str = "no release has this key; it is proposed in #";
+pub const NOT_MODELED: &str = "its effect is not modeled";
+pub const UNRESOLVED: &str = "the value comes from a variable or template that the input does not resolve";
+pub const NOT_A_VALUE: &str = "expected a value, not a block";
+pub const NOT_A_DURATION: &str = "expected a duration such as 500ms or 1m30s";
+pub const NOT_MILLISECONDS: &str = "expected a whole number of milliseconds";
+pub const OUT_OF_RANGE: &str = "the value must be #";
+pub const ZERO: &str = "a value of 0 cannot be simulated";
+pub const OVERRIDDEN: &str = "the input also sets it to #, which was used";
+pub const OTHER_POOL: &str = "it configures Consul’s other gossip pool, which is the product #";
+pub const OTHER_RING: &str = "it does not control the ring that this answer is about";
+pub const METALLB_VARIABLES: &str =
+    "no MetalLB release reads MEMBERLIST_ variables; 0.16 reads /etc/metallb/memberlist/config.json";
+pub const SERF_PROFILE_ONLY: &str = "Serf has no such key and rejects the file; its only timing setting is profile";
+pub const HARD_CODED: &str = "this product has no such setting";
+
+// Why a setting does not matter for the answer.
+pub const NAME: &str = "a name or an address";
+pub const JOINING: &str = "only affects joining or rejoining";
+pub const LEAVING: &str = "only affects leaving";
+pub const SECRET: &str = "a credential or TLS option";
+pub const CLIENTS: &str = "only affects clients";
+pub const OVERLOAD: &str = "only matters under overload";
+pub const UNRELATED: &str = "does not affect failure detection";
+pub const SWITCH: &str = "turns gossip on or off";
+pub const EMPTY: &str = "empty, so the default applies";
+
+// Other warnings.
+pub const PROBE_TIMEOUT: &str = "The probe timeout (#) is not below its interval (#). memberlist abandons a \
+    probe after one interval, so indirect probes have no time to answer.";
+pub const CONSUL_DEV: &str = "Development mode (-dev) probes every 100 ms, much faster than a production agent.";
+pub const CONSUL_WAN: &str = "This answer is for the WAN pool, the only one that the input tunes. For the LAN \
+    pool, choose the product consul.";
+pub const ALERTMANAGER_FILE: &str =
+    "alertmanager.yml has no gossip settings. They are --cluster flags, and the input contains none.";
+pub const METALLB_DURATIONS: &str = "The speaker rejects a config.json without all seven durations, and does not \
+    start. The figures assume defaults for everything that is missing. Add: #.";
+pub const METALLB_ZEROS: &str = "MetalLB uses 0 or false, not the default, for fields that config.json omits: #.";
+pub const RING_FLAPS: &str =
+    "heartbeat_period is 0 or not below heartbeat_timeout, so running instances are marked unhealthy too.";
+pub const MIMIR_CHART: &str = "The mimir-distributed chart sets heartbeat_period to 2m and heartbeat_timeout to \
+    10m unless you override them. Charts before 5.3 keep 15s and 1m.";
+pub const TEMPO_VERSION: &str = "The input does not show the Tempo version. heartbeat_timeout defaults to 1m for \
+    the live-stores of Tempo 3, assumed here, and to 5m for the ingesters of Tempo 2.";
+pub const IMAGE_VARIABLE: &str = "# was applied, but the product does not read it itself. Check that your image \
+    or startup script passes it on.";
+pub const OLD_VERSION: &str = "The image is older than any modeled version, so the real timing may differ.";
+
+// What an answer covers.
+pub const VALIDATED: &str = "Validated against a real cluster of #.";
+pub const LIBRARY_VALIDATED: &str =
+    "Not validated against a real cluster of #; only its gossip library, memberlist, was measured.";
+pub const NOT_VALIDATED: &str = "Not validated against a real cluster of #; the model follows its source code.";
+pub const WITHOUT_RAFT: &str = "The traffic figure is gossip only: it leaves out Raft and RPC.";
+pub const WITHOUT_SILENCES: &str = "The traffic figure leaves out silences and the notification log.";
+pub const WITHOUT_RING: &str =
+    "The traffic figure leaves out the ring’s heartbeats and state, which can be a thousand times larger.";
+pub const ONE_REPLICA: &str =
+    "The simulated cluster has at least three primaries, with one replica each as far as the nodes go.";
+pub const METALLB_FILE: &str =
+    "MetalLB 0.16 reads timing settings from /etc/metallb/memberlist/config.json, which must list every field.";
+pub const MAYBE_VALKEY: &str =
+    "Valkey reads the same settings but has different timing. If you run it, choose the product valkey.";
+pub const FAILOVER_DISABLED: &str =
+    "No replica takes over when a primary crashes: cluster-replica-no-failover disables automatic failover.";
+pub const NO_REPLICAS: &str =
+    "No replica takes over when a primary crashes: this cluster has only primaries, so there is no failover.";
+pub const NO_FAILOVER_SEEN: &str =
+    "No replica takes over when a primary crashes: none of the simulated crashes led to a failover.";
+pub const NOMAD_SERVERS: &str = "Only Nomad’s servers gossip, so count only them as members.";

@@ -1,0 +1,94 @@
+//! Line-based text, split into words by `shlex`: scripts, environment files, systemd units, Dockerfiles, redis.conf.
+
+use super::tree::Tree;
+
+/// Returns a list of commands. A heredoc follows its command, as a map from the target file's name to its text.
+pub fn parse(text: &str) -> Tree {
+    let mut commands = Vec::new();
+    let mut lines = text.lines();
+    // One unclosed quote turns this off, which keeps parsing linear.
+    let mut quotes_span_lines = true;
+    while let Some(first) = lines.next() {
+        if is_comment(first) {
+            continue;
+        }
+        let mut ahead = lines.clone();
+        let line = if let Some(line) = logical_line(first, &mut ahead, quotes_span_lines) {
+            lines = ahead;
+            line
+        } else {
+            quotes_span_lines = false;
+            first.to_string()
+        };
+        let words = words(line.trim());
+        let heredoc = heredoc_delimiter(&words).map(|end| {
+            let body = lines.by_ref().take_while(|line| line.trim() != end);
+            let body = body.flat_map(|line| [line.trim_start_matches('\t'), "\n"]).collect();
+            let target = words.iter().find(|word| word.contains('.')).cloned().unwrap_or_default();
+            Tree::Map(vec![(target, Tree::Scalar(body))])
+        });
+        commands.push(Tree::Command(words));
+        commands.extend(heredoc);
+    }
+    Tree::List(commands)
+}
+
+fn is_comment(line: &str) -> bool {
+    line.trim_start().starts_with(['#', ';'])
+}
+
+/// Joins continuation lines. Returns `None` if a quote is still open at the end of the text.
+fn logical_line<'a>(mut line: &'a str, rest: &mut std::str::Lines<'a>, quotes_span_lines: bool) -> Option<String> {
+    let (mut joined, mut quote) = (String::new(), None);
+    loop {
+        quote = open_quote(line, quote).filter(|_| quotes_span_lines);
+        if let Some(continued) = line.trim_end().strip_suffix('\\') {
+            joined.extend([continued, " "]);
+            line = rest.find(|line| !is_comment(line)).unwrap_or_default();
+        } else if quote.is_some() {
+            joined.extend([line, "\n"]);
+            line = rest.next()?;
+        } else {
+            return Some(joined + line);
+        }
+    }
+}
+
+/// Returns the quote that is open after `line`, given the one that was open before it.
+fn open_quote(line: &str, mut quote: Option<char>) -> Option<char> {
+    let (mut characters, mut previous) = (line.chars(), ' ');
+    while let Some(character) = characters.next() {
+        match (quote, character) {
+            (None, '#') if previous.is_whitespace() => break,
+            (None | Some('"'), '\\') => _ = characters.next(),
+            (None, '"' | '\'') => quote = Some(character),
+            (Some(open), _) if open == character => quote = None,
+            _ => {}
+        }
+        previous = character;
+    }
+    quote
+}
+
+/// Splits a line into words, without the syntax that systemd and Dockerfiles put around a command.
+fn words(line: &str) -> Vec<String> {
+    let split = |line: &str| shlex::split(line).unwrap_or_else(|| line.split_whitespace().map(String::from).collect());
+    match line.split_once(['=', ' ']).map(|(name, rest)| (name, rest.trim_start_matches(['=', ' ']))) {
+        Some(("ExecStart" | "Exec" | "Environment", rest)) => split(rest.trim_start_matches(['@', '+', '!'])),
+        Some(("Description", _)) => Vec::new(),
+        Some(("CMD" | "ENTRYPOINT", rest)) if rest.starts_with('[') => {
+            split(&rest.trim_matches(['[', ']']).replace("\",", "\" "))
+        }
+        Some(("ENV", rest)) if rest.split(' ').next().is_some_and(|name| !name.contains('=')) => {
+            split(&rest.replacen(' ', "=", 1))
+        }
+        _ => split(line),
+    }
+}
+
+fn heredoc_delimiter(words: &[String]) -> Option<&str> {
+    let index = words.iter().position(|word| word.contains("<<") && !word.contains(char::is_whitespace))?;
+    let attached = words[index].split_once("<<")?.1.trim_start_matches('-');
+    let delimiter = if attached.is_empty() { words.get(index + 1)? } else { attached };
+    delimiter.split(['>', '|']).next().filter(|name| name.starts_with(|c: char| c.is_alphabetic() || c == '_'))
+}

@@ -1,0 +1,87 @@
+//! Replaces variables and template actions (Go, Jinja, ERB, Terraform), so that the text around them can be parsed.
+
+use std::collections::BTreeMap;
+
+/// Stands for a value that the input does not determine. It is a plain word in every format.
+pub const UNRESOLVED: &str = "__unresolved__";
+
+/// The environment variables that the input defines.
+pub type Variables = BTreeMap<String, String>;
+
+/// How far to look for the end of an action, in bytes.
+const MAX_ACTION: usize = 1_000;
+const ACTIONS: [(&str, &str); 5] = [("{{", "}}"), ("{%", "%}"), ("{#", "#}"), ("<%", "%>"), ("%{", "}")];
+const CONTROL_WORDS: [&str; 9] = ["if", "else", "end", "range", "with", "define", "/*", "endif", "endfor"];
+
+/// A text without template syntax. Line numbers are unchanged.
+#[derive(Default)]
+pub struct Expanded {
+    pub text: String,
+    /// Whether a condition was dropped, leaving all of its branches in the text.
+    pub has_conditions: bool,
+}
+
+pub fn expand(source: &str, variables: &Variables) -> Expanded {
+    let (mut text, mut has_conditions) = (String::new(), false);
+    let mut rest = source;
+    while let Some(start) = rest.find(['$', '{', '<', '%']) {
+        text += &rest[..start];
+        rest = &rest[start..];
+        let window = &rest[..rest.floor_char_boundary(MAX_ACTION)];
+        let (length, replacement) = if let Some((length, keyword, prints)) = action(window) {
+            has_conditions |= keyword == "if";
+            (length, if prints { UNRESOLVED } else { "" })
+        } else {
+            variable(window, variables).unwrap_or((1, &rest[..1]))
+        };
+        text += replacement;
+        // Inside a YAML string, the following lines must stay indented.
+        for line in rest[..length].split('\n').skip(1) {
+            text.extend(["\n", &line[..line.len() - line.trim_start().len()]]);
+        }
+        rest = &rest[length..];
+    }
+    text += rest;
+    // An action alone on its line inserts whole lines, which are not known.
+    let is_blank = |line: &str| line.split(UNRESOLVED).all(|part| part.trim().is_empty());
+    let text = text.lines().flat_map(|line| [if is_blank(line) { "" } else { line }, "\n"]).collect();
+    Expanded { text, has_conditions }
+}
+
+/// Returns the length and first word of the action that `text` starts with, and whether it prints a value.
+fn action(text: &str) -> Option<(usize, &str, bool)> {
+    let (open, close) = ACTIONS.iter().find(|(open, _)| text.starts_with(open))?;
+    let (inside, _) = text[open.len()..].split_once(close).filter(|(inside, _)| !inside.contains(open))?;
+    let keyword = inside.trim_matches(['-', '~']).split_whitespace().next().unwrap_or_default();
+    let prints = ["{{", "<%=", "%{"].iter().any(|open| text.starts_with(open)) && !CONTROL_WORDS.contains(&keyword);
+    Some((open.len() + inside.len() + close.len(), keyword, prints))
+}
+
+/// Returns the length and value of the `$NAME`, `$(NAME)`, `${NAME}` or `${NAME:-default}` that `text` starts with.
+fn variable<'a>(text: &'a str, variables: &'a Variables) -> Option<(usize, &'a str)> {
+    // Compose and Terraform double the dollar sign to pass it on.
+    let body = text.strip_prefix("$$").or_else(|| text.strip_prefix('$'))?;
+    let named = body.strip_prefix(['{', '(']).unwrap_or(body);
+    let after = named.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+    let defined = variables.get(&named[..named.len() - after.len()]).map(String::as_str);
+    if !body.starts_with('{') {
+        let rest = if body.starts_with('(') { after.strip_prefix(')')? } else { after };
+        return Some((text.len() - rest.len(), defined?));
+    }
+    let mut depth = 1;
+    let (modifier, rest) = after.split_once(|c| {
+        depth += i32::from(c == '{') - i32::from(c == '}');
+        depth == 0
+    })?;
+    if modifier.contains('\n') {
+        return None;
+    }
+    let value = match [":-", ":=", "-", "=", ":"].iter().find_map(|operator| modifier.strip_prefix(operator)) {
+        Some(default) if !default.starts_with(['?', '+']) => defined.or_else(|| match variable(default, variables) {
+            Some((length, value)) => (length == default.len()).then_some(value),
+            None => Some(default.trim_matches(['"', '\''])).filter(|default| !default.contains('$')),
+        }),
+        _ => defined.filter(|_| modifier.is_empty() || modifier.starts_with(":?")),
+    };
+    Some((text.len() - rest.len(), value.unwrap_or(UNRESOLVED)))
+}

@@ -1,0 +1,358 @@
+//! Applies entries to one product's schema, and accounts for every gossip setting that is not applied.
+
+mod strays;
+
+use super::identify::Signature;
+use super::product::{Key, Product, Role};
+use super::reading::{Fate, Line, Reading};
+use super::values::{boolean, convert, letters, safe_name};
+use crate::advise::messages::{self, fill};
+use crate::advise::unwrap::{Entry, Input, Launch, Layer, Pattern};
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How many keys one warning names.
+const MAX_NAMED: usize = 12;
+
+/// Everything that the reader knows about a product.
+#[derive(Debug)]
+pub struct Schema {
+    pub product: Product,
+    pub signature: &'static Signature,
+    /// The version that is modeled, unless the rules choose another.
+    pub version: &'static str,
+    /// The release whose real clusters were measured.
+    pub measured: Option<&'static str>,
+    /// Translates a flag, variable or Helm value to the key path in the product's own file.
+    pub alias: fn(&str) -> Option<String>,
+    /// Applies what the table of keys cannot express. Runs after the table.
+    pub rules: fn(&mut Matcher),
+}
+
+/// When the hash ring of Mimir, Loki or Tempo marks a crashed instance unhealthy. Times are in seconds.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Ring {
+    /// What the ring's members are called.
+    pub component: &'static str,
+    /// The key that sets the timeout.
+    pub key: &'static str,
+    /// The longest time from a crash until the instance is unhealthy.
+    pub heartbeat_timeout: f64,
+    /// The time between two heartbeats.
+    pub heartbeat_period: f64,
+    /// The shortest time: the timeout runs from the last heartbeat, up to one period before the crash.
+    pub earliest: f64,
+}
+
+/// A configuration while it is being read.
+pub struct Matcher<'a> {
+    pub schema: &'static Schema,
+    pub reading: Reading,
+    pub version: &'static str,
+    /// The measured release of that version.
+    pub measured: Option<&'static str>,
+    pub ring: Option<Ring>,
+    /// Why nothing gossips.
+    pub off: Option<String>,
+    /// What the answer assumes or leaves out.
+    pub notes: Vec<&'static str>,
+    /// Assignments that reproduce this reading. They hold no names, addresses or secrets.
+    pub settings: BTreeMap<String, String>,
+    input: &'a Input,
+    /// This product's entries, by index in the input, with their aliases added to their keys.
+    entries: BTreeMap<usize, Entry>,
+    /// What became of the entries that are about gossip.
+    lines: BTreeMap<usize, Line>,
+    /// The names of settings that were not applied, by reason.
+    unapplied: BTreeMap<String, BTreeSet<String>>,
+}
+
+impl<'a> Matcher<'a> {
+    /// Reads the entries of `input` for which `is_own` holds. In an excerpt, keys need not be inside their block.
+    pub fn run(schema: &'static Schema, input: &'a Input, is_own: &dyn Fn(&Entry) -> bool, is_excerpt: bool) -> Self {
+        let own = input.entries.iter().enumerate().filter(|(_, entry)| is_own(entry));
+        let product = &schema.product;
+        let mut matcher = Self {
+            schema,
+            reading: Reading { product, lines: Vec::new(), others: 0, knobs: BTreeMap::new(), remarks: Vec::new() },
+            version: schema.version,
+            measured: schema.measured,
+            ring: None,
+            off: None,
+            notes: Vec::new(),
+            settings: BTreeMap::new(),
+            input,
+            entries: own.map(|(index, entry)| (index, with_aliases(schema, entry, is_excerpt))).collect(),
+            lines: BTreeMap::new(),
+            unapplied: BTreeMap::new(),
+        };
+        product.keys.iter().for_each(|key| matcher.apply(key));
+        (schema.rules)(&mut matcher);
+        matcher.report_strays();
+        matcher.finish();
+        matcher
+    }
+
+    /// Returns the entries that match one of `patterns`. Later patterns, then layers, then entries come last.
+    fn select(&self, patterns: &str) -> Vec<usize> {
+        let mut found = Vec::new();
+        for pattern in Pattern::list(patterns, self.schema.signature.ignores_case) {
+            let matching = self.entries.iter().filter(|(_, entry)| pattern.matches(entry));
+            let ordered: BTreeSet<_> = matching.map(|(index, entry)| (entry.origin.layer, *index)).collect();
+            found.extend(ordered.into_iter().map(|(_, index)| index));
+        }
+        found
+    }
+
+    /// Returns the entries that match one of `patterns`. The last takes precedence.
+    pub fn find(&self, patterns: &str) -> Vec<&Entry> {
+        self.select(patterns).iter().map(|index| &self.entries[index]).collect()
+    }
+
+    pub fn has(&self, patterns: &str) -> bool {
+        !self.select(patterns).is_empty()
+    }
+
+    /// Whether a switch is on for any instance in the input. `None` if it is not set.
+    pub fn switch(&self, patterns: &str) -> Option<bool> {
+        self.find(patterns).iter().filter_map(|entry| boolean(&entry.value)).max()
+    }
+
+    /// The places where the input runs this product.
+    pub fn launches(&self) -> impl Iterator<Item = &Launch> {
+        self.input.launches.iter().filter(|launch| launch.program == self.schema.signature.program.name)
+    }
+
+    pub fn image_version(&self) -> Option<(u32, Option<u32>)> {
+        self.launches().find_map(|launch| launch.version)
+    }
+
+    /// Whether the entry with this index in the input is about gossip.
+    pub fn is_listed(&self, index: usize) -> bool {
+        self.lines.contains_key(&index)
+    }
+
+    pub fn warn(&mut self, message: &str, values: &[&str]) {
+        self.reading.remarks.push(fill(message, values));
+    }
+
+    /// Records that `cause`, a setting, turns gossip off.
+    pub fn turn_off(&mut self, cause: &str) {
+        self.off = Some(fill(messages::OFF, &[self.schema.signature.label, cause]));
+        self.keep(cause);
+    }
+
+    /// Adds an assignment to [`Self::settings`].
+    pub fn keep(&mut self, assignment: &str) {
+        self.settings.extend(assignment.split_once('=').map(|(key, value)| (key.into(), value.into())));
+    }
+
+    pub fn set(&mut self, knob: &str, value: &str) {
+        self.reading.knobs.insert(knob.to_string(), value.to_string());
+    }
+
+    /// Applies a value that the input implies for the key `name`, unless it sets that key.
+    pub fn imply(&mut self, name: &str, value: &str) {
+        let product = self.reading.product;
+        let key = product.keys.iter().find(|key| key.name == name).expect("rules name keys of their product");
+        let path = path_of(product, name);
+        if let Some(knob) = knob_of(key.role).filter(|_| !self.settings.contains_key(&path)) {
+            match convert(product, key.role, knob, value) {
+                Ok((knob, text)) => self.set(knob, &text),
+                Err(why) => self.report(name.to_string(), why),
+            }
+            self.settings.insert(path, value.to_string());
+        }
+    }
+
+    /// Turns encryption on if one of `patterns` has a value. The first stands for it in [`Self::settings`].
+    pub fn encrypt_if(&mut self, patterns: &str) {
+        for index in self.select(patterns) {
+            let value = &self.entries[&index].value;
+            if !value.is_empty() && boolean(value) != Some(false) {
+                self.list(index, None, Fate::Used { knob: "encryption" });
+                self.set("encryption", "true");
+                self.keep(&format!("{}=redacted", patterns.split(' ').next().unwrap_or_default()));
+            }
+        }
+    }
+
+    /// Counts the cluster label at `path` toward the size of each packet. Only its length is kept.
+    pub fn label(&mut self, path: &str) {
+        let Some(index) = self.select(path).pop() else { return };
+        let length = self.entries[&index].value.len();
+        if (1..=255).contains(&length) && !self.entries[&index].is_unresolved() {
+            self.list(index, None, Fate::Used { knob: "label-bytes" });
+            self.set("label-bytes", &length.to_string());
+            self.keep(&format!("{path}={}", "x".repeat(length)));
+        }
+    }
+
+    /// Lists the remaining entries that match `patterns` as irrelevant to the answer.
+    pub fn ignore(&mut self, patterns: &str, why: &str) {
+        for index in self.select(patterns) {
+            if !self.is_listed(index) {
+                self.list(index, None, Fate::Ignored { why: why.to_string() });
+            }
+        }
+    }
+
+    /// Warns that the remaining entries that match `patterns` were not applied.
+    pub fn reject(&mut self, patterns: &str, why: &str) {
+        for index in self.select(patterns) {
+            if !self.is_listed(index) {
+                self.reject_entry(index, None, why);
+            }
+        }
+    }
+
+    /// Warns about features that the model lacks, unless they are turned off.
+    pub fn unmodeled(&mut self, patterns: &str) {
+        for index in self.select(patterns) {
+            let value = &self.entries[&index].value;
+            if !["", "0s", "lzw"].contains(&value.as_str()) && boolean(value) != Some(false) {
+                self.reject_entry(index, None, messages::NOT_MODELED);
+            }
+        }
+    }
+
+    /// Whether one of `patterns` names a configuration file, or the product's container mounts one.
+    pub fn refers_to_file(&self, patterns: &str) -> bool {
+        let is_config = |mount: &&Entry| {
+            mount.origin.program == Some(self.schema.signature.program.name)
+                && ["conf", ".yaml", ".hcl", ".json"].iter().any(|part| mount.value.contains(part))
+        };
+        self.find(patterns).iter().any(|entry| !entry.value.is_empty())
+            || self.find("*volumes *mountPath -v").iter().any(is_config)
+    }
+
+    /// Warns if the input [refers to a file](Self::refers_to_file) but has no keys from such a file.
+    pub fn expect_file(&mut self, patterns: &str) {
+        let Signature { file_marks, common_keys, formats, .. } = self.schema.signature;
+        let is_in_file = |entry: &Entry| entry.origin.layer == Layer::File && formats.contains(&entry.origin.format);
+        let listed = self.lines.keys().map(|index| &self.entries[index]);
+        if self.refers_to_file(patterns)
+            && !self.find(file_marks).into_iter().chain(self.find(common_keys)).chain(listed).any(is_in_file)
+        {
+            self.warn(messages::FILE_MISSING, &[]);
+        }
+    }
+
+    /// Returns the parsed value of the setting at `paths`, of which the last takes precedence.
+    ///
+    /// A value is shown only after `parse` has accepted it, so that no secret on a malformed line is.
+    pub fn take<T: PartialEq>(
+        &mut self,
+        paths: &str,
+        knob: &'static str,
+        parse: &dyn Fn(&str) -> Result<T, String>,
+    ) -> Option<T> {
+        let mut winner: Option<(T, String)> = None;
+        for index in self.select(paths).into_iter().rev() {
+            let entry = &self.entries[&index];
+            // A block where a value belongs: its keys are not settings.
+            let is_exact = |key: &String| paths.split(' ').any(|path| letters(path) == letters(key));
+            if !entry.keys.iter().any(is_exact) {
+                let key = paths.rsplit(' ').next().unwrap_or(paths).to_string();
+                self.report(key.clone(), messages::NOT_A_VALUE.to_string());
+                let fate = Fate::Ignored { why: messages::NOT_A_VALUE.to_string() };
+                self.lines.insert(index, Line { key, value: None, fate });
+                continue;
+            }
+            let value = entry.value.clone();
+            let parsed = if entry.is_unresolved() { Err(messages::UNRESOLVED.to_string()) } else { parse(&value) };
+            match (parsed, &winner) {
+                _ if value.is_empty() => self.list(index, None, Fate::Ignored { why: messages::EMPTY.to_string() }),
+                (Err(why), _) => self.reject_entry(index, None, &why),
+                (Ok(parsed), Some((used, text))) if parsed != *used => {
+                    self.reject_entry(index, Some(value), &fill(messages::OVERRIDDEN, &[text]));
+                }
+                (Ok(parsed), _) => {
+                    self.list(index, Some(value.clone()), Fate::Used { knob });
+                    winner = winner.or(Some((parsed, value)));
+                }
+            }
+        }
+        let (parsed, text) = winner?;
+        self.settings.insert(paths.split_whitespace().last()?.to_string(), text);
+        Some(parsed)
+    }
+
+    fn apply(&mut self, key: &Key) {
+        let product = self.reading.product;
+        let path = path_of(product, key.name);
+        match key.role {
+            Role::Ignored(why) => self.ignore(&path, why),
+            Role::Proposed(_, change) => self.reject(&path, &fill(messages::NOT_RELEASED, &[change])),
+            role => {
+                let take = |knob| self.take(&path, knob, &|value| convert(product, role, knob, value));
+                if let Some((knob, text)) = knob_of(role).and_then(take) {
+                    self.set(knob, &text);
+                }
+            }
+        }
+    }
+
+    fn list(&mut self, index: usize, value: Option<String>, fate: Fate) {
+        let entry = &self.entries[&index];
+        let is_known = |key: &Key| key.name.eq_ignore_ascii_case(entry.name());
+        let is_safe = matches!(fate, Fate::Used { .. }) || self.reading.product.keys.iter().any(is_known);
+        let has_value = !entry.value.is_empty() || entry.origin.layer == Layer::Flag;
+        let key = if is_safe { entry.name().to_string() } else { safe_name(entry.name(), has_value) };
+        self.lines.insert(index, Line { key, value, fate });
+    }
+
+    fn reject_entry(&mut self, index: usize, value: Option<String>, why: &str) {
+        let suffix = value.as_ref().map(|value| format!(" = {value}")).unwrap_or_default();
+        self.list(index, value, Fate::Ignored { why: why.to_string() });
+        // The nearest blocks tell apart keys of the same name.
+        let blocks = self.entries[&index].path.iter().rev().skip(1).take(2).rev();
+        let blocks: String = blocks.map(|block| safe_name(block, true) + ".").collect();
+        self.report(format!("{blocks}{}{suffix}", self.lines[&index].key), why.to_string());
+    }
+
+    fn report(&mut self, name: String, why: String) {
+        self.unapplied.entry(why).or_default().insert(name);
+    }
+
+    fn finish(&mut self) {
+        for (why, names) in std::mem::take(&mut self.unapplied) {
+            let more = (names.len() > MAX_NAMED).then(|| "…".to_string());
+            let names: Vec<_> = names.into_iter().take(MAX_NAMED).chain(more).collect();
+            self.warn(messages::NOT_APPLIED, &[&names.join(", "), &why]);
+        }
+        let (interval, timeout) = self.reading.probes(None);
+        if timeout >= interval {
+            self.warn(messages::PROBE_TIMEOUT, &[&timeout.to_string(), &interval.to_string()]);
+        }
+        // A Compose file repeats its settings for each node.
+        let mut seen = BTreeSet::new();
+        self.reading.lines = self.lines.values().filter(|line| seen.insert(format!("{line:?}"))).cloned().collect();
+        self.reading.others = self.input.entries.len() - self.lines.len();
+    }
+}
+
+fn knob_of(role: Role) -> Option<&'static str> {
+    match role {
+        Role::Turns(knob) | Role::Milliseconds(knob) | Role::Unless(knob) => Some(knob),
+        Role::Wan => Some("profile"),
+        Role::Proposed(..) | Role::Ignored(_) => None,
+    }
+}
+
+/// The full path of a product's key, as [`Entry::keys`] spells it.
+fn path_of(product: &Product, name: &str) -> String {
+    if product.section.is_empty() { name.replace("--", "-") } else { format!("{}.{name}", product.section) }
+}
+
+fn with_aliases(schema: &Schema, entry: &Entry, is_excerpt: bool) -> Entry {
+    let mut aliased = entry.clone();
+    aliased.keys.extend(entry.keys.iter().filter_map(|key| (schema.alias)(key)));
+    // Links of earlier releases, and people who paste the inside of a block, leave out the block's name.
+    if is_excerpt && entry.path.len() == 1 {
+        let key = schema.product.keys.iter().find(|key| letters(key.name) == letters(entry.name()));
+        aliased.keys.extend(key.map(|key| path_of(&schema.product, key.name)));
+    }
+    aliased
+}

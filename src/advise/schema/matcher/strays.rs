@@ -1,0 +1,61 @@
+//! The safety net under the schemas: no setting that looks like gossip is dropped without a warning.
+
+use super::{Matcher, path_of};
+use crate::advise::messages::{self, fill};
+use crate::advise::schema::reading::{Fate, Line};
+use crate::advise::schema::values::{is_misspelling, letters, safe_name};
+use crate::knob::nearest;
+use std::collections::BTreeSet;
+
+/// A key with fewer letters, such as `profile`, is too common a word to be reported wherever it occurs.
+const MIN_DISTINCTIVE: usize = 9;
+
+impl Matcher<'_> {
+    /// Reports what looks like a gossip setting but matched nothing: unknown, misspelled and misplaced keys.
+    pub(super) fn report_strays(&mut self) {
+        let (product, label) = (self.reading.product, self.schema.signature.label);
+        let names = product.turnable().map(|(name, _)| name).chain(self.ring.map(|_| "heartbeat_timeout"));
+        let mut names: Vec<(&str, String)> = names.map(|name| (name, letters(name))).collect();
+        names.retain(|(_, letters)| letters.len() >= MIN_DISTINCTIVE);
+        let namespace = path_of(product, product.prefix);
+        let inside = if namespace.is_empty() { Vec::new() } else { self.select(&format!("{namespace}*")) };
+        let inside = BTreeSet::from_iter(inside);
+        let applied = self.lines.values().filter_map(|line| Some((letters(&line.key), line.value.clone()?)));
+        let applied = BTreeSet::from_iter(applied);
+        let misplaced = fill(messages::MISPLACED, &[label]);
+        for index in Vec::from_iter(self.entries.keys().copied().filter(|index| !self.is_listed(*index))) {
+            let written = letters(self.entries[&index].name());
+            let meant = names.iter().find(|(_, name)| is_misspelling(&written, name)).map(|(name, _)| *name);
+            // The definition of a YAML anchor repeats a setting that was applied where its alias is.
+            if applied.contains(&(written.clone(), self.entries[&index].value.clone())) {
+                continue;
+            }
+            if !inside.contains(&index) && names.iter().any(|(_, name)| written.ends_with(name)) {
+                self.reject_entry(index, None, &misplaced);
+            } else if inside.contains(&index) || meant.is_some() {
+                let key = safe_name(self.entries[&index].name(), !self.entries[&index].value.is_empty());
+                // Suggestions are costly, and a long list of unknown keys is not made of typos.
+                let known = product.keys.iter().map(|key| key.name).filter(|_| self.lines.len() < 1_000);
+                let near = meant.or_else(|| nearest(&key, known));
+                let unknown = fill(messages::UNKNOWN_KEY, &[label]);
+                self.report(key.clone(), meant.map_or(unknown, |meant| fill(messages::MISSPELLED, &[meant])));
+                self.lines.insert(index, Line { key, value: None, fate: Fate::Unknown { near } });
+            }
+        }
+        self.report_unparsed(names, &misplaced);
+    }
+
+    /// Reports keys in text that no stage understood, such as the argument of `sed`.
+    fn report_unparsed(&mut self, names: Vec<(&str, String)>, why: &str) {
+        let code = self.input.text.lines().flat_map(|line| line.split("\\n")).filter_map(|line| line.split('#').next());
+        let code = code.filter(|line| !line.trim_start().starts_with(['/', '*', ';']));
+        let words: Vec<String> = code.flat_map(str::split_whitespace).map(letters).collect();
+        let parsed: Vec<String> = self.input.entries.iter().map(|entry| letters(entry.name())).collect();
+        for (name, letters) in names {
+            let occurs = |words: &[String]| words.iter().any(|word| word.contains(&letters));
+            if occurs(&words) && !occurs(&parsed) && !self.has(&path_of(self.reading.product, name)) {
+                self.report(name.to_string(), why.to_string());
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! MetalLB's speakers.
+//!
+//! Checked against metallb/metallb 0.16 (7938d3f): `internal/speakerlist/speakerlist.go`, `speaker/main.go` and
+//! `charts/metallb/templates/speaker.yaml`.
+
+use super::identify::Signature;
+use super::matcher::{Matcher, Schema};
+use super::product::{Key, Product, Role, ignored, own, turns};
+use crate::advise::messages::{self, OVERLOAD, UNRELATED};
+use crate::advise::parse::Format;
+use crate::advise::unwrap::Program;
+
+const SIGNATURE: Signature = Signature {
+    program: Program { name: "metallb", images: &["metallb", "metallb-speaker", "metallb/speaker"], commands: &[] },
+    label: "MetalLB",
+    formats: &[Format::Json],
+    ignores_case: true,
+    marks: &["METALLB_ML_*", "METALLB_NODE_NAME", "--ml-*", "MEMBERLIST_PROBE_*", "MEMBERLIST_GOSSIP_*"],
+    file_marks: "ProbeInterval ProbeTimeout SuspicionMult GossipInterval GossipToTheDeadTime UDPBufferSize",
+    chart_marks: "speaker.memberlist speaker.wanConfig speaker.frr speaker.tolerateMaster speaker.enabled
+        apiVersion=metallb.io/v1beta1 apiVersion=metallb.io/v1beta2 address-pools configInline.address-pools",
+    ..Signature::BLANK
+};
+
+pub const SCHEMA: Schema = Schema {
+    product: Product {
+        name: "metallb",
+        label: "MetalLB",
+        protocol: "swim",
+        section: "",
+        prefix: "",
+        marks: SIGNATURE.marks,
+        keys: &[
+            turns("AwarenessMaxMultiplier", "awareness-max"),
+            turns("EnableCompression", "compression"),
+            turns("GossipInterval", "gossip-interval"),
+            turns("GossipNodes", "gossip-nodes"),
+            turns("GossipToTheDeadTime", "gossip-to-the-dead"),
+            turns("IndirectChecks", "indirect-checks"),
+            turns("ProbeInterval", "probe-interval"),
+            turns("ProbeTimeout", "probe-timeout"),
+            turns("PushPullInterval", "push-pull-interval"),
+            turns("RetransmitMult", "retransmit-mult"),
+            turns("SuspicionMaxTimeoutMult", "suspicion-max-mult"),
+            turns("SuspicionMult", "suspicion-mult"),
+            turns("TCPTimeout", "tcp-timeout"),
+            turns("UDPBufferSize", "packet-bytes"),
+            Key { name: "DisableTcpPings", role: Role::Unless("tcp-fallback") },
+            Key { name: "--ml-wan-config", role: Role::Wan },
+            turns("GossipVerifyOutgoing", "encryption"),
+            ignored("GossipVerifyIncoming", UNRELATED),
+            ignored("HandoffQueueDepth", OVERLOAD),
+            ignored("QueueCheckInterval", OVERLOAD),
+        ],
+        // The chart and the manifests generate a key.
+        own: &[own("encryption", |_| "true".into())],
+    },
+    signature: &SIGNATURE,
+    version: "0.16",
+    measured: None,
+    alias: |key| (key == "speaker.wanConfig").then(|| "-ml-wan-config".to_string()),
+    rules,
+};
+
+/// The fields without which `tryToLoadMemberListConfig` fails.
+const DURATIONS: &str =
+    "TCPTimeout PushPullInterval ProbeTimeout ProbeInterval GossipInterval GossipToTheDeadTime QueueCheckInterval";
+/// The fields for which it takes Go's zero value, where that is not the default.
+const ZEROED: &str = "IndirectChecks RetransmitMult SuspicionMult SuspicionMaxTimeoutMult AwarenessMaxMultiplier
+    GossipNodes UDPBufferSize EnableCompression GossipVerifyOutgoing";
+
+fn rules(matcher: &mut Matcher) {
+    matcher.reject("MEMBERLIST_*", messages::METALLB_VARIABLES);
+    if matcher.switch("speaker.memberlist.enabled") == Some(false) {
+        matcher.turn_off("speaker.memberlist.enabled=false");
+    } else if matcher.switch("speaker.enabled") == Some(false) {
+        matcher.turn_off("speaker.enabled=false");
+    } else if matcher.has("METALLB_ML_LABELS= --ml-labels=") {
+        matcher.turn_off("METALLB_ML_LABELS=");
+    } else if matcher.has("METALLB_ML_BIND_ADDR= --ml-bindaddr=")
+        || matcher.has("METALLB_NODE_NAME") && matcher.has("kind=DaemonSet") && !matcher.has("METALLB_ML_* --ml-*")
+    {
+        matcher.off = Some(messages::METALLB_UNBOUND.to_string());
+        matcher.keep("METALLB_ML_BIND_ADDR=");
+    }
+    let fields = [matcher.find(DURATIONS), matcher.find(ZEROED)].concat();
+    if fields.iter().any(|entry| entry.origin.format == Format::Json) {
+        complete_file(matcher);
+    }
+    matcher.notes.push(messages::METALLB_FILE);
+}
+
+fn complete_file(matcher: &mut Matcher) {
+    let missing = |fields: &'static str| fields.split_whitespace().filter(|field| !matcher.has(field)).collect();
+    let (durations, zeroed): (Vec<_>, Vec<_>) = (missing(DURATIONS), missing(ZEROED));
+    if !durations.is_empty() {
+        matcher.warn(messages::METALLB_DURATIONS, &[&durations.join(", ")]);
+    } else if !zeroed.is_empty() {
+        matcher.warn(messages::METALLB_ZEROS, &[&zeroed.join(", ")]);
+        zeroed.iter().for_each(|field| matcher.imply(field, "0"));
+    }
+}

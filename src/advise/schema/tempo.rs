@@ -1,0 +1,89 @@
+//! Grafana Tempo.
+//!
+//! Checked against grafana/tempo 3.0 (ad33aa8): `cmd/tempo/app/config.go`, `cmd/tempo/main.go` and
+//! `pkg/ring/config.go`; and 2.10.8: `modules/ingester/config.go`.
+
+use super::dskit::{self, RingKeys};
+use super::identify::Signature;
+use super::matcher::{Matcher, Schema};
+use super::product::{Own, Product, own};
+use crate::advise::messages;
+use crate::advise::unwrap::Program;
+use crate::knob::joined;
+use crate::time::Duration;
+
+const SIGNATURE: Signature = Signature {
+    program: Program { name: "tempo", images: &["tempo", "tempo-distributed", "grafana-tempo"], commands: &["tempo"] },
+    label: "Tempo",
+    marks: &["storage.trace", "-storage.trace.*", "metrics_generator", "stream_over_http_enabled", "live_store"],
+    file_marks: "distributor.receivers compactor.compaction ingester.max_block_duration ingester.trace_idle_period
+        querier.frontend_worker usage_report backend_scheduler",
+    chart_marks: "tempo.structuredConfig tempo.receivers metricsGenerator traces.otlp kind=TempoStack",
+    common_keys: "memberlist ingester.lifecycler ingester distributor querier compactor multitenancy_enabled
+        auth_enabled",
+    ..Signature::BLANK
+};
+
+const OVERRIDES: &[Own] = &[
+    own("gossip-interval", |_| "1s".into()),
+    own("gossip-nodes", |_| "2".into()),
+    own("retransmit-mult", |_| "2".into()),
+    own("compression", |_| "false".into()),
+];
+const DEFAULTS: [Own; dskit::DEFAULTS.len() + OVERRIDES.len()] = joined(dskit::DEFAULTS, OVERRIDES);
+
+pub const SCHEMA: Schema = Schema {
+    product: Product { name: "tempo", label: "Tempo", marks: SIGNATURE.marks, own: &DEFAULTS, ..dskit::PRODUCT },
+    signature: &SIGNATURE,
+    version: "3.0",
+    measured: None,
+    // Ansible variables. Tempo registers no flags for memberlist's timing.
+    alias: |key| key.strip_prefix("tempo_").map(String::from),
+    rules,
+};
+
+const INGESTERS: RingKeys = RingKeys {
+    component: "ingester",
+    store: "ingester.lifecycler.ring.kvstore.store",
+    timeout: "ingester.lifecycler.ring.heartbeat_timeout",
+    period: "ingester.lifecycler.heartbeat_period",
+    default_timeout: Duration::from_secs(300),
+    default_period: Duration::from_secs(5),
+};
+
+/// Tempo 3 has live-stores instead of ingesters.
+const LIVE_STORES: RingKeys = RingKeys {
+    component: "live-store",
+    store: "live_store.ring.kvstore.store",
+    timeout: "live_store.ring.heartbeat_timeout",
+    period: "live_store.ring.heartbeat_period",
+    default_timeout: Duration::from_secs(60),
+    default_period: Duration::from_secs(5),
+};
+
+fn rules(matcher: &mut Matcher) {
+    let has_ingesters = match matcher.image_version() {
+        Some((major, _)) => major < 3,
+        None if matcher.has("live_store liveStore") && !matcher.has("ingester") => false,
+        None if matcher.has("ingester compactor") => true,
+        None => {
+            matcher.warn(messages::TEMPO_VERSION, &[]);
+            false
+        }
+    };
+    if has_ingesters {
+        matcher.version = "2.10";
+    }
+    dskit::apply(matcher, if has_ingesters { &INGESTERS } else { &LIVE_STORES });
+    // The default target, `all`, is a single binary that keeps its rings in memory.
+    let targets = matcher.find("target -target");
+    let is_distributed = matcher.has("memberlist tempo.structuredConfig traces ingester.replicas kind=TempoStack")
+        || matcher.launches().any(|launch| launch.by != "tempo");
+    let is_whole = matcher.has("storage.trace tempo.receivers") || matcher.launches().next().is_some();
+    if !targets.is_empty() && targets.iter().all(|target| target.value == "all") {
+        matcher.turn_off("target=all");
+    } else if targets.is_empty() && is_whole && !is_distributed {
+        matcher.off = Some(messages::TEMPO_SINGLE.to_string());
+        matcher.keep("target=all");
+    }
+}

@@ -1,0 +1,53 @@
+//! Valkey, which reads Redis's configuration.
+//!
+//! Checked against `src/config.c` of valkey-io/valkey 8.0 (55bbbe0). Valkey 9.1 adds `cluster-message-gossip-perc`.
+
+use super::identify::Signature;
+use super::matcher::{Matcher, Schema};
+use super::product::{Product, own};
+use super::redis;
+use crate::advise::messages;
+use crate::advise::unwrap::Program;
+
+const SIGNATURE: Signature = Signature {
+    program: Program {
+        name: "valkey",
+        images: &["valkey", "valkey-cluster", "valkey-bundle"],
+        commands: &["valkey-server"],
+    },
+    label: "Valkey",
+    marks: &["cluster-message-gossip-perc", "cluster-blacklist-ttl", "cluster-databases", "cluster-announce-client-*"],
+    file_marks: "primaryauth primaryuser dual-channel-replication-enabled extended-redis-compatibility
+        cluster-manual-failover-timeout",
+    chart_marks: "kind=ValkeyCluster VALKEY_NODES VALKEY_CLUSTER_* valkey_cluster_*",
+    fork_of: Some("redis"),
+    ..redis::SIGNATURE
+};
+
+pub const SCHEMA: Schema = Schema {
+    product: Product {
+        name: "valkey",
+        label: "Valkey",
+        marks: SIGNATURE.marks,
+        own: &[redis::SCHEMA.product.own[0], own("version", |_| "valkey-9.1".into())],
+        ..redis::SCHEMA.product
+    },
+    signature: &SIGNATURE,
+    version: "9.1",
+    measured: Some("9.1.0"),
+    alias: redis::alias,
+    rules,
+};
+
+fn rules(matcher: &mut Matcher) {
+    let version = matcher.image_version();
+    match version {
+        Some((..9, _)) => redis::choose_version(matcher, "8.1", None),
+        Some((9, Some(0))) => redis::choose_version(matcher, "9.0", Some("9.0.3")),
+        _ => {}
+    }
+    if matches!(version, Some((..8, _) | (8, Some(0)))) {
+        matcher.warn(messages::OLD_VERSION, &[]);
+    }
+    redis::shared_rules(matcher);
+}

@@ -1,0 +1,84 @@
+//! Stage 2 of the reader: finds the settings inside Kubernetes manifests, Helm values, Compose files, Nomad jobs,
+//! scripts and other containers, and lists them as [`Entry`]s.
+
+mod commands;
+mod entry;
+mod programs;
+mod walker;
+
+pub use entry::{Entry, Layer, Pattern};
+pub use programs::{Launch, Program};
+pub use walker::Input;
+
+use super::messages::{self, fill};
+use super::parse::{Fault, MAX_DEPTH, MAX_EXPANDED_BYTES, UNRESOLVED, Variables, expand};
+use crate::text::normalize;
+use serde::Deserialize;
+use walker::Walker;
+
+/// The largest input, in bytes of UTF-8, summed over its files.
+pub const MAX_INPUT_BYTES: usize = 1_000_000;
+/// A longer value is not substituted for its variable, which bounds the growth of the text.
+const MAX_VARIABLE_BYTES: usize = 48;
+
+/// One file of a configuration.
+#[derive(Clone, Debug, Deserialize)]
+pub struct File {
+    name: String,
+    text: String,
+}
+
+impl File {
+    /// `name` is the file's name without its directory, or empty for pasted text.
+    pub fn new(name: &str, text: &str) -> Self {
+        Self { name: name.to_string(), text: text.to_string() }
+    }
+}
+
+/// Unwraps `files` in order. Returns a message for the user if they exceed a limit.
+pub fn unwrap(files: &[File], programs: &[Program]) -> Result<Input, String> {
+    if files.iter().map(|file| file.text.len()).sum::<usize>() > MAX_INPUT_BYTES {
+        return Err(messages::TOO_LARGE.to_string());
+    }
+    let pass = |variables: &Variables| {
+        let mut walker = Walker::new(programs);
+        for file in files {
+            // Text copied from a web page has no-break spaces.
+            let text = normalize(&file.text).replace('\u{a0}', " ");
+            walker.file(&file.name, &expand(&text, variables)).map_err(describe)?;
+        }
+        Ok::<_, String>(walker.input)
+    };
+    // A variable may be used before, or in another file than, its definition.
+    let input = pass(&Variables::new())?;
+    let variables = variables(&input);
+    if variables.is_empty() || !files.iter().any(|file| file.text.contains('$')) { Ok(input) } else { pass(&variables) }
+}
+
+/// Collects the environment. A variable counts as unresolved unless it has one value, and that is a plain word.
+fn variables(input: &Input) -> Variables {
+    let is_plain = |value: &str| {
+        value.len() <= MAX_VARIABLE_BYTES && value.chars().all(|c| c.is_alphanumeric() || "._-/:".contains(c))
+    };
+    let mut variables = Variables::new();
+    for entry in input.entries.iter().filter(|entry| entry.origin.layer == Layer::Environment) {
+        if !entry.value.is_empty() {
+            let value = variables.entry(entry.name().to_string()).or_insert_with(|| entry.value.clone());
+            if *value != entry.value || !is_plain(value) {
+                *value = UNRESOLVED.to_string();
+            }
+        }
+    }
+    variables
+}
+
+/// Explains a fault to the user.
+pub fn describe(fault: Fault) -> String {
+    match fault {
+        Fault::Syntax(line, format) => fill(messages::SYNTAX, &[&line.to_string(), format]),
+        Fault::Tab(line) => fill(messages::TAB, &[&line.to_string()]),
+        Fault::Toml => messages::TOML.to_string(),
+        Fault::TooDeep => fill(messages::TOO_DEEP, &[&MAX_DEPTH.to_string()]),
+        Fault::TooExpanded => fill(messages::TOO_EXPANDED, &[&(MAX_EXPANDED_BYTES / 1_000_000).to_string()]),
+    }
+}

@@ -1,0 +1,75 @@
+//! Reads a configuration from files, directories and standard input.
+
+use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, Refusal};
+use gossip_workshop::knob::Problem;
+use gossip_workshop::text::{decode, escape_controls};
+use std::fmt::Display;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+/// The files that are read from a directory with HCL in it. Consul and Nomad ignore other configuration formats.
+const AGENT_EXTENSIONS: &[&str] = &["hcl", "json", "env"];
+/// The files that are read from any other directory.
+const EXTENSIONS: &[&str] = &["json", "env", "yaml", "yml", "conf", "options", "service", "sh"];
+
+/// Reads `paths` as one configuration.
+pub fn read(paths: &[PathBuf], product: Option<&str>) -> Result<Config, Problem> {
+    let (mut files, mut bytes) = (Vec::new(), 0);
+    for path in paths {
+        let members =
+            if path.is_dir() { list(path).map_err(|error| unreadable(path, error))? } else { vec![path.clone()] };
+        for path in members {
+            let text = read_text(&path)?;
+            bytes += text.len();
+            if bytes > MAX_INPUT_BYTES {
+                return Err(Refusal::too_large().problem);
+            }
+            files.push(File::new(&path.file_name().unwrap_or_default().to_string_lossy(), &text));
+        }
+    }
+    Config::read(&files, product).map_err(|Refusal { problem, candidates, off, .. }| {
+        let hint = match candidates[..] {
+            [] => String::new(),
+            [name] if off => format!(" To simulate it with gossip on, add --product {name}."),
+            _ => format!(" Choose the product with --product: {}.", candidates.join(", ")),
+        };
+        let name = match paths {
+            [path] if path.as_os_str() != "-" => format!("{}: ", path.display()),
+            _ => String::new(),
+        };
+        Problem::new(&problem.field, escape_controls(&format!("{name}{problem}{hint}")))
+    })
+}
+
+/// Lists a directory's configuration files in lexical order, the order in which Consul merges them.
+fn list(directory: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut paths = directory.read_dir()?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    let has = |path: &Path, extension: &str| path.extension().is_some_and(|actual| actual == extension);
+    let extensions = if paths.iter().any(|path| has(path, "hcl")) { AGENT_EXTENSIONS } else { EXTENSIONS };
+    paths.retain(|path| path.is_file() && extensions.iter().any(|extension| has(path, extension)));
+    paths.sort();
+    if paths.is_empty() {
+        return Err(io::Error::other(format!("it has no file that ends in .hcl, .{}", EXTENSIONS.join(", ."))));
+    }
+    Ok(paths)
+}
+
+fn read_text(path: &Path) -> Result<String, Problem> {
+    // In UTF-16 with CRLF, a text takes up to four times as many bytes.
+    let limit = 4 * MAX_INPUT_BYTES as u64;
+    let mut bytes = Vec::new();
+    let length = if path.as_os_str() == "-" {
+        io::stdin().take(limit).read_to_end(&mut bytes)
+    } else {
+        std::fs::File::open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes))
+    };
+    if length.map_err(|error| unreadable(path, error))? as u64 == limit {
+        return Err(Refusal::too_large().problem);
+    }
+    decode(&bytes).map_err(|error| unreadable(path, error))
+}
+
+fn unreadable(path: &Path, error: impl Display) -> Problem {
+    let message = format!("{} cannot be read: {}.", path.display(), error.to_string().trim_end_matches('.'));
+    Problem::new("file", escape_controls(&message))
+}

@@ -1,0 +1,88 @@
+//! `gossip-lab advise`: predicts how a real cluster handles a crash, from its configuration.
+
+mod input;
+mod report;
+
+use crate::Failure;
+use crate::args::Advise;
+use crate::each::Shard;
+use crate::report::write_json;
+use crate::sweep::outcomes;
+use gossip_workshop::advise::{Config, PLACES, Question, STUDY_METRICS, Search, Stage, Study};
+use gossip_workshop::lab::grid::Cell;
+use gossip_workshop::lab::metrics::METRICS;
+use gossip_workshop::lab::{Digest, Plan};
+use gossip_workshop::settings::Setup;
+use gossip_workshop::text::escape_controls;
+use report::Report;
+use std::io::Write;
+
+/// `gossip-lab advise`.
+pub fn advise(args: &Advise, out: &mut impl Write) -> Result<(), Failure> {
+    let compares = args.files.len() == 2 && !args.merge;
+    let groups = args.files.chunks(if compares { 1 } else { args.files.len() });
+    let configs = groups.map(|paths| input::read(paths, args.product.as_deref()).map_err(|problem| vec![problem]));
+    let configs: Vec<Config> = configs.collect::<Result<_, _>>()?;
+    let reports: Vec<Report> = configs.iter().map(|config| answer(args, config)).collect::<Result<_, _>>()?;
+    let text = match (args.json, reports.as_slice()) {
+        (true, [only]) => return write_json(only, out),
+        (true, both) => return write_json(&both, out),
+        (false, [only]) => only.text(),
+        (false, both) => {
+            let texts =
+                both.iter().zip(&args.files).map(|(report, file)| format!("{}\n{}", file.display(), report.text()));
+            texts.collect::<Vec<_>>().join("\n")
+        }
+    };
+    Ok(out.write_all(escape_controls(&text).as_bytes())?)
+}
+
+fn answer<'a>(args: &Advise, config: &'a Config) -> Result<Report<'a>, Failure> {
+    let reading = &config.reading;
+    let place = PLACES.iter().find(|place| place.name == args.place).expect("the command line knows the places");
+    let question = Question { reading, members: args.nodes, place, pause: args.pause };
+    let runs = args.runs.unwrap_or_else(|| Search::usual_crashes(args.nodes));
+    let mut study = Study::new(config, &question, runs);
+    let crashes = study.next().expect("a study starts with crashes");
+    while let Some(stage) = study.next() {
+        run(stage, &mut study)?;
+    }
+    Ok(Report {
+        product: reading.product.name,
+        label: reading.product.label,
+        basis: &config.basis,
+        protocol: reading.product.protocol,
+        nodes: args.nodes,
+        place: place.name,
+        pause: args.pause.to_string(),
+        keys: &reading.lines,
+        others: reading.others,
+        remarks: &reading.remarks,
+        findings: study.findings(),
+        command: command(&crashes.setups[0], &crashes.until, runs),
+    })
+}
+
+fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut Study) -> Result<(), Failure> {
+    let columns = STUDY_METRICS.map(|name| METRICS.iter().position(|metric| metric.name == name).expect("a metric"));
+    let cells: Vec<Cell> = setups.into_iter().map(|setup| Cell { setup, chosen: Vec::new() }).collect();
+    // The default cap, as on the page and in the printed command.
+    let plan =
+        Plan { until: Some(until.parse().map_err(|problem| vec![problem])?), cap: None, digest: Digest::Counters };
+    let found = outcomes(&cells, &(u64::from(first)..u64::from(first + runs)), Shard::WHOLE, plan, None)?;
+    for (variant, outcomes) in variants.into_iter().zip(&found) {
+        for (_, outcome) in outcomes {
+            study.record(event, variant, &columns.map(|column| outcome.values[column].unwrap_or(f64::NAN)));
+        }
+    }
+    Ok(())
+}
+
+/// The sweep that gives the same times.
+fn command(setup: &Setup, until: &str, runs: u32) -> String {
+    let sets = setup.knobs.iter().map(|(knob, value)| format!(" --set {knob}={value}")).collect::<String>();
+    let at = setup.commands.iter().filter(|command| !command.contains("inject"));
+    let at = at.map(|command| format!(" --at \"{command}\"")).collect::<String>();
+    let Setup { protocol, nodes, .. } = setup;
+    format!("gossip-lab sweep --protocol {protocol} --nodes {nodes} --runs {runs} --until {until}{sets}{at}")
+}

@@ -1,0 +1,152 @@
+//! The answer for one configuration, as JSON and as text.
+
+use gossip_workshop::advise::reading::{Fate, Line};
+use gossip_workshop::advise::{Advice, Answer, Basis, Figures, Findings, Ring};
+use gossip_workshop::lab::summary::Summary;
+use serde::Serialize;
+
+#[derive(Serialize)]
+pub struct Report<'a> {
+    pub product: &'static str,
+    #[serde(skip)]
+    pub label: &'static str,
+    #[serde(flatten)]
+    pub basis: &'a Basis,
+    pub protocol: &'static str,
+    pub nodes: u32,
+    #[serde(rename = "where")]
+    pub place: &'static str,
+    pub pause: String,
+    /// What became of each key.
+    pub keys: &'a [Line],
+    /// How many other settings the input has.
+    pub others: usize,
+    /// The warnings above the answer.
+    pub remarks: &'a [String],
+    #[serde(flatten)]
+    pub findings: Findings,
+    /// The sweep that gives the same times.
+    pub command: String,
+}
+
+impl Report<'_> {
+    pub fn text(&self) -> String {
+        let scope = [self.basis.validation.as_str()].into_iter().chain(self.basis.notes.iter().copied());
+        let paragraphs = [
+            self.heading(),
+            self.answer(),
+            vec![self.advice()],
+            scope.map(String::from).collect(),
+            self.settings(),
+            vec![format!("To repeat the simulated crashes:\n  {}", self.command)],
+        ];
+        paragraphs.map(|lines| lines.join("\n") + "\n").join("\n")
+    }
+
+    fn heading(&self) -> Vec<String> {
+        let Basis { version, evidence, .. } = self.basis;
+        let source = match evidence[..] {
+            [] => "chosen with --product".to_string(),
+            _ => format!("evidence: {}", evidence.join(", ")),
+        };
+        let first = format!("{}, modeled on version {version} ({source})", self.label);
+        [first].into_iter().chain(self.remarks.iter().map(|remark| format!("warning: {remark}"))).collect()
+    }
+
+    fn answer(&self) -> Vec<String> {
+        let Self { nodes, pause, .. } = self;
+        let Figures { base: answer, takeover, no_takeover, ring, crashes, .. } = &self.findings.answer;
+        let mut lines = Vec::from_iter(no_takeover.map(String::from));
+        if let Some(ring) = ring {
+            lines.push(ring_health(ring));
+            lines.push("\nThe ring ignores memberlist's own failure detector, which works as follows.".to_string());
+        }
+        lines
+            .extend(takeover.map(|times| format!("Failover: a replica takes over after {}.", spread(times, *crashes))));
+        lines.push(match answer.detect_all {
+            Some(times) => format!("All {nodes} members know of a crash after {}.", spread(times, *crashes)),
+            None => format!("In {crashes} runs, a crash never became known to all {nodes} members."),
+        });
+        lines.extend(answer.delay_last.map(|delay| {
+            format!("An update, such as a graceful leave, reaches every member after {} s.", number(delay.p50))
+        }));
+        lines.push(format!("Each idle member sends {:.0} B/s of gossip.", bytes(answer)));
+        lines.push(format!("A member that pauses for {pause} was declared dead in {}.", false_positives(answer)));
+        lines
+    }
+
+    fn advice(&self) -> String {
+        let Findings { answer, advice, fixed, .. } = &self.findings;
+        if let Some(Ring { key, .. }) = answer.ring {
+            return format!("{key} matters most. Keep it several times as long as heartbeat_period.");
+        }
+        let Some(Figures { base: Advice { change, answer, spares, .. }, takeover, .. }) = advice else {
+            let reason = if fixed.is_some() { ": the timing is hard-coded" } else { " without more false positives" };
+            return format!("No {} setting that was tried makes detection 10% faster{reason}.", self.label);
+        };
+        let effect = match (takeover, answer.detect_all) {
+            (Some(times), _) => format!("a replica would take over after {} s", number(times.p50)),
+            (None, Some(times)) => format!("all members would know of a crash after {} s", number(times.p50)),
+            (None, None) => "a crash would go undetected".to_string(),
+        };
+        let spared =
+            spares.then(|| format!(" A pausing member would be declared dead in {}.", false_positives(answer)));
+        let (key, value, spared) = (&change.key, &change.written, spared.unwrap_or_default());
+        format!("{key} matters most. At {value}, {effect}, for {:.0} B/s.{spared}", bytes(answer))
+    }
+
+    fn settings(&self) -> Vec<String> {
+        let title = if self.keys.is_empty() { "No gossip settings found; the defaults apply." } else { "Settings:" };
+        let mut lines = vec![title.to_string()];
+        lines.extend(self.keys.iter().map(|Line { key, value, fate }| {
+            let value = value.as_ref().map(|value| format!(" = {value}")).unwrap_or_default();
+            match fate {
+                Fate::Used { .. } => format!("  {key}{value}: used"),
+                Fate::Ignored { why } => format!("  {key}{value}: ignored ({why})"),
+                Fate::Unknown { near: Some(near) } => format!("  {key}: unknown; did you mean {near}?"),
+                Fate::Unknown { near: None } => format!("  {key}: unknown"),
+            }
+        }));
+        lines.extend((self.others > 0).then(|| format!("  other settings, not used: {}", self.others)));
+        lines
+    }
+}
+
+fn ring_health(Ring { component, heartbeat_timeout, heartbeat_period, earliest, .. }: &Ring) -> String {
+    if *heartbeat_timeout == 0.0 {
+        return format!(
+            "heartbeat_timeout is 0: older releases never mark a crashed {component} unhealthy, and current ones no \
+             longer support 0."
+        );
+    }
+    let minutes = if *heartbeat_timeout >= 60.0 && heartbeat_timeout % 60.0 == 0.0 {
+        format!("{}m", heartbeat_timeout / 60.0)
+    } else {
+        format!("{heartbeat_timeout}s")
+    };
+    format!(
+        "The ring marks a crashed {component} unhealthy after {} to {} s (heartbeat_timeout {minutes}, with a \
+         heartbeat every {heartbeat_period} s).",
+        number(*earliest),
+        number(*heartbeat_timeout)
+    )
+}
+
+fn spread(times: Summary, runs: usize) -> String {
+    let [low, median, high] = [times.p5, times.p50, times.p95].map(number);
+    let late = (times.count < runs).then(|| format!("; {} more runs ended before it happened", runs - times.count));
+    format!("{median} s ({low} to {high} s in 90% of {} runs{})", times.count, late.unwrap_or_default())
+}
+
+fn bytes(answer: &Answer) -> f64 {
+    answer.bytes_rate.map_or(0.0, |rate| rate.p50)
+}
+
+fn false_positives(answer: &Answer) -> String {
+    let pauses = answer.false_verdicts.map_or(0, |verdicts| verdicts.count);
+    format!("{:.0} of {pauses} runs", answer.buried.unwrap_or_default() * pauses as f64)
+}
+
+fn number(seconds: f64) -> String {
+    if seconds < 10.0 { format!("{seconds:.1}") } else { format!("{seconds:.0}") }
+}

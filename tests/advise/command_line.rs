@@ -1,0 +1,98 @@
+//! `gossip-lab advise` and `summarise` on the files in `tests/configs/`.
+
+use super::Case;
+use serde_json::Value;
+use std::process::Command;
+
+const CONFIGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/configs");
+
+/// Returns the output, or the message of a refusal.
+fn lab(line: &str) -> Result<String, String> {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_gossip-lab"));
+    let output = command.args(shlex::split(line).unwrap()).current_dir(CONFIGS).output().unwrap();
+    let [out, error] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    assert!(matches!(output.status.code(), Some(0 | 2)), "{line}: {error}");
+    if output.status.success() { Ok(out) } else { Err(error) }
+}
+
+fn advise(arguments: &str) -> Result<String, String> {
+    lab(&format!("advise {arguments} --nodes 6 --runs 10"))
+}
+
+fn json(arguments: &str) -> Result<Value, String> {
+    advise(&format!("{arguments} --json")).map(|text| serde_json::from_str(&text).unwrap())
+}
+
+#[test]
+fn every_case_is_read_correctly() {
+    let rows = include_str!("../configs/expected.txt").lines().filter(|row| !row.starts_with('#'));
+    let mismatch = |case: Case| match json(case.input) {
+        Ok(report) => {
+            let knobs = shlex::split(report["command"].as_str().unwrap()).unwrap();
+            let remarks: String = report["remarks"].as_array().unwrap().iter().filter_map(Value::as_str).collect();
+            case.mismatch(report["product"].as_str().unwrap(), &knobs, &remarks)
+        }
+        Err(message) => case.mismatch("refused", &[], &message),
+    };
+    let wrong: Vec<_> = rows.map(Case::parse).filter_map(mismatch).collect();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn product_version_evidence_and_warnings_come_before_the_answer() {
+    let text = advise("pool-a.hcl").unwrap();
+    let lines: Vec<_> = text.lines().collect();
+    assert_eq!(lines[0], "Consul, modeled on version 1.x (evidence: gossip_lan, gossip_wan)");
+    assert!(lines[1].starts_with("warning: Not applied: gossip_wan.probe_interval"), "{text}");
+    assert!(lines[3].starts_with("All 6 members") && text.contains("Validated against"), "{text}");
+}
+
+#[test]
+fn an_ambiguous_file_names_its_candidates() {
+    assert!(advise("secret.yaml").unwrap_err().contains("--product: mimir, loki, tempo."));
+    assert!(!advise("secret.yaml --product mimir").unwrap().contains("NOT-A-REAL-KEY"));
+}
+
+#[test]
+fn a_ring_s_answer_leads_with_its_timeout() {
+    let text = advise("ring-a.yaml").unwrap();
+    assert!(text.lines().nth(2).unwrap().contains("unhealthy after 585 to 600 s"), "{text}");
+    for part in ["heartbeat_timeout = 10m: used", "leaves out the ring’s heartbeats", "Not validated"] {
+        assert!(text.contains(part), "{text}");
+    }
+}
+
+#[test]
+fn redis_leads_with_the_failover_that_the_printed_sweep_repeats() {
+    let report = json("spelling-a.conf").unwrap();
+    let answer = &report["answer"];
+    assert_eq!(answer["takeover"]["count"], 10);
+    assert!(answer["takeover"]["p50"].as_f64() > answer["detect_all"]["p50"].as_f64());
+    let sweep = lab(&(report["command"].as_str().unwrap().replace("gossip-lab ", "") + " --json")).unwrap();
+    assert_eq!(serde_json::from_str::<Value>(&sweep).unwrap()["takeover"]["p50"], answer["takeover"]["p50"]);
+    let lead = |text: Result<String, String>| text.unwrap().lines().nth(2).unwrap().to_string();
+    assert!(lead(advise("spelling-a.conf --product valkey")).starts_with("Failover:"));
+    assert!(lead(advise("takeover-a.conf")).starts_with("No replica takes over"));
+    assert!(lead(lab("advise spelling-a.conf --nodes 3 --runs 10")).contains("only primaries"));
+}
+
+#[test]
+fn serf_is_not_advised_keys_that_it_lacks() {
+    assert_eq!(json("no-such-key-c.json").unwrap()["advice"], Value::Null);
+}
+
+#[test]
+fn two_files_are_compared_unless_they_are_merged() {
+    assert_eq!(json("hcl-a.hcl range-a.hcl").unwrap().as_array().unwrap().len(), 2);
+    for arguments in ["hcl-a.hcl range-a.hcl --merge", "folder-a range-a.hcl hcl-a.hcl"] {
+        let settings = &json(arguments).unwrap()["settings"];
+        assert_eq!(settings.to_string(), r#"["gossip_lan.probe_interval=4s","gossip_lan.suspicion_mult=10"]"#);
+    }
+}
+
+#[test]
+fn runs_that_a_spreadsheet_saved_are_summarized() {
+    let summary = |file| serde_json::from_str::<Value>(&lab(&format!("summarise {file} --json")).unwrap()).unwrap();
+    assert_eq!(summary("csv-saved-a.csv")["messages"]["mean"], 22.75);
+    assert_eq!(summary("csv-nan-a.csv")["messages"]["mean"], 22.75);
+}
