@@ -9,7 +9,7 @@ test('somebody’s own settings get an answer, and their cluster goes on the sta
   await press(page, '10');
   const cluster = page.getByRole('dialog', { name: 'Consul' });
   await expect(cluster).toContainText('All 10 members know of a crash after');
-  await expect(cluster).toContainText('Do you mean gossip_nodes?');
+  await expect(cluster).toContainText('Did you mean gossip_nodes?');
   await press(page, 'Keep to compare');
   await press(page, '3 zones');
   await expect(cluster.getByRole('rowheader', { name: 'before' })).toBeVisible();
@@ -34,7 +34,43 @@ test('a choice counts although what was read moves it away under the held button
   await ten.hover();
   await page.mouse.down();
   await page.getByLabel('Settings').fill('gossip_lan {\n  probe_interval = "2s"\n  gosip_nodes = 3\n}');
-  await expect(page.getByRole('dialog', { name: 'Consul' })).toContainText('Do you mean gossip_nodes?');
+  await expect(page.getByRole('dialog', { name: 'Consul' })).toContainText('Did you mean gossip_nodes?');
   await page.mouse.up();
   await expect(ten).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('an ambiguous file gets a question, and a reload keeps the answer but no secret', async ({ page }) => {
+  await page.goto('#cluster=&nodes=6');
+  await page.getByRole('textbox', { name: 'Settings' }).fill('password: s3cret\nmemberlist: {gossip_nodes: 5, gosip_interval: 1s}');
+  const candidates = page.getByRole('group', { name: 'Which product is this for?' }).getByRole('button');
+  await expect(candidates).toHaveText(['Mimir', 'Loki', 'Tempo']);
+  await candidates.first().click();
+  const cluster = page.getByRole('dialog', { name: 'Mimir' });
+  await expect(cluster).toContainText('unhealthy after 45 to 60');
+  await page.reload();
+  await expect(cluster).toContainText('gossip_nodes: 5');
+  await expect(cluster.getByRole('list', { name: 'Warnings' })).toContainText('Not applied: gosip_interval');
+  const stored = await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, location.href]));
+  expect(stored + (await cluster.locator('textarea').inputValue())).not.toContain('s3cret');
+});
+
+test('a released link opens in a running tab, says that the model was corrected, and survives a bad comparison', async ({ page }) => {
+  await page.goto('');
+  await expect(status(page)).toContainText('up');
+  await page.evaluate(() => (location.hash = '#cluster=redis&nodes=6&set=cluster-node-timeout%3D3000&before=cluster%3Dnope'));
+  const warnings = page.getByRole('list', { name: 'Warnings' });
+  await expect(warnings).toContainText('The model was corrected');
+  await expect(warnings).toContainText('could not be opened. Unknown product');
+  await press(page, 'Read as Valkey');
+  await expect(page.getByRole('dialog', { name: 'Valkey' })).toContainText(/A replica takes over [3-6]\.\d/);
+});
+
+test('several files are merged, whatever their encoding', async ({ page }) => {
+  await page.goto('#cluster=&nodes=6');
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, 'Open files …')]);
+  await chooser.setFiles([
+    { name: 'b.json', mimeType: 'text/plain', buffer: Buffer.from('\ufeff{"gossip_lan": {"probe_interval": "3s"}}', 'utf16le') },
+    { name: 'a.hcl', mimeType: 'text/plain', buffer: Buffer.from('gossip_lan { probe_interval = "2s" }') },
+  ]);
+  await expect(page.getByRole('dialog', { name: 'Consul' }).locator('li.used')).toContainText('probe_interval: 3s');
 });

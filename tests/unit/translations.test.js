@@ -37,9 +37,9 @@ const log = (await readFile(new URL('../../src/engine/log.rs', import.meta.url),
 const words = [...log.matchAll(/"([^"]*)"/g)].map(([, text]) => text.replace(/\{[^}]*\}/g, '#')).filter((text) => / |^arrived$/.test(text));
 const told = [...new Set([...words, ...protocols.map(({ crashed }) => crashed)])];
 
-/** Why a key of somebody's configuration does not count. */
-const products = (await readFile(new URL('../../src/advise/products.rs', import.meta.url), 'utf8')).replace(/\/\/.*$/gm, '');
-const reasons = [...new Set([...products.matchAll(/(?:&str = |ignored\([^,]+, )"([^"]*)"/g)].map(([, text]) => text))];
+/** What the configuration reader says. */
+const messages = (await readFile(new URL('../../src/advise/messages.rs', import.meta.url), 'utf8')).replace(/\\\n\s*/g, '');
+const reasons = [...messages.matchAll(/&str =\s*"([^"]*)"/g)].map(([, text]) => text);
 
 /** What it says of settings that cannot be: each knob in turn, then what is no knob. @type {string[]} */
 const refusals = protocols.flatMap(({ name: protocol, knobs }) => {

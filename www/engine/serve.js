@@ -180,7 +180,8 @@ function problemFrom(thrown) {
     return { field: BROKEN, message: 'The engine broke down at this, and was started again.' };
   }
   const [problem] = [thrown].flat();
-  return { field: problem?.field ?? '', message: problem?.message ?? String(problem) };
+  const choice = problem?.candidates && { candidates: problem.candidates, off: problem.off };
+  return { field: problem?.field ?? '', message: problem?.message ?? String(problem), ...choice };
 }
 
 /** @param {any} message @param {Transferable[]} transfer */

@@ -24,6 +24,9 @@ export interface Setup {
 
 /** Why a set-up or a command was refused: a sentence that names the allowed range. */
 export interface Problem {
+  /** My cluster: the products to choose from, and whether gossip is turned off. */
+  candidates?: string[];
+  off?: boolean;
   field: string;
   message: string;
 }
@@ -534,6 +537,12 @@ export type ClusterFound = Record<'crash' | 'trial' | 'calm' | 'pause', number[]
 
 /** What a configuration comes to. */
 export interface ClusterAnswer {
+  crashes: number;
+  /** Seconds from a primary's crash until a replica has taken over, or why none does. */
+  takeover: Summary | null;
+  no_takeover: string | null;
+  /** When a hash ring marks a crashed instance unhealthy, in seconds. */
+  ring: { component: string; key: string; earliest: number; heartbeat_timeout: number } | null;
   /** Seconds from a crash until all know. */
   detect_all: Summary | null;
   bytes_rate: Summary | null;
@@ -569,6 +578,8 @@ export interface ClusterStage {
 export interface ClusterStep {
   product: string;
   label: string;
+  /** See `Basis` in `src/advise/config.rs`. */
+  basis: { version: string; validation: string } & Record<'evidence' | 'notes' | 'alternatives' | 'settings', string[]>;
   lines: ClusterLine[];
   /** How many other things the text sets. */
   others: number;

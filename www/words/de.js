@@ -2,6 +2,8 @@
 import course from './de/course.js';
 import models from './de/models.js';
 import engine from './de/engine.js';
+import mine from './de/cluster.js';
+import clusterEngine from './de/cluster-engine.js';
 import glossary from './de/glossary.js';
 import reports from './de/reports.js';
 import { grading, program } from './de/program.js';
@@ -262,55 +264,7 @@ export default {
     ofTruth: 'Die Zeit ist simuliert: Die Knoten handeln unabhängig voneinander, Nachrichten brauchen eine zufällige Zeit aus dem Bereich der Latenz, und Rechnen braucht keine. Partner werden zufällig unter den Nachbarn gewählt. Gleiche Einstellungen und gleicher Startwert geben auf jedem Rechner denselben Lauf.',
   },
 
-  mine: {
-    title: 'Mein Cluster',
-    settings: 'Einstellungen',
-    paste: 'Füge deine Einstellungen ein, oder zieh die Datei hierher',
-    change: 'Einstellungen ändern',
-    example: 'gossip_lan {\n  probe_interval = "1s"\n}',
-    usual: 'Oder sieh dir die Standardwerte an von',
-    used: 'zählt',
-    unknown: 'unbekannt',
-    ignored: (/** @type {string} */ why) => `zählt nicht: ${why}`,
-    near: (/** @type {string} */ key) => `Meinst du ${key}?`,
-    others: (/** @type {number} */ number) => `${plural(number, { one: '# andere Einstellung hat', other: '# andere Einstellungen haben' })} nichts mit Gossip zu tun.`,
-    own: (/** @type {string} */ product) => `Von ${product} selbst gesetzt`,
-    fixed: 'fest',
-    many: 'Mitglieder',
-    other: 'andere',
-    alone: 'Ein Mitglied allein hat niemanden, mit dem es reden könnte. Das ist die Antwort für zwei.',
-    where: 'Wo',
-    places: { rack: 'ein Rack', zones: '3 Zonen', continents: '2 Kontinente' },
-    busy: 'Pausen',
-    stays: 'Was du einfügst, verlässt diesen Browser nicht.',
-    nothing: 'Was würde dein Cluster tun?',
-    promise: 'Wie schnell wird ein totes Mitglied gefunden? Wie viel Verkehr macht Gossip? Auf welche Einstellung kommt es an? Füge die Einstellungen von Consul, Serf, Alertmanager, MetalLB, Mimir, Loki, Tempo, Redis oder Cassandra ein.',
-    working: 'Abstürze werden simuliert …',
-    all: (/** @type {number} */ nodes, /** @type {string} */ seconds) => `Nach ${seconds} s wissen alle ${count(nodes)} Mitglieder von einem Absturz.`,
-    spread: (/** @type {string} */ low, /** @type {string} */ high, /** @type {number} */ runs) => `In neun von zehn Fällen ${low} bis ${high} s, bei ${count(runs)} Abstürzen.`,
-    sends: (/** @type {number} */ bytes) => `Jedes Mitglied sendet ${count(bytes)} B/s.`,
-    news: (/** @type {string} */ seconds) => `Neuigkeiten, etwa ein Abschied, erreichen alle nach ${seconds} s.`,
-    spared: (/** @type {string} */ pause, /** @type {number} */ pauses) => `Ein gesundes Mitglied, das ${pause} lang aussetzt, wurde bei ${count(pauses)} Pausen kein Mal für tot erklärt.`,
-    buried: (/** @type {string} */ pause, /** @type {number} */ some, /** @type {number} */ all) => `Ein gesundes Mitglied, das ${pause} lang aussetzt, wurde in ${count(some)} von ${count(all)} Pausen für tot erklärt.`,
-    dots: 'Sekunden nach dem Absturz; jeder Punkt ist einer von 20 Abstürzen',
-    now: 'wie es ist',
-    before: 'vorher',
-    trying: 'Jede Einstellung wird nach oben und unten probiert …',
-    none: 'Keine Einstellung in dieser Datei macht es schneller.',
-    noneMore: (/** @type {string} */ product) => `Was helfen würde, lässt ${product} nicht einstellen, oder es würde Lebende begraben.`,
-    matters: (/** @type {string} */ key) => `Auf ${key} kommt es an.`,
-    would: (/** @type {string} */ value, /** @type {string} */ then, /** @type {string} */ now, /** @type {number} */ bytes, /** @type {number} */ bytesNow) => `Mit ${value} wissen es alle nach ${then} s statt nach ${now} s, für ${count(bytes)} B/s statt ${count(bytesNow)}.`,
-    spares: (/** @type {string} */ value, /** @type {number} */ some, /** @type {number} */ someNow, /** @type {number} */ all, /** @type {string} */ then, /** @type {string} */ now) =>
-      `Mit ${value} wird ein Mitglied, das aussetzt, in ${count(some)} von ${count(all)} Pausen für tot erklärt statt in ${count(someNow)}, und von einem Absturz wissen alle nach ${then} s statt nach ${now} s.`,
-    command: 'Dasselbe auf der Kommandozeile',
-    fixes: (/** @type {string} */ product, /** @type {string} */ key) => `Es kommt auf ${key} an, und das legt ${product} im Code fest.`,
-    table: { known: 'alle wissen es nach', spread: 'in neun von zehn Fällen', sends: 'jedes sendet', buried: (/** @type {string} */ pause) => `nach ${pause} Pause für tot erklärt`, of: (/** @type {number} */ some, /** @type {number} */ all) => `${some} von ${all}`, crashes: 'Abstürze' },
-    watch: 'Sieh es dir an',
-    copy: 'Link kopieren',
-    copied: 'Kopiert',
-    keep: 'Zum Vergleich behalten',
-    close: 'Schließen',
-  },
+  mine,
 
   share: {
     replaying: (/** @type {string} */ share) => `Der geteilte Lauf wird wiederholt: ${share}.`,
@@ -592,6 +546,7 @@ export default {
     ...reports,
     ...models,
     ...traceEngine,
+    ...clusterEngine,
     ...grading,
     ...engine,
   },

@@ -3,6 +3,7 @@
  * exclamation marks. A translation is one file like this one, with the same names.
  */
 import course from './en/course.js';
+import mine from './en/cluster.js';
 import glossary from './en/glossary.js';
 import { program } from './en/program.js';
 import views from './en/views.js';
@@ -285,56 +286,7 @@ export default {
   },
 
   /** My cluster: a configuration, and what it comes to. */
-  mine: {
-    title: 'My cluster',
-    settings: 'Settings',
-    paste: 'Paste your settings, or drop the file',
-    change: 'Change the settings',
-    example: 'gossip_lan {\n  probe_interval = "1s"\n}',
-    usual: 'Or see the defaults of',
-    used: 'used',
-    unknown: 'unknown',
-    ignored: (/** @type {string} */ why) => `ignored: ${why}`,
-    near: (/** @type {string} */ key) => `Do you mean ${key}?`,
-    others: (/** @type {number} */ number) => `${plural(number, { one: '# other setting has', other: '# other settings have' })} nothing to do with gossip.`,
-    own: (/** @type {string} */ product) => `Set by ${product} itself`,
-    fixed: 'fixed',
-    many: 'Members',
-    other: 'other',
-    alone: 'One member alone has nobody to gossip with. This is the answer for two.',
-    where: 'Where',
-    places: { rack: 'one rack', zones: '3 zones', continents: '2 continents' },
-    busy: 'Pauses',
-    stays: 'Nothing you paste leaves this browser.',
-    nothing: 'What would your cluster do?',
-    promise: 'How soon is a dead member found? How much traffic is gossip? Which setting matters? Paste the settings of Consul, Serf, Alertmanager, MetalLB, Mimir, Loki, Tempo, Redis, or Cassandra.',
-    working: 'Simulating crashes …',
-    all: (/** @type {number} */ nodes, /** @type {string} */ seconds) => `All ${count(nodes)} members know of a crash after ${seconds} s.`,
-    spread: (/** @type {string} */ low, /** @type {string} */ high, /** @type {number} */ runs) => `Nine of ten times ${low} to ${high} s, in ${count(runs)} crashes.`,
-    sends: (/** @type {number} */ bytes) => `Each member sends ${count(bytes)} B/s.`,
-    news: (/** @type {string} */ seconds) => `News, such as a goodbye, reaches all after ${seconds} s.`,
-    spared: (/** @type {string} */ pause, /** @type {number} */ pauses) => `A healthy member that pauses for ${pause} was not once declared dead in ${count(pauses)} pauses.`,
-    buried: (/** @type {string} */ pause, /** @type {number} */ some, /** @type {number} */ all) => `A healthy member that pauses for ${pause} was declared dead in ${count(some)} of ${count(all)} pauses.`,
-    dots: 'Seconds after the crash; each dot is one crash in 20',
-    now: 'as it is',
-    before: 'before',
-    trying: 'Trying each setting up and down …',
-    none: 'No setting in this file makes it faster.',
-    noneMore: (/** @type {string} */ product) => `What would help, ${product} does not let you set, or it would bury the living.`,
-    matters: (/** @type {string} */ key) => `${key} matters most.`,
-    would: (/** @type {string} */ value, /** @type {string} */ then, /** @type {string} */ now, /** @type {number} */ bytes, /** @type {number} */ bytesNow) =>
-      `At ${value}, all know after ${then} s instead of ${now} s, for ${count(bytes)} B/s instead of ${count(bytesNow)}.`,
-    spares: (/** @type {string} */ value, /** @type {number} */ some, /** @type {number} */ someNow, /** @type {number} */ all, /** @type {string} */ then, /** @type {string} */ now) =>
-      `At ${value}, a member that pauses is declared dead in ${count(some)} of ${count(all)} pauses instead of ${count(someNow)}, and all know of a crash after ${then} s instead of ${now} s.`,
-    command: 'The same on the command line',
-    fixes: (/** @type {string} */ product, /** @type {string} */ key) => `What matters is ${key}, which ${product} fixes in its code.`,
-    table: { known: 'all know after', spread: 'nine of ten times', sends: 'each sends', buried: (/** @type {string} */ pause) => `declared dead after pausing ${pause}`, of: (/** @type {number} */ some, /** @type {number} */ all) => `${some} of ${all}`, crashes: 'crashes' },
-    watch: 'Watch it happen',
-    copy: 'Copy link',
-    copied: 'Copied',
-    keep: 'Keep to compare',
-    close: 'Close',
-  },
+  mine,
 
   /** A run that travels. */
   share: {

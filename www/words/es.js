@@ -2,6 +2,8 @@
 import course from './es/course.js';
 import models from './es/models.js';
 import engine from './es/engine.js';
+import mine from './es/cluster.js';
+import clusterEngine from './es/cluster-engine.js';
 import glossary from './es/glossary.js';
 import reports from './es/reports.js';
 import { grading, program } from './es/program.js';
@@ -264,55 +266,7 @@ export default {
     ofTruth: 'El tiempo es simulado: los nodos actúan cada uno por su cuenta, los mensajes tardan un tiempo al azar dentro de la latencia, y calcular no cuesta nada. Los compañeros se eligen al azar entre los vecinos. Los mismos ajustes y la misma semilla dan la misma prueba en cualquier máquina.',
   },
 
-  mine: {
-    title: 'Mi clúster',
-    settings: 'Ajustes',
-    paste: 'Pega tus ajustes o arrastra el archivo aquí',
-    change: 'Cambiar los ajustes',
-    example: 'gossip_lan {\n  probe_interval = "1s"\n}',
-    usual: 'O mira los valores por defecto de',
-    used: 'cuenta',
-    unknown: 'desconocido',
-    ignored: (/** @type {string} */ why) => `no cuenta: ${why}`,
-    near: (/** @type {string} */ key) => `¿Quieres decir ${key}?`,
-    others: (/** @type {number} */ number) => `${plural(number, { one: '# otro ajuste no tiene', other: '# otros ajustes no tienen' })} nada que ver con gossip.`,
-    own: (/** @type {string} */ product) => `Lo fija ${product}`,
-    fixed: 'fijo',
-    many: 'Miembros',
-    other: 'otro',
-    alone: 'Un miembro solo no tiene con quién hablar. Esta es la respuesta para dos.',
-    where: 'Dónde',
-    places: { rack: 'un rack', zones: '3 zonas', continents: '2 continentes' },
-    busy: 'Pausas',
-    stays: 'Nada de lo que pegas sale de este navegador.',
-    nothing: '¿Qué haría tu clúster?',
-    promise: '¿Cuánto se tarda en descubrir un miembro muerto? ¿Cuánto tráfico genera gossip? ¿Qué ajuste importa? Pega los ajustes de Consul, Serf, Alertmanager, MetalLB, Mimir, Loki, Tempo, Redis o Cassandra.',
-    working: 'Simulando caídas …',
-    all: (/** @type {number} */ nodes, /** @type {string} */ seconds) => `Los ${count(nodes)} miembros saben de una caída tras ${seconds} s.`,
-    spread: (/** @type {string} */ low, /** @type {string} */ high, /** @type {number} */ runs) => `Nueve de cada diez veces, entre ${low} y ${high} s, en ${count(runs)} caídas.`,
-    sends: (/** @type {number} */ bytes) => `Cada miembro envía ${count(bytes)} B/s.`,
-    news: (/** @type {string} */ seconds) => `Las noticias, como una despedida, llegan a todos tras ${seconds} s.`,
-    spared: (/** @type {string} */ pause, /** @type {number} */ pauses) => `Un miembro sano que se detiene ${pause} no fue dado por muerto ni una vez en ${count(pauses)} pausas.`,
-    buried: (/** @type {string} */ pause, /** @type {number} */ some, /** @type {number} */ all) => `Un miembro sano que se detiene ${pause} fue dado por muerto en ${count(some)} de ${count(all)} pausas.`,
-    dots: 'Segundos tras la caída; cada punto es una caída de cada 20',
-    now: 'como está',
-    before: 'antes',
-    trying: 'Probando cada ajuste hacia arriba y hacia abajo …',
-    none: 'Ningún ajuste de este archivo lo hace más rápido.',
-    noneMore: (/** @type {string} */ product) => `Lo que ayudaría, ${product} no deja ajustarlo, o enterraría a los vivos.`,
-    matters: (/** @type {string} */ key) => `Lo que más importa es ${key}.`,
-    would: (/** @type {string} */ value, /** @type {string} */ then, /** @type {string} */ now, /** @type {number} */ bytes, /** @type {number} */ bytesNow) => `Con ${value}, todos lo saben tras ${then} s en vez de ${now} s, por ${count(bytes)} B/s en vez de ${count(bytesNow)}.`,
-    spares: (/** @type {string} */ value, /** @type {number} */ some, /** @type {number} */ someNow, /** @type {number} */ all, /** @type {string} */ then, /** @type {string} */ now) =>
-      `Con ${value}, un miembro que se detiene es dado por muerto en ${count(some)} de ${count(all)} pausas en vez de ${count(someNow)}, y todos saben de una caída tras ${then} s en vez de ${now} s.`,
-    command: 'Lo mismo en la línea de órdenes',
-    fixes: (/** @type {string} */ product, /** @type {string} */ key) => `Lo que importa es ${key}, que ${product} fija en su código.`,
-    table: { known: 'todos lo saben tras', spread: 'nueve de cada diez veces', sends: 'cada uno envía', buried: (/** @type {string} */ pause) => `dado por muerto tras una pausa de ${pause}`, of: (/** @type {number} */ some, /** @type {number} */ all) => `${some} de ${all}`, crashes: 'caídas' },
-    watch: 'Míralo en directo',
-    copy: 'Copiar enlace',
-    copied: 'Copiado',
-    keep: 'Guardar para comparar',
-    close: 'Cerrar',
-  },
+  mine,
 
   share: {
     replaying: (/** @type {string} */ share) => `Se repite la prueba compartida: ${share}.`,
@@ -594,6 +548,7 @@ export default {
     ...reports,
     ...models,
     ...traceEngine,
+    ...clusterEngine,
     ...grading,
     ...engine,
   },

@@ -1,31 +1,35 @@
 /** A question about a cluster as a link. It holds only what counted: names and secrets of a configuration never get into it. */
 
-/** @typedef {{ text: string, product: string, nodes: number, place: string, pause: string }} Asked */
+/** @typedef {{ text: string, files?: { name: string, text: string }[], product: string, nodes: number, place: string, pause: string }} Asked */
 /** @import { ClusterStep as Step } from '../../engine/types.js' */
 
 /** What is asked where nobody has said anything. @type {Readonly<Asked>} */
 export const USUAL = Object.freeze({ text: '', product: '', nodes: 100, place: 'rack', pause: '1s' });
 
-/** What counts, as somebody would set it in a shell. @param {Step} step */
-const settingsOf = ({ lines }) => lines.filter(({ value, fate }) => fate === 'used' && value !== null).map(({ key, value }) => `${key}=${value}`);
+/** Raised whenever a correction changes the answers. Links without it are of revision 1. */
+const MODEL_REVISION = 2;
+export const MIN_NODES = 2;
+export const MAX_NODES = 10_000;
 
 /** @typedef {{ asked: Asked, step: Step }} Answered */
 
 /** @param {Answered} now @param {Answered | null} [before]  What it is compared with. @returns {string} */
 export function addressOf({ asked: { nodes, place, pause }, step }, before) {
-  const query = new URLSearchParams({ cluster: step.product, nodes: String(nodes), where: place, pause });
-  for (const setting of settingsOf(step)) query.append('set', setting);
+  const query = new URLSearchParams({ cluster: step.product, nodes: String(nodes), where: place, pause, model: String(MODEL_REVISION) });
+  for (const setting of step.basis.settings) query.append('set', setting);
   if (before) query.set('before', addressOf(before).slice(1));
   return `#${query}`;
 }
 
 /** The command that gives the same numbers. @param {Answered} answered */
 export function commandOf({ asked: { nodes, place, pause }, step }) {
-  const settings = settingsOf(step).join(' ').replaceAll("'", "'\\''");
+  const settings = step.basis.settings.join(' ').replaceAll("'", "'\\''");
   return `echo '${settings}' | gossip-lab advise - --product ${step.product} --nodes ${nodes} --where ${place} --pause ${pause}`;
 }
 
-/** @param {string} hash @returns {{ asked: Asked, before?: Asked } | undefined} */
+/** @typedef {{ asked: Asked, before?: Asked, isOutdated: boolean }} Link */
+
+/** @param {string} hash @returns {Link | undefined} */
 export function readAddress(hash) {
   const query = new URLSearchParams(hash.replace(/^#/, ''));
   const product = query.get('cluster');
@@ -33,9 +37,9 @@ export function readAddress(hash) {
   const asked = {
     text: query.getAll('set').join('\n'),
     product,
-    nodes: Number(query.get('nodes')) || USUAL.nodes,
+    nodes: Math.min(MAX_NODES, Math.max(MIN_NODES, Math.round(Number(query.get('nodes'))) || USUAL.nodes)),
     place: query.get('where') ?? USUAL.place,
     pause: query.get('pause') ?? USUAL.pause,
   };
-  return { asked, before: readAddress(query.get('before') ?? '')?.asked };
+  return { asked, before: readAddress(query.get('before') ?? '')?.asked, isOutdated: product !== '' && Number(query.get('model')) < MODEL_REVISION };
 }

@@ -1,0 +1,52 @@
+// The page's engine reads every case as the command line does, and links keep the answer.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { test } from 'node:test';
+import { addressOf, readAddress, USUAL } from '../../www/parts/cluster/address.js';
+import { droppedFiles, readFiles } from '../../www/parts/cluster/files.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const glue = await loadEngine();
+const at = (path) => new URL(`../configs/${path}`, import.meta.url);
+const rows = readFileSync(at('expected.txt'), 'utf8').trim().split('\n');
+
+function open(input) {
+  const paths = statSync(at(input)).isDirectory() ? readdirSync(at(input)).map((name) => `${input}/${name}`) : [input];
+  return readFiles(paths.map((path) => new File([readFileSync(at(path))], path.split('/').at(-1))));
+}
+
+for (const row of rows.filter((row) => !row.startsWith('#'))) {
+  const [input, product, knobs, message] = row.split('|').map((cell) => cell.trim());
+  test(`${input} is ${product}`, async () => {
+    const asked = { ...USUAL, nodes: 6, files: await open(input) };
+    const read = () => glue.advise(asked, []);
+    if (product === 'refused') return assert.throws(read, (refusal) => refusal.message.includes(message));
+    const step = read();
+    assert.equal(step.product, product);
+    for (const [, knob, value] of knobs.matchAll(/(\S+)=(\S+)/g)) assert.equal(step.run.knobs[knob] ?? '-', value);
+    assert.ok(message ? step.remarks.join(' ').includes(message) : step.remarks.length === 0, String(step.remarks));
+    const link = readAddress(addressOf({ asked, step }));
+    const linked = glue.advise(link.asked, []);
+    assert.deepEqual([linked.run, link.isOutdated], [step.run, false]);
+    assert.equal(linked.told.answer.ring?.earliest, step.told.answer.ring?.earliest);
+  });
+}
+
+test('rows with the four released measures are still accepted', () => {
+  const { told } = glue.advise({ ...USUAL, product: 'redis' }, [{ crash: [[19, 100, 0, 1]] }]);
+  assert.deepEqual([told.answer.detect_all.p50, told.answer.no_takeover], [19, null]);
+});
+
+test('a dropped directory gives the files that Consul would load, in lexical order', async () => {
+  const entry = (name) => ({ name, isFile: true, file: (resolve) => resolve(new File([''], name)) });
+  const batches = [['b.json', 'notes.yaml'].map(entry), ['a.hcl', 'key.pem'].map(entry), []];
+  const directory = { isDirectory: true, createReader: () => ({ readEntries: (resolve) => resolve(batches.shift()) }) };
+  const files = await readFiles(await droppedFiles({ items: [{ webkitGetAsEntry: () => directory }] }));
+  assert.equal(files.map(({ name }) => name).join(), 'a.hcl,b.json');
+});
+
+test('an oversized file is refused in the words of the engine', async () => {
+  const text = '#'.repeat(4_000_000);
+  const { message } = await readFiles([new File([text], 'large.hcl')]).catch((error) => error);
+  assert.throws(() => glue.advise({ ...USUAL, text, product: 'consul' }, []), { message });
+});

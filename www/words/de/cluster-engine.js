@@ -1,0 +1,137 @@
+/** The sentences of src/advise/messages.rs in German. */
+export default {
+  'The input is larger than the limit of 1,000,000 bytes. Provide only the part that configures the cluster.':
+    'Die Eingabe überschreitet die Grenze von 1.000.000 Bytes. Gib nur den Teil an, der den Cluster konfiguriert.',
+  'The input is nested deeper than the limit of # levels.':
+    'Die Eingabe ist tiefer verschachtelt als die erlaubten # Ebenen.',
+  'With its aliases and embedded files expanded, the input exceeds the limit of # MB.':
+    'Mit aufgelösten Aliasen und eingebetteten Dateien überschreitet die Eingabe die Grenze von # MB.',
+  'Line # is not valid #.': 'Zeile # ist kein gültiges #.',
+  'Line # is indented with a tab, which YAML does not allow.':
+    'Zeile # ist mit einem Tabulator eingerückt, was YAML nicht erlaubt.',
+  'This is TOML, which none of the supported products reads.':
+    'Das ist TOML, das keines der unterstützten Produkte liest.',
+  '# Some settings may be missing from the answer as a result.':
+    '# Deshalb fehlen in der Antwort vielleicht Einstellungen.',
+  'In the file named #: #': 'In der Datei #: #',
+  'In an embedded file: #': 'In einer eingebetteten Datei: #',
+  'This is a template, and all branches of its conditions were read. Render it first for an exact answer.':
+    'Das ist eine Vorlage, und alle Zweige ihrer Bedingungen wurden gelesen. Rendere sie zuerst, um eine genaue Antwort zu erhalten.',
+  'The input refers to a configuration file that it does not contain. Settings in that file were not applied.':
+    'Die Eingabe verweist auf eine Konfigurationsdatei, die sie nicht enthält. Deren Einstellungen wurden nicht angewendet.',
+  'Nothing in this text is about gossip in a product that could be identified.':
+    'Nichts in diesem Text betrifft Gossip in einem erkennbaren Produkt.',
+  'This input fits more than one product: #.': 'Diese Eingabe passt zu mehreren Produkten: #.',
+  'Unknown product. The supported products are: #.': 'Unbekanntes Produkt. Unterstützt werden: #.',
+  'This input looks like a configuration for #, not #.':
+    'Diese Eingabe sieht nach einer Konfiguration für # aus, nicht für #.',
+  'the # image or chart': 'Image oder Chart #',
+  'the # command line': 'Kommandozeile von #',
+  '# under the name #': '# unter dem Namen #',
+  'ScyllaDB is not supported. Unlike Cassandra, it does not use phi: it marks a node down after about 2 s plus failure_detector_timeout_in_ms.':
+    'ScyllaDB wird nicht unterstützt. Anders als Cassandra nutzt es kein Phi: Ein Knoten gilt nach etwa 2 s plus failure_detector_timeout_in_ms als ausgefallen.',
+  '# is not supported: it does not detect failures by cluster gossip.':
+    '# wird nicht unterstützt: Es erkennt Ausfälle nicht durch Cluster-Gossip.',
+  '# is not supported: its gossip settings and defaults are not modeled.':
+    '# wird nicht unterstützt: Seine Gossip-Einstellungen und Standardwerte sind nicht modelliert.',
+  '# The figures below do not describe this configuration: they show what would happen in a cluster where gossip is turned on.':
+    '# Die folgenden Zahlen beschreiben nicht diese Konfiguration, sondern einen Cluster mit eingeschaltetem Gossip.',
+  'Gossip is off in # because of #.': 'Gossip ist in # ausgeschaltet, wegen #.',
+  'Cluster mode is off, so # does not gossip: the input does not set cluster-enabled yes.':
+    'Der Cluster-Modus ist aus, also nutzt # kein Gossip: Die Eingabe setzt cluster-enabled yes nicht.',
+  'The input does not set cluster-enabled yes. Unless it is set elsewhere, cluster mode is off and nothing gossips.':
+    'Die Eingabe setzt cluster-enabled yes nicht. Steht es nicht anderswo, ist der Cluster-Modus aus und es gibt kein Gossip.',
+  'This Nomad agent is not a server. Clients do not gossip: they send heartbeats to the servers.':
+    'Dieser Nomad-Agent ist kein Server. Clients nutzen kein Gossip: Sie senden Heartbeats an die Server.',
+  'Gossip is off: without METALLB_ML_BIND_ADDR, the speaker does not start memberlist.':
+    'Gossip ist aus: Ohne METALLB_ML_BIND_ADDR startet der Speaker memberlist nicht.',
+  'Gossip is off for the ring: this # keeps it in memory.':
+    'Für den Ring ist Gossip aus: Dieses # hält ihn im Arbeitsspeicher.',
+  'Gossip is off for the ring: this # keeps it in an external store (#).':
+    'Für den Ring ist Gossip aus: Dieses # hält ihn in einem externen Speicher (#).',
+  'Gossip is off: with no target and no memberlist block, Tempo is a single binary that keeps its ring in memory.':
+    'Gossip ist aus: Ohne target und memberlist-Block läuft Tempo als einzelner Prozess mit dem Ring im Arbeitsspeicher.',
+  'The input does not configure memberlist. Unless that is done elsewhere, nothing gossips.':
+    'Die Eingabe konfiguriert memberlist nicht. Geschieht das nicht anderswo, gibt es kein Gossip.',
+  'The input asks for a single replica, which has no peer to gossip with.':
+    'Die Eingabe verlangt nur ein Replikat, das keinen Partner für Gossip hat.',
+  'Not applied: # — #.': 'Nicht angewendet: # – #.',
+  'no such key is known for #': 'diesen Schlüssel kennt # nicht',
+  'unknown key, probably meant to be #': 'unbekannter Schlüssel, gemeint ist wohl #',
+  'not in a place where # is known to read it': 'nicht an einer Stelle, an der # es bekanntermaßen liest',
+  'no release has this key; it is proposed in #': 'keine Version hat diesen Schlüssel; er ist in # vorgeschlagen',
+  'its effect is not modeled': 'die Wirkung ist nicht modelliert',
+  'the value comes from a variable or template that the input does not resolve':
+    'der Wert stammt aus einer Variablen oder Vorlage, die die Eingabe nicht auflöst',
+  'expected a value, not a block': 'erwartet wird ein Wert, kein Block',
+  'expected a duration such as 500ms or 1m30s': 'erwartet wird eine Dauer wie 500ms oder 1m30s',
+  'expected a whole number of milliseconds': 'erwartet wird eine ganze Zahl von Millisekunden',
+  'the value must be #': 'der Wert muss # sein',
+  'a value of 0 cannot be simulated': 'der Wert 0 lässt sich nicht simulieren',
+  'the input also sets it to #, which was used': 'die Eingabe setzt auch den Wert #, der verwendet wurde',
+  'it configures Consul’s other gossip pool, which is the product #':
+    'es gilt für Consuls anderen Gossip-Pool, das Produkt #',
+  'it does not control the ring that this answer is about':
+    'es steuert nicht den Ring, um den es in dieser Antwort geht',
+  'no MetalLB release reads MEMBERLIST_ variables; 0.16 reads /etc/metallb/memberlist/config.json':
+    'keine MetalLB-Version liest MEMBERLIST_-Variablen; 0.16 liest /etc/metallb/memberlist/config.json',
+  'Serf has no such key and rejects the file; its only timing setting is profile':
+    'Serf kennt den Schlüssel nicht und lehnt die Datei ab; die Zeiten bestimmt allein profile',
+  'this product has no such setting': 'dieses Produkt hat keine solche Einstellung',
+  'a name or an address': 'ein Name oder eine Adresse',
+  'only affects joining or rejoining': 'betrifft nur den Beitritt oder Wiederbeitritt',
+  'only affects leaving': 'betrifft nur das Verlassen',
+  'a credential or TLS option': 'Zugangsdaten oder eine TLS-Option',
+  'only affects clients': 'betrifft nur Clients',
+  'only matters under overload': 'zählt nur bei Überlast',
+  'does not affect failure detection': 'beeinflusst die Ausfallerkennung nicht',
+  'turns gossip on or off': 'schaltet Gossip ein oder aus',
+  'empty, so the default applies': 'leer, also gilt der Standardwert',
+  'The probe timeout (#) is not below its interval (#). memberlist abandons a probe after one interval, so indirect probes have no time to answer.':
+    'Der Probe-Timeout (#) liegt nicht unter dem Intervall (#). memberlist bricht eine Probe nach einem Intervall ab, sodass indirekten Proben keine Zeit bleibt.',
+  'Development mode (-dev) probes every 100 ms, much faster than a production agent.':
+    'Der Entwicklungsmodus (-dev) prüft alle 100 ms, viel öfter als ein Agent in Produktion.',
+  'This answer is for the WAN pool, the only one that the input tunes. For the LAN pool, choose the product consul.':
+    'Diese Antwort gilt für den WAN-Pool, den einzigen, den die Eingabe einstellt. Wähle für den LAN-Pool das Produkt consul.',
+  'alertmanager.yml has no gossip settings. They are --cluster flags, and the input contains none.':
+    'alertmanager.yml enthält keine Gossip-Einstellungen. Das sind --cluster-Flags, und die Eingabe enthält keine.',
+  'The speaker rejects a config.json without all seven durations, and does not start. The figures assume defaults for everything that is missing. Add: #.':
+    'Der Speaker lehnt eine config.json ohne alle sieben Dauern ab und startet nicht. Die Zahlen nehmen für alles Fehlende Standardwerte an. Ergänze: #.',
+  'MetalLB uses 0 or false, not the default, for fields that config.json omits: #.':
+    'MetalLB nimmt 0 oder false statt des Standardwerts für Felder, die in config.json fehlen: #.',
+  'heartbeat_period is 0 or not below heartbeat_timeout, so running instances are marked unhealthy too.':
+    'heartbeat_period ist 0 oder nicht kleiner als heartbeat_timeout, also gelten auch laufende Instanzen als gestört.',
+  'The mimir-distributed chart sets heartbeat_period to 2m and heartbeat_timeout to 10m unless you override them. Charts before 5.3 keep 15s and 1m.':
+    'Das Chart mimir-distributed setzt heartbeat_period auf 2m und heartbeat_timeout auf 10m, sofern du nichts anderes angibst. Charts vor 5.3 bleiben bei 15s und 1m.',
+  'The input does not show the Tempo version. heartbeat_timeout defaults to 1m for the live-stores of Tempo 3, assumed here, and to 5m for the ingesters of Tempo 2.':
+    'Die Eingabe verrät die Tempo-Version nicht. heartbeat_timeout ist standardmäßig 1m für die Live-Stores von Tempo 3, wie hier angenommen, und 5m für die Ingester von Tempo 2.',
+  '# was applied, but the product does not read it itself. Check that your image or startup script passes it on.':
+    '# wurde angewendet, doch das Produkt liest es nicht selbst. Prüfe, ob dein Image oder Startskript es weitergibt.',
+  'The image is older than any modeled version, so the real timing may differ.':
+    'Das Image ist älter als jede modellierte Version; die echten Zeiten können abweichen.',
+  'Validated against a real cluster of #.': 'Mit einem echten Cluster von # validiert.',
+  'Not validated against a real cluster of #; only its gossip library, memberlist, was measured.':
+    'Nicht mit einem echten Cluster von # validiert; gemessen wurde nur seine Gossip-Bibliothek memberlist.',
+  'Not validated against a real cluster of #; the model follows its source code.':
+    'Nicht mit einem echten Cluster von # validiert; das Modell folgt seinem Quellcode.',
+  'The traffic figure is gossip only: it leaves out Raft and RPC.':
+    'Der Verkehr umfasst nur Gossip, ohne Raft und RPC.',
+  'The traffic figure leaves out silences and the notification log.':
+    'Der Verkehr enthält weder Silences noch das Benachrichtigungsprotokoll.',
+  'The traffic figure leaves out the ring’s heartbeats and state, which can be a thousand times larger.':
+    'Der Verkehr enthält weder Heartbeats noch Zustand des Rings, die tausendmal größer sein können.',
+  'The simulated cluster has at least three primaries, with one replica each as far as the nodes go.':
+    'Der simulierte Cluster hat mindestens drei Primaries mit je einem Replikat, soweit die Knoten reichen.',
+  'MetalLB 0.16 reads timing settings from /etc/metallb/memberlist/config.json, which must list every field.':
+    'MetalLB 0.16 liest die Zeiten aus /etc/metallb/memberlist/config.json, wo jedes Feld stehen muss.',
+  'Valkey reads the same settings but has different timing. If you run it, choose the product valkey.':
+    'Valkey liest dieselben Einstellungen, hat aber andere Zeiten. Wenn du es nutzt, wähle das Produkt valkey.',
+  'No replica takes over when a primary crashes: cluster-replica-no-failover disables automatic failover.':
+    'Kein Replikat übernimmt, wenn ein Primary abstürzt: cluster-replica-no-failover schaltet das automatische Failover ab.',
+  'No replica takes over when a primary crashes: this cluster has only primaries, so there is no failover.':
+    'Kein Replikat übernimmt, wenn ein Primary abstürzt: Dieser Cluster hat nur Primaries, also gibt es kein Failover.',
+  'No replica takes over when a primary crashes: none of the simulated crashes led to a failover.':
+    'Kein Replikat übernimmt, wenn ein Primary abstürzt: Keiner der simulierten Abstürze führte zu einem Failover.',
+  'Only Nomad’s servers gossip, so count only them as members.':
+    'Nur Nomads Server nutzen Gossip; zähle nur sie als Mitglieder.',
+};

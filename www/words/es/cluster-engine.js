@@ -1,0 +1,133 @@
+/** The sentences of src/advise/messages.rs in Spanish. */
+export default {
+  'The input is larger than the limit of 1,000,000 bytes. Provide only the part that configures the cluster.':
+    'La entrada supera el límite de 1.000.000 de bytes. Indica solo la parte que configura el clúster.',
+  'The input is nested deeper than the limit of # levels.': 'La entrada supera el límite de # niveles de anidamiento.',
+  'With its aliases and embedded files expanded, the input exceeds the limit of # MB.':
+    'Con sus alias y archivos incrustados expandidos, la entrada supera el límite de # MB.',
+  'Line # is not valid #.': 'La línea # no es # válido.',
+  'Line # is indented with a tab, which YAML does not allow.':
+    'La línea # está sangrada con un tabulador, que YAML no permite.',
+  'This is TOML, which none of the supported products reads.':
+    'Esto es TOML, que ninguno de los productos admitidos lee.',
+  '# Some settings may be missing from the answer as a result.': '# Por eso pueden faltar ajustes en la respuesta.',
+  'In the file named #: #': 'En el archivo #: #',
+  'In an embedded file: #': 'En un archivo incrustado: #',
+  'This is a template, and all branches of its conditions were read. Render it first for an exact answer.':
+    'Es una plantilla y se leyeron todas las ramas de sus condiciones. Genera antes el archivo para obtener una respuesta exacta.',
+  'The input refers to a configuration file that it does not contain. Settings in that file were not applied.':
+    'La entrada remite a un archivo de configuración que no contiene. Sus ajustes no se aplicaron.',
+  'Nothing in this text is about gossip in a product that could be identified.':
+    'Nada en este texto trata del gossip de un producto que se pueda identificar.',
+  'This input fits more than one product: #.': 'Esta entrada encaja con más de un producto: #.',
+  'Unknown product. The supported products are: #.': 'Producto desconocido. Los productos admitidos son: #.',
+  'This input looks like a configuration for #, not #.': 'Esta entrada parece una configuración de #, no de #.',
+  'the # image or chart': 'la imagen o el chart #',
+  'the # command line': 'la línea de comandos de #',
+  '# under the name #': '# bajo el nombre #',
+  'ScyllaDB is not supported. Unlike Cassandra, it does not use phi: it marks a node down after about 2 s plus failure_detector_timeout_in_ms.':
+    'ScyllaDB no se admite. A diferencia de Cassandra, no usa phi: marca un nodo como caído tras unos 2 s más failure_detector_timeout_in_ms.',
+  '# is not supported: it does not detect failures by cluster gossip.':
+    '# no se admite: no detecta fallos mediante gossip de clúster.',
+  '# is not supported: its gossip settings and defaults are not modeled.':
+    '# no se admite: sus ajustes de gossip y valores predeterminados no están modelados.',
+  '# The figures below do not describe this configuration: they show what would happen in a cluster where gossip is turned on.':
+    '# Las cifras siguientes no describen esta configuración, sino un clúster con el gossip activado.',
+  'Gossip is off in # because of #.': 'El gossip está desactivado en # debido a #.',
+  'Cluster mode is off, so # does not gossip: the input does not set cluster-enabled yes.':
+    'El modo clúster está desactivado, así que # no usa gossip: la entrada no incluye cluster-enabled yes.',
+  'The input does not set cluster-enabled yes. Unless it is set elsewhere, cluster mode is off and nothing gossips.':
+    'La entrada no incluye cluster-enabled yes. Si no figura en otro lugar, el modo clúster está desactivado y no hay gossip.',
+  'This Nomad agent is not a server. Clients do not gossip: they send heartbeats to the servers.':
+    'Este agente de Nomad no es un servidor. Los clientes no usan gossip: envían latidos a los servidores.',
+  'Gossip is off: without METALLB_ML_BIND_ADDR, the speaker does not start memberlist.':
+    'El gossip está desactivado: sin METALLB_ML_BIND_ADDR, el speaker no inicia memberlist.',
+  'Gossip is off for the ring: this # keeps it in memory.':
+    'El gossip está desactivado para el anillo: este # lo guarda en memoria.',
+  'Gossip is off for the ring: this # keeps it in an external store (#).':
+    'El gossip está desactivado para el anillo: este # lo guarda en un almacén externo (#).',
+  'Gossip is off: with no target and no memberlist block, Tempo is a single binary that keeps its ring in memory.':
+    'El gossip está desactivado: sin target ni bloque memberlist, Tempo es un solo proceso con el anillo en memoria.',
+  'The input does not configure memberlist. Unless that is done elsewhere, nothing gossips.':
+    'La entrada no configura memberlist. Si no se configura en otro lugar, no hay gossip.',
+  'The input asks for a single replica, which has no peer to gossip with.':
+    'La entrada pide una sola réplica, que no tiene con quién hacer gossip.',
+  'Not applied: # — #.': 'No se aplicó: # — #.',
+  'no such key is known for #': 'no se conoce esa clave en #',
+  'unknown key, probably meant to be #': 'clave desconocida, probablemente sea #',
+  'not in a place where # is known to read it': 'no está donde se sabe que # lo lee',
+  'no release has this key; it is proposed in #': 'ninguna versión tiene esta clave; se propone en #',
+  'its effect is not modeled': 'su efecto no está modelado',
+  'the value comes from a variable or template that the input does not resolve':
+    'el valor procede de una variable o plantilla que la entrada no resuelve',
+  'expected a value, not a block': 'se esperaba un valor, no un bloque',
+  'expected a duration such as 500ms or 1m30s': 'se esperaba una duración como 500ms o 1m30s',
+  'expected a whole number of milliseconds': 'se esperaba un número entero de milisegundos',
+  'the value must be #': 'el valor debe ser #',
+  'a value of 0 cannot be simulated': 'el valor 0 no se puede simular',
+  'the input also sets it to #, which was used': 'la entrada también le da el valor #, que es el utilizado',
+  'it configures Consul’s other gossip pool, which is the product #':
+    'configura el otro pool de gossip de Consul, el producto #',
+  'it does not control the ring that this answer is about': 'no controla el anillo del que trata esta respuesta',
+  'no MetalLB release reads MEMBERLIST_ variables; 0.16 reads /etc/metallb/memberlist/config.json':
+    'ninguna versión de MetalLB lee variables MEMBERLIST_; la 0.16 lee /etc/metallb/memberlist/config.json',
+  'Serf has no such key and rejects the file; its only timing setting is profile':
+    'Serf no tiene esa clave y rechaza el archivo; su único ajuste de tiempos es profile',
+  'this product has no such setting': 'este producto no tiene ese ajuste',
+  'a name or an address': 'un nombre o una dirección',
+  'only affects joining or rejoining': 'solo afecta al unirse o volver a unirse',
+  'only affects leaving': 'solo afecta al salir',
+  'a credential or TLS option': 'una credencial o una opción de TLS',
+  'only affects clients': 'solo afecta a los clientes',
+  'only matters under overload': 'solo importa con sobrecarga',
+  'does not affect failure detection': 'no afecta a la detección de fallos',
+  'turns gossip on or off': 'activa o desactiva el gossip',
+  'empty, so the default applies': 'vacío, así que rige el valor predeterminado',
+  'The probe timeout (#) is not below its interval (#). memberlist abandons a probe after one interval, so indirect probes have no time to answer.':
+    'El tiempo de espera del sondeo (#) no es menor que su intervalo (#). memberlist abandona un sondeo tras un intervalo, así que los sondeos indirectos no llegan a responder.',
+  'Development mode (-dev) probes every 100 ms, much faster than a production agent.':
+    'El modo de desarrollo (-dev) sondea cada 100 ms, mucho más rápido que un agente de producción.',
+  'This answer is for the WAN pool, the only one that the input tunes. For the LAN pool, choose the product consul.':
+    'Esta respuesta es para el pool WAN, el único que ajusta la entrada. Para el pool LAN, elige el producto consul.',
+  'alertmanager.yml has no gossip settings. They are --cluster flags, and the input contains none.':
+    'alertmanager.yml no tiene ajustes de gossip. Son opciones --cluster, y la entrada no contiene ninguna.',
+  'The speaker rejects a config.json without all seven durations, and does not start. The figures assume defaults for everything that is missing. Add: #.':
+    'El speaker rechaza un config.json sin las siete duraciones y no arranca. Las cifras suponen valores predeterminados para todo lo que falta. Añade: #.',
+  'MetalLB uses 0 or false, not the default, for fields that config.json omits: #.':
+    'MetalLB usa 0 o false, no el valor predeterminado, en los campos que faltan en config.json: #.',
+  'heartbeat_period is 0 or not below heartbeat_timeout, so running instances are marked unhealthy too.':
+    'heartbeat_period es 0 o no es menor que heartbeat_timeout, así que también se marcan como no saludables instancias activas.',
+  'The mimir-distributed chart sets heartbeat_period to 2m and heartbeat_timeout to 10m unless you override them. Charts before 5.3 keep 15s and 1m.':
+    'El chart mimir-distributed fija heartbeat_period en 2m y heartbeat_timeout en 10m, salvo que los cambies. Los anteriores a 5.3 mantienen 15s y 1m.',
+  'The input does not show the Tempo version. heartbeat_timeout defaults to 1m for the live-stores of Tempo 3, assumed here, and to 5m for the ingesters of Tempo 2.':
+    'La entrada no indica la versión de Tempo. heartbeat_timeout vale por defecto 1m en los live-stores de Tempo 3, que se supone aquí, y 5m en los ingesters de Tempo 2.',
+  '# was applied, but the product does not read it itself. Check that your image or startup script passes it on.':
+    'Se aplicó #, pero el producto no lo lee por sí mismo. Comprueba que tu imagen o script de arranque lo transmite.',
+  'The image is older than any modeled version, so the real timing may differ.':
+    'La imagen es anterior a todas las versiones modeladas, así que los tiempos reales pueden variar.',
+  'Validated against a real cluster of #.': 'Validado con un clúster real de #.',
+  'Not validated against a real cluster of #; only its gossip library, memberlist, was measured.':
+    'No validado con un clúster real de #; solo se midió su biblioteca de gossip, memberlist.',
+  'Not validated against a real cluster of #; the model follows its source code.':
+    'No validado con un clúster real de #; el modelo sigue su código fuente.',
+  'The traffic figure is gossip only: it leaves out Raft and RPC.':
+    'La cifra de tráfico es solo de gossip: no incluye Raft ni RPC.',
+  'The traffic figure leaves out silences and the notification log.':
+    'La cifra de tráfico no incluye los silencios ni el registro de notificaciones.',
+  'The traffic figure leaves out the ring’s heartbeats and state, which can be a thousand times larger.':
+    'La cifra de tráfico no incluye los latidos ni el estado del anillo, que pueden ser mil veces mayores.',
+  'The simulated cluster has at least three primaries, with one replica each as far as the nodes go.':
+    'El clúster simulado tiene al menos tres primarios, con una réplica cada uno mientras alcancen los nodos.',
+  'MetalLB 0.16 reads timing settings from /etc/metallb/memberlist/config.json, which must list every field.':
+    'MetalLB 0.16 lee los tiempos de /etc/metallb/memberlist/config.json, que debe incluir todos los campos.',
+  'Valkey reads the same settings but has different timing. If you run it, choose the product valkey.':
+    'Valkey lee los mismos ajustes, pero sus tiempos son distintos. Si lo usas, elige el producto valkey.',
+  'No replica takes over when a primary crashes: cluster-replica-no-failover disables automatic failover.':
+    'Ninguna réplica toma el relevo si cae un primario: cluster-replica-no-failover desactiva el failover automático.',
+  'No replica takes over when a primary crashes: this cluster has only primaries, so there is no failover.':
+    'Ninguna réplica toma el relevo si cae un primario: este clúster solo tiene primarios, así que no hay failover.',
+  'No replica takes over when a primary crashes: none of the simulated crashes led to a failover.':
+    'Ninguna réplica toma el relevo si cae un primario: ninguna caída simulada produjo un failover.',
+  'Only Nomad’s servers gossip, so count only them as members.':
+    'Solo los servidores de Nomad usan gossip; cuenta solo esos como miembros.',
+};
