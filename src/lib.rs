@@ -23,6 +23,7 @@
 //! | [`lab`], [`theory`], [`forecast`] | many runs measured, what theory says, and where the two meet |
 //! | [`advise`] | somebody's own configuration, and what it comes to |
 //! | [`catalog`], `bindings` | all that is fixed, for menus and help; the only place that knows wasm |
+//! | `cli` | `gossip-lab` as a function, for any registry (feature `cli`); the only module with files and threads |
 //!
 //! What holds everywhere, most of it by `tests/tidy.rs`: no clock, file, thread or global dice below `bindings`; no container whose
 //! order is not a function of the seed; `ln`, `exp` and `pow` through `libm` only; who imports whom stands in one table.
@@ -32,6 +33,8 @@ pub mod belief;
 #[cfg(target_arch = "wasm32")]
 pub mod bindings;
 pub mod catalog;
+#[cfg(feature = "cli")]
+pub mod cli;
 pub mod dice;
 pub mod engine;
 pub mod fingerprint;

@@ -84,15 +84,15 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("catalog", &["engine", "knob", "lab", "protocol", "registry", "settings", "sim", "topology"]),
     ("advise", &["knob", "lab", "registry", "settings", "text", "time"]),
     ("bindings", &["advise", "host::Times", "relayed"]),
-    ("bin", &["observe", "protocol", "protocols::program", "text"]),
+    ("cli", &["advise", "observe", "protocol", "protocols::program", "text"]),
     ("grade", &["text"]),
     ("protocols::program", &["text"]),
-    ("bin", &["advise"]),
+    ("bin", &["cli", "registry"]),
     (
         "bindings",
         &["catalog", "engine", "forecast", "grade", "knob", "lab", "protocol", "registry", "settings", "sim", "time"],
     ),
-    ("bin", &["catalog", "engine", "fingerprint", "grade", "knob", "lab", "registry", "settings", "sim", "time"]),
+    ("cli", &["catalog", "engine", "fingerprint", "grade", "knob", "lab", "registry", "settings", "sim", "time"]),
 ];
 
 /// Paths that are banned from the engine, and the modules that may use them all the same.
@@ -100,11 +100,11 @@ const BANNED: [(&str, &[&str]); 13] = [
     ("std::collections::HashMap", &[]),
     ("std::collections::HashSet", &[]),
     ("std::time", &[]),
-    ("std::fs", &["bin"]),
-    ("std::io", &["bin"]),
-    ("std::thread", &["bin"]),
-    ("std::process", &["bin"]),
-    ("std::env", &["bin"]),
+    ("std::fs", &["cli"]),
+    ("std::io", &["cli"]),
+    ("std::thread", &["cli"]),
+    ("std::process", &["bin", "cli"]),
+    ("std::env", &["cli"]),
     ("std::net", &[]),
     ("rand::rng", &[]),
     ("rand::random", &[]),
@@ -396,7 +396,7 @@ fn the_engine_reaches_for_nothing_outside() {
 #[test]
 fn float_functions_come_from_libm() {
     let mut wrong = Vec::new();
-    for source in sources("src").filter(|source| !source.name.starts_with("src/bin/")) {
+    for source in sources("src").filter(|source| !source.name.starts_with("src/cli/")) {
         let look = &source.look;
         let of_type =
             look.paths.iter().filter(|(path, _)| path.len() == 2 && ["f64", "f32"].contains(&path[0].as_str()));

@@ -1,11 +1,11 @@
 //! A run's course: what the page draws as a curve, a sample each round.
 
-use crate::Failure;
-use crate::report::ByName;
-use gossip_workshop::lab::Outcome;
-use gossip_workshop::registry;
-use gossip_workshop::settings::Setup;
-use gossip_workshop::time::{Duration, Instant};
+use super::Failure;
+use super::report::ByName;
+use crate::lab::Outcome;
+use crate::registry::Registry;
+use crate::settings::Setup;
+use crate::time::{Duration, Instant};
 use std::borrow::Cow;
 use std::io::Write;
 
@@ -17,8 +17,8 @@ const DELAYS: [&str; 2] = ["delay_mean", "delay_last"];
 
 impl Course {
     /// The samples of a run until the end of the round in which it ended. The run is made again, recorded.
-    pub fn of(setup: &Setup, outcome: &Outcome) -> Result<Self, Failure> {
-        let mut run = registry::begin(setup)?;
+    pub fn of(registry: &Registry, setup: &Setup, outcome: &Outcome) -> Result<Self, Failure> {
+        let mut run = registry.begin(setup)?;
         let round = Duration::from_micros(run.status().interval as u64);
         let rounds = outcome.at.micros().div_ceil(round.micros());
         // The sample of a moment is taken once that is over.

@@ -1,10 +1,10 @@
 //! Writes grades for a terminal, a spreadsheet or Gradescope. The engine has already escaped the programs' text.
 
-use crate::Failure;
-use crate::grade::Submission;
-use crate::report::write_json;
-use gossip_workshop::grade::{Assignment, TestResult};
-use gossip_workshop::text;
+use super::Submission;
+use crate::cli::Failure;
+use crate::cli::report::write_json;
+use crate::grade::{Assignment, TestResult};
+use crate::text;
 use serde_json::json;
 use std::io::{self, Write};
 use std::path::Path;

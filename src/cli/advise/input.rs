@@ -1,8 +1,8 @@
 //! Reads a configuration from files, directories and standard input.
 
-use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, Refusal};
-use gossip_workshop::knob::Problem;
-use gossip_workshop::text::{decode, escape_controls};
+use crate::advise::{Config, File, MAX_INPUT_BYTES, Refusal};
+use crate::knob::Problem;
+use crate::text::{decode, escape_controls};
 use std::fmt::Display;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};

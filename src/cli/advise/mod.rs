@@ -3,17 +3,18 @@
 mod input;
 mod report;
 
-use crate::Failure;
-use crate::args::Advise;
-use crate::each::Shard;
-use crate::report::write_json;
-use crate::sweep::outcomes;
-use gossip_workshop::advise::{Config, PLACES, Question, STUDY_METRICS, Search, Stage, Study};
-use gossip_workshop::lab::grid::Cell;
-use gossip_workshop::lab::metrics::METRICS;
-use gossip_workshop::lab::{Digest, Plan};
-use gossip_workshop::settings::Setup;
-use gossip_workshop::text::escape_controls;
+use crate::advise::{Config, PLACES, Question, STUDY_METRICS, Search, Stage, Study};
+use crate::cli::Failure;
+use crate::cli::args::Advise;
+use crate::cli::each::Shard;
+use crate::cli::report::write_json;
+use crate::cli::sweep::outcomes;
+use crate::lab::grid::Cell;
+use crate::lab::metrics::METRICS;
+use crate::lab::{Digest, Plan};
+use crate::registry::Registry;
+use crate::settings::Setup;
+use crate::text::escape_controls;
 use report::Report;
 use std::io::Write;
 
@@ -69,7 +70,8 @@ fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut
     // The default cap, as on the page and in the printed command.
     let plan =
         Plan { until: Some(until.parse().map_err(|problem| vec![problem])?), cap: None, digest: Digest::Counters };
-    let found = outcomes(&cells, &(u64::from(first)..u64::from(first + runs)), Shard::WHOLE, plan, None)?;
+    let found =
+        outcomes(&Registry::builtin(), &cells, &(u64::from(first)..u64::from(first + runs)), Shard::WHOLE, plan, None)?;
     for (variant, outcomes) in variants.into_iter().zip(&found) {
         for (_, outcome) in outcomes {
             study.record(event, variant, &columns.map(|column| outcome.values[column].unwrap_or(f64::NAN)));

@@ -1,7 +1,7 @@
 //! Numbers in columns.
 
+use crate::lab::metrics::{Metric, Unit};
 use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
-use gossip_workshop::lab::metrics::{Metric, Unit};
 
 /// Rows under a heading, those columns to the right that hold numbers.
 pub fn columns<const N: usize>(

@@ -1,22 +1,22 @@
 //! `gossip-lab replay`: a scenario's story as text. Nothing is added to the scenario, not even an update.
 
-use crate::Failure;
-use crate::args::{self, Replay};
-use crate::report::{Described, digest, ending, outcome};
-use gossip_workshop::engine::Engine;
-use gossip_workshop::lab::Digest;
-use gossip_workshop::registry;
-use gossip_workshop::time::Instant;
+use super::Failure;
+use super::args::{self, Replay};
+use super::report::{Described, digest, ending, outcome};
+use crate::engine::Engine;
+use crate::lab::Digest;
+use crate::registry::Registry;
+use crate::time::Instant;
 use std::io::{BufWriter, Write};
 
 /// Events between two looks at the log, few enough that it forgets nothing in between.
 const STRIDE: u64 = 1_000;
 
 /// `gossip-lab replay`.
-pub fn replay(args: &Replay, out: &mut impl Write) -> Result<(), Failure> {
-    let setup = args::read(&args.file)?;
-    let end = outcome(&setup, args.plan.plan(Digest::Whole))?;
-    let mut run = registry::begin(&setup)?;
+pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Result<(), Failure> {
+    let setup = args::read(registry, &args.file)?;
+    let end = outcome(registry, &setup, args.plan.plan(Digest::Whole))?;
+    let mut run = registry.begin(&setup)?;
     let mut out = BufWriter::new(out);
     writeln!(out, "{}\n", Described::new(&setup).line())?;
     tell(run.as_mut(), end.at, &mut out)?;

@@ -2,13 +2,13 @@
 
 mod output;
 
-use crate::Failure;
+use crate::cli::Failure;
+use crate::grade::{self, Assignment, TestResult, challenges};
+use crate::knob::Problem;
+use crate::registry::Problems;
+use crate::text;
 use clap::builder::{PossibleValue, TypedValueParser};
 use clap::{Args, value_parser};
-use gossip_workshop::grade::{self, Assignment, TestResult, challenges};
-use gossip_workshop::knob::Problem;
-use gossip_workshop::registry::Problems;
-use gossip_workshop::text;
 use output::printable;
 use serde::Serialize;
 use std::ffi::OsStr;
@@ -105,8 +105,8 @@ pub fn grade(args: &Grade, out: &mut impl Write) -> Result<(), Failure> {
     match args {
         Grade { csv: true, .. } => output::csv(&assignment, &submissions, out)?,
         Grade { gradescope: true, .. } => output::gradescope(&submissions[0], out)?,
-        Grade { json: true, .. } if is_class => crate::report::write_json(&submissions, out)?,
-        Grade { json: true, .. } => crate::report::write_json(&submissions[0], out)?,
+        Grade { json: true, .. } if is_class => crate::cli::report::write_json(&submissions, out)?,
+        Grade { json: true, .. } => crate::cli::report::write_json(&submissions[0], out)?,
         _ if is_class => writeln!(out, "{passed} of {} programs passed.", files.len())?,
         _ => {}
     }

@@ -1,8 +1,8 @@
 //! The answer for one configuration, as JSON and as text.
 
-use gossip_workshop::advise::reading::{Fate, Line};
-use gossip_workshop::advise::{Advice, Answer, Basis, Figures, Findings, Ring};
-use gossip_workshop::lab::summary::Summary;
+use crate::advise::reading::{Fate, Line};
+use crate::advise::{Advice, Answer, Basis, Figures, Findings, Ring};
+use crate::lab::summary::Summary;
 use serde::Serialize;
 
 #[derive(Serialize)]

@@ -1,7 +1,7 @@
 //! Reads a file of runs that a spreadsheet or another tool may have saved again.
 
+use crate::lab::metrics::METRICS;
 use csv::{ReaderBuilder, StringRecord, Trim};
-use gossip_workshop::lab::metrics::METRICS;
 
 /// Returns the header, in lowercase, and the rows. Skips title rows, blank rows and unnamed columns.
 ///

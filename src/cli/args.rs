@@ -1,18 +1,18 @@
 //! What may stand on the command line, and the set-up that it means.
 
-use crate::each::Shard;
-use crate::grade::Grade;
+use super::each::Shard;
+use super::grade::Grade;
+use crate::advise::PLACES;
+use crate::advise::products::PRODUCTS;
+use crate::knob::{Problem, parse_duration};
+use crate::lab::grid::Axis;
+use crate::lab::{Digest, Plan, Until};
+use crate::registry::Registry;
+use crate::settings::Setup;
+use crate::sim::scenario;
+use crate::time::Duration;
 use clap::builder::PossibleValuesParser;
-use clap::{Args, Parser, Subcommand, value_parser};
-use gossip_workshop::advise::PLACES;
-use gossip_workshop::advise::products::PRODUCTS;
-use gossip_workshop::knob::{Problem, parse_duration};
-use gossip_workshop::lab::grid::Axis;
-use gossip_workshop::lab::{Digest, Plan, Until};
-use gossip_workshop::registry::REGISTRY;
-use gossip_workshop::settings::Setup;
-use gossip_workshop::sim::scenario;
-use gossip_workshop::time::Duration;
+use clap::{Arg, Args, CommandFactory, FromArgMatches, Parser, Subcommand, value_parser};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
@@ -25,6 +25,24 @@ use std::path::{Path, PathBuf};
 pub struct Cli {
     #[command(subcommand)]
     pub task: Task,
+}
+
+impl Cli {
+    /// Parses the arguments of the process. Exits after `--help`, `--version` or a usage error.
+    pub fn parse_for(registry: &Registry) -> Self {
+        let protocol = |arg: Arg| {
+            arg.value_parser(PossibleValuesParser::new(registry.entries().iter().map(|entry| entry.info.name)))
+                .help(format!("Protocol [default: {}]", default_protocol(registry)))
+        };
+        let command = Self::command().mut_subcommands(|task| {
+            task.mut_args(|arg| if arg.get_long() == Some("protocol") { protocol(arg) } else { arg })
+        });
+        Self::from_arg_matches(&command.get_matches()).unwrap_or_else(|error| error.exit())
+    }
+}
+
+fn default_protocol(registry: &Registry) -> &'static str {
+    registry.entries().first().map_or("", |entry| entry.info.name)
 }
 
 const EXAMPLES: &str = "\
@@ -199,8 +217,8 @@ pub struct Replay {
 /// What is run. Flags win over the scenario.
 #[derive(Args)]
 pub struct World {
-    /// Protocol [default: rumor]
-    #[arg(long, value_name = "P", value_parser = PossibleValuesParser::new(REGISTRY.iter().map(|entry| entry.info.name)))]
+    /// Protocol
+    #[arg(long, value_name = "P")]
     protocol: Option<String>,
     /// Number of nodes, 1 to 1000000; a sweep takes several, such as 10,100,1000 [default: 4]
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
@@ -255,8 +273,8 @@ impl PlanArgs {
 
 impl World {
     /// The set-up for a single run.
-    pub fn setup(&self) -> Result<Setup, Vec<Problem>> {
-        let mut setup = self.base()?;
+    pub fn setup(&self, registry: &Registry) -> Result<Setup, Vec<Problem>> {
+        let mut setup = self.base(registry)?;
         setup.knobs.extend(self.set.iter().cloned());
         setup.nodes = self.nodes.clone().unwrap_or(setup.nodes);
         Ok(setup)
@@ -269,11 +287,12 @@ impl World {
     }
 
     /// The set-up but for what may vary in a sweep.
-    pub fn base(&self) -> Result<Setup, Vec<Problem>> {
+    pub fn base(&self, registry: &Registry) -> Result<Setup, Vec<Problem>> {
         self.refuse_twice()?;
         let mut setup = match &self.scenario {
-            Some(file) => read(file)?,
-            None => scenario::read(&format!("gossip {}", scenario::VERSION)).map_err(|problem| vec![problem])?,
+            Some(file) => read(registry, file)?,
+            None => scenario::read(&format!("gossip {}\nprotocol {}", scenario::VERSION, default_protocol(registry)))
+                .map_err(|problem| vec![problem])?,
         };
         if let Some(file) = &self.program {
             setup.program = text("program", file)?;
@@ -283,7 +302,7 @@ impl World {
         setup.seed = self.seed.clone().unwrap_or(setup.seed);
         setup.topology = self.topology.clone().unwrap_or(setup.topology);
         setup.commands.extend(self.at.iter().cloned());
-        setup.commands = gossip_workshop::lab::with_update(setup.commands);
+        setup.commands = crate::lab::with_update(setup.commands);
         Ok(setup)
     }
 
@@ -298,10 +317,10 @@ impl World {
 }
 
 /// Reads a scenario.
-pub fn read(file: &Path) -> Result<Setup, Vec<Problem>> {
+pub fn read(registry: &Registry, file: &Path) -> Result<Setup, Vec<Problem>> {
     let text = text("scenario", file)?;
     let setup = scenario::read(&text).map_err(|problem| vec![problem])?;
-    if let Some(note) = crate::corrected::note(&text, &setup) {
+    if let Some(note) = super::corrected::note(registry, &text, &setup) {
         eprintln!("note: {note}");
     }
     Ok(setup)

@@ -1,17 +1,17 @@
 //! `gossip-lab sweep`: many seeds, every combination, all cores.
 
-use crate::Failure;
-use crate::args::{Form, Sweep};
-use crate::each::{self, Outcomes, Shard};
-use crate::report::{self, ByName, Described, delays_in, digest, write_json};
-use crate::table;
-use gossip_workshop::fingerprint::Fingerprint;
-use gossip_workshop::knob::Problem;
-use gossip_workshop::lab::grid::{self, Cell};
-use gossip_workshop::lab::metrics::{METRICS, Metric};
-use gossip_workshop::lab::summary::Summary;
-use gossip_workshop::lab::{Digest, Ending, Outcome, Plan};
-use gossip_workshop::registry;
+use super::Failure;
+use super::args::{Form, Sweep};
+use super::each::{self, Outcomes, Shard};
+use super::report::{self, ByName, Described, delays_in, digest, write_json};
+use super::table;
+use crate::fingerprint::Fingerprint;
+use crate::knob::Problem;
+use crate::lab::grid::{self, Cell};
+use crate::lab::metrics::{METRICS, Metric};
+use crate::lab::summary::Summary;
+use crate::lab::{Digest, Ending, Outcome, Plan};
+use crate::registry::Registry;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -22,15 +22,15 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
 /// `gossip-lab sweep`.
-pub fn sweep(args: &Sweep, out: &mut impl Write) -> Result<(), Failure> {
-    let cells = grid::cells(&args.world.base()?, &args.world.axes());
-    cells.iter().try_for_each(|cell| registry::check(&cell.setup))?;
+pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<(), Failure> {
+    let cells = grid::cells(&args.world.base(registry)?, &args.world.axes());
+    cells.iter().try_for_each(|cell| registry.check(&cell.setup))?;
     let seeds = seeds(&cells, args.runs)?;
     let plan = args.plan.plan(Digest::Counters);
     let shard = args.shard.unwrap_or(Shard::WHOLE);
     let file = args.each.as_deref().map(|path| each::create(path).map(|rows| (path, rows)));
     let file = file.transpose().map_err(|problem| vec![problem])?;
-    let outcomes = outcomes(&cells, &seeds, shard, plan, args.cores)?;
+    let outcomes = outcomes(registry, &cells, &seeds, shard, plan, args.cores)?;
     if let Some((path, rows)) = file {
         let sweep = each::Sweep::new(&cells, &seeds, plan, shard);
         each::write(rows, path, &sweep, &cells, seeds.start, &outcomes).map_err(|problem| vec![problem])?;
@@ -80,6 +80,7 @@ impl Queue {
 /// The outcomes of each cell, in the order of their seeds, as far as they are the shard's. Threads go through the cells side by side, so that none waits
 /// for another before the very end.
 pub fn outcomes(
+    registry: &Registry,
     cells: &[Cell],
     seeds: &Range<u64>,
     shard: Shard,
@@ -92,7 +93,7 @@ pub fn outcomes(
     let bar = progress(runs);
     let queue = |before| Queue { next: shard.first(seeds, before).into(), step, end: seeds.end };
     let queues: Vec<_> = (0..).step_by(of_cell as usize).map(queue).take(cells.len()).collect();
-    let work = || cells.iter().zip(&queues).map(|(cell, queue)| part(cell, queue, plan, &bar)).collect();
+    let work = || cells.iter().zip(&queues).map(|(cell, queue)| part(registry, cell, queue, plan, &bar)).collect();
     let parts = thread::scope(|scope| {
         let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
         let joined = threads.into_iter().map(|thread| thread.join().expect("a run does not panic"));
@@ -107,10 +108,16 @@ fn all_cores() -> usize {
 }
 
 /// One thread's share of a cell.
-fn part(cell: &Cell, queue: &Queue, plan: Plan, bar: &ProgressBar) -> Result<Outcomes, Vec<Problem>> {
+fn part(
+    registry: &Registry,
+    cell: &Cell,
+    queue: &Queue,
+    plan: Plan,
+    bar: &ProgressBar,
+) -> Result<Outcomes, Vec<Problem>> {
     let mut outcomes = Vec::new();
     let mut seeds = std::iter::from_fn(|| queue.take());
-    registry::trials(&cell.setup, plan, &mut seeds, &mut |seed, outcome| {
+    registry.trials(&cell.setup, plan, &mut seeds, &mut |seed, outcome| {
         outcomes.push((seed, outcome));
         bar.inc(1);
     })?;

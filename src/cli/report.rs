@@ -1,18 +1,19 @@
 //! What is said of runs, in JSON and in words.
 
-use crate::Failure;
-use gossip_workshop::lab::{Ending, Outcome, Plan};
-use gossip_workshop::registry;
-use gossip_workshop::settings::Setup;
+use super::Failure;
+use crate::lab::{Ending, Outcome, Plan};
+use crate::registry::Registry;
+use crate::settings::Setup;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::io::Write;
 
 /// Runs a set-up once, with its own seed.
-pub fn outcome(setup: &Setup, plan: Plan) -> Result<Outcome, Failure> {
-    registry::check(setup)?;
+pub fn outcome(registry: &Registry, setup: &Setup, plan: Plan) -> Result<Outcome, Failure> {
+    registry.check(setup)?;
     let mut found = None;
-    registry::trials(setup, plan, &mut setup.seed.trim().parse().into_iter(), &mut |_, outcome| found = Some(outcome))?;
+    registry
+        .trials(setup, plan, &mut setup.seed.trim().parse().into_iter(), &mut |_, outcome| found = Some(outcome))?;
     Ok(found.expect("a checked seed is a number, and every seed has an outcome"))
 }
 

@@ -1,10 +1,10 @@
 //! `gossip-lab summarise`: what one machine would have printed, from the runs of many.
 
-use crate::Failure;
-use crate::args::Summarise;
-use crate::each::{self, Row, Shard, Sweep};
-use crate::sweep;
-use gossip_workshop::knob::Problem;
+use super::Failure;
+use super::args::Summarise;
+use super::each::{self, Row, Shard, Sweep};
+use super::sweep;
+use crate::knob::Problem;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::Path;

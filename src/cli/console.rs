@@ -1,14 +1,14 @@
 //! `run --program`: measures a run while showing what the program prints and why its nodes crash.
 
-use gossip_workshop::lab::metrics::{self, Scale};
-use gossip_workshop::lab::{self, Outcome, Plan};
-use gossip_workshop::observe::{Observer, Occasion};
-use gossip_workshop::protocol::NodeId;
-use gossip_workshop::protocols::program::Program;
-use gossip_workshop::registry::{self, Problems};
-use gossip_workshop::settings::Setup;
-use gossip_workshop::sim::Simulation;
-use gossip_workshop::time::{Duration, Instant};
+use crate::lab::metrics::{self, Scale};
+use crate::lab::{self, Outcome, Plan};
+use crate::observe::{Observer, Occasion};
+use crate::protocol::NodeId;
+use crate::protocols::program::Program;
+use crate::registry::{self, Problems};
+use crate::settings::Setup;
+use crate::sim::Simulation;
+use crate::time::{Duration, Instant};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt;

@@ -1,15 +1,16 @@
 //! `gossip-lab list`: what there is.
 
-use crate::Failure;
-use crate::args::List;
-use crate::report::write_json;
-use crate::table;
-use gossip_workshop::catalog::{KnobEntry, MetricEntry, Named, ProtocolEntry, catalog};
+use super::Failure;
+use super::args::List;
+use super::report::write_json;
+use super::table;
+use crate::catalog::{KnobEntry, MetricEntry, Named, ProtocolEntry, of_registry};
+use crate::registry::Registry;
 use std::io::Write;
 
 /// `gossip-lab list`.
-pub fn list(args: &List, out: &mut impl Write) -> Result<(), Failure> {
-    let catalog = catalog();
+pub fn list(registry: &Registry, args: &List, out: &mut impl Write) -> Result<(), Failure> {
+    let catalog = of_registry(registry);
     if args.json {
         return write_json(&catalog, out);
     }

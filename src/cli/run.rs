@@ -1,28 +1,32 @@
 //! One run, and what came of it.
 
-use crate::Failure;
-use crate::args::Run;
-use crate::console::{self, ProgramError};
-use crate::course::Course;
-use crate::report::{ByName, Described, delays_in, digest, ending, outcome, write_json};
-use crate::table;
-use gossip_workshop::lab::metrics::{METRICS, Metric, Unit};
-use gossip_workshop::lab::{Digest, Ending, Outcome};
-use gossip_workshop::settings::Setup;
+use super::Failure;
+use super::args::Run;
+use super::console::{self, ProgramError};
+use super::course::Course;
+use super::report::{ByName, Described, delays_in, digest, ending, outcome, write_json};
+use super::table;
+use crate::lab::metrics::{METRICS, Metric, Unit};
+use crate::lab::{Digest, Ending, Outcome};
+use crate::registry::Registry;
+use crate::settings::Setup;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::Write;
 
 /// `gossip-lab run`.
-pub fn run(args: &Run, out: &mut impl Write) -> Result<(), Failure> {
-    let setup = args.world.setup()?;
+pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), Failure> {
+    let setup = args.world.setup(registry)?;
     let plan = args.plan.plan(Digest::Whole);
-    let (outcome, error) =
-        if setup.protocol == "program" { console::run(&setup, plan)? } else { (outcome(&setup, plan)?, None) };
+    let (outcome, error) = if setup.protocol == "program" {
+        console::run(&setup, plan)?
+    } else {
+        (outcome(registry, &setup, plan)?, None)
+    };
     if outcome.ending == Ending::Cap {
         eprintln!("note: {}", ending(Ending::Cap));
     }
-    let course = args.series.then(|| Course::of(&setup, &outcome)).transpose()?;
+    let course = args.series.then(|| Course::of(registry, &setup, &outcome)).transpose()?;
     match (args.json, course) {
         (true, course) => {
             let report = RunReport::new(&setup, &outcome, course.map(Course::by_name));

@@ -2,17 +2,17 @@
 
 mod resaved;
 
-use crate::report::{delays_in, digest};
+use super::report::{delays_in, digest};
+use crate::fingerprint::Fingerprint;
+use crate::knob::Problem;
+use crate::lab::grid::Cell;
+use crate::lab::metrics::METRICS;
+use crate::lab::{Ending, Outcome, Plan};
+use crate::settings::Setup;
+use crate::sim::scenario;
+use crate::text::decode;
+use crate::time::Instant;
 use csv::{StringRecord, Writer};
-use gossip_workshop::fingerprint::Fingerprint;
-use gossip_workshop::knob::Problem;
-use gossip_workshop::lab::grid::Cell;
-use gossip_workshop::lab::metrics::METRICS;
-use gossip_workshop::lab::{Ending, Outcome, Plan};
-use gossip_workshop::settings::Setup;
-use gossip_workshop::sim::scenario;
-use gossip_workshop::text::decode;
-use gossip_workshop::time::Instant;
 use std::fs::File;
 use std::ops::Range;
 use std::path::Path;

@@ -1,0 +1,83 @@
+//! The `gossip-lab` command line. Call [`main`] from your own binary to run it with your own protocols.
+
+mod advise;
+mod args;
+mod console;
+mod corrected;
+mod course;
+mod each;
+mod grade;
+mod list;
+mod replay;
+mod report;
+mod run;
+mod summarise;
+mod sweep;
+mod table;
+
+use crate::knob::Problem;
+use crate::registry::{Registry, SetupError};
+use args::{Cli, Task};
+use std::io::{self, ErrorKind, Write};
+use std::process::ExitCode;
+
+/// Why nothing, or not everything, was written.
+enum Failure {
+    /// What was asked for makes no sense.
+    Wrong(Vec<Problem>),
+    /// The output could not be written.
+    Output(io::Error),
+    /// All was written, and it says that a program failed.
+    Failed,
+}
+
+impl From<Vec<Problem>> for Failure {
+    fn from(problems: Vec<Problem>) -> Self {
+        Self::Wrong(problems)
+    }
+}
+
+impl From<io::Error> for Failure {
+    fn from(error: io::Error) -> Self {
+        Self::Output(error)
+    }
+}
+
+impl From<SetupError> for Failure {
+    fn from(error: SetupError) -> Self {
+        Self::Wrong(error.problems)
+    }
+}
+
+/// Runs the command line on the arguments of the process, with the protocols of `registry`.
+///
+/// The first protocol is the default. `advise` and `grade` always use the built-in models. Returns 0 on success, 1 if a
+/// program failed or the output could not be written, and 2 for invalid input. `--help`, `--version` and usage errors
+/// exit the process.
+pub fn main(registry: &Registry) -> ExitCode {
+    let mut out = io::stdout().lock();
+    let done = match Cli::parse_for(registry).task {
+        Task::List(list) => list::list(registry, &list, &mut out),
+        Task::Run(run) => run::run(registry, &run, &mut out),
+        Task::Sweep(sweep) => sweep::sweep(registry, &sweep, &mut out),
+        Task::Summarise(summarise) => summarise::summarise(&summarise, &mut out),
+        Task::Replay(replay) => replay::replay(registry, &replay, &mut out),
+        Task::Grade(grade) => grade::grade(&grade, &mut out),
+        Task::Advise(advise) => advise::advise(&advise, &mut out),
+    };
+    match done.and_then(|()| Ok(out.flush()?)) {
+        Ok(()) => ExitCode::SUCCESS,
+        // Whoever reads has seen enough, as in `gossip-lab list | head`.
+        Err(Failure::Output(error)) if error.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
+        Err(Failure::Output(error)) => {
+            eprintln!("error: the output could not be written: {error}");
+            ExitCode::FAILURE
+        }
+        Err(Failure::Failed) => ExitCode::FAILURE,
+        Err(Failure::Wrong(problems)) => {
+            problems.iter().for_each(|problem| eprintln!("error: {}: {}", problem.field, problem.message));
+            eprintln!("\n`gossip-lab list` shows what there is, `gossip-lab help` how to ask for it.");
+            ExitCode::from(2)
+        }
+    }
+}
