@@ -50,7 +50,7 @@
     look(MARK, function (there, isScript) {
       dateIn(OWN, function (own) {
         dateIn('', function (kept) {
-          if (!own && !kept) return say('The workshop was not built yet, and the built page is missing beside this one. Run “cargo xtask demo” in this folder: it builds the page and opens it.');
+          if (!own && !kept) return say('The workshop has not been built, and gossip-workshop.html is missing. Run “cargo xtask demo” in this folder to build and open it.');
           var instead = there && !isScript ? 'engine' : own < kept ? 'page' : '';
           var query = location.search + (instead && (location.search ? '&' : '?') + 'instead=' + instead);
           location.replace((own < kept ? '' : OWN) + PAGE + query + location.hash);

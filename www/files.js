@@ -33,7 +33,7 @@ export function picture(layers, words) {
   context.fillStyle = style.getPropertyValue('--ink').trim();
   context.font = `500 ${line}px Inter, system-ui, sans-serif`;
   context.fillText(words, MARGIN, height + MARGIN + line * 0.8, width - 2 * MARGIN);
-  return new Promise((resolve, reject) => sheet.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('The picture could not be made.')))));
+  return new Promise((resolve, reject) => sheet.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('The image could not be created.')))));
 }
 
 /** All samples of a run, a row each. @param {Series} series @param {number} interval  Of a round, in microseconds. */

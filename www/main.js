@@ -19,7 +19,7 @@ export async function start({ worker = moduleWorker, wasm = async () => null } =
   setUpLook(query);
   setUpLanguage(query);
   try {
-    if (typeof WebAssembly === 'undefined') throw new Error('this browser has no WebAssembly, or it is switched off');
+    if (typeof WebAssembly === 'undefined') throw new Error('WebAssembly is unsupported or disabled in this browser');
     const bytes = await wasm();
     const engine = async () => {
       const client = new EngineClient(worker);

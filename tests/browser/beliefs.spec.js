@@ -19,8 +19,8 @@ const TEN = 'protocol swim\nnodes 10\nseed 3\nat 5s kill 3\nat 30s freeze 7';
 
 test('a crash is found out by all, and the matrix says each cell', async ({ page }) => {
   await stand(page, 28, TEN);
-  await expect(status(page)).toContainText('1 of 1 down known to all');
-  await expect(node(page, 3)).toHaveText(/down.*dead for 9/);
+  await expect(status(page)).toContainText('1 of 1 down detected by all nodes');
+  await expect(node(page, 3)).toHaveText(/down.*marked dead by 9/);
   await press(page, 'Belief matrix');
   await expect(page.getByRole('table', { name: 'Crashes' }).getByRole('row').nth(1)).toHaveText(/^node 35.00 s[\d.]+ s[\d.]+ s[\d.]+ s$/);
   await page.getByRole('application', { name: 'Belief matrix' }).focus();
@@ -35,10 +35,10 @@ test('a crash is found out by all, and the matrix says each cell', async ({ page
 
 test('a frozen node is wrongly suspected, and everybody sees who began', async ({ page }) => {
   await stand(page, 34, TEN);
-  await expect(status(page)).toContainText('1 living suspected');
-  await expect(node(page, 7)).toHaveText(/frozen.*suspected by \d/);
+  await expect(status(page)).toContainText('1 wrongly suspected');
+  await expect(node(page, 7)).toHaveText(/paused.*suspected by \d/);
   await press(page, 'Belief matrix');
-  await expect(page.getByRole('table', { name: 'Suspected nodes' }).getByRole('row').nth(1)).toHaveText(/^node 7frozen\d+0by \d+, 3/);
+  await expect(page.getByRole('table', { name: 'Suspected nodes' }).getByRole('row').nth(1)).toHaveText(/^node 7paused\d+0by \d+, 3/);
   await press(page, 'Back to events');
   await press(page, 'All messages');
   await expect(side(page)).toContainText(/suspects node 7: its own finding, and the first to say so/);
@@ -48,11 +48,11 @@ test('through one node’s eyes the stage shows what it believes, and says so', 
   await stand(page, 28, TEN);
   await node(page, 1).focus();
   await page.keyboard.press('y');
-  await expect(sentence(page)).toContainText('Through node 1’s eyes: 9 alive, 1 dead.');
-  await expect(node(page, 3)).toHaveText(/dead, says node 1/);
+  await expect(sentence(page)).toContainText('Node 1’s view: 9 alive, 1 dead.');
+  await expect(node(page, 3)).toHaveText(/dead according to node 1/);
   await node(page, 3).focus();
   await page.keyboard.press('y');
-  await expect(sentence(page)).toContainText('believes nothing');
+  await expect(sentence(page)).toContainText('has no view');
 });
 
 test('a large cluster is a sample, and says so', async ({ page }) => {
@@ -63,8 +63,8 @@ test('a large cluster is a sample, and says so', async ({ page }) => {
 
 test('who is not there yet looks like nobody who crashed, and a click lets it join', async ({ page }) => {
   await stand(page, 12, 'protocol swim\nnodes 8\nseed 3\nset absent 2\nat 5s kill 3');
-  await expect(status(page)).toHaveText(/^round 12: 5 of 6 up, 2 not there yet, [01] of 1 down known to all/);
-  await expect(node(page, 8)).toHaveText(/not there yet/);
+  await expect(status(page)).toHaveText(/^round 12: 5 of 6 up, 2 not joined, [01] of 1 down detected by all nodes/);
+  await expect(node(page, 8)).toHaveText(/not joined/);
   await node(page, 8).click({ delay: 120 });
   await expect(sentence(page)).toContainText('ode 8');
   await expect(node(page, 8)).toHaveText(/^Node 8, up/);
@@ -73,7 +73,7 @@ test('who is not there yet looks like nobody who crashed, and a click lets it jo
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeDisabled();
 });
 
-for (const [second, said] of [[2, '25 of 75 shards have no master, and 5 of them no replica either.'], [14, '5 of 75 shards stay down: master and replicas are all dead.']]) {
+for (const [second, said] of [[2, '25 of 75 shards have no master, and 5 of them have no replica either.'], [14, '5 of 75 shards stay down: master and replicas are all dead.']]) {
   test(`of a Redis Cluster too large for its ring to be drawn, the sentence counts the shards at ${second} s`, async ({ page }) => {
     await stand(page, second, 'protocol redis\nnodes 150\nseed 1\nset node-timeout 5s\nat 1s kill 1-25,96-120');
     await expect(sentence(page)).toHaveText(said);

@@ -21,7 +21,7 @@ async function openLikeGolden(page) {
   await lab(page).getByLabel('Cluster sizes').fill('20, 60');
   await lab(page).getByLabel('Values').fill('1, 2');
   await lab(page).getByLabel('Seeds per point').fill('6');
-  await lab(page).getByText('Commands and end').click();
+  await lab(page).getByText('Commands and stop condition').click();
   await lab(page).getByLabel('Commands, one per line').fill('0ms inject 1\n1s kill 2');
 }
 
@@ -33,11 +33,11 @@ test('@disk a sweep gives the numbers of gossip-lab, as a table, a picture and a
   await expect(said(page)).toHaveText('24 runs done, 4 points.', { timeout: 40_000 });
   await expect(lab(page).getByRole('table', { name: 'Time until all know (seconds)' }).getByRole('row')).toHaveCount(5);
   await expect(lab(page).getByRole('img')).toHaveAttribute('aria-label', /over nodes\. Fanout 1: median from/);
-  await expect(lab(page).getByText('No theory is drawn')).toBeVisible();
+  await expect(lab(page).getByText('No theory applies')).toBeVisible();
   await expect(lab(page).getByRole('code')).toContainText('--runs 6 --set fanout=1,2 --set "latency=lognormal(20ms,0.5)"');
   const [csv] = await Promise.all([page.waitForEvent('download'), button(lab(page), 'Save the table (CSV)').click()]);
   expect(rows(await readFile(await csv.path(), 'utf8'))).toEqual(rows(await readFile(golden, 'utf8')));
-  const [png] = await Promise.all([page.waitForEvent('download'), button(lab(page), 'Save the picture (PNG)').click()]);
+  const [png] = await Promise.all([page.waitForEvent('download'), button(lab(page), 'Save the chart (PNG)').click()]);
   expect((await readFile(await png.path())).subarray(1, 4).toString()).toBe('PNG');
   await lab(page).getByLabel('Measure').selectOption('Share that never hears (residue)');
   await expect(lab(page).getByRole('table', { name: 'Share that never hears (residue)' })).toBeVisible();
@@ -54,7 +54,7 @@ test('cancelling stops the workers and keeps what came', async ({ page }) => {
   await expect(lab(page).getByRole('progressbar', { name: 'Runs done' })).toBeVisible();
   await expect.poll(() => page.workers().length, { timeout: 20_000 }).toBeGreaterThan(1);
   await button(lab(page), 'Cancel the sweep').click();
-  await expect(said(page)).toContainText(/^Cancelled after [\d,]+ of 2,000 runs/);
+  await expect(said(page)).toContainText(/^Canceled after [\d,]+ of 2,000 runs/);
   await expect(lab(page).getByRole('progressbar')).toBeHidden();
   await expect.poll(() => page.workers().length).toBe(1);
 });
@@ -73,8 +73,8 @@ test('what is absurd is refused at its field, in words', async ({ page }) => {
   await refused('Seeds per point', '1000000000', /from 1 to 1,000, not “1000000000”/);
   await refused('Cluster sizes', '1000000000', /nodes/);
   await refused('Values', '1, 99', /from 1 to 16, not “99”/);
-  await lab(page).getByText('Commands and end').click();
-  await refused('Runs end', 'quite', /quiet/);
+  await lab(page).getByText('Commands and stop condition').click();
+  await refused('Run until', 'quite', /quiet/);
   await refused('Commands, one per line', '1s kil 2', /“kill”/);
 });
 

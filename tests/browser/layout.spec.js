@@ -52,7 +52,7 @@ test('who writes a node has room for it, though the workbench was left open', as
   await expect(status(page)).toContainText('round');
   await page.keyboard.press('s');
   await page.keyboard.press('h');
-  const editor = page.getByRole('textbox', { name: 'Program of every node' });
+  const editor = page.getByRole('textbox', { name: 'The program that every node runs' });
   await expect(editor).toBeVisible();
   const { x, height } = await editor.boundingBox();
   expect(height).toBeGreaterThan(200);

@@ -5,7 +5,7 @@ import { expect, expectAccessible, press, test } from './fixtures.js';
 
 const read = (path) => readFileSync(fileURLToPath(new URL(path, import.meta.url)), 'utf8');
 const SOLVED = read('../challenges/anti_entropy.py');
-const editor = (page) => page.getByRole('textbox', { name: 'Program of every node' });
+const editor = (page) => page.getByRole('textbox', { name: 'The program that every node runs' });
 const row = (page, label) => page.locator('.trials li').filter({ hasText: label });
 const saveStatus = (page) => page.locator('#save-status');
 

@@ -98,7 +98,7 @@ test('a bad link is refused with a sentence, and the run on screen goes on', asy
     await test.step(what, async () => {
       await page.evaluate((hash) => (location.hash = hash), address.split('#')[1]);
       await expect(page.getByRole('alert')).toContainText(sentence);
-      await expect(page.getByRole('alert')).toContainText('The run on screen is untouched');
+      await expect(page.getByRole('alert')).toContainText('The current run has not changed');
       await press(page, 'Close');
       await expect(status(page)).toContainText('of 7 ');
     });

@@ -106,7 +106,7 @@ test('a run that is over can be sorted by who heard first, and looked at at any 
   await page.getByRole('button', { name: 'Sort by who heard first', exact: true }).click({ delay: 120 });
   const panel = page.getByRole('region', { name: 'Who heard first' });
   await expect(panel).toContainText(/^130/);
-  await panel.getByRole('slider', { name: 'Moment' }).fill('0');
+  await panel.getByRole('slider', { name: 'Time' }).fill('0');
   await expect(panel).toContainText(/^1\s*of 130/);
   await node(page, 9).click();
   await expect(panel).toContainText('Node 9 heard it');

@@ -40,7 +40,7 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
     await expect(sentence(page)).toHaveText(/^Repaired: node 3 compared notes with node [124]\.$/);
     await expect(status(page)).toContainText('4 of 4 know, 0 down');
     await expect(page.getByRole('navigation', { name: 'What next' }).getByRole('button')).toHaveCount(4);
-    await press(page, 'Play on');
+    await press(page, 'Free play');
     await expect(button(page, 'Anti-entropy')).toHaveAttribute('aria-pressed', 'true');
     await expect(sentence(page)).toHaveText(/compared notes: no difference\.$/);
   });
@@ -83,9 +83,9 @@ test('the keyboard does all of it', async ({ page }) => {
   await page.keyboard.press('.');
   await expect(button(page, 'Play')).toBeVisible();
   await page.keyboard.press('b');
-  await expect(sentence(page), 'what a protocol lacks is said').toContainText('nobody says goodbye');
+  await expect(sentence(page), 'what a protocol lacks is said').toContainText('cannot leave gracefully');
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toContainText('Keys');
+  await expect(page.getByRole('dialog')).toContainText('Keyboard shortcuts');
   await page.keyboard.press('Escape');
   await page.keyboard.press('t');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');

@@ -93,7 +93,7 @@ test('clusters of several sizes lie along the axis, a line for each value; alone
   const modes = { ...QUESTION, knob: 'mode', values: 'push, pull', nodes: '20' };
   const words = pictureOf(cells(modes), none(2), none(2), { ...view, knob: knobNamed('mode') });
   assert.deepEqual([words.lines.length, words.x.words, words.x.log], [1, ['push', 'pull'], false]);
-  assert.match(sentenceOf(words), /Time over mode/);
+  assert.match(sentenceOf(words), /Time versus mode/);
   const delay = metrics.find(({ name }) => name === 'delay_mean');
   assert.equal(unitOf(delay, cells(QUESTION), () => 'timers'), 'seconds');
   assert.equal(unitOf(delay, cells({ ...QUESTION, knob: 'clock', values: 'rounds, sweep' }), () => 'timers'), 'rounds');
@@ -106,7 +106,7 @@ test('theory is drawn where there is one, else a sentence says why not', () => {
   assert.ok(Math.abs(rounds.leading - (Math.log(1000) / Math.log(4) + Math.log(1000) / 3)) < 1e-9);
   const timers = glue.expected(setup({}), '', 'rounds_to_all');
   assert.equal(timers.value, null);
-  assert.match(theoryOf([rounds, timers]), /^Dashed, theory: .*Dotted.*Elsewhere no theory: Periodic timers/);
+  assert.match(theoryOf([rounds, timers]), /^Dashed lines show the theory: .*Dotted.*No theory applies to the other points: Periodic timers/);
   for (const { name } of metrics) assert.match(glue.expected(setup({}), '60s', name).sentence, /\.$/);
 });
 

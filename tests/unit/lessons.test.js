@@ -80,7 +80,7 @@ test('a mistake in a lesson is named with its line', () => {
   assert.match(spoilt({ scenario: 'gossip 1; protocol rumor; set fanuot 2' }), /lesson\.js:\d+: .*fanuot/);
   assert.match(spoilt({ scenario: 'gossip 1; nodes four' }), /lesson\.js:\d+: .*four/);
   assert.match(spoilt({ steps: [{ ...first, does: ['kill 9'] }, ...rest] }), /lesson\.js:[1-9]\d+: There is no node 9/);
-  assert.match(spoilt({ steps: [{ ...first, until: 'pigs fly' }, ...rest] }), /lesson\.js:[1-9]\d+: “pigs fly” cannot be waited for/);
+  assert.match(spoilt({ steps: [{ ...first, until: 'pigs fly' }, ...rest] }), /lesson\.js:[1-9]\d+: Cannot wait for “pigs fly”/);
   assert.match(spoilt({ steps: [{ ...first, until: 'all know' }, ...rest] }), /lesson\.js:[1-9]\d*: step “talk” waits for “all know”: it needs a sentence for before/);
   assert.match(spoilt({ steps: [{ ...first, on: 'stage' }, ...rest] }), /lesson\.js:[1-9]\d+: step “talk” is on “stage”, which is no cast/);
   assert.match(spoilt({ steps: [{ ...first, view: { arrange: 'forest' } }, ...rest] }), /lesson\.js:[1-9]\d+: “forest” is no arrangement of the stage/);

@@ -112,7 +112,7 @@ test('by round, whoever heard earlier stands further left', () => {
 test('who told whom: each below its teller, and whom nobody told apart from all, below a name', () => {
   const { x, y, radius, blocks } = /** @type {any} */ (stage.arrangements.find(({ name }) => name === 'tree')).place(FRAME, SIZE, zonesOf(6, 1));
   assert.ok(y[0] < y[1] && y[1] === y[2] && y[2] < y[3]);
-  assert.deepEqual([blocks.length, blocks[0].name, blocks[0].nodes], [1, 'not told yet', [4, 5]]);
+  assert.deepEqual([blocks.length, blocks[0].name, blocks[0].nodes], [1, 'not reached', [4, 5]]);
   for (const i of [4, 5]) assert.ok(y[i] - radius - 2 * blocks[0].label > y[3] + radius, 'between them is more than the way to a child');
   for (let i = 1; i < 6; i += 1) for (let j = 0; j < i; j += 1) assert.ok(Math.hypot(x[i] - x[j], y[i] - y[j]) > 2 * radius, `${j + 1} and ${i + 1} touch`);
 });
@@ -188,8 +188,8 @@ test('beliefs have looks of their own, counts, and words', () => {
 });
 
 test('what is believed against the truth is told in a sentence', () => {
-  assert.equal(eyesSentence(BELIEFS), 'Through node 1’s eyes: 2 alive, 1 suspect, 1 dead. 1 of these beliefs is wrong.');
-  assert.match(statusSentence(BELIEFS), /3 of 4 up, 0 of 1 down known to all, 1 living suspected$/);
+  assert.equal(eyesSentence(BELIEFS), 'Node 1’s view: 2 alive, 1 suspect, 1 dead. 1 of these beliefs is wrong.');
+  assert.match(statusSentence(BELIEFS), /3 of 4 up, 0 of 1 down detected by all nodes, 1 wrongly suspected$/);
 });
 
 test('a group is chosen node by node while one looks around; without one, the selected node is meant', () => {

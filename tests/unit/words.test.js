@@ -19,19 +19,19 @@ test('the headline counts who knows, or who is up before there is anything to kn
 test('who has not been there yet is neither up nor down, and no part of the whole', () => {
   const state = new Uint8Array([NODE.UP, 0, NODE.ABSENT, NODE.UP | NODE.FROZEN]);
   const four = frame({ nodes: 4, up: 2, knows: 1, state });
-  assert.equal(statusSentence(four), 'round 6: 1 of 3 know, 1 down, 1 not there yet');
+  assert.equal(statusSentence(four), 'round 6: 1 of 3 know, 1 down, 1 not joined');
   assert.equal(headline(four), '1 of 3 know');
-  assert.equal(statusSentence({ ...four, updates: 0 }), 'round 6: nothing injected yet, 2 of 3 up, 1 down, 1 not there yet');
-  assert.deepEqual([1, 2, 3, 4].map((node) => nodeName({ ...four, updates: 0 }, node)), ['Node 1, up', 'Node 2, down', 'Node 3, not there yet', 'Node 4, frozen']);
+  assert.equal(statusSentence({ ...four, updates: 0 }), 'round 6: nothing injected yet, 2 of 3 up, 1 down, 1 not joined');
+  assert.deepEqual([1, 2, 3, 4].map((node) => nodeName({ ...four, updates: 0 }, node)), ['Node 1, up', 'Node 2, down', 'Node 3, not joined', 'Node 4, paused']);
 });
 
 test('the pace is said as a factor', () => {
-  assert.equal(pace(1 / 120), '120 times slower than real');
-  assert.equal(pace(0.4), '2.5 times slower than real');
-  assert.equal(pace(1), 'real speed');
-  assert.equal(pace(20), '20 times faster than real');
-  assert.equal(pace(0), 'real speed');
-  assert.equal(pace(20, true), 'as fast as this machine can');
+  assert.equal(pace(1 / 120), '120× slower than real time');
+  assert.equal(pace(0.4), '2.5× slower than real time');
+  assert.equal(pace(1), 'real time');
+  assert.equal(pace(20), '20× faster than real time');
+  assert.equal(pace(0), 'real time');
+  assert.equal(pace(20, true), 'maximum speed');
 });
 
 test('quantities keep two or three digits', () => {

@@ -74,7 +74,7 @@ export class EngineClient {
   /** Ends the worker amid the oldest request, which is refused, and brings the run back to where it stood. */
   async revive() {
     const [oldest] = this.#waiting.keys();
-    await this.#replace(oldest, 'This took too long, and was called off.');
+    await this.#replace(oldest, 'The request took too long and was canceled.');
   }
 
   #employ() {

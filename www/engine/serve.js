@@ -177,7 +177,7 @@ function transferable(value) {
 function problemFrom(thrown) {
   if (thrown instanceof WebAssembly.RuntimeError) {
     console.error(thrown);
-    return { field: BROKEN, message: 'The engine broke down at this, and was started again.' };
+    return { field: BROKEN, message: 'The engine crashed on this request and was restarted.' };
   }
   const [problem] = [thrown].flat();
   const choice = problem?.candidates && { candidates: problem.candidates, off: problem.off };

@@ -41,5 +41,5 @@ export function waitFor(text) {
     if (found) return wait(Number(found[1]), found[2]);
   }
   const known = ['5 rounds', '300 ms', '2 s', ...WAITS.map(({ says }) => says)];
-  throw new Error(`“${text}” cannot be waited for; there are ${known.map((says) => `“${says}”`).join(', ')}`);
+  throw new Error(`Cannot wait for “${text}”. Use one of: ${known.map((says) => `“${says}”`).join(', ')}`);
 }

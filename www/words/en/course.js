@@ -113,7 +113,7 @@ export default {
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} of ${count(all)} shards have a master`,
     medians: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,
-    detectionTime: 'Time until all detect the crashes',
+    detectionTime: 'Time until all nodes detect the crashes',
     falsePositives: (/** @type {number} */ nodes) => `False positives among ${count(nodes)} nodes`,
     thisRun: (/** @type {number} */ value) => `This run: ${count(value)}`,
   },

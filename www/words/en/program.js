@@ -1,6 +1,6 @@
 /** The editor in which students write a node. */
 export const program = {
-  editor: 'Program of every node',
+  editor: 'The program that every node runs',
   challenge: 'Challenge',
   saved: 'Saved',
   copied: 'Link copied',
@@ -18,7 +18,7 @@ export const program = {
     'random()': 'a random number from 0 to 1',
     'checksum(data)': 'a short hash: equal data has equal checksums',
     'time.time()': 'the node’s own clock, in seconds',
-    'print(data)': 'shows it below the nodes',
+    'print(data)': 'prints a value below the nodes',
   },
   prints: (/** @type {number} */ node) => `node ${node} prints`,
   share: 'Link',

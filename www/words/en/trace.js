@@ -78,7 +78,7 @@ export const why = {
   cancel: 'Cancel',
   close: 'Close',
   /** @type {Phrase} */
-  nothing: (node) => `Node ${node} holds no value or verdict to explain.`,
+  nothing: (node) => `Node ${node} has no value or belief to explain.`,
   /** @type {Phrase} */
   dropped: (name, from, to) => `You dropped the ${name} from node ${from} to node ${to}.`,
   questions: {
