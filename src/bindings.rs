@@ -48,7 +48,7 @@ pub fn catalog() -> JsValue {
 #[wasm_bindgen]
 pub fn fresh_seed() -> Result<u32, JsValue> {
     getrandom::u32().map_err(|error| {
-        refusal(&Problem::new("seed", format!("The browser gave no random seed ({error}); write one.")))
+        refusal(&Problem::new("seed", format!("The browser could not generate a random seed ({error}). Enter a seed.")))
     })
 }
 
@@ -271,8 +271,10 @@ impl Workshop {
 fn problems(setup: &Setup) -> Vec<Problem> {
     let too_many = setup.nodes.trim().parse::<u32>().is_ok_and(|nodes| nodes > MAX_NODES_ON_PAGE);
     if too_many {
-        let message =
-            format!("The page runs 1 to {MAX_NODES_ON_PAGE} nodes, not {}; the command line runs more.", setup.nodes);
+        let message = format!(
+            "The page supports 1 to {MAX_NODES_ON_PAGE} nodes, not {}. Use the command line for more.",
+            setup.nodes
+        );
         return vec![Problem::new("nodes", message)];
     }
     registry::check(setup).err().unwrap_or_default()
@@ -288,9 +290,8 @@ fn to_js(value: &impl Serialize) -> JsValue {
 }
 
 fn from_js(setup: JsValue) -> Result<Setup, JsValue> {
-    let wrong = |error: serde_wasm_bindgen::Error| {
-        to_js(&[Problem::new("scenario", format!("This is not a set-up: {error}."))])
-    };
+    let wrong =
+        |error: serde_wasm_bindgen::Error| to_js(&[Problem::new("scenario", format!("Invalid setup: {error}."))]);
     serde_wasm_bindgen::from_value(setup).map_err(wrong)
 }
 

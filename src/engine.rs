@@ -240,9 +240,9 @@ impl<P: Protocol> Run<P> {
         let run = self.present();
         let Some(answer) = run.protocol().answer(run.node(node)) else { return Vec::new() };
         let up = answer.right.iter().filter(|node| run.is_up(**node)).map(NodeId::to_string).collect::<Vec<_>>();
-        let truth = if up.is_empty() { "nowhere".to_string() } else { format!("at nodes {}", up.join(", ")) };
+        let truth = if up.is_empty() { "nowhere".to_string() } else { format!("on nodes {}", up.join(", ")) };
         let age = format!("{:.1} s", run.now().since(answer.at).seconds());
-        vec![("In truth".to_string(), truth), ("Was told ago".to_string(), age)]
+        vec![("Actually running".to_string(), truth), ("Age of the answer".to_string(), age)]
     }
 }
 
@@ -300,7 +300,7 @@ impl<P: Protocol> Engine for Run<P> {
         if branch >= count {
             return Err(Problem::new(
                 "branch",
-                format!("There is no branch {branch}; there are {count}, counted from 0."),
+                format!("There is no branch {branch}; this run has {count}, numbered from 0."),
             ));
         }
         self.history.enter(branch);
@@ -496,5 +496,5 @@ fn newest(tally: &Tally) -> Vec<(NodeId, u32)> {
 
 fn no_such_update(tally: &Tally, number: usize) -> Problem {
     let count = tally.order().len();
-    Problem::new("watch", format!("There is no update {number}; there are {count}, counted from 1."))
+    Problem::new("watch", format!("There is no update {number}; this run has {count}, numbered from 1."))
 }

@@ -28,7 +28,7 @@ pub struct Forecast {
 /// Predicts how the first update of a run spreads.
 pub fn forecast(setup: &Setup) -> Result<Forecast, Problems> {
     if setup.protocol != "rumor" {
-        let sentence = "Closed theory is drawn for rumor mongering only.".to_string();
+        let sentence = "Theoretical predictions are available only for rumor mongering.".to_string();
         return Ok(Forecast { sentence, ..Forecast::default() });
     }
     let (settings, commands) = registry::prepare::<Rumor>(setup)?;
@@ -67,15 +67,13 @@ pub fn expected(setup: &Setup, until: Option<Until>, metric: &str) -> Result<Exp
         "residue" => Quantity::Residue,
         "traffic" => Quantity::Traffic,
         "redundant" => Quantity::Redundant,
-        _ => return none("Theory speaks of delays, residue, traffic and redundancy, not of this measure."),
+        _ => return none("The theory predicts only delay, residue, traffic and redundancy."),
     };
     if setup.protocol != "rumor" {
-        return none("Closed theory is drawn for rumor mongering only.");
+        return none("Theoretical predictions are available only for rumor mongering.");
     }
     if matches!(until, Some(Until::Time(_))) {
-        return none(
-            "Theory speaks of runs that go on until nothing changes any more, not of those that end at a time.",
-        );
+        return none("The theory applies only to runs without a fixed end time.");
     }
     let (settings, commands) = registry::prepare::<Rumor>(setup)?;
     let setting = setting(&settings, &commands);
@@ -110,7 +108,7 @@ pub struct Epidemic {
 pub fn epidemic(setup: &Setup) -> Result<Epidemic, Problems> {
     let none = |sentence: &str| Ok(Epidemic { sentence: sentence.to_string(), ..Epidemic::default() });
     if setup.protocol != "rumor" {
-        return none("The equations of a disease are drawn for rumor mongering only.");
+        return none("The epidemic model is available only for rumor mongering.");
     }
     let (settings, commands) = registry::prepare::<Rumor>(setup)?;
     match theory::epidemic::course(&setting(&settings, &commands)) {

@@ -167,8 +167,8 @@ impl fmt::Display for Kind {
             Kind::Choice(words) => write!(f, "one of {}", words.join(", ")),
             Kind::Int(min, max) => write!(f, "a whole number from {min} to {max}"),
             Kind::Share(min, max) if *max > 1.0 => write!(f, "a number from {min} to {max}"),
-            Kind::Share(min, max) => write!(f, "a share from {}% to {}%", min * 100.0, max * 100.0),
-            Kind::Time(min, max) => write!(f, "a time from {min} to {max}, such as 500ms or 2s"),
+            Kind::Share(min, max) => write!(f, "a percentage from {}% to {}%", min * 100.0, max * 100.0),
+            Kind::Time(min, max) => write!(f, "a duration from {min} to {max}, such as 500ms or 2s"),
             Kind::Latency(max) => {
                 write!(f, "a delay up to {max}, such as 20ms, 10ms..100ms, exp(20ms) or lognormal(20ms,0.5)")
             }

@@ -16,9 +16,10 @@ pub const MAX_NODES_ON_PAGE: u32 = 20_000;
 /// Knob, for protocols that have the command `join`: how many nodes, the last ones, are not there at the start.
 pub const ABSENT: Knob = Knob {
     name: "absent",
-    label: "Absent",
-    help: "How many nodes, the last ones, are not there at the start: nobody knows them until they join. Node 1 is always there.",
-    source: "none: the workshop's choice",
+    label: "Absent nodes",
+    help: "The number of nodes that stay outside the cluster until they join. They are the highest-numbered nodes and \
+           never include node 1.",
+    source: "simulator default",
     default: "0",
     kind: Kind::Int(0, 9_999),
     group: "detector",
@@ -241,9 +242,9 @@ fn no_such_knob(values: &[(Knob, Value)], name: &str) -> Problem {
     let names = values.iter().map(|(knob, _)| knob.name);
     let hint = match nearest(name, names.clone()) {
         Some(near) => format!("Did you mean “{near}”?"),
-        None => format!("There are {}.", names.collect::<Vec<_>>().join(", ")),
+        None => format!("Available settings: {}.", names.collect::<Vec<_>>().join(", ")),
     };
-    Problem::new(name, format!("There is no knob “{name}”. {hint}"))
+    Problem::new(name, format!("Unknown setting “{name}”. {hint}"))
 }
 
 fn whole(field: &str, label: &str, text: &str, min: u32, max: u32) -> Result<u32, Problem> {

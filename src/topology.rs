@@ -29,21 +29,17 @@ pub enum Shape {
 
 /// Name, label and help of each shape, for menus.
 pub const SHAPES: [(&str, &str, &str); 11] = [
-    ("mesh", "Full mesh", "Everybody knows everybody."),
-    ("ring", "Ring", "Each node knows the two beside it."),
-    ("line", "Line", "A ring that is cut open: news crawls from end to end."),
-    ("star", "Star", "Everybody knows node 1 and nobody else."),
-    ("grid", "Grid", "Each node knows those above, below, left and right."),
-    ("cube", "Cube", "A grid of three dimensions: also those before and behind."),
-    (
-        "imperfect grid",
-        "Imperfect grid",
-        "A grid where each node also picks one other at random; both ends know each other.",
-    ),
-    ("imperfect cube", "Imperfect cube", "The same of a cube."),
-    ("tree", "Tree", "Each node knows its parent and its two children."),
-    ("random 4", "Random", "Each node picks a few others at random; both ends know each other."),
-    ("lists 1:2,3 2:1 3:1", "By hand", "Neighbor lists written out, node by node."),
+    ("mesh", "Full mesh", "Every node is connected to every other node."),
+    ("ring", "Ring", "Each node is connected to the two nodes next to it."),
+    ("line", "Line", "Nodes form a chain, so updates travel one hop at a time."),
+    ("star", "Star", "All other nodes are connected only to node 1."),
+    ("grid", "Grid", "Each node is connected to its neighbors above, below, left and right."),
+    ("cube", "Cube", "A three-dimensional grid in which each node has up to six neighbors."),
+    ("imperfect grid", "Imperfect grid", "A grid in which each node adds a two-way link to one random node."),
+    ("imperfect cube", "Imperfect cube", "A cube in which each node adds a two-way link to one random node."),
+    ("tree", "Tree", "Each node is connected to its parent and up to two children."),
+    ("random 4", "Random", "Each node has two-way links to a few random nodes."),
+    ("lists 1:2,3 2:1 3:1", "Custom", "You specify the neighbors of each node."),
 ];
 
 /// Random neighbour lists hold so many picks together, at most: a moment's work, and some 50 MB while they are made.
@@ -93,13 +89,12 @@ fn grid_of(name: &str, perfect: bool) -> Shape {
 fn unknown(name: &str) -> Problem {
     let known = ["mesh", "ring", "line", "star", "grid", "cube", "imperfect", "tree", "random", "lists"];
     let hint = nearest(name, known).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
-    let message = format!("There is no topology “{name}”; there are {}.{hint}", known.join(", "));
+    let message = format!("Unknown topology “{name}”. Available topologies: {}.{hint}", known.join(", "));
     Problem::new("topology", message)
 }
 
 fn wrong(text: &str) -> Problem {
-    let message =
-        format!("The topology “{text}” does not read; write for example “ring”, “random 4” or “lists 1:2,3 2:1 3:1”.");
+    let message = format!("Invalid topology “{text}”. Examples: “ring”, “random 4”, “lists 1:2,3 2:1 3:1”.");
     Problem::new("topology", message)
 }
 
@@ -118,9 +113,9 @@ fn check_lists(lists: &[(u32, Vec<u32>)], nodes: u32) -> Result<(), Problem> {
         let named_twice = lists[..index].iter().any(|(earlier, _)| earlier == node);
         let outside = std::iter::once(node).chain(peers).find(|n| !(1..=nodes).contains(*n));
         let message = if let Some(stranger) = outside {
-            format!("The neighbor lists name node {stranger}; nodes are numbered 1 to {nodes}.")
+            format!("The neighbor lists include node {stranger}, but nodes are numbered 1 to {nodes}.")
         } else if named_twice {
-            format!("Node {node} has two neighbor lists; write one.")
+            format!("Node {node} has two neighbor lists. Combine them into one.")
         } else if peers.contains(node) {
             format!("Node {node} cannot be its own neighbor.")
         } else {
@@ -329,7 +324,7 @@ mod tests {
         assert!(refusal("lists 1:2 1:3", 4).contains("two neighbor lists"));
         assert!(refusal("random 4", 4).contains("from 1 to 3"));
         assert!(refusal("rng", 4).contains("Did you mean “ring”"));
-        assert!(refusal("ring 4", 4).contains("does not read"));
-        assert!(refusal("imperfect ring", 4).contains("does not read"));
+        assert!(refusal("ring 4", 4).contains("Invalid topology"));
+        assert!(refusal("imperfect ring", 4).contains("Invalid topology"));
     }
 }

@@ -105,7 +105,7 @@ fn the_log_tells_each_message_that_is_lost_or_finds_no_road() {
     let told = |word: &str| log.iter().filter(|line| line.text.ends_with(word)).count() as f64;
     let status = run.status();
     assert_eq!(told("was lost"), status.lost);
-    assert_eq!(told("found no open road"), status.undeliverable);
+    assert_eq!(told("was not delivered (partition)"), status.undeliverable);
     assert!(status.lost > 0.0 && status.undeliverable > 0.0);
 }
 

@@ -107,6 +107,6 @@ fn what_takes_time_is_refused_under_a_round_clock() {
     for line in ["set handling 1ms", "set capacity 100", "at 1s slow 1 10ms", "at 1s delay 1 > 2 1s"] {
         let setup = scenario::read(&format!("gossip 1\nset clock rounds\n{line}")).expect("a scenario");
         let problems = registry::check(&setup).expect_err(line);
-        assert!(problems[0].message.contains("round clock"), "{problems:?}");
+        assert!(problems[0].message.contains("round-based clock"), "{problems:?}");
     }
 }

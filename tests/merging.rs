@@ -114,7 +114,7 @@ fn what_cannot_be_taken_back_is_refused_with_a_sentence() {
     };
     assert!(refusal("rumor", &[]).contains("“newest”"));
     assert!(refusal("mail", &[("merge", "siblings")]).contains("counter, or-set or tombstones"));
-    assert!(refusal("central", &[]).contains("this protocol"));
+    assert!(refusal("central", &[]).contains("This protocol"));
 }
 
 /// Node 3 deletes what it wrote while node 4 is away, and node 4 comes back.
@@ -148,7 +148,7 @@ fn the_log_tells_when_a_deletion_is_forgotten() {
     let told = run.log(0, 10_000).into_iter().filter(|line| line.kind == "forgot");
     let told: Vec<_> = told.map(|line| (line.text, line.at_us > 51e6)).collect();
     assert_eq!(told.len(), NODES as usize);
-    assert!(told.contains(&("Node 2 no longer remembers the deletion 3:2".into(), true)), "{told:?}");
+    assert!(told.contains(&("Node 2 purged the tombstone for 3:2".into(), true)), "{told:?}");
 }
 
 #[test]

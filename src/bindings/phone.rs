@@ -17,7 +17,9 @@ impl Phone {
     /// Starts the node; it knows `door`. Throws a list of problems.
     #[wasm_bindgen(constructor)]
     pub fn new(setup: JsValue, me: u32, door: u32, wall_us: f64, steady_us: f64) -> Result<Phone, JsValue> {
-        let no_luck = |error| refusal(&Problem::new("seed", format!("The browser gave no random number ({error}).")));
+        let no_luck = |error| {
+            refusal(&Problem::new("seed", format!("The browser could not generate a random number ({error}).")))
+        };
         let luck = getrandom::u64().map_err(no_luck)?;
         let mut node = Relayed::new(&from_js(setup)?, me, luck).map_err(|problems| to_js(&problems))?;
         node.start(times(wall_us, steady_us), door);

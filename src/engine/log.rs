@@ -30,15 +30,15 @@ pub struct LogLine {
 /// A changed belief in words.
 fn accuse<P: Protocol>(node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> String {
     let verdict = match belief {
-        Belief::Unknown => format!("has forgotten node {subject}"),
-        Belief::Alive => format!("takes node {subject} for alive"),
+        Belief::Unknown => format!("forgets node {subject}"),
+        Belief::Alive => format!("marks node {subject} alive"),
         Belief::Suspect => format!("suspects node {subject}"),
-        Belief::Dead => format!("takes node {subject} for {}", P::INFO.crashed),
-        Belief::Left => format!("knows that node {subject} has left"),
+        Belief::Dead => format!("declares node {subject} {}", P::INFO.crashed),
+        Belief::Left => format!("learns that node {subject} has left"),
     };
     match source {
-        NodeId::NOBODY => format!("Node {node} {verdict}: its own finding"),
-        _ => format!("Node {node} {verdict}: node {source} said so"),
+        NodeId::NOBODY => format!("Node {node} {verdict} (local decision)"),
+        _ => format!("Node {node} {verdict} (reported by node {source})"),
     }
 }
 
@@ -48,50 +48,54 @@ pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line)
     let (kind, text) = match event {
         Event::Command(command) => ("command", format!("You: {command}")),
         Event::Befell(Occasion::Killed) => ("down", format!("Node {node} went down")),
-        Event::Befell(Occasion::Failed(why)) => ("down", format!("Node {node} went down by its own fault: {why}")),
-        Event::Befell(Occasion::Left) => ("down", format!("Node {node} has left")),
-        Event::Befell(Occasion::Joined(seed)) => ("up", format!("Node {node} started, and knows only node {seed}")),
-        Event::Befell(Occasion::Restarted) => ("up", format!("Node {node} started again with what its disk holds")),
-        Event::Befell(Occasion::Wiped) => ("up", format!("Node {node} started again with an empty disk")),
-        Event::Befell(Occasion::Forgot(update)) => {
-            ("forgot", format!("Node {node} no longer remembers the deletion {}", run.name(*update)))
+        Event::Befell(Occasion::Failed(why)) => ("down", format!("Node {node} crashed with an error: {why}")),
+        Event::Befell(Occasion::Left) => ("down", format!("Node {node} left the cluster")),
+        Event::Befell(Occasion::Joined(seed)) => {
+            ("up", format!("Node {node} started and is joining through node {seed}"))
         }
-        Event::Befell(Occasion::Said(answer)) => ("said", format!("Node {node} says: {answer}")),
-        Event::Befell(Occasion::Serves(true)) => ("serves", format!("Node {node} answers its clients again")),
-        Event::Befell(Occasion::Serves(false)) => ("serves", format!("Node {node} refuses its clients")),
+        Event::Befell(Occasion::Restarted) => ("up", format!("Node {node} restarted with its saved state")),
+        Event::Befell(Occasion::Wiped) => ("up", format!("Node {node} restarted with an empty disk")),
+        Event::Befell(Occasion::Forgot(update)) => {
+            ("forgot", format!("Node {node} purged the tombstone for {}", run.name(*update)))
+        }
+        Event::Befell(Occasion::Said(answer)) => ("said", format!("Node {node} replies: {answer}")),
+        Event::Befell(Occasion::Serves(true)) => ("serves", format!("Node {node} accepts client requests again")),
+        Event::Befell(Occasion::Serves(false)) => ("serves", format!("Node {node} rejects client requests")),
         Event::Befell(Occasion::TookOver { from, votes, of, range: Some(Range { first, last }) }) => {
             let places = run.protocol().ring().map_or("places", |ring| ring.label);
             let told =
-                format!("Node {node} takes over {places} {first}–{last} from node {from}, by {votes} votes of {of}");
+                format!("Node {node} takes over {places} {first}–{last} from node {from} with {votes} of {of} votes");
             ("takeover", told)
         }
         Event::Befell(Occasion::TookOver { from, votes, of, range: None }) => {
-            ("takeover", format!("Node {node} takes over from node {from}, by {votes} votes of {of}"))
+            ("takeover", format!("Node {node} takes over from node {from} with {votes} of {of} votes"))
         }
-        Event::Befell(Occasion::Asked(place)) => ("asked", format!("A client asks node {node} for a key at {place}")),
+        Event::Befell(Occasion::Asked(place)) => {
+            ("asked", format!("A client asks node {node} for a key that hashes to {place}"))
+        }
         Event::Accused(belief) => {
-            ("accused", format!("{}, and the first to say so", accuse::<P>(*node, *peer, *belief, NodeId::NOBODY)))
+            ("accused", format!("{}, the first node to do so", accuse::<P>(*node, *peer, *belief, NodeId::NOBODY)))
         }
         Event::Believed(belief, source) => ("belief", accuse::<P>(*node, *peer, *belief, *source)),
         Event::Learned(update, Means::Own) => ("wrote", format!("Node {node} wrote {}", run.name(*update))),
         Event::Learned(update, Means::Rumor) => {
-            ("learned", format!("Node {node} heard {} from node {peer}", run.name(*update)))
+            ("learned", format!("Node {node} received {} from node {peer}", run.name(*update)))
         }
         Event::Learned(update, Means::Repair) => {
-            ("repaired", format!("Node {node} got {} from node {peer} by anti-entropy", run.name(*update)))
+            ("repaired", format!("Node {node} received {} from node {peer} through anti-entropy", run.name(*update)))
         }
         Event::Message(kind, fate, effect) => {
             let messages = run.protocol().messages();
             let name = messages[usize::from(*kind)].name;
             let (kind, outcome) = match (fate, effect.has(Effectiveness::USEFUL), effect.has(Effectiveness::REDUNDANT))
             {
-                (Fate::Arrives, true, _) => ("useful", "told something new"),
-                (Fate::Arrives, _, true) => ("redundant", "told nothing new"),
+                (Fate::Arrives, true, _) => ("useful", "delivered a new update"),
+                (Fate::Arrives, _, true) => ("redundant", "was redundant"),
                 (Fate::Arrives, ..) => ("message", "arrived"),
                 (Fate::Lost, ..) => ("lost", "was lost"),
-                (Fate::Down, ..) => ("refused", "found nobody: the node is down"),
-                (Fate::Cut, ..) => ("refused", "found no open road"),
-                (Fate::Refused, ..) => ("refused", "was turned away"),
+                (Fate::Down, ..) => ("refused", "was not delivered (node down)"),
+                (Fate::Cut, ..) => ("refused", "was not delivered (partition)"),
+                (Fate::Refused, ..) => ("refused", "was rejected"),
             };
             (kind, format!("{name} from node {peer} to node {node} {outcome}"))
         }

@@ -214,8 +214,8 @@ impl Payload for Content {
 pub fn check(rule: Option<Rule>, order: Order<'_>) -> Result<(), Problem> {
     if order == Order::Remove && !matches!(rule, Some(Rule::Counter | Rule::OrSet | Rule::Tombstones)) {
         let rule = RULES[rule.map_or(0, |rule| rule as usize + 1)];
-        let remedy = "begin a new run with counter, or-set or tombstones";
-        let message = format!("Nothing can be taken back under the merge rule “{rule}”; {remedy}.");
+        let remedy = "start a new run with counter, or-set or tombstones";
+        let message = format!("The merge rule “{rule}” does not support deletion; {remedy}.");
         return Err(Problem::new("command", message));
     }
     Ok(())
@@ -346,10 +346,11 @@ pub fn sum<'a, V: Payload>(all: impl Iterator<Item = &'a V>) -> Option<Merged> {
 pub const MERGE: Knob = Knob {
     name: "merge",
     label: "Merge rule",
-    help: "What a node's value is when several have written. newest: only versions. last-writer: the latest timestamp. union: \
-           a set that grows. counter: a sum. or-set: a set with removal. siblings: both, side by side. tombstones: each \
-           writer's own value, which it may delete.",
-    source: "newest: the workshop's table; the others: Shapiro et al. 2011, Almeida et al. 2014, Demers et al. 1987 section 2",
+    help: "How writes from different nodes are combined. newest: track versions only. last-writer: keep the latest \
+           timestamp. union: a grow-only set. counter: a sum. or-set: a set with removal. siblings: keep all \
+           concurrent values. tombstones: one value per writer, which it can delete.",
+    source: "newest: simulator default; other rules: Shapiro et al. 2011, Almeida et al. 2014, Demers et al. 1987 \
+             section 2",
     default: "newest",
     kind: Kind::Choice(&RULES),
     group: "state",
@@ -360,9 +361,10 @@ pub const MERGE: Knob = Knob {
 pub const GRACE: Knob = Knob {
     name: "grace",
     label: "Grace period",
-    help: "How long nodes remember that something was deleted, under tombstones. A node that is away for longer brings it \
-           back.",
-    source: "1 min, to be seen in a lesson; apache/cassandra: gc_grace_seconds is 10 days, Demers et al. 1987 speak of 30",
+    help: "How long nodes keep a tombstone under the tombstones merge rule. A node that is down for longer can bring \
+           the deleted value back.",
+    source: "1 min: short enough for a lesson; Cassandra's gc_grace_seconds is 10 days, and Demers et al. 1987 suggest \
+             30 days",
     default: "60s",
     kind: Kind::Time(Duration::from_millis(1), Duration::from_secs(30 * 86_400)),
     group: "state",

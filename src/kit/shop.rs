@@ -20,13 +20,12 @@ pub fn read<'a>(words: &'a [String], under: &str) -> Result<(Option<usize>, &'a 
             [word, name] if word == under => place = name,
             [word, name] if word == "item" => {
                 let found = ITEMS.iter().position(|item| item == name);
-                let message = || format!("The shop has no “{name}”. It has {}.", ITEMS.join(", "));
+                let message = || format!("Unknown item “{name}”. Choose one of: {}.", ITEMS.join(", "));
                 item = Some(found.ok_or_else(|| Problem::new("command", message()))?);
             }
             _ => {
-                let message = format!(
-                    "What and where stand behind “item” and “{under}”, as in “put 2 item pizza {under} lunch”."
-                );
+                let message =
+                    format!("Expected a name after “item” or “{under}”, as in “put 2 item pizza {under} lunch”.");
                 return Err(Problem::new("command", message));
             }
         }

@@ -32,7 +32,7 @@ pub fn told_bytes(count: u32, value_bytes: u32) -> u32 {
 pub const VALUE_BYTES: Knob = Knob {
     name: "value-bytes",
     label: "Bytes per value",
-    help: "How many bytes each update carries besides its name.",
+    help: "The payload size of each update, excluding its key and version.",
     source: "100: a short configuration value",
     default: "100",
     kind: Kind::Int(0, 65_000),

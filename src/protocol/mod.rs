@@ -63,7 +63,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// Takes in more of what the settings' program has begun, where that is still being written. What was played up to `played` stays.
     fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
-        Err(Problem::new("program", "Only a run of real nodes goes on being written."))
+        Err(Problem::new("program", "Only a recording of real nodes can be extended."))
     }
 
     /// The program as it stands now, if it has grown.
@@ -126,7 +126,7 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Refuses, with the reason, what nodes of this protocol cannot do. Only its own [`Deed`]s come here, as they are written.
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         match order {
-            Order::Remove => Err(Problem::new("command", "Nothing can be taken back under this protocol.")),
+            Order::Remove => Err(Problem::new("command", "This protocol does not support deletion.")),
             _ => Ok(()),
         }
     }

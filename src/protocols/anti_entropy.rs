@@ -45,7 +45,8 @@ impl Protocol for AntiEntropy {
     const INFO: Info = Info {
         name: "anti-entropy",
         label: "Anti-entropy",
-        help: "Nodes compare all they have with a random neighbor, and repair what differs (Demers et al. 1987).",
+        help: "Each node periodically compares its data with a random peer and repairs any differences (Demers et al. \
+               1987).",
         knobs: KNOBS,
         messages: &repair::MESSAGES,
         ticks_by_clock: true,
@@ -63,7 +64,7 @@ impl Protocol for AntiEntropy {
         let rows = u64::from(preloaded) * u64::from(settings.nodes) * u64::from(keys.0);
         if rows > MOST_PRELOADED {
             let message = format!(
-                "{preloaded} replicas of {} entries each are too many to begin with; take fewer nodes or keys.",
+                "Cannot preload {preloaded} replicas with {} entries each. Use fewer nodes or keys.",
                 rows / u64::from(preloaded)
             );
             return Err(Problem::new("preload", message));
@@ -184,8 +185,9 @@ const KNOBS: &[Knob] = &[
     Knob {
         name: "mode",
         label: "Mode",
-        help: "push: show what you have. pull: ask for it. push-pull: both. Pull and push-pull end far faster than push.",
-        source: "Demers et al. 1987, section 1.3: push-pull repairs both",
+        help: "push: send updates. pull: request updates. push-pull: do both. Pull and push-pull reach the last nodes \
+               much faster than push.",
+        source: "Demers et al. 1987, section 1.3: push-pull repairs both nodes",
         default: "push-pull",
         kind: Kind::Choice(DIRECTIONS),
         group: "spread",
@@ -199,9 +201,9 @@ const KNOBS: &[Knob] = &[
     Knob {
         name: "keys",
         label: "Keys per writer",
-        help: "How many keys each node writes. With one, a write replaces the one before; with more, versions 6 and 7 are two \
-               entries. More make replicas larger.",
-        source: "1: the workshop's table; van Renesse et al. 2008 have 64",
+        help: "The number of keys each node writes to in turn. With one key, each write replaces the previous one. \
+               More keys make replicas larger.",
+        source: "1: simulator default; van Renesse et al. 2008 use 64",
         default: "1",
         kind: Kind::Int(1, repair::MOST_KEYS),
         group: "state",
@@ -210,8 +212,8 @@ const KNOBS: &[Knob] = &[
     Knob {
         name: "preload",
         label: "Preload",
-        help: "Whether all replicas begin with every key of every writer, so that what is new is a small part of what there is.",
-        source: "false: the workshop begins with nothing",
+        help: "Starts every replica with all keys of all writers, so new updates are a small part of the data.",
+        source: "false: nodes start empty",
         default: "false",
         kind: Kind::Switch,
         group: "state",

@@ -67,7 +67,7 @@ impl Protocol for Central {
     const INFO: Info = Info {
         name: "central",
         label: "Central master",
-        help: "Everybody polls node 1 every interval, and writes go there first: simple, and only as strong as node 1.",
+        help: "Every node polls node 1 for updates and sends its writes there. Node 1 is a single point of failure.",
         knobs: KNOBS,
         messages: &[
             MessageKind { name: "poll", label: "poll", shape: Shape::Request },
@@ -76,10 +76,7 @@ impl Protocol for Central {
             MessageKind { name: "write", label: "write", shape: Shape::Push },
         ],
         ticks_by_clock: true,
-        groups: &[
-            Group { name: "master", label: "master: everybody asks it" },
-            Group { name: "other", label: "asks the master" },
-        ],
+        groups: &[Group { name: "master", label: "master" }, Group { name: "other", label: "polls the master" }],
         ..Info::PLAIN
     };
 

@@ -88,8 +88,9 @@ type Ctx<'a> = Context<'a, Heartbeat>;
 impl Protocol for Heartbeat {
     const INFO: Info = Info {
         name: "heartbeat",
-        label: "Heartbeats to all",
-        help: "Every node tells each neighbor that it lives; who is silent for too long is taken for dead.",
+        label: "All-to-all heartbeats",
+        help: "Every node sends heartbeats to all its neighbors. A node that stays silent for too long is declared \
+               dead.",
         knobs: KNOBS,
         messages: &[MessageKind { name: "heartbeat", label: "heartbeat", shape: Shape::Probe }],
         ticks_by_clock: true,
@@ -103,7 +104,7 @@ impl Protocol for Heartbeat {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
-            let message = format!("Heartbeats to everybody are for up to {MOST_NODES} nodes, not {}.", settings.nodes);
+            let message = format!("All-to-all heartbeats support up to {MOST_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let (interval, timeout) = (settings.time("interval"), settings.time("timeout"));
@@ -164,10 +165,8 @@ impl Protocol for Heartbeat {
 
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         match order {
-            Order::Tell(_) => {
-                Err(Problem::new("command", "A heartbeat has no room for words; use inject without them."))
-            }
-            Order::Remove => Err(Problem::new("command", "Nothing can be taken back under this protocol.")),
+            Order::Tell(_) => Err(Problem::new("command", "Heartbeats cannot carry a value. Use inject without one.")),
+            Order::Remove => Err(Problem::new("command", "This protocol does not support deletion.")),
             _ => Ok(()),
         }
     }
@@ -260,8 +259,9 @@ fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
 const KNOBS: &[Knob] = &[Knob {
     name: "timeout",
     label: "Timeout",
-    help: "After how long a silence a node is taken for dead. Shorter finds crashes sooner, and takes more of the living for dead.",
-    source: "5 s: five heartbeats; the workshop's choice",
+    help: "How long a node can be silent before it is declared dead. Shorter timeouts detect crashes sooner but cause \
+           more false positives.",
+    source: "5 s: five heartbeats; simulator default",
     default: "5s",
     kind: Kind::Time(Duration::from_millis(1), Duration::from_secs(86_400)),
     group: "detector",

@@ -104,7 +104,8 @@ impl Protocol for Heartbeats {
     const INFO: Info = Info {
         name: "heartbeats",
         label: "Gossiped heartbeats",
-        help: "Each node counts its heartbeats and gossips the highest counts that it has heard; whose count stands still is taken for dead.",
+        help: "Each node increments its heartbeat counter and gossips all the counters it knows. A node whose counter \
+               stops increasing is declared dead.",
         knobs: KNOBS,
         messages: &[MessageKind { name: "counts", label: "heartbeat counters", shape: Shape::Push }],
         ticks_by_clock: true,
@@ -118,8 +119,7 @@ impl Protocol for Heartbeats {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
-            let message =
-                format!("Everybody tells of everybody: for up to {MOST_NODES} nodes, not {}.", settings.nodes);
+            let message = format!("Gossiped heartbeats support up to {MOST_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let threshold = f64::from(settings.int("phi-threshold"));
@@ -208,10 +208,8 @@ impl Protocol for Heartbeats {
 
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         match order {
-            Order::Tell(_) => {
-                Err(Problem::new("command", "A heartbeat has no room for words; use inject without them."))
-            }
-            Order::Remove => Err(Problem::new("command", "Nothing can be taken back under this protocol.")),
+            Order::Tell(_) => Err(Problem::new("command", "Heartbeats cannot carry a value. Use inject without one.")),
+            Order::Remove => Err(Problem::new("command", "This protocol does not support deletion.")),
             _ => Ok(()),
         }
     }
@@ -260,7 +258,7 @@ impl Protocol for Heartbeats {
         let heard: Vec<_> =
             others.map(|(place, member)| format!("{}: {}", NodeId::at(place), member.heard.beats)).collect();
         let fact = |label: &str, value| (label.to_string(), value);
-        let facts = vec![fact("Heartbeats", node.own.beats.to_string()), fact("Heard of others", heard.join(", "))];
+        let facts = vec![fact("Heartbeats", node.own.beats.to_string()), fact("Peer heartbeats", heard.join(", "))];
         View { known, facts }
     }
 
@@ -339,9 +337,9 @@ const SHOWN: usize = 50;
 const KNOBS: &[Knob] = &[
     Knob {
         name: "detector",
-        label: "Detector",
-        help: "timeout: whose count stands still for so long is dead. Else φ decides, from the rhythm so far: normal fits heartbeats that come \
-               directly, exponential those that take detours.",
+        label: "Failure detector",
+        help: "timeout: use a fixed timeout. normal and exponential: use phi accrual with that distribution of \
+               heartbeat intervals. Normal suits direct heartbeats; exponential suits gossiped ones.",
         source: "timeout: van Renesse, Minsky, Hayden 1998; normal: Hayashibara et al. 2004; exponential: Cassandra (CASSANDRA-2597)",
         default: "timeout",
         kind: Kind::Choice(&["timeout", "normal", "exponential"]),
@@ -351,8 +349,10 @@ const KNOBS: &[Knob] = &[
     Knob {
         name: "timeout",
         label: "Timeout",
-        help: "After how long without a higher count a node is taken for dead. Counts take detours: too short, and the living seem dead.",
-        source: "25 s: 25 rounds let 20 members make a mistake once in a million (van Renesse et al. 1998, Figure 8)",
+        help: "How long a node's counter can stay unchanged before the node is declared dead. Counters arrive \
+               indirectly, so short timeouts cause false positives.",
+        source: "25 s: with 20 members, 25 rounds give a one-in-a-million error rate (van Renesse et al. 1998, Figure \
+                 8)",
         default: "25s",
         kind: Kind::Time(Duration::from_millis(1), Duration::from_secs(86_400)),
         group: "detector",
@@ -360,9 +360,10 @@ const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "phi-threshold",
-        label: "Threshold of φ",
-        help: "With φ: how unlikely it must be that a higher count still comes. 1: one in ten; 8: one in a hundred million.",
-        source: "8: where most lost messages no longer cause mistakes (Hayashibara et al. 2004, Figure 8)",
+        label: "Phi threshold",
+        help: "The suspicion level φ at which a node is declared dead. At 1, the estimated chance of a false positive \
+               is 1 in 10; at 8, it is 1 in 100 million.",
+        source: "8: most lost messages no longer cause false positives (Hayashibara et al. 2004, Figure 8)",
         default: "8",
         kind: Kind::Int(1, 16),
         group: "detector",

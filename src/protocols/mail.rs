@@ -58,7 +58,7 @@ impl Protocol for Mail {
     const INFO: Info = Info {
         name: "mail",
         label: "Direct mail",
-        help: "Who writes something tells each neighbor once; nobody passes it on (Demers et al. 1987).",
+        help: "The writer sends each update once to every neighbor. Receivers do not forward it (Demers et al. 1987).",
         knobs: KNOBS,
         messages: &[
             repair::MESSAGES[0],

@@ -66,9 +66,9 @@ const BYTES: u32 = 20;
 
 const READ: Deed = Deed {
     name: "read",
-    label: "Read anew",
+    label: "Set reading",
     usage: "read NODES [NUMBER]",
-    help: "Each of these nodes reads this number instead of its own; without one, any from 0 to 999.",
+    help: "Sets the local value of these nodes to the given number, or to a random number from 0 to 999.",
     needs: Needs::Running,
 };
 
@@ -76,15 +76,13 @@ impl Protocol for PushSum {
     const INFO: Info = Info {
         name: "push-sum",
         label: "Push-sum",
-        help: "Nodes find the average of all their readings by giving half of what they have to each other (Kempe et al. 2003).",
+        help: "Nodes compute the average of their values by repeatedly sending half of their sum and weight to a \
+               random peer (Kempe et al. 2003).",
         knobs: KNOBS,
         messages: &[MessageKind { name: "half", label: "sum and weight", shape: Shape::Push }],
         ticks_by_clock: true,
         deeds: &[READ],
-        groups: &[
-            Group { name: "moving", label: "estimate still moves" },
-            Group { name: "still", label: "estimate stands still" },
-        ],
+        groups: &[Group { name: "moving", label: "still converging" }, Group { name: "still", label: "converged" }],
         ..Info::PLAIN
     };
 
@@ -139,8 +137,8 @@ impl Protocol for PushSum {
         let message = match order {
             Order::Do(request) if request.words.iter().all(|word| word.parse::<u32>().is_ok()) => return Ok(()),
             Order::Inject => return Ok(()),
-            Order::Do(_) => "A node reads a whole number from 0 on, as in “read 3 500”.",
-            Order::Tell(_) | Order::Remove => "Nodes average numbers, not words; use inject or read.",
+            Order::Do(_) => "Expected a nonnegative integer, as in “read 3 500”.",
+            Order::Tell(_) | Order::Remove => "Push-sum averages numbers. Use read, or inject without a value.",
         };
         Err(Problem::new("command", message))
     }
@@ -184,8 +182,8 @@ impl Protocol for PushSum {
         View {
             known: known.into_iter().collect(),
             facts: vec![
-                fact("Reads", node.reading),
-                fact("Estimates", node.estimate()),
+                fact("Own value", node.reading),
+                fact("Estimate", node.estimate()),
                 fact("Sum", node.sum),
                 fact("Weight", node.weight),
             ],
@@ -229,8 +227,9 @@ fn average(readings: u32) -> Update {
 const KNOBS: &[Knob] = &[Knob {
     name: "digits",
     label: "Digits",
-    help: "A node has found the average when three messages in a row leave so many digits as they are. More take longer in proportion.",
-    source: "3: to be seen in a lesson; assignments ask for 10",
+    help: "A node has converged when three consecutive messages leave this many digits of its estimate unchanged. More \
+           digits take proportionally longer.",
+    source: "3: short enough for a lesson; course assignments often require 10",
     default: "3",
     kind: Kind::Int(1, 12),
     group: "stop",

@@ -16,7 +16,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let up = || self.ids().filter(|node| self.is_up(*node));
         same("nodes up", u64::from(self.tally.up), up().count() as u64)?;
         let spreading = up().map(|node| u64::from(self.protocol.spreading(self.node(node)))).sum();
-        same("pairs of node and update that it spreads", self.tally.spreading, spreading)?;
+        same("updates being spread, summed over nodes", self.tally.spreading, spreading)?;
         for entry in self.tally.updates() {
             let knowing = up().filter(|node| self.knowledge(*node, entry.update) != Knowledge::Susceptible).count();
             same(&format!("nodes that know {:?}", entry.update), u64::from(entry.knowing), knowing as u64)?;
@@ -30,7 +30,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.queue.each(&mut |_, happening| {
             awaited += usize::from(matches!(happening, Happening::Arrival(_) | Happening::Landed(_)));
         });
-        same("messages on their way", self.letters.len() as u64, awaited as u64)
+        same("messages in flight", self.letters.len() as u64, awaited as u64)
     }
 
     fn audit_census(&self) -> Result<(), String> {
@@ -48,5 +48,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 }
 
 fn same(what: &str, kept: u64, counted: u64) -> Result<(), String> {
-    if kept == counted { Ok(()) } else { Err(format!("{what}: {kept} by the run's own count, {counted} in truth")) }
+    if kept == counted {
+        Ok(())
+    } else {
+        Err(format!("{what}: the running total is {kept}, but a recount gives {counted}"))
+    }
 }

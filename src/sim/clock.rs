@@ -16,8 +16,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "interval",
         label: "Interval",
-        help: "How long a node waits between two rounds of gossip. Longer is slower and cheaper in proportion.",
-        source: "1 s: Cassandra's gossip interval (apache/cassandra: Gossiper.intervalInMillis) and the workshop's",
+        help: "The time between gossip rounds. Longer intervals spread updates more slowly but use less bandwidth.",
+        source: "1 s: Cassandra's gossip interval (apache/cassandra: Gossiper.intervalInMillis)",
         default: "1s",
         kind: Kind::Time(Duration::from_millis(1), Duration::from_secs(86_400)),
         group: "spread",
@@ -26,8 +26,9 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "clock",
         label: "Clock",
-        help: "timers: every node by itself, at a random phase. poisson: at random times. rounds: all at once, judged by the \
-               state at the round's start. sweep: one after the other, in a new order each round.",
+        help: "When nodes take their turns. timers: periodically, each with a random offset. poisson: at random times. \
+               rounds: all at once, using the state at the start of the round. sweep: one at a time, in a new order \
+               each round.",
         source: "timers: what real libraries do; rounds and sweep: Demers et al. 1987 and Jelasity et al. 2005",
         default: "timers",
         kind: Kind::Choice(&["timers", "poisson", "rounds", "sweep"]),

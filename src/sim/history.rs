@@ -173,7 +173,7 @@ impl<P: Protocol> History<P> {
     /// Gives a command now. In the past this starts another future, and the one that was there is kept as a branch.
     pub fn command(&mut self, text: &str, planned: &[Timed]) -> Result<(), Problem> {
         if self.simulation.protocol().written().is_some() {
-            let message = "What real nodes did stays as it was; begin a new run to try something else.";
+            let message = "A recording of real nodes cannot be changed. Start a new run to try something else.";
             return Err(Problem::new("command", message));
         }
         let (simulation, now) = (&self.simulation, self.simulation.now());

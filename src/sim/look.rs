@@ -230,7 +230,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub fn name(&self, news: Update) -> String {
         match (self.word(news), news.subject) {
             (Some(word), _) => format!("“{word}”"),
-            (None, NodeId::NOBODY) => format!("news {}", news.version),
+            (None, NodeId::NOBODY) => format!("update {}", news.version),
             (None, writer) => format!("{writer}:{}", news.version),
         }
     }

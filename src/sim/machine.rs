@@ -23,10 +23,10 @@ use std::collections::VecDeque;
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "handling",
-        label: "Handling time",
-        help: "How long a node works on each message, and on each piece that it puts aside; the next one waits. 0ms: no time \
-               at all.",
-        source: "0ms: messages are small and computers fast; raise it to see queues",
+        label: "Processing time",
+        help: "How long a node takes to process each message or deferred task while the others wait; 0ms means no \
+               delay.",
+        source: "0ms: simulator default; raise it to see queues build up",
         default: "0ms",
         kind: Kind::Time(Duration::ZERO, Duration::from_secs(60)),
         group: "machine",
@@ -34,10 +34,10 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "inbox",
-        label: "Inbox",
-        help: "How many messages may wait to be read at a node, and how many pieces in each of its heaps of what it has put \
-               aside; what comes beyond that is dropped.",
-        source: "1024: memberlist's HandoffQueueDepth (config.go), and about what its 2 MB of socket buffer hold",
+        label: "Inbox size",
+        help: "The capacity of a node's inbox and of each of its queues of deferred tasks. A full queue drops \
+               messages.",
+        source: "1024: memberlist's HandoffQueueDepth (config.go), and roughly what its 2 MB socket buffer holds",
 
         default: "1024",
         kind: Kind::Int(1, 1_000_000),
@@ -46,8 +46,9 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "drop",
-        label: "Drop from a full inbox",
-        help: "newest: what comes is dropped. oldest: what has waited longest is dropped for it.",
+        label: "Inbox drop policy",
+        help: "Which message a full inbox drops. newest: the incoming message. oldest: the message that has waited \
+               longest.",
         source: "newest: what a full socket buffer does",
         default: "newest",
         kind: Kind::Choice(&["newest", "oldest"]),
@@ -57,7 +58,7 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "capacity",
         label: "Link capacity",
-        help: "Bytes per second that a node's link carries in each direction; 0 is no limit.",
+        help: "The bandwidth of each node's link in bytes per second, in each direction; 0 means no limit.",
         source: "no limit; a gigabit link carries 125000000",
         default: "0",
         kind: Kind::Int(0, 1_000_000_000_000),
@@ -67,8 +68,9 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "buffer",
         label: "Link buffer",
-        help: "Bytes that may wait for a node's link in each direction; a datagram that comes beyond that is dropped.",
-        source: "262144: a usual socket buffer",
+        help: "The number of bytes that can queue for a node's link in each direction. Datagrams that do not fit are \
+               dropped.",
+        source: "262144: a typical socket buffer",
         default: "262144",
         kind: Kind::Int(1, 1_000_000_000_000),
         group: "machine",

@@ -47,8 +47,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "zones",
         label: "Zones",
-        help: "How many zones (datacenters) the nodes are spread over, in blocks of equal size.",
-        source: "one zone: the workshop's cluster",
+        help: "The number of zones (datacenters). Nodes are divided among them in equal, consecutive blocks.",
+        source: "one zone: simulator default",
         default: "1",
         kind: Kind::Int(1, 64),
         group: "network",
@@ -57,8 +57,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "checksum",
         label: "Checksums",
-        help: "Whether a message in which a bit has flipped is recognized and sent again. Without, it is believed.",
-        source: "on; Amazon S3 had none on its gossiped state on 20 July 2008",
+        help: "Detects corrupted messages so that they are sent again. When off, nodes accept corrupted data.",
+        source: "on; Amazon S3 had no checksums on its gossiped state during the outage of July 20, 2008",
         default: "true",
         kind: Kind::Switch,
         group: "machine",

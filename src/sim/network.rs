@@ -16,8 +16,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "latency",
         label: "Latency",
-        help: "How long a message travels. Longer or more varied delays let news overtake each other.",
-        source: "the W3 workload of performance.md: a wide-area spread of 10 to 100 ms",
+        help: "The one-way network delay of a message. Variable delays can reorder messages.",
+        source: "10 to 100 ms: typical of a wide-area network",
         default: "10ms..100ms",
         kind: Kind::Latency(Duration::from_secs(3_600)),
         group: "network",
@@ -25,10 +25,10 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "zone-latency",
-        label: "Between zones",
-        help: "How much longer a message travels from one zone to another; it needs zones. The command delay gives a single pair of \
-               zones, or of nodes, a latency of its own instead.",
-        source: "none: the workshop's cluster stands in one place",
+        label: "Cross-zone latency",
+        help: "The extra delay for messages between zones. Use the delay command to set the latency between specific \
+               zones or nodes.",
+        source: "none: all nodes are in one location",
         default: "0ms",
         kind: Kind::Latency(Duration::from_secs(3_600)),
         group: "network",
@@ -36,8 +36,9 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "loss",
-        label: "Loss",
-        help: "The chance that a message is lost; under round clocks, that a contact fails.",
+        label: "Packet loss",
+        help: "The probability that a message is lost. With the rounds or sweep clock, the probability that a whole \
+               exchange fails.",
         source: "no loss, as in the papers",
         default: "0",
         kind: Kind::Share(0.0, 1.0),
@@ -47,7 +48,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "duplication",
         label: "Duplication",
-        help: "The chance that a message arrives twice, each copy with its own delay. Needs a clock of timers.",
+        help: "The probability that a message arrives twice, each copy with its own delay. Has no effect with the \
+               rounds or sweep clock.",
         source: "no duplication, as in the papers",
         default: "0",
         kind: Kind::Share(0.0, 1.0),

@@ -274,7 +274,8 @@ pub fn check<P: Protocol>(protocol: &P, settings: &Settings, command: &Command) 
         Command::Set(name, value) => {
             let knob = settings.knob(name)?;
             if !knob.live {
-                let message = format!("{} can only be set before a run starts; begin a new run with it.", knob.label);
+                let message =
+                    format!("{} can only be set before a run starts. Start a new run to change it.", knob.label);
                 return Err(Problem::new(name, message));
             }
             let mut turned = settings.clone();
@@ -292,7 +293,7 @@ pub fn check<P: Protocol>(protocol: &P, settings: &Settings, command: &Command) 
         Command::Delay(.., latency) => check_as(settings, "latency", &latency.to_string()),
         Command::Slow(_, handling) => check_as(settings, "handling", &handling.to_string()),
         Command::Rolling(Rolling { gap, down, .. }) if *gap.max(down) > LONGEST_ROLL => {
-            let message = format!("A rolling restart waits for up to {LONGEST_ROLL} at a time, not {}.", gap.max(down));
+            let message = format!("Rolling restart delays must be at most {LONGEST_ROLL}, not {}.", gap.max(down));
             Err(Problem::new("command", message))
         }
         _ => Ok(()),
@@ -315,7 +316,8 @@ pub fn check_clock(settings: &Settings) -> Result<(), Problem> {
 }
 
 fn timeless(field: &str) -> Problem {
-    let message = "Under a round clock contacts take no time; for this, begin a new run with the clock “timers”.";
+    let message =
+        "Messages take no time with a round-based clock. To use this, start a new run with the clock “timers”.";
     Problem::new(field, message)
 }
 
@@ -324,13 +326,16 @@ fn check_own<P: Protocol>(protocol: &P, own: &Own) -> Result<(), Problem> {
     let deeds = protocol.deeds();
     let Some(deed) = deeds.iter().find(|deed| deed.name == own.deed) else {
         if own.deed == DROP.0 {
-            return Err(Problem::new("command", format!("“{}” is written “{}”.", DROP.0, DROP.1)));
+            return Err(Problem::new("command", format!("Invalid arguments for “{}”. Usage: “{}”.", DROP.0, DROP.1)));
         }
         return Err(unknown(&own.deed, &deeds.iter().map(|deed| deed.name).collect::<Vec<_>>()));
     };
     let has_door = own.others.as_ref().is_none_or(|(door, _)| deed.usage.contains(door));
     if !has_door || !deed.takes(&own.words) {
-        return Err(Problem::new("command", format!("“{}” is written “{}”.", deed.name, deed.usage)));
+        return Err(Problem::new(
+            "command",
+            format!("Invalid arguments for “{}”. Usage: “{}”.", deed.name, deed.usage),
+        ));
     }
     protocol.check(Order::Do(Request { deed: &own.deed, other: NodeId::NOBODY, words: &own.words }))
 }

@@ -47,9 +47,10 @@ pub fn course(setting: &Setting) -> Result<Course, NoTheory> {
     }
     let basis = match setting.stop {
         Stop::Never => {
-            "The logistic curve of a disease from which nobody recovers (SI): di/dt = b i (1-i), b contacts per node and interval."
+            "The SI epidemic model (no recovery): di/dt = b i (1-i), where b is the number of contacts per node per \
+             interval."
         }
-        _ => "A disease from which the infective recover (SIR): ds/dt = -b s i, and who spreads stops by the rule.",
+        _ => "The SIR epidemic model: ds/dt = -b s i, and spreading nodes recover according to the stop rule.",
     };
     Ok(Course { points, residue: residue(setting)?, basis })
 }

@@ -40,20 +40,21 @@ pub fn expected(setting: &Setting, quantity: Quantity) -> Result<Expected, NoThe
         Quantity::MeanDelay => mean_delay(setting),
         Quantity::Residue => {
             let basis = match setting.stop {
-                Stop::Never => "Nobody stops before all know.",
+                Stop::Never => "Nodes keep spreading the update until every node has it.",
                 _ => {
-                    "The final-size relation s = e^(-c(1-s)): c contacts for each node that ever spreads, k+1 with feedback, k without."
+                    "The final-size relation s = e^(-c(1-s)), where each informed node makes c contacts: k+1 with \
+                     feedback, k without."
                 }
             };
             Ok(Expected { value: residue(setting)?, leading: None, basis })
         }
         Quantity::Traffic => {
             let sends = spreaders_contacts(setting)? / (1.0 - setting.loss);
-            let basis = "Each node that hears makes k contacts (k+1 with feedback, the one that told it counted), so m = c(1-s).";
+            let basis = "Each informed node makes c contacts on average (k+1 with feedback, k without), so m = c(1-s).";
             Ok(Expected { value: sends * (1.0 - residue(setting)?), leading: None, basis })
         }
         Quantity::Redundant => {
-            let basis = "Of the contacts made for each node that hears, one told it something: 1 - 1/c.";
+            let basis = "One in every c contacts informs a new node, so the redundant fraction is 1 - 1/c.";
             Ok(Expected { value: 1.0 - 1.0 / spreaders_contacts(setting)?, leading: None, basis })
         }
     }
@@ -61,7 +62,7 @@ pub fn expected(setting: &Setting, quantity: Quantity) -> Result<Expected, NoThe
 
 fn to_all(setting: &Setting) -> Result<Expected, NoTheory> {
     if setting.clock != Clock::Rounds {
-        let basis = "The exact mean for Poisson clocks: the sum of (n-1)/(r i(n-i)) over i informed nodes, at r calls each per interval.";
+        let basis = "The exact mean for Poisson clocks: the sum of (n-1)/(r i(n-i)) over i informed nodes, each making r contacts per interval.";
         return Ok(Expected { value: completion(setting)?.mean, leading: None, basis });
     }
     let value = match setting.nodes {
@@ -85,7 +86,7 @@ fn mean_delay(setting: &Setting) -> Result<Expected, NoTheory> {
         }
     };
     let nodes = f64::from(setting.nodes);
-    let basis = "The area over the mean curve of the share that knows.";
+    let basis = "The area above the mean curve of the informed fraction.";
     Ok(Expected { value: area * nodes / (nodes - 1.0), leading: None, basis })
 }
 

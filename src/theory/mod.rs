@@ -259,35 +259,35 @@ impl NoTheory {
     /// One sentence for the chart.
     pub const fn sentence(self) -> &'static str {
         match self {
-            Self::Alone => "A lone node has nobody to tell.",
-            Self::NothingArrives => "No contact ever arrives, so nothing spreads.",
+            Self::Alone => "A single node has no peers to gossip with.",
+            Self::NothingArrives => "Every message is lost, so the update cannot spread.",
             Self::Disturbed => {
-                "Theory covers an undisturbed cluster where everyone can call everyone; this run has faults, limits or neighbors."
+                "The theory assumes a full mesh without faults or limits, which does not hold for this run."
             }
             Self::RandomPhases => {
                 "Periodic timers with random phases lie between synchronous rounds and Poisson clocks and have no closed form."
             }
-            Self::Sweep => "In a sweep a node told early still acts in the same round, which no exact formula covers.",
+            Self::Sweep => {
+                "With the sweep clock, a node can forward an update in the round it receives it, which no exact formula covers."
+            }
             Self::Latency => {
-                "The formulas assume messages that take no time; here latency is not small against the interval."
+                "The formulas assume instant delivery, but this run's latency is significant compared with the \
+                 interval."
             }
-            Self::StopRule => {
-                "Under this stop rule the number of spreaders is random as well, and its course has no closed form."
-            }
-            Self::TooManyNodes => "The exact distribution is only worked out up to 1,024 nodes.",
+            Self::StopRule => "With this stop rule, the number of spreading nodes over time has no closed form.",
+            Self::TooManyNodes => "The exact distribution is computed only for up to 1,024 nodes.",
             Self::FanoutUnderPoisson => "The exact completion time under Poisson clocks is only known for fanout 1.",
             Self::PullResidue => "For pull the residue is only known to fall like e^(-m³), without constants.",
             Self::JudgedTogether => {
-                "The residue law judges contacts one by one; here several are under way at once, two to the same node both count as useful, and fewer miss out."
+                "The residue formula assumes one contact at a time. Here, concurrent contacts with the same node all \
+                 count as useful, so fewer nodes are missed."
             }
-            Self::CounterReset => "A counter that a useful contact resets makes an unknown number of useless contacts.",
-            Self::FeedbackLost => "When messages are lost, so is feedback, and the residue law needs it.",
+            Self::CounterReset => "With counter reset, the number of redundant contacts has no known formula.",
+            Self::FeedbackLost => "The residue formula assumes reliable feedback, but this run loses messages.",
             Self::Unstopped => {
-                "Without a stop rule the nodes send for as long as the run lasts, so no law gives what it costs."
+                "Without a stop rule, nodes never stop sending, so total traffic depends on the length of the run."
             }
-            Self::Doubling => {
-                "The equations of a disease have no rounds: there what is told at once counts at once, here it doubles from round to round."
-            }
+            Self::Doubling => "The epidemic model assumes continuous time, but this run uses discrete rounds.",
         }
     }
 }

@@ -20,7 +20,8 @@ pub(super) fn forecast(contacts: &Contacts) -> Forecast {
     let step = 1.0 / (POINTS * contacts.pace());
     Forecast {
         points: follow(runs, step, MOST_POINTS, |runs| births.step(runs, step)),
-        basis: "Mean and nine runs of ten, from the birth chain of Poisson clocks without latency.",
+        basis: "The mean and the range covering 90% of runs, from the birth process for Poisson clocks without \
+                latency.",
     }
 }
 

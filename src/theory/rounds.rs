@@ -16,7 +16,7 @@ pub(super) fn forecast(contacts: &Contacts) -> Forecast {
     let runs = Population::start(contacts);
     Forecast {
         points: follow(runs, 1.0, MOST_ROUNDS, |runs| chain.step(runs)),
-        basis: "Mean and nine runs of ten, from the Markov chain of synchronous rounds.",
+        basis: "The mean and the range covering 90% of runs, from the Markov chain of synchronous rounds.",
     }
 }
 

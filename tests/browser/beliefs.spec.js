@@ -41,7 +41,7 @@ test('a frozen node is wrongly suspected, and everybody sees who began', async (
   await expect(page.getByRole('table', { name: 'Suspected nodes' }).getByRole('row').nth(1)).toHaveText(/^node 7paused\d+0by \d+, 3/);
   await press(page, 'Back to events');
   await press(page, 'All messages');
-  await expect(side(page)).toContainText(/suspects node 7: its own finding, and the first to say so/);
+  await expect(side(page)).toContainText(/suspects node 7 \(local decision\), the first node to do so/);
 });
 
 test('through one node’s eyes the stage shows what it believes, and says so', async ({ page }) => {

@@ -34,8 +34,8 @@ test('what is refused is said at the field, what may change at once does, and th
   await field(page, 'Seed').fill('7');
   await field(page, 'Fanout').fill('3');
   await field(page, 'Latency').fill('20ms');
-  await field(page, 'Loss').fill('100%');
-  await field(page, 'Loss').press('Tab');
+  await field(page, 'Packet loss').fill('100%');
+  await field(page, 'Packet loss').press('Tab');
   await expect(page.getByRole('heading', { level: 1 })).toContainText('is now 100%');
   await press(page, 'New run');
   await expect(status(page)).toContainText('200 of 200 up');

@@ -63,7 +63,7 @@ fn silence(run: &mut dyn Engine, observer: u32, subject: u32) -> f64 {
     run.command(&format!("getendpoints {observer}")).expect("a question");
     run.advance(run.now(), u64::MAX);
     let answer = run.log(0, usize::MAX).last().expect("an answer").text.clone();
-    let said = answer.split(&format!(" {subject} (up, heard of ")).nth(1).expect(&answer);
+    let said = answer.split(&format!(" {subject} (up, last heartbeat ")).nth(1).expect(&answer);
     let said = said.split(" ago").next().expect(&answer);
     gossip_workshop::knob::parse_duration(said).expect(said).seconds()
 }
@@ -111,7 +111,7 @@ fn heartbeats_come_as_often_as_the_run_begins_with() {
     for (nodes, until) in [(3, 900.0), (10, 900.0), (30, 600.0), (100, 300.0)] {
         let mut run = begin(&setup(nodes, 1, &[], &[]));
         let gap = |run: &dyn Engine| {
-            let all = (1..=nodes).map(|node| fact(run, node, "Mean gap between heartbeats"));
+            let all = (1..=nodes).map(|node| fact(run, node, "Mean heartbeat interval"));
             let all = all.map(|gap| gap.trim_end_matches(" s").parse::<f64>().expect("seconds"));
             all.sum::<f64>() / f64::from(nodes)
         };

@@ -38,10 +38,10 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
         let said = said(&CASSANDRA.run(9, seed, &knobs, &strings(&commands), 130));
         let all =
             |begins: &str| -> BTreeSet<&str> { said.iter().filter_map(|said| said.strip_prefix(begins)).collect() };
-        let put: BTreeSet<_> = all("Stored under “").into_iter().map(|said| said.replace("”: ", "” is: ")).collect();
-        let found = all("Under “");
+        let put = all("Stored under “");
+        let found = all("Value of “");
         stored += put.len();
-        let lost: Vec<_> = put.iter().filter(|put| !found.contains(put.as_str())).collect();
+        let lost: Vec<_> = put.difference(&found).collect();
         assert!(lost.is_empty(), "seed {seed}: {lost:?} of {} lost: {}", put.len(), commands.join("; "));
     }
     assert!(stored > 1_500, "only {stored} writes were acknowledged in a hundred runs");
@@ -58,7 +58,7 @@ fn who_was_down_gets_what_was_written_meanwhile_and_if_the_hint_is_lost_by_a_rep
             vec![format!("1s kill {victim}"), format!("40s put {writer} item soup"), format!("50s restart {victim}")];
         let copies = |commands: &[String], seconds| {
             let run = CASSANDRA.run(8, seed, &[], &strings(commands), seconds);
-            (owners(&run, 8, "lunch").len(), facts(&run, 8, "“lunch” for node").len())
+            (owners(&run, 8, "lunch").len(), facts(&run, 8, "Hint “lunch” for node").len())
         };
         assert_eq!([copies(&commands, 49), copies(&commands, 75)], [(2, 1), (3, 0)], "seed {seed}");
         commands.extend([format!("42s kill {writer}"), format!("43s restart {writer} empty")]);
@@ -89,7 +89,7 @@ fn keys_move_with_the_ring() {
             let moved = if absent == "1" { at(&run, 8) } else { 1 };
             assert!(moved > 0, "seed {seed}: the newcomer has nothing");
             advance(&mut run, 160);
-            let found = said(&run).iter().filter(|said| said.starts_with("Under “k")).count();
+            let found = said(&run).iter().filter(|said| said.starts_with("Value of “k")).count();
             assert_eq!(found, 20, "seed {seed}, {change:?}: {:?}", said(&run));
         }
     }
@@ -104,9 +104,9 @@ fn the_latest_write_counts_by_the_clock_of_who_took_it() {
     assert_eq!(
         read,
         [
-            "Under “lunch” is: soup",
-            "Under “lunch” is: fish",
-            "Cannot achieve consistency level QUORUM: 3 replicas are up, and 5 must answer"
+            "Value of “lunch”: soup",
+            "Value of “lunch”: fish",
+            "Cannot achieve consistency level QUORUM (replicas alive: 3, required: 5)"
         ]
     );
 }

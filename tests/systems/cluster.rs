@@ -48,7 +48,7 @@ pub fn facts(run: &Run, nodes: u32, begins: &str) -> Vec<(u32, String, String)> 
 
 /// What nodes have said, one after the other.
 pub fn said(run: &Run) -> Vec<String> {
-    let says = |text: &str| text.split_once(" says: ").map(|(_, said)| said.to_string());
+    let says = |text: &str| text.split_once(" replies: ").map(|(_, said)| said.to_string());
     run.log(0, usize::MAX).iter().filter_map(|line| says(&line.text)).collect()
 }
 

@@ -42,7 +42,7 @@ fn fact(run: &Run, node: u32, label: &str) -> String {
 
 /// What a node was told where a service is, without who said so.
 fn told(run: &Run, node: u32) -> String {
-    fact(run, node, "Was told").split(';').next().expect("a part").to_string()
+    fact(run, node, "Last answer").split(" (from").next().expect("a part").to_string()
 }
 
 /// Two datacentres of eight, three servers in each: 1-3 and 9-11.
@@ -72,10 +72,10 @@ fn a_client_knows_its_datacentre_and_a_server_the_others_servers() {
 fn any_agent_says_where_a_service_is_here_and_there() {
     // Service 2 runs at nodes 2, 5, 8 of the first datacentre, and 11, 14 of the second.
     let run = run(16, TWO, &["5s ask 6 2", "5s ask 7 2 in 2", "5s ask 1 2", "5s ask 16 1 in 1"], 6);
-    assert_eq!(told(&run, 6), "service 2 of datacenter 1: at nodes 2, 5, 8");
-    assert_eq!(told(&run, 1), "service 2 of datacenter 1: at nodes 2, 5, 8");
-    assert_eq!(told(&run, 7), "service 2 of datacenter 2: at nodes 11, 14");
-    assert_eq!(told(&run, 16), "service 1 of datacenter 1: at nodes 1, 4, 7");
+    assert_eq!(told(&run, 6), "service 2 in datacenter 1: on nodes 2, 5, 8");
+    assert_eq!(told(&run, 1), "service 2 in datacenter 1: on nodes 2, 5, 8");
+    assert_eq!(told(&run, 7), "service 2 in datacenter 2: on nodes 11, 14");
+    assert_eq!(told(&run, 16), "service 1 in datacenter 1: on nodes 1, 4, 7");
 }
 
 #[test]
@@ -84,11 +84,11 @@ fn who_fails_or_leaves_is_struck_out_when_the_leader_hears_of_it() {
     let run = run(16, TWO, &commands, 51);
     assert_eq!(
         told(&run, 6),
-        "service 2 of datacenter 1: at nodes 2, 5",
+        "service 2 in datacenter 1: on nodes 2, 5",
         "a goodbye is heard within a second, a crash is not"
     );
-    assert_eq!(told(&run, 7), "service 2 of datacenter 1: at nodes 2");
-    assert_eq!(told(&run, 4), "service 2 of datacenter 1: at nodes 2, 5");
+    assert_eq!(told(&run, 7), "service 2 in datacenter 1: on nodes 2");
+    assert_eq!(told(&run, 4), "service 2 in datacenter 1: on nodes 2, 5");
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn without_a_majority_of_servers_nothing_is_registered_and_answers_grow_old() {
     let commands = ["10s kill 2,3", "40s inject 5", "60s ask 7 2", "100s restart 2"];
     let run = run(16, TWO, &commands, 90);
     assert_eq!(fact(&run, 5, "Service"), "2, registration 1: not in the catalog yet");
-    assert!(fact(&run, 7, "Was told").contains("after its leader's last word"), "{}", fact(&run, 7, "Was told"));
+    assert!(fact(&run, 7, "Last answer").contains("last leader contact"), "{}", fact(&run, 7, "Last answer"));
     let run = self::run(16, TWO, &commands, 140);
     assert_eq!(fact(&run, 5, "Service"), "2, registration 1: in the catalog");
 }
@@ -118,8 +118,8 @@ fn an_answer_stands_beside_the_truth() {
     run.advance(Instant::from_micros(12_000_000), u64::MAX);
     let facts = run.inspect(NodeId::new(7)).expect("a node").facts;
     let fact = |label: &str| facts.iter().find(|(name, _)| name == label).expect("told").1.clone();
-    assert!(fact("Was told").contains("at nodes 2, 5, 8"));
-    assert_eq!(fact("In truth"), "at nodes 2, 8");
+    assert!(fact("Last answer").contains("on nodes 2, 5, 8"));
+    assert_eq!(fact("Actually running"), "on nodes 2, 8");
 }
 
 #[test]
@@ -128,8 +128,8 @@ fn a_datacentre_that_is_cut_off_goes_on_by_itself() {
     let run = run(16, TWO, &commands, 202);
     assert_eq!((belief(&run, 1, 9), belief(&run, 9, 1)), (Belief::Dead, Belief::Dead));
     assert_eq!(fact(&run, 5, "Service"), "2, registration 1: in the catalog");
-    assert_eq!(told(&run, 7), "service 2 of datacenter 2: no server in reach");
-    assert_eq!(told(&run, 6), "service 2 of datacenter 1: at nodes 2, 5, 8");
+    assert_eq!(told(&run, 7), "service 2 in datacenter 2: no server reachable");
+    assert_eq!(told(&run, 6), "service 2 in datacenter 1: on nodes 2, 5, 8");
 }
 
 #[test]

@@ -30,8 +30,8 @@ fn time_to_register(commands: &[&str], start: u64) -> f64 {
 fn a_lookup_that_finds_a_dead_server_is_retried_on_another() {
     for seed in 1..=30 {
         let commands = ["9.5s kill 1,6", "10.5s ask 5 2", "10s ask 4 1 in 2"];
-        let answers = facts(&CONSUL.run(10, seed, &on_loopback("zones=2"), &commands, 11), 5, "Was told");
-        assert_eq!(answers.iter().filter(|(.., answer)| answer.contains("at nodes")).count(), 2, "seed {seed}");
+        let answers = facts(&CONSUL.run(10, seed, &on_loopback("zones=2"), &commands, 11), 5, "Last answer");
+        assert_eq!(answers.iter().filter(|(.., answer)| answer.contains("on nodes")).count(), 2, "seed {seed}");
     }
 }
 
@@ -74,7 +74,7 @@ fn a_partitioned_leader_is_replaced_and_its_writes_are_not_lost() {
     for seed in 1..=10 {
         let commands = ["10s partition 1,5 | 2-4", "10.1s inject 5", "60s heal"];
         let mut run = CONSUL.run(5, seed, &on_loopback(""), &commands, 59);
-        let leaders = |run: &Run| facts(run, 3, "Catalog").into_iter().filter(|(.., state)| state.ends_with("leads"));
+        let leaders = |run: &Run| facts(run, 3, "Catalog").into_iter().filter(|(.., state)| state.ends_with("leader"));
         assert_eq!(leaders(&run).map(|(node, ..)| node > 1).collect::<Vec<_>>(), [true], "seed {seed}");
         advance(&mut run, 300);
         assert_eq!((leaders(&run).count(), run.status().knows), (1, 4), "seed {seed}");

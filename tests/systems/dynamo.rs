@@ -38,11 +38,11 @@ fn who_stands_in_for_a_node_that_is_down_hands_over_when_it_is_back() {
         let restart = format!("10s restart {victim}");
         let commands = [kill.as_str(), put.as_str(), restart.as_str()];
         let down = DYNAMO.run(8, seed, &[], &commands, 9);
-        assert_eq!(said(&down), ["Put into the cart “lunch”: soup"], "seed {seed}");
-        let hints = facts(&down, 8, "“lunch” for node");
-        assert_eq!(hints, [(next, format!("“lunch” for node {victim}"), "soup".to_string())], "seed {seed}");
+        assert_eq!(said(&down), ["Added to cart “lunch”: soup"], "seed {seed}");
+        let hints = facts(&down, 8, "Hint “lunch” for node");
+        assert_eq!(hints, [(next, format!("Hint “lunch” for node {victim}"), "soup".to_string())], "seed {seed}");
         let back = DYNAMO.run(8, seed, &[], &commands, 31);
-        assert_eq!((owners(&back, 8, "lunch"), facts(&back, 8, "“lunch” for")), (keepers, vec![]), "seed {seed}");
+        assert_eq!((owners(&back, 8, "lunch"), facts(&back, 8, "Hint “lunch” for")), (keepers, vec![]), "seed {seed}");
     }
 }
 
@@ -109,9 +109,9 @@ fn both_sides_of_a_cut_take_orders_and_what_was_taken_out_may_come_back() {
     let mut back = 0;
     for seed in 1..=20 {
         let said = said(&DYNAMO.run(8, seed, &[], &commands, 40));
-        assert!(said[1..3].contains(&"Put into the cart “lunch”: soup".to_string()), "seed {seed}: {said:?}");
+        assert!(said[1..3].contains(&"Added to cart “lunch”: soup".to_string()), "seed {seed}: {said:?}");
         // Who puts soup in without having seen the pizza does not bring it back.
-        let holds = said[3].split(':').next().expect("a part");
+        let holds = said[3].split(" (").next().expect("a part");
         assert!(
             ["pizza, soup", "soup"].iter().any(|items| holds == format!("The cart “lunch” holds {items}")),
             "{holds}"
@@ -139,12 +139,12 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
             let of = said.iter().filter_map(|said| said.strip_prefix(begins)?.split_once('”'));
             let items = of.flat_map(|(cart, rest)| {
                 let rest = rest.trim_start_matches(": ").trim_start_matches(" holds ");
-                let items = rest.split(':').next().unwrap_or_default().split(", ");
+                let items = rest.split(" (").next().unwrap_or_default().split(", ");
                 items.map(|item| (cart.to_string(), item.to_string())).collect::<Vec<_>>()
             });
             items.collect()
         };
-        let (put, found) = (all("Put into the cart “"), all("The cart “"));
+        let (put, found) = (all("Added to cart “"), all("The cart “"));
         bought += put.len();
         let lost: Vec<_> = put.difference(&found).collect();
         assert!(lost.is_empty(), "seed {seed}: {lost:?} of {} lost: {}", put.len(), commands.join("; "));

@@ -394,15 +394,13 @@ fn a_client_is_sent_to_the_owner_of_its_key_or_told_that_the_cluster_is_down() {
         &setup(6, 1, &[], &["1s get 1 key foo", "2s get 3 key foo", "3s move-slots 1 12182", "5s get 3 key foo"]),
         6,
     );
-    let moved = ["1: MOVED 12182 to node 3", "3: Slot 12182 is served here: the client has its answer"];
-    let after = ["3: MOVED 12182 to node 1", "1: Slot 12182 is served here: the client has its answer"];
+    let moved = ["1: MOVED 12182 to node 3", "3: OK, slot 12182 is served here"];
+    let after = ["3: MOVED 12182 to node 1", "1: OK, slot 12182 is served here"];
     assert_eq!(said(&story), [moved[0], moved[1], moved[1], after[0], after[1]]);
     let (_, story) = run(&setup(6, 1, &[("node-timeout", "2s")], &["1s kill 1,2", "9s get 3 key foo"]), 10);
     assert_eq!(
         said(&story),
-        [
-            "3: CLUSTERDOWN The cluster is down: 1 of 3 masters answer this node, and it takes more than half to replace one"
-        ]
+        ["3: CLUSTERDOWN The cluster is down: this node can reach only 1 of 3 masters and needs a majority"]
     );
 }
 
@@ -412,11 +410,11 @@ fn what_a_node_cannot_do_is_refused_in_redis_words() {
         ["1s failover 1", "2s move-slots 1 0-9", "3s move-slots 4 9000", "4s forget 1 at 4", "5s forget 2 at 2"];
     let (_, story) = run(&setup(6, 1, &[], &commands), 6);
     let refusals = [
-        "1: ERR You should send CLUSTER FAILOVER to a replica: this is a master, and has nobody to take over from",
-        "1: ERR Slot is already busy: some of these slots are its own",
-        "4: ERR Please use SETSLOT only with masters: a replica copies slots, and serves none",
-        "4: ERR Can't forget my master! This replica copies from it",
-        "2: ERR I tried hard but I can't forget myself... The others can",
+        "1: ERR You should send CLUSTER FAILOVER to a replica (this node is a master)",
+        "1: ERR Slot is already busy (this node already serves some of these slots)",
+        "4: ERR Please use SETSLOT only with masters (this node is a replica)",
+        "4: ERR Can't forget my master!",
+        "2: ERR I tried hard but I can't forget myself...",
     ];
     assert_eq!(said(&story), refusals);
     for (nodes, knobs, command) in

@@ -23,7 +23,7 @@ const NEWS: u8 = 5;
 
 /// Whether the claimant knows that all have seen the ring.
 fn has_converged(run: &Run) -> bool {
-    facts(run, 1, "Have not seen this ring")[0].2 == "none"
+    facts(run, 1, "Ring not yet seen by")[0].2 == "none"
 }
 
 /// A model of nothing but the pushes comes to about 280 for 16 nodes and 1,070 for 32, and all agree within a tenth of a second. Of 64, each has said
@@ -84,8 +84,8 @@ fn one_who_has_crashed_holds_up_every_change_until_it_is_marked_as_down() {
         ];
         let mut run = RIAK.run(6, seed, &[], &commands, 299);
         let told = said(&run);
-        assert!(told[1].starts_with("The plan begins: 51 of 64 partitions move"), "seed {seed}: {told:?}");
-        assert!(told[3].ends_with("have not seen the ring: 5."), "seed {seed}: {told:?}");
+        assert!(told[1].starts_with("Plan committed: 51 of 64 partitions will move"), "seed {seed}: {told:?}");
+        assert!(told[3].ends_with("have seen the ring: 5."), "seed {seed}: {told:?}");
         assert_eq!(facts(&run, 6, "Partitions")[3].2, "11", "seed {seed}: nothing moves yet");
         advance(&mut run, 900);
         let states: Vec<_> = facts(&run, 6, "State").into_iter().map(|(.., state)| state).collect();
@@ -110,7 +110,7 @@ fn who_joins_gets_its_share_and_the_keys_with_it() {
         let own: u32 = facts(&run, 6, "Partitions")[5].2.parse().expect("a number");
         assert!((9..=12).contains(&own), "seed {seed}: node 6 has {own} of 64 partitions");
         let said = said(&run);
-        assert_eq!(said.iter().filter(|said| said.starts_with("Under “k")).count(), 20, "seed {seed}: {said:?}");
+        assert_eq!(said.iter().filter(|said| said.starts_with("Value of “k")).count(), 20, "seed {seed}: {said:?}");
         assert!(!facts(&run, 6, "Key “k").iter().any(|(node, ..)| *node == 7));
     }
 }
@@ -152,7 +152,7 @@ fn who_stands_in_gives_back_after_one_to_two_idle_minutes_and_a_lost_disk_is_fil
             [format!("1s kill {victim}"), format!("2s put {writer} item soup"), format!("10s restart {victim}")];
         let after = |seconds| {
             let run = RIAK.run(8, seed, &[], &commands.each_ref().map(String::as_str), seconds);
-            (copies(&run, 8, "lunch").len(), facts(&run, 8, "“lunch” for node").len())
+            (copies(&run, 8, "lunch").len(), facts(&run, 8, "Hint “lunch” for node").len())
         };
         assert_eq!([after(60), after(123)], [(2, 1), (3, 0)], "seed {seed}");
         let loss = ["1s put 1".to_string(), format!("5s kill {victim}"), format!("6s restart {victim} empty")];
@@ -182,7 +182,7 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
             });
             items.collect()
         };
-        let (put, found) = (all("Stored under “"), all("Under “"));
+        let (put, found) = (all("Stored under “"), all("Value of “"));
         stored += put.len();
         let lost: Vec<_> = put.difference(&found).collect();
         assert!(lost.is_empty(), "seed {seed}: {lost:?} of {} lost: {}", put.len(), commands.join("; "));

@@ -195,7 +195,7 @@ fn the_log_says_failed_where_memberlist_s_says_dead() {
         let setup = Setup { protocol: protocol.into(), nodes, seed, commands, ..Setup::default() };
         let mut run = registry::begin(&setup).expect("a run");
         run.advance(Instant::from_micros(30_000_000), u64::MAX);
-        let verdict = format!("takes node 3 for {word}");
+        let verdict = format!("declares node 3 {word}");
         assert!(run.log(0, usize::MAX).iter().any(|line| line.text.contains(&verdict)), "{protocol}");
     }
 }

@@ -8,8 +8,8 @@ use crate::time::Duration;
 pub const SWITCH: Knob = Knob {
     name: "anti-entropy",
     label: "Anti-entropy",
-    help: "Nodes also compare everything they have with a random neighbor every so often. It heals what was missed, for \
-           certain, and costs bytes all the time.",
+    help: "Each node periodically compares its data with a random peer. This repairs missed updates but adds constant \
+           background traffic.",
     source: "Demers et al. 1987, section 1.3: the backup for rumor mongering and direct mail",
     default: "false",
     kind: Kind::Switch,
@@ -20,8 +20,8 @@ pub const SWITCH: Knob = Knob {
 /// Knob: how often, where it runs beside something else.
 pub const INTERVAL: Knob = Knob {
     name: "repair-interval",
-    label: "Repair every",
-    help: "How long a node waits between two comparisons. Shorter heals sooner and costs more.",
+    label: "Repair interval",
+    help: "The time between a node's anti-entropy exchanges. Shorter intervals repair sooner but send more traffic.",
     source: "10 s: ten rounds of gossip; Demers et al. 1987 run it far less often than rumors",
     default: "10s",
     kind: Kind::Time(Duration::from_millis(1), Duration::from_secs(86_400)),
@@ -33,8 +33,8 @@ pub const INTERVAL: Knob = Knob {
 pub const MODE: Knob = Knob {
     name: "repair-mode",
     label: "Repair direction",
-    help: "In which direction differences are repaired.",
-    source: "Demers et al. 1987, section 1.3: push-pull repairs both",
+    help: "Whether the node that starts an exchange sends updates (push), requests them (pull) or does both.",
+    source: "Demers et al. 1987, section 1.3: push-pull repairs both nodes",
     default: "push-pull",
     kind: Kind::Choice(DIRECTIONS),
     group: "repair",
@@ -44,9 +44,9 @@ pub const MODE: Knob = Knob {
 /// Knob: how differences are found.
 pub const COMPARE: Knob = Knob {
     name: "compare",
-    label: "Compare",
-    help: "full: send everything. versions: send what you have by name, then what differs. merkle: compare hashes, from one \
-           for everything down to what differs: cheapest where little does, but it takes more messages.",
+    label: "Comparison method",
+    help: "full: send all entries. versions: send a digest, then the entries that differ. merkle: compare Merkle \
+           trees, which takes more messages but saves bytes when few entries differ.",
     source: "full: Demers et al. 1987, section 1.3; versions: van Renesse et al. 2008; merkle: DeCandia et al. 2007, section 4.7",
     default: "full",
     kind: Kind::Choice(&["full", "versions", "merkle"]),
@@ -57,9 +57,10 @@ pub const COMPARE: Knob = Knob {
 /// Knob: how much one message carries.
 pub const BUDGET: Knob = Knob {
     name: "budget",
-    label: "Budget",
-    help: "The most updates that one message of a comparison carries; 0 is no limit. Less takes more rounds to catch up.",
-    source: "0: no limit; van Renesse et al. 2008 show 100",
+    label: "Updates per message",
+    help: "The maximum number of updates in one anti-entropy message; 0 means no limit. With a lower limit, nodes need \
+           more rounds to catch up.",
+    source: "0: no limit; van Renesse et al. 2008 use 100",
     default: "0",
     kind: Kind::Int(0, 100_000),
     group: "repair",
@@ -69,10 +70,10 @@ pub const BUDGET: Knob = Knob {
 /// Knob: which updates go first when not all fit.
 pub const ORDER: Knob = Knob {
     name: "order",
-    label: "Order",
-    help: "Which updates go first when the budget does not suffice, with versions or merkle. precise: the newest or oldest \
-           written, which takes longer digests. scuttle: each writer's lowest versions, a few of each (breadth) or all of \
-           one (depth).",
+    label: "Update priority",
+    help: "Which updates are sent first when they do not fit in one message (versions and merkle only). precise: the \
+           newest or oldest writes, at the cost of larger digests. scuttle: the lowest versions, either a few per \
+           writer (breadth) or one writer at a time (depth).",
     source: "van Renesse et al. 2008, section 3: scuttle-depth keeps staleness lowest",
     default: "scuttle-depth",
     kind: Kind::Choice(&["precise-newest", "precise-oldest", "scuttle-breadth", "scuttle-depth"]),
@@ -84,7 +85,8 @@ pub const ORDER: Knob = Knob {
 pub const MERKLE_FANOUT: Knob = Knob {
     name: "merkle-fanout",
     label: "Merkle branching",
-    help: "How many children each cell of the Merkle tree has. More makes fewer steps, and more hashes in each.",
+    help: "The number of children per Merkle tree node. Higher values give smaller buckets but send more hashes per \
+           level.",
     source: "16: a nibble of the key per level; Riak's trees have 1024 (basho/riak_core: hashtree.erl WIDTH)",
     default: "16",
     kind: Kind::Int(2, 1_024),
@@ -96,7 +98,8 @@ pub const MERKLE_FANOUT: Knob = Knob {
 pub const MERKLE_DEPTH: Knob = Knob {
     name: "merkle-depth",
     label: "Merkle depth",
-    help: "How many levels the Merkle tree has below its root. More makes smaller buckets, and one more message each.",
+    help: "The number of levels below the Merkle tree's root. Each extra level gives smaller buckets and adds one \
+           message per exchange.",
     source: "2: 256 buckets for a few thousand entries; Riak's trees have 2 levels (basho/riak_core: hashtree.erl)",
     default: "2",
     kind: Kind::Int(1, 5),

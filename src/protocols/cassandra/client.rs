@@ -12,7 +12,8 @@ pub const JOIN: Deed = Deed {
     name: "join",
     label: "Join",
     usage: "join NODES [via NODE]",
-    help: "These nodes start with that one as their only seed, and take over a share of the keys. If they run already, it becomes their seed.",
+    help: "Starts these nodes with the given node as their only seed node, and they take over part of the ring. \
+           Running nodes only change their seed node.",
     needs: Needs::Newcomers,
 };
 
@@ -21,7 +22,8 @@ pub const DECOMMISSION: Deed = Deed {
     name: "decommission",
     label: "Decommission",
     usage: "decommission NODES",
-    help: "These nodes hand over their keys and leave for good. It takes a minute.",
+    help: "These nodes stream their data to other nodes and leave the cluster permanently. This takes about a minute \
+           by default.",
     needs: Needs::Running,
 };
 
@@ -30,7 +32,7 @@ pub const DRAIN: Deed = Deed {
     name: "drain",
     label: "Drain",
     usage: "drain NODES",
-    help: "These nodes say that they stop, then they do, as before an upgrade. They keep their keys.",
+    help: "These nodes announce their shutdown and then stop, for example before an upgrade. They keep their data.",
     needs: Needs::Running,
 };
 
@@ -39,7 +41,7 @@ pub const REMOVE: Deed = Deed {
     name: "removenode",
     label: "Remove node",
     usage: "removenode NODES [at NODE]",
-    help: "The other declares that these nodes, which are down, are no longer members; the rest take over their keys.",
+    help: "Removes dead nodes from the ring. The remaining nodes take over their token ranges.",
     needs: Needs::Down,
 };
 
@@ -55,18 +57,19 @@ pub const ASSASSINATE: Deed = Deed {
 /// `nodetool getendpoints`.
 pub const GET_ENDPOINTS: Deed = Deed {
     name: "getendpoints",
-    label: "Who has a key?",
+    label: "Find replicas",
     usage: "getendpoints NODES [key KEY]",
-    help: "This node says who has the copies of a key, or of “lunch”, as far as it knows, and when it last heard of them.",
+    help: "Lists the replicas of a key (default: “lunch”) according to this node, and when it last heard from each.",
     needs: Needs::Running,
 };
 
 /// An `INSERT`.
 pub const PUT: Deed = Deed {
     name: "put",
-    label: "Store something",
+    label: "Write a value",
     usage: "put NODES [item ITEM] [key KEY]",
-    help: "A client writes something under a key, “lunch” unless another is named; this node sends it to all who have the key. The latest write counts.",
+    help: "Writes a value to a key (default: “lunch”). This node forwards the write to all replicas. The last writer \
+           wins.",
     needs: Needs::Running,
 };
 
@@ -75,7 +78,7 @@ pub const GET: Deed = Deed {
     name: "get",
     label: "Read",
     usage: "get NODES [key KEY]",
-    help: "A client of this node reads what is stored under a key.",
+    help: "Reads a key through this node.",
     needs: Needs::Running,
 };
 
@@ -84,7 +87,7 @@ pub const REPAIR: Deed = Deed {
     name: "repair",
     label: "Repair",
     usage: "repair NODES",
-    help: "These nodes compare their keys with all who have the same ones, by Merkle trees, and both take what they lack.",
+    help: "These nodes compare Merkle trees with the other replicas of their data and exchange any differences.",
     needs: Needs::Running,
 };
 
@@ -94,7 +97,7 @@ pub fn check(request: Request<'_>) -> Result<(), Problem> {
         return shop::read(request.words, "key").map(|_| ());
     }
     if request.deed == GET_ENDPOINTS.name && !matches!(request.words, [] | [_, _]) {
-        return Err(Problem::new("command", "A key stands behind “key”, as in “getendpoints 2 key lunch”."));
+        return Err(Problem::new("command", "Expected a name after “key”, as in “getendpoints 2 key lunch”."));
     }
     Ok(())
 }
@@ -144,12 +147,12 @@ impl Cassandra {
         let owners = self.owners(node, ctx, ring::place(key), Status::has_tokens).into_iter().map(|owner| {
             let heard = node.peers[owner.index()].rhythm.silence(ctx.steady);
             match owner {
-                owner if owner == node.me => format!("{owner} (this one)"),
-                owner if node.live.contains(&owner) => format!("{owner} (up, heard of {heard} ago)"),
+                owner if owner == node.me => format!("{owner} (this node)"),
+                owner if node.live.contains(&owner) => format!("{owner} (up, last heartbeat {heard} ago)"),
                 owner => format!("{owner} (down)"),
             }
         });
         let owners: Vec<_> = owners.collect();
-        format!("“{key}” is at nodes {}", owners.join(", "))
+        format!("“{key}” is stored on nodes {}", owners.join(", "))
     }
 }

@@ -219,7 +219,7 @@ impl Cassandra {
     ) -> Option<String> {
         let digest = node.digests[subject.index()];
         if !digest.is_known() {
-            return Some(format!("Host ID not found: node {subject} is no member here."));
+            return Some(format!("Host ID not found: node {subject} is not a known member."));
         }
         if subject == ctx.me || !assassinates && node.live.contains(&subject) {
             return Some(format!("Node {subject} is alive. Use decommission to remove it from the ring."));
@@ -241,7 +241,7 @@ impl Cassandra {
         let was_removing = node.values_of(ctx, subject).status == Status::Removing;
         if !was_removing && held.generation != digest.generation {
             node.removals.swap_remove(place);
-            return ctx.say(format!("Node {subject} is still alive: it has changed while it was to be removed."));
+            return ctx.say(format!("Node {subject} is still alive: its heartbeat changed during the removal."));
         }
         let status = match (assassinates, was_removing) {
             (true, _) => Status::Left,

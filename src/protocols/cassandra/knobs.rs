@@ -38,10 +38,7 @@ impl Config {
     /// Reads the settings, and refuses what contradicts each other.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
-            let message = format!(
-                "Cassandra's gossip tells everybody of everybody: it is for up to {MOST_NODES} nodes here, not {}.",
-                settings.nodes
-            );
+            let message = format!("The Cassandra model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let (present, tokens) = (settings::present(settings), settings.int("num-tokens"));
@@ -101,8 +98,9 @@ const fn time(
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "phi-convict-threshold",
-        label: "Threshold of φ",
-        help: "How improbable a silence must be before a node is taken for down. 8 comes to 18.4 times the mean gap between its heartbeats, 12 to 27.6.",
+        label: "Phi threshold",
+        help: "The suspicion level φ at which a peer is marked down. 8 corresponds to a silence of 18.4 mean heartbeat \
+               intervals, and 12 to 27.6.",
         source: "8: phi_convict_threshold (apache/cassandra: config/Config.java; 5 to 16: config/DatabaseDescriptor.java)",
         default: "8",
         kind: Kind::Share(5.0, 16.0),
@@ -111,33 +109,37 @@ pub const KNOBS: &[Knob] = &[
     },
     time(
         "fd-initial-value",
-        "First interval",
-        "What a node takes for the gap between another's heartbeats as long as it has seen only one.",
+        "Initial interval",
+        "The heartbeat interval that the failure detector assumes until it has measured one.",
         "2 s: cassandra.fd_initial_value_ms, twice the gossip interval (gms/FailureDetector.java)",
         "2s",
         "detector",
     ),
     time(
         "fd-max-interval",
-        "Longest interval",
-        "Longer gaps are not counted. In large clusters heartbeats take detours: if all gaps count, crashes are noticed later.",
-        "2 s: cassandra.fd_max_interval_ms (gms/FailureDetector.java); 5.0 by mistake counts all (CASSANDRA-21025)",
+        "Maximum interval",
+        "The failure detector ignores heartbeat intervals longer than this. Higher values slow detection in large \
+         clusters, where heartbeats arrive indirectly.",
+        "2 s: cassandra.fd_max_interval_ms (gms/FailureDetector.java); a bug in 5.0 disables the limit \
+         (CASSANDRA-21025)",
         "2s",
         "detector",
     ),
     time(
         "max-local-pause",
-        "Longest pause",
-        "Who has stood still for longer, as in a garbage collection, takes nobody for down for as long: the others were not silent, it was deaf.",
+        "Maximum local pause",
+        "After a local pause longer than this (such as garbage collection), a node temporarily stops marking peers \
+         down.",
         "5 s: cassandra.max_local_pause_in_ms (gms/FailureDetector.java)",
         "5s",
         "detector",
     ),
     Knob {
         name: "seeds",
-        label: "Seeds",
-        help: "How many nodes, the first ones, stand in everybody's list of seeds: new nodes ask them, and all gossip with them now and then.",
-        source: "3: seed_provider; three per datacentre, as the comments in cassandra.yaml and DataStax advise",
+        label: "Seed nodes",
+        help: "The number of seed nodes, starting from node 1. New nodes contact them first, and all nodes \
+               occasionally gossip with them.",
+        source: "3: seed_provider; three per datacenter, as the comments in cassandra.yaml and DataStax advise",
         default: "3",
         kind: Kind::Int(1, 2_000),
         group: "cluster",
@@ -145,8 +147,8 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "num-tokens",
-        label: "Tokens",
-        help: "At how many places of the ring a node begins a range of keys that it has. More share the keys more evenly.",
+        label: "Tokens per node",
+        help: "The number of ring positions (virtual nodes) per node. More tokens distribute keys more evenly.",
         source: "16: num_tokens (apache/cassandra 4.0: conf/cassandra.yaml)",
         default: "16",
         kind: Kind::Int(1, 1_536),
@@ -155,8 +157,8 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "replication-factor",
-        label: "Copies",
-        help: "How many nodes have each key.",
+        label: "Replication factor",
+        help: "The number of nodes that store each key.",
         source: "3: replication_factor of most keyspaces",
         default: "3",
         kind: Kind::Int(1, 10),
@@ -165,9 +167,10 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "consistency",
-        label: "Consistency",
-        help: "How many of them must answer a client: one, a quorum (more than half), or all. After a quorum has written, every quorum reads it.",
-        source: "quorum: what reads and writes take that must agree; cqlsh and most drivers ask one unless told (CONSISTENCY)",
+        label: "Consistency level",
+        help: "How many replicas must respond to a request: one, a quorum (a majority) or all. A quorum read sees \
+               every completed quorum write.",
+        source: "quorum: the usual choice for consistent reads; cqlsh and most drivers default to one (CONSISTENCY)",
         default: "quorum",
         kind: Kind::Choice(&LEVELS),
         group: "cluster",
@@ -176,15 +179,16 @@ pub const KNOBS: &[Knob] = &[
     time(
         "ring-delay",
         "Ring delay",
-        "How long a node waits before it joins, leaves or removes another, so that all have heard of it; who was removed is ignored for twice as long.",
+        "How long a node waits for gossip to spread before it completes a join, leave or removal. A removed node is \
+         ignored for twice this time.",
         "30 s: cassandra.ring_delay_ms (service/StorageService.java: RING_DELAY)",
         "30s",
         "cluster",
     ),
     time(
         "shutdown-announce",
-        "Goodbye",
-        "How long a node that is stopped in good order goes on, so that its word reaches all.",
+        "Shutdown delay",
+        "How long a node keeps running after it announces a graceful shutdown.",
         "2 s: cassandra.shutdown_announce_in_ms (gms/Gossiper.java: stop)",
         "2s",
         "cluster",

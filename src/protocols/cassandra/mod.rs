@@ -169,7 +169,8 @@ impl Protocol for Cassandra {
     const INFO: Info = Info {
         name: "cassandra",
         label: "Cassandra",
-        help: "Each second every node compares with another what it knows of all; who is silent for improbably long counts as down.",
+        help: "Each node exchanges cluster state with a random peer every second. A phi accrual failure detector marks \
+               silent nodes down.",
         knobs: knobs::KNOBS,
         messages: message::KINDS,
         crashed: "down",
@@ -185,9 +186,9 @@ impl Protocol for Cassandra {
             client::ASSASSINATE,
         ],
         groups: &[
-            Group { name: "seed", label: "seeds, whom new nodes ask" },
+            Group { name: "seed", label: "seed nodes" },
             Group { name: "member", label: "other members" },
-            Group { name: "joining", label: "nodes that take over their share" },
+            Group { name: "joining", label: "joining nodes" },
         ],
         ..Info::PLAIN
     };
@@ -320,7 +321,7 @@ impl Protocol for Cassandra {
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         match order {
             Order::Do(request) => client::check(request),
-            Order::Remove => Err(Problem::new("command", "What was written here can't be taken back.")),
+            Order::Remove => Err(Problem::new("command", "This protocol does not support deletion.")),
             Order::Inject | Order::Tell(_) => Ok(()),
         }
     }

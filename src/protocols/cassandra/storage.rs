@@ -75,7 +75,7 @@ impl Storage {
         let stored = |value: &LastWriter| value.get().map_or_else(String::new, |write| shop::list(write.value));
         let own = self.data.iter().map(|(key, value)| (format!("Key “{key}”"), stored(value)));
         let hints = self.hints.iter();
-        let hints = hints.map(|(owner, key, value)| (format!("“{key}” for node {owner}"), stored(value)));
+        let hints = hints.map(|(owner, key, value)| (format!("Hint “{key}” for node {owner}"), stored(value)));
         own.take(SHOWN).chain(hints.take(SHOWN)).collect()
     }
 
@@ -127,9 +127,8 @@ impl Cassandra {
         let up = replicas.iter().filter(|replica| is_up(replica)).count() as u32;
         if up < needed {
             let level = self.config.consistency.to_uppercase();
-            return ctx.say(format!(
-                "Cannot achieve consistency level {level}: {up} replicas are up, and {needed} must answer"
-            ));
+            return ctx
+                .say(format!("Cannot achieve consistency level {level} (replicas alive: {up}, required: {needed})"));
         }
         if writes {
             let down: Vec<_> = replicas.extract_if(.., |replica| !is_up(replica)).collect();
@@ -229,7 +228,7 @@ impl Cassandra {
         }
         if !job.is_done {
             let (answers, needed) = (job.quorum.answers(), job.quorum.needed());
-            ctx.say(format!("Operation timed out: {answers} of {needed} replicas have answered"));
+            ctx.say(format!("Operation timed out: {answers} of {needed} replicas responded"));
         }
     }
 }
@@ -259,8 +258,8 @@ impl Job {
     fn answer(&self) -> String {
         let (key, value) = &self.entry;
         match (self.reads, value.get()) {
-            (_, None) => format!("Nothing is stored under “{key}”"),
-            (true, Some(write)) => format!("Under “{key}” is: {}", shop::list(write.value)),
+            (_, None) => format!("Key “{key}” not found"),
+            (true, Some(write)) => format!("Value of “{key}”: {}", shop::list(write.value)),
             (false, Some(write)) => format!("Stored under “{key}”: {}", shop::list(write.value)),
         }
     }

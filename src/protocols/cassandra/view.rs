@@ -8,9 +8,9 @@ impl Node {
     /// What the inspector shows: what `nodetool gossipinfo` and `status` say in short.
     pub fn facts(&self) -> Vec<(String, String)> {
         let phase = match self.phase {
-            Phase::Asks(_) => "asks who is there",
-            Phase::Gossips if self.has_joined => "has its share of the keys",
-            Phase::Gossips => "takes over its share",
+            Phase::Asks(_) => "discovering peers (shadow round)",
+            Phase::Gossips if self.has_joined => "joined the ring",
+            Phase::Gossips => "bootstrapping",
         };
         let peers = |nodes: &[NodeId]| match nodes {
             [] => "none".to_string(),
@@ -26,7 +26,7 @@ impl Node {
             ("Down", peers(&self.unreachable)),
         ];
         if !self.live.is_empty() {
-            facts.push(("Mean gap between heartbeats", format!("{:.2} s", gaps.sum::<f64>() / self.live.len() as f64)));
+            facts.push(("Mean heartbeat interval", format!("{:.2} s", gaps.sum::<f64>() / self.live.len() as f64)));
         }
         facts.into_iter().map(|(label, value)| (label.to_string(), value)).chain(self.storage.facts()).collect()
     }

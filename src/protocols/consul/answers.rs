@@ -39,27 +39,27 @@ impl Found {
     /// In words.
     pub fn in_words(&self) -> String {
         let Asked { service, centre, .. } = self.asked;
-        let place = format!("service {service} of datacenter {}", centre + 1);
+        let place = format!("service {service} in datacenter {}", centre + 1);
         if self.by == NodeId::NOBODY {
-            return format!("{place}: no server in reach");
+            return format!("{place}: no server reachable");
         }
         let named: Vec<String> = self.named.iter().map(|told| told.subject.to_string()).collect();
-        let named = if named.is_empty() { "nowhere".to_string() } else { format!("at nodes {}", named.join(", ")) };
+        let named = if named.is_empty() { "nowhere".to_string() } else { format!("on nodes {}", named.join(", ")) };
         let age = if self.age == Duration::ZERO {
-            "its leader".into()
+            "the leader".into()
         } else {
-            format!("{} after its leader's last word", self.age)
+            format!("last leader contact {} ago", self.age)
         };
-        format!("{place}: {named}; said server {}, {age}", self.by)
+        format!("{place}: {named} (from server {}, {age})", self.by)
     }
 }
 
 /// The command with which somebody at an agent looks for a service.
 pub const ASK: Deed = Deed {
     name: "ask",
-    label: "Ask",
+    label: "Find a service",
     usage: "ask NODES [SERVICE] [in ZONE]",
-    help: "Each of these nodes finds out where that service runs, in its own zone or another.",
+    help: "These nodes look up where a service runs, in their own datacenter (zone) or another one.",
     needs: Needs::Running,
 };
 
@@ -95,7 +95,7 @@ impl Consul {
     pub(super) fn check_question(&self, words: &[String]) -> Result<(), Problem> {
         let (services, zones) = (self.services, self.centres.count() as u32);
         let message = match read_question(words) {
-            None => format!("“ask” is written “{}”.", ASK.usage),
+            None => format!("Invalid arguments for “ask”. Usage: “{}”.", ASK.usage),
             Some((service, _)) if service > services => {
                 format!("There is no service {service}; services are numbered 1 to {services}.")
             }

@@ -65,8 +65,12 @@ impl Server {
     pub fn in_words(&self, me: NodeId) -> String {
         let count = |health| self.catalog.values().filter(|entry| entry.health == health).count();
         let (passing, critical) = (count(Health::Passing), count(Health::Critical));
-        let role = if self.raft.leader == Some(me) { "leads" } else { "follows" };
-        format!("{passing} passing, {critical} critical, {} gone; index {}, {role}", count(Health::Gone), self.index)
+        let role = if self.raft.leader == Some(me) { "leader" } else { "follower" };
+        format!(
+            "{passing} passing, {critical} critical, {} deregistered; index {}, {role}",
+            count(Health::Gone),
+            self.index
+        )
     }
 
     /// Roughly its bytes.

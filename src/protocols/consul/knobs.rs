@@ -57,8 +57,8 @@ const OWN: [Knob; 7] = [
     Knob {
         name: "servers",
         label: "Servers",
-        help: "How many agents of each datacenter, the first, are servers: they hold the catalog and form the WAN pool. More outlive more \
-               crashes; without most of them nothing can be registered.",
+        help: "The number of servers per datacenter. Servers hold the catalog and form the WAN pool. Registering a \
+               service requires a quorum of them.",
         source: "3: Consul's reference architecture has 3 or 5",
         default: "3",
         kind: Kind::Int(1, 255),
@@ -68,8 +68,8 @@ const OWN: [Knob; 7] = [
     Knob {
         name: "services",
         label: "Services",
-        help: "How many services there are; node n runs number (n - 1) mod this + 1.",
-        source: "3: the workshop's choice",
+        help: "The number of services. Each node runs one, assigned round-robin.",
+        source: "3: simulator default",
         default: "3",
         kind: Kind::Int(1, 64),
         group: "catalog",
@@ -104,7 +104,7 @@ const LAN: [Knob; swim::KNOBS.len() + OWN.len()] = {
     while !matches!(swim::KNOBS[position].name.as_bytes(), b"metadata-bytes") {
         position += 1;
     }
-    let source = "140: between the tags of a client and a server of Consul 1.7.3";
+    let source = "140: between the tag sizes of a client and a server in Consul 1.7.3";
     knobs[position] = Knob { default: "140", source, ..swim::KNOBS[position] };
     knobs
 };

@@ -155,8 +155,8 @@ impl Protocol for Consul {
     const INFO: Info = Info {
         name: "consul",
         label: "Consul",
-        help: "Serf pools in datacenters (zones), joined by a WAN pool of servers; a catalog says which services run where, and any \
-               agent can be asked.",
+        help: "Each datacenter (zone) runs a Serf pool, and a WAN pool connects the servers. Any agent can query the \
+               catalog to find a service.",
         knobs: knobs::KNOBS,
         messages: KINDS,
         crashed: "failed",
@@ -303,10 +303,10 @@ impl Protocol for Consul {
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         match order {
             Order::Tell(_) => {
-                let message = "Consul's agents tell of their services, not of words; use inject without them.";
+                let message = "Consul updates are service registrations. Use inject without a value.";
                 Err(Problem::new("command", message))
             }
-            Order::Remove => Err(Problem::new("command", "Nothing can be taken back under this protocol.")),
+            Order::Remove => Err(Problem::new("command", "This protocol does not support deletion.")),
             Order::Do(request) if request.deed == ASK.name => self.check_question(request.words),
             _ => Ok(()),
         }
@@ -409,11 +409,11 @@ impl Protocol for Consul {
         let role = Self::INFO.groups[self.group(node)].label;
         let state = if node.registered { "in the catalog" } else { "not in the catalog yet" };
         let mut facts = vec![
-            fact("Consul agent", format!("{role} of datacenter {}", self.centres.of(node.me) + 1)),
+            fact("Consul agent", format!("{role} in datacenter {}", self.centres.of(node.me) + 1)),
             fact("Service", format!("{}, registration {}: {state}", self.service(node.me), node.version)),
         ];
         facts.extend(node.server.as_ref().map(|server| fact("Catalog", server.in_words(node.me))));
-        facts.extend(node.found.as_ref().map(|found| fact("Was told", found.in_words())));
+        facts.extend(node.found.as_ref().map(|found| fact("Last answer", found.in_words())));
         let named = |pool: &str, view: View| {
             let named = |(label, value)| (format!("{pool}: {label}"), value);
             view.facts.into_iter().map(named).collect::<Vec<_>>()

@@ -17,27 +17,28 @@ const CART: &str = "cart";
 /// Read.
 pub const GET: Deed = Deed {
     name: "get",
-    label: "Look into the cart",
+    label: "View cart",
     usage: "get NODES [cart CART]",
-    help: "A customer asks this node what is in the shopping cart, “lunch” unless another is named.",
+    help: "Reads a shopping cart (default: “lunch”) through this node.",
     needs: Needs::Running,
 };
 
 /// Read, then write.
 pub const PUT: Deed = Deed {
     name: "put",
-    label: "Put into the cart",
+    label: "Add to cart",
     usage: "put NODES [item ITEM] [cart CART]",
-    help: "A customer of this node puts something into the shopping cart. That is never refused, as long as anybody can write it down.",
+    help: "Adds an item to a shopping cart through this node. If a replica is unreachable, another node accepts the \
+           write in its place.",
     needs: Needs::Running,
 };
 
 /// The same.
 pub const TAKE: Deed = Deed {
     name: "take",
-    label: "Take out of the cart",
+    label: "Remove from cart",
     usage: "take NODES [item ITEM] [cart CART]",
-    help: "A customer of this node takes something out again. If somebody else changes the cart meanwhile, it may come back.",
+    help: "Removes an item from a shopping cart through this node. A concurrent write can bring the item back.",
     needs: Needs::Running,
 };
 
@@ -122,15 +123,15 @@ impl Answer {
     pub fn sentence(&self, task: &Task) -> String {
         let cart = &task.cart;
         if !self.is_done {
-            return format!("Too few nodes have answered for the cart “{cart}”: {}", self.answers);
+            return format!("Quorum not reached for cart “{cart}” (replies: {})", self.answers);
         }
         match task.wish {
             Wish::Look if self.versions > 1 => {
-                format!("The cart “{cart}” holds {}: all of {} versions", list(self.holds), self.versions)
+                format!("The cart “{cart}” holds {} (merged from {} versions)", list(self.holds), self.versions)
             }
             Wish::Look => format!("The cart “{cart}” holds {}", list(self.holds)),
-            Wish::Put(items) => format!("Put into the cart “{cart}”: {}", list(items)),
-            Wish::Take(_) => format!("Taken out of the cart “{cart}”: {}", list(self.held & !self.holds)),
+            Wish::Put(items) => format!("Added to cart “{cart}”: {}", list(items)),
+            Wish::Take(_) => format!("Removed from cart “{cart}”: {}", list(self.held & !self.holds)),
         }
     }
 }

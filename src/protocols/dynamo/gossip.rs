@@ -20,7 +20,7 @@ pub const JOIN: Deed = Deed {
     name: "join",
     label: "Join",
     usage: "join NODES [via NODE]",
-    help: "An operator takes these nodes into the ring, through the other. They get the carts that are theirs now.",
+    help: "Adds these nodes to the ring through the given node. They receive the carts in their key ranges.",
     needs: Needs::Newcomers,
 };
 
@@ -29,16 +29,17 @@ pub const LEAVE: Deed = Deed {
     name: "leave",
     label: "Leave",
     usage: "leave NODES",
-    help: "An operator takes these nodes out of the ring. They hand over their carts, then stop.",
+    help: "Removes these nodes from the ring. They hand off their carts and then stop.",
     needs: Needs::Running,
 };
 
 /// The same for who can't be asked.
 pub const REMOVE: Deed = Deed {
     name: "remove-node",
-    label: "Take out of the ring",
+    label: "Remove from ring",
     usage: "remove-node NODES [at NODE]",
-    help: "An operator says at another node that these will not come back. Others get their carts. Without this, a crash changes nothing in the ring.",
+    help: "Permanently removes dead nodes from the ring, and other nodes take over their carts. A crash alone does not \
+           change the ring.",
     needs: Needs::Down,
 };
 

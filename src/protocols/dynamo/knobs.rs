@@ -31,10 +31,7 @@ impl Config {
     /// Reads the settings, and refuses what contradicts each other.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
-            let message = format!(
-                "In Dynamo every node knows every other: it is for up to {MOST_NODES} nodes here, not {}.",
-                settings.nodes
-            );
+            let message = format!("The Dynamo model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let copies = settings.int("n");
@@ -62,8 +59,8 @@ const TURNS: Kind = Kind::Time(Duration::from_millis(100), Duration::from_secs(8
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "n",
-        label: "N: copies",
-        help: "How many nodes are to have each key: the first ones on the way around the ring.",
+        label: "N: replicas",
+        help: "The number of replicas of each key, placed clockwise from the key's position on the ring.",
         source: "3: the usual configuration (DeCandia et al. 2007, section 6)",
         default: "3",
         kind: Kind::Int(1, 10),
@@ -72,8 +69,9 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "r",
-        label: "R: answers to a read",
-        help: "How many of the N must answer before a customer sees the cart; more than N counts as N. With R + W > N, somebody who reads has met what was written.",
+        label: "R: read quorum",
+        help: "The number of replicas that must respond to a read, capped at N. If R + W > N, read and write quorums \
+               overlap unless fallback nodes are in use.",
         source: "2: the usual configuration (DeCandia et al. 2007, section 6)",
         default: "2",
         kind: Kind::Int(1, 10),
@@ -82,8 +80,8 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "w",
-        label: "W: answers to a write",
-        help: "How many of the N must have written it down before a customer is told that it is done; more than N counts as N.",
+        label: "W: write quorum",
+        help: "The number of replicas that must acknowledge a write, capped at N.",
         source: "2: the usual configuration (DeCandia et al. 2007, section 6)",
         default: "2",
         kind: Kind::Int(1, 10),
@@ -93,7 +91,7 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "tokens",
         label: "Tokens per node",
-        help: "At how many places of the ring each node stands. More share the keys more evenly.",
+        help: "The number of ring positions (virtual nodes) per node. More tokens distribute keys more evenly.",
         source: "16: the paper gives no number; Cassandra's num_tokens is 16",
         default: "16",
         kind: Kind::Int(1, 256),
@@ -102,8 +100,9 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "seeds",
-        label: "Seeds",
-        help: "How many nodes, the first ones, all know from the start. Without any, nodes that were started apart may never hear of each other.",
+        label: "Seed nodes",
+        help: "The number of seed nodes, starting from node 1. Without seed nodes, groups that start separately may \
+               never discover each other.",
         source: "3: the paper gives no number (section 4.8.2)",
         default: "3",
         kind: Kind::Int(0, 100),
@@ -112,8 +111,8 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "gossip-interval",
-        label: "Time between exchanges",
-        help: "How often each node compares with one other, chosen at random, who belongs to the ring.",
+        label: "Gossip interval",
+        help: "How often each node reconciles ring membership with a random peer.",
         source: "1 s: DeCandia et al. 2007, section 4.8.1",
         default: "1s",
         kind: TURNS,
@@ -123,7 +122,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "timeout",
         label: "Timeout",
-        help: "After how long without an answer a node takes another for unreachable, and asks the next on the ring instead.",
+        help: "How long a node waits for a reply before it marks the peer unreachable and tries the next node on the \
+               ring.",
         source: "500 ms: the paper gives none; its service promises an answer within 300 ms (section 2.2)",
         default: "500ms",
         kind: Kind::Time(Duration::from_millis(1), Duration::from_secs(3_600)),
@@ -132,8 +132,8 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "retry-interval",
-        label: "Time between retries",
-        help: "How often a node asks again those that did not answer, and hands over what it has kept for others.",
+        label: "Retry interval",
+        help: "How often a node retries unreachable peers and attempts hinted handoff.",
         source: "10 s: the paper says “periodically” (sections 4.6 and 4.8.3)",
         default: "10s",
         kind: TURNS,
@@ -142,8 +142,8 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "merkle-interval",
-        label: "Time between comparisons",
-        help: "How often a node compares one range of its keys with another node that has them, by Merkle tree.",
+        label: "Anti-entropy interval",
+        help: "How often a node compares the Merkle tree of one key range with another replica.",
         source: "30 s: the paper gives none (section 4.7)",
         default: "30s",
         kind: TURNS,
@@ -152,9 +152,10 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "requests",
-        label: "Customers",
-        help: "How many requests each node gets from customers every second, to a thousand carts. Only who is asked finds out who is down.",
-        source: "none: the workshop's choice",
+        label: "Request rate",
+        help: "Client requests per node per second, spread over 1,000 carts. Nodes detect failures only when a request \
+               goes unanswered.",
+        source: "simulator default",
         default: "0",
         kind: Kind::Int(0, 100),
         group: "cluster",

@@ -148,14 +148,15 @@ impl Protocol for Dynamo {
     const INFO: Info = Info {
         name: "dynamo",
         label: "Dynamo",
-        help: "Shopping carts that can always be written. Nodes gossip who belongs to the ring; who keeps a cart follows from that. (Amazon's DynamoDB is another system, without gossip.)",
+        help: "A highly available store for shopping carts. Nodes gossip ring membership, and consistent hashing \
+               assigns carts to nodes. (Amazon DynamoDB is a different system.)",
         knobs: knobs::KNOBS,
         messages: message::KINDS,
         crashed: "unreachable",
         deeds: &[cart::PUT, cart::TAKE, cart::GET, gossip::JOIN, gossip::LEAVE, gossip::REMOVE],
         groups: &[
-            Group { name: "keeps", label: "keeps the cart “lunch”" },
-            Group { name: "stands-in", label: "keeps it for another" },
+            Group { name: "keeps", label: "stores the cart “lunch”" },
+            Group { name: "stands-in", label: "holds a hint for the cart" },
             Group { name: "other", label: "others" },
         ],
         ..Info::PLAIN
@@ -248,7 +249,7 @@ impl Protocol for Dynamo {
             Order::Do(request) if [cart::GET, cart::PUT, cart::TAKE].iter().any(|deed| deed.name == request.deed) => {
                 cart::check(request)
             }
-            Order::Remove => Err(Problem::new("command", "What an operator wrote can't be taken back.")),
+            Order::Remove => Err(Problem::new("command", "This protocol does not support the remove command.")),
             _ => Ok(()),
         }
     }
@@ -383,9 +384,9 @@ impl Node {
         let versions = |versions: &Siblings| versions.values().map(shop::list).collect::<Vec<_>>().join(" | ");
         let own = self.carts.iter().take(5).map(|(cart, held)| (format!("Cart “{cart}”"), versions(held)));
         let kept = self.hints.iter().take(5);
-        let kept = kept.map(|(owner, cart, held)| (format!("“{cart}” for node {owner}"), versions(held)));
+        let kept = kept.map(|(owner, cart, held)| (format!("Hint “{cart}” for node {owner}"), versions(held)));
         let silent: Vec<_> = self.silent.iter().map(NodeId::to_string).collect();
-        let silent = (!silent.is_empty()).then(|| ("Get no answer from".to_string(), silent.join(", ")));
+        let silent = (!silent.is_empty()).then(|| ("Unreachable peers".to_string(), silent.join(", ")));
         own.chain(kept).chain(silent).collect()
     }
 

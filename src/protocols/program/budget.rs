@@ -6,9 +6,9 @@ use crate::time::Instant;
 
 /// The settings that only the grader declares. A run that has them is [monitored](super::monitor::Monitor).
 pub(crate) const BUDGETS: [Knob; 4] = [
-    budget("messages", "The message budget", "Messages per node and second.", 1_000),
-    budget("bytes", "The byte budget", "Bytes of payload per node and second.", 100_000),
-    budget("steps", "The step budget", "Interpreter steps per node and second.", 1_000_000),
+    budget("messages", "The message budget", "Messages per node per second.", 1_000),
+    budget("bytes", "The byte budget", "Payload bytes per node per second.", 100_000),
+    budget("steps", "The step budget", "Interpreter steps per node per second.", 1_000_000),
     budget("memory", "The memory budget", "Values per node.", 1_000_000),
 ];
 

@@ -9,7 +9,7 @@ pub(super) const RANDOM_IDS: Knob = Knob {
     name: "random-ids",
     label: "Random IDs",
     help: "Gives each node a random ID that ends in its node number: on node 3, me might be 47003.",
-    source: "none: the workshop's choice",
+    source: "simulator default",
     default: "false",
     kind: Kind::Switch,
     group: "protocol",

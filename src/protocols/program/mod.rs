@@ -440,7 +440,7 @@ const INTERVAL: Knob = Knob {
     name: "interval",
     label: "Tick",
     help: "How often on_tick() is called.",
-    source: "none: the workshop's choice",
+    source: "simulator default",
     default: "1s",
     kind: Kind::Time(Duration::from_millis(10), Duration::from_secs(3_600)),
     group: "protocol",

@@ -53,7 +53,7 @@ impl<'de> Deserialize<'de> for Message {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let mut parts = Vec::deserialize(from)?.into_iter();
         let data = read(&mut parts, 0).filter(|_| parts.next().is_none());
-        data.map(Self::new).ok_or_else(|| D::Error::custom("no plain data"))
+        data.map(Self::new).ok_or_else(|| D::Error::custom("unsupported value in a message"))
     }
 }
 

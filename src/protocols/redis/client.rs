@@ -12,7 +12,8 @@ pub const MEET: Deed = Deed {
     name: "meet",
     label: "Meet",
     usage: "meet NODES [via NODE]",
-    help: "CLUSTER MEET: these nodes ask the other to take them in. Who does not run is started first, as a new node.",
+    help: "CLUSTER MEET: these nodes join the cluster through the given node. A node that is not running is first \
+           started as a new node.",
     needs: Needs::Newcomers,
 };
 
@@ -21,16 +22,18 @@ pub const FORGET: Deed = Deed {
     name: "forget",
     label: "Forget",
     usage: "forget NODES [at NODE]",
-    help: "CLUSTER FORGET: the others strike these nodes off their lists. Give it at all others within a minute, or gossip brings them back.",
+    help: "CLUSTER FORGET: removes these nodes from the node table. Run it on every other node within a minute, or \
+           gossip adds them back.",
     needs: Needs::Down,
 };
 
 /// `CLUSTER FAILOVER`.
 pub const FAILOVER: Deed = Deed {
     name: "failover",
-    label: "Take over",
+    label: "Fail over",
     usage: "failover NODES [force]",
-    help: "CLUSTER FAILOVER: this replica changes places with its master, without loss. With “force” it does not wait for the master's word.",
+    help: "CLUSTER FAILOVER: this replica swaps roles with its master without losing data. With “force”, it does not \
+           wait for the master.",
     needs: Needs::Running,
 };
 
@@ -39,7 +42,8 @@ pub const MOVE_SLOTS: Deed = Deed {
     name: "move-slots",
     label: "Move slots here",
     usage: "move-slots NODES [SLOTS]",
-    help: "This master takes over these slots, such as 0-99, or a hundred of another's, at a new epoch; then everybody hears of it.",
+    help: "Assigns slots such as 0-99 to this master under a new epoch. By default, it takes 100 slots from another \
+           master.",
     needs: Needs::Running,
 };
 
@@ -48,7 +52,8 @@ pub const GET: Deed = Deed {
     name: "get",
     label: "Get a key",
     usage: "get NODES [key KEY]",
-    help: "A client asks this node for a key, or for “lunch”. Who does not serve its slot says MOVED and to whom, and the client goes there.",
+    help: "Reads a key (default: “lunch”). If this node does not serve the key's slot, it redirects the client with \
+           MOVED.",
     needs: Needs::Running,
 };
 
@@ -77,12 +82,11 @@ pub fn slot(key: &str) -> u16 {
 /// Refuses what no node could do, before the run does anything.
 pub fn check(request: Request<'_>) -> Result<(), Problem> {
     if request.deed == MOVE_SLOTS.name && !request.words.iter().all(|word| read_slots(word).is_some()) {
-        let message =
-            "Redis would say “ERR Invalid or out of range slot”: slots are numbered 0 to 16383, written such as 0-99.";
+        let message = "ERR Invalid or out of range slot. Use slots from 0 to 16383, for example 0-99.";
         return Err(Problem::new("command", message));
     }
     if request.deed == GET.name && !matches!(request.words, [] | [_, _]) {
-        return Err(Problem::new("command", "A key stands behind “key”, as in “get 2 key lunch”."));
+        return Err(Problem::new("command", "Expected a name after “key”, as in “get 2 key lunch”."));
     }
     Ok(())
 }
@@ -119,10 +123,10 @@ impl Redis {
     /// Claims slots that another master served.
     fn take_slots(&self, node: &mut Node, ctx: &mut Ctx<'_>, first: u16, last: u16) -> Option<&'static str> {
         if node.master != NodeId::NOBODY {
-            return Some("ERR Please use SETSLOT only with masters: a replica copies slots, and serves none");
+            return Some("ERR Please use SETSLOT only with masters (this node is a replica)");
         }
         if node.slots.of(ctx.me).any(|(from, to)| from <= last && first <= to) {
-            return Some("ERR Slot is already busy: some of these slots are its own");
+            return Some("ERR Slot is already busy (this node already serves some of these slots)");
         }
         self.take_new_epoch(node, ctx);
         self.reassign(node, ctx, Change::Assign(first, last, ctx.me));
@@ -138,9 +142,9 @@ impl Redis {
         if !node.state.accepts {
             ctx.say(format!("CLUSTERDOWN The cluster is down: {}", node.state.why()));
         } else if owner == NodeId::NOBODY || held(ctx, owner).belief == Belief::Dead {
-            ctx.say("CLUSTERDOWN Hash slot not served: its master is dead, and nobody has taken over");
+            ctx.say("CLUSTERDOWN Hash slot not served (the slot has no live master)");
         } else if owner == ctx.me {
-            ctx.say(format!("Slot {slot} is served here: the client has its answer"));
+            ctx.say(format!("OK, slot {slot} is served here"));
         } else {
             ctx.say(format!("MOVED {slot} to node {owner}"));
             if moves < MOST_MOVES && node.links.state(owner) != State::Lost {

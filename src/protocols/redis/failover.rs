@@ -252,14 +252,10 @@ impl Redis {
     pub fn order_failover(&self, node: &mut Node, ctx: &mut Ctx<'_>, by_force: bool) -> Option<&'static str> {
         let master = node.master;
         if master == NodeId::NOBODY {
-            return Some(
-                "ERR You should send CLUSTER FAILOVER to a replica: this is a master, and has nobody to take over from",
-            );
+            return Some("ERR You should send CLUSTER FAILOVER to a replica (this node is a master)");
         }
         if held(ctx, master).belief == Belief::Dead && !by_force {
-            return Some(
-                "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE: it can't say what it wrote last",
-            );
+            return Some("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         }
         node.handover = Some(Handover { until: self.clock(ctx) + HANDOVER, with: master, is_ready: by_force });
         node.election.at = 0;

@@ -114,13 +114,13 @@ impl Redis {
     /// `CLUSTER FORGET`. The answer is why not.
     pub fn forget(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) -> Option<&'static str> {
         if !node.knows(ctx, other) {
-            return Some("ERR Unknown node: this one has never met it, or has forgotten it");
+            return Some("ERR Unknown node");
         }
         if other == ctx.me {
-            return Some("ERR I tried hard but I can't forget myself... The others can");
+            return Some("ERR I tried hard but I can't forget myself...");
         }
         if node.master == other {
-            return Some("ERR Can't forget my master! This replica copies from it");
+            return Some("ERR Can't forget my master!");
         }
         let until = self.clock(ctx) + BAN;
         node.banned.retain(|banned| banned.node != other);

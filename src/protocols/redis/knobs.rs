@@ -68,10 +68,7 @@ impl Config {
     /// Reads the settings, and refuses what contradicts each other.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
-            let message = format!(
-                "In a Redis Cluster everybody is connected with everybody: it is for up to {MOST_NODES} nodes here, not {}.",
-                settings.nodes
-            );
+            let message = format!("The Redis Cluster model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let present = settings::present(settings);
@@ -135,7 +132,8 @@ pub const KNOBS: &[Knob] = &[
         label: "Version",
         help: "Redis 7.2 adds 48 bytes to each ping. Valkey 8.1 staggers simultaneous elections, 9.0 redials dead nodes \
                less often, and 9.1 lets the best replica start its election immediately.",
-        source: "the version that real clusters were measured with; Valkey: clusterGetFailedPrimaryRank (valkey-io/valkey 8.1: src/cluster_legacy.c)",
+        source: "the version used for validation; Valkey: clusterGetFailedPrimaryRank (valkey-io/valkey 8.1: \
+                 src/cluster_legacy.c)",
         default: "redis-7.0",
         kind: Kind::Choice(&VERSIONS),
         group: "cluster",
@@ -144,7 +142,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "node-timeout",
         label: "Node timeout",
-        help: "How long a node may be silent before the others suspect it. Shorter finds crashes sooner, and costs more pings.",
+        help: "How long a node can be unreachable before its peers flag it PFAIL. Shorter timeouts detect crashes \
+               sooner but require more pings.",
         source: "15 s: cluster-node-timeout (redis/redis 7.0.15: src/config.c)",
         default: "15s",
         kind: Kind::Time(Duration::ZERO, MAX_TIME),
@@ -153,9 +152,10 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "ping-gossip",
-        label: "Gossip in a ping",
-        help: "Of how many of a hundred nodes each ping and pong tells, but of three at least. Who is suspected is always in it.",
-        source: "10: clusterSendPing (redis/redis 7.0.15: src/cluster.c); Valkey 9.1 can set it, as cluster-message-gossip-perc",
+        label: "Gossip per ping",
+        help: "The percentage of nodes described in each ping and pong (at least three nodes). Nodes flagged PFAIL are \
+               always included.",
+        source: "10: clusterSendPing (redis/redis 7.0.15: src/cluster.c); cluster-message-gossip-perc in Valkey 9.1",
         default: "10",
         kind: Kind::Int(1, 100),
         group: "detector",
@@ -164,8 +164,9 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "masters",
         label: "Masters",
-        help: "How many nodes, the first ones, serve keys; the rest are their replicas. More than there are nodes counts as all. 0: as many as have the wished number of replicas.",
-        source: "0: redis-cli --cluster create reckons it from the replicas",
+        help: "The number of masters, starting from node 1 and capped at the cluster size. All other nodes are \
+               replicas. 0 derives it from the number of replicas per master.",
+        source: "0: redis-cli --cluster create derives it from the replica count",
         default: "0",
         kind: Kind::Int(0, 2_000),
         group: "cluster",
@@ -174,8 +175,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "replicas",
         label: "Replicas",
-        help: "How many replicas each master has, unless the number of masters is given.",
-        source: "1: the example of Redis' own tutorial, redis-cli --cluster create … --cluster-replicas 1",
+        help: "The number of replicas per master. Ignored if the number of masters is set.",
+        source: "1: the Redis tutorial's example, redis-cli --cluster create … --cluster-replicas 1",
         default: "1",
         kind: Kind::Int(0, 100),
         group: "cluster",
@@ -183,8 +184,9 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "replica-validity-factor",
-        label: "Validity of replicas",
-        help: "A replica that has not heard from its master for so many timeouts, and 10 s, does not stand for election. 0: it always does.",
+        label: "Replica validity factor",
+        help: "A replica does not attempt failover if it has been disconnected from its master for this many node \
+               timeouts plus 10 s. 0 disables the check.",
         source: "10: cluster-replica-validity-factor (redis/redis 7.0.15: src/config.c)",
         default: "10",
         kind: Kind::Int(0, i32::MAX as u64),
@@ -194,7 +196,7 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "migration-barrier",
         label: "Migration barrier",
-        help: "A master that has more replicas than this gives one to a master that has lost its last.",
+        help: "A master with more replicas than this gives one to a master that has none left.",
         source: "1: cluster-migration-barrier (redis/redis 7.0.15: src/config.c)",
         default: "1",
         kind: Kind::Int(0, i32::MAX as u64),
@@ -204,7 +206,7 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "no-failover",
         label: "No failover",
-        help: "Replicas take over only by order.",
+        help: "Disables automatic failover. Manual failover still works.",
         source: "off: cluster-replica-no-failover (redis/redis 7.0.15: src/config.c)",
         default: "false",
         kind: Kind::Switch,
@@ -213,8 +215,8 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "require-full-coverage",
-        label: "All slots or none",
-        help: "Whether every node refuses its clients as long as any slot has no living master.",
+        label: "Require full coverage",
+        help: "All nodes reject client requests while any slot has no live master.",
         source: "on: cluster-require-full-coverage (redis/redis 7.0.15: src/config.c)",
         default: "true",
         kind: Kind::Switch,
@@ -224,8 +226,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "latency",
         label: "Latency",
-        help: "How long a message travels.",
-        source: "within one datacentre; the tables that this is held to were measured on one machine",
+        help: "The one-way network delay of a message.",
+        source: "typical within one datacenter; the validation data was measured on one machine",
         default: "0.1ms..0.5ms",
         kind: Kind::Latency(Duration::from_secs(3_600)),
         group: "network",

@@ -175,14 +175,15 @@ impl Protocol for Redis {
     const INFO: Info = Info {
         name: "redis",
         label: "Redis Cluster",
-        help: "Masters serve shares of the keys. A majority of them says who has failed, and elects a replica to take over.",
+        help: "Each master serves a set of hash slots. When a majority of masters agree that one has failed, they \
+               elect one of its replicas to replace it.",
         knobs: knobs::KNOBS,
         messages: message::KINDS,
         crashed: "failed",
         tells_crashes: true,
         deeds: &[client::GET, client::FAILOVER, client::MEET, client::FORGET, client::MOVE_SLOTS],
         groups: &[
-            Group { name: "master", label: "masters, who serve slots" },
+            Group { name: "master", label: "masters with slots" },
             Group { name: "replica", label: "replicas" },
             Group { name: "spare", label: "masters without slots" },
         ],
@@ -309,7 +310,7 @@ impl Protocol for Redis {
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         match order {
             Order::Do(request) => client::check(request),
-            Order::Remove => Err(Problem::new("command", "What was published can't be taken back.")),
+            Order::Remove => Err(Problem::new("command", "A published message cannot be deleted.")),
             Order::Inject | Order::Tell(_) => Ok(()),
         }
     }

@@ -35,14 +35,12 @@ impl State {
         let Self { masters, reachable, covered, .. } = *self;
         // A process that has just started has counted none yet.
         if masters > 0 && reachable <= masters / 2 {
-            return format!(
-                "{reachable} of {masters} masters answer this node, and it takes more than half to replace one"
-            );
+            return format!("this node can reach only {reachable} of {masters} masters and needs a majority");
         }
         let why = if covered || masters == 0 {
-            "it was away, and first listens who has its slots now"
+            "this node just rejoined and is waiting for configuration updates"
         } else {
-            "some slots have no living master"
+            "some slots have no live master"
         };
         why.into()
     }

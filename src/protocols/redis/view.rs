@@ -17,21 +17,21 @@ impl Node {
         let slots = if ranges.is_empty() { "none".to_string() } else { ranges.join(", ") };
         let clients = match self.state.accepts {
             // What it knew of the others is kept only while its process is down.
-            _ if self.saved.is_some() => "no process answers".into(),
-            true => "answers".into(),
-            false => format!("refuses: {}", self.state.why()),
+            _ if self.saved.is_some() => "process is down".into(),
+            true => "accepted".into(),
+            false => format!("rejected: {}", self.state.why()),
         };
         let mut facts = vec![
             ("Role", role),
             ("Slots", slots),
-            ("Clients", clients),
+            ("Client requests", clients),
             ("Epoch", self.epoch.to_string()),
             ("Voted in epoch", self.voted.to_string()),
-            ("Masters it counts", self.state.masters.to_string()),
-            ("Has of the data", self.offset.to_string()),
+            ("Known masters", self.state.masters.to_string()),
+            ("Replication offset", self.offset.to_string()),
         ];
         if let Some(Handover { with, .. }) = self.handover {
-            facts.push(("Ordered failover with", format!("node {with}")));
+            facts.push(("Manual failover with", format!("node {with}")));
         }
         facts.into_iter().map(|(label, value)| (label.to_string(), value)).collect()
     }

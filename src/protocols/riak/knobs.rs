@@ -38,10 +38,7 @@ impl Config {
     /// Reads the settings, and refuses what contradicts each other.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
-            let message = format!(
-                "In Riak everybody is connected with everybody: it is for up to {MOST_NODES} nodes here, not {}.",
-                settings.nodes
-            );
+            let message = format!("The Riak model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let partitions = settings.choice("ring-size").parse().unwrap_or(64);
@@ -112,7 +109,8 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "ring-size",
         label: "Partitions",
-        help: "Into how many equal parts the ring of keys is cut. That is chosen when a cluster begins: some ten for each node that it may come to have.",
+        help: "The number of equal partitions in the ring, fixed when the cluster is created. Plan for about ten per \
+               node.",
         source: "64: ring_size (riak_core: riak_core.app.src: ring_creation_size)",
         default: "64",
         kind: Kind::Choice(&["8", "16", "32", "64", "128", "256", "512", "1024"]),
@@ -121,29 +119,31 @@ pub const KNOBS: &[Knob] = &[
     },
     copies(
         "n-val",
-        "N: copies",
-        "How many nodes are to have each key: the first ones on the way around the ring.",
+        "N: replicas",
+        "The number of replicas of each key, placed clockwise from the key's position on the ring.",
         "3: buckets.default.n_val (riak_core: priv/riak_core.schema)",
         "3",
     ),
     copies(
         "r",
-        "R: answers to a read",
-        "How many of the N must answer before a client is told; more than N counts as N. With R + W > N, who reads has met what was written.",
-        "2: buckets.default.r is quorum, more than half of 3 (riak_kv: priv/riak_kv.schema)",
+        "R: read quorum",
+        "The number of replicas that must respond to a read, capped at N. If R + W > N, read and write quorums overlap \
+         unless fallback nodes are in use.",
+        "2: buckets.default.r is quorum, a majority of 3 (riak_kv: priv/riak_kv.schema)",
         "2",
     ),
     copies(
         "w",
-        "W: answers to a write",
-        "How many of the N must have written it down before a customer is told that it is done.",
-        "2: buckets.default.w is quorum, more than half of 3 (riak_kv: priv/riak_kv.schema)",
+        "W: write quorum",
+        "The number of replicas that must acknowledge a write, capped at N.",
+        "2: buckets.default.w is quorum, a majority of 3 (riak_kv: priv/riak_kv.schema)",
         "2",
     ),
     Knob {
         name: "target-n-val",
-        label: "Spacing",
-        help: "Of so many neighboring partitions each is to belong to another node, so that copies lie apart.",
+        label: "Replica spacing",
+        help: "The number of consecutive partitions that should belong to different nodes, so that replicas do not \
+               share a node.",
         source: "4: target_n_val (riak_core: riak_core.app.src)",
         default: "4",
         kind: Kind::Int(1, 10),
@@ -152,8 +152,8 @@ pub const KNOBS: &[Knob] = &[
     },
     Knob {
         name: "gossip-limit",
-        label: "Tokens",
-        help: "How many copies of the ring a node may push in ten seconds. What it has to say beyond that, it keeps to itself.",
+        label: "Gossip limit",
+        help: "The maximum number of ring gossip messages a node sends in ten seconds. Further messages are skipped.",
         source: "45: gossip_limit (riak_core: riak_core_gossip.erl: DEFAULT_LIMIT)",
         default: "45",
         kind: Kind::Int(1, 10_000),
@@ -162,8 +162,9 @@ pub const KNOBS: &[Knob] = &[
     },
     time(
         "gossip-interval",
-        "Time between reports",
-        "How often a node says to all that it serves requests. After a cut has healed, it may take so long until others send it some again.",
+        "Announcement interval",
+        "How often a node announces that it is serving requests. After a network partition heals, peers can take this \
+         long to send it requests again.",
         "1 min: gossip_interval (riak_core: riak_core.app.src)",
         "60s",
         "detector",
@@ -171,14 +172,15 @@ pub const KNOBS: &[Knob] = &[
     time(
         "net-ticktime",
         "Tick time",
-        "How long a machine must be silent until its connections count as broken: a quarter more or less. If only the process ends, all know at once.",
+        "How long a peer can be silent before its connection is closed, give or take 25%. If only the process crashes, \
+         peers notice immediately.",
         "1 min: erlang.distribution.net_ticktime (Erlang/OTP: net_kernel)",
         "60s",
         "detector",
     ),
     time(
         "vnode-inactivity-timeout",
-        "Rest before handoff",
+        "Idle time before handoff",
         "A fallback partition hands its data back after being idle for one to two times this long.",
         "1 min: vnode_inactivity_timeout (riak_core: riak_core.app.src)",
         "60s",
@@ -186,8 +188,8 @@ pub const KNOBS: &[Knob] = &[
     ),
     Knob {
         name: "transfer-limit",
-        label: "Transfers at a time",
-        help: "How many partitions a node hands over at the same time, when the ring changes.",
+        label: "Transfer limit",
+        help: "The number of partitions a node hands off concurrently when the ring changes.",
         source: "2: transfer_limit (riak_core: priv/riak_core.schema)",
         default: "2",
         kind: Kind::Int(1, 1_024),
@@ -196,8 +198,8 @@ pub const KNOBS: &[Knob] = &[
     },
     time(
         "anti-entropy-tick",
-        "Time between comparisons",
-        "How often a node compares one partition with one of the others that have copies of it.",
+        "Anti-entropy interval",
+        "How often a node compares one partition with another replica.",
         "15 s: anti_entropy_tick (riak_kv: riak_kv_entropy_manager.erl)",
         "15s",
         "repair",

@@ -136,15 +136,16 @@ impl Protocol for Riak {
     const INFO: Info = Info {
         name: "riak",
         label: "Riak",
-        help: "All have the ring, which says who owns which keys; one node changes it, once all have seen it. News travel by trees that mend themselves.",
+        help: "Nodes gossip a ring that assigns keys to nodes, and one node, the claimant, coordinates changes to it. \
+               Updates spread along self-healing broadcast trees (Plumtree).",
         knobs: knobs::KNOBS,
         messages: message::KINDS,
         crashed: "unreachable",
         deeds: &[orders::PUT, orders::GET, orders::JOIN, orders::LEAVE, orders::REMOVE, orders::COMMIT, orders::DOWN],
         groups: &[
-            Group { name: "claimant", label: "decides who owns what" },
+            Group { name: "claimant", label: "claimant" },
             Group { name: "member", label: "other members" },
-            Group { name: "moving", label: "nodes that join or leave" },
+            Group { name: "moving", label: "joining or leaving nodes" },
         ],
         ..Info::PLAIN
     };
@@ -295,7 +296,7 @@ impl Protocol for Riak {
             Order::Do(request) if ["get", "put"].contains(&request.deed) => {
                 shop::read(request.words, "key").map(|_| ())
             }
-            Order::Remove => Err(Problem::new("command", "What an operator wrote can't be taken back.")),
+            Order::Remove => Err(Problem::new("command", "This protocol does not support the remove command.")),
             _ => Ok(()),
         }
     }
@@ -451,13 +452,13 @@ impl Node {
         let mut facts = vec![
             ("State".to_string(), self.ring.status(self.me).to_string()),
             ("Partitions".to_string(), own.to_string()),
-            ("Have not seen this ring".to_string(), names(&self.ring.waits_for())),
-            ("Tells at once".to_string(), names(&links.eager)),
-            ("Tells if asked".to_string(), names(&links.lazy)),
+            ("Ring not yet seen by".to_string(), names(&self.ring.waits_for())),
+            ("Eager peers".to_string(), names(&links.eager)),
+            ("Lazy peers".to_string(), names(&links.lazy)),
         ];
         facts.extend(self.data.iter().take(5).map(|(key, held)| (format!("Key “{key}”"), versions(held))));
         let hints = self.hints.iter().take(5);
-        facts.extend(hints.map(|(owner, key, held)| (format!("“{key}” for node {owner}"), versions(held))));
+        facts.extend(hints.map(|(owner, key, held)| (format!("Hint “{key}” for node {owner}"), versions(held))));
         facts
     }
 

@@ -12,9 +12,10 @@ use std::rc::Rc;
 /// Puts a value under a key.
 pub const PUT: Deed = Deed {
     name: "put",
-    label: "Store something",
+    label: "Write a value",
     usage: "put NODES [item ITEM] [key KEY]",
-    help: "A client of this node stores something under a key, “lunch” unless another is named. It replaces what the client has read there; what it has not seen stays beside it.",
+    help: "Writes a value to a key (default: “lunch”) through this node. It replaces the versions the client has read; \
+           concurrent versions become siblings.",
     needs: Needs::Running,
 };
 
@@ -23,43 +24,45 @@ pub const GET: Deed = Deed {
     name: "get",
     label: "Read",
     usage: "get NODES [key KEY]",
-    help: "A client of this node reads what is stored under a key.",
+    help: "Reads a key through this node.",
     needs: Needs::Running,
 };
 
 /// `cluster join`.
 pub const JOIN: Deed = Deed {
     name: "join",
-    label: "Plan to join",
+    label: "Stage join",
     usage: "join NODES [via NODE]",
-    help: "These nodes get to know the cluster, through the other. They have no keys until the plan begins.",
+    help: "These nodes join the cluster through the given node. They own no partitions until the plan is committed.",
     needs: Needs::Newcomers,
 };
 
 /// `cluster leave`.
 pub const LEAVE: Deed = Deed {
     name: "leave",
-    label: "Plan to leave",
+    label: "Stage leave",
     usage: "leave NODES",
-    help: "These nodes are to hand over their keys and go, once the plan begins.",
+    help: "Once the plan is committed, these nodes hand off their partitions and leave.",
     needs: Needs::Running,
 };
 
 /// `cluster force-remove`.
 pub const REMOVE: Deed = Deed {
     name: "force-remove",
-    label: "Plan to remove",
+    label: "Stage removal",
     usage: "force-remove NODES [at NODE]",
-    help: "These nodes will not come back. Once the plan begins, others take over their keys, from the copies that are left.",
+    help: "Once the plan is committed, these nodes are removed without handoff. Their data is restored from the \
+           remaining replicas.",
     needs: Needs::Down,
 };
 
 /// `cluster commit`.
 pub const COMMIT: Deed = Deed {
     name: "commit",
-    label: "Begin the plan",
+    label: "Commit plan",
     usage: "commit NODES",
-    help: "All that was planned begins at once. For that, every member must have seen the ring: one that has crashed holds it up, until it is marked down.",
+    help: "Applies all staged changes. Every member must have seen the current ring, so a crashed member blocks the \
+           commit until it is marked down.",
     needs: Needs::Running,
 };
 
@@ -68,7 +71,7 @@ pub const DOWN: Deed = Deed {
     name: "down",
     label: "Mark as down",
     usage: "down NODES [at NODE]",
-    help: "The others need not wait for these nodes any more before the ring changes. They keep their keys, and are let in again when they are back.",
+    help: "Lets ring changes proceed without these nodes. They keep their partitions and rejoin when they restart.",
     needs: Needs::Down,
 };
 
@@ -82,14 +85,14 @@ impl Riak {
         } else if is_up(ctx, claimant) {
             node.tell(ctx, claimant, Message::Errand(errand));
         } else {
-            ctx.say(format!("Node {claimant} decides about the ring, and is down."));
+            ctx.say(format!("The claimant, node {claimant}, is down."));
         }
     }
 
     /// The claimant plans, or begins what was planned.
     pub(super) fn decide(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: Errand) -> Rc<str> {
         if node.ring.claimant != ctx.me {
-            return "This node does not decide about the ring.".into();
+            return "This node is not the claimant.".into();
         }
         match errand {
             Errand::Plan(subject, change) => self.plan(node, subject, change),
@@ -101,12 +104,14 @@ impl Riak {
         let status = node.ring.status(subject);
         let is_member = (Status::Leaving..=Status::Down).contains(&status);
         if !is_member {
-            return format!("Node {subject} is no member of the cluster.").into();
+            return format!("Node {subject} is not a member of the cluster.").into();
         }
         match change {
             Change::Remove if subject == node.ring.claimant => {
-                return format!("Node {subject} decides about the ring: mark it as down first, and another will.")
-                    .into();
+                return format!(
+                    "Node {subject} is the claimant. Mark it as down first so that another node takes over."
+                )
+                .into();
             }
             Change::Leave if matches!(status, Status::Leaving | Status::Exiting) => {
                 return format!("Node {subject} is already leaving.").into();
@@ -117,7 +122,7 @@ impl Riak {
         node.plan.retain(|(planned, _)| *planned != subject);
         node.plan.push((subject, change));
         let what = if change == Change::Leave { "leave" } else { "be removed" };
-        format!("Planned: node {subject} is to {what}. Nothing happens until the plan begins.").into()
+        format!("Staged: node {subject} will {what} when the plan is committed.").into()
     }
 
     fn commit(&self, node: &mut Node, ctx: &mut Ctx<'_>) -> Rc<str> {
@@ -125,18 +130,18 @@ impl Riak {
         ring.see(ctx.me);
         let joining = ring.with(|status| status == Status::Joining);
         if node.plan.is_empty() && joining.is_empty() {
-            return "Nothing is planned.".into();
+            return "There are no staged changes.".into();
         }
         let waits_for = ring.waits_for();
         if !waits_for.is_empty() {
             let names: Vec<_> = waits_for.iter().map(NodeId::to_string).collect();
-            return format!("Not yet: these nodes have not seen the ring: {}.", names.join(", ")).into();
+            return format!("Cannot commit until these nodes have seen the ring: {}.", names.join(", ")).into();
         }
         let moved = ring.commit(ctx.me, &std::mem::take(&mut node.plan), self.config.spacing);
         let partitions = ring.owners.tokens().len();
         self.adopt(node, ctx, ring);
         self.spread_anywhere(node, ctx);
-        format!("The plan begins: {moved} of {partitions} partitions move.").into()
+        format!("Plan committed: {moved} of {partitions} partitions will move.").into()
     }
 
     /// An operator says that a node is down, so that nobody waits for it.
@@ -145,7 +150,7 @@ impl Riak {
             return ctx.say(format!("Node {subject} is up."));
         }
         if !node.ring.all().contains(&subject) {
-            return ctx.say(format!("Node {subject} is no member of the cluster."));
+            return ctx.say(format!("Node {subject} is not a member of the cluster."));
         }
         let mut ring = Document::clone(&node.ring);
         ring.declare(ctx.me, subject, Status::Down);
@@ -157,7 +162,7 @@ impl Riak {
     /// This node is to belong to the cluster of another, whose ring it asks for.
     pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>, door: NodeId) {
         if node.ring.all().len() > 1 {
-            return ctx.say("This node is a member of a cluster already.");
+            return ctx.say("This node is already a member of a cluster.");
         }
         if door != NodeId::NOBODY && door != ctx.me {
             node.tell(ctx, door, Message::Ask);

@@ -218,7 +218,7 @@ impl Riak {
         node.jobs.retain(|job| job.number != number && (job.client != ctx.me || job.errand != number));
         if let Some(place) = node.waiting.iter().position(|(errand, _)| *errand == number) {
             let (_, task) = node.waiting.swap_remove(place);
-            ctx.say(format!("No answer about “{}” within a minute", task.key));
+            ctx.say(format!("The request for “{}” timed out after a minute", task.key));
         }
     }
 }
@@ -244,11 +244,11 @@ impl Outcome {
         let key = &task.key;
         let values: Vec<_> = self.read.values().map(shop::list).collect();
         match (task.value, &*values) {
-            _ if !self.is_done => format!("Too few nodes are up for “{key}”"),
+            _ if !self.is_done => format!("Too few replicas are available for “{key}”"),
             (Some(value), _) => format!("Stored under “{key}”: {}", shop::list(value)),
-            (None, []) => format!("Nothing is stored under “{key}”"),
-            (None, [value]) => format!("Under “{key}” is: {value}"),
-            (None, siblings) => format!("Under “{key}” are {} siblings: {}", siblings.len(), siblings.join(", ")),
+            (None, []) => format!("Key “{key}” not found"),
+            (None, [value]) => format!("Value of “{key}”: {value}"),
+            (None, siblings) => format!("Value of “{key}” ({} siblings): {}", siblings.len(), siblings.join(", ")),
         }
     }
 }

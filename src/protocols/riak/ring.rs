@@ -37,7 +37,7 @@ pub enum Status {
 impl fmt::Display for Status {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Stranger => "no member",
+            Self::Stranger => "not a member",
             Self::Leaving => "leaving",
             Self::Exiting => "exiting",
             Self::Valid => "valid",

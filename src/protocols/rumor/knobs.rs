@@ -11,7 +11,8 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "mode",
         label: "Mode",
-        help: "push: tell. pull: ask. push-pull: both in one contact. Push is fast at first, pull at the end.",
+        help: "push: send updates. pull: request updates. push-pull: do both in one exchange. Push is faster at the \
+               start, and pull at the end.",
         source: "Demers et al. 1987, section 1.4",
         default: "push",
         kind: Kind::Choice(DIRECTIONS),
@@ -21,7 +22,8 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "fanout",
         label: "Fanout",
-        help: "How many random neighbors a node contacts each interval. More is faster, and more is told twice.",
+        help: "The number of random peers a node contacts each round. Higher fanout is faster but sends more \
+               duplicates.",
         source: "1: Demers et al. 1987; memberlist's GossipNodes is 3",
         default: "1",
         kind: Kind::Int(1, MAX_PEERS as u64),
@@ -31,10 +33,11 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "stop",
         label: "Stop rule",
-        help: "never. counter: after k useless contacts. coin: with chance 1/k after each. sends: after k sends. retransmit: \
-               after k·⌈log10(n+1)⌉ sends. heard: after having been told k times.",
-        source: "Demers et al. 1987, section 1.4; retransmit: hashicorp/memberlist: util.go retransmitLimit; heard: many \
-                 assignments, with k 10",
+        help: "When a node stops spreading an update. never: it keeps going. counter: after k redundant contacts. \
+               coin: with probability 1/k after each redundant contact. sends: after k sends. retransmit: after \
+               k·⌈log10(n+1)⌉ sends. heard: after receiving it k times.",
+        source: "Demers et al. 1987, section 1.4; retransmit: hashicorp/memberlist: util.go retransmitLimit; heard: \
+                 common in course assignments, with k = 10",
         default: "never",
         kind: Kind::Choice(&["never", "counter", "coin", "sends", "retransmit", "heard"]),
         group: "stop",
@@ -43,7 +46,7 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "k",
         label: "k",
-        help: "The stop rule's number. Larger leaves fewer nodes out and costs more messages.",
+        help: "The parameter of the stop rule. Higher values miss fewer nodes but send more messages.",
         source: "4: memberlist's RetransmitMult; Demers et al. 1987 try 1 to 5",
         default: "4",
         kind: Kind::Int(1, 100),
@@ -53,8 +56,9 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "feedback",
         label: "Feedback",
-        help: "Whether counter and coin count only contacts that already knew (true), or every contact, blind (false).",
-        source: "Demers et al. 1987, section 1.4: feedback is the better",
+        help: "The counter and coin rules count only contacts with peers that already had the update. When off, they \
+               count every contact.",
+        source: "Demers et al. 1987, section 1.4: feedback performs better",
         default: "true",
         kind: Kind::Switch,
         group: "stop",
@@ -63,8 +67,8 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "reset",
         label: "Counter reset",
-        help: "Whether a contact that needed the update sets the counter back to zero.",
-        source: "Demers et al. 1987, footnote to Table 3; Table 1 needs it too",
+        help: "Resets the counter to zero whenever a peer needed the update.",
+        source: "Demers et al. 1987, footnote to Table 3; also needed to reproduce Table 1",
         default: "true",
         kind: Kind::Switch,
         group: "stop",
@@ -73,7 +77,7 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "limit",
         label: "Connection limit",
-        help: "How many contacts a node takes between two of its own turns; 0 is no limit.",
+        help: "The maximum number of incoming contacts a node accepts per round; 0 means no limit.",
         source: "Demers et al. 1987, section 1.4: connection limit",
         default: "0",
         kind: Kind::Int(0, 1_000),
@@ -83,7 +87,7 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "hunt",
         label: "Hunting",
-        help: "How many other peers a node tries in one turn when it is refused.",
+        help: "The number of other peers a node tries in the same round after a rejection.",
         source: "Demers et al. 1987, section 1.4: hunting",
         default: "0",
         kind: Kind::Int(0, 1_000),

@@ -148,7 +148,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
     const INFO: Info = Info {
         name: "rumor",
         label: "Rumor mongering",
-        help: "Nodes tell hot news to random neighbors until they lose interest (Demers et al. 1987).",
+        help: "Nodes forward each new update to random peers until a stop rule applies (Demers et al. 1987).",
         knobs: knobs::KNOBS,
         messages: &[
             MessageKind { name: "push", label: "push", shape: Shape::Push },
@@ -368,7 +368,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
             Known { left, ..Known::new(row.update, row.mark.hot) }
         };
         let interest = node.table.rows().iter().filter(|row| row.mark.hot && self.stop != Stop::Never).map(|row| {
-            let label = format!("Useless contacts with {}:{}", row.update.subject, row.update.version);
+            let label = format!("Stop counter for {}:{}", row.update.subject, row.update.version);
             (label, row.mark.count.to_string())
         });
         let value = content::sum(node.table.rows().iter().map(|row| &row.says));

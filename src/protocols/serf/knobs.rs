@@ -9,21 +9,23 @@ pub const OWN_KNOBS: [Knob; 3] = [
     long(
         "reconnect-interval",
         "Reconnect interval",
-        "How often the failed are sought. Shorter heals a long split sooner.",
+        "How often a node attempts to reconnect to failed members. Shorter intervals recover sooner from a long \
+         partition.",
         "30 s: serf/config.go ReconnectInterval",
         "30s",
     ),
     long(
         "reconnect-timeout",
         "Reconnect timeout",
-        "After how long the failed are given up and forgotten.",
+        "How long a node keeps trying to reconnect to a failed member before it removes the member.",
         "24 h: serf/config.go ReconnectTimeout; Consul has 72 h",
         "24h",
     ),
     long(
         "tombstone-timeout",
         "Tombstone timeout",
-        "After how long those who left are forgotten. Shorter may let an old message bring one back.",
+        "How long a node remembers members that have left. If this is too short, an old message can bring a member \
+         back.",
         "24 h: serf/config.go TombstoneTimeout",
         "24h",
     ),

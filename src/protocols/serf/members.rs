@@ -181,9 +181,9 @@ impl fmt::Display for Phase {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Alive => "alive",
-            Self::Intends => "leaving: tells its intent",
-            Self::Leaves => "leaving: says goodbye",
-            Self::Lingers => "left: lets that spread",
+            Self::Intends => "leaving: broadcasting its intent",
+            Self::Leaves => "leaving: notifying memberlist",
+            Self::Lingers => "left: waiting to shut down",
         })
     }
 }

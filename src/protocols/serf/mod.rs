@@ -128,7 +128,7 @@ pub const FORCE_LEAVE: Deed = Deed {
     name: "force-leave",
     label: "Force leave",
     usage: "force-leave NODES [at NODE] [prune]",
-    help: "An operator at the second declares that the first, which crashed, have left; with “prune”, all forget them.",
+    help: "Marks failed nodes as having left. With “prune”, they are removed from the member list entirely.",
     needs: Needs::Down,
 };
 
@@ -136,8 +136,8 @@ impl Protocol for Serf {
     const INFO: Info = Info {
         name: "serf",
         label: "Serf",
-        help: "SWIM as memberlist runs it, with members that leave told from members that fail, user events, and the failed sought \
-               again.",
+        help: "Extends SWIM (memberlist) with graceful leaves, user events and automatic reconnection to failed \
+               members.",
         knobs: knobs::KNOBS,
         messages: swim::KINDS,
         crashed: "failed",
@@ -339,7 +339,7 @@ impl Protocol for Serf {
         let facts = vec![
             fact("Agent", node.phase.to_string()),
             fact("Serf members", node.census()),
-            fact("Clock", format!("{}, of events {}", node.clock.time(), node.event_clock.time())),
+            fact("Lamport clocks", format!("membership {}, events {}", node.clock.time(), node.event_clock.time())),
             fact("Serf queue", format!("{} intents, {} events", node.intents.len(), node.events.len())),
         ];
         View { known: known.collect(), facts: [facts, self.swim.view(&node.member).facts].concat() }

@@ -101,15 +101,18 @@ impl Config {
     /// Reads the knobs. Refused are clusters that are no full mesh or too large for two-byte numbers.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.shape != Shape::Mesh {
-            let message = "SWIM's members all know each other: it runs on the topology mesh only.";
+            let message = "SWIM requires the mesh topology, because every member must be able to contact every other.";
             return Err(Problem::new("topology", message));
         }
         if settings.nodes > u32::from(u16::MAX) {
-            let message = format!("Full views of more than {} members do not fit into memory.", u16::MAX);
+            let message = format!(
+                "This protocol supports up to {} nodes, because each node stores the full member list.",
+                u16::MAX
+            );
             return Err(Problem::new("nodes", message));
         }
         if let Some(name) = TIMES.iter().find(|name| (1..1_000).contains(&settings.time(name).micros())) {
-            return Err(Problem::new(name, "This must be at least 1ms, or 0ms to take it from the profile."));
+            return Err(Problem::new(name, "This must be at least 1ms, or 0ms to use the profile's value."));
         }
         Ok(Self::read(settings))
     }
@@ -208,8 +211,8 @@ const OWN: &[Knob] = &[
     Knob {
         name: "profile",
         label: "Profile",
-        help: "memberlist's constants for one network: lan, wan (slower, more patient) or local (one machine). Knobs at 0 take \
-               theirs from here.",
+        help: "The memberlist preset: lan, wan (longer intervals and timeouts) or local (one machine). Timing settings \
+               left at 0 use the preset's values.",
         source: "lan: memberlist's DefaultLANConfig, which Consul's and Serf's LAN pools use",
         default: "lan",
         kind: Kind::Choice(&["lan", "wan", "local"]),
@@ -218,10 +221,11 @@ const OWN: &[Knob] = &[
     },
     Knob {
         name: "detector",
-        label: "Detector",
-        help: "plain: who does not answer is dead, SWIM's first version. suspicion: it may refute. lifeguard: with confirmations, \
-               local health and buddy as well. Each part has a switch of its own, which turns it off.",
-        source: "lifeguard: memberlist's, which cannot be turned off there",
+        label: "Failure detector",
+        help: "plain: declare an unresponsive node dead immediately. suspicion: let it refute the suspicion first. \
+               lifeguard: add confirmations, local health and the buddy system. Each feature can also be turned off \
+               separately.",
+        source: "lifeguard: always enabled in memberlist",
         default: "lifeguard",
         kind: Kind::Choice(&["plain", "suspicion", "lifeguard"]),
         group: "detector",
@@ -230,44 +234,46 @@ const OWN: &[Knob] = &[
     switch(
         "suspicion",
         "Suspicion",
-        "Whether who does not answer is only suspected at first and may refute. Off: dead at once, as in the simplest SWIM.",
+        "Marks an unresponsive node as suspect first, so it can refute the suspicion. When off, the node is declared \
+         dead immediately.",
         "Das, Gupta, Motivala 2002, section 4.2",
     ),
     switch(
         "confirmations",
         "Confirmations",
-        "Lifeguard: whether suspicion lasts long at first, and each independent accuser shortens it. Off: always the shortest.",
+        "Lifeguard: the suspicion timeout starts long and shrinks with each independent confirmation. When off, the \
+         minimum timeout applies.",
         "Dadgar, Phillips, Currey 2018: LHA-Suspicion; memberlist: suspicion.go",
     ),
     switch(
         "health",
         "Local health",
-        "Lifeguard: whether a node that misses answers trusts itself less and waits longer for others.",
+        "Lifeguard: a node that misses acks assumes that it may be slow itself and gives its peers more time.",
         "Dadgar, Phillips, Currey 2018: LHA-Probe; memberlist: awareness.go",
     ),
     switch(
         "buddy",
-        "Buddy",
-        "Lifeguard: whether a ping to a suspect tells it that it is suspected, so that it can refute at once.",
+        "Buddy system",
+        "Lifeguard: a ping to a suspected node includes the suspicion, so the node can refute it immediately.",
         "Dadgar, Phillips, Currey 2018: Buddy System; memberlist: state.go probeNode",
     ),
     switch(
         "indirect",
         "Indirect probes",
-        "Whether others are asked to ping who did not answer. Off: every lost ping is a failed probe.",
+        "Asks other nodes to ping a peer that did not respond (ping-req).",
         "Das, Gupta, Motivala 2002, section 3.1",
     ),
     switch(
         "tcp-fallback",
         "TCP fallback",
-        "Whether who does not answer is also pinged over TCP, so that loss of datagrams alone makes nobody suspect.",
+        "Also pings an unresponsive peer over TCP, so UDP packet loss alone does not cause suspicion.",
         "memberlist: state.go probeNode, config.go DisableTcpPings",
     ),
     Knob {
         name: "targets",
         label: "Probe order",
-        help: "round-robin: all in turn, in an order that is reshuffled each time round, so that nobody waits long. random: any, \
-               each time.",
+        help: "round-robin: probe every member in turn and reshuffle after each pass, which bounds detection time. \
+               random: pick a random member each time.",
         source: "round-robin: Das, Gupta, Motivala 2002, section 4.3; memberlist: state.go probe",
         default: "round-robin",
         kind: Kind::Choice(&["round-robin", "random"]),
@@ -276,9 +282,9 @@ const OWN: &[Knob] = &[
     },
     Knob {
         name: "formed",
-        label: "Formed",
-        help: "Whether all know each other at the start. Off: all know only themselves, and join through node 1.",
-        source: "on: the cluster has run for a while; the workshop's choice",
+        label: "Start as a cluster",
+        help: "All nodes know each other at the start. When off, each node starts alone and joins through node 1.",
+        source: "on: an established cluster; simulator default",
         default: "true",
         kind: Kind::Switch,
         group: "detector",
@@ -287,10 +293,10 @@ const OWN: &[Knob] = &[
     ABSENT,
     Knob {
         name: "started-over",
-        label: "Started over",
-        help: "Over how long the members were started that are there from the beginning. Each one's timers count from its start: who \
-               was started together probes, and seeks the failed, at the same moments.",
-        source: "1 h: machine by machine; the workshop's choice",
+        label: "Startup window",
+        help: "The period over which the initial members were started. Nodes that start together probe and reconnect \
+               at the same moments.",
+        source: "1 h: machines started one by one; simulator default",
         default: "1h",
         kind: Kind::Time(Duration::ZERO, Duration::from_secs(86_400)),
         group: "timing",
@@ -298,10 +304,10 @@ const OWN: &[Knob] = &[
     },
     Knob {
         name: "model",
-        label: "Model",
-        help: "measured: timed as real agents were. early: as the workshop ran memberlist until December 2026, for links from then. \
-               There all begin a round of probes at the same moment, and a goodbye waits for the next tick.",
-        source: "measured: agents of Serf 0.9.4 on one machine, hundreds of crashes, goodbyes and events",
+        label: "Timing model",
+        help: "measured: timing matches real agents. early: a legacy model for old links, in which all nodes start a \
+               probe cycle together and a leave message waits for the next gossip tick.",
+        source: "measured: hundreds of crashes, leaves and events with Serf 0.9.4 agents on one machine",
         default: "measured",
         kind: Kind::Choice(&["measured", "early"]),
         group: "timing",
@@ -311,42 +317,44 @@ const OWN: &[Knob] = &[
         group: "detector",
         ..number(
             "contacts",
-            "Contacts",
-            "Through how many nodes, the first ones, a process that starts again can join; 0 is all. Few have to tell their whole \
-             state to everybody who comes back. A Consul agent that has its disk knows all (Serf's snapshot).",
-            "all; Consul's agents usually know the addresses of its three servers (retry_join)",
+            "Join addresses",
+            "The number of nodes, starting from node 1, that a restarted node can join through; 0 means all. Each join \
+             costs that node a full state transfer. A Consul agent that still has its Serf snapshot can use any \
+             member.",
+            "all; Consul agents usually list the three servers in retry_join",
             10_000,
         )
     },
     time(
         "probe-interval",
         "Probe interval",
-        "How often a node probes another. Longer is cheaper, and finds the dead later in proportion.",
+        "The time between a node's probes. Longer intervals reduce traffic but slow failure detection.",
         "memberlist's ProbeInterval: lan 1 s, wan 5 s, local 1 s",
     ),
     time(
         "probe-timeout",
         "Probe timeout",
-        "How long a node waits for an answer before it asks others. Should be longer than nearly every round trip.",
+        "How long a node waits for an ack before it tries indirect probes. Set this above nearly all round-trip times.",
         "memberlist's ProbeTimeout: lan 500 ms, wan 3 s, local 200 ms",
     ),
     number(
         "indirect-checks",
         "Indirect checks",
-        "How many others are asked. More excuse more lost messages.",
+        "The number of peers asked to send an indirect probe. Higher values tolerate more packet loss.",
         "memberlist's IndirectChecks: lan 3, wan 3, local 1",
         MAX_FANOUT,
     ),
     time(
         "tcp-timeout",
         "TCP timeout",
-        "How long a joining node waits for an answer before it tries another.",
+        "How long a joining node waits for a reply before it tries another member.",
         "memberlist's TCPTimeout: lan 10 s, wan 30 s, local 1 s",
     ),
     number(
         "suspicion-mult",
         "Suspicion multiplier",
-        "Suspicion lasts at least this times log10(n) probe intervals. More finds the dead later and the living dead less often.",
+        "The minimum suspicion timeout is this value × max(1, log10(n)) probe intervals. Higher values slow detection \
+         but reduce false positives.",
         "memberlist's SuspicionMult: lan 4, wan 6, local 3",
         MAX_MULTIPLIER,
     ),
@@ -355,8 +363,8 @@ const OWN: &[Knob] = &[
         kind: Kind::Int(1, MAX_MULTIPLIER),
         ..number(
             "suspicion-max-mult",
-            "Suspicion maximum",
-            "With confirmations, suspicion lasts at most this times the shortest.",
+            "Max suspicion multiplier",
+            "The suspicion timeout before any confirmations arrive, as a multiple of the minimum timeout.",
             "memberlist's SuspicionMaxTimeoutMult: 6",
             0,
         )
@@ -367,40 +375,44 @@ const OWN: &[Knob] = &[
         ..number(
             "awareness-max",
             "Health multiplier",
-            "How far local health can stretch a probe, in intervals.",
+            "The maximum factor by which poor local health can extend the probe interval.",
             "memberlist's AwarenessMaxMultiplier: 8",
             0,
         )
     },
     switch(
         "gossip",
-        "Gossip ticks",
-        "Whether nodes also send news by themselves. Off: news only rides on probes, as in the SWIM paper.",
+        "Dedicated gossip",
+        "Sends updates in dedicated gossip messages. When off, updates are only piggybacked on probes, as in the SWIM \
+         paper.",
         "memberlist: state.go gossip",
     ),
     time(
         "gossip-interval",
         "Gossip interval",
-        "How often a node that has news sends it. Longer is slower and cheaper.",
+        "How often a node sends its queued updates. Longer intervals spread updates more slowly but use less \
+         bandwidth.",
         "memberlist's GossipInterval: lan 200 ms, wan 500 ms, local 100 ms",
     ),
     number(
         "gossip-nodes",
         "Fanout",
-        "To how many others a node with news sends it each time.",
+        "The number of random peers a node sends its updates to in each gossip interval.",
         "memberlist's GossipNodes: lan 3, wan 4, local 3",
         MAX_FANOUT,
     ),
     time(
         "gossip-to-the-dead",
         "Gossip to the dead",
-        "How long the dead still get news, so that they can refute; then they are forgotten.",
+        "How long a node that was declared dead still receives gossip, so it can refute the claim. After that, it is \
+         removed from the member list.",
         "memberlist's GossipToTheDeadTime: lan 30 s, wan 60 s, local 15 s",
     ),
     number(
         "retransmit-mult",
         "Retransmit multiplier",
-        "Each node sends each piece of news this times ⌈log10(n+1)⌉ times. More is surer and costs more bytes.",
+        "Each node sends each update this value × ⌈log10(n+1)⌉ times. Higher values make delivery more reliable but \
+         send more traffic.",
         "memberlist's RetransmitMult: lan 4, wan 4, local 2",
         MAX_MULTIPLIER,
     ),
@@ -409,8 +421,8 @@ const OWN: &[Knob] = &[
         kind: Kind::Int(1, 1 << 24),
         ..number(
             "packet-bytes",
-            "Packet bytes",
-            "How large a datagram may become. Less needs more packets for many news.",
+            "Packet size",
+            "The maximum size of a UDP packet in bytes. A lower limit splits updates across more packets.",
             "memberlist's UDPBufferSize: 1,400",
             0,
         )
@@ -419,8 +431,8 @@ const OWN: &[Knob] = &[
         group: "repair",
         ..switch(
             "anti-entropy",
-            "Push/pull",
-            "Whether nodes now and then swap everything they believe with a random other, over TCP.",
+            "Push-pull sync",
+            "Each node periodically exchanges its full state with a random peer over TCP.",
             "memberlist: state.go pushPull",
         )
     },
@@ -428,8 +440,8 @@ const OWN: &[Knob] = &[
         group: "repair",
         ..time(
             "push-pull-interval",
-            "Push/pull interval",
-            "How often, in clusters up to 32; larger ones do it more rarely.",
+            "Push-pull interval",
+            "The time between full state exchanges. It increases automatically in clusters of more than 32 nodes.",
             "memberlist's PushPullInterval: lan 30 s, wan 60 s, local 15 s",
         )
     },
@@ -438,7 +450,7 @@ const OWN: &[Knob] = &[
         ..switch(
             "compression",
             "Compression",
-            "Compresses push/pull messages with LZW. Longer member lists compress better.",
+            "Compresses push-pull messages with LZW. Longer member lists compress better.",
             "on: memberlist's EnableCompression",
         )
     },
@@ -448,7 +460,7 @@ const OWN: &[Knob] = &[
         ..number(
             "metadata-bytes",
             "Metadata bytes",
-            "How much every member says of itself. More makes news of the living and every push/pull larger.",
+            "The size of each member's metadata, which is included in alive messages and push-pull exchanges.",
             "none; memberlist allows 512 (net.go MetaMaxSize)",
             512,
         )
@@ -459,7 +471,7 @@ const OWN: &[Knob] = &[
         ..number(
             "payload-bytes",
             "Bytes per broadcast",
-            "How many bytes each user broadcast carries.",
+            "The payload size of each user broadcast.",
             "100: a short configuration value; Serf's agent allows 512",
             512,
         )

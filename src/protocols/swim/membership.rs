@@ -26,7 +26,7 @@ pub const JOIN: Deed = Deed {
     name: "join",
     label: "Join",
     usage: "join NODES [via NODE]",
-    help: "These nodes start and know only the one; if they run already, they get in touch with it.",
+    help: "These nodes join the cluster through the given node. Nodes that are not running are started first.",
     needs: Needs::Newcomers,
 };
 
@@ -35,7 +35,7 @@ pub const LEAVE: Deed = Deed {
     name: "leave",
     label: "Leave",
     usage: "leave NODES",
-    help: "These nodes say that they go, then stop. Nobody takes them for dead.",
+    help: "These nodes announce that they are leaving and then stop. Peers mark them as left instead of dead.",
     needs: Needs::Running,
 };
 

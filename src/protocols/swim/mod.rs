@@ -160,8 +160,8 @@ impl Protocol for Swim {
     const INFO: Info = Info {
         name: "swim",
         label: "SWIM (memberlist)",
-        help: "Members probe each other, suspect who is silent, and gossip who is alive (Das, Gupta, Motivala 2002), as \
-               memberlist, Serf and Consul run it with Lifeguard.",
+        help: "Members probe each other, suspect unresponsive nodes and gossip membership changes (Das, Gupta, \
+               Motivala 2002). This is the memberlist variant with Lifeguard, used by Serf and Consul.",
         knobs: config::KNOBS,
         messages: message::KINDS,
         tells_crashes: true,
@@ -367,14 +367,14 @@ impl Protocol for Swim {
             fact("Incarnation", node.incarnation.to_string()),
             fact("Health score", node.health.score().to_string()),
             fact("Queue", format!("{} broadcasts", node.facts.len() + node.broadcasts.len())),
-            fact("Answered over TCP only", node.tcp_only.to_string()),
+            fact("Probes acked only over TCP", node.tcp_only.to_string()),
         ];
-        facts.extend(node.leaving.then(|| fact("Leaving", "stops when all is said".into())));
+        facts.extend(node.leaving.then(|| fact("Leaving", "stops after the leave broadcast".into())));
         facts.extend(node.probe.as_ref().map(|probe| fact("Probing", probe.target.to_string())));
         facts.extend(node.suspicions.iter().map(|suspicion| {
             let accusers: Vec<String> = suspicion.accusers().map(|accuser| accuser.to_string()).collect();
-            let text = format!("until {:.1} s, accused by {}", suspicion.deadline().seconds(), accusers.join(", "));
-            (format!("Suspects {}", suspicion.subject()), text)
+            let text = format!("until {:.1} s, suspected by {}", suspicion.deadline().seconds(), accusers.join(", "));
+            (format!("Suspects node {}", suspicion.subject()), text)
         }));
         View { known: known.collect(), facts }
     }

@@ -11,7 +11,7 @@ export const CART_SCENARIO = 'gossip 1; protocol dynamo; nodes 8; seed 3995; set
  * @param {number} [owner] Looks for hints for this node instead.
  */
 export function carts({ tables }, owner) {
-  const wanted = owner ? `“lunch” for node ${owner}` : 'Cart “lunch”';
+  const wanted = owner ? `Hint “lunch” for node ${owner}` : 'Cart “lunch”';
   return tables.flatMap(({ node, up, facts }) =>
     facts.filter(([label]) => up && label === wanted).map(([, text]) => ({ node, siblings: text.split(' | ') })),
   );

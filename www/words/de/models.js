@@ -21,7 +21,7 @@ export default {
   Transport: 'Transport',
   'With tcp, every packet opens its own connection. This costs more bytes, but packets are not lost.':
     'Mit tcp öffnet jedes Paket eine eigene Verbindung. Das kostet mehr Bytes, aber kein Paket geht verloren.',
-  'Compresses push/pull messages with LZW. Longer member lists compress better.':
+  'Compresses push-pull messages with LZW. Longer member lists compress better.':
     'Komprimiert Push/Pull-Nachrichten mit LZW. Längere Mitgliederlisten schrumpfen stärker.',
   'WAN probe interval': 'WAN-Prüfintervall',
   'WAN probe timeout': 'WAN-Prüf-Timeout',

@@ -1,281 +1,284 @@
 /** The engine's text in Spanish, keyed by the English text. `#` stands for a number or a name. */
 export default {
   spread: 'difusión',
-  stop: 'parar',
+  stop: 'parada',
   repair: 'reparación',
   state: 'datos',
   network: 'red',
   clock: 'reloj',
   machine: 'máquina',
-  detector: 'quién está vivo',
+  detector: 'detector de fallos',
   timing: 'tiempos',
   catalog: 'catálogo',
-  'Rumor mongering': 'Rumores (rumor mongering)',
-  'Nodes tell hot news to random neighbors until they lose interest (Demers et al. 1987).':
-    'Los nodos cuentan noticias calientes a vecinos al azar hasta que pierden el interés (Demers y otros 1987).',
+  'Rumor mongering': 'Propagación de rumores',
+  'Nodes forward each new update to random peers until a stop rule applies (Demers et al. 1987).':
+    'Los nodos reenvían cada actualización a otros al azar hasta que se cumple una regla de parada (Demers et al. 1987).',
   Mode: 'Modo',
-  'push: tell. pull: ask. push-pull: both in one contact. Push is fast at first, pull at the end.':
-    'push: contar. pull: preguntar. push-pull: ambas en un contacto. Push es rápido al principio, pull al final.',
-  'How many random neighbors a node contacts each interval. More is faster, and more is told twice.':
-    'A cuántos vecinos al azar contacta un nodo en cada intervalo. Más es más rápido, y se repite más.',
-  'Stop rule': 'Regla para parar',
-  'never. counter: after k useless contacts. coin: with chance 1/k after each. sends: after k sends. retransmit: after k·⌈log10(n+1)⌉ sends. heard: after having been told k times.':
-    'never: nunca. counter: tras k contactos inútiles. coin: tras cada uno, con probabilidad 1/k. sends: tras k envíos. retransmit: tras k·⌈log10(n+1)⌉ envíos. heard: tras haberlo oído k veces.',
-  "The stop rule's number. Larger leaves fewer nodes out and costs more messages.":
-    'El número de la regla para parar. Mayor deja fuera a menos nodos y cuesta más mensajes.',
+  'push: send updates. pull: request updates. push-pull: do both in one exchange. Push is faster at the start, and pull at the end.':
+    'push: envía actualizaciones. pull: las pide. push-pull: ambas cosas en un intercambio. Push es más rápido al principio, y pull al final.',
+  'The number of random peers a node contacts each round. Higher fanout is faster but sends more duplicates.':
+    'El número de nodos al azar que contacta cada nodo por ronda. Un fanout mayor es más rápido, pero envía más duplicados.',
+  'Stop rule': 'Regla de parada',
+  'When a node stops spreading an update. never: it keeps going. counter: after k redundant contacts. coin: with probability 1/k after each redundant contact. sends: after k sends. retransmit: after k·⌈log10(n+1)⌉ sends. heard: after receiving it k times.':
+    'Cuándo deja un nodo de propagar una actualización. never: nunca. counter: tras k contactos redundantes. coin: con probabilidad 1/k tras cada uno. sends: tras k envíos. retransmit: tras k·⌈log10(n+1)⌉ envíos. heard: tras recibirla k veces.',
+  'The parameter of the stop rule. Higher values miss fewer nodes but send more messages.':
+    'El parámetro de la regla de parada. Un valor mayor deja fuera a menos nodos, pero envía más mensajes.',
   Feedback: 'Respuesta',
-  'Whether counter and coin count only contacts that already knew (true), or every contact, blind (false).':
-    'Si counter y coin cuentan solo los contactos que ya lo sabían (true) o todos, a ciegas (false).',
+  'The counter and coin rules count only contacts with peers that already had the update. When off, they count every contact.':
+    'counter y coin solo cuentan los contactos con nodos que ya tenían la actualización. Si se desactiva, cuentan todos.',
   'Counter reset': 'Reiniciar el contador',
-  'Whether a contact that needed the update sets the counter back to zero.':
-    'Si un contacto que necesitaba la noticia pone el contador a cero.',
+  'Resets the counter to zero whenever a peer needed the update.':
+    'Pone el contador a cero cuando un nodo necesitaba la actualización.',
   'Connection limit': 'Límite de contactos',
-  'How many contacts a node takes between two of its own turns; 0 is no limit.':
+  'The maximum number of incoming contacts a node accepts per round; 0 means no limit.':
     'Cuántos contactos acepta un nodo entre dos turnos propios; 0 es sin límite.',
   Hunting: 'Seguir buscando',
-  'How many other peers a node tries in one turn when it is refused.':
+  'The number of other peers a node tries in the same round after a rejection.':
     'A cuántos otros prueba un nodo en un turno cuando lo rechazan.',
   'Anti-entropy': 'Antientropía',
-  'Nodes also compare everything they have with a random neighbor every so often. It heals what was missed, for certain, and costs bytes all the time.':
-    'Los nodos comparan además todo lo que tienen con un vecino al azar de vez en cuando. Cura con seguridad lo que se perdió, y cuesta bytes todo el tiempo.',
-  'Repair every': 'Comparar cada',
-  'How long a node waits between two comparisons. Shorter heals sooner and costs more.':
-    'Cuánto espera un nodo entre dos comparaciones. Menos cura antes y cuesta más.',
+  'Each node periodically compares its data with a random peer. This repairs missed updates but adds constant background traffic.':
+    'Cada nodo compara periódicamente sus datos con otro al azar. Repara las actualizaciones perdidas, pero genera tráfico constante.',
+  'Repair interval': 'Intervalo de reparación',
+  "The time between a node's anti-entropy exchanges. Shorter intervals repair sooner but send more traffic.":
+    'El tiempo entre intercambios de antientropía. Un intervalo menor repara antes, pero genera más tráfico.',
   'Repair direction': 'Sentido de la reparación',
-  'In which direction differences are repaired.': 'En qué sentido se reparan las diferencias.',
-  Compare: 'Comparación',
-  'full: send everything. versions: send what you have by name, then what differs. merkle: compare hashes, from one for everything down to what differs: cheapest where little does, but it takes more messages.':
-    'full: enviar todo. versions: primero nombres y versiones, luego lo que falta. merkle: comparar hashes, de uno para todo hasta la diferencia: lo más barato si poco es distinto, pero con más mensajes.',
-  Budget: 'Presupuesto',
-  'The most updates that one message of a comparison carries; 0 is no limit. Less takes more rounds to catch up.':
-    'Cuántas entradas lleva como mucho un mensaje al comparar; 0 es sin límite. Menos necesita más rondas.',
-  Order: 'Orden',
-  "Which updates go first when the budget does not suffice, with versions or merkle. precise: the newest or oldest written, which takes longer digests. scuttle: each writer's lowest versions, a few of each (breadth) or all of one (depth).":
-    'Qué va primero cuando no alcanza el presupuesto, con versions o merkle. precise: lo más nuevo o lo más viejo. scuttle: las versiones más bajas de cada autor, unas pocas de cada uno (breadth) o todas las de uno (depth).',
+  'Whether the node that starts an exchange sends updates (push), requests them (pull) or does both.':
+    'Si el nodo que inicia el intercambio envía actualizaciones (push), las pide (pull) o hace ambas cosas.',
+  'Comparison method': 'Comparación',
+  'full: send all entries. versions: send a digest, then the entries that differ. merkle: compare Merkle trees, which takes more messages but saves bytes when few entries differ.':
+    'full: envía todas las entradas. versions: envía un resumen y luego las entradas distintas. merkle: compara árboles de Merkle; usa más mensajes, pero ahorra bytes si hay pocas diferencias.',
+  'Updates per message': 'Actualizaciones por mensaje',
+  'The maximum number of updates in one anti-entropy message; 0 means no limit. With a lower limit, nodes need more rounds to catch up.':
+    'El máximo de actualizaciones por mensaje de antientropía; 0 significa sin límite. Con un límite menor hacen falta más rondas.',
+  'Update priority': 'Orden',
+  'Which updates are sent first when they do not fit in one message (versions and merkle only). precise: the newest or oldest writes, at the cost of larger digests. scuttle: the lowest versions, either a few per writer (breadth) or one writer at a time (depth).':
+    'Qué actualizaciones van primero si no caben en un mensaje (solo versions y merkle). precise: las más nuevas o antiguas, con resúmenes mayores. scuttle: las versiones más bajas, unas pocas por escritor (breadth) o escritor por escritor (depth).',
   'Merkle branching': 'Ramas de Merkle',
-  'How many children each cell of the Merkle tree has. More makes fewer steps, and more hashes in each.':
-    'Cuántos hijos tiene cada celda del árbol de Merkle. Más da menos pasos, y más hashes en cada uno.',
+  'The number of children per Merkle tree node. Higher values give smaller buckets but send more hashes per level.':
+    'El número de hijos por nodo del árbol de Merkle. Un valor mayor da hojas más pequeñas, pero más hashes por nivel.',
   'Merkle depth': 'Profundidad de Merkle',
-  'How many levels the Merkle tree has below its root. More makes smaller buckets, and one more message each.':
-    'Cuántos niveles tiene el árbol de Merkle bajo la raíz. Más da cubos más pequeños, y un mensaje más por nivel.',
-  'Merge rule': 'Regla para juntar',
-  "What a node's value is when several have written. newest: only versions. last-writer: the latest timestamp. union: a set that grows. counter: a sum. or-set: a set with removal. siblings: both, side by side. tombstones: each writer's own value, which it may delete.":
-    'Qué valor tiene un nodo cuando han escrito varios. newest: solo versiones. last-writer: la última marca de tiempo. union: un conjunto que crece. counter: una suma. or-set: un conjunto del que se puede quitar. siblings: ambos, lado a lado. tombstones: cada autor tiene su valor, y puede borrarlo.',
-  'Grace period': 'Plazo',
-  'How long nodes remember that something was deleted, under tombstones. A node that is away for longer brings it back.':
-    'Cuánto recuerdan los nodos que algo se borró, con tombstones. Quien falta más tiempo lo trae de vuelta.',
+  "The number of levels below the Merkle tree's root. Each extra level gives smaller buckets and adds one message per exchange.":
+    'El número de niveles bajo la raíz del árbol de Merkle. Cada nivel adicional reduce las hojas y añade un mensaje.',
+  'Merge rule': 'Regla de fusión',
+  'How writes from different nodes are combined. newest: track versions only. last-writer: keep the latest timestamp. union: a grow-only set. counter: a sum. or-set: a set with removal. siblings: keep all concurrent values. tombstones: one value per writer, which it can delete.':
+    'Cómo se combinan las escrituras de distintos nodos. newest: solo versiones. last-writer: gana la última marca de tiempo. union: un conjunto que solo crece. counter: una suma. or-set: un conjunto con borrado. siblings: conserva los valores concurrentes. tombstones: un valor por escritor, que puede borrarlo.',
+  'Grace period': 'Periodo de gracia',
+  'How long nodes keep a tombstone under the tombstones merge rule. A node that is down for longer can bring the deleted value back.':
+    'Cuánto tiempo se conserva una lápida (regla tombstones). Un nodo caído durante más tiempo puede reintroducir el valor borrado.',
   'Bytes per value': 'Bytes por valor',
-  'How many bytes each update carries besides its name.': 'Cuántos bytes lleva cada entrada además de su nombre.',
+  'The payload size of each update, excluding its key and version.':
+    'El tamaño de cada actualización, sin clave ni versión.',
   Interval: 'Intervalo',
-  'How long a node waits between two rounds of gossip. Longer is slower and cheaper in proportion.':
-    'Cuánto espera un nodo entre dos rondas. Más es más lento y más barato en proporción.',
+  'The time between gossip rounds. Longer intervals spread updates more slowly but use less bandwidth.':
+    'El tiempo entre rondas de gossip. Un intervalo mayor es más lento, pero usa menos ancho de banda.',
   Clock: 'Reloj',
-  "timers: every node by itself, at a random phase. poisson: at random times. rounds: all at once, judged by the state at the round's start. sweep: one after the other, in a new order each round.":
+  'When nodes take their turns. timers: periodically, each with a random offset. poisson: at random times. rounds: all at once, using the state at the start of the round. sweep: one at a time, in a new order each round.':
     'timers: cada nodo por su cuenta, en una fase al azar. poisson: en momentos al azar. rounds: todos a la vez, según el estado al empezar la ronda. sweep: uno tras otro, en un orden nuevo cada ronda.',
   Latency: 'Latencia',
-  'How long a message travels. Longer or more varied delays let news overtake each other.':
-    'Cuánto tarda un mensaje. Más, o más variada, deja que unas noticias adelanten a otras.',
-  'Between zones': 'Entre zonas',
-  'How much longer a message travels from one zone to another; it needs zones. The command delay gives a single pair of zones, or of nodes, a latency of its own instead.':
+  'The one-way network delay of a message. Variable delays can reorder messages.':
+    'El retardo de un mensaje en un sentido. Los retardos variables pueden reordenar los mensajes.',
+  'Cross-zone latency': 'Latencia entre zonas',
+  'The extra delay for messages between zones. Use the delay command to set the latency between specific zones or nodes.':
     'Cuánto más tarda un mensaje de una zona a otra; hacen falta zonas. La orden delay da su propia latencia a una sola pareja de zonas o de nodos.',
-  Loss: 'Pérdida',
-  'The chance that a message is lost; under round clocks, that a contact fails.':
+  'Packet loss': 'Pérdida de paquetes',
+  'The probability that a message is lost. With the rounds or sweep clock, the probability that a whole exchange fails.':
     'La probabilidad de que se pierda un mensaje; con reloj de rondas, de que falle un contacto.',
   Duplication: 'Duplicación',
-  'The chance that a message arrives twice, each copy with its own delay. Needs a clock of timers.':
+  'The probability that a message arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
     'La probabilidad de que un mensaje llegue dos veces, cada copia con su retraso. Necesita el reloj timers.',
-  'Handling time': 'Tiempo de trabajo',
-  'How long a node works on each message, and on each piece that it puts aside; the next one waits. 0ms: no time at all.':
-    'Cuánto trabaja un nodo en cada mensaje; el siguiente espera. 0ms: nada de tiempo.',
-  Inbox: 'Buzón',
-  'How many messages may wait to be read at a node, and how many pieces in each of its heaps of what it has put aside; what comes beyond that is dropped.':
-    'Cuántos mensajes pueden esperar en un nodo; lo que llega de más se descarta.',
-  'Drop from a full inbox': 'Descartar con el buzón lleno',
-  'newest: what comes is dropped. oldest: what has waited longest is dropped for it.':
-    'newest: se descarta lo que llega. oldest: se descarta lo que más ha esperado.',
+  'Processing time': 'Tiempo de procesamiento',
+  'How long a node takes to process each message or deferred task while the others wait; 0ms means no delay.':
+    'Cuánto tarda un nodo en procesar cada mensaje o tarea aplazada; 0ms significa sin retardo.',
+  'Inbox size': 'Buzón',
+  "The capacity of a node's inbox and of each of its queues of deferred tasks. A full queue drops messages.":
+    'La capacidad del buzón y de cada cola de tareas aplazadas. Una cola llena descarta mensajes.',
+  'Inbox drop policy': 'Política de descarte',
+  'Which message a full inbox drops. newest: the incoming message. oldest: the message that has waited longest.':
+    'Qué descarta un buzón lleno. newest: el mensaje entrante. oldest: el que más ha esperado.',
   'Link capacity': 'Capacidad del enlace',
-  "Bytes per second that a node's link carries in each direction; 0 is no limit.":
+  "The bandwidth of each node's link in bytes per second, in each direction; 0 means no limit.":
     'Bytes por segundo que lleva el enlace de un nodo en cada sentido; 0 es sin límite.',
   'Link buffer': 'Cola del enlace',
-  "Bytes that may wait for a node's link in each direction; a datagram that comes beyond that is dropped.":
+  "The number of bytes that can queue for a node's link in each direction. Datagrams that do not fit are dropped.":
     'Bytes que pueden esperar al enlace de un nodo en cada sentido; un datagrama de más se descarta.',
   Zones: 'Zonas',
-  'How many zones (datacenters) the nodes are spread over, in blocks of equal size.':
+  'The number of zones (datacenters). Nodes are divided among them in equal, consecutive blocks.':
     'En cuántas zonas (centros de datos) se reparten los nodos, en bloques iguales.',
-  Checksums: 'Sumas de control',
-  'Whether a message in which a bit has flipped is recognized and sent again. Without, it is believed.':
-    'Si un mensaje con un bit cambiado se reconoce y se envía otra vez. Sin ellas, se cree.',
-  news: 'noticias',
+  Checksums: 'Sumas de verificación',
+  'Detects corrupted messages so that they are sent again. When off, nodes accept corrupted data.':
+    'Detecta los mensajes dañados para que se reenvíen. Si se desactiva, los nodos aceptan datos dañados.',
+  news: 'actualización',
   answer: 'respuesta',
-  'Nodes compare all they have with a random neighbor, and repair what differs (Demers et al. 1987).':
-    'Los nodos comparan todo lo que tienen con un vecino al azar, y reparan lo que difiere (Demers y otros 1987).',
-  'push: show what you have. pull: ask for it. push-pull: both. Pull and push-pull end far faster than push.':
-    'push: mostrar lo que tienes. pull: pedirlo. push-pull: ambas. Pull y push-pull terminan mucho antes que push.',
+  'Each node periodically compares its data with a random peer and repairs any differences (Demers et al. 1987).':
+    'Cada nodo compara periódicamente sus datos con otro al azar y repara las diferencias (Demers et al. 1987).',
+  'push: send updates. pull: request updates. push-pull: do both. Pull and push-pull reach the last nodes much faster than push.':
+    'push: envía actualizaciones. pull: las pide. push-pull: ambas cosas. Pull y push-pull alcanzan a los últimos nodos mucho antes que push.',
   'Keys per writer': 'Claves por autor',
-  'How many keys each node writes. With one, a write replaces the one before; with more, versions 6 and 7 are two entries. More make replicas larger.':
-    'Cuántas claves escribe cada nodo. Con una, lo nuevo sustituye a lo anterior; con más, las versiones 6 y 7 son dos entradas. Más hace las copias más grandes.',
+  'The number of keys each node writes to in turn. With one key, each write replaces the previous one. More keys make replicas larger.':
+    'El número de claves que cada nodo escribe por turno. Con una, cada escritura sustituye a la anterior. Más claves agrandan las réplicas.',
   Preload: 'Precargar',
-  'Whether all replicas begin with every key of every writer, so that what is new is a small part of what there is.':
-    'Si todas las copias empiezan con todas las claves de todos los autores, de modo que lo nuevo es una parte pequeña.',
+  'Starts every replica with all keys of all writers, so new updates are a small part of the data.':
+    'Cada réplica empieza con todas las claves, así que las actualizaciones son una parte pequeña de los datos.',
   'Direct mail': 'Correo directo',
-  'Who writes something tells each neighbor once; nobody passes it on (Demers et al. 1987).':
-    'Quien escribe algo se lo dice una vez a cada vecino; nadie lo pasa (Demers y otros 1987).',
-  'Central master': 'Un jefe central',
-  'Everybody polls node 1 every interval, and writes go there first: simple, and only as strong as node 1.':
-    'Todos preguntan al nodo 1 en cada intervalo, y lo que se escribe va primero allí: simple, y tan fuerte como el nodo 1.',
-  'master: everybody asks it': 'jefe: todos le preguntan',
-  'asks the master': 'pregunta al jefe',
-  'Heartbeats to all': 'Latidos a todos',
-  'Every node tells each neighbor that it lives; who is silent for too long is taken for dead.':
-    'Cada nodo dice a cada vecino que está vivo; quien calla demasiado cuenta como muerto.',
-  Timeout: 'Espera',
-  'After how long a silence a node is taken for dead. Shorter finds crashes sooner, and takes more of the living for dead.':
-    'Tras cuánto silencio se da por muerto a un nodo. Menos detecta antes las caídas, y da por muertos a más vivos.',
-  'Members probe each other, suspect who is silent, and gossip who is alive (Das, Gupta, Motivala 2002), as memberlist, Serf and Consul run it with Lifeguard.':
-    'Los miembros se prueban unos a otros, sospechan de quien calla y se cuentan quién está vivo (Das, Gupta, Motivala 2002), como lo hacen memberlist, Serf y Consul con Lifeguard.',
+  'The writer sends each update once to every neighbor. Receivers do not forward it (Demers et al. 1987).':
+    'El escritor envía cada actualización una vez a cada vecino. Los receptores no la reenvían (Demers et al. 1987).',
+  'Central master': 'Maestro central',
+  'Every node polls node 1 for updates and sends its writes there. Node 1 is a single point of failure.':
+    'Cada nodo consulta al nodo 1 y le envía sus escrituras. El nodo 1 es un punto único de fallo.',
+  master: 'maestro',
+  'polls the master': 'consulta al maestro',
+  'All-to-all heartbeats': 'Latidos a todos',
+  'Every node sends heartbeats to all its neighbors. A node that stays silent for too long is declared dead.':
+    'Cada nodo envía latidos a todos sus vecinos. Un nodo que calla demasiado tiempo se declara muerto.',
+  Timeout: 'Tiempo de espera',
+  'How long a node can be silent before it is declared dead. Shorter timeouts detect crashes sooner but cause more false positives.':
+    'Cuánto puede callar un nodo antes de ser declarado muerto. Un valor menor detecta antes las caídas, pero causa más falsos positivos.',
+  'Members probe each other, suspect unresponsive nodes and gossip membership changes (Das, Gupta, Motivala 2002). This is the memberlist variant with Lifeguard, used by Serf and Consul.':
+    'Los miembros se sondean, sospechan de los que no responden y propagan los cambios de membresía (Das, Gupta, Motivala 2002). Es memberlist con Lifeguard, como en Serf y Consul.',
   Profile: 'Perfil',
-  "memberlist's constants for one network: lan, wan (slower, more patient) or local (one machine). Knobs at 0 take theirs from here.":
-    'Las constantes de memberlist para una red: lan, wan (más lenta y paciente) o local (una máquina). Los ajustes a 0 toman su valor de aquí.',
-  "plain: who does not answer is dead, SWIM's first version. suspicion: it may refute. lifeguard: with confirmations, local health and buddy as well. Each part has a switch of its own, which turns it off.":
-    'plain: quien no contesta está muerto, la primera versión de SWIM. suspicion: puede protestar. lifeguard: además con confirmaciones, salud propia y aviso. Cada parte tiene su interruptor.',
+  "The memberlist preset: lan, wan (longer intervals and timeouts) or local (one machine). Timing settings left at 0 use the preset's values.":
+    'El perfil de memberlist: lan, wan (intervalos y esperas mayores) o local (una máquina). Los ajustes de tiempo a 0 usan sus valores.',
+  'plain: declare an unresponsive node dead immediately. suspicion: let it refute the suspicion first. lifeguard: add confirmations, local health and the buddy system. Each feature can also be turned off separately.':
+    'plain: declara muerto de inmediato al nodo que no responde. suspicion: le deja refutar la sospecha. lifeguard: añade confirmaciones, salud local y sistema buddy. Cada función se puede desactivar por separado.',
   Suspicion: 'Sospecha',
-  'Whether who does not answer is only suspected at first and may refute. Off: dead at once, as in the simplest SWIM.':
-    'Si de quien no contesta solo se sospecha al principio y puede protestar. Apagado: muerto enseguida, como en el SWIM más simple.',
+  'Marks an unresponsive node as suspect first, so it can refute the suspicion. When off, the node is declared dead immediately.':
+    'Marca primero como sospechoso al nodo que no responde, para que pueda refutarlo. Si se desactiva, se declara muerto de inmediato.',
   Confirmations: 'Confirmaciones',
-  'Lifeguard: whether suspicion lasts long at first, and each independent accuser shortens it. Off: always the shortest.':
-    'Lifeguard: si la sospecha dura mucho al principio y cada acusador independiente la acorta. Apagado: siempre la más corta.',
-  'Local health': 'Salud propia',
-  'Lifeguard: whether a node that misses answers trusts itself less and waits longer for others.':
-    'Lifeguard: si un nodo al que le faltan respuestas se fía menos de sí mismo y espera más.',
-  Buddy: 'Aviso',
-  'Lifeguard: whether a ping to a suspect tells it that it is suspected, so that it can refute at once.':
+  'Lifeguard: the suspicion timeout starts long and shrinks with each independent confirmation. When off, the minimum timeout applies.':
+    'Lifeguard: el plazo de sospecha empieza largo y baja con cada confirmación independiente. Si se desactiva, se usa el mínimo.',
+  'Local health': 'Salud local',
+  'Lifeguard: a node that misses acks assumes that it may be slow itself and gives its peers more time.':
+    'Lifeguard: un nodo que no recibe acks supone que quizá el lento es él y da más tiempo a los demás.',
+  'Buddy system': 'Sistema buddy',
+  'Lifeguard: a ping to a suspected node includes the suspicion, so the node can refute it immediately.':
     'Lifeguard: si la llamada a un sospechoso le dice que lo es, para que pueda protestar enseguida.',
-  'Indirect probes': 'Pruebas indirectas',
-  'Whether others are asked to ping who did not answer. Off: every lost ping is a failed probe.':
-    'Si se pide a otros que llamen a quien no contesta. Apagado: cada llamada perdida es una prueba fallida.',
-  'TCP fallback': 'Recurso a TCP',
-  'Whether who does not answer is also pinged over TCP, so that loss of datagrams alone makes nobody suspect.':
-    'Si a quien no contesta se lo llama también por TCP, de modo que perder datagramas no baste para sospechar.',
-  'Probe order': 'Orden de las pruebas',
-  'round-robin: all in turn, in an order that is reshuffled each time round, so that nobody waits long. random: any, each time.':
-    'round-robin: todos por turno, en un orden que se baraja en cada vuelta, para que nadie espere mucho. random: cualquiera cada vez.',
-  Formed: 'Ya formado',
-  'Whether all know each other at the start. Off: all know only themselves, and join through node 1.':
+  'Indirect probes': 'Sondeos indirectos',
+  'Asks other nodes to ping a peer that did not respond (ping-req).':
+    'Pide a otros nodos que hagan ping al que no respondió (ping-req).',
+  'TCP fallback': 'Respaldo por TCP',
+  'Also pings an unresponsive peer over TCP, so UDP packet loss alone does not cause suspicion.':
+    'También hace ping por TCP, para que la pérdida de paquetes UDP no cause sospechas por sí sola.',
+  'Probe order': 'Orden de sondeo',
+  'round-robin: probe every member in turn and reshuffle after each pass, which bounds detection time. random: pick a random member each time.':
+    'round-robin: sondea a todos por turno y baraja tras cada pasada, lo que acota el tiempo de detección. random: elige cada vez uno al azar.',
+  'Start as a cluster': 'Empezar como clúster',
+  'All nodes know each other at the start. When off, each node starts alone and joins through node 1.':
     'Si todos se conocen al principio. Apagado: cada uno se conoce solo a sí mismo, y entra por el nodo 1.',
-  Absent: 'Ausentes',
-  'How many nodes, the last ones, are not there at the start: nobody knows them until they join. Node 1 is always there.':
-    'Cuántos nodos, los últimos, no están al principio: nadie los conoce hasta que entran. El nodo 1 está siempre.',
-  Contacts: 'Contactos',
-  "Through how many nodes, the first ones, a process that starts again can join; 0 is all. Few have to tell their whole state to everybody who comes back. A Consul agent that has its disk knows all (Serf's snapshot).":
-    'Por cuántos nodos, los primeros, puede entrar quien arranca de nuevo; 0 es por todos. Si son pocos, tienen que contar todo su estado a cada uno que vuelve. Un agente de Consul con su disco los conoce a todos (el snapshot de Serf).',
-  'Probe interval': 'Prueba cada',
-  'How often a node probes another. Longer is cheaper, and finds the dead later in proportion.':
-    'Cada cuánto prueba un nodo a otro. Más es más barato, y encuentra a los muertos más tarde en proporción.',
-  'Probe timeout': 'Espera de la prueba',
-  'How long a node waits for an answer before it asks others. Should be longer than nearly every round trip.':
-    'Cuánto espera un nodo una respuesta antes de preguntar a otros. Debería ser más que casi cualquier ida y vuelta.',
-  'Indirect checks': 'A cuántos se pregunta',
-  'How many others are asked. More excuse more lost messages.':
-    'A cuántos otros se pregunta. Más disculpan más mensajes perdidos.',
-  'TCP timeout': 'Espera por TCP',
-  'How long a joining node waits for an answer before it tries another.':
+  'Absent nodes': 'Ausentes',
+  'The number of nodes that stay outside the cluster until they join. They are the highest-numbered nodes and never include node 1.':
+    'Cuántos nodos quedan fuera del clúster hasta que se unen. Son los de número más alto, nunca el nodo 1.',
+  'Join addresses': 'Direcciones de entrada',
+  'The number of nodes, starting from node 1, that a restarted node can join through; 0 means all. Each join costs that node a full state transfer. A Consul agent that still has its Serf snapshot can use any member.':
+    'A través de cuántos nodos, desde el 1, puede unirse uno reiniciado; 0 significa todos. Cada entrada transfiere el estado completo. Un agente de Consul con su instantánea de Serf puede usar cualquier miembro.',
+  'Probe interval': 'Intervalo de sondeo',
+  "The time between a node's probes. Longer intervals reduce traffic but slow failure detection.":
+    'El tiempo entre sondeos. Un intervalo mayor reduce el tráfico, pero retrasa la detección de fallos.',
+  'Probe timeout': 'Espera del sondeo',
+  'How long a node waits for an ack before it tries indirect probes. Set this above nearly all round-trip times.':
+    'Cuánto espera un nodo un ack antes de los sondeos indirectos. Debe superar casi todos los tiempos de ida y vuelta.',
+  'Indirect checks': 'Número de sondeos indirectos',
+  'The number of peers asked to send an indirect probe. Higher values tolerate more packet loss.':
+    'A cuántos nodos se pide un sondeo indirecto. Un valor mayor tolera más pérdida de paquetes.',
+  'TCP timeout': 'Espera de TCP',
+  'How long a joining node waits for a reply before it tries another member.':
     'Cuánto espera un nodo que entra antes de probar con otro.',
-  'Suspicion multiplier': 'Factor de la sospecha',
-  'Suspicion lasts at least this times log10(n) probe intervals. More finds the dead later and the living dead less often.':
-    'La sospecha dura al menos este número por log10(n) intervalos de prueba. Más encuentra más tarde a los muertos y da menos veces por muertos a los vivos.',
-  'Suspicion maximum': 'Máximo de la sospecha',
-  'With confirmations, suspicion lasts at most this times the shortest.':
-    'Con confirmaciones, la sospecha dura como mucho este número por la más corta.',
-  'Health multiplier': 'Factor de la salud',
-  'How far local health can stretch a probe, in intervals.':
-    'Hasta dónde puede alargar la salud propia una prueba, en intervalos.',
-  'Gossip ticks': 'Envíos propios',
-  'Whether nodes also send news by themselves. Off: news only rides on probes, as in the SWIM paper.':
-    'Si los nodos también envían noticias por su cuenta. Apagado: solo viajan con las pruebas, como en el artículo de SWIM.',
-  'Gossip interval': 'Envíos cada',
-  'How often a node that has news sends it. Longer is slower and cheaper.':
-    'Cada cuánto envía sus noticias un nodo que las tiene. Más es más lento y más barato.',
-  'To how many others a node with news sends it each time.': 'A cuántos otros las envía cada vez un nodo con noticias.',
-  'Gossip to the dead': 'Noticias a los muertos',
-  'How long the dead still get news, so that they can refute; then they are forgotten.':
-    'Cuánto siguen recibiendo noticias los muertos, para que puedan protestar; luego se los olvida.',
-  'Retransmit multiplier': 'Factor de repetición',
-  'Each node sends each piece of news this times ⌈log10(n+1)⌉ times. More is surer and costs more bytes.':
-    'Cada nodo envía cada noticia este número por ⌈log10(n+1)⌉ veces. Más es más seguro y cuesta más bytes.',
-  'Packet bytes': 'Bytes por paquete',
-  'How large a datagram may become. Less needs more packets for many news.':
-    'Cuánto puede crecer un datagrama. Menos necesita más paquetes para muchas noticias.',
-  'Push/pull': 'Intercambio completo',
-  'Whether nodes now and then swap everything they believe with a random other, over TCP.':
-    'Si los nodos intercambian de vez en cuando todo lo que creen con otro al azar, por TCP.',
-  'Push/pull interval': 'Intercambio cada',
-  'How often, in clusters up to 32; larger ones do it more rarely.':
-    'Cada cuánto, en clústeres de hasta 32; los más grandes lo hacen menos.',
-  'Started over': 'Arranque repartido en',
-  "Over how long the members were started that are there from the beginning. Each one's timers count from its start: who was started together probes, and seeks the failed, at the same moments.":
-    'En cuánto tiempo se arrancaron los miembros que están desde el principio. Los relojes de cada uno cuentan desde su arranque: quienes arrancaron juntos sondean, y buscan a los caídos, en el mismo instante.',
-  Model: 'Modelo',
-  'measured: timed as real agents were. early: as the workshop ran memberlist until December 2026, for links from then. There all begin a round of probes at the same moment, and a goodbye waits for the next tick.':
-    'measured: con los tiempos medidos en agentes reales. early: como esta página simulaba memberlist hasta diciembre de 2026, para los enlaces de entonces. Ahí todos empiezan una ronda de sondeos en el mismo instante, y una despedida espera al siguiente compás.',
+  'Suspicion multiplier': 'Multiplicador de sospecha',
+  'The minimum suspicion timeout is this value × max(1, log10(n)) probe intervals. Higher values slow detection but reduce false positives.':
+    'El plazo mínimo de sospecha es este valor × max(1, log10(n)) intervalos de sondeo. Un valor mayor retrasa la detección, pero reduce los falsos positivos.',
+  'Max suspicion multiplier': 'Multiplicador máximo de sospecha',
+  'The suspicion timeout before any confirmations arrive, as a multiple of the minimum timeout.':
+    'El plazo de sospecha sin confirmaciones, como múltiplo del mínimo.',
+  'Health multiplier': 'Multiplicador de salud',
+  'The maximum factor by which poor local health can extend the probe interval.':
+    'El factor máximo por el que una mala salud local alarga el intervalo de sondeo.',
+  'Dedicated gossip': 'Gossip dedicado',
+  'Sends updates in dedicated gossip messages. When off, updates are only piggybacked on probes, as in the SWIM paper.':
+    'Envía las actualizaciones en mensajes propios. Si se desactiva, solo viajan con los sondeos, como en el artículo de SWIM.',
+  'Gossip interval': 'Intervalo de gossip',
+  'How often a node sends its queued updates. Longer intervals spread updates more slowly but use less bandwidth.':
+    'Cada cuánto envía un nodo sus actualizaciones pendientes. Un intervalo mayor es más lento, pero usa menos ancho de banda.',
+  'The number of random peers a node sends its updates to in each gossip interval.':
+    'A cuántos nodos al azar se envían las actualizaciones en cada intervalo de gossip.',
+  'Gossip to the dead': 'Gossip a nodos muertos',
+  'How long a node that was declared dead still receives gossip, so it can refute the claim. After that, it is removed from the member list.':
+    'Cuánto sigue recibiendo gossip un nodo declarado muerto, para que pueda refutarlo. Después se elimina de la lista de miembros.',
+  'Retransmit multiplier': 'Multiplicador de retransmisión',
+  'Each node sends each update this value × ⌈log10(n+1)⌉ times. Higher values make delivery more reliable but send more traffic.':
+    'Cada nodo envía cada actualización este valor × ⌈log10(n+1)⌉ veces. Un valor mayor es más fiable, pero genera más tráfico.',
+  'Packet size': 'Tamaño de paquete',
+  'The maximum size of a UDP packet in bytes. A lower limit splits updates across more packets.':
+    'El tamaño máximo de un paquete UDP en bytes. Un límite menor reparte las actualizaciones en más paquetes.',
+  'Push-pull sync': 'Sincronización push-pull',
+  'Each node periodically exchanges its full state with a random peer over TCP.':
+    'Cada nodo intercambia periódicamente su estado completo con otro al azar por TCP.',
+  'Push-pull interval': 'Intervalo de push-pull',
+  'The time between full state exchanges. It increases automatically in clusters of more than 32 nodes.':
+    'El tiempo entre intercambios completos. Aumenta automáticamente con más de 32 nodos.',
+  'Startup window': 'Ventana de arranque',
+  'The period over which the initial members were started. Nodes that start together probe and reconnect at the same moments.':
+    'El periodo en el que arrancaron los miembros iniciales. Los nodos que arrancan juntos sondean y reconectan a la vez.',
+  'Timing model': 'Modelo de tiempos',
+  'measured: timing matches real agents. early: a legacy model for old links, in which all nodes start a probe cycle together and a leave message waits for the next gossip tick.':
+    'measured: tiempos de agentes reales. early: modelo anterior para enlaces antiguos; todos empiezan a sondear a la vez y una salida espera al siguiente intervalo de gossip.',
   Compression: 'Compresión',
-  'Metadata bytes': 'Bytes sobre sí mismo',
-  'How much every member says of itself. More makes news of the living and every push/pull larger.':
-    'Cuánto dice cada miembro de sí mismo. Más hace más grandes las noticias de los vivos y cada intercambio.',
+  'Metadata bytes': 'Bytes de metadatos',
+  "The size of each member's metadata, which is included in alive messages and push-pull exchanges.":
+    'El tamaño de los metadatos de cada miembro, incluidos en los mensajes alive y en push-pull.',
   'Bytes per broadcast': 'Bytes por difusión',
-  'How many bytes each user broadcast carries.': 'Cuántos bytes lleva cada difusión de un usuario.',
+  'The payload size of each user broadcast.': 'El tamaño de cada difusión de usuario.',
   alive: 'vivo',
-  Join: 'Unir',
-  'These nodes start and know only the one; if they run already, they get in touch with it.':
-    'Estos nodos arrancan y solo conocen a ese; si ya están en marcha, se ponen en contacto con él.',
-  Leave: 'Despedir',
-  'These nodes say that they go, then stop. Nobody takes them for dead.':
-    'Estos nodos dicen que se van, y se paran. Nadie los da por muertos.',
-  'SWIM as memberlist runs it, with members that leave told from members that fail, user events, and the failed sought again.':
-    'SWIM como lo ejecuta memberlist, distinguiendo a quien se va de quien se cae, con sucesos de usuario, y buscando otra vez a los caídos.',
-  'Reconnect interval': 'Buscar cada',
-  'How often the failed are sought. Shorter heals a long split sooner.':
-    'Cada cuánto se busca a los caídos. Menos cura antes una división larga.',
-  'Reconnect timeout': 'Buscar como mucho',
-  'After how long the failed are given up and forgotten.': 'Tras cuánto tiempo se abandona y se olvida a los caídos.',
+  Join: 'Unirse',
+  'These nodes join the cluster through the given node. Nodes that are not running are started first.':
+    'Estos nodos se unen a través del indicado. Los que están detenidos arrancan primero.',
+  Leave: 'Salir',
+  'These nodes announce that they are leaving and then stop. Peers mark them as left instead of dead.':
+    'Estos nodos anuncian su salida y se detienen. No se declaran muertos.',
+  'Extends SWIM (memberlist) with graceful leaves, user events and automatic reconnection to failed members.':
+    'Amplía SWIM (memberlist) con salidas ordenadas, eventos de usuario y reconexión automática.',
+  'Reconnect interval': 'Intervalo de reconexión',
+  'How often a node attempts to reconnect to failed members. Shorter intervals recover sooner from a long partition.':
+    'Cada cuánto intenta un nodo reconectar con los miembros caídos. Un intervalo menor acelera la recuperación tras una partición larga.',
+  'Reconnect timeout': 'Plazo de reconexión',
+  'How long a node keeps trying to reconnect to a failed member before it removes the member.':
+    'Cuánto tiempo intenta un nodo reconectar con un miembro caído antes de eliminarlo.',
   'Tombstone timeout': 'Plazo de las lápidas',
-  'After how long those who left are forgotten. Shorter may let an old message bring one back.':
-    'Tras cuánto tiempo se olvida a quienes se fueron. Menos puede dejar que un mensaje viejo traiga a alguno de vuelta.',
-  'Force leave': 'Dar de baja',
-  'An operator at the second declares that the first, which crashed, have left; with “prune”, all forget them.':
-    'Alguien declara en el segundo que los primeros, que se cayeron, se han ido; con «prune», todos los olvidan.',
-  'Serf pools in datacenters (zones), joined by a WAN pool of servers; a catalog says which services run where, and any agent can be asked.':
+  'How long a node remembers members that have left. If this is too short, an old message can bring a member back.':
+    'Cuánto se recuerda a los miembros que han salido. Si es muy poco, un mensaje antiguo puede reintroducirlos.',
+  'Force leave': 'Forzar la salida',
+  'Marks failed nodes as having left. With “prune”, they are removed from the member list entirely.':
+    'Registra la salida de nodos caídos. Con «prune», se eliminan de la lista de miembros.',
+  'Each datacenter (zone) runs a Serf pool, and a WAN pool connects the servers. Any agent can query the catalog to find a service.':
     'Grupos de Serf en centros de datos (zonas), unidos por un grupo WAN de servidores; un catálogo dice qué servicios hay y dónde, y se puede preguntar a cualquier agente.',
   Servers: 'Servidores',
-  'How many agents of each datacenter, the first, are servers: they hold the catalog and form the WAN pool. More outlive more crashes; without most of them nothing can be registered.':
-    'Cuántos agentes de cada centro de datos, los primeros, son servidores: llevan el catálogo y forman el grupo WAN. Más resisten más caídas; sin la mayoría no se puede registrar nada.',
+  'The number of servers per datacenter. Servers hold the catalog and form the WAN pool. Registering a service requires a quorum of them.':
+    'El número de servidores por centro de datos. Guardan el catálogo y forman el grupo WAN. Registrar un servicio requiere cuórum.',
   Services: 'Servicios',
-  'How many services there are; node n runs number (n - 1) mod this + 1.':
-    'Cuántos servicios hay; el nodo n ejecuta el número (n - 1) mod este + 1.',
-  there: 'ahí',
-  Ask: 'Preguntar',
-  'Each of these nodes finds out where that service runs, in its own zone or another.':
+  'The number of services. Each node runs one, assigned round-robin.':
+    'El número de servicios. Cada nodo ejecuta uno, asignado por turno.',
+  'Find a service': 'Buscar un servicio',
+  'These nodes look up where a service runs, in their own datacenter (zone) or another one.':
     'Cada uno de estos nodos averigua dónde está ese servicio, en su zona o en otra.',
   server: 'servidor',
   client: 'cliente',
   'Full mesh': 'Todos con todos',
-  'Everybody knows everybody.': 'Todos conocen a todos.',
+  'Every node is connected to every other node.': 'Cada nodo está conectado con todos los demás.',
   Ring: 'Anillo',
-  'Each node knows the two beside it.': 'Cada nodo conoce a los dos que tiene al lado.',
+  'Each node is connected to the two nodes next to it.': 'Cada nodo conoce a los dos que tiene al lado.',
   Line: 'Línea',
-  'A ring that is cut open: news crawls from end to end.':
-    'Un anillo cortado: las noticias se arrastran de punta a punta.',
+  'Nodes form a chain, so updates travel one hop at a time.':
+    'Los nodos forman una cadena, y las actualizaciones avanzan salto a salto.',
   Star: 'Estrella',
-  'Everybody knows node 1 and nobody else.': 'Todos conocen al nodo 1 y a nadie más.',
+  'All other nodes are connected only to node 1.': 'Los demás nodos solo están conectados con el nodo 1.',
   Grid: 'Cuadrícula',
-  'Each node knows those above, below, left and right.':
+  'Each node is connected to its neighbors above, below, left and right.':
     'Cada nodo conoce a los de arriba, abajo, izquierda y derecha.',
   Tree: 'Árbol',
-  'Each node knows its parent and its two children.': 'Cada nodo conoce a su padre y a sus dos hijos.',
+  'Each node is connected to its parent and up to two children.': 'Cada nodo conoce a su padre y a sus dos hijos.',
   Random: 'Al azar',
-  'Each node picks a few others at random; both ends know each other.':
+  'Each node has two-way links to a few random nodes.':
     'Cada nodo elige a unos pocos al azar; los dos extremos se conocen.',
-  'By hand': 'A mano',
-  'Neighbor lists written out, node by node.': 'Listas de vecinos escritas, nodo por nodo.',
+  Custom: 'Personalizada',
+  'You specify the neighbors of each node.': 'Listas de vecinos escritas, nodo por nodo.',
   Events: 'Sucesos',
   'Timers fired and messages arrived.': 'Despertadores que sonaron y mensajes que llegaron.',
   'Messages sent': 'Mensajes enviados',
@@ -343,15 +346,15 @@ export default {
     'Desde la primera caída hasta que alguien sospecha de un nodo caído.',
   'From the first crash until somebody takes a crashed node for dead.':
     'Desde la primera caída hasta que alguien da por muerto a un nodo caído.',
-  'How long a message travels.': 'Cuánto tarda un mensaje en llegar.',
+  'The one-way network delay of a message.': 'Cuánto tarda un mensaje en llegar.',
   'Pings per node and second': 'Pings por nodo y segundo',
   'Pings sent per node and simulated second.': 'Pings enviados por nodo y segundo simulado.',
-  slots: 'ranuras',
-  'Migration barrier': 'Límite de migración',
-  'A master that has more replicas than this gives one to a master that has lost its last.':
+  slots: 'slots',
+  'Migration barrier': 'Barrera de migración',
+  'A master with more replicas than this gives one to a master that has none left.':
     'Un maestro con más réplicas que estas cede una al que ha perdido la última.',
-  'Of how many of a hundred nodes each ping and pong tells, but of three at least. Who is suspected is always in it.':
-    'De cuántos nodos de cada cien habla cada ping y cada pong, aunque al menos de tres. Los sospechosos van siempre.',
+  'The percentage of nodes described in each ping and pong (at least three nodes). Nodes flagged PFAIL are always included.':
+    'El porcentaje de nodos descritos en cada ping y pong (al menos tres). Los marcados como PFAIL se incluyen siempre.',
   Version: 'Versión',
   'Staleness in the end, 95th percentile': 'Atraso al final, percentil 95',
   'The same: nineteen of twenty pairs of living node and writer are no staler.':
@@ -372,367 +375,348 @@ export default {
   'Every node runs the same small Python program, which you write.':
     'Cada nodo ejecuta el mismo pequeño programa en Python, y lo escribes tú.',
   'How often on_tick() is called.': 'Cada cuánto se llama a on_tick().',
-  'something that may be new': 'algo que puede ser nuevo',
-  'anything else': 'todo lo demás',
-  'Read anew': 'Leer de nuevo',
-  'Each of these nodes reads this number instead of its own; without one, any from 0 to 999.':
-    'Cada uno de estos nodos lee este número en vez del suyo; si no se indica, uno cualquiera de 0 a 999.',
+  'Set reading': 'Fijar la lectura',
+  'Sets the local value of these nodes to the given number, or to a random number from 0 to 999.':
+    'Fija el valor de estos nodos en el número indicado o en uno al azar de 0 a 999.',
   'Push-sum': 'Push-sum',
-  'Nodes find the average of all their readings by giving half of what they have to each other (Kempe et al. 2003).':
-    'Los nodos hallan la media de todas sus lecturas dándose unos a otros la mitad de lo que tienen (Kempe et al. 2003).',
-  'estimate still moves': 'la estimación aún cambia',
-  'estimate stands still': 'la estimación ya no cambia',
+  'Nodes compute the average of their values by repeatedly sending half of their sum and weight to a random peer (Kempe et al. 2003).':
+    'Los nodos calculan la media enviando repetidamente la mitad de su suma y su peso a otro al azar (Kempe et al. 2003).',
+  'still converging': 'aún sin converger',
+  converged: 'ha convergido',
   Digits: 'Cifras',
-  'A node has found the average when three messages in a row leave so many digits as they are. More take longer in proportion.':
+  'A node has converged when three consecutive messages leave this many digits of its estimate unchanged. More digits take proportionally longer.':
     'Un nodo ha hallado la media cuando tres mensajes seguidos dejan igual tantas cifras. Más cifras tardan más, en proporción.',
   Cube: 'Cubo',
-  'A grid of three dimensions: also those before and behind.':
-    'Una cuadrícula de tres dimensiones: también los de delante y detrás.',
+  'A three-dimensional grid in which each node has up to six neighbors.':
+    'Una cuadrícula tridimensional con hasta seis vecinos por nodo.',
   'Imperfect grid': 'Cuadrícula imperfecta',
-  'A grid where each node also picks one other at random; both ends know each other.':
+  'A grid in which each node adds a two-way link to one random node.':
     'Una cuadrícula en la que cada nodo elige además otro al azar; ambos se conocen.',
   'Imperfect cube': 'Cubo imperfecto',
-  'The same of a cube.': 'Lo mismo con un cubo.',
+  'A cube in which each node adds a two-way link to one random node.':
+    'Un cubo en el que cada nodo añade un enlace con otro al azar.',
   rounds: 'rondas',
   seconds: 'segundos',
   'rounds or seconds': 'rondas o segundos',
   'You: #': 'Tú: #',
   'Node # went down': 'El nodo # se ha caído',
-  'Node # went down by its own fault: #': 'El nodo # se ha caído por un fallo propio: #',
-  'Node # has left': 'El nodo # se ha marchado',
-  'Node # started, and knows only node #': 'El nodo # ha arrancado y solo conoce al nodo #',
-  'Node # started again with what its disk holds': 'El nodo # ha vuelto a arrancar con lo que guarda su disco',
-  'Node # started again with an empty disk': 'El nodo # ha vuelto a arrancar con el disco vacío',
-  'Node # no longer remembers the deletion #': 'El nodo # ya no recuerda el borrado #',
-  'Node # says: #': 'El nodo # dice: #',
+  'Node # crashed with an error: #': 'El nodo # se ha caído por un error: #',
+  'Node # left the cluster': 'El nodo # ha salido del clúster',
+  'Node # started and is joining through node #': 'El nodo # ha arrancado y se une a través del nodo #',
+  'Node # restarted with its saved state': 'El nodo # se ha reiniciado con su estado guardado',
+  'Node # restarted with an empty disk': 'El nodo # ha vuelto a arrancar con el disco vacío',
+  'Node # purged the tombstone for #': 'El nodo # ha purgado la lápida de #',
+  'Node # replies: #': 'El nodo # responde: #',
   'MOVED # to node #': 'MOVED # al nodo #',
-  'Slot # is served here: the client has its answer': 'El slot # se sirve aquí: el cliente tiene su respuesta',
+  'OK, slot # is served here': 'OK, el slot # se sirve aquí',
   'CLUSTERDOWN The cluster is down: #': 'CLUSTERDOWN The cluster is down: #',
-  'CLUSTERDOWN Hash slot not served: its master is dead, and nobody has taken over':
+  'CLUSTERDOWN Hash slot not served (the slot has no live master)':
     'CLUSTERDOWN Hash slot not served: su maestro está muerto y nadie ha tomado el relevo',
-  '# of # masters answer this node, and it takes more than half to replace one':
-    'solo # de # maestros responden a este nodo, y para reemplazar a uno hace falta más de la mitad',
-  'it was away, and first listens who has its slots now':
-    'estuvo ausente y primero escucha quién tiene ahora sus slots',
-  'some slots have no living master': 'algunos slots no tienen ningún maestro vivo',
-  'ERR You should send CLUSTER FAILOVER to a replica: this is a master, and has nobody to take over from':
+  'this node can reach only # of # masters and needs a majority':
+    'este nodo solo alcanza a # de # maestros y necesita la mayoría',
+  'this node just rejoined and is waiting for configuration updates':
+    'este nodo acaba de volver y espera la configuración actual',
+  'some slots have no live master': 'algunos slots no tienen ningún maestro vivo',
+  'ERR You should send CLUSTER FAILOVER to a replica (this node is a master)':
     'ERR You should send CLUSTER FAILOVER to a replica: este es un maestro y no tiene a quién relevar',
-  "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE: it can't say what it wrote last":
+  'ERR Master is down or failed, please use CLUSTER FAILOVER FORCE':
     'ERR Master is down or failed, please use CLUSTER FAILOVER FORCE: no puede decir qué escribió por último',
-  'ERR Slot is already busy: some of these slots are its own':
+  'ERR Slot is already busy (this node already serves some of these slots)':
     'ERR Slot is already busy: algunos de estos slots ya son suyos',
-  'ERR Please use SETSLOT only with masters: a replica copies slots, and serves none':
+  'ERR Please use SETSLOT only with masters (this node is a replica)':
     'ERR Please use SETSLOT only with masters: una réplica copia slots y no sirve ninguno',
-  'ERR Unknown node: this one has never met it, or has forgotten it':
-    'ERR Unknown node: este nunca lo ha conocido, o lo ha olvidado',
-  "ERR I tried hard but I can't forget myself... The others can":
-    "ERR I tried hard but I can't forget myself... Los demás sí pueden",
-  "ERR Can't forget my master! This replica copies from it": "ERR Can't forget my master! Esta réplica copia de él",
-  'Node # answers its clients again': 'El nodo # vuelve a responder a sus clientes',
-  'Node # refuses its clients': 'El nodo # rechaza a sus clientes',
-  'Node # takes over # #–# from node #, by # votes of #':
+  'ERR Unknown node': 'ERR Unknown node: este nunca lo ha conocido, o lo ha olvidado',
+  "ERR I tried hard but I can't forget myself...": "ERR I tried hard but I can't forget myself... Los demás sí pueden",
+  "ERR Can't forget my master!": "ERR Can't forget my master! Esta réplica copia de él",
+  'Node # accepts client requests again': 'El nodo # vuelve a responder a sus clientes',
+  'Node # rejects client requests': 'El nodo # rechaza a sus clientes',
+  'Node # takes over # #–# from node # with # of # votes':
     'El nodo # toma el relevo en # #–# del nodo #, con # votos de #',
-  'A client asks node # for a key at #': 'Un cliente pide al nodo # una clave del lugar #',
-  'Node # takes over from node #, by # votes of #': 'El nodo # toma el relevo del nodo #, con # votos de #',
-  '#, and the first to say so': '#, el primero en decirlo',
-  'Node # #: its own finding': 'El nodo # #: lo ha notado él mismo',
-  'Node # #: node # said so': 'El nodo # #: se lo dijo el nodo #',
-  'has forgotten node #': 'ha olvidado al nodo #',
-  'takes node # for alive': 'da por vivo al nodo #',
+  'A client asks node # for a key that hashes to #': 'Un cliente pide al nodo # una clave con hash #',
+  'Node # takes over from node # with # of # votes': 'El nodo # toma el relevo del nodo #, con # votos de #',
+  '#, the first node to do so': '#, el primero en hacerlo',
+  'Node # # (local decision)': 'El nodo # # (decisión local)',
+  'Node # # (reported by node #)': 'El nodo # # (según el nodo #)',
+  'forgets node #': 'olvida al nodo #',
+  'marks node # alive': 'marca al nodo # como vivo',
   'suspects node #': 'sospecha del nodo #',
-  'takes node # for #': 'da al nodo # por #',
-  'knows that node # has left': 'sabe que el nodo # se ha marchado',
+  'declares node # #': 'declara al nodo # #',
+  'learns that node # has left': 'se entera de que el nodo # ha salido',
   'Node # wrote #': 'El nodo # ha escrito #',
-  'Node # heard # from node #': 'El nodo # ha oído # del nodo #',
-  'Node # got # from node # by anti-entropy': 'El nodo # ha recibido # del nodo # por la antientropía',
+  'Node # received # from node #': 'El nodo # ha recibido # del nodo #',
+  'Node # received # from node # through anti-entropy': 'El nodo # ha recibido # del nodo # por antientropía',
   '# from node # to node # #': '# del nodo # al nodo #: #',
-  'told something new': 'algo nuevo',
-  'told nothing new': 'nada nuevo',
+  'delivered a new update': 'actualización nueva entregada',
+  'was redundant': 'redundante',
   arrived: 'ha llegado',
   'was lost': 'se ha perdido',
-  'found nobody: the node is down': 'no había nadie: el nodo está caído',
-  'found no open road': 'no había ningún camino abierto',
-  'was turned away': 'rechazado',
+  'was not delivered (node down)': 'no entregado (nodo caído)',
+  'was not delivered (partition)': 'no entregado (partición)',
+  'was rejected': 'rechazado',
   '# must be #, not “#”.': '#: aquí va #, no «#».',
   '# Did you mean “#”?': '# ¿Querías decir «#»?',
-  '# can only be set before a run starts; begin a new run with it.':
+  '# can only be set before a run starts. Start a new run to change it.':
     '# solo se puede ajustar antes de empezar; comienza una prueba nueva con ese valor.',
   'Random neighbors must be from 1 to # for # nodes, not #.': 'Vecinos al azar: de 1 a # con # nodos, no #.',
-  'There is no topology “#”; there are #.': 'No hay ninguna topología «#»; hay #.',
-  'The neighbor lists name node #; nodes are numbered 1 to #.':
+  'Unknown topology “#”. Available topologies: #.': 'No hay ninguna topología «#»; hay #.',
+  'The neighbor lists include node #, but nodes are numbered 1 to #.':
     'Las listas de vecinos nombran el nodo #; los nodos van del 1 al #.',
-  'Node # has two neighbor lists; write one.': 'El nodo # tiene dos listas de vecinos; escribe una.',
+  'Node # has two neighbor lists. Combine them into one.': 'El nodo # tiene dos listas de vecinos; escribe una.',
   'Node # cannot be its own neighbor.': 'El nodo # no puede ser su propio vecino.',
-  'The topology “#” does not read; write for example “ring”, “random 4” or “lists 1:2,3 2:1 3:1”.':
+  'Invalid topology “#”. Examples: “ring”, “random 4”, “lists 1:2,3 2:1 3:1”.':
     'La topología «#» no se entiende; escribe por ejemplo «ring», «random 4» o «lists 1:2,3 2:1 3:1».',
-  'Heartbeats to everybody are for up to # nodes, not #.':
-    'Los latidos a todos son para # nodos como mucho, no para #.',
-  'In a Redis Cluster everybody is connected with everybody: it is for up to # nodes here, not #.':
-    'En un Redis Cluster todos están conectados con todos: aquí es para # nodos como mucho, no para #.',
+  'All-to-all heartbeats support up to # nodes, not #.': 'Los latidos a todos admiten hasta # nodos, no #.',
+  'The Redis Cluster model supports up to # nodes, not #.': 'El modelo de Redis Cluster admite hasta # nodos, no #.',
   'Fanout must be from 1 to # with # nodes, not #.': 'Fanout: de 1 a # con # nodos, no #.',
-  "SWIM's members all know each other: it runs on the topology mesh only.":
+  'SWIM requires the mesh topology, because every member must be able to contact every other.':
     'En SWIM todos los miembros se conocen: solo funciona con la topología mesh.',
-  'Full views of more than # members do not fit into memory.':
-    'Las listas completas de más de # miembros no caben en la memoria.',
-  'This must be at least 1ms, or 0ms to take it from the profile.':
+  'This protocol supports up to # nodes, because each node stores the full member list.':
+    'Este protocolo admite hasta # nodos, porque cada uno guarda la lista completa de miembros.',
+  "This must be at least 1ms, or 0ms to use the profile's value.":
     'Aquí va 1ms como mínimo, o 0ms para tomar el valor del perfil.',
-  '# replicas of # entries each are too many to begin with; take fewer nodes or keys.':
+  'Cannot preload # replicas with # entries each. Use fewer nodes or keys.':
     '# copias de # entradas cada una son demasiadas para empezar; toma menos nodos o claves.',
   'Merkle branching to the power of depth must be at most 2^20, not #.':
     'La ramificación de Merkle elevada a la profundidad puede ser 2^20 como mucho, no #.',
-  'Under a round clock contacts take no time; for this, begin a new run with the clock “timers”.':
+  'Messages take no time with a round-based clock. To use this, start a new run with the clock “timers”.':
     'Con el reloj de rondas los contactos no tardan nada; para esto, comienza una prueba nueva con el reloj «timers».',
   'This took too long, and was called off.': 'Tardaba demasiado y se ha cancelado.',
   'The engine broke down at this, and was started again.': 'El motor ha fallado con esto y se ha vuelto a arrancar.',
   dead: 'muerto',
   unreachable: 'inaccesible',
-  'Everybody tells of everybody: for up to # nodes, not #.':
-    'Todos hablan de todos: para # nodos como máximo, no para #.',
-  "Cassandra's gossip tells everybody of everybody: it is for up to # nodes here, not #.":
-    'En Cassandra todos hablan de todos: aquí es para # nodos como máximo, no para #.',
-  'In Dynamo every node knows every other: it is for up to # nodes here, not #.':
-    'En Dynamo cada nodo conoce a todos: aquí es para # nodos como máximo, no para #.',
+  'Gossiped heartbeats support up to # nodes, not #.': 'Los latidos por gossip admiten hasta # nodos, no #.',
+  'The Cassandra model supports up to # nodes, not #.': 'El modelo de Cassandra admite hasta # nodos, no #.',
+  'The Dynamo model supports up to # nodes, not #.': 'El modelo de Dynamo admite hasta # nodos, no #.',
   down: 'caído',
   failed: 'caído',
-  'The page runs # to # nodes, not #; the command line runs more.':
+  'The page supports # to # nodes, not #. Use the command line for more.':
     'La página admite de # a # nodos, no #; la línea de comandos admite más.',
   'one of #': 'uno de #',
   'a whole number from # to #': 'un número entero de # a #',
   'true or false': 'true o false (sí o no)',
-  'a share from # to #': 'una proporción de # a #',
-  'a time from # to #, such as # or #': 'un tiempo de # a #, como # o #',
+  'a percentage from # to #': 'una proporción de # a #',
+  'a duration from # to #, such as # or #': 'un tiempo de # a #, como # o #',
   'a delay up to #, such as #, #, exp(#) or lognormal(#,#)':
     'un retraso de hasta #, como #, #, exp(#) o lognormal(#,#)',
   Meet: 'Presentarse',
-  'CLUSTER MEET: these nodes ask the other to take them in. Who does not run is started first, as a new node.':
-    'CLUSTER MEET: estos nodos piden al otro que los acoja. El que no está en marcha arranca antes, como nodo nuevo.',
+  'CLUSTER MEET: these nodes join the cluster through the given node. A node that is not running is first started as a new node.':
+    'CLUSTER MEET: estos nodos se unen a través del indicado. Un nodo detenido arranca antes como nodo nuevo.',
   Forget: 'Olvidar',
-  'CLUSTER FORGET: the others strike these nodes off their lists. Give it at all others within a minute, or gossip brings them back.':
+  'CLUSTER FORGET: removes these nodes from the node table. Run it on every other node within a minute, or gossip adds them back.':
     'CLUSTER FORGET: los demás tachan estos nodos de sus listas. Hazlo en todos en menos de un minuto, o el cotilleo los trae de vuelta.',
-  'Take over': 'Tomar el relevo',
-  "CLUSTER FAILOVER: this replica changes places with its master, without loss. With “force” it does not wait for the master's word.":
+  'Fail over': 'Conmutar',
+  'CLUSTER FAILOVER: this replica swaps roles with its master without losing data. With “force”, it does not wait for the master.':
     'CLUSTER FAILOVER: esta réplica cambia de sitio con su maestro, sin pérdidas. Con «force» no espera la palabra del maestro.',
   'Move slots here': 'Traer slots aquí',
-  "This master takes over these slots, such as 0-99, or a hundred of another's, at a new epoch; then everybody hears of it.":
-    'Este maestro toma estos slots, como 0-99, o cien de otro, en una época nueva; después se enteran todos.',
+  'Assigns slots such as 0-99 to this master under a new epoch. By default, it takes 100 slots from another master.':
+    'Asigna slots como 0-99 a este maestro en una época nueva. Por defecto toma 100 de otro maestro.',
   'Get a key': 'Pedir una clave',
-  'A client asks this node for a key, or for “lunch”. Who does not serve its slot says MOVED and to whom, and the client goes there.':
-    'Un cliente pide a este nodo una clave, o «lunch». El que no sirve su slot dice MOVED y a quién, y el cliente va allí.',
-  'Node timeout': 'Tiempo de espera',
-  'How long a node may be silent before the others suspect it. Shorter finds crashes sooner, and costs more pings.':
-    'Cuánto puede callar un nodo antes de que los demás sospechen de él. Más corto detecta antes los fallos y cuesta más pings.',
+  "Reads a key (default: “lunch”). If this node does not serve the key's slot, it redirects the client with MOVED.":
+    'Lee una clave (por defecto, «lunch»). Si este nodo no sirve su slot, redirige al cliente con MOVED.',
+  'Node timeout': 'Tiempo de espera del nodo',
+  'How long a node can be unreachable before its peers flag it PFAIL. Shorter timeouts detect crashes sooner but require more pings.':
+    'Cuánto puede estar inaccesible un nodo antes de marcarse como PFAIL. Un valor menor detecta antes las caídas, pero requiere más pings.',
   Masters: 'Maestros',
-  'How many nodes, the first ones, serve keys; the rest are their replicas. More than there are nodes counts as all. 0: as many as have the wished number of replicas.':
-    'Cuántos nodos, los primeros, sirven claves; el resto son sus réplicas. Más de los que hay cuenta como todos. 0: tantos como puedan tener las réplicas deseadas.',
+  'The number of masters, starting from node 1 and capped at the cluster size. All other nodes are replicas. 0 derives it from the number of replicas per master.':
+    'El número de maestros, desde el nodo 1 y hasta el tamaño del clúster. Los demás son réplicas. Con 0 se deduce de las réplicas por maestro.',
   Replicas: 'Réplicas',
-  'How many replicas each master has, unless the number of masters is given.':
+  'The number of replicas per master. Ignored if the number of masters is set.':
     'Cuántas réplicas tiene cada maestro, si no se indica el número de maestros.',
-  'Validity of replicas': 'Validez de las réplicas',
-  'Gossip in a ping': 'Gossip en un ping',
-  'A replica that has not heard from its master for so many timeouts, and 10 s, does not stand for election. 0: it always does.':
-    'Una réplica que lleva tantos tiempos de espera, y 10 s, sin oír a su maestro no se presenta a la elección. 0: siempre.',
-  'No failover': 'Sin relevo',
-  'Replicas take over only by order.': 'Las réplicas solo toman el relevo si se les ordena.',
-  'All slots or none': 'Todos los slots o ninguno',
-  'Whether every node refuses its clients as long as any slot has no living master.':
+  'Replica validity factor': 'Validez de las réplicas',
+  'Gossip per ping': 'Gossip en un ping',
+  'A replica does not attempt failover if it has been disconnected from its master for this many node timeouts plus 10 s. 0 disables the check.':
+    'Una réplica no intenta la conmutación si lleva este número de tiempos de espera más 10 s sin su maestro. 0 desactiva la comprobación.',
+  'No failover': 'Sin conmutación por error',
+  'Disables automatic failover. Manual failover still works.':
+    'Desactiva la conmutación automática por error. La manual sigue funcionando.',
+  'Require full coverage': 'Exigir cobertura completa',
+  'All nodes reject client requests while any slot has no live master.':
     'Si cada nodo rechaza a sus clientes mientras algún slot no tenga un maestro vivo.',
-  'Masters serve shares of the keys. A majority of them says who has failed, and elects a replica to take over.':
-    'Los maestros sirven partes de las claves. Su mayoría dice quién ha fallado y elige a una réplica para el relevo.',
-  'masters, who serve slots': 'maestros, que sirven slots',
+  'Each master serves a set of hash slots. When a majority of masters agree that one has failed, they elect one of its replicas to replace it.':
+    'Cada maestro sirve un conjunto de slots. Cuando la mayoría de los maestros acuerda que uno ha fallado, elige a una de sus réplicas para sustituirlo.',
+  'masters with slots': 'maestros con slots',
   replicas: 'réplicas',
   'masters without slots': 'maestros sin slots',
-  "Shopping carts that can always be written. Nodes gossip who belongs to the ring; who keeps a cart follows from that. (Amazon's DynamoDB is another system, without gossip.)":
-    'Carritos en los que siempre se puede meter algo. Los nodos se cuentan quién pertenece al anillo; de ahí se sigue quién guarda cada carrito. (DynamoDB, de Amazon, es otro sistema, sin gossip.)',
-  'N: copies': 'N: copias',
-  'How many nodes are to have each key: the first ones on the way around the ring.':
-    'Cuántos nodos deben tener cada clave: los primeros en la vuelta al anillo.',
-  'R: answers to a read': 'R: respuestas al leer',
-  'How many of the N must answer before a customer sees the cart; more than N counts as N. With R + W > N, somebody who reads has met what was written.':
-    'Cuántos de los N deben responder antes de que un cliente vea el carrito; más de N cuenta como N. Si R + W > N, quien lee encuentra lo último que se escribió.',
-  'W: answers to a write': 'W: respuestas al escribir',
-  'How many of the N must have written it down before a customer is told that it is done; more than N counts as N.':
-    'Cuántos de los N deben haberlo anotado antes de que el cliente sepa que está hecho; más de N cuenta como N.',
+  'A highly available store for shopping carts. Nodes gossip ring membership, and consistent hashing assigns carts to nodes. (Amazon DynamoDB is a different system.)':
+    'Un almacén de carritos de alta disponibilidad. El gossip propaga la membresía y el hashing consistente reparte los datos. (Amazon DynamoDB es otro sistema).',
+  'N: replicas': 'N: réplicas',
+  "The number of replicas of each key, placed clockwise from the key's position on the ring.":
+    'El número de réplicas de cada clave, en sentido horario desde su posición en el anillo.',
+  'R: read quorum': 'R: cuórum de lectura',
+  'The number of replicas that must respond to a read, capped at N. If R + W > N, read and write quorums overlap unless fallback nodes are in use.':
+    'Cuántas réplicas deben responder a una lectura, como máximo N. Si R + W > N, los cuórums se solapan, salvo que se usen nodos sustitutos.',
+  'W: write quorum': 'W: cuórum de escritura',
+  'The number of replicas that must acknowledge a write, capped at N.':
+    'Cuántas réplicas deben confirmar una escritura, como máximo N.',
   'Tokens per node': 'Tokens por nodo',
-  'At how many places of the ring each node stands. More share the keys more evenly.':
-    'En cuántos puntos del anillo está cada nodo. Con más, las claves se reparten mejor.',
-  'How many nodes, the first ones, all know from the start. Without any, nodes that were started apart may never hear of each other.':
-    'Cuántos nodos, los primeros, conocen todos desde el principio. Sin ninguno, nodos que empezaron por separado quizá nunca sepan unos de otros.',
-  'Time between exchanges': 'Tiempo entre intercambios',
-  'How often each node compares with one other, chosen at random, who belongs to the ring.':
-    'Cada cuánto compara cada nodo con otro, elegido al azar, quién pertenece al anillo.',
-  'After how long without an answer a node takes another for unreachable, and asks the next on the ring instead.':
+  'The number of ring positions (virtual nodes) per node. More tokens distribute keys more evenly.':
+    'El número de posiciones en el anillo (nodos virtuales) por nodo. Más tokens reparten mejor las claves.',
+  'The number of seed nodes, starting from node 1. Without seed nodes, groups that start separately may never discover each other.':
+    'El número de nodos semilla, desde el nodo 1. Sin ellos, los grupos que arrancan por separado pueden no encontrarse nunca.',
+  'How often each node reconciles ring membership with a random peer.':
+    'Cada cuánto concilia un nodo la membresía del anillo con otro al azar.',
+  'How long a node waits for a reply before it marks the peer unreachable and tries the next node on the ring.':
     'Cuánto espera un nodo una respuesta antes de dar al otro por inalcanzable y preguntar al siguiente del anillo.',
-  'Time between retries': 'Tiempo entre reintentos',
-  'How often a node asks again those that did not answer, and hands over what it has kept for others.':
-    'Cada cuánto vuelve un nodo a preguntar a quienes no respondieron y entrega lo que guardaba para otros.',
-  'Time between comparisons': 'Tiempo entre comparaciones',
-  'How often a node compares one range of its keys with another node that has them, by Merkle tree.':
+  'Retry interval': 'Tiempo entre reintentos',
+  'How often a node retries unreachable peers and attempts hinted handoff.':
+    'Cada cuánto reintenta un nodo contactar con los inaccesibles y hacer hinted handoff.',
+  'Anti-entropy interval': 'Intervalo de antientropía',
+  'How often a node compares the Merkle tree of one key range with another replica.':
     'Cada cuánto compara un nodo un rango de sus claves con otro que también las tiene, mediante un árbol de Merkle.',
-  'How many requests each node gets from customers every second, to a thousand carts. Only who is asked finds out who is down.':
-    'Cuántas peticiones de clientes recibe cada nodo por segundo, para mil carritos. Solo quien recibe preguntas descubre quién ha caído.',
-  'Look into the cart': 'Mirar el carrito',
-  'A customer asks this node what is in the shopping cart, “lunch” unless another is named.':
-    'Un cliente pregunta a este nodo qué hay en el carrito; en «lunch», si no se nombra otro.',
-  'Put into the cart': 'Meter en el carrito',
-  'A customer of this node puts something into the shopping cart. That is never refused, as long as anybody can write it down.':
-    'Un cliente de este nodo mete algo en el carrito. Nunca se rechaza, mientras alguien pueda anotarlo.',
-  'Take out of the cart': 'Sacar del carrito',
-  'A customer of this node takes something out again. If somebody else changes the cart meanwhile, it may come back.':
-    'Un cliente de este nodo vuelve a sacar algo. Si mientras tanto otro cambia el carrito, puede reaparecer.',
-  'An operator takes these nodes into the ring, through the other. They get the carts that are theirs now.':
-    'Un administrador incorpora estos nodos al anillo a través del otro. Reciben los carritos que ahora son suyos.',
-  'An operator takes these nodes out of the ring. They hand over their carts, then stop.':
-    'Un administrador saca estos nodos del anillo. Entregan sus carritos y se detienen.',
-  'Take out of the ring': 'Sacar del anillo',
-  'An operator says at another node that these will not come back. Others get their carts. Without this, a crash changes nothing in the ring.':
-    'Un administrador dice en otro nodo que estos no volverán. Otros reciben sus carritos. Sin eso, una caída no cambia nada en el anillo.',
-  'keeps the cart “lunch”': 'guarda el carrito «lunch»',
-  'keeps it for another': 'lo guarda para otro',
+  'Client requests per node per second, spread over 1,000 carts. Nodes detect failures only when a request goes unanswered.':
+    'Peticiones por nodo y segundo, repartidas entre 1000 carritos. Los fallos solo se detectan cuando una petición queda sin respuesta.',
+  'View cart': 'Ver el carrito',
+  'Reads a shopping cart (default: “lunch”) through this node.':
+    'Lee un carrito (por defecto, «lunch») a través de este nodo.',
+  'Add to cart': 'Añadir al carrito',
+  'Adds an item to a shopping cart through this node. If a replica is unreachable, another node accepts the write in its place.':
+    'Añade un artículo a un carrito a través de este nodo. Si una réplica es inaccesible, otro nodo acepta la escritura.',
+  'Remove from cart': 'Quitar del carrito',
+  'Removes an item from a shopping cart through this node. A concurrent write can bring the item back.':
+    'Quita un artículo a través de este nodo. Una escritura concurrente puede hacer que reaparezca.',
+  'Adds these nodes to the ring through the given node. They receive the carts in their key ranges.':
+    'Añade estos nodos al anillo a través del indicado. Reciben los carritos de sus rangos de claves.',
+  'Removes these nodes from the ring. They hand off their carts and then stop.':
+    'Quita estos nodos del anillo. Traspasan sus carritos y se detienen.',
+  'Remove from ring': 'Sacar del anillo',
+  'Permanently removes dead nodes from the ring, and other nodes take over their carts. A crash alone does not change the ring.':
+    'Quita nodos muertos de forma permanente, y otros asumen sus carritos. Una caída por sí sola no cambia el anillo.',
+  'stores the cart “lunch”': 'guarda el carrito «lunch»',
+  'holds a hint for the cart': 'guarda un hint del carrito',
   'Gossiped heartbeats': 'Latidos por gossip',
-  'Each node counts its heartbeats and gossips the highest counts that it has heard; whose count stands still is taken for dead.':
-    'Cada nodo cuenta sus latidos y pasa las cuentas más altas que ha oído; si la cuenta de un nodo se detiene, se lo da por muerto.',
-  'After how long without a higher count a node is taken for dead. Counts take detours: too short, and the living seem dead.':
-    'Tras cuánto tiempo sin una cuenta más alta se da por muerto a un nodo. Las cuentas dan rodeos: si el plazo es corto, los vivos parecen muertos.',
-  'Threshold of φ': 'Umbral de φ',
-  'Each second every node compares with another what it knows of all; who is silent for improbably long counts as down.':
-    'Cada segundo, cada nodo compara con otro lo que sabe de todos; quien calla un tiempo improbable cuenta como caído.',
-  'Who has a key?': '¿Quién tiene una clave?',
-  'This node says who has the copies of a key, or of “lunch”, as far as it knows, and when it last heard of them.':
-    'Este nodo dice quién tiene las copias de una clave, o de «lunch», hasta donde sabe, y cuándo supo de ellos por última vez.',
-  'These nodes start with that one as their only seed, and take over a share of the keys. If they run already, it becomes their seed.':
-    'Estos nodos arrancan con aquel como única semilla y asumen una parte de las claves. Si ya funcionan, pasa a ser su semilla.',
-  'These nodes say that they stop, then they do, as before an upgrade. They keep their keys.':
-    'Estos nodos avisan de que se detienen y luego lo hacen, como antes de una actualización. Conservan sus claves.',
-  'These nodes hand over their keys and leave for good. It takes a minute.':
+  'Each node increments its heartbeat counter and gossips all the counters it knows. A node whose counter stops increasing is declared dead.':
+    'Cada nodo incrementa su contador de latidos y propaga todos los que conoce. Si un contador deja de subir, su nodo se declara muerto.',
+  "How long a node's counter can stay unchanged before the node is declared dead. Counters arrive indirectly, so short timeouts cause false positives.":
+    'Cuánto puede seguir igual un contador antes de declarar muerto a su nodo. Los contadores llegan indirectamente, así que un valor bajo causa falsos positivos.',
+  'Phi threshold': 'Umbral de φ',
+  'Each node exchanges cluster state with a random peer every second. A phi accrual failure detector marks silent nodes down.':
+    'Cada nodo intercambia el estado del clúster con otro al azar cada segundo. Un detector phi accrual marca como caídos a los que no responden.',
+  'Find replicas': 'Buscar réplicas',
+  'Lists the replicas of a key (default: “lunch”) according to this node, and when it last heard from each.':
+    'Lista las réplicas de una clave (por defecto, «lunch») según este nodo, con su último latido.',
+  'Starts these nodes with the given node as their only seed node, and they take over part of the ring. Running nodes only change their seed node.':
+    'Arranca estos nodos con el indicado como único nodo semilla, y asumen parte del anillo. Los nodos en marcha solo cambian de nodo semilla.',
+  'These nodes announce their shutdown and then stop, for example before an upgrade. They keep their data.':
+    'Estos nodos anuncian su apagado y se detienen, por ejemplo antes de cambiar de versión. Conservan sus datos.',
+  'These nodes stream their data to other nodes and leave the cluster permanently. This takes about a minute by default.':
     'Estos nodos entregan sus claves y se van para siempre. Tarda un minuto.',
   'Remove node': 'Quitar el nodo',
-  'The other declares that these nodes, which are down, are no longer members; the rest take over their keys.':
-    'El otro declara que estos nodos caídos ya no son miembros; los demás asumen sus claves.',
-  'seeds, whom new nodes ask': 'semillas, a las que preguntan los nuevos',
+  'Removes dead nodes from the ring. The remaining nodes take over their token ranges.':
+    'Quita nodos muertos del anillo. Los demás asumen sus rangos de tokens.',
+  'seed nodes': 'nodos semilla',
   'other members': 'otros miembros',
-  'nodes that take over their share': 'nodos que asumen su parte',
-  'How improbable a silence must be before a node is taken for down. 8 comes to 18.4 times the mean gap between its heartbeats, 12 to 27.6.':
-    'Cuán improbable debe ser un silencio para dar un nodo por caído. 8 equivale a 18,4 veces el intervalo medio entre sus latidos; 12, a 27,6.',
-  'First interval': 'Primer intervalo',
-  "What a node takes for the gap between another's heartbeats as long as it has seen only one.":
-    'Qué intervalo entre latidos supone un nodo de otro mientras solo ha visto uno.',
-  'Longest interval': 'Intervalo más largo',
-  'Longer gaps are not counted. In large clusters heartbeats take detours: if all gaps count, crashes are noticed later.':
-    'Los intervalos más largos no cuentan. En clústeres grandes los latidos dan rodeos: si todos cuentan, las caídas se notan más tarde.',
-  'Longest pause': 'Pausa más larga',
-  'Who has stood still for longer, as in a garbage collection, takes nobody for down for as long: the others were not silent, it was deaf.':
-    'Quien ha estado parado más tiempo, como al recolectar basura, no da a nadie por caído durante otro tanto: no callaban los demás, estaba sordo.',
-  "How many nodes, the first ones, stand in everybody's list of seeds: new nodes ask them, and all gossip with them now and then.":
-    'Cuántos nodos, los primeros, están en la lista de semillas de todos: las nuevas máquinas les preguntan, y todos hablan con ellas de vez en cuando.',
-  'At how many places of the ring a node begins a range of keys that it has. More share the keys more evenly.':
-    'En cuántos puntos del anillo empieza un rango de claves de un nodo. Con más, las claves se reparten mejor.',
+  'joining nodes': 'nodos que se unen',
+  'The suspicion level φ at which a peer is marked down. 8 corresponds to a silence of 18.4 mean heartbeat intervals, and 12 to 27.6.':
+    'El nivel de sospecha φ con el que un nodo se marca como caído. 8 equivale a 18,4 intervalos medios entre latidos, y 12 a 27,6.',
+  'Initial interval': 'Intervalo inicial',
+  'The heartbeat interval that the failure detector assumes until it has measured one.':
+    'El intervalo entre latidos que supone el detector de fallos hasta medir uno.',
+  'Maximum interval': 'Intervalo máximo',
+  'The failure detector ignores heartbeat intervals longer than this. Higher values slow detection in large clusters, where heartbeats arrive indirectly.':
+    'El detector de fallos ignora los intervalos más largos. Un valor mayor retrasa la detección en clústeres grandes.',
+  'Maximum local pause': 'Pausa local máxima',
+  'After a local pause longer than this (such as garbage collection), a node temporarily stops marking peers down.':
+    'Tras una pausa local más larga (como una recolección de basura), el nodo deja temporalmente de marcar a otros como caídos.',
+  'The number of seed nodes, starting from node 1. New nodes contact them first, and all nodes occasionally gossip with them.':
+    'El número de nodos semilla, desde el nodo 1. Los nodos nuevos los contactan primero, y los demás de vez en cuando.',
   'Ring delay': 'Espera del anillo',
-  'How long a node waits before it joins, leaves or removes another, so that all have heard of it; who was removed is ignored for twice as long.':
-    'Cuánto espera un nodo antes de unirse, irse o quitar a otro, para que todos se enteren; a los quitados se los ignora el doble.',
-  'How long a node that is stopped in good order goes on, so that its word reaches all.':
-    'Cuánto sigue funcionando un nodo que se detiene en orden, para que su aviso llegue a todos.',
-  Seeds: 'Semillas',
-  Tokens: 'Tokens',
-  Goodbye: 'Despedida',
+  'How long a node waits for gossip to spread before it completes a join, leave or removal. A removed node is ignored for twice this time.':
+    'Cuánto espera un nodo a que se propague una entrada, salida o retirada. Un nodo retirado se ignora el doble de tiempo.',
+  'How long a node keeps running after it announces a graceful shutdown.':
+    'Cuánto sigue en marcha un nodo tras anunciar su apagado.',
+  'Seed nodes': 'Nodos semilla',
+  'Shutdown delay': 'Retardo de apagado',
   Drain: 'Vaciar y detener',
   Decommission: 'Retirar',
-  Assassinate: 'Declarar muerto',
-  'timeout: whose count stands still for so long is dead. Else φ decides, from the rhythm so far: normal fits heartbeats that come directly, exponential those that take detours.':
-    'timeout: si la cuenta de un nodo se detiene tanto tiempo, está muerto. Si no, decide φ según el ritmo hasta ahora: normal va bien con latidos directos; exponential, con los que dan rodeos.',
-  'With φ: how unlikely it must be that a higher count still comes. 1: one in ten; 8: one in a hundred million.':
-    'Con φ: cuán improbable debe ser que aún llegue una cuenta más alta. 1: una entre diez; 8: una entre cien millones.',
-  'Put into the cart “#”: #': 'Metido en el carrito «#»: #',
-  'Taken out of the cart “#”: #': 'Sacado del carrito «#»: #',
-  'The cart “#” holds #': 'En el carrito «#» hay: #',
-  'The cart “#” holds #: all of # versions': 'En el carrito «#» hay: #; todo lo de # versiones',
-  'Too few nodes have answered for the cart “#”: #': 'Han respondido muy pocos nodos por el carrito «#»: #',
-  'The shop has no “#”. It has #.': 'La tienda no tiene «#». Tiene #.',
-  'All have the ring, which says who owns which keys; one node changes it, once all have seen it. News travel by trees that mend themselves.':
-    'Todos tienen el anillo, que dice de quién es cada clave; un nodo lo cambia cuando todos lo han visto. Las noticias viajan por árboles que se reparan solos.',
-  'In Riak everybody is connected with everybody: it is for up to # nodes here, not #.':
-    'En Riak todos están conectados con todos: aquí es para # nodos como máximo, no para #.',
+  Assassinate: 'Quitar a la fuerza',
+  'timeout: use a fixed timeout. normal and exponential: use phi accrual with that distribution of heartbeat intervals. Normal suits direct heartbeats; exponential suits gossiped ones.':
+    'timeout: tiempo de espera fijo. normal y exponential: phi accrual con esa distribución de intervalos. normal sirve para latidos directos; exponential, para gossip.',
+  'The suspicion level φ at which a node is declared dead. At 1, the estimated chance of a false positive is 1 in 10; at 8, it is 1 in 100 million.':
+    'El nivel de sospecha φ con el que un nodo se declara muerto. Con 1, el riesgo estimado de falso positivo es de 1 entre 10; con 8, de 1 entre 100 millones.',
+  'Added to cart “#”: #': 'Añadido al carrito «#»: #',
+  'Removed from cart “#”: #': 'Quitado del carrito «#»: #',
+  'The cart “#” holds #': 'El carrito «#» contiene #',
+  'The cart “#” holds # (merged from # versions)': 'El carrito «#» contiene # (fusión de # versiones)',
+  'Quorum not reached for cart “#” (replies: #)': 'Sin cuórum para el carrito «#» (respuestas: #)',
+  'Unknown item “#”. Choose one of: #.': 'Artículo desconocido «#». Elige entre: #.',
+  'Nodes gossip a ring that assigns keys to nodes, and one node, the claimant, coordinates changes to it. Updates spread along self-healing broadcast trees (Plumtree).':
+    'El gossip propaga el anillo que asigna claves a nodos, y el claimant coordina sus cambios. Las actualizaciones viajan por árboles de difusión que se autorreparan (Plumtree).',
+  'The Riak model supports up to # nodes, not #.': 'El modelo de Riak admite hasta # nodos, no #.',
   Partitions: 'Particiones',
-  Spacing: 'Separación',
+  'Replica spacing': 'Separación',
   Read: 'Leer',
-  'Into how many equal parts the ring of keys is cut. That is chosen when a cluster begins: some ten for each node that it may come to have.':
-    'En cuántas partes iguales se corta el anillo de claves. Se elige al crear el clúster: unas diez por cada nodo que pueda llegar a tener.',
-  'How many of the N must answer before a client is told; more than N counts as N. With R + W > N, who reads has met what was written.':
-    'Cuántos de los N deben responder antes de contestar al cliente; más de N cuenta como N. Si R + W > N, quien lee encuentra lo último que se escribió.',
-  'Of so many neighboring partitions each is to belong to another node, so that copies lie apart.':
-    'De tantas particiones vecinas, cada una debe ser de otro nodo, para que las copias estén separadas.',
-  'How many copies of the ring a node may push in ten seconds. What it has to say beyond that, it keeps to itself.':
-    'Cuántas veces puede enviar un nodo el anillo en diez segundos. Lo que tenga que decir de más, se lo calla.',
-  'Time between reports': 'Tiempo entre avisos',
-  'How often a node says to all that it serves requests. After a cut has healed, it may take so long until others send it some again.':
-    'Cada cuánto dice un nodo a todos que atiende peticiones. Tras repararse un corte, puede pasar ese tiempo hasta que le vuelvan a enviar alguna.',
+  'The number of equal partitions in the ring, fixed when the cluster is created. Plan for about ten per node.':
+    'El número de particiones iguales del anillo, fijado al crear el clúster. Calcula unas diez por nodo.',
+  'The number of consecutive partitions that should belong to different nodes, so that replicas do not share a node.':
+    'Cuántas particiones consecutivas deben pertenecer a nodos distintos para que las réplicas no compartan nodo.',
+  'The maximum number of ring gossip messages a node sends in ten seconds. Further messages are skipped.':
+    'El máximo de mensajes de anillo que envía un nodo en diez segundos. Los demás se omiten.',
+  'Announcement interval': 'Tiempo entre avisos',
+  'How often a node announces that it is serving requests. After a network partition heals, peers can take this long to send it requests again.':
+    'Cada cuánto anuncia un nodo que atiende peticiones. Tras una partición de red, puede tardar este tiempo en volver a recibirlas.',
   'Tick time': 'Tiempo de tic',
-  'How long a machine must be silent until its connections count as broken: a quarter more or less. If only the process ends, all know at once.':
-    'Cuánto debe callar una máquina hasta dar por rotas sus conexiones: un cuarto más o menos. Si solo termina el proceso, todos lo saben al instante.',
-  'Rest before handoff': 'Reposo antes de devolver',
-  'Transfers at a time': 'Traspasos a la vez',
-  'How many partitions a node hands over at the same time, when the ring changes.':
+  'How long a peer can be silent before its connection is closed, give or take 25%. If only the process crashes, peers notice immediately.':
+    'Cuánto puede callar un nodo antes de cerrar su conexión (±25 %). Si solo cae el proceso, se detecta de inmediato.',
+  'Idle time before handoff': 'Inactividad antes del traspaso',
+  'Transfer limit': 'Traspasos a la vez',
+  'The number of partitions a node hands off concurrently when the ring changes.':
     'Cuántas particiones entrega un nodo al mismo tiempo cuando cambia el anillo.',
-  'How often a node compares one partition with one of the others that have copies of it.':
+  'How often a node compares one partition with another replica.':
     'Cada cuánto compara un nodo una partición con otro que tiene copias de ella.',
-  'A client writes something under a key, “lunch” unless another is named; this node sends it to all who have the key. The latest write counts.':
-    'Un cliente escribe algo bajo una clave, «lunch» si no se nombra otra; este nodo lo envía a todos los que la tienen. Cuenta lo último que se escribió.',
-  'These nodes compare their keys with all who have the same ones, by Merkle trees, and both take what they lack.':
-    'Estos nodos comparan sus claves con todos los que tienen las mismas, mediante árboles de Merkle, y ambos toman lo que les falta.',
-  'How many nodes have each key.': 'Cuántos nodos tienen cada clave.',
-  Consistency: 'Consistencia',
-  'How many of them must answer a client: one, a quorum (more than half), or all. After a quorum has written, every quorum reads it.':
-    'Cuántos de ellos deben responder a un cliente: uno, un quórum (más de la mitad) o todos. Lo que escribió un quórum lo lee cualquier quórum.',
-  'Cannot achieve consistency level #: # replicas are up, and # must answer':
-    'Cannot achieve consistency level #: # réplicas están en marcha y # deben responder',
-  'Operation timed out: # of # replicas have answered': 'Operation timed out: han respondido # de # réplicas',
-  Copies: 'Copias',
+  'Writes a value to a key (default: “lunch”). This node forwards the write to all replicas. The last writer wins.':
+    'Escribe un valor en una clave (por defecto, «lunch»). Este nodo lo reenvía a todas las réplicas. Gana la última escritura.',
+  'These nodes compare Merkle trees with the other replicas of their data and exchange any differences.':
+    'Estos nodos comparan árboles de Merkle con las otras réplicas e intercambian las diferencias.',
+  'The number of nodes that store each key.': 'Cuántos nodos tienen cada clave.',
+  'Consistency level': 'Nivel de consistencia',
+  'How many replicas must respond to a request: one, a quorum (a majority) or all. A quorum read sees every completed quorum write.':
+    'Cuántas réplicas deben responder: una, un cuórum (la mayoría) o todas. Una lectura con cuórum ve toda escritura completada con cuórum.',
+  'Cannot achieve consistency level # (replicas alive: #, required: #)':
+    'No se alcanza el nivel de consistencia # (réplicas vivas: #, necesarias: #)',
+  'Operation timed out: # of # replicas responded': 'Operation timed out: han respondido # de # réplicas',
+  'Replication factor': 'Factor de replicación',
   Repair: 'Reparar',
-  'Store something': 'Guardar algo',
-  'A client of this node stores something under a key, “lunch” unless another is named. It replaces what the client has read there; what it has not seen stays beside it.':
-    'Un cliente de este nodo guarda algo bajo una clave, «lunch» si no se nombra otra. Sustituye lo que el cliente ha leído ahí; lo que no ha visto queda al lado.',
-  'A client of this node reads what is stored under a key.':
-    'Un cliente de este nodo lee lo que hay guardado bajo una clave.',
-  'Plan to join': 'Planear la entrada',
-  'These nodes get to know the cluster, through the other. They have no keys until the plan begins.':
-    'Estos nodos conocen el clúster a través del otro. No tienen claves hasta que empieza el plan.',
-  'Plan to leave': 'Planear la salida',
-  'These nodes are to hand over their keys and go, once the plan begins.':
-    'Estos nodos deben entregar sus claves e irse cuando empiece el plan.',
-  'Plan to remove': 'Planear la retirada',
-  'These nodes will not come back. Once the plan begins, others take over their keys, from the copies that are left.':
-    'Estos nodos no volverán. Cuando empiece el plan, otros asumen sus claves a partir de las copias que quedan.',
-  'Begin the plan': 'Empezar el plan',
-  'All that was planned begins at once. For that, every member must have seen the ring: one that has crashed holds it up, until it is marked down.':
-    'Todo lo planeado empieza a la vez. Para eso, todos los miembros deben haber visto el anillo: uno caído lo bloquea hasta que se lo marca como caído.',
+  'Write a value': 'Escribir un valor',
+  'Writes a value to a key (default: “lunch”) through this node. It replaces the versions the client has read; concurrent versions become siblings.':
+    'Escribe un valor en una clave (por defecto, «lunch»). Sustituye a las versiones leídas; las concurrentes se conservan como versiones hermanas.',
+  'Reads a key through this node.': 'Un cliente de este nodo lee lo que hay guardado bajo una clave.',
+  'Stage join': 'Planear la entrada',
+  'These nodes join the cluster through the given node. They own no partitions until the plan is committed.':
+    'Estos nodos se unen a través del indicado. No reciben particiones hasta que se confirma el plan.',
+  'Stage leave': 'Planear la salida',
+  'Once the plan is committed, these nodes hand off their partitions and leave.':
+    'Al confirmar el plan, estos nodos traspasan sus particiones y salen.',
+  'Stage removal': 'Planear la retirada',
+  'Once the plan is committed, these nodes are removed without handoff. Their data is restored from the remaining replicas.':
+    'Al confirmar el plan, estos nodos se quitan sin traspaso. Sus datos se restauran desde las otras réplicas.',
+  'Commit plan': 'Confirmar el plan',
+  'Applies all staged changes. Every member must have seen the current ring, so a crashed member blocks the commit until it is marked down.':
+    'Aplica los cambios planeados. Todos los miembros deben conocer el anillo actual; uno caído lo impide hasta que se marca como tal.',
   'Mark as down': 'Marcar como caído',
-  'The others need not wait for these nodes any more before the ring changes. They keep their keys, and are let in again when they are back.':
+  'Lets ring changes proceed without these nodes. They keep their partitions and rejoin when they restart.':
     'Los demás ya no tienen que esperar a estos nodos para que cambie el anillo. Conservan sus claves y vuelven a entrar cuando regresan.',
-  'decides who owns what': 'decide de quién es qué',
-  'nodes that join or leave': 'nodos que entran o se van',
-  'What and where stand behind “item” and “#”, as in “put 2 item pizza # lunch”.':
+  claimant: 'claimant',
+  'joining or leaving nodes': 'nodos que entran o se van',
+  'Expected a name after “item” or “#”, as in “put 2 item pizza # lunch”.':
     'Qué y dónde van detrás de «item» y «#», como en «put 2 item pizza # lunch».',
   'Stored under “#”: #': 'Guardado en «#»: #',
-  'Under “#” is: #': 'En «#» hay: #',
-  'Under “#” are # siblings: #': 'En «#» hay # valores a la vez: #',
-  'Nothing is stored under “#”': 'No hay nada guardado en «#»',
-  'Too few nodes are up for “#”': 'Hay muy pocos nodos en marcha para «#»',
-  'No answer about “#” within a minute': 'Sin respuesta sobre «#» en un minuto',
-  'Planned: node # is to leave. Nothing happens until the plan begins.':
-    'Planeado: el nodo # debe irse. No pasa nada hasta que empiece el plan.',
-  'Planned: node # is to be removed. Nothing happens until the plan begins.':
-    'Planeado: se quitará el nodo #. No pasa nada hasta que empiece el plan.',
-  'The plan begins: # of # partitions move.': 'Empieza el plan: se mudan # de # particiones.',
-  'Not yet: these nodes have not seen the ring: #.': 'Todavía no: estos nodos no han visto el anillo: #.',
-  'Nothing is planned.': 'No hay nada planeado.',
-  'Node # decides about the ring, and is down.': 'El nodo # decide sobre el anillo, y está caído.',
-  'This node does not decide about the ring.': 'Este nodo no decide sobre el anillo.',
-  'Node # is no member of the cluster.': 'El nodo # no es miembro del clúster.',
-  'Node # decides about the ring: mark it as down first, and another will.':
-    'El nodo # decide sobre el anillo: márcalo antes como caído y decidirá otro.',
+  'Value of “#”: #': 'Valor de «#»: #',
+  'Value of “#” (# siblings): #': 'Valor de «#» (# versiones hermanas): #',
+  'Key “#” not found': 'No hay nada guardado en «#»',
+  'Too few replicas are available for “#”': 'Hay muy pocos nodos en marcha para «#»',
+  'The request for “#” timed out after a minute': 'Sin respuesta sobre «#» en un minuto',
+  'Plan committed: # of # partitions will move.': 'Plan confirmado: se moverán # de # particiones.',
+  'Cannot commit until these nodes have seen the ring: #.': 'Todavía no: estos nodos no han visto el anillo: #.',
+  'There are no staged changes.': 'No hay nada planeado.',
+  'The claimant, node #, is down.': 'El claimant, el nodo #, está caído.',
+  'This node is not the claimant.': 'Este nodo no es el claimant.',
+  'Node # is not a member of the cluster.': 'El nodo # no es miembro del clúster.',
+  'Node # is the claimant. Mark it as down first so that another node takes over.':
+    'El nodo # es el claimant. Márcalo primero como caído para que otro lo sustituya.',
   'Node # is already leaving.': 'El nodo # ya se está yendo.',
   'This is the only member.': 'Es el único miembro.',
   'Node # is up.': 'El nodo # está en marcha.',
-  'This node is a member of a cluster already.': 'Este nodo ya es miembro de un clúster.',
+  'This node is already a member of a cluster.': 'Este nodo ya es miembro de un clúster.',
   'a name or an address': 'un nombre o una dirección',
   'for joining only': 'solo para unirse',
   'for leaving only': 'solo para irse',
@@ -776,4 +760,19 @@ export default {
   'the engine takes # only; the product’s own value was taken': 'aquí solo vale #; se usó el valor del producto',
   '#: a probe’s timeout (#) is not below its interval (#). memberlist gives a probe up after one interval, so whoever is asked to try as well answers too late.':
     '#: la espera de una prueba (#) no es menor que su intervalo (#). memberlist abandona una prueba tras un intervalo, así que quien deba intentarlo también responde demasiado tarde.',
+  'Actually running': 'Se ejecuta en realidad',
+  'Age of the answer': 'Antigüedad de la respuesta',
+  'on nodes #': 'en los nodos #',
+  'This protocol does not support deletion.': 'Este protocolo no admite borrados.',
+  'Mean heartbeat interval': 'Intervalo medio entre latidos',
+  'Last answer': 'Última respuesta',
+  'Request rate': 'Tasa de peticiones',
+  'Unreachable peers': 'Nodos inaccesibles',
+  'Failure detector': 'Detector de fallos',
+  'Client requests': 'Peticiones de clientes',
+  'Known masters': 'Maestros conocidos',
+  'update #': 'actualización #',
+  'Gossip limit': 'Límite de gossip',
+  'Staged: node # will leave when the plan is committed.': 'Planeado: el nodo # saldrá al confirmar el plan.',
+  'Staged: node # will be removed when the plan is committed.': 'Planeado: el nodo # se quitará al confirmar el plan.',
 };

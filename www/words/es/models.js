@@ -21,7 +21,7 @@ export default {
   Transport: 'Transporte',
   'With tcp, every packet opens its own connection. This costs more bytes, but packets are not lost.':
     'Con tcp, cada paquete abre su propia conexión. Cuesta más bytes, pero no se pierden paquetes.',
-  'Compresses push/pull messages with LZW. Longer member lists compress better.':
+  'Compresses push-pull messages with LZW. Longer member lists compress better.':
     'Comprime los mensajes push/pull con LZW. Las listas de miembros largas se comprimen mejor.',
   'WAN probe interval': 'Intervalo de sondeo WAN',
   'WAN probe timeout': 'Tiempo límite de sondeo WAN',
