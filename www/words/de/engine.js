@@ -484,8 +484,8 @@ export default {
     'Merkle-Verzweigung hoch Tiefe darf höchstens 2^20 sein, nicht #.',
   'Messages take no time with a round-based clock. To use this, start a new run with the clock “timers”.':
     'Unter der Rundenuhr brauchen Kontakte keine Zeit; beginne dafür einen neuen Lauf mit der Uhr „timers“.',
-  'This took too long, and was called off.': 'Das dauerte zu lange und wurde abgebrochen.',
-  'The engine broke down at this, and was started again.':
+  'The request took too long and was canceled.': 'Das dauerte zu lange und wurde abgebrochen.',
+  'The engine crashed on this request and was restarted.':
     'Daran ist die Maschine gescheitert; sie wurde neu gestartet.',
   dead: 'tot',
   unreachable: 'unerreichbar',

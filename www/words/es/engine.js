@@ -480,8 +480,8 @@ export default {
     'La ramificación de Merkle elevada a la profundidad puede ser 2^20 como mucho, no #.',
   'Messages take no time with a round-based clock. To use this, start a new run with the clock “timers”.':
     'Con el reloj de rondas los contactos no tardan nada; para esto, comienza una prueba nueva con el reloj «timers».',
-  'This took too long, and was called off.': 'Tardaba demasiado y se ha cancelado.',
-  'The engine broke down at this, and was started again.': 'El motor ha fallado con esto y se ha vuelto a arrancar.',
+  'The request took too long and was canceled.': 'Tardaba demasiado y se ha cancelado.',
+  'The engine crashed on this request and was restarted.': 'El motor ha fallado con esto y se ha vuelto a arrancar.',
   dead: 'muerto',
   unreachable: 'inaccesible',
   'Gossiped heartbeats support up to # nodes, not #.': 'Los latidos por gossip admiten hasta # nodos, no #.',
