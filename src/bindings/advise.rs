@@ -70,8 +70,8 @@ pub fn advise(asked: JsValue, found: JsValue) -> Result<JsValue, JsValue> {
     let question = Question {
         reading,
         members: asked.nodes,
-        place: place.ok_or_else(|| wrong("place", "There is no such place."))?,
-        pause: parse_duration(&asked.pause).ok_or_else(|| wrong("pause", "Write a time such as 1s."))?,
+        place: place.ok_or_else(|| wrong("place", "Unknown network type."))?,
+        pause: parse_duration(&asked.pause).ok_or_else(|| wrong("pause", "Enter a duration such as 1s."))?,
     };
     let mut study = Study::new(&config, &question, Search::usual_crashes(asked.nodes));
     for (variant, Rows { crash, trial, calm, pause }) in found.iter().enumerate() {

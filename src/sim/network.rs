@@ -48,7 +48,7 @@ pub const KNOBS: &[Knob] = &[
     Knob {
         name: "duplication",
         label: "Duplication",
-        help: "The probability that a message arrives twice, each copy with its own delay. Has no effect with the \
+        help: "The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the \
                rounds or sweep clock.",
         source: "no duplication, as in the papers",
         default: "0",

@@ -83,7 +83,7 @@ export default {
   'The probability that a message is lost. With the rounds or sweep clock, the probability that a whole exchange fails.':
     'Die Chance, dass eine Nachricht verloren geht; im Rundentakt, dass ein Kontakt misslingt.',
   Duplication: 'Verdopplung',
-  'The probability that a message arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
+  'The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
     'Die Chance, dass eine Nachricht zweimal ankommt, jede Kopie mit eigener Verzögerung. Braucht den Takt timers.',
   'Processing time': 'Verarbeitungszeit',
   'How long a node takes to process each message or deferred task while the others wait; 0ms means no delay.':

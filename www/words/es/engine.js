@@ -84,7 +84,7 @@ export default {
   'The probability that a message is lost. With the rounds or sweep clock, the probability that a whole exchange fails.':
     'La probabilidad de que se pierda un mensaje; con reloj de rondas, de que falle un contacto.',
   Duplication: 'Duplicación',
-  'The probability that a message arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
+  'The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
     'La probabilidad de que un mensaje llegue dos veces, cada copia con su retraso. Necesita el reloj timers.',
   'Processing time': 'Tiempo de procesamiento',
   'How long a node takes to process each message or deferred task while the others wait; 0ms means no delay.':
