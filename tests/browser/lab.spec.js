@@ -32,7 +32,7 @@ test('@disk a sweep gives the numbers of gossip-lab, as a table, a picture and a
   await button(lab(page), 'Run the sweep').click();
   await expect(said(page)).toHaveText('24 runs done, 4 points.', { timeout: 40_000 });
   await expect(lab(page).getByRole('table', { name: 'Time until all know (seconds)' }).getByRole('row')).toHaveCount(5);
-  await expect(lab(page).getByRole('img')).toHaveAttribute('aria-label', /over nodes\. Fanout 1: median from/);
+  await expect(lab(page).getByRole('img')).toHaveAttribute('aria-label', /versus nodes\. Fanout 1: median from/);
   await expect(lab(page).getByText('No theory applies')).toBeVisible();
   await expect(lab(page).getByRole('code')).toContainText('--runs 6 --set fanout=1,2 --set "latency=lognormal(20ms,0.5)"');
   const [csv] = await Promise.all([page.waitForEvent('download'), button(lab(page), 'Save the table (CSV)').click()]);
