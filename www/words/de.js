@@ -108,7 +108,7 @@ export default {
     larger: ['Größere Schrift', 'größere Schrift'],
     smaller: ['Kleinere Schrift', 'kleinere Schrift'],
     playOn: ['Weiterspielen', 'mit diesem Lauf weitermachen'],
-    repairLesson: ['Warum das geht', 'die Lektion über Anti-Entropie öffnen'],
+    repairLesson: ['Warum das geht', 'die Lektion über den Neustart nach einem Absturz öffnen'],
     fifty: ['50 Knoten', 'ein Update an 50 Knoten verteilen'],
     thousands: ['10.000 Knoten', 'ein Update an 10.000 Knoten verteilen'],
     help: ['Hilfe', 'Tasten und Erklärungen'],

@@ -120,7 +120,7 @@ export default {
     larger: ['Larger text', 'increase the text size'],
     smaller: ['Smaller text', 'decrease the text size'],
     playOn: ['Free play', 'explore this run on your own'],
-    repairLesson: ['Why it works', 'open the lesson on anti-entropy'],
+    repairLesson: ['Why it works', 'open the lesson on crash recovery'],
     fifty: ['50 nodes', 'spread an update across 50 nodes'],
     thousands: ['10,000 nodes', 'spread an update across 10,000 nodes'],
     help: ['Help', 'show help and keyboard shortcuts'],
