@@ -49,10 +49,11 @@ function assertRuns(command, input) {
   const options = { cwd: folder, input, encoding: 'utf8', timeout: 60_000 };
   const { error, status, stdout, stderr } = spawnSync(BINARY, args, options);
   assert.ifError(error);
-  // `grade` exits with 1 when a program fails a test, and the sample program does not solve every challenge.
-  const accepted = args.includes('--challenge') ? [0, 1] : [0];
+  // `grade` exits with 1 when a program fails a test, and the sample program exceeds the traffic budgets.
+  const accepted = args[0] === 'grade' ? [0, 1] : [0];
   assert.ok(accepted.includes(status), `exit status ${status}\n${stdout}${stderr}`);
   assert.notEqual(stdout, '');
+  if (status === 1) assert.match(stdout, /Byte budget|Battery life/);
 }
 
 /** Returns the arguments of each line that starts with `gossip-lab`, without comments and redirections. */
