@@ -85,13 +85,10 @@ export default {
         'ein Knoten sendet',
         'Bytes, die ein Knoten pro simulierter Sekunde verschickt, im Schnitt der letzten Runde.',
       ],
-      again: [
-        'schon gehört',
-        'Anteil der Nachrichten mit der Neuigkeit, die einen Knoten erreichten, der sie schon kannte.',
-      ],
+      again: ['schon gehört', 'Anteil der Nachrichten mit einem Update, deren Empfänger es schon hatte.'],
       lost: ['unterwegs verloren', 'Nachrichten, die nie ankamen: verloren, oder das Ziel war tot oder abgeschnitten.'],
       messages: ['Nachrichten verschickt', 'Alle Nachrichten bisher.'],
-      missing: ['wissen es nicht', 'Lebende Knoten, die die Neuigkeit nicht kennen.'],
+      missing: ['wissen es nicht', 'Aktive Knoten, denen das neueste Update fehlt.'],
       busiest: [
         'am meisten an einen Knoten pro Runde',
         'Nachrichten, die der am stärksten belastete Knoten in der letzten Runde bekam.',
@@ -117,7 +114,7 @@ export default {
     filters: /** @type {Record<string, string>} */ ({
       everything: 'Alles',
       yours: 'Was du getan hast',
-      news: 'Neuigkeiten',
+      news: 'Updates',
       crashes: 'Ausfälle und Neustarts',
       accusers: 'Wer zuerst beschuldigt hat',
       beliefs: 'Was geglaubt wird',
@@ -139,7 +136,7 @@ export default {
     last: 'zuletzt geändert',
     lastLine: (/** @type {string} */ text, /** @type {number} */ at) => `${text}, bei ${seconds(at)}`,
     nothingYet: 'bisher nichts',
-    news: 'die Neuigkeit',
+    news: 'neuestes Update',
     notHeard: 'nicht gehört',
     heard: (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ number) =>
       `${from ? `gehört bei ${seconds(at)}, von Knoten ${from}` : `seine eigene, bei ${seconds(at)}`}${number > 0 ? `, ${times(number)} gesagt bekommen` : ''}`,
@@ -184,7 +181,7 @@ export default {
     sent: 'abgeschickt',
     arrives: 'kommt an',
     size: 'Größe',
-    news: 'die Neuigkeit',
+    news: 'neuestes Update',
     carried: 'ist darin',
     notInIt: 'ist nicht darin',
   },
@@ -193,7 +190,7 @@ export default {
     title: (/** @type {string} */ label, /** @type {number} */ from, /** @type {number} */ to) =>
       `„${label}“ von Knoten ${from} an Knoten ${to}`,
     leaves: (/** @type {number} */ us) => `sie geht bei ${seconds(us)} ab`,
-    unknown: 'diese Zukunft hat keine solche Nachricht, oder es ist zu lange her',
+    unknown: 'nicht in diesem Zweig oder nicht mehr aufgezeichnet',
     due: (/** @type {number} */ us) => `unterwegs, kommt bei ${seconds(us)} an`,
     waits: (/** @type {number} */ node) => `sie wartet bei Knoten ${node}`,
     lost: 'unterwegs verloren',
@@ -233,8 +230,7 @@ export default {
   },
 
   beliefSheet: {
-    eyes: (/** @type {number} */ node) =>
-      node ? `Durch die Augen von Knoten ${node} sehen` : 'Durch die Augen eines Knotens sehen',
+    eyes: (/** @type {number} */ node) => (node ? `Sicht von Knoten ${node} zeigen` : 'Sicht eines Knotens zeigen'),
     found: 'Entdeckte Ausfälle und falsche Alarme',
     summary: (/** @type {number} */ suspicions, /** @type {number} */ deaths, /** @type {number} */ accused) =>
       `Bisher ${plural(suspicions, { one: '# falscher Verdacht', other: '# falsche Verdächte' })} und ${plural(deaths, { one: '# falscher Alarm', other: '# falsche Alarme' })}${accused > 0 ? `: ${nodes(accused)} ${accused === 1 ? 'galt' : 'galten'} lebend als tot` : ''}.`,

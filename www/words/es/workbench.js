@@ -83,10 +83,10 @@ export default {
   costs: {
     each: /** @type {Record<string, [string, string]>} */ ({
       sends: ['envía un nodo', 'Bytes que envía un nodo por segundo simulado, de media en la última ronda.'],
-      again: ['ya lo habían oído', 'De los mensajes con la noticia, la parte que llegó a un nodo que ya la sabía.'],
+      again: ['ya lo habían oído', 'De los mensajes con una actualización, la parte cuyo receptor ya la tenía.'],
       lost: ['perdidos por el camino', 'Mensajes que no llegaron: se perdieron, o su destino estaba muerto o aislado.'],
       messages: ['mensajes enviados', 'Todos los mensajes hasta ahora.'],
-      missing: ['no lo han oído', 'Nodos vivos que no saben la noticia.'],
+      missing: ['no lo han oído', 'Nodos vivos sin la última actualización.'],
       busiest: ['nodo más ocupado, mensajes por ronda', 'Mensajes que recibió el nodo más ocupado en la última ronda.'],
       inbox: ['buzón más lleno', 'El máximo de mensajes que esperaron en un nodo en la última ronda.'],
       falseSuspicions: ['sospechas falsas', 'Cuántas veces un nodo vivo sospechó de otro vivo.'],
@@ -131,7 +131,7 @@ export default {
     last: 'último cambio',
     lastLine: (/** @type {string} */ text, /** @type {number} */ at) => `${text}, a los ${seconds(at)}`,
     nothingYet: 'nada hasta ahora',
-    news: 'la noticia',
+    news: 'última actualización',
     notHeard: 'no la ha oído',
     heard: (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ number) =>
       `${from ? `la oyó a los ${seconds(at)}, del nodo ${from}` : `es suya, a los ${seconds(at)}`}${number > 0 ? `, se la contaron ${times(number)}` : ''}`,
@@ -176,7 +176,7 @@ export default {
     sent: 'enviado',
     arrives: 'llega',
     size: 'tamaño',
-    news: 'la noticia',
+    news: 'última actualización',
     carried: 'va dentro',
     notInIt: 'no va dentro',
   },
@@ -194,7 +194,7 @@ export default {
     refused: (/** @type {number} */ node) => `el nodo ${node} lo ha rechazado`,
     useful: (/** @type {number} */ node) => `le ha contado algo nuevo al nodo ${node}`,
     redundant: (/** @type {number} */ node) => `el nodo ${node} ya lo sabía`,
-    empty: 'ha llegado, y no traía noticias',
+    empty: 'entregado, sin actualización',
   },
 
   timeline: {
@@ -225,7 +225,7 @@ export default {
   },
 
   beliefSheet: {
-    eyes: (/** @type {number} */ node) => (node ? `Ver con los ojos del nodo ${node}` : 'Ver con los ojos de un nodo'),
+    eyes: (/** @type {number} */ node) => (node ? `Mostrar la vista del nodo ${node}` : 'Mostrar la vista de un nodo'),
     found: 'Caídas detectadas y falsas alarmas',
     summary: (/** @type {number} */ suspicions, /** @type {number} */ deaths, /** @type {number} */ accused) =>
       `${plural(suspicions, { one: '# sospecha falsa', other: '# sospechas falsas' })} y ${plural(deaths, { one: '# falsa alarma', other: '# falsas alarmas' })} hasta ahora${accused > 0 ? `: ${nodes(accused)} ${accused === 1 ? 'dado' : 'dados'} por muertos estando vivos` : ''}.`,
