@@ -30,6 +30,7 @@ async function bundle(entry, define = {}) {
     entryPoints: [entry],
     bundle: true,
     minify: true,
+    charset: 'utf8',
     write: false,
     outdir: 'www/dist',
     format: 'iife',
