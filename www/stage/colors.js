@@ -2,8 +2,8 @@
  * What the fill of a node tells. Each coloring sorts nodes into a few kinds; a kind has a color, a word inside the disc, and a
  * row in the legend with its count. Who does not run looks the same in every coloring of the truth.
  */
-import { NODE, isUp } from '../engine/frame.js';
-import { stateWord, words } from '../words.js';
+import { BELIEF, NODE, isUp } from '../engine/frame.js';
+import { beliefWord, stateWord, words } from '../words.js';
 
 /** @import { Frame } from '../engine/types.js' */
 /** @import { Color } from './palette.js' */
@@ -32,7 +32,7 @@ import { stateWord, words } from '../words.js';
  * @property {(frame: Frame, selected: number) => number} [about]  The node of which all shall tell what they believe.
  */
 
-/** @type {Record<'empty' | 'fresh' | 'knows' | 'repaired' | 'down' | 'absent' | 'paused', Look>} */
+/** @type {Record<'empty' | 'fresh' | 'knows' | 'repaired' | 'down' | 'absent' | 'left' | 'paused', Look>} */
 export const LOOKS = Object.freeze({
   empty: { fill: 'empty', ink: 'on-empty', edge: 'edge', dot: 'speck', size: 0 },
   fresh: { fill: 'fresh', ink: 'on-fresh', size: 2 },
@@ -41,11 +41,20 @@ export const LOOKS = Object.freeze({
   down: { fill: 'dead', ink: 'on-dead', cross: true, size: 1 },
   paused: { fill: 'line', ink: 'ink', edge: 'ink', dot: 'edge', paused: true, size: 1 },
   absent: { fill: 'paper', ink: 'soft', edge: 'speck', dot: 'line', size: 0, ghost: true },
+  left: { fill: 'paper', ink: 'ink', edge: 'ink', dot: 'line', size: 0, ghost: true },
 });
+
+/**
+ * Whether a node has stopped and given up its membership. A frame does not say why a process ended, so this relies on
+ * the departure that other nodes recorded.
+ * @param {Frame} frame
+ * @param {number} i
+ */
+export const hasLeft = (frame, i) => !isUp(frame, i) && frame.believes && frame.left[i] > 0;
 
 /** @returns {Row[]} */
 const notRunning = () => [{ label: words.state.down, look: LOOKS.down, down: true }, { label: words.state.absent, look: LOOKS.absent, rare: true },
-  { label: words.state.frozen, look: LOOKS.paused, rare: true }];
+  { label: words.state.frozen, look: LOOKS.paused, rare: true }, { label: beliefWord(BELIEF.LEFT), look: LOOKS.left, rare: true }];
 
 /**
  * A coloring by kinds of running nodes.
@@ -55,13 +64,13 @@ const notRunning = () => [{ label: words.state.down, look: LOOKS.down, down: tru
 export function sorting({ look, word, rows, ...rest }) {
   /** @type {Coloring['look']} */
   const lookOf = (frame, i, clock) => {
-    if (!isUp(frame, i)) return LOOKS[frame.state[i] & NODE.ABSENT ? 'absent' : 'down'];
+    if (!isUp(frame, i)) return LOOKS[frame.state[i] & NODE.ABSENT ? 'absent' : hasLeft(frame, i) ? 'left' : 'down'];
     return frame.state[i] & NODE.FROZEN ? LOOKS.paused : look(frame, i, clock);
   };
   return {
     ...rest,
     look: lookOf,
-    word: (frame, i) => (isUp(frame, i) ? word(frame, i) : stateWord(frame.state[i], true)),
+    word: (frame, i) => (isUp(frame, i) ? word(frame, i) : hasLeft(frame, i) ? beliefWord(BELIEF.LEFT) : stateWord(frame.state[i], true)),
     legend(frame, clock) {
       /** @type {Map<Look, number>} */
       const nodes = new Map();

@@ -1,6 +1,7 @@
 /** Loads the events of a Sequence view, and keeps those that its spec asks for. */
 
-import { isUp } from '../engine/frame.js';
+import { isUp, NODE } from '../engine/frame.js';
+import { hasLeft } from '../stage/colors.js';
 
 /** @import { LinkedEvent, SequenceData, SequenceSpec, Slice, TraceEvent } from './trace.js' */
 /** @import { Source } from './types.js' */
@@ -37,7 +38,9 @@ export async function loadSequence({ client, run }, spec) {
     }
   }
   const selected = /** @type {Partial<import('../run.js').Run>} */ (run).tracked ?? null;
-  const common = { states: shown.state, hasUpdate: shown.updates > 0, now: shown.now, selected };
+  // A node that has left is drawn like one that has not joined yet.
+  const states = shown.state.map((state, i) => (hasLeft(shown, i) ? state | NODE.ABSENT : state));
+  const common = { states, hasUpdate: shown.updates > 0, now: shown.now, selected };
   const { why } = spec;
   const explanation = spec.explanation ?? (why && (await finish(() => client.ask('why', { ...why, at: until }))));
   if (explanation) {

@@ -194,15 +194,15 @@ export function leader({ x, y, gutter, width, timeWidth, size }, event) {
 export function row(diagram, event, isLatest) {
   const { x, y, gutter, width, timeWidth, size } = diagram;
   const point = { x: x(event.node), y: y(event) };
-  const isStop = event.kind === 'crash' || event.kind === 'leave';
-  const color = isLatest && !isStop ? COLOR.changed : COLOR.ink;
+  const isCrash = event.kind === 'crash';
+  const color = isLatest && !isCrash ? COLOR.changed : COLOR.ink;
   const isArrival = event.cause?.kind === 'receive' && y(event.cause) === point.y;
   const lift = gutter ? 0 : isArrival ? -PITCH * 0.8 : PITCH * 1.15;
   const indent = gutter ? 0 : 2 * HEAD_RADIUS - 6;
   const detail = diagram.detail(event);
   const full = detail && !gutter ? `${rowText(event)}: ${detail}` : rowText(event);
   const text = truncate(full, (gutter || width) - indent - timeWidth, size);
-  const dot = isStop
+  const dot = isCrash
     ? [circle(point, 12, { fill: COLOR.ink }), cross(point, 5, COLOR.paper)]
     : circle(point, 10, { fill: isLatest ? color : COLOR.paper, stroke: color, width: 3.5 });
   const mark = sharesLifeline(diagram, event.node) ? nodeTag(diagram, event.node, point) : dot;

@@ -12,6 +12,15 @@ import { bordersOf, sidesOf } from './borders.js';
 /** Borders are looked for again only when the cuts or the places have changed. @type {WeakMap<object, { cuts: Cuts, lines: Line[], ways: Cuts['one_way'] }>} */
 const found = new WeakMap();
 
+const MAX_BLOCKED_LINKS = 6;
+
+/**
+ * Splits a small one-way cut into its links. A larger one stays one line between two groups.
+ * @param {Cuts['one_way'][number]} cut
+ */
+const linksOf = ([from, to]) =>
+  from.length * to.length > MAX_BLOCKED_LINKS ? [[from, to]] : from.flatMap((a) => to.map((b) => [[a], [b]]));
+
 /** @param {Context} context @param {Scene} scene */
 export function drawSplits(context, scene) {
   const { run: { cuts }, layout, palette, size } = scene;
@@ -24,7 +33,7 @@ export function drawSplits(context, scene) {
   for (const [width, color] of /** @type {const} */ ([[wide + 4, palette.paper], [wide, palette.ink]])) {
     for (const [x1, y1, x2, y2] of known.lines) drawLine(context, { x: x1, y: y1 }, { x: x2, y: y2 }, width, color);
   }
-  for (const [from, to] of known.ways) drawBarred(context, scene, middleOf(layout, from), middleOf(layout, to));
+  for (const [from, to] of known.ways.flatMap(linksOf)) drawBarred(context, scene, middleOf(layout, from), middleOf(layout, to));
 }
 
 /** What is being drawn by hand: a rectangle, a line that cuts, a way that closes. @param {Context} context @param {Scene} scene */

@@ -8,6 +8,10 @@ import { FONT } from '../scene.js';
 const DIRECTIONS = 16;
 const MARGIN = 3;
 const LINE_HEIGHT = 1.25;
+/** A badge wraps only if that saves this many pixels of overlap. */
+const WRAP_COST = 5;
+/** How far from its node a badge may move to find room, in multiples of the usual gap. */
+const REACHES = [1, 1.5, 2];
 
 /**
  * Returns the distance from a point to a box; 0 inside it.
@@ -43,27 +47,38 @@ function overlap(box, index, { x, y, radius, count, style }, taken) {
  * @param {number} index
  * @param {{ width: number, height: number }} badge
  * @param {Box[]} taken
- * @returns {Box}
+ * @returns {{ box: Box, cost: number }}
  */
-export function placeBadge({ layout, size }, index, { width, height }, taken) {
+function placeBadge({ layout, size }, index, { width, height }, taken) {
   const [x, y] = [layout.x[index], layout.y[index]];
   const outward = Math.atan2(y - layout.middle.y, x - layout.middle.x);
   const toRim = layout.rim ? layout.rim.radius - Math.hypot(x - layout.middle.x, y - layout.middle.y) : 0;
   const gap = Math.max(layout.radius * 1.3, toRim) + 10;
   /** @type {(center: number, extent: number, limit: number) => number} */
   const clamp = (center, extent, limit) => Math.max(extent / 2 + MARGIN, Math.min(center, limit - extent / 2 - MARGIN));
-  const candidates = Array.from({ length: DIRECTIONS }, (_, step) => {
+  const candidates = Array.from({ length: DIRECTIONS * REACHES.length }, (_, step) => {
+    const reach = REACHES[Math.floor(step / DIRECTIONS)];
     const angle = (2 * Math.PI * step) / DIRECTIONS;
     const box = {
-      x: clamp(x + Math.cos(angle) * (gap + width / 2), width, size.width),
-      y: clamp(y + Math.sin(angle) * (gap + height / 2), height, size.height),
+      x: clamp(x + Math.cos(angle) * (reach * gap + width / 2), width, size.width),
+      y: clamp(y + Math.sin(angle) * (reach * gap + height / 2), height, size.height),
       width,
       height,
     };
     const onRim = layout.rim ? Math.max(0, layout.rim.radius - distance(box, layout.middle.x, layout.middle.y)) : 0;
-    return { box, cost: overlap(box, index, layout, taken) + onRim / 10 - Math.cos(angle - outward) };
+    return { box, cost: overlap(box, index, layout, taken) + onRim / 10 + 10 * reach - Math.cos(angle - outward) };
   });
-  return candidates.reduce((best, one) => (one.cost < best.cost ? one : best)).box;
+  return candidates.reduce((best, one) => (one.cost < best.cost ? one : best));
+}
+
+/**
+ * Breaks a line at the space nearest to its middle.
+ * @param {string} line
+ */
+function halve(line) {
+  const offCenter = (/** @type {number} */ index) => Math.abs(index - line.length / 2 + 1);
+  const [at] = [...line.matchAll(/ /g)].map(({ index }) => index).sort((a, b) => offCenter(a) - offCenter(b));
+  return at ? [line.slice(0, at), line.slice(at + 1)] : [line];
 }
 
 /**
@@ -81,12 +96,16 @@ export function drawBadges(context, scene, badges) {
   context.lineWidth = 2.5;
   /** @type {Box[]} */
   const taken = [];
-  for (const { node, lines } of badges) {
+  for (const { node, lines: text } of badges) {
     const [x, y] = [layout.x[node - 1], layout.y[node - 1]];
     if (x < 0 || y < 0 || x > size.width || y > size.height) continue;
-    const width = Math.max(...lines.map((line) => context.measureText(line).width)) + fontSize;
-    const height = fontSize * (lines.length * LINE_HEIGHT + 0.5);
-    const box = placeBadge(scene, node - 1, { width, height }, taken);
+    const [whole, wrapped] = [text, text.flatMap(halve)].map((lines) => {
+      const width = Math.max(...lines.map((line) => context.measureText(line).width)) + fontSize;
+      const height = fontSize * (lines.length * LINE_HEIGHT + 0.5);
+      return { lines, ...placeBadge(scene, node - 1, { width, height }, taken) };
+    });
+    const { lines, box } = wrapped.cost + WRAP_COST < whole.cost ? wrapped : whole;
+    const { width, height } = box;
     taken.push(box);
     const angle = Math.atan2(box.y - y, box.x - x);
     context.beginPath();

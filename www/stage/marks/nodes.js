@@ -100,7 +100,7 @@ export function drawNode(context, { layout, palette, kin }, i, face) {
   const whole = layout.radius * (face.leads ? 1 : FOLLOWS);
   const k = whole / DRAWN;
   const [x, y, radius] = [layout.x[i] + face.shift * k, layout.y[i], whole * face.scale];
-  const isPale = kin !== null && !kin.of[i];
+  const isPale = kin !== null && !kin.of[i] && !look.cross;
   if (isPale) disc(context, x, y, radius, palette.paper); // no line shines through it
   context.globalAlpha = isPale ? 0.25 : 1;
   if (face.breath > 0) drawBreath(context, x, y, radius + 18 * k * face.breath, palette.ink);
