@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stepped } from '../../www/parts/workbench/values.js';
 import { parseNodes } from '../../www/parts/workbench/view-options.js';
+import { KNOWS, LOOKS } from '../../www/stage/colors.js';
 import { layOut } from '../../www/views/graph-layout.js';
 import { withLinkToggled } from '../../www/views/link-editor.js';
 import { EXAMPLES } from '../views/examples.js';
@@ -74,6 +75,22 @@ test('State draws a message to a crashed node as not delivered', async () => {
 test('a merge reads had, received, result', async () => {
   const { texts } = await example('merge');
   assert.match(texts.join(' '), /2 had A C received A B union A B C .*\{A, B, C\}/);
+});
+
+test('a merge shows the timestamps or the counts that decide it', async () => {
+  const merged = async (rule, keys) => {
+    const writes = 'at 0s partition 1 | 2; at 0s inject 1; at 1s inject 2; at 2s inject 2; at 3s heal';
+    const source = play(`protocol anti-entropy; nodes 2; set merge ${rule}; set mode push; ${writes}`, 5);
+    return (await view(source, { kind: 'state', nodes: [1, 2], keys, merge: 'keeps', since: 3e6 })).texts.join(' ');
+  };
+  assert.match(await merged('last-writer', ['value', 'timestamp']), /had A · 0.0 s received C · 2.0 s keeps C · 2.0 s/);
+  assert.match(await merged('counter', ['update:1:0', 'update:2:0']), /had node 1: 1 .*?keeps node 1: 1 node 2: 2/);
+});
+
+test('a node that left does not look like one that crashed', () => {
+  const { shown } = play('protocol swim; nodes 5; at 1s leave 2; at 1s kill 3', 20).run;
+  assert.equal(KNOWS.look(shown, 1, shown.now), LOOKS.left);
+  assert.equal(KNOWS.look(shown, 2, shown.now), LOOKS.down);
 });
 
 test('Chart marks the verdict when the engine reached it, on the threshold', async () => {

@@ -91,7 +91,8 @@ export function drawExchange(data, width, height) {
   const top = wide ? 4 : 74;
   const lifeline = cardWidth + (wide ? 64 : 2);
   const mirrored = (/** @type {number} */ side, /** @type {number} */ x) => (side === 0 ? x : width - x);
-  const space = { width: cardWidth, maxHeight: height - top - 4, minHeight: wide ? 80 : height - top - 4, size: 26 };
+  const size = wide && [...cards, ...messages].every(({ rows }) => rows.length <= 1) ? 38 : 26;
+  const space = { width: cardWidth, maxHeight: height - top - 4, minHeight: wide ? 80 : height - top - 4, size };
   const holders = drawMatchingCards(cards, space).map(({ body }, side) => {
     const center = { x: mirrored(side, wide ? lifeline : cardWidth / 2), y: wide ? 42 : 33 };
     return [
@@ -104,7 +105,7 @@ export function drawExchange(data, width, height) {
   const span = width - 2 * lifeline;
   let y = 40;
   const room = height - y - messages.length * (NAME_HEIGHT + 12);
-  const between = messageCards(messages, { width: span - (wide ? 130 : 64), height: room, size: 26 }).map((card, i) => {
+  const between = messageCards(messages, { width: span - (wide ? 130 : 64), height: room, size }).map((card, i) => {
     const side = messages[i].from === cards[0].node ? 0 : 1;
     const cardTop = y + NAME_HEIGHT;
     const middle = cardTop + card.height / 2;

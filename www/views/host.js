@@ -42,16 +42,18 @@ class Panel {
 
   /**
    * Loads new data if the run has moved.
+   * @param {boolean} playing A run that has stopped gets its final picture without delay.
    * @param {() => void} onLoad
    */
-  async refresh(onLoad) {
+  async refresh(playing, onLoad) {
     const wanted = this.#wanted;
     const started = performance.now();
-    if (!wanted || this.#loading || started < this.#nextLoadMs) return;
+    if (!wanted || this.#loading || (playing && started < this.#nextLoadMs)) return;
     const { spec, kind, source } = wanted;
     if (!source.run.shown || source.run.version === this.#version) return;
     this.#version = source.run.version;
     this.#loading = true;
+    if (!playing) this.element.ariaBusy = 'true';
     try {
       this.loaded = { ...wanted, data: await kind.load(source, spec) };
     } catch (error) {
@@ -157,7 +159,7 @@ export class ViewHost {
     this.#dirty = false;
     this.#appearance = appearance;
     for (const panel of this.#panels) {
-      panel.refresh(() => this.#invalidate());
+      panel.refresh(this.#source.run.playing, () => this.#invalidate());
       if (!dirty && !panel.needsFrame) continue;
       const peers = this.#panels.flatMap(({ loaded }) =>
         loaded?.data && loaded.kind === panel.loaded?.kind ? [loaded.data] : [],

@@ -3,15 +3,40 @@ import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words.js';
 import { holderStatus } from './card.js';
 import { messageArrow, messageCards } from './exchange.js';
-import { chip, itemText } from './rows.js';
+import { chip, itemText, rowLabel } from './rows.js';
 import { COLOR, disc, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
 import { FONT, textWidth } from './text.js';
 
 /** @import { Item, NodeCard, Row } from './reports.js' */
 /** @import { NamedMessage, StateData } from './state.js' */
 
-/** @param {Row[]} rows */
-const valueRows = (rows) => rows.filter(({ key, status }) => key === 'value' && status !== 'missing');
+/**
+ * Returns what is merged: the value with the timestamp that decides it or, without a value, one count per writer.
+ * @param {Row[]} all
+ * @returns {Row[]}
+ */
+function valueRows(all) {
+  const rows = all.filter(({ status }) => status !== 'missing');
+  const values = rows.filter(({ key }) => key === 'value');
+  const counts = rows.filter(({ version }) => version !== null);
+  if (values.length === 0 && counts.length > 0) {
+    const items = counts.map((row) => ({
+      text: `${rowLabel(row)}: ${row.version}`,
+      literal: true,
+      status: row.status,
+    }));
+    return [{ ...counts[0], key: 'value', section: 'data', version: null, items }];
+  }
+  const time = rows.find(({ key }) => key === 'timestamp')?.items[0];
+  if (!time) return values;
+  const stamp = (/** @type {Item} */ item) => ({
+    ...item,
+    text: `${itemText(item)} · ${itemText(time)}`,
+    literal: true,
+  });
+  return values.map((row) => ({ ...row, items: row.items.map(stamp) }));
+}
+
 /** @param {Row[]} rows */
 const valueItems = (rows) => valueRows(rows).flatMap(({ items }) => items.filter(({ status }) => status !== 'missing'));
 
@@ -47,7 +72,7 @@ function drawSum(sum, columns, resultLabel, { width, height }) {
   const room = width - left - 8;
   const span = (/** @type {string[]} */ texts, /** @type {number} */ size, limit = Infinity) =>
     texts.reduce((total, text) => total + chip(text, 'current', size, limit).width + 8, 0);
-  const aligned = span(columns, 24) <= room;
+  const aligned = sum.some((items) => items.length > 1) && span(columns, 24) <= room;
   const slots = sum.map((items) => (aligned ? columns : items.map(itemText)));
   const fits = (/** @type {number} */ size) => size * 1.75 < step && slots.every((texts) => span(texts, size) <= room);
   const size = [38, 32, 28, 24].find(fits) ?? FONT;

@@ -188,11 +188,16 @@ function drawThreshold({ threshold, lines: [line], y: axis }, scales, place) {
   const moving = stretchesOf({ x: line.x, y: threshold.values ?? [], stepped: true }, scales);
   const d = moving.map(polyline).join('') || `M${area.x} ${level}h${area.width}`;
   const anchor = moving[0]?.[0] ?? { x: threshold.excess ? Infinity : 0, y: level };
+  const size = area.width < NARROW ? FONT : 22;
+  const points = stretchesOf(line, scales).flat();
+  const labelStart = area.x + area.width - textWidth(threshold.label, size);
+  // The filled excess would hide a label above the line.
+  const goesBelow = threshold.excess && points.some(({ x, y }) => x > labelStart + size / 2 && y < level);
   return [
     path(d, { color: COLOR.ink, width: 3, dash: '9 9' }),
     label(area.x - 10, level, tickText(threshold.value, axis), { weight: 700, anchor: 'end' }),
-    place({ x: anchor.x, y: anchor.y + 6 }, threshold.label, COLOR.ink, area.width < NARROW ? FONT : 22),
-    drawExcessLabel(threshold.excess ?? '', stretchesOf(line, scales).flat(), level),
+    place({ x: anchor.x, y: anchor.y + (goesBelow ? 2 * size : 6) }, threshold.label, COLOR.ink, size),
+    drawExcessLabel(threshold.excess ?? '', points, level),
   ];
 }
 

@@ -142,7 +142,8 @@ export const stateView = {
       source.client.ask('cards', { nodes, since }),
       loadMessages(source, spec, nodes),
     ]);
-    return { cards: cards.map((card) => filterRows(card, spec)), messages };
+    const before = (/** @type {NodeCard} */ card) => filterRows({ ...card, rows: card.before }, spec).rows;
+    return { cards: cards.map((card) => ({ ...filterRows(card, spec), before: before(card) })), messages };
   },
 
   draw(data, spec, { width, height }) {

@@ -13,7 +13,7 @@ import type { Graph, Row } from './reports.js';
 /** A run and the engine that plays it. `app` and `app.beside` are sources. */
 export interface Source {
   client: Pick<EngineClient, 'ask'>;
-  run: Pick<Run, 'shown' | 'clock' | 'version' | 'protocol' | 'acts'>;
+  run: Pick<Run, 'shown' | 'clock' | 'version' | 'protocol' | 'acts' | 'playing'>;
 }
 
 export interface BaseSpec {
@@ -48,7 +48,10 @@ export interface StateSpec extends BaseSpec {
   inFlight?: boolean;
   /** Shows this one message between its sender and its receiver. */
   message?: MessageName;
-  /** With two nodes: shows the row `value` as "had", "received" and the result, which gets this label. */
+  /**
+   * With two nodes: shows the row `value` as "had", "received" and the result, which gets this label. `keys` can add
+   * its `timestamp`, or select versioned rows in its place.
+   */
   merge?: string;
 }
 
