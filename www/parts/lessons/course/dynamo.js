@@ -9,7 +9,7 @@ const WRITE = {
   kind: 'sequence',
   nodes: [CLIENT, ...REPLICAS],
   messageKinds: ['order', 'write', 'written', 'answer'],
-  hide: ['timer'],
+  hide: ['timer', 'order', 'command'],
   since: 'write',
   until: 'write',
   title: '',

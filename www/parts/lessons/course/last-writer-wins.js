@@ -5,7 +5,9 @@ const cards = (since) => [
   { kind: 'state', title: '', nodes: [1, 2], keys: ['value', 'timestamp'], messages: 0, since },
 ];
 /** @param {string} since */
-const merged = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], merge: 'result', since }];
+const merged = (since) => [
+  { kind: 'state', title: '', nodes: [1, 2], keys: ['value', 'timestamp'], merge: 'result', since },
+];
 
 /** @type {import('../types.js').Lesson} */
 export default {

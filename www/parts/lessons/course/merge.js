@@ -3,9 +3,14 @@ import { valuesOf } from '../reading.js';
 /** @param {string} since */
 const cards = (since) => [{ kind: 'state', title: '', nodes: [1, 2], sections: ['data'], messages: 0, since }];
 /** @param {string} since */
-const exchange = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], messages: 2, since }];
+const exchange = (since) => [
+  { kind: 'state', title: '', nodes: [1, 2], keys: ['value'], messages: 2, inFlight: false, since },
+];
 /** @param {string} since */
 const merged = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], merge: 'result', since }];
+
+/** The rows that count each node's writes. */
+const COUNTS = ['update:1:0', 'update:2:0'];
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -20,7 +25,7 @@ export default {
       guess: 'The link is about to recover, and the two sets must be merged.',
       heal: ['Each node sends its set to the other.', 'Each node takes the union of both sets, so no write is lost.'],
       again: 'Merging again changes nothing, so duplicates are harmless.',
-      counter: 'A counter merges too: keep one count per node, then add them up.',
+      counter: 'A counter keeps each node’s highest count. Its value is their sum: {total}.',
       end: 'Both nodes end up with the same set, without coordination.',
     },
     question: 'Which result keeps every write exactly once?',
@@ -35,7 +40,7 @@ export default {
       'regardless, which makes this set a conflict-free replicated data type.',
     takeaway: 'Replicas converge if merging ignores order and repetition.',
     labels: {
-      total: 'total',
+      counts: 'keeps',
       result: 'union',
     },
     teacher:
@@ -52,7 +57,7 @@ export default {
     { name: 'guess', asks: ['common', 'latest', 'union', 'twice'], show: cards('guess') },
     { name: 'heal', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: merged('heal') },
     { name: 'again', on: 'again', until: '2 rounds', duration: 4, show: merged('again') },
-    { name: 'counter', on: 'counter', show: merged('heal').map((spec) => ({ ...spec, merge: 'total' })) },
+    { name: 'counter', on: 'counter', show: merged('heal').map((spec) => ({ ...spec, keys: COUNTS, merge: 'counts' })) },
     { name: 'end', show: merged('heal') },
   ],
   casts: { again: {}, counter: { knobs: { merge: 'counter' }, instead: { 'cut 1 > 2': 'partition 1 | 2' } } },

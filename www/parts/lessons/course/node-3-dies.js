@@ -17,7 +17,7 @@ export default {
       ],
       end: 'Only the crashed node misses the update.',
     },
-    question: 'Will the update reach node 4?',
+    question: 'Will {sushi} reach node 4?',
     options: {
       yes: 'Yes',
       no: 'No',
@@ -35,7 +35,7 @@ export default {
   scenario: 'gossip 1; protocol rumor; nodes 4; seed 5; set mode push-pull; set latency 200ms..400ms',
   steps: [
     { name: 'meet', does: ['inject 1 {pizza}'], until: 'all know' },
-    { name: 'guess', does: ['kill 3'], asks: ['yes', 'no', 'later'], until: '1 round' },
+    { name: 'guess', does: ['kill 3'], asks: ['yes', 'no', 'later'], until: '1 round', view: { traffic: { kinds: [] } } },
     { name: 'write', does: ['inject 1 {sushi}'], until: 'all know', reveals: true, view: { focus: [4] } },
     { name: 'end', view: { followed: 4, counts: false, traffic: { kinds: [] } } },
   ],

@@ -29,7 +29,7 @@ export default {
         'Node 3 crashes again, and this time it loses its disk.',
         'Even with an empty disk, node 3 catches up in one pull.',
       ],
-      end: 'Pulling takes one turn. Waiting for a push takes luck.',
+      end: 'A pull takes one request. A push depends on being picked.',
     },
     question: 'If no message is lost, which is always quick?',
     options: {

@@ -66,7 +66,7 @@ export default {
     { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds', show: [{ ...SERVER, step: 'dead' }] },
     { name: 'guess', on: 'gossip', does: ['inject 2'], asks: ['tens', 'hundreds', 'thousands', 'never'] },
     { name: 'all', on: 'gossip', until: 'all know', reveals: true, show: [COLUMNS] },
-    { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know' },
+    { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know', show: [{ ...COLUMNS, step: 'kill' }] },
     { name: 'end', on: 'gossip', show: [{ ...SERVER, step: 'write' }, { figure: 'load', cast: 'gossip', step: 'all' }] },
   ],
   casts: { gossip: { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } } },

@@ -7,6 +7,8 @@ const FLIPPED = 2 ** 30;
 const CARDS = { kind: 'state', title: '', nodes: [1, 2, 3], sections: ['data'] };
 /** @param {string} since */
 const cards = (since) => [{ ...CARDS, since }];
+const FLIP = { ...CARDS, nodes: [1, 2], since: 'flip', messages: 1, inFlight: false };
+const REJECTION = { ...CARDS, nodes: [3, 2], since: 'reject', messages: 2, inFlight: false };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -19,10 +21,14 @@ export default {
       first: 'Node 1 writes “{pizza}” as version 1. The highest version wins.',
       flip: [
         'A single bit flips in one message from node 1.',
-        'One flipped bit turns version 1 into {high} on every node.',
+        'One flipped bit turns version 1 into {high} at node 2.',
       ],
-      guess: 'Next, a client will write “{sushi}” as version 2.',
-      change: ['Node 3 receives “{sushi}”, version 2.', 'Version 2 looks older than {high}, so {sushi} is ignored.'],
+      guess: 'Now a client writes “{sushi}” to node 3, as version 2.',
+      reject: [
+        'Node 3 gossips with node 2.',
+        'Version 2 looks older, so node 2 rejects {sushi} and overwrites it.',
+      ],
+      change: 'The corrupt version reaches every node, and {sushi} is lost.',
       wipe: 'An operator wipes node 3. For a moment, it accepts {sushi}.',
       restart: ['Node 3 starts to gossip again.', 'Wiping one node at a time fails: its peers reinfect it.'],
       stop: 'Every node has to stop at once, as Amazon S3’s did in 2008.',
@@ -32,7 +38,7 @@ export default {
       ],
       end: 'A checksum would have stopped the corrupt message.',
     },
-    question: 'What will the nodes say afterward?',
+    question: 'What will the nodes end up saying?',
     options: {
       new: 'All say {sushi}',
       old: 'All say {pizza}',
@@ -53,13 +59,14 @@ export default {
       'incident.',
     next: 'Kill and restart every node. Does {sushi} survive?',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 3; seed 3; set mode push-pull; set stop never; set checksum off',
+  scenario: 'gossip 1; protocol rumor; nodes 3; seed 1; set mode push-pull; set stop never; set checksum off',
   show: cards('flip'),
   steps: [
     { name: 'first', does: ['inject 1 {pizza}'], until: '8 rounds', duration: 4, show: cards('first') },
-    { name: 'flip', does: ['corrupt 1'], until: '8 rounds', duration: 6 },
-    { name: 'guess', asks: ['new', 'old', 'both'] },
-    { name: 'change', does: ['inject 3 {sushi}'], until: '8 rounds', duration: 4, reveals: true },
+    { name: 'flip', does: ['corrupt 1'], until: { message: 'any', from: 1 }, duration: 3, show: [FLIP] },
+    { name: 'guess', does: ['inject 3 {sushi}'], until: '1 ms', asks: ['new', 'old', 'both'] },
+    { name: 'reject', until: { message: 'any', from: 2, to: 3 }, duration: 4, show: [REJECTION] },
+    { name: 'change', until: '8 rounds', duration: 3, reveals: true },
     { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty', 'inject 3 {sushi}'], until: '1 ms', show: cards('wipe') },
     { name: 'restart', on: 'main', until: '4 rounds', duration: 4, show: cards('restart') },
     { name: 'stop', on: 'main', does: ['kill all'], until: '1 round', duration: 1 },
@@ -68,10 +75,13 @@ export default {
   ],
   casts: { unsafe: {}, safe: { knobs: { checksum: 'on' } } },
   facts: ({ main }) => ({ high: count(main.change.tables[0].known[0].version) }),
-  picked: ({ main }) => says(main.wipe, 3) === words.values.sushi,
+  picked: ({ main }) =>
+    main.guess.tables.map(({ known }) => known[0].version).join() === [1, FLIPPED + 1, 2].join() &&
+    says(main.reject, 3) === words.values.pizza &&
+    says(main.wipe, 3) === words.values.sushi,
   answer: ({ main: { change } }) => (allSay(change, words.values.sushi) ? 'new' : allSay(change, words.values.pizza) ? 'old' : 'both'),
   holds: ({ main, safe }) =>
     [main.first, main.flip, main.change, main.restart, safe.flip].every((moment) => allSay(moment, words.values.pizza)) &&
-    main.flip.tables.every(({ known }) => known.some(({ version }) => version === FLIPPED + 1)) &&
+    main.change.tables.every(({ known }) => known.some(({ version }) => version === FLIPPED + 1)) &&
     [main.begin, safe.change].every((moment) => allSay(moment, words.values.sushi)),
 };

@@ -1,5 +1,5 @@
 import { count, words } from '../../../words.js';
-import { allLivingKnow, roundsOf, unaware } from '../reading.js';
+import { allLivingKnow, informedByRound, roundsOf, unaware } from '../reading.js';
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -32,13 +32,12 @@ export default {
       'No node is special, every informed node helps, and the exchanges never stop. The price is duplicate ' +
       'messages and stale reads.',
     takeaway: 'Use gossip when staying available matters more than agreeing instantly.',
-    table: [
-      ['Property', 'What we saw'],
-      ['Decentralized', 'all {live} survivors informed'],
-      ['O(log N)', '1,000 nodes in {large}'],
-      ['Eventually consistent', 'converged {healed} after a partition'],
-    ],
     labels: {
+      informed: 'Live nodes that have the update',
+      elapsed: 'Rounds',
+      crash: 'Decentralized: a third of the nodes down',
+      scale: 'Scalable: 1,000 nodes',
+      heal: 'Eventually consistent: a 10-round partition',
       rounds: 'Rounds to reach every node',
     },
     teacher:
@@ -66,7 +65,7 @@ export default {
       until: '10 rounds',
     },
     { name: 'heal', on: 'main', does: ['heal'], until: 'all know', reveals: true },
-    { name: 'end', on: 'main', show: [{ figure: 'table' }] },
+    { name: 'end', on: 'main', show: [{ kind: 'plot', plot: 'informed' }] },
   ],
   casts: { small: { nodes: 10 }, medium: { nodes: 100 }, large: { nodes: 1000 } },
   bars: {
@@ -77,12 +76,22 @@ export default {
         text: words.rounds(roundsOf(scale)),
       })),
   },
-  facts: ({ main, large }) => ({
-    live: count(main.crash.frame.knows),
-    stale: count(unaware(main.split)),
-    large: words.rounds(roundsOf(large.scale)),
-    healed: words.rounds(roundsOf(main.heal)),
-  }),
+  plots: {
+    informed({ main: { crash, heal }, large: { scale } }, label) {
+      const lines = Object.entries({ crash, scale, heal }).map(([name, moment]) => {
+        const y = informedByRound(moment).map((informed) => (100 * informed) / moment.frame.up);
+        return { label: label(name), x: [...y.keys()], y, dots: name === 'scale', dashed: name === 'heal' };
+      });
+      return {
+        title: label('informed'),
+        x: { label: label('elapsed') },
+        y: { label: '', suffix: '%', max: 105 },
+        lines,
+        marks: lines.map(({ y }) => ({ x: y.length - 1, y: y[y.length - 1], label: '', shape: 'ring' })),
+      };
+    },
+  },
+  facts: ({ main }) => ({ stale: count(unaware(main.split)) }),
   answer: () => 'eventual',
   holds: ({ main, large }) =>
     [main.crash, main.heal, large.scale].every(allLivingKnow) &&

@@ -44,7 +44,7 @@ export default {
   },
   terms: ['incarnation'],
   scenario: 'gossip 4; protocol swim; nodes 4; seed 36; set detector suspicion; set tcp-fallback false',
-  view: { focus: [3], traffic: { nodes: [3], kinds: ['gossip'] } },
+  view: { focus: [3], traffic: { kinds: [] } },
   steps: [
     {
       name: 'pause',

@@ -36,7 +36,7 @@ export default {
       graft: ['Node 12 requests the update: GRAFT.', 'Node 12’s GRAFT turns the lazy link eager and repairs the tree.'],
       end: 'The tree has repaired itself around the crashed node.',
     },
-    question: 'Which running nodes will get the next update?',
+    question: 'Which live nodes eventually get the next update?',
     options: {
       none: 'Only node 1',
       some: 'Not those below node 9',

@@ -47,9 +47,9 @@ export default {
   },
   scenario: 'gossip 1; protocol rumor; nodes 16; seed 1; set mode push-pull; set stop counter; set k 6; set repair-interval 1s',
   steps: [
-    { name: 'cut', does: ['partition 1-8 | 9-16'], until: '1 round' },
+    { name: 'cut', does: ['partition 1-8 | 9-16'], until: '1 round', view: { traffic: { kinds: [] } } },
     { name: 'write', does: ['inject 1 {pizza}', 'inject 9 {sushi}'], until: '25 rounds', duration: 9 },
-    { name: 'guess', asks: ['none', 'some', 'all'] },
+    { name: 'guess', asks: ['none', 'some', 'all'], view: { traffic: { kinds: [] } } },
     { name: 'heal', does: ['heal'], until: '8 rounds', reveals: true },
     { name: 'repair', does: ['anti-entropy on'], until: 'all know' },
     { name: 'end', show: [{ kind: 'plot', plot: 'informed' }] },

@@ -2,9 +2,20 @@ import { count, seconds } from '../../../words.js';
 
 /** A second election begins four timeouts after the first. */
 const RETRY_US = 8e6;
-const ELECTION = { kind: 'sequence', nodes: [6, 3, 4, 5, 7], hide: ['timer', 'verdict'] };
-const SPLIT = { ...ELECTION, messageKinds: ['vote'], since: 'split', until: 'split' };
+const ELECTION = { kind: 'sequence', nodes: [6, 3, 4, 5, 7], hide: ['timer', 'verdict', 'takeover'] };
+const SPLIT = { ...ELECTION, messageKinds: ['vote'], since: 'split', until: 'split', title: 'split' };
 const RETRY = { ...ELECTION, messageKinds: ['vote'], since: 'vote', until: 'vote' };
+const RETRIES = [
+  { ...RETRY, nodes: [6, 3, 4, 5], title: 'first' },
+  { ...RETRY, nodes: [7, 3, 4, 5], title: 'second' },
+];
+
+/**
+ * The latest epoch in which a node has voted.
+ * @param {import('../types.js').Moment} moment
+ * @param {number} node
+ */
+const votedIn = ({ tables }, node) => Number(tables[node - 1].facts.find(([label]) => label === 'Voted in epoch')?.[1]);
 
 const hasWinner = (/** @type {import('../types.js').Moment} */ { frame }) =>
   frame.range_node.some((node, i) => (node === 6 || node === 7) && frame.range_answers[i] === 1);
@@ -40,6 +51,9 @@ export default {
       'needed a retry.',
     takeaway: 'One vote per epoch is safe, but can cost a retry.',
     labels: {
+      split: 'Epoch {splitEpoch}: no replica gets 3 votes',
+      first: 'Epoch {firstEpoch}: node 6 wins',
+      second: 'Epoch {secondEpoch}: node 7 wins',
       outage: 'Time until all keys are served',
       usual: 'No collision',
       main: 'Split vote',
@@ -58,8 +72,8 @@ export default {
     { name: 'calm', until: '2 rounds' },
     { name: 'kill', does: ['kill 1,2'], until: 'node 2 counts as dead' },
     { name: 'guess', asks: ['both', 'one', 'neither'], view: { focus: [6, 7] } },
-    { name: 'split', until: '1100 ms', duration: 3, reveals: true, show: ['stage', SPLIT] },
-    { name: 'vote', until: 'all keys are served', duration: 5, show: [RETRY] },
+    { name: 'split', until: '1100 ms', duration: 3, reveals: true, show: [SPLIT] },
+    { name: 'vote', until: 'all keys are served', duration: 5, show: RETRIES },
     { name: 'end', show: [{ figure: 'bars', of: 'outage' }] },
   ],
   casts: { usual: { dice: 1 } },
@@ -72,12 +86,23 @@ export default {
         highlight: label === 'main',
       })),
   },
-  facts: ({ main }) => ({ outage: seconds(outage(main)), runs: count(1000) }),
+  facts: ({ main }) => ({
+    outage: seconds(outage(main)),
+    runs: count(1000),
+    splitEpoch: count(votedIn(main.split, 3)),
+    firstEpoch: count(votedIn(main.vote, 3) - 1),
+    secondEpoch: count(votedIn(main.vote, 3)),
+  }),
   /** The question assumes a split vote, which `picked` holds this seed to. */
   answer: () => 'neither',
   /** The keys are back after one election, or not before the retry. */
   holds: ({ main }) => main.kill.came && (outage(main) < 6e6 || outage(main) > RETRY_US),
-  picked: ({ main, usual }) => !hasWinner(main.split) && outage(main) > 10e6 && outage(usual) < 5e6,
+  picked: ({ main, usual }) =>
+    !hasWinner(main.split) &&
+    outage(main) > 10e6 &&
+    outage(usual) < 5e6 &&
+    // Node 6 won the next epoch, so it could vote in the one after that.
+    votedIn(main.vote, 6) === votedIn(main.split, 3) + 2,
   odds: {
     collide: { share: 0.018, runs: 1000, happens: ({ main }) => outage(main) > RETRY_US },
   },

@@ -42,7 +42,7 @@ export default {
         'Under SWIM, node 12 pauses for a long time.',
         'SWIM makes mistakes too: it declares paused node 12 dead.',
       ],
-      end: 'Every failure detector trades speed for accuracy.',
+      end: 'No failure detector is always right, but waiting longer helps.',
     },
     question: 'Which gives the fewest false positives?',
     options: {
@@ -53,7 +53,7 @@ export default {
     why:
       'A crash and a run of lost messages look the same: silence. More evidence makes mistakes rarer, but takes ' +
       'time.',
-    takeaway: 'No detector is always right, not even SWIM.',
+    takeaway: 'Every failure detector trades speed for accuracy.',
     labels: {
       short: '2 s timeout',
       long: '5 s timeout',

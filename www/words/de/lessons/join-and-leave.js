@@ -14,7 +14,7 @@ export default {
     ],
     end: 'Eine Ankündigung ist viel schneller als ein Timeout.',
   },
-  question: 'Welche Bekanntgabe verteilt die Arbeit am besten?',
+  question: 'Welche Bekanntgabe skaliert am besten?',
   options: {
     self: 'Knoten 8 sagt es allen',
     seed: 'Knoten 1 sagt es allen',

@@ -9,7 +9,7 @@ export default {
     ],
     end: 'Nur der abgestürzte Knoten verpasst das Update.',
   },
-  question: 'Erreicht das Update Knoten 4?',
+  question: 'Kommt {sushi} bei Knoten 4 an?',
   options: {
     yes: 'Ja',
     no: 'Nein',

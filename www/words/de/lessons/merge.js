@@ -9,7 +9,7 @@ export default {
       'Jeder Knoten bildet die Vereinigung, also geht nichts verloren.',
     ],
     again: 'Erneutes Zusammenführen ändert nichts: Duplikate sind harmlos.',
-    counter: 'Auch ein Zähler lässt sich zusammenführen: pro Knoten zählen, dann addieren.',
+    counter: 'Ein Zähler behält je Knoten den höchsten Stand. Sein Wert ist die Summe: {total}.',
     end: 'Beide Knoten kommen ohne Absprache zur selben Menge.',
   },
   question: 'Welches Ergebnis enthält jeden Eintrag genau einmal?',
@@ -24,7 +24,7 @@ export default {
     'Diese Menge ist ein konfliktfreier replizierter Datentyp.',
   takeaway: 'Beim Zusammenführen dürfen Reihenfolge und Duplikate nicht zählen.',
   labels: {
-    total: 'Summe',
+    counts: 'behält',
     result: 'vereinigt',
   },
   teacher:

@@ -4,10 +4,14 @@ export default {
     first: 'Knoten 1 schreibt „{pizza}“ als Version 1. Die höchste Version gewinnt.',
     flip: [
       'In einer Nachricht von Knoten 1 kippt ein Bit.',
-      'Ein gekipptes Bit macht überall aus Version 1 die Version {high}.',
+      'Ein gekipptes Bit macht bei Knoten 2 aus Version 1 die Version {high}.',
     ],
-    guess: 'Gleich schreibt ein Client „{sushi}“ als Version 2.',
-    change: ['Knoten 3 erhält „{sushi}“, Version 2.', 'Version 2 wirkt älter als {high}, also wird {sushi} ignoriert.'],
+    guess: 'Nun schreibt ein Client „{sushi}“ als Version 2 auf Knoten 3.',
+    reject: [
+      'Knoten 3 tauscht sich mit Knoten 2 aus.',
+      'Version 2 wirkt älter: Knoten 2 lehnt {sushi} ab und überschreibt es.',
+    ],
+    change: 'Die verfälschte Version erreicht alle Knoten, und {sushi} geht verloren.',
     wipe: 'Knoten 3 wird geleert. Für einen Moment nimmt er {sushi} an.',
     restart: [
       'Knoten 3 tauscht sich wieder aus.',
@@ -20,7 +24,7 @@ export default {
     ],
     end: 'Eine Prüfsumme hätte die beschädigte Nachricht abgefangen.',
   },
-  question: 'Was sagen die Knoten danach?',
+  question: 'Was sagen die Knoten am Ende?',
   options: {
     new: 'Alle {sushi}',
     old: 'Alle {pizza}',

@@ -24,13 +24,12 @@ export default {
     'Kein Knoten ist besonders, jeder informierte hilft mit, und der Austausch endet nie. Der Preis sind ' +
     'Duplikate und veraltete Antworten.',
   takeaway: 'Nimm Gossip, wenn Verfügbarkeit vor sofortiger Einigkeit geht.',
-  table: [
-    ['Eigenschaft', 'Beobachtung'],
-    ['Dezentral', 'alle {live} übrigen informiert'],
-    ['O(log N)', '1.000 Knoten in {large}'],
-    ['Letztlich konsistent', '{healed} nach der Partition einig'],
-  ],
   labels: {
+    informed: 'Laufende Knoten mit dem Update',
+    elapsed: 'Runden',
+    crash: 'Dezentral: ein Drittel ausgefallen',
+    scale: 'Skalierbar: 1.000 Knoten',
+    heal: 'Letztlich konsistent: 10 Runden Partition',
     rounds: 'Runden, bis alle informiert sind',
   },
   teacher:

@@ -18,7 +18,7 @@ export default {
     ],
     end: 'Der Baum hat sich um den abgestürzten Knoten herum repariert.',
   },
-  question: 'Welche laufenden Knoten erhalten das nächste Update?',
+  question: 'Welche laufenden Knoten erreicht das Update am Ende?',
   options: {
     none: 'Nur Knoten 1',
     some: 'Nicht die unter Knoten 9',

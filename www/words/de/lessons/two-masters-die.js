@@ -25,6 +25,9 @@ export default {
     'brauchten eine zweite Wahl.',
   takeaway: 'Eine Stimme pro Epoche ist sicher, kann aber Zeit kosten.',
   labels: {
+    split: 'Epoche {splitEpoch}: keine Replik hat 3 Stimmen',
+    first: 'Epoche {firstEpoch}: Knoten 6 gewinnt',
+    second: 'Epoche {secondEpoch}: Knoten 7 gewinnt',
     outage: 'Zeit, bis alle Schlüssel verfügbar sind',
     usual: 'Ohne Kollision',
     main: 'Geteilte Stimmen',

@@ -14,7 +14,7 @@ export default {
     ],
     kill: ['Jetzt stürzt Knoten 7 wirklich ab.', 'Der schnellste Detektor macht die meisten Fehler.'],
     pause: ['Unter SWIM pausiert Knoten 12 lange.', 'Auch SWIM irrt: Es erklärt den pausierten Knoten 12 für tot.'],
-    end: 'Jeder Fehlerdetektor wägt Tempo gegen Genauigkeit ab.',
+    end: 'Kein Fehlerdetektor hat immer recht, aber längeres Warten hilft.',
   },
   question: 'Was gibt die wenigsten Fehlalarme?',
   options: {
@@ -25,7 +25,7 @@ export default {
   why:
     'Absturz und Nachrichtenverlust sehen gleich aus: Stille. Mehr Belege machen Fehler seltener, kosten aber ' +
     'Zeit.',
-  takeaway: 'Kein Detektor hat immer recht, auch SWIM nicht.',
+  takeaway: 'Jeder Detektor wägt Tempo gegen Genauigkeit ab.',
   labels: {
     short: '2 s Timeout',
     long: '5 s Timeout',

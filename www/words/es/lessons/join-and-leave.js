@@ -11,7 +11,7 @@ export default {
     crash: ['El nodo 5 se cae sin avisar.', 'La caída del nodo 5 hay que detectarla, y eso lleva {crash}.'],
     end: 'Un anuncio es mucho más rápido que un tiempo de espera.',
   },
-  question: '¿Qué forma de anunciarlo reparte mejor el trabajo?',
+  question: '¿Qué forma de anunciarlo escala mejor?',
   options: {
     self: 'El nodo 8 avisa a todos',
     seed: 'El nodo 1 avisa a todos',

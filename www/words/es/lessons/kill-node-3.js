@@ -9,7 +9,7 @@ export default {
     ],
     end: 'Solo el nodo caído se pierde la actualización.',
   },
-  question: '¿Llegará el valor al nodo 4?',
+  question: '¿Llegará «{sushi}» al nodo 4?',
   options: {
     yes: 'Sí',
     no: 'No',

@@ -6,7 +6,7 @@ export default {
     guess: 'El enlace va a volver, y hay que fusionar los dos conjuntos.',
     heal: ['Cada nodo envía su conjunto al otro.', 'Cada nodo toma la unión de ambos conjuntos: no se pierde nada.'],
     again: 'Volver a fusionar no cambia nada: los duplicados son inofensivos.',
-    counter: 'Un contador también se fusiona: una cuenta por nodo, y luego se suman.',
+    counter: 'Un contador guarda la cuenta más alta de cada nodo. Su valor es la suma: {total}.',
     end: 'Ambos nodos acaban con el mismo conjunto, sin coordinarse.',
   },
   question: '¿Qué resultado guarda cada escritura una sola vez?',
@@ -21,7 +21,7 @@ export default {
     'conjunto es un tipo de dato replicado sin conflictos.',
   takeaway: 'La fusión no debe depender del orden ni de los duplicados.',
   labels: {
-    total: 'total',
+    counts: 'guarda',
     result: 'unión',
   },
   teacher:

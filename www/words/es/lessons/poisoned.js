@@ -4,13 +4,14 @@ export default {
     first: 'El nodo 1 escribe «{pizza}» como versión 1. Gana la versión más alta.',
     flip: [
       'Un solo bit cambia en un mensaje del nodo 1.',
-      'Un bit alterado convierte la versión 1 en {high} en todos los nodos.',
+      'Un bit alterado convierte la versión 1 en {high} en el nodo 2.',
     ],
-    guess: 'Ahora un cliente va a escribir «{sushi}» como versión 2.',
-    change: [
-      'El nodo 3 recibe «{sushi}», versión 2.',
-      'La versión 2 parece anterior a la {high}, y {sushi} se ignora.',
+    guess: 'Ahora un cliente escribe «{sushi}» en el nodo 3, como versión 2.',
+    reject: [
+      'El nodo 3 habla con el nodo 2.',
+      'La versión 2 parece anterior: el nodo 2 rechaza {sushi} y lo sobrescribe.',
     ],
+    change: 'La versión corrupta llega a todos los nodos, y {sushi} se pierde.',
     wipe: 'Un operador vacía el nodo 3. Por un momento, acepta {sushi}.',
     restart: [
       'El nodo 3 vuelve a hablar con los demás.',
@@ -23,7 +24,7 @@ export default {
     ],
     end: 'Una suma de verificación habría frenado el mensaje corrupto.',
   },
-  question: '¿Qué dirán los nodos después?',
+  question: '¿Qué acabarán diciendo los nodos?',
   options: {
     new: 'Todos, {sushi}',
     old: 'Todos, {pizza}',

@@ -24,13 +24,12 @@ export default {
     'Ningún nodo es especial, todos ayudan y los intercambios nunca cesan. El precio son los duplicados y ' +
     'las lecturas obsoletas.',
   takeaway: 'Usa gossip si la disponibilidad importa más que el acuerdo inmediato.',
-  table: [
-    ['Propiedad', 'Lo que vimos'],
-    ['Descentralizado', 'los {live} vivos, informados'],
-    ['O(log N)', '1000 nodos en {large}'],
-    ['Consistencia eventual', 'converge {healed} tras la partición'],
-  ],
   labels: {
+    informed: 'Nodos activos con el valor',
+    elapsed: 'Rondas',
+    crash: 'Descentralizado: un tercio caído',
+    scale: 'Escalable: 1000 nodos',
+    heal: 'Consistencia eventual: una partición',
     rounds: 'Rondas hasta llegar a todos',
   },
   teacher:

@@ -18,7 +18,7 @@ export default {
     ],
     end: 'El árbol se ha reparado rodeando el nodo caído.',
   },
-  question: '¿Qué nodos activos recibirán la próxima actualización?',
+  question: '¿Qué nodos activos acabarán recibiendo el próximo valor?',
   options: {
     none: 'Solo el nodo 1',
     some: 'No los que cuelgan del 9',

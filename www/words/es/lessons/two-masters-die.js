@@ -22,6 +22,9 @@ export default {
     'necesitó otro intento.',
   takeaway: 'Un voto por época es seguro, pero puede costar tiempo.',
   labels: {
+    split: 'Época {splitEpoch}: ninguna réplica logra 3 votos',
+    first: 'Época {firstEpoch}: gana el nodo 6',
+    second: 'Época {secondEpoch}: gana el nodo 7',
     outage: 'Tiempo hasta servir todas las claves',
     usual: 'Sin colisión',
     main: 'Voto dividido',

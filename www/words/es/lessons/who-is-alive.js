@@ -17,7 +17,7 @@ export default {
       'Con SWIM, el nodo 12 hace una pausa larga.',
       'SWIM también se equivoca: declara muerto al nodo 12, que está en pausa.',
     ],
-    end: 'Todo detector de fallos elige entre rapidez y precisión.',
+    end: 'Ningún detector acierta siempre, pero esperar más ayuda.',
   },
   question: '¿Cuál da menos falsos positivos?',
   options: {
@@ -28,7 +28,7 @@ export default {
   why:
     'Una caída y varios mensajes perdidos se ven igual: silencio. Reunir más pruebas reduce los errores, pero ' +
     'lleva tiempo.',
-  takeaway: 'Ningún detector acierta siempre, ni siquiera SWIM.',
+  takeaway: 'Todo detector elige entre rapidez y precisión.',
   labels: {
     short: 'Espera de 2 s',
     long: 'Espera de 5 s',
