@@ -13,15 +13,8 @@ import { sourceHashTag } from './source-hash.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** The wasm goes in packed: a third of its size, and every browser can unpack it. */
-const packedWasm = {
-  name: 'packed wasm',
-  setup: (bundler) =>
-    bundler.onLoad({ filter: /\.wasm$/ }, async ({ path }) => ({
-      contents: gzipSync(await readFile(path), { level: 9 }),
-      loader: 'binary',
-    })),
-};
+/** A string literal of the gzipped data: a third of its size, and every browser can unpack it. @param {string | Buffer} data */
+const packed = (data) => JSON.stringify(gzipSync(data, { level: 9 }).toString('base64'));
 
 /** One entry with all that it imports, as text. */
 async function bundle(entry, define = {}) {
@@ -36,7 +29,6 @@ async function bundle(entry, define = {}) {
     format: 'iife',
     target: 'es2022',
     loader: { '.woff2': 'dataurl' },
-    plugins: [packedWasm],
     // Modules find their neighbours by it; a bundle has none and never asks.
     define: { 'import.meta.url': '""', ...define },
   });
@@ -63,9 +55,11 @@ const withPreview = (page, site) =>
 const builtAt = lastCommit();
 const worker = await bundle('scripts/bundle/worker.js');
 const code = await bundle('scripts/bundle/page.js', { WORKER_SOURCE: JSON.stringify(worker), BUILT_AT: String(builtAt) });
-const script = `/*!\n${(await notices(root)).replaceAll('*/', '* /')}\n*/\n${code}`;
+const wasm = await readFile(`${root}/pkg/gossip_workshop_bg.wasm`);
+const loader = await bundle('scripts/bundle/loader.js', { PACKED_PAGE: packed(code), PACKED_WASM: packed(wasm) });
+const script = `/*!\n${(await notices(root)).replaceAll('*/', '* /')}\n*/\n${loader}`;
 const index = (await readFile(`${root}/index.html`, 'utf8')).replace('<title>', `${await sourceHashTag(root)}\n  <title>`);
-const single = await inlined(process.env.SITE ? withPreview(index, process.env.SITE) : index, script, bundle);
+const single = await inlined(process.env.SITE ? withPreview(index, process.env.SITE) : index, script, bundle, [code]);
 
 await mkdir(`${root}/www/dist`, { recursive: true });
 for (const [name, text] of Object.entries({ 'gossip-workshop.html': single, 'built.js': `// When the page beside this was built, for www/boot.js.\nself.builtAt = ${builtAt};\n` })) {

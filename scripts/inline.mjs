@@ -12,15 +12,16 @@ const OUTSIDE = /<(?:script|img|link)[^>]+(?:src|href)="(?!data:)[^"]*"/;
  * @param {string} page
  * @param {string} script
  * @param {(file: string) => Promise<string>} styles  The text of a style sheet with all that it needs.
+ * @param {string[]} [injected]  Scripts that `script` adds to the page, which the policy allows too.
  */
-export async function inlined(page, script, styles) {
+export async function inlined(page, script, styles, injected = []) {
   const sheets = new Map();
   for (const [, file] of page.matchAll(STYLE_LINK)) sheets.set(file, await styles(file));
   for (const part of [BOOT_SCRIPT, POLICY]) if (!part.test(page)) throw new Error(`the page has nothing like ${part.source} to replace`);
   const inside = script.replaceAll('</script', '<\\/script');
   // Functions as replacements: in a replacement string, `$&` has a meaning.
   const single = page
-    .replace(POLICY, (_, start) => `${start}${policy(inside)}"`)
+    .replace(POLICY, (_, start) => `${start}${policy([inside, ...injected])}"`)
     .replace(STYLE_LINK, (_, file) => `<style>${sheets.get(file)}</style>`)
     .replace(BOOT_SCRIPT, () => `<script>${inside}</script>`);
   const [rest] = single.replace(/<script>.*?<\/script>/gs, '').match(OUTSIDE) ?? [];
@@ -28,12 +29,12 @@ export async function inlined(page, script, styles) {
   return single;
 }
 
-/** @param {string} script */
-function policy(script) {
-  const hash = createHash('sha256').update(script).digest('base64');
+/** @param {string[]} scripts */
+function policy(scripts) {
+  const hashes = scripts.map((script) => `'sha256-${createHash('sha256').update(script).digest('base64')}'`);
   return [
     "default-src 'none'",
-    `script-src 'sha256-${hash}' 'wasm-unsafe-eval'`,
+    `script-src ${hashes.join(' ')} 'wasm-unsafe-eval'`,
     'worker-src blob:',
     "style-src 'unsafe-inline'",
     'img-src data: blob:',

@@ -1,12 +1,12 @@
 // The bundled page, for places where a page may load neither modules nor files. The worker's source is text in here
 // and becomes a Blob; it must be a classic worker, because Chromium refuses module workers from a local Blob. The wasm
-// is in here once, packed, and is handed to the worker when the page opens the engine.
-import packed from '../../pkg/gossip_workshop_bg.wasm';
+// comes from loader.js, and is handed to the worker when the page opens the engine.
 import { EngineClient } from '../../www/engine/client.js';
 import { showEngineNote } from '../../www/local-engine/note.js';
-import { packedWasmOf, storedEngine } from '../../www/local-engine/package.js';
+import { storedEngine } from '../../www/local-engine/package.js';
 import { start } from '../../www/main.js';
 import { offerCopies } from './copies.js';
+import { gunzip } from './gunzip.js';
 
 /* global BUILT_AT, WORKER_SOURCE */
 /** @typedef {import('../../www/local-engine/package.js').LocalEngine} LocalEngine */
@@ -14,11 +14,7 @@ import { offerCopies } from './copies.js';
 /** @param {LocalEngine | null} local  Replaces the built-in engine. */
 function engineOf(local) {
   const source = URL.createObjectURL(new Blob([local?.glue ?? '', WORKER_SOURCE], { type: 'text/javascript' }));
-  const unpacked = async () => {
-    const stream = new Blob([local ? packedWasmOf(local) : packed]).stream().pipeThrough(new DecompressionStream('gzip'));
-    return new Response(stream).arrayBuffer();
-  };
-  return { worker: () => new Worker(source), wasm: unpacked };
+  return { worker: () => new Worker(source), wasm: () => (local ? gunzip(local.wasm).arrayBuffer() : self.bundled.wasm) };
 }
 
 /** @param {LocalEngine} local */
@@ -31,6 +27,6 @@ async function verify(local) {
 
 // A saved copy always contains and runs the built-in engine.
 const local = document.documentElement.dataset.run ? null : storedEngine();
-if (!local) offerCopies(document.currentScript);
+if (!local) offerCopies(self.bundled.script);
 start(engineOf(local));
 showEngineNote({ builtAt: BUILT_AT * 1000, local, verify });

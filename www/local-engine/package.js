@@ -38,12 +38,6 @@ export async function readPackage(files) {
 }
 
 /**
- * Returns the gzipped wasm.
- * @param {LocalEngine} engine
- */
-export const packedWasmOf = ({ wasm }) => Uint8Array.from(atob(wasm), (character) => character.charCodeAt(0));
-
-/**
  * Throws if the browser refuses to store the engine.
  * @param {LocalEngine} engine
  */
