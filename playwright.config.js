@@ -25,7 +25,7 @@ export default defineConfig({
   retries: process.env.CI ? 2 : 0,
   timeout: 60_000,
   expect: { timeout: 10_000 },
-  reporter: 'list',
+  reporter: [['list'], ['./tests/browser/exceptions-reporter.js']],
   snapshotPathTemplate: '{testDir}/shots/{arg}{ext}',
   use: {
     viewport: { width: 1280, height: 720 },

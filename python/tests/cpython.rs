@@ -217,10 +217,7 @@ fn compare(programs: &[String]) {
             "try:\n    exec({program:?}, {{}})\nexcept Exception as e:\n    print('ERR')\nprint('--{number}')"
         );
     }
-    let Some(lines) = real(&whole) else {
-        eprintln!("no python3 here: nothing to compare with");
-        return;
-    };
+    let lines = real(&whole).expect("python3 runs");
     let (mut wrong, mut refusals) = (Vec::new(), 0);
     for (theirs, program) in lines.split(|line| line.starts_with("--")).zip(programs) {
         let (mut ours, fault) = printed(program);
@@ -242,6 +239,7 @@ fn compare(programs: &[String]) {
 }
 
 #[test]
+#[ignore = "needs python3"]
 fn expressions_are_worth_the_same() {
     let mut author = Author(1);
     let mut programs = Vec::new();
@@ -253,6 +251,7 @@ fn expressions_are_worth_the_same() {
 }
 
 #[test]
+#[ignore = "needs python3"]
 fn programs_do_the_same() {
     let mut author = Author(2);
     let mut programs = Vec::new();
@@ -264,6 +263,7 @@ fn programs_do_the_same() {
 }
 
 #[test]
+#[ignore = "needs python3"]
 fn library_types_combine_the_same() {
     const PRELUDE: &str = "import copy, enum, json
 from collections import Counter, deque, namedtuple
@@ -292,6 +292,7 @@ class L(list): pass
 
 /// An `AttributeError` or `NameError` for something that CPython has could be swallowed by `except`.
 #[test]
+#[ignore = "needs python3"]
 fn every_public_name_works_or_is_refused() {
     const IMPORTS: &str = "import collections as c, hashlib, logging, sys, threading as t";
     const VALUES: &str = "1; 1.0; ''; b''; (); []; {}; set(); frozenset(); range(1); {}.keys(); (x for x in ''); \
@@ -301,7 +302,7 @@ fn every_public_name_works_or_is_refused() {
         "{IMPORTS}\nfor v in {VALUES:?}.split('; '): [print(f'({{v}}).{{n}}') for n in dir(eval(v)) if n[0] != '_']\n\
          [print(n) for n in dir(__builtins__) if n[0] != '_']"
     );
-    let Some(mut names) = real(&script) else { return eprintln!("no python3 here: nothing to compare with") };
+    let mut names = real(&script).expect("python3 runs");
     assert!(names.len() > 500);
     names.retain(|name| {
         printed(&format!("{IMPORTS}\n{name}")).1.is_some_and(|fault| fault.name != "UnsupportedFeature")

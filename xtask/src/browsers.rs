@@ -11,13 +11,23 @@ struct Browser {
     programs: &'static [&'static str],
     /// Where macOS keeps it.
     application: &'static str,
+    /// Where Windows keeps it, below one of [`WINDOWS_FOLDERS`].
+    windows: &'static [&'static str],
     debian_package: &'static str,
 }
+
+/// The environment variables that name the folders where Windows installs programs.
+const WINDOWS_FOLDERS: [&str; 3] = ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"];
 
 const CHROMIUM: Browser = Browser {
     variable: "CHROMIUM",
     programs: &["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"],
     application: "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+    windows: &[
+        r"Google\Chrome\Application\chrome.exe",
+        r"Chromium\Application\chrome.exe",
+        r"Microsoft\Edge\Application\msedge.exe",
+    ],
     debian_package: "chromium",
 };
 
@@ -25,6 +35,7 @@ const FIREFOX: Browser = Browser {
     variable: "FIREFOX",
     programs: &["firefox-esr", "firefox"],
     application: "/Applications/Firefox.app/Contents/MacOS/firefox",
+    windows: &[r"Mozilla Firefox\firefox.exe"],
     debian_package: "firefox-esr",
 };
 
@@ -36,7 +47,7 @@ pub fn chromium(shell: &Shell) -> Result<Option<PathBuf>> {
     let mut download = shell.node("node_modules/@playwright/test/cli.js");
     run(download.args(["install", "chromium"]))
         .map(|()| None)
-        .map_err(|problem| format!("{problem}; install Chromium or Chrome, or name one in $CHROMIUM"))
+        .map_err(|problem| format!("{problem}; install Chromium or Chrome, or set CHROMIUM to its path"))
 }
 
 /// Firefox's path, if there is one to be had.
@@ -55,9 +66,12 @@ fn find_or_install(shell: &Shell, browser: &Browser) -> Option<PathBuf> {
 fn find(shell: &Shell, browser: &Browser) -> Option<PathBuf> {
     let named = std::env::var_os(browser.variable).map(PathBuf::from);
     let installed = browser.programs.iter().filter_map(|program| shell.find(program));
-    named
-        .into_iter()
-        .chain(installed)
-        .chain([PathBuf::from(browser.application)])
-        .find(|path| ask(shell.command(&path.to_string_lossy()).arg("--version")).is_some())
+    let folders = WINDOWS_FOLDERS.into_iter().filter_map(std::env::var_os).map(PathBuf::from);
+    let on_windows = folders.flat_map(|folder| browser.windows.iter().map(move |file| folder.join(file)));
+    // On Windows, `chrome --version` opens a window instead of printing.
+    let works = |path: &PathBuf| match cfg!(windows) {
+        true => path.is_file(),
+        false => ask(shell.command(&path.to_string_lossy()).arg("--version")).is_some(),
+    };
+    named.into_iter().chain(installed).chain([PathBuf::from(browser.application)]).chain(on_windows).find(works)
 }

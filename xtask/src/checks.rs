@@ -1,12 +1,12 @@
 //! `cargo xtask test`: every check there is, the cheap ones first.
 
 use crate::page::{self, INDEX, SINGLE_FILE, WASM};
+use crate::report::{Exception, Outcome, Record, report};
 use crate::shell::{Result, Shell, run};
-use crate::{browsers, tools};
+use crate::{browsers, external, tools};
 use std::fs::File;
 use std::path::Path;
 use std::process::Command;
-use std::time::Instant;
 
 /// The size limit of the one-file page, which includes the compressed engine.
 const MAX_PAGE_BYTES: usize = 3_500_000;
@@ -28,12 +28,6 @@ enum Lane {
     Engine,
     /// All of it looks at what `build`, the first, made. When that failed, an older build must not pass in its place.
     Page,
-}
-
-enum Outcome {
-    Passed,
-    /// Couldn't be tried on this machine, and why.
-    Skipped(&'static str),
 }
 
 const STEPS: &[Step] = &[
@@ -58,7 +52,7 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
     } else {
         let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();
         if let Some(name) = names.iter().find(|name| !known.contains(name)) {
-            return Err(format!("there is no step `{name}`; there are quick, {}", known.join(", ")));
+            return Err(format!("unknown step `{name}`; choose from quick, {}", known.join(", ")));
         }
         let named = |step: &&Step| names.is_empty() || names.contains(&step.name);
         STEPS.iter().filter(named).map(|step| (step, step.check)).collect()
@@ -74,13 +68,7 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
         let shown = in_turn(shell, &page);
         beside.join().map(|records| [records, shown].into_iter().flatten().collect::<Vec<_>>())
     });
-    records.map(|records| report(&records)).map_err(|_| "a check broke down".into())
-}
-
-struct Record {
-    name: &'static str,
-    seconds: f64,
-    result: Result<Outcome>,
+    records.map(|records| report(&records)).map_err(|_| "a step panicked".into())
 }
 
 /// One step after the other, before the eyes of whoever started them.
@@ -90,8 +78,8 @@ fn in_turn(shell: &Shell, steps: &[(&Step, Check)]) -> Vec<Record> {
         println!("\n==> {}", step.name);
         let build_failed = records.iter().any(|record| record.name == "build" && record.result.is_err());
         records.push(match step.lane == Lane::Page && build_failed {
-            true => Record { name: step.name, seconds: 0.0, result: Err("not tried, because the build failed".into()) },
-            false => attempt(shell, step, check),
+            true => Record { name: step.name, seconds: 0.0, result: Err("not run, because the build failed".into()) },
+            false => Record::of(step.name, || check(shell)),
         });
     }
     records
@@ -102,43 +90,22 @@ fn aside(shell: &Shell, step: &Step, check: Check) -> Record {
     let path = shell.root.join(format!("target/{}.log", step.name));
     let (seconds, result) = match File::create(&path) {
         Ok(log) => {
-            let record = attempt(&shell.aside(log), step, check);
+            let record = Record::of(step.name, || check(&shell.aside(log)));
             (record.seconds, record.result)
         }
         Err(problem) => (0.0, Err(format!("{}: {problem}", path.display()))),
     };
     match &result {
-        Ok(_) => println!("\n==> beside this, {} passed after {seconds:.1} s", step.name),
+        Ok(_) => println!("\n==> {} (in the background) passed in {seconds:.1} s", step.name),
         Err(_) => {
-            println!("\n==> beside this, {} failed:\n{}", step.name, std::fs::read_to_string(&path).unwrap_or_default())
+            println!(
+                "\n==> {} (in the background) failed:\n{}",
+                step.name,
+                std::fs::read_to_string(&path).unwrap_or_default()
+            )
         }
     }
     Record { name: step.name, seconds, result }
-}
-
-fn attempt(shell: &Shell, step: &Step, check: Check) -> Record {
-    let start = Instant::now();
-    let result = check(shell);
-    if let Err(problem) = &result {
-        println!("{problem}");
-    }
-    Record { name: step.name, seconds: start.elapsed().as_secs_f64(), result }
-}
-
-/// Prints the table and, last, the line that tools look for.
-fn report(records: &[Record]) -> bool {
-    println!();
-    for Record { name, seconds, result } in records {
-        match result {
-            Ok(Outcome::Passed) => println!("passed   {name:10} {seconds:6.1} s"),
-            Ok(Outcome::Skipped(reason)) => println!("skipped  {name:10} {reason}"),
-            Err(problem) => println!("FAILED   {name:10} {problem}"),
-        }
-    }
-    let passed = records.iter().filter(|record| matches!(record.result, Ok(Outcome::Passed))).count();
-    let failed = records.iter().filter(|record| record.result.is_err()).count();
-    println!("\n{passed} passed, {failed} failed");
-    failed == 0
 }
 
 fn format(shell: &Shell) -> Result<Outcome> {
@@ -163,7 +130,17 @@ fn native(shell: &Shell) -> Result<Outcome> {
     if shell.find("parallel").is_none() {
         let _ = tools::debian_package(shell, "parallel");
     }
-    passed(run(shell.command("cargo").args(["test", "--workspace", "--all-features", "--no-fail-fast"])))
+    let arguments = ["test", "--workspace", "--all-features", "--no-fail-fast"];
+    let ordinary = run(shell.command("cargo").args(arguments));
+    let (runnable, skipped): (Vec<_>, Vec<_>) =
+        external::tests(shell)?.into_iter().partition(|test| test.can_run(shell));
+    if !runnable.is_empty() {
+        let names = runnable.iter().map(|test| &test.name);
+        run(shell.command("cargo").args(arguments).args(["--tests", "--", "--ignored"]).args(names))?;
+    }
+    ordinary?;
+    let skipped = skipped.iter().map(|test| format!("{} (needs {})", test.name, test.program));
+    Ok(Outcome::PassedExcept(skipped.map(|test| Exception { status: "skipped".into(), test }).collect()))
 }
 
 /// The engine's own units, the same digests as ever, and the house rules.
@@ -175,11 +152,12 @@ fn native_quick(shell: &Shell) -> Result<Outcome> {
 /// Searches for what breaks the engine, and then for a program that breaks the small Python, one seed after another from a new one on. Two
 /// searches share the cores; each ends with its first find.
 pub fn soak(shell: &Shell, minutes: &str) -> Result {
-    let minutes: f64 = minutes.parse().map_err(|_| format!("`{minutes}` is no number of minutes"))?;
+    let minutes: f64 = minutes.parse().map_err(|_| format!("`{minutes}` is not a number of minutes"))?;
     let since_epoch = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
     let mut command = shell.command("cargo");
     let tests = ["--workspace", "--test", "engine", "--test", "mutants"];
     command.args(["test", "--profile", "soak"]).args(tests).args(["--", "--ignored", "--nocapture"]);
+    command.args(external::tests(shell)?.iter().flat_map(|test| ["--skip", &test.name]));
     command.env("SOAK", minutes.to_string()).env("SEED", since_epoch.as_nanos().to_string());
     run(&mut command)
 }
@@ -195,10 +173,10 @@ fn size(shell: &Shell) -> Result<Outcome> {
         let bytes = tools::read(&shell.root.join(file))?;
         println!("{file}: {} bytes", bytes.len());
         if file == SINGLE_FILE && bytes.len() > MAX_PAGE_BYTES {
-            return Err(format!("{file} is {} bytes, more than {MAX_PAGE_BYTES}", bytes.len()));
+            return Err(format!("{file} is {} bytes; the limit is {MAX_PAGE_BYTES}", bytes.len()));
         }
         if let Some(folder) = homes.iter().flatten().find(|folder| mentions(&bytes, folder)) {
-            return Err(format!("{file} names the folder {}", folder.display()));
+            return Err(format!("{file} contains the local path {}", folder.display()));
         }
     }
     Ok(Outcome::Passed)
@@ -245,29 +223,34 @@ fn unit_tests(shell: &Shell) -> Result<Command> {
 /// One test watches real nodes. With the features of the engine's tests, so that nothing is compiled twice.
 fn browser(shell: &Shell) -> Result<Outcome> {
     run(shell.command("cargo").args(["build", "--workspace", "--all-features", "--bin", "gossip-node"]))?;
-    passed(run(&mut browser_tests(shell)?))
+    browser_tests(shell, &[])
 }
 
 /// Whether the page opens, as modules and from disk.
 fn browser_quick(shell: &Shell) -> Result<Outcome> {
-    passed(run(browser_tests(shell)?.arg("opens")))
+    browser_tests(shell, &["opens"])
 }
 
-fn browser_tests(shell: &Shell) -> Result<Command> {
+fn browser_tests(shell: &Shell, filters: &[&str]) -> Result<Outcome> {
     tools::page_packages(shell)?;
     let mut command = shell.node("node_modules/@playwright/test/cli.js");
     if let Some(chromium) = browsers::chromium(shell)? {
         command.env("CHROMIUM", chromium);
     }
-    command.arg("test");
-    Ok(command)
+    let file = shell.root.join("test-results/exceptions.tsv");
+    run(command.arg("test").args(filters).env("TEST_EXCEPTIONS_FILE", &file))?;
+    let text = std::fs::read_to_string(&file).map_err(tools::at(&file))?;
+    let rows = text.lines().filter_map(|line| line.split_once('\t'));
+    Ok(Outcome::PassedExcept(
+        rows.map(|(status, test)| Exception { status: status.into(), test: test.into() }).collect(),
+    ))
 }
 
 /// Firefox's rules for local files differ from Chromium's, and Playwright can't drive an ordinary Firefox.
 fn firefox(shell: &Shell) -> Result<Outcome> {
     tools::page_packages(shell)?;
     let Some(firefox) = browsers::firefox(shell) else {
-        return Ok(Outcome::Skipped("there is no Firefox here; $FIREFOX may name one"));
+        return Ok(Outcome::Skipped("Firefox was not found; set FIREFOX to its path"));
     };
     let mut command = shell.node("tests/browser/firefox.mjs");
     passed(run(command.args([INDEX, SINGLE_FILE]).env("FIREFOX", firefox)))

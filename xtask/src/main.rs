@@ -3,8 +3,12 @@
 
 mod browsers;
 mod checks;
+mod external;
 mod page;
 mod receipts;
+mod release;
+mod report;
+mod semver;
 mod shell;
 mod tools;
 
@@ -13,14 +17,16 @@ use std::process::ExitCode;
 
 const USAGE: &str = "\
 usage: cargo xtask <command>
-  demo            build the page and open it
-  build           build the page: pkg/ and www/dist/
-  serve [port]    build the page and serve it to this machine, port 8137 unless told
-  renew           build the page and put it into the repository, where it opens without tools
-  test quick      what tells most in little time, before each commit
-  test [step...]  everything, or only the named steps
-  soak [minutes]  random scenarios and storms of faults, ten minutes unless told; each time others
-  receipts        puts real clusters of Serf and Redis beside simulated ones";
+  demo               build the page and open it
+  build              build the page into pkg/ and www/dist/
+  serve [port]       build the page and serve it on localhost (default port: 8137)
+  renew              rebuild the committed page, gossip-workshop.html
+  test quick         run the fast checks; use it before each commit
+  test [step...]     run all checks, or only the named steps
+  soak [minutes]     test random scenarios and faults with new seeds (default: 10 minutes)
+  receipts           compare real Serf and Redis clusters with the simulation
+  release [step...]  build the packages, then install and run each; publishes nothing
+  semver [commit]    check the Rust API for breaking changes (default: since the last release)";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -45,11 +51,14 @@ fn dispatch(words: &[&str]) -> Result<bool> {
         ["serve", port] => page::serve(&shell, port)?,
         ["renew"] => page::renew(&shell)?,
         ["test", steps @ ..] => return checks::test(&shell, steps),
+        ["release", steps @ ..] => return release::release(&shell, steps),
+        ["semver"] => semver::check(&shell, semver::BASELINE)?,
+        ["semver", baseline] => semver::check(&shell, baseline)?,
         ["receipts"] => receipts::receipts(&shell)?,
         ["soak"] => checks::soak(&shell, "10")?,
         ["soak", minutes] => checks::soak(&shell, minutes)?,
-        [] => println!("{USAGE}"),
-        _ => return Err(format!("no such command\n{USAGE}")),
+        [] | ["help" | "--help" | "-h"] => println!("{USAGE}"),
+        _ => return Err(format!("unknown command `{}`\n{USAGE}", words.join(" "))),
     }
     Ok(true)
 }

@@ -48,7 +48,7 @@ pub fn renew(shell: &Shell) -> Result {
         std::fs::copy(shell.root.join("www/dist").join(file), shell.root.join(file))
             .map_err(|problem| format!("{file}: {problem}"))?;
     }
-    println!("\n{} and docs/page.png are new: commit them.", KEPT_FILES.join(", "));
+    println!("\nUpdated {} and docs/page.png. Commit them.", KEPT_FILES.join(", "));
     Ok(())
 }
 
@@ -67,13 +67,13 @@ pub fn demo(shell: &Shell) -> Result {
 /// Best effort: the address has been printed.
 fn open(shell: &Shell, page: &Path) {
     let Some((program, before)) = opener() else {
-        println!("There is no display here: open the address in a browser.");
+        println!("No display was found. Open the address in a browser.");
         return;
     };
     let mut command = shell.command(program);
     command.args(before).arg(page).stdout(Stdio::null()).stderr(Stdio::null());
     if command.spawn().is_err() {
-        println!("No browser could be started: open the address yourself.");
+        println!("Could not start a browser. Open the address yourself.");
     }
 }
 
@@ -92,7 +92,7 @@ fn opener() -> Option<(&'static str, &'static [&'static str])> {
 }
 
 /// A path as a browser's address: everything but plain characters escaped.
-fn file_address(path: &Path) -> String {
+pub fn file_address(path: &Path) -> String {
     let path = path.to_string_lossy().replace('\\', "/");
     let escape = |byte: u8| match byte {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'/' | b'-' | b'.' | b'_' | b'~' | b':' => {

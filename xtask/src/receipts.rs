@@ -69,7 +69,7 @@ impl Programs {
         let folder = self.folder.join(place.to_string());
         std::fs::create_dir_all(&folder).map_err(|problem| format!("{}: {problem}", folder.display()))?;
         command.current_dir(folder).stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null());
-        let mut child = command.spawn().map_err(|problem| format!("{command:?} can't be started: {problem}"))?;
+        let mut child = command.spawn().map_err(|problem| format!("could not start {command:?}: {problem}"))?;
         let (output, speaker) = (child.stdout.take().ok_or("no output")?, self.speaker.clone());
         thread::spawn(move || {
             for line in BufReader::new(output).lines().map_while(std::io::Result::ok) {
@@ -102,7 +102,7 @@ impl Programs {
             }
         }
         Err(format!(
-            "after {} s only {} of {count} programs had said what was waited for",
+            "timed out after {} s: only {} of {count} processes logged the expected line",
             PATIENCE.as_secs(),
             heard.len()
         ))
@@ -115,12 +115,12 @@ pub fn receipts(shell: &Shell) -> Result {
         ["serf", "redis-server", "redis-cli"].into_iter().filter(|name| shell.find(name).is_none()).collect();
     if !missing.is_empty() {
         return Err(format!(
-            "{} can't be found. On Debian: apt install serf redis-server redis-tools",
+            "could not find {}. On Debian: apt install serf redis-server redis-tools",
             missing.join(", ")
         ));
     }
     shell::run(shell.command("cargo").args(["build", "--release", "--features", "cli", "--bin", "gossip-lab"]))?;
-    println!("Real agents crash, real masters die: some three minutes.");
+    println!("Measuring real Serf and Redis clusters. This takes about three minutes.");
     let (serf, redis) = thread::scope(|scope| {
         let redis = scope.spawn(|| redis(shell));
         (serf(shell), redis.join().expect("no receipt panics"))
@@ -151,7 +151,7 @@ fn in_words(mut seconds: Vec<f64>) -> String {
     seconds.sort_by(f64::total_cmp);
     match (seconds.first(), seconds.last()) {
         (Some(least), Some(most)) => {
-            format!("{:.2} s ({least:.2} to {most:.2}, {} times)", seconds[seconds.len() / 2], seconds.len())
+            format!("{:.2} s ({least:.2} to {most:.2}, {} runs)", seconds[seconds.len() / 2], seconds.len())
         }
         _ => "never".to_string(),
     }
@@ -166,9 +166,9 @@ fn simulate(shell: &Shell, receipt: &Receipt) -> Result<String> {
     let mut rows = table.lines().map(|line| line.split(',').collect::<Vec<_>>());
     let heading = rows.next().unwrap_or_default();
     let column = |name| heading.iter().position(|title| *title == name).unwrap_or_default();
-    let row = rows.find(|row| row[column("metric")] == receipt.metric).ok_or("the lab has no such metric")?;
+    let row = rows.find(|row| row[column("metric")] == receipt.metric).ok_or("gossip-lab did not report the metric")?;
     let [median, least, most] = ["p50", "min", "max"].map(|name| row[column(name)].parse().unwrap_or(f64::NAN));
-    Ok(format!("{median:.2} s ({least:.2} to {most:.2}, 200 times)"))
+    Ok(format!("{median:.2} s ({least:.2} to {most:.2}, 200 runs)"))
 }
 
 /// Moments that fall anywhere in a second, for agents and servers act by the second.
@@ -233,12 +233,17 @@ fn serf(shell: &Shell) -> Result<Vec<Receipt>> {
     ];
     Ok(vec![
         Receipt {
-            what: "Serf, 5 agents: all know of a crash after",
+            what: "Serf, 5 agents: time until all detect a crash",
             real: crashes,
             metric: "detect_all",
             sweep: crash,
         },
-        Receipt { what: "Serf, 5 agents: all have an event after", real: events, metric: "delay_last", sweep: event },
+        Receipt {
+            what: "Serf, 5 agents: time until all receive an event",
+            real: events,
+            metric: "delay_last",
+            sweep: event,
+        },
     ])
 }
 
@@ -281,13 +286,13 @@ fn redis(shell: &Shell) -> Result<Vec<Receipt>> {
         &["--protocol", "redis", "--nodes", "6", "--set", "node-timeout=2s", "--until", "30s", "--at", "12.37s kill 1"];
     Ok(vec![
         Receipt {
-            what: "Redis Cluster, 6 nodes, timeout 2 s: a dead master has failed after",
+            what: "Redis Cluster, 6 nodes, timeout 2 s: time until a crashed master is marked FAIL",
             real: found,
             metric: "fail_first",
             sweep,
         },
         Receipt {
-            what: "Redis Cluster, the same: its replica has taken over after",
+            what: "Redis Cluster, same setup: time until its replica takes over",
             real: replaced,
             metric: "takeover",
             sweep,

@@ -26,7 +26,7 @@ impl Shell {
         let inherited = std::env::var_os("PATH").unwrap_or_default();
         let folders = private_folders(&root)?.into_iter();
         let path = std::env::join_paths(folders.chain(std::env::split_paths(&inherited)))
-            .map_err(|problem| format!("PATH can't be extended: {problem}"))?;
+            .map_err(|problem| format!("could not extend PATH: {problem}"))?;
         Ok(Self { root, path, log: None })
     }
 
@@ -105,7 +105,7 @@ fn judge(command: &Command, status: std::io::Result<ExitStatus>) -> Result {
 }
 
 fn cannot_start(command: &Command, problem: std::io::Error) -> String {
-    format!("`{}` can't be started: {problem}", show(command))
+    format!("could not start `{}`: {problem}", show(command))
 }
 
 /// The command as one would type it.

@@ -28,7 +28,7 @@ pub fn cargo_home() -> PathBuf {
 }
 
 /// The version of a package in Cargo.lock. The generated glue and the tool that makes it must agree to the last digit.
-fn locked_version(root: &Path, package: &str) -> Result<String> {
+pub fn locked_version(root: &Path, package: &str) -> Result<String> {
     let file = root.join("Cargo.lock");
     let lock = std::fs::read_to_string(&file).map_err(|problem| format!("{}: {problem}", file.display()))?;
     version_in(&lock, package).map(str::to_owned).ok_or(format!("Cargo.lock doesn't list {package}"))
@@ -68,7 +68,7 @@ fn rustup(shell: &Shell, arguments: &[&str]) -> Result {
     if shell.find("rustup").is_none() {
         let wish = arguments.join(" ");
         return Err(format!(
-            "this Rust lacks something, and there is no rustup for `rustup {wish}`: install it from https://rustup.rs"
+            "`rustup {wish}` is required, but rustup was not found; install it from https://rustup.rs"
         ));
     }
     run(shell.command("rustup").args(arguments))
@@ -82,13 +82,13 @@ fn cargo_tool(shell: &Shell, name: &str, program: &str, version: &str) -> Result
     if answer.split_whitespace().any(|word| word == version) {
         return Ok(());
     }
-    println!("{name} {version} is missing: compiling it, once, in a minute or two");
+    println!("Installing {name} {version}. This takes a minute or two, the first time only.");
     let home = private_home(name, version);
     let build = shell.root.join("target/tools");
     let mut command = shell.command("cargo");
     command.args(["install", name, "--version", version, "--locked", "--debug", "--root"]).arg(home);
     command.arg("--target-dir").arg(build).env("CARGO_PROFILE_DEV_DEBUG", "0");
-    run(&mut command).map_err(|problem| format!("{problem}; it needs the crate registry once"))
+    run(&mut command).map_err(|problem| format!("{problem}; the first run needs access to the crate registry"))
 }
 
 /// Node itself, and the packages of package-lock.json, fetched only when the lock differs from what is installed.
@@ -99,19 +99,20 @@ pub fn page_packages(shell: &Shell) -> Result {
     if read(&installed).is_ok_and(|lock| lock == wanted) {
         return Ok(());
     }
-    run(shell.command("npm").arg("ci")).map_err(|problem| format!("{problem}; it needs the npm registry once"))?;
+    run(shell.command("npm").arg("ci"))
+        .map_err(|problem| format!("{problem}; the first run needs access to the npm registry"))?;
     std::fs::write(&installed, wanted).map_err(|problem| format!("{}: {problem}", installed.display()))
 }
 
 pub fn node(shell: &Shell) -> Result {
     let advice =
         format!("install Node {NODE_MAJOR} or newer, with npm, from https://nodejs.org or your system's packages");
-    let version = ask(shell.command("node").arg("--version")).ok_or(format!("there is no Node: {advice}"))?;
+    let version = ask(shell.command("node").arg("--version")).ok_or(format!("Node was not found; {advice}"))?;
     let major = version.trim_start_matches('v').split('.').next().and_then(|number| number.parse().ok());
     match major {
         Some(NODE_MAJOR..) if shell.find("npm").is_some() => Ok(()),
-        Some(NODE_MAJOR..) => Err(format!("this Node came without npm: {advice}")),
-        _ => Err(format!("this Node is {version}: {advice}")),
+        Some(NODE_MAJOR..) => Err(format!("npm was not found; {advice}")),
+        _ => Err(format!("Node {version} is too old; {advice}")),
     }
 }
 
@@ -135,7 +136,12 @@ pub fn debian_package(shell: &Shell, package: &str) -> Option<()> {
 }
 
 pub fn read(file: &Path) -> Result<Vec<u8>> {
-    std::fs::read(file).map_err(|problem| format!("{}: {problem}", file.display()))
+    std::fs::read(file).map_err(at(file))
+}
+
+/// Adds the path to an I/O error.
+pub fn at(path: &Path) -> impl Fn(std::io::Error) -> String {
+    move |error| format!("{}: {error}", path.display())
 }
 
 #[cfg(test)]

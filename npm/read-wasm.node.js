@@ -1,0 +1,1 @@
+export { readFile as readWasm } from 'node:fs/promises';

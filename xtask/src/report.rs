@@ -1,0 +1,78 @@
+//! The table of results that `test` and `release` end with.
+
+use crate::shell::Result;
+use std::time::Instant;
+
+pub enum Outcome {
+    Passed,
+    /// Nothing failed, but these tests did not simply pass.
+    PassedExcept(Vec<Exception>),
+    /// The step cannot run on this machine, for this reason.
+    Skipped(&'static str),
+}
+
+/// A test that was `skipped` or `flaky`.
+pub struct Exception {
+    pub status: String,
+    pub test: String,
+}
+
+pub struct Record {
+    pub name: &'static str,
+    pub seconds: f64,
+    pub result: Result<Outcome>,
+}
+
+impl Record {
+    /// Runs and times a step.
+    pub fn of(name: &'static str, step: impl FnOnce() -> Result<Outcome>) -> Self {
+        let start = Instant::now();
+        let result = step();
+        if let Err(problem) = &result {
+            println!("{problem}");
+        }
+        Self { name, seconds: start.elapsed().as_secs_f64(), result }
+    }
+}
+
+/// Prints the table. Returns false if a step failed.
+pub fn report(records: &[Record]) -> bool {
+    println!("\n{}", table(records));
+    records.iter().all(|record| record.result.is_ok())
+}
+
+/// Tools parse the last line, which counts steps.
+fn table(records: &[Record]) -> String {
+    let (mut table, mut passed, mut failed) = (String::new(), 0, 0);
+    for Record { name, seconds, result } in records {
+        let mut row = |status: &str, detail: &str| table += &format!("{status:8} {name:10} {detail}\n");
+        match result {
+            Ok(Outcome::Skipped(reason)) => row("skipped", reason),
+            Ok(_) => {
+                passed += 1;
+                row("passed", &format!("{seconds:6.1} s"));
+            }
+            Err(problem) => {
+                failed += 1;
+                row("FAILED", problem);
+            }
+        }
+        if let Ok(Outcome::PassedExcept(exceptions)) = result {
+            exceptions.iter().for_each(|exception| row(&exception.status, &exception.test));
+        }
+    }
+    format!("{table}\n{passed} passed, {failed} failed")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn skipped_and_flaky_are_listed_and_not_counted_as_passed() {
+        let flaky = Outcome::PassedExcept(vec![Exception { status: "flaky".into(), test: "opens".into() }]);
+        let steps = [("browser", flaky), ("firefox", Outcome::Skipped("not found"))];
+        let table = table(&steps.map(|(name, outcome)| Record { name, seconds: 1.0, result: Ok(outcome) }));
+        assert!(table.ends_with("flaky    browser    opens\nskipped  firefox    not found\n\n1 passed, 0 failed"));
+    }
+}
