@@ -4,7 +4,9 @@
 //! that a worker can transfer them. Times are microseconds as numbers. Whatever is refused is thrown as a
 //! [`Problem`] or, for a set-up, as a list of them.
 
+#[cfg(feature = "advise")]
 mod advise;
+#[cfg(feature = "python")]
 mod grade;
 mod lab;
 mod phone;
@@ -16,14 +18,30 @@ use crate::engine::Engine;
 use crate::engine::message::Name;
 use crate::knob::Problem;
 use crate::protocol::NodeId;
-use crate::registry;
+use crate::registry::Registry;
 use crate::settings::{MAX_NODES_ON_PAGE, Setup};
 use crate::sim::scenario;
 use crate::time::Instant;
 use js_sys::{Array, Float64Array, Object, Reflect, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
+use std::sync::OnceLock;
 use wasm_bindgen::prelude::*;
+
+static REGISTRY: OnceLock<Registry> = OnceLock::new();
+
+/// Sets the protocols that JavaScript sees. Call it from your crate's `#[wasm_bindgen(start)]` function.
+///
+/// # Panics
+///
+/// If the registry was already set or used.
+pub fn set_registry(registry: Registry) {
+    assert!(REGISTRY.set(registry).is_ok(), "the registry was already set or used");
+}
+
+fn registry() -> &'static Registry {
+    REGISTRY.get_or_init(Registry::builtin)
+}
 
 /// A run, as the page holds it.
 #[wasm_bindgen]
@@ -34,11 +52,20 @@ pub struct Workshop {
 /// Everything static: limits, topologies, protocols with their knobs, commands.
 #[wasm_bindgen]
 pub fn catalog() -> JsValue {
-    let catalog = to_js(&catalog::catalog());
+    let mut catalog = catalog::of_registry(registry());
+    // Callers of the first release look for the protocols' own commands under `commands`, here and in each protocol.
+    for deed in registry().entries().iter().flat_map(|entry| entry.info.deeds) {
+        if catalog.commands.iter().all(|command| command.name != deed.name) {
+            catalog.commands.push(catalog::Named { name: deed.name, label: deed.usage, help: deed.help });
+        }
+    }
+    let catalog = to_js(&catalog);
     // Set here because a new field on `ProtocolEntry` would break Rust callers.
     let protocols = Reflect::get(&catalog, &"protocols".into()).expect("the catalog is an object");
-    for (protocol, entry) in Array::from(&protocols).iter().zip(registry::REGISTRY.iter()) {
+    for (protocol, entry) in Array::from(&protocols).iter().zip(registry().entries()) {
         Reflect::set(&protocol, &"default_nodes".into(), &entry.default_nodes.into()).expect("a protocol is an object");
+        let commands: Vec<_> = entry.info.deeds.iter().map(|deed| deed.name).collect();
+        Reflect::set(&protocol, &"commands".into(), &to_js(&commands)).expect("a protocol is an object");
     }
     catalog
 }
@@ -88,7 +115,7 @@ impl Workshop {
         if !problems.is_empty() {
             return Err(to_js(&problems));
         }
-        let engine = registry::begin(&setup).map_err(|problems| to_js(&problems))?;
+        let engine = registry().begin(&setup).map_err(|error| to_js(&error.problems))?;
         Ok(Self { engine })
     }
 
@@ -197,7 +224,7 @@ impl Workshop {
 
     /// The run's protocol as in the catalog, but with the names that this very run has for its messages, commands and groups.
     pub fn protocol(&self) -> JsValue {
-        to_js(&catalog::of_run(&*self.engine))
+        to_js(&catalog::of_run_in(registry(), &*self.engine))
     }
 
     /// The closed roads: each node's side of a partition, and groups from which nothing reaches other groups.
@@ -277,7 +304,7 @@ fn problems(setup: &Setup) -> Vec<Problem> {
         );
         return vec![Problem::new("nodes", message)];
     }
-    registry::check(setup).err().unwrap_or_default()
+    registry().check(setup).err().map(Vec::from).unwrap_or_default()
 }
 
 fn instant(micros: f64) -> Instant {

@@ -2,6 +2,26 @@
 //!
 //! A run is a pure function of protocol, settings, seed and timed commands.
 //!
+//! ```
+//! use gossip_workshop::{registry::Registry, sim::scenario, time::Instant};
+//!
+//! let setup = scenario::read("gossip 4; protocol rumor; nodes 100; seed 7; at 0s inject 1")?;
+//! let mut run = Registry::builtin().begin(&setup)?;
+//! let one_minute = Instant::from_micros(60_000_000);
+//! run.seek(one_minute);
+//! assert_eq!(run.status().knows, 100);
+//!
+//! // Rewind, and see what a partition would have changed.
+//! run.seek(Instant::ZERO);
+//! run.command("partition 1-50 | 51-100")?;
+//! run.seek(one_minute);
+//! assert_eq!(run.status().knows, 50);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! To add a protocol, implement [`protocol::Protocol`] and pass it to [`registry::Registry::with`], as
+//! `examples/flood.rs` does. The features `advise` and `python` are on by default; `cli` adds the command line.
+//!
 //! Modules in reading order:
 //!
 //! | module | holds |
@@ -20,6 +40,7 @@
 //! | [`engine`] | the small face of a run that page and command line talk to |
 //! | [`grade`] | a program that somebody wrote, put through faults and judged |
 //! | [`registry`] | every protocol behind one face: one line each |
+//! | [`contract`] | the tests that every protocol must pass, for any registry |
 //! | [`lab`], [`theory`], [`forecast`] | many runs measured, what theory says, and where the two meet |
 //! | [`advise`] | somebody's own configuration, and what it comes to |
 //! | [`catalog`], `bindings` | all that is fixed, for menus and help; the only place that knows wasm |
@@ -28,6 +49,7 @@
 //! What holds everywhere, most of it by `tests/tidy.rs`: no clock, file, thread or global dice below `bindings`; no container whose
 //! order is not a function of the seed; `ln`, `exp` and `pow` through `libm` only; who imports whom stands in one table.
 
+#[cfg(feature = "advise")]
 pub mod advise;
 pub mod belief;
 #[cfg(target_arch = "wasm32")]
@@ -35,10 +57,14 @@ pub mod bindings;
 pub mod catalog;
 #[cfg(feature = "cli")]
 pub mod cli;
+mod compat;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod contract;
 pub mod dice;
 pub mod engine;
 pub mod fingerprint;
 pub mod forecast;
+#[cfg(feature = "python")]
 pub mod grade;
 pub mod host;
 pub mod kit;

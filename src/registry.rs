@@ -39,6 +39,7 @@ pub const REGISTRY: &[Entry] = &[
     Entry::shared::<dynamo::Dynamo>().with_default_nodes(8),
     Entry::shared::<cassandra::Cassandra>().with_default_nodes(6),
     Entry::shared::<riak::Riak>().with_default_nodes(8),
+    #[cfg(feature = "python")]
     Entry::shared::<program::Program>(),
 ];
 
@@ -48,7 +49,7 @@ static BUILTIN: Registry = Registry::builtin();
 /// What real nodes did: no menu offers it, for it needs some.
 const RECORDED: Entry = Entry {
     trials: |_, _, _, _| {
-        Err(vec![Problem::new("protocol", "What real nodes did was done once; it has no other dice.")])
+        Err(vec![Problem::new("protocol", "A recording cannot be run with other seeds. Use gossip-lab replay.")])
     },
     ..Entry::of::<recorded::Recorded>()
 };

@@ -15,6 +15,7 @@
 use crate::host::Times;
 use crate::member::{Entry, Member, Wish};
 use crate::protocol::{Belief, NodeId, Note, Order, Start};
+#[cfg(feature = "python")]
 use crate::protocols::program::Program;
 use crate::protocols::recorded::report;
 use crate::protocols::swim::Swim;
@@ -22,12 +23,15 @@ use crate::registry::Problems;
 use crate::settings::Setup;
 
 /// What phones can speak: what tells the living from the dead and takes news along, and what somebody has written in class.
-const PROTOCOLS: [Entry; 2] = [Entry::of::<Swim>(), Entry::of::<Program>()];
+const PROTOCOLS: &[Entry] = &[
+    Entry::of::<Swim>(),
+    #[cfg(feature = "python")]
+    Entry::of::<Program>(),
+];
 
 /// The one that a set-up names.
 pub fn protocol(setup: &Setup) -> &'static Entry {
-    let [usual, ..] = &PROTOCOLS;
-    PROTOCOLS.iter().find(|entry| entry.info.name == setup.protocol).unwrap_or(usual)
+    PROTOCOLS.iter().find(|entry| entry.info.name == setup.protocol).unwrap_or(&PROTOCOLS[0])
 }
 
 /// One such member.

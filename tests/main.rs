@@ -6,6 +6,7 @@
 mod advise;
 mod central;
 mod contract;
+mod deprecated;
 mod faults;
 mod following;
 mod grade;

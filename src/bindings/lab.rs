@@ -1,12 +1,11 @@
 //! The lab's face for JavaScript: bare runs by the seed, what they come to, and what theory says.
 
-use super::{from_js, problems, refusal, to_js};
+use super::{from_js, problems, refusal, registry, to_js};
 use crate::forecast;
 use crate::lab::grid::{self, Axis};
 use crate::lab::metrics::METRICS;
 use crate::lab::summary::Summary;
 use crate::lab::{self, Digest, Outcome, Plan, Until};
-use crate::registry;
 use crate::settings::Setup;
 use js_sys::Float64Array;
 use serde::{Deserialize, Serialize};
@@ -56,7 +55,7 @@ pub fn trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Flo
         rows.push(f64::from(u8::from(outcome.ending == lab::Ending::Cap)));
     };
     let mut seeds = (0..count).map(|seed| first.wrapping_add(seed));
-    registry::trials(&setup, plan, &mut seeds, &mut report).map_err(|problems| to_js(&problems))?;
+    registry().trials(&setup, plan, &mut seeds, &mut report).map_err(|error| to_js(&error.problems))?;
     Ok(Float64Array::from(&rows[..]))
 }
 

@@ -16,11 +16,14 @@
 
 mod report;
 
+#[allow(deprecated)]
+pub use crate::compat::merkle_tree::*;
+
 use crate::dice::{mix, scale};
 use serde::{Deserialize, Serialize};
 
 /// Bytes of a hash on the wire.
-const HASH_BYTES: usize = 8;
+pub const HASH_BYTES: usize = 8;
 /// Bytes of a cell's index on the wire.
 pub const INDEX_BYTES: usize = 4;
 
@@ -86,7 +89,7 @@ impl MerkleTree {
     }
 
     /// The hash over everything.
-    fn root(&self) -> u64 {
+    pub fn root(&self) -> u64 {
         self.hash(0, &self.entries)
     }
 
@@ -117,7 +120,7 @@ impl MerkleTree {
     }
 
     /// The hashes of the children of a cell, one level further down. Most are of nothing, and cost nothing.
-    fn children(&self, level: u32, index: u32) -> Vec<u64> {
+    pub fn children(&self, level: u32, index: u32) -> Vec<u64> {
         let first = self.entries.partition_point(|(bucket, _)| self.cell(level, *bucket) < index);
         let below = &self.entries[first..];
         let below = &below[..below.partition_point(|(bucket, _)| self.cell(level, *bucket) == index)];
@@ -129,7 +132,7 @@ impl MerkleTree {
     }
 
     /// Which children of a cell differ from `theirs`: where to go on.
-    fn differing(&self, level: u32, index: u32, theirs: &[u64]) -> Vec<u32> {
+    pub fn differing(&self, level: u32, index: u32, theirs: &[u64]) -> Vec<u32> {
         let cells = (index * self.fanout..).zip(self.children(level, index)).zip(theirs);
         cells.filter(|((_, mine), theirs)| mine != *theirs).map(|((cell, _), _)| cell).collect()
     }
@@ -162,13 +165,13 @@ pub fn bucket_of(key: u32, buckets: u32) -> u32 {
 }
 
 /// What an entry adds to its bucket's hash. An absent key adds nothing.
-fn entry_hash(key: u32, version: u32) -> u64 {
+pub(crate) fn entry_hash(key: u32, version: u32) -> u64 {
     if version == 0 { 0 } else { mix(u64::from(key) << 32 | u64::from(version)) }
 }
 
 /// What a cell adds to its parent's hash. An empty one adds nothing. The hash is mixed once more before it meets the index:
 /// a small index mixed by itself is the hash of a small entry, and the two would cancel.
-fn cell_hash(index: u32, hash: u64) -> u64 {
+pub(crate) fn cell_hash(index: u32, hash: u64) -> u64 {
     if hash == 0 { 0 } else { mix(mix(hash) ^ (u64::from(index) + 1)) }
 }
 

@@ -46,6 +46,9 @@ pub mod or_set;
 pub mod pn_counter;
 pub mod siblings;
 
+#[allow(deprecated)]
+pub use crate::compat::{digest, newest};
+
 /// Who wrote something.
 pub type Node = u32;
 

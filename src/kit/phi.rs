@@ -4,6 +4,9 @@
 //! exponential one (`gms/FailureDetector.java`, CASSANDRA-2597). With a threshold of 8, on gaps of 1 s that stray by 0.2 s, the first gives
 //! somebody up after 2.1 s, the second after 18.4 s.
 
+#[allow(deprecated)]
+pub use crate::compat::phi::*;
+
 use crate::dice::log10;
 use crate::fingerprint::Fingerprint;
 use crate::report::Reading;
@@ -11,7 +14,7 @@ use crate::time::{Duration, Instant};
 use core::f64::consts::{LOG10_E, SQRT_2};
 
 /// How many gaps are remembered: section 5 of the 2004 paper, and Cassandra's `gms/FailureDetector.SAMPLE_SIZE`.
-const WINDOW: u16 = 1_000;
+pub const WINDOW: usize = 1_000;
 
 /// φ of the 2004 paper, from the gaps' mean and standard deviation, in the same unit as `silence`. Infinite once the chance is too small for
 /// a float, some 38 deviations late.
@@ -65,7 +68,7 @@ impl Rhythm {
         let exact = (u64::from(gap) * 1_000 + micros).saturating_sub(self.micros.into());
         (self.last, self.micros) = (now, micros as u16);
         if exact <= longest.micros() {
-            self.count = (self.count + 1).min(WINDOW);
+            self.count = (self.count + 1).min(WINDOW as u16);
             let (share, off) = (1.0 / f32::from(self.count), gap as f32 - self.mean);
             self.mean += share * off;
             self.variance = (1.0 - share) * (self.variance + share * off * off);

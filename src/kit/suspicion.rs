@@ -27,7 +27,7 @@ pub fn shortest(multiplier: u32, nodes: u32, probe_interval: Duration) -> Durati
 
 /// How many accusers beyond the first bring the wait down to its minimum: memberlist `state.go: suspectNode`. None are
 /// expected where too few others are left to ask.
-fn expected_accusers(multiplier: u32, nodes: u32) -> u32 {
+pub fn expected_accusers(multiplier: u32, nodes: u32) -> u32 {
     let wanted = multiplier.saturating_sub(2);
     if nodes < wanted + 2 { 0 } else { wanted }
 }

@@ -21,7 +21,7 @@ use std::str::FromStr;
 
 /// How many rounds a run may take when it waits for something that may never come: some five hundred times what push needs
 /// in a mesh of a thousand nodes. A long line of nodes may need more.
-const CAP_ROUNDS: u64 = 10_000;
+pub const CAP_ROUNDS: u64 = 10_000;
 
 /// What a run waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -126,6 +126,18 @@ pub struct Outcome {
     pub values: Values,
     /// The run's digest, where it stood.
     pub digest: u64,
+}
+
+impl Outcome {
+    /// Returns a metric by name, or `None` if it has no value in this run.
+    ///
+    /// # Panics
+    ///
+    /// If [`metrics::METRICS`] has no such name.
+    pub fn metric(&self, name: &str) -> Option<f64> {
+        let index = metrics::METRICS.iter().position(|metric| metric.name == name);
+        self.values[index.unwrap_or_else(|| panic!("unknown metric {name:?}"))]
+    }
 }
 
 /// The commands, and before them an update at node 1 unless one of them injects.

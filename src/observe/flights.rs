@@ -50,7 +50,7 @@ impl Marks {
 impl Flight {
     /// Notes its end.
     #[inline(always)]
-    pub(super) fn end(&mut self, fate: Fate, effect: Effectiveness) {
+    pub fn end(&mut self, fate: Fate, effect: Effectiveness) {
         self.fate = fate;
         let mark = |thing, mark| if effect.has(thing) { mark } else { 0 };
         self.marks.0 |= ENDED | mark(Effectiveness::USEFUL, USEFUL) | mark(Effectiveness::REDUNDANT, REDUNDANT);
@@ -142,6 +142,13 @@ impl Flights {
         let flight = self.ring.get_mut(number as usize % FLIGHTS)?;
         flight.fate = Fate::Lost;
         Some(*flight)
+    }
+
+    /// Returns the message with this number, unless a newer one has replaced it.
+    #[deprecated(since = "0.2.0", note = "use `look` or `end`")]
+    pub fn get_mut(&mut self, number: u32) -> Option<&mut Flight> {
+        let is_kept = self.count.wrapping_sub(number) <= FLIGHTS as u32;
+        self.ring.get_mut(number as usize % FLIGHTS).filter(|_| is_kept)
     }
 
     /// What lies where the message of this number lay.

@@ -17,6 +17,9 @@ pub(crate) mod state_row;
 pub mod tally;
 pub(crate) mod tracer;
 
+#[allow(deprecated)]
+pub use crate::compat::wrappers::Dispatch;
+
 pub use flights::Flight;
 pub use tally::Tally;
 

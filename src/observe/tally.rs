@@ -1,5 +1,8 @@
 //! Counters that every run keeps.
 
+#[allow(deprecated)]
+pub use crate::compat::wrappers::name;
+
 use super::detection::Detection;
 use super::outage::Outage;
 use crate::fingerprint::Fingerprint;

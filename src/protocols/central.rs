@@ -26,7 +26,7 @@ use crate::time::Duration;
 use serde::{Deserialize, Serialize};
 
 /// The node that everybody polls.
-const MASTER: NodeId = NodeId::new(1);
+pub const MASTER: NodeId = NodeId::new(1);
 
 /// Bytes of a tag on the wire.
 const TAG_BYTES: u32 = 8;

@@ -8,6 +8,7 @@ pub mod dynamo;
 pub mod heartbeat;
 pub mod heartbeats;
 pub mod mail;
+#[cfg(feature = "python")]
 pub mod program;
 pub mod push_sum;
 pub mod recorded;
@@ -17,3 +18,6 @@ pub mod riak;
 pub mod rumor;
 pub mod serf;
 pub mod swim;
+
+// The first release had the registry here.
+pub use crate::registry::{Entry, Problems, REGISTRY, begin, check, find, prepare, trials};

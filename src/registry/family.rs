@@ -10,11 +10,10 @@ use crate::protocol::{
     Alarm, Answer, Belief, Context, Deed, Effect, Group, Info, Knowledge, MessageKind, NodeId, Order, Protocol, Range,
     Reporter, Ring, Silence, Start, Update, Urgency, View, Wire,
 };
-use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, program, push_sum, riak};
+use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::{Card, Clocks, Detector, Merkle, Placement, Reading, Row};
 use crate::settings::Settings;
 use crate::time::Duration;
-use small_python::Data;
 use std::borrow::Cow;
 
 type Ctx<'a> = Context<'a, Family>;
@@ -84,7 +83,7 @@ macro_rules! family {
 
         impl Protocol for Family {
             /// Without a name of its own: a run's set-up says which of them it is.
-            const INFO: Info = Info { name: "", ..program::Program::INFO };
+            const INFO: Info = Info::PLAIN;
 
             type Node = Node;
             type Message = Message;
@@ -325,21 +324,31 @@ macro_rules! family {
     };
 }
 
-family! {
-    AntiEntropy: anti_entropy::AntiEntropy,
-    Mail: mail::Mail,
-    Central: central::Central,
-    PushSum: push_sum::PushSum,
-    Heartbeats: heartbeats::Heartbeats,
-    Dynamo: dynamo::Dynamo,
-    Cassandra: cassandra::Cassandra,
-    Riak: riak::Riak,
-    Program: program::Program,
+macro_rules! family_with {
+    ($($optional:tt)*) => {
+        family! {
+            AntiEntropy: anti_entropy::AntiEntropy,
+            Mail: mail::Mail,
+            Central: central::Central,
+            PushSum: push_sum::PushSum,
+            Heartbeats: heartbeats::Heartbeats,
+            Dynamo: dynamo::Dynamo,
+            Cassandra: cassandra::Cassandra,
+            Riak: riak::Riak,
+            $($optional)*
+        }
+    };
 }
 
+#[cfg(feature = "python")]
+family_with!(Program: crate::protocols::program::Program,);
+#[cfg(not(feature = "python"))]
+family_with!();
+
+#[cfg(feature = "python")]
 impl Family {
     /// What a variable of a node's program holds, where nodes run one.
-    pub fn read(&self, node: &Node, variable: &str) -> Option<Data> {
+    pub fn read(&self, node: &Node, variable: &str) -> Option<small_python::Data> {
         match (self, node) {
             (Self::Program(program), Node::Program(node)) => program.read(node, variable),
             _ => None,

@@ -228,7 +228,7 @@ impl fmt::Display for Timed {
 
 impl Command {
     /// Reads one command, without its time.
-    fn parse(text: &str) -> Result<Self, Problem> {
+    pub fn parse(text: &str) -> Result<Self, Problem> {
         let (name, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
         Self::read(name, rest.trim()).ok_or_else(|| misused(name, text))
     }

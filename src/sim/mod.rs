@@ -23,6 +23,9 @@ mod selection;
 mod slot;
 mod tracing;
 
+#[allow(deprecated)]
+pub use crate::compat::letters;
+
 use crate::dice::{self, Dice, Purpose};
 use crate::knob::{Kind, Knob, Problem};
 use crate::observe::tracer::Tracer;

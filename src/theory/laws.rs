@@ -1,5 +1,8 @@
 //! Closed forms for spreading, each with its source.
 
+#[allow(deprecated)]
+pub use crate::compat::laws::*;
+
 use super::{Mode, Spread};
 use crate::dice::{exp, ln};
 

@@ -26,12 +26,15 @@ mod poisson;
 mod population;
 mod rounds;
 
+#[allow(deprecated)]
+pub use crate::compat::detection;
+
 use contacts::Contacts;
 pub use expected::{Expected, Quantity, expected};
 use std::fmt;
 
 /// Largest cluster whose completion is worked out: 0.2 s, native, at this size.
-const LARGEST_EXACT: u32 = 1_024;
+pub const LARGEST_EXACT: u32 = 1_024;
 
 /// Mean latency, as a share of the interval, above which the instantaneous models are not drawn: every hop adds
 /// it, so at 1 % a run over a thousand nodes lags by up to a tenth of an interval.

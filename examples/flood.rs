@@ -1,0 +1,117 @@
+//! A minimal protocol: each node forwards each new update, once, to all of its neighbors.
+//!
+//! Run it with `cargo run --example flood`, and test it with `cargo test --example flood`.
+
+use gossip_workshop::protocol::*;
+use gossip_workshop::registry::{Entry, Registry};
+use gossip_workshop::{fingerprint::Fingerprint, knob::Problem, settings::Settings, sim::scenario, time::Instant};
+use std::{collections::BTreeMap, convert::Infallible};
+
+#[derive(Clone)]
+struct Flood;
+
+/// The latest version that a node has of each subject.
+type Versions = BTreeMap<NodeId, u32>;
+
+fn version(node: &Versions, subject: NodeId) -> u32 {
+    node.get(&subject).copied().unwrap_or(0)
+}
+
+fn store_and_forward(node: &mut Versions, ctx: &mut Context<'_, Flood>, update: Update, from: NodeId, means: Means) {
+    let held = node.insert(update.subject, update.version).unwrap_or(0);
+    // Notes feed the metrics, the colors and the event list.
+    ctx.note(Note::Learned { update, held, from, means });
+    for peer in ctx.topology.neighbours(ctx.me).filter(|peer| *peer != from) {
+        ctx.send(peer, update);
+    }
+}
+
+impl Protocol for Flood {
+    const INFO: Info = Info {
+        name: "flood",
+        label: "Flooding",
+        help: "Each node forwards each new update to all of its neighbors.",
+        messages: &[MessageKind { name: "update", label: "update", shape: Shape::Push }],
+        ..Info::PLAIN
+    };
+
+    type Node = Versions;
+    type Message = Update;
+    type Timer = Infallible;
+    type Commons = ();
+
+    fn new(_: &Settings) -> Result<Self, Problem> {
+        Ok(Self)
+    }
+
+    fn node(&self, _: NodeId) -> Versions {
+        Versions::new()
+    }
+
+    fn start(&self, _: &mut Versions, _: &mut Context<'_, Self>, _: Start) {}
+
+    fn order(&self, node: &mut Versions, ctx: &mut Context<'_, Self>, order: Order<'_>) {
+        let update = match order {
+            Order::Tell(update) => update,
+            _ => Update { subject: ctx.me, version: version(node, ctx.me) + 1 },
+        };
+        store_and_forward(node, ctx, update, NodeId::NOBODY, Means::Own);
+    }
+
+    fn message(&self, node: &mut Versions, ctx: &mut Context<'_, Self>, from: NodeId, update: &Update) {
+        if version(node, update.subject) >= update.version {
+            return ctx.knew_it();
+        }
+        store_and_forward(node, ctx, *update, from, Means::Rumor);
+        ctx.note(Note::Needed(*update));
+    }
+
+    fn timer(&self, _: &mut Versions, _: &mut Context<'_, Self>, _: Infallible) {}
+
+    fn alarm(&self, timer: Infallible) -> Alarm<'_> {
+        match timer {}
+    }
+
+    fn wire(&self, _: &Update) -> Wire {
+        Wire { kind: 0, payload: 8, tells: true, opens: true, stream: false }
+    }
+
+    fn carries(&self, message: &Update, update: Update) -> bool {
+        message.covers(update)
+    }
+
+    fn knowledge(&self, node: &Versions, update: Update) -> Knowledge {
+        if version(node, update.subject) >= update.version { Knowledge::Removed } else { Knowledge::Susceptible }
+    }
+
+    fn view(&self, node: &Versions) -> View {
+        let known = node.iter().map(|(&subject, &version)| Known::new(Update { subject, version }, false));
+        View { known: known.collect(), ..View::default() }
+    }
+
+    fn fingerprint(&self, node: &Versions, print: &mut Fingerprint) {
+        for (subject, &version) in node {
+            print.add(subject.number().into());
+            print.add(version.into());
+        }
+    }
+
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Versions>, (): &()) -> usize {
+        nodes.map(|node| node.len() * size_of::<Update>()).sum()
+    }
+}
+
+fn registry() -> Registry {
+    Registry::empty().with(Entry::of::<Flood>())
+}
+
+fn main() -> Result<(), Box<dyn std::error::Error>> {
+    let mut run = registry().begin(&scenario::read("gossip 4; protocol flood; nodes 20; at 0s inject 1")?)?;
+    run.seek(Instant::from_micros(5_000_000));
+    let status = run.status();
+    println!("{} of {} nodes have the update after {} messages", status.knows, status.nodes, status.sent);
+    Ok(())
+}
+
+#[cfg(test)]
+gossip_workshop::contract_tests!(registry());

@@ -1,0 +1,46 @@
+//! The tests that every protocol must pass, so that rewinding, links and sweeps work with it.
+//!
+//! Each function checks one rule for every protocol in a registry, and panics like `assert!` if it is broken.
+//! [`contract_tests!`](crate::contract_tests) declares a test for each.
+
+mod rules;
+
+pub use rules::*;
+
+/// Declares one `#[test]` for each rule in [`contract`](crate::contract). Takes an expression that returns a
+/// [`Registry`](crate::registry::Registry), optionally followed by a semicolon and the rules to test.
+///
+/// ```text
+/// gossip_workshop::contract_tests!(Registry::empty().with(Entry::of::<MyProtocol>()));
+/// ```
+#[macro_export]
+macro_rules! contract_tests {
+    ($registry:expr) => {
+        $crate::contract_tests!(
+            $registry;
+            the_seed_determines_the_run,
+            the_latest_value_reaches_every_node,
+            a_lone_node_is_quiet,
+            messages_have_valid_recipients_and_kinds,
+            a_crashed_node_has_no_effects,
+            the_census_matches_the_beliefs,
+            every_knob_runs_at_both_ends_under_every_clock,
+            live_knobs_can_change_during_a_run,
+            messages_stay_bounded,
+            advance_seek_and_step_are_one_run,
+            a_run_replays_from_its_setup_and_from_its_text,
+            branches_are_kept,
+            only_declared_commands_are_accepted,
+            a_refused_command_changes_nothing,
+            shared_knobs_keep_their_kind,
+        );
+    };
+    ($registry:expr; $($rule:ident),+ $(,)?) => {
+        $(
+            #[test]
+            fn $rule() {
+                $crate::contract::$rule(&$registry);
+            }
+        )+
+    };
+}
