@@ -139,6 +139,9 @@ fn native(shell: &Shell) -> Result<Outcome> {
         run(shell.command("cargo").args(arguments).args(["--tests", "--", "--ignored"]).args(names))?;
     }
     ordinary?;
+    // Runs the manual's commands with the gossip-lab that the tests built.
+    tools::page_packages(shell)?;
+    run(shell.node("--test").arg("tests/docs/commands.test.js"))?;
     let skipped = skipped.iter().map(|test| format!("{} (needs {})", test.name, test.program));
     Ok(Outcome::PassedExcept(skipped.map(|test| Exception { status: "skipped".into(), test }).collect()))
 }

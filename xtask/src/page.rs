@@ -39,16 +39,15 @@ pub fn serve(shell: &Shell, port: &str) -> Result {
 /// work.
 pub fn renew(shell: &Shell) -> Result {
     build(shell)?;
-    let mut picture = shell.node("scripts/picture.mjs");
-    if let Some(chromium) = browsers::chromium(shell)? {
-        picture.env("CHROMIUM", chromium);
+    let chromium = browsers::chromium(shell)?;
+    for script in ["scripts/picture.mjs", "scripts/animation.mjs"] {
+        run(shell.node(script).envs(chromium.iter().map(|path| ("CHROMIUM", path))))?;
     }
-    run(&mut picture)?;
     for file in KEPT_FILES {
         std::fs::copy(shell.root.join("www/dist").join(file), shell.root.join(file))
             .map_err(|problem| format!("{file}: {problem}"))?;
     }
-    println!("\nUpdated {} and docs/page.png. Commit them.", KEPT_FILES.join(", "));
+    println!("\nUpdated {}, docs/page.png and docs/opening.gif. Commit them.", KEPT_FILES.join(", "));
     Ok(())
 }
 
