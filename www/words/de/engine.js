@@ -84,7 +84,7 @@ export default {
     'Die Chance, dass eine Nachricht verloren geht; im Rundentakt, dass ein Kontakt misslingt.',
   Duplication: 'Verdopplung',
   'The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
-    'Die Chance, dass eine Nachricht zweimal ankommt, jede Kopie mit eigener Verzögerung. Braucht den Takt timers.',
+    'Die Wahrscheinlichkeit, dass ein Datagramm zweimal ankommt, jede Kopie mit eigener Verzögerung. Ohne Wirkung beim Takt rounds oder sweep.',
   'Processing time': 'Verarbeitungszeit',
   'How long a node takes to process each message or deferred task while the others wait; 0ms means no delay.':
     'Wie lange ein Knoten für jede Nachricht oder zurückgestellte Aufgabe braucht; 0ms bedeutet keine Verzögerung.',

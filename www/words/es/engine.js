@@ -85,7 +85,7 @@ export default {
     'La probabilidad de que se pierda un mensaje; con reloj de rondas, de que falle un contacto.',
   Duplication: 'Duplicación',
   'The probability that a datagram arrives twice, each copy with its own delay. Has no effect with the rounds or sweep clock.':
-    'La probabilidad de que un mensaje llegue dos veces, cada copia con su retraso. Necesita el reloj timers.',
+    'La probabilidad de que un datagrama llegue dos veces, cada copia con su retraso. No tiene efecto con el reloj rounds o sweep.',
   'Processing time': 'Tiempo de procesamiento',
   'How long a node takes to process each message or deferred task while the others wait; 0ms means no delay.':
     'Cuánto tarda un nodo en procesar cada mensaje o tarea aplazada; 0ms significa sin retardo.',

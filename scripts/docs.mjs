@@ -1,0 +1,146 @@
+// Updates the generated parts of the manual from the built engine and the glossary: `npm run docs`.
+import { readFile, writeFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
+import { loadEngine } from '../tests/lessons/engine.js';
+import glossary from '../www/words/en/glossary.js';
+
+/** @import { Glue, Knob, Protocol } from '../www/engine/types.js' */
+
+export const PAGES = ['protocols.md', 'glossary.md'].map((name) => new URL(`../docs/${name}`, import.meta.url));
+
+const BLOCK = /<!-- npm run docs: (.+?) -->.*?<!-- end -->/gs;
+/** A setting that at least this many protocols share is listed under "Common settings". */
+const COMMON_THRESHOLD = 5;
+
+/** @param {string} text */
+const code = (text) => `\`${text}\``;
+
+/**
+ * @param {string[]} header
+ * @param {string[][]} rows
+ */
+function table(header, rows) {
+  return [header, header.map(() => '---'), ...rows]
+    .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
+    .join('\n');
+}
+
+/**
+ * Returns the largest cluster that the page accepts for a protocol with its default settings.
+ * @param {Glue} engine
+ * @param {string} protocol
+ */
+function nodeLimit(engine, protocol) {
+  let [low, high] = engine.catalog().limits.nodes_on_page;
+  for (let nodes = high; low < high; nodes = Math.ceil((low + high) / 2)) {
+    const problems = engine.check({ protocol, nodes, seed: 1, topology: 'mesh', knobs: {}, commands: [] });
+    if (problems.length === 0) low = nodes;
+    else high = nodes - 1;
+  }
+  return low;
+}
+
+/** @param {Knob} knob */
+function allowedValues({ choices, allowed }) {
+  if (choices.length > 0) return choices.map(code).join(', ');
+  return allowed.replace(/^a .*? from |, such as .*/g, '');
+}
+
+/** @param {Knob[]} knobs */
+function settingsTable(knobs) {
+  const rows = knobs.map((knob) => [
+    `${code(knob.name)}${knob.live ? '' : ' †'}`,
+    code(knob.default),
+    allowedValues(knob),
+    `${knob.help}<br><sub>${knob.source}</sub>`,
+  ]);
+  return table(['Setting', 'Default', 'Values', 'Description and source of the default'], rows);
+}
+
+/**
+ * Assigns each distinct setting to the one section that describes it: that of its first protocol, or the common one.
+ * @param {Protocol[]} protocols
+ * @returns {{ knob: Knob, users: string[], section: string }[]}
+ */
+function placeSettings(protocols) {
+  const settings = new Map();
+  for (const { name, knobs } of protocols) {
+    for (const knob of knobs) {
+      const key = JSON.stringify(knob);
+      const setting = settings.get(key) ?? { knob, users: [], section: name };
+      setting.users.push(name);
+      if (setting.users.length >= COMMON_THRESHOLD) setting.section = 'common settings';
+      settings.set(key, setting);
+    }
+  }
+  return [...settings.values()];
+}
+
+/**
+ * Returns a protocol's messages, commands and settings.
+ * @param {Protocol} protocol
+ * @param {ReturnType<typeof placeSettings>} settings
+ */
+function protocolReference({ name, messages, deeds }, settings) {
+  const used = settings.filter(({ users }) => users.includes(name));
+  const knobsIn = (/** @type {string} */ title) => used.filter((one) => one.section === title).map(({ knob }) => knob);
+  const otherSections = [...new Set(used.map(({ section }) => section))].filter((section) => section !== name);
+  const links = otherSections.map((section) => {
+    const names = knobsIn(section).map((knob) => code(knob.name));
+    return `See [${section}](#${section.replace(' ', '-')}) for ${names.join(', ')}.`;
+  });
+  const kinds = messages.map((one) => code(one.name) + (one.label.toLowerCase() === one.name ? '' : ` (${one.label})`));
+  const commands = deeds.map(({ usage, help }) => [code(usage), help]);
+  const parts = [
+    `**Messages:** ${kinds.join(', ')}.`,
+    commands.length > 0 && table(['Command', 'Effect'], commands),
+    knobsIn(name).length > 0 && settingsTable(knobsIn(name)),
+    links.join('\n'),
+  ];
+  return parts.filter(Boolean).join('\n\n');
+}
+
+/**
+ * Returns the Markdown of every generated block, by name.
+ * @param {Glue} engine
+ * @returns {Record<string, string>}
+ */
+export function generateBlocks(engine) {
+  const { protocols, topologies, metrics } = engine.catalog();
+  const settings = placeSettings(protocols);
+  const overview = protocols.map(({ name, label, help }) => [
+    `[${code(name)}](#${name})`,
+    `**${label}.** ${help}`,
+    nodeLimit(engine, name).toLocaleString('en-US'),
+  ]);
+  const shapes = topologies.map(({ name, help }) => [code(name), help]);
+  const measures = metrics.map(({ name, unit, help }) => [code(name), unit, help]);
+  const terms = Object.values(glossary.terms)
+    .sort((a, b) => a.term.localeCompare(b.term, 'en'))
+    .map(({ term, definition }) => [term, definition]);
+  return {
+    overview: table(['Protocol', 'Description', 'Node limit on the page'], overview),
+    ...Object.fromEntries(protocols.map((protocol) => [protocol.name, protocolReference(protocol, settings)])),
+    common: settingsTable(settings.filter(({ section }) => section === 'common settings').map(({ knob }) => knob)),
+    topologies: table(['Topology', 'Description'], shapes),
+    metrics: table(['Metric', 'Unit', 'Description'], measures),
+    glossary: table(['Term', 'Definition'], terms),
+  };
+}
+
+/**
+ * Replaces the marked blocks of a page and keeps the text around them.
+ * @param {string} page
+ * @param {Record<string, string>} blocks
+ */
+export function updatePage(page, blocks) {
+  return page.replace(BLOCK, (_, name) => {
+    if (!Object.hasOwn(blocks, name)) throw new Error(`Unknown generated block "${name}".`);
+    return `<!-- npm run docs: ${name} -->\n\n${blocks[name]}\n\n<!-- end -->`;
+  });
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const blocks = generateBlocks(await loadEngine());
+  for (const page of PAGES) await writeFile(page, updatePage(await readFile(page, 'utf8'), blocks));
+}
