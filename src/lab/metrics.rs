@@ -84,81 +84,85 @@ pub type Values = [Option<f64>; METRICS.len()];
 
 /// Every metric. A metric that only some protocols have reads as nothing in the others.
 pub const METRICS: &[Metric] = &[
-    metric("events", "Events", Unit::Count, "Timers fired and messages arrived.", |r| Some(r.tally.events as f64)),
-    metric("messages", "Messages sent", Unit::Count, "Messages sent, of every kind.", |r| Some(r.tally.sent as f64)),
-    metric("bytes", "Bytes sent", Unit::Count, "Bytes sent, headers included.", |r| Some(r.tally.bytes as f64)),
-    metric("bytes_rate", "Bytes per node and second", Unit::Rate, "Bytes sent per node and simulated second.", |r| {
+    metric("events", "Events", Unit::Count, "Number of timers fired and messages that arrived.", |r| {
+        Some(r.tally.events as f64)
+    }),
+    metric("messages", "Messages sent", Unit::Count, "Total messages sent, of all types.", |r| {
+        Some(r.tally.sent as f64)
+    }),
+    metric("bytes", "Bytes sent", Unit::Count, "Total bytes sent, including headers.", |r| Some(r.tally.bytes as f64)),
+    metric("bytes_rate", "Bytes per node per second", Unit::Rate, "Bytes sent per node per simulated second.", |r| {
         ratio(r.tally.bytes as f64, f64::from(r.scale.nodes) * r.now.seconds())
     }),
-    metric("lost", "Messages lost", Unit::Count, "Messages lost on the way.", |r| Some(r.tally.lost as f64)),
+    metric("lost", "Messages lost", Unit::Count, "Messages lost in transit.", |r| Some(r.tally.lost as f64)),
     metric(
         "undeliverable",
-        "Messages that reached nobody",
+        "Undeliverable messages",
         Unit::Count,
-        "Messages that found the target down or no road open.",
+        "Messages whose destination was down or unreachable.",
         |r| Some(r.tally.undeliverable as f64),
     ),
     metric(
         "traffic",
         "Update messages per node",
         Unit::PerNode,
-        "Messages that tell an update, per node: Demers' m.",
+        "Messages sent that carry an update, per node (m in Demers et al.).",
         |r| Some(r.tally.telling as f64 / f64::from(r.scale.nodes)),
     ),
     metric(
         "redundant",
-        "Redundant share of messages",
+        "Redundant messages",
         Unit::Share,
-        "Of the messages that told an update and arrived, the share that told nothing new.",
+        "Fraction of delivered update messages that contained nothing new.",
         |r| ratio(r.tally.redundant as f64, (r.tally.useful + r.tally.redundant) as f64),
     ),
     metric(
         "times_heard",
-        "How often a node is told",
+        "Update messages received per node",
         Unit::PerNode,
-        "Messages that told an update and arrived, per node.",
+        "Delivered messages that carry an update, per node.",
         |r| Some((r.tally.useful + r.tally.redundant) as f64 / f64::from(r.scale.nodes)),
     ),
     metric(
         "deepest_inbox",
-        "Deepest inbox",
+        "Peak inbox length",
         Unit::Count,
-        "The most messages that ever waited at one node; 0 while handling takes no time.",
+        "The most messages ever queued at one node. Zero if handling takes no time.",
         |r| Some(r.tally.deepest_inbox as f64),
     ),
     metric(
         "informed",
-        "Share that knows in the end",
+        "Informed nodes",
         Unit::Share,
-        "Living nodes that know, on average over the updates.",
+        "Fraction of live nodes that have an update at the end, averaged over all updates.",
         |r| r.informed(),
     ),
     metric(
         "residue",
-        "Share that never hears (residue)",
+        "Uninformed nodes (residue)",
         Unit::Share,
-        "Living nodes that do not know: 1 − informed, Demers' s.",
+        "Fraction of live nodes that lack an update at the end: 1 − informed (s in Demers et al.).",
         |r| r.informed().map(|share| 1.0 - share),
     ),
     metric(
         "delay_mean",
-        "Mean delay until a node hears",
+        "Mean update delay",
         Unit::Delay,
-        "From the writing of an update to a node's first hearing, on average.",
+        "Mean time from a write until a node first receives it.",
         |r| r.mean_delay(|entry| entry.delay_sum, |entry| entry.heard),
     ),
     metric(
         "delay_needed",
-        "Mean delay, each needed message counted",
+        "Mean delay, counting every useful message",
         Unit::Delay,
-        "The same, each needed message counted: Demers' printed t_ave of Table 1.",
+        "Total delay of all useful messages, per node reached (t_ave in Table 1 of Demers et al.).",
         |r| r.mean_delay(|entry| entry.needed_sum, |entry| entry.heard),
     ),
     metric(
         "delay_last",
-        "Delay until the last node hears",
+        "Maximum update delay",
         Unit::Delay,
-        "From the writing of an update to its last first hearing: Demers' t_last.",
+        "Time from a write until the last node that it reaches receives it (t_last in Demers et al.).",
         |r| {
             let heard = r.tally.updates().iter().filter(|entry| entry.heard > 0);
             heard.map(|entry| entry.last.since(entry.born)).max().map(|delay| r.beats(delay.micros()))
@@ -166,9 +170,9 @@ pub const METRICS: &[Metric] = &[
     ),
     metric(
         "rounds_to_all",
-        "Time until all know",
+        "Convergence time",
         Unit::Delay,
-        "Until every living node had every update for good; nothing if that never came.",
+        "Time until every live node has every update. Empty if the cluster did not converge.",
         |r| {
             let spans = r.tally.updates().iter().map(|entry| (entry.complete, entry.complete.since(entry.born)));
             spans.max().filter(|(complete, _)| *complete != Instant::NEVER).map(|(_, span)| r.beats(span.micros()))
@@ -176,104 +180,112 @@ pub const METRICS: &[Metric] = &[
     ),
     metric(
         "detect_first",
-        "Crash until the first notices",
+        "Detection time, first node",
         Unit::Seconds,
-        "From a crash to the first that takes the node for dead, on average.",
+        "Mean time from a crash until the first node declares the crashed node dead.",
         |r| r.mean_detection(|crash| crash.first),
     ),
-    metric("detect_median", "Crash until half notice", Unit::Seconds, "The same, until half of the living do.", |r| {
-        r.mean_detection(|crash| crash.median)
-    }),
+    metric(
+        "detect_median",
+        "Detection time, half of the nodes",
+        Unit::Seconds,
+        "Mean time from a crash until half of the live nodes declare the crashed node dead.",
+        |r| r.mean_detection(|crash| crash.median),
+    ),
     metric(
         "detect_all",
-        "Crash until all notice",
+        "Detection time, all nodes",
         Unit::Seconds,
-        "The same, until all of the living do; nothing if one never did.",
+        "Mean time from a crash until all live nodes declare the crashed node dead. Empty if any did not.",
         |r| r.mean_detection(|crash| crash.all),
     ),
     metric(
         "false_positives",
-        "Living nodes taken for dead",
+        "Nodes wrongly declared dead",
         Unit::Count,
-        "Living nodes that some living node took for dead.",
+        "Number of live nodes that another live node declared dead.",
         |r| Some(r.tally.detection.falsely_accused() as f64),
     ),
     metric(
         "false_verdicts",
-        "False verdicts of death",
+        "False positives, all observers",
         Unit::Count,
-        "How often a living node came to take a living one for dead.",
+        "Number of times that a live node declared another live node dead.",
         |r| Some(r.tally.detection.false_positives as f64),
     ),
     metric(
         "suspect_first",
-        "Crash until the first suspicion",
+        "Time to first suspicion",
         Unit::Seconds,
-        "From the first crash until somebody suspects a crashed node.",
+        "Time from the first crash until any node suspects a crashed node.",
         |r| r.tally.outage.suspected.map(Duration::seconds),
     ),
     metric(
         "fail_first",
-        "Crash until the first verdict",
+        "Time to first detection",
         Unit::Seconds,
-        "From the first crash until somebody takes a crashed node for dead.",
+        "Time from the first crash until any node declares a crashed node dead.",
         |r| r.tally.outage.failed.map(Duration::seconds),
     ),
     metric(
         "takeover",
-        "Crash until the first takeover",
+        "Time to first failover",
         Unit::Seconds,
-        "From the first crash until a node has taken the place of another.",
+        "Time from the first crash until one node takes over for another.",
         |r| r.tally.outage.taken_over.map(Duration::seconds),
     ),
     metric(
         "recovered",
-        "Crash until all accept queries again",
+        "Time to recovery",
         Unit::Seconds,
-        "From the first crash until no living node refuses its clients any more; nothing if none did.",
+        "Time from the first crash until all live nodes accept queries again. Empty if none refused any.",
         |r| r.tally.outage.recovered.map(Duration::seconds),
     ),
-    metric("pings_rate", "Pings per node and second", Unit::Rate, "Pings sent per node and simulated second.", |r| {
+    metric("pings_rate", "Pings per node per second", Unit::Rate, "Pings sent per node per simulated second.", |r| {
         let rate = ratio(r.tally.pings as f64, f64::from(r.scale.nodes) * r.now.seconds());
         rate.filter(|_| r.tally.pings > 0)
     }),
     metric(
         "staleness_mean",
-        "Mean staleness in the end",
+        "Mean staleness",
         Unit::Seconds,
-        "How long what a living node holds of a writer has been out of date, 0 if it is not, on average over both.",
+        "How long a live node’s copy of a writer’s data has been out of date at the end, on average.",
         |r| r.staleness(|staleness| staleness.mean),
     ),
     metric(
         "staleness_p95",
-        "Staleness in the end, 95th percentile",
+        "Staleness, 95th percentile",
         Unit::Seconds,
-        "The same: nineteen of twenty pairs of living node and writer are no staler.",
+        "95th percentile of staleness at the end, over all pairs of live node and writer.",
         |r| r.staleness(|staleness| staleness.p95),
     ),
     metric(
         "staleness_max",
-        "Worst staleness in the end",
+        "Maximum staleness",
         Unit::Seconds,
-        "The same: the stalest pair of living node and writer.",
+        "Maximum staleness at the end, over all pairs of live node and writer.",
         |r| r.staleness(|staleness| staleness.max),
     ),
     metric(
         "overflowed",
-        "Pieces that found no room",
+        "Queue overflows",
         Unit::Count,
-        "Pieces of messages that a node had no room to keep for later.",
+        "Message parts dropped because a node’s queue was full.",
         |r| Some(r.tally.overflowed as f64),
     ),
     metric(
         "slowest_link",
-        "Longest time at one link",
+        "Maximum link delay",
         Unit::Seconds,
-        "The longest that a message took through one node's link.",
+        "The longest time that a message took to pass through one node’s network link.",
         |r| Some(r.tally.slowest.seconds()),
     ),
-    metric("up", "Nodes up in the end", Unit::Count, "Nodes that are up at the end.", |r| Some(f64::from(r.tally.up))),
-    metric("seconds", "Simulated time", Unit::Seconds, "Simulated time at the end.", |r| Some(r.now.seconds())),
+    metric("up", "Live nodes at the end", Unit::Count, "Number of nodes that are running at the end.", |r| {
+        Some(f64::from(r.tally.up))
+    }),
+    metric("seconds", "Simulated time", Unit::Seconds, "Simulated time at the end of the run.", |r| {
+        Some(r.now.seconds())
+    }),
 ];
 
 const fn metric(

@@ -45,16 +45,15 @@ impl FromStr for Until {
             "all" => Ok(Self::All),
             "quiet" => Ok(Self::Quiet),
             "detected" => Ok(Self::Detected),
-            _ => parse_duration(text).map(|time| Self::Time(Instant::ZERO + time)).ok_or_else(|| {
-                let hint = nearest(text, ["all", "quiet", "detected"]).map(|near| format!(" Did you mean “{near}”?"));
-                let hint = hint.unwrap_or_default();
-                Problem::new(
-                    "until",
-                    format!(
-                        "A run ends at all, at quiet, at detected, or at a time such as 60s, not at “{text}”.{hint}"
-                    ),
-                )
-            }),
+            _ => {
+                let time = parse_duration(text).filter(|time| *time <= Duration::LONGEST);
+                time.map(|time| Self::Time(Instant::ZERO + time)).ok_or_else(|| {
+                    let hint =
+                        nearest(text, ["all", "quiet", "detected"]).map(|near| format!(" Did you mean “{near}”?"));
+                    let expected = "Expected all, quiet, detected or a time such as 60s (up to 100 years)";
+                    Problem::new("until", format!("{expected}, not “{text}”.{}", hint.unwrap_or_default()))
+                })
+            }
         }
     }
 }

@@ -25,8 +25,9 @@ pub struct Summary {
 
 impl Summary {
     /// Summarises `values`; nothing if there are none. Sums run from the least to the most, so that the order in which
-    /// runs ended makes no difference.
+    /// runs ended makes no difference. NaN counts as missing.
     pub fn of(mut values: Vec<f64>) -> Option<Self> {
+        values.retain(|value| !value.is_nan());
         values.sort_by(f64::total_cmp);
         let count = values.len();
         let (min, max) = (*values.first()?, *values.last()?);
@@ -63,5 +64,6 @@ mod tests {
         let one = Summary::of(vec![3.0]).unwrap();
         assert_eq!((one.mean, one.sd, one.p5, one.p95), (3.0, None, 3.0, 3.0));
         assert_eq!(Summary::of(vec![]), None);
+        assert_eq!(Summary::of(vec![f64::NAN, 3.0]), Some(one));
     }
 }

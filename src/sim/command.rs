@@ -156,33 +156,36 @@ pub const COMMANDS: [(&str, &str, &str); 18] = [
     (
         "inject",
         "inject NODES [WORD]",
-        "Each of these nodes writes something new. Words are news of one matter that all share: the latest stands, whoever \
-         wrote it. Several words go into quotes.",
+        "Writes a new update at each node. With a word, all nodes write to one shared key. Put several words in quotes.",
     ),
     (
         "remove",
         "remove NODES",
-        "Each of these nodes deletes its value (tombstones), empties the set (or-set) or counts down (counter).",
+        "Deletes the value (tombstones), empties the set (or-set) or decrements the counter at each node.",
     ),
-    ("kill", "kill NODES", "These nodes crash."),
-    ("restart", "restart NODES [empty]", "These nodes start again; with “empty”, their disks are gone."),
-    ("anti-entropy", "anti-entropy on|off", "Nodes also compare everything they have with a random neighbor."),
-    ("set", "set KNOB VALUE", "Turns a knob while the run goes on."),
-    ("partition", "partition NODES | NODES", "The groups stop talking to each other."),
-    ("cut", "cut NODES > NODES", "Messages from the first to the second are lost; the way back stays open."),
-    ("isolate", "isolate NODES", "These nodes neither send nor receive."),
-    ("heal", "heal", "Every road is open again."),
-    ("delay", "delay NODES > NODES LATENCY", "Messages from the first to the second take this long."),
-    ("freeze", "freeze NODES", "These processes stop where they are; what comes in waits."),
-    ("thaw", "thaw NODES", "These processes go on."),
-    ("slow", "slow NODES TIME", "These nodes work this long on each message; 0ms is no time."),
-    ("clock", "clock NODES +TIME|-TIME", "The clocks of these nodes jump."),
-    ("drift", "drift NODES +SHARE%|-SHARE%", "The clocks of these nodes run too fast or too slow."),
-    ("corrupt", "corrupt NODES", "A bit flips in the next news that each of these nodes tells."),
+    ("kill", "kill NODES", "Crashes the nodes."),
+    ("restart", "restart NODES [empty]", "Restarts the nodes. With “empty”, they lose the data on their disks."),
+    (
+        "anti-entropy",
+        "anti-entropy on|off",
+        "Turns anti-entropy on or off: each node periodically compares its data with a random neighbor.",
+    ),
+    ("set", "set KNOB VALUE", "Changes a setting during the run."),
+    ("partition", "partition NODES | NODES", "Blocks all traffic between the groups."),
+    ("cut", "cut NODES > NODES", "Blocks traffic from the first group to the second, in that direction only."),
+    ("isolate", "isolate NODES", "Blocks all traffic to and from the nodes."),
+    ("heal", "heal", "Removes all partitions, cuts and isolation."),
+    ("delay", "delay NODES > NODES LATENCY", "Sets the latency from the first group to the second."),
+    ("freeze", "freeze NODES", "Pauses the nodes. Incoming messages are queued."),
+    ("thaw", "thaw NODES", "Resumes paused nodes."),
+    ("slow", "slow NODES TIME", "Sets how long the nodes take to handle each message."),
+    ("clock", "clock NODES +TIME|-TIME", "Moves the nodes’ clocks forward or back."),
+    ("drift", "drift NODES +SHARE%|-SHARE%", "Makes the nodes’ clocks run fast or slow."),
+    ("corrupt", "corrupt NODES", "Flips a bit in the next update that each node sends."),
     (
         "rolling",
         "rolling NODES BATCH GAP DOWN [empty]",
-        "Restarts these nodes, so many at once, with this gap, each down this long.",
+        "Restarts the nodes in groups of BATCH, one group every GAP. Each node stays down for the time DOWN.",
     ),
 ];
 
@@ -199,11 +202,11 @@ impl Timed {
     pub fn parse(text: &str) -> Result<Self, Problem> {
         let (at, command) = text.trim().split_once(char::is_whitespace).unwrap_or((text, ""));
         let at = parse_duration(at).ok_or_else(|| {
-            let message = format!("A timed command starts with its time, such as “10s kill 3”, not “{text}”.");
+            let message = format!("“{text}” must start with a time, as in “10s kill 3”.");
             Problem::new("command", message)
         })?;
         if at > Duration::LONGEST {
-            return Err(Problem::new("command", format!("“{text}” lies more than a hundred years ahead.")));
+            return Err(Problem::new("command", format!("“{text}” is scheduled beyond the limit of a hundred years.")));
         }
         Self::new(Instant::ZERO + at, command)
     }
@@ -230,6 +233,10 @@ impl Command {
     /// Reads one command, without its time.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         let (name, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
+        // A saved scenario would read these as the end of the command.
+        if text.contains([';', '#']) {
+            return Err(reserved_character(text));
+        }
         Self::read(name, rest.trim()).ok_or_else(|| misused(name, text))
     }
 
@@ -365,12 +372,15 @@ fn arrow(text: &str) -> Option<(Selection, Selection)> {
     Some((Selection::parse(from.trim())?, Selection::parse(to.trim())?))
 }
 
+fn reserved_character(text: &str) -> Problem {
+    let message = format!("Invalid command “{text}”: values cannot contain quotes, semicolons or hash marks.");
+    Problem::new("command", message)
+}
+
 fn misused(name: &str, text: &str) -> Problem {
     let message = match COMMANDS.iter().chain([&DROP]).find(|(known, ..)| *known == name) {
-        Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => {
-            format!("“{text}” does not read: words may hold no quotes, semicolons or hash marks.")
-        }
-        Some((_, usage, _)) => format!("“{text}” does not read; it is written “{usage}”."),
+        Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => return reserved_character(text),
+        Some((_, usage, _)) => format!("Invalid command “{text}”. Usage: “{usage}”."),
         None => return unknown(name, &[]),
     };
     Problem::new("command", message)
@@ -380,7 +390,7 @@ fn misused(name: &str, text: &str) -> Problem {
 pub fn unknown(name: &str, own: &[&str]) -> Problem {
     let names = [&COMMANDS.map(|(known, ..)| known)[..], &[DROP.0], own].concat();
     let hint = nearest(name, names.iter().copied()).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
-    Problem::new("command", format!("There is no command “{name}” here; there are {}.{hint}", names.join(", ")))
+    Problem::new("command", format!("There is no command “{name}”. Available commands: {}.{hint}", names.join(", ")))
 }
 
 #[cfg(test)]
@@ -430,12 +440,12 @@ mod tests {
     #[test]
     fn what_does_not_read_is_refused_with_the_usage() {
         let refusal = |text| Timed::parse(text).unwrap_err().message;
-        assert!(refusal("kill 3").contains("starts with its time"));
+        assert!(refusal("kill 3").contains("must start with a time"));
         assert!(refusal("1s kil three").contains("Did you mean “kill”"));
         assert!(refusal("1s kill three").contains("kill NODES"));
         assert!(refusal("1s kill 0").contains("kill NODES"));
         assert!(refusal("1s inject 1 Oak St").contains("inject NODES [WORD]"));
-        assert!(refusal("1s inject 1 \"a \"b\" c\"").contains("no quotes"));
+        assert!(refusal("1s inject 1 \"a \"b\" c\"").contains("cannot contain quotes"));
         assert!(refusal("1s partition 1,2").contains("NODES | NODES"));
         assert!(refusal("18446744073709s heal").contains("a hundred years"));
     }

@@ -30,8 +30,8 @@
 //! |     every(1)
 //! ```
 //!
-//! The first line names the version of the form. Lines end at a line break or a semicolon; empty lines and what follows
-//! `#` are ignored. What is not said is at its default; or, where a model has been mended since, as it was at that version.
+//! The first statement names the version. Statements end at a line break or a semicolon. A comment runs from `#` to the
+//! end of its line, semicolons included. Omitted settings have the defaults of that version.
 
 use crate::knob::Problem;
 use crate::settings::{Branch, Setup};
@@ -49,22 +49,47 @@ const MEMBERLIST: [&str; 3] = ["swim", "serf", "consul"];
 const EARLY: [(&str, &str); 2] = [("model", "early"), ("compression", "false")];
 /// What a line of the program begins with.
 const BAR: &str = "| ";
-/// The longest text that is read, in bytes.
+/// The longest text that is read, in bytes, unless it is a recording.
 pub const LONGEST: usize = 1 << 20;
+/// The longest recording of real nodes, in bytes: the 256 MiB that a page follows, plus the prefix of each line.
+pub const MAX_RECORDING_BYTES: usize = 320 << 20;
+const KEYWORDS: [&str; 7] = ["protocol", "nodes", "seed", "topology", "set", "at", "branch"];
+
+/// Returns each line outside the program as its number, its statements and its comment.
+fn split_comments(text: &str) -> impl Iterator<Item = (usize, &str, &str)> {
+    (1..).zip(text.lines()).filter(|(_, line)| !line.starts_with('|')).map(|(number, line)| {
+        let (statements, comment) = line.split_once('#').unwrap_or((line, ""));
+        (number, statements, comment)
+    })
+}
+
+/// Returns each statement with its line number.
+fn statements(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    split_comments(text)
+        .flat_map(|(number, line, _)| line.split(';').map(move |statement| (number, statement.trim())))
+        .filter(|(_, statement)| !statement.is_empty())
+}
+
+/// Returns the first line whose comment has a statement after a semicolon. Version 0.1.0 executed those.
+pub fn commented_statement(text: &str) -> Option<usize> {
+    let is_statement = |part: &str| part.split_whitespace().next().is_some_and(|word| KEYWORDS.contains(&word));
+    split_comments(text).find(|(.., comment)| comment.split(';').skip(1).any(is_statement)).map(|(number, ..)| number)
+}
 
 /// Reads the text form. Values are not checked here, only the form.
 pub fn read(text: &str) -> Result<Setup, Problem> {
-    if text.len() > LONGEST {
-        return Err(refused(format!("This scenario is longer than {LONGEST} bytes; it cannot be one of ours.")));
+    let text = text.trim_start_matches('\u{feff}');
+    let is_recording = statements(text).nth(1).is_some_and(|(_, statement)| statement == "protocol recorded");
+    let limit = if is_recording { MAX_RECORDING_BYTES } else { LONGEST };
+    if text.len() > limit {
+        return Err(refused(format!("This scenario is longer than the limit of {limit} bytes.")));
     }
-    let (program, text): (Vec<&str>, Vec<&str>) = text.lines().partition(|line| line.starts_with(BAR.trim_end()));
-    let lines = text.iter().flat_map(|line| line.split(';')).map(|line| line.split('#').next().unwrap_or("").trim());
-    let mut lines = lines.enumerate().filter(|(_, line)| !line.is_empty());
+    let mut lines = statements(text);
     let version = version_of(lines.next().map_or("", |(_, line)| line))?;
     let mut setup = Setup { protocol: "rumor".into(), nodes: "4".into(), seed: "1".into(), ..Setup::default() };
     if version >= PROGRAM {
-        let line = |line: &&str| line.strip_prefix(BAR).unwrap_or(&line[1..]).to_string() + "\n";
-        setup.program = program.iter().map(line).collect();
+        let program = text.lines().filter_map(|line| line.strip_prefix(BAR).or_else(|| line.strip_prefix('|')));
+        setup.program = program.flat_map(|line| [line, "\n"]).collect();
     }
     for (number, line) in lines {
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
@@ -83,17 +108,18 @@ pub fn read(text: &str) -> Result<Setup, Problem> {
                     let (parted, seen) = (parted.trim().to_string(), seen.trim().to_string());
                     setup.branches.push(Branch { parted, seen, commands: Vec::new() });
                 }
-                None => return Err(refused(format!("Line {}: “{line}” is not “branch TIME seen TIME”.", number + 1))),
+                None => return Err(refused(format!("Line {number}: expected “branch TIME seen TIME”."))),
             },
             "set" => match rest.split_once(char::is_whitespace) {
                 Some((knob, value)) => {
                     setup.knobs.insert(knob.to_string(), value.trim().to_string());
                 }
-                None => return Err(refused(format!("Line {}: “{line}” lacks a value.", number + 1))),
+                None => return Err(refused(format!("Line {number}: expected “set NAME VALUE”."))),
             },
+            "branch" => return Err(refused(format!("Line {number}: branches need “gossip 2” or later."))),
             _ => {
-                let known = "protocol, nodes, seed, topology, set, at or, from version 2 on, branch";
-                return Err(refused(format!("Line {}: “{line}” starts with none of {known}.", number + 1)));
+                let known = KEYWORDS.join(", ");
+                return Err(refused(format!("Line {number}: unknown keyword “{word:.40}”. Expected one of: {known}.")));
             }
         }
     }
@@ -106,20 +132,14 @@ pub fn read(text: &str) -> Result<Setup, Problem> {
 }
 
 fn version_of(line: &str) -> Result<u32, Problem> {
-    let version = line.strip_prefix("gossip ").and_then(|version| version.trim().parse::<u32>().ok());
+    let version = line.split_once(char::is_whitespace).filter(|(word, _)| *word == "gossip");
+    let version = version.and_then(|(_, version)| version.trim().parse::<u32>().ok());
     match version {
         Some(version @ 1..=VERSION) => Ok(version),
-        Some(newer) if newer > VERSION => {
-            let message = format!(
-                "This scenario is of version {newer}; this page reads up to {VERSION}. Open it with a newer page."
-            );
-            Err(refused(message))
-        }
-        _ => {
-            let message =
-                format!("This is no scenario: its first line is not “gossip 1”, or another up to “gossip {VERSION}”.");
-            Err(refused(message))
-        }
+        Some(newer) if newer > VERSION => Err(refused(format!(
+            "This scenario uses format version {newer}. Open it with a newer release; this one reads up to {VERSION}."
+        ))),
+        _ => Err(refused(format!("This is not a scenario. It must start with a version, such as “gossip {VERSION}”."))),
     }
 }
 
@@ -189,12 +209,12 @@ mod tests {
     #[test]
     fn what_is_no_scenario_is_refused_with_the_reason() {
         let refusal = |text: &str| read(text).unwrap_err().message;
-        assert!(refusal("").contains("no scenario"));
-        assert!(refusal("gossip 5\nnodes 4").contains("newer page"));
-        assert!(refusal("gossip 1\nbranch 8s seen 9s").contains("from version 2 on"));
+        assert!(refusal("").contains("not a scenario"));
+        assert!(refusal("gossip 5\nnodes 4").contains("newer release"));
+        assert!(refusal("gossip 1\nbranch 8s seen 9s").contains("“gossip 2” or later"));
         assert!(refusal("gossip 2\nbranch 8s").contains("branch TIME seen TIME"));
         assert!(refusal("gossip 1\nnodes 4\nnode 5").contains("Line 3"));
-        assert!(refusal("gossip 1\nset fanout").contains("lacks a value"));
+        assert!(refusal("gossip 1\nset fanout").contains("set NAME VALUE"));
         assert!(refusal(&"x".repeat(LONGEST + 1)).contains("longer than"));
     }
 

@@ -88,8 +88,8 @@ test('a bad link is refused with a sentence, and the run on screen goes on', asy
   for (const [what, address, sentence] of [
     ['cut short', linkTo('gossip 1\nnodes 4\nseed 7\n').slice(0, -6), /damaged/],
     ['of a newer page', '#run=2.AAAA', /version 2; this page reads version 1/],
-    ['with a newer scenario', linkTo('gossip 9\nnodes 4\n'), /version 9.*newer page/],
-    ['with no scenario', linkTo('<img src=x onerror=alert(1)>'), /no scenario/],
+    ['with a newer scenario', linkTo('gossip 9\nnodes 4\n'), /version 9.*newer release/],
+    ['with no scenario', linkTo('<img src=x onerror=alert(1)>'), /not a scenario/],
     ['with too many nodes', linkTo('gossip 1\nnodes 4000000000\n'), /1 to \d+ nodes/],
     ['with a protocol that nobody has', linkTo('gossip 1\nprotocol <b>x</b>\n'), /<b>x<\/b>/],
     ['with a future in which the impossible is done', linkTo('gossip 2\nnodes 4\nbranch 1s seen 2s\nat 1s kill 9\n'), /no node 9/],
@@ -159,7 +159,7 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
   }
   await page.keyboard.press('Escape');
   await drop(page, 'letter.txt', 'Dear class,');
-  await expect(page.getByRole('alert')).toContainText('no scenario');
+  await expect(page.getByRole('alert')).toContainText('not a scenario');
   await drop(page, 'film.mp4', 'x'.repeat((1 << 20) + 1));
   await expect(page.getByRole('alert')).toContainText('“film.mp4” is too long');
 });
