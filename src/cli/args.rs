@@ -2,6 +2,9 @@
 
 use super::each::Shard;
 use super::grade::Grade;
+use super::input::{self, MAX_SOURCE_BYTES};
+use super::output::diagnostic;
+use super::saved::Saved;
 use crate::advise::PLACES;
 use crate::advise::products::PRODUCTS;
 use crate::knob::{Problem, parse_duration};
@@ -10,16 +13,16 @@ use crate::lab::{Digest, Plan, Until};
 use crate::registry::Registry;
 use crate::settings::Setup;
 use crate::sim::scenario;
+use crate::text::escape_controls;
 use crate::time::Duration;
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, Args, CommandFactory, FromArgMatches, Parser, Subcommand, value_parser};
-use std::io::Read;
 use std::path::{Path, PathBuf};
 
-/// Runs gossip protocols without a screen, and measures them.
+/// Simulates gossip protocols and measures them.
 ///
-/// A run is a pure function of protocol, settings, seed and timed commands: the same line gives the same numbers on every
-/// machine. What is not said is at its default, which `list` shows with its source.
+/// Runs are deterministic: the same protocol, settings, seed and commands give the same results on every machine.
+/// `list` shows each setting's default and its source.
 #[derive(Parser)]
 #[command(version, after_help = EXAMPLES, arg_required_else_help = true)]
 pub struct Cli {
@@ -37,7 +40,15 @@ impl Cli {
         let command = Self::command().mut_subcommands(|task| {
             task.mut_args(|arg| if arg.get_long() == Some("protocol") { protocol(arg) } else { arg })
         });
-        Self::from_arg_matches(&command.get_matches()).unwrap_or_else(|error| error.exit())
+        command.try_get_matches().and_then(|matches| Self::from_arg_matches(&matches)).unwrap_or_else(|error| {
+            // clap would echo an argument's control characters along with its own colors.
+            let is_plain = |argument: &str| escape_controls(argument) == argument;
+            if !error.use_stderr() || std::env::args_os().all(|argument| is_plain(&argument.to_string_lossy())) {
+                error.exit();
+            }
+            diagnostic(error.render());
+            std::process::exit(error.exit_code())
+        })
     }
 }
 
@@ -47,32 +58,32 @@ fn default_protocol(registry: &Registry) -> &'static str {
 
 const EXAMPLES: &str = "\
 Examples:
-  gossip-lab list
+  gossip-lab list swim
   gossip-lab run --nodes 1000 --seed 7 --set fanout=3 --set loss=1%
   gossip-lab run --nodes 50 --at \"10s kill 1\" --at \"20s restart 1 empty\" --until 60s --json
   gossip-lab sweep --nodes 1000 --runs 250 --set clock=rounds --set stop=counter --set k=1,2,3,4,5
   gossip-lab sweep --nodes 10,100,1000 --runs 100 --set \"latency=20ms,lognormal(20ms,0.5)\" --csv
-  gossip-lab replay lesson.txt";
+  gossip-lab replay lesson.gossip";
 
 #[derive(Subcommand)]
 pub enum Task {
-    /// Shows protocols, knobs (range, default, where the default comes from), topologies, commands and metrics
+    /// Lists protocols, settings, topologies, metrics and commands
     List(List),
-    /// Runs once and measures
+    /// Runs one simulation and prints its metrics
     #[command(after_help = RUN_EXAMPLES)]
     Run(Run),
-    /// Runs with many seeds, for every combination of the values given, and shows how each metric spreads
+    /// Runs every combination of the given values with many seeds, and prints statistics
     #[command(after_help = SWEEP_EXAMPLES)]
     Sweep(Sweep),
-    /// Shows what a sweep would have shown that was run in shards, from the files that they wrote
-    #[command(alias = "summarize")]
+    /// Prints a sweep's statistics from the files written by `sweep --each`
+    #[command(name = "summarize", visible_alias = "summarise")]
     Summarise(Summarise),
-    /// Runs a scenario and prints its story, line by line, and its digest
+    /// Replays a scenario or recording, and prints its event log and digest
     Replay(Replay),
     /// Tests Python nodes with fault injection; exit status 1 if any test fails
     #[command(after_help = GRADE_EXAMPLES)]
     Grade(Grade),
-    /// Says what a real cluster's configuration comes to, and which setting would change that most
+    /// Predicts how a real cluster handles a crash, from its configuration
     #[command(after_help = ADVISE_EXAMPLES)]
     Advise(Advise),
 }
@@ -95,13 +106,13 @@ pub struct Advise {
     /// Merges two files into one configuration instead of comparing them
     #[arg(long)]
     pub merge: bool,
-    /// Members of the cluster
+    /// Number of nodes in the cluster
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = value_parser!(u32).range(2..=10_000))]
     pub nodes: u32,
-    /// Where they stand: in one rack, in three zones of a region, or on two continents
+    /// Node placement: one rack, three zones of a region, or two continents
     #[arg(long = "where", value_name = "PLACE", default_value = "rack", value_parser = PossibleValuesParser::new(PLACES.iter().map(|place| place.name)))]
     pub place: String,
-    /// How long a healthy member may stand still, by garbage collection or a busy host
+    /// Longest pause of a healthy node, such as for garbage collection
     #[arg(long, value_name = "TIME", default_value = "1s", value_parser = parse_cap)]
     pub pause: Duration,
     /// The product to answer for, if the input fits several or none
@@ -127,23 +138,25 @@ const RUN_EXAMPLES: &str = "\
 Examples:
   gossip-lab run --nodes 1000 --seed 7 --set fanout=3 --set loss=1%
   gossip-lab run --nodes 50 --at \"0s inject 1\" --at \"5s partition 1-25 | 26-50\" --at \"20s heal\" --until 60s
-  gossip-lab run --scenario lesson.txt --seed 8 --json
-  gossip-lab run --nodes 1000 --set mode=push --series > course.csv";
+  gossip-lab run --scenario lesson.gossip --seed 8 --json
+  gossip-lab run --nodes 1000 --set mode=push --series > series.csv";
 
 const SWEEP_EXAMPLES: &str = "\
-Table 1 of Demers et al. 1987, in the columns residue, traffic, delay_needed and delay_last:
+Reproduce Table 1 of Demers et al. 1987 (see residue, traffic, delay_needed and delay_last):
   gossip-lab sweep --nodes 1000 --runs 250 --set clock=rounds --set stop=counter --set k=1,2,3,4,5
 
-How time grows with the cluster, for a spreadsheet:
+Export convergence time by cluster size:
   gossip-lab sweep --nodes 10,100,1000,10000 --runs 100 --set fanout=1,3 --csv > time.csv
 
-On two machines, and what came of both:
+Split a sweep across two machines, then combine the results:
   gossip-lab sweep --nodes 100000 --runs 1000 --shard 1/2 --each runs-1.csv
   gossip-lab sweep --nodes 100000 --runs 1000 --shard 2/2 --each runs-2.csv
-  gossip-lab summarise runs-*.csv";
+  gossip-lab summarize runs-*.csv";
 
 #[derive(Args)]
 pub struct List {
+    /// Shows only this protocol: its messages, commands and settings
+    pub protocol: Option<String>,
     /// Prints JSON
     #[arg(long)]
     pub json: bool,
@@ -158,8 +171,7 @@ pub struct Run {
     /// Prints JSON
     #[arg(long)]
     pub json: bool,
-    /// Adds the run's course, a sample each round: as JSON under "series", else as a table separated by commas instead of the
-    /// measures
+    /// Prints a time series with one sample per round: as CSV, or under "series" with --json
     #[arg(long)]
     pub series: bool,
 }
@@ -170,16 +182,16 @@ pub struct Sweep {
     pub world: World,
     #[command(flatten)]
     pub plan: PlanArgs,
-    /// Runs for each combination, with the seeds S, S+1, and so on
+    /// Runs per combination, with consecutive seeds starting at --seed
     #[arg(long, value_name = "R", default_value_t = 100, value_parser = value_parser!(u32).range(1..=1_000_000))]
     pub runs: u32,
-    /// Threads; all cores of the machine if not said
+    /// Number of threads [default: one per core]
     #[arg(long, value_name = "C", value_parser = value_parser!(u16).range(1..=1024))]
     pub cores: Option<u16>,
-    /// Writes a row for each run to this file, separated by commas
+    /// Writes one CSV row per run. Rows go to FILE.partial until the sweep is complete
     #[arg(long, value_name = "FILE")]
     pub each: Option<PathBuf>,
-    /// Does only this part of the runs, such as 3/100, and says nothing of them: `summarise` does, once it has the files of all parts
+    /// Runs only this shard, such as 3/100, and prints nothing. Combine the shards with `summarize`
     #[arg(long, value_name = "I/N", requires = "each", value_parser = Shard::parse)]
     pub shard: Option<Shard>,
     #[command(flatten)]
@@ -192,23 +204,26 @@ pub struct Form {
     /// Prints JSON: an object, or an array of them if there are several combinations
     #[arg(long)]
     pub json: bool,
-    /// Prints a row for each combination and metric, separated by commas
+    /// Prints CSV, one row per combination and metric
     #[arg(long, conflicts_with = "json")]
     pub csv: bool,
 }
 
 #[derive(Args)]
 pub struct Summarise {
-    /// What `sweep --each` wrote, for all shards of one sweep
+    /// The files written by `sweep --each` for all shards of one sweep; - reads standard input
     #[arg(value_name = "FILE", required = true)]
     pub files: Vec<PathBuf>,
+    /// Summarizes the available runs even if some are missing
+    #[arg(long)]
+    pub partial: bool,
     #[command(flatten)]
     pub form: Form,
 }
 
 #[derive(Args)]
 pub struct Replay {
-    /// A scenario in the workshop's text form; - reads it from the standard input
+    /// A scenario file; - reads standard input
     pub file: PathBuf,
     #[command(flatten)]
     pub plan: PlanArgs,
@@ -220,49 +235,55 @@ pub struct World {
     /// Protocol
     #[arg(long, value_name = "P")]
     protocol: Option<String>,
-    /// Number of nodes, 1 to 1000000; a sweep takes several, such as 10,100,1000 [default: 4]
+    /// Number of nodes, 1 to 1000000 (fewer for some protocols). A sweep accepts a list: 10,100,1000 [default: 4]
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     nodes: Option<String>,
-    /// Seed, 0 to 4294967295 [default: 1]
+    /// Random seed, 0 to 4294967295 [default: 1]
     #[arg(long, value_name = "S", allow_negative_numbers = true)]
     seed: Option<String>,
-    /// Who knows whom, such as ring or "random 4" [default: mesh]
+    /// Network topology, such as ring or "random 4" [default: mesh]
     #[arg(long, value_name = "T")]
     topology: Option<String>,
-    /// Turns a knob; repeatable. A sweep takes several values, such as fanout=1,2,3
-    #[arg(long, value_name = "KNOB=VALUE", value_parser = parse_pair)]
+    /// Changes a setting; repeatable. A sweep accepts a list: fanout=1,2,3
+    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_pair)]
     set: Vec<(String, String)>,
-    /// Gives a command at a time, such as "10s kill 1"; repeatable. Unless one injects, node 1 writes an update at 0 s
+    /// Schedules a command, such as "10s kill 1"; repeatable. Without an inject command, node 1 writes an update at 0s
     #[arg(long, value_name = "TIME COMMAND")]
     at: Vec<String>,
-    /// Starts from a scenario in the workshop's text form; - reads it from the standard input
+    /// Starts from a scenario file, which other flags override; - reads standard input
     #[arg(long, value_name = "FILE")]
     scenario: Option<PathBuf>,
-    /// Runs this Python program at every node, as the protocol "program"; - reads it from the standard input
+    /// Runs this Python program on every node, as the protocol "program"; - reads standard input
     #[arg(long, value_name = "FILE")]
     program: Option<PathBuf>,
 }
 
 #[derive(Args)]
 pub struct PlanArgs {
-    /// Ends at a time such as 60s; at "all", when every living node knows every update; at "quiet", when nobody spreads anything
-    /// and no message on its way tells anything; or at "detected", when all living nodes take every crashed one for dead
-    /// [default: quiet if there is a stop rule, else all, and detected too where nodes watch each other; redis, heartbeats,
-    /// cassandra, riak: until it is clear what comes of a crash]
-    #[arg(long, value_name = "TIME|all|quiet|detected")]
+    /// When to stop: at a time such as 60s, or once a condition holds after the last command
+    ///
+    /// all       every live node has every update
+    /// quiet     no node is spreading an update, and none is in flight
+    /// detected  every live node has declared every crashed node dead
+    ///
+    /// The default is quiet if there is a stop rule, and otherwise all. Protocols with a failure detector also wait
+    /// for detected. redis, heartbeats, cassandra and riak run for a fixed time after the last command.
+    /// `replay` stops where the file was saved.
+    #[arg(long, value_name = "TIME|all|quiet|detected", verbatim_doc_comment)]
     until: Option<Until>,
-    /// Ends here at the latest, if "all" or "quiet" do not come [default: 10000 rounds]
+    /// Time limit for a run that waits for a condition [default: 10000 rounds]
     #[arg(long, value_name = "TIME", value_parser = parse_cap)]
     cap: Option<Duration>,
 }
 
 fn parse_pair(text: &str) -> Result<(String, String), String> {
-    let (knob, value) = text.split_once('=').ok_or("write it as KNOB=VALUE, such as fanout=3")?;
+    let (knob, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as fanout=3")?;
     Ok((knob.trim().to_string(), value.trim().to_string()))
 }
 
 fn parse_cap(text: &str) -> Result<Duration, String> {
-    parse_duration(text).ok_or_else(|| "write a time such as 500ms, 60s or 2h".to_string())
+    let time = parse_duration(text).filter(|time| *time <= Duration::LONGEST);
+    time.ok_or_else(|| "expected a time such as 500ms, 60s or 2h, up to 100 years".to_string())
 }
 
 impl PlanArgs {
@@ -295,7 +316,8 @@ impl World {
                 .map_err(|problem| vec![problem])?,
         };
         if let Some(file) = &self.program {
-            setup.program = text("program", file)?;
+            setup.program =
+                input::read(file, MAX_SOURCE_BYTES).map_err(|message| vec![Problem::new("program", message)])?;
             setup.protocol = "program".into();
         }
         setup.protocol = self.protocol.clone().unwrap_or(setup.protocol);
@@ -306,9 +328,25 @@ impl World {
         Ok(setup)
     }
 
+    /// Refuses an output file that is also an input.
+    pub fn refuse_overwriting(&self, output: &Path) -> Result<(), Problem> {
+        let Ok(resolved) = output.canonicalize() else { return Ok(()) };
+        if self
+            .scenario
+            .iter()
+            .chain(&self.program)
+            .flat_map(|input| input.canonicalize())
+            .any(|input| input == resolved)
+        {
+            let message = format!("{} is an input of this sweep. Choose another file name.", output.display());
+            return Err(Problem::new("each", message));
+        }
+        Ok(())
+    }
+
     fn refuse_twice(&self) -> Result<(), Vec<Problem>> {
         let again = |(index, (knob, _)): (usize, &(String, String))| {
-            let message = "is set twice; write it once (a sweep takes several values, such as fanout=1,2,3).";
+            let message = "This is set twice. To sweep over several values, list them: fanout=1,2,3.";
             self.set[..index].iter().any(|(earlier, _)| earlier == knob).then(|| Problem::new(knob, message))
         };
         let problems: Vec<_> = self.set.iter().enumerate().filter_map(again).collect();
@@ -316,24 +354,10 @@ impl World {
     }
 }
 
-/// Reads a scenario.
-pub fn read(registry: &Registry, file: &Path) -> Result<Setup, Vec<Problem>> {
-    let text = text("scenario", file)?;
-    let setup = scenario::read(&text).map_err(|problem| vec![problem])?;
-    if let Some(note) = super::corrected::note(registry, &text, &setup) {
-        eprintln!("note: {note}");
+fn read(registry: &Registry, file: &Path) -> Result<Setup, Vec<Problem>> {
+    let (setup, text) = input::read_scenario(file).map_err(|problem| vec![problem])?;
+    if let Some(saved) = Saved::find(&text) {
+        saved.check_corrections(registry, &setup);
     }
     Ok(setup)
-}
-
-/// Reads a file, or the standard input where it is called `-`.
-pub fn text(field: &str, file: &Path) -> Result<String, Vec<Problem>> {
-    let text = match file.to_str() {
-        Some("-") => {
-            let mut text = String::new();
-            std::io::stdin().read_to_string(&mut text).map(|_| text)
-        }
-        _ => std::fs::read_to_string(file),
-    };
-    text.map_err(|error| vec![Problem::new(field, format!("{} cannot be read: {error}.", file.display()))])
 }

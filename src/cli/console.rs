@@ -1,5 +1,6 @@
 //! `run --program`: measures a run while showing what the program prints and why its nodes crash.
 
+use super::output::diagnostic;
 use crate::lab::metrics::{self, Scale};
 use crate::lab::{self, Outcome, Plan};
 use crate::observe::{Observer, Occasion};
@@ -12,7 +13,6 @@ use crate::time::{Duration, Instant};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt;
-use std::io::{self, Write};
 
 /// The first error of a run in which the program crashed.
 #[derive(Clone, Serialize)]
@@ -50,10 +50,7 @@ impl Observer for Console {
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
         let seconds = at.seconds();
         match occasion {
-            // The run goes on if nobody reads.
-            Occasion::Said(line) => {
-                _ = io::stderr().write_all(format!("[{seconds:.3} s] node {node}: {line}\n").as_bytes())
-            }
+            Occasion::Said(line) => diagnostic(format_args!("[{seconds:.3} s] node {node}: {line}")),
             Occasion::Failed(message) => {
                 self.crashed.insert(node);
                 let first = || ProgramError { message: message.to_string(), node, seconds, crashed_nodes: 0 };

@@ -42,11 +42,11 @@ impl Course {
     /// A row for each sample.
     pub fn write_csv(&self, out: &mut impl Write) -> Result<(), Failure> {
         let mut rows = csv::Writer::from_writer(out);
-        rows.write_record(self.0.iter().map(|(name, _)| name)).map_err(std::io::Error::from)?;
+        rows.write_record(self.0.iter().map(|(name, _)| name))?;
         let samples = self.0.first().map_or(0, |(_, column)| column.len());
         for sample in 0..samples {
             let row = self.0.iter().map(|(_, column)| column[sample].to_string());
-            rows.write_record(row).map_err(std::io::Error::from)?;
+            rows.write_record(row)?;
         }
         Ok(rows.flush()?)
     }

@@ -3,14 +3,17 @@
 mod advise;
 mod args;
 mod console;
-mod corrected;
 mod course;
 mod each;
 mod grade;
+mod input;
 mod list;
+mod output;
+mod relevant;
 mod replay;
 mod report;
 mod run;
+mod saved;
 mod summarise;
 mod sweep;
 mod table;
@@ -18,6 +21,7 @@ mod table;
 use crate::knob::Problem;
 use crate::registry::{Registry, SetupError};
 use args::{Cli, Task};
+use output::{Escaped, diagnostic};
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
@@ -43,6 +47,18 @@ impl From<io::Error> for Failure {
     }
 }
 
+impl From<Problem> for Failure {
+    fn from(problem: Problem) -> Self {
+        Self::Wrong(vec![problem])
+    }
+}
+
+impl From<csv::Error> for Failure {
+    fn from(error: csv::Error) -> Self {
+        Self::Output(output::csv_error(error))
+    }
+}
+
 impl From<SetupError> for Failure {
     fn from(error: SetupError) -> Self {
         Self::Wrong(error.problems)
@@ -55,12 +71,12 @@ impl From<SetupError> for Failure {
 /// program failed or the output could not be written, and 2 for invalid input. `--help`, `--version` and usage errors
 /// exit the process.
 pub fn main(registry: &Registry) -> ExitCode {
-    let mut out = io::stdout().lock();
+    let mut out = Escaped::new(io::stdout().lock());
     let done = match Cli::parse_for(registry).task {
         Task::List(list) => list::list(registry, &list, &mut out),
         Task::Run(run) => run::run(registry, &run, &mut out),
         Task::Sweep(sweep) => sweep::sweep(registry, &sweep, &mut out),
-        Task::Summarise(summarise) => summarise::summarise(&summarise, &mut out),
+        Task::Summarise(summarise) => summarise::summarise(registry, &summarise, &mut out),
         Task::Replay(replay) => replay::replay(registry, &replay, &mut out),
         Task::Grade(grade) => grade::grade(&grade, &mut out),
         Task::Advise(advise) => advise::advise(&advise, &mut out),
@@ -70,13 +86,15 @@ pub fn main(registry: &Registry) -> ExitCode {
         // Whoever reads has seen enough, as in `gossip-lab list | head`.
         Err(Failure::Output(error)) if error.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(Failure::Output(error)) => {
-            eprintln!("error: the output could not be written: {error}");
+            diagnostic(format!("error: cannot write the output: {error}"));
             ExitCode::FAILURE
         }
         Err(Failure::Failed) => ExitCode::FAILURE,
         Err(Failure::Wrong(problems)) => {
-            problems.iter().for_each(|problem| eprintln!("error: {}: {}", problem.field, problem.message));
-            eprintln!("\n`gossip-lab list` shows what there is, `gossip-lab help` how to ask for it.");
+            problems.iter().for_each(|problem| diagnostic(format!("error: {}: {}", problem.field, problem.message)));
+            diagnostic(
+                "\nSee `gossip-lab help` for usage, and `gossip-lab list` for protocols, settings and commands.",
+            );
             ExitCode::from(2)
         }
     }

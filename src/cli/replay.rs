@@ -1,27 +1,69 @@
 //! `gossip-lab replay`: a scenario's story as text. Nothing is added to the scenario, not even an update.
 
 use super::Failure;
-use super::args::{self, Replay};
+use super::args::Replay;
+use super::input::read_scenario;
 use super::report::{Described, digest, ending, outcome};
+use super::saved::Saved;
 use crate::engine::Engine;
-use crate::lab::Digest;
+use crate::lab::{Digest, Ending, Plan, Until};
 use crate::registry::Registry;
-use crate::time::Instant;
+use crate::settings::Setup;
+use crate::time::{Duration, Instant};
 use std::io::{BufWriter, Write};
 
 /// Events between two looks at the log, few enough that it forgets nothing in between.
 const STRIDE: u64 = 1_000;
+/// Replayed messages take longer than real ones, so a replay runs this far past the end of its recording.
+const RECORDING_LAG: Duration = Duration::from_secs(1);
 
 /// `gossip-lab replay`.
 pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Result<(), Failure> {
-    let setup = args::read(registry, &args.file)?;
-    let end = outcome(registry, &setup, args.plan.plan(Digest::Whole))?;
+    let (setup, text) = read_scenario(&args.file)?;
     let mut run = registry.begin(&setup)?;
+    let saved = Saved::find(&text);
+    let (end, reason) = find_end(registry, &setup, args.plan.plan(Digest::Whole), saved)?;
     let mut out = BufWriter::new(out);
     writeln!(out, "{}\n", Described::new(&setup).line())?;
-    tell(run.as_mut(), end.at, &mut out)?;
-    writeln!(out, "\nended at {}: {}\ndigest {}", end.at, ending(end.ending), digest(run.digest()))?;
-    Ok(out.flush()?)
+    tell(run.as_mut(), end, &mut out)?;
+    writeln!(out, "\nended at {end}: {reason}")?;
+    let result = run.digest();
+    if saved.is_some_and(|saved| saved.digest == result) {
+        writeln!(out, "The result matches the saved run.")?;
+    }
+    writeln!(out, "digest {}", digest(result))?;
+    out.flush()?;
+    match saved {
+        Some(saved) if saved.at == end => saved.compare(result, &setup.protocol),
+        Some(saved) => saved.check_corrections(registry, &setup),
+        None => {}
+    }
+    Ok(())
+}
+
+/// Returns when the replay stops, and why.
+fn find_end(
+    registry: &Registry,
+    setup: &Setup,
+    plan: Plan,
+    saved: Option<Saved>,
+) -> Result<(Instant, &'static str), Failure> {
+    let from_file = saved.map(|saved| (saved.at, "the run was saved at this time"));
+    let from_file = from_file.or_else(|| Some((recording_end(setup)?, "the recording ends here")));
+    Ok(match (plan.until, from_file, plan.cap.map(|cap| Instant::ZERO + cap)) {
+        (Some(Until::Time(at)), ..) => (at, ending(Ending::Time)),
+        (None, Some((at, _)), Some(cap)) if cap < at => (cap, ending(Ending::Cap)),
+        (None, Some(end), _) => end,
+        _ => outcome(registry, setup, plan).map(|outcome| (outcome.at, ending(outcome.ending)))?,
+    })
+}
+
+/// A recording's events start with a timestamp in microseconds. Its `since` line gives time zero.
+fn recording_end(setup: &Setup) -> Option<Instant> {
+    let lines = (setup.protocol == "recorded").then(|| setup.program.lines())?;
+    let since = lines.clone().find_map(|line| line.strip_prefix("since ")?.parse().ok()).unwrap_or(0);
+    let last: u64 = lines.filter_map(|line| line.split(' ').next()?.parse().ok()).max().unwrap_or(0);
+    Some(Instant::ZERO + Duration::from_micros(last.saturating_sub(since)).min(Duration::LONGEST) + RECORDING_LAG)
 }
 
 /// Writes the log as it grows.
@@ -31,7 +73,7 @@ fn tell(run: &mut dyn Engine, end: Instant, out: &mut impl Write) -> Result<(), 
         let events = run.advance(end, STRIDE);
         for line in run.log(told, usize::MAX) {
             if line.index > told as f64 {
-                writeln!(out, "{:>12}  … {} lines that the log could not hold", "", line.index as u64 - told)?;
+                writeln!(out, "{:>12}  … {} lines omitted (the log was full)", "", line.index as u64 - told)?;
             }
             told = line.index as u64 + 1;
             writeln!(out, "{:>12}  {}", Instant::from_micros(line.at_us as u64).to_string(), line.text)?;

@@ -6,7 +6,6 @@ use crate::registry::Registry;
 use crate::settings::Setup;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
-use std::io::Write;
 
 /// Runs a set-up once, with its own seed.
 pub fn outcome(registry: &Registry, setup: &Setup, plan: Plan) -> Result<Outcome, Failure> {
@@ -17,17 +16,11 @@ pub fn outcome(registry: &Registry, setup: &Setup, plan: Plan) -> Result<Outcome
     Ok(found.expect("a checked seed is a number, and every seed has an outcome"))
 }
 
-/// Writes JSON and ends the line.
-pub fn write_json(value: &impl Serialize, out: &mut impl Write) -> Result<(), Failure> {
-    serde_json::to_writer_pretty(&mut *out, value).map_err(std::io::Error::from)?;
-    Ok(writeln!(out)?)
-}
-
 /// A checked set-up, as JSON.
 #[derive(Serialize)]
 pub struct Described<'a> {
     protocol: &'a str,
-    nodes: u32,
+    pub nodes: u32,
     seed: u32,
     topology: &'a str,
     set: &'a BTreeMap<String, String>,
@@ -72,10 +65,10 @@ pub fn digest(digest: u64) -> String {
 /// Why a run ended, in words.
 pub fn ending(ending: Ending) -> &'static str {
     match ending {
-        Ending::All => "every living node knew every update",
-        Ending::Quiet => "nobody was spreading anything any more",
-        Ending::Detected => "every living node took every crashed one for dead",
-        Ending::Time => "it was time",
-        Ending::Cap => "what was waited for had not come by the cap; --cap moves it",
+        Ending::All => "every live node had every update",
+        Ending::Quiet => "no node was still spreading an update",
+        Ending::Detected => "every live node had declared every crashed node dead",
+        Ending::Time => "the end time was reached",
+        Ending::Cap => "the end condition was not met within the time limit (raise it with --cap)",
     }
 }

@@ -4,7 +4,9 @@ use super::Failure;
 use super::args::Run;
 use super::console::{self, ProgramError};
 use super::course::Course;
-use super::report::{ByName, Described, delays_in, digest, ending, outcome, write_json};
+use super::output::{diagnostic, note, write_json};
+use super::relevant::{Selection, amount, unit};
+use super::report::{ByName, Described, delays_in, digest, ending, outcome};
 use super::table;
 use crate::lab::metrics::{METRICS, Metric, Unit};
 use crate::lab::{Digest, Ending, Outcome};
@@ -24,7 +26,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
         (outcome(registry, &setup, plan)?, None)
     };
     if outcome.ending == Ending::Cap {
-        eprintln!("note: {}", ending(Ending::Cap));
+        note(ending(Ending::Cap));
     }
     let course = args.series.then(|| Course::of(registry, &setup, &outcome)).transpose()?;
     match (args.json, course) {
@@ -33,11 +35,11 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
             write_json(&RunReport { error: error.as_ref(), ..report }, out)?;
         }
         (false, Some(course)) => course.write_csv(out)?,
-        (false, None) => out.write_all(in_words(&setup, &outcome, error.as_ref()).as_bytes())?,
+        (false, None) => out.write_all(in_words(registry, &setup, &outcome, error.as_ref()).as_bytes())?,
     }
     let Some(error) = error else { return Ok(()) };
     out.flush()?;
-    eprintln!("error: {error}");
+    diagnostic(format!("error: {error}"));
     Err(Failure::Failed)
 }
 
@@ -79,16 +81,23 @@ fn figure(metric: &Metric, value: Option<f64>) -> Value {
     }
 }
 
-fn in_words(setup: &Setup, outcome: &Outcome, error: Option<&ProgramError>) -> String {
-    let rows = METRICS.iter().zip(outcome.values).map(|(metric, value)| {
-        [table::title(metric, delays_in(outcome.in_rounds)), table::number(value), metric.help.to_string()]
+fn in_words(registry: &Registry, setup: &Setup, outcome: &Outcome, error: Option<&ProgramError>) -> String {
+    let described = Described::new(setup);
+    let rows = Selection::new(registry, &setup.protocol, [(described.nodes, outcome)].into_iter()).rows(|index| {
+        let metric = &METRICS[index];
+        match outcome.values[index] {
+            None => [metric.name, "not reached", "", metric.label].map(String::from),
+            value => {
+                [metric.name, &amount(metric, value), unit(metric, outcome.in_rounds), metric.label].map(String::from)
+            }
+        }
     });
     format!(
         "{}\nended at {}: {}\n\n{}\ndigest {}\n",
-        Described::new(setup).line(),
+        described.line(),
         outcome.at,
         error.map_or_else(|| ending(outcome.ending).into(), ProgramError::to_string),
-        table::columns(["", "value", ""].map(String::from), rows, &[1]),
+        table::columns([const { String::new() }; 4], rows, &[1]),
         digest(outcome.digest)
     )
 }

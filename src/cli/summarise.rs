@@ -1,63 +1,115 @@
 //! `gossip-lab summarise`: what one machine would have printed, from the runs of many.
 
-use super::Failure;
 use super::args::Summarise;
-use super::each::{self, Row, Shard, Sweep};
-use super::sweep;
+use super::each::{MAX_RUNS, Outcomes, Run, Shard, Sweep, Table};
+use super::output::note;
+use super::{Failure, input, sweep};
 use crate::knob::Problem;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::lab::grid::Cell;
+use crate::registry::Registry;
+use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 use std::io::Write;
 use std::path::Path;
 
+/// Room for [`MAX_RUNS`] typical rows.
+const MAX_FILE_BYTES: u64 = 4 << 30;
+
 /// `gossip-lab summarise`.
-pub fn summarise(args: &Summarise, out: &mut impl Write) -> Result<(), Failure> {
-    let rows = gather(&args.files).map_err(|problem| vec![problem])?;
-    // A cell's seeds follow one another.
-    let cells = rows.chunk_by(|one, next| one.seed < next.seed);
-    let parts = cells.map(|rows| Ok((rows[0].cell()?, rows.iter().map(|row| (row.seed, row.outcome)).collect())));
-    let (cells, outcomes): (Vec<_>, Vec<_>) =
-        parts.collect::<Result<Vec<_>, Problem>>().map_err(|problem| vec![problem])?.into_iter().unzip();
-    sweep::tell(&cells, &outcomes, &args.form, out)
-}
-
-/// All runs of one sweep, in their order.
-fn gather(files: &[impl AsRef<Path>]) -> Result<Vec<Row>, Problem> {
-    let mut found: Option<(Sweep, &Path)> = None;
-    let mut rows = BTreeMap::new();
-    for file in files.iter().map(AsRef::as_ref) {
-        for (sweep, row) in each::read(file)? {
-            let (first, beside) = found.get_or_insert_with(|| (sweep.clone(), file));
-            // A shard that was run twice came out the same.
-            let fits = *first == sweep && rows.get(&row.run).is_none_or(|other| *other == row);
-            if !fits {
-                let [one, other] = [&**beside, file].map(Path::display);
-                let message = format!("{one} and {other} are not of the same sweep, split and run in the same way.");
-                return Err(Problem::new("file", message));
-            }
-            rows.insert(row.run, row);
+pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) -> Result<(), Failure> {
+    let mut runs = Runs::default();
+    for file in &args.files {
+        let text = input::read(file, MAX_FILE_BYTES).map_err(|message| Problem::new("file", message))?;
+        runs.add(file, &text).map_err(|message| Problem::new(&input::printable(file), message))?;
+    }
+    let (sweep, _) = runs.first.as_ref().ok_or_else(|| Problem::new("file", "The input contains no runs."))?;
+    if (runs.seen.len() as u64) < sweep.runs {
+        let found = format!("Found {} of {} runs.", runs.seen.len(), sweep.runs);
+        if !args.partial {
+            let missing = format!("Missing or incomplete shards: {} of {}.", runs.missing_shards(sweep), sweep.shards);
+            let message = format!("{found} {missing} Run them again, or add --partial to summarize what is there.");
+            return Err(Problem::new("shards", message).into());
         }
+        note(format!("{found} The statistics cover only those."));
     }
-    let (sweep, _) = found.ok_or_else(|| Problem::new("file", "There is no run in what was given."))?;
-    let missing = (1..=sweep.runs).filter(|run| !rows.contains_key(run)).map(|run| Shard::of_run(run, sweep.shards));
-    match missing.collect::<BTreeSet<_>>() {
-        none if none.is_empty() => Ok(rows.into_values().collect()),
-        some => Err(Problem::new(
-            "shards",
-            format!(
-                "Missing, wholly or in part: {} of {}. Run them, then summarise again.",
-                ranges(&some),
-                sweep.shards
-            ),
-        )),
+    if !runs.missing_metrics.is_empty() {
+        note(format!("Some or all files have no column for {}.", Vec::from_iter(runs.missing_metrics).join(", ")));
     }
+    let (mut cells, mut outcomes): (Vec<_>, Vec<_>) = runs.cells.into_values().unzip();
+    for (cell, outcomes) in cells.iter_mut().zip(&mut outcomes) {
+        outcomes.sort_unstable_by_key(|(seed, _)| *seed);
+        cell.setup.seed = outcomes[0].0.to_string();
+    }
+    sweep::tell(registry, &cells, &outcomes, &args.form, out)
 }
 
-/// Numbers as Slurm's `--array` takes them: `3,17,40-52`.
-fn ranges(numbers: &BTreeSet<u32>) -> String {
-    let numbers: Vec<_> = numbers.iter().copied().collect();
-    let range = |range: &[u32]| match range {
-        [only] => only.to_string(),
-        _ => format!("{}-{}", range[0], range[range.len() - 1]),
-    };
-    numbers.chunk_by(|one, next| one + 1 == *next).map(range).collect::<Vec<_>>().join(",")
+/// The runs of one sweep, from rows in any order.
+#[derive(Default)]
+struct Runs<'a> {
+    /// The sweep, and the file that it was first found in.
+    first: Option<(Sweep, &'a Path)>,
+    /// Seed and digest by run number.
+    seen: BTreeMap<u64, (u32, u64)>,
+    /// By run number minus seed: both count up within a cell, and the seed starts over in the next.
+    cells: BTreeMap<i64, (Cell, Outcomes)>,
+    missing_metrics: BTreeSet<&'static str>,
+}
+
+impl<'a> Runs<'a> {
+    fn add(&mut self, file: &'a Path, text: &str) -> Result<(), String> {
+        if text.trim().is_empty() {
+            return Ok(());
+        }
+        let table = Table::new(text)?;
+        self.missing_metrics.extend(table.missing_metrics());
+        for row in table.rows() {
+            let Run { sweep, number, seed, outcome } = row.run()?;
+            let (first, source) = self.first.get_or_insert_with(|| (sweep.clone(), file));
+            if *first != sweep {
+                let source = source.display();
+                let cause = "the columns sweep, runs and shards must match";
+                return Err(
+                    row.error(&format!("This run is from a different sweep than the first in {source}: {cause}."))
+                );
+            }
+            match self.seen.insert(number, (seed, outcome.digest)) {
+                // Its shard was run twice.
+                Some(earlier) if earlier == (seed, outcome.digest) => continue,
+                Some(_) => return Err(row.error(&format!("Run {number} appears twice, with different results."))),
+                None if self.seen.len() as u64 > MAX_RUNS => return Err(format!("The limit is {MAX_RUNS} runs.")),
+                None => {}
+            }
+            let (_, outcomes) = match self.cells.entry(number as i64 - i64::from(seed)) {
+                Entry::Occupied(entry) => entry.into_mut(),
+                Entry::Vacant(entry) => {
+                    let cell = row.cell()?;
+                    if cell.setup.seed != seed.to_string() {
+                        return Err(row.error("The columns seed and scenario name different seeds."));
+                    }
+                    entry.insert((cell, Vec::new()))
+                }
+            };
+            outcomes.push((seed, outcome));
+        }
+        Ok(())
+    }
+
+    /// Lists the incomplete shards as Slurm's `--array` takes them: `3,17,40-52`. The cost depends only on the rows read.
+    fn missing_shards(&self, sweep: &Sweep) -> String {
+        let mut counts = BTreeMap::<u64, u64>::new();
+        for run in self.seen.keys() {
+            *counts.entry(Shard::of_run(*run, sweep.shards).into()).or_default() += 1;
+        }
+        let shards = u64::from(sweep.shards);
+        counts.retain(|shard, count| *count > (sweep.runs - shard) / shards);
+        let (mut gaps, mut next) = (Vec::new(), 1);
+        for complete in counts.into_keys().chain([shards.min(sweep.runs) + 1]) {
+            match complete - next {
+                0 => {}
+                1 => gaps.push(next.to_string()),
+                _ => gaps.push(format!("{next}-{}", complete - 1)),
+            }
+            next = complete + 1;
+        }
+        gaps.join(",")
+    }
 }

@@ -2,16 +2,20 @@
 
 use super::Failure;
 use super::args::{Form, Sweep};
-use super::each::{self, Outcomes, Shard};
-use super::report::{self, ByName, Described, delays_in, digest, write_json};
+use super::each::{self, MAX_RUNS, Outcomes, RunsFile, Shard};
+use super::output::{note, write_json};
+use super::relevant::{Selection, amount, unit};
+use super::report::{self, ByName, Described, delays_in, digest};
 use super::table;
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
-use crate::lab::grid::{self, Cell};
+use crate::lab::grid::{self, Axis, Cell};
 use crate::lab::metrics::{METRICS, Metric};
 use crate::lab::summary::Summary;
 use crate::lab::{Digest, Ending, Outcome, Plan};
-use crate::registry::Registry;
+use crate::registry::{Problems, Registry};
+use crate::settings::Setup;
+use crate::sim::scenario;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -19,35 +23,67 @@ use std::io::Write;
 use std::num::NonZeroUsize;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Mutex, OnceLock};
 use std::thread;
+
+const MAX_COMBINATIONS: u64 = 100_000;
+/// Each combination holds a copy of the scenario, with its program. This limits their total size.
+const MAX_GRID_BYTES: u64 = 256 << 20;
 
 /// `gossip-lab sweep`.
 pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<(), Failure> {
-    let cells = grid::cells(&args.world.base(registry)?, &args.world.axes());
+    let (base, axes) = (args.world.base(registry)?, args.world.axes());
+    let shard = args.shard.unwrap_or(Shard::WHOLE);
+    check_size(&base, &axes, args.runs, shard)?;
+    let cells = grid::cells(&base, &axes);
     cells.iter().try_for_each(|cell| registry.check(&cell.setup))?;
     let seeds = seeds(&cells, args.runs)?;
     let plan = args.plan.plan(Digest::Counters);
-    let shard = args.shard.unwrap_or(Shard::WHOLE);
-    let file = args.each.as_deref().map(|path| each::create(path).map(|rows| (path, rows)));
-    let file = file.transpose().map_err(|problem| vec![problem])?;
-    let outcomes = outcomes(registry, &cells, &seeds, shard, plan, args.cores)?;
-    if let Some((path, rows)) = file {
-        let sweep = each::Sweep::new(&cells, &seeds, plan, shard);
-        each::write(rows, path, &sweep, &cells, seeds.start, &outcomes).map_err(|problem| vec![problem])?;
+    let create = |path| {
+        args.world.refuse_overwriting(path)?;
+        RunsFile::create(path, each::Sweep::new(&cells, &seeds, plan, shard), &cells, seeds.start)
+    };
+    let file = args.each.as_deref().map(create).transpose()?;
+    let outcomes = outcomes(registry, &cells, &seeds, shard, plan, args.cores, file.as_ref())?;
+    if let Some(file) = file {
+        file.finish(&outcomes)?;
     }
     // A part's statistics would look like those of the whole.
-    if args.shard.is_some() { Ok(()) } else { tell(&cells, &outcomes, &args.form, out) }
+    if args.shard.is_some() { Ok(()) } else { tell(registry, &cells, &outcomes, &args.form, out) }
+}
+
+/// Refuses an oversized sweep before its grid is built.
+fn check_size(base: &Setup, axes: &[Axis], runs: u32, shard: Shard) -> Result<(), Problem> {
+    let combinations = axes.iter().map(|axis| axis.values.len() as u64).fold(1, u64::saturating_mul);
+    let limit = MAX_COMBINATIONS.min(MAX_GRID_BYTES / scenario::write(base).len() as u64);
+    if combinations > limit {
+        let scope = if limit < MAX_COMBINATIONS { " for a scenario of this size" } else { "" };
+        let message = format!("This sweep has {combinations} combinations; the limit{scope} is {limit}.");
+        return Err(Problem::new("set", message));
+    }
+    let runs = (combinations * u64::from(runs)).div_ceil(shard.of.into());
+    if runs > MAX_RUNS {
+        let message = format!("This sweep has {runs} runs; the limit is {MAX_RUNS}. Use fewer runs or values.");
+        return Err(Problem::new("runs", message));
+    }
+    Ok(())
 }
 
 /// Prints what came of all runs.
-pub fn tell(cells: &[Cell], outcomes: &[Outcomes], form: &Form, out: &mut impl Write) -> Result<(), Failure> {
+pub fn tell(
+    registry: &Registry,
+    cells: &[Cell],
+    outcomes: &[Outcomes],
+    form: &Form,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
     let reports: Vec<_> = cells.iter().zip(outcomes).map(|(cell, outcomes)| Report::new(cell, outcomes)).collect();
     warn_of_caps(&reports);
     match (form.json, form.csv, reports.as_slice()) {
         (true, _, [only]) => write_json(only, out),
         (true, ..) => write_json(&reports, out),
         (_, true, _) => write_csv(&reports, out),
-        _ => Ok(out.write_all(in_words(&reports).as_bytes())?),
+        _ => Ok(out.write_all(in_words(registry, &reports, outcomes).as_bytes())?),
     }
 }
 
@@ -56,24 +92,40 @@ fn seeds(cells: &[Cell], runs: u32) -> Result<Range<u64>, Vec<Problem>> {
     let first: u32 = cells[0].setup.seed.trim().parse().expect("a checked seed is a number");
     let most = u32::MAX - (runs - 1);
     if first > most {
-        let message = format!("With {runs} runs the first seed must be from 0 to {most}, not {first}.");
+        let message = format!("With {runs} runs, the first seed must be from 0 to {most}, not {first}.");
         return Err(vec![Problem::new("seed", message)]);
     }
     let first = u64::from(first);
     Ok(first..first + u64::from(runs))
 }
 
-/// The seeds of one cell that no thread has taken yet.
+/// The seeds of one cell that no thread has taken yet, and the outcomes of the others.
 struct Queue {
     next: AtomicU64,
     step: u64,
     end: u64,
+    done: Mutex<Outcomes>,
 }
 
 impl Queue {
+    /// Reserves room for all outcomes, so that a lack of memory is reported before the first run.
+    fn new(first: u64, step: u64, end: u64) -> Result<Self, Problems> {
+        let mut done = Vec::new();
+        done.try_reserve_exact(end.saturating_sub(first).div_ceil(step) as usize).map_err(|_| {
+            vec![Problem::new("runs", "There is not enough memory for this many runs. Use fewer runs or values.")]
+        })?;
+        Ok(Self { next: first.into(), step, end, done: done.into() })
+    }
+
     fn take(&self) -> Option<u32> {
         let seed = self.next.fetch_add(self.step, Ordering::Relaxed);
         (seed < self.end).then_some(seed as u32)
+    }
+
+    fn into_sorted(self) -> Outcomes {
+        let mut outcomes = self.done.into_inner().expect("a run does not panic");
+        outcomes.sort_unstable_by_key(|(seed, _)| *seed);
+        outcomes
     }
 }
 
@@ -86,51 +138,44 @@ pub fn outcomes(
     shard: Shard,
     plan: Plan,
     cores: Option<u16>,
-) -> Result<Vec<Outcomes>, Vec<Problem>> {
+    file: Option<&RunsFile<'_>>,
+) -> Result<Vec<Outcomes>, Problems> {
     let (of_cell, step) = (seeds.end - seeds.start, u64::from(shard.of));
     let runs = (of_cell * cells.len() as u64).div_ceil(step);
     let cores = cores.map_or_else(all_cores, usize::from).min(runs as usize);
+    let queue = |before| Queue::new(shard.first(seeds, before), step, seeds.end);
+    let queues: Vec<_> = (0..).step_by(of_cell as usize).map(queue).take(cells.len()).collect::<Result<_, _>>()?;
     let bar = progress(runs);
-    let queue = |before| Queue { next: shard.first(seeds, before).into(), step, end: seeds.end };
-    let queues: Vec<_> = (0..).step_by(of_cell as usize).map(queue).take(cells.len()).collect();
-    let work = || cells.iter().zip(&queues).map(|(cell, queue)| part(registry, cell, queue, plan, &bar)).collect();
-    let parts = thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-        let joined = threads.into_iter().map(|thread| thread.join().expect("a run does not panic"));
-        joined.collect::<Result<Vec<Vec<Outcomes>>, Vec<Problem>>>()
-    })?;
+    // The first failure stops every thread.
+    let failure = OnceLock::new();
+    let work = || {
+        for (index, (cell, queue)) in cells.iter().zip(&queues).enumerate() {
+            let mut seeds = std::iter::from_fn(|| queue.take().filter(|_| failure.get().is_none()));
+            let mut record = |seed, outcome| {
+                if let Some(Err(problem)) = file.map(|file| file.append(index, seed, &outcome)) {
+                    failure.get_or_init(|| vec![problem]);
+                }
+                queue.done.lock().expect("a run does not panic").push((seed, outcome));
+                bar.inc(1);
+            };
+            if let Err(error) = registry.trials(&cell.setup, plan, &mut seeds, &mut record) {
+                failure.get_or_init(|| error.problems);
+            }
+        }
+    };
+    thread::scope(|scope| {
+        for _ in 1..cores {
+            // If the system refuses a thread, the others take its share.
+            let _ = thread::Builder::new().spawn_scoped(scope, work);
+        }
+        work();
+    });
     bar.finish_and_clear();
-    Ok(merge(parts, cells.len()))
+    failure.into_inner().map_or_else(|| Ok(queues.into_iter().map(Queue::into_sorted).collect()), Err)
 }
 
 fn all_cores() -> usize {
     thread::available_parallelism().map_or(1, NonZeroUsize::get)
-}
-
-/// One thread's share of a cell.
-fn part(
-    registry: &Registry,
-    cell: &Cell,
-    queue: &Queue,
-    plan: Plan,
-    bar: &ProgressBar,
-) -> Result<Outcomes, Vec<Problem>> {
-    let mut outcomes = Vec::new();
-    let mut seeds = std::iter::from_fn(|| queue.take());
-    registry.trials(&cell.setup, plan, &mut seeds, &mut |seed, outcome| {
-        outcomes.push((seed, outcome));
-        bar.inc(1);
-    })?;
-    Ok(outcomes)
-}
-
-fn merge(parts: Vec<Vec<Outcomes>>, cells: usize) -> Vec<Outcomes> {
-    let mut merged = vec![Vec::new(); cells];
-    for part in parts {
-        merged.iter_mut().zip(part).for_each(|(all, some)| all.extend(some));
-    }
-    merged.iter_mut().for_each(|cell| cell.sort_unstable_by_key(|(seed, _)| *seed));
-    merged
 }
 
 /// A bar on a terminal, nothing elsewhere.
@@ -176,17 +221,16 @@ impl<'a> Report<'a> {
         }
     }
 
-    fn in_words(&self) -> String {
+    fn in_words(&self, selection: &Selection) -> String {
         let ended: Vec<_> =
             self.ended.iter().map(|(ending, runs)| format!("{runs} × {}", report::ending(*ending))).collect();
-        let rows = METRICS.iter().zip(&self.metrics.0).map(|(metric, (_, summary))| {
-            let title = table::title(metric, self.delays_in);
-            let count = summary.map_or(0, |summary| summary.count);
-            let numbers = statistics(summary.as_ref()).map(table::number);
+        let rows = selection.rows(|index| {
+            let (metric, (_, summary)) = (&METRICS[index], &self.metrics.0[index]);
             std::array::from_fn(|column| match column {
-                0 => title.clone(),
-                1 => count.to_string(),
-                _ => numbers[column - 2].clone(),
+                0 => metric.name.into(),
+                1 => unit(metric, self.delays_in == delays_in(true)).into(),
+                2 => summary.map_or(0, |summary| summary.count).to_string(),
+                _ => amount(metric, statistics(summary.as_ref())[column - 3]),
             })
         });
         format!(
@@ -194,50 +238,52 @@ impl<'a> Report<'a> {
             self.described.line(),
             self.runs,
             ended.join("; "),
-            table::columns(HEADING.map(String::from), rows, &[1, 2, 3, 4, 5, 6, 7, 8]),
+            table::columns(HEADING.map(String::from), rows, &[2, 3, 4, 5, 6, 7, 8, 9]),
             self.digest
         )
     }
 }
 
 /// The columns of a table.
-const HEADING: [&str; 9] = ["", "count", "mean", "sd", "p5", "p50", "p95", "min", "max"];
+const HEADING: [&str; 10] = ["", "unit", "count", "mean", "sd", "p5", "p50", "p95", "min", "max"];
 
 fn statistics(summary: Option<&Summary>) -> [Option<f64>; 7] {
     let Some(&Summary { mean, sd, p5, p50, p95, min, max, .. }) = summary else { return [None; 7] };
     [Some(mean), sd, Some(p5), Some(p50), Some(p95), Some(min), Some(max)]
 }
 
-fn in_words(reports: &[Report<'_>]) -> String {
-    reports.iter().map(Report::in_words).collect::<Vec<_>>().join("\n")
+/// Every table has the same rows, so that combinations are easy to compare.
+fn in_words(registry: &Registry, reports: &[Report<'_>], outcomes: &[Outcomes]) -> String {
+    let cells = reports.iter().map(|report| report.described.nodes).zip(outcomes);
+    let runs = cells.flat_map(|(nodes, outcomes)| outcomes.iter().map(move |(_, outcome)| (nodes, outcome)));
+    let selection = Selection::new(registry, &reports[0].cell.setup.protocol, runs);
+    reports.iter().map(|report| report.in_words(&selection)).collect::<Vec<_>>().join("\n")
 }
 
 fn warn_of_caps(reports: &[Report<'_>]) {
     let capped: usize = reports.iter().filter_map(|report| report.ended.get(&Ending::Cap)).sum();
     if capped > 0 {
-        eprintln!("note: in {capped} runs {}", report::ending(Ending::Cap));
+        note(format!("in {capped} of the runs, {}", report::ending(Ending::Cap)));
     }
 }
 
 /// A row for each cell and metric.
 fn write_csv(reports: &[Report<'_>], out: &mut impl Write) -> Result<(), Failure> {
     let mut rows = csv::Writer::from_writer(out);
-    let knobs = |report: &Report<'_>| {
-        report.cell.chosen.iter().filter(|(name, _)| name != "nodes").cloned().collect::<Vec<_>>()
-    };
-    let names = reports.iter().take(1).flat_map(knobs).map(|(name, _)| name);
+    let knobs = reports[0].cell.chosen.iter().map(|(name, _)| name).filter(|name| *name != "nodes");
     let fixed = |words: &[&str]| words.iter().map(|word| word.to_string()).collect::<Vec<_>>();
-    let heading = [fixed(&["protocol", "nodes"]), names.collect(), fixed(&["metric"]), fixed(&HEADING[1..])];
-    rows.write_record(heading.concat()).map_err(std::io::Error::from)?;
+    let heading =
+        [fixed(&["protocol", "nodes"]), knobs.clone().cloned().collect(), fixed(&["metric"]), fixed(&HEADING[2..])];
+    rows.write_record(heading.concat())?;
     for report in reports {
         let setup = &report.cell.setup;
         for (name, summary) in &report.metrics.0 {
             let count = summary.map_or(0, |summary| summary.count);
             let statistics = statistics(summary.as_ref()).map(|value| value.map(|v| v.to_string()).unwrap_or_default());
-            let values = knobs(report).into_iter().map(|(_, value)| value);
+            let values = knobs.clone().map(|knob| setup.knobs.get(knob).cloned().unwrap_or_default());
             let place = [setup.protocol.clone(), setup.nodes.clone()].into_iter().chain(values);
             let row = place.chain([name.to_string(), count.to_string()]).chain(statistics);
-            rows.write_record(row).map_err(std::io::Error::from)?;
+            rows.write_record(row)?;
         }
     }
     Ok(rows.flush()?)

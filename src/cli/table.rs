@@ -1,6 +1,5 @@
 //! Numbers in columns.
 
-use crate::lab::metrics::{Metric, Unit};
 use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
 
 /// Rows under a heading, those columns to the right that hold numbers.
@@ -22,14 +21,6 @@ pub fn columns<const N: usize>(
         }
     }
     table.trim_fmt() + "\n"
-}
-
-/// A metric's name, and its unit where the name leaves it open.
-pub fn title(metric: &Metric, delays_in: &str) -> String {
-    match metric.unit {
-        Unit::Delay => format!("{} ({delays_in})", metric.name),
-        _ => metric.name.to_string(),
-    }
 }
 
 /// A number to four significant digits, but never rounded above the point.

@@ -1,10 +1,9 @@
 //! Reads a configuration from files, directories and standard input.
 
 use crate::advise::{Config, File, MAX_INPUT_BYTES, Refusal};
+use crate::cli::input::read_within;
 use crate::knob::Problem;
-use crate::text::{decode, escape_controls};
-use std::fmt::Display;
-use std::io::{self, Read};
+use std::io;
 use std::path::{Path, PathBuf};
 
 /// The files that are read from a directory with HCL in it. Consul and Nomad ignore other configuration formats.
@@ -37,7 +36,7 @@ pub fn read(paths: &[PathBuf], product: Option<&str>) -> Result<Config, Problem>
             [path] if path.as_os_str() != "-" => format!("{}: ", path.display()),
             _ => String::new(),
         };
-        Problem::new(&problem.field, escape_controls(&format!("{name}{problem}{hint}")))
+        Problem::new(&problem.field, format!("{name}{problem}{hint}"))
     })
 }
 
@@ -56,20 +55,10 @@ fn list(directory: &Path) -> io::Result<Vec<PathBuf>> {
 
 fn read_text(path: &Path) -> Result<String, Problem> {
     // In UTF-16 with CRLF, a text takes up to four times as many bytes.
-    let limit = 4 * MAX_INPUT_BYTES as u64;
-    let mut bytes = Vec::new();
-    let length = if path.as_os_str() == "-" {
-        io::stdin().take(limit).read_to_end(&mut bytes)
-    } else {
-        std::fs::File::open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes))
-    };
-    if length.map_err(|error| unreadable(path, error))? as u64 == limit {
-        return Err(Refusal::too_large().problem);
-    }
-    decode(&bytes).map_err(|error| unreadable(path, error))
+    let text = read_within(path, 4 * MAX_INPUT_BYTES as u64).map_err(|message| Problem::new("file", message))?;
+    text.ok_or_else(|| Refusal::too_large().problem)
 }
 
-fn unreadable(path: &Path, error: impl Display) -> Problem {
-    let message = format!("{} cannot be read: {}.", path.display(), error.to_string().trim_end_matches('.'));
-    Problem::new("file", escape_controls(&message))
+fn unreadable(path: &Path, error: io::Error) -> Problem {
+    Problem::new("file", format!("{} cannot be read: {error}.", path.display()))
 }

@@ -7,14 +7,13 @@ use crate::advise::{Config, PLACES, Question, STUDY_METRICS, Search, Stage, Stud
 use crate::cli::Failure;
 use crate::cli::args::Advise;
 use crate::cli::each::Shard;
-use crate::cli::report::write_json;
+use crate::cli::output::write_json;
 use crate::cli::sweep::outcomes;
 use crate::lab::grid::Cell;
 use crate::lab::metrics::METRICS;
 use crate::lab::{Digest, Plan};
 use crate::registry::Registry;
 use crate::settings::Setup;
-use crate::text::escape_controls;
 use report::Report;
 use std::io::Write;
 
@@ -35,7 +34,7 @@ pub fn advise(args: &Advise, out: &mut impl Write) -> Result<(), Failure> {
             texts.collect::<Vec<_>>().join("\n")
         }
     };
-    Ok(out.write_all(escape_controls(&text).as_bytes())?)
+    Ok(out.write_all(text.as_bytes())?)
 }
 
 fn answer<'a>(args: &Advise, config: &'a Config) -> Result<Report<'a>, Failure> {
@@ -70,8 +69,15 @@ fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut
     // The default cap, as on the page and in the printed command.
     let plan =
         Plan { until: Some(until.parse().map_err(|problem| vec![problem])?), cap: None, digest: Digest::Counters };
-    let found =
-        outcomes(&Registry::builtin(), &cells, &(u64::from(first)..u64::from(first + runs)), Shard::WHOLE, plan, None)?;
+    let found = outcomes(
+        &Registry::builtin(),
+        &cells,
+        &(u64::from(first)..u64::from(first + runs)),
+        Shard::WHOLE,
+        plan,
+        None,
+        None,
+    )?;
     for (variant, outcomes) in variants.into_iter().zip(&found) {
         for (_, outcome) in outcomes {
             study.record(event, variant, &columns.map(|column| outcome.values[column].unwrap_or(f64::NAN)));

@@ -3,16 +3,16 @@
 mod output;
 
 use crate::cli::Failure;
+use crate::cli::input::{MAX_SOURCE_BYTES, printable, read};
+use crate::cli::output::{note, write_json};
 use crate::grade::{self, Assignment, TestResult, challenges};
 use crate::knob::Problem;
 use crate::registry::Problems;
-use crate::text;
 use clap::builder::{PossibleValue, TypedValueParser};
 use clap::{Args, value_parser};
-use output::printable;
 use serde::Serialize;
 use std::ffi::OsStr;
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -20,12 +20,10 @@ use std::{fs, thread};
 
 /// How many tests run at once. Each has its own budgets, so this bounds the memory of the process.
 const MAX_THREADS: usize = 4;
-/// Far more than any program or challenge file that the engine accepts.
-const MAX_FILE_BYTES: u64 = 1 << 20;
 
 #[derive(Args)]
 pub struct Grade {
-    /// Python programs, or folders to search for .py files; - reads a program from the standard input
+    /// Python programs, or folders to search for .py files; - reads a program from standard input
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
     /// The path of a challenge file, or a built-in challenge
@@ -91,7 +89,7 @@ pub fn grade(args: &Grade, out: &mut impl Write) -> Result<(), Failure> {
     let is_class = args.files.len() > 1 || files != args.files;
     let mut submissions = Vec::new();
     for file in &files {
-        let program = read(file);
+        let program = read(file, MAX_SOURCE_BYTES);
         if let (Err(message), false) = (&program, is_class || args.csv || args.gradescope) {
             return Err(vec![Problem::new("program", message)].into());
         }
@@ -105,8 +103,8 @@ pub fn grade(args: &Grade, out: &mut impl Write) -> Result<(), Failure> {
     match args {
         Grade { csv: true, .. } => output::csv(&assignment, &submissions, out)?,
         Grade { gradescope: true, .. } => output::gradescope(&submissions[0], out)?,
-        Grade { json: true, .. } if is_class => crate::cli::report::write_json(&submissions, out)?,
-        Grade { json: true, .. } => crate::cli::report::write_json(&submissions[0], out)?,
+        Grade { json: true, .. } if is_class => write_json(&submissions, out)?,
+        Grade { json: true, .. } => write_json(&submissions[0], out)?,
         _ if is_class => writeln!(out, "{passed} of {} programs passed.", files.len())?,
         _ => {}
     }
@@ -119,7 +117,7 @@ fn load_challenge(path: &Path) -> Result<Assignment, Problem> {
         Ok(challenge) => Ok(challenge.into()),
         Err(unknown) if !path.exists() && path.extension().is_none() => Err(unknown),
         Err(_) => {
-            let file = read(path).map_err(|message| Problem::new("challenge", message))?;
+            let file = read(path, MAX_SOURCE_BYTES).map_err(|message| Problem::new("challenge", message))?;
             Assignment::parse(&file).map_err(|problem| Problem::new(&printable(path), problem.message))
         }
     }
@@ -127,18 +125,6 @@ fn load_challenge(path: &Path) -> Result<Assignment, Problem> {
 
 fn unreadable(path: &Path, error: &io::Error) -> String {
     format!("{} cannot be read: {error}.", printable(path))
-}
-
-fn read(path: &Path) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    let length = match path.to_str() {
-        Some("-") => io::stdin().take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes),
-        _ => fs::File::open(path).and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)),
-    };
-    if length.map_err(|error| unreadable(path, &error))? as u64 > MAX_FILE_BYTES {
-        return Err(format!("{} is too large: it has more than {MAX_FILE_BYTES} bytes.", printable(path)));
-    }
-    text::decode(&bytes).map_err(|error| format!("{}: {error}", printable(path)))
 }
 
 fn find_programs(args: &Grade) -> Result<Vec<PathBuf>, String> {
@@ -179,7 +165,7 @@ fn search(folder: &Path) -> io::Result<Vec<PathBuf>> {
             continue;
         }
         if kind.is_symlink() {
-            eprintln!("note: skipped the symbolic link {}", printable(&path));
+            note(format!("skipped the symbolic link {}", printable(&path)));
         } else if kind.is_dir() {
             programs.extend(search(&path)?);
         } else if kind.is_file() && path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("py")) {

@@ -2,17 +2,10 @@
 
 use super::Submission;
 use crate::cli::Failure;
-use crate::cli::report::write_json;
+use crate::cli::output::write_json;
 use crate::grade::{Assignment, TestResult};
-use crate::text;
 use serde_json::json;
 use std::io::{self, Write};
-use std::path::Path;
-
-/// Returns a path, which a student may have chosen, as one line without control characters.
-pub fn printable(path: &Path) -> String {
-    text::escape_controls(&path.to_string_lossy()).replace('\n', "\\n")
-}
 
 /// Returns the lines that explain a failed test.
 fn feedback(result: &TestResult) -> Vec<String> {

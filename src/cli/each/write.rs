@@ -1,0 +1,162 @@
+//! Writes the file of `sweep --each` so that an interruption loses nothing.
+//!
+//! Each run is appended to `FILE.partial` when it ends. `FILE` is replaced, by a rename, only when all have ended.
+
+use super::{AFTER, BEFORE, Outcomes, Sweep};
+use crate::cli::output::csv_error;
+use crate::cli::report::{delays_in, digest};
+use crate::knob::Problem;
+use crate::lab::Outcome;
+use crate::lab::grid::Cell;
+use crate::lab::metrics::METRICS;
+use crate::settings::Setup;
+use crate::sim::scenario;
+use csv::Writer;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+use std::sync::Mutex;
+
+/// These name an open stream, even if it was redirected to a regular file.
+const STREAMS: [&str; 3] = ["/dev/stdout", "/dev/stderr", "/dev/fd"];
+
+pub struct RunsFile<'a> {
+    path: &'a Path,
+    target: Target,
+    sweep: Sweep,
+    cells: &'a [Cell],
+    first_seed: u64,
+}
+
+enum Target {
+    /// A regular file, with symbolic links resolved.
+    File { resolved: PathBuf, partial: PathBuf, journal: Mutex<File> },
+    /// A pipe or a device cannot be replaced. It gets all rows at the end.
+    Stream(File),
+}
+
+impl Target {
+    fn open(path: &Path) -> io::Result<Self> {
+        let resolved = match File::options().append(true).open(path) {
+            Ok(file) if !path.is_file() || STREAMS.iter().any(|stream| path.starts_with(stream)) => {
+                return Ok(Self::Stream(file));
+            }
+            Ok(_) => path.canonicalize()?,
+            Err(error) if error.kind() == ErrorKind::NotFound => path.to_path_buf(),
+            Err(error) => return Err(error),
+        };
+        let (partial, journal) = create_beside(&resolved, "partial")?;
+        Ok(Self::File { resolved, partial, journal: journal.into() })
+    }
+}
+
+impl<'a> RunsFile<'a> {
+    /// Call this before the first run, so that an unwritable path is reported at once.
+    pub fn create(path: &'a Path, sweep: Sweep, cells: &'a [Cell], first_seed: u64) -> Result<Self, Problem> {
+        let target = Target::open(path).map_err(|error| unwritable(path, &error, None))?;
+        let file = Self { path, target, sweep, cells, first_seed };
+        file.journal(|rows| file.header(rows))?;
+        Ok(file)
+    }
+
+    /// Saves one finished run of the cell with this index.
+    pub fn append(&self, cell: usize, seed: u32, outcome: &Outcome) -> Result<(), Problem> {
+        self.journal(|rows| self.row(rows, cell, seed, outcome))
+    }
+
+    /// Writes all rows in the order of the sweep, and removes the partial file.
+    pub fn finish(self, outcomes: &[Outcomes]) -> Result<(), Problem> {
+        match &self.target {
+            Target::Stream(stream) => match self.write_rows(stream, outcomes).map_err(csv_error) {
+                Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(unwritable(self.path, &error, None)),
+                _ => Ok(()),
+            },
+            Target::File { resolved, partial, .. } => {
+                self.replace(resolved, outcomes).map_err(|error| unwritable(self.path, &error, Some(partial)))?;
+                // A leftover copy does no harm.
+                let _ = fs::remove_file(partial);
+                Ok(())
+            }
+        }
+    }
+
+    /// Appends a row in a single write, so that a killed process leaves whole rows.
+    fn journal(&self, format: impl FnOnce(&mut Writer<Vec<u8>>) -> csv::Result<()>) -> Result<(), Problem> {
+        let Target::File { partial, journal, .. } = &self.target else { return Ok(()) };
+        let append = || {
+            let mut row = Writer::from_writer(Vec::new());
+            format(&mut row)?;
+            row.flush()?;
+            journal.lock().expect("writing does not panic").write_all(row.get_ref())
+        };
+        append().map_err(|error| unwritable(self.path, &error, Some(partial)))
+    }
+
+    fn replace(&self, path: &Path, outcomes: &[Outcomes]) -> io::Result<()> {
+        let (temporary, file) = create_beside(path, "tmp")?;
+        let written = self.write_rows(&file, outcomes).map_err(csv_error).and_then(|()| file.sync_all());
+        drop(file);
+        written.and_then(|()| fs::rename(&temporary, path)).inspect_err(|_| _ = fs::remove_file(&temporary))
+    }
+
+    fn write_rows(&self, file: &File, outcomes: &[Outcomes]) -> csv::Result<()> {
+        let mut rows = Writer::from_writer(file);
+        self.header(&mut rows)?;
+        for (cell, outcomes) in outcomes.iter().enumerate() {
+            outcomes.iter().try_for_each(|(seed, outcome)| self.row(&mut rows, cell, *seed, outcome))?;
+        }
+        Ok(rows.flush()?)
+    }
+
+    fn header(&self, rows: &mut Writer<impl Write>) -> csv::Result<()> {
+        let knobs = knobs(&self.cells[0]).map(|(name, _)| name.as_str());
+        let metrics = METRICS.iter().map(|metric| metric.name);
+        rows.write_record(BEFORE[0].into_iter().chain(knobs).chain(BEFORE[1]).chain(metrics).chain(AFTER))
+    }
+
+    fn row(&self, rows: &mut Writer<impl Write>, cell: usize, seed: u32, outcome: &Outcome) -> csv::Result<()> {
+        let Self { sweep, cells, first_seed, .. } = self;
+        let run = cell as u64 * (sweep.runs / cells.len() as u64) + (u64::from(seed) - first_seed) + 1;
+        let values: Vec<_> = knobs(&cells[cell]).map(|(_, value)| value).collect();
+        let setup = Setup { seed: seed.to_string(), ..cells[cell].setup.clone() };
+        let measured = outcome.values.map(|value| value.map(|value| value.to_string()));
+        rows.serialize((
+            (&setup.protocol, &setup.nodes, &values, seed, outcome.ending, &measured[..]),
+            (delays_in(outcome.in_rounds), digest(outcome.digest), in_a_line(&setup)),
+            (run, sweep.runs, sweep.shards, digest(sweep.print)),
+        ))
+    }
+}
+
+fn knobs(cell: &Cell) -> impl Iterator<Item = &(String, String)> {
+    cell.chosen.iter().filter(|(name, _)| name != "nodes")
+}
+
+/// A scenario as it is written by hand, unless a program needs its lines.
+fn in_a_line(setup: &Setup) -> String {
+    let text = scenario::write(setup);
+    if setup.program.is_empty() { text.trim_end().replace('\n', ";") } else { text }
+}
+
+/// Creates `PATH.SUFFIX` with the permissions of `PATH`. If that name is taken, it tries `PATH.2.SUFFIX`, and so on.
+fn create_beside(path: &Path, suffix: &str) -> io::Result<(PathBuf, File)> {
+    let mut attempt = 1;
+    loop {
+        let mut name = path.as_os_str().to_owned();
+        name.push(if attempt == 1 { format!(".{suffix}") } else { format!(".{attempt}.{suffix}") });
+        match File::create_new(&name) {
+            Err(error) if error.kind() == ErrorKind::AlreadyExists => attempt += 1,
+            Err(error) => return Err(error),
+            Ok(file) => {
+                // There may be no old file, and some file systems have no permissions.
+                let _ = path.metadata().and_then(|old| file.set_permissions(old.permissions()));
+                return Ok((name.into(), file));
+            }
+        }
+    }
+}
+
+fn unwritable(path: &Path, error: &io::Error, partial: Option<&Path>) -> Problem {
+    let kept = partial.map(|partial| format!(" The finished runs are in {}.", partial.display())).unwrap_or_default();
+    Problem::new("each", format!("{} cannot be written: {error}.{kept}", path.display()))
+}

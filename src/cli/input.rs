@@ -1,0 +1,54 @@
+//! Reads every input file, in any encoding that [`text::decode`] knows.
+
+use super::output::note;
+use crate::knob::Problem;
+use crate::settings::Setup;
+use crate::sim::scenario;
+use crate::text;
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+
+/// Far more than any program or challenge file that the engine accepts.
+pub const MAX_SOURCE_BYTES: u64 = 1 << 20;
+
+/// Returns a path, which someone else may have chosen, as one line without control characters.
+pub fn printable(path: &Path) -> String {
+    text::escape_controls(&path.to_string_lossy()).replace('\n', "\\n")
+}
+
+/// Reads a file, or standard input if the path is `-`. The error is a sentence that names the file.
+pub fn read(path: &Path, max_bytes: u64) -> Result<String, String> {
+    let too_large = || format!("{} is too large: it has more than {max_bytes} bytes.", printable(path));
+    read_within(path, max_bytes)?.ok_or_else(too_large)
+}
+
+/// Like [`read`], but returns `None` if the file is too large.
+pub fn read_within(path: &Path, max_bytes: u64) -> Result<Option<String>, String> {
+    let mut bytes = Vec::new();
+    let length = if path.as_os_str() == "-" {
+        io::stdin().take(max_bytes + 1).read_to_end(&mut bytes)
+    } else if path.metadata().is_ok_and(|metadata| metadata.len() > max_bytes) {
+        return Ok(None);
+    } else {
+        File::open(path).and_then(|file| file.take(max_bytes + 1).read_to_end(&mut bytes))
+    };
+    let name = printable(path);
+    if length.map_err(|error| format!("{name} cannot be read: {error}."))? as u64 > max_bytes {
+        return Ok(None);
+    }
+    if bytes.starts_with(b"PK\x03\x04") {
+        return Err(format!("{name} is a workbook or a ZIP archive. Save or extract it as text, such as CSV."));
+    }
+    text::decode(&bytes).map(Some).map_err(|error| format!("{name} cannot be read: {error}"))
+}
+
+/// Returns a scenario file's setup and its text.
+pub fn read_scenario(path: &Path) -> Result<(Setup, String), Problem> {
+    let text = read(path, scenario::MAX_RECORDING_BYTES as u64).map_err(|message| Problem::new("scenario", message))?;
+    let setup = scenario::read(&text)?;
+    if let Some(line) = scenario::commented_statement(&text) {
+        note(format!("Line {line}: the statement after “;” is part of a comment and does not run. In 0.1.0 it did."));
+    }
+    Ok((setup, text))
+}

@@ -1,0 +1,44 @@
+//! The time and digest at which a run was saved, and whether the engine still reproduces them.
+
+use super::output::note;
+use crate::registry::{Registry, corrections::correction};
+use crate::settings::Setup;
+use crate::time::{Duration, Instant};
+
+/// Longer runs are not replayed just to look for a model correction.
+const MAX_EVENTS: u64 = 1_000_000;
+
+/// A scenario's `# stands at` comment.
+#[derive(Clone, Copy)]
+pub struct Saved {
+    pub at: Instant,
+    pub digest: u64,
+}
+
+impl Saved {
+    pub fn find(scenario: &str) -> Option<Self> {
+        let line = scenario.lines().find_map(|line| line.trim().strip_prefix("# stands at "))?;
+        let (micros, digest) = line.split_once(" us, digest ")?;
+        let micros = micros.parse().ok().filter(|micros| *micros <= Duration::LONGEST.micros())?;
+        Some(Self { at: Instant::from_micros(micros), digest: u64::from_str_radix(digest, 16).ok()? })
+    }
+
+    /// Prints a note if `digest`, taken at the saved time, is not the saved one.
+    pub fn compare(self, digest: u64, protocol: &str) {
+        if digest != self.digest {
+            let cause = correction(protocol).unwrap_or("The file was edited, or saved by a different engine.");
+            note(format!("This run's result has changed since it was saved. {cause}"));
+        }
+    }
+
+    /// Replays the run and compares it, but only if its protocol's model was corrected.
+    pub fn check_corrections(self, registry: &Registry, setup: &Setup) {
+        let Some(correction) = correction(&setup.protocol) else { return };
+        let Ok(mut run) = registry.begin(setup) else { return };
+        if run.advance(self.at, MAX_EVENTS) >= MAX_EVENTS {
+            note(format!("If an earlier release saved this run, its result may differ. {correction}"));
+        } else {
+            self.compare(run.digest(), &setup.protocol);
+        }
+    }
+}
