@@ -1,7 +1,7 @@
-//! `run --program`: measures a run while showing what the program prints and why its nodes crash.
+//! `--program`: measures runs while recording why their nodes crash. `run` also shows what the program prints.
 
 use super::output::diagnostic;
-use crate::lab::metrics::{self, Scale};
+use crate::lab::metrics::Scale;
 use crate::lab::{self, Outcome, Plan};
 use crate::observe::{Observer, Occasion};
 use crate::protocol::NodeId;
@@ -11,7 +11,7 @@ use crate::settings::Setup;
 use crate::sim::Simulation;
 use crate::time::{Duration, Instant};
 use serde::Serialize;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 /// The first error of a run in which the program crashed.
@@ -35,14 +35,14 @@ impl fmt::Display for ProgramError {
     }
 }
 
-/// Copies the program's output to the standard error, which keeps JSON and CSV on the standard output intact.
+/// With `ECHO`, copies the program's output to standard error, which keeps JSON and CSV on standard output intact.
 #[derive(Clone, Default)]
-struct Console {
+struct Console<const ECHO: bool> {
     error: Option<ProgramError>,
     crashed: BTreeSet<NodeId>,
 }
 
-impl Observer for Console {
+impl<const ECHO: bool> Observer for Console<ECHO> {
     fn new(_: u32, _: Duration) -> Self {
         Self::default()
     }
@@ -50,7 +50,7 @@ impl Observer for Console {
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
         let seconds = at.seconds();
         match occasion {
-            Occasion::Said(line) => diagnostic(format_args!("[{seconds:.3} s] node {node}: {line}")),
+            Occasion::Said(line) if ECHO => diagnostic(format_args!("[{seconds:.3} s] node {node}: {line}")),
             Occasion::Failed(message) => {
                 self.crashed.insert(node);
                 let first = || ProgramError { message: message.to_string(), node, seconds, crashed_nodes: 0 };
@@ -61,12 +61,39 @@ impl Observer for Console {
     }
 }
 
-pub fn run(setup: &Setup, plan: Plan) -> Result<(Outcome, Option<ProgramError>), Problems> {
+pub fn run<const ECHO: bool>(setup: &Setup, plan: Plan) -> Result<(Outcome, Option<ProgramError>), Problems> {
     let (settings, commands) = registry::prepare::<Program>(setup)?;
     let scale = Scale::new(&settings);
-    let mut run = Simulation::<Program, Console>::new(settings, commands).map_err(|problem| vec![problem])?;
-    let ending = lab::drive(&mut run, plan);
-    let values = metrics::measure(run.tally(), scale, run.now());
-    let outcome = Outcome { ending, at: run.now(), in_rounds: scale.in_rounds(), values, digest: run.digest() };
+    let mut run = Simulation::<Program, Console<ECHO>>::new(settings, commands).map_err(|problem| vec![problem])?;
+    let outcome = lab::finish(&mut run, plan, scale);
     Ok((outcome, run.observer().error.clone()))
+}
+
+/// The runs of one combination in which the program crashed, with the error of the lowest seed.
+#[derive(Serialize)]
+pub struct CrashedRuns {
+    runs: u32,
+    seed: u32,
+    #[serde(flatten)]
+    error: ProgramError,
+}
+
+impl fmt::Display for CrashedRuns {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} of the runs failed. With seed {}, {}", self.runs, self.seed, self.error)
+    }
+}
+
+/// A sweep's crashes, by the index of the combination.
+#[derive(Default)]
+pub struct Crashes(pub BTreeMap<usize, CrashedRuns>);
+
+impl Crashes {
+    pub fn add(&mut self, cell: usize, seed: u32, error: ProgramError) {
+        let crashed = self.0.entry(cell).or_insert_with(|| CrashedRuns { runs: 0, seed, error: error.clone() });
+        crashed.runs += 1;
+        if seed < crashed.seed {
+            (crashed.seed, crashed.error) = (seed, error);
+        }
+    }
 }

@@ -21,7 +21,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     let setup = args.world.setup(registry)?;
     let plan = args.plan.plan(Digest::Whole);
     let (outcome, error) = if setup.protocol == "program" {
-        console::run(&setup, plan)?
+        console::run::<true>(&setup, plan)?
     } else {
         (outcome(registry, &setup, plan)?, None)
     };

@@ -17,8 +17,18 @@ pub struct Saved {
 
 impl Saved {
     pub fn find(scenario: &str) -> Option<Self> {
-        let line = scenario.lines().find_map(|line| line.trim().strip_prefix("# stands at "))?;
-        let (micros, digest) = line.split_once(" us, digest ")?;
+        let comments = (1..).zip(scenario.lines()).filter(|(_, line)| line.trim_start().starts_with('#'));
+        let mut comments = comments.map(|(number, line)| (number, line.split_whitespace().collect::<Vec<_>>()));
+        let (number, words) = comments.find(|(_, words)| words.starts_with(&["#", "stands", "at"]))?;
+        let saved = Self::parse(&words);
+        if saved.is_none() {
+            note(format!("Line {number}: ignoring the saved time and digest, which are not valid."));
+        }
+        saved
+    }
+
+    fn parse(words: &[&str]) -> Option<Self> {
+        let [_, _, _, micros, "us,", "digest", digest] = words else { return None };
         let micros = micros.parse().ok().filter(|micros| *micros <= Duration::LONGEST.micros())?;
         Some(Self { at: Instant::from_micros(micros), digest: u64::from_str_radix(digest, 16).ok()? })
     }

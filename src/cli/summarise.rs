@@ -1,6 +1,7 @@
 //! `gossip-lab summarise`: what one machine would have printed, from the runs of many.
 
 use super::args::Summarise;
+use super::console::Crashes;
 use super::each::{MAX_RUNS, Outcomes, Run, Shard, Sweep, Table};
 use super::output::note;
 use super::{Failure, input, sweep};
@@ -39,7 +40,7 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
         outcomes.sort_unstable_by_key(|(seed, _)| *seed);
         cell.setup.seed = outcomes[0].0.to_string();
     }
-    sweep::tell(registry, &cells, &outcomes, &args.form, out)
+    sweep::tell(registry, &cells, &outcomes, &Crashes::default(), &args.form, out)
 }
 
 /// The runs of one sweep, from rows in any order.

@@ -2,8 +2,9 @@
 
 use super::Failure;
 use super::args::{Form, Sweep};
+use super::console::{self, CrashedRuns, Crashes};
 use super::each::{self, MAX_RUNS, Outcomes, RunsFile, Shard};
-use super::output::{note, write_json};
+use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{self, ByName, Described, delays_in, digest};
 use super::table;
@@ -44,12 +45,18 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
         RunsFile::create(path, each::Sweep::new(&cells, &seeds, plan, shard), &cells, seeds.start)
     };
     let file = args.each.as_deref().map(create).transpose()?;
-    let outcomes = outcomes(registry, &cells, &seeds, shard, plan, args.cores, file.as_ref())?;
+    let (outcomes, crashes) = outcomes(registry, &cells, &seeds, shard, plan, args.cores, file.as_ref())?;
     if let Some(file) = file {
         file.finish(&outcomes)?;
     }
     // A part's statistics would look like those of the whole.
-    if args.shard.is_some() { Ok(()) } else { tell(registry, &cells, &outcomes, &args.form, out) }
+    if args.shard.is_none() {
+        tell(registry, &cells, &outcomes, &crashes, &args.form, out)?;
+    }
+    for (cell, crashed) in &crashes.0 {
+        diagnostic(format!("error: {}: {crashed}", Described::new(&cells[*cell].setup).line()));
+    }
+    if crashes.0.is_empty() { Ok(()) } else { Err(Failure::Failed) }
 }
 
 /// Refuses an oversized sweep before its grid is built.
@@ -74,10 +81,12 @@ pub fn tell(
     registry: &Registry,
     cells: &[Cell],
     outcomes: &[Outcomes],
+    crashes: &Crashes,
     form: &Form,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
-    let reports: Vec<_> = cells.iter().zip(outcomes).map(|(cell, outcomes)| Report::new(cell, outcomes)).collect();
+    let mut reports: Vec<_> = cells.iter().zip(outcomes).map(|(cell, outcomes)| Report::new(cell, outcomes)).collect();
+    crashes.0.iter().for_each(|(cell, crashed)| reports[*cell].error = Some(crashed));
     warn_of_caps(&reports);
     match (form.json, form.csv, reports.as_slice()) {
         (true, _, [only]) => write_json(only, out),
@@ -139,7 +148,7 @@ pub fn outcomes(
     plan: Plan,
     cores: Option<u16>,
     file: Option<&RunsFile<'_>>,
-) -> Result<Vec<Outcomes>, Problems> {
+) -> Result<(Vec<Outcomes>, Crashes), Problems> {
     let (of_cell, step) = (seeds.end - seeds.start, u64::from(shard.of));
     let runs = (of_cell * cells.len() as u64).div_ceil(step);
     let cores = cores.map_or_else(all_cores, usize::from).min(runs as usize);
@@ -148,6 +157,7 @@ pub fn outcomes(
     let bar = progress(runs);
     // The first failure stops every thread.
     let failure = OnceLock::new();
+    let crashes = Mutex::new(Crashes::default());
     let work = || {
         for (index, (cell, queue)) in cells.iter().zip(&queues).enumerate() {
             let mut seeds = std::iter::from_fn(|| queue.take().filter(|_| failure.get().is_none()));
@@ -158,8 +168,21 @@ pub fn outcomes(
                 queue.done.lock().expect("a run does not panic").push((seed, outcome));
                 bar.inc(1);
             };
-            if let Err(error) = registry.trials(&cell.setup, plan, &mut seeds, &mut record) {
-                failure.get_or_init(|| error.problems);
+            let result = if cell.setup.protocol == "program" {
+                seeds.try_for_each(|seed| {
+                    let setup = Setup { seed: seed.to_string(), ..cell.setup.clone() };
+                    let (outcome, error) = console::run::<false>(&setup, plan)?;
+                    record(seed, outcome);
+                    if let Some(error) = error {
+                        crashes.lock().expect("a run does not panic").add(index, seed, error);
+                    }
+                    Ok(())
+                })
+            } else {
+                registry.trials(&cell.setup, plan, &mut seeds, &mut record).map_err(Problems::from)
+            };
+            if let Err(problems) = result {
+                failure.get_or_init(|| problems);
             }
         }
     };
@@ -171,7 +194,8 @@ pub fn outcomes(
         work();
     });
     bar.finish_and_clear();
-    failure.into_inner().map_or_else(|| Ok(queues.into_iter().map(Queue::into_sorted).collect()), Err)
+    failure.into_inner().map_or(Ok(()), Err)?;
+    Ok((queues.into_iter().map(Queue::into_sorted).collect(), crashes.into_inner().expect("a run does not panic")))
 }
 
 fn all_cores() -> usize {
@@ -191,6 +215,8 @@ struct Report<'a> {
     described: Described<'a>,
     runs: usize,
     ended: BTreeMap<Ending, usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<&'a CrashedRuns>,
     delays_in: &'static str,
     #[serde(flatten)]
     metrics: ByName<Option<Summary>>,
@@ -214,6 +240,7 @@ impl<'a> Report<'a> {
             described: Described::new(&cell.setup),
             runs: outcomes.len(),
             ended,
+            error: None,
             delays_in: delays_in(outcomes.iter().any(|(_, outcome)| outcome.in_rounds)),
             metrics: ByName(METRICS.iter().enumerate().map(summary).collect()),
             digest: digest(print.value()),
@@ -237,7 +264,7 @@ impl<'a> Report<'a> {
             "{}, {} runs\nended: {}\n\n{}\ndigest {}\n",
             self.described.line(),
             self.runs,
-            ended.join("; "),
+            self.error.map_or_else(|| ended.join("; "), CrashedRuns::to_string),
             table::columns(HEADING.map(String::from), rows, &[2, 3, 4, 5, 6, 7, 8, 9]),
             self.digest
         )

@@ -8,7 +8,7 @@ pub mod metrics;
 pub mod summary;
 mod trials;
 
-pub use trials::{drive, trials};
+pub use trials::{drive, finish, trials};
 
 use crate::knob::{Problem, nearest, parse_duration};
 use crate::protocol::Protocol;

@@ -35,15 +35,20 @@ pub fn trials<P: Protocol>(
         let mut settings = settings.clone();
         settings.seed = seed;
         let mut run = Simulation::<P, Watcher>::new(settings, commands.to_vec())?;
-        let ending = drive(&mut run, plan);
-        let digest = match plan.digest {
-            Digest::Whole => run.digest(),
-            Digest::Counters => fingerprint(run.tally()).value(),
-        };
-        let (at, values) = (run.now(), metrics::measure(run.tally(), scale, run.now()));
-        report(seed, Outcome { ending, at, in_rounds: scale.in_rounds(), values, digest });
+        report(seed, finish(&mut run, plan, scale));
     }
     Ok(())
+}
+
+/// Drives a run to its end and measures it.
+pub fn finish<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan, scale: Scale) -> Outcome {
+    let ending = drive(run, plan);
+    let digest = match plan.digest {
+        Digest::Whole => run.digest(),
+        Digest::Counters => fingerprint(run.tally()).value(),
+    };
+    let (at, values) = (run.now(), metrics::measure(run.tally(), scale, run.now()));
+    Outcome { ending, at, in_rounds: scale.in_rounds(), values, digest }
 }
 
 /// Brings a run to its end: to the very microsecond in which what it waits for came true, and no further.

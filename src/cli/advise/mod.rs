@@ -69,7 +69,7 @@ fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut
     // The default cap, as on the page and in the printed command.
     let plan =
         Plan { until: Some(until.parse().map_err(|problem| vec![problem])?), cap: None, digest: Digest::Counters };
-    let found = outcomes(
+    let (found, _) = outcomes(
         &Registry::builtin(),
         &cells,
         &(u64::from(first)..u64::from(first + runs)),
