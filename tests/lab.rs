@@ -288,7 +288,7 @@ fn shards_put_together_print_what_one_machine_prints() {
         let form = if form.starts_with("--cores") { &[][..] } else { &[form][..] };
         assert_eq!(text(&lab(&[&["summarise", three, one, two, one], form].concat())), whole);
         let missing = refusal(&["summarise", two]);
-        assert!(missing.contains("Missing, wholly or in part: 1,3 of 3"), "{missing}");
+        assert!(missing.contains("Missing or incomplete shards: 1,3 of 3"), "{missing}");
     }
 }
 
@@ -302,9 +302,9 @@ fn files_that_make_no_sweep_are_refused() {
     let rows = std::fs::read_to_string(&a).unwrap();
     std::fs::write(&broken, &rows[..rows.len() - 3]).unwrap();
     for (files, says) in [
-        (&[&*a, &*b][..], "not of the same sweep"),
-        (&[&*broken], "broken off or was changed at run 2: run its shard again"),
-        (&["Cargo.toml"], "doesn't have the columns"),
+        (&[&*a, &*b][..], "from a different sweep"),
+        (&[&*broken], "Line 3: Column sweep has"),
+        (&["Cargo.toml"], "No header row"),
         (&["no-such-file"], "cannot be read"),
     ] {
         let message = refusal(&[&["summarise"], files].concat());
@@ -323,13 +323,11 @@ fn expect_the_whole_sweep(folder: &Path) {
 }
 
 #[test]
+#[ignore = "needs parallel"]
 fn gnu_parallel_runs_a_sweep_to_the_same_digests() {
     // moreutils has another program of this name.
     let version = Command::new("parallel").arg("--version").stdin(Stdio::null()).output();
-    if !version.is_ok_and(|output| output.stdout.starts_with(b"GNU parallel")) {
-        eprintln!("skipped: there is no GNU parallel here (Debian's package is called parallel)");
-        return;
-    }
+    assert!(version.is_ok_and(|output| output.stdout.starts_with(b"GNU parallel")), "this is not GNU parallel");
     let folder = folder("parallel");
     let mut parallel = Command::new("parallel");
     parallel.current_dir(&folder).arg(env!("CARGO_BIN_EXE_gossip-lab")).args(SPREAD.split(' '));
@@ -339,12 +337,10 @@ fn gnu_parallel_runs_a_sweep_to_the_same_digests() {
 }
 
 #[test]
+#[ignore = "needs sbatch"]
 fn a_slurm_array_runs_a_sweep_to_the_same_digests() {
     let nodes = Command::new("sinfo").args(["--noheader", "--states=idle", "--format=%n"]).output();
-    if !nodes.is_ok_and(|output| output.status.success() && !output.stdout.is_empty()) {
-        eprintln!("skipped: there is no Slurm here with an idle node (Debian's package is called slurm-wlm)");
-        return;
-    }
+    assert!(nodes.is_ok_and(|output| !output.stdout.is_empty()), "Slurm has no idle node");
     let folder = folder("slurm");
     let each = "--shard $SLURM_ARRAY_TASK_ID/5 --each runs-$SLURM_ARRAY_TASK_ID.csv";
     let wrap = format!("--wrap={} {SPREAD} {each}", env!("CARGO_BIN_EXE_gossip-lab"));
@@ -395,16 +391,16 @@ fn replay_tells_the_story() {
     for part in ["1s  You: inject 2", "Node 2 wrote 2:1", "Node 1 heard 2:1 from node", "20s  Node 3 went down"] {
         assert!(story.contains(part), "{part} is missing in\n{story}");
     }
-    assert!(story.contains("ended at 20s: every living node knew every update"));
+    assert!(story.contains("ended at 20s: every live node had every update"));
 }
 
 #[test]
 fn what_makes_no_sense_is_refused_with_range_and_suggestion() {
     let cases: &[(&[&str], &[&str])] = &[
         (&["run", "--set", "fanout=17"], &["fanout", "from 1 to 16", "“17”"]),
-        (&["run", "--set", "fanot=2"], &["no knob", "“fanout”"]),
+        (&["run", "--set", "fanot=2"], &["Unknown setting", "“fanout”"]),
         (&["run", "--set", "mode=psuh"], &["one of push, pull, push-pull", "“push”"]),
-        (&["run", "--set", "fanout"], &["KNOB=VALUE"]),
+        (&["run", "--set", "fanout"], &["NAME=VALUE"]),
         (&["run", "--set", "k=1", "--set", "k=2"], &["set twice"]),
         (&["run", "--nodes", "-3"], &["from 1 to 1000000"]),
         (&["run", "--seed", "x"], &["from 0 to 4294967295"]),
@@ -421,7 +417,7 @@ fn what_makes_no_sense_is_refused_with_range_and_suggestion() {
         (&["sweep", "--runs", "0"], &["1..=1000000"]),
         (&["sweep", "--seed", "4294967295", "--runs", "2"], &["from 0 to 4294967294"]),
         (&["sweep", "--csv", "--json"], &["cannot be used with"]),
-        (&["sweep", "--shard", "0/3", "--each", "x"], &["from 1/100 to 100/100"]),
+        (&["sweep", "--shard", "0/3", "--each", "x"], &["from 1 to N"]),
         (&["sweep", "--shard", "1/3"], &["--each"]),
         (&["sweep", "--each", "no-such-folder/x"], &["cannot be written"]),
         (&["replay", "no-such-file"], &["cannot be read"]),

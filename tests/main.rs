@@ -5,6 +5,8 @@
 
 mod advise;
 mod central;
+#[cfg(feature = "cli")]
+mod cli;
 mod contract;
 mod deprecated;
 mod faults;

@@ -31,7 +31,7 @@ test('@disk a sweep gives the numbers of gossip-lab, as a table, a picture and a
   await openLikeGolden(page);
   await button(lab(page), 'Run the sweep').click();
   await expect(said(page)).toHaveText('24 runs done, 4 points.', { timeout: 40_000 });
-  await expect(lab(page).getByRole('table', { name: 'Time until all know (seconds)' }).getByRole('row')).toHaveCount(5);
+  await expect(lab(page).getByRole('table', { name: 'Convergence time (seconds)' }).getByRole('row')).toHaveCount(5);
   await expect(lab(page).getByRole('img')).toHaveAttribute('aria-label', /versus nodes\. Fanout 1: median from/);
   await expect(lab(page).getByText('No theory applies')).toBeVisible();
   await expect(lab(page).getByRole('code')).toContainText('--runs 6 --set fanout=1,2 --set "latency=lognormal(20ms,0.5)"');
@@ -39,8 +39,8 @@ test('@disk a sweep gives the numbers of gossip-lab, as a table, a picture and a
   expect(rows(await readFile(await csv.path(), 'utf8'))).toEqual(rows(await readFile(golden, 'utf8')));
   const [png] = await Promise.all([page.waitForEvent('download'), button(lab(page), 'Save the chart (PNG)').click()]);
   expect((await readFile(await png.path())).subarray(1, 4).toString()).toBe('PNG');
-  await lab(page).getByLabel('Measure').selectOption('Share that never hears (residue)');
-  await expect(lab(page).getByRole('table', { name: 'Share that never hears (residue)' })).toBeVisible();
+  await lab(page).getByLabel('Measure').selectOption('Uninformed nodes (residue)');
+  await expect(lab(page).getByRole('table', { name: 'Uninformed nodes (residue)' })).toBeVisible();
   await button(lab(page), 'Close').click();
   await expect(status(page)).toContainText('4 of 4 up');
 });

@@ -99,8 +99,11 @@ impl Row<'_> {
         let (found, expected) = (self.record.len(), self.table.names.len());
         let is_short = self.table.names.iter().skip(found).any(|name| is_parsed(name));
         if is_short || self.record.iter().skip(expected).any(|cell| !cell.trim().is_empty()) {
-            let cause = format!("The header has {expected} cells, but this row has {found}. It was cut off or edited.");
-            return Err(self.error(&cause));
+            let hint = if is_short { "It was cut off or edited" } else { "Save it with quotes and without row names" };
+            return Err(self.error(&format!("The header has {expected} cells, but this row has {found}. {hint}.")));
+        }
+        if self.get("ended").is_empty() && self.get("digest").is_empty() {
+            return Err(self.error("This row is not a run. Remove rows of totals and notes."));
         }
         let runs = self.integer("runs", 1, 1 << f64::MANTISSA_DIGITS)?;
         let shards = self.integer("shards", 1, u32::MAX.into())? as u32;
