@@ -4,6 +4,7 @@ import models from './de/models.js';
 import engine from './de/engine.js';
 import mine from './de/cluster.js';
 import clusterEngine from './de/cluster-engine.js';
+import labEngine from './de/lab-engine.js';
 import glossary from './de/glossary.js';
 import reports from './de/reports.js';
 import { grading, program } from './de/program.js';
@@ -546,6 +547,7 @@ export default {
     ...clusterEngine,
     ...grading,
     ...engine,
+    ...labEngine,
   },
 
   lessons,

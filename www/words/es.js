@@ -4,6 +4,7 @@ import models from './es/models.js';
 import engine from './es/engine.js';
 import mine from './es/cluster.js';
 import clusterEngine from './es/cluster-engine.js';
+import labEngine from './es/lab-engine.js';
 import glossary from './es/glossary.js';
 import reports from './es/reports.js';
 import { grading, program } from './es/program.js';
@@ -548,6 +549,7 @@ export default {
     ...clusterEngine,
     ...grading,
     ...engine,
+    ...labEngine,
   },
 
   lessons,
