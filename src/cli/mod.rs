@@ -92,9 +92,6 @@ pub fn main(registry: &Registry) -> ExitCode {
         Err(Failure::Failed) => ExitCode::FAILURE,
         Err(Failure::Wrong(problems)) => {
             problems.iter().for_each(|problem| diagnostic(format!("error: {}: {}", problem.field, problem.message)));
-            diagnostic(
-                "\nSee `gossip-lab help` for usage, and `gossip-lab list` for protocols, settings and commands.",
-            );
             ExitCode::from(2)
         }
     }

@@ -49,7 +49,7 @@ fn replay_reports_an_edited_file_and_obeys_flags() {
         let (out, err) = lab.exits(0, &format!("replay mail.gossip {flag} 3s"));
         assert!(out.contains("ended at 3s") && err.is_empty(), "{out}{err}");
     }
-    lab.write("mail.gossip", lab.read("mail.gossip").replace("seed 1", "seed 2"));
+    lab.write("mail.gossip", lab.read("mail.gossip").replace("seed 1", "seed 2").replace(' ', "\u{a0}"));
     let (out, err) = lab.exits(0, "replay mail.gossip");
     assert!(!out.contains("matches") && err.contains("has changed since it was saved"), "{out}{err}");
 }
