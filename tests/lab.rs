@@ -50,9 +50,12 @@ fn run_and_replay_end_in_the_digests_of_the_library() {
         let (head, text_form) = paragraph.trim().split_once('\n').unwrap();
         let (digest, seconds) = head.split_once(' ').unwrap();
         let until = format!("{seconds}s");
-        let output = lab_reading(&["run", "--scenario", "-", "--until", &until, "--json"], text_form);
-        let run: Value = serde_json::from_str(text(&output)).unwrap();
-        assert_eq!((run["digest"].as_str(), run["ended"].as_str()), (Some(digest), Some("time")), "{text_form}");
+        // `run` would add an update to a scenario that has none.
+        if text_form.contains(" inject ") {
+            let output = lab_reading(&["run", "--scenario", "-", "--until", &until, "--json"], text_form);
+            let run: Value = serde_json::from_str(text(&output)).unwrap();
+            assert_eq!((run["digest"].as_str(), run["ended"].as_str()), (Some(digest), Some("time")), "{text_form}");
+        }
         let output = lab_reading(&["replay", "-", "--until", &until], text_form);
         assert!(text(&output).ends_with(&format!("\ndigest {digest}\n")), "{text_form}");
     }
@@ -388,7 +391,7 @@ fn replay_tells_the_story() {
     let scenario = "gossip 1;nodes 3;at 1s inject 2;at 20s kill 3";
     let output = lab_reading(&["replay", "-"], scenario);
     let story = text(&output);
-    for part in ["1s  You: inject 2", "Node 2 wrote 2:1", "Node 1 heard 2:1 from node", "20s  Node 3 went down"] {
+    for part in ["1s  You: inject 2", "Node 2 wrote 2:1", "Node 1 received 2:1 from node", "20s  Node 3 went down"] {
         assert!(story.contains(part), "{part} is missing in\n{story}");
     }
     assert!(story.contains("ended at 20s: every live node had every update"));

@@ -2,6 +2,8 @@
 
 use super::Lab;
 
+const ON_MESSAGE: &str = "def on_message(sender, message): pass\n";
+
 /// Returns the metric rows of a table, with single spaces.
 fn metrics(text: &str) -> Vec<String> {
     let rows = text.lines().filter(|line| line.starts_with("  ") && !line.starts_with("   "));
@@ -41,7 +43,10 @@ fn control_characters_never_reach_the_terminal() {
     let word = "a\x1b[2K\u{9b}\u{202e}φ";
     lab.write("word.gossip", format!("gossip 1\nat 1s inject 1 {word}"));
     lab.write("word.csv", lab.read("sweep.csv").replace("all,44", &format!("all,{word}")));
-    lab.write("word.py", format!("def on_write(key, value):\n    print('{word}')\n    raise ValueError('{word}')\n"));
+    lab.write(
+        "word.py",
+        format!("def on_write(key, value):\n    print('{word}')\n    raise ValueError('{word}')\n") + ON_MESSAGE,
+    );
     for (status, line) in [
         (0, "replay word.gossip"),
         (0, "run --scenario word.gossip --json"),
@@ -72,7 +77,10 @@ fn a_closed_pipe_is_not_an_error() {
 #[test]
 fn a_sweep_reports_a_crashing_program() {
     let lab = Lab::new("crashing");
-    lab.write("typo.py", "def on_write(key, value):\n    print('hello')\n    knwon[key] = value\n");
+    lab.write(
+        "typo.py",
+        "def on_write(key, value):\n    print('hello')\n    knwon[key] = value\n".to_string() + ON_MESSAGE,
+    );
     let line = "sweep --program typo.py --runs 3 --seed 5 --until 2s";
     let (out, err) = lab.exits(1, line);
     assert!(out.contains("3 of the runs failed. With seed 5") && err.contains("line 3: NameError"), "{out}{err}");
