@@ -280,77 +280,11 @@ export default {
   Custom: 'Benutzerdefiniert',
   'You specify the neighbors of each node.': 'Ausgeschriebene Listen von Nachbarn, Knoten für Knoten.',
   Events: 'Ereignisse',
-  'Timers fired and messages arrived.': 'Abgelaufene Wecker und angekommene Nachrichten.',
   'Messages sent': 'Verschickte Nachrichten',
-  'Messages sent, of every kind.': 'Verschickte Nachrichten jeder Art.',
   'Bytes sent': 'Verschickte Bytes',
-  'Bytes sent, headers included.': 'Verschickte Bytes, mit Kopfzeilen.',
-  'Bytes per node and second': 'Bytes pro Knoten und Sekunde',
-  'Bytes sent per node and simulated second.': 'Verschickte Bytes pro Knoten und simulierter Sekunde.',
   'Messages lost': 'Verlorene Nachrichten',
-  'Messages lost on the way.': 'Unterwegs verlorene Nachrichten.',
-  'Messages that reached nobody': 'Nachrichten, die keinen erreichten',
-  'Messages that found the target down or no road open.': 'Nachrichten, deren Ziel tot oder abgeschnitten war.',
   'Update messages per node': 'Nachrichten mit Neuem pro Knoten',
-  "Messages that tell an update, per node: Demers' m.":
-    'Nachrichten, die eine Neuigkeit tragen, pro Knoten: das m von Demers.',
-  'Redundant share of messages': 'Anteil überflüssiger Nachrichten',
-  'Of the messages that told an update and arrived, the share that told nothing new.':
-    'Von den angekommenen Nachrichten mit einer Neuigkeit der Anteil, der nichts Neues sagte.',
-  'How often a node is told': 'Wie oft es ein Knoten hört',
-  'Messages that told an update and arrived, per node.': 'Angekommene Nachrichten mit einer Neuigkeit, pro Knoten.',
-  'Deepest inbox': 'Vollster Posteingang',
-  'The most messages that ever waited at one node; 0 while handling takes no time.':
-    'So viele Nachrichten warteten höchstens bei einem Knoten; 0, solange Bearbeiten keine Zeit braucht.',
-  'Share that knows in the end': 'Anteil, der es am Ende weiß',
-  'Living nodes that know, on average over the updates.':
-    'Lebende Knoten, die es wissen, im Mittel über die Neuigkeiten.',
-  'Share that never hears (residue)': 'Anteil, der es nie hört (Rest)',
-  "Living nodes that do not know: 1 − informed, Demers' s.":
-    'Lebende Knoten, die es nicht wissen: 1 − informiert, das s von Demers.',
-  'Mean delay until a node hears': 'Mittlere Zeit, bis ein Knoten es hört',
-  "From the writing of an update to a node's first hearing, on average.":
-    'Vom Schreiben einer Neuigkeit bis zum ersten Hören eines Knotens, im Mittel.',
-  'Mean delay, each needed message counted': 'Mittlere Zeit, jede nötige Nachricht gezählt',
-  "The same, each needed message counted: Demers' printed t_ave of Table 1.":
-    'Dasselbe, jede nötige Nachricht gezählt: das t_ave in Tabelle 1 von Demers.',
-  'Delay until the last node hears': 'Zeit, bis der letzte es hört',
-  "From the writing of an update to its last first hearing: Demers' t_last.":
-    'Vom Schreiben einer Neuigkeit bis zum letzten ersten Hören: das t_last von Demers.',
-  'Time until all know': 'Zeit, bis alle es wissen',
-  'Until every living node had every update for good; nothing if that never came.':
-    'Bis jeder lebende Knoten jede Neuigkeit endgültig hatte; nichts, wenn das nie kam.',
-  'Crash until the first notices': 'Ausfall, bis der erste es merkt',
-  'From a crash to the first that takes the node for dead, on average.':
-    'Vom Ausfall bis zum ersten, der den Knoten für tot hält, im Mittel.',
-  'Crash until half notice': 'Ausfall, bis die Hälfte es merkt',
-  'The same, until half of the living do.': 'Dasselbe, bis die Hälfte der Lebenden es tut.',
-  'Crash until all notice': 'Ausfall, bis alle es merken',
-  'The same, until all of the living do; nothing if one never did.':
-    'Dasselbe, bis alle Lebenden es tun; nichts, wenn einer es nie tat.',
-  'Living nodes taken for dead': 'Lebende, die als tot galten',
-  'Living nodes that some living node took for dead.': 'Lebende Knoten, die ein lebender Knoten für tot hielt.',
-  'False verdicts of death': 'Falsche Todesurteile',
-  'How often a living node came to take a living one for dead.':
-    'Wie oft ein lebender Knoten einen lebenden für tot hielt.',
-  'Mean staleness in the end': 'Mittleres Alter am Ende',
-  'How long what a living node holds of a writer has been out of date, 0 if it is not, on average over both.':
-    'Wie lange das, was ein lebender Knoten von einem Schreiber hat, schon veraltet ist, 0 wenn gar nicht, im Mittel über beide.',
-  'Crash until all accept queries again': 'Absturz, bis wieder alle Anfragen annehmen',
-  'Crash until the first suspicion': 'Absturz bis zum ersten Verdacht',
-  'Crash until the first takeover': 'Absturz bis zur ersten Übernahme',
-  'Crash until the first verdict': 'Absturz bis zum ersten Urteil',
-  'From the first crash until a node has taken the place of another.':
-    'Vom ersten Absturz, bis ein Knoten den Platz eines anderen übernommen hat.',
-  'From the first crash until no living node refuses its clients any more; nothing if none did.':
-    'Vom ersten Absturz, bis kein lebender Knoten seine Clients mehr abweist; nichts, wenn es keiner tat.',
-  'From the first crash until somebody suspects a crashed node.':
-    'Vom ersten Absturz, bis jemand einen abgestürzten Knoten verdächtigt.',
-  'From the first crash until somebody takes a crashed node for dead.':
-    'Vom ersten Absturz, bis jemand einen abgestürzten Knoten für tot hält.',
   'The one-way network delay of a message.': 'Wie lange eine Nachricht unterwegs ist.',
-  'Pings per node and second': 'Pings je Knoten und Sekunde',
-  'Pings sent per node and simulated second.': 'Gesendete Pings je Knoten und simulierter Sekunde.',
   slots: 'Slots',
   'Migration barrier': 'Migrationsschwelle',
   'A master with more replicas than this gives one to a master that has none left.':
@@ -358,22 +292,7 @@ export default {
   'The percentage of nodes described in each ping and pong (at least three nodes). Nodes flagged PFAIL are always included.':
     'Der Prozentsatz der Knoten, die jeder Ping und Pong beschreibt (mindestens drei). PFAIL-Knoten sind immer enthalten.',
   Version: 'Version',
-  'Staleness in the end, 95th percentile': 'Alter am Ende, 95. Perzentil',
-  'The same: nineteen of twenty pairs of living node and writer are no staler.':
-    'Dasselbe: Neunzehn von zwanzig Paaren aus lebendem Knoten und Schreiber sind nicht älter.',
-  'Worst staleness in the end': 'Höchstes Alter am Ende',
-  'The same: the stalest pair of living node and writer.':
-    'Dasselbe: das älteste Paar aus lebendem Knoten und Schreiber.',
-  'Pieces that found no room': 'Teile ohne Platz',
-  'Pieces of messages that a node had no room to keep for later.':
-    'Teile von Nachrichten, für die ein Knoten keinen Platz zum Aufheben hatte.',
-  'Longest time at one link': 'Längste Zeit auf einer Leitung',
-  "The longest that a message took through one node's link.":
-    'So lange brauchte eine Nachricht höchstens durch die Leitung eines Knotens.',
-  'Nodes up in the end': 'Lebende Knoten am Ende',
-  'Nodes that are up at the end.': 'Knoten, die am Ende laufen.',
   'Simulated time': 'Simulierte Zeit',
-  'Simulated time at the end.': 'Simulierte Zeit am Ende.',
   'Your own program': 'Dein eigenes Programm',
   'Every node runs the same small Python program, which you write.':
     'Jeder Knoten führt dasselbe kleine Python-Programm aus, und du schreibst es.',

@@ -280,75 +280,11 @@ export default {
   Custom: 'Personalizada',
   'You specify the neighbors of each node.': 'Listas de vecinos escritas, nodo por nodo.',
   Events: 'Sucesos',
-  'Timers fired and messages arrived.': 'Despertadores que sonaron y mensajes que llegaron.',
   'Messages sent': 'Mensajes enviados',
-  'Messages sent, of every kind.': 'Mensajes enviados, de todo tipo.',
   'Bytes sent': 'Bytes enviados',
-  'Bytes sent, headers included.': 'Bytes enviados, cabeceras incluidas.',
-  'Bytes per node and second': 'Bytes por nodo y segundo',
-  'Bytes sent per node and simulated second.': 'Bytes enviados por nodo y segundo simulado.',
   'Messages lost': 'Mensajes perdidos',
-  'Messages lost on the way.': 'Mensajes perdidos por el camino.',
-  'Messages that reached nobody': 'Mensajes que no llegaron a nadie',
-  'Messages that found the target down or no road open.': 'Mensajes cuyo destino estaba muerto o aislado.',
   'Update messages per node': 'Mensajes con noticias por nodo',
-  "Messages that tell an update, per node: Demers' m.": 'Mensajes que cuentan una noticia, por nodo: la m de Demers.',
-  'Redundant share of messages': 'Parte de mensajes de sobra',
-  'Of the messages that told an update and arrived, the share that told nothing new.':
-    'De los mensajes con noticias que llegaron, la parte que no contó nada nuevo.',
-  'How often a node is told': 'Cuántas veces se lo cuentan a un nodo',
-  'Messages that told an update and arrived, per node.': 'Mensajes con noticias que llegaron, por nodo.',
-  'Deepest inbox': 'Buzón más lleno',
-  'The most messages that ever waited at one node; 0 while handling takes no time.':
-    'El máximo de mensajes que esperaron en un nodo; 0 mientras trabajar no lleve tiempo.',
-  'Share that knows in the end': 'Parte que lo sabe al final',
-  'Living nodes that know, on average over the updates.': 'Nodos vivos que lo saben, de media entre las noticias.',
-  'Share that never hears (residue)': 'Parte que no lo oye nunca (residuo)',
-  "Living nodes that do not know: 1 − informed, Demers' s.":
-    'Nodos vivos que no lo saben: 1 − informados, la s de Demers.',
-  'Mean delay until a node hears': 'Tiempo medio hasta que un nodo lo oye',
-  "From the writing of an update to a node's first hearing, on average.":
-    'Desde que se escribe una noticia hasta que un nodo la oye por primera vez, de media.',
-  'Mean delay, each needed message counted': 'Tiempo medio, contando cada mensaje necesario',
-  "The same, each needed message counted: Demers' printed t_ave of Table 1.":
-    'Lo mismo, contando cada mensaje necesario: el t_ave de la tabla 1 de Demers.',
-  'Delay until the last node hears': 'Tiempo hasta que lo oye el último',
-  "From the writing of an update to its last first hearing: Demers' t_last.":
-    'Desde que se escribe una noticia hasta la última primera vez que se oye: el t_last de Demers.',
-  'Time until all know': 'Tiempo hasta que todos lo saben',
-  'Until every living node had every update for good; nothing if that never came.':
-    'Hasta que cada nodo vivo tuvo cada noticia para siempre; nada si eso no llegó.',
-  'Crash until the first notices': 'De la caída a que lo note el primero',
-  'From a crash to the first that takes the node for dead, on average.':
-    'De una caída al primero que da por muerto al nodo, de media.',
-  'Crash until half notice': 'De la caída a que lo note la mitad',
-  'The same, until half of the living do.': 'Lo mismo, hasta que lo hace la mitad de los vivos.',
-  'Crash until all notice': 'De la caída a que lo noten todos',
-  'The same, until all of the living do; nothing if one never did.':
-    'Lo mismo, hasta que lo hacen todos los vivos; nada si alguno no lo hizo nunca.',
-  'Living nodes taken for dead': 'Vivos dados por muertos',
-  'Living nodes that some living node took for dead.': 'Nodos vivos que algún nodo vivo dio por muertos.',
-  'False verdicts of death': 'Falsas sentencias de muerte',
-  'How often a living node came to take a living one for dead.':
-    'Cuántas veces un nodo vivo dio por muerto a otro vivo.',
-  'Mean staleness in the end': 'Atraso medio al final',
-  'How long what a living node holds of a writer has been out of date, 0 if it is not, on average over both.':
-    'Cuánto lleva anticuado lo que un nodo vivo tiene de un autor, 0 si no lo está, de media entre ambos.',
-  'Crash until all accept queries again': 'Caída hasta que todos vuelven a aceptar consultas',
-  'Crash until the first suspicion': 'Caída hasta la primera sospecha',
-  'Crash until the first takeover': 'Caída hasta el primer relevo',
-  'Crash until the first verdict': 'Caída hasta el primer veredicto',
-  'From the first crash until a node has taken the place of another.':
-    'Desde la primera caída hasta que un nodo ocupa el lugar de otro.',
-  'From the first crash until no living node refuses its clients any more; nothing if none did.':
-    'Desde la primera caída hasta que ningún nodo vivo rechaza ya a sus clientes; nada si ninguno lo hizo.',
-  'From the first crash until somebody suspects a crashed node.':
-    'Desde la primera caída hasta que alguien sospecha de un nodo caído.',
-  'From the first crash until somebody takes a crashed node for dead.':
-    'Desde la primera caída hasta que alguien da por muerto a un nodo caído.',
   'The one-way network delay of a message.': 'Cuánto tarda un mensaje en llegar.',
-  'Pings per node and second': 'Pings por nodo y segundo',
-  'Pings sent per node and simulated second.': 'Pings enviados por nodo y segundo simulado.',
   slots: 'slots',
   'Migration barrier': 'Barrera de migración',
   'A master with more replicas than this gives one to a master that has none left.':
@@ -356,21 +292,7 @@ export default {
   'The percentage of nodes described in each ping and pong (at least three nodes). Nodes flagged PFAIL are always included.':
     'El porcentaje de nodos descritos en cada ping y pong (al menos tres). Los marcados como PFAIL se incluyen siempre.',
   Version: 'Versión',
-  'Staleness in the end, 95th percentile': 'Atraso al final, percentil 95',
-  'The same: nineteen of twenty pairs of living node and writer are no staler.':
-    'Lo mismo: diecinueve de cada veinte parejas de nodo vivo y autor no van más atrasadas.',
-  'Worst staleness in the end': 'Peor atraso al final',
-  'The same: the stalest pair of living node and writer.': 'Lo mismo: la pareja más atrasada.',
-  'Pieces that found no room': 'Trozos que no cabían',
-  'Pieces of messages that a node had no room to keep for later.':
-    'Trozos de mensajes que un nodo no tuvo sitio para guardar.',
-  'Longest time at one link': 'Más tiempo en un enlace',
-  "The longest that a message took through one node's link.":
-    'Lo máximo que tardó un mensaje en pasar por el enlace de un nodo.',
-  'Nodes up in the end': 'Nodos en marcha al final',
-  'Nodes that are up at the end.': 'Nodos que están en marcha al final.',
   'Simulated time': 'Tiempo simulado',
-  'Simulated time at the end.': 'Tiempo simulado al final.',
   'Your own program': 'Tu propio programa',
   'Every node runs the same small Python program, which you write.':
     'Cada nodo ejecuta el mismo pequeño programa en Python, y lo escribes tú.',
