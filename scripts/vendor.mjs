@@ -52,6 +52,7 @@ const LIBRARIES = [
       import 'prism-code-editor/prism/languages/python';
       import 'prism-code-editor/languages/python';`,
   },
+  { from: 'marked', entry: "export { Lexer } from 'marked';", copy: { '.d.ts': 'lib/marked.d.ts' } },
   d3('d3-force', '*'),
   d3('d3-hierarchy', '{ cluster, hierarchy, stratify, tree }'),
   d3('d3-scale', '{ scaleLinear, scaleLog }'),
