@@ -40,6 +40,16 @@ import { callCrashed, translated, words } from './words.js';
  * @property {() => Promise<boolean>} [address]  Whether it opened what the page's address names.
  * @property {(text: string) => Promise<void>} [command]  A command that the run has just obeyed, for other runs on screen.
  * @property {() => { label: string, ending: string, make: () => Promise<Blob> }[]} [exports]  What can be taken home of it.
+ * @property {() => Promise<import('./views/slides/types.js').SlideFigure[]>} [figures]  What Share can export for slides.
+ * @property {() => Shared | null} [shared]  What Share links to instead of the run.
+ */
+/**
+ * @typedef {object} Shared  The subject of the Share dialog.
+ * @property {'run' | 'step' | 'lesson' | 'plan'} kind
+ * @property {string} about
+ * @property {string} hash  The link's fragment, without the #.
+ * @property {string} fileName
+ * @property {string} [markdown]  The source of a user's lesson.
  */
 /** @typedef {(app: App) => Hooks} Part */
 
@@ -241,6 +251,16 @@ export class App {
   /** @param {KeyboardEvent} event @returns {boolean} whether a part took it */
   offer(event) {
     return this.#parts.some(({ key }) => key?.(event));
+  }
+
+  /** What Share can export for slides. */
+  async figures() {
+    return (await Promise.all(this.#parts.map(({ figures }) => figures?.() ?? []))).flat();
+  }
+
+  /** What Share links to instead of the run, if anything. */
+  get shared() {
+    return this.#parts.map(({ shared }) => shared?.()).find(Boolean);
   }
 
   /** All that can be taken home. */

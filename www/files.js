@@ -14,6 +14,9 @@ export function save(name, blob) {
   setTimeout(() => URL.revokeObjectURL(address), 10_000);
 }
 
+/** @param {File} file */
+export const isLessonFile = ({ name }) => /\.(md|markdown)$/i.test(name);
+
 /** @param {string} text @param {string} type */
 export const textFile = (text, type = 'text/plain') => new Blob([text], { type: `${type};charset=utf-8` });
 

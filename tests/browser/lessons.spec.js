@@ -1,6 +1,5 @@
 // What only a browser knows of the lessons: that a remote, a finger and a second window lead through them, and that they are in sight.
 // What they say is held against the engine by tests/unit/lessons.test.js.
-import { COURSE } from '../../www/parts/lessons/course.js';
 import { expect, expectAccessible, press, status, test } from './fixtures.js';
 
 const sentence = (page) => page.getByRole('heading', { level: 1 });
@@ -137,11 +136,4 @@ test('an address that names no lesson says so', async ({ page }) => {
   await page.goto('index.html#lesson=alchemy');
   await expect(page.getByRole('alert')).toContainText('There is no lesson “alchemy”');
   await expect(status(page)).toContainText('4 of 4 up');
-});
-
-test('the guide opens on its own page', async ({ page, context }) => {
-  await page.goto('index.html');
-  await press(page, 'Lessons');
-  const [guide] = await Promise.all([context.waitForEvent('page'), press(page, 'Printable teacher’s guide')]);
-  await expect(guide.getByRole('heading', { level: 2 })).toHaveCount(COURSE.length);
 });

@@ -23,11 +23,11 @@ test('a link opens the run that it was made from, with its other futures @disk',
   await openRun(page, RUN);
   await expect(status(page)).toContainText('1 down');
   const first = await read(page);
-  expect(first.digest).toMatch(/^this run: [0-9a-f]{16}$/);
-  await expect(dialog(page)).toContainText('2 actions and 1 other future');
+  expect(first.digest).toMatch(/^Digest: [0-9a-f]{16}$/);
+  await expect(dialog(page)).toContainText('2 actions and 1 other branch');
   const other = await context.newPage();
   await other.goto(first.link);
-  await expect(remark(other)).toContainText('the same to the last digit');
+  await expect(remark(other)).toContainText('an exact replay');
   expect(await read(other)).toEqual(first);
 });
 
@@ -49,14 +49,14 @@ test('the code on the screen reads back as the link', async ({ page }) => {
 test('a link shows only what its maker wants, within another page, too', async ({ page, context }) => {
   await openRun(page, RUN);
   await read(page);
-  await page.getByText('What the link shows').click();
-  await page.getByLabel('Page', { exact: true }).selectOption('to put into a page of your own');
+  await page.getByText('Restrict controls').click();
+  await page.getByRole('radio', { name: 'Embed' }).check();
   for (const name of ['Partition', 'Anti-entropy']) await page.getByRole('group', { name: 'Buttons' }).getByLabel(name, { exact: true }).uncheck();
   await page.getByText('Lock settings').click();
   await dialog(page).getByLabel('Fanout', { exact: true }).check();
   const address = await link(page);
   expect(address).toContain('?embed&only=inject,kill,restart&lock=fanout#run=1.');
-  const frame = await page.getByLabel('For your page').inputValue();
+  const frame = await page.getByLabel('Embed code').inputValue();
   const host = await context.newPage();
   await host.setContent(frame);
   const inside = host.frameLocator('iframe');
@@ -70,7 +70,7 @@ test('from disk there is a code only once the page has an address on the web @di
   await openRun(page, RUN);
   await read(page);
   await expect(code(page)).toBeHidden();
-  await page.getByLabel('Address of the page on the web').fill('https://example.org/gossip/');
+  await page.getByLabel('Web address of this page').fill('https://example.org/gossip/');
   await expect(code(page)).toBeVisible();
   expect(await link(page)).toMatch(/^https:\/\/example\.org\/gossip\/#run=1\./);
 });
@@ -104,7 +104,7 @@ test('a bad link is refused with a sentence, and the run on screen goes on', asy
     });
   }
   await page.evaluate((hash) => (location.hash = hash), linkTo('gossip 1\nnodes 4\nat 0ms inject 1\n# stands at 3000000 us, digest 0123456789abcdef\n').split('#')[1]);
-  await expect(page.getByRole('alert')).toContainText('came out differently here');
+  await expect(page.getByRole('alert')).toContainText('differs from the shared run');
 });
 
 test('a run saved before its model was corrected opens and says so', async ({ page }) => {
@@ -154,26 +154,26 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
     await openRun(page, 'nodes 5');
     await press(page, 'Share');
     await open();
-    await expect(remark(page)).toContainText('the same to the last digit');
+    await expect(remark(page)).toContainText('an exact replay');
     expect((await read(page)).digest).toBe(digest);
   }
   await page.keyboard.press('Escape');
   await drop(page, 'letter.txt', 'Dear class,');
   await expect(page.getByRole('alert')).toContainText('not a scenario');
   await drop(page, 'film.mp4', 'x'.repeat((1 << 20) + 1));
-  await expect(page.getByRole('alert')).toContainText('“film.mp4” is too long');
+  await expect(page.getByRole('alert')).toContainText('“film.mp4” is too large');
 });
 
 test('the one-file page gives away a copy of itself with the run in it', async ({ page, context }, info) => {
   await openRun(page, RUN, '', 'www/dist/gossip-workshop.html');
   const { digest } = await read(page);
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save this page with this run')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save as offline HTML')]);
   expect(download.suggestedFilename()).toBe('gossip-rumor-9-seed-1.html');
   const copy = info.outputPath('copy.html');
   await download.saveAs(copy);
   const other = await context.newPage();
   await other.goto(pathToFileURL(copy).href);
-  await expect(remark(other)).toContainText('the same to the last digit');
+  await expect(remark(other)).toContainText('an exact replay');
   expect((await read(other)).digest).toBe(digest);
 });
 
@@ -191,9 +191,9 @@ test('pictures, tables and the log can be taken home', async ({ page }) => {
   await openRun(page, RUN);
   await read(page);
   const png = [0x89, 0x50, 0x4e, 0x47];
-  const { name, bytes } = await saved(page, 'Stage as a picture');
+  const { name, bytes } = await saved(page, 'Save PNG');
   expect(name).toMatch(/\.png$/);
   expect([...bytes.subarray(0, 4)]).toEqual(png);
-  expect((await saved(page, 'Curve as a table')).bytes.toString()).toMatch(/^round,seconds,update,knows,.*\r\n0,0,/);
+  expect((await saved(page, 'Metrics as CSV')).bytes.toString()).toMatch(/^round,seconds,update,knows,.*\r\n0,0,/);
   expect((await saved(page, 'Log as text')).bytes.toString()).toMatch(/You: inject 1\n/);
 });

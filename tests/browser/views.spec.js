@@ -73,10 +73,10 @@ test('a view is saved as a labeled, slide-sized figure', async ({ page }) => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
     return readFile(await download.path());
   };
-  const svg = String(await saved('Chart view as SVG'));
+  const svg = String(await saved('Save SVG'));
   expect(svg).toContain('threshold');
   expect(svg).not.toContain('var(--');
-  const png = await saved('Curve as a picture');
+  const png = await saved('Save PNG');
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1920, 1080]);
 });
 

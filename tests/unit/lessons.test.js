@@ -3,9 +3,8 @@ import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { after, test } from 'node:test';
 import { addressOf, placeIn } from '../../www/parts/lessons/address.js';
-import { COURSE, after as following } from '../../www/parts/lessons/course.js';
+import { COURSE } from '../../www/parts/lessons/course.js';
 import storm, { JOIN } from '../../www/parts/lessons/course/storm.js';
-import { guideHtml } from '../../www/parts/lessons/guide.js';
 import { binsOf } from '../../www/parts/lessons/figures/bins.js';
 import { idealTree, realTree } from '../../www/parts/lessons/figures/tree-data.js';
 import { informedByRound } from '../../www/parts/lessons/reading.js';
@@ -35,8 +34,6 @@ test('the course holds every lesson file, once', async () => {
   const lessons = await Promise.all(files.map(async (file) => (await import(new URL(file, folder).href)).default));
   assert.deepEqual(COURSE.map(({ id }) => id).sort(), lessons.map(({ id }) => id).sort());
   assert.equal(new Set(COURSE.map(({ id }) => id)).size, COURSE.length);
-  assert.equal(following(COURSE[0].id), COURSE[1]);
-  assert.equal(following(COURSE.at(-1).id), undefined);
 });
 
 for (const file of files) {
@@ -94,12 +91,6 @@ test('a mistake in a lesson is named with its line', () => {
   assert.match(spoilt({ words: { ...words, next: 'Then {what}?' } }), /lesson\.js:\d+: there is no fact “what”/);
   assert.match(spoilt({ words: { ...words, steps: { ...words.steps, spread: ['It takes {rounds}.', 'So it was.'] } } }), /“\{rounds\}” is told before it has come/);
   assert.match(spoilt({ words: { ...words, question: `${words.question} `.repeat(3) } }), /letters, and there is room for 60/);
-});
-
-test('the guide has every lesson and every word of it, with gaps where a run speaks', () => {
-  const html = guideHtml(COURSE);
-  for (const { words } of COURSE) assert.ok(html.includes(`<h2>${words.name} `), words.name);
-  assert.doesNotMatch(html, /\{\w+\}/);
 });
 
 test('theory’s band holds a moment on the curve, or says nothing', () => {

@@ -47,7 +47,7 @@ function sentence(error) {
 
 test('a newer version, strange signs and a bomb are refused, each for its reason', async () => {
   await assert.rejects(unpack('#run=2.AAAA'), /version 2; this page reads version 1.*newer page/);
-  await assert.rejects(unpack('#run=0.AAAA'), /never was/);
+  await assert.rejects(unpack('#run=0.AAAA'), /no version 0/);
   await assert.rejects(unpack('#run=hello'), /version/);
   await assert.rejects(unpack('#run=1.<script>'), /damaged/);
   await assert.rejects(unpack('#run=1.'), /damaged/);

@@ -25,8 +25,8 @@ const MAY_IMPORT = [
   ['parts/program/', ['parts/share/link.js', ...PROPER]],
   // Its runs are made as the lab's are.
   ['parts/cluster/', ['parts/lab/', ...PROPER]],
-  // A lesson's figures are drawn as the lab's are.
-  ['parts/lessons/', ['parts/lab/', ...PROPER]],
+  // A lesson's figures are drawn as the lab's are, and a plan is packed like a run.
+  ['parts/lessons/', ['parts/lab/', 'parts/share/link.js', ...PROPER]],
   ['main.js', ['app.js', 'dom.js', 'engine/', 'language.js', 'look.js', 'parts/index.js', 'words.js']],
 ];
 const root = fileURLToPath(new URL('../../', import.meta.url));

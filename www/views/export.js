@@ -2,12 +2,13 @@
 import { el } from '../dom.js';
 import { render } from '../vendor/lit-html-3.3.3.js';
 import { figure } from './figure.js';
+import { paragraph, rectangle, translate } from './shapes.js';
 
-/** @import { Source, ViewKind, ViewSpec } from './types.js' */
+/** @import { Drawing, Source, ViewKind, ViewSpec } from './types.js' */
 
 const SLIDE = { width: 1280, height: 720 };
 const MARGIN = 32;
-const PNG_SCALE = 1.5;
+export const PIXELS_PER_UNIT = 1.5;
 
 /**
  * Returns the fonts that the built page embeds. An image cannot load any others.
@@ -21,38 +22,47 @@ function embeddedFonts(parent) {
 }
 
 /**
- * Returns a self-contained SVG document in the current theme.
- * @param {ViewKind} kind
- * @param {Source} source
- * @param {ViewSpec} spec
+ * Returns a self-contained SVG document, in the theme of the element `colors`.
+ * @param {Drawing} drawing
+ * @param {{ width: number, height: number }} canvas
+ * @param {{ margin: number, colors: Element }} options
  */
-export async function viewAsSvg(kind, source, spec) {
-  const canvas = { width: SLIDE.width - 2 * MARGIN, height: SLIDE.height - 2 * MARGIN, clock: source.run.clock };
-  const drawing = kind.draw(await kind.load(source, spec), spec, canvas);
+export function drawingAsSvg(drawing, canvas, { margin, colors }) {
+  const width = canvas.width + 2 * margin;
+  const height = Math.ceil(Math.max(canvas.height, drawing.height ?? 0)) + 2 * margin;
+  const background = rectangle({ x: 0, y: 0, width, height }, { stroke: 'none', radius: 0 });
   const holder = el('div');
-  render(figure(drawing, canvas), holder);
+  render(
+    figure({ ...drawing, body: [background, translate(margin, margin, drawing.body)] }, { width, height }),
+    holder,
+  );
   const image = /** @type {SVGSVGElement} */ (holder.firstElementChild);
-  const theme = getComputedStyle(document.documentElement);
+  const theme = getComputedStyle(colors);
   for (const paint of ['fill', 'stroke']) {
     for (const shape of image.querySelectorAll(`[${paint}^="var("]`)) {
       shape.setAttribute(paint, theme.getPropertyValue(String(shape.getAttribute(paint)).slice('var('.length, -1)));
     }
   }
-  const height = Math.ceil(image.viewBox.baseVal.height) + 2 * MARGIN;
-  image.setAttribute('viewBox', `${-MARGIN} ${-MARGIN} ${SLIDE.width} ${height}`);
-  image.setAttribute('width', String(SLIDE.width));
-  image.setAttribute('height', String(height));
-  image.style.background = theme.getPropertyValue('--paper');
+  image.setAttribute('width', String(width * PIXELS_PER_UNIT));
+  image.setAttribute('height', String(height * PIXELS_PER_UNIT));
   const style = image.appendChild(document.createElementNS(image.namespaceURI, 'style'));
   style.textContent = [...document.styleSheets].flatMap(embeddedFonts).join('\n');
-  return new Blob([new XMLSerializer().serializeToString(image)], { type: 'image/svg+xml' });
+  return new XMLSerializer().serializeToString(image);
 }
 
-/** @param {Blob} svg */
-export async function svgToPng(svg) {
-  const image = el('img', { src: URL.createObjectURL(svg) });
-  await image.decode().finally(() => URL.revokeObjectURL(image.src));
-  const canvas = new OffscreenCanvas(image.width * PNG_SCALE, image.height * PNG_SCALE);
-  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
-  return canvas.convertToBlob();
+/**
+ * Returns an SVG file of 1920 × 1080 pixels, or taller if the view needs it.
+ * @param {ViewKind} kind
+ * @param {Source} source
+ * @param {ViewSpec} spec
+ * @param {string} title Goes above the view.
+ */
+export async function viewAsSvg(kind, source, spec, title) {
+  const [width, height] = [SLIDE.width - 2 * MARGIN, SLIDE.height - 2 * MARGIN];
+  const headline = paragraph(width / 2, 0, title, width, { size: 32, weight: 650, anchor: 'middle' });
+  const top = headline.height + MARGIN / 2;
+  const view = kind.draw(await kind.load(source, spec), spec, { width, height: height - top, clock: source.run.clock });
+  const drawing = { ...view, body: [headline.body, translate(0, top, view.body)], height: top + (view.height ?? 0) };
+  const svg = drawingAsSvg(drawing, { width, height }, { margin: MARGIN, colors: document.documentElement });
+  return new Blob([svg], { type: 'image/svg+xml' });
 }

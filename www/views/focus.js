@@ -23,3 +23,24 @@ export function focusNodes(frame, limit) {
   });
   return [...new Set([...examples.values(), ...first])].slice(0, limit).sort((a, b) => a - b);
 }
+
+/**
+ * Parses a list such as "1, 3-5". Returns null if it is malformed, out of range or too long.
+ * @param {string} text
+ * @param {number} total
+ * @param {number} limit
+ */
+export function parseNodes(text, total, limit) {
+  /** @type {Set<number>} */
+  const nodes = new Set();
+  for (const part of text
+    .replace(/\s*[-–]\s*/g, '-')
+    .split(/[\s,]+/)
+    .filter(Boolean)) {
+    const match = /^(\d+)(?:-(\d+))?$/.exec(part);
+    const [first, last] = [Number(match?.[1]), Number(match?.[2] ?? match?.[1])];
+    if (!(first >= 1 && first <= last && last <= total)) return null;
+    for (let node = first; node <= last; node += 1) nodes.add(node);
+  }
+  return nodes.size <= limit ? [...nodes] : null;
+}

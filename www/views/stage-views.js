@@ -31,7 +31,7 @@ export function showViews(app, owner, composition) {
     });
     host = new ViewHost(element, app);
   }
-  const { views = [], stage = 0, tab, ...options } = [...compositions.values()].at(-1) ?? {};
+  const { views = [], stage = 0, tab, ...options } = shownViews() ?? {};
   const { dataset, style } = document.documentElement;
   const mode = stage > 0 ? 'beside' : 'alone';
   if (views.length === 0) delete dataset.views;
@@ -41,3 +41,6 @@ export function showViews(app, owner, composition) {
   byId('views').setAttribute('aria-labelledby', tab ?? 'sentence');
   host.show(views, options);
 }
+
+/** Returns the views that are in the stage's place now, if any. */
+export const shownViews = () => [...compositions.values()].at(-1);

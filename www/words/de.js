@@ -8,6 +8,8 @@ import labEngine from './de/lab-engine.js';
 import glossary from './de/glossary.js';
 import reports from './de/reports.js';
 import { grading, program } from './de/program.js';
+import share from './de/share.js';
+import teaching from './de/teaching.js';
 import views from './de/views.js';
 import workbench from './de/workbench.js';
 import lessons from './de/lessons.js';
@@ -264,44 +266,8 @@ export default {
 
   mine,
 
-  share: {
-    replaying: (/** @type {string} */ share) => `Der geteilte Lauf wird wiederholt: ${share}.`,
-    same: 'Der geteilte Lauf, gleich bis zur letzten Stelle. Drück auf Abspielen, und er geht weiter.',
-    corrected: 'Das Ergebnis dieses Laufs hat sich seit dem Speichern geändert.',
-    differs: (/** @type {string} */ here, /** @type {string} */ there) =>
-      `Dieser Lauf kam hier anders heraus (${here}) als dort, wo er geteilt wurde (${there}): Die beiden Seiten haben verschiedene Versionen.`,
-    stage: 'Bühne als Bild',
-    curve: 'Kurve als Bild',
-    table: 'Kurve als Tabelle',
-    log: 'Logbuch als Text',
-    title: 'Diesen Lauf teilen',
-    about: (/** @type {number} */ actions, /** @type {number} */ futures, /** @type {string} */ time) =>
-      `Einstellungen, Startwert, ${plural(actions, { one: '# Aktion', other: '# Aktionen' })}${futures > 0 ? ` und ${plural(futures, { one: '# andere Zukunft', other: '# andere Zukünfte' })}` : ''}, bis ${time}. Wer den Link öffnet, bekommt denselben Lauf, Ereignis für Ereignis.`,
-    digest: 'Prüfsumme',
-    thisRun: (/** @type {string} */ digest) => `dieser Lauf: ${digest}`,
-    code: 'Der Link als QR-Code',
-    address: 'Adresse der Seite im Netz',
-    link: 'Link',
-    copyLink: 'Link kopieren',
-    copied: 'Kopiert',
-    fromDisk: 'Diese Seite kommt von der Platte, also geht der Link nur auf diesem Rechner. Gibt es sie auch im Netz? Dann schreib oben ihre Adresse hin.',
-    tooMuch: 'Dieser Lauf hat zu viele Aktionen, um ihn zu teilen.',
-    tooLong: 'Dieser Lauf hat zu viele Aktionen für einen Link. Sichere ihn als Datei: Auf diese Seite gezogen, öffnet sie denselben Lauf.',
-    noCode: 'Der Link ist zu lang für einen Code, den ein Telefon lesen kann.',
-    longFile: (/** @type {string} */ name) => `„${name}“ ist zu lang, um ein Lauf von hier zu sein.`,
-    shape: 'Was der Link zeigt',
-    show: 'Seite',
-    shown: { page: 'alles', present: 'wie für die Wand', embed: 'zum Einbauen in eine eigene Seite' },
-    buttons: 'Knöpfe',
-    locked: (/** @type {number} */ number) => (number === 0 ? 'Einstellungen sperren' : `Einstellungen sperren (${number})`),
-    everySetting: 'Alle Einstellungen',
-    frame: 'Für deine Seite',
-    copyFrame: 'Zeilen kopieren',
-    saveRun: 'Lauf als Datei sichern',
-    savePage: 'Diese Seite mit diesem Lauf sichern',
-    openFile: 'Datei öffnen',
-    takeHome: 'Mitnehmen',
-  },
+  ...share,
+  ...teaching,
 
   notice: {
     encoding: 'Diese Datei ist kein UTF-8- oder UTF-16-Text. Speichere sie als UTF-8.',
@@ -449,16 +415,6 @@ export default {
     theory: { dashed: 'Gestrichelt, Theorie:', dotted: 'Gepunktete Linien zeigen die führenden Terme der veröffentlichten Formel ohne ihre Konstante. Für Push mit Fanout k ist das log(k+1) n + (ln n)/k.', elsewhere: 'Sonst keine Theorie:', none: 'Keine Theorie im Bild:' },
     band: (/** @type {number} */ runs) => `Jeder Punkt ist der Median von ${plural(runs, { one: '# Lauf', other: '# Läufen' })}. Das Band reicht vom 5. bis zum 95. Perzentil.`,
     open: 'Im Labor öffnen',
-  },
-
-  link: {
-    noRun: 'Dieser Link enthält keinen Lauf, den diese Seite lesen kann: Am Anfang steht keine Version.',
-    newer: (/** @type {number} */ version, /** @type {number} */ ours) => `Dieser Link hat Version ${version}; diese Seite liest Version ${ours}. Öffne ihn mit einer neueren Seite.`,
-    noSuch: (/** @type {number} */ version) => `Dieser Link hat Version ${version}, die es nie gab.`,
-    tooLarge: (/** @type {number} */ most) => `Dieser Link enthält mehr als ${most} Bytes; er kann nicht von hier sein.`,
-    changed: 'Dieser Link ist beschädigt: Ein Teil fehlt oder wurde geändert. Kopier den ganzen Link noch einmal.',
-    signs: 'Dieser Link ist beschädigt: Er hat Zeichen, die hier kein Link hat. Kopier ihn noch einmal.',
-    cutOff: 'Dieser Link ist beschädigt: Er hört zu früh auf. Kopier den ganzen Link noch einmal.',
   },
 
   state: {

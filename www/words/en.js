@@ -6,6 +6,8 @@ import course from './en/course.js';
 import mine from './en/cluster.js';
 import glossary from './en/glossary.js';
 import { program } from './en/program.js';
+import share from './en/share.js';
+import teaching from './en/teaching.js';
 import views from './en/views.js';
 import workbench from './en/workbench.js';
 import { sequence, traceActions, why } from './en/trace.js';
@@ -286,44 +288,8 @@ export default {
   mine,
 
   /** A run that travels. */
-  share: {
-    title: 'Share this run',
-    about: (/** @type {number} */ actions, /** @type {number} */ futures, /** @type {string} */ time) =>
-      `Settings, seed, ${plural(actions, { one: '# action', other: '# actions' })}${futures > 0 ? ` and ${plural(futures, { one: '# other future', other: '# other futures' })}` : ''}, up to ${time}. Whoever opens it gets the same run, event by event.`,
-    digest: 'Digest',
-    thisRun: (/** @type {string} */ digest) => `this run: ${digest}`,
-    code: 'The link as a QR code',
-    address: 'Address of the page on the web',
-    link: 'Link',
-    copyLink: 'Copy link',
-    copied: 'Copied',
-    fromDisk: 'This page was opened from disk, so the link works only on this machine. Is the page on the web, too? Write its address above.',
-    tooMuch: 'This run has too many actions to be shared.',
-    tooLong: 'This run has too many actions for a link. Save it as a file: dropped on this page, it opens as the same run.',
-    noCode: 'The link is too long for a code that a phone could read.',
-    longFile: (/** @type {string} */ name) => `“${name}” is too long to be a run of ours.`,
-    shape: 'What the link shows',
-    show: 'Page',
-    shown: { page: 'all of it', present: 'as for a wall', embed: 'to put into a page of your own' },
-    buttons: 'Buttons',
-    locked: (/** @type {number} */ number) => (number === 0 ? 'Lock settings' : `Lock settings (${number})`),
-    everySetting: 'Every setting',
-    frame: 'For your page',
-    copyFrame: 'Copy the lines',
-    saveRun: 'Save the run as a file',
-    savePage: 'Save this page with this run',
-    openFile: 'Open a file',
-    takeHome: 'Take home',
-    replaying: (/** @type {string} */ share) => `Replaying the shared run: ${share}.`,
-    same: 'The shared run, the same to the last digit. Press Play to go on.',
-    corrected: 'This run’s result has changed since it was saved.',
-    differs: (/** @type {string} */ here, /** @type {string} */ there) =>
-      `This run came out differently here (${here}) than where it was shared (${there}): the two pages are of different versions.`,
-    stage: 'Stage as a picture',
-    curve: 'Curve as a picture',
-    table: 'Curve as a table',
-    log: 'Log as text',
-  },
+  ...share,
+  ...teaching,
 
   /** Over the page, until it is closed. */
   notice: {
@@ -483,16 +449,6 @@ export default {
   },
 
   /** Why a link cannot be opened. */
-  link: {
-    noRun: 'This link holds no run that this page can read: it does not begin with a version.',
-    newer: (/** @type {number} */ version, /** @type {number} */ ours) => `This link is of version ${version}; this page reads version ${ours}. Open it with a newer page.`,
-    noSuch: (/** @type {number} */ version) => `This link is of version ${version}, which never was.`,
-    tooLarge: (/** @type {number} */ most) => `This link unpacks to more than ${most} bytes; it cannot be one of ours.`,
-    changed: 'This link is damaged: part of it is missing or was changed. Copy the whole link again.',
-    signs: 'This link is damaged: it has signs that no link of ours has. Copy it again.',
-    cutOff: 'This link is damaged: it ends too early. Copy the whole link again.',
-  },
-
   /** One node in a word, as in its disc or to a screen reader. */
   state: {
     absent: 'absent',

@@ -8,6 +8,8 @@ import labEngine from './es/lab-engine.js';
 import glossary from './es/glossary.js';
 import reports from './es/reports.js';
 import { grading, program } from './es/program.js';
+import share from './es/share.js';
+import teaching from './es/teaching.js';
 import views from './es/views.js';
 import workbench from './es/workbench.js';
 import lessons from './es/lessons.js';
@@ -266,44 +268,8 @@ export default {
 
   mine,
 
-  share: {
-    replaying: (/** @type {string} */ share) => `Se repite la prueba compartida: ${share}.`,
-    same: 'La prueba compartida, igual hasta la última cifra. Pulsa Seguir para continuar.',
-    corrected: 'El resultado de esta ejecución ha cambiado desde que se guardó.',
-    differs: (/** @type {string} */ here, /** @type {string} */ there) =>
-      `Esta prueba ha salido distinta aquí (${here}) que donde se compartió (${there}): las dos páginas son de versiones distintas.`,
-    stage: 'Escena como imagen',
-    curve: 'Curva como imagen',
-    table: 'Curva como tabla',
-    log: 'Registro como texto',
-    title: 'Compartir esta prueba',
-    about: (/** @type {number} */ actions, /** @type {number} */ futures, /** @type {string} */ time) =>
-      `Ajustes, semilla, ${plural(actions, { one: '# acción', other: '# acciones' })}${futures > 0 ? ` y ${plural(futures, { one: '# futuro más', other: '# futuros más' })}` : ''}, hasta los ${time}. Quien lo abre tiene la misma prueba, suceso a suceso.`,
-    digest: 'Resumen',
-    thisRun: (/** @type {string} */ digest) => `esta prueba: ${digest}`,
-    code: 'El enlace como código QR',
-    address: 'Dirección de la página en la web',
-    link: 'Enlace',
-    copyLink: 'Copiar enlace',
-    copied: 'Copiado',
-    fromDisk: 'Esta página se abrió desde el disco, así que el enlace solo funciona en esta máquina. ¿Está también en la web? Escribe arriba su dirección.',
-    tooMuch: 'Esta prueba tiene demasiadas acciones para compartirla.',
-    tooLong: 'Esta prueba tiene demasiadas acciones para un enlace. Guárdala como archivo: si lo arrastras a esta página, se abre la misma prueba.',
-    noCode: 'El enlace es demasiado largo para un código que pueda leer un teléfono.',
-    longFile: (/** @type {string} */ name) => `«${name}» es demasiado largo para ser una prueba nuestra.`,
-    shape: 'Qué muestra el enlace',
-    show: 'Página',
-    shown: { page: 'entera', present: 'como para la pared', embed: 'para meterla en una página tuya' },
-    buttons: 'Botones',
-    locked: (/** @type {number} */ number) => (number === 0 ? 'Bloquear ajustes' : `Bloquear ajustes (${number})`),
-    everySetting: 'Todos los ajustes',
-    frame: 'Para tu página',
-    copyFrame: 'Copiar las líneas',
-    saveRun: 'Guardar la prueba como archivo',
-    savePage: 'Guardar esta página con esta prueba',
-    openFile: 'Abrir un archivo',
-    takeHome: 'Para llevar',
-  },
+  ...share,
+  ...teaching,
 
   notice: {
     encoding: 'Este archivo no es texto UTF-8 ni UTF-16. Guárdalo como UTF-8.',
@@ -451,16 +417,6 @@ export default {
     theory: { dashed: 'A rayas, la teoría:', dotted: 'A puntos, los términos principales de la fórmula publicada, sin su constante; para push con fanout k, log(k+1) n + (ln n)/k.', elsewhere: 'En lo demás no hay teoría:', none: 'No se dibuja la teoría:' },
     band: (/** @type {number} */ runs) => `Cada punto es la mediana de ${plural(runs, { one: '# prueba', other: '# pruebas' })}. La banda va del percentil 5 al 95.`,
     open: 'Abrir en el laboratorio',
-  },
-
-  link: {
-    noRun: 'Este enlace no tiene ninguna prueba que esta página pueda leer: no empieza con una versión.',
-    newer: (/** @type {number} */ version, /** @type {number} */ ours) => `Este enlace es de la versión ${version}; esta página lee la versión ${ours}. Ábrelo con una página más nueva.`,
-    noSuch: (/** @type {number} */ version) => `Este enlace es de la versión ${version}, que no ha existido nunca.`,
-    tooLarge: (/** @type {number} */ most) => `Este enlace ocupa más de ${most} bytes; no puede ser nuestro.`,
-    changed: 'Este enlace está dañado: falta una parte o ha cambiado. Copia otra vez el enlace entero.',
-    signs: 'Este enlace está dañado: tiene signos que no lleva ningún enlace nuestro. Cópialo otra vez.',
-    cutOff: 'Este enlace está dañado: acaba demasiado pronto. Copia otra vez el enlace entero.',
   },
 
   state: {

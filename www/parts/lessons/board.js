@@ -44,11 +44,12 @@ export class Board {
     const specs = shows.filter((spec) => spec !== 'stage');
     this.#mount(specs, track);
     root.dataset.board = specs.length === 0 ? 'stage' : hasStage ? 'both' : 'panels';
-    root.toggleAttribute('data-takeaway', track.over);
+    const hasTakeaway = track.over && track.lesson.words.takeaway !== '';
+    root.toggleAttribute('data-takeaway', hasTakeaway);
     this.#host.hidden = false;
     render(
       html`${hasStage ? legend(this.#app, track) : nothing}<div class="lesson-panels">${[...this.#panels.values()].map(({ element }) => element)}</div>
-        ${track.over ? takeaway(track) : nothing}`,
+        ${hasTakeaway ? takeaway(track) : nothing}`,
       this.#host,
     );
     for (const panel of this.#panels.values()) panel.update();

@@ -50,12 +50,3 @@ export const GROUPS = Object.freeze({
 
 /** @type {readonly import('./types.js').Lesson[]} */
 export const COURSE = Object.freeze(Object.values(GROUPS).flat());
-
-/**
- * Returns the previous lesson, or undefined for the first.
- * @param {string} id
- */
-export const before = (id) => COURSE[COURSE.findIndex((lesson) => lesson.id === id) - 1];
-
-/** The one after a lesson; none after the last. @param {string} id */
-export const after = (id) => COURSE[COURSE.findIndex((lesson) => lesson.id === id) + 1];

@@ -8,8 +8,10 @@ import { Board } from './board.js';
 import { Lessons } from './lessons.js';
 import { Menu } from './menu.js';
 import { Speaker } from './speaker.js';
+import { stepFigure } from './step-figure.js';
 import { coming, strip } from './strip.js';
 import { wordsOf } from './takes.js';
+import { Teaching } from './teaching.js';
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
@@ -17,8 +19,9 @@ export default (app) => {
   const host = el('section', { className: 'lesson', hidden: true });
   app.region('foot').append(host);
   host.addEventListener('mousedown', keepFocus);
-  const menu = new Menu((id) => lessons.open(id), app);
   const lessons = new Lessons(app, () => menu.open());
+  const teaching = new Teaching(app, lessons);
+  const menu = new Menu((id) => lessons.open(id), app, teaching);
   const speaker = new Speaker(app, lessons);
   const board = new Board(app, lessons);
 
@@ -53,6 +56,7 @@ export default (app) => {
       backward: { ...backward, act: (one) => (lessons.track ? lessons.backward() : backward.act(one)) },
       /** A real one, to play with. */
       system: { act: (_, /** @type {import('../../engine/types.js').Setup} */ setup) => app.fresh(setup) },
+      openLesson: { needs: 'nothing', act: (_, /** @type {File} */ file) => teaching.openFile(file) },
       speaker: { needs: 'nothing', place: 'more', act: () => speaker.open() },
     },
     sentence: () => lessons.sentence,
@@ -63,6 +67,8 @@ export default (app) => {
       lessons.keepPace();
       if (host.ariaBusy !== String(isBusy())) app.refresh(); // What Next does changes when a step ends.
     },
+    shared: () => lessons.shared,
+    figures: async () => (lessons.track?.strayed === false ? [stepFigure({ track: lessons.track, app, lessons })] : []),
     address: () => lessons.openAddress(),
   };
 };

@@ -2,18 +2,28 @@
 import { View } from '../../view.js';
 import { words } from '../../words.js';
 import { addressOf, placeIn } from './address.js';
-import { COURSE, after, before } from './course.js';
+import { COURSE } from './course.js';
+import { loadLesson } from './custom/load.js';
+import { titleOf } from './custom/markdown.js';
+import { builtIn, fileNameOf, packPlan, unpackPlan } from './plans/plan.js';
 import { bandOf } from './theory.js';
 import { finish, finished } from './progress.js';
 import { scriptsOf, takesLong, takesOf, wordsOf } from './takes.js';
 import { Track } from './track.js';
 
 /** @import { App } from '../../app.js' */
-/** @import { Lesson } from './types.js' */
+/** @import { Plan, PlanItem } from './plans/plan.js' */
+/**
+ * A lesson's place in a plan. `hash` is the plan's link; without one, the plan is the built-in course.
+ * @typedef {{ plan: Plan, index: number, hash?: string }} Position
+ */
 
 /** Whoever presses at the very instant at which an answer appears did not mean to skip it. */
 const READ_MS = 600;
 const LETTERS = 'abcde';
+const LOAD_TIMEOUT_MS = 30_000;
+/** @type {Plan} */
+const WHOLE_COURSE = { name: '', lessons: COURSE.map(({ id }) => id) };
 
 export class Lessons {
   /** @type {Track | null} */
@@ -30,6 +40,8 @@ export class Lessons {
   /** @type {ReturnType<App['another']> | null} */
   #second = null;
   #menu;
+  /** @type {Position} */
+  #position = { plan: WHOLE_COURSE, index: 0 };
   /** The one that was last seen to its end. @type {Track | null} */
   #finished = null;
   /** How many lessons were opened; only the latest may come onto the stage. */
@@ -57,7 +69,51 @@ export class Lessons {
 
   /** Whether the last lesson leads to a node of the visitor's own. */
   get endsInWriting() {
-    return 'program' in this.#app.gate.actions;
+    return !this.#position.hash && 'program' in this.#app.gate.actions;
+  }
+
+  /** The plan that was opened last, unless it is the built-in course. */
+  get plan() {
+    return this.#position.hash ? this.#position.plan : null;
+  }
+
+  /** How much of the plan or the course is done, in words. */
+  get progress() {
+    const { plan, index, hash } = this.#position;
+    return words.course.done(hash ? index + 1 : this.done, plan.lessons.length);
+  }
+
+  /**
+   * The step on screen, for the Share dialog.
+   * @returns {import('../../app.js').Shared | null}
+   */
+  get shared() {
+    const { track } = this;
+    if (!track || track.strayed) return null;
+    const { name } = wordsOf(track.lesson);
+    const item = this.#position.plan.lessons[this.#position.index];
+    return {
+      kind: 'step',
+      about: `${name} · ${words.lesson.step(track.place + 1, track.lesson.steps.length)}`,
+      hash: this.#addressOf(track).slice(1),
+      fileName: fileNameOf(name),
+      markdown: typeof item === 'string' ? undefined : item.markdown,
+    };
+  }
+
+  /**
+   * Returns the position of the next or the previous lesson, if there is one.
+   * @param {1 | -1} direction
+   */
+  neighbor(direction) {
+    const index = this.#position.index + direction;
+    return index in this.#position.plan.lessons ? { ...this.#position, index } : null;
+  }
+
+  /** @param {Track} track */
+  #addressOf({ lesson, place }) {
+    const { hash, index } = this.#position;
+    return hash ? `#${hash}&item=${index + 1}&step=${place + 1}` : addressOf(lesson.id, place);
   }
 
   /** What stands over the stage. */
@@ -69,36 +125,135 @@ export class Lessons {
   /** @returns {Promise<boolean>} whether the address names a lesson of ours */
   async openAddress() {
     const wanted = placeIn(location.hash);
-    if (wanted === null) return false;
+    if (wanted === null) return this.#openPlanAddress();
     const known = COURSE.some(({ id }) => id === wanted.id);
     const { track } = this;
-    if (track?.lesson.id === wanted.id) await this.#go(() => track.go(wanted.place));
+    if (track?.lesson.id === wanted.id && !this.plan) await this.#go(() => track.go(wanted.place));
     else if (known) await this.open(wanted.id, wanted.place);
     else this.#app.refuse(words.course.unknown(wanted.id));
     return known;
   }
 
   /** @param {string} id @param {number} [place]  The step at whose end to begin; without it the lesson plays from its start. */
-  async open(id, place = 0) {
+  open(id, place = 0) {
+    return this.#openAt({ plan: WHOLE_COURSE, index: WHOLE_COURSE.lessons.indexOf(id) }, place);
+  }
+
+  /**
+   * Rejects, and leaves the run alone, if the lesson at `index` has a mistake.
+   * @param {Plan} plan
+   * @param {number} [index]
+   * @param {number} [place]
+   */
+  async openPlan(plan, index = 0, place = 0) {
+    await this.#openAt({ plan, index, hash: await packPlan(plan) }, place);
+  }
+
+  async #openPlanAddress() {
+    try {
+      const wanted = await unpackPlan(location.hash);
+      if (wanted) await this.openPlan(wanted.plan, wanted.index, wanted.place);
+      return wanted !== null;
+    } catch (error) {
+      this.#app.refuse(/** @type {Error} */ (error).message);
+      return false;
+    }
+  }
+
+  /**
+   * @param {Position} position
+   * @param {number} place
+   */
+  async #openAt(position, place) {
     const app = this.#app;
-    const lesson = /** @type {Lesson} */ (COURSE.find((one) => one.id === id));
-    this.#leave();
-    this.coming = wordsOf(lesson).name;
+    const item = position.plan.lessons[position.index];
     const opening = ++this.#openings;
-    const setup = await app.client.ask('parse', lesson.scenario);
-    if (opening !== this.#openings) return;
-    await app.open(setup); // while its runs are rehearsed, the class sees whom it is about
-    app.run.playing = false;
-    const scripts = scriptsOf(lesson, setup);
-    const track = new Track(lesson, scripts, await this.#play(scripts.map(soon)), app);
-    if (lesson.steps.some(takesLong)) track.wait(this.#play(scripts));
-    track.expected = await this.#expected(track);
-    if (opening !== this.#openings) return; // somebody chose another lesson meanwhile
+    const track = await (typeof item === 'string' ? this.#introduce(item, opening) : this.#announce(item, opening));
+    if (!track || opening !== this.#openings) return; // somebody chose another lesson meanwhile
+    this.#leave();
+    this.#position = position;
     this.track = track;
     this.coming = '';
     app.notice.clear();
     app.press('forgetRuns');
     await this.#go(() => (place > 0 ? track.go(place) : track.start()));
+  }
+
+  /**
+   * Shows a built-in lesson's cluster while its runs are rehearsed. The slow ones finish in the background.
+   * @param {string} id
+   * @param {number} opening
+   */
+  async #introduce(id, opening) {
+    const app = this.#app;
+    const lesson = builtIn(id);
+    this.#leave();
+    this.coming = wordsOf(lesson).name;
+    const setup = await app.client.ask('parse', lesson.scenario);
+    if (opening !== this.#openings) return null;
+    await app.open(setup);
+    app.run.playing = false;
+    const scripts = scriptsOf(lesson, setup);
+    const track = new Track(lesson, scripts, await this.#play(scripts.map(soon)), app);
+    if (lesson.steps.some(takesLong)) track.wait(this.#play(scripts));
+    track.expected = await this.#expected(track);
+    return track;
+  }
+
+  /**
+   * Shows only the title while a Markdown lesson is checked.
+   * @param {{ markdown: string }} item
+   * @param {number} opening
+   */
+  async #announce(item, opening) {
+    this.coming = titleOf(item.markdown);
+    try {
+      return await this.rehearsed(item);
+    } finally {
+      if (opening === this.#openings) this.coming = '';
+    }
+  }
+
+  /**
+   * Returns a lesson with all of its results, without touching the run on screen.
+   * @param {PlanItem} item
+   */
+  async rehearsed(item) {
+    const app = this.#app;
+    if (typeof item !== 'string') {
+      const { lesson, scripts, takes } = await this.#load(item.markdown);
+      return new Track(lesson, scripts, takes, app);
+    }
+    const lesson = builtIn(item);
+    const scripts = scriptsOf(lesson, await app.client.ask('parse', lesson.scenario));
+    const track = new Track(lesson, scripts, await this.#play(scripts), app);
+    track.expected = await this.#expected(track);
+    return track;
+  }
+
+  /**
+   * A Markdown lesson can ask for any amount of work, so it gets an engine that can be stopped.
+   * @param {string} markdown
+   */
+  async #load(markdown) {
+    const { client } = await this.#app.another();
+    const timeout = AbortSignal.timeout(LOAD_TIMEOUT_MS);
+    timeout.addEventListener('abort', () => client.end());
+    try {
+      return await loadLesson(markdown, client);
+    } catch (cause) {
+      throw timeout.aborted ? new Error(words.lessonErrors.timeout, { cause }) : cause;
+    } finally {
+      client.end();
+    }
+  }
+
+  /**
+   * @param {Position} neighbor
+   * @param {number} place
+   */
+  #continueAt(neighbor, place) {
+    return this.#openAt(neighbor, place).catch(({ message }) => this.#app.refuse(message));
   }
 
   /** What comes of a script. A second engine tries it, so that the page's own is free for the class. @param {import('./types.js').Script} script */
@@ -134,8 +289,8 @@ export class Lessons {
     if (track.asks && track.guess === null && !this.urged) return this.#urge();
     if (track.answers && performance.now() - this.#answered < READ_MS) return;
     if (!track.over) return this.#go(() => track.next());
-    const following = after(track.lesson.id);
-    if (following) return this.open(following.id);
+    const following = this.neighbor(1);
+    if (following) return this.#continueAt(following, 0);
     this.close();
     if (this.endsInWriting) this.#app.press('program');
     else this.#menu();
@@ -158,8 +313,8 @@ export class Lessons {
   back() {
     const { track } = this;
     if (!track) return;
-    const previous = track.isFirst && before(track.lesson.id);
-    return previous ? this.open(previous.id, previous.steps.length - 1) : this.#go(() => track.back());
+    const previous = track.isFirst && this.neighbor(-1);
+    return previous ? this.#continueAt(previous, Infinity) : this.#go(() => track.back());
   }
 
   /** @param {string | null} option  Null selects “Previous”. */
@@ -226,7 +381,7 @@ export class Lessons {
     else if (this.#answered === 0) this.#answered = performance.now();
     if (!track?.over || this.#finished === track) return;
     this.#finished = track;
-    finish(track.lesson.id);
+    if (COURSE.includes(track.lesson)) finish(track.lesson.id);
     this.done = finished().size;
   }
 
@@ -256,7 +411,7 @@ export class Lessons {
       this.#view(track.view);
       await done; // which may have opened another run, seen through nobody's eyes
       if (this.track !== track) return;
-      history.replaceState(null, '', addressOf(track.lesson.id, track.place));
+      history.replaceState(null, '', this.#addressOf(track));
       this.#view(track.view);
       this.#app.refresh();
     });

@@ -3,7 +3,6 @@ import { el } from '../../dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words.js';
 import { COURSE, GROUPS } from './course.js';
-import { guideHtml } from './guide.js';
 import { PICTURES } from './pictures.js';
 import { finished, forgetProgress, upNext } from './progress.js';
 import { way } from './strip.js';
@@ -16,9 +15,11 @@ export class Menu {
   #dialog = el('dialog', { id: 'course', 'aria-labelledby': 'course-title' });
   #open;
   #app;
+  #teaching;
 
-  /** @param {(id: string) => void} open @param {import('../../app.js').App} app */
-  constructor(open, app) {
+  /** @param {(id: string) => void} open @param {import('../../app.js').App} app @param {import('./teaching.js').Teaching} teaching */
+  constructor(open, app, teaching) {
+    this.#teaching = teaching;
     this.#open = open;
     this.#app = app;
     document.body.append(this.#dialog);
@@ -33,17 +34,19 @@ export class Menu {
     const say = words.course;
     const done = finished();
     const next = upNext();
+    const { tools, ownLessons } = this.#teaching.templates(() => this.#dialog.close());
     render(html`<header><h2 id="course-title" tabindex="-1" autofocus>${say.title}</h2>
       <p>${done.size > 0 ? say.done(done.size, COURSE.length) : nothing}</p>
       ${next ? way((done.size > 0 ? say.continue : say.begin)(wordsOf(next).name), () => this.#choose(next.id), 'primary') : nothing}
       ${way(say.close, () => this.#dialog.close(), 'close')}</header>
+      ${ownLessons}
       <main>${Object.entries(GROUPS).map(([name, lessons]) => {
         const group = /** @type {keyof typeof GROUPS} */ (name);
         return html`<section class=${group}>${PICTURES[group]}<h3>${say.groups[group]}</h3>
           <ul>${lessons.map((lesson) => this.#entry(lesson, done.has(lesson.id), lesson === next))}</ul></section>`;
       })}</main>
       ${systems(this.#app, () => this.#dialog.close())}
-      <footer>${way(say.guide, openGuide, 'plain')}
+      <footer>${tools}
         ${done.size > 0 ? way(say.forget, () => { forgetProgress(); this.#draw(); }, 'plain') : nothing}</footer>`, this.#dialog);
   }
 
@@ -60,11 +63,4 @@ export class Menu {
     this.#dialog.close();
     this.#open(id);
   }
-}
-
-/** A page of its own: what is printed must not carry the workshop along. */
-function openGuide() {
-  const address = URL.createObjectURL(new Blob([guideHtml(COURSE)], { type: 'text/html;charset=utf-8' }));
-  window.open(address, '_blank', 'noopener');
-  setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }

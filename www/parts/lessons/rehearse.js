@@ -43,13 +43,19 @@ export function rehearse(glue, { setup, steps }) {
 function perform(engine, { name, does = [], until }) {
   const from = engine.now();
   const wait = prepare(engine, until);
-  for (const command of does) engine.command(command);
+  for (const [index, command] of does.entries()) {
+    try {
+      engine.command(command);
+    } catch (problem) {
+      throw Object.assign(Object(problem), { field: `${name}/${index}` }); // Locates the line in a Markdown lesson.
+    }
+  }
   const came = wait();
   engine.advance(engine.now(), Infinity); // to the end of the instant, where the page will stand
   const frame = engine.frame(engine.now());
   const [tables, deliveries] = frame.nodes <= TABLED ? [engine.tables(), deliveriesOf(engine)] : [[], []];
   const cards = frame.nodes <= MAX_CARDS ? engine.cards({ nodes: tables.map(({ node }) => node) }) : [];
-  return { name, from, at: engine.now(), came, frame, tables, cards, deliveries, series: engine.series(), beliefs: beliefsOf(engine, frame), commands: engine.setup().commands };
+  return { name, from, at: engine.now(), came, frame, tables, cards, deliveries, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), commands: engine.setup().commands };
 }
 
 /**

@@ -68,14 +68,15 @@ export class Speaker {
 
   /** @param {Track} track */
   #notes(track) {
-    const { question, why, teacher } = wordsOf(track.lesson);
+    const { why, teacher } = wordsOf(track.lesson);
     const { steps } = track.lesson;
-    const asked = steps.findIndex(({ asks }) => asks);
+    const { text: question, answer } = track.question;
+    const notes = [track.step.note ?? '', teacher].filter(Boolean).map((note) => html`<p>${track.words(note)}</p>`);
     const following = track.place + 1;
     return html`<h2>${words.speaker.next}</h2>
-      <p>${following < steps.length ? track.said(following, true) : words.speaker.end}${following === asked ? html` <b>${track.words(question)}</b>` : nothing}</p>
-      <h2>${words.speaker.answer}</h2><p><b>${track.option(track.answer)}.</b> ${track.words(why)}</p>
-      <h2>${words.speaker.notes}</h2><p>${track.words(teacher)}</p>
+      <p>${following < steps.length ? track.said(following, true) : words.speaker.end}${steps[following]?.asks ? html` <b>${track.questionAt(following).text}</b>` : nothing}</p>
+      ${question ? html`<h2>${words.speaker.answer}</h2><p>${question} <b>${track.option(answer)}.</b> ${track.words(why)}</p>` : nothing}
+      ${notes.length > 0 ? html`<h2>${words.speaker.notes}</h2>${notes}` : nothing}
       <div class="ways">${way(words.lesson.previous, () => this.#lessons.back(), '', track.isFirst)}${way(words.lesson.next, () => this.#lessons.forward(), 'primary')}</div>`;
   }
 

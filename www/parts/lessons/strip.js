@@ -1,7 +1,6 @@
 /** The lesson at the stage's foot: where the class stands, the question with its answers, what came, and the way on. */
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words.js';
-import { COURSE, after, before } from './course.js';
 import { wordsOf } from './takes.js';
 
 /** @import { Lessons } from './lessons.js' */
@@ -25,7 +24,7 @@ const TWO_LINES = 42;
 
 /** @param {Lessons} lessons @param {Track} track */
 function question(lessons, track) {
-  const asked = track.words(wordsOf(track.lesson).question);
+  const asked = track.question.text;
   const { asks = [] } = track.step;
   const counts = asks.every((name) => COUNT.test(track.option(name)));
   return html`<fieldset class="question">
@@ -46,25 +45,26 @@ function tale(lessons, track) {
     ? way(words.lab.open, () => lessons.openLab(plan), 'aside')
     : way(words.lesson.playOn, () => lessons.close(), 'aside');
   const shown = track.answers ? answer(track) : html`<div class="about"><p class="where"><b>${wordsOf(lesson).name}</b>
-      ${track.over ? words.course.done(lessons.done, COURSE.length) : words.lesson.step(place + 1, lesson.steps.length)}</p>
-    ${track.over ? html`<p class="try">${words.lesson.tryNext(track.words(wordsOf(lesson).next))}</p>` : nothing}</div>`;
+      ${track.over ? lessons.progress : words.lesson.step(place + 1, lesson.steps.length)}</p>
+    ${track.over && wordsOf(lesson).next ? html`<p class="try">${words.lesson.tryNext(track.words(wordsOf(lesson).next))}</p>` : nothing}</div>`;
   return html`${shown}<div class="ways">
-    ${way(words.lesson.previous, () => lessons.back(), 'aside', track.isFirst && !before(lesson.id))}
+    ${way(words.lesson.previous, () => lessons.back(), 'aside', track.isFirst && !lessons.neighbor(-1))}
     ${track.over ? explore : nothing}
-    ${way(track.over ? lastWay(lessons, lesson.id) : words.lesson.next, () => lessons.next(), track.runs ? '' : 'primary')}</div>`;
+    ${way(track.over ? lastWay(lessons) : words.lesson.next, () => lessons.next(), track.runs ? '' : 'primary')}</div>`;
 }
 
-/** @param {Lessons} lessons @param {string} id */
-const lastWay = (lessons, id) => (after(id) ? words.lesson.nextLesson : lessons.endsInWriting ? words.lesson.write : words.lesson.allDone);
+/** @param {Lessons} lessons */
+const lastWay = (lessons) => (lessons.neighbor(1) ? words.lesson.nextLesson : lessons.endsInWriting ? words.lesson.write : words.lesson.allDone);
 
 /** What was asked, what came, and what was said. @param {Track} track */
 function answer(track) {
-  const { question, result, so = '' } = wordsOf(track.lesson);
+  const { result, so = '' } = wordsOf(track.lesson);
+  const { question } = track;
   const guessed = track.guess !== null;
-  const correct = guessed && track.guess === track.answer;
-  return html`<p class="answer"><i>${track.words(question)}</i>
+  const correct = guessed && track.guess === question.answer;
+  return html`<p class="answer"><i>${question.text}</i>
     ${correct ? html`<strong class="correct">${words.lesson.correct}</strong>` : nothing}
-    <b>${result ? track.words(result) : track.option(track.answer)}</b>
+    <b>${result ? track.words(result) : track.option(question.answer)}</b>
     <span>${guessed && !correct ? words.lesson.guess(track.option(track.guess)) : ''} ${track.words(so)}</span></p>`;
 }
 

@@ -122,9 +122,20 @@ export class Track {
     return this.words(wordsOf(this.lesson).labels?.[name] ?? name);
   }
 
-  /** The option that comes true, once that is known. */
-  get answer() {
-    return this.#pending ? null : this.lesson.answer(this.takes);
+  /** The question that is being asked or answered, or else the next one. */
+  get question() {
+    return this.questionAt(this.place);
+  }
+
+  /**
+   * `answer` is the correct option, or null until that is known.
+   * @param {number} place
+   */
+  questionAt(place) {
+    const { lesson } = this;
+    const own = lesson.steps.slice(lesson.steps[place].reveals ? place - 1 : place).find((step) => step.question)?.question;
+    const answer = this.#pending ? null : (own?.answer ?? lesson.answer?.(this.takes) ?? null);
+    return { text: this.words(own?.text ?? wordsOf(lesson).question), answer };
   }
 
   /** More of the same runs comes later; no step that needs it is shown before. @param {Promise<Takes>} takes */
@@ -165,6 +176,7 @@ export class Track {
       if (early) await this.#stand(this.moment.commands, this.moment.at);
       const cast = shownOn(this.step);
       this.place += 1;
+      if (this.step.asks) [this.guess, this.locked] = [null, false];
       if (shownOn(this.step) !== cast) await this.#enter();
       await this.#play();
     });
@@ -188,9 +200,11 @@ export class Track {
   /** To the end of any step, as it was there. @param {number} place */
   async go(place) {
     await this.#move(async () => {
+      const lastAsked = () => this.lesson.steps.findLastIndex(({ asks }, index) => asks && index <= this.place);
+      const before = lastAsked();
       this.place = Math.min(place, this.lesson.steps.length - 1);
       // Whoever comes back to a question, or before it, may ask another class.
-      if (this.place <= this.lesson.steps.findIndex(({ asks }) => asks)) [this.guess, this.locked] = [null, false];
+      if (this.step.asks || lastAsked() !== before) [this.guess, this.locked] = [null, false];
       const { at, commands } = this.moment;
       await this.#stand(commands, at);
     });

@@ -23,6 +23,10 @@ export interface Step {
   during?: Shown[];
   /** Here the class predicts: by one of the options, named as in `words.options`. */
   asks?: string[];
+  /** Replaces `words.question` and `Lesson.answer`, so that a lesson can ask several questions. */
+  question?: { text: string; answer: string };
+  /** For the speaker's view. */
+  note?: string;
   /** A sweep, made beside the run when the step is over; drawn with the answer. See www/parts/lab/types.d.ts. */
   sweeps?: Plan;
   /** A failure, to be made with other dice, too, beside the run; drawn with the answer, for each cast. */
@@ -174,6 +178,8 @@ export interface Moment {
   deliveries: { from: number; to: number; at: number }[];
   /** What each believes of each, observer by observer; empty where nobody does, or where there are more than 32 nodes. */
   beliefs: Uint8Array;
+  /** The gauges and graphs that views can show. */
+  reports: import('../../views/reports.js').ReportCatalog;
   /** One sample a round, from the start of the run. */
   series: Series;
   /** All commands given so far, with their times. */
@@ -210,6 +216,8 @@ export type Takes = { main: Take } & Record<string, Take>;
 export interface Words {
   /** As the menu has it. */
   name: string;
+  /** The learning goal on handouts. Default: explaining the outcome with the lesson's `terms`. */
+  goal?: string;
   steps: Record<string, string | [watch: string, came: string]>;
   question: string;
   options: Record<string, string>;
@@ -264,9 +272,9 @@ export interface Lesson {
   /** What the words may name, read from the runs. */
   facts(takes: Takes): Record<string, string>;
   /** The option that came true. */
-  answer(takes: Takes): string;
-  /** The claim of the lesson, true for every seed. */
-  holds(takes: Takes): boolean;
+  answer?(takes: Takes): string;
+  /** The claim of the lesson, true for every seed. Every built-in lesson has one, and an `answer`. */
+  holds?(takes: Takes): boolean;
   /** What the scenario's seed was chosen for: the words rely on it. */
   picked?(takes: Takes): boolean;
   /** Where 200 other seeds would take minutes, the tests try fewer, or with so many nodes; sweeps go no further either. */

@@ -27,6 +27,7 @@ const WAITS = Object.freeze([
     },
   },
 ]);
+export const WAIT_EXAMPLES = ['5 rounds', '300 ms', '2 s', ...WAITS.map(({ says }) => says)];
 const ROUNDS = /^(\d+) rounds?$/;
 const DURATION = /^(\d+(?:\.\d+)?) ?(ms|s)$/;
 
@@ -40,6 +41,5 @@ export function waitFor(text) {
     const found = form.exec(text);
     if (found) return wait(Number(found[1]), found[2]);
   }
-  const known = ['5 rounds', '300 ms', '2 s', ...WAITS.map(({ says }) => says)];
-  throw new Error(`Cannot wait for “${text}”. Use one of: ${known.map((says) => `“${says}”`).join(', ')}`);
+  throw new Error(`Cannot wait for “${text}”. Use one of: ${WAIT_EXAMPLES.map((says) => `“${says}”`).join(', ')}`);
 }

@@ -1,7 +1,7 @@
 /** A run travels: as a link, as a code to scan, as a file; and what arrives so is shown. */
-import { byId, el } from '../../dom.js';
-import { picture } from '../../files.js';
-import { percent, statusSentence, translated, words } from '../../words.js';
+import { el } from '../../dom.js';
+import { screenFigures } from '../../views/slides/panels.js';
+import { percent, translated, words } from '../../words.js';
 import { Arrivals } from './arrivals.js';
 import { standingOf } from './link.js';
 import { lookAs } from './seen.js';
@@ -53,17 +53,13 @@ export default (app) => {
         keys: ['l'],
         needs: 'turn',
         place: 'top',
-        act({ run }) {
+        act({ run }, /** @type {import('../../app.js').Shared | undefined} */ shared) {
           run.playing = false;
-          return share.open();
+          return share.open(shared);
         },
       },
     },
     address: async () => (await arrivals.openAddress()) || arrivals.openText(location.hash ? null : described(new URLSearchParams(location.search), app.catalog)),
-    exports: () => [{
-      label: words.share.stage,
-      ending: '-stage.png',
-      make: () => picture([...byId('stage').querySelectorAll('canvas')], statusSentence(app.run.shown)),
-    }],
+    figures: async () => screenFigures(app),
   };
 };

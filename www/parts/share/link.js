@@ -12,7 +12,7 @@ const NAME = 'run';
 /** Messengers cut longer addresses, and browsers differ in what they take. */
 export const LONGEST_LINK = 8_000;
 /** A link unpacks to no more than this: a few bytes could else become gigabytes. */
-const LONGEST_LINKED = 1 << 17;
+export const LONGEST_LINKED = 1 << 17;
 /** A saved page may hold a longer run, as long as it unpacks to no more than this many times its size. */
 const MAX_EXPANSION = 100;
 /** A saved page opens its run through the address, which browsers limit. */
@@ -33,19 +33,19 @@ export function standingOf(text) {
   return found && { at: Number(found[1]), digest: found[2] };
 }
 
-/** @param {string} text @returns {Promise<string>} what stands behind the # of an address */
-export async function pack(text) {
+/** @param {string} text @param {string} [name] @returns {Promise<string>} what stands behind the # of an address */
+export async function pack(text, name = NAME) {
   const packed = await collect(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw')), Infinity);
-  return `${NAME}=${VERSION}.${toBase64url(packed)}`;
+  return `${name}=${VERSION}.${toBase64url(packed)}`;
 }
 
 /**
  * The text behind the # of an address, or null if there is no run in it.
- * @param {string} hash @returns {Promise<string | null>}
+ * @param {string} hash @param {string} [name] @returns {Promise<string | null>}
  * @throws {Error} with the sentence to show
  */
-export async function unpack(hash) {
-  const packed = new URLSearchParams(hash.replace(/^#/, '')).get(NAME);
+export async function unpack(hash, name = NAME) {
+  const packed = new URLSearchParams(hash.replace(/^#/, '')).get(name);
   if (packed === null) return null;
   const [, version, body] = /^(\d{1,6})\.(.*)$/s.exec(packed) ?? [];
   if (version === undefined) throw new Error(words.link.noRun);

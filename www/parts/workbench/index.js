@@ -4,14 +4,13 @@ import { csv, logText, textFile } from '../../files.js';
 import { button, keepFocus, named } from '../../ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { eventList } from '../../views/event-list.js';
-import { svgToPng, viewAsSvg } from '../../views/export.js';
 import { ViewHost } from '../../views/host.js';
-import { VIEW_KINDS } from '../../views/kinds.js';
 import { headline, words } from '../../words.js';
 import { BeliefSheet } from './beliefs.js';
 import { COSTS, perNode } from './costs.js';
 import { DEEDS, ownDeeds } from './deeds.js';
 import { fieldOf, formOf } from './fields.js';
+import { figuresOf } from './figures.js';
 import { Legend } from './legend.js';
 import { Log } from './log.js';
 import { lookFields } from './looks.js';
@@ -304,16 +303,14 @@ class Workbench {
     if (this.#sheet === 'beliefs') await this.#beliefs.update();
   }
 
+  figures() {
+    return figuresOf(this.#app, this.#tabs.options, this.#spread);
+  }
+
   /** @returns {ReturnType<NonNullable<import('../../app.js').Hooks['exports']>>} */
   exports() {
     const { client, run, journal } = this.#app;
-    const asSvg = (/** @type {import('../../views/types.js').ViewSpec} */ spec) =>
-      viewAsSvg(VIEW_KINDS[spec.kind] ?? this.#spread, this.#app, spec);
-    const { spec, selected } = this.#tabs;
-    const label = words.workbench.exportView(words.workbench.tabs[selected]);
     return [
-      ...(spec && isOpen() ? [{ label, ending: `-${selected}.svg`, make: () => asSvg(spec) }] : []),
-      { label: words.share.curve, ending: '-curve.png', make: () => asSvg({ kind: 'spread' }).then(svgToPng) },
       { label: words.share.table, ending: '.csv', make: async () => textFile(csv(await client.ask('series'), run.shown.interval), 'text/csv') },
       { label: words.share.log, ending: '-log.txt', make: async () => textFile(logText(await journal.from(0))) },
     ];
@@ -333,6 +330,7 @@ export default (app) => {
     frame: () => workbench.frame(),
     paint: () => workbench.paint(),
     read: () => workbench.read(),
+    figures: () => workbench.figures(),
     exports: () => workbench.exports(),
   };
 };

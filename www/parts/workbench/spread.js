@@ -90,11 +90,13 @@ export class SpreadView {
     return this.#current;
   }
 
-  async load() {
+  /** @param {Source} [source] A replay of the run, when a video is recorded. */
+  async load(source = this.#app) {
     const app = this.#app;
     const { beside, run } = app;
     const forecast = await this.#forecast;
-    const current = this.record(await app.client.ask('series'));
+    const whole = this.record(await app.client.ask('series'));
+    const current = source.run === run ? whole : { ...whole, ...samplesOf(source, await source.client.ask('series')) };
     this.basis = forecast.sentence;
     const start = app.knob('clock') === 'rounds' ? Math.floor(current.told ?? 0) : (current.told ?? 0);
     return {

@@ -1,4 +1,5 @@
 /** What the user has chosen to see in each tab: the fields above a view, and the spec that results. */
+import { parseNodes } from '../../views/focus.js';
 import { translated, words } from '../../words.js';
 
 /** @import { ReportCatalog, ReportInfo } from '../../views/reports.js' */
@@ -8,27 +9,6 @@ import { translated, words } from '../../words.js';
 const MAX_LISTED_NODES = 12;
 /** The workbench draws this gauge with the theory and earlier runs. */
 const SPREAD_GAUGE = 'informed';
-
-/**
- * Parses a list such as "1, 3-5". Returns null if it is malformed, out of range or too long.
- * @param {string} text
- * @param {number} total
- * @param {number} limit
- */
-export function parseNodes(text, total, limit) {
-  /** @type {Set<number>} */
-  const nodes = new Set();
-  for (const part of text
-    .replace(/\s*[-–]\s*/g, '-')
-    .split(/[\s,]+/)
-    .filter(Boolean)) {
-    const match = /^(\d+)(?:-(\d+))?$/.exec(part);
-    const [first, last] = [Number(match?.[1]), Number(match?.[2] ?? match?.[1])];
-    if (!(first >= 1 && first <= last && last <= total)) return null;
-    for (let node = first; node <= last; node += 1) nodes.add(node);
-  }
-  return nodes.size <= limit ? [...nodes] : null;
-}
 
 export class ViewOptions {
   /** @type {ReportCatalog} */

@@ -1,4 +1,4 @@
-/** The text around the lessons: menu, player, figures, speaker's view and guide. */
+/** The text around the lessons: menu, player, figures and speaker's view. */
 import { numbersIn } from '../numbers.js';
 
 const { count, decimal, plural } = numbersIn('de-DE');
@@ -19,7 +19,6 @@ export default {
       systems: 'Echte Systeme',
     },
     close: 'Schließen',
-    guide: 'Leitfaden zum Drucken',
     forget: 'Von vorn anfangen',
     unknown: (/** @type {string} */ id) =>
       `Es gibt keine Lektion „${id}“. Alle, die es gibt, stehen oben unter „Lektionen“.`,
@@ -63,15 +62,6 @@ export default {
     answer: 'Antwort',
     end: 'Ende der Lektion',
     noLesson: 'Öffne eine Lektion, dann stehen hier ihre Notizen.',
-  },
-
-  guide: {
-    title: 'Gossip Workshop: Leitfaden für den Unterricht',
-    intro:
-      'Jede Lektion fragt, lässt die Klasse raten, rechnet mit der echten Maschine und löst auf. Eine Lücke (…) ist eine Zahl, die die Seite aus dem Lauf liest.',
-    answer: 'Antwort.',
-    notes: 'Notizen.',
-    try: 'Zum Ausprobieren.',
   },
 
   epidemic: {

@@ -31,7 +31,6 @@ export default {
       `Gib bis zu ${limit} Knotennummern von 1 bis ${last} ein, etwa „1, 2“.`,
     linked: (/** @type {number} */ a, /** @type {number} */ b) => `Knoten ${a} und ${b} verbunden, Lauf wiederholt.`,
     unlinked: (/** @type {number} */ a, /** @type {number} */ b) => `Knoten ${a} und ${b} getrennt, Lauf wiederholt.`,
-    exportView: (/** @type {string} */ view) => `Ansicht „${view}“ als SVG`,
     settings: 'Einstellungen',
     allSettings: 'Alle Einstellungen',
     mainSettings: 'Übersicht',

@@ -1,4 +1,4 @@
-/** The text around the lessons: menu, player, figures, speaker's view and guide. */
+/** The text around the lessons: menu, player, figures and speaker's view. */
 import { numbersIn } from '../numbers.js';
 
 const { count, decimal, plural } = numbersIn('en-US');
@@ -19,7 +19,6 @@ export default {
       systems: 'Real systems',
     },
     close: 'Close',
-    guide: 'Printable teacher’s guide',
     forget: 'Start over',
     unknown: (/** @type {string} */ id) => `There is no lesson “${id}”. Open Lessons for the full list.`,
   },
@@ -61,15 +60,6 @@ export default {
     answer: 'Answer',
     end: 'End of the lesson',
     noLesson: 'Open a lesson to see its notes here.',
-  },
-
-  guide: {
-    title: 'Gossip Workshop: teacher’s guide',
-    intro:
-      'Each lesson asks the class for a prediction, runs the simulation, and explains the result. A gap (…) is a number that the page reads from the run.',
-    answer: 'Answer.',
-    notes: 'Notes.',
-    try: 'Try next.',
   },
 
   epidemic: {

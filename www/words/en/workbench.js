@@ -30,7 +30,6 @@ export default {
     linked: (/** @type {number} */ a, /** @type {number} */ b) => `Linked nodes ${a} and ${b} and replayed the run.`,
     unlinked: (/** @type {number} */ a, /** @type {number} */ b) =>
       `Unlinked nodes ${a} and ${b} and replayed the run.`,
-    exportView: (/** @type {string} */ view) => `${view} view as SVG`,
     settings: 'Settings',
     allSettings: 'All settings',
     mainSettings: 'Main settings',

@@ -1,4 +1,4 @@
-/** The text around the lessons: menu, player, figures, speaker's view and guide. */
+/** The text around the lessons: menu, player, figures and speaker's view. */
 import { numbersIn } from '../numbers.js';
 
 const { count, decimal, plural } = numbersIn('es-ES');
@@ -19,7 +19,6 @@ export default {
       systems: 'Sistemas reales',
     },
     close: 'Cerrar',
-    guide: 'Guía para imprimir',
     forget: 'Empezar de cero',
     unknown: (/** @type {string} */ id) =>
       `No hay ninguna lección «${id}». Todas las que hay están arriba, en «Lecciones».`,
@@ -63,15 +62,6 @@ export default {
     answer: 'Respuesta',
     end: 'Fin de la lección',
     noLesson: 'Abre una lección para ver aquí sus notas.',
-  },
-
-  guide: {
-    title: 'Gossip Workshop: guía para el profesorado',
-    intro:
-      'Cada lección pregunta, deja que la clase adivine, usa el motor real y responde. Un hueco (…) es un número que la página lee de la prueba.',
-    answer: 'Respuesta.',
-    notes: 'Notas.',
-    try: 'Para probar.',
   },
 
   epidemic: {

@@ -32,7 +32,6 @@ export default {
     linked: (/** @type {number} */ a, /** @type {number} */ b) => `Nodos ${a} y ${b} enlazados; se repitió la prueba.`,
     unlinked: (/** @type {number} */ a, /** @type {number} */ b) =>
       `Nodos ${a} y ${b} desenlazados; se repitió la prueba.`,
-    exportView: (/** @type {string} */ view) => `Vista «${view}» como SVG`,
     settings: 'Ajustes',
     allSettings: 'Todos los ajustes',
     mainSettings: 'Ajustes básicos',

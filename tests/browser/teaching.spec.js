@@ -1,0 +1,143 @@
+// A teacher's own material: lessons, plans, handouts and exports. The format is tested in unit/lesson-files.test.js.
+import { readFile } from 'node:fs/promises';
+import { pathToFileURL } from 'node:url';
+import { MINIMAL } from '../lessons/markdown.js';
+import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+
+const caption = (page) => page.locator('#sentence');
+const strip = (page) => page.locator('.lesson');
+const link = (page) => page.getByLabel('Link', { exact: true }).inputValue();
+
+/** Waits until a step has played. */
+const settled = (page, step) => page.locator(`.lesson[data-step="${step}"][aria-busy=false]`).waitFor();
+
+async function remote(page, key, step) {
+  await page.keyboard.press(key);
+  await settled(page, step);
+}
+
+async function download(page, button) {
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  return file;
+}
+
+const saved = async (page, button) => readFile(await (await download(page, button)).path());
+
+const drop = (page, markdown) =>
+  page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], 'week.md'));
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+  }, markdown);
+
+const QUICK = MINIMAL.replace('until', 'duration 0.2s\nuntil');
+
+test('a run becomes a lesson that plays by remote, offline, in a fresh profile', async ({ page, browser }, info) => {
+  await openRun(page, 'nodes 20\nat 0s inject 1', '', 'www/dist/gossip-workshop.html');
+  await expect(status(page)).not.toContainText('round 0');
+  await press(page, 'Kill');
+  await expect(status(page)).toContainText('1 down');
+  await press(page, 'Lessons');
+  await press(page, 'Make a lesson from this run');
+  await page.getByLabel('Title').fill('Week 3');
+  await page.getByLabel('Step 3').fill('One crash leaves {up} nodes.');
+  await page.reload();
+  await press(page, 'Lessons');
+  await press(page, 'Edit: Week 3');
+  expect(String(await saved(page, 'Save as Markdown'))).toMatch(/## One crash.*\n\n```gossip\nkill \d+\n/);
+  await press(page, 'Share…');
+  const path = info.outputPath('week-3.html');
+  await (await download(page, 'Save as offline HTML')).saveAs(path);
+
+  const profile = await browser.newContext({ offline: true });
+  const student = await profile.newPage();
+  await student.goto(pathToFileURL(path).href);
+  await settled(student, 'custom/1');
+  await remote(student, 'PageDown', 'custom/2');
+  await remote(student, 'PageDown', 'custom/3');
+  await expect(caption(student)).toHaveText('One crash leaves 19 nodes.');
+  await expect(status(student)).toContainText('1 down');
+  await remote(student, 'PageUp', 'custom/2');
+  await expect(caption(student)).toHaveText('Node 1 gets an update.');
+  await expect(status(student)).toContainText('0 down');
+  await profile.close();
+});
+
+test('a dropped lesson asks each question, shows HTML as text and links to its steps @disk', async ({ page }) => {
+  await openRun(page, 'nodes 7');
+  await drop(page, MINIMAL.replace('kill', 'kil'));
+  await expect(page.getByRole('alert')).toContainText(/week.md: Line 12: .*“kill”/);
+  await expect(status(page)).toContainText('of 7 ');
+  await drop(page, `${QUICK}\n## Is <img src=x onerror=alert(1)> text?\n- [x] Yes\n- [ ] No\n`);
+  await settled(page, 'custom/1');
+  await page.getByText('More', { exact: true }).click();
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.locator('[data-action=speaker]').click()]);
+  await expect(speaker.locator('body')).toContainText("A speaker's note.");
+  await speaker.close();
+  await remote(page, 'PageDown', 'custom/2');
+  await page.keyboard.press('PageUp');
+  await remote(page, 'PageDown', 'custom/3');
+  await expect(strip(page)).toContainText(/Five\s+You said: All six/);
+  await page.waitForTimeout(700); // The player ignores a press right after an answer appears.
+  await remote(page, 'PageDown', 'custom/4');
+  await expect(page.getByRole('radio', { name: 'Yes' })).not.toBeChecked();
+  await press(page, 'Share');
+  const address = await link(page);
+  await page.goto('about:blank');
+  await page.goto(address);
+  await expect(strip(page)).toContainText('Is <img src=x onerror=alert(1)> text?');
+});
+
+test('a plan with an own lesson prints, travels as a link and leads the remote', async ({ page }) => {
+  await openRun(page, 'nodes 7', '', 'www/dist/gossip-workshop.html');
+  await drop(page, QUICK);
+  await settled(page, 'custom/1');
+  await press(page, 'Lessons');
+  await press(page, 'Course plans and handouts');
+  await press(page, 'New plan');
+  for (const name of ['Deletes and tombstones', 'A node misses an update']) {
+    await page.getByLabel('Lesson to add').selectOption(name);
+    await press(page, 'Add');
+  }
+  await press(page, 'Move up: A node misses an update');
+  await expectAccessible(page);
+  await press(page, 'Prepare handouts');
+  const [key] = await Promise.all([page.waitForEvent('popup'), press(page, 'Answer key')]);
+  await expect(key.locator('.correct')).toHaveText(['☒ B. Five', '☒ C. All four']);
+  await expect(key.locator('body')).toContainText('back on all 4 nodes');
+  const [sheet] = await Promise.all([page.waitForEvent('popup'), press(page, 'Worksheet')]);
+  await expect(sheet.getByRole('img')).toHaveCount(2);
+  await expect(sheet.locator('body')).not.toContainText(/☒|back on all|speaker's note/);
+  await press(page, 'Share…');
+  const address = await link(page);
+  await page.evaluate(() => localStorage.clear());
+  await page.goto('about:blank');
+  await page.goto(`${address}&step=3`);
+  await settled(page, 'custom/3');
+  await page.waitForTimeout(700);
+  await page.keyboard.press('PageDown');
+  await strip(page).and(page.locator('[data-step="tombstones/1"]')).waitFor();
+  await remote(page, 'PageUp', 'custom/3');
+});
+
+test('views export at slide size without being opened, and a time range as a video', async ({ page, context }) => {
+  await openRun(page, 'nodes 20\nat 0s inject 1');
+  await press(page, 'Share');
+  for (const [label, text] of [
+    ['Sequence', '20 nodes'],
+    ['Chart: Informed nodes', '100%'],
+  ]) {
+    await page.getByLabel('Figure for slides').selectOption(label);
+    expect(String(await saved(page, 'Save SVG'))).toContain(text);
+    const png = await saved(page, 'Save PNG');
+    expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1920, 1080]);
+  }
+  await page.getByLabel('To (seconds)').fill('0');
+  await press(page, 'Record video');
+  await expect(page.getByRole('dialog')).toContainText('a later end time');
+  await page.getByLabel('To (seconds)').fill('2');
+  const bytes = await saved(page, 'Record video');
+  const player = await context.newPage();
+  await player.setContent(`<video src="data:video/mp4;base64,${bytes.toString('base64')}"></video>`);
+  await expect(player.locator('video')).toHaveJSProperty('videoHeight', 1080);
+});

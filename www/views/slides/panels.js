@@ -1,0 +1,137 @@
+/** The stage and the views, as panels of a slide. */
+import { inLanguage } from '../../language.js';
+import { Stage } from '../../stage/stage.js';
+import { seconds, words } from '../../words.js';
+import { drawingAsSvg, PIXELS_PER_UNIT, viewAsSvg } from '../export.js';
+import { VIEW_KINDS } from '../kinds.js';
+import { shownViews } from '../stage-views.js';
+import { textWidth } from '../text.js';
+import { svgImage } from './element-image.js';
+import { sequenceWithLegend } from './sequence-legend.js';
+import { TEXT_PX } from './slide.js';
+
+/** @import { Panel, SlideFigure, Slot } from './types.js' */
+/** @import { ViewKind, ViewSpec } from '../types.js' */
+
+/** @type {Record<string, ViewKind>} */
+const SLIDE_KINDS = { ...VIEW_KINDS, sequence: sequenceWithLegend };
+const LEGEND_HEIGHT = 70;
+const SWATCH_RADIUS = 13;
+const SWATCH_SPACE = 70;
+
+/**
+ * Draws the colors that are in use, in one line that shrinks to fit.
+ * @param {CanvasRenderingContext2D} canvas
+ * @param {import('../../stage/scene.js').Scene} scene
+ * @param {Slot['box']} box
+ */
+function drawLegend(canvas, { coloring, frame, clock, palette }, box) {
+  const rows = coloring
+    .legend(frame, clock)
+    .filter(({ nodes, down }) => nodes > 0 && (frame.updates > 0 || down || coloring.name !== 'knows'));
+  const widths = rows.map(({ label }) => SWATCH_SPACE + textWidth(label, TEXT_PX));
+  const total = widths.reduce((sum, width) => sum + width, 0);
+  const scale = Math.min(1, box.width / total);
+  const circle = (/** @type {number} */ radius, /** @type {string} */ color) => {
+    canvas.beginPath();
+    canvas.arc(0, 0, radius, 0, 2 * Math.PI);
+    canvas.strokeStyle = color;
+    canvas.stroke();
+  };
+  const write = (/** @type {string} */ text, /** @type {number} */ x, /** @type {string} */ color) => {
+    canvas.fillStyle = color;
+    canvas.textAlign = x ? 'left' : 'center';
+    canvas.fillText(text, x, 0);
+  };
+  canvas.save();
+  canvas.translate(box.x + (box.width - scale * (total - SWATCH_SPACE)) / 2, box.y + box.height - TEXT_PX / 2);
+  canvas.scale(scale, scale);
+  canvas.font = `500 ${TEXT_PX}px Inter, system-ui, sans-serif`;
+  canvas.lineWidth = 4;
+  for (const [index, { label, look }] of rows.entries()) {
+    if (look.rings) circle(SWATCH_RADIUS + 6, palette.repaired);
+    circle(SWATCH_RADIUS, palette[look.edge ?? look.fill]);
+    canvas.fillStyle = palette[look.fill];
+    canvas.fill();
+    if (look.cross) write('×', 0, palette[look.ink]);
+    write(label, 2 * SWATCH_RADIUS, palette.soft);
+    canvas.translate(widths[index], 0);
+  }
+  canvas.restore();
+}
+
+/**
+ * @param {import('../../app.js').App} app
+ * @param {import('../../view.js').View} view
+ * @returns {Panel}
+ */
+export const stagePanel = (app, view) => ({
+  weight: 1,
+  async mount({ element, box, source: { run, client }, isVideo }) {
+    const height = Math.min(box.width, box.height - LEGEND_HEIGHT);
+    const top = box.y + Math.floor((box.height - LEGEND_HEIGHT - height) / 2);
+    element.style.height = `${height}px`;
+    // The element is inert, so the stage never calls back.
+    const callbacks = /** @type {import('../../stage/stage.js').Callbacks} */ ({});
+    const stage = new Stage(element, view, callbacks, app.repertoire);
+    stage.protocol = inLanguage(run.protocol) ?? app.protocol;
+    const motion = isVideo ? 'flight' : 'paused';
+    stage.draw(run, motion);
+    return async (canvas) => {
+      if (run !== app.run) {
+        run.heed(stage.needs);
+        await client.ask('cuts'); // The engine answers in order, so what the stage needs has now arrived.
+      }
+      stage.draw(run, motion);
+      for (const layer of element.querySelectorAll('canvas')) canvas.drawImage(layer, box.x, top, box.width, height);
+      if (stage.scene) drawLegend(canvas, stage.scene, box);
+    };
+  },
+});
+
+/**
+ * A view that is taller than its slot is scaled down.
+ * @param {ViewSpec} spec
+ * @param {ViewKind} [kind]
+ * @returns {Panel}
+ */
+export const viewPanel = (spec, kind = SLIDE_KINDS[spec.kind]) => ({
+  weight: spec.weight ?? 1,
+  svg: (source, title) => viewAsSvg(kind, source, spec, title),
+  async mount({ element, box, source, loaded, isVideo }) {
+    const own = { kind, data: await kind.load(source, spec) };
+    loaded.set(spec, own);
+    return async (canvas) => {
+      if (isVideo) own.data = await kind.load(source, spec);
+      const peers = [...loaded.values()].filter((other) => other.kind === kind).map(({ data }) => data);
+      const size = { width: box.width / PIXELS_PER_UNIT, height: box.height / PIXELS_PER_UNIT };
+      const drawing = kind.draw(own.data, spec, { ...size, clock: source.run.clock, peers });
+      const image = await svgImage(drawingAsSvg(drawing, size, { margin: 8, colors: element }));
+      const width = Math.min(box.width, (image.width * box.height) / image.height);
+      canvas.drawImage(image, box.x + (box.width - width) / 2, box.y, width, (width * image.height) / image.width);
+    };
+  },
+});
+
+/**
+ * A figure whose title names the protocol, the cluster's size and the time.
+ * @param {import('../../app.js').App} app
+ * @param {Omit<SlideFigure, 'title'>} figure
+ * @returns {SlideFigure}
+ */
+export const runFigure = (app, figure) => ({
+  ...figure,
+  title: ({ run }) => `${app.protocol.label} · ${words.nodes(run.shown.nodes)} · ${seconds(run.shown.now)}`,
+});
+
+/**
+ * The views of this run that are on screen, such as the answer to “Why?”, and the stage.
+ * @param {import('../../app.js').App} app
+ */
+export function screenFigures(app) {
+  const { views = [], kinds } = shownViews() ?? {};
+  const panels = views.filter(({ source }) => !source).map((spec) => viewPanel(spec, kinds?.[spec.kind]));
+  const current = panels.length > 0 ? [{ name: views[0].kind, label: words.share.currentView, panels }] : [];
+  const stage = { name: 'stage', label: words.share.stage, panels: [stagePanel(app, app.view)] };
+  return [...current, stage].map((figure) => runFigure(app, figure));
+}

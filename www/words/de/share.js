@@ -1,0 +1,80 @@
+/** The Share dialog, and errors in links. */
+import { numbersIn } from '../numbers.js';
+
+const { count, plural } = numbersIn('de-DE');
+const actionCount = (/** @type {number} */ n) => plural(n, { one: '# Aktion', other: '# Aktionen' });
+const branchCount = (/** @type {number} */ n) => plural(n, { one: '# weiterer Zweig', other: '# weitere Zweige' });
+
+export default {
+  share: {
+    titles: {
+      run: 'Diesen Lauf teilen',
+      step: 'Diesen Schritt teilen',
+      lesson: 'Diese Lektion teilen',
+      plan: 'Diesen Plan teilen',
+    },
+    about: (/** @type {number} */ actions, /** @type {number} */ branches, /** @type {string} */ time) =>
+      `Wiederholt diesen Lauf exakt bis ${time}: Einstellungen, Startwert, ${actionCount(actions)}${branches ? ` und ${branchCount(branches)}` : ''}.`,
+    digest: 'Prüfsumme',
+    thisRun: (/** @type {string} */ digest) => `Prüfsumme: ${digest}`,
+    code: 'Der Link als QR-Code',
+    address: 'Webadresse dieser Seite',
+    link: 'Link',
+    copyLink: 'Link kopieren',
+    copied: 'Kopiert',
+    fromDisk: 'Dieser Link funktioniert nur auf diesem Rechner. Ist die Seite auch online, gib oben ihre Adresse ein.',
+    tooMuch: 'Dieser Lauf hat zu viele Aktionen zum Teilen.',
+    tooLong: 'Dieser Lauf hat zu viele Aktionen für einen Link. Speichere ihn als Datei.',
+    lessonTooLong: 'Das ist zu lang für einen Link. Speichere es als Datei.',
+    noCode: 'Der Link ist zu lang für einen QR-Code.',
+    longFile: (/** @type {string} */ name) => `„${name}“ ist zu groß für einen Lauf.`,
+    shape: 'Bedienung einschränken',
+    show: 'Öffnen als',
+    shown: {
+      page: 'Ganze Seite',
+      present: 'Präsentation',
+      embed: 'Einbetten',
+    },
+    buttons: 'Schaltflächen',
+    locked: (/** @type {number} */ locked) => `Einstellungen sperren${locked ? ` (${locked})` : ''}`,
+    everySetting: 'Alle Einstellungen',
+    frame: 'Code zum Einbetten',
+    copyFrame: 'Code kopieren',
+    saveRun: 'Lauf als Datei speichern',
+    savePage: 'Als Offline-HTML speichern',
+    needsBuiltPage: 'Eine Offline-Kopie speicherst du in gossip-workshop.html.',
+    saveMarkdown: 'Als Markdown speichern',
+    openFile: 'Datei öffnen',
+    replaying: (/** @type {string} */ share) => `Der Lauf wird wiederholt: ${share}.`,
+    same: 'Der geteilte Lauf wurde exakt wiederholt. Mit Abspielen geht es weiter.',
+    corrected: 'Das Ergebnis dieses Laufs hat sich seit dem Speichern geändert.',
+    differs: (/** @type {string} */ here, /** @type {string} */ there) =>
+      `Die Wiederholung (${here}) weicht vom geteilten Lauf (${there}) ab. Vielleicht stammt er aus einer anderen Version.`,
+    figures: 'Exportieren',
+    figure: 'Abbildung für Folien',
+    step: 'Dieser Schritt',
+    currentView: 'Aktuelle Ansicht',
+    stage: 'Cluster',
+    arrows: ['Nachricht', 'Anti-Entropie', 'nicht zugestellt'],
+    png: 'PNG speichern',
+    svg: 'SVG speichern',
+    from: 'Von (Sekunden)',
+    to: 'Bis (Sekunden)',
+    video: 'Video aufnehmen',
+    cancelVideo: (/** @type {string} */ share) => `Abbrechen (${share})`,
+    noVideo: 'Dieser Browser konnte das Video nicht aufnehmen.',
+    badRange: 'Gib eine Startzeit ab 0 und eine spätere Endzeit ein.',
+    table: 'Messwerte als CSV',
+    log: 'Protokoll als Text',
+  },
+  link: {
+    noRun: 'Dieser Link ist ungültig: Die Versionsnummer fehlt.',
+    newer: (/** @type {number} */ version, /** @type {number} */ ours) =>
+      `Dieser Link hat Version ${version}; diese Seite liest Version ${ours}. Öffne ihn mit einer neueren Seite.`,
+    noSuch: (/** @type {number} */ version) => `Dieser Link ist ungültig: Es gibt keine Version ${version}.`,
+    tooLarge: (/** @type {number} */ limit) => `Dieser Link ist zu groß: Er enthält mehr als ${count(limit)} Bytes.`,
+    changed: 'Dieser Link ist beschädigt: Ein Teil fehlt oder wurde geändert. Kopiere ihn noch einmal.',
+    signs: 'Dieser Link ist beschädigt: Er enthält ungültige Zeichen. Kopiere ihn noch einmal.',
+    cutOff: 'Dieser Link ist abgeschnitten. Kopiere ihn noch einmal.',
+  },
+};

@@ -1,0 +1,81 @@
+/** The Share dialog, and errors in links. */
+import { numbersIn } from '../numbers.js';
+
+const { count, plural } = numbersIn('es-ES');
+const actionCount = (/** @type {number} */ n) => plural(n, { one: '# acción', other: '# acciones' });
+const branchCount = (/** @type {number} */ n) => plural(n, { one: '# rama más', other: '# ramas más' });
+
+export default {
+  share: {
+    titles: {
+      run: 'Compartir esta ejecución',
+      step: 'Compartir este paso',
+      lesson: 'Compartir esta lección',
+      plan: 'Compartir este plan',
+    },
+    about: (/** @type {number} */ actions, /** @type {number} */ branches, /** @type {string} */ time) =>
+      `Repite esta ejecución hasta los ${time}: ajustes, semilla, ${actionCount(actions)}${branches ? ` y ${branchCount(branches)}` : ''}.`,
+    digest: 'Huella',
+    thisRun: (/** @type {string} */ digest) => `Huella: ${digest}`,
+    code: 'El enlace como código QR',
+    address: 'Dirección web de esta página',
+    link: 'Enlace',
+    copyLink: 'Copiar enlace',
+    copied: 'Copiado',
+    fromDisk: 'Este enlace solo funciona en este equipo. Si la página está en la web, escribe arriba su dirección.',
+    tooMuch: 'Esta ejecución tiene demasiadas acciones para compartirla.',
+    tooLong: 'Esta ejecución tiene demasiadas acciones para un enlace. Guárdala como archivo.',
+    lessonTooLong: 'Es demasiado largo para un enlace. Guárdalo como archivo.',
+    noCode: 'El enlace es demasiado largo para un código QR.',
+    longFile: (/** @type {string} */ name) => `«${name}» es demasiado grande para una ejecución.`,
+    shape: 'Limitar los controles',
+    show: 'Abrir como',
+    shown: {
+      page: 'Página completa',
+      present: 'Presentación',
+      embed: 'Insertar',
+    },
+    buttons: 'Botones',
+    locked: (/** @type {number} */ locked) => `Bloquear ajustes${locked ? ` (${locked})` : ''}`,
+    everySetting: 'Todos los ajustes',
+    frame: 'Código para insertar',
+    copyFrame: 'Copiar código',
+    saveRun: 'Guardar la ejecución',
+    savePage: 'Guardar HTML sin conexión',
+    needsBuiltPage: 'Para guardar una copia sin conexión, usa gossip-workshop.html.',
+    saveMarkdown: 'Guardar como Markdown',
+    openFile: 'Abrir un archivo',
+    replaying: (/** @type {string} */ share) => `Repitiendo la ejecución: ${share}.`,
+    same: 'Es una repetición exacta de la ejecución compartida. Pulsa Seguir para continuar.',
+    corrected: 'El resultado de esta ejecución ha cambiado desde que se guardó.',
+    differs: (/** @type {string} */ here, /** @type {string} */ there) =>
+      `Esta repetición (${here}) difiere de la ejecución compartida (${there}). Puede venir de otra versión.`,
+    figures: 'Exportar',
+    figure: 'Figura para diapositivas',
+    step: 'Este paso',
+    currentView: 'Vista actual',
+    stage: 'Clúster',
+    arrows: ['mensaje', 'antientropía', 'no entregado'],
+    png: 'Guardar PNG',
+    svg: 'Guardar SVG',
+    from: 'Desde (segundos)',
+    to: 'Hasta (segundos)',
+    video: 'Grabar vídeo',
+    cancelVideo: (/** @type {string} */ share) => `Cancelar (${share})`,
+    noVideo: 'Este navegador no ha podido grabar el vídeo.',
+    badRange: 'Escribe un inicio de 0 o más y un final posterior.',
+    table: 'Métricas como CSV',
+    log: 'Registro como texto',
+  },
+  link: {
+    noRun: 'Este enlace no es válido: falta el número de versión.',
+    newer: (/** @type {number} */ version, /** @type {number} */ ours) =>
+      `Este enlace usa la versión ${version}; esta página lee la ${ours}. Ábrelo con una página más reciente.`,
+    noSuch: (/** @type {number} */ version) => `Este enlace no es válido: no existe la versión ${version}.`,
+    tooLarge: (/** @type {number} */ limit) =>
+      `Este enlace es demasiado grande: contiene más de ${count(limit)} bytes.`,
+    changed: 'Este enlace está dañado: falta una parte o ha cambiado. Cópialo otra vez.',
+    signs: 'Este enlace está dañado: contiene caracteres no válidos. Cópialo otra vez.',
+    cutOff: 'Este enlace está cortado. Cópialo otra vez.',
+  },
+};
