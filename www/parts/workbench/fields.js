@@ -64,7 +64,7 @@ function control(field, change) {
  */
 export const fieldOf = (field, change) => html`<div class="field">
   <label for="set-${field.name}">${field.label}</label>${control(field, change)}
-  <span class="error" id="set-${field.name}-problem">${field.problem}</span></div>`;
+  <span class="error" id="set-${field.name}-problem">${field.problem || field.note}</span></div>`;
 
 /**
  * Every setting, by group.

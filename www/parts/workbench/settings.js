@@ -20,6 +20,7 @@ import { lastSet } from './marks.js';
  * @property {string} [placeholder]
  * @property {boolean} [cosmetic] Changes only the view, so a link cannot lock it.
  * @property {string} problem  Why the engine refuses it; '' = it does not.
+ * @property {string} [note] Shown under the field while there is no problem.
  * @property {string} group
  */
 
@@ -102,7 +103,10 @@ export class Settings {
   /** @param {Omit<Field, 'problem'>} field @returns {Field} */
   #field(field) {
     const value = this.#wanted.get(field.name) ?? field.value;
-    return { ...field, value, problem: translated(this.#problems.find((problem) => problem.field === field.name)?.message ?? '') };
+    // One reminder is enough: it goes under the first setting that the run on screen does not use yet.
+    const [first] = this.#wanted.has('protocol') ? ['protocol'] : this.#wanted.keys();
+    const note = field.name === first && !this.#isUntouched ? words.settings.waits : '';
+    return { ...field, value, note, problem: translated(this.#problems.find((problem) => problem.field === field.name)?.message ?? '') };
   }
 
   /** What the next run is made from. @returns {Setup} */
@@ -130,10 +134,13 @@ export class Settings {
     this.#app.refresh();
   }
 
+  get #isUntouched() {
+    return this.#app.run.acts.every(({ verb }) => verb === 'set');
+  }
+
   /** Where nothing was done yet, nothing is lost: the next run begins at once. Else its button waits. */
   #begin() {
-    const isUntouched = this.#app.run.acts.every(({ verb }) => verb === 'set');
-    return isUntouched ? this.#app.press('newRun') : this.#app.say(words.settings.waits);
+    return this.#isUntouched ? this.#app.press('newRun') : this.#app.say(words.settings.waits);
   }
 
   async roll() {
