@@ -84,7 +84,7 @@ test('a merge shows the timestamps or the counts that decide it', async () => {
     return (await view(source, { kind: 'state', nodes: [1, 2], keys, merge: 'keeps', since: 3e6 })).texts.join(' ');
   };
   assert.match(await merged('last-writer', ['value', 'timestamp']), /had A · 0.0 s received C · 2.0 s keeps C · 2.0 s/);
-  assert.match(await merged('counter', ['update:1:0', 'update:2:0']), /had node 1: 1 .*?keeps node 1: 1 node 2: 2/);
+  assert.match(await merged('counter', ['update:1:0', 'update:2:0']), /had n1: 1 .*?keeps n1: 1 n2: 2/);
 });
 
 test('a node that left does not look like one that crashed', () => {

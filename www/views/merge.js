@@ -3,12 +3,15 @@ import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words.js';
 import { holderStatus } from './card.js';
 import { messageArrow, messageCards } from './exchange.js';
-import { chip, itemText, rowLabel } from './rows.js';
+import { chip, counterText, itemText } from './rows.js';
 import { COLOR, disc, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
 import { FONT, textWidth } from './text.js';
 
 /** @import { Item, NodeCard, Row } from './reports.js' */
 /** @import { NamedMessage, StateData } from './state.js' */
+
+/** @param {Row} row With a key of the form `update:WRITER:ENTRY`. */
+const writerOf = ({ key }) => Number(key.split(':')[1]);
 
 /**
  * Returns what is merged: the value with the timestamp that decides it or, without a value, one count per writer.
@@ -18,10 +21,10 @@ import { FONT, textWidth } from './text.js';
 function valueRows(all) {
   const rows = all.filter(({ status }) => status !== 'missing');
   const values = rows.filter(({ key }) => key === 'value');
-  const counts = rows.filter(({ version }) => version !== null);
+  const counts = rows.filter(({ key }) => key.startsWith('update:'));
   if (values.length === 0 && counts.length > 0) {
     const items = counts.map((row) => ({
-      text: `${rowLabel(row)}: ${row.version}`,
+      text: counterText({ node: writerOf(row), counter: Number(row.version) }),
       literal: true,
       status: row.status,
     }));

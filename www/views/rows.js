@@ -24,8 +24,8 @@ function versionText({ version, firstVersion }) {
   return firstVersion === undefined ? `v${count(version)}` : `v${count(firstVersion)}–v${count(version)}`;
 }
 
-/** @param {Row['clock'][number]} entry */
-const counterText = ({ node, counter }) => `n${node}: ${counter}`;
+/** @param {{ node: number, counter: number }} entry */
+export const counterText = ({ node, counter }) => `n${node}: ${counter}`;
 
 /**
  * The row's text alternative.

@@ -50,7 +50,7 @@ export interface StateSpec extends BaseSpec {
   message?: MessageName;
   /**
    * With two nodes: shows the row `value` as "had", "received" and the result, which gets this label. `keys` can add
-   * its `timestamp`, or select versioned rows in its place.
+   * its `timestamp`, or select the writers' `update:` rows in its place.
    */
   merge?: string;
 }

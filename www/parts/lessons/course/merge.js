@@ -3,9 +3,7 @@ import { valuesOf } from '../reading.js';
 /** @param {string} since */
 const cards = (since) => [{ kind: 'state', title: '', nodes: [1, 2], sections: ['data'], messages: 0, since }];
 /** @param {string} since */
-const exchange = (since) => [
-  { kind: 'state', title: '', nodes: [1, 2], keys: ['value'], messages: 2, inFlight: false, since },
-];
+const exchange = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], messages: 2, since }];
 /** @param {string} since */
 const merged = (since) => [{ kind: 'state', title: '', nodes: [1, 2], keys: ['value'], merge: 'result', since }];
 
