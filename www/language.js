@@ -8,6 +8,9 @@ const LANGUAGE = 'gossip-workshop.language';
 function change(tag) {
   speak(tag);
   document.documentElement.lang = tag;
+  for (const [id, name] of Object.entries(words.landmarks)) {
+    document.getElementById(id)?.setAttribute('aria-label', name);
+  }
 }
 
 /** @param {URLSearchParams} query */

@@ -15,7 +15,7 @@ import workbench from './de/workbench.js';
 import lessons from './de/lessons.js';
 import { sequence, traceActions, traceEngine, why } from './de/trace.js';
 import { numbersIn } from './numbers.js';
-import { badges, eventList, nodeMenu } from './de/stage.js';
+import { badges, eventList, landmarks, nodeMenu } from './de/stage.js';
 import localEngine from './de/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('de-DE');
@@ -199,6 +199,7 @@ export default {
 
   badges,
   eventList,
+  landmarks,
   nodeMenu,
 
   did: {

@@ -12,7 +12,7 @@ import views from './en/views.js';
 import workbench from './en/workbench.js';
 import { sequence, traceActions, why } from './en/trace.js';
 import { numbersIn } from './numbers.js';
-import { badges, eventList, nodeMenu } from './en/stage.js';
+import { badges, eventList, landmarks, nodeMenu } from './en/stage.js';
 import localEngine from './en/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('en-US');
@@ -214,6 +214,7 @@ export default {
   /** Beside the stage, after the times at which it happened. */
   badges,
   eventList,
+  landmarks,
   nodeMenu,
 
   /** What somebody has just done. */
@@ -315,7 +316,7 @@ export default {
   /** After the opening exercise: where to go from there. */
   onward: {
     why: ['Why it works', 'lesson, 4 min'],
-    fifty: ['50 nodes', 'the same news'],
+    fifty: ['50 nodes', 'the same update'],
     thousands: ['10,000 nodes', 'on one screen'],
     playOn: 'Free play',
   },

@@ -15,7 +15,7 @@ import workbench from './es/workbench.js';
 import lessons from './es/lessons.js';
 import { sequence, traceActions, traceEngine, why } from './es/trace.js';
 import { numbersIn } from './numbers.js';
-import { badges, eventList, nodeMenu } from './es/stage.js';
+import { badges, eventList, landmarks, nodeMenu } from './es/stage.js';
 import localEngine from './es/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('es-ES');
@@ -201,6 +201,7 @@ export default {
 
   badges,
   eventList,
+  landmarks,
   nodeMenu,
 
   did: {

@@ -18,7 +18,7 @@ export class Comparison {
   #app;
   /** Made when first wanted: most visits never compare. @type {{ client: EngineClient, run: Run, stage: Stage } | null} */
   #second = null;
-  #host = el('section', { id: 'twin', className: 'stage', 'aria-label': 'Second stage' });
+  #host = el('section', { id: 'twin', className: 'stage', 'aria-label': words.landmarks.twin });
   #captions = { left: el('p', { className: 'versus left' }), right: el('p', { className: 'versus right' }) };
   #words = { left: '', right: '' };
   #on = false;

@@ -28,7 +28,7 @@ function goOn({ gate, run, scene }) {
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const { inject, forward } = app.gate.actions;
-  const host = el('nav', { className: 'onward', 'aria-label': 'What next', hidden: true });
+  const host = el('nav', { id: 'onward', className: 'onward', 'aria-label': words.landmarks.onward, hidden: true });
   document.body.append(host);
   host.addEventListener('mousedown', keepFocus);
   /** In this run: not yet, when it was repaired (endless once time stands still), or already gone on from there. @type {number | 'not yet' | 'done'} */

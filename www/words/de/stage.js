@@ -56,3 +56,12 @@ export const eventList = {
     drop: () => 'Du hast eine Nachricht verworfen',
   },
 };
+
+/** Accessible names of the page's regions, by element ID. */
+export const landmarks = {
+  stage: 'Bühne',
+  side: 'Werkbank',
+  deck: 'Aktionen',
+  onward: 'Wie weiter',
+  twin: 'Zweite Bühne',
+};

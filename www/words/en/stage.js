@@ -55,3 +55,12 @@ export const eventList = {
     drop: () => 'You dropped a message',
   },
 };
+
+/** Accessible names of the page's regions, by element ID. */
+export const landmarks = {
+  stage: 'Stage',
+  side: 'Workbench',
+  deck: 'Actions',
+  onward: 'What next',
+  twin: 'Second stage',
+};

@@ -56,3 +56,12 @@ export const eventList = {
     drop: () => 'Has descartado un mensaje',
   },
 };
+
+/** Accessible names of the page's regions, by element ID. */
+export const landmarks = {
+  stage: 'Escenario',
+  side: 'Taller',
+  deck: 'Acciones',
+  onward: 'Siguientes pasos',
+  twin: 'Segundo escenario',
+};
