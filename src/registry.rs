@@ -171,7 +171,7 @@ pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Pro
 /// Reads a future that was left: up to where it parts it has the commands of the run itself.
 fn branch<P: Protocol>(run: &Simulation<P, Recorder>, written: &settings::Branch) -> Result<Branch, Problem> {
     let time = |text: &str| {
-        let message = || format!("A branch names the time when it parts, such as “8s”, not “{text}”.");
+        let message = || format!("A branch needs a start time, such as “8s”, not “{text}”.");
         let time = parse_duration(text).filter(|time| *time <= Duration::LONGEST);
         time.map(|at| Instant::ZERO + at).ok_or_else(|| Problem::new("branch", message()))
     };

@@ -484,5 +484,5 @@ fn a_configuration_gets_an_answer_and_the_setting_that_matters() {
     assert!((5.0..8.0).contains(&after(&metallb["answer"])), "{metallb}");
     let nothing = lab_reading(&["advise", "-"], "kind: Pod");
     assert_eq!(nothing.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&nothing.stderr).contains("Nothing in this text is about gossip"));
+    assert!(String::from_utf8_lossy(&nothing.stderr).contains("No supported product could be identified"));
 }

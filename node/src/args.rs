@@ -44,7 +44,7 @@ pub struct NodeArgs {
     pub neighbors: Vec<String>,
     #[command(flatten)]
     pub cluster: ClusterArgs,
-    /// Ends when its standard input does: so nobody outlives who started it
+    /// Exit when standard input closes, so that the node does not outlive its parent
     #[arg(long, hide = true)]
     pub attached: bool,
 }
@@ -75,7 +75,7 @@ pub struct ClassArgs {
     #[arg(long, value_name = "FILE")]
     pub program: Option<PathBuf>,
     /// Change a protocol or network setting (see gossip-lab list); repeatable
-    #[arg(long, value_name = "KNOB=VALUE", value_parser = parse_pair)]
+    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_pair)]
     pub set: Vec<(String, String)>,
     /// IP address to listen on; phones cannot reach 127.0.0.1
     #[arg(long, value_name = "ADDRESS", default_value = "0.0.0.0")]
@@ -92,7 +92,7 @@ pub struct ClusterArgs {
     #[arg(long, value_name = "P", default_value = "rumor", value_parser = PossibleValuesParser::new(PROTOCOLS.iter().map(|entry| entry.info.name)))]
     pub protocol: String,
     /// Change a setting (see gossip-lab list); repeatable. Loss and latency apply to outgoing messages
-    #[arg(long, value_name = "KNOB=VALUE", value_parser = parse_pair)]
+    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_pair)]
     pub set: Vec<(String, String)>,
     /// Run this Python program instead of a built-in protocol
     #[arg(long, value_name = "FILE", conflicts_with = "protocol")]
@@ -140,6 +140,6 @@ pub fn read_text(file: &Path) -> Result<String, String> {
 }
 
 fn parse_pair(text: &str) -> Result<(String, String), String> {
-    let (knob, value) = text.split_once('=').ok_or("expected KNOB=VALUE, such as fanout=3")?;
+    let (knob, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as fanout=3")?;
     Ok((knob.trim().to_string(), value.trim().to_string()))
 }

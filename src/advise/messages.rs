@@ -23,7 +23,7 @@ pub const FILE_MISSING: &str =
     "The input refers to a configuration file that it does not contain. Settings in that file were not applied.";
 
 // Identification.
-pub const UNRECOGNIZED: &str = "Nothing in this text is about gossip in a product that could be identified.";
+pub const UNRECOGNIZED: &str = "No supported product could be identified in this input.";
 pub const AMBIGUOUS: &str = "This input fits more than one product: #.";
 pub const NO_SUCH_PRODUCT: &str = "Unknown product. The supported products are: #.";
 pub const LOOKS_LIKE: &str = "This input looks like a configuration for #, not #.";
@@ -56,9 +56,9 @@ pub const SINGLE_REPLICA: &str = "The input asks for a single replica, which has
 
 // Why a setting that could change the answer was not applied.
 pub const NOT_APPLIED: &str = "Not applied: # — #.";
-pub const UNKNOWN_KEY: &str = "no such key is known for #";
+pub const UNKNOWN_KEY: &str = "not a known # key";
 pub const MISSPELLED: &str = "unknown key, probably meant to be #";
-pub const MISPLACED: &str = "not in a place where # is known to read it";
+pub const MISPLACED: &str = "not in a section that # is known to read";
 pub const NOT_RELEASED: &str = "no release has this key; it is proposed in #";
 pub const NOT_MODELED: &str = "its effect is not modeled";
 pub const UNRESOLVED: &str = "the value comes from a variable or template that the input does not resolve";
@@ -68,7 +68,7 @@ pub const NOT_MILLISECONDS: &str = "expected a whole number of milliseconds";
 pub const OUT_OF_RANGE: &str = "the value must be #";
 pub const ZERO: &str = "a value of 0 cannot be simulated";
 pub const OVERRIDDEN: &str = "the input also sets it to #, which was used";
-pub const OTHER_POOL: &str = "it configures Consul’s other gossip pool, which is the product #";
+pub const OTHER_POOL: &str = "it configures Consul’s other gossip pool; to simulate that pool, choose #";
 pub const OTHER_RING: &str = "it does not control the ring that this answer is about";
 pub const METALLB_VARIABLES: &str =
     "no MetalLB release reads MEMBERLIST_ variables; 0.16 reads /etc/metallb/memberlist/config.json";
@@ -98,7 +98,7 @@ pub const METALLB_DURATIONS: &str = "The speaker rejects a config.json without a
     start. The figures assume defaults for everything that is missing. Add: #.";
 pub const METALLB_ZEROS: &str = "MetalLB uses 0 or false, not the default, for fields that config.json omits: #.";
 pub const RING_FLAPS: &str =
-    "heartbeat_period is 0 or not below heartbeat_timeout, so running instances are marked unhealthy too.";
+    "heartbeat_period is 0 or at least heartbeat_timeout, so running instances are marked unhealthy too.";
 pub const MIMIR_CHART: &str = "The mimir-distributed chart sets heartbeat_period to 2m and heartbeat_timeout to \
     10m unless you override them. Charts before 5.3 keep 15s and 1m.";
 pub const TEMPO_VERSION: &str = "The input does not show the Tempo version. heartbeat_timeout defaults to 1m for \
@@ -117,7 +117,7 @@ pub const WITHOUT_SILENCES: &str = "The traffic figure leaves out silences and t
 pub const WITHOUT_RING: &str =
     "The traffic figure leaves out the ring’s heartbeats and state, which can be a thousand times larger.";
 pub const ONE_REPLICA: &str =
-    "The simulated cluster has at least three primaries, with one replica each as far as the nodes go.";
+    "The simulated cluster has at least three primaries, each with one replica if there are enough nodes.";
 pub const METALLB_FILE: &str =
     "MetalLB 0.16 reads timing settings from /etc/metallb/memberlist/config.json, which must list every field.";
 pub const MAYBE_VALKEY: &str =

@@ -115,7 +115,7 @@ pub struct Advise {
     /// Longest pause of a healthy node, such as for garbage collection
     #[arg(long, value_name = "TIME", default_value = "1s", value_parser = parse_cap)]
     pub pause: Duration,
-    /// The product to answer for, if the input fits several or none
+    /// The product to simulate, if the input fits several or none
     #[arg(long, value_name = "P", value_parser = PossibleValuesParser::new(PRODUCTS.iter().map(|product| product.name)))]
     pub product: Option<String>,
     /// Crashes to simulate [default: 200, fewer in clusters of more than 300]

@@ -8,9 +8,9 @@ test('somebody’s own settings get an answer, and their cluster goes on the sta
   await page.getByLabel('Settings').fill('gossip_lan {\n  probe_interval = "2s"\n  gosip_nodes = 3\n}\nencrypt = "s3cret"');
   await press(page, '10');
   const cluster = page.getByRole('dialog', { name: 'Consul' });
-  await expect(cluster).toContainText('All 10 members know of a crash after');
+  await expect(cluster).toContainText('All 10 members detect a crash after');
   await expect(cluster).toContainText('Did you mean gossip_nodes?');
-  await press(page, 'Keep to compare');
+  await press(page, 'Keep for comparison');
   await press(page, '3 zones');
   await expect(cluster.getByRole('rowheader', { name: 'before' })).toBeVisible();
   await press(page, 'Copy link');

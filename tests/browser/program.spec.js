@@ -169,7 +169,7 @@ test('whoever opens the link of a solution sees it pass', async ({ page, browser
   const other = await (await browser.newContext()).newPage();
   await other.goto(page.url());
   await expect(other.locator('.trials li.passed')).toHaveCount(12, { timeout: 100_000 });
-  await press(page, 'Check a class');
+  await press(page, 'Grade a class');
   await page.getByRole('textbox', { name: /One link per line/ }).fill(`Ada ${page.url()}\nsent nothing`);
   await press(page, 'Check');
   await press(page, 'Check');

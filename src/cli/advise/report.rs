@@ -64,8 +64,8 @@ impl Report<'_> {
         lines
             .extend(takeover.map(|times| format!("Failover: a replica takes over after {}.", spread(times, *crashes))));
         lines.push(match answer.detect_all {
-            Some(times) => format!("All {nodes} members know of a crash after {}.", spread(times, *crashes)),
-            None => format!("In {crashes} runs, a crash never became known to all {nodes} members."),
+            Some(times) => format!("All {nodes} members detect a crash after {}.", spread(times, *crashes)),
+            None => format!("In {crashes} runs, no crash was detected by all {nodes} members."),
         });
         lines.extend(answer.delay_last.map(|delay| {
             format!("An update, such as a graceful leave, reaches every member after {} s.", number(delay.p50))
@@ -82,15 +82,14 @@ impl Report<'_> {
         }
         let Some(Figures { base: Advice { change, answer, spares, .. }, takeover, .. }) = advice else {
             let reason = if fixed.is_some() { ": the timing is hard-coded" } else { " without more false positives" };
-            return format!("No {} setting that was tried makes detection 10% faster{reason}.", self.label);
+            return format!("No tested {} setting makes detection 10% faster{reason}.", self.label);
         };
         let effect = match (takeover, answer.detect_all) {
             (Some(times), _) => format!("a replica would take over after {} s", number(times.p50)),
-            (None, Some(times)) => format!("all members would know of a crash after {} s", number(times.p50)),
+            (None, Some(times)) => format!("all members would detect a crash after {} s", number(times.p50)),
             (None, None) => "a crash would go undetected".to_string(),
         };
-        let spared =
-            spares.then(|| format!(" A pausing member would be declared dead in {}.", false_positives(answer)));
+        let spared = spares.then(|| format!(" A paused member would be declared dead in {}.", false_positives(answer)));
         let (key, value, spared) = (&change.key, &change.written, spared.unwrap_or_default());
         format!("{key} matters most. At {value}, {effect}, for {:.0} B/s.{spared}", bytes(answer))
     }

@@ -8,7 +8,7 @@ pub const CHALLENGE: Challenge = Challenge {
     name: "only-pull",
     label: "Spread every update by pull alone.",
     task: "A node may send updates only in reply to a request, one reply per request. A request must not contain \
-           entries of known. Every node must still learn every update.",
+           entries from the known dict. Every node must still learn every update.",
     starter: include_str!("pull.py"),
     rows: &[
         Row {

@@ -160,9 +160,8 @@ fn parse_schedule(scenario: &Yaml, nodes: u32, smallest: u32) -> Result<Schedule
         return Err(require.problem(&format!("The last check is at {end}, but an event may come as late as {latest}.")));
     }
     if end.seconds() * f64::from(nodes) > MAX_NODE_SECONDS {
-        return Err(
-            scenario.problem(&format!("A scenario's nodes times its seconds may be at most {MAX_NODE_SECONDS}."))
-        );
+        return Err(scenario
+            .problem(&format!("Node count × duration in seconds must be at most {MAX_NODE_SECONDS} per scenario.")));
     }
     Ok(Schedule { events, requirements, ..cluster })
 }

@@ -95,7 +95,7 @@ impl Protocol for Recorded {
     const INFO: Info = Info {
         name: "recorded",
         label: "Real nodes",
-        help: "What real nodes did, as each of them told it.",
+        help: "A recording of the events that real nodes reported.",
         knobs: KNOBS,
         messages: &[],
         tells_crashes: true,
@@ -164,7 +164,10 @@ impl Protocol for Recorded {
     }
 
     fn check(&self, _: Order<'_>) -> Result<(), Problem> {
-        Err(Problem::new("command", "What real nodes did stays as it was; begin a new run to try something else."))
+        Err(Problem::new(
+            "command",
+            "A recording of real nodes cannot be changed. Start a new run to try something else.",
+        ))
     }
 
     fn order(&self, _: &mut Node, _: &mut Ctx<'_>, _: Order<'_>) {}
@@ -300,8 +303,8 @@ const KNOBS: &[Knob] = &[
     Knob {
         name: "latency",
         label: "Shown for",
-        help: "How long a message is seen on its way. The real one took a fraction of a millisecond.",
-        source: "300 ms: what an eye can follow",
+        help: "How long each message is shown in flight. Real messages take a fraction of a millisecond.",
+        source: "300 ms: slow enough to follow on screen",
         default: "300ms",
         kind: Kind::Latency(Duration::from_secs(10)),
         group: "network",

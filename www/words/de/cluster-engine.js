@@ -19,7 +19,7 @@ export default {
     'Das ist eine Vorlage, und alle Zweige ihrer Bedingungen wurden gelesen. Rendere sie zuerst, um eine genaue Antwort zu erhalten.',
   'The input refers to a configuration file that it does not contain. Settings in that file were not applied.':
     'Die Eingabe verweist auf eine Konfigurationsdatei, die sie nicht enthält. Deren Einstellungen wurden nicht angewendet.',
-  'Nothing in this text is about gossip in a product that could be identified.':
+  'No supported product could be identified in this input.':
     'Nichts in diesem Text betrifft Gossip in einem erkennbaren Produkt.',
   'This input fits more than one product: #.': 'Diese Eingabe passt zu mehreren Produkten: #.',
   'Unknown product. The supported products are: #.': 'Unbekanntes Produkt. Unterstützt werden: #.',
@@ -56,9 +56,9 @@ export default {
   'The input asks for a single replica, which has no peer to gossip with.':
     'Die Eingabe verlangt nur ein Replikat, das keinen Partner für Gossip hat.',
   'Not applied: # — #.': 'Nicht angewendet: # – #.',
-  'no such key is known for #': 'diesen Schlüssel kennt # nicht',
+  'not a known # key': 'diesen Schlüssel kennt # nicht',
   'unknown key, probably meant to be #': 'unbekannter Schlüssel, gemeint ist wohl #',
-  'not in a place where # is known to read it': 'nicht an einer Stelle, an der # es bekanntermaßen liest',
+  'not in a section that # is known to read': 'nicht an einer Stelle, an der # es bekanntermaßen liest',
   'no release has this key; it is proposed in #': 'keine Version hat diesen Schlüssel; er ist in # vorgeschlagen',
   'its effect is not modeled': 'die Wirkung ist nicht modelliert',
   'the value comes from a variable or template that the input does not resolve':
@@ -69,7 +69,7 @@ export default {
   'the value must be #': 'der Wert muss # sein',
   'a value of 0 cannot be simulated': 'der Wert 0 lässt sich nicht simulieren',
   'the input also sets it to #, which was used': 'die Eingabe setzt auch den Wert #, der verwendet wurde',
-  'it configures Consul’s other gossip pool, which is the product #':
+  'it configures Consul’s other gossip pool; to simulate that pool, choose #':
     'es gilt für Consuls anderen Gossip-Pool, das Produkt #',
   'it does not control the ring that this answer is about':
     'es steuert nicht den Ring, um den es in dieser Antwort geht',
@@ -99,7 +99,7 @@ export default {
     'Der Speaker lehnt eine config.json ohne alle sieben Dauern ab und startet nicht. Die Zahlen nehmen für alles Fehlende Standardwerte an. Ergänze: #.',
   'MetalLB uses 0 or false, not the default, for fields that config.json omits: #.':
     'MetalLB nimmt 0 oder false statt des Standardwerts für Felder, die in config.json fehlen: #.',
-  'heartbeat_period is 0 or not below heartbeat_timeout, so running instances are marked unhealthy too.':
+  'heartbeat_period is 0 or at least heartbeat_timeout, so running instances are marked unhealthy too.':
     'heartbeat_period ist 0 oder nicht kleiner als heartbeat_timeout, also gelten auch laufende Instanzen als gestört.',
   'The mimir-distributed chart sets heartbeat_period to 2m and heartbeat_timeout to 10m unless you override them. Charts before 5.3 keep 15s and 1m.':
     'Das Chart mimir-distributed setzt heartbeat_period auf 2m und heartbeat_timeout auf 10m, sofern du nichts anderes angibst. Charts vor 5.3 bleiben bei 15s und 1m.',
@@ -120,7 +120,7 @@ export default {
     'Der Verkehr enthält weder Silences noch das Benachrichtigungsprotokoll.',
   'The traffic figure leaves out the ring’s heartbeats and state, which can be a thousand times larger.':
     'Der Verkehr enthält weder Heartbeats noch Zustand des Rings, die tausendmal größer sein können.',
-  'The simulated cluster has at least three primaries, with one replica each as far as the nodes go.':
+  'The simulated cluster has at least three primaries, each with one replica if there are enough nodes.':
     'Der simulierte Cluster hat mindestens drei Primaries mit je einem Replikat, soweit die Knoten reichen.',
   'MetalLB 0.16 reads timing settings from /etc/metallb/memberlist/config.json, which must list every field.':
     'MetalLB 0.16 liest die Zeiten aus /etc/metallb/memberlist/config.json, wo jedes Feld stehen muss.',

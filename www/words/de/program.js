@@ -83,7 +83,7 @@ export const grading = {
   'Make each node list the live nodes, including itself, in its variable alive. Every list must be complete after 12 seconds and reflect a crash or a restart within 20 seconds. Never drop a live node.':
     'Jeder Knoten soll in seiner Variable alive die laufenden Knoten führen, auch sich selbst. Jede Liste muss nach 12 Sekunden vollständig sein und Abstürze und Neustarts binnen 20 Sekunden zeigen. Streiche nie einen laufenden Knoten.',
   'Spread every update by pull alone.': 'Verbreite jedes Update allein per Pull.',
-  'A node may send updates only in reply to a request, one reply per request. A request must not contain entries of known. Every node must still learn every update.':
+  'A node may send updates only in reply to a request, one reply per request. A request must not contain entries from the known dict. Every node must still learn every update.':
     'Ein Knoten darf Updates nur als Antwort auf eine Anfrage senden, eine Antwort pro Anfrage. Eine Anfrage darf keine Einträge aus known enthalten. Trotzdem muss jeder Knoten jedes Update erhalten.',
   'Stop sending once every node has every update.': 'Höre auf zu senden, sobald jeder Knoten jedes Update hat.',
   'These nodes repair every loss but never stop sending. Make them go silent once every node has every update, and start again when a client writes.':

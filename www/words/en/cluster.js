@@ -46,9 +46,9 @@ export default {
   noComparison: (why) => `The comparison in this link could not be opened. ${why}`,
   working: 'Simulating crashes …',
   /** @type {Phrase} */
-  all: (nodes, time) => `All ${nodes} members know of a crash after ${time} s.`,
+  all: (nodes, time) => `All ${nodes} members detect a crash after ${time} s.`,
   /** @type {Phrase} */
-  never: (nodes) => `A crash never became known to all ${nodes} members.`,
+  never: (nodes) => `No crash was detected by all ${nodes} members.`,
   /** @type {Phrase} */
   takeover: (time) => `A replica takes over ${time} s after a primary crashes.`,
   noTakeover: 'There is no automatic failover.',
@@ -56,7 +56,7 @@ export default {
   ring: (component, low, high) => `The ring marks a crashed ${component} unhealthy after ${low} to ${high} s.`,
   ringZero:
     'heartbeat_timeout is 0: older releases never mark an instance unhealthy, and current ones do not support 0.',
-  ringIgnores: 'The ring goes by heartbeat_timeout and ignores memberlist’s failure detector, which works as follows.',
+  ringIgnores: 'The ring uses heartbeat_timeout and ignores memberlist’s failure detector, which works as follows.',
   ringAdvice: 'Keep it several times as long as heartbeat_period.',
   /** @type {Phrase} */
   spread: (low, high, runs) => `In 90% of ${runs} runs, it took ${low} to ${high} s.`,
@@ -68,11 +68,11 @@ export default {
   update: (time) => `An update, such as a graceful leave, reaches every member after ${time} s.`,
   /** @type {Phrase} */
   paused: (pause, some, all) => `A member that pauses for ${pause} was declared dead in ${some} of ${all} runs.`,
-  dots: 'Seconds until all members know of a crash; each dot is 5% of the runs',
+  dots: 'Seconds until all members detect a crash; each dot is 5% of the runs',
   now: 'current',
   before: 'before',
   trying: 'Trying other values for each setting …',
-  none: 'No setting that was tried makes detection 10% faster without more false positives.',
+  none: 'No tested setting makes detection 10% faster without more false positives.',
   /** @type {Phrase} */
   hardCoded: (product) => `No setting makes detection faster: the timing is hard-coded in ${product}.`,
   /** @type {Phrase} */
@@ -80,10 +80,10 @@ export default {
   /** @type {Phrase} */
   would: (value, then, now, bytes) => `At ${value}, it takes ${then} s instead of ${now} s, for ${bytes} B/s.`,
   /** @type {Phrase} */
-  spares: (some, all) => `A pausing member is then declared dead in ${some} of ${all} runs.`,
+  spares: (some, all) => `A paused member is then declared dead in ${some} of ${all} runs.`,
   ringColumn: 'unhealthy after',
   takeoverColumn: 'failover after',
-  knownColumn: 'all know after',
+  knownColumn: 'detection time',
   spreadColumn: '90% of runs',
   trafficColumn: 'traffic per member',
   /** @type {Phrase} */
@@ -95,7 +95,7 @@ export default {
   watch: 'Watch it happen',
   copy: 'Copy link',
   copied: 'Copied',
-  keep: 'Keep to compare',
+  keep: 'Keep for comparison',
   close: 'Close',
   example: 'gossip_lan {\n  probe_interval = "1s"\n}',
   places: { rack: 'one rack', zones: '3 zones', continents: '2 continents' },

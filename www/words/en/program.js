@@ -26,7 +26,7 @@ export const program = {
   open: 'Open',
   again: 'Start over',
   close: 'Close',
-  classroom: 'Check a class',
+  classroom: 'Grade a class',
   links: 'One link per line, optionally after the student’s name. Each program is graded again here.',
   check: 'Check',
   noLink: 'There is no link in this line.',

@@ -17,7 +17,7 @@ export default {
     'Es una plantilla y se leyeron todas las ramas de sus condiciones. Genera antes el archivo para obtener una respuesta exacta.',
   'The input refers to a configuration file that it does not contain. Settings in that file were not applied.':
     'La entrada remite a un archivo de configuración que no contiene. Sus ajustes no se aplicaron.',
-  'Nothing in this text is about gossip in a product that could be identified.':
+  'No supported product could be identified in this input.':
     'Nada en este texto trata del gossip de un producto que se pueda identificar.',
   'This input fits more than one product: #.': 'Esta entrada encaja con más de un producto: #.',
   'Unknown product. The supported products are: #.': 'Producto desconocido. Los productos admitidos son: #.',
@@ -53,9 +53,9 @@ export default {
   'The input asks for a single replica, which has no peer to gossip with.':
     'La entrada pide una sola réplica, que no tiene con quién hacer gossip.',
   'Not applied: # — #.': 'No se aplicó: # — #.',
-  'no such key is known for #': 'no se conoce esa clave en #',
+  'not a known # key': 'no se conoce esa clave en #',
   'unknown key, probably meant to be #': 'clave desconocida, probablemente sea #',
-  'not in a place where # is known to read it': 'no está donde se sabe que # lo lee',
+  'not in a section that # is known to read': 'no está donde se sabe que # lo lee',
   'no release has this key; it is proposed in #': 'ninguna versión tiene esta clave; se propone en #',
   'its effect is not modeled': 'su efecto no está modelado',
   'the value comes from a variable or template that the input does not resolve':
@@ -66,7 +66,7 @@ export default {
   'the value must be #': 'el valor debe ser #',
   'a value of 0 cannot be simulated': 'el valor 0 no se puede simular',
   'the input also sets it to #, which was used': 'la entrada también le da el valor #, que es el utilizado',
-  'it configures Consul’s other gossip pool, which is the product #':
+  'it configures Consul’s other gossip pool; to simulate that pool, choose #':
     'configura el otro pool de gossip de Consul, el producto #',
   'it does not control the ring that this answer is about': 'no controla el anillo del que trata esta respuesta',
   'no MetalLB release reads MEMBERLIST_ variables; 0.16 reads /etc/metallb/memberlist/config.json':
@@ -95,7 +95,7 @@ export default {
     'El speaker rechaza un config.json sin las siete duraciones y no arranca. Las cifras suponen valores predeterminados para todo lo que falta. Añade: #.',
   'MetalLB uses 0 or false, not the default, for fields that config.json omits: #.':
     'MetalLB usa 0 o false, no el valor predeterminado, en los campos que faltan en config.json: #.',
-  'heartbeat_period is 0 or not below heartbeat_timeout, so running instances are marked unhealthy too.':
+  'heartbeat_period is 0 or at least heartbeat_timeout, so running instances are marked unhealthy too.':
     'heartbeat_period es 0 o no es menor que heartbeat_timeout, así que también se marcan como no saludables instancias activas.',
   'The mimir-distributed chart sets heartbeat_period to 2m and heartbeat_timeout to 10m unless you override them. Charts before 5.3 keep 15s and 1m.':
     'El chart mimir-distributed fija heartbeat_period en 2m y heartbeat_timeout en 10m, salvo que los cambies. Los anteriores a 5.3 mantienen 15s y 1m.',
@@ -116,7 +116,7 @@ export default {
     'La cifra de tráfico no incluye los silencios ni el registro de notificaciones.',
   'The traffic figure leaves out the ring’s heartbeats and state, which can be a thousand times larger.':
     'La cifra de tráfico no incluye los latidos ni el estado del anillo, que pueden ser mil veces mayores.',
-  'The simulated cluster has at least three primaries, with one replica each as far as the nodes go.':
+  'The simulated cluster has at least three primaries, each with one replica if there are enough nodes.':
     'El clúster simulado tiene al menos tres primarios, con una réplica cada uno mientras alcancen los nodos.',
   'MetalLB 0.16 reads timing settings from /etc/metallb/memberlist/config.json, which must list every field.':
     'MetalLB 0.16 lee los tiempos de /etc/metallb/memberlist/config.json, que debe incluir todos los campos.',

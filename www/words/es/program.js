@@ -83,7 +83,7 @@ export const grading = {
   'Make each node list the live nodes, including itself, in its variable alive. Every list must be complete after 12 seconds and reflect a crash or a restart within 20 seconds. Never drop a live node.':
     'Cada nodo debe guardar en su variable alive los nodos vivos, incluido él mismo. Cada lista debe estar completa a los 12 segundos y reflejar una caída o un reinicio en 20 segundos. Nunca quites un nodo vivo.',
   'Spread every update by pull alone.': 'Difunde cada actualización solo con pull.',
-  'A node may send updates only in reply to a request, one reply per request. A request must not contain entries of known. Every node must still learn every update.':
+  'A node may send updates only in reply to a request, one reply per request. A request must not contain entries from the known dict. Every node must still learn every update.':
     'Un nodo solo puede enviar actualizaciones como respuesta a una petición, una respuesta por petición. Una petición no puede contener entradas de known. Aun así, cada nodo debe recibir cada actualización.',
   'Stop sending once every node has every update.': 'Deja de enviar cuando todos tengan cada actualización.',
   'These nodes repair every loss but never stop sending. Make them go silent once every node has every update, and start again when a client writes.':

@@ -39,7 +39,7 @@ export default {
       crash: ['Node 5 crashes without warning.', 'Node 5’s crash must be detected first, so it takes {crash}.'],
       end: 'An announcement is much faster than a timeout.',
     },
-    question: 'Which way to announce node 8 scales best?',
+    question: 'Which way of announcing node 8 scales best?',
     options: {
       self: 'Node 8 tells everyone',
       seed: 'Node 1 tells everyone',

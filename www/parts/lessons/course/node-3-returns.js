@@ -31,7 +31,7 @@ export default {
       ],
       end: 'A pull takes one request. A push depends on being picked.',
     },
-    question: 'If no message is lost, which is always quick?',
+    question: 'If no message is lost, which method is always fast?',
     options: {
       push: 'Waiting (push)',
       pull: 'Asking (pull)',

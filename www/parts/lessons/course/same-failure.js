@@ -47,7 +47,7 @@ export default {
       ['Consul', 'a few seconds of suspicion', 'yes'],
       ['Redis', '15 s of silence, if a majority agrees', 'yes'],
       ['Cassandra', 'about 18 missed heartbeats', 'no'],
-      ['Dynamo', 'a request that happens to need it fails', 'no'],
+      ['Dynamo', 'a request to it fails', 'no'],
       ['Riak', 'about a minute of silence', 'no'],
     ],
     labels: {
@@ -59,7 +59,7 @@ export default {
       riak: 'Riak',
     },
     teacher:
-      'Ask what a false positive costs. In Consul, where {gaveUp} of {others} nodes made one, a healthy ' +
+      'Ask what a false positive costs. In Consul, where {gaveUp} of {others} nodes had one, a healthy ' +
       'server is out of service for a few seconds. In Redis it triggers a failover. In Dynamo it costs almost ' +
       'nothing, so the timeout can be half a second. Dynamo handles one request per second here; with no ' +
       'clients, its last node takes two or three minutes. If only the processes had crashed, Riak would ' +

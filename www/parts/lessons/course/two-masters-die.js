@@ -32,7 +32,7 @@ export default {
     steps: {
       calm: 'Five masters, five replicas. A failover needs a majority of all five.',
       kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 are down. Three masters are left to vote.'],
-      guess: 'Replicas 6 and 7 run in the same epoch. Each master has one vote per epoch.',
+      guess: 'Replicas 6 and 7 seek votes in the same epoch. Each master votes once per epoch.',
       split: 'Node 6 gets two votes and node 7 gets one. Each needed three.',
       vote: [
         'Both replicas wait four timeouts before they try again.',
@@ -47,7 +47,7 @@ export default {
       neither: 'Neither',
     },
     why:
-      'Each replica waits a random time before it runs, so collisions are rare: {collide} of {runs} such runs ' +
+      'Each replica waits a random time before its election, so collisions are rare: {collide} of {runs} such runs ' +
       'needed a retry.',
     takeaway: 'One vote per epoch is safe, but can cost a retry.',
     labels: {

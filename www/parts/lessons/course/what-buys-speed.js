@@ -77,7 +77,7 @@ export default {
     why:
       'Each round multiplies the informed nodes. At 10,000 nodes, raising the fanout from 1 to 5 cuts ' +
       '{large1} rounds to {large5}, but uses {times} times the bandwidth.',
-    takeaway: 'Cluster size costs little time. Speed costs bandwidth.',
+    takeaway: 'Large clusters are only a little slower. Speed costs bandwidth.',
     labels: {
       rounds: 'Rounds to reach every node',
       nodes: 'Nodes (log scale)',
