@@ -25,7 +25,7 @@ const MAX_REJECTIONS: usize = 16;
 const MAX_HEAD_BYTES: usize = 16 << 10;
 /// To bound memory, only [`MAX_LARGE_BODIES`] bodies over this size are read at a time.
 const LARGE_BODY_BYTES: usize = 8 << 10;
-const MAX_LARGE_BODIES: usize = 4;
+const MAX_LARGE_BODIES: usize = 2;
 /// How long a client may take to send its whole request, and how long it may block the response.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 const DISCARD_TIMEOUT: Duration = Duration::from_secs(1);

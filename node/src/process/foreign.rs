@@ -3,7 +3,7 @@
 use super::Process;
 use crate::http::Answer;
 use gossip_workshop::member::Wish;
-use gossip_workshop::protocol::{Effectiveness, NodeId, Update};
+use gossip_workshop::protocol::{Effectiveness, NodeId, Order, Update};
 use gossip_workshop::protocols::recorded::report;
 use gossip_workshop::text;
 use serde_json::{Value, json};
@@ -32,6 +32,7 @@ impl Process {
             self.is_sender_unknown = false;
         }
         self.recover_writes();
+        self.publish_dropped(&updates);
         let mut current = self.states();
         current.remove(&NodeId::NOBODY.number());
         Ok(Answer::json(&json!({ "status": "merged", "current_state": current })))
@@ -49,6 +50,20 @@ impl Process {
             return Err(format!("The program's on_message failed on a message of the form {{\"x1\": 3}}: {error}"));
         }
         effect.ok_or_else(|| format!("The {protocol} protocol does not accept JSON gossip. Try --protocol rumor."))
+    }
+
+    /// Publishes the updates that a membership protocol ignored. JSON gossip has no Lamport time, so Serf considers it
+    /// too old once its event buffer has wrapped around.
+    fn publish_dropped(&mut self, updates: &[Update]) {
+        if !self.entry.has_members() {
+            return;
+        }
+        let held = self.states();
+        for update in updates.iter().filter(|update| held.get(&update.subject.number()) < Some(&update.version)) {
+            if self.node.order(self.clock.now(), Order::Tell(*update)).is_ok() {
+                self.carry_out();
+            }
+        }
     }
 
     /// Learns from another node's table which writers exist, and which version of this node it has.

@@ -88,3 +88,13 @@ fn invalid_gossip_is_refused_whole() {
     }
     assert_eq!(cluster.ask(1, "GET", "/").unwrap()["states"], json!({ "1": 0 }));
 }
+
+#[test]
+fn serf_merges_gossip_after_its_event_buffer_wraps_around() {
+    let cluster = Cluster::start(1, &["--protocol", "serf"]);
+    for _ in 0..600 {
+        cluster.ask(1, "POST", "/update").unwrap();
+    }
+    let reply = cluster.send(1, "POST", "/gossip", r#"{"5":1}"#).unwrap();
+    assert_eq!(reply["current_state"], json!({ "1": 600, "5": 1 }));
+}
