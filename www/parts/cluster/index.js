@@ -7,6 +7,7 @@ import { loadSession } from './session.js';
 export default (app) => {
   /** Made when it is first wanted. @type {Panel | null} */
   let panel = null;
+  let hasStarted = false;
   const open = (/** @type {ReturnType<typeof readAddress>} */ link) => (panel ??= new Panel(app)).open(link);
   addEventListener('hashchange', ({ newURL }) => {
     const link = readAddress(new URL(newURL).hash);
@@ -16,11 +17,13 @@ export default (app) => {
     actions: {
       cluster: { needs: 'turn', place: 'more', act: () => open(undefined) },
     },
-    async address() {
+    // Not the `address` hook, which is skipped once another part has restored the run.
+    opened() {
+      if (hasStarted) return;
+      hasStarted = true;
       const link = readAddress(location.hash);
       const wasOpen = loadSession()?.openAt === location.hash;
       if (wasOpen || link) setTimeout(() => open(wasOpen ? undefined : link));
-      return false;
     },
   };
 };

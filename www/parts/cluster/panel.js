@@ -219,7 +219,7 @@ export class Panel {
       this.#ask({ text: /** @type {HTMLTextAreaElement} */ (event.target).value, product: '' }, this.#writes ? PATIENCE_MS : 0);
     };
     const pick = () => {
-      const input = el('input', { type: 'file', multiple: '' });
+      const input = el('input', { type: 'file', multiple: true });
       input.addEventListener('change', () => this.#load([...(input.files ?? [])]));
       input.click();
     };
