@@ -69,7 +69,7 @@ impl<'a> Runs<'a> {
                 let source = source.display();
                 let cause = "the columns sweep, runs and shards must match";
                 return Err(
-                    row.error(&format!("This run is from a different sweep than the first in {source}: {cause}."))
+                    row.error(&format!("This run is from a different sweep than the first run in {source}: {cause}."))
                 );
             }
             match self.seen.insert(number, (seed, outcome.digest)) {

@@ -171,11 +171,11 @@ test('whoever opens the link of a solution sees it pass', async ({ page, browser
   await expect(other.locator('.trials li.passed')).toHaveCount(12, { timeout: 100_000 });
   await press(page, 'Grade a class');
   await page.getByRole('textbox', { name: /One link per line/ }).fill(`Ada ${page.url()}\nsent nothing`);
-  await press(page, 'Check');
-  await press(page, 'Check');
+  await press(page, 'Grade');
+  await press(page, 'Grade');
   await expect(page.locator('#classroom dt'), 'who asks again begins again').toHaveCount(2, { timeout: 60_000 });
   await expect(page.locator('#classroom li').filter({ hasText: '✓' })).toHaveCount(12, { timeout: 60_000 });
-  await expect(page.locator('#classroom dl')).toContainText('There is no link in this line.');
+  await expect(page.locator('#classroom dl')).toContainText('This line contains no link.');
   await other.goto('about:blank');
   await other.goto(page.url().replace(/#.*/, '#write'));
   await expect(editor(other), 'a link takes the place of nobody\'s own program').toHaveValue(/your turn/);

@@ -214,5 +214,5 @@ test('progress never decreases, and slicing does not change the answer', () => {
   assert.ok(shares.length > 10 && shares.every((share, i) => share < 1 && share >= (shares[i - 1] ?? 0)));
   assert.deepEqual(answer, why(5));
   assert.throws(() => why(13), { message: /no node 13/ });
-  assert.throws(() => why(1, { state: 'nothing' }), { message: /no such value or verdict/ });
+  assert.throws(() => why(1, { state: 'nothing' }), { message: /no such value or belief/ });
 });

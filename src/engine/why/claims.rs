@@ -88,7 +88,7 @@ pub(super) fn find(engine: &dyn Engine, node: NodeId, about: Option<About>) -> R
     }
     let is_wanted = |claim: &Claim| about.as_ref().is_none_or(|about| *about == claim.about);
     let found = all_claims(engine, node)?.into_iter().filter(is_wanted).min_by_key(Claim::rank);
-    found.ok_or_else(|| Problem::new("about", format!("Node {node} holds no such value or verdict.")))
+    found.ok_or_else(|| Problem::new("about", format!("Node {node} has no such value or belief.")))
 }
 
 fn all_claims(engine: &dyn Engine, node: NodeId) -> Result<Vec<Claim>, Problem> {

@@ -49,7 +49,8 @@ impl Event {
         };
         let (is_relative, period) = (time.starts_with('+'), period(time.trim_start_matches('+'), field)?);
         if !(1..=MAX_EVENTS - earlier.iter().map(|event| event.times).sum::<u32>()).contains(&times) {
-            return Err(field.problem(&format!("Repeat with “3 times”, for at most {MAX_EVENTS} events per scenario.")));
+            return Err(field
+                .problem(&format!("Expected a count such as “3 times”; a scenario has at most {MAX_EVENTS} events.")));
         }
         if !COMMANDS.contains(name) {
             return Err(field.unknown("command", name, &COMMANDS));

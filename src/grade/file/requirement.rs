@@ -54,7 +54,7 @@ pub fn parse(field: &Yaml, events: &[Event]) -> Result<Requirement, Problem> {
         _ => false,
     };
     if is_too_early {
-        return Err(field.problem("Every program would pass this check. Add an “inject” event early enough before it."));
+        return Err(field.problem("Every program would pass this check. Add an “inject” event well before the check."));
     }
     if when == "by" && matches!(property, Property::Demand(Demand::AllKnow) | Property::Average(_)) {
         let last_event = started().map(|event| event.latest.min(until)).max().unwrap_or(Instant::ZERO);

@@ -125,7 +125,7 @@ export const traceEngine = {
   'No such message is in flight from node # to node #.':
     'Keine solche Nachricht ist von Knoten # zu Knoten # unterwegs.',
   'This protocol has no message “#”; it has #.': 'Dieses Protokoll hat keine Nachricht „#“; es hat #.',
-  'Node # holds no such value or verdict.': 'Knoten # hat keinen solchen Wert und kein solches Urteil.',
+  'Node # has no such value or belief.': 'Knoten # hat keinen solchen Wert und kein solches Urteil.',
   'Drops one message in flight: the next to arrive, or the one with this name and arrival time.':
     'Verwirft eine Nachricht unterwegs: die nächste oder die mit diesem Namen und dieser Ankunftszeit.',
 };

@@ -28,8 +28,8 @@ export const program = {
   close: 'Close',
   classroom: 'Grade a class',
   links: 'One link per line, optionally after the student’s name. Each program is graded again here.',
-  check: 'Check',
-  noLink: 'There is no link in this line.',
+  check: 'Grade',
+  noLink: 'This line contains no link.',
   link: (/** @type {number} */ place) => `Link ${place}`,
   score: (/** @type {number} */ passed, /** @type {number} */ of) => `${passed} of ${of}`,
   verdict: (/** @type {string} */ label, /** @type {string} */ score, /** @type {string} */ says) =>

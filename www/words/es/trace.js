@@ -124,7 +124,7 @@ export const traceEngine = {
   incarnation: 'encarnación',
   'No such message is in flight from node # to node #.': 'No hay ningún mensaje así en tránsito del nodo # al nodo #.',
   'This protocol has no message “#”; it has #.': 'Este protocolo no tiene el mensaje «#»; tiene #.',
-  'Node # holds no such value or verdict.': 'El nodo # no tiene ese valor ni ese veredicto.',
+  'Node # has no such value or belief.': 'El nodo # no tiene ese valor ni ese veredicto.',
   'Drops one message in flight: the next to arrive, or the one with this name and arrival time.':
     'Descarta un mensaje en tránsito: el próximo en llegar, o el que tenga este nombre y esta hora de llegada.',
 };
