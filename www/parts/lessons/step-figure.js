@@ -1,6 +1,5 @@
 /** Describes the current step of a lesson as a slide, for export and for print. */
 import { render } from '../../vendor/lit-html-3.3.3.js';
-import { View } from '../../view.js';
 import { elementImage } from '../../views/slides/element-image.js';
 import { stagePanel, viewPanel } from '../../views/slides/panels.js';
 import { replay } from '../../views/slides/replay.js';
@@ -76,7 +75,7 @@ export function stepFigure(context) {
     .map((spec) => ('kind' in spec ? castPanel(spec, context) : figurePanel(spec, context)));
   if (shows.includes('stage')) {
     const others = panels.reduce((sum, { weight }) => sum + weight, 0) || 1;
-    const stage = stagePanel(app, Object.assign(new View(), track.view));
+    const stage = stagePanel(app, track.view);
     panels.unshift({ ...stage, weight: (others * STAGE_SHARE) / (1 - STAGE_SHARE) });
   }
   return {

@@ -1,6 +1,7 @@
 /** The stage and the views, as panels of a slide. */
 import { inLanguage } from '../../language.js';
 import { Stage } from '../../stage/stage.js';
+import { View } from '../../view.js';
 import { seconds, words } from '../../words.js';
 import { drawingAsSvg, PIXELS_PER_UNIT, viewAsSvg } from '../export.js';
 import { VIEW_KINDS } from '../kinds.js';
@@ -62,15 +63,16 @@ function drawLegend(canvas, { coloring, frame, clock, palette }, box) {
 
 /**
  * @param {import('../../app.js').App} app
- * @param {import('../../view.js').View} view
+ * @param {Partial<View>} settings
  * @returns {Panel}
  */
-export const stagePanel = (app, view) => ({
+export const stagePanel = (app, settings) => ({
   weight: 1,
   async mount({ element, box, source: { run, client }, isVideo }) {
     const height = Math.min(box.width, box.height - LEGEND_HEIGHT);
     const top = box.y + Math.floor((box.height - LEGEND_HEIGHT - height) / 2);
     element.style.height = `${height}px`;
+    const view = Object.assign(new View(), settings, { proposed: [] });
     // The element is inert, so the stage never calls back.
     const callbacks = /** @type {import('../../stage/stage.js').Callbacks} */ ({});
     const stage = new Stage(element, view, callbacks, app.repertoire);
@@ -82,6 +84,7 @@ export const stagePanel = (app, view) => ({
         run.heed(stage.needs);
         await client.ask('cuts'); // The engine answers in order, so what the stage needs has now arrived.
       }
+      view.number = view.counts && run.shown.updates > 0;
       stage.draw(run, motion);
       for (const layer of element.querySelectorAll('canvas')) canvas.drawImage(layer, box.x, top, box.width, height);
       if (stage.scene) drawLegend(canvas, stage.scene, box);

@@ -22,7 +22,7 @@ function themedHost(theme) {
   const root = document.documentElement;
   const current = root.dataset.theme;
   const host = el('div', { inert: true, 'aria-hidden': 'true' });
-  host.style.cssText = `position: fixed; top: 0; right: 200%; --board-text: ${TEXT_PX}px`;
+  host.style.cssText = `position: fixed; top: 0; right: 200%; --board-text: ${TEXT_PX}px; --view-font: ${TEXT_PX}px`;
   root.dataset.theme = theme ?? current;
   const style = getComputedStyle(root);
   for (const name of new Set(pageCss().match(/--[\w-]+(?=: ?#)/g))) {

@@ -8,6 +8,9 @@ import { stepFigure } from '../step-figure.js';
  * @typedef {{ track: import('../track.js').Track, images: Map<number, string> }} Chapter
  */
 
+/** Finished messages linger for a fixed real time. At this speed they are gone, and do not clutter the picture. */
+const STILL_SPEED = 0.01;
+
 /**
  * Pictures each question, each answer and the last step. Stops early when `signal` aborts.
  * @param {import('./plan.js').Plan} plan
@@ -30,6 +33,7 @@ export async function prepareHandouts(plan, { app, lessons, signal, onProgress }
         track.place = place;
         if (signal.aborted || !(step.asks || step.reveals || track.isLast)) continue;
         const source = await replay(client, { ...track.setup(), commands: track.moment.commands }, track.moment.at);
+        source.run.speed = STILL_SPEED;
         const figure = { ...stepFigure({ track, app, lessons }), title: () => '' };
         images.set(place, (await stillOf(figure, source, 'light')).toDataURL());
       }

@@ -7,18 +7,18 @@ import { wordsOf } from '../takes.js';
 /** @import { Chapter } from './handout-data.js' */
 
 const STYLE = `
-@page { margin: 16mm; @bottom-center { content: counter(page); font: 9pt sans-serif; } }
+@page { margin: 14mm 15mm; @bottom-center { content: counter(page); font: 9pt sans-serif; } }
 @media print { button { display: none; } }
-body { max-width: 180mm; margin: auto; font: 10pt/1.35 system-ui, sans-serif; color: #000; background: #fff; }
+body { max-width: 180mm; margin: auto; font: 10pt/1.3 Arial, sans-serif; color: #000; background: #fff; }
 button { float: right; padding: 0.5em 1.5em; font: inherit; }
 h1 { margin: 0.5em 0; font-size: 17pt; }
 h2 { margin: 0.6em 0 0.3em; font-size: 13pt; break-after: avoid; }
 small { font-weight: 400; }
-p { margin: 0.35em 0; overflow-wrap: anywhere; }
+p { margin: 0.3em 0; overflow-wrap: anywhere; }
 article { margin-top: 1em; border-top: 1.5pt solid; }
 article + article, section { break-inside: avoid; }
-section:has(img) { display: grid; grid-template-columns: 1fr 55%; gap: 1em; margin: 0.4em 0; align-items: start; }
-img { box-sizing: border-box; width: 100%; border: 0.5pt solid #999; }
+section:has(img) { display: grid; grid-template-columns: 1fr 72%; gap: 1em; margin: 0.4em 0; align-items: start; }
+img { width: 100%; }
 .blank { padding-top: 1.1em; border-bottom: 0.5pt solid #777; min-height: 1.2em; }
 .correct { font-weight: 700; }`;
 
@@ -100,7 +100,7 @@ function answerKey(chapter) {
       ${questionAt(chapter, place, true)}
       ${reveals ? labeled(words.speaker.answer, track.words(result) || track.option(track.questionAt(place).answer)) : nothing}
       ${reveals ? track.words(so) : nothing}${asks ? nothing : labeled(words.speaker.notes, track.words(note))}
-      </div>${imageAt(chapter, place)}</section>`,
+      </div>${asks ? nothing : imageAt(chapter, place)}</section>`,
   );
   return [
     labeled(words.lesson.takeaway, track.words(takeaway)),
