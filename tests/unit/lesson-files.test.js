@@ -44,6 +44,7 @@ test('other encodings and Markdown styles give the same lesson', async () => {
   const expected = (await load(MINIMAL)).lesson;
   for (const variant of [
     `\ufeff${MINIMAL.replaceAll('\n', '\r\n')}`,
+    MINIMAL.replaceAll(' ', '\u00a0').replace('Five', 'Five\0'),
     Buffer.from(`\ufeff${MINIMAL}`, 'utf16le'),
     MINIMAL.replaceAll('\n\n', '\n').trimEnd(),
     MINIMAL.replaceAll('\n', ' \t\n'),
@@ -58,7 +59,7 @@ test('other encodings and Markdown styles give the same lesson', async () => {
 test('a mistake gets its line and a suggestion', async () => {
   for (const [right, wrong, line, advice] of [
     ['# A node', 'A node', 1, /# My lesson/],
-    ['gossip 4', 'gossip 99', 4, /newer/],
+    ['gossip 4', 'gossip 99', 4, /version 99/],
     ['gossip 4\n', '', 4, /gossip 4/],
     ['rumor', 'rumr', 5, /mean “rumor”/],
     ['nodes 6', 'node 6', 6, /mean “nodes”/],
@@ -95,6 +96,11 @@ test('a mistake gets its line and a suggestion', async () => {
 test('braces in backticks, underscores in metrics and entities read as intended', async () => {
   const track = await load(withHeading(MINIMAL, 1, '`{up}` = {up} &amp; {false_positives}, {false_positives}'));
   assert.equal(track.said(0, false).replace('\u2060', ''), '{up} = 5 & 0, 0');
+});
+
+test('a very long note is kept as typed', async () => {
+  const note = '_a*'.repeat(20_000);
+  assert.equal((await load(MINIMAL.replace("A speaker's note.", note))).step.note, note);
 });
 
 test('a lesson made from a run replays it exactly, for every protocol', async () => {

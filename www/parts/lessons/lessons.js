@@ -3,7 +3,7 @@ import { View } from '../../view.js';
 import { words } from '../../words.js';
 import { addressOf, placeIn } from './address.js';
 import { COURSE } from './course.js';
-import { loadLesson } from './custom/load.js';
+import { Loader } from './custom/loader.js';
 import { titleOf } from './custom/markdown.js';
 import { builtIn, fileNameOf, packPlan, unpackPlan } from './plans/plan.js';
 import { bandOf } from './theory.js';
@@ -21,7 +21,6 @@ import { Track } from './track.js';
 /** Whoever presses at the very instant at which an answer appears did not mean to skip it. */
 const READ_MS = 600;
 const LETTERS = 'abcde';
-const LOAD_TIMEOUT_MS = 30_000;
 /** @type {Plan} */
 const WHOLE_COURSE = { name: '', lessons: COURSE.map(({ id }) => id) };
 
@@ -36,6 +35,7 @@ export class Lessons {
   offersBack = false;
   /** Whether somebody wanted to go on from a question without an answer. */
   urged = false;
+  loader;
   #app;
   /** @type {ReturnType<App['another']> | null} */
   #second = null;
@@ -59,6 +59,7 @@ export class Lessons {
   constructor(app, menu) {
     this.#app = app;
     this.#menu = menu;
+    this.loader = new Loader(app);
     addEventListener('hashchange', () => this.openAddress());
   }
 
@@ -221,7 +222,7 @@ export class Lessons {
   async rehearsed(item) {
     const app = this.#app;
     if (typeof item !== 'string') {
-      const { lesson, scripts, takes } = await this.#load(item.markdown);
+      const { lesson, scripts, takes } = await this.loader.load(item.markdown);
       return new Track(lesson, scripts, takes, app);
     }
     const lesson = builtIn(item);
@@ -229,23 +230,6 @@ export class Lessons {
     const track = new Track(lesson, scripts, await this.#play(scripts), app);
     track.expected = await this.#expected(track);
     return track;
-  }
-
-  /**
-   * A Markdown lesson can ask for any amount of work, so it gets an engine that can be stopped.
-   * @param {string} markdown
-   */
-  async #load(markdown) {
-    const { client } = await this.#app.another();
-    const timeout = AbortSignal.timeout(LOAD_TIMEOUT_MS);
-    timeout.addEventListener('abort', () => client.end());
-    try {
-      return await loadLesson(markdown, client);
-    } catch (cause) {
-      throw timeout.aborted ? new Error(words.lessonErrors.timeout, { cause }) : cause;
-    } finally {
-      client.end();
-    }
   }
 
   /**

@@ -32,6 +32,8 @@ export class Teaching {
       if (file) this.openFile(file);
       this.#picker.value = '';
     });
+    this.#picker.addEventListener('click', () => lessons.loader.prepare());
+    document.addEventListener('dragenter', () => lessons.loader.prepare());
     // Other dropped files bubble on to the window, where they open as runs.
     document.addEventListener('drop', (event) => {
       const file = event.dataTransfer?.files[0];

@@ -40,6 +40,7 @@ export class Editor {
 
   /** @param {string} id */
   open(id) {
+    this.#lessons.loader.prepare();
     this.#id = id;
     this.#markdown = myLessons.get(id)?.markdown ?? '';
     this.#draw(outlineOf(this.#markdown).length === 0);

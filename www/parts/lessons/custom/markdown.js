@@ -19,8 +19,22 @@ import { METRICS } from './metrics.js';
 export const MAX_LESSON_BYTES = 64_000;
 export const MAX_CAPTION = 140;
 const MAX_STEPS = 200;
+/** Unmatched emphasis takes quadratic time to read, so a longer paragraph keeps its markup as typed. */
+const MAX_STYLED_PARAGRAPH = 1000;
 /** @type {Record<string, string>} */
 const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: '\u00a0', ndash: '–', mdash: '—' };
+
+class BoundedLexer extends Lexer {
+  /**
+   * @param {string} text
+   * @param {Token[]} [tokens]
+   */
+  inlineTokens(text, tokens = []) {
+    if (text.length <= MAX_STYLED_PARAGRAPH) return super.inlineTokens(text, tokens);
+    tokens.push({ type: 'text', raw: text, text });
+    return tokens;
+  }
+}
 
 /** @param {string} text */
 const lineBreaks = (text) => text.split('\n').length - 1;
@@ -50,7 +64,8 @@ function located(tokens, firstLine) {
 function blocksOf(markdown) {
   if (new Blob([markdown]).size > MAX_LESSON_BYTES) throw new Error(words.lessonErrors.size(bytes(MAX_LESSON_BYTES)));
   try {
-    return located(Lexer.lex(markdown), 1);
+    // Pasted text can contain no-break spaces, which hide Markdown syntax, and controls, which SVG does not allow.
+    return located(new BoundedLexer().lex(markdown.replace(/\u00a0|(?![\t\r\n])\p{Cc}/gu, ' ')), 1);
   } catch (cause) {
     throw new Error(words.lessonErrors.nesting, { cause });
   }
