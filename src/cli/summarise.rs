@@ -20,7 +20,7 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
     let mut runs = Runs::default();
     for file in &args.files {
         let text = input::read(file, MAX_FILE_BYTES).map_err(|message| Problem::new("file", message))?;
-        runs.add(file, &text).map_err(|message| Problem::new(&input::printable(file), message))?;
+        runs.add(file, &text, args.partial).map_err(|message| Problem::new(&input::printable(file), message))?;
     }
     let (sweep, _) = runs.first.as_ref().ok_or_else(|| Problem::new("file", "The input contains no runs."))?;
     if (runs.seen.len() as u64) < sweep.runs {
@@ -56,14 +56,22 @@ struct Runs<'a> {
 }
 
 impl<'a> Runs<'a> {
-    fn add(&mut self, file: &'a Path, text: &str) -> Result<(), String> {
+    fn add(&mut self, file: &'a Path, text: &str, partial: bool) -> Result<(), String> {
         if text.trim().is_empty() {
             return Ok(());
         }
         let table = Table::new(text)?;
         self.missing_metrics.extend(table.missing_metrics());
-        for row in table.rows() {
-            let Run { sweep, number, seed, outcome } = row.run()?;
+        let mut rows = table.rows().peekable();
+        while let Some(row) = rows.next() {
+            let Run { sweep, number, seed, outcome } = match row.run() {
+                // A full disk leaves half a row.
+                Err(_) if partial && rows.peek().is_none() && !text.ends_with('\n') => {
+                    note(format!("{}: {}", file.display(), row.error("Skipped an incomplete last row.")));
+                    break;
+                }
+                run => run?,
+            };
             let (first, source) = self.first.get_or_insert_with(|| (sweep.clone(), file));
             if *first != sweep {
                 let source = source.display();

@@ -24,6 +24,16 @@ fn a_killed_sweep_keeps_the_old_file_and_its_finished_runs() {
 }
 
 #[test]
+fn a_partial_summary_skips_an_incomplete_last_row() {
+    let lab = Lab::new("cut-off");
+    let rows = lab.read("sweep.csv");
+    lab.write("cut.csv", &rows[..rows.len() - 100]);
+    lab.refuses("summarize cut.csv", "Line 17");
+    let (_, err) = lab.exits(0, "summarize cut.csv --partial");
+    assert!(err.contains("Line 17: Skipped") && err.contains("Found 15 of 16 runs"), "{err}");
+}
+
+#[test]
 fn a_sweep_does_not_overwrite_its_input() {
     let lab = Lab::new("own-input");
     for (flag, file) in [("--scenario", "mail.gossip"), ("--program", "my_node.py")] {
