@@ -2,6 +2,7 @@
 
 import { isUp, NODE } from '../engine/frame.js';
 import { hasLeft } from '../stage/colors.js';
+import { foldRepeats } from './sequence-repeats.js';
 
 /** @import { LinkedEvent, SequenceData, SequenceSpec, Slice, TraceEvent } from './trace.js' */
 /** @import { Source } from './types.js' */
@@ -56,7 +57,10 @@ export async function loadSequence({ client, run }, spec) {
   const events = await finish(() => client.ask('trace', { nodes, since, until, capacity }));
   const showsAll = nodes.length === 1 && shown.nodes <= SMALL_CLUSTER && spec.until === undefined;
   const lifelines = showsAll ? [...new Set([...nodes, ...allNodes(shown)])] : nodes;
-  return { ...common, explanation: null, nodes: lifelines, events: select(link(events ?? [], run), spec, nodes) };
+  const linked = link(events ?? [], run);
+  const isLive = spec.since === undefined && spec.until === undefined;
+  const kept = select(isLive ? foldRepeats(linked, until) : linked, spec, nodes);
+  return { ...common, explanation: null, nodes: lifelines, events: kept };
 }
 
 /** @param {{ nodes: number }} frame */

@@ -30,9 +30,10 @@ const MIN_GAP = 8;
  * @param {number} options.maxColumns
  * @param {boolean} options.stacked Whether labels stand above their rows rather than beside them.
  * @param {(event: LinkedEvent) => string} [options.detail] A row's second line, if any.
+ * @param {boolean} [options.live] Gives each message a line of its own, since its name may be wider than its arrow.
  * @returns {Layout}
  */
-export function layOut(events, { order, pinned, maxColumns, stacked, detail }) {
+export function layOut(events, { order, pinned, maxColumns, stacked, detail, live }) {
   const columns = assignColumns(events, order, pinned, maxColumns);
   const columnOf = new Map(columns.flatMap((nodes, column) => nodes.map((node) => [node, column])));
   /** @type {Layout} */
@@ -43,7 +44,7 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail }) {
   const bottoms = new Map();
   /** @type {{ left: number, right: number, y: number }[]} */
   const arrows = [];
-  let lastRow = -MIN_GAP;
+  let lastRow = live ? 0 : -MIN_GAP;
   let labelEnd = lastRow;
   for (const event of events) {
     if (layout.y.has(event)) continue;
@@ -72,7 +73,8 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail }) {
       const [left, right] = [column, columnOf.get(event.peer) ?? 0].sort((a, b) => a - b);
       const followsRow = causeY !== undefined && causeY >= lastRow;
       if (!followsRow) y = Math.max(y, lastRow + PITCH);
-      const crossed = arrows.filter((other) => other.left < right && left < other.right).sort((a, b) => a.y - b.y);
+      const crossed = arrows.filter((other) => live || (other.left < right && left < other.right));
+      crossed.sort((a, b) => a.y - b.y);
       for (const other of crossed) if (y > other.y - PITCH && y < other.y + PITCH + SLOPE) y = other.y + PITCH + SLOPE;
       arrows.push({ left, right, y });
     }

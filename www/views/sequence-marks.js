@@ -25,6 +25,7 @@ import { FONT, textWidth, truncate } from './text.js';
  * @property {number} spacing The distance between lifelines.
  * @property {number} stretch
  * @property {number} size The font size of rows.
+ * @property {boolean} live Whether it follows the latest events.
  * @property {import('./types.js').Canvas['press']} press Set if messages can be selected.
  */
 
@@ -97,7 +98,7 @@ export function deliveryAt({ message, arrival }, clock) {
  * @param {LinkedEvent} send
  */
 export function messageArrow(diagram, send) {
-  const { data, clock, spacing, press } = diagram;
+  const { data, clock, press } = diagram;
   const { message } = send;
   if (!message) return nothing;
   const delivery = deliveryAt(send, clock);
@@ -107,10 +108,7 @@ export function messageArrow(diagram, send) {
   const size = Math.min(diagram.size, 26);
   const hasReason = failed && delivery !== 'down';
   const text = hasReason ? `${messageName(send)}: ${words.sequence.deliveries[delivery]}` : messageName(send);
-  const half = textWidth(text, size) / 2;
-  const nearSender = Math.max(Math.min(spacing / 2, half + 60), half + 20);
-  const middle = toward(from, to, Math.min(nearSender, Math.abs(to.x - from.x) / 2 + 6));
-  const labelX = Math.max(diagram.gutter + half, Math.min(diagram.width - half, middle.x));
+  const anchor = labelAnchor(diagram, from, to, textWidth(text, size) / 2);
   const name = { from: send.node, to: send.peer, kind: message.kind, sent_at: send.at };
   const isSelected = sameMessage(name, data.selected);
   const select = () => press?.('selectMessage', name);
@@ -124,9 +122,25 @@ export function messageArrow(diagram, send) {
     aria-label=${press ? messageText(send, delivery) : nothing} @click=${select} @keydown=${onKey}>
     ${path(`M${from.x} ${from.y}L${to.x} ${to.y}`, { color: isSelected ? COLOR.area : 'transparent', width: 26 })}
     ${arrow(from, tip, { color, double: message.shape === 'repair' && !failed })}
-    ${label(labelX, middle.y - size * 0.8, text, { size, weight: 600, color, anchor: 'middle', halo: true })}
+    ${label(anchor.x, anchor.y - size * 0.8, text, { size, weight: 600, color, anchor: 'middle', halo: true })}
     ${failed ? cross(toward(to, from, margin(diagram, send.peer) + 14), 9) : nothing}
     ${nodeTag(diagram, send.node, from)}${nodeTag(diagram, send.peer, to)}</g>`;
+}
+
+/**
+ * The point above which a message is named. In a live diagram, the name starts beside the sender and stays on the
+ * sender's line, which the layout keeps free.
+ * @param {Diagram} diagram
+ * @param {import('./shapes.js').Point} from
+ * @param {import('./shapes.js').Point} to
+ * @param {number} half Half the width of the name.
+ */
+function labelAnchor({ live, spacing, gutter, width }, from, to, half) {
+  const nearSender = Math.max(Math.min(spacing / 2, half + 60), half + 20);
+  const { x, y } = live
+    ? { x: from.x + Math.sign(to.x - from.x) * (half + 12), y: from.y }
+    : toward(from, to, Math.min(nearSender, Math.abs(to.x - from.x) / 2 + 6));
+  return { x: Math.max(gutter + half, Math.min(width - half, x)), y };
 }
 
 /**

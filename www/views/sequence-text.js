@@ -65,8 +65,14 @@ export function rowText(event) {
  */
 export const updateText = (name) => (name.startsWith('“') ? name : words.sequence.update(name.split(' ').at(-1) ?? ''));
 
+/** A longer series may have begun before the loaded events, so its length is not known. */
+const MAX_ATTEMPTS = 9;
+
 /** @param {LinkedEvent} send */
-export const messageName = ({ label }) => translated(label);
+export function messageName({ label, attempts }) {
+  if (!attempts) return translated(label);
+  return `${translated(label)} ×${attempts > MAX_ATTEMPTS ? `${MAX_ATTEMPTS}+` : attempts}`;
+}
 
 /**
  * A message as a sentence.

@@ -72,8 +72,9 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const maxColumns = Math.max(4, Math.round((stacked ? width : width - 260) / MIN_SPACING));
   const counters = spec.counters ?? (data.explanation !== null && data.events.some(isRefutation));
   const detail = (/** @type {LinkedEvent} */ event) => detailText(event, counters);
+  const options = { pinned: data.nodes, maxColumns, stacked, detail, live: !isWhole };
   const place = (/** @type {LinkedEvent[]} */ events) =>
-    layOut(events, { order: nodeOrder(events, data, spec), pinned: data.nodes, maxColumns, stacked, detail });
+    layOut(events, { ...options, order: nodeOrder(events, data, spec) });
   let layout = place(isWhole ? data.events : latest(data.events, MAX_LATEST));
   const overflows = () => layout.height > room || layout.columnOf.size > Math.max(maxColumns, data.nodes.length);
   for (let count = MAX_LATEST; !isWhole && overflows() && count > 2; ) {
@@ -109,6 +110,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
     spacing,
     stretch,
     size,
+    live: options.live,
     press: spec.since === undefined && spec.until === undefined ? press : undefined,
   };
 }

@@ -130,6 +130,8 @@ export interface LinkedEvent extends Omit<TraceEvent, 'cause' | 'basis'> {
   basis?: LinkedEvent;
   /** Of a send that was delivered. */
   arrival?: LinkedEvent;
+  /** Of a failed send that stands for several identical ones. */
+  attempts?: number;
 }
 
 export interface SequenceData {
