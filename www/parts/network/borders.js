@@ -30,7 +30,30 @@ export function bordersOf(layout, sides, size) {
   const line = lineBetween(layout, sides, size);
   if (line) return aroundNumber(layout, line);
   if (layout.blocks.length === 1) return withinBlock(layout, layout.blocks[0], sides);
-  return layout.style === 'ring' ? acrossRing(layout, sides) : [];
+  return layout.style === 'ring' ? throughRing(layout, sides) : [];
+}
+
+/**
+ * Joins the bars between the sides into one wall, along the ring's long axis. If a side is scattered around the ring,
+ * a wall would separate nodes that can talk, so the bars stay apart.
+ * @param {Layout} layout
+ * @param {number[]} sides
+ * @returns {Line[]}
+ */
+function throughRing(layout, sides) {
+  const bars = acrossRing(layout, sides);
+  if (bars.length !== new Set(sides).size) return bars;
+  const { middle, track } = layout;
+  const reach = track ? track.rx - track.ry : 0;
+  const clamp = (/** @type {number} */ value, /** @type {number} */ center, /** @type {number} */ limit) =>
+    Math.max(center - limit, Math.min(center + limit, value));
+  const xs = bars.map(([, , x]) => clamp(x, middle.x, Math.max(0, reach)));
+  const ys = bars.map(([, , , y]) => clamp(y, middle.y, Math.max(0, -reach)));
+  /** @type {Line[]} */
+  const inner = bars.map(([, , x, y], i) => [x, y, xs[i], ys[i]]);
+  inner.push([Math.min(...xs), Math.min(...ys), Math.max(...xs), Math.max(...ys)]);
+  const visible = inner.flatMap((line) => aroundNumber(layout, line));
+  return [...bars, ...visible.filter(([x1, y1, x2, y2]) => Math.hypot(x2 - x1, y2 - y1) > 1)];
 }
 
 /** A line in each gutter between neighbors that may not talk. @param {Block[]} blocks @param {number[]} sides @returns {Line[]} */

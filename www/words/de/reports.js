@@ -139,6 +139,7 @@ export default {
   'Health score': 'Health-Score',
   'Queued broadcasts': 'Wartende Broadcasts',
   Role: 'Rolle',
+  others: 'andere',
   master: 'Master',
   'replica of node #': 'Replikat von Knoten #',
   'Voted in epoch': 'Gewählt in Epoche',

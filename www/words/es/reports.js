@@ -139,6 +139,7 @@ export default {
   'Health score': 'Índice de salud',
   'Queued broadcasts': 'Difusiones en cola',
   Role: 'Rol',
+  others: 'otros',
   master: 'maestro',
   'replica of node #': 'réplica del nodo #',
   'Voted in epoch': 'Votó en la época',
