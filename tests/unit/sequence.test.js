@@ -1,9 +1,12 @@
 // The Sequence view, held to the trace under every protocol.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { traceApi } from '../../www/engine/tracing.js';
 import splitVote from '../../www/parts/lessons/course/two-masters-die.js';
+import detectors from '../../www/parts/lessons/course/who-is-alive.js';
+import { scriptsOf } from '../../www/parts/lessons/takes.js';
 import { layOut } from '../../www/views/sequence-layout.js';
-import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
+import { glue, PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
 import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
 
 const kind = 'sequence';
@@ -23,9 +26,16 @@ for (const protocol of PROTOCOLS) {
     const source = traced(eventful(protocol), 26);
     const all = messages(source.trace(), 26e6);
     for (const canvas of [PROJECTOR, WORKBENCH, PHONE]) {
-      const latest = await view(source, { kind, nodes: [1, 2, 3, 4, 5, 6] }, canvas);
+      const latest = await view(source, { kind, nodes: [1, 2, 3, 4, 5, 6], since: 0 }, canvas);
       assert.deepEqual(arrows(latest), all.slice(-arrows(latest).length));
       assert.ok(latest.height <= canvas.height);
+      const live = await view(source, { kind }, canvas);
+      const baselines = live.all(/data-message=.*?<text x="[^"]*" y="([^"]*)"/gs).sort((a, b) => a - b);
+      assert.equal(baselines.length, arrows(live).length);
+      assert.ok(
+        baselines.slice(1).every((y, i) => y - baselines[i] >= 26),
+        'message names do not overlap',
+      );
       for (const node of [5, 6]) {
         const chain = await view(source, { kind, why: { node } }, canvas);
         assert.deepEqual(arrows(chain), messages(source.why(node).events, 26e6));
@@ -77,4 +87,32 @@ test('a trace that follows the run equals one made afresh', () => {
   const source = traced(eventful('swim'), 12);
   for (const until of [2e6, 9e6, 5e6]) source.trace({ until });
   assert.deepEqual(source.trace(), traced(eventful('swim'), 12).trace());
+});
+
+test('a live diagram folds retries into one arrow that counts them', async () => {
+  const source = traced('protocol redis; nodes 8; at 1s kill 3', 11);
+  const drawn = await view(source, { kind, nodes: [1, 3] });
+  const retries = drawn.data.events.filter(({ label }) => label === 'TCP SYN');
+  const sent = source.trace().filter(({ node, peer, name }) => node === 1 && peer === 3 && name === retries[0].name);
+  assert.ok(retries.length <= 2 && drawn.texts.includes('TCP SYN ×9+'));
+  assert.equal(
+    retries.reduce((sum, { attempts = 1 }) => sum + attempts, 0),
+    sent.length,
+  );
+});
+
+test('the failure detector lesson shows one whole indirect probe', () => {
+  const { setup, steps } = new Map(scriptsOf(detectors, glue.parse_scenario(detectors.scenario))).get('trio');
+  const engine = new glue.Workshop(setup);
+  const until = Number.parseInt(steps[0].until, 10) * 1000;
+  engine.command(steps[0].does[0]);
+  engine.advance(until, Infinity);
+  const api = traceApi(
+    () => glue,
+    () => engine,
+  );
+  let events;
+  while (!events) events = api.trace({ nodes: [], since: 0, until, capacity: 1000 }).result;
+  const route = (event) => (event ? route(events[event.cause]) + (event.kind === 'receive' ? event.node : '') : '');
+  assert.ok(events.map(route).includes('2321'));
 });

@@ -1,9 +1,9 @@
 /** Cards in layers, from top to bottom: the versions of a value, and which descends from which. */
 import { nothing } from '../vendor/lit-html-3.3.3.js';
-import { translated } from '../words.js';
+import { translated, words } from '../words.js';
 import { drawCard, fittingSize } from './card.js';
 import { drawNotes, noteText } from './graph-notes.js';
-import { arrow, disc, label, paragraph, path, translate } from './shapes.js';
+import { arrow, COLOR, disc, label, paragraph, path, translate } from './shapes.js';
 
 /** @import { Edge, Graph, Vertex } from './reports.js' */
 /** @import { Box } from './shapes.js' */
@@ -41,17 +41,31 @@ function drawEdge(edge, parent, child, width, labeled) {
 }
 
 /**
+ * A wall between two siblings whose writers cannot reach each other.
+ * @param {number} x
+ * @param {number} y
+ * @param {number} height
+ * @param {boolean} labeled
+ */
+const drawPartition = (x, y, height, labeled) => [
+  path(`M${x} ${y - height / 2}v${height}`, { color: COLOR.ink, width: 8 }),
+  label(x, y - height / 2 - 24, labeled ? words.views.partition : '', { size: 28, weight: 700, anchor: 'middle' }),
+];
+
+/**
  * Draws the latest layers that fit, and at least three.
  * @param {Graph} graph
  * @param {number} width
  * @param {number} height
  */
-export function drawLayers({ vertices, edges, notes }, width, height) {
+export function drawLayers({ vertices, edges, notes, sides = [] }, width, height) {
   const sorted = vertices.toSorted((a, b) => Number(a.layer) - Number(b.layer));
   const shown = Math.max(3, Math.floor(height / MIN_LAYER_HEIGHT));
   const layers = [...Map.groupBy(sorted, ({ layer }) => layer).values()].slice(-shown);
   const pair = width >= WIDE ? layers.findLast((layer) => layer.length === 2) : undefined;
-  const footer = pair ? '' : notes.map(noteText).join(' · ');
+  const newest = layers.at(-1) ?? [];
+  const isSplit = newest.length === 2 && sides[newest[0].node - 1] !== sides[newest[1].node - 1];
+  const footer = pair && !isSplit ? '' : notes.map(noteText).join(' · ');
   const room = height - (footer ? 40 : 4);
   const optionsOf = (/** @type {Vertex[]} */ layer) => ({
     width: layer === pair ? width * 0.31 : width / layer.length - 12,
@@ -79,6 +93,11 @@ export function drawLayers({ vertices, edges, notes }, width, height) {
       return [layer === pair && vertex.node ? tie : nothing, translate(x - card.width / 2, y, card.body)];
     });
     y += heights[depth] + gap;
+    if (isSplit)
+      return [
+        row,
+        layer === newest ? drawPartition(width / 2, middle, heights[depth], layer === pair && depth > 0) : nothing,
+      ];
     return [row, layer === pair ? drawNotes(notes, { x: width / 2, y: middle }, width * 0.18) : nothing];
   });
   const arrows = edges.map((edge) => {

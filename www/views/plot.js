@@ -2,7 +2,7 @@
 import { scaleLinear, scaleLog } from '../vendor/d3-scale-4.0.3.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal, words } from '../words.js';
-import { COLOR, circle, cross, heading, label, legend, NARROW, path, translate } from './shapes.js';
+import { COLOR, circle, cross, heading, label, legend, NARROW, paragraph, path, translate } from './shapes.js';
 import { FONT, textWidth, truncate } from './text.js';
 
 /** @import { Box, Point } from './shapes.js' */
@@ -14,6 +14,7 @@ const DASHES = ['10 9', '1 8', '16 8 1 8', '5 14'];
 const ROW = 30;
 const MIN_HEIGHT = 170;
 const MIN_WIDTH_FOR_MARK_LABELS = 320;
+const MIN_WIDTH_FOR_LINE_LABELS = 740;
 
 /** @param {number} value */
 const formatValue = (value) => decimal(value, Math.abs(value) < 1 ? 3 : Math.abs(value) < 100 ? 1 : 0, 0);
@@ -226,13 +227,28 @@ function drawMarks({ marks = [] }, { x, y, area }, place) {
 }
 
 /**
+ * @param {Plot} plot
+ * @param {Scales} scales
+ */
+function drawLineLabels({ lines }, { x, y, area }) {
+  return lines.map((line) => {
+    if (!line.labelAt) return nothing;
+    const style = { size: 24, weight: 700, color: lineStyle(line, lines).color, halo: true };
+    return paragraph(x(line.labelAt.x), y(line.labelAt.y), line.label, area.width * 0.31, style).body;
+  });
+}
+
+/**
  * Draws everything but the title into a box.
  * @param {Plot} plot
  * @param {Box} box
  */
 export function drawPlot(plot, box) {
   const { lines, threshold } = plot;
-  const named = lines.filter((line) => line.label).map((line) => ({ text: line.label, line: lineStyle(line, lines) }));
+  const isWide = box.width >= MIN_WIDTH_FOR_LINE_LABELS;
+  const named = lines
+    .filter((line) => line.label && !(isWide && line.labelAt))
+    .map((line) => ({ text: line.label, line: lineStyle(line, lines) }));
   const key = legend(named, box.width);
   const limits = threshold ? [threshold.value * 1.2, ...(threshold.values ?? [])] : [];
   const x = scaleOf(
@@ -262,6 +278,7 @@ export function drawPlot(plot, box) {
     label(area.x + area.width / 2, bottom + ROW + 17, plot.x.label, { color: COLOR.soft, anchor: 'middle' }),
     drawLines(plot, scales),
     drawAxes(plot, scales),
+    isWide ? drawLineLabels(plot, scales) : nothing,
     drawThreshold(plot, scales, place),
     drawMarks(plot, scales, place),
     translate(box.x, bottom + below, key.body),

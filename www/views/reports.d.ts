@@ -166,6 +166,8 @@ export interface GraphQuery {
 }
 
 export interface Graph {
+  /** Each node's side of a partition. The view adds this. */
+  sides?: number[];
   name: string;
   title: string;
   /**

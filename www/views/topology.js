@@ -57,8 +57,10 @@ function drawGraph(graph, spec, { width, height, press }) {
 
 /** @type {ViewKind<TopologySpec, Graph>} */
 export const topologyView = {
-  load: ({ client }, { graph = 'neighbors', nodes, key, since }) =>
-    client.ask('graph', { name: graph, nodes, key, since }),
+  async load({ client, run }, { graph: name = 'neighbors', nodes, key, since }) {
+    const graph = await client.ask('graph', { name, nodes, key, since });
+    return run.shown.cut ? { ...graph, sides: run.cuts?.sides } : graph;
+  },
 
   draw(graph, spec, { width, height, press }) {
     const say = words.views;

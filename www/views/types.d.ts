@@ -13,7 +13,7 @@ import type { Graph, Row } from './reports.js';
 /** A run and the engine that plays it. `app` and `app.beside` are sources. */
 export interface Source {
   client: Pick<EngineClient, 'ask'>;
-  run: Pick<Run, 'shown' | 'clock' | 'version' | 'protocol' | 'acts' | 'playing'>;
+  run: Pick<Run, 'shown' | 'clock' | 'version' | 'protocol' | 'acts' | 'playing'> & Partial<Pick<Run, 'cuts'>>;
 }
 
 export interface BaseSpec {
@@ -53,6 +53,8 @@ export interface StateSpec extends BaseSpec {
    * its `timestamp`, or select the writers' `update:` rows in its place.
    */
   merge?: string;
+  /** Marks values only as changed or unchanged, for data whose copies cannot tell which is newer. */
+  changesOnly?: boolean;
 }
 
 /** A gauge over time. Charts of one gauge in one host share their y axis. */
@@ -113,6 +115,8 @@ export interface PlotLine {
   area?: boolean;
   /** Marks each sample. */
   dots?: boolean;
+  /** Moves the label from the legend into a wide plot, with its top left corner at these values. */
+  labelAt?: { x: number; y: number };
 }
 
 export interface Plot {

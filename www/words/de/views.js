@@ -11,6 +11,8 @@ export default {
     missing: 'fehlt',
     hint: 'für einen anderen Knoten verwahrt',
   },
+  unchanged: 'unverändert',
+  partition: 'Partition',
   truth: {
     running: 'läuft',
     paused: 'pausiert',

@@ -11,6 +11,8 @@ export default {
     missing: 'missing',
     hint: 'held for another node',
   },
+  unchanged: 'unchanged',
+  partition: 'partition',
   truth: {
     running: 'running',
     paused: 'paused',

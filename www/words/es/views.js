@@ -11,6 +11,8 @@ export default {
     missing: 'falta',
     hint: 'guardado para otro nodo',
   },
+  unchanged: 'sin cambios',
+  partition: 'partición',
   truth: {
     running: 'activo',
     paused: 'en pausa',

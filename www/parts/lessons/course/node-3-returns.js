@@ -9,6 +9,7 @@ const PEER = 2;
 
 /** @param {string} since */
 const exchange = (since) => [{ kind: 'state', title: '', nodes: [3, PEER], sections: ['data'], messages: 2, since }];
+const DISKS = { kind: 'state', title: 'disks', nodes: [1, 2, 3, 4], sections: ['data'], since: 'wipe' };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -25,10 +26,8 @@ export default {
         'Node 3 restarts with {pizza} on its disk.',
         'Node 3 asks node {peer} and gets {sushi}. This is called a pull.',
       ],
-      wipe: [
-        'Node 3 crashes again, and this time it loses its disk.',
-        'Even with an empty disk, node 3 catches up in one pull.',
-      ],
+      wipe: 'Node 3 crashes again, and this time it loses its disk.',
+      refill: ['Node 3 asks a peer again.', 'Even with an empty disk, node 3 catches up in one pull.'],
       end: 'A pull takes one request. A push depends on being picked.',
     },
     question: 'If no message is lost, which method is always fast?',
@@ -42,6 +41,7 @@ export default {
       'chance. That took longer in {late} of {runs} runs, including this one.',
     takeaway: 'A restarted node should pull the updates it missed.',
     labels: {
+      disks: 'What each node has on disk',
       stale: 'Time until node 3 catches up',
       pull: 'Pull: it asks a peer',
       push: 'Push: it waits to be picked',
@@ -58,7 +58,8 @@ export default {
     { name: 'miss', does: ['kill 3', 'inject 1 {sushi}'], until: 'all know' },
     { name: 'guess', asks: ['push', 'pull', 'neither'], view: { focus: [3], traffic: { kinds: [] } } },
     { name: 'back', does: ['restart 3'], until: 'node 3 knows', reveals: true, show: exchange('back') },
-    { name: 'wipe', does: ['kill 3', 'restart 3 empty'], until: 'node 3 knows', show: exchange('wipe') },
+    { name: 'wipe', does: ['kill 3', 'restart 3 empty'], until: '1 ms', show: [DISKS] },
+    { name: 'refill', until: 'node 3 knows', show: [{ ...DISKS, since: 'refill' }] },
     { name: 'end', show: [{ figure: 'bars', of: 'stale' }] },
   ],
   casts: { push: { knobs: { mode: 'push' } } },
@@ -72,10 +73,11 @@ export default {
   answer: () => 'pull',
   holds: ({ main, push }) =>
     [main, push].every((take) => allLivingKnow(take.miss) && !knows(take.miss, 3) && says(take.miss, 3) === words.values.pizza &&
-      allLivingKnow(take.back) && says(take.wipe, 3) === words.values.sushi) &&
-    lasted(main.back) <= PULL_AT_MOST_US && lasted(main.wipe) <= PULL_AT_MOST_US,
+      allLivingKnow(take.back) && says(take.refill, 3) === words.values.sushi) &&
+    lasted(main.back) <= PULL_AT_MOST_US && lasted(main.refill) <= PULL_AT_MOST_US,
   picked: ({ main, push }) =>
-    [main.back, main.wipe].every(({ deliveries }) => deliveries.at(-1)?.from === PEER) &&
+    main.back.deliveries.at(-1)?.from === PEER &&
+    !knows(main.wipe, 3) &&
     lasted(push.back) > PULL_AT_MOST_US,
   odds: {
     late: { share: 0.1745, runs: 2000, happens: ({ push }) => lasted(push.back) > PULL_AT_MOST_US },

@@ -1,6 +1,13 @@
 import { count, words } from '../../../words.js';
 import { allLivingKnow, informedByRound, roundsOf, unaware } from '../reading.js';
 
+/** Free space beside each line of the closing plot, in rounds and percent. */
+const LABEL_POSITIONS = [
+  { x: 0.25, y: 105 },
+  { x: 6.9, y: 76 },
+  { x: 7.5, y: 40 },
+];
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'recap',
@@ -78,9 +85,10 @@ export default {
   },
   plots: {
     informed({ main: { crash, heal }, large: { scale } }, label) {
-      const lines = Object.entries({ crash, scale, heal }).map(([name, moment]) => {
+      const lines = Object.entries({ crash, scale, heal }).map(([name, moment], index) => {
         const y = informedByRound(moment).map((informed) => (100 * informed) / moment.frame.up);
-        return { label: label(name), x: [...y.keys()], y, dots: name === 'scale', dashed: name === 'heal' };
+        const labelAt = LABEL_POSITIONS[index];
+        return { label: label(name), labelAt, x: [...y.keys()], y, dots: name === 'scale', dashed: name === 'heal' };
       });
       return {
         title: label('informed'),

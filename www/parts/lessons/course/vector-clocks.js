@@ -13,7 +13,8 @@ export default {
     name: 'Dynamo: vector clocks',
     steps: {
       first: 'A cart’s vector clock counts the writes made through each node.',
-      left: 'A partition separates nodes 2 and 4. Node 2 adds salad.',
+      split: 'A partition separates nodes 2 and 4.',
+      left: 'Node 2 adds salad.',
       right: 'Node 4 has not seen the salad. It adds tea to the old cart.',
       guess: 'A version replaces another only if none of its counters is lower.',
       heal: 'The two writes are concurrent, so each replica keeps both carts.',
@@ -40,7 +41,14 @@ export default {
   show: [VERSIONS],
   steps: [
     { name: 'first', does: ['put 2 item pizza'], until: '1 s', duration: 1, show: [REPLICAS] },
-    { name: 'left', does: ['partition 1-3 | 4-8', 'put 2 item salad'], until: '6 s', duration: 2 },
+    {
+      name: 'split',
+      does: ['partition 1-3 | 4-8'],
+      until: '1 ms',
+      show: ['stage'],
+      view: { focus: [2, 4], traffic: { kinds: [] } },
+    },
+    { name: 'left', does: ['put 2 item salad'], until: '6 s', duration: 2 },
     { name: 'right', does: ['put 4 item tea'], until: '6 s', duration: 2 },
     { name: 'guess', asks: ['salad', 'tea', 'both'] },
     {

@@ -5,6 +5,7 @@ import { lasted, mournedBy } from '../reading.js';
 
 const DETECTORS = ['short', 'long', 'swim'];
 const CHAIN = { kind: 'sequence', why: { node: 1, about: { node: 3 } }, until: 'wrong', weight: 2.2 };
+const PROBE = { kind: 'sequence', nodes: [1, 2, 3], startedBy: [1], hide: ['command'], since: 'probe', until: 'probe' };
 const PAIR = { focus: [3], traffic: { nodes: [3] } };
 const NO_TRAFFIC = { traffic: { kinds: [] } };
 /** @type {import('../types.js').Shown} */
@@ -32,6 +33,7 @@ export default {
       beat: 'Node 3 sends every other node a heartbeat once a second.',
       lost: 'The network loses two heartbeats to node 1 in a row.',
       wrong: ['Node 1 has a timeout of 2 seconds.', 'A false positive: node 1 declares a live node dead.'],
+      probe: 'SWIM, another detector, pings a node. With no ack, it asks others to try.',
       guess: '20 nodes, 20% loss. SWIM asks three other nodes to check, then waits 5 s or more.',
       calm: [
         'Each detector runs for 30 seconds. No node crashes.',
@@ -81,6 +83,7 @@ export default {
       show: ['stage', CHAIN],
       view: { ...PAIR, ...NO_TRAFFIC },
     },
+    { name: 'probe', on: 'trio', does: ['cut 1 > 3'], until: '1100 ms', duration: 6, show: [PROBE] },
     { name: 'guess', on: DETECTORS, asks: DETECTORS },
     {
       name: 'calm',
@@ -113,6 +116,7 @@ export default {
     { name: 'end', on: DETECTORS, show: [MISTAKES, { figure: 'bars', of: 'detection' }] },
   ],
   casts: {
+    trio: { nodes: 3, protocol: 'swim', dice: 14, knobs: { 'tcp-fallback': 'false' } },
     short: { nodes: 20 },
     long: { nodes: 20, knobs: { timeout: '5s' } },
     swim: { nodes: 20, protocol: 'swim', knobs: { loss: '20%' } },

@@ -8,10 +8,8 @@ export default {
       'Knoten 3 startet neu, mit {pizza} auf der Platte.',
       'Knoten 3 fragt Knoten {peer} und erhält {sushi}. Das heißt Pull.',
     ],
-    wipe: [
-      'Knoten 3 stürzt wieder ab und verliert diesmal seine Platte.',
-      'Auch mit leerer Platte holt Knoten 3 mit einem Pull auf.',
-    ],
+    wipe: 'Knoten 3 stürzt wieder ab und verliert diesmal seine Platte.',
+    refill: ['Knoten 3 fragt wieder nach.', 'Auch mit leerer Platte holt Knoten 3 mit einem Pull auf.'],
     end: 'Ein Pull braucht eine Runde. Auf einen Push zu warten ist Glückssache.',
   },
   question: 'Was geht ohne Paketverlust immer schnell?',
@@ -25,6 +23,7 @@ export default {
     'treffen. Das dauerte in {late} von {runs} Läufen länger, so auch hier.',
   takeaway: 'Nach einem Neustart holt man Verpasstes per Pull.',
   labels: {
+    disks: 'Was jeder Knoten auf der Platte hat',
     stale: 'Zeit, bis Knoten 3 aufgeholt hat',
     pull: 'Pull: Er fragt nach',
     push: 'Push: Er wartet',

@@ -2,7 +2,8 @@ export default {
   name: 'Dynamo: Vektoruhren',
   steps: {
     first: 'Die Vektoruhr eines Warenkorbs zählt die Schreibzugriffe je Knoten.',
-    left: 'Eine Partition trennt Knoten 2 und 4. Knoten 2 fügt Salat hinzu.',
+    split: 'Eine Partition trennt Knoten 2 und 4.',
+    left: 'Knoten 2 fügt Salat hinzu.',
     right: 'Knoten 4 kennt den Salat nicht. Er legt Tee in den alten Korb.',
     guess: 'Eine Version ersetzt eine andere nur, wenn keiner ihrer Zähler kleiner ist.',
     heal: 'Die Schreibzugriffe sind nebenläufig, also behält jedes Replikat beide Körbe.',

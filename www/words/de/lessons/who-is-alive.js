@@ -7,6 +7,7 @@ export default {
       'Knoten 1 hat einen Timeout von 2 Sekunden.',
       'Ein Fehlalarm: Knoten 1 erklärt einen laufenden Knoten für tot.',
     ],
+    probe: 'Der Detektor SWIM pingt einen Knoten. Ohne Ack lässt er es andere versuchen.',
     guess: '20 Knoten, 20 % Verlust. SWIM lässt drei andere nachprüfen und wartet dann mindestens 5 s.',
     calm: [
       'Jeder Detektor läuft 30 Sekunden. Kein Knoten stürzt ab.',

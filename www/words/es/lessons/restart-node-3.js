@@ -8,10 +8,8 @@ export default {
       'El nodo 3 se reinicia con {pizza} en su disco.',
       'El nodo 3 pregunta al nodo {peer} y recibe {sushi}. Esto se llama pull.',
     ],
-    wipe: [
-      'El nodo 3 vuelve a caerse, y esta vez pierde el disco.',
-      'Incluso con el disco vacío, al nodo 3 le basta un pull.',
-    ],
+    wipe: 'El nodo 3 vuelve a caerse, y esta vez pierde el disco.',
+    refill: ['El nodo 3 vuelve a preguntar.', 'Incluso con el disco vacío, al nodo 3 le basta un pull.'],
     end: 'Un pull tarda un turno. Esperar un push es cuestión de suerte.',
   },
   question: 'Sin mensajes perdidos, ¿qué es siempre rápido?',
@@ -25,6 +23,7 @@ export default {
     'nodo 3 al azar. Eso tardó más en el {late} de {runs} ejecuciones, como aquí.',
   takeaway: 'Un nodo reiniciado debe pedir lo que se perdió.',
   labels: {
+    disks: 'Lo que cada nodo tiene en disco',
     stale: 'Tiempo hasta ponerse al día',
     pull: 'Pull: pregunta a otro nodo',
     push: 'Push: espera a que lo elijan',

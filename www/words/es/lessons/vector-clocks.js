@@ -2,7 +2,8 @@ export default {
   name: 'Dynamo: relojes vectoriales',
   steps: {
     first: 'El reloj vectorial de un carrito cuenta las escrituras hechas en cada nodo.',
-    left: 'Una partición separa los nodos 2 y 4. El nodo 2 añade ensalada.',
+    split: 'Una partición separa los nodos 2 y 4.',
+    left: 'El nodo 2 añade ensalada.',
     right: 'El nodo 4 no ha visto la ensalada. Añade té al carrito antiguo.',
     guess: 'Una versión sustituye a otra solo si ninguno de sus contadores es menor.',
     heal: 'Las dos escrituras son concurrentes: cada réplica conserva ambos carritos.',

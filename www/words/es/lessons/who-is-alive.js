@@ -7,6 +7,7 @@ export default {
       'El nodo 1 tiene un tiempo de espera de 2 segundos.',
       'Un falso positivo: el nodo 1 declara muerto a un nodo vivo.',
     ],
+    probe: 'SWIM, otro detector, hace ping a un nodo. Sin ack, pide a otros que prueben.',
     guess: '20 nodos, 20 % de pérdida. SWIM pide a otros tres que comprueben y espera 5 s o más.',
     calm: [
       'Cada detector funciona 30 segundos. Ningún nodo se cae.',
