@@ -25,7 +25,7 @@ test('gossip-lab sweeps', () => assert.match(lab('sweep --nodes 50 --runs 10 --c
 
 test('gossip-lab reads a configuration', () => {
   writeFileSync(join(cwd, 'consul.hcl'), 'gossip_lan {\n  probe_interval = "2s"\n}\n');
-  assert.match(lab('advise consul.hcl --nodes 3 --runs 2'), /probe_interval/);
+  assert.match(lab('advise consul.hcl --nodes 3 --runs 10'), /probe_interval/);
 });
 
 test('gossip-lab passes a correct Python program', () => {
