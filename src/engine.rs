@@ -19,7 +19,7 @@ use crate::sim::history::{Branch, History};
 use crate::sim::network::Cuts;
 use crate::sim::{self, Simulation};
 use crate::time::{Duration, Instant};
-use branches::BranchView;
+pub use branches::BranchView;
 use log::LogLine;
 use message::{MessageView, Name};
 use minds::{DetectionView, MindView, Others};

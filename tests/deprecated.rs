@@ -71,3 +71,9 @@ fn names_resolve() {
     assert_eq!(tally::name(Update { subject: protocols::central::MASTER, version: 2 }), "1:2");
     assert_eq!(protocols::find("rumor").unwrap().info.name, protocols::REGISTRY[0].info.name);
 }
+
+// Callers may move these protocols to another thread.
+const _: () = {
+    const fn is_send<T: Send + std::panic::UnwindSafe>() {}
+    is_send::<(protocols::swim::Swim, protocols::serf::Serf, protocols::consul::Consul)>();
+};

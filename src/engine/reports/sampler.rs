@@ -8,8 +8,8 @@ use super::{Truth, micros};
 use crate::protocol::{Belief, NodeId};
 use crate::report::{Detector, Reading};
 use crate::time::{Duration, Instant};
-use std::cell::RefCell;
 use std::collections::BTreeSet;
+use std::sync::Mutex;
 
 /// How many gauges can follow a run without starting over.
 const MAX_SAMPLERS: usize = 2;
@@ -29,7 +29,10 @@ pub(super) enum Source {
 
 /// The most recently used samplers of a run.
 #[derive(Default)]
-pub(in crate::engine) struct Samplers(RefCell<Vec<Sampler>>);
+pub(in crate::engine) struct Samplers(
+    // Not a `RefCell`, which would keep `Run` from being `UnwindSafe`.
+    Mutex<Vec<Sampler>>,
+);
 
 pub(super) struct Sampler {
     source: Source,
@@ -75,7 +78,7 @@ impl Samplers {
         period: Duration,
         present: &dyn World,
     ) -> Option<Sampler> {
-        let mut samplers = self.0.borrow_mut();
+        let mut samplers = self.0.lock().expect("no earlier sampling panicked");
         let index = samplers.iter().position(|sampler| sampler.source == *source)?;
         let sampler = samplers.remove(index);
         let (reached, acted) = (sampler.world.now(), sampler.world.acted());
@@ -86,7 +89,7 @@ impl Samplers {
     }
 
     pub(super) fn put(&self, sampler: Sampler) {
-        let mut samplers = self.0.borrow_mut();
+        let mut samplers = self.0.lock().expect("no earlier sampling panicked");
         samplers.insert(0, sampler);
         samplers.truncate(MAX_SAMPLERS);
     }

@@ -6,8 +6,7 @@ use super::standing::Standing;
 use crate::knob::{Kind, Knob};
 use crate::protocol::Wire;
 use crate::settings::Settings;
-use std::cell::OnceCell;
-use std::rc::Rc;
+use std::sync::{Arc, OnceLock};
 
 /// A version byte, a nonce and an AES-GCM tag (`security.go: encryptOverhead`).
 const ENCRYPTION: u32 = 1 + 12 + 16;
@@ -40,8 +39,8 @@ pub struct Format {
     /// False for `model=early`, which counts data segments only.
     counts_connections: bool,
     /// Computed at the first push/pull.
-    members: Rc<OnceCell<CompressedList>>,
-    status_times: Rc<OnceCell<CompressedList>>,
+    members: Arc<OnceLock<CompressedList>>,
+    status_times: Arc<OnceLock<CompressedList>>,
 }
 
 impl Format {
@@ -57,8 +56,8 @@ impl Format {
             encryption: settings.on("encryption"),
             tcp_only: settings.choice("transport") == "tcp",
             counts_connections: settings.choice("model") == "measured",
-            members: Rc::default(),
-            status_times: Rc::default(),
+            members: Arc::default(),
+            status_times: Arc::default(),
         }
     }
 
