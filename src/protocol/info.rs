@@ -15,7 +15,7 @@ pub struct Info {
     pub label: &'static str,
     /// What it is and where it comes from.
     pub help: &'static str,
-    /// Its own knobs. One with the name of a shared knob, such as `latency`, takes its place; `tests/contract.rs` lists these, and sees
+    /// Its own knobs. One with the name of a shared knob, such as `latency`, takes its place; `src/contract/` lists these, and sees
     /// to it that the kinds agree.
     pub knobs: &'static [Knob],
     /// Its messages; [`Wire::kind`](super::Wire::kind) is a position here.

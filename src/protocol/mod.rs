@@ -21,7 +21,7 @@
 //!
 //! And what not: a message may be lost, come twice, late or out of order, and from a node that has crashed or forgotten since.
 //! A node never sends to itself. Whatever differs between two runs with the same seed (an unordered container, an address, a clock of
-//! one's own) makes rewinding and links lie; `tests/contract.rs` looks for that.
+//! one's own) makes rewinding and links lie; `src/contract/` looks for that.
 
 mod context;
 mod info;

@@ -54,7 +54,7 @@ impl Registry {
         self.entries.iter().chain(self.unlisted).find(|entry| entry.info.name == name).ok_or_else(|| {
             let hint = nearest(name, self.names()).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
             let names = self.names().collect::<Vec<_>>().join(", ");
-            Problem::new("protocol", format!("There is no protocol “{name}”; there are {names}.{hint}"))
+            Problem::new("protocol", format!("Unknown protocol “{name}”. Available protocols: {names}.{hint}"))
         })
     }
 
@@ -101,7 +101,7 @@ mod tests {
             |name: &str| Setup { protocol: name.into(), nodes: "3".into(), seed: "1".into(), ..Setup::default() };
         assert_eq!(registry.begin(&setup("mail")).unwrap().status().nodes, 3);
         let error = registry.check(&setup("rumor")).unwrap_err();
-        assert_eq!(error.to_string(), "protocol: There is no protocol “rumor”; there are mail.");
+        assert_eq!(error.to_string(), "protocol: Unknown protocol “rumor”. Available protocols: mail.");
     }
 
     #[test]

@@ -4,8 +4,8 @@ import { linkTo, press, status } from '../browser/fixtures.js';
 import { withPage } from './browser.mjs';
 
 const PAGE = new URL('../../www/dist/gossip-workshop.html', import.meta.url).href;
-// The engine is an unoptimized build.
-const expect = baseExpect.configure({ timeout: 60_000 });
+// The engine is unoptimized, and the page plays in slow motion.
+const expect = baseExpect.configure({ timeout: 120_000 });
 
 await withPage(async (page) => {
   await page.goto(`${PAGE}?instead=engine`);
@@ -15,7 +15,7 @@ await withPage(async (page) => {
 
   await page.goto(linkTo('gossip 4\nprotocol foca\nnodes 6\nat 0s kill 3\n', '', PAGE));
   await expect(status(page)).toContainText('1 down');
-  await expect(page.getByRole('button', { name: /^Node 3,/ })).toContainText('dead for 5');
+  await expect(page.getByRole('button', { name: /^Node 3,/ })).toContainText('marked dead by 5');
 
   await page.keyboard.press('s');
   await page.getByRole('tab', { name: 'Sequence', exact: true }).click();

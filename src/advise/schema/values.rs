@@ -13,7 +13,7 @@ const OFF_AT_ZERO: [(&str, &str); 4] = [
     ("indirect-checks", "indirect"),
 ];
 /// A name within this many edits of a key is a misspelling of it.
-pub const MAX_TYPOS: usize = 2;
+const MAX_TYPOS: usize = 2;
 
 /// Converts a value of `knob`'s key to a knob and its text. The error never repeats the value.
 pub fn convert(
