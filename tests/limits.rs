@@ -62,8 +62,8 @@ fn times_that_no_knob_would_take_are_refused_in_commands_too() {
     assert!(refusal("at 1s delay 1 > 2 18446744073709s").contains("up to 3600s"));
     assert!(refusal("at 1s delay 1 > 2 0ms..2h").contains("up to 3600s"));
     assert!(refusal("at 1s slow all 18446744073709s").contains("to 60s"));
-    assert!(refusal("at 1s rolling all 1 18446744073709s 1s").contains("up to 86400s"));
-    assert!(refusal("at 1s rolling all 1 1s 18446744073709s").contains("up to 86400s"));
+    assert!(refusal("at 1s rolling all 1 18446744073709s 1s").contains("at most 86400s"));
+    assert!(refusal("at 1s rolling all 1 1s 18446744073709s").contains("at most 86400s"));
     assert!(refusal("at 18446744073709s heal").contains("a hundred years"));
 }
 

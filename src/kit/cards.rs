@@ -59,7 +59,9 @@ fn merged(value: &Merged) -> Vec<Row> {
                 Cell::Live(value) => item(value),
                 Cell::Deleted(_) => Item::new("tombstone"),
             });
-            vec![row(items.collect())]
+            // Versions only grow, so a copy with a lower total has missed a write or a deletion.
+            let total = store.iter().map(|(_, version, _)| u64::from(version)).sum();
+            vec![row(items.collect()).ordered_by(Causality::Timestamp(total))]
         }
     }
 }

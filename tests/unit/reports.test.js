@@ -375,3 +375,10 @@ test('a bad query is refused with its cause', () => {
   assert.throws(() => run.gauge({ name: 'detector', observer: 2, subject: 2 }), { message: /different nodes/ });
   for (const since of [-1, NaN, Infinity]) assert.doesNotThrow(() => allReports(run, since));
 });
+
+test('a value that was deleted elsewhere is stale', () => {
+  const run = start('protocol anti-entropy; set merge tombstones', 'inject 1', 10, 'isolate 2', 'remove 1', 11);
+  const [deleter, other] = run.cards({ nodes: [1, 2] }).map((card) => data(card)[0]);
+  assert.deepEqual(texts(deleter), ['tombstone']);
+  assert.equal(other.status, 'stale');
+});

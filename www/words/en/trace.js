@@ -16,7 +16,7 @@ export const sequence = {
     /** @type {Phrase} */
     dead: (node, peer) => `${node} declares ${peer} dead`,
     /** @type {Phrase} */
-    left: (node, peer) => `${node} learns ${peer} left`,
+    left: (node, peer) => `${node} learns that ${peer} left`,
   },
   process: {
     /** @type {Phrase} */
