@@ -21,6 +21,11 @@ pub struct Asked {
     via: NodeId,
 }
 
+impl Asked {
+    /// A lookup of nothing: services are numbered from 1.
+    pub(super) const NONE: Self = Self { service: 0, centre: 0, asker: NodeId::NOBODY, via: NodeId::NOBODY };
+}
+
 /// An answer.
 #[derive(Clone, Debug)]
 pub struct Found {

@@ -29,6 +29,18 @@ pub enum Rpc {
     Raft(u32, RaftMessage),
 }
 
+/// Released callers read `service` and `centre` straight from the payload of [`Message::Ask`].
+impl std::ops::Deref for Rpc {
+    type Target = Asked;
+
+    fn deref(&self) -> &Asked {
+        match self {
+            Self::Lookup(asked) => asked,
+            Self::Raft(..) => &Asked::NONE,
+        }
+    }
+}
+
 /// What a call asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
