@@ -1,5 +1,5 @@
 // Plays the whole course on the built page with the two keys of a presenter's remote. Animations are skipped.
-import { after, GROUPS } from '../../www/parts/lessons/course.js';
+import { COURSE, GROUPS } from '../../www/parts/lessons/course.js';
 import glossary from '../../www/words/en/glossary.js';
 import { expect, test } from './fixtures.js';
 
@@ -65,7 +65,7 @@ for (const [group, lessons] of Object.entries(GROUPS)) {
     test.setTimeout(30_000 * lessons.length);
     await page.goto(`index.html?present#lesson=${lessons[0].id}`);
     for (const lesson of lessons) await test.step(lesson.id, () => play(page, lesson));
-    const next = after(lessons.at(-1).id);
+    const next = COURSE[COURSE.indexOf(lessons.at(-1)) + 1];
     await until(page, next ? `.lesson[data-step="${next.id}/1"]` : '.lesson[hidden]');
   });
 }
