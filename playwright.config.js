@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { existsSync } from 'node:fs';
+import { SITE } from './tests/browser/build-site.js';
 
 // No browser here calls home, and none needs a GPU: software drawing is the same everywhere.
 const QUIET = [
@@ -17,6 +18,7 @@ const CHROMIUM = process.env.CHROMIUM || ['/usr/bin/chromium', '/usr/bin/google-
 
 export default defineConfig({
   testDir: 'tests/browser',
+  globalSetup: './tests/browser/build-site.js',
   forbidOnly: Boolean(process.env.CI),
   // Most of a test is waiting for a run that goes by the clock, so two share the cores well; more would stall each other.
   workers: 2,
@@ -34,8 +36,9 @@ export default defineConfig({
     launchOptions: { executablePath: CHROMIUM, args: QUIET },
   },
   projects: [
-    // Every test, once: the page as modules over HTTP, so that an edit needs no build to be tested.
-    { name: 'page', use: { baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/` } },
+    // Most tests: the current sources over HTTP, bundled as the tests start, so that an edit needs no other build.
+    { name: 'page', grepInvert: /@modules|@disk-only/, use: { baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/${SITE}/` } },
+    { name: 'modules', grep: /@modules/, use: { baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/` } },
     // What differs from a double click (loading, workers, addresses, files) again on the built page: tests tagged @disk.
     { name: 'disk', grep: /@disk/, use: { baseURL: new URL('.', import.meta.url).href } },
   ],

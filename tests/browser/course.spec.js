@@ -60,8 +60,7 @@ async function play(page, { id, steps, terms }) {
 }
 
 for (const [group, lessons] of Object.entries(GROUPS)) {
-  test(`a remote plays every lesson in the group “${group}” @disk`, async ({ page }, { project }) => {
-    test.skip(project.name !== 'disk', 'The course is played once, on the built page.');
+  test(`a remote plays every lesson in the group “${group}” @disk-only`, async ({ page }) => {
     test.setTimeout(30_000 * lessons.length);
     await page.goto(`index.html?present#lesson=${lessons[0].id}`);
     for (const lesson of lessons) await test.step(lesson.id, () => play(page, lesson));

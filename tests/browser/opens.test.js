@@ -2,7 +2,7 @@
 import { expect, test } from './fixtures.js';
 
 for (const file of ['index.html', 'www/dist/gossip-workshop.html']) {
-  test(`${file} states the run @disk`, async ({ page }) => {
+  test(`${file} states the run @disk @modules`, async ({ page }) => {
     await page.goto(file);
     await expect(page.getByRole('status').first()).toContainText(/\d/);
   });

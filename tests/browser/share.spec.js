@@ -65,8 +65,7 @@ test('a link shows only what its maker wants, within another page, too', async (
   await expect(inside.getByRole('button', { name: 'Share' })).toBeHidden();
 });
 
-test('from disk there is a code only once the page has an address on the web @disk', async ({ page, baseURL }) => {
-  test.skip(!baseURL?.startsWith('file:'), 'about a page from disk');
+test('from disk there is a code only once the page has an address on the web @disk-only', async ({ page }) => {
   await openRun(page, RUN);
   await read(page);
   await expect(code(page)).toBeHidden();

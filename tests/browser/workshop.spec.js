@@ -57,7 +57,7 @@ test('nothing is forced: every button works at any time, and the sentence answer
   await expect(sentence(page)).toHaveText('All four are dead. Click one to restart it.');
 });
 
-test('without any of its parts the page runs', async ({ page }) => {
+test('without any of its parts the page runs @modules', async ({ page }) => {
   await page.route('**/www/parts/index.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'export const PARTS = [];' }));
   await page.goto('index.html');
   await press(page, 'Inject');

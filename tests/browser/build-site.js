@@ -1,0 +1,27 @@
+// Runs before the browser tests. Loading hundreds of separate modules takes longer than most tests do, so this bundles
+// them, unminified, into a site with the same entry points. Tests tagged @modules use the modules themselves.
+import { cp } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
+
+export const SITE = 'target/test-site';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+export default async function buildSite() {
+  for (const path of ['index.html', 'www/boot.js', 'www/dist', 'pkg']) {
+    await cp(join(root, path), join(root, SITE, path), { recursive: true });
+  }
+  await build({
+    absWorkingDir: root,
+    entryPoints: ['www/main.js', 'www/engine/worker.js', 'www/style.css'],
+    outdir: `${SITE}/www`,
+    bundle: true,
+    format: 'esm',
+    loader: { '.woff2': 'dataurl' },
+    // Only modules in www/engine/ resolve addresses against their own.
+    banner: { js: `const ENGINE_FOLDER = new URL('/${SITE}/www/engine/', location.href);` },
+    define: { 'import.meta.url': 'ENGINE_FOLDER' },
+  });
+}
