@@ -55,10 +55,11 @@ test('a finger finds everything on a phone: nothing is lower than 40 pixels', as
     .map((one) => [one.getAttribute('aria-label') ?? one.textContent, one.getBoundingClientRect().height]).filter(([, height]) => height < 39.9));
   expect(await low()).toEqual([]);
   await page.keyboard.press('s');
+  await press(page, 'Settings');
   await expect(page.getByLabel('Protocol', { exact: true })).toBeVisible();
   expect(await low(), 'in the workbench').toEqual([]);
   await press(page, 'Share');
-  await page.getByText('What the link shows').click();
+  await page.getByText('Restrict controls').click();
   expect(await low(), 'in a dialog').toEqual([]);
   await page.close();
 });

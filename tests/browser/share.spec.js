@@ -121,7 +121,7 @@ test('a page that opens with a bad link offers a fresh run', async ({ page }) =>
 
 test('a link to a moment that nobody lives to see can be left at any time', async ({ page }) => {
   await page.goto(linkTo('gossip 1\nnodes 50\nat 0ms inject 1\n# stands at 999999999999999 us, digest 0123456789abcdef\n'));
-  await expect(remark(page)).toContainText('Replaying the shared run');
+  await expect(remark(page)).toContainText('Replaying the run');
   await page.keyboard.press('Home');
   await expect(status(page)).toContainText('round 0');
 });
@@ -160,7 +160,7 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
   await drop(page, 'letter.txt', 'Dear class,');
   await expect(page.getByRole('alert')).toContainText('not a scenario');
   await drop(page, 'film.mp4', 'x'.repeat((1 << 20) + 1));
-  await expect(page.getByRole('alert')).toContainText('“film.mp4” is too large');
+  await expect(page.getByRole('alert')).toContainText('longer than the limit of 1048576 bytes');
 });
 
 test('the one-file page gives away a copy of itself with the run in it', async ({ page, context }, info) => {
