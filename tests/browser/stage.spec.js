@@ -83,7 +83,7 @@ test('ten thousand have one button that travels; seen close, each shows what it 
 
 test('a click on an arrow follows that message, and another lets it go', async ({ page }) => {
   await open(page, 'nodes 4\nprotocol rumor\nseed 1\nset latency 500ms\nat 0s inject 1');
-  const way = /from node (\d+) to node (\d+): on its way/;
+  const way = /from node (\d+) to node (\d+): in flight/;
   await expect(async () => {
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('u');
@@ -95,7 +95,7 @@ test('a click on an arrow follows that message, and another lets it go', async (
   const box = await page.locator('#stage').boundingBox();
   const { x, y } = pointAt(pathBetween(place(4, { ...box, ratio: 1 }), from - 1, to - 1), 0.5);
   await page.mouse.click(box.x + x, box.y + y);
-  await expect(sentence(page)).toContainText(`from node ${from} to node ${to}: on its way`);
+  await expect(sentence(page)).toContainText(`from node ${from} to node ${to}: in flight`);
   await expect(status(page)).toContainText('0 down'); // nobody was struck
   await page.mouse.click(box.x + x, box.y + y);
   await expect(sentence(page)).not.toHaveText(way, { timeout: 8000 }); // it may be read to its end
@@ -108,9 +108,10 @@ test('a run that is over can be sorted by who heard first, and looked at at any 
   await expect(panel).toContainText(/^130/);
   await panel.getByRole('slider', { name: 'Time' }).fill('0');
   await expect(panel).toContainText(/^1\s*of 130/);
-  await node(page, 9).click();
+  await node(page, 9).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Show the update’s path' }).click();
   await expect(panel).toContainText('Node 9 heard it');
-  await expect(status(page)).toContainText('0 down'); // a click only looks here
+  await expect(status(page)).toContainText('0 down');
   await panel.getByRole('button', { name: 'Sort by who heard first', exact: true }).click({ delay: 120 });
   await expect(panel).not.toContainText('of 130');
 });
