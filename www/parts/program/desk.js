@@ -62,8 +62,8 @@ export class Desk {
   #stormSpeed = 0;
   #speedBeforeStorm = 0;
   #timer = 0;
-  /** Whether the run that opens now is this part's own. */
-  opening = false;
+  /** How many runs the editor is opening. Two overlap when a verdict arrives while the challenge changes. */
+  opening = 0;
 
   /** @param {import('../../app.js').App} app */
   constructor(app) {
@@ -186,7 +186,7 @@ export class Desk {
   /** Shows a run of the program, else of one that surely runs. @param {Omit<import('../../engine/types.js').Setup, 'protocol'>} setup @param {string} [otherwise] */
   async #stage(setup, otherwise) {
     this.#restoreSpeed();
-    this.opening = true;
+    this.opening += 1;
     try {
       await this.#app.open({ protocol: 'program', program: this.#editor.text, ...setup });
     } catch (error) {
@@ -194,7 +194,7 @@ export class Desk {
       this.#wrong(error.message);
       await this.#app.open({ protocol: 'program', ...setup, program: otherwise });
     } finally {
-      this.opening = false;
+      this.opening -= 1;
     }
   }
 
