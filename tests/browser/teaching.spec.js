@@ -89,6 +89,7 @@ test('a dropped lesson asks each question, shows HTML as text and links to its s
 });
 
 test('a plan with an own lesson prints, travels as a link and leads the remote', async ({ page }) => {
+  test.slow(); // Printing replays every lesson of the plan.
   await openRun(page, 'nodes 7', '', 'www/dist/gossip-workshop.html');
   await drop(page, QUICK);
   await settled(page, 'custom/1');

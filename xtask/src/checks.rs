@@ -223,9 +223,10 @@ fn unit_tests(shell: &Shell) -> Result<Command> {
     Ok(command)
 }
 
-/// One test watches real nodes. With the features of the engine's tests, so that nothing is compiled twice.
+/// Some tests need `gossip-node`. `cargo build` would select other dependency features than the native tests do, and
+/// compile the engine again.
 fn browser(shell: &Shell) -> Result<Outcome> {
-    run(shell.command("cargo").args(["build", "--workspace", "--all-features", "--bin", "gossip-node"]))?;
+    run(shell.command("cargo").args(["test", "--workspace", "--all-features", "--no-run"]))?;
     browser_tests(shell, &[])
 }
 
