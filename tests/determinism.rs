@@ -58,3 +58,11 @@ fn small_steps_and_one_stride_are_the_same_run() {
         assert_eq!(format!("{:016x}", run.digest()), digest, "{text}");
     }
 }
+
+/// Only large clusters group their gossip entries. The digest is from release b83e716, which listed every entry.
+#[test]
+fn grouped_gossip_entries_do_not_change_a_redis_restart() {
+    let text = "gossip 4; protocol redis; nodes 330; seed 3; at 5s kill 1-40,280-330; at 12s clock 100-120 +700ms
+                at 38s restart 1 empty; at 38100ms meet 1; at 39s restart all";
+    assert_eq!(digest_after(41, text), "04c35aef339d6042");
+}

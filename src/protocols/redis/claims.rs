@@ -2,7 +2,7 @@
 
 use super::links::State;
 use super::message::{Header, Message};
-use super::slots::{Change, Slots};
+use super::slots::{Change, Claim};
 use super::{Ctx, Node, Redis, held, hold};
 use crate::protocol::NodeId;
 
@@ -24,24 +24,24 @@ impl Redis {
     /// A node claims its slots, or its master's. Newer claims are taken over; the sender of an older one is told.
     pub fn take_claim(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
         let claimant = header.claimant(from);
-        let is_new =
-            !std::rc::Rc::ptr_eq(&node.slots, &header.slots) && !node.slots.of(claimant).eq(header.slots.of(claimant));
+        let is_new = node.slots.claim(claimant) != header.slots;
         if is_new && header.master == NodeId::NOBODY {
             self.believe_claim(node, ctx, from, header.claimed, &header.slots);
         }
-        let newer = || newer_owners(node, ctx, claimant, header).find(|owner| *owner != from);
+        let newer = || newer_owners(node, ctx, header).find(|owner| *owner != from);
         if is_new && let Some(owner) = newer() {
             let epoch = held(ctx, owner).epoch;
             if node.links.state(from) == State::Up {
-                ctx.send(from, Message::Update(self.header(node, ctx), owner, epoch));
+                let header = Header { slots: node.slots.claim(owner), ..self.header(node, ctx) };
+                ctx.send(from, Message::Update(header, owner, epoch));
             }
         }
         self.part_epochs(node, ctx, from, header);
     }
 
-    /// `clusterUpdateSlotsConfigWith`: `owner` claims what it has in `claim` since `epoch`. A master that loses its last slot to it becomes its
+    /// `clusterUpdateSlotsConfigWith`: `owner` claims these slots since `epoch`. A master that loses its last slot to it becomes its
     /// replica, and so do the replicas of one.
-    pub fn believe_claim(&self, node: &mut Node, ctx: &mut Ctx<'_>, owner: NodeId, epoch: u32, claim: &Slots) {
+    pub fn believe_claim(&self, node: &mut Node, ctx: &mut Ctx<'_>, owner: NodeId, epoch: u32, claim: &Claim) {
         if owner == ctx.me {
             return;
         }
@@ -50,7 +50,7 @@ impl Redis {
         let is_older = |other: NodeId| other == NodeId::NOBODY || held(ctx, other).epoch < epoch;
         let mut lost = false;
         let mut gained = Vec::new();
-        for (first, last) in claim.of(owner) {
+        for &(first, last) in claim {
             let met = node.slots.touching(first, last);
             for (from, to, other) in met.filter(|(.., other)| *other != owner && is_older(*other)) {
                 lost |= other == master;
@@ -78,7 +78,7 @@ impl Redis {
 
     /// Changes the map of slots, which nodes share where they agree.
     pub fn reassign(&self, node: &mut Node, ctx: &mut Ctx<'_>, change: Change) {
-        node.slots = ctx.commons.slots.changed(&node.slots, change);
+        ctx.commons.slots.apply(&mut node.slots, change);
     }
 
     /// Two masters claim at the same epoch: the one with the smaller name takes a new one.
@@ -98,8 +98,8 @@ impl Redis {
     }
 }
 
-/// Who has claimed, since a newer epoch, any of the slots that a header claims for `claimant`.
-pub fn newer_owners(node: &Node, ctx: &Ctx<'_>, claimant: NodeId, header: &Header) -> impl Iterator<Item = NodeId> {
-    let met = header.slots.of(claimant).flat_map(|(first, last)| node.slots.touching(first, last));
+/// Who has claimed, since a newer epoch, any of the slots that a header claims.
+pub fn newer_owners(node: &Node, ctx: &Ctx<'_>, header: &Header) -> impl Iterator<Item = NodeId> {
+    let met = header.slots.iter().flat_map(|&(first, last)| node.slots.touching(first, last));
     met.map(|(.., owner)| owner).filter(|owner| *owner != NodeId::NOBODY && held(ctx, *owner).epoch > header.claimed)
 }

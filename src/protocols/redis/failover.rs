@@ -166,7 +166,7 @@ impl Redis {
         let is_due = by_order || held(ctx, master).belief == Belief::Dead;
         let lately = |(of, at): &(NodeId, Millis)| *of == master && now.saturating_sub(*at) < 2 * self.config.timeout;
         let is_too_soon = self.config.version < Version::Valkey90 && node.ballots.iter().any(lately);
-        if !is_due || is_too_soon || newer_owners(node, ctx, master, header).next().is_some() {
+        if !is_due || is_too_soon || newer_owners(node, ctx, header).next().is_some() {
             return;
         }
         node.voted = node.epoch;

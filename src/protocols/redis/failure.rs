@@ -32,11 +32,11 @@ impl Redis {
         if !held(ctx, by).is_master() {
             return;
         }
-        let well = gossip.rumors.iter().filter(|rumor| !rumor.has_failed).map(|rumor| rumor.name.node());
-        node.reports.take_back(by, well.filter(|subject| !strangers.contains(*subject)));
+        node.reports.take_back(by, || gossip.rumors.healthy() - *strangers);
 
         let ignored = if node.misses_many() { *strangers | flags(ctx).failed } else { *strangers };
-        let failed = gossip.rumors.iter().filter(|rumor| rumor.has_failed & !ignored.contains(rumor.name.node()));
+        let failed =
+            gossip.rumors.listed.iter().filter(|rumor| rumor.has_failed & !ignored.contains(rumor.name.node()));
         let failed: Vec<Name> = failed.map(|rumor| rumor.name).collect();
         if !failed.is_empty() {
             self.fail_if_most_agree(node, ctx, by, &Rc::new(failed));

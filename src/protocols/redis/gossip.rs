@@ -1,11 +1,12 @@
 //! Pings and pongs: what they say of their sender, and what of a few others.
 
+use super::entries::Entries;
 use super::joining::Handshake;
 use super::links::State;
 use super::message::{Gossip, Greeting, Header, Message, Name, Rumor};
 use super::node_set::NodeSet;
-use super::peers::NEVER_DUE;
-use super::{Ctx, MOST_NODES, Node, Redis, Standing, flags, held, hold};
+use super::peers::{NEVER_DUE, Recent};
+use super::{Ctx, Node, Redis, Standing, flags, held, hold};
 use crate::dice::Dice;
 use crate::protocol::{Belief, NodeId};
 use std::hint::select_unpredictable;
@@ -24,7 +25,7 @@ impl Redis {
             master: own.master(),
             epoch: node.epoch,
             claimed: claimant.epoch,
-            slots: node.slots.clone(),
+            slots: node.slots.claim(if own.is_master() { ctx.me } else { own.master() }),
             offset: node.offset,
             abstains: self.config.abstains,
             paused: own.is_master() && node.handover.is_some(),
@@ -127,10 +128,14 @@ impl Redis {
         self.take_reports(node, ctx, from, gossip, &strangers);
         // Of a node that anybody doubts, only one's own pongs count.
         let doubted = strangers | *node.peers.awaited() | *node.reports.named();
-        for rumor in &gossip.rumors {
-            let counts = !rumor.has_failed & !doubted.contains(rumor.name.node()) & (rumor.pong <= now + 500);
-            node.peers.hear_of(rumor.name.node(), select_unpredictable(counts, rumor.pong, 0));
+        if let Some(group) = gossip.rumors.group.as_ref().filter(|group| group.second <= now + 500) {
+            node.peers.hear_of_group(Recent { second: group.second, nodes: group.nodes - doubted });
         }
+        node.peers.hear_of(gossip.rumors.listed.iter().map(|rumor| {
+            let counts = !rumor.has_failed & !doubted.contains(rumor.name.node()) & (rumor.pong <= now + 500);
+            (rumor.name.node(), select_unpredictable(counts, rumor.pong, 0))
+        }));
+        node.peers.refresh_recent(now);
     }
 
     /// Gets to know those in a gossip section that are new to this node; the answer is who they are.
@@ -155,13 +160,13 @@ impl Redis {
         let mut rumors = self.draw(node, ctx);
         let flags = flags(ctx);
         // All at once: between the draws, each would wait for memory.
-        for rumor in &mut rumors {
+        for rumor in &mut rumors.listed {
             rumor.has_failed = flags.failed.contains(rumor.name.node());
             rumor.pong = node.peers.pong(rumor.name.node()) / 1_000 * 1_000;
         }
         let knows_reborn = !flags.reborn.is_empty();
         if knows_reborn {
-            rumors.iter_mut().for_each(|rumor| rumor.name.birth = birth(ctx, rumor.name.node()));
+            rumors.listed.iter_mut().for_each(|rumor| rumor.name.birth = birth(ctx, rumor.name.node()));
         }
         let suspects = match node.counted < node.suspects.len() {
             true => Rc::new(node.suspects[..node.counted].to_vec()),
@@ -171,7 +176,7 @@ impl Redis {
     }
 
     /// Draws `ping-gossip` of a hundred nodes, each once at most. As in Redis, draws may run out before.
-    fn draw(&self, node: &Node, ctx: &mut Ctx<'_>) -> Box<[Rumor]> {
+    fn draw(&self, node: &Node, ctx: &mut Ctx<'_>) -> Entries {
         let known = node.known + node.handshakes.len() as u32;
         let mut fresh = known.saturating_sub(2);
         let wanted = (known * self.config.told / 100).max(FEWEST_RUMORS).min(fresh) as usize;
@@ -180,15 +185,19 @@ impl Redis {
         let mut fit = flags.known - flags.suspected - hushed;
         fit.remove(node.me);
         if node.known == self.config.nodes && fresh as usize > 3 * wanted {
-            return draw_among_all(fit, node.known, wanted, ctx.dice);
+            let mut left = fit;
+            let drawn = draw_among_all(&mut left, node.known, wanted, ctx.dice);
+            let Some(recent) = node.peers.recent() else { return Entries::listed(drawn) };
+            let flags = super::flags(ctx);
+            let nodes = ((fit - left) & recent.nodes) - flags.failed - flags.reborn;
+            return Entries::grouped(drawn, Recent { second: recent.second, nodes });
         }
-        let mut seen = [false; MOST_NODES as usize];
         let (mut drawn, mut count, mut draws) = (vec![Rumor::default(); wanted], 0, 3 * wanted);
         while draws > 0 && fresh > 0 && count < wanted {
             let pick = NodeId::at(dice.below(self.config.nodes) as usize);
             if flags.known.contains(pick) {
                 // Counted, not asked: a processor can't guess which of millions of draws are taken.
-                let is_taken = fit.contains(pick) & !std::mem::replace(&mut seen[pick.index()], true);
+                let is_taken = fit.remove(pick);
                 drawn[count].name = Name::new(pick, 0);
                 count += usize::from(is_taken);
                 fresh -= u32::from(is_taken | hushed.contains(pick));
@@ -197,12 +206,12 @@ impl Redis {
         }
         *ctx.dice = dice;
         drawn.truncate(count);
-        drawn.into()
+        Entries::listed(drawn)
     }
 }
 
 /// Makes the same draws as [`Redis::draw`] in the usual case: every node is known, and the candidates cannot run out.
-fn draw_among_all(mut fit: NodeSet, nodes: u32, wanted: usize, source: &mut Dice) -> Box<[Rumor]> {
+fn draw_among_all(fit: &mut NodeSet, nodes: u32, wanted: usize, source: &mut Dice) -> Vec<Rumor> {
     let (mut drawn, mut count, mut dice) = (vec![Rumor::default(); wanted], 0, *source);
     for _ in 0..3 * wanted {
         let Some(rumor) = drawn.get_mut(count) else { break };
@@ -212,7 +221,7 @@ fn draw_among_all(mut fit: NodeSet, nodes: u32, wanted: usize, source: &mut Dice
     }
     *source = dice;
     drawn.truncate(count);
-    drawn.into()
+    drawn
 }
 
 /// Which identity of a machine this node knows.

@@ -74,6 +74,7 @@ impl Redis {
                 _ => {}
             }
         }
+        node.peers.refresh_recent(now);
         ctx.commons.standings.gather(ctx.me);
         if let Start::Joining(other) = how {
             self.meet(node, ctx, other);

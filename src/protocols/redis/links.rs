@@ -142,9 +142,7 @@ impl Links {
 
     /// Somebody there has connected to this node.
     pub fn heard(&mut self, from: NodeId) {
-        if self.state(from) == State::Refused {
-            self.drop(from);
-        }
+        self.refused.remove(from);
     }
 
     /// The node is no longer known.

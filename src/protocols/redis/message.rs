@@ -1,7 +1,8 @@
 //! What travels on the cluster bus, and its size by `cluster.h` of 7.0.15.
 
 use super::Millis;
-use super::slots::Slots;
+use super::entries::Entries;
+use super::slots::Claim;
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Wire};
 use std::rc::Rc;
 
@@ -16,8 +17,8 @@ pub struct Header {
     pub epoch: u32,
     /// The epoch at which it, or its master, claims its slots.
     pub claimed: u32,
-    /// The map in which its slots, or its master's, are marked.
-    pub slots: Rc<Slots>,
+    /// Its slots, or its master's. In an UPDATE, the slots of the owner that the packet names.
+    pub slots: Claim,
     /// How much of the data it has.
     pub offset: u32,
     /// Whether it will not stand for election.
@@ -62,7 +63,7 @@ pub type Names = Rc<Vec<Name>>;
 #[derive(Clone, Debug)]
 pub struct Gossip {
     /// Of some nodes, drawn by lot.
-    pub rumors: Box<[Rumor]>,
+    pub rumors: Entries,
     /// All that are PFAIL.
     pub suspects: Names,
     /// Whether any name may be another than its machine's first. Not on the wire: it spares the receiver a look at each.

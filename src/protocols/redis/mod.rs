@@ -13,7 +13,7 @@
 //! | --- | --- | --- |
 //! | [`cron`] | `clusterCron`, `clusterNodeCronHandleReconnect` | every 100 ms: who is pinged, who is late |
 //! | [`links`] | `createClusterLink`, `clusterLinkConnectHandler` | connections, which break and are made anew |
-//! | [`gossip`] | `clusterSendPing`, `clusterProcessPacket`, `clusterProcessGossipSection` | what pings and pongs say |
+//! | [`gossip`], [`entries`] | `clusterSendPing`, `clusterProcessPacket`, `clusterProcessGossipSection` | what pings and pongs say |
 //! | [`failure`] | `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded` | from PFAIL to FAIL and back |
 //! | [`reports`] | `clusterNodeAddFailureReport` | which masters miss whom |
 //! | [`failover`] | `clusterHandleSlaveFailover`, `clusterSendFailoverAuthIfNeeded`, manual failover | elections |
@@ -33,6 +33,7 @@
 mod claims;
 mod client;
 mod cron;
+mod entries;
 mod failover;
 mod failure;
 mod gossip;

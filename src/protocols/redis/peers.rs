@@ -12,10 +12,18 @@ use std::hint::select_unpredictable;
 /// The pong of a node that is not known, and one's own: no ping is ever due.
 pub const NEVER_DUE: Millis = Millis::MAX;
 
+/// Smaller clusters send too few gossip entries for grouping them to pay.
+const MIN_NODES_TO_GROUP: usize = 320;
+/// A node looks for a [`Recent`] majority once in this many gossip sections.
+const SECTIONS_PER_SCAN: u8 = 64;
+
 /// One node's times of all.
 #[derive(Clone, Debug, Default)]
 pub struct Peers {
     pongs: Vec<Millis>,
+    /// Present while most pongs came within one second. It may omit nodes, but never includes a wrong one.
+    recent: Option<Recent>,
+    sections_until_scan: u8,
     /// Nobody whose answer is not awaited has an older pong: most crons need not look.
     oldest: Millis,
     /// Whose answers are awaited; and the same in order, each with its times.
@@ -24,12 +32,27 @@ pub struct Peers {
     pings: Vec<Vec<Ping>>,
 }
 
+/// Nodes whose last pong came within the same second. Gossip rounds pong times down to seconds.
+#[derive(Clone, Copy, Debug)]
+pub struct Recent {
+    /// The start of that second.
+    pub second: Millis,
+    pub nodes: NodeSet,
+}
+
 /// A ping that has not been answered.
 #[derive(Clone, Copy, Debug)]
 struct Ping {
     sent: Millis,
     /// That, or when something else has come from its target since.
     silent: Millis,
+}
+
+impl Recent {
+    #[inline]
+    fn update(&mut self, node: NodeId, pong: Millis) {
+        self.nodes.set(node, pong.wrapping_sub(self.second) < 1_000);
+    }
 }
 
 impl Peers {
@@ -44,16 +67,61 @@ impl Peers {
         self.pongs[of.index()]
     }
 
-    /// Somebody else had a pong of a node then.
+    /// Takes in the times at which another node had pongs. A time of 0 changes nothing.
     #[inline]
-    pub fn hear_of(&mut self, of: NodeId, at: Millis) {
-        let pong = &mut self.pongs[of.index()];
-        *pong = at.max(*pong);
+    pub fn hear_of(&mut self, times: impl Iterator<Item = (NodeId, Millis)>) {
+        let pongs = &mut self.pongs[..];
+        let raise = |(node, at): (NodeId, Millis)| {
+            let pong = &mut pongs[node.index()];
+            *pong = at.max(*pong);
+            (node, *pong)
+        };
+        match &mut self.recent {
+            Some(recent) => {
+                times.filter(|(_, at)| *at > 0).map(raise).for_each(|(node, pong)| recent.update(node, pong))
+            }
+            None => times.map(raise).for_each(drop),
+        }
+    }
+
+    /// Like [`hear_of`](Self::hear_of), but skips the nodes whose pong is known to be as recent.
+    pub fn hear_of_group(&mut self, group: Recent) {
+        let news = match &self.recent {
+            Some(recent) if recent.second >= group.second => group.nodes - recent.nodes,
+            _ => group.nodes,
+        };
+        if !news.is_empty() {
+            self.hear_of(news.iter().map(|node| (node, group.second)));
+        }
+    }
+
+    /// Returns the nodes whose pongs came within one second, if most did.
+    pub fn recent(&self) -> Option<&Recent> {
+        self.recent.as_ref()
+    }
+
+    /// Counts a received gossip section, and occasionally checks whether most pongs came in the current second.
+    pub fn refresh_recent(&mut self, now: Millis) {
+        let second = now / 1_000 * 1_000;
+        if self.pongs.len() < MIN_NODES_TO_GROUP || self.recent().is_some_and(|recent| recent.second == second) {
+            return;
+        }
+        if self.sections_until_scan == 0 {
+            self.sections_until_scan = SECTIONS_PER_SCAN;
+            let is_recent = |pong: &Millis| pong.wrapping_sub(second) < 1_000;
+            let is_majority = self.pongs.iter().copied().filter(is_recent).count() > self.pongs.len() / 2;
+            let nodes = (0..self.pongs.len()).filter(|index| is_recent(&self.pongs[*index])).map(NodeId::at);
+            self.recent = is_majority.then(|| Recent { second, nodes: nodes.collect() });
+        }
+        self.sections_until_scan -= 1;
     }
 
     /// The last pong of a node counts as having come then, and no other is awaited.
     pub fn reset(&mut self, of: NodeId, pong: Millis) {
         self.pongs[of.index()] = pong;
+        if let Some(recent) = &mut self.recent {
+            recent.update(of, pong);
+        }
         self.oldest = self.oldest.min(pong);
         if self.awaited.remove(of) {
             let (block, place) = self.awaited.rank_in_block(of);

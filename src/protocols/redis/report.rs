@@ -1,7 +1,7 @@
 //! Describes Redis Cluster for drawing.
 
 use super::message::{Header, Message};
-use super::slots::Slots;
+use super::slots::Claim;
 use super::{Node, Redis};
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::{Card, Clocks, Detector, Item, Reading, Row};
@@ -16,14 +16,14 @@ impl Reporter<Self> for Redis {
         let updates = node.heard.iter().map(|&(subject, version)| Row::update(Update { subject, version }));
         Some(Card::new(updates).with([
             Row::new("Role", vec![Item::new(role)]),
-            slots(&node.slots, owner),
+            slots(&node.slots.claim(owner)),
             Row::detail("Epoch", node.epoch),
             Row::detail("Voted in epoch", node.voted),
             Row::detail("Replication offset", node.offset),
         ]))
     }
 
-    fn contents(&self, from: NodeId, message: &Message) -> Option<Card> {
+    fn contents(&self, _: NodeId, message: &Message) -> Option<Card> {
         let member = |node, belief| Row::member(node, belief, None);
         Some(match message {
             Message::Connect | Message::Accept => Card::titled("TCP handshake"),
@@ -31,12 +31,10 @@ impl Reporter<Self> for Redis {
                 let suspects = gossip.suspects.iter().map(|name| member(name.node(), Belief::Suspect));
                 let belief = |has_failed| if has_failed { Belief::Dead } else { Belief::Alive };
                 let others = gossip.rumors.iter().map(|rumor| member(rumor.name.node(), belief(rumor.has_failed)));
-                header.card(from).with(suspects.chain(others))
+                header.card().with(suspects.chain(others))
             }
-            Message::Fail(header, nodes) => {
-                header.card(from).with(nodes.iter().map(|node| member(*node, Belief::Dead)))
-            }
-            Message::AskVote(header, _) | Message::Vote(header) | Message::StartHandover(header) => header.card(from),
+            Message::Fail(header, nodes) => header.card().with(nodes.iter().map(|node| member(*node, Belief::Dead))),
+            Message::AskVote(header, _) | Message::Vote(header) | Message::StartHandover(header) => header.card(),
             Message::Update(_, owner, epoch) => {
                 Card::new([Row::detail("Owner", format!("node {owner}")), Row::detail("Config epoch", epoch)])
             }
@@ -62,12 +60,12 @@ impl Reporter<Self> for Redis {
 }
 
 impl Header {
-    fn card(&self, from: NodeId) -> Card {
+    fn card(&self) -> Card {
         let epochs = [Row::detail("Epoch", self.epoch), Row::detail("Config epoch", self.claimed)];
-        Card::new([slots(&self.slots, self.claimant(from))]).with(epochs)
+        Card::new([slots(&self.slots)]).with(epochs)
     }
 }
 
-fn slots(slots: &Slots, owner: NodeId) -> Row {
-    Row::new("Slots", slots.of(owner).map(|(first, last)| Item::literal(format!("{first}–{last}"))).collect())
+fn slots(claim: &Claim) -> Row {
+    Row::new("Slots", claim.iter().map(|(first, last)| Item::literal(format!("{first}–{last}"))).collect())
 }

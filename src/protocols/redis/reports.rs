@@ -18,6 +18,8 @@ pub struct Reports {
     /// In the order of the masters. No two of one master name the same node.
     all: Vec<Report>,
     counts: Counts,
+    /// Every master that has a report, and some that no longer do. It saves searching for the others.
+    reporters: NodeSet,
     /// None is older.
     oldest: Millis,
 }
@@ -82,19 +84,22 @@ impl Reports {
             return;
         }
         missed.iter().for_each(|name| self.counts.add(name.node()));
-        self.strike(said.clone(), missed.iter().map(|name| name.node()));
+        self.strike(said.clone(), || missed.iter().map(|name| name.node()).collect());
+        self.reporters.insert(by);
         make_room(&mut self.all);
         self.all.insert(said.start, Report { by, at, missed: missed.clone() });
     }
 
     /// A master says that these are well.
-    pub fn take_back(&mut self, by: NodeId, well: impl Iterator<Item = NodeId>) {
-        self.strike(self.said(by), well);
+    pub fn take_back(&mut self, by: NodeId, well: impl FnOnce() -> NodeSet) {
+        if self.reporters.contains(by) {
+            self.strike(self.said(by), well);
+        }
     }
 
     /// Nobody says anything of a node any more.
     pub fn forget(&mut self, node: NodeId) {
-        self.strike(0..self.all.len(), std::iter::once(node));
+        self.strike(0..self.all.len(), || NodeSet::from_iter([node]));
     }
 
     /// What was said before then no longer counts.
@@ -115,11 +120,11 @@ impl Reports {
     }
 
     /// Strikes nodes from some of the reports.
-    fn strike(&mut self, among: Range<usize>, nodes: impl Iterator<Item = NodeId>) {
+    fn strike(&mut self, among: Range<usize>, nodes: impl FnOnce() -> NodeSet) {
         if among.is_empty() {
             return;
         }
-        let nodes = nodes.collect::<NodeSet>() & self.counts.named;
+        let nodes = nodes() & self.counts.named;
         if nodes.is_empty() {
             return;
         }
@@ -158,7 +163,7 @@ mod tests {
                 let nodes = named.iter().copied().map(NodeId::new);
                 match what {
                     0 => nodes.for_each(|node| reports.forget(node)),
-                    1 => reports.take_back(NodeId::new(by), nodes),
+                    1 => reports.take_back(NodeId::new(by), || nodes.collect()),
                     _ => reports.add(NodeId::new(by), &Rc::new(nodes.map(|node| Name::new(node, 0)).collect()), now),
                 }
                 match what {

@@ -1,15 +1,19 @@
 //! Who serves which of the 16,384 hash slots, as one node has it.
 //!
 //! Redis keeps an owner for every slot, and every packet carries its sender's slots as a bitmap of 2,048 bytes. Slots come in long runs,
-//! so here a run is an entry. Nodes that agree share one map; only the claimant's own runs are read from the map of a packet.
+//! so here a run is an entry. Nodes that agree share one map, and a packet carries only the claimant's runs.
 
 use super::node_set::NodeSet;
 use crate::protocol::{NodeId, Range};
+use smallvec::{SmallVec, smallvec};
 use std::collections::VecDeque;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 /// How many slots there are.
 pub const SLOTS: u16 = 16_384;
+
+/// The first and last slot of each run that one node serves.
+pub type Claim = SmallVec<[(u16, u16); 1]>;
 
 /// The slots from `first` up to where the next run begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,14 +29,16 @@ pub fn range((first, last): (u16, u16)) -> Range {
 }
 
 /// Every slot and its owner.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Slots {
     /// In order, the first from slot 0; neighbours differ in their owners.
     runs: Vec<Run>,
     /// Who serves any.
     owners: NodeSet,
-    /// By an owner's number: the place of its first run, and that after its last.
+    /// By an owner's number: its first and last slot.
     spans: Vec<(u16, u16)>,
+    /// The owners of more than one run.
+    fragmented: NodeSet,
 }
 
 /// What can happen to a map.
@@ -47,13 +53,12 @@ pub enum Change {
 impl Slots {
     fn new(mut runs: Vec<Run>) -> Self {
         runs.dedup_by_key(|run| run.owner);
-        let highest = runs.iter().map(|run| run.owner.number()).max().unwrap_or(0);
-        let mut spans = vec![(SLOTS, 0); highest as usize + 1];
-        for (place, run) in (0..).zip(&runs) {
-            let span = &mut spans[run.owner.number() as usize];
-            *span = (span.0.min(place), place + 1);
+        let mut slots = Self { runs, owners: NodeSet::default(), spans: Vec::new(), fragmented: NodeSet::default() };
+        for place in 0..slots.runs.len() {
+            let (first, last, owner) = slots.run(place);
+            slots.reindex(owner, first, last);
         }
-        Self { owners: runs.iter().map(|run| run.owner).collect(), spans, runs }
+        slots
     }
 
     /// No slot has an owner: what a new node knows.
@@ -83,9 +88,23 @@ impl Slots {
 
     /// The first and the last slot of each run that `owner` serves.
     pub fn of(&self, owner: NodeId) -> impl Iterator<Item = (u16, u16)> + '_ {
-        let (from, to) = self.spans.get(owner.number() as usize).copied().unwrap_or_default();
-        let runs = (from..to).map(|place| self.run(place.into()));
-        runs.filter(move |(.., serves)| *serves == owner).map(|(first, last, _)| (first, last))
+        self.claim(owner).into_iter()
+    }
+
+    /// Returns the runs that `owner` serves.
+    #[inline]
+    pub fn claim(&self, owner: NodeId) -> Claim {
+        match self.span(owner) {
+            None => Claim::new(),
+            Some(span) if !self.fragmented.contains(owner) => smallvec![span],
+            Some((first, last)) => {
+                self.touching(first, last).filter(|run| run.2 == owner).map(|(first, last, _)| (first, last)).collect()
+            }
+        }
+    }
+
+    fn span(&self, owner: NodeId) -> Option<(u16, u16)> {
+        self.serves(owner).then(|| self.spans[owner.number() as usize])
     }
 
     /// Who serves this slot.
@@ -116,39 +135,39 @@ impl Slots {
         masters
     }
 
-    /// The usual failover, without rebuilding the index: an owner's only run goes to a node that has none.
-    fn with_heir(&self, first: u16, last: u16, heir: NodeId) -> Option<Self> {
-        let owner = self.owner(first);
-        if self.serves(heir) || !self.of(owner).eq([(first, last)]) {
-            return None;
+    fn apply(&mut self, change: Change) {
+        match change {
+            Change::Assign(first, last, owner) => self.assign(first, last, owner),
+            Change::HandOver(owner, heir) => {
+                self.claim(owner).into_iter().for_each(|(first, last)| self.assign(first, last, heir));
+            }
         }
-        let mut slots = self.clone();
-        slots.runs[self.place(first)].owner = heir;
-        slots.owners.remove(owner);
-        slots.owners.insert(heir);
-        slots.spans.resize(self.spans.len().max(heir.number() as usize + 1), (SLOTS, 0));
-        slots.spans.swap(owner.number() as usize, heir.number() as usize);
-        Some(slots)
     }
 
-    fn changed(&self, change: Change) -> Self {
-        if let Change::Assign(first, last, heir) = change
-            && let Some(slots) = self.with_heir(first, last, heir)
-        {
-            return slots;
+    fn assign(&mut self, first: u16, last: u16, owner: NodeId) {
+        let previous: SmallVec<[NodeId; 4]> = self.touching(first, last).map(|(.., owner)| owner).collect();
+        // A neighboring run with the same owner merges with this one.
+        let start = (first == 0 || self.owner(first - 1) != owner).then_some(Run { first, owner });
+        let next = Run { first: last + 1, owner: self.owner(last + 1) };
+        let next = (next.first < SLOTS && next.owner != owner).then_some(next);
+        let from = self.runs.partition_point(|run| run.first < first);
+        self.runs.splice(from..=self.place(last + 1), start.into_iter().chain(next));
+        previous.into_iter().chain([owner]).for_each(|owner| self.reindex(owner, first, last));
+    }
+
+    /// Updates the index of `owner` after it has gained or lost slots from `first` to `last`.
+    fn reindex(&mut self, owner: NodeId, first: u16, last: u16) {
+        let (from, to) = self.span(owner).unwrap_or((first, last));
+        let places = self.place(from.min(first))..=self.place(to.max(last));
+        let mut owned = places.filter(|place| self.runs[*place].owner == owner);
+        let (lowest, highest) = (owned.next(), owned.next_back());
+        self.owners.set(owner, lowest.is_some());
+        self.fragmented.set(owner, highest.is_some());
+        if let Some(lowest) = lowest {
+            let number = owner.number() as usize;
+            self.spans.resize(self.spans.len().max(number + 1), (0, 0));
+            self.spans[number] = (self.runs[lowest].first, self.run(highest.unwrap_or(lowest)).1);
         }
-        let mut runs = self.runs.clone();
-        match change {
-            Change::Assign(first, last, owner) => {
-                let after = (last + 1 < SLOTS).then(|| Run { first: last + 1, owner: self.owner(last + 1) });
-                let from = runs.partition_point(|run| run.first < first);
-                runs.splice(from..=self.place(last + 1), [Run { first, owner }].into_iter().chain(after));
-            }
-            Change::HandOver(owner, heir) => {
-                runs.iter_mut().filter(|run| run.owner == owner).for_each(|run| run.owner = heir);
-            }
-        }
-        Self::new(runs)
     }
 
     /// Roughly how many bytes each takes of a map that several share.
@@ -161,33 +180,40 @@ impl Slots {
 const REMEMBERED: usize = 64;
 
 /// What came of the latest changes, newest first. Every node makes the same ones, so only the first has the work, and all share the result.
+///
+/// The references are weak, so that a node with a map of its own changes it in place.
 #[derive(Clone, Debug, Default)]
-pub struct Common(VecDeque<(Rc<Slots>, Change, Rc<Slots>)>);
+pub struct Common(VecDeque<(Weak<Slots>, Change, Weak<Slots>)>);
 
 impl Common {
-    /// A map after a change.
-    pub fn changed(&mut self, before: &Rc<Slots>, change: Change) -> Rc<Slots> {
-        if let Some((.., after)) = self.0.iter().find(|(from, by, _)| *by == change && Rc::ptr_eq(from, before)) {
-            return after.clone();
+    /// Changes one node's map.
+    pub fn apply(&mut self, slots: &mut Rc<Slots>, change: Change) {
+        let before = Rc::downgrade(slots);
+        let known = self.0.iter().find(|(from, by, _)| *by == change && from.ptr_eq(&before));
+        if let Some(after) = known.and_then(|(.., after)| after.upgrade()) {
+            *slots = after;
+            return;
         }
-        let after = before.changed(change);
-        let same =
-            self.0.iter().map(|(.., made)| made).find(|made| made.owners == after.owners && made.runs == after.runs);
-        let after = same.cloned().unwrap_or_else(|| Rc::new(after));
+        // This always moves the map to a new address, because `before` refers to the old one.
+        Rc::make_mut(slots).apply(change);
+        let mut results = self.0.iter().filter_map(|(.., after)| after.upgrade());
+        if let Some(same) = results.find(|other| other.owners == slots.owners && other.runs == slots.runs) {
+            *slots = same;
+        }
         self.0.truncate(REMEMBERED - 1);
-        self.0.push_front((before.clone(), change, after.clone()));
-        after
+        self.0.push_front((before, change, Rc::downgrade(slots)));
     }
 
     /// Roughly how many bytes it takes.
     pub fn size(&self) -> usize {
-        self.0.iter().map(|(before, _, after)| before.share() + after.share()).sum()
+        self.0.len() * size_of::<Slots>()
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::dice::Dice;
 
     fn ranges(slots: &Slots) -> Vec<(u16, u16, u32)> {
         slots.ranges().map(|(first, last, owner)| (first, last, owner.number())).collect()
@@ -201,18 +227,49 @@ mod tests {
     }
 
     #[test]
+    fn shared_maps_match_a_table_of_owners() {
+        let (mut dice, mut common) = (Dice::from_key(1, 1), Common::default());
+        // Changes are aligned to eighths of the slots, so that runs often touch and maps often agree.
+        let eighth = SLOTS / 8;
+        let mut nodes = vec![(Rc::new(Slots::shared_by(1)), [NodeId::new(1); 8]); 3];
+        for _ in 0..3_000 {
+            let [owner, heir] = [(); 2].map(|()| NodeId::new(dice.below(4)));
+            let first = dice.below(8) as u16;
+            let last = (first + dice.below(3) as u16).min(7);
+            let is_handover = dice.chance(0.2);
+            for (slots, table) in nodes.iter_mut().filter(|_| dice.chance(0.8)) {
+                if is_handover {
+                    common.apply(slots, Change::HandOver(owner, heir));
+                    *table = table.map(|node| if node == owner { heir } else { node });
+                } else {
+                    common.apply(slots, Change::Assign(first * eighth, (last + 1) * eighth - 1, owner));
+                    table[first.into()..=last.into()].fill(owner);
+                }
+            }
+            for (slots, table) in &nodes {
+                let mut runs: Vec<_> = (0..).zip(*table).map(|(i, owner)| Run { first: i * eighth, owner }).collect();
+                runs.dedup_by_key(|run| run.owner);
+                assert_eq!(slots.runs, runs);
+                for node in (0..4).map(NodeId::new) {
+                    assert!(slots.of(node).eq(slots.ranges().filter(|run| run.2 == node).map(|run| (run.0, run.1))));
+                }
+            }
+        }
+    }
+
+    #[test]
     fn runs_are_cut_and_joined() {
         let mut slots = Slots::shared_by(2);
-        slots = slots.changed(Change::Assign(100, 199, NodeId::new(2)));
+        slots.apply(Change::Assign(100, 199, NodeId::new(2)));
         assert_eq!(ranges(&slots), [(0, 99, 1), (100, 199, 2), (200, 8191, 1), (8192, 16383, 2)]);
         assert_eq!(slots.of(NodeId::new(2)).collect::<Vec<_>>(), [(100, 199), (8192, 16383)]);
-        slots = slots.changed(Change::Assign(0, 99, NodeId::new(2)));
-        slots = slots.changed(Change::Assign(200, 8191, NodeId::new(2)));
+        slots.apply(Change::Assign(0, 99, NodeId::new(2)));
+        slots.apply(Change::Assign(200, 8191, NodeId::new(2)));
         assert_eq!(ranges(&slots), [(0, 16383, 2)]);
         assert!(!slots.serves(NodeId::new(1)) && slots.masters().iter().eq([NodeId::new(2)]));
-        slots = slots.changed(Change::HandOver(NodeId::new(2), NodeId::new(7)));
+        slots.apply(Change::HandOver(NodeId::new(2), NodeId::new(7)));
         assert_eq!(slots.owner(5), NodeId::new(7));
-        slots = slots.changed(Change::Assign(16383, 16383, NodeId::NOBODY));
+        slots.apply(Change::Assign(16383, 16383, NodeId::NOBODY));
         assert_eq!(ranges(&slots), [(0, 16382, 7), (16383, 16383, 0)]);
     }
 }
