@@ -77,3 +77,13 @@ const _: () = {
     const fn is_send<T: Send + std::panic::UnwindSafe>() {}
     is_send::<(protocols::swim::Swim, protocols::serf::Serf, protocols::consul::Consul)>();
 };
+
+/// Checked by the compiler, because cargo-semver-checks does not compare the types of fields.
+const _: fn(&protocols::consul::Message) -> Option<protocols::consul::Message> = |message| {
+    use protocols::consul::Message::{Ask, Found};
+    match message {
+        Ask(asked) => Some(Ask(*asked)),
+        Found(found) => Some(Ask(found.asked)),
+        _ => None,
+    }
+};

@@ -3,6 +3,7 @@
 //! otherwise (`agent/config: dns_config.allow_stale`). Only agents whose health passes are named.
 
 use super::catalog::Health;
+use super::raft::RaftMessage;
 use super::rpc::Request;
 use super::{Consul, Ctx, Message, Node};
 use crate::knob::Problem;
@@ -19,11 +20,16 @@ pub struct Asked {
     asker: NodeId,
     /// The server that passed it on from another datacentre, if one did.
     via: NodeId,
+    /// Set if this is a Raft message, with the sender's term, instead of a lookup. A new variant of the public
+    /// [`Message`] would break callers that match on it.
+    pub(super) raft: Option<(u32, RaftMessage)>,
 }
 
 impl Asked {
-    /// A lookup of nothing: services are numbered from 1.
-    pub(super) const NONE: Self = Self { service: 0, centre: 0, asker: NodeId::NOBODY, via: NodeId::NOBODY };
+    /// Wraps a Raft message. It asks for no service: those are numbered from 1.
+    pub(super) fn raft(term: u32, message: RaftMessage) -> Self {
+        Self { service: 0, centre: 0, asker: NodeId::NOBODY, via: NodeId::NOBODY, raft: Some((term, message)) }
+    }
 }
 
 /// An answer.
@@ -89,7 +95,7 @@ impl Consul {
             0 => self.centres.of(ctx.me),
             zone => zone as usize - 1,
         };
-        let asked = Asked { service, centre, asker: ctx.me, via: NodeId::NOBODY };
+        let asked = Asked { service, centre, asker: ctx.me, via: NodeId::NOBODY, raft: None };
         if node.server.is_some() {
             return self.answer(node, ctx, asked);
         }

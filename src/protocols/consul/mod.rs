@@ -52,10 +52,10 @@ use crate::protocol::{
 };
 use crate::settings::Settings;
 use crate::time::Duration;
-use answers::{ASK, Found};
+use answers::{ASK, Asked, Found};
 use catalog::{Entry, Server};
 use datacentres::{Datacentres, Pool};
-use rpc::{Calls, Request, Rpc};
+use rpc::{Calls, Request};
 use std::borrow::Cow;
 
 /// The protocol with its settings.
@@ -115,7 +115,7 @@ pub enum Message {
     /// This server's catalog is behind the leader's.
     Behind,
     /// A service lookup, or a message of the leader election.
-    Ask(Rpc),
+    Ask(Asked),
     /// There.
     Found(Box<Found>),
 }
@@ -274,8 +274,10 @@ impl Protocol for Consul {
             Message::Registered { version } => self.confirm(node, ctx, from, *version),
             Message::Replicate { index, entries } => self.follow(node, ctx, from, *index, entries),
             Message::Behind => self.catch_up(node, ctx, from),
-            Message::Ask(Rpc::Lookup(asked)) => self.answer(node, ctx, *asked),
-            Message::Ask(Rpc::Raft(term, message)) => self.raft_message(node, ctx, from, *term, message),
+            Message::Ask(asked) => match &asked.raft {
+                Some((term, message)) => self.raft_message(node, ctx, from, *term, message),
+                None => self.answer(node, ctx, *asked),
+            },
             Message::Found(found) => self.found(node, ctx, from, found.clone()),
         }
     }

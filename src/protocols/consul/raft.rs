@@ -6,20 +6,21 @@
 //!
 //! There is no log: a leader that is in contact with a quorum applies a write immediately and then replicates it.
 
+use super::answers::Asked;
 use super::datacentres::Pool;
-use super::rpc::{Rpc, jitter};
+use super::rpc::jitter;
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;
 use crate::protocol::{Belief, NodeId, Order, Protocol, Update};
 use crate::time::{Duration, Instant};
 
 /// A message between servers, sent along with the sender's term.
-#[derive(Clone, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RaftMessage {
     /// The leader is alive, and its catalog is at `index`.
     Heartbeat {
         index: u32,
-        voters: Vec<NodeId>,
+        voters: ServerSet,
     },
     /// The reply to a heartbeat.
     Ack,
@@ -30,6 +31,22 @@ pub enum RaftMessage {
     Vote {
         granted: bool,
     },
+}
+
+/// Servers of one datacenter. It has at most 255, numbered consecutively, so the low byte of an ID identifies each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ServerSet([u8; 32]);
+
+impl ServerSet {
+    fn new(servers: &[NodeId]) -> Self {
+        let mut bits = [0; 32];
+        servers.iter().for_each(|server| bits[server.index() % 256 / 8] |= 1 << (server.index() % 8));
+        Self(bits)
+    }
+
+    fn contains(&self, server: NodeId) -> bool {
+        self.0[server.index() % 256 / 8] & 1 << (server.index() % 8) != 0
+    }
 }
 
 /// One server's election state. The terms, the vote and the voters survive a restart.
@@ -92,7 +109,7 @@ impl Raft {
 
     fn send(&self, ctx: &mut Ctx<'_>, to: NodeId, message: RaftMessage) {
         if to != ctx.me {
-            ctx.send(to, Message::Ask(Rpc::Raft(self.term, message)));
+            ctx.send(to, Message::Ask(Asked::raft(self.term, message)));
         }
     }
 
@@ -136,7 +153,11 @@ impl Consul {
         let raft = &server.raft;
         for other in self.centres.servers(self.centres.of(ctx.me)) {
             if raft.voters.contains(&other) || self.is_there(ctx, other) {
-                raft.send(ctx, other, RaftMessage::Heartbeat { index: server.index, voters: raft.voters.clone() });
+                raft.send(
+                    ctx,
+                    other,
+                    RaftMessage::Heartbeat { index: server.index, voters: ServerSet::new(&raft.voters) },
+                );
             }
         }
     }
@@ -202,7 +223,8 @@ impl Consul {
             RaftMessage::Heartbeat { index, voters } => {
                 raft.step_down();
                 (raft.leader, raft.heard_at, server.contact) = (Some(from), Some(ctx.steady), ctx.steady);
-                raft.voters.clone_from(voters);
+                raft.voters =
+                    self.centres.servers(self.centres.of(from)).filter(|server| voters.contains(*server)).collect();
                 raft.send(ctx, from, RaftMessage::Ack);
                 let is_new_leader = std::mem::replace(&mut raft.catalog_term, term) != term;
                 if is_new_leader {

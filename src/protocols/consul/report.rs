@@ -1,9 +1,9 @@
 //! Describes Consul for drawing.
 
+use super::answers::Asked;
 use super::catalog::{Entry, Health};
 use super::datacentres::Pool;
 use super::raft::RaftMessage;
-use super::rpc::Rpc;
 use super::{Commons, Consul, Message, Node};
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::{Card, Detector, Item, Row};
@@ -34,14 +34,16 @@ impl Reporter<Self> for Consul {
                 Card::new(rows).with([Row::detail("Catalog index", index)])
             }
             Message::Behind => Card::titled("Send me everything you have."),
-            Message::Ask(Rpc::Raft(term, message)) => Card::new([Row::detail("Term", term)]).with(match message {
-                RaftMessage::Heartbeat { index, .. } | RaftMessage::RequestVote { progress: (_, index) } => {
-                    Some(Row::detail("Catalog index", index))
-                }
-                RaftMessage::Vote { granted } => Some(Row::detail("Vote granted", granted)),
-                RaftMessage::Ack => None,
-            }),
-            Message::Ask(Rpc::Lookup(asked)) => {
+            Message::Ask(Asked { raft: Some((term, message)), .. }) => {
+                Card::new([Row::detail("Term", term)]).with(match message {
+                    RaftMessage::Heartbeat { index, .. } | RaftMessage::RequestVote { progress: (_, index) } => {
+                        Some(Row::detail("Catalog index", index))
+                    }
+                    RaftMessage::Vote { granted } => Some(Row::detail("Vote granted", granted)),
+                    RaftMessage::Ack => None,
+                })
+            }
+            Message::Ask(asked) => {
                 Card::new([Row::detail("Service", asked.service), Row::detail("Datacenter", asked.centre + 1)])
             }
             Message::Found(found) => {

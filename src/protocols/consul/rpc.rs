@@ -6,7 +6,6 @@
 
 use super::answers::Asked;
 use super::knobs::{RETRY_FAIL, SYNC_INTERVAL};
-use super::raft::RaftMessage;
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;
 use crate::protocol::{NodeId, Start};
@@ -20,26 +19,6 @@ const RETRY_JITTER: Duration = Duration::from_micros(HOLD_TIMEOUT.micros() / 16)
 const SERVER_UP_INTERVAL: Duration = Duration::from_secs(3);
 /// Larger clusters spread their syncs over more time (`scaleThreshold`).
 const SCALE_THRESHOLD: usize = 128;
-
-/// A message to a server's RPC port, which serves both queries and Raft.
-#[derive(Clone, Debug)]
-pub enum Rpc {
-    Lookup(Asked),
-    /// The sender's term and its message.
-    Raft(u32, RaftMessage),
-}
-
-/// Released callers read `service` and `centre` straight from the payload of [`Message::Ask`].
-impl std::ops::Deref for Rpc {
-    type Target = Asked;
-
-    fn deref(&self) -> &Asked {
-        match self {
-            Self::Lookup(asked) => asked,
-            Self::Raft(..) => &Asked::NONE,
-        }
-    }
-}
 
 /// What a call asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,8 +116,8 @@ impl Consul {
                 return;
             }
             Request::Register { agent, version, hops } => (home, Message::Register { agent, version, hops }),
-            Request::Lookup(asked) if node.server.is_some() => (asked.centre, Message::Ask(Rpc::Lookup(asked))),
-            Request::Lookup(asked) => (home, Message::Ask(Rpc::Lookup(asked))),
+            Request::Lookup(asked) if node.server.is_some() => (asked.centre, Message::Ask(asked)),
+            Request::Lookup(asked) => (home, Message::Ask(asked)),
         };
         let is_candidate = |server: &NodeId| self.is_there(ctx, *server) && !call.tried.contains(server);
         let servers: Vec<_> = self.centres.servers(datacenter).filter(is_candidate).collect();

@@ -1,7 +1,6 @@
 //! The kind and size of each message.
 
 use super::raft::RaftMessage;
-use super::rpc::Rpc;
 use super::{Consul, Message, swim};
 use crate::protocol::{Protocol, Wire};
 
@@ -27,11 +26,13 @@ impl Consul {
                 call(2, entries.len(), entries.iter().any(|(_, entry)| entry.version > 0))
             }
             Message::Behind => call(3, 0, false),
-            Message::Ask(Rpc::Lookup(_)) => call(4, 0, false),
-            Message::Ask(Rpc::Raft(_, RaftMessage::Heartbeat { .. })) => call(2, 0, false),
-            Message::Ask(Rpc::Raft(_, RaftMessage::Ack)) => call(6, 0, false),
-            Message::Ask(Rpc::Raft(_, RaftMessage::RequestVote { .. })) => call(7, 0, false),
-            Message::Ask(Rpc::Raft(_, RaftMessage::Vote { .. })) => call(8, 0, false),
+            Message::Ask(asked) => match asked.raft {
+                None => call(4, 0, false),
+                Some((_, RaftMessage::Heartbeat { .. })) => call(2, 0, false),
+                Some((_, RaftMessage::Ack)) => call(6, 0, false),
+                Some((_, RaftMessage::RequestVote { .. })) => call(7, 0, false),
+                Some((_, RaftMessage::Vote { .. })) => call(8, 0, false),
+            },
             Message::Found(found) => call(5, found.named.len(), found.named.iter().any(|told| told.version > 0)),
         }
     }
