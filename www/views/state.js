@@ -120,19 +120,6 @@ function drawCards(data, spec, width, height) {
   return (short && height / cards.length >= MIN_LIST_PITCH ? drawList : drawGrid)(cards, width, height);
 }
 
-/**
- * Draws every value that has not just changed as hollow.
- * @param {NodeCard} card
- * @returns {NodeCard}
- */
-const muteUnchanged = (card) => ({
-  ...card,
-  rows: card.rows.map((row) => ({
-    ...row,
-    items: row.items.map((item) => (item.status === 'current' ? { ...item, status: 'stale' } : item)),
-  })),
-});
-
 /** @param {StateData} data */
 function describe({ cards, messages }) {
   const say = words.views;
@@ -164,13 +151,11 @@ export const stateView = {
     const title = spec.title || say.stateOf(data.cards.length, list(data.cards.map(({ node }) => node)));
     const head = heading(spec.title ?? title, width);
     /** @type {Status[]} */
-    const statuses = spec.changesOnly ? ['new', 'stale'] : ['current', 'new', 'stale'];
-    const names = spec.changesOnly ? { ...say.status, stale: say.unchanged } : say.status;
-    const entries = statuses.map((status) => ({ text: names[status], swatch: STATUS_STYLE[status] }));
+    const statuses = ['current', 'new', 'stale'];
+    const entries = statuses.map((status) => ({ text: say.status[status], swatch: STATUS_STYLE[status] }));
     const key = legend(entries, width);
     const room = height - head.height - key.height - 6;
-    const cards = spec.changesOnly ? data.cards.map(muteUnchanged) : data.cards;
-    const content = drawCards({ ...data, cards }, spec, width, room);
+    const content = drawCards(data, spec, width, room);
     const bottom = head.height + Math.max(room, content.height || 0) + 6;
     return {
       title,

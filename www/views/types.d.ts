@@ -53,8 +53,6 @@ export interface StateSpec extends BaseSpec {
    * its `timestamp`, or select the writers' `update:` rows in its place.
    */
   merge?: string;
-  /** Marks values only as changed or unchanged, for data whose copies cannot tell which is newer. */
-  changesOnly?: boolean;
 }
 
 /** A gauge over time. Charts of one gauge in one host share their y axis. */

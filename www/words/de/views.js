@@ -11,7 +11,6 @@ export default {
     missing: 'fehlt',
     hint: 'für einen anderen Knoten verwahrt',
   },
-  unchanged: 'unverändert',
   partition: 'Partition',
   truth: {
     running: 'läuft',

@@ -11,7 +11,6 @@ export default {
     missing: 'missing',
     hint: 'held for another node',
   },
-  unchanged: 'unchanged',
   partition: 'partition',
   truth: {
     running: 'running',

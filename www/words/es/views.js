@@ -11,7 +11,6 @@ export default {
     missing: 'falta',
     hint: 'guardado para otro nodo',
   },
-  unchanged: 'sin cambios',
   partition: 'partición',
   truth: {
     running: 'activo',

@@ -4,7 +4,7 @@ import { valueAt } from '../reading.js';
 const NODES = [1, 2, 3, 4];
 
 /** @param {string} since */
-const cards = (since) => [{ kind: 'state', title: '', nodes: NODES, sections: ['data'], changesOnly: true, since }];
+const cards = (since) => [{ kind: 'state', title: '', nodes: NODES, sections: ['data'], since }];
 
 /**
  * Counts the nodes that hold node 1's value, undeleted.
