@@ -85,6 +85,12 @@ pub fn parse_scenario(text: &str) -> Result<JsValue, JsValue> {
     scenario::read(text).map(|setup| to_js(&setup)).map_err(|problem| refusal(&problem))
 }
 
+/// Returns the first line of a scenario whose comment holds a statement that version 0.1.0 would have executed.
+#[wasm_bindgen(js_name = commentedStatement)]
+pub fn commented_statement(text: &str) -> Option<usize> {
+    scenario::commented_statement(text)
+}
+
 /// The text form of a set-up.
 #[wasm_bindgen]
 pub fn scenario_text(setup: JsValue) -> Result<String, JsValue> {

@@ -157,6 +157,8 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
     expect((await read(page)).digest).toBe(digest);
   }
   await page.keyboard.press('Escape');
+  await drop(page, 'old.gossip', 'gossip 1\nnodes 7\n# later; at 0s kill 1\n');
+  await expect(page.getByRole('alert')).toContainText('Line 3: the statement after “;” is part of a comment');
   await drop(page, 'letter.txt', 'Dear class,');
   await expect(page.getByRole('alert')).toContainText('not a scenario');
   await drop(page, 'film.mp4', 'x'.repeat((1 << 20) + 1));

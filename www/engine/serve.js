@@ -84,6 +84,7 @@ function workerApi(loadGlue) {
     freshSeed: () => glue.fresh_seed(),
     check: (setup) => glue.check(setup),
     parse: (text) => glue.parse_scenario(text),
+    commentedStatement: (text) => glue.commentedStatement(text),
     ...answersOf(() => glue),
     ...runApi(() => glue),
   };

@@ -607,6 +607,7 @@ export interface Glue extends ClusterGlue {
   catalog(): Catalog;
   fresh_seed(): number;
   parse_scenario(text: string): Setup;
+  commentedStatement(text: string): number | undefined;
   scenario_text(setup: Setup): string;
   check(setup: Setup): Problem[];
   forecast(setup: Setup): Forecast;
@@ -727,6 +728,7 @@ export interface WorkerApi extends TraceApi, ClusterGlue, ReportApi {
   parseChallenge(file: string): Challenge;
   /** Reads the text form of a run; throws a problem. */
   parse(text: string): Setup;
+  commentedStatement(text: string): number | undefined;
   /** Runs a lesson's script apart from the run on screen. */
   rehearse(script: import('../parts/lessons/types.js').Script): import('../parts/lessons/types.js').Moment[];
   share(): Shared;

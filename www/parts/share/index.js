@@ -12,9 +12,11 @@ import { Share } from './share.js';
 
 /** A shared run: replayed to where it stood, and held against the digest that it had there. @param {App} app @param {string} text */
 async function openText(app, text) {
+  const commentLine = await app.client.ask('commentedStatement', text);
   await app.open(await app.client.ask('parse', text));
   lookAs(app.view, text, app.run.shown.nodes);
   app.notice.clear();
+  if (commentLine) app.notice.show(words.share.commented(commentLine), []);
   const standing = standingOf(text);
   if (!standing) return;
   app.run.playing = false;
@@ -22,6 +24,7 @@ async function openText(app, text) {
   if (!(await app.run.replay(standing.at, progress))) return;
   const { digest, correction } = await app.client.ask('share');
   if (digest === standing.digest) app.say(words.share.same);
+  else if (commentLine) app.notice.show(`${words.share.corrected} ${words.share.commented(commentLine)}`, []);
   else if (correction) app.notice.show(`${words.share.corrected} ${translated(correction)}`, []);
   else app.notice.show(words.share.differs(digest, standing.digest), []);
 }
