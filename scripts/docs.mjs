@@ -43,7 +43,9 @@ function nodeLimit(engine, protocol) {
 /** @param {Knob} knob */
 function allowedValues({ choices, allowed }) {
   if (choices.length > 0) return choices.map(code).join(', ');
-  return allowed.replace(/^a .*? from |, such as .*/g, '');
+  return allowed
+    .replace(/^a .*? from |, such as .*/g, '')
+    .replace(/\b([1-9]\d*)s\b/g, (text, seconds) => (seconds % 3600 === 0 ? `${seconds / 3600}h` : text));
 }
 
 /** @param {Knob[]} knobs */
