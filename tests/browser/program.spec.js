@@ -39,8 +39,11 @@ test('what a program lacks is told in the visitor\'s language', async ({ page })
 test('a mistake is told at its line, and the program outlives the page', async ({ page }) => {
   await page.goto('index.html#write');
   await editor(page).fill('known = {}\nif known\n    pass');
+  const startOver = page.getByRole('button', { name: 'Start over' });
+  const place = await startOver.boundingBox();
   await press(page, 'Run the tests');
   await expect(page.getByRole('alert').filter({ hasText: 'line 2: SyntaxError' })).toBeVisible();
+  expect(await startOver.boundingBox(), 'an error moves no button').toEqual(place);
   await expect(page.locator('.editor .wrong')).toHaveText(/if known/);
   await page.reload();
   await expect(editor(page)).toHaveValue(/if known/);
