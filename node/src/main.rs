@@ -26,11 +26,13 @@ use clap::Parser;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    let cli = Cli::parse();
-    let done = match cli.task {
-        Some(Task::Up(args)) => up::up(&args),
-        Some(Task::Class(args)) => class::run(&args),
-        None => process::run(&cli.node),
+    let done = match Cli::try_parse() {
+        Ok(Cli { task: Some(Task::Up(args)), .. }) => up::up(&args),
+        Ok(Cli { task: Some(Task::Class(args)), .. }) => class::run(&args),
+        Ok(Cli { task: None, node }) => process::run(&node),
+        // clap would echo an argument's control characters.
+        Err(error) if error.use_stderr() => Err(error.to_string().trim_end().into()),
+        Err(help) => help.exit(),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

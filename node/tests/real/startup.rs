@@ -17,6 +17,7 @@ fn bad_arguments_fail_before_any_address_is_printed() {
     for mode in [&["--id", "1"][..], &["up", "2"], &["class"]] {
         for (flag, value, cause) in [
             ("--set", "fanuot=2", "fanuot:"),
+            ("--\u{202e}", "1", "argument '--\\u{202e}'"),
             ("--program", "missing.py", "Cannot read missing.py"),
             ("--page", "missing.html", "Cannot read missing.html"),
         ] {
