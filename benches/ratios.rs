@@ -41,7 +41,9 @@ fn main() {
     if wanted.is_empty() || wanted.iter().any(|part| part == "scaling") {
         scaling::print();
     }
-    in_node(&times);
+    if times.iter().any(|time| !time.is_empty()) {
+        in_node(&times);
+    }
 }
 
 /// What an event costs at a million nodes, in what it costs at ten thousand.
