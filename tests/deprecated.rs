@@ -78,6 +78,12 @@ const _: () = {
     is_send::<(protocols::swim::Swim, protocols::serf::Serf, protocols::consul::Consul)>();
 };
 
+// Callers may catch a panic in a Redis run.
+const _: () = {
+    const fn is_unwind_safe<T: std::panic::UnwindSafe + std::panic::RefUnwindSafe>() {}
+    is_unwind_safe::<protocols::redis::Commons>();
+};
+
 /// Checked by the compiler, because cargo-semver-checks does not compare the types of fields.
 const _: fn(&protocols::consul::Message) -> Option<protocols::consul::Message> = |message| {
     use protocols::consul::Message::{Ask, Found};

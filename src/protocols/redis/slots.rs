@@ -7,6 +7,7 @@ use super::node_set::NodeSet;
 use crate::protocol::{NodeId, Range};
 use smallvec::{SmallVec, smallvec};
 use std::collections::VecDeque;
+use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::rc::{Rc, Weak};
 
 /// How many slots there are.
@@ -184,6 +185,10 @@ const REMEMBERED: usize = 64;
 /// The references are weak, so that a node with a map of its own changes it in place.
 #[derive(Clone, Debug, Default)]
 pub struct Common(VecDeque<(Weak<Slots>, Change, Weak<Slots>)>);
+
+// The public `Commons` promises these. `Weak` lacks them, although it is as safe as `Rc`.
+impl UnwindSafe for Common {}
+impl RefUnwindSafe for Common {}
 
 impl Common {
     /// Changes one node's map.
