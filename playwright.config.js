@@ -14,7 +14,7 @@ const QUIET = [
 ];
 
 // What `cargo xtask test` found, else the machine's, else the one that Playwright installed.
-const CHROMIUM = process.env.CHROMIUM || ['/usr/bin/chromium', '/usr/bin/google-chrome'].find(existsSync);
+const CHROMIUM = process.env.CHROMIUM || ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium', '/usr/bin/google-chrome'].find(existsSync);
 
 export default defineConfig({
   testDir: 'tests/browser',
@@ -38,7 +38,7 @@ export default defineConfig({
   projects: [
     // Most tests: the current sources over HTTP, bundled as the tests start, so that an edit needs no other build.
     { name: 'page', grepInvert: /@modules|@disk-only/, use: { baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/${SITE}/` } },
-    { name: 'modules', grep: /@modules/, use: { baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/` } },
+    { name: 'modules', grep: /@modules/, use: { fullFrameRate: true, baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/` } },
     // What differs from a double click (loading, workers, addresses, files) again on the built page: tests tagged @disk.
     { name: 'disk', grep: /@disk/, use: { baseURL: new URL('.', import.meta.url).href } },
   ],

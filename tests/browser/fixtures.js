@@ -2,11 +2,25 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test as base } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 
+/** Draws about 20 frames per second. Without a GPU, 60 take most of a core for each page. Runs in the page. */
+function limitFrameRate() {
+  const request = requestAnimationFrame;
+  window.requestAnimationFrame = (callback) => setTimeout(() => request(callback), 35);
+  window.cancelAnimationFrame = (id) => clearTimeout(id);
+}
+
 /**
  * Playwright's `test`, with a page that must keep quiet: an error anywhere in it, or a request that leaves its own
  * origin, fails the test at the end.
  */
 export const test = base.extend({
+  fullFrameRate: [false, { option: true }],
+  context: async ({ browser, context, fullFrameRate }, use) => {
+    if (!fullFrameRate) await context.addInitScript(limitFrameRate);
+    await use(context);
+    // A context that a test opened itself would keep running through all later tests.
+    await Promise.all(browser.contexts().filter((other) => other !== context).map((other) => other.close()));
+  },
   page: async ({ page, baseURL }, use) => {
     const complaints = [];
     page.on('pageerror', (error) => complaints.push(String(error)));

@@ -31,6 +31,14 @@ const CHROMIUM: Browser = Browser {
     debian_package: "chromium",
 };
 
+const HEADLESS_SHELL: Browser = Browser {
+    programs: &["chromium-headless-shell", "chrome-headless-shell"],
+    application: "",
+    windows: &[],
+    debian_package: "chromium-headless-shell",
+    ..CHROMIUM
+};
+
 const FIREFOX: Browser = Browser {
     variable: "FIREFOX",
     programs: &["firefox-esr", "firefox"],
@@ -48,6 +56,16 @@ pub fn chromium(shell: &Shell) -> Result<Option<PathBuf>> {
     run(download.args(["install", "chromium"]))
         .map(|()| None)
         .map_err(|problem| format!("{problem}; install Chromium or Chrome, or set CHROMIUM to its path"))
+}
+
+/// Like [`chromium`], but prefers the build without a user interface. The full browser draws its own toolbar for every
+/// test, which takes longer than loading the page.
+pub fn headless_chromium(shell: &Shell) -> Result<Option<PathBuf>> {
+    let installed = find(shell, &HEADLESS_SHELL).or_else(|| find(shell, &CHROMIUM));
+    match installed.or_else(|| find_or_install(shell, &HEADLESS_SHELL)) {
+        Some(found) => Ok(Some(found)),
+        None => chromium(shell),
+    }
 }
 
 /// Firefox's path, if there is one to be had.
