@@ -1,9 +1,9 @@
-//! `cargo xtask test`: every check there is, the cheap ones first.
+//! `cargo xtask test`: every check there is, in an order that keeps two cores busy.
 
 use crate::page::{self, INDEX, SINGLE_FILE, WASM};
 use crate::report::{Exception, Outcome, Record, report};
 use crate::shell::{Result, Shell, run};
-use crate::{browsers, external, tools};
+use crate::{browsers, external, native, tools};
 use std::fs::File;
 use std::path::Path;
 use std::process::Command;
@@ -32,16 +32,17 @@ enum Lane {
 
 const STEPS: &[Step] = &[
     Step { name: "format", lane: Lane::Engine, check: format, quick: Some(format) },
+    // Before the linters, because `browser` waits for the binaries that it compiles.
+    Step { name: "native", lane: Lane::Engine, check: native::test_all, quick: Some(native_quick) },
     Step { name: "lint", lane: Lane::Engine, check: lint, quick: Some(lint) },
-    Step { name: "native", lane: Lane::Engine, check: native, quick: Some(native_quick) },
     Step { name: "lint-wasm", lane: Lane::Engine, check: lint_wasm, quick: None },
     Step { name: "build", lane: Lane::Page, check: build, quick: Some(build) },
     Step { name: "size", lane: Lane::Page, check: size, quick: Some(size) },
     Step { name: "lint-js", lane: Lane::Page, check: lint_js, quick: Some(lint_js) },
     Step { name: "types", lane: Lane::Page, check: types, quick: Some(types) },
     Step { name: "units", lane: Lane::Page, check: units, quick: Some(units_quick) },
-    Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
     Step { name: "firefox", lane: Lane::Page, check: firefox, quick: None },
+    Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
 ];
 
 /// Runs the named steps, or all, or what is `quick`, and says whether they passed. A failure doesn't stop the rest: one run shows
@@ -121,35 +122,13 @@ fn lint(shell: &Shell) -> Result<Outcome> {
 
 fn lint_wasm(shell: &Shell) -> Result<Outcome> {
     tools::wasm_target(shell)?;
-    let arguments = ["clippy", "--target", tools::WASM_TARGET, "--lib", "--", "-D", "warnings"];
+    // The release profile reuses the procedural macros that `build` compiled.
+    let arguments = ["clippy", "--release", "--target", tools::WASM_TARGET, "--lib", "--", "-D", "warnings"];
     passed(run(page::wasm_command(shell, "cargo").args(arguments)))
 }
 
-fn native(shell: &Shell) -> Result<Outcome> {
-    // One test splits a sweep with it, and is skipped where it can't be had.
-    if shell.find("parallel").is_none() {
-        let _ = tools::debian_package(shell, "parallel");
-    }
-    let arguments = ["test", "--workspace", "--all-features", "--no-fail-fast"];
-    let ordinary = run(shell.command("cargo").args(arguments));
-    let (runnable, skipped): (Vec<_>, Vec<_>) =
-        external::tests(shell)?.into_iter().partition(|test| test.can_run(shell));
-    if !runnable.is_empty() {
-        let names = runnable.iter().map(|test| &test.name);
-        run(shell.command("cargo").args(arguments).args(["--tests", "--", "--ignored"]).args(names))?;
-    }
-    ordinary?;
-    // Runs the manual's commands with the gossip-lab that the tests built.
-    tools::page_packages(shell)?;
-    run(shell.node("--test").arg("tests/docs/commands.test.js"))?;
-    let skipped = skipped.iter().map(|test| format!("{} (needs {})", test.name, test.program));
-    Ok(Outcome::PassedExcept(skipped.map(|test| Exception { status: "skipped".into(), test }).collect()))
-}
-
-/// The engine's own units, the same digests as ever, and the house rules.
 fn native_quick(shell: &Shell) -> Result<Outcome> {
-    let arguments = ["test", "--all-features", "--lib", "--test", "determinism", "--test", "tidy"];
-    passed(run(shell.command("cargo").args(arguments)))
+    passed(native::test_quick(shell))
 }
 
 /// Searches for what breaks the engine, and then for a program that breaks the small Python, one seed after another from a new one on. Two
@@ -223,10 +202,9 @@ fn unit_tests(shell: &Shell) -> Result<Command> {
     Ok(command)
 }
 
-/// Some tests need `gossip-node`. `cargo build` would select other dependency features than the native tests do, and
-/// compile the engine again.
+/// Some tests need `gossip-node` or `gossip-lab`.
 fn browser(shell: &Shell) -> Result<Outcome> {
-    run(shell.command("cargo").args(["test", "--workspace", "--all-features", "--no-run"]))?;
+    native::build_binaries(shell)?;
     browser_tests(shell, &[])
 }
 
@@ -238,7 +216,7 @@ fn browser_quick(shell: &Shell) -> Result<Outcome> {
 fn browser_tests(shell: &Shell, filters: &[&str]) -> Result<Outcome> {
     tools::page_packages(shell)?;
     let mut command = shell.node("node_modules/@playwright/test/cli.js");
-    if let Some(chromium) = browsers::chromium(shell)? {
+    if let Some(chromium) = browsers::headless_chromium(shell)? {
         command.env("CHROMIUM", chromium);
     }
     let file = shell.root.join("test-results/exceptions.tsv");

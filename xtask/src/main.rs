@@ -4,6 +4,7 @@
 mod browsers;
 mod checks;
 mod external;
+mod native;
 mod page;
 mod receipts;
 mod release;

@@ -86,7 +86,7 @@ fn cargo_tool(shell: &Shell, name: &str, program: &str, version: &str) -> Result
     let home = private_home(name, version);
     let build = shell.root.join("target/tools");
     let mut command = shell.command("cargo");
-    command.args(["install", name, "--version", version, "--locked", "--debug", "--root"]).arg(home);
+    command.args(["install", name, "--version", version, "--bin", program, "--locked", "--debug", "--root"]).arg(home);
     command.arg("--target-dir").arg(build).env("CARGO_PROFILE_DEV_DEBUG", "0");
     run(&mut command).map_err(|problem| format!("{problem}; the first run needs access to the crate registry"))
 }
