@@ -23,6 +23,7 @@ test('the address sets theme, text and what is hidden, and takes no nonsense', a
 test('presenting, the sentence stands on top and a remote runs the show', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await open(page, '?present');
+  await page.mouse.move(960, 540); // a pointer at the top edge would reveal the banner
   await expect(page.getByRole('banner')).toHaveCSS('opacity', '0');
   const sentence = await page.getByRole('heading', { level: 1 }).boundingBox();
   const stage = await page.getByRole('main', { name: 'Stage' }).boundingBox();
