@@ -202,7 +202,7 @@ fn unit_tests(shell: &Shell) -> Result<Command> {
     Ok(command)
 }
 
-/// Some tests need `gossip-node` or `gossip-lab`.
+/// Some tests need `gossip-node`.
 fn browser(shell: &Shell) -> Result<Outcome> {
     native::build_binaries(shell)?;
     browser_tests(shell, &[])
