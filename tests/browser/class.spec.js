@@ -16,9 +16,9 @@ async function freePort() {
 }
 
 test('a phone becomes a node, dies, and the others find out', async ({ page, browser }) => {
+  const phones = await Promise.all([1, 2].map(async () => (await browser.newContext(PHONE)).newPage()));
   const flags = ['class', '--host', '127.0.0.1', '--port', String(await freePort()), '--set', 'probe-interval=300ms', '--set', 'probe-timeout=150ms'];
   const laptop = spawn('target/debug/gossip-node', flags, { stdio: ['ignore', 'pipe', 'inherit'] });
-  const phones = await Promise.all([1, 2].map(async () => (await browser.newContext(PHONE)).newPage()));
   try {
     let printed = '';
     laptop.stdout.on('data', (text) => (printed += text)); // a line at a time, or several
@@ -51,7 +51,7 @@ test('a phone becomes a node, dies, and the others find out', async ({ page, bro
     await ana.getByRole('button', { name: 'Restart' }).tap();
     await expect(ana.getByRole('status')).toContainText('2 other nodes know that you’re alive.', { timeout: 30_000 });
   } finally {
-    await Promise.all(phones.map((phone) => phone.context().close()));
     laptop.kill();
+    await Promise.all(phones.map((phone) => phone.context().close()));
   }
 });
