@@ -1,6 +1,7 @@
 //! Thirty phones in a room, without their glass: each runs its own node, and speaks to the laptop as the page does.
 
-use crate::cluster::{free_ports, until};
+use crate::cluster::until;
+use crate::ports::free_ports;
 use gossip_workshop::host::Times;
 use gossip_workshop::relayed::Relayed;
 use gossip_workshop::settings::Setup;

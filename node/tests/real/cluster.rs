@@ -1,10 +1,10 @@
 //! Real processes, and what `curl` would ask them.
 
+use crate::ports::free_ports;
 use serde_json::Value;
 use std::io::Write;
-use std::net::{Ipv4Addr, TcpListener, TcpStream, UdpSocket};
+use std::net::{Ipv4Addr, TcpStream};
 use std::process::{Child, Command, Stdio};
-use std::sync::atomic::{AtomicU16, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -13,18 +13,6 @@ pub struct Cluster {
     pub first_port: u16,
     nodes: Vec<Option<Child>>,
     flags: Vec<String>,
-}
-
-/// Ports in a row that nobody listens at. Tests run side by side, and each has a range of its own.
-pub fn free_ports(count: u16) -> u16 {
-    static TAKEN: AtomicU16 = AtomicU16::new(0);
-    let is_free = |port: u16| {
-        TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok() && UdpSocket::bind((Ipv4Addr::LOCALHOST, port)).is_ok()
-    };
-    let own = (std::process::id() % 22) as u16 * 1_000 + TAKEN.fetch_add(10, Ordering::Relaxed);
-    let from = 10_000 + own % 22_000;
-    let mut firsts = (from..32_000).step_by(usize::from(count));
-    firsts.find(|first| (*first..first + count).all(is_free)).expect("free ports")
 }
 
 impl Cluster {
@@ -61,7 +49,11 @@ impl Cluster {
         let place = &mut self.nodes[usize::from(node) - 1];
         place.iter_mut().for_each(|process| _ = process.wait().expect("it has ended"));
         *place = Some(command.stdout(Stdio::null()).spawn().expect("a process"));
-        until("it listens", || self.ask(node, "GET", "/state").map(|_| ()));
+        until("it listens", || {
+            let status = self.nodes[usize::from(node) - 1].as_mut()?.try_wait().expect("its status");
+            assert_eq!(status, None, "node {node} exited before it listened on port {}", self.port(node));
+            self.ask(node, "GET", "/state").map(|_| ())
+        });
     }
 
     pub fn signal(&self, node: u16, signal: &str) {

@@ -1,6 +1,7 @@
 //! The workshop's exercise with the workshop's commands, and what a simulator never meets.
 
-use crate::cluster::{Cluster, free_ports, until};
+use crate::cluster::{Cluster, until};
+use crate::ports::free_ports;
 use serde_json::json;
 use std::io::Write;
 use std::net::{Ipv4Addr, TcpListener};

@@ -6,6 +6,7 @@ mod detection;
 mod exercise;
 mod foreign;
 mod http;
+mod ports;
 mod program;
 mod restart;
 mod same;

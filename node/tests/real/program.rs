@@ -1,6 +1,6 @@
 //! `gossip-node --program` shows what the program prints and why it crashed.
 
-use crate::cluster::free_ports;
+use crate::ports::free_ports;
 use std::process::Command;
 
 #[test]

@@ -1,6 +1,6 @@
 //! A failed start names its cause and exits with status 2.
 
-use crate::cluster::free_ports;
+use crate::ports::free_ports;
 use std::process::Command;
 
 fn fails(arguments: &[&str], cause: &str) -> String {
