@@ -3,10 +3,11 @@
 mod access;
 mod body;
 mod client;
+mod events;
 mod server;
 
-pub use body::ServerEvent;
 pub use client::Client;
+pub use events::ServerEvent;
 pub use server::serve;
 
 use hyper::body::Bytes;

@@ -1,19 +1,22 @@
 //! Accepts connections and enforces the limits on them. Each connection carries one request.
 
 use super::body::ResponseBody;
+use super::events::{self, ServerEvent};
 use super::{Answer, HISTORY_HEADER, MAX_BODY_BYTES, Reply, Request, access};
 use http_body_util::BodyExt;
 use hyper::body::{Body, Incoming};
 use hyper::http::request::Parts;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
-use hyper::{Method, Response};
+use hyper::{Method, Response, Version};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use std::net::IpAddr;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
+use tokio::io::AsyncWriteExt;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::runtime::Handle;
+use tokio::sync::mpsc::Receiver;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 use tokio_io_timeout::TimeoutWriter;
@@ -87,7 +90,8 @@ where
         let _ = stream.set_nodelay(true);
         let mut stream = TimeoutWriter::new(stream);
         stream.set_timeout(Some(REQUEST_TIMEOUT));
-        let service = service_fn(move |request| self.respond(request, client, deadline, admitted));
+        let subscription = OnceLock::new();
+        let service = service_fn(|request| Box::pin(self.respond(request, client, deadline, admitted, &subscription)));
         let connection = http1::Builder::new()
             .timer(TokioTimer::new())
             .header_read_timeout(REQUEST_TIMEOUT)
@@ -96,15 +100,22 @@ where
             .half_close(true)
             .serve_connection(TokioIo::new(Box::pin(stream)), service);
         // After an error, either the client is gone or hyper has already replied.
-        let _ = connection.await;
+        let Ok(mut socket) = connection.without_shutdown().await.map(|parts| parts.io.into_inner()) else { return };
+        // An event stream continues on the bare socket: hyper's buffers would take 16 kB for each watcher.
+        if let Some(events) = subscription.into_inner() {
+            let _ = events::forward(events, &mut socket).await;
+        }
+        let _ = socket.shutdown().await;
     }
 
+    /// If the response begins an event stream, stores the events that are to follow in `subscription`.
     async fn respond(
         &self,
         request: hyper::Request<Incoming>,
         client: IpAddr,
         deadline: Instant,
         admitted: bool,
+        subscription: &OnceLock<Receiver<ServerEvent>>,
     ) -> hyper::http::Result<Response<ResponseBody>> {
         let (head, body) = request.into_parts();
         let origin = header(&head, "origin");
@@ -131,7 +142,14 @@ where
         };
         let (status, content_type, body) = match reply.unwrap_or_else(Reply::Answer) {
             Reply::Answer(answer) => (answer.status, answer.kind, ResponseBody::fixed(answer.body)),
-            Reply::Stream(hello, events) => (200, "text/event-stream", ResponseBody::events(&hello, events)),
+            Reply::Stream(hello, events) => {
+                if head.method != Method::HEAD {
+                    subscription.get_or_init(|| events);
+                }
+                // In HTTP/1.0 the body is not chunked, and lasts until the connection closes.
+                response = response.version(Version::HTTP_10);
+                (200, "text/event-stream", ResponseBody::starting_with(events::opening(&hello)))
+            }
         };
         response.status(status).header("content-type", content_type).body(body)
     }
@@ -156,6 +174,7 @@ where
         while body.size_hint().lower().saturating_add(bytes.len() as u64) <= MAX_BODY_BYTES as u64 {
             if bytes.len() > LARGE_BODY_BYTES && permit.is_none() {
                 permit = self.large_bodies.acquire().await.ok();
+                bytes.reserve_exact(body.size_hint().lower() as usize);
             }
             let Some(frame) = body.frame().await else { return Ok((bytes, permit)) };
             let frame = frame.map_err(|_| Answer::refuse(400, "The request body is incomplete or malformed."))?;

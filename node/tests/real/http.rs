@@ -53,6 +53,19 @@ fn a_null_origin_can_be_allowed_to_read_but_not_to_write() {
 }
 
 #[test]
+fn events_follow_a_get_request_but_not_a_head_request() {
+    let cluster = Cluster::start(1, &[]);
+    let open = |method| send_raw(&cluster, &format!("{method} /events HTTP/1.1\r\nhost: localhost\r\n\r\n"));
+    let mut lines = BufReader::new(open("GET")).lines().map(Result::unwrap);
+    let head: Vec<_> = lines.by_ref().take_while(|line| !line.is_empty()).collect();
+    assert!(!head.iter().any(|line| line.starts_with("transfer-encoding") || line.starts_with("content-length")));
+    assert_eq!([lines.next().unwrap(), lines.next().unwrap()], ["retry: 500", "event: hello"]);
+    cluster.ask(1, "POST", "/update").unwrap();
+    assert!(lines.take(1_000).any(|line| line.starts_with("data: ") && line.contains("wrote:1:1")));
+    assert!(std::io::read_to_string(open("HEAD")).unwrap().ends_with("\r\n\r\n"));
+}
+
+#[test]
 fn oversized_malformed_and_slow_requests_are_refused() {
     let cluster = Cluster::start(1, &[]);
     let post = |rest: &str| send_raw(&cluster, &format!("POST /gossip HTTP/1.1\r\nhost: localhost\r\n{rest}"));
