@@ -2,7 +2,7 @@
 
 use crate::cluster::{Cluster, until};
 use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
+use std::net::{Shutdown, TcpStream};
 use std::process::Command;
 use std::time::Duration;
 
@@ -97,6 +97,22 @@ fn a_low_limit_on_open_files_lowers_the_connection_limit() {
     assert_eq!(cluster.ask(1, "GET", "/").unwrap()["detail"], "Too many open connections. The limit is 32.");
     drop(watchers);
     until("the node accepts requests again", || cluster.version(1, 1));
+}
+
+#[test]
+fn a_response_larger_than_the_socket_buffers_arrives_whole() {
+    let file = std::env::temp_dir().join(format!("gossip-node-page-{}.html", std::process::id()));
+    std::fs::write(&file, format!("<html>{}</html>", " ".repeat(20_000_000))).unwrap();
+    let cluster = Cluster::start(1, &["--page", file.to_str().unwrap()]);
+    for rest in ["1.0\r\n\r\n", "1.1\r\nconnection: close\r\n\r\n", "1.1\r\ncontent-length: 2\r\n\r\n{}"] {
+        let rest = rest.replacen("\r\n", "\r\nhost: localhost\r\naccept: text/html\r\n", 1);
+        let stream = send_raw(&cluster, &format!("GET / HTTP/{rest}"));
+        stream.shutdown(Shutdown::Write).unwrap();
+        // Let the buffers fill up.
+        std::thread::sleep(Duration::from_millis(300));
+        assert!(std::io::read_to_string(stream).unwrap().ends_with("</html>"), "{rest}");
+    }
+    std::fs::remove_file(file).unwrap();
 }
 
 #[test]
