@@ -104,13 +104,17 @@ fn a_response_larger_than_the_socket_buffers_arrives_whole() {
     let file = std::env::temp_dir().join(format!("gossip-node-page-{}.html", std::process::id()));
     std::fs::write(&file, format!("<html>{}</html>", " ".repeat(20_000_000))).unwrap();
     let cluster = Cluster::start(1, &["--page", file.to_str().unwrap()]);
-    for rest in ["1.0\r\n\r\n", "1.1\r\nconnection: close\r\n\r\n", "1.1\r\ncontent-length: 2\r\n\r\n{}"] {
-        let rest = rest.replacen("\r\n", "\r\nhost: localhost\r\naccept: text/html\r\n", 1);
-        let stream = send_raw(&cluster, &format!("GET / HTTP/{rest}"));
+    let headers = "host: localhost\r\naccept: text/html\r\n";
+    for request in [
+        format!("GET / HTTP/1.0\r\n{headers}\r\n"),
+        format!("GET / HTTP/1.1\r\n{headers}connection: close\r\n\r\n"),
+        format!("GET / HTTP/1.1\r\n{headers}content-length: 2\r\n\r\n{{}}"),
+    ] {
+        let stream = send_raw(&cluster, &request);
         stream.shutdown(Shutdown::Write).unwrap();
         // Let the buffers fill up.
         std::thread::sleep(Duration::from_millis(300));
-        assert!(std::io::read_to_string(stream).unwrap().ends_with("</html>"), "{rest}");
+        assert!(std::io::read_to_string(stream).unwrap().ends_with("</html>"), "{request}");
     }
     std::fs::remove_file(file).unwrap();
 }
