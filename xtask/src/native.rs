@@ -1,4 +1,4 @@
-//! Builds and runs the Rust tests, and compiles the optimized engine only once to do so.
+//! Builds and runs the Rust tests, compiling the optimized engine only once.
 
 use crate::report::{Exception, Outcome};
 use crate::shell::{Result, Shell, run};
@@ -20,7 +20,7 @@ fn cargo_test(shell: &Shell, arguments: &[&str]) -> Command {
 
 /// Runs every test, even after a failure, and lists those whose program is missing as skipped.
 pub fn test_all(shell: &Shell) -> Result<Outcome> {
-    // One test splits a sweep with it.
+    // One test runs a sweep with GNU parallel.
     if shell.find("parallel").is_none() {
         let _ = tools::debian_package(shell, "parallel");
     }

@@ -99,7 +99,8 @@ where
             .keep_alive(false)
             .half_close(true)
             .serve_connection(TokioIo::new(Box::pin(stream)), service);
-        // After an error, either the client is gone or hyper has already replied.
+        // This relies on hyper flushing the response before it returns the socket. After an error, either the client
+        // is gone or hyper has already replied.
         let Ok(mut socket) = connection.without_shutdown().await.map(|parts| parts.io.into_inner()) else { return };
         // An event stream continues on the bare socket: hyper's buffers would take 16 kB for each watcher.
         if let Some(events) = subscription.into_inner() {
