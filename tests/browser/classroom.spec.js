@@ -3,13 +3,15 @@ import { readFileSync } from 'node:fs';
 import { MIN_VERSIONS } from '../../www/ui/browser-support.js';
 import words from '../../www/words/en.js';
 import { dropFile, expect, press, status, test } from './fixtures.js';
+import { stepOf } from './lesson.js';
 
 const BUILT_PAGE = 'www/dist/gossip-workshop.html';
+const QUESTION = stepOf('four-nodes', 'question');
 const caption = (page) => page.getByRole('heading', { level: 1 });
 const root = (page) => page.locator('html');
 
 async function openQuestion(page) {
-  await page.goto('index.html#lesson=four-nodes&step=2');
+  await page.goto(`index.html${QUESTION.hash}`);
   await expect(page.getByRole('radio').first()).toBeVisible();
 }
 
@@ -39,11 +41,11 @@ test('at a question, Period blanks, Up and Down navigate, and no instructions ar
   await expect(page.getByRole('radio').first()).toBeChecked();
   await page.locator('.option label').nth(1).click();
   await page.keyboard.press('ArrowDown');
-  await expect(page.locator('.lesson')).toHaveAttribute('data-step', 'four-nodes/3');
+  await expect(page.locator('.lesson')).toHaveAttribute('data-step', QUESTION.nextKey);
 });
 
 test('Down scrolls a long takeaway that has the focus', async ({ page }) => {
-  await page.goto('index.html?text=2#lesson=four-nodes&step=99');
+  await page.goto(`index.html?text=2${stepOf('four-nodes', 'last').hash}`);
   const takeaway = page.getByRole('region', { name: words.lesson.takeaway });
   await takeaway.press('ArrowDown');
   await expect.poll(() => takeaway.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
@@ -212,13 +214,13 @@ test('menus and settings work without popovers and Map.groupBy, as in Safari 16.
 
 test('a lesson plays in a sandboxed frame, which has no storage and no origin', async ({ page, baseURL }) => {
   const frame = `<iframe sandbox="allow-scripts" width="960" height="600"
-    src="${BUILT_PAGE}?embed#lesson=four-nodes&step=2"></iframe>`;
+    src="${BUILT_PAGE}?embed${QUESTION.hash}"></iframe>`;
   await page.route(`${baseURL}course.html`, (route) => route.fulfill({ contentType: 'text/html', body: frame }));
   await page.goto('course.html');
   const lesson = page.frameLocator('iframe').locator('.lesson');
   await lesson.locator('.option label').first().click();
   await lesson.getByRole('button', { name: words.lesson.lock }).click();
-  await expect(lesson).toHaveAttribute('data-step', 'four-nodes/3');
+  await expect(lesson).toHaveAttribute('data-step', QUESTION.nextKey);
 });
 
 test('with forced colors, buttons and the chosen answer keep an outline', async ({ page }) => {

@@ -1,23 +1,16 @@
 // Plays the whole course on the built page with the two keys of a presenter's remote. Animations are skipped.
 import { GROUPS, sequenceOf } from '../../www/lessons/course.js';
-import glossary from '../../www/words/en/glossary.js';
+import words from '../../www/words/en.js';
 import { expect, test } from './fixtures.js';
+import { readAnswer, skipAnimation } from './lesson.js';
+import { ANY, patternOf } from './text.js';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
-/** The player ignores a press for 600 ms after an answer appears. */
-const READING_MS = 650;
+const VERDICT = new RegExp(`${words.lesson.correct}|${patternOf(words.lesson.guess(ANY)).source}`);
 
 const until = (page, selector) =>
   page.waitForFunction((wanted) => document.querySelector(wanted), selector, { timeout: 60_000 });
-
-/** Presses Page Down unless the step has ended by itself. Looks and presses in one frame, so that it cannot overshoot. */
-const skipAnimation = (page) =>
-  page.evaluate(async () => {
-    await new Promise(requestAnimationFrame);
-    if (!document.querySelector('.lesson[aria-busy=true]')) return;
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
-  });
 
 /** Lists what is wrong with the screen. Runs in the page. */
 function faults() {
@@ -49,11 +42,13 @@ async function play(page, { id, steps, terms }) {
     }
     expect(await page.evaluate(faults), `${id}, step ${place + 1}`).toEqual([]);
     if (step.reveals) {
-      await expect(page.locator(strip)).toContainText(/Correct:|You said:/);
-      await page.waitForTimeout(READING_MS);
+      await expect(page.locator(strip)).toContainText(VERDICT);
+      await readAnswer(page);
     }
     if (step === steps.at(-1)) {
-      await expect(page.locator('.lesson-takeaway dfn')).toHaveText(terms.map((term) => glossary.terms[term].term));
+      await expect(page.locator('.lesson-takeaway dfn')).toHaveText(
+        terms.map((term) => words.glossary.terms[term].term),
+      );
     }
     await page.keyboard.press('PageDown');
   }

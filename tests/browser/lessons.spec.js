@@ -1,100 +1,130 @@
 // What only a browser knows of the lessons: that a remote, a finger and a second window lead through them, and that they are in sight.
 // What they say is held against the engine by tests/unit/lessons.test.js.
+import { COURSE } from '../../www/lessons/course.js';
+import words from '../../www/words/en.js';
 import { expect, expectAccessible, press, status, test } from './fixtures.js';
+import { finishStep, lessonOf, readAnswer, settled, showing, stepOf } from './lesson.js';
+import { ANY, patternOf } from './text.js';
 
 const sentence = (page) => page.getByRole('heading', { level: 1 });
 const strip = (page, name) => page.getByRole('region', { name, exact: true });
 
+/** The strip of a lesson, which is named after it. */
+const stripOf = (page, id) => strip(page, lessonOf(id).words.name);
+
 test('a remote alone answers, locks, reveals, explains, and goes on to the next lesson', async ({ page }) => {
-  await page.goto('index.html?present#lesson=kill-node-3');
-  const next = async (expected) => {
+  const id = 'kill-node-3';
+  const lesson = lessonOf(id);
+  await page.goto(`index.html?present#lesson=${id}`);
+  for (const { name } of lesson.steps) {
+    const step = stepOf(id, (each) => each.name === name);
+    if (step.asks) {
+      await expect(page.getByRole('radio')).toHaveCount(step.asks.length);
+      await page.keyboard.press('PageDown'); // Nobody has answered yet.
+      await expect(page.locator('.lesson.urged')).toHaveAttribute('data-step', step.key);
+      for (const _ of step.asks.slice(0, step.asks.indexOf('yes') + 1)) await page.keyboard.press('PageUp');
+      await expect(page.getByRole('radio', { name: lesson.words.options.yes, exact: true })).toBeChecked();
+    } else {
+      await finishStep(page, step.key);
+    }
+    await expect(sentence(page)).toHaveText(step.caption);
+    if (step.place === 0) await expect(page.getByRole('list', { name: words.lesson.legend }).getByRole('listitem')).not.toHaveCount(0);
+    if (step.reveals) {
+      await expect(stripOf(page, id)).toContainText(words.lesson.correct);
+      await readAnswer(page);
+    }
+    if (name === lesson.steps.at(-1).name) {
+      const terms = lesson.terms.map((term) => words.glossary.terms[term].term);
+      for (const text of [lesson.words.why, lesson.words.takeaway, ...terms]) await expect(strip(page, words.lesson.takeaway)).toContainText(patternOf(text));
+    }
     await page.keyboard.press('PageDown');
-    await expect(sentence(page)).toHaveText(expected);
-  };
-  await expect(sentence(page)).toHaveText(/^Node 1 writes “pizza”/);
-  await next('All four nodes say pizza.'); // brought to its end
-  await expect(page.getByRole('list', { name: 'Legend' }).getByRole('listitem')).not.toHaveCount(0);
-  await next(/will change lunch to sushi\.$/);
-  await next(/will change lunch to sushi\.$/); // nobody has answered yet
-  await page.keyboard.press('PageUp');
-  await expect(page.getByRole('radio', { name: 'Yes', exact: true })).toBeChecked();
-  await next(/^Node 1 writes “sushi”/);
-  await next(/^The update reaches node 4 through node 2/);
-  await expect(strip(page, 'Fault tolerance')).toContainText('Correct: Yes');
-  await page.waitForTimeout(700); // A press just as the answer appears is ignored.
-  await next(/^Only the crashed node/);
-  await expect(strip(page, 'Takeaway')).toContainText(/no single node can block it.*redundancy.*routes around/s);
-  await page.keyboard.press('PageDown');
-  await expect(strip(page, 'Crash recovery')).toBeVisible();
+  }
+  await expect(stripOf(page, 'restart-node-3')).toBeVisible();
 });
 
 test('the remote cycles through the answers, and can go back to the previous lesson', async ({ page }) => {
-  await page.goto('index.html?present#lesson=thousand');
-  await expect(page.getByRole('radio')).toHaveCount(4);
+  const question = stepOf('thousand', 'question');
+  await page.goto(`index.html?present${question.hash}`);
+  await expect(page.getByRole('radio')).toHaveCount(question.asks.length);
   for (let lap = 0; lap < 2; lap += 1) {
     for (const answer of await page.getByRole('radio').all()) {
       await page.keyboard.press('PageUp');
       await expect(answer).toBeChecked();
     }
     await page.keyboard.press('PageUp');
-    await expect(page.getByRole('button', { name: 'Previous', exact: true })).toBeVisible();
+    await expect(page.getByRole('button', { name: words.lesson.previous, exact: true })).toBeVisible();
   }
   await page.keyboard.press('PageDown');
-  await expect(strip(page, 'Takeaway')).toContainText('push-pull');
+  for (let place = question.place - 1; place >= 0; place -= 1) {
+    await settled(page, `thousand/${place + 1}`);
+    await page.keyboard.press('PageUp');
+  }
+  await expect(strip(page, words.lesson.takeaway)).toContainText(patternOf(lessonOf('push-pull').words.takeaway));
   await expectAccessible(page);
 });
 
 test('the epidemic figure follows the slider', async ({ page }) => {
-  await page.goto('index.html#lesson=disease&step=6');
-  await expect(page.getByText('20% never informed', { exact: true })).toBeVisible();
+  await page.goto(`index.html${stepOf('disease', 'last').hash}`);
+  const missed = page.locator('.lesson-board text', { hasText: patternOf(words.epidemic.missed(ANY)) });
+  await expect(missed).toHaveText(/^(1[5-9]|2[0-5])%/);
   await page.locator('#lesson-slider').press('End');
-  await expect(page.getByText(/^0(\.\d)?% never informed$/)).toBeVisible();
+  await expect(missed).toHaveText(/^0(\.\d)?%/);
 });
 
 test('a finger opens a lesson, answers it, strays, and returns to the very moment', async ({ page }) => {
+  const id = 'thousand';
+  const lesson = lessonOf(id);
+  const [question, answer] = [stepOf(id, 'question'), stepOf(id, 'answer')];
+  const next = () => press(page, words.lesson.next);
   await page.goto('index.html');
-  await expect(status(page)).toContainText('round');
-  await press(page, 'Lessons');
-  await press(page, 'Exponential growth 3 min');
-  await expect(page.getByRole('group', { name: 'How many rounds until every node has it?' })).toBeVisible();
-  await expect(status(page)).toContainText('1 of 1,000 know');
+  await expect(status(page)).toContainText(words.status.up(4, 4));
+  await press(page, words.course.title);
+  await press(page, `${lesson.words.name} ${words.course.minutes(lesson.minutes)}`);
+  for (let place = 0; place < question.place; place += 1) {
+    await finishStep(page, `${id}/${place + 1}`);
+    await next();
+  }
+  await expect(page.getByRole('group', { name: patternOf(lesson.words.question) })).toBeVisible();
+  await expect(status(page)).toContainText(words.status.know(1, 1000));
   await page.keyboard.press('i');
-  await expect(sentence(page)).toHaveText('Choose an answer and lock it in first.');
-  await expect(status(page)).toContainText('1 of 1,000 know');
-  await page.getByText('about 30', { exact: true }).click({ delay: 120 });
-  await press(page, 'Lock it in');
-  await press(page, 'Next'); // the run is brought to its end
-  await expect(strip(page, 'Exponential growth')).toContainText('8 rounds You said: about 30.');
-  await expect(page.getByRole('img', { name: /^Informed nodes after each round: 1, 4, / })).toBeVisible();
+  await expect(sentence(page)).toHaveText(words.lesson.held);
+  await expect(status(page)).toContainText(words.status.know(1, 1000));
+  await page.locator('.option label').last().click({ delay: 120 });
+  await press(page, words.lesson.lock);
+  await finishStep(page, answer.key);
+  await expect(stripOf(page, id)).toContainText(words.lesson.guess(lesson.words.options[question.asks.at(-1)]));
   await page.keyboard.press('k');
-  await expect(strip(page, 'Exponential growth')).toContainText('on your own');
-  await press(page, 'Return to the lesson');
-  await expect(status(page)).toContainText('1,000 of 1,000 know, 0 down');
-  await page.waitForTimeout(700);
-  await press(page, 'Next');
-  await expect(page.getByRole('img', { name: /^Rounds until every node.*Mean 8/ })).toBeVisible();
-  await press(page, 'Next');
-  await press(page, 'Free play');
-  await expect(strip(page, 'Exponential growth')).toBeHidden();
-  await press(page, 'Lessons');
-  await expect(page.getByRole('dialog', { name: 'Lessons' })).toContainText(/1 of \d+ done/);
+  await expect(stripOf(page, id)).toContainText(words.lesson.strayed);
+  await press(page, words.lesson.return);
+  await expect(status(page)).toContainText(`${words.status.know(1000, 1000)}, ${words.status.down(0)}`);
+  await readAnswer(page);
+  for (const step of lesson.steps.slice(answer.place + 1)) {
+    await next();
+    await finishStep(page, `${id}/${lesson.steps.indexOf(step) + 1}`);
+    if (showing('histogram')(step)) await expect(page.getByRole('img', { name: patternOf(lesson.words.axis) })).toBeVisible();
+    if (showing('columns')(step)) await expect(page.getByRole('img', { name: words.figures.columns([1, 4]) })).toBeVisible();
+  }
+  await press(page, words.lesson.playOn);
+  await expect(stripOf(page, id)).toBeHidden();
+  await press(page, words.course.title);
+  await expect(page.getByRole('dialog', { name: words.course.title })).toContainText(words.course.done(1, COURSE.length));
 });
 
 test('systems stand side by side in one table, and each opens on the stage and leads back', async ({ page }) => {
-  await page.goto('index.html#lesson=same-failure&step=3');
+  await page.goto(`index.html${stepOf('same-failure', showing('failure')).hash}`);
   const row = page.getByRole('row', { name: /^Redis/ });
   await expect(row.getByRole('cell')).toHaveText([/^\s*2\d\ss$/, '0'], { timeout: 40_000 });
   await row.getByRole('button').press('Enter');
-  await expect(strip(page, 'Failure detectors compared')).toContainText('on your own');
-  await expect(status(page)).toContainText('3 down');
-  await press(page, 'Return to the lesson');
+  await expect(stripOf(page, 'same-failure')).toContainText(words.lesson.strayed);
+  await expect(status(page)).toContainText(words.status.down(3));
+  await press(page, words.lesson.return);
   await expect(row).toBeVisible();
 });
 
 test('the lesson is in sight and whole, whatever else is open, at any size of window and text', async ({ page }) => {
-  await page.goto('index.html#lesson=restart-node-3&step=3');
-  const lesson = strip(page, 'Crash recovery');
-  await expect(lesson.getByRole('radio')).toHaveCount(3);
+  const question = stepOf('restart-node-3', 'question');
+  await page.goto(`index.html${question.hash}`);
+  await expect(stripOf(page, 'restart-node-3').getByRole('radio')).toHaveCount(question.asks.length);
   await page.keyboard.press('2');
   for (const [width, height] of [[1920, 1080], [1366, 768], [1024, 768], [820, 1180], [390, 844]]) {
     await page.setViewportSize({ width, height });
@@ -119,21 +149,23 @@ test('the lesson is in sight and whole, whatever else is open, at any size of wi
 });
 
 test('the speaker’s window shows the same run, and leads it @disk', async ({ page }) => {
-  await page.goto('index.html#lesson=kill-node-3');
-  await expect(sentence(page)).toHaveText(/^Node 1 writes/);
-  await press(page, 'More');
-  const [speaker] = await Promise.all([page.waitForEvent('popup'), press(page, 'Speaker’s view')]);
-  await expect(speaker.getByText('Yes.')).toBeVisible(); // the answer
-  await press(speaker, 'Next');
-  await press(speaker, 'Next');
-  await expect(sentence(page)).toHaveText(/will change lunch/);
-  await expect(speaker.locator('.now')).toHaveText(/will change lunch/);
-  await speaker.keyboard.press('1');
-  await expect(page.getByRole('radio', { name: 'Yes', exact: true })).toBeChecked();
+  const question = stepOf('kill-node-3', 'question');
+  const before = stepOf('kill-node-3', (_, place) => place === question.place - 1);
+  const { yes } = lessonOf('kill-node-3').words.options;
+  await page.goto(`index.html${before.hash}`);
+  await finishStep(page, before.key);
+  await press(page, words.top.more);
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), press(page, words.speaker.title)]);
+  await expect(speaker.getByText(`${yes}.`)).toBeVisible(); // the answer
+  await press(speaker, words.lesson.next);
+  await expect(sentence(page)).toHaveText(question.caption);
+  await expect(speaker.locator('.now')).toHaveText(question.caption);
+  await speaker.keyboard.press(String(question.asks.indexOf('yes') + 1));
+  await expect(page.getByRole('radio', { name: yes, exact: true })).toBeChecked();
 });
 
 test('an address that names no lesson says so', async ({ page }) => {
   await page.goto('index.html#lesson=alchemy');
-  await expect(page.getByRole('alert')).toContainText('There is no lesson “alchemy”');
-  await expect(status(page)).toContainText('4 of 4 up');
+  await expect(page.getByRole('alert')).toContainText(words.course.unknown('alchemy'));
+  await expect(status(page)).toContainText(words.status.up(4, 4));
 });

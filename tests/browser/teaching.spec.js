@@ -2,14 +2,13 @@
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { deck, MINIMAL } from '../lessons/markdown.js';
-import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { lessonOf, readAnswer, settled, stepOf } from './lesson.js';
+import { patternOf } from './text.js';
 
 const caption = (page) => page.locator('#sentence');
 const strip = (page) => page.locator('.lesson');
 const link = (page) => page.getByLabel('Link', { exact: true }).inputValue();
-
-/** Waits until a step has played. */
-const settled = (page, step) => page.locator(`.lesson[data-step="${step}"][aria-busy=false]`).waitFor();
 
 async function remote(page, key, step) {
   await page.keyboard.press(key);
@@ -22,13 +21,6 @@ async function download(page, button) {
 }
 
 const saved = async (page, button) => readFile(await (await download(page, button)).path());
-
-const drop = (page, markdown) =>
-  page.evaluate((text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], 'week.md'));
-    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
-  }, markdown);
 
 const QUICK = MINIMAL.replace('until', 'duration 0.2s\nuntil');
 
@@ -65,10 +57,10 @@ test('a run becomes a lesson that plays by remote, offline, in a fresh profile',
 
 test('a dropped lesson asks each question, shows HTML as text and links to its steps @disk', async ({ page }) => {
   await openRun(page, 'nodes 7');
-  await drop(page, MINIMAL.replace('kill', 'kil'));
+  await dropFile(page, 'week.md', MINIMAL.replace('kill', 'kil'));
   await expect(page.getByRole('alert')).toContainText(/week.md: Line 12: .*“kill”/);
   await expect(status(page)).toContainText('of 7 ');
-  await drop(page, `${QUICK}\n## Is <img src=x onerror=alert(1)> text?\n- [x] Yes\n- [ ] No\n`);
+  await dropFile(page, 'week.md', `${QUICK}\n## Is <img src=x onerror=alert(1)> text?\n- [x] Yes\n- [ ] No\n`);
   await settled(page, 'custom/1');
   await page.getByText('More', { exact: true }).click();
   const [speaker] = await Promise.all([page.waitForEvent('popup'), page.locator('[data-action=speaker]').click()]);
@@ -78,7 +70,7 @@ test('a dropped lesson asks each question, shows HTML as text and links to its s
   await page.keyboard.press('PageUp');
   await remote(page, 'PageDown', 'custom/3');
   await expect(strip(page)).toContainText(/Five\s+You said: All six/);
-  await page.waitForTimeout(700); // The player ignores a press right after an answer appears.
+  await readAnswer(page);
   await remote(page, 'PageDown', 'custom/4');
   await expect(page.getByRole('radio', { name: 'Yes' })).not.toBeChecked();
   await press(page, 'Share');
@@ -90,9 +82,9 @@ test('a dropped lesson asks each question, shows HTML as text and links to its s
 
 test('a deck shows its list beside the stage, and a faulty one lists all its mistakes', async ({ page }) => {
   await openRun(page, 'nodes 7');
-  await drop(page, `${MINIMAL.replace('kill', 'kil')}\n## Why?\n\na) Luck\nb) Design\n`);
+  await dropFile(page, 'week.md', `${MINIMAL.replace('kill', 'kil')}\n## Why?\n\na) Luck\nb) Design\n`);
   await expect(page.getByRole('alert')).toContainText(/Line 12: .*Line 26: /s);
-  await drop(page, deck('marp'));
+  await dropFile(page, 'week.md', deck('marp'));
   await settled(page, 'custom/1');
   const items = page.locator('.lesson-text').getByRole('listitem');
   await expect(items).toHaveCount(4);
@@ -109,13 +101,14 @@ test('a deck shows its list beside the stage, and a faulty one lists all its mis
 
 test('a plan with an own lesson prints, travels as a link and leads the remote', async ({ page }) => {
   test.slow(); // Printing replays every lesson of the plan.
+  const tombstones = lessonOf('tombstones');
   await openRun(page, 'nodes 7', '', 'www/dist/gossip-workshop.html');
-  await drop(page, QUICK);
+  await dropFile(page, 'week.md', QUICK);
   await settled(page, 'custom/1');
   await press(page, 'Lessons');
   await press(page, 'Course plans and handouts');
   await press(page, 'New plan');
-  for (const name of ['Deletes and tombstones', 'A node misses an update']) {
+  for (const name of [tombstones.words.name, 'A node misses an update']) {
     await page.getByLabel('Lesson to add').selectOption(name);
     await press(page, 'Add');
   }
@@ -123,18 +116,21 @@ test('a plan with an own lesson prints, travels as a link and leads the remote',
   await expectAccessible(page);
   await press(page, 'Prepare handouts');
   const [key] = await Promise.all([page.waitForEvent('popup'), press(page, 'Answer key')]);
-  await expect(key.locator('.correct')).toHaveText(['☒ B. Five', '☒ C. All four']);
-  await expect(key.locator('body')).toContainText('back on all 4 nodes');
+  const { asks } = stepOf('tombstones', 'question');
+  const answer = `☒ ${'ABCDE'[asks.indexOf('all')]}. ${tombstones.words.options.all}`;
+  await expect(key.locator('.correct')).toHaveText(['☒ B. Five', patternOf(answer)]);
+  await expect(key.locator('body')).toContainText(patternOf(tombstones.words.why));
   const [sheet] = await Promise.all([page.waitForEvent('popup'), press(page, 'Worksheet')]);
   await expect(sheet.getByRole('img')).toHaveCount(2);
-  await expect(sheet.locator('body')).not.toContainText(/☒|back on all|speaker's note/);
+  await expect(sheet.locator('body')).not.toContainText(/☒|speaker's note/);
+  await expect(sheet.locator('body')).not.toContainText(patternOf(tombstones.words.why));
   await press(page, 'Share…');
   const address = await link(page);
   await page.evaluate(() => localStorage.clear());
   await page.goto('about:blank');
   await page.goto(`${address}&step=3`);
   await settled(page, 'custom/3');
-  await page.waitForTimeout(700);
+  await readAnswer(page);
   await page.keyboard.press('PageDown');
   await strip(page).and(page.locator('[data-step="tombstones/1"]')).waitFor();
   await remote(page, 'PageUp', 'custom/3');
