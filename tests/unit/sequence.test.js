@@ -92,3 +92,19 @@ test('a live diagram folds retries into one arrow that counts them', async () =>
     sent.length,
   );
 });
+
+test('nodes that restart at the same time share a row', async () => {
+  const source = traced('protocol swim; nodes 5; at 1s kill 3; at 1100ms kill 4; at 2s restart 3,4', 3);
+  const spec = { kind, nodes: [3, 4], since: 0, until: 3e6, messageKinds: [], hide: ['verdict', 'counter'] };
+  const drawn = await view(source, spec);
+  assert.deepEqual(drawn.all(/data-event="(crash|restart)"/g), ['crash', 'crash', 'restart']);
+  assert.ok(drawn.texts.includes('3 restarts, 4 restarts'));
+});
+
+test('a neutral diagram names messages without what they carried', async () => {
+  const source = traced('protocol mail; nodes 2; at 1s inject 1 tea', 2);
+  assert.ok((await view(source, { kind })).texts.includes('update: “tea”'));
+  const drawn = await view(source, { kind, neutral: true });
+  assert.ok(drawn.texts.includes('update'));
+  assert.doesNotMatch(drawn.markup, /fill="var\(--knows\)"/);
+});

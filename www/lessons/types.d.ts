@@ -80,6 +80,8 @@ export interface ViewSpec {
   spans?: import('../views/timeline.js').SpanSpec[];
   /** Keys of `words.labels`. */
   messageLabels?: Record<string, string>;
+  rowLabels?: Record<string, string>;
+  cardLabels?: Record<string, string>;
   title?: string;
   merge?: string;
   /** A cast other than the one on screen; at most one per step. */

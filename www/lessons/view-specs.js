@@ -5,7 +5,9 @@
  * @param {import('./track.js').Track} track
  * @returns {import('../views/types.js').ViewSpec}
  */
-export function resolveSpec({ since, until, title, merge, plot, origin, spans, messageLabels, ...rest }, track) {
+export function resolveSpec({ since, until, title, merge, plot, origin, spans, ...rest }, track) {
+  const labeled = (/** @type {Record<string, string> | undefined} */ keys) =>
+    keys && Object.fromEntries(Object.entries(keys).map(([name, key]) => [name, track.label(key)]));
   const take = track.takes[rest.source ?? track.cast];
   return {
     ...rest,
@@ -13,8 +15,9 @@ export function resolveSpec({ since, until, title, merge, plot, origin, spans, m
     until: typeof until === 'string' ? take[until].at : until,
     origin: origin && take[origin].from,
     spans: spans?.map((span) => ({ ...span, label: track.label(span.label) })),
-    messageLabels:
-      messageLabels && Object.fromEntries(Object.entries(messageLabels).map(([kind, key]) => [kind, track.label(key)])),
+    messageLabels: labeled(rest.messageLabels),
+    rowLabels: labeled(rest.rowLabels),
+    cardLabels: labeled(rest.cardLabels),
     title: title && track.label(title),
     merge: merge && track.label(merge),
     plot: plot && track.lesson.plots?.[plot](track.takes, (name) => track.label(name)),

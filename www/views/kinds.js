@@ -6,6 +6,7 @@ import { historyView } from './history.js';
 import { plotView } from './plot.js';
 import { queueView } from './queue.js';
 import { sequenceView } from './sequence.js';
+import { spreadView } from './spread.js';
 import { stateView } from './state.js';
 import { tallyView } from './tally.js';
 import { timelineView } from './timeline.js';
@@ -15,6 +16,7 @@ import { topologyView } from './topology.js';
 export const VIEW_KINDS = {
   code: codeView,
   sequence: sequenceView,
+  spread: spreadView,
   state: stateView,
   chart: chartView,
   plot: plotView,

@@ -10,6 +10,7 @@
  * @property {Map<number, number>} columnOf
  * @property {Map<LinkedEvent, number>} y
  * @property {LinkedEvent[]} rows The events that have a label of their own.
+ * @property {Map<LinkedEvent, LinkedEvent[]>} together All events of each row that has several.
  * @property {{ from: LinkedEvent, to: LinkedEvent, labeled: boolean }[]} waits
  * @property {number} height
  */
@@ -23,6 +24,8 @@ const DETAIL = 22;
 const MIN_GAP = 8;
 /** How many messages a labeled row is worth when nodes compete for lifelines. */
 const ROW_WEIGHT = 5;
+/** When several nodes do one of these at the same time, they share a row. */
+const SIMULTANEOUS = ['crash', 'leave', 'join', 'restart', 'wipe', 'pause', 'resume'];
 
 /**
  * @param {LinkedEvent[]} events
@@ -32,14 +35,15 @@ const ROW_WEIGHT = 5;
  * @param {number} options.maxColumns
  * @param {boolean} options.stacked Whether labels stand above their rows rather than beside them.
  * @param {(event: LinkedEvent) => string} [options.detail] A row's second line, if any.
+ * @param {(events: LinkedEvent[]) => boolean} [options.fits] Whether one label can name all these events.
  * @param {boolean} [options.live] Gives each message a line of its own, since its name may be wider than its arrow.
  * @returns {Layout}
  */
-export function layOut(events, { order, pinned, maxColumns, stacked, detail, live }) {
+export function layOut(events, { order, pinned, maxColumns, stacked, detail, fits, live }) {
   const columns = assignColumns(events, order, pinned, maxColumns);
   const columnOf = new Map(columns.flatMap((nodes, column) => nodes.map((node) => [node, column])));
   /** @type {Layout} */
-  const layout = { columns, columnOf, y: new Map(), rows: [], waits: [], height: 0 };
+  const layout = { columns, columnOf, y: new Map(), rows: [], together: new Map(), waits: [], height: 0 };
   const results = firstResults(events);
   const senders = new Set(events.filter(({ message }) => message).map(({ cause }) => cause));
   /** @type {Map<number, number>} */
@@ -58,7 +62,15 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail, liv
     let y = Math.max(lastRow, bottom + (continues ? 0 : gap));
     if (event.kind === 'receive') y = Math.max(y, (causeY ?? 0) + SLOPE);
     const row = results.get(event) ?? (event.kind === 'send' || event.kind === 'receive' ? null : event);
-    if (row) {
+    const above = layout.rows.at(-1);
+    const together = above && row ? [...(layout.together.get(above) ?? [above]), row] : [];
+    const aboveY = (above && layout.y.get(above)) ?? 0;
+    const isFree = bottom < aboveY && (causeY ?? 0) <= aboveY && columns[column].length === 1;
+    if (above && row && isFree && areSimultaneous(above, row) && fits?.(together)) {
+      y = aboveY;
+      layout.together.set(above, together);
+      layout.y.set(row, y);
+    } else if (row) {
       const wait = waitBefore(event, row, layout.y);
       if (wait) layout.waits.push(wait);
       const isArrival = event.kind === 'receive';
@@ -86,6 +98,12 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail, liv
   }
   return layout;
 }
+
+/**
+ * @param {LinkedEvent} a
+ * @param {LinkedEvent} b
+ */
+const areSimultaneous = (a, b) => a.at === b.at && a.kind === b.kind && SIMULTANEOUS.includes(a.kind);
 
 /**
  * Maps each trigger to the change that directly follows it. The two share a row, which is named after the change.

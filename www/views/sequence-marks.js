@@ -158,14 +158,21 @@ export function nodeTag(diagram, node, { x, y }) {
 }
 
 /**
+ * @param {Diagram['layout']} layout
+ * @param {LinkedEvent} row
+ */
+const eventsOf = (layout, row) => layout.together.get(row) ?? [row];
+
+/**
  * A faint line from a row's label to its lifeline, drawn behind everything else.
  * @param {Diagram} diagram
  * @param {LinkedEvent} event
  */
-export function leader({ x, y, gutter, width, timeWidth, size, lines }, event) {
+export function leader({ layout, x, y, gutter, width, timeWidth, size, lines }, event) {
   const start = Math.min(gutter, timeWidth + textWidth(lines(event)[0], size) + 12);
   if (!event.node) return path(`M${start} ${y(event)}H${width}`, { dash: '8 8' });
-  return gutter ? path(`M${start} ${y(event)}H${x(event.node)}`, { color: COLOR.line, dash: '1 7' }) : nothing;
+  const end = Math.max(...eventsOf(layout, event).map(({ node }) => x(node)));
+  return gutter ? path(`M${start} ${y(event)}H${end}`, { color: COLOR.line, dash: '1 7' }) : nothing;
 }
 
 /**
@@ -190,11 +197,12 @@ export function row(diagram, event, isLatest) {
   const { gutter, timeWidth, size, clock } = diagram;
   const point = { x: diagram.x(event.node), y: diagram.y(event) };
   const { x, y, text } = rowLabel(diagram, event);
-  const dot =
-    event.kind === 'crash'
-      ? [circle(point, 12, { fill: COLOR.ink }), cross(point, 5, COLOR.paper)]
-      : circle(point, 10, { width: 3.5 });
-  const mark = sharesLifeline(diagram, event.node) ? nodeTag(diagram, event.node, point) : dot;
+  const mark = eventsOf(diagram.layout, event).map(({ node, kind }) => {
+    const at = { x: diagram.x(node), y: point.y };
+    if (sharesLifeline(diagram, node)) return nodeTag(diagram, node, at);
+    if (kind === 'crash') return [circle(at, 12, { fill: COLOR.ink }), cross(at, 5, COLOR.paper)];
+    return circle(at, 10, { width: 3.5 });
+  });
   const isNow = isLatest && event.node && clock - event.at < NOW_US;
   return svg`<g data-event=${event.kind} data-at=${event.at}><title>${rowText(event)}</title>
     ${label(x, y, diagram.time(event), { size: FONT, color: COLOR.soft, halo: true })}
@@ -220,8 +228,10 @@ export function occupiedBoxes(diagram) {
   const waits = layout.waits.map((wait) => waitLabel(diagram, wait, Infinity)).filter(({ text }) => text);
   const rows = layout.rows.flatMap((event) => {
     const { x, y, text } = rowLabel(diagram, event);
-    const mark = markBox(diagram, event.node, { x: diagram.x(event.node), y: diagram.y(event) });
-    return [mark, { x, y: y - size / 2, width: timeWidth + textWidth(text, size), height: size }];
+    const marks = eventsOf(layout, event).map(({ node }) =>
+      markBox(diagram, node, { x: diagram.x(node), y: diagram.y(event) }),
+    );
+    return [...marks, { x, y: y - size / 2, width: timeWidth + textWidth(text, size), height: size }];
   });
   return [...waits.map((name) => textBox(name, name.text, size)), ...rows];
 }

@@ -93,6 +93,7 @@ export function messageLabel(send, delivery) {
   const { news } = send;
   if (news?.kind === 'learn' || news?.kind === 'write') return `${name}: ${updateText(news.name)}`;
   if (news?.belief && news.belief !== 'unknown') return `${name}: ${carried[news.belief](news.peer)}`;
+  if (news && isRefutation(news)) return `${name}: ${carried.alive(news.peer)}, ${counterText(news)}`;
   return news?.counter ? `${name}: ${counterText(news)}` : name;
 }
 

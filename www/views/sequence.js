@@ -27,7 +27,9 @@ export const sequenceView = {
   async load(source, spec) {
     const data = await loadSequence(source, spec);
     for (const event of data.events) if (event.message) event.label = spec.messageLabels?.[event.name] ?? event.label;
-    return data;
+    if (!spec.neutral) return data;
+    for (const event of data.events) event.news = undefined;
+    return { ...data, hasUpdate: false };
   },
   draw(data, spec, canvas) {
     const title = heading(spec.title ?? '', canvas.width);
@@ -115,9 +117,10 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const labels = new Map(
     data.events.slice(isWhole ? 0 : -MAX_LATEST).map((event) => [event, linesOf(event, counters, maxLabel)]),
   );
-  const lines = (/** @type {LinkedEvent} */ event) => labels.get(event) ?? [''];
-  const detail = (/** @type {LinkedEvent} */ event) => lines(event)[1] ?? '';
-  const options = { pinned: data.nodes, maxColumns, stacked, detail, live: !isWhole };
+  const detail = (/** @type {LinkedEvent} */ event) => labels.get(event)?.[1] ?? '';
+  const joined = (/** @type {LinkedEvent[]} */ events) => events.map(rowText).join(', ');
+  const fits = (/** @type {LinkedEvent[]} */ events) => textWidth(joined(events)) <= Math.min(maxLabel, width / 2);
+  const options = { pinned: data.nodes, maxColumns, stacked, detail, fits, live: !isWhole };
   const place = (/** @type {LinkedEvent[]} */ events) =>
     layOut(events, { ...options, order: nodeOrder(events, data, spec) });
   let layout = place(isWhole ? data.events : latest(data.events, MAX_LATEST));
@@ -126,6 +129,10 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
     count = Math.min(count, data.events.length) - 1;
     layout = place(latest(data.events, count));
   }
+  const lines = (/** @type {LinkedEvent} */ event) => {
+    const together = layout.together.get(event);
+    return together ? [joined(together)] : (labels.get(event) ?? ['']);
+  };
   const stretch = isWhole ? Math.max(1, Math.min(MAX_STRETCH, room / layout.height)) : 1;
   const span = (layout.rows.at(-1)?.at ?? 0) - (layout.rows[0]?.at ?? 0);
   const origin = spec.relative ? (spec.since ?? 0) : 0;

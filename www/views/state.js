@@ -43,6 +43,23 @@ function filterRows(card, { sections, keys, neutral, counts, cardTitles, version
 }
 
 /**
+ * Applies the spec's own names for a card and its rows.
+ * @template {Card} Kind
+ * @param {Kind} card
+ * @param {StateSpec} spec
+ * @param {string | number} name The card's node, or its kind of message.
+ * @returns {Kind}
+ */
+function relabel(card, { rowLabels, cardLabels }, name) {
+  const titled = { ...card, title: cardLabels?.[name] ?? card.title };
+  if (!rowLabels) return titled;
+  const rows = Object.entries(rowLabels).flatMap(([key, label]) =>
+    card.rows.filter((row) => row.key === key).map((row) => ({ ...row, label, literal: true })),
+  );
+  return { ...titled, rows, omitted: 0 };
+}
+
+/**
  * @param {NodeCard} card
  * @param {string[]} keys
  */
@@ -66,7 +83,8 @@ async function loadMessages({ client, run }, spec, nodes) {
     .filter(({ kind }) => spec.messageKinds?.includes(kinds[kind]?.name) ?? true)
     .filter(({ outcome }) => spec.inFlight !== false || outcome !== 'in-flight')
     .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
-    .map((message) => ({ ...filterRows(message, spec), name: kinds[message.kind]?.label ?? '' }));
+    .map((message) => relabel(filterRows(message, spec), spec, kinds[message.kind]?.name))
+    .map((message) => ({ ...message, name: kinds[message.kind]?.label ?? '' }));
 }
 
 /**
@@ -189,7 +207,7 @@ export const stateView = {
     ]);
     const before = (/** @type {NodeCard} */ card) => filterRows({ ...card, rows: card.before }, spec).rows;
     const prepare = (/** @type {NodeCard} */ card) => ({
-      ...affectedFirst(filterRows(card, spec), keys?.get(card.node) ?? []),
+      ...relabel(affectedFirst(filterRows(card, spec), keys?.get(card.node) ?? []), spec, card.node),
       before: before(card),
       informed: !spec.neutral && shown.updates > 0 && (shown.state[card.node - 1] & NODE.KNOWS) !== 0,
     });

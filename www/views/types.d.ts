@@ -41,6 +41,10 @@ export interface StateSpec extends BaseSpec {
   sections?: Row['section'][];
   /** Keeps only rows with these keys. */
   keys?: string[];
+  /** Keeps only rows with these keys, in this order, and replaces their labels. */
+  rowLabels?: Record<string, string>;
+  /** Replaces the titles of cards: a node's by its number, and a message's by the name of its kind. */
+  cardLabels?: Record<string, string>;
   /** Shows what the nodes held at `since`, rather than now. */
   earlier?: boolean;
   /** `false` leaves out version numbers. */
