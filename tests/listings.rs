@@ -63,7 +63,7 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
     };
     let one = |text: &str, length: f64| vec![(text.to_string(), length)];
     match protocol {
-        "rumor" => variants(WRITES, RUMOR_VARIANTS, 15.0),
+        "rumor" => variants(WRITES, &[RUMOR_VARIANTS, SHORTER_RUMORS].concat(), 15.0),
         "anti-entropy" => variants(WRITES, &["mode push-pull", "mode pull", "compare versions", "compare merkle"], 9.0),
         "mail" => variants(WRITES, &["anti-entropy on"], 12.0),
         "central" | "push-sum" => one("nodes 3; at 0s inject 2", 4.0),
@@ -105,6 +105,27 @@ const RUMOR_VARIANTS: &[&str] = &[
     "stop coin, k 2",
     "stop coin, k 2, feedback off",
 ];
+
+/// Settings under which the pseudocode drops a condition.
+const SHORTER_RUMORS: &[&str] = &[
+    "stop never, anti-entropy on, repair-interval 2s",
+    "stop never, mode pull",
+    "stop sends, k 1",
+    "stop coin, k 1",
+    "stop coin, k 1, feedback off",
+];
+
+#[test]
+fn a_rumor_listing_omits_what_its_settings_rule_out() {
+    let text = |settings: &str| {
+        let run = begin(&format!("protocol rumor; nodes 4; {settings}"));
+        views(&mut follow(&*run, 1), &*run).swap_remove(0).lines.into_iter().map(|line| line.text).collect::<String>()
+    };
+    let endless = text("set stop never; set mode push-pull") + &text("set stop never; set mode push");
+    assert!(!endless.contains("spreading") && !endless.contains("reconcile"), "{endless}");
+    assert!(text("set stop coin; set k 2").contains("random() < 1/2"));
+    assert!(!text("set stop coin; set k 1").contains("random()"));
+}
 
 #[test]
 fn every_line_is_lit_in_some_run() {
@@ -152,7 +173,7 @@ fn a_received_rumor_shows_its_sender_and_both_values() {
 
 #[test]
 fn a_switch_turns_lines_on_and_a_crash_clears_the_highlight() {
-    let mut run = begin("protocol rumor; nodes 4; at 0s inject 1");
+    let mut run = begin("protocol rumor; nodes 4; set stop sends; set k 9; at 0s inject 1");
     run.seek(seconds(3.0));
     let mut trace = follow(&*run, 1);
     let mut reconcile = |run: &dyn Engine| {

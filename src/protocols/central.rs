@@ -67,7 +67,7 @@ pub struct Turn;
 impl Protocol for Central {
     const INFO: Info = Info {
         name: "central",
-        label: "Central master",
+        label: "Central server",
         help: "Every node polls node 1 for updates and sends its writes there. Node 1 is a single point of failure.",
         knobs: KNOBS,
         messages: &[
@@ -77,7 +77,7 @@ impl Protocol for Central {
             MessageKind { name: "write", label: "write", shape: Shape::Push },
         ],
         ticks_by_clock: true,
-        groups: &[Group { name: "master", label: "master" }, Group { name: "other", label: "polls the master" }],
+        groups: &[Group { name: "master", label: "server" }, Group { name: "other", label: "polls the server" }],
         ..Info::PLAIN
     };
 

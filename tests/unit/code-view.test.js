@@ -34,7 +34,7 @@ for (const { name } of glue.catalog().protocols.filter(({ name }) => name !== 'p
 }
 
 test('the rumor rule shows who sent what, and which setting dims a line', async () => {
-  const scenario = 'protocol rumor; nodes 2; at 0s inject 1 pizza; at 5s inject 1 sushi';
+  const scenario = 'protocol rumor; nodes 2; set stop sends; at 0s inject 1 pizza; at 5s inject 1 sushi';
   const heardAt = play(scenario, 9).engine.inspect(2).heard_at;
   const drawn = await view(play(scenario, (heardAt + 1) / 1e6), { kind: 'code' });
   assert.equal(drawn.title, `${say.title}, ${say.runningOn(2)}`);
@@ -43,6 +43,9 @@ test('the rumor rule shows who sent what, and which setting dims a line', async 
     assert.equal(drawn.texts.filter((shown) => shown === text).length, 1, text);
   }
   assert.equal(drawn.all(/data-state="(off)"/g).length, 2);
+  const short = await view(play(scenario, 1), { kind: 'code', dimmed: false });
+  assert.doesNotMatch(short.description, /reconcile/);
+  assert.match(short.description, /value = news/);
 });
 
 test('a crashed node has no current line', async () => {

@@ -188,7 +188,8 @@ export const codeView = {
     const edit = press && listing.program ? () => press('editProgram', listing.program) : null;
     const padding = canvas.height > 460 ? 14 : 6;
     const header = drawHeader(spec.title ?? name, subtitle, edit, { width, padding });
-    const lines = linesOf(spec.payloads === false ? withoutPayloads(listing) : listing, clock);
+    const all = linesOf(spec.payloads === false ? withoutPayloads(listing) : listing, clock);
+    const lines = spec.dimmed === false ? all.filter(({ dimmed }) => !dimmed) : all;
     // The glow fades during the round after the line ran.
     const glow = Math.max(0, Math.min(1, 2 - (2 * (clock - (listing.at ?? 0))) / interval));
     const top = header.height + padding;

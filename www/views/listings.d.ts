@@ -6,6 +6,8 @@ export interface CodeSpec extends BaseSpec {
   kind: 'code';
   /** `false` names only the sender or receiver of a message, and not what it carries. */
   payloads?: boolean;
+  /** `false` omits the lines that a setting turns off, instead of dimming them. */
+  dimmed?: boolean;
   /** The node to follow. Default: the first of `nodes`, or else a running node. */
   node?: number;
   /** The id of one of the protocol's listings. Default: the first one that the node has run lately. */

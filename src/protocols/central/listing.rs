@@ -1,14 +1,14 @@
-//! Polling a central master as pseudocode, for the Code view.
+//! Polling a central server as pseudocode, for the Code view.
 
 use crate::report::listing::{Evidence::*, Line, Listing, Trigger::*};
 
-pub const LISTINGS: &[Listing] = &[Listing::new("central", "Central master", LINES)];
+pub const LISTINGS: &[Listing] = &[Listing::new("central", "Central server", LINES)];
 
 const LINES: &[Line] = &[
     Line::new("on write, and until confirmed:").on(&[Command, Timer("poll")]),
-    Line::new("    send(master, value)").when(&[Sent(&["write"])]),
-    Line::new("every round, except at the master:").on(&[Timer("poll")]),
-    Line::new("    poll(master, hash(value))").when(&[Sent(&["poll"])]),
+    Line::new("    send(server, value)").when(&[Sent(&["write"])]),
+    Line::new("every round, except at the server:").on(&[Timer("poll")]),
+    Line::new("    poll(server, hash(value))").when(&[Sent(&["poll"])]),
     Line::new("on poll(their_hash):").on(&[Message("poll")]),
     Line::new("    if their_hash == hash(value):"),
     Line::new("        send(sender, NOT_MODIFIED)").when(&[Sent(&["unchanged"])]),

@@ -1,6 +1,8 @@
 //! Rumor mongering as pseudocode, for the Code view.
 
-use crate::report::listing::{Condition, Condition::*, Evidence::*, Line, Listing, Show, Trigger, Trigger::*};
+use crate::report::listing::{
+    Condition, Condition::*, Evidence, Evidence::*, Line, Listing, Show, Trigger, Trigger::*,
+};
 
 pub const LISTINGS: &[Listing] = &[Listing::new("rumor", "Rumor mongering", LINES).with_program(PROGRAM)];
 
@@ -9,12 +11,18 @@ const PULLS: Condition = Not("mode", &["push"]);
 const ONE_PEER: Condition = Is("fanout", &["1"]);
 const SEVERAL_PEERS: Condition = Not("fanout", &["1"]);
 const STOPS: Condition = Not("stop", &["never"]);
+const NEVER_STOPS: Condition = Is("stop", &["never"]);
+const K_IS_ONE: Condition = Is("k", &["1"]);
+const K_IS_MORE: Condition = Not("k", &["1"]);
 const COUNTER: Condition = Is("stop", &["counter"]);
 const COIN: Condition = Is("stop", &["coin"]);
 const COUNTER_OR_COIN: Condition = Is("stop", &["counter", "coin"]);
 const FEEDBACK: Condition = On("feedback");
 const BLIND: Condition = Not("feedback", &["true"]);
 const REPAIRS: Condition = On("anti-entropy");
+
+const ASKS: &[Trigger] = &[Message("request"), Message("exchange")];
+const RECONCILES: Evidence = Sent(&["state", "ask", "digest", "hashes"]);
 
 /// The calls in which a stop rule is applied.
 const CONTACTS: &[Trigger] = &[
@@ -28,7 +36,8 @@ const CONTACTS: &[Trigger] = &[
 ];
 
 const LINES: &[Line] = &[
-    Line::new("every round, while spreading:").on(&[Timer("gossip")]).only(&[Is("mode", &["push"])]),
+    Line::new("every round, while spreading:").on(&[Timer("gossip")]).only(&[Is("mode", &["push"]), STOPS]),
+    Line::new("every round, if it has a value:").only(&[Is("mode", &["push"]), NEVER_STOPS]),
     Line::new("every round:").only(&[PULLS]),
     Line::new("    send(random_peer(), value)").when(&[Sent(&["push"])]).only(&[Is("mode", &["push"]), ONE_PEER]),
     Line::new("    send(random_peers({fanout}), value)")
@@ -37,25 +46,32 @@ const LINES: &[Line] = &[
     Line::new("    ask(random_peers({fanout}))").when(&[Sent(&["request"])]).only(&[Is("mode", &["pull"])]),
     Line::new("    send_and_ask(random_peers({fanout}))").when(&[Sent(&["exchange"])]).only(&[PUSHES, PULLS]),
     Line::new("on ask, while spreading:")
-        .on(&[Message("request"), Message("exchange")])
+        .on(ASKS)
         .when(&[Sent(&["reply"])])
         .shows(Show::Incoming)
-        .only(&[PULLS]),
+        .only(&[PULLS, STOPS]),
+    Line::new("on ask, if it has a value:").when(&[Sent(&["reply"])]).shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
     Line::new("    send(sender, value)").when(&[Sent(&["reply"])]).only(&[PULLS]),
     Line::new("on receive(news):").on(&[Message("push"), Message("exchange"), Message("reply"), Message("state")]),
     Line::new("    if news is newer:").when(&[HasUpdates, NotSent(&["busy"])]),
     Line::new("        spreading = True").when(&[Spreading(true)]).only(&[STOPS]),
     Line::new("        value = news").when(&[Learned]),
-    Line::new("after {k} sends:").on(CONTACTS).shows(Show::Nothing).only(&[Is("stop", &["sends"])]),
+    Line::new("after {k} sends:").on(CONTACTS).shows(Show::Nothing).only(&[Is("stop", &["sends"]), K_IS_MORE]),
+    Line::new("after one send:").only(&[Is("stop", &["sends"]), K_IS_ONE]),
     Line::new("after {k} * ceil(log10(n + 1)) sends:").only(&[Is("stop", &["retransmit"])]),
     Line::new("after receiving it {k} times:").only(&[Is("stop", &["heard"])]),
-    Line::new("after {k} peers already had it:").only(&[COUNTER, FEEDBACK]),
-    Line::new("after {k} contacts:").only(&[COUNTER, BLIND]),
-    Line::new("if peer had it and random() < 1/{k}:").only(&[COIN, FEEDBACK]),
-    Line::new("after a contact, if random() < 1/{k}:").only(&[COIN, BLIND]),
+    Line::new("after {k} peers already had it:").only(&[COUNTER, FEEDBACK, K_IS_MORE]),
+    Line::new("after {k} contacts:").only(&[COUNTER, BLIND, K_IS_MORE]),
+    Line::new("if peer had it and random() < 1/{k}:").only(&[COIN, FEEDBACK, K_IS_MORE]),
+    Line::new("after a contact, if random() < 1/{k}:").only(&[COIN, BLIND, K_IS_MORE]),
+    Line::new("if the peer already had it:").only(&[COUNTER_OR_COIN, FEEDBACK, K_IS_ONE]),
+    Line::new("after one contact:").only(&[COUNTER_OR_COIN, BLIND, K_IS_ONE]),
     Line::new("    spreading = False").when(&[Spreading(false)]).only(&[STOPS]),
-    Line::new("every few rounds:").on(&[Timer("anti-entropy, if enabled")]).needs(&[REPAIRS]),
-    Line::new("    reconcile(random_peer())").when(&[Sent(&["state", "ask", "digest", "hashes"])]).needs(&[REPAIRS]),
+    Line::new("every few rounds:").on(&[Timer("anti-entropy, if enabled")]).needs(&[REPAIRS]).only(&[STOPS]),
+    Line::new("    reconcile(random_peer())").when(&[RECONCILES]).needs(&[REPAIRS]).only(&[STOPS]),
+    // A rumor that never stops misses nobody, so the absence of a backup is not worth a dimmed block.
+    Line::new("every few rounds:").only(&[NEVER_STOPS, REPAIRS]),
+    Line::new("    reconcile(random_peer())").when(&[RECONCILES]).only(&[NEVER_STOPS, REPAIRS]),
 ];
 
 const PROGRAM: &[Line] = &[

@@ -121,11 +121,11 @@ export default {
   'Direct mail': 'Direct Mail',
   'The writer sends each update once to every neighbor. Receivers do not forward it (Demers et al. 1987).':
     'Der Schreiber sendet jedes Update einmal an jeden Nachbarn. Die Empfänger leiten es nicht weiter (Demers et al. 1987).',
-  'Central master': 'Zentraler Master',
+  'Central server': 'Zentraler Server',
   'Every node polls node 1 for updates and sends its writes there. Node 1 is a single point of failure.':
     'Jeder Knoten fragt Knoten 1 nach Updates und schreibt dorthin. Knoten 1 ist ein Single Point of Failure.',
   master: 'Master',
-  'polls the master': 'fragt den Master ab',
+  'polls the server': 'fragt den Server ab',
   'All-to-all heartbeats': 'Heartbeats an alle',
   'Every node sends heartbeats to all its neighbors. A node that stays silent for too long is declared dead.':
     'Jeder Knoten sendet Heartbeats an alle Nachbarn. Ein Knoten, der zu lange schweigt, wird für tot erklärt.',

@@ -122,11 +122,11 @@ export default {
   'Direct mail': 'Correo directo',
   'The writer sends each update once to every neighbor. Receivers do not forward it (Demers et al. 1987).':
     'El escritor envía cada actualización una vez a cada vecino. Los receptores no la reenvían (Demers et al. 1987).',
-  'Central master': 'Maestro central',
+  'Central server': 'Servidor central',
   'Every node polls node 1 for updates and sends its writes there. Node 1 is a single point of failure.':
     'Cada nodo consulta al nodo 1 y le envía sus escrituras. El nodo 1 es un punto único de fallo.',
   master: 'maestro',
-  'polls the master': 'consulta al maestro',
+  'polls the server': 'consulta al servidor',
   'All-to-all heartbeats': 'Latidos a todos',
   'Every node sends heartbeats to all its neighbors. A node that stays silent for too long is declared dead.':
     'Cada nodo envía latidos a todos sus vecinos. Un nodo que calla demasiado tiempo se declara muerto.',
