@@ -135,7 +135,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   };
   const stretch = isWhole ? Math.max(1, Math.min(MAX_STRETCH, room / layout.height)) : 1;
   const span = (layout.rows.at(-1)?.at ?? 0) - (layout.rows[0]?.at ?? 0);
-  const origin = spec.relative ? (spec.since ?? 0) : 0;
+  const origin = spec.origin ?? (spec.relative ? (spec.since ?? 0) : 0);
   const time = (/** @type {LinkedEvent} */ { at }) => timeText(at - origin, isWhole && span > 1_500_000 ? 1 : 2);
   const timeWidth = Math.max(
     14,

@@ -128,6 +128,8 @@ export interface SequenceSpec extends BaseSpec {
   counters?: boolean;
   /** Counts time from `since` rather than from the start of the run. */
   relative?: boolean;
+  /** Counts time from this moment, which may be before `since`. */
+  origin?: number;
 }
 
 /** An event whose links are references. */
