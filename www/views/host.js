@@ -51,6 +51,7 @@ class Panel {
     this.#version = -1;
     this.#nextLoadMs = 0;
     this.#revealed = '';
+    this.element.style.removeProperty('--full-height');
     this.element.style.flexGrow = String(spec.weight ?? 1);
     this.element.ariaBusy = 'true';
     frameLoop.wake();
@@ -113,6 +114,8 @@ class Panel {
     else element.removeAttribute('tabindex');
     render(figure(drawing, canvas), element);
     this.#scale = element.clientWidth / width;
+    // For a layout that would rather make room than let the view scroll.
+    if (scrolls) element.style.setProperty('--full-height', `${Math.ceil((drawing.height ?? 0) * this.#scale) + 4}px`);
     const revealed = `${drawing.reveal} ${width} ${height}`;
     if (revealed === this.#revealed) return;
     this.#revealed = revealed;
