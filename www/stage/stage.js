@@ -64,6 +64,7 @@ export class Stage {
   #host;
   #view;
   #repertoire;
+  #ground;
   #painter;
   #map;
   #handles;
@@ -95,6 +96,7 @@ export class Stage {
     const [ground, air] = ['ground', 'air'].map((name) => /** @type {HTMLCanvasElement} */ (layer('canvas', name)));
     for (const canvas of [ground, air]) canvas.setAttribute('aria-hidden', 'true');
     const contexts = /** @type {CanvasRenderingContext2D[]} */ ([ground.getContext('2d', { alpha: false }), air.getContext('2d')]);
+    this.#ground = contexts[0];
     this.#painter = new Painter(contexts[0], contexts[1], repertoire);
     this.#map = new NodeMap(repertoire);
     this.camera = repertoire.tools.camera?.(host, [ground, air]);
@@ -236,6 +238,9 @@ export class Stage {
       canvas.width = Math.round(width * ratio);
       canvas.height = Math.round(height * ratio);
     }
+    // An opaque canvas is black from here until the next frame is drawn.
+    this.#ground.fillStyle = this.#palette.paper;
+    this.#ground.fillRect(0, 0, this.#ground.canvas.width, this.#ground.canvas.height);
     this.#stale = true;
     frameLoop.wake();
   }
