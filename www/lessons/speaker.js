@@ -7,6 +7,9 @@ import { wordsOf } from './takes.js';
 /** @import { SpeakerRequest, SpeakerState } from './speaker-window.js' */
 /** @import { Track } from './track.js' */
 
+/** The class cannot see the lesson, so the speaker must not move it. */
+const isBehindDialog = () => document.querySelector('dialog:modal') !== null;
+
 export class Speaker {
   #app;
   #lessons;
@@ -37,6 +40,7 @@ export class Speaker {
 
   /** @param {SpeakerRequest} request */
   #obey({ press, move }) {
+    if (isBehindDialog()) return;
     if (press) document.body.dispatchEvent(new KeyboardEvent('keydown', { ...press, bubbles: true }));
     if (move === 'back') this.#lessons.back();
     if (move === 'forward') this.#lessons.forward();
@@ -56,14 +60,15 @@ export class Speaker {
       const sections = [now, { heading: text.notes, lines: [{ text: text.noLesson }] }];
       return { ...page, heading: text.title, step: '', sections, buttons: [] };
     }
+    const isAtStart = track.isFirst && !this.#lessons.neighbor(-1);
     return {
       ...page,
       heading: wordsOf(track.lesson).name,
       step: words.lesson.step(track.place + 1, track.lesson.steps.length),
       sections: [now, this.#options(track), ...notesOf(track)].filter(({ lines }) => lines.length > 0),
       buttons: [
-        { label: words.lesson.previous, move: 'back', disabled: track.isFirst && !this.#lessons.neighbor(-1) },
-        { label: words.lesson.next, move: 'forward' },
+        { label: words.lesson.previous, move: 'back', disabled: isBehindDialog() || isAtStart },
+        { label: words.lesson.next, move: 'forward', disabled: isBehindDialog() },
       ],
     };
   }
