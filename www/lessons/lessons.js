@@ -9,7 +9,7 @@ import { builtIn, fileNameOf, packPlan, single, unpackPlan } from './plans/plan.
 import { LessonSlider } from './slider.js';
 import { bandOf } from './theory.js';
 import { finish, finished } from './progress.js';
-import { scriptsOf, takesLong, takesOf, wordsOf } from './takes.js';
+import { scriptsOf, singleRun, takesLong, takesOf, wordsOf } from './takes.js';
 import { Track } from './track.js';
 
 /** @import { App } from '../app.js' */
@@ -22,7 +22,6 @@ import { Track } from './track.js';
 /** Whoever presses at the very instant at which an answer appears did not mean to skip it. */
 const READ_MS = 600;
 const LETTERS = 'abcde';
-/** @type {Plan} */
 
 export class Lessons {
   /** @type {Track | null} */
@@ -213,7 +212,8 @@ export class Lessons {
     const setup = await app.client.ask('parse', lesson.scenario);
     if (opening !== this.#openings || !(await this.#player.open(setup))) return null;
     const scripts = scriptsOf(lesson, setup);
-    const track = new Track(lesson, scripts, await this.#play(scripts.map(soon)), this.#player);
+    const takes = await this.#play(scripts.map(([name, script]) => [name, singleRun(script)]));
+    const track = new Track(lesson, scripts, takes, this.#player);
     if (lesson.steps.some(takesLong)) track.wait(this.#play(scripts));
     track.expected = await this.#expected(track);
     return track;
@@ -455,6 +455,3 @@ export class Lessons {
     Object.assign(this.#app.view, { arrange, color, eyes, followed, counts, focus, traffic, timer, countdowns, events }, view);
   }
 }
-
-/** What the class sees first, without what takes long. @param {ReturnType<typeof scriptsOf>[0]} named @returns {ReturnType<typeof scriptsOf>[0]} */
-const soon = ([name, { setup, steps }]) => [name, { setup, steps: steps.map(({ name: step, does, until }) => ({ name: step, does, until })) }];

@@ -25,6 +25,16 @@ function scriptOf(name, steps, setup, { protocol = setup.protocol, knobs, instea
 /** Whether what comes of a step takes longer than a class takes to its question. @param {Script['steps'][number]} step */
 export const takesLong = ({ sweeps, watches }) => (sweeps ?? watches) !== undefined;
 
+/**
+ * Returns a script without its sweeps and repeated runs.
+ * @param {Script} script
+ * @returns {Script}
+ */
+export const singleRun = ({ setup, steps }) => ({
+  setup,
+  steps: steps.map(({ name, does, until }) => ({ name, does, until })),
+});
+
 /** The name of the run that a step shows. @param {Lesson['steps'][number]} step */
 export const shownOn = ({ on = 'main' }) => [on].flat()[0];
 

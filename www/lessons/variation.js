@@ -1,6 +1,6 @@
 /** A lesson's last run again, with the slider's setting at another value. */
 import { decimal, words } from '../words/words.js';
-import { factsOf, filled, scriptsOf, shownOn, wordsOf } from './takes.js';
+import { factsOf, filled, scriptsOf, shownOn, singleRun, wordsOf } from './takes.js';
 
 /** @import { Lesson, Moment, Script, Slider, Takes } from './types.js' */
 /** @typedef {{ index: number, script: Script, takes: Takes }} Variation */
@@ -33,8 +33,7 @@ export function variedScript(lesson, setup, index) {
     knobs: { ...cast.knobs, ...change.knobs },
     instead: { ...cast.instead, ...change.instead },
   };
-  const script = Object.fromEntries(scriptsOf({ ...lesson, casts: { [name]: varied } }, setup))[name];
-  return { ...script, steps: script.steps.map(({ name: step, does, until }) => ({ name: step, does, until })) };
+  return singleRun(Object.fromEntries(scriptsOf({ ...lesson, casts: { [name]: varied } }, setup))[name]);
 }
 
 /**
