@@ -182,3 +182,34 @@ test('a lesson’s timer drains with the node’s real timer, and is gone once t
   assert.deepEqual(textsAt(run.clock), [name, words.marks.timeLeft(firesAt - run.clock)]);
   assert.deepEqual(textsAt(firesAt), []);
 });
+
+const ROUNDS = 'protocol rumor; nodes 4; seed 5617; set mode push; set clock rounds';
+const textsOf = (engine, view) => stageOf(engine, STAGES.lesson, view)().texts.map(({ text }) => text);
+
+test('paths name the round in which each node got the update, counted from its write', () => {
+  const { engine } = play(`${ROUNDS}; at 5s inject 1 pizza`, 30);
+  const expected = [...engine.frame(0).heard_at.slice(1)].map((at) => words.stage.round(at / 1e6 - 5));
+  const rounds = (view) => textsOf(engine, view).filter((text) => text.startsWith('round'));
+  assert.deepEqual(rounds({ paths: true }).sort(), expected.sort());
+  assert.deepEqual(rounds({}), []);
+});
+
+test('traffic can be limited to some senders', () => {
+  const { engine } = play(`${ROUNDS}; at 0s inject 1 pizza`, 3);
+  const arrows = (traffic) => stageOf(engine, STAGES.lesson, { traffic })().heads.length;
+  assert.deepEqual([arrows(null), arrows({ senders: [1, 2] }), arrows({ senders: [4] })], [3, 2, 0]);
+});
+
+test('only nodes that have stopped spreading say so', () => {
+  const { engine } = play(`${ROUNDS}; set stop sends; set k 1; at 0s inject 1 pizza`, 0);
+  const stopped = () => textsOf(engine, { stopped: true }).filter((text) => text === 'stopped').length;
+  assert.equal(stopped(), 0);
+  engine.seek(1_000_000);
+  assert.equal(stopped(), 1);
+});
+
+test('a node with an older value is out of date', () => {
+  const { engine } = play(`${ROUNDS}; at 0s inject 1 pizza; at 9500ms inject 1 sushi`, 9.6);
+  const { scene } = stageOf(engine, STAGES.lesson)();
+  assert.deepEqual(labelsOf(scene).slice(0, 2), [words.stage.knows, words.marks.outdated]);
+});

@@ -401,7 +401,7 @@ export class Lessons {
     if (this.track && !session.isIn('lesson') && !session.isIn('free')) this.track = null; // It was only on offer.
     const { track } = this;
     const strayed = track?.strayed ?? false;
-    if (strayed && !this.#strayed) Object.assign(this.#app.view, { focus: [], traffic: null, followed: 0 });
+    if (strayed && !this.#strayed) Object.assign(this.#app.view, { focus: [], traffic: null, followed: 0, paths: false, stopped: false });
     this.#strayed = strayed;
     if (!track?.answers) this.#answered = 0;
     else if (this.#answered === 0) this.#answered = performance.now();
@@ -449,9 +449,9 @@ export class Lessons {
 
   /** Most lessons leave the view to the teacher. @param {NonNullable<import('./types.js').Step['view']>} view */
   #view({ rounds, ...view }) {
-    const { arrange, color, eyes, followed, counts, focus, traffic, timer, countdowns, events } = new View();
+    const { arrange, color, eyes, followed, counts, focus, traffic, timer, countdowns, events, paths, stopped } = new View();
     const lesson = this.track?.lesson;
     if (!lesson?.view && !lesson?.steps.some((step) => step.view)) return;
-    Object.assign(this.#app.view, { arrange, color, eyes, followed, counts, focus, traffic, timer, countdowns, events }, view);
+    Object.assign(this.#app.view, { arrange, color, eyes, followed, counts, focus, traffic, timer, countdowns, events, paths, stopped }, view);
   }
 }

@@ -57,7 +57,7 @@ export interface EventWait {
 
 /** Settings of the stage; see www/session/view.js. */
 export interface StageView
-  extends Partial<Pick<View, 'arrange' | 'color' | 'eyes' | 'followed' | 'counts' | 'focus' | 'traffic' | 'timer' | 'countdowns' | 'events'>> {
+  extends Partial<Pick<View, 'arrange' | 'color' | 'eyes' | 'followed' | 'counts' | 'focus' | 'traffic' | 'timer' | 'countdowns' | 'events' | 'paths' | 'stopped'>> {
   /** Shows the number of rounds since the latest update was written. */
   rounds?: boolean;
 }

@@ -24,7 +24,7 @@ export class View {
   counts = true;
   /** The nodes to highlight. @type {readonly number[]} */
   focus = [];
-  /** Draws only the messages to or from these nodes, and of these kinds (by name); null draws all. @type {{ nodes?: readonly number[], kinds?: readonly string[] } | null} */
+  /** Draws only the messages to or from these nodes, from these senders, and of these kinds (by name); null draws all. @type {{ nodes?: readonly number[], senders?: readonly number[], kinds?: readonly string[] } | null} */
   traffic = null;
   /** A timer to draw as a ring: its node, its name in the workbench's node panel, and its full length. @type {{ node: number, name: string, seconds: number } | null} */
   timer = null;
@@ -32,6 +32,10 @@ export class View {
   countdowns = true;
   /** Whether a lesson asks for the event list beside the stage. */
   events = false;
+  /** Whether an arrow shows where and in which round each node got the latest update. */
+  paths = false;
+  /** Whether nodes that have stopped spreading say so. */
+  stopped = false;
 
   /** All that Kill, Restart and Inject act on: a group, else the selected node. @returns {readonly number[]} */
   get chosen() {
@@ -63,6 +67,6 @@ export class View {
     this.at = this.traffic = this.timer = null;
     this.countdowns = true;
     this.focus = [];
-    this.events = false;
+    this.events = this.paths = this.stopped = false;
   }
 }

@@ -86,6 +86,6 @@ export const KNOWS = sorting({
   word: ({ state, updates }, i) => stateWord(state[i], updates > 0),
   rows: ({ updates }) => [
     { label: words.stage.knows, look: LOOKS.knows },
-    { label: updates > 0 ? words.stage.empty : words.state.up, look: LOOKS.empty },
+    { label: updates > 1 ? words.marks.outdated : updates > 0 ? words.stage.empty : words.state.up, look: LOOKS.empty },
   ],
 });

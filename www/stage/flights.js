@@ -13,7 +13,8 @@ export const mayBeNews = (frame, i) => frame.carries[i] === 1 && !(frame.state[f
 /** Whether a message passes the view's traffic filter. @param {Pick<Sight, 'flights' | 'view' | 'kinds'>} sight @param {number} i */
 function passesFilter({ flights, view, kinds }, i) {
   if (!view?.traffic) return true;
-  const { nodes, kinds: names } = view.traffic;
+  const { nodes, senders, kinds: names } = view.traffic;
+  if (senders && !senders.includes(flights.from[i])) return false;
   const touchesNode = !nodes || nodes.includes(flights.from[i]) || nodes.includes(flights.to[i]);
   return touchesNode && (!names || names.includes(kinds[flights.kind[i]]?.name));
 }

@@ -4,6 +4,7 @@ import { words } from '../../words/words.js';
 import { colorings } from './colorings.js';
 import { NodeTimer } from './node-timer.js';
 import { placeRounds } from './rounds.js';
+import { drawPaths, drawStoppedLabels } from './spread.js';
 import { kinOf, placeTree } from './tree.js';
 import { drawBranches, drawWay, links } from './ways.js';
 
@@ -21,7 +22,8 @@ const hooksWith = (timer) => ({
     arrangements: [{ name: 'rounds', moves: true, place: placeRounds }, { name: 'tree', moves: true, place: placeTree }],
     kin: kinOf,
     below: [drawBranches, links],
-    above: [drawWay, timer.draw],
+    behind: [drawPaths],
+    above: [drawWay, timer.draw, drawStoppedLabels],
   },
   actions: {
     color: {

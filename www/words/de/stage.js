@@ -18,6 +18,8 @@ export const badges = {
 };
 
 export const marks = {
+  outdated: 'veraltet',
+  stopped: 'sendet\nnicht mehr',
   legend: {
     glow: 'gerade geändert',
     news: 'Neuigkeit',

@@ -18,6 +18,8 @@ export const badges = {
 };
 
 export const marks = {
+  outdated: 'out of date',
+  stopped: 'stopped\nspreading',
   legend: {
     glow: 'just changed',
     news: 'news',

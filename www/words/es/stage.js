@@ -18,6 +18,8 @@ export const badges = {
 };
 
 export const marks = {
+  outdated: 'desactualizado',
+  stopped: 'ya no\ndifunde',
   legend: {
     glow: 'cambio reciente',
     news: 'novedad',
