@@ -1,4 +1,4 @@
-/** Who sent the update to whom, one row per round, with the running total of informed nodes beside each row. */
+/** Who sent the update to whom, one row per round or hop, with the running total of informed nodes beside each row. */
 import { hierarchy, tree as treeLayout } from '../../vendor/d3-hierarchy-3.1.3.js';
 import { html, nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { arrowColor } from '../../views/marks.js';
@@ -12,6 +12,8 @@ import { idealTree, realTree } from './tree-data.js';
 /** With more leaves than this, duplicates shrink so that the informed nodes stay legible. */
 const MAX_FULL_SIZE_LEAVES = 16;
 const SHRUNK = 0.35;
+/** In ems. A narrower tree needs all of its width. */
+const MIN_WIDTH_FOR_ROW_NAMES = 28;
 
 /** @type {import('../types.js').Figure<'tree'>} */
 export function tree({ step, ideal = false, preview = false, missed = false }, { track, app }) {
@@ -22,12 +24,15 @@ export function tree({ step, ideal = false, preview = false, missed = false }, {
 
   return ({ width, height, em }) => {
     const text = words.figures;
-    const { root, sizeOf, spacing } = layOut(data, width - 3 * em);
+    const left = width > MIN_WIDTH_FOR_ROW_NAMES * em ? 4 * em : 0;
+    const { root, sizeOf, spacing } = layOut(data, width - left - 3 * em);
     const footer = (ideal && height < 15 * em ? 0 : 1.6) * em + (missed ? 2 * em : 0);
     const pitch = (height - 1.6 * em - footer) / (root.height + 1);
     const radius = Math.min(0.32 * pitch, 0.45 * spacing, 2.2 * em);
     const rowY = (/** @type {number} */ depth) => 1.6 * em + (depth + 0.5) * pitch;
-    for (const vertex of root) vertex.y = rowY(vertex.depth);
+    for (const vertex of root) Object.assign(vertex, { x: left + vertex.x, y: rowY(vertex.depth) });
+    const isByRound = root.descendants().every((vertex) => vertex.data.round - data.round === vertex.depth);
+    const rowName = isByRound ? words.stage.round : words.stage.hop;
     const isOver = preview || app.run.shown.now >= moment.at;
     const round = isOver ? Infinity : Math.floor(app.run.shown.round);
     const shown = root.descendants().filter(({ data }) => data.round <= round && !(preview && data.duplicate));
@@ -46,7 +51,8 @@ export function tree({ step, ideal = false, preview = false, missed = false }, {
     const key = svg`<circle class="duplicate" cx=${0.6 * em} cy=${height - 0.7 * em} r=${0.5 * em} />
       <text class="strong" x=${1.5 * em} y=${height - 0.35 * em}>${text.duplicates(duplicates)}</text>`;
     return html`<svg role="img" aria-label="${title}. ${text.columns(totals)}. ${text.duplicates(duplicates)}">
-      <text class="title" y=${1.1 * em}>${title}</text><text class="soft end" x=${width} y=${1.1 * em}>${text.total}</text>
+      <text class="title" y=${1.1 * em}>${title}</text><text class="soft end" x=${width} y=${1.1 * em}>${text.informed}</text>
+      ${rows.slice(1).map((row) => (left ? svg`<text class="soft" y=${rowY(row)} dy="0.35em">${rowName(row)}</text>` : nothing))}
       ${totals.map((total, row) => svg`<text class="large end" x=${width} y=${rowY(row)} dy="0.35em">${total}</text>`)}
       ${vertices}${duplicates > 0 ? key : nothing}
       ${missed && isOver ? drawUnreached(unreached, { width, height, em }) : nothing}</svg>`;
