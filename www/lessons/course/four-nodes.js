@@ -1,5 +1,15 @@
 import { count, words } from '../../words/words.js';
-import { allLivingKnow, allSay, roundsOf } from '../reading.js';
+import { allLivingKnow, allSay, parentOf, roundsOf } from '../reading.js';
+
+/** @param {import('../types.js').Take} take */
+const roundsToConverge = ({ spread }) => spread.at / spread.frame.interval;
+
+/**
+ * Lists the messages of a step, as in “1>2 2>3”.
+ * @param {import('../types.js').Moment} moment
+ */
+const sentIn = ({ deliveries, from: start }) =>
+  deliveries.flatMap(({ from, to, at }) => (at > start ? `${from}>${to}` : [])).sort().join(' ');
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -10,20 +20,19 @@ export default {
     name: 'Gossip and convergence',
     goal: 'Explain how nodes come to agree when none of them is in charge.',
     setup:
-      'Once per round, each of four nodes picks a random peer, and both keep the newer of their two values. Node 1 ' +
+      'Once per round, each node that has an update sends it to one of the other three, chosen at random. Node 1 ' +
       'has just written “{pizza}”.',
     steps: {
-      talk: 'Once per round, a node picks a random peer to swap updates with. This is called push-pull.',
-      guess: 'Node 1 gets an update: lunch is {pizza}.',
-      spread: [
-        'Every node that has the update passes it on.',
-        'All four nodes say {pizza}: the cluster has converged.',
+      talk: 'Four nodes must agree on lunch. Node 1 writes an update: “{pizza}”.',
+      guess: 'Every round, each node that has the update sends it to one random peer.',
+      first: ['Node 1 picks a peer at random.', 'In round 1, node 1 happens to pick node 2.'],
+      second: ['Now two nodes send.', 'In round 2, both send. Node 2 tells node 3, but node 1 picks node 2 again.'],
+      spread: ['Now three nodes send.', 'In round 3, node 3 tells node 4. All four agree: the cluster has converged.'],
+      rule: [
+        'Lunch changes: node 3 writes “{sushi}”.',
+        'Node 3 writes “{sushi}” and tells node 2. The newer value replaces the older one.',
       ],
-      again: [
-        'Lunch changes: node 2 writes “{sushi}”.',
-        'Node 2 then wrote {sushi}. A later write is newer, so by this rule every node keeps {sushi}.',
-      ],
-      end: 'All four nodes agree, and none of them is in charge.',
+      end: ['Every node that has {sushi} passes it on.', 'The same rule takes {sushi} to everyone, this time in {again}.'],
     },
     question: 'How many rounds until all four say {pizza}?',
     options: {
@@ -33,39 +42,48 @@ export default {
     },
     result: '{rounds}',
     why:
-      'Every informed node helps spread the update. Peers are chosen at random, so the time varies: two ' +
-      'rounds were enough in {two} of {runs} runs.',
-    takeaway: 'Random exchanges reach every node without a coordinator.',
+      'Any node can write, and every node that has the update helps spread it. Peers are random, so the time ' +
+      'varies: three rounds were enough in {three} of {runs} runs.',
+    takeaway: 'Random messages reach every node without a coordinator.',
     teacher:
       'No node tracks which peers have the update. Ask how node 1 learns that the cluster has converged: it ' +
       'never does. Right-click a node to inspect its state. Have a student play a node, using only that ' +
       'node’s state.',
     next: 'Kill a node, then inject another update.',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 4; seed 1; set mode push-pull; set latency 200ms..400ms',
-  view: { rounds: true },
+  scenario: 'gossip 4; protocol rumor; nodes 4; seed 5617; set mode push; set clock rounds',
   steps: [
-    { name: 'talk', until: '2 rounds' },
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['few', 'some', 'many'] },
-    { name: 'spread', until: 'all know', reveals: true },
+    { name: 'talk', does: ['inject 1 {pizza}'] },
+    { name: 'guess', asks: ['few', 'some', 'many'], show: ['stage', { kind: 'code', node: 1 }] },
+    { name: 'first', until: '1 round', duration: 1.5 },
+    { name: 'second', until: '1 round', duration: 1.5 },
+    { name: 'spread', until: 'all know', duration: 1.5, reveals: true },
     {
-      name: 'again',
-      does: ['inject 2 {sushi}'],
-      until: 'all know',
-      show: ['stage', { kind: 'code', node: 4 }],
-      view: { traffic: { nodes: [4] } },
+      name: 'rule',
+      does: ['inject 3 {sushi}'],
+      until: '1 round',
+      duration: 1.5,
+      show: ['stage', { kind: 'code', node: 2 }],
+      view: { traffic: { senders: [3] } },
     },
-    { name: 'end', view: { traffic: { kinds: [] } } },
+    { name: 'end', until: 'all know', view: { paths: true, counts: false, traffic: { kinds: [] } } },
   ],
-  facts: ({ main }) => ({ rounds: words.rounds(Math.ceil(roundsOf(main.spread))), runs: count(2000) }),
+  facts: ({ main }) => ({
+    rounds: words.rounds(roundsToConverge(main)),
+    again: words.rounds(roundsOf(main.rule) + roundsOf(main.end)),
+    runs: count(2000),
+  }),
   answer: ({ main }) => {
-    const rounds = roundsOf(main.spread);
+    const rounds = roundsToConverge(main);
     return rounds <= 3 ? 'few' : rounds <= 9 ? 'some' : 'many';
   },
   holds: ({ main }) =>
-    main.talk.frame.updates === 0 && allLivingKnow(main.spread) && allSay(main.spread, words.values.pizza) &&
-    allLivingKnow(main.again) && allSay(main.again, words.values.sushi),
+    main.first.frame.knows === 2 && allLivingKnow(main.spread) && allSay(main.spread, words.values.pizza) &&
+    allLivingKnow(main.end) && allSay(main.end, words.values.sushi),
+  picked: ({ main }) =>
+    sentIn(main.first) === '1>2' && sentIn(main.second) === '1>2 2>3' && roundsToConverge(main) === 3 &&
+    parentOf(main.spread, 4) === 3 && main.rule.deliveries.findLast(({ to }) => to === 2)?.from === 3,
   odds: {
-    two: { share: 0.804, runs: 2000, happens: ({ main }) => roundsOf(main.spread) <= 2 },
+    three: { share: 0.7115, runs: 2000, happens: ({ main }) => roundsToConverge(main) <= 3 },
   },
 };

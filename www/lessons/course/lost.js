@@ -3,8 +3,12 @@ import { allLivingKnow, parentOf, unaware } from '../reading.js';
 
 /** The last node to be repaired with this seed, and the peer that repairs it. */
 const [LAST, PEER] = [47, 38];
+const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
 /** @type {import('../types.js').Shown[]} */
-const LAST_REPAIR = [{ kind: 'state', title: '', nodes: [LAST, PEER], sections: ['data'], since: 'repair' }];
+const LAST_REPAIR = [
+  { ...EXCHANGE, title: 'before', nodes: [LAST], earlier: true, neutral: true },
+  { ...EXCHANGE, title: 'after', nodes: [LAST, PEER], messages: 2, weight: 3 },
+];
 
 /** @param {import('../types.js').Moment} moment */
 const lastHeard = ({ frame }) => Math.max(...frame.heard_at.filter((at) => at >= 0));
@@ -64,7 +68,7 @@ export default {
       some: 'Some, but fewer than half',
       most: 'Most of them',
     },
-    result: '{missed}',
+    result: 'Some: {left} in this run',
     why:
       'At 50% loss, about two of each node’s four messages arrive. The update spreads but misses some nodes. ' +
       'Anti-entropy never stops, so loss only delays it.',
@@ -75,6 +79,8 @@ export default {
       seconds: 'Seconds',
       gossip: 'gossip',
       antiEntropy: 'anti-entropy',
+      before: 'Before',
+      after: 'After one exchange',
       stopped: '{left} missed',
     },
     teacher:
@@ -93,7 +99,7 @@ export default {
     {
       name: 'guess',
       asks: ['none', 'some', 'most'],
-      show: ['stage', { kind: 'code', node: 1 }],
+      show: ['stage', { kind: 'code', node: 1, dimmed: false }],
       view: { traffic: { kinds: [] } },
     },
     { name: 'spread', until: 'quiet', reveals: true },
@@ -108,7 +114,6 @@ export default {
     total: seconds(lastHeard(repair)),
     calm: count(unaware(calm.spread)),
     left: count(unaware(spread)),
-    missed: words.nodes(unaware(spread)),
     nodes: count(spread.frame.nodes),
   }),
   answer: ({ main: { spread } }) => {

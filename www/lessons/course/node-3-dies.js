@@ -1,5 +1,5 @@
-import { seconds, words } from '../../words/words.js';
-import { allLivingKnow, allSay, knows, lasted, pathTo, says } from '../reading.js';
+import { words } from '../../words/words.js';
+import { allLivingKnow, allSay, knows, parentOf, pathTo, says } from '../reading.js';
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -10,15 +10,19 @@ export default {
     name: 'Fault tolerance',
     goal: 'Predict what a crashed node does to the spread of an update.',
     setup:
-      'Once per round, each of four nodes swaps updates with a random peer. Node 3 crashes, and the others are not ' +
+      'Once per round, each of four nodes sends its value to a random peer. Node 3 crashes, and the others are not ' +
       'told. Node 1 then writes “{sushi}”.',
     steps: {
-      meet: ['Node 1 writes “{pizza}” and passes it on.', 'All four nodes say {pizza}.'],
-      guess: 'Node 3 crashes. Next, node 1 will change lunch to {sushi}.',
-      write: [
-        'Node 1 writes “{sushi}”. Messages to node 3 are not delivered.',
-        'The update reaches node 4 through node {teller}, after {time}.',
+      meet: [
+        'Node 1 writes “{pizza}” and passes it on.',
+        'Node 1 wrote “{pizza}”, and it reached node 4 through node 3.',
       ],
+      guess: 'Node 3 crashes. Next, node 1 will change lunch to {sushi}.',
+      miss: [
+        'Node 1 writes “{sushi}” and picks a peer at random.',
+        'Node 1 doesn’t know about the crash. It picks node 3, and the message is lost.',
+      ],
+      write: ['Every round brings a new random choice.', 'The update reaches node 4 through node {teller} instead.'],
       end: 'Only the crashed node misses the update.',
     },
     question: 'Will {sushi} reach node 4?',
@@ -28,34 +32,28 @@ export default {
       later: 'Only after node 3 restarts',
     },
     why:
-      'An update has no fixed route, so no single node can block it. Node 4 gets it through node 2 in ' +
-      '{around} of runs, and directly from node 1 in the rest.',
+      'An update has no fixed route, so no single node can block it. A message to a crashed node is wasted, but its ' +
+      'sender picks again in the next round.',
     takeaway: 'Gossip routes around a crash without having to detect it.',
     teacher:
       'Messages that end at a bar were sent to the crashed node. The other nodes do not know that it is ' +
       'down and keep gossiping. Ask what would happen if every update had to pass through node 3.',
     next: 'Kill node 2 as well, then inject an update.',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 4; seed 5; set mode push-pull; set latency 200ms..400ms',
+  scenario: 'gossip 4; protocol rumor; nodes 4; seed 590; set mode push; set clock rounds',
+  view: { counts: false, traffic: { kinds: [] } },
   steps: [
-    { name: 'meet', does: ['inject 1 {pizza}'], until: 'all know' },
-    { name: 'guess', does: ['kill 3'], asks: ['yes', 'no', 'later'], until: '1 round', view: { traffic: { kinds: [] } } },
-    {
-      name: 'write',
-      does: ['inject 1 {sushi}'],
-      until: 'all know',
-      reveals: true,
-      view: { followed: 4, counts: false, traffic: { nodes: [1, 3] } },
-    },
-    { name: 'end', view: { followed: 4, counts: false, traffic: { kinds: [] } } },
+    { name: 'meet', does: ['inject 1 {pizza}'], until: 'all know', view: { paths: true } },
+    { name: 'guess', does: ['kill 3'], asks: ['yes', 'no', 'later'], until: '1 round' },
+    { name: 'miss', does: ['inject 1 {sushi}'], until: '1 round', duration: 1.5, view: { traffic: { senders: [1] } } },
+    { name: 'write', until: 'all know', reveals: true, view: { paths: true } },
+    { name: 'end', view: { paths: true } },
   ],
-  facts: ({ main }) => ({ teller: String(pathTo(main.write, 4).at(-2)), time: seconds(lasted(main.write)) }),
+  facts: ({ main }) => ({ teller: String(parentOf(main.write, 4)) }),
   answer: ({ main }) => (knows(main.write, 4) ? 'yes' : 'no'),
   holds: ({ main }) =>
     allLivingKnow(main.meet) && allLivingKnow(main.write) && main.write.frame.up === 3 && !knows(main.write, 3) &&
     allSay(main.write, words.values.sushi) && says(main.write, 3) === words.values.pizza,
-  picked: ({ main }) => pathTo(main.write, 4).length > 2,
-  odds: {
-    around: { share: 0.2225, runs: 2000, happens: ({ main }) => pathTo(main.write, 4).length > 2 },
-  },
+  picked: ({ main }) =>
+    pathTo(main.meet, 4).join() === '1,3,4' && main.miss.frame.knows === 1 && parentOf(main.write, 4) === 2,
 };

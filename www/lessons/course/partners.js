@@ -24,10 +24,10 @@ export default {
       'crash. Node 1 has an update, and the nodes never stop gossiping.',
     steps: {
       ring: 'In this ring, each node can gossip with only two partners.',
-      guess: 'Nodes 4 and 10 crash, and node 1 has an update.',
+      guess: 'Node 1 has an update, but nodes 4 and 10 are about to crash.',
       stuck: [
         'The update can only travel along the links.',
-        'Two crashes split the ring, and the update stops at {reached} nodes.',
+        'Two crashes split the ring, and the update reaches only {reached} nodes.',
       ],
       more: [
         'The same nodes crash, but now each node has four partners.',
@@ -59,9 +59,9 @@ export default {
   show: [{ kind: 'topology', title: '', layout: 'ring' }],
   steps: [
     { name: 'ring' },
-    { name: 'guess', does: [kill(2), 'inject 1 {pizza}'], asks: ['all', 'half', 'three'] },
-    { name: 'stuck', on: 'main', until: '15 rounds', duration: 5, reveals: true },
-    { name: 'more', on: 'more', until: '20 rounds', duration: 7 },
+    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['all', 'half', 'three'] },
+    { name: 'stuck', on: 'main', does: [kill(2)], until: '15 rounds', duration: 5, reveals: true },
+    { name: 'more', on: 'more', does: [kill(2)], until: '20 rounds', duration: 7 },
     { name: 'end', on: 'more' },
   ],
   casts: { more: { topology: `lists ${FOUR_PARTNERS}` } },

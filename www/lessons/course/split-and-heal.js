@@ -1,9 +1,10 @@
-import { count, seconds, words } from '../../words/words.js';
-import { allLivingKnow, allSay, lasted, says } from '../reading.js';
+import { count, words } from '../../words/words.js';
+import { allLivingKnow, allSay, lasted, parentOf, says } from '../reading.js';
 
-const NODES = Array.from({ length: 16 }, (_, i) => i + 1);
-/** In this seed, the first two nodes from opposite sides that both send their data. */
-const PAIR = [1, 9];
+const NODES = [1, 2, 3, 4, 5, 6, 7, 8];
+/** With this seed, the first node that anti-entropy repairs, and its peer. */
+const [STALE, FRESH] = [1, 5];
+const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -14,65 +15,85 @@ export default {
     name: 'Network partitions',
     goal: 'Predict what happens to an update during a network partition and after it heals.',
     setup:
-      'A partition separates nodes 1–8 from nodes 9–16. One side spreads {pizza}, and the other a newer value, ' +
-      '{sushi}. A node stops spreading a value once six of its contacts already had it, and the partition heals ' +
+      'A partition separates nodes 1–4 from nodes 5–8. One side spreads {pizza}, and the other a newer value, ' +
+      '{sushi}. A node stops spreading a value once three of its contacts already had it, and the partition heals ' +
       'after 50 rounds.',
     steps: {
-      cut: 'A network partition separates nodes 1–8 from nodes 9–16.',
       write: [
-        'Node 1 writes “{pizza}”. Then node 9 writes “{sushi}”.',
-        'One side says {pizza}. The other has the newer value, {sushi}.',
+        'The network splits in two. Node 1 writes “{pizza}”, and then node 5 writes “{sushi}”.',
+        'A network partition keeps the newer value, {sushi}, from reaching nodes 1–4.',
       ],
-      guess: 'Every node has followed this rule for 50 rounds. Now the partition will heal.',
-      heal: ['Messages can cross again.', 'The network is healed, but the data is not.'],
+      guess: 'Every node follows this rule. The partition will heal after 50 rounds.',
+      stop: [
+        'On each side, nodes keep meeting peers that already have their value.',
+        'After 50 rounds of partition, every node has stopped spreading its value.',
+      ],
+      heal: [
+        'Messages can cross again.',
+        'The partition is gone, but nobody sends anything, so nodes 1–4 keep {pizza}.',
+      ],
       repair: [
         'Anti-entropy: random pairs of nodes compare all their data.',
-        'Anti-entropy: nodes 1 and 9 compare their data, and {sushi} crosses the old partition.',
+        'With anti-entropy on, nodes {stale} and {fresh} compare data and keep the newer version.',
       ],
       end: [
         'More pairs compare their data.',
-        'The rumor had died out, but anti-entropy brings {sushi} to all 16 nodes in {repaired}.',
+        'Healing the network changed nothing. Anti-entropy brings {sushi} to all 8 nodes.',
       ],
     },
-    question: 'How many nodes say {sushi} eight rounds later?',
+    question: 'How many say {sushi} ten rounds after it heals?',
     options: {
-      none: 'Still 8',
-      some: '9 to 15',
-      all: 'All 16',
+      none: 'Still 4',
+      some: '5 to 7',
+      all: 'All 8',
     },
-    result: '{healed} of 16',
+    result: '{healed} of 8',
     why:
-      'Nodes forward a rumor only while it is new. Both sides had stopped before the partition healed, so ' +
-      'nothing carried the update across.',
+      'A rumor spreads only for a while. Both sides had stopped before the partition healed. Anti-entropy never ' +
+      'stops.',
     takeaway: 'A partition can outlast a rumor, so run anti-entropy too.',
     labels: {
       informed: 'Nodes that say {sushi}',
+      rounds: 'Rounds',
       healed: 'partition heals',
       repair: 'anti-entropy on',
+      before: 'Before',
+      after: 'After one exchange',
     },
     teacher:
       'This is why Cassandra, Consul, and Riak all have an anti-entropy mechanism. If nodes never stopped ' +
-      'forwarding, {never} of 16 would say {sushi} after eight rounds, at the cost of endless duplicates.',
+      'forwarding, {never} of 8 would say {sushi} after ten rounds, at the cost of endless duplicates.',
     next: 'Partition the cluster again. Can anti-entropy cross it?',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 16; seed 1; set mode push; set stop counter; set k 6; set repair-interval 1s',
+  scenario:
+    'gossip 4; protocol rumor; nodes 8; seed 29; set mode push; set stop counter; set k 3; set repair-interval 2s; ' +
+    'set latency 200ms..400ms',
+  view: { counts: false },
   steps: [
-    { name: 'cut', does: ['partition 1-8 | 9-16'], until: '1 round', view: { traffic: { kinds: [] } } },
-    { name: 'write', does: ['inject 1 {pizza}', 'inject 9 {sushi}'], until: '50 rounds', duration: 9 },
+    {
+      name: 'write',
+      does: ['partition 1-4 | 5-8', 'inject 1 {pizza}', 'inject 5 {sushi}'],
+      until: '5340 ms',
+      duration: 7,
+      view: { traffic: { senders: NODES.slice(4), kinds: ['push'] } },
+    },
     {
       name: 'guess',
       asks: ['none', 'some', 'all'],
-      show: ['stage', { kind: 'code', node: 14 }],
+      show: ['stage', { kind: 'code', node: 5, dimmed: false }],
       view: { traffic: { kinds: [] } },
     },
-    { name: 'heal', does: ['heal'], until: '8 rounds', reveals: true },
+    { name: 'stop', until: '44660 ms', duration: 7, view: { stopped: true } },
+    { name: 'heal', does: ['heal'], until: '10 rounds', duration: 3, reveals: true, view: { stopped: true } },
     {
       name: 'repair',
       does: ['anti-entropy on'],
-      until: `node ${PAIR[0]} knows`,
-      duration: 4,
-      show: ['stage', { kind: 'sequence', nodes: PAIR, since: 'repair', until: 'repair', relative: true }],
-      view: { focus: PAIR, traffic: { nodes: [PAIR[0]] } },
+      until: `node ${STALE} knows`,
+      duration: 3,
+      show: [
+        { ...EXCHANGE, title: 'before', nodes: [STALE], earlier: true, neutral: true },
+        { ...EXCHANGE, title: 'after', nodes: [STALE, FRESH], messages: 2, weight: 3 },
+      ],
     },
     { name: 'end', until: 'all know', duration: 2, show: [{ kind: 'plot', plot: 'informed' }] },
   ],
@@ -80,30 +101,39 @@ export default {
     never: { knobs: { stop: 'never' } },
   },
   plots: {
-    informed({ main: { write, heal, end: { series, frame } } }, label) {
-      const marks = Object.entries({ healed: write, repair: heal });
-      const x = [...series.at, frame.now / 1e6];
-      const y = [...series.knows.map((share) => share * frame.up || 0), frame.knows];
+    informed({ main: { stop, heal, end } }, label) {
+      const { heard_at: heard, interval } = end.frame;
+      const start = stop.at - lasted(heal) / 2;
+      const times = [start, ...heard.filter((at) => at > start).sort(), end.at + interval];
+      const y = times.map((now) => heard.filter((at) => at <= now).length);
       return {
         title: label('informed'),
-        x: { label: '', suffix: ' s', min: (write.at - lasted(heal) / 2) / 1e6 },
-        y: { label: '', ticks: [0, 8, 16] },
-        lines: [{ label: '', x, y, area: true }],
-        marks: marks.map(([name, { at, frame }]) => ({ x: at / 1e6, y: frame.knows, label: label(name), shape: 'ring' })),
+        x: { label: label('rounds'), min: start / interval },
+        y: { label: '', ticks: [0, 4, 8] },
+        lines: [{ label: '', x: times.map((at) => at / interval), y, area: true, stepped: true }],
+        marks: Object.entries({ healed: stop, repair: heal }).map(([name, { at, frame }]) => ({
+          x: at / interval,
+          y: frame.knows,
+          label: label(name),
+          shape: 'ring',
+        })),
       };
     },
   },
   facts: ({ main, never }) => ({
     healed: count(main.heal.frame.knows),
     never: count(never.heal.frame.knows),
-    repaired: seconds(main.end.at - main.repair.from),
+    stale: String(STALE),
+    fresh: String(FRESH),
   }),
-  answer: ({ main: { heal: { frame } } }) => (frame.knows <= 8 ? 'none' : frame.knows < NODES.length ? 'some' : 'all'),
+  answer: ({ main: { heal: { frame } } }) => (frame.knows <= 4 ? 'none' : frame.knows < NODES.length ? 'some' : 'all'),
   holds: ({ main, never }) =>
-    [main, never].every(({ write }) => NODES.every((node) => ['', node <= 8 ? words.values.pizza : words.values.sushi].includes(says(write, node)))) &&
-    main.heal.frame.knows === main.write.frame.knows && never.heal.frame.knows > 12 && allLivingKnow(main.end) && allSay(main.end, words.values.sushi),
-  /** One run in a hundred leaves out somebody even before the link is back. */
+    NODES.every((node) => ['', node <= 4 ? words.values.pizza : words.values.sushi].includes(says(main.stop, node))) &&
+    main.stop.frame.spreading === 0 && main.heal.frame.knows === main.stop.frame.knows && never.heal.frame.knows > 4 &&
+    allLivingKnow(main.end) && allSay(main.end, words.values.sushi),
+  /** At the question, every node has a value, and nearly all still spread it. */
   picked: ({ main }) =>
-    main.repair.deliveries.some(({ from, to, at }) => from === PAIR[1] && to === PAIR[0] && at > main.repair.from) &&
-    main.write.frame.spreading === 0 && main.heal.frame.knows === 8 && NODES.every((node) => says(main.write, node) !== ''),
+    NODES.every((node) => says(main.write, node) !== '') && main.write.frame.spreading >= NODES.length - 1 &&
+    parentOf(main.repair, STALE) === FRESH &&
+    main.repair.deliveries.filter(({ at }) => at > main.repair.from).length === 2,
 };

@@ -26,7 +26,7 @@ export default {
       'One of 15 children has a secret. In the round after hearing it, a child whispers it to two others chosen at ' +
       'random, and then stays silent.',
     steps: {
-      guess: 'Each child who hears the secret tells two random others, then stops.',
+      guess: 'Each child who hears the secret, “{pizza}”, tells two random others, then stops.',
       first: ['Child 1 picks two children at random.', 'After one round, three children know the secret.'],
       second: [
         'Those two children each tell two more.',
@@ -68,7 +68,12 @@ export default {
   scenario: 'gossip 1; protocol rumor; nodes 15; seed 2; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
   show: [{ figure: 'tree', step: 'third' }],
   steps: [
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['all', 'some', 'few'], show: ['stage', { kind: 'code', node: 1 }] },
+    {
+      name: 'guess',
+      does: ['inject 1 {pizza}'],
+      asks: ['all', 'some', 'few'],
+      show: ['stage', { kind: 'code', node: 1, dimmed: false }],
+    },
     { name: 'first', until: '1 round' },
     { name: 'second', until: '1 round' },
     { name: 'third', until: '1 round', reveals: true },

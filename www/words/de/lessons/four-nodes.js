@@ -2,20 +2,28 @@ export default {
   name: 'Gossip und Konvergenz',
   goal: 'Erklären, wie sich Knoten einigen, obwohl keiner das Sagen hat.',
   setup:
-    'Pro Runde wählt jeder von vier Knoten zufällig einen anderen, und beide behalten den neueren ihrer zwei Werte. ' +
-    'Knoten 1 hat gerade „{pizza}“ geschrieben.',
+    'Pro Runde sendet jeder Knoten, der ein Update hat, es an einen zufälligen der drei anderen. Knoten 1 hat ' +
+    'gerade „{pizza}“ geschrieben.',
   steps: {
-    talk: 'Pro Runde tauscht ein Knoten Updates mit einem zufälligen anderen. Das heißt Push-Pull.',
-    guess: 'Knoten 1 erhält ein Update: Es gibt {pizza}.',
+    talk: 'Vier Knoten müssen sich aufs Essen einigen. Knoten 1 schreibt ein Update: „{pizza}“.',
+    guess: 'Pro Runde sendet jeder Knoten, der das Update hat, es an einen zufälligen anderen.',
+    first: ['Knoten 1 wählt zufällig einen anderen.', 'In Runde 1 wählt Knoten 1 zufällig Knoten 2.'],
+    second: [
+      'Jetzt senden zwei Knoten.',
+      'In Runde 2 senden beide. Knoten 2 erreicht 3, doch Knoten 1 wählt wieder 2.',
+    ],
     spread: [
-      'Jeder Knoten, der das Update hat, gibt es weiter.',
-      'Alle vier Knoten sagen {pizza}: Der Cluster ist konvergiert.',
+      'Jetzt senden drei Knoten.',
+      'In Runde 3 sendet Knoten 3 an 4. Alle sind sich einig: Der Cluster ist konvergiert.',
     ],
-    again: [
-      'Planänderung: Knoten 2 schreibt „{sushi}“.',
-      'Dann schrieb Knoten 2 {sushi}. Was später kommt, ist neuer, also behalten alle {sushi}.',
+    rule: [
+      'Planänderung: Knoten 3 schreibt „{sushi}“.',
+      'Knoten 3 schreibt „{sushi}“ und sendet es an 2. Der neuere Wert ersetzt den älteren.',
     ],
-    end: 'Alle vier Knoten sind sich einig, ganz ohne Koordinator.',
+    end: [
+      'Jeder Knoten, der {sushi} hat, gibt es weiter.',
+      'Dieselbe Regel bringt {sushi} zu allen, diesmal in {again}.',
+    ],
   },
   question: 'Nach wie vielen Runden sagen alle {pizza}?',
   options: {
@@ -25,9 +33,9 @@ export default {
   },
   result: '{rounds}',
   why:
-    'Jeder informierte Knoten verbreitet das Update mit. Die Partner sind zufällig, also schwankt die ' +
-    'Dauer: In {two} von {runs} Läufen reichten zwei Runden.',
-  takeaway: 'Zufälliger Austausch erreicht alle, ohne Koordinator.',
+    'Jeder Knoten darf schreiben, und wer das Update hat, verbreitet es mit. Die Dauer hängt vom Zufall ab: In ' +
+    '{three} von {runs} Läufen reichten drei Runden.',
+  takeaway: 'Zufällige Nachrichten erreichen alle, ohne Koordinator.',
   teacher:
     'Kein Knoten weiß, wer das Update schon hat. Frag, wie Knoten 1 von der Konvergenz erfährt: gar nicht. ' +
     'Per Rechtsklick lässt sich ein Knoten untersuchen. Lass jemanden einen Knoten spielen, nur mit dessen ' +

@@ -2,14 +2,21 @@ export default {
   name: 'Fehlertoleranz',
   goal: 'Vorhersagen, wie sich ein Absturz auf die Verbreitung eines Updates auswirkt.',
   setup:
-    'Pro Runde tauscht jeder von vier Knoten Updates mit einem zufälligen anderen. Knoten 3 stürzt ab, ohne dass ' +
+    'Pro Runde sendet jeder von vier Knoten seinen Wert an einen zufälligen anderen. Knoten 3 stürzt ab, ohne dass ' +
     'die anderen es erfahren. Dann schreibt Knoten 1 „{sushi}“.',
   steps: {
-    meet: ['Knoten 1 schreibt „{pizza}“ und gibt es weiter.', 'Alle vier Knoten sagen {pizza}.'],
+    meet: [
+      'Knoten 1 schreibt „{pizza}“ und gibt es weiter.',
+      'Knoten 1 schrieb „{pizza}“, und es kam über Knoten 3 zu Knoten 4.',
+    ],
     guess: 'Knoten 3 stürzt ab. Gleich schreibt Knoten 1 „{sushi}“.',
+    miss: [
+      'Knoten 1 schreibt „{sushi}“ und wählt zufällig einen anderen.',
+      'Knoten 1 weiß nichts vom Absturz. Er wählt Knoten 3, und die Nachricht geht verloren.',
+    ],
     write: [
-      'Knoten 1 schreibt „{sushi}“. Nachrichten an Knoten 3 kommen nicht an.',
-      'Das Update erreicht Knoten 4 über Knoten {teller}, nach {time}.',
+      'Jede Runde bringt eine neue zufällige Wahl.',
+      'Das Update erreicht Knoten 4 stattdessen über Knoten {teller}.',
     ],
     end: 'Nur der abgestürzte Knoten verpasst das Update.',
   },
@@ -20,8 +27,8 @@ export default {
     later: 'Erst nach Neustart von 3',
   },
   why:
-    'Ein Update hat keine feste Route, also kann kein einzelner Knoten es aufhalten. In {around} der Läufe ' +
-    'kommt es über Knoten 2, sonst direkt von Knoten 1.',
+    'Ein Update hat keine feste Route, also kann kein einzelner Knoten es aufhalten. Geht eine Nachricht ins Leere, ' +
+    'wählt ihr Absender in der nächsten Runde neu.',
   takeaway: 'Gossip umgeht einen Absturz, ohne ihn erkennen zu müssen.',
   teacher:
     'Nachrichten, die an einem Balken enden, gingen an den abgestürzten Knoten. Die anderen wissen nichts ' +

@@ -24,7 +24,7 @@ export default {
     some: 'Einige, unter der Hälfte',
     most: 'Die meisten',
   },
-  result: '{missed}',
+  result: 'Einige: {left} in diesem Lauf',
   why:
     'Bei 50 % Verlust kommen etwa zwei von vier Nachrichten an. Das Update verfehlt so einige Knoten. Anti-Entropie ' +
     'hört nie auf; Verlust bremst sie nur.',
@@ -35,6 +35,8 @@ export default {
     seconds: 'Sekunden',
     gossip: 'Gossip',
     antiEntropy: 'Anti-Entropie',
+    before: 'Vorher',
+    after: 'Nach einem Austausch',
     stopped: '{left} verfehlt',
   },
   teacher:

@@ -6,7 +6,7 @@ export default {
     'stürzen ab. Knoten 1 hat ein Update, und der Gossip hört nie auf.',
   steps: {
     ring: 'In diesem Ring hat jeder Knoten nur zwei Partner.',
-    guess: 'Knoten 4 und 10 stürzen ab, und Knoten 1 hat ein Update.',
+    guess: 'Knoten 1 hat ein Update, doch gleich stürzen Knoten 4 und 10 ab.',
     stuck: [
       'Das Update kann nur den Verbindungen folgen.',
       'Zwei Abstürze teilen den Ring, und das Update erreicht nur {reached} Knoten.',

@@ -5,42 +5,47 @@ export default {
     'Knoten 3 startet mit einem alten Wert neu; die anderen drei haben den neuen. Bei Push sendet jeder Knoten pro ' +
     'Runde seinen Wert an einen zufälligen anderen. Bei Pull fragt jeder pro Runde einen zufälligen anderen.',
   steps: {
-    know: ['Knoten 1 schreibt „{pizza}“, und das Update verbreitet sich.', 'Alle vier Knoten sagen {pizza}.'],
+    know: [
+      'Knoten 1 schreibt „{pizza}“, und das Update verbreitet sich.',
+      'Knoten 1 schrieb „{pizza}“, und es hat alle erreicht.',
+    ],
     miss: [
       'Knoten 3 stürzt ab, und nun gibt es {sushi}.',
       'Knoten 3 ist ausgefallen und verpasst den Wechsel zu {sushi}.',
     ],
-    guess: 'Knoten 3 startet neu und sagt noch {pizza}. Er kann warten oder selbst nachfragen.',
-    back: [
-      'Sobald er dran ist, fragt Knoten 3 einen zufälligen anderen.',
-      'Knoten 3 hatte {pizza}. Er fragt Knoten {peer} und erhält {sushi}: Das heißt Pull.',
+    guess: 'Knoten 3 startet mit {pizza} neu. Alle anderen haben {sushi}, und nichts geht verloren.',
+    first: [
+      'Push: Jeder sendet {sushi} an einen zufälligen Knoten.',
+      'Push, Runde 1: Alle drei senden {sushi}, aber keiner wählt Knoten 3.',
     ],
-    wipe: 'Knoten 3 startet noch einmal neu, diesmal mit leerer Platte.',
-    refill: ['Knoten 3 fragt wieder nach.', 'Auch mit leerer Platte holt Knoten 3 mit einem Pull auf.'],
-    rule: 'Das Aufholen braucht keinen eigenen Code: Knoten 3 fragt wie immer jede Runde nach.',
-    end: 'Mit Pull holt Knoten 3 auf, sobald er dran ist. Mit Push kann er Pech haben, so wie hier.',
+    second: ['Jeder wählt neu.', 'Push, Runde 2: Wieder verfehlen alle drei Knoten 3.'],
+    third: ['Jeder wählt neu.', 'Push, Runde 3: Endlich wählt Knoten {teller} zufällig Knoten 3.'],
+    pull: [
+      'Nun derselbe Neustart mit Pull: Knoten 3 fragt einen zufälligen anderen.',
+      'Derselbe Neustart mit Pull, Runde 1: Knoten 3 fragt Knoten {peer} und erhält {sushi}.',
+    ],
+    end: 'Push braucht Glück. Pull gelingt, egal wen Knoten 3 fragt.',
   },
-  question: 'Was geht ohne Paketverlust immer schnell?',
+  question: 'Womit holt Knoten 3 sicher in einer Runde auf?',
   options: {
-    push: 'Warten (Push)',
-    pull: 'Fragen (Pull)',
-    neither: 'Keins von beiden',
+    push: 'Jeder sendet an irgendwen',
+    pull: 'Knoten 3 fragt irgendwen',
+    both: 'Mit beidem',
   },
   why:
-    'Alle anderen haben das Update, also gelingt ein Pull binnen {bound}. Bei Push muss der Zufall Knoten 3 ' +
-    'treffen. Das dauerte in {late} von {runs} Läufen länger, so auch hier.',
+    'Alle anderen haben das Update, also gelingt jeder Pull. Ein Push verfehlt Knoten 3 in zwei von drei Fällen, ' +
+    'alle drei also in (2/3)³ ≈ 30 % der Runden.',
   takeaway: 'Nach einem Neustart holt man Verpasstes per Pull.',
   labels: {
-    disks: 'Was jeder Knoten auf der Platte hat',
-    before: 'Vorher',
-    after: 'Nach einem Pull',
-    stale: 'Zeit, bis Knoten 3 aufgeholt hat',
-    pull: 'Pull: Er fragt nach',
-    push: 'Push: Er wartet (ein Lauf mit Pech)',
+    stale: 'Runden, bis Knoten 3 {sushi} hatte (zwei Läufe)',
+    push: 'Push: Jemand muss Knoten 3 wählen',
+    pull: 'Pull: Knoten 3 wählt irgendwen',
   },
+  result: 'Nur durch Fragen (Pull)',
   teacher:
-    'Die Balken stammen aus zwei Läufen mit demselben Seed, ausgewählt für einen langsamen Push. Push ist ' +
-    'oft so schnell wie Pull, hat aber keine Obergrenze. Werden alte Updates nicht mehr gesendet, erfährt ' +
-    'Knoten 3 sie vielleicht nie. Dafür gibt es Anti-Entropie, das Thema der nächsten Lektion.',
+    'Der Seed wurde für einen langsamen Push ausgesucht; die erste Runde verfehlte Knoten 3 in {missed} von {runs} ' +
+    'Läufen. Pull braucht keinen eigenen Code zum Aufholen und klappt auch mit leerer Platte. Werden alte Updates ' +
+    'nicht mehr gesendet, erfährt Knoten 3 sie vielleicht nie. Dafür gibt es Anti-Entropie, das Thema der nächsten ' +
+    'Lektion.',
   next: 'Schalte zwei Knoten aus, ändere den Wert, starte sie neu.',
 };

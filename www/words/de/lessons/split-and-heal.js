@@ -2,44 +2,53 @@ export default {
   name: 'Netzwerkpartitionen',
   goal: 'Vorhersagen, was mit einem Update während und nach einer Netzwerkpartition geschieht.',
   setup:
-    'Eine Partition trennt die Knoten 1–8 von 9–16. Eine Seite verbreitet {pizza}, die andere den neueren Wert ' +
-    '{sushi}. Ein Knoten sendet einen Wert nicht mehr, sobald sechs Kontakte ihn schon hatten. Nach 50 Runden endet ' +
+    'Eine Partition trennt die Knoten 1–4 von 5–8. Eine Seite verbreitet {pizza}, die andere den neueren Wert ' +
+    '{sushi}. Ein Knoten sendet einen Wert nicht mehr, sobald drei Kontakte ihn schon hatten. Nach 50 Runden endet ' +
     'die Partition.',
   steps: {
-    cut: 'Eine Netzwerkpartition trennt die Knoten 1–8 von 9–16.',
     write: [
-      'Knoten 1 schreibt „{pizza}“, danach schreibt Knoten 9 „{sushi}“.',
-      'Eine Seite sagt {pizza}. Die andere hat den neueren Wert, {sushi}.',
+      'Das Netz zerfällt. Knoten 1 schreibt „{pizza}“, danach schreibt Knoten 5 „{sushi}“.',
+      'Eine Netzwerkpartition hält den neueren Wert, {sushi}, von den Knoten 1–4 fern.',
     ],
-    guess: 'Jeder Knoten folgt seit 50 Runden dieser Regel. Gleich endet die Partition.',
-    heal: ['Nachrichten kommen wieder durch.', 'Das Netz ist repariert, die Daten sind es nicht.'],
+    guess: 'Jeder Knoten folgt dieser Regel. Nach 50 Runden endet die Partition.',
+    stop: [
+      'Auf jeder Seite treffen die Knoten immer wieder andere, die ihren Wert schon haben.',
+      'Nach 50 Runden Partition sendet kein Knoten mehr seinen Wert.',
+    ],
+    heal: [
+      'Nachrichten kommen wieder durch.',
+      'Die Partition ist vorbei, doch niemand sendet. Die Knoten 1–4 behalten {pizza}.',
+    ],
     repair: [
       'Anti-Entropie: Zufällige Paare vergleichen alle ihre Daten.',
-      'Anti-Entropie: Knoten 1 und 9 vergleichen ihre Daten, und {sushi} erreicht die andere Seite.',
+      'Mit Anti-Entropie vergleichen Knoten {stale} und {fresh} ihre Daten und behalten die neuere Version.',
     ],
     end: [
       'Weitere Paare vergleichen ihre Daten.',
-      'Das Gerücht war verstummt, doch Anti-Entropie bringt {sushi} in {repaired} zu allen 16 Knoten.',
+      'Das Ende der Partition änderte nichts. Anti-Entropie bringt {sushi} zu allen 8 Knoten.',
     ],
   },
-  question: 'Wie viele sagen acht Runden später {sushi}?',
+  question: 'Wie viele sagen zehn Runden danach {sushi}?',
   options: {
-    none: 'Weiterhin 8',
-    some: '9 bis 15',
-    all: 'Alle 16',
+    none: 'Weiterhin 4',
+    some: '5 bis 7',
+    all: 'Alle 8',
   },
-  result: '{healed} von 16',
+  result: '{healed} von 8',
   why:
-    'Knoten senden ein Gerücht nur, solange es neu ist. Beide Seiten hatten vor dem Ende der Partition ' +
-    'aufgehört, also kam das Update nie hinüber.',
+    'Ein Gerücht läuft nur eine Weile. Beide Seiten hatten vor dem Ende der Partition aufgehört. Anti-Entropie hört ' +
+    'nie auf.',
   takeaway: 'Partitionen überdauern Gerüchte. Dagegen hilft Anti-Entropie.',
   labels: {
     informed: 'Knoten, die {sushi} sagen',
+    rounds: 'Runden',
     healed: 'Partition endet',
     repair: 'Anti-Entropie an',
+    before: 'Vorher',
+    after: 'Nach einem Austausch',
   },
   teacher:
     'Deshalb haben Cassandra, Consul und Riak alle Anti-Entropie. Würden die Knoten nie aufhören zu senden, ' +
-    'sagten nach acht Runden {never} von 16 {sushi}, um den Preis endloser Duplikate.',
+    'sagten nach zehn Runden {never} von 8 {sushi}, um den Preis endloser Duplikate.',
   next: 'Teile den Cluster erneut. Kommt Anti-Entropie durch?',
 };

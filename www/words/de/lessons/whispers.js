@@ -5,7 +5,7 @@ export default {
     'Eines von 15 Kindern hat ein Geheimnis. Wer es hört, flüstert es in der nächsten Runde zwei zufällig gewählten ' +
     'anderen zu und schweigt dann.',
   steps: {
-    guess: 'Jedes Kind, das das Geheimnis hört, sagt es zwei zufälligen anderen und hört dann auf.',
+    guess: 'Wer das Geheimnis „{pizza}“ hört, sagt es zwei zufälligen anderen und hört dann auf.',
     first: ['Kind 1 wählt zufällig zwei Kinder.', 'Nach einer Runde kennen drei Kinder das Geheimnis.'],
     second: [
       'Diese beiden sagen es je zwei weiteren.',

@@ -2,20 +2,25 @@ export default {
   name: 'Gossip y convergencia',
   goal: 'Explicar cómo se ponen de acuerdo los nodos sin que ninguno mande.',
   setup:
-    'En cada ronda, cada uno de los cuatro nodos elige otro al azar, y ambos se quedan con el más nuevo de sus dos ' +
-    'valores. El nodo 1 acaba de escribir «{pizza}».',
+    'En cada ronda, cada nodo que tiene una actualización la envía a uno de los otros tres, al azar. El nodo 1 ' +
+    'acaba de escribir «{pizza}».',
   steps: {
-    talk: 'En cada ronda, un nodo intercambia novedades con otro al azar. Esto se llama push-pull.',
-    guess: 'El nodo 1 recibe una actualización: hoy toca {pizza}.',
+    talk: 'Cuatro nodos deben acordar el menú. El nodo 1 escribe una actualización: «{pizza}».',
+    guess: 'En cada ronda, cada nodo que tiene la actualización la envía a otro al azar.',
+    first: ['El nodo 1 elige a otro al azar.', 'En la ronda 1, el nodo 1 elige por azar al nodo 2.'],
+    second: [
+      'Ahora envían dos nodos.',
+      'En la ronda 2 envían ambos. El nodo 2 avisa al 3, pero el 1 vuelve a elegir al 2.',
+    ],
     spread: [
-      'Cada nodo que tiene la actualización la reenvía.',
-      'Los cuatro nodos dicen {pizza}: el clúster ha convergido.',
+      'Ahora envían tres nodos.',
+      'En la ronda 3, el nodo 3 avisa al 4. Todos coinciden: el clúster ha convergido.',
     ],
-    again: [
-      'Cambio de menú: el nodo 2 escribe «{sushi}».',
-      'Luego el nodo 2 escribió {sushi}. Lo posterior es más nuevo, así que todos guardan {sushi}.',
+    rule: [
+      'Cambio de menú: el nodo 3 escribe «{sushi}».',
+      'El nodo 3 escribe «{sushi}» y avisa al 2. El valor nuevo sustituye al antiguo.',
     ],
-    end: 'Los cuatro nodos coinciden, sin que ninguno mande.',
+    end: ['Cada nodo que tiene {sushi} lo reenvía.', 'La misma regla lleva {sushi} a todos, esta vez en {again}.'],
   },
   question: '¿Cuántas rondas hasta que todos digan {pizza}?',
   options: {
@@ -25,9 +30,9 @@ export default {
   },
   result: '{rounds}',
   why:
-    'Cada nodo informado ayuda a difundir el valor. Los pares se eligen al azar y el tiempo varía: dos ' +
-    'rondas bastaron en el {two} de {runs} ejecuciones.',
-  takeaway: 'Los intercambios al azar llegan a todos sin coordinador.',
+    'Cualquier nodo puede escribir, y quien tiene el valor ayuda a difundirlo. El tiempo depende del azar: tres ' +
+    'rondas bastaron en el {three} de {runs} ejecuciones.',
+  takeaway: 'Los mensajes al azar llegan a todos sin coordinador.',
   teacher:
     'Ningún nodo registra quién tiene la actualización. Pregunta cómo sabe el nodo 1 que el clúster ha ' +
     'convergido: nunca lo sabe. Haz clic derecho en un nodo para ver su estado. Pide a alguien que haga de ' +

@@ -2,14 +2,21 @@ export default {
   name: 'Tolerancia a fallos',
   goal: 'Predecir cómo afecta un nodo caído a la difusión de una actualización.',
   setup:
-    'En cada ronda, cada uno de los cuatro nodos intercambia novedades con otro al azar. El nodo 3 se cae sin que ' +
-    'los demás lo sepan. Después, el nodo 1 escribe «{sushi}».',
+    'En cada ronda, cada uno de los cuatro nodos envía su valor a otro al azar. El nodo 3 se cae sin que los demás ' +
+    'lo sepan. Después, el nodo 1 escribe «{sushi}».',
   steps: {
-    meet: ['El nodo 1 escribe «{pizza}» y lo difunde.', 'Los cuatro nodos dicen {pizza}.'],
+    meet: [
+      'El nodo 1 escribe «{pizza}» y lo difunde.',
+      'El nodo 1 escribió «{pizza}», que llegó al nodo 4 a través del nodo 3.',
+    ],
     guess: 'El nodo 3 se cae. Ahora el nodo 1 va a escribir «{sushi}».',
+    miss: [
+      'El nodo 1 escribe «{sushi}» y elige a otro al azar.',
+      'El nodo 1 no sabe de la caída. Elige al nodo 3, y el mensaje se pierde.',
+    ],
     write: [
-      'El nodo 1 escribe «{sushi}». Los mensajes al nodo 3 no llegan.',
-      'El valor llega al nodo 4 a través del nodo {teller}, en {time}.',
+      'Cada ronda trae una nueva elección al azar.',
+      'Esta vez, el valor llega al nodo 4 a través del nodo {teller}.',
     ],
     end: 'Solo el nodo caído se pierde la actualización.',
   },
@@ -20,8 +27,8 @@ export default {
     later: 'Solo si vuelve el nodo 3',
   },
   why:
-    'No hay una ruta fija, así que ningún nodo puede bloquearla. El valor pasa por el nodo 2 en el {around} ' +
-    'de las ejecuciones; en el resto llega directamente.',
+    'No hay una ruta fija, así que ningún nodo puede bloquearla. Un mensaje a un nodo caído se pierde, pero su ' +
+    'emisor vuelve a elegir en la siguiente ronda.',
   takeaway: 'El gossip esquiva una caída sin tener que detectarla.',
   teacher:
     'Los mensajes que acaban en una barra iban al nodo caído. Los demás no saben que ha caído y siguen ' +

@@ -24,7 +24,7 @@ export default {
     some: 'Algunos, menos de la mitad',
     most: 'La mayoría',
   },
-  result: '{missed}',
+  result: 'Algunos: {left} esta vez',
   why:
     'Con un 50 % de pérdidas llegan unos dos de cada cuatro mensajes, y faltan algunos nodos. La antientropía nunca ' +
     'se detiene; las pérdidas solo la retrasan.',
@@ -35,6 +35,8 @@ export default {
     seconds: 'Segundos',
     gossip: 'gossip',
     antiEntropy: 'antientropía',
+    before: 'Antes',
+    after: 'Tras un intercambio',
     stopped: 'faltan {left}',
   },
   teacher:

@@ -6,7 +6,7 @@ export default {
     'caen. El nodo 1 tiene un valor nuevo, y el gossip nunca se detiene.',
   steps: {
     ring: 'En este anillo, cada nodo solo habla con dos vecinos.',
-    guess: 'Los nodos 4 y 10 se caen, y el nodo 1 tiene un valor nuevo.',
+    guess: 'El nodo 1 tiene un valor nuevo, pero los nodos 4 y 10 están a punto de caerse.',
     stuck: [
       'El valor solo puede viajar por los enlaces.',
       'Dos caídas parten el anillo, y el valor solo llega a {reached} nodos.',

@@ -5,39 +5,44 @@ export default {
     'El nodo 3 se reinicia con un valor antiguo; los otros tres tienen el nuevo. Con push, cada nodo envía su valor ' +
     'a otro al azar en cada ronda. Con pull, cada nodo pregunta a otro al azar en cada ronda.',
   steps: {
-    know: ['El nodo 1 escribe «{pizza}» y el valor se difunde.', 'Los cuatro nodos dicen {pizza}.'],
-    miss: ['El nodo 3 se cae y el menú cambia a {sushi}.', 'El nodo 3 está caído y se pierde el cambio a {sushi}.'],
-    guess: 'El nodo 3 se reinicia y aún dice {pizza}. Puede esperar un aviso o preguntar.',
-    back: [
-      'En su siguiente turno, el nodo 3 pregunta a otro al azar.',
-      'El nodo 3 tenía {pizza}. Pregunta al nodo {peer} y recibe {sushi}: esto se llama pull.',
+    know: [
+      'El nodo 1 escribe «{pizza}» y el valor se difunde.',
+      'El nodo 1 escribió «{pizza}», que llegó a todos los nodos.',
     ],
-    wipe: 'El nodo 3 se reinicia otra vez, ahora con el disco vacío.',
-    refill: ['El nodo 3 vuelve a preguntar.', 'Incluso con el disco vacío, al nodo 3 le basta un pull.'],
-    rule: 'Recuperarse no exige código especial: el nodo 3 pregunta en cada ronda, como siempre.',
-    end: 'Con pull, el nodo 3 se pone al día en su turno. Con push puede tener mala suerte, como aquí.',
+    miss: ['El nodo 3 se cae y el menú cambia a {sushi}.', 'El nodo 3 está caído y se pierde el cambio a {sushi}.'],
+    guess: 'El nodo 3 se reinicia con {pizza}. Los demás tienen {sushi}, y no se pierden mensajes.',
+    first: [
+      'Push: cada nodo envía {sushi} a otro al azar.',
+      'Push, ronda 1: los tres envían {sushi}, pero ninguno elige al nodo 3.',
+    ],
+    second: ['Cada nodo vuelve a elegir.', 'Push, ronda 2: de nuevo, ninguno elige al nodo 3.'],
+    third: ['Cada nodo vuelve a elegir.', 'Push, ronda 3: por fin, el nodo {teller} elige por azar al nodo 3.'],
+    pull: [
+      'Ahora el mismo reinicio con pull: el nodo 3 pregunta a otro al azar.',
+      'El mismo reinicio con pull, ronda 1: el nodo 3 pregunta al {peer} y recibe {sushi}.',
+    ],
+    end: 'Push depende de la suerte. Pull funciona pregunte a quien pregunte.',
   },
-  question: 'Sin mensajes perdidos, ¿qué es siempre rápido?',
+  question: '¿Qué actualiza seguro al nodo 3 en una ronda?',
   options: {
-    push: 'Esperar (push)',
-    pull: 'Preguntar (pull)',
-    neither: 'Ninguno',
+    push: 'Cada uno avisa a otro al azar',
+    pull: 'El 3 pregunta a otro al azar',
+    both: 'Ambos',
   },
   why:
-    'Todos los demás tienen el valor: un pull tarda como mucho {bound}. Con push, alguien debe elegir al ' +
-    'nodo 3 al azar. Eso tardó más en el {late} de {runs} ejecuciones, como aquí.',
+    'Todos los demás tienen el valor, así que cualquier pull sirve. Un push falla dos de cada tres veces; los tres ' +
+    'fallan en (2/3)³ ≈ 30 % de las rondas.',
   takeaway: 'Un nodo reiniciado debe pedir lo que se perdió.',
   labels: {
-    disks: 'Lo que cada nodo tiene en disco',
-    before: 'Antes',
-    after: 'Tras un pull',
-    stale: 'Tiempo hasta ponerse al día',
-    pull: 'Pull: pregunta a otro nodo',
-    push: 'Push: espera a que lo elijan (con mala suerte)',
+    stale: 'Rondas hasta que el nodo 3 tuvo {sushi} (dos ejecuciones)',
+    push: 'Push: alguien debe elegir al nodo 3',
+    pull: 'Pull: el nodo 3 elige a cualquiera',
   },
+  result: 'Solo preguntar (pull)',
   teacher:
-    'Las barras vienen de dos ejecuciones con la misma semilla, elegida para mostrar un push lento. Push ' +
-    'suele ser tan rápido como pull, pero no tiene límite. Si los nodos dejan de reenviar valores antiguos, ' +
-    'el nodo 3 quizá nunca los reciba. Para eso existe la antientropía, tema de la próxima lección.',
+    'La semilla se eligió para mostrar un push lento; la primera ronda no alcanzó al nodo 3 en el {missed} de ' +
+    '{runs} ejecuciones. Pull no exige código de recuperación y sirve también con el disco vacío. Si los nodos ' +
+    'dejan de reenviar valores antiguos, el nodo 3 quizá nunca los reciba. Para eso existe la antientropía, tema de ' +
+    'la próxima lección.',
   next: 'Apaga dos nodos, cambia el valor y reinícialos.',
 };

@@ -2,44 +2,53 @@ export default {
   name: 'Particiones de red',
   goal: 'Predecir qué pasa con una actualización durante una partición de red y después de ella.',
   setup:
-    'Una partición separa los nodos 1–8 de los nodos 9–16. Un lado difunde {pizza} y el otro un valor más nuevo, ' +
-    '{sushi}. Un nodo deja de difundir un valor cuando seis contactos ya lo tenían, y la partición acaba tras 50 ' +
+    'Una partición separa los nodos 1–4 de los nodos 5–8. Un lado difunde {pizza} y el otro un valor más nuevo, ' +
+    '{sushi}. Un nodo deja de difundir un valor cuando tres contactos ya lo tenían, y la partición acaba tras 50 ' +
     'rondas.',
   steps: {
-    cut: 'Una partición de red separa los nodos 1–8 de los nodos 9–16.',
     write: [
-      'El nodo 1 escribe «{pizza}». Luego, el nodo 9 escribe «{sushi}».',
-      'Un lado dice {pizza}. El otro tiene el valor más nuevo, {sushi}.',
+      'La red se parte. El nodo 1 escribe «{pizza}» y, luego, el nodo 5 escribe «{sushi}».',
+      'Una partición de red impide que el valor más nuevo, {sushi}, llegue a los nodos 1–4.',
     ],
-    guess: 'Cada nodo lleva 50 rondas siguiendo esta regla. Ahora acabará la partición.',
-    heal: ['Los mensajes vuelven a pasar.', 'La red está reparada, pero los datos no.'],
+    guess: 'Cada nodo sigue esta regla. La partición acabará tras 50 rondas.',
+    stop: [
+      'En cada lado, los nodos dan una y otra vez con otros que ya tienen su valor.',
+      'Tras 50 rondas de partición, ningún nodo difunde ya su valor.',
+    ],
+    heal: [
+      'Los mensajes vuelven a pasar.',
+      'Ya no hay partición, pero nadie envía nada: los nodos 1–4 siguen con {pizza}.',
+    ],
     repair: [
       'Antientropía: parejas al azar comparan todos sus datos.',
-      'Antientropía: los nodos 1 y 9 comparan sus datos, y {sushi} cruza la antigua partición.',
+      'Con antientropía, los nodos {stale} y {fresh} comparan sus datos y guardan la versión más nueva.',
     ],
     end: [
       'Más parejas comparan sus datos.',
-      'El rumor se había extinguido, pero la antientropía lleva {sushi} a los 16 nodos en {repaired}.',
+      'Reparar la red no cambió nada. La antientropía lleva {sushi} a los 8 nodos.',
     ],
   },
-  question: '¿Cuántos dicen {sushi} ocho rondas después?',
+  question: '¿Cuántos dicen {sushi} diez rondas después?',
   options: {
-    none: 'Siguen siendo 8',
-    some: 'De 9 a 15',
-    all: 'Los 16',
+    none: 'Siguen siendo 4',
+    some: 'De 5 a 7',
+    all: 'Los 8',
   },
-  result: '{healed} de 16',
+  result: '{healed} de 8',
   why:
-    'Los nodos solo reenvían un rumor mientras es nuevo. Ambos lados pararon antes de acabar la partición, ' +
-    'y el valor nunca cruzó.',
+    'Un rumor solo circula un tiempo. Ambos lados pararon antes de acabar la partición. La antientropía nunca se ' +
+    'detiene.',
   takeaway: 'Una partición puede durar más que un rumor: usa antientropía.',
   labels: {
     informed: 'Nodos que dicen {sushi}',
+    rounds: 'Rondas',
     healed: 'fin de la partición',
     repair: 'antientropía',
+    before: 'Antes',
+    after: 'Tras un intercambio',
   },
   teacher:
     'Por eso Cassandra, Consul y Riak tienen antientropía. Si los nodos nunca dejaran de reenviar, {never} ' +
-    'de 16 dirían {sushi} tras ocho rondas, a costa de duplicados sin fin.',
+    'de 8 dirían {sushi} tras diez rondas, a costa de duplicados sin fin.',
   next: 'Divide otra vez el clúster. ¿Cruza la antientropía?',
 };

@@ -5,7 +5,7 @@ export default {
     'Uno de 15 niños tiene un secreto. En la ronda siguiente a oírlo, cada niño se lo susurra a otros dos elegidos ' +
     'al azar y después calla.',
   steps: {
-    guess: 'Cada niño que oye el secreto se lo cuenta a otros dos al azar y luego calla.',
+    guess: 'Cada niño que oye el secreto, «{pizza}», se lo cuenta a otros dos al azar y calla.',
     first: ['El niño 1 elige a dos niños al azar.', 'Tras una ronda, tres niños conocen el secreto.'],
     second: [
       'Esos dos se lo cuentan a otros dos cada uno.',
