@@ -77,7 +77,15 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
             let base = format!("{SWIM_FAULTS}; at 9s inject 5; at 10s inject 4; at 11s inject 5");
             variants(&base, &["push-pull-interval 5s", "suspicion off", "detector plain"], 25.0)
         }
-        "redis" => one("nodes 6; set node-timeout 2s; at 1s freeze 1; at 7s thaw 1", 9.0),
+        "redis" => [
+            variants(
+                "nodes 6; set node-timeout 2s; at 1s freeze 1; at 7s thaw 1",
+                &["version redis-7.0", "version valkey-9.0"],
+                11.0,
+            ),
+            one("nodes 6; set node-timeout 2s; set no-failover on; at 1s freeze 1; at 6s thaw 1", 12.0),
+        ]
+        .concat(),
         "dynamo" => [
             one(
                 "nodes 5; set requests 5; set retry-interval 2s; at 0s inject 1,2; at 1s kill 3; at 6s restart 3",

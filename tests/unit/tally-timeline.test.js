@@ -20,12 +20,49 @@ test('a tally reaches a majority when its node declares the failure', async () =
 });
 
 test('each master votes for one of two candidates', async () => {
-  const spec = { kind: 'tally', nodes: [6, 7], voters: [3, 4, 5], messageKinds: ['ask-vote'], since: 2e6 };
+  const spec = {
+    kind: 'tally',
+    nodes: [6, 7],
+    voters: [3, 4, 5],
+    messageKinds: ['ask-vote'],
+    since: 2e6,
+    detail: 'Epoch',
+  };
   for (const canvas of [PROJECTOR, PHONE]) {
     const drawn = await view(traced(SPLIT, 7), spec, canvas);
-    assert.deepEqual(states(drawn), ['vote', 'refused', 'vote', 'refused', 'vote', 'refused']);
+    assert.deepEqual(states(drawn), ['vote', 'spent', 'vote', 'spent', 'vote', 'spent']);
+    assert.deepEqual(
+      drawn.data.map(({ detail }) => detail),
+      ['Epoch 11', 'Epoch 11'],
+    );
     assert.deepEqual(overlaps(drawn.markup), []);
   }
+});
+
+test('a tally can leave out its times', async () => {
+  const spec = { kind: 'tally', nodes: [4], voters: [1, 2, 3], messageKinds: ['ask-vote'], since: 2e6 };
+  assert.match((await view(traced(CRASH, 6), spec)).markup, /3\.42 s/);
+  assert.doesNotMatch((await view(traced(CRASH, 6), { ...spec, times: false })).markup, /3\.42 s|Times/);
+});
+
+test('a timeline chains spans, and marks the first event after another', async () => {
+  const source = traced(CRASH, 6);
+  const pong = { kind: 'receive', node: 2, name: 'pong' };
+  const spans = [
+    { label: 'Timer', timeouts: 1 },
+    { label: 'Rest', from: 'previous' },
+    { label: 'PONG', from: pong, after: { belief: 'dead' }, instant: true },
+    { label: 'Never', from: pong, after: { kind: 'restart' }, instant: true },
+  ];
+  const events = source.trace();
+  const failed = events.find(({ belief }) => belief === 'dead').at;
+  const { at } = events.find((e) => e.at >= failed && e.kind === 'receive' && e.node === 2 && e.name === 'pong');
+  const drawn = await view(source, { kind: 'timeline', nodes: [2], since: 2e6, spans, digits: 3 });
+  assert.deepEqual(
+    drawn.data.spans.map(({ start }) => start),
+    [0, 2e6, at - 2e6, null],
+  );
+  assert.ok(drawn.markup.includes(`${((at - 2e6) / 1e6).toFixed(3)} s`));
 });
 
 test('a timeline ends spans at their events, and scales timers by the timeout', async () => {

@@ -1,7 +1,7 @@
 /** The Tally view: the failure reports or votes that a node has collected, against the majority that it needs. */
 import { isUp } from '../engine/frame.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { decimal, words } from '../words/words.js';
+import { decimal, translated, words } from '../words/words.js';
 import { badge } from './marks.js';
 import { COLOR, heading, label, paragraph, path, rectangle, translate } from './shapes.js';
 import { textWidth, truncate } from './text.js';
@@ -11,13 +11,16 @@ import { findEvent, loadEvents } from './trace-events.js';
 /**
  * `nodes` each get a column. With `subject`, they count reports that it has failed: their own suspicion, and any of
  * `messageKinds` from a voter that suspects it. Otherwise they count replies to their requests of `messageKinds`.
- * Times count from `origin`.
+ * Times count from `origin`; `times: false` leaves them out. `detail` names a row of the requests' contents, such as
+ * their epoch, to add to each column's heading.
  * @typedef {import('./types.js').BaseSpec & {
  *   nodes: number[], voters: number[], messageKinds: string[], subject?: number, origin?: number,
+ *   times?: boolean, detail?: string,
  * }} TallySpec
  */
-/** @typedef {{ state: 'none' | 'crashed' | 'own' | 'report' | 'asked' | 'refused' | 'vote', at?: number }} Entry */
-/** @typedef {{ node: number, entries: Entry[] }} Column */
+/** @typedef {'none' | 'crashed' | 'own' | 'report' | 'asked' | 'refused' | 'spent' | 'vote'} EntryState */
+/** @typedef {{ state: EntryState, at?: number }} Entry */
+/** @typedef {{ node: number, detail: string, entries: Entry[] }} Column */
 
 const COUNTED = new Set(['own', 'report', 'vote']);
 const MAX_WIDTH = 760;
@@ -66,6 +69,40 @@ function voteOf(events, { messageKinds }, node, voter) {
   return { state: events.some(({ kind, cause }) => kind === 'receive' && cause === reply) ? 'vote' : 'asked', at };
 }
 
+/**
+ * Returns the row `detail` of a node's latest request, such as "Epoch 11".
+ * @param {import('./types.js').Source} source
+ * @param {TraceEvent[]} events
+ * @param {TallySpec} spec
+ * @param {number} node
+ */
+async function detailOf({ client }, events, { detail, messageKinds }, node) {
+  const send = events.findLast((event) => event.message && event.node === node && messageKinds.includes(event.name));
+  if (!detail || !send) return '';
+  const [card] = await client.ask('contents', {
+    from: node,
+    to: send.peer,
+    kind: send.message?.kind,
+    sent_at: send.at,
+  });
+  const row = card?.rows.find(({ label }) => label === detail);
+  return row ? `${translated(detail)} ${row.items[0].text}` : '';
+}
+
+/**
+ * Marks the refusals of voters that had voted for another column.
+ * @param {Column[]} columns
+ */
+function markSpentVotes(columns) {
+  for (const [k, entry] of columns.flatMap(({ entries }) => [...entries.entries()])) {
+    const hasVoted = columns.some(
+      ({ entries }) => entries[k].state === 'vote' && (entries[k].at ?? 0) <= (entry.at ?? 0),
+    );
+    if (entry.state === 'refused' && hasVoted) entry.state = 'spent';
+  }
+  return columns;
+}
+
 /** @param {Column} column */
 const countOf = ({ entries }) => entries.filter(({ state }) => COUNTED.has(state)).length;
 
@@ -73,8 +110,9 @@ const countOf = ({ entries }) => entries.filter(({ state }) => COUNTED.has(state
  * @param {Entry} entry
  * @param {TallySpec} spec
  */
-function entryText({ state, at }, { since = 0, origin = since, subject }) {
-  const time = at === undefined ? '' : `${decimal((at - origin) / 1e6, subject ? 2 : 3)} s`;
+function entryText({ state, at }, { since = 0, origin = since, nodes, times = true }) {
+  // Rival requests arrive within milliseconds.
+  const time = at === undefined || !times ? '' : `${decimal((at - origin) / 1e6, nodes.length > 1 ? 3 : 2)} s`;
   return { text: words.tally.states[state], time };
 }
 
@@ -115,12 +153,15 @@ export const tallyView = {
     const { shown } = source.run;
     const events = await loadEvents(source, { ...spec, nodes: [...new Set([...spec.nodes, ...spec.voters])] });
     const entryOf = spec.subject ? reportOf : voteOf;
-    return spec.nodes.map((node) => ({
+    const details = await Promise.all(spec.nodes.map((node) => detailOf(source, events, spec, node)));
+    const columns = spec.nodes.map((node, i) => ({
       node,
+      detail: details[i],
       entries: spec.voters.map(
         (voter) => entryOf(events, spec, node, voter) ?? { state: isUp(shown, voter - 1) ? 'none' : 'crashed' },
       ),
     }));
+    return markSpentVotes(/** @type {Column[]} */ (columns));
   },
 
   draw(columns, spec, canvas) {
@@ -130,21 +171,31 @@ export const tallyView = {
     const inner = width - 2 * INSET;
     const title = spec.title || say.title;
     const head = heading(title, inner);
-    const note = paragraph(0, 0, subject ? say.reportsNote : say.votesNote, inner, { color: COLOR.soft });
-    const top = head.height + (columns.length > 1 ? 34 : 6);
-    const rest = top + TOTAL_HEIGHT + note.height + 2 * INSET;
-    const row = Math.max(ROW.min, Math.min(ROW.max, (canvas.height - rest) / voters.length));
+    const noteText = subject ? say.reportsNote : say.votesNote;
+    const note = paragraph(0, 0, spec.times === false ? '' : noteText, inner, { color: COLOR.soft });
     const left = textWidth(say.voter(Math.max(...voters))) + 14;
     const pitch = (inner - left) / columns.length;
+    const names = columns.map(({ node, detail }, i) =>
+      paragraph(
+        left + (i + 0.5) * pitch,
+        head.height,
+        [say.node(node), detail].filter(Boolean).join(' · '),
+        pitch - 12,
+        { anchor: 'middle', weight: 700 },
+      ),
+    );
+    const top = head.height + 6 + (columns.length > 1 ? Math.max(...names.map(({ height }) => height)) : 0);
+    const rest = top + TOTAL_HEIGHT + note.height + 2 * INSET;
+    const row = Math.max(ROW.min, Math.min(ROW.max, (canvas.height - rest) / voters.length));
     const bottom = top + row * voters.length;
     const cells = columns.map((column, i) => {
       const x = left + i * pitch;
       const middle = x + pitch / 2;
       const [total, verdict] = totalText(column, spec);
       return [
-        columns.length > 1 ? label(middle, top - 18, say.node(column.node), { anchor: 'middle', weight: 700 }) : [],
+        columns.length > 1 ? names[i].body : [],
         column.entries.map((entry, k) =>
-          drawEntry(entry, spec, { x: x + 3, y: top + k * row + 2, width: pitch - 6, height: row - 4 }),
+          drawEntry(entry, spec, { x: x + 3, y: top + k * row + 3, width: pitch - 6, height: row - 6 }),
         ),
         label(middle, bottom + 31, total, { anchor: 'middle', size: 38, weight: 700 }),
         label(middle, bottom + 65, verdict, { anchor: 'middle', weight: 650 }),

@@ -10,11 +10,18 @@ import { findEvent, loadEvents } from './trace-events.js';
 /**
  * @typedef {object} SpanSpec
  * @property {string} label
- * @property {EventPattern} [from] Default: the start of the timeline.
+ * @property {EventPattern | 'previous'} [from] `previous` is the end of the span above. Default: the timeline's start.
+ * @property {EventPattern} [after] Looks for `from` only after this event.
+ * @property {boolean} [instant] Makes it a single moment, drawn as a dot.
  * @property {EventPattern} [to] Without it, the span lasts to the end of the timeline.
  * @property {number} [timeouts] Makes it a timer of this many of the failure detector's timeouts.
  */
-/** @typedef {import('./types.js').BaseSpec & { nodes: number[], since: number, spans: SpanSpec[] }} TimelineSpec */
+/**
+ * `digits` is the number of decimals in times. Default: 2.
+ * @typedef {import('./types.js').BaseSpec & {
+ *   nodes: number[], since: number, spans: SpanSpec[], digits?: number,
+ * }} TimelineSpec
+ */
 /**
  * Times count from the start of the timeline. `start` is null until the span begins, and `due` unless it is a timer.
  * @typedef {{ start: number | null, end: number, isOver: boolean, due: number | null }} Span
@@ -30,14 +37,16 @@ const TICK_SECONDS = [0.5, 1, 2, 5, 10, 30, 60, 300];
 /**
  * @param {Span} span
  * @param {boolean} isFinal Whether the timeline has reached its end.
+ * @param {number} [digits]
  */
-function spanText({ start, end, isOver, due }, isFinal) {
+function spanText({ start, end, isOver, due }, isFinal, digits = 2) {
   const say = words.phases;
   if (start === null) return isFinal ? say.never : '';
   if (due !== null && !isOver) return say.left(seconds(due - end));
   if (due !== null && end < due) return say.stopped(seconds(end));
-  const from = decimal(start / 1e6, start === 0 ? 0 : 2);
-  return isOver ? say.between(from, `${decimal(end / 1e6, 2)} s`) : say.since(`${from} s`);
+  const from = decimal(start / 1e6, start === 0 ? 0 : digits);
+  if (isOver && start === end) return `${from} s`;
+  return isOver ? say.between(from, `${decimal(end / 1e6, digits)} s`) : say.since(`${from} s`);
 }
 
 /**
@@ -85,8 +94,11 @@ function caption(name, times, { start, end, isOver, due }, width) {
  * @param {number} y
  * @param {number} height
  */
-function bar({ start, end, due }, xOf, y, height) {
+function bar({ start, end, isOver, due }, xOf, y, height) {
   if (start === null) return nothing;
+  if (isOver && start === end) {
+    return circle({ x: xOf(start), y: y + height / 2 }, Math.min(height / 2, RING_RADIUS), { fill: COLOR.ink });
+  }
   const to = (/** @type {number} */ time) => ({ x: xOf(start), y, width: Math.max(4, xOf(time) - xOf(start)), height });
   return svg`<g data-span=${`${start}-${end}`}>
     ${due === null ? nothing : rectangle(to(due), { stroke: COLOR.ink, radius: 4 })}
@@ -123,14 +135,26 @@ export const timelineView = {
     const hasTimers = spec.spans.some(({ timeouts }) => timeouts);
     const gauge = hasTimers ? await source.client.ask('gauge', { name: 'detector' }) : null;
     const timeout = (gauge?.threshold?.value ?? 0) * 1e6;
-    const spans = spec.spans.map(({ from, to, timeouts }) => {
-      const began = from ? findEvent(events, from)?.at : since;
+    /** @type {Span[]} */
+    const spans = [];
+    /** @param {SpanSpec} span */
+    function beginningOf({ from, after }) {
+      const previous = spans.at(-1);
+      if (from === 'previous') return previous?.isOver ? since + previous.end : undefined;
+      return from ? findEvent(events, from, after && (findEvent(events, after)?.at ?? Infinity))?.at : since;
+    }
+    /** @param {SpanSpec} span */
+    function measure(span) {
+      const { to, timeouts, instant } = span;
+      const began = beginningOf(span);
       if (began === undefined) return { start: null, end: now, isOver: false, due: null };
       const start = began - since;
+      if (instant) return { start, end: start, isOver: true, due: null };
       const due = timeouts ? start + timeouts * timeout : null;
       const end = Math.min(((to && findEvent(events, to, began)?.at) ?? Infinity) - since, due ?? Infinity);
       return { start, end: Math.min(end, now), isOver: end <= now, due };
-    });
+    }
+    for (const span of spec.spans) spans.push(measure(span));
     return { spans, now };
   },
 
@@ -141,7 +165,7 @@ export const timelineView = {
     const window = (spec.until ?? spec.since) - spec.since;
     const length = Math.max(1e6, now, window, ...spans.map(({ due }) => due ?? 0));
     const xOf = (/** @type {number} */ time) => (time / length) * width;
-    const texts = spans.map((span) => spanText(span, now >= window));
+    const texts = spans.map((span) => spanText(span, now >= window, spec.digits));
     const captions = spans.map((span, i) => caption(spec.spans[i].label, texts[i], span, width));
     const fixed = captions.reduce((sum, { height }) => sum + height, head.height + AXIS_HEIGHT);
     const room = (canvas.height - fixed) / spans.length;

@@ -3,13 +3,17 @@
 use super::Node;
 use crate::protocol::Belief::{Alive, Dead, Suspect};
 use crate::protocol::NodeId;
-use crate::report::listing::{Evidence::*, Line, Listing, Show, Trigger::*, Variable};
+use crate::report::listing::{Condition, Evidence, Evidence::*, Line, Listing, Show, Trigger::*, Variable};
 
 pub const LISTINGS: &[Listing] = &[
     Listing::new("gossip", "Gossip", GOSSIP),
     Listing::new("failure", "Failure detection", FAILURE),
     Listing::new("failover", "Failover", FAILOVER),
+    Listing::new("recovery", "Clearing FAIL", RECOVERY),
 ];
+
+/// These versions scale the election delay with the node timeout.
+const SCALED_DELAY: &[&str] = &["valkey-9.0", "valkey-9.1"];
 
 const GOSSIP: &[Line] = &[
     Line::new("every 100 ms, if a ping is due:").on(&[Timer("cron")]),
@@ -29,7 +33,7 @@ const FAILURE: &[Line] = &[
     Line::new("    if no PONG for {node-timeout}:"),
     Line::new("        mark(peer, PFAIL)").when(&[Believes(Suspect)]),
     Line::new("on a master's report of peer:").on(&[Message("ping"), Message("pong"), Message("meet")]),
-    Line::new("    reports[peer].add(sender)").when(&[Increased("reports")]),
+    Line::new("    reports[peer].add(sender)").when(&[Increased("reports")]).shows(Show::Nothing),
     Line::new("    if PFAIL and majority:").when(&[Increased("reports")]).shows(Show::Share("reports", "masters")),
     Line::new("        mark(peer, FAIL)").when(&[Believes(Dead)]),
     Line::new("        broadcast(FAIL, peer)").when(&[Sent(&["fail"])]),
@@ -37,17 +41,38 @@ const FAILURE: &[Line] = &[
     Line::new("    mark(peer, FAIL)").when(&[Believes(Dead)]),
 ];
 
+const ELECTION_PLANNED: &[Evidence] = &[Changed("election"), Exists("master failed")];
+const VOTES_REQUESTED: &[Evidence] = &[Sent(&["ask-vote"]), Exists("master failed")];
+
 const FAILOVER: &[Line] = &[
-    Line::new("if my master is FAIL, or on request:").on(&[Anything]).shows(Show::Nothing),
-    Line::new("    wait(delay by rank)").when(&[Changed("election")]).shows(Show::Nothing),
-    Line::new("    epoch += 1").when(&[Sent(&["ask-vote"])]).shows(Show::Change("epoch")),
-    Line::new("    broadcast(vote request)").when(&[Sent(&["ask-vote"])]),
+    Line::new("if my master is FAIL:").on(&[Anything]).shows(Show::Nothing),
+    Line::new("    rank = its replicas with newer data").when(ELECTION_PLANNED).shows(Show::Nothing),
+    Line::new("    wait(0.5s + random(0.5s) + rank * 1s)")
+        .when(ELECTION_PLANNED)
+        .shows(Show::Nothing)
+        .only(&[Condition::Not("version", SCALED_DELAY)]),
+    Line::new("    wait(fixed + random + rank delays)")
+        .when(ELECTION_PLANNED)
+        .shows(Show::Nothing)
+        .only(&[Condition::Is("version", SCALED_DELAY)]),
+    Line::new("    epoch += 1").when(VOTES_REQUESTED).shows(Show::Change("epoch")),
+    Line::new("    broadcast(vote request, epoch)").when(VOTES_REQUESTED),
     Line::new("on vote request:").on(&[Message("ask-vote")]),
-    Line::new("    if I may vote in this epoch:").when(&[Always]),
+    Line::new("    if FAIL and not voted in this epoch:").when(&[Always]),
     Line::new("        send(sender, vote)").when(&[Sent(&["vote"])]),
     Line::new("on vote:").on(&[Message("vote")]),
     Line::new("    if votes > masters / 2:").when(&[Increased("votes")]).shows(Show::Share("votes", "masters")),
     Line::new("        take_over(slots)").when(&[TookOver]),
+];
+
+const RECOVERY: &[Line] = &[
+    Line::new("on PONG from a node marked FAIL:").on(&[Message("pong")]).shows(Show::Sender),
+    Line::new("    if it has no slots:"),
+    Line::new("        clear(FAIL)").when(&[Believes(Alive), Changed("failed"), Unchanged("failed owner")]),
+    Line::new("    elif FAIL is older than 2 * {node-timeout}:"),
+    Line::new("        clear(FAIL)").when(&[Believes(Alive), Changed("failed owner")]),
+    Line::new("    else:"),
+    Line::new("        keep(FAIL)").when(&[Changed("failed and silent"), Unchanged("failed")]).shows(Show::Nothing),
 ];
 
 pub fn variables(node: &Node) -> Vec<Variable> {
@@ -59,6 +84,15 @@ pub fn variables(node: &Node) -> Vec<Variable> {
     ];
     let is_master = node.master == NodeId::NOBODY;
     variables.extend((!is_master).then(|| Variable::about("master", node.master, 1)));
+    for &(failed, _) in &node.failed {
+        let facts = [
+            ("failed", true),
+            ("failed owner", node.slots.serves(failed)),
+            ("failed and silent", node.peers.silent_since(failed).is_some()),
+            ("master failed", failed == node.master),
+        ];
+        variables.extend(facts.iter().filter(|(_, holds)| *holds).map(|(name, _)| Variable::about(name, failed, 1)));
+    }
     // A master counts its own suspicion toward the majority.
     let suspected = node.suspects.iter().map(|name| name.node()).chain(node.failed.iter().map(|(failed, _)| *failed));
     let suspected: Vec<NodeId> = suspected.collect();

@@ -1,6 +1,5 @@
 import { isUp } from '../../engine/frame.js';
-import { count, seconds } from '../../words/words.js';
-import { lasted } from '../reading.js';
+import { count } from '../../words/words.js';
 
 /** @import { Moment } from '../types.js' */
 
@@ -12,8 +11,13 @@ const wiped = ({ frame }) => SHARDS.filter((nodes) => nodes.every((node) => !isU
 /** Shards for which nobody answers. @param {Moment} moment */
 const down = ({ frame }) => SHARDS.length - frame.range_node.filter((node, k) => frame.range_answers[k] && isUp(frame, node - 1)).length;
 
-/** Masters take the three zones in turn, and each replica is in the zone before its master's. */
-const ZONES = [0, 1, 2].map((zone) => SHARDS.flatMap((nodes, i) => nodes.filter((_, copy) => (i + 2 * copy) % 3 === zone)));
+/**
+ * The nodes in each of three zones, which the masters take in turn.
+ * @param {number} offset How many zones after its master's a replica is.
+ */
+const zonesWith = (offset) =>
+  [0, 1, 2].map((zone) => SHARDS.flatMap((nodes, i) => nodes.filter((_, copy) => (i + offset * copy) % 3 === zone)));
+const [TOGETHER, APART] = [zonesWith(0), zonesWith(2)];
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -31,16 +35,14 @@ export default {
       guess: 'Ten of the 30 nodes, chosen at random, are about to crash.',
       kill: [
         'Where a master has crashed, its replica starts a failover.',
-        '{down} shards stay down because they lost both master and replica.',
+        'Replicas replace crashed masters, but {down} shards lost both copies and stay down.',
       ],
-      coverage: 'By default, one lost shard stops the whole cluster (cluster-require-full-coverage).',
-      zoned: 'With master and replica in different zones, the same random crashes still take out {down} shards.',
-      apart: 'Zones protect against something else. Start over, with all 30 nodes running.',
-      power: [
-        'Zone 1 loses power, which also takes down ten nodes.',
-        'Zone 1 is down, but each shard has a copy elsewhere. All recover within {outage}.',
-      ],
-      end: 'All 15 shards survive the loss of a zone, because none had both copies there.',
+      coverage: 'By default, even one lost shard stops the whole cluster.',
+      together: 'Start over in three zones, such as data centers. Each shard is in one zone.',
+      power: ['Zone 1 loses power.', 'Zone 1 loses power. Ten nodes crash again, but now {together} shards lose both copies.'],
+      apart: 'Start over, with each replica in a different zone than its master.',
+      zoned: 'That does not help against random crashes: the same ten still take out {down} shards.',
+      end: ['Zone 1 loses power again.', 'But if zone 1 loses power instead, every shard has a copy elsewhere.'],
     },
     question: 'How many shards will probably stay down?',
     options: {
@@ -50,10 +52,11 @@ export default {
     },
     result: '{down} of 15',
     why:
-      'A zone outage hits at most one copy of each shard. Random crashes hit both copies of some shard in {loses} ' +
-      'of {runs} runs, with or without zones.',
+      'A zone outage now hits at most one copy of a shard, and leaves a majority of masters to vote. Ten random ' +
+      'crashes lost a shard in {loses} of {runs} runs.',
     takeaway: 'Put a master and its replica in different failure domains.',
     teacher:
+      'The setting that stops all shards is cluster-require-full-coverage. ' +
       'A third of the masters crash, and about a third of those also lose their replica. Zones do not help ' +
       'against independent crashes; more replicas do. Twelve real 30-node clusters that lost ten nodes but no ' +
       'whole shard recovered in 3.6 to 5.5 seconds. Valkey targets 2,000 nodes with a 15-second timeout. ' +
@@ -62,24 +65,39 @@ export default {
     next: 'Try 45 nodes with two replicas per master.',
   },
   scenario: 'gossip 2; protocol redis; nodes 30; seed 5; set node-timeout 2s',
-  show: [{ figure: 'shards', zones: ZONES }],
+  show: [{ figure: 'shards' }],
   steps: [
-    { name: 'calm', on: 'main', until: '2 rounds', show: [{ figure: 'shards' }] },
-    { name: 'guess', on: 'main', asks: ['none', 'few', 'many'], show: [{ figure: 'shards' }] },
-    { name: 'kill', on: 'main', does: ['kill 34%'], until: '15 rounds', duration: 8, reveals: true, show: [{ figure: 'shards' }] },
+    { name: 'calm', until: '2 rounds' },
+    { name: 'guess', on: 'main', asks: ['none', 'few', 'many'] },
+    { name: 'kill', on: 'main', does: ['kill 34%'], until: '15 rounds', duration: 8, reveals: true },
     { name: 'coverage', on: 'main', show: [{ figure: 'shards', outage: true }] },
-    { name: 'zoned', on: 'main' },
-    { name: 'apart', on: 'apart', until: '2 rounds' },
-    { name: 'power', on: 'apart', does: [`kill ${ZONES[0].join()}`], until: 'all keys are served', duration: 4 },
-    { name: 'end', on: 'apart' },
+    { name: 'together', on: 'together', show: [{ figure: 'shards', zones: TOGETHER }] },
+    {
+      name: 'power',
+      on: 'together',
+      does: [`kill ${TOGETHER[0].join()}`],
+      until: '5 rounds',
+      duration: 2,
+      show: [{ figure: 'shards', zones: TOGETHER }],
+    },
+    { name: 'apart', on: 'apart', show: [{ figure: 'shards', zones: APART }] },
+    { name: 'zoned', on: 'main', show: [{ figure: 'shards', zones: APART }] },
+    {
+      name: 'end',
+      on: 'apart',
+      does: [`kill ${APART[0].join()}`],
+      until: 'all keys are served',
+      duration: 4,
+      show: [{ figure: 'shards', zones: APART }],
+    },
   ],
-  casts: { apart: {} },
-  facts: ({ main, apart }) => ({ down: count(down(main.kill)), outage: seconds(lasted(apart.power)), runs: count(1000) }),
+  casts: { together: {}, apart: {} },
+  facts: ({ main, together }) => ({ down: count(down(main.kill)), together: count(down(together.power)), runs: count(1000) }),
   answer: ({ main }) => (down(main.kill) === 0 ? 'none' : down(main.kill) <= 3 ? 'few' : 'many'),
   /** All come back that have a node left, unless most masters are among the dead. */
-  holds({ main, apart }) {
+  holds({ main, together, apart }) {
     const dead = SHARDS.filter(([master]) => !isUp(main.kill.frame, master - 1)).length;
-    return main.kill.frame.up === 20 && down(main.kill) === (2 * dead > SHARDS.length ? dead : wiped(main.kill)) && apart.power.came && down(apart.power) === 0;
+    return main.kill.frame.up === 20 && down(main.kill) === (2 * dead > SHARDS.length ? dead : wiped(main.kill)) && down(together.power) === 5 && apart.end.came && down(apart.end) === 0;
   },
   picked: ({ main }) => down(main.kill) === 2 && wiped(main.kill) === 2 && main.kill.frame.refusing === 20,
   odds: {

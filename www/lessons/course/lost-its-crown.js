@@ -1,17 +1,39 @@
-import { count, seconds } from '../../words/words.js';
-import { lasted, servedBy } from '../reading.js';
+import { count } from '../../words/words.js';
+import { mournedBy, servedBy } from '../reading.js';
 
-const [MASTER, REPLICA] = [1, 4];
-const FAIL = /** @type {const} */ ({ kind: 'verdict', peer: MASTER, belief: 'dead' });
+/** @import { SpanSpec } from '../../views/timeline.js' */
+
+const [MASTER, OBSERVER, REPLICA] = [1, 2, 4];
+const FAIL = /** @type {const} */ ({ kind: 'verdict', node: OBSERVER, peer: MASTER, belief: 'dead' });
+const CLEARED = /** @type {const} */ ({ ...FAIL, belief: 'alive' });
 const HEAL = /** @type {const} */ ({ kind: 'command', name: 'heal' });
-const CUT = { label: 'cut', to: HEAL };
-/** @type {import('../../views/timeline.js').SpanSpec} */
-const MARK = { label: 'mark', from: FAIL, to: { ...FAIL, belief: 'alive' }, timeouts: 2 };
-/** @type {import('../../views/timeline.js').SpanSpec} */
-const ELECTION = { label: 'election', from: FAIL, to: { kind: 'takeover' } };
-const CLOCK = { kind: 'timeline', nodes: [2, 3, REPLICA, 5, 6], since: 'cut', title: 'clock' };
-const OPEN = { ...CLOCK, spans: [CUT, MARK] };
-const DECIDED = { ...CLOCK, spans: [CUT, MARK, ELECTION] };
+const TAKEOVER = /** @type {const} */ ({ kind: 'takeover' });
+const PONG = { message: 'pong', from: MASTER, to: OBSERVER };
+
+/** @type {Record<string, SpanSpec>} */
+const ROWS = {
+  cut: { label: 'cut', to: HEAL },
+  timeout: { label: 'timeout', to: HEAL, timeouts: 1 },
+  mark: { label: 'mark', from: FAIL, to: CLEARED, timeouts: 2 },
+  other: { label: 'other', from: { ...FAIL, node: 3 }, to: { ...CLEARED, node: 3 }, timeouts: 2 },
+  kept: { label: 'kept', from: { kind: 'receive', node: OBSERVER, peer: MASTER, name: 'pong' }, after: HEAL, instant: true },
+  waiting: { label: 'waiting', from: { ...FAIL, node: REPLICA }, to: TAKEOVER },
+  election: { label: 'election', from: { ...FAIL, node: REPLICA }, to: TAKEOVER },
+  cleared: { label: 'cleared', from: CLEARED, after: TAKEOVER, instant: true },
+};
+/** @param {string[]} rows */
+const clock = (...rows) => ({
+  kind: 'timeline',
+  nodes: [OBSERVER, 3, REPLICA],
+  since: 'cut',
+  title: 'clock',
+  spans: rows.map((name) => ROWS[name]),
+});
+const RULE = { kind: 'code', node: OBSERVER, listing: 'recovery' };
+const VOTES = { kind: 'tally', nodes: [REPLICA], voters: [1, 2, 3], messageKinds: ['ask-vote'], since: 'cut', times: false, title: 'votes' };
+
+/** @param {import('../types.js').Moment} moment */
+const isReplaced = (moment) => servedBy(moment, 0).includes(REPLICA);
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -21,18 +43,17 @@ export default {
     name: 'Redis: a brief partition',
     goal: 'Predict how a failure detector’s timers interact with a partition that heals quickly.',
     setup:
-      'Redis master 1 is cut off for 3 s, and the others mark it FAIL shortly before the network heals. The mark ' +
-      'lasts 4 s, even if the node answers. Its replica, node 4, asks for votes within 1 s of the mark.',
+      'Redis master 1 is cut off for 3 s. The timeout is 2 s, so the others mark it FAIL. The network heals and ' +
+      'node 1 answers again before its replica, node 4, has asked the masters for votes.',
     steps: {
-      calm: 'Node 1 is a master, and node 4 is its replica. The timeout is 2 s.',
-      cut: 'Cut off for 3 s, node 1 suspects all the others (?). They mark it FAIL (!) for two timeouts.',
-      guess: 'The network heals before node 4 has asked for votes. Node 1 can answer again.',
-      heal: [
-        'Every node can reach node 1 again.',
-        'FAIL still holds, so node 4 wins {late} later. For a moment, both nodes claim the keys.',
-      ],
-      after: 'Node 2 tells node 1 that the keys have moved, and node 1 becomes node 4’s replica.',
-      end: 'The FAIL mark outlasted the partition. It was canceled only after node 1 had lost its keys.',
+      calm: 'Master 1 owns a third of the slots, or groups of keys. Node 4 is its replica.',
+      cut: 'A partition cuts node 1 off. Three seconds later, node 2 has it marked FAIL.',
+      heal: ['The partition heals.', 'Node 1 answers again, but a master with slots stays FAIL for two 2 s timeouts.'],
+      guess: 'Node 1 is back, and node 4 has not yet asked the masters for votes.',
+      vote: ['Node 4 asks for votes.', 'Masters 2 and 3 still hold FAIL, so they vote for node 4.'],
+      clear: ['Node 2 pings node 1 again.', 'Node 1 has no slots left, so its next PONG clears FAIL early.'],
+      after: 'Node 1 never crashed, but it is now a replica of node 4.',
+      end: 'The partition ended before the vote, but the FAIL mark did not.',
     },
     question: 'Which node will end up serving node 1’s keys?',
     options: {
@@ -41,14 +62,19 @@ export default {
       both: 'Both',
       nobody: 'Neither',
     },
-    why: 'Masters vote to replace a node that is marked FAIL, even if it answers. That happened in {lost} of {runs} runs.',
+    why: 'Masters vote by the FAIL mark, even if the node answers again. Node 1 was replaced in {lost} of {runs} runs.',
     takeaway: 'A short timeout turns a glitch into a failover.',
     labels: {
       clock: 'Time since node 1 was cut off',
       cut: 'Node 1 is cut off',
-      timeout: 'Timeout',
-      mark: 'FAIL timer for node 1',
-      election: 'Node 4 waits, then wins',
+      timeout: 'Timeout before a node is suspected',
+      mark: 'Node 2 holds FAIL for 2 timeouts',
+      other: 'So does node 3',
+      kept: 'PONG from node 1: FAIL kept',
+      waiting: 'Node 4 waits about 1 s to ask for votes',
+      election: 'Node 4 waits, then takes the slots',
+      cleared: 'PONG, no slots left: FAIL cleared',
+      votes: 'Votes for replica 4',
     },
     teacher:
       'In all six real clusters tested with these settings, the master lost its role 0.5 to 1.3 seconds after the ' +
@@ -59,33 +85,35 @@ export default {
     next: 'Cut a master off for one second, then for ten. What changes?',
   },
   terms: ['partition', 'failover'],
-  scenario: 'gossip 2; protocol redis; nodes 6; seed 1; set node-timeout 2s',
-  view: { focus: [MASTER], traffic: { kinds: ['vote'] } },
+  scenario: 'gossip 2; protocol redis; nodes 6; seed 127; set node-timeout 2s',
+  view: { traffic: { kinds: [] } },
   steps: [
     { name: 'calm', until: '2 rounds' },
-    { name: 'cut', does: [`isolate ${MASTER}`], until: '3 rounds', show: ['stage', { ...OPEN, until: 'cut' }] },
-    { name: 'guess', does: ['heal'], asks: ['master', 'replica', 'both', 'nobody'], show: ['stage', OPEN] },
+    { name: 'cut', does: [`isolate ${MASTER}`], until: '3 rounds', view: { eyes: OBSERVER } },
+    { name: 'heal', on: 'main', does: ['heal'], until: PONG, duration: 2, show: [clock('cut', 'mark', 'kept'), RULE] },
     {
-      name: 'heal',
+      name: 'guess',
+      on: 'main',
+      asks: ['master', 'replica', 'both', 'nobody'],
+      show: [clock('cut', 'mark', 'kept', 'waiting')],
+    },
+    {
+      name: 'vote',
       on: 'main',
       until: { event: 'takeover', node: REPLICA },
-      duration: 3,
-      reveals: true,
-      show: ['stage', { ...DECIDED, until: 'heal' }],
-    },
-    {
-      name: 'after',
-      on: 'main',
-      until: { message: 'update', from: 2, to: MASTER },
       duration: 2,
-      view: { focus: [MASTER], traffic: { kinds: ['update'] } },
+      reveals: true,
+      show: [clock('cut', 'mark', 'other', 'election'), VOTES],
     },
+    { name: 'clear', on: 'main', until: PONG, duration: 2, show: [clock('cut', 'mark', 'election', 'cleared'), RULE] },
+    { name: 'after', on: 'main', until: '7 rounds', duration: 2, view: { focus: [MASTER] } },
     {
       name: 'end',
       on: 'replay',
-      until: '2 rounds',
+      does: ['heal'],
+      until: '3 rounds',
       duration: 1,
-      show: [{ ...CLOCK, until: 'end', spans: [CUT, { label: 'timeout', to: HEAL, timeouts: 1 }, MARK, ELECTION] }],
+      show: [{ ...clock('cut', 'timeout', 'mark', 'election', 'cleared'), until: 'end' }],
     },
   ],
   casts: { replay: {} },
@@ -95,19 +123,19 @@ export default {
     initial: '2s',
     facts: ({ end }) => ({ owner: servedBy(end, 0).join() }),
   },
-  facts: ({ main }) => ({ late: seconds(lasted(main.heal)), runs: count(1000) }),
-  answer: ({ main }) => (main.heal.came ? 'replica' : 'master'),
+  facts: () => ({ runs: count(1000) }),
+  answer: ({ replay }) => (isReplaced(replay.end) ? 'replica' : 'master'),
   /** Whichever node wins, the keys end up with exactly one master. */
-  holds: ({ main, replay }) =>
-    servedBy(replay.end, 0).length === 1 && (!main.heal.came || servedBy(replay.end, 0)[0] === REPLICA),
+  holds: ({ replay }) => servedBy(replay.end, 0).length === 1,
+  /** Node 2 gets one PONG before the election, and the next one after it. */
   picked: ({ main }) =>
-    servedBy(main.guess, 0).join() === String(MASTER) &&
     main.heal.came &&
-    main.after.came &&
-    servedBy(main.after, 0).join() === String(REPLICA) &&
-    lasted(main.heal) > 0.4e6 &&
-    lasted(main.heal) < 1.2e6,
+    !isReplaced(main.heal) &&
+    main.vote.came &&
+    [main.cut, main.heal, main.vote].every((moment) => mournedBy(moment, OBSERVER).includes(MASTER)) &&
+    mournedBy(main.clear, OBSERVER).length === 0 &&
+    servedBy(main.after, 0).join() === String(REPLICA),
   odds: {
-    lost: { share: 0.84, runs: 1000, happens: ({ main }) => main.heal.came },
+    lost: { share: 0.84, runs: 1000, happens: ({ replay }) => isReplaced(replay.end) },
   },
 };

@@ -4,11 +4,25 @@ import { lasted, servedBy } from '../reading.js';
 const [MASTER, COUNTER, REPORTER, REPLICA] = [1, 2, 3, 4];
 const TALLY = { kind: 'tally', voters: [MASTER, COUNTER, REPORTER], since: 'kill' };
 const REPORTS = { ...TALLY, nodes: [COUNTER], subject: MASTER, messageKinds: ['ping', 'pong'], title: 'reports' };
-const VOTES = { ...TALLY, nodes: [REPLICA], messageKinds: ['ask-vote'], title: 'votes' };
+const VOTES = { ...TALLY, nodes: [REPLICA], messageKinds: ['ask-vote'], title: 'votes', times: false };
+const MESSAGES = { kind: 'sequence', origin: 'kill', subject: MASTER, hide: ['timer'], neutral: true };
 const TAKEOVER = /** @type {const} */ ({ event: 'takeover', node: REPLICA });
 
 const PFAIL = /** @type {const} */ ({ kind: 'verdict', peer: MASTER, belief: 'suspect' });
 const FAIL = /** @type {const} */ ({ ...PFAIL, belief: 'dead' });
+/** @type {import('../types.js').ViewSpec} */
+const SILENCE = {
+  kind: 'timeline',
+  nodes: [COUNTER],
+  since: 'kill',
+  until: 'kill',
+  title: 'clock',
+  spans: [
+    { label: 'ping', from: { kind: 'send', node: COUNTER, peer: MASTER }, instant: true },
+    { label: 'silence', from: 'previous', timeouts: 1 },
+    { label: 'pfail', from: { ...PFAIL, node: COUNTER }, instant: true },
+  ],
+};
 /** @type {import('../types.js').ViewSpec} */
 const PHASES = {
   kind: 'timeline',
@@ -31,28 +45,22 @@ export default {
     name: 'Redis: failover',
     goal: 'Trace how one node’s suspicion becomes a cluster’s decision, and estimate how long that takes.',
     setup:
-      'Three Redis masters share the keys, and each has a replica. A node is suspected after 2 s without a reply, ' +
-      'and electing its replica takes about 1 s. Master 1 crashes.',
+      'Three Redis masters share the keys, and each has a replica. A node is suspected after 2 s without a reply. ' +
+      'Master 1 crashes.',
     steps: {
-      shares: 'Redis Cluster: three masters share the keys. Each has a replica that can replace it.',
+      shares: 'Redis groups its keys into slots. Three masters share them, each with a replica.',
       guess: 'Node 1 is about to crash. A node is suspected after 2 s of silence.',
-      kill: [
-        'Node 1 crashes. A third of the keys have no master.',
-        'After 2 s of silence, master 2 marks node 1 PFAIL: possibly failed. One master is not enough.',
-      ],
+      kill: ['Node 1 crashes.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
       report: [
         'Every PING and PONG reports which nodes its sender suspects.',
-        'Master 3’s gossip reports PFAIL too. Two of three masters agree, so PFAIL becomes FAIL.',
+        'Master 3’s PING reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.',
       ],
-      broadcast: [
-        'Master 2 tells the others.',
-        'Master 2 broadcasts FAIL. The others accept it without waiting for a majority themselves.',
-      ],
+      broadcast: ['Master 2 tells the others.', 'Master 2 broadcasts FAIL. Others, such as nodes 3 and 4, accept it at once.'],
       vote: [
         'Node 4, the replica, waits briefly and then asks the masters for their votes.',
         'Replica 4 gets 2 of 3 votes and takes over, {outage} after the crash.',
       ],
-      back: ['Node 1 restarts.', 'Node 1 returns as a replica of node 4.'],
+      back: ['Node 1 restarts.', 'Node 4 now owns the slots, so node 1 comes back as its replica.'],
       end: ['The same failover again, on one clock.', 'Suspect, agree, elect: the failover took {outage}.'],
     },
     question: 'How long until its keys are served again?',
@@ -62,15 +70,19 @@ export default {
       minute: 'About a minute',
       never: 'Until node 1 is back',
     },
-    why: 'The timeout takes the longest. Agreement needs up to half a timeout more, and the election about 1 s.',
+    why: 'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits about 1 s.',
     takeaway: 'Gossip detects the failure; a majority decides.',
     labels: {
       reports: 'Master 2’s PFAIL tally for node 1',
       votes: 'Votes for replica 4',
       clock: 'Time since node 1 crashed',
+      ping: 'Master 2 sends node 1 a PING',
+      silence: 'Timeout: no reply (PONG)',
+      pfail: 'Its next check marks PFAIL',
+      report: 'PING: node 1 is PFAIL',
       suspect: 'Suspect: until the first PFAIL',
       agree: 'Agree: until FAIL',
-      elect: 'Elect: until node 4 takes over',
+      elect: 'Elect: node 4 waits, asks and wins',
     },
     teacher:
       'Every node keeps its own tally, so a replica can be the first to count a majority; in this seed, a master ' +
@@ -91,23 +103,27 @@ export default {
       on: 'main',
       does: [`kill ${MASTER}`],
       until: { event: ['accused', 'belief'], node: COUNTER, peer: MASTER },
-      show: ['stage', REPORTS],
+      show: [SILENCE, REPORTS],
     },
     {
       name: 'report',
       on: 'main',
       until: { event: ['accused', 'belief'], node: COUNTER, peer: MASTER },
       duration: 3,
-      show: ['stage', REPORTS],
-      view: { traffic: { nodes: [REPORTER], kinds: ['ping'] } },
+      show: [
+        { ...MESSAGES, nodes: [COUNTER, REPORTER], since: 'report', until: 'report', messageKinds: ['ping'], messageLabels: { ping: 'report' }, weight: 1.4 },
+        REPORTS,
+      ],
     },
     {
       name: 'broadcast',
       on: 'main',
       until: `node ${MASTER} counts as dead`,
       duration: 2,
-      show: ['stage', { kind: 'code', node: COUNTER, listing: 'failure' }],
-      view: { traffic: { kinds: ['fail'] } },
+      show: [
+        { ...MESSAGES, nodes: [REPORTER, COUNTER, REPLICA], since: 'broadcast', until: 'broadcast', messageKinds: ['fail'] },
+        { kind: 'code', node: COUNTER, listing: 'failure' },
+      ],
     },
     {
       name: 'vote',
@@ -115,10 +131,12 @@ export default {
       until: TAKEOVER,
       duration: 3,
       reveals: true,
-      show: ['stage', VOTES],
-      view: { traffic: { kinds: ['vote'] } },
+      show: [
+        { ...MESSAGES, nodes: [COUNTER, REPLICA, REPORTER], since: 'vote', until: 'vote', messageKinds: ['ask-vote', 'vote'], hide: ['timer', 'verdict'], weight: 2 },
+        VOTES,
+      ],
     },
-    { name: 'back', on: 'main', does: [`restart ${MASTER}`], until: '3 rounds', view: { focus: [MASTER] } },
+    { name: 'back', on: 'main', does: [`restart ${MASTER}`], until: '7 rounds', duration: 3, view: { focus: [MASTER] } },
     { name: 'end', on: 'replay', does: [`kill ${MASTER}`], until: TAKEOVER, duration: 3, show: [PHASES] },
   ],
   casts: { replay: {} },

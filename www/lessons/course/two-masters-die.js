@@ -8,22 +8,37 @@ const VOTES = {
   voters: [1, 2, 3, 4, 5],
   messageKinds: ['ask-vote'],
   origin: 'kill',
+  detail: 'Epoch',
+  title: 'votes',
 };
-const FAIL = /** @type {const} */ ({ kind: 'verdict', node: 7, peer: 2, belief: 'dead' });
-const REQUEST = /** @type {const} */ ({ kind: 'send', node: 7, name: 'ask-vote' });
-/** @type {import('../types.js').ViewSpec} */
-const PHASES = {
-  kind: 'timeline',
-  nodes: [7],
-  since: 'kill',
-  until: 'vote',
-  title: 'clock',
-  spans: [
-    { label: 'detect', to: FAIL },
-    { label: 'delay', from: FAIL, to: REQUEST },
-    { label: 'wait', from: REQUEST, to: { kind: 'takeover', node: 7 } },
-  ],
+const REQUESTS = {
+  kind: 'sequence',
+  nodes: [6, 3, 4, 5, 7],
+  since: 'ask',
+  until: 'guess',
+  origin: 'kill',
+  messageKinds: ['ask-vote'],
+  messageLabels: { 'ask-vote': 'request' },
+  hide: /** @type {const} */ (['verdict', 'timer']),
 };
+const CLOCK = { kind: 'timeline', nodes: [6, 7], since: 'kill', title: 'clock' };
+
+/**
+ * A replica's wait from its master's FAIL to its request for votes.
+ * @param {number} node
+ * @returns {import('../../views/timeline.js').SpanSpec}
+ */
+const delayOf = (node) => ({
+  label: `delay${node}`,
+  from: { kind: 'verdict', node, peer: node - 5, belief: 'dead' },
+  to: { kind: 'send', node, name: 'ask-vote' },
+});
+/** @type {import('../../views/timeline.js').SpanSpec[]} */
+const [DETECT, BACKOFF, RETRY] = [
+  { label: 'detect', to: { kind: 'verdict', node: 7, peer: 2, belief: 'dead' } },
+  { label: 'backoff', from: 'previous', timeouts: 4 },
+  { label: 'retry', from: 'previous', to: { kind: 'takeover', node: 7 } },
+];
 
 /**
  * The latest epoch in which a node has voted.
@@ -36,7 +51,7 @@ const hasWinner = (/** @type {import('../types.js').Moment} */ { frame }) =>
   frame.range_node.some((node, i) => (node === 6 || node === 7) && frame.range_answers[i] === 1);
 
 /** From the crash until all keys were served again, in microseconds. */
-const outage = (/** @type {import('../types.js').Take} */ { kill, vote }) => vote.at - kill.from;
+const outage = (/** @type {import('../types.js').Take} */ { kill, end }) => end.at - kill.from;
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -49,19 +64,15 @@ export default {
       'Two of five Redis masters crash. Their replicas ask for votes in the same epoch (election round), and each ' +
       'master votes once per epoch. A replica needs votes from a majority of all five masters.',
     steps: {
-      calm: 'Five masters each have a replica. To take over, it needs votes from a majority of all masters.',
-      kill: [
-        'Masters 1 and 2 crash together.',
-        'Masters 1 and 2 are marked FAIL. Three masters are left to vote.',
-      ],
-      rule: 'Each replica waits, then asks for votes. Both rank first, so only a random delay separates them.',
-      guess: 'Replicas 6 and 7 ask in the same epoch, or election round. A master votes once per epoch.',
-      split: 'Each master votes for the first request. Node 6 gets two votes and node 7 one; both need three.',
-      vote: [
-        'Both replicas wait four timeouts before they try again.',
-        'They retry at different times, in separate epochs, and both replicas win.',
-      ],
-      end: 'After the split vote, waiting to retry took up most of the outage.',
+      calm: 'Five masters share the slots, or groups of keys. Each has one replica.',
+      kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 crash and are marked dead: FAIL. Three are left to vote.'],
+      rule: 'Each replica waits, then starts an election round, or epoch. A sole replica has rank 0.',
+      ask: ['Both replicas wait.', 'By chance, the two random waits end at almost the same moment.'],
+      guess: 'Both broadcast requests in epoch {splitEpoch}. Masters 3, 4 and 5 each vote once per epoch.',
+      split: 'The first request to arrive gets the vote. Neither replica reaches 3 of 5.',
+      wait: 'After a failed election, a replica must wait four timeouts to retry.',
+      vote: ['Each replica draws a new random wait.', 'They retry at different times, in separate epochs, and both win.'],
+      end: ['The same run again, on one clock.', 'Waiting to retry took up most of the outage.'],
     },
     question: 'If the votes split two to one, which replica wins?',
     options: {
@@ -70,62 +81,66 @@ export default {
       neither: 'Neither',
     },
     why:
-      'Each replica waits a random time before its election, so collisions are rare: {collide} of {runs} such runs ' +
-      'needed a retry.',
+      'A majority counts all five masters, even crashed ones. The random wait makes a split rare: {collide} of ' +
+      '{runs} runs needed a retry.',
     takeaway: 'One vote per epoch is safe, but can cost a retry.',
     labels: {
-      split: 'Votes in epoch {splitEpoch}',
-      retry: 'Votes in epochs {firstEpoch} and {secondEpoch}',
-      clock: 'Node 7, since the crash',
-      detect: 'Until its master is FAIL',
-      delay: 'Random delay',
-      wait: 'Split vote: wait, then retry',
+      votes: 'Votes for each replica',
+      request: 'epoch {splitEpoch}',
+      clock: 'Time since the crash (timeout: 2 s)',
+      detect: 'Until node 7 marks its master FAIL',
+      delay6: 'Node 6 waits 0.5 s + random, then asks',
+      delay7: 'Node 7 waits 0.5 s + random, then asks',
+      backoff: 'No majority: it waits 4 timeouts',
+      retry: 'It waits 0.5 s + random, asks and wins',
     },
     teacher:
       'This seed was chosen for its split vote. Of 24 real clusters that lost two of six masters at once, one ' +
       'needed 13.2 seconds and the others 3.7 to 4.7 seconds. Raft uses a random delay for the same reason. ' +
       'Higher latency makes collisions more likely; here it is 5 to 15 ms.',
-    next: 'Kill three of the five masters. How many votes can a replica get?',
+    next: 'Kill three masters. Can any replica win?',
   },
-  terms: ['epoch', 'quorum'],
+  terms: ['epoch'],
   scenario: 'gossip 2; protocol redis; nodes 10; seed 256; set masters 5; set node-timeout 2s; set latency 5ms..15ms',
   view: { traffic: { kinds: [] } },
   steps: [
     { name: 'calm', until: '2 rounds', duration: 4 },
     { name: 'kill', does: ['kill 1,2'], until: 'node 2 counts as dead', duration: 6 },
-    { name: 'rule', show: [{ kind: 'code', node: 6, listing: 'failover' }] },
-    { name: 'guess', asks: ['both', 'one', 'neither'], view: { focus: [6, 7] } },
+    { name: 'rule', on: 'main', show: [{ kind: 'code', node: 6, listing: 'failover' }] },
     {
-      name: 'split',
-      until: '1100 ms',
+      name: 'ask',
+      on: 'main',
+      until: { message: 'ask-vote' },
       duration: 3,
-      reveals: true,
-      show: [{ ...VOTES, since: 'split', title: 'split' }],
+      show: [{ ...CLOCK, digits: 3, spans: [delayOf(6), delayOf(7)] }],
     },
+    { name: 'guess', on: 'main', until: '15 ms', duration: 2, asks: ['both', 'one', 'neither'], show: [REQUESTS] },
+    { name: 'split', on: 'main', until: '50 ms', duration: 1, reveals: true, show: [{ ...VOTES, since: 'ask' }] },
+    { name: 'wait', on: 'main', until: '5 s', duration: 3, show: [{ ...CLOCK, spans: [DETECT, delayOf(7), BACKOFF] }] },
+    { name: 'vote', on: 'main', until: 'all keys are served', duration: 3, show: [{ ...VOTES, since: 'vote' }] },
     {
-      name: 'vote',
+      name: 'end',
+      on: 'replay',
       until: 'all keys are served',
-      duration: 5,
-      show: [{ ...VOTES, since: 'vote', title: 'retry' }],
+      duration: 3,
+      show: [{ ...CLOCK, until: 'end', spans: [DETECT, delayOf(7), BACKOFF, RETRY] }],
     },
-    { name: 'end', show: [PHASES] },
   ],
+  casts: { replay: {} },
   facts: ({ main }) => ({
     runs: count(1000),
     splitEpoch: count(votedIn(main.split, 3)),
-    firstEpoch: count(votedIn(main.vote, 3) - 1),
-    secondEpoch: count(votedIn(main.vote, 3)),
   }),
   /** The question assumes a split vote, which `picked` holds this seed to. */
   answer: () => 'neither',
   /** The keys are back after one election, or not before the retry. */
-  holds: ({ main }) => main.kill.came && (outage(main) < 6e6 || outage(main) > RETRY_US),
-  picked: ({ main }) =>
+  holds: ({ replay }) => replay.kill.came && (outage(replay) < 6e6 || outage(replay) > RETRY_US),
+  picked: ({ main, replay }) =>
     !hasWinner(main.split) &&
-    outage(main) > 10e6 &&
+    outage(replay) > 10e6 &&
     // Node 6 won the next epoch, so it could vote in the one after that.
     votedIn(main.vote, 6) === votedIn(main.split, 3) + 2,
   odds: {
-    collide: { share: 0.018, runs: 1000, happens: ({ main }) => outage(main) > RETRY_US },
+    collide: { share: 0.018, runs: 1000, happens: ({ replay }) => outage(replay) > RETRY_US },
   },
 };

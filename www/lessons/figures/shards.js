@@ -21,20 +21,30 @@ export function shards({ zones, outage }, { track, app }) {
         if (!serving.includes(node)) return 'replica';
         return node === nodes[0] ? 'master' : 'promoted';
       };
-      const cells = (zones?.map((zone) => nodes.find((node) => zone.includes(node))) ?? nodes).map((node, row) => {
-        const role = node && roleOf(node);
-        const disc = role ? html`<i class=${role}>${role === 'crashed' ? '×' : node}</i>` : nothing;
-        return html`<span class=${dark[row] ? 'dark' : ''}>${disc}</span>`;
-      });
-      return { cells, down: serving.length === 0 };
+      const rows = zones?.map((zone) => nodes.filter((node) => zone.includes(node))) ?? nodes.map((node) => [node]);
+      return { rows: rows.map((row) => row.map(roleOf)), down: serving.length === 0 };
     });
-    const served = text.shardsUp(columns.filter(({ down }) => !down).length, columns.length);
-    const title = outage && frame.refusing > 0 ? `${served}; ${text.rejecting(frame.refusing)}` : served;
+    const isStopped = outage && frame.refusing === frame.up;
+    const title = isStopped
+      ? text.rejecting(frame.refusing)
+      : text.shardsUp(columns.filter(({ down }) => !down).length, columns.length);
+    const used = new Set(columns.flatMap(({ rows, down }) => [...rows.flat(), down ? 'down' : '']));
+    const [master, replica] = [roles.master, roles.replica].map((name) => name[0].toUpperCase());
+    /** @type {Record<string, string>} */
+    const symbols = { master, replica, promoted: master, crashed: '×' };
+    const disc = (/** @type {string} */ role) => html`<i class=${role}>${symbols[role]}</i>`;
+    const cell = (/** @type {unknown} */ content, /** @type {number} */ row) =>
+      html`<span class=${dark[row] ? 'dark' : ''}>${content}</span>`;
+    const verdict = (/** @type {string} */ content) => (isStopped ? html`<strong>${content}</strong>` : nothing);
+    const legend = Object.entries(roles).filter(([role]) => used.has(role));
     return html`<figure class="lesson-shards"><figcaption>${title}</figcaption>
-      <div role="img" aria-label=${title}>
-        <div><b>${text.shard}</b>${headings.map((name, row) => html`<span class=${dark[row] ? 'dark' : ''}>${name}</span>`)}</div>
-        ${columns.map(({ cells, down }, i) => html`<div class=${down ? 'down' : ''}><b>${i + 1}</b>${cells}</div>`)}
+      <div role="img" aria-label=${title} class=${isStopped ? 'stopped' : ''}>
+        <div><b>${text.shard}</b>${headings.map(cell)}${verdict(text.serves)}</div>
+        ${columns.map(
+          ({ rows, down }, i) => html`<div class=${down ? 'down' : ''}><b>${i + 1}</b>
+            ${rows.map((row, k) => cell(row.map(disc), k))}${verdict(text.no)}</div>`,
+        )}
       </div>
-      <p>${Object.entries(roles).map(([role, name]) => html`<span><i class=${role}></i>${name}</span>`)}</p></figure>`;
+      <p>${legend.map(([role, name]) => html`<span>${disc(role)}${name}</span>`)}</p></figure>`;
   };
 }

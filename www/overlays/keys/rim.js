@@ -120,8 +120,10 @@ export function drawKeySpace(context, scene) {
     const rivals = ranges.filter(({ node, first, last }) => node && first === range.first && last === range.last);
     if (range.node && rivals[0] !== range) continue;
     const owners = range.node ? rivals.map(({ node }) => node) : [];
-    const isOrphaned =
-      !range.node && orphansIn(scene.frame).some(([first, last]) => first <= range.first && last >= range.last);
+    // An unserved range can join those of several nodes.
+    const hasOwner = (/** @type {number} */ place) =>
+      orphansIn(scene.frame).some(([first, last]) => first <= place && place <= last);
+    const isOrphaned = !range.node && hasOwner(range.first) && hasOwner(range.last);
     // The form is chosen for the longest numbers, so that equal ranges are labeled alike.
     const longest = textsOf(ring, ring.places - 1, ring.places - 1, owners, isOrphaned);
     const texts = textsOf(ring, range.first, range.last, owners, isOrphaned);

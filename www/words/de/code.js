@@ -49,6 +49,7 @@ export const codeEngine = {
   Catalog: 'Katalog',
   'Failure detection': 'Ausfallerkennung',
   Failover: 'Failover',
+  'Clearing FAIL': 'FAIL aufheben',
   Quorum: 'Quorum',
   'Hinted handoff': 'Hinted Handoff',
   'Ring gossip': 'Ring-Gossip',

@@ -108,6 +108,8 @@ export default {
       crashed: 'abgestürzt',
       down: 'Shard ausgefallen',
     },
+    serves: 'Antwortet?',
+    no: 'nein',
     rejecting: (/** @type {number} */ nodes) => `${count(nodes)} laufende Knoten lehnen alle Anfragen ab`,
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} von ${count(all)} Shards haben einen Master`,

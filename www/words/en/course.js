@@ -101,7 +101,9 @@ export default {
     shard: 'Shard',
     zone: (/** @type {number} */ zone) => `Zone ${zone}`,
     roles: { master: 'master', replica: 'replica', promoted: 'promoted', crashed: 'crashed', down: 'shard down' },
-    rejecting: (/** @type {number} */ nodes) => `${count(nodes)} live nodes reject all requests`,
+    serves: 'Serves?',
+    no: 'no',
+    rejecting: (/** @type {number} */ nodes) => `All ${count(nodes)} live nodes reject requests for any key`,
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} of ${count(all)} shards have a master`,
     medians: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,

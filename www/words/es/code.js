@@ -51,6 +51,7 @@ export const codeEngine = {
   Catalog: 'Catálogo',
   'Failure detection': 'Detección de fallos',
   Failover: 'Failover',
+  'Clearing FAIL': 'Anular FAIL',
   Quorum: 'Cuórum',
   'Hinted handoff': 'Hinted handoff',
   'Ring gossip': 'Gossip del anillo',

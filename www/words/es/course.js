@@ -103,6 +103,8 @@ export default {
     shard: 'Shard',
     zone: (/** @type {number} */ zone) => `Zona ${zone}`,
     roles: { master: 'maestro', replica: 'réplica', promoted: 'promovida', crashed: 'caído', down: 'shard caído' },
+    serves: '¿Sirve?',
+    no: 'no',
     rejecting: (/** @type {number} */ nodes) => `${count(nodes)} nodos activos rechazan toda petición`,
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} de ${count(all)} shards tienen maestro`,

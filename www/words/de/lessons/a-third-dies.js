@@ -9,16 +9,17 @@ export default {
     guess: 'Gleich stürzen zehn zufällig gewählte der 30 Knoten ab.',
     kill: [
       'Wo ein Master fehlt, startet seine Replik einen Failover.',
-      '{down} Shards bleiben ausgefallen: Master und Replik sind abgestürzt.',
+      'Repliken ersetzen abgestürzte Master, doch {down} Shards haben beide Kopien verloren.',
     ],
-    coverage: 'Standardmäßig stoppt ein verlorener Shard den ganzen Cluster (cluster-require-full-coverage).',
-    zoned: 'Auch mit Master und Replik in verschiedenen Zonen kosten dieselben Abstürze {down} Shards.',
-    apart: 'Zonen schützen vor etwas anderem. Noch einmal von vorn, mit allen 30 Knoten.',
+    coverage: 'Standardmäßig stoppt schon ein verlorener Shard den ganzen Cluster.',
+    together: 'Von vorn, in drei Zonen, etwa Rechenzentren. Jeder Shard liegt in einer Zone.',
     power: [
-      'In Zone 1 fällt der Strom aus: wieder zehn Knoten.',
-      'Zone 1 ist ausgefallen, doch jeder Shard hat woanders eine Kopie. Nach {outage} laufen alle.',
+      'In Zone 1 fällt der Strom aus.',
+      'Stromausfall in Zone 1: wieder zehn Knoten, doch {together} Shards verlieren beide Kopien.',
     ],
-    end: 'Alle 15 Shards überstehen den Ausfall einer Zone, denn keiner hatte dort beide Kopien.',
+    apart: 'Von vorn, mit jeder Replik in einer anderen Zone als ihr Master.',
+    zoned: 'Gegen Zufall hilft das nicht: Dieselben zehn Abstürze kosten weiter {down} Shards.',
+    end: ['In Zone 1 fällt wieder der Strom aus.', 'Fällt aber Zone 1 aus, hat jeder Shard woanders eine Kopie.'],
   },
   question: 'Wie viele Shards bleiben wohl ausgefallen?',
   options: {
@@ -28,10 +29,11 @@ export default {
   },
   result: '{down} von 15',
   why:
-    'Ein Zonenausfall trifft höchstens eine Kopie pro Shard. Zufällige Abstürze trafen in {loses} von {runs} ' +
-    'Läufen beide, mit oder ohne Zonen.',
+    'Ein Zonenausfall trifft nun höchstens eine Kopie pro Shard, und die Mehrheit der Master bleibt. Zehn ' +
+    'zufällige Abstürze kosteten in {loses} von {runs} Läufen einen Shard.',
   takeaway: 'Master und Replik gehören in verschiedene Ausfalldomänen.',
   teacher:
+    'Den ganzen Cluster stoppt die Einstellung cluster-require-full-coverage. ' +
     'Ein Drittel der Master stürzt ab, und etwa ein Drittel davon verliert auch die Replik. Gegen unabhängige ' +
     'Abstürze helfen keine Zonen, sondern mehr Repliken. Zwölf echte Cluster mit 30 Knoten, die zehn Knoten, ' +
     'aber keinen ganzen Shard verloren, erholten sich in 3,6 bis 5,5 Sekunden. Valkey strebt 2.000 Knoten bei ' +

@@ -2,19 +2,20 @@ export default {
   name: 'Redis: eine kurze Partition',
   goal: 'Vorhersagen, wie die Timer einer Ausfallerkennung mit einer kurzen Partition zusammenwirken.',
   setup:
-    'Redis-Master 1 ist 3 s lang abgetrennt und wird kurz vor der Reparatur des Netzes als FAIL markiert. Die ' +
-    'Markierung gilt 4 s, auch wenn er antwortet. Seine Replik, Knoten 4, bittet binnen 1 s nach der Markierung ' +
-    'um Stimmen.',
+    'Redis-Master 1 ist 3 s lang abgetrennt. Der Timeout beträgt 2 s, also markieren ihn die anderen als FAIL. ' +
+    'Das Netz wird repariert, und Knoten 1 antwortet wieder, bevor seine Replik, Knoten 4, um Stimmen bittet.',
   steps: {
-    calm: 'Knoten 1 ist Master, Knoten 4 seine Replik. Der Timeout beträgt 2 s.',
-    cut: '3 s abgetrennt, verdächtigt Knoten 1 alle (?). Sie markieren ihn für zwei Timeouts als FAIL (!).',
-    guess: 'Das Netz ist repariert, bevor Knoten 4 um Stimmen bittet. Knoten 1 kann wieder antworten.',
-    heal: [
-      'Alle erreichen Knoten 1 wieder.',
-      'FAIL gilt noch: {late} später gewinnt Knoten 4. Kurz beanspruchen beide die Schlüssel.',
+    calm: 'Master 1 besitzt ein Drittel der Slots (Schlüsselgruppen). Knoten 4 ist seine Replik.',
+    cut: 'Eine Partition trennt Knoten 1 ab. Drei Sekunden später führt Knoten 2 ihn als FAIL.',
+    heal: ['Die Partition endet.', 'Knoten 1 antwortet, doch ein Master mit Slots bleibt zwei Timeouts (je 2 s) FAIL.'],
+    guess: 'Knoten 1 ist zurück, und Knoten 4 hat noch nicht um Stimmen gebeten.',
+    vote: ['Knoten 4 bittet um Stimmen.', 'Für Master 2 und 3 gilt FAIL noch, also stimmen sie für Knoten 4.'],
+    clear: [
+      'Knoten 2 pingt Knoten 1 erneut.',
+      'Knoten 1 hat keine Slots mehr, also hebt sein nächstes PONG FAIL vorzeitig auf.',
     ],
-    after: 'Knoten 2 meldet Knoten 1 den neuen Besitzer der Schlüssel. Knoten 1 wird Replik von Knoten 4.',
-    end: 'FAIL überdauerte die Partition und wurde erst aufgehoben, als Knoten 1 keine Schlüssel hatte.',
+    after: 'Knoten 1 ist nie abgestürzt, aber jetzt Replik von Knoten 4.',
+    end: 'Die Partition endete vor der Abstimmung, die FAIL-Markierung nicht.',
   },
   question: 'Wer hat am Ende die Schlüssel von Knoten 1?',
   options: {
@@ -30,9 +31,14 @@ export default {
   labels: {
     clock: 'Zeit seit der Trennung',
     cut: 'Knoten 1 ist abgetrennt',
-    timeout: 'Timeout',
-    mark: 'FAIL-Timer für Knoten 1',
-    election: 'Knoten 4 wartet und gewinnt',
+    timeout: 'Timeout bis zum Verdacht',
+    mark: 'Knoten 2: FAIL für 2 Timeouts',
+    other: 'Knoten 3 ebenso',
+    kept: 'PONG von 1: FAIL bleibt',
+    waiting: 'Knoten 4 wartet etwa 1 s bis zur Wahl',
+    election: 'Knoten 4 wartet und übernimmt',
+    cleared: 'PONG, keine Slots: FAIL endet',
+    votes: 'Stimmen für Replik 4',
   },
   teacher:
     'In allen sechs echten Clustern mit diesen Einstellungen verlor der Master seine Rolle 0,5 bis 1,3 Sekunden ' +

@@ -5,27 +5,24 @@ export default {
     'abschätzen.',
   setup:
     'Drei Redis-Master teilen sich die Schlüssel, jeder hat eine Replik. Nach 2 s ohne Antwort wird ein Knoten ' +
-    'verdächtigt, und die Wahl seiner Replik dauert etwa 1 s. Master 1 stürzt ab.',
+    'verdächtigt. Master 1 stürzt ab.',
   steps: {
-    shares: 'Redis Cluster: Drei Master teilen sich die Schlüssel. Jeder hat eine Replik als Ersatz.',
+    shares: 'Redis gruppiert Schlüssel in Slots. Drei Master mit je einer Replik teilen sie sich.',
     guess: 'Gleich stürzt Knoten 1 ab. Nach 2 s Stille wird ein Knoten verdächtigt.',
-    kill: [
-      'Knoten 1 stürzt ab. Ein Drittel der Schlüssel hat keinen Master.',
-      'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen. Das reicht nicht.',
-    ],
+    kill: ['Knoten 1 stürzt ab.', 'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.'],
     report: [
       'Jedes PING und PONG meldet, wen sein Absender verdächtigt.',
-      'Auch Master 3 meldet PFAIL. Zwei von drei Mastern sind sich einig: Aus PFAIL wird FAIL.',
+      'Auch das PING von Master 3 meldet PFAIL. Mit der Mehrheit wird daraus FAIL: tot.',
     ],
     broadcast: [
       'Master 2 informiert die anderen.',
-      'Master 2 sendet FAIL an alle. Sie übernehmen es, ohne selbst auf eine Mehrheit zu warten.',
+      'Master 2 sendet FAIL an alle. Sie übernehmen es sofort, etwa Knoten 3 und 4.',
     ],
     vote: [
       'Die Replik, Knoten 4, wartet kurz und bittet dann die Master um ihre Stimmen.',
       'Replik 4 erhält 2 von 3 Stimmen und übernimmt, {outage} nach dem Absturz.',
     ],
-    back: ['Knoten 1 startet neu.', 'Knoten 1 kehrt als Replik von Knoten 4 zurück.'],
+    back: ['Knoten 1 startet neu.', 'Die Slots gehören jetzt Knoten 4, also kehrt Knoten 1 als dessen Replik zurück.'],
     end: [
       'Derselbe Failover noch einmal, auf einer Zeitachse.',
       'Verdacht, Einigung, Wahl: Der Failover dauerte {outage}.',
@@ -38,15 +35,19 @@ export default {
     minute: 'In etwa einer Minute',
     never: 'Wenn Knoten 1 zurück ist',
   },
-  why: 'Am längsten dauert der Timeout. Die Einigung braucht bis zu einen halben mehr, die Wahl etwa 1 s.',
+  why: 'Der Verdacht braucht einen Timeout. Die nächsten PINGs melden ihn, dann wartet die Replik etwa 1 s.',
   takeaway: 'Gossip erkennt den Ausfall, die Mehrheit entscheidet.',
   labels: {
     reports: 'Master 2 zählt PFAIL für Knoten 1',
     votes: 'Stimmen für Replik 4',
     clock: 'Zeit seit dem Absturz von Knoten 1',
+    ping: 'Master 2 sendet PING an Knoten 1',
+    silence: 'Timeout: kein PONG',
+    pfail: 'Die nächste Prüfung setzt PFAIL',
+    report: 'PING: 1 ist PFAIL',
     suspect: 'Verdacht: bis zum ersten PFAIL',
     agree: 'Einigung: bis FAIL',
-    elect: 'Wahl: bis Knoten 4 übernimmt',
+    elect: 'Wahl: Knoten 4 wartet und gewinnt',
   },
   teacher:
     'Jeder Knoten zählt selbst, daher kann auch eine Replik die Mehrheit zuerst feststellen; bei diesem Seed ' +

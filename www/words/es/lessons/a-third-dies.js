@@ -9,16 +9,20 @@ export default {
     guess: 'Van a caerse diez de los 30 nodos, elegidos al azar.',
     kill: [
       'Donde cae un maestro, su réplica inicia una conmutación.',
-      '{down} shards siguen caídos: perdieron el maestro y la réplica.',
+      'Las réplicas relevan a los maestros caídos, pero {down} shards perdieron ambas copias.',
     ],
-    coverage: 'Por defecto, perder un shard detiene todo el clúster (cluster-require-full-coverage).',
-    zoned: 'Con maestro y réplica en zonas distintas, las mismas caídas al azar tumban igual {down} shards.',
-    apart: 'Las zonas protegen de otra cosa. Empezamos de nuevo, con los 30 nodos activos.',
+    coverage: 'Por defecto, perder un solo shard detiene todo el clúster.',
+    together: 'De nuevo, en tres zonas, como centros de datos. Cada shard está en una zona.',
     power: [
-      'La zona 1 se queda sin luz: otra vez diez nodos.',
-      'La zona 1 está caída, pero cada shard tiene copia en otra. Todos vuelven en {outage}.',
+      'La zona 1 se queda sin luz.',
+      'La zona 1 se queda sin luz: otra vez diez nodos, pero {together} shards pierden ambas copias.',
     ],
-    end: 'Los 15 shards sobreviven a la pérdida de una zona: ninguno tenía allí sus dos copias.',
+    apart: 'De nuevo, con cada réplica en una zona distinta de la de su maestro.',
+    zoned: 'Eso no ayuda contra el azar: las mismas diez caídas tumban igual {down} shards.',
+    end: [
+      'La zona 1 vuelve a quedarse sin luz.',
+      'Pero si lo que cae es la zona 1, cada shard tiene una copia en otra.',
+    ],
   },
   question: '¿Cuántos shards quedarán caídos?',
   options: {
@@ -28,10 +32,11 @@ export default {
   },
   result: '{down} de 15',
   why:
-    'Perder una zona afecta como mucho a una copia por shard. Las caídas al azar afectaron a las dos en el ' +
-    '{loses} de {runs} ejecuciones, con o sin zonas.',
+    'Perder una zona afecta como mucho a una copia por shard y deja una mayoría de maestros. Diez caídas al ' +
+    'azar tumbaron algún shard en el {loses} de {runs} ejecuciones.',
   takeaway: 'Separa maestro y réplica en dominios de fallo distintos.',
   teacher:
+    'El ajuste que detiene todo el clúster es cluster-require-full-coverage. ' +
     'Cae un tercio de los maestros, y cerca de un tercio de ellos pierde también su réplica. Contra caídas ' +
     'independientes no ayudan las zonas, sino más réplicas. Doce clústeres reales de 30 nodos que perdieron ' +
     'diez, pero ningún shard entero, se recuperaron en 3,6 a 5,5 segundos. Valkey aspira a 2000 nodos con un ' +

@@ -2,18 +2,20 @@ export default {
   name: 'Redis: una partición breve',
   goal: 'Predecir cómo interactúan los temporizadores de un detector de fallos con una partición breve.',
   setup:
-    'El maestro 1 de Redis queda aislado 3 s y lo marcan como FAIL poco antes de repararse la red. La marca ' +
-    'dura 4 s, aunque el nodo responda. Su réplica, el nodo 4, pide votos menos de 1 s después de la marca.',
+    'El maestro 1 de Redis queda aislado 3 s. El plazo es de 2 s, así que los demás lo marcan como FAIL. La ' +
+    'red se repara y el nodo 1 vuelve a responder antes de que su réplica, el nodo 4, pida votos.',
   steps: {
-    calm: 'El nodo 1 es maestro y el 4 es su réplica. El tiempo de espera es de 2 s.',
-    cut: 'Aislado 3 s, el nodo 1 sospecha de todos (?). Lo marcan como FAIL (!) por dos tiempos de espera.',
-    guess: 'La red se repara antes de que el nodo 4 pida votos. El nodo 1 puede volver a responder.',
-    heal: [
-      'Todos vuelven a alcanzar al nodo 1.',
-      'FAIL sigue vigente y el nodo 4 gana {late} después. Por un momento, ambos reclaman las claves.',
+    calm: 'El maestro 1 tiene un tercio de los slots (grupos de claves). El nodo 4 es su réplica.',
+    cut: 'Una partición aísla al nodo 1. Tres segundos después, el nodo 2 lo tiene por FAIL.',
+    heal: ['La partición termina.', 'El nodo 1 responde, pero un maestro con slots sigue en FAIL dos plazos de 2 s.'],
+    guess: 'El nodo 1 ha vuelto, y el nodo 4 aún no ha pedido el voto a los maestros.',
+    vote: ['El nodo 4 pide votos.', 'Los maestros 2 y 3 mantienen el FAIL, así que votan al nodo 4.'],
+    clear: [
+      'El nodo 2 envía otro PING al nodo 1.',
+      'El nodo 1 ya no tiene slots, y su siguiente PONG anula el FAIL antes de tiempo.',
     ],
-    after: 'El nodo 2 avisa al 1 de que las claves cambiaron de dueño, y el 1 pasa a ser réplica del 4.',
-    end: 'La marca FAIL duró más que la partición. Solo se anuló cuando el nodo 1 perdió sus claves.',
+    after: 'El nodo 1 nunca se cayó, pero ahora es réplica del nodo 4.',
+    end: 'La partición terminó antes de la votación, pero la marca FAIL no.',
   },
   question: '¿Quién acabará sirviendo las claves del nodo 1?',
   options: {
@@ -29,9 +31,14 @@ export default {
   labels: {
     clock: 'Tiempo desde el corte',
     cut: 'El nodo 1 está aislado',
-    timeout: 'Tiempo de espera',
-    mark: 'Plazo del FAIL del nodo 1',
+    timeout: 'Plazo hasta la sospecha',
+    mark: 'Nodo 2: FAIL por 2 plazos',
+    other: 'El nodo 3 también',
+    kept: 'PONG del 1: sigue el FAIL',
+    waiting: 'El nodo 4 espera cerca de 1 s para pedir votos',
     election: 'El nodo 4 espera y gana',
+    cleared: 'PONG, sin slots: fin del FAIL',
+    votes: 'Votos para la réplica 4',
   },
   teacher:
     'En los seis clústeres reales probados con estos ajustes, el maestro perdió su papel entre 0,5 y 1,3 ' +

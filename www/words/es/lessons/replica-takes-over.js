@@ -3,27 +3,24 @@ export default {
   goal: 'Seguir cómo la sospecha de un nodo se convierte en una decisión del clúster y estimar cuánto tarda.',
   setup:
     'Tres maestros de Redis se reparten las claves y cada uno tiene una réplica. Se sospecha de un nodo tras 2 ' +
-    's sin respuesta, y elegir a su réplica lleva cerca de 1 s. El maestro 1 se cae.',
+    's sin respuesta. El maestro 1 se cae.',
   steps: {
-    shares: 'Redis Cluster: tres maestros se reparten las claves. Cada uno tiene una réplica de reserva.',
+    shares: 'Redis agrupa las claves en slots. Se los reparten tres maestros, cada uno con su réplica.',
     guess: 'El nodo 1 va a caerse. Se sospecha de un nodo tras 2 s de silencio.',
-    kill: [
-      'El nodo 1 se cae. Un tercio de las claves queda sin maestro.',
-      'Tras 2 s de silencio, el maestro 2 marca al nodo 1 como PFAIL: posible fallo. Uno solo no basta.',
-    ],
+    kill: ['El nodo 1 se cae.', 'Tras 2 s sin respuesta, el maestro 2 marca al nodo 1 como PFAIL: posible fallo.'],
     report: [
       'Cada PING y PONG indica de qué nodos sospecha su emisor.',
-      'El maestro 3 también avisa de PFAIL. Coinciden dos de tres maestros: PFAIL pasa a FAIL.',
+      'El PING del maestro 3 también avisa de PFAIL. Con mayoría, pasa a FAIL: muerto.',
     ],
     broadcast: [
       'El maestro 2 avisa a los demás.',
-      'El maestro 2 difunde FAIL y los demás lo aceptan sin esperar a reunir su propia mayoría.',
+      'El maestro 2 difunde FAIL. Los demás, como el 3 y el 4, lo aceptan al instante.',
     ],
     vote: [
       'La réplica, el nodo 4, espera un poco y pide el voto a los maestros.',
       'La réplica 4 logra 2 de 3 votos y toma el relevo, {outage} tras la caída.',
     ],
-    back: ['El nodo 1 se reinicia.', 'El nodo 1 vuelve como réplica del nodo 4.'],
+    back: ['El nodo 1 se reinicia.', 'Los slots ya son del nodo 4, así que el nodo 1 vuelve como su réplica.'],
     end: ['El mismo relevo otra vez, con un solo reloj.', 'Sospecha, acuerdo y elección: el relevo llevó {outage}.'],
   },
   question: '¿Cuándo vuelven a servirse sus claves?',
@@ -33,15 +30,19 @@ export default {
     minute: 'En cerca de un minuto',
     never: 'Cuando vuelva el nodo 1',
   },
-  why: 'Lo más largo es el tiempo de espera. El acuerdo añade hasta la mitad de él, y la elección, cerca de 1 s.',
+  why: 'Sospechar lleva todo el plazo. Los siguientes PING avisan, y la réplica espera cerca de 1 s.',
   takeaway: 'El gossip detecta el fallo; la mayoría decide.',
   labels: {
     reports: 'Maestro 2: PFAIL sobre el nodo 1',
     votes: 'Votos para la réplica 4',
     clock: 'Tiempo desde la caída del nodo 1',
+    ping: 'El maestro 2 envía un PING al 1',
+    silence: 'Plazo: no llega el PONG',
+    pfail: 'Al revisarlo, marca PFAIL',
+    report: 'PING: 1 es PFAIL',
     suspect: 'Sospecha: hasta el primer PFAIL',
     agree: 'Acuerdo: hasta FAIL',
-    elect: 'Elección: hasta el relevo',
+    elect: 'Elección: el nodo 4 espera y gana',
   },
   teacher:
     'Cada nodo lleva su propio recuento, así que una réplica puede ser la primera en ver la mayoría; con esta ' +

@@ -6,16 +6,18 @@ export default {
     'Se caen dos de cinco maestros de Redis. Sus réplicas piden votos en la misma época (ronda electoral), y ' +
     'cada maestro vota una vez por época. Una réplica necesita la mayoría de los cinco maestros.',
   steps: {
-    calm: 'Cinco maestros tienen una réplica cada uno. Un relevo exige la mayoría de todos los maestros.',
-    kill: ['Los maestros 1 y 2 se caen a la vez.', 'Los maestros 1 y 2 pasan a FAIL. Quedan tres para votar.'],
-    rule: 'Cada réplica espera y pide votos. Con el mismo rango, solo las separa una espera al azar.',
-    guess: 'Las réplicas 6 y 7 se presentan en la misma época (ronda). Cada maestro vota una vez por época.',
-    split: 'Cada maestro vota la primera petición. El nodo 6 logra dos votos y el 7, uno; hacen falta tres.',
-    vote: [
-      'Las dos réplicas dejan pasar cuatro tiempos de espera antes de reintentar.',
-      'Reintentan en épocas distintas y ganan las dos réplicas.',
+    calm: 'Cinco maestros se reparten los slots (grupos de claves). Cada uno tiene una réplica.',
+    kill: [
+      'Los maestros 1 y 2 se caen a la vez.',
+      'Los maestros 1 y 2 caen y se dan por muertos: FAIL. Quedan tres para votar.',
     ],
-    end: 'Tras el voto dividido, esperar al reintento ocupó casi toda la interrupción.',
+    rule: 'Cada réplica espera y abre una ronda electoral, o época. Si es la única, su rango es 0.',
+    ask: ['Las dos réplicas esperan.', 'Por azar, las dos esperas terminan casi a la vez.'],
+    guess: 'Ambas piden votos en la época {splitEpoch}. Los maestros 3, 4 y 5 votan una vez por época.',
+    split: 'La primera petición se lleva el voto. Ninguna réplica llega a 3 de 5.',
+    wait: 'Tras una elección fallida, una réplica debe esperar cuatro plazos.',
+    vote: ['Cada réplica sortea una nueva espera.', 'Reintentan en momentos y épocas distintos, y ganan las dos.'],
+    end: ['La misma ejecución, con un solo reloj.', 'Esperar al reintento ocupó la mayor parte de la interrupción.'],
   },
   question: 'Si los votos quedan dos a uno, ¿qué réplica gana?',
   options: {
@@ -24,20 +26,22 @@ export default {
     neither: 'Ninguna',
   },
   why:
-    'Cada réplica espera un tiempo al azar, así que rara vez coinciden: el {collide} de {runs} ejecuciones ' +
-    'necesitó otro intento.',
+    'La mayoría cuenta también a los maestros caídos. Con la espera al azar, solo el {collide} de {runs} ' +
+    'ejecuciones necesitó otro intento.',
   takeaway: 'Un voto por época es seguro, pero puede costar tiempo.',
   labels: {
-    split: 'Votos en la época {splitEpoch}',
-    retry: 'Votos en las épocas {firstEpoch} y {secondEpoch}',
-    clock: 'El nodo 7, desde la caída',
-    detect: 'Hasta el FAIL de su maestro',
-    delay: 'Espera al azar',
-    wait: 'Voto dividido: espera y reintento',
+    votes: 'Votos de cada réplica',
+    request: 'época {splitEpoch}',
+    clock: 'Tiempo desde la caída (plazo: 2 s)',
+    detect: 'Hasta que el nodo 7 marca FAIL',
+    delay6: 'El nodo 6 espera 0,5 s + azar y pide',
+    delay7: 'El nodo 7 espera 0,5 s + azar y pide',
+    backoff: 'Sin mayoría: espera 4 plazos',
+    retry: 'Espera 0,5 s + azar, pide y gana',
   },
   teacher:
     'La semilla se eligió por su voto dividido. De 24 clústeres reales que perdieron a la vez dos de seis ' +
     'maestros, uno necesitó 13,2 segundos y los demás, de 3,7 a 4,7 segundos. Raft usa una espera aleatoria por ' +
     'el mismo motivo. Más latencia causa más colisiones; aquí es de 5 a 15 ms.',
-  next: 'Apaga tres de los cinco maestros. ¿Cuántos votos puede reunir una réplica?',
+  next: 'Apaga tres maestros. ¿Puede ganar alguna réplica?',
 };
