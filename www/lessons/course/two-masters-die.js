@@ -68,7 +68,7 @@ export default {
       kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 crash and are marked dead: FAIL. Three are left to vote.'],
       rule: 'Each replica waits, then starts an election round, or epoch. A sole replica has rank 0.',
       ask: ['Both replicas wait.', 'By chance, the two random waits end at almost the same moment.'],
-      guess: 'Both broadcast requests in epoch {splitEpoch}. Masters 3, 4 and 5 each vote once per epoch.',
+      guess: 'Replicas 6 and 7 ask all nodes in epoch {splitEpoch}. Only masters vote, once per epoch.',
       split: 'The first request to arrive gets the vote. Neither replica reaches 3 of 5.',
       wait: 'After a failed election, a replica must wait four timeouts to retry.',
       vote: ['Each replica draws a new random wait.', 'They retry at different times, in separate epochs, and both win.'],

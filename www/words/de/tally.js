@@ -11,7 +11,7 @@ export const tally = {
     report: 'Meldung erhalten',
     asked: 'gefragt',
     refused: 'keine Stimme',
-    spent: 'schon vergeben',
+    spent: 'vergeben',
     vote: 'Stimme',
   },
   total: (/** @type {number} */ count, /** @type {number} */ all) => `${count} von ${all}`,
