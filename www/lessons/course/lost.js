@@ -7,7 +7,7 @@ const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
 /** @type {import('../types.js').Shown[]} */
 const LAST_REPAIR = [
   { ...EXCHANGE, title: 'before', nodes: [LAST], earlier: true, neutral: true },
-  { ...EXCHANGE, title: 'after', nodes: [LAST, PEER], messages: 2, weight: 3 },
+  { ...EXCHANGE, title: 'after', nodes: [LAST, PEER], messages: 2, weight: 2.2 },
 ];
 
 /** @param {import('../types.js').Moment} moment */

@@ -75,7 +75,8 @@ export default {
       does: ['partition 1-4 | 5-8', 'inject 1 {pizza}', 'inject 5 {sushi}'],
       until: '5340 ms',
       duration: 7,
-      view: { traffic: { senders: NODES.slice(4), kinds: ['push'] } },
+      // Node 8's last arrow would cover node 7's.
+      view: { traffic: { senders: [5, 6, 7], kinds: ['push'] } },
     },
     {
       name: 'guess',
@@ -92,7 +93,7 @@ export default {
       duration: 3,
       show: [
         { ...EXCHANGE, title: 'before', nodes: [STALE], earlier: true, neutral: true },
-        { ...EXCHANGE, title: 'after', nodes: [STALE, FRESH], messages: 2, weight: 3 },
+        { ...EXCHANGE, title: 'after', nodes: [STALE, FRESH], messages: 2, weight: 2.2 },
       ],
     },
     { name: 'end', until: 'all know', duration: 2, show: [{ kind: 'plot', plot: 'informed' }] },

@@ -15,7 +15,7 @@ export function realTree({ frame, deliveries }) {
     duplicate,
     children: deliveries
       .filter(({ from }) => from === node && !duplicate)
-      .sort((a, b) => a.to - b.to)
+      .sort((a, b) => a.at - b.at || a.to - b.to)
       .map(({ to, at }) => branch(to, at, frame.parent[to - 1] !== node || frame.heard_at[to - 1] !== at)),
   });
   const writer = frame.heard_at.findIndex((at, i) => at >= 0 && frame.parent[i] === 0);

@@ -93,7 +93,6 @@ export default {
       `Mittelwert ${decimal(mean, 1)}; Spanne ${count(min)}–${count(max)}.`,
     idealTree: 'Idealer Baum',
     realTree: 'Zufällige Partner',
-    total: 'gesamt',
     duplicates: (/** @type {number} */ n) => plural(n, { one: '# Duplikat', other: '# Duplikate' }),
     unreached: (/** @type {number} */ n) => `${count(n)} nie erreicht`,
     received: 'Nachrichten/s',

@@ -92,7 +92,6 @@ export default {
       `Mean ${decimal(mean, 1)}; range ${count(min)}–${count(max)}.`,
     idealTree: 'Ideal tree',
     realTree: 'Random peers',
-    total: 'total',
     duplicates: (/** @type {number} */ n) => plural(n, { one: '# duplicate', other: '# duplicates' }),
     unreached: (/** @type {number} */ n) => `${count(n)} never reached`,
     received: 'messages per second',

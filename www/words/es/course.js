@@ -94,7 +94,6 @@ export default {
       `Media ${decimal(mean, 1)}; rango ${count(min)}–${count(max)}.`,
     idealTree: 'Árbol ideal',
     realTree: 'Pares al azar',
-    total: 'total',
     duplicates: (/** @type {number} */ n) => plural(n, { one: '# duplicado', other: '# duplicados' }),
     unreached: (/** @type {number} */ n) => `${count(n)} sin informar`,
     received: 'mensajes/s',
