@@ -107,7 +107,7 @@ export default {
       crashed: 'abgestürzt',
       down: 'Shard ausgefallen',
     },
-    serves: 'Antwortet?',
+    serves: 'Aktiv?',
     no: 'nein',
     rejecting: (/** @type {number} */ nodes) => `${count(nodes)} laufende Knoten lehnen alle Anfragen ab`,
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
