@@ -19,6 +19,13 @@ test('the spread of a join is a tree of delivered messages from the new node to 
   for (const canvas of [PROJECTOR, PHONE]) assert.deepEqual(overlaps((await view(source, spec, canvas)).markup), []);
 });
 
+test('a spread with an end shows only the nodes that know by now', async () => {
+  const source = traced('protocol swim; nodes 8; at 2s leave 3', 2.001);
+  const { data, all } = await view(source, { kind: 'spread', subject: 3, belief: 'left', since: 2e6, until: 6e6 });
+  assert.equal(data.length, 8);
+  assert.deepEqual(all(/data-node="(\d+)"/g), ['3']);
+});
+
 test('a state card takes its title, and the order and names of its rows, from the spec', async () => {
   const source = play('protocol consul; nodes 5', 2);
   const rowLabels = { 'node 4': 'Member', 'service on node 4': 'Entry' };

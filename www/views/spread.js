@@ -8,6 +8,7 @@ import { textWidth } from './text.js';
 import { loadEvents } from './trace-events.js';
 
 /**
+ * With `until`, the whole tree is laid out at once and revealed as the clock moves.
  * @typedef {object} SpreadOptions
  * @property {number} subject The node that the change is about.
  * @property {import('./trace.js').Verdict} belief What the others come to believe of it.
@@ -47,8 +48,10 @@ function arrange(informed) {
 
 /** @type {import('./types.js').ViewKind<SpreadSpec, Informed[]>} */
 export const spreadView = {
+  animated: true,
+
   async load(source, spec) {
-    const events = await loadEvents(source, { ...spec, nodes: [] });
+    const events = await loadEvents(source, { ...spec, nodes: [], ahead: spec.until !== undefined });
     /** @type {Map<number, Informed>} */
     const informed = new Map();
     for (const { kind, node, peer, belief, at, adopted, cause } of events) {
@@ -63,7 +66,7 @@ export const spreadView = {
     return [...informed.values()];
   },
 
-  draw(informed, spec, { width, height }) {
+  draw(informed, spec, { width, height, clock }) {
     const head = heading(spec.title ?? '', width);
     const { places, lanes, depth } = arrange(informed);
     const pitch = (height - head.height) / Math.max(1, lanes);
@@ -84,18 +87,21 @@ export const spreadView = {
         ${message(toward(start, end, radius + 4), toward(end, start, radius + 4), 'news')}
         ${label((start.x + end.x) / 2, (start.y + end.y) / 2 + offset, name, { ...style, anchor: 'middle' })}</g>`;
     };
-    const marker = (/** @type {Informed} */ { node, at }) => {
+    const marker = (/** @type {Informed} */ { node, at, from }) => {
       const { x, y } = center(node);
+      // On a narrow screen, an arrow that comes from below would end under the label.
+      const side = from && center(from).y - y > spacing ? -1 : 1;
       return [
         disc({ x, y }, radius, { node, status: 'current' }),
-        label(x, y + radius + 17, timeText(at, 2), { color: COLOR.soft, anchor: 'middle', halo: true }),
+        label(x, y + side * (radius + 17), timeText(at, 2), { color: COLOR.soft, anchor: 'middle', halo: true }),
       ];
     };
-    const told = informed.filter(({ from }) => from);
+    const past = informed.filter(({ at }) => spec.since + at <= clock);
+    const told = past.filter(({ from }) => from);
     return {
       title: spec.title || words.sequence.title,
       description: told.map(({ node, from, via, at }) => `${timeText(at, 2)}: ${from} → ${node} ${via}.`).join(' '),
-      body: [head.body, told.map(arrow), informed.map(marker)],
+      body: [head.body, told.map(arrow), past.map(marker)],
     };
   },
 };

@@ -6,15 +6,16 @@
 const MAX_EVENTS = 20_000;
 
 /**
- * Returns what `nodes` did from `since` to `until` or the present, whichever comes first.
+ * Returns what `nodes` did from `since` to `until` or the present, whichever comes first. `ahead` reads on
+ * to `until`, for a view that lays out its whole window at once.
  * @param {import('./types.js').Source} source
- * @param {{ nodes: number[], since?: number, until?: number }} window
+ * @param {{ nodes: number[], since?: number, until?: number, ahead?: boolean }} window
  * @returns {Promise<TraceEvent[]>}
  */
-export async function loadEvents({ client, run }, { nodes, since = 0, until = Infinity }) {
+export async function loadEvents({ client, run }, { nodes, since = 0, until = Infinity, ahead }) {
   const { acts, shown } = run;
   if (shown.now < since) return [];
-  const query = { nodes, since, until: Math.min(until, shown.now), capacity: MAX_EVENTS };
+  const query = { nodes, since, until: ahead ? until : Math.min(until, shown.now), capacity: MAX_EVENTS };
   while (run.acts === acts) {
     const { result } = await client.ask('trace', query);
     if (result) return result;

@@ -19,7 +19,7 @@ export default {
     steps: {
       meet: ['Node 3 publishes a shop’s address: {oak}.', 'You can ask any node for the shop’s address: {oak}.'],
       guess: 'Node 3 will change it to {elm}. One push-pull round later, a client asks node 8.',
-      move: ['Node 3 publishes the new address.', 'Node 8 still answers {oak}. This is called a stale read.'],
+      move: ['Node 3 publishes the new address.', 'One round later, node 8 still answers {oak}. This is called a stale read.'],
       late: ['The update keeps spreading.', 'Node 8 learns the new address {late} after the move.'],
       apart: [
         'Node 8 is cut off, and the shop moves to {lake}.',
@@ -56,12 +56,12 @@ export default {
   steps: [
     { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know' },
     { name: 'guess', asks: ['new', 'old', 'relay', 'pass'] },
-    { name: 'move', does: [`inject ${SHOP} "{elm}"`], until: '1 round', reveals: true },
-    { name: 'late', on: 'main', until: `node ${ASKED} knows` },
+    { name: 'move', does: [`inject ${SHOP} "{elm}"`], until: '1 round', reveals: true, view: { traffic: { nodes: [SHOP] } } },
+    { name: 'late', on: 'main', until: `node ${ASKED} knows`, view: { traffic: { nodes: [ASKED], kinds: ['exchange'] } } },
     { name: 'apart', on: 'main', does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`], until: '10 rounds', duration: 8 },
-    { name: 'heal', on: 'main', does: ['heal'], until: 'all know' },
+    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', view: { traffic: { nodes: [ASKED] } } },
     { name: 'seeds', on: 'main', show: [{ figure: 'histogram' }] },
-    { name: 'end', on: 'stale', view: { traffic: { kinds: [] } } },
+    { name: 'end', on: 'stale' },
   ],
   casts: { stale: {} },
   slider: {
@@ -70,7 +70,7 @@ export default {
     initial: '1',
     facts: ({ end }) => ({ informed: count(end.frame.knows) }),
   },
-  view: { focus: [ASKED], rounds: true },
+  view: { focus: [ASKED], traffic: { kinds: [] } },
   facts: ({ main }) => ({
     stale: count(unaware(main.move)),
     late: seconds(main.late.at - main.move.from),

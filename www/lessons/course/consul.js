@@ -1,13 +1,36 @@
+import { BELIEF } from '../../engine/frame.js';
 import { seconds } from '../../words/words.js';
 
 /** @import { Moment, Take, ViewSpec } from '../types.js' */
 
 /** The service runs on nodes 4 and 8. `SERVER` is the one that both clients ask in this seed. */
 const [LEADER, SERVER, SURVIVOR, FIRST, SECOND, VICTIM] = [1, 2, 4, 5, 6, 8];
+/** The first node to probe node 8 after its crash, in this seed. */
+const PROBER = 2;
 const SERVICE = 4;
 
-const CARDS = { kind: 'state', neutral: true, versions: false };
-const RECORDS = { ...CARDS, keys: [`node ${VICTIM}`, `service on node ${VICTIM}`], messages: 0 };
+const SERVERS = [LEADER, SERVER, 3];
+
+const CARDS = { kind: 'state', neutral: true, versions: false, title: '' };
+const ENTRIES = { [`service on node ${SURVIVOR}`]: 'survivor', [`service on node ${VICTIM}`]: 'victim' };
+const CATALOGS = { ...CARDS, nodes: SERVERS, rowLabels: ENTRIES, title: 'catalog' };
+/** What the leader's member list and its catalog say about the node that crashes. */
+const RECORDS = {
+  ...CARDS,
+  nodes: [LEADER],
+  rowLabels: { [`node ${VICTIM}`]: 'inList', [`service on node ${VICTIM}`]: 'inCatalog' },
+  cardLabels: { [LEADER]: 'about' },
+};
+/** @type {ViewSpec} */
+const CHAIN = {
+  kind: 'sequence',
+  why: { node: LEADER, about: { node: VICTIM } },
+  nodes: [PROBER, LEADER, VICTIM],
+  since: 'crash',
+  messageKinds: ['ping', 'indirect-ping', 'gossip'],
+  relative: true,
+  weight: 2,
+};
 const SUSPECTED = /** @type {const} */ ({ kind: 'verdict', peer: VICTIM, belief: 'suspect' });
 const DEAD = /** @type {const} */ ({ kind: 'verdict', node: LEADER, peer: VICTIM, belief: 'dead' });
 /** @type {ViewSpec} */
@@ -41,10 +64,10 @@ const lookup = (name, agent) => ({
     {
       ...CARDS,
       nodes: [agent, SERVER],
-      keys: ['role', 'healthy nodes', `service on node ${SURVIVOR}`, `service on node ${VICTIM}`],
-      messageKinds: ['found'],
+      rowLabels: { 'healthy nodes': 'result', ...ENTRIES },
+      cardLabels: { [agent]: 'client', [SERVER]: 'server', ask: 'query' },
+      messageKinds: ['ask', 'found'],
       since: name,
-      title: 'answer',
     },
   ],
 });
@@ -78,41 +101,55 @@ export default {
       'lookups from a catalog that lists the service “web” on nodes 4 and 8. Node 8 crashes, and node 6 looks up ' +
       '“web” right away.',
     steps: {
-      agents: 'All Consul agents gossip about who is alive. Only the servers keep a catalog of services.',
+      agents: 'Consul runs an agent on every node. Each keeps a member list, updated by gossip.',
+      catalog: 'Only servers keep the catalog. It lists the service “web” on node 4 as passing (healthy).',
       register: [
-        'The service “web” runs on node 4. Node 8 registers it too.',
-        'Node 8 registers “web”; 8:1 is its first write. The leader, node 1, copies it without gossip.',
+        'Node 8 starts “web” too, and registers it.',
+        'Node 8 registers “web” too. Server 1, the leader, copies the entry by Raft, not gossip.',
       ],
       lookup: [
         'Node 5 looks up “web”.',
-        'Any agent can look up “web”. It asks a server, which answers: nodes 4 and 8.',
+        'Any agent can look up “web”: it asks a server, which answers from its catalog.',
       ],
       guess: 'Node 8 is about to crash. Right afterward, node 6 will look up “web”.',
       crash: 'Node 8 crashes. Every other agent still thinks that it is alive.',
-      stale: ['Node 6 looks up “web”.', 'The answer still includes node 8, because the catalog still says “passing”.'],
+      stale: [
+        'Node 6 looks up “web”.',
+        'The answer still includes crashed node 8, because the catalog still says “passing”.',
+      ],
       suspect: [
         'The agents keep probing each other.',
-        'Gossip tells node 1 that node 8 is suspected. The catalog still says “passing”.',
+        'A probe fails, and gossip tells the leader. A suspicion does not change the catalog.',
       ],
       dead: [
         'Node 8 has a few seconds to refute the suspicion.',
-        'Node 8 is declared dead. The leader, node 1, marks its service “critical” in the catalog.',
+        'Once node 8 is declared dead, the leader marks it “critical” in the catalog.',
       ],
       copy: [
         'The leader replicates the change.',
-        'The leader copies that change to the other servers, again without gossip.',
+        'This rule links gossip to the catalog. The leader copies the change to servers 2 and 3.',
       ],
       gone: ['Node 6 asks again.', 'Lookups skip critical entries, so the answer is now node 4 alone.'],
-      end: 'Node 8 stayed in the answers for {delay}, until gossip declared it dead.',
+      end: 'Node 8 stayed in the answers for {delay}, until it was declared dead.',
     },
     question: 'Which nodes will the lookup return?',
-    options: { both: 'Nodes 4 and 8', survivor: 'Only node 4', none: 'None: the lookup fails' },
+    options: { both: 'Nodes 4 and 8', survivor: 'Only node 4', none: 'None' },
     why: 'Servers answer from the catalog without checking the node. The leader updates it when gossip reports a failure.',
     takeaway: 'Gossip tracks who is alive; the catalog says what runs where.',
     labels: {
-      answer: 'Where is “web”?',
-      records: 'Member list and catalog',
+      members: 'Member lists of a server and a client (excerpt)',
       catalog: 'Each server’s catalog',
+      survivor: 'web on 4',
+      victim: 'web on 8',
+      register: 'register “web”',
+      replicate: 'copy (Raft)',
+      client: 'Client: no catalog',
+      server: 'Server’s catalog',
+      query: 'Where is “web”?',
+      result: 'Nodes',
+      about: 'What it holds on node 8',
+      inList: 'Member list',
+      inCatalog: 'Catalog',
       clock: 'Time since node 8 crashed',
       probe: 'Gossip: not noticed yet',
       suspicion: 'Gossip: suspected',
@@ -126,12 +163,12 @@ export default {
       'The model has no such checks, and every agent starts with one service in the catalog, so node 8’s ' +
       'registration updates an existing entry.',
     slider: {
-      label: 'Suspicion multiplier',
-      result: 'With a suspicion multiplier of {value}, node 8 stays in the answers for {delay}.',
+      label: 'Minimum suspicion timeout (s)',
+      result: 'With a timeout of at least {value} s, node 8 stays in the answers for {delay}.',
     },
     next: 'Crash two of the three servers. Do lookups still work? Do registrations?',
   },
-  scenario: 'gossip 4; protocol consul; nodes 8; seed 11; set services 4; set suspicion-mult 4',
+  scenario: 'gossip 4; protocol consul; nodes 8; seed 897; set services 4; set suspicion-mult 4',
   view: { traffic: { kinds: [] }, countdowns: false },
   steps: [
     {
@@ -140,13 +177,17 @@ export default {
       show: [
         'stage',
         {
-          ...RECORDS,
-          keys: [`node ${SURVIVOR}`, `service on node ${SURVIVOR}`],
+          ...CARDS,
           nodes: [LEADER, FIRST],
-          title: 'records',
+          keys: [`node ${SURVIVOR}`, `node ${VICTIM}`],
+          messages: 0,
+          title: 'members',
         },
       ],
-      view: { traffic: { kinds: ['ping'] } },
+    },
+    {
+      name: 'catalog',
+      show: ['stage', { ...CATALOGS, rowLabels: { [`service on node ${SURVIVOR}`]: 'survivor' } }],
     },
     {
       name: 'register',
@@ -154,8 +195,20 @@ export default {
       does: [`inject ${VICTIM}`],
       until: '4 know',
       duration: 3,
-      show: ['stage', { kind: 'code', node: LEADER, listing: 'catalog' }],
-      view: { traffic: { kinds: ['register', 'replicate'] } },
+      show: [
+        {
+          kind: 'sequence',
+          nodes: [VICTIM, ...SERVERS],
+          messageKinds: ['register', 'replicate'],
+          messageLabels: { register: 'register', replicate: 'replicate' },
+          hide: ['timer', 'timeout', 'order', 'command', 'write', 'learn', 'state'],
+          neutral: true,
+          since: 'register',
+          until: 'register',
+          weight: 1.4,
+        },
+        CATALOGS,
+      ],
     },
     lookup('lookup', FIRST),
     { name: 'guess', on: 'main', asks: ['both', 'survivor', 'none'], view: { focus: [SECOND, VICTIM] } },
@@ -166,29 +219,28 @@ export default {
       on: 'main',
       until: { event: ['belief', 'accused'], node: LEADER, peer: VICTIM },
       duration: 4,
-      show: ['stage', { ...RECORDS, nodes: [LEADER], title: 'records' }],
-      view: { traffic: { nodes: [LEADER], kinds: ['gossip'] } },
+      show: [{ ...CHAIN, until: 'suspect' }, RECORDS],
     },
     {
       name: 'dead',
       on: 'main',
       until: { event: ['belief', 'accused'], node: LEADER, peer: VICTIM },
       duration: 4,
-      show: ['stage', { ...RECORDS, nodes: [LEADER], title: 'records' }],
+      show: [{ ...CHAIN, until: 'dead' }, RECORDS],
     },
     {
       name: 'copy',
       on: 'main',
       until: '100 ms',
       duration: 0.5,
-      show: ['stage', { ...RECORDS, keys: [`service on node ${VICTIM}`], nodes: [1, 2, 3], title: 'catalog' }],
-      view: { traffic: { kinds: ['replicate'] } },
+      show: [{ kind: 'code', node: LEADER, listing: 'catalog', payloads: false, weight: 1.4 }, CATALOGS],
     },
     lookup('gone', SECOND),
     { name: 'end', on: 'main', until: '2 s', duration: 1, show: [PHASES] },
   ],
   /** In this run, node 8 reaches the leader directly, between two of its heartbeats. */
-  casts: { registration: { dice: 145 } },
+  casts: { registration: { dice: 7 } },
+  // With up to ten nodes, the shortest timeout is this many probe intervals of 1 s.
   slider: { setting: 'suspicion-mult', values: ['2', '3', '4', '6', '8', '12'], initial: '4', facts: delayOf },
   facts: ({ main }) => delayOf(main),
   answer({ main }) {
@@ -203,5 +255,5 @@ export default {
   picked: ({ main }) =>
     [answerAt(main.lookup, FIRST), answerAt(main.stale, SECOND), answerAt(main.gone, SECOND)].every(
       ({ server }) => server === SERVER,
-    ),
+    ) && main.suspect.beliefs[(PROBER - 1) * main.suspect.frame.nodes + VICTIM - 1] === BELIEF.SUSPECT,
 };

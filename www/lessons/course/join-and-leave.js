@@ -1,26 +1,44 @@
 import { seconds } from '../../words/words.js';
 import { lasted } from '../reading.js';
 
-const [OBSERVER, LEFT, CRASHED, NEW] = [2, 3, 5, 8];
+const [LEFT, CRASHED, NEW] = [3, 5, 8];
+/** The first node to notice the crash, in this seed. */
+const OBSERVER = 8;
 /** The shortest suspicion timeout at this size. */
 const SUSPICION_US = 4e6;
-const CHANGES = ['join', 'leave', 'crash'];
 
 /**
- * Shows how the observer came to its verdict on `node` during a step.
- * @param {number} node
- * @param {string} step
- * @param {object} [filter]
- * @returns {Pick<import('../types.js').Step, 'show' | 'view' | 'duration'>}
+ * Returns how long each change took to reach every node.
+ * @param {import('../types.js').Take} take
  */
-function explaining(node, step, filter) {
-  const why = { node: OBSERVER, about: { node } };
-  return {
-    show: ['stage', { kind: 'sequence', why, since: step, until: step, relative: true, weight: 1.6, ...filter }],
-    view: { focus: [node], traffic: { kinds: [] } },
-    duration: 5,
-  };
-}
+const timesOf = ({ contact, join, leave, crash }) => ({
+  join: join.at - contact.from,
+  leave: lasted(leave),
+  crash: lasted(crash),
+});
+
+/**
+ * Shows who told whom that `subject` is alive or has left.
+ * @param {number} subject
+ * @param {string} belief
+ * @param {string} since
+ * @param {string} until
+ */
+const spread = (subject, belief, since, until) => ({
+  kind: 'spread',
+  subject,
+  belief,
+  since,
+  until,
+  messageLabels: { 'push-pull': 'request', gossip: belief },
+  title: 'spread',
+});
+
+/** @type {Pick<import('../types.js').Step, 'show' | 'view'>} */
+const CONTACT = {
+  show: ['stage', { ...spread(NEW, 'alive', 'contact', 'contact'), title: '' }],
+  view: { focus: [NEW] },
+};
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -33,69 +51,101 @@ export default {
       'Each of seven nodes keeps a list of the cluster’s members. Node 8 starts, knows only node 1’s address, and ' +
       'must end up on every list. Consider how many messages the busiest node would send in a cluster of 10,000.',
     steps: {
-      meet: 'Seven nodes form a cluster. Node 8 is not a member yet.',
-      guess: 'Node 8 is about to start. It knows only node 1’s address.',
-      join: [
-        'Node 8 starts and contacts node 1.',
-        'Node 8 joins through node 1, and gossip tells the rest in {join}. Here is one of its paths.',
-      ],
-      leave: [
-        'Node 3 announces that it is leaving.',
-        'Node 3 announces that it is leaving. Everyone knows in {leave}.',
-      ],
-      crash: ['Node 5 crashes without warning.', 'Node 5’s crash must be detected first, so it takes {crash}.'],
+      meet: 'Each of seven nodes keeps a member list. Node 8 is not on it yet.',
+      contact: ['Node 8 starts.', 'Node 8 starts and sends a join request to node 1.'],
+      guess: 'The other six nodes have not heard of node 8 yet.',
+      join: ['The nodes that know pass it on.', 'The news fans out by gossip, and everyone knows in {join}.'],
+      leave: ['Node 3 announces that it is leaving.', 'Node 3 announces that it is leaving. That spreads the same way, in {leave}.'],
+      crash: ['Node 5 crashes without warning.', 'A crash is not announced: a probe must fail, and a suspicion must time out.'],
       end: 'An announcement is much faster than a timeout.',
     },
     question: 'Which way of announcing node 8 scales best?',
     options: {
       self: 'Node 8 tells everyone',
       seed: 'Node 1 tells everyone',
-      gossip: 'Each node tells a few',
+      gossip: 'Each tells a few others',
     },
     why:
       'Joins and departures are updates, and spread by gossip. A crashed node announces nothing: a probe must ' +
       'fail and a suspicion must time out first.',
     takeaway: 'Leave gracefully: a crash costs a timeout.',
     labels: {
+      list: 'Node 1’s member list',
+      request: 'join request',
+      spread: 'Who told whom, and when (duplicates not shown)',
+      alive: 'gossip: 8 joined',
+      left: 'gossip: 3 left',
       times: 'Time until every node knows',
       join: 'Join: announced',
       leave: 'Leave: announced',
-      crash: 'Crash: failed probe, then suspicion timeout',
+      crash: 'Crash: failed probe, suspicion timeout, then gossip',
     },
-    teacher:
-      'Each diagram shows how the change reached node 2. A new node exchanges the full member list with its first' +
-      ' contact (push-pull). Any live member can be that contact; real deployments configure several. To keep the' +
-      ' picture small, a probe here has one helper and no TCP fallback. ' +
-      'In {missed} of runs, gossip misses a node, and the departure takes seconds too.',
+    teacher: 'Every node that hears of a change sends it to a few random peers; the trees show only the messages that ' +
+'were news. The join request is a push-pull: the two nodes exchange their full member lists. Any live ' +
+'member can be the contact, and real deployments configure several. The crash diagram shows the first node ' +
+'to notice. To keep it small, a probe here has one helper, no TCP fallback and a fixed suspicion timeout. ' +
+'In {missed} of runs, gossip misses a node, and the departure takes seconds too.',
     next: 'Restart node 5. How do the others learn that it is back?',
   },
   terms: ['membership'],
-  scenario: `gossip 4; protocol swim; nodes ${NEW}; seed 11; set absent 1; set indirect-checks 1; set tcp-fallback false`,
-  view: { focus: [NEW], traffic: { kinds: [] } },
+  scenario:
+    `gossip 4; protocol swim; nodes ${NEW}; seed 301; set absent 1; set detector suspicion; set indirect-checks 1; ` +
+    'set tcp-fallback false',
+  view: { traffic: { kinds: [] } },
   steps: [
-    { name: 'meet', until: '2 s', duration: 1 },
-    { name: 'guess', asks: ['self', 'seed', 'gossip'] },
+    {
+      name: 'meet',
+      until: '2 s',
+      duration: 1,
+      show: ['stage', { kind: 'state', nodes: [1], sections: ['members'], versions: false, neutral: true, title: 'list' }],
+    },
+    {
+      name: 'contact',
+      does: [`join ${NEW} via 1`],
+      until: { message: 'push-pull', from: NEW },
+      duration: 2,
+      ...CONTACT,
+    },
+    {
+      name: 'guess',
+      asks: ['self', 'seed', 'gossip'],
+      ...CONTACT,
+    },
     {
       name: 'join',
-      does: [`join ${NEW} via 1`],
       until: `node ${NEW} counts as alive`,
+      duration: 5,
       reveals: true,
-      ...explaining(NEW, 'join', { hide: ['counter'] }),
+      show: [spread(NEW, 'alive', 'contact', 'join')],
     },
-    { name: 'leave', does: [`leave ${LEFT}`], until: `node ${LEFT} counts as left`, ...explaining(LEFT, 'leave') },
+    {
+      name: 'leave',
+      does: [`leave ${LEFT}`],
+      until: `node ${LEFT} counts as left`,
+      duration: 5,
+      show: [spread(LEFT, 'left', 'leave', 'leave')],
+    },
     {
       name: 'crash',
       does: [`kill ${CRASHED}`],
       until: `node ${CRASHED} counts as dead`,
-      ...explaining(CRASHED, 'crash'),
+      duration: 5,
+      show: [
+        {
+          kind: 'sequence',
+          why: { node: OBSERVER, about: { node: CRASHED } },
+          since: 'crash',
+          until: 'crash',
+          relative: true,
+        },
+      ],
     },
     { name: 'end', show: [{ figure: 'bars', of: 'times' }] },
   ],
   bars: {
-    times: ({ main }) =>
-      CHANGES.map((label) => ({ label, value: lasted(main[label]), text: seconds(lasted(main[label])) })),
+    times: ({ main }) => Object.entries(timesOf(main)).map(([label, value]) => ({ label, value, text: seconds(value) })),
   },
-  facts: ({ main }) => Object.fromEntries(CHANGES.map((name) => [name, seconds(lasted(main[name]))])),
+  facts: ({ main }) => Object.fromEntries(Object.entries(timesOf(main)).map(([name, time]) => [name, seconds(time)])),
   answer: () => 'gossip',
   holds: ({ main: { join, leave, crash } }) =>
     join.came &&
@@ -103,7 +153,8 @@ export default {
     join.frame.up === NEW &&
     leave.frame.false_positives === 0 &&
     lasted(crash) > SUSPICION_US,
-  picked: ({ main: { join, leave } }) => lasted(join) < 1e6 && lasted(leave) < 1e6,
+  picked: ({ main: { contact, join, leave } }) =>
+    contact.frame.alive[NEW - 1] === 1 && lasted(join) < 1e6 && lasted(leave) < 1e6,
   odds: {
     missed: { share: 0.0225, runs: 400, happens: ({ main: { leave, crash } }) => lasted(leave) >= lasted(crash) / 2 },
   },

@@ -4,11 +4,21 @@ import { mournedBy } from '../reading.js';
 
 const CUT_OFF = 4;
 const OTHERS = [1, 2, 3, 5];
-const CHAIN = { kind: 'sequence', since: 'accuse', relative: true, weight: 2.2 };
+const CHAIN = { kind: 'sequence', since: 'accuse', weight: 2.2 };
 const ACCUSATION = { ...CHAIN, why: { node: CUT_OFF, about: { node: 1 } }, until: 'accuse' };
 const REFUTATION = { ...CHAIN, why: { node: 2, about: { node: 1 } }, since: 'refute', until: 'refute' };
-const VERDICT = { ...CHAIN, why: { node: 1, about: { node: CUT_OFF } }, until: 'verdict' };
-const DETOUR = { ...CHAIN, nodes: [CUT_OFF, 2, 1], startedBy: [CUT_OFF], since: 'detour', until: 'detour' };
+const SUSPICION = { ...CHAIN, why: { node: 1, about: { node: CUT_OFF } }, until: 'refute' };
+const UNHEARD = {
+  ...CHAIN,
+  nodes: [1, CUT_OFF],
+  startedBy: [1],
+  messageKinds: ['gossip'],
+  subject: CUT_OFF,
+  hide: ['timer', 'counter', 'command'],
+  since: 'refute',
+  until: 'verdict',
+};
+const DETOUR = { ...CHAIN, nodes: [CUT_OFF, 2, 1], startedBy: [CUT_OFF], relative: true, since: 'detour', until: 'detour' };
 
 /** Whether every other node has declared the cut-off node dead, and no one else. */
 const agree = (/** @type {import('../types.js').Moment} */ moment) =>
@@ -30,11 +40,9 @@ export default {
       guess: 'A worse rule: node 4 can send, but receives nothing.',
       accuse: ['Node 4 probes node 1.', 'No ack reaches node 4, so it suspects healthy node 1.'],
       refute: 'Node 1 hears that it is suspected, and refutes it.',
-      verdict: [
-        'Meanwhile, the others probe node 4.',
-        'Nothing reaches node 4, so it can’t refute a suspicion and is declared dead.',
-      ],
-      end: 'Node 4 still suspects all the others (?), but they have declared it dead (!).',
+      suspect: 'Meanwhile, no ping reaches node 4, so node 1 suspects it.',
+      verdict: ['Node 1 gossips its suspicion.', 'Node 4 never hears the suspicion, so it can’t refute it and is declared dead.'],
+      end: 'Node 4 is still running, but it is dead on every other node’s member list.',
     },
     question: 'Which nodes will the other four declare dead?',
     options: {
@@ -56,7 +64,7 @@ export default {
   terms: ['falsePositive'],
   scenario:
     'gossip 4; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; set tcp-fallback false',
-  view: { focus: [CUT_OFF], traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack', 'indirect-ping'] } },
+  view: { traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack', 'indirect-ping'] } },
   steps: [
     {
       name: 'pair',
@@ -65,7 +73,7 @@ export default {
       until: { message: 'ping', from: CUT_OFF, to: 1 },
       duration: 2,
     },
-    { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: ['stage', DETOUR] },
+    { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: [DETOUR] },
     { name: 'guess', on: ['main', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], asks: ['none', 'one', 'all'] },
     {
       name: 'accuse',
@@ -75,26 +83,32 @@ export default {
       show: [ACCUSATION],
     },
     { name: 'refute', on: 'main', until: '800 ms', duration: 4, show: [REFUTATION] },
+    { name: 'suspect', on: 'main', show: [SUSPICION] },
     {
       name: 'verdict',
       on: 'main',
-      until: `node ${CUT_OFF} counts as dead`,
+      until: `node 1 declares node ${CUT_OFF} dead`,
       duration: 5,
       reveals: true,
-      show: [VERDICT],
+      show: [UNHEARD],
     },
-    { name: 'end', on: ['main', 'heartbeat'], until: '8 s', duration: 1, view: { traffic: { kinds: [] }, countdowns: false } },
+    {
+      name: 'end',
+      on: ['main', 'heartbeat'],
+      until: '8 s',
+      duration: 1,
+      show: [{ kind: 'state', nodes: OTHERS, sections: ['members'], versions: false, neutral: true, since: 'end', title: '' }],
+    },
   ],
   casts: { link: {}, heartbeat: { protocol: 'heartbeat' } },
   facts: ({ heartbeat }) => ({ heartbeat: count(mournedBy(heartbeat.end, CUT_OFF).length) }),
-  answer: ({ main: { verdict } }) => (agree(verdict) ? 'one' : verdict.came ? 'all' : 'none'),
+  answer: ({ main: { verdict, end } }) => (agree(end) ? 'one' : verdict.came ? 'all' : 'none'),
   holds: ({ main, link, heartbeat }) =>
-    agree(main.verdict) &&
+    agree(main.end) &&
     link.detour.frame.false_suspicions === 0 &&
     OTHERS.every((node) => mournedBy(heartbeat.end, node).length === 0),
-  picked: ({ main: { accuse, refute, end } }) =>
+  picked: ({ main: { accuse, refute } }) =>
     accuse.beliefs[(CUT_OFF - 1) * accuse.frame.nodes] === BELIEF.SUSPECT &&
     refute.frame.suspect[0] === 1 &&
-    OTHERS.every((node) => end.beliefs[(CUT_OFF - 1) * end.frame.nodes + node - 1] === BELIEF.SUSPECT) &&
-    agree(end),
+    refute.beliefs[CUT_OFF - 1] === BELIEF.SUSPECT,
 };

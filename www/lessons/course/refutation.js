@@ -31,7 +31,7 @@ export default {
         'Node 3 gossips that it is alive.',
         '“Alive” at incarnation {after} overrides “suspect” at incarnation {before}.',
       ],
-      end: 'Node 3 refuted the suspicion before it timed out.',
+      end: 'Node 3 refuted the suspicion, so it was never declared dead.',
     },
     question: 'What reliably shows which claim is newer?',
     options: {
@@ -51,7 +51,7 @@ export default {
   },
   terms: ['incarnation'],
   scenario: 'gossip 4; protocol swim; nodes 4; seed 36; set detector suspicion; set tcp-fallback false',
-  view: { focus: [3], traffic: { kinds: [] } },
+  view: { traffic: { kinds: [] } },
   steps: [
     {
       name: 'pause',
@@ -61,10 +61,16 @@ export default {
       show: ['stage', SUSPICION],
     },
     { name: 'guess', asks: ['last', 'clock', 'counter'], show: ['stage', SUSPICION] },
-    { name: 'spread', until: '1 s', duration: 3, reveals: true, show: ['stage', SPREAD] },
-    { name: 'refute', does: ['thaw 3'], until: '5 ms', duration: 1, show: ['stage', REFUTATION] },
-    { name: 'rule', show: ['stage', { kind: 'code', node: 3, listing: 'suspicion', weight: 1.6 }] },
-    { name: 'cleared', until: 'node 3 counts as alive', duration: 4, show: ['stage', REFUTATION] },
+    { name: 'spread', until: '1 s', duration: 3, reveals: true, show: [SPREAD] },
+    { name: 'refute', does: ['thaw 3'], until: '5 ms', duration: 1, show: [REFUTATION] },
+    {
+      name: 'rule',
+      show: [
+        { ...REFUTATION, weight: 1.3 },
+        { kind: 'code', node: 3, listing: 'suspicion', dimmed: false },
+      ],
+    },
+    { name: 'cleared', until: 'node 3 counts as alive', duration: 4, show: [REFUTATION] },
     { name: 'end', show: [REFUTATION] },
   ],
   facts: ({ main }) => ({ before: String(incarnation(main.pause)), after: String(incarnation(main.cleared)) }),

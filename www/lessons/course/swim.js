@@ -11,6 +11,16 @@ const CHAIN = {
   relative: true,
   weight: 2.3,
 };
+/** Leaves out the helpers, whose lifelines would answer the question. */
+const UNANSWERED = {
+  kind: 'sequence',
+  nodes: [1, 3],
+  startedBy: [1],
+  hide: ['command'],
+  since: 'ping',
+  until: 'ping',
+  relative: true,
+};
 const PROBES = { kind: 'sequence', nodes: [1], startedBy: [1], since: 'calm', until: 'calm', weight: 2.3 };
 
 /** Node 1's verdict on node 3. */
@@ -31,7 +41,7 @@ export default {
       ping: ['Node 3 crashes.', 'Node 3 has crashed, so node 1’s ping gets no ack.'],
       guess: 'To node 1, a crash and a broken link look the same.',
       request: 'No ack, so node 1 asks two others to ping node 3. This is a ping-req.',
-      indirect: 'The helpers, nodes 2 and 4, ping node 3 one after the other. Neither gets an ack.',
+      indirect: 'Both helpers, nodes 2 and 4, ping node 3. Neither gets an ack.',
       suspect: 'With no ack on any path, node 1 suspects node 3 and starts a timer.',
       dead: [
         'Node 3 has until the suspicion timeout to respond.',
@@ -49,6 +59,7 @@ export default {
       'One missing ack proves little, so SWIM tries other paths first. Even then it only suspects the node, which' +
       ' gives a slow node time to respond.',
     takeaway: 'Get a second opinion before declaring a node dead.',
+    labels: { crashed: 'If node 3 has crashed', broken: 'If only the link is broken' },
     teacher:
       'This is SWIM with suspicion (Das, Gupta, Motivala 2002). The diagram shows only the events behind node 1’s' +
       ' verdict; the other nodes probe too. The seed was chosen so that node 1 is first. By default, memberlist ' +
@@ -64,7 +75,7 @@ export default {
   scenario:
     'gossip 4; protocol swim; nodes 5; seed 103; set detector suspicion; set indirect-checks 2; set tcp-fallback false',
   show: ['stage', CHAIN],
-  view: { focus: [3], traffic: { nodes: [1, 3], kinds: ['ping', 'indirect-ping'] } },
+  view: { traffic: { nodes: [1, 3], kinds: ['ping', 'indirect-ping'] } },
   steps: [
     {
       name: 'calm',
@@ -73,26 +84,54 @@ export default {
       show: ['stage', PROBES],
       view: { focus: [1], traffic: { nodes: [1], kinds: ['ping', 'ack'] } },
     },
-    { name: 'ping', does: ['kill 3'], until: { message: 'ping', from: 1, to: 3 }, duration: 3 },
-    { name: 'guess', asks: ['again', 'others', 'wait'] },
+    {
+      name: 'ping',
+      does: ['kill 3'],
+      until: { message: 'ping', from: 1, to: 3 },
+      duration: 3,
+      show: ['stage', { ...UNANSWERED, weight: 1.6 }],
+    },
+    {
+      name: 'guess',
+      asks: ['again', 'others', 'wait'],
+      show: [
+        { ...UNANSWERED, title: 'crashed' },
+        { ...UNANSWERED, title: 'broken', source: 'link' },
+      ],
+    },
     {
       name: 'request',
+      on: 'main',
       until: { message: 'indirect-ping', from: 1, count: 2 },
       duration: 4,
       reveals: true,
-      show: ['stage', { kind: 'code', node: 1, listing: 'probe', weight: 1.3 }],
-      view: { focus: [], timer: DEADLINE, traffic: { nodes: [1], kinds: ['indirect-ping'] } },
+      show: ['stage', { kind: 'code', node: 1, listing: 'probe', dimmed: false, weight: 1.3 }],
+      view: { timer: DEADLINE, traffic: { nodes: [1], kinds: ['indirect-ping'] } },
     },
     {
       name: 'indirect',
+      on: 'main',
       until: '150 ms',
       duration: 3,
-      view: { timer: DEADLINE, traffic: { nodes: [3], kinds: ['ping'] } },
+      view: { timer: DEADLINE, traffic: { kinds: [] } },
     },
-    { name: 'suspect', until: '600 ms', duration: 3, view: { traffic: { kinds: [] } } },
-    { name: 'dead', until: { event: 'belief', node: 1, peer: 3 }, duration: 4, view: { traffic: { kinds: [] } } },
-    { name: 'end', show: [CHAIN] },
+    {
+      name: 'suspect',
+      on: 'main',
+      until: { event: 'accused', peer: 3 },
+      duration: 3,
+      view: { traffic: { kinds: [] } },
+    },
+    {
+      name: 'dead',
+      on: 'main',
+      until: { event: 'belief', node: 1, peer: 3 },
+      duration: 4,
+      view: { traffic: { kinds: [] } },
+    },
+    { name: 'end', on: 'main', show: [CHAIN] },
   ],
+  casts: { link: { instead: { 'kill 3': 'cut 1 > 3' } } },
   // With up to ten nodes, the timeout is this many probe intervals of 1 s.
   slider: { setting: 'suspicion-mult', values: ['1', '2', '4', '8', '16'], initial: '4' },
   facts: ({ main: { ping, dead } }) => ({ detected: seconds(dead.at - ping.from) }),
@@ -103,6 +142,7 @@ export default {
     lasted(ping) < 1e6 &&
     indirect.frame.suspect[2] === 0 &&
     verdict(suspect) === BELIEF.SUSPECT &&
+    suspect.frame.suspect[2] === 1 &&
     verdict(dead) === BELIEF.DEAD &&
     dead.frame.dead[2] === 1,
 };

@@ -11,7 +11,10 @@ export default {
       'Jeder Knoten kennt die Adresse des Ladens: {oak}.',
     ],
     guess: 'Knoten 3 ändert sie gleich in {elm}. Eine Push-Pull-Runde später wird Knoten 8 gefragt.',
-    move: ['Knoten 3 veröffentlicht die neue Adresse.', 'Knoten 8 antwortet noch {oak}: ein veralteter Lesezugriff.'],
+    move: [
+      'Knoten 3 veröffentlicht die neue Adresse.',
+      'Eine Runde später antwortet Knoten 8 noch {oak}: ein veralteter Lesezugriff.',
+    ],
     late: ['Das Update verbreitet sich weiter.', 'Knoten 8 erfährt die neue Adresse {late} nach dem Umzug.'],
     apart: [
       'Knoten 8 ist abgeschnitten, und der Laden zieht in den {lake}.',

@@ -6,50 +6,61 @@ export default {
     'Anfragen aus einem Katalog, der den Dienst „web“ auf den Knoten 4 und 8 führt. Knoten 8 stürzt ab, und ' +
     'Knoten 6 fragt sofort nach „web“.',
   steps: {
-    agents: 'Alle Consul-Agenten erfahren per Gossip, wer lebt. Nur Server führen den Katalog der Dienste.',
+    agents: 'Auf jedem Knoten läuft ein Consul-Agent. Gossip hält seine Mitgliederliste aktuell.',
+    catalog: 'Nur Server führen den Katalog. Darin ist der Dienst „web“ auf Knoten 4 „passing“ (gesund).',
     register: [
-      'Der Dienst „web“ läuft auf Knoten 4. Auch Knoten 8 registriert ihn.',
-      'Knoten 8 registriert „web“; 8:1 ist sein erstes Update. Leader 1 kopiert es ohne Gossip.',
+      'Auch Knoten 8 startet „web“ und registriert es.',
+      'Auch Knoten 8 registriert „web“. Server 1, der Leader, kopiert das per Raft, ohne Gossip.',
     ],
     lookup: [
       'Knoten 5 sucht „web“.',
-      'Jeder Agent kann „web“ suchen. Er fragt einen Server, und der antwortet: Knoten 4 und 8.',
+      'Jeder Agent kann „web“ suchen: Er fragt einen Server, der aus dem Katalog antwortet.',
     ],
     guess: 'Gleich stürzt Knoten 8 ab. Direkt danach sucht Knoten 6 nach „web“.',
     crash: 'Knoten 8 stürzt ab. Alle anderen Agenten halten ihn noch für lebendig.',
     stale: ['Knoten 6 sucht „web“.', 'Die Antwort nennt Knoten 8 noch, denn im Katalog steht weiter „passing“.'],
     suspect: [
       'Die Agenten prüfen einander weiter.',
-      'Knoten 1 erfährt per Gossip vom Verdacht gegen Knoten 8. Im Katalog steht noch „passing“.',
+      'Eine Probe scheitert, Gossip meldet es dem Leader. Ein Verdacht ändert den Katalog nicht.',
     ],
     dead: [
       'Knoten 8 hat einige Sekunden, um den Verdacht zu widerlegen.',
-      'Knoten 8 wird für tot erklärt. Der Leader markiert seinen Dienst im Katalog als „critical“.',
+      'Sobald Knoten 8 als tot gilt, markiert der Leader ihn im Katalog als „critical“.',
     ],
     copy: [
       'Der Leader repliziert die Änderung.',
-      'Der Leader kopiert die Änderung auf die anderen Server, wieder ohne Gossip.',
+      'Diese Regel verbindet Gossip und Katalog: Der Leader kopiert die Änderung auf 2 und 3.',
     ],
     gone: [
       'Knoten 6 fragt noch einmal.',
       'Einträge mit „critical“ werden übergangen: Die Antwort nennt nur noch Knoten 4.',
     ],
-    end: 'Knoten 8 blieb {delay} in den Antworten, bis Gossip ihn für tot erklärte.',
+    end: 'Knoten 8 blieb {delay} in den Antworten, bis er für tot erklärt wurde.',
   },
   question: 'Welche Knoten liefert die Suche?',
   options: {
     both: 'Knoten 4 und 8',
     survivor: 'Nur Knoten 4',
-    none: 'Keinen: Die Suche scheitert',
+    none: 'Keinen',
   },
   why:
     'Server antworten aus dem Katalog, ohne den Knoten zu prüfen. Der Leader ändert ihn, wenn Gossip einen ' +
     'Ausfall meldet.',
   takeaway: 'Gossip weiß, wer lebt; der Katalog weiß, was wo läuft.',
   labels: {
-    answer: 'Wo läuft „web“?',
-    records: 'Mitgliederliste und Katalog',
+    members: 'Mitgliederlisten von Server und Client (Auszug)',
     catalog: 'Der Katalog jedes Servers',
+    survivor: 'web auf 4',
+    victim: 'web auf 8',
+    register: '„web“ eintragen',
+    replicate: 'Kopie (Raft)',
+    client: 'Client: kein Katalog',
+    server: 'Katalog des Servers',
+    query: 'Wo läuft „web“?',
+    result: 'Knoten',
+    about: 'Sein Stand zu Knoten 8',
+    inList: 'Mitgliederliste',
+    inCatalog: 'Katalog',
     clock: 'Zeit seit dem Absturz von Knoten 8',
     probe: 'Gossip: noch unbemerkt',
     suspicion: 'Gossip: verdächtigt',
@@ -63,8 +74,8 @@ export default {
     'Check seines Agenten den Servern. Das Modell hat keine solchen Checks, und jeder Agent beginnt mit einem ' +
     'Dienst im Katalog. Die Registrierung von Knoten 8 aktualisiert also einen vorhandenen Eintrag.',
   slider: {
-    label: 'Verdachtsfaktor',
-    result: 'Mit dem Verdachtsfaktor {value} bleibt Knoten 8 für {delay} in den Antworten.',
+    label: 'Kürzester Verdachts-Timeout (s)',
+    result: 'Mit mindestens {value} s Timeout bleibt Knoten 8 für {delay} in den Antworten.',
   },
   next: 'Schalte zwei der drei Server aus. Funktioniert die Suche noch? Und das Registrieren?',
 };

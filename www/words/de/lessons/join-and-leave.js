@@ -6,16 +6,14 @@ export default {
     'muss auf jede Liste gelangen. Überlege, wie viele Nachrichten der am stärksten belastete Knoten bei 10.000 ' +
     'Knoten senden müsste.',
   steps: {
-    meet: 'Sieben Knoten bilden einen Cluster. Knoten 8 gehört noch nicht dazu.',
-    guess: 'Knoten 8 startet gleich. Er kennt nur die Adresse von Knoten 1.',
-    join: [
-      'Knoten 8 startet und meldet sich bei Knoten 1.',
-      'Knoten 8 tritt über Knoten 1 bei. Gossip informiert alle in {join}; hier ist einer der Wege.',
-    ],
-    leave: ['Knoten 3 meldet sich ab.', 'Knoten 3 meldet sich ab. Nach {leave} wissen es alle.'],
+    meet: 'Sieben Knoten führen je eine Mitgliederliste. Knoten 8 steht noch nicht darauf.',
+    contact: ['Knoten 8 startet.', 'Knoten 8 startet und bittet Knoten 1 um den Beitritt.'],
+    guess: 'Die anderen sechs Knoten wissen noch nichts von Knoten 8.',
+    join: ['Wer es weiß, sagt es weiter.', 'Die Nachricht verzweigt sich per Gossip. Nach {join} wissen es alle.'],
+    leave: ['Knoten 3 meldet sich ab.', 'Knoten 3 meldet sich ab. Das verbreitet sich genauso, in {leave}.'],
     crash: [
       'Knoten 5 stürzt ohne Vorwarnung ab.',
-      'Der Absturz von Knoten 5 muss erst erkannt werden. Das dauert {crash}.',
+      'Einen Absturz kündigt niemand an: Eine Probe muss scheitern und ein Verdacht ablaufen.',
     ],
     end: 'Eine Ankündigung ist viel schneller als ein Timeout.',
   },
@@ -30,15 +28,22 @@ export default {
     'Erst muss eine Probe scheitern und ein Verdacht ablaufen.',
   takeaway: 'Sauber abmelden: Ein Absturz kostet einen Timeout.',
   labels: {
+    list: 'Mitgliederliste von Knoten 1',
+    request: 'Beitritt',
+    spread: 'Wer es wem wann sagte (ohne Duplikate)',
+    alive: 'Gossip: 8 ist neu',
+    left: 'Gossip: 3 ist weg',
     times: 'Zeit, bis alle Knoten es wissen',
     join: 'Beitritt: angekündigt',
     leave: 'Austritt: angekündigt',
-    crash: 'Absturz: Probe scheitert, Verdacht läuft ab',
+    crash: 'Absturz: Probe, Verdacht, dann Gossip',
   },
   teacher:
-    'Jedes Diagramm zeigt, wie die Änderung Knoten 2 erreicht hat. Ein neuer Knoten tauscht mit seinem ersten ' +
-    'Kontakt die ganze Mitgliederliste aus (Push-Pull). Jedes laufende Mitglied eignet sich dafür; in der ' +
-    'Praxis trägt man mehrere ein. Der Übersicht halber hat eine Probe hier nur einen Helfer und kein TCP. ' +
-    'In {missed} der Läufe verfehlt der Gossip einen Knoten, und auch der Austritt dauert Sekunden.',
+    'Jeder Knoten sendet eine Änderung an einige zufällige Partner; die Bäume zeigen nur Nachrichten, die neu ' +
+    'waren. Der Beitritt ist ein Push-Pull: Beide Knoten tauschen ihre ganze Mitgliederliste aus. Jedes ' +
+    'laufende Mitglied eignet sich als Kontakt; in der Praxis trägt man mehrere ein. Das Diagramm zum Absturz ' +
+    'zeigt den Knoten, der ihn zuerst bemerkt. Der Übersicht halber hat eine Probe hier nur einen Helfer, kein ' +
+    'TCP und einen festen Verdachts-Timeout. In {missed} der Läufe verfehlt der Gossip einen Knoten, und auch ' +
+    'der Austritt dauert Sekunden.',
   next: 'Starte Knoten 5 neu. Wie erfahren die anderen, dass er zurück ist?',
 };

@@ -10,11 +10,12 @@ export default {
     guess: 'Eine schlimmere Regel: Knoten 4 kann senden, empfängt aber nichts.',
     accuse: ['Knoten 4 prüft Knoten 1.', 'Kein Ack erreicht Knoten 4, also verdächtigt er den gesunden Knoten 1.'],
     refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn.',
+    suspect: 'Inzwischen erreicht kein Ping Knoten 4, also verdächtigt ihn Knoten 1.',
     verdict: [
-      'Inzwischen prüfen die anderen Knoten 4.',
-      'Nichts erreicht Knoten 4. Er kann keinen Verdacht widerlegen und wird für tot erklärt.',
+      'Knoten 1 verbreitet seinen Verdacht.',
+      'Knoten 4 erfährt nichts vom Verdacht, kann ihn nicht widerlegen und wird für tot erklärt.',
     ],
-    end: 'Knoten 4 verdächtigt noch alle anderen (?), doch sie haben ihn für tot erklärt (!).',
+    end: 'Knoten 4 läuft noch, ist aber auf allen anderen Mitgliederlisten tot.',
   },
   question: 'Wen erklären die anderen vier für tot?',
   options: {

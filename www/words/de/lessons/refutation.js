@@ -18,7 +18,7 @@ export default {
       'Knoten 3 verbreitet, dass er aktiv ist.',
       '„Aktiv“ mit Inkarnation {after} schlägt „verdächtig“ mit Inkarnation {before}.',
     ],
-    end: 'Knoten 3 hat den Verdacht rechtzeitig widerlegt.',
+    end: 'Knoten 3 hat den Verdacht widerlegt und wurde nie für tot erklärt.',
   },
   question: 'Was zeigt verlässlich, welche Aussage neuer ist?',
   options: {

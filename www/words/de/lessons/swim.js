@@ -10,7 +10,7 @@ export default {
     ping: ['Knoten 3 stürzt ab.', 'Knoten 3 ist abgestürzt; der Ping von Knoten 1 bleibt ohne Ack.'],
     guess: 'Für Knoten 1 sehen Absturz und defekte Verbindung gleich aus.',
     request: 'Kein Ack, also bittet Knoten 1 zwei andere, Knoten 3 anzupingen: ein Ping-Req.',
-    indirect: 'Die Helfer, Knoten 2 und 4, pingen Knoten 3 nacheinander an. Keiner erhält ein Ack.',
+    indirect: 'Beide Helfer, Knoten 2 und 4, pingen Knoten 3 an. Keiner erhält ein Ack.',
     suspect: 'Auf keinem Weg kommt ein Ack. Knoten 1 verdächtigt Knoten 3 und startet einen Timer.',
     dead: [
       'Knoten 3 hat bis zum Ablauf des Verdachts Zeit zu antworten.',
@@ -28,6 +28,7 @@ export default {
     'Ein fehlendes Ack beweist wenig, also probiert SWIM erst andere Wege. Auch dann folgt nur ein Verdacht, ' +
     'sodass ein langsamer Knoten noch antworten kann.',
   takeaway: 'Erst eine zweite Meinung einholen, dann für tot erklären.',
+  labels: { crashed: 'Wenn Knoten 3 abgestürzt ist', broken: 'Wenn nur die Verbindung defekt ist' },
   teacher:
     'Das ist SWIM mit Verdacht (Das, Gupta, Motivala 2002). Das Diagramm zeigt nur die Ereignisse hinter dem ' +
     'Urteil von Knoten 1; auch die anderen prüfen. Der Seed ist so gewählt, dass Knoten 1 der erste ist. ' +

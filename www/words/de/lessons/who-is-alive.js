@@ -19,7 +19,7 @@ export default {
     ],
     kill: [
       'Jetzt stürzt Knoten 7 wirklich ab.',
-      'Der Preis: Ein längerer Timeout erkennt einen echten Absturz später.',
+      'Der Preis: Ein Absturz kostet den Timeout und bis zu 1 s, bis jeder Knoten nachsieht.',
     ],
     equal: 'Bei gleichem Tempo sind Heartbeats so genau wie SWIM, senden aber viel mehr Nachrichten.',
     end: 'Jeder Timeout ist ein Punkt auf dieser Kurve: schneller erkennen oder seltener irren.',
@@ -42,7 +42,7 @@ export default {
     matched: 'Heartbeats, 7 s Timeout',
     swim: 'SWIM (nächste Lektion)',
     mistakes: 'Fehlalarme in 30 s',
-    detection: 'Erkennungszeit',
+    detection: 'Zeit, bis alle den Absturz bemerken',
     equalMistakes: 'Fehlalarme in 30 s',
     equalDetection: 'Erkennungszeit',
     traffic: 'Nachrichten/s pro Knoten',

@@ -11,7 +11,10 @@ export default {
       'Cualquier nodo sabe la dirección de la tienda: {oak}.',
     ],
     guess: 'El nodo 3 la cambiará a {elm}. Tras una ronda de push-pull, se pregunta al nodo 8.',
-    move: ['El nodo 3 publica la nueva dirección.', 'El nodo 8 aún responde {oak}: es una lectura obsoleta.'],
+    move: [
+      'El nodo 3 publica la nueva dirección.',
+      'Una ronda después, el nodo 8 aún responde {oak}: es una lectura obsoleta.',
+    ],
     late: [
       'La actualización sigue difundiéndose.',
       'El nodo 8 conoce la nueva dirección {late} después de la mudanza.',

@@ -6,14 +6,15 @@ export default {
     'con un catálogo que sitúa el servicio «web» en los nodos 4 y 8. El nodo 8 se cae y el nodo 6 busca «web» ' +
     'justo después.',
   steps: {
-    agents: 'Todo agente de Consul sabe por gossip quién vive. Solo los servidores tienen el catálogo.',
+    agents: 'Cada nodo ejecuta un agente de Consul, con una lista de miembros que el gossip actualiza.',
+    catalog: 'Solo los servidores tienen el catálogo: el servicio «web» del nodo 4 está «passing» (sano).',
     register: [
-      'El servicio «web» corre en el nodo 4. El nodo 8 también lo registra.',
-      'El nodo 8 registra «web»; 8:1 es su primer cambio. El líder, el nodo 1, lo copia sin gossip.',
+      'El nodo 8 también inicia «web» y lo registra.',
+      'El nodo 8 también registra «web». El servidor 1, el líder, lo copia con Raft, sin gossip.',
     ],
     lookup: [
       'El nodo 5 busca «web».',
-      'Cualquier agente puede buscar «web». Pregunta a un servidor, que responde: nodos 4 y 8.',
+      'Cualquier agente puede buscar «web»: pregunta a un servidor, que consulta su catálogo.',
     ],
     guess: 'El nodo 8 va a caerse. Justo después, el nodo 6 buscará «web».',
     crash: 'El nodo 8 se cae. Los demás agentes aún lo creen vivo.',
@@ -23,33 +24,46 @@ export default {
     ],
     suspect: [
       'Los agentes siguen sondeándose.',
-      'El nodo 1 sabe por gossip que se sospecha del 8. El catálogo aún dice «passing».',
+      'Falla un sondeo y el gossip avisa al líder. Una sospecha no cambia el catálogo.',
     ],
     dead: [
       'El nodo 8 tiene unos segundos para refutar la sospecha.',
-      'El nodo 8 se declara muerto. El líder marca su servicio como «critical» en el catálogo.',
+      'Cuando el nodo 8 se declara muerto, el líder lo marca como «critical» en el catálogo.',
     ],
-    copy: ['El líder replica el cambio.', 'El líder copia el cambio a los demás servidores, de nuevo sin gossip.'],
+    copy: [
+      'El líder replica el cambio.',
+      'Esta regla une gossip y catálogo: el líder copia el cambio a los servidores 2 y 3.',
+    ],
     gone: [
       'El nodo 6 vuelve a preguntar.',
       'Las búsquedas omiten las entradas «critical»: la respuesta ya solo incluye el nodo 4.',
     ],
-    end: 'El nodo 8 siguió {delay} en las respuestas, hasta que el gossip lo declaró muerto.',
+    end: 'El nodo 8 siguió {delay} en las respuestas, hasta que fue declarado muerto.',
   },
   question: '¿Qué nodos devolverá la búsqueda?',
   options: {
     both: 'Los nodos 4 y 8',
     survivor: 'Solo el nodo 4',
-    none: 'Ninguno: la búsqueda falla',
+    none: 'Ninguno',
   },
   why:
     'Los servidores responden con el catálogo, sin comprobar el nodo. El líder lo cambia cuando el gossip avisa ' +
     'de un fallo.',
   takeaway: 'El gossip sabe quién vive; el catálogo, qué corre dónde.',
   labels: {
-    answer: '¿Dónde está «web»?',
-    records: 'Lista de miembros y catálogo',
+    members: 'Miembros según un servidor y un cliente (extracto)',
     catalog: 'El catálogo de cada servidor',
+    survivor: 'web en 4',
+    victim: 'web en 8',
+    register: 'registrar «web»',
+    replicate: 'copia (Raft)',
+    client: 'Cliente: sin catálogo',
+    server: 'Catálogo del servidor',
+    query: '¿Dónde está «web»?',
+    result: 'Nodos',
+    about: 'Sus datos del nodo 8',
+    inList: 'Miembros',
+    inCatalog: 'Catálogo',
     clock: 'Tiempo desde la caída del nodo 8',
     probe: 'Gossip: aún sin detectar',
     suspicion: 'Gossip: bajo sospecha',
@@ -63,8 +77,8 @@ export default {
     'salud de su agente avisa a los servidores. El modelo no tiene esas comprobaciones, y cada agente empieza ' +
     'con un servicio en el catálogo, por lo que el registro del nodo 8 actualiza una entrada existente.',
   slider: {
-    label: 'Factor de sospecha',
-    result: 'Con un factor de sospecha de {value}, el nodo 8 sigue {delay} en las respuestas.',
+    label: 'Plazo mínimo de sospecha (s)',
+    result: 'Con un plazo de al menos {value} s, el nodo 8 sigue {delay} en las respuestas.',
   },
   next: 'Apaga dos de los tres servidores. ¿Siguen funcionando las búsquedas? ¿Y los registros?',
 };

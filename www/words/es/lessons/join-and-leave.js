@@ -5,14 +5,12 @@ export default {
     'Siete nodos guardan cada uno una lista de miembros. El nodo 8 arranca, solo conoce la dirección del nodo 1 y ' +
     'debe acabar en todas las listas. Piensa cuántos mensajes enviaría el nodo más cargado en un clúster de 10 000.',
   steps: {
-    meet: 'Siete nodos forman un clúster. El nodo 8 aún no es miembro.',
-    guess: 'El nodo 8 va a arrancar. Solo conoce la dirección del nodo 1.',
-    join: [
-      'El nodo 8 arranca y contacta con el nodo 1.',
-      'El nodo 8 entra por el 1 y el gossip avisa al resto en {join}. Esta es una de sus rutas.',
-    ],
-    leave: ['El nodo 3 anuncia su salida.', 'El nodo 3 anuncia su salida. Todos lo saben en {leave}.'],
-    crash: ['El nodo 5 se cae sin avisar.', 'La caída del nodo 5 hay que detectarla, y eso lleva {crash}.'],
+    meet: 'Siete nodos guardan cada uno una lista de miembros. El nodo 8 aún no figura.',
+    contact: ['El nodo 8 arranca.', 'El nodo 8 arranca y pide el alta al nodo 1.'],
+    guess: 'Los otros seis nodos aún no saben nada del nodo 8.',
+    join: ['Los nodos que lo saben lo transmiten.', 'La noticia se ramifica por gossip y todos la saben en {join}.'],
+    leave: ['El nodo 3 anuncia su salida.', 'El nodo 3 anuncia su salida, que se difunde igual, en {leave}.'],
+    crash: ['El nodo 5 se cae sin avisar.', 'Una caída no se anuncia: debe fallar un sondeo y vencer una sospecha.'],
     end: 'Un anuncio es mucho más rápido que un tiempo de espera.',
   },
   question: '¿Qué forma de anunciarlo escala mejor?',
@@ -26,15 +24,22 @@ export default {
     'fallar un sondeo y vencer una sospecha.',
   takeaway: 'Sal avisando: una caída cuesta un tiempo de espera.',
   labels: {
+    list: 'Lista de miembros del nodo 1',
+    request: 'pide el alta',
+    spread: 'Quién avisó a quién y cuándo (sin duplicados)',
+    alive: 'gossip: alta del 8',
+    left: 'gossip: baja del 3',
     times: 'Tiempo hasta que todos lo saben',
     join: 'Alta: anunciada',
     leave: 'Baja: anunciada',
-    crash: 'Caída: falla un sondeo y vence la sospecha',
+    crash: 'Caída: sondeo, sospecha y luego gossip',
   },
   teacher:
-    'Cada diagrama muestra cómo llegó el cambio al nodo 2. Un nodo nuevo intercambia toda la lista de miembros ' +
-    'con su primer contacto (push-pull). Sirve cualquier miembro vivo; en la práctica se configuran varios. ' +
-    'Para simplificar, aquí un sondeo tiene un solo ayudante y no usa TCP. ' +
-    'En el {missed} de las ejecuciones, el gossip no llega a un nodo y la baja también tarda segundos.',
+    'Cada nodo envía un cambio a unos pocos nodos al azar; los árboles solo muestran los mensajes que eran ' +
+    'novedad. El alta es un push-pull: ambos nodos intercambian toda su lista de miembros. Cualquier miembro ' +
+    'vivo sirve de contacto; en la práctica se configuran varios. El diagrama de la caída muestra el primer ' +
+    'nodo que la nota. Para simplificar, aquí un sondeo tiene un solo ayudante, no usa TCP y el plazo de ' +
+    'sospecha es fijo. En el {missed} de las ejecuciones, el gossip no llega a un nodo y la baja también tarda ' +
+    'segundos.',
   next: 'Reinicia el nodo 5. ¿Cómo se enteran los demás de que ha vuelto?',
 };

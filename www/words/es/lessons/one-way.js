@@ -10,11 +10,12 @@ export default {
     guess: 'Una regla peor: el nodo 4 puede enviar, pero no recibe nada.',
     accuse: ['El nodo 4 sondea al nodo 1.', 'Ningún ack llega al nodo 4, que sospecha del nodo 1, sano.'],
     refute: 'El nodo 1 se entera de la sospecha y la refuta.',
+    suspect: 'Mientras tanto, ningún ping llega al nodo 4, y el nodo 1 sospecha de él.',
     verdict: [
-      'Mientras tanto, los demás sondean al nodo 4.',
-      'Nada llega al nodo 4: no puede refutar la sospecha y es declarado muerto.',
+      'El nodo 1 difunde su sospecha.',
+      'El nodo 4 no se entera de la sospecha, no puede refutarla y es declarado muerto.',
     ],
-    end: 'El nodo 4 aún sospecha de todos (?), pero ellos lo han declarado muerto (!).',
+    end: 'El nodo 4 sigue funcionando, pero figura como muerto en las demás listas de miembros.',
   },
   question: '¿A quién declararán muerto los otros cuatro?',
   options: {

@@ -18,7 +18,7 @@ export default {
       'El nodo 3 difunde que está vivo.',
       '«Vivo» con encarnación {after} anula «sospechoso» con encarnación {before}.',
     ],
-    end: 'El nodo 3 refutó la sospecha antes de que venciera.',
+    end: 'El nodo 3 refutó la sospecha y nunca fue declarado muerto.',
   },
   question: '¿Qué indica con certeza cuál es más reciente?',
   options: {

@@ -9,7 +9,7 @@ export default {
     ping: ['El nodo 3 se cae.', 'El nodo 3 se ha caído y el ping del nodo 1 no recibe ack.'],
     guess: 'Para el nodo 1, una caída y un enlace roto se ven igual.',
     request: 'Sin ack, el nodo 1 pide a otros dos que hagan ping al 3: es un ping-req.',
-    indirect: 'Los ayudantes, los nodos 2 y 4, hacen ping al 3 uno tras otro. Ninguno recibe ack.',
+    indirect: 'Ambos ayudantes, los nodos 2 y 4, hacen ping al 3. Ninguno recibe ack.',
     suspect: 'Sin ack por ninguna ruta, el nodo 1 sospecha del 3 e inicia un temporizador.',
     dead: [
       'El nodo 3 puede responder hasta que venza la sospecha.',
@@ -27,6 +27,7 @@ export default {
     'Un ack ausente prueba poco, así que SWIM intenta otras rutas. Aun entonces solo sospecha, lo que da tiempo' +
     ' de responder a un nodo lento.',
   takeaway: 'Pide una segunda opinión antes de declarar muerto a un nodo.',
+  labels: { crashed: 'Si el nodo 3 se ha caído', broken: 'Si solo falla el enlace' },
   teacher:
     'Es SWIM con sospecha (Das, Gupta, Motivala 2002). El diagrama solo muestra los eventos que llevan al ' +
     'veredicto del nodo 1; los demás también sondean. La semilla se eligió para que el nodo 1 sea el primero. ' +

@@ -18,7 +18,7 @@ export default {
     ],
     kill: [
       'Ahora el nodo 7 se cae de verdad.',
-      'El precio: una espera más larga tarda más en detectar una caída real.',
+      'El precio: una caída real cuesta la espera, más hasta 1 s hasta que cada nodo revisa.',
     ],
     equal: 'A igual rapidez, los latidos son tan precisos como SWIM, pero envían muchos más mensajes.',
     end: 'Cada espera es un punto de esta curva: detectar antes o equivocarse menos.',
@@ -41,7 +41,7 @@ export default {
     matched: 'Latidos, espera de 7 s',
     swim: 'SWIM (próxima lección)',
     mistakes: 'Falsos positivos en 30 s',
-    detection: 'Tiempo de detección',
+    detection: 'Tiempo hasta que todos notan la caída',
     equalMistakes: 'Falsos positivos en 30 s',
     equalDetection: 'Tiempo de detección',
     traffic: 'Mensajes/s por nodo',
