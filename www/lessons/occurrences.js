@@ -18,6 +18,18 @@ export const deliveriesOf = (engine) =>
     .map((line) => ({ from: line.peer, to: line.node, at: line.at_us }));
 
 /**
+ * Lists the messages that have arrived after `since`, or would have if they are lost.
+ * @param {Workshop} engine
+ * @param {number} since
+ */
+export function messagesSince(engine, since) {
+  const { from, to, carries, arrives_at: times, now } = engine.frame(since);
+  return Array.from(times, (at, i) => ({ from: from[i], to: to[i], at, carries: carries[i] === 1 })).filter(
+    ({ at }) => since < at && at <= now,
+  );
+}
+
+/**
  * Starts watching the run. The result returns the times of the matches since it was last called.
  * @param {Workshop} engine
  * @param {MessageWait | EventWait} wait

@@ -4,7 +4,7 @@
  */
 import { survey } from '../tools/lab/survey.js';
 import { noticing } from './noticing.js';
-import { deliveriesOf, eventsSince, watch } from './occurrences.js';
+import { deliveriesOf, eventsSince, messagesSince, watch } from './occurrences.js';
 import { waitFor } from './waits.js';
 
 /** @import { Moment, Script } from './types.js' */
@@ -57,8 +57,9 @@ function perform(engine, { name, does = [], until }, diagnose) {
   const events = diagnose && !came ? eventsSince(engine, from) : undefined;
   const frame = engine.frame(engine.now());
   const [tables, deliveries] = frame.nodes <= TABLED ? [engine.tables(), deliveriesOf(engine)] : [[], []];
+  const messages = frame.nodes <= TABLED ? messagesSince(engine, from) : [];
   const cards = frame.nodes <= MAX_CARDS ? engine.cards({ nodes: tables.map(({ node }) => node) }) : [];
-  return { name, from, at: engine.now(), came, refused, events, frame, tables, cards, deliveries, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), commands: engine.setup().commands };
+  return { name, from, at: engine.now(), came, refused, events, frame, tables, cards, deliveries, messages, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), commands: engine.setup().commands };
 }
 
 /**

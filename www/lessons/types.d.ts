@@ -104,6 +104,11 @@ export interface FigureSpecs {
   histogram: object;
   /** The peak during `step`. `hub` is the node in the middle, if it is always the same. */
   load: { step: string; cast: string; hub?: number };
+  /**
+   * One ring of up to 16 nodes for each round of `step`, or for its `last` few, and one for the `result`. `askers`
+   * keeps only the pulls of uninformed nodes. `stops` marks nodes that no longer send, and hides their feedback.
+   */
+  rounds: { step: string; last?: number; result?: boolean; askers?: boolean; stops?: boolean };
   /** `zones` lists the nodes in each zone. `outage` also counts the nodes that reject requests. */
   shards: { zones?: number[][]; outage?: boolean };
   table: object;
@@ -195,6 +200,8 @@ export interface Moment {
   cards: import('../views/reports.js').NodeCard[];
   /** Every message so far that delivered an update. Empty above 16 nodes. */
   deliveries: { from: number; to: number; at: number }[];
+  /** The messages that arrived during the step; `carries` is about the latest update. Empty above 16 nodes. */
+  messages: { from: number; to: number; at: number; carries: boolean }[];
   /** What each believes of each, observer by observer; empty where nobody does, or where there are more than 32 nodes. */
   beliefs: Uint8Array;
   /** The gauges and graphs that views can show. */

@@ -25,11 +25,11 @@ export default {
         'The spread has stopped, and {missing} of {nodes} nodes were missed.',
       ],
       close: [
-        'Now watch a cluster of only 8 nodes.',
-        'Up close, with 8 nodes: each one keeps sending until its first duplicate (gray), then stops.',
+        'Now watch a cluster of only 6 nodes.',
+        'With 6 nodes: a node stops once it sends a duplicate, and node {missed} is never picked.',
       ],
-      states: 'As in an epidemic (SIR), nodes are susceptible, then infective, until a duplicate removes them.',
-      model: 'The rumor variant of SIR gives the same curves, shifted to the time this run took off.',
+      states: 'As in an epidemic, the 1,000 nodes go from susceptible to infective to removed.',
+      model: 'Two equations (dashed) predict these curves, and that {theory} are missed.',
       end: 'The infective nodes run out while {share} of all nodes are still susceptible.',
     },
     question: 'How many nodes never get the update?',
@@ -39,10 +39,9 @@ export default {
       most: 'Most of them',
     },
     result: '{share}',
-    so: 'The model predicts {theory}.',
     why:
-      'A node that stops at its first duplicate sends two messages on average. That misses about a fifth of any ' +
-      'large cluster. If nodes stop later, the rumor reaches more of them.',
+      'The fewer nodes are susceptible, the more messages are duplicates. Soon nodes stop faster than new ones ' +
+      'start, and the rumor dies out.',
     takeaway: 'The stop rule determines how far a rumor spreads.',
     teacher:
       'In the SIR model, nodes are susceptible (uninformed), infective (spreading), or removed (stopped). See ' +
@@ -58,16 +57,17 @@ export default {
   },
   scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 1; set mode push; set clock poisson; set latency 1ms; set stop coin; set k ${K}`,
   steps: [
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['none', 'fifth', 'most'], show: ['stage', { kind: 'code', node: 1 }] },
+    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['none', 'fifth', 'most'], show: ['stage', { kind: 'code', node: 1, dimmed: false }] },
     { name: 'quiet', on: 'main', until: 'quiet', reveals: true },
-    { name: 'close', on: 'small', until: 'quiet', duration: 5, show: [{ figure: 'tree', step: 'close', missed: true }] },
+    { name: 'close', on: 'small', until: 'quiet', duration: 5, show: [{ figure: 'rounds', step: 'close', stops: true }] },
     { name: 'states', show: [{ figure: 'epidemic' }] },
     { name: 'model', show: [{ figure: 'epidemic', model: true }] },
     { name: 'end', show: [{ figure: 'epidemic' }] },
   ],
-  casts: { small: { nodes: 8, dice: 1, knobs: { clock: 'rounds' } } },
+  casts: { small: { nodes: 6, dice: 4, knobs: { clock: 'rounds' } } },
   slider: { setting: 'k', values: ['1', '2', '3', '4', '5'], initial: String(K) },
-  facts: ({ main: { quiet } }) => ({
+  facts: ({ main: { quiet }, small: { close } }) => ({
+    missed: count(close.frame.heard_at.findIndex(Number.isNaN) + 1),
     nodes: count(NODES),
     missing: count(unaware(quiet)),
     share: percent(unaware(quiet), NODES),
@@ -80,5 +80,5 @@ export default {
   },
   /** Among a thousand nodes the share differs from run to run by 1.7 % on the standard deviation. */
   holds: ({ main: { quiet } }) => quiet.came && Math.abs(unaware(quiet) / NODES - left) < 0.09,
-  picked: ({ small }) => unaware(small.close) === 2,
+  picked: ({ small }) => unaware(small.close) === 1,
 };

@@ -1,15 +1,11 @@
-import { count, decimal } from '../../words/words.js';
+import { count } from '../../words/words.js';
 import { allLivingKnow, most, roundsOf } from '../reading.js';
 
 /** Nobody in 14 s of gossip among 10,000 gets more: so many contacts at one node in a round have a chance below 10^-12. */
 const FEW = 20;
 
-/** @param {import('../types.js').Moment} moment  Messages that a node receives in a second. */
-const mean = ({ frame: { delivered, nodes, now } }) => (delivered * 1_000_000) / (nodes * now);
-
 const SERVER = /** @type {const} */ ({ figure: 'load', cast: 'main', hub: 1, step: 'poll' });
 const COLUMNS = /** @type {const} */ ({ figure: 'columns', step: 'all' });
-const GOSSIP = ['gossip', 'push'];
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -27,15 +23,18 @@ export default {
         'Each of 10,000 nodes polls one server once per second.',
         'One server handles {polls} polls per second, even with no updates.',
       ],
-      write: ['Node 2 sends an update to the server.', 'Every node gets an update with its next poll.'],
+      write: [
+        'Node 2 sends an update to the server.',
+        'Every node gets an update with its next poll, in about a second.',
+      ],
       dead: [
         'The server crashes, and node 3 has a new update.',
         'With the server down, node 3’s update (blue) reaches no other node.',
       ],
-      guess: 'Now there is no server. Each node does a push-pull exchange with one peer per second.',
+      guess: 'Push-pull gossip: each second, every node contacts a random peer (8 nodes shown).',
       all: [
         'The number of informed nodes multiplies every second.',
-        'Push-pull gossip reaches all 10,000 nodes in {all} seconds.',
+        'Push-pull gossip reaches all 10,000 nodes in {all} rounds of one second.',
       ],
       kill: [
         'Node 1 crashes here too, and node 3 has a new update.',
@@ -43,7 +42,7 @@ export default {
       ],
       end: 'The busiest node gets {busiest} messages per second instead of {polls}.',
     },
-    question: 'How many seconds to reach all 10,000?',
+    question: 'How many seconds to reach 10,000 nodes?',
     options: {
       tens: 'about 10',
       hundreds: 'about 100',
@@ -51,11 +50,10 @@ export default {
       never: 'Never',
     },
     result: '{all} s',
-    so: 'Push alone takes {pushAll} s.',
     why:
-      'Average load is similar: {mean} messages per node per second with a server (poll and reply), {gossipMean} ' +
-      'with gossip (only informed peers reply). But gossip spreads it evenly.',
-    takeaway: 'Gossip has no bottleneck and no single point of failure.',
+      'Either way, each node contacts one other node per second. With a server, all of them pick the same one. ' +
+      'With gossip, they pick at random, so the load is spread out.',
+    takeaway: 'Gossip is slower, but has no bottleneck and no single point of failure.',
     labels: {
       main: 'Central server',
       gossip: 'Busiest gossip node',
@@ -72,21 +70,26 @@ export default {
     { name: 'poll', on: 'main', until: '3 rounds', during: [SERVER], show: [SERVER, { kind: 'code', node: 1 }] },
     { name: 'write', on: 'main', does: ['inject 2'], until: 'all know', show: [{ ...SERVER, step: 'write' }] },
     { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds', show: [{ ...SERVER, step: 'dead' }] },
-    { name: 'guess', on: GOSSIP, does: ['inject 2'], asks: ['tens', 'hundreds', 'thousands', 'never'] },
-    { name: 'all', on: GOSSIP, until: 'all know', reveals: true, show: [COLUMNS] },
+    {
+      name: 'guess',
+      on: 'small',
+      does: ['inject 1 {pizza}'],
+      until: '1 round',
+      duration: 1,
+      asks: ['tens', 'hundreds', 'thousands', 'never'],
+      show: [{ figure: 'rounds', step: 'guess', result: false }, { kind: 'code', node: 6 }],
+    },
+    { name: 'all', on: 'gossip', does: ['inject 2'], until: 'all know', reveals: true, show: [COLUMNS] },
     { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know', show: [{ ...COLUMNS, step: 'kill' }] },
     { name: 'end', on: 'gossip', show: [{ ...SERVER, step: 'write' }, { figure: 'load', cast: 'gossip', step: 'all' }] },
   ],
   casts: {
     gossip: { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } },
-    push: { protocol: 'rumor', knobs: { mode: 'push', clock: 'rounds' } },
+    small: { protocol: 'rumor', nodes: 8, dice: 2, knobs: { mode: 'push-pull', clock: 'rounds' } },
   },
-  facts: ({ main, gossip, push }) => ({
+  facts: ({ main, gossip }) => ({
     polls: count(Number(most(main.poll, 'busiest').toPrecision(2))),
-    mean: decimal(mean(main.write), 1),
-    gossipMean: decimal(mean(gossip.all), 1),
     busiest: count(most(gossip.all, 'busiest')),
-    pushAll: count(roundsOf(push.all)),
     all: count(roundsOf(gossip.all)),
   }),
   answer: ({ gossip: { all } }) => (!all.came ? 'never' : roundsOf(all) < 32 ? 'tens' : roundsOf(all) < 320 ? 'hundreds' : 'thousands'),

@@ -8,6 +8,8 @@ const toHalf = ({ all }) => informedByRound(all).findIndex((informed) => 2 * inf
 
 /** Push takes longest, so its run keeps the time. */
 const CASTS = ['push', 'pull', 'main'];
+/** One of the last three nodes in the small run of pull. */
+const ASKER = 3;
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -25,7 +27,19 @@ export default {
       half: 'At first, push and pull both roughly double the count each round.',
       all: [
         'Watch how long the last few nodes take.',
-        'When pull is done, push still needs {latePushes} messages to reach its last {lateNodes} nodes.',
+        'When pull is done, push has reached {lateNodes} nodes. It needs {lateRounds} more rounds for the rest.',
+      ],
+      pushTail: [
+        'Push: the last 3 nodes wait to be picked.',
+        'Push: the last 3 nodes must wait to be picked. Only {useful} of {pushes} messages find them.',
+      ],
+      pushStart: [
+        'Now a cluster of only 12 nodes.',
+        'Up close, with 12 nodes: as more nodes have the update, pushes become duplicates.',
+      ],
+      pullTail: [
+        'Pull: the last 3 nodes ask for the update.',
+        'Pull: the last 3 nodes ask, and each finds an informed peer. Only their pulls are drawn.',
       ],
       end: 'Push takes {pushAll} rounds, pull {pullAll}, and push-pull only {bothAll}.',
     },
@@ -63,21 +77,36 @@ export default {
     { name: 'guess', on: CASTS, does: ['inject 1 {pizza}'], asks: ['push', 'pull', 'same'] },
     { name: 'half', on: CASTS, until: '7 rounds' },
     { name: 'all', on: CASTS, until: 'all know', reveals: true, duration: 7 },
+    { name: 'pushStart', on: 'smallPush', does: ['inject 1 {pizza}'], until: '9 know', duration: 4, show: [{ figure: 'rounds', step: 'pushStart', result: false }] },
+    { name: 'pushTail', on: 'smallPush', until: 'all know', duration: 4, show: [{ figure: 'rounds', step: 'pushTail' }] },
+    {
+      name: 'pullTail',
+      on: 'smallPull',
+      does: ['inject 1 {pizza}'],
+      until: 'all know',
+      duration: 3,
+      show: [{ figure: 'rounds', step: 'pullTail', last: 1, askers: true, weight: 1.2 }, { kind: 'code', node: ASKER }],
+    },
     { name: 'end', on: CASTS },
   ],
   slider: { setting: 'fanout', values: ['1', '2', '3', '4', '5'], initial: '1' },
-  casts: { push: { knobs: { mode: 'push' } }, pull: { knobs: { mode: 'pull' } } },
-  facts: ({ main, push, pull }) => {
+  casts: {
+    push: { knobs: { mode: 'push' } },
+    pull: { knobs: { mode: 'pull' } },
+    smallPush: { nodes: 12, dice: 67, knobs: { mode: 'push' } },
+    smallPull: { nodes: 12, dice: 27, knobs: { mode: 'pull' } },
+  },
+  facts: ({ main, push, pull, smallPush: { pushStart, pushTail } }) => {
     const named = Object.entries({ both: main, push, pull }).flatMap(([name, take]) => [
       [`${name}All`, count(toAll(take))],
       [`${name}Bytes`, bytes(take.all.frame.bytes)],
     ]);
-    // With fanout 1, each node that is informed at the start of a round pushes once.
-    const late = informedByRound(push.all).slice(toAll(pull), -1);
     return {
       runs: count(400),
-      latePushes: count(late.reduce((sum, informed) => sum + informed, 0)),
-      lateNodes: count(late.length > 0 ? push.all.frame.nodes - late[0] : 0),
+      lateNodes: count(informedByRound(push.all)[toAll(pull)] ?? push.all.frame.nodes),
+      lateRounds: count(Math.max(0, toAll(push) - toAll(pull))),
+      useful: count(pushTail.frame.knows - pushStart.frame.knows),
+      pushes: count(pushTail.messages.length),
       ...Object.fromEntries(named),
     };
   },
@@ -85,6 +114,9 @@ export default {
   holds: ({ main, push, pull }) =>
     [main, push, pull].every(({ all }) => allLivingKnow(all)) &&
     [push, pull].every(({ all }) => main.all.at < all.at) && toAll(pull) - toHalf(pull) < toAll(push) - toHalf(push),
+  picked: ({ smallPush, smallPull }) =>
+    smallPush.pushStart.frame.knows === 9 && informedByRound(smallPull.pullTail).at(-2) === 9 &&
+    smallPull.pullTail.frame.heard_at[ASKER - 1] === smallPull.pullTail.at,
   odds: {
     start: { share: 0.3975, runs: 400, happens: ({ push, pull }) => toHalf(push) < toHalf(pull) },
   },

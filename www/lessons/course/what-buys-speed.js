@@ -1,103 +1,59 @@
-import { pointAt, sizesOf } from '../../tools/lab/survey.js';
-import { bytes, count, decimal, words } from '../../words/words.js';
-import { allLivingKnow, roundsOf } from '../reading.js';
+import { pointAt } from '../../tools/lab/survey.js';
+import { count, words } from '../../words/words.js';
+import { allLivingKnow, informedByRound, roundsOf } from '../reading.js';
 
-const FANOUTS = ['1', '3', '5'];
-/** The fanout that the question is about. */
-const ASKED = '3';
+/** @import { Take, Takes } from '../types.js' */
 
-/** The survey of a take. @param {import('../types.js').Takes} takes */
-const swept = ({ main: { sweep } }) => /** @type {import('../../tools/lab/types.js').Survey} */ (sweep.survey);
+const FANOUT = 3;
+const FANOUTS = ['1', '2', '3', '6', '9', '12'];
+const SWEPT = ['1', '3', '6', '12'];
+const SIZES = ['hundred', 'main', 'large'];
 
-/** Median rounds until all know, by fanout and size. @param {import('../types.js').Takes} takes @param {string} fanout @param {number} nodes */
-const rounds = (takes, fanout, nodes) => pointAt(swept(takes), 'rounds_to_all', fanout, nodes).median;
+/** @param {Take} take */
+const toAll = ({ spread }) => roundsOf(spread);
+/** Messages in one more round, after every node is informed. @param {Take} take */
+const load = ({ spread, end }) => end.frame.sent - spread.frame.sent;
 
-/** Bytes per node and second until then. @param {import('../types.js').Takes} takes @param {string} fanout @param {number} nodes */
-const cost = (takes, fanout, nodes) => pointAt(swept(takes), 'bytes_rate', fanout, nodes).median;
-
-/**
- * Bytes per node in the whole run.
- * @type {typeof cost}
- */
-const total = (takes, fanout, nodes) => pointAt(swept(takes), 'bytes', fanout, nodes).median / nodes;
+/** @param {Takes} takes @param {string} fanout */
+const swept = ({ main: { sweep } }, fanout) =>
+  pointAt(/** @type {import('../../tools/lab/types.js').Survey} */ (sweep.survey), 'rounds_to_all', fanout, 1000);
 
 /**
- * Returns the rounds at each cluster size, and how many of them that size adds to the one before.
- * @param {import('../types.js').Takes} takes
- */
-const growthOf = (takes) => sizesOf(swept(takes)).map((nodes, i, sizes) => {
-  const value = rounds(takes, ASKED, nodes);
-  return { nodes, value, added: i > 0 ? value - rounds(takes, ASKED, sizes[i - 1]) : null };
-});
-
-/**
- * Plots the measured rounds over theory's curve. The linear axis shows the logarithm's shape.
- * @param {import('../types.js').Takes} takes
+ * Plots the informed nodes of each cluster size on a log axis, where constant growth is a straight line.
+ * @param {Takes} takes
  * @param {(name: string) => string} label
  * @returns {import('../../views/types.js').Plot}
  */
 function sizePlot(takes, label) {
-  const points = growthOf(takes);
-  const [first, last] = [points[0], points[points.length - 1]];
-  const [low, high] = [first, last].map(({ nodes }) => pointAt(swept(takes), 'rounds_to_all', ASKED, nodes).theory);
-  const shares = Array.from({ length: 51 }, (_, i) => i / 50);
-  const x = shares.map((share) => first.nodes * (last.nodes / first.nodes) ** share);
+  const runs = SIZES.map((cast) => informedByRound(takes[cast].spread));
+  const nodes = takes.large.spread.frame.nodes;
+  const ideal = { x: [0, Math.log(nodes) / Math.log(FANOUT + 1)], y: [1, nodes] };
   return {
-    title: label('rounds'),
-    x: { label: label('linear'), max: last.nodes },
-    y: { label: '', max: 1.15 * last.value },
+    title: '',
+    x: { label: label('round'), max: toAll(takes.large) + 1 },
+    y: { label: label('informed'), log: true, max: 3 * nodes },
     lines: [
-      { label: label('measured'), x: points.map(({ nodes }) => nodes), y: points.map(({ value }) => value), dots: true },
-      { label: label('theory'), x, y: shares.map((share) => low + share * (high - low)), dashed: true },
+      ...runs.map((y) => ({ label: '', x: [...y.keys()], y, color: 'var(--knows)', dots: true })),
+      { label: label('ideal'), ...ideal, color: 'var(--ink)', dashed: true },
     ],
+    marks: runs.map((counts) => {
+      const [x, y] = [counts.length - 1, counts[counts.length - 1]];
+      return { x, y, label: `${words.nodes(y)}: ${words.rounds(x)}`, shape: 'ring' };
+    }),
   };
 }
 
 /**
- * Plots rounds against cluster size on a log axis, for the lowest and the highest fanout.
- * @param {import('../types.js').Takes} takes
- * @param {(name: string) => string} label
- * @returns {import('../../views/types.js').Plot}
- */
-function fanoutPlot(takes, label) {
-  const x = sizesOf(swept(takes));
-  const fanouts = ['1', '5'];
-  const lines = fanouts.map((fanout) => ({ label: '', x, y: x.map((size) => rounds(takes, fanout, size)), dots: true }));
-  return {
-    title: label('rounds'),
-    x: { label: label('nodes'), log: true },
-    y: { label: '', max: 1.15 * Math.max(...lines[0].y) },
-    lines,
-    marks: lines.map(({ y }, i) =>
-      ({ x: Math.max(...x), y: Math.max(...y), label: label(`fanout${fanouts[i]}`), shape: 'ring' })),
-  };
-}
-
-/**
- * Compares the fanouts in the largest cluster.
- * @param {import('../types.js').Takes} takes
- * @param {typeof rounds} measure
+ * Compares fanout 3 with the fanout on the slider.
+ * @param {Takes} takes
+ * @param {(take: Take) => number} measure
  * @param {(value: number) => string} format
  */
-const barsOf = (takes, measure, format) => FANOUTS.map((fanout) => {
-  const value = measure(takes, fanout, Math.max(...sizesOf(swept(takes))));
-  return { label: `fanout${fanout}`, value, text: format(value) };
-});
-
-/**
- * Compares the run on screen with the same run at fanout 1.
- * @param {import('../types.js').Takes} takes
- * @param {(moment: import('../types.js').Moment) => number} measure
- * @param {(value: number) => string} format
- */
-const runBars = ({ main, slow }, measure, format) => Object.entries({ fanout1: slow, chosen: main })
-  .map(([label, { all }]) => ({ label, value: measure(all), text: format(measure(all)) }));
-
-/** @param {import('../types.js').Moment} moment */
-const bytesPerNodeSecond = ({ frame }) => frame.bytes / frame.nodes / (frame.now / 1e6);
-
-/** @param {number} value */
-const rateText = (value) => `${bytes(value)}/s`;
+const compare = ({ main, double }, measure, format) =>
+  [main, double].map((take) => {
+    const fanout = informedByRound(take.spread)[1] - 1;
+    return { label: `fanout${fanout}`, value: measure(take), text: format(measure(take)) };
+  });
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -108,117 +64,100 @@ export default {
     name: 'Cluster size and fanout',
     goal: 'Describe how cluster size and fanout affect spreading time and bandwidth.',
     setup:
-      'In every round, each informed node pushes the update to three random peers: the fanout is 3. Compare a ' +
-      'cluster of 10 nodes with one of 10,000, each starting from one informed node.',
+      'In every round, each informed node pushes the update to three random peers: the fanout is 3. This reaches ' +
+      '1,000 nodes in about 8 rounds. Now double the fanout to 6.',
     steps: {
-      guess: 'Each round, every informed node pushes the update to 3 peers: the fanout is 3.',
-      all: [
-        'First, watch one run with 1,000 nodes.',
-        'All 1,000 nodes have the update. Next, we vary the cluster size.',
-      ],
-      sweep: 'Ten times as many nodes add only {fewest} to {most} rounds. The time grows as log N.',
-      cost: 'A higher fanout sends more per second but finishes sooner, so the totals are similar.',
-      fanouts: 'On a log axis, both lines are nearly straight: at either fanout, time grows as log N.',
-      end: 'Fanout 3 is faster than fanout 1, but each node sends more per second.',
+      spread: ['Node 1 has an update.', 'Each round, every informed node pushes to 3 random peers: the fanout is 3.'],
+      sizes: 'The count nearly quadruples per round, so 10 times the nodes add only {added} rounds.',
+      guess: 'With fanout 3, push reaches 1,000 nodes in {rounds}. Now double the fanout.',
+      double: 'The count now grows up to 7 times per round instead of 4. That saves only {saved}.',
+      sweep: 'The higher the fanout, the less a further increase saves.',
+      end: 'Doubling the fanout saves {saved}, but doubles the messages per round.',
     },
-    question: 'From 10 nodes to 10,000: how does the time grow?',
+    question: 'How much of the time does fanout 6 save?',
     options: {
-      thousand: 'About 1,000 times',
-      hundred: 'About 100 times',
-      few: 'About 4 times',
+      less: 'Less than half',
+      half: 'Half',
+      more: 'More than half',
     },
-    so: '{large} rounds instead of {small}.',
+    so: '{doubleRounds} instead of {mainRounds}.',
     why:
-      'At 10,000 nodes, fanout 5 takes {large5} rounds and fanout 1 takes {large1}. Fanout 5 sends {times} times as ' +
-      'much per second.',
-    takeaway: 'Large clusters are only a little slower. Speed costs bandwidth.',
+      'Each informed node sends one message per peer, so traffic grows in proportion to the fanout. The number of ' +
+      'rounds falls much more slowly.',
+    takeaway: 'Time grows as log N. More fanout buys less and less speed.',
     labels: {
-      rounds: 'Rounds until push reaches every node',
-      nodes: 'Nodes (log scale)',
-      linear: 'Nodes',
-      sizes: 'Rounds (median of 10 runs)',
-      theory: 'theory: a logarithm',
-      measured: 'measured',
-      time: 'Push to 10,000 nodes',
-      runTime: 'Push to 1,000 nodes',
-      runRate: 'Rate per node',
-      traffic: 'Rate per node',
-      total: 'Total per node',
+      round: 'Round',
+      informed: 'Informed nodes (log scale)',
+      ideal: '4 times per round: each node tells 3 new ones',
+      sweep: 'Rounds to reach 1,000 nodes (median of 11 runs)',
+      time: 'Time to reach 1,000 nodes',
+      load: 'Peak messages per round',
+      main: 'Fanout 3',
+      double: 'Fanout 6',
       fanout1: 'Fanout 1',
+      fanout2: 'Fanout 2',
       fanout3: 'Fanout 3',
-      fanout5: 'Fanout 5',
-      chosen: 'Fanout on the slider',
+      fanout6: 'Fanout 6',
+      fanout9: 'Fanout 9',
+      fanout12: 'Fanout 12',
     },
     teacher:
-      'With fanout k, ten times as many nodes add ln 10 / ln(k + 1) + (ln 10)/k rounds: 5.6 for k = 1, 2.4 ' +
-      'for k = 3, and 1.7 for k = 5 (Pittel 1987; Doerr and Kostrygin 2017). Each node sends {bytes1} per ' +
-      'second at fanout 1 and {bytes5} at fanout 5. Halving the gossip interval halves the time and doubles ' +
-      'the bandwidth.',
-    slider: { label: 'Fanout', result: 'With fanout {value}, push reaches 1,000 nodes in {rounds}.' },
+      'With fanout k, ten times as many nodes add ln 10 / ln(k + 1) + (ln 10)/k rounds: 5.6 for k = 1, 2.4 for k ' +
+      '= 3, and 1.6 for k = 6 (Pittel 1987; Doerr and Kostrygin 2017). These nodes never stop pushing; a stop ' +
+      'rule would end the traffic. Halving the gossip interval also doubles the traffic, but halves the time.',
+    slider: {
+      label: 'Fanout',
+      result: 'Fanout {value} takes {doubleRounds} and sends {load} messages per round.',
+    },
     next: 'In the lab, vary message loss from 0 to 50%.',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 1000; seed 1; set mode push; set fanout 3; set clock rounds',
+  scenario: `gossip 1; protocol rumor; nodes 1000; seed 3; set mode push; set fanout ${FANOUT}; set clock rounds`,
   steps: [
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['thousand', 'hundred', 'few'] },
-    { name: 'all', until: 'all know' },
+    {
+      name: 'spread',
+      on: ['small', ...SIZES, 'double'],
+      does: ['inject 1 {pizza}'],
+      until: 'all know',
+      duration: 3,
+      show: [{ figure: 'rounds', step: 'spread' }],
+    },
+    { name: 'sizes', on: 'main', show: [{ kind: 'plot', plot: 'sizes' }] },
+    { name: 'guess', on: 'main', asks: ['less', 'half', 'more'], show: [{ figure: 'columns', step: 'spread' }] },
+    { name: 'double', on: 'main', reveals: true, show: [{ figure: 'columns', step: 'spread', casts: ['main', 'double'] }] },
     {
       name: 'sweep',
       on: 'main',
-      reveals: true,
-      show: [{ figure: 'bars', of: 'sizes' }, { kind: 'plot', plot: 'size' }],
-      sweeps: { knob: 'fanout', values: FANOUTS.join(), nodes: '10,100,1000,10000', runs: 10, measures: ['rounds_to_all', 'bytes_rate', 'bytes'] },
+      show: [{ figure: 'bars', of: 'sweep' }],
+      sweeps: { knob: 'fanout', values: SWEPT.join(), nodes: '1000', runs: 11, measures: ['rounds_to_all'] },
     },
-    { name: 'cost', show: [{ figure: 'bars', of: 'time' }, { figure: 'bars', of: 'traffic' }, { figure: 'bars', of: 'total' }] },
-    { name: 'fanouts', show: [{ kind: 'plot', plot: 'fanouts' }] },
-    { name: 'end', show: [{ figure: 'bars', of: 'runTime' }, { figure: 'bars', of: 'runRate' }] },
+    { name: 'end', on: ['double', 'main'], until: '1 round', duration: 1, show: [{ figure: 'bars', of: 'time' }, { figure: 'bars', of: 'load' }] },
   ],
-  casts: { slow: { knobs: { fanout: '1' } } },
-  slider: { setting: 'fanout', values: ['1', '2', '3', '4', '5', '6', '8'], initial: ASKED },
-  view: { rounds: true },
-  plots: { size: sizePlot, fanouts: fanoutPlot },
+  casts: { small: { nodes: 10 }, hundred: { nodes: 100 }, large: { nodes: 10000 }, double: { dice: 1, knobs: { fanout: '6' } } },
+  slider: { setting: 'fanout', values: FANOUTS, initial: '6' },
+  plots: { sizes: sizePlot },
   bars: {
-    sizes: (takes) => growthOf(takes).map(({ nodes, value, added }) =>
-      ({ label: words.nodes(nodes), value, text: decimal(value, 1, 0) + (added ? ` (+${decimal(added, 1, 0)})` : '') })),
-    time: (takes) => barsOf(takes, rounds, words.rounds),
-    traffic: (takes) => barsOf(takes, cost, rateText),
-    runTime: (takes) => runBars(takes, roundsOf, words.rounds),
-    runRate: (takes) => runBars(takes, bytesPerNodeSecond, rateText),
-    total: (takes) => barsOf(takes, total, bytes),
+    sweep: (takes) => SWEPT.map((fanout) => {
+      const value = swept(takes, fanout).median;
+      return { label: `fanout${fanout}`, value, text: words.rounds(value) };
+    }),
+    time: (takes) => compare(takes, toAll, words.rounds),
+    load: (takes) => compare(takes, load, count),
   },
-  facts: (takes) => {
-    const sizes = sizesOf(swept(takes));
-    const [least, most] = [sizes[0], sizes[sizes.length - 1]];
-    const median = (/** @type {string} */ fanout, /** @type {number} */ nodes) => decimal(rounds(takes, fanout, nodes), 1, 0);
-    const added = growthOf(takes).flatMap(({ added }) => added ?? []);
-    return {
-      rounds: words.rounds(roundsOf(takes.main.all)),
-      small: median(ASKED, least),
-      large: median(ASKED, most),
-      fewest: decimal(Math.min(...added), 1, 0),
-      most: decimal(Math.max(...added), 1, 0),
-      large1: median('1', most),
-      large5: median('5', most),
-      bytes1: bytes(cost(takes, '1', most)),
-      bytes5: bytes(cost(takes, '5', most)),
-      times: count(cost(takes, '5', most) / cost(takes, '1', most)),
-    };
-  },
-  answer: (takes) => {
-    const sizes = sizesOf(swept(takes));
-    const ratio = rounds(takes, ASKED, sizes[sizes.length - 1]) / rounds(takes, ASKED, sizes[0]);
-    return ratio < 20 ? 'few' : ratio < 300 ? 'hundred' : 'thousand';
-  },
-  /** Every point lies where theory has it, on a line that is straight over log n; five whispers are faster than one, by less than they cost more. */
-  holds: (takes) => {
-    const sizes = sizesOf(swept(takes));
-    const most = sizes[sizes.length - 1];
-    const fits = (/** @type {string} */ fanout) => sizes.every((size) => {
-      const { mean, theory } = pointAt(swept(takes), 'rounds_to_all', fanout, size);
-      return Math.abs(mean - theory) < 1.5; // 3.6 standard deviations of a mean of ten at fanout 1, where they are widest
-    });
-    const faster = rounds(takes, '1', most) / rounds(takes, '5', most);
-    const dearer = cost(takes, '5', most) / cost(takes, '1', most);
-    return allLivingKnow(takes.main.all) && FANOUTS.every(fits) && faster > 2 && faster < dearer;
-  },
-  others: { nodes: 1000 },
+  facts: ({ main, large, double }) => ({
+    rounds: words.rounds(toAll(main)),
+    added: count(toAll(large) - toAll(main)),
+    saved: words.rounds(toAll(main) - toAll(double)),
+    mainRounds: count(toAll(main)),
+    doubleRounds: words.rounds(toAll(double)),
+    load: count(load(double)),
+  }),
+  answer: ({ main, double }) => ['more', 'half', 'less'][1 + Math.sign(2 * toAll(double) - toAll(main))],
+  /** Each mean lies where theory has it: 1.5 rounds is 3.6 standard deviations at fanout 1, where they are widest. */
+  holds: (takes) =>
+    [...SIZES, 'double'].every((cast) => allLivingKnow(takes[cast].spread)) &&
+    load(takes.double) === 2 * load(takes.main) &&
+    SWEPT.map((fanout) => swept(takes, fanout)).every(({ mean, theory }) => Math.abs(mean - theory) < 1.5),
+  picked: (takes) =>
+    toAll(takes.large) - toAll(takes.main) === toAll(takes.main) - toAll(takes.hundred) &&
+    toAll(takes.main) === swept(takes, '3').median && toAll(takes.double) === swept(takes, '6').median,
 };

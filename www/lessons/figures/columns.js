@@ -23,6 +23,7 @@ export function columns(spec, { track, app }) {
   const { frame, at: end } = track.takes[casts[0]][step];
   const start = writtenAt(frame);
   const compared = casts.length > 1;
+  const modes = casts.map((cast) => track.setup(cast).knobs.mode);
   const perDot = 10 ** Math.max(0, Math.ceil(Math.log10(frame.nodes / MAX_DOTS[compared ? 'compared' : 'single'])));
   const slots = Math.max(...runs.map((counts) => counts.length));
 
@@ -30,21 +31,24 @@ export function columns(spec, { track, app }) {
     const { now } = app.run.shown;
     const round = now >= end ? slots : Math.max(0, Math.floor((now - start) / frame.interval));
     const left = compared && width > 30 * em ? 7.5 * em : 0;
-    const footer = (compared ? 2.8 : 1.6) * em;
+    const footer = 2.8 * em;
     const row = { width: width - left, height: (height - footer) / runs.length, em };
     const shown = runs.map((counts) => counts.slice(0, round + 1));
     const rows = casts.map((cast, i) => {
       const done = shown[i].length === runs[i].length ? words.rounds(runs[i].length - 1) : '';
       return svg`<g transform="translate(0 ${i * row.height})">
         ${compared ? svg`<text class="title" y=${1.5 * em}>${track.label(cast)}</text>` : legend(perDot, em)}
-        ${left ? exchangeIcon(track.setup(cast).knobs.mode, 3.6 * em, em) : nothing}
+        ${left && new Set(modes).size > 1 ? exchangeIcon(modes[i], 3.6 * em, em) : nothing}
         ${compared ? svg`<text class="title" x=${left} y=${(left ? 1.5 : 2.8) * em}>${done}</text>` : nothing}
         <g transform="translate(${left} 0)">${drawRow(shown[i], { slots, perDot, nodes: frame.up }, row)}</g>
       </g>`;
     });
     const note = svg`<text class="soft end" x=${width} y=${height - 0.3 * em}>${words.figures.perDot(perDot)}</text>`;
+    const name = svg`<text class="soft ${compared ? '' : 'middle'}" x=${compared ? 0 : width / 2} y=${height - 0.3 * em}
+      >${words.figures.round}</text>`;
     return html`<svg role="img" aria-label=${shown.map(words.figures.columns).join('. ')}>${rows}
       <g transform="translate(${left} ${height - footer + 1.2 * em})">${axis(slots, row)}</g>
+      ${left ? svg`<text class="soft end" x=${left - 0.3 * em} y=${height - 1.6 * em}>${words.figures.round}</text>` : name}
       ${compared ? note : nothing}${left ? shadeKey(height - 0.3 * em, em) : nothing}</svg>`;
   };
 }
@@ -88,9 +92,8 @@ function drawRow(counts, { slots, perDot, nodes }, { width, height, em }) {
 function axis(slots, { width, em }) {
   const slot = width / slots;
   const every = Math.ceil((1.6 * em) / slot);
-  const rounds = [...Array(slots).keys()].filter((round) => round % every === 0 && (round + 0.5) * slot > 3.6 * em);
-  return svg`<text class="soft">${words.figures.round}</text>
-    ${rounds.map((round) => svg`<text class="soft middle" x=${(round + 0.5) * slot}>${round}</text>`)}`;
+  const rounds = [...Array(slots).keys()].filter((round) => round % every === 0);
+  return rounds.map((round) => svg`<text class="soft middle" x=${(round + 0.5) * slot}>${round}</text>`);
 }
 
 /**

@@ -1,5 +1,8 @@
 import { svg } from '../../vendor/lit-html-3.3.3.js';
 
+/** A node that has the update but has stopped spreading it. */
+export const STOPPED_COLOR = 'color-mix(in srgb, var(--knows) 48%, var(--paper))';
+
 /**
  * Draws many dots as one path: a line of zero length with round caps is a disc.
  * @param {number[][]} points

@@ -6,12 +6,13 @@ import { html } from '../../vendor/lit-html-3.3.3.js';
 import { ViewHost } from '../../views/host.js';
 import { COLOR } from '../../views/shapes.js';
 import { percent, words } from '../../words/words.js';
+import { STOPPED_COLOR } from './dots.js';
 
 /** @import { Coverage } from '../../tools/lab/types.js' */
 
 /** Chance decides when a run takes off, so the curves are aligned at this share of their final height. */
 const ALIGN_AT = 0.3;
-const COLORS = [COLOR.soft, COLOR.second, COLOR.current];
+const COLORS = [COLOR.soft, COLOR.current, STOPPED_COLOR];
 
 /** @type {import('../types.js').Figure<'epidemic'>} */
 export function epidemic({ model = false }, { track, app, redraw, signal }) {

@@ -38,6 +38,3 @@ export function pointAt({ plan, points }, measure, value, nodes) {
   const { summary = null, expected = null } = wanted?.read[measure] ?? {};
   return { median: summary?.p50 ?? NaN, mean: summary?.mean ?? NaN, theory: expected?.value ?? NaN };
 }
-
-/** The sizes of a survey, from the least. @param {Survey} survey @returns {number[]} */
-export const sizesOf = ({ plan }) => plan.nodes.split(',').map(Number);

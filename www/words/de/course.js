@@ -72,11 +72,22 @@ export default {
     susceptible: 'anfällig (S): uninformiert',
     infective: 'ansteckend (I): sendet',
     removed: 'ausgeschieden (R): sendet nicht mehr',
-    model: 'SIR-Modell',
-    equations: 'SIR für Gerüchte:  dS/dt = −S·I;  dR/dt = (1 − S)·I',
+    model: 'Gerüchtemodell, zeitlich ausgerichtet',
+    equations: 'Ansteckung: dS/dt = −S·I.  Ausscheiden durch ein Duplikat: dR/dt = (1 − S)·I.',
     rounds: 'Runden',
     share: 'Anteil der Knoten',
     missed: (/** @type {string} */ share) => `${share} nie informiert`,
+  },
+
+  rings: {
+    round: (/** @type {number} */ round) => `Runde ${count(round)}`,
+    result: 'Ergebnis',
+    news: (/** @type {number} */ n) => `${count(n)} neu`,
+    lacks: 'ohne Update',
+    has: 'informiert',
+    spreading: 'sendet',
+    stopped: 'hat aufgehört',
+    roles: { news: 'neu für den Empfänger', duplicate: 'Duplikat', request: 'Anfrage' },
   },
 
   figures: {

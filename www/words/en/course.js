@@ -70,11 +70,22 @@ export default {
     susceptible: 'susceptible (S): has not heard',
     infective: 'infective (I): spreading',
     removed: 'removed (R): has stopped',
-    model: 'SIR model',
-    equations: 'Rumor variant of SIR:  dS/dt = −S·I;  dR/dt = (1 − S)·I',
+    model: 'rumor model, aligned in time',
+    equations: 'Infection: dS/dt = −S·I.  Removal by a duplicate: dR/dt = (1 − S)·I.',
     rounds: 'Rounds',
     share: 'Share of nodes',
     missed: (/** @type {string} */ share) => `${share} never informed`,
+  },
+
+  rings: {
+    round: (/** @type {number} */ round) => `Round ${count(round)}`,
+    result: 'Result',
+    news: (/** @type {number} */ n) => `${count(n)} new`,
+    lacks: 'lacks the update',
+    has: 'has it',
+    spreading: 'spreading',
+    stopped: 'stopped',
+    roles: { news: 'new to the receiver', duplicate: 'duplicate', request: 'request' },
   },
 
   figures: {
@@ -95,7 +106,7 @@ export default {
     duplicates: (/** @type {number} */ n) => plural(n, { one: '# duplicate', other: '# duplicates' }),
     unreached: (/** @type {number} */ n) => `${count(n)} never reached`,
     received: 'messages per second',
-    unanswered: 'lost per second',
+    unanswered: 'lost messages per second',
     reach: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} of ${count(all)} informed`,
     shard: 'Shard',
     zone: (/** @type {number} */ zone) => `Zone ${zone}`,

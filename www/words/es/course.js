@@ -72,11 +72,22 @@ export default {
     susceptible: 'susceptible (S): sin informar',
     infective: 'infeccioso (I): difunde',
     removed: 'retirado (R): ya no difunde',
-    model: 'modelo SIR',
-    equations: 'SIR para rumores:  dS/dt = −S·I;  dR/dt = (1 − S)·I',
+    model: 'modelo del rumor, alineado en el tiempo',
+    equations: 'Contagio: dS/dt = −S·I.  Retirada por un duplicado: dR/dt = (1 − S)·I.',
     rounds: 'Rondas',
     share: 'Proporción de nodos',
     missed: (/** @type {string} */ share) => `${share} sin informar`,
+  },
+
+  rings: {
+    round: (/** @type {number} */ round) => `Ronda ${count(round)}`,
+    result: 'Resultado',
+    news: (/** @type {number} */ n) => plural(n, { one: '# nuevo', other: '# nuevos' }),
+    lacks: 'sin el valor',
+    has: 'informado',
+    spreading: 'difunde',
+    stopped: 'detenido',
+    roles: { news: 'nuevo para el receptor', duplicate: 'duplicado', request: 'petición' },
   },
 
   figures: {

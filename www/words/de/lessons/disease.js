@@ -11,11 +11,11 @@ export default {
       'Die Ausbreitung ist vorbei, und {missing} von {nodes} Knoten fehlt das Update.',
     ],
     close: [
-      'Nun ein Cluster aus nur 8 Knoten.',
-      'Aus der Nähe, mit 8 Knoten: Jeder sendet bis zu seinem ersten Duplikat (grau) und hört dann auf.',
+      'Nun ein Cluster aus nur 6 Knoten.',
+      'Mit 6 Knoten: Wer ein Duplikat sendet, hört auf, und Knoten {missed} wird nie gewählt.',
     ],
-    states: 'Wie bei einer Epidemie (SIR): erst anfällig, dann ansteckend, nach einem Duplikat ausgeschieden.',
-    model: 'Die SIR-Variante für Gerüchte ergibt dieselben Kurven, auf den Start dieses Laufs verschoben.',
+    states: 'Wie bei einer Epidemie sind die 1.000 Knoten erst anfällig, dann ansteckend, dann ausgeschieden.',
+    model: 'Zwei Gleichungen (gestrichelt) sagen diese Kurven voraus, und dass {theory} verfehlt werden.',
     end: 'Die ansteckenden Knoten gehen aus, während noch {share} aller Knoten anfällig sind.',
   },
   question: 'Wie viele Knoten erhalten das Update nie?',
@@ -25,10 +25,9 @@ export default {
     most: 'Die meisten',
   },
   result: '{share}',
-  so: 'Das Modell sagt {theory} voraus.',
   why:
-    'Wer beim ersten Duplikat aufhört, sendet im Mittel zwei Nachrichten. So fehlt in großen Clustern etwa ein ' +
-    'Fünftel. Wer später aufhört, verfehlt weniger.',
+    'Je weniger Knoten anfällig sind, desto mehr Nachrichten sind Duplikate. Bald hören mehr Knoten auf als ' +
+    'anfangen, und das Gerücht stirbt aus.',
   takeaway: 'Die Stoppregel bestimmt, wie weit ein Gerücht kommt.',
   teacher:
     'Im SIR-Modell sind Knoten anfällig (uninformiert), ansteckend (sendend) oder ausgeschieden. Siehe ' +

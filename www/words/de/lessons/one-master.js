@@ -9,15 +9,18 @@ export default {
       '10.000 Knoten fragen jede Sekunde denselben Server.',
       'Ein Server erhält {polls} Anfragen pro Sekunde, auch ohne Updates.',
     ],
-    write: ['Knoten 2 sendet ein Update an den Server.', 'Jeder Knoten erhält ein Update mit seiner nächsten Anfrage.'],
+    write: [
+      'Knoten 2 sendet ein Update an den Server.',
+      'Jeder erhält ein Update mit seiner nächsten Anfrage, nach etwa einer Sekunde.',
+    ],
     dead: [
       'Der Server stürzt ab, und Knoten 3 hat ein neues Update.',
       'Ohne den Server erreicht das Update von Knoten 3 (blau) keinen anderen Knoten.',
     ],
-    guess: 'Jetzt ohne Server: Jeder Knoten tauscht sich pro Sekunde per Push-Pull mit einem anderen aus.',
+    guess: 'Push-Pull-Gossip: Jede Sekunde kontaktiert jeder einen zufälligen Knoten (hier 8 Knoten).',
     all: [
       'Die Zahl der informierten Knoten vervielfacht sich jede Sekunde.',
-      'Push-Pull erreicht alle 10.000 Knoten in {all} Sekunden.',
+      'Push-Pull erreicht alle 10.000 Knoten in {all} Runden zu je einer Sekunde.',
     ],
     kill: [
       'Auch hier stürzt Knoten 1 ab, und Knoten 3 hat ein Update.',
@@ -25,7 +28,7 @@ export default {
     ],
     end: 'Die Spitzenlast sinkt von {polls} auf {busiest} Nachrichten pro Sekunde.',
   },
-  question: 'Wie viele Sekunden bis zu allen 10.000?',
+  question: 'Wie viele Sekunden bis zu 10.000 Knoten?',
   options: {
     tens: 'etwa 10',
     hundreds: 'etwa 100',
@@ -33,11 +36,10 @@ export default {
     never: 'Nie',
   },
   result: '{all} s',
-  so: 'Push allein braucht {pushAll} s.',
   why:
-    'Die mittlere Last ist ähnlich: {mean} Nachrichten pro Knoten und Sekunde mit Server, {gossipMean} mit Gossip ' +
-    '(nur Informierte antworten). Gossip verteilt sie aber.',
-  takeaway: 'Gossip hat keinen Engpass und keinen Single Point of Failure.',
+    'In beiden Fällen kontaktiert jeder Knoten pro Sekunde einen anderen. Mit Server wählen alle denselben. Bei ' +
+    'Gossip wählen sie zufällig, also verteilt sich die Last.',
+  takeaway: 'Gossip ist langsamer, aber ohne Engpass und Single Point of Failure.',
   labels: {
     main: 'Zentraler Server',
     gossip: 'Spitzenlast bei Gossip',

@@ -10,7 +10,19 @@ export default {
     half: 'Anfangs verdoppeln Push und Pull die Zahl etwa in jeder Runde.',
     all: [
       'Achte darauf, wie lange die letzten Knoten brauchen.',
-      'Als Pull fertig ist, braucht Push noch {latePushes} Nachrichten für die letzten {lateNodes} Knoten.',
+      'Als Pull fertig ist, hat Push {lateNodes} Knoten erreicht. Der Rest dauert noch {lateRounds} Runden.',
+    ],
+    pushTail: [
+      'Push: Die letzten 3 Knoten warten, bis sie gewählt werden.',
+      'Push: Die letzten 3 Knoten müssen warten. Nur {useful} von {pushes} Nachrichten treffen sie.',
+    ],
+    pushStart: [
+      'Nun ein Cluster aus nur 12 Knoten.',
+      'Aus der Nähe, mit 12 Knoten: Je mehr das Update haben, desto mehr Pushes sind Duplikate.',
+    ],
+    pullTail: [
+      'Pull: Die letzten 3 Knoten fragen nach dem Update.',
+      'Pull: Die letzten 3 fragen und finden je einen Informierten. Nur ihre Pulls sind gezeigt.',
     ],
     end: 'Push braucht {pushAll} Runden, Pull {pullAll} und Push-Pull nur {bothAll}.',
   },

@@ -8,9 +8,10 @@ export default {
     guess: '1.000 Knoten. Pro Runde sendet jeder informierte Knoten per Push an 3 zufällige andere.',
     all: [
       'Ein Knoten sendet an drei, dann senden vier an zwölf.',
-      'Die Zahl vervielfacht sich pro Runde, bis kaum Knoten übrig sind.',
+      'Die Zahl vervierfacht sich fast pro Runde, bis kaum Knoten übrig sind.',
     ],
-    seeds: 'Das war kein Glück: Fast alle 200 Läufe brauchen {expected}, wie die Theorie vorhersagt.',
+    seeds: 'Das war kein Glück: Fast alle 200 Läufe brauchen {expected}.',
+    large: ['Nun hat der Cluster 10.000 Knoten.', 'Zehnmal so viele Knoten brauchen {largeRounds}: nur {added} mehr.'],
     end: 'Push mit Fanout 3 erreicht alle 1.000 Knoten. Es braucht dafür {rounds}.',
   },
   question: 'Nach wie vielen Runden sind alle informiert?',
@@ -32,5 +33,5 @@ export default {
     'N + (ln N)/3 = {doubling} + {ending} Runden (Pittel 1987). In diesem Lauf waren {wasted} der ' +
     'Nachrichten Duplikate.',
   slider: { label: 'Knoten', result: 'Push mit Fanout 3 erreicht alle {value} Knoten. Es braucht dafür {rounds}.' },
-  next: 'Nimm 10.000 Knoten. Wie viele Runden kommen dazu?',
+  next: 'Nimm 100 Knoten. Wie viele Runden spart das?',
 };

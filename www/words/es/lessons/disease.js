@@ -11,11 +11,11 @@ export default {
       'La difusión ha cesado, y {missing} de {nodes} nodos siguen sin el valor.',
     ],
     close: [
-      'Ahora, un clúster de solo 8 nodos.',
-      'De cerca, con 8 nodos: cada uno envía hasta su primer duplicado (gris) y se detiene.',
+      'Ahora, un clúster de solo 6 nodos.',
+      'Con 6 nodos: quien envía un duplicado se detiene, y nadie elige al nodo {missed}.',
     ],
-    states: 'Como en una epidemia (SIR): susceptibles, luego infecciosos y, tras un duplicado, retirados.',
-    model: 'La variante de SIR para rumores da las mismas curvas, desplazadas al despegue de este rumor.',
+    states: 'Como en una epidemia, los 1000 nodos pasan de susceptibles a infecciosos y a retirados.',
+    model: 'Dos ecuaciones (a trazos) predicen estas curvas y que se omite el {theory}.',
     end: 'Los infecciosos se agotan cuando el {share} de los nodos aún es susceptible.',
   },
   question: '¿Cuántos nodos no lo reciben nunca?',
@@ -25,10 +25,9 @@ export default {
     most: 'La mayoría',
   },
   result: '{share}',
-  so: 'El modelo predice el {theory}.',
   why:
-    'Un nodo que para al primer duplicado envía de media dos mensajes. Así queda fuera una quinta parte de un ' +
-    'clúster grande. Parar más tarde omite menos.',
+    'Cuantos menos susceptibles hay, más mensajes son duplicados. Pronto paran más nodos de los que empiezan, y ' +
+    'el rumor se extingue.',
   takeaway: 'La regla de parada decide hasta dónde llega un rumor.',
   teacher:
     'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. ' +

@@ -11,16 +11,16 @@ export default {
     ],
     write: [
       'El nodo 2 envía una actualización al servidor.',
-      'Cada nodo recibe la actualización en su siguiente consulta.',
+      'Cada nodo la recibe en su siguiente consulta, en un segundo más o menos.',
     ],
     dead: [
       'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
       'Con el servidor caído, el valor del nodo 3 (azul) no llega a ningún otro nodo.',
     ],
-    guess: 'Ahora sin servidor: cada nodo hace un intercambio push-pull con otro cada segundo.',
+    guess: 'Gossip push-pull: cada segundo, cada nodo contacta con otro al azar (aquí, 8 nodos).',
     all: [
       'Los nodos informados se multiplican cada segundo.',
-      'El gossip push-pull llega a los 10.000 nodos en {all} segundos.',
+      'El gossip push-pull llega a los 10.000 nodos en {all} rondas de un segundo.',
     ],
     kill: [
       'El nodo 1 también se cae aquí, y el nodo 3 tiene un valor nuevo.',
@@ -28,7 +28,7 @@ export default {
     ],
     end: 'El nodo más cargado recibe {busiest} mensajes por segundo, no {polls}.',
   },
-  question: '¿Cuántos segundos para llegar a los 10.000?',
+  question: '¿Cuántos segundos para llegar a 10.000 nodos?',
   options: {
     tens: 'unos 10',
     hundreds: 'unos 100',
@@ -36,11 +36,10 @@ export default {
     never: 'Nunca',
   },
   result: '{all} s',
-  so: 'Solo con push, {pushAll} s.',
   why:
-    'La carga media es parecida: {mean} mensajes por nodo y segundo con servidor, {gossipMean} con gossip (solo ' +
-    'responden los informados). Pero el gossip la reparte.',
-  takeaway: 'El gossip no tiene cuello de botella ni punto único de fallo.',
+    'En ambos casos, cada nodo contacta con otro cada segundo. Con servidor, todos eligen el mismo. Con gossip ' +
+    'eligen al azar, y la carga se reparte.',
+  takeaway: 'El gossip es más lento, pero sin cuello de botella ni punto único de fallo.',
   labels: {
     main: 'Servidor central',
     gossip: 'Máximo con gossip',

@@ -10,7 +10,19 @@ export default {
     half: 'Al principio, push y pull duplican más o menos el número por ronda.',
     all: [
       'Observa cuánto tardan los últimos nodos.',
-      'Cuando pull termina, push aún necesita {latePushes} mensajes para sus últimos {lateNodes} nodos.',
+      'Cuando pull termina, push ha llegado a {lateNodes} nodos. Necesita {lateRounds} rondas más para el resto.',
+    ],
+    pushTail: [
+      'Push: los últimos 3 nodos esperan a ser elegidos.',
+      'Push: los últimos 3 nodos deben esperar. Solo {useful} de {pushes} mensajes dan con ellos.',
+    ],
+    pushStart: [
+      'Ahora, un clúster de solo 12 nodos.',
+      'De cerca, con 12 nodos: cuantos más tienen el valor, más pushes son duplicados.',
+    ],
+    pullTail: [
+      'Pull: los últimos 3 nodos piden el valor.',
+      'Pull: los últimos 3 preguntan y dan con nodos informados. Solo se dibujan sus pulls.',
     ],
     end: 'Push tarda {pushAll} rondas; pull, {pullAll}; y push-pull, solo {bothAll}.',
   },

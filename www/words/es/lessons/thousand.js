@@ -8,9 +8,10 @@ export default {
     guess: '1000 nodos. En cada ronda, cada nodo informado avisa por push a otros 3 al azar.',
     all: [
       'Un nodo avisa a tres; luego, cuatro avisan a doce.',
-      'El número se multiplica en cada ronda, hasta que quedan pocos nodos.',
+      'El número casi se cuadruplica en cada ronda, hasta que quedan pocos nodos.',
     ],
-    seeds: 'No fue suerte: casi todas las ejecuciones tardan {expected}, como predice la teoría.',
+    seeds: 'No fue suerte: casi todas las ejecuciones tardan {expected}.',
+    large: ['Ahora el clúster tiene 10.000 nodos.', 'Diez veces más nodos tardan {largeRounds}: solo {added} más.'],
     end: 'Push con fanout 3 llega a los 1000 nodos en {rounds}.',
   },
   question: '¿Cuántas rondas hasta llegar a todos?',
@@ -32,5 +33,5 @@ export default {
     '{doubling} + {ending} rondas (Pittel 1987). En esta ejecución, el {wasted} de los mensajes fueron ' +
     'duplicados.',
   slider: { label: 'Nodos', result: 'Push con fanout 3 llega a los {value} nodos en {rounds}.' },
-  next: 'Prueba con 10.000 nodos. ¿Cuántas rondas más tarda?',
+  next: 'Prueba con 100 nodos. ¿Cuántas rondas se ahorran?',
 };

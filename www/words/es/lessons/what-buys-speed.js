@@ -2,49 +2,53 @@ export default {
   name: 'Tamaño y fanout',
   goal: 'Describir cómo influyen el tamaño del clúster y el fanout en el tiempo y el tráfico.',
   setup:
-    'En cada ronda, cada nodo informado envía el valor por push a otros tres al azar: el fanout es 3. Compara un ' +
-    'clúster de 10 nodos con uno de 10.000; ambos empiezan con un nodo informado.',
+    'En cada ronda, cada nodo informado envía el valor por push a otros tres al azar: el fanout es 3. Así llega a ' +
+    '1000 nodos en unas 8 rondas. Ahora se duplica el fanout a 6.',
   steps: {
-    guess: 'En cada ronda, cada nodo informado avisa por push a otros 3: el fanout es 3.',
-    all: ['Primero, una ejecución con 1000 nodos.', 'Los 1000 nodos tienen el valor. Ahora variamos el tamaño.'],
-    sweep: 'Diez veces más nodos solo añaden de {fewest} a {most} rondas. El tiempo crece como log N.',
-    cost: 'Un fanout mayor envía más por segundo, pero acaba antes: los totales son parecidos.',
-    fanouts: 'En un eje logarítmico, ambas líneas son casi rectas: el tiempo crece como log N.',
-    end: 'El fanout 3 es más rápido que el 1, pero envía más por segundo.',
+    spread: [
+      'El nodo 1 tiene un valor nuevo.',
+      'En cada ronda, cada nodo informado avisa a otros 3 al azar: el fanout es 3.',
+    ],
+    sizes: 'El número casi se cuadruplica por ronda: 10 veces más nodos solo añaden {added} rondas.',
+    guess: 'Con fanout 3, push llega a 1000 nodos en {rounds}. Ahora duplicamos el fanout.',
+    double: 'El número crece ahora hasta 7 veces por ronda en vez de 4. Solo ahorra {saved}.',
+    sweep: 'Cuanto mayor es el fanout, menos ahorra aumentarlo.',
+    end: 'Duplicar el fanout ahorra {saved}, pero duplica los mensajes por ronda.',
   },
-  question: 'De 10 a 10.000 nodos: ¿cuánto crece el tiempo?',
+  question: '¿Cuánto tiempo ahorra el fanout 6?',
   options: {
-    thousand: 'Unas 1000 veces',
-    hundred: 'Unas 100 veces',
-    few: 'Unas 4 veces',
+    less: 'Menos de la mitad',
+    half: 'La mitad',
+    more: 'Más de la mitad',
   },
-  so: '{large} rondas en vez de {small}.',
+  so: '{doubleRounds} en vez de {mainRounds}.',
   why:
-    'Con 10.000 nodos, el fanout 5 tarda {large5} rondas y el fanout 1, {large1}, pero envía {times} veces más por ' +
-    'segundo.',
-  takeaway: 'El tamaño cuesta poco tiempo. La velocidad cuesta tráfico.',
+    'Cada nodo informado envía un mensaje por par, así que el tráfico es proporcional al fanout. Las rondas bajan ' +
+    'mucho más despacio.',
+  takeaway: 'El tiempo crece como log N. Más fanout rinde cada vez menos.',
   labels: {
-    rounds: 'Rondas hasta que push llega a todos',
-    nodes: 'Nodos (escala logarítmica)',
-    linear: 'Nodos',
-    sizes: 'Rondas (mediana de 10 ejecuciones)',
-    theory: 'teoría: un logaritmo',
-    measured: 'medido',
-    time: 'Push a 10.000 nodos',
-    runTime: 'Push a 1000 nodos',
-    runRate: 'Tasa por nodo',
-    traffic: 'Tasa por nodo',
-    total: 'Total por nodo',
+    round: 'Ronda',
+    informed: 'Nodos informados (escala logarítmica)',
+    ideal: '4 veces por ronda: cada uno avisa a 3 nuevos',
+    sweep: 'Rondas para 1000 nodos (mediana de 11 ejecuciones)',
+    time: 'Tiempo para 1000 nodos',
+    load: 'Mensajes/ronda (máx.)',
+    main: 'Fanout 3',
+    double: 'Fanout 6',
     fanout1: 'Fanout 1',
+    fanout2: 'Fanout 2',
     fanout3: 'Fanout 3',
-    fanout5: 'Fanout 5',
-    chosen: 'Fanout elegido',
+    fanout6: 'Fanout 6',
+    fanout9: 'Fanout 9',
+    fanout12: 'Fanout 12',
   },
   teacher:
-    'Con fanout k, diez veces más nodos añaden ln 10 / ln(k + 1) + (ln 10)/k rondas: 5,6 para k = 1, 2,4 ' +
-    'para k = 3 y 1,7 para k = 5 (Pittel 1987; Doerr y Kostrygin 2017). Cada nodo envía {bytes1} por ' +
-    'segundo con fanout 1 y {bytes5} con fanout 5. La mitad de intervalo supone la mitad de tiempo y el ' +
-    'doble de tráfico.',
-  slider: { label: 'Fanout', result: 'Con fanout {value}, push llega a 1000 nodos en {rounds}.' },
+    'Con fanout k, diez veces más nodos añaden ln 10 / ln(k + 1) + (ln 10)/k rondas: 5,6 para k = 1, 2,4 para k = ' +
+    '3 y 1,6 para k = 6 (Pittel 1987; Doerr y Kostrygin 2017). Estos nodos nunca paran; una regla de parada ' +
+    'acabaría con el tráfico. La mitad de intervalo también duplica el tráfico, pero reduce el tiempo a la mitad.',
+  slider: {
+    label: 'Fanout',
+    result: 'El fanout {value} tarda {doubleRounds} y envía {load} mensajes por ronda.',
+  },
   next: 'En el laboratorio, varía las pérdidas del 0 al 50 %.',
 };

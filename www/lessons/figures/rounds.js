@@ -1,0 +1,134 @@
+/** A small cluster round by round: a ring of nodes for each round, with the messages that were sent in it. */
+import { html, nothing, svg } from '../../vendor/lit-html-3.3.3.js';
+import { message } from '../../views/marks.js';
+import { COLOR, circle, label, legend, path, STATUS_STYLE, toward, translate } from '../../views/shapes.js';
+import { FONT } from '../../views/text.js';
+import { words } from '../../words/words.js';
+import { STOPPED_COLOR } from './dots.js';
+import { roundsIn } from './rounds-data.js';
+
+/** @import { Round } from './rounds-data.js' */
+
+const LINE = 28;
+const MAX_NODE_RADIUS = 30;
+/** Leaves room for the line under a ring. */
+const MIN_CELL_WIDTH = 200;
+const MIN_NUMBERED_RADIUS = 12;
+/** A ring may be this much taller than it is wide. */
+const MAX_STRETCH = 1.25;
+/** Arrows bend by this share of their length, so that a request and its reply stay apart. */
+const BEND = 0.22;
+/** They also curve this far toward the center, so that they clear the nodes between their ends. */
+const INWARD = 0.65;
+const LOOKS = {
+  lacks: STATUS_STYLE.stale,
+  has: STATUS_STYLE.current,
+  stopped: { fill: STOPPED_COLOR, stroke: STOPPED_COLOR, text: COLOR.ink },
+};
+
+/** @type {import('../types.js').Figure<'rounds'>} */
+export function rounds(spec, { track, app }) {
+  const moment = track.takes[track.cast][spec.step];
+  const all = roundsIn(moment, spec);
+
+  return (size) => {
+    const scale = size.em / FONT;
+    const [width, height] = [size.width / scale, size.height / scale];
+    const key = legend(keyOf(all, spec.stops), width);
+    const cell = gridOf(all.length, width, height - key.height - 6);
+    const shown = all.filter(({ end }) => end <= app.run.shown.now);
+    const rings = shown.map((round, i) =>
+      translate(((i % cell.columns) + 0.5) * cell.width, Math.floor(i / cell.columns) * cell.height, [
+        i % cell.columns > 0
+          ? path(`M${-cell.width / 2} ${LINE}V${cell.height - LINE}`, { color: COLOR.line })
+          : nothing,
+        ring(round, cell),
+      ]),
+    );
+    return html`<svg role="img" aria-label=${shown.map((round) => `${titleOf(round)}: ${summaryOf(round)}`).join('. ')}>
+      <g transform="scale(${scale})">${rings}${translate(0, height - key.height, key.body)}</g></svg>`;
+  };
+}
+
+/**
+ * Returns the grid with the largest rings. Each cell also holds two lines of text.
+ * @param {number} cells
+ * @param {number} width
+ * @param {number} height
+ */
+function gridOf(cells, width, height) {
+  const grids = Array.from({ length: Math.max(1, Math.min(cells, Math.floor(width / MIN_CELL_WIDTH))) }, (_, i) => {
+    const cell = { columns: i + 1, width: width / (i + 1), height: height / Math.ceil(cells / (i + 1)) };
+    return { ...cell, diameter: Math.min(cell.width - 1.2 * LINE, cell.height - 2.8 * LINE) };
+  });
+  return grids.reduce((best, grid) => (grid.diameter > best.diameter ? grid : best));
+}
+
+/** @param {Round} round */
+const titleOf = ({ number }) => (number ? words.rings.round(number) : words.rings.result);
+
+/** @param {Round} round */
+function summaryOf({ number, states, messages }) {
+  if (!number) return words.figures.reach(states.filter((state) => state !== 'lacks').length, states.length);
+  const times = (/** @type {string} */ role) => messages.filter((one) => one.role === role).length;
+  const [news, duplicates] = [times('news'), times('duplicate')];
+  return words.rings.news(news) + (duplicates > 0 ? `, ${words.figures.duplicates(duplicates)}` : '');
+}
+
+/**
+ * Draws one round, centered on x = 0.
+ * @param {Round} round
+ * @param {{ height: number, diameter: number }} cell
+ */
+function ring(round, { height, diameter }) {
+  const { states, messages } = round;
+  const radius = Math.min(MAX_NODE_RADIUS, diameter * Math.min(0.11, 0.76 / states.length));
+  const tall = Math.min(height - 2.8 * LINE, MAX_STRETCH * diameter);
+  const center = { x: 0, y: height / 2 };
+  const places = states.map((_, i) => {
+    const angle = (2 * Math.PI * i) / states.length;
+    return { x: Math.sin(angle) * (diameter / 2 - radius), y: center.y - Math.cos(angle) * (tall / 2 - radius) };
+  });
+  const arrows = messages.map(({ from, to, role }) => {
+    const [a, b] = [places[from - 1], places[to - 1]];
+    const middle = { x: (a.x + b.x) / 2 + BEND * (b.y - a.y), y: (a.y + b.y) / 2 - BEND * (b.x - a.x) };
+    const via = toward(middle, center, INWARD * Math.hypot(middle.x, middle.y - center.y));
+    return message(toward(a, via, radius), toward(b, via, radius + 2), role === 'news' ? 'news' : 'routine', via);
+  });
+  const nodes = states.map((state, i) => {
+    const { x, y } = places[i];
+    const size = Math.max(FONT, 0.85 * radius);
+    const number = radius < MIN_NUMBERED_RADIUS ? '' : i + 1;
+    return svg`${circle(places[i], radius, { ...LOOKS[state], width: 2.5 })}
+      <g color=${LOOKS[state].text}>${label(x, y, number, { size, weight: 600, anchor: 'middle' })}</g>`;
+  });
+  const offset = tall / 2 + 0.75 * LINE;
+  return [
+    label(0, center.y - offset, titleOf(round), { size: 24, weight: 700, anchor: 'middle' }),
+    arrows,
+    nodes,
+    label(0, center.y + offset, summaryOf(round), { anchor: 'middle' }),
+  ];
+}
+
+/**
+ * Lists the marks that occur.
+ * @param {Round[]} all
+ * @param {boolean} [stops]
+ */
+function keyOf(all, stops) {
+  const text = words.rings;
+  const used = new Set(all.flatMap(({ states, messages }) => [...states, ...messages.map(({ role }) => role)]));
+  const nodes = /** @type {const} */ (['lacks', 'has', 'stopped']).filter((state) => used.has(state));
+  const roles = /** @type {const} */ (['news', 'duplicate', 'request']).filter((role) => used.has(role));
+  return [
+    ...nodes.map((state) => ({
+      text: stops && state === 'has' ? text.spreading : text[state],
+      sample: circle({ x: 28, y: 0 }, 10, { ...LOOKS[state], width: 2 }),
+    })),
+    ...roles.map((role) => ({
+      text: text.roles[role],
+      sample: message({ x: 2, y: 0 }, { x: 42, y: 0 }, role === 'news' ? 'news' : 'routine'),
+    })),
+  ];
+}
