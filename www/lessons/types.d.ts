@@ -156,6 +156,8 @@ export interface Bar {
 
 export interface Spread {
   runs: number;
+  /** The highest possible value. The axis ends there. */
+  max?: number;
   measure(take: Take): number;
 }
 

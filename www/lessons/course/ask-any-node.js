@@ -87,5 +87,5 @@ export default {
   odds: {
     stale8: { share: 0.697, runs: 1000, happens: ({ main }) => !knows(main.move, ASKED) },
   },
-  spread: { runs: 200, measure: ({ move }) => unaware(move) },
+  spread: { runs: 200, max: NODES.length - 1, measure: ({ move }) => unaware(move) },
 };
