@@ -53,6 +53,10 @@ fn step_to(run: &mut dyn Engine, trace: &mut CodeTrace, text: &str) -> ListingVi
 }
 
 const WRITES: &str = "nodes 4; at 0s inject 1 pizza; at 3s inject 2 sushi; at 5s inject 1-4";
+const CONFLICT: &str = "nodes 8; seed 3995; set tokens 1; at 0s put 2 item pizza; at 1s partition 1-3 | 4-8; \
+                        at 1s put 2 item salad; at 7s put 4 item tea; at 13s heal";
+const LATE_HINT: &str = "nodes 8; seed 3995; set tokens 1; at 0s kill 3; at 1s put 2 item pizza; at 2s kill 5; \
+                         at 2s restart 3; at 3s put 3 item tea; at 5s restart 5";
 const SWIM_FAULTS: &str = "nodes 6; at 1s inject 4; at 2s kill 6; at 3s cut 1 > 2; at 14s freeze 5; at 18s thaw 5";
 
 /// Returns runs that together take every path of a protocol's listings, each with its length in seconds.
@@ -64,7 +68,12 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
     let one = |text: &str, length: f64| vec![(text.to_string(), length)];
     match protocol {
         "rumor" => variants(WRITES, &[RUMOR_VARIANTS, SHORTER_RUMORS].concat(), 15.0),
-        "anti-entropy" => variants(WRITES, &["mode push-pull", "mode pull", "compare versions", "compare merkle"], 9.0),
+        "anti-entropy" => [
+            variants(WRITES, &["mode push-pull", "mode pull", "compare versions", "compare merkle"], 9.0),
+            variants(WRITES, &["merge last-writer", "merge union", "merge counter"], 9.0),
+            one("nodes 2; set merge tombstones; set grace 3s; at 0s inject 1; at 2s remove 1", 6.0),
+        ]
+        .concat(),
         "mail" => variants(WRITES, &["anti-entropy on"], 12.0),
         "central" | "push-sum" => one("nodes 3; at 0s inject 2", 4.0),
         "heartbeat" => one("nodes 3; at 1s kill 3; at 9s restart 3", 12.0),
@@ -92,6 +101,8 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
                 12.0,
             ),
             one("nodes 3; at 1s put 1 item tea; at 2s kill 3; at 2s restart 3 empty; at 2.1s get 1", 3.0),
+            one(CONFLICT, 20.0),
+            one(LATE_HINT, 30.0),
         ]
         .concat(),
         "cassandra" => one("nodes 3; at 1s inject 1; at 2s kill 3; at 30s restart 3", 45.0),
@@ -177,6 +188,30 @@ fn a_received_rumor_shows_its_sender_and_both_values() {
     assert_eq!(view.at, run.inspect(NodeId::new(2)).expect("node 2").heard_at);
     let again = step_to(&mut *run, &mut trace, "if news is newer:");
     assert_eq!(current(&again).and_then(|line| line.value.as_ref()).map(|value| value.kind), Some("known"));
+}
+
+#[test]
+fn a_corrupt_message_is_named_after_its_own_value() {
+    let mut run = begin(
+        "protocol rumor; nodes 2; set stop never; set checksum off; at 0s inject 1 pizza; at 3s corrupt 1; \
+         at 6s inject 2 sushi",
+    );
+    run.seek(seconds(10.0));
+    let mut trace = follow(&*run, 2);
+    let view = step_to(&mut *run, &mut trace, "if news is newer:");
+    assert_eq!(line(&view, "on receive(news):").value.as_ref().expect("a value").texts, ["pizza"]);
+}
+
+#[test]
+fn a_fallback_stores_a_hint_for_the_replica_before_it_acks() {
+    let mut run = begin("protocol dynamo; nodes 8; seed 3995; set tokens 1; at 0s kill 3; at 1s put 2 item tea");
+    run.seek(seconds(2.0));
+    let handoff = |node| views(&mut follow(&*run, node), &*run).swap_remove(1);
+    let (replica, fallback) = (handoff(4), handoff(5));
+    assert!(line(&replica, "store(cart)").lit && !line(&fallback, "store(cart)").lit);
+    let hint = line(&fallback, "store_hint(cart, replica)");
+    assert_eq!(hint.value.as_ref().expect("a value").nodes, [NodeId::new(3)]);
+    assert_eq!(current(&fallback).map(|line| line.text.trim()), Some("ack(sender)"));
 }
 
 #[test]

@@ -130,6 +130,7 @@ impl Call {
             Show::Change(variable) => self.change(variable),
             Show::Subject(variable) => named(&self.before, variable).next().map(|old| nodes(vec![old.subject])),
             Show::Share(part, whole) => self.share(part, whole),
+            Show::ChangedFor(name) => Some(nodes(self.changes(name).iter().map(|(_, new)| new.subject).collect())),
         }
     }
 

@@ -190,6 +190,8 @@ pub enum Show {
     Subject(&'static str),
     /// The first variable as a share of the second: "2 of 3".
     Share(&'static str, &'static str),
+    /// The nodes about which the call changed this variable.
+    ChangedFor(&'static str),
 }
 
 /// A test of a setting. Values are written as in scenarios.

@@ -68,7 +68,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             _ => None,
         });
         let carries = |update: &Update| wire.tells && self.protocol.carries(message, *update);
+        // A corrupt version covers every real write, so it takes a search of its own.
+        let corrupt = |update: Update| {
+            let flipped = |version: u32| Update { version: version | Update::POISON, ..update };
+            if carries(&flipped(u32::MAX)) { None } else { (1..).map(flipped).take_while(carries).last() }
+        };
         let latest = written.filter(carries).or_else(|| recent.find(carries));
+        let latest = latest.map(|update| corrupt(update).unwrap_or(update));
         let kind = self.protocol.messages()[usize::from(wire.kind)].name.into();
         Envelope { peer, kind, has_updates: wire.tells, latest }
     }

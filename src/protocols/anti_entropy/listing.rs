@@ -1,8 +1,13 @@
 //! Anti-entropy as pseudocode, for the Code view.
 
-use crate::report::listing::{Condition, Condition::*, Evidence::*, Line, Listing, Trigger::*};
+use super::Replica;
+use crate::kit::content::{self, Merged, Payload};
+use crate::report::listing::{Condition, Condition::*, Evidence::*, Line, Listing, Show, Trigger::*, Variable};
 
-pub const LISTINGS: &[Listing] = &[Listing::new("anti-entropy", "Anti-entropy", LINES).with_program(PROGRAM)];
+pub const LISTINGS: &[Listing] = &[
+    Listing::new("anti-entropy", "Anti-entropy", LINES).with_program(PROGRAM),
+    Listing::new("merge", "Merge rule", MERGE),
+];
 
 const FULL: Condition = Is("compare", &["full"]);
 const DIGESTS: Condition = Not("compare", &["full"]);
@@ -19,9 +24,9 @@ const LINES: &[Line] = &[
     Line::new("    send(random_peer(), root_hash)").when(&[Sent(&["hashes"])]).only(&[MERKLE]),
     Line::new("on ask:").on(&[Message("ask")]).when(&[Always]).only(&[FULL, PULL]),
     Line::new("    send(sender, entries)").when(&[Sent(&["state"])]).only(&[FULL, PULL]),
-    Line::new("on hashes:").on(&[Message("hashes")]).only(&[MERKLE]),
-    Line::new("    if any hash differs:").when(&[Always]).only(&[MERKLE]),
-    Line::new("        send(child hashes or digest)").when(&[Sent(&["hashes", "digest"])]).only(&[MERKLE]),
+    Line::new("on hashes:").on(&[Message("hashes")]).when(&[Always]).only(&[MERKLE]),
+    Line::new("    if a parent differs: send(children)").when(&[Sent(&["hashes"])]).only(&[MERKLE]),
+    Line::new("    if a leaf differs: send(its digest)").when(&[Sent(&["digest"])]).only(&[MERKLE]),
     Line::new("on digest:").on(&[Message("digest")]).when(&[Always]).only(&[DIGESTS]),
     Line::new("    send(newer entries, requests)").when(&[Sent(&["state", "digest"])]).only(&[DIGESTS]),
     Line::new("on receive(theirs):").on(&[Message("state")]).when(&[Always]),
@@ -30,6 +35,47 @@ const LINES: &[Line] = &[
     Line::new("    if one of theirs is newer:").when(&[HasUpdates]),
     Line::new("        store(it)").when(&[Learned]),
 ];
+
+const LAST_WRITER: &[Condition] = &[Is("merge", &["last-writer"])];
+const UNION: &[Condition] = &[Is("merge", &["union"])];
+const COUNTER: &[Condition] = &[Is("merge", &["counter"])];
+const TOMBSTONES: &[Condition] = &[Is("merge", &["tombstones"])];
+const OTHER_RULES: &[Condition] = &[Not("merge", &["last-writer", "union", "counter", "tombstones"])];
+
+/// Only a call that changes the replica lights these lines, so the latest change stays in view.
+const MERGE: &[Line] = &[
+    Line::new("on delete:").on(&[Command]).only(TOMBSTONES),
+    Line::new("    mine = tombstone").when(&[Increased("tombstones")]).shows(Show::Nothing).only(TOMBSTONES),
+    Line::new("after a tombstone is {grace} old:").on(&[Timer("tombstone expiry")]).only(TOMBSTONES),
+    Line::new("    mine = None").when(&[Changed("tombstones")]).shows(Show::Nothing).only(TOMBSTONES),
+    Line::new("on receive(theirs):").on(&[Message("state")]).shows(Show::Sender),
+    Line::new("    if theirs.timestamp > mine.timestamp:").only(LAST_WRITER),
+    Line::new("        mine = theirs")
+        .when(&[Either(&[Changed("timestamp"), Changed("writer")])])
+        .shows(Show::Nothing)
+        .only(LAST_WRITER),
+    Line::new("    mine = union(mine, theirs)").when(&[Learned]).shows(Show::Nothing).only(UNION),
+    Line::new("    for n in nodes:").only(COUNTER),
+    Line::new("        mine[n] = max(mine[n], theirs[n])").when(&[Learned]).shows(Show::Nothing).only(COUNTER),
+    Line::new("    value = sum(mine)").when(&[Learned]).shows(Show::Change("count")).only(COUNTER),
+    Line::new("    if mine is None or theirs is newer:").only(TOMBSTONES),
+    Line::new("        mine = theirs").when(&[Learned]).shows(Show::Nothing).only(TOMBSTONES),
+    Line::new("    mine = merge(mine, theirs)").when(&[Learned]).shows(Show::Nothing).only(OTHER_RULES),
+];
+
+pub fn variables(replica: &Replica) -> Vec<Variable> {
+    let values = || replica.table.rows().iter().map(|row| &row.says);
+    let tombstones = values().filter_map(Payload::deleted_at).count();
+    let mut variables = vec![Variable::new("tombstones", tombstones as u32)];
+    match content::sum(values()) {
+        Some(Merged::LastWriter(register)) => variables.extend(register.get().into_iter().flat_map(|write| {
+            [Variable::new("timestamp", write.at.micros() as f64), Variable::new("writer", write.by)]
+        })),
+        Some(Merged::Counter(counter)) => variables.push(Variable::new("count", counter.value() as f64)),
+        _ => {}
+    }
+    variables
+}
 
 const PROGRAM: &[Line] = &[
     Line::new(

@@ -1,13 +1,17 @@
 //! Dynamo as pseudocode, for the Code view.
 
 use super::Node;
+use crate::kit::Stored;
+use crate::kit::siblings::Siblings;
 use crate::protocol::Belief::{Alive, Dead};
-use crate::report::listing::{Evidence::*, Line, Listing, Show, Trigger::*, Variable};
+use crate::report::listing::{Evidence, Evidence::*, Line, Listing, Show, Trigger::*, Variable};
+use std::collections::BTreeMap;
 
 pub const LISTINGS: &[Listing] = &[
     Listing::new("quorum", "Quorum", QUORUM),
     Listing::new("handoff", "Hinted handoff", HANDOFF),
     Listing::new("gossip", "Gossip", GOSSIP),
+    Listing::new("versions", "Vector clocks", VERSIONS),
 ];
 
 const QUORUM: &[Line] = &[
@@ -26,11 +30,13 @@ const QUORUM: &[Line] = &[
 const HANDOFF: &[Line] = &[
     Line::new("on timeout or refused connection:").on(&[Anything]).shows(Show::Nothing),
     Line::new("    mark_down(peer)").when(&[Believes(Dead)]),
-    Line::new("on write(cart, owner):").on(&[Message("write")]),
+    Line::new("on write(cart, replica):").on(&[Message("write")]),
+    Line::new("    if replica is me:").when(&[Always]),
+    Line::new("        store(cart)").when(&[Changed("carts")]).shows(Show::Nothing),
+    Line::new("    else:"),
+    Line::new("        store_hint(cart, replica)").when(&[Changed("hints")]).shows(Show::ChangedFor("hints")),
     Line::new("    ack(sender)").when(&[Sent(&["written"])]),
-    Line::new("    if owner is not me:"),
-    Line::new("        hints.add(owner, cart)").when(&[Increased("hints")]),
-    Line::new("on reply from a peer that is down:").on(&[AnyMessage]),
+    Line::new("on reply from a peer marked down:").on(&[AnyMessage]),
     Line::new("    mark_up(peer)").when(&[Believes(Alive), Changed("down")]),
     Line::new("    send(peer, its hints)").when(&[Sent(&["write"]), Believes(Alive), Changed("down")]),
 ];
@@ -46,10 +52,38 @@ const GOSSIP: &[Line] = &[
     Line::new("    send(sender, what it lacks)").when(&[Sent(&["history"])]),
 ];
 
+const VERSIONS: &[Line] = &[
+    Line::new("on write(theirs):").on(&[Message("write")]).shows(Show::Nothing),
+    Line::new("    if my counters are all >= theirs:").when(&[Always]),
+    Line::new("        keep(mine)").when(&[Unchanged("carts"), Unchanged("hints")]),
+    Line::new("    elif their counters are all >= mine:").when(&[STORED]).shows(Show::Nothing),
+    Line::new("        keep(theirs)")
+        .when(&[STORED, Either(&[Unchanged("siblings"), Increased("fewer siblings")])])
+        .shows(Show::Nothing),
+    Line::new("    else:"),
+    Line::new("        keep(mine, theirs)  # siblings").when(&[Increased("siblings")]).shows(Show::Nothing),
+];
+
+const STORED: Evidence = Either(&[Changed("carts"), Changed("hints")]);
+
+/// `carts` and `hints` are checksums: only their changes mean anything.
 pub fn variables(node: &Node) -> Vec<Variable> {
-    vec![
+    let add = |sum: u32, versions: &Siblings| sum.wrapping_add(versions.digest() as u32);
+    let carts = || node.carts.iter().map(|(_, versions)| versions);
+    let mut hints = BTreeMap::new();
+    for (replica, _, versions) in node.hints.iter() {
+        let sum = hints.entry(replica).or_default();
+        *sum = add(*sum, versions);
+    }
+    let copies = carts().chain(node.hints.iter().map(|(.., versions)| versions));
+    let siblings: usize = copies.map(|versions| versions.values().skip(1).count()).sum();
+    let mut variables = vec![
         Variable::new("write", node.latest_write()),
-        Variable::new("hints", node.hints.iter().count() as u32),
         Variable::new("down", node.silent.len() as u32),
-    ]
+        Variable::new("carts", carts().fold(0, add)),
+        Variable::new("siblings", siblings as u32),
+        Variable::new("fewer siblings", -(siblings as f64)),
+    ];
+    variables.extend(hints.into_iter().map(|(replica, sum)| Variable::about("hints", replica, sum)));
+    variables
 }

@@ -52,5 +52,6 @@ export const codeEngine = {
   'Clearing FAIL': 'FAIL aufheben',
   Quorum: 'Quorum',
   'Hinted handoff': 'Hinted Handoff',
+  'Vector clocks': 'Vektoruhren',
   'Ring gossip': 'Ring-Gossip',
 };

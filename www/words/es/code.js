@@ -54,5 +54,6 @@ export const codeEngine = {
   'Clearing FAIL': 'Anular FAIL',
   Quorum: 'Cuórum',
   'Hinted handoff': 'Hinted handoff',
+  'Vector clocks': 'Relojes vectoriales',
   'Ring gossip': 'Gossip del anillo',
 };
