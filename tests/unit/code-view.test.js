@@ -33,6 +33,13 @@ for (const { name } of glue.catalog().protocols.filter(({ name }) => name !== 'p
   });
 }
 
+test('a spec can keep only some blocks of a listing', async () => {
+  const spec = { kind: 'code', node: 1, listing: 'handoff', blocks: ['on write'] };
+  const { lines } = (await view(play('protocol dynamo; nodes 4', 0), spec)).data.listing;
+  assert.match(lines[0].text, /^on write/);
+  assert.equal(lines.at(-1).text.trim(), 'ack(sender)');
+});
+
 test('the rumor rule shows who sent what, and which setting dims a line', async () => {
   const scenario = 'protocol rumor; nodes 2; set stop sends; at 0s inject 1 pizza; at 5s inject 1 sushi';
   const heardAt = play(scenario, 9).engine.inspect(2).heard_at;

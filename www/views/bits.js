@@ -18,6 +18,16 @@ const binary = ({ version }) => version.toString(2).padStart(BITS, '0');
 /** @param {Copy} copy */
 const nameOf = ({ version, text }) => `v${count(version)} ${text}`;
 
+/** @param {string} text */
+export function crc32(text) {
+  let crc = ~0;
+  for (const byte of new TextEncoder().encode(text)) {
+    crc ^= byte;
+    for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  }
+  return (~crc >>> 0).toString(16).padStart(8, '0');
+}
+
 /**
  * @param {Copy} copy
  * @param {boolean[]} differs By position, most significant first.
@@ -36,17 +46,22 @@ function drawBits(copy, differs, boxOf) {
   });
 }
 
-/** @type {ViewKind<BitsSpec, Copy[]>} */
+/**
+ * `since` shows the versions at that time. `checksums` adds their CRC-32s, and rejects the message if they differ.
+ * @type {ViewKind<BitsSpec & { checksums?: boolean }, Copy[]>}
+ */
 export const bitsView = {
-  async load({ client }, { nodes }) {
-    const cards = await client.ask('cards', { nodes });
-    return cards.map(({ node, rows }) => {
-      const row = rows.find(({ section, status }) => section === 'data' && status !== 'missing');
+  async load({ client }, { nodes, since }) {
+    const cards = await client.ask('cards', { nodes, since });
+    return cards.map(({ node, rows, before }) => {
+      const row = (since === undefined ? rows : before).find(
+        ({ section, status }) => section === 'data' && status !== 'missing',
+      );
       return { node, version: row?.version ?? 0, text: row?.items.map(itemText).join(', ') ?? '' };
     });
   },
 
-  draw(copies, _spec, { width, height }) {
+  draw(copies, { checksums }, { width, height }) {
     const [sent, received] = copies.map(binary);
     const differs = [...sent].map((bit, i) => bit !== received[i]);
     const narrow = width < NARROW;
@@ -55,7 +70,11 @@ export const bitsView = {
     const pitch = (width - left - 4) / columns;
     const cell = narrow ? 40 : 68;
     const block = (BITS / columns) * (cell + 6);
-    const top = Math.max(60, height / 2 - block - 70);
+    const sums = checksums ? copies.map(({ version, text }) => crc32(`${version} ${text}`)) : [];
+    const isRejected = sums[0] !== sums[1];
+    // A narrow view needs a row for each checksum.
+    const extra = checksums && narrow ? 34 : 0;
+    const top = Math.max(60 + extra, height / 2 - block - 70);
     const tops = [top, top + block + 130];
     const rows = copies.map((copy, side) => {
       const boxOf = (/** @type {number} */ i) => ({
@@ -65,27 +84,36 @@ export const bitsView = {
         height: cell,
       });
       const style = { size: narrow ? 26 : 44, weight: 700 };
+      const y = side === 0 ? top - 36 : tops[1] + block + 32;
+      const sum = checksums ? words.views.checksums[side](sums[side]) : '';
+      const sumStyle = /** @type {const} */ ({ size: narrow ? FONT : 30, weight: 650, anchor: 'end' });
       return [
+        label(width - 8, y + (side === 0 ? -extra : extra), sum, sumStyle),
         disc({ x: RADIUS + 3, y: tops[side] + cell / 2 }, RADIUS, copy),
-        label(left, side === 0 ? top - 36 : tops[1] + block + 32, nameOf(copy), style),
+        label(left, y, nameOf(copy), style),
         drawBits(copy, differs, boxOf),
       ];
     });
     const flipped = differs.indexOf(true);
     const x = left + ((flipped % columns) + 0.5) * pitch - 2;
     const middle = top + block + 62;
-    const change = words.views.flippedBit(2 ** (BITS - 1 - flipped));
+    const change = isRejected ? words.views.rejected : words.views.flippedBit(2 ** (BITS - 1 - flipped));
     const ends = [top + cell / 2 + RADIUS + 4, tops[1] + cell / 2 - RADIUS - 6].map((y) => ({ x: RADIUS + 3, y }));
     const flip = [
-      message(ends[0], ends[1], 'news'),
+      message(ends[0], ends[1], isRejected ? 'lost' : 'news'),
       path(`M${x} ${top + block}V${tops[1] - 6}`, { color: COLOR.ink, width: 4 }),
-      label(x + 16, middle, change, { ...arrowLabelStyle('news'), color: COLOR.ink, size: narrow ? FONT : 32 }),
+      label(isRejected && !narrow ? width - 8 : x + 16, middle, change, {
+        ...arrowLabelStyle('news'),
+        color: COLOR.ink,
+        size: narrow ? FONT : 32,
+        anchor: isRejected && !narrow ? 'end' : 'start',
+      }),
     ];
     return {
       title: words.views.bits,
       description: copies.map((copy) => `${words.node(copy.node)}: ${nameOf(copy)}, ${binary(copy)}.`).join(' '),
       body: [rows, flipped < 0 ? nothing : flip],
-      height: tops[1] + block + 62,
+      height: tops[1] + block + 62 + extra,
     };
   },
 };

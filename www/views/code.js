@@ -41,6 +41,17 @@ async function loadListings({ client, run }, node) {
   }
 }
 
+/**
+ * @param {Listing['lines']} lines
+ * @param {string[]} blocks How the first lines of the wanted blocks begin.
+ */
+function inBlocks(lines, blocks) {
+  return lines.filter((_, index) => {
+    const header = lines.slice(0, index + 1).findLast(({ text }) => !text.startsWith(' '));
+    return blocks.some((start) => header?.text.startsWith(start));
+  });
+}
+
 /** @param {string} message */
 const refusal = (message) => new Refusal({ field: 'listing', message });
 
@@ -173,7 +184,7 @@ export const codeView = {
     return {
       node,
       isRunning: isUp(shown, node - 1),
-      listing,
+      listing: spec.blocks ? { ...listing, lines: inBlocks(listing.lines, spec.blocks) } : listing,
       hasOthers: listings.length > 1,
       interval: shown.interval,
     };

@@ -10,6 +10,7 @@ import { truncate } from './text.js';
 /** @import { Graph, Vertex } from './reports.js' */
 
 const CARD_GAP = 12;
+const MIN_NOTES_RADIUS = 120;
 /** Room for three replicas and a fallback, so that no node moves when a hint appears. */
 const MIN_WALKED = 4;
 
@@ -114,8 +115,8 @@ export function drawHashRing({ vertices, edges, notes }, width, height) {
     return disc(at(vertex.id), size, vertex.status === 'hint' ? { ...vertex, status: 'current' } : vertex);
   });
   const ring = circle(center, radius, { fill: 'none', stroke: COLOR.line, width: 8 });
-  // The cards already show who holds hints.
-  const middle = notes.filter(({ status }) => status !== 'hint');
+  // The cards already show who holds hints, and a small ring has no room for notes.
+  const middle = notes.filter(({ status }) => status !== 'hint' && radius >= MIN_NOTES_RADIUS);
   return {
     body: [ring, arcs, cards, keys, discs, drawNotes(middle, { ...center, x: center.x - 2 }, 2 * radius - 84)],
     height: Math.max(side, y - CARD_GAP + 2),

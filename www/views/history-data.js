@@ -25,6 +25,9 @@ function valueIn(rows) {
   return { items: itemsOf('value') ?? [], timestamp: itemsOf('timestamp')?.[0] };
 }
 
+/** @param {Row[]} rows Of a message. */
+const isNews = (rows) => rows.some(({ key, status }) => key === 'value' && status === 'new');
+
 /** @param {Value} value */
 export const valueKey = ({ items }) => items.map(({ text }) => text).join();
 
@@ -89,24 +92,25 @@ async function loadValues({ client }, node, events, now) {
 
 /**
  * Returns the first value that `exchangeOf` delivered to another node after `since`, and the first other one it got.
+ * With `copies`, returns the first new value that each node got.
  * @param {Source} source
- * @param {HistorySpec} spec
+ * @param {HistorySpec & { copies?: boolean }} spec
  * @param {TraceEvent[]} events
  * @returns {Promise<Transfer[]>}
  */
-async function loadTransfers({ client }, { nodes, since, exchangeOf }, events) {
-  if (!exchangeOf) return [];
+async function loadTransfers({ client }, { nodes, since, exchangeOf, copies }, events) {
+  if (!exchangeOf && !copies) return [];
   const messages = await client.ask('contents', { nodes, since, limit: 256 });
   const carrying = messages.filter(({ outcome, rows }) => outcome === 'delivered' && valueKey(valueIn(rows)) !== '');
   const sent = carrying.find(({ from }) => from === exchangeOf);
   const sentKey = sent && valueKey(valueIn(sent.rows));
   const received = carrying.find(({ to, rows }) => to === exchangeOf && valueKey(valueIn(rows)) !== sentKey);
-  return [sent, received]
+  const news = nodes.map((node) => carrying.find(({ to, rows }) => to === node && isNews(rows)));
+  return (copies ? news : [sent, received])
     .flatMap((message) => message ?? [])
     .map(({ from, to, sent_at: at, rows }) => {
       const send = events.find((one) => one.kind === 'send' && one.at === at && one.node === from && one.peer === to);
-      const isNews = rows.some(({ key, status }) => key === 'value' && status === 'new');
-      return { from, to, since: at, until: send?.message?.due ?? at, isNews, ...valueIn(rows) };
+      return { from, to, since: at, until: send?.message?.due ?? at, isNews: isNews(rows), ...valueIn(rows) };
     });
 }
 

@@ -12,6 +12,8 @@ export interface CodeSpec extends BaseSpec {
   node?: number;
   /** The id of one of the protocol's listings. Default: the first one that the node has run lately. */
   listing?: string;
+  /** Keeps only the blocks whose first lines begin with one of these, such as `on receive`. */
+  blocks?: string[];
 }
 
 /** `LineValue` in src/observe/call.rs lists what the fields hold for each kind. */

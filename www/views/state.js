@@ -140,14 +140,15 @@ function drawList(cards, width, height) {
 
 /**
  * @param {StateData} data
- * @param {StateSpec} spec
+ * @param {StateSpec & import('./exchange.js').ExchangeOptions} spec
  * @param {number} width
  * @param {number} height
  */
 function drawCards(data, spec, width, height) {
   const { cards } = data;
   if (cards.length === 2 && spec.messages !== 0) {
-    return spec.merge ? drawMerge(data, spec.merge, width, height) : drawExchange(data, width, height);
+    if (spec.merge) return drawMerge(data, spec.merge, width, height);
+    return drawExchange(data, width, height, spec.beforeAndAfter);
   }
   const short = cards.every(({ title, rows }) => !title && rows.length <= 1 && (rows[0]?.items.length ?? 0) <= 3);
   return (short && height / cards.length >= MIN_LIST_PITCH ? drawList : drawGrid)(cards, width, height);
@@ -170,9 +171,13 @@ function describe({ cards, messages }) {
  * @param {StateSpec} spec
  * @param {number} width
  */
-function drawLegend({ cards, messages }, { byVersion }, width) {
+function drawLegend({ cards, messages }, { byVersion, merge, neutral }, width) {
   const names = { ...words.views.status, ...(byVersion && words.views.versionStatus) };
-  const rows = [...cards, ...messages].flatMap((card) => card.rows).filter(({ section }) => section !== 'details');
+  const all = [...cards, ...messages].flatMap((card) => card.rows);
+  const rows = [
+    ...all.filter(({ section }) => section !== 'details'),
+    ...(merge ? all.flatMap((row) => countRows([row])) : []),
+  ];
   const used = new Set([
     ...rows.filter((row) => row.status === 'new' || (row.section === 'data' && !row.local)).map(({ status }) => status),
     ...cards.filter(({ truth }) => truth !== 'crashed').map(holderStatus),
@@ -184,7 +189,7 @@ function drawLegend({ cards, messages }, { byVersion }, width) {
     swatch: swatches[status],
   }));
   const { body } = legend(
-    entries.filter(({ status }) => used.has(status)),
+    entries.filter(({ status }) => !neutral && used.has(status)),
     width,
   );
   return { body, height: legend(entries, width).height };

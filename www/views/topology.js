@@ -67,7 +67,13 @@ const withoutVerdicts = (graph) => ({
   vertices: graph.vertices.map(({ card, ...vertex }) => ({
     ...vertex,
     status: 'neutral',
-    card: card && { ...card, rows: card.rows.map(neutralRow) },
+    card: card && {
+      ...card,
+      rows: card.rows.map((row) => ({
+        ...neutralRow(row),
+        clock: row.clock.map((entry) => ({ ...entry, changed: false })),
+      })),
+    },
   })),
 });
 

@@ -5,22 +5,30 @@ const CRASHED = [3, 4];
 const REPLICAS = [COORDINATOR, ...CRASHED];
 
 /** @param {string} [since] */
-const ring = (since) => [{ kind: 'topology', graph: 'preference-list', title: '', clocks: false, since }];
+const ring = (since) => ({ kind: 'topology', graph: 'preference-list', title: '', clocks: false, since });
 /**
  * @param {string} step
  * @param {number[]} nodes
+ * @param {Record<string, string>} messageLabels The kinds of message to draw. Hints and handoffs are ordinary writes.
  */
-const writes = (step, nodes) => ({
+const messages = (step, nodes, messageLabels) => ({
   kind: 'sequence',
   nodes,
-  messageKinds: ['order', 'write', 'written', 'answer'],
-  // Hints and handoffs travel as ordinary writes.
-  messageLabels: { order: 'request', ...(step !== 'write' && { write: step }) },
-  hide: ['timer', 'timeout', 'order', 'command', 'verdict', 'disconnect'],
+  messageKinds: Object.keys(messageLabels),
+  messageLabels,
+  hide: ['timer', 'timeout', 'order', 'command', 'verdict', 'disconnect', 'restart'],
   since: step,
   until: step,
   title: '',
 });
+const REPLIES = { written: 'ack', answer: 'done' };
+const PIZZA = { order: 'addPizza', write: 'write' };
+const WRITE = messages('write', [CLIENT, ...REPLICAS], PIZZA);
+const QUORUM = messages('write', [CLIENT, ...REPLICAS], { ...PIZZA, ...REPLIES });
+const SLOPPY = messages('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK], { order: 'addSoup', write: 'hint', ...REPLIES });
+const HINT = messages('hint', [COORDINATOR, FALLBACK], { write: 'firstHint', written: 'ack' });
+const RULE = { kind: 'code', node: FALLBACK, listing: 'handoff', blocks: ['on write'], weight: 1.3 };
+const HANDOFF = messages('handoff', [FALLBACK, ...CRASHED, SECOND_FALLBACK], { write: 'handoff', written: 'ack' });
 
 /**
  * Lists the nodes that have the soup in their cart, or in their hint for `owner`.
@@ -44,14 +52,14 @@ export default {
       'Eight nodes form a ring, and nodes 2, 3 and 4 store a shopping cart. A write succeeds once two nodes have ' +
       'stored it. Nodes 3 and 4 crash, and then the customer adds soup.',
     steps: {
-      ring: 'Consistent hashing puts a cart’s key, “lunch”, on a ring. The next three nodes store the cart.',
-      write: 'A customer adds pizza through node 1. Node 2 writes it to all three replicas.',
-      quorum: 'Node 1 forwards the request. Node 2 replies at a quorum of two copies: its own and one more.',
+      ring: 'Consistent hashing puts cart “lunch” on the next three nodes: its preference list.',
+      write: 'Node 1 forwards a request to add pizza. Node 2 stores it and writes to nodes 3 and 4.',
+      quorum: 'Node 2 replies after the first ack. With its own copy, that makes two: a quorum.',
       guess: 'Two of the three replicas crash, and a write still needs two copies.',
-      hint: 'The next live nodes, 5 and 7, store the soup as hints: copies held for another node.',
+      hint: 'The next live nodes, 5 and 7, store the cart as hints: copies held for another node.',
       sloppy: 'Node 5’s hint counts as the second copy, so node 2 replies. This is a sloppy quorum.',
-      rule: 'Node 5 acks like a replica, but files the cart under its real owner.',
-      handoff: 'Nodes 3 and 4 restart, and nodes 5 and 7 hand off their hints.',
+      rule: 'The rule: node 5 is not the intended replica, so it stores a hint for node 3, then acks.',
+      handoff: 'Once nodes 3 and 4 are back, nodes 5 and 7 hand off their hints and release them.',
       end: 'Nodes 3 and 4 have the soup that was added while they were down.',
     },
     question: 'The customer adds soup. What happens to the write?',
@@ -63,9 +71,14 @@ export default {
     why: 'In a sloppy quorum, hints count as copies. The price: a read can miss the write until the handoff.',
     takeaway: 'Hints keep writes available.',
     labels: {
-      request: 'forwarded request',
-      hint: 'hinted write',
+      hint: 'hint',
       handoff: 'handoff',
+      addPizza: 'add pizza',
+      addSoup: 'add soup',
+      write: 'write',
+      ack: 'ack',
+      done: 'done',
+      firstHint: 'write meant for node 3',
     },
     teacher:
       'This is Amazon’s Dynamo (2007) with N = 3 and R = W = 2. A hint counts toward W, which makes the quorum ' +
@@ -76,24 +89,15 @@ export default {
   },
   scenario: CART_SCENARIO,
   steps: [
-    { name: 'ring', show: ring() },
-    { name: 'write', does: [`put ${CLIENT} item pizza`], until: '1 s', duration: 3, show: ring('write') },
-    { name: 'quorum', show: [writes('write', [CLIENT, ...REPLICAS])] },
-    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], show: ring() },
-    { name: 'hint', does: [`put ${CLIENT} item soup`], until: '2 s', duration: 4, reveals: true, show: ring('hint') },
-    { name: 'sloppy', show: [writes('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK])] },
-    {
-      name: 'rule',
-      show: [writes('hint', [COORDINATOR, FALLBACK]), { kind: 'code', node: FALLBACK, listing: 'handoff' }],
-    },
-    {
-      name: 'handoff',
-      does: [`restart ${CRASHED}`],
-      until: '20 s',
-      duration: 4,
-      show: [writes('handoff', [FALLBACK, ...CRASHED, SECOND_FALLBACK])],
-    },
-    { name: 'end', show: ring('handoff') },
+    { name: 'ring', show: [ring()] },
+    { name: 'write', does: [`put ${CLIENT} item pizza`], until: '1 s', duration: 3, show: [WRITE, ring('write')] },
+    { name: 'quorum', show: [QUORUM, ring('write')] },
+    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], show: [ring()] },
+    { name: 'hint', does: [`put ${CLIENT} item soup`], until: '2 s', duration: 4, reveals: true, show: [ring('hint')] },
+    { name: 'sloppy', show: [SLOPPY, ring('hint')] },
+    { name: 'rule', show: [HINT, RULE] },
+    { name: 'handoff', does: [`restart ${CRASHED}`], until: '20 s', duration: 4, show: [HANDOFF, ring('handoff')] },
+    { name: 'end', show: [ring('handoff')] },
   ],
   facts: () => ({}),
   answer: ({ main: { hint } }) =>

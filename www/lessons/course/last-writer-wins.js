@@ -2,6 +2,7 @@ import { valuesOf } from '../reading.js';
 
 const SYNCHRONIZED = 'clock 1 +0s';
 const HISTORY = { kind: 'history', nodes: [1, 2], clocks: true, until: 7_000_000 };
+const RULE = { kind: 'code', node: 2, listing: 'merge', weight: 0.8 };
 
 /** @param {string} since */
 const exchange = (since) => [{ ...HISTORY, exchangeOf: 1, since }];
@@ -21,7 +22,7 @@ export default {
       'node stamps its write with its own clock, and node 1’s clock is ten seconds fast. When the link recovers, ' +
       'the nodes compare timestamps.',
     steps: {
-      first: 'The link between two replicas is down. Node 1 writes A, with a timestamp from its own clock.',
+      first: 'The link is down. Node 1 writes A, with a timestamp from its own clock.',
       second: 'Two seconds later, node 2 writes B to the same key.',
       heal: [
         'The link recovers, and the nodes compare timestamps.',
@@ -32,6 +33,7 @@ export default {
         'The link recovers, and the nodes compare timestamps.',
         'The fast clock makes A win, although B was written later.',
       ],
+      rule: 'The rule compares only timestamps: 10 s is higher than 2 s, so node 2 takes A.',
       end: 'The replicas agree, but one write is silently discarded.',
     },
     question: 'Which value survives the exchange?',
@@ -62,6 +64,7 @@ export default {
     { name: 'heal', on: 'main', does: ['heal'], until: '3 s', duration: 4, show: exchange('heal') },
     { name: 'guess', on: 'skewed', asks: ['older', 'newer', 'both'] },
     { name: 'skew', on: 'skewed', does: ['heal'], until: '3 s', duration: 4, reveals: true, show: exchange('skew') },
+    { name: 'rule', on: 'skewed', show: [...exchange('skew'), RULE] },
     { name: 'end', on: 'skewed', show: exchange('skew') },
   ],
   casts: { skewed: ahead('10s') },

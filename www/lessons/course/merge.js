@@ -6,12 +6,13 @@ const PAIR = { kind: 'state', title: '', nodes: [1, 2], keys: ['value'] };
  * @param {string} since
  * @param {number} messages
  */
-const exchange = (since, messages) => [{ ...PAIR, messages, inFlight: false, since }];
+const exchange = (since, messages) => [{ ...PAIR, messages, inFlight: false, neutral: true, since }];
 /** @param {string} since */
 const union = (since) => [{ ...PAIR, merge: 'result', since }];
 const COUNTERS = [{ ...PAIR, counts: true, messages: 0, neutral: true, since: 'guess' }];
 /** These rows count each node's writes. */
 const MAXIMUM = [{ ...PAIR, keys: ['update:1:0', 'update:2:0'], merge: 'counts', since: 'counter' }];
+const RULE = [...MAXIMUM, { kind: 'code', node: 1, listing: 'merge', weight: 0.8 }];
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -32,11 +33,12 @@ export default {
         'The link recovers. Each node takes the union of both sets, so no write is lost.',
       ],
       again: 'Merging again changes nothing, so duplicates are harmless.',
-      guess: 'Now a counter. Each replica records how many increments it has seen from each node.',
+      guess: 'Now a counter, with one count per node: “n2: 1” is one increment made by node 2.',
       counter: [
         'Each node sends its counts to the other.',
         'Each replica keeps the maximum count per node. The value is their sum: {total}.',
       ],
+      rule: 'The rule: take the maximum of each count, then add them up.',
       end: 'Both replicas count each increment exactly once, without coordination.',
     },
     question: 'Both replicas read 2. What do they read after merging?',
@@ -80,6 +82,7 @@ export default {
     { name: 'again', on: 'main', until: '2 rounds', duration: 4, show: union('again') },
     { name: 'guess', on: 'counter', asks: ['two', 'three', 'four'], show: COUNTERS },
     { name: 'counter', on: 'counter', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: MAXIMUM },
+    { name: 'rule', on: 'counter', show: RULE },
     { name: 'end', on: 'counter', show: MAXIMUM },
   ],
   casts: { counter: { knobs: { merge: 'counter' } } },

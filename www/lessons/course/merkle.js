@@ -1,13 +1,8 @@
 import { allLivingKnow, knows } from '../reading.js';
 
 const HASHES = { message: 'hashes' };
-const MESSAGES = {
-  kind: 'sequence',
-  nodes: [1, 2],
-  hide: ['timer', 'order', 'command', 'write'],
-  since: 'roots',
-  title: '',
-};
+const TREES = { kind: 'topology', graph: 'merkle', nodes: [1, 2], since: 'write', title: '' };
+const RULE = { kind: 'code', node: 1, blocks: ['every round', 'on hashes'], weight: 0.85 };
 
 /**
  * Counts the messages from the roots to the leaves. Each compares one level.
@@ -28,14 +23,14 @@ export default {
       'two children. Exactly one entry differs. The nodes start at the root, and compare both children of every ' +
       'hash that differs.',
     steps: {
-      start: 'Each box is a hash, or fingerprint. Leaves hash entries (not shown); parents hash two children.',
+      start: 'Each box is a hash. A leaf is a hash of a few entries; a parent, of its two children.',
       write: 'Node 1 writes {sushi}. Every hash from that leaf to the root changes.',
       guess: 'The nodes compare from the top, and check both children of a mismatch.',
       roots: 'The roots differ, so at least one entry differs.',
       halves: 'One half has the same hash on both nodes, so it is skipped.',
       quarters: 'Follow the hashes that differ. Skip the subtrees that match.',
       leaves: 'The root and two hashes per level lead to the leaf that differs.',
-      rule: 'The rule: each message descends one level. At a leaf, the nodes switch to a digest.',
+      rule: 'The rule: descend wherever a hash differs. At a leaf, list its versions in a digest.',
       repair: ['The nodes compare the entries in that leaf.', 'Node 1 sends only {sushi}, and the trees match again.'],
       end: 'A few hashes found the one entry that had to be sent.',
     },
@@ -59,8 +54,8 @@ export default {
   },
   scenario:
     'gossip 1; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare merkle; set merkle-fanout 2; ' +
-    'set merkle-depth 3; set keys 16; set preload true; set value-bytes 1000; set latency 50ms',
-  show: [{ kind: 'topology', graph: 'merkle', nodes: [1, 2], since: 'write', title: '' }],
+    'set merkle-depth 3; set keys 20; set preload true; set value-bytes 1000; set latency 50ms',
+  show: [TREES],
   steps: [
     { name: 'start', until: HASHES, duration: 0.5 },
     { name: 'write', does: ['inject 1 {sushi}'] },
@@ -69,7 +64,7 @@ export default {
     { name: 'halves', until: HASHES, duration: 0.5 },
     { name: 'quarters', until: HASHES, duration: 0.5 },
     { name: 'leaves', until: HASHES, duration: 0.5, reveals: true },
-    { name: 'rule', show: [MESSAGES, { kind: 'code', node: 1 }] },
+    { name: 'rule', show: [TREES, RULE] },
     { name: 'repair', until: 'all know', duration: 2 },
     { name: 'end' },
   ],

@@ -7,12 +7,15 @@ const FLIPPED = 2 ** 30;
 const CARDS = { kind: 'state', title: '', nodes: [1, 2, 3], sections: ['data'], byVersion: true };
 /** @param {string} since */
 const cards = (since) => [{ ...CARDS, since }];
+/** @param {string} since */
+const unjudged = (since) => [{ ...CARDS, since, neutral: true }];
 const FLIP = { kind: 'bits', nodes: [1, 2] };
-// The engine takes the corrupt version for the latest write, and would name the message after that.
-const RULE = [{ ...CARDS, nodes: [3], since: 'reject' }, { kind: 'code', node: 3, weight: 1.3, payloads: false }];
-const REJECTION = { ...CARDS, nodes: [3, 2], since: 'reject', messages: 2, inFlight: false };
+const CHECKSUMS = { ...FLIP, since: 'reject', checksums: true };
+const EXCHANGE = { ...CARDS, nodes: [3, 2], inFlight: false, beforeAndAfter: true };
+const REJECTION = { ...EXCHANGE, since: 'reject', messages: 2 };
+const REINFECTION = { ...EXCHANGE, since: 'restart', messages: 1 };
+const RULE = [{ ...CARDS, nodes: [3], since: 'reject' }, { kind: 'code', node: 3, weight: 1.3, blocks: ['on receive'] }];
 const OUTCOMES = [{ ...CARDS, title: 'unsafe', source: 'unsafe', weight: 1.6 }, { ...CARDS, title: 'safe' }];
-const REINFECTION = { ...CARDS, nodes: [3, 1], messages: 1, inFlight: false };
 
 /**
  * @param {import('../types.js').Moment} moment
@@ -43,16 +46,12 @@ export default {
         'Node 3 gossips with node 2.',
         'Version 2 looks older, so node 2 ignores {sushi} and replies with the corrupt version.',
       ],
-      rule: 'Node 3 follows the rule: it asks only whether the news is newer, not whether it is true.',
+      rule: 'The rule asks only whether a version is higher, not whether it is true.',
       change: 'The corrupt version reaches every node, and {sushi} is lost.',
-      wipe: 'An operator wipes node 3, and it accepts the client’s next write: {sushi}, version {retried}.',
-      restart: ['Node 3 starts to gossip again.', 'Wiping one node at a time fails: a peer’s message reinfects it.'],
-      stop: 'The cure is to stop all nodes at once. Amazon had to do that to S3 in 2008.',
-      empty: 'All nodes are wiped and restart empty. No copy of the corrupt version is left.',
-      begin: [
-        'The client writes “{sushi}” again.',
-        'With every node wiped, the client’s next write, version {last}, finally sticks.',
-      ],
+      wipe: 'An operator tries to clean up one node at a time, and wipes node 3.',
+      restart: ['Node 3 starts to gossip again.', 'That fails: the next message from a peer reinfects node 3.'],
+      empty: 'The cure is to stop and wipe all nodes at once, so that no corrupt copy is left.',
+      checksum: 'Back to the flip: a checksum of the message would have let node 2 reject it.',
       end: 'The same bit flip, two outcomes: with a checksum on each message, {sushi} survives.',
     },
     question: 'Which value will the nodes end up with?',
@@ -72,7 +71,8 @@ export default {
     teacher:
       'On July 20, 2008, a few messages between S3 servers had a single corrupted bit but still parsed. Customer ' +
       'data had checksums; this internal state did not. Amazon had to stop the servers, clear their state, and ' +
-      'restart them. The corrupted version number is our illustration, not a detail from that incident.',
+      'restart them. The corrupted version number is our illustration, not a detail from that incident. The ' +
+'checksum drawn is a CRC-32. In the run with checksums, the damaged message is simply sent again.',
     next: 'Kill and restart every node. Does {sushi} survive?',
   },
   scenario: 'gossip 1; protocol rumor; nodes 3; seed 1; set mode push-pull; set stop never; set checksum off',
@@ -92,37 +92,29 @@ export default {
       does: ['inject 3 {sushi}'],
       until: '1 ms',
       asks: ['new', 'old', 'both'],
-      show: [{ ...CARDS, since: 'guess', neutral: true }],
+      show: unjudged('guess'),
     },
     { name: 'reject', until: { message: 'any', from: 2, to: 3 }, duration: 4, show: [REJECTION] },
     { name: 'rule', show: RULE },
-    { name: 'change', until: '8 rounds', duration: 3, reveals: true },
-    {
-      name: 'wipe',
-      on: 'main',
-      does: ['kill 3', 'restart 3 empty', 'inject 3 {sushi}'],
-      until: '1 ms',
-      show: [{ ...CARDS, since: 'wipe', neutral: true }],
-    },
-    { name: 'restart', on: 'main', until: { message: 'any', from: 1, to: 3 }, duration: 4, show: [REINFECTION] },
-    { name: 'stop', on: 'main', does: ['kill all'], until: '1 round', duration: 1 },
-    { name: 'empty', on: 'main', does: ['restart all empty'], until: '1 ms' },
-    { name: 'begin', on: 'main', does: ['inject 3 {sushi}'], until: '8 rounds', duration: 4 },
+    { name: 'change', until: '7500 ms', duration: 3, reveals: true },
+    { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty'], until: '1 ms', show: unjudged('wipe') },
+    { name: 'restart', on: 'main', until: { message: 'any', to: 3 }, duration: 4, show: [REINFECTION] },
+    { name: 'empty', on: 'main', does: ['kill all', 'restart all empty'], until: '1 ms' },
+    { name: 'checksum', on: 'main', show: [CHECKSUMS] },
     { name: 'end', on: 'safe', show: OUTCOMES },
   ],
   casts: { unsafe: {}, safe: { knobs: { checksum: 'on' } } },
-  facts: ({ main }) => ({
-    high: versionAt(main.change, 1),
-    retried: versionAt(main.wipe, 3),
-    last: versionAt(main.begin, 3),
-  }),
+  facts: ({ main }) => ({ high: versionAt(main.change, 1) }),
   picked: ({ main }) =>
     main.guess.tables.map(({ known }) => known[0].version).join() === [1, FLIPPED + 1, 2].join() &&
     says(main.reject, 3) === words.values.pizza &&
-    says(main.wipe, 3) === words.values.sushi,
+    // The first message to reach the wiped node is from node 2.
+    main.restart.frame.from.join() === '2' &&
+    allSay(main.restart, words.values.pizza),
   answer: ({ main: { change } }) => (allSay(change, words.values.sushi) ? 'new' : allSay(change, words.values.pizza) ? 'old' : 'both'),
   holds: ({ main, safe }) =>
-    [main.first, main.flip, main.change, main.restart, safe.flip].every((moment) => allSay(moment, words.values.pizza)) &&
+    [main.first, main.flip, main.change, safe.flip].every((moment) => allSay(moment, words.values.pizza)) &&
     main.change.tables.every(({ known }) => known.some(({ version }) => version === FLIPPED + 1)) &&
-    [main.begin, safe.change].every((moment) => allSay(moment, words.values.sushi)),
+    main.empty.tables.every(({ known }) => known.length === 0) &&
+ allSay(safe.change, words.values.sushi),
 };

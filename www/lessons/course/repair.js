@@ -7,6 +7,7 @@ const ONE_VERSION_BYTES = 20 + 8 + 4 + 8;
 const CARDS = { kind: 'state', nodes: [1, 2], sections: ['data'], inFlight: false, since: 'write', title: '' };
 /** A card's title is its version, which would answer the question. */
 const UNTITLED = [{ ...CARDS, cardTitles: false }];
+const RULE = { kind: 'code', node: 1, payloads: false, blocks: ['every round', 'on digest'], weight: 0.75 };
 
 /** @param {string[]} dishes */
 const write = (dishes) => dishes.map((dish) => `inject 1 {${dish}}`);
@@ -30,23 +31,22 @@ export default {
         'Node 1 writes five entries, each with the next version number.',
         'Two replicas hold the same five entries, numbered by version.',
       ],
-      write: 'Node 1 writes versions 6 and 7. It always sends entries in order, but what does node 2 have?',
-      digest: 'One number is enough. Node 1 goes first and sends a digest: its latest version, and no data.',
+      write: 'Node 1 writes versions 6 and 7. Entries always travel in order, with no gaps.',
+      digest: 'One number is enough. Node 1 starts with its own: a digest, with no data.',
       request: 'Node 2 answers with its own digest: it has everything up to version 5.',
       delta: ['Node 1 sends the missing entries.', 'One version number told node 1 which two entries to send.'],
       rule: 'The rule: answer a digest with the entries that are newer, or request the missing ones.',
-      cost: 'Each entry here is 1 kB. The digest adds a round trip, but only two of the seven are sent.',
+      cost: 'An entry is 1 kB, so sending two instead of all seven saves most of the bytes.',
       end: 'Three messages bring node 2 from version 5 to version 7.',
     },
-    question: 'What is the shortest way for node 2 to say what it has?',
+      question: 'What is the least node 2 can say to get only what it lacks?',
     options: {
-      entries: 'All five entries',
-      five: 'Five version numbers',
-      one: 'One version number',
+      one: 'One number',
+      bit: '“I am behind”',
+      five: 'Five numbers',
     },
-    why:
-      'A writer numbers its updates, and they are sent in order. One number per writer therefore describes ' +
-      'everything a replica has.',
+      why: 'A writer numbers its updates and sends them in order, so one number per writer describes all that a ' +
+'replica has. The price is one more round trip.',
     takeaway: 'Compare versions first, then send only what is missing.',
     labels: {
       cost: 'Bytes sent for this repair',
@@ -57,7 +57,7 @@ export default {
       'Cassandra calls these three messages SYN, ACK and ACK2. A real digest lists one version per node, and the ' +
       'second message can carry data too (Scuttlebutt: van Renesse et al. 2008). This works because each entry ' +
       'has a single writer. Here an entry is 1 kB, and only node 1 starts exchanges.',
-    next: 'Let the run continue. How many messages does an exchange take when nothing differs?',
+      next: 'Keep running. What is sent when nothing differs?',
   },
   scenario:
     'gossip 1; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare versions; set keys 16; ' +
@@ -71,11 +71,11 @@ export default {
       duration: 2,
       show: UNTITLED,
     },
-    { name: 'write', does: write(['sushi', 'paella']), asks: ['entries', 'five', 'one'], show: UNTITLED },
+    { name: 'write', does: write(['sushi', 'paella']), asks: ['bit', 'one', 'five'], show: UNTITLED },
     { name: 'digest', on: 'main', until: { message: 'digest', from: 1 }, duration: 1, reveals: true },
     { name: 'request', on: 'main', until: { message: 'digest', from: 2 }, duration: 1 },
     { name: 'delta', until: 'all know', duration: 1 },
-    { name: 'rule', on: 'main', show: [{ ...CARDS, messages: 2 }, { kind: 'code', node: 1 }] },
+    { name: 'rule', on: 'main', show: [{ ...CARDS, messages: 2 }, RULE] },
     { name: 'cost', show: [{ figure: 'bars', of: 'cost' }] },
     { name: 'end' },
   ],

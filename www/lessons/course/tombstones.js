@@ -3,8 +3,10 @@ import { valueAt } from '../reading.js';
 
 const NODES = [1, 2, 3, 4];
 
-const HISTORY = { kind: 'history', nodes: NODES, until: 50_000_000 };
-const RETURN = [{ ...HISTORY, exchangeOf: 4, since: 'zombie' }];
+const HISTORY = { kind: 'history', nodes: NODES, until: 54_000_000 };
+/** @param {string} since */
+const copies = (since) => [{ ...HISTORY, copies: true, since }];
+const RULE = [...copies('zombie'), { kind: 'code', node: 3, listing: 'merge', weight: 0.75 }];
 
 /**
  * Counts the nodes that hold node 1's value, undeleted.
@@ -27,15 +29,16 @@ export default {
       value: 'Node 1 writes A, and anti-entropy copies it to every node.',
       delete: [
         'Node 4 crashes, and node 1 deletes A.',
-        'Node 4 is down when node 1 deletes A. The live nodes keep a deletion marker: a tombstone.',
+        'While node 4 is down, node 1 deletes A. A deletion marker, or tombstone, spreads.',
       ],
-      forget: 'To save space, the nodes discard tombstones after 20 seconds.',
+      forget: 'To save space, the nodes discard the tombstone 20 seconds after the delete.',
       guess: 'Node 4 is about to restart, with A still on its disk.',
       zombie: [
         'Node 4 restarts and compares its data with the others.',
         'Node 4 passes A on, and nothing says that it was deleted. It is back on all {holders} nodes.',
       ],
-      end: 'Kept for 60 seconds, the tombstones outlast the crash, and node 4 deletes A too.',
+      rule: 'The rule: a tombstone is newer than A, but node 3 has none left, so it accepts A.',
+      end: 'Kept for 60 seconds, the tombstones outlast the outage, and node 4 deletes A too.',
     },
     question: 'Which nodes will end up with A?',
     options: {
@@ -56,15 +59,17 @@ export default {
     },
     next: 'Let these tombstones expire. Does A come back?',
   },
-  scenario: 'gossip 4; protocol anti-entropy; nodes 4; seed 1; set merge tombstones; set grace 20s',
+  scenario:
+    'gossip 4; protocol anti-entropy; nodes 4; seed 12160; set merge tombstones; set grace 20s; set interval 2s',
   show: [HISTORY],
   steps: [
-    { name: 'value', does: ['inject 1'], until: '10 rounds', duration: 3 },
-    { name: 'delete', does: ['kill 4', 'remove 1'], until: '10 rounds', duration: 3 },
-    { name: 'forget', until: '20 rounds', duration: 4 },
+    { name: 'value', does: ['inject 1'], until: '10 s', duration: 3, show: copies('value') },
+    { name: 'delete', does: ['kill 4', 'remove 1'], until: '10 s', duration: 3, show: copies('delete') },
+    { name: 'forget', until: '20 s', duration: 4 },
     { name: 'guess', asks: ['none', 'one', 'all'] },
-    { name: 'zombie', does: ['restart 4'], until: '10 rounds', duration: 4, reveals: true, show: RETURN },
-    { name: 'end', on: 'kept', show: RETURN },
+    { name: 'zombie', does: ['restart 4'], until: '14 s', duration: 4, reveals: true, show: copies('zombie') },
+    { name: 'rule', on: 'main', show: RULE },
+    { name: 'end', on: 'kept', show: copies('zombie') },
   ],
   casts: { kept: { knobs: { grace: '60s' } } },
   slider: {

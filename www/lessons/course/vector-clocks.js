@@ -4,6 +4,7 @@ const ITEMS = ['pizza', 'salad', 'tea'];
 const VERSIONS = { kind: 'topology', graph: 'versions', title: '' };
 const UNJUDGED = { ...VERSIONS, neutral: true };
 const REPLICAS = { kind: 'state', nodes: [2, 4], sections: ['data'], messages: 0, title: '' };
+const RULE = { kind: 'code', node: 4, listing: 'versions' };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -16,16 +17,16 @@ export default {
     setup:
       'A cart’s vector clock counts the writes made through each node. During a partition, node 2 adds salad, ' +
       'giving [n2: 2, n4: 0], and node 4 adds tea, giving [n2: 1, n4: 1]. A version replaces another only if ' +
-      'none of its counters is lower.',
+      'every counter is at least as high.',
     steps: {
-      first: 'A cart’s vector clock counts its writes by node: [n2: 1] is one write through node 2.',
+      first: 'The cart “lunch” has a vector clock: [n2: 1] counts one write through node 2.',
       left: 'Node 2 adds salad, and its counter goes up to 2.',
       right: 'A partition hides the salad from node 4, which adds tea to the old cart.',
-      guess: 'A version replaces another only if none of its counters is lower.',
-      heal: 'Each clock is ahead in one counter, so neither cart is newer. Such versions are siblings.',
-      siblings: 'Now that the partition has healed, each replica holds both siblings.',
+      guess: 'A version replaces another only if every counter is at least as high.',
+      heal: 'Each clock is ahead in one counter, so neither cart is newer: they are siblings.',
+      siblings: 'Both tests fail, so each replica keeps both carts. A missing counter counts as 0.',
       merge: 'The shop’s application, here running on node 2, merges both carts and adds soup.',
-      end: 'No counter of the merged cart is lower than a sibling’s, so it replaces both.',
+      end: 'Every counter of the merged cart is at least as high, so it replaces both siblings.',
     },
     question: 'Which cart is kept when the partition heals?',
     options: {
@@ -51,7 +52,7 @@ export default {
     { name: 'right', does: ['put 4 item tea'], until: '6 s', duration: 2, show: [UNJUDGED] },
     { name: 'guess', asks: ['salad', 'tea', 'both'], show: [UNJUDGED] },
     { name: 'heal', does: ['heal'], until: '30 s', duration: 3, reveals: true },
-    { name: 'siblings', show: [{ ...REPLICAS, since: 'heal' }] },
+    { name: 'siblings', show: [{ ...REPLICAS, since: 'heal' }, RULE] },
     { name: 'merge', does: ['put 2 item soup'], until: '1 s', duration: 2 },
     { name: 'end' },
   ],

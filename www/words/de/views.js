@@ -64,6 +64,13 @@ export default {
   downFor: (/** @type {string} */ time) => `${time} ausgefallen`,
   bits: 'Versionen in Binärdarstellung',
   flippedBit: (/** @type {number} */ worth) => `gekipptes Bit: ${count(worth)}`,
+  checksums: [
+    (/** @type {string} */ sum) => `gesendete Prüfsumme: ${sum}`,
+    (/** @type {string} */ sum) => `Prüfsumme beim Empfang: ${sum}`,
+  ],
+  rejected: 'ungleich: verworfen',
+  before: 'Vorher',
+  after: 'Nachher',
   had: 'hatte',
   received: 'empfing',
   onBoth: 'auf beiden Knoten',

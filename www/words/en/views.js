@@ -63,6 +63,13 @@ export default {
   downFor: (/** @type {string} */ time) => `down for ${time}`,
   bits: 'Versions in binary',
   flippedBit: (/** @type {number} */ worth) => `flipped bit, worth ${count(worth)}`,
+  checksums: [
+    (/** @type {string} */ sum) => `checksum in the message: ${sum}`,
+    (/** @type {string} */ sum) => `checksum of what arrived: ${sum}`,
+  ],
+  rejected: 'checksums differ: rejected',
+  before: 'Before',
+  after: 'After',
   had: 'had',
   received: 'received',
   onBoth: 'on both nodes',

@@ -64,6 +64,13 @@ export default {
   downFor: (/** @type {string} */ time) => `caído ${time}`,
   bits: 'Versiones en binario',
   flippedBit: (/** @type {number} */ worth) => `bit alterado: ${count(worth)}`,
+  checksums: [
+    (/** @type {string} */ sum) => `suma enviada: ${sum}`,
+    (/** @type {string} */ sum) => `suma de lo recibido: ${sum}`,
+  ],
+  rejected: 'sumas distintas: rechazado',
+  before: 'Antes',
+  after: 'Después',
   had: 'tenía',
   received: 'recibió',
   onBoth: 'en ambos nodos',

@@ -5,14 +5,14 @@ export default {
     'Acht Knoten bilden einen Ring; die Knoten 2, 3 und 4 speichern einen Warenkorb. Ein Schreibzugriff gelingt, ' +
     'sobald zwei Knoten ihn gespeichert haben. Knoten 3 und 4 stürzen ab, dann fügt der Kunde Suppe hinzu.',
   steps: {
-    ring: 'Konsistentes Hashing legt den Korb „lunch“ auf einen Ring. Die nächsten drei speichern ihn.',
-    write: 'Ein Kunde legt über Knoten 1 Pizza hinein. Knoten 2 schreibt sie auf alle drei Replikate.',
-    quorum: 'Knoten 1 leitet weiter. Knoten 2 antwortet, sobald das Quorum steht: seine Kopie und eine mehr.',
+    ring: 'Konsistentes Hashing legt „lunch“ auf die nächsten drei Knoten: die Präferenzliste.',
+    write: 'Knoten 1 leitet eine Pizza-Bestellung weiter. Knoten 2 speichert sie und schreibt an 3 und 4.',
+    quorum: 'Knoten 2 antwortet nach dem ersten Ack. Mit seiner Kopie sind es zwei: ein Quorum.',
     guess: 'Zwei der drei Replikate stürzen ab, und das Quorum bleibt bei zwei Kopien.',
     hint: 'Die nächsten laufenden Knoten, 5 und 7, speichern Hints: Kopien für einen anderen Knoten.',
     sloppy: 'Der Hint auf Knoten 5 zählt als zweite Kopie, und Knoten 2 antwortet: ein Sloppy Quorum.',
-    rule: 'Knoten 5 bestätigt wie ein Replikat, merkt sich aber, wem der Korb gehört.',
-    handoff: 'Knoten 3 und 4 starten neu, und Knoten 5 und 7 übergeben ihre Hints.',
+    rule: 'Die Regel: Knoten 5 ist nicht das Zielreplikat, speichert einen Hint für 3 und bestätigt.',
+    handoff: 'Sind Knoten 3 und 4 zurück, übergeben Knoten 5 und 7 ihre Hints und geben sie frei.',
     end: 'Knoten 3 und 4 haben die Suppe, die während ihres Ausfalls hinzukam.',
   },
   question: 'Der Kunde fügt Suppe hinzu. Was wird aus dem Zugriff?',
@@ -24,9 +24,14 @@ export default {
   why: 'Im Sloppy Quorum zählen Hints als Kopien. Bis zur Übergabe drohen veraltete Antworten.',
   takeaway: 'Hints halten das Schreiben am Laufen.',
   labels: {
-    request: 'weitergeleitet',
     hint: 'Hint',
     handoff: 'Übergabe',
+    addPizza: '+ Pizza',
+    addSoup: '+ Suppe',
+    write: 'schreiben',
+    ack: 'Ack',
+    done: 'fertig',
+    firstHint: 'für Knoten 3 bestimmt',
   },
   teacher:
     'Das ist Amazons Dynamo (2007) mit N = 3 und R = W = 2. Ein Hint zählt für W mit, daher heißt das Quorum ' +

@@ -6,7 +6,7 @@ export default {
     'Schlüssel. Jeder stempelt mit seiner eigenen Uhr, und die von Knoten 1 geht zehn Sekunden vor. Steht die ' +
     'Verbindung wieder, vergleichen sie die Zeitstempel.',
   steps: {
-    first: 'Zwei Replikate sind getrennt. Knoten 1 schreibt A, mit einem Zeitstempel seiner eigenen Uhr.',
+    first: 'Die Verbindung fehlt. Knoten 1 schreibt A, mit einem Zeitstempel seiner Uhr.',
     second: 'Zwei Sekunden später schreibt Knoten 2 B unter denselben Schlüssel.',
     heal: [
       'Die Verbindung steht wieder, die Knoten vergleichen Zeitstempel.',
@@ -17,6 +17,7 @@ export default {
       'Die Verbindung steht wieder, die Knoten vergleichen Zeitstempel.',
       'Wegen der falschen Uhr gewinnt A, obwohl B später geschrieben wurde.',
     ],
+    rule: 'Die Regel vergleicht nur Zeitstempel: 10 s ist mehr als 2 s, also nimmt Knoten 2 A.',
     end: 'Die Replikate sind sich einig, aber ein Wert geht unbemerkt verloren.',
   },
   question: 'Welcher Wert übersteht den Abgleich?',

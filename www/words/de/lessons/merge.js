@@ -12,11 +12,12 @@ export default {
       'Die Verbindung steht wieder. Jeder bildet die Vereinigung, also geht nichts verloren.',
     ],
     again: 'Erneutes Zusammenführen ändert nichts: Duplikate sind harmlos.',
-    guess: 'Nun ein Zähler. Jedes Replikat notiert, wie viele Erhöhungen es von jedem Knoten kennt.',
+    guess: 'Nun ein Zähler mit einem Stand je Knoten: „n2: 1“ ist eine Erhöhung durch Knoten 2.',
     counter: [
       'Jeder Knoten sendet dem anderen seine Stände.',
       'Jedes Replikat behält je Knoten das Maximum. Der Wert ist die Summe: {total}.',
     ],
+    rule: 'Die Regel: Nimm von jedem Stand das Maximum, dann addiere.',
     end: 'Beide Replikate zählen jede Erhöhung genau einmal, ohne Absprache.',
   },
   question: 'Beide zeigen 2. Was zeigen sie nach dem Abgleich?',

@@ -6,14 +6,14 @@ export default {
     'seine zwei Kinder. Genau ein Eintrag weicht ab. Die Knoten beginnen an der Wurzel und vergleichen beide ' +
     'Kinder jedes abweichenden Hashs.',
   steps: {
-    start: 'Jedes Feld ist ein Hash: unten von Einträgen (nicht gezeigt), darüber von zwei Kindern.',
+    start: 'Jedes Feld ist ein Hash: ein Blatt von einigen Einträgen, jedes andere von zwei Kindern.',
     write: 'Knoten 1 schreibt {sushi}. Jeder Hash von diesem Blatt bis zur Wurzel ändert sich.',
     guess: 'Die Knoten vergleichen von oben und prüfen bei einem Unterschied beide Kinder.',
     roots: 'Die Wurzeln sind verschieden, also auch mindestens ein Eintrag.',
     halves: 'Eine Hälfte hat auf beiden Knoten denselben Hash und wird übersprungen.',
     quarters: 'Folge den abweichenden Hashes. Überspringe gleiche Teilbäume.',
     leaves: 'Die Wurzel und zwei Hashes pro Ebene führen zum abweichenden Blatt.',
-    rule: 'Die Regel: Jede Nachricht steigt eine Ebene ab. An einem Blatt folgt ein Digest.',
+    rule: 'Die Regel: Steige ab, wo ein Hash abweicht. Am Blatt nennt ein Digest die Versionen.',
     repair: [
       'Die Knoten vergleichen die Einträge dieses Blatts.',
       'Knoten 1 sendet nur {sushi}, und die Bäume sind wieder gleich.',

@@ -16,19 +16,12 @@ export default {
       'Knoten 3 tauscht sich mit Knoten 2 aus.',
       'Version 2 wirkt älter: Knoten 2 ignoriert {sushi} und antwortet mit der verfälschten Version.',
     ],
-    rule: 'Knoten 3 folgt der Regel: Er prüft nur, ob eine Nachricht neuer ist, nicht, ob sie stimmt.',
+    rule: 'Die Regel prüft nur, ob eine Version höher ist, nicht, ob sie stimmt.',
     change: 'Die verfälschte Version erreicht alle Knoten, und {sushi} geht verloren.',
-    wipe: 'Knoten 3 wird geleert und nimmt den nächsten Wert des Clients an: {sushi}, Version {retried}.',
-    restart: [
-      'Knoten 3 tauscht sich wieder aus.',
-      'Knoten einzeln zu leeren hilft nicht: Eine Nachricht steckt sie wieder an.',
-    ],
-    stop: 'Alle Knoten müssen zugleich anhalten, wie 2008 bei Amazon S3.',
-    empty: 'Alle Knoten starten leer. Von der verfälschten Version bleibt keine Kopie.',
-    begin: [
-      'Der Client schreibt erneut „{sushi}“.',
-      'Sind alle Knoten geleert, bleibt der nächste Wert des Clients, Version {last}, endlich erhalten.',
-    ],
+    wipe: 'Ein Admin will die Knoten einzeln bereinigen und leert Knoten 3.',
+    restart: ['Knoten 3 tauscht sich wieder aus.', 'Das scheitert: Die nächste Nachricht steckt Knoten 3 wieder an.'],
+    empty: 'Es hilft nur, alle Knoten zugleich anzuhalten und zu leeren: Keine falsche Kopie bleibt.',
+    checksum: 'Zurück zum Bitfehler: Mit einer Prüfsumme hätte Knoten 2 die Nachricht verworfen.',
     end: 'Dasselbe gekippte Bit, zwei Ergebnisse: Mit Prüfsumme in jeder Nachricht bleibt {sushi}.',
   },
   question: 'Welchen Wert haben die Knoten am Ende?',
@@ -49,6 +42,6 @@ export default {
     'Am 20. Juli 2008 enthielten einige Nachrichten zwischen S3-Servern ein falsches Bit, blieben aber lesbar. ' +
     'Kundendaten hatten Prüfsummen, dieser interne Zustand nicht. Amazon musste die Server anhalten, ihren ' +
     'Zustand löschen und neu starten. Die verfälschte Versionsnummer ist unser Beispiel, kein Detail des ' +
-    'Vorfalls.',
+    'Vorfalls. Die gezeigte Prüfsumme ist eine CRC-32. Im Lauf mit Prüfsummen wird die Nachricht neu gesendet.',
   next: 'Starte alle Knoten neu. Bleibt {sushi} erhalten?',
 };

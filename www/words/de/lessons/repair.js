@@ -9,26 +9,26 @@ export default {
       'Knoten 1 schreibt fünf Einträge, jeden mit der nächsten Versionsnummer.',
       'Zwei Replikate halten dieselben fünf Einträge, nach Version nummeriert.',
     ],
-    write: 'Knoten 1 schreibt Version 6 und 7. Er sendet stets der Reihe nach, doch was hat Knoten 2?',
-    digest: 'Eine Zahl genügt. Knoten 1 beginnt mit einem Digest: seiner neuesten Version, ohne Daten.',
+    write: 'Knoten 1 schreibt Version 6 und 7. Einträge kommen stets lückenlos der Reihe nach an.',
+    digest: 'Eine Zahl genügt. Knoten 1 beginnt mit seiner eigenen: einem Digest, ohne Daten.',
     request: 'Knoten 2 antwortet mit seinem eigenen Digest: Er hat alles bis Version 5.',
     delta: [
       'Knoten 1 sendet die fehlenden Einträge.',
       'Eine Versionsnummer verriet Knoten 1, welche zwei Einträge fehlen.',
     ],
     rule: 'Die Regel: Beantworte einen Digest mit den neueren Einträgen, oder fordere fehlende an.',
-    cost: 'Ein Eintrag hat hier 1 kB. Der Digest kostet einen Roundtrip, spart aber fünf der sieben.',
+    cost: 'Ein Eintrag hat 1 kB. Zwei statt aller sieben zu senden, spart die meisten Bytes.',
     end: 'Drei Nachrichten bringen Knoten 2 von Version 5 auf Version 7.',
   },
-  question: 'Wie sagt Knoten 2 am kürzesten, was er hat?',
+  question: 'Welche kürzeste Auskunft von Knoten 2 genügt?',
   options: {
-    entries: 'Alle fünf Einträge',
-    five: 'Fünf Versionsnummern',
-    one: 'Eine Versionsnummer',
+    one: 'Eine Zahl',
+    bit: '„Mir fehlt etwas“',
+    five: 'Fünf Zahlen',
   },
   why:
-    'Ein Schreiber nummeriert seine Updates, und sie werden der Reihe nach gesendet. Eine Zahl pro Schreiber ' +
-    'beschreibt daher alles, was ein Replikat hat.',
+    'Ein Schreiber nummeriert seine Updates und sendet sie der Reihe nach. Eine Zahl pro Schreiber beschreibt' +
+    ' daher alles. Das kostet einen Roundtrip.',
   takeaway: 'Erst Versionen vergleichen, dann nur Fehlendes senden.',
   labels: {
     cost: 'Gesendete Bytes für diese Reparatur',
@@ -40,5 +40,5 @@ export default {
     'und auch die zweite Nachricht kann Daten tragen (Scuttlebutt: van Renesse et al. 2008). Das funktioniert, ' +
     'weil jeder Eintrag nur einen Schreiber hat. Hier hat ein Eintrag 1 kB, und nur Knoten 1 beginnt einen ' +
     'Abgleich.',
-  next: 'Lass den Lauf weitergehen. Wie viele Nachrichten braucht ein Abgleich ohne Unterschiede?',
+  next: 'Lass es laufen. Was wird ohne Unterschiede gesendet?',
 };

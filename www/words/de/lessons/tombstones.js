@@ -9,14 +9,15 @@ export default {
     value: 'Knoten 1 schreibt A, und Anti-Entropie kopiert es auf alle Knoten.',
     delete: [
       'Knoten 4 stürzt ab, und Knoten 1 löscht A.',
-      'Knoten 4 fällt aus, Knoten 1 löscht A. Zurück bleibt eine Löschmarke: ein Tombstone.',
+      'Knoten 4 fällt aus, Knoten 1 löscht A. Eine Löschmarke, der Tombstone, verbreitet sich.',
     ],
-    forget: 'Um Platz zu sparen, verwerfen die Knoten Tombstones nach 20 Sekunden.',
+    forget: 'Um Platz zu sparen, verwerfen die Knoten den Tombstone 20 Sekunden nach dem Löschen.',
     guess: 'Gleich startet Knoten 4 neu, noch mit A auf der Platte.',
     zombie: [
       'Knoten 4 startet neu und vergleicht seine Daten mit den anderen.',
       'Knoten 4 gibt A weiter, und nichts weist es als gelöscht aus. Es ist wieder auf allen {holders}.',
     ],
+    rule: 'Die Regel: Ein Tombstone ist neuer als A, doch Knoten 3 hat keinen mehr und nimmt A an.',
     end: 'Bleiben Tombstones 60 Sekunden, überdauern sie den Ausfall, und auch Knoten 4 löscht A.',
   },
   question: 'Welche Knoten haben am Ende A?',

@@ -6,14 +6,14 @@ export default {
     'Salat hinzu, [n2: 2, n4: 0], und Knoten 4 Tee, [n2: 1, n4: 1]. Eine Version ersetzt eine andere nur, wenn ' +
     'keiner ihrer Zähler kleiner ist.',
   steps: {
-    first: 'Die Vektoruhr eines Korbs zählt Schreibzugriffe je Knoten: [n2: 1] ist einer über Knoten 2.',
+    first: 'Der Korb „lunch“ hat eine Vektoruhr: [n2: 1] zählt einen Schreibzugriff über Knoten 2.',
     left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
     right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er legt Tee in den alten Korb.',
-    guess: 'Eine Version ersetzt eine andere nur, wenn keiner ihrer Zähler kleiner ist.',
-    heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer. Solche Versionen heißen Siblings.',
-    siblings: 'Nach dem Ende der Partition hält jedes Replikat beide Siblings.',
+    guess: 'Eine Version ersetzt eine andere nur, wenn jeder Zähler mindestens so hoch ist.',
+    heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer: Sie sind Siblings.',
+    siblings: 'Beide Tests scheitern, also behält jedes Replikat beide. Ein fehlender Zähler ist 0.',
     merge: 'Die Shop-Anwendung, hier auf Knoten 2, vereinigt beide Körbe und fügt Suppe hinzu.',
-    end: 'Kein Zähler des vereinigten Korbs ist kleiner als der eines Siblings: Er ersetzt beide.',
+    end: 'Jeder Zähler des vereinigten Korbs ist mindestens so hoch: Er ersetzt beide Siblings.',
   },
   question: 'Welcher Korb bleibt nach der Partition erhalten?',
   options: {

@@ -5,14 +5,14 @@ export default {
     'Ocho nodos forman un anillo, y los nodos 2, 3 y 4 guardan un carrito. Una escritura tiene éxito cuando dos ' +
     'nodos la han guardado. Caen los nodos 3 y 4, y el cliente añade sopa.',
   steps: {
-    ring: 'El hashing consistente sitúa el carrito «lunch» en un anillo. Lo guardan los tres siguientes.',
-    write: 'Un cliente añade pizza a través del nodo 1. El nodo 2 la escribe en las tres réplicas.',
-    quorum: 'El nodo 1 reenvía la petición. El nodo 2 responde con un cuórum de dos copias: la suya y otra.',
+    ring: 'El hashing consistente lleva «lunch» a los tres nodos siguientes: su lista de preferencia.',
+    write: 'El nodo 1 reenvía un pedido de pizza. El nodo 2 lo guarda y escribe en los nodos 3 y 4.',
+    quorum: 'El nodo 2 responde tras el primer ack. Con su propia copia ya son dos: un cuórum.',
     guess: 'Caen dos de las tres réplicas, y una escritura sigue necesitando dos copias.',
     hint: 'Los siguientes nodos vivos, 5 y 7, guardan la sopa como hints: copias para otro nodo.',
     sloppy: 'El hint del nodo 5 cuenta como segunda copia, y el nodo 2 responde: es un cuórum laxo.',
-    rule: 'El nodo 5 confirma como una réplica, pero anota a quién pertenece el carrito.',
-    handoff: 'Los nodos 3 y 4 se reinician, y los nodos 5 y 7 les entregan sus hints.',
+    rule: 'La regla: el nodo 5 no es la réplica prevista; guarda un hint para el nodo 3 y confirma.',
+    handoff: 'Cuando vuelven los nodos 3 y 4, los nodos 5 y 7 les entregan sus hints y los liberan.',
     end: 'Los nodos 3 y 4 tienen la sopa que se añadió mientras estaban caídos.',
   },
   question: 'El cliente añade sopa. ¿Qué pasa con la escritura?',
@@ -24,9 +24,14 @@ export default {
   why: 'En un cuórum laxo, los hints cuentan. Hasta la entrega, una lectura puede ser obsoleta.',
   takeaway: 'Los hints permiten seguir escribiendo.',
   labels: {
-    request: 'petición reenviada',
     hint: 'hint',
     handoff: 'entrega',
+    addPizza: '+ pizza',
+    addSoup: '+ sopa',
+    write: 'escribir',
+    ack: 'ack',
+    done: 'hecho',
+    firstHint: 'destinado al nodo 3',
   },
   teacher:
     'Este es Dynamo, de Amazon (2007), con N = 3 y R = W = 2. Un hint cuenta para W, por lo que el cuórum es ' +

@@ -6,7 +6,7 @@ export default {
     'Cada nodo marca su escritura con su propio reloj, y el del nodo 1 va diez segundos adelantado. Al volver el ' +
     'enlace, comparan las marcas de tiempo.',
   steps: {
-    first: 'Dos réplicas están sin enlace. El nodo 1 escribe A, con una marca de tiempo de su propio reloj.',
+    first: 'No hay enlace. El nodo 1 escribe A, con una marca de tiempo de su propio reloj.',
     second: 'Dos segundos después, el nodo 2 escribe B en la misma clave.',
     heal: [
       'El enlace vuelve, y los nodos comparan marcas de tiempo.',
@@ -17,6 +17,7 @@ export default {
       'El enlace vuelve, y los nodos comparan marcas de tiempo.',
       'El reloj adelantado hace ganar a A, aunque B se escribió después.',
     ],
+    rule: 'La regla solo compara marcas de tiempo: 10 s es más que 2 s, y el nodo 2 toma A.',
     end: 'Las réplicas coinciden, pero una escritura se descarta sin aviso.',
   },
   question: '¿Qué valor sobrevive al intercambio?',

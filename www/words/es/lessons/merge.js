@@ -12,11 +12,12 @@ export default {
       'El enlace vuelve. Cada nodo toma la unión de ambos conjuntos: no se pierde nada.',
     ],
     again: 'Volver a fusionar no cambia nada: los duplicados son inofensivos.',
-    guess: 'Ahora, un contador. Cada réplica anota cuántos incrementos conoce de cada nodo.',
+    guess: 'Ahora, un contador con una cuenta por nodo: «n2: 1» es un incremento del nodo 2.',
     counter: [
       'Cada nodo envía sus cuentas al otro.',
       'Cada réplica guarda la cuenta máxima de cada nodo. El valor es la suma: {total}.',
     ],
+    rule: 'La regla: tomar el máximo de cada cuenta, y luego sumarlas.',
     end: 'Ambas réplicas cuentan cada incremento una sola vez, sin coordinarse.',
   },
   question: 'Ambas marcan 2. ¿Qué marcarán tras fusionarse?',

@@ -6,14 +6,14 @@ export default {
     'padre con el de sus dos hijos. Solo difiere una entrada. Los nodos empiezan por la raíz y comparan ambos ' +
     'hijos de cada hash distinto.',
   steps: {
-    start: 'Cada caja es un hash: abajo, de unas entradas (no se muestran); arriba, de sus dos hijos.',
+    start: 'Cada caja es un hash: una hoja, de unas pocas entradas; un padre, de sus dos hijos.',
     write: 'El nodo 1 escribe {sushi}. Cambian todos los hashes desde esa hoja hasta la raíz.',
     guess: 'Los nodos comparan desde arriba y revisan ambos hijos de cada hash distinto.',
     roots: 'Las raíces difieren, así que al menos una entrada difiere.',
     halves: 'Una mitad tiene el mismo hash en ambos nodos, así que se omite.',
     quarters: 'Sigue los hashes distintos. Omite los subárboles iguales.',
     leaves: 'La raíz y dos hashes por nivel llevan a la hoja que difiere.',
-    rule: 'La regla: cada mensaje baja un nivel. Al llegar a una hoja, se envía un resumen.',
+    rule: 'La regla: bajar donde un hash difiere. En una hoja, un resumen enumera sus versiones.',
     repair: [
       'Los nodos comparan las entradas de esa hoja.',
       'El nodo 1 solo envía {sushi} y los árboles vuelven a coincidir.',

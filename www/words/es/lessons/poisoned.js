@@ -16,19 +16,12 @@ export default {
       'El nodo 3 habla con el nodo 2.',
       'La versión 2 parece anterior: el nodo 2 ignora {sushi} y responde con la versión corrupta.',
     ],
-    rule: 'El nodo 3 sigue la regla: solo comprueba si la noticia es más nueva, no si es cierta.',
+    rule: 'La regla solo comprueba si una versión es más alta, no si es cierta.',
     change: 'La versión corrupta llega a todos los nodos, y {sushi} se pierde.',
-    wipe: 'Se vacía el nodo 3, que acepta la siguiente escritura del cliente: {sushi}, versión {retried}.',
-    restart: [
-      'El nodo 3 vuelve a hablar con los demás.',
-      'Vaciar los nodos de uno en uno no sirve: un mensaje los reinfecta.',
-    ],
-    stop: 'Hay que parar todos los nodos a la vez, como en Amazon S3 en 2008.',
-    empty: 'Todos los nodos arrancan vacíos. No queda ninguna copia de la versión corrupta.',
-    begin: [
-      'El cliente vuelve a escribir «{sushi}».',
-      'Con todos los nodos vaciados, la siguiente escritura del cliente, la versión {last}, perdura.',
-    ],
+    wipe: 'Un operador intenta limpiar los nodos de uno en uno, y vacía el nodo 3.',
+    restart: ['El nodo 3 vuelve a hablar con los demás.', 'No sirve: el siguiente mensaje reinfecta el nodo 3.'],
+    empty: 'El remedio es parar y vaciar todos los nodos a la vez: no queda ninguna copia corrupta.',
+    checksum: 'Volvamos al bit alterado: con una suma de verificación, el nodo 2 lo habría rechazado.',
     end: 'El mismo bit alterado, dos resultados: si se verifica cada mensaje, {sushi} sobrevive.',
   },
   question: '¿Con qué valor acabarán los nodos?',
@@ -49,6 +42,6 @@ export default {
     'El 20 de julio de 2008, algunos mensajes entre servidores de S3 tenían un bit erróneo, pero seguían siendo ' +
     'legibles. Los datos de clientes tenían sumas de verificación; este estado interno, no. Amazon tuvo que ' +
     'parar los servidores, borrar su estado y reiniciarlos. La versión corrupta es un ejemplo nuestro, no un ' +
-    'detalle del incidente.',
+    'detalle del incidente. La suma dibujada es un CRC-32. Con verificación, el mensaje dañado se reenvía.',
   next: 'Reinicia todos los nodos. ¿Se conserva {sushi}?',
 };

@@ -9,14 +9,15 @@ export default {
     value: 'El nodo 1 escribe A, y la antientropía lo copia a todos los nodos.',
     delete: [
       'El nodo 4 se cae, y el nodo 1 borra A.',
-      'Con el nodo 4 caído, el nodo 1 borra A. Los demás guardan una marca de borrado: una lápida.',
+      'Con el nodo 4 caído, el nodo 1 borra A. Se difunde una marca de borrado: una lápida.',
     ],
-    forget: 'Para ahorrar espacio, las lápidas se descartan a los 20 segundos.',
+    forget: 'Para ahorrar espacio, la lápida se descarta 20 segundos después del borrado.',
     guess: 'El nodo 4 va a reiniciarse, con A todavía en su disco.',
     zombie: [
       'El nodo 4 se reinicia y compara sus datos con los demás.',
       'El nodo 4 reenvía A, y nada indica que se borró. Reaparece en los {holders} nodos.',
     ],
+    rule: 'La regla: una lápida es más nueva que A, pero el nodo 3 ya no la tiene y acepta A.',
     end: 'Si duran 60 segundos, las lápidas sobreviven a la caída y el nodo 4 también borra A.',
   },
   question: '¿Qué nodos acabarán teniendo A?',

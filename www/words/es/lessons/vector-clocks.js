@@ -6,14 +6,14 @@ export default {
     '2 añade ensalada, [n2: 2, n4: 0], y el nodo 4 añade té, [n2: 1, n4: 1]. Una versión sustituye a otra solo ' +
     'si ninguno de sus contadores es menor.',
   steps: {
-    first: 'El reloj vectorial de un carrito cuenta escrituras por nodo: [n2: 1] es una en el nodo 2.',
+    first: 'El carrito «lunch» tiene un reloj vectorial: [n2: 1] cuenta una escritura en el nodo 2.',
     left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
     right: 'Una partición oculta la ensalada al nodo 4, que añade té al carrito antiguo.',
-    guess: 'Una versión sustituye a otra solo si ninguno de sus contadores es menor.',
-    heal: 'Cada reloj va por delante en un contador: ningún carrito es más nuevo. Son versiones hermanas.',
-    siblings: 'Acabada la partición, cada réplica conserva ambas versiones hermanas.',
+    guess: 'Una versión sustituye a otra solo si cada contador es igual o mayor.',
+    heal: 'Cada reloj gana en un contador: ningún carrito es más nuevo. Son versiones hermanas.',
+    siblings: 'Fallan ambas pruebas, y cada réplica guarda los dos. Un contador ausente vale 0.',
     merge: 'La aplicación de la tienda, aquí en el nodo 2, fusiona ambos carritos y añade sopa.',
-    end: 'Ningún contador del carrito fusionado es menor que los de sus hermanas: sustituye a ambas.',
+    end: 'Cada contador del carrito fusionado es igual o mayor: sustituye a ambas hermanas.',
   },
   question: '¿Qué carrito se conserva al acabar la partición?',
   options: {
