@@ -3,21 +3,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { traceApi } from '../../www/engine/tracing.js';
 import storm from '../../www/lessons/course/storm.js';
-import { glue, play, view } from '../views/render.js';
+import { glue, view } from '../views/render.js';
 
-const spec = { ...storm.steps.find(({ reveals }) => reveals).show[0], until: 10e6 };
+const spec = { ...storm.steps.find(({ name }) => name === 'loop').show[0], until: 10e6 };
 
 function rollout(gap, seconds) {
-  const source = play(`${storm.scenario.replace('gossip 4; ', '')}; at 0s rolling 4-100 1 ${gap} 10ms`, seconds);
+  const engine = new glue.Workshop(glue.parse_scenario(`${storm.scenario}; at 0s rolling 11-40 1 ${gap} 10ms`));
+  engine.seek(seconds * 1e6);
   const { trace } = traceApi(
     () => glue,
-    () => source.engine,
+    () => engine,
     () => '',
   );
-  return {
-    ...source,
-    client: { ask: async (name, query) => (name === 'trace' ? trace(query) : source.engine[name]()) },
-  };
+  return { engine, run: { shown: engine.frame(engine.now()) }, client: { ask: async (_name, query) => trace(query) } };
 }
 
 test('a fast rollout closes the loop, with an ack behind the member lists', async () => {
@@ -25,7 +23,7 @@ test('a fast rollout closes the loop, with an ack behind the member lists', asyn
   const { all, data } = await view(source, spec);
   assert.deepEqual(all(/data-effect="(\w+)"/g), ['rejoins', 'delay', 'lateAcks', 'suspicions', 'gossip']);
   assert.deepEqual(all(/data-loop="(\w+)"/g), ['closed']);
-  assert.deepEqual(new Set(all(/data-queued="(\w+)"/g)), new Set(['memberList', 'gossip', 'ack']));
+  assert.deepEqual(new Set(all(/data-queued="(\w+)"/g)), new Set(['memberList', 'gossip', 'ack', 'other']));
   const peak = Math.max(...data.delay.y) * 1e6;
   assert.ok(peak > spec.deadline && peak <= source.run.shown.slowest_link + 2000, String(peak));
 });
@@ -35,4 +33,18 @@ test('a slow rollout stays under the deadline, and no loop is drawn', async () =
   assert.ok(Math.max(...data.delay.y) * 1e6 < spec.deadline);
   assert.deepEqual(all(/data-effect="(\w+)"/g), ['rejoins', 'delay']);
   assert.deepEqual(all(/data-loop="(\w+)"/g), []);
+});
+
+test('the suspicion timer runs out while the refutation is still queued', async () => {
+  const race = storm.steps.find(({ reveals }) => reveals).show[0];
+  const source = rollout('100ms', 9);
+  const { all, data } = await view(source, race);
+  const { suspicion, refutation } = data;
+  assert.ok(suspicion.since < refutation.sent && suspicion.deadAt < data.now && data.now < refutation.leaves);
+  const [timer, wait] = all(/data-race="([\d.]+)"/g).map(Number);
+  assert.equal(Math.round(timer / 1e6), 6, 'the timeout that the lesson states');
+  assert.ok(wait > timer);
+  assert.ok(all(/data-queued="(\w+)"/g).includes('refutation'));
+  const [{ rows }] = source.engine.contents({ from: race.node, sent_at: refutation.sent, since: 0 });
+  assert.equal(rows.find(({ key }) => key === `node ${race.node}`).version, 2, 'it carries the new incarnation');
 });

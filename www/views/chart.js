@@ -1,6 +1,7 @@
 /** The Chart view: a gauge over time against its threshold, under lanes that show what was really happening. */
 import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { decimal, translated, words } from '../words/words.js';
+import { drawGaps } from './chart-gaps.js';
 import { describePlot, drawPlot } from './plot.js';
 import { COLOR, disc, heading, label, paragraph, path, rectangle, STATUS_STYLE } from './shapes.js';
 import { textWidth } from './text.js';
@@ -47,7 +48,7 @@ function plotOf(gauge, spec, peers) {
   const { threshold, since } = gauge;
   const [title, unit] = [translated(gauge.title), gauge.unit === 's' ? words.views.seconds : translated(gauge.unit)];
   const until = spec.until ?? since + Math.max(1, Math.ceil((gauge.until - since) / MIN_SPAN_US)) * MIN_SPAN_US;
-  const alike = [gauge, ...peers.filter(({ name }) => name === gauge.name)];
+  const alike = [gauge, ...peers.filter(({ name, unit }) => name === gauge.name && unit === gauge.unit)];
   return {
     title,
     x: { label: '', suffix: ' s', min: since / SECOND_US, max: until / SECOND_US },
@@ -128,7 +129,9 @@ export const chartView = {
     return client.ask('gauge', { name, observer, subject, nodes, since });
   },
 
-  draw(gauge, spec, { width, height, peers = [] }) {
+  draw(gauge, spec, canvas) {
+    if (spec.gaps) return drawGaps(gauge, spec, canvas);
+    const { width, height, peers = [] } = canvas;
     const plot = plotOf(gauge, spec, /** @type {Gauge[]} */ (peers));
     const head = heading(spec.title ?? plot.title, width);
     const hasLanes = gauge.truth.length > 0 && height >= MIN_HEIGHT_FOR_LANES;

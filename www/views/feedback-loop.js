@@ -1,20 +1,20 @@
-/** The causes and effects of a gossip storm. Each appears only once the run has shown it and those before it. */
+/** The causes and effects of a gossip storm. Each appears only once the run has shown it and its cause. */
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { count, decimal, words } from '../words/words.js';
-import { arrow, COLOR, label, paragraph, rectangle } from './shapes.js';
+import { words } from '../words/words.js';
+import { arrow, COLOR, paragraph, rectangle, translate } from './shapes.js';
 
 /** @import { QueueData } from './queue-data.js' */
 /** @import { Box, Point } from './shapes.js' */
 /** @import { Effect } from './types.js' */
 
-/** @type {{ name: Effect, column: number, row: number, cause?: Effect, isClusterWide?: boolean }[]} */
+/** @type {{ name: Effect, column: number, row: number, cause?: Effect }[]} */
 const EFFECTS = [
   { name: 'rejoins', column: 0, row: 0 },
   { name: 'delay', column: 0, row: 1, cause: 'rejoins' },
   { name: 'lateAcks', column: 1, row: 1, cause: 'delay' },
-  { name: 'suspicions', column: 1, row: 2, cause: 'lateAcks', isClusterWide: true },
+  { name: 'suspicions', column: 1, row: 2, cause: 'lateAcks' },
+  { name: 'dead', column: 1, row: 3, cause: 'suspicions' },
   { name: 'gossip', column: 0, row: 2, cause: 'suspicions' },
-  { name: 'dead', column: 1, row: 3, cause: 'suspicions', isClusterWide: true },
 ];
 const CARD_HEIGHT = 64;
 const COLUMN_GAP = 38;
@@ -27,15 +27,16 @@ export const MIN_LOOP_HEIGHT = 4 * CARD_HEIGHT + 124;
  * @param {QueueData} data
  * @param {Effect} [last]
  */
-export function effectsOf({ totals, delay }, last = 'dead') {
+export function effectsOf({ totals, delay }, last = 'gossip') {
   const amounts = { ...totals, delay: delay.y.reduce((a, b) => Math.max(a, b)) };
   const allowed = EFFECTS.slice(0, EFFECTS.findIndex(({ name }) => name === last) + 1);
-  const missing = allowed.findIndex(({ name }) => amounts[name] === 0);
-  return allowed.slice(0, missing < 0 ? undefined : missing).map((effect) => ({
-    ...effect,
-    amount: effect.name === 'delay' ? `${decimal(amounts.delay, 1)}\u00a0s` : count(amounts[effect.name]),
-    text: words.views.queue.effects[effect.name](amounts[effect.name]),
-  }));
+  /** @type {(effect?: (typeof EFFECTS)[number]) => boolean} */
+  const isShown = (effect) =>
+    !effect || (amounts[effect.name] > 0 && isShown(EFFECTS.find(({ name }) => name === effect.cause)));
+  const say = words.views.queue;
+  return allowed
+    .filter(isShown)
+    .map((effect) => ({ ...effect, text: effect.name === 'dead' ? say.dead(totals.dead) : say.effects[effect.name] }));
 }
 
 /**
@@ -59,9 +60,8 @@ function drawLink(from, to, cardWidth, isInLoop) {
 /**
  * @param {ReturnType<typeof effectsOf>} effects
  * @param {Box} box
- * @param {number} node The server whose queue is counted.
  */
-export function drawFeedbackLoop(effects, box, node) {
+export function drawFeedbackLoop(effects, box) {
   const width = (box.width - COLUMN_GAP) / 2 - 2;
   const spare = Math.min(box.height - 4, 1.3 * MIN_LOOP_HEIGHT) - 4 * CARD_HEIGHT;
   const centers = Object.fromEntries(
@@ -71,23 +71,16 @@ export function drawFeedbackLoop(effects, box, node) {
     }),
   );
   const isClosed = effects.some(({ name }) => name === 'gossip');
-  const cards = effects.map(({ name, cause, row, amount, text, isClusterWide }) => {
+  const cards = effects.map(({ name, cause, row, text }) => {
     const { x, y } = centers[name];
     const card = { x: x - width / 2, y: y - CARD_HEIGHT / 2, width, height: CARD_HEIGHT };
     const isInLoop = isClosed && cause !== 'rejoins' && row < 3;
+    const title = paragraph(x, 0, text, width - 6, { size: 22, weight: 650, anchor: 'middle' });
     return svg`<g data-effect=${name}>${rectangle(card, { fill: COLOR.wash, stroke: COLOR.wash })}
-      ${label(x, y - 13, isClusterWide ? `${amount}*` : amount, { size: 26, weight: 700, anchor: 'middle' })}
-      ${label(x, y + 15, text, { anchor: 'middle' })}
+      ${translate(0, y - title.height / 2, title.body)}
       ${cause ? drawLink(centers[cause], centers[name], width, isInLoop) : nothing}</g>`;
   });
-  const note = (/** @type {number} */ x, /** @type {number} */ y, /** @type {string} */ text) =>
-    paragraph(x, y - CARD_HEIGHT / 2, text, width, { color: COLOR.soft, anchor: 'middle' }).body;
-  const { countedAt, clusterWide } = words.views.queue;
-  const notes = [
-    effects.length > 0 ? note(centers.dead.x, centers.rejoins.y, countedAt(node)) : nothing,
-    effects.some(({ isClusterWide }) => isClusterWide) ? note(centers.rejoins.x, centers.dead.y, clusterWide) : nothing,
-  ];
-  if (!isClosed) return [cards, notes];
+  if (!isClosed) return cards;
   const title = paragraph(box.x + box.width / 2, 0, words.views.queue.loop, width + COLUMN_GAP - 24, {
     size: 22,
     weight: 700,
@@ -96,8 +89,7 @@ export function drawFeedbackLoop(effects, box, node) {
   const top = (centers.delay.y + centers.gossip.y - title.height) / 2;
   return [
     cards,
-    notes,
     svg`<g data-loop="closed">${drawLink(centers.gossip, centers.delay, width, true)}
-      <g transform="translate(0 ${top})">${title.body}</g></g>`,
+      ${translate(0, top, title.body)}</g>`,
   ];
 }

@@ -52,27 +52,30 @@ function delayOf(queued, now) {
  * @param {Source} source
  * @param {QueueSpec} spec
  */
-export async function loadQueue({ client, run }, { node, messageKinds, deadline }) {
+export async function loadQueue({ client, run }, { node, accuser, messageKinds, deadline }) {
   const { shown, acts } = run;
   const { now } = shown;
+  const nodes = accuser ? [node, accuser] : [node];
   /** @type {TraceEvent[] | null} */
   let events = null;
   while (!events && run.acts === acts) {
-    events = (await client.ask('trace', { nodes: [node], since: 0, until: now, capacity: MAX_EVENTS })).result;
+    events = (await client.ask('trace', { nodes, since: 0, until: now, capacity: MAX_EVENTS })).result;
   }
-  const series = await client.ask('series');
+  const about = (events ?? []).filter((event) => event.peer === node);
+  const accused = (/** @type {string} */ belief) =>
+    about.find((event) => event.kind === 'verdict' && event.node === accuser && event.belief === belief)?.at;
+  const refutedAt = about.find((event) => event.kind === 'counter' && event.node === node)?.at ?? Infinity;
   const sends = (events ?? []).filter((event) => event.kind === 'send' && event.node === node);
   const queued = queuedOf(sends, messageKinds);
   const ofCategory = (/** @type {Category} */ wanted) => queued.filter(({ category }) => category === wanted);
-  const firstTime = (/** @type {Float64Array} */ totals) =>
-    series.at.find((at, i) => totals[i] > 0 && at * SECOND_US <= now);
   return {
     now,
     waiting: queued.filter(({ leaves }) => leaves > now),
     delay: delayOf(queued, now),
     beliefs: { suspect: shown.suspect[node - 1], dead: shown.dead[node - 1], others: shown.up - 1 },
-    /** In seconds, and anywhere in the cluster. */
-    first: { suspect: firstTime(series.false_suspicions), dead: firstTime(series.false_positives) },
+    suspicion: { since: accused('suspect'), deadAt: accused('dead') },
+    /** The first message after the node raised its incarnation number. */
+    refutation: queued.find(({ sent }) => sent >= refutedAt),
     totals: {
       rejoins: ofCategory('memberList').length,
       lateAcks: ofCategory('ack').filter(({ sent, leaves }) => leaves - sent > deadline).length,

@@ -14,10 +14,11 @@ const RADIUS = 30;
 const EXIT = 44;
 const MIN_MESSAGE_WIDTH = 5;
 /** A shorter queue does not fill the lane. */
-const MIN_SPAN_US = 3_000_000;
-const MIN_WIDTH_FOR_ONE_ROW = 800;
+const MIN_SPAN_US = 1_500_000;
+const BELIEFS_WIDTH = 340;
 const STYLES = {
   memberList: { fill: COLOR.wash, stroke: COLOR.edge, radius: 5 },
+  other: { fill: COLOR.edge, stroke: COLOR.edge, width: 0, radius: 0 },
   gossip: { fill: COLOR.second, stroke: COLOR.second, width: 0, radius: 0 },
 };
 
@@ -34,63 +35,69 @@ function drawBeliefs({ suspect, dead, others }) {
 }
 
 /**
- * An ack is too small to see at this scale, so it is drawn on top, with its whole wait.
- * @param {Queued} ack
+ * An ack or a refutation is too small to see at this scale, so it is drawn on top. An ack also gets its whole wait.
+ * @param {Queued} queued
+ * @param {'ack' | 'refutation'} name
  * @param {number} x
  * @param {Box} lane
  */
-function drawAck({ sent, leaves }, x, lane) {
-  const { ack, ackWaits } = words.views.queue;
+function drawFollowed({ sent, leaves }, name, x, lane) {
+  const say = words.views.queue;
   const right = lane.x + lane.width;
-  const width = textWidth(ack, 22) + 20;
+  const width = textWidth(say[name], 22) + 20;
   const left = Math.max(lane.x, Math.min(x - width / 2, right - width));
-  const text = ackWaits(seconds(leaves - sent));
+  const text = say.ackWaits(seconds(leaves - sent));
   const middle = Math.min((left + right) / 2, right - textWidth(text, 22) / 2);
   const bottom = lane.y + lane.height;
-  return svg`<g data-queued="ack">
+  const wait = [
+    path(`M${left} ${bottom + 6}v6H${right}v-6`),
+    label(middle, bottom + 28, text, { size: 22, weight: 650, anchor: 'middle' }),
+  ];
+  return svg`<g data-queued=${name}>
     ${rectangle({ x: left, y: lane.y + 5, width, height: lane.height - 10 }, { stroke: COLOR.ink, width: 4, radius: 6 })}
-    ${label(left + width / 2, lane.y + lane.height / 2, ack, { size: 22, weight: 700, anchor: 'middle' })}
-    ${path(`M${left} ${bottom + 6}v6H${right}v-6`)}
-    ${label(middle, bottom + 28, text, { size: 22, weight: 650, anchor: 'middle' })}</g>`;
+    ${label(left + width / 2, lane.y + lane.height / 2, say[name], { size: 22, weight: 700, anchor: 'middle' })}
+    ${name === 'ack' ? wait : nothing}</g>`;
 }
 
 /**
  * @param {QueueData} data
+ * @param {'ack' | 'refutation'} follow
  * @param {Box} lane
  */
-function drawWaiting({ waiting, now }, lane) {
+function drawWaiting({ waiting, refutation, now }, follow, lane) {
   const span = Math.max(MIN_SPAN_US, (waiting.at(-1)?.leaves ?? now) - now);
   const x = (/** @type {number} */ at) => lane.x + lane.width * (1 - Math.max(0, at - now) / span);
   const name = words.views.queue.memberList;
   const gossipLast = waiting.toSorted((a, b) => Number(a.category === 'gossip') - Number(b.category === 'gossip'));
   const boxes = gossipLast.map(({ category, starts, leaves }) => {
-    if (category !== 'memberList' && category !== 'gossip') return nothing;
-    const width = Math.max(MIN_MESSAGE_WIDTH, x(starts) - x(leaves) - 1);
+    const style = STYLES[category === 'ack' ? 'other' : category];
+    const width = Math.max(category === 'gossip' ? MIN_MESSAGE_WIDTH : 1, x(starts) - x(leaves) - 1);
     const box = { x: x(leaves) + 0.5, y: lane.y + 7, width, height: lane.height - 14 };
     const text = category === 'memberList' && textWidth(name) < box.width - 6 ? name : '';
-    return svg`<g data-queued=${category}>${rectangle(box, STYLES[category])}
+    return svg`<g data-queued=${category}>${rectangle(box, style)}
       ${label(box.x + box.width / 2, lane.y + lane.height / 2, text, { anchor: 'middle' })}</g>`;
   });
-  const ack = waiting.findLast(({ category }) => category === 'ack');
-  return [boxes, ack ? drawAck(ack, x(ack.leaves), lane) : nothing];
+  const followed = waiting.findLast((one) => (follow === 'ack' ? one.category === 'ack' : one === refutation));
+  return [boxes, followed ? drawFollowed(followed, follow, x(followed.leaves), lane) : nothing];
 }
 
 /**
  * @param {QueueData} data
- * @param {number} node
+ * @param {import('./types.js').QueueSpec} spec
  * @param {number} width
  */
-export function drawQueueStrip(data, node, width) {
+export function drawQueueStrip(data, { node, follow = 'ack' }, width) {
   const say = words.views.queue;
   const lane = { x: 2 * RADIUS + 22, y: ROW + 6, width: width - 2 * RADIUS - 22 - EXIT, height: LANE };
   const [middle, bottom, right] = [lane.y + LANE / 2, lane.y + LANE, lane.x + lane.width];
   const entries = [
     { text: say.memberList, swatch: STYLES.memberList },
     { text: say.gossip, swatch: STYLES.gossip },
+    { text: say.other, swatch: STYLES.other },
   ];
   const keyWidth = entries.reduce((sum, { text }) => sum + textWidth(text) + 54, 0);
   const key = legend(entries, width);
-  const isWide = width >= MIN_WIDTH_FOR_ONE_ROW;
+  const isWide = width >= keyWidth + BELIEFS_WIDTH;
   return {
     height: bottom + 46 + (isWide ? 0 : key.height),
     body: [
@@ -100,7 +107,7 @@ export function drawQueueStrip(data, node, width) {
       path(`M${2 * RADIUS + 3} ${middle}H${lane.x - 4}M${lane.x} ${lane.y}H${right}M${lane.x} ${bottom}H${right}`, {
         width: 3,
       }),
-      drawWaiting(data, lane),
+      drawWaiting(data, follow, lane),
       message({ x: right + 4, y: middle }, { x: width - 2, y: middle }, 'routine'),
       isWide ? translate(width - keyWidth, 2, key.body) : translate(0, bottom + 44, key.body),
     ],

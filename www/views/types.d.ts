@@ -97,6 +97,13 @@ export interface ChartSpec extends BaseSpec {
   subject?: number;
   /** The y axis reaches at least this far. */
   max?: number;
+  /**
+   * For exponential φ: draws the gaps between heartbeats instead. `mean` adds their mean. `timeout` also adds φ against
+   * silence, with the timeout's formula; `verdict` gives the time since the crash in its place.
+   */
+  gaps?: 'bars' | 'mean' | 'timeout' | 'verdict';
+  /** The longest gap that the detector counts. Longer ones are drawn as ignored. */
+  longestGap?: number;
 }
 
 /** Lines from data that the caller already has, such as a sweep. */
@@ -106,7 +113,7 @@ export interface PlotSpec extends BaseSpec {
 }
 
 /** The stages of a gossip storm, from cause to effect. */
-export type Effect = 'rejoins' | 'delay' | 'lateAcks' | 'suspicions' | 'gossip' | 'dead';
+export type Effect = 'rejoins' | 'delay' | 'lateAcks' | 'suspicions' | 'dead' | 'gossip';
 
 /** A server's send queue and its delay since the start of the run. It needs a limited link capacity. */
 export interface QueueSpec extends BaseSpec {
@@ -116,15 +123,19 @@ export interface QueueSpec extends BaseSpec {
   messageKinds: Record<'memberList' | 'gossip' | 'ack', string[]>;
   /** An ack that waits longer than this is late. */
   deadline: number;
-  /** Draws a second limit at this delay. */
-  suspicionTimeout?: number;
+  /** The message to point out in the queue: the latest ack (default), or the node's first refutation. */
+  follow?: 'ack' | 'refutation';
+  /** Draws this node's first suspicion timer against that refutation's wait. */
+  accuser?: number;
+  /** Marks this time as the last restart. */
+  lastRestart?: number;
   /** The y axis reaches at least this many seconds. */
   max?: number;
   /** What to draw besides the chart. Default: both. */
   parts?: ('messages' | 'loop')[];
   /** Stops the loop at this effect, so that a lesson can add one per step. */
   upTo?: Effect;
-  /** Marks when the queue has drained, in place of the first false suspicion and false positive. */
+  /** Marks when the queue has drained. */
   markRecovery?: boolean;
 }
 

@@ -1,12 +1,18 @@
-import { bytes, count, decimal } from '../../words/words.js';
+import { count } from '../../words/words.js';
 import { summed } from '../noticing.js';
 
 /** When the failure comes, and whom it meets. A machine without power answers nobody, and closes no connection. */
 const FAILURE = Object.freeze({ from: 6, seconds: 100, dead: [6, 17, 25], paused: 12, runs: 9 });
 
+/** The casts whose single runs are plotted. Their seeds are picked to give the medians. */
+const PLOTTED = ['main', 'redis', 'dynamo'];
+
 const COMPARISON = /** @type {const} */ ({ figure: 'failure', step: 'crash' });
 
 const PAUSE = { kind: 'chart', gauge: 'detector', observer: 1, subject: FAILURE.paused, since: 4_000_000, until: 'pause' };
+
+/** Why node 1 holds the paused node dead, shortly before the pause ends. */
+const GIVING_UP = { kind: 'sequence', why: { node: 1, about: { node: FAILURE.paused } }, until: 15_000_000 };
 
 /**
  * How many nodes have detected every crash, over time, in a cast's first run.
@@ -31,22 +37,23 @@ export default {
   terms: ['failureDetector', 'falsePositive'],
   words: {
     name: 'Failure detectors compared',
-    goal: 'Compare how five real systems detect failures, and what each design costs.',
+    goal: 'Compare how five real systems detect failures, and weigh speed against false positives.',
     setup:
-      'In a 30-node cluster, three nodes lose power and a fourth pauses for 10 s. Consul waits a few seconds, Redis ' +
-      '15 s, Cassandra about 18 s, and Riak about a minute; a Dynamo node notices only when one of its own requests ' +
-      'fails. Only Consul and Redis tell the other nodes.',
+      'In a 30-node cluster, three nodes lose power and a fourth pauses for 10 s. A Consul node probes one peer ' +
+      'every second; Redis, Cassandra, and Riak nodes wait out a long silence; a Dynamo node notices only when one ' +
+      'of its own requests fails. Only Consul and Redis tell the other nodes.',
     steps: {
       calm: 'Nodes 6, 17, and 25 will lose power. Node 12 will only pause, for 10 s.',
-      guess: 'Four systems use their default settings. For Dynamo, we assume one request per second.',
+      guess: 'Five systems face this failure. All but Dynamo use their default settings.',
       crash: [
         'In Consul, nodes 6, 17, and 25 lose power. Node 12 only pauses.',
         'Consul is fastest, but it also declares the paused node dead.',
       ],
-      pause: 'Consul’s timeout shrinks as peers confirm, so the pause outlasts it. Cassandra keeps waiting.',
-      spread: 'A shared verdict reaches everyone at once. In Dynamo, each node must find out alone.',
-      cost: 'Redis sends the most: every PING and PONG carries a 2 kB map of the sender’s slots.',
-      end: 'Consul and Dynamo time out during the pause. Dynamo is slow because each node checks alone.',
+      pause: 'Consul cuts its timeout as other nodes confirm a suspicion, so it expires mid-pause.',
+      patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
+      request: 'A Dynamo node gives up on node 12 after one unanswered request.',
+      spread: 'Consul and Redis share a verdict, so all learn at once. Dynamo nodes learn one by one.',
+      end: 'Redis, Cassandra, and Riak wait out the pause, but detect crashes later than Consul.',
     },
     question: 'In which system do all nodes find out first?',
     options: {
@@ -58,20 +65,19 @@ export default {
     },
     so: 'It takes {all}.',
     why:
-      'A pause looks like a crash until it ends. Consul and Dynamo decide sooner than that. Dynamo is still slow ' +
-      'at our assumed request rate, because its nodes don’t share verdicts.',
+      'A pause looks like a crash until it ends, and Consul and Dynamo decide before then. Dynamo is still slow ' +
+      'overall, because each node must find out for itself.',
     takeaway: 'Shorter timeouts mean more false positives.',
     table: [
-      ['System', 'Declares a node dead after', 'Tells others?'],
-      ['Consul', 'a few seconds of suspicion', 'yes'],
-      ['Redis', '15 s of silence, if a majority agrees', 'yes'],
-      ['Cassandra', 'about 18 missed heartbeats', 'no'],
-      ['Dynamo', 'one of its own requests fails', 'no'],
-      ['Riak', 'about a minute of silence', 'no'],
+      ['System', 'A node detects a crash when', 'Tells others?'],
+      ['Consul', 'a probe fails and nobody refutes the suspicion', 'yes'],
+      ['Redis', 'a majority of masters report a long silence', 'yes'],
+      ['Cassandra', 'a silence lasts many heartbeat gaps', 'no'],
+      ['Dynamo', 'its own request fails (we assume one per second)', 'no'],
+      ['Riak', 'a connection stays silent for several ticks', 'no'],
     ],
     labels: {
-      traffic: 'Bytes sent per node',
-      spread: 'Nodes that have detected all three crashes, in one run',
+      spread: 'Nodes that have detected all three crashes, in a median run',
       since: 'Time since the power failure',
       main: 'Consul',
       redis: 'Redis',
@@ -87,7 +93,7 @@ export default {
       'notice immediately, because their connections would close.',
     next: 'Click a system’s name to watch its run.',
   },
-  scenario: 'gossip 1; protocol consul; nodes 30; seed 1; at 6s isolate 6,17,25; at 6s kill 6,17,25; at 6s freeze 12; at 16s thaw 12',
+  scenario: 'gossip 1; protocol consul; nodes 30; seed 14; at 6s isolate 6,17,25; at 6s kill 6,17,25; at 6s freeze 12; at 16s thaw 12',
   view: { focus: [...FAILURE.dead, FAILURE.paused], traffic: { kinds: [] } },
   steps: [
     { name: 'calm', until: '5 rounds', duration: 1 },
@@ -97,28 +103,20 @@ export default {
       name: 'pause',
       until: '2 s',
       duration: 1,
-      show: [
-        { ...PAUSE, gauge: 'suspicion', title: 'main' },
-        { ...PAUSE, title: 'cassandra', source: 'cassandra' },
-      ],
+      show: [{ ...PAUSE, gauge: 'suspicion', title: 'main' }],
     },
+    { name: 'patient', on: 'cassandra', show: [{ ...PAUSE, title: 'cassandra' }] },
+    { name: 'request', on: 'dynamo', show: [{ ...GIVING_UP, title: 'dynamo' }] },
     { name: 'spread', show: [{ kind: 'plot', plot: 'spread' }] },
-    { name: 'cost', show: [{ figure: 'bars', of: 'traffic' }] },
     { name: 'end', show: [COMPARISON] },
   ],
-  casts: { redis: { protocol: 'redis' }, cassandra: { protocol: 'cassandra' }, dynamo: { protocol: 'dynamo', knobs: { requests: '1' } }, riak: { protocol: 'riak' } },
-  bars: {
-    traffic: (takes) => Object.keys(takes).map((cast) => {
-      const value = of(takes, cast).bytes;
-      return { label: cast, value, text: `${bytes(value)}/s` };
-    }),
-  },
+  casts: { redis: { protocol: 'redis' }, cassandra: { protocol: 'cassandra' }, dynamo: { protocol: 'dynamo', knobs: { requests: '1' }, dice: 4 }, riak: { protocol: 'riak' } },
   plots: {
     spread: (takes, label) => ({
       title: label('spread'),
-      x: { label: label('since'), suffix: ' s' },
+      x: { label: label('since'), suffix: ' s', max: 60 },
       y: { label: '' },
-      lines: ['main', 'redis', 'dynamo'].map((cast) => ({
+      lines: PLOTTED.map((cast) => ({
         label: label(cast),
         ...detections(takes[cast]),
         dashed: cast === 'redis',
@@ -128,12 +126,14 @@ export default {
   facts: (takes) => {
     const { all, gaveUp, others } = of(takes, fastest(takes));
     return {
-      all: decimal(all, 1) + '\u00a0s',
+      all: count(all) + '\u00a0s',
       gaveUp: count(gaveUp),
       others: count(others),
     };
   },
   answer: fastest,
+  picked: (takes) =>
+    PLOTTED.every((cast) => count(summed(takes[cast].crash.noticed?.slice(0, 1) ?? []).all) === count(of(takes, cast).all)),
   /** Consul is the first in which all know, and buries who only paused; who waits longer spares it; Dynamo's first are the quickest, and its last the slowest; Riak waits longest. */
   holds: (takes) => {
     const [consul, redis, cassandra, dynamo, riak] = ['main', 'redis', 'cassandra', 'dynamo', 'riak'].map((cast) => of(takes, cast));

@@ -3,18 +3,20 @@ import { bytes, count } from '../../words/words.js';
 /** @import { Take } from '../types.js' */
 
 /** Bytes per second that a link carries. */
-const CAPACITY = 31_250;
+const CAPACITY = 7500;
 /** Bytes in a server's reply to a rejoin. A test compares this with the engine's messages. */
-export const JOIN = 17_431;
-const SERVERS = 3;
+export const JOIN = 3415;
 const SERVER = 1;
+/** The first node to declare the server dead. */
+const ACCUSER = 8;
 const RATE = 10;
+const [FIRST, LAST] = [11, 40];
 
 /**
  * A node is down too briefly to miss a probe, so that suspicions come from the queues.
  * @param {number} rate Restarts per second.
  */
-const rollout = (rate) => `rolling 4-100 1 ${Math.round(1000 / rate)}ms 10ms`;
+const rollout = (rate) => `rolling ${FIRST}-${LAST} 1 ${Math.round(1000 / rate)}ms 10ms`;
 
 const QUEUE = {
   kind: 'queue',
@@ -23,10 +25,8 @@ const QUEUE = {
   /** memberlist's probe interval: a probe that has no ack by then has failed. */
   deadline: 1_000_000,
 };
-/** memberlist's shortest for 100 nodes: 4 × log₁₀ 100 probe intervals. */
-const SUSPICION_TIMEOUT = 8_000_000;
-const ONSET = { ...QUEUE, until: 'loop', max: 6 };
-const STORM = { ...QUEUE, until: 'dead', max: 14, suspicionTimeout: SUSPICION_TIMEOUT };
+const ONSET = { ...QUEUE, until: 'suspect', max: 10 };
+const RACE = { ...QUEUE, until: 11_000_000, max: 14, follow: 'refutation' };
 const WHOLE = { ...QUEUE, until: 'compare', max: 14 };
 const RECOVERY = { ...WHOLE, parts: [], markRecovery: true };
 const BOTH = ['main', 'unprobed'];
@@ -43,42 +43,42 @@ export default {
     name: 'Gossip storm',
     goal: 'Trace how a routine rollout can overload a cluster, and choose a safe restart rate.',
     setup:
-      'A rollout restarts 97 nodes, ten per second, and each fetches the member list from one of three servers. ' +
-      'A server sends everything through one queue, whose delay grows by more than a second every second. A node is ' +
-      'suspected if its ack takes over 1 s, and then has about 8 s to refute the suspicion.',
+      'A rollout restarts 30 of 40 nodes, ten per second, and each fetches the member list from server 1. The ' +
+      'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
+      'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      meet: 'One of 100 nodes restarts. To let it rejoin, server 1 queues the member list for it.',
-      roll: 'A rollout restarts ten nodes per second. Member lists pile up in server 1’s queue.',
-      late: 'Acks wait in the same queue, so they miss the probe’s 1 s deadline.',
+      meet: 'A node restarts and needs the member list. Server 1 queues it on a slow link.',
+      roll: 'A rollout restarts ten nodes per second. Member lists pile up in the queue.',
+      late: 'Acks to probes wait in the same queue, so they miss the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
-      loop: 'Suspicions spread by gossip, which joins the same queue: a feedback loop.',
-      guess: 'A suspect has about 8 s to refute, by gossip. The rollout continues until 10 s.',
+      guess: 'A suspect has about 6 s to prove it is alive. Server 1 queues its refutation.',
       dead: [
-        'The rollout ends at 10 s, but gossip keeps filling the queue.',
-        'The delay peaked above the 8 s timeout. Server 1 never crashed, but is declared dead.',
+        'The refutation moves through the queue while the suspicion timers run.',
+        'The suspicion times out while the refutation is still in the queue.',
       ],
-      compare: 'Without probes, more rejoins get through and the peak is higher, yet the queue drains sooner.',
+      loop: 'The rollout is long over, but gossip about suspicions has refilled the queue.',
+      compare: 'Restarts cause the backlog. Without probes there is no loop, so it drains sooner.',
       end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
     },
-    question: 'What will happen to the servers?',
+    question: 'What will happen to server 1?',
     options: {
-      slow: 'They will only be slow',
-      dead: 'They will be declared dead',
-      crash: 'They will crash',
+      slow: 'It refutes in time',
+      dead: 'It is declared dead',
+      crash: 'It crashes',
     },
     why:
       'Late acks cause suspicions, whose gossip delays more acks. Slack’s 2022 outage also began with a Consul ' +
       'rollout, but its loop overloaded a database.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
-      main: 'With failure detection',
+      main: 'With probes',
       unprobed: 'Same rollout, probes turned off',
     },
     teacher:
-      'Each rejoin takes {join}, so a server needs {need}/s but has {carries}/s. The narrow links stand in for a ' +
-      'larger cluster. Suspicions and deaths are counted across the cluster, a suspicion once per node that holds ' +
-      'it; the other numbers are server 1’s. Its incoming link is congested too, and a full queue drops acks and ' +
-      'gossip. The storm ends because memberlist caps its gossip rate. Slack’s outage of February 22, 2022 is often ' +
+      'Each rejoin takes {join}, so the server needs {need}/s but has {carries}/s. Every link is this narrow, to ' +
+      'stand in for a much larger cluster, so a rejoining node may be briefly suspected at any rate. Periodic full syncs are off. The suspicion timeout starts longer ' +
+      'and shrinks to about 6 s as other nodes confirm it. A refutation that arrives late revives the server, until ' +
+      'the next suspicion. Slack’s outage of February 22, 2022 is often ' +
       'called a gossip storm, but the public report describes none: Consul restarts emptied caches, and cache ' +
       'misses overloaded the database. Present this run as a similar loop, not a reconstruction.',
     slider: {
@@ -88,34 +88,52 @@ export default {
     next: 'Find the highest restart rate that causes no false positive.',
   },
   scenario:
-    'gossip 4; protocol swim; nodes 100; seed 7; set latency 0.5ms..2ms; set contacts 3; set metadata-bytes 87; ' +
-    `set compression off; set handling 1ms; set capacity ${CAPACITY}`,
+    'gossip 4; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +
+    `set compression off; set handling 1ms; set push-pull-interval 60min; set capacity ${CAPACITY}`,
   steps: [
     {
       name: 'meet',
       on: 'single',
-      does: ['rolling 52 1 1s 10ms'],
-      until: '60 ms',
+      does: ['rolling 20 1 1s 10ms'],
+      until: '200 ms',
       duration: 1,
-      show: [{ ...QUEUE, until: 5_000_000, max: 6, upTo: 'delay' }],
+      show: [{ ...QUEUE, until: 2_500_000, max: 10, upTo: 'delay' }],
     },
     {
       name: 'roll',
       on: BOTH,
       does: [rollout(RATE)],
-      until: '650 ms',
+      until: '550 ms',
       duration: 4,
       show: [{ ...ONSET, upTo: 'delay' }],
     },
-    { name: 'late', on: BOTH, until: '1 s', duration: 3, show: [{ ...ONSET, upTo: 'lateAcks' }] },
-    { name: 'suspect', on: BOTH, until: '1350 ms', duration: 3, show: [{ ...ONSET, upTo: 'suspicions' }] },
-    { name: 'loop', on: BOTH, until: '1 s', duration: 4, show: [{ ...ONSET, upTo: 'gossip' }] },
-    { name: 'guess', on: BOTH, asks: ['slow', 'dead', 'crash'], show: [{ ...STORM, upTo: 'gossip' }] },
-    { name: 'dead', on: BOTH, until: '18 s', duration: 8, reveals: true, show: [STORM] },
+    { name: 'late', on: BOTH, until: '700 ms', duration: 3, show: [{ ...ONSET, upTo: 'lateAcks' }] },
+    { name: 'suspect', on: BOTH, until: '1250 ms', duration: 3, show: [{ ...ONSET, upTo: 'suspicions' }] },
+    {
+      name: 'guess',
+      on: BOTH,
+      asks: ['slow', 'dead', 'crash'],
+      show: [{ ...ONSET, follow: 'refutation', upTo: 'suspicions' }],
+    },
+    {
+      name: 'dead',
+      on: BOTH,
+      until: '6500 ms',
+      duration: 7,
+      reveals: true,
+      show: [{ ...RACE, accuser: ACCUSER, upTo: 'dead' }],
+    },
+    {
+      name: 'loop',
+      on: BOTH,
+      until: '6 s',
+      duration: 6,
+      show: [{ ...QUEUE, until: 'loop', max: 14, lastRestart: ((LAST - FIRST) / RATE) * 1_000_000 }],
+    },
     {
       name: 'compare',
       on: BOTH,
-      until: '18 s',
+      until: '15 s',
       duration: 4,
       show: [
         { ...RECOVERY, title: 'main' },
@@ -127,15 +145,15 @@ export default {
   casts: { single: {}, unprobed: { knobs: { 'probe-interval': '60min' } } },
   slider: {
     setting: 'restart rate',
-    values: ['1', '2', '3', '4', '5', '7', '10', '20'],
+    values: ['1', '2', '3', '5', '10', '20'],
     initial: String(RATE),
     vary: (rate) => ({ instead: { [rollout(RATE)]: rollout(Number(rate)) } }),
     facts: outcome,
   },
-  facts: () => ({ carries: bytes(CAPACITY), join: bytes(JOIN), need: bytes((RATE * JOIN) / SERVERS) }),
-  answer: ({ main: { dead } }) => {
+  facts: () => ({ carries: bytes(CAPACITY), join: bytes(JOIN), need: bytes(RATE * JOIN) }),
+  answer: ({ main: { dead, compare } }) => {
     if (dead.frame.up < dead.frame.nodes) return 'crash';
-    return dead.frame.falsely_accused > 0 ? 'dead' : 'slow';
+    return compare.frame.falsely_accused > 0 ? 'dead' : 'slow';
   },
   holds: ({ main: { loop, dead, compare }, unprobed }) =>
     loop.frame.false_suspicions > 0 &&
@@ -143,7 +161,7 @@ export default {
     dead.frame.up === dead.frame.nodes &&
     compare.frame.false_suspicions > dead.frame.false_suspicions &&
     unprobed.compare.frame.false_suspicions === 0,
-  picked: ({ main: { suspect, guess, dead } }) =>
-    suspect.frame.suspect[SERVER - 1] > 1 && guess.frame.falsely_accused === 0 && dead.frame.dead[SERVER - 1] > 50,
+  picked: ({ main: { suspect, dead } }) =>
+    suspect.frame.suspect[SERVER - 1] > 1 && suspect.frame.falsely_accused === 0 && dead.frame.dead[SERVER - 1] > 20,
   others: { seeds: 20 },
 };

@@ -1,21 +1,22 @@
 export default {
   name: 'Fehlerdetektoren im Vergleich',
-  goal: 'Vergleichen, wie fünf echte Systeme Ausfälle erkennen und was jeder Entwurf kostet.',
+  goal: 'Vergleichen, wie fünf echte Systeme Ausfälle erkennen, und Tempo gegen Fehlalarme abwägen.',
   setup:
-    'In einem Cluster mit 30 Knoten verlieren drei den Strom, und ein vierter pausiert 10 s. Consul wartet einige' +
-    ' Sekunden, Redis 15 s, Cassandra etwa 18 s und Riak etwa eine Minute; ein Dynamo-Knoten merkt es erst, wenn ' +
-    'eine eigene Anfrage scheitert. Nur Consul und Redis sagen es den anderen Knoten.',
+    'In einem Cluster mit 30 Knoten verlieren drei den Strom, und ein vierter pausiert 10 s. Ein Consul-Knoten ' +
+    'prüft jede Sekunde einen anderen; Redis, Cassandra und Riak warten eine lange Stille ab; ein Dynamo-Knoten' +
+    ' merkt es erst, wenn eine eigene Anfrage scheitert. Nur Consul und Redis sagen es den anderen Knoten.',
   steps: {
     calm: 'Knoten 6, 17 und 25 verlieren gleich den Strom. Knoten 12 pausiert nur, für 10 s.',
-    guess: 'Vier Systeme nutzen Standardwerte. Für Dynamo nehmen wir eine Anfrage pro Sekunde an.',
+    guess: 'Fünf Systeme erleben diesen Ausfall. Alle außer Dynamo nutzen Standardwerte.',
     crash: [
       'In Consul verlieren Knoten 6, 17 und 25 den Strom. Knoten 12 pausiert nur.',
       'Consul ist am schnellsten, erklärt aber auch den pausierten Knoten für tot.',
     ],
-    pause: 'Consuls Timeout schrumpft mit jeder Bestätigung und läuft in der Pause ab. Cassandra wartet.',
-    spread: 'Ein geteiltes Urteil erreicht alle zugleich. In Dynamo muss es jeder Knoten selbst merken.',
-    cost: 'Redis sendet am meisten: Jedes PING und PONG enthält eine 2 kB große Karte der Slots.',
-    end: 'Consul und Dynamo urteilen noch in der Pause. Bei Dynamo dauert es nur, bis alle es merken.',
+    pause: 'Consuls Timeout schrumpft mit jeder Bestätigung und läuft in der Pause ab.',
+    patient: 'Cassandra duldet längere Stille: Die Pause endet, bevor φ die 8 erreicht.',
+    request: 'Ein Dynamo-Knoten gibt Knoten 12 nach einer unbeantworteten Anfrage auf.',
+    spread: 'Consul und Redis teilen ihr Urteil mit allen. In Dynamo merkt es jeder Knoten einzeln.',
+    end: 'Redis, Cassandra und Riak warten die Pause ab, erkennen Abstürze aber später als Consul.',
   },
   question: 'In welchem System wissen es alle zuerst?',
   options: {
@@ -27,21 +28,20 @@ export default {
   },
   so: 'Es dauert {all}.',
   why:
-    'Eine Pause sieht aus wie ein Absturz. Consul und Dynamo urteilen vor ihrem Ende, die anderen warten. ' +
-    'Dynamo ist bei unserer Anfragerate trotzdem langsam, weil es Urteile nicht weitergibt.',
+    'Eine Pause sieht aus wie ein Absturz, und Consul und Dynamo urteilen vor ihrem Ende. Dynamo ist trotzdem ' +
+    'langsam, weil es jeder Knoten selbst merken muss.',
   takeaway: 'Kürzere Timeouts bedeuten mehr Fehlalarme.',
   table: [
-    ['System', 'Erklärt für tot nach', 'Sagt es weiter?'],
-    ['Consul', 'einigen Sekunden Verdacht', 'ja'],
-    ['Redis', '15 s Stille, mit Mehrheit', 'ja'],
-    ['Cassandra', 'etwa 18 fehlenden Heartbeats', 'nein'],
-    ['Dynamo', 'einer gescheiterten eigenen Anfrage', 'nein'],
-    ['Riak', 'etwa einer Minute Stille', 'nein'],
+    ['System', 'Ein Knoten erkennt den Absturz, wenn', 'Sagt es weiter?'],
+    ['Consul', 'eine Probe scheitert und niemand widerspricht', 'ja'],
+    ['Redis', 'die Mehrheit der Master lange Stille meldet', 'ja'],
+    ['Cassandra', 'die Stille viele Heartbeat-Abstände dauert', 'nein'],
+    ['Dynamo', 'seine Anfrage scheitert (Annahme: eine pro Sekunde)', 'nein'],
+    ['Riak', 'eine Verbindung mehrere Ticks lang schweigt', 'nein'],
   ],
   labels: {
-    spread: 'Knoten, die alle drei Abstürze erkannt haben, in einem Lauf',
+    spread: 'Knoten, die alle drei Abstürze erkannt haben, im Median-Lauf',
     since: 'Zeit seit dem Stromausfall',
-    traffic: 'Gesendete Bytes pro Knoten',
     main: 'Consul',
     redis: 'Redis',
     cassandra: 'Cassandra',

@@ -2,45 +2,45 @@ export default {
   name: 'Gossip-Sturm',
   goal: 'Nachvollziehen, wie ein gewöhnlicher Rollout einen Cluster überlastet, und eine sichere Neustartrate wählen.',
   setup:
-    'Ein Rollout startet 97 Knoten neu, zehn pro Sekunde, und jeder holt die Mitgliederliste von einem der drei ' +
-    'Server. Ein Server sendet alles über eine Warteschlange, deren Wartezeit jede Sekunde um mehr als eine ' +
-    'Sekunde wächst. Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 8 s, um zu widersprechen.',
+    'Ein Rollout startet 30 von 40 Knoten neu, zehn pro Sekunde, und jeder holt die Mitgliederliste von Server ' +
+    '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
+    'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
-    meet: 'Einer von 100 Knoten startet neu. Server 1 reiht die Mitgliederliste für ihn ein.',
-    roll: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Bei Server 1 stauen sich Mitgliederlisten.',
-    late: 'Acks stehen in derselben Warteschlange und verpassen die Frist von 1 s.',
+    meet: 'Ein Knoten startet neu. Server 1 reiht die Mitgliederliste auf einer langsamen Leitung ein.',
+    roll: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Die Mitgliederlisten stauen sich.',
+    late: 'Acks auf Proben stehen in derselben Warteschlange und verpassen die Frist von 1 s.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
-    loop: 'Jeder Verdacht erzeugt Gossip, der in derselben Schlange landet: eine Rückkopplung.',
-    guess: 'Ein Verdächtiger hat etwa 8 s, um per Gossip zu widersprechen. Der Rollout läuft bis 10 s.',
+    guess: 'Ein Verdächtiger hat etwa 6 s, um sich zu melden. Server 1 reiht seinen Widerspruch ein.',
     dead: [
-      'Der Rollout endet bei 10 s, doch Gossip füllt die Warteschlange weiter.',
-      'Die Wartezeit stieg über den Timeout von 8 s. Server 1 läuft, wird aber für tot erklärt.',
+      'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
+      'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
-    compare: 'Ohne Proben kommen mehr Beitritte durch: Die Spitze ist höher, die Schlange aber früher leer.',
+    loop: 'Der Rollout ist längst vorbei, doch Gossip über Verdachte hat die Schlange neu gefüllt.',
+    compare: 'Neustarts erzeugen den Stau. Ohne Proben fehlt die Rückkopplung, und er endet früher.',
     end: 'Zehn Neustarts pro Sekunde lösen einen Sturm aus. Bei welcher Rate gilt niemand als tot?',
   },
-  question: 'Was passiert mit den Servern?',
+  question: 'Was passiert mit Server 1?',
   options: {
-    slow: 'Sie werden nur langsam',
-    dead: 'Sie werden für tot erklärt',
-    crash: 'Sie stürzen ab',
+    slow: 'Er widerspricht rechtzeitig',
+    dead: 'Er wird für tot erklärt',
+    crash: 'Er stürzt ab',
   },
   why:
     'Späte Acks erzeugen Verdacht, dessen Gossip weitere Acks aufhält. Auch Slacks Ausfall 2022 begann mit einem ' +
     'Consul-Rollout; dort traf es eine Datenbank.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
-    main: 'Mit Fehlererkennung',
+    main: 'Mit Proben',
     unprobed: 'Gleicher Rollout, ohne Proben',
   },
   teacher:
-    'Jeder Beitritt kostet {join}, also braucht ein Server {need}/s, hat aber nur {carries}/s. Die schmalen ' +
-    'Leitungen stehen für einen größeren Cluster. Verdacht und Todesurteile zählen im ganzen Cluster, ein ' +
-    'Verdacht einmal pro Knoten, der ihn hegt; die übrigen Zahlen gelten für Server 1. Auch seine Eingangsleitung' +
-    ' ist verstopft, und eine volle Warteschlange verwirft Acks und Gossip. Der Sturm endet, weil memberlist ' +
-    'seine Gossip-Rate begrenzt. Slacks Ausfall vom 22. Februar 2022 gilt oft als Gossip-Sturm, doch der ' +
-    'öffentliche Bericht nennt keinen: Consul-Neustarts leerten Caches, und Cache-Misses überlasteten die ' +
-    'Datenbank. Dieser Lauf zeigt eine ähnliche Rückkopplung, keine Rekonstruktion.',
+    'Jeder Beitritt kostet {join}, also braucht der Server {need}/s, hat aber nur {carries}/s. Alle Leitungen ' +
+    'sind so schmal und stehen für einen viel größeren Cluster; daher kann ein beitretender Knoten bei jeder ' +
+    'Rate kurz verdächtigt werden. Der periodische Vollabgleich ist aus. Der Verdachts-Timeout beginnt länger ' +
+    'und schrumpft mit Bestätigungen auf etwa 6 s. Ein verspäteter Widerspruch belebt den Server wieder, bis ' +
+    'zum nächsten Verdacht. Slacks Ausfall vom 22. Februar 2022 gilt oft als Gossip-Sturm, doch der öffentliche' +
+    ' Bericht nennt keinen: Consul-Neustarts leerten Caches, und Cache-Misses überlasteten die Datenbank. ' +
+    'Dieser Lauf zeigt eine ähnliche Rückkopplung, keine Rekonstruktion.',
   slider: {
     label: 'Neustarts pro Sekunde',
     result: 'Neustarts pro Sekunde: {value}. Fälschlich für tot erklärt: {victims}.',

@@ -1,21 +1,22 @@
 export default {
   name: 'Comparar detectores de fallos',
-  goal: 'Comparar cómo detectan fallos cinco sistemas reales y qué cuesta cada diseño.',
+  goal: 'Comparar cómo detectan fallos cinco sistemas reales y sopesar la rapidez frente a los falsos positivos.',
   setup:
-    'En un clúster de 30 nodos, tres se quedan sin luz y otro hace una pausa de 10 s. Consul espera unos ' +
-    'segundos, Redis 15 s, Cassandra unos 18 s y Riak cerca de un minuto; un nodo de Dynamo solo lo nota cuando ' +
-    'falla una petición suya. Solo Consul y Redis avisan a los demás nodos.',
+    'En un clúster de 30 nodos, tres se quedan sin luz y otro hace una pausa de 10 s. Un nodo de Consul sondea ' +
+    'a otro cada segundo; Redis, Cassandra y Riak esperan un silencio largo; un nodo de Dynamo solo lo nota ' +
+    'cuando falla una petición suya. Solo Consul y Redis avisan a los demás nodos.',
   steps: {
     calm: 'Los nodos 6, 17 y 25 van a quedarse sin luz. El 12 solo hará una pausa de 10 s.',
-    guess: 'Cuatro sistemas usan sus ajustes por defecto. En Dynamo suponemos una petición por segundo.',
+    guess: 'Cinco sistemas sufren este fallo. Todos salvo Dynamo usan sus ajustes por defecto.',
     crash: [
       'En Consul, los nodos 6, 17 y 25 se apagan. El 12 solo hace una pausa.',
       'Consul es el más rápido, pero también declara muerto al nodo en pausa.',
     ],
-    pause: 'El plazo de Consul baja con cada confirmación y vence durante la pausa. Cassandra espera.',
-    spread: 'Un veredicto compartido llega a todos a la vez. En Dynamo, cada nodo lo descubre solo.',
-    cost: 'Redis es el que más envía: cada PING y PONG lleva un mapa de slots de 2 kB.',
-    end: 'Consul y Dynamo deciden durante la pausa. Dynamo solo tarda en que lo noten todos.',
+    pause: 'El plazo de Consul baja con cada confirmación y vence durante la pausa.',
+    patient: 'Cassandra tolera un silencio más largo: la pausa acaba antes de que φ llegue a 8.',
+    request: 'Un nodo de Dynamo da por muerto al 12 tras una sola petición sin respuesta.',
+    spread: 'Consul y Redis comparten el veredicto con todos. En Dynamo, cada nodo lo descubre solo.',
+    end: 'Redis, Cassandra y Riak aguantan la pausa, pero detectan las caídas después que Consul.',
   },
   question: '¿En qué sistema se enteran antes todos?',
   options: {
@@ -27,21 +28,20 @@ export default {
   },
   so: 'Tarda {all}.',
   why:
-    'Una pausa parece una caída. Consul y Dynamo deciden antes de que acabe; los demás esperan. Dynamo es ' +
-    'lento, con la carga supuesta, porque no comparte sus veredictos.',
+    'Una pausa parece una caída, y Consul y Dynamo deciden antes de que acabe. Aun así Dynamo es lento, porque ' +
+    'cada nodo debe descubrirlo solo.',
   takeaway: 'Plazos más cortos dan más falsos positivos.',
   table: [
-    ['Sistema', 'Declara muerto tras', '¿Avisa?'],
-    ['Consul', 'unos segundos de sospecha', 'sí'],
-    ['Redis', '15 s de silencio, con mayoría', 'sí'],
-    ['Cassandra', 'unos 18 latidos perdidos', 'no'],
-    ['Dynamo', 'fallar una petición propia', 'no'],
-    ['Riak', 'cerca de un minuto de silencio', 'no'],
+    ['Sistema', 'Un nodo detecta la caída cuando', '¿Avisa?'],
+    ['Consul', 'falla un sondeo y nadie refuta la sospecha', 'sí'],
+    ['Redis', 'la mayoría de los maestros nota un silencio largo', 'sí'],
+    ['Cassandra', 'el silencio dura muchos intervalos entre latidos', 'no'],
+    ['Dynamo', 'falla una petición suya (suponemos una por segundo)', 'no'],
+    ['Riak', 'una conexión calla durante varios ticks', 'no'],
   ],
   labels: {
-    spread: 'Nodos que han detectado las tres caídas, en una ejecución',
+    spread: 'Nodos que han detectado las tres caídas, en la ejecución mediana',
     since: 'Tiempo desde el apagón',
-    traffic: 'Bytes enviados por nodo',
     main: 'Consul',
     redis: 'Redis',
     cassandra: 'Cassandra',

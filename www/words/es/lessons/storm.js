@@ -2,45 +2,45 @@ export default {
   name: 'Tormenta de gossip',
   goal: 'Seguir cómo un despliegue rutinario puede saturar un clúster y elegir un ritmo de reinicios seguro.',
   setup:
-    'Un despliegue reinicia 97 nodos, diez por segundo, y cada uno pide la lista de miembros a uno de tres ' +
-    'servidores. Un servidor lo envía todo por una cola, cuya espera crece más de un segundo cada segundo. Si un ' +
-    'ack tarda más de 1 s, el nodo pasa a ser sospechoso y tiene unos 8 s para refutarlo.',
+    'Un despliegue reinicia 30 de 40 nodos, diez por segundo, y cada uno pide la lista de miembros al servidor ' +
+    '1. El servidor lo envía todo por una cola, cuya espera llega a unos 8 s en 2 s. Si un ack tarda más de 1 ' +
+    's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
-    meet: 'Uno de 100 nodos se reinicia. El servidor 1 pone en cola la lista de miembros para él.',
-    roll: 'Un despliegue reinicia diez nodos por segundo. Las listas hacen cola en el servidor 1.',
+    meet: 'Un nodo se reinicia. El servidor 1 pone en cola la lista de miembros, en un enlace lento.',
+    roll: 'Un despliegue reinicia diez nodos por segundo. Las listas se acumulan en la cola.',
     late: 'Los acks esperan en la misma cola y no cumplen el plazo de 1 s del sondeo.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
-    loop: 'Las sospechas viajan por gossip, que entra en la misma cola: una realimentación.',
-    guess: 'Un sospechoso tiene unos 8 s para refutar por gossip. El despliegue sigue hasta los 10 s.',
+    guess: 'Un sospechoso tiene unos 6 s para responder. El servidor 1 pone en cola su refutación.',
     dead: [
-      'El despliegue acaba a los 10 s, pero el gossip sigue llenando la cola.',
-      'La espera llegó a superar el plazo de 8 s. El servidor 1 funciona, pero lo declaran muerto.',
+      'La refutación avanza por la cola mientras corren los plazos de sospecha.',
+      'El plazo de sospecha vence con la refutación aún en la cola.',
     ],
-    compare: 'Sin sondeos llegan más reingresos y el pico es mayor, pero la cola se vacía antes.',
+    loop: 'El despliegue acabó hace rato, pero el gossip de las sospechas ha vuelto a llenar la cola.',
+    compare: 'Los reinicios llenan la cola. Sin sondeos no hay realimentación y se vacía antes.',
     end: 'Diez reinicios por segundo causan una tormenta. Busca un ritmo sin falsos positivos.',
   },
-  question: '¿Qué les pasará a los servidores?',
+  question: '¿Qué le pasará al servidor 1?',
   options: {
-    slow: 'Solo irán lentos',
-    dead: 'Los declararán muertos',
-    crash: 'Se caerán',
+    slow: 'Refuta a tiempo',
+    dead: 'Lo declaran muerto',
+    crash: 'Se cae',
   },
   why:
     'Los acks tardíos causan sospechas, cuyo gossip retrasa más acks. La caída de Slack de 2022 también empezó ' +
     'con un despliegue de Consul, pero saturó una base de datos.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
-    main: 'Con detección de fallos',
+    main: 'Con sondeos',
     unprobed: 'Mismo despliegue, sin sondeos',
   },
   teacher:
-    'Cada reingreso ocupa {join}, así que un servidor necesita {need}/s, pero tiene {carries}/s. Los enlaces ' +
-    'estrechos representan un clúster mayor. Las sospechas y las muertes se cuentan en todo el clúster, cada ' +
-    'sospecha una vez por nodo que la tiene; las demás cifras son del servidor 1. Su enlace de entrada también se' +
-    ' satura, y una cola llena descarta acks y gossip. La tormenta acaba porque memberlist limita su ritmo de ' +
-    'gossip. La caída de Slack del 22 de febrero de 2022 suele llamarse tormenta de gossip, pero el informe ' +
-    'público no describe ninguna: los reinicios de Consul vaciaron cachés y la base de datos se saturó. Esto es ' +
-    'una realimentación parecida, no una reconstrucción.',
+    'Cada reingreso ocupa {join}, así que el servidor necesita {need}/s, pero tiene {carries}/s. Todos los ' +
+    'enlaces son así de estrechos, para representar un clúster mucho mayor, y un nodo que reingresa puede ser ' +
+    'sospechoso un momento a cualquier ritmo. La sincronización periódica está desactivada. El plazo de ' +
+    'sospecha empieza más largo y baja a unos 6 s con las confirmaciones. Una refutación tardía revive al ' +
+    'servidor, hasta la siguiente sospecha. La caída de Slack del 22 de febrero de 2022 suele llamarse tormenta' +
+    ' de gossip, pero el informe público no describe ninguna: los reinicios de Consul vaciaron cachés y la base' +
+    ' de datos se saturó. Esto es una realimentación parecida, no una reconstrucción.',
   slider: {
     label: 'Reinicios por segundo',
     result: 'Reinicios por segundo: {value}. Nodos vivos dados por muertos: {victims}.',
