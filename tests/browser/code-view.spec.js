@@ -16,11 +16,11 @@ test('the opening offers the rule once an update has spread, and the rule opens 
   await expect(code(page)).toContainText(words.code.runningOn(4));
   await expect(page.locator('#stage')).toBeVisible();
   await expect(lines(page, 'current')).toHaveCount(1);
-  await expect(code(page)).not.toContainText('reconcile');
+  await expect(lines(page, 'off')).toHaveCount(2);
   await expectAccessible(page);
 
   await press(page, words.actions.antiEntropy[0]);
-  await expect(code(page)).toContainText('reconcile');
+  await expect(lines(page, 'off')).toHaveCount(0);
   await press(page, words.actions.hideRule[0]);
   await expect(code(page)).toHaveCount(0);
   await press(page, showRule);

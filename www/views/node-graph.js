@@ -35,12 +35,14 @@ const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
  * @param {Point} from
  * @param {Point} to
  * @param {Layout} layout
- * @param {{ rivals: Point[], branches: Point[], labeled: boolean }} constraints `branches` are also avoided.
+ * @param {{ rivals: Point[], branches: Point[], lines: Point[], labeled: boolean }} constraints `branches` are also
+ *   avoided, and a label avoids the points on other `lines`.
  */
-function route(from, to, { centers, radius, width, height }, { rivals, branches, labeled }) {
+function route(from, to, { centers, radius, width, height }, { rivals, branches, lines, labeled }) {
   const discs = [...centers.values()];
-  const obstacles = [...discs, ...branches].filter((point) => point !== from && point !== to);
-  let best = { via: from, middle: from, cost: Infinity };
+  const obstacles = discs.filter((point) => point !== from && point !== to);
+  const clearance = labeled ? 1.5 * radius : radius + 4;
+  let best = { via: from, middle: from, points: [from], cost: Infinity };
   for (const bend of BENDS) {
     const offset = (bend * radius) / (distance(from, to) || 1);
     const via = {
@@ -58,11 +60,13 @@ function route(from, to, { centers, radius, width, height }, { rivals, branches,
     const margin = labeled ? 56 : 0;
     const outside = middle.x < margin || middle.x > width - margin || points.some(({ y }) => y < 16 || y > height - 16);
     const cost =
-      obstacles.filter((one) => points.some((point) => distance(point, one) < radius + 4)).length +
+      obstacles.filter((one) => points.some((point) => distance(point, one) < clearance)).length +
+      branches.filter((one) => points.some((point) => distance(point, one) < radius / 2)).length +
+      (labeled && lines.some((one) => near(one)) ? 0.5 : 0) +
       2 * rivals.filter((one) => near(one, labeled ? 24 : 0)).length +
       2 * (labeled ? discs.filter((one) => near(one, radius)).length : 0) +
       (outside ? 10 : 0);
-    if (cost < best.cost) best = { via, middle, cost };
+    if (cost < best.cost) best = { via, middle, points, cost };
     if (cost === 0) break;
   }
   return best;
@@ -84,7 +88,7 @@ export function drawNodeGraph(graph, layout) {
   });
   const dense = edges.length > DENSE;
   const thinning = Math.max(0.15, Math.min(1, radius / 30, 24 / edges.length));
-  /** @type {{ ends: Point[], middle: Point, text: string }[]} */
+  /** @type {{ ends: Point[], middle: Point, points: Point[], text: string }[]} */
   const routed = [];
   const lines = edges.map((edge) => {
     const [from, to] = [centers.get(edge.from), centers.get(edge.to)];
@@ -100,9 +104,10 @@ export function drawNodeGraph(graph, layout) {
       const found = route(from, to, layout, {
         rivals: rivals.map(({ middle }) => middle),
         branches,
+        lines: routed.flatMap(({ points }) => points),
         labeled: text !== '',
       });
-      routed.push({ ends: [from, to], middle: found.middle, text });
+      routed.push({ ends: [from, to], middle: found.middle, points: found.points, text });
       via = found.via;
     }
     // A link of the network carries nothing, so it is gray and its head is open.

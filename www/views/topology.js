@@ -3,6 +3,7 @@ import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { describeCard } from './card.js';
 import { layOut } from './graph-layout.js';
+import { withMessages } from './graph-messages.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
 import { drawHashRing } from './hash-ring.js';
 import { drawHashTrees } from './hash-trees.js';
@@ -100,8 +101,10 @@ function sampleOfMesh({ layout, vertices }) {
 
 /** @type {ViewKind<TopologySpec, Graph>} */
 export const topologyView = {
-  async load({ client, run }, { graph: name = 'neighbors', nodes, key, since, neutral, clocks }) {
-    const whole = await client.ask('graph', { name, nodes, key, since });
+  async load(source, { graph: name = 'neighbors', nodes, key, since, neutral, clocks, messageLabels }) {
+    const { client, run } = source;
+    const links = await client.ask('graph', { name, nodes, key, since });
+    const whole = messageLabels ? await withMessages(links, source, messageLabels, since) : links;
     const reported = clocks === false ? withoutClocks(whole) : whole;
     const showsUpdate = name === 'neighbors' || name === 'broadcast';
     const graph = neutral || (showsUpdate && run.shown.updates === 0) ? withoutVerdicts(reported) : reported;

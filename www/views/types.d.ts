@@ -152,6 +152,8 @@ export interface TopologySpec extends BaseSpec {
   layoutLike?: Graph;
   /** Leaves out the graph's notes and does not mark values as up to date or stale. */
   neutral?: boolean;
+  /** Draws messages of these kinds, by name, that arrived after `since` in place of their links, with these labels. */
+  messageLabels?: Record<string, string>;
   /** `false` leaves out vector clocks. */
   clocks?: boolean;
 }

@@ -28,7 +28,7 @@ export default {
         'Now watch a cluster of only 6 nodes.',
         'With 6 nodes: a node stops once it sends a duplicate, and node {missed} is never picked.',
       ],
-      states: 'As in an epidemic, the 1,000 nodes go from susceptible to infective to removed.',
+      states: 'Back to 1,000 nodes: as in an epidemic, each is susceptible, infective or removed.',
       model: 'Two equations (dashed) predict these curves, and that {theory} are missed.',
       end: 'The infective nodes run out while {share} of all nodes are still susceptible.',
     },

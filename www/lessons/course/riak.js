@@ -1,14 +1,11 @@
 import { count } from '../../words/words.js';
 import { allLivingKnow, parentOf, unaware } from '../reading.js';
 
-const NODES = 12;
-/** The seed was chosen so that one graft, between the last two nodes, repairs the crash of the first. */
-const [CRASHED, ANNOUNCER, GRAFTER] = [9, 3, 12];
-/** Lazy links are drawn only between these nodes: all of them would hide the tree. */
-const WITH_LAZY_LINKS = [ANNOUNCER, GRAFTER, 10, 11];
+const NODES = 6;
+const [CRASHED, GRAFTER] = [3, 6];
 
 /** @param {string} [since] */
-const tree = (since) => ({ kind: 'topology', graph: 'broadcast', nodes: WITH_LAZY_LINKS, title: '', since, weight: 2 });
+const tree = (since) => ({ kind: 'topology', graph: 'broadcast', title: '', since });
 
 /** @param {import('../types.js').Moment} moment */
 const deliveries = ({ frame }) => frame.times_heard.reduce((sum, times) => sum + times, 0);
@@ -22,80 +19,83 @@ export default {
     name: 'Riak: Plumtree broadcast',
     goal: 'Describe how Plumtree builds a broadcast tree, and predict what a crash does to it.',
     setup:
-      'Twelve nodes send updates along a tree of eager links, rooted at node 1. Their other links are lazy: once ' +
-      'a second, these carry only the IDs of new updates. Node 9, which has three nodes below it, crashes.',
+      'Six nodes send updates along a tree of eager links, rooted at node 1. Their other links are lazy: once a ' +
+      'second, these carry only the IDs of new updates. Node 6 has an eager link to its parent, node 3, and a ' +
+      'lazy link to node 1. Node 3 crashes.',
     steps: {
       first: [
-        'Node 1 floods an update: every node forwards it over all its eager links.',
-        'Flooding sent {first} copies. Links that carried a duplicate are now lazy. Three of them are shown.',
+        'Node 1 floods an update: each node forwards it to its peers.',
+        'Node 1 floods an update. Of {first} copies, {second} are news (blue) and {duplicates} are duplicates.',
       ],
+      prune: 'A node that receives a duplicate replies PRUNE: “From now on, send me only IDs.”',
       second: [
         'Node 1 sends a second update.',
-        'The eager links form a tree: the next update takes {second} copies, plus IDs on the lazy links.',
+        'The pruned links are now lazy. The rest form a tree, so the next update takes {second} copies.',
       ],
-      guess: 'Node 9 crashes just before node 1 sends another update.',
-      stall: 'The next update stalls: three nodes are cut off from the tree.',
-      announce: 'Node 3 sends the update’s ID over a lazy link, in an IHAVE message.',
-      rule: 'The IHAVE names an update that node 12 lacks. The rule: ask for it with a GRAFT.',
+      guess: 'Node 3 crashes just before node 1 sends another update.',
+      stall: 'The update travels down the tree, but node 6 is cut off.',
+      announce: 'Up to a second later, node 1 sends the update’s ID over the lazy link: IHAVE.',
+      rule: 'Node 6 lacks that update, so it asks for it with a GRAFT.',
       graft: [
-        'Node 3 receives the GRAFT and sends the update.',
-        'Node 12’s GRAFT turns the lazy link eager and repairs the tree.',
+        'Node 1 receives the GRAFT and sends the update.',
+        'The GRAFT turns the lazy link eager, and node 1 sends the update over it.',
       ],
       end: 'The tree has repaired itself around the crashed node.',
     },
-    question: 'Which live nodes eventually get the next update?',
+    question: 'When does node\u00a06 get that update?',
     options: {
-      none: 'Only node 1',
-      some: 'All but 4, 11 and 12',
-      all: 'All of them',
+      same: 'As fast as before',
+      late: 'After a delay',
+      never: 'Never',
     },
     why:
-      'A link that delivers a duplicate is pruned from the tree. A node that hears of an update it lacks grafts ' +
-      'that link back on.',
+      'PRUNE makes a redundant link lazy, and GRAFT makes it eager again. Riak grafts at the first IHAVE; the ' +
+      'original Plumtree first waits for a timeout.',
     takeaway: 'A tree makes broadcast cheap. Gossip repairs the tree.',
     labels: {
-      cost: 'Copies sent',
-      first: 'flood',
-      second: 'tree',
+      duplicate: 'duplicate',
+      prune: 'PRUNE',
     },
     teacher:
       'Riak spreads cluster metadata with Plumtree (Leitão, Pereira and Rodrigues 2007). The counts include only ' +
-      'messages that carry the update, not IHAVE or PRUNE. This seed was chosen for its single graft; usually ' +
-      'several nodes graft at once. Key ownership is gossiped separately, and stored values are compared with ' +
-      'Merkle trees.',
-    next: 'Kill node 3 and inject another update. How does the tree change?',
+      'messages that carry the update. The second update has no duplicates in {exact} of runs: an IHAVE can ' +
+      'overtake an update and cause a needless GRAFT. Each node also starts with one random lazy link; with this ' +
+      'seed, they coincide with the links of the flood. Key ownership is gossiped separately, and stored values ' +
+      'are compared with Merkle trees.',
+    next: 'Kill node 2 and inject another update.',
   },
-  scenario: `gossip 1; protocol riak; nodes ${NODES}; seed 35`,
+  scenario: `gossip 1; protocol riak; nodes ${NODES}; seed 1139; set latency 50ms`,
   show: [tree()],
   steps: [
-    { name: 'first', does: ['inject 1 {pizza}'], until: '2 s', duration: 6, during: ['stage'] },
     {
-      name: 'second',
-      does: ['inject 1 {sushi}'],
-      until: '2 s',
-      duration: 5,
-      show: [tree('second'), { figure: 'bars', of: 'cost' }],
+      name: 'first',
+      does: ['inject 1 {pizza}'],
+      until: '160 ms',
+      duration: 4,
+      show: [{ ...tree(), messageLabels: { broadcast: 'duplicate' } }],
     },
-    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['none', 'some', 'all'] },
-    { name: 'stall', does: ['inject 1 {pizza}'], until: '300 ms', duration: 3 },
+    { name: 'prune', until: '50 ms', duration: 1, show: [{ ...tree('prune'), messageLabels: { prune: 'prune' } }] },
+    { name: 'second', does: ['inject 1 {sushi}'], until: '2 s', duration: 4 },
+    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['same', 'late', 'never'] },
+    { name: 'stall', does: ['inject 1 {pizza}'], until: '200 ms', duration: 3 },
     { name: 'announce', until: { message: 'i-have', to: GRAFTER }, duration: 2, show: [tree('announce')] },
-    { name: 'rule', show: [{ ...tree('announce'), weight: 1 }, { kind: 'code', node: GRAFTER, listing: 'broadcast' }] },
+    { name: 'rule', show: [tree('announce'), { kind: 'code', node: GRAFTER, listing: 'broadcast' }] },
     { name: 'graft', until: 'all know', duration: 4, reveals: true, show: [tree('graft')] },
     { name: 'end' },
   ],
-  bars: {
-    cost: ({ main }) =>
-      ['first', 'second'].map((label) => {
-        const value = deliveries(main[label]);
-        return { label, value, text: count(value), highlight: label === 'second' };
-      }),
-  },
-  facts: ({ main: { first, second } }) => ({ first: count(deliveries(first)), second: count(deliveries(second)) }),
-  answer: ({ main: { graft } }) => (allLivingKnow(graft) ? 'all' : 'some'),
+  facts: ({ main: { first, second } }) => ({
+    first: count(deliveries(first)),
+    second: count(deliveries(second)),
+    duplicates: count(first.frame.redundant),
+  }),
+  answer: ({ main: { stall, graft } }) => (unaware(stall) === 0 ? 'same' : allLivingKnow(graft) ? 'late' : 'never'),
   holds: ({ main: { first, second, stall, graft } }) =>
     [first, second, graft].every(allLivingKnow) &&
-    deliveries(first) > deliveries(second) &&
+    first.frame.redundant > 0 &&
     !graft.frame.heard_at.some((at) => at > stall.from + 4e6),
+  odds: {
+    exact: { share: 0.945, runs: 400, happens: ({ main: { second } }) => deliveries(second) === NODES - 1 },
+  },
   picked: ({ main: { second, announce, graft } }) =>
-    deliveries(second) === NODES - 1 && unaware(announce) === 3 && parentOf(graft, GRAFTER) === ANNOUNCER,
+    deliveries(second) === NODES - 1 && unaware(announce) === 1 && parentOf(graft, GRAFTER) === 1,
 };

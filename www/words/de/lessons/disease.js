@@ -14,7 +14,7 @@ export default {
       'Nun ein Cluster aus nur 6 Knoten.',
       'Mit 6 Knoten: Wer ein Duplikat sendet, hört auf, und Knoten {missed} wird nie gewählt.',
     ],
-    states: 'Wie bei einer Epidemie sind die 1.000 Knoten erst anfällig, dann ansteckend, dann ausgeschieden.',
+    states: 'Wieder 1.000 Knoten: Wie bei einer Epidemie ist jeder anfällig, ansteckend oder ausgeschieden.',
     model: 'Zwei Gleichungen (gestrichelt) sagen diese Kurven voraus, und dass {theory} verfehlt werden.',
     end: 'Die ansteckenden Knoten gehen aus, während noch {share} aller Knoten anfällig sind.',
   },

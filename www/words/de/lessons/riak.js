@@ -2,47 +2,48 @@ export default {
   name: 'Riak: Plumtree-Broadcast',
   goal: 'Beschreiben, wie Plumtree einen Broadcast-Baum aufbaut, und die Folgen eines Absturzes vorhersagen.',
   setup:
-    'Zwölf Knoten senden Updates über einen Baum aus Eager-Verbindungen mit Knoten 1 als Wurzel. Die übrigen ' +
-    'Verbindungen sind lazy: Sie tragen jede Sekunde nur die IDs neuer Updates. Knoten 9, unter dem drei Knoten ' +
-    'hängen, stürzt ab.',
+    'Sechs Knoten senden Updates über einen Baum aus Eager-Verbindungen mit Knoten 1 als Wurzel. Die übrigen ' +
+    'Verbindungen sind lazy: Sie tragen jede Sekunde nur die IDs neuer Updates. Knoten 6 ist eager mit Knoten 3 ' +
+    'über ihm verbunden und lazy mit Knoten 1. Knoten 3 stürzt ab.',
   steps: {
     first: [
-      'Knoten 1 flutet ein Update: Jeder sendet es über alle seine Eager-Verbindungen weiter.',
-      'Das Fluten kostete {first} Kopien. Verbindungen mit Duplikaten sind nun lazy. Drei sind gezeigt.',
+      'Knoten 1 flutet ein Update: Jeder sendet es an seine Partner weiter.',
+      'Knoten 1 flutet ein Update. Von {first} Kopien sind {second} neu (blau) und {duplicates} Duplikate.',
     ],
+    prune: 'Wer ein Duplikat erhält, antwortet mit PRUNE: „Sende mir ab jetzt nur noch IDs.“',
     second: [
       'Knoten 1 sendet ein zweites Update.',
-      'Die Eager-Verbindungen bilden einen Baum: Nun genügen {second} Kopien, dazu IDs auf den übrigen.',
+      'Diese Verbindungen sind nun lazy. Der Rest ist ein Baum: Das nächste Update kostet {second} Kopien.',
     ],
-    guess: 'Knoten 9 stürzt ab, kurz bevor Knoten 1 ein weiteres Update sendet.',
-    stall: 'Das nächste Update stockt: Drei Knoten sind vom Baum abgeschnitten.',
-    announce: 'Knoten 3 sendet die ID des Updates über eine Lazy-Verbindung: IHAVE.',
-    rule: 'Das IHAVE nennt ein Update, das Knoten 12 fehlt. Die Regel: Fordere es mit GRAFT an.',
+    guess: 'Knoten 3 stürzt ab, kurz bevor Knoten 1 ein weiteres Update sendet.',
+    stall: 'Das Update läuft den Baum hinab, aber Knoten 6 ist abgeschnitten.',
+    announce: 'Bis zu eine Sekunde später sendet Knoten 1 die ID über die Lazy-Verbindung: IHAVE.',
+    rule: 'Knoten 6 fehlt dieses Update, also fordert er es mit GRAFT an.',
     graft: [
-      'Knoten 3 erhält das GRAFT und sendet das Update.',
-      'Das GRAFT von Knoten 12 macht die Verbindung eager und repariert den Baum.',
+      'Knoten 1 erhält das GRAFT und sendet das Update.',
+      'Das GRAFT macht die Verbindung eager, und Knoten 1 sendet das Update darüber.',
     ],
     end: 'Der Baum hat sich um den abgestürzten Knoten herum repariert.',
   },
-  question: 'Welche laufenden Knoten erreicht das Update am Ende?',
+  question: 'Wann erhält Knoten\u00a06 dieses Update?',
   options: {
-    none: 'Nur Knoten 1',
-    some: 'Alle außer 4, 11 und 12',
-    all: 'Alle',
+    same: 'So schnell wie zuvor',
+    late: 'Mit Verzögerung',
+    never: 'Nie',
   },
   why:
-    'Eine Verbindung, die ein Duplikat liefert, fällt aus dem Baum. Hört ein Knoten von einem Update, das ihm ' +
-    'fehlt, nimmt er sie wieder auf.',
+    'PRUNE macht eine überflüssige Verbindung lazy, GRAFT wieder eager. Riak sendet GRAFT sofort; das ' +
+    'ursprüngliche Plumtree wartet erst einen Timeout ab.',
   takeaway: 'Ein Baum macht Broadcasts günstig. Gossip repariert den Baum.',
   labels: {
-    cost: 'Gesendete Kopien',
-    first: 'Fluten',
-    second: 'Baum',
+    duplicate: 'Duplikat',
+    prune: 'PRUNE',
   },
   teacher:
     'Riak verbreitet Cluster-Metadaten mit Plumtree (Leitão, Pereira und Rodrigues 2007). Gezählt sind nur ' +
-    'Nachrichten mit dem Update, nicht IHAVE oder PRUNE. Dieser Seed wurde gewählt, weil ein einziges GRAFT ' +
-    'genügt; meist senden mehrere Knoten eines. Die Zuordnung der Schlüssel wird getrennt verbreitet, und ' +
-    'gespeicherte Werte werden mit Merkle-Bäumen verglichen.',
-  next: 'Beende Knoten 3 und sende ein weiteres Update. Wie ändert sich der Baum?',
+    'Nachrichten mit dem Update. Das zweite Update bleibt in {exact} der Läufe ohne Duplikate: Ein IHAVE kann ein ' +
+    'Update überholen und ein unnötiges GRAFT auslösen. Jeder Knoten beginnt zudem mit einer zufälligen ' +
+    'Lazy-Verbindung; bei diesem Seed fallen sie mit denen des Flutens zusammen. Die Zuordnung der Schlüssel wird ' +
+    'getrennt verbreitet, und gespeicherte Werte werden mit Merkle-Bäumen verglichen.',
+  next: 'Beende Knoten 2 und sende ein weiteres Update.',
 };

@@ -14,7 +14,7 @@ export default {
       'Ahora, un clúster de solo 6 nodos.',
       'Con 6 nodos: quien envía un duplicado se detiene, y nadie elige al nodo {missed}.',
     ],
-    states: 'Como en una epidemia, los 1000 nodos pasan de susceptibles a infecciosos y a retirados.',
+    states: 'De nuevo 1000 nodos: como en una epidemia, cada uno es susceptible, infeccioso o retirado.',
     model: 'Dos ecuaciones (a trazos) predicen estas curvas y que se omite el {theory}.',
     end: 'Los infecciosos se agotan cuando el {share} de los nodos aún es susceptible.',
   },

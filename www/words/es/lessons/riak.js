@@ -2,47 +2,48 @@ export default {
   name: 'Riak: difusión con Plumtree',
   goal: 'Describir cómo construye Plumtree un árbol de difusión y predecir el efecto de una caída.',
   setup:
-    'Doce nodos envían actualizaciones por un árbol de enlaces inmediatos con raíz en el nodo 1. Los demás ' +
-    'enlaces son diferidos: cada segundo llevan solo los ID de las novedades. Cae el nodo 9, del que cuelgan ' +
-    'tres nodos.',
+    'Seis nodos envían actualizaciones por un árbol de enlaces inmediatos con raíz en el nodo 1. Los demás ' +
+    'enlaces son diferidos: cada segundo llevan solo los ID de las novedades. El nodo 6 tiene un enlace inmediato ' +
+    'con su padre, el nodo 3, y uno diferido con el nodo 1. Cae el nodo 3.',
   steps: {
     first: [
-      'El nodo 1 inunda la red: cada nodo reenvía el valor por todos sus enlaces inmediatos.',
-      'Inundar costó {first} copias. Los enlaces con duplicados ya son diferidos. Se muestran tres.',
+      'El nodo 1 inunda la red: cada nodo reenvía el valor a sus pares.',
+      'El nodo 1 inunda la red. De {first} copias, {second} son nuevas (azul) y {duplicates}, duplicados.',
     ],
+    prune: 'Quien recibe un duplicado responde PRUNE: «A partir de ahora, envíame solo los ID».',
     second: [
       'El nodo 1 envía una segunda actualización.',
-      'Los enlaces inmediatos forman un árbol: bastan {second} copias, más los ID de los diferidos.',
+      'Los enlaces podados ya son diferidos. El resto forma un árbol: ahora bastan {second} copias.',
     ],
-    guess: 'El nodo 9 cae justo antes de que el nodo 1 envíe otra actualización.',
-    stall: 'La siguiente actualización se atasca: tres nodos quedan fuera del árbol.',
-    announce: 'El nodo 3 envía el ID de la actualización por un enlace diferido: IHAVE.',
-    rule: 'El IHAVE anuncia una actualización que le falta al nodo 12. La regla: pedirla con un GRAFT.',
+    guess: 'El nodo 3 cae justo antes de que el nodo 1 envíe otra actualización.',
+    stall: 'La actualización baja por el árbol, pero el nodo 6 queda aislado.',
+    announce: 'Hasta un segundo después, el nodo 1 envía el ID por el enlace diferido: IHAVE.',
+    rule: 'Al nodo 6 le falta esa actualización, así que la pide con un GRAFT.',
     graft: [
-      'El nodo 3 recibe el GRAFT y envía la actualización.',
-      'El GRAFT del nodo 12 vuelve inmediato el enlace y repara el árbol.',
+      'El nodo 1 recibe el GRAFT y envía la actualización.',
+      'El GRAFT vuelve inmediato el enlace, y el nodo 1 envía por él la actualización.',
     ],
     end: 'El árbol se ha reparado rodeando el nodo caído.',
   },
-  question: '¿Qué nodos activos acabarán recibiendo el próximo valor?',
+  question: '¿Cuándo la recibe el nodo\u00a06?',
   options: {
-    none: 'Solo el nodo 1',
-    some: 'Todos salvo 4, 11 y 12',
-    all: 'Todos',
+    same: 'Tan rápido como antes',
+    late: 'Con retraso',
+    never: 'Nunca',
   },
   why:
-    'Un enlace que entrega un duplicado se poda del árbol. Si un nodo oye de una actualización que le falta, ' +
-    'vuelve a injertar ese enlace.',
+    'PRUNE vuelve diferido un enlace redundante, y GRAFT, inmediato. Riak injerta con el primer IHAVE; el ' +
+    'Plumtree original espera antes un plazo.',
   takeaway: 'Un árbol abarata la difusión. El gossip repara el árbol.',
   labels: {
-    cost: 'Copias enviadas',
-    first: 'inundación',
-    second: 'árbol',
+    duplicate: 'duplicado',
+    prune: 'PRUNE',
   },
   teacher:
     'Riak propaga los metadatos del clúster con Plumtree (Leitão, Pereira y Rodrigues 2007). Solo se cuentan los ' +
-    'mensajes que llevan la actualización, no IHAVE ni PRUNE. Esta semilla se eligió porque basta un GRAFT; lo ' +
-    'habitual es que haya varios. El reparto de las claves se propaga aparte y los valores se comparan con ' +
-    'árboles de Merkle.',
-  next: 'Mata el nodo 3 e inyecta otra actualización. ¿Cómo cambia el árbol?',
+    'mensajes que llevan la actualización. La segunda no tiene duplicados en el {exact} de las ejecuciones: un ' +
+    'IHAVE puede adelantarla y causar un GRAFT innecesario. Cada nodo empieza además con un enlace diferido al ' +
+    'azar; con esta semilla coinciden con los de la inundación. El reparto de las claves se propaga aparte y los ' +
+    'valores se comparan con árboles de Merkle.',
+  next: 'Mata el nodo 2 e inyecta otra actualización.',
 };

@@ -1,0 +1,37 @@
+/** Adds labeled arrows for messages to a graph of nodes. */
+
+/** @import { Edge, Graph } from './reports.js' */
+
+const MAX_EVENTS = 2000;
+
+/**
+ * @param {Edge} a
+ * @param {Edge} b
+ */
+const haveSameEnds = (a, b) => [a.from, a.to].every((end) => end === b.from || end === b.to);
+
+/**
+ * Replaces each link by the latest message that arrived over it after `since`. A message that first told a node the
+ * update keeps its arrow in the tree. The legend goes, because it describes links.
+ * @param {Graph} graph
+ * @param {import('./types.js').Source} source
+ * @param {Record<string, string>} labels By the name of a kind of message. Other kinds are left out.
+ * @param {number} [since]
+ * @returns {Promise<Graph>}
+ */
+export async function withMessages(graph, { client, run }, labels, since = 0) {
+  const { acts, shown } = run;
+  const query = { nodes: [], since: Math.max(0, since - shown.interval), until: shown.now, capacity: MAX_EVENTS };
+  let events = null;
+  while (!events && run.acts === acts) events = (await client.ask('trace', query)).result;
+  let { edges } = graph;
+  for (const { kind, node, peer, message } of events ?? []) {
+    if (kind !== 'send' || message?.delivery !== 'delivered' || message.due <= since) continue;
+    const label = labels[run.protocol?.messages[message.kind].name ?? ''];
+    if (!label || (message.carries && shown.heard_at[peer - 1] === message.due)) continue;
+    /** @type {Edge} */
+    const arrow = { from: String(node), to: String(peer), style: 'message', directed: true, label, minor: false };
+    edges = [...edges.filter((edge) => !haveSameEnds(edge, arrow)), arrow];
+  }
+  return { ...graph, edges, legend: [] };
+}
