@@ -18,5 +18,5 @@ test('the slider reruns the lesson by keyboard and pointer, and leaves the remot
   await expectAccessible(page);
   await slider.press('ArrowUp');
   await expect(page.locator('.lesson')).not.toHaveAttribute('data-step', step);
-  await expect(status(page)).toContainText('of 1,000 ');
+  await expect(status(page)).toContainText(words.status.know(10_000, 10_000));
 });
