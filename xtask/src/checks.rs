@@ -8,6 +8,7 @@ use crate::{browsers, external, native, tools};
 use std::fs::File;
 use std::path::Path;
 use std::process::Command;
+use std::sync::Mutex;
 
 /// The size limit of the one-file page, which includes the compressed engine.
 const MAX_PAGE_BYTES: usize = 3_500_000;
@@ -29,14 +30,16 @@ enum Lane {
     Engine,
     /// All of it looks at what `build`, the first, made. When that failed, an older build must not pass in its place.
     Page,
+    /// Runs in whichever lane finishes first.
+    Either,
 }
 
 const STEPS: &[Step] = &[
     Step { name: "format", lane: Lane::Engine, check: format, quick: Some(format) },
-    // Before the linters, because `browser` waits for the binaries that it compiles.
     Step { name: "native", lane: Lane::Engine, check: native::test_all, quick: Some(native_quick) },
-    Step { name: "lint", lane: Lane::Engine, check: lint, quick: Some(lint) },
-    Step { name: "lint-wasm", lane: Lane::Engine, check: lint_wasm, quick: None },
+    // Before `lint`, which shares Cargo's lock with `native`.
+    Step { name: "lint-wasm", lane: Lane::Either, check: lint_wasm, quick: None },
+    Step { name: "lint", lane: Lane::Either, check: lint, quick: Some(lint) },
     Step { name: "build", lane: Lane::Page, check: build, quick: Some(build) },
     Step { name: "size", lane: Lane::Page, check: size, quick: Some(size) },
     Step { name: "lint-js", lane: Lane::Page, check: lint_js, quick: Some(lint_js) },
@@ -73,7 +76,7 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
 
 /// Runs the engine's steps in the background of the page's, if there are both.
 fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>> {
-    let (engine, page): (Vec<_>, Vec<_>) = steps.into_iter().partition(|(step, _)| step.lane == Lane::Engine);
+    let (engine, page): (Vec<_>, Vec<_>) = steps.into_iter().partition(|(step, _)| step.lane != Lane::Page);
     if engine.is_empty() || page.is_empty() {
         return Ok(in_turn(shell, &[engine, page].concat()));
     }
@@ -81,9 +84,14 @@ fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>> {
     // its part of the toolchain reports that itself.
     let _ = tools::rust_target(shell, tools::WASM_TARGET);
     let _ = tools::component(shell, "rustfmt", "fmt").and(tools::component(shell, "clippy", "clippy"));
+    let (engine, either): (Vec<_>, Vec<_>) = engine.into_iter().partition(|(step, _)| step.lane == Lane::Engine);
+    let either = Mutex::new(either.into_iter());
+    let take = || either.lock().expect("no holder panics").next();
     let records = std::thread::scope(|scope| {
-        let beside = scope.spawn(|| engine.iter().map(|&(step, check)| aside(shell, step, check)).collect::<Vec<_>>());
-        let shown = in_turn(shell, &page);
+        let steps = engine.into_iter().chain(std::iter::from_fn(take));
+        let beside = scope.spawn(|| steps.map(|(step, check)| aside(shell, step, check)).collect::<Vec<_>>());
+        let mut shown = in_turn(shell, &page);
+        shown.extend(std::iter::from_fn(take).flat_map(|step| in_turn(shell, &[step])));
         beside.join().map(|records| [records, shown].into_iter().flatten().collect())
     });
     records.map_err(|_| "a step panicked".into())
@@ -219,18 +227,21 @@ fn unit_tests(shell: &Shell) -> Result<Command> {
     Ok(command)
 }
 
-/// Some tests need `gossip-node`.
+/// The tests that need `gossip-node` come last, so that the others run while it compiles.
 fn browser(shell: &Shell) -> Result<Outcome> {
-    native::build_binaries(shell)?;
-    browser_tests(shell, &[])
+    let simulated = browser_tests(shell, &["--grep-invert", "@real"]);
+    let real = native::build_binaries(shell)
+        .and_then(|()| browser_tests(shell, &["--grep", "@real", "--output", "test-results/real"]));
+    Ok(Outcome::PassedExcept(simulated?.into_iter().chain(real?).collect()))
 }
 
 /// Whether the page opens, as modules and from disk.
 fn browser_quick(shell: &Shell) -> Result<Outcome> {
-    browser_tests(shell, &["opens"])
+    browser_tests(shell, &["opens"]).map(Outcome::PassedExcept)
 }
 
-fn browser_tests(shell: &Shell, filters: &[&str]) -> Result<Outcome> {
+/// Returns the tests that were skipped or flaky.
+fn browser_tests(shell: &Shell, filters: &[&str]) -> Result<Vec<Exception>> {
     tools::page_packages(shell)?;
     let mut command = shell.node("node_modules/@playwright/test/cli.js");
     if let Some(chromium) = browsers::headless_chromium(shell)? {
@@ -240,9 +251,7 @@ fn browser_tests(shell: &Shell, filters: &[&str]) -> Result<Outcome> {
     run_timed(shell, command.arg("test").args(filters).env("TEST_EXCEPTIONS_FILE", &file))?;
     let text = std::fs::read_to_string(&file).map_err(tools::at(&file))?;
     let rows = text.lines().filter_map(|line| line.split_once('\t'));
-    Ok(Outcome::PassedExcept(
-        rows.map(|(status, test)| Exception { status: status.into(), test: test.into() }).collect(),
-    ))
+    Ok(rows.map(|(status, test)| Exception { status: status.into(), test: test.into() }).collect())
 }
 
 /// Firefox's rules for local files differ from Chromium's, and Playwright can't drive an ordinary Firefox.
