@@ -1,5 +1,8 @@
 // Who believes what of whom: said by the nodes on the stage, in one node's eyes, in the sheet with its matrix, and in the log.
+import words from '../../www/words/en.js';
+import { speedUpClock } from './clock.js';
 import { expect, linkTo, press, status, test } from './fixtures.js';
+import { patternOf } from './text.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 const sentence = (page) => page.getByRole('heading', { level: 1 });
@@ -19,28 +22,28 @@ const TEN = 'protocol swim\nnodes 10\nseed 3\nat 5s kill 3\nat 30s freeze 7';
 
 test('a crash is found out by all, and the matrix says each cell', async ({ page }) => {
   await stand(page, 28, TEN);
-  await expect(status(page)).toContainText('1 of 1 down detected by all nodes');
+  await expect(status(page)).toContainText(words.status.found(1, 1));
   await expect(node(page, 3)).toHaveText(/down.*marked dead by 9/);
-  await press(page, 'Belief matrix');
+  await press(page, words.workbench.beliefs);
   await expect(page.getByRole('table', { name: 'Crashes' }).getByRole('row').nth(1)).toHaveText(/^node 35.00 s[\d.]+ s[\d.]+ s[\d.]+ s$/);
-  await page.getByRole('application', { name: 'Belief matrix' }).focus();
+  await page.getByRole('application', { name: words.matrix.name }).focus();
   for (const axis of ['rows', 'columns']) await expect(page.locator(`.matrix-${axis}`)).toHaveText('12345678910');
   const said = side(page).locator('output');
-  await expect(said).toHaveText('Node 1 itself.');
+  await expect(said).toHaveText(words.matrix.itself(1));
   for (let i = 0; i < 2; i += 1) await page.keyboard.press('ArrowRight');
-  await expect(said).toHaveText('Node 1 believes node 3 is dead. Node 3 is down.');
+  await expect(said).toHaveText(words.matrix.pair(1, 3, 'dead', words.state.down, false));
   for (let i = 0; i < 2; i += 1) await page.keyboard.press('ArrowDown');
-  await expect(said).toHaveText('Node 3 is down and has no view.');
+  await expect(said).toHaveText(words.matrix.silent(3, words.state.down));
 });
 
 test('a frozen node is wrongly suspected, and everybody sees who began', async ({ page }) => {
   await stand(page, 34, TEN);
-  await expect(status(page)).toContainText('1 wrongly suspected');
+  await expect(status(page)).toContainText(words.status.suspected(1));
   await expect(node(page, 7)).toHaveText(/paused.*suspected by \d/);
-  await press(page, 'Belief matrix');
+  await press(page, words.workbench.beliefs);
   await expect(page.getByRole('table', { name: 'Suspected nodes' }).getByRole('row').nth(1)).toHaveText(/^node 7paused\d+0by \d+, 3/);
-  await press(page, 'Back to events');
-  await press(page, 'All messages');
+  await press(page, words.workbench.back);
+  await press(page, words.log.title);
   await expect(side(page)).toContainText(/suspects node 7 \(local decision\), the first node to do so/);
 });
 
@@ -48,23 +51,23 @@ test('through one node’s eyes the stage shows what it believes, and says so', 
   await stand(page, 28, TEN);
   await node(page, 1).focus();
   await page.keyboard.press('y');
-  await expect(sentence(page)).toContainText('Node 1’s view: 9 alive, 1 dead.');
-  await expect(node(page, 3)).toHaveText(/dead according to node 1/);
+  await expect(sentence(page)).toContainText(patternOf(words.eyes.sees(1, ['9 alive', '1 dead'], 0)));
+  await expect(node(page, 3)).toContainText(words.eyes.says('dead', 1));
   await node(page, 3).focus();
   await page.keyboard.press('y');
-  await expect(sentence(page)).toContainText('has no view');
+  await expect(sentence(page)).toContainText(words.eyes.blind(3, words.state.down));
 });
 
 test('a large cluster is a sample, and says so', async ({ page }) => {
   await stand(page, 12, 'protocol swim\nnodes 3000\nseed 3\nset zones 3\nat 2s kill 3,1500');
-  await press(page, 'Belief matrix');
-  await expect(side(page)).toContainText('A sample: 60 of 3,000 nodes');
+  await press(page, words.workbench.beliefs);
+  await expect(side(page)).toContainText(words.matrix.aboutNodes(60, 3000));
 });
 
 test('who is not there yet looks like nobody who crashed, and a click lets it join', async ({ page }) => {
   await stand(page, 12, 'protocol swim\nnodes 8\nseed 3\nset absent 2\nat 5s kill 3');
   await expect(status(page)).toHaveText(/^round 12: 5 of 6 up, 2 not joined, [01] of 1 down detected by all nodes/);
-  await expect(node(page, 8)).toHaveText(/not joined/);
+  await expect(node(page, 8)).toContainText(words.state.notThere);
   await node(page, 8).click({ delay: 120 });
   await expect(sentence(page)).toContainText('ode 8');
   await expect(node(page, 8)).toHaveText(/^Node 8, up/);
@@ -73,8 +76,9 @@ test('who is not there yet looks like nobody who crashed, and a click lets it jo
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeDisabled();
 });
 
-for (const [second, said] of [[2, '25 of 75 shards have no master, and 5 of them have no replica either.'], [14, '5 of 75 shards stay down: master and replicas are all dead.']]) {
+for (const [second, said] of [[2, words.ring.orphaned(25, 75, 5)], [14, words.ring.lost(5, 75)]]) {
   test(`of a Redis Cluster too large for its ring to be drawn, the sentence counts the shards at ${second} s`, async ({ page }) => {
+    await speedUpClock(page);
     await stand(page, second, 'protocol redis\nnodes 150\nseed 1\nset node-timeout 5s\nat 1s kill 1-25,96-120');
     await expect(sentence(page)).toHaveText(said);
   });

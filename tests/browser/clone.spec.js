@@ -5,7 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
+import words from '../../www/words/en.js';
 import { linkTo, press, status } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 let clone;
@@ -31,29 +33,29 @@ async function built(text, at) {
 }
 
 for (const [when, prepare, sentence] of [
-  ['before any build', async () => {}, /prebuilt page from [A-Z][a-z]+ \d+, \d{4}\./],
-  ['after plain wasm-pack build', packed, /if you changed the Rust code/],
+  ['before any build', async () => {}, patternOf(words.localEngine.prebuilt(`${ANY}, 20${ANY}`))],
+  ['after plain wasm-pack build', packed, patternOf(words.localEngine.available)],
   ['after an engine that is newer than the page', async () => {
     await packed();
     await built(await readFile(join(root, 'www/dist/gossip-workshop.html')), 9e9);
-  }, /if you changed the Rust code/],
+  }, patternOf(words.localEngine.available)],
   ['over a page of an older version', async () => {
     await writeFile(join(clone, 'pkg/.gitignore'), '// bundled');
     await built('an older page', 1);
-  }, /prebuilt page from/],
+  }, patternOf(words.localEngine.prebuilt(ANY))],
   ['over what says of no page when it was built', async () => {
     await rm(join(clone, 'www/dist/built.js'));
     await writeFile(join(clone, 'www/dist/app.js'), 'document.getElementById("status").textContent = "an older page"');
-  }, /prebuilt page from/],
+  }, patternOf(words.localEngine.prebuilt(ANY))],
 ]) {
   test(`a clone opens ${when}, and says what it shows`, async ({ page }) => {
     await prepare();
     const errors = [];
     page.on('pageerror', (error) => errors.push(String(error)));
     await page.goto(`${pathToFileURL(clone)}/${linkTo('gossip 2\nnodes 9\n', '?theme=dark')}`);
-    const note = page.getByRole('complementary', { name: 'Engine in use' });
+    const note = page.getByRole('complementary', { name: words.localEngine.title });
     await expect(note).toHaveText(sentence);
-    await expect(status(page)).toContainText('9 of 9 up');
+    await expect(status(page)).toContainText(words.status.up(9, 9));
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     expect(page.url()).not.toContain('instead');
     await press(page, 'Dismiss');

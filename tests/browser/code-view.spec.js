@@ -1,5 +1,6 @@
 // The Code view: in the opening, in the workbench, and in a lesson file.
 import words from '../../www/words/en.js';
+import { speedUpClock } from './clock.js';
 import { dropFile, expect, expectAccessible, openRun, press, test } from './fixtures.js';
 
 const [showRule] = words.actions.showRule;
@@ -7,6 +8,7 @@ const code = (page) => page.locator('[data-view=code] > svg');
 const lines = (page, state) => code(page).locator(`[data-state=${state}]`);
 
 test('the opening offers the rule once an update has spread, and the rule opens in the editor', async ({ page }) => {
+  await speedUpClock(page);
   await page.goto('index.html');
   const inject = page.locator('.deck .middle');
   await expect(inject).toBeVisible();
@@ -31,6 +33,7 @@ test('the opening offers the rule once an update has spread, and the rule opens 
 });
 
 test('the Code tab follows the timeline, a node and a listing', async ({ page }) => {
+  await speedUpClock(page);
   await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 3');
   await page.keyboard.press('s');
   await page.getByRole('tab', { name: words.workbench.tabs.code }).click();

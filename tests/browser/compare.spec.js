@@ -1,5 +1,7 @@
 // Two runs side by side: one seed, one clock, one thing different; and a future beside the one that replaced it.
+import words from '../../www/words/en.js';
 import { expect, openRun, press, status, test } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
 
 const right = (page) => page.getByRole('main', { name: 'Stage' }).locator('xpath=..').locator('.versus.right');
 /** How many know on either side, as the live region says it. */
@@ -8,12 +10,12 @@ const numbers = async (page) => [...(await status(page).textContent()).matchAll(
 test('fanout 1 against fanout 5: same start, same actions, one clock', async ({ page }) => {
   await openRun(page, 'protocol rumor\nnodes 100\nseed 1\nat 0s inject 1 pizza');
   await page.keyboard.press('v');
-  const dialog = page.getByRole('dialog', { name: 'Side by side' });
-  await dialog.getByLabel('On the right').fill('0');
-  await press(page, 'Run both');
-  await expect(dialog.getByLabel('On the right')).toHaveAccessibleDescription(/1 to 16/);
-  await dialog.getByLabel('On the right').fill('5');
-  await press(page, 'Run both');
+  const dialog = page.getByRole('dialog', { name: words.compare.title });
+  await dialog.getByLabel(words.compare.right).fill('0');
+  await press(page, words.compare.both);
+  await expect(dialog.getByLabel(words.compare.right)).toHaveAccessibleDescription(/1 to 16/);
+  await dialog.getByLabel(words.compare.right).fill('5');
+  await press(page, words.compare.both);
   await expect(right(page)).toHaveText('fanout 5');
   await expect.poll(async () => (await numbers(page))[1], { timeout: 20_000 }).toBeGreaterThan(90);
   const [one, five] = await numbers(page);
@@ -31,22 +33,22 @@ test('a future that was left stands beside the one that replaced it', async ({ p
   await expect(status(page)).toContainText('know');
   await page.keyboard.press('s');
   await page.keyboard.press('Home');
-  await expect(status(page)).toContainText('100 of 100 up');
+  await expect(status(page)).toContainText(words.status.up(100, 100));
   await page.keyboard.press('k');
-  await expect(status(page)).toContainText('99 of 100 up');
-  await page.getByRole('button', { name: /^Compare with the branch from/ }).click({ delay: 120 });
-  await expect(right(page)).toHaveText('the other branch');
+  await expect(status(page)).toContainText(words.status.up(99, 100));
+  await page.getByRole('button', { name: patternOf(words.timeline.compare(ANY)) }).click({ delay: 120 });
+  await expect(right(page)).toHaveText(words.compare.otherFuture);
   await expect(status(page)).toContainText(/the other branch: \d+ of 100 know/, { timeout: 15_000 });
 });
 
 test('the protocol, the size and the topology can differ', async ({ page }) => {
   await openRun(page, 'protocol rumor\nnodes 9\nseed 1\nset fanout 2\nat 0s inject 1 pizza');
-  const dialog = page.getByRole('dialog', { name: 'Side by side' });
+  const dialog = page.getByRole('dialog', { name: words.compare.title });
   const compare = async (setting, choose) => {
     await page.keyboard.press('v');
     await dialog.getByLabel('Setting').selectOption(setting);
-    await choose(dialog.getByLabel('On the right'));
-    await press(page, 'Run both');
+    await choose(dialog.getByLabel(words.compare.right));
+    await press(page, words.compare.both);
   };
   await compare('protocol', (field) => field.selectOption('central'));
   await expect(right(page)).toContainText('Central');
@@ -58,5 +60,5 @@ test('the protocol, the size and the topology can differ', async ({ page }) => {
   await compare('nodes', (field) => field.fill('4'));
   await expect(page.locator('#twin').getByRole('button', { name: /^Node \d/ })).toHaveCount(4);
   await page.getByRole('button', { name: /^Node 9,/ }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('Applied on the left only.');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(patternOf(words.compare.leftOnly(ANY)));
 });

@@ -1,13 +1,7 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test as base } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
-
-/** Draws about 20 frames per second. Without a GPU, 60 take most of a core for each page. Runs in the page. */
-function limitFrameRate() {
-  const request = requestAnimationFrame;
-  window.requestAnimationFrame = (callback) => setTimeout(() => request(callback), 35);
-  window.cancelAnimationFrame = (id) => clearTimeout(id);
-}
+import { installClock } from './clock.js';
 
 /**
  * Playwright's `test`, with a page that must keep quiet: an error anywhere in it, or a request that leaves its own
@@ -16,7 +10,7 @@ function limitFrameRate() {
 export const test = base.extend({
   fullFrameRate: [false, { option: true }],
   context: async ({ browser, context, fullFrameRate }, use) => {
-    if (!fullFrameRate) await context.addInitScript(limitFrameRate);
+    if (!fullFrameRate) await context.addInitScript(installClock);
     await use(context);
     // A context that a test opened itself would keep running through all later tests.
     await Promise.all(browser.contexts().filter((other) => other !== context).map((other) => other.close()));
@@ -59,13 +53,17 @@ export async function openRun(page, lines, query, file) {
 /** Presses a button as people do: a finger rests on it for a tenth of a second. @param {import('@playwright/test').Page} page @param {string} name */
 export const press = (page, name) => page.getByRole('button', { name, exact: true }).click({ delay: 120 });
 
+const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
+
 /** Nobody is kept out: axe finds nothing serious on the page as it stands, in either theme. @param {import('@playwright/test').Page} page */
 export async function expectAccessible(page) {
   const root = page.locator('html');
   const chosen = await root.getAttribute('data-theme');
   for (const theme of [chosen === 'dark' ? 'light' : 'dark', chosen]) {
     await root.evaluate((html, name) => (html.dataset.theme = name), theme);
-    const { violations } = await new AxeBuilder({ page }).options({ preload: false }).analyze();
+    // A theme changes only colors. Legacy mode spares a second page, which only cross-origin frames need.
+    const axe = new AxeBuilder({ page }).setLegacyMode().options({ preload: false, resultTypes: ['violations'] });
+    const { violations } = await (theme === chosen ? axe : axe.withRules(COLOR_RULES)).analyze();
     const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
     expect(serious.map(({ id, nodes }) => `${theme}: ${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([]);
   }

@@ -1,6 +1,8 @@
 // Free play opens on the story.
 import { words } from '../../www/words/words.js';
+import { speedUpClock } from './clock.js';
 import { expect, openRun, press, status, test } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
 
 const caption = (page) => page.getByRole('heading', { level: 1 });
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -39,17 +41,18 @@ test('an anti-entropy run plays on after its first delivery, under its own capti
   await page.goto('index.html?protocol=anti-entropy&nodes=4&latency=900ms');
   await press(page, 'Inject');
   await expect(caption(page)).toHaveText('Each round, every node exchanges data with a random peer.');
-  await expect(status(page)).toContainText('4 of 4 know', { timeout: 30_000 });
+  await expect(status(page)).toContainText(words.status.know(4, 4), { timeout: 30_000 });
   await expect(page.locator('#onward')).toBeHidden();
   await expect(button(page, 'Pause')).toBeVisible();
 });
 
 test('the opening still ends with its ways on after a reload', async ({ page }) => {
+  await speedUpClock(page);
   await page.goto('index.html');
-  await expect(button(page, 'Inject “pizza”')).toBeVisible();
+  await expect(button(page, words.opening.inject(words.news[0]))).toBeVisible();
   await press(page, 'Kill');
   await press(page, 'Inject');
-  await expect(caption(page)).toContainText('The gossip has died down', { timeout: 30_000 });
+  await expect(caption(page)).toContainText(patternOf(words.story.restartIt(ANY)), { timeout: 30_000 });
   await page.reload();
   await press(page, 'Restart');
   await press(page, 'Anti-entropy');

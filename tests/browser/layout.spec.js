@@ -1,4 +1,5 @@
 // Nothing overlaps, nothing is cut off, and the stage keeps its room: whatever is open, at any text size, in any window.
+import words from '../../www/words/en.js';
 import { expect, linkTo, press, status, test } from './fixtures.js';
 
 const SIZES = [[1024, 768], [1366, 768], [1920, 1080]];
@@ -54,7 +55,7 @@ test('who writes a node has room for it, though the workbench was left open', as
   await expect(status(page)).toContainText('round');
   await page.keyboard.press('s');
   await page.keyboard.press('h');
-  const editor = page.getByRole('textbox', { name: 'The program that every node runs' });
+  const editor = page.getByRole('textbox', { name: words.program.editor });
   await expect(editor).toBeVisible();
   const { x, height } = await editor.boundingBox();
   expect(height).toBeGreaterThan(200);
@@ -102,7 +103,7 @@ test('the last button of the deck is as large as its neighbors, playing or pause
   const size = (name) => page.locator('#deck').getByRole('button', { name, exact: true }).evaluate((one) => getComputedStyle(one).fontSize);
   for (const name of ['Pause', 'Play']) {
     await expect(page.locator('#deck').getByRole('button', { name, exact: true })).toBeVisible();
-    expect(await size('New run')).toBe(await size('Kill'));
+    expect(await size(words.actions.newRun[0])).toBe(await size('Kill'));
     await page.keyboard.press(' ');
   }
 });

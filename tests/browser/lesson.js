@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { addressOf } from '../../www/lessons/address.js';
 import { COURSE } from '../../www/lessons/course.js';
+import { skipTime } from './clock.js';
 import { patternOf } from './text.js';
 
 /** @import { Step } from '../../www/lessons/types.js' */
@@ -65,5 +66,5 @@ export async function finishStep(page, key) {
   await settled(page, key);
 }
 
-/** The player ignores a press for 600 ms after an answer appears. */
-export const readAnswer = (page) => page.waitForTimeout(700);
+/** Call it once the answer is on screen: the player ignores a press for 600 ms after that. */
+export const readAnswer = (page) => skipTime(page, 600);

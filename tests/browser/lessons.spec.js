@@ -96,6 +96,7 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
   await page.keyboard.press('k');
   await expect(stripOf(page, id)).toContainText(words.lesson.strayed);
   await press(page, words.lesson.return);
+  await expect(page.locator('.lesson .answer')).toBeVisible();
   await expect(status(page)).toContainText(`${words.status.know(1000, 1000)}, ${words.status.down(0)}`);
   await readAnswer(page);
   for (const step of lesson.steps.slice(answer.place + 1)) {

@@ -1,13 +1,15 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { expect, test } from '@playwright/test';
+import words from '../../www/words/en.js';
 import { CHANGED_LABEL, withChangedEngine } from './changed-engine.js';
 import { press, status } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
 
 const PAGE = new URL('../../www/dist/gossip-workshop.html?instead=engine', import.meta.url).href;
-const note = (page) => page.getByRole('complementary', { name: 'Engine in use' });
+const note = (page) => page.getByRole('complementary', { name: words.localEngine.title });
 
 async function choose(page, folder) {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, 'Load pkg folder')]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, words.localEngine.load)]);
   await chooser.setFiles(folder);
 }
 
@@ -15,11 +17,11 @@ test('a page opened from disk runs the engine in a chosen folder, and can go bac
   withChangedEngine(async (folder) => {
     await page.goto(PAGE);
     await choose(page, folder);
-    await expect(note(page)).toContainText('Running your engine');
+    await expect(note(page)).toContainText(patternOf(words.localEngine.running(ANY)));
     await expect(status(page)).toContainText('4 of 4');
     await page.keyboard.press('s');
     await expect(page.locator('#side')).toContainText(CHANGED_LABEL);
-    await press(page, 'Use the prebuilt engine');
+    await press(page, words.localEngine.useBuiltIn);
     await expect(page.locator('#side')).toContainText('Redis Cluster');
   }));
 
@@ -28,10 +30,10 @@ test('a folder without a working engine is refused, and the page keeps running',
     await page.goto(PAGE);
     await writeFile(wasm, 'not wasm');
     await choose(page, folder);
-    await expect(note(page)).toContainText('Could not load the engine');
+    await expect(note(page)).toContainText(patternOf(words.localEngine.failed(ANY)));
     await rm(wasm);
     await choose(page, folder);
-    await expect(note(page)).toContainText('needs the _bg.wasm');
+    await expect(note(page)).toContainText(words.localEngine.missing);
     await press(page, 'Kill');
-    await expect(status(page)).toContainText('1 down');
+    await expect(status(page)).toContainText(words.status.down(1));
   }));

@@ -1,3 +1,4 @@
+import words from '../../www/words/en.js';
 import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -21,10 +22,10 @@ test('a right-click opens the menu, which pauses and resumes the node', async ({
   await openRun(page, 'protocol swim\nnodes 5');
   await node(page, 2).click({ button: 'right' });
   await expectAccessible(page);
-  await item(page, 'Pause node 2').click();
-  await expect(page.getByRole('list', { name: 'Events' })).toContainText('Paused: node 2');
+  await item(page, words.nodeMenu.pauseNode(2)).click();
+  await expect(page.getByRole('list', { name: 'Events' })).toContainText(words.eventList.commands.freeze(2));
   await node(page, 2).click({ button: 'right' });
-  await item(page, 'Resume node 2').click();
+  await item(page, words.nodeMenu.resumeNode(2)).click();
   await expect(node(page, 2)).toHaveText(/^Node 2, up/);
 });
 
@@ -38,7 +39,7 @@ test('a long press opens the menu, and the click that dismisses it kills nothing
   await expect(page.getByRole('menu')).toBeHidden();
   await node(page, 2).click();
   await expect(node(page, 2)).toHaveText(/down/);
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
 });
 
 test('the keyboard opens the menu and returns to the node', async ({ page }) => {

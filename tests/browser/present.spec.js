@@ -1,4 +1,5 @@
 // What a teacher sets in the address, a remote in the hand, and a finger on a phone.
+import words from '../../www/words/en.js';
 import { expect, expectAccessible, press, status, test } from './fixtures.js';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -32,11 +33,11 @@ test('presenting, the sentence stands on top and a remote runs the show', async 
   expect(sentence.y + sentence.height).toBeLessThanOrEqual(stage.y + 1);
   expect(stage.width).toBe(1920);
   await page.keyboard.press('PageDown'); // injects, as the opening proposes
-  await expect(status(page)).toContainText('1 of 4 know');
+  await expect(status(page)).toContainText(words.status.know(1, 4));
   await page.keyboard.press('PageDown'); // tells itself, and is not stopped
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('Now click node 3 to kill it.');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(words.story.killIt(4, words.news[0], 3));
   await page.keyboard.press('PageDown');
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
   await page.keyboard.press(' ');
   await expect(button(page, 'Play')).toBeVisible();
   await page.keyboard.press(' ');
@@ -60,7 +61,7 @@ test('a finger finds everything on a phone: nothing is lower than 40 pixels', as
   await expect(page.getByLabel('Protocol', { exact: true })).toBeVisible();
   expect(await low(), 'in the workbench').toEqual([]);
   await press(page, 'Share');
-  await page.getByText('Restrict controls').click();
+  await page.getByText(words.share.shape).click();
   expect(await low(), 'in a dialog').toEqual([]);
   await page.close();
 });

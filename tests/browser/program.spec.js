@@ -1,11 +1,12 @@
 // Write the node yourself: a program is kept, judged, replayed where it fails, and judged again by whoever opens its link.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { expect, expectAccessible, press, test } from './fixtures.js';
+import words from '../../www/words/en.js';
+import { dropFile, expect, expectAccessible, press, test } from './fixtures.js';
 
 const read = (path) => readFileSync(fileURLToPath(new URL(path, import.meta.url)), 'utf8');
 const SOLVED = read('../challenges/anti_entropy.py');
-const editor = (page) => page.getByRole('textbox', { name: 'The program that every node runs' });
+const editor = (page) => page.getByRole('textbox', { name: words.program.editor });
 const row = (page, label) => page.locator('.trials li').filter({ hasText: label });
 const saveStatus = (page) => page.locator('#save-status');
 
@@ -15,15 +16,9 @@ async function switchAndReturn(page) {
   await page.getByRole('combobox', { name: 'Challenge' }).selectOption({ index: 0 });
 }
 
-const drop = (page, name, text) => page.evaluate(([name, text]) => {
-  const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File([text], name));
-  document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-}, [name, text]);
-
 test('a program that repairs nothing fails, and the run that shows it is on the stage', async ({ page }) => {
   await page.goto('index.html#write');
-  await press(page, 'Run the tests');
+  await press(page, words.program.run);
   await expect(row(page, 'Four nodes')).toContainText('20 of 20');
   await expect(row(page, 'Lost messages')).toContainText('but the message was lost.', { timeout: 30_000 });
   await expect(page.getByRole('status').first()).toContainText('of 2 ');
@@ -39,15 +34,15 @@ test('what a program lacks is told in the visitor\'s language', async ({ page })
 test('a mistake is told at its line, and the program outlives the page', async ({ page }) => {
   await page.goto('index.html#write');
   await editor(page).fill('known = {}\nif known\n    pass');
-  const startOver = page.getByRole('button', { name: 'Start over' });
+  const startOver = page.getByRole('button', { name: words.program.again });
   const place = await startOver.boundingBox();
-  await press(page, 'Run the tests');
+  await press(page, words.program.run);
   await expect(page.getByRole('alert').filter({ hasText: 'line 2: SyntaxError' })).toBeVisible();
   expect(await startOver.boundingBox(), 'an error moves no button').toEqual(place);
   await expect(page.locator('.editor .wrong')).toHaveText(/if known/);
   await page.reload();
   await expect(editor(page)).toHaveValue(/if known/);
-  await press(page, 'Start over');
+  await press(page, words.program.again);
   await expect(editor(page)).toHaveValue(/your turn/);
   await editor(page).press('Control+z');
   await expect(editor(page), 'nobody loses a program by a button').toHaveValue(/if known/);
@@ -56,7 +51,7 @@ test('a mistake is told at its line, and the program outlives the page', async (
   await expect(editor(page)).not.toBeFocused();
   await page.goto('about:blank');
   await page.goto('index.html#write=1.S8wryd');
-  await expect(page.getByText('This link is damaged')).toBeVisible();
+  await expect(page.getByText(words.link.cutOff)).toBeVisible();
   await expect(editor(page), 'half a link takes nothing away').toHaveValue(/if known/);
 });
 
@@ -115,13 +110,13 @@ test('without storage the editor says so, and keeps the program while the tab is
   await editor(page).fill('# mine');
   await switchAndReturn(page);
   await expect(editor(page)).toHaveValue('# mine');
-  await expect(saveStatus(page)).toContainText('Not saved');
+  await expect(saveStatus(page)).toContainText(words.program.notSaved);
 });
 
 test('a message storm gets a verdict and a replay', async ({ page }) => {
   await page.goto('index.html#write');
   await editor(page).fill(read('../cases/programs/wrong-storm-b.py'));
-  await press(page, 'Run the tests');
+  await press(page, words.program.run);
   await expect(row(page, 'Four nodes')).toContainText('Your messages multiply', { timeout: 30_000 });
   const inFlight = async () => Number((await page.locator('.in-flight').textContent()).replace(/\D/g, ''));
   await expect.poll(inFlight).toBeGreaterThan(500);
@@ -134,11 +129,11 @@ test('a dropped challenge file is graded, kept, and asked for by its links', asy
   const example = read('../../examples/sensor-ring.yaml');
   await page.goto('index.html#write');
   await expect(editor(page)).toBeVisible();
-  await drop(page, 'ring.yaml', example.replace('points:', 'pionts:'));
+  await dropFile(page, 'ring.yaml', example.replace('points:', 'pionts:'));
   await expect(page.getByText(/ring.yaml: Line \d+: Unknown key “pionts”/)).toBeVisible();
-  await drop(page, 'ring.yaml', example);
+  await dropFile(page, 'ring.yaml', example);
   await expect(editor(page)).toHaveValue(/each sensor/);
-  await drop(page, 'mine.py', SOLVED);
+  await dropFile(page, 'mine.py', SOLVED);
   await expect(saveStatus(page)).toHaveText('Saved');
   await page.reload();
   await expect(row(page, 'Battery life')).toContainText('2 points');
@@ -146,8 +141,8 @@ test('a dropped challenge file is graded, kept, and asked for by its links', asy
   await expect(page).toHaveURL(/#write=1\./);
   await page.evaluate(() => localStorage.clear());
   await page.reload();
-  await expect(page.getByText('This link is for the challenge “sensor-ring”')).toBeVisible();
-  await drop(page, 'ring.yaml', example);
+  await expect(page.getByText(words.program.needsFile('sensor-ring'))).toBeVisible();
+  await dropFile(page, 'ring.yaml', example);
   await expect(page.locator('.trials li.passed')).toHaveCount(3, { timeout: 30_000 });
 });
 
@@ -157,10 +152,10 @@ test('inspecting a node shows what it holds and prints', async ({ page }) => {
   await page.reload();
   await expect(page.locator('.moment')).toContainText('here is 4');
   await page.locator('.handle').last().click({ button: 'right' });
-  await page.getByText('Inspect node 4').click();
+  await page.getByText(words.nodeMenu.inspect(4)).click();
   await expect(page.locator('.moment')).toContainText('known');
   await expect(page.locator('.moment')).not.toContainText('here is 1');
-  await expect(page.getByRole('status').first()).toContainText('0 down');
+  await expect(page.getByRole('status').first()).toContainText(words.status.down(0));
 });
 
 test('whoever opens the link of a solution sees it pass', async ({ page, browser }) => {
@@ -172,13 +167,13 @@ test('whoever opens the link of a solution sees it pass', async ({ page, browser
   const other = await (await browser.newContext()).newPage();
   await other.goto(page.url());
   await expect(other.locator('.trials li.passed')).toHaveCount(12, { timeout: 100_000 });
-  await press(page, 'Grade a class');
-  await page.getByRole('textbox', { name: /One link per line/ }).fill(`Ada ${page.url()}\nsent nothing`);
+  await press(page, words.program.classroom);
+  await page.getByRole('textbox', { name: words.program.links }).fill(`Ada ${page.url()}\nsent nothing`);
   await press(page, 'Grade');
   await press(page, 'Grade');
   await expect(page.locator('#classroom dt'), 'who asks again begins again').toHaveCount(2, { timeout: 60_000 });
   await expect(page.locator('#classroom li').filter({ hasText: '✓' })).toHaveCount(12, { timeout: 60_000 });
-  await expect(page.locator('#classroom dl')).toContainText('This line contains no link.');
+  await expect(page.locator('#classroom dl')).toContainText(words.program.noLink);
   await other.goto('about:blank');
   await other.goto(page.url().replace(/#.*/, '#write'));
   await expect(editor(other), 'a link takes the place of nobody\'s own program').toHaveValue(/your turn/);

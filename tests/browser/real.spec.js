@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import words from '../../www/words/en.js';
 import { status } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
 
 const PROGRAM = 'target/debug/gossip-node';
 
@@ -19,7 +20,7 @@ async function freePorts() {
   }
 }
 
-test('four real nodes: update, Ctrl+C and restart', async ({ page }) => {
+test('four real nodes: update, Ctrl+C and restart @real', async ({ page }) => {
   const ports = await freePorts();
   const nodes = [];
   const start = async (id) => {
@@ -32,31 +33,31 @@ test('four real nodes: update, Ctrl+C and restart', async ({ page }) => {
     for (const id of [1, 2, 3, 4]) await start(id);
     await page.goto(`http://localhost:${ports[0]}/`);
     await expect(page.getByText('Live', { exact: true })).toBeVisible();
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('These nodes are real.');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(patternOf(words.real.write(ANY)));
     expect(await update()).toEqual({ status: 'updated', new_version: 1 });
-    await expect(status(page)).toContainText('4 of 4 know, 0 down');
+    await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     nodes[3].kill('SIGINT');
-    await expect(status(page)).toContainText('1 down');
+    await expect(status(page)).toContainText(words.status.down(1));
     expect(await update()).toEqual({ status: 'updated', new_version: 2 });
-    await expect(status(page)).toContainText('3 of 4 know, 1 down');
+    await expect(status(page)).toContainText(`${words.status.know(3, 4)}, ${words.status.down(1)}`);
     await start(3);
-    await expect(status(page)).toContainText('4 of 4 know, 0 down');
+    await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     await test.step('a node that speaks no more than JSON takes part', async () => {
       await fetch(`http://localhost:${ports[0]}/gossip?from=5`, { method: 'POST', body: '{"5":1}' });
       await expect(status(page)).toContainText('of 5 know');
     });
     await test.step('what was seen can be seen again', async () => {
       await page.keyboard.press('Home');
-      await expect(status(page)).toContainText('nothing injected yet');
-      await page.getByRole('button', { name: 'Back to now' }).click();
-      await expect(status(page)).toContainText('5 of 5 know');
+      await expect(status(page)).toContainText(words.status.nothing);
+      await page.getByRole('button', { name: words.actions.live[0] }).click();
+      await expect(status(page)).toContainText(words.status.know(5, 5));
     });
   } finally {
     for (const node of nodes) node?.kill();
   }
 });
 
-test('the page shows which foreign nodes are up, and reopens its recording', async ({ page }) => {
+test('the page shows which foreign nodes are up, and reopens its recording @real', async ({ page }) => {
   const ports = await freePorts();
   const foreign = (id) => spawn(process.execPath, ['node/tests/foreign/neighbor.mjs', id, ports[id - 1], ports[0]]);
   const first = spawn(PROGRAM, ['--port', ports[0], '--id', 1, '--neighbors', ports.slice(1).join(','), '--set', 'interval=200ms']);
@@ -65,13 +66,13 @@ test('the page shows which foreign nodes are up, and reopens its recording', asy
     await once(first.stdout, 'data');
     await page.goto(`http://localhost:${ports[0]}/`);
     await expect(page.getByText('Live', { exact: true })).toBeVisible();
-    await expect(status(page)).toContainText('0 down');
+    await expect(status(page)).toContainText(words.status.down(0));
     nodes[1].kill();
-    await expect(status(page)).toContainText('1 down');
+    await expect(status(page)).toContainText(words.status.down(1));
     await fetch(`http://127.0.0.1:${ports[2]}/update`, { method: 'POST' });
-    await expect(status(page)).toContainText('3 of 4 know, 1 down');
+    await expect(status(page)).toContainText(`${words.status.know(3, 4)}, ${words.status.down(1)}`);
     nodes[1] = foreign(2);
-    await expect(status(page)).toContainText('4 of 4 know, 0 down');
+    await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
 
     await page.keyboard.press('l');
     const download = page.waitForEvent('download');
@@ -82,7 +83,7 @@ test('the page shows which foreign nodes are up, and reopens its recording', asy
     const file = { name: 'long.gossip', mimeType: 'text/plain', buffer: Buffer.from(saved + later) };
     await page.locator('#share [type=file]').setInputFiles(file);
     await expect(page.getByText(words.share.same).first()).toBeVisible();
-    await expect(status(page)).toContainText('4 of 4 know, 0 down');
+    await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
   } finally {
     for (const node of nodes) node.kill();
   }

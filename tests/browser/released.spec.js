@@ -1,6 +1,7 @@
 // The links, files and browser storage of release 2bcfa64 still open.
 import { readFileSync } from 'node:fs';
 import words from '../../www/words/en.js';
+import { speedUpClock } from './clock.js';
 import { dropFile, expect, status, test } from './fixtures.js';
 
 const released = (name) => readFileSync(new URL(`../released-2bcfa64/${name}`, import.meta.url), 'utf8');
@@ -15,13 +16,14 @@ test('a run opens from its link and from its file', async ({ page }) => {
   await expect(status(page)).toContainText('of 5 ');
   await dropFile(page, 'drop.gossip', released('drop.gossip'));
   await expect(caption(page)).toHaveText(words.share.same);
-  await expect(status(page)).toContainText('2 of 3 know, 0 down');
+  await expect(status(page)).toContainText(`${words.status.know(2, 3)}, ${words.status.down(0)}`);
 });
 
 test('lessons and plans open from links and files', async ({ page }) => {
+  await speedUpClock(page);
   await page.goto(`index.html${LINKS.lesson_step_2}`);
   await expect(caption(page)).toHaveText('The other nodes keep sending it for a while, then stop.');
-  await expect(status(page)).toContainText('5 of 6 know, 1 down');
+  await expect(status(page)).toContainText(`${words.status.know(5, 6)}, ${words.status.down(1)}`);
   await page.goto(`index.html${LINKS.plan}`);
   await expect(page.locator('.lesson')).toHaveAttribute('data-step', 'tombstones/1');
   await dropFile(page, 'lesson.txt', released('lesson.md'));
@@ -65,7 +67,7 @@ test('a run that the release kept for a reload is restored', async ({ page }) =>
     for (const [key, value] of Object.entries(items)) sessionStorage.setItem(key, value.replace('PAGE', base));
   }, stored);
   await page.reload();
-  await expect(status(page)).toContainText('2 of 3 know');
+  await expect(status(page)).toContainText(words.status.know(2, 3));
   await page.evaluate(() => dispatchEvent(new Event('pagehide')));
   expect(await page.evaluate(() => JSON.parse(sessionStorage['gossip-workshop.run.1']).at)).toBe(at);
 });

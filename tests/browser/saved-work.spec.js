@@ -1,4 +1,5 @@
 // Links and browser storage in the formats of release b83e716 still open, and a reload loses nothing.
+import words from '../../www/words/en.js';
 import { expect, openRun, press, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -8,7 +9,7 @@ test('a reload keeps the run and its commands @disk', async ({ page }) => {
   await press(page, 'Inject');
   await node(page, 3).click();
   await press(page, 'Pause');
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
   await page.reload();
   await expect(node(page, 3)).toHaveText(/down/);
   await expect(status(page)).toContainText(/[1-5] of 6 .*1 down/);
@@ -18,7 +19,7 @@ test('a reload keeps the run and its commands @disk', async ({ page }) => {
 test('a link that follows a node that does not exist still opens', async ({ page }) => {
   await openRun(page, 'at 0s inject 1\n# seen followed=-3 eyes=99');
   await press(page, 'Kill');
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
 });
 
 test('every released name in ?hide= hides its part', async ({ page }) => {

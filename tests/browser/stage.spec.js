@@ -1,6 +1,8 @@
 // The stage in a real browser: hands and keys on it. What it paints, and where, is tested without one.
 import { place } from '../../www/stage/layout/layout.js';
 import { pathBetween, pointAt } from '../../www/stage/layout/paths.js';
+import words from '../../www/words/en.js';
+import { skipTime } from './clock.js';
 import { expect, openRun, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -26,24 +28,24 @@ async function drag(page, from, to) {
 test('a click kills, another restarts; a rectangle chooses many, and one command kills them', async ({ page }) => {
   await open(page);
   await node(page, 3).click({ delay: 120 });
-  await expect(status(page)).toContainText('3 of 4 up');
+  await expect(status(page)).toContainText(words.status.up(3, 4));
   await node(page, 3).click({ delay: 120 });
-  await expect(status(page)).toContainText('4 of 4 up');
+  await expect(status(page)).toContainText(words.status.up(4, 4));
   await drag(page, [0.02, 0.02], [0.98, 0.48]);
   await page.keyboard.press('k');
-  await expect(status(page)).toContainText('2 of 4 up');
+  await expect(status(page)).toContainText(words.status.up(2, 4));
   for (const number of [1, 2]) await expect(node(page, number)).toHaveText(/down/);
 });
 
 test('the name of a zone chooses it, by hand and by key', async ({ page }) => {
   await open(page, 'nodes 200\nprotocol rumor\nseed 1\nset zones 4');
-  await page.getByRole('button', { name: 'Select Zone C, 50 nodes', exact: true }).click();
+  await page.getByRole('button', { name: words.stage.selectZone(words.stage.zone('C'), 50), exact: true }).click();
   await page.keyboard.press('k');
-  await expect(status(page)).toContainText('150 of 200 up');
-  await page.getByRole('button', { name: 'Select Zone A, 50 nodes', exact: true }).focus();
+  await expect(status(page)).toContainText(words.status.up(150, 200));
+  await page.getByRole('button', { name: words.stage.selectZone(words.stage.zone('A'), 50), exact: true }).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('k');
-  await expect(status(page)).toContainText('100 of 200 up');
+  await expect(status(page)).toContainText(words.status.up(100, 200));
 });
 
 test('the keyboard goes from node to node, and chooses many too', async ({ page }) => {
@@ -54,7 +56,7 @@ test('the keyboard goes from node to node, and chooses many too', async ({ page 
   await expect(node(page, 4)).toBeFocused();
   await page.keyboard.press('g');
   await page.keyboard.press('k');
-  await expect(status(page)).toContainText('2 of 4 up');
+  await expect(status(page)).toContainText(words.status.up(2, 4));
   for (const number of [1, 4]) await expect(node(page, number)).toHaveText(/down/);
 });
 
@@ -84,6 +86,10 @@ test('ten thousand have one button that travels; seen close, each shows what it 
 test('a click on an arrow follows that message, and another lets it go', async ({ page }) => {
   await open(page, 'nodes 4\nprotocol rumor\nseed 1\nset latency 500ms\nat 0s inject 1');
   const way = /from node (\d+) to node (\d+): in flight/;
+  const expectCaptionToExpire = () => expect(async () => {
+    await skipTime(page, 2000);
+    await expect(sentence(page)).not.toHaveText(way, { timeout: 300 });
+  }).toPass({ intervals: [0], timeout: 10_000 });
   await expect(async () => {
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('u');
@@ -91,27 +97,27 @@ test('a click on an arrow follows that message, and another lets it go', async (
   }).toPass();
   const [, from, to] = way.exec(await sentence(page).textContent());
   await page.keyboard.press('Escape');
-  await expect(sentence(page)).not.toHaveText(way, { timeout: 8000 }); // it may be read to its end
+  await expectCaptionToExpire();
   const box = await page.locator('#stage').boundingBox();
   const { x, y } = pointAt(pathBetween(place(4, { ...box, ratio: 1 }), from - 1, to - 1), 0.5);
   await page.mouse.click(box.x + x, box.y + y);
   await expect(sentence(page)).toContainText(`from node ${from} to node ${to}: in flight`);
-  await expect(status(page)).toContainText('0 down'); // nobody was struck
+  await expect(status(page)).toContainText(words.status.down(0)); // nobody was struck
   await page.mouse.click(box.x + x, box.y + y);
-  await expect(sentence(page)).not.toHaveText(way, { timeout: 8000 }); // it may be read to its end
+  await expectCaptionToExpire();
 });
 
 test('a run that is over can be sorted by who heard first, and looked at at any moment', async ({ page }) => {
   await openRun(page, 'nodes 130\nprotocol rumor\nseed 1\nset fanout 3\nat 0s inject 1');
-  await page.getByRole('button', { name: 'Sort by who heard first', exact: true }).click({ delay: 120 });
-  const panel = page.getByRole('region', { name: 'Who heard first' });
+  await page.getByRole('button', { name: words.actions.sort[0], exact: true }).click({ delay: 120 });
+  const panel = page.getByRole('region', { name: words.sorted.name });
   await expect(panel).toContainText(/^130/);
   await panel.getByRole('slider', { name: 'Time' }).fill('0');
   await expect(panel).toContainText(/^1\s*of 130/);
   await node(page, 9).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Show the update’s path' }).click();
+  await page.getByRole('menuitem', { name: words.nodeMenu.follow }).click();
   await expect(panel).toContainText('Node 9 heard it');
-  await expect(status(page)).toContainText('0 down');
-  await panel.getByRole('button', { name: 'Sort by who heard first', exact: true }).click({ delay: 120 });
+  await expect(status(page)).toContainText(words.status.down(0));
+  await panel.getByRole('button', { name: words.actions.sort[0], exact: true }).click({ delay: 120 });
   await expect(panel).not.toContainText('of 130');
 });

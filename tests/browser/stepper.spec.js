@@ -1,5 +1,6 @@
 // Stepping through a student's program, and the editor's errors and class grading.
 import { words } from '../../www/words/words.js';
+import { speedUpClock } from './clock.js';
 import { expect, expectAccessible, press, test } from './fixtures.js';
 
 const { program, stepper } = words;
@@ -39,6 +40,7 @@ async function openFailure(page) {
 const followedNode = async (page) => Number(await page.getByRole('spinbutton', { name: stepper.node }).inputValue());
 
 test('from the opening to the rule, to the editor, to a failed test, to the line at fault', async ({ page }) => {
+  await speedUpClock(page);
   test.setTimeout(120_000);
   await page.goto('index.html');
   await page.locator('.deck .middle').click();

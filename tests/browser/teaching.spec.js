@@ -1,6 +1,7 @@
 // A teacher's own material: lessons, plans, handouts and exports. The format is tested in unit/lesson-files.test.js.
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
+import words from '../../www/words/en.js';
 import { deck, MINIMAL } from '../lessons/markdown.js';
 import { dropFile, expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
 import { lessonOf, readAnswer, settled, stepOf } from './lesson.js';
@@ -28,18 +29,18 @@ test('a run becomes a lesson that plays by remote, offline, in a fresh profile',
   await openRun(page, 'nodes 20\nat 0s inject 1', '', 'www/dist/gossip-workshop.html');
   await expect(status(page)).not.toContainText('round 0');
   await press(page, 'Kill');
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
   await press(page, 'Lessons');
-  await press(page, 'Make a lesson from this run');
+  await press(page, words.myLessons.fromRun);
   await page.getByLabel('Title').fill('Week 3');
-  await page.getByLabel('Step 3').fill('One crash leaves {up} nodes.');
+  await page.getByLabel(words.myLessons.step(3)).fill('One crash leaves {up} nodes.');
   await page.reload();
   await press(page, 'Lessons');
-  await press(page, 'Edit: Week 3');
-  expect(String(await saved(page, 'Save as Markdown'))).toMatch(/## One crash.*\n\n```gossip\nkill \d+\n/);
+  await press(page, `${words.myLessons.edit}: Week 3`);
+  expect(String(await saved(page, words.share.saveMarkdown))).toMatch(/## One crash.*\n\n```gossip\nkill \d+\n/);
   await press(page, 'Share…');
   const path = info.outputPath('week-3.html');
-  await (await download(page, 'Save as offline HTML')).saveAs(path);
+  await (await download(page, words.share.savePage)).saveAs(path);
 
   const profile = await browser.newContext({ offline: true });
   const student = await profile.newPage();
@@ -48,10 +49,10 @@ test('a run becomes a lesson that plays by remote, offline, in a fresh profile',
   await remote(student, 'PageDown', 'custom/2');
   await remote(student, 'PageDown', 'custom/3');
   await expect(caption(student)).toHaveText('One crash leaves 19 nodes.');
-  await expect(status(student)).toContainText('1 down');
+  await expect(status(student)).toContainText(words.status.down(1));
   await remote(student, 'PageUp', 'custom/2');
-  await expect(caption(student)).toHaveText('Node 1 gets an update.');
-  await expect(status(student)).toContainText('0 down');
+  await expect(caption(student)).toHaveText(words.myLessons.captions.inject[0].replace('#', 1));
+  await expect(status(student)).toContainText(words.status.down(0));
   await profile.close();
 });
 
@@ -69,7 +70,7 @@ test('a dropped lesson asks each question, shows HTML as text and links to its s
   await remote(page, 'PageDown', 'custom/2');
   await page.keyboard.press('PageUp');
   await remote(page, 'PageDown', 'custom/3');
-  await expect(strip(page)).toContainText(/Five\s+You said: All six/);
+  await expect(strip(page)).toContainText(patternOf(`Five ${words.lesson.guess('All six')}`));
   await readAnswer(page);
   await remote(page, 'PageDown', 'custom/4');
   await expect(page.getByRole('radio', { name: 'Yes' })).not.toBeChecked();
@@ -106,16 +107,16 @@ test('a plan with an own lesson prints, travels as a link and leads the remote',
   await dropFile(page, 'week.md', QUICK);
   await settled(page, 'custom/1');
   await press(page, 'Lessons');
-  await press(page, 'Course plans and handouts');
-  await press(page, 'New plan');
+  await press(page, words.plans.title);
+  await press(page, words.plans.create);
   for (const name of [tombstones.words.name, 'A node misses an update']) {
-    await page.getByLabel('Lesson to add').selectOption(name);
+    await page.getByLabel(words.plans.lesson).selectOption(name);
     await press(page, 'Add');
   }
-  await press(page, 'Move up: A node misses an update');
+  await press(page, `${words.plans.up}: A node misses an update`);
   await expectAccessible(page);
-  await press(page, 'Prepare handouts');
-  const [key] = await Promise.all([page.waitForEvent('popup'), press(page, 'Answer key')]);
+  await press(page, words.plans.print);
+  const [key] = await Promise.all([page.waitForEvent('popup'), press(page, words.handout.key)]);
   const { asks } = stepOf('tombstones', 'question');
   const answer = `☒ ${'ABCDE'[asks.indexOf('all')]}. ${tombstones.words.options.all}`;
   await expect(key.locator('.correct')).toHaveText(['☒ B. Five', patternOf(answer)]);
@@ -143,16 +144,16 @@ test('views export at slide size without being opened, and a time range as a vid
     ['Sequence', '20 nodes'],
     ['Chart: Informed nodes', '100%'],
   ]) {
-    await page.getByLabel('Figure for slides').selectOption(label);
-    expect(String(await saved(page, 'Save SVG'))).toContain(text);
-    const png = await saved(page, 'Save PNG');
+    await page.getByLabel(words.share.figure).selectOption(label);
+    expect(String(await saved(page, words.share.svg))).toContain(text);
+    const png = await saved(page, words.share.png);
     expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1920, 1080]);
   }
-  await page.getByLabel('To (seconds)').fill('0');
-  await press(page, 'Record video');
-  await expect(page.getByRole('dialog')).toContainText('a later end time');
-  await page.getByLabel('To (seconds)').fill('2');
-  const bytes = await saved(page, 'Record video');
+  await page.getByLabel(words.share.to).fill('0');
+  await press(page, words.share.video);
+  await expect(page.getByRole('dialog')).toContainText(words.share.badRange);
+  await page.getByLabel(words.share.to).fill('2');
+  const bytes = await saved(page, words.share.video);
   const player = await context.newPage();
   await player.setContent(`<video src="data:video/mp4;base64,${bytes.toString('base64')}"></video>`);
   await expect(player.locator('video')).toHaveJSProperty('videoHeight', 1080);

@@ -1,5 +1,6 @@
 // The workbench's tabs, and the views in them.
 import { readFile } from 'node:fs/promises';
+import words from '../../www/words/en.js';
 import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
 
 const tab = (page, name) => page.getByRole('tab', { name, exact: true });
@@ -32,7 +33,7 @@ test('State follows the timeline and checks the nodes it is asked for', async ({
   await expect(panel(page)).toContainText('<b>pie');
   await page.getByRole('slider', { name: 'Timeline' }).press('Home');
   await expect(panel(page)).not.toContainText('pie');
-  const focus = page.getByLabel('Focus on');
+  const focus = page.getByLabel(words.workbench.options.focus);
   await focus.fill('2, 9');
   await focus.press('Enter');
   await expect(focus).toHaveAccessibleDescription(/from 1 to 4/);
@@ -41,7 +42,7 @@ test('State follows the timeline and checks the nodes it is asked for', async ({
   await focus.press('Enter');
   await expect(panel(page).getByRole('img')).toHaveAccessibleName('State of nodes 2 and 4');
   await panel(page).locator('[data-node="4"]').click();
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
 });
 
 test('a drag adds a link and the keyboard removes one, keeping the positions and the actions', async ({ page }) => {
@@ -56,7 +57,7 @@ test('a drag adds a link and the keyboard removes one, keeping the positions and
   await handle(page, 4).press('Enter');
   await expect(links(page)).toHaveCount(5);
   await expect(page.getByRole('combobox', { name: 'Topology' })).toHaveValue('lists 1:2,3,5,6 2:1,3 3:1,2 4: 5:1 6:1');
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
 });
 
 test('a locked topology cannot be edited', async ({ page }) => {
@@ -73,10 +74,10 @@ test('a view is saved as a labeled, slide-sized figure', async ({ page }) => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
     return readFile(await download.path());
   };
-  const svg = String(await saved('Save SVG'));
+  const svg = String(await saved(words.share.svg));
   expect(svg).toContain('threshold');
   expect(svg).not.toContain('var(--');
-  const png = await saved('Save PNG');
+  const png = await saved(words.share.png);
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1920, 1080]);
 });
 
@@ -97,6 +98,6 @@ test('Chart draws the spread beside the theory and the run before', async ({ pag
   await expect(panel(page).locator('[data-line="theory"]')).toBeVisible();
   await page.getByLabel('Nodes', { exact: true }).press('ArrowUp');
   await expect(page.getByLabel('Nodes', { exact: true })).toHaveValue('101');
-  await press(page, 'New run');
+  await press(page, words.actions.newRun[0]);
   await expect(panel(page).locator('[data-line="100 nodes"]')).toBeAttached();
 });

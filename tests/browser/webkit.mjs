@@ -6,6 +6,7 @@ import { addressOf } from '../../www/lessons/address.js';
 import { COURSE } from '../../www/lessons/course.js';
 import words from '../../www/words/en.js';
 import { archived } from '../links/archive.js';
+import { installClock } from './clock.js';
 import { ENTER, eventually, WebKit } from './webkit-driver.js';
 
 const PAGE = pathToFileURL(process.argv[2]).href;
@@ -40,6 +41,7 @@ async function open(hash = '') {
   await browser.goto('about:blank');
   await browser.goto(`${PAGE}?lang=en`);
   await eventually(async () => assert.match(await textOf('#status'), /\d/));
+  await browser.evaluate(installClock);
   await browser.evaluate((address) => {
     Object.assign(window, { errors: [], captions: new Set() });
     addEventListener('error', (event) => window.errors.push(event.message));
@@ -49,6 +51,12 @@ async function open(hash = '') {
     observer.observe(caption, { childList: true, characterData: true, subtree: true });
     if (address) location.hash = address;
   }, hash);
+}
+
+/** Goes to `hash` in the page that is already open, if any, because a page load takes seconds. */
+async function navigate(hash) {
+  if (!(await browser.evaluate(() => 'errors' in window))) return open(hash);
+  await browser.evaluate((address) => void Object.assign(location, { hash: address }), hash);
 }
 
 /** Skips to the end of a lesson's step with Page Down, as a remote would, unless the step has already ended. */
@@ -90,6 +98,7 @@ test('the opening exercise: node 3 misses an update, and anti-entropy repairs it
   const { story, status, actions } = words;
   const [first] = words.news;
   await open();
+  await browser.evaluate(() => window.testClock.speedUp());
   await press(actions.inject[0]);
   await expectText('#sentence', story.killIt(4, first, 3));
   await toggleNode(3);
@@ -105,7 +114,7 @@ test('the opening exercise: node 3 misses an update, and anti-entropy repairs it
 
 for (const [kind, { lesson, place }] of stepsByView()) {
   test(`the ${kind} view is drawn in step ${place + 1} of the lesson ${lesson.id}`, async () => {
-    await open(addressOf(lesson.id, place));
+    await navigate(addressOf(lesson.id, place));
     await finishStep(`${lesson.id}/${place + 1}`);
     const view = `.view[data-view=${kind}]`;
     await eventually(async () => {

@@ -1,8 +1,10 @@
+import words from '../../www/words/en.js';
 import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
 
 async function ask(page) {
   await page.keyboard.press('/');
-  await page.getByRole('menuitem', { name: 'Why does it believe this?' }).click();
+  await page.getByRole('menuitem', { name: words.nodeMenu.why }).click();
 }
 
 test('a belief is explained, and dropping its message leaves the node stale', async ({ page }) => {
@@ -10,16 +12,16 @@ test('a belief is explained, and dropping its message leaves the node stale', as
   await expect(status(page)).not.toContainText(/round 0/i, { timeout: 20_000 });
   await ask(page);
   const headline = page.getByRole('heading', { level: 1 });
-  await page.getByRole('combobox', { name: 'Belief' }).selectOption('Has “pizza”');
-  await expect(headline).toHaveText('Why does node 1 have “pizza”?');
+  await page.getByRole('combobox', { name: 'Belief' }).selectOption(words.why.claims.has('“pizza”'));
+  await expect(headline).toHaveText(words.why.questions.has(1, '“pizza”'));
   await expectAccessible(page);
 
   await page.getByRole('button', { name: /^2 → 1 .*delivered/ }).press('Enter');
-  await press(page, 'Drop this message');
-  await expect(headline).toContainText('You dropped');
+  await press(page, words.actions.drop[0]);
+  await expect(headline).toContainText(patternOf(words.why.dropped(ANY, 2, 1)));
   await press(page, 'Play');
   await ask(page);
-  await page.getByRole('combobox', { name: 'Belief' }).selectOption('Missing “pizza”');
+  await page.getByRole('combobox', { name: 'Belief' }).selectOption(words.why.claims.lacks('“pizza”'));
   await expect(page.locator('[data-delivery=dropped]')).toHaveCount(1);
   await page.getByRole('combobox', { name: 'Belief' }).press('Escape');
   await expect(page.locator('#stage')).toBeVisible();

@@ -1,5 +1,7 @@
 // The workbench: settings, costs, the log, and time with the futures that were left. Every press rests for a tenth of a second.
+import words from '../../www/words/en.js';
 import { expect, expectAccessible, linkTo, press, status, test } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 const field = (page, name) => page.getByLabel(name, { exact: true });
@@ -36,16 +38,16 @@ test('what is refused is said at the field, what may change at once does, and th
   await field(page, 'Latency').fill('20ms');
   await field(page, 'Packet loss').fill('100%');
   await field(page, 'Packet loss').press('Tab');
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('is now 100%');
-  await press(page, 'New run');
-  await expect(status(page)).toContainText('200 of 200 up');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(patternOf(words.did.set(ANY, '100%')));
+  await press(page, words.actions.newRun[0]);
+  await expect(status(page)).toContainText(words.status.up(200, 200));
   await expect(field(page, 'Nodes')).toHaveValue('200');
   await test.step('where nothing was done yet, nothing waits', async () => {
     await field(page, 'Protocol').selectOption('swim');
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('Who notices first');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(words.cluster.killOne);
     await press(page, 'Kill');
     await field(page, 'Protocol').selectOption('rumor');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Press New run to apply this change.');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.settings.waits);
   });
 });
 
@@ -63,20 +65,20 @@ test('a hand on the line goes to any moment that was seen; acting in the past ke
   await drag(0.3, 1);
   await expect.poll(async () => Number(await line(page).getAttribute('aria-valuemax')) - (await now(page))).toBe(0);
   await drag(0.3, 0);
-  await expect(status(page)).toContainText('round 0: nothing injected yet');
+  await expect(status(page)).toContainText(words.status.round(0, [words.status.nothing]));
   await node(page, 2).click({ delay: 120 });
-  const other = page.getByRole('group', { name: 'Other branches' }).getByRole('button', { name: /^Branch from.*inject 1, kill 3/ });
+  const other = page.getByRole('group', { name: words.timeline.futures }).getByRole('button', { name: patternOf(words.timeline.future(ANY, ANY, 'inject 1, kill 3')) });
   await other.click({ delay: 120 });
-  await expect(status(page)).toContainText('0 down');
+  await expect(status(page)).toContainText(words.status.down(0));
   await line(page).focus();
   await page.keyboard.press('End');
-  await expect(status(page)).toContainText('5 of 6 know, 1 down');
+  await expect(status(page)).toContainText(`${words.status.know(5, 6)}, ${words.status.down(1)}`);
   await expect(line(page)).toHaveAttribute('aria-valuetext', /last action: kill 3 at/);
 });
 
 test('a line of the log that is pressed while the run plays is the line that acts', async ({ page }) => {
   await open(page);
-  await press(page, 'All messages');
+  await press(page, words.log.title);
   const lines = page.getByRole('listitem').getByRole('button');
   await expect.poll(() => lines.count()).toBeGreaterThan(5);
   await lines.nth(3).hover();
@@ -90,22 +92,22 @@ test('a line of the log that is pressed while the run plays is the line that act
 
 test('a node is looked at from the inside, and loses its disk at one press while the run plays', async ({ page }) => {
   await open(page);
-  await expect(status(page)).toContainText('5 of 6 know, 1 down');
+  await expect(status(page)).toContainText(`${words.status.know(5, 6)}, ${words.status.down(1)}`);
   await node(page, 3).click({ modifiers: ['Shift'] });
   const side = page.getByRole('complementary', { name: 'Details' });
   await expect(side).toContainText('Node 3, down');
-  await press(page, 'Restart with an empty disk');
+  await press(page, words.inspector.deeds.wipe);
   await expect(side).toContainText('Node 3, up');
-  await expect(status(page)).toContainText('6 of 6 know, 0 down');
+  await expect(status(page)).toContainText(`${words.status.know(6, 6)}, ${words.status.down(0)}`);
 });
 
 test('every sheet unfolds, nothing keeps anybody out, and it is remembered that it was open', async ({ page }) => {
   await open(page, 'gossip 2\nprotocol swim\nnodes 30\nset zones 3\nat 1s kill 3\n');
   const side = page.getByRole('complementary', { name: 'Details' });
-  for (const [name, holds] of [['Colors and layout', 'Color'], ['All actions', 'Crash 10%'], ['Statistics', 'false suspicions'], ['Belief matrix', 'Failure detection']]) {
+  for (const [name, holds] of [[words.workbench.colors, 'Color'], [words.workbench.allActions, words.actions.killTenth[0]], ['Statistics', words.costs.each.falseSuspicions[0]], ['Belief matrix', words.beliefSheet.found]]) {
     await press(page, name);
     await expect(side).toContainText(holds);
-    await press(page, 'Back to events');
+    await press(page, words.workbench.back);
   }
   await expectAccessible(page);
   await page.reload();

@@ -1,6 +1,9 @@
 // The opening exercise, act by act, as a hand does it: every press rests for a tenth of a second.
+import words from '../../www/words/en.js';
 import { expect, linkTo, press, status, test } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
 
+const [first, second] = words.news;
 const sentence = (page) => page.getByRole('heading', { level: 1 });
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -18,31 +21,31 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
   await page.goto('index.html');
   await hurry(page);
   await test.step('one sentence, one thing to press', async () => {
-    await expect(sentence(page)).toHaveText('One node hears about lunch. How do the others find out?');
-    await expect(button(page, 'Inject “pizza”')).toBeVisible();
+    await expect(sentence(page)).toHaveText(words.story.nothingYet());
+    await expect(button(page, words.opening.inject(first))).toBeVisible();
     await press(page, 'Inject');
   });
   await test.step('all hear; node 3 dies', async () => {
-    await expect(sentence(page)).toHaveText('All four say pizza. Now click node 3 to kill it.');
-    await expect(status(page)).toContainText('4 of 4 know, 0 down');
+    await expect(sentence(page)).toHaveText(words.story.killIt(4, first, 3));
+    await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     await click(page, 3);
-    await expect(sentence(page)).toHaveText('Node 3 is dead. Now change what’s for lunch.');
+    await expect(sentence(page)).toHaveText(words.story.changeIt([3]));
   });
   await test.step('lunch changes without it, and it comes back when the gossip has died down', async () => {
-    await press(page, 'Inject “sushi”');
-    await expect(sentence(page)).toHaveText('The gossip has died down. Now click node 3 to restart it.');
-    await expect(status(page)).toContainText('3 of 4 know, 1 down');
+    await press(page, words.opening.inject(second));
+    await expect(sentence(page)).toHaveText(words.story.restartIt(3));
+    await expect(status(page)).toContainText(`${words.status.know(3, 4)}, ${words.status.down(1)}`);
     await click(page, 3);
-    await expect(sentence(page)).toHaveText('Node 3 still says pizza, and nobody corrects it.');
+    await expect(sentence(page)).toHaveText(words.story.saysTheOld([3], first));
   });
   await test.step('anti-entropy repairs it, and there are ways on', async () => {
     await press(page, 'Anti-entropy');
-    await expect(sentence(page)).toHaveText(/^Repaired: node 3 compared notes with node [124]\.$/);
-    await expect(status(page)).toContainText('4 of 4 know, 0 down');
-    await expect(page.getByRole('navigation', { name: 'What next' }).getByRole('button')).toHaveCount(4);
-    await press(page, 'Free play');
+    await expect(sentence(page)).toHaveText(patternOf(words.story.repaired(3, ANY)));
+    await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
+    await expect(page.getByRole('navigation', { name: words.landmarks.onward }).getByRole('button')).toHaveCount(4);
+    await press(page, words.onward.playOn);
     await expect(button(page, 'Anti-entropy')).toHaveAttribute('aria-pressed', 'true');
-    await expect(sentence(page)).toHaveText(/compared notes: no difference\.$/);
+    await expect(sentence(page)).toHaveText(patternOf(words.story.noDifference(ANY, ANY)));
   });
 });
 
@@ -50,11 +53,11 @@ test('nothing is forced: every button works at any time, and the sentence answer
   await page.goto('index.html');
   await expect(status(page)).toContainText('round');
   await press(page, 'Kill');
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
   await press(page, 'Restart');
-  await expect(status(page)).toContainText('0 down');
+  await expect(status(page)).toContainText(words.status.down(0));
   for (const number of [1, 2, 3, 4]) await click(page, number);
-  await expect(sentence(page)).toHaveText('All four are dead. Click one to restart it.');
+  await expect(sentence(page)).toHaveText(words.story.allDead(4));
 });
 
 test('without any of its parts the page runs @modules', async ({ page }) => {
@@ -63,7 +66,7 @@ test('without any of its parts the page runs @modules', async ({ page }) => {
   await press(page, 'Inject');
   await expect(status(page)).toContainText(/[1-4] of 4 know/);
   await click(page, 4);
-  await expect(status(page)).toContainText('1 down');
+  await expect(status(page)).toContainText(words.status.down(1));
   await expect(button(page, 'Share')).toHaveCount(0);
 });
 
@@ -83,9 +86,9 @@ test('the keyboard does all of it', async ({ page }) => {
   await page.keyboard.press('.');
   await expect(button(page, 'Play')).toBeVisible();
   await page.keyboard.press('b');
-  await expect(sentence(page), 'what a protocol lacks is said').toContainText('cannot leave gracefully');
+  await expect(sentence(page), 'what a protocol lacks is said').toContainText(words.idle.leave);
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toContainText('Keyboard shortcuts');
+  await expect(page.getByRole('dialog')).toContainText(words.help.keys);
   await page.keyboard.press('Escape');
   await page.keyboard.press('t');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
