@@ -1,6 +1,6 @@
 // Who believes what of whom: said by the nodes on the stage, in one node's eyes, in the sheet with its matrix, and in the log.
 import words from '../../www/words/en.js';
-import { speedUpClock } from './clock.js';
+import { afterCaption } from './clock.js';
 import { expect, linkTo, press, status, test } from './fixtures.js';
 import { patternOf } from './text.js';
 
@@ -78,8 +78,7 @@ test('who is not there yet looks like nobody who crashed, and a click lets it jo
 
 for (const [second, said] of [[2, words.ring.orphaned(25, 75, 5)], [14, words.ring.lost(5, 75)]]) {
   test(`of a Redis Cluster too large for its ring to be drawn, the sentence counts the shards at ${second} s`, async ({ page }) => {
-    await speedUpClock(page);
     await stand(page, second, 'protocol redis\nnodes 150\nseed 1\nset node-timeout 5s\nat 1s kill 1-25,96-120');
-    await expect(sentence(page)).toHaveText(said);
+    await afterCaption(page, (options) => expect(sentence(page)).toHaveText(said, options));
   });
 }

@@ -1,5 +1,6 @@
 // Controls the time that the page reads, so that tests need not wait for it. Timers keep real time, so a click never
 // turns into a long press. Playwright's own clock would draw every frame that it skips.
+import { expect } from '@playwright/test';
 
 /**
  * Draws about 20 frames per second, because 60 take most of a core without a GPU, and adds `window.testClock`. Runs in
@@ -41,3 +42,14 @@ export const speedUpClock = (page) => page.context().addInitScript(() => window.
  * @param {number} ms
  */
 export const skipTime = (page, ms) => page.evaluate((length) => window.testClock.skip(length), ms);
+
+/**
+ * Skips time until `check` passes, for a check that waits for a passing caption to expire.
+ * @param {import('@playwright/test').Page} page
+ * @param {(options: { timeout: number }) => Promise<void>} check
+ */
+export const afterCaption = (page, check) =>
+  expect(async () => {
+    await skipTime(page, 2000);
+    await check({ timeout: 400 });
+  }).toPass({ intervals: [0], timeout: 15_000 });

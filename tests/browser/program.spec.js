@@ -51,7 +51,7 @@ test('a mistake is told at its line, and the program outlives the page', async (
   await expect(editor(page)).not.toBeFocused();
   await page.goto('about:blank');
   await page.goto('index.html#write=1.S8wryd');
-  await expect(page.getByText(words.link.cutOff)).toBeVisible();
+  await expect(page.getByText(words.link.changed)).toBeVisible();
   await expect(editor(page), 'half a link takes nothing away').toHaveValue(/if known/);
 });
 

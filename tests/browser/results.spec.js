@@ -1,7 +1,7 @@
 // The page shows what ran: merged words, a program's crash, an unused program, and the rules of a challenge.
 import { readFileSync } from 'node:fs';
 import { LANGUAGES } from '../../www/words/words.js';
-import { skipTime, speedUpClock } from './clock.js';
+import { afterCaption, speedUpClock } from './clock.js';
 import { dropFile, expect, expectAccessible, status, test } from './fixtures.js';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -18,8 +18,7 @@ test('a run that was saved with words under a merge rule names the correction, a
   const commands = 'at 1s inject 1 pizza; at 1s inject 3 sushi\n# stands at 20000000 us, digest 0123456789abcdef';
   await open(page, '', 'union.gossip', `gossip 1; protocol anti-entropy; set merge union; ${commands}`);
   await expect(page.getByText('the merge rule now also applies')).toBeVisible();
-  await skipTime(page, 6000);
-  await expect(page.locator('#sentence')).toHaveText(en.cluster.allKnow(4));
+  await afterCaption(page, (options) => expect(page.locator('#sentence')).toHaveText(en.cluster.allKnow(4), options));
 });
 
 test('a scenario error has its line and its identifiers in German', async ({ page }) => {

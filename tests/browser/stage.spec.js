@@ -2,7 +2,7 @@
 import { place } from '../../www/stage/layout/layout.js';
 import { pathBetween, pointAt } from '../../www/stage/layout/paths.js';
 import words from '../../www/words/en.js';
-import { skipTime } from './clock.js';
+import { afterCaption } from './clock.js';
 import { expect, openRun, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -86,10 +86,6 @@ test('ten thousand have one button that travels; seen close, each shows what it 
 test('a click on an arrow follows that message, and another lets it go', async ({ page }) => {
   await open(page, 'nodes 4\nprotocol rumor\nseed 1\nset latency 500ms\nat 0s inject 1');
   const way = /from node (\d+) to node (\d+): in flight/;
-  const expectCaptionToExpire = () => expect(async () => {
-    await skipTime(page, 2000);
-    await expect(sentence(page)).not.toHaveText(way, { timeout: 300 });
-  }).toPass({ intervals: [0], timeout: 10_000 });
   await expect(async () => {
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('u');
@@ -97,14 +93,14 @@ test('a click on an arrow follows that message, and another lets it go', async (
   }).toPass();
   const [, from, to] = way.exec(await sentence(page).textContent());
   await page.keyboard.press('Escape');
-  await expectCaptionToExpire();
+  await afterCaption(page, (options) => expect(sentence(page)).not.toHaveText(way, options));
   const box = await page.locator('#stage').boundingBox();
   const { x, y } = pointAt(pathBetween(place(4, { ...box, ratio: 1 }), from - 1, to - 1), 0.5);
   await page.mouse.click(box.x + x, box.y + y);
   await expect(sentence(page)).toContainText(`from node ${from} to node ${to}: in flight`);
   await expect(status(page)).toContainText(words.status.down(0)); // nobody was struck
   await page.mouse.click(box.x + x, box.y + y);
-  await expectCaptionToExpire();
+  await afterCaption(page, (options) => expect(sentence(page)).not.toHaveText(way, options));
 });
 
 test('a run that is over can be sorted by who heard first, and looked at at any moment', async ({ page }) => {
