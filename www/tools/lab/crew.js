@@ -94,7 +94,8 @@ export class Crew {
   /** Ends every worker, whatever it is at. */
   stop() {
     this.#stopped = true;
-    for (const client of this.#clients) client.end();
+    // Workers start in any order, so the list may have gaps.
+    for (const client of this.#clients) client?.end();
     this.#clients = [];
   }
 
