@@ -14,7 +14,7 @@ test('a tally reaches a majority when its node declares the failure', async () =
   const { at } = traced(CRASH, 5)
     .trace()
     .find(({ node, belief }) => node === 2 && belief === 'dead');
-  assert.deepEqual(states(await view(traced(CRASH, Math.floor(at / 1e3) / 1e3), spec)), ['crashed', 'own', 'none']);
+  assert.deepEqual(states(await view(traced(CRASH, Math.floor(at / 1e3) / 1e3), spec)), ['subject', 'own', 'none']);
   const after = await view(traced(CRASH, 5), spec);
   assert.deepEqual(after.data[0].entries[2], { state: 'report', at });
 });

@@ -18,7 +18,7 @@ import { findEvent, loadEvents } from './trace-events.js';
  *   times?: boolean, detail?: string,
  * }} TallySpec
  */
-/** @typedef {'none' | 'crashed' | 'own' | 'report' | 'asked' | 'refused' | 'spent' | 'vote'} EntryState */
+/** @typedef {'none' | 'crashed' | 'subject' | 'own' | 'report' | 'asked' | 'refused' | 'spent' | 'vote'} EntryState */
 /** @typedef {{ state: EntryState, at?: number }} Entry */
 /** @typedef {{ node: number, detail: string, entries: Entry[] }} Column */
 
@@ -36,6 +36,7 @@ const TOTAL_HEIGHT = 84;
  * @returns {Entry | undefined}
  */
 function reportOf(events, { subject, messageKinds }, node, voter) {
+  if (voter === subject) return { state: 'subject' };
   const suspicion = findEvent(events, { kind: 'verdict', node: voter, peer: subject, belief: 'suspect' });
   if (!suspicion) return undefined;
   if (voter === node) return { state: 'own', at: suspicion.at };

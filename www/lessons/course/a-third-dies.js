@@ -41,7 +41,7 @@ export default {
       together: 'Start over in three zones, such as data centers. Each shard is in one zone.',
       power: ['Zone 1 loses power.', 'Zone 1 loses power. Ten nodes crash again, but now {together} shards lose both copies.'],
       apart: 'Start over, with each replica in a different zone than its master.',
-      zoned: 'That does not help against random crashes: the same ten still take out {down} shards.',
+      zoned: 'That does not help against random crashes: the first run’s ten still take out {down} shards.',
       end: ['Zone 1 loses power again.', 'But if zone 1 loses power instead, every shard has a copy elsewhere.'],
     },
     question: 'How many shards will probably stay down?',
@@ -50,7 +50,7 @@ export default {
       few: '1 to 3',
       many: '4 or more',
     },
-    result: '{down} of 15',
+    result: 'Usually 1 to 3; {down} in this run',
     why:
       'A zone outage now hits at most one copy of a shard, and leaves a majority of masters to vote. Ten random ' +
       'crashes lost a shard in {loses} of {runs} runs.',

@@ -13,12 +13,11 @@ const PONG = { message: 'pong', from: MASTER, to: OBSERVER };
 /** @type {Record<string, SpanSpec>} */
 const ROWS = {
   cut: { label: 'cut', to: HEAL },
-  timeout: { label: 'timeout', to: HEAL, timeouts: 1 },
   mark: { label: 'mark', from: FAIL, to: CLEARED, timeouts: 2 },
+  held: { label: 'held', from: FAIL, to: CLEARED },
   other: { label: 'other', from: { ...FAIL, node: 3 }, to: { ...CLEARED, node: 3 }, timeouts: 2 },
   kept: { label: 'kept', from: { kind: 'receive', node: OBSERVER, peer: MASTER, name: 'pong' }, after: HEAL, instant: true },
-  waiting: { label: 'waiting', from: { ...FAIL, node: REPLICA }, to: TAKEOVER },
-  election: { label: 'election', from: { ...FAIL, node: REPLICA }, to: TAKEOVER },
+  election: { label: 'election', from: TAKEOVER, instant: true },
   cleared: { label: 'cleared', from: CLEARED, after: TAKEOVER, instant: true },
 };
 /** @param {string[]} rows */
@@ -47,9 +46,9 @@ export default {
       'node 1 answers again before its replica, node 4, has asked the masters for votes.',
     steps: {
       calm: 'Master 1 owns a third of the slots, or groups of keys. Node 4 is its replica.',
-      cut: 'A partition cuts node 1 off. Three seconds later, node 2 has it marked FAIL.',
-      heal: ['The partition heals.', 'Node 1 answers again, but a master with slots stays FAIL for two 2 s timeouts.'],
-      guess: 'Node 1 is back, and node 4 has not yet asked the masters for votes.',
+      cut: 'A partition cuts node 1 off. Within 3 s, node 2 has marked it FAIL: dead.',
+      heal: 'Node 1 answers again, but FAIL is held to give its replica time to take over.',
+      guess: 'The partition is about to heal, and node 1 is still the master.',
       vote: ['Node 4 asks for votes.', 'Masters 2 and 3 still hold FAIL, so they vote for node 4.'],
       clear: ['Node 2 pings node 1 again.', 'Node 1 has no slots left, so its next PONG clears FAIL early.'],
       after: 'Node 1 never crashed, but it is now a replica of node 4.',
@@ -62,25 +61,25 @@ export default {
       both: 'Both',
       nobody: 'Neither',
     },
-    why: 'Masters vote by the FAIL mark, even if the node answers again. Node 1 was replaced in {lost} of {runs} runs.',
-    takeaway: 'A short timeout turns a glitch into a failover.',
+    why:
+      'Masters vote as long as the node is marked FAIL. Node 1 was replaced in {lost} of {runs} runs; in ' +
+      'the rest, it was back in time.',
+    takeaway: 'A short timeout can turn a glitch into a failover.',
     labels: {
       clock: 'Time since node 1 was cut off',
       cut: 'Node 1 is cut off',
-      timeout: 'Timeout before a node is suspected',
-      mark: 'Node 2 holds FAIL for 2 timeouts',
+      mark: 'Node 2 holds FAIL for up to 4 s',
+      held: 'Node 2 holds FAIL',
       other: 'So does node 3',
       kept: 'PONG from node 1: FAIL kept',
-      waiting: 'Node 4 waits about 1 s to ask for votes',
-      election: 'Node 4 waits, then takes the slots',
+      election: 'The vote: node 4 takes the slots',
       cleared: 'PONG, no slots left: FAIL cleared',
       votes: 'Votes for replica 4',
     },
     teacher:
       'In all six real clusters tested with these settings, the master lost its role 0.5 to 1.3 seconds after the ' +
       'partition healed. Writes that node 1 accepted while cut off are lost, because Redis replicates ' +
-      'asynchronously. A longer timeout makes this rarer, but every real crash then causes a longer outage. The ' +
-      'timeout is drawn from the cut; each node starts its own at its first unanswered PING, a little later.',
+      'asynchronously. A longer timeout makes this rarer, but every real crash then causes a longer outage.',
     slider: { label: 'Timeout', result: 'With a timeout of {value}, node {owner} has the keys after a 3 s partition.' },
     next: 'Cut a master off for one second, then for ten. What changes?',
   },
@@ -90,13 +89,8 @@ export default {
   steps: [
     { name: 'calm', until: '2 rounds' },
     { name: 'cut', does: [`isolate ${MASTER}`], until: '3 rounds', view: { eyes: OBSERVER } },
+    { name: 'guess', on: 'main', asks: ['master', 'replica', 'both', 'nobody'], view: { eyes: OBSERVER } },
     { name: 'heal', on: 'main', does: ['heal'], until: PONG, duration: 2, show: [clock('cut', 'mark', 'kept'), RULE] },
-    {
-      name: 'guess',
-      on: 'main',
-      asks: ['master', 'replica', 'both', 'nobody'],
-      show: [clock('cut', 'mark', 'kept', 'waiting')],
-    },
     {
       name: 'vote',
       on: 'main',
@@ -113,7 +107,7 @@ export default {
       does: ['heal'],
       until: '3 rounds',
       duration: 1,
-      show: [{ ...clock('cut', 'timeout', 'mark', 'election', 'cleared'), until: 'end' }],
+      show: [{ ...clock('cut', 'held', 'election'), until: 'end' }],
     },
   ],
   casts: { replay: {} },

@@ -1,7 +1,7 @@
 import { seconds } from '../../words/words.js';
 import { lasted, servedBy } from '../reading.js';
 
-const [MASTER, COUNTER, REPORTER, REPLICA] = [1, 2, 3, 4];
+const [MASTER, COUNTER, REPORTER, REPLICA, INFORMER] = [1, 2, 3, 4, 6];
 const TALLY = { kind: 'tally', voters: [MASTER, COUNTER, REPORTER], since: 'kill' };
 const REPORTS = { ...TALLY, nodes: [COUNTER], subject: MASTER, messageKinds: ['ping', 'pong'], title: 'reports' };
 const VOTES = { ...TALLY, nodes: [REPLICA], messageKinds: ['ask-vote'], title: 'votes', times: false };
@@ -21,6 +21,20 @@ const SILENCE = {
     { label: 'ping', from: { kind: 'send', node: COUNTER, peer: MASTER }, instant: true },
     { label: 'silence', from: 'previous', timeouts: 1 },
     { label: 'pfail', from: { ...PFAIL, node: COUNTER }, instant: true },
+  ],
+};
+const REQUEST = /** @type {const} */ ({ kind: 'send', node: REPLICA, name: 'ask-vote' });
+/** @type {import('../types.js').ViewSpec} */
+const DELAY = {
+  kind: 'timeline',
+  nodes: [REPORTER, REPLICA],
+  since: 'kill',
+  until: 'wait',
+  title: 'clock',
+  spans: [
+    { label: 'delay', from: { ...FAIL, node: REPLICA }, to: REQUEST },
+    { label: 'told', from: { ...FAIL, node: REPORTER }, instant: true },
+    { label: 'asks', from: REQUEST, instant: true },
   ],
 };
 /** @type {import('../types.js').ViewSpec} */
@@ -48,29 +62,33 @@ export default {
       'Three Redis masters share the keys, and each has a replica. A node is suspected after 2 s without a reply. ' +
       'Master 1 crashes.',
     steps: {
-      shares: 'Redis groups its keys into slots. Three masters share them, each with a replica.',
-      guess: 'Node 1 is about to crash. A node is suspected after 2 s of silence.',
+      shares: 'Redis groups its keys into slots. Three masters divide them, each with a replica.',
+      guess: 'Node 1 is about to crash. Here, a node is suspected after 2 s of silence.',
       kill: ['Node 1 crashes.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
       report: [
         'Every PING and PONG reports which nodes its sender suspects.',
         'Master 3’s PING reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.',
       ],
       broadcast: ['Master 2 tells the others.', 'Master 2 broadcasts FAIL. Others, such as nodes 3 and 4, accept it at once.'],
+      wait: 'Replica 4 waits before it asks for votes, so that FAIL can reach every master.',
       vote: [
-        'Node 4, the replica, waits briefly and then asks the masters for their votes.',
+        'Node 4, the replica, asks the masters for their votes.',
         'Replica 4 gets 2 of 3 votes and takes over, {outage} after the crash.',
       ],
-      back: ['Node 1 restarts.', 'Node 4 now owns the slots, so node 1 comes back as its replica.'],
+      restart: 'Node 1 restarts, and node 6 tells it that its slots have a new owner.',
+      back: 'Node 1 gives up its slots and becomes a replica of node 4.',
       end: ['The same failover again, on one clock.', 'Suspect, agree, elect: the failover took {outage}.'],
     },
     question: 'How long until its keys are served again?',
     options: {
-      one: 'Under 2 seconds',
-      four: '3 to 5 seconds',
+      one: 'Exactly 2 seconds',
+      four: '2 to 5 seconds',
       minute: 'About a minute',
       never: 'Until node 1 is back',
     },
-    why: 'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits about 1 s.',
+    why:
+      'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits 0.5 ' +
+      's plus a random time.',
     takeaway: 'Gossip detects the failure; a majority decides.',
     labels: {
       reports: 'Master 2’s PFAIL tally for node 1',
@@ -79,6 +97,10 @@ export default {
       ping: 'Master 2 sends node 1 a PING',
       silence: 'Timeout: no reply (PONG)',
       pfail: 'Its next check marks PFAIL',
+      told: 'FAIL reaches master 3',
+      delay: 'Replica 4 has FAIL and waits 0.5 s + a random time',
+      asks: 'Replica 4 asks for votes',
+      update: 'UPDATE: node 4 owns your slots',
       report: 'PING: node 1 is PFAIL',
       suspect: 'Suspect: until the first PFAIL',
       agree: 'Agree: until FAIL',
@@ -125,6 +147,7 @@ export default {
         { kind: 'code', node: COUNTER, listing: 'failure' },
       ],
     },
+    { name: 'wait', on: 'main', until: { message: 'ask-vote' }, duration: 2, show: [DELAY] },
     {
       name: 'vote',
       on: 'main',
@@ -132,11 +155,29 @@ export default {
       duration: 3,
       reveals: true,
       show: [
-        { ...MESSAGES, nodes: [COUNTER, REPLICA, REPORTER], since: 'vote', until: 'vote', messageKinds: ['ask-vote', 'vote'], hide: ['timer', 'verdict'], weight: 2 },
+        { ...MESSAGES, nodes: [COUNTER, REPLICA, REPORTER], since: 'wait', until: 'vote', messageKinds: ['ask-vote', 'vote'], hide: ['timer', 'verdict'], weight: 2 },
         VOTES,
       ],
     },
-    { name: 'back', on: 'main', does: [`restart ${MASTER}`], until: '7 rounds', duration: 3, view: { focus: [MASTER] } },
+    {
+      name: 'restart',
+      on: 'main',
+      does: [`restart ${MASTER}`],
+      until: '200 ms',
+      duration: 2,
+      show: [
+        {
+          ...MESSAGES,
+          nodes: [MASTER, INFORMER],
+          since: 'restart',
+          until: 'restart',
+          messageKinds: ['update'],
+          messageLabels: { update: 'update' },
+          hide: ['timer', 'verdict', 'takeover'],
+        },
+      ],
+    },
+    { name: 'back', on: 'main', until: '7 rounds', duration: 3, view: { focus: [MASTER] } },
     { name: 'end', on: 'replay', does: [`kill ${MASTER}`], until: TAKEOVER, duration: 3, show: [PHASES] },
   ],
   casts: { replay: {} },
@@ -148,7 +189,7 @@ export default {
   },
   facts: ({ replay }) => ({ outage: seconds(lasted(replay.end)) }),
   answer: ({ replay: { end } }) =>
-    !end.came ? 'never' : lasted(end) < 2e6 ? 'one' : lasted(end) < 10e6 ? 'four' : 'minute',
+    !end.came ? 'never' : lasted(end) <= 2e6 ? 'one' : lasted(end) < 10e6 ? 'four' : 'minute',
   holds: ({ main, replay: { end } }) =>
     end.came &&
     lasted(end) > 2.7e6 &&

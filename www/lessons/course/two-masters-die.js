@@ -11,16 +11,16 @@ const VOTES = {
   detail: 'Epoch',
   title: 'votes',
 };
-const REQUESTS = {
+const RETRIES = {
   kind: 'sequence',
-  nodes: [6, 3, 4, 5, 7],
-  since: 'ask',
-  until: 'guess',
+  nodes: [6, 7],
+  since: 'vote',
+  until: 'vote',
   origin: 'kill',
   messageKinds: ['ask-vote'],
-  messageLabels: { 'ask-vote': 'request' },
-  hide: /** @type {const} */ (['verdict', 'timer']),
+  hide: /** @type {const} */ (['verdict', 'timer', 'takeover']),
 };
+const CANDIDATES = { kind: 'state', nodes: [6, 7], keys: ['role', 'epoch'], messages: 0 };
 const CLOCK = { kind: 'timeline', nodes: [6, 7], since: 'kill', title: 'clock' };
 
 /**
@@ -66,12 +66,15 @@ export default {
     steps: {
       calm: 'Five masters share the slots, or groups of keys. Each has one replica.',
       kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 crash and are marked dead: FAIL. Three are left to vote.'],
-      rule: 'Each replica waits, then starts an election round, or epoch. A sole replica has rank 0.',
+      rule: 'Each replica waits, then asks for votes in a new epoch, or election round.',
       ask: ['Both replicas wait.', 'By chance, the two random waits end at almost the same moment.'],
-      guess: 'Replicas 6 and 7 ask all nodes in epoch {splitEpoch}. Only masters vote, once per epoch.',
+      guess: 'Both ask in epoch {splitEpoch}. A master has one vote per epoch for the whole cluster.',
       split: 'The first request to arrive gets the vote. Neither replica reaches 3 of 5.',
       wait: 'After a failed election, a replica must wait four timeouts to retry.',
-      vote: ['Each replica draws a new random wait.', 'They retry at different times, in separate epochs, and both win.'],
+      vote: [
+        'Each replica draws a new random wait.',
+        'This time node 7 hears node 6’s request first and takes the next epoch. Both win.',
+      ],
       end: ['The same run again, on one clock.', 'Waiting to retry took up most of the outage.'],
     },
     question: 'If the votes split two to one, which replica wins?',
@@ -86,7 +89,6 @@ export default {
     takeaway: 'One vote per epoch is safe, but can cost a retry.',
     labels: {
       votes: 'Votes for each replica',
-      request: 'epoch {splitEpoch}',
       clock: 'Time since the crash (timeout: 2 s)',
       detect: 'Until node 7 marks its master FAIL',
       delay6: 'Node 6 waits 0.5 s + random, then asks',
@@ -114,10 +116,10 @@ export default {
       duration: 3,
       show: [{ ...CLOCK, digits: 3, spans: [delayOf(6), delayOf(7)] }],
     },
-    { name: 'guess', on: 'main', until: '15 ms', duration: 2, asks: ['both', 'one', 'neither'], show: [REQUESTS] },
+    { name: 'guess', on: 'main', until: '15 ms', duration: 2, asks: ['both', 'one', 'neither'], show: [CANDIDATES] },
     { name: 'split', on: 'main', until: '50 ms', duration: 1, reveals: true, show: [{ ...VOTES, since: 'ask' }] },
     { name: 'wait', on: 'main', until: '5 s', duration: 3, show: [{ ...CLOCK, spans: [DETECT, delayOf(7), BACKOFF] }] },
-    { name: 'vote', on: 'main', until: 'all keys are served', duration: 3, show: [{ ...VOTES, since: 'vote' }] },
+    { name: 'vote', on: 'main', until: 'all keys are served', duration: 3, show: [RETRIES, { ...VOTES, since: 'vote', times: false, weight: 1.6 }] },
     {
       name: 'end',
       on: 'replay',

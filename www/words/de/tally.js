@@ -7,6 +7,7 @@ export const tally = {
   states: {
     none: '–',
     crashed: 'abgestürzt',
+    subject: 'der Verdächtige',
     own: 'eigener Timeout',
     report: 'Meldung erhalten',
     asked: 'gefragt',

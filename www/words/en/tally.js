@@ -7,6 +7,7 @@ export const tally = {
   states: {
     none: '–',
     crashed: 'crashed',
+    subject: 'the suspect',
     own: 'own timeout',
     report: 'report received',
     asked: 'asked',

@@ -7,6 +7,7 @@ export const tally = {
   states: {
     none: '–',
     crashed: 'caído',
+    subject: 'el sospechoso',
     own: 'espera agotada',
     report: 'aviso recibido',
     asked: 'pedido',

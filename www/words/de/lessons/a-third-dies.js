@@ -18,7 +18,7 @@ export default {
       'Stromausfall in Zone 1: wieder zehn Knoten, doch {together} Shards verlieren beide Kopien.',
     ],
     apart: 'Von vorn, mit jeder Replik in einer anderen Zone als ihr Master.',
-    zoned: 'Gegen Zufall hilft das nicht: Dieselben zehn Abstürze kosten weiter {down} Shards.',
+    zoned: 'Gegen Zufall hilft das nicht: Die zehn aus dem ersten Lauf kosten weiter {down} Shards.',
     end: ['In Zone 1 fällt wieder der Strom aus.', 'Fällt aber Zone 1 aus, hat jeder Shard woanders eine Kopie.'],
   },
   question: 'Wie viele Shards bleiben wohl ausgefallen?',
@@ -27,7 +27,7 @@ export default {
     few: '1 bis 3',
     many: '4 oder mehr',
   },
-  result: '{down} von 15',
+  result: 'Meist 1 bis 3; hier {down}',
   why:
     'Ein Zonenausfall trifft nun höchstens eine Kopie pro Shard, und die Mehrheit der Master bleibt. Zehn ' +
     'zufällige Abstürze kosteten in {loses} von {runs} Läufen einen Shard.',

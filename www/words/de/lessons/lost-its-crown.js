@@ -6,9 +6,9 @@ export default {
     'Das Netz wird repariert, und Knoten 1 antwortet wieder, bevor seine Replik, Knoten 4, um Stimmen bittet.',
   steps: {
     calm: 'Master 1 besitzt ein Drittel der Slots (Schlüsselgruppen). Knoten 4 ist seine Replik.',
-    cut: 'Eine Partition trennt Knoten 1 ab. Drei Sekunden später führt Knoten 2 ihn als FAIL.',
-    heal: ['Die Partition endet.', 'Knoten 1 antwortet, doch ein Master mit Slots bleibt zwei Timeouts (je 2 s) FAIL.'],
-    guess: 'Knoten 1 ist zurück, und Knoten 4 hat noch nicht um Stimmen gebeten.',
+    cut: 'Eine Partition trennt Knoten 1 ab. Nach 3 s führt Knoten 2 ihn als FAIL: tot.',
+    heal: 'Knoten 1 antwortet, doch FAIL bleibt, damit die Replik übernehmen kann.',
+    guess: 'Gleich endet die Partition, und Knoten 1 ist noch Master.',
     vote: ['Knoten 4 bittet um Stimmen.', 'Für Master 2 und 3 gilt FAIL noch, also stimmen sie für Knoten 4.'],
     clear: [
       'Knoten 2 pingt Knoten 1 erneut.',
@@ -24,27 +24,23 @@ export default {
     both: 'Beide',
     nobody: 'Keiner',
   },
-  why:
-    'Die Master ersetzen einen als FAIL markierten Knoten, auch wenn er antwortet: so in {lost} von {runs} ' +
-    'Läufen.',
-  takeaway: 'Ein kurzer Timeout macht aus einer Störung einen Failover.',
+  why: 'Die Master stimmen ab, solange FAIL gilt: so in {lost} von {runs} Läufen. Sonst war Knoten 1 rechtzeitig zurück.',
+  takeaway: 'Ein kurzer Timeout kann unnötige Failover auslösen.',
   labels: {
     clock: 'Zeit seit der Trennung',
     cut: 'Knoten 1 ist abgetrennt',
-    timeout: 'Timeout bis zum Verdacht',
-    mark: 'Knoten 2: FAIL für 2 Timeouts',
+    mark: 'Knoten 2: FAIL für bis zu 4 s',
+    held: 'Knoten 2 hält FAIL',
     other: 'Knoten 3 ebenso',
     kept: 'PONG von 1: FAIL bleibt',
-    waiting: 'Knoten 4 wartet etwa 1 s bis zur Wahl',
-    election: 'Knoten 4 wartet und übernimmt',
+    election: 'Wahl: Knoten 4 übernimmt',
     cleared: 'PONG, keine Slots: FAIL endet',
     votes: 'Stimmen für Replik 4',
   },
   teacher:
     'In allen sechs echten Clustern mit diesen Einstellungen verlor der Master seine Rolle 0,5 bis 1,3 Sekunden ' +
     'nach dem Ende der Partition. Was Knoten 1 währenddessen annahm, ist verloren, denn Redis repliziert ' +
-    'asynchron. Ein längerer Timeout macht das seltener, verlängert aber jeden echten Ausfall. Der Timeout ist ' +
-    'ab der Trennung gezeichnet; jeder Knoten startet seinen etwas später, beim ersten unbeantworteten PING.',
+    'asynchron. Ein längerer Timeout macht das seltener, verlängert aber jeden echten Ausfall.',
   slider: {
     label: 'Timeout',
     result: 'Mit einem Timeout von {value} hat nach 3 s Partition Knoten {owner} die Schlüssel.',

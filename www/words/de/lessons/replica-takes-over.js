@@ -8,7 +8,7 @@ export default {
     'verdächtigt. Master 1 stürzt ab.',
   steps: {
     shares: 'Redis gruppiert Schlüssel in Slots. Drei Master mit je einer Replik teilen sie sich.',
-    guess: 'Gleich stürzt Knoten 1 ab. Nach 2 s Stille wird ein Knoten verdächtigt.',
+    guess: 'Gleich stürzt Knoten 1 ab. Hier wird ein Knoten nach 2 s Stille verdächtigt.',
     kill: ['Knoten 1 stürzt ab.', 'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.'],
     report: [
       'Jedes PING und PONG meldet, wen sein Absender verdächtigt.',
@@ -18,11 +18,13 @@ export default {
       'Master 2 informiert die anderen.',
       'Master 2 sendet FAIL an alle. Sie übernehmen es sofort, etwa Knoten 3 und 4.',
     ],
+    wait: 'Replik 4 wartet vor der Wahl, damit FAIL alle Master erreicht.',
     vote: [
-      'Die Replik, Knoten 4, wartet kurz und bittet dann die Master um ihre Stimmen.',
+      'Die Replik, Knoten 4, bittet die Master um ihre Stimmen.',
       'Replik 4 erhält 2 von 3 Stimmen und übernimmt, {outage} nach dem Absturz.',
     ],
-    back: ['Knoten 1 startet neu.', 'Die Slots gehören jetzt Knoten 4, also kehrt Knoten 1 als dessen Replik zurück.'],
+    restart: 'Knoten 1 startet neu und erfährt von Knoten 6, wem seine Slots jetzt gehören.',
+    back: 'Knoten 1 gibt seine Slots auf und wird Replik von Knoten 4.',
     end: [
       'Derselbe Failover noch einmal, auf einer Zeitachse.',
       'Verdacht, Einigung, Wahl: Der Failover dauerte {outage}.',
@@ -30,12 +32,12 @@ export default {
   },
   question: 'Wann sind seine Schlüssel wieder verfügbar?',
   options: {
-    one: 'In unter 2 Sekunden',
-    four: 'In 3 bis 5 Sekunden',
+    one: 'In genau 2 Sekunden',
+    four: 'In 2 bis 5 Sekunden',
     minute: 'In etwa einer Minute',
     never: 'Wenn Knoten 1 zurück ist',
   },
-  why: 'Der Verdacht braucht einen Timeout. Die nächsten PINGs melden ihn, dann wartet die Replik etwa 1 s.',
+  why: 'Der Verdacht braucht einen Timeout. Die nächsten PINGs melden ihn, dann wartet die Replik 0,5 s plus Zufall.',
   takeaway: 'Gossip erkennt den Ausfall, die Mehrheit entscheidet.',
   labels: {
     reports: 'Master 2 zählt PFAIL für Knoten 1',
@@ -44,6 +46,10 @@ export default {
     ping: 'Master 2 sendet PING an Knoten 1',
     silence: 'Timeout: kein PONG',
     pfail: 'Die nächste Prüfung setzt PFAIL',
+    told: 'FAIL erreicht Master 3',
+    delay: 'Replik 4 wartet 0,5 s + Zufall',
+    asks: 'Replik 4 bittet um Stimmen',
+    update: 'UPDATE: Slots gehören 4',
     report: 'PING: 1 ist PFAIL',
     suspect: 'Verdacht: bis zum ersten PFAIL',
     agree: 'Einigung: bis FAIL',

@@ -12,14 +12,14 @@ export default {
       'Die Master 1 und 2 stürzen zugleich ab.',
       'Die Master 1 und 2 stürzen ab und gelten als tot: FAIL. Drei können abstimmen.',
     ],
-    rule: 'Jede Replik wartet und startet eine Wahlrunde (Epoche). Als einzige hat sie Rang 0.',
+    rule: 'Jede Replik wartet und bittet in einer neuen Epoche (Wahlrunde) um Stimmen.',
     ask: ['Beide Repliken warten.', 'Zufällig enden beide Wartezeiten fast im selben Moment.'],
-    guess: 'Beide fragen alle in Epoche {splitEpoch}. Master 3, 4 und 5 haben je eine Stimme pro Epoche.',
+    guess: 'Beide fragen in Epoche {splitEpoch}. Ein Master hat pro Epoche clusterweit eine Stimme.',
     split: 'Die erste Anfrage erhält die Stimme. Keine Replik erreicht 3 von 5.',
     wait: 'Nach einer gescheiterten Wahl muss eine Replik vier Timeouts warten.',
     vote: [
       'Jede Replik lost eine neue Wartezeit aus.',
-      'Beim zweiten Versuch hat jede Replik ihre eigene Epoche, und beide gewinnen.',
+      'Diesmal hört Knoten 7 erst Knoten 6 und nimmt die nächste Epoche. Beide gewinnen.',
     ],
     end: [
       'Derselbe Lauf noch einmal, auf einer Zeitachse.',
@@ -38,7 +38,6 @@ export default {
   takeaway: 'Eine Stimme pro Epoche ist sicher, kann aber Zeit kosten.',
   labels: {
     votes: 'Stimmen je Replik',
-    request: 'Epoche {splitEpoch}',
     clock: 'Zeit seit dem Absturz (Timeout: 2 s)',
     detect: 'Bis Knoten 7 FAIL setzt',
     delay6: 'Knoten 6 wartet 0,5 s + Zufall, fragt',

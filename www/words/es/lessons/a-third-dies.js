@@ -18,7 +18,7 @@ export default {
       'La zona 1 se queda sin luz: otra vez diez nodos, pero {together} shards pierden ambas copias.',
     ],
     apart: 'De nuevo, con cada réplica en una zona distinta de la de su maestro.',
-    zoned: 'Eso no ayuda contra el azar: las mismas diez caídas tumban igual {down} shards.',
+    zoned: 'Eso no ayuda contra el azar: las diez caídas iniciales tumban igual {down} shards.',
     end: [
       'La zona 1 vuelve a quedarse sin luz.',
       'Pero si lo que cae es la zona 1, cada shard tiene una copia en otra.',
@@ -30,7 +30,7 @@ export default {
     few: 'De 1 a 3',
     many: '4 o más',
   },
-  result: '{down} de 15',
+  result: 'Suelen ser de 1 a 3; aquí, {down}',
   why:
     'Perder una zona afecta como mucho a una copia por shard y deja una mayoría de maestros. Diez caídas al ' +
     'azar tumbaron algún shard en el {loses} de {runs} ejecuciones.',

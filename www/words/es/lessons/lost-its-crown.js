@@ -6,9 +6,9 @@ export default {
     'red se repara y el nodo 1 vuelve a responder antes de que su réplica, el nodo 4, pida votos.',
   steps: {
     calm: 'El maestro 1 tiene un tercio de los slots (grupos de claves). El nodo 4 es su réplica.',
-    cut: 'Una partición aísla al nodo 1. Tres segundos después, el nodo 2 lo tiene por FAIL.',
-    heal: ['La partición termina.', 'El nodo 1 responde, pero un maestro con slots sigue en FAIL dos plazos de 2 s.'],
-    guess: 'El nodo 1 ha vuelto, y el nodo 4 aún no ha pedido el voto a los maestros.',
+    cut: 'Una partición aísla al nodo 1. A los 3 s, el nodo 2 lo tiene por FAIL: muerto.',
+    heal: 'El nodo 1 responde, pero el FAIL sigue para dar tiempo a su réplica.',
+    guess: 'La partición va a terminar, y el nodo 1 sigue siendo maestro.',
     vote: ['El nodo 4 pide votos.', 'Los maestros 2 y 3 mantienen el FAIL, así que votan al nodo 4.'],
     clear: [
       'El nodo 2 envía otro PING al nodo 1.',
@@ -25,26 +25,24 @@ export default {
     nobody: 'Ninguno',
   },
   why:
-    'Los maestros sustituyen a un nodo marcado como FAIL aunque responda. Pasó en el {lost} de {runs} ' +
-    'ejecuciones.',
-  takeaway: 'Una espera corta convierte un corte en un relevo.',
+    'Los maestros votan mientras dure el FAIL: pasó en el {lost} de {runs} ejecuciones. En el resto, el ' +
+    'nodo 1 volvió a tiempo.',
+  takeaway: 'Una espera corta puede causar un relevo innecesario.',
   labels: {
     clock: 'Tiempo desde el corte',
     cut: 'El nodo 1 está aislado',
-    timeout: 'Plazo hasta la sospecha',
-    mark: 'Nodo 2: FAIL por 2 plazos',
+    mark: 'Nodo 2: FAIL hasta 4 s',
+    held: 'El nodo 2 mantiene FAIL',
     other: 'El nodo 3 también',
     kept: 'PONG del 1: sigue el FAIL',
-    waiting: 'El nodo 4 espera cerca de 1 s para pedir votos',
-    election: 'El nodo 4 espera y gana',
+    election: 'Votación: gana el nodo 4',
     cleared: 'PONG, sin slots: fin del FAIL',
     votes: 'Votos para la réplica 4',
   },
   teacher:
     'En los seis clústeres reales probados con estos ajustes, el maestro perdió su papel entre 0,5 y 1,3 ' +
     'segundos después de repararse la red. Las escrituras que aceptó aislado se pierden, porque Redis replica ' +
-    'de forma asíncrona. Una espera más larga lo hace más raro, pero alarga cada caída real. La espera se ' +
-    'dibuja desde el corte; cada nodo inicia la suya algo después, con su primer PING sin respuesta.',
+    'de forma asíncrona. Una espera más larga lo hace más raro, pero alarga cada caída real.',
   slider: {
     label: 'Tiempo de espera',
     result: 'Con una espera de {value}, el nodo {owner} tiene las claves tras 3 s de partición.',
