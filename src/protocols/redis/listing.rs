@@ -46,12 +46,12 @@ const VOTES_REQUESTED: &[Evidence] = &[Sent(&["ask-vote"]), Exists("master faile
 
 const FAILOVER: &[Line] = &[
     Line::new("if my master is FAIL:").on(&[Anything]).shows(Show::Nothing),
-    Line::new("    rank = its replicas with newer data").when(ELECTION_PLANNED).shows(Show::Nothing),
-    Line::new("    wait(0.5s + random(0.5s) + rank * 1s)")
+    Line::new("    let replicas with newer data go first").when(ELECTION_PLANNED).shows(Show::Nothing),
+    Line::new("    wait(0.5s + random(0.5s))")
         .when(ELECTION_PLANNED)
         .shows(Show::Nothing)
         .only(&[Condition::Not("version", SCALED_DELAY)]),
-    Line::new("    wait(fixed + random + rank delays)")
+    Line::new("    wait(fixed + random delay)")
         .when(ELECTION_PLANNED)
         .shows(Show::Nothing)
         .only(&[Condition::Is("version", SCALED_DELAY)]),
