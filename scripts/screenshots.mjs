@@ -1,7 +1,10 @@
 // Takes the manual's pictures of the built page. `cargo xtask renew` runs this script.
 //
 //   node scripts/screenshots.mjs [NAME...]    A name is a key of SCREENS or a lesson's id. The default is all of them.
+import { spawn } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import config from '../playwright.config.js';
 import { COURSE } from '../www/lessons/course.js';
@@ -11,6 +14,7 @@ import { words } from '../www/words/words.js';
 /** @import { Page } from '@playwright/test' */
 
 const PAGE = new URL('../www/dist/gossip-workshop.html', import.meta.url).href;
+const GOSSIP_NODE = fileURLToPath(new URL('../target/debug/gossip-node', import.meta.url));
 const VIEWPORT = { width: 1366, height: 768 };
 const SCREEN_SCALE = 1;
 const THUMBNAIL_SCALE = 0.35;
@@ -50,6 +54,22 @@ async function openVerdict(page) {
   await page.keyboard.press('s');
 }
 
+/**
+ * Starts four real nodes, which end with the page.
+ * @param {Page} page
+ */
+async function startNodes(page) {
+  const cluster = spawn(GOSSIP_NODE, ['up', '4', '--page', fileURLToPath(PAGE)], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
+  page.on('close', () => cluster.kill());
+  for await (const line of createInterface(cluster.stdout)) {
+    const address = /^Watch the cluster at (\S+)/.exec(line)?.[1];
+    if (address) return { address, kill: (/** @type {number} */ node) => cluster.stdin.write(`${node}\n`) };
+  }
+  throw new Error('gossip-node did not start.');
+}
+
 /** @type {Record<string, (page: Page) => Promise<unknown>>} */
 const SCREENS = {
   async page(page) {
@@ -87,6 +107,16 @@ const SCREENS = {
     await awaitStatus(page, 'of 50');
     await page.keyboard.press('q');
     await page.locator('.lab:has(progress[hidden]) .plot svg').waitFor();
+  },
+  async 'images/real-nodes'(page) {
+    const { address, kill } = await startNodes(page);
+    const update = () => fetch(new URL('/update', address), { method: 'POST' });
+    await page.goto(address);
+    await update();
+    await awaitStatus(page, '4 of 4 know');
+    kill(3);
+    await awaitStatus(page, '1 down');
+    await update();
   },
   async 'images/my-cluster'(page) {
     await page.goto(`${PAGE}#cluster=consul&nodes=10&model=${MODEL_REVISION}&set=gossip_lan.probe_interval%3D2s`);

@@ -1,7 +1,7 @@
 //! From `src/` and `www/` to something one can open.
 
 use crate::shell::{Result, Shell, run};
-use crate::{browsers, source_hash, tools};
+use crate::{browsers, native, source_hash, tools};
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -50,6 +50,8 @@ pub fn serve(shell: &Shell, port: &str) -> Result {
 /// work.
 pub fn renew(shell: &Shell) -> Result {
     build(shell)?;
+    // One picture shows real nodes.
+    native::build_binaries(shell)?;
     let chromium = browsers::chromium(shell)?;
     for script in ["scripts/screenshots.mjs", "scripts/animation.mjs"] {
         run(shell.node(script).envs(chromium.iter().map(|path| ("CHROMIUM", path))))?;
