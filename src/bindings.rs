@@ -143,6 +143,7 @@ impl Workshop {
 
     /// Runs until a time, or until about `most` events have happened; returns how many did.
     pub fn advance(&mut self, until_us: f64, most: f64) -> f64 {
+        reserve_memory();
         self.engine.advance(instant(until_us), most as u64) as f64
     }
 
@@ -333,6 +334,12 @@ fn too_many_nodes(setup: &Setup) -> Option<Problem> {
     let message =
         format!("The page supports 1 to {MAX_NODES_ON_PAGE} nodes, not {nodes}. Use the command line for more.");
     Some(Problem::new("nodes", message))
+}
+
+/// Makes sure that the allocator has 2 MiB to spare. By itself it grows the memory by 64 KiB at a time, and older
+/// versions of V8 collect garbage at each step.
+fn reserve_memory() {
+    drop(std::hint::black_box(Vec::<u8>::with_capacity(2 << 20)));
 }
 
 fn instant(micros: f64) -> Instant {

@@ -6,7 +6,7 @@
 //!
 //! When hundreds of 10,000 members die, millions of pieces wait and hundreds of millions are sent. So a piece stays where it was put, in
 //! order of age, and what moves through the order of sending are *bundles*: neighbours of one length that were sent equally often, a bit
-//! each.
+//! each. Finding the piece that news replaces takes a pass over all pieces, so one pass serves all news since the last packet.
 //!
 //! ```text
 //!   pieces        a b c d e f      oldest first; c has been replaced by f
@@ -16,6 +16,10 @@
 //! ```
 
 use super::few::Few;
+use super::prefetch;
+use super::snug::spare_capacity;
+use smallvec::SmallVec;
+use std::borrow::Cow;
 use std::rc::Rc;
 
 /// How often each piece is sent: memberlist `util.go: retransmitLimit`, multiplier × ⌈log₁₀(nodes + 1)⌉, in whole
@@ -42,8 +46,8 @@ pub struct BroadcastQueue<M>(Option<Box<Backlog<M>>>);
 struct Backlog<M> {
     /// Oldest first. Those that are in no bundle any more are swept out when room is needed.
     pieces: Vec<M>,
-    /// Their topics, close together: each new piece looks through them.
-    topics: Vec<u16>,
+    /// The pieces from this place on are pending: they are in no bundle yet, and have replaced nothing.
+    first_pending: usize,
     /// From the last that will be sent to the next.
     bundles: Vec<Bundle>,
     /// How many pieces these have, and how long all are together.
@@ -109,6 +113,24 @@ impl Bundle {
     }
 }
 
+/// A set of topics, one bit each.
+struct TopicSet([u64; 1 << 10]);
+
+impl TopicSet {
+    #[inline]
+    fn contains(&self, topic: u16) -> bool {
+        self.0[usize::from(topic) / 64] >> (topic % 64) & 1 == 1
+    }
+
+    /// Returns whether the topic is new.
+    #[inline]
+    fn insert(&mut self, topic: u16) -> bool {
+        let is_new = !self.contains(topic);
+        self.0[usize::from(topic) / 64] |= 1 << (topic % 64);
+        is_new
+    }
+}
+
 impl<M> Default for BroadcastQueue<M> {
     fn default() -> Self {
         Self(None)
@@ -118,7 +140,27 @@ impl<M> Default for BroadcastQueue<M> {
 impl<M: News> BroadcastQueue<M> {
     /// Adds news, in place of what it replaces.
     pub fn push(&mut self, news: M) {
-        self.0.get_or_insert_with(Backlog::new).push(news);
+        self.push_lazily(news);
+        self.flush();
+    }
+
+    /// Like [`push`](Self::push), but leaves the search for what it replaces to the next `take` or `flush`, which
+    /// searches once for all news. Until then, `len` and `iter` work on a copy.
+    #[inline]
+    pub(crate) fn push_lazily(&mut self, news: M) {
+        let backlog = self.0.get_or_insert_with(Backlog::new);
+        if backlog.pieces.len() == backlog.pieces.capacity() {
+            backlog.sweep();
+        }
+        backlog.pieces.push(news);
+    }
+
+    /// Does the work that [`push_lazily`](Self::push_lazily) has put off.
+    #[inline(always)]
+    pub(crate) fn flush(&mut self) {
+        if let Some(backlog) = self.0.as_mut().filter(|backlog| backlog.has_pending()) {
+            backlog.merge_pending();
+        }
     }
 
     /// Hands out what fits into `budget` bytes at `overhead` bytes apiece; pieces that have now been sent `limit` times are
@@ -126,6 +168,7 @@ impl<M: News> BroadcastQueue<M> {
     /// the budget.
     #[inline(always)]
     pub fn take(&mut self, budget: &mut u32, overhead: u32, limit: u32) -> Few<M> {
+        self.flush();
         let Some(backlog) = &mut self.0 else { return Few::None };
         let all = backlog.bytes + u64::from(backlog.waiting * overhead);
         let taken = if all <= u64::from(*budget) {
@@ -138,27 +181,45 @@ impl<M: News> BroadcastQueue<M> {
         taken
     }
 
+    /// Prefetches the queue's own fields, which lead to everything else.
+    #[inline]
+    pub(crate) fn prefetch_header(&self) {
+        prefetch::item(self.0.as_deref(), |backlog| backlog.pieces.len() as u32 ^ backlog.waiting);
+    }
+
+    /// Prefetches the place where the next piece goes.
+    #[inline]
+    pub(crate) fn prefetch_tail(&self) {
+        prefetch::item(self.0.as_ref().and_then(|backlog| backlog.pieces.last()), M::bytes);
+    }
+
     /// Forgets the most sent until at most `most` are left (Serf: `MaxQueueDepth`).
     pub fn prune(&mut self, most: usize) {
+        self.flush();
         self.0.iter_mut().for_each(|backlog| backlog.prune(most));
         self.0.take_if(|backlog| backlog.waiting == 0);
     }
 
     /// Everything that waits, in no order that matters.
     pub fn iter(&self) -> impl Iterator<Item = &M> {
-        self.0.iter().flat_map(|backlog| backlog.places().map(|place| &backlog.pieces[place]))
+        self.0.iter().flat_map(|backlog| {
+            let merged = backlog.merged();
+            let places = (0..merged.bundles.len()).flat_map(move |index| merged.bundles[index].places());
+            places.map(|place| &backlog.pieces[place])
+        })
     }
 
     /// Roughly how many bytes they take.
     pub fn size(&self) -> usize {
-        let Some(backlog @ Backlog { pieces, topics, bundles, packet, .. }) = self.0.as_deref() else { return 0 };
+        let Some(backlog @ Backlog { pieces, bundles, packet, .. }) = self.0.as_deref() else { return 0 };
         let copies = pieces.len() + packet.as_ref().map_or(0, |packet| packet.len());
-        size_of_val(backlog) + copies * size_of::<M>() + size_of_val(&**topics) + size_of_val(&**bundles)
+        size_of_val(backlog) + copies * size_of::<M>() + size_of_val(&**bundles)
     }
 
     /// Pieces waiting.
+    #[inline]
     pub fn len(&self) -> usize {
-        self.0.as_ref().map_or(0, |backlog| backlog.waiting as usize)
+        self.0.as_ref().map_or(0, |backlog| backlog.merged().waiting as usize)
     }
 
     /// Whether nothing waits.
@@ -169,43 +230,84 @@ impl<M: News> BroadcastQueue<M> {
 
 impl<M: News> Backlog<M> {
     fn new() -> Box<Self> {
-        let (pieces, topics, bundles, packet) = Default::default();
-        Box::new(Self { pieces, topics, bundles, waiting: 0, bytes: 0, shortest: 0xffff, packet })
+        let (pieces, bundles, packet) = Default::default();
+        Box::new(Self { pieces, first_pending: 0, bundles, waiting: 0, bytes: 0, shortest: 0xffff, packet })
     }
 
-    fn push(&mut self, news: M) {
-        if self.pieces.len() == self.pieces.capacity() {
-            self.sweep();
+    #[inline(always)]
+    fn has_pending(&self) -> bool {
+        self.first_pending < self.pieces.len()
+    }
+
+    /// Returns the backlog as it is after [`merge_pending`](Self::merge_pending). Pieces keep their places.
+    #[inline]
+    fn merged(&self) -> Cow<'_, Self> {
+        let mut merged = Cow::Borrowed(self);
+        if self.has_pending() {
+            merged.to_mut().merge_pending();
         }
-        if let Some(topic) = news.topic() {
-            self.replace(topic);
-            self.topics.push(topic);
+        merged
+    }
+
+    /// Puts the pending pieces into bundles, and forgets what they replace.
+    #[inline(never)]
+    fn merge_pending(&mut self) {
+        let has_topics = self.pieces[self.first_pending..].iter().any(|news| news.topic().is_some());
+        if has_topics && self.pieces.len() > 2 * SPAN {
+            prefetch::slice(&self.bundles, |bundle| bundle.sent());
+            prefetch::slice(&self.pieces, M::bytes);
         }
-        let bundle = Bundle::of(self.pieces.len(), 0, news.bytes());
-        self.pieces.push(news);
-        self.waiting += 1;
-        self.bytes += u64::from(news.bytes());
+        let mut topics = TopicSet([0; _]);
+        self.bundle_pending(&mut topics);
+        if has_topics {
+            self.forget_topics(&topics);
+        }
+        self.first_pending = self.pieces.len();
         self.packet = None;
-        self.shortest = self.shortest.min(news.bytes());
+    }
+
+    /// Bundles the newest pending piece about each topic, and collects these topics.
+    #[inline(always)]
+    fn bundle_pending(&mut self, topics: &mut TopicSet) {
+        let mut open = Bundle { rank: 0, members: 0 };
+        for place in (self.first_pending..self.pieces.len()).rev() {
+            let news = self.pieces[place];
+            let mut bundle = Bundle::of(place, 0, news.bytes());
+            bundle.members *= u64::from(news.topic().is_none_or(|topic| topics.insert(topic)));
+            if !open.absorbs(&bundle) {
+                self.add(std::mem::replace(&mut open, bundle));
+            }
+        }
+        self.add(open);
+    }
+
+    /// Adds a bundle that was never sent.
+    fn add(&mut self, bundle: Bundle) {
+        if bundle.members == 0 {
+            return;
+        }
+        self.waiting += bundle.members.count_ones();
+        self.bytes += u64::from(bundle.members.count_ones() * bundle.bytes());
+        self.shortest = self.shortest.min(bundle.bytes());
         let place = self.bundles.iter().rposition(|other| other.rank >= bundle.rank).map_or(0, |place| place + 1);
         if !self.bundles[..place].last_mut().is_some_and(|other| other.absorbs(&bundle)) {
             self.bundles.insert(place, bundle);
         }
     }
 
-    /// Forgets what waits about a topic: that can only be the newest piece about it.
-    fn replace(&mut self, topic: u16) {
-        let (_, runs) = self.topics.as_rchunks::<16>();
-        // Without an early end, a processor compares a whole run at once.
-        let lacks = |run: &&[u16; 16]| run.iter().fold(true, |lacks, other| lacks & (*other != topic));
-        let end = self.topics.len() - 16 * runs.iter().rev().take_while(lacks).count();
-        let Some(place) = self.topics[..end].iter().rposition(|other| *other == topic) else { return };
-        let old = Bundle::of(place, 0, 0);
-        let has_it = |bundle: &&mut Bundle| (bundle.start() == old.start()) & (bundle.members & old.members > 0);
-        if let Some(bundle) = self.bundles.iter_mut().rfind(has_it) {
-            bundle.members &= !old.members;
-            self.bytes -= u64::from(bundle.bytes());
-            self.waiting -= 1;
+    /// Forgets the pieces about these topics, except for pending ones.
+    fn forget_topics(&mut self, topics: &TopicSet) {
+        let older = &self.pieces[..self.first_pending];
+        let is_replaced = |news: &M| news.topic().is_some_and(|topic| topics.contains(topic));
+        let members = |span: &[M]| span.iter().fold(0, |bits, news| 2 * bits + u64::from(is_replaced(news)));
+        let replaced: SmallVec<[u64; 16]> =
+            older.chunks(SPAN).map(|span| members(span) << (SPAN - span.len())).collect();
+        let replaced = replaced.as_slice();
+        for bundle in &mut self.bundles {
+            let members = bundle.members & replaced.get(bundle.start() / SPAN).unwrap_or(&0);
+            bundle.members -= members;
+            self.waiting -= members.count_ones();
+            self.bytes -= u64::from(members.count_ones() * bundle.bytes());
         }
     }
 
@@ -243,16 +345,17 @@ impl<M: News> Backlog<M> {
             next -= 1;
             let bundle = self.bundles[next];
             let (bytes, mut left) = (bundle.bytes() + overhead, bundle.members);
-            if bytes > budget {
+            if bytes > budget || left == 0 {
                 continue;
             }
+            let fitting = (budget / bytes).min(left.count_ones());
             let span = &self.pieces[bundle.start()..];
-            while left > 0 && bytes <= budget {
-                budget -= bytes;
-                taken[count] = span[SPAN - 1 - left.trailing_zeros() as usize];
-                count += 1;
+            for slot in &mut taken[count..][..fitting as usize] {
+                *slot = span[SPAN - 1 - left.trailing_zeros() as usize];
                 left &= left - 1;
             }
+            budget -= fitting * bytes;
+            count += fitting as usize;
             let mut sent = Bundle { rank: bundle.rank + SEND, members: bundle.members - left };
             if sent.sent() >= limit {
                 self.forget(sent);
@@ -282,37 +385,55 @@ impl<M: News> Backlog<M> {
         self.bundles.dedup_by(|bundle, kept| kept.absorbs(bundle));
     }
 
-    /// Closes the gaps of pieces that are forgotten, and leaves room for a quarter more: lists that double would waste a hundred megabytes.
+    /// Closes the gaps of pieces that are forgotten, and leaves room for more.
     #[inline(never)]
     fn sweep(&mut self) {
+        if self.has_pending() {
+            self.merge_pending();
+        }
         if (self.waiting as usize) < self.pieces.len() {
-            let mut moves = vec![0u32; self.pieces.len()];
-            self.places().for_each(|place| moves[place] = 1);
-            let mut kept = 0;
-            for (place, to) in moves.iter_mut().enumerate() {
-                self.pieces[kept as usize] = self.pieces[place];
-                kept += std::mem::replace(to, kept);
-            }
-            self.pieces.truncate(kept as usize);
-            self.topics.clear();
-            self.topics.extend(self.pieces.iter().filter_map(M::topic));
-            let mut moved: Vec<Bundle> = Vec::with_capacity(self.bundles.capacity());
-            for bundle in self.bundles.iter().rev() {
+            let new_places = self.compact();
+            let mut moved = Vec::with_capacity(self.bundles.capacity());
+            for bundle in &self.bundles {
+                // Its pieces can only move closer together, so they end up in one span or in two adjacent ones.
+                let first = new_places[bundle.start()] as usize / SPAN * SPAN;
+                let mut members = [0; 2];
                 for place in bundle.places() {
-                    let piece = Bundle::of(moves[place] as usize, bundle.sent(), bundle.bytes());
-                    if !moved.last_mut().is_some_and(|last| last.absorbs(&piece)) {
-                        moved.push(piece);
+                    let offset = new_places[place] as usize - first;
+                    members[offset / SPAN] |= 1 << (SPAN - 1 - offset % SPAN);
+                }
+                for (start, members) in [(first, members[0]), (first + SPAN, members[1])] {
+                    let part = Bundle { members, ..Bundle::of(start, bundle.sent(), bundle.bytes()) };
+                    if members > 0 && !moved.last_mut().is_some_and(|last: &mut Bundle| last.absorbs(&part)) {
+                        moved.push(part);
                     }
                 }
             }
-            moved.reverse();
             self.bundles = moved;
         }
-        let room = (self.waiting as usize / 4).max(if self.waiting == 0 { 4 } else { SPAN });
-        self.pieces.reserve_exact(room);
-        if !self.topics.is_empty() {
-            self.topics.reserve_exact(room);
+        let len = self.pieces.len();
+        let room = spare_capacity(len).max(if len == 0 { 0 } else { SPAN });
+        // Moving the list for a few more entries would not be worth it.
+        if self.pieces.capacity() - len < room.div_ceil(2) {
+            self.pieces.reserve_exact(room);
         }
+    }
+
+    /// Removes the pieces that are in no bundle. Returns, for each old place, the number of pieces kept before it.
+    fn compact(&mut self) -> Vec<u32> {
+        let mut live = vec![0u64; self.pieces.len().div_ceil(SPAN)];
+        self.bundles.iter().for_each(|bundle| live[bundle.start() / SPAN] |= bundle.members);
+        let (len, pieces, mut kept) = (self.pieces.len(), &mut self.pieces[..], 0);
+        let keep = |place: usize| {
+            let new_place = kept;
+            pieces[new_place] = pieces[place];
+            kept += (live[place / SPAN] >> (SPAN - 1 - place % SPAN)) as usize & 1;
+            new_place as u32
+        };
+        let new_places = (0..len).map(keep).collect();
+        self.pieces.truncate(kept);
+        self.first_pending = kept;
+        new_places
     }
 
     fn prune(&mut self, most: usize) {
@@ -326,10 +447,6 @@ impl<M: News> Backlog<M> {
                 self.waiting -= 1;
             }
         }
-    }
-
-    fn places(&self) -> impl Iterator<Item = usize> {
-        self.bundles.iter().flat_map(|bundle| bundle.places())
     }
 }
 
@@ -392,6 +509,17 @@ mod tests {
     }
 
     #[test]
+    fn pending_news_replaces_both_older_and_pending_news() {
+        let mut queue = BroadcastQueue::default();
+        queue.push(Note(65_535, "alive", 10));
+        queue.push(Note(1, "other", 10));
+        queue.push_lazily(Note(65_535, "suspect", 10));
+        queue.push_lazily(Note(65_535, "dead", 10));
+        assert_eq!(queue.iter().map(|note| note.1).collect::<Vec<_>>(), ["dead", "other"]);
+        assert_eq!(texts(&mut queue), ["dead", "other"]);
+    }
+
+    #[test]
     fn a_packet_holds_what_memberlist_s_does() {
         // 1,400 bytes less the compound header of 2, each message with 2 bytes of length: 26 of 51 bytes, 19 of 68, 8 of 170.
         for (bytes, want) in [(51, 26), (68, 19), (170, 8)] {
@@ -441,7 +569,8 @@ mod tests {
                     }
                     _ => {
                         let note = Note(number, "", 10 * length);
-                        queue.push(note);
+                        let push = if what == 19 { BroadcastQueue::push } else { BroadcastQueue::push_lazily };
+                        push(&mut queue, note);
                         list.retain(|(.., older)| older.0 != number);
                         list.push((0, age, note));
                     }

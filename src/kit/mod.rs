@@ -29,6 +29,7 @@ pub mod hints;
 pub mod lamport;
 pub mod merkle_tree;
 pub mod phi;
+pub(crate) mod prefetch;
 pub mod quorum;
 pub mod ranking;
 pub mod ring;

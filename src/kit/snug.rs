@@ -4,11 +4,22 @@
 /// For fewer entries it is not worth moving a list.
 const STEP: usize = 27;
 
-/// Makes room for one more entry, and for a quarter of what there is.
+/// Lists double up to this length, which leaves a few kilobytes unused at most and saves most of the copying.
+const DOUBLING_LIMIT: usize = 512;
+
+/// Makes room for one more entry. A short list doubles, and a long one grows by a quarter.
 #[inline]
 pub fn make_room<T>(list: &mut Vec<T>) {
     if list.len() == list.capacity() {
-        list.reserve_exact((list.len() / 4).max(if list.is_empty() { 4 } else { STEP }));
+        list.reserve_exact(spare_capacity(list.len()));
+    }
+}
+
+/// Returns the number of entries to reserve beyond `len`.
+pub(crate) fn spare_capacity(len: usize) -> usize {
+    match len {
+        0 => 4,
+        _ => (2 * len).clamp(32, DOUBLING_LIMIT).max(len + len / 4) - len,
     }
 }
 
@@ -30,7 +41,8 @@ mod tests {
         for entry in 0..1_000 {
             make_room(&mut list);
             list.push(entry);
-            assert!(list.capacity() <= list.len() + list.len() / 4 + STEP);
+            let unused = if list.len() < DOUBLING_LIMIT { list.len().max(32) } else { list.len() / 4 };
+            assert!(list.capacity() <= list.len() + unused);
         }
         while list.pop().is_some() {
             give_back(&mut list);

@@ -12,6 +12,7 @@
 //! One accuser may be the one that is broken, so it waits long; once k others agree, the wait is down to the
 //! minimum that a refutation needs to travel.
 
+use super::prefetch;
 use super::snug::{give_back, make_room};
 use crate::dice::{ln, log10};
 use crate::names::NodeId;
@@ -159,6 +160,7 @@ impl Suspicion {
     }
 
     /// Counts an accusation, given the number of accusers that are stored elsewhere.
+    #[inline]
     fn confirm(&mut self, accuser: NodeId, overflow: u32, terms: &Terms) -> Accusation {
         if self.has_heard(accuser) {
             return Accusation::Known;
@@ -184,7 +186,7 @@ impl Suspicion {
 
     /// Accusers beyond the first.
     fn confirmations(&self) -> u32 {
-        self.accusers().count() as u32 - 1
+        self.accusers[1..].iter().map(|accuser| u32::from(*accuser != 0)).sum()
     }
 
     /// Who suspected first, then who confirmed, but for the one that convinced.
@@ -236,6 +238,26 @@ impl Suspicions {
         &mut self.all[place]
     }
 
+    /// Returns the suspicion at `place`, if there is one.
+    #[inline]
+    pub(crate) fn get(&self, place: usize) -> Option<&Suspicion> {
+        self.all.get(place)
+    }
+
+    /// Prefetches the suspicions at up to 32 places.
+    #[inline(always)]
+    pub(crate) fn prefetch(&self, places: impl Iterator<Item = usize>) {
+        // Two fields, because a suspicion may straddle two cache lines.
+        let fields = |suspicion: &Suspicion| u32::from(suspicion.accusers[0] ^ suspicion.nodes);
+        prefetch::scattered(places.filter_map(|place| self.all.get(place)), fields);
+    }
+
+    /// Prefetches the suspicions at the last `count` places.
+    #[inline(always)]
+    pub(crate) fn prefetch_last(&self, count: usize) {
+        prefetch::slice(&self.all[self.all.len().saturating_sub(count)..], Suspicion::members);
+    }
+
     /// Counts an accusation toward the suspicion at `place`, for any number of expected accusers.
     pub(crate) fn accuse(&mut self, place: usize, accuser: NodeId, terms: &Terms) -> Accusation {
         if self.all[place].accusers[MOST_ACCUSERS - 1] == 0 {
@@ -259,16 +281,36 @@ impl Suspicions {
 
     /// Drops the suspicion at `place`. The answer is the subject of the one that has moved there, if one has.
     pub fn remove(&mut self, place: usize) -> Option<NodeId> {
-        self.overflow.drain(self.overflow_of(place));
+        if !self.overflow.is_empty() {
+            self.overflow.drain(self.overflow_of(place));
+        }
         self.all.swap_remove(place);
         give_back(&mut self.all);
         self.all.get(place).map(Suspicion::subject)
     }
 
     /// The first place from `start` on at which a deadline has come.
+    #[deprecated(since = "0.2.0", note = "use `iter` and `Suspicion::deadline`")]
     pub fn due(&self, start: usize, now: Instant) -> Option<usize> {
-        let found = self.all[start..].iter().position(|suspicion| suspicion.deadline() <= now);
-        found.map(|place| start + place)
+        self.scan(start, now, &mut { Instant::NEVER })
+    }
+
+    /// Returns the first place from `start` on whose deadline has come. Lowers `next` to the deadlines that it skips.
+    #[inline]
+    pub(crate) fn scan(&self, start: usize, now: Instant, next: &mut Instant) -> Option<usize> {
+        for (offset, deadline) in self.all[start..].iter().map(Suspicion::deadline).enumerate() {
+            if deadline <= now {
+                return Some(start + offset);
+            }
+            *next = deadline.min(*next);
+        }
+        None
+    }
+
+    /// Returns the subjects at the last `count` places.
+    #[inline]
+    pub(crate) fn last_subjects(&self, count: usize) -> impl Iterator<Item = NodeId> {
+        self.all.iter().rev().take(count).map(Suspicion::subject)
     }
 
     /// Who is suspected at `place`.
@@ -277,6 +319,7 @@ impl Suspicions {
     }
 
     /// When the next deadline comes.
+    #[deprecated(since = "0.2.0", note = "use `iter` and `Suspicion::deadline`")]
     pub fn next_deadline(&self) -> Option<Instant> {
         self.all.iter().map(Suspicion::deadline).min()
     }
@@ -288,6 +331,7 @@ impl Suspicions {
 }
 
 #[cfg(test)]
+#[allow(deprecated)]
 mod tests {
     use super::*;
 
@@ -391,6 +435,9 @@ mod tests {
             (suspicions.due(0, Instant::ZERO + SECOND * 5), suspicions.due(1, Instant::ZERO + SECOND * 5)),
             (Some(2), Some(2))
         );
+        let mut next = Instant::NEVER;
+        assert_eq!(suspicions.scan(0, Instant::ZERO + SECOND * 5, &mut next), Some(2));
+        assert_eq!(next, Instant::ZERO + SECOND * 9, "the earliest of those that are not due");
         assert_eq!(suspicions.remove(0), Some(NodeId::new(2)), "the last moves into the gap");
         assert_eq!(suspicions.remove(1), None, "the last goes itself");
         assert_eq!(suspicions.iter().map(Suspicion::subject).collect::<Vec<_>>(), [NodeId::new(2)]);

@@ -17,6 +17,7 @@
 //! Rejected: a byte per pair (100 MB that every checkpoint would copy) and a table of differences per observer (four times
 //! slower, and it grows with every change that all have long agreed on).
 
+use super::prefetch;
 use crate::belief::{Belief, Census, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::names::NodeId;
@@ -99,8 +100,19 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         things: impl DoubleEndedIterator<Item = (NodeId, U)>,
         test: impl Fn(T, U) -> bool,
     ) -> u32 {
-        let seen = self.seen_by(observer);
-        things.rfold(0, |bits, (subject, thing)| bits << 1 | u32::from(test(seen(subject), thing)))
+        let add = |bits: u32, belief, thing| 2 * bits + u32::from(test(belief, thing));
+        if self.apart[observer.index()].is_some() {
+            return things.rfold(0, |bits, (subject, thing)| add(bits, self.get(observer, subject), thing));
+        }
+        let rows = &self.rows[..];
+        things.rfold(0, |bits, (subject, thing)| add(bits, rows[subject.index()].of(observer), thing))
+    }
+
+    /// Prefetches what `observer` believes of up to 32 subjects.
+    #[inline(always)]
+    pub(crate) fn prefetch(&self, observer: NodeId, subjects: impl Iterator<Item = NodeId>) {
+        let cells = subjects.filter_map(|subject| self.rows[subject.index()].cells.get(observer.index()));
+        prefetch::scattered(cells, |cell| (*cell).into());
     }
 
     /// Lets `observer` believe `belief` of `subject`.
@@ -111,11 +123,11 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
     }
 
     /// Writes a belief down, uncounted; the answer is what it replaces.
-    #[inline]
+    #[inline(always)]
     fn put(&mut self, observer: NodeId, subject: NodeId, belief: T) -> T {
         if let Some(own) = &mut self.apart[observer.index()] {
             if own.is_empty() {
-                *own = vec![T::default(); self.baseline.len()].into_boxed_slice();
+                *own = filled(T::default(), self.baseline.len());
             }
             return std::mem::replace(&mut own[subject.index()], belief);
         }
@@ -124,7 +136,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
             if belief == row.candidate {
                 return belief;
             }
-            (row.cells, row.holders) = (vec![row.candidate; self.apart.len()].into(), self.together);
+            (row.cells, row.holders) = (filled(row.candidate, self.apart.len()), self.together);
         }
         let held = std::mem::replace(&mut row.cells[observer.index()], belief);
         row.count(held, belief, &self.apart);
@@ -229,6 +241,11 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         self.rows.iter().for_each(|row| add(&row.cells));
         self.apart.iter().flatten().for_each(|own| add(own));
     }
+}
+
+#[cold]
+fn filled<T: Copy>(value: T, len: usize) -> Box<[T]> {
+    vec![value; len].into()
 }
 
 impl<T: Copy + Eq> Row<T> {

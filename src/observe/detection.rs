@@ -66,6 +66,12 @@ impl Detection {
         if pairs == 0 { 1.0 } else { f64::from(noticed) / f64::from(pairs) }
     }
 
+    /// Whether the node has crashed and not returned.
+    #[inline]
+    pub(crate) fn is_down(&self, node: NodeId) -> bool {
+        self.lasting.get(node.index()).is_some_and(Option::is_some)
+    }
+
     /// A node crashes.
     pub fn crashed(&mut self, node: NodeId, at: Instant) {
         self.lasting.resize(self.lasting.len().max(node.index() + 1), None);

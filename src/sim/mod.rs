@@ -18,6 +18,7 @@ pub mod machine;
 pub mod network;
 mod obey;
 mod old_news;
+mod prefetch;
 pub mod queue;
 pub mod scenario;
 mod selection;
@@ -104,6 +105,8 @@ pub struct Simulation<P: Protocol, O: Observer> {
     weight: u64,
     /// The slot of the queue that [`warm`](Self::warm) has looked at.
     warmed: u64,
+    /// How many of the next events [`prefetch`](Self::prefetch) has looked at.
+    prefetched: usize,
     /// Letters that arrive in this very instant, under a round clock.
     instant: VecDeque<u32>,
     /// Nodes in whose next news a bit will flip.
@@ -257,6 +260,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             last_event: u64::MAX,
             weight: 0,
             warmed: u64::MAX,
+            prefetched: 0,
             instant: VecDeque::new(),
             corrupting: Vec::new(),
             commands,
@@ -361,7 +365,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     fn next_event(&mut self, until: Instant) -> bool {
         let Some((at, happening)) = self.queue.pop(until) else { return false };
         self.pass(at);
-        if self.queue.slot() != self.warmed {
+        if self.has_large_tables() {
+            self.prefetch();
+        } else if self.queue.slot() != self.warmed {
             self.warm();
         }
         match happening {

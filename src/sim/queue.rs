@@ -152,6 +152,12 @@ impl<T: Copy + Default> Queue<T> {
         self.due.added()
     }
 
+    /// Returns the events that are left of the current slot, in order.
+    #[inline]
+    pub(super) fn remaining(&self) -> impl Iterator<Item = &T> {
+        self.due.iter().map(|(_, item)| item)
+    }
+
     /// Every event that waits, in no order.
     #[inline(never)]
     pub fn each(&self, visit: &mut dyn FnMut(Instant, &T)) {

@@ -76,9 +76,11 @@ impl<T: Copy> Slot<T> {
         self.events.iter().map(|(item, _)| item)
     }
 
-    /// All that are left, each with its microsecond.
+    /// All that are left, in order, each with its microsecond.
+    #[inline]
     pub fn iter(&self) -> impl Iterator<Item = (usize, &T)> {
-        (0..MICROS).filter(|micro| self.micros[micro / 64] >> (micro % 64) & 1 == 1).flat_map(move |micro| {
+        let micros = set_bits(self.words).flat_map(|word| set_bits(self.micros[word]).map(move |bit| 64 * word + bit));
+        micros.flat_map(move |micro| {
             let (first, last) = self.ends[micro];
             let next = move |place: &u32| (*place != last).then(|| self.events[*place as usize].1);
             std::iter::successors(Some(first), next).map(move |place| (micro, &self.events[place as usize].0))
@@ -89,4 +91,11 @@ impl<T: Copy> Slot<T> {
     pub fn size(&self) -> usize {
         size_of_val(&*self.ends) + size_of_val(&*self.events)
     }
+}
+
+/// Returns the positions of the set bits, lowest first.
+#[inline]
+fn set_bits(bits: u64) -> impl Iterator<Item = usize> {
+    let rests = std::iter::successors(Some(bits), |rest| Some(rest & rest.wrapping_sub(1)));
+    rests.take_while(|rest| *rest != 0).map(|rest| rest.trailing_zeros() as usize)
 }

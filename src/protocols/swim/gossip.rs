@@ -23,6 +23,7 @@ impl Swim {
         if !self.config.gossip || !has_news {
             return;
         }
+        node.facts.prefetch_header();
         for target in self.choose_listeners(node, ctx) {
             let packet = self.pack(node, ctx, Body::Gossip);
             if packet.is_idle() && !node.carries {
@@ -120,6 +121,7 @@ impl Swim {
     /// A user's broadcast, from here.
     pub(super) fn broadcast(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update) {
         self.take_up(node, ctx, update, NodeId::NOBODY, Means::Own);
+        node.broadcasts.flush();
     }
 
     /// Users' broadcasts, from `from`.
@@ -131,16 +133,21 @@ impl Swim {
                 ctx.knew_it();
             }
         }
+        node.broadcasts.flush();
     }
 
-    /// Takes a broadcast over if it is new, and passes it on.
+    /// Takes a broadcast over if it is new, and passes it on. The caller flushes the queue.
     fn take_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means) -> bool {
         let Some(replaced) = node.heard.take(&Told::from(update), Keys::ONE, 0, ()) else { return false };
-        let spreading = node.broadcasts.len();
-        node.broadcasts.push(Broadcast { update, bytes: EVENT + self.config.payload_bytes });
-        if node.broadcasts.len() > spreading {
+        // A writer's first broadcast replaces nothing, so the queue need not be searched.
+        let is_first = replaced.version() == 0;
+        if !is_first {
+            node.broadcasts.flush();
+        }
+        if is_first || node.broadcasts.iter().all(|sent| sent.update.subject != update.subject) {
             ctx.note(Note::Spreading(true));
         }
+        node.broadcasts.push_lazily(Broadcast { update, bytes: EVENT + self.config.payload_bytes });
         ctx.note(Note::Learned { update, held: replaced.version(), from, means });
         true
     }

@@ -11,13 +11,18 @@
 use super::message::Fact;
 use super::standing::{Standing, State};
 use super::{Ctx, Node, Swim, Timer, standing};
+use crate::kit::prefetch;
 use crate::kit::snug::{give_back, make_room};
 use crate::kit::suspicion::{Accusation, Suspicion};
 use crate::protocol::{NodeId, Note};
 use crate::time::{Duration, Instant};
+use std::hint::black_box;
 
 /// By how much a timer may ring before its time on a clock that drifts.
 const ROUNDING: Duration = Duration::from_millis(1);
+
+/// The number of facts that are screened together, one bit each.
+const BATCH: usize = u32::BITS as usize;
 
 /// Who is gone, and since when, in whole milliseconds: small, for there are millions. The count starts over after fifty days.
 #[derive(Clone, Copy, Debug)]
@@ -57,16 +62,30 @@ impl Swim {
     /// News of members, of which most is old.
     #[inline]
     pub(super) fn learn_all(&self, node: &mut Node, ctx: &mut Ctx<'_>, facts: &[Fact]) {
-        for facts in facts.chunks(u32::BITS as usize) {
-            let told = facts.iter().map(|fact| (fact.subject(), fact.standing()));
-            let mut news = ctx.commons.which(ctx.me, told, Standing::may_yield_to);
-            while news > 0 {
-                let fact = facts[news.trailing_zeros() as usize];
-                if !is_repeated(node, standing(ctx, fact.subject()), fact) {
-                    self.learn(node, ctx, fact);
-                }
-                news &= news - 1;
+        for facts in facts.chunks(BATCH) {
+            let prefetches = self.is_large() && facts.len() > 2;
+            if prefetches {
+                prefetch_node(node);
+                ctx.commons.prefetch(ctx.me, facts.iter().map(Fact::subject));
+                node.facts.prefetch_tail();
             }
+            let mut held = [Standing::UNKNOWN; BATCH];
+            let told = facts.iter().zip(&mut held).map(|(fact, held)| (fact.subject(), (fact.standing(), held)));
+            let mut news = ctx.commons.which(ctx.me, told, |standing, (told, held)| {
+                *held = standing;
+                standing.may_yield_to(told)
+            });
+            if prefetches && news != 0 {
+                let burials = set_bits(news).filter(|index| facts[*index].standing().is_gone()).count();
+                node.suspicions.prefetch(set_bits(news).map(|index| held[index].place()));
+                // Each burial moves the last suspicion, which changes the standing of its subject.
+                node.suspicions.last_subjects(burials).for_each(|subject| _ = black_box(standing(ctx, subject)));
+            }
+            // Repetitions are unpredictable, so they are filtered out without branching.
+            for index in set_bits(news) {
+                news ^= u32::from(is_repeated(node, held[index], facts[index])) << index;
+            }
+            set_bits(news).for_each(|index| self.learn(node, ctx, facts[index]));
         }
     }
 
@@ -125,7 +144,7 @@ impl Swim {
             let condemned = Standing::new(State::Condemned, held.incarnation());
             ctx.commons.set(ctx.me, fact.subject(), condemned.with_place(held.place()));
         }
-        node.facts.push(fact);
+        node.facts.push_lazily(fact);
         set_alarm(node, ctx, deadline);
     }
 
@@ -140,9 +159,10 @@ impl Swim {
     }
 
     /// Takes news over and passes it on.
+    #[inline(always)]
     fn believe(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
         ctx.commons.set(ctx.me, fact.subject(), fact.standing());
-        node.facts.push(fact);
+        node.facts.push_lazily(fact);
         let belief = fact.standing().belief();
         if belief != held.belief() {
             let source = if fact.source() == ctx.me { NodeId::NOBODY } else { fact.source() };
@@ -155,14 +175,14 @@ impl Swim {
         node.incarnation = node.incarnation.max(accused) + 1;
         ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
         node.health.worsen(1);
-        node.facts.push(Fact::alive(ctx.me, node.incarnation, &self.config.format));
+        node.facts.push_lazily(Fact::alive(ctx.me, node.incarnation, &self.config.format));
     }
 
     /// A process that has just started knows itself, at incarnation 1, and nobody else.
     pub(super) fn introduce(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.members = 1;
         ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
-        node.facts.push(Fact::alive(ctx.me, node.incarnation, &self.config.format));
+        node.facts.push_lazily(Fact::alive(ctx.me, node.incarnation, &self.config.format));
     }
 
     /// The alarm rings: who has not refuted in time is dead.
@@ -172,17 +192,23 @@ impl Swim {
         }
         let now = ctx.steady.max(node.alarm);
         node.alarm = Instant::NEVER;
-        let mut place = 0;
-        while let Some(due) = node.suspicions.due(place, now) {
+        let (mut place, mut next) = (0, Instant::NEVER);
+        if self.is_large() {
+            prefetch_node(node);
+            node.suspicions.prefetch_last(usize::MAX);
+        }
+        while let Some(due) = node.suspicions.scan(place, now, &mut next) {
             // Another moves into the place of one who is buried.
             place = due;
             let subject = node.suspicions.subject(due);
+            if self.is_large() {
+                node.facts.prefetch_tail();
+                black_box(node.suspicions.last_subjects(1).next().map(|moved| standing(ctx, moved)));
+            }
             let held = standing(ctx, subject);
             self.bury(node, ctx, Fact::dead(subject, held.incarnation(), ctx.me, &self.config.format), held);
         }
-        if let Some(deadline) = node.suspicions.next_deadline() {
-            set_alarm(node, ctx, deadline);
-        }
+        set_alarm(node, ctx, next);
     }
 
     /// Erases those that have been gone for long, so that nobody gossips to them or counts them any more.
@@ -197,11 +223,30 @@ impl Swim {
     }
 }
 
+/// Prefetches the lists that any news adds to, as far as the node itself points to them.
+#[inline(always)]
+fn prefetch_node(node: &Node) {
+    node.facts.prefetch_header();
+    prefetch::item(node.graves.last(), |grave| grave.since_ms);
+    // Burials take suspicions from the end.
+    node.suspicions.prefetch_last(if node.graves.is_empty() { 1 } else { 12 });
+}
+
 /// Whether this very accusation has been counted, as most have that may be news.
 #[inline(always)]
-fn is_repeated(node: &mut Node, held: Standing, fact: Fact) -> bool {
-    let is_held = held.code() == fact.standing().code() && held.is_suspect();
-    is_held && node.suspicions.at_mut(held.place()).has_heard(fact.source())
+fn is_repeated(node: &Node, held: Standing, fact: Fact) -> bool {
+    let is_held = (held.code() == fact.standing().code()) & held.is_suspect();
+    is_held & node.suspicions.get(held.place()).is_some_and(|suspicion| suspicion.has_heard(fact.source()))
+}
+
+/// Returns the positions of the set bits, lowest first.
+#[inline(always)]
+fn set_bits(mut bits: u32) -> impl Iterator<Item = usize> {
+    std::iter::from_fn(move || {
+        let position = (bits > 0).then(|| bits.trailing_zeros() as usize)?;
+        bits &= bits - 1;
+        Some(position)
+    })
 }
 
 /// Ends a suspicion, whatever came of it. Another may move into its place.

@@ -101,7 +101,7 @@ impl Swim {
         }
         node.leaving = true;
         ctx.commons.set(ctx.me, ctx.me, Standing::new(State::Left, node.incarnation));
-        node.facts.push(Fact::dead(ctx.me, node.incarnation, ctx.me, &self.config.format));
+        node.facts.push_lazily(Fact::dead(ctx.me, node.incarnation, ctx.me, &self.config.format));
         ctx.set_timer(GOODBYE, Timer::Quit);
     }
 

@@ -108,11 +108,6 @@ pub struct Node {
     health: Awareness,
     /// The order in which it probes.
     order: Deck,
-    suspicions: Suspicions,
-    /// When the timer for suspicions rings.
-    alarm: Instant,
-    /// The dead and those who left, in order of time, until they are erased.
-    graves: Vec<Grave>,
     /// Its own incarnation: what it says of itself beats what others said at a lower one.
     incarnation: u32,
     /// The one that it was told to join through, if it was told.
@@ -130,6 +125,12 @@ pub struct Node {
     heard: Table<()>,
     /// Probes that only TCP answered: the network drops datagrams.
     tcp_only: u32,
+    /// When the timer for suspicions rings. This field and the next two come last, because the simulation prefetches
+    /// both ends of a node.
+    alarm: Instant,
+    suspicions: Suspicions,
+    /// The dead and those who left, in order of time, until they are erased.
+    graves: Vec<Grave>,
 }
 
 /// What timers say.
@@ -412,6 +413,12 @@ impl Swim {
     pub fn found(&self, commons: &mut Views<Standing>) {
         let everybody = if self.config.formed { Standing::alive(1) } else { Standing::UNKNOWN };
         commons.found(self.config.nodes, self.config.present, everybody);
+    }
+
+    /// Whether the members' tables outgrow the cache during a mass failure, so that prefetching pays.
+    #[inline]
+    fn is_large(&self) -> bool {
+        self.config.nodes > 2_000
     }
 
     /// Sets a timer that repeats for the first time: at any moment of its period. memberlist means to do so with all its tickers,

@@ -78,20 +78,17 @@ impl Standing {
     #[inline]
     pub fn yields_to(self, news: Self) -> bool {
         let (held, told) = (self.incarnation(), news.incarnation());
-        match news.state() {
-            Some(State::Alive) => told > held,
-            Some(State::Suspect | State::Condemned) => {
-                told >= held && matches!(self.state(), Some(State::Alive | State::Suspect))
-            }
-            Some(State::Dead | State::Left) => told >= held && self != Self::UNKNOWN && !self.is_gone(),
-            None => false,
+        if news.state_bits() == State::Alive as u16 {
+            return told > held;
         }
+        let last_to_yield = if news.is_gone() { State::Condemned } else { State::Suspect };
+        (told >= held) & (self.code != Self::UNKNOWN.code) & (self.state_bits() <= last_to_yield as u16)
     }
 
     /// True wherever [`yields_to`](Self::yields_to) is, and seldom else; a single comparison, since codes are in the order of precedence.
     #[inline]
     pub fn may_yield_to(self, news: Self) -> bool {
-        let confirms = news.code % (1 << STATE_BITS) == State::Suspect as u16;
+        let confirms = news.state_bits() == State::Suspect as u16;
         news.code + u16::from(confirms) > self.code
     }
 
@@ -101,7 +98,7 @@ impl Standing {
         if self.code == Self::UNKNOWN.code {
             return None;
         }
-        Some(match self.code & ((1 << STATE_BITS) - 1) {
+        Some(match self.state_bits() {
             0 => State::Alive,
             1 => State::Suspect,
             2 => State::Condemned,
@@ -124,30 +121,33 @@ impl Standing {
     /// Whether it is known, and not suspected, dead or gone.
     #[inline]
     pub fn is_alive(self) -> bool {
-        self.state() == Some(State::Alive)
+        (self.state_bits() == State::Alive as u16) & (self.code != Self::UNKNOWN.code)
     }
 
     /// Whether it is suspected.
     #[inline]
     pub fn is_suspect(self) -> bool {
-        matches!(self.state(), Some(State::Suspect | State::Condemned))
+        (State::Suspect as u16..=State::Condemned as u16).contains(&self.state_bits())
     }
 
     /// Whether it is dead or has left.
     #[inline]
     pub fn is_gone(self) -> bool {
-        matches!(self.state(), Some(State::Dead | State::Left))
+        self.state_bits() >= State::Dead as u16
+    }
+
+    /// Returns the [`State`] as a number, which is that of `Alive` for an unknown member. Comparing it needs no branch.
+    #[inline]
+    fn state_bits(self) -> u16 {
+        self.code % (1 << STATE_BITS)
     }
 
     /// The same in the words that all protocols share.
+    #[inline]
     pub fn belief(self) -> Belief {
-        match self.state() {
-            None => Belief::Unknown,
-            Some(State::Alive) => Belief::Alive,
-            Some(State::Suspect | State::Condemned) => Belief::Suspect,
-            Some(State::Dead) => Belief::Dead,
-            Some(State::Left) => Belief::Left,
-        }
+        use Belief::*;
+        const BY_STATE: [Belief; 1 << STATE_BITS] = [Alive, Suspect, Suspect, Dead, Left, Left, Left, Left];
+        if self.code == Self::UNKNOWN.code { Unknown } else { BY_STATE[usize::from(self.state_bits())] }
     }
 }
 

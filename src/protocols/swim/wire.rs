@@ -62,20 +62,24 @@ impl Format {
     }
 
     /// Returns the size of a message without piggybacked updates.
-    #[inline]
+    #[inline(always)]
     pub fn body_bytes(&self, body: &Body) -> u32 {
         let names = match body {
             Body::Ping { .. } | Body::StreamPing { .. } | Body::IndirectPing { .. } => 2,
-            Body::Sync(members) | Body::SyncReply(members) => {
-                let known = members.iter().filter(|standing| **standing != Standing::UNKNOWN).count() as u32;
-                if self.compression {
-                    return COMPRESSION_HEADER + self.members().bytes(known);
-                }
-                known
-            }
+            Body::Sync(members) | Body::SyncReply(members) => return self.state_bytes(body, members),
             _ => 0,
         };
         body.bytes(self.metadata_bytes) + names * self.name_bytes - names * NAME
+    }
+
+    /// Returns the size of a push/pull that lists these members.
+    #[inline(never)]
+    fn state_bytes(&self, body: &Body, members: &[Standing]) -> u32 {
+        let known = members.iter().map(|standing| u32::from(standing.code() != Standing::UNKNOWN.code())).sum();
+        if self.compression {
+            return COMPRESSION_HEADER + self.members().bytes(known);
+        }
+        body.bytes(self.metadata_bytes) + known * self.name_bytes - known * NAME
     }
 
     fn members(&self) -> &CompressedList {
