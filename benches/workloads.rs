@@ -54,7 +54,7 @@ pub const WORKLOADS: &[Workload] = &[
     events("W3 recorded", 10_000, Some(4.0), timers::<Recorder, WHOLE>),
     events("W3 recorded", 100_000, Some(4.0), timers::<Recorder, WHOLE>),
     events("W3 played", 10_000, None, timers::<Recorder, SLICE>),
-    members("W4 bare", 1_000, Some(5.0), swim::<Bare>),
+    members("W4 bare", 1_000, Some(3.5), swim::<Bare>),
     members("W4 bare", 10_000, Some(5.0), swim::<Bare>),
     members("W4 recorded", 1_000, None, swim::<Recorder>),
     members("W4 recorded", 10_000, None, swim::<Recorder>),
