@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import splitVote from '../../www/lessons/course/two-masters-die.js';
+import { BADGE } from '../../www/stage/visual-language.js';
 import { layOut } from '../../www/views/sequence-layout.js';
 import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
 import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
@@ -98,7 +99,7 @@ test('nodes that restart at the same time share a row', async () => {
   const spec = { kind, nodes: [3, 4], since: 0, until: 3e6, messageKinds: [], hide: ['verdict', 'counter'] };
   const drawn = await view(source, spec);
   assert.deepEqual(drawn.all(/data-event="(crash|restart)"/g), ['crash', 'crash', 'restart']);
-  assert.ok(drawn.texts.includes('3 restarts, 4 restarts'));
+  assert.ok(drawn.texts.includes('node 3 restarts, node 4 restarts'));
 });
 
 test('a neutral diagram names messages without what they carried', async () => {
@@ -107,4 +108,33 @@ test('a neutral diagram names messages without what they carried', async () => {
   const drawn = await view(source, { kind, neutral: true });
   assert.ok(drawn.texts.includes('update'));
   assert.doesNotMatch(drawn.markup, /fill="var\(--knows\)"/);
+});
+
+test('messages sent in one go start at one point, and rows name their node', async () => {
+  const source = traced('protocol swim; nodes 5; set tcp-fallback false; at 2s kill 3', 12);
+  const { accuser } = source.engine.detection().cases[0];
+  const drawn = await view(source, { kind, why: { node: accuser }, noAnswer: true, nodeLabels: { 3: 'victim' } });
+  const requests = drawn.markup.split('data-message=').filter((part) => part.startsWith('"indirect-ping"'));
+  const [, start] = /d="(M[\d.]+ [\d.]+)L/.exec(requests[0]);
+  assert.ok(requests.length > 1 && requests.every((part) => part.includes(`d="${start}L`)));
+  for (const text of ['node 3 crashes', 'ping (no answer)', 'victim']) assert.ok(drawn.texts.includes(text), text);
+});
+
+test('a refuted suspicion can be drawn as a timer that is stopped', async () => {
+  const source = traced('protocol swim; nodes 4; at 1s freeze 3; at 5s thaw 3', 7);
+  const spec = { kind, nodes: [1, 2, 3, 4], since: 0, until: 7e6, messageKinds: [] };
+  const isStopped = (text) => text === 'timer stopped';
+  assert.ok((await view(source, { ...spec, stoppedTimers: true })).texts.some(isStopped));
+  assert.ok(!(await view(source, spec)).texts.some(isStopped));
+});
+
+test('the views beside a diagram can flag a value, and leave out a chart’s lanes', async () => {
+  const source = traced('protocol heartbeat; nodes 3', 5);
+  const chart = { kind: 'chart', gauge: 'detector', observer: 1, subject: 3 };
+  assert.ok((await view(source, chart)).texts.includes('running'));
+  assert.ok(!(await view(source, { ...chart, lanes: false })).texts.includes('running'));
+  const cards = { kind: 'state', nodes: [1] };
+  const fill = `fill="var(--${BADGE.fill})"`;
+  assert.ok((await view(source, { ...cards, alerts: ['alive'] })).markup.includes(fill));
+  assert.ok(!(await view(source, cards)).markup.includes(fill));
 });

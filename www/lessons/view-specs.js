@@ -16,6 +16,7 @@ export function resolveSpec({ since, until, title, merge, plot, origin, spans, .
     origin: origin && take[origin].from,
     spans: spans?.map((span) => ({ ...span, label: track.label(span.label) })),
     messageLabels: labeled(rest.messageLabels),
+    nodeLabels: labeled(/** @type {Record<string, string> | undefined} */ (rest.nodeLabels)),
     rowLabels: labeled(rest.rowLabels),
     cardLabels: labeled(rest.cardLabels),
     title: title && track.label(title),

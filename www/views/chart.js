@@ -134,7 +134,7 @@ export const chartView = {
     const { width, height, peers = [] } = canvas;
     const plot = plotOf(gauge, spec, /** @type {Gauge[]} */ (peers));
     const head = heading(spec.title ?? plot.title, width);
-    const hasLanes = gauge.truth.length > 0 && height >= MIN_HEIGHT_FOR_LANES;
+    const hasLanes = spec.lanes !== false && gauge.truth.length > 0 && height >= MIN_HEIGHT_FOR_LANES;
     const lanes = hasLanes ? [drawTruthLane, ...(gauge.ticks.length > 0 ? [drawHeartbeatLane] : [])] : [];
     const left = hasLanes && gauge.observer > 0 && width >= MIN_WIDTH_FOR_NODES ? NODES_WIDTH : 0;
     const top = head.height + lanes.length * LANE;

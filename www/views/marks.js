@@ -25,6 +25,13 @@ export const arrowLabelStyle = (variant) => ({
   weight: ARROWS[variant].weight,
 });
 
+/** @param {ArrowVariant} variant */
+export const lineStyle = (variant) => ({
+  color: arrowColor(variant),
+  width: ARROWS[variant].width * ARROW_SCALE,
+  dash: ARROWS[variant].dashes.join(' ') || undefined,
+});
+
 /**
  * A message. A lost one ends at a bar, which is drawn at `to`.
  * @param {Point} from
@@ -33,13 +40,12 @@ export const arrowLabelStyle = (variant) => ({
  * @param {Point} [via] The control point of a curve.
  */
 export function message(from, to, variant, via = from) {
-  const { width, head, dashes } = ARROWS[variant];
   const isLost = variant === 'lost';
   const tip = isLost ? toward(to, via, LOST_BAR.gap * ARROW_SCALE) : to;
   const along = toward({ x: 0, y: 0 }, { x: to.x - via.x, y: to.y - via.y }, (LOST_BAR.length * ARROW_SCALE) / 2);
   const bar = `M${to.x - along.y} ${to.y + along.x}l${2 * along.y} ${-2 * along.x}`;
-  const style = { color: arrowColor(variant), width: width * ARROW_SCALE, length: head * ARROW_SCALE, via };
-  return svg`<g data-arrow=${variant}>${arrow(from, tip, { ...style, dash: dashes.join(' ') || undefined })}
+  const style = { ...lineStyle(variant), length: ARROWS[variant].head * ARROW_SCALE, via };
+  return svg`<g data-arrow=${variant}>${arrow(from, tip, style)}
     ${isLost ? path(bar, { color: `var(--${LOST_BAR.color})`, width: LOST_BAR.width * ARROW_SCALE }) : nothing}</g>`;
 }
 

@@ -46,6 +46,8 @@ export interface Item {
   /** The user's own text: do not translate it. */
   literal: boolean;
   status: Status;
+  /** Set by the State view, for a value in its `alerts`. */
+  alert?: boolean;
 }
 
 export interface Row {

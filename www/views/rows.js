@@ -94,6 +94,7 @@ export function chip(text, status, size, maxWidth, style = STATUS_STYLE[status])
  */
 function itemChip({ section, local }, item, size, maxWidth) {
   const { text, status } = item;
+  if (item.alert) return chip(itemText(item), status, size, maxWidth, BADGE_STYLE);
   if (section === 'members' && (text === 'suspect' || text === 'dead')) {
     const style = { ...BADGE_STYLE, struck: status === 'stale' };
     return chip(`${BADGE.symbols[text]} ${itemText(item)}`, status, size, maxWidth, style);

@@ -12,6 +12,7 @@ import { FONT, textWidth, truncate } from './text.js';
 /**
  * @typedef {object} Diagram
  * @property {SequenceData} data
+ * @property {import('./trace.js').SequenceSpec} spec
  * @property {import('./sequence-layout.js').Layout} layout
  * @property {(node: number) => number} x
  * @property {(event: LinkedEvent) => number} y
@@ -74,7 +75,7 @@ export function lifeline(diagram, nodes) {
  * @param {Diagram} diagram
  */
 export function heads(diagram) {
-  const { data, layout, x, top } = diagram;
+  const { data, spec, layout, x, top, size } = diagram;
   const y = top - HEAD_RADIUS - 1;
   const claim = data.explanation?.claim;
   const discs = layout.columns.flatMap(([node, other]) => {
@@ -82,11 +83,15 @@ export function heads(diagram) {
     const isOfValue = claim?.about.value !== undefined && claim.node === node;
     const hasLatest = isOfValue ? !claim.stale : data.hasUpdate && (data.states[node - 1] & NODE.KNOWS) !== 0;
     const radius = Math.max(HEAD_RADIUS, textWidth(String(node)) / 1.75);
-    return disc({ x: x(node), y }, radius, {
-      node,
-      truth: truthOf(diagram, node),
-      status: hasLatest ? 'current' : 'neutral',
-    });
+    const role = spec.nodeLabels?.[node];
+    return [
+      disc({ x: x(node), y }, radius, {
+        node,
+        truth: truthOf(diagram, node),
+        status: hasLatest ? 'current' : 'neutral',
+      }),
+      role ? label(x(node) - radius - 8, y, role, { size, weight: 600, anchor: 'end' }) : nothing,
+    ];
   });
   const shared = layout.columns.filter((nodes) => nodes.length > 1).map(([node]) => x(node));
   if (shared.length === 0) return discs;
@@ -109,6 +114,7 @@ function waitLabel({ x, y, width, size, gutter, stretch }, { from, to, labeled }
   const half = textWidth(text, size) / 2;
   const fitsRight = x(to.node) + 21 + 2 * half < width;
   const center = fitsRight ? x(to.node) + 21 + half : Math.max(half, x(to.node) - 21 - half);
+  if (to.belief === 'alive') return { text, x: center, y: (y(from) + y(to)) / 2 };
   return { text, x: center, y: y(to) - PITCH * stretch * (gutter ? 0.9 : 1.9) };
 }
 

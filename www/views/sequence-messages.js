@@ -2,7 +2,7 @@
 import { NODE, sameMessage } from '../engine/frame.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { boxAround, isClear, textBox } from './boxes.js';
-import { arrowLabelStyle, message as drawMessage } from './marks.js';
+import { arrowLabelStyle, message as drawMessage, lineStyle } from './marks.js';
 import { SLOPE } from './sequence-layout.js';
 import { margin, markBox, nodeTag, occupiedBoxes } from './sequence-marks.js';
 import { messageLabel, messageName, messageText } from './sequence-text.js';
@@ -12,12 +12,15 @@ import { textWidth } from './text.js';
 /** @import { Diagram } from './sequence-marks.js' */
 /** @import { Box, Point } from './shapes.js' */
 /** @import { Delivery, LinkedEvent, SequenceData } from './trace.js' */
-/** @typedef {{ center: Point, box: Box, isFull: boolean }} Place `isFull`: there is room for more than the name. */
+/** @typedef {Parameters<typeof messageLabel>[2]} Detail */
+/** @typedef {{ center: Point, box: Box, detail: Detail }} Place Without `detail`, there is room only for the name. */
 
 const MAX_FONT = 26;
 const MIN_LENGTH = 36;
 /** A label tries places this far apart along its arrow. */
 const SLIDE = 12;
+/** How far from its lifeline a message that fans out reaches its own height. */
+const FAN_WIDTH = 36;
 
 /** @param {Delivery} delivery */
 const hasFailed = (delivery) => delivery !== 'pending' && delivery !== 'delivered';
@@ -45,6 +48,21 @@ export function variantAt(send, { states }, clock) {
 }
 
 /**
+ * The first of the messages that a node sent in one go. In a fixed diagram, they all start where this one does.
+ * @param {Diagram} diagram
+ * @param {LinkedEvent} send
+ */
+function firstSibling({ layout, live }, send) {
+  if (live || layout.columns[layout.columnOf.get(send.node) ?? 0].length > 1) return send;
+  const { node, at, cause } = send;
+  return (
+    [...layout.y.keys()].find(
+      (other) => other.message && other.node === node && other.at === at && other.cause === cause,
+    ) ?? send
+  );
+}
+
+/**
  * Returns the points on both lifelines, and where the arrow stops once it is complete.
  * @param {Diagram} diagram
  * @param {LinkedEvent} send
@@ -52,14 +70,19 @@ export function variantAt(send, { states }, clock) {
 function endsOf(diagram, send) {
   const { layout, x, y, stretch, spacing } = diagram;
   const { arrival, peer } = send;
-  const from = { x: x(send.node), y: y(send) };
+  const origin = { x: x(send.node), y: y(firstSibling(diagram, send)) };
+  const bend = origin.y < y(send) ? Math.sign(x(peer) - origin.x) * Math.min(FAN_WIDTH, spacing / 3) : 0;
+  const from = { x: origin.x + bend, y: y(send) };
+  // A message to a paused node arrives at once, and waits there.
+  const waits = layout.rows.some(({ kind, node, at }) => kind === 'resume' && node === peer && at === arrival?.at);
+  const landing = arrival && layout.y.has(arrival) && !waits ? y(arrival) : from.y + SLOPE * stretch;
   // Two nodes on one shared lifeline: the receiver is drawn beside it.
   const aside = x(peer) === from.x ? spacing * (layout.columnOf.get(peer) === 0 ? 0.7 : -0.7) : 0;
-  const to = { x: x(peer) + aside, y: arrival && layout.y.has(arrival) ? y(arrival) : from.y + SLOPE * stretch };
-  const hasDot = layout.rows.some(({ cause }) => cause && cause === arrival);
+  const to = { x: x(peer) + aside, y: landing };
+  const hasDot = !waits && layout.rows.some(({ cause }) => cause && cause === arrival);
   const gap = hasFailed(send.message?.delivery ?? 'pending') ? 12 : hasDot ? 10 : 0;
   const length = Math.hypot(to.x - from.x, to.y - from.y) - margin(diagram, peer) - gap;
-  return { from, to, length, tip: toward(from, to, length) };
+  return { origin, from, to, length, tip: toward(from, to, length) };
 }
 
 /**
@@ -109,9 +132,21 @@ export function placeLabels(diagram) {
   ]);
   /** @type {Map<LinkedEvent, Place>} */
   const places = new Map();
-  for (const isFull of [false, true]) {
+  const { noAnswer } = diagram.spec;
+  const counters = diagram.spec.counters || undefined;
+  const longer = diagram.live
+    ? []
+    : [
+        { noAnswer, counters },
+        { noAnswer, counters, noun: true },
+      ];
+  for (const detail of [undefined, { noAnswer, counters: counters && !diagram.live ? false : undefined }, ...longer]) {
     for (const { send, ends } of arrows) {
-      const text = isFull ? messageLabel(send, send.message?.delivery ?? 'pending') : messageName(send);
+      const text = detail ? messageLabel(send, send.message?.delivery ?? 'pending', detail) : messageName(send);
+      // These additions are made only where they fit above the arrow.
+      const isOptional =
+        longer.some((one) => one === detail) || (detail?.noAnswer && send.message?.delivery === 'down');
+      if (isOptional && textWidth(text, size) > Math.abs(ends.to.x - ends.from.x) - 24) continue;
       const old = places.get(send)?.box;
       const near = [...taken].filter(
         (box) => box !== old && box.y < ends.to.y + size && box.y + box.height > ends.from.y - 2 * size,
@@ -122,7 +157,7 @@ export function placeLabels(diagram) {
       if (old) taken.delete(old);
       const box = textBox(center, text, size);
       taken.add(box);
-      places.set(send, { center, box, isFull });
+      places.set(send, { center, box, detail });
     }
   }
   return places;
@@ -139,10 +174,10 @@ export function messageArrow(diagram, send, place) {
   if (!message) return nothing;
   const delivery = deliveryAt(send, clock);
   const variant = variantAt(send, data, clock);
-  const { from, to, length } = endsOf(diagram, send);
+  const { origin, from, to, length } = endsOf(diagram, send);
   const share = variant === 'lost' || clock >= message.due ? 1 : (clock - at) / (message.due - at);
   const tip = toward(from, to, Math.max(Math.min(length, MIN_LENGTH), length * share));
-  const text = place?.isFull ? messageLabel(send, delivery) : messageName(send);
+  const text = place?.detail ? messageLabel(send, delivery, place.detail) : messageName(send);
   const style = { ...arrowLabelStyle(variant), size: Math.min(diagram.size, MAX_FONT), halo: true };
   const name = { from: send.node, to: send.peer, kind: message.kind, sent_at: at };
   const select = () => press?.('selectMessage', name);
@@ -157,6 +192,7 @@ export function messageArrow(diagram, send, place) {
     aria-label=${press ? messageText(send, delivery) : nothing} @click=${select} @keydown=${onKey}>
     ${place ? nothing : svg`<title>${messageText(send, delivery)}</title>`}
     ${path(`M${from.x} ${from.y}L${to.x} ${to.y}`, backdrop)}${drawMessage(from, tip, variant)}
+    ${origin.x === from.x ? nothing : path(`M${origin.x} ${origin.y}L${from.x} ${from.y}`, lineStyle(variant))}
     ${place ? label(place.center.x, place.center.y, text, { ...style, anchor: 'middle' }) : nothing}
     ${nodeTag(diagram, send.node, from)}${nodeTag(diagram, send.peer, to)}</g>`;
 }

@@ -66,6 +66,12 @@ export function rowText(event) {
 }
 
 /**
+ * Turns "3 crashes", which can be read as a count, into "node 3 crashes".
+ * @param {string} phrase
+ */
+export const withNoun = (phrase) => (/^\d+ /.test(phrase) ? words.sequence.withNoun(phrase) : phrase);
+
+/**
  * An update is named by its text, which is quoted, or else by its number.
  * @param {string} name
  */
@@ -84,16 +90,22 @@ export function messageName({ label, attempts }) {
  * The name of a message with what it tells its receiver, or with why it failed.
  * @param {LinkedEvent} send
  * @param {import('./trace.js').Delivery} delivery
+ * @param {{ noun?: boolean, counters?: boolean, noAnswer?: boolean }} [options] What a longer label adds.
  */
-export function messageLabel(send, delivery) {
+export function messageLabel(send, delivery, { noun, counters, noAnswer } = {}) {
   const { deliveries, carried } = words.sequence;
   const name = messageName(send);
+  if (delivery === 'down' && noAnswer) return `${name} (${words.sequence.noAnswer})`;
   if (delivery !== 'pending' && delivery !== 'delivered')
     return `${name} (${deliveries[delivery === 'down' ? 'lost' : delivery]})`;
   const { news } = send;
   if (news?.kind === 'learn' || news?.kind === 'write') return `${name}: ${updateText(news.name)}`;
-  if (news?.belief && news.belief !== 'unknown') return `${name}: ${carried[news.belief](news.peer)}`;
-  if (news && isRefutation(news)) return `${name}: ${carried.alive(news.peer)}, ${counterText(news)}`;
+  const belief = news && isRefutation(news) ? 'alive' : news?.belief;
+  if (news && belief && belief !== 'unknown') {
+    const claim = carried[belief](news.peer);
+    const counter = (counters ?? isRefutation(news)) && news.counter ? `, ${counterText(news)}` : '';
+    return `${name}: ${noun ? withNoun(claim) : claim}${counter}`;
+  }
   return news?.counter ? `${name}: ${counterText(news)}` : name;
 }
 
@@ -117,6 +129,7 @@ export function waitText(from, to, clock) {
   // A silence that has only just begun is not worth naming.
   if (from.kind !== 'verdict') return 2 * elapsed < to.at - from.at ? '' : words.sequence.silence(timeText(elapsed));
   const length = timeText(to.at - from.at);
+  if (to.belief === 'alive') return clock < to.at ? words.sequence.suspicionTimer : words.sequence.timerStopped;
   return to.cause?.kind === 'timeout' ? `${translated(to.cause.name)}: ${length}` : words.sequence.later(length);
 }
 

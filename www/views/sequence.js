@@ -2,10 +2,10 @@
 import { svg } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 import { loadSequence } from './sequence-data.js';
-import { layOut } from './sequence-layout.js';
+import { layOut, stoppedTimers } from './sequence-layout.js';
 import { HEAD_RADIUS, heads, leader, lifeline, row, waitBar } from './sequence-marks.js';
 import { deliveryAt, messageArrow, placeLabels } from './sequence-messages.js';
-import { detailText, footnote, isRefutation, messageText, rowText, timeText } from './sequence-text.js';
+import { detailText, footnote, isRefutation, messageText, rowText, timeText, withNoun } from './sequence-text.js';
 import { COLOR, heading, label, NARROW, paragraph, rectangle } from './shapes.js';
 import { FONT, textWidth, truncate, wrap } from './text.js';
 
@@ -18,6 +18,8 @@ const MAX_STRETCH = 2.2;
 const MAX_FONT = 28;
 /** The most of the width that row labels take. */
 const GUTTER_SHARE = 0.44;
+/** The room for a row's time when its label stands above the row. */
+const STACKED_INDENT = 130;
 /** No more of the latest events than this fit on any screen. */
 const MAX_LATEST = 80;
 
@@ -84,13 +86,25 @@ function messageTimes({ layout, y, time }, events) {
 }
 
 /**
+ * Rows say "node 3" rather than "3" if all of them have room for it.
+ * @param {LinkedEvent[]} events
+ * @param {number} width
+ * @returns {(event: LinkedEvent) => string}
+ */
+function wordingFor(events, width) {
+  const hasRoom = events.map(rowText).every((text) => withNoun(text) === text || textWidth(withNoun(text)) <= width);
+  return hasRoom ? (event) => withNoun(rowText(event)) : rowText;
+}
+
+/**
  * Returns a row's label in one or two lines.
  * @param {LinkedEvent} event
  * @param {boolean} counters
  * @param {number} width
+ * @param {(event: LinkedEvent) => string} text
  */
-function linesOf(event, counters, width) {
-  const [first = '', ...rest] = wrap(rowText(event), width);
+function linesOf(event, counters, width, text) {
+  const [first = '', ...rest] = wrap(text(event), width);
   return [first, truncate([...rest, detailText(event, counters)].join(' ').trim(), width)].filter(
     (line, i) => line || i === 0,
   );
@@ -114,12 +128,15 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const counters = spec.counters ?? (data.explanation !== null && data.events.some(isRefutation));
   const widthOfTime = (/** @type {string} */ text) => textWidth(text.replaceAll('1', '0')) + 14;
   const maxLabel = stacked ? Infinity : GUTTER_SHARE * width - widthOfTime(timeText(data.events.at(-1)?.at ?? 0, 2));
+  const text = isWhole ? wordingFor(data.events, Math.min(maxLabel, width - STACKED_INDENT)) : rowText;
   const labels = new Map(
-    data.events.slice(isWhole ? 0 : -MAX_LATEST).map((event) => [event, linesOf(event, counters, maxLabel)]),
+    data.events.slice(isWhole ? 0 : -MAX_LATEST).map((event) => [event, linesOf(event, counters, maxLabel, text)]),
   );
   const detail = (/** @type {LinkedEvent} */ event) => labels.get(event)?.[1] ?? '';
-  const joined = (/** @type {LinkedEvent[]} */ events) => events.map(rowText).join(', ');
-  const fits = (/** @type {LinkedEvent[]} */ events) => textWidth(joined(events)) <= Math.min(maxLabel, width / 2);
+  const maxJoined = Math.min(maxLabel, width / 2);
+  const joined = (/** @type {LinkedEvent[]} */ events) =>
+    [text, rowText].map((say) => events.map(say).join(', ')).find((line) => textWidth(line) <= maxJoined) ?? '';
+  const fits = (/** @type {LinkedEvent[]} */ events) => joined(events) !== '';
   const options = { pinned: data.nodes, maxColumns, stacked, detail, fits, live: !isWhole };
   const place = (/** @type {LinkedEvent[]} */ events) =>
     layOut(events, { ...options, order: nodeOrder(events, data, spec) });
@@ -129,6 +146,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
     count = Math.min(count, data.events.length) - 1;
     layout = place(latest(data.events, count));
   }
+  if (spec.stoppedTimers) layout.waits.push(...stoppedTimers(layout.rows));
   const lines = (/** @type {LinkedEvent} */ event) => {
     const together = layout.together.get(event);
     return together ? [joined(together)] : (labels.get(event) ?? ['']);
@@ -153,6 +171,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const left = gutter + HEAD_RADIUS + 8 + (usable - gaps * spacing) / 2;
   return {
     data,
+    spec: { ...spec, counters },
     layout,
     x: (node) => left + (layout.columnOf.get(node) ?? 0) * spacing,
     y: (event) => top + (layout.y.get(event) ?? 0) * stretch,

@@ -126,6 +126,12 @@ export interface SequenceSpec extends BaseSpec {
   hide?: TraceEvent['kind'][];
   /** Names the incarnation number of each verdict. Default: only in a chain with a refutation. */
   counters?: boolean;
+  /** Draws a suspicion that ends in a refutation as a timer that is stopped. */
+  stoppedTimers?: boolean;
+  /** Labels a message to a crashed node "no answer" rather than "lost". */
+  noAnswer?: boolean;
+  /** Writes a role beside these nodes, by number. */
+  nodeLabels?: Record<string, string>;
   /** Counts time from `since` rather than from the start of the run. */
   relative?: boolean;
   /** Counts time from this moment, which may be before `since`. */

@@ -45,6 +45,8 @@ export interface StateSpec extends BaseSpec {
   rowLabels?: Record<string, string>;
   /** Replaces the titles of cards: a node's by its number, and a message's by the name of its kind. */
   cardLabels?: Record<string, string>;
+  /** Values to fill with the warning color. */
+  alerts?: string[];
   /** Shows what the nodes held at `since`, rather than now. */
   earlier?: boolean;
   /** `false` leaves out version numbers. */
@@ -95,6 +97,8 @@ export interface ChartSpec extends BaseSpec {
   gauge?: string;
   observer?: number;
   subject?: number;
+  /** `false` leaves out the subject's true state and its heartbeats above the curve. */
+  lanes?: boolean;
   /** The y axis reaches at least this far. */
   max?: number;
   /**

@@ -64,6 +64,11 @@ export const sequence = {
     full: 'Puffer voll',
     dropped: 'verworfen',
   },
+  noAnswer: 'keine Antwort',
+  suspicionTimer: 'Verdachts-Timer',
+  timerStopped: 'Timer gestoppt',
+  /** @type {Phrase} */
+  withNoun: (phrase) => `Knoten ${phrase}`,
   /** @type {Phrase} */
   announcesLeave: (node) => `${node} meldet sich ab`,
   /** @type {Phrase} */

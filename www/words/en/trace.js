@@ -63,6 +63,11 @@ export const sequence = {
     full: 'queue full',
     dropped: 'dropped',
   },
+  noAnswer: 'no answer',
+  suspicionTimer: 'suspicion timer',
+  timerStopped: 'timer stopped',
+  /** @type {Phrase} */
+  withNoun: (phrase) => `node ${phrase}`,
   /** @type {Phrase} */
   announcesLeave: (node) => `${node} leaves`,
   /** @type {Phrase} */

@@ -64,6 +64,11 @@ export const sequence = {
     full: 'cola llena',
     dropped: 'descartado',
   },
+  noAnswer: 'sin respuesta',
+  suspicionTimer: 'plazo de sospecha',
+  timerStopped: 'plazo cancelado',
+  /** @type {Phrase} */
+  withNoun: (phrase) => `nodo ${phrase}`,
   /** @type {Phrase} */
   announcesLeave: (node) => `${node} anuncia su salida`,
   /** @type {Phrase} */
