@@ -27,7 +27,7 @@ export default {
       ],
       heal: ['Node 8 is reconnected.', 'Once node 8 is reconnected, all eight nodes say {lake}.'],
       seeds: 'One round after an update, most nodes are usually still stale.',
-      end: 'Back to one round after the move: the answer depends on which node you ask.',
+      end: 'Back to one round after the first move: the answer depends on which node you ask.',
     },
     question: 'What will node 8 most likely answer?',
     options: {

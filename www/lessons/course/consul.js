@@ -11,9 +11,12 @@ const SERVICE = 4;
 
 const SERVERS = [LEADER, SERVER, 3];
 
-const CARDS = { kind: 'state', neutral: true, versions: false, title: '' };
+const CARDS = { kind: 'state', neutral: true, versions: false, alerts: ['critical'], title: '' };
 const ENTRIES = { [`service on node ${SURVIVOR}`]: 'survivor', [`service on node ${VICTIM}`]: 'victim' };
 const CATALOGS = { ...CARDS, nodes: SERVERS, rowLabels: ENTRIES, title: 'catalog' };
+const ROLES = { [LEADER]: 'leader', [SERVER]: 'follower', 3: 'follower' };
+/** Each server's entry for the node that crashes. */
+const COPIES = { ...CATALOGS, rowLabels: { [`service on node ${VICTIM}`]: 'victim' }, cardLabels: ROLES };
 /** What the leader's member list and its catalog say about the node that crashes. */
 const RECORDS = {
   ...CARDS,
@@ -28,8 +31,10 @@ const CHAIN = {
   nodes: [PROBER, LEADER, VICTIM],
   since: 'crash',
   messageKinds: ['ping', 'indirect-ping', 'gossip'],
+  nodeLabels: { [LEADER]: 'leader' },
+  noAnswer: true,
   relative: true,
-  weight: 2,
+  weight: 2.5,
 };
 const SUSPECTED = /** @type {const} */ ({ kind: 'verdict', peer: VICTIM, belief: 'suspect' });
 const DEAD = /** @type {const} */ ({ kind: 'verdict', node: LEADER, peer: VICTIM, belief: 'dead' });
@@ -102,10 +107,10 @@ export default {
       '“web” right away.',
     steps: {
       agents: 'Consul runs an agent on every node. Each keeps a member list, updated by gossip.',
-      catalog: 'Only servers keep the catalog. It lists the service “web” on node 4 as passing (healthy).',
+      catalog: 'Only servers keep the catalog: “web” on node 4 is passing (healthy).',
       register: [
         'Node 8 starts “web” too, and registers it.',
-        'Node 8 registers “web” too. Server 1, the leader, copies the entry by Raft, not gossip.',
+        'Node 8 registers “web” too. One server, the leader, copies the entry to the others.',
       ],
       lookup: [
         'Node 5 looks up “web”.',
@@ -139,15 +144,17 @@ export default {
     labels: {
       members: 'Member lists of a server and a client (excerpt)',
       catalog: 'Each server’s catalog',
+      leader: 'leader',
+      follower: 'follower',
       survivor: 'web on 4',
       victim: 'web on 8',
       register: 'register “web”',
-      replicate: 'copy (Raft)',
+      replicate: 'copy',
       client: 'Client: no catalog',
       server: 'Server’s catalog',
-      query: 'Where is “web”?',
+      query: 'DNS: where is “web”?',
       result: 'Nodes',
-      about: 'What it holds on node 8',
+      about: 'Leader’s view of node 8',
       inList: 'Member list',
       inCatalog: 'Catalog',
       clock: 'Time since node 8 crashed',
@@ -163,7 +170,7 @@ export default {
       'The model has no such checks, and every agent starts with one service in the catalog, so node 8’s ' +
       'registration updates an existing entry.',
     slider: {
-      label: 'Minimum suspicion timeout (s)',
+      label: 'Suspicion timeout (s)',
       result: 'With a timeout of at least {value} s, node 8 stays in the answers for {delay}.',
     },
     next: 'Crash two of the three servers. Do lookups still work? Do registrations?',
@@ -202,12 +209,13 @@ export default {
           messageKinds: ['register', 'replicate'],
           messageLabels: { register: 'register', replicate: 'replicate' },
           hide: ['timer', 'timeout', 'order', 'command', 'write', 'learn', 'state'],
+          nodeLabels: { [LEADER]: 'leader' },
           neutral: true,
           since: 'register',
           until: 'register',
-          weight: 1.4,
+          weight: 2,
         },
-        CATALOGS,
+        COPIES,
       ],
     },
     lookup('lookup', FIRST),
@@ -233,7 +241,10 @@ export default {
       on: 'main',
       until: '100 ms',
       duration: 0.5,
-      show: [{ kind: 'code', node: LEADER, listing: 'catalog', payloads: false, weight: 1.4 }, CATALOGS],
+      show: [
+        { kind: 'code', node: LEADER, listing: 'catalog', blocks: ['on member change'], payloads: false, weight: 1.6 },
+        COPIES,
+      ],
     },
     lookup('gone', SECOND),
     { name: 'end', on: 'main', until: '2 s', duration: 1, show: [PHASES] },

@@ -4,7 +4,7 @@ import { mournedBy } from '../reading.js';
 
 const CUT_OFF = 4;
 const OTHERS = [1, 2, 3, 5];
-const CHAIN = { kind: 'sequence', since: 'accuse', weight: 2.2 };
+const CHAIN = { kind: 'sequence', since: 'worse', weight: 2.2 };
 const ACCUSATION = { ...CHAIN, why: { node: CUT_OFF, about: { node: 1 } }, until: 'accuse' };
 const REFUTATION = { ...CHAIN, why: { node: 2, about: { node: 1 } }, since: 'refute', until: 'refute' };
 const SUSPICION = { ...CHAIN, why: { node: 1, about: { node: CUT_OFF } }, until: 'refute' };
@@ -18,6 +18,7 @@ const UNHEARD = {
   since: 'refute',
   until: 'verdict',
 };
+const ONE_WAY = { ...CHAIN, nodes: [CUT_OFF, 1], startedBy: [CUT_OFF], hide: ['command'], until: 'worse', weight: 1.4 };
 const DETOUR = { ...CHAIN, nodes: [CUT_OFF, 2, 1], startedBy: [CUT_OFF], relative: true, since: 'detour', until: 'detour' };
 
 /** Whether every other node has declared the cut-off node dead, and no one else. */
@@ -37,14 +38,15 @@ export default {
     steps: {
       pair: 'A bad firewall rule blocks messages from node 4 to node 1.',
       detour: 'No harm done: the ping-req goes around the blocked link.',
-      guess: 'A worse rule: node 4 can send, but receives nothing.',
+      worse: 'A worse rule blocks every message to node 4.',
+      guess: 'Node 4 can send, but it receives nothing.',
       accuse: ['Node 4 probes node 1.', 'No ack reaches node 4, so it suspects healthy node 1.'],
       refute: 'Node 1 hears that it is suspected, and refutes it.',
       suspect: 'Meanwhile, no ping reaches node 4, so node 1 suspects it.',
       verdict: ['Node 1 gossips its suspicion.', 'Node 4 never hears the suspicion, so it can’t refute it and is declared dead.'],
       end: 'Node 4 is still running, but it is dead on every other node’s member list.',
     },
-    question: 'Which nodes will the other four declare dead?',
+    question: 'Who will nodes 1, 2, 3 and 5 declare dead?',
     options: {
       none: 'None',
       one: 'Only node 4',
@@ -72,9 +74,11 @@ export default {
       does: [`cut ${CUT_OFF} > 1`],
       until: { message: 'ping', from: CUT_OFF, to: 1 },
       duration: 2,
+      view: { traffic: { kinds: [] } },
     },
     { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: [DETOUR] },
-    { name: 'guess', on: ['main', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], asks: ['none', 'one', 'all'] },
+    { name: 'worse', on: ['main', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], until: '300 ms', duration: 1, view: { traffic: { kinds: [] } } },
+    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], show: ['stage', ONE_WAY], view: { traffic: { kinds: [] } } },
     {
       name: 'accuse',
       on: 'main',

@@ -2,10 +2,27 @@ import { BELIEF } from '../../engine/frame.js';
 
 /** @import { Moment } from '../types.js' */
 
-const WHY = { kind: 'sequence', why: { node: 1, about: { node: 3 } }, nodes: [1, 3], counters: true, weight: 2.6 };
-const SUSPICION = { ...WHY, until: 'pause', counters: false };
-const SPREAD = { ...WHY, why: { node: 4, about: { node: 3 } }, nodes: undefined, since: 'spread', until: 'spread' };
-const REFUTATION = { ...WHY, until: 'cleared', hide: ['timer', 'timeout'], messageKinds: ['gossip'] };
+const WHY = { kind: 'sequence', why: { node: 1, about: { node: 3 } }, nodes: [1, 3], counters: true };
+const SUSPICION = { ...WHY, nodes: undefined, until: 'pause', counters: false };
+const CLAIMS = {
+  kind: 'state',
+  nodes: [1, 4],
+  rowLabels: { 'node 3': 'subject' },
+  messages: 0,
+  neutral: true,
+  versions: false,
+  cardTitles: false,
+  title: 'lists',
+};
+const SPREAD = { ...WHY, why: { node: 4, about: { node: 3 } }, nodes: [1, 4], since: 'spread', until: 'spread' };
+const REFUTATION = {
+  ...WHY,
+  until: 'cleared',
+  hide: ['timer', 'timeout'],
+  messageKinds: ['gossip'],
+  stoppedTimers: true,
+};
+const TIMEOUT = { ...WHY, until: 'late', counters: false, messageKinds: [], hide: ['timer'] };
 
 const incarnation = (/** @type {Moment} */ { tables }) =>
   Number(tables[2].facts.find(([label]) => label === 'Incarnation')?.[1]);
@@ -23,29 +40,31 @@ export default {
       'clock.',
     steps: {
       pause: ['Node 3 pauses, as in a long garbage collection.', 'Node 3 is only paused, but node 1 suspects it.'],
-      guess: 'Node 1 says “3 is suspect.” When node 3 resumes, it will say “3 is alive.”',
-      spread: 'The suspicion spreads with a counter that node 3 owns: its incarnation number, {before}.',
-      refute: 'Node 3 resumes, sees the suspicion and moves to incarnation {after}.',
+      guess: 'Two claims about node 3 now compete: “suspect” and “alive”.',
+      spread: 'Each claim carries a counter that only node 3 raises: its incarnation number.',
+      refute: 'Node 3 resumes, reads the waiting suspicion and moves to incarnation {after}.',
       rule: 'The rule: a node that hears itself accused raises its incarnation number.',
       cleared: [
         'Node 3 gossips that it is alive.',
         '“Alive” at incarnation {after} overrides “suspect” at incarnation {before}.',
       ],
-      end: 'Node 3 refuted the suspicion, so it was never declared dead.',
+      late: ['Suppose that node 3 had stayed paused.', 'Had node 3 stayed paused, the timer would have run out.'],
+      end: 'Node 3 refuted the suspicion in time, which stopped node 1’s timer.',
     },
     question: 'What reliably shows which claim is newer?',
     options: {
-      last: 'The order of arrival',
-      clock: 'Each sender’s clock',
-      counter: 'A counter that node 3 owns',
+      clock: 'The time on the sender’s clock',
+      accuser: 'A counter raised by node 1',
+      counter: 'A counter raised by node 3',
     },
+    labels: { lists: 'What two member lists say', subject: 'node 3' },
     why:
       'Messages arrive out of order, and clocks disagree. But only node 3 can raise its incarnation number, so a ' +
       'higher one proves that it was alive more recently.',
     takeaway: 'Only the suspected node can clear its name.',
     teacher:
       'At the same incarnation, “suspect” overrides “alive”, so a late ack does not end a suspicion. Messages to ' +
-      'a paused node wait in its inbox, which is why their arrows are steep. A pause longer than the suspicion ' +
+      'a paused node wait in its inbox. A pause longer than the suspicion ' +
       'timeout ends in a false positive.',
     next: 'Pause a node from its menu. How long can it pause before it is declared dead?',
   },
@@ -58,25 +77,32 @@ export default {
       does: ['freeze 3'],
       until: { event: 'accused', peer: 3 },
       duration: 4,
-      show: ['stage', SUSPICION],
+      show: [SUSPICION],
     },
-    { name: 'guess', asks: ['last', 'clock', 'counter'], show: ['stage', SUSPICION] },
+    { name: 'guess', asks: ['clock', 'accuser', 'counter'], show: [CLAIMS] },
     { name: 'spread', until: '1 s', duration: 3, reveals: true, show: [SPREAD] },
-    { name: 'refute', does: ['thaw 3'], until: '5 ms', duration: 1, show: [REFUTATION] },
+    { name: 'refute', on: 'main', does: ['thaw 3'], until: '5 ms', duration: 1, show: [REFUTATION] },
     {
       name: 'rule',
+      on: 'main',
       show: [
         { ...REFUTATION, weight: 1.3 },
-        { kind: 'code', node: 3, listing: 'suspicion', dimmed: false },
+        { kind: 'code', node: 3, listing: 'suspicion', blocks: ['on news'], dimmed: false },
       ],
     },
-    { name: 'cleared', until: 'node 3 counts as alive', duration: 4, show: [REFUTATION] },
-    { name: 'end', show: [REFUTATION] },
+    { name: 'cleared', on: 'main', until: 'node 3 counts as alive', duration: 4, show: [REFUTATION] },
+    { name: 'late', on: 'paused', until: 'node 1 declares node 3 dead', duration: 3, show: [TIMEOUT] },
+    { name: 'end', on: 'main', show: [REFUTATION] },
   ],
+  casts: { paused: {} },
   facts: ({ main }) => ({ before: String(incarnation(main.pause)), after: String(incarnation(main.cleared)) }),
   answer: () => 'counter',
   holds: ({ main: { pause, cleared } }) =>
     cleared.came && incarnation(cleared) > incarnation(pause) && cleared.frame.false_positives === 0,
-  picked: ({ main: { pause, spread, refute } }) =>
-    pause.beliefs[2] === BELIEF.SUSPECT && spread.frame.suspect[2] === 3 && incarnation(refute) > incarnation(pause),
+  picked: ({ main: { pause, spread, refute }, paused }) =>
+    paused.late.came &&
+    pause.beliefs[3 * pause.frame.nodes + 2] === BELIEF.ALIVE &&
+    pause.beliefs[2] === BELIEF.SUSPECT &&
+    spread.frame.suspect[2] === 3 &&
+    incarnation(refute) > incarnation(pause),
 };

@@ -2,14 +2,13 @@ import { BELIEF } from '../../engine/frame.js';
 import { seconds } from '../../words/words.js';
 import { lasted } from '../reading.js';
 
-const DEADLINE = { node: 1, name: 'probe deadline', seconds: 1 };
 const CHAIN = {
   kind: 'sequence',
   why: { node: 1, about: { node: 3 } },
   since: 'ping',
   until: 'dead',
   relative: true,
-  weight: 2.3,
+  noAnswer: true,
 };
 /** Leaves out the helpers, whose lifelines would answer the question. */
 const UNANSWERED = {
@@ -20,7 +19,9 @@ const UNANSWERED = {
   since: 'ping',
   until: 'ping',
   relative: true,
+  noAnswer: true,
 };
+const DETOUR = { ...UNANSWERED, nodes: [1, 2, 3], messageKinds: ['ping', 'indirect-ping', 'ack'], until: 'detour' };
 const PROBES = { kind: 'sequence', nodes: [1], startedBy: [1], since: 'calm', until: 'calm', weight: 2.3 };
 
 /** Node 1's verdict on node 3. */
@@ -41,8 +42,9 @@ export default {
       ping: ['Node 3 crashes.', 'Node 3 has crashed, so node 1’s ping gets no ack.'],
       guess: 'To node 1, a crash and a broken link look the same.',
       request: 'No ack, so node 1 asks two others to ping node 3. This is a ping-req.',
-      indirect: 'Both helpers, nodes 2 and 4, ping node 3. Neither gets an ack.',
-      suspect: 'With no ack on any path, node 1 suspects node 3 and starts a timer.',
+      detour: 'If only the link is broken, a helper reaches node 3 and relays its ack.',
+      indirect: 'But node 3 has crashed, so neither helper gets an ack.',
+      suspect: 'With no ack on any path, node 1 suspects node 3.',
       dead: [
         'Node 3 has until the suspicion timeout to respond.',
         'The suspicion times out, and node 1 declares node 3 dead.',
@@ -74,8 +76,8 @@ export default {
   terms: ['indirectProbe'],
   scenario:
     'gossip 4; protocol swim; nodes 5; seed 103; set detector suspicion; set indirect-checks 2; set tcp-fallback false',
-  show: ['stage', CHAIN],
-  view: { traffic: { nodes: [1, 3], kinds: ['ping', 'indirect-ping'] } },
+  show: [CHAIN],
+  view: { traffic: { kinds: [] }, countdowns: false },
   steps: [
     {
       name: 'calm',
@@ -89,7 +91,7 @@ export default {
       does: ['kill 3'],
       until: { message: 'ping', from: 1, to: 3 },
       duration: 3,
-      show: ['stage', { ...UNANSWERED, weight: 1.6 }],
+      show: [UNANSWERED],
     },
     {
       name: 'guess',
@@ -106,28 +108,26 @@ export default {
       duration: 4,
       reveals: true,
       show: ['stage', { kind: 'code', node: 1, listing: 'probe', dimmed: false, weight: 1.3 }],
-      view: { timer: DEADLINE, traffic: { nodes: [1], kinds: ['indirect-ping'] } },
+      view: { traffic: { nodes: [1], kinds: ['indirect-ping'] } },
     },
+    { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: [DETOUR] },
     {
       name: 'indirect',
       on: 'main',
       until: '150 ms',
       duration: 3,
-      view: { timer: DEADLINE, traffic: { kinds: [] } },
     },
     {
       name: 'suspect',
       on: 'main',
       until: { event: 'accused', peer: 3 },
       duration: 3,
-      view: { traffic: { kinds: [] } },
     },
     {
       name: 'dead',
       on: 'main',
       until: { event: 'belief', node: 1, peer: 3 },
       duration: 4,
-      view: { traffic: { kinds: [] } },
     },
     { name: 'end', on: 'main', show: [CHAIN] },
   ],
@@ -138,7 +138,8 @@ export default {
   answer: () => 'others',
   holds: ({ main: { calm, dead } }) =>
     verdict(calm) === BELIEF.ALIVE && verdict(dead) !== BELIEF.ALIVE && dead.frame.false_positives === 0,
-  picked: ({ main: { ping, indirect, suspect, dead } }) =>
+  picked: ({ main: { ping, indirect, suspect, dead }, link }) =>
+    link.detour.frame.false_suspicions === 0 &&
     lasted(ping) < 1e6 &&
     indirect.frame.suspect[2] === 0 &&
     verdict(suspect) === BELIEF.SUSPECT &&

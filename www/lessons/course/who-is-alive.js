@@ -8,16 +8,24 @@ const TIMEOUTS = ['two', 'three', 'four', 'five'];
 /** Heartbeats with the timeout that makes them as fast as SWIM, and SWIM. */
 const EQUALLY_FAST = ['matched', 'swim'];
 const CLUSTERS = [...TIMEOUTS, ...EQUALLY_FAST, 'chosen'];
-const PAIR = [
-  { kind: 'sequence', nodes: [3, 1], startedBy: [3], subject: 3, since: 2_500_000, until: 'wrong' },
-  { kind: 'chart', gauge: 'detector', observer: 1, subject: 3, since: 2_000_000, until: 7_000_000, weight: 1.2 },
-];
+const BEATS = { kind: 'sequence', nodes: [3, 1], startedBy: [3], subject: 3, hide: ['timer'], since: 2_500_000 };
+const SILENCE = {
+  kind: 'chart',
+  gauge: 'detector',
+  lanes: false,
+  observer: 1,
+  subject: 3,
+  since: 2_000_000,
+  until: 7_000_000,
+};
+const PAIR = [{ ...BEATS, until: 'wrong' }, SILENCE];
+const SMALL = ['main', 'patient'];
 const NO_TRAFFIC = { traffic: { kinds: [] } };
 
-const falsePositives = (/** @type {Take} */ { calm }) => calm.frame.false_positives;
+const falsePositives = (/** @type {Take} */ { cluster }) => cluster.frame.false_positives;
 const detection = (/** @type {Take} */ { kill }) => lasted(kill);
 /** Messages per node and second. */
-const traffic = (/** @type {Take} */ { calm: { frame } }) => (frame.sent * SECOND_US) / (frame.nodes * frame.now);
+const traffic = (/** @type {Take} */ { cluster: { frame } }) => (frame.sent * SECOND_US) / (frame.nodes * frame.now);
 const outcome = (/** @type {Take} */ take) => ({
   mistakes: count(falsePositives(take)),
   time: seconds(detection(take)),
@@ -51,24 +59,23 @@ export default {
       'five. A node declares a peer dead after 2 s of silence. If that peer is alive, it is a false positive.',
     steps: {
       beat: 'A simple failure detector: every node sends the others a heartbeat once a second.',
-      listen: 'Node 1 times the silence from node 3. Each heartbeat resets the timer.',
+      listen: 'Node 1 measures how long node 3 has been silent. Each heartbeat resets the clock.',
       wrong: [
         'Now the network loses two heartbeats in a row.',
         'Two heartbeats are lost, so node 1 declares a live node dead: a false positive.',
       ],
-      guess: 'Now 20 nodes lose 20% of heartbeats. We double the timeout from 2 s to 4 s.',
-      calm: [
-        'The cluster runs for 30 seconds with each timeout. No node crashes.',
-        'Each extra second tolerates one more loss in a row, so false positives fall steeply.',
+      patient: 'With a 4 s timeout, the same two losses do no harm.',
+      cluster: [
+        'Now 20 nodes run for 30 s, and the network loses 20% of the heartbeats.',
+        'In a larger cluster, a 2 s timeout causes {baseline} false positives in 30 s.',
       ],
-      kill: [
-        'Now node 7 really crashes.',
-        'The price: detecting a real crash takes the timeout, plus up to 1 s between checks.',
-      ],
-      equal: 'At equal speed, heartbeats are as accurate as SWIM, but send more messages.',
+      guess: 'Two losses in a row fool a 2 s timeout, but not a 4 s timeout.',
+      calm: 'A longer timeout needs a longer run of losses, so false positives fall steeply.',
+      kill: ['Now node 7 really crashes.', 'The price: a longer timeout is slower to detect a real crash.'],
+      equal: 'At the same detection time, SWIM sends fewer messages than heartbeats do.',
       end: 'Every timeout is a point on this curve: faster detection, or fewer false positives.',
     },
-    question: 'How many false positives will remain?',
+    question: 'With 4 s, how many false positives will remain?',
     options: { half: 'About half', quarter: 'About a quarter', few: 'Less than a tenth' },
     why:
       'A crash and a run of lost messages look the same: silence. Long runs of losses are rare, so waiting avoids ' +
@@ -79,8 +86,14 @@ export default {
       three: '3 s timeout',
       four: '4 s timeout',
       five: '5 s timeout',
+      twoLosses: '2 s timeout: fooled by 2 losses in a row',
+      threeLosses: '3 s timeout: fooled by 3 losses in a row',
+      fourLosses: '4 s timeout: fooled by 4 losses in a row',
+      fiveLosses: '5 s timeout: fooled by 5 losses in a row',
       matched: 'Heartbeats, 7 s timeout',
       swim: 'SWIM (next lesson)',
+      baseline: 'False positives in 30 s (20 nodes, 20% loss)',
+      byLosses: 'False positives in 30 s (20 nodes, 20% loss)',
       mistakes: 'False positives in 30 s',
       detection: 'Time until all nodes notice a crash',
       equalMistakes: 'False positives in 30 s',
@@ -105,25 +118,31 @@ export default {
   steps: [
     {
       name: 'beat',
-      on: 'main',
+      on: SMALL,
       until: { message: 'heartbeat', from: 3, to: 1, count: 2 },
       duration: 4,
       show: ['stage', { kind: 'code', node: 3 }],
       view: { focus: [3] },
     },
-    { name: 'listen', on: 'main', until: '2500 ms', duration: 4, show: PAIR },
-    { name: 'wrong', on: 'main', until: '1800 ms', duration: 4, show: PAIR },
-    { name: 'guess', on: CLUSTERS, asks: ['half', 'quarter', 'few'], view: NO_TRAFFIC },
+    { name: 'listen', on: SMALL, until: '2500 ms', duration: 4, show: PAIR },
+    { name: 'wrong', on: SMALL, until: '1800 ms', duration: 4, show: PAIR },
+    { name: 'patient', on: 'patient', until: '850 ms', duration: 2, show: [{ ...BEATS, until: 'patient' }, SILENCE] },
     {
-      name: 'calm',
+      name: 'cluster',
       on: CLUSTERS,
       until: '30 s',
       duration: 5,
-      reveals: true,
       during: ['stage'],
-      show: bars('mistakes'),
+      show: ['stage', ...bars('baseline')],
       view: NO_TRAFFIC,
     },
+    {
+      name: 'guess',
+      on: 'patient',
+      asks: ['half', 'quarter', 'few'],
+      show: [{ ...SILENCE, source: 'main' }, SILENCE],
+    },
+    { name: 'calm', on: CLUSTERS, reveals: true, show: bars('byLosses') },
     {
       name: 'kill',
       on: CLUSTERS,
@@ -138,6 +157,7 @@ export default {
     { name: 'end', on: 'chosen', show: [{ kind: 'plot', plot: 'tradeoff' }] },
   ],
   casts: {
+    patient: { knobs: { timeout: '4s' } },
     two: cluster('2s'),
     three: cluster('3s'),
     four: cluster('4s'),
@@ -148,6 +168,9 @@ export default {
   },
   slider: { setting: 'timeout', values: ['2s', '3s', '4s', '5s', '6s', '7s'], initial: '3s', facts: outcome },
   bars: {
+    baseline: compare(['two'], falsePositives, count),
+    byLosses: (takes) =>
+      compare(TIMEOUTS, falsePositives, count)(takes).map((bar) => ({ ...bar, label: `${bar.label}Losses` })),
     mistakes: compare(TIMEOUTS, falsePositives, count),
     detection: compare(TIMEOUTS, detection, seconds),
     equalMistakes: compare(EQUALLY_FAST, falsePositives, count),
@@ -166,7 +189,7 @@ export default {
       };
     },
   },
-  facts: ({ chosen }) => outcome(chosen),
+  facts: ({ chosen, two }) => ({ ...outcome(chosen), baseline: count(falsePositives(two)) }),
   answer({ two, four }) {
     const share = falsePositives(four) / falsePositives(two);
     if (share < 0.1) return 'few';
@@ -178,7 +201,8 @@ export default {
     falsePositives(takes.two) > 10 * falsePositives(takes.four) &&
     EQUALLY_FAST.every((cast) => falsePositives(takes[cast]) < falsePositives(takes.two) / 100) &&
     traffic(takes.swim) < traffic(takes.matched) / 2,
-  picked: ({ main, matched, swim }) =>
+  picked: ({ main, patient, matched, swim }) =>
+    mournedBy(patient.patient, 1).length === 0 &&
     mournedBy(main.listen, 1).length === 0 &&
     mournedBy(main.wrong, 1).includes(3) &&
     Math.abs(detection(matched) - detection(swim)) < 0.1 * SECOND_US &&

@@ -22,7 +22,7 @@ export default {
     ],
     heal: ['Knoten 8 ist wieder verbunden.', 'Sobald Knoten 8 wieder verbunden ist, sagen alle acht {lake}.'],
     seeds: 'Eine Runde nach einem Update ist meist die Mehrheit noch veraltet.',
-    end: 'Zurück zur Runde nach dem Umzug: Die Antwort hängt davon ab, wen man fragt.',
+    end: 'Zurück zur Runde nach dem ersten Umzug: Die Antwort hängt davon ab, wen man fragt.',
   },
   question: 'Was antwortet Knoten 8 am ehesten?',
   options: {

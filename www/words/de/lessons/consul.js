@@ -10,7 +10,7 @@ export default {
     catalog: 'Nur Server führen den Katalog. Darin ist der Dienst „web“ auf Knoten 4 „passing“ (gesund).',
     register: [
       'Auch Knoten 8 startet „web“ und registriert es.',
-      'Auch Knoten 8 registriert „web“. Server 1, der Leader, kopiert das per Raft, ohne Gossip.',
+      'Auch Knoten 8 registriert „web“. Ein Server, der Leader, kopiert das auf die anderen.',
     ],
     lookup: [
       'Knoten 5 sucht „web“.',
@@ -51,14 +51,16 @@ export default {
     members: 'Mitgliederlisten von Server und Client (Auszug)',
     catalog: 'Der Katalog jedes Servers',
     survivor: 'web auf 4',
+    leader: 'Leader',
+    follower: 'Follower',
     victim: 'web auf 8',
     register: '„web“ eintragen',
-    replicate: 'Kopie (Raft)',
+    replicate: 'Kopie',
     client: 'Client: kein Katalog',
     server: 'Katalog des Servers',
-    query: 'Wo läuft „web“?',
+    query: 'DNS: Wo läuft „web“?',
     result: 'Knoten',
-    about: 'Sein Stand zu Knoten 8',
+    about: 'Sicht des Leaders auf 8',
     inList: 'Mitgliederliste',
     inCatalog: 'Katalog',
     clock: 'Zeit seit dem Absturz von Knoten 8',
@@ -74,7 +76,7 @@ export default {
     'Check seines Agenten den Servern. Das Modell hat keine solchen Checks, und jeder Agent beginnt mit einem ' +
     'Dienst im Katalog. Die Registrierung von Knoten 8 aktualisiert also einen vorhandenen Eintrag.',
   slider: {
-    label: 'Kürzester Verdachts-Timeout (s)',
+    label: 'Verdachts-Timeout (s)',
     result: 'Mit mindestens {value} s Timeout bleibt Knoten 8 für {delay} in den Antworten.',
   },
   next: 'Schalte zwei der drei Server aus. Funktioniert die Suche noch? Und das Registrieren?',

@@ -7,7 +7,8 @@ export default {
   steps: {
     pair: 'Eine falsche Firewall-Regel blockiert Nachrichten von Knoten 4 an Knoten 1.',
     detour: 'Kein Schaden: Das Ping-Req umgeht die blockierte Verbindung.',
-    guess: 'Eine schlimmere Regel: Knoten 4 kann senden, empfängt aber nichts.',
+    worse: 'Eine schlimmere Regel blockiert jede Nachricht an Knoten 4.',
+    guess: 'Knoten 4 kann senden, empfängt aber nichts.',
     accuse: ['Knoten 4 prüft Knoten 1.', 'Kein Ack erreicht Knoten 4, also verdächtigt er den gesunden Knoten 1.'],
     refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn.',
     suspect: 'Inzwischen erreicht kein Ping Knoten 4, also verdächtigt ihn Knoten 1.',

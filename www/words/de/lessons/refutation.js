@@ -10,29 +10,30 @@ export default {
       'Knoten 3 pausiert, wie bei einer langen Garbage Collection.',
       'Knoten 3 pausiert nur, doch Knoten 1 verdächtigt ihn.',
     ],
-    guess: 'Knoten 1 sagt „3 ist verdächtig“. Knoten 3 wird danach sagen: „3 ist aktiv“.',
-    spread: 'Der Verdacht verbreitet sich mit einem Zähler von Knoten 3: der Inkarnationsnummer {before}.',
-    refute: 'Knoten 3 läuft weiter, sieht den Verdacht und wechselt zu Inkarnation {after}.',
+    guess: 'Zwei Aussagen über Knoten 3 konkurrieren jetzt: „verdächtig“ und „aktiv“.',
+    spread: 'Jede Aussage trägt einen Zähler, den nur Knoten 3 erhöht: seine Inkarnationsnummer.',
+    refute: 'Knoten 3 läuft weiter, liest den wartenden Verdacht und wechselt zu Inkarnation {after}.',
     rule: 'Die Regel: Wer von einem Verdacht gegen sich erfährt, erhöht seine Inkarnationsnummer.',
     cleared: [
       'Knoten 3 verbreitet, dass er aktiv ist.',
       '„Aktiv“ mit Inkarnation {after} schlägt „verdächtig“ mit Inkarnation {before}.',
     ],
-    end: 'Knoten 3 hat den Verdacht widerlegt und wurde nie für tot erklärt.',
+    late: [
+      'Angenommen, Knoten 3 wäre pausiert geblieben.',
+      'Wäre Knoten 3 pausiert geblieben, wäre der Timer abgelaufen.',
+    ],
+    end: 'Die Widerlegung kam rechtzeitig und stoppte den Timer von Knoten 1.',
   },
   question: 'Was zeigt verlässlich, welche Aussage neuer ist?',
-  options: {
-    last: 'Die Reihenfolge der Ankunft',
-    clock: 'Die Uhr des Absenders',
-    counter: 'Ein Zähler von Knoten 3',
-  },
+  options: { clock: 'Die Uhr des Absenders', accuser: 'Ein Zähler von Knoten 1', counter: 'Ein Zähler von Knoten 3' },
+  labels: { lists: 'Was zwei Mitgliederlisten sagen', subject: 'Knoten 3' },
   why:
     'Nachrichten überholen sich, Uhren weichen ab. Aber nur Knoten 3 kann seine Inkarnationsnummer erhöhen: ' +
     'Eine höhere ist also ein neueres Lebenszeichen.',
   takeaway: 'Nur der verdächtigte Knoten kann sich entlasten.',
   teacher:
     'Bei gleicher Inkarnation schlägt „verdächtig“ die Aussage „aktiv“; ein spätes Ack beendet also keinen ' +
-    'Verdacht. Nachrichten an einen pausierten Knoten warten in seinem Eingang, daher die steilen Pfeile. ' +
+    'Verdacht. Nachrichten an einen pausierten Knoten warten in seinem Eingang. ' +
     'Dauert die Pause länger als der Verdacht, folgt ein Fehlalarm.',
   next: 'Pausiere einen Knoten über sein Menü. Wann wird er für tot erklärt?',
 };

@@ -10,8 +10,9 @@ export default {
     ping: ['Knoten 3 stürzt ab.', 'Knoten 3 ist abgestürzt; der Ping von Knoten 1 bleibt ohne Ack.'],
     guess: 'Für Knoten 1 sehen Absturz und defekte Verbindung gleich aus.',
     request: 'Kein Ack, also bittet Knoten 1 zwei andere, Knoten 3 anzupingen: ein Ping-Req.',
-    indirect: 'Beide Helfer, Knoten 2 und 4, pingen Knoten 3 an. Keiner erhält ein Ack.',
-    suspect: 'Auf keinem Weg kommt ein Ack. Knoten 1 verdächtigt Knoten 3 und startet einen Timer.',
+    detour: 'Ist nur die Verbindung defekt, erreicht ein Helfer Knoten 3 und leitet sein Ack weiter.',
+    indirect: 'Doch Knoten 3 ist abgestürzt, also erhält kein Helfer ein Ack.',
+    suspect: 'Auf keinem Weg kommt ein Ack, also verdächtigt Knoten 1 Knoten 3.',
     dead: [
       'Knoten 3 hat bis zum Ablauf des Verdachts Zeit zu antworten.',
       'Der Verdacht läuft ab, und Knoten 1 erklärt Knoten 3 für tot.',

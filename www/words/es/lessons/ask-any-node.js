@@ -25,7 +25,7 @@ export default {
     ],
     heal: ['El nodo 8 vuelve a conectarse.', 'Al reconectarse el nodo 8, los ocho dicen {lake}.'],
     seeds: 'Una ronda después de un cambio, la mayoría suele seguir obsoleta.',
-    end: 'De vuelta a una ronda tras la mudanza: la respuesta depende del nodo consultado.',
+    end: 'Una ronda tras la primera mudanza: la respuesta depende del nodo consultado.',
   },
   question: '¿Qué es más probable que responda?',
   options: {

@@ -10,7 +10,7 @@ export default {
     catalog: 'Solo los servidores tienen el catálogo: el servicio «web» del nodo 4 está «passing» (sano).',
     register: [
       'El nodo 8 también inicia «web» y lo registra.',
-      'El nodo 8 también registra «web». El servidor 1, el líder, lo copia con Raft, sin gossip.',
+      'El nodo 8 también registra «web». Un servidor, el líder, lo copia a los demás.',
     ],
     lookup: [
       'El nodo 5 busca «web».',
@@ -54,14 +54,16 @@ export default {
     members: 'Miembros según un servidor y un cliente (extracto)',
     catalog: 'El catálogo de cada servidor',
     survivor: 'web en 4',
+    leader: 'líder',
+    follower: 'seguidor',
     victim: 'web en 8',
     register: 'registrar «web»',
-    replicate: 'copia (Raft)',
+    replicate: 'copia',
     client: 'Cliente: sin catálogo',
     server: 'Catálogo del servidor',
-    query: '¿Dónde está «web»?',
+    query: 'DNS: ¿dónde está «web»?',
     result: 'Nodos',
-    about: 'Sus datos del nodo 8',
+    about: 'El nodo 8 según el líder',
     inList: 'Miembros',
     inCatalog: 'Catálogo',
     clock: 'Tiempo desde la caída del nodo 8',
@@ -77,7 +79,7 @@ export default {
     'salud de su agente avisa a los servidores. El modelo no tiene esas comprobaciones, y cada agente empieza ' +
     'con un servicio en el catálogo, por lo que el registro del nodo 8 actualiza una entrada existente.',
   slider: {
-    label: 'Plazo mínimo de sospecha (s)',
+    label: 'Plazo de sospecha (s)',
     result: 'Con un plazo de al menos {value} s, el nodo 8 sigue {delay} en las respuestas.',
   },
   next: 'Apaga dos de los tres servidores. ¿Siguen funcionando las búsquedas? ¿Y los registros?',

@@ -7,7 +7,8 @@ export default {
   steps: {
     pair: 'Una regla errónea del cortafuegos bloquea los mensajes del nodo 4 al 1.',
     detour: 'No pasa nada: el ping-req rodea el enlace bloqueado.',
-    guess: 'Una regla peor: el nodo 4 puede enviar, pero no recibe nada.',
+    worse: 'Una regla peor bloquea todos los mensajes al nodo 4.',
+    guess: 'El nodo 4 puede enviar, pero no recibe nada.',
     accuse: ['El nodo 4 sondea al nodo 1.', 'Ningún ack llega al nodo 4, que sospecha del nodo 1, sano.'],
     refute: 'El nodo 1 se entera de la sospecha y la refuta.',
     suspect: 'Mientras tanto, ningún ping llega al nodo 4, y el nodo 1 sospecha de él.',

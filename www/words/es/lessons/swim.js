@@ -9,8 +9,9 @@ export default {
     ping: ['El nodo 3 se cae.', 'El nodo 3 se ha caído y el ping del nodo 1 no recibe ack.'],
     guess: 'Para el nodo 1, una caída y un enlace roto se ven igual.',
     request: 'Sin ack, el nodo 1 pide a otros dos que hagan ping al 3: es un ping-req.',
-    indirect: 'Ambos ayudantes, los nodos 2 y 4, hacen ping al 3. Ninguno recibe ack.',
-    suspect: 'Sin ack por ninguna ruta, el nodo 1 sospecha del 3 e inicia un temporizador.',
+    detour: 'Si solo falla el enlace, un ayudante llega al nodo 3 y reenvía su ack.',
+    indirect: 'Pero el nodo 3 se ha caído, y ningún ayudante recibe ack.',
+    suspect: 'Sin ack por ninguna ruta, el nodo 1 sospecha del 3.',
     dead: [
       'El nodo 3 puede responder hasta que venza la sospecha.',
       'La sospecha vence y el nodo 1 declara muerto al nodo 3.',
