@@ -154,6 +154,13 @@ test('the ring shows the hint, the versions their clocks, and the tree its graft
   assert.match((await example('graft')).description, /12 → 3 \(GRAFT\)/);
 });
 
+test('replaced versions are marked, hashes have a legend, and byte counts can be left out', async () => {
+  assert.equal((await example('versions', PROJECTOR)).texts.filter((text) => text === 'replaced').length, 3);
+  const [scenario, seconds, spec] = EXAMPLES.merkle;
+  assert.match((await example('merkle')).texts.join(' '), /not compared.*bytes/);
+  assert.doesNotMatch((await view(play(scenario, seconds), { ...spec, bars: false })).texts.join(' '), /bytes/);
+});
+
 test('a list of nodes is read whole or refused', () => {
   assert.deepEqual(parseNodes(' 5, 1 – 3 2', 6, 4), [5, 1, 2, 3]);
   for (const text of ['0', '7', '3-1', '1.5', 'x', '1-', '1-5']) assert.equal(parseNodes(text, 6, 4), null, text);

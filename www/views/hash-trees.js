@@ -3,7 +3,7 @@ import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { forestLayout } from './graph-layout.js';
 import { itemText, rowLabel } from './rows.js';
-import { arrow, COLOR, disc, label, NARROW, path, pill, rectangle, STATUS_STYLE, translate } from './shapes.js';
+import { arrow, COLOR, disc, label, legend, NARROW, path, pill, rectangle, STATUS_STYLE, translate } from './shapes.js';
 import { textWidth, truncate } from './text.js';
 
 /** @import { Graph, Vertex } from './reports.js' */
@@ -117,6 +117,18 @@ function drawTree(root, all, { width, height, ownerOnRight }) {
     drawCaptions(vertices, at, bottom + 30),
   ];
   return { body, rootX: at(root).x, height: bottom + CAPTION_HEIGHT };
+}
+
+/**
+ * Explains the styles of the hashes, once the nodes have compared some.
+ * @param {Graph} graph
+ * @param {number} width
+ */
+export function hashLegend({ vertices }, width) {
+  const used = new Set(vertices.filter(({ shape }) => shape === 'chip').map(({ status }) => status));
+  const statuses = /** @type {const} */ (['new', 'stale', 'current', 'missing']).filter((one) => used.has(one));
+  const entries = statuses.map((status) => ({ text: words.views.hashes[status], swatch: CHIP_STYLE[status] }));
+  return legend(used.has('stale') || used.has('current') ? entries : [], width);
 }
 
 /**

@@ -3,7 +3,9 @@ import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { drawCard, fittingSize } from './card.js';
 import { drawNotes, noteText } from './graph-notes.js';
+import { neutralRow } from './rows.js';
 import { arrow, COLOR, disc, label, paragraph, path, translate } from './shapes.js';
+import { textWidth } from './text.js';
 
 /** @import { Edge, Graph, Vertex } from './reports.js' */
 /** @import { Box } from './shapes.js' */
@@ -13,6 +15,17 @@ const MAX_GAP = 110;
 const MIN_LAYER_HEIGHT = 140;
 /** From this width on there is room for the writers' discs and for notes between two siblings. */
 const WIDE = 1000;
+
+/**
+ * Grays out a version that a later one has replaced.
+ * @param {Vertex} vertex
+ * @returns {Vertex}
+ */
+function grayed({ card, ...vertex }) {
+  const rows = card?.rows.map(neutralRow) ?? [];
+  const plain = rows.map((row) => ({ ...row, clock: row.clock.map((entry) => ({ ...entry, changed: false })) }));
+  return { ...vertex, card: card && { ...card, rows: plain } };
+}
 
 /** @param {Vertex} vertex */
 const cardOf = ({ card }) => ({
@@ -41,6 +54,25 @@ function drawEdge(edge, parent, child, width, labeled) {
 }
 
 /**
+ * Labels a replaced version on its outer side. Without room there, two siblings share a label between them.
+ * @param {number} x The card's center.
+ * @param {number} y
+ * @param {number} cardWidth
+ * @param {number} width
+ */
+function drawReplaced(x, y, cardWidth, width) {
+  const text = words.views.replaced;
+  const onLeft = x < width / 2;
+  const margin = (onLeft ? x : width - x) - cardWidth / 2 - 10;
+  const style = { color: COLOR.soft };
+  if (textWidth(text) < margin) {
+    return label(onLeft ? margin : width - margin, y, text, { ...style, anchor: onLeft ? 'end' : 'start' });
+  }
+  const fitsBetween = onLeft && textWidth(text) + 16 < width - 2 * x - cardWidth;
+  return fitsBetween ? label(width / 2, y, text, { ...style, anchor: 'middle' }) : nothing;
+}
+
+/**
  * A wall between two siblings whose writers cannot reach each other.
  * @param {number} x
  * @param {number} y
@@ -59,7 +91,11 @@ const drawPartition = (x, y, height, labeled) => [
  * @param {number} height
  */
 export function drawLayers({ vertices, edges, notes, sides = [] }, width, height) {
-  const sorted = vertices.toSorted((a, b) => Number(a.layer) - Number(b.layer));
+  const isReplaced = (/** @type {Vertex} */ { id, status }) =>
+    status !== 'neutral' && edges.some(({ from }) => from === id);
+  const sorted = vertices
+    .map((vertex) => (isReplaced(vertex) ? grayed(vertex) : vertex))
+    .sort((a, b) => Number(a.layer) - Number(b.layer));
   const shown = Math.max(3, Math.floor(height / MIN_LAYER_HEIGHT));
   const layers = [...Map.groupBy(sorted, ({ layer }) => layer).values()].slice(-shown);
   const pair = width >= WIDE ? layers.findLast((layer) => layer.length === 2) : undefined;
@@ -90,7 +126,9 @@ export function drawLayers({ vertices, edges, notes, sides = [] }, width, height
       boxes.set(vertex.id, { ...card, x: x - card.width / 2, y });
       const writer = { x: i === 0 ? 42 : width - 42, y: middle };
       const tie = [path(`M${writer.x} ${middle}H${x}`), disc(writer, 40, { ...vertex, status: 'neutral' })];
-      return [layer === pair && vertex.node ? tie : nothing, translate(x - card.width / 2, y, card.body)];
+      const body = translate(x - card.width / 2, y, card.body);
+      if (!isReplaced(vertex)) return [layer === pair && vertex.node ? tie : nothing, body];
+      return [body, drawReplaced(x, middle, card.width, width)];
     });
     y += heights[depth] + gap;
     if (isSplit)
@@ -102,8 +140,12 @@ export function drawLayers({ vertices, edges, notes, sides = [] }, width, height
   });
   const arrows = edges.map((edge) => {
     const [parent, child] = [boxes.get(edge.from), boxes.get(edge.to)];
-    const labeled = edges.findLast((one) => one.to === edge.to && one.label === edge.label) === edge;
-    return parent && child ? drawEdge(edge, parent, child, width, labeled) : nothing;
+    if (!parent || !child) return nothing;
+    const incoming = edges.filter((one) => one.to === edge.to);
+    const labeled = incoming.findLast((one) => one.label === edge.label) === edge;
+    if (incoming.length !== 2 || !pair || !labeled) return drawEdge(edge, parent, child, width, labeled);
+    const between = label(width / 2, child.y - gap + 8, translated(edge.label), { size: 24, anchor: 'middle' });
+    return [drawEdge(edge, parent, child, width, false), between];
   });
   const bottom = Math.max(0, y - gap);
   const note = label(width / 2, bottom + 22, footer, { size: 24, weight: 650, anchor: 'middle' });

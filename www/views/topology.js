@@ -6,7 +6,7 @@ import { layOut } from './graph-layout.js';
 import { withMessages } from './graph-messages.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
 import { drawHashRing } from './hash-ring.js';
-import { drawHashTrees } from './hash-trees.js';
+import { drawHashTrees, hashLegend } from './hash-trees.js';
 import { drawLayers } from './layers.js';
 import { linkEditor, MAX_EDITABLE_NODES } from './link-editor.js';
 import { drawNodeGraph, EDGE_STYLE } from './node-graph.js';
@@ -99,11 +99,15 @@ function sampleOfMesh({ layout, vertices }) {
   return vertices.find(({ truth }) => truth === 'running') ?? vertices[0];
 }
 
-/** @type {ViewKind<TopologySpec, Graph>} */
+/**
+ * `bars: false` leaves out the bars that compare byte counts.
+ * @type {ViewKind<TopologySpec & { bars?: boolean }, Graph>}
+ */
 export const topologyView = {
-  async load(source, { graph: name = 'neighbors', nodes, key, since, neutral, clocks, messageLabels }) {
+  async load(source, { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, messageLabels }) {
     const { client, run } = source;
-    const links = await client.ask('graph', { name, nodes, key, since });
+    const asked = await client.ask('graph', { name, nodes, key, since });
+    const links = bars === false ? { ...asked, bars: [] } : asked;
     const whole = messageLabels ? await withMessages(links, source, messageLabels, since) : links;
     const reported = clocks === false ? withoutClocks(whole) : whole;
     const showsUpdate = name === 'neighbors' || name === 'broadcast';
@@ -126,6 +130,7 @@ export const topologyView = {
       editable ? say.editHint : '',
     ];
     const footers = [
+      hashLegend(graph, width),
       drawBars(graph.bars, width),
       legend(entries, width),
       paragraph(2, 0, remarks.join(' '), width, { color: COLOR.soft }),

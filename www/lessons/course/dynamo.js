@@ -25,6 +25,10 @@ const REPLIES = { written: 'ack', answer: 'done' };
 const PIZZA = { order: 'addPizza', write: 'write' };
 const WRITE = messages('write', [CLIENT, ...REPLICAS], PIZZA);
 const QUORUM = messages('write', [CLIENT, ...REPLICAS], { ...PIZZA, ...REPLIES });
+const DETECT = {
+  ...messages('hint', REPLICAS, { write: 'write' }),
+  hide: ['timer', 'order', 'command', 'restart'],
+};
 const SLOPPY = messages('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK], { order: 'addSoup', write: 'hint', ...REPLIES });
 const HINT = messages('hint', [COORDINATOR, FALLBACK], { write: 'firstHint', written: 'ack' });
 const RULE = { kind: 'code', node: FALLBACK, listing: 'handoff', blocks: ['on write'], weight: 1.3 };
@@ -52,14 +56,15 @@ export default {
       'Eight nodes form a ring, and nodes 2, 3 and 4 store a shopping cart. A write succeeds once two nodes have ' +
       'stored it. Nodes 3 and 4 crash, and then the customer adds soup.',
     steps: {
-      ring: 'Consistent hashing puts cart “lunch” on the next three nodes: its preference list.',
+      ring: 'Consistent hashing puts the shopping cart “lunch” on the next three nodes.',
       write: 'Node 1 forwards a request to add pizza. Node 2 stores it and writes to nodes 3 and 4.',
       quorum: 'Node 2 replies after the first ack. With its own copy, that makes two: a quorum.',
       guess: 'Two of the three replicas crash, and a write still needs two copies.',
-      hint: 'The next live nodes, 5 and 7, store the cart as hints: copies held for another node.',
+      hint: 'Node 2’s connections to nodes 3 and 4 close, so it declares them dead.',
+      fallback: 'The next live nodes, 5 and 7, store the cart as hints: copies held for another node.',
       sloppy: 'Node 5’s hint counts as the second copy, so node 2 replies. This is a sloppy quorum.',
       rule: 'The rule: node 5 is not the intended replica, so it stores a hint for node 3, then acks.',
-      handoff: 'Once nodes 3 and 4 are back, nodes 5 and 7 hand off their hints and release them.',
+      handoff: 'Nodes 3 and 4 restart. Nodes 5 and 7 deliver their hints and get an ack.',
       end: 'Nodes 3 and 4 have the soup that was added while they were down.',
     },
     question: 'The customer adds soup. What happens to the write?',
@@ -68,7 +73,7 @@ export default {
       waits: 'It waits for a restart',
       succeeds: 'It succeeds',
     },
-    why: 'In a sloppy quorum, hints count as copies. The price: a read can miss the write until the handoff.',
+    why: 'Hints count as copies, so the write reached its quorum. The handoff then brought the replicas up to date.',
     takeaway: 'Hints keep writes available.',
     labels: {
       hint: 'hint',
@@ -78,7 +83,7 @@ export default {
       write: 'write',
       ack: 'ack',
       done: 'done',
-      firstHint: 'write meant for node 3',
+      firstHint: 'hint for node 3',
     },
     teacher:
       'This is Amazon’s Dynamo (2007) with N = 3 and R = W = 2. A hint counts toward W, which makes the quorum ' +
@@ -93,7 +98,8 @@ export default {
     { name: 'write', does: [`put ${CLIENT} item pizza`], until: '1 s', duration: 3, show: [WRITE, ring('write')] },
     { name: 'quorum', show: [QUORUM, ring('write')] },
     { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], show: [ring()] },
-    { name: 'hint', does: [`put ${CLIENT} item soup`], until: '2 s', duration: 4, reveals: true, show: [ring('hint')] },
+    { name: 'hint', does: [`put ${CLIENT} item soup`], until: '2 s', duration: 4, show: [DETECT] },
+    { name: 'fallback', reveals: true, show: [ring('hint')] },
     { name: 'sloppy', show: [SLOPPY, ring('hint')] },
     { name: 'rule', show: [HINT, RULE] },
     { name: 'handoff', does: [`restart ${CRASHED}`], until: '20 s', duration: 4, show: [HANDOFF, ring('handoff')] },

@@ -1,7 +1,17 @@
 import { allLivingKnow, knows } from '../reading.js';
 
 const HASHES = { message: 'hashes' };
-const TREES = { kind: 'topology', graph: 'merkle', nodes: [1, 2], since: 'write', title: '' };
+const TREES = { kind: 'topology', graph: 'merkle', nodes: [1, 2], since: 'write', bars: false, title: '' };
+const LEAF = {
+  kind: 'sequence',
+  nodes: [1, 2],
+  messageKinds: ['digest', 'state'],
+  messageLabels: { digest: 'digest', state: 'entry' },
+  hide: ['timer', 'command'],
+  since: 'rule',
+  until: 'repair',
+  title: '',
+};
 const RULE = { kind: 'code', node: 1, blocks: ['every round', 'on hashes'], weight: 0.85 };
 
 /**
@@ -23,16 +33,19 @@ export default {
       'two children. Exactly one entry differs. The nodes start at the root, and compare both children of every ' +
       'hash that differs.',
     steps: {
-      start: 'Each box is a hash. A leaf is a hash of a few entries; a parent, of its two children.',
-      write: 'Node 1 writes {sushi}. Every hash from that leaf to the root changes.',
+      start: 'Two replicas hash their data into a tree. Equal data gives equal hashes.',
+      write: 'Node 1 adds {sushi}. A parent hashes its children, so the whole path changes.',
       guess: 'The nodes compare from the top, and check both children of a mismatch.',
       roots: 'The roots differ, so at least one entry differs.',
       halves: 'One half has the same hash on both nodes, so it is skipped.',
       quarters: 'Follow the hashes that differ. Skip the subtrees that match.',
       leaves: 'The root and two hashes per level lead to the leaf that differs.',
-      rule: 'The rule: descend wherever a hash differs. At a leaf, list its versions in a digest.',
-      repair: ['The nodes compare the entries in that leaf.', 'Node 1 sends only {sushi}, and the trees match again.'],
-      end: 'A few hashes found the one entry that had to be sent.',
+      rule: 'The rule: descend wherever a hash differs, until you reach a leaf.',
+      repair: [
+        'The nodes compare the entries in that leaf.',
+        'The nodes compare only that leaf, and node 1 sends the one missing entry.',
+      ],
+      end: 'Both nodes have {sushi}, and the roots match again.',
     },
     question: 'How many of the 15 hashes do they compare?',
     options: {
@@ -42,14 +55,14 @@ export default {
       all: 'All 15',
     },
     why:
-      'A matching hash rules out everything below it. For a store this small, a digest would be cheaper, but ' +
-      'among a million leaves, 41 hashes find one difference.',
+      'A matching hash rules out everything below it. Even among a million leaves, 41 hashes find one ' +
+      'difference: the root, and two on each of 20 levels.',
     takeaway: 'The fewer the differences, the more a Merkle tree saves.',
+    labels: { digest: 'digest of the leaf', entry: 'one entry' },
     teacher:
       'Each level costs a message, and when most entries differ, a list of versions is cheaper. At this size a ' +
       'digest would be cheaper too. Dynamo, Riak and Cassandra’s repair use Merkle trees because they compare ' +
-      'millions of keys that any node may write. The picture shows three digits of each 64-bit hash; byte counts ' +
-      'exclude IP and UDP headers.',
+      'millions of keys that any node may write. The picture shows three digits of each 64-bit hash.',
     next: 'Inject several updates. How many subtrees still match?',
   },
   scenario:
@@ -65,7 +78,7 @@ export default {
     { name: 'quarters', until: HASHES, duration: 0.5 },
     { name: 'leaves', until: HASHES, duration: 0.5, reveals: true },
     { name: 'rule', show: [TREES, RULE] },
-    { name: 'repair', until: 'all know', duration: 2 },
+    { name: 'repair', until: 'all know', duration: 2, show: [LEAF] },
     { name: 'end' },
   ],
   facts: () => ({}),

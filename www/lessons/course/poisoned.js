@@ -39,7 +39,7 @@ export default {
       first: 'A client numbers its writes. The first is “{pizza}”, and every node stores it as version 1.',
       flip: [
         'A single bit flips in one message from node 1.',
-        'One flipped bit turns version 1 into {high} at node 2.',
+        'One flipped bit turns version 1 into {high} in a message to node 2.',
       ],
       guess: 'The client writes “{sushi}” to node 3, as version 2.',
       reject: [
@@ -50,7 +50,7 @@ export default {
       change: 'The corrupt version reaches every node, and {sushi} is lost.',
       wipe: 'An operator tries to clean up one node at a time, and wipes node 3.',
       restart: ['Node 3 starts to gossip again.', 'That fails: the next message from a peer reinfects node 3.'],
-      empty: 'The cure is to stop and wipe all nodes at once, so that no corrupt copy is left.',
+      empty: 'The cure is to clear the gossiped state on all nodes at once: no corrupt copy is left.',
       checksum: 'Back to the flip: a checksum of the message would have let node 2 reject it.',
       end: 'The same bit flip, two outcomes: with a checksum on each message, {sushi} survives.',
     },

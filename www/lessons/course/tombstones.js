@@ -37,7 +37,7 @@ export default {
         'Node 4 restarts and compares its data with the others.',
         'Node 4 passes A on, and nothing says that it was deleted. It is back on all {holders} nodes.',
       ],
-      rule: 'The rule: a tombstone is newer than A, but node 3 has none left, so it accepts A.',
+      rule: 'A tombstone would beat A, but node 3 has discarded it, so it accepts A.',
       end: 'Kept for 60 seconds, the tombstones outlast the outage, and node 4 deletes A too.',
     },
     question: 'Which nodes will end up with A?',

@@ -19,10 +19,10 @@ export default {
       'giving [n2: 2, n4: 0], and node 4 adds tea, giving [n2: 1, n4: 1]. A version replaces another only if ' +
       'every counter is at least as high.',
     steps: {
-      first: 'The cart “lunch” has a vector clock: [n2: 1] counts one write through node 2.',
+      first: 'The cart “lunch” has a vector clock: [n2: 1] means node 2 has handled one write.',
       left: 'Node 2 adds salad, and its counter goes up to 2.',
       right: 'A partition hides the salad from node 4, which adds tea to the old cart.',
-      guess: 'A version replaces another only if every counter is at least as high.',
+      guess: 'The two carts now have different items and different clocks.',
       heal: 'Each clock is ahead in one counter, so neither cart is newer: they are siblings.',
       siblings: 'Both tests fail, so each replica keeps both carts. A missing counter counts as 0.',
       merge: 'The shop’s application, here running on node 2, merges both carts and adds soup.',

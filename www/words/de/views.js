@@ -97,6 +97,8 @@ export default {
   notShown: (/** @type {number} */ total) => `${count(total)} weitere ausgeblendet.`,
   fullMesh: (/** @type {number} */ node) =>
     `Jeder Knoten erreicht jeden anderen. Gezeichnet sind nur die Verbindungen von Knoten ${node}.`,
+  replaced: 'ersetzt',
+  hashes: { new: 'geändert', stale: 'weicht ab', current: 'gleicher Hash', missing: 'nicht verglichen' },
   skipped: 'gleich',
   noGraph: 'Noch nichts zu sehen. Speise zuerst ein Update ein.',
   editHint: 'Von Knoten zu Knoten ziehen: verbinden oder trennen.',

@@ -96,6 +96,8 @@ export default {
   notShown: (/** @type {number} */ total) => `${count(total)} more not shown.`,
   fullMesh: (/** @type {number} */ node) =>
     `Every node can contact every other. Only the links of node ${node} are drawn.`,
+  replaced: 'replaced',
+  hashes: { new: 'changed', stale: 'differs', current: 'same hash', missing: 'not compared' },
   skipped: 'skipped',
   noGraph: 'Nothing to show yet. Inject an update first.',
   editHint: 'Drag between two nodes to add or remove a link.',

@@ -97,6 +97,8 @@ export default {
   notShown: (/** @type {number} */ total) => `${count(total)} más sin mostrar.`,
   fullMesh: (/** @type {number} */ node) =>
     `Cada nodo puede contactar con todos los demás. Solo se dibujan los enlaces del nodo ${node}.`,
+  replaced: 'sustituida',
+  hashes: { new: 'cambiado', stale: 'distinto', current: 'mismo hash', missing: 'sin comparar' },
   skipped: 'se omite',
   noGraph: 'Aún no hay nada. Inyecta primero una actualización.',
   editHint: 'Arrastra entre dos nodos para añadir o quitar un enlace.',

@@ -5,14 +5,15 @@ export default {
     'Acht Knoten bilden einen Ring; die Knoten 2, 3 und 4 speichern einen Warenkorb. Ein Schreibzugriff gelingt, ' +
     'sobald zwei Knoten ihn gespeichert haben. Knoten 3 und 4 stürzen ab, dann fügt der Kunde Suppe hinzu.',
   steps: {
-    ring: 'Konsistentes Hashing legt „lunch“ auf die nächsten drei Knoten: die Präferenzliste.',
+    ring: 'Konsistentes Hashing legt den Warenkorb „lunch“ auf die nächsten drei Knoten.',
     write: 'Knoten 1 leitet eine Pizza-Bestellung weiter. Knoten 2 speichert sie und schreibt an 3 und 4.',
     quorum: 'Knoten 2 antwortet nach dem ersten Ack. Mit seiner Kopie sind es zwei: ein Quorum.',
     guess: 'Zwei der drei Replikate stürzen ab, und das Quorum bleibt bei zwei Kopien.',
-    hint: 'Die nächsten laufenden Knoten, 5 und 7, speichern Hints: Kopien für einen anderen Knoten.',
+    hint: 'Die Verbindungen zu 3 und 4 brechen ab, also erklärt Knoten 2 beide für tot.',
+    fallback: 'Die nächsten laufenden Knoten, 5 und 7, speichern Hints: Kopien für einen anderen Knoten.',
     sloppy: 'Der Hint auf Knoten 5 zählt als zweite Kopie, und Knoten 2 antwortet: ein Sloppy Quorum.',
     rule: 'Die Regel: Knoten 5 ist nicht das Zielreplikat, speichert einen Hint für 3 und bestätigt.',
-    handoff: 'Sind Knoten 3 und 4 zurück, übergeben Knoten 5 und 7 ihre Hints und geben sie frei.',
+    handoff: 'Knoten 3 und 4 starten neu. Knoten 5 und 7 übergeben ihre Hints und erhalten ein Ack.',
     end: 'Knoten 3 und 4 haben die Suppe, die während ihres Ausfalls hinzukam.',
   },
   question: 'Der Kunde fügt Suppe hinzu. Was wird aus dem Zugriff?',
@@ -21,7 +22,7 @@ export default {
     waits: 'Er wartet auf Neustart',
     succeeds: 'Er gelingt',
   },
-  why: 'Im Sloppy Quorum zählen Hints als Kopien. Bis zur Übergabe drohen veraltete Antworten.',
+  why: 'Hints zählen als Kopien, also stand das Quorum. Die Übergabe holte den Rest nach.',
   takeaway: 'Hints halten das Schreiben am Laufen.',
   labels: {
     hint: 'Hint',
@@ -31,7 +32,7 @@ export default {
     write: 'schreiben',
     ack: 'Ack',
     done: 'fertig',
-    firstHint: 'für Knoten 3 bestimmt',
+    firstHint: 'Hint für Knoten 3',
   },
   teacher:
     'Das ist Amazons Dynamo (2007) mit N = 3 und R = W = 2. Ein Hint zählt für W mit, daher heißt das Quorum ' +

@@ -6,19 +6,19 @@ export default {
     'seine zwei Kinder. Genau ein Eintrag weicht ab. Die Knoten beginnen an der Wurzel und vergleichen beide ' +
     'Kinder jedes abweichenden Hashs.',
   steps: {
-    start: 'Jedes Feld ist ein Hash: ein Blatt von einigen Einträgen, jedes andere von zwei Kindern.',
-    write: 'Knoten 1 schreibt {sushi}. Jeder Hash von diesem Blatt bis zur Wurzel ändert sich.',
+    start: 'Zwei Replikate hashen ihre Daten zu einem Baum. Gleiche Daten, gleiche Hashes.',
+    write: '{sushi} ändert ein Blatt. Eltern hashen ihre Kinder, also ändert sich der ganze Pfad.',
     guess: 'Die Knoten vergleichen von oben und prüfen bei einem Unterschied beide Kinder.',
     roots: 'Die Wurzeln sind verschieden, also auch mindestens ein Eintrag.',
     halves: 'Eine Hälfte hat auf beiden Knoten denselben Hash und wird übersprungen.',
     quarters: 'Folge den abweichenden Hashes. Überspringe gleiche Teilbäume.',
     leaves: 'Die Wurzel und zwei Hashes pro Ebene führen zum abweichenden Blatt.',
-    rule: 'Die Regel: Steige ab, wo ein Hash abweicht. Am Blatt nennt ein Digest die Versionen.',
+    rule: 'Die Regel: Steige ab, wo ein Hash abweicht, bis zu einem Blatt.',
     repair: [
       'Die Knoten vergleichen die Einträge dieses Blatts.',
-      'Knoten 1 sendet nur {sushi}, und die Bäume sind wieder gleich.',
+      'Verglichen wird nur dieses Blatt, und Knoten 1 sendet den fehlenden Eintrag.',
     ],
-    end: 'Wenige Hashes fanden den einen Eintrag, der fehlte.',
+    end: 'Beide Knoten haben {sushi}, und die Wurzeln sind wieder gleich.',
   },
   question: 'Wie viele der 15 Hashes vergleichen sie?',
   options: {
@@ -28,13 +28,14 @@ export default {
     all: 'Alle 15',
   },
   why:
-    'Ein gleicher Hash schließt alles darunter aus. Bei so wenigen Daten wäre ein Digest günstiger, doch unter ' +
-    'einer Million Blättern genügen 41 Hashes.',
+    'Ein gleicher Hash schließt alles darunter aus. Bei einer Million Blättern genügen 41 Hashes: die ' +
+    'Wurzel und je zwei auf 20 Ebenen.',
   takeaway: 'Je weniger Unterschiede, desto mehr spart ein Merkle-Baum.',
+  labels: { digest: 'Digest des Blatts', entry: 'ein Eintrag' },
   teacher:
     'Jede Ebene kostet eine Nachricht, und wenn die meisten Einträge abweichen, ist eine Versionsliste ' +
     'günstiger. Bei dieser Größe wäre auch ein Digest günstiger. Dynamo, Riak und Cassandras Repair nutzen ' +
     'Merkle-Bäume, weil sie Millionen Schlüssel vergleichen, die jeder Knoten schreiben darf. Das Bild zeigt ' +
-    'drei Stellen jedes 64-Bit-Hashs; IP- und UDP-Header sind nicht mitgezählt.',
+    'drei Stellen jedes 64-Bit-Hashs.',
   next: 'Sende mehrere Updates. Welche Teilbäume bleiben gleich?',
 };

@@ -9,7 +9,7 @@ export default {
     first: 'Ein Client nummeriert, was er schreibt. „{pizza}“ kommt als Version 1 auf alle Knoten.',
     flip: [
       'In einer Nachricht von Knoten 1 kippt ein Bit.',
-      'Ein gekipptes Bit macht bei Knoten 2 aus Version 1 die Version {high}.',
+      'Ein gekipptes Bit macht auf dem Weg zu Knoten 2 aus Version 1 die Version {high}.',
     ],
     guess: 'Der Client schreibt „{sushi}“ als Version 2 auf Knoten 3.',
     reject: [
@@ -20,7 +20,7 @@ export default {
     change: 'Die verfälschte Version erreicht alle Knoten, und {sushi} geht verloren.',
     wipe: 'Ein Admin will die Knoten einzeln bereinigen und leert Knoten 3.',
     restart: ['Knoten 3 tauscht sich wieder aus.', 'Das scheitert: Die nächste Nachricht steckt Knoten 3 wieder an.'],
-    empty: 'Es hilft nur, alle Knoten zugleich anzuhalten und zu leeren: Keine falsche Kopie bleibt.',
+    empty: 'Es hilft nur, den Gossip-Zustand überall zugleich zu löschen: Keine falsche Kopie bleibt.',
     checksum: 'Zurück zum Bitfehler: Mit einer Prüfsumme hätte Knoten 2 die Nachricht verworfen.',
     end: 'Dasselbe gekippte Bit, zwei Ergebnisse: Mit Prüfsumme in jeder Nachricht bleibt {sushi}.',
   },

@@ -10,7 +10,7 @@ export default {
       'Zwei Replikate halten dieselben fünf Einträge, nach Version nummeriert.',
     ],
     write: 'Knoten 1 schreibt Version 6 und 7. Einträge kommen stets lückenlos der Reihe nach an.',
-    digest: 'Eine Zahl genügt. Knoten 1 beginnt mit seiner eigenen: einem Digest, ohne Daten.',
+    digest: 'Eine Zahl genügt. Knoten 1 beginnt mit seiner neuesten Versionsnummer, dem Digest.',
     request: 'Knoten 2 antwortet mit seinem eigenen Digest: Er hat alles bis Version 5.',
     delta: [
       'Knoten 1 sendet die fehlenden Einträge.',

@@ -17,7 +17,7 @@ export default {
       'Knoten 4 startet neu und vergleicht seine Daten mit den anderen.',
       'Knoten 4 gibt A weiter, und nichts weist es als gelöscht aus. Es ist wieder auf allen {holders}.',
     ],
-    rule: 'Die Regel: Ein Tombstone ist neuer als A, doch Knoten 3 hat keinen mehr und nimmt A an.',
+    rule: 'Ein Tombstone würde A schlagen, doch Knoten 3 hat ihn verworfen und nimmt A an.',
     end: 'Bleiben Tombstones 60 Sekunden, überdauern sie den Ausfall, und auch Knoten 4 löscht A.',
   },
   question: 'Welche Knoten haben am Ende A?',

@@ -9,7 +9,7 @@ export default {
     first: 'Der Korb „lunch“ hat eine Vektoruhr: [n2: 1] zählt einen Schreibzugriff über Knoten 2.',
     left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
     right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er legt Tee in den alten Korb.',
-    guess: 'Eine Version ersetzt eine andere nur, wenn jeder Zähler mindestens so hoch ist.',
+    guess: 'Die beiden Körbe haben nun verschiedene Artikel und verschiedene Uhren.',
     heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer: Sie sind Siblings.',
     siblings: 'Beide Tests scheitern, also behält jedes Replikat beide. Ein fehlender Zähler ist 0.',
     merge: 'Die Shop-Anwendung, hier auf Knoten 2, vereinigt beide Körbe und fügt Suppe hinzu.',

@@ -5,14 +5,15 @@ export default {
     'Ocho nodos forman un anillo, y los nodos 2, 3 y 4 guardan un carrito. Una escritura tiene éxito cuando dos ' +
     'nodos la han guardado. Caen los nodos 3 y 4, y el cliente añade sopa.',
   steps: {
-    ring: 'El hashing consistente lleva «lunch» a los tres nodos siguientes: su lista de preferencia.',
+    ring: 'El hashing consistente lleva el carrito «lunch» a los tres nodos siguientes.',
     write: 'El nodo 1 reenvía un pedido de pizza. El nodo 2 lo guarda y escribe en los nodos 3 y 4.',
     quorum: 'El nodo 2 responde tras el primer ack. Con su propia copia ya son dos: un cuórum.',
     guess: 'Caen dos de las tres réplicas, y una escritura sigue necesitando dos copias.',
-    hint: 'Los siguientes nodos vivos, 5 y 7, guardan la sopa como hints: copias para otro nodo.',
+    hint: 'Las conexiones con los nodos 3 y 4 se cierran, y el nodo 2 los declara muertos.',
+    fallback: 'Los siguientes nodos vivos, 5 y 7, guardan la sopa como hints: copias para otro nodo.',
     sloppy: 'El hint del nodo 5 cuenta como segunda copia, y el nodo 2 responde: es un cuórum laxo.',
     rule: 'La regla: el nodo 5 no es la réplica prevista; guarda un hint para el nodo 3 y confirma.',
-    handoff: 'Cuando vuelven los nodos 3 y 4, los nodos 5 y 7 les entregan sus hints y los liberan.',
+    handoff: 'Los nodos 3 y 4 se reinician. Los nodos 5 y 7 entregan sus hints y reciben un ack.',
     end: 'Los nodos 3 y 4 tienen la sopa que se añadió mientras estaban caídos.',
   },
   question: 'El cliente añade sopa. ¿Qué pasa con la escritura?',
@@ -21,7 +22,7 @@ export default {
     waits: 'Espera un reinicio',
     succeeds: 'Tiene éxito',
   },
-  why: 'En un cuórum laxo, los hints cuentan. Hasta la entrega, una lectura puede ser obsoleta.',
+  why: 'Los hints cuentan como copias: hubo cuórum. La entrega puso al día las réplicas.',
   takeaway: 'Los hints permiten seguir escribiendo.',
   labels: {
     hint: 'hint',
@@ -31,7 +32,7 @@ export default {
     write: 'escribir',
     ack: 'ack',
     done: 'hecho',
-    firstHint: 'destinado al nodo 3',
+    firstHint: 'hint para el nodo 3',
   },
   teacher:
     'Este es Dynamo, de Amazon (2007), con N = 3 y R = W = 2. Un hint cuenta para W, por lo que el cuórum es ' +

@@ -9,7 +9,7 @@ export default {
     first: 'Un cliente numera sus escrituras. La primera es «{pizza}»: todos la guardan como versión 1.',
     flip: [
       'Un solo bit cambia en un mensaje del nodo 1.',
-      'Un bit alterado convierte la versión 1 en {high} en el nodo 2.',
+      'Un bit alterado convierte la versión 1 en {high} de camino al nodo 2.',
     ],
     guess: 'El cliente escribe «{sushi}» en el nodo 3, como versión 2.',
     reject: [
@@ -20,7 +20,7 @@ export default {
     change: 'La versión corrupta llega a todos los nodos, y {sushi} se pierde.',
     wipe: 'Un operador intenta limpiar los nodos de uno en uno, y vacía el nodo 3.',
     restart: ['El nodo 3 vuelve a hablar con los demás.', 'No sirve: el siguiente mensaje reinfecta el nodo 3.'],
-    empty: 'El remedio es parar y vaciar todos los nodos a la vez: no queda ninguna copia corrupta.',
+    empty: 'El remedio es borrar el estado del gossip en todos a la vez: no queda copia corrupta.',
     checksum: 'Volvamos al bit alterado: con una suma de verificación, el nodo 2 lo habría rechazado.',
     end: 'El mismo bit alterado, dos resultados: si se verifica cada mensaje, {sushi} sobrevive.',
   },

@@ -10,7 +10,7 @@ export default {
       'Dos réplicas tienen las mismas cinco entradas, numeradas por versión.',
     ],
     write: 'El nodo 1 escribe las versiones 6 y 7. Las entradas viajan siempre en orden, sin huecos.',
-    digest: 'Basta un número. El nodo 1 empieza con el suyo: un resumen, sin datos.',
+    digest: 'Basta un número. El nodo 1 empieza con su último número de versión: un resumen.',
     request: 'El nodo 2 responde con su propio resumen: lo tiene todo hasta la versión 5.',
     delta: [
       'El nodo 1 envía las entradas que faltan.',

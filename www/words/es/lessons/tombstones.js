@@ -17,7 +17,7 @@ export default {
       'El nodo 4 se reinicia y compara sus datos con los demás.',
       'El nodo 4 reenvía A, y nada indica que se borró. Reaparece en los {holders} nodos.',
     ],
-    rule: 'La regla: una lápida es más nueva que A, pero el nodo 3 ya no la tiene y acepta A.',
+    rule: 'Una lápida ganaría a A, pero el nodo 3 ya la descartó y acepta A.',
     end: 'Si duran 60 segundos, las lápidas sobreviven a la caída y el nodo 4 también borra A.',
   },
   question: '¿Qué nodos acabarán teniendo A?',

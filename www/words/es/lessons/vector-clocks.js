@@ -9,7 +9,7 @@ export default {
     first: 'El carrito «lunch» tiene un reloj vectorial: [n2: 1] cuenta una escritura en el nodo 2.',
     left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
     right: 'Una partición oculta la ensalada al nodo 4, que añade té al carrito antiguo.',
-    guess: 'Una versión sustituye a otra solo si cada contador es igual o mayor.',
+    guess: 'Los dos carritos tienen ahora artículos distintos y relojes distintos.',
     heal: 'Cada reloj gana en un contador: ningún carrito es más nuevo. Son versiones hermanas.',
     siblings: 'Fallan ambas pruebas, y cada réplica guarda los dos. Un contador ausente vale 0.',
     merge: 'La aplicación de la tienda, aquí en el nodo 2, fusiona ambos carritos y añade sopa.',
