@@ -75,7 +75,7 @@ export function lifeline(diagram, nodes) {
  * @param {Diagram} diagram
  */
 export function heads(diagram) {
-  const { data, spec, layout, x, top, size } = diagram;
+  const { data, spec, layout, x, top, size, spacing } = diagram;
   const y = top - HEAD_RADIUS - 1;
   const claim = data.explanation?.claim;
   const discs = layout.columns.flatMap(([node, other]) => {
@@ -84,13 +84,14 @@ export function heads(diagram) {
     const hasLatest = isOfValue ? !claim.stale : data.hasUpdate && (data.states[node - 1] & NODE.KNOWS) !== 0;
     const radius = Math.max(HEAD_RADIUS, textWidth(String(node)) / 1.75);
     const role = spec.nodeLabels?.[node];
+    const hasRoom = role && textWidth(role, size) + 2 * radius + 12 <= spacing;
     return [
       disc({ x: x(node), y }, radius, {
         node,
         truth: truthOf(diagram, node),
         status: hasLatest ? 'current' : 'neutral',
       }),
-      role ? label(x(node) - radius - 8, y, role, { size, weight: 600, anchor: 'end' }) : nothing,
+      hasRoom ? label(x(node) - radius - 8, y, role, { size, weight: 600, anchor: 'end' }) : nothing,
     ];
   });
   const shared = layout.columns.filter((nodes) => nodes.length > 1).map(([node]) => x(node));

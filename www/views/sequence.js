@@ -19,7 +19,7 @@ const MAX_FONT = 28;
 /** The most of the width that row labels take. */
 const GUTTER_SHARE = 0.44;
 /** The room for a row's time when its label stands above the row. */
-const STACKED_INDENT = 130;
+const INDENT = 130;
 /** No more of the latest events than this fit on any screen. */
 const MAX_LATEST = 80;
 
@@ -128,7 +128,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const counters = spec.counters ?? (data.explanation !== null && data.events.some(isRefutation));
   const widthOfTime = (/** @type {string} */ text) => textWidth(text.replaceAll('1', '0')) + 14;
   const maxLabel = stacked ? Infinity : GUTTER_SHARE * width - widthOfTime(timeText(data.events.at(-1)?.at ?? 0, 2));
-  const text = isWhole ? wordingFor(data.events, Math.min(maxLabel, width - STACKED_INDENT)) : rowText;
+  const text = wordingFor(data.events, !isWhole || (stacked && counters) ? 0 : Math.min(maxLabel, width - INDENT));
   const labels = new Map(
     data.events.slice(isWhole ? 0 : -MAX_LATEST).map((event) => [event, linesOf(event, counters, maxLabel, text)]),
   );
