@@ -39,7 +39,7 @@ export default {
       ],
       pullTail: [
         'Pull: the last 3 nodes ask for the update.',
-        'Pull: the last 3 nodes ask, and each finds an informed peer. Only their pulls are drawn.',
+        'A new run, with pull: the last 3 nodes all find an informed peer (other pulls not drawn).',
       ],
       end: 'Push takes {pushAll} rounds, pull {pullAll}, and push-pull only {bothAll}.',
     },
@@ -52,7 +52,7 @@ export default {
     why:
       'Near the end, almost every node has the update. A push rarely hits one of the few that don’t, but a ' +
       'pull almost always finds a peer that does.',
-    takeaway: 'At equal fanout, pull beats push, and push-pull beats both.',
+    takeaway: 'At equal fanout, pull needs fewer rounds than push.',
     labels: {
       push: 'Push',
       pull: 'Pull',
@@ -64,7 +64,7 @@ export default {
       'first in {start} of {runs} runs. Pull sends requests even when there are no updates. Total traffic was ' +
       '{pushBytes} for push, {pullBytes} for pull, and {bothBytes} for push-pull.',
     slider: {
-      label: 'Fanout of push',
+      label: 'Push fanout',
       result:
         'Push with fanout {value} takes {pushAll} rounds. With fanout 1, pull takes {pullAll} and push-pull ' +
         '{bothAll}.',

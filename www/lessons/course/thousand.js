@@ -16,7 +16,7 @@ const RULE = { kind: 'code', node: 523 };
 export default {
   id: 'thousand',
   minutes: 3,
-  terms: ['exponentialGrowth'],
+  terms: ['exponentialGrowth', 'logN'],
   words: {
     name: 'Exponential growth',
     goal: 'Estimate how many rounds gossip needs in a large cluster.',
@@ -25,23 +25,26 @@ export default {
       guess: '1,000 nodes. Each round, every informed node pushes the update to 3 random peers.',
       all: [
         'One node tells three, then four nodes tell twelve.',
-        'The count almost quadruples each round, until few nodes are left.',
+        'At first, the count almost quadruples each round. Then growth slows.',
       ],
       seeds: 'That was not luck: nearly all of 200 runs take {expected}.',
-      large: ['Now the cluster has 10,000 nodes.', 'Ten times as many nodes take {largeRounds}: only {added} more.'],
+      large: [
+        'Now the cluster has 10,000 nodes.',
+        'With 10,000 nodes instead of 1,000, it takes {largeRounds}: only {added} more.',
+      ],
       end: 'Push with fanout 3 reaches all 1,000 nodes in {rounds}.',
     },
     question: 'How many rounds until every node has it?',
     options: {
+      three: 'about 3',
       eight: 'about 8',
       thirty: 'about 30',
-      hundred: 'about 100',
       hundreds: 'about 300',
     },
     result: '{rounds}',
     why:
-      'Every informed node tells three others, so at first the count quadruples each round. The last few ' +
-      'nodes take longer, because most messages are duplicates by then.',
+      'Each informed node tells three others, so the count quadruples at first. Later, most messages reach nodes ' +
+      'that already have the update.',
     takeaway: 'Gossip converges in O(log\u00a0N) rounds.',
     axis: 'Rounds until every node has the update',
     teacher:
@@ -54,7 +57,7 @@ export default {
   },
   scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 1; set mode push; set fanout ${FANOUT}; set clock rounds`,
   steps: [
-    { name: 'guess', on: ['main', 'large'], does: [INJECT], asks: ['eight', 'thirty', 'hundred', 'hundreds'], show: ['stage', RULE] },
+    { name: 'guess', on: ['main', 'large'], does: [INJECT], asks: ['three', 'eight', 'thirty', 'hundreds'], show: ['stage', RULE] },
     { name: 'all', on: 'main', until: 'all know', reveals: true, duration: 5, show: [COLUMNS] },
     { name: 'seeds', on: 'main', show: [{ figure: 'histogram' }] },
     { name: 'large', on: 'large', until: 'all know', duration: 5, show: [{ ...COLUMNS, step: 'large' }] },
@@ -77,7 +80,7 @@ export default {
   }),
   answer: ({ main: { all } }) => {
     const rounds = roundsOf(all);
-    return rounds < 16 ? 'eight' : rounds < 55 ? 'thirty' : rounds < 175 ? 'hundred' : 'hundreds';
+    return rounds < 5 ? 'three' : rounds < 16 ? 'eight' : rounds < 95 ? 'thirty' : 'hundreds';
   },
   holds: ({ main: { all } }) => allLivingKnow(all) && roundsOf(all) >= doubling && roundsOf(all) < 16,
   expects: { on: 'main', share: 1, rounds: ({ main: { all } }) => roundsOf(all) },

@@ -68,13 +68,13 @@ export default {
       '1,000 nodes in about 8 rounds. Now double the fanout to 6.',
     steps: {
       spread: ['Node 1 has an update.', 'Each round, every informed node pushes to 3 random peers: the fanout is 3.'],
-      sizes: 'The count nearly quadruples per round, so 10 times the nodes add only {added} rounds.',
+      sizes: 'Growth starts at ×4 per round, so a cluster 10 times larger needs only {added} more rounds.',
       guess: 'With fanout 3, push reaches 1,000 nodes in {rounds}. Now double the fanout.',
-      double: 'The count now grows up to 7 times per round instead of 4. That saves only {saved}.',
-      sweep: 'The higher the fanout, the less a further increase saves.',
-      end: 'Doubling the fanout saves {saved}, but doubles the messages per round.',
+      double: 'The count now starts at ×7 per round instead of ×4. That does not halve the time.',
+      sweep: 'Each increase in fanout saves fewer rounds than the one before.',
+      end: 'Doubling the fanout saves {saved}, but doubles the ongoing traffic.',
     },
-    question: 'How much of the time does fanout 6 save?',
+    question: 'How much time does fanout 6 save?',
     options: {
       less: 'Less than half',
       half: 'Half',
@@ -82,16 +82,16 @@ export default {
     },
     so: '{doubleRounds} instead of {mainRounds}.',
     why:
-      'Each informed node sends one message per peer, so traffic grows in proportion to the fanout. The number of ' +
-      'rounds falls much more slowly.',
+      'No node can tell when everyone has the update, so all 1,000 keep pushing. Every round then costs 1,000 × ' +
+      'fanout messages.',
     takeaway: 'Time grows as log N. More fanout buys less and less speed.',
     labels: {
       round: 'Round',
       informed: 'Informed nodes (log scale)',
-      ideal: '4 times per round: each node tells 3 new ones',
+      ideal: '×4 per round: each node tells 3 new ones',
       sweep: 'Rounds to reach 1,000 nodes (median of 11 runs)',
       time: 'Time to reach 1,000 nodes',
-      load: 'Peak messages per round',
+      load: 'Then, messages per round',
       main: 'Fanout 3',
       double: 'Fanout 6',
       fanout1: 'Fanout 1',
@@ -122,7 +122,7 @@ export default {
       show: [{ figure: 'rounds', step: 'spread' }],
     },
     { name: 'sizes', on: 'main', show: [{ kind: 'plot', plot: 'sizes' }] },
-    { name: 'guess', on: 'main', asks: ['less', 'half', 'more'], show: [{ figure: 'columns', step: 'spread' }] },
+    { name: 'guess', on: 'main', asks: ['more', 'half', 'less'], show: [{ figure: 'columns', step: 'spread' }] },
     { name: 'double', on: 'main', reveals: true, show: [{ figure: 'columns', step: 'spread', casts: ['main', 'double'] }] },
     {
       name: 'sweep',

@@ -37,9 +37,9 @@ export function columns(spec, { track, app }) {
     const rows = casts.map((cast, i) => {
       const done = shown[i].length === runs[i].length ? words.rounds(runs[i].length - 1) : '';
       return svg`<g transform="translate(0 ${i * row.height})">
-        ${compared ? svg`<text class="title" y=${1.5 * em}>${track.label(cast)}</text>` : legend(perDot, em)}
+        ${compared ? svg`<text class="title" y=${(left ? 2 : 1.5) * em}>${track.label(cast)}</text>` : legend(perDot, em)}
         ${left && new Set(modes).size > 1 ? exchangeIcon(modes[i], 3.6 * em, em) : nothing}
-        ${compared ? svg`<text class="title" x=${left} y=${(left ? 1.5 : 2.8) * em}>${done}</text>` : nothing}
+        ${compared ? svg`<text class="title" x=${left} y=${(left ? 2 : 2.8) * em}>${done}</text>` : nothing}
         <g transform="translate(${left} 0)">${drawRow(shown[i], { slots, perDot, nodes: frame.up }, row)}</g>
       </g>`;
     });

@@ -20,6 +20,8 @@ const MAX_STRETCH = 1.25;
 const BEND = 0.22;
 /** They also curve this far toward the center, so that they clear the nodes between their ends. */
 const INWARD = 0.65;
+/** Arrows that end at the same node are this far apart on its rim, in radians. */
+const ARRIVAL_GAP = 0.8;
 const LOOKS = {
   lacks: STATUS_STYLE.stale,
   has: STATUS_STYLE.current,
@@ -89,11 +91,22 @@ function ring(round, { height, diameter }) {
     const angle = (2 * Math.PI * i) / states.length;
     return { x: Math.sin(angle) * (diameter / 2 - radius), y: center.y - Math.cos(angle) * (tall / 2 - radius) };
   });
-  const arrows = messages.map(({ from, to, role }) => {
+  const routes = messages.map(({ from, to, role }) => {
     const [a, b] = [places[from - 1], places[to - 1]];
     const middle = { x: (a.x + b.x) / 2 + BEND * (b.y - a.y), y: (a.y + b.y) / 2 - BEND * (b.x - a.x) };
     const via = toward(middle, center, INWARD * Math.hypot(middle.x, middle.y - center.y));
-    return message(toward(a, via, radius), toward(b, via, radius + 2), role === 'news' ? 'news' : 'routine', via);
+    const inward = Math.atan2(center.y - b.y, -b.x);
+    const turn = Math.atan2(via.y - b.y, via.x - b.x) - inward;
+    return { a, b, via, role, inward, side: Math.atan2(Math.sin(turn), Math.cos(turn)) };
+  });
+  routes.sort((one, other) => one.side - other.side);
+  const arrows = routes.map((route) => {
+    const { a, b, via, role, inward } = route;
+    const arrivals = routes.filter((other) => other.b === b);
+    const mean = arrivals.reduce((sum, { side }) => sum + side, 0) / arrivals.length;
+    const angle = inward + mean + (arrivals.indexOf(route) - (arrivals.length - 1) / 2) * ARRIVAL_GAP;
+    const end = { x: b.x + (radius + 2) * Math.cos(angle), y: b.y + (radius + 2) * Math.sin(angle) };
+    return message(toward(a, via, radius), end, role === 'news' ? 'news' : 'routine', via);
   });
   const nodes = states.map((state, i) => {
     const { x, y } = places[i];

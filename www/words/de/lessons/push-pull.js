@@ -22,7 +22,7 @@ export default {
     ],
     pullTail: [
       'Pull: Die letzten 3 Knoten fragen nach dem Update.',
-      'Pull: Die letzten 3 fragen und finden je einen Informierten. Nur ihre Pulls sind gezeigt.',
+      'Neuer Lauf mit Pull: Die letzten 3 finden je einen Informierten. Nur ihre Pulls sind gezeigt.',
     ],
     end: 'Push braucht {pushAll} Runden, Pull {pullAll} und Push-Pull nur {bothAll}.',
   },
@@ -35,7 +35,7 @@ export default {
   why:
     'Gegen Ende haben fast alle das Update. Ein Push trifft selten einen der wenigen übrigen Knoten, ein ' +
     'Pull findet fast immer einen informierten.',
-  takeaway: 'Bei gleichem Fanout schlägt Pull Push, und Push-Pull beide.',
+  takeaway: 'Bei gleichem Fanout braucht Pull weniger Runden als Push.',
   labels: {
     push: 'Push',
     pull: 'Pull',

@@ -8,17 +8,20 @@ export default {
     guess: '1.000 Knoten. Pro Runde sendet jeder informierte Knoten per Push an 3 zufällige andere.',
     all: [
       'Ein Knoten sendet an drei, dann senden vier an zwölf.',
-      'Die Zahl vervierfacht sich fast pro Runde, bis kaum Knoten übrig sind.',
+      'Anfangs vervierfacht sich die Zahl fast pro Runde. Dann wächst sie langsamer.',
     ],
     seeds: 'Das war kein Glück: Fast alle 200 Läufe brauchen {expected}.',
-    large: ['Nun hat der Cluster 10.000 Knoten.', 'Zehnmal so viele Knoten brauchen {largeRounds}: nur {added} mehr.'],
+    large: [
+      'Nun hat der Cluster 10.000 Knoten.',
+      '10.000 statt 1.000 Knoten brauchen {largeRounds}: nur {added} mehr.',
+    ],
     end: 'Push mit Fanout 3 erreicht alle 1.000 Knoten. Es braucht dafür {rounds}.',
   },
   question: 'Nach wie vielen Runden sind alle informiert?',
   options: {
+    three: 'etwa 3',
     eight: 'etwa 8',
     thirty: 'etwa 30',
-    hundred: 'etwa 100',
     hundreds: 'etwa 300',
   },
   result: '{rounds}',

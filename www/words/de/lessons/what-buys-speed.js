@@ -9,13 +9,13 @@ export default {
       'Knoten 1 hat ein Update.',
       'Pro Runde sendet jeder informierte Knoten an 3 zufällige andere: Der Fanout ist 3.',
     ],
-    sizes: 'Die Zahl vervierfacht sich fast pro Runde: 10-mal so viele Knoten kosten nur {added} Runden mehr.',
+    sizes: 'Anfangs gilt ×4 pro Runde: 10-mal so viele Knoten kosten nur {added} Runden mehr.',
     guess: 'Mit Fanout 3 braucht Push für 1.000 Knoten {rounds}. Nun verdoppeln wir den Fanout.',
-    double: 'Die Zahl wächst nun pro Runde bis zu 7-fach statt 4-fach. Das spart nur {saved}.',
+    double: 'Anfangs gilt nun ×7 statt ×4 pro Runde. Das halbiert die Dauer nicht.',
     sweep: 'Je höher der Fanout, desto weniger spart eine weitere Erhöhung.',
-    end: 'Der doppelte Fanout spart {saved}, verdoppelt aber die Nachrichten pro Runde.',
+    end: 'Der doppelte Fanout spart {saved}, verdoppelt aber den laufenden Verkehr.',
   },
-  question: 'Wie viel der Zeit spart Fanout 6?',
+  question: 'Wie viel Zeit spart Fanout 6?',
   options: {
     less: 'Weniger als die Hälfte',
     half: 'Die Hälfte',
@@ -23,16 +23,16 @@ export default {
   },
   so: '{doubleRounds} statt {mainRounds}.',
   why:
-    'Jeder informierte Knoten sendet eine Nachricht pro Partner, also wächst der Verkehr proportional zum Fanout. ' +
-    'Die Rundenzahl sinkt viel langsamer.',
+    'Kein Knoten weiß, wann alle das Update haben, also senden alle weiter. Jede Runde kostet dann 1.000 × Fanout ' +
+    'Nachrichten.',
   takeaway: 'Die Dauer wächst mit log N. Mehr Fanout bringt immer weniger.',
   labels: {
     round: 'Runde',
     informed: 'Informierte Knoten (logarithmisch)',
-    ideal: '4-fach pro Runde: Jeder erreicht 3 neue',
+    ideal: '×4 pro Runde: Jeder erreicht 3 neue',
     sweep: 'Runden für 1.000 Knoten (Median aus 11 Läufen)',
     time: 'Dauer für 1.000 Knoten',
-    load: 'Nachrichten/Runde (max.)',
+    load: 'Danach: Nachrichten/Runde',
     main: 'Fanout 3',
     double: 'Fanout 6',
     fanout1: 'Fanout 1',

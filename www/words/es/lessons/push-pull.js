@@ -22,7 +22,7 @@ export default {
     ],
     pullTail: [
       'Pull: los últimos 3 nodos piden el valor.',
-      'Pull: los últimos 3 preguntan y dan con nodos informados. Solo se dibujan sus pulls.',
+      'Otra ejecución, con pull: los últimos 3 dan con nodos informados. Solo se dibujan sus pulls.',
     ],
     end: 'Push tarda {pushAll} rondas; pull, {pullAll}; y push-pull, solo {bothAll}.',
   },
@@ -35,7 +35,7 @@ export default {
   why:
     'Hacia el final, casi todos tienen el valor. Un push rara vez acierta con los pocos que faltan, pero un ' +
     'pull casi siempre da con un nodo informado.',
-  takeaway: 'A igual fanout, pull gana a push, y push-pull a ambos.',
+  takeaway: 'A igual fanout, pull necesita menos rondas que push.',
   labels: {
     push: 'Push',
     pull: 'Pull',

@@ -8,17 +8,20 @@ export default {
     guess: '1000 nodos. En cada ronda, cada nodo informado avisa por push a otros 3 al azar.',
     all: [
       'Un nodo avisa a tres; luego, cuatro avisan a doce.',
-      'El número casi se cuadruplica en cada ronda, hasta que quedan pocos nodos.',
+      'Al principio, el número casi se cuadruplica por ronda. Luego crece más despacio.',
     ],
     seeds: 'No fue suerte: casi todas las ejecuciones tardan {expected}.',
-    large: ['Ahora el clúster tiene 10.000 nodos.', 'Diez veces más nodos tardan {largeRounds}: solo {added} más.'],
+    large: [
+      'Ahora el clúster tiene 10.000 nodos.',
+      'Con 10.000 nodos en vez de 1000 tarda {largeRounds}: solo {added} más.',
+    ],
     end: 'Push con fanout 3 llega a los 1000 nodos en {rounds}.',
   },
   question: '¿Cuántas rondas hasta llegar a todos?',
   options: {
+    three: 'unas 3',
     eight: 'unas 8',
     thirty: 'unas 30',
-    hundred: 'unas 100',
     hundreds: 'unas 300',
   },
   result: '{rounds}',

@@ -9,11 +9,11 @@ export default {
       'El nodo 1 tiene un valor nuevo.',
       'En cada ronda, cada nodo informado avisa a otros 3 al azar: el fanout es 3.',
     ],
-    sizes: 'El número casi se cuadruplica por ronda: 10 veces más nodos solo añaden {added} rondas.',
+    sizes: 'Al principio crece ×4 por ronda: 10 veces más nodos solo añaden {added} rondas.',
     guess: 'Con fanout 3, push llega a 1000 nodos en {rounds}. Ahora duplicamos el fanout.',
-    double: 'El número crece ahora hasta 7 veces por ronda en vez de 4. Solo ahorra {saved}.',
+    double: 'Ahora empieza con ×7 por ronda en vez de ×4. El tiempo no baja a la mitad.',
     sweep: 'Cuanto mayor es el fanout, menos ahorra aumentarlo.',
-    end: 'Duplicar el fanout ahorra {saved}, pero duplica los mensajes por ronda.',
+    end: 'Duplicar el fanout ahorra {saved}, pero duplica el tráfico continuo.',
   },
   question: '¿Cuánto tiempo ahorra el fanout 6?',
   options: {
@@ -23,16 +23,16 @@ export default {
   },
   so: '{doubleRounds} en vez de {mainRounds}.',
   why:
-    'Cada nodo informado envía un mensaje por par, así que el tráfico es proporcional al fanout. Las rondas bajan ' +
-    'mucho más despacio.',
+    'Ningún nodo sabe cuándo lo tienen todos, así que siguen enviando. Cada ronda cuesta entonces 1000 × fanout ' +
+    'mensajes.',
   takeaway: 'El tiempo crece como log N. Más fanout rinde cada vez menos.',
   labels: {
     round: 'Ronda',
     informed: 'Nodos informados (escala logarítmica)',
-    ideal: '4 veces por ronda: cada uno avisa a 3 nuevos',
+    ideal: '×4 por ronda: cada uno avisa a 3 nuevos',
     sweep: 'Rondas para 1000 nodos (mediana de 11 ejecuciones)',
     time: 'Tiempo para 1000 nodos',
-    load: 'Mensajes/ronda (máx.)',
+    load: 'Después, mensajes/ronda',
     main: 'Fanout 3',
     double: 'Fanout 6',
     fanout1: 'Fanout 1',
