@@ -24,15 +24,15 @@ export default {
       'lazy link to node 1. Node 3 crashes.',
     steps: {
       first: [
-        'Node 1 floods an update: each node forwards it to its peers.',
-        'Node 1 floods an update. Of {first} copies, {second} are news (blue) and {duplicates} are duplicates.',
+        'Node 1 sends an update along one-way links.',
+        'Riak forwards an update along one-way links: {second} copies are new, {duplicates} are duplicates.',
       ],
-      prune: 'A node that receives a duplicate replies PRUNE: “From now on, send me only IDs.”',
+      prune: 'A duplicate is answered with PRUNE: “Let’s send each other only update IDs.”',
       second: [
         'Node 1 sends a second update.',
         'The pruned links are now lazy. The rest form a tree, so the next update takes {second} copies.',
       ],
-      guess: 'Node 3 crashes just before node 1 sends another update.',
+      guess: 'Node 3 has crashed, and node 1 has a new update.',
       stall: 'The update travels down the tree, but node 6 is cut off.',
       announce: 'Up to a second later, node 1 sends the update’s ID over the lazy link: IHAVE.',
       rule: 'Node 6 lacks that update, so it asks for it with a GRAFT.',
@@ -51,10 +51,11 @@ export default {
     why:
       'PRUNE makes a redundant link lazy, and GRAFT makes it eager again. Riak grafts at the first IHAVE; the ' +
       'original Plumtree first waits for a timeout.',
-    takeaway: 'A tree makes broadcast cheap. Gossip repairs the tree.',
+    takeaway: 'A tree makes broadcast cheap. Lazy links repair the tree.',
     labels: {
       duplicate: 'duplicate',
       prune: 'PRUNE',
+      graft: 'GRAFT',
     },
     teacher:
       'Riak spreads cluster metadata with Plumtree (Leitão, Pereira and Rodrigues 2007). The counts include only ' +
@@ -76,15 +77,19 @@ export default {
     },
     { name: 'prune', until: '50 ms', duration: 1, show: [{ ...tree('prune'), messageLabels: { prune: 'prune' } }] },
     { name: 'second', does: ['inject 1 {sushi}'], until: '2 s', duration: 4 },
-    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['same', 'late', 'never'] },
-    { name: 'stall', does: ['inject 1 {pizza}'], until: '200 ms', duration: 3 },
+    { name: 'guess', does: [`kill ${CRASHED}`, 'inject 1 {pizza}'], asks: ['same', 'late', 'never'] },
+    { name: 'stall', until: '200 ms', duration: 3 },
     { name: 'announce', until: { message: 'i-have', to: GRAFTER }, duration: 2, show: [tree('announce')] },
-    { name: 'rule', show: [tree('announce'), { kind: 'code', node: GRAFTER, listing: 'broadcast' }] },
+    {
+      name: 'rule',
+      until: '20 ms',
+      duration: 1,
+      show: [{ ...tree('rule'), messageLabels: { graft: 'graft' } }, { kind: 'code', node: GRAFTER, listing: 'broadcast' }],
+    },
     { name: 'graft', until: 'all know', duration: 4, reveals: true, show: [tree('graft')] },
     { name: 'end' },
   ],
   facts: ({ main: { first, second } }) => ({
-    first: count(deliveries(first)),
     second: count(deliveries(second)),
     duplicates: count(first.frame.redundant),
   }),

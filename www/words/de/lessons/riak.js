@@ -7,15 +7,15 @@ export default {
     'über ihm verbunden und lazy mit Knoten 1. Knoten 3 stürzt ab.',
   steps: {
     first: [
-      'Knoten 1 flutet ein Update: Jeder sendet es an seine Partner weiter.',
-      'Knoten 1 flutet ein Update. Von {first} Kopien sind {second} neu (blau) und {duplicates} Duplikate.',
+      'Knoten 1 sendet ein Update über gerichtete Verbindungen.',
+      'Riak leitet ein Update über gerichtete Verbindungen: {second} Kopien sind neu, {duplicates} Duplikate.',
     ],
-    prune: 'Wer ein Duplikat erhält, antwortet mit PRUNE: „Sende mir ab jetzt nur noch IDs.“',
+    prune: 'Auf ein Duplikat folgt PRUNE: „Senden wir einander nur noch Update-IDs.“',
     second: [
       'Knoten 1 sendet ein zweites Update.',
       'Diese Verbindungen sind nun lazy. Der Rest ist ein Baum: Das nächste Update kostet {second} Kopien.',
     ],
-    guess: 'Knoten 3 stürzt ab, kurz bevor Knoten 1 ein weiteres Update sendet.',
+    guess: 'Knoten 3 ist abgestürzt, und Knoten 1 hat ein neues Update.',
     stall: 'Das Update läuft den Baum hinab, aber Knoten 6 ist abgeschnitten.',
     announce: 'Bis zu eine Sekunde später sendet Knoten 1 die ID über die Lazy-Verbindung: IHAVE.',
     rule: 'Knoten 6 fehlt dieses Update, also fordert er es mit GRAFT an.',
@@ -34,10 +34,11 @@ export default {
   why:
     'PRUNE macht eine überflüssige Verbindung lazy, GRAFT wieder eager. Riak sendet GRAFT sofort; das ' +
     'ursprüngliche Plumtree wartet erst einen Timeout ab.',
-  takeaway: 'Ein Baum macht Broadcasts günstig. Gossip repariert den Baum.',
+  takeaway: 'Ein Baum macht Broadcasts günstig. Lazy-Verbindungen reparieren ihn.',
   labels: {
     duplicate: 'Duplikat',
     prune: 'PRUNE',
+    graft: 'GRAFT',
   },
   teacher:
     'Riak verbreitet Cluster-Metadaten mit Plumtree (Leitão, Pereira und Rodrigues 2007). Gezählt sind nur ' +

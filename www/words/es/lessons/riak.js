@@ -7,15 +7,15 @@ export default {
     'con su padre, el nodo 3, y uno diferido con el nodo 1. Cae el nodo 3.',
   steps: {
     first: [
-      'El nodo 1 inunda la red: cada nodo reenvía el valor a sus pares.',
-      'El nodo 1 inunda la red. De {first} copias, {second} son nuevas (azul) y {duplicates}, duplicados.',
+      'El nodo 1 envía un valor por enlaces de un solo sentido.',
+      'Riak reenvía un valor por enlaces de un solo sentido: {second} copias nuevas y {duplicates} duplicados.',
     ],
-    prune: 'Quien recibe un duplicado responde PRUNE: «A partir de ahora, envíame solo los ID».',
+    prune: 'A un duplicado se responde PRUNE: «Enviémonos solo los ID de las novedades».',
     second: [
       'El nodo 1 envía una segunda actualización.',
       'Los enlaces podados ya son diferidos. El resto forma un árbol: ahora bastan {second} copias.',
     ],
-    guess: 'El nodo 3 cae justo antes de que el nodo 1 envíe otra actualización.',
+    guess: 'El nodo 3 ha caído, y el nodo 1 tiene otra actualización.',
     stall: 'La actualización baja por el árbol, pero el nodo 6 queda aislado.',
     announce: 'Hasta un segundo después, el nodo 1 envía el ID por el enlace diferido: IHAVE.',
     rule: 'Al nodo 6 le falta esa actualización, así que la pide con un GRAFT.',
@@ -34,10 +34,11 @@ export default {
   why:
     'PRUNE vuelve diferido un enlace redundante, y GRAFT, inmediato. Riak injerta con el primer IHAVE; el ' +
     'Plumtree original espera antes un plazo.',
-  takeaway: 'Un árbol abarata la difusión. El gossip repara el árbol.',
+  takeaway: 'Un árbol abarata la difusión. Los enlaces diferidos lo reparan.',
   labels: {
     duplicate: 'duplicado',
     prune: 'PRUNE',
+    graft: 'GRAFT',
   },
   teacher:
     'Riak propaga los metadatos del clúster con Plumtree (Leitão, Pereira y Rodrigues 2007). Solo se cuentan los ' +
