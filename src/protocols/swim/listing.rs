@@ -72,6 +72,7 @@ pub const SUSPICION: Listing = Listing::new(
         Line::new("on news about a member:").on(&[AnyMessage]).shows(Show::Sender),
         Line::new("    if it accuses me:"),
         Line::new("        incarnation += 1  # refute").when(&[Increased("incarnation")]),
+        Line::new("        gossip(alive, incarnation)").when(&[Increased("incarnation")]),
         Line::new("    elif it is newer:"),
         Line::new("        members[member] = news").when(&[BeliefChanged]),
         Line::new("    elif it confirms a suspicion:").needs(CONFIRMS),
