@@ -34,7 +34,7 @@ export default {
       ],
       end: ['Every node that has {sushi} passes it on.', 'The same rule takes {sushi} to everyone, this time in {again}.'],
     },
-    question: 'How many rounds until all four say {pizza}?',
+    question: 'How many rounds will it most likely take to reach all four?',
     options: {
       few: '1 to 3',
       some: '4 to 9',

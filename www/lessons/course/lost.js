@@ -1,8 +1,8 @@
-import { count, seconds, words } from '../../words/words.js';
+import { count, words } from '../../words/words.js';
 import { allLivingKnow, parentOf, unaware } from '../reading.js';
 
-/** The last node to be repaired with this seed, and the peer that repairs it. */
-const [LAST, PEER] = [47, 38];
+/** One of the last nodes to be repaired with this seed, and the peer that repairs it. */
+const [LAST, PEER] = [21, 16];
 const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
 /** @type {import('../types.js').Shown[]} */
 const LAST_REPAIR = [
@@ -14,26 +14,27 @@ const LAST_REPAIR = [
 const lastHeard = ({ frame }) => Math.max(...frame.heard_at.filter((at) => at >= 0));
 
 /**
- * Plots the informed nodes over time: first by gossip alone, then with anti-entropy.
+ * Plots the informed nodes over time: first by the rumor alone, then with anti-entropy.
  * @param {import('../types.js').Takes} takes
  * @param {(name: string) => string} label
  * @returns {import('../../views/types.js').Plot}
  */
 function coveragePlot({ main: { spread, repair } }, label) {
   const heard = [...repair.frame.heard_at].filter((at) => at >= 0).sort((a, b) => a - b);
+  const { interval } = spread.frame;
   const line = (/** @type {number} */ from, /** @type {number} */ to) => {
     const times = [from, ...heard.filter((at) => from < at && at <= to), to];
-    return { x: times.map((at) => at / 1e6), y: times.map((now) => heard.filter((at) => at <= now).length), stepped: true };
+    return { x: times.map((at) => at / interval), y: times.map((now) => heard.filter((at) => at <= now).length), stepped: true };
   };
   return {
     title: label('informed'),
-    x: { label: label('seconds') },
+    x: { label: label('rounds') },
     y: { label: '', max: 1.1 * spread.frame.nodes },
     lines: [
-      { ...line(0, spread.at), label: label('gossip'), area: true },
+      { ...line(0, spread.at), label: label('rumor'), area: true },
       { ...line(spread.at, repair.at), label: label('antiEntropy') },
     ],
-    marks: [{ x: lastHeard(spread) / 1e6, y: spread.frame.knows, label: label('stopped'), shape: 'ring' }],
+    marks: [{ x: spread.at / interval, y: spread.frame.knows, label: label('stopped'), shape: 'ring' }],
   };
 }
 
@@ -49,18 +50,18 @@ export default {
       'A network of 50 nodes loses half of all messages. A node that gets an update pushes it to four random peers, ' +
       'one per round, and then stops. Node 1 writes an update.',
     steps: {
-      meet: 'An update, “{pizza}”, starts to spread among 50 nodes, but half of all messages are lost.',
-      guess: 'Each node forwards an update four times, then stops.',
+      meet: 'Node 1 spreads “{pizza}”, but each message has a 50% chance of being lost.',
+      guess: 'The update spreads as a rumor: each node forwards it four times, then stops.',
       spread: [
         'The update spreads, although half of the messages are lost.',
-        'The gossip has stopped, and {left} of {nodes} nodes missed the update.',
+        'The rumor has stopped, and {left} of {nodes} nodes missed the update.',
       ],
       seeds: 'All 200 runs miss some nodes. In a few, the update dies out early.',
       repair: [
         'Anti-entropy: random pairs of nodes compare all their data.',
-        'In anti-entropy, random pairs compare their data. Here it repairs node 47, the last one.',
+        'In anti-entropy, random pairs compare their data. Here node {last} catches up.',
       ],
-      end: 'Message loss leaves gaps, and anti-entropy fills them.',
+      end: 'The rumor stops and leaves gaps. Anti-entropy fills them.',
     },
     question: 'How many nodes will probably miss the update?',
     options: {
@@ -70,18 +71,18 @@ export default {
     },
     result: 'Some: {left} in this run',
     why:
-      'At 50% loss, about two of each node’s four messages arrive. The update spreads but misses some nodes. ' +
-      'Anti-entropy never stops, so loss only delays it.',
-    takeaway: 'Use rumors for speed and anti-entropy for completeness.',
+      'A node stops after four sends, even if they were lost, so more loss leaves more gaps. Once on, anti-entropy ' +
+      'never stops, so loss only delays it.',
+    takeaway: 'A rumor can miss nodes. Anti-entropy finishes the job.',
     axis: 'Nodes that miss the update',
     labels: {
       informed: 'Nodes that have the update',
-      seconds: 'Seconds',
-      gossip: 'gossip',
+      rounds: 'Rounds',
+      rumor: 'rumor',
       antiEntropy: 'anti-entropy',
       before: 'Before',
       after: 'After one exchange',
-      stopped: '{left} missed',
+      stopped: '{left} missed; anti-entropy on',
     },
     teacher:
       'The share of nodes left out is called the residue (Demers et al. 1987, section 1.4). Without loss, ' +
@@ -89,20 +90,22 @@ export default {
       'Anti-entropy converges on any network that delivers some messages.',
     slider: {
       label: 'Message loss',
-      result: 'At {value} loss, gossip misses {left} of {nodes} nodes. With anti-entropy, all have it after {total}.',
+      result: 'At {value} loss, the rumor misses {left} of {nodes} nodes. With anti-entropy, all have it after {total}.',
     },
     next: 'Turn off anti-entropy and inject another update.',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 50; seed 11; set mode push; set stop sends; set k 4; set loss 50%; set repair-interval 2s',
+  scenario:
+    'gossip 1; protocol rumor; nodes 50; seed 5; set mode push; set stop sends; set k 4; set loss 50%; ' +
+    'set repair-interval 2s; set clock rounds',
   steps: [
-    { name: 'meet', does: ['inject 1 {pizza}'], until: '1440 ms' },
+    { name: 'meet', does: ['inject 1 {pizza}'], until: '2 rounds', view: { paths: true, counts: false } },
     {
       name: 'guess',
       asks: ['none', 'some', 'most'],
       show: ['stage', { kind: 'code', node: 1, dimmed: false }],
       view: { traffic: { kinds: [] } },
     },
-    { name: 'spread', until: 'quiet', reveals: true },
+    { name: 'spread', until: 'quiet', reveals: true, view: { traffic: { kinds: [] } } },
     { name: 'seeds', show: [{ figure: 'histogram' }] },
     { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 8, during: ['stage'], show: LAST_REPAIR },
     { name: 'end', show: [{ kind: 'plot', plot: 'coverage' }] },
@@ -111,7 +114,8 @@ export default {
   plots: { coverage: coveragePlot },
   slider: { setting: 'loss', values: ['0%', '10%', '20%', '30%', '40%', '50%', '60%', '70%'], initial: '50%' },
   facts: ({ main: { spread, repair }, calm }) => ({
-    total: seconds(lastHeard(repair)),
+    total: words.rounds(Math.ceil(lastHeard(repair) / repair.frame.interval)),
+    last: String(LAST),
     calm: count(unaware(calm.spread)),
     left: count(unaware(spread)),
     nodes: count(spread.frame.nodes),
@@ -122,7 +126,7 @@ export default {
   },
   holds: ({ main }) => main.spread.came && main.spread.frame.spreading === 0 && allLivingKnow(main.repair),
   picked: ({ main, calm }) =>
-    main.meet.frame.lost > 0 &&
+    main.meet.frame.lost === 1 && main.meet.frame.knows === 3 &&
     main.repair.frame.heard_at[LAST - 1] === lastHeard(main.repair) && parentOf(main.repair, LAST) === PEER &&
     unaware(calm.spread) <= 1 && unaware(main.spread) >= 9 && unaware(main.spread) <= 12,
   spread: { runs: 200, measure: ({ spread }) => unaware(spread) },

@@ -36,11 +36,11 @@ export default {
       ],
       end: 'Push depends on luck. Pull works with whichever peer node 3 asks.',
     },
-    question: 'What is sure to update node 3 in one round?',
+    question: 'Which is guaranteed to update node 3 in one round?',
     options: {
       push: 'Each peer tells a random node',
       pull: 'Node 3 asks a random peer',
-      both: 'Both',
+      both: 'Either one',
     },
     why:
       'Every peer has the update, so any pull succeeds. A push misses node 3 two times out of three, so all three ' +

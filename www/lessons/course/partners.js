@@ -41,11 +41,11 @@ export default {
       half: 'Half of them',
       three: 'Only three',
     },
-    result: '{reached} of {live}',
+    result: 'Half: {reached} of {live}',
     why:
       'Gossip needs a path of live nodes, and retrying can’t replace a missing path. With two partners each, ' +
       'two crashes can split the ring. With four, it takes four.',
-    takeaway: 'The cure for poor connectivity is more partners.',
+    takeaway: 'More partners give an update more ways around a crash.',
     teacher:
       'Each node still contacts one partner per round, so the extra links add no contacts. Firewall rules ' +
       'remove paths just as crashes do. No number of partners can bridge a complete network partition.',

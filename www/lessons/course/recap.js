@@ -23,7 +23,7 @@ export default {
       guess: 'One rule: every round, exchange updates with a random peer, and never stop.',
       crash: [
         'A third of the nodes crash, and an update starts to spread.',
-        'Gossip is decentralized: it works with a third of the nodes down.',
+        'No node is essential: gossip works with a third of them down.',
       ],
       scale: [
         'The same rule runs in three cluster sizes.',
@@ -33,12 +33,12 @@ export default {
         'A partition splits the cluster, and one side gets an update.',
         'Gossip has no deadline: a partition keeps {stale} nodes stale.',
       ],
-      heal: ['The partition heals.', 'Gossip is eventually consistent: nodes that keep exchanging converge.'],
+      heal: ['The partition heals.', 'The partition heals, and all 30 nodes agree: gossip is eventually consistent.'],
       end: 'Gossip is decentralized, scalable, and eventually consistent.',
     },
     question: 'What can gossip promise?',
     options: {
-      instant: 'Reads are never stale',
+      instant: 'Writes arrive in order',
       deadline: 'Delivery by a fixed deadline',
       eventual: 'Connected nodes converge',
     },
@@ -49,7 +49,7 @@ export default {
     labels: {
       informed: 'Live nodes that have the update',
       elapsed: 'Rounds',
-      crash: 'Decentralized: a third of the nodes down',
+      crash: 'Decentralized: 10 of 30 nodes down',
       scale: 'Scalable: 1,000 nodes',
       heal: 'Eventually consistent: a 10-round partition',
       rounds: 'Rounds to reach every node (push-pull, fanout 1)',

@@ -2,9 +2,19 @@ import { count, words } from '../../words/words.js';
 import { allLivingKnow, allSay, lasted, parentOf, says } from '../reading.js';
 
 const NODES = [1, 2, 3, 4, 5, 6, 7, 8];
-/** With this seed, the first node that anti-entropy repairs, and its peer. */
-const [STALE, FRESH] = [1, 5];
+/** With this seed, one of the first nodes that anti-entropy repairs, and its peer. */
+const [STALE, FRESH] = [2, 5];
 const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
+
+/**
+ * Counts the messages of each round until the partition heals. A node sends at most one per round.
+ * @param {import('../types.js').Take} take
+ */
+function sendsByRound({ write, stop }) {
+  const { interval } = stop.frame;
+  const rounds = [...write.messages, ...stop.messages].map(({ at }) => Math.ceil(at / interval));
+  return Array.from({ length: stop.at / interval }, (_, i) => rounds.filter((round) => round === i + 1).length);
+}
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -16,17 +26,17 @@ export default {
     goal: 'Predict what happens to an update during a network partition and after it heals.',
     setup:
       'A partition separates nodes 1–4 from nodes 5–8. One side spreads {pizza}, and the other a newer value, ' +
-      '{sushi}. A node stops spreading a value once three of its contacts already had it, and the partition heals ' +
-      'after 50 rounds.',
+      '{sushi}. A node sends a new value to one random peer per round and stops after four sends. The partition ' +
+      'heals after 20 rounds.',
     steps: {
       write: [
         'The network splits in two. Node 1 writes “{pizza}”, and then node 5 writes “{sushi}”.',
         'A network partition keeps the newer value, {sushi}, from reaching nodes 1–4.',
       ],
-      guess: 'Every node follows this rule. The partition will heal after 50 rounds.',
+      guess: 'Each node forwards a new value for four rounds. The partition heals at round 20.',
       stop: [
-        'On each side, nodes keep meeting peers that already have their value.',
-        'After 50 rounds of partition, every node has stopped spreading its value.',
+        'Each node uses up its four sends.',
+        'The last node stops after round {last}, long before the partition heals.',
       ],
       heal: [
         'Messages can cross again.',
@@ -41,7 +51,7 @@ export default {
         'Healing the network changed nothing. Anti-entropy brings {sushi} to all 8 nodes.',
       ],
     },
-    question: 'How many say {sushi} ten rounds after it heals?',
+    question: 'Ten rounds after the heal, how many nodes have {sushi}?',
     options: {
       none: 'Still 4',
       some: '5 to 7',
@@ -49,11 +59,12 @@ export default {
     },
     result: '{healed} of 8',
     why:
-      'A rumor spreads only for a while. Both sides had stopped before the partition healed. Anti-entropy never ' +
-      'stops.',
+      'A rumor is forwarded only a few times. Both sides had stopped before the partition healed. Anti-entropy ' +
+      'never stops.',
     takeaway: 'A partition can outlast a rumor, so run anti-entropy too.',
     labels: {
       informed: 'Nodes that say {sushi}',
+      sending: 'Nodes that send in each round',
       rounds: 'Rounds',
       healed: 'partition heals',
       repair: 'anti-entropy on',
@@ -66,17 +77,16 @@ export default {
     next: 'Partition the cluster again. Can anti-entropy cross it?',
   },
   scenario:
-    'gossip 4; protocol rumor; nodes 8; seed 29; set mode push; set stop counter; set k 3; set repair-interval 2s; ' +
-    'set latency 200ms..400ms',
+    'gossip 4; protocol rumor; nodes 8; seed 279; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +
+    'set clock rounds',
   view: { counts: false },
   steps: [
     {
       name: 'write',
       does: ['partition 1-4 | 5-8', 'inject 1 {pizza}', 'inject 5 {sushi}'],
-      until: '5340 ms',
-      duration: 7,
-      // Node 8's last arrow would cover node 7's.
-      view: { traffic: { senders: [5, 6, 7], kinds: ['push'] } },
+      until: '3 rounds',
+      duration: 5,
+      view: { traffic: { senders: [5, 8] } },
     },
     {
       name: 'guess',
@@ -84,7 +94,7 @@ export default {
       show: ['stage', { kind: 'code', node: 5, dimmed: false }],
       view: { traffic: { kinds: [] } },
     },
-    { name: 'stop', until: '44660 ms', duration: 7, view: { stopped: true } },
+    { name: 'stop', until: '17 rounds', duration: 6, during: ['stage'], show: [{ kind: 'plot', plot: 'sending' }] },
     { name: 'heal', does: ['heal'], until: '10 rounds', duration: 3, reveals: true, view: { stopped: true } },
     {
       name: 'repair',
@@ -102,6 +112,16 @@ export default {
     never: { knobs: { stop: 'never' } },
   },
   plots: {
+    sending({ main }, label) {
+      const sends = sendsByRound(main);
+      return {
+        title: label('sending'),
+        x: { label: label('rounds'), min: 0, max: sends.length + 2 },
+        y: { label: '', ticks: [0, 4, 8], max: NODES.length + 1 },
+        lines: [{ label: '', x: sends.map((_, i) => i + 1), y: sends, area: true, dots: true }],
+        marks: [{ x: sends.length, y: sends[sends.length - 1], label: label('healed'), shape: 'ring' }],
+      };
+    },
     informed({ main: { stop, heal, end } }, label) {
       const { heard_at: heard, interval } = end.frame;
       const start = stop.at - lasted(heal) / 2;
@@ -124,6 +144,7 @@ export default {
   facts: ({ main, never }) => ({
     healed: count(main.heal.frame.knows),
     never: count(never.heal.frame.knows),
+    last: count(sendsByRound(main).findLastIndex((sends) => sends > 0) + 1),
     stale: String(STALE),
     fresh: String(FRESH),
   }),
@@ -135,6 +156,6 @@ export default {
   /** At the question, every node has a value, and nearly all still spread it. */
   picked: ({ main }) =>
     NODES.every((node) => says(main.write, node) !== '') && main.write.frame.spreading >= NODES.length - 1 &&
-    parentOf(main.repair, STALE) === FRESH &&
-    main.repair.deliveries.filter(({ at }) => at > main.repair.from).length === 2,
+    sendsByRound(main).reduce((sum, sends) => sum + sends) === 4 * NODES.length &&
+    parentOf(main.repair, STALE) === FRESH,
 };

@@ -17,6 +17,7 @@ const whispers = ({ frame }) => frame.useful + frame.redundant;
 const wasted = (moment) => whispers(moment) - (moment.frame.knows - 1);
 
 const SMALL = /** @type {const} */ ({ figure: 'tree', step: 'second' });
+const PLAN = { ...SMALL, preview: true };
 const REAL = /** @type {const} */ ({ figure: 'tree', step: 'large' });
 const IDEAL = { ...REAL, ideal: true };
 
@@ -24,7 +25,7 @@ const IDEAL = { ...REAL, ideal: true };
 export default {
   id: 'diagram',
   minutes: 3,
-  terms: ['fanout', 'redundancy'],
+  terms: ['fanout'],
   words: {
     name: 'Ideal and real gossip trees',
     goal: 'Compare a planned broadcast tree with the trees that random gossip produces.',
@@ -32,20 +33,21 @@ export default {
       'In an ideal tree of five nodes, node 1 tells 2 and 3. Then 2 tells 4, while 3 tells 5. In gossip, each node ' +
       'that gets the update tells two of the other four, chosen at random. Consider the first two rounds.',
     steps: {
-      guess: 'This tree is planned. In gossip, each node tells two random peers (a fanout of 2).',
+      plan: 'This ideal tree is planned: it reaches five nodes with four messages.',
+      guess: 'Gossip has no plan: each node tells two random peers (a fanout of 2).',
       second: [
         'Each node tells two random peers.',
-        'This run was picked to match. Its {wasted} extra messages are duplicates (gray).',
+        'We chose a run whose blue arrows match the plan. The gray ones are duplicates.',
       ],
-      odds: 'Four peers make six possible pairs. Nodes 1, 2, and 3 must each pick one that fits.',
-      again: ['Another run makes other choices.', 'Most runs form another tree. This one never reaches node {left}.'],
+      odds: 'A node can choose 2 of its 4 peers in 6 ways. Few of them match the plan.',
+      again: ['Another run makes other choices.', 'This run forms a different tree, which never reaches node {left}.'],
       large: [
         'Now try 15 nodes. The ideal tree wastes no messages.',
-        'With 15 nodes, three rounds of the ideal tree reach all. Random peers reach {reached}.',
+        'In three rounds, the ideal tree reaches all 15 nodes. This gossip run reaches {reached}.',
       ],
       end: 'Of these {sent} messages, {duplicates} are duplicates, and a duplicate starts no new branch.',
     },
-    question: 'How often does gossip reach 4 and 5 by just these paths?',
+    question: 'How often does gossip form exactly this ideal tree?',
     options: {
       five: '1 run in 5',
       fifty: '1 run in 50',
@@ -53,14 +55,14 @@ export default {
     },
     result: '1/6 × 2/6 × 2/6 = 1 run in {rarity}',
     why:
-      'An ideal tree needs someone to plan it. Random choices need no plan, but some messages are redundant: they ' +
-      'go to nodes that already have the update.',
+      'Gossip rarely forms one exact tree, though many others are as good. It needs no plan, but it sends ' +
+      'duplicates: messages to nodes that already have the update.',
     takeaway: 'Duplicates are the price of having no coordinator.',
     table: [
-      ['Sender', 'Pairs that fit', 'Chance'],
-      ['Node 1', '2 and 3', '1/6'],
-      ['Node 2', '4 and 1, or 4 and 3', '2/6'],
-      ['Node 3', '5 and 1, or 5 and 2', '2/6'],
+      ['Node', 'Must tell', 'Matching choices'],
+      ['1', '2 and 3', '1 of 6: (2, 3)'],
+      ['2', '4, but not 5', '2 of 6: (4, 1), (4, 3)'],
+      ['3', '5, but not 4', '2 of 6: (5, 1), (5, 2)'],
     ],
     teacher:
       'The first seed was chosen to match the ideal tree. Two rounds reach all five nodes, by any route, in {all} ' +
@@ -69,24 +71,19 @@ export default {
   },
   scenario: 'gossip 1; protocol rumor; nodes 5; seed 381; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
   steps: [
-    {
-      name: 'guess',
-      does: ['inject 1 {pizza}'],
-      asks: ['five', 'fifty', 'fiveHundred'],
-      show: [{ ...SMALL, preview: true }, { kind: 'code', node: 1, dimmed: false }],
-    },
-    { name: 'second', on: 'main', until: '2 rounds', duration: 4, show: [SMALL] },
-    { name: 'odds', on: 'main', reveals: true, show: [SMALL, { figure: 'table' }] },
+    { name: 'plan', does: ['inject 1 {pizza}'], show: [PLAN] },
+    { name: 'guess', asks: ['five', 'fifty', 'fiveHundred'], show: [PLAN, { kind: 'code', node: 1, dimmed: false }] },
+    { name: 'second', on: 'main', until: '2 rounds', duration: 4, show: [PLAN, SMALL] },
+    { name: 'odds', on: 'main', reveals: true, show: [SMALL, { figure: 'table', weight: 1.1 }] },
     { name: 'again', on: 'again', until: 'quiet', duration: 3, show: [{ figure: 'tree', step: 'again', missed: true }] },
     { name: 'large', on: 'large', until: '3 rounds', duration: 5, show: [IDEAL, REAL] },
     { name: 'end', on: 'large', show: [REAL] },
   ],
   casts: { again: { dice: 1 }, large: { nodes: 15, dice: 1 } },
-  facts: ({ main, again, large }) => ({
+  facts: ({ again, large }) => ({
     left: NODES.filter((node) => !knows(again.again, node)).join(),
     sent: count(whispers(large.large)),
     duplicates: count(wasted(large.large)),
-    wasted: count(wasted(main.second)),
     reached: count(large.large.frame.knows),
     rarity: count(1 / chance),
     runs: count(20_000),

@@ -51,7 +51,7 @@ export default {
     },
     result: '{third} of 15',
     why:
-      'The children can’t tell who already knows. The more of them know, the more whispers are duplicates, and a ' +
+      'The children can’t tell who already knows. As more children know, more whispers are duplicates, and a ' +
       'duplicate starts no new branch.',
     takeaway: 'If nodes stop forwarding too soon, some are never reached.',
     axis: 'Children who know after three rounds',

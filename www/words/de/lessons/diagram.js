@@ -6,20 +6,21 @@ export default {
     'Gossip sendet jeder Knoten, der das Update erhält, an zwei zufällige der vier anderen. Betrachte die ersten ' +
     'zwei Runden.',
   steps: {
-    guess: 'Dieser Baum ist geplant. Bei Gossip sendet jeder an zwei zufällige andere (Fanout 2).',
+    plan: 'Ein geplanter Baum erreicht fünf Knoten mit vier Nachrichten.',
+    guess: 'Gossip hat keinen Plan: Jeder sendet an zwei zufällige andere (Fanout 2).',
     second: [
       'Jeder Knoten sendet an zwei zufällige andere.',
-      'Dieser Lauf wurde passend ausgesucht. Seine {wasted} weiteren Nachrichten sind Duplikate (grau).',
+      'In diesem ausgesuchten Lauf folgen die blauen Pfeile dem Plan. Graue sind Duplikate.',
     ],
-    odds: 'Vier andere ergeben sechs Paare. Knoten 1, 2 und 3 müssen je ein passendes wählen.',
-    again: ['Ein anderer Lauf wählt anders.', 'Meist entsteht ein anderer Baum. Dieser erreicht Knoten {left} nie.'],
+    odds: 'Ein Knoten kann 2 von 4 anderen auf 6 Arten wählen. Wenige passen zum Plan.',
+    again: ['Ein anderer Lauf wählt anders.', 'Dieser Lauf bildet einen anderen Baum, der Knoten {left} nie erreicht.'],
     large: [
-      'Jetzt mit 15 Knoten. Der ideale Baum verschwendet keine Nachricht.',
-      'Bei 15 Knoten erreicht der ideale Baum in drei Runden alle, der Zufall nur {reached}.',
+      'Jetzt mit 15 Knoten. Ein geplanter Baum verschwendet keine Nachricht.',
+      'In drei Runden erreicht ein geplanter Baum alle 15 Knoten, dieser Lauf nur {reached}.',
     ],
     end: 'Von diesen {sent} Nachrichten sind {duplicates} Duplikate, und aus einem Duplikat wächst kein Ast.',
   },
-  question: 'Wie oft erreicht Gossip 4 und 5 nur auf diesen Wegen?',
+  question: 'Wie oft bildet Gossip genau den geplanten Baum?',
   options: {
     five: '1 von 5 Läufen',
     fifty: '1 von 50 Läufen',
@@ -27,14 +28,14 @@ export default {
   },
   result: '1/6 × 2/6 × 2/6 = 1 von {rarity} Läufen',
   why:
-    'Einen idealen Baum muss jemand planen. Der Zufall braucht keinen Plan, doch manche Nachrichten sind redundant: ' +
-    'Sie treffen schon informierte Knoten.',
+    'Ein bestimmter Baum entsteht selten, doch viele sind ebenso gut. Gossip braucht keinen Plan, sendet aber ' +
+    'Duplikate an schon informierte Knoten.',
   takeaway: 'Duplikate sind der Preis für den Verzicht auf Koordination.',
   table: [
-    ['Absender', 'Passende Paare', 'Chance'],
-    ['Knoten 1', '2 und 3', '1/6'],
-    ['Knoten 2', '4 und 1 oder 4 und 3', '2/6'],
-    ['Knoten 3', '5 und 1 oder 5 und 2', '2/6'],
+    ['Knoten', 'Sendet an', 'Passende Wahl'],
+    ['1', '2 und 3', '1 von 6: (2, 3)'],
+    ['2', '4, nicht an 5', '2 von 6: (4, 1), (4, 3)'],
+    ['3', '5, nicht an 4', '2 von 6: (5, 1), (5, 2)'],
   ],
   teacher:
     'Der erste Seed wurde passend zum idealen Baum ausgesucht. Auf beliebigem Weg erreichen zwei Runden in {all} ' +

@@ -25,7 +25,7 @@ export default {
       'Dieselbe Regel bringt {sushi} zu allen, diesmal in {again}.',
     ],
   },
-  question: 'Nach wie vielen Runden sagen alle {pizza}?',
+  question: 'Nach wie vielen Runden haben es wohl alle vier?',
   options: {
     few: '1 bis 3',
     some: '4 bis 9',

@@ -5,8 +5,8 @@ export default {
     'Ein Netz aus 50 Knoten verliert die Hälfte aller Nachrichten. Wer ein Update erhält, sendet es an vier ' +
     'zufällige Knoten, einen pro Runde, und hört dann auf. Knoten 1 schreibt ein Update.',
   steps: {
-    meet: 'Das Update „{pizza}“ verbreitet sich unter 50 Knoten, doch jede zweite Nachricht geht verloren.',
-    guess: 'Jeder Knoten sendet ein Update viermal weiter und hört dann auf.',
+    meet: 'Knoten 1 verbreitet „{pizza}“, doch jede Nachricht geht mit 50 % Chance verloren.',
+    guess: 'Das Update läuft als Gerücht: Jeder sendet es viermal weiter und hört dann auf.',
     spread: [
       'Das Update verbreitet sich, obwohl jede zweite Nachricht verloren geht.',
       'Niemand sendet mehr, und {left} von {nodes} Knoten fehlt das Update.',
@@ -14,9 +14,9 @@ export default {
     seeds: 'In allen 200 Läufen fehlen Knoten. Manchmal stirbt das Update früh aus.',
     repair: [
       'Anti-Entropie: Zufällige Paare vergleichen alle ihre Daten.',
-      'Bei Anti-Entropie vergleichen zufällige Paare ihre Daten. Hier holt der letzte Knoten auf: 47.',
+      'Bei Anti-Entropie vergleichen zufällige Paare ihre Daten. Hier holt Knoten {last} auf.',
     ],
-    end: 'Paketverlust hinterlässt Lücken, Anti-Entropie schließt sie.',
+    end: 'Das Gerücht endet mit Lücken. Anti-Entropie schließt sie.',
   },
   question: 'Wie viele Knoten verpassen wohl das Update?',
   options: {
@@ -26,18 +26,18 @@ export default {
   },
   result: 'Einige: {left} in diesem Lauf',
   why:
-    'Bei 50 % Verlust kommen etwa zwei von vier Nachrichten an. Das Update verfehlt so einige Knoten. Anti-Entropie ' +
+    'Nach vier Nachrichten ist Schluss, auch wenn sie verloren gingen: mehr Verlust, mehr Lücken. Anti-Entropie ' +
     'hört nie auf; Verlust bremst sie nur.',
-  takeaway: 'Gerüchte sind schnell, Anti-Entropie ist vollständig.',
+  takeaway: 'Gerüchte verfehlen Knoten. Anti-Entropie erledigt den Rest.',
   axis: 'Knoten ohne das Update',
   labels: {
     informed: 'Knoten mit dem Update',
-    seconds: 'Sekunden',
-    gossip: 'Gossip',
+    rounds: 'Runden',
+    rumor: 'Gerücht',
     antiEntropy: 'Anti-Entropie',
     before: 'Vorher',
     after: 'Nach einem Austausch',
-    stopped: '{left} verfehlt',
+    stopped: '{left} verfehlt; Anti-Entropie an',
   },
   teacher:
     'Der Anteil der verfehlten Knoten heißt Residuum (Demers et al. 1987, Abschnitt 1.4). Ohne Verlust sind ' +
@@ -46,7 +46,7 @@ export default {
   slider: {
     label: 'Paketverlust',
     result:
-      'Bei {value} Verlust verfehlt Gossip {left} von {nodes} Knoten. Mit Anti-Entropie haben es alle nach {total}.',
+      'Bei {value} Verlust verfehlt das Gerücht {left} von {nodes} Knoten. Mit Anti-Entropie haben es alle nach {total}.',
   },
   next: 'Schalte Anti-Entropie aus und speise ein Update ein.',
 };

@@ -23,11 +23,11 @@ export default {
     half: 'Die Hälfte',
     three: 'Nur drei',
   },
-  result: '{reached} von {live}',
+  result: 'Die Hälfte: {reached} von {live}',
   why:
     'Gossip braucht einen Pfad aus laufenden Knoten; Wiederholen ersetzt ihn nicht. Bei zwei Partnern ' +
     'teilen zwei Abstürze den Ring, bei vier Partnern erst vier.',
-  takeaway: 'Gegen schlechte Vernetzung helfen mehr Partner.',
+  takeaway: 'Mehr Partner bieten mehr Wege um einen Absturz herum.',
   teacher:
     'Jeder Knoten kontaktiert weiterhin einen Partner pro Runde; die Zahl der Kontakte bleibt gleich. ' +
     'Firewall-Regeln kappen Pfade genauso wie Abstürze. Eine vollständige Netzwerkpartition überbrücken ' +

@@ -8,7 +8,7 @@ export default {
     guess: 'Eine Regel: Tausche jede Runde Updates mit einem zufälligen Partner aus, ohne Ende.',
     crash: [
       'Ein Drittel der Knoten stürzt ab, und ein Update breitet sich aus.',
-      'Gossip ist dezentral: Es funktioniert auch ohne ein Drittel der Knoten.',
+      'Kein Knoten ist unentbehrlich: Gossip läuft auch ohne ein Drittel von ihnen.',
     ],
     scale: [
       'Dieselbe Regel läuft in drei Clustergrößen.',
@@ -18,12 +18,12 @@ export default {
       'Eine Partition teilt den Cluster, und eine Seite erhält ein Update.',
       'Gossip kennt keine Frist: In der Partition bleiben {stale} Knoten veraltet.',
     ],
-    heal: ['Die Partition endet.', 'Eventual Consistency: Knoten, die sich weiter austauschen, konvergieren.'],
+    heal: ['Die Partition endet.', 'Die Partition endet, und alle 30 sind sich einig: Eventual Consistency.'],
     end: 'Gossip ist dezentral, skalierbar und letztlich konsistent.',
   },
   question: 'Was kann Gossip zusichern?',
   options: {
-    instant: 'Nie veraltete Antworten',
+    instant: 'Updates kommen der Reihe nach',
     deadline: 'Zustellung in fester Frist',
     eventual: 'Verbundene Knoten konvergieren',
   },
@@ -34,7 +34,7 @@ export default {
   labels: {
     informed: 'Laufende Knoten mit dem Update',
     elapsed: 'Runden',
-    crash: 'Dezentral: ein Drittel ausgefallen',
+    crash: 'Dezentral: 10 von 30 ausgefallen',
     scale: 'Skalierbar: 1.000 Knoten',
     heal: 'Letztlich konsistent: 10 Runden Partition',
     rounds: 'Runden, bis alle informiert sind (Push-Pull, Fanout 1)',

@@ -30,7 +30,7 @@ export default {
   options: {
     push: 'Jeder sendet an irgendwen',
     pull: 'Knoten 3 fragt irgendwen',
-    both: 'Mit beidem',
+    both: 'Mit jedem von beiden',
   },
   why:
     'Alle anderen haben das Update, also gelingt jeder Pull. Ein Push verfehlt Knoten 3 in zwei von drei Fällen, ' +

@@ -3,17 +3,17 @@ export default {
   goal: 'Vorhersagen, was mit einem Update während und nach einer Netzwerkpartition geschieht.',
   setup:
     'Eine Partition trennt die Knoten 1–4 von 5–8. Eine Seite verbreitet {pizza}, die andere den neueren Wert ' +
-    '{sushi}. Ein Knoten sendet einen Wert nicht mehr, sobald drei Kontakte ihn schon hatten. Nach 50 Runden endet ' +
-    'die Partition.',
+    '{sushi}. Ein Knoten sendet einen neuen Wert vier Runden lang an je einen zufälligen anderen. Nach 20 Runden ' +
+    'endet die Partition.',
   steps: {
     write: [
       'Das Netz zerfällt. Knoten 1 schreibt „{pizza}“, danach schreibt Knoten 5 „{sushi}“.',
       'Eine Netzwerkpartition hält den neueren Wert, {sushi}, von den Knoten 1–4 fern.',
     ],
-    guess: 'Jeder Knoten folgt dieser Regel. Nach 50 Runden endet die Partition.',
+    guess: 'Jeder sendet einen neuen Wert vier Runden lang. Die Partition endet in Runde 20.',
     stop: [
-      'Auf jeder Seite treffen die Knoten immer wieder andere, die ihren Wert schon haben.',
-      'Nach 50 Runden Partition sendet kein Knoten mehr seinen Wert.',
+      'Jeder Knoten verbraucht seine vier Nachrichten.',
+      'Der letzte Knoten hört nach Runde {last} auf, lange bevor die Partition endet.',
     ],
     heal: [
       'Nachrichten kommen wieder durch.',
@@ -28,7 +28,7 @@ export default {
       'Das Ende der Partition änderte nichts. Anti-Entropie bringt {sushi} zu allen 8 Knoten.',
     ],
   },
-  question: 'Wie viele sagen zehn Runden danach {sushi}?',
+  question: 'Wie viele haben zehn Runden danach {sushi}?',
   options: {
     none: 'Weiterhin 4',
     some: '5 bis 7',
@@ -41,6 +41,7 @@ export default {
   takeaway: 'Partitionen überdauern Gerüchte. Dagegen hilft Anti-Entropie.',
   labels: {
     informed: 'Knoten, die {sushi} sagen',
+    sending: 'Sendende Knoten pro Runde',
     rounds: 'Runden',
     healed: 'Partition endet',
     repair: 'Anti-Entropie an',

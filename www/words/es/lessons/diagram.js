@@ -6,20 +6,21 @@ export default {
     'gossip, cada nodo que recibe el valor avisa a dos de los otros cuatro, al azar. Considera las dos primeras ' +
     'rondas.',
   steps: {
-    guess: 'Este árbol está planificado. Con gossip, cada nodo avisa a dos al azar (fanout 2).',
+    plan: 'Un árbol planificado llega a cinco nodos con cuatro mensajes.',
+    guess: 'El gossip no tiene plan: cada nodo avisa a dos al azar (fanout 2).',
     second: [
       'Cada nodo avisa a dos al azar.',
-      'Esta ejecución se escogió para coincidir. Sus {wasted} mensajes de más son duplicados (gris).',
+      'Elegimos una ejecución cuyas flechas azules siguen el plan. Las grises son duplicados.',
     ],
-    odds: 'Cuatro nodos dan seis parejas posibles. El 1, el 2 y el 3 deben elegir una que encaje.',
-    again: ['Otra ejecución elige de otro modo.', 'Casi siempre sale otro árbol. Este nunca llega al nodo {left}.'],
+    odds: 'Un nodo puede elegir 2 de los otros 4 de 6 formas. Pocas siguen el plan.',
+    again: ['Otra ejecución elige de otro modo.', 'Esta ejecución forma otro árbol, que nunca llega al nodo {left}.'],
     large: [
-      'Ahora con 15 nodos. El árbol ideal no desperdicia mensajes.',
-      'Con 15 nodos, el árbol ideal llega a todos en tres rondas; el azar, solo a {reached}.',
+      'Ahora con 15 nodos. Un árbol planificado no desperdicia mensajes.',
+      'En tres rondas, un árbol planificado llega a los 15 nodos; esta ejecución, a {reached}.',
     ],
     end: 'De estos {sent} mensajes, {duplicates} son duplicados, y un duplicado no abre ninguna rama.',
   },
-  question: '¿Cuántas veces se llega al 4 y al 5 solo por estas rutas?',
+  question: '¿Cuántas veces forma el gossip justo el árbol planificado?',
   options: {
     five: '1 de cada 5',
     fifty: '1 de cada 50',
@@ -27,14 +28,14 @@ export default {
   },
   result: '1/6 × 2/6 × 2/6 = 1 de cada {rarity}',
   why:
-    'Alguien tiene que planificar un árbol ideal. El azar no necesita plan, pero algunos mensajes son redundantes: ' +
-    'van a nodos ya informados.',
+    'Un árbol concreto es raro, aunque muchos son igual de buenos. El gossip no necesita plan, pero envía ' +
+    'duplicados a nodos ya informados.',
   takeaway: 'Los duplicados son el precio de no tener coordinador.',
   table: [
-    ['Emisor', 'Parejas que encajan', 'Probabilidad'],
-    ['Nodo 1', '2 y 3', '1/6'],
-    ['Nodo 2', '4 y 1, o 4 y 3', '2/6'],
-    ['Nodo 3', '5 y 1, o 5 y 2', '2/6'],
+    ['Nodo', 'Debe avisar', 'Elecciones válidas'],
+    ['1', 'al 2 y al 3', '1 de 6: (2, 3)'],
+    ['2', 'al 4, no al 5', '2 de 6: (4, 1), (4, 3)'],
+    ['3', 'al 5, no al 4', '2 de 6: (5, 1), (5, 2)'],
   ],
   teacher:
     'La primera semilla se escogió para coincidir con el árbol ideal. Por cualquier ruta, dos rondas llegan a los ' +

@@ -22,7 +22,7 @@ export default {
     ],
     end: ['Cada nodo que tiene {sushi} lo reenvía.', 'La misma regla lleva {sushi} a todos, esta vez en {again}.'],
   },
-  question: '¿Cuántas rondas hasta que todos digan {pizza}?',
+  question: '¿Cuántas rondas tardará, probablemente, en llegar a todos?',
   options: {
     few: 'De 1 a 3',
     some: 'De 4 a 9',

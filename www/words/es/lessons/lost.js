@@ -5,18 +5,18 @@ export default {
     'Una red de 50 nodos pierde la mitad de los mensajes. El nodo que recibe una actualización la envía a cuatro ' +
     'nodos al azar, uno por ronda, y se detiene. El nodo 1 escribe una actualización.',
   steps: {
-    meet: '«{pizza}» empieza a difundirse entre 50 nodos, pero se pierde la mitad de los mensajes.',
-    guess: 'Cada nodo reenvía una actualización cuatro veces y se detiene.',
+    meet: 'El nodo 1 difunde «{pizza}», pero cada mensaje se pierde con probabilidad del 50 %.',
+    guess: 'El valor circula como rumor: cada nodo lo reenvía cuatro veces y se detiene.',
     spread: [
       'El valor se difunde, aunque se pierde la mitad de los mensajes.',
-      'El gossip ha cesado, y a {left} de {nodes} nodos les falta el valor.',
+      'El rumor ha cesado, y a {left} de {nodes} nodos les falta el valor.',
     ],
     seeds: 'En las 200 ejecuciones faltan nodos. A veces el rumor se extingue pronto.',
     repair: [
       'Antientropía: parejas al azar comparan todos sus datos.',
-      'En la antientropía, parejas al azar comparan sus datos. Aquí repara el último nodo, el 47.',
+      'En la antientropía, parejas al azar comparan sus datos. Aquí se pone al día el nodo {last}.',
     ],
-    end: 'Las pérdidas dejan huecos, y la antientropía los llena.',
+    end: 'El rumor cesa y deja huecos. La antientropía los llena.',
   },
   question: '¿Cuántos nodos quedarán sin el valor?',
   options: {
@@ -26,18 +26,18 @@ export default {
   },
   result: 'Algunos: {left} esta vez',
   why:
-    'Con un 50 % de pérdidas llegan unos dos de cada cuatro mensajes, y faltan algunos nodos. La antientropía nunca ' +
-    'se detiene; las pérdidas solo la retrasan.',
-  takeaway: 'Los rumores dan rapidez; la antientropía, cobertura total.',
+    'Un nodo para tras cuatro envíos, aunque se pierdan: más pérdidas, más huecos. La antientropía nunca se ' +
+    'detiene; las pérdidas solo la retrasan.',
+  takeaway: 'Un rumor puede omitir nodos. La antientropía lo completa.',
   axis: 'Nodos sin la actualización',
   labels: {
     informed: 'Nodos con la actualización',
-    seconds: 'Segundos',
-    gossip: 'gossip',
+    rounds: 'Rondas',
+    rumor: 'rumor',
     antiEntropy: 'antientropía',
     before: 'Antes',
     after: 'Tras un intercambio',
-    stopped: 'faltan {left}',
+    stopped: 'faltan {left}; antientropía',
   },
   teacher:
     'La proporción de nodos omitidos se llama residuo (Demers et al. 1987, sección 1.4). Sin pérdidas, esta ' +
@@ -46,7 +46,7 @@ export default {
   slider: {
     label: 'Pérdidas',
     result:
-      'Con {value} de pérdidas, el gossip omite {left} de {nodes} nodos. Con antientropía, todos lo tienen en ' +
+      'Con {value} de pérdidas, el rumor omite {left} de {nodes} nodos. Con antientropía, todos lo tienen en ' +
       '{total}.',
   },
   next: 'Desactiva la antientropía e inyecta otro valor.',

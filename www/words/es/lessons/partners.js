@@ -23,11 +23,11 @@ export default {
     half: 'La mitad',
     three: 'Solo tres',
   },
-  result: '{reached} de {live}',
+  result: 'La mitad: {reached} de {live}',
   why:
     'El gossip necesita un camino de nodos vivos; reintentar no lo sustituye. Con dos vecinos, dos caídas ' +
     'parten el anillo. Con cuatro, hacen falta cuatro.',
-  takeaway: 'La mala conectividad se cura con más vecinos.',
+  takeaway: 'Más vecinos dan más caminos para rodear una caída.',
   teacher:
     'Cada nodo sigue contactando con un vecino por ronda, así que no hay más contactos. Un cortafuegos ' +
     'elimina caminos igual que una caída. Ningún número de vecinos salva una partición de red completa.',

@@ -8,7 +8,7 @@ export default {
     guess: 'Una regla: en cada ronda, intercambiar valores con un nodo al azar, sin parar.',
     crash: [
       'Cae un tercio de los nodos, y un valor empieza a difundirse.',
-      'El gossip es descentralizado: funciona con un tercio de los nodos caído.',
+      'Ningún nodo es esencial: el gossip funciona con un tercio de ellos caído.',
     ],
     scale: [
       'La misma regla, en tres tamaños de clúster.',
@@ -18,12 +18,12 @@ export default {
       'Una partición divide el clúster, y un lado recibe un valor.',
       'El gossip no tiene plazo: una partición deja {stale} nodos obsoletos.',
     ],
-    heal: ['La partición termina.', 'Consistencia eventual: los nodos que siguen intercambiando convergen.'],
+    heal: ['La partición termina.', 'La partición termina y los 30 nodos coinciden: consistencia eventual.'],
     end: 'El gossip es descentralizado, escalable y de consistencia eventual.',
   },
   question: '¿Qué puede prometer el gossip?',
   options: {
-    instant: 'Ninguna lectura obsoleta',
+    instant: 'Las escrituras llegan en orden',
     deadline: 'Entrega en un plazo fijo',
     eventual: 'Los nodos conectados convergen',
   },
@@ -34,7 +34,7 @@ export default {
   labels: {
     informed: 'Nodos activos con el valor',
     elapsed: 'Rondas',
-    crash: 'Descentralizado: un tercio caído',
+    crash: 'Descentralizado: 10 de 30 caídos',
     scale: 'Escalable: 1000 nodos',
     heal: 'Consistencia eventual: una partición',
     rounds: 'Rondas hasta llegar a todos (push-pull, fanout 1)',

@@ -27,7 +27,7 @@ export default {
   options: {
     push: 'Cada uno avisa a otro al azar',
     pull: 'El 3 pregunta a otro al azar',
-    both: 'Ambos',
+    both: 'Cualquiera de los dos',
   },
   why:
     'Todos los demás tienen el valor, así que cualquier pull sirve. Un push falla dos de cada tres veces; los tres ' +

@@ -3,17 +3,17 @@ export default {
   goal: 'Predecir qué pasa con una actualización durante una partición de red y después de ella.',
   setup:
     'Una partición separa los nodos 1–4 de los nodos 5–8. Un lado difunde {pizza} y el otro un valor más nuevo, ' +
-    '{sushi}. Un nodo deja de difundir un valor cuando tres contactos ya lo tenían, y la partición acaba tras 50 ' +
-    'rondas.',
+    '{sushi}. Un nodo envía un valor nuevo a otro al azar en cada ronda y para tras cuatro envíos. La partición ' +
+    'acaba tras 20 rondas.',
   steps: {
     write: [
       'La red se parte. El nodo 1 escribe «{pizza}» y, luego, el nodo 5 escribe «{sushi}».',
       'Una partición de red impide que el valor más nuevo, {sushi}, llegue a los nodos 1–4.',
     ],
-    guess: 'Cada nodo sigue esta regla. La partición acabará tras 50 rondas.',
+    guess: 'Cada nodo reenvía un valor nuevo cuatro rondas. La partición acaba en la ronda 20.',
     stop: [
-      'En cada lado, los nodos dan una y otra vez con otros que ya tienen su valor.',
-      'Tras 50 rondas de partición, ningún nodo difunde ya su valor.',
+      'Cada nodo agota sus cuatro envíos.',
+      'El último nodo para tras la ronda {last}, mucho antes de que acabe la partición.',
     ],
     heal: [
       'Los mensajes vuelven a pasar.',
@@ -28,7 +28,7 @@ export default {
       'Reparar la red no cambió nada. La antientropía lleva {sushi} a los 8 nodos.',
     ],
   },
-  question: '¿Cuántos dicen {sushi} diez rondas después?',
+  question: '¿Cuántos tienen {sushi} diez rondas después?',
   options: {
     none: 'Siguen siendo 4',
     some: 'De 5 a 7',
@@ -41,6 +41,7 @@ export default {
   takeaway: 'Una partición puede durar más que un rumor: usa antientropía.',
   labels: {
     informed: 'Nodos que dicen {sushi}',
+    sending: 'Nodos que envían en cada ronda',
     rounds: 'Rondas',
     healed: 'fin de la partición',
     repair: 'antientropía',
