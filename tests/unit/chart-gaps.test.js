@@ -1,8 +1,10 @@
-// The Chart view's gaps, on the Cassandra lesson's runs.
+// The views of gaps, overtaken heartbeats and confirmations, on their lessons' runs.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { traceApi } from '../../www/engine/tracing.js';
 import cassandra from '../../www/lessons/course/cassandra.js';
-import { play, view } from '../views/render.js';
+import sameFailure from '../../www/lessons/course/same-failure.js';
+import { glue, play, view } from '../views/render.js';
 
 const { does } = cassandra.steps.find(({ name }) => name === 'jitter');
 const [spec] = cassandra.steps.find(({ name }) => name === 'baseline').show;
@@ -26,3 +28,34 @@ for (const longest of [2, 10]) {
     assert.ok(silence > timeout - 0.5 && silence < timeout + 1.5, `${silence} s against ${timeout} s`);
   });
 }
+
+test('the heartbeats drawn as new are those that the detector recorded', async () => {
+  const [overtaking] = cassandra.steps.find(({ name }) => name === 'jitter').show;
+  const engine = new glue.Workshop(
+    glue.parse_scenario([cassandra.scenario, ...does.map((command) => `at 0s ${command}`)].join('; ')),
+  );
+  engine.seek(20e6);
+  const { trace } = traceApi(
+    () => glue,
+    () => engine,
+    () => '',
+  );
+  const ask = async (name, query) => (name === 'trace' ? trace(query) : engine[name](query));
+  const { all, data } = await view({ run: { shown: engine.frame(engine.now()) }, client: { ask } }, overtaking);
+  const { ticks } = engine.gauge({ name: 'detector', observer: 1, subject: 3, since: 0 });
+  assert.deepEqual(
+    all(/data-heartbeat="(\w+)"/g),
+    data.map(({ arrives }) => (ticks.includes(arrives) ? 'new' : 'overtaken')),
+  );
+  assert.ok(data.some(({ isNew }) => !isNew));
+});
+
+test('each drop of a suspicion timeout is marked as a confirmation', async () => {
+  const [chart] = sameFailure.steps.find(({ name }) => name === 'pause').show;
+  const source = play(sameFailure.scenario.replace('gossip 1; ', ''), 19);
+  const { texts } = await view(source, { ...chart, until: 19e6 }, { width: 1270, height: 540 });
+  assert.deepEqual(texts.filter((text) => text.startsWith('confirmation')).sort(), [
+    'confirmation 1',
+    'confirmation 2',
+  ]);
+});

@@ -48,3 +48,9 @@ test('the suspicion timer runs out while the refutation is still queued', async 
   const [{ rows }] = source.engine.contents({ from: race.node, sent_at: refutation.sent, since: 0 });
   assert.equal(rows.find(({ key }) => key === `node ${race.node}`).version, 2, 'it carries the new incarnation');
 });
+
+test('each restarted node is drawn asking for its member list', async () => {
+  const [restarts] = storm.steps.find(({ name }) => name === 'roll').show;
+  const { all } = await view(rollout('100ms', 0.55), restarts);
+  assert.deepEqual(all(/data-request="(\d+)"/g), ['11', '12', '13', '14', '15']);
+});

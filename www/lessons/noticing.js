@@ -7,7 +7,7 @@ import { BELIEF } from '../engine/frame.js';
 const SECOND = 1_000_000;
 /** How often we look, in a second. */
 const LOOKS = 10;
-/** Once all know, what comes later tells nothing new; but traffic is counted for so many seconds at least. */
+/** Once all know, what comes later tells nothing new; but false positives are watched for at least this many seconds. */
 const LEAST = 30;
 
 /** @param {Pick<Glue, 'Workshop'>} glue @param {Setup} setup  Its own commands bring the failure. @param {Watch} watch @returns {Noticed[]} */
@@ -23,7 +23,6 @@ function noticed({ Workshop }, setup, { from, seconds, dead, paused }) {
   const gaveUp = others.map(() => [NaN, NaN]);
   try {
     engine.advance(from * SECOND, Infinity);
-    const before = engine.frame(engine.now());
     const isOver = () => after >= LEAST && !knew.flat().some(Number.isNaN);
     let after = 0;
     for (let look = 1; look <= seconds * LOOKS && !isOver(); look += 1) {
@@ -36,9 +35,7 @@ function noticed({ Workshop }, setup, { from, seconds, dead, paused }) {
         if (takesForDead(dead.length)) gaveUp[observer] = [gaveUp[observer][0] || after, after];
       });
     }
-    const { sent, bytes } = engine.frame(engine.now());
-    const each = Number(setup.nodes) * after;
-    return { knew, gaveUp: gaveUp.filter(([since]) => since), messages: (sent - before.sent) / each, bytes: (bytes - before.bytes) / each };
+    return { knew, gaveUp: gaveUp.filter(([since]) => since) };
   } finally {
     engine.free();
   }
@@ -55,7 +52,5 @@ export function summed(runs) {
     all: of(({ knew }) => Math.max(...knew.flat())),
     gaveUp: of(({ gaveUp }) => gaveUp.length),
     others: runs[0].knew.length,
-    messages: of(({ messages }) => messages),
-    bytes: of(({ bytes }) => bytes),
   };
 }

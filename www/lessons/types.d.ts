@@ -99,8 +99,8 @@ export interface FigureSpecs {
   columns: { step: string; casts?: string[] };
   /** `model` adds the SIR model's curves, under its equations for `stop coin` and `k 1`. */
   epidemic: { model?: boolean };
-  /** `step` is the one that `watches`. Casts are named by `words.options`. */
-  failure: { step: string };
+  /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
+  failure: { step: string; column: number };
   histogram: object;
   /** The peak during `step`. `hub` is the node in the middle, if it is always the same. */
   load: { step: string; cast: string; hub?: number };
@@ -179,9 +179,6 @@ export interface Noticed {
   knew: number[][];
   /** From when to when those who did took the one that paused for dead. */
   gaveUp: number[][];
-  /** Sent by a node in a second. */
-  messages: number;
-  bytes: number;
 }
 
 /** What a step came to in the engine. */

@@ -1,6 +1,6 @@
 /** How a φ accrual detector gets its timeout: the gaps between heartbeats, their mean, and φ against silence. */
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { decimal, translated, words } from '../words/words.js';
+import { decimal, words } from '../words/words.js';
 import { describePlot, drawPlot } from './plot.js';
 import { COLOR, heading, label, legend, path, rectangle, translate } from './shapes.js';
 import { textWidth } from './text.js';
@@ -11,10 +11,11 @@ import { textWidth } from './text.js';
 
 const SECOND_US = 1_000_000;
 /** The detector counts whole milliseconds, so a shorter silence gives an inexact slope. */
-const MIN_SILENCE_US = 200_000;
+const MIN_SILENCE_US = 100_000;
 const MIN_GAP_AXIS = 3;
 const MIN_SILENCE_AXIS = 45;
 const MIN_BARS = 30;
+const MIN_BAR_HEIGHT = 5;
 const BARS_SHARE = 0.46;
 const COUNTED = { fill: COLOR.edge, stroke: COLOR.edge, width: 0, radius: 0 };
 const IGNORED = { fill: COLOR.paper, stroke: COLOR.edge, width: 1.5, radius: 0 };
@@ -64,7 +65,8 @@ function drawBars(gaps, { longest, mean, peers }, box) {
   const { body, scales, bottom } = drawPlot(plot, { ...box, width: box.width - room, height: box.height - keyHeight });
   const { x, y, area } = scales;
   const bars = gaps.map((gap, i) => {
-    const bar = { x: x(i + 0.15), y: y(gap), width: x(0.7) - x(0), height: y(0) - y(gap) };
+    const height = Math.max(MIN_BAR_HEIGHT, y(0) - y(gap));
+    const bar = { x: x(i + 0.15), y: y(0) - height, width: x(0.7) - x(0), height };
     const isCounted = gap <= longest;
     return svg`<g data-gap=${isCounted ? 'counted' : 'ignored'}>${rectangle(bar, isCounted ? COUNTED : IGNORED)}</g>`;
   });
@@ -86,10 +88,9 @@ function drawBars(gaps, { longest, mean, peers }, box) {
  * φ since the last heartbeat, up to the verdict.
  * @param {Gauge} gauge
  * @param {number} mean
- * @param {boolean} hasFormula Labels the verdict with the timeout's formula, rather than the time since the crash.
  * @returns {Plot}
  */
-function silencePlot({ at, values, ticks, marks, threshold, unit }, mean, hasFormula) {
+function silencePlot({ at, values, ticks, marks, threshold, unit }, mean) {
   const say = words.views.gaps;
   const last = ticks[ticks.length - 1];
   const limit = Number(threshold?.value);
@@ -111,9 +112,7 @@ function silencePlot({ at, values, ticks, marks, threshold, unit }, mean, hasFor
       },
     ],
     threshold: { label: '', value: limit },
-    marks: verdict
-      ? [{ x: timeout, y: limit, shape: 'dead', label: hasFormula ? say.deadAfter(text) : translated(verdict.label) }]
-      : [],
+    marks: verdict ? [{ x: timeout, y: limit, shape: 'dead', label: say.deadAfter(text) }] : [],
   };
 }
 
@@ -125,9 +124,9 @@ function silencePlot({ at, values, ticks, marks, threshold, unit }, mean, hasFor
 export function drawGaps(gauge, { title = '', gaps: part, longestGap = Infinity }, { width, height, peers = [] }) {
   const say = words.views.gaps;
   const gaps = gapsOf(gauge);
-  const mean = part === 'bars' ? undefined : meanOf(gauge);
-  const hasCurve = part === 'timeout' || part === 'verdict';
-  const plot = hasCurve && mean ? silencePlot(gauge, mean, part === 'timeout') : undefined;
+  const mean = meanOf(gauge);
+  const hasCurve = part === 'timeout';
+  const plot = hasCurve && mean ? silencePlot(gauge, mean) : undefined;
   const head = heading(title, width);
   const bars = drawBars(
     gaps,

@@ -40,6 +40,35 @@ function ceilingOf({ values, threshold }) {
 
 /**
  * @param {Gauge} gauge
+ * @returns {NonNullable<Plot['marks']>}
+ */
+function marksOf({ marks }) {
+  return marks.map((mark) => ({
+    x: mark.at / SECOND_US,
+    y: mark.value,
+    label: `${mark.kind === 'peak' ? `${words.views.peak} ${decimal(mark.value, 1)}: ` : ''}${translated(mark.label)}`,
+    shape: MARK_SHAPES[mark.kind],
+  }));
+}
+
+/**
+ * A suspicion timeout drops each time another node confirms the suspicion.
+ * @param {Gauge} gauge
+ * @returns {NonNullable<Plot['marks']>}
+ */
+function confirmationsOf({ at, threshold }) {
+  const limits = threshold?.values ?? [];
+  const drops = [...limits.keys()].filter((i) => (limits[i] ?? Infinity) < (limits[i - 1] ?? 0));
+  return drops.map((i, earlier) => ({
+    x: at[i] / SECOND_US,
+    y: Number(limits[i]),
+    label: words.views.confirmation(earlier + 1),
+    shape: 'ring',
+  }));
+}
+
+/**
+ * @param {Gauge} gauge
  * @param {ChartSpec} spec
  * @param {Gauge[]} peers
  * @returns {Plot}
@@ -61,12 +90,7 @@ function plotOf(gauge, spec, peers) {
       { label: '', x: gauge.at.map((at) => at / SECOND_US), y: gauge.values, stepped: gauge.stepped, area: true },
     ],
     threshold: threshold && { ...threshold, label: translated(threshold.label), excess: translated(threshold.excess) },
-    marks: gauge.marks.map((mark) => ({
-      x: mark.at / SECOND_US,
-      y: mark.value,
-      label: `${mark.kind === 'peak' ? `${words.views.peak} ${decimal(mark.value, 1)}: ` : ''}${translated(mark.label)}`,
-      shape: MARK_SHAPES[mark.kind],
-    })),
+    marks: [...(spec.markConfirmations ? confirmationsOf(gauge) : []), ...marksOf(gauge)],
   };
 }
 

@@ -23,20 +23,19 @@ const GAPS_ABOVE = [0, 0.27, 0.73, 1];
 export const MIN_LOOP_HEIGHT = 4 * CARD_HEIGHT + 124;
 
 /**
- * Returns the effects that the run has shown, in order, up to `last`.
+ * Returns the effects that the run has shown, in order, up to `upTo`.
  * @param {QueueData} data
- * @param {Effect} [last]
+ * @param {Pick<import('./types.js').QueueSpec, 'upTo' | 'countDead'>} spec
  */
-export function effectsOf({ totals, delay }, last = 'gossip') {
+export function effectsOf({ totals, delay }, { upTo = 'gossip', countDead }) {
   const amounts = { ...totals, delay: delay.y.reduce((a, b) => Math.max(a, b)) };
-  const allowed = EFFECTS.slice(0, EFFECTS.findIndex(({ name }) => name === last) + 1);
+  const allowed = EFFECTS.slice(0, EFFECTS.findIndex(({ name }) => name === upTo) + 1);
   /** @type {(effect?: (typeof EFFECTS)[number]) => boolean} */
   const isShown = (effect) =>
     !effect || (amounts[effect.name] > 0 && isShown(EFFECTS.find(({ name }) => name === effect.cause)));
   const say = words.views.queue;
-  return allowed
-    .filter(isShown)
-    .map((effect) => ({ ...effect, text: effect.name === 'dead' ? say.dead(totals.dead) : say.effects[effect.name] }));
+  const texts = countDead ? { ...say.effects, dead: say.dead(totals.dead) } : say.effects;
+  return allowed.filter(isShown).map((effect) => ({ ...effect, text: texts[effect.name] }));
 }
 
 /**

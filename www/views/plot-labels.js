@@ -111,6 +111,9 @@ export class PlotLabels {
     const { width } = this.#area;
     if (width < MIN_WIDTH_FOR_MARK_LABELS) return nothing;
     const firsts = marks.filter((mark) => marks.find((one) => one.label === mark.label) === mark);
-    return firsts.map((mark) => this.text(mark, mark.label, width < NARROW ? FONT : 24));
+    return firsts.map(({ x, y, shape, label: name }) => {
+      const lift = shape === 'dead' ? 5 : 0;
+      return this.text({ x, y: y - lift }, name, width < NARROW ? FONT : 24);
+    });
   }
 }

@@ -3,7 +3,7 @@
 /** @import { TraceEvent } from './trace.js' */
 /** @import { QueueSpec, Source } from './types.js' */
 /** @typedef {keyof QueueSpec['messageKinds'] | 'other'} Category */
-/** @typedef {{ category: Category, sent: number, starts: number, leaves: number }} Queued */
+/** @typedef {{ category: Category, to: number, sent: number, starts: number, leaves: number }} Queued */
 /** @typedef {Awaited<ReturnType<typeof loadQueue>>} QueueData */
 
 const SECOND_US = 1_000_000;
@@ -18,12 +18,12 @@ const MAX_EVENTS = 50_000;
 function queuedOf(sends, kinds) {
   const categories = /** @type {(keyof typeof kinds)[]} */ (Object.keys(kinds));
   let free = 0;
-  return sends.flatMap(({ at, name, message }) => {
+  return sends.flatMap(({ at, name, peer, message }) => {
     if (!message || message.due <= at) return [];
     const starts = Math.max(at, free);
     free = Math.max(free, message.due);
     const category = categories.find((one) => kinds[one].includes(name)) ?? 'other';
-    return [{ category, sent: at, starts, leaves: free }];
+    return [{ category, to: peer, sent: at, starts, leaves: free }];
   });
 }
 
@@ -71,8 +71,9 @@ export async function loadQueue({ client, run }, { node, accuser, messageKinds, 
   return {
     now,
     waiting: queued.filter(({ leaves }) => leaves > now),
+    memberLists: ofCategory('memberList'),
     delay: delayOf(queued, now),
-    beliefs: { suspect: shown.suspect[node - 1], dead: shown.dead[node - 1], others: shown.up - 1 },
+    beliefs: { suspect: shown.suspect[node - 1], dead: shown.dead[node - 1] },
     suspicion: { since: accused('suspect'), deadAt: accused('dead') },
     /** The first message after the node raised its incarnation number. */
     refutation: queued.find(({ sent }) => sent >= refutedAt),

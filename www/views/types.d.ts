@@ -102,10 +102,12 @@ export interface ChartSpec extends BaseSpec {
   /** The y axis reaches at least this far. */
   max?: number;
   /**
-   * For exponential φ: draws the gaps between heartbeats instead. `mean` adds their mean. `timeout` also adds φ against
-   * silence, with the timeout's formula; `verdict` gives the time since the crash in its place.
+   * For exponential φ: draws the gaps between heartbeats and their mean instead. `timeout` also adds φ against
+   * silence, with the timeout's formula.
    */
-  gaps?: 'bars' | 'mean' | 'timeout' | 'verdict';
+  gaps?: 'mean' | 'timeout';
+  /** For the `suspicion` gauge: marks each confirmation that shortens the timeout. */
+  markConfirmations?: boolean;
   /** The longest gap that the detector counts. Longer ones are drawn as ignored. */
   longestGap?: number;
 }
@@ -135,8 +137,12 @@ export interface QueueSpec extends BaseSpec {
   lastRestart?: number;
   /** The y axis reaches at least this many seconds. */
   max?: number;
-  /** What to draw besides the chart. Default: both. */
-  parts?: ('messages' | 'loop')[];
+  /** What to draw besides the chart. Default: all but `requests`, which marks the nodes that rejoin. */
+  parts?: ('messages' | 'beliefs' | 'requests' | 'loop')[];
+  /** A queue with this much delay fills its lane. */
+  span: number;
+  /** Says in the loop how many live nodes were declared dead. */
+  countDead?: boolean;
   /** Stops the loop at this effect, so that a lesson can add one per step. */
   upTo?: Effect;
   /** Marks when the queue has drained. */

@@ -11,6 +11,15 @@ const RESET = [`kill ${OBSERVER}`, `restart ${OBSERVER}`];
 const PHI = { kind: 'chart', gauge: 'detector', observer: OBSERVER, subject: SUBJECT };
 const GAPS = { ...PHI, since: 0, gaps: 'mean' };
 const TIMEOUT = { ...GAPS, gaps: 'timeout' };
+const OVERTAKING = {
+  kind: 'heartbeats',
+  title: 'jittery',
+  observer: OBSERVER,
+  row: `node ${SUBJECT}`,
+  messageKinds: ['ack', 'ack2'],
+  since: 7.1 * SECOND_US,
+  until: 14 * SECOND_US,
+};
 const JITTERY = ['main', 'capped'];
 
 const jitter = (/** @type {string} */ longest) => `set latency 10ms..${longest}`;
@@ -38,31 +47,32 @@ export default {
       'network the gaps are longer; assume that all of them count toward the mean.',
     steps: {
       calm: 'φ (phi) measures suspicion. It grows with silence and resets at each new heartbeat.',
-      gaps: 'Node 1 records when node 3’s heartbeats arrive, and keeps the mean gap.',
+      gaps: 'Node 1 records when node 3’s heartbeat counter rises, and keeps the mean gap.',
       baseline: [
         'Node 3 crashes, and its silence drives φ up.',
-        'After a crash, φ = silence / (2.3 × mean) reaches 8 in 18.4 mean gaps.',
+        'Node 3 has crashed. φ reaches 8 when the silence is 18.4 times the mean gap.',
       ],
-      jitter: 'With jitter, fewer of the heartbeats that arrive are new, so the gaps are longer.',
-      guess: 'Here, every gap of up to 10 s counts toward the mean. The threshold is still 8.',
+      jitter: 'With jitter, a newer heartbeat can overtake an older one, which is then ignored.',
+      guess: 'Fewer heartbeats count, so the mean gap is longer.',
       crash: [
         'Node 3 crashes on both networks.',
         'φ has adapted: with about twice the mean gap, it climbs half as fast.',
       ],
       limit: 'By default, Cassandra ignores gaps over 2 s, so it barely adapts to this much jitter.',
-      end: 'If long gaps count, the same threshold waits longer on a worse network.',
+      end: 'When long gaps count, node 1 waits longer on a worse network.',
     },
-    question: 'With jitter, when is a crashed node 3 declared dead?',
-    options: { sooner: 'Sooner', same: 'At about the same time', later: 'Later' },
+    question: 'With jitter, how long until a crash is detected?',
+    options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
     why:
-      'A threshold of 8 means 18.4 mean gaps of silence. Jitter raises the mean, so node 1 waits longer. The ' +
-      'default 2 s limit on gaps caps this effect.',
+      'At φ = 8, the detector estimates that only 1 gap in 100 million is this long. Jitter raises the mean gap, ' +
+      'so it takes more silence to be that sure.',
     takeaway: 'Phi accrual learns its timeout from the gaps that it counts.',
     labels: {
+      formula: 'φ = silence / (mean gap × ln 10), and 8 × ln 10 = 18.4',
       steady: 'Steady network',
       jittery: 'Jittery network: delays of up to 4 s',
-      raised: 'Jitter, gaps up to 10 s count',
-      capped: 'Jitter, gaps up to 2 s count (default)',
+      raised: 'Jitter, limit raised to 10 s (as before)',
+      capped: 'Jitter, default limit of 2 s',
     },
     teacher:
       'Cassandra computes φ = silence / (mean gap × ln 10); the threshold is phi_convict_threshold, and the longest ' +
@@ -91,18 +101,18 @@ export default {
       on: 'steady',
       until: '40 s',
       duration: 4,
-      show: [GAPS, { kind: 'code', node: OBSERVER, listing: 'failure' }],
+      show: [GAPS, { kind: 'code', node: OBSERVER, listing: 'failure', blocks: ['every second', 'on gossip'] }],
     },
-    { name: 'baseline', on: 'steady', ...CRASH, show: [TIMEOUT] },
+    { name: 'baseline', on: 'steady', ...CRASH, show: [{ ...TIMEOUT, title: 'formula' }] },
     {
       name: 'jitter',
       on: JITTERY,
       does: [...RESET, jitter('4s')],
       until: '60 s',
       duration: 4,
-      show: besideSteady({ ...GAPS, gaps: 'bars' }),
+      show: [OVERTAKING],
     },
-    { name: 'guess', on: JITTERY, asks: ['sooner', 'same', 'later'], show: besideSteady({ ...GAPS, gaps: 'bars' }) },
+    { name: 'guess', on: JITTERY, asks: ['sooner', 'same', 'later'], show: besideSteady(GAPS) },
     { name: 'crash', on: JITTERY, ...CRASH, reveals: true, show: besideSteady(TIMEOUT) },
     {
       name: 'limit',
@@ -112,7 +122,7 @@ export default {
         { ...TIMEOUT, title: 'raised' },
       ],
     },
-    { name: 'end', on: 'main', show: [{ ...GAPS, gaps: 'verdict' }] },
+    { name: 'end', on: 'main', show: [TIMEOUT] },
   ],
   casts: { steady: {}, capped: { knobs: { 'fd-max-interval': '2s' } } },
   slider: {
@@ -123,10 +133,9 @@ export default {
     facts: outcome,
   },
   facts: ({ main }) => outcome(main),
-  answer({ main, steady }) {
-    const ratio = lasted(main.crash) / lasted(steady.baseline);
-    if (ratio > 1.15) return 'later';
-    return ratio > 0.85 ? 'same' : 'sooner';
+  answer({ main }) {
+    if (lasted(main.crash) > 30 * SECOND_US) return 'later';
+    return lasted(main.crash) > 15 * SECOND_US ? 'same' : 'sooner';
   },
   holds: ({ main, steady, capped }) =>
     main.crash.came &&

@@ -7,12 +7,29 @@ const FAILURE = Object.freeze({ from: 6, seconds: 100, dead: [6, 17, 25], paused
 /** The casts whose single runs are plotted. Their seeds are picked to give the medians. */
 const PLOTTED = ['main', 'redis', 'dynamo'];
 
-const COMPARISON = /** @type {const} */ ({ figure: 'failure', step: 'crash' });
+const COMPARISON = /** @type {const} */ ({ figure: 'failure', step: 'crash', column: 2 });
 
 const PAUSE = { kind: 'chart', gauge: 'detector', observer: 1, subject: FAILURE.paused, since: 4_000_000, until: 'pause' };
 
-/** Why node 1 holds the paused node dead, shortly before the pause ends. */
-const GIVING_UP = { kind: 'sequence', why: { node: 1, about: { node: FAILURE.paused } }, until: 15_000_000 };
+const VERDICT = /** @type {const} */ ({ kind: 'verdict', node: 1, peer: FAILURE.paused });
+
+/**
+ * How node 1 comes to declare the paused node dead.
+ * @type {import('../types.js').ViewSpec}
+ */
+const GIVING_UP = {
+  kind: 'timeline',
+  nodes: [1, FAILURE.paused],
+  since: FAILURE.from * 1_000_000,
+  until: 17_000_000,
+  digits: 1,
+  spans: [
+    { label: 'paused', to: { kind: 'resume', node: FAILURE.paused } },
+    { label: 'idle', to: { kind: 'send', node: 1, peer: FAILURE.paused, name: 'read' } },
+    { label: 'waiting', from: 'previous', to: VERDICT },
+    { label: 'verdict', from: VERDICT, instant: true },
+  ],
+};
 
 /**
  * How many nodes have detected every crash, over time, in a cast's first run.
@@ -43,16 +60,16 @@ export default {
       'every second; Redis, Cassandra, and Riak nodes wait out a long silence; a Dynamo node notices only when one ' +
       'of its own requests fails. Only Consul and Redis tell the other nodes.',
     steps: {
-      calm: 'Nodes 6, 17, and 25 will lose power. Node 12 will only pause, for 10 s.',
-      guess: 'Five systems face this failure. All but Dynamo use their default settings.',
+      calm: 'Nodes 6, 17, and 25 lose power and are cut off. Node 12 only pauses, for 10 s.',
+      guess: 'Five systems face this failure, with default timeouts (Dynamo’s is our estimate).',
       crash: [
-        'In Consul, nodes 6, 17, and 25 lose power. Node 12 only pauses.',
+        'In Consul, the other nodes start to notice.',
         'Consul is fastest, but it also declares the paused node dead.',
       ],
-      pause: 'Consul cuts its timeout as other nodes confirm a suspicion, so it expires mid-pause.',
+      pause: 'Confirmations from other nodes shorten Consul’s timeout. It expires during the pause.',
       patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
-      request: 'A Dynamo node gives up on node 12 after one unanswered request.',
-      spread: 'Consul and Redis share a verdict, so all learn at once. Dynamo nodes learn one by one.',
+      request: 'Dynamo waits only 0.5 s, but a node notices nothing until it sends a request.',
+      spread: 'Consul and Redis spread the verdict to all. Dynamo nodes find out one by one.',
       end: 'Redis, Cassandra, and Riak wait out the pause, but detect crashes later than Consul.',
     },
     question: 'In which system do all nodes find out first?',
@@ -65,18 +82,22 @@ export default {
     },
     so: 'It takes {all}.',
     why:
-      'A pause looks like a crash until it ends, and Consul and Dynamo decide before then. Dynamo is still slow ' +
-      'overall, because each node must find out for itself.',
-    takeaway: 'Shorter timeouts mean more false positives.',
+      'A pause looks like a crash until it ends. Dynamo is slow despite its short timeout: a node notices a ' +
+      'crash only when it sends that node a request.',
+    takeaway: 'A timeout shorter than a pause causes false positives.',
     table: [
-      ['System', 'A node detects a crash when', 'Tells others?'],
-      ['Consul', 'a probe fails and nobody refutes the suspicion', 'yes'],
-      ['Redis', 'a majority of masters report a long silence', 'yes'],
-      ['Cassandra', 'a silence lasts many heartbeat gaps', 'no'],
-      ['Dynamo', 'its own request fails (we assume one per second)', 'no'],
-      ['Riak', 'a connection stays silent for several ticks', 'no'],
+      ['System', 'A node waits for', 'Timeout', 'Tells others?'],
+      ['Consul', 'a suspect to refute, after a failed probe', '≈ 6 s', 'yes'],
+      ['Redis', 'a reply to its ping', '15 s', 'yes'],
+      ['Cassandra', 'a new heartbeat', '≈ 20 s', 'no'],
+      ['Dynamo', 'a reply, if it happens to send a request', '0.5 s', 'no'],
+      ['Riak', 'any traffic on a connection', '45–75 s', 'no'],
     ],
     labels: {
+      paused: 'Node 12 is paused',
+      idle: 'Node 1 has no request for node 12',
+      waiting: 'Node 1 sends a read and waits for the reply',
+      verdict: 'Node 1 declares node 12 dead',
       spread: 'Nodes that have detected all three crashes, in a median run',
       since: 'Time since the power failure',
       main: 'Consul',
@@ -94,16 +115,16 @@ export default {
     next: 'Click a system’s name to watch its run.',
   },
   scenario: 'gossip 1; protocol consul; nodes 30; seed 14; at 6s isolate 6,17,25; at 6s kill 6,17,25; at 6s freeze 12; at 16s thaw 12',
-  view: { focus: [...FAILURE.dead, FAILURE.paused], traffic: { kinds: [] } },
+  view: { traffic: { kinds: [] } },
   steps: [
-    { name: 'calm', until: '5 rounds', duration: 1 },
+    { name: 'calm', until: '6100 ms', duration: 1 },
     { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], show: [{ figure: 'table' }] },
-    { name: 'crash', until: '12 rounds', watches: FAILURE, reveals: true, during: ['stage'], show: [COMPARISON] },
+    { name: 'crash', until: '10900 ms', watches: FAILURE, reveals: true, during: ['stage'], show: [COMPARISON] },
     {
       name: 'pause',
       until: '2 s',
       duration: 1,
-      show: [{ ...PAUSE, gauge: 'suspicion', title: 'main' }],
+      show: [{ ...PAUSE, gauge: 'suspicion', markConfirmations: true, title: 'main' }],
     },
     { name: 'patient', on: 'cassandra', show: [{ ...PAUSE, title: 'cassandra' }] },
     { name: 'request', on: 'dynamo', show: [{ ...GIVING_UP, title: 'dynamo' }] },

@@ -24,6 +24,15 @@ const QUEUE = {
   messageKinds: { memberList: ['push-pull-reply'], gossip: ['gossip'], ack: ['ack', 'tcp-ack'] },
   /** memberlist's probe interval: a probe that has no ack by then has failed. */
   deadline: 1_000_000,
+  span: 10_000_000,
+};
+const RESTARTS = {
+  ...QUEUE,
+  until: 1_000_000,
+  max: 5,
+  span: 5_000_000,
+  upTo: 'delay',
+  parts: ['messages', 'requests', 'loop'],
 };
 const ONSET = { ...QUEUE, until: 'suspect', max: 10 };
 const RACE = { ...QUEUE, until: 11_000_000, max: 14, follow: 'refutation' };
@@ -47,7 +56,7 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      meet: 'A node restarts and needs the member list. Server 1 queues it on a slow link.',
+      meet: 'Node 20 restarts and asks for the member list. Server 1 queues it on a slow link.',
       roll: 'A rollout restarts ten nodes per second. Member lists pile up in the queue.',
       late: 'Acks to probes wait in the same queue, so they miss the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
@@ -56,19 +65,18 @@ export default {
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
-      loop: 'The rollout is long over, but gossip about suspicions has refilled the queue.',
-      compare: 'Restarts cause the backlog. Without probes there is no loop, so it drains sooner.',
+      loop: 'The member lists are gone, but gossip about suspicions keeps the queue long.',
+      compare: 'With probes off there is no feedback loop, and the queue drains sooner.',
       end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
     },
-    question: 'What will happen to server 1?',
+    question: 'Which happens first?',
     options: {
-      slow: 'It refutes in time',
-      dead: 'It is declared dead',
-      crash: 'It crashes',
+      slow: 'The refutation gets out',
+      dead: 'Server 1 is declared dead',
     },
     why:
-      'Late acks cause suspicions, whose gossip delays more acks. Slack’s 2022 outage also began with a Consul ' +
-      'rollout, but its loop overloaded a database.',
+      'Restarts fill the queue, so acks are late. Late acks cause suspicions, and gossip about them delays more ' +
+      'acks.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
       main: 'With probes',
@@ -97,7 +105,7 @@ export default {
       does: ['rolling 20 1 1s 10ms'],
       until: '200 ms',
       duration: 1,
-      show: [{ ...QUEUE, until: 2_500_000, max: 10, upTo: 'delay' }],
+      show: [RESTARTS],
     },
     {
       name: 'roll',
@@ -105,14 +113,14 @@ export default {
       does: [rollout(RATE)],
       until: '550 ms',
       duration: 4,
-      show: [{ ...ONSET, upTo: 'delay' }],
+      show: [RESTARTS],
     },
     { name: 'late', on: BOTH, until: '700 ms', duration: 3, show: [{ ...ONSET, upTo: 'lateAcks' }] },
     { name: 'suspect', on: BOTH, until: '1250 ms', duration: 3, show: [{ ...ONSET, upTo: 'suspicions' }] },
     {
       name: 'guess',
       on: BOTH,
-      asks: ['slow', 'dead', 'crash'],
+      asks: ['slow', 'dead'],
       show: [{ ...ONSET, follow: 'refutation', upTo: 'suspicions' }],
     },
     {
@@ -128,7 +136,9 @@ export default {
       on: BOTH,
       until: '6 s',
       duration: 6,
-      show: [{ ...QUEUE, until: 'loop', max: 14, lastRestart: ((LAST - FIRST) / RATE) * 1_000_000 }],
+      show: [
+        { ...WHOLE, until: 'loop', parts: ['messages', 'loop'], lastRestart: ((LAST - FIRST) / RATE) * 1_000_000 },
+      ],
     },
     {
       name: 'compare',
@@ -140,7 +150,7 @@ export default {
         { ...RECOVERY, title: 'unprobed', source: 'unprobed' },
       ],
     },
-    { name: 'end', on: 'main', show: [{ ...WHOLE, parts: ['loop'] }] },
+    { name: 'end', on: 'main', show: [{ ...WHOLE, parts: ['loop'], countDead: true }] },
   ],
   casts: { single: {}, unprobed: { knobs: { 'probe-interval': '60min' } } },
   slider: {
@@ -151,10 +161,7 @@ export default {
     facts: outcome,
   },
   facts: () => ({ carries: bytes(CAPACITY), join: bytes(JOIN), need: bytes(RATE * JOIN) }),
-  answer: ({ main: { dead, compare } }) => {
-    if (dead.frame.up < dead.frame.nodes) return 'crash';
-    return compare.frame.falsely_accused > 0 ? 'dead' : 'slow';
-  },
+  answer: ({ main: { compare } }) => (compare.frame.falsely_accused > 0 ? 'dead' : 'slow'),
   holds: ({ main: { loop, dead, compare }, unprobed }) =>
     loop.frame.false_suspicions > 0 &&
     compare.frame.falsely_accused > 0 &&

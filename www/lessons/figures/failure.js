@@ -2,11 +2,12 @@
 import { html } from '../../vendor/lit-html-3.3.3.js';
 import { count, words } from '../../words/words.js';
 import { summed } from '../noticing.js';
+import { wordsOf } from '../takes.js';
 
 const SECOND_US = 1_000_000;
 
 /** @type {import('../types.js').Figure<'failure'>} */
-export function failure({ step }, { track, app }) {
+export function failure({ step, column }, { track, app }) {
   const watch = /** @type {import('../types.js').Watch} */ (
     track.lesson.steps.find(({ name }) => name === step)?.watches
   );
@@ -22,15 +23,17 @@ export function failure({ step }, { track, app }) {
 
   return () => {
     const text = words.figures;
+    const [setting, ...values] = (wordsOf(track.lesson).table ?? []).map((row) => row[column]);
     const rows = systems.map(
-      ({ cast, all, gaveUp, others }) => html`<tr>
+      ({ cast, all, gaveUp, others }, i) => html`<tr>
         <th scope="row"><button type="button" @click=${() => open(cast)}>${track.option(cast)}</button></th>
+        <td>${values[i]}</td>
         <td><i style="--share: ${Math.min(1, all / longest)}"></i>
           ${all === Infinity ? `> ${count(watch.seconds)}` : count(all)}\u00a0s</td>
         <td><i style="--share: ${gaveUp / others}"></i> ${count(gaveUp)}</td></tr>`,
     );
     return html`<table class="compared lesson-failure"><caption>${text.medians(watch.runs)}</caption>
-      <thead><tr><td></td><th scope="col">${text.detectionTime}</th>
+      <thead><tr><td></td><th scope="col">${setting}</th><th scope="col">${text.detectionTime}</th>
         <th scope="col">${text.falsePositives(systems[0].others)}</th></tr></thead>
       <tbody>${rows}</tbody></table>`;
   };

@@ -125,7 +125,7 @@ export default {
       `${count(up)} von ${count(all)} Shards haben einen Master`,
     medians: (/** @type {number} */ runs) => `Mediane aus ${count(runs)} Läufen`,
     detectionTime: 'Zeit, bis alle die Abstürze erkennen',
-    falsePositives: (/** @type {number} */ nodes) => `Hielten den pausierten Knoten für tot (von ${count(nodes)})`,
+    falsePositives: (/** @type {number} */ nodes) => `Hielten den pausierten Knoten für tot (von\u00a0${count(nodes)})`,
     thisRun: (/** @type {number} */ value) => `Dieser Lauf: ${count(value)}`,
   },
 };

@@ -21,15 +21,14 @@ export default {
     title: (/** @type {number} */ node) => `Sendewarteschlange von Server ${node}`,
     delay: (/** @type {number} */ node) => `Wartezeit bei Server ${node}`,
     server: 'Server',
-    memberList: 'Mitgliederliste',
+    memberList: 'Liste für diesen Knoten',
+    requests: 'Neu gestartete Knoten fragen an',
     gossip: 'Gossip',
     other: 'Proben',
-    ack: 'Ack',
     ackWaits: (/** @type {string} */ time) => `Ack wartet ${time}`,
-    suspect: (/** @type {number} */ some, /** @type {number} */ all) =>
-      `${count(some)} von ${count(all)} verdächtigen ihn`,
-    declareDead: (/** @type {number} */ some, /** @type {number} */ all) =>
-      `${count(some)} von ${count(all)} halten ihn für tot`,
+    suspect: (/** @type {number} */ total) => plural(total, { one: '# verdächtigt ihn', other: '# verdächtigen ihn' }),
+    declareDead: (/** @type {number} */ total) =>
+      plural(total, { one: '# hält ihn für tot', other: '# halten ihn für tot' }),
     deadline: (/** @type {string} */ time) => `Frist der Probe: ${time} s`,
     refutation: 'Widerspruch',
     refutationWaits: (/** @type {string} */ time) => `Widerspruch wartet ${time} s`,
@@ -41,11 +40,19 @@ export default {
       plural(total, { one: '# fälschlich für tot erklärt', other: '# fälschlich für tot erklärt' }),
     effects: {
       rejoins: 'Neustarts',
-      delay: 'längere Schlange',
+      delay: 'lange Schlange',
+      dead: 'für tot erklärt',
       lateAcks: 'späte Acks',
       suspicions: 'falscher Verdacht',
       gossip: 'mehr Gossip',
     },
+  },
+  confirmation: (/** @type {number} */ nth) => `Bestätigung ${nth}`,
+  overtaking: {
+    sent: 'Heartbeat gesendet (1 ist der älteste)',
+    arrived: (/** @type {number} */ node) => `Ankunft bei Knoten ${node}`,
+    counted: 'bisher neuester: zählt',
+    ignored: 'überholt: ignoriert',
   },
   gaps: {
     title: (/** @type {number} */ total) =>

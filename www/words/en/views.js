@@ -21,14 +21,14 @@ export default {
     title: (/** @type {number} */ node) => `Send queue of server ${node}`,
     delay: (/** @type {number} */ node) => `Queue delay at server ${node}`,
     server: 'server',
-    memberList: 'member list',
+    memberList: 'member list for that node',
+    requests: 'Restarted nodes ask for the list',
     gossip: 'gossip',
     other: 'probes',
-    ack: 'ack',
     ackWaits: (/** @type {string} */ time) => `ack waits ${time}`,
-    suspect: (/** @type {number} */ some, /** @type {number} */ all) => `${count(some)} of ${count(all)} suspect it`,
-    declareDead: (/** @type {number} */ some, /** @type {number} */ all) =>
-      `${count(some)} of ${count(all)} say it is dead`,
+    suspect: (/** @type {number} */ total) => plural(total, { one: '# node suspects it', other: '# nodes suspect it' }),
+    declareDead: (/** @type {number} */ total) =>
+      plural(total, { one: '# node says it is dead', other: '# nodes say it is dead' }),
     deadline: (/** @type {string} */ time) => `probe deadline: ${time} s`,
     refutation: 'refutation',
     refutationWaits: (/** @type {string} */ time) => `refutation waits ${time} s in the queue`,
@@ -40,11 +40,19 @@ export default {
       plural(total, { one: '# live node declared dead', other: '# live nodes declared dead' }),
     effects: {
       rejoins: 'restarts',
-      delay: 'longer queue',
+      delay: 'long queue',
+      dead: 'declared dead',
       lateAcks: 'late acks',
       suspicions: 'false suspicions',
       gossip: 'more gossip',
     },
+  },
+  confirmation: (/** @type {number} */ nth) => `confirmation ${nth}`,
+  overtaking: {
+    sent: 'Heartbeat sent (1 is the oldest)',
+    arrived: (/** @type {number} */ node) => `Arrival at node ${node}`,
+    counted: 'newest so far: counted',
+    ignored: 'overtaken: ignored',
   },
   gaps: {
     title: (/** @type {number} */ total) =>

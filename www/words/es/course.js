@@ -120,7 +120,7 @@ export default {
       `${count(up)} de ${count(all)} shards tienen maestro`,
     medians: (/** @type {number} */ runs) => `Medianas de ${count(runs)} ejecuciones`,
     detectionTime: 'Hasta que todos detectan las caídas',
-    falsePositives: (/** @type {number} */ nodes) => `Dieron por muerto al nodo en pausa (de ${count(nodes)})`,
+    falsePositives: (/** @type {number} */ nodes) => `Dieron por muerto al nodo en pausa (de\u00a0${count(nodes)})`,
     thisRun: (/** @type {number} */ value) => `Esta ejecución: ${count(value)}`,
   },
 };

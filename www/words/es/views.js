@@ -21,15 +21,14 @@ export default {
     title: (/** @type {number} */ node) => `Cola de envío del servidor ${node}`,
     delay: (/** @type {number} */ node) => `Espera en el servidor ${node}`,
     server: 'servidor',
-    memberList: 'lista de miembros',
+    memberList: 'lista para ese nodo',
+    requests: 'Los nodos reiniciados piden la lista',
     gossip: 'gossip',
     other: 'sondeos',
-    ack: 'ack',
     ackWaits: (/** @type {string} */ time) => `el ack espera ${time}`,
-    suspect: (/** @type {number} */ some, /** @type {number} */ all) =>
-      `${count(some)} de ${count(all)} sospechan de él`,
-    declareDead: (/** @type {number} */ some, /** @type {number} */ all) =>
-      `${count(some)} de ${count(all)} lo dan por muerto`,
+    suspect: (/** @type {number} */ total) => plural(total, { one: '# sospecha de él', other: '# sospechan de él' }),
+    declareDead: (/** @type {number} */ total) =>
+      plural(total, { one: '# lo da por muerto', other: '# lo dan por muerto' }),
     deadline: (/** @type {string} */ time) => `plazo del sondeo: ${time} s`,
     refutation: 'refutación',
     refutationWaits: (/** @type {string} */ time) => `la refutación espera ${time} s en la cola`,
@@ -41,11 +40,19 @@ export default {
       plural(total, { one: '# vivo dado por muerto', other: '# vivos dados por muertos' }),
     effects: {
       rejoins: 'reinicios',
-      delay: 'cola más larga',
+      delay: 'cola larga',
+      dead: 'dado por muerto',
       lateAcks: 'acks tardíos',
       suspicions: 'sospechas falsas',
       gossip: 'más gossip',
     },
+  },
+  confirmation: (/** @type {number} */ nth) => `confirmación ${nth}`,
+  overtaking: {
+    sent: 'Latido enviado (1 es el más antiguo)',
+    arrived: (/** @type {number} */ node) => `Llegada al nodo ${node}`,
+    counted: 'el más nuevo: cuenta',
+    ignored: 'rezagado: se ignora',
   },
   gaps: {
     title: (/** @type {number} */ total) =>

@@ -9,35 +9,36 @@ export default {
     ' 19 s. Bei Jitter sind die Abstände länger; nimm an, dass alle in den Mittelwert eingehen.',
   steps: {
     calm: 'φ (Phi) misst den Verdacht. Es wächst mit der Stille und fällt bei jedem neuen Heartbeat.',
-    gaps: 'Knoten 1 notiert, wann Heartbeats von Knoten 3 ankommen, und mittelt die Abstände.',
+    gaps: 'Knoten 1 notiert, wann der Heartbeat-Zähler von 3 steigt, und mittelt die Abstände.',
     baseline: [
       'Knoten 3 stürzt ab, und seine Stille treibt φ hoch.',
-      'Nach einem Absturz erreicht φ = Stille / (2,3 × Mittel) die 8 in 18,4 mittleren Abständen.',
+      'Knoten 3 ist abgestürzt. φ erreicht 8 nach dem 18,4-Fachen des mittleren Abstands.',
     ],
-    jitter: 'Bei Jitter sind weniger ankommende Heartbeats neu, also werden die Abstände länger.',
-    guess: 'Hier zählt jeder Abstand bis 10 s zum Mittel. Die Schwelle bleibt 8.',
+    jitter: 'Bei Jitter überholen Heartbeats einander. Knoten 1 ignoriert die überholten.',
+    guess: 'Weniger Heartbeats zählen, also ist der mittlere Abstand länger.',
     crash: [
       'Knoten 3 stürzt in beiden Netzen ab.',
       'φ hat sich angepasst: Bei etwa doppeltem Mittel steigt es halb so schnell.',
     ],
     limit: 'Standardmäßig ignoriert Cassandra Abstände über 2 s und passt sich so viel Jitter kaum an.',
-    end: 'Zählen lange Abstände mit, wartet dieselbe Schwelle im schlechteren Netz länger.',
+    end: 'Zählen lange Abstände mit, wartet Knoten 1 im schlechteren Netz länger.',
   },
-  question: 'Wann gilt Knoten 3 bei Jitter nach einem Absturz als tot?',
+  question: 'Wie lange bleibt ein Absturz bei Jitter unerkannt?',
   options: {
-    sooner: 'Früher',
-    same: 'Etwa zur selben Zeit',
-    later: 'Später',
+    sooner: 'Unter 15 s',
+    same: '15 bis 30 s',
+    later: 'Über 30 s',
   },
   why:
-    'Die Schwelle 8 entspricht 18,4 mittleren Abständen Stille. Jitter hebt das Mittel, also wartet Knoten 1 ' +
-    'länger. Die Standardgrenze von 2 s beschränkt das.',
+    'Bei φ = 8 schätzt der Detektor, dass nur 1 von 100 Millionen Abständen so lang ist. Jitter hebt das ' +
+    'Mittel, also braucht das mehr Stille.',
   takeaway: 'Phi Accrual lernt seinen Timeout aus den gezählten Abständen.',
   labels: {
+    formula: 'φ = Stille / (Mittel × ln 10), und 8 × ln 10 = 18,4',
     steady: 'Ruhiges Netz',
     jittery: 'Netz mit Jitter: Laufzeit bis 4 s',
-    raised: 'Jitter, Abstände bis 10 s',
-    capped: 'Jitter, Abstände bis 2 s (Standard)',
+    raised: 'Jitter, Grenze 10 s (wie zuvor)',
+    capped: 'Jitter, Standardgrenze 2 s',
   },
   teacher:
     'Cassandra rechnet φ = Stille / (mittlerer Abstand × ln 10); die Schwelle heißt phi_convict_threshold, der ' +

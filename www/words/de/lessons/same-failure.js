@@ -6,15 +6,15 @@ export default {
     'prüft jede Sekunde einen anderen; Redis, Cassandra und Riak warten eine lange Stille ab; ein Dynamo-Knoten' +
     ' merkt es erst, wenn eine eigene Anfrage scheitert. Nur Consul und Redis sagen es den anderen Knoten.',
   steps: {
-    calm: 'Knoten 6, 17 und 25 verlieren gleich den Strom. Knoten 12 pausiert nur, für 10 s.',
-    guess: 'Fünf Systeme erleben diesen Ausfall. Alle außer Dynamo nutzen Standardwerte.',
+    calm: 'Knoten 6, 17 und 25 verlieren Strom und Netz. Knoten 12 pausiert nur, für 10 s.',
+    guess: 'Fünf Systeme erleben diesen Ausfall, mit Standard-Timeouts (bei Dynamo geschätzt).',
     crash: [
-      'In Consul verlieren Knoten 6, 17 und 25 den Strom. Knoten 12 pausiert nur.',
+      'In Consul merken es die anderen Knoten nach und nach.',
       'Consul ist am schnellsten, erklärt aber auch den pausierten Knoten für tot.',
     ],
     pause: 'Consuls Timeout schrumpft mit jeder Bestätigung und läuft in der Pause ab.',
     patient: 'Cassandra duldet längere Stille: Die Pause endet, bevor φ die 8 erreicht.',
-    request: 'Ein Dynamo-Knoten gibt Knoten 12 nach einer unbeantworteten Anfrage auf.',
+    request: 'Dynamo wartet nur 0,5 s, aber ein Knoten merkt erst etwas, wenn er anfragt.',
     spread: 'Consul und Redis teilen ihr Urteil mit allen. In Dynamo merkt es jeder Knoten einzeln.',
     end: 'Redis, Cassandra und Riak warten die Pause ab, erkennen Abstürze aber später als Consul.',
   },
@@ -28,18 +28,22 @@ export default {
   },
   so: 'Es dauert {all}.',
   why:
-    'Eine Pause sieht aus wie ein Absturz, und Consul und Dynamo urteilen vor ihrem Ende. Dynamo ist trotzdem ' +
-    'langsam, weil es jeder Knoten selbst merken muss.',
-  takeaway: 'Kürzere Timeouts bedeuten mehr Fehlalarme.',
+    'Eine Pause sieht aus wie ein Absturz. Dynamo ist trotz kurzem Timeout langsam: Ein Knoten merkt den ' +
+    'Absturz erst bei einer eigenen Anfrage.',
+  takeaway: 'Ist der Timeout kürzer als die Pause, gibt es Fehlalarme.',
   table: [
-    ['System', 'Ein Knoten erkennt den Absturz, wenn', 'Sagt es weiter?'],
-    ['Consul', 'eine Probe scheitert und niemand widerspricht', 'ja'],
-    ['Redis', 'die Mehrheit der Master lange Stille meldet', 'ja'],
-    ['Cassandra', 'die Stille viele Heartbeat-Abstände dauert', 'nein'],
-    ['Dynamo', 'seine Anfrage scheitert (Annahme: eine pro Sekunde)', 'nein'],
-    ['Riak', 'eine Verbindung mehrere Ticks lang schweigt', 'nein'],
+    ['System', 'Ein Knoten wartet auf', 'Timeout', 'Sagt es weiter?'],
+    ['Consul', 'Widerspruch nach einer gescheiterten Probe', '≈ 6 s', 'ja'],
+    ['Redis', 'die Antwort auf seinen Ping', '15 s', 'ja'],
+    ['Cassandra', 'einen neuen Heartbeat', '≈ 20 s', 'nein'],
+    ['Dynamo', 'eine Antwort, falls er gerade anfragt', '0,5 s', 'nein'],
+    ['Riak', 'Daten auf einer Verbindung', '45–75 s', 'nein'],
   ],
   labels: {
+    paused: 'Knoten 12 pausiert',
+    idle: 'Knoten 1 hat keine Anfrage an Knoten 12',
+    waiting: 'Knoten 1 fragt an und wartet auf Antwort',
+    verdict: 'Knoten 1 erklärt Knoten 12 für tot',
     spread: 'Knoten, die alle drei Abstürze erkannt haben, im Median-Lauf',
     since: 'Zeit seit dem Stromausfall',
     main: 'Consul',

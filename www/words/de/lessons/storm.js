@@ -6,7 +6,7 @@ export default {
     '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
-    meet: 'Ein Knoten startet neu. Server 1 reiht die Mitgliederliste auf einer langsamen Leitung ein.',
+    meet: 'Knoten 20 startet neu und bittet Server 1 um die Mitgliederliste. Das Senden dauert.',
     roll: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Die Mitgliederlisten stauen sich.',
     late: 'Acks auf Proben stehen in derselben Warteschlange und verpassen die Frist von 1 s.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
@@ -15,19 +15,18 @@ export default {
       'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
       'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
-    loop: 'Der Rollout ist längst vorbei, doch Gossip über Verdachte hat die Schlange neu gefüllt.',
-    compare: 'Neustarts erzeugen den Stau. Ohne Proben fehlt die Rückkopplung, und er endet früher.',
+    loop: 'Die Listen sind gesendet, doch Gossip über Verdachte hält die Schlange lang.',
+    compare: 'Ohne Proben fehlt die Rückkopplung, und die Schlange leert sich früher.',
     end: 'Zehn Neustarts pro Sekunde lösen einen Sturm aus. Bei welcher Rate gilt niemand als tot?',
   },
-  question: 'Was passiert mit Server 1?',
+  question: 'Was geschieht zuerst?',
   options: {
-    slow: 'Er widerspricht rechtzeitig',
-    dead: 'Er wird für tot erklärt',
-    crash: 'Er stürzt ab',
+    slow: 'Der Widerspruch geht hinaus',
+    dead: 'Server 1 wird für tot erklärt',
   },
   why:
-    'Späte Acks erzeugen Verdacht, dessen Gossip weitere Acks aufhält. Auch Slacks Ausfall 2022 begann mit einem ' +
-    'Consul-Rollout; dort traf es eine Datenbank.',
+    'Neustarts füllen die Schlange, also kommen Acks zu spät. Das erzeugt Verdacht, und der Gossip darüber ' +
+    'hält weitere Acks auf.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
     main: 'Mit Proben',

@@ -9,35 +9,36 @@ export default {
     'intervalos son más largos; supón que todos cuentan para la media.',
   steps: {
     calm: 'φ (phi) mide la sospecha. Crece con el silencio y vuelve a cero con cada latido nuevo.',
-    gaps: 'El nodo 1 anota cuándo llegan los latidos del nodo 3 y promedia los intervalos.',
+    gaps: 'El nodo 1 anota cuándo sube el contador de latidos del 3 y promedia los intervalos.',
     baseline: [
       'El nodo 3 se cae, y su silencio hace subir φ.',
-      'Tras una caída, φ = silencio / (2,3 × media) llega a 8 en 18,4 intervalos medios.',
+      'El nodo 3 ha caído. φ llega a 8 cuando el silencio es 18,4 veces el intervalo medio.',
     ],
-    jitter: 'Con jitter llegan menos latidos nuevos, así que los intervalos son más largos.',
-    guess: 'Aquí cuenta para la media todo intervalo de hasta 10 s. El umbral sigue en 8.',
+    jitter: 'Con jitter, unos latidos adelantan a otros. El nodo 1 ignora los rezagados.',
+    guess: 'Cuentan menos latidos, así que el intervalo medio es más largo.',
     crash: [
       'El nodo 3 se cae en ambas redes.',
       'φ se ha adaptado: con cerca del doble de media, sube a la mitad de velocidad.',
     ],
     limit: 'Por defecto, Cassandra ignora intervalos de más de 2 s y apenas se adapta a tanto jitter.',
-    end: 'Si cuentan los intervalos largos, el mismo umbral espera más en una red peor.',
+    end: 'Si cuentan los intervalos largos, el nodo 1 espera más en una red peor.',
   },
-  question: 'Con jitter, ¿cuándo se declara muerto al nodo 3 si cae?',
+  question: 'Con jitter, ¿cuánto se tarda en detectar una caída?',
   options: {
-    sooner: 'Antes',
-    same: 'Más o menos a la vez',
-    later: 'Después',
+    sooner: 'Menos de 15 s',
+    same: 'De 15 a 30 s',
+    later: 'Más de 30 s',
   },
   why:
-    'Un umbral de 8 equivale a 18,4 intervalos medios de silencio. El jitter sube la media y el nodo 1 espera ' +
-    'más. El límite por defecto de 2 s acota ese efecto.',
+    'Con φ = 8, el detector estima que solo 1 de cada 100 millones de intervalos dura tanto. El jitter sube la ' +
+    'media, y hace falta más silencio.',
   takeaway: 'Phi accrual aprende su plazo de los intervalos que cuenta.',
   labels: {
+    formula: 'φ = silencio / (media × ln 10), y 8 × ln 10 = 18,4',
     steady: 'Red estable',
     jittery: 'Red con jitter: retardos de hasta 4 s',
-    raised: 'Jitter, intervalos de hasta 10 s',
-    capped: 'Jitter, hasta 2 s (por defecto)',
+    raised: 'Jitter, límite de 10 s (como antes)',
+    capped: 'Jitter, límite por defecto de 2 s',
   },
   teacher:
     'Cassandra calcula φ = silencio / (intervalo medio × ln 10); el umbral es phi_convict_threshold, y el mayor' +

@@ -6,15 +6,15 @@ export default {
     'a otro cada segundo; Redis, Cassandra y Riak esperan un silencio largo; un nodo de Dynamo solo lo nota ' +
     'cuando falla una petición suya. Solo Consul y Redis avisan a los demás nodos.',
   steps: {
-    calm: 'Los nodos 6, 17 y 25 van a quedarse sin luz. El 12 solo hará una pausa de 10 s.',
-    guess: 'Cinco sistemas sufren este fallo. Todos salvo Dynamo usan sus ajustes por defecto.',
+    calm: 'Los nodos 6, 17 y 25 se quedan sin luz ni red. El 12 solo hace una pausa de 10 s.',
+    guess: 'Cinco sistemas sufren este fallo, con sus plazos por defecto (el de Dynamo es estimado).',
     crash: [
-      'En Consul, los nodos 6, 17 y 25 se apagan. El 12 solo hace una pausa.',
+      'En Consul, los demás nodos empiezan a notarlo.',
       'Consul es el más rápido, pero también declara muerto al nodo en pausa.',
     ],
     pause: 'El plazo de Consul baja con cada confirmación y vence durante la pausa.',
     patient: 'Cassandra tolera un silencio más largo: la pausa acaba antes de que φ llegue a 8.',
-    request: 'Un nodo de Dynamo da por muerto al 12 tras una sola petición sin respuesta.',
+    request: 'Dynamo espera solo 0,5 s, pero un nodo no nota nada hasta enviar una petición.',
     spread: 'Consul y Redis comparten el veredicto con todos. En Dynamo, cada nodo lo descubre solo.',
     end: 'Redis, Cassandra y Riak aguantan la pausa, pero detectan las caídas después que Consul.',
   },
@@ -28,18 +28,22 @@ export default {
   },
   so: 'Tarda {all}.',
   why:
-    'Una pausa parece una caída, y Consul y Dynamo deciden antes de que acabe. Aun así Dynamo es lento, porque ' +
-    'cada nodo debe descubrirlo solo.',
-  takeaway: 'Plazos más cortos dan más falsos positivos.',
+    'Una pausa parece una caída. Dynamo es lento pese a su plazo corto: un nodo solo nota la caída cuando ' +
+    'envía una petición al caído.',
+  takeaway: 'Un plazo más corto que la pausa da falsos positivos.',
   table: [
-    ['Sistema', 'Un nodo detecta la caída cuando', '¿Avisa?'],
-    ['Consul', 'falla un sondeo y nadie refuta la sospecha', 'sí'],
-    ['Redis', 'la mayoría de los maestros nota un silencio largo', 'sí'],
-    ['Cassandra', 'el silencio dura muchos intervalos entre latidos', 'no'],
-    ['Dynamo', 'falla una petición suya (suponemos una por segundo)', 'no'],
-    ['Riak', 'una conexión calla durante varios ticks', 'no'],
+    ['Sistema', 'Un nodo espera', 'Plazo', '¿Avisa?'],
+    ['Consul', 'una refutación, tras un sondeo fallido', '≈ 6 s', 'sí'],
+    ['Redis', 'la respuesta a su ping', '15 s', 'sí'],
+    ['Cassandra', 'un latido nuevo', '≈ 20 s', 'no'],
+    ['Dynamo', 'una respuesta, si envía una petición', '0,5 s', 'no'],
+    ['Riak', 'tráfico en una conexión', '45–75 s', 'no'],
   ],
   labels: {
+    paused: 'El nodo 12 está en pausa',
+    idle: 'El nodo 1 no tiene peticiones para el 12',
+    waiting: 'El nodo 1 envía una lectura y espera',
+    verdict: 'El nodo 1 declara muerto al 12',
     spread: 'Nodos que han detectado las tres caídas, en la ejecución mediana',
     since: 'Tiempo desde el apagón',
     main: 'Consul',

@@ -6,7 +6,7 @@ export default {
     '1. El servidor lo envía todo por una cola, cuya espera llega a unos 8 s en 2 s. Si un ack tarda más de 1 ' +
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
-    meet: 'Un nodo se reinicia. El servidor 1 pone en cola la lista de miembros, en un enlace lento.',
+    meet: 'El nodo 20 se reinicia y pide al servidor 1 la lista de miembros, que tarda en enviarse.',
     roll: 'Un despliegue reinicia diez nodos por segundo. Las listas se acumulan en la cola.',
     late: 'Los acks esperan en la misma cola y no cumplen el plazo de 1 s del sondeo.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
@@ -15,19 +15,16 @@ export default {
       'La refutación avanza por la cola mientras corren los plazos de sospecha.',
       'El plazo de sospecha vence con la refutación aún en la cola.',
     ],
-    loop: 'El despliegue acabó hace rato, pero el gossip de las sospechas ha vuelto a llenar la cola.',
-    compare: 'Los reinicios llenan la cola. Sin sondeos no hay realimentación y se vacía antes.',
+    loop: 'Las listas ya salieron, pero el gossip de las sospechas mantiene larga la cola.',
+    compare: 'Sin sondeos no hay realimentación, y la cola se vacía antes.',
     end: 'Diez reinicios por segundo causan una tormenta. Busca un ritmo sin falsos positivos.',
   },
-  question: '¿Qué le pasará al servidor 1?',
+  question: '¿Qué ocurre primero?',
   options: {
-    slow: 'Refuta a tiempo',
-    dead: 'Lo declaran muerto',
-    crash: 'Se cae',
+    slow: 'Sale la refutación',
+    dead: 'Declaran muerto al servidor 1',
   },
-  why:
-    'Los acks tardíos causan sospechas, cuyo gossip retrasa más acks. La caída de Slack de 2022 también empezó ' +
-    'con un despliegue de Consul, pero saturó una base de datos.',
+  why: 'Los reinicios llenan la cola y los acks llegan tarde. Eso causa sospechas, y su gossip retrasa más acks.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
     main: 'Con sondeos',
