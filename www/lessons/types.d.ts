@@ -97,13 +97,15 @@ export interface FigureSpecs {
   bars: { of: string };
   /** The spread that ends with `step`. Several casts are named by `words.labels`. */
   columns: { step: string; casts?: string[] };
-  /** `model` adds the SIR model's curves, under its equations for `stop coin` and `k 1`. */
-  epidemic: { model?: boolean };
+  /** `model` adds the SIR model's curves, under its equations for `stop coin` and `k 1`. `title` names a label. */
+  epidemic: { model?: boolean; title?: string };
   /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
   failure: { step: string; column: number };
   histogram: object;
   /** The peak during `step`. `hub` is the node in the middle, if it is always the same. */
   load: { step: string; cast: string; hub?: number };
+  /** Who has the update after `step`, who told them, and who crashed. `hub` is in the middle. `title` names a label. */
+  reach: { step: string; cast: string; title: string; hub?: number };
   /**
    * One ring of up to 16 nodes for each round of `step`, or for its `last` few, and one for the `result`. `askers`
    * keeps only the pulls of uninformed nodes. `stops` marks nodes that no longer send, and hides their feedback.

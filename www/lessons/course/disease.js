@@ -22,27 +22,29 @@ export default {
       guess: 'Each node spreads the update until it meets a peer that has it.',
       quiet: [
         'The update spreads like an infection.',
-        'The spread has stopped, and {missing} of {nodes} nodes were missed.',
+        'In the end, {missing} of {nodes} nodes (gray) never get the update.',
       ],
       close: [
         'Now watch a cluster of only 6 nodes.',
-        'With 6 nodes: a node stops once it sends a duplicate, and node {missed} is never picked.',
+        'Six nodes in lockstep: each stops once it sends a duplicate. Node {missed} is never picked.',
       ],
       states: 'Back to 1,000 nodes: as in an epidemic, each is susceptible, infective or removed.',
-      model: 'Two equations (dashed) predict these curves, and that {theory} are missed.',
+      model: 'An epidemic model (dashed) matches the curves, including the {theory} missed.',
       end: 'The infective nodes run out while {share} of all nodes are still susceptible.',
     },
-    question: 'How many nodes never get the update?',
+    question: 'What share of the nodes gets the update?',
     options: {
-      none: 'None',
-      fifth: 'A sizable minority',
-      most: 'Most of them',
+      all: '100%',
+      nearly: 'about 99%',
+      most: 'about 80%',
+      half: 'about 50%',
     },
-    result: '{share}',
+    result: '{reached}',
     why:
       'The fewer nodes are susceptible, the more messages are duplicates. Soon nodes stop faster than new ones ' +
       'start, and the rumor dies out.',
-    takeaway: 'The stop rule determines how far a rumor spreads.',
+    takeaway: 'If nodes stop early, a rumor dies out before it reaches everyone.',
+    labels: { timing: 'No lockstep here: each node sends at random times, on average once per interval' },
     teacher:
       'In the SIR model, nodes are susceptible (uninformed), infective (spreading), or removed (stopped). See ' +
       'Kermack and McKendrick 1927 and, for rumors, Demers et al. 1987, section 1.4. The share missed solves ' +
@@ -50,17 +52,17 @@ export default {
       'while a run takes off early or late, so the curves are aligned at 30% of their final height. This run ' +
       'lasted {rounds} rounds.',
     slider: {
-      label: 'Average duplicates before a node stops',
-      result: 'If nodes stop at duplicate number {value} on average, the rumor misses {missing} of {nodes} nodes.',
+      label: 'Stop chance per duplicate: 1 in',
+      result: 'With a 1 in {value} chance of stopping, the rumor misses {missing} of {nodes} nodes.',
     },
     next: 'Raise the fanout. How many nodes are still missed?',
   },
   scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 1; set mode push; set clock poisson; set latency 1ms; set stop coin; set k ${K}`,
   steps: [
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['none', 'fifth', 'most'], show: ['stage', { kind: 'code', node: 1, dimmed: false }] },
+    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['all', 'nearly', 'most', 'half'], show: ['stage', { kind: 'code', node: 1, dimmed: false }] },
     { name: 'quiet', on: 'main', until: 'quiet', reveals: true },
     { name: 'close', on: 'small', until: 'quiet', duration: 5, show: [{ figure: 'rounds', step: 'close', stops: true }] },
-    { name: 'states', show: [{ figure: 'epidemic' }] },
+    { name: 'states', show: [{ figure: 'epidemic', title: 'timing' }] },
     { name: 'model', show: [{ figure: 'epidemic', model: true }] },
     { name: 'end', show: [{ figure: 'epidemic' }] },
   ],
@@ -71,12 +73,13 @@ export default {
     nodes: count(NODES),
     missing: count(unaware(quiet)),
     share: percent(unaware(quiet), NODES),
+    reached: percent(NODES - unaware(quiet), NODES),
     theory: percent(left),
     rounds: decimal(roundsOf(quiet), 0),
   }),
   answer: ({ main: { quiet } }) => {
     const share = unaware(quiet) / NODES;
-    return share === 0 ? 'none' : share < 0.5 ? 'fifth' : 'most';
+    return share === 0 ? 'all' : share < 0.1 ? 'nearly' : share < 0.35 ? 'most' : 'half';
   },
   /** Among a thousand nodes the share differs from run to run by 1.7 % on the standard deviation. */
   holds: ({ main: { quiet } }) => quiet.came && Math.abs(unaware(quiet) / NODES - left) < 0.09,

@@ -12,10 +12,10 @@ import { STOPPED_COLOR } from './dots.js';
 
 /** Chance decides when a run takes off, so the curves are aligned at this share of their final height. */
 const ALIGN_AT = 0.3;
-const COLORS = [COLOR.soft, COLOR.current, STOPPED_COLOR];
+const COLORS = ['var(--speck)', COLOR.current, STOPPED_COLOR];
 
 /** @type {import('../types.js').Figure<'epidemic'>} */
-export function epidemic({ model = false }, { track, app, redraw, signal }) {
+export function epidemic({ model = false, title }, { track, app, redraw, signal }) {
   const element = el('div');
   const host = new ViewHost(element, app);
   const setup = { ...track.setup(), commands: track.moment.commands };
@@ -28,7 +28,7 @@ export function epidemic({ model = false }, { track, app, redraw, signal }) {
   });
 
   return () => {
-    if (data) host.show([{ kind: 'plot', plot: plotOf(...data) }]);
+    if (data) host.show([{ kind: 'plot', plot: { ...plotOf(...data), ...(title && { title: track.label(title) }) } }]);
     return html`<figure class="lesson-epidemic" aria-busy=${!data}>${element}</figure>`;
   };
 }

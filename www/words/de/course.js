@@ -69,12 +69,12 @@ export default {
   },
 
   epidemic: {
-    susceptible: 'anfällig (S): uninformiert',
-    infective: 'ansteckend (I): sendet',
-    removed: 'ausgeschieden (R): sendet nicht mehr',
-    model: 'Gerüchtemodell, zeitlich ausgerichtet',
-    equations: 'Ansteckung: dS/dt = −S·I.  Ausscheiden durch ein Duplikat: dR/dt = (1 − S)·I.',
-    rounds: 'Runden',
+    susceptible: 'anfällig (s): uninformiert',
+    infective: 'ansteckend (i): sendet',
+    removed: 'ausgeschieden (r): sendet nicht mehr',
+    model: 'Modell, auf den zufälligen Start des Laufs verschoben',
+    equations: 'Ansteckung: ds/dt = −s·i;  Ausscheiden: dr/dt = (1 − s)·i;  s + i + r = 1',
+    rounds: 'Zeit (Sendeintervalle)',
     share: 'Anteil der Knoten',
     missed: (/** @type {string} */ share) => `${share} nie informiert`,
   },

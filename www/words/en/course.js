@@ -67,12 +67,12 @@ export default {
   },
 
   epidemic: {
-    susceptible: 'susceptible (S): has not heard',
-    infective: 'infective (I): spreading',
-    removed: 'removed (R): has stopped',
-    model: 'rumor model, aligned in time',
-    equations: 'Infection: dS/dt = −S·I.  Removal by a duplicate: dR/dt = (1 − S)·I.',
-    rounds: 'Rounds',
+    susceptible: 'susceptible (s): has not heard',
+    infective: 'infective (i): spreading',
+    removed: 'removed (r): has stopped',
+    model: 'model, shifted to match the run’s random start',
+    equations: 'Infection: ds/dt = −s·i;  removal: dr/dt = (1 − s)·i;  s + i + r = 1',
+    rounds: 'Time (send intervals)',
     share: 'Share of nodes',
     missed: (/** @type {string} */ share) => `${share} never informed`,
   },

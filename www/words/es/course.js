@@ -69,12 +69,12 @@ export default {
   },
 
   epidemic: {
-    susceptible: 'susceptible (S): sin informar',
-    infective: 'infeccioso (I): difunde',
-    removed: 'retirado (R): ya no difunde',
-    model: 'modelo del rumor, alineado en el tiempo',
-    equations: 'Contagio: dS/dt = −S·I.  Retirada por un duplicado: dR/dt = (1 − S)·I.',
-    rounds: 'Rondas',
+    susceptible: 'susceptible (s): sin informar',
+    infective: 'infeccioso (i): difunde',
+    removed: 'retirado (r): ya no difunde',
+    model: 'modelo, desplazado al arranque de esta ejecución',
+    equations: 'Contagio: ds/dt = −s·i;  retirada: dr/dt = (1 − s)·i;  s + i + r = 1',
+    rounds: 'Tiempo (intervalos de envío)',
     share: 'Proporción de nodos',
     missed: (/** @type {string} */ share) => `${share} sin informar`,
   },

@@ -12,23 +12,25 @@ export default {
     ],
     close: [
       'Nun ein Cluster aus nur 6 Knoten.',
-      'Mit 6 Knoten: Wer ein Duplikat sendet, hört auf, und Knoten {missed} wird nie gewählt.',
+      '6 Knoten im Gleichtakt: Wer ein Duplikat sendet, hört auf. Knoten {missed} wird nie gewählt.',
     ],
     states: 'Wieder 1.000 Knoten: Wie bei einer Epidemie ist jeder anfällig, ansteckend oder ausgeschieden.',
-    model: 'Zwei Gleichungen (gestrichelt) sagen diese Kurven voraus, und dass {theory} verfehlt werden.',
+    model: 'Ein Epidemiemodell (gestrichelt) passt zu den Kurven, auch zu den verfehlten {theory}.',
     end: 'Die ansteckenden Knoten gehen aus, während noch {share} aller Knoten anfällig sind.',
   },
-  question: 'Wie viele Knoten erhalten das Update nie?',
+  question: 'Welcher Anteil der Knoten erhält das Update?',
   options: {
-    none: 'Keiner',
-    fifth: 'Eine deutliche Minderheit',
-    most: 'Die meisten',
+    all: '100 %',
+    nearly: 'etwa 99 %',
+    most: 'etwa 80 %',
+    half: 'etwa 50 %',
   },
-  result: '{share}',
+  result: '{reached}',
   why:
     'Je weniger Knoten anfällig sind, desto mehr Nachrichten sind Duplikate. Bald hören mehr Knoten auf als ' +
     'anfangen, und das Gerücht stirbt aus.',
-  takeaway: 'Die Stoppregel bestimmt, wie weit ein Gerücht kommt.',
+  takeaway: 'Hören Knoten früh auf, erreicht ein Gerücht nicht alle.',
+  labels: { timing: 'Ohne Gleichtakt: Jeder sendet zu zufälligen Zeiten, im Mittel einmal pro Intervall' },
   teacher:
     'Im SIR-Modell sind Knoten anfällig (uninformiert), ansteckend (sendend) oder ausgeschieden. Siehe ' +
     'Kermack und McKendrick 1927 sowie Demers et al. 1987, Abschnitt 1.4. Der verfehlte Anteil löst s = ' +
@@ -36,8 +38,8 @@ export default {
     'deterministisch, ein Lauf startet mal früher, mal später; daher sind die Kurven bei 30 % ihrer Endhöhe ' +
     'ausgerichtet. Dieser Lauf dauerte {rounds} Runden.',
   slider: {
-    label: 'Duplikate bis zum Aufhören, im Mittel',
-    result: 'Hören Knoten im Mittel beim {value}. Duplikat auf, verfehlt das Gerücht {missing} von {nodes} Knoten.',
+    label: 'Stoppchance je Duplikat: 1 von',
+    result: 'Stoppt 1 von {value} Duplikaten den Sender, verfehlt das Gerücht {missing} von {nodes} Knoten.',
   },
   next: 'Erhöhe den Fanout. Wie viele Knoten fehlen dann noch?',
 };

@@ -12,23 +12,25 @@ export default {
     ],
     close: [
       'Ahora, un clúster de solo 6 nodos.',
-      'Con 6 nodos: quien envía un duplicado se detiene, y nadie elige al nodo {missed}.',
+      '6 nodos al unísono: quien envía un duplicado se detiene. Nadie elige al nodo {missed}.',
     ],
     states: 'De nuevo 1000 nodos: como en una epidemia, cada uno es susceptible, infeccioso o retirado.',
-    model: 'Dos ecuaciones (a trazos) predicen estas curvas y que se omite el {theory}.',
+    model: 'Un modelo epidémico (a trazos) reproduce las curvas, incluido el {theory} omitido.',
     end: 'Los infecciosos se agotan cuando el {share} de los nodos aún es susceptible.',
   },
-  question: '¿Cuántos nodos no lo reciben nunca?',
+  question: '¿Qué parte de los nodos lo recibe?',
   options: {
-    none: 'Ninguno',
-    fifth: 'Una minoría notable',
-    most: 'La mayoría',
+    all: '100 %',
+    nearly: 'un 99 %',
+    most: 'un 80 %',
+    half: 'un 50 %',
   },
-  result: '{share}',
+  result: '{reached}',
   why:
     'Cuantos menos susceptibles hay, más mensajes son duplicados. Pronto paran más nodos de los que empiezan, y ' +
     'el rumor se extingue.',
-  takeaway: 'La regla de parada decide hasta dónde llega un rumor.',
+  takeaway: 'Si los nodos paran pronto, el rumor no llega a todos.',
+  labels: { timing: 'Sin sincronía: cada nodo envía en momentos al azar, de media una vez por intervalo' },
   teacher:
     'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. ' +
     'Véanse Kermack y McKendrick 1927 y Demers et al. 1987, sección 1.4. La proporción omitida cumple s = ' +
@@ -36,8 +38,8 @@ export default {
     'una ejecución despega antes o después, por lo que las curvas se alinean al 30 % de su altura final. ' +
     'Esta duró {rounds} rondas.',
   slider: {
-    label: 'Media de duplicados antes de parar',
-    result: 'Si los nodos paran de media en el duplicado número {value}, el rumor omite {missing} de {nodes} nodos.',
+    label: 'Duplicados que detienen: 1 de cada',
+    result: 'Si se para 1 vez de cada {value}, el rumor omite {missing} de {nodes} nodos.',
   },
   next: 'Sube el fanout. ¿Cuántos nodos siguen faltando?',
 };
