@@ -5,7 +5,11 @@ import { allLivingKnow, most, roundsOf } from '../reading.js';
 const FEW = 20;
 
 const SERVER = /** @type {const} */ ({ figure: 'load', cast: 'main', hub: 1, step: 'poll' });
-const COLUMNS = /** @type {const} */ ({ figure: 'columns', step: 'all' });
+/** @type {import('../types.js').FigureSpec[]} */
+const AFTER_CRASH = [
+  { figure: 'reach', cast: 'main', step: 'dead', title: 'main', hub: 1 },
+  { figure: 'reach', cast: 'gossip', step: 'kill', title: 'peers' },
+];
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -21,7 +25,7 @@ export default {
     steps: {
       poll: [
         'Each of 10,000 nodes polls one server once per second.',
-        'One server handles {polls} polls per second, even with no updates.',
+        'Every node polls one server (gray lines), even when there are no updates.',
       ],
       write: [
         'Node 2 sends an update to the server.',
@@ -33,30 +37,32 @@ export default {
       ],
       guess: 'Push-pull gossip: each second, every node contacts a random peer (8 nodes shown).',
       all: [
-        'The number of informed nodes multiplies every second.',
-        'Push-pull gossip reaches all 10,000 nodes in {all} rounds of one second.',
+        'Now all 10,000 nodes gossip.',
+        'The busiest node gets {busiest} messages per second instead of {polls}.',
       ],
+      speed: 'Gossip is slower: it reaches all 10,000 nodes in {all} one-second rounds.',
       kill: [
         'Node 1 crashes here too, and node 3 has a new update.',
-        'With one node down, gossip still reaches all of the other 9,999.',
+        'Node 1 crashes in both. With gossip, the others still tell each other (blue lines).',
       ],
-      end: 'The busiest node gets {busiest} messages per second instead of {polls}.',
+      end: 'One crash stops the central design, but not gossip.',
     },
-    question: 'How many seconds to reach 10,000 nodes?',
+    question: 'With 10,000 nodes, how many messages/s does the busiest get?',
     options: {
+      one: '1',
       tens: 'about 10',
       hundreds: 'about 100',
-      thousands: 'about 1,000',
-      never: 'Never',
+      thousands: '10,000',
     },
-    result: '{all} s',
+    result: '{busiest}',
     why:
-      'Either way, each node contacts one other node per second. With a server, all of them pick the same one. ' +
-      'With gossip, they pick at random, so the load is spread out.',
+      'With a server, every node depends on the same peer. With gossip, each picks a new peer at random every ' +
+      'second, so the load is spread out and no node is essential.',
     takeaway: 'Gossip is slower, but has no bottleneck and no single point of failure.',
     labels: {
       main: 'Central server',
       gossip: 'Busiest gossip node',
+      peers: 'Gossip',
     },
     teacher:
       'The busiest node sets the limit. A central server can be scaled up, replicated, or polled less often, ' +
@@ -76,12 +82,21 @@ export default {
       does: ['inject 1 {pizza}'],
       until: '1 round',
       duration: 1,
-      asks: ['tens', 'hundreds', 'thousands', 'never'],
+      asks: ['one', 'tens', 'hundreds', 'thousands'],
       show: [{ figure: 'rounds', step: 'guess', result: false }, { kind: 'code', node: 6 }],
     },
-    { name: 'all', on: 'gossip', does: ['inject 2'], until: 'all know', reveals: true, show: [COLUMNS] },
-    { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know', show: [{ ...COLUMNS, step: 'kill' }] },
-    { name: 'end', on: 'gossip', show: [{ ...SERVER, step: 'write' }, { figure: 'load', cast: 'gossip', step: 'all' }] },
+    {
+      name: 'all',
+      on: 'gossip',
+      does: ['inject 2'],
+      until: 'all know',
+      duration: 2,
+      reveals: true,
+      show: [{ ...SERVER, step: 'write' }, { figure: 'load', cast: 'gossip', step: 'all' }],
+    },
+    { name: 'speed', on: 'gossip', show: [{ figure: 'columns', step: 'all' }] },
+    { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know', show: AFTER_CRASH },
+    { name: 'end', on: 'gossip', show: AFTER_CRASH },
   ],
   casts: {
     gossip: { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } },
@@ -92,7 +107,10 @@ export default {
     busiest: count(most(gossip.all, 'busiest')),
     all: count(roundsOf(gossip.all)),
   }),
-  answer: ({ gossip: { all } }) => (!all.came ? 'never' : roundsOf(all) < 32 ? 'tens' : roundsOf(all) < 320 ? 'hundreds' : 'thousands'),
+  answer: ({ gossip: { all } }) => {
+    const busiest = most(all, 'busiest');
+    return busiest < 3 ? 'one' : busiest < 32 ? 'tens' : busiest < 1000 ? 'hundreds' : 'thousands';
+  },
   holds: ({ main, gossip }) =>
     allLivingKnow(main.write) && main.dead.frame.knows === 1 &&
     Math.abs(most(main.poll, 'busiest') / main.poll.frame.nodes - 1) < 0.1 &&

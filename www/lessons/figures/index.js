@@ -5,6 +5,7 @@ import { epidemic } from './epidemic.js';
 import { failure } from './failure.js';
 import { histogram } from './histogram.js';
 import { load } from './load.js';
+import { reach } from './reach.js';
 import { rounds } from './rounds.js';
 import { shards } from './shards.js';
 import { table } from './table.js';
@@ -14,4 +15,4 @@ import { tree } from './tree.js';
 /** @import { Figure, FigureSpecs } from '../types.js' */
 
 /** @type {{ [Name in keyof FigureSpecs]: Figure<Name> }} */
-export const FIGURES = { bars, columns, epidemic, failure, histogram, load, rounds, shards, table, text, tree };
+export const FIGURES = { bars, columns, epidemic, failure, histogram, load, reach, rounds, shards, table, text, tree };

@@ -6,9 +6,9 @@ import { count, words } from '../../words/words.js';
 import { most } from '../reading.js';
 import { dots } from './dots.js';
 
-const RING_DOTS = 500;
+export const RING_DOTS = 500;
 /** Successive multiples of this angle spread points evenly. */
-const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
+export const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 /** Beyond this many, lines merge into a solid area anyway. */
 const MAX_LINES = 1500;
 

@@ -7,7 +7,7 @@ export default {
   steps: {
     poll: [
       '10.000 Knoten fragen jede Sekunde denselben Server.',
-      'Ein Server erhält {polls} Anfragen pro Sekunde, auch ohne Updates.',
+      'Alle Knoten fragen einen Server (graue Linien), auch ohne Updates.',
     ],
     write: [
       'Knoten 2 sendet ein Update an den Server.',
@@ -19,30 +19,32 @@ export default {
     ],
     guess: 'Push-Pull-Gossip: Jede Sekunde kontaktiert jeder einen zufälligen Knoten (hier 8 Knoten).',
     all: [
-      'Die Zahl der informierten Knoten vervielfacht sich jede Sekunde.',
-      'Push-Pull erreicht alle 10.000 Knoten in {all} Runden zu je einer Sekunde.',
+      'Nun nutzen alle 10.000 Knoten Gossip.',
+      'Die Spitzenlast sinkt von {polls} auf {busiest} Nachrichten pro Sekunde.',
     ],
+    speed: 'Gossip ist langsamer: Es erreicht alle 10.000 Knoten in {all} Runden zu je einer Sekunde.',
     kill: [
       'Auch hier stürzt Knoten 1 ab, und Knoten 3 hat ein Update.',
-      'Fällt ein Knoten aus, erreicht Gossip trotzdem alle anderen 9.999.',
+      'Knoten 1 stürzt beide Male ab. Bei Gossip informieren die anderen einander (blaue Linien).',
     ],
-    end: 'Die Spitzenlast sinkt von {polls} auf {busiest} Nachrichten pro Sekunde.',
+    end: 'Ein Absturz stoppt die Zentrale, aber nicht Gossip.',
   },
-  question: 'Wie viele Sekunden bis zu 10.000 Knoten?',
+  question: 'Wie viele Nachrichten/s erhält einer von 10.000 höchstens?',
   options: {
+    one: '1',
     tens: 'etwa 10',
     hundreds: 'etwa 100',
-    thousands: 'etwa 1.000',
-    never: 'Nie',
+    thousands: '10.000',
   },
-  result: '{all} s',
+  result: '{busiest}',
   why:
-    'In beiden Fällen kontaktiert jeder Knoten pro Sekunde einen anderen. Mit Server wählen alle denselben. Bei ' +
-    'Gossip wählen sie zufällig, also verteilt sich die Last.',
+    'Mit Server hängen alle vom selben Knoten ab. Bei Gossip wählt jeder jede Sekunde zufällig neu: Die Last ' +
+    'verteilt sich, und kein Knoten ist unersetzlich.',
   takeaway: 'Gossip ist langsamer, aber ohne Engpass und Single Point of Failure.',
   labels: {
     main: 'Zentraler Server',
     gossip: 'Spitzenlast bei Gossip',
+    peers: 'Gossip',
   },
   teacher:
     'Der am stärksten belastete Knoten setzt die Grenze. Einen Server kann man vergrößern, replizieren oder ' +

@@ -7,7 +7,7 @@ export default {
   steps: {
     poll: [
       '10.000 nodos consultan un mismo servidor cada segundo.',
-      'Un servidor atiende {polls} consultas por segundo, aun sin novedades.',
+      'Todos consultan un mismo servidor (líneas grises), aun sin novedades.',
     ],
     write: [
       'El nodo 2 envía una actualización al servidor.',
@@ -19,30 +19,32 @@ export default {
     ],
     guess: 'Gossip push-pull: cada segundo, cada nodo contacta con otro al azar (aquí, 8 nodos).',
     all: [
-      'Los nodos informados se multiplican cada segundo.',
-      'El gossip push-pull llega a los 10.000 nodos en {all} rondas de un segundo.',
+      'Ahora los 10.000 nodos usan gossip.',
+      'El nodo más cargado recibe {busiest} mensajes por segundo, no {polls}.',
     ],
+    speed: 'El gossip es más lento: llega a los 10.000 nodos en {all} rondas de un segundo.',
     kill: [
       'El nodo 1 también se cae aquí, y el nodo 3 tiene un valor nuevo.',
-      'Con un nodo caído, el gossip sigue llegando a los otros 9999.',
+      'El nodo 1 cae en ambos. Con gossip, los demás se avisan entre sí (líneas azules).',
     ],
-    end: 'El nodo más cargado recibe {busiest} mensajes por segundo, no {polls}.',
+    end: 'Una caída detiene el diseño central, pero no el gossip.',
   },
-  question: '¿Cuántos segundos para llegar a 10.000 nodos?',
+  question: 'Con 10.000 nodos, ¿cuántos mensajes/s recibe el más cargado?',
   options: {
+    one: '1',
     tens: 'unos 10',
     hundreds: 'unos 100',
-    thousands: 'unos 1000',
-    never: 'Nunca',
+    thousands: '10.000',
   },
-  result: '{all} s',
+  result: '{busiest}',
   why:
-    'En ambos casos, cada nodo contacta con otro cada segundo. Con servidor, todos eligen el mismo. Con gossip ' +
-    'eligen al azar, y la carga se reparte.',
+    'Con servidor, todos dependen del mismo nodo. Con gossip, cada uno elige otro al azar cada segundo: la carga ' +
+    'se reparte y ningún nodo es imprescindible.',
   takeaway: 'El gossip es más lento, pero sin cuello de botella ni punto único de fallo.',
   labels: {
     main: 'Servidor central',
     gossip: 'Máximo con gossip',
+    peers: 'Gossip',
   },
   teacher:
     'El nodo más cargado marca el límite. Un servidor se puede ampliar, replicar o consultar menos, y ' +
