@@ -118,8 +118,7 @@ export default {
       `${count(up)} of ${count(all)} shards have a master`,
     medians: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,
     detectionTime: 'Time until all nodes detect the crashes',
-    falsePositives: (/** @type {number} */ nodes) =>
-      `Declared the paused node dead (of\u00a0${count(nodes)}\u00a0running)`,
+    falsePositives: (/** @type {number} */ nodes) => `Declared the paused node dead (of\u00a0${count(nodes)} running)`,
     thisRun: (/** @type {number} */ value) => `This run: ${count(value)}`,
   },
 };
