@@ -56,8 +56,8 @@ const VERSIONS: &[Line] = &[
     Line::new("on write(theirs):").on(&[Message("write")]).shows(Show::Nothing),
     Line::new("    if my counters are all >= theirs:").when(&[Always]),
     Line::new("        keep(mine)").when(&[Unchanged("carts"), Unchanged("hints")]),
-    Line::new("    elif their counters are all >= mine:").when(&[STORED]).shows(Show::Nothing),
-    Line::new("        keep(theirs)")
+    Line::new("    elif theirs are all >= one of mine:").when(&[STORED]).shows(Show::Nothing),
+    Line::new("        replace(that one, theirs)")
         .when(&[STORED, Either(&[Unchanged("siblings"), Increased("fewer siblings")])])
         .shows(Show::Nothing),
     Line::new("    else:"),
