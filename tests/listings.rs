@@ -93,6 +93,7 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
                 11.0,
             ),
             one("nodes 6; set node-timeout 2s; set no-failover on; at 1s freeze 1; at 6s thaw 1", 12.0),
+            one("nodes 9; set replicas 2; set node-timeout 2s; at 1s kill 1", 5.0),
         ]
         .concat(),
         "dynamo" => [
@@ -212,6 +213,20 @@ fn a_fallback_stores_a_hint_for_the_replica_before_it_acks() {
     let hint = line(&fallback, "store_hint(cart, replica)");
     assert_eq!(hint.value.as_ref().expect("a value").nodes, [NodeId::new(3)]);
     assert_eq!(current(&fallback).map(|line| line.text.trim()), Some("ack(sender)"));
+}
+
+#[test]
+fn a_manual_failover_asks_for_votes_without_waiting() {
+    let mut run = begin("protocol redis; nodes 6; at 1s failover 4");
+    let mut trace = follow(&*run, 4);
+    let mut lit = BTreeSet::new();
+    while run.now() < seconds(3.0) {
+        run.advance(seconds(3.0), 1);
+        let failover = views(&mut trace, &*run).swap_remove(2);
+        lit.extend(failover.lines.into_iter().filter(|line| line.lit).map(|line| line.text.trim().to_string()));
+    }
+    assert!(lit.contains("epoch += 1") && lit.contains("take_over(slots)"), "{lit:?}");
+    assert!(!lit.iter().any(|text| text.contains("FAIL") || text.starts_with("wait")), "{lit:?}");
 }
 
 #[test]

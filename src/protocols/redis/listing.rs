@@ -41,12 +41,15 @@ const FAILURE: &[Line] = &[
     Line::new("    mark(peer, FAIL)").when(&[Believes(Dead)]),
 ];
 
-const ELECTION_PLANNED: &[Evidence] = &[Changed("election"), Exists("master failed")];
-const VOTES_REQUESTED: &[Evidence] = &[Sent(&["ask-vote"]), Exists("master failed")];
+const ELECTION_PLANNED: &[Evidence] = &[Changed("election"), Exists("automatic failover")];
+const VOTES_REQUESTED: &[Evidence] = &[Sent(&["ask-vote"])];
 
 const FAILOVER: &[Line] = &[
     Line::new("if my master is FAIL:").on(&[Anything]).shows(Show::Nothing),
-    Line::new("    let replicas with newer data go first").when(ELECTION_PLANNED).shows(Show::Nothing),
+    Line::new("    let replicas with newer data go first")
+        .when(ELECTION_PLANNED)
+        .shows(Show::Nothing)
+        .only(&[Condition::Not("replicas", &["0", "1"])]),
     Line::new("    wait(0.5s + random(0.5s))")
         .when(ELECTION_PLANNED)
         .shows(Show::Nothing)
@@ -55,22 +58,28 @@ const FAILOVER: &[Line] = &[
         .when(ELECTION_PLANNED)
         .shows(Show::Nothing)
         .only(&[Condition::Is("version", SCALED_DELAY)]),
+    Line::new("after the wait, or on a manual failover:").on(&[Anything]).shows(Show::Nothing),
     Line::new("    epoch += 1").when(VOTES_REQUESTED).shows(Show::Change("epoch")),
     Line::new("    broadcast(vote request, epoch)").when(VOTES_REQUESTED),
     Line::new("on vote request:").on(&[Message("ask-vote")]),
-    Line::new("    if FAIL and not voted in this epoch:").when(&[Always]),
-    Line::new("        send(sender, vote)").when(&[Sent(&["vote"])]),
-    Line::new("on vote:").on(&[Message("vote")]),
-    Line::new("    if votes > masters / 2:").when(&[Increased("votes")]).shows(Show::Share("votes", "masters")),
-    Line::new("        take_over(slots)").when(&[TookOver]),
+    Line::new("    epoch = max(epoch, request.epoch)").when(&[Always]).shows(Show::Change("epoch")),
+    Line::new("    if its master is FAIL, or if manual:"),
+    Line::new("        masters vote, once per epoch").when(&[Sent(&["vote"])]),
+    Line::new("on vote, if votes > masters / 2:")
+        .on(&[Message("vote")])
+        .when(&[Increased("votes")])
+        .shows(Show::Share("votes", "masters")),
+    Line::new("    take_over(slots)").when(&[TookOver]),
 ];
+
+const FEWER_FAILED: Evidence = Increased("negated FAIL count");
 
 const RECOVERY: &[Line] = &[
     Line::new("on PONG from a node marked FAIL:").on(&[Message("pong")]).shows(Show::Sender),
     Line::new("    if it has no slots:"),
-    Line::new("        clear(FAIL)").when(&[Believes(Alive), Changed("failed"), Unchanged("failed owner")]),
-    Line::new("    elif FAIL is older than 2 * {node-timeout}:"),
-    Line::new("        clear(FAIL)").when(&[Believes(Alive), Changed("failed owner")]),
+    Line::new("        clear(FAIL)").when(&[Believes(Alive), FEWER_FAILED, Unchanged("failed owner")]),
+    Line::new("    elif FAIL is older than 2 * timeout:"),
+    Line::new("        clear(FAIL)").when(&[Believes(Alive), FEWER_FAILED, Changed("failed owner")]),
     Line::new("    else:"),
     Line::new("        keep(FAIL)").when(&[Changed("failed and silent"), Unchanged("failed")]).shows(Show::Nothing),
 ];
@@ -81,20 +90,25 @@ pub fn variables(node: &Node) -> Vec<Variable> {
         Variable::new("masters", node.state.masters),
         Variable::new("election", node.election.at),
         Variable::new("votes", node.election.votes),
+        Variable::new("negated FAIL count", -(node.failed.len() as f64)),
     ];
     let is_master = node.master == NodeId::NOBODY;
     variables.extend((!is_master).then(|| Variable::about("master", node.master, 1)));
-    for &(failed, _) in &node.failed {
+    let is_manual = node.handover.is_some_and(|handover| handover.is_ready);
+    // `Changed` compares in order, and clearing one FAIL reorders the rest.
+    let mut failed_nodes: Vec<NodeId> = node.failed.iter().map(|(failed, _)| *failed).collect();
+    failed_nodes.sort_unstable();
+    for &failed in &failed_nodes {
         let facts = [
             ("failed", true),
             ("failed owner", node.slots.serves(failed)),
             ("failed and silent", node.peers.silent_since(failed).is_some()),
-            ("master failed", failed == node.master),
+            ("automatic failover", failed == node.master && !is_manual),
         ];
         variables.extend(facts.iter().filter(|(_, holds)| *holds).map(|(name, _)| Variable::about(name, failed, 1)));
     }
     // A master counts its own suspicion toward the majority.
-    let suspected = node.suspects.iter().map(|name| name.node()).chain(node.failed.iter().map(|(failed, _)| *failed));
+    let suspected = node.suspects.iter().map(|name| name.node()).chain(failed_nodes);
     let suspected: Vec<NodeId> = suspected.collect();
     let only_reported = node.reports.named().iter().filter(|subject| !suspected.contains(subject));
     for subject in suspected.iter().copied().chain(only_reported) {
