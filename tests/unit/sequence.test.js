@@ -76,6 +76,14 @@ test('the split-vote lesson draws two votes for one replica and one for the othe
   assert.deepEqual(drawn.all(/data-to="(\d+)"/g).sort(), ['6', '6', '7']);
 });
 
+test('a label can name a row of its message, such as the epoch', async () => {
+  const source = traced(`${splitVote.scenario.replace(/^gossip \d+;/, '')}; at 2s kill 1,2`, 15);
+  const spec = { kind, nodes: [6, 7], since: 2e6, until: 15e6, messageKinds: ['ask-vote'], detail: 'Epoch' };
+  const sends = (await view(source, spec)).data.events.filter(({ message }) => message);
+  const epochs = sends.map(({ label }) => label.split(' · ')[1]);
+  assert.deepEqual(epochs, ['Epoch 11', 'Epoch 11', 'Epoch 12', 'Epoch 13']);
+});
+
 test('a trace that follows the run equals one made afresh', () => {
   const source = traced(eventful('swim'), 12);
   for (const until of [2e6, 9e6, 5e6]) source.trace({ until });

@@ -1,6 +1,6 @@
 /** The Sequence view: a space-time diagram of messages, timers and what they changed. */
 import { svg } from '../vendor/lit-html-3.3.3.js';
-import { words } from '../words/words.js';
+import { translated, words } from '../words/words.js';
 import { loadSequence } from './sequence-data.js';
 import { layOut, stoppedTimers } from './sequence-layout.js';
 import { HEAD_RADIUS, heads, leader, lifeline, row, waitBar } from './sequence-marks.js';
@@ -8,6 +8,7 @@ import { deliveryAt, messageArrow, placeLabels } from './sequence-messages.js';
 import { detailText, footnote, isRefutation, messageText, rowText, timeText, withNoun } from './sequence-text.js';
 import { COLOR, heading, label, NARROW, paragraph, rectangle } from './shapes.js';
 import { FONT, textWidth, truncate, wrap } from './text.js';
+import { loadDetail } from './trace-events.js';
 
 /** @import { LinkedEvent, SequenceData, SequenceSpec } from './trace.js' */
 /** @import { Canvas } from './types.js' */
@@ -29,6 +30,10 @@ export const sequenceView = {
   async load(source, spec) {
     const data = await loadSequence(source, spec);
     for (const event of data.events) if (event.message) event.label = spec.messageLabels?.[event.name] ?? event.label;
+    for (const event of data.events) {
+      const detail = spec.detail && event.message && (await loadDetail(source, event, spec.detail));
+      if (detail) event.label = `${translated(event.label)} · ${detail}`;
+    }
     if (!spec.neutral) return data;
     for (const event of data.events) event.news = undefined;
     return { ...data, hasUpdate: false };

@@ -1,11 +1,11 @@
 /** The Tally view: the failure reports or votes that a node has collected, against the majority that it needs. */
 import { isUp } from '../engine/frame.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { decimal, translated, words } from '../words/words.js';
+import { decimal, words } from '../words/words.js';
 import { badge } from './marks.js';
 import { COLOR, heading, label, paragraph, path, rectangle, translate } from './shapes.js';
 import { textWidth, truncate } from './text.js';
-import { findEvent, loadEvents } from './trace-events.js';
+import { findEvent, loadDetail, loadEvents } from './trace-events.js';
 
 /** @import { TraceEvent } from './trace.js' */
 /**
@@ -77,17 +77,9 @@ function voteOf(events, { messageKinds }, node, voter) {
  * @param {TallySpec} spec
  * @param {number} node
  */
-async function detailOf({ client }, events, { detail, messageKinds }, node) {
+async function detailOf(source, events, { detail, messageKinds }, node) {
   const send = events.findLast((event) => event.message && event.node === node && messageKinds.includes(event.name));
-  if (!detail || !send) return '';
-  const [card] = await client.ask('contents', {
-    from: node,
-    to: send.peer,
-    kind: send.message?.kind,
-    sent_at: send.at,
-  });
-  const row = card?.rows.find(({ label }) => label === detail);
-  return row ? `${translated(detail)} ${row.items[0].text}` : '';
+  return detail && send ? loadDetail(source, send, detail) : '';
 }
 
 /**

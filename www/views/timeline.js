@@ -1,5 +1,4 @@
 /** The Timeline view: phases and timers as bars on one clock, each between two events of the run. */
-import { TIMER } from '../stage/visual-language.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal, seconds, words } from '../words/words.js';
 import { COLOR, circle, heading, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
@@ -31,7 +30,7 @@ import { findEvent, loadEvents } from './trace-events.js';
 const MARGIN = 16;
 const AXIS_HEIGHT = 40;
 const BAR = { min: 14, max: 36 };
-const RING_RADIUS = 12;
+const DOT_RADIUS = 12;
 const TICK_SECONDS = [0.5, 1, 2, 5, 10, 30, 60, 300];
 
 /**
@@ -50,39 +49,22 @@ function spanText({ start, end, isOver, due }, isFinal, digits = 2) {
 }
 
 /**
- * @param {number} x
- * @param {number} y
- * @param {number} share The share of the time that is left.
- */
-function ring(x, y, share) {
-  const angle = 2 * Math.PI * Math.min(share, 0.999);
-  const [dx, dy] = [RING_RADIUS * Math.sin(angle), -RING_RADIUS * Math.cos(angle)];
-  const arc = `M${x} ${y - RING_RADIUS}A${RING_RADIUS} ${RING_RADIUS} 0 ${Number(share > 0.5)} 1 ${x + dx} ${y + dy}`;
-  return [
-    circle({ x, y }, RING_RADIUS, { stroke: `var(--${TIMER.track})`, width: TIMER.width }),
-    path(arc, { color: `var(--${TIMER.color})`, width: TIMER.width }),
-  ];
-}
-
-/**
  * Lays out a span's name and times: on one line, or on several if they do not fit.
  * @param {string} name
  * @param {string} times
  * @param {Span} span
  * @param {number} width
  */
-function caption(name, times, { start, end, isOver, due }, width) {
+function caption(name, times, { start, isOver, due }, width) {
   const size = width < NARROW ? 20 : 22;
   const isTicking = start !== null && due !== null && !isOver;
-  const indent = isTicking ? 2 * RING_RADIUS + 14 : 0;
   const color = start === null ? COLOR.soft : COLOR.ink;
   const text = paragraph(0, 0, times && name, width, { size, weight: 650, color, halo: true });
-  const isBeside = textWidth(name, size) + indent + textWidth(times, size) + 12 < width;
+  const isBeside = textWidth(name, size) + textWidth(times, size) + 12 < width;
   const height = Math.max(text.height, 28) + (isBeside ? 0 : 28);
-  const [x, y] = [width - textWidth(times, size) - indent + RING_RADIUS, height - 14];
+  const y = height - 14;
   const body = [
     text.body,
-    isTicking ? ring(x, y, (due - end) / (due - start)) : nothing,
     label(width, y, times, { size, anchor: 'end', color: isTicking ? COLOR.ink : COLOR.soft, halo: true }),
   ];
   return { height: height + 4, body };
@@ -97,7 +79,7 @@ function caption(name, times, { start, end, isOver, due }, width) {
 function bar({ start, end, isOver, due }, xOf, y, height) {
   if (start === null) return nothing;
   if (isOver && start === end) {
-    return circle({ x: xOf(start), y: y + height / 2 }, Math.min(height / 2, RING_RADIUS), { fill: COLOR.ink });
+    return circle({ x: xOf(start), y: y + height / 2 }, Math.min(height / 2, DOT_RADIUS), { fill: COLOR.ink });
   }
   const to = (/** @type {number} */ time) => ({ x: xOf(start), y, width: Math.max(4, xOf(time) - xOf(start)), height });
   return svg`<g data-span=${`${start}-${end}`}>

@@ -1,4 +1,5 @@
 /** Loads and searches the events of a stretch of a run. */
+import { translated } from '../words/words.js';
 
 /** @import { TraceEvent } from './trace.js' */
 /** @typedef {Partial<Pick<TraceEvent, 'kind' | 'node' | 'peer' | 'name' | 'belief'>>} EventPattern */
@@ -21,6 +22,23 @@ export async function loadEvents({ client, run }, { nodes, since = 0, until = In
     if (result) return result;
   }
   return [];
+}
+
+/**
+ * Returns the row `detail` of a message's contents, such as "Epoch 11".
+ * @param {import('./types.js').Source} source
+ * @param {Pick<TraceEvent, 'node' | 'peer' | 'at' | 'message'>} send
+ * @param {string} detail
+ */
+export async function loadDetail({ client }, send, detail) {
+  const [card] = await client.ask('contents', {
+    from: send.node,
+    to: send.peer,
+    kind: send.message?.kind,
+    sent_at: send.at,
+  });
+  const row = card?.rows.find(({ label }) => label === detail);
+  return row ? `${translated(detail)} ${row.items[0].text}` : '';
 }
 
 /**

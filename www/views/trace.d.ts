@@ -116,6 +116,8 @@ export interface SequenceSpec extends BaseSpec {
   messageKinds?: string[];
   /** Replaces the labels of these kinds of message, by name. */
   messageLabels?: Record<string, string>;
+  /** Adds this row of each message's contents, such as its epoch, to its label. */
+  detail?: string;
   /** Marks no node as up to date, and does not add to a message's label what it carried. */
   neutral?: boolean;
   /** Keeps only messages of exchanges that these nodes began. */

@@ -14,6 +14,9 @@ const PONG = { message: 'pong', from: MASTER, to: OBSERVER };
 const ROWS = {
   cut: { label: 'cut', to: HEAL },
   mark: { label: 'mark', from: FAIL, to: CLEARED, timeouts: 2 },
+  fail2: { label: 'fail2', from: FAIL, instant: true },
+  fail3: { label: 'fail3', from: { ...FAIL, node: 3 }, instant: true },
+  delay: { label: 'delay', from: { ...FAIL, node: REPLICA }, to: { kind: 'send', node: REPLICA, name: 'ask-vote' } },
   held: { label: 'held', from: FAIL, to: CLEARED },
   other: { label: 'other', from: { ...FAIL, node: 3 }, to: { ...CLEARED, node: 3 }, timeouts: 2 },
   kept: { label: 'kept', from: { kind: 'receive', node: OBSERVER, peer: MASTER, name: 'pong' }, after: HEAL, instant: true },
@@ -25,7 +28,7 @@ const clock = (...rows) => ({
   kind: 'timeline',
   nodes: [OBSERVER, 3, REPLICA],
   since: 'cut',
-  title: 'clock',
+  title: 'timeout',
   spans: rows.map((name) => ROWS[name]),
 });
 const RULE = { kind: 'code', node: OBSERVER, listing: 'recovery' };
@@ -45,14 +48,14 @@ export default {
       'Redis master 1 is cut off for 3 s. The timeout is 2 s, so the others mark it FAIL. The network heals and ' +
       'node 1 answers again before its replica, node 4, has asked the masters for votes.',
     steps: {
-      calm: 'Master 1 owns a third of the slots, or groups of keys. Node 4 is its replica.',
-      cut: 'A partition cuts node 1 off. Within 3 s, node 2 has marked it FAIL: dead.',
-      heal: 'Node 1 answers again, but FAIL is held to give its replica time to take over.',
-      guess: 'The partition is about to heal, and node 1 is still the master.',
+      calm: 'Master 1 owns a third of the slots (groups of keys). Node 4 is its replica.',
+      cut: 'A partition cuts node 1 off from all the other nodes.',
+      heal: 'Node 1 answers (PONG) while replica 4 is still waiting, but node 2 keeps FAIL.',
+      guess: 'After the timeout, masters 2 and 3 mark it FAIL (dead). The cut ends at 3 s.',
       vote: ['Node 4 asks for votes.', 'Masters 2 and 3 still hold FAIL, so they vote for node 4.'],
-      clear: ['Node 2 pings node 1 again.', 'Node 1 has no slots left, so its next PONG clears FAIL early.'],
+      clear: ['Node 2 pings node 1 again.', 'Node 1 has no slots left, so its next PONG clears FAIL.'],
       after: 'Node 1 never crashed, but it is now a replica of node 4.',
-      end: 'The partition ended before the vote, but the FAIL mark did not.',
+      end: 'The partition healed before the vote, but node 1 was still marked FAIL.',
     },
     question: 'Which node will end up serving node 1’s keys?',
     options: {
@@ -61,14 +64,17 @@ export default {
       both: 'Both',
       nobody: 'Neither',
     },
-    why:
-      'Masters vote as long as the node is marked FAIL. Node 1 was replaced in {lost} of {runs} runs; in ' +
-      'the rest, it was back in time.',
+    why: 'Masters vote while node 1 is marked FAIL, even if it answers. A 3 s partition replaced it in ' +
+      '{lost} of {runs} runs.',
     takeaway: 'A short timeout can turn a glitch into a failover.',
     labels: {
       clock: 'Time since node 1 was cut off',
       cut: 'Node 1 is cut off',
-      mark: 'Node 2 holds FAIL for up to 4 s',
+      timeout: 'Time since the cut (timeout: 2 s)',
+      fail2: 'Master 2 marks node 1 FAIL',
+      fail3: 'Master 3 marks node 1 FAIL',
+      delay: 'Replica 4 waits to ask for votes',
+      mark: 'Node 2 holds FAIL for 2 timeouts',
       held: 'Node 2 holds FAIL',
       other: 'So does node 3',
       kept: 'PONG from node 1: FAIL kept',
@@ -88,18 +94,18 @@ export default {
   view: { traffic: { kinds: [] } },
   steps: [
     { name: 'calm', until: '2 rounds' },
-    { name: 'cut', does: [`isolate ${MASTER}`], until: '3 rounds', view: { eyes: OBSERVER } },
-    { name: 'guess', on: 'main', asks: ['master', 'replica', 'both', 'nobody'], view: { eyes: OBSERVER } },
-    { name: 'heal', on: 'main', does: ['heal'], until: PONG, duration: 2, show: [clock('cut', 'mark', 'kept'), RULE] },
+    { name: 'cut', does: [`isolate ${MASTER}`], until: '1 round' },
+    { name: 'guess', until: '2 rounds', duration: 3, asks: ['master', 'replica', 'both', 'nobody'], show: [clock('cut', 'fail2', 'fail3')] },
+    { name: 'heal', on: 'main', does: ['heal'], until: PONG, duration: 2, show: [clock('cut', 'mark', 'delay', 'kept'), RULE] },
     {
       name: 'vote',
       on: 'main',
       until: { event: 'takeover', node: REPLICA },
       duration: 2,
       reveals: true,
-      show: [clock('cut', 'mark', 'other', 'election'), VOTES],
+      show: [clock('cut', 'mark', 'other', 'delay', 'election'), VOTES],
     },
-    { name: 'clear', on: 'main', until: PONG, duration: 2, show: [clock('cut', 'mark', 'election', 'cleared'), RULE] },
+    { name: 'clear', on: 'main', until: PONG, duration: 2, show: [clock('cut', 'held', 'election', 'cleared'), RULE] },
     { name: 'after', on: 'main', until: '7 rounds', duration: 2, view: { focus: [MASTER] } },
     {
       name: 'end',
@@ -107,7 +113,7 @@ export default {
       does: ['heal'],
       until: '3 rounds',
       duration: 1,
-      show: [{ ...clock('cut', 'held', 'election'), until: 'end' }],
+      show: [{ ...clock('cut', 'held', 'election'), title: 'clock', until: 'end' }],
     },
   ],
   casts: { replay: {} },
@@ -126,7 +132,7 @@ export default {
     main.heal.came &&
     !isReplaced(main.heal) &&
     main.vote.came &&
-    [main.cut, main.heal, main.vote].every((moment) => mournedBy(moment, OBSERVER).includes(MASTER)) &&
+    [main.guess, main.heal, main.vote].every((moment) => mournedBy(moment, OBSERVER).includes(MASTER)) &&
     mournedBy(main.clear, OBSERVER).length === 0 &&
     servedBy(main.after, 0).join() === String(REPLICA),
   odds: {

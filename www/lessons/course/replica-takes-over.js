@@ -62,15 +62,15 @@ export default {
       'Three Redis masters share the keys, and each has a replica. A node is suspected after 2 s without a reply. ' +
       'Master 1 crashes.',
     steps: {
-      shares: 'Redis groups its keys into slots. Three masters divide them, each with a replica.',
-      guess: 'Node 1 is about to crash. Here, a node is suspected after 2 s of silence.',
+      shares: 'Redis groups its keys into slots. Three masters split them. Each has a replica.',
+      guess: 'Node 1 is about to crash. The timeout for suspecting a node is set to 2 s.',
       kill: ['Node 1 crashes.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
       report: [
         'Every PING and PONG reports which nodes its sender suspects.',
         'Master 3’s PING reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.',
       ],
       broadcast: ['Master 2 tells the others.', 'Master 2 broadcasts FAIL. Others, such as nodes 3 and 4, accept it at once.'],
-      wait: 'Replica 4 waits before it asks for votes, so that FAIL can reach every master.',
+      wait: 'Masters vote only after FAIL reaches them, so replica 4 waits to be safe.',
       vote: [
         'Node 4, the replica, asks the masters for their votes.',
         'Replica 4 gets 2 of 3 votes and takes over, {outage} after the crash.',
@@ -98,7 +98,7 @@ export default {
       silence: 'Timeout: no reply (PONG)',
       pfail: 'Its next check marks PFAIL',
       told: 'FAIL reaches master 3',
-      delay: 'Replica 4 has FAIL and waits 0.5 s + a random time',
+      delay: 'Replica 4 learns of the failure and waits 0.5 s + a random time',
       asks: 'Replica 4 asks for votes',
       update: 'UPDATE: node 4 owns your slots',
       report: 'PING: node 1 is PFAIL',

@@ -11,16 +11,18 @@ const VOTES = {
   detail: 'Epoch',
   title: 'votes',
 };
-const RETRIES = {
+const REQUESTS = {
   kind: 'sequence',
   nodes: [6, 7],
-  since: 'vote',
-  until: 'vote',
   origin: 'kill',
   messageKinds: ['ask-vote'],
+  messageLabels: { 'ask-vote': 'request' },
+  detail: 'Epoch',
+  title: 'requests',
   hide: /** @type {const} */ (['verdict', 'timer', 'takeover']),
 };
-const CANDIDATES = { kind: 'state', nodes: [6, 7], keys: ['role', 'epoch'], messages: 0 };
+const CODE = { kind: 'code', listing: 'failover' };
+const [WAITING, ASKING, HEARING] = ['if my master', 'after the wait', 'on vote request'];
 const CLOCK = { kind: 'timeline', nodes: [6, 7], since: 'kill', title: 'clock' };
 
 /**
@@ -62,31 +64,29 @@ export default {
     goal: 'Apply the majority rule to two elections at once, and explain why candidates wait a random time.',
     setup:
       'Two of five Redis masters crash. Their replicas ask for votes in the same epoch (election round), and each ' +
-      'master votes once per epoch. A replica needs votes from a majority of all five masters.',
+      'master votes once per epoch.',
     steps: {
-      calm: 'Five masters share the slots, or groups of keys. Each has one replica.',
+      calm: 'Five masters share the slots (groups of keys). Each has one replica.',
       kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 crash and are marked dead: FAIL. Three are left to vote.'],
-      rule: 'Each replica waits, then asks for votes in a new epoch, or election round.',
+      rule: 'Each replica waits, then asks for votes in a new epoch (election round).',
       ask: ['Both replicas wait.', 'By chance, the two random waits end at almost the same moment.'],
-      guess: 'Both ask in epoch {splitEpoch}. A master has one vote per epoch for the whole cluster.',
-      split: 'The first request to arrive gets the vote. Neither replica reaches 3 of 5.',
+      guess: 'Each asks before it hears the other, so both pick epoch {splitEpoch}.',
+      split: 'Each master votes once per epoch, for the first to ask. Neither replica gets 3.',
       wait: 'After a failed election, a replica must wait four timeouts to retry.',
-      vote: [
-        'Each replica draws a new random wait.',
-        'This time node 7 hears node 6’s request first and takes the next epoch. Both win.',
-      ],
+      hear: ['Each replica draws a new random wait.', 'This time node 7 hears node 6 before asking, and adopts its higher epoch.'],
+      vote: 'So node 7 asks in the next epoch, where masters can vote again. Both win.',
       end: ['The same run again, on one clock.', 'Waiting to retry took up most of the outage.'],
     },
-    question: 'If the votes split two to one, which replica wins?',
+    question: 'How many votes does a replica need to win?',
     options: {
-      both: 'Both',
-      one: 'The one with two votes',
-      neither: 'Neither',
+      two: 'Two',
+      three: 'Three',
+      five: 'Five',
     },
     why:
       'A majority counts all five masters, even crashed ones. The random wait makes a split rare: {collide} of ' +
       '{runs} runs needed a retry.',
-    takeaway: 'One vote per epoch is safe, but can cost a retry.',
+    takeaway: 'Masters vote once per epoch, so a split vote costs a retry.',
     labels: {
       votes: 'Votes for each replica',
       clock: 'Time since the crash (timeout: 2 s)',
@@ -94,6 +94,8 @@ export default {
       delay6: 'Node 6 waits 0.5 s + random, then asks',
       delay7: 'Node 7 waits 0.5 s + random, then asks',
       backoff: 'No majority: it waits 4 timeouts',
+      request: 'broadcast',
+      requests: 'Vote requests, as the replicas hear them',
       retry: 'It waits 0.5 s + random, asks and wins',
     },
     teacher:
@@ -108,18 +110,38 @@ export default {
   steps: [
     { name: 'calm', until: '2 rounds', duration: 4 },
     { name: 'kill', does: ['kill 1,2'], until: 'node 2 counts as dead', duration: 6 },
-    { name: 'rule', on: 'main', show: [{ kind: 'code', node: 6, listing: 'failover' }] },
+    { name: 'rule', on: 'main', show: [{ ...CODE, node: 6, blocks: [WAITING, ASKING, HEARING] }] },
     {
       name: 'ask',
       on: 'main',
       until: { message: 'ask-vote' },
       duration: 3,
-      show: [{ ...CLOCK, digits: 3, spans: [delayOf(6), delayOf(7)] }],
+      show: [{ ...CLOCK, digits: 3, spans: [delayOf(6), delayOf(7)] }, { ...CODE, node: 6, blocks: [ASKING] }],
     },
-    { name: 'guess', on: 'main', until: '15 ms', duration: 2, asks: ['both', 'one', 'neither'], show: [CANDIDATES] },
+    {
+      name: 'guess',
+      on: 'main',
+      until: '15 ms',
+      duration: 2,
+      asks: ['two', 'three', 'five'],
+      show: [{ ...REQUESTS, since: 'ask', until: 'guess' }],
+    },
     { name: 'split', on: 'main', until: '50 ms', duration: 1, reveals: true, show: [{ ...VOTES, since: 'ask' }] },
-    { name: 'wait', on: 'main', until: '5 s', duration: 3, show: [{ ...CLOCK, spans: [DETECT, delayOf(7), BACKOFF] }] },
-    { name: 'vote', on: 'main', until: 'all keys are served', duration: 3, show: [RETRIES, { ...VOTES, since: 'vote', times: false, weight: 1.6 }] },
+    { name: 'wait', on: 'main', until: '8 s', duration: 3, show: [{ ...CLOCK, spans: [DETECT, delayOf(7), BACKOFF] }] },
+    {
+      name: 'hear',
+      on: 'main',
+      until: { message: 'ask-vote', from: 6, to: 7 },
+      duration: 2,
+      show: [{ ...REQUESTS, since: 'hear', until: 'hear' }, { ...CODE, node: 7, blocks: [HEARING], weight: 1.5 }],
+    },
+    {
+      name: 'vote',
+      on: 'main',
+      until: 'all keys are served',
+      duration: 3,
+      show: [{ ...REQUESTS, since: 'hear', until: 'vote' }, { ...VOTES, since: 'hear', times: false, weight: 1.5 }],
+    },
     {
       name: 'end',
       on: 'replay',
@@ -133,8 +155,8 @@ export default {
     runs: count(1000),
     splitEpoch: count(votedIn(main.split, 3)),
   }),
-  /** The question assumes a split vote, which `picked` holds this seed to. */
-  answer: () => 'neither',
+  /** In this seed, two votes lose and three win. */
+  answer: () => 'three',
   /** The keys are back after one election, or not before the retry. */
   holds: ({ replay }) => replay.kill.came && (outage(replay) < 6e6 || outage(replay) > RETRY_US),
   picked: ({ main, replay }) =>

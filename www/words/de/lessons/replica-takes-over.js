@@ -8,7 +8,7 @@ export default {
     'verdächtigt. Master 1 stürzt ab.',
   steps: {
     shares: 'Redis gruppiert Schlüssel in Slots. Drei Master mit je einer Replik teilen sie sich.',
-    guess: 'Gleich stürzt Knoten 1 ab. Hier wird ein Knoten nach 2 s Stille verdächtigt.',
+    guess: 'Gleich stürzt Knoten 1 ab. Der Timeout für einen Verdacht steht auf 2 s.',
     kill: ['Knoten 1 stürzt ab.', 'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.'],
     report: [
       'Jedes PING und PONG meldet, wen sein Absender verdächtigt.',
@@ -18,7 +18,7 @@ export default {
       'Master 2 informiert die anderen.',
       'Master 2 sendet FAIL an alle. Sie übernehmen es sofort, etwa Knoten 3 und 4.',
     ],
-    wait: 'Replik 4 wartet vor der Wahl, damit FAIL alle Master erreicht.',
+    wait: 'Master stimmen erst ab, wenn sie FAIL kennen. Darum wartet Replik 4.',
     vote: [
       'Die Replik, Knoten 4, bittet die Master um ihre Stimmen.',
       'Replik 4 erhält 2 von 3 Stimmen und übernimmt, {outage} nach dem Absturz.',

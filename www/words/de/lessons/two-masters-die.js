@@ -5,7 +5,7 @@ export default {
     'warten.',
   setup:
     'Zwei von fünf Redis-Mastern stürzen ab. Ihre Repliken bitten in derselben Epoche (Wahlrunde) um Stimmen, ' +
-    'und jeder Master hat eine Stimme pro Epoche. Eine Replik braucht die Mehrheit aller fünf Master.',
+    'und jeder Master hat eine Stimme pro Epoche.',
   steps: {
     calm: 'Fünf Master teilen sich die Slots (Schlüsselgruppen). Jeder hat eine Replik.',
     kill: [
@@ -14,28 +14,29 @@ export default {
     ],
     rule: 'Jede Replik wartet und bittet in einer neuen Epoche (Wahlrunde) um Stimmen.',
     ask: ['Beide Repliken warten.', 'Zufällig enden beide Wartezeiten fast im selben Moment.'],
-    guess: 'Beide fragen in Epoche {splitEpoch}. Ein Master hat pro Epoche clusterweit eine Stimme.',
-    split: 'Die erste Anfrage erhält die Stimme. Keine Replik erreicht 3 von 5.',
+    guess: 'Jede fragt, bevor sie die andere hört, also wählen beide Epoche {splitEpoch}.',
+    split: 'Pro Epoche stimmt ein Master nur für die erste Anfrage. Keine Replik erhält 3.',
     wait: 'Nach einer gescheiterten Wahl muss eine Replik vier Timeouts warten.',
-    vote: [
+    hear: [
       'Jede Replik lost eine neue Wartezeit aus.',
-      'Diesmal hört Knoten 7 erst Knoten 6 und nimmt die nächste Epoche. Beide gewinnen.',
+      'Diesmal hört Knoten 7 zuerst Knoten 6 und übernimmt dessen höhere Epoche.',
     ],
+    vote: ['Knoten 7 wartet noch.', 'Knoten 7 fragt also eine Epoche später. Die Master stimmen in beiden ab.'],
     end: [
       'Derselbe Lauf noch einmal, auf einer Zeitachse.',
       'Das Warten auf den zweiten Versuch war der größte Teil des Ausfalls.',
     ],
   },
-  question: 'Wer gewinnt, wenn die Stimmen zwei zu eins ausfallen?',
+  question: 'Wie viele Stimmen braucht eine Replik?',
   options: {
-    both: 'Beide',
-    one: 'Die mit zwei Stimmen',
-    neither: 'Keine',
+    two: 'Zwei',
+    three: 'Drei',
+    five: 'Fünf',
   },
   why:
     'Für die Mehrheit zählen auch abgestürzte Master. Dank der Zufallszeit brauchten nur {collide} von {runs} ' +
     'Läufen eine zweite Wahl.',
-  takeaway: 'Eine Stimme pro Epoche ist sicher, kann aber Zeit kosten.',
+  takeaway: 'Geteilte Stimmen kosten einen zweiten Versuch.',
   labels: {
     votes: 'Stimmen je Replik',
     clock: 'Zeit seit dem Absturz (Timeout: 2 s)',
@@ -43,6 +44,8 @@ export default {
     delay6: 'Knoten 6 wartet 0,5 s + Zufall, fragt',
     delay7: 'Knoten 7 wartet 0,5 s + Zufall, fragt',
     backoff: 'Keine Mehrheit: 4 Timeouts warten',
+    request: 'an alle',
+    requests: 'Stimmanfragen der Repliken',
     retry: 'Er wartet 0,5 s + Zufall und gewinnt',
   },
   teacher:

@@ -6,7 +6,7 @@ export default {
     's sin respuesta. El maestro 1 se cae.',
   steps: {
     shares: 'Redis agrupa las claves en slots. Se los reparten tres maestros, cada uno con su réplica.',
-    guess: 'El nodo 1 va a caerse. Aquí se sospecha de un nodo tras 2 s de silencio.',
+    guess: 'El nodo 1 va a caerse. El plazo para sospechar de un nodo está fijado en 2 s.',
     kill: ['El nodo 1 se cae.', 'Tras 2 s sin respuesta, el maestro 2 marca al nodo 1 como PFAIL: posible fallo.'],
     report: [
       'Cada PING y PONG indica de qué nodos sospecha su emisor.',
@@ -16,7 +16,7 @@ export default {
       'El maestro 2 avisa a los demás.',
       'El maestro 2 difunde FAIL. Los demás, como el 3 y el 4, lo aceptan al instante.',
     ],
-    wait: 'La réplica 4 espera antes de pedir votos, para que FAIL llegue a cada maestro.',
+    wait: 'Un maestro solo vota si ya marcó FAIL, así que la réplica 4 espera antes de pedir.',
     vote: [
       'La réplica, el nodo 4, pide el voto a los maestros.',
       'La réplica 4 logra 2 de 3 votos y toma el relevo, {outage} tras la caída.',

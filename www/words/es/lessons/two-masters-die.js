@@ -4,34 +4,38 @@ export default {
     'Aplicar la regla de la mayoría a dos elecciones simultáneas y explicar por qué se espera un tiempo al ' + 'azar.',
   setup:
     'Se caen dos de cinco maestros de Redis. Sus réplicas piden votos en la misma época (ronda electoral), y ' +
-    'cada maestro vota una vez por época. Una réplica necesita la mayoría de los cinco maestros.',
+    'cada maestro vota una vez por época.',
   steps: {
     calm: 'Cinco maestros se reparten los slots (grupos de claves). Cada uno tiene una réplica.',
     kill: [
       'Los maestros 1 y 2 se caen a la vez.',
       'Los maestros 1 y 2 caen y se dan por muertos: FAIL. Quedan tres para votar.',
     ],
-    rule: 'Cada réplica espera y pide votos en una nueva época, o ronda electoral.',
+    rule: 'Cada réplica espera y pide votos en una nueva época (ronda electoral).',
     ask: ['Las dos réplicas esperan.', 'Por azar, las dos esperas terminan casi a la vez.'],
-    guess: 'Ambas piden en la época {splitEpoch}. Cada maestro tiene un voto por época en todo el clúster.',
-    split: 'La primera petición se lleva el voto. Ninguna réplica llega a 3 de 5.',
+    guess: 'Cada una pide antes de oír a la otra, así que ambas eligen la época {splitEpoch}.',
+    split: 'Cada maestro vota una vez por época, a la primera. Ninguna réplica llega a 3.',
     wait: 'Tras una elección fallida, una réplica debe esperar cuatro plazos.',
-    vote: [
+    hear: [
       'Cada réplica sortea una nueva espera.',
-      'Ahora el nodo 7 oye antes al 6 y usa la época siguiente. Ganan los dos.',
+      'Ahora el nodo 7 oye al 6 antes de pedir y adopta su época, más alta.',
+    ],
+    vote: [
+      'El nodo 7 sigue esperando.',
+      'Así, el nodo 7 pide una época después. Los maestros votan en ambas y ganan los dos.',
     ],
     end: ['La misma ejecución, con un solo reloj.', 'Esperar al reintento ocupó la mayor parte de la interrupción.'],
   },
-  question: 'Si los votos quedan dos a uno, ¿qué réplica gana?',
+  question: '¿Cuántos votos necesita una réplica?',
   options: {
-    both: 'Las dos',
-    one: 'La que tiene dos votos',
-    neither: 'Ninguna',
+    two: 'Dos',
+    three: 'Tres',
+    five: 'Cinco',
   },
   why:
     'La mayoría cuenta también a los maestros caídos. Con la espera al azar, solo el {collide} de {runs} ' +
     'ejecuciones necesitó otro intento.',
-  takeaway: 'Un voto por época es seguro, pero puede costar tiempo.',
+  takeaway: 'Un voto dividido obliga a repetir la elección.',
   labels: {
     votes: 'Votos de cada réplica',
     clock: 'Tiempo desde la caída (plazo: 2 s)',
@@ -39,6 +43,8 @@ export default {
     delay6: 'El nodo 6 espera 0,5 s + azar y pide',
     delay7: 'El nodo 7 espera 0,5 s + azar y pide',
     backoff: 'Sin mayoría: espera 4 plazos',
+    request: 'a todos',
+    requests: 'Peticiones de voto de las réplicas',
     retry: 'Espera 0,5 s + azar, pide y gana',
   },
   teacher:
