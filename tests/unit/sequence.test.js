@@ -110,6 +110,18 @@ test('nodes that restart at the same time share a row', async () => {
   assert.ok(drawn.texts.includes('node 3 restarts, node 4 restarts'));
 });
 
+test('messages wait at every node that resumes in a shared row', async () => {
+  const source = traced('protocol swim; nodes 4; at 1s freeze 2,3; at 3s thaw 2,3', 3.3);
+  const drawn = await view(source, { kind, nodes: [1, 2, 3], since: 0, until: 3.3e6, messageKinds: ['ping'] });
+  const arrows = drawn.markup.split('data-message=').slice(1);
+  const drops = arrows
+    .map((arrow) => /d="M[\d.]+ ([\d.]+)L[\d.]+ ([\d.]+)/.exec(arrow))
+    .map(([, from, to]) => to - from);
+  // The last two are sent after the pause.
+  assert.deepEqual(drops.slice(0, -2), [7, 7, 7, 7, 7, 7]);
+  assert.match(drawn.markup, /<title>[^<]*2 resumes, [^<]*3 resumes/);
+});
+
 test('a neutral diagram names messages without what they carried', async () => {
   const source = traced('protocol mail; nodes 2; at 1s inject 1 tea', 2);
   assert.ok((await view(source, { kind })).texts.includes('update: “tea”'));

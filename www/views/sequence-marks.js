@@ -211,7 +211,8 @@ export function row(diagram, event, isLatest) {
     return circle(at, 10, { width: 3.5 });
   });
   const isNow = isLatest && event.node && clock - event.at < NOW_US;
-  return svg`<g data-event=${event.kind} data-at=${event.at}><title>${rowText(event)}</title>
+  const title = eventsOf(diagram.layout, event).map((one) => rowText(one));
+  return svg`<g data-event=${event.kind} data-at=${event.at}><title>${title.join(', ')}</title>
     ${label(x, y, diagram.time(event), { size: FONT, color: COLOR.soft, halo: true })}
     ${label(x + timeWidth, y, text, { size, weight: 650, halo: true })}
     ${label(timeWidth, y + size * 1.15, gutter ? (diagram.lines(event)[1] ?? '') : '', { size })}

@@ -74,7 +74,11 @@ function endsOf(diagram, send) {
   const bend = origin.y < y(send) ? Math.sign(x(peer) - origin.x) * Math.min(FAN_WIDTH, spacing / 3) : 0;
   const from = { x: origin.x + bend, y: y(send) };
   // A message to a paused node arrives at once, and waits there.
-  const waits = layout.rows.some(({ kind, node, at }) => kind === 'resume' && node === peer && at === arrival?.at);
+  const waits = layout.rows.some((row) =>
+    (layout.together.get(row) ?? [row]).some(
+      ({ kind, node, at }) => kind === 'resume' && node === peer && at === arrival?.at,
+    ),
+  );
   const landing = arrival && layout.y.has(arrival) && !waits ? y(arrival) : from.y + SLOPE * stretch;
   // Two nodes on one shared lifeline: the receiver is drawn beside it.
   const aside = x(peer) === from.x ? spacing * (layout.columnOf.get(peer) === 0 ? 0.7 : -0.7) : 0;
