@@ -1,5 +1,7 @@
 /** Adds labeled arrows for messages to a graph of nodes. */
 
+import { loadEvents } from './trace-events.js';
+
 /** @import { Edge, Graph } from './reports.js' */
 
 const MAX_EVENTS = 2000;
@@ -19,13 +21,13 @@ const haveSameEnds = (a, b) => [a.from, a.to].every((end) => end === b.from || e
  * @param {number} [since]
  * @returns {Promise<Graph>}
  */
-export async function withMessages(graph, { client, run }, labels, since = 0) {
-  const { acts, shown } = run;
-  const query = { nodes: [], since: Math.max(0, since - shown.interval), until: shown.now, capacity: MAX_EVENTS };
-  let events = null;
-  while (!events && run.acts === acts) events = (await client.ask('trace', query)).result;
+export async function withMessages(graph, source, labels, since = 0) {
+  const { run } = source;
+  const { shown } = run;
+  const window = { nodes: [], since: Math.max(0, since - shown.interval), capacity: MAX_EVENTS };
+  const events = await loadEvents(source, window);
   let { edges } = graph;
-  for (const { kind, node, peer, message } of events ?? []) {
+  for (const { kind, node, peer, message } of events) {
     if (kind !== 'send' || message?.delivery !== 'delivered' || message.due <= since) continue;
     const label = labels[run.protocol?.messages[message.kind].name ?? ''];
     if (!label || (message.carries && shown.heard_at[peer - 1] === message.due)) continue;

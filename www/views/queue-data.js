@@ -1,5 +1,7 @@
 /** What the Queue view shows: one node's send queue, reconstructed from when its messages were sent and are due. */
 
+import { loadEvents } from './trace-events.js';
+
 /** @import { TraceEvent } from './trace.js' */
 /** @import { QueueSpec, Source } from './types.js' */
 /** @typedef {keyof QueueSpec['messageKinds'] | 'other'} Category */
@@ -52,20 +54,17 @@ function delayOf(queued, now) {
  * @param {Source} source
  * @param {QueueSpec} spec
  */
-export async function loadQueue({ client, run }, { node, accuser, messageKinds, deadline }) {
-  const { shown, acts } = run;
+export async function loadQueue(source, { node, accuser, messageKinds, deadline }) {
+  const { run } = source;
+  const { shown } = run;
   const { now } = shown;
   const nodes = accuser ? [node, accuser] : [node];
-  /** @type {TraceEvent[] | null} */
-  let events = null;
-  while (!events && run.acts === acts) {
-    events = (await client.ask('trace', { nodes, since: 0, until: now, capacity: MAX_EVENTS })).result;
-  }
-  const about = (events ?? []).filter((event) => event.peer === node);
+  const events = await loadEvents(source, { nodes, capacity: MAX_EVENTS });
+  const about = events.filter((event) => event.peer === node);
   const accused = (/** @type {string} */ belief) =>
     about.find((event) => event.kind === 'verdict' && event.node === accuser && event.belief === belief)?.at;
   const refutedAt = about.find((event) => event.kind === 'counter' && event.node === node)?.at ?? Infinity;
-  const sends = (events ?? []).filter((event) => event.kind === 'send' && event.node === node);
+  const sends = events.filter((event) => event.kind === 'send' && event.node === node);
   const queued = queuedOf(sends, messageKinds);
   const ofCategory = (/** @type {Category} */ wanted) => queued.filter(({ category }) => category === wanted);
   return {
