@@ -96,10 +96,12 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
   await page.keyboard.press('k');
   await expect(stripOf(page, id)).toContainText(words.lesson.strayed);
   await press(page, words.lesson.return);
-  await expect(page.locator('.lesson .answer')).toBeVisible();
+  await expect(page.locator('.lesson .answer b').first()).toHaveText(/^8\s/);
   await expect(status(page)).toContainText(`${words.status.know(1000, 1000)}, ${words.status.down(0)}`);
   await readAnswer(page);
-  for (const step of lesson.steps.slice(answer.place + 1)) {
+  const rest = lesson.steps.slice(answer.place + 1);
+  for (const figure of ['histogram', 'columns']) expect(rest.some(showing(figure)), figure).toBe(true);
+  for (const step of rest) {
     await next();
     await finishStep(page, `${id}/${lesson.steps.indexOf(step) + 1}`);
     if (showing('histogram')(step)) await expect(page.getByRole('img', { name: patternOf(lesson.words.axis) })).toBeVisible();

@@ -41,6 +41,7 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
   await test.step('anti-entropy repairs it, and there are ways on', async () => {
     await press(page, 'Anti-entropy');
     await expect(sentence(page)).toHaveText(patternOf(words.story.repaired(3, ANY)));
+    expect([1, 2, 4].map((peer) => words.story.repaired(3, peer))).toContain(await sentence(page).textContent());
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     await expect(page.getByRole('navigation', { name: words.landmarks.onward }).getByRole('button')).toHaveCount(4);
     await press(page, words.onward.playOn);
