@@ -50,7 +50,7 @@ pub struct LineValue {
     /// | --- | --- | --- | --- |
     /// | `from`, `to` | the sender or receivers | the latest update carried, if any | |
     /// | `nodes` | any | | |
-    /// | `newer`, `stored` | | the new update, then the one that it replaces, if any | |
+    /// | `newer`, `stored` | | the new update, then the one that it replaces, if any | their versions |
     /// | `known` | | the update that is not newer, if identified | |
     /// | `belief` | its subjects | the belief | |
     /// | `change` | the subjects, if any | | the first variable's old value if it changed, and its new value |
@@ -139,7 +139,7 @@ impl Call {
             let (update, held) = self.learned()?;
             let mut texts = vec![name(update)];
             texts.extend((held > 0).then(|| name(Update { version: held, ..update })));
-            Some(LineValue::new(kind, Vec::new(), texts, &[]))
+            Some(LineValue::new(kind, Vec::new(), texts, &[update.version.into(), held.into()]))
         };
         match evidence {
             Evidence::Sent(kinds) => {

@@ -13,6 +13,8 @@ const CHIP_WIDTH = 64;
 const ROOT_Y = 36;
 const CAPTION_HEIGHT = 62;
 const MIN_LEVEL_HEIGHT = 52;
+const ENTRY_HEIGHT = 23;
+const MAX_ENTRIES = 4;
 const CHIP_STYLE = {
   ...STATUS_STYLE,
   current: { fill: COLOR.area, stroke: COLOR.current, text: COLOR.ink, width: 2 },
@@ -20,7 +22,7 @@ const CHIP_STYLE = {
   missing: { fill: COLOR.paper, stroke: COLOR.edge, text: COLOR.soft, width: 1.5 },
 };
 
-/** @param {Vertex} vertex */
+/** @param {Pick<Vertex, 'status'>} vertex */
 const differs = ({ status }) => status === 'new' || status === 'stale';
 
 /**
@@ -35,12 +37,40 @@ function subtree(root, vertices, expands = () => true) {
 }
 
 /**
- * Draws what the leaves hold and brackets skipped subtrees, as far as the captions fit side by side.
+ * Returns how many lines it takes to list each leaf's entries by name, or 0 if they are too many or have no names.
+ * @param {Vertex[]} vertices
+ */
+function bucketSize(vertices) {
+  const leaves = vertices.flatMap(({ card }) => (card ? [card.rows] : []));
+  const size = Math.max(0, ...leaves.map((rows) => rows.length));
+  return size <= MAX_ENTRIES && leaves.flat().every(({ items }) => items.length === 1) ? size : 0;
+}
+
+/**
+ * Draws a leaf's entries in a bucket that hangs from it.
+ * @param {Vertex} leaf
+ * @param {Point} top
+ * @param {number} width
+ * @param {number} height
+ */
+function drawBucket({ card }, { x, y }, width, height) {
+  const entries = card?.rows.map(({ items, status }, i) => {
+    const style = status === 'new' ? { weight: 700, color: COLOR.current } : {};
+    const text = truncate(itemText(items[0]), width - 2);
+    return label(x, y + 4 + (i + 0.5) * ENTRY_HEIGHT, text, { ...style, anchor: 'middle' });
+  });
+  const box = { x: x - width / 2, y: y - 10, width, height: height + 10 };
+  return [rectangle(box, { fill: COLOR.wash, stroke: 'none', radius: 8 }), entries];
+}
+
+/**
+ * Names the entries that differ and brackets skipped subtrees, as far as the captions fit side by side.
  * @param {Vertex[]} vertices
  * @param {(vertex: Vertex) => Point} at
  * @param {number} y
+ * @param {boolean} hasBuckets The entries are already listed.
  */
-function drawCaptions(vertices, at, y) {
+function drawCaptions(vertices, at, y, hasBuckets) {
   /** @type {{ x: number, width: number }[]} */
   const taken = [];
   const caption = (/** @type {number} */ x, /** @type {string} */ text, /** @type {string} */ color) => {
@@ -50,7 +80,8 @@ function drawCaptions(vertices, at, y) {
     return label(x, y + 18, text, { size: 22, weight: 600, color, anchor: 'middle' });
   };
   const entries = vertices.map((vertex) => {
-    const texts = vertex.card?.rows.map((row) => row.items.map(itemText).join(', ') || rowLabel(row)) ?? [];
+    const rows = hasBuckets || !differs(vertex) ? [] : (vertex.card?.rows.filter(differs) ?? []);
+    const texts = rows.map((row) => row.items.map(itemText).join(', ') || rowLabel(row));
     const color = vertex.status === 'new' ? COLOR.current : COLOR.ink;
     return texts.length > 0 ? caption(at(vertex).x, truncate(texts.join(', '), 130, 22), color) : nothing;
   });
@@ -85,7 +116,9 @@ function drawTree(root, all, { width, height, ownerOnRight }) {
   const { vertices, points, middle, pitch } =
     whole.pitch >= CHIP_WIDTH - 10 ? whole : arrange(subtree(root, all, differs));
   const depth = Math.max(1, ...whole.points.map(({ y }) => y));
-  const level = Math.max(MIN_LEVEL_HEIGHT, Math.min(120, (height - ROOT_Y - CAPTION_HEIGHT) / depth));
+  const lines = bucketSize(all);
+  const bucket = lines && lines * ENTRY_HEIGHT + 8;
+  const level = Math.max(MIN_LEVEL_HEIGHT, Math.min(120, (height - ROOT_Y - CAPTION_HEIGHT - bucket) / depth));
   const at = (/** @type {Vertex} */ vertex) => {
     const { x, y } = points[vertices.indexOf(vertex)];
     return { x: width / 2 + (vertex === root ? 0 : (x - middle) * pitch), y: ROOT_Y + y * level };
@@ -107,16 +140,24 @@ function drawTree(root, all, { width, height, ownerOnRight }) {
       ${rectangle({ x: x - wide / 2, y: y - 20, width: wide, height: 40 }, { ...style, radius: 8 })}
       ${label(x, y, text, { size, weight, color: style.text, anchor: 'middle' })}</g>`;
   });
+  const below = vertices.map((vertex) => {
+    const { x, y } = at(vertex);
+    if (vertex.card) return bucket ? drawBucket(vertex, { x, y: y + 20 }, Math.min(76, pitch - 6), bucket) : nothing;
+    const isFolded = !vertices.some(({ parent }) => parent === vertex.id);
+    return isFolded ? path(`M${x} ${y + 20}l22 24h-44z`, { color: CHIP_STYLE.missing.stroke, width: 1.5 }) : nothing;
+  });
+  const isBehind = all.some(({ parent, label, status }) => !parent && label !== root.label && status === 'new');
   const owner = { x: ownerOnRight ? width - 34 : 34, y: ROOT_Y };
   const bottom = ROOT_Y + depth * level;
   const body = [
     path(`M${owner.x} ${ROOT_Y}H${at(root).x}`),
-    disc(owner, 32, { ...root, status: differs(root) ? root.status : 'current' }),
+    disc(owner, 32, { ...root, status: differs(root) ? root.status : isBehind ? 'stale' : 'current' }),
     edges,
+    below,
     chips,
-    drawCaptions(vertices, at, bottom + 30),
+    drawCaptions(vertices, at, bottom + bucket + 30, bucket > 0),
   ];
-  return { body, rootX: at(root).x, height: bottom + CAPTION_HEIGHT };
+  return { body, rootX: at(root).x, height: bottom + bucket + CAPTION_HEIGHT };
 }
 
 /**

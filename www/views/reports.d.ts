@@ -215,7 +215,7 @@ export interface Vertex {
   /** Clockwise from the top, 0 to 1. */
   position: number | null;
   layer: number | null;
-  /** A replica's copy, a version, or the entries of a Merkle leaf that differs. */
+  /** A replica's copy, a version, or the entries of a Merkle leaf. Those that differ have the leaf's status. */
   card: Card | null;
   /** Text to put under the vertex or its subtree: "same hash: skipped". */
   note: string;

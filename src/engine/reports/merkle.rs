@@ -130,13 +130,18 @@ impl Comparison<'_> {
             (true, true) => Status::Stale,
         };
         let is_leaf = cell.0 == self.trees[side].depth;
-        let card = (is_leaf && matches!(status, Status::New | Status::Stale)).then(|| {
+        let card = is_leaf.then(|| {
             let mut rows = rows_below(&self.trees[side], cell);
-            let reference = self.before.as_ref().filter(|_| has_changed).map(|before| &before[side]);
-            let unchanged = rows_below(reference.unwrap_or(&self.trees[1 - side]), cell);
-            let unchanged = Index::new(&unchanged);
-            rows.retain(|row| !unchanged.matching(row).contains(&row));
-            rows.iter_mut().for_each(|row| set_status(row, status));
+            if matches!(status, Status::New | Status::Stale) {
+                let reference = self.before.as_ref().filter(|_| has_changed).map(|before| &before[side]);
+                let unchanged = rows_below(reference.unwrap_or(&self.trees[1 - side]), cell);
+                let unchanged = Index::new(&unchanged);
+                for row in &mut rows {
+                    if !unchanged.matching(row).contains(&&*row) {
+                        set_status(row, status);
+                    }
+                }
+            }
             finish(self.world, Card::new(rows))
         });
         Vertex {
