@@ -1,5 +1,6 @@
 //! Consul as pseudocode, for the Code view.
 
+use crate::belief::Belief::{Alive, Dead};
 use crate::protocols::swim::listing::{ANSWER, MEMBER_GOSSIP, PROBE, SUSPICION};
 use crate::report::listing::{Evidence::*, Line, Listing, Show, Trigger::*};
 
@@ -12,8 +13,17 @@ const CATALOG: &[Line] = &[
     Line::new("on register(service):").on(&[Message("register")]),
     Line::new("    if follower: forward(leader)").when(&[Sent(&["register"])]),
     Line::new("    else: write_and_replicate(service)").when(&[Sent(&["replicate"]), Increased("index")]),
-    Line::new("on member change, as leader:").on(&[Anything]).when(&[BeliefChanged, Increased("index")]),
-    Line::new("    write_and_replicate(health)").when(&[Sent(&["replicate"]), BeliefChanged]).shows(Show::Receivers),
+    Line::new("on member change, as leader:")
+        .on(&[Anything])
+        .when(&[BeliefChanged, Increased("index")])
+        .shows(Show::Nothing),
+    Line::new("    if dead: catalog[member] = critical")
+        .when(&[Believes(Dead), Increased("index")])
+        .shows(Show::Nothing),
+    Line::new("    if alive: catalog[member] = passing")
+        .when(&[Believes(Alive), Increased("index")])
+        .shows(Show::Nothing),
+    Line::new("    replicate_with_raft(followers)").when(&[Sent(&["replicate"]), BeliefChanged]).shows(Show::Receivers),
     Line::new("on replicate(entries):").on(&[Message("replicate")]),
     Line::new("    catalog.apply(entries)").when(&[Increased("index")]),
 ];
