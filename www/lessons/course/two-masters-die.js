@@ -74,7 +74,7 @@ export default {
       split: 'Each master votes once per epoch, for the first to ask. Neither replica gets 3.',
       wait: 'After a failed election, a replica must wait four timeouts to retry.',
       hear: ['Each replica draws a new random wait.', 'This time node 7 hears node 6 before asking, and adopts its higher epoch.'],
-      vote: 'So node 7 asks in the next epoch, where masters can vote again. Both win.',
+      vote: ['Node 7 is still waiting.', 'So node 7 asks in the next epoch, where masters can vote again. Both win.'],
       end: ['The same run again, on one clock.', 'Waiting to retry took up most of the outage.'],
     },
     question: 'How many votes does a replica need to win?',
