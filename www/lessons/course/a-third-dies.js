@@ -41,7 +41,7 @@ export default {
       together: 'Start over in three zones, such as data centers. Master and replica share a zone.',
       power: ['Zone 1 loses power.', 'Zone 1 loses power. Ten nodes crash again, but now {together} shards lose both copies.'],
       apart: 'Start over, with each replica in a different zone than its master.',
-      zoned: 'Zones do not help against chance: the same ten random crashes still take out {down} shards.',
+      zoned: 'Even with zones, the same ten random crashes still take out {down} shards.',
       end: ['Zone 1 loses power again.', 'But if zone 1 loses power instead, every shard has a copy elsewhere.'],
     },
     question: 'How many shards will probably stay down?',
