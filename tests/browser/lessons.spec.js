@@ -116,7 +116,7 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
 test('systems stand side by side in one table, and each opens on the stage and leads back', async ({ page }) => {
   await page.goto(`index.html${stepOf('same-failure', showing('failure')).hash}`);
   const row = page.getByRole('row', { name: /^Redis/ });
-  await expect(row.getByRole('cell')).toHaveText([/^\s*2\d\ss$/, '0'], { timeout: 40_000 });
+  await expect(row.getByRole('cell')).toHaveText(['15 s', /^\s*2\d\ss$/, '0'], { timeout: 40_000 });
   await row.getByRole('button').press('Enter');
   await expect(stripOf(page, 'same-failure')).toContainText(words.lesson.strayed);
   await expect(status(page)).toContainText(words.status.down(3));

@@ -7,7 +7,7 @@ import sameFailure from '../../www/lessons/course/same-failure.js';
 import { glue, play, view } from '../views/render.js';
 
 const { does } = cassandra.steps.find(({ name }) => name === 'jitter');
-const [spec] = cassandra.steps.find(({ name }) => name === 'baseline').show;
+const [spec] = cassandra.steps.find(({ name }) => name === 'end').show;
 
 for (const longest of [2, 10]) {
   test(`the mean and the timeout follow from the bars that count, up to ${longest} s`, async () => {
@@ -34,20 +34,67 @@ test('the heartbeats drawn as new are those that the detector recorded', async (
   const engine = new glue.Workshop(
     glue.parse_scenario([cassandra.scenario, ...does.map((command) => `at 0s ${command}`)].join('; ')),
   );
-  engine.seek(20e6);
+  engine.seek(60e6);
   const { trace } = traceApi(
     () => glue,
     () => engine,
     () => '',
   );
   const ask = async (name, query) => (name === 'trace' ? trace(query) : engine[name](query));
-  const { all, data } = await view({ run: { shown: engine.frame(engine.now()) }, client: { ask } }, overtaking);
+  const { data } = await view({ run: { shown: engine.frame(engine.now()) }, client: { ask } }, overtaking);
   const { ticks } = engine.gauge({ name: 'detector', observer: 1, subject: 3, since: 0 });
+  const counted = data.filter(({ fate }) => fate === 'counted');
   assert.deepEqual(
-    all(/data-heartbeat="(\w+)"/g),
-    data.map(({ arrives }) => (ticks.includes(arrives) ? 'new' : 'overtaken')),
+    counted.map(({ arrives }) => arrives),
+    ticks,
   );
-  assert.ok(data.some(({ isNew }) => !isNew));
+  assert.ok(counted.length < data.length / 2);
+  assert.equal(new Set(data.map(({ fate }) => fate)).size, 3);
+  assert.ok(data.every(({ sent, arrives = Infinity }) => sent < arrives));
+});
+
+test('the odds grow tenfold with each unit of φ', async () => {
+  const source = play('protocol cassandra; nodes 4; at 20s kill 3', 60);
+  const { texts } = await view(source, { ...spec, rowLabels: { odds: 'GAPS: ODDS' } }, { width: 1270, height: 540 });
+  for (const note of ['2.3: 10', '4.6: 100', '18.4: 100,000,000']) assert.ok(texts.includes(note), note);
+});
+
+test('a listing can be cut short and shown without values', async () => {
+  const [, code] = cassandra.steps.find(({ name }) => name === 'gaps').show;
+  const { lines } = (await view(play('protocol cassandra; nodes 4', 5), code)).data.listing;
+  assert.match(lines.at(-1).text, /record_arrival/);
+  assert.ok(lines.every(({ value }) => value === null));
+});
+
+test('the roster tells crashed nodes from paused ones', async () => {
+  const { data } = await view(play('protocol swim; nodes 3; at 1s kill 1; at 1s freeze 3', 2), { kind: 'roster' });
+  assert.deepEqual(data, ['crashed', 'running', 'paused']);
+});
+
+test('the compared timeouts are the default settings, in every language', async () => {
+  const setting = (protocol, knob) => {
+    const { knobs } = glue.catalog().protocols.find(({ name }) => name === protocol);
+    const text = knobs.find(({ name }) => name === knob).default;
+    return Number.parseFloat(text) * ({ ms: 0.001, m: 60, min: 60 }[text.match(/[a-z]*$/)[0]] ?? 1);
+  };
+  const [chart] = sameFailure.steps.find(({ name }) => name === 'pause').show;
+  const { data } = await view(play(sameFailure.scenario.replace('gossip 1; ', ''), 19), { ...chart, until: 19e6 });
+  const suspicion = data.threshold.values.filter(Boolean);
+  const expected = [
+    [Math.max(...suspicion), Math.min(...suspicion)].map(Math.round),
+    [setting('redis', 'node-timeout')],
+    [10 * Math.round((setting('cassandra', 'phi-convict-threshold') * Math.LN10) / 10)],
+    [setting('dynamo', 'timeout')],
+    [0.75, 1.25].map((share) => share * setting('riak', 'net-ticktime')),
+  ];
+  const translations = ['de', 'es'].map((code) => import(`../../www/words/${code}/lessons/same-failure.js`));
+  for (const { table } of [sameFailure.words, ...(await Promise.all(translations)).map((file) => file.default)]) {
+    const numbers = (cell) => cell.replace(',', '.').match(/[\d.]+/g);
+    assert.deepEqual(
+      table.slice(1).map((row) => numbers(row[2]).map(Number)),
+      expected,
+    );
+  }
 });
 
 test('each drop of a suspicion timeout is marked as a confirmation', async () => {

@@ -1,8 +1,8 @@
 /** How a φ accrual detector gets its timeout: the gaps between heartbeats, their mean, and φ against silence. */
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { decimal, words } from '../words/words.js';
+import { count, decimal, words } from '../words/words.js';
 import { describePlot, drawPlot } from './plot.js';
-import { COLOR, heading, label, legend, path, rectangle, translate } from './shapes.js';
+import { COLOR, circle, heading, label, legend, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
 import { textWidth } from './text.js';
 
 /** @import { Gauge } from './reports.js' */
@@ -14,9 +14,11 @@ const SECOND_US = 1_000_000;
 const MIN_SILENCE_US = 100_000;
 const MIN_GAP_AXIS = 3;
 const MIN_SILENCE_AXIS = 45;
-const MIN_BARS = 30;
+const MIN_TIME_AXIS = 20;
+/** The values of φ whose odds are spelled out, below the threshold. */
+const ODDS_LEVELS = [1, 2, 4];
 const MIN_BAR_HEIGHT = 5;
-const BARS_SHARE = 0.46;
+const BARS_SHARE = 0.48;
 const COUNTED = { fill: COLOR.edge, stroke: COLOR.edge, width: 0, radius: 0 };
 const IGNORED = { fill: COLOR.paper, stroke: COLOR.edge, width: 1.5, radius: 0 };
 
@@ -44,10 +46,10 @@ function meanOf({ at, values, ticks, threshold }) {
 
 /**
  * @param {number[]} gaps
- * @param {{ longest: number, mean?: number, peers: number[][] }} options Times are in seconds.
+ * @param {{ start: number, longest: number, mean?: number, peers: number[][] }} options Times are in seconds.
  * @param {Box} box
  */
-function drawBars(gaps, { longest, mean, peers }, box) {
+function drawBars(gaps, { start, longest, mean, peers }, box) {
   const say = words.views.gaps;
   const title = say.title(gaps.length);
   const ignored = { text: say.ignored(decimal(longest, 1, 0)), swatch: IGNORED };
@@ -55,9 +57,10 @@ function drawBars(gaps, { longest, mean, peers }, box) {
   const fitsBeside = textWidth(title) + textWidth(ignored.text) + 60 < box.width;
   const keyHeight = fitsBeside ? 0 : key.height;
   const max = Math.ceil(Math.max(MIN_GAP_AXIS, ...gaps, ...peers.flat()));
+  const ends = gaps.map((_, i) => gaps.slice(0, i + 1).reduce((sum, gap) => sum + gap, start));
   const plot = {
     title,
-    x: { label: '', ticks: [], min: 0, max: Math.max(MIN_BARS, gaps.length) },
+    x: { label: '', suffix: ' s', min: 0, max: 10 * Math.ceil(Math.max(MIN_TIME_AXIS, ...ends) / 10) },
     y: { label: title, suffix: ' s', max, ticks: [0, max / 2, max] },
     lines: [],
   };
@@ -66,7 +69,7 @@ function drawBars(gaps, { longest, mean, peers }, box) {
   const { x, y, area } = scales;
   const bars = gaps.map((gap, i) => {
     const height = Math.max(MIN_BAR_HEIGHT, y(0) - y(gap));
-    const bar = { x: x(i + 0.15), y: y(0) - height, width: x(0.7) - x(0), height };
+    const bar = { x: x(ends[i] - gap) + 1, y: y(0) - height, width: Math.max(1, x(gap) - x(0) - 2), height };
     const isCounted = gap <= longest;
     return svg`<g data-gap=${isCounted ? 'counted' : 'ignored'}>${rectangle(bar, isCounted ? COUNTED : IGNORED)}</g>`;
   });
@@ -77,7 +80,7 @@ function drawBars(gaps, { longest, mean, peers }, box) {
     label(right + 12, y(mean) - 13, say.mean, style),
     label(right + 12, y(mean) + 13, `${decimal(mean, 2)}\u00a0s`, style),
   ];
-  const keyAt = fitsBeside ? [box.width - textWidth(ignored.text) - 40, box.y - 2] : [0, bottom - 24];
+  const keyAt = fitsBeside ? [box.width - textWidth(ignored.text) - 40, box.y - 2] : [0, bottom];
   return {
     bottom: bottom + keyHeight,
     body: [bars, body, meanLine || nothing, translate(keyAt[0], keyAt[1], key.body)],
@@ -117,23 +120,61 @@ function silencePlot({ at, values, ticks, marks, threshold, unit }, mean) {
 }
 
 /**
+ * φ against silence, with what it means: in the detector's model, one gap in 10^φ is this long.
+ * @param {Plot} plot
+ * @param {number} mean
+ * @param {string} note Has the placeholders GAPS and ODDS.
+ * @param {{ title: string, width: number, height: number }} frame
+ */
+function drawOdds(plot, mean, note, { title, width, height }) {
+  const limit = Number(plot.threshold?.value);
+  const head = heading(title, width);
+  const isNarrow = width < NARROW;
+  const y = { ...plot.y, max: 1.25 * limit, ticks: [0, ...ODDS_LEVELS] };
+  const box = { x: 0, y: head.height, width, height: height - head.height };
+  const { body, scales, bottom } = drawPlot({ ...plot, y }, box);
+  const levels = [...ODDS_LEVELS, limit].filter((phi) => phi <= Number(plot.lines[0].y.at(-1)));
+  const texts = levels.map((phi) =>
+    note.replace('GAPS', decimal(phi * Math.LN10, 1)).replace('ODDS', count(10 ** phi)),
+  );
+  const notes = levels.map((phi, i) => {
+    const at = { x: scales.x(phi * Math.LN10 * mean), y: scales.y(phi) };
+    const isLimit = phi === limit;
+    return [
+      isLimit ? nothing : circle(at, 7, { fill: COLOR.ink }),
+      isNarrow ? nothing : label(at.x + 26, at.y + (isLimit ? 26 : 6), texts[i], { size: 22, halo: true }),
+    ];
+  });
+  const list = paragraph(2, bottom, isNarrow ? texts.join('. ') : '', width - 8);
+  return {
+    title: title || plot.title,
+    description: `${describePlot(plot)} ${texts.join('. ')}`,
+    height: bottom + list.height,
+    body: [head.body, body, notes, list.body],
+  };
+}
+
+/**
  * @param {Gauge} gauge
  * @param {ChartSpec} spec
  * @param {Canvas} canvas
  */
-export function drawGaps(gauge, { title = '', gaps: part, longestGap = Infinity }, { width, height, peers = [] }) {
+export function drawGaps(gauge, spec, { width, height, peers = [] }) {
+  const { title = '', gaps: part, longestGap = Infinity } = spec;
   const say = words.views.gaps;
   const gaps = gapsOf(gauge);
   const mean = meanOf(gauge);
   const hasCurve = part === 'timeout';
   const plot = hasCurve && mean ? silencePlot(gauge, mean) : undefined;
   const head = heading(title, width);
+  if (plot && mean && spec.rowLabels) return drawOdds(plot, mean, spec.rowLabels.odds, { title, width, height });
+  const start = gauge.ticks[0] / SECOND_US;
   const bars = drawBars(
     gaps,
-    { longest: longestGap / SECOND_US, mean, peers: /** @type {Gauge[]} */ (peers).map(gapsOf) },
+    { start, longest: longestGap / SECOND_US, mean, peers: /** @type {Gauge[]} */ (peers).map(gapsOf) },
     { x: 0, y: head.height, width, height: (height - head.height) * (hasCurve ? BARS_SHARE : 1) },
   );
-  const top = bars.bottom - 16;
+  const top = bars.bottom - 8;
   const curve = plot && drawPlot(plot, { x: 0, y: top, width, height: height - top });
   const summary = `${say.title(gaps.length)}: ${gaps.map((gap) => decimal(gap, 1)).join('; ')}.`;
   return {

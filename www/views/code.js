@@ -181,10 +181,13 @@ export const codeView = {
       : (listings.find(({ at }) => at !== null) ?? listings[0]);
     if (!listing) throw refusal(words.code.unknown(String(spec.listing), listings.map(({ id }) => id).join(', ')));
     const { shown } = source.run;
+    const lines = (spec.blocks ? inBlocks(listing.lines, spec.blocks) : listing.lines)
+      .slice(0, spec.firstLines)
+      .map((line) => (spec.values === false ? { ...line, value: null } : line));
     return {
       node,
       isRunning: isUp(shown, node - 1),
-      listing: spec.blocks ? { ...listing, lines: inBlocks(listing.lines, spec.blocks) } : listing,
+      listing: { ...listing, lines },
       hasOthers: listings.length > 1,
       interval: shown.interval,
     };

@@ -6,6 +6,7 @@ import { heartbeatsView } from './heartbeats.js';
 import { historyView } from './history.js';
 import { plotView } from './plot.js';
 import { queueView } from './queue.js';
+import { rosterView } from './roster.js';
 import { sequenceView } from './sequence.js';
 import { spreadView } from './spread.js';
 import { stateView } from './state.js';
@@ -27,5 +28,6 @@ export const VIEW_KINDS = {
   tally: tallyView,
   timeline: timelineView,
   queue: queueView,
+  roster: rosterView,
   topology: topologyView,
 };

@@ -14,6 +14,10 @@ export interface CodeSpec extends BaseSpec {
   listing?: string;
   /** Keeps only the blocks whose first lines begin with one of these, such as `on receive`. */
   blocks?: string[];
+  /** Keeps only this many lines. */
+  firstLines?: number;
+  /** `false` omits the values beside the lines. */
+  values?: boolean;
 }
 
 /** `LineValue` in src/observe/call.rs lists what the fields hold for each kind. */

@@ -103,13 +103,15 @@ export interface ChartSpec extends BaseSpec {
   max?: number;
   /**
    * For exponential φ: draws the gaps between heartbeats and their mean instead. `timeout` also adds φ against
-   * silence, with the timeout's formula.
+   * silence, with the timeout's formula. With `rowLabels.odds`, it draws that curve alone and says what φ means.
    */
   gaps?: 'mean' | 'timeout';
   /** For the `suspicion` gauge: marks each confirmation that shortens the timeout. */
   markConfirmations?: boolean;
   /** The longest gap that the detector counts. Longer ones are drawn as ignored. */
   longestGap?: number;
+  /** `odds` is the note on each level of φ, with the placeholders GAPS and ODDS. */
+  rowLabels?: Record<string, string>;
 }
 
 /** Lines from data that the caller already has, such as a sweep. */

@@ -15,11 +15,16 @@ const OVERTAKING = {
   kind: 'heartbeats',
   title: 'jittery',
   observer: OBSERVER,
+  subject: SUBJECT,
+  beatKind: 'syn',
   row: `node ${SUBJECT}`,
   messageKinds: ['ack', 'ack2'],
-  since: 7.1 * SECOND_US,
-  until: 14 * SECOND_US,
+  // The first heartbeat after the restart only introduces the subject, and starts no gap.
+  since: 1.5 * SECOND_US,
+  until: 60 * SECOND_US,
+  rowLabels: { sent: 'sent', arrived: 'arrived', counted: 'counted', overtaken: 'overtaken', skipped: 'skipped' },
 };
+const CODE = { kind: 'code', node: OBSERVER, listing: 'failure', firstLines: 6, values: false };
 const JITTERY = ['main', 'capped'];
 
 const jitter = (/** @type {string} */ longest) => `set latency 10ms..${longest}`;
@@ -27,7 +32,7 @@ const jitter = (/** @type {string} */ longest) => `set latency 10ms..${longest}`
 /** @param {typeof GAPS} chart */
 const besideSteady = (chart) => [
   { ...chart, title: 'steady', source: 'steady' },
-  { ...chart, title: 'jittery' },
+  { ...chart, title: 'raised' },
 ];
 
 /** @param {Take} take */
@@ -43,35 +48,41 @@ export default {
     goal: 'Explain how a phi accrual detector turns silence into a verdict, and predict how it handles jitter.',
     setup:
       'Node 1 rates its suspicion of node 3 as φ: the current silence, relative to the mean gap between ' +
-      'heartbeats. It declares node 3 dead when φ passes 8, which takes about 19 s on a steady network. On a jittery ' +
+      'heartbeats. It marks node 3 down when φ passes 8, which takes about 19 s on a steady network. On a jittery ' +
       'network the gaps are longer; assume that all of them count toward the mean.',
     steps: {
       calm: 'φ (phi) measures suspicion. It grows with silence and resets at each new heartbeat.',
-      gaps: 'Node 1 records when node 3’s heartbeat counter rises, and keeps the mean gap.',
+      gaps: 'Node 1 times the gaps between node 3’s heartbeats and tracks their mean.',
       baseline: [
         'Node 3 crashes, and its silence drives φ up.',
-        'Node 3 has crashed. φ reaches 8 when the silence is 18.4 times the mean gap.',
+        'Node 3 is silent. φ rises by 1 every 2.3 mean gaps, so it reaches 8 after 18.4.',
       ],
-      jitter: 'With jitter, a newer heartbeat can overtake an older one, which is then ignored.',
-      guess: 'Fewer heartbeats count, so the mean gap is longer.',
+      jitter: 'With jitter, node 1 counts fewer than half of the heartbeats.',
+      guess: 'The gaps are longer now. Here all of them count; by default, only those up to 2 s do.',
       crash: [
         'Node 3 crashes on both networks.',
         'φ has adapted: with about twice the mean gap, it climbs half as fast.',
       ],
       limit: 'By default, Cassandra ignores gaps over 2 s, so it barely adapts to this much jitter.',
-      end: 'When long gaps count, node 1 waits longer on a worse network.',
+      end: 'The timeout follows the mean gap: it is always 18.4 times as long.',
     },
-    question: 'With jitter, how long until a crash is detected?',
+    question: 'With jitter, if all gaps count, when is a crash detected?',
     options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
     why:
       'At φ = 8, the detector estimates that only 1 gap in 100 million is this long. Jitter raises the mean gap, ' +
       'so it takes more silence to be that sure.',
     takeaway: 'Phi accrual learns its timeout from the gaps that it counts.',
     labels: {
-      formula: 'φ = silence / (mean gap × ln 10), and 8 × ln 10 = 18.4',
+      model: 'φ = 8 means that 1 gap in 10⁸ is this long, if gaps are exponentially distributed',
+      odds: 'GAPS × mean: 1 gap in ODDS is this long',
+      sent: 'Heartbeats of node 3, one per second',
+      arrived: 'Arrivals at node 1',
+      counted: 'counted',
+      overtaken: 'overtaken by a newer one: ignored',
+      skipped: 'skipped: gossip carries only the latest',
       steady: 'Steady network',
       jittery: 'Jittery network: delays of up to 4 s',
-      raised: 'Jitter, limit raised to 10 s (as before)',
+      raised: 'Jitter, all gaps count (limit raised to 10 s)',
       capped: 'Jitter, default limit of 2 s',
     },
     teacher:
@@ -101,9 +112,9 @@ export default {
       on: 'steady',
       until: '40 s',
       duration: 4,
-      show: [GAPS, { kind: 'code', node: OBSERVER, listing: 'failure', blocks: ['every second', 'on gossip'] }],
+      show: [GAPS, CODE],
     },
-    { name: 'baseline', on: 'steady', ...CRASH, show: [{ ...TIMEOUT, title: 'formula' }] },
+    { name: 'baseline', on: 'steady', ...CRASH, show: [{ ...TIMEOUT, title: 'model', rowLabels: { odds: 'odds' } }] },
     {
       name: 'jitter',
       on: JITTERY,
@@ -122,7 +133,7 @@ export default {
         { ...TIMEOUT, title: 'raised' },
       ],
     },
-    { name: 'end', on: 'main', show: [TIMEOUT] },
+    { name: 'end', on: 'main', show: [{ ...TIMEOUT, title: 'raised' }] },
   ],
   casts: { steady: {}, capped: { knobs: { 'fd-max-interval': '2s' } } },
   slider: {

@@ -4,10 +4,17 @@ import { summed } from '../noticing.js';
 /** When the failure comes, and whom it meets. A machine without power answers nobody, and closes no connection. */
 const FAILURE = Object.freeze({ from: 6, seconds: 100, dead: [6, 17, 25], paused: 12, runs: 9 });
 
+/** The table's timeouts in seconds. `holds` checks them against the runs, and a unit test against the settings. */
+const TIMEOUT = { consul: [35, 6], redis: 15, cassandra: 20, dynamo: 0.5, riak: [45, 75] };
+/** Client requests per Dynamo node and second. */
+const REQUEST_RATE = 1;
+
 /** The casts whose single runs are plotted. Their seeds are picked to give the medians. */
 const PLOTTED = ['main', 'redis', 'dynamo'];
 
 const COMPARISON = /** @type {const} */ ({ figure: 'failure', step: 'crash', column: 2 });
+
+const ROSTER = { kind: 'roster' };
 
 const PAUSE = { kind: 'chart', gauge: 'detector', observer: 1, subject: FAILURE.paused, since: 4_000_000, until: 'pause' };
 
@@ -60,11 +67,11 @@ export default {
       'every second; Redis, Cassandra, and Riak nodes wait out a long silence; a Dynamo node notices only when one ' +
       'of its own requests fails. Only Consul and Redis tell the other nodes.',
     steps: {
-      calm: 'Nodes 6, 17, and 25 lose power and are cut off. Node 12 only pauses, for 10 s.',
+      calm: 'Nodes 6, 17, and 25 lose power and crash. Node 12 only pauses, for 10 s.',
       guess: 'Five systems face this failure, with default timeouts (Dynamo’s is our estimate).',
       crash: [
-        'In Consul, the other nodes start to notice.',
-        'Consul is fastest, but it also declares the paused node dead.',
+        'Each system runs through the same failure.',
+        'Consul is fastest, but all its running nodes also declare the paused node dead.',
       ],
       pause: 'Confirmations from other nodes shorten Consul’s timeout. It expires during the pause.',
       patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
@@ -82,18 +89,21 @@ export default {
     },
     so: 'It takes {all}.',
     why:
-      'A pause looks like a crash until it ends. Dynamo is slow despite its short timeout: a node notices a ' +
-      'crash only when it sends that node a request.',
-    takeaway: 'A timeout shorter than a pause causes false positives.',
+      'A pause looks like a crash until it ends. A Dynamo node notices a crash only when its own request fails, so ' +
+      'more traffic means faster detection.',
+    takeaway: 'Short timeouts mistake pauses for crashes. Long ones detect crashes late.',
     table: [
       ['System', 'A node waits for', 'Timeout', 'Tells others?'],
-      ['Consul', 'a suspect to refute, after a failed probe', '≈ 6 s', 'yes'],
-      ['Redis', 'a reply to its ping', '15 s', 'yes'],
-      ['Cassandra', 'a new heartbeat', '≈ 20 s', 'no'],
-      ['Dynamo', 'a reply, if it happens to send a request', '0.5 s', 'no'],
-      ['Riak', 'any traffic on a connection', '45–75 s', 'no'],
+      ['Consul', 'a refutation (less time if others confirm the suspicion)', `${TIMEOUT.consul.join(' → ')} s`, 'yes'],
+      ['Redis', 'a reply to its ping, then for most masters to agree', `${TIMEOUT.redis} s`, 'yes'],
+      ['Cassandra', 'a new heartbeat', `≈ ${TIMEOUT.cassandra} s`, 'no'],
+      ['Dynamo', `a reply to a request (assumed: ${REQUEST_RATE} per node per second)`, `${TIMEOUT.dynamo} s`, 'no'],
+      ['Riak', 'any traffic on a connection', `${TIMEOUT.riak.join('–')} s`, 'no'],
     ],
     labels: {
+      load: 'Dynamo: 1 request per node per second',
+      shrinking: 'Consul: the timeout falls from 35 s to about 6 s',
+      giveUp: 'Dynamo, in seconds since the pause began',
       paused: 'Node 12 is paused',
       idle: 'Node 1 has no request for node 12',
       waiting: 'Node 1 sends a read and waits for the reply',
@@ -101,7 +111,7 @@ export default {
       spread: 'Nodes that have detected all three crashes, in a median run',
       since: 'Time since the power failure',
       main: 'Consul',
-      redis: 'Redis',
+      redis: 'Redis (next ping + 15 s + agreement)',
       cassandra: 'Cassandra',
       dynamo: 'Dynamo',
       riak: 'Riak',
@@ -109,7 +119,7 @@ export default {
     teacher:
       'Ask what a false positive costs. In Consul, where {gaveUp} of {others} nodes had one, a healthy ' +
       'server is out of service for a few seconds. In Redis it triggers a failover. In Dynamo it costs almost ' +
-      'nothing, so the timeout can be half a second. Dynamo handles one request per second here; with no ' +
+      'nothing, so the timeout can be half a second. Each Dynamo node handles one request per second here; with no ' +
       'clients, its last node takes two or three minutes. If only the processes had crashed, Riak would ' +
       'notice immediately, because their connections would close.',
     next: 'Click a system’s name to watch its run.',
@@ -117,21 +127,21 @@ export default {
   scenario: 'gossip 1; protocol consul; nodes 30; seed 14; at 6s isolate 6,17,25; at 6s kill 6,17,25; at 6s freeze 12; at 16s thaw 12',
   view: { traffic: { kinds: [] } },
   steps: [
-    { name: 'calm', until: '6100 ms', duration: 1 },
+    { name: 'calm', until: '6100 ms', duration: 1, show: [ROSTER] },
     { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], show: [{ figure: 'table' }] },
-    { name: 'crash', until: '10900 ms', watches: FAILURE, reveals: true, during: ['stage'], show: [COMPARISON] },
+    { name: 'crash', until: '10900 ms', watches: FAILURE, reveals: true, during: [ROSTER], show: [COMPARISON] },
     {
       name: 'pause',
       until: '2 s',
       duration: 1,
-      show: [{ ...PAUSE, gauge: 'suspicion', markConfirmations: true, title: 'main' }],
+      show: [{ ...PAUSE, gauge: 'suspicion', markConfirmations: true, title: 'shrinking' }],
     },
     { name: 'patient', on: 'cassandra', show: [{ ...PAUSE, title: 'cassandra' }] },
-    { name: 'request', on: 'dynamo', show: [{ ...GIVING_UP, title: 'dynamo' }] },
+    { name: 'request', on: 'dynamo', show: [{ ...GIVING_UP, title: 'giveUp' }] },
     { name: 'spread', show: [{ kind: 'plot', plot: 'spread' }] },
     { name: 'end', show: [COMPARISON] },
   ],
-  casts: { redis: { protocol: 'redis' }, cassandra: { protocol: 'cassandra' }, dynamo: { protocol: 'dynamo', knobs: { requests: '1' }, dice: 4 }, riak: { protocol: 'riak' } },
+  casts: { redis: { protocol: 'redis' }, cassandra: { protocol: 'cassandra' }, dynamo: { protocol: 'dynamo', knobs: { requests: String(REQUEST_RATE) }, dice: 4 }, riak: { protocol: 'riak' } },
   plots: {
     spread: (takes, label) => ({
       title: label('spread'),
@@ -158,10 +168,10 @@ export default {
   /** Consul is the first in which all know, and buries who only paused; who waits longer spares it; Dynamo's first are the quickest, and its last the slowest; Riak waits longest. */
   holds: (takes) => {
     const [consul, redis, cassandra, dynamo, riak] = ['main', 'redis', 'cassandra', 'dynamo', 'riak'].map((cast) => of(takes, cast));
-    return consul.all < 13 && consul.gaveUp === consul.others &&
-      redis.first > 15 && redis.all < 25 && redis.gaveUp === 0 &&
-      cassandra.first > 17 && cassandra.all < 30 && cassandra.gaveUp === 0 &&
-      dynamo.first < 2 && dynamo.all > 30 && dynamo.gaveUp > 5 &&
-      riak.first > 40 && riak.all < 80 && riak.gaveUp === 0;
+    return consul.first > TIMEOUT.consul[1] && consul.all < 13 && consul.gaveUp === consul.others &&
+      redis.first > TIMEOUT.redis && redis.all < 25 && redis.gaveUp === 0 &&
+      Math.abs(cassandra.first - TIMEOUT.cassandra) < 3 && cassandra.all < 30 && cassandra.gaveUp === 0 &&
+      dynamo.first >= TIMEOUT.dynamo && dynamo.first < 2 && dynamo.all > 30 && dynamo.gaveUp > 5 &&
+      riak.first > TIMEOUT.riak[0] && riak.all < TIMEOUT.riak[1] + 1 && riak.gaveUp === 0;
   },
 };

@@ -56,7 +56,7 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      meet: 'Node 20 restarts and asks for the member list. Server 1 queues it on a slow link.',
+      meet: 'Node 20 restarts and asks for the member list. Server 1 queues it on its slow link.',
       roll: 'A rollout restarts ten nodes per second. Member lists pile up in the queue.',
       late: 'Acks to probes wait in the same queue, so they miss the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
@@ -65,7 +65,7 @@ export default {
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
-      loop: 'The member lists are gone, but gossip about suspicions keeps the queue long.',
+      loop: 'The member lists have been sent, but gossip about suspicions keeps the queue long.',
       compare: 'With probes off there is no feedback loop, and the queue drains sooner.',
       end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
     },

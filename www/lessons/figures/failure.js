@@ -6,7 +6,10 @@ import { wordsOf } from '../takes.js';
 
 const SECOND_US = 1_000_000;
 
-/** @type {import('../types.js').Figure<'failure'>} */
+/**
+ * The lesson's label `load` states the workload under the table.
+ * @type {import('../types.js').Figure<'failure'>}
+ */
 export function failure({ step, column }, { track, app }) {
   const watch = /** @type {import('../types.js').Watch} */ (
     track.lesson.steps.find(({ name }) => name === step)?.watches
@@ -32,7 +35,8 @@ export function failure({ step, column }, { track, app }) {
           ${all === Infinity ? `> ${count(watch.seconds)}` : count(all)}\u00a0s</td>
         <td><i style="--share: ${gaveUp / others}"></i> ${count(gaveUp)}</td></tr>`,
     );
-    return html`<table class="compared lesson-failure"><caption>${text.medians(watch.runs)}</caption>
+    return html`<table class="compared lesson-failure">
+      <caption>${track.label('load')}. ${text.medians(watch.runs)}</caption>
       <thead><tr><td></td><th scope="col">${setting}</th><th scope="col">${text.detectionTime}</th>
         <th scope="col">${text.falsePositives(systems[0].others)}</th></tr></thead>
       <tbody>${rows}</tbody></table>`;

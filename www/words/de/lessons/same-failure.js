@@ -6,10 +6,10 @@ export default {
     'prüft jede Sekunde einen anderen; Redis, Cassandra und Riak warten eine lange Stille ab; ein Dynamo-Knoten' +
     ' merkt es erst, wenn eine eigene Anfrage scheitert. Nur Consul und Redis sagen es den anderen Knoten.',
   steps: {
-    calm: 'Knoten 6, 17 und 25 verlieren Strom und Netz. Knoten 12 pausiert nur, für 10 s.',
+    calm: 'Knoten 6, 17 und 25 verlieren den Strom. Knoten 12 pausiert nur, für 10 s.',
     guess: 'Fünf Systeme erleben diesen Ausfall, mit Standard-Timeouts (bei Dynamo geschätzt).',
     crash: [
-      'In Consul merken es die anderen Knoten nach und nach.',
+      'Jedes System durchläuft denselben Ausfall.',
       'Consul ist am schnellsten, erklärt aber auch den pausierten Knoten für tot.',
     ],
     pause: 'Consuls Timeout schrumpft mit jeder Bestätigung und läuft in der Pause ab.',
@@ -30,16 +30,19 @@ export default {
   why:
     'Eine Pause sieht aus wie ein Absturz. Dynamo ist trotz kurzem Timeout langsam: Ein Knoten merkt den ' +
     'Absturz erst bei einer eigenen Anfrage.',
-  takeaway: 'Ist der Timeout kürzer als die Pause, gibt es Fehlalarme.',
+  takeaway: 'Kurze Timeouts geben Fehlalarme, lange erkennen Abstürze spät.',
   table: [
     ['System', 'Ein Knoten wartet auf', 'Timeout', 'Sagt es weiter?'],
-    ['Consul', 'Widerspruch nach einer gescheiterten Probe', '≈ 6 s', 'ja'],
-    ['Redis', 'die Antwort auf seinen Ping', '15 s', 'ja'],
+    ['Consul', 'Widerspruch (kürzer, wenn andere bestätigen)', '35 → 6 s', 'ja'],
+    ['Redis', 'die Ping-Antwort, dann die Mehrheit der Master', '15 s', 'ja'],
     ['Cassandra', 'einen neuen Heartbeat', '≈ 20 s', 'nein'],
-    ['Dynamo', 'eine Antwort, falls er gerade anfragt', '0,5 s', 'nein'],
+    ['Dynamo', 'eine Antwort (Annahme: 1 Anfrage pro Knoten und Sekunde)', '0,5 s', 'nein'],
     ['Riak', 'Daten auf einer Verbindung', '45–75 s', 'nein'],
   ],
   labels: {
+    load: 'Dynamo: 1 Anfrage pro Knoten und Sekunde',
+    shrinking: 'Consul: Der Timeout fällt von 35 s auf etwa 6 s',
+    giveUp: 'Dynamo, in Sekunden seit Beginn der Pause',
     paused: 'Knoten 12 pausiert',
     idle: 'Knoten 1 hat keine Anfrage an Knoten 12',
     waiting: 'Knoten 1 fragt an und wartet auf Antwort',
@@ -47,7 +50,7 @@ export default {
     spread: 'Knoten, die alle drei Abstürze erkannt haben, im Median-Lauf',
     since: 'Zeit seit dem Stromausfall',
     main: 'Consul',
-    redis: 'Redis',
+    redis: 'Redis (Ping + 15 s + Einigung)',
     cassandra: 'Cassandra',
     dynamo: 'Dynamo',
     riak: 'Riak',

@@ -6,10 +6,10 @@ export default {
     'a otro cada segundo; Redis, Cassandra y Riak esperan un silencio largo; un nodo de Dynamo solo lo nota ' +
     'cuando falla una petición suya. Solo Consul y Redis avisan a los demás nodos.',
   steps: {
-    calm: 'Los nodos 6, 17 y 25 se quedan sin luz ni red. El 12 solo hace una pausa de 10 s.',
+    calm: 'Los nodos 6, 17 y 25 se quedan sin luz. El 12 solo hace una pausa de 10 s.',
     guess: 'Cinco sistemas sufren este fallo, con sus plazos por defecto (el de Dynamo es estimado).',
     crash: [
-      'En Consul, los demás nodos empiezan a notarlo.',
+      'Cada sistema pasa por el mismo fallo.',
       'Consul es el más rápido, pero también declara muerto al nodo en pausa.',
     ],
     pause: 'El plazo de Consul baja con cada confirmación y vence durante la pausa.',
@@ -30,16 +30,19 @@ export default {
   why:
     'Una pausa parece una caída. Dynamo es lento pese a su plazo corto: un nodo solo nota la caída cuando ' +
     'envía una petición al caído.',
-  takeaway: 'Un plazo más corto que la pausa da falsos positivos.',
+  takeaway: 'Un plazo corto da falsos positivos; uno largo detecta tarde.',
   table: [
     ['Sistema', 'Un nodo espera', 'Plazo', '¿Avisa?'],
-    ['Consul', 'una refutación, tras un sondeo fallido', '≈ 6 s', 'sí'],
-    ['Redis', 'la respuesta a su ping', '15 s', 'sí'],
+    ['Consul', 'una refutación (menos si otros confirman)', '35 → 6 s', 'sí'],
+    ['Redis', 'la respuesta al ping y la mayoría de los maestros', '15 s', 'sí'],
     ['Cassandra', 'un latido nuevo', '≈ 20 s', 'no'],
-    ['Dynamo', 'una respuesta, si envía una petición', '0,5 s', 'no'],
+    ['Dynamo', 'una respuesta (supuesto: 1 petición por nodo y segundo)', '0,5 s', 'no'],
     ['Riak', 'tráfico en una conexión', '45–75 s', 'no'],
   ],
   labels: {
+    load: 'Dynamo: 1 petición por nodo y segundo',
+    shrinking: 'Consul: el plazo baja de 35 s a unos 6 s',
+    giveUp: 'Dynamo, en segundos desde el inicio de la pausa',
     paused: 'El nodo 12 está en pausa',
     idle: 'El nodo 1 no tiene peticiones para el 12',
     waiting: 'El nodo 1 envía una lectura y espera',
@@ -47,7 +50,7 @@ export default {
     spread: 'Nodos que han detectado las tres caídas, en la ejecución mediana',
     since: 'Tiempo desde el apagón',
     main: 'Consul',
-    redis: 'Redis',
+    redis: 'Redis (ping + 15 s + acuerdo)',
     cassandra: 'Cassandra',
     dynamo: 'Dynamo',
     riak: 'Riak',
