@@ -50,6 +50,8 @@ test('the rumor rule shows who sent what, and which setting dims a line', async 
     assert.equal(drawn.texts.filter((shown) => shown === text).length, 1, text);
   }
   assert.equal(drawn.all(/data-state="(off)"/g).length, 2);
+  const numbered = await view(play(scenario, (heardAt + 1) / 1e6), { kind: 'code', byVersion: true });
+  assert.match(numbered.description, /if news is newer: \(v2 > v1\)/);
   const short = await view(play(scenario, 1), { kind: 'code', dimmed: false });
   assert.doesNotMatch(short.description, /reconcile/);
   assert.match(short.description, /value = news/);

@@ -161,6 +161,31 @@ test('replaced versions are marked, hashes have a legend, and byte counts can be
   assert.doesNotMatch((await view(play(scenario, seconds), { ...spec, bars: false })).texts.join(' '), /bytes/);
 });
 
+test('leaves list their entries, and only the new one is marked', async () => {
+  const knobs = 'set compare merkle; set merkle-fanout 2; set merkle-depth 3; set keys 20';
+  const source = play(`protocol anti-entropy; nodes 2; ${knobs}; at 0s inject 1 pizza; at 5s inject 1 sushi`, 5.001);
+  const { data, texts } = await view(source, { kind: 'topology', graph: 'merkle', since: 4e6 }, PROJECTOR);
+  assert.deepEqual(texts.filter((text) => /pizza|sushi/.test(text)).sort(), ['pizza', 'pizza', 'sushi']);
+  const marked = data.vertices.flatMap(({ card }) => card?.rows ?? []).filter(({ status }) => status === 'new');
+  assert.deepEqual(
+    marked.map(({ items }) => items[0].text),
+    ['sushi'],
+  );
+});
+
+test('siblings are compared counter by counter, and a merge shows where its counters come from', async () => {
+  const writes = 'at 0s put 2 item pizza; at 1s partition 1-3 | 4-8; at 1s put 2 item salad; at 7s put 4 item tea';
+  const scenario = `protocol dynamo; nodes 8; seed 3995; set tokens 1; ${writes}; at 13s heal; at 44s put 2 item tea`;
+  const drawn = async (seconds, options) =>
+    (await view(play(scenario, seconds), { kind: 'topology', graph: 'versions', ...options }, PROJECTOR)).texts.join(
+      ' ',
+    );
+  assert.match(await drawn(0.9, { clocks: [2, 4] }), /\[n2: 1, n4: 0\]/);
+  assert.match(await drawn(43), /n2: 2 (>|&gt;) 1 n4: 0 (<|&lt;) 1/);
+  assert.match(await drawn(43, { compareAt: 4 }), /mine pizza tea .*n2: 1 (<|&lt;) 2.* theirs .*n4: 0 (<|&lt;) 1/);
+  assert.match(await drawn(46), /n2: max\(2, 1\) \+ 1 = 3 n4: max\(0, 1\) = 1/);
+});
+
 test('a list of nodes is read whole or refused', () => {
   assert.deepEqual(parseNodes(' 5, 1 – 3 2', 6, 4), [5, 1, 2, 3]);
   for (const text of ['0', '7', '3-1', '1.5', 'x', '1-', '1-5']) assert.equal(parseNodes(text, 6, 4), null, text);

@@ -47,8 +47,8 @@ function drawBits(copy, differs, boxOf) {
 }
 
 /**
- * `since` shows the versions at that time. `checksums` adds their CRC-32s, and rejects the message if they differ.
- * @type {ViewKind<BitsSpec & { checksums?: boolean }, Copy[]>}
+ * `since` shows the versions at that time.
+ * @type {ViewKind<BitsSpec, Copy[]>}
  */
 export const bitsView = {
   async load({ client }, { nodes, since }) {

@@ -2,7 +2,7 @@
 import { Refusal } from '../engine/client.js';
 import { isUp } from '../engine/frame.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { translated, words } from '../words/words.js';
+import { count, translated, words } from '../words/words.js';
 import { drawListing } from './listing.js';
 import { COLOR, label, NARROW, path, rectangle, translate } from './shapes.js';
 import { textWidth, truncate } from './text.js';
@@ -58,9 +58,10 @@ const refusal = (message) => new Refusal({ field: 'listing', message });
 /**
  * @param {LineValue} value
  * @param {number} clock
+ * @param {boolean} byVersion
  * @returns {Pick<CodeLine, 'value' | 'shortValue' | 'timeLeft'>}
  */
-function describeValue({ kind, nodes, texts, numbers }, clock) {
+function describeValue({ kind, nodes, texts, numbers }, clock, byVersion) {
   const say = words.code;
   const [first = '', second = ''] = texts.map((text) => truncate(text, MAX_NAME_WIDTH));
   const who = nodes.length > 0 ? say.nodes([...nodes].sort((a, b) => a - b)) : '';
@@ -75,7 +76,7 @@ function describeValue({ kind, nodes, texts, numbers }, clock) {
     from: () => say.from(first, who),
     to: () => say.to(first, who),
     nodes: () => who,
-    newer: () => say.newer(first, second),
+    newer: () => (byVersion ? numbers.map((version) => `v${count(version)}`).join(' > ') : say.newer(first, second)),
     known: () => say.notNewer(first),
     stored: () => (second ? `${second} → ${first}` : first),
     belief: () => about(/** @type {Record<string, string>} */ (say.beliefs)[first]),
@@ -100,14 +101,16 @@ const withoutPayloads = (listing) => ({
 /**
  * @param {Listing} listing
  * @param {number} clock
+ * @param {boolean} [byVersion]
  * @returns {CodeLine[]}
  */
-function linesOf({ lines }, clock) {
+function linesOf({ lines }, clock, byVersion = false) {
   const current = lines.findLast(({ lit }) => lit);
   return lines.map((line, index) => {
     const { text, lit, value, off } = line;
     const gap = index > 0 && !text.startsWith(' ');
-    if (!off) return { text, gap, ran: lit, current: line === current, ...(value && describeValue(value, clock)) };
+    const described = value && describeValue(value, clock, byVersion);
+    if (!off) return { text, gap, ran: lit, current: line === current, ...described };
     const setting = translated(off[0]);
     const reason = off[1] === 'false' ? words.code.isOff(setting) : `${setting}: ${translated(off[1])}`;
     const isRepeated = !gap && lines[index - 1]?.off?.[0] === off[0];
@@ -202,7 +205,7 @@ export const codeView = {
     const edit = press && listing.program ? () => press('editProgram', listing.program) : null;
     const padding = canvas.height > 460 ? 14 : 6;
     const header = drawHeader(spec.title ?? name, subtitle, edit, { width, padding });
-    const all = linesOf(spec.payloads === false ? withoutPayloads(listing) : listing, clock);
+    const all = linesOf(spec.payloads === false ? withoutPayloads(listing) : listing, clock, spec.byVersion);
     const lines = spec.dimmed === false ? all.filter(({ dimmed }) => !dimmed) : all;
     // The glow fades during the round after the line ran.
     const glow = Math.max(0, Math.min(1, 2 - (2 * (clock - (listing.at ?? 0))) / interval));

@@ -8,10 +8,6 @@ import { truncate } from './text.js';
 
 /** @import { NamedMessage, StateData } from './state.js' */
 /** @import { Point } from './shapes.js' */
-/**
- * @typedef {object} ExchangeOptions Further fields of the State view's spec.
- * @property {boolean} [beforeAndAfter] Draws what each node held at `since` above the messages, and now below.
- */
 
 /** From this width on, discs and lifelines fit beside the cards. */
 const WIDE = 1050;

@@ -94,7 +94,7 @@ async function loadValues({ client }, node, events, now) {
  * Returns the first value that `exchangeOf` delivered to another node after `since`, and the first other one it got.
  * With `copies`, returns the first new value that each node got.
  * @param {Source} source
- * @param {HistorySpec & { copies?: boolean }} spec
+ * @param {HistorySpec} spec
  * @param {TraceEvent[]} events
  * @returns {Promise<Transfer[]>}
  */

@@ -2,7 +2,8 @@
 import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { drawCard, fittingSize } from './card.js';
-import { drawNotes, noteText } from './graph-notes.js';
+import { compareCounters, deriveCounters, drawClockComparison } from './clock-comparison.js';
+import { noteText } from './graph-notes.js';
 import { neutralRow } from './rows.js';
 import { arrow, COLOR, disc, label, paragraph, path, translate } from './shapes.js';
 import { textWidth } from './text.js';
@@ -17,12 +18,13 @@ const MIN_LAYER_HEIGHT = 140;
 const WIDE = 1000;
 
 /**
- * Grays out a version that a later one has replaced.
+ * Grays out a version that a later one has replaced. Counters are compared in writing, so none is underlined.
  * @param {Vertex} vertex
+ * @param {boolean} isReplaced
  * @returns {Vertex}
  */
-function grayed({ card, ...vertex }) {
-  const rows = card?.rows.map(neutralRow) ?? [];
+function styled({ card, ...vertex }, isReplaced) {
+  const rows = card?.rows.map((row) => (isReplaced ? neutralRow(row) : row)) ?? [];
   const plain = rows.map((row) => ({ ...row, clock: row.clock.map((entry) => ({ ...entry, changed: false })) }));
   return { ...vertex, card: card && { ...card, rows: plain } };
 }
@@ -69,7 +71,12 @@ function drawReplaced(x, y, cardWidth, width) {
     return label(onLeft ? margin : width - margin, y, text, { ...style, anchor: onLeft ? 'end' : 'start' });
   }
   const fitsBetween = onLeft && textWidth(text) + 16 < width - 2 * x - cardWidth;
-  return fitsBetween ? label(width / 2, y, text, { ...style, anchor: 'middle' }) : nothing;
+  if (!fitsBetween) return nothing;
+  const [edge, reach] = [x + cardWidth / 2, textWidth(text) / 2 + 6];
+  return [
+    path(`M${edge} ${y}H${width / 2 - reach}M${width / 2 + reach} ${y}H${width - edge}`),
+    label(width / 2, y, text, { ...style, anchor: 'middle' }),
+  ];
 }
 
 /**
@@ -85,24 +92,60 @@ const drawPartition = (x, y, height, labeled) => [
 ];
 
 /**
+ * Compares two siblings' counters in the space between them.
+ * @param {Vertex[]} pair
+ * @param {number} x
+ * @param {number} y
+ * @param {number} height Of their cards.
+ */
+function drawVerdict([left, right], x, y, height) {
+  const counters = compareCounters(left, right);
+  const size = Math.max(20, Math.min(34, height / counters.length / 1.35));
+  const style = /** @type {const} */ ({ size, weight: 700, anchor: 'middle' });
+  return [
+    counters.map(({ text }, i) => label(x, y + (i - (counters.length - 1) / 2) * size * 1.35, text, style)),
+    label(x, y + height / 2 + 36, words.code.siblings.kept, style),
+  ];
+}
+
+/**
+ * Shows beside a merged version where its counters come from, if there is room.
+ * @param {string[]} lines
+ * @param {Box} box
+ * @param {number} width
+ */
+function drawDerivation(lines, box, width) {
+  const x = box.x + box.width + 18;
+  const size = [28, 22].find((one) => lines.every((line) => x + textWidth(line, one) < width));
+  if (!size || lines.length * size * 1.4 > box.height) return nothing;
+  const y = (/** @type {number} */ i) => box.y + box.height / 2 + (i - (lines.length - 1) / 2) * size * 1.4;
+  return lines.map((line, i) => label(x, y(i), line, { size, weight: 650 }));
+}
+
+/**
  * Draws the latest layers that fit, and at least three.
  * @param {Graph} graph
  * @param {number} width
  * @param {number} height
+ * @param {number} [compareAt] Draws only the two latest siblings, as this node compares them.
  */
-export function drawLayers({ vertices, edges, notes, sides = [] }, width, height) {
+export function drawLayers({ vertices, edges, notes, sides = [] }, width, height, compareAt) {
   const isReplaced = (/** @type {Vertex} */ { id, status }) =>
     status !== 'neutral' && edges.some(({ from }) => from === id);
   const sorted = vertices
-    .map((vertex) => (isReplaced(vertex) ? grayed(vertex) : vertex))
+    .map((vertex) => styled(vertex, isReplaced(vertex)))
     .sort((a, b) => Number(a.layer) - Number(b.layer));
   const shown = Math.max(3, Math.floor(height / MIN_LAYER_HEIGHT));
   const layers = [...Map.groupBy(sorted, ({ layer }) => layer).values()].slice(-shown);
   const pair = width >= WIDE ? layers.findLast((layer) => layer.length === 2) : undefined;
   const newest = layers.at(-1) ?? [];
+  if (compareAt && newest.length === 2) {
+    return drawClockComparison(newest[0].node === compareAt ? newest : newest.toReversed(), width, height);
+  }
   const isSplit = newest.length === 2 && sides[newest[0].node - 1] !== sides[newest[1].node - 1];
+  const isJudged = pair === newest && !isSplit && notes.length > 0;
   const footer = pair && !isSplit ? '' : notes.map(noteText).join(' · ');
-  const room = height - (footer ? 40 : 4);
+  const room = height - (isJudged ? 60 : footer ? 40 : 4);
   const optionsOf = (/** @type {Vertex[]} */ layer) => ({
     width: layer === pair ? width * 0.31 : width / layer.length - 12,
     maxHeight: (room + MIN_GAP) / layers.length - MIN_GAP,
@@ -127,7 +170,7 @@ export function drawLayers({ vertices, edges, notes, sides = [] }, width, height
       const writer = { x: i === 0 ? 42 : width - 42, y: middle };
       const tie = [path(`M${writer.x} ${middle}H${x}`), disc(writer, 40, { ...vertex, status: 'neutral' })];
       const body = translate(x - card.width / 2, y, card.body);
-      if (!isReplaced(vertex)) return [layer === pair && vertex.node ? tie : nothing, body];
+      if (!isReplaced(vertex)) return [layer === pair && isSplit && vertex.node ? tie : nothing, body];
       return [body, drawReplaced(x, middle, card.width, width)];
     });
     y += heights[depth] + gap;
@@ -136,7 +179,7 @@ export function drawLayers({ vertices, edges, notes, sides = [] }, width, height
         row,
         layer === newest ? drawPartition(width / 2, middle, heights[depth], layer === pair && depth > 0) : nothing,
       ];
-    return [row, layer === pair ? drawNotes(notes, { x: width / 2, y: middle }, width * 0.18) : nothing];
+    return [row, layer === pair && isJudged ? drawVerdict(layer, width / 2, middle, heights[depth]) : nothing];
   });
   const arrows = edges.map((edge) => {
     const [parent, child] = [boxes.get(edge.from), boxes.get(edge.to)];
@@ -147,7 +190,10 @@ export function drawLayers({ vertices, edges, notes, sides = [] }, width, height
     const between = label(width / 2, child.y - gap + 8, translated(edge.label), { size: 24, anchor: 'middle' });
     return [drawEdge(edge, parent, child, width, false), between];
   });
-  const bottom = Math.max(0, y - gap);
+  const parents = sorted.filter(({ id }) => edges.some(({ from, to }) => from === id && to === newest[0].id));
+  const merged = newest.length === 1 && parents.length > 1 && boxes.get(newest[0].id);
+  const derivation = merged ? drawDerivation(deriveCounters(newest[0], parents), merged, width) : nothing;
+  const bottom = Math.max(0, y - gap) + (isJudged ? 56 : 0);
   const note = label(width / 2, bottom + 22, footer, { size: 24, weight: 650, anchor: 'middle' });
-  return { body: [arrows, drawn, note], height: bottom + (footer ? 38 : 2) };
+  return { body: [arrows, drawn, derivation, note], height: bottom + (footer ? 38 : 2) };
 }

@@ -6,6 +6,8 @@ export interface CodeSpec extends BaseSpec {
   kind: 'code';
   /** `false` names only the sender or receiver of a message, and not what it carries. */
   payloads?: boolean;
+  /** Compares two updates by their version numbers, rather than by name. */
+  byVersion?: boolean;
   /** `false` omits the lines that a setting turns off, instead of dimming them. */
   dimmed?: boolean;
   /** The node to follow. Default: the first of `nodes`, or else a running node. */

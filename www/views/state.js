@@ -143,7 +143,7 @@ function drawList(cards, width, height) {
 
 /**
  * @param {StateData} data
- * @param {StateSpec & import('./exchange.js').ExchangeOptions} spec
+ * @param {StateSpec} spec
  * @param {number} width
  * @param {number} height
  */

@@ -50,7 +50,7 @@ function drawGraph(graph, spec, { width, height, press }) {
     return paragraph(width / 2, height / 3, words.views.noGraph, width, { color: COLOR.soft, anchor: 'middle' });
   }
   if (graph.layout === 'hash-ring') return drawHashRing(graph, width, height);
-  if (graph.layout === 'layers') return drawLayers(graph, width, height);
+  if (graph.layout === 'layers') return drawLayers(graph, width, height, spec.compareAt);
   if (graph.vertices.some(({ shape }) => shape === 'chip')) return drawHashTrees(graph, width, height);
   const model = spec.layoutLike ?? { ...graph, layout: spec.layout ?? graph.layout };
   const layout = { ...layOut(model, width, height), width, height };
@@ -79,14 +79,22 @@ const withoutVerdicts = (graph) => ({
 });
 
 /**
+ * Gives every vector clock exactly the counters of these nodes.
  * @param {Graph} graph
+ * @param {number[]} nodes
  * @returns {Graph}
  */
-const withoutClocks = (graph) => ({
+const withCounters = (graph, nodes) => ({
   ...graph,
   vertices: graph.vertices.map(({ card, ...vertex }) => ({
     ...vertex,
-    card: card && { ...card, rows: card.rows.map((row) => ({ ...row, clock: [] })) },
+    card: card && {
+      ...card,
+      rows: card.rows.map((row) => ({
+        ...row,
+        clock: nodes.map((node) => row.clock.find((one) => one.node === node) ?? { node, counter: 0, changed: false }),
+      })),
+    },
   })),
 });
 
@@ -99,17 +107,14 @@ function sampleOfMesh({ layout, vertices }) {
   return vertices.find(({ truth }) => truth === 'running') ?? vertices[0];
 }
 
-/**
- * `bars: false` leaves out the bars that compare byte counts.
- * @type {ViewKind<TopologySpec & { bars?: boolean }, Graph>}
- */
+/** @type {ViewKind<TopologySpec, Graph>} */
 export const topologyView = {
   async load(source, { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, messageLabels }) {
     const { client, run } = source;
     const asked = await client.ask('graph', { name, nodes, key, since });
     const links = bars === false ? { ...asked, bars: [] } : asked;
     const whole = messageLabels ? await withMessages(links, source, messageLabels, since) : links;
-    const reported = clocks === false ? withoutClocks(whole) : whole;
+    const reported = clocks === undefined || clocks === true ? whole : withCounters(whole, clocks || []);
     const showsUpdate = name === 'neighbors' || name === 'broadcast';
     const graph = neutral || (showsUpdate && run.shown.updates === 0) ? withoutVerdicts(reported) : reported;
     return run.shown.cut ? { ...graph, sides: run.cuts?.sides } : graph;

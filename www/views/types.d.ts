@@ -72,6 +72,8 @@ export interface StateSpec extends BaseSpec {
   byVersion?: boolean;
   /** Shows a counter as its value and one count per writer. */
   counts?: boolean;
+  /** With two nodes: draws what each held at `since` above the messages, and what it holds now below. */
+  beforeAndAfter?: boolean;
 }
 
 /** The row `value` of each node over time, from the start of the run, with crashes and partitions. */
@@ -82,12 +84,16 @@ export interface HistorySpec extends BaseSpec {
   clocks?: boolean;
   /** Draws the first value that this node sent after `since`, and the first other value that it received. */
   exchangeOf?: number;
+  /** Draws the first new value that each node received after `since`. */
+  copies?: boolean;
 }
 
 /** The version that the first of two nodes sent and the one that the second now holds, in binary. */
 export interface BitsSpec extends BaseSpec {
   kind: 'bits';
   nodes: number[];
+  /** Adds each version's CRC-32, and rejects the message if they differ. */
+  checksums?: boolean;
 }
 
 /** A gauge over time. Charts of one gauge in one host share their y axis. */
@@ -166,8 +172,12 @@ export interface TopologySpec extends BaseSpec {
   neutral?: boolean;
   /** Draws messages of these kinds, by name, that arrived after `since` in place of their links, with these labels. */
   messageLabels?: Record<string, string>;
-  /** `false` leaves out vector clocks. */
-  clocks?: boolean;
+  /** `false` leaves out vector clocks. A list of nodes shows their counters, even those that are still zero. */
+  clocks?: boolean | number[];
+  /** In the graph `versions`: compares the sibling that this node wrote with the other one. */
+  compareAt?: number;
+  /** `false` leaves out the bars that compare byte counts. */
+  bars?: boolean;
 }
 
 /** Other kinds declare their fields beside their code. */

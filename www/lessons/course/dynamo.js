@@ -73,7 +73,7 @@ export default {
       waits: 'It waits for a restart',
       succeeds: 'It succeeds',
     },
-    why: 'Hints count as copies, so the write reached its quorum. The handoff then brought the replicas up to date.',
+    why: 'Hints count toward the quorum. The price: until the handoff, a read from nodes 3 and 4 can miss the soup.',
     takeaway: 'Hints keep writes available.',
     labels: {
       hint: 'hint',

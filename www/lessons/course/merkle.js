@@ -2,16 +2,19 @@ import { allLivingKnow, knows } from '../reading.js';
 
 const HASHES = { message: 'hashes' };
 const TREES = { kind: 'topology', graph: 'merkle', nodes: [1, 2], since: 'write', bars: false, title: '' };
+/** The entries in the leaf that differs. An entry's leaf depends only on its key. */
+const BUCKET = ['update:0:11', 'update:0:12'];
 const LEAF = {
-  kind: 'sequence',
+  kind: 'state',
   nodes: [1, 2],
-  messageKinds: ['digest', 'state'],
-  messageLabels: { digest: 'digest', state: 'entry' },
-  hide: ['timer', 'command'],
+  keys: BUCKET,
+  cardLabels: { 1: 'bucket', 2: 'bucket' },
+  messages: 1,
+  inFlight: false,
   since: 'rule',
-  until: 'repair',
   title: '',
 };
+const ENTRIES = '{pizza} {pasta} {tacos} {curry} {ramen} pesto tofu miso naan kebab chili pho'.split(' ');
 const RULE = { kind: 'code', node: 1, blocks: ['every round', 'on hashes'], weight: 0.85 };
 
 /**
@@ -33,18 +36,16 @@ export default {
       'two children. Exactly one entry differs. The nodes start at the root, and compare both children of every ' +
       'hash that differs.',
     steps: {
-      start: 'Two replicas hash their data into a tree. Equal data gives equal hashes.',
-      write: 'Node 1 adds {sushi}. A parent hashes its children, so the whole path changes.',
-      guess: 'The nodes compare from the top, and check both children of a mismatch.',
+      start: 'Entries fall into eight buckets. Each leaf is the hash of one bucket.',
+      write: 'Node 1 adds {sushi}. Its leaf changes, and so does every hash above it.',
+      guess: 'A parent hashes its two children. The nodes compare hashes from the top down.',
       roots: 'The roots differ, so at least one entry differs.',
-      halves: 'One half has the same hash on both nodes, so it is skipped.',
+      halves: 'They compare both children. One half has the same hash, so it is skipped.',
       quarters: 'Follow the hashes that differ. Skip the subtrees that match.',
-      leaves: 'The root and two hashes per level lead to the leaf that differs.',
+      leaves: 'Seven comparisons find the leaf: the root, then two per level.',
       rule: 'The rule: descend wherever a hash differs, until you reach a leaf.',
-      repair: [
-        'The nodes compare the entries in that leaf.',
-        'The nodes compare only that leaf, and node 1 sends the one missing entry.',
-      ],
+      digest: 'A hash cannot tell which entry differs, so node 1 lists that bucket’s versions.',
+      repair: ['Node 2 asks for what it lacks.', 'Only the missing entry is sent: {sushi}.'],
       end: 'Both nodes have {sushi}, and the roots match again.',
     },
     question: 'How many of the 15 hashes do they compare?',
@@ -55,10 +56,10 @@ export default {
       all: 'All 15',
     },
     why:
-      'A matching hash rules out everything below it. Even among a million leaves, 41 hashes find one ' +
-      'difference: the root, and two on each of 20 levels.',
+      'A matching hash rules out everything below it. A million leaves take only 20 levels, but each level ' +
+      'costs one more message.',
     takeaway: 'The fewer the differences, the more a Merkle tree saves.',
-    labels: { digest: 'digest of the leaf', entry: 'one entry' },
+    labels: { bucket: 'The leaf’s bucket' },
     teacher:
       'Each level costs a message, and when most entries differ, a list of versions is cheaper. At this size a ' +
       'digest would be cheaper too. Dynamo, Riak and Cassandra’s repair use Merkle trees because they compare ' +
@@ -67,10 +68,10 @@ export default {
   },
   scenario:
     'gossip 1; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare merkle; set merkle-fanout 2; ' +
-    'set merkle-depth 3; set keys 20; set preload true; set value-bytes 1000; set latency 50ms',
+    'set merkle-depth 3; set keys 20; set latency 50ms',
   show: [TREES],
   steps: [
-    { name: 'start', until: HASHES, duration: 0.5 },
+    { name: 'start', does: ENTRIES.map((entry) => `inject 1 ${entry}`), until: '3 s', duration: 0.5 },
     { name: 'write', does: ['inject 1 {sushi}'] },
     { name: 'guess', asks: ['one', 'seven', 'eleven', 'all'] },
     { name: 'roots', until: HASHES, duration: 0.5 },
@@ -78,11 +79,13 @@ export default {
     { name: 'quarters', until: HASHES, duration: 0.5 },
     { name: 'leaves', until: HASHES, duration: 0.5, reveals: true },
     { name: 'rule', show: [TREES, RULE] },
+    { name: 'digest', until: { message: 'digest', from: 1 }, duration: 1, show: [LEAF] },
     { name: 'repair', until: 'all know', duration: 2, show: [LEAF] },
     { name: 'end' },
   ],
   facts: () => ({}),
   answer: ({ main }) => (1 + 2 * (levels(main) - 1) === 7 ? 'seven' : 'all'),
+  // Four levels of hashes, two digests and the entry.
   holds: ({ main: { write, leaves, repair } }) =>
-    !knows(leaves, 2) && allLivingKnow(repair) && repair.frame.bytes - write.frame.bytes < 2000,
+    !knows(leaves, 2) && allLivingKnow(repair) && repair.frame.delivered - write.frame.delivered === 7,
 };

@@ -14,7 +14,7 @@ const CHECKSUMS = { ...FLIP, since: 'reject', checksums: true };
 const EXCHANGE = { ...CARDS, nodes: [3, 2], inFlight: false, beforeAndAfter: true };
 const REJECTION = { ...EXCHANGE, since: 'reject', messages: 2 };
 const REINFECTION = { ...EXCHANGE, since: 'restart', messages: 1 };
-const RULE = [{ ...CARDS, nodes: [3], since: 'reject' }, { kind: 'code', node: 3, weight: 1.3, blocks: ['on receive'] }];
+const RULE = [{ kind: 'code', node: 3, blocks: ['on receive'], byVersion: true }];
 const OUTCOMES = [{ ...CARDS, title: 'unsafe', source: 'unsafe', weight: 1.6 }, { ...CARDS, title: 'safe' }];
 
 /**
@@ -46,12 +46,12 @@ export default {
         'Node 3 gossips with node 2.',
         'Version 2 looks older, so node 2 ignores {sushi} and replies with the corrupt version.',
       ],
-      rule: 'The rule asks only whether a version is higher, not whether it is true.',
+      rule: 'In the rule, “newer” means only a higher version number, valid or not.',
       change: 'The corrupt version reaches every node, and {sushi} is lost.',
       wipe: 'An operator tries to clean up one node at a time, and wipes node 3.',
       restart: ['Node 3 starts to gossip again.', 'That fails: the next message from a peer reinfects node 3.'],
       empty: 'The cure is to clear the gossiped state on all nodes at once: no corrupt copy is left.',
-      checksum: 'Back to the flip: a checksum of the message would have let node 2 reject it.',
+      checksum: 'With a checksum, node 2 would have rejected the corrupt message.',
       end: 'The same bit flip, two outcomes: with a checksum on each message, {sushi} survives.',
     },
     question: 'Which value will the nodes end up with?',
@@ -61,8 +61,8 @@ export default {
       both: 'Some of each',
     },
     why:
-      'A node passes on whatever looks newest. In 2008, gossip with a flipped bit took Amazon S3 down for about ' +
-      'eight hours. The version number is our own example.',
+      'Nodes pass on whatever looks newest. In 2008, a flipped bit in gossiped server state took Amazon S3 down ' +
+      'for hours. Our scenario is a simplified illustration.',
     takeaway: 'Gossip spreads bad data as reliably as good data.',
     labels: {
       unsafe: 'No checksum',
@@ -97,7 +97,7 @@ export default {
     { name: 'reject', until: { message: 'any', from: 2, to: 3 }, duration: 4, show: [REJECTION] },
     { name: 'rule', show: RULE },
     { name: 'change', until: '7500 ms', duration: 3, reveals: true },
-    { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty'], until: '1 ms', show: unjudged('wipe') },
+    { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty'], until: '1 ms', show: cards('wipe') },
     { name: 'restart', on: 'main', until: { message: 'any', to: 3 }, duration: 4, show: [REINFECTION] },
     { name: 'empty', on: 'main', does: ['kill all', 'restart all empty'], until: '1 ms' },
     { name: 'checksum', on: 'main', show: [CHECKSUMS] },

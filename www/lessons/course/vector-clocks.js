@@ -1,9 +1,8 @@
 import { allReplicasHold, CART_SCENARIO, carts } from '../carts.js';
 
 const ITEMS = ['pizza', 'salad', 'tea'];
-const VERSIONS = { kind: 'topology', graph: 'versions', title: '' };
+const VERSIONS = { kind: 'topology', graph: 'versions', clocks: [2, 4], title: '' };
 const UNJUDGED = { ...VERSIONS, neutral: true };
-const REPLICAS = { kind: 'state', nodes: [2, 4], sections: ['data'], messages: 0, title: '' };
 const RULE = { kind: 'code', node: 4, listing: 'versions' };
 
 /** @type {import('../types.js').Lesson} */
@@ -19,14 +18,14 @@ export default {
       'giving [n2: 2, n4: 0], and node 4 adds tea, giving [n2: 1, n4: 1]. A version replaces another only if ' +
       'every counter is at least as high.',
     steps: {
-      first: 'The cart “lunch” has a vector clock: [n2: 1] means node 2 has handled one write.',
+      first: 'A cart’s vector clock counts writes per node: one by node 2, none by node 4.',
       left: 'Node 2 adds salad, and its counter goes up to 2.',
-      right: 'A partition hides the salad from node 4, which adds tea to the old cart.',
+      right: 'Cut off by a partition, node 4 misses the salad and adds tea.',
       guess: 'The two carts now have different items and different clocks.',
-      heal: 'Each clock is ahead in one counter, so neither cart is newer: they are siblings.',
-      siblings: 'Both tests fail, so each replica keeps both carts. A missing counter counts as 0.',
-      merge: 'The shop’s application, here running on node 2, merges both carts and adds soup.',
-      end: 'Every counter of the merged cart is at least as high, so it replaces both siblings.',
+      heal: 'The partition heals. Each clock is ahead in one counter, so neither cart is newer.',
+      siblings: 'The rule on node 4: neither clock is ≥ the other in every counter, so it keeps both.',
+      merge: 'The app on node 2 merges the carts. The clock takes each maximum, plus 1 for this write.',
+      end: 'The merged clock is ≥ both siblings in every counter, so it replaces them.',
     },
     question: 'Which cart is kept when the partition heals?',
     options: {
@@ -47,13 +46,14 @@ export default {
   scenario: CART_SCENARIO,
   show: [VERSIONS],
   steps: [
-    { name: 'first', does: ['put 2 item pizza'], until: '1 s', duration: 1, show: [{ ...REPLICAS, since: 'first' }] },
+    { name: 'first', does: ['put 2 item pizza'], until: '1 s', duration: 1, show: [UNJUDGED] },
     { name: 'left', does: ['partition 1-3 | 4-8', 'put 2 item salad'], until: '6 s', duration: 2, show: [UNJUDGED] },
     { name: 'right', does: ['put 4 item tea'], until: '6 s', duration: 2, show: [UNJUDGED] },
     { name: 'guess', asks: ['salad', 'tea', 'both'], show: [UNJUDGED] },
     { name: 'heal', does: ['heal'], until: '30 s', duration: 3, reveals: true },
-    { name: 'siblings', show: [{ ...REPLICAS, since: 'heal' }, RULE] },
-    { name: 'merge', does: ['put 2 item soup'], until: '1 s', duration: 2 },
+    { name: 'siblings', show: [{ ...VERSIONS, compareAt: 4 }, RULE] },
+    // A write merges the siblings that it reads. Pizza is in both, so this one adds nothing else.
+    { name: 'merge', does: ['put 2 item pizza'], until: '1 s', duration: 2 },
     { name: 'end' },
   ],
   facts: () => ({}),
@@ -65,7 +65,7 @@ export default {
   holds: ({ main: { heal, merge } }) =>
     allReplicasHold(heal, ITEMS) &&
     carts(heal).every(({ siblings }) => siblings.length === 2) &&
-    allReplicasHold(merge, [...ITEMS, 'soup']) &&
+    allReplicasHold(merge, ITEMS) &&
     carts(merge).every(({ siblings }) => siblings.length === 1),
   picked: ({ main: { first } }) => carts(first).every(({ node }) => [2, 3, 4].includes(node)),
 };

@@ -18,6 +18,13 @@ export const code = {
   tooFast: 'Halte den Lauf an, um die aktuelle Zeile zu sehen.',
   sameRule: (/** @type {number} */ node) => `Jeder Knoten folgt derselben Regel. Hier läuft sie auf Knoten ${node}.`,
   example: 'Dieses Programm folgt derselben Regel. Ändere es und prüfe mit den Tests, welche Fehler es übersteht.',
+  // The outcome of the rule for vector clocks.
+  siblings: {
+    kept: 'Siblings: Beide bleiben',
+    owners: ['meins', 'deren'],
+    covers: (/** @type {string} */ a, /** @type {string} */ b) => `${a} überall ≥ ${b}?`,
+    no: (/** @type {string} */ reason) => `Nein (${reason})`,
+  },
   off: 'aus',
   isOff: (/** @type {string} */ setting) => `${setting} ist aus`,
 

@@ -18,6 +18,13 @@ export const code = {
   tooFast: 'Pause the run to see the current line.',
   sameRule: (/** @type {number} */ node) => `Every node runs the same rule. Here it is on node ${node}.`,
   example: 'This program follows the same rule. Change it, and run the tests to see which faults it survives.',
+  // The outcome of the rule for vector clocks.
+  siblings: {
+    kept: 'siblings: both are kept',
+    owners: ['mine', 'theirs'],
+    covers: (/** @type {string} */ a, /** @type {string} */ b) => `${a} all ≥ ${b}?`,
+    no: (/** @type {string} */ reason) => `No (${reason})`,
+  },
   off: 'off',
   isOff: (/** @type {string} */ setting) => `${setting} is off`,
 

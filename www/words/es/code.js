@@ -18,6 +18,13 @@ export const code = {
   tooFast: 'Pausa la ejecución para ver la línea actual.',
   sameRule: (/** @type {number} */ node) => `Todos los nodos siguen la misma regla. Aquí la ves en el nodo ${node}.`,
   example: 'Este programa sigue la misma regla. Cámbialo y ejecuta las pruebas para ver qué fallos resiste.',
+  // The outcome of the rule for vector clocks.
+  siblings: {
+    kept: 'hermanas: quedan ambas',
+    owners: ['mío', 'suyo'],
+    covers: (/** @type {string} */ a, /** @type {string} */ b) => `¿${a} ≥ ${b} en todo?`,
+    no: (/** @type {string} */ reason) => `No (${reason})`,
+  },
   off: 'inactivo',
   isOff: (/** @type {string} */ setting) => `${setting}: desactivado`,
 

@@ -22,7 +22,7 @@ export default {
     waits: 'Er wartet auf Neustart',
     succeeds: 'Er gelingt',
   },
-  why: 'Hints zählen als Kopien, also stand das Quorum. Die Übergabe holte den Rest nach.',
+  why: 'Hints zählen zum Quorum. Der Preis: Bis zur Übergabe kann beim Lesen von 3 und 4 die Suppe fehlen.',
   takeaway: 'Hints halten das Schreiben am Laufen.',
   labels: {
     hint: 'Hint',

@@ -6,18 +6,16 @@ export default {
     'seine zwei Kinder. Genau ein Eintrag weicht ab. Die Knoten beginnen an der Wurzel und vergleichen beide ' +
     'Kinder jedes abweichenden Hashs.',
   steps: {
-    start: 'Zwei Replikate hashen ihre Daten zu einem Baum. Gleiche Daten, gleiche Hashes.',
-    write: '{sushi} ändert ein Blatt. Eltern hashen ihre Kinder, also ändert sich der ganze Pfad.',
-    guess: 'Die Knoten vergleichen von oben und prüfen bei einem Unterschied beide Kinder.',
+    start: 'Die Einträge verteilen sich auf acht Buckets. Jedes Blatt ist der Hash eines Buckets.',
+    write: 'Knoten 1 fügt {sushi} hinzu. Das Blatt ändert sich, und jeder Hash darüber auch.',
+    guess: 'Eltern hashen ihre zwei Kinder. Die Knoten vergleichen von oben nach unten.',
     roots: 'Die Wurzeln sind verschieden, also auch mindestens ein Eintrag.',
-    halves: 'Eine Hälfte hat auf beiden Knoten denselben Hash und wird übersprungen.',
+    halves: 'Sie vergleichen beide Kinder. Eine Hälfte hat denselben Hash und wird übersprungen.',
     quarters: 'Folge den abweichenden Hashes. Überspringe gleiche Teilbäume.',
-    leaves: 'Die Wurzel und zwei Hashes pro Ebene führen zum abweichenden Blatt.',
+    leaves: 'Sieben Vergleiche finden das Blatt: die Wurzel, dann zwei pro Ebene.',
     rule: 'Die Regel: Steige ab, wo ein Hash abweicht, bis zu einem Blatt.',
-    repair: [
-      'Die Knoten vergleichen die Einträge dieses Blatts.',
-      'Verglichen wird nur dieses Blatt, und Knoten 1 sendet den fehlenden Eintrag.',
-    ],
+    digest: 'Ein Hash verrät nicht, welcher Eintrag abweicht. Knoten 1 nennt die Versionen im Bucket.',
+    repair: ['Knoten 2 fordert an, was ihm fehlt.', 'Gesendet wird nur der fehlende Eintrag: {sushi}.'],
     end: 'Beide Knoten haben {sushi}, und die Wurzeln sind wieder gleich.',
   },
   question: 'Wie viele der 15 Hashes vergleichen sie?',
@@ -28,10 +26,10 @@ export default {
     all: 'Alle 15',
   },
   why:
-    'Ein gleicher Hash schließt alles darunter aus. Bei einer Million Blättern genügen 41 Hashes: die ' +
-    'Wurzel und je zwei auf 20 Ebenen.',
+    'Ein gleicher Hash schließt alles darunter aus. Eine Million Blätter brauchen nur 20 Ebenen, aber jede ' +
+    'kostet eine Nachricht.',
   takeaway: 'Je weniger Unterschiede, desto mehr spart ein Merkle-Baum.',
-  labels: { digest: 'Digest des Blatts', entry: 'ein Eintrag' },
+  labels: { bucket: 'Bucket des Blatts' },
   teacher:
     'Jede Ebene kostet eine Nachricht, und wenn die meisten Einträge abweichen, ist eine Versionsliste ' +
     'günstiger. Bei dieser Größe wäre auch ein Digest günstiger. Dynamo, Riak und Cassandras Repair nutzen ' +

@@ -16,12 +16,12 @@ export default {
       'Knoten 3 tauscht sich mit Knoten 2 aus.',
       'Version 2 wirkt älter: Knoten 2 ignoriert {sushi} und antwortet mit der verfälschten Version.',
     ],
-    rule: 'Die Regel prüft nur, ob eine Version höher ist, nicht, ob sie stimmt.',
+    rule: 'In der Regel heißt „neuer“ nur: eine höhere Versionsnummer, ob gültig oder nicht.',
     change: 'Die verfälschte Version erreicht alle Knoten, und {sushi} geht verloren.',
     wipe: 'Ein Admin will die Knoten einzeln bereinigen und leert Knoten 3.',
     restart: ['Knoten 3 tauscht sich wieder aus.', 'Das scheitert: Die nächste Nachricht steckt Knoten 3 wieder an.'],
     empty: 'Es hilft nur, den Gossip-Zustand überall zugleich zu löschen: Keine falsche Kopie bleibt.',
-    checksum: 'Zurück zum Bitfehler: Mit einer Prüfsumme hätte Knoten 2 die Nachricht verworfen.',
+    checksum: 'Mit einer Prüfsumme hätte Knoten 2 die verfälschte Nachricht verworfen.',
     end: 'Dasselbe gekippte Bit, zwei Ergebnisse: Mit Prüfsumme in jeder Nachricht bleibt {sushi}.',
   },
   question: 'Welchen Wert haben die Knoten am Ende?',
@@ -31,8 +31,8 @@ export default {
     both: 'Teils, teils',
   },
   why:
-    'Ein Knoten verbreitet, was am neuesten aussieht. 2008 legte ein gekipptes Bit Amazon S3 rund acht Stunden ' +
-    'lahm. Die Versionsnummer ist unser Beispiel.',
+    'Knoten verbreiten, was am neuesten aussieht. 2008 legte ein Bitfehler im Serverzustand Amazon S3 ' +
+    'stundenlang lahm. Unser Beispiel ist vereinfacht.',
   takeaway: 'Gossip verbreitet falsche Daten so zuverlässig wie richtige.',
   labels: {
     unsafe: 'Ohne Prüfsumme',

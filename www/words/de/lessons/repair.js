@@ -10,8 +10,8 @@ export default {
       'Zwei Replikate halten dieselben fünf Einträge, nach Version nummeriert.',
     ],
     write: 'Knoten 1 schreibt Version 6 und 7. Einträge kommen stets lückenlos der Reihe nach an.',
-    digest: 'Eine Zahl genügt. Knoten 1 beginnt mit seiner neuesten Versionsnummer, dem Digest.',
-    request: 'Knoten 2 antwortet mit seinem eigenen Digest: Er hat alles bis Version 5.',
+    digest: 'Knoten 1 beginnt mit einem Digest: seiner neuesten Versionsnummer.',
+    request: 'Eine Zahl genügt: Knoten 2 antwortet, dass er alles bis Version 5 hat.',
     delta: [
       'Knoten 1 sendet die fehlenden Einträge.',
       'Eine Versionsnummer verriet Knoten 1, welche zwei Einträge fehlen.',

@@ -6,14 +6,14 @@ export default {
     'Salat hinzu, [n2: 2, n4: 0], und Knoten 4 Tee, [n2: 1, n4: 1]. Eine Version ersetzt eine andere nur, wenn ' +
     'keiner ihrer Zähler kleiner ist.',
   steps: {
-    first: 'Der Korb „lunch“ hat eine Vektoruhr: [n2: 1] zählt einen Schreibzugriff über Knoten 2.',
+    first: 'Die Vektoruhr eines Korbs zählt Schreibzugriffe: einen von Knoten 2, keinen von Knoten 4.',
     left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
     right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er legt Tee in den alten Korb.',
     guess: 'Die beiden Körbe haben nun verschiedene Artikel und verschiedene Uhren.',
-    heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer: Sie sind Siblings.',
-    siblings: 'Beide Tests scheitern, also behält jedes Replikat beide. Ein fehlender Zähler ist 0.',
-    merge: 'Die Shop-Anwendung, hier auf Knoten 2, vereinigt beide Körbe und fügt Suppe hinzu.',
-    end: 'Jeder Zähler des vereinigten Korbs ist mindestens so hoch: Er ersetzt beide Siblings.',
+    heal: 'Die Partition endet. Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer.',
+    siblings: 'Die Regel auf Knoten 4: Keine Uhr ist in jedem Zähler ≥ der anderen, also bleiben beide.',
+    merge: 'Die App auf Knoten 2 vereinigt die Körbe. Die Uhr: jedes Maximum, plus 1 fürs Schreiben.',
+    end: 'Die neue Uhr ist in jedem Zähler ≥ beiden Siblings und ersetzt sie daher.',
   },
   question: 'Welcher Korb bleibt nach der Partition erhalten?',
   options: {

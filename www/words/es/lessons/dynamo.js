@@ -22,7 +22,7 @@ export default {
     waits: 'Espera un reinicio',
     succeeds: 'Tiene éxito',
   },
-  why: 'Los hints cuentan como copias: hubo cuórum. La entrega puso al día las réplicas.',
+  why: 'Los hints cuentan para el cuórum. El precio: hasta la entrega, leer de 3 y 4 puede omitir la sopa.',
   takeaway: 'Los hints permiten seguir escribiendo.',
   labels: {
     hint: 'hint',

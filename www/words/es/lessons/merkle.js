@@ -6,18 +6,16 @@ export default {
     'padre con el de sus dos hijos. Solo difiere una entrada. Los nodos empiezan por la raíz y comparan ambos ' +
     'hijos de cada hash distinto.',
   steps: {
-    start: 'Dos réplicas resumen sus datos en un árbol de hashes. Mismos datos, mismos hashes.',
-    write: '{sushi} cambia una hoja. Cada padre es el hash de sus hijos: cambia todo el camino.',
-    guess: 'Los nodos comparan desde arriba y revisan ambos hijos de cada hash distinto.',
+    start: 'Las entradas se reparten en ocho grupos. Cada hoja es el hash de un grupo.',
+    write: 'El nodo 1 añade {sushi}. Cambia su hoja, y también cada hash por encima.',
+    guess: 'Cada padre es el hash de sus dos hijos. Los nodos comparan desde arriba.',
     roots: 'Las raíces difieren, así que al menos una entrada difiere.',
-    halves: 'Una mitad tiene el mismo hash en ambos nodos, así que se omite.',
+    halves: 'Comparan ambos hijos. Una mitad tiene el mismo hash, así que se omite.',
     quarters: 'Sigue los hashes distintos. Omite los subárboles iguales.',
-    leaves: 'La raíz y dos hashes por nivel llevan a la hoja que difiere.',
+    leaves: 'Siete comparaciones hallan la hoja: la raíz y dos por nivel.',
     rule: 'La regla: bajar donde un hash difiere, hasta llegar a una hoja.',
-    repair: [
-      'Los nodos comparan las entradas de esa hoja.',
-      'Solo se compara esa hoja, y el nodo 1 envía la única entrada que falta.',
-    ],
+    digest: 'Un hash no dice qué entrada difiere: el nodo 1 enumera las versiones de ese grupo.',
+    repair: ['El nodo 2 pide lo que le falta.', 'Solo se envía la entrada que falta: {sushi}.'],
     end: 'Ambos nodos tienen {sushi}, y las raíces vuelven a coincidir.',
   },
   question: '¿Cuántos de los 15 hashes comparan?',
@@ -28,10 +26,10 @@ export default {
     all: 'Los 15',
   },
   why:
-    'Un hash igual descarta todo lo que tiene debajo. Con un millón de hojas bastan 41 hashes: la raíz y ' +
-    'dos en cada uno de 20 niveles.',
+    'Un hash igual descarta todo lo que tiene debajo. Un millón de hojas son solo 20 niveles, pero cada uno ' +
+    'cuesta un mensaje.',
   takeaway: 'Cuantas menos diferencias, más ahorra un árbol de Merkle.',
-  labels: { digest: 'resumen de la hoja', entry: 'una entrada' },
+  labels: { bucket: 'Grupo de la hoja' },
   teacher:
     'Cada nivel cuesta un mensaje y, si difiere la mayoría de las entradas, una lista de versiones es más ' +
     'barata. Con este tamaño, un resumen también lo sería. Dynamo, Riak y la reparación de Cassandra usan ' +

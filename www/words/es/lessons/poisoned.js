@@ -16,12 +16,12 @@ export default {
       'El nodo 3 habla con el nodo 2.',
       'La versión 2 parece anterior: el nodo 2 ignora {sushi} y responde con la versión corrupta.',
     ],
-    rule: 'La regla solo comprueba si una versión es más alta, no si es cierta.',
+    rule: 'En la regla, «más nuevo» solo significa una versión más alta, sea válida o no.',
     change: 'La versión corrupta llega a todos los nodos, y {sushi} se pierde.',
     wipe: 'Un operador intenta limpiar los nodos de uno en uno, y vacía el nodo 3.',
     restart: ['El nodo 3 vuelve a hablar con los demás.', 'No sirve: el siguiente mensaje reinfecta el nodo 3.'],
     empty: 'El remedio es borrar el estado del gossip en todos a la vez: no queda copia corrupta.',
-    checksum: 'Volvamos al bit alterado: con una suma de verificación, el nodo 2 lo habría rechazado.',
+    checksum: 'Con una suma de verificación, el nodo 2 habría rechazado el mensaje corrupto.',
     end: 'El mismo bit alterado, dos resultados: si se verifica cada mensaje, {sushi} sobrevive.',
   },
   question: '¿Con qué valor acabarán los nodos?',
@@ -31,8 +31,8 @@ export default {
     both: 'De todo un poco',
   },
   why:
-    'Un nodo reenvía lo que parece más nuevo. En 2008, un bit alterado paró Amazon S3 unas ocho horas. El número ' +
-    'de versión es un ejemplo nuestro.',
+    'Se reenvía lo que parece más nuevo. En 2008, un bit alterado en el estado de los servidores paró Amazon ' +
+    'S3 durante horas. Nuestro ejemplo es simplificado.',
   takeaway: 'El gossip difunde los errores tan bien como los datos.',
   labels: {
     unsafe: 'Sin verificación',

@@ -10,8 +10,8 @@ export default {
       'Dos réplicas tienen las mismas cinco entradas, numeradas por versión.',
     ],
     write: 'El nodo 1 escribe las versiones 6 y 7. Las entradas viajan siempre en orden, sin huecos.',
-    digest: 'Basta un número. El nodo 1 empieza con su último número de versión: un resumen.',
-    request: 'El nodo 2 responde con su propio resumen: lo tiene todo hasta la versión 5.',
+    digest: 'El nodo 1 empieza con un resumen: su último número de versión.',
+    request: 'Basta un número: el nodo 2 responde que lo tiene todo hasta la versión 5.',
     delta: [
       'El nodo 1 envía las entradas que faltan.',
       'Un número de versión le indicó al nodo 1 qué dos entradas enviar.',

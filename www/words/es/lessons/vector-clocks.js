@@ -6,14 +6,14 @@ export default {
     '2 añade ensalada, [n2: 2, n4: 0], y el nodo 4 añade té, [n2: 1, n4: 1]. Una versión sustituye a otra solo ' +
     'si ninguno de sus contadores es menor.',
   steps: {
-    first: 'El carrito «lunch» tiene un reloj vectorial: [n2: 1] cuenta una escritura en el nodo 2.',
+    first: 'El reloj vectorial de un carrito cuenta escrituras: una del nodo 2, ninguna del nodo 4.',
     left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
     right: 'Una partición oculta la ensalada al nodo 4, que añade té al carrito antiguo.',
     guess: 'Los dos carritos tienen ahora artículos distintos y relojes distintos.',
-    heal: 'Cada reloj gana en un contador: ningún carrito es más nuevo. Son versiones hermanas.',
-    siblings: 'Fallan ambas pruebas, y cada réplica guarda los dos. Un contador ausente vale 0.',
-    merge: 'La aplicación de la tienda, aquí en el nodo 2, fusiona ambos carritos y añade sopa.',
-    end: 'Cada contador del carrito fusionado es igual o mayor: sustituye a ambas hermanas.',
+    heal: 'Acaba la partición. Cada reloj gana en un contador: ningún carrito es más nuevo.',
+    siblings: 'La regla en el nodo 4: ningún reloj es ≥ el otro en todo, así que guarda los dos.',
+    merge: 'La app del nodo 2 fusiona los carritos. El reloj toma cada máximo, más 1 por escribir.',
+    end: 'El reloj fusionado es ≥ ambas hermanas en cada contador, así que las sustituye.',
   },
   question: '¿Qué carrito se conserva al acabar la partición?',
   options: {
