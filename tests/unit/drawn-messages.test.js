@@ -63,3 +63,13 @@ test('a broadcast tree shows each duplicate, and then a PRUNE in the other direc
     new Set(flood.edges.map(({ from, to }) => `PRUNE ${from} ${to}`)),
   );
 });
+
+test('a route has one arrow to each informed node, from the node that told it', async () => {
+  const source = traced('protocol rumor; nodes 8; seed 1; topology ring; at 0s kill 4; at 0s inject 1', 30);
+  const { data } = await view(source, { kind: 'topology', route: true });
+  const arrows = data.edges.filter(({ directed }) => directed);
+  assert.ok(arrows.length > 0);
+  assert.equal(arrows.length, source.run.shown.knows - 1);
+  for (const { from, to } of arrows) assert.equal(source.run.shown.parent[to - 1], Number(from));
+  assert.equal(data.edges.filter(({ style }) => style === 'dotted').length, 2);
+});

@@ -101,7 +101,8 @@ export interface FigureSpecs {
   epidemic: { model?: boolean; title?: string };
   /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
   failure: { step: string; column: number };
-  histogram: object;
+  /** `tail` brackets the bars from the value `from` on. Its `label` is a key of `words.labels`. */
+  histogram: { tail?: { from: number; label: string } };
   /** The peak during `step`. `hub` is the node in the middle, if it is always the same. */
   load: { step: string; cast: string; hub?: number };
   /** Who has the update after `step`, who told them, and who crashed. `hub` is in the middle. `title` names a label. */

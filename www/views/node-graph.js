@@ -35,13 +35,13 @@ const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
  * @param {Point} from
  * @param {Point} to
  * @param {Layout} layout
- * @param {{ rivals: Point[], branches: Point[], lines: Point[], labeled: boolean }} constraints `branches` are also
- *   avoided, and a label avoids the points on other `lines`.
+ * @param {{ rivals: Point[], branches: Point[], lines: Point[], labeled: boolean, roomy: boolean }} constraints
+ *   `branches` are also avoided, and a label avoids the points on other `lines`.
  */
-function route(from, to, { centers, radius, width, height }, { rivals, branches, lines, labeled }) {
+function route(from, to, { centers, radius, width, height }, { rivals, branches, lines, labeled, roomy }) {
   const discs = [...centers.values()];
   const obstacles = discs.filter((point) => point !== from && point !== to);
-  const clearance = labeled ? 1.5 * radius : radius + 4;
+  const clearance = labeled || roomy ? 1.5 * radius : radius + 4;
   let best = { via: from, middle: from, points: [from], cost: Infinity };
   for (const bend of BENDS) {
     const offset = (bend * radius) / (distance(from, to) || 1);
@@ -86,6 +86,7 @@ export function drawNodeGraph(graph, layout) {
     const [child, above] = [centers.get(id), centers.get(parent ?? '')];
     return child && above ? [[child, above]] : [];
   });
+  const isRoute = graph.name === 'route';
   const dense = edges.length > DENSE;
   const thinning = Math.max(0.15, Math.min(1, radius / 30, 24 / edges.length));
   /** @type {{ ends: Point[], middle: Point, points: Point[], text: string }[]} */
@@ -106,13 +107,14 @@ export function drawNodeGraph(graph, layout) {
         branches,
         lines: routed.flatMap(({ points }) => points),
         labeled: text !== '',
+        roomy: isRoute,
       });
       routed.push({ ends: [from, to], middle: found.middle, points: found.points, text });
       via = found.via;
     }
     // A link of the network carries nothing, so it is gray and its head is open.
-    const isLink = graph.name === 'neighbors' && edge.style === 'solid';
-    const style = isLink ? { color: COLOR.edge, width: 4 } : EDGE_STYLE[edge.style];
+    const isLink = edge.style === 'solid' && (isRoute ? !edge.directed : graph.name === 'neighbors');
+    const style = isLink ? { color: COLOR.edge, width: isRoute ? 2.5 : 4 } : EDGE_STYLE[edge.style];
     const head = edge.directed && edge.style !== 'broken' && (isLink ? 'open' : true);
     const [start, end] = [toward(from, via, radius), toward(to, via, radius + (head ? 3 : 0))];
     return svg`<g data-edge="${edge.from} ${edge.to}" data-style=${edge.style}>

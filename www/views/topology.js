@@ -5,6 +5,7 @@ import { describeCard } from './card.js';
 import { layOut } from './graph-layout.js';
 import { withMessages } from './graph-messages.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
+import { withRoute } from './graph-route.js';
 import { drawHashRing } from './hash-ring.js';
 import { drawHashTrees, hashLegend } from './hash-trees.js';
 import { drawLayers } from './layers.js';
@@ -107,9 +108,12 @@ function sampleOfMesh({ layout, vertices }) {
   return vertices.find(({ truth }) => truth === 'running') ?? vertices[0];
 }
 
-/** @type {ViewKind<TopologySpec, Graph>} */
+/**
+ * `route` draws the latest update's path as arrows.
+ * @type {ViewKind<TopologySpec & { route?: boolean }, Graph>}
+ */
 export const topologyView = {
-  async load(source, { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, messageLabels }) {
+  async load(source, { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, messageLabels, route }) {
     const { client, run } = source;
     const asked = await client.ask('graph', { name, nodes, key, since });
     const links = bars === false ? { ...asked, bars: [] } : asked;
@@ -117,7 +121,8 @@ export const topologyView = {
     const reported = clocks === undefined || clocks === true ? whole : withCounters(whole, clocks || []);
     const showsUpdate = name === 'neighbors' || name === 'broadcast';
     const graph = neutral || (showsUpdate && run.shown.updates === 0) ? withoutVerdicts(reported) : reported;
-    return run.shown.cut ? { ...graph, sides: run.cuts?.sides } : graph;
+    const routed = route ? withRoute(graph, run.shown.parent) : graph;
+    return run.shown.cut ? { ...routed, sides: run.cuts?.sides } : routed;
   },
 
   draw(graph, spec, { width, height, press }) {

@@ -6,12 +6,15 @@ const [LAST, PEER] = [21, 16];
 const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
 /** @type {import('../types.js').Shown[]} */
 const LAST_REPAIR = [
-  { ...EXCHANGE, title: 'before', nodes: [LAST], earlier: true, neutral: true },
+  { ...EXCHANGE, title: 'before', nodes: [LAST, PEER], messages: 0, earlier: true, neutral: true },
   { ...EXCHANGE, title: 'after', nodes: [LAST, PEER], messages: 2, weight: 2.2 },
 ];
 
 /** @param {import('../types.js').Moment} moment */
 const lastHeard = ({ frame }) => Math.max(...frame.heard_at.filter((at) => at >= 0));
+
+/** @param {import('../types.js').Moment} moment */
+const sentBy = ({ frame }) => frame.lost + frame.redundant + frame.useful;
 
 /**
  * Plots the informed nodes over time: first by the rumor alone, then with anti-entropy.
@@ -54,9 +57,10 @@ export default {
       guess: 'The update spreads as a rumor: each node forwards it four times, then stops.',
       spread: [
         'The update spreads, although half of the messages are lost.',
-        'The rumor has stopped, and {left} of {nodes} nodes missed the update.',
+        'In the end, {left} of {nodes} nodes have missed the update.',
       ],
-      seeds: 'All 200 runs miss some nodes. In a few, the update dies out early.',
+      sends: 'Why? All {sent} sends are used up, and most were lost or were duplicates.',
+      seeds: 'All 200 runs miss some nodes. A few miss almost all of them.',
       repair: [
         'Anti-entropy: random pairs of nodes compare all their data.',
         'In anti-entropy, random pairs compare their data. Here node {last} catches up.',
@@ -71,15 +75,20 @@ export default {
     },
     result: 'Some: {left} in this run',
     why:
-      'A node stops after four sends, even if they were lost, so more loss leaves more gaps. Once on, anti-entropy ' +
-      'never stops, so loss only delays it.',
+      'A node stops after four sends, even if they were lost, so more loss leaves more gaps. Anti-entropy keeps ' +
+      'running, so loss only delays the repair.',
     takeaway: 'A rumor can miss nodes. Anti-entropy finishes the job.',
     axis: 'Nodes that miss the update',
     labels: {
       informed: 'Nodes that have the update',
       rounds: 'Rounds',
       rumor: 'rumor',
-      antiEntropy: 'anti-entropy',
+      antiEntropy: 'anti-entropy, every 2 rounds',
+      sends: '{reached} informed nodes × 4 sends = {sent} messages',
+      lost: 'Lost',
+      duplicate: 'Duplicate: the receiver already had the update',
+      useful: 'Reached a new node (node 1 had it from the start)',
+      early: 'The first sends were lost, so the rumor died out',
       before: 'Before',
       after: 'After one exchange',
       stopped: '{left} missed; anti-entropy on',
@@ -106,15 +115,31 @@ export default {
       view: { traffic: { kinds: [] } },
     },
     { name: 'spread', until: 'quiet', reveals: true, view: { traffic: { kinds: [] } } },
-    { name: 'seeds', show: [{ figure: 'histogram' }] },
+    { name: 'sends', show: [{ figure: 'bars', of: 'sends' }] },
+    { name: 'seeds', show: [{ figure: 'histogram', tail: { from: 42, label: 'early' } }] },
     { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 8, during: ['stage'], show: LAST_REPAIR },
     { name: 'end', show: [{ kind: 'plot', plot: 'coverage' }] },
   ],
   casts: { calm: { knobs: { loss: '0%' } } },
+  bars: {
+    sends({ main: { spread } }) {
+      const { lost, knows } = spread.frame;
+      // When two messages reach a new node at once, one of them is a duplicate.
+      const counts = { lost, duplicate: sentBy(spread) - lost - (knows - 1), useful: knows - 1 };
+      return Object.entries(counts).map(([label, value]) => ({
+        label,
+        value,
+        text: count(value),
+        highlight: label !== 'useful',
+      }));
+    },
+  },
   plots: { coverage: coveragePlot },
   slider: { setting: 'loss', values: ['0%', '10%', '20%', '30%', '40%', '50%', '60%', '70%'], initial: '50%' },
   facts: ({ main: { spread, repair }, calm }) => ({
     total: words.rounds(Math.ceil(lastHeard(repair) / repair.frame.interval)),
+    sent: count(sentBy(spread)),
+    reached: count(spread.frame.knows),
     last: String(LAST),
     calm: count(unaware(calm.spread)),
     left: count(unaware(spread)),
@@ -126,7 +151,7 @@ export default {
   },
   holds: ({ main }) => main.spread.came && main.spread.frame.spreading === 0 && allLivingKnow(main.repair),
   picked: ({ main, calm }) =>
-    main.meet.frame.lost === 1 && main.meet.frame.knows === 3 &&
+    main.meet.frame.lost === 1 && main.meet.frame.knows === 3 && sentBy(main.spread) === 4 * main.spread.frame.knows &&
     main.repair.frame.heard_at[LAST - 1] === lastHeard(main.repair) && parentOf(main.repair, LAST) === PEER &&
     unaware(calm.spread) <= 1 && unaware(main.spread) >= 9 && unaware(main.spread) <= 12,
   spread: { runs: 200, measure: ({ spread }) => unaware(spread) },

@@ -1,5 +1,5 @@
 import { count } from '../../words/words.js';
-import { allLivingKnow } from '../reading.js';
+import { allLivingKnow, parentOf } from '../reading.js';
 
 const NODES = 12;
 /** The order in which nodes crash: it widens two gaps in the ring by turns. */
@@ -24,16 +24,16 @@ export default {
       'crash. Node 1 has an update, and the nodes never stop gossiping.',
     steps: {
       ring: 'In this ring, each node can gossip with only two partners.',
-      guess: 'Node 1 has an update, but nodes 4 and 10 are about to crash.',
+      guess: 'Nodes 4 and 10 have crashed, and node 1 has an update.',
       stuck: [
         'The update can only travel along the links.',
         'Two crashes split the ring, and the update reaches only {reached} nodes.',
       ],
-      more: [
-        'The same nodes crash, but now each node has four partners.',
-        'With four partners each, the update reaches all {live} live nodes.',
+      more: 'Start over with the same crashes, but link each node to four partners.',
+      end: [
+        'The update travels along the links.',
+        'Links 3–5 and 11–9 bypass the crashes, so the update reaches all {live} live nodes.',
       ],
-      end: 'Extra links give the update a way around each failure.',
     },
     question: 'How many live nodes will get it?',
     options: {
@@ -44,7 +44,7 @@ export default {
     result: 'Half: {reached} of {live}',
     why:
       'Gossip needs a path of live nodes, and retrying can’t replace a missing path. With two partners each, ' +
-      'two crashes can split the ring. With four, it takes four.',
+      'two crashes can split the ring. With four, it takes at least four crashes.',
     takeaway: 'More partners give an update more ways around a crash.',
     teacher:
       'Each node still contacts one partner per round, so the extra links add no contacts. Firewall rules ' +
@@ -55,14 +55,14 @@ export default {
     },
     next: 'Which two extra crashes would split this cluster?',
   },
-  scenario: `gossip 4; protocol rumor; nodes ${NODES}; seed 1; topology ring; set mode push-pull`,
-  show: [{ kind: 'topology', title: '', layout: 'ring' }],
+  scenario: `gossip 4; protocol rumor; nodes ${NODES}; seed 7; topology ring; set mode push-pull`,
+  show: [{ kind: 'topology', title: '', layout: 'ring', route: true }],
   steps: [
     { name: 'ring' },
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['all', 'half', 'three'] },
-    { name: 'stuck', on: 'main', does: [kill(2)], until: '15 rounds', duration: 5, reveals: true },
-    { name: 'more', on: 'more', does: [kill(2)], until: '20 rounds', duration: 7 },
-    { name: 'end', on: 'more' },
+    { name: 'guess', does: [kill(2), 'inject 1 {pizza}'], asks: ['all', 'half', 'three'] },
+    { name: 'stuck', on: 'main', until: '15 rounds', duration: 5, reveals: true },
+    { name: 'more', on: 'more' },
+    { name: 'end', on: 'more', until: '20 rounds', duration: 7 },
   ],
   casts: { more: { topology: `lists ${FOUR_PARTNERS}` } },
   slider: {
@@ -74,5 +74,6 @@ export default {
   },
   facts: ({ main: { stuck } }) => ({ reached: count(stuck.frame.knows), live: count(stuck.frame.up) }),
   answer: ({ main: { stuck } }) => (allLivingKnow(stuck) ? 'all' : stuck.frame.knows > 3 ? 'half' : 'three'),
-  holds: ({ main, more }) => 2 * main.stuck.frame.knows === main.stuck.frame.up && allLivingKnow(more.more),
+  holds: ({ main, more }) => 2 * main.stuck.frame.knows === main.stuck.frame.up && allLivingKnow(more.end),
+  picked: ({ more: { end } }) => parentOf(end, 5) === 3 && parentOf(end, 9) === 11,
 };

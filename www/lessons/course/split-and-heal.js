@@ -7,12 +7,14 @@ const [STALE, FRESH] = [2, 5];
 const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
 
 /**
- * Counts the messages of each round until the partition heals. A node sends at most one per round.
+ * Counts the messages that nodes 5–8 send in each round until the partition heals. A node sends at most one per round.
  * @param {import('../types.js').Take} take
  */
 function sendsByRound({ write, stop }) {
   const { interval } = stop.frame;
-  const rounds = [...write.messages, ...stop.messages].map(({ at }) => Math.ceil(at / interval));
+  const rounds = [...write.messages, ...stop.messages]
+    .filter(({ from }) => from > 4)
+    .map(({ at }) => Math.ceil(at / interval));
   return Array.from({ length: stop.at / interval }, (_, i) => rounds.filter((round) => round === i + 1).length);
 }
 
@@ -36,7 +38,7 @@ export default {
       guess: 'Each node forwards a new value for four rounds. The partition heals at round 20.',
       stop: [
         'Each node uses up its four sends.',
-        'The last node stops after round {last}, long before the partition heals.',
+        'Nobody sends {sushi} after round {last}, long before the partition heals.',
       ],
       heal: [
         'Messages can cross again.',
@@ -51,7 +53,7 @@ export default {
         'Healing the network changed nothing. Anti-entropy brings {sushi} to all 8 nodes.',
       ],
     },
-    question: 'Ten rounds after the heal, how many nodes have {sushi}?',
+    question: 'Ten rounds after it heals, how many nodes have {sushi}?',
     options: {
       none: 'Still 4',
       some: '5 to 7',
@@ -59,15 +61,17 @@ export default {
     },
     result: '{healed} of 8',
     why:
-      'A rumor is forwarded only a few times. Both sides had stopped before the partition healed. Anti-entropy ' +
-      'never stops.',
+      'A rumor is forwarded only a few times. Nodes 5–8 had stopped before the partition healed. ' +
+      'Anti-entropy keeps running.',
     takeaway: 'A partition can outlast a rumor, so run anti-entropy too.',
     labels: {
       informed: 'Nodes that say {sushi}',
-      sending: 'Nodes that send in each round',
+      sending: 'Nodes that send {sushi} in each round',
       rounds: 'Rounds',
       healed: 'partition heals',
       repair: 'anti-entropy on',
+      rumor: 'rumor only',
+      antiEntropy: 'anti-entropy, every 2 rounds',
       before: 'Before',
       after: 'After one exchange',
     },
@@ -77,7 +81,7 @@ export default {
     next: 'Partition the cluster again. Can anti-entropy cross it?',
   },
   scenario:
-    'gossip 4; protocol rumor; nodes 8; seed 279; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +
+    'gossip 4; protocol rumor; nodes 8; seed 1597; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +
     'set clock rounds',
   view: { counts: false },
   steps: [
@@ -86,12 +90,12 @@ export default {
       does: ['partition 1-4 | 5-8', 'inject 1 {pizza}', 'inject 5 {sushi}'],
       until: '3 rounds',
       duration: 5,
-      view: { traffic: { senders: [5, 8] } },
+      view: { traffic: { senders: [6] } },
     },
     {
       name: 'guess',
       asks: ['none', 'some', 'all'],
-      show: ['stage', { kind: 'code', node: 5, dimmed: false }],
+      show: ['stage', { kind: 'code', node: 6, dimmed: false }],
       view: { traffic: { kinds: [] } },
     },
     { name: 'stop', until: '17 rounds', duration: 6, during: ['stage'], show: [{ kind: 'plot', plot: 'sending' }] },
@@ -102,7 +106,7 @@ export default {
       until: `node ${STALE} knows`,
       duration: 3,
       show: [
-        { ...EXCHANGE, title: 'before', nodes: [STALE], earlier: true, neutral: true },
+        { ...EXCHANGE, title: 'before', nodes: [STALE, FRESH], messages: 0, earlier: true, neutral: true },
         { ...EXCHANGE, title: 'after', nodes: [STALE, FRESH], messages: 2, weight: 2.2 },
       ],
     },
@@ -117,7 +121,7 @@ export default {
       return {
         title: label('sending'),
         x: { label: label('rounds'), min: 0, max: sends.length + 2 },
-        y: { label: '', ticks: [0, 4, 8], max: NODES.length + 1 },
+        y: { label: '', ticks: [0, 1, 2, 3, 4], max: 4.5 },
         lines: [{ label: '', x: sends.map((_, i) => i + 1), y: sends, area: true, dots: true }],
         marks: [{ x: sends.length, y: sends[sends.length - 1], label: label('healed'), shape: 'ring' }],
       };
@@ -125,13 +129,19 @@ export default {
     informed({ main: { stop, heal, end } }, label) {
       const { heard_at: heard, interval } = end.frame;
       const start = stop.at - lasted(heal) / 2;
-      const times = [start, ...heard.filter((at) => at > start).sort(), end.at + interval];
-      const y = times.map((now) => heard.filter((at) => at <= now).length);
+      const line = (/** @type {number} */ from, /** @type {number} */ to) => {
+        const times = [from, ...heard.filter((at) => from < at && at <= to).sort(), to];
+        const y = times.map((now) => heard.filter((at) => at <= now).length);
+        return { x: times.map((at) => at / interval), y, stepped: true };
+      };
       return {
         title: label('informed'),
         x: { label: label('rounds'), min: start / interval },
         y: { label: '', ticks: [0, 4, 8] },
-        lines: [{ label: '', x: times.map((at) => at / interval), y, area: true, stepped: true }],
+        lines: [
+          { ...line(start, heal.at), label: label('rumor'), area: true },
+          { ...line(heal.at, end.at + interval), label: label('antiEntropy') },
+        ],
         marks: Object.entries({ healed: stop, repair: heal }).map(([name, { at, frame }]) => ({
           x: at / interval,
           y: frame.knows,
@@ -156,6 +166,6 @@ export default {
   /** At the question, every node has a value, and nearly all still spread it. */
   picked: ({ main }) =>
     NODES.every((node) => says(main.write, node) !== '') && main.write.frame.spreading >= NODES.length - 1 &&
-    sendsByRound(main).reduce((sum, sends) => sum + sends) === 4 * NODES.length &&
+    sendsByRound(main).reduce((sum, sends) => sum + sends) === 4 * main.stop.frame.knows &&
     parentOf(main.repair, STALE) === FRESH,
 };

@@ -1,11 +1,12 @@
-import { count } from '../../words/words.js';
+import { count, percent } from '../../words/words.js';
 import { knows, parentOf, unaware } from '../reading.js';
 
 const NODES = [1, 2, 3, 4, 5];
 /** Who tells whom in the textbook: 2 and 3 hear of 1, 4 of 2, 5 of 3. */
 const BOOK = [0, 1, 1, 2, 3];
-/** Node 1 picks 2 and 3 of four others; 2 picks 4 and not 5; 3 picks 5 and not 4. */
-const chance = (1 / 6) * (2 / 6) * (2 / 6);
+const RUNS = 20_000;
+/** Measured shares of runs: those that form the ideal tree, and all that reach five nodes in two rounds. */
+const [EXACT, FAST] = [0.0171, 0.5285];
 
 /** Nodes 4 and 5 are told once, each by its own friend. @param {import('../types.js').Moment} moment */
 const isBook = (moment) => NODES.every((node) => parentOf(moment, node) === BOOK[node - 1]) && moment.frame.times_heard.slice(3).every((times) => times === 1);
@@ -33,66 +34,76 @@ export default {
       'In an ideal tree of five nodes, node 1 tells 2 and 3. Then 2 tells 4, while 3 tells 5. In gossip, each node ' +
       'that gets the update tells two of the other four, chosen at random. Consider the first two rounds.',
     steps: {
-      plan: 'This ideal tree is planned: it reaches five nodes with four messages.',
-      guess: 'Gossip has no plan: each node tells two random peers (a fanout of 2).',
+      plan: 'This ideal tree is planned: it reaches all five nodes in two rounds.',
+      guess: 'Can gossip keep up if each node tells two random peers (a fanout of 2)?',
       second: [
         'Each node tells two random peers.',
         'We chose a run whose blue arrows match the plan. The gray ones are duplicates.',
       ],
-      odds: 'A node can choose 2 of its 4 peers in 6 ways. Few of them match the plan.',
-      again: ['Another run makes other choices.', 'This run forms a different tree, which never reaches node {left}.'],
+      other: ['Another run makes other choices.', 'This run forms a different tree, but it is just as fast.'],
+      again: ['A third run makes other choices again.', 'This run is unlucky: nobody picks node {left}.'],
+      odds: 'The exact ideal tree is rare, yet about half of all runs are just as fast.',
       large: [
         'Now try 15 nodes. The ideal tree wastes no messages.',
-        'In three rounds, the ideal tree reaches all 15 nodes. This gossip run reaches {reached}.',
+        'With 15 nodes, gossip falls behind: this run reaches only {reached} in three rounds.',
       ],
       end: 'Of these {sent} messages, {duplicates} are duplicates, and a duplicate starts no new branch.',
     },
-    question: 'How often does gossip form exactly this ideal tree?',
+    question: 'How often does gossip reach all five in two rounds?',
     options: {
-      five: '1 run in 5',
-      fifty: '1 run in 50',
-      fiveHundred: '1 run in 500',
+      half: 'About 1 run in 2',
+      tenth: 'About 1 run in 10',
+      fiftieth: 'About 1 run in 50',
     },
-    result: '1/6 × 2/6 × 2/6 = 1 run in {rarity}',
+    result: 'About 1 run in 2: {all}',
     why:
-      'Gossip rarely forms one exact tree, though many others are as good. It needs no plan, but it sends ' +
-      'duplicates: messages to nodes that already have the update.',
+      'Random choices cause duplicates: messages to nodes that already have the update. The 15-node ideal tree ' +
+      'needs every message, so each duplicate puts gossip further behind.',
     takeaway: 'Duplicates are the price of having no coordinator.',
-    table: [
-      ['Node', 'Must tell', 'Matching choices'],
-      ['1', '2 and 3', '1 of 6: (2, 3)'],
-      ['2', '4, but not 5', '2 of 6: (4, 1), (4, 3)'],
-      ['3', '5, but not 4', '2 of 6: (5, 1), (5, 2)'],
-    ],
+    labels: {
+      shares: 'Share of {runs} runs with five nodes',
+      exact: 'Exactly the ideal tree',
+      fast: 'All five in two rounds, by any tree',
+    },
     teacher:
-      'The first seed was chosen to match the ideal tree. Two rounds reach all five nodes, by any route, in {all} ' +
-      'of {runs} runs. Ask what one crash does to the ideal tree: it cuts off a whole branch.',
+      'The seeds were chosen to show each outcome. In theory, the exact tree has a chance of 1/6 × 2/6 × 2/6 = 1/54, ' +
+      'and any tree as fast 19/36. Ask what one crash does to the ideal tree: it cuts off a whole branch.',
     next: 'Inject another update and sketch its tree.',
   },
   scenario: 'gossip 1; protocol rumor; nodes 5; seed 381; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
   steps: [
     { name: 'plan', does: ['inject 1 {pizza}'], show: [PLAN] },
-    { name: 'guess', asks: ['five', 'fifty', 'fiveHundred'], show: [PLAN, { kind: 'code', node: 1, dimmed: false }] },
+    { name: 'guess', asks: ['half', 'tenth', 'fiftieth'], show: [PLAN, { kind: 'code', node: 1, dimmed: false }] },
     { name: 'second', on: 'main', until: '2 rounds', duration: 4, show: [PLAN, SMALL] },
-    { name: 'odds', on: 'main', reveals: true, show: [SMALL, { figure: 'table', weight: 1.1 }] },
+    { name: 'other', on: 'other', until: '2 rounds', duration: 3, show: [{ figure: 'tree', step: 'other' }] },
     { name: 'again', on: 'again', until: 'quiet', duration: 3, show: [{ figure: 'tree', step: 'again', missed: true }] },
+    { name: 'odds', on: 'main', reveals: true, show: [{ figure: 'bars', of: 'shares' }] },
     { name: 'large', on: 'large', until: '3 rounds', duration: 5, show: [IDEAL, REAL] },
     { name: 'end', on: 'large', show: [REAL] },
   ],
-  casts: { again: { dice: 1 }, large: { nodes: 15, dice: 1 } },
+  bars: {
+    shares: () =>
+      Object.entries({ exact: EXACT, fast: FAST }).map(([label, value]) => ({
+        label,
+        value,
+        text: percent(value, 1, 0),
+        highlight: label === 'exact',
+      })),
+  },
+  casts: { other: { dice: 12 }, again: { dice: 1 }, large: { nodes: 15, dice: 1 } },
   facts: ({ again, large }) => ({
     left: NODES.filter((node) => !knows(again.again, node)).join(),
     sent: count(whispers(large.large)),
     duplicates: count(wasted(large.large)),
     reached: count(large.large.frame.knows),
-    rarity: count(1 / chance),
-    runs: count(20_000),
+    runs: count(RUNS),
   }),
-  answer: () => (chance > 1 / 16 ? 'five' : chance > 1 / 160 ? 'fifty' : 'fiveHundred'),
+  answer: () => (FAST > 1 / 4 ? 'half' : FAST > 1 / 20 ? 'tenth' : 'fiftieth'),
   holds: ({ main: { second } }) => whispers(second) === 6 && second.frame.knows <= 5 && wasted(second) >= 2,
-  picked: ({ main, again }) => isBook(main.second) && unaware(again.again) === 1,
+  picked: ({ main, other, again }) =>
+    isBook(main.second) && other.other.frame.knows === 5 && !isBook(other.other) && unaware(again.again) === 1,
   odds: {
-    picture: { share: 0.0171, runs: 20_000, happens: ({ main }) => isBook(main.second) },
-    all: { share: 0.5285, runs: 20_000, happens: ({ main }) => main.second.frame.knows === 5 },
+    picture: { share: EXACT, runs: RUNS, happens: ({ main }) => isBook(main.second) },
+    all: { share: FAST, runs: RUNS, happens: ({ main }) => main.second.frame.knows === 5 },
   },
 };

@@ -5,7 +5,7 @@ import { scriptsOf, takesOf, wordsOf } from '../takes.js';
 import { binsOf } from './bins.js';
 
 /** @type {import('../types.js').Figure<'histogram'>} */
-export function histogram(_, { track, lessons, redraw, signal }) {
+export function histogram({ tail }, { track, lessons, redraw, signal }) {
   const { runs, max = Infinity, measure } = /** @type {import('../types.js').Spread} */ (track.lesson.spread);
   /** @type {number[]} */
   const values = [];
@@ -27,6 +27,8 @@ export function histogram(_, { track, lessons, redraw, signal }) {
     const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
     const axis = track.words(wordsOf(track.lesson).axis ?? '');
     const summary = words.figures.summary(mean, Math.min(...values), Math.max(...values));
+    const tailShare = tail ? bins.filter(({ to }) => to > tail.from).length / bins.length : 0;
+    const bracket = tail && html`<span class="tail" style="--share: ${tailShare}">${track.label(tail.label)}</span>`;
     return html`<figure class="lesson-histogram" aria-busy=${values.length < runs}>
       <figcaption>${words.figures.seeds(values.length)}</figcaption>
       <p>${summary} <i class="highlight"></i> ${words.figures.thisRun(own)}</p>
@@ -34,7 +36,7 @@ export function histogram(_, { track, lessons, redraw, signal }) {
         ({ from, to, times }) => html`<div><small>${times ? count(times) : ''}</small>
           <i class=${from <= own && own < to ? 'highlight' : ''} style="--share: ${times / highest}"></i>
           <b>${count(from)}${to > from + 1 && width > 45 * em ? `–${count(to - 1)}` : ''}</b></div>`,
-      )}</div>
+      )}${tailShare > 0 ? bracket : nothing}</div>
       <p class="axis-title">${axis}</p></figure>`;
   };
 }

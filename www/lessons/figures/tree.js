@@ -25,7 +25,7 @@ export function tree({ step, ideal = false, preview = false, missed = false }, {
   return ({ width, height, em }) => {
     const text = words.figures;
     const left = width > MIN_WIDTH_FOR_ROW_NAMES * em ? 4 * em : 0;
-    const { root, sizeOf, spacing } = layOut(data, width - left - 3 * em);
+    const { root, sizeOf, spacing } = layOut(data, width - left - 3.6 * em);
     const footer = (ideal && height < 15 * em ? 0 : 1.6) * em + (missed ? 2 * em : 0);
     const pitch = (height - 1.6 * em - footer) / (root.height + 1);
     const radius = Math.min(0.32 * pitch, 0.45 * spacing, 2.2 * em);
@@ -92,17 +92,18 @@ function disc(node, look, { x, y, radius }, em) {
 }
 
 /**
- * Lines up the nodes that never got the update, in the bottom right corner.
+ * Lines up the nodes that never got the update, at the bottom right, clear of the totals.
  * @param {number[]} nodes
  * @param {import('../types.js').Size} size
  */
 function drawUnreached(nodes, { width, height, em }) {
-  const pitch = Math.min(1.9 * em, width / nodes.length);
+  const right = width > MIN_WIDTH_FOR_ROW_NAMES * em ? width - 3.6 * em : width;
+  const pitch = Math.min(2.3 * em, right / nodes.length);
   const place = (/** @type {number} */ i) => ({
-    x: width - (nodes.length - i - 0.5) * pitch,
-    y: height - 2.5 * em,
+    x: right - (nodes.length - i - 0.5) * pitch,
+    y: height - 2.6 * em,
     radius: 0.44 * pitch,
   });
   return svg`${nodes.map((node, i) => disc(node, 'stale', place(i), em))}
-    <text class="strong end" x=${width} y=${height - 0.35 * em}>${words.figures.unreached(nodes.length)}</text>`;
+    <text class="strong end" x=${right} y=${height - 0.35 * em}>${words.figures.unreached(nodes.length)}</text>`;
 }

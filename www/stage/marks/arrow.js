@@ -34,7 +34,7 @@ export function drawArrow(context, scene, arrow) {
   const { path, variant, opacity = 1, glow = 0 } = arrow;
   const style = ARROWS[variant];
   const length = lengthOf(path);
-  const isSparse = layout.count <= MAX_SPARSE_NODES;
+  const isSparse = layout.count <= MAX_SPARSE_NODES || Boolean(scene.view?.paths);
   const usual = Math.max(letters / 2, Math.min(letters, 0.65 * layout.radius), 0.3 * layout.radius) / MIN_TEXT_PX;
   const scale = Math.min(usual * (isSparse || variant === 'news' ? 1 : 0.7), length / (MIN_LENGTH * style.head));
   const share = Math.max(arrow.share, (MIN_LENGTH * style.head * scale) / length);

@@ -102,6 +102,8 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} Bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# Verbindung', other: '# Verbindungen' }),
   notShown: (/** @type {number} */ total) => `${count(total)} weitere ausgeblendet.`,
+  route: 'Weg des Updates',
+  deadLink: 'Verbindung zu abgestürztem Knoten',
   fullMesh: (/** @type {number} */ node) =>
     `Jeder Knoten erreicht jeden anderen. Gezeichnet sind nur die Verbindungen von Knoten ${node}.`,
   replaced: 'ersetzt',

@@ -102,6 +102,8 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# link', other: '# links' }),
   notShown: (/** @type {number} */ total) => `${count(total)} more not shown.`,
+  route: 'route of the update',
+  deadLink: 'link to a crashed node',
   fullMesh: (/** @type {number} */ node) =>
     `Every node can contact every other. Only the links of node ${node} are drawn.`,
   replaced: 'replaced',

@@ -102,6 +102,8 @@ export default {
   bytes: (/** @type {number} */ total) => `${count(total)} bytes`,
   links: (/** @type {number} */ total) => plural(total, { one: '# enlace', other: '# enlaces' }),
   notShown: (/** @type {number} */ total) => `${count(total)} más sin mostrar.`,
+  route: 'ruta del valor',
+  deadLink: 'enlace a un nodo caído',
   fullMesh: (/** @type {number} */ node) =>
     `Cada nodo puede contactar con todos los demás. Solo se dibujan los enlaces del nodo ${node}.`,
   replaced: 'sustituida',

@@ -6,40 +6,40 @@ export default {
     'Gossip sendet jeder Knoten, der das Update erhält, an zwei zufällige der vier anderen. Betrachte die ersten ' +
     'zwei Runden.',
   steps: {
-    plan: 'Ein geplanter Baum erreicht fünf Knoten mit vier Nachrichten.',
-    guess: 'Gossip hat keinen Plan: Jeder sendet an zwei zufällige andere (Fanout 2).',
+    plan: 'Ein geplanter Baum erreicht alle fünf Knoten in zwei Runden.',
+    guess: 'Hält Gossip mit, wenn jeder an zwei zufällige andere sendet (Fanout 2)?',
     second: [
       'Jeder Knoten sendet an zwei zufällige andere.',
       'In diesem ausgesuchten Lauf folgen die blauen Pfeile dem Plan. Graue sind Duplikate.',
     ],
-    odds: 'Ein Knoten kann 2 von 4 anderen auf 6 Arten wählen. Wenige passen zum Plan.',
-    again: ['Ein anderer Lauf wählt anders.', 'Dieser Lauf bildet einen anderen Baum, der Knoten {left} nie erreicht.'],
+    other: ['Ein anderer Lauf wählt anders.', 'Dieser Lauf bildet einen anderen Baum, ist aber genauso schnell.'],
+    again: ['Ein dritter Lauf wählt wieder anders.', 'Dieser Lauf hat Pech: Niemand wählt Knoten {left}.'],
+    odds: 'Genau der geplante Baum ist selten, doch etwa jeder zweite Lauf ist genauso schnell.',
     large: [
       'Jetzt mit 15 Knoten. Ein geplanter Baum verschwendet keine Nachricht.',
-      'In drei Runden erreicht ein geplanter Baum alle 15 Knoten, dieser Lauf nur {reached}.',
+      'Bei 15 Knoten fällt Gossip zurück: Dieser Lauf erreicht in drei Runden nur {reached}.',
     ],
     end: 'Von diesen {sent} Nachrichten sind {duplicates} Duplikate, und aus einem Duplikat wächst kein Ast.',
   },
-  question: 'Wie oft bildet Gossip genau den geplanten Baum?',
+  question: 'Wie oft erreicht Gossip alle fünf in zwei Runden?',
   options: {
-    five: '1 von 5 Läufen',
-    fifty: '1 von 50 Läufen',
-    fiveHundred: '1 von 500 Läufen',
+    half: 'Etwa 1 von 2 Läufen',
+    tenth: 'Etwa 1 von 10',
+    fiftieth: 'Etwa 1 von 50',
   },
-  result: '1/6 × 2/6 × 2/6 = 1 von {rarity} Läufen',
+  result: 'Etwa 1 von 2 Läufen: {all}',
   why:
-    'Ein bestimmter Baum entsteht selten, doch viele sind ebenso gut. Gossip braucht keinen Plan, sendet aber ' +
-    'Duplikate an schon informierte Knoten.',
+    'Zufall erzeugt Duplikate: Nachrichten an informierte Knoten. Der Plan für 15 Knoten braucht jede ' +
+    'Nachricht, also wirft jedes Duplikat Gossip zurück.',
   takeaway: 'Duplikate sind der Preis für den Verzicht auf Koordination.',
-  table: [
-    ['Knoten', 'Sendet an', 'Passende Wahl'],
-    ['1', '2 und 3', '1 von 6: (2, 3)'],
-    ['2', '4, nicht an 5', '2 von 6: (4, 1), (4, 3)'],
-    ['3', '5, nicht an 4', '2 von 6: (5, 1), (5, 2)'],
-  ],
+  labels: {
+    shares: 'Anteil an {runs} Läufen mit fünf Knoten',
+    exact: 'Genau der geplante Baum',
+    fast: 'Alle fünf in zwei Runden, egal wie',
+  },
   teacher:
-    'Der erste Seed wurde passend zum idealen Baum ausgesucht. Auf beliebigem Weg erreichen zwei Runden in {all} ' +
-    'von {runs} Läufen alle fünf Knoten. Frag, was ein Absturz im idealen Baum anrichtet: Er kappt einen ganzen ' +
-    'Ast.',
+    'Die Seeds wurden so gewählt, dass jeder Ausgang vorkommt. Theoretisch hat genau dieser Baum die Chance ' +
+    '1/6 × 2/6 × 2/6 = 1/54, ein ebenso schneller 19/36. Frag, was ein Absturz im idealen Baum anrichtet: Er kappt ' +
+    'einen ganzen Ast.',
   next: 'Speise ein Update ein und zeichne seinen Baum.',
 };

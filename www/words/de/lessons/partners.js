@@ -6,16 +6,16 @@ export default {
     'stürzen ab. Knoten 1 hat ein Update, und der Gossip hört nie auf.',
   steps: {
     ring: 'In diesem Ring hat jeder Knoten nur zwei Partner.',
-    guess: 'Knoten 1 hat ein Update, doch gleich stürzen Knoten 4 und 10 ab.',
+    guess: 'Knoten 4 und 10 sind abgestürzt, und Knoten 1 hat ein Update.',
     stuck: [
       'Das Update kann nur den Verbindungen folgen.',
       'Zwei Abstürze teilen den Ring, und das Update erreicht nur {reached} Knoten.',
     ],
-    more: [
-      'Dieselben Abstürze, aber jeder Knoten hat jetzt vier Partner.',
-      'Mit je vier Partnern erreicht das Update alle {live} laufenden Knoten.',
+    more: 'Noch einmal mit denselben Abstürzen, aber mit vier Partnern pro Knoten.',
+    end: [
+      'Das Update folgt den Verbindungen.',
+      'Über 3–5 und 11–9 umgeht das Update die Abstürze und erreicht alle {live} laufenden Knoten.',
     ],
-    end: 'Zusätzliche Verbindungen führen um jeden Ausfall herum.',
   },
   question: 'Wie viele laufende Knoten erhalten es?',
   options: {

@@ -13,7 +13,7 @@ export default {
     guess: 'Jeder sendet einen neuen Wert vier Runden lang. Die Partition endet in Runde 20.',
     stop: [
       'Jeder Knoten verbraucht seine vier Nachrichten.',
-      'Der letzte Knoten hört nach Runde {last} auf, lange bevor die Partition endet.',
+      'Nach Runde {last} sendet niemand mehr {sushi}, lange bevor die Partition endet.',
     ],
     heal: [
       'Nachrichten kommen wieder durch.',
@@ -36,15 +36,17 @@ export default {
   },
   result: '{healed} von 8',
   why:
-    'Ein Gerücht läuft nur eine Weile. Beide Seiten hatten vor dem Ende der Partition aufgehört. Anti-Entropie hört ' +
+    'Ein Gerücht läuft nur eine Weile. Knoten 5–8 hatten vor dem Ende der Partition aufgehört. Anti-Entropie hört ' +
     'nie auf.',
   takeaway: 'Partitionen überdauern Gerüchte. Dagegen hilft Anti-Entropie.',
   labels: {
     informed: 'Knoten, die {sushi} sagen',
-    sending: 'Sendende Knoten pro Runde',
+    sending: 'Knoten, die {sushi} senden, pro Runde',
     rounds: 'Runden',
     healed: 'Partition endet',
     repair: 'Anti-Entropie an',
+    rumor: 'nur Gerücht',
+    antiEntropy: 'Anti-Entropie, alle 2 Runden',
     before: 'Vorher',
     after: 'Nach einem Austausch',
   },

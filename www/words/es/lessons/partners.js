@@ -6,16 +6,16 @@ export default {
     'caen. El nodo 1 tiene un valor nuevo, y el gossip nunca se detiene.',
   steps: {
     ring: 'En este anillo, cada nodo solo habla con dos vecinos.',
-    guess: 'El nodo 1 tiene un valor nuevo, pero los nodos 4 y 10 están a punto de caerse.',
+    guess: 'Los nodos 4 y 10 se han caído, y el nodo 1 tiene un valor nuevo.',
     stuck: [
       'El valor solo puede viajar por los enlaces.',
       'Dos caídas parten el anillo, y el valor solo llega a {reached} nodos.',
     ],
-    more: [
-      'Las mismas caídas, pero ahora cada nodo tiene cuatro vecinos.',
-      'Con cuatro vecinos, el valor llega a los {live} nodos vivos.',
+    more: 'Repetimos con las mismas caídas, pero con cuatro vecinos por nodo.',
+    end: [
+      'El valor viaja por los enlaces.',
+      'Los enlaces 3–5 y 11–9 rodean las caídas, y el valor llega a los {live} nodos vivos.',
     ],
-    end: 'Los enlaces adicionales permiten rodear cada fallo.',
   },
   question: '¿Cuántos nodos vivos lo recibirán?',
   options: {

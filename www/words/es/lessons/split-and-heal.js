@@ -13,7 +13,7 @@ export default {
     guess: 'Cada nodo reenvía un valor nuevo cuatro rondas. La partición acaba en la ronda 20.',
     stop: [
       'Cada nodo agota sus cuatro envíos.',
-      'El último nodo para tras la ronda {last}, mucho antes de que acabe la partición.',
+      'Nadie envía {sushi} tras la ronda {last}, mucho antes de que acabe la partición.',
     ],
     heal: [
       'Los mensajes vuelven a pasar.',
@@ -36,15 +36,17 @@ export default {
   },
   result: '{healed} de 8',
   why:
-    'Un rumor solo circula un tiempo. Ambos lados pararon antes de acabar la partición. La antientropía nunca se ' +
+    'Un rumor solo circula un tiempo. Los nodos 5–8 pararon antes de acabar la partición. La antientropía nunca se ' +
     'detiene.',
   takeaway: 'Una partición puede durar más que un rumor: usa antientropía.',
   labels: {
     informed: 'Nodos que dicen {sushi}',
-    sending: 'Nodos que envían en cada ronda',
+    sending: 'Nodos que envían {sushi} en cada ronda',
     rounds: 'Rondas',
     healed: 'fin de la partición',
     repair: 'antientropía',
+    rumor: 'solo el rumor',
+    antiEntropy: 'antientropía, cada 2 rondas',
     before: 'Antes',
     after: 'Tras un intercambio',
   },

@@ -1,0 +1,27 @@
+/** Shows, on a network's links, the route that the latest update took. */
+import { words } from '../words/words.js';
+
+/** @import { Edge, Graph } from './reports.js' */
+
+/**
+ * Turns each link that first brought a node the update into an arrow. Links to crashed nodes become dotted.
+ * @param {Graph} graph
+ * @param {ArrayLike<number>} parents Who first told each node, or 0.
+ * @returns {Graph}
+ */
+export function withRoute(graph, parents) {
+  const told = (/** @type {string} */ from, /** @type {string} */ to) => parents[Number(to) - 1] === Number(from);
+  /** @type {(edge: Edge) => Edge} */
+  const mark = (edge) => {
+    const { from, to, style } = edge;
+    if (style === 'broken') return { ...edge, style: 'dotted' };
+    if (told(to, from)) return { ...edge, from: to, to: from, directed: true };
+    return { ...edge, directed: told(from, to) };
+  };
+  const edges = graph.edges.map(mark).sort((a, b) => Number(a.directed) - Number(b.directed));
+  /** @type {Graph['legend']} */
+  const legend = [];
+  if (edges.some(({ directed }) => directed)) legend.push({ style: 'solid', label: words.views.route });
+  if (edges.some(({ style }) => style === 'dotted')) legend.push({ style: 'dotted', label: words.views.deadLink });
+  return { ...graph, name: 'route', edges, legend };
+}
