@@ -49,7 +49,7 @@ export function deriveCounters(merged, parents) {
  */
 export function drawClockComparison(pair, width, height) {
   const { owners, covers, no } = words.code.siblings;
-  const size = 28;
+  const [size, gap] = height < 380 ? [22, 12] : [28, 34];
   let y = 0;
   const body = pair.map((vertex, side) => {
     const rows = vertex.card?.rows.map((row) => ({ ...neutralRow(row), label: '' })) ?? [];
@@ -58,9 +58,9 @@ export function drawClockComparison(pair, width, height) {
     const test = `${covers(owners[side], owners[1 - side])} ${no(behind?.text ?? '')}`;
     const verdict = paragraph(2, card.height + 10, test, width - 4, { size: size - 2, weight: 650 });
     const top = y;
-    y += card.height + verdict.height + 44;
+    y += card.height + verdict.height + 10 + gap;
     const name = label(2, card.height / 2, owners[side], { size, weight: 650, color: COLOR.soft });
     return translate(0, top, [name, translate(120, 2, card.body), verdict.body]);
   });
-  return { body: translate(0, Math.max(0, height - y + 30) / 2, body), height: y - 30 };
+  return { body: translate(0, Math.max(0, height - y + gap) / 2, body), height: y - gap };
 }

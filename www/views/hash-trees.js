@@ -56,7 +56,7 @@ function bucketSize(vertices) {
 function drawBucket({ card }, { x, y }, width, height) {
   const entries = card?.rows.map(({ items, status }, i) => {
     const style = status === 'new' ? { weight: 700, color: COLOR.current } : {};
-    const text = truncate(itemText(items[0]), width - 2);
+    const text = truncate(itemText(items[0]), width + 5);
     return label(x, y + 4 + (i + 0.5) * ENTRY_HEIGHT, text, { ...style, anchor: 'middle' });
   });
   const box = { x: x - width / 2, y: y - 10, width, height: height + 10 };

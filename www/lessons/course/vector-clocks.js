@@ -24,7 +24,7 @@ export default {
       guess: 'The two carts now have different items and different clocks.',
       heal: 'The partition heals. Each clock is ahead in one counter, so neither cart is newer.',
       siblings: 'The rule on node 4: neither clock is ≥ the other in every counter, so it keeps both.',
-      merge: 'The app on node 2 merges the carts. The clock takes each maximum, plus 1 for this write.',
+      merge: 'Node 2’s app merges the carts: each counter’s maximum, plus 1 for this write.',
       end: 'The merged clock is ≥ both siblings in every counter, so it replaces them.',
     },
     question: 'Which cart is kept when the partition heals?',
