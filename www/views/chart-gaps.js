@@ -131,7 +131,7 @@ function drawOdds(plot, mean, note, { title, width, height }) {
   const head = heading(title, width);
   const isNarrow = width < NARROW;
   const y = { ...plot.y, max: 1.25 * limit, ticks: [0, ...ODDS_LEVELS] };
-  const box = { x: 0, y: head.height, width, height: height - head.height };
+  const box = { x: 0, y: head.height, width, height: (height - head.height) * (isNarrow ? 0.65 : 1) };
   const { body, scales, bottom } = drawPlot({ ...plot, y }, box);
   const levels = [...ODDS_LEVELS, limit].filter((phi) => phi <= Number(plot.lines[0].y.at(-1)));
   const texts = levels.map((phi) =>

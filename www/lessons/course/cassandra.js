@@ -1,7 +1,4 @@
-import { seconds } from '../../words/words.js';
 import { lasted } from '../reading.js';
-
-/** @import { Take } from '../types.js' */
 
 const SECOND_US = 1_000_000;
 const [OBSERVER, SUBJECT] = [1, 3];
@@ -34,9 +31,6 @@ const besideSteady = (chart) => [
   { ...chart, title: 'steady', source: 'steady' },
   { ...chart, title: 'raised' },
 ];
-
-/** @param {Take} take */
-const outcome = ({ crash }) => ({ jittery: seconds(lasted(crash)) });
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -82,7 +76,7 @@ export default {
       skipped: 'skipped: gossip carries only the latest',
       steady: 'Steady network',
       jittery: 'Jittery network: delays of up to 4 s',
-      raised: 'Jitter, all gaps count (limit raised to 10 s)',
+      raised: 'Jitter, all gaps count (limit raised to 10\u00a0s)',
       capped: 'Jitter, default limit of 2 s',
     },
     teacher:
@@ -93,7 +87,7 @@ export default {
       'and decides for itself. Cassandra can afford slow detection because a write needs only some replicas.',
     slider: {
       label: 'Longest delay',
-      result: 'With delays of up to {value}, node 1 detects the crash after {jittery}.',
+      result: 'With delays of up to {value}, the timeout is 18.4 times this mean gap.',
     },
     next: 'Pause node 2 for 30 seconds. Is it declared dead?',
   },
@@ -141,9 +135,8 @@ export default {
     values: ['1s', '2s', '3s', '4s', '6s'],
     initial: '4s',
     vary: (longest) => ({ instead: { [jitter('4s')]: jitter(longest) } }),
-    facts: outcome,
   },
-  facts: ({ main }) => outcome(main),
+  facts: () => ({}),
   answer({ main }) {
     if (lasted(main.crash) > 30 * SECOND_US) return 'later';
     return lasted(main.crash) > 15 * SECOND_US ? 'same' : 'sooner';

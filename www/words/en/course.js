@@ -117,8 +117,8 @@ export default {
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} of ${count(all)} shards have a master`,
     medians: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,
-    detectionTime: 'Time until all detect\u00a0the\u00a0crashes',
-    falsePositives: (/** @type {number} */ nodes) => `False positives (of\u00a0${count(nodes)}\u00a0nodes)`,
+    detectionTime: 'Time until every node knows',
+    falsePositives: (/** @type {number} */ nodes) => `False positives (of\u00a0${count(nodes)} nodes)`,
     thisRun: (/** @type {number} */ value) => `This run: ${count(value)}`,
   },
 };

@@ -23,7 +23,7 @@ export default {
     limit: 'Standardmäßig ignoriert Cassandra Abstände über 2 s und passt sich so viel Jitter kaum an.',
     end: 'Der Timeout beträgt 18,4 mittlere Abstände, wie lang sie auch sind.',
   },
-  question: 'Wann fällt ein Absturz bei Jitter auf, wenn alle Abstände zählen?',
+  question: 'Wenn alle zählen: Wann fällt der Absturz auf?',
   options: {
     sooner: 'Unter 15 s',
     same: '15 bis 30 s',
@@ -55,7 +55,7 @@ export default {
     'weil ein Schreibzugriff nur einen Teil der Replikate braucht.',
   slider: {
     label: 'Längste Laufzeit',
-    result: 'Bei Laufzeiten bis {value} erkennt Knoten 1 den Absturz nach {jittery}.',
+    result: 'Bei Laufzeiten bis {value} beträgt der Timeout das 18,4-Fache dieses Mittels.',
   },
   next: 'Pausiere Knoten 2 für 30 Sekunden. Wird er für tot erklärt?',
 };

@@ -23,7 +23,7 @@ export default {
     limit: 'Por defecto, Cassandra ignora intervalos de más de 2 s y apenas se adapta a tanto jitter.',
     end: 'El plazo es de 18,4 intervalos medios, duren lo que duren.',
   },
-  question: 'Con jitter, si cuentan todos, ¿cuándo se detecta una caída?',
+  question: 'Si cuentan todos, ¿cuándo se detecta la caída?',
   options: {
     sooner: 'Menos de 15 s',
     same: 'De 15 a 30 s',
@@ -55,7 +55,7 @@ export default {
     'escritura solo necesita algunas réplicas.',
   slider: {
     label: 'Retardo máximo',
-    result: 'Con retardos de hasta {value}, el nodo 1 detecta la caída tras {jittery}.',
+    result: 'Con retardos de hasta {value}, el plazo es 18,4 veces esta media.',
   },
   next: 'Pausa el nodo 2 durante 30 segundos. ¿Lo declaran muerto?',
 };
