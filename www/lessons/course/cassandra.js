@@ -1,4 +1,7 @@
+import { seconds } from '../../words/words.js';
 import { lasted } from '../reading.js';
+
+/** @import { Take } from '../types.js' */
 
 const SECOND_US = 1_000_000;
 const [OBSERVER, SUBJECT] = [1, 3];
@@ -31,6 +34,9 @@ const besideSteady = (chart) => [
   { ...chart, title: 'steady', source: 'steady' },
   { ...chart, title: 'raised' },
 ];
+
+/** @param {Take} take */
+const outcome = ({ crash }) => ({ jittery: seconds(lasted(crash)) });
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -87,7 +93,7 @@ export default {
       'and decides for itself. Cassandra can afford slow detection because a write needs only some replicas.',
     slider: {
       label: 'Longest delay',
-      result: 'With delays of up to {value}, the timeout is 18.4 times this mean gap.',
+      result: 'Delays up to {value}: dead {jittery} after the crash. The chart counts from the last heartbeat.',
     },
     next: 'Pause node 2 for 30 seconds. Is it declared dead?',
   },
@@ -135,8 +141,9 @@ export default {
     values: ['1s', '2s', '3s', '4s', '6s'],
     initial: '4s',
     vary: (longest) => ({ instead: { [jitter('4s')]: jitter(longest) } }),
+    facts: outcome,
   },
-  facts: () => ({}),
+  facts: ({ main }) => outcome(main),
   answer({ main }) {
     if (lasted(main.crash) > 30 * SECOND_US) return 'later';
     return lasted(main.crash) > 15 * SECOND_US ? 'same' : 'sooner';

@@ -48,12 +48,6 @@ export default {
     },
   },
   confirmation: (/** @type {number} */ nth) => `Bestätigung ${nth}`,
-  overtaking: {
-    sent: 'Heartbeat gesendet (1 ist der älteste)',
-    arrived: (/** @type {number} */ node) => `Ankunft bei Knoten ${node}`,
-    counted: 'bisher neuester: zählt',
-    ignored: 'überholt: ignoriert',
-  },
   gaps: {
     title: (/** @type {number} */ total) =>
       plural(total, { one: '# Heartbeat-Abstand', other: '# Heartbeat-Abstände' }),

@@ -48,12 +48,6 @@ export default {
     },
   },
   confirmation: (/** @type {number} */ nth) => `confirmation ${nth}`,
-  overtaking: {
-    sent: 'Heartbeat sent (1 is the oldest)',
-    arrived: (/** @type {number} */ node) => `Arrival at node ${node}`,
-    counted: 'newest so far: counted',
-    ignored: 'overtaken: ignored',
-  },
   gaps: {
     title: (/** @type {number} */ total) =>
       plural(total, { one: '# gap between heartbeats', other: '# gaps between heartbeats' }),

@@ -48,12 +48,6 @@ export default {
     },
   },
   confirmation: (/** @type {number} */ nth) => `confirmación ${nth}`,
-  overtaking: {
-    sent: 'Latido enviado (1 es el más antiguo)',
-    arrived: (/** @type {number} */ node) => `Llegada al nodo ${node}`,
-    counted: 'el más nuevo: cuenta',
-    ignored: 'rezagado: se ignora',
-  },
   gaps: {
     title: (/** @type {number} */ total) =>
       plural(total, { one: '# intervalo entre latidos', other: '# intervalos entre latidos' }),

@@ -55,7 +55,7 @@ export default {
     'weil ein Schreibzugriff nur einen Teil der Replikate braucht.',
   slider: {
     label: 'Längste Laufzeit',
-    result: 'Bei Laufzeiten bis {value} beträgt der Timeout das 18,4-Fache dieses Mittels.',
+    result: 'Bis {value} Laufzeit: tot {jittery} nach dem Absturz. Die Kurve beginnt beim letzten Heartbeat.',
   },
   next: 'Pausiere Knoten 2 für 30 Sekunden. Wird er für tot erklärt?',
 };

@@ -55,7 +55,7 @@ export default {
     'escritura solo necesita algunas réplicas.',
   slider: {
     label: 'Retardo máximo',
-    result: 'Con retardos de hasta {value}, el plazo es 18,4 veces esta media.',
+    result: 'Retardos de hasta {value}: muerto {jittery} tras la caída. La curva parte del último latido.',
   },
   next: 'Pausa el nodo 2 durante 30 segundos. ¿Lo declaran muerto?',
 };
