@@ -14,7 +14,8 @@ const haveSameEnds = (a, b) => [a.from, a.to].every((end) => end === b.from || e
 
 /**
  * Replaces each link by the latest message that arrived over it after `since`. A message that first told a node the
- * update keeps its arrow in the tree. The legend goes, because it describes links.
+ * update keeps its arrow in the tree. The same message in both directions gets two arrows and one label. The legend
+ * goes, because it describes links.
  * @param {Graph} graph
  * @param {import('./types.js').Source} source
  * @param {Record<string, string>} labels By the name of a kind of message. Other kinds are left out.
@@ -27,13 +28,17 @@ export async function withMessages(graph, source, labels, since = 0) {
   const window = { nodes: [], since: Math.max(0, since - shown.interval), capacity: MAX_EVENTS };
   const events = await loadEvents(source, window);
   let { edges } = graph;
+  /** @type {Map<string, Edge>} */
+  const sent = new Map();
   for (const { kind, node, peer, message } of events) {
     if (kind !== 'send' || message?.delivery !== 'delivered' || message.due <= since) continue;
     const label = labels[run.protocol?.messages[message.kind].name ?? ''];
     if (!label || (message.carries && shown.heard_at[peer - 1] === message.due)) continue;
     /** @type {Edge} */
     const arrow = { from: String(node), to: String(peer), style: 'message', directed: true, label, minor: false };
-    edges = [...edges.filter((edge) => !haveSameEnds(edge, arrow)), arrow];
+    const back = sent.get(`${peer} ${node} ${label}`);
+    sent.set(`${node} ${peer} ${label}`, arrow);
+    edges = [...edges.filter((edge) => !haveSameEnds(edge, arrow)), arrow, ...(back ? [{ ...back, label: '' }] : [])];
   }
   return { ...graph, edges, legend: [] };
 }

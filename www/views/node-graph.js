@@ -89,7 +89,7 @@ export function drawNodeGraph(graph, layout) {
   const isRoute = graph.name === 'route';
   const dense = edges.length > DENSE;
   const thinning = Math.max(0.15, Math.min(1, radius / 30, 24 / edges.length));
-  /** @type {{ ends: Point[], middle: Point, points: Point[], text: string }[]} */
+  /** @type {{ ends: Point[], via: Point, middle: Point, points: Point[], text: string }[]} */
   const routed = [];
   const lines = edges.map((edge) => {
     const [from, to] = [centers.get(edge.from), centers.get(edge.to)];
@@ -97,7 +97,10 @@ export function drawNodeGraph(graph, layout) {
     const text = translated(edge.label);
     let via = toward(from, to, distance(from, to) / 2);
     const isBranch = branchEnds.some((ends) => ends.includes(from) && ends.includes(to));
-    if (text || !(dense || isBranch)) {
+    // An unlabeled message back along a drawn one shares its path, which gives one line with two heads.
+    const forth = edge.style === 'message' && !text && routed.find(({ ends }) => ends[0] === to && ends[1] === from);
+    if (forth) via = forth.via;
+    else if (text || !(dense || isBranch)) {
       const branches = branchEnds
         .filter((ends) => !ends.includes(from) && !ends.includes(to))
         .map(([a, b]) => toward(a, b, distance(a, b) / 2));
@@ -109,21 +112,31 @@ export function drawNodeGraph(graph, layout) {
         labeled: text !== '',
         roomy: isRoute,
       });
-      routed.push({ ends: [from, to], middle: found.middle, points: found.points, text });
+      routed.push({ ends: [from, to], ...found, text });
       via = found.via;
     }
     // A link of the network carries nothing, so it is gray and its head is open.
     const isLink = edge.style === 'solid' && (isRoute ? !edge.directed : graph.name === 'neighbors');
     const style = isLink ? { color: COLOR.edge, width: isRoute ? 2.5 : 4 } : EDGE_STYLE[edge.style];
     const head = edge.directed && edge.style !== 'broken' && (isLink ? 'open' : true);
-    const [start, end] = [toward(from, via, radius), toward(to, via, radius + (head ? 3 : 0))];
+    const [start, end] = [
+      toward(from, via, radius + (edge.style === 'message' ? 12 : 0)),
+      toward(to, via, radius + (head ? 3 : 0)),
+    ];
     return svg`<g data-edge="${edge.from} ${edge.to}" data-style=${edge.style}>
       ${edge.style === 'lit' ? glow(arrow(start, end, { color: GLOW_STYLE.fill, width: 22, via, head: false })) : nothing}
       ${arrow(start, end, { ...style, width: style.width * thinning, via, head })}</g>`;
   });
+  /** In a tree, a label moves along its line, away from a crossing. @param {(typeof routed)[number]} line */
+  const labelPlace = ({ middle, points }) => {
+    const others = routed.flatMap((one) => (one.points === points ? [] : one.points));
+    const isClear = (/** @type {Point} */ at) =>
+      others.every(({ x, y }) => Math.abs(x - at.x) > 110 || Math.abs(y - at.y) > 40);
+    return (graph.layout === 'tree' && [middle, points[5], points[9]].find((at) => at && isClear(at))) || middle;
+  };
   return [
     lines,
     graph.vertices.map((vertex) => disc(centers.get(vertex.id) ?? { x: 0, y: 0 }, radius, vertex)),
-    routed.filter(({ text }) => text).map(({ middle, text }) => pill(middle, text, COLOR.edge)),
+    routed.filter(({ text }) => text).map((one) => pill(labelPlace(one), one.text, COLOR.edge)),
   ];
 }

@@ -7,6 +7,9 @@ const [CRASHED, GRAFTER] = [3, 6];
 /** @param {string} [since] */
 const tree = (since) => ({ kind: 'topology', graph: 'broadcast', title: '', since });
 
+/** @param {string} since */
+const announcements = (since) => ({ ...tree(since), messageLabels: { 'i-have': 'announce' } });
+
 /** @param {import('../types.js').Moment} moment */
 const deliveries = ({ frame }) => frame.times_heard.reduce((sum, times) => sum + times, 0);
 
@@ -24,17 +27,18 @@ export default {
       'lazy link to node 1. Node 3 crashes.',
     steps: {
       first: [
-        'Node 1 sends an update along one-way links.',
-        'Riak forwards an update along one-way links: {second} copies are new, {duplicates} are duplicates.',
+        'Node 1 sends an update to its peers.',
+        'Each node forwards a new update to a few peers: {second} copies are new, {duplicates} are duplicates.',
       ],
-      prune: 'A duplicate is answered with PRUNE: “Let’s send each other only update IDs.”',
+      prune: 'A duplicate triggers PRUNE: from now on, both ends send each other only update IDs.',
       second: [
         'Node 1 sends a second update.',
-        'The pruned links are now lazy. The rest form a tree, so the next update takes {second} copies.',
+        'Pruned links are lazy. The rest form a tree: the next update needs only {second} copies.',
       ],
+      ids: 'On a timer, both ends of every lazy link announce the new update’s ID: IHAVE.',
       guess: 'Node 3 has crashed, and node 1 has a new update.',
       stall: 'The update travels down the tree, but node 6 is cut off.',
-      announce: 'Up to a second later, node 1 sends the update’s ID over the lazy link: IHAVE.',
+      announce: 'Node 1’s timer fires as usual, and its IHAVE reaches node 6.',
       rule: 'Node 6 lacks that update, so it asks for it with a GRAFT.',
       graft: [
         'Node 1 receives the GRAFT and sends the update.',
@@ -54,6 +58,7 @@ export default {
     takeaway: 'A tree makes broadcast cheap. Lazy links repair the tree.',
     labels: {
       duplicate: 'duplicate',
+      announce: '1 s timer: IHAVE',
       prune: 'PRUNE',
       graft: 'GRAFT',
     },
@@ -76,10 +81,11 @@ export default {
       show: [{ ...tree(), messageLabels: { broadcast: 'duplicate' } }],
     },
     { name: 'prune', until: '50 ms', duration: 1, show: [{ ...tree('prune'), messageLabels: { prune: 'prune' } }] },
-    { name: 'second', does: ['inject 1 {sushi}'], until: '2 s', duration: 4 },
+    { name: 'second', does: ['inject 1 {sushi}'], until: '150 ms', duration: 3 },
+    { name: 'ids', until: '1850 ms', duration: 3, show: [announcements('ids')] },
     { name: 'guess', does: [`kill ${CRASHED}`, 'inject 1 {pizza}'], asks: ['same', 'late', 'never'] },
     { name: 'stall', until: '200 ms', duration: 3 },
-    { name: 'announce', until: { message: 'i-have', to: GRAFTER }, duration: 2, show: [tree('announce')] },
+    { name: 'announce', until: { message: 'i-have', to: GRAFTER }, duration: 2, show: [announcements('announce')] },
     {
       name: 'rule',
       until: '20 ms',
@@ -94,13 +100,14 @@ export default {
     duplicates: count(first.frame.redundant),
   }),
   answer: ({ main: { stall, graft } }) => (unaware(stall) === 0 ? 'same' : allLivingKnow(graft) ? 'late' : 'never'),
-  holds: ({ main: { first, second, stall, graft } }) =>
-    [first, second, graft].every(allLivingKnow) &&
+  holds: ({ main: { first, ids, stall, graft } }) =>
+    [first, ids, graft].every(allLivingKnow) &&
     first.frame.redundant > 0 &&
     !graft.frame.heard_at.some((at) => at > stall.from + 4e6),
   odds: {
-    exact: { share: 0.945, runs: 400, happens: ({ main: { second } }) => deliveries(second) === NODES - 1 },
+    exact: { share: 0.945, runs: 400, happens: ({ main: { ids } }) => deliveries(ids) === NODES - 1 },
   },
-  picked: ({ main: { second, announce, graft } }) =>
+  picked: ({ main: { second, ids, announce, graft } }) =>
+    allLivingKnow(second) && deliveries(ids) === NODES - 1 &&
     deliveries(second) === NODES - 1 && unaware(announce) === 1 && parentOf(graft, GRAFTER) === 1,
 };

@@ -7,17 +7,18 @@ export default {
     'über ihm verbunden und lazy mit Knoten 1. Knoten 3 stürzt ab.',
   steps: {
     first: [
-      'Knoten 1 sendet ein Update über gerichtete Verbindungen.',
-      'Riak leitet ein Update über gerichtete Verbindungen: {second} Kopien sind neu, {duplicates} Duplikate.',
+      'Knoten 1 sendet ein Update an seine Partner.',
+      'Jeder leitet ein neues Update an einige Partner weiter: {second} Kopien sind neu, {duplicates} Duplikate.',
     ],
-    prune: 'Auf ein Duplikat folgt PRUNE: „Senden wir einander nur noch Update-IDs.“',
+    prune: 'Auf ein Duplikat folgt PRUNE: Beide Enden senden einander nur noch Update-IDs.',
     second: [
       'Knoten 1 sendet ein zweites Update.',
       'Diese Verbindungen sind nun lazy. Der Rest ist ein Baum: Das nächste Update kostet {second} Kopien.',
     ],
+    ids: 'Per Timer melden beide Enden jeder Lazy-Verbindung die ID des neuen Updates: IHAVE.',
     guess: 'Knoten 3 ist abgestürzt, und Knoten 1 hat ein neues Update.',
     stall: 'Das Update läuft den Baum hinab, aber Knoten 6 ist abgeschnitten.',
-    announce: 'Bis zu eine Sekunde später sendet Knoten 1 die ID über die Lazy-Verbindung: IHAVE.',
+    announce: 'Der Timer von Knoten 1 läuft wie immer ab, und sein IHAVE erreicht Knoten 6.',
     rule: 'Knoten 6 fehlt dieses Update, also fordert er es mit GRAFT an.',
     graft: [
       'Knoten 1 erhält das GRAFT und sendet das Update.',
@@ -37,6 +38,7 @@ export default {
   takeaway: 'Ein Baum macht Broadcasts günstig. Lazy-Verbindungen reparieren ihn.',
   labels: {
     duplicate: 'Duplikat',
+    announce: '1-s-Timer: IHAVE',
     prune: 'PRUNE',
     graft: 'GRAFT',
   },

@@ -7,17 +7,18 @@ export default {
     'con su padre, el nodo 3, y uno diferido con el nodo 1. Cae el nodo 3.',
   steps: {
     first: [
-      'El nodo 1 envía un valor por enlaces de un solo sentido.',
-      'Riak reenvía un valor por enlaces de un solo sentido: {second} copias nuevas y {duplicates} duplicados.',
+      'El nodo 1 envía un valor a sus pares.',
+      'Cada nodo reenvía un valor nuevo a unos pocos pares: {second} copias nuevas y {duplicates} duplicados.',
     ],
-    prune: 'A un duplicado se responde PRUNE: «Enviémonos solo los ID de las novedades».',
+    prune: 'Un duplicado provoca PRUNE: desde ahora, ambos extremos solo se envían los ID.',
     second: [
       'El nodo 1 envía una segunda actualización.',
       'Los enlaces podados ya son diferidos. El resto forma un árbol: ahora bastan {second} copias.',
     ],
+    ids: 'Con un temporizador, ambos extremos de cada enlace diferido anuncian el ID: IHAVE.',
     guess: 'El nodo 3 ha caído, y el nodo 1 tiene otra actualización.',
     stall: 'La actualización baja por el árbol, pero el nodo 6 queda aislado.',
-    announce: 'Hasta un segundo después, el nodo 1 envía el ID por el enlace diferido: IHAVE.',
+    announce: 'El temporizador del nodo 1 salta como siempre, y su IHAVE llega al nodo 6.',
     rule: 'Al nodo 6 le falta esa actualización, así que la pide con un GRAFT.',
     graft: [
       'El nodo 1 recibe el GRAFT y envía la actualización.',
@@ -37,6 +38,7 @@ export default {
   takeaway: 'Un árbol abarata la difusión. Los enlaces diferidos lo reparan.',
   labels: {
     duplicate: 'duplicado',
+    announce: 'cada 1 s: IHAVE',
     prune: 'PRUNE',
     graft: 'GRAFT',
   },
