@@ -7,7 +7,7 @@ import { phone } from './tools/real/node.js';
 
 /**
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'forecast' | 'cells' | 'trials' | 'summaries' | 'expected' | 'epidemic' | 'coverage' | 'rehearse' | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
+ * @returns {Pick<WorkerApi, 'forecast' | 'cells' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
  */
 export const answersOf = (glue) => ({
   forecast: (setup) => glue().forecast(setup),
@@ -15,7 +15,6 @@ export const answersOf = (glue) => ({
   trials: (setup, until, first, count) => glue().trials(setup, until, first, count),
   summaries: (columns) => columns.map((values) => glue().summary(values)),
   expected: (setup, until, metric) => glue().expected(setup, until, metric),
-  epidemic: (setup) => glue().epidemic(setup),
   coverage: (setup) => coverage(glue().Workshop, setup),
   rehearse: (script) => rehearse(glue(), script),
   challenges: () => glue().challenges(),

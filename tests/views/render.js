@@ -20,7 +20,7 @@ export function play(scenario, seconds) {
   return { engine, run, client: { ask } };
 }
 
-function markupOf(value) {
+export function markupOf(value) {
   if (Array.isArray(value)) return value.map(markupOf).join('');
   if (!value?.strings) return typeof value === 'symbol' ? '' : String(value).replaceAll('<', '&lt;');
   const parts = value.values.map((part, i) =>

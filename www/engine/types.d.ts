@@ -362,6 +362,8 @@ export interface Shards {
 
 /** Columns of equal length, one row per sample. */
 export interface Series {
+  /** Messages sent so far. */
+  sent: Float64Array;
   /** Seconds. */
   at: Float64Array;
   /** Which update was the latest. */
@@ -746,7 +748,6 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   /** One for each list of values. */
   summaries(columns: Float64Array[]): (Summary | null)[];
   expected(setup: Setup, until: string, metric: string): Expected;
-  epidemic(setup: Setup): Epidemic;
   /** A run apart from that on screen, look by look until it has spread. */
   coverage(setup: Setup): import('../tools/lab/types.js').Coverage;
   create(setup: Setup): Snapshot;

@@ -97,14 +97,14 @@ export interface FigureSpecs {
   bars: { of: string };
   /** The spread that ends with `step`. Several casts are named by `words.labels`. */
   columns: { step: string; casts?: string[] };
-  /** `model` adds the SIR model's curves, under its equations for `stop coin` and `k 1`. `title` names a label. */
-  epidemic: { model?: boolean; title?: string };
+  /** `model` adds the SIR model's curves, under its equations for `clock rounds`, `stop coin` and `k 1`. */
+  epidemic: { model?: boolean };
   /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
   failure: { step: string; column: number };
   /** `tail` brackets the bars from the value `from` on. Its `label` is a key of `words.labels`. */
   histogram: { tail?: { from: number; label: string } };
-  /** The peak during `step`. `hub` is the node in the middle, if it is always the same. */
-  load: { step: string; cast: string; hub?: number };
+  /** The peak during `step`. `hub` is the server, in the middle. */
+  load: { step: string; cast: string; hub: number };
   /** Who has the update after `step`, who told them, and who crashed. `hub` is in the middle. `title` names a label. */
   reach: { step: string; cast: string; title: string; hub?: number };
   /**

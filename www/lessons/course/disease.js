@@ -1,11 +1,12 @@
 import { count, decimal, percent } from '../../words/words.js';
+import { predict } from '../figures/epidemic-data.js';
 import { roundsOf, unaware } from '../reading.js';
 
 const NODES = 1000;
 /** The stop rule's k: after a useless contact a spreader stops with chance 1/k. */
 const K = 1;
-/** The root below 1 of s = e^(-(k+1)(1-s)), by repeated insertion. */
-const left = Array.from({ length: 200 }).reduce((/** @type {number} */ s) => Math.exp(-(K + 1) * (1 - s)), 0);
+/** The share of nodes that the model expects to be missed. */
+const left = predict(NODES, 60)[60][0] / NODES;
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -26,11 +27,11 @@ export default {
       ],
       close: [
         'Now watch a cluster of only 6 nodes.',
-        'Six nodes in lockstep: each stops once it sends a duplicate. Node {missed} is never picked.',
+        'With 6 nodes: each stops once it sends a duplicate. Node {missed} is never picked.',
       ],
-      states: 'Back to 1,000 nodes: as in an epidemic, each is susceptible, infective or removed.',
-      model: 'An epidemic model (dashed) matches the curves, including the {theory} missed.',
-      end: 'The infective nodes run out while {share} of all nodes are still susceptible.',
+      states: 'As in an epidemic, each of the 1,000 nodes is susceptible, infective or removed.',
+      model: 'Applied round by round, two equations predict the curves (dashed).',
+      end: 'The infective nodes run out while {missing} nodes ({share}) are still susceptible.',
     },
     question: 'What share of the nodes gets the update?',
     options: {
@@ -44,29 +45,28 @@ export default {
       'The fewer nodes are susceptible, the more messages are duplicates. Soon nodes stop faster than new ones ' +
       'start, and the rumor dies out.',
     takeaway: 'If nodes stop early, a rumor dies out before it reaches everyone.',
-    labels: { timing: 'No lockstep here: each node sends at random times, on average once per interval' },
     teacher:
       'In the SIR model, nodes are susceptible (uninformed), infective (spreading), or removed (stopped). See ' +
-      'Kermack and McKendrick 1927 and, for rumors, Demers et al. 1987, section 1.4. The share missed solves ' +
-      's = e^(−(k+1)(1−s)): 20% for k = 1, 6% for k = 2, and 2% for k = 3. The equations are deterministic, ' +
-      'while a run takes off early or late, so the curves are aligned at 30% of their final height. This run ' +
-      'lasted {rounds} rounds.',
+      'Kermack and McKendrick 1927 and, for rumors, Demers et al. 1987, section 1.4. In continuous time, ' +
+      'ds/dt = −s·i and dr/dt = (1 − s)·i/k, and the share missed solves s = e^(−(k+1)(1−s)): 20% for k = 1 and 6% ' +
+      'for k = 2. Rounds miss slightly fewer, because two senders that reach an uninformed node in the same round ' +
+      'both continue. This run lasted {rounds} rounds.',
     slider: {
       label: 'Stop chance per duplicate: 1 in',
       result: 'With a 1 in {value} chance of stopping, the rumor misses {missing} of {nodes} nodes.',
     },
     next: 'Raise the fanout. How many nodes are still missed?',
   },
-  scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 1; set mode push; set clock poisson; set latency 1ms; set stop coin; set k ${K}`,
+  scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 10; set mode push; set clock rounds; set stop coin; set k ${K}`,
   steps: [
     { name: 'guess', does: ['inject 1 {pizza}'], asks: ['all', 'nearly', 'most', 'half'], show: ['stage', { kind: 'code', node: 1, dimmed: false }] },
     { name: 'quiet', on: 'main', until: 'quiet', reveals: true },
     { name: 'close', on: 'small', until: 'quiet', duration: 5, show: [{ figure: 'rounds', step: 'close', stops: true }] },
-    { name: 'states', show: [{ figure: 'epidemic', title: 'timing' }] },
+    { name: 'states', show: [{ figure: 'epidemic' }] },
     { name: 'model', show: [{ figure: 'epidemic', model: true }] },
     { name: 'end', show: [{ figure: 'epidemic' }] },
   ],
-  casts: { small: { nodes: 6, dice: 4, knobs: { clock: 'rounds' } } },
+  casts: { small: { nodes: 6, dice: 4 } },
   slider: { setting: 'k', values: ['1', '2', '3', '4', '5'], initial: String(K) },
   facts: ({ main: { quiet }, small: { close } }) => ({
     missed: count(close.frame.heard_at.findIndex(Number.isNaN) + 1),
@@ -74,7 +74,6 @@ export default {
     missing: count(unaware(quiet)),
     share: percent(unaware(quiet), NODES),
     reached: percent(NODES - unaware(quiet), NODES),
-    theory: percent(left),
     rounds: decimal(roundsOf(quiet), 0),
   }),
   answer: ({ main: { quiet } }) => {

@@ -1,15 +1,29 @@
-import { count } from '../../words/words.js';
-import { allLivingKnow, most, roundsOf } from '../reading.js';
+import { count, decimal } from '../../words/words.js';
+import { allLivingKnow, lasted, most, roundsOf } from '../reading.js';
 
 /** Nobody in 14 s of gossip among 10,000 gets more: so many contacts at one node in a round have a chance below 10^-12. */
 const FEW = 20;
 
 const SERVER = /** @type {const} */ ({ figure: 'load', cast: 'main', hub: 1, step: 'poll' });
+const DELIVERY = /** @type {const} */ ({ figure: 'reach', cast: 'main', hub: 1, step: 'write', title: 'mainTime' });
 /** @type {import('../types.js').FigureSpec[]} */
 const AFTER_CRASH = [
   { figure: 'reach', cast: 'main', step: 'dead', title: 'main', hub: 1 },
   { figure: 'reach', cast: 'gossip', step: 'kill', title: 'peers' },
 ];
+
+/** @param {import('../types.js').Moment} poll */
+const serverLoad = (poll) => Number(most(poll, 'busiest').toPrecision(2));
+
+/**
+ * Returns the messages per node in a step's last round.
+ * @param {import('../types.js').Moment} moment
+ */
+function averageLoad({ series: { at, sent }, frame }) {
+  const last = at.length - 1;
+  const before = at.findLastIndex((time) => time <= at[last] - frame.interval / 1e6);
+  return (sent[last] - sent[before]) / (at[last] - at[before]) / frame.up;
+}
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -25,11 +39,11 @@ export default {
     steps: {
       poll: [
         'Each of 10,000 nodes polls one server once per second.',
-        'Every node polls one server (gray lines), even when there are no updates.',
+        'Every node polls one server once a second (gray lines), even with no updates.',
       ],
       write: [
         'Node 2 sends an update to the server.',
-        'Every node gets an update with its next poll, in about a second.',
+        'Node 2 writes an update. The server’s replies (blue lines) deliver it in {fast} s.',
       ],
       dead: [
         'The server crashes, and node 3 has a new update.',
@@ -38,12 +52,12 @@ export default {
       guess: 'Push-pull gossip: each second, every node contacts a random peer (8 nodes shown).',
       all: [
         'Now all 10,000 nodes gossip.',
-        'The busiest node gets {busiest} messages per second instead of {polls}.',
+        'Random choice spreads the load: no node gets more than {busiest} messages in a second.',
       ],
-      speed: 'Gossip is slower: it reaches all 10,000 nodes in {all} one-second rounds.',
+      speed: 'Gossip is slower: the update passes from peer to peer (blue lines) for {all} seconds.',
       kill: [
         'Node 1 crashes here too, and node 3 has a new update.',
-        'Node 1 crashes in both. With gossip, the others still tell each other (blue lines).',
+        'Node 1 crashes in both designs. With gossip, the others still tell each other (blue lines).',
       ],
       end: 'One crash stops the central design, but not gossip.',
     },
@@ -61,21 +75,25 @@ export default {
     takeaway: 'Gossip is slower, but has no bottleneck and no single point of failure.',
     labels: {
       main: 'Central server',
-      gossip: 'Busiest gossip node',
       peers: 'Gossip',
+      mainTime: 'Central server: {fast} s',
+      peersTime: 'Gossip: {all} s',
+      received: 'Messages received in one second',
+      average: 'Gossip, average node: one request, and one reply to its own request',
+      peak: 'Gossip, highest at any node: by chance, many peers picked it in the same second',
     },
     teacher:
       'The busiest node sets the limit. A central server can be scaled up, replicated, or polled less often, ' +
       'and many systems do this successfully. Its load still grows in proportion to the cluster. With gossip, ' +
-      'the load per node stays nearly constant. The figure draws a sample of the nodes and at most 1,500 ' +
+      'the load per node stays nearly constant. The figure draws a sample of the nodes and at most 150 ' +
       'messages.',
     next: 'Kill a tenth of the nodes, then inject an update.',
   },
   scenario: 'gossip 1; protocol central; nodes 10000; seed 1',
   steps: [
     { name: 'poll', on: 'main', until: '3 rounds', during: [SERVER], show: [SERVER, { kind: 'code', node: 1 }] },
-    { name: 'write', on: 'main', does: ['inject 2'], until: 'all know', show: [{ ...SERVER, step: 'write' }] },
-    { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds', show: [{ ...SERVER, step: 'dead' }] },
+    { name: 'write', on: 'main', does: ['inject 2'], until: 'all know', show: [DELIVERY] },
+    { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds', show: [AFTER_CRASH[0]] },
     {
       name: 'guess',
       on: 'small',
@@ -92,9 +110,9 @@ export default {
       until: 'all know',
       duration: 2,
       reveals: true,
-      show: [{ ...SERVER, step: 'write' }, { figure: 'load', cast: 'gossip', step: 'all' }],
+      show: [{ figure: 'bars', of: 'received' }],
     },
-    { name: 'speed', on: 'gossip', show: [{ figure: 'columns', step: 'all' }] },
+    { name: 'speed', on: 'gossip', show: [DELIVERY, { figure: 'reach', cast: 'gossip', step: 'all', title: 'peersTime' }] },
     { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know', show: AFTER_CRASH },
     { name: 'end', on: 'gossip', show: AFTER_CRASH },
   ],
@@ -102,8 +120,16 @@ export default {
     gossip: { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } },
     small: { protocol: 'rumor', nodes: 8, dice: 2, knobs: { mode: 'push-pull', clock: 'rounds' } },
   },
+  bars: {
+    received: ({ main, gossip }) =>
+      Object.entries({
+        main: serverLoad(main.poll),
+        average: Math.round(averageLoad(gossip.all)),
+        peak: most(gossip.all, 'busiest'),
+      }).map(([label, value]) => ({ label, value, text: count(value) })),
+  },
   facts: ({ main, gossip }) => ({
-    polls: count(Number(most(main.poll, 'busiest').toPrecision(2))),
+    fast: decimal(lasted(main.write) / 1e6, 1),
     busiest: count(most(gossip.all, 'busiest')),
     all: count(roundsOf(gossip.all)),
   }),
@@ -114,6 +140,7 @@ export default {
   holds: ({ main, gossip }) =>
     allLivingKnow(main.write) && main.dead.frame.knows === 1 &&
     Math.abs(most(main.poll, 'busiest') / main.poll.frame.nodes - 1) < 0.1 &&
+    Math.round(averageLoad(gossip.all)) === 2 &&
     allLivingKnow(gossip.all) && allLivingKnow(gossip.kill) && gossip.kill.frame.up === gossip.kill.frame.nodes - 1 &&
     [gossip.all, gossip.kill].every((moment) => most(moment, 'busiest') <= FEW),
   expects: { on: 'gossip', share: 1, rounds: ({ gossip }) => roundsOf(gossip.all) },

@@ -1,75 +1,75 @@
-/** A run's susceptible, infective and removed nodes over time, optionally with the SIR model's curves. */
+/** A run's susceptible, infective and removed nodes by round, optionally with the SIR model and its equations. */
 
-import { reached } from '../../tools/lab/coverage.js';
 import { el } from '../../ui/dom.js';
-import { html } from '../../vendor/lit-html-3.3.3.js';
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { ViewHost } from '../../views/host.js';
 import { COLOR } from '../../views/shapes.js';
-import { percent, words } from '../../words/words.js';
+import { count, percent, words } from '../../words/words.js';
 import { STOPPED_COLOR } from './dots.js';
+import { predict } from './epidemic-data.js';
 
-/** @import { Coverage } from '../../tools/lab/types.js' */
+/** @import { Counts } from './epidemic-data.js' */
 
-/** Chance decides when a run takes off, so the curves are aligned at this share of their final height. */
-const ALIGN_AT = 0.3;
 const COLORS = ['var(--speck)', COLOR.current, STOPPED_COLOR];
 
 /** @type {import('../types.js').Figure<'epidemic'>} */
-export function epidemic({ model = false, title }, { track, app, redraw, signal }) {
+export function epidemic({ model = false }, { track, app, redraw, signal }) {
   const element = el('div');
   const host = new ViewHost(element, app);
-  const setup = { ...track.setup(), commands: track.moment.commands };
-  /** @type {Parameters<typeof plotOf> | undefined} */
-  let data;
+  const { commands, frame } = track.moment;
+  /** @type {Counts[] | undefined} */
+  let run;
   signal.addEventListener('abort', () => host.show([]));
-  Promise.all([app.client.ask('coverage', setup), model ? app.client.ask('epidemic', setup) : null]).then((loaded) => {
-    data = loaded;
+  app.client.ask('coverage', { ...track.setup(), commands }).then(({ at, informed, infective }) => {
+    run = [...at.keys()]
+      .filter((i) => Number.isInteger(at[i]) || i === at.length - 1)
+      .map((i) => /** @type {Counts} */ ([1 - informed[i], infective[i], informed[i] - infective[i]].map(toNodes)));
     redraw();
   });
+  const toNodes = (/** @type {number} */ share) => Math.round(share * frame.nodes);
 
   return () => {
-    if (data) host.show([{ kind: 'plot', plot: { ...plotOf(...data), ...(title && { title: track.label(title) }) } }]);
-    return html`<figure class="lesson-epidemic" aria-busy=${!data}>${element}</figure>`;
+    if (run) host.show([{ kind: 'plot', plot: plotOf(run, frame.nodes, model) }]);
+    return html`<figure class="lesson-epidemic" aria-busy=${!run}>
+      ${model ? equations(frame.nodes) : nothing}${element}</figure>`;
   };
 }
 
 /**
- * Returns the susceptible, infective and removed nodes, in percent.
- * @param {Coverage} shares
+ * Shows the equations of `predict`, each term with its meaning.
+ * @param {number} nodes
  */
-const statesOf = ({ informed, infective }) => [
-  informed.map((share) => 100 * (1 - share)),
-  infective.map((share) => 100 * share),
-  informed.map((share, i) => 100 * (share - infective[i])),
-];
-
-/**
- * @param {Coverage} run
- * @param {import('../../engine/types.js').Epidemic} model
- */
-function modelLines(run, model) {
-  const level = ALIGN_AT * (1 - (model.residue ?? 0));
-  const shift = reached(run.at, run.informed, level) - reached(model.at, model.informed, level) || 0;
-  const x = model.at.map((round) => round + shift);
-  return statesOf(model).map((y, i) => ({ label: i ? '' : words.epidemic.model, x, y, color: COLOR.ink, dash: '7 9' }));
+function equations(nodes) {
+  const text = words.epidemic;
+  const peers = count(nodes - 1);
+  return html`<span><b>${text.stillSusceptible} = <var>s</var></b> (${text.susceptibleNodes})
+      <b>× (1 − 1/${peers})<sup><var>i</var></sup></b> (${text.notPicked})</span>
+    <span><b>${text.newlyRemoved} = <var>i</var></b> (${text.sent})
+      <b>× (1 − <var>s</var>/${peers})</b> (${text.duplicate})</span>`;
 }
 
 /**
- * @param {Coverage} run
- * @param {import('../../engine/types.js').Epidemic | null} model
+ * @param {Counts[]} run
+ * @param {number} nodes
+ * @param {boolean} model
  * @returns {import('../../views/types.js').Plot}
  */
-function plotOf(run, model) {
+function plotOf(run, nodes, model) {
   const text = words.epidemic;
-  const [end, missed] = [run.at.at(-1) ?? 0, 1 - (run.informed.at(-1) ?? 0)];
+  const [x, end] = [[...run.keys()], run.length - 1];
   const labels = [text.susceptible, text.infective, text.removed];
-  const lines = statesOf(run).map((y, i) => ({ label: labels[i], x: run.at, y, color: COLORS[i] }));
-  const share = percent(missed, 1, missed > 0 && missed < 0.01 ? 1 : 0);
+  const lines = labels.map((label, i) => ({ label, x, y: run.map((row) => row[i]), color: COLORS[i], dots: true }));
+  const predicted = labels.map((_, i) => {
+    const y = predict(nodes, end).map((row) => row[i]);
+    return { label: i ? '' : text.model, x, y, color: COLOR.ink, dash: '7 9' };
+  });
+  const [missed] = run[end];
+  const share = percent(missed, nodes, missed > 0 && missed < nodes / 100 ? 1 : 0);
   return {
-    title: model ? text.equations : '',
+    title: '',
     x: { label: text.rounds, min: 0, max: end },
-    y: { label: text.share, suffix: '%', max: 100 },
-    lines: [...(model ? modelLines(run, model) : []), ...lines],
-    marks: [{ x: end, y: 100 * missed, label: text.missed(share), shape: 'ring' }],
+    y: { label: text.nodes, max: nodes },
+    lines: [...(model ? predicted : []), ...lines],
+    marks: [{ x: end, y: missed, label: text.missed(share), shape: 'ring' }],
   };
 }

@@ -1,4 +1,4 @@
-/** A sample of a large cluster as a ring: who has the update, who told them, and who has crashed. */
+/** A sample of a large cluster as a ring: who wrote the update, who has it, who told them, and who has crashed. */
 import { isUp, NODE } from '../../engine/frame.js';
 import { html, svg } from '../../vendor/lit-html-3.3.3.js';
 import { cross } from '../../views/shapes.js';
@@ -26,21 +26,25 @@ export function reach({ step, cast, title, hub }, { track, app }) {
     const all = [...Array(frame.nodes).keys()];
     const sample = all.filter((i) => i % perDot === perDot - 1);
     const knows = (/** @type {number} */ i) => isUp(frame, i) && frame.state[i] & NODE.KNOWS;
-    const few = frame.knows < perDot;
-    const informed = (few ? all : sample).filter(knows);
+    const informed = sample.filter(knows);
     const lines = informed.filter((i) => frame.parent[i]).map((i) => `M${place(frame.parent[i] - 1)}L${place(i)}`);
-    const crashed = all
-      .filter((i) => !isUp(frame, i))
+    const isWriter = (/** @type {number} */ i) => knows(i) && !frame.parent[i];
+    const discs = all
+      .filter((i) => !isUp(frame, i) || i + 1 === hub || isWriter(i))
       .map((i) => {
         const [x, y] = place(i);
-        const size = radius / (i + 1 === hub ? 4.5 : 7);
-        return svg`<circle class="crashed" cx=${x} cy=${y} r=${size} />${cross({ x, y }, 0.4 * size, 'var(--on-dead)')}`;
+        const size = Math.max(0.7 * em, radius / (i + 1 === hub ? 4.5 : 7));
+        const status = !isUp(frame, i) ? 'crashed' : knows(i) ? 'current' : 'stale';
+        const sign = isUp(frame, i)
+          ? svg`<text class="on-disc" x=${x} y=${y} font-size=${Math.max(em, size)}>${i + 1}</text>`
+          : cross({ x, y }, 0.4 * size, 'var(--on-dead)');
+        return svg`<circle class=${status} cx=${x} cy=${y} r=${size} />${sign}`;
       });
     const result = words.figures.reach(frame.knows, frame.up);
     return html`<svg role="img" aria-label="${track.label(title)}: ${result}">
       <path d=${lines.join('')} stroke="var(--knows)" stroke-width=${radius / 400} opacity="0.6" />
-      ${dots(sample.map(place), radius / 30, 'speck')}${dots(informed.map(place), radius / (few ? 10 : 24), 'knows')}
-      ${crashed}
+      ${dots(sample.map(place), radius / 30, 'speck')}${dots(informed.map(place), radius / 24, 'knows')}
+      ${discs}
       <g transform="translate(${center.x} ${center.y + radius})" text-anchor="middle">
         <text class="title" y=${1.8 * em}>${track.label(title)}</text><text class="strong" y=${3.3 * em}>${result}</text>
       </g></svg>`;

@@ -30,11 +30,3 @@ export function coverage(Engine, setup) {
     engine.free();
   }
 }
-
-/** When a rising column first reaches a level; NaN if it never does. @param {readonly number[]} at @param {readonly number[]} column @param {number} level */
-export function reached(at, column, level) {
-  const after = column.findIndex((value) => value >= level);
-  if (after <= 0) return after === 0 ? at[0] : NaN;
-  const share = (level - column[after - 1]) / (column[after] - column[after - 1]);
-  return at[after - 1] + share * (at[after] - at[after - 1]);
-}

@@ -12,11 +12,11 @@ export default {
     ],
     close: [
       'Nun ein Cluster aus nur 6 Knoten.',
-      '6 Knoten im Gleichtakt: Wer ein Duplikat sendet, hört auf. Knoten {missed} wird nie gewählt.',
+      'Dieselbe Regel mit 6 Knoten: Wer ein Duplikat sendet, hört auf. Knoten {missed} wird nie gewählt.',
     ],
-    states: 'Wieder 1.000 Knoten: Wie bei einer Epidemie ist jeder anfällig, ansteckend oder ausgeschieden.',
-    model: 'Ein Epidemiemodell (gestrichelt) passt zu den Kurven, auch zu den verfehlten {theory}.',
-    end: 'Die ansteckenden Knoten gehen aus, während noch {share} aller Knoten anfällig sind.',
+    states: 'Wie bei einer Epidemie ist jeder der 1.000 Knoten anfällig, ansteckend oder ausgeschieden.',
+    model: 'Runde für Runde angewandt, sagen zwei Gleichungen die Kurven voraus (gestrichelt).',
+    end: 'Die ansteckenden Knoten gehen aus, während noch {missing} Knoten ({share}) anfällig sind.',
   },
   question: 'Welcher Anteil der Knoten erhält das Update?',
   options: {
@@ -30,13 +30,12 @@ export default {
     'Je weniger Knoten anfällig sind, desto mehr Nachrichten sind Duplikate. Bald hören mehr Knoten auf als ' +
     'anfangen, und das Gerücht stirbt aus.',
   takeaway: 'Hören Knoten früh auf, erreicht ein Gerücht nicht alle.',
-  labels: { timing: 'Ohne Gleichtakt: Jeder sendet zu zufälligen Zeiten, im Mittel einmal pro Intervall' },
   teacher:
     'Im SIR-Modell sind Knoten anfällig (uninformiert), ansteckend (sendend) oder ausgeschieden. Siehe ' +
-    'Kermack und McKendrick 1927 sowie Demers et al. 1987, Abschnitt 1.4. Der verfehlte Anteil löst s = ' +
-    'e^(−(k+1)(1−s)): 20 % für k = 1, 6 % für k = 2 und 2 % für k = 3. Die Gleichungen sind ' +
-    'deterministisch, ein Lauf startet mal früher, mal später; daher sind die Kurven bei 30 % ihrer Endhöhe ' +
-    'ausgerichtet. Dieser Lauf dauerte {rounds} Runden.',
+    'Kermack und McKendrick 1927 sowie Demers et al. 1987, Abschnitt 1.4. In stetiger Zeit gilt ' +
+    'ds/dt = −s·i und dr/dt = (1 − s)·i/k; der verfehlte Anteil löst s = e^(−(k+1)(1−s)): 20 % für k = 1 und 6 % ' +
+    'für k = 2. In Runden sind es etwas weniger, denn zwei Sender, die denselben uninformierten Knoten zugleich ' +
+    'erreichen, machen beide weiter. Dieser Lauf dauerte {rounds} Runden.',
   slider: {
     label: 'Stoppchance je Duplikat: 1 von',
     result: 'Stoppt 1 von {value} Duplikaten den Sender, verfehlt das Gerücht {missing} von {nodes} Knoten.',

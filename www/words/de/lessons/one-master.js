@@ -7,11 +7,11 @@ export default {
   steps: {
     poll: [
       '10.000 Knoten fragen jede Sekunde denselben Server.',
-      'Alle Knoten fragen einen Server (graue Linien), auch ohne Updates.',
+      'Alle Knoten fragen jede Sekunde einen Server (graue Linien), auch ohne Updates.',
     ],
     write: [
       'Knoten 2 sendet ein Update an den Server.',
-      'Jeder erhält ein Update mit seiner nächsten Anfrage, nach etwa einer Sekunde.',
+      'Knoten 2 schreibt ein Update. Die Antworten des Servers (blau) verteilen es in {fast} s.',
     ],
     dead: [
       'Der Server stürzt ab, und Knoten 3 hat ein neues Update.',
@@ -20,9 +20,9 @@ export default {
     guess: 'Push-Pull-Gossip: Jede Sekunde kontaktiert jeder einen zufälligen Knoten (hier 8 Knoten).',
     all: [
       'Nun nutzen alle 10.000 Knoten Gossip.',
-      'Die Spitzenlast sinkt von {polls} auf {busiest} Nachrichten pro Sekunde.',
+      'Der Zufall verteilt die Last: Kein Knoten erhält mehr als {busiest} Nachrichten pro Sekunde.',
     ],
-    speed: 'Gossip ist langsamer: Es erreicht alle 10.000 Knoten in {all} Runden zu je einer Sekunde.',
+    speed: 'Gossip ist langsamer: Das Update wandert {all} Sekunden von Knoten zu Knoten (blaue Linien).',
     kill: [
       'Auch hier stürzt Knoten 1 ab, und Knoten 3 hat ein Update.',
       'Knoten 1 stürzt beide Male ab. Bei Gossip informieren die anderen einander (blaue Linien).',
@@ -43,13 +43,17 @@ export default {
   takeaway: 'Gossip ist langsamer, aber ohne Engpass und Single Point of Failure.',
   labels: {
     main: 'Zentraler Server',
-    gossip: 'Spitzenlast bei Gossip',
     peers: 'Gossip',
+    mainTime: 'Server: {fast} s',
+    peersTime: 'Gossip: {all} s',
+    received: 'Empfangene Nachrichten in einer Sekunde',
+    average: 'Gossip, Durchschnitt: eine Anfrage und eine Antwort auf die eigene',
+    peak: 'Gossip, Höchstwert: Zufällig wählten viele zugleich denselben Knoten',
   },
   teacher:
     'Der am stärksten belastete Knoten setzt die Grenze. Einen Server kann man vergrößern, replizieren oder ' +
     'seltener fragen, und viele Systeme tun das mit Erfolg. Seine Last wächst trotzdem mit dem Cluster; bei ' +
-    'Gossip bleibt sie fast konstant. Die Abbildung zeigt eine Stichprobe der Knoten und höchstens 1.500 ' +
+    'Gossip bleibt sie fast konstant. Die Abbildung zeigt eine Stichprobe der Knoten und höchstens 150 ' +
     'Nachrichten.',
   next: 'Schalte ein Zehntel aus und speise ein Update ein.',
 };

@@ -12,11 +12,11 @@ export default {
     ],
     close: [
       'Ahora, un clúster de solo 6 nodos.',
-      '6 nodos al unísono: quien envía un duplicado se detiene. Nadie elige al nodo {missed}.',
+      'La misma regla con 6 nodos: quien envía un duplicado se detiene. Nadie elige al nodo {missed}.',
     ],
-    states: 'De nuevo 1000 nodos: como en una epidemia, cada uno es susceptible, infeccioso o retirado.',
-    model: 'Un modelo epidémico (a trazos) reproduce las curvas, incluido el {theory} omitido.',
-    end: 'Los infecciosos se agotan cuando el {share} de los nodos aún es susceptible.',
+    states: 'Como en una epidemia, cada uno de los 1000 nodos es susceptible, infeccioso o retirado.',
+    model: 'Aplicadas ronda a ronda, dos ecuaciones predicen las curvas (a trazos).',
+    end: 'Los infecciosos se agotan cuando {missing} nodos ({share}) aún son susceptibles.',
   },
   question: '¿Qué parte de los nodos lo recibe?',
   options: {
@@ -30,13 +30,12 @@ export default {
     'Cuantos menos susceptibles hay, más mensajes son duplicados. Pronto paran más nodos de los que empiezan, y ' +
     'el rumor se extingue.',
   takeaway: 'Si los nodos paran pronto, el rumor no llega a todos.',
-  labels: { timing: 'Sin sincronía: cada nodo envía en momentos al azar, de media una vez por intervalo' },
   teacher:
     'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. ' +
-    'Véanse Kermack y McKendrick 1927 y Demers et al. 1987, sección 1.4. La proporción omitida cumple s = ' +
-    'e^(−(k+1)(1−s)): 20 % para k = 1, 6 % para k = 2 y 2 % para k = 3. Las ecuaciones son deterministas y ' +
-    'una ejecución despega antes o después, por lo que las curvas se alinean al 30 % de su altura final. ' +
-    'Esta duró {rounds} rondas.',
+    'Véanse Kermack y McKendrick 1927 y Demers et al. 1987, sección 1.4. En tiempo continuo, ' +
+    'ds/dt = −s·i y dr/dt = (1 − s)·i/k, y la proporción omitida cumple s = e^(−(k+1)(1−s)): 20 % para k = 1 y 6 % ' +
+    'para k = 2. Con rondas es algo menor, porque dos emisores que llegan a la vez a un nodo sin informar siguen ' +
+    'ambos. Esta ejecución duró {rounds} rondas.',
   slider: {
     label: 'Duplicados que detienen: 1 de cada',
     result: 'Si se para 1 vez de cada {value}, el rumor omite {missing} de {nodes} nodos.',

@@ -7,11 +7,11 @@ export default {
   steps: {
     poll: [
       '10.000 nodos consultan un mismo servidor cada segundo.',
-      'Todos consultan un mismo servidor (líneas grises), aun sin novedades.',
+      'Todos consultan un servidor cada segundo (líneas grises), aun sin novedades.',
     ],
     write: [
       'El nodo 2 envía una actualización al servidor.',
-      'Cada nodo la recibe en su siguiente consulta, en un segundo más o menos.',
+      'El nodo 2 escribe un valor. Las respuestas del servidor (azul) lo reparten en {fast} s.',
     ],
     dead: [
       'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
@@ -20,9 +20,9 @@ export default {
     guess: 'Gossip push-pull: cada segundo, cada nodo contacta con otro al azar (aquí, 8 nodos).',
     all: [
       'Ahora los 10.000 nodos usan gossip.',
-      'El nodo más cargado recibe {busiest} mensajes por segundo, no {polls}.',
+      'El azar reparte la carga: ningún nodo recibe más de {busiest} mensajes en un segundo.',
     ],
-    speed: 'El gossip es más lento: llega a los 10.000 nodos en {all} rondas de un segundo.',
+    speed: 'El gossip es más lento: el valor pasa de nodo en nodo (líneas azules) durante {all} segundos.',
     kill: [
       'El nodo 1 también se cae aquí, y el nodo 3 tiene un valor nuevo.',
       'El nodo 1 cae en ambos. Con gossip, los demás se avisan entre sí (líneas azules).',
@@ -43,12 +43,16 @@ export default {
   takeaway: 'El gossip es más lento, pero sin cuello de botella ni punto único de fallo.',
   labels: {
     main: 'Servidor central',
-    gossip: 'Máximo con gossip',
     peers: 'Gossip',
+    mainTime: 'Servidor: {fast} s',
+    peersTime: 'Gossip: {all} s',
+    received: 'Mensajes recibidos en un segundo',
+    average: 'Gossip, nodo medio: una petición y una respuesta a la suya',
+    peak: 'Gossip, máximo: por azar, muchos eligieron el mismo nodo a la vez',
   },
   teacher:
     'El nodo más cargado marca el límite. Un servidor se puede ampliar, replicar o consultar menos, y ' +
     'muchos sistemas lo hacen con éxito. Aun así, su carga crece con el clúster; con gossip es casi ' +
-    'constante. La figura dibuja una muestra de los nodos y 1500 mensajes como máximo.',
+    'constante. La figura dibuja una muestra de los nodos y 150 mensajes como máximo.',
   next: 'Apaga el 10 % de los nodos e inyecta un valor.',
 };

@@ -1,0 +1,54 @@
+// The reach figure and the epidemic figure's model, against runs of the engine.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { predict } from '../../www/lessons/figures/epidemic-data.js';
+import { rehearse } from '../../www/lessons/rehearse.js';
+import { glue, markupOf } from '../views/render.js';
+
+const { reach } = await import('../../www/lessons/figures/reach.js');
+
+function play(scenario, does, until) {
+  return rehearse(glue, { setup: glue.parse_scenario(`gossip 1; ${scenario}`), steps: [{ does, until }] })[0];
+}
+
+function drawReach(moment, hub) {
+  const track = { takes: { main: { step: moment } }, label: (name) => name };
+  const draw = reach({ step: 'step', cast: 'main', title: 'Title', hub }, { track });
+  const markup = markupOf(draw({ width: 600, height: 500, em: 20 }));
+  const all = (pattern) => [...markup.matchAll(pattern)].map((match) => match[1]);
+  return {
+    summary: all(/aria-label="([^"]*)"/g)[0],
+    lineStarts: all(/M([\d.,]+)L/g),
+    discs: all(/<circle class="(\w+)"/g),
+    numbers: all(/class="on-disc"[^>]*>(\d+)</g),
+  };
+}
+
+test('reach draws a line from the server to each sampled node, and numbers the server and the writer', () => {
+  const drawn = drawReach(play('protocol central; nodes 1000', ['inject 3'], 'all know'), 1);
+  assert.equal(drawn.summary, 'Title: 1,000 of 1,000 informed');
+  assert.deepEqual([drawn.lineStarts.length, new Set(drawn.lineStarts)], [500, new Set(['300,200'])]);
+  assert.deepEqual(drawn.numbers, ['1', '3']);
+});
+
+test('reach draws no lines when the server has crashed', () => {
+  const drawn = drawReach(play('protocol central; nodes 1000', ['kill 1', 'inject 3'], '5 rounds'), 1);
+  const summary = 'Title: 1 of 999 informed';
+  assert.deepEqual(drawn, { summary, lineStarts: [], discs: ['crashed', 'current'], numbers: ['3'] });
+});
+
+test('reach draws gossip from many senders around a crashed node', () => {
+  const drawn = drawReach(play('protocol rumor; nodes 1000; set mode push-pull', ['kill 1', 'inject 3'], 'all know'));
+  assert.equal(drawn.summary, 'Title: 999 of 999 informed');
+  assert.deepEqual(drawn.discs, ['crashed', 'current']);
+  assert.ok(new Set(drawn.lineStarts).size > 100);
+});
+
+test('the epidemic model predicts how many nodes a large run misses', () => {
+  const scenario = 'protocol rumor; nodes 10000; set mode push; set clock rounds; set stop coin; set k 1';
+  const { frame } = play(scenario, ['inject 1'], 'quiet');
+  const [susceptible, infective] = predict(frame.nodes, 60)[60];
+  assert.ok(infective < 0.01);
+  // Three standard deviations between runs.
+  assert.ok(Math.abs(frame.nodes - frame.knows - susceptible) < 160, `${frame.knows}, ${susceptible}`);
+});
