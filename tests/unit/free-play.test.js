@@ -40,7 +40,7 @@ test('State shows the new master, and what the crashed one recorded is stale', a
 test('State begins with the rows that a crash changed', async () => {
   const { texts } = await state(play(crash('consul'), 9));
   assert.equal(texts.filter((text) => text.startsWith('Service on node 3')).length, 2);
-  assert.equal(texts.filter((text) => text === '! dead').length, 3);
+  assert.equal(texts.filter((text) => text === 'dead').length, 3);
 });
 
 test('State shows every replica of a key that was just written', async () => {

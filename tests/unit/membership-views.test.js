@@ -1,4 +1,4 @@
-// The Spread view, and the State view's own labels.
+// The Spread and Read views, and the State view's own labels.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { overlaps } from '../views/overlaps.js';
@@ -32,4 +32,21 @@ test('a state card takes its title, and the order and names of its rows, from th
   const { data } = await view(source, { kind: 'state', nodes: [1], rowLabels, cardLabels: { 1: 'Leader' } });
   const [{ title, rows }] = data.cards;
   assert.deepEqual([title, ...rows.map(({ label }) => label)], ['Leader', 'Member', 'Entry']);
+});
+
+test('a state card can name its version numbers', async () => {
+  const spec = { kind: 'state', nodes: [1], keys: ['node 2'], versionLabel: 'incarnation' };
+  assert.ok((await view(play('protocol swim; nodes 3', 2), spec)).texts.includes('incarnation 1'));
+});
+
+test('each node answers a read from its own copy', async () => {
+  const source = play('protocol rumor; nodes 3; at 0s inject 1 old; at 8s isolate 3; at 8s inject 1 new', 12);
+  const spec = { kind: 'read', nodes: [1, 3], nodeLabels: { client: 'client' }, messageLabels: { request: 'value?' } };
+  const { data, texts } = await view(source, spec);
+  assert.deepEqual(data, [
+    { node: 1, value: 'new', status: 'current' },
+    { node: 3, value: 'old', status: 'stale' },
+  ]);
+  assert.ok(['client', 'value?', 'new', 'old'].every((text) => texts.includes(text)));
+  for (const canvas of [PROJECTOR, PHONE]) assert.deepEqual(overlaps((await view(source, spec, canvas)).markup), []);
 });

@@ -63,7 +63,7 @@ test('State finds the crashed node of a large cluster, and keeps the verdict on 
   const { all, texts } = await view(source, { kind: 'state' }, WORKBENCH);
   assert.deepEqual(all(/data-node="(\d+)" data-truth="crashed"/g), ['150']);
   assert.equal(source.run.shown.dead[149], 199);
-  assert.equal(texts.filter((text) => text === '! dead').length, 3);
+  assert.equal(texts.filter((text) => text === 'dead').length, 3);
 });
 
 test('State draws a message to a crashed node as not delivered', async () => {

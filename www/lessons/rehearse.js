@@ -39,7 +39,7 @@ export function rehearse(glue, { setup, steps, diagnose = false }) {
   }
 }
 
-/** @param {Workshop} engine @param {Script['steps'][number]} step @param {boolean} diagnose @returns {Moment} */
+/** @param {Workshop} engine @param {Script['steps'][number]} step @param {boolean} diagnose @returns {Moment & { knobs: object }} */
 function perform(engine, { name, does = [], until }, diagnose) {
   const from = engine.now();
   const wait = prepare(engine, until);
@@ -59,7 +59,8 @@ function perform(engine, { name, does = [], until }, diagnose) {
   const [tables, deliveries] = frame.nodes <= TABLED ? [engine.tables(), deliveriesOf(engine)] : [[], []];
   const messages = frame.nodes <= TABLED ? messagesSince(engine, from) : [];
   const cards = frame.nodes <= MAX_CARDS ? engine.cards({ nodes: tables.map(({ node }) => node) }) : [];
-  return { name, from, at: engine.now(), came, refused, events, frame, tables, cards, deliveries, messages, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), commands: engine.setup().commands };
+  const { knobs, commands } = engine.setup();
+  return { name, from, at: engine.now(), came, refused, events, frame, tables, cards, deliveries, messages, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), knobs, commands };
 }
 
 /**

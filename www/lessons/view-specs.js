@@ -20,6 +20,7 @@ export function resolveSpec({ since, until, title, merge, plot, origin, spans, .
     rowLabels: labeled(rest.rowLabels),
     cardLabels: labeled(rest.cardLabels),
     title: title && track.label(title),
+    versionLabel: rest.versionLabel && track.label(String(rest.versionLabel)),
     merge: merge && track.label(merge),
     plot: plot && track.lesson.plots?.[plot](track.takes, (name) => track.label(name)),
   };

@@ -7,6 +7,7 @@ import { historyView } from './history.js';
 import { plotView } from './plot.js';
 import { queueView } from './queue.js';
 import { rosterView } from './roster.js';
+import { readView } from './read.js';
 import { sequenceView } from './sequence.js';
 import { spreadView } from './spread.js';
 import { stateView } from './state.js';
@@ -17,6 +18,7 @@ import { topologyView } from './topology.js';
 /** @type {Record<string, import('./types.js').ViewKind>} */
 export const VIEW_KINDS = {
   code: codeView,
+  read: readView,
   sequence: sequenceView,
   spread: spreadView,
   state: stateView,

@@ -67,6 +67,8 @@ export interface Row {
   local?: boolean;
   /** Whether it has changed since the last action. The view adds this. */
   affected?: boolean;
+  /** What to call the version. The view adds this. */
+  versionLabel?: string;
 }
 
 export interface Card {

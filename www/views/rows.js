@@ -1,5 +1,4 @@
 /** One row of a state card: its version, label, chips and vector clock, wrapped to a width. */
-import { BADGE } from '../stage/visual-language.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { count, translated, words } from '../words/words.js';
 import { BADGE_STYLE } from './marks.js';
@@ -34,8 +33,9 @@ export const itemText = ({ text, literal }) => (literal ? text : translated(text
 export const rowLabel = (row) => (row.literal ? row.label : translated(row.label));
 
 /** @param {FoldedRow} row */
-function versionText({ version, firstVersion }) {
+function versionText({ version, firstVersion, versionLabel }) {
   if (version === null) return '';
+  if (versionLabel) return `${versionLabel} ${count(version)}`;
   return firstVersion === undefined ? `v${count(version)}` : `v${count(firstVersion)}–v${count(version)}`;
 }
 
@@ -86,7 +86,7 @@ export function chip(text, status, size, maxWidth, style = STATUS_STYLE[status])
 }
 
 /**
- * An accusation looks like the stage's badge.
+ * An accusation has the colors of the stage's badge.
  * @param {Row} row
  * @param {Item} item
  * @param {number} size
@@ -97,7 +97,7 @@ function itemChip({ section, local }, item, size, maxWidth) {
   if (item.alert) return chip(itemText(item), status, size, maxWidth, BADGE_STYLE);
   if (section === 'members' && (text === 'suspect' || text === 'dead')) {
     const style = { ...BADGE_STYLE, struck: status === 'stale' };
-    return chip(`${BADGE.symbols[text]} ${itemText(item)}`, status, size, maxWidth, style);
+    return chip(itemText(item), status, size, maxWidth, style);
   }
   return chip(
     itemText(item),

@@ -31,12 +31,12 @@ const GAP = 14;
  * @param {StateSpec} spec
  * @returns {Kind}
  */
-function filterRows(card, { sections, keys, neutral, counts, cardTitles, alerts, versions = true }) {
+function filterRows(card, { sections, keys, neutral, counts, cardTitles, alerts, versionLabel, versions = true }) {
   const wanted = (/** @type {Card['rows'][number]} */ row) =>
     (sections?.includes(row.section) ?? true) && (keys?.includes(row.key) ?? true);
   // Omitted rows continue the last one's section.
   const continues = !keys && card.rows.slice(-1).every(wanted);
-  const kept = card.rows.filter(wanted).map((row) => (versions ? row : { ...row, version: null }));
+  const kept = card.rows.filter(wanted).map((row) => (versions ? { ...row, versionLabel } : { ...row, version: null }));
   const rows = [...(counts ? countRows(card.rows) : []), ...kept].map((row) => ({
     ...row,
     items: row.items.map((item) => (alerts?.includes(item.text) ? { ...item, alert: true } : item)),

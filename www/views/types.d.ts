@@ -51,6 +51,8 @@ export interface StateSpec extends BaseSpec {
   earlier?: boolean;
   /** `false` leaves out version numbers. */
   versions?: boolean;
+  /** What to call a version number, in place of "v". */
+  versionLabel?: string;
   /** With two nodes: how many of the latest messages between them to draw. Default: 3. */
   messages?: number;
   /** Keeps only messages of these kinds, by name. */

@@ -1,9 +1,15 @@
-import { count, seconds, words } from '../../words/words.js';
-import { allLivingKnow, allSay, knows, lasted, says, unaware } from '../reading.js';
+import { count, words } from '../../words/words.js';
+import { allLivingKnow, allSay, knows, says, unaware } from '../reading.js';
 
 const NODES = Array.from({ length: 8 }, (_, i) => i + 1);
 /** Where the shop runs, and who is asked. */
 const [SHOP, ASKED] = [3, 8];
+const READ = {
+  kind: 'read',
+  nodes: [ASKED],
+  nodeLabels: { client: 'client' },
+  messageLabels: { request: 'request' },
+};
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -17,19 +23,21 @@ export default {
       'Eight nodes each keep a copy of a shop’s address, {oak}. Each round, every node exchanges updates with one ' +
       'random peer. Node 3 changes the address to {elm}, and one round later a client asks node 8.',
     steps: {
-      meet: ['Node 3 publishes a shop’s address: {oak}.', 'You can ask any node for the shop’s address: {oak}.'],
-      guess: 'Node 3 will change it to {elm}. One push-pull round later, a client asks node 8.',
+      meet: [
+        'Node 3 publishes a shop’s address: {oak}.',
+        'Every node stores a shop’s street address. A client can ask any of them.',
+      ],
+      guess: 'The shop will move to {elm} and tell node 3. Nodes gossip with one peer a round.',
       move: ['Node 3 publishes the new address.', 'One round later, node 8 still answers {oak}. This is called a stale read.'],
-      late: ['The update keeps spreading.', 'Node 8 learns the new address {late} after the move.'],
+      late: ['The update keeps spreading.', 'Once gossip reaches node 8, the same question gets the new answer.'],
       apart: [
         'Node 8 is cut off, and the shop moves to {lake}.',
-        'The shop moves again, to {lake}. Cut off for {old}, node 8 still says {elm}.',
+        'The shop moves again, to {lake}. While node 8 is cut off, it keeps answering {elm}.',
       ],
       heal: ['Node 8 is reconnected.', 'Once node 8 is reconnected, all eight nodes say {lake}.'],
-      seeds: 'One round after an update, most nodes are usually still stale.',
       end: 'Back to one round after the first move: the answer depends on which node you ask.',
     },
-    question: 'What will node 8 most likely answer?',
+    question: 'One round later, what will node 8 probably answer?',
     options: {
       new: '{elm}',
       old: '{oak}',
@@ -38,11 +46,12 @@ export default {
     },
     so: '{stale} of 8 nodes are stale.',
     why:
-      'A node answers from its own copy without checking. With fanout 1, node 8 was stale in {stale8} of {runs} ' +
-      'runs.',
+      'A node answers from its own copy without checking. The copies agree again once updates stop and gossip ' +
+      'reaches every node.',
     takeaway: 'Any node can answer right away, but its answer may be old.',
-    axis: 'Stale nodes after one round',
+    labels: { client: 'client', request: 'address?', answers: 'Each node’s answer' },
     teacher:
+      'With fanout 1, node 8 was stale after one round in {stale8} of {runs} runs. ' +
       'A stale address is harmless if the old owner can redirect the client. In Redis Cluster, a node that no ' +
       'longer owns a slot replies MOVED. Consul does not gossip its service catalog: gossip tracks ' +
       'membership, and the servers agree on services by consensus.',
@@ -53,15 +62,15 @@ export default {
     next: 'Raise the fanout. How long do reads stay stale?',
   },
   scenario: 'gossip 1; protocol rumor; nodes 8; seed 16; set mode push-pull; set latency 100ms..200ms',
+  show: ['stage', READ],
   steps: [
-    { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know' },
-    { name: 'guess', asks: ['new', 'old', 'relay', 'pass'] },
+    { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know', during: ['stage'] },
+    { name: 'guess', asks: ['new', 'old', 'relay', 'pass'], show: ['stage'], view: { focus: [ASKED] } },
     { name: 'move', does: [`inject ${SHOP} "{elm}"`], until: '1 round', reveals: true, view: { traffic: { nodes: [SHOP] } } },
     { name: 'late', on: 'main', until: `node ${ASKED} knows`, view: { traffic: { nodes: [ASKED], kinds: ['exchange'] } } },
     { name: 'apart', on: 'main', does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`], until: '10 rounds', duration: 8 },
     { name: 'heal', on: 'main', does: ['heal'], until: 'all know', view: { traffic: { nodes: [ASKED] } } },
-    { name: 'seeds', on: 'main', show: [{ figure: 'histogram' }] },
-    { name: 'end', on: 'stale' },
+    { name: 'end', on: 'stale', show: [{ ...READ, nodes: NODES, title: 'answers' }] },
   ],
   casts: { stale: {} },
   slider: {
@@ -70,11 +79,9 @@ export default {
     initial: '1',
     facts: ({ end }) => ({ informed: count(end.frame.knows) }),
   },
-  view: { focus: [ASKED], traffic: { kinds: [] } },
+  view: { traffic: { kinds: [] } },
   facts: ({ main }) => ({
     stale: count(unaware(main.move)),
-    late: seconds(main.late.at - main.move.from),
-    old: seconds(lasted(main.apart)),
     runs: count(1000),
   }),
   answer: ({ main }) => (knows(main.move, ASKED) ? 'new' : 'old'),
@@ -87,5 +94,4 @@ export default {
   odds: {
     stale8: { share: 0.697, runs: 1000, happens: ({ main }) => !knows(main.move, ASKED) },
   },
-  spread: { runs: 200, max: NODES.length - 1, measure: ({ move }) => unaware(move) },
 };

@@ -15,8 +15,7 @@ const CARDS = { kind: 'state', neutral: true, versions: false, alerts: ['critica
 const ENTRIES = { [`service on node ${SURVIVOR}`]: 'survivor', [`service on node ${VICTIM}`]: 'victim' };
 const CATALOGS = { ...CARDS, nodes: SERVERS, rowLabels: ENTRIES, title: 'catalog' };
 const ROLES = { [LEADER]: 'leader', [SERVER]: 'follower', 3: 'follower' };
-/** Each server's entry for the node that crashes. */
-const COPIES = { ...CATALOGS, rowLabels: { [`service on node ${VICTIM}`]: 'victim' }, cardLabels: ROLES };
+const COPIES = { ...CATALOGS, cardLabels: ROLES };
 /** What the leader's member list and its catalog say about the node that crashes. */
 const RECORDS = {
   ...CARDS,
@@ -48,6 +47,7 @@ const PHASES = {
   spans: [
     { label: 'probe', to: SUSPECTED },
     { label: 'suspicion', from: SUSPECTED, to: DEAD },
+    { label: 'dead', from: DEAD },
     { label: 'passing', to: DEAD },
     { label: 'critical', from: DEAD },
   ],
@@ -107,10 +107,10 @@ export default {
       '“web” right away.',
     steps: {
       agents: 'Consul runs an agent on every node. Each keeps a member list, updated by gossip.',
-      catalog: 'Only servers keep the catalog: “web” on node 4 is passing (healthy).',
+      catalog: 'Only servers keep the service catalog. The “web” service on node 4 is passing (healthy).',
       register: [
         'Node 8 starts “web” too, and registers it.',
-        'Node 8 registers “web” too. One server, the leader, copies the entry to the others.',
+        'Node 8 registers “web” too. The leader copies it by Raft consensus, not by gossip.',
       ],
       lookup: [
         'Node 5 looks up “web”.',
@@ -132,14 +132,16 @@ export default {
       ],
       copy: [
         'The leader replicates the change.',
-        'This rule links gossip to the catalog. The leader copies the change to servers 2 and 3.',
+        'The leader’s rule: “dead” in gossip becomes “critical” in every server’s catalog.',
       ],
       gone: ['Node 6 asks again.', 'Lookups skip critical entries, so the answer is now node 4 alone.'],
-      end: 'Node 8 stayed in the answers for {delay}, until it was declared dead.',
+      end: 'Lookups returned node 8 for {delay} after it crashed, until it was declared dead.',
     },
     question: 'Which nodes will the lookup return?',
     options: { both: 'Nodes 4 and 8', survivor: 'Only node 4', none: 'None' },
-    why: 'Servers answer from the catalog without checking the node. The leader updates it when gossip reports a failure.',
+    why:
+      'Servers answer from the catalog without checking the node. They agree on it with Raft, a consensus protocol:' +
+      ' a majority must confirm each change.',
     takeaway: 'Gossip tracks who is alive; the catalog says what runs where.',
     labels: {
       members: 'Member lists of a server and a client (excerpt)',
@@ -149,10 +151,10 @@ export default {
       survivor: 'web on 4',
       victim: 'web on 8',
       register: 'register “web”',
-      replicate: 'copy',
+      replicate: 'copy (Raft)',
       client: 'Client: no catalog',
       server: 'Server’s catalog',
-      query: 'DNS: where is “web”?',
+      query: 'Where is “web”?',
       result: 'Nodes',
       about: 'Leader’s view of node 8',
       inList: 'Member list',
@@ -160,8 +162,9 @@ export default {
       clock: 'Time since node 8 crashed',
       probe: 'Gossip: not noticed yet',
       suspicion: 'Gossip: suspected',
-      passing: 'Catalog: passing, in answers',
-      critical: 'Catalog: critical, left out',
+      dead: 'Gossip: dead',
+      passing: 'Catalog: passing (returned)',
+      critical: 'Catalog: critical (left out)',
     },
     teacher:
       'The servers replicate the catalog with Raft, so a write needs a majority of them. Lookups here work like ' +
@@ -242,7 +245,7 @@ export default {
       until: '100 ms',
       duration: 0.5,
       show: [
-        { kind: 'code', node: LEADER, listing: 'catalog', blocks: ['on member change'], payloads: false, weight: 1.6 },
+        { kind: 'code', node: LEADER, listing: 'catalog', blocks: ['on member change'], payloads: false, weight: 2 },
         COPIES,
       ],
     },

@@ -4,9 +4,21 @@ import { mournedBy } from '../reading.js';
 
 const CUT_OFF = 4;
 const OTHERS = [1, 2, 3, 5];
+const SWIM = ['main', 'lifeguard'];
 const CHAIN = { kind: 'sequence', since: 'worse', weight: 2.2 };
 const ACCUSATION = { ...CHAIN, why: { node: CUT_OFF, about: { node: 1 } }, until: 'accuse' };
 const REFUTATION = { ...CHAIN, why: { node: 2, about: { node: 1 } }, since: 'refute', until: 'refute' };
+const LISTS = { kind: 'state', neutral: true, cardTitles: false, title: '' };
+/** The node to which node 4 first gossips its verdict, in this seed. */
+const LISTENER = 2;
+const IGNORED = {
+  ...LISTS,
+  nodes: [CUT_OFF, LISTENER],
+  rowLabels: { 'node 1': 'subject' },
+  versionLabel: 'incarnation',
+  messages: 1,
+  since: 'ignore',
+};
 const SUSPICION = { ...CHAIN, why: { node: 1, about: { node: CUT_OFF } }, until: 'refute' };
 const UNHEARD = {
   ...CHAIN,
@@ -18,6 +30,7 @@ const UNHEARD = {
   since: 'refute',
   until: 'verdict',
 };
+const UNREFUTED = { ...UNHEARD, nodes: [CUT_OFF, 1], subject: 1, hide: ['timer', 'command'], until: 'condemn' };
 const ONE_WAY = { ...CHAIN, nodes: [CUT_OFF, 1], startedBy: [CUT_OFF], hide: ['command'], until: 'worse', weight: 1.4 };
 const DETOUR = { ...CHAIN, nodes: [CUT_OFF, 2, 1], startedBy: [CUT_OFF], relative: true, since: 'detour', until: 'detour' };
 
@@ -41,31 +54,39 @@ export default {
       worse: 'A worse rule blocks every message to node 4.',
       guess: 'Node 4 can send, but it receives nothing.',
       accuse: ['Node 4 probes node 1.', 'No ack reaches node 4, so it suspects healthy node 1.'],
-      refute: 'Node 1 hears that it is suspected, and refutes it.',
+      refute: 'Node 1 hears the suspicion and refutes it.',
+      condemn: [
+        'Node 4’s suspicion timer is still running.',
+        'Nothing reaches node 4, so it misses the refutation and declares node 1 dead.',
+      ],
+      ignore: 'Node 2 ignores that verdict, because it already has a higher incarnation number.',
       suspect: 'Meanwhile, no ping reaches node 4, so node 1 suspects it.',
       verdict: ['Node 1 gossips its suspicion.', 'Node 4 never hears the suspicion, so it can’t refute it and is declared dead.'],
-      end: 'Node 4 is still running, but it is dead on every other node’s member list.',
+      end: 'To node 4, all the others are dead. To node 1, only node 4 is.',
     },
     question: 'Who will nodes 1, 2, 3 and 5 declare dead?',
     options: {
-      none: 'None',
+      none: 'Nobody',
       one: 'Only node 4',
-      all: 'Each other',
+      all: 'Node 4 and those it accuses',
     },
     why:
-      'Healthy nodes hear a suspicion and refute it. Node 4 hears nothing, so it can’t. Heartbeats would keep node ' +
-      '4 in the cluster, because they test only whether it can send.',
-    takeaway: 'To SWIM, unreachable means dead.',
+      'Healthy nodes hear a suspicion and refute it, so node 4’s verdicts are out of date when they arrive. Node 4 ' +
+      'hears nothing, so it can’t refute.',
+    takeaway: 'To SWIM, a node that nobody can reach is dead.',
+    labels: { subject: 'node 1', incarnation: 'incarnation', lists: 'Member lists' },
     teacher:
       'Heartbeats give the opposite result: the others still hear node 4 and keep it, while it declares all ' +
       '{heartbeat} of them dead. Under SWIM, node 4 goes on accusing healthy nodes; in Consul’s issue 5928, one ' +
       'half-connected agent made healthy ones fail. To keep the picture small, a probe here has one helper and no' +
-      ' TCP fallback.',
+      ' TCP fallback. The timeout is a fixed 4 s: in a few runs, one node misses a refutation and declares a ' +
+      'healthy peer dead. Lifeguard guards against that by waiting longer on an unconfirmed suspicion.',
     next: 'Heal the network. How does node 4 get back in?',
   },
   terms: ['falsePositive'],
   scenario:
-    'gossip 4; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; set tcp-fallback false',
+    'gossip 4; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +
+    'set detector suspicion; set tcp-fallback false',
   view: { traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack', 'indirect-ping'] } },
   steps: [
     {
@@ -77,20 +98,22 @@ export default {
       view: { traffic: { kinds: [] } },
     },
     { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: [DETOUR] },
-    { name: 'worse', on: ['main', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], until: '300 ms', duration: 1, view: { traffic: { kinds: [] } } },
+    { name: 'worse', on: [...SWIM, 'accuser', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], until: '300 ms', duration: 1, view: { traffic: { kinds: [] } } },
     { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], show: ['stage', ONE_WAY], view: { traffic: { kinds: [] } } },
     {
       name: 'accuse',
-      on: 'main',
+      on: [...SWIM, 'accuser'],
       until: { event: 'accused', node: CUT_OFF },
       duration: 4,
       show: [ACCUSATION],
     },
-    { name: 'refute', on: 'main', until: '800 ms', duration: 4, show: [REFUTATION] },
+    { name: 'refute', on: [...SWIM, 'accuser'], until: '800 ms', duration: 4, show: [REFUTATION] },
+    { name: 'condemn', on: 'accuser', until: `node ${CUT_OFF} declares node 1 dead`, duration: 3, show: [UNREFUTED] },
+    { name: 'ignore', on: 'accuser', until: { message: 'gossip', from: CUT_OFF }, duration: 2, show: [IGNORED] },
     { name: 'suspect', on: 'main', show: [SUSPICION] },
     {
       name: 'verdict',
-      on: 'main',
+      on: SWIM,
       until: `node 1 declares node ${CUT_OFF} dead`,
       duration: 5,
       reveals: true,
@@ -98,20 +121,25 @@ export default {
     },
     {
       name: 'end',
-      on: ['main', 'heartbeat'],
+      on: [...SWIM, 'heartbeat'],
       until: '8 s',
       duration: 1,
-      show: [{ kind: 'state', nodes: OTHERS, sections: ['members'], versions: false, neutral: true, since: 'end', title: '' }],
+      show: [{ ...LISTS, nodes: [1, CUT_OFF], sections: ['members'], versions: false, messages: 0, since: 'end', title: 'lists' }],
     },
   ],
-  casts: { link: {}, heartbeat: { protocol: 'heartbeat' } },
+  casts: { link: {}, accuser: {}, lifeguard: { knobs: { detector: 'lifeguard' } }, heartbeat: { protocol: 'heartbeat' } },
   facts: ({ heartbeat }) => ({ heartbeat: count(mournedBy(heartbeat.end, CUT_OFF).length) }),
   answer: ({ main: { verdict, end } }) => (agree(end) ? 'one' : verdict.came ? 'all' : 'none'),
-  holds: ({ main, link, heartbeat }) =>
-    agree(main.end) &&
+  holds: ({ main, lifeguard, link, heartbeat }) =>
+    OTHERS.every((node) => mournedBy(main.end, node).includes(CUT_OFF)) &&
+    agree(lifeguard.end) &&
     link.detour.frame.false_suspicions === 0 &&
     OTHERS.every((node) => mournedBy(heartbeat.end, node).length === 0),
-  picked: ({ main: { accuse, refute } }) =>
+  picked: ({ main: { accuse, refute, end }, accuser: { ignore } }) =>
+    ignore.messages.some(({ from, to }) => from === CUT_OFF && to === LISTENER) &&
+    agree(end) &&
+    !mournedBy(ignore, LISTENER).includes(1) &&
+    mournedBy(end, CUT_OFF).length === OTHERS.length &&
     accuse.beliefs[(CUT_OFF - 1) * accuse.frame.nodes] === BELIEF.SUSPECT &&
     refute.frame.suspect[0] === 1 &&
     refute.beliefs[CUT_OFF - 1] === BELIEF.SUSPECT,

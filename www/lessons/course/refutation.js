@@ -6,15 +6,15 @@ const WHY = { kind: 'sequence', why: { node: 1, about: { node: 3 } }, nodes: [1,
 const SUSPICION = { ...WHY, nodes: undefined, until: 'pause', counters: false };
 const CLAIMS = {
   kind: 'state',
-  nodes: [1, 4],
+  nodes: [1, 3],
   rowLabels: { 'node 3': 'subject' },
   messages: 0,
   neutral: true,
-  versions: false,
+  versionLabel: 'incarnation',
   cardTitles: false,
   title: 'lists',
 };
-const SPREAD = { ...WHY, why: { node: 4, about: { node: 3 } }, nodes: [1, 4], since: 'spread', until: 'spread' };
+const SPREAD = { ...WHY, why: { node: 4, about: { node: 3 } }, nodes: [1, 4], until: 'spread', counters: false };
 const REFUTATION = {
   ...WHY,
   until: 'cleared',
@@ -40,10 +40,11 @@ export default {
       'clock.',
     steps: {
       pause: ['Node 3 pauses, as in a long garbage collection.', 'Node 3 is only paused, but node 1 suspects it.'],
-      guess: 'Two claims about node 3 now compete: “suspect” and “alive”.',
-      spread: 'Each claim carries a counter that only node 3 raises: its incarnation number.',
-      refute: 'Node 3 resumes, reads the waiting suspicion and moves to incarnation {after}.',
-      rule: 'The rule: a node that hears itself accused raises its incarnation number.',
+      spread: 'The suspicion spreads by gossip.',
+      guess: 'Node 3 has resumed. Two claims about it now compete: “suspect” and “alive”.',
+      compare: 'Each claim carries node 3’s counter, its incarnation number. The higher one is newer.',
+      refute: 'Node 3 moved to incarnation {after} when it resumed and read the suspicion.',
+      rule: 'The rule: a suspected node increments its incarnation number and gossips “alive”.',
       cleared: [
         'Node 3 gossips that it is alive.',
         '“Alive” at incarnation {after} overrides “suspect” at incarnation {before}.',
@@ -54,19 +55,19 @@ export default {
     question: 'What reliably shows which claim is newer?',
     options: {
       clock: 'The time on the sender’s clock',
-      accuser: 'A counter raised by node 1',
-      counter: 'A counter raised by node 3',
+      accuser: 'A counter kept by node 1',
+      counter: 'A counter kept by node 3',
     },
-    labels: { lists: 'What two member lists say', subject: 'node 3' },
+    labels: { lists: 'What two member lists say', subject: 'node 3', incarnation: 'incarnation' },
     why:
-      'Messages arrive out of order, and clocks disagree. But only node 3 can raise its incarnation number, so a ' +
-      'higher one proves that it was alive more recently.',
+      'Messages arrive out of order, and clocks disagree. But only node 3 increments its number, so a higher one is' +
+      ' newer. In a tie, “suspect” overrides “alive”.',
     takeaway: 'Only the suspected node can clear its name.',
     teacher:
       'At the same incarnation, “suspect” overrides “alive”, so a late ack does not end a suspicion. Messages to ' +
       'a paused node wait in its inbox. A pause longer than the suspicion ' +
       'timeout ends in a false positive.',
-    next: 'Pause a node from its menu. How long can it pause before it is declared dead?',
+    next: 'In Free play, pause a node. How long can it pause before it is declared dead?',
   },
   terms: ['incarnation'],
   scenario: 'gossip 4; protocol swim; nodes 4; seed 36; set detector suspicion; set tcp-fallback false',
@@ -79,9 +80,18 @@ export default {
       duration: 4,
       show: [SUSPICION],
     },
-    { name: 'guess', asks: ['clock', 'accuser', 'counter'], show: [CLAIMS] },
-    { name: 'spread', until: '1 s', duration: 3, reveals: true, show: [SPREAD] },
-    { name: 'refute', on: 'main', does: ['thaw 3'], until: '5 ms', duration: 1, show: [REFUTATION] },
+    { name: 'spread', until: '1 s', duration: 3, show: [{ ...SPREAD, since: 'spread' }] },
+    {
+      name: 'guess',
+      on: 'main',
+      does: ['thaw 3'],
+      until: '5 ms',
+      duration: 0.5,
+      asks: ['clock', 'accuser', 'counter'],
+      show: [{ ...CLAIMS, versions: false }],
+    },
+    { name: 'compare', on: 'main', reveals: true, show: [CLAIMS] },
+    { name: 'refute', on: 'main', show: [REFUTATION] },
     {
       name: 'rule',
       on: 'main',
@@ -101,7 +111,7 @@ export default {
     cleared.came && incarnation(cleared) > incarnation(pause) && cleared.frame.false_positives === 0,
   picked: ({ main: { pause, spread, refute }, paused }) =>
     paused.late.came &&
-    pause.beliefs[3 * pause.frame.nodes + 2] === BELIEF.ALIVE &&
+    refute.beliefs[2] === BELIEF.SUSPECT &&
     pause.beliefs[2] === BELIEF.SUSPECT &&
     spread.frame.suspect[2] === 3 &&
     incarnation(refute) > incarnation(pause),

@@ -49,7 +49,7 @@ export default {
         'Node 3 has until the suspicion timeout to respond.',
         'The suspicion times out, and node 1 declares node 3 dead.',
       ],
-      end: 'Ping, ping-req, suspect, dead: {detected} after the crash.',
+      end: 'Node 3 is declared dead {detected} after it crashes.',
     },
     question: 'How can node 1 rule out a broken link?',
     options: {

@@ -1,4 +1,6 @@
-import { count, decimal, seconds } from '../../words/words.js';
+import { parseDuration } from '../../engine/duration.js';
+import { BELIEF } from '../../engine/frame.js';
+import { count, decimal } from '../../words/words.js';
 import { lasted, mournedBy } from '../reading.js';
 
 /** @import { Shown, Take, Takes } from '../types.js' */
@@ -7,7 +9,9 @@ const SECOND_US = 1_000_000;
 const TIMEOUTS = ['two', 'three', 'four', 'five'];
 /** Heartbeats with the timeout that makes them as fast as SWIM, and SWIM. */
 const EQUALLY_FAST = ['matched', 'swim'];
-const CLUSTERS = [...TIMEOUTS, ...EQUALLY_FAST, 'chosen'];
+/** The same two without loss. */
+const LOSSLESS = ['perPeer', 'perProbe'];
+const CLUSTERS = [...TIMEOUTS, ...EQUALLY_FAST, ...LOSSLESS, 'chosen'];
 const BEATS = { kind: 'sequence', nodes: [3, 1], startedBy: [3], subject: 3, hide: ['timer'], since: 2_500_000 };
 const SILENCE = {
   kind: 'chart',
@@ -19,18 +23,20 @@ const SILENCE = {
   until: 7_000_000,
 };
 const PAIR = [{ ...BEATS, until: 'wrong' }, SILENCE];
+/** Four nodes without loss, of which one crashes. */
+const CRASHES = ['slow', 'quick'];
+const CRASH = { ...SILENCE, lanes: true, since: 0, until: 9_000_000 };
 const SMALL = ['main', 'patient'];
 const NO_TRAFFIC = { traffic: { kinds: [] } };
 
 const falsePositives = (/** @type {Take} */ { cluster }) => cluster.frame.false_positives;
-const detection = (/** @type {Take} */ { kill }) => lasted(kill);
+const detection = (/** @type {Take} */ { equal }) => lasted(equal);
 /** Messages per node and second. */
 const traffic = (/** @type {Take} */ { cluster: { frame } }) => (frame.sent * SECOND_US) / (frame.nodes * frame.now);
-const outcome = (/** @type {Take} */ take) => ({
-  mistakes: count(falsePositives(take)),
-  time: seconds(detection(take)),
-});
-const point = (/** @type {Take} */ take) => ({ x: detection(take) / SECOND_US, y: falsePositives(take) });
+const outcome = (/** @type {Take} */ take) => ({ mistakes: count(falsePositives(take)) });
+const timeoutOf = (/** @type {Take} */ { cluster }) =>
+  parseDuration(Reflect.get(cluster, 'knobs').timeout) / SECOND_US;
+const point = (/** @type {Take} */ take) => ({ x: timeoutOf(take), y: falsePositives(take) });
 const cluster = (/** @type {string} */ timeout) => ({ nodes: 20, knobs: { timeout } });
 
 /**
@@ -40,6 +46,9 @@ const cluster = (/** @type {string} */ timeout) => ({ nodes: 20, knobs: { timeou
  */
 const compare = (casts, measure, format) => (/** @type {Takes} */ takes) =>
   casts.map((label) => ({ label, value: measure(takes[label]), text: format(measure(takes[label])) }));
+
+const byLosses = (/** @type {Takes} */ takes) =>
+  compare(TIMEOUTS, falsePositives, count)(takes).map((bar) => ({ ...bar, label: `${bar.label}Losses` }));
 
 /**
  * @param {string[]} names
@@ -67,15 +76,18 @@ export default {
       patient: 'With a 4 s timeout, the same two losses do no harm.',
       cluster: [
         'Now 20 nodes run for 30 s, and the network loses 20% of the heartbeats.',
-        'In a larger cluster, a 2 s timeout causes {baseline} false positives in 30 s.',
+        'With 20 nodes and 20% loss, several live nodes are wrongly declared dead.',
       ],
-      guess: 'Two losses in a row fool a 2 s timeout, but not a 4 s timeout.',
-      calm: 'A longer timeout needs a longer run of losses, so false positives fall steeply.',
-      kill: ['Now node 7 really crashes.', 'The price: a longer timeout is slower to detect a real crash.'],
-      equal: 'At the same detection time, SWIM sends fewer messages than heartbeats do.',
+      guess: 'Over 30 s, the 2 s timeout causes {baseline} false positives.',
+      calm: 'It takes more losses in a row to fool a longer timeout, so false positives fall steeply.',
+      kill: ['Now node 3 really crashes.', 'The price: a longer timeout is slower to detect a real crash.'],
+      equal: [
+        'Node 7 crashes. How does another detector, SWIM, compare?',
+        'SWIM, the next lesson’s detector, is just as fast and sends far fewer messages.',
+      ],
       end: 'Every timeout is a point on this curve: faster detection, or fewer false positives.',
     },
-    question: 'With 4 s, how many false positives will remain?',
+    question: 'With a 4 s timeout, how many will remain?',
     options: { half: 'About half', quarter: 'About a quarter', few: 'Less than a tenth' },
     why:
       'A crash and a run of lost messages look the same: silence. Long runs of losses are rare, so waiting avoids ' +
@@ -83,33 +95,34 @@ export default {
     takeaway: 'Every failure detector trades speed for accuracy.',
     labels: {
       two: '2 s timeout',
-      three: '3 s timeout',
       four: '4 s timeout',
-      five: '5 s timeout',
       twoLosses: '2 s timeout: fooled by 2 losses in a row',
       threeLosses: '3 s timeout: fooled by 3 losses in a row',
       fourLosses: '4 s timeout: fooled by 4 losses in a row',
       fiveLosses: '5 s timeout: fooled by 5 losses in a row',
-      matched: 'Heartbeats, 7 s timeout',
-      swim: 'SWIM (next lesson)',
+      matched: 'Heartbeats, tuned to match',
+      swim: 'SWIM',
+      perPeer: 'Heartbeats: one to each peer',
+      perProbe: 'SWIM: one ping, one reply',
       baseline: 'False positives in 30 s (20 nodes, 20% loss)',
       byLosses: 'False positives in 30 s (20 nodes, 20% loss)',
       mistakes: 'False positives in 30 s',
-      detection: 'Time until all nodes notice a crash',
-      equalMistakes: 'False positives in 30 s',
+      detection: 'Timeout (longer is slower to detect a crash)',
+      equalMistakes: 'False positives, 20% loss',
       equalDetection: 'Time to detect a crash',
-      traffic: 'Messages/s per node',
-      chosen: '{mistakes} at {time}',
+      traffic: 'Messages/s per node, no loss',
+      chosen: '{timeout} s timeout: {mistakes}',
     },
     teacher:
       'A false positive is counted each time one live node declares another dead. At 20% loss, each extra second ' +
       'divides them by about five. Nodes check their timeouts once a second, so a verdict can come up to a second ' +
       'late. Detection time runs until every node has noticed. Losses are independent here; bursts and pauses fool ' +
       'both detectors more often. SWIM runs as in memberlist, and its load per node does not grow with the cluster ' +
-      '(Das, Gupta, Motivala 2002). Leave how it works for the next lesson.',
+      '(Das, Gupta, Motivala 2002). At 20% loss, its retries raise that load to {lossy} messages a second. ' +
+      'Heartbeats match its speed with a 7 s timeout.',
     slider: {
       label: 'Timeout',
-      result: 'Timeout: {value}. False positives: {mistakes}. A crash is detected in {time}.',
+      result: 'Timeout: {value}. False positives in 30 s: {mistakes}.',
     },
     next: 'Raise the timeout until the false positives stop. Then crash a node.',
   },
@@ -118,90 +131,95 @@ export default {
   steps: [
     {
       name: 'beat',
-      on: SMALL,
+      on: [...SMALL, ...CRASHES],
       until: { message: 'heartbeat', from: 3, to: 1, count: 2 },
       duration: 4,
       show: ['stage', { kind: 'code', node: 3 }],
       view: { focus: [3] },
     },
-    { name: 'listen', on: SMALL, until: '2500 ms', duration: 4, show: PAIR },
+    { name: 'listen', on: [...SMALL, ...CRASHES], until: '2500 ms', duration: 4, show: PAIR },
     { name: 'wrong', on: SMALL, until: '1800 ms', duration: 4, show: PAIR },
     { name: 'patient', on: 'patient', until: '850 ms', duration: 2, show: [{ ...BEATS, until: 'patient' }, SILENCE] },
-    {
-      name: 'cluster',
-      on: CLUSTERS,
-      until: '30 s',
-      duration: 5,
-      during: ['stage'],
-      show: ['stage', ...bars('baseline')],
-      view: NO_TRAFFIC,
-    },
-    {
-      name: 'guess',
-      on: 'patient',
-      asks: ['half', 'quarter', 'few'],
-      show: [{ ...SILENCE, source: 'main' }, SILENCE],
-    },
+    { name: 'cluster', on: CLUSTERS, until: '30 s', duration: 5, view: NO_TRAFFIC },
+    { name: 'guess', on: CLUSTERS, asks: ['half', 'quarter', 'few'], show: bars('baseline') },
     { name: 'calm', on: CLUSTERS, reveals: true, show: bars('byLosses') },
     {
       name: 'kill',
-      on: CLUSTERS,
+      on: CRASHES,
+      does: ['kill 3'],
+      until: '4500 ms',
+      duration: 5,
+      show: [
+        { ...CRASH, source: 'quick', title: 'two' },
+        { ...CRASH, title: 'four' },
+      ],
+    },
+    {
+      name: 'equal',
+      on: EQUALLY_FAST,
       does: ['kill 7'],
       until: 'node 7 counts as dead',
-      duration: 3,
+      duration: 2,
       during: ['stage'],
-      show: bars('mistakes', 'detection'),
+      show: bars('equalDetection', 'equalMistakes', 'traffic'),
       view: { ...NO_TRAFFIC, focus: [7] },
     },
-    { name: 'equal', on: EQUALLY_FAST, show: bars('equalDetection', 'equalMistakes', 'traffic') },
     { name: 'end', on: 'chosen', show: [{ kind: 'plot', plot: 'tradeoff' }] },
   ],
   casts: {
     patient: { knobs: { timeout: '4s' } },
+    quick: { knobs: { loss: '0%' } },
+    slow: { knobs: { loss: '0%', timeout: '4s' } },
     two: cluster('2s'),
     three: cluster('3s'),
     four: cluster('4s'),
     five: cluster('5s'),
     matched: cluster('7s'),
     swim: { nodes: 20, protocol: 'swim', knobs: { loss: '20%' }, dice: 24 },
+    perPeer: { nodes: 20, knobs: { loss: '0%', timeout: '7s' } },
+    perProbe: { nodes: 20, protocol: 'swim' },
     chosen: cluster('3s'),
   },
   slider: { setting: 'timeout', values: ['2s', '3s', '4s', '5s', '6s', '7s'], initial: '3s', facts: outcome },
   bars: {
-    baseline: compare(['two'], falsePositives, count),
-    byLosses: (takes) =>
-      compare(TIMEOUTS, falsePositives, count)(takes).map((bar) => ({ ...bar, label: `${bar.label}Losses` })),
-    mistakes: compare(TIMEOUTS, falsePositives, count),
-    detection: compare(TIMEOUTS, detection, seconds),
+    baseline: (takes) => byLosses(takes).slice(0, 1),
+    byLosses,
     equalMistakes: compare(EQUALLY_FAST, falsePositives, count),
-    equalDetection: compare(EQUALLY_FAST, detection, seconds),
-    traffic: compare(EQUALLY_FAST, traffic, (value) => decimal(value, 0)),
+    equalDetection: compare(EQUALLY_FAST, detection, (us) => `${decimal(us / SECOND_US, 1, 1)} s`),
+    traffic: compare(LOSSLESS, traffic, (value) => decimal(value, 0)),
   },
   plots: {
     tradeoff(takes, label) {
       const points = [...TIMEOUTS, 'matched'].map((cast) => point(takes[cast]));
       return {
         title: label('mistakes'),
-        x: { label: label('detection'), suffix: ' s', min: 2, max: 8 },
+        x: { label: label('detection'), suffix: ' s', min: 1, max: 8 },
         y: { label: '', max: 1.15 * points[0].y },
         lines: [{ label: '', x: points.map(({ x }) => x), y: points.map(({ y }) => y) }],
         marks: [{ ...point(takes.chosen), label: label('chosen'), shape: 'dot' }],
       };
     },
   },
-  facts: ({ chosen, two }) => ({ ...outcome(chosen), baseline: count(falsePositives(two)) }),
+  facts: ({ chosen, two, swim }) => ({
+    ...outcome(chosen),
+    timeout: count(timeoutOf(chosen)),
+    baseline: count(falsePositives(two)),
+    lossy: decimal(traffic(swim), 0),
+  }),
   answer({ two, four }) {
     const share = falsePositives(four) / falsePositives(two);
     if (share < 0.1) return 'few';
     return share < 0.375 ? 'quarter' : 'half';
   },
   holds: (takes) =>
-    CLUSTERS.every((cast) => takes[cast].kill.came) &&
-    detection(takes.two) < detection(takes.five) &&
+    EQUALLY_FAST.every((cast) => takes[cast].equal.came) &&
+    takes.quick.kill.frame.dead[2] > 0 &&
     falsePositives(takes.two) > 10 * falsePositives(takes.four) &&
     EQUALLY_FAST.every((cast) => falsePositives(takes[cast]) < falsePositives(takes.two) / 100) &&
     traffic(takes.swim) < traffic(takes.matched) / 2,
-  picked: ({ main, patient, matched, swim }) =>
+  picked: ({ main, patient, two, slow, matched, swim }) =>
+    two.cluster.frame.dead.filter(Boolean).length > 2 &&
+    slow.kill.beliefs[2] === BELIEF.DEAD &&
     mournedBy(patient.patient, 1).length === 0 &&
     mournedBy(main.listen, 1).length === 0 &&
     mournedBy(main.wrong, 1).includes(3) &&

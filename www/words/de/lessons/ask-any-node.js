@@ -8,23 +8,25 @@ export default {
   steps: {
     meet: [
       'Knoten 3 veröffentlicht die Adresse eines Ladens: {oak}.',
-      'Jeder Knoten kennt die Adresse des Ladens: {oak}.',
+      'Jeder Knoten speichert die Adresse eines Ladens. Ein Client kann jeden fragen.',
     ],
-    guess: 'Knoten 3 ändert sie gleich in {elm}. Eine Push-Pull-Runde später wird Knoten 8 gefragt.',
+    guess: 'Knoten 3 ändert sie gleich in {elm}. Jeder spricht pro Runde mit einem Partner.',
     move: [
       'Knoten 3 veröffentlicht die neue Adresse.',
       'Eine Runde später antwortet Knoten 8 noch {oak}: ein veralteter Lesezugriff.',
     ],
-    late: ['Das Update verbreitet sich weiter.', 'Knoten 8 erfährt die neue Adresse {late} nach dem Umzug.'],
+    late: [
+      'Das Update verbreitet sich weiter.',
+      'Sobald Gossip Knoten 8 erreicht, bekommt dieselbe Frage die neue Antwort.',
+    ],
     apart: [
       'Knoten 8 ist abgeschnitten, und der Laden zieht in den {lake}.',
-      'Der Laden zieht in den {lake}. Seit {old} abgeschnitten, sagt Knoten 8 noch {elm}.',
+      'Der Laden zieht in den {lake}. Der abgeschnittene Knoten 8 sagt weiter {elm}.',
     ],
     heal: ['Knoten 8 ist wieder verbunden.', 'Sobald Knoten 8 wieder verbunden ist, sagen alle acht {lake}.'],
-    seeds: 'Eine Runde nach einem Update ist meist die Mehrheit noch veraltet.',
     end: 'Zurück zur Runde nach dem ersten Umzug: Die Antwort hängt davon ab, wen man fragt.',
   },
-  question: 'Was antwortet Knoten 8 am ehesten?',
+  question: 'Was sagt Knoten 8 wohl eine Runde später?',
   options: {
     new: '{elm}',
     old: '{oak}',
@@ -32,10 +34,11 @@ export default {
     pass: '„Weiß nicht“',
   },
   so: '{stale} von 8 sind veraltet.',
-  why: 'Ein Knoten antwortet ohne Rückfrage. Mit Fanout 1 war Knoten 8 in {stale8} von {runs} Läufen veraltet.',
+  why: 'Ein Knoten antwortet ohne Rückfrage. Die Kopien stimmen wieder überein, sobald Gossip alle erreicht.',
   takeaway: 'Jeder Knoten antwortet sofort, aber vielleicht veraltet.',
-  axis: 'Veraltete Knoten nach einer Runde',
+  labels: { client: 'Client', request: 'Adresse?', answers: 'Die Antwort jedes Knotens' },
   teacher:
+    'Mit Fanout 1 war Knoten 8 nach einer Runde in {stale8} von {runs} Läufen veraltet. ' +
     'Eine veraltete Adresse ist harmlos, wenn der alte Besitzer den Client umleitet. In Redis Cluster ' +
     'antwortet ein Knoten für einen abgegebenen Slot mit MOVED. Consul verteilt seinen Dienstkatalog nicht ' +
     'per Gossip: Gossip verfolgt die Mitgliedschaft, über Dienste entscheiden die Server per Konsens.',

@@ -10,7 +10,7 @@ export default {
     catalog: 'Nur Server führen den Katalog. Darin ist der Dienst „web“ auf Knoten 4 „passing“ (gesund).',
     register: [
       'Auch Knoten 8 startet „web“ und registriert es.',
-      'Auch Knoten 8 registriert „web“. Ein Server, der Leader, kopiert das auf die anderen.',
+      'Auch Knoten 8 registriert „web“. Der Leader kopiert das per Raft-Konsens, nicht per Gossip.',
     ],
     lookup: [
       'Knoten 5 sucht „web“.',
@@ -29,7 +29,7 @@ export default {
     ],
     copy: [
       'Der Leader repliziert die Änderung.',
-      'Diese Regel verbindet Gossip und Katalog: Der Leader kopiert die Änderung auf 2 und 3.',
+      'Die Regel des Leaders: Aus „tot“ im Gossip wird „critical“ im Katalog jedes Servers.',
     ],
     gone: [
       'Knoten 6 fragt noch einmal.',
@@ -44,8 +44,8 @@ export default {
     none: 'Keinen',
   },
   why:
-    'Server antworten aus dem Katalog, ohne den Knoten zu prüfen. Der Leader ändert ihn, wenn Gossip einen ' +
-    'Ausfall meldet.',
+    'Server antworten aus dem Katalog, ohne den Knoten zu prüfen. Sie führen ihn mit dem Konsensprotokoll Raft: ' +
+    'Die Mehrheit bestätigt jede Änderung.',
   takeaway: 'Gossip weiß, wer lebt; der Katalog weiß, was wo läuft.',
   labels: {
     members: 'Mitgliederlisten von Server und Client (Auszug)',
@@ -55,10 +55,10 @@ export default {
     follower: 'Follower',
     victim: 'web auf 8',
     register: '„web“ eintragen',
-    replicate: 'Kopie',
+    replicate: 'Kopie (Raft)',
     client: 'Client: kein Katalog',
     server: 'Katalog des Servers',
-    query: 'DNS: Wo läuft „web“?',
+    query: 'Wo läuft „web“?',
     result: 'Knoten',
     about: 'Sicht des Leaders auf 8',
     inList: 'Mitgliederliste',
@@ -66,6 +66,7 @@ export default {
     clock: 'Zeit seit dem Absturz von Knoten 8',
     probe: 'Gossip: noch unbemerkt',
     suspicion: 'Gossip: verdächtigt',
+    dead: 'Gossip: tot',
     passing: 'Katalog: passing, wird genannt',
     critical: 'Katalog: critical, entfällt',
   },

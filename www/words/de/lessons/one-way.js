@@ -11,27 +11,34 @@ export default {
     guess: 'Knoten 4 kann senden, empfängt aber nichts.',
     accuse: ['Knoten 4 prüft Knoten 1.', 'Kein Ack erreicht Knoten 4, also verdächtigt er den gesunden Knoten 1.'],
     refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn.',
+    condemn: [
+      'Der Timer von Knoten 4 läuft weiter.',
+      'Nichts erreicht Knoten 4: Er verpasst die Widerlegung und erklärt Knoten 1 für tot.',
+    ],
+    ignore: 'Knoten 2 ignoriert das Urteil, denn er kennt schon eine höhere Inkarnationsnummer.',
     suspect: 'Inzwischen erreicht kein Ping Knoten 4, also verdächtigt ihn Knoten 1.',
     verdict: [
       'Knoten 1 verbreitet seinen Verdacht.',
       'Knoten 4 erfährt nichts vom Verdacht, kann ihn nicht widerlegen und wird für tot erklärt.',
     ],
-    end: 'Knoten 4 läuft noch, ist aber auf allen anderen Mitgliederlisten tot.',
+    end: 'Knoten 4 hält alle anderen für tot, Knoten 1 nur Knoten 4.',
   },
   question: 'Wen erklären die anderen vier für tot?',
   options: {
     none: 'Niemanden',
     one: 'Nur Knoten 4',
-    all: 'Sich gegenseitig',
+    all: 'Knoten 4 und wen er beschuldigt',
   },
   why:
-    'Gesunde Knoten erfahren von einem Verdacht und widerlegen ihn. Knoten 4 empfängt nichts. Mit Heartbeats bliebe ' +
-    'er im Cluster, denn sie prüfen nur, ob er senden kann.',
-  takeaway: 'Für SWIM heißt unerreichbar tot.',
+    'Gesunde Knoten widerlegen einen Verdacht, also sind die Urteile von Knoten 4 schon veraltet. Er selbst ' +
+    'empfängt nichts und kann nichts widerlegen.',
+  takeaway: 'Für SWIM ist tot, wen niemand erreicht.',
+  labels: { subject: 'Knoten 1', incarnation: 'Inkarnation', lists: 'Mitgliederlisten' },
   teacher:
     'Mit Heartbeats ist es umgekehrt: Die anderen hören Knoten 4 weiter und behalten ihn, während er alle ' +
     '{heartbeat} für tot erklärt. Unter SWIM beschuldigt Knoten 4 weiter gesunde Knoten; in Consuls Issue 5928 ' +
     'ließ ein halb verbundener Agent gesunde ausfallen. Der Übersicht halber hat eine Probe hier nur einen ' +
-    'Helfer und kein TCP.',
+    'Helfer und kein TCP. Der Timeout beträgt fest 4 s: In wenigen Läufen verpasst ein Knoten eine Widerlegung und ' +
+    'erklärt einen gesunden für tot. Lifeguard wartet deshalb bei unbestätigtem Verdacht länger.',
   next: 'Repariere das Netz. Wie kommt Knoten 4 zurück?',
 };

@@ -10,10 +10,11 @@ export default {
       'Knoten 3 pausiert, wie bei einer langen Garbage Collection.',
       'Knoten 3 pausiert nur, doch Knoten 1 verdächtigt ihn.',
     ],
-    guess: 'Zwei Aussagen über Knoten 3 konkurrieren jetzt: „verdächtig“ und „aktiv“.',
-    spread: 'Jede Aussage trägt einen Zähler, den nur Knoten 3 erhöht: seine Inkarnationsnummer.',
-    refute: 'Knoten 3 läuft weiter, liest den wartenden Verdacht und wechselt zu Inkarnation {after}.',
-    rule: 'Die Regel: Wer von einem Verdacht gegen sich erfährt, erhöht seine Inkarnationsnummer.',
+    spread: 'Der Verdacht verbreitet sich per Gossip.',
+    guess: 'Knoten 3 läuft wieder. Zwei Aussagen konkurrieren jetzt: „verdächtig“ und „aktiv“.',
+    compare: 'Jede Aussage trägt den Zähler von Knoten 3, die Inkarnationsnummer. Die höhere ist neuer.',
+    refute: 'Knoten 3 wechselte zu Inkarnation {after}, als er weiterlief und den Verdacht las.',
+    rule: 'Die Regel: Wer verdächtigt wird, erhöht seine Inkarnationsnummer und verbreitet „aktiv“.',
     cleared: [
       'Knoten 3 verbreitet, dass er aktiv ist.',
       '„Aktiv“ mit Inkarnation {after} schlägt „verdächtig“ mit Inkarnation {before}.',
@@ -26,10 +27,10 @@ export default {
   },
   question: 'Was zeigt verlässlich, welche Aussage neuer ist?',
   options: { clock: 'Die Uhr des Absenders', accuser: 'Ein Zähler von Knoten 1', counter: 'Ein Zähler von Knoten 3' },
-  labels: { lists: 'Was zwei Mitgliederlisten sagen', subject: 'Knoten 3' },
+  labels: { lists: 'Was zwei Mitgliederlisten sagen', subject: 'Knoten 3', incarnation: 'Inkarnation' },
   why:
-    'Nachrichten überholen sich, Uhren weichen ab. Aber nur Knoten 3 kann seine Inkarnationsnummer erhöhen: ' +
-    'Eine höhere ist also ein neueres Lebenszeichen.',
+    'Nachrichten überholen sich, Uhren weichen ab. Aber nur Knoten 3 erhöht seine Nummer: Die höhere ist neuer. ' +
+    'Bei Gleichstand gilt „verdächtig“.',
   takeaway: 'Nur der verdächtigte Knoten kann sich entlasten.',
   teacher:
     'Bei gleicher Inkarnation schlägt „verdächtig“ die Aussage „aktiv“; ein spätes Ack beendet also keinen ' +

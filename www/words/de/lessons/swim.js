@@ -17,7 +17,7 @@ export default {
       'Knoten 3 hat bis zum Ablauf des Verdachts Zeit zu antworten.',
       'Der Verdacht läuft ab, und Knoten 1 erklärt Knoten 3 für tot.',
     ],
-    end: 'Ping, Ping-Req, verdächtig, tot: {detected} nach dem Absturz.',
+    end: 'Knoten 3 wird {detected} nach dem Absturz für tot erklärt.',
   },
   question: 'Wie schließt Knoten 1 eine defekte Verbindung aus?',
   options: {

@@ -15,18 +15,21 @@ export default {
     patient: 'Mit 4 s Timeout richten dieselben zwei Verluste keinen Schaden an.',
     cluster: [
       'Jetzt laufen 20 Knoten 30 s lang, und das Netz verliert 20 % der Heartbeats.',
-      'In einem größeren Cluster führen 2 s Timeout zu {baseline} Fehlalarmen in 30 s.',
+      'Bei 20 Knoten und 20 % Verlust gelten mehrere laufende Knoten als tot.',
     ],
-    guess: 'Zwei Verluste in Folge täuschen 2 s Timeout, aber nicht 4 s.',
+    guess: 'In 30 s führen 2 s Timeout zu {baseline} Fehlalarmen.',
     calm: 'Ein längerer Timeout irrt erst nach mehr Verlusten: Die Fehlalarme sinken steil.',
     kill: [
-      'Jetzt stürzt Knoten 7 wirklich ab.',
+      'Jetzt stürzt Knoten 3 wirklich ab.',
       'Der Preis: Ein längerer Timeout erkennt einen echten Absturz später.',
     ],
-    equal: 'Bei gleicher Erkennungszeit sendet SWIM weniger Nachrichten als Heartbeats.',
+    equal: [
+      'Knoten 7 stürzt ab. Wie schneidet ein anderer Detektor ab, SWIM?',
+      'SWIM, der Detektor der nächsten Lektion, ist ebenso schnell und sendet weit weniger.',
+    ],
     end: 'Jeder Timeout ist ein Punkt auf dieser Kurve: schneller erkennen oder seltener irren.',
   },
-  question: 'Wie viele Fehlalarme bleiben bei 4 s übrig?',
+  question: 'Wie viele bleiben bei 4 s Timeout übrig?',
   options: {
     half: 'Etwa die Hälfte',
     quarter: 'Etwa ein Viertel',
@@ -38,34 +41,34 @@ export default {
   takeaway: 'Jeder Detektor wägt Tempo gegen Genauigkeit ab.',
   labels: {
     two: '2 s Timeout',
-    three: '3 s Timeout',
     four: '4 s Timeout',
-    five: '5 s Timeout',
     twoLosses: '2 s Timeout: 2 Verluste in Folge nötig',
     threeLosses: '3 s Timeout: 3 Verluste in Folge nötig',
     fourLosses: '4 s Timeout: 4 Verluste in Folge nötig',
     fiveLosses: '5 s Timeout: 5 Verluste in Folge nötig',
-    matched: 'Heartbeats, 7 s Timeout',
-    swim: 'SWIM (nächste Lektion)',
+    matched: 'Heartbeats, angeglichen',
+    swim: 'SWIM',
+    perPeer: 'Heartbeats: einer an jeden',
+    perProbe: 'SWIM: ein Ping, eine Antwort',
     baseline: 'Fehlalarme in 30 s (20 Knoten, 20 % Verlust)',
     byLosses: 'Fehlalarme in 30 s (20 Knoten, 20 % Verlust)',
     mistakes: 'Fehlalarme in 30 s',
-    detection: 'Zeit, bis alle den Absturz bemerken',
-    equalMistakes: 'Fehlalarme in 30 s',
+    detection: 'Timeout (länger erkennt Abstürze später)',
+    equalMistakes: 'Fehlalarme, 20 % Verlust',
     equalDetection: 'Erkennungszeit',
-    traffic: 'Nachrichten/s pro Knoten',
-    chosen: '{mistakes} bei {time}',
+    traffic: 'Nachrichten/s, ohne Verlust',
+    chosen: '{timeout} s Timeout: {mistakes}',
   },
   teacher:
     'Als Fehlalarm zählt jedes Mal, wenn ein laufender Knoten einen anderen für tot erklärt. Bei 20 % Verlust ' +
     'teilt jede weitere Sekunde ihre Zahl etwa durch fünf. Knoten prüfen ihre Timeouts einmal pro Sekunde, ein ' +
     'Urteil kann also bis zu einer Sekunde später fallen. Die Erkennungszeit läuft, bis alle Knoten es gemerkt ' +
     'haben. Verluste sind hier unabhängig; Verlustserien und Pausen täuschen beide Detektoren öfter. SWIM läuft ' +
-    'wie in memberlist, und seine Last pro Knoten wächst nicht mit dem Cluster (Das, Gupta, Motivala 2002). Wie ' +
-    'es arbeitet, zeigt die nächste Lektion.',
+    'wie in memberlist, und seine Last pro Knoten wächst nicht mit dem Cluster (Das, Gupta, Motivala 2002). Bei ' +
+    '20 % Verlust steigt sie auf {lossy} Nachrichten pro Sekunde. Heartbeats sind mit 7 s Timeout gleich schnell.',
   slider: {
     label: 'Timeout',
-    result: 'Timeout: {value}. Fehlalarme: {mistakes}. Ein Absturz ist nach {time} erkannt.',
+    result: 'Timeout: {value}. Fehlalarme in 30 s: {mistakes}.',
   },
   next: 'Erhöhe den Timeout, bis die Fehlalarme aufhören. Lass dann einen Knoten abstürzen.',
 };

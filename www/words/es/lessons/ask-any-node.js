@@ -8,26 +8,25 @@ export default {
   steps: {
     meet: [
       'El nodo 3 publica la dirección de una tienda: {oak}.',
-      'Cualquier nodo sabe la dirección de la tienda: {oak}.',
+      'Cada nodo guarda la dirección de una tienda. Un cliente puede preguntar a cualquiera.',
     ],
-    guess: 'El nodo 3 la cambiará a {elm}. Tras una ronda de push-pull, se pregunta al nodo 8.',
+    guess: 'El nodo 3 va a cambiarla a {elm}. Cada nodo habla con otro por ronda.',
     move: [
       'El nodo 3 publica la nueva dirección.',
       'Una ronda después, el nodo 8 aún responde {oak}: es una lectura obsoleta.',
     ],
     late: [
       'La actualización sigue difundiéndose.',
-      'El nodo 8 conoce la nueva dirección {late} después de la mudanza.',
+      'Cuando el gossip llega al nodo 8, la misma pregunta recibe la respuesta nueva.',
     ],
     apart: [
       'El nodo 8 queda aislado, y la tienda se muda a {lake}.',
-      'La tienda se muda otra vez, a {lake}. Aislado {old}, el nodo 8 aún dice {elm}.',
+      'La tienda se muda otra vez, a {lake}. Aislado, el nodo 8 aún dice {elm}.',
     ],
     heal: ['El nodo 8 vuelve a conectarse.', 'Al reconectarse el nodo 8, los ocho dicen {lake}.'],
-    seeds: 'Una ronda después de un cambio, la mayoría suele seguir obsoleta.',
     end: 'Una ronda tras la primera mudanza: la respuesta depende del nodo consultado.',
   },
-  question: '¿Qué es más probable que responda?',
+  question: 'Una ronda después, ¿qué dirá el nodo 8?',
   options: {
     new: '{elm}',
     old: '{oak}',
@@ -35,10 +34,11 @@ export default {
     pass: '«No lo sé»',
   },
   so: '{stale} de 8 están obsoletos.',
-  why: 'Un nodo responde sin consultar. Con fanout 1, el nodo 8 estaba obsoleto en el {stale8} de {runs} ejecuciones.',
+  why: 'Un nodo responde sin consultar. Las copias vuelven a coincidir cuando el gossip llega a todos.',
   takeaway: 'Todo nodo responde al instante, quizá con un valor viejo.',
-  axis: 'Nodos obsoletos tras una ronda',
+  labels: { client: 'cliente', request: '¿dirección?', answers: 'La respuesta de cada nodo' },
   teacher:
+    'Con fanout 1, el nodo 8 seguía obsoleto tras una ronda en el {stale8} de {runs} ejecuciones. ' +
     'Una dirección obsoleta es inofensiva si el antiguo dueño redirige al cliente. En Redis Cluster, un ' +
     'nodo que ya no tiene un slot responde MOVED. Consul no difunde su catálogo por gossip: el gossip lleva ' +
     'la membresía y los servidores acuerdan los servicios por consenso.',

@@ -10,7 +10,7 @@ export default {
     catalog: 'Solo los servidores tienen el catálogo: el servicio «web» del nodo 4 está «passing» (sano).',
     register: [
       'El nodo 8 también inicia «web» y lo registra.',
-      'El nodo 8 también registra «web». Un servidor, el líder, lo copia a los demás.',
+      'El nodo 8 también registra «web». El líder lo copia por consenso Raft, no por gossip.',
     ],
     lookup: [
       'El nodo 5 busca «web».',
@@ -32,7 +32,7 @@ export default {
     ],
     copy: [
       'El líder replica el cambio.',
-      'Esta regla une gossip y catálogo: el líder copia el cambio a los servidores 2 y 3.',
+      'La regla del líder: «muerto» en el gossip pasa a «critical» en todos los catálogos.',
     ],
     gone: [
       'El nodo 6 vuelve a preguntar.',
@@ -47,8 +47,8 @@ export default {
     none: 'Ninguno',
   },
   why:
-    'Los servidores responden con el catálogo, sin comprobar el nodo. El líder lo cambia cuando el gossip avisa ' +
-    'de un fallo.',
+    'Los servidores responden con el catálogo, sin comprobar el nodo. Lo acuerdan con Raft, un protocolo de ' +
+    'consenso: la mayoría confirma cada cambio.',
   takeaway: 'El gossip sabe quién vive; el catálogo, qué corre dónde.',
   labels: {
     members: 'Miembros según un servidor y un cliente (extracto)',
@@ -58,10 +58,10 @@ export default {
     follower: 'seguidor',
     victim: 'web en 8',
     register: 'registrar «web»',
-    replicate: 'copia',
+    replicate: 'copia (Raft)',
     client: 'Cliente: sin catálogo',
     server: 'Catálogo del servidor',
-    query: 'DNS: ¿dónde está «web»?',
+    query: '¿Dónde está «web»?',
     result: 'Nodos',
     about: 'El nodo 8 según el líder',
     inList: 'Miembros',
@@ -69,6 +69,7 @@ export default {
     clock: 'Tiempo desde la caída del nodo 8',
     probe: 'Gossip: aún sin detectar',
     suspicion: 'Gossip: bajo sospecha',
+    dead: 'Gossip: muerto',
     passing: 'Catálogo: passing, se incluye',
     critical: 'Catálogo: critical, se omite',
   },

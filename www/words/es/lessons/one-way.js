@@ -11,27 +11,34 @@ export default {
     guess: 'El nodo 4 puede enviar, pero no recibe nada.',
     accuse: ['El nodo 4 sondea al nodo 1.', 'Ningún ack llega al nodo 4, que sospecha del nodo 1, sano.'],
     refute: 'El nodo 1 se entera de la sospecha y la refuta.',
+    condemn: [
+      'El plazo del nodo 4 sigue corriendo.',
+      'Nada llega al nodo 4, que no conoce la refutación y declara muerto al nodo 1.',
+    ],
+    ignore: 'El nodo 2 ignora ese veredicto, porque ya conoce una encarnación mayor.',
     suspect: 'Mientras tanto, ningún ping llega al nodo 4, y el nodo 1 sospecha de él.',
     verdict: [
       'El nodo 1 difunde su sospecha.',
       'El nodo 4 no se entera de la sospecha, no puede refutarla y es declarado muerto.',
     ],
-    end: 'El nodo 4 sigue funcionando, pero figura como muerto en las demás listas de miembros.',
+    end: 'El nodo 4 da por muertos a todos los demás. El nodo 1, solo al nodo 4.',
   },
   question: '¿A quién declararán muerto los otros cuatro?',
   options: {
     none: 'A nadie',
     one: 'Solo al nodo 4',
-    all: 'Unos a otros',
+    all: 'Al 4 y a quienes acuse',
   },
   why:
-    'Los nodos sanos se enteran de la sospecha y la refutan. El nodo 4 no recibe nada. Con latidos seguiría en el ' +
-    'clúster, porque solo comprueban si puede enviar.',
-  takeaway: 'Para SWIM, inalcanzable significa muerto.',
+    'Los nodos sanos refutan la sospecha, así que los veredictos del nodo 4 llegan obsoletos. Él no recibe nada y' +
+    ' no puede refutar.',
+  takeaway: 'Para SWIM, un nodo al que nadie llega está muerto.',
+  labels: { subject: 'nodo 1', incarnation: 'encarnación', lists: 'Listas de miembros' },
   teacher:
     'Con latidos ocurre lo contrario: los demás siguen oyendo al nodo 4 y lo conservan, mientras él declara ' +
     'muertos a los {heartbeat}. Con SWIM, el nodo 4 sigue acusando a nodos sanos; en la incidencia 5928 de ' +
     'Consul, un agente conectado a medias hizo fallar a otros sanos. Para simplificar, aquí un sondeo tiene un ' +
-    'solo ayudante y no usa TCP.',
+    'solo ayudante y no usa TCP. El plazo es fijo, de 4 s: en unas pocas ejecuciones, un nodo se pierde una ' +
+    'refutación y declara muerto a uno sano. Por eso Lifeguard espera más ante una sospecha sin confirmar.',
   next: 'Repara la red. ¿Cómo vuelve a entrar el nodo 4?',
 };

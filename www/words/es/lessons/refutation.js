@@ -10,10 +10,11 @@ export default {
       'El nodo 3 se pausa, como en una recolección de basura larga.',
       'El nodo 3 solo está en pausa, pero el nodo 1 sospecha de él.',
     ],
-    guess: 'Ahora compiten dos afirmaciones sobre el nodo 3: «sospechoso» y «vivo».',
-    spread: 'Cada afirmación lleva un contador que solo sube el nodo 3: su número de encarnación.',
-    refute: 'El nodo 3 se reanuda, lee la sospecha en cola y pasa a la encarnación {after}.',
-    rule: 'La regla: un nodo que se entera de que lo acusan sube su número de encarnación.',
+    spread: 'La sospecha se difunde por gossip.',
+    guess: 'El nodo 3 se ha reanudado. Compiten dos afirmaciones: «sospechoso» y «vivo».',
+    compare: 'Cada una lleva el contador del nodo 3, su número de encarnación. El mayor es más reciente.',
+    refute: 'El nodo 3 pasó a la encarnación {after} al reanudarse y leer la sospecha.',
+    rule: 'La regla: un nodo bajo sospecha incrementa su encarnación y difunde «vivo».',
     cleared: [
       'El nodo 3 difunde que está vivo.',
       '«Vivo» con encarnación {after} anula «sospechoso» con encarnación {before}.',
@@ -26,10 +27,10 @@ export default {
   },
   question: '¿Qué indica con certeza cuál es más reciente?',
   options: { clock: 'El reloj de cada emisor', accuser: 'Un contador del nodo 1', counter: 'Un contador del nodo 3' },
-  labels: { lists: 'Lo que dicen dos listas de miembros', subject: 'nodo 3' },
+  labels: { lists: 'Lo que dicen dos listas de miembros', subject: 'nodo 3', incarnation: 'encarnación' },
   why:
-    'Los mensajes llegan desordenados y los relojes difieren. Pero solo el nodo 3 sube su número de ' +
-    'encarnación: uno mayor es una señal de vida más reciente.',
+    'Los mensajes se desordenan y los relojes difieren. Pero solo el nodo 3 sube su número: el mayor es más ' +
+    'reciente. Si empatan, gana «sospechoso».',
   takeaway: 'Solo el nodo sospechoso puede limpiar su nombre.',
   teacher:
     'Con la misma encarnación, «sospechoso» anula «vivo», así que un ack tardío no levanta la sospecha. Los ' +

@@ -16,7 +16,7 @@ export default {
       'El nodo 3 puede responder hasta que venza la sospecha.',
       'La sospecha vence y el nodo 1 declara muerto al nodo 3.',
     ],
-    end: 'Ping, ping-req, sospechoso, muerto: {detected} tras la caída.',
+    end: 'El nodo 3 es declarado muerto {detected} después de caerse.',
   },
   question: '¿Cómo puede el nodo 1 descartar un enlace roto?',
   options: {

@@ -14,15 +14,18 @@ export default {
     patient: 'Con una espera de 4 s, las mismas dos pérdidas no causan daño.',
     cluster: [
       'Ahora 20 nodos funcionan 30 s y la red pierde el 20 % de los latidos.',
-      'En un clúster mayor, una espera de 2 s causa {baseline} falsos positivos en 30 s.',
+      'Con 20 nodos y un 20 % de pérdida, se da por muertos a varios nodos vivos.',
     ],
-    guess: 'Dos pérdidas seguidas engañan a una espera de 2 s, pero no a una de 4 s.',
+    guess: 'En 30 s, la espera de 2 s causa {baseline} falsos positivos.',
     calm: 'Una espera mayor exige más pérdidas seguidas, y los falsos positivos se desploman.',
-    kill: ['Ahora el nodo 7 se cae de verdad.', 'El precio: una espera mayor tarda más en detectar una caída real.'],
-    equal: 'Con el mismo tiempo de detección, SWIM envía menos mensajes que los latidos.',
+    kill: ['Ahora el nodo 3 se cae de verdad.', 'El precio: una espera mayor tarda más en detectar una caída real.'],
+    equal: [
+      'El nodo 7 se cae. ¿Cómo lo hace otro detector, SWIM?',
+      'SWIM, el detector de la próxima lección, es igual de rápido y envía mucho menos.',
+    ],
     end: 'Cada espera es un punto de esta curva: detectar antes o equivocarse menos.',
   },
-  question: 'Con 4 s, ¿cuántos falsos positivos quedarán?',
+  question: 'Con una espera de 4 s, ¿cuántos quedarán?',
   options: {
     half: 'Cerca de la mitad',
     quarter: 'Cerca de un cuarto',
@@ -34,34 +37,34 @@ export default {
   takeaway: 'Todo detector elige entre rapidez y precisión.',
   labels: {
     two: 'Espera de 2 s',
-    three: 'Espera de 3 s',
     four: 'Espera de 4 s',
-    five: 'Espera de 5 s',
     twoLosses: 'Espera de 2 s: exige 2 pérdidas seguidas',
     threeLosses: 'Espera de 3 s: exige 3 pérdidas seguidas',
     fourLosses: 'Espera de 4 s: exige 4 pérdidas seguidas',
     fiveLosses: 'Espera de 5 s: exige 5 pérdidas seguidas',
-    matched: 'Latidos, espera de 7 s',
-    swim: 'SWIM (próxima lección)',
+    matched: 'Latidos, ajustados a SWIM',
+    swim: 'SWIM',
+    perPeer: 'Latidos: uno a cada nodo',
+    perProbe: 'SWIM: un ping, una respuesta',
     baseline: 'Falsos positivos en 30 s (20 nodos, 20 % de pérdida)',
     byLosses: 'Falsos positivos en 30 s (20 nodos, 20 % de pérdida)',
     mistakes: 'Falsos positivos en 30 s',
-    detection: 'Tiempo hasta que todos notan la caída',
-    equalMistakes: 'Falsos positivos en 30 s',
+    detection: 'Espera (más larga, detección más lenta)',
+    equalMistakes: 'Errores, 20 % de pérdida',
     equalDetection: 'Tiempo de detección',
-    traffic: 'Mensajes/s por nodo',
-    chosen: '{mistakes} con {time}',
+    traffic: 'Mensajes/s, sin pérdida',
+    chosen: 'Espera de {timeout} s: {mistakes}',
   },
   teacher:
     'Se cuenta un falso positivo cada vez que un nodo vivo declara muerto a otro. Con un 20 % de pérdida, cada ' +
     'segundo más los divide por cinco, aproximadamente. Los nodos revisan sus plazos una vez por segundo, así que' +
     ' un veredicto puede tardar hasta un segundo más. El tiempo de detección corre hasta que todos lo notan. Aquí' +
     ' las pérdidas son independientes; las ráfagas y las pausas engañan más a ambos detectores. SWIM funciona ' +
-    'como en memberlist, y su carga por nodo no crece con el clúster (Das, Gupta, Motivala 2002). Deja su ' +
-    'funcionamiento para la próxima lección.',
+    'como en memberlist, y su carga por nodo no crece con el clúster (Das, Gupta, Motivala 2002). Con un ' +
+    '20 % de pérdida sube a {lossy} mensajes por segundo. Los latidos igualan su rapidez con una espera de 7 s.',
   slider: {
     label: 'Tiempo de espera',
-    result: 'Espera: {value}. Falsos positivos: {mistakes}. Una caída se detecta en {time}.',
+    result: 'Espera: {value}. Falsos positivos en 30 s: {mistakes}.',
   },
   next: 'Sube el tiempo de espera hasta que cesen los falsos positivos. Luego apaga un nodo.',
 };
