@@ -39,7 +39,7 @@ export function rehearse(glue, { setup, steps, diagnose = false }) {
   }
 }
 
-/** @param {Workshop} engine @param {Script['steps'][number]} step @param {boolean} diagnose @returns {Moment & { knobs: object }} */
+/** @param {Workshop} engine @param {Script['steps'][number]} step @param {boolean} diagnose @returns {Moment} */
 function perform(engine, { name, does = [], until }, diagnose) {
   const from = engine.now();
   const wait = prepare(engine, until);

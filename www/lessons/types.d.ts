@@ -80,10 +80,12 @@ export interface ViewSpec {
   spans?: import('../views/timeline.js').SpanSpec[];
   /** Keys of `words.labels`. */
   messageLabels?: Record<string, string>;
+  nodeLabels?: Record<string, string>;
   rowLabels?: Record<string, string>;
   cardLabels?: Record<string, string>;
   title?: string;
   merge?: string;
+  versionLabel?: string;
   /** A cast other than the one on screen; at most one per step. */
   source?: string;
   /** A key of `Lesson.plots`. */
@@ -210,6 +212,8 @@ export interface Moment {
   reports: import('../views/reports.js').ReportCatalog;
   /** One sample a round, from the start of the run. */
   series: Series;
+  /** The settings that differ from their defaults. */
+  knobs: Setup['knobs'];
   /** All commands given so far, with their times. */
   commands: string[];
   /** What came of the step's sweep; www/tools/lab/survey.js reads it. */

@@ -16,11 +16,11 @@ export function resolveSpec({ since, until, title, merge, plot, origin, spans, .
     origin: origin && take[origin].from,
     spans: spans?.map((span) => ({ ...span, label: track.label(span.label) })),
     messageLabels: labeled(rest.messageLabels),
-    nodeLabels: labeled(/** @type {Record<string, string> | undefined} */ (rest.nodeLabels)),
+    nodeLabels: labeled(rest.nodeLabels),
     rowLabels: labeled(rest.rowLabels),
     cardLabels: labeled(rest.cardLabels),
     title: title && track.label(title),
-    versionLabel: rest.versionLabel && track.label(String(rest.versionLabel)),
+    versionLabel: rest.versionLabel && track.label(rest.versionLabel),
     merge: merge && track.label(merge),
     plot: plot && track.lesson.plots?.[plot](track.takes, (name) => track.label(name)),
   };

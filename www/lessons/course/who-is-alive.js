@@ -34,8 +34,7 @@ const detection = (/** @type {Take} */ { equal }) => lasted(equal);
 /** Messages per node and second. */
 const traffic = (/** @type {Take} */ { cluster: { frame } }) => (frame.sent * SECOND_US) / (frame.nodes * frame.now);
 const outcome = (/** @type {Take} */ take) => ({ mistakes: count(falsePositives(take)) });
-const timeoutOf = (/** @type {Take} */ { cluster }) =>
-  parseDuration(Reflect.get(cluster, 'knobs').timeout) / SECOND_US;
+const timeoutOf = (/** @type {Take} */ { cluster }) => parseDuration(cluster.knobs.timeout) / SECOND_US;
 const point = (/** @type {Take} */ take) => ({ x: timeoutOf(take), y: falsePositives(take) });
 const cluster = (/** @type {string} */ timeout) => ({ nodes: 20, knobs: { timeout } });
 
