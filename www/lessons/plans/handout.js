@@ -24,6 +24,7 @@ li p { margin: 0.15em 0; }
 .options { display: flex; flex-wrap: wrap; gap: 0 2em; }
 /* At the full width of the page, a figure's text is nearly as large as the body text. */
 img { display: block; width: 100%; }
+.key img { width: 88%; margin: auto; }
 .blank { height: 8mm; margin: 0; border-bottom: 0.5pt solid #777; align-content: end; }
 .correct { font-weight: 700; }`;
 
