@@ -186,6 +186,19 @@ test('siblings are compared counter by counter, and a merge shows where its coun
   assert.match(await drawn(46), /n2: max\(2, 1\) \+ 1 = 3 n4: max\(0, 1\) = 1/);
 });
 
+test('a Merkle root can be written as the hash of its children', async () => {
+  const [scenario, seconds, spec] = EXAMPLES.merkle;
+  const { texts } = await view(play(scenario, seconds), { ...spec, formula: true }, PROJECTOR);
+  const [, left, right] = /= hash\((\w+), (\w+)\)/.exec(texts.join(' '));
+  assert.ok(texts.includes(left) && texts.includes(right));
+});
+
+test('a hash ring explains the styles of its copies', async () => {
+  const [scenario, seconds, spec] = EXAMPLES.ring;
+  const { texts } = await view(play(scenario, seconds), spec, PROJECTOR);
+  assert.match(texts.join(' '), /just changed stale/);
+});
+
 test('a list of nodes is read whole or refused', () => {
   assert.deepEqual(parseNodes(' 5, 1 – 3 2', 6, 4), [5, 1, 2, 3]);
   for (const text of ['0', '7', '3-1', '1.5', 'x', '1-', '1-5']) assert.equal(parseNodes(text, 6, 4), null, text);

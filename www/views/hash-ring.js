@@ -3,16 +3,28 @@ import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { onCircle } from './graph-layout.js';
 import { drawNotes } from './graph-notes.js';
-import { drawRow } from './rows.js';
-import { COLOR, circle, disc, label, NARROW, paragraph, path, rectangle, STATUS_STYLE, translate } from './shapes.js';
+import { drawRow, LOCAL_STYLE } from './rows.js';
+import {
+  COLOR,
+  circle,
+  disc,
+  label,
+  legend,
+  NARROW,
+  paragraph,
+  path,
+  rectangle,
+  STATUS_STYLE,
+  translate,
+} from './shapes.js';
 import { truncate } from './text.js';
 
 /** @import { Graph, Vertex } from './reports.js' */
 
 const CARD_GAP = 12;
 const MIN_NOTES_RADIUS = 120;
-/** Room for three replicas and a fallback, so that no node moves when a hint appears. */
-const MIN_WALKED = 4;
+/** Room for three replicas and two fallbacks, so that no node moves when a hint appears. */
+const MIN_WALKED = 5;
 
 /** @param {Vertex} vertex */
 const holdsHint = ({ status, card }) => status === 'hint' || card?.rows.some((row) => row.status === 'hint');
@@ -66,6 +78,23 @@ function drawCopy(vertex, width, minHeight) {
     translate(0, wide ? (height - y) / 2 : titleTop + title.height, content),
   ];
   return { body, height };
+}
+
+/**
+ * Explains the styles of the copies. It is as high as the full list, so that the ring holds still.
+ * @param {Graph} graph
+ * @param {number} width
+ */
+export function ringLegend({ vertices }, width) {
+  const rows = vertices.flatMap(({ card }) => card?.rows ?? []);
+  const used = new Set([...vertices, ...rows, ...rows.flatMap(({ items }) => items)].map(({ status }) => status));
+  const entries = /** @type {const} */ (['current', 'new', 'stale']).map((status) => ({
+    status,
+    text: words.views.status[status],
+    swatch: status === 'new' ? LOCAL_STYLE.new : STATUS_STYLE[status],
+  }));
+  const shown = entries.filter(({ status }) => rows.length > 0 && used.has(status));
+  return { body: legend(shown, width).body, height: legend(entries, width).height };
 }
 
 /**

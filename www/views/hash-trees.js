@@ -11,7 +11,7 @@ import { textWidth, truncate } from './text.js';
 
 const CHIP_WIDTH = 64;
 const ROOT_Y = 36;
-const CAPTION_HEIGHT = 62;
+const CAPTION_HEIGHT = 70;
 const MIN_LEVEL_HEIGHT = 52;
 const ENTRY_HEIGHT = 23;
 const MAX_ENTRIES = 4;
@@ -176,8 +176,9 @@ export function hashLegend({ vertices }, width) {
  * @param {Graph} graph
  * @param {number} width
  * @param {number} height
+ * @param {boolean} [formula] Writes each root as the hash of its children, in place of the comparison.
  */
-export function drawHashTrees({ vertices, edges }, width, height) {
+export function drawHashTrees({ vertices, edges }, width, height, formula) {
   const roots = vertices.filter(({ shape, parent }) => shape === 'chip' && parent === null);
   if (width < NARROW) {
     const trees = roots.map((root) => drawTree(root, vertices, { width, height: height / 2, ownerOnRight: false }));
@@ -190,7 +191,14 @@ export function drawHashTrees({ vertices, edges }, width, height) {
   const comparison = edges.find(({ style }) => style === 'compare');
   /** @type {unknown[]} */
   const body = trees.map((one, i) => translate(i * pitch, 0, one.body));
-  if (comparison && trees.length === 2) {
+  if (formula) {
+    const sums = roots.map(({ id }, i) => {
+      const text = `hash(${vertices.flatMap((one) => (one.parent === id ? one.label : [])).join(', ')})`;
+      const style = /** @type {const} */ ({ size: 26, weight: 650, anchor: i ? 'end' : 'start' });
+      return label(i * pitch + trees[i].rootX + (i ? -48 : 48), ROOT_Y, i ? `${text} =` : `= ${text}`, style);
+    });
+    body.push(sums);
+  } else if (comparison && trees.length === 2) {
     const [from, to] = [trees[0].rootX + 52, pitch + trees[1].rootX - 52];
     body.push(arrow({ x: from, y: ROOT_Y }, { x: to, y: ROOT_Y }, { color: COLOR.edge, head: false }));
     if (comparison.label) body.push(pill({ x: (from + to) / 2, y: ROOT_Y }, translated(comparison.label), COLOR.edge));

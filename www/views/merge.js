@@ -61,6 +61,7 @@ function sumOf(card, messages) {
   const received = messages.findLast(({ to, outcome }) => to === card.node && outcome === 'delivered');
   const result = valueItems(card.rows);
   const statusOf = (/** @type {Item} */ item) => {
+    if (item.status === 'neutral') return 'neutral';
     if (!result.some(({ text }) => text === item.text)) return 'stale';
     return had.some(({ text }) => text === item.text) ? 'current' : 'new';
   };

@@ -6,7 +6,7 @@ import { layOut } from './graph-layout.js';
 import { withMessages } from './graph-messages.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
 import { withRoute } from './graph-route.js';
-import { drawHashRing } from './hash-ring.js';
+import { drawHashRing, ringLegend } from './hash-ring.js';
 import { drawHashTrees, hashLegend } from './hash-trees.js';
 import { drawLayers } from './layers.js';
 import { linkEditor, MAX_EDITABLE_NODES } from './link-editor.js';
@@ -52,7 +52,7 @@ function drawGraph(graph, spec, { width, height, press }) {
   }
   if (graph.layout === 'hash-ring') return drawHashRing(graph, width, height);
   if (graph.layout === 'layers') return drawLayers(graph, width, height, spec.compareAt);
-  if (graph.vertices.some(({ shape }) => shape === 'chip')) return drawHashTrees(graph, width, height);
+  if (graph.vertices.some(({ shape }) => shape === 'chip')) return drawHashTrees(graph, width, height, spec.formula);
   const model = spec.layoutLike ?? { ...graph, layout: spec.layout ?? graph.layout };
   const layout = { ...layOut(model, width, height), width, height };
   const handles = graph.vertices.map(({ id, node }) => ({ x: 0, y: 0, ...layout.centers.get(id), node }));
@@ -140,7 +140,7 @@ export const topologyView = {
       editable ? say.editHint : '',
     ];
     const footers = [
-      hashLegend(graph, width),
+      graph.layout === 'hash-ring' ? ringLegend(graph, width) : hashLegend(graph, width),
       drawBars(graph.bars, width),
       legend(entries, width),
       paragraph(2, 0, remarks.join(' '), width, { color: COLOR.soft }),

@@ -178,6 +178,8 @@ export interface TopologySpec extends BaseSpec {
   clocks?: boolean | number[];
   /** In the graph `versions`: compares the sibling that this node wrote with the other one. */
   compareAt?: number;
+  /** In the graph `merkle`: writes each root as the hash of its children, if the trees are side by side. */
+  formula?: boolean;
   /** `false` leaves out the bars that compare byte counts. */
   bars?: boolean;
 }

@@ -32,6 +32,7 @@ const DETECT = {
 const SLOPPY = messages('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK], { order: 'addSoup', write: 'hint', ...REPLIES });
 const HINT = messages('hint', [COORDINATOR, FALLBACK], { write: 'firstHint', written: 'ack' });
 const RULE = { kind: 'code', node: FALLBACK, listing: 'handoff', blocks: ['on write'], weight: 1.3 };
+const READ = { kind: 'read', nodes: CRASHED, nodeLabels: { client: 'client' }, messageLabels: { request: 'read' } };
 const HANDOFF = messages('handoff', [FALLBACK, ...CRASHED, SECOND_FALLBACK], { write: 'handoff', written: 'ack' });
 
 /**
@@ -60,11 +61,12 @@ export default {
       write: 'Node 1 forwards a request to add pizza. Node 2 stores it and writes to nodes 3 and 4.',
       quorum: 'Node 2 replies after the first ack. With its own copy, that makes two: a quorum.',
       guess: 'Two of the three replicas crash, and a write still needs two copies.',
-      hint: 'Node 2’s connections to nodes 3 and 4 close, so it declares them dead.',
+      hint: 'Node 2 loses its connections to nodes 3 and 4, and treats them as dead for now.',
       fallback: 'The next live nodes, 5 and 7, store the cart as hints: copies held for another node.',
       sloppy: 'Node 5’s hint counts as the second copy, so node 2 replies. This is a sloppy quorum.',
       rule: 'The rule: node 5 is not the intended replica, so it stores a hint for node 3, then acks.',
-      handoff: 'Nodes 3 and 4 restart. Nodes 5 and 7 deliver their hints and get an ack.',
+      stale: 'The price: nodes 3 and 4 are back, and a read from these two misses the soup.',
+      handoff: 'The handoff: nodes 5 and 7 deliver their hints to nodes 3 and 4.',
       end: 'Nodes 3 and 4 have the soup that was added while they were down.',
     },
     question: 'The customer adds soup. What happens to the write?',
@@ -78,6 +80,8 @@ export default {
     labels: {
       hint: 'hint',
       handoff: 'handoff',
+      client: 'client',
+      read: 'read',
       addPizza: 'add pizza',
       addSoup: 'add soup',
       write: 'write',
@@ -102,13 +106,15 @@ export default {
     { name: 'fallback', reveals: true, show: [ring('hint')] },
     { name: 'sloppy', show: [SLOPPY, ring('hint')] },
     { name: 'rule', show: [HINT, RULE] },
-    { name: 'handoff', does: [`restart ${CRASHED}`], until: '20 s', duration: 4, show: [HANDOFF, ring('handoff')] },
+    { name: 'stale', does: [`restart ${CRASHED}`], until: '1 ms', duration: 0.5, show: [READ, ring('stale')] },
+    { name: 'handoff', until: '20 s', duration: 4, show: [HANDOFF, ring('handoff')] },
     { name: 'end', show: [ring('handoff')] },
   ],
   facts: () => ({}),
   answer: ({ main: { hint } }) =>
     [undefined, ...CRASHED].flatMap((owner) => withSoup(hint, owner)).length >= 2 ? 'succeeds' : 'refused',
-  holds: ({ main: { write, handoff } }) =>
+  holds: ({ main: { write, stale, handoff } }) =>
+    !withSoup(stale).some((node) => CRASHED.includes(node)) &&
     allReplicasHold(write, ['pizza']) &&
     allReplicasHold(handoff, ['pizza', 'soup']) &&
     CRASHED.every((owner) => carts(handoff, owner).length === 0),

@@ -26,7 +26,8 @@ export default {
       'Two nodes share a counter, and each records how many increments it has seen from each node. Node 1 has ' +
       'seen one of its own and one from node 2. Node 2 has seen two of its own and none from node 1.',
     steps: {
-      first: 'Node 1 adds A to a shared set. Node 2 adds B. Only B gets across.',
+      add: 'Two replicas of a set: node 1 has added A, and node 2 has added B.',
+      first: 'Only B gets across. Node 1 merges it into its set by taking the union.',
       second: 'The link fails completely, and node 2 adds C.',
       heal: [
         'The link recovers, and each node sends its set to the other.',
@@ -39,7 +40,7 @@ export default {
         'Each replica keeps the maximum count per node. The value is their sum: {total}.',
       ],
       rule: 'The rule: take the maximum of each count, then add them up.',
-      end: 'Both replicas count each increment exactly once, without coordination.',
+      end: 'Node 1 made one increment and node 2 made two. Both replicas read {total}.',
     },
     question: 'Both replicas read 2. What do they read after merging?',
     options: {
@@ -65,16 +66,17 @@ export default {
   scenario: 'gossip 4; protocol anti-entropy; nodes 2; seed 1; set merge union; set mode push; set latency 600ms',
   steps: [
     {
-      name: 'first',
-      does: ['cut 1 > 2', 'inject 1', 'inject 2'],
-      until: '1600 ms',
-      duration: 3,
-      show: exchange('first', 3),
+      name: 'add',
+      does: ['partition 1 | 2', 'inject 1', 'inject 2'],
+      until: '900 ms',
+      duration: 0.5,
+      show: exchange('add', 0),
     },
+    { name: 'first', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: [{ ...union('first')[0], neutral: true }] },
     {
       name: 'second',
       does: ['partition 1 | 2', 'inject 2'],
-      until: '1400 ms',
+      until: '2100 ms',
       duration: 1,
       show: exchange('second', 2),
     },
@@ -83,7 +85,7 @@ export default {
     { name: 'guess', on: 'counter', asks: ['two', 'three', 'four'], show: COUNTERS },
     { name: 'counter', on: 'counter', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: MAXIMUM },
     { name: 'rule', on: 'counter', show: RULE },
-    { name: 'end', on: 'counter', show: MAXIMUM },
+    { name: 'end', on: 'counter', show: COUNTERS },
   ],
   casts: { counter: { knobs: { merge: 'counter' } } },
   facts: ({ counter }) => ({ total: valuesOf(counter.counter)[0] }),

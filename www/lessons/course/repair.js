@@ -31,7 +31,7 @@ export default {
         'Node 1 writes five entries, each with the next version number.',
         'Two replicas hold the same five entries, numbered by version.',
       ],
-      write: 'Node 1, the only writer, adds versions 6 and 7. Entries travel in order, with no gaps.',
+      write: 'Node 1, the only writer, adds versions 6 and 7. Node 2 has 1 to 5, with no gaps.',
       digest: 'Node 1 opens with a digest: its latest version number.',
       request: 'One number is enough: node 2 answers that it has everything up to version 5.',
       delta: ['Node 1 sends the missing entries.', 'One version number told node 1 which two entries to send.'],

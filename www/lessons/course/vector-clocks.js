@@ -22,7 +22,7 @@ export default {
       left: 'Node 2 adds salad, and its counter goes up to 2.',
       right: 'Cut off by a partition, node 4 misses the salad and adds tea.',
       guess: 'The two carts now have different items and different clocks.',
-      heal: 'The partition heals. Each clock is ahead in one counter, so neither cart is newer.',
+      heal: 'Each clock is ahead in one counter, so neither cart is newer. Both are kept.',
       siblings: 'The rule on node 4: neither clock is ≥ the other in every counter, so it keeps both.',
       merge: 'Node 2’s app merges the carts: each counter’s maximum, plus 1 for this write.',
       end: 'The merged clock is ≥ both siblings in every counter, so it replaces them.',

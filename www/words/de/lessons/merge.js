@@ -5,7 +5,8 @@ export default {
     'Zwei Knoten teilen einen Zähler; jeder notiert, wie viele Erhöhungen er von jedem Knoten kennt. Knoten 1 ' +
     'kennt eine eigene und eine von Knoten 2. Knoten 2 kennt zwei eigene und keine von Knoten 1.',
   steps: {
-    first: 'Knoten 1 fügt A zu einer Menge hinzu, Knoten 2 fügt B hinzu. Nur B kommt durch.',
+    add: 'Zwei Replikate einer Menge: Knoten 1 hat A hinzugefügt, Knoten 2 hat B hinzugefügt.',
+    first: 'Nur B kommt durch. Knoten 1 bildet die Vereinigung mit seiner Menge.',
     second: 'Die Verbindung fällt ganz aus, und Knoten 2 fügt C hinzu.',
     heal: [
       'Die Verbindung steht wieder, und jeder sendet dem anderen seine Menge.',
@@ -18,7 +19,7 @@ export default {
       'Jedes Replikat behält je Knoten das Maximum. Der Wert ist die Summe: {total}.',
     ],
     rule: 'Die Regel: Nimm von jedem Stand das Maximum, dann addiere.',
-    end: 'Beide Replikate zählen jede Erhöhung genau einmal, ohne Absprache.',
+    end: 'Knoten 1 hat einmal erhöht, Knoten 2 zweimal. Beide Replikate zeigen {total}.',
   },
   question: 'Beide zeigen 2. Was zeigen sie nach dem Abgleich?',
   options: {

@@ -8,17 +8,20 @@ export default {
   steps: {
     start: 'Die Einträge verteilen sich auf acht Buckets. Jedes Blatt ist der Hash eines Buckets.',
     write: 'Knoten 1 fügt {sushi} hinzu. Das Blatt ändert sich, und jeder Hash darüber auch.',
-    guess: 'Eltern hashen ihre zwei Kinder. Die Knoten vergleichen von oben nach unten.',
+    guess: 'Jeder Elternknoten ist der Hash seiner zwei Kinder, bis zur Wurzel.',
     roots: 'Die Wurzeln sind verschieden, also auch mindestens ein Eintrag.',
     halves: 'Sie vergleichen beide Kinder. Eine Hälfte hat denselben Hash und wird übersprungen.',
     quarters: 'Folge den abweichenden Hashes. Überspringe gleiche Teilbäume.',
     leaves: 'Sieben Vergleiche finden das Blatt: die Wurzel, dann zwei pro Ebene.',
     rule: 'Die Regel: Steige ab, wo ein Hash abweicht, bis zu einem Blatt.',
-    digest: 'Ein Hash verrät nicht, welcher Eintrag abweicht. Knoten 1 nennt die Versionen im Bucket.',
-    repair: ['Knoten 2 fordert an, was ihm fehlt.', 'Gesendet wird nur der fehlende Eintrag: {sushi}.'],
+    digest: 'Ein Hash verrät nicht, welcher Eintrag abweicht. Knoten 1 nennt die Schlüssel im Bucket.',
+    repair: [
+      'Knoten 2 fordert an, was ihm fehlt.',
+      'Knoten 2 fordert den fehlenden Schlüssel an, und Knoten 1 sendet nur {sushi}.',
+    ],
     end: 'Beide Knoten haben {sushi}, und die Wurzeln sind wieder gleich.',
   },
-  question: 'Wie viele der 15 Hashes vergleichen sie?',
+  question: 'Wie viele Hashes vergleichen sie ab der Wurzel?',
   options: {
     one: '1',
     seven: '7',
@@ -26,14 +29,14 @@ export default {
     all: 'Alle 15',
   },
   why:
-    'Ein gleicher Hash schließt alles darunter aus. Eine Million Blätter brauchen nur 20 Ebenen, aber jede ' +
-    'kostet eine Nachricht.',
+    'Eine Versionsnummer beschreibt kein Replikat mit Lücken, ein Hash schon. Ein gleicher Hash schließt ' +
+    'alles darunter aus.',
   takeaway: 'Je weniger Unterschiede, desto mehr spart ein Merkle-Baum.',
-  labels: { bucket: 'Bucket des Blatts' },
+  labels: { bucket: 'Bucket des Blatts', oldKey: 'Key 12', newKey: 'Key 13', have: 'Ich habe:', want: 'Sende mir:' },
   teacher:
     'Jede Ebene kostet eine Nachricht, und wenn die meisten Einträge abweichen, ist eine Versionsliste ' +
     'günstiger. Bei dieser Größe wäre auch ein Digest günstiger. Dynamo, Riak und Cassandras Repair nutzen ' +
     'Merkle-Bäume, weil sie Millionen Schlüssel vergleichen, die jeder Knoten schreiben darf. Das Bild zeigt ' +
-    'drei Stellen jedes 64-Bit-Hashs.',
+    'drei Stellen jedes 64-Bit-Hashs und lässt die Version weg, die ein Digest zu jedem Schlüssel nennt.',
   next: 'Sende mehrere Updates. Welche Teilbäume bleiben gleich?',
 };

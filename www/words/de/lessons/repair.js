@@ -9,7 +9,7 @@ export default {
       'Knoten 1 schreibt fünf Einträge, jeden mit der nächsten Versionsnummer.',
       'Zwei Replikate halten dieselben fünf Einträge, nach Version nummeriert.',
     ],
-    write: 'Knoten 1 schreibt Version 6 und 7. Einträge kommen stets lückenlos der Reihe nach an.',
+    write: 'Nur Knoten 1 schreibt: nun Version 6 und 7. Knoten 2 hat 1 bis 5, ohne Lücken.',
     digest: 'Knoten 1 beginnt mit einem Digest: seiner neuesten Versionsnummer.',
     request: 'Eine Zahl genügt: Knoten 2 antwortet, dass er alles bis Version 5 hat.',
     delta: [

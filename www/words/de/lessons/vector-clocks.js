@@ -10,7 +10,7 @@ export default {
     left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
     right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er legt Tee in den alten Korb.',
     guess: 'Die beiden Körbe haben nun verschiedene Artikel und verschiedene Uhren.',
-    heal: 'Die Partition endet. Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer.',
+    heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer. Beide bleiben.',
     siblings: 'Die Regel auf Knoten 4: Keine Uhr ist in jedem Zähler ≥ der anderen, also bleiben beide.',
     merge: 'Die App auf Knoten 2 vereinigt die Körbe. Die Uhr: jedes Maximum, plus 1 fürs Schreiben.',
     end: 'Die neue Uhr ist in jedem Zähler ≥ beiden Siblings und ersetzt sie daher.',

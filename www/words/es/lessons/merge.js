@@ -5,7 +5,8 @@ export default {
     'Dos nodos comparten un contador, y cada uno anota cuántos incrementos conoce de cada nodo. El nodo 1 conoce ' +
     'uno propio y uno del nodo 2. El nodo 2 conoce dos propios y ninguno del nodo 1.',
   steps: {
-    first: 'El nodo 1 añade A a un conjunto; el nodo 2 añade B. Solo B llega al otro lado.',
+    add: 'Dos réplicas de un conjunto: el nodo 1 ha añadido A, y el nodo 2, B.',
+    first: 'Solo B llega al otro lado. El nodo 1 toma la unión con su conjunto.',
     second: 'El enlace falla del todo, y el nodo 2 añade C.',
     heal: [
       'El enlace vuelve, y cada nodo envía su conjunto al otro.',
@@ -18,7 +19,7 @@ export default {
       'Cada réplica guarda la cuenta máxima de cada nodo. El valor es la suma: {total}.',
     ],
     rule: 'La regla: tomar el máximo de cada cuenta, y luego sumarlas.',
-    end: 'Ambas réplicas cuentan cada incremento una sola vez, sin coordinarse.',
+    end: 'El nodo 1 hizo un incremento y el nodo 2, dos. Ambas réplicas marcan {total}.',
   },
   question: 'Ambas marcan 2. ¿Qué marcarán tras fusionarse?',
   options: {

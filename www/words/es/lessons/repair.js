@@ -9,7 +9,7 @@ export default {
       'El nodo 1 escribe cinco entradas, cada una con el siguiente número de versión.',
       'Dos réplicas tienen las mismas cinco entradas, numeradas por versión.',
     ],
-    write: 'El nodo 1 escribe las versiones 6 y 7. Las entradas viajan siempre en orden, sin huecos.',
+    write: 'Solo escribe el nodo 1: añade las versiones 6 y 7. El nodo 2 tiene de la 1 a la 5, sin huecos.',
     digest: 'El nodo 1 empieza con un resumen: su último número de versión.',
     request: 'Basta un número: el nodo 2 responde que lo tiene todo hasta la versión 5.',
     delta: [

@@ -10,7 +10,7 @@ export default {
     left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
     right: 'Una partición oculta la ensalada al nodo 4, que añade té al carrito antiguo.',
     guess: 'Los dos carritos tienen ahora artículos distintos y relojes distintos.',
-    heal: 'Acaba la partición. Cada reloj gana en un contador: ningún carrito es más nuevo.',
+    heal: 'Cada reloj gana en un contador: ningún carrito es más nuevo. Se guardan ambos.',
     siblings: 'La regla en el nodo 4: ningún reloj es ≥ el otro en todo, así que guarda los dos.',
     merge: 'La app del nodo 2 fusiona los carritos. El reloj toma cada máximo, más 1 por escribir.',
     end: 'El reloj fusionado es ≥ ambas hermanas en cada contador, así que las sustituye.',
