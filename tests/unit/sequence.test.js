@@ -148,6 +148,14 @@ test('a refuted suspicion can be drawn as a timer that is stopped', async () => 
   assert.ok(!(await view(source, spec)).texts.some(isStopped));
 });
 
+test('the timer between a suspicion and its verdict can be named', async () => {
+  const source = traced('protocol swim; nodes 2; set detector suspicion; at 1s kill 2', 12);
+  const spec = { kind, nodes: [1, 2], since: 0, until: 12e6, messageKinds: [] };
+  const isTimer = (text) => /^suspicion.*: [\d.]+\ss$/.test(text);
+  assert.ok((await view(source, { ...spec, suspicionTimers: true })).texts.some(isTimer));
+  assert.ok(!(await view(source, spec)).texts.some(isTimer));
+});
+
 test('the views beside a diagram can flag a value, and leave out a chart’s lanes', async () => {
   const source = traced('protocol heartbeat; nodes 3', 5);
   const chart = { kind: 'chart', gauge: 'detector', observer: 1, subject: 3 };

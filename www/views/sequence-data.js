@@ -61,6 +61,7 @@ export async function loadSequence({ client, run }, spec) {
   const showsAll = nodes.length === 1 && shown.nodes <= SMALL_CLUSTER && spec.until === undefined;
   const lifelines = showsAll ? [...new Set([...nodes, ...allNodes(shown)])] : nodes;
   const linked = link(events ?? [], run);
+  if (spec.suspicionTimers) linkSuspicions(linked);
   const isLive = spec.since === undefined && spec.until === undefined;
   const kept = select(isLive ? foldRepeats(linked, until) : linked, spec, nodes);
   return { ...common, explanation: null, nodes: lifelines, events: isLive ? withoutRoutineTimers(kept) : kept };
@@ -73,6 +74,19 @@ export async function loadSequence({ client, run }, spec) {
 function withoutRoutineTimers(events) {
   const causes = new Set(events.filter(({ kind }) => kind !== 'send').map(({ cause }) => cause));
   return events.filter((event) => event.kind !== 'timer' || causes.has(event));
+}
+
+/**
+ * Makes the suspicion that started a timer the grounds of the verdict that ends it.
+ * @param {LinkedEvent[]} events
+ */
+function linkSuspicions(events) {
+  const suspicions = events.filter(({ belief }) => belief === 'suspect');
+  for (const event of events.filter((one) => isOwnAccusation(one) && one.belief === 'dead')) {
+    event.basis ??= suspicions.findLast(
+      ({ node, peer, at }) => node === event.node && peer === event.peer && at < event.at,
+    );
+  }
 }
 
 /** @param {{ nodes: number }} frame */

@@ -130,6 +130,8 @@ export interface SequenceSpec extends BaseSpec {
   counters?: boolean;
   /** Draws a suspicion that ends in a refutation as a timer that is stopped. */
   stoppedTimers?: boolean;
+  /** Names the timer between a suspicion and its verdict, as a diagram with `why` always does. */
+  suspicionTimers?: boolean;
   /** Labels a message to a crashed node "no answer" rather than "lost". */
   noAnswer?: boolean;
   /** Writes a role beside these nodes, by number. */

@@ -110,7 +110,7 @@ export default {
       catalog: 'Only servers keep the service catalog. The “web” service on node 4 is passing (healthy).',
       register: [
         'Node 8 starts “web” too, and registers it.',
-        'Node 8 registers “web” too. The leader copies it by Raft consensus, not by gossip.',
+        'Node 8 registers “web” too. The leader sends each follower a copy of the entry.',
       ],
       lookup: [
         'Node 5 looks up “web”.',

@@ -16,8 +16,9 @@ const IGNORED = {
   nodes: [CUT_OFF, LISTENER],
   rowLabels: { 'node 1': 'subject' },
   versionLabel: 'incarnation',
-  messages: 1,
+  messages: 0,
   since: 'ignore',
+  title: 'rule',
 };
 const SUSPICION = { ...CHAIN, why: { node: 1, about: { node: CUT_OFF } }, until: 'refute' };
 const UNHEARD = {
@@ -26,11 +27,22 @@ const UNHEARD = {
   startedBy: [1],
   messageKinds: ['gossip'],
   subject: CUT_OFF,
+  suspicionTimers: true,
   hide: ['timer', 'counter', 'command'],
   since: 'refute',
   until: 'verdict',
 };
 const UNREFUTED = { ...UNHEARD, nodes: [CUT_OFF, 1], subject: 1, hide: ['timer', 'command'], until: 'condemn' };
+const RUMOR = {
+  ...UNREFUTED,
+  nodes: [CUT_OFF, LISTENER],
+  startedBy: [CUT_OFF],
+  messageLabels: { gossip: 'verdict' },
+  counters: true,
+  since: 'ignore',
+  until: 'ignore',
+  weight: 1,
+};
 const ONE_WAY = { ...CHAIN, nodes: [CUT_OFF, 1], startedBy: [CUT_OFF], hide: ['command'], until: 'worse', weight: 1.4 };
 const DETOUR = { ...CHAIN, nodes: [CUT_OFF, 2, 1], startedBy: [CUT_OFF], relative: true, since: 'detour', until: 'detour' };
 
@@ -46,20 +58,20 @@ export default {
     name: 'One-way network failures',
     goal: 'Predict how SWIM behaves when a link fails in only one direction.',
     setup:
-      'Five nodes run SWIM, and none of them crashes. A bad firewall rule blocks every message to node 4, but ' +
-      'everything that node 4 sends still arrives, including its suspicions of other nodes.',
+      'Five nodes run memberlist, Consul’s version of SWIM, and none crashes. A bad firewall rule blocks every ' +
+      'message to node 4, but everything that node 4 sends still arrives, including its suspicions of other nodes.',
     steps: {
       pair: 'A bad firewall rule blocks messages from node 4 to node 1.',
       detour: 'No harm done: the ping-req goes around the blocked link.',
       worse: 'A worse rule blocks every message to node 4.',
-      guess: 'Node 4 can send, but it receives nothing.',
+      guess: 'The nodes run Consul’s SWIM. Node 4 can send, but it receives nothing.',
       accuse: ['Node 4 probes node 1.', 'No ack reaches node 4, so it suspects healthy node 1.'],
       refute: 'Node 1 hears the suspicion and refutes it.',
       condemn: [
         'Node 4’s suspicion timer is still running.',
         'Nothing reaches node 4, so it misses the refutation and declares node 1 dead.',
       ],
-      ignore: 'Node 2 ignores that verdict, because it already has a higher incarnation number.',
+      ignore: 'Node 2 ignores the verdict: it knows a newer incarnation of node 1.',
       suspect: 'Meanwhile, no ping reaches node 4, so node 1 suspects it.',
       verdict: ['Node 1 gossips its suspicion.', 'Node 4 never hears the suspicion, so it can’t refute it and is declared dead.'],
       end: 'To node 4, all the others are dead. To node 1, only node 4 is.',
@@ -71,10 +83,16 @@ export default {
       all: 'Node 4 and those it accuses',
     },
     why:
-      'Healthy nodes hear a suspicion and refute it, so node 4’s verdicts are out of date when they arrive. Node 4 ' +
-      'hears nothing, so it can’t refute.',
+      'Node 4 hears nothing, so it can’t refute. The others can, and a newer incarnation beats even “dead”. That is ' +
+      'memberlist’s rule, as in Consul; in the SWIM paper, “dead” is final.',
     takeaway: 'To SWIM, a node that nobody can reach is dead.',
-    labels: { subject: 'node 1', incarnation: 'incarnation', lists: 'Member lists' },
+    labels: {
+      subject: 'node 1',
+      incarnation: 'incarnation',
+      lists: 'Member lists',
+      verdict: 'gossip: the verdict',
+      rule: 'The rule in memberlist (Consul’s SWIM): a newer incarnation beats even “dead”',
+    },
     teacher:
       'Heartbeats give the opposite result: the others still hear node 4 and keep it, while it declares all ' +
       '{heartbeat} of them dead. Under SWIM, node 4 goes on accusing healthy nodes; in Consul’s issue 5928, one ' +
@@ -109,7 +127,7 @@ export default {
     },
     { name: 'refute', on: [...SWIM, 'accuser'], until: '800 ms', duration: 4, show: [REFUTATION] },
     { name: 'condemn', on: 'accuser', until: `node ${CUT_OFF} declares node 1 dead`, duration: 3, show: [UNREFUTED] },
-    { name: 'ignore', on: 'accuser', until: { message: 'gossip', from: CUT_OFF }, duration: 2, show: [IGNORED] },
+    { name: 'ignore', on: 'accuser', until: { message: 'gossip', from: CUT_OFF }, duration: 2, show: [RUMOR, IGNORED] },
     { name: 'suspect', on: 'main', show: [SUSPICION] },
     {
       name: 'verdict',

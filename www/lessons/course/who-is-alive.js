@@ -82,7 +82,7 @@ export default {
       kill: ['Now node 3 really crashes.', 'The price: a longer timeout is slower to detect a real crash.'],
       equal: [
         'Node 7 crashes. How does another detector, SWIM, compare?',
-        'SWIM, the next lesson’s detector, is just as fast and sends far fewer messages.',
+        'At the same detection time, SWIM (next lesson) sends {probes} messages a second, not {beats}.',
       ],
       end: 'Every timeout is a point on this curve: faster detection, or fewer false positives.',
     },
@@ -99,7 +99,7 @@ export default {
       threeLosses: '3 s timeout: fooled by 3 losses in a row',
       fourLosses: '4 s timeout: fooled by 4 losses in a row',
       fiveLosses: '5 s timeout: fooled by 5 losses in a row',
-      matched: 'Heartbeats, tuned to match',
+      matched: 'Heartbeats, {matched} s timeout',
       swim: 'SWIM',
       perPeer: 'Heartbeats: one to each peer',
       perProbe: 'SWIM: one ping, one reply',
@@ -108,7 +108,7 @@ export default {
       mistakes: 'False positives in 30 s',
       detection: 'Timeout (longer is slower to detect a crash)',
       equalMistakes: 'False positives, 20% loss',
-      equalDetection: 'Time to detect a crash',
+      equalDetection: 'Detection time, 20 nodes',
       traffic: 'Messages/s per node, no loss',
       chosen: '{timeout} s timeout: {mistakes}',
     },
@@ -137,8 +137,8 @@ export default {
       view: { focus: [3] },
     },
     { name: 'listen', on: [...SMALL, ...CRASHES], until: '2500 ms', duration: 4, show: PAIR },
-    { name: 'wrong', on: SMALL, until: '1800 ms', duration: 4, show: PAIR },
-    { name: 'patient', on: 'patient', until: '850 ms', duration: 2, show: [{ ...BEATS, until: 'patient' }, SILENCE] },
+    { name: 'wrong', on: SMALL, until: '1700 ms', duration: 4, show: PAIR },
+    { name: 'patient', on: 'patient', until: '950 ms', duration: 2, show: [{ ...BEATS, until: 'patient' }, SILENCE] },
     { name: 'cluster', on: CLUSTERS, until: '30 s', duration: 5, view: NO_TRAFFIC },
     { name: 'guess', on: CLUSTERS, asks: ['half', 'quarter', 'few'], show: bars('baseline') },
     { name: 'calm', on: CLUSTERS, reveals: true, show: bars('byLosses') },
@@ -199,10 +199,13 @@ export default {
       };
     },
   },
-  facts: ({ chosen, two, swim }) => ({
+  facts: ({ chosen, two, swim, matched, perPeer, perProbe }) => ({
     ...outcome(chosen),
     timeout: count(timeoutOf(chosen)),
     baseline: count(falsePositives(two)),
+    matched: count(timeoutOf(matched)),
+    beats: decimal(traffic(perPeer), 0),
+    probes: decimal(traffic(perProbe), 0),
     lossy: decimal(traffic(swim), 0),
   }),
   answer({ two, four }) {

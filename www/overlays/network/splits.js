@@ -118,8 +118,8 @@ function drawBlocked(context, { palette, letters }, path) {
   const stop = endOf(FATE.CUT);
   const head = headAt(path, stop - (0.4 * letters) / lengthOf(path), 0.5 * letters);
   context.lineCap = 'round';
-  strokePart(context, path, 0, 1, palette.line, letters / 10);
-  strokePart(context, path, 0, stop, palette.speck, letters / 10);
+  strokePart(context, path, 0, 1, palette.speck, letters / 10);
+  strokePart(context, path, 0, stop, palette.soft, letters / 6);
   drawOpenHead(context, head);
   drawBar(context, head, { length: 1.4 * letters, width: 0.3 * letters, gap: 0.4 * letters }, palette.ink);
   context.lineCap = 'butt';

@@ -10,7 +10,7 @@ export default {
     catalog: 'Nur Server führen den Katalog. Darin ist der Dienst „web“ auf Knoten 4 „passing“ (gesund).',
     register: [
       'Auch Knoten 8 startet „web“ und registriert es.',
-      'Auch Knoten 8 registriert „web“. Der Leader kopiert das per Raft-Konsens, nicht per Gossip.',
+      'Auch Knoten 8 registriert „web“. Der Leader schickt jedem Follower eine Kopie.',
     ],
     lookup: [
       'Knoten 5 sucht „web“.',

@@ -2,20 +2,20 @@ export default {
   name: 'Einseitige Netzausfälle',
   goal: 'Vorhersagen, wie sich SWIM verhält, wenn eine Verbindung nur in einer Richtung ausfällt.',
   setup:
-    'Fünf Knoten nutzen SWIM, und keiner stürzt ab. Eine falsche Firewall-Regel blockiert jede Nachricht an Knoten ' +
-    '4. Alles, was er sendet, kommt aber an, auch sein Verdacht gegen andere.',
+    'Fünf Knoten nutzen memberlist, Consuls SWIM, und keiner stürzt ab. Eine falsche Firewall-Regel blockiert ' +
+    'jede Nachricht an Knoten 4. Alles, was er sendet, kommt aber an, auch sein Verdacht gegen andere.',
   steps: {
     pair: 'Eine falsche Firewall-Regel blockiert Nachrichten von Knoten 4 an Knoten 1.',
     detour: 'Kein Schaden: Das Ping-Req umgeht die blockierte Verbindung.',
     worse: 'Eine schlimmere Regel blockiert jede Nachricht an Knoten 4.',
-    guess: 'Knoten 4 kann senden, empfängt aber nichts.',
+    guess: 'Alle nutzen Consuls SWIM. Knoten 4 kann senden, empfängt aber nichts.',
     accuse: ['Knoten 4 prüft Knoten 1.', 'Kein Ack erreicht Knoten 4, also verdächtigt er den gesunden Knoten 1.'],
     refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn.',
     condemn: [
       'Der Timer von Knoten 4 läuft weiter.',
       'Nichts erreicht Knoten 4: Er verpasst die Widerlegung und erklärt Knoten 1 für tot.',
     ],
-    ignore: 'Knoten 2 ignoriert das Urteil, denn er kennt schon eine höhere Inkarnationsnummer.',
+    ignore: 'Knoten 2 ignoriert das Urteil, denn er kennt eine neuere Inkarnation von Knoten 1.',
     suspect: 'Inzwischen erreicht kein Ping Knoten 4, also verdächtigt ihn Knoten 1.',
     verdict: [
       'Knoten 1 verbreitet seinen Verdacht.',
@@ -30,10 +30,16 @@ export default {
     all: 'Knoten 4 und wen er beschuldigt',
   },
   why:
-    'Gesunde Knoten widerlegen einen Verdacht, also sind die Urteile von Knoten 4 schon veraltet. Er selbst ' +
-    'empfängt nichts und kann nichts widerlegen.',
+    'Nur Knoten 4 kann nichts widerlegen. In memberlist (Consul) schlägt eine neuere Inkarnation sogar „tot“; im ' +
+    'SWIM-Paper ist „tot“ endgültig.',
   takeaway: 'Für SWIM ist tot, wen niemand erreicht.',
-  labels: { subject: 'Knoten 1', incarnation: 'Inkarnation', lists: 'Mitgliederlisten' },
+  labels: {
+    subject: 'Knoten 1',
+    incarnation: 'Inkarnation',
+    lists: 'Mitgliederlisten',
+    rule: 'Regel von memberlist (Consul): Eine neuere Inkarnation schlägt sogar „tot“',
+    verdict: 'Gossip: das Urteil',
+  },
   teacher:
     'Mit Heartbeats ist es umgekehrt: Die anderen hören Knoten 4 weiter und behalten ihn, während er alle ' +
     '{heartbeat} für tot erklärt. Unter SWIM beschuldigt Knoten 4 weiter gesunde Knoten; in Consuls Issue 5928 ' +

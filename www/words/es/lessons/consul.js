@@ -10,7 +10,7 @@ export default {
     catalog: 'Solo los servidores tienen el catálogo: el servicio «web» del nodo 4 está «passing» (sano).',
     register: [
       'El nodo 8 también inicia «web» y lo registra.',
-      'El nodo 8 también registra «web». El líder lo copia por consenso Raft, no por gossip.',
+      'El nodo 8 también registra «web». El líder envía una copia a cada seguidor.',
     ],
     lookup: [
       'El nodo 5 busca «web».',

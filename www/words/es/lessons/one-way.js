@@ -2,20 +2,20 @@ export default {
   name: 'Fallos de red en un solo sentido',
   goal: 'Predecir cómo se comporta SWIM cuando un enlace falla en un solo sentido.',
   setup:
-    'Cinco nodos usan SWIM y ninguno se cae. Una regla errónea del cortafuegos bloquea todo mensaje hacia el nodo ' +
-    '4, pero todo lo que este envía llega, incluidas sus sospechas de otros nodos.',
+    'Cinco nodos usan memberlist, el SWIM de Consul, y ninguno se cae. Una regla errónea del cortafuegos bloquea ' +
+    'todo mensaje hacia el nodo 4, pero todo lo que este envía llega, incluidas sus sospechas de otros nodos.',
   steps: {
     pair: 'Una regla errónea del cortafuegos bloquea los mensajes del nodo 4 al 1.',
     detour: 'No pasa nada: el ping-req rodea el enlace bloqueado.',
     worse: 'Una regla peor bloquea todos los mensajes al nodo 4.',
-    guess: 'El nodo 4 puede enviar, pero no recibe nada.',
+    guess: 'Todos usan el SWIM de Consul. El nodo 4 puede enviar, pero no recibe nada.',
     accuse: ['El nodo 4 sondea al nodo 1.', 'Ningún ack llega al nodo 4, que sospecha del nodo 1, sano.'],
     refute: 'El nodo 1 se entera de la sospecha y la refuta.',
     condemn: [
       'El plazo del nodo 4 sigue corriendo.',
       'Nada llega al nodo 4, que no conoce la refutación y declara muerto al nodo 1.',
     ],
-    ignore: 'El nodo 2 ignora ese veredicto, porque ya conoce una encarnación mayor.',
+    ignore: 'El nodo 2 ignora ese veredicto, porque conoce una encarnación más reciente del nodo 1.',
     suspect: 'Mientras tanto, ningún ping llega al nodo 4, y el nodo 1 sospecha de él.',
     verdict: [
       'El nodo 1 difunde su sospecha.',
@@ -30,10 +30,16 @@ export default {
     all: 'Al 4 y a quienes acuse',
   },
   why:
-    'Los nodos sanos refutan la sospecha, así que los veredictos del nodo 4 llegan obsoletos. Él no recibe nada y' +
-    ' no puede refutar.',
+    'Solo el nodo 4 no puede refutar. En memberlist (Consul), una encarnación más reciente gana incluso a ' +
+    '«muerto»; en el artículo de SWIM, «muerto» es definitivo.',
   takeaway: 'Para SWIM, un nodo al que nadie llega está muerto.',
-  labels: { subject: 'nodo 1', incarnation: 'encarnación', lists: 'Listas de miembros' },
+  labels: {
+    subject: 'nodo 1',
+    incarnation: 'encarnación',
+    lists: 'Listas de miembros',
+    rule: 'Regla de memberlist (Consul): una encarnación más reciente gana incluso a «muerto»',
+    verdict: 'gossip: el veredicto',
+  },
   teacher:
     'Con latidos ocurre lo contrario: los demás siguen oyendo al nodo 4 y lo conservan, mientras él declara ' +
     'muertos a los {heartbeat}. Con SWIM, el nodo 4 sigue acusando a nodos sanos; en la incidencia 5928 de ' +
