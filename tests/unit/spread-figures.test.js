@@ -5,6 +5,7 @@ import { predict } from '../../www/lessons/figures/epidemic-data.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
 import { glue, markupOf } from '../views/render.js';
 
+const { roundsIn } = await import('../../www/lessons/figures/rounds-data.js');
 const { reach } = await import('../../www/lessons/figures/reach.js');
 
 function play(scenario, does, until) {
@@ -19,6 +20,8 @@ function drawReach(moment, hub) {
   return {
     summary: all(/aria-label="([^"]*)"/g)[0],
     lineStarts: all(/M([\d.,]+)L/g),
+    writes: all(/>(write)</g).length,
+    lost: all(/data-arrow="(lost)"/g).length,
     discs: all(/<circle class="(\w+)"/g),
     numbers: all(/class="on-disc"[^>]*>(\d+)</g),
   };
@@ -29,12 +32,20 @@ test('reach draws a line from the server to each sampled node, and numbers the s
   assert.equal(drawn.summary, 'Title: 1,000 of 1,000 informed');
   assert.deepEqual([drawn.lineStarts.length, new Set(drawn.lineStarts)], [500, new Set(['300,200'])]);
   assert.deepEqual(drawn.numbers, ['1', '3']);
+  assert.deepEqual([drawn.writes, drawn.lost], [1, 0]);
 });
 
 test('reach draws no lines when the server has crashed', () => {
   const drawn = drawReach(play('protocol central; nodes 1000', ['kill 1', 'inject 3'], '5 rounds'), 1);
   const summary = 'Title: 1 of 999 informed';
-  assert.deepEqual(drawn, { summary, lineStarts: [], discs: ['crashed', 'current'], numbers: ['3'] });
+  assert.deepEqual(drawn, {
+    summary,
+    lineStarts: [],
+    writes: 1,
+    lost: 1,
+    discs: ['crashed', 'current'],
+    numbers: ['3'],
+  });
 });
 
 test('reach draws gossip from many senders around a crashed node', () => {
@@ -42,6 +53,28 @@ test('reach draws gossip from many senders around a crashed node', () => {
   assert.equal(drawn.summary, 'Title: 999 of 999 informed');
   assert.deepEqual(drawn.discs, ['crashed', 'current']);
   assert.ok(new Set(drawn.lineStarts).size > 100);
+});
+
+const PUSH_PULL = 'protocol rumor; nodes 12; set mode push-pull; set clock rounds';
+
+test('rounds pairs each request with a reply once every node has the update', () => {
+  const [{ messages }] = roundsIn(play(PUSH_PULL, ['inject 1'], '9 rounds'), { last: 1, load: true });
+  const of = (role) => messages.filter((one) => one.role === role);
+  assert.equal(of('request').length, 12);
+  assert.deepEqual(
+    new Set(of('reply').map(({ from, to }) => `${to} ${from}`)),
+    new Set(of('request').map(({ from, to }) => `${from} ${to}`)),
+  );
+});
+
+test('rounds can hide the requests that get no answer', () => {
+  const moment = play(PUSH_PULL, ['inject 1'], '1 round');
+  const [[all], [answered]] = [roundsIn(moment, {}), roundsIn(moment, { answered: true })];
+  assert.deepEqual(
+    answered.messages,
+    all.messages.filter(({ from, to }) => from === 1 || to === 1),
+  );
+  assert.ok(answered.messages.length < all.messages.length);
 });
 
 test('the epidemic model predicts how many nodes a large run misses', () => {

@@ -99,8 +99,8 @@ export interface FigureSpecs {
   bars: { of: string };
   /** The spread that ends with `step`. Several casts are named by `words.labels`. */
   columns: { step: string; casts?: string[] };
-  /** `model` adds the SIR model's curves, under its equations for `clock rounds`, `stop coin` and `k 1`. */
-  epidemic: { model?: boolean };
+  /** `flow` adds a diagram of the states. `model` adds the SIR model's curves for `clock rounds`, `stop coin` and `k 1`. */
+  epidemic: { flow?: boolean; model?: boolean };
   /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
   failure: { step: string; column: number };
   /** `tail` brackets the bars from the value `from` on. Its `label` is a key of `words.labels`. */
@@ -112,8 +112,9 @@ export interface FigureSpecs {
   /**
    * One ring of up to 16 nodes for each round of `step`, or for its `last` few, and one for the `result`. `askers`
    * keeps only the pulls of uninformed nodes. `stops` marks nodes that no longer send, and hides their feedback.
+   * For push-pull, `answered` hides unanswered requests, and `load` counts the requests and replies to each node.
    */
-  rounds: { step: string; last?: number; result?: boolean; askers?: boolean; stops?: boolean };
+  rounds: { step: string; last?: number; result?: boolean; askers?: boolean; stops?: boolean; answered?: boolean; load?: boolean };
   /** `zones` lists the nodes in each zone. `outage` also counts the nodes that reject requests. */
   shards: { zones?: number[][]; outage?: boolean };
   table: object;

@@ -30,7 +30,7 @@ export default {
         'With 6 nodes: each stops once it sends a duplicate. Node {missed} is never picked.',
       ],
       states: 'As in an epidemic, each of the 1,000 nodes is susceptible, infective or removed.',
-      model: 'Applied round by round, two equations predict the curves (dashed).',
+      model: 'A model with only these two transitions (dashed) closely predicts the run.',
       end: 'The infective nodes run out while {missing} nodes ({share}) are still susceptible.',
     },
     question: 'What share of the nodes gets the update?',
@@ -47,12 +47,15 @@ export default {
     takeaway: 'If nodes stop early, a rumor dies out before it reaches everyone.',
     teacher:
       'In the SIR model, nodes are susceptible (uninformed), infective (spreading), or removed (stopped). See ' +
-      'Kermack and McKendrick 1927 and, for rumors, Demers et al. 1987, section 1.4. In continuous time, ' +
+      'Kermack and McKendrick 1927 and, for rumors, Demers et al. 1987, section 1.4. The dashed curves ' +
+      'start from one infective node. Each has 999 peers, so in each round s·(1 − (1 − 1/999)^i) of the s ' +
+      'susceptible nodes become infective, and i·(1 − s/999) of the i infective nodes are removed. With shares ' +
+      'and continuous time, ' +
       'ds/dt = −s·i and dr/dt = (1 − s)·i/k, and the share missed solves s = e^(−(k+1)(1−s)): 20% for k = 1 and 6% ' +
       'for k = 2. Rounds miss slightly fewer, because two senders that reach an uninformed node in the same round ' +
       'both continue. This run lasted {rounds} rounds.',
     slider: {
-      label: 'Stop chance per duplicate: 1 in',
+      label: 'Duplicates before a node stops, on average:',
       result: 'With a 1 in {value} chance of stopping, the rumor misses {missing} of {nodes} nodes.',
     },
     next: 'Raise the fanout. How many nodes are still missed?',
@@ -62,8 +65,8 @@ export default {
     { name: 'guess', does: ['inject 1 {pizza}'], asks: ['all', 'nearly', 'most', 'half'], show: ['stage', { kind: 'code', node: 1, dimmed: false }] },
     { name: 'quiet', on: 'main', until: 'quiet', reveals: true },
     { name: 'close', on: 'small', until: 'quiet', duration: 5, show: [{ figure: 'rounds', step: 'close', stops: true }] },
-    { name: 'states', show: [{ figure: 'epidemic' }] },
-    { name: 'model', show: [{ figure: 'epidemic', model: true }] },
+    { name: 'states', show: [{ figure: 'epidemic', flow: true }] },
+    { name: 'model', show: [{ figure: 'epidemic', flow: true, model: true }] },
     { name: 'end', show: [{ figure: 'epidemic' }] },
   ],
   casts: { small: { nodes: 6, dice: 4 } },

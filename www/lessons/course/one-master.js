@@ -43,16 +43,16 @@ export default {
       ],
       write: [
         'Node 2 sends an update to the server.',
-        'Node 2 writes an update. The server’s replies (blue lines) deliver it in {fast} s.',
+        'Node 2 writes to the server, whose replies (blue lines) reach every node in {fast} s.',
       ],
       dead: [
         'The server crashes, and node 3 has a new update.',
-        'With the server down, node 3’s update (blue) reaches no other node.',
+        'With the server down, node 3’s write is lost, and no other node gets the update.',
       ],
-      guess: 'Push-pull gossip: each second, every node contacts a random peer (8 nodes shown).',
+      guess: 'Gossip with 6 nodes: each second, each asks one random peer and gets a reply.',
       all: [
         'Now all 10,000 nodes gossip.',
-        'Random choice spreads the load: no node gets more than {busiest} messages in a second.',
+        'In this run of 10,000 nodes, the busiest got only {busiest} messages in a second.',
       ],
       speed: 'Gossip is slower: the update passes from peer to peer (blue lines) for {all} seconds.',
       kill: [
@@ -61,7 +61,7 @@ export default {
       ],
       end: 'One crash stops the central design, but not gossip.',
     },
-    question: 'With 10,000 nodes, how many messages/s does the busiest get?',
+    question: 'How many messages per second does the busiest of 10,000 get?',
     options: {
       one: '1',
       tens: 'about 10',
@@ -79,7 +79,7 @@ export default {
       mainTime: 'Central server: {fast} s',
       peersTime: 'Gossip: {all} s',
       received: 'Messages received in one second',
-      average: 'Gossip, average node: one request, and one reply to its own request',
+      average: 'Gossip, average node once all have the update: one request, and one reply to its own request',
       peak: 'Gossip, highest at any node: by chance, many peers picked it in the same second',
     },
     teacher:
@@ -98,10 +98,10 @@ export default {
       name: 'guess',
       on: 'small',
       does: ['inject 1 {pizza}'],
-      until: '1 round',
+      until: '4 rounds',
       duration: 1,
       asks: ['one', 'tens', 'hundreds', 'thousands'],
-      show: [{ figure: 'rounds', step: 'guess', result: false }, { kind: 'code', node: 6 }],
+      show: [{ figure: 'rounds', step: 'guess', last: 1, load: true, result: false }, { kind: 'code', node: 6 }],
     },
     {
       name: 'all',
@@ -118,7 +118,7 @@ export default {
   ],
   casts: {
     gossip: { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } },
-    small: { protocol: 'rumor', nodes: 8, dice: 2, knobs: { mode: 'push-pull', clock: 'rounds' } },
+    small: { protocol: 'rumor', nodes: 6, dice: 12, knobs: { mode: 'push-pull', clock: 'rounds' } },
   },
   bars: {
     received: ({ main, gossip }) =>
@@ -143,6 +143,7 @@ export default {
     Math.round(averageLoad(gossip.all)) === 2 &&
     allLivingKnow(gossip.all) && allLivingKnow(gossip.kill) && gossip.kill.frame.up === gossip.kill.frame.nodes - 1 &&
     [gossip.all, gossip.kill].every((moment) => most(moment, 'busiest') <= FEW),
+  picked: ({ small }) => small.guess.messages.slice(-12).every(({ carries }) => carries),
   expects: { on: 'gossip', share: 1, rounds: ({ gossip }) => roundsOf(gossip.all) },
   others: { nodes: 500 },
 };

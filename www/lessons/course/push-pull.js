@@ -41,6 +41,10 @@ export default {
         'Pull: the last 3 nodes ask for the update.',
         'A new run, with pull: the last 3 nodes all find an informed peer (other pulls not drawn).',
       ],
+      both: [
+        'A new run, with push-pull.',
+        'Push-pull: informed nodes push and answer pulls, so the count roughly triples.',
+      ],
       end: 'Push takes {pushAll} rounds, pull {pullAll}, and push-pull only {bothAll}.',
     },
     question: 'Push or pull: which reaches the last few nodes faster?',
@@ -50,9 +54,9 @@ export default {
       same: 'No difference',
     },
     why:
-      'Near the end, almost every node has the update. A push rarely hits one of the few that don’t, but a ' +
-      'pull almost always finds a peer that does.',
-    takeaway: 'At equal fanout, pull needs fewer rounds than push.',
+      'Near the end, a push rarely hits an uninformed node, but a pull almost always finds an informed one. ' +
+      'Push-pull does both, so it also starts faster.',
+    takeaway: 'At equal fanout, pull usually needs fewer rounds than push.',
     labels: {
       push: 'Push',
       pull: 'Pull',
@@ -87,6 +91,14 @@ export default {
       duration: 3,
       show: [{ figure: 'rounds', step: 'pullTail', last: 1, askers: true, weight: 1.2 }, { kind: 'code', node: ASKER }],
     },
+    {
+      name: 'both',
+      on: 'smallBoth',
+      does: ['inject 1 {pizza}'],
+      until: '2 rounds',
+      duration: 3,
+      show: [{ figure: 'rounds', step: 'both', answered: true }],
+    },
     { name: 'end', on: CASTS },
   ],
   slider: { setting: 'fanout', values: ['1', '2', '3', '4', '5'], initial: '1' },
@@ -95,6 +107,7 @@ export default {
     pull: { knobs: { mode: 'pull' } },
     smallPush: { nodes: 12, dice: 67, knobs: { mode: 'push' } },
     smallPull: { nodes: 12, dice: 27, knobs: { mode: 'pull' } },
+    smallBoth: { nodes: 12, dice: 3280 },
   },
   facts: ({ main, push, pull, smallPush: { pushStart, pushTail } }) => {
     const named = Object.entries({ both: main, push, pull }).flatMap(([name, take]) => [
@@ -114,7 +127,8 @@ export default {
   holds: ({ main, push, pull }) =>
     [main, push, pull].every(({ all }) => allLivingKnow(all)) &&
     [push, pull].every(({ all }) => main.all.at < all.at) && toAll(pull) - toHalf(pull) < toAll(push) - toHalf(push),
-  picked: ({ smallPush, smallPull }) =>
+  picked: ({ smallPush, smallPull, smallBoth }) =>
+    informedByRound(smallBoth.both).join() === '1,3,9' &&
     smallPush.pushStart.frame.knows === 9 && informedByRound(smallPull.pullTail).at(-2) === 9 &&
     smallPull.pullTail.frame.heard_at[ASKER - 1] === smallPull.pullTail.at,
   odds: {

@@ -1,10 +1,10 @@
-/** A run's susceptible, infective and removed nodes by round, optionally with the SIR model and its equations. */
+/** A run's susceptible, infective and removed nodes by round, optionally with the SIR model's prediction. */
 
 import { el } from '../../ui/dom.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { ViewHost } from '../../views/host.js';
 import { COLOR } from '../../views/shapes.js';
-import { count, percent, words } from '../../words/words.js';
+import { percent, words } from '../../words/words.js';
 import { STOPPED_COLOR } from './dots.js';
 import { predict } from './epidemic-data.js';
 
@@ -13,7 +13,7 @@ import { predict } from './epidemic-data.js';
 const COLORS = ['var(--speck)', COLOR.current, STOPPED_COLOR];
 
 /** @type {import('../types.js').Figure<'epidemic'>} */
-export function epidemic({ model = false }, { track, app, redraw, signal }) {
+export function epidemic({ flow = false, model = false }, { track, app, redraw, signal }) {
   const element = el('div');
   const host = new ViewHost(element, app);
   const { commands, frame } = track.moment;
@@ -31,21 +31,21 @@ export function epidemic({ model = false }, { track, app, redraw, signal }) {
   return () => {
     if (run) host.show([{ kind: 'plot', plot: plotOf(run, frame.nodes, model) }]);
     return html`<figure class="lesson-epidemic" aria-busy=${!run}>
-      ${model ? equations(frame.nodes) : nothing}${element}</figure>`;
+      ${flow ? flowDiagram(model) : nothing}${element}</figure>`;
   };
 }
 
 /**
- * Shows the equations of `predict`, each term with its meaning.
- * @param {number} nodes
+ * Shows the three states and the two transitions between them.
+ * @param {boolean} model Adds what each transition's chance depends on.
  */
-function equations(nodes) {
-  const text = words.epidemic;
-  const peers = count(nodes - 1);
-  return html`<span><b>${text.stillSusceptible} = <var>s</var></b> (${text.susceptibleNodes})
-      <b>× (1 − 1/${peers})<sup><var>i</var></sup></b> (${text.notPicked})</span>
-    <span><b>${text.newlyRemoved} = <var>i</var></b> (${text.sent})
-      <b>× (1 − <var>s</var>/${peers})</b> (${text.duplicate})</span>`;
+function flowDiagram(model) {
+  const { states, transitions, chances } = words.epidemic;
+  const transition = (/** @type {number} */ i) =>
+    html`<span>${transitions[i]}<i></i><em>${model ? chances[i] : nothing}</em></span>`;
+  return html`<p>${states.map(
+    (state, i) => html`${i ? transition(i - 1) : nothing}<b style="border-color: ${COLORS[i]}">${state}</b>`,
+  )}</p>`;
 }
 
 /**

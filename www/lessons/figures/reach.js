@@ -1,7 +1,8 @@
 /** A sample of a large cluster as a ring: who wrote the update, who has it, who told them, and who has crashed. */
 import { isUp, NODE } from '../../engine/frame.js';
 import { html, svg } from '../../vendor/lit-html-3.3.3.js';
-import { cross } from '../../views/shapes.js';
+import { message } from '../../views/marks.js';
+import { arrow, cross, pill, toward } from '../../views/shapes.js';
 import { words } from '../../words/words.js';
 import { dots } from './dots.js';
 import { GOLDEN_ANGLE, RING_DOTS } from './load.js';
@@ -29,22 +30,34 @@ export function reach({ step, cast, title, hub }, { track, app }) {
     const informed = sample.filter(knows);
     const lines = informed.filter((i) => frame.parent[i]).map((i) => `M${place(frame.parent[i] - 1)}L${place(i)}`);
     const isWriter = (/** @type {number} */ i) => knows(i) && !frame.parent[i];
+    const sizeOf = (/** @type {number} */ i) => Math.max(0.7 * em, radius / (i + 1 === hub ? 4.5 : 7));
+    const writes = (hub ? all.filter(isWriter) : []).map((i) => {
+      const [x, y] = place(i);
+      const server = Number(hub) - 1;
+      const [from, to] = [toward({ x, y }, center, sizeOf(i)), toward(center, { x, y }, sizeOf(server) + 6)];
+      const at = {
+        x: (from.x + to.x) / 2 + (x < center.x ? 1 : -1) * 56,
+        y: (from.y + to.y) / 2 + (y > center.y ? 30 : 0),
+      };
+      if (!isUp(frame, server)) return [message(from, to, 'lost'), pill(at, words.figures.write)];
+      return knows(server) ? [arrow(from, to, { width: 7 }), pill(at, words.figures.write)] : [];
+    });
     const discs = all
       .filter((i) => !isUp(frame, i) || i + 1 === hub || isWriter(i))
       .map((i) => {
         const [x, y] = place(i);
-        const size = Math.max(0.7 * em, radius / (i + 1 === hub ? 4.5 : 7));
+        const size = sizeOf(i);
         const status = !isUp(frame, i) ? 'crashed' : knows(i) ? 'current' : 'stale';
         const sign = isUp(frame, i)
           ? svg`<text class="on-disc" x=${x} y=${y} font-size=${Math.max(em, size)}>${i + 1}</text>`
-          : cross({ x, y }, 0.4 * size, 'var(--on-dead)');
+          : [cross({ x, y }, 0.4 * size, 'var(--on-dead)'), pill({ x, y: y + size + 16 }, String(i + 1))];
         return svg`<circle class=${status} cx=${x} cy=${y} r=${size} />${sign}`;
       });
     const result = words.figures.reach(frame.knows, frame.up);
     return html`<svg role="img" aria-label="${track.label(title)}: ${result}">
       <path d=${lines.join('')} stroke="var(--knows)" stroke-width=${radius / 400} opacity="0.6" />
       ${dots(sample.map(place), radius / 30, 'speck')}${dots(informed.map(place), radius / 24, 'knows')}
-      ${discs}
+      ${discs}${writes}
       <g transform="translate(${center.x} ${center.y + radius})" text-anchor="middle">
         <text class="title" y=${1.8 * em}>${track.label(title)}</text><text class="strong" y=${3.3 * em}>${result}</text>
       </g></svg>`;

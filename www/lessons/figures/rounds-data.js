@@ -5,7 +5,7 @@
  * @property {number} number 0 for the result, after the last round.
  * @property {number} end When it is over, in microseconds.
  * @property {('lacks' | 'has' | 'stopped')[]} states Of each node, at its start.
- * @property {{ from: number, to: number, role: 'news' | 'duplicate' | 'request' }[]} messages
+ * @property {{ from: number, to: number, role: 'news' | 'duplicate' | 'request' | 'reply' }[]} messages
  */
 
 /**
@@ -15,7 +15,7 @@
  */
 export function roundsIn(
   { from: start, at, frame, messages: all },
-  { last: limit = Infinity, askers, stops, result = true },
+  { last: limit = Infinity, askers, answered, load, stops, result = true },
 ) {
   const messages = all.filter(({ carries }) => carries || !stops);
   const roundAt = (/** @type {number} */ time) => Math.ceil(time / frame.interval);
@@ -30,8 +30,15 @@ export function roundsIn(
   return Array.from({ length: last - first + (result ? 2 : 1) }, (_, i) => {
     const round = first + i;
     const informed = new Set();
+    /** A node's first message in a round is its request. */
+    const asked = new Set();
     /** @param {(typeof messages)[number]} one */
     const roleOf = ({ from, to, carries }) => {
+      if (load) {
+        const isReply = asked.has(from);
+        asked.add(from);
+        return isReply ? 'reply' : 'request';
+      }
       if (!carries) return 'request';
       const isNews = !had(to, round) && frame.parent[to - 1] === from && !informed.has(to);
       if (isNews) informed.add(to);
@@ -39,7 +46,8 @@ export function roundsIn(
     };
     const sent = messages
       .filter((one) => roundAt(one.at) === round)
-      .filter(({ from, to, carries }) => !askers || !had(carries ? to : from, round));
+      .filter(({ from, to, carries }) => !askers || !had(carries ? to : from, round))
+      .filter(({ to, carries }) => !answered || carries || had(to, round));
     return {
       number: round > last ? 0 : round,
       end: Math.min(at, round * frame.interval),

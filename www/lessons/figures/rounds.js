@@ -1,12 +1,13 @@
 /** A small cluster round by round: a ring of nodes for each round, with the messages that were sent in it. */
 import { html, nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { message } from '../../views/marks.js';
-import { COLOR, circle, label, legend, path, STATUS_STYLE, toward, translate } from '../../views/shapes.js';
+import { arrow, COLOR, circle, label, legend, path, STATUS_STYLE, toward, translate } from '../../views/shapes.js';
 import { FONT } from '../../views/text.js';
 import { words } from '../../words/words.js';
 import { STOPPED_COLOR } from './dots.js';
 import { roundsIn } from './rounds-data.js';
 
+/** @import { Point } from '../../views/shapes.js' */
 /** @import { Round } from './rounds-data.js' */
 
 const LINE = 28;
@@ -22,6 +23,8 @@ const BEND = 0.22;
 const INWARD = 0.65;
 /** Arrows that end at the same node are this far apart on its rim, in radians. */
 const ARRIVAL_GAP = 0.8;
+/** The room beside a ring for the number of messages that a node receives. */
+const LOAD_WIDTH = 70;
 const LOOKS = {
   lacks: STATUS_STYLE.stale,
   has: STATUS_STYLE.current,
@@ -36,15 +39,16 @@ export function rounds(spec, { track, app }) {
   return (size) => {
     const scale = size.em / FONT;
     const [width, height] = [size.width / scale, size.height / scale];
-    const key = legend(keyOf(all, spec.stops), width);
+    const key = legend(keyOf(all, spec), width);
     const cell = gridOf(all.length, width, height - key.height - 6);
+    if (spec.load) cell.diameter = Math.min(cell.diameter, cell.width - 2 * LOAD_WIDTH);
     const shown = all.filter(({ end }) => end <= app.run.shown.now);
     const rings = shown.map((round, i) =>
       translate(((i % cell.columns) + 0.5) * cell.width, Math.floor(i / cell.columns) * cell.height, [
         i % cell.columns > 0
           ? path(`M${-cell.width / 2} ${LINE}V${cell.height - LINE}`, { color: COLOR.line })
           : nothing,
-        ring(round, cell),
+        ring(round, cell, spec.load),
       ]),
     );
     return html`<svg role="img" aria-label=${shown.map((round) => `${titleOf(round)}: ${summaryOf(round)}`).join('. ')}>
@@ -73,6 +77,7 @@ const titleOf = ({ number }) => (number ? words.rings.round(number) : words.ring
 function summaryOf({ number, states, messages }) {
   if (!number) return words.figures.reach(states.filter((state) => state !== 'lacks').length, states.length);
   const times = (/** @type {string} */ role) => messages.filter((one) => one.role === role).length;
+  if (times('reply') > 0) return words.rings.exchanges(times('request'), times('reply'));
   const [news, duplicates] = [times('news'), times('duplicate')];
   return words.rings.news(news) + (duplicates > 0 ? `, ${words.figures.duplicates(duplicates)}` : '');
 }
@@ -81,8 +86,9 @@ function summaryOf({ number, states, messages }) {
  * Draws one round, centered on x = 0.
  * @param {Round} round
  * @param {{ height: number, diameter: number }} cell
+ * @param {boolean} [load]
  */
-function ring(round, { height, diameter }) {
+function ring(round, { height, diameter }, load) {
   const { states, messages } = round;
   const radius = Math.min(MAX_NODE_RADIUS, diameter * Math.min(0.11, 0.76 / states.length));
   const tall = Math.min(height - 2.8 * LINE, MAX_STRETCH * diameter);
@@ -106,7 +112,7 @@ function ring(round, { height, diameter }) {
     const mean = arrivals.reduce((sum, { side }) => sum + side, 0) / arrivals.length;
     const angle = inward + mean + (arrivals.indexOf(route) - (arrivals.length - 1) / 2) * ARRIVAL_GAP;
     const end = { x: b.x + (radius + 2) * Math.cos(angle), y: b.y + (radius + 2) * Math.sin(angle) };
-    return message(toward(a, via, radius), end, role === 'news' ? 'news' : 'routine', via);
+    return arrowOf(role, toward(a, via, radius), end, via);
   });
   const nodes = states.map((state, i) => {
     const { x, y } = places[i];
@@ -115,33 +121,50 @@ function ring(round, { height, diameter }) {
     return svg`${circle(places[i], radius, { ...LOOKS[state], width: 2.5 })}
       <g color=${LOOKS[state].text}>${label(x, y, number, { size, weight: 600, anchor: 'middle' })}</g>`;
   });
+  const loads = (load ? places : []).map(({ x, y }, i) => {
+    const text = words.rings.gets(messages.filter(({ to }) => to === i + 1).length);
+    const side = x < -1 ? -1 : 1;
+    return label(x + side * (radius + 8), y, text, { weight: 700, anchor: side < 0 ? 'end' : 'start' });
+  });
   const offset = tall / 2 + 0.75 * LINE;
   return [
     label(0, center.y - offset, titleOf(round), { size: 24, weight: 700, anchor: 'middle' }),
     arrows,
     nodes,
+    loads,
     label(0, center.y + offset, summaryOf(round), { anchor: 'middle' }),
   ];
 }
 
 /**
+ * @param {Round['messages'][number]['role']} role
+ * @param {Point} from
+ * @param {Point} to
+ * @param {Point} [via]
+ */
+function arrowOf(role, from, to, via) {
+  if (role === 'reply') return arrow(from, to, { color: STOPPED_COLOR, width: 3, via });
+  return message(from, to, role === 'news' ? 'news' : 'routine', via);
+}
+
+/**
  * Lists the marks that occur.
  * @param {Round[]} all
- * @param {boolean} [stops]
+ * @param {{ stops?: boolean, answered?: boolean }} options
  */
-function keyOf(all, stops) {
+function keyOf(all, { stops, answered }) {
   const text = words.rings;
   const used = new Set(all.flatMap(({ states, messages }) => [...states, ...messages.map(({ role }) => role)]));
   const nodes = /** @type {const} */ (['lacks', 'has', 'stopped']).filter((state) => used.has(state));
-  const roles = /** @type {const} */ (['news', 'duplicate', 'request']).filter((role) => used.has(role));
+  const roles = /** @type {const} */ (['news', 'duplicate', 'request', 'reply']).filter((role) => used.has(role));
   return [
-    ...nodes.map((state) => ({
+    ...(used.has('reply') ? [] : nodes).map((state) => ({
       text: stops && state === 'has' ? text.spreading : text[state],
       sample: circle({ x: 28, y: 0 }, 10, { ...LOOKS[state], width: 2 }),
     })),
     ...roles.map((role) => ({
-      text: text.roles[role],
-      sample: message({ x: 2, y: 0 }, { x: 42, y: 0 }, role === 'news' ? 'news' : 'routine'),
+      text: answered && role === 'request' ? text.answered : text.roles[role],
+      sample: arrowOf(role, { x: 2, y: 0 }, { x: 42, y: 0 }),
     })),
   ];
 }

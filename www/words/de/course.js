@@ -69,18 +69,15 @@ export default {
   },
 
   epidemic: {
-    susceptible: 'anfällig (s): uninformiert',
-    infective: 'ansteckend (i): sendet',
+    susceptible: 'anfällig: uninformiert',
+    infective: 'ansteckend: sendet',
     removed: 'ausgeschieden: sendet nicht mehr',
-    model: 'Gleichungen',
+    model: 'Vorhersage',
     rounds: 'Runde',
     nodes: 'Knoten',
-    stillSusceptible: 'Weiter anfällig',
-    susceptibleNodes: 'anfällige Knoten',
-    notPicked: 'Chance, dass jeder Sender einen anderen wählt',
-    newlyRemoved: 'Neu ausgeschieden',
-    sent: 'Sender',
-    duplicate: 'Chance, dass der Empfänger das Update schon hat',
+    states: ['Anfällig', 'Ansteckend', 'Ausgeschieden'],
+    transitions: ['ein Ansteckender wählt ihn', 'er wählt einen Informierten'],
+    chances: ['häufiger bei mehr Ansteckenden', 'häufiger bei weniger Anfälligen'],
     missed: (/** @type {string} */ share) => `${share} verfehlt`,
   },
 
@@ -92,7 +89,11 @@ export default {
     has: 'informiert',
     spreading: 'sendet',
     stopped: 'hat aufgehört',
-    roles: { news: 'neu für den Empfänger', duplicate: 'Duplikat', request: 'Anfrage' },
+    answered: 'Anfrage (nur beantwortete gezeigt)',
+    gets: (/** @type {number} */ n) => `erhält ${count(n)}`,
+    exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
+      `${count(requests)} Anfragen, ${count(replies)} Antworten`,
+    roles: { news: 'neu für den Empfänger', duplicate: 'Duplikat', request: 'Anfrage', reply: 'Antwort' },
   },
 
   figures: {
@@ -100,6 +101,7 @@ export default {
     fresh: 'neu in dieser Runde',
     old: 'schon informiert',
     round: 'Runde',
+    write: 'Update',
     perDot: (/** @type {number} */ nodes) => plural(nodes, { one: '1 Punkt = 1 Knoten', other: '1 Punkt = # Knoten' }),
     columns: (/** @type {readonly number[]} */ counts) =>
       `Informierte Knoten nach jeder Runde: ${counts.map(count).join(', ')}`,

@@ -67,18 +67,15 @@ export default {
   },
 
   epidemic: {
-    susceptible: 'susceptible (s): has not heard',
-    infective: 'infective (i): spreading',
+    susceptible: 'susceptible: has not heard',
+    infective: 'infective: spreading',
     removed: 'removed: has stopped',
-    model: 'equations',
+    model: 'prediction',
     rounds: 'Round',
     nodes: 'Nodes',
-    stillSusceptible: 'Still susceptible',
-    susceptibleNodes: 'susceptible nodes',
-    notPicked: 'chance that no spreader picks this node out of its peers',
-    newlyRemoved: 'Newly removed',
-    sent: 'spreaders',
-    duplicate: 'chance that the peer already has the update',
+    states: ['Susceptible', 'Infective', 'Removed'],
+    transitions: ['is picked by an infective node', 'picks a node that has the update'],
+    chances: ['likelier as more nodes are infective', 'likelier as fewer are susceptible'],
     missed: (/** @type {string} */ share) => `${share} missed`,
   },
 
@@ -90,7 +87,11 @@ export default {
     has: 'has it',
     spreading: 'spreading',
     stopped: 'stopped',
-    roles: { news: 'new to the receiver', duplicate: 'duplicate', request: 'request' },
+    answered: 'request (unanswered ones not drawn)',
+    gets: (/** @type {number} */ n) => `gets ${count(n)}`,
+    exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
+      `${count(requests)} requests, ${count(replies)} replies`,
+    roles: { news: 'new to the receiver', duplicate: 'duplicate', request: 'request', reply: 'reply' },
   },
 
   figures: {
@@ -98,6 +99,7 @@ export default {
     fresh: 'got it this round',
     old: 'already had it',
     round: 'round',
+    write: 'write',
     perDot: (/** @type {number} */ nodes) =>
       plural(nodes, { one: 'One dot is one node.', other: 'One dot is # nodes.' }),
     columns: (/** @type {readonly number[]} */ counts) =>

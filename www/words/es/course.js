@@ -69,18 +69,15 @@ export default {
   },
 
   epidemic: {
-    susceptible: 'susceptible (s): sin informar',
-    infective: 'infeccioso (i): difunde',
+    susceptible: 'susceptible: sin informar',
+    infective: 'infeccioso: difunde',
     removed: 'retirado: ya no difunde',
-    model: 'ecuaciones',
+    model: 'predicción',
     rounds: 'Ronda',
     nodes: 'Nodos',
-    stillSusceptible: 'Aún susceptibles',
-    susceptibleNodes: 'nodos susceptibles',
-    notPicked: 'probabilidad de que cada emisor elija a otro',
-    newlyRemoved: 'Nuevos retirados',
-    sent: 'emisores',
-    duplicate: 'probabilidad de que el receptor ya tenga el valor',
+    states: ['Susceptible', 'Infeccioso', 'Retirado'],
+    transitions: ['lo elige un infeccioso', 'elige a uno ya informado'],
+    chances: ['más probable con más infecciosos', 'más probable con menos susceptibles'],
     missed: (/** @type {string} */ share) => `${share} omitido`,
   },
 
@@ -92,7 +89,11 @@ export default {
     has: 'informado',
     spreading: 'difunde',
     stopped: 'detenido',
-    roles: { news: 'nuevo para el receptor', duplicate: 'duplicado', request: 'petición' },
+    answered: 'petición (solo las respondidas)',
+    gets: (/** @type {number} */ n) => `recibe ${count(n)}`,
+    exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
+      `${count(requests)} peticiones, ${count(replies)} respuestas`,
+    roles: { news: 'nuevo para el receptor', duplicate: 'duplicado', request: 'petición', reply: 'respuesta' },
   },
 
   figures: {
@@ -100,6 +101,7 @@ export default {
     fresh: 'nuevos en esta ronda',
     old: 'ya informados',
     round: 'ronda',
+    write: 'valor',
     perDot: (/** @type {number} */ nodes) => plural(nodes, { one: '1 punto = 1 nodo', other: '1 punto = # nodos' }),
     columns: (/** @type {readonly number[]} */ counts) =>
       `Nodos informados tras cada ronda: ${counts.map(count).join(', ')}`,

@@ -15,7 +15,7 @@ export default {
       'Dieselbe Regel mit 6 Knoten: Wer ein Duplikat sendet, hört auf. Knoten {missed} wird nie gewählt.',
     ],
     states: 'Wie bei einer Epidemie ist jeder der 1.000 Knoten anfällig, ansteckend oder ausgeschieden.',
-    model: 'Runde für Runde angewandt, sagen zwei Gleichungen die Kurven voraus (gestrichelt).',
+    model: 'Ein Modell aus nur diesen zwei Übergängen (gestrichelt) sagt den Lauf gut voraus.',
     end: 'Die ansteckenden Knoten gehen aus, während noch {missing} Knoten ({share}) anfällig sind.',
   },
   question: 'Welcher Anteil der Knoten erhält das Update?',
@@ -32,12 +32,14 @@ export default {
   takeaway: 'Hören Knoten früh auf, erreicht ein Gerücht nicht alle.',
   teacher:
     'Im SIR-Modell sind Knoten anfällig (uninformiert), ansteckend (sendend) oder ausgeschieden. Siehe ' +
-    'Kermack und McKendrick 1927 sowie Demers et al. 1987, Abschnitt 1.4. In stetiger Zeit gilt ' +
+    'Kermack und McKendrick 1927 sowie Demers et al. 1987, Abschnitt 1.4. Die Vorhersage beginnt mit ' +
+    'einem ansteckenden Knoten. Jeder hat 999 andere zur Wahl: Pro Runde werden s·(1 − (1 − 1/999)^i) der s ' +
+    'Anfälligen ansteckend, und i·(1 − s/999) der i Ansteckenden scheiden aus. Für Anteile in stetiger Zeit gilt ' +
     'ds/dt = −s·i und dr/dt = (1 − s)·i/k; der verfehlte Anteil löst s = e^(−(k+1)(1−s)): 20 % für k = 1 und 6 % ' +
     'für k = 2. In Runden sind es etwas weniger, denn zwei Sender, die denselben uninformierten Knoten zugleich ' +
     'erreichen, machen beide weiter. Dieser Lauf dauerte {rounds} Runden.',
   slider: {
-    label: 'Stoppchance je Duplikat: 1 von',
+    label: 'Duplikate bis zum Stopp, im Mittel:',
     result: 'Stoppt 1 von {value} Duplikaten den Sender, verfehlt das Gerücht {missing} von {nodes} Knoten.',
   },
   next: 'Erhöhe den Fanout. Wie viele Knoten fehlen dann noch?',

@@ -17,10 +17,10 @@ export default {
       'Der Server stürzt ab, und Knoten 3 hat ein neues Update.',
       'Ohne den Server erreicht das Update von Knoten 3 (blau) keinen anderen Knoten.',
     ],
-    guess: 'Push-Pull-Gossip: Jede Sekunde kontaktiert jeder einen zufälligen Knoten (hier 8 Knoten).',
+    guess: 'Gossip mit 6 Knoten: Jeder fragt pro Sekunde einen zufälligen und erhält eine Antwort.',
     all: [
       'Nun nutzen alle 10.000 Knoten Gossip.',
-      'Der Zufall verteilt die Last: Kein Knoten erhält mehr als {busiest} Nachrichten pro Sekunde.',
+      'In diesem Lauf erhielt keiner der 10.000 Knoten mehr als {busiest} Nachrichten pro Sekunde.',
     ],
     speed: 'Gossip ist langsamer: Das Update wandert {all} Sekunden von Knoten zu Knoten (blaue Linien).',
     kill: [
@@ -47,7 +47,7 @@ export default {
     mainTime: 'Server: {fast} s',
     peersTime: 'Gossip: {all} s',
     received: 'Empfangene Nachrichten in einer Sekunde',
-    average: 'Gossip, Durchschnitt: eine Anfrage und eine Antwort auf die eigene',
+    average: 'Gossip, Mittel, wenn alle informiert sind: eine Anfrage und eine Antwort auf die eigene',
     peak: 'Gossip, Höchstwert: Zufällig wählten viele zugleich denselben Knoten',
   },
   teacher:

@@ -24,6 +24,10 @@ export default {
       'Pull: Die letzten 3 Knoten fragen nach dem Update.',
       'Neuer Lauf mit Pull: Die letzten 3 finden je einen Informierten. Nur ihre Pulls sind gezeigt.',
     ],
+    both: [
+      'Ein neuer Lauf, mit Push-Pull.',
+      'Push-Pull: Informierte senden und antworten auch. Die Zahl verdreifacht sich etwa.',
+    ],
     end: 'Push braucht {pushAll} Runden, Pull {pullAll} und Push-Pull nur {bothAll}.',
   },
   question: 'Push oder Pull: Was erreicht die letzten Knoten schneller?',
@@ -33,9 +37,9 @@ export default {
     same: 'Kein Unterschied',
   },
   why:
-    'Gegen Ende haben fast alle das Update. Ein Push trifft selten einen der wenigen übrigen Knoten, ein ' +
-    'Pull findet fast immer einen informierten.',
-  takeaway: 'Bei gleichem Fanout braucht Pull weniger Runden als Push.',
+    'Gegen Ende trifft ein Push selten einen Uninformierten, ein Pull aber fast immer einen Informierten. ' +
+    'Push-Pull tut beides und startet auch schneller.',
+  takeaway: 'Bei gleichem Fanout braucht Pull meist weniger Runden als Push.',
   labels: {
     push: 'Push',
     pull: 'Pull',

@@ -17,10 +17,10 @@ export default {
       'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
       'Con el servidor caído, el valor del nodo 3 (azul) no llega a ningún otro nodo.',
     ],
-    guess: 'Gossip push-pull: cada segundo, cada nodo contacta con otro al azar (aquí, 8 nodos).',
+    guess: 'Gossip con 6 nodos: cada segundo, cada uno pregunta a otro al azar y recibe respuesta.',
     all: [
       'Ahora los 10.000 nodos usan gossip.',
-      'El azar reparte la carga: ningún nodo recibe más de {busiest} mensajes en un segundo.',
+      'En esta ejecución, ninguno de los 10.000 nodos recibió más de {busiest} mensajes en un segundo.',
     ],
     speed: 'El gossip es más lento: el valor pasa de nodo en nodo (líneas azules) durante {all} segundos.',
     kill: [
@@ -47,7 +47,7 @@ export default {
     mainTime: 'Servidor: {fast} s',
     peersTime: 'Gossip: {all} s',
     received: 'Mensajes recibidos en un segundo',
-    average: 'Gossip, nodo medio: una petición y una respuesta a la suya',
+    average: 'Gossip, media con todos informados: una petición y una respuesta a la suya',
     peak: 'Gossip, máximo: por azar, muchos eligieron el mismo nodo a la vez',
   },
   teacher:

@@ -24,6 +24,10 @@ export default {
       'Pull: los últimos 3 nodos piden el valor.',
       'Otra ejecución, con pull: los últimos 3 dan con nodos informados. Solo se dibujan sus pulls.',
     ],
+    both: [
+      'Otra ejecución, con push-pull.',
+      'Push-pull: los informados envían y además responden, y el número viene a triplicarse.',
+    ],
     end: 'Push tarda {pushAll} rondas; pull, {pullAll}; y push-pull, solo {bothAll}.',
   },
   question: '¿Push o pull: cuál llega antes a los últimos nodos?',
@@ -33,9 +37,9 @@ export default {
     same: 'Da igual',
   },
   why:
-    'Hacia el final, casi todos tienen el valor. Un push rara vez acierta con los pocos que faltan, pero un ' +
-    'pull casi siempre da con un nodo informado.',
-  takeaway: 'A igual fanout, pull necesita menos rondas que push.',
+    'Al final, un push rara vez da con un nodo sin informar, pero un pull casi siempre da con uno informado. ' +
+    'Push-pull hace ambos y arranca más rápido.',
+  takeaway: 'A igual fanout, pull suele necesitar menos rondas que push.',
   labels: {
     push: 'Push',
     pull: 'Pull',
