@@ -1,7 +1,6 @@
-// The views of gaps, overtaken heartbeats and confirmations, on their lessons' runs.
+// The views of gaps and confirmations, on their lessons' runs.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { traceApi } from '../../www/engine/tracing.js';
 import cassandra from '../../www/lessons/course/cassandra.js';
 import sameFailure from '../../www/lessons/course/same-failure.js';
 import { glue, play, view } from '../views/render.js';
@@ -29,36 +28,6 @@ for (const longest of [2, 10]) {
   });
 }
 
-test('the heartbeats drawn as new are those that the detector recorded', async () => {
-  const [overtaking] = cassandra.steps.find(({ name }) => name === 'jitter').show;
-  const engine = new glue.Workshop(
-    glue.parse_scenario([cassandra.scenario, ...does.map((command) => `at 0s ${command}`)].join('; ')),
-  );
-  engine.seek(60e6);
-  const { trace } = traceApi(
-    () => glue,
-    () => engine,
-    () => '',
-  );
-  const ask = async (name, query) => (name === 'trace' ? trace(query) : engine[name](query));
-  const { data } = await view({ run: { shown: engine.frame(engine.now()) }, client: { ask } }, overtaking);
-  const { ticks } = engine.gauge({ name: 'detector', observer: 1, subject: 3, since: 0 });
-  const counted = data.filter(({ fate }) => fate === 'counted');
-  assert.deepEqual(
-    counted.map(({ arrives }) => arrives),
-    ticks,
-  );
-  assert.ok(counted.length < data.length / 2);
-  assert.equal(new Set(data.map(({ fate }) => fate)).size, 3);
-  assert.ok(data.every(({ sent, arrives = Infinity }) => sent < arrives));
-});
-
-test('the odds grow tenfold with each unit of φ', async () => {
-  const source = play('protocol cassandra; nodes 4; at 20s kill 3', 60);
-  const { texts } = await view(source, { ...spec, rowLabels: { odds: 'GAPS: ODDS' } }, { width: 1270, height: 540 });
-  for (const note of ['2.3: 10', '4.6: 100', '18.4: 100,000,000']) assert.ok(texts.includes(note), note);
-});
-
 test('a listing can be cut short and shown without values', async () => {
   const [, code] = cassandra.steps.find(({ name }) => name === 'gaps').show;
   const { lines } = (await view(play('protocol cassandra; nodes 4', 5), code)).data.listing;
@@ -71,6 +40,11 @@ test('the roster tells crashed nodes from paused ones', async () => {
   assert.deepEqual(data, ['crashed', 'running', 'paused']);
 });
 
+test('the roster labels the server', async () => {
+  const { texts } = await view(play('protocol swim; nodes 3', 1), { kind: 'roster', server: 1 });
+  assert.equal(texts.filter((text) => text === 'server').length, 1);
+});
+
 test('the compared timeouts are the default settings, in every language', async () => {
   const setting = (protocol, knob) => {
     const { knobs } = glue.catalog().protocols.find(({ name }) => name === protocol);
@@ -81,7 +55,7 @@ test('the compared timeouts are the default settings, in every language', async 
   const { data } = await view(play(sameFailure.scenario.replace('gossip 1; ', ''), 19), { ...chart, until: 19e6 });
   const suspicion = data.threshold.values.filter(Boolean);
   const expected = [
-    [Math.max(...suspicion), Math.min(...suspicion)].map(Math.round),
+    [Math.round(Math.min(...suspicion))],
     [setting('redis', 'node-timeout')],
     [10 * Math.round((setting('cassandra', 'phi-convict-threshold') * Math.LN10) / 10)],
     [setting('dynamo', 'timeout')],

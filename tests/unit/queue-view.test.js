@@ -7,8 +7,10 @@ import { glue, view } from '../views/render.js';
 
 const spec = { ...storm.steps.find(({ name }) => name === 'loop').show[0], until: 10e6 };
 
-function rollout(gap, seconds) {
-  const engine = new glue.Workshop(glue.parse_scenario(`${storm.scenario}; at 0s rolling 11-40 1 ${gap} 10ms`));
+function rollout(gap, seconds, settings = '') {
+  const engine = new glue.Workshop(
+    glue.parse_scenario(`${storm.scenario}; ${settings}at 0s rolling 11-40 1 ${gap} 10ms`),
+  );
   engine.seek(seconds * 1e6);
   const { trace } = traceApi(
     () => glue,
@@ -53,4 +55,15 @@ test('each restarted node is drawn asking for its member list', async () => {
   const [restarts] = storm.steps.find(({ name }) => name === 'roll').show;
   const { all } = await view(rollout('100ms', 0.55), restarts);
   assert.deepEqual(all(/data-request="(\d+)"/g), ['11', '12', '13', '14', '15']);
+});
+
+test('the gossip in the queue comes from suspicions: without probes there is next to none', async () => {
+  const gossip = async (settings) => (await view(rollout('100ms', 15, settings), spec)).data.totals.gossip;
+  const [probed, unprobed] = [await gossip(''), await gossip('set probe-interval 60min; ')];
+  assert.ok(unprobed < probed / 10, `${unprobed} against ${probed}`);
+});
+
+test('a queue can follow no message', async () => {
+  const { texts } = await view(rollout('100ms', 4), { ...spec, follow: 'none' });
+  assert.ok(texts.includes('server') && !texts.some((text) => /^(ack waits|refutation)/.test(text)));
 });

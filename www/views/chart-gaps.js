@@ -1,8 +1,8 @@
 /** How a φ accrual detector gets its timeout: the gaps between heartbeats, their mean, and φ against silence. */
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { count, decimal, words } from '../words/words.js';
+import { decimal, words } from '../words/words.js';
 import { describePlot, drawPlot } from './plot.js';
-import { COLOR, circle, heading, label, legend, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
+import { COLOR, heading, label, legend, path, rectangle, translate } from './shapes.js';
 import { textWidth } from './text.js';
 
 /** @import { Gauge } from './reports.js' */
@@ -15,8 +15,6 @@ const MIN_SILENCE_US = 100_000;
 const MIN_GAP_AXIS = 3;
 const MIN_SILENCE_AXIS = 45;
 const MIN_TIME_AXIS = 20;
-/** The values of φ whose odds are spelled out, below the threshold. */
-const ODDS_LEVELS = [1, 2, 4];
 const MIN_BAR_HEIGHT = 5;
 const BARS_SHARE = 0.48;
 const COUNTED = { fill: COLOR.edge, stroke: COLOR.edge, width: 0, radius: 0 };
@@ -120,41 +118,6 @@ function silencePlot({ at, values, ticks, marks, threshold, unit }, mean) {
 }
 
 /**
- * φ against silence, with what it means: in the detector's model, one gap in 10^φ is this long.
- * @param {Plot} plot
- * @param {number} mean
- * @param {string} note Has the placeholders GAPS and ODDS.
- * @param {{ title: string, width: number, height: number }} frame
- */
-function drawOdds(plot, mean, note, { title, width, height }) {
-  const limit = Number(plot.threshold?.value);
-  const head = heading(title, width);
-  const isNarrow = width < NARROW;
-  const y = { ...plot.y, max: 1.25 * limit, ticks: [0, ...ODDS_LEVELS] };
-  const box = { x: 0, y: head.height, width, height: (height - head.height) * (isNarrow ? 0.65 : 1) };
-  const { body, scales, bottom } = drawPlot({ ...plot, y }, box);
-  const levels = [...ODDS_LEVELS, limit].filter((phi) => phi <= Number(plot.lines[0].y.at(-1)));
-  const texts = levels.map((phi) =>
-    note.replace('GAPS', decimal(phi * Math.LN10, 1)).replace('ODDS', count(10 ** phi)),
-  );
-  const notes = levels.map((phi, i) => {
-    const at = { x: scales.x(phi * Math.LN10 * mean), y: scales.y(phi) };
-    const isLimit = phi === limit;
-    return [
-      isLimit ? nothing : circle(at, 7, { fill: COLOR.ink }),
-      isNarrow ? nothing : label(at.x + 26, at.y + (isLimit ? 26 : 6), texts[i], { size: 22, halo: true }),
-    ];
-  });
-  const list = paragraph(2, bottom, isNarrow ? texts.join('. ') : '', width - 8);
-  return {
-    title: title || plot.title,
-    description: `${describePlot(plot)} ${texts.join('. ')}`,
-    height: bottom + list.height,
-    body: [head.body, body, notes, list.body],
-  };
-}
-
-/**
  * @param {Gauge} gauge
  * @param {ChartSpec} spec
  * @param {Canvas} canvas
@@ -167,7 +130,6 @@ export function drawGaps(gauge, spec, { width, height, peers = [] }) {
   const hasCurve = part === 'timeout';
   const plot = hasCurve && mean ? silencePlot(gauge, mean) : undefined;
   const head = heading(title, width);
-  if (plot && mean && spec.rowLabels) return drawOdds(plot, mean, spec.rowLabels.odds, { title, width, height });
   const start = gauge.ticks[0] / SECOND_US;
   const bars = drawBars(
     gaps,

@@ -2,7 +2,6 @@
 import { bitsView } from './bits.js';
 import { chartView } from './chart.js';
 import { codeView } from './code.js';
-import { heartbeatsView } from './heartbeats.js';
 import { historyView } from './history.js';
 import { plotView } from './plot.js';
 import { queueView } from './queue.js';
@@ -23,7 +22,6 @@ export const VIEW_KINDS = {
   spread: spreadView,
   state: stateView,
   chart: chartView,
-  heartbeats: heartbeatsView,
   plot: plotView,
   history: historyView,
   bits: bitsView,

@@ -54,7 +54,7 @@ function drawFollowed({ sent, leaves }, name, x, lane) {
 
 /**
  * @param {QueueData} data
- * @param {'ack' | 'refutation'} follow
+ * @param {'ack' | 'refutation' | 'none'} follow
  * @param {number} minSpan
  * @param {Box} lane
  */
@@ -66,10 +66,11 @@ function drawWaiting({ waiting, refutation, now }, follow, minSpan, lane) {
     const style = STYLES[category === 'ack' ? 'other' : category];
     const width = Math.max(category === 'gossip' ? MIN_MESSAGE_WIDTH : 1, x(starts) - x(leaves) - 1);
     const box = { x: x(leaves) + 0.5, y: lane.y + 7, width, height: lane.height - 14 };
-    const text = category === 'memberList' && textWidth(String(to)) < box.width - 2 ? to : '';
+    const text = category === 'memberList' && textWidth(String(to)) < box.width - 20 ? to : '';
     return svg`<g data-queued=${category}>${rectangle(box, style)}
       ${label(box.x + box.width / 2, lane.y + lane.height / 2, text, { anchor: 'middle' })}</g>`;
   });
+  if (follow === 'none') return boxes;
   const followed = waiting.findLast((one) => (follow === 'ack' ? one.category === 'ack' : one === refutation));
   return [boxes, followed ? drawFollowed(followed, follow, x(followed.leaves), lane) : nothing];
 }

@@ -1,11 +1,11 @@
-/** The Roster view: which nodes are running, paused or crashed, and nothing else. */
+/** The Roster view: which nodes are running, paused or crashed, and which is the `server`, if any. */
 import { isUp, NODE } from '../engine/frame.js';
 import { words } from '../words/words.js';
 import { disc, label, NARROW } from './shapes.js';
 
 /** @import { Truth } from './reports.js' */
 
-/** @type {import('./types.js').ViewKind<import('./types.js').BaseSpec, Truth[]>} */
+/** @type {import('./types.js').ViewKind<import('./types.js').BaseSpec & { server?: number }, Truth[]>} */
 export const rosterView = {
   async load({ run: { shown } }) {
     return Array.from(shown.state, (state, i) => {
@@ -14,7 +14,7 @@ export const rosterView = {
     });
   },
 
-  draw(nodes, { title }, { width, height }) {
+  draw(nodes, { title, server }, { width, height }) {
     const say = words.views.truth;
     const columns = width < NARROW ? 5 : 10;
     const rows = Math.ceil(nodes.length / columns);
@@ -23,7 +23,8 @@ export const rosterView = {
     const body = nodes.map((truth, i) => {
       const x = (((i % columns) + 0.5) * width) / columns;
       const y = (Math.floor(i / columns) + 0.5) * pitch - 12;
-      const name = truth === 'running' ? '' : say[truth];
+      const role = i + 1 === server ? words.views.queue.server : '';
+      const name = truth === 'running' ? role : say[truth];
       return [
         disc({ x, y }, radius, { node: i + 1, truth }),
         label(x, y + radius + 16, name, { size: 22, weight: 650, anchor: 'middle' }),

@@ -111,15 +111,13 @@ export interface ChartSpec extends BaseSpec {
   max?: number;
   /**
    * For exponential φ: draws the gaps between heartbeats and their mean instead. `timeout` also adds φ against
-   * silence, with the timeout's formula. With `rowLabels.odds`, it draws that curve alone and says what φ means.
+   * silence, with the timeout's formula.
    */
   gaps?: 'mean' | 'timeout';
   /** For the `suspicion` gauge: marks each confirmation that shortens the timeout. */
   markConfirmations?: boolean;
   /** The longest gap that the detector counts. Longer ones are drawn as ignored. */
   longestGap?: number;
-  /** `odds` is the note on each level of φ, with the placeholders GAPS and ODDS. */
-  rowLabels?: Record<string, string>;
 }
 
 /** Lines from data that the caller already has, such as a sweep. */
@@ -140,7 +138,7 @@ export interface QueueSpec extends BaseSpec {
   /** An ack that waits longer than this is late. */
   deadline: number;
   /** The message to point out in the queue: the latest ack (default), or the node's first refutation. */
-  follow?: 'ack' | 'refutation';
+  follow?: 'ack' | 'refutation' | 'none';
   /** Draws this node's first suspicion timer against that refutation's wait. */
   accuser?: number;
   /** Marks this time as the last restart. */
@@ -151,8 +149,6 @@ export interface QueueSpec extends BaseSpec {
   parts?: ('messages' | 'beliefs' | 'requests' | 'loop')[];
   /** A queue with this much delay fills its lane. */
   span: number;
-  /** Says in the loop how many live nodes were declared dead. */
-  countDead?: boolean;
   /** Stops the loop at this effect, so that a lesson can add one per step. */
   upTo?: Effect;
   /** Marks when the queue has drained. */

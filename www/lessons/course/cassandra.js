@@ -11,19 +11,6 @@ const RESET = [`kill ${OBSERVER}`, `restart ${OBSERVER}`];
 const PHI = { kind: 'chart', gauge: 'detector', observer: OBSERVER, subject: SUBJECT };
 const GAPS = { ...PHI, since: 0, gaps: 'mean' };
 const TIMEOUT = { ...GAPS, gaps: 'timeout' };
-const OVERTAKING = {
-  kind: 'heartbeats',
-  title: 'jittery',
-  observer: OBSERVER,
-  subject: SUBJECT,
-  beatKind: 'syn',
-  row: `node ${SUBJECT}`,
-  messageKinds: ['ack', 'ack2'],
-  // The first heartbeat after the restart only introduces the subject, and starts no gap.
-  since: 1.5 * SECOND_US,
-  until: 60 * SECOND_US,
-  rowLabels: { sent: 'sent', arrived: 'arrived', counted: 'counted', overtaken: 'overtaken', skipped: 'skipped' },
-};
 const CODE = { kind: 'code', node: OBSERVER, listing: 'failure', firstLines: 6, values: false };
 const JITTERY = ['main', 'capped'];
 
@@ -32,7 +19,7 @@ const jitter = (/** @type {string} */ longest) => `set latency 10ms..${longest}`
 /** @param {typeof GAPS} chart */
 const besideSteady = (chart) => [
   { ...chart, title: 'steady', source: 'steady' },
-  { ...chart, title: 'raised' },
+  { ...chart, title: 'jittery' },
 ];
 
 /** @param {Take} take */
@@ -52,42 +39,36 @@ export default {
       'network the gaps are longer; assume that all of them count toward the mean.',
     steps: {
       calm: 'φ (phi) measures suspicion. It grows with silence and resets at each new heartbeat.',
-      gaps: 'Node 1 times the gaps between node 3’s heartbeats and tracks their mean.',
+      gaps: 'Node 1 measures the gaps between node 3’s heartbeats and tracks their mean.',
       baseline: [
         'Node 3 crashes, and its silence drives φ up.',
-        'Node 3 is silent. φ rises by 1 every 2.3 mean gaps, so it reaches 8 after 18.4.',
+        'Node 3 crashes. φ reaches the threshold after about 18 mean gaps of silence.',
       ],
-      jitter: 'With jitter, node 1 counts fewer than half of the heartbeats.',
-      guess: 'The gaps are longer now. Here all of them count; by default, only those up to 2 s do.',
+      jitter: 'Start over with random delays (jitter). New heartbeats now arrive less often.',
+      guess: 'With jitter, the mean gap is about twice as long.',
       crash: [
         'Node 3 crashes on both networks.',
         'φ has adapted: with about twice the mean gap, it climbs half as fast.',
       ],
-      limit: 'By default, Cassandra ignores gaps over 2 s, so it barely adapts to this much jitter.',
-      end: 'The timeout follows the mean gap: it is always 18.4 times as long.',
+      limit: 'A caveat: by default, Cassandra ignores gaps over 2 s, so it barely adapts here.',
+      end: 'At threshold 8, the timeout is about 18 times the mean of the gaps that count.',
     },
-    question: 'With jitter, if all gaps count, when is a crash detected?',
+    question: 'With the longer mean gap, when is a crash detected?',
     options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
     why:
-      'At φ = 8, the detector estimates that only 1 gap in 100 million is this long. Jitter raises the mean gap, ' +
-      'so it takes more silence to be that sure.',
+      'With jitter, many heartbeats are out of date when they arrive. New ones are rarer, so the mean gap ' +
+      'grows and φ climbs more slowly.',
     takeaway: 'Phi accrual learns its timeout from the gaps that it counts.',
     labels: {
-      model: 'φ = 8 means that 1 gap in 10⁸ is this long, if gaps are exponentially distributed',
-      odds: 'GAPS × mean: 1 gap in ODDS is this long',
-      sent: 'Heartbeats of node 3, one per second',
-      arrived: 'Arrivals at node 1',
-      counted: 'counted',
-      overtaken: 'overtaken by a newer one: ignored',
-      skipped: 'skipped: gossip carries only the latest',
       steady: 'Steady network',
-      jittery: 'Jittery network: delays of up to 4 s',
-      raised: 'Jitter, all gaps count (limit raised to 10\u00a0s)',
+      jittery: 'Jittery network',
+      raised: 'Jitter, all gaps count',
       capped: 'Jitter, default limit of 2 s',
     },
     teacher:
       'Cassandra computes φ = silence / (mean gap × ln 10); the threshold is phi_convict_threshold, and the longest ' +
-      'gap that counts is cassandra.fd_max_interval_ms. Node 1 restarts as the run begins, so its mean ' +
+      'gap that counts is cassandra.fd_max_interval_ms, raised here to 10 s. ' +
+      'Node 1 restarts as the run begins, so its mean ' +
       'covers little more than the gaps shown. A bug in Cassandra 5.0 disables the limit on gaps. ' +
       'Heartbeats travel by gossip, so one can arrive after the crash. Each node checks φ once a second ' +
       'and decides for itself. Cassandra can afford slow detection because a write needs only some replicas.',
@@ -114,14 +95,14 @@ export default {
       duration: 4,
       show: [GAPS, CODE],
     },
-    { name: 'baseline', on: 'steady', ...CRASH, show: [{ ...TIMEOUT, title: 'model', rowLabels: { odds: 'odds' } }] },
+    { name: 'baseline', on: 'steady', ...CRASH, show: [{ ...TIMEOUT, title: 'steady' }] },
     {
       name: 'jitter',
       on: JITTERY,
       does: [...RESET, jitter('4s')],
       until: '60 s',
       duration: 4,
-      show: [OVERTAKING],
+      show: [{ ...PHI, title: 'jittery', since: 45 * SECOND_US, until: 'jitter' }],
     },
     { name: 'guess', on: JITTERY, asks: ['sooner', 'same', 'later'], show: besideSteady(GAPS) },
     { name: 'crash', on: JITTERY, ...CRASH, reveals: true, show: besideSteady(TIMEOUT) },

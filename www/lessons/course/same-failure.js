@@ -5,12 +5,12 @@ import { summed } from '../noticing.js';
 const FAILURE = Object.freeze({ from: 6, seconds: 100, dead: [6, 17, 25], paused: 12, runs: 9 });
 
 /** The table's timeouts in seconds. `holds` checks them against the runs, and a unit test against the settings. */
-const TIMEOUT = { consul: [35, 6], redis: 15, cassandra: 20, dynamo: 0.5, riak: [45, 75] };
+const TIMEOUT = { consul: 6, redis: 15, cassandra: 20, dynamo: 0.5, riak: [45, 75] };
 /** Client requests per Dynamo node and second. */
 const REQUEST_RATE = 1;
 
 /** The casts whose single runs are plotted. Their seeds are picked to give the medians. */
-const PLOTTED = ['main', 'redis', 'dynamo'];
+const PLOTTED = ['main', 'dynamo'];
 
 const COMPARISON = /** @type {const} */ ({ figure: 'failure', step: 'crash', column: 2 });
 
@@ -73,10 +73,10 @@ export default {
         'Each system runs through the same failure.',
         'Consul is fastest, but all its running nodes also declare the paused node dead.',
       ],
-      pause: 'Confirmations from other nodes shorten Consul’s timeout. It expires during the pause.',
+      pause: 'Once others confirm a suspicion, Consul waits about 6 s. The pause lasts longer.',
       patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
       request: 'Dynamo waits only 0.5 s, but a node notices nothing until it sends a request.',
-      spread: 'Consul and Redis spread the verdict to all. Dynamo nodes find out one by one.',
+      spread: 'Consul spreads the verdict to all. Dynamo nodes find out one by one.',
       end: 'Redis, Cassandra, and Riak wait out the pause, but detect crashes later than Consul.',
     },
     question: 'In which system do all nodes find out first?',
@@ -89,20 +89,20 @@ export default {
     },
     so: 'It takes {all}.',
     why:
-      'A pause looks like a crash until it ends. A Dynamo node notices a crash only when its own request fails, so ' +
-      'more traffic means faster detection.',
-    takeaway: 'Short timeouts mistake pauses for crashes. Long ones detect crashes late.',
+      'A pause looks like a crash until it ends. Speed also depends on sharing: each Dynamo node must find ' +
+      'out for itself.',
+    takeaway: 'Short timeouts mistake pauses for crashes, and do not guarantee speed.',
     table: [
       ['System', 'A node waits for', 'Timeout', 'Tells others?'],
-      ['Consul', 'a refutation (less time if others confirm the suspicion)', `${TIMEOUT.consul.join(' → ')} s`, 'yes'],
-      ['Redis', 'a reply to its ping, then for most masters to agree', `${TIMEOUT.redis} s`, 'yes'],
+      ['Consul', 'a refutation of a confirmed suspicion', `${TIMEOUT.consul} s`, 'yes'],
+      ['Redis', 'a reply to its next ping, then a majority of masters', `${TIMEOUT.redis} s`, 'yes'],
       ['Cassandra', 'a new heartbeat', `≈ ${TIMEOUT.cassandra} s`, 'no'],
-      ['Dynamo', `a reply to a request (assumed: ${REQUEST_RATE} per node per second)`, `${TIMEOUT.dynamo} s`, 'no'],
+      ['Dynamo', 'a reply, whenever it has a request for that node', `${TIMEOUT.dynamo} s`, 'no'],
       ['Riak', 'any traffic on a connection', `${TIMEOUT.riak.join('–')} s`, 'no'],
     ],
     labels: {
-      load: 'Dynamo: 1 request per node per second',
-      shrinking: 'Consul: the timeout falls from 35 s to about 6 s',
+      load: 'Dynamo: 1 request per node per second, to 3 replicas',
+      shrinking: 'Consul (its timeout grows with the cluster: 30 nodes here)',
       giveUp: 'Dynamo, in seconds since the pause began',
       paused: 'Node 12 is paused',
       idle: 'Node 1 has no request for node 12',
@@ -111,7 +111,7 @@ export default {
       spread: 'Nodes that have detected all three crashes, in a median run',
       since: 'Time since the power failure',
       main: 'Consul',
-      redis: 'Redis (next ping + 15 s + agreement)',
+      redis: 'Redis',
       cassandra: 'Cassandra',
       dynamo: 'Dynamo',
       riak: 'Riak',
@@ -150,7 +150,7 @@ export default {
       lines: PLOTTED.map((cast) => ({
         label: label(cast),
         ...detections(takes[cast]),
-        dashed: cast === 'redis',
+        dashed: cast === 'dynamo',
       })),
     }),
   },
@@ -168,7 +168,7 @@ export default {
   /** Consul is the first in which all know, and buries who only paused; who waits longer spares it; Dynamo's first are the quickest, and its last the slowest; Riak waits longest. */
   holds: (takes) => {
     const [consul, redis, cassandra, dynamo, riak] = ['main', 'redis', 'cassandra', 'dynamo', 'riak'].map((cast) => of(takes, cast));
-    return consul.first > TIMEOUT.consul[1] && consul.all < 13 && consul.gaveUp === consul.others &&
+    return consul.first > TIMEOUT.consul && consul.all < 13 && consul.gaveUp === consul.others &&
       redis.first > TIMEOUT.redis && redis.all < 25 && redis.gaveUp === 0 &&
       Math.abs(cassandra.first - TIMEOUT.cassandra) < 3 && cassandra.all < 30 && cassandra.gaveUp === 0 &&
       dynamo.first >= TIMEOUT.dynamo && dynamo.first < 2 && dynamo.all > 30 && dynamo.gaveUp > 5 &&

@@ -56,7 +56,8 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      meet: 'Node 20 restarts and asks for the member list. Server 1 queues it on its slow link.',
+      cluster: 'This cluster has 40 nodes. One of them, node 1, is the server.',
+      meet: 'Node 20 restarts and asks for the member list. Server 1 queues the reply.',
       roll: 'A rollout restarts ten nodes per second. Member lists pile up in the queue.',
       late: 'Acks to probes wait in the same queue, so they miss the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
@@ -65,8 +66,8 @@ export default {
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
-      loop: 'The member lists have been sent, but gossip about suspicions keeps the queue long.',
-      compare: 'With probes off there is no feedback loop, and the queue drains sooner.',
+      loop: 'The member lists have been sent, but suspicion gossip keeps the queue long.',
+      compare: 'As an experiment, break the loop by turning probes off. The queue drains sooner.',
       end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
     },
     question: 'Which happens first?',
@@ -80,7 +81,7 @@ export default {
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
       main: 'With probes',
-      unprobed: 'Same rollout, probes turned off',
+      unprobed: 'Experiment: no probes, so no suspicions',
     },
     teacher:
       'Each rejoin takes {join}, so the server needs {need}/s but has {carries}/s. Every link is this narrow, to ' +
@@ -99,13 +100,14 @@ export default {
     'gossip 4; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +
     `set compression off; set handling 1ms; set push-pull-interval 60min; set capacity ${CAPACITY}`,
   steps: [
+    { name: 'cluster', on: 'single', show: [{ kind: 'roster', server: SERVER }] },
     {
       name: 'meet',
       on: 'single',
       does: ['rolling 20 1 1s 10ms'],
       until: '200 ms',
       duration: 1,
-      show: [RESTARTS],
+      show: [{ ...RESTARTS, parts: ['messages', 'requests'] }],
     },
     {
       name: 'roll',
@@ -116,7 +118,13 @@ export default {
       show: [RESTARTS],
     },
     { name: 'late', on: BOTH, until: '700 ms', duration: 3, show: [{ ...ONSET, upTo: 'lateAcks' }] },
-    { name: 'suspect', on: BOTH, until: '1250 ms', duration: 3, show: [{ ...ONSET, upTo: 'suspicions' }] },
+    {
+      name: 'suspect',
+      on: BOTH,
+      until: '1250 ms',
+      duration: 3,
+      show: [{ ...ONSET, follow: 'none', upTo: 'suspicions' }],
+    },
     {
       name: 'guess',
       on: BOTH,
@@ -150,7 +158,7 @@ export default {
         { ...RECOVERY, title: 'unprobed', source: 'unprobed' },
       ],
     },
-    { name: 'end', on: 'main', show: [{ ...WHOLE, parts: ['loop'], countDead: true }] },
+    { name: 'end', on: 'main', show: [{ ...WHOLE, parts: ['loop'] }] },
   ],
   casts: { single: {}, unprobed: { knobs: { 'probe-interval': '60min' } } },
   slider: {

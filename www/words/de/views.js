@@ -21,9 +21,9 @@ export default {
     title: (/** @type {number} */ node) => `Sendewarteschlange von Server ${node}`,
     delay: (/** @type {number} */ node) => `Wartezeit bei Server ${node}`,
     server: 'Server',
-    memberList: 'Liste für diesen Knoten',
+    memberList: 'Mitgliederliste',
     requests: 'Neu gestartete Knoten fragen an',
-    gossip: 'Gossip',
+    gossip: 'Verdachts-Gossip',
     other: 'Proben',
     ackWaits: (/** @type {string} */ time) => `Ack wartet ${time}`,
     suspect: (/** @type {number} */ total) => plural(total, { one: '# verdächtigt ihn', other: '# verdächtigen ihn' }),
@@ -36,8 +36,6 @@ export default {
     lastRestart: 'letzter Neustart',
     empty: (/** @type {string} */ time) => `leer bei ${time} s`,
     loop: 'Rückkopplung',
-    dead: (/** @type {number} */ total) =>
-      plural(total, { one: '# fälschlich für tot erklärt', other: '# fälschlich für tot erklärt' }),
     effects: {
       rejoins: 'Neustarts',
       delay: 'lange Schlange',

@@ -21,9 +21,9 @@ export default {
     title: (/** @type {number} */ node) => `Send queue of server ${node}`,
     delay: (/** @type {number} */ node) => `Queue delay at server ${node}`,
     server: 'server',
-    memberList: 'member list for that node',
+    memberList: 'member list',
     requests: 'Restarted nodes ask for the list',
-    gossip: 'gossip',
+    gossip: 'suspicion gossip',
     other: 'probes',
     ackWaits: (/** @type {string} */ time) => `ack waits ${time}`,
     suspect: (/** @type {number} */ total) => plural(total, { one: '# node suspects it', other: '# nodes suspect it' }),
@@ -36,8 +36,6 @@ export default {
     lastRestart: 'last restart',
     empty: (/** @type {string} */ time) => `empty at ${time} s`,
     loop: 'feedback loop',
-    dead: (/** @type {number} */ total) =>
-      plural(total, { one: '# live node declared dead', other: '# live nodes declared dead' }),
     effects: {
       rejoins: 'restarts',
       delay: 'long queue',

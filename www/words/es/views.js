@@ -21,9 +21,9 @@ export default {
     title: (/** @type {number} */ node) => `Cola de envío del servidor ${node}`,
     delay: (/** @type {number} */ node) => `Espera en el servidor ${node}`,
     server: 'servidor',
-    memberList: 'lista para ese nodo',
+    memberList: 'lista',
     requests: 'Los nodos reiniciados piden la lista',
-    gossip: 'gossip',
+    gossip: 'gossip de sospechas',
     other: 'sondeos',
     ackWaits: (/** @type {string} */ time) => `el ack espera ${time}`,
     suspect: (/** @type {number} */ total) => plural(total, { one: '# sospecha de él', other: '# sospechan de él' }),
@@ -36,8 +36,6 @@ export default {
     lastRestart: 'último reinicio',
     empty: (/** @type {string} */ time) => `vacía a los ${time} s`,
     loop: 'realimentación',
-    dead: (/** @type {number} */ total) =>
-      plural(total, { one: '# vivo dado por muerto', other: '# vivos dados por muertos' }),
     effects: {
       rejoins: 'reinicios',
       delay: 'cola larga',

@@ -9,46 +9,40 @@ export default {
     ' 19 s. Bei Jitter sind die Abstände länger; nimm an, dass alle in den Mittelwert eingehen.',
   steps: {
     calm: 'φ (Phi) misst den Verdacht. Es wächst mit der Stille und fällt bei jedem neuen Heartbeat.',
-    gaps: 'Knoten 1 notiert, wann der Heartbeat-Zähler von 3 steigt, und mittelt die Abstände.',
+    gaps: 'Knoten 1 misst die Abstände der Heartbeats von Knoten 3 und mittelt sie.',
     baseline: [
       'Knoten 3 stürzt ab, und seine Stille treibt φ hoch.',
-      'Knoten 3 ist abgestürzt. Je 2,3 mittlere Abstände Stille steigt φ um 1, auf 8 also nach 18,4.',
+      'Knoten 3 stürzt ab. Nach etwa 18 mittleren Abständen Stille erreicht φ die Schwelle.',
     ],
-    jitter: 'Bei Jitter zählt Knoten 1 weniger als die Hälfte der Heartbeats.',
-    guess: 'Weniger Heartbeats, längere Abstände. Hier zählen alle, standardmäßig nur die bis 2 s.',
+    jitter: 'Von vorn, mit zufälligen Laufzeiten (Jitter): Neue Heartbeats kommen seltener an.',
+    guess: 'Mit Jitter ist der mittlere Abstand etwa doppelt so lang.',
     crash: [
       'Knoten 3 stürzt in beiden Netzen ab.',
       'φ hat sich angepasst: Bei etwa doppeltem Mittel steigt es halb so schnell.',
     ],
-    limit: 'Standardmäßig ignoriert Cassandra Abstände über 2 s und passt sich so viel Jitter kaum an.',
-    end: 'Der Timeout beträgt 18,4 mittlere Abstände, wie lang sie auch sind.',
+    limit: 'Bisher zählten alle Abstände. Standardmäßig ignoriert Cassandra die über 2 s.',
+    end: 'Bei Schwelle 8 beträgt der Timeout etwa das 18-Fache des Mittels der gezählten Abstände.',
   },
-  question: 'Wenn alle zählen: Wann fällt der Absturz auf?',
+  question: 'Wann fällt beim längeren Mittel ein Absturz auf?',
   options: {
     sooner: 'Unter 15 s',
     same: '15 bis 30 s',
     later: 'Über 30 s',
   },
   why:
-    'Bei φ = 8 schätzt der Detektor, dass nur 1 von 100 Millionen Abständen so lang ist. Jitter hebt das ' +
-    'Mittel, also braucht das mehr Stille.',
+    'Bei Jitter sind viele Heartbeats bei der Ankunft veraltet. Neue sind seltener, also wächst das ' +
+    'Mittel, und φ steigt langsamer.',
   takeaway: 'Phi Accrual lernt seinen Timeout aus den gezählten Abständen.',
   labels: {
-    model: 'φ = 8 heißt: 1 von 10⁸ Abständen ist so lang (bei Exponentialverteilung)',
-    odds: 'GAPS × Mittel: 1 von ODDS Abständen ist so lang',
-    sent: 'Heartbeats von 3, einer pro Sekunde',
-    arrived: 'Ankunft bei Knoten 1',
-    counted: 'gezählt',
-    overtaken: 'überholt: ignoriert',
-    skipped: 'übersprungen: Gossip trägt nur den neuesten',
     steady: 'Ruhiges Netz',
-    jittery: 'Netz mit Jitter: Laufzeit bis 4 s',
-    raised: 'Jitter, alle zählen (Grenze 10 s)',
+    jittery: 'Netz mit Jitter',
+    raised: 'Jitter, alle Abstände zählen',
     capped: 'Jitter, Standardgrenze 2 s',
   },
   teacher:
     'Cassandra rechnet φ = Stille / (mittlerer Abstand × ln 10); die Schwelle heißt phi_convict_threshold, der ' +
-    'längste gezählte Abstand cassandra.fd_max_interval_ms. Knoten 1 startet zu Beginn neu, sein Mittel umfasst' +
+    'längste gezählte Abstand cassandra.fd_max_interval_ms (hier 10 s). ' +
+    'Knoten 1 startet zu Beginn neu, sein Mittel umfasst' +
     ' also kaum mehr als die gezeigten Abstände. In Cassandra 5.0 setzt ein Fehler die Grenze ' +
     'außer Kraft. Heartbeats reisen per Gossip, daher kann einer noch nach dem Absturz ankommen. Jeder Knoten ' +
     'prüft φ einmal pro Sekunde und entscheidet selbst. Cassandra kann sich die langsame Erkennung leisten, ' +

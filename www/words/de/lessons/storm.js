@@ -6,7 +6,8 @@ export default {
     '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
-    meet: 'Knoten 20 startet neu und bittet Server 1 um die Mitgliederliste. Das Senden dauert.',
+    cluster: 'Dieser Cluster hat 40 Knoten. Einer davon, Knoten 1, ist der Server.',
+    meet: 'Knoten 20 startet neu und bittet Server 1 um die Mitgliederliste. Die Antwort wird eingereiht.',
     roll: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Die Mitgliederlisten stauen sich.',
     late: 'Acks auf Proben stehen in derselben Warteschlange und verpassen die Frist von 1 s.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
@@ -15,8 +16,8 @@ export default {
       'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
       'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
-    loop: 'Die Listen sind gesendet, doch Gossip über Verdachte hält die Schlange lang.',
-    compare: 'Ohne Proben fehlt die Rückkopplung, und die Schlange leert sich früher.',
+    loop: 'Die Listen sind gesendet, doch nun füllt Verdachts-Gossip die Schlange und hält Acks auf.',
+    compare: 'Ein Experiment: Ohne Proben fehlt die Rückkopplung, und die Schlange leert sich früher.',
     end: 'Zehn Neustarts pro Sekunde lösen einen Sturm aus. Bei welcher Rate gilt niemand als tot?',
   },
   question: 'Was geschieht zuerst?',
@@ -30,7 +31,7 @@ export default {
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
     main: 'Mit Proben',
-    unprobed: 'Gleicher Rollout, ohne Proben',
+    unprobed: 'Experiment: keine Proben, kein Verdacht',
   },
   teacher:
     'Jeder Beitritt kostet {join}, also braucht der Server {need}/s, hat aber nur {carries}/s. Alle Leitungen ' +

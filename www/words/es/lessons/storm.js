@@ -6,7 +6,8 @@ export default {
     '1. El servidor lo envía todo por una cola, cuya espera llega a unos 8 s en 2 s. Si un ack tarda más de 1 ' +
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
-    meet: 'El nodo 20 se reinicia y pide al servidor 1 la lista de miembros, que tarda en enviarse.',
+    cluster: 'Este clúster tiene 40 nodos. Uno de ellos, el nodo 1, es el servidor.',
+    meet: 'El nodo 20 se reinicia y pide al servidor 1 la lista de miembros. La respuesta entra en cola.',
     roll: 'Un despliegue reinicia diez nodos por segundo. Las listas se acumulan en la cola.',
     late: 'Los acks esperan en la misma cola y no cumplen el plazo de 1 s del sondeo.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
@@ -15,8 +16,8 @@ export default {
       'La refutación avanza por la cola mientras corren los plazos de sospecha.',
       'El plazo de sospecha vence con la refutación aún en la cola.',
     ],
-    loop: 'Las listas ya salieron, pero el gossip de las sospechas mantiene larga la cola.',
-    compare: 'Sin sondeos no hay realimentación, y la cola se vacía antes.',
+    loop: 'Las listas ya salieron, pero el gossip de sospechas llena la cola y retrasa más acks.',
+    compare: 'Un experimento: sin sondeos no hay realimentación, y la cola se vacía antes.',
     end: 'Diez reinicios por segundo causan una tormenta. Busca un ritmo sin falsos positivos.',
   },
   question: '¿Qué ocurre primero?',
@@ -28,7 +29,7 @@ export default {
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
     main: 'Con sondeos',
-    unprobed: 'Mismo despliegue, sin sondeos',
+    unprobed: 'Experimento: sin sondeos ni sospechas',
   },
   teacher:
     'Cada reingreso ocupa {join}, así que el servidor necesita {need}/s, pero tiene {carries}/s. Todos los ' +
