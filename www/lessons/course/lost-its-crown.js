@@ -14,6 +14,8 @@ const PONG = { message: 'pong', from: MASTER, to: OBSERVER };
 const ROWS = {
   cut: { label: 'cut', to: HEAL },
   mark: { label: 'mark', from: FAIL, to: CLEARED, timeouts: 2 },
+  silence: { label: 'silence', from: { kind: 'send', node: OBSERVER, peer: MASTER, name: 'ping' }, timeouts: 1 },
+  agree: { label: 'agree', from: 'previous', to: FAIL },
   fail2: { label: 'fail2', from: FAIL, instant: true },
   fail3: { label: 'fail3', from: { ...FAIL, node: 3 }, instant: true },
   delay: { label: 'delay', from: { ...FAIL, node: REPLICA }, to: { kind: 'send', node: REPLICA, name: 'ask-vote' } },
@@ -51,13 +53,13 @@ export default {
       calm: 'Master 1 owns a third of the slots (groups of keys). Node 4 is its replica.',
       cut: 'A partition cuts node 1 off from all the other nodes.',
       heal: 'Node 1 answers (PONG) while replica 4 is still waiting, but node 2 keeps FAIL.',
-      guess: 'After the timeout, masters 2 and 3 mark it FAIL (dead). The cut ends at 3 s.',
+      guess: 'The timeout expires, and masters 2 and 3 mark node 1 FAIL (dead).',
       vote: ['Node 4 asks for votes.', 'Masters 2 and 3 still hold FAIL, so they vote for node 4.'],
       clear: ['Node 2 pings node 1 again.', 'Node 1 has no slots left, so its next PONG clears FAIL.'],
       after: 'Node 1 never crashed, but it is now a replica of node 4.',
       end: 'The partition healed before the vote, but node 1 was still marked FAIL.',
     },
-    question: 'Which node will end up serving node 1’s keys?',
+    question: 'If the cut heals now, who gets node 1’s keys?',
     options: {
       master: 'Node 1',
       replica: 'Node 4',
@@ -71,6 +73,8 @@ export default {
       clock: 'Time since node 1 was cut off',
       cut: 'Node 1 is cut off',
       timeout: 'Time since the cut (timeout: 2 s)',
+      silence: 'Timeout: master 2’s PING gets no reply',
+      agree: 'It waits for a majority to agree',
       fail2: 'Master 2 marks node 1 FAIL',
       fail3: 'Master 3 marks node 1 FAIL',
       delay: 'Replica 4 waits to ask for votes',
@@ -95,7 +99,13 @@ export default {
   steps: [
     { name: 'calm', until: '2 rounds' },
     { name: 'cut', does: [`isolate ${MASTER}`], until: '1 round' },
-    { name: 'guess', until: '2 rounds', duration: 3, asks: ['master', 'replica', 'both', 'nobody'], show: [clock('cut', 'fail2', 'fail3')] },
+    {
+      name: 'guess',
+      until: '2 rounds',
+      duration: 3,
+      asks: ['master', 'replica', 'both', 'nobody'],
+      show: [clock('cut', 'silence', 'agree', 'fail2', 'fail3')],
+    },
     { name: 'heal', on: 'main', does: ['heal'], until: PONG, duration: 2, show: [clock('cut', 'mark', 'delay', 'kept'), RULE] },
     {
       name: 'vote',

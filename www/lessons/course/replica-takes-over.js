@@ -1,7 +1,7 @@
 import { seconds } from '../../words/words.js';
 import { lasted, servedBy } from '../reading.js';
 
-const [MASTER, COUNTER, REPORTER, REPLICA, INFORMER] = [1, 2, 3, 4, 6];
+const [MASTER, COUNTER, REPORTER, REPLICA] = [1, 2, 3, 4];
 const TALLY = { kind: 'tally', voters: [MASTER, COUNTER, REPORTER], since: 'kill' };
 const REPORTS = { ...TALLY, nodes: [COUNTER], subject: MASTER, messageKinds: ['ping', 'pong'], title: 'reports' };
 const VOTES = { ...TALLY, nodes: [REPLICA], messageKinds: ['ask-vote'], title: 'votes', times: false };
@@ -27,13 +27,13 @@ const REQUEST = /** @type {const} */ ({ kind: 'send', node: REPLICA, name: 'ask-
 /** @type {import('../types.js').ViewSpec} */
 const DELAY = {
   kind: 'timeline',
-  nodes: [REPORTER, REPLICA],
+  nodes: [REPLICA],
   since: 'kill',
   until: 'wait',
   title: 'clock',
   spans: [
-    { label: 'delay', from: { ...FAIL, node: REPLICA }, to: REQUEST },
-    { label: 'told', from: { ...FAIL, node: REPORTER }, instant: true },
+    { label: 'told', from: { ...FAIL, node: REPLICA }, instant: true },
+    { label: 'delay', from: 'previous', to: REQUEST },
     { label: 'asks', from: REQUEST, instant: true },
   ],
 };
@@ -62,7 +62,7 @@ export default {
       'Three Redis masters share the keys, and each has a replica. A node is suspected after 2 s without a reply. ' +
       'Master 1 crashes.',
     steps: {
-      shares: 'Redis groups its keys into slots. Three masters split them. Each has a replica.',
+      shares: 'Redis groups its keys into slots. Three masters share them, each with a replica.',
       guess: 'Node 1 is about to crash. The timeout for suspecting a node is set to 2 s.',
       kill: ['Node 1 crashes.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
       report: [
@@ -70,26 +70,27 @@ export default {
         'Master 3’s PING reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.',
       ],
       broadcast: ['Master 2 tells the others.', 'Master 2 broadcasts FAIL. Others, such as nodes 3 and 4, accept it at once.'],
-      wait: 'Masters vote only after FAIL reaches them, so replica 4 waits to be safe.',
+      wait: 'Replica 4 waits briefly, then asks the masters to elect it in node 1’s place.',
       vote: [
         'Node 4, the replica, asks the masters for their votes.',
         'Replica 4 gets 2 of 3 votes and takes over, {outage} after the crash.',
       ],
-      restart: 'Node 1 restarts, and node 6 tells it that its slots have a new owner.',
+      serve: 'Node 4 is now a master and serves the slots that node 1 had.',
+      restart: 'Node 1 restarts and claims its old slots. Master 3 corrects it.',
       back: 'Node 1 gives up its slots and becomes a replica of node 4.',
       end: ['The same failover again, on one clock.', 'Suspect, agree, elect: the failover took {outage}.'],
     },
     question: 'How long until its keys are served again?',
     options: {
-      one: 'Exactly 2 seconds',
-      four: '2 to 5 seconds',
-      minute: 'About a minute',
+      one: 'Under 2.5 s',
+      four: '2.5 to 5 s',
+      minute: 'Over 5 s',
       never: 'Until node 1 is back',
     },
     why:
       'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits 0.5 ' +
       's plus a random time.',
-    takeaway: 'Gossip detects the failure; a majority decides.',
+    takeaway: 'A timeout suspects, gossip reports, a majority decides.',
     labels: {
       reports: 'Master 2’s PFAIL tally for node 1',
       votes: 'Votes for replica 4',
@@ -97,10 +98,12 @@ export default {
       ping: 'Master 2 sends node 1 a PING',
       silence: 'Timeout: no reply (PONG)',
       pfail: 'Its next check marks PFAIL',
-      told: 'FAIL reaches master 3',
-      delay: 'Replica 4 learns of the failure and waits 0.5 s + a random time',
-      asks: 'Replica 4 asks for votes',
-      update: 'UPDATE: node 4 owns your slots',
+      told: 'FAIL reaches replica 4',
+      delay: 'It waits 0.5 s + a random time, then for its next 100 ms check',
+      asks: 'It asks the masters for votes',
+      probe: 'PING',
+      claim: 'PONG: I own my old slots',
+      update: 'UPDATE: node 4 owns them',
       report: 'PING: node 1 is PFAIL',
       suspect: 'Suspect: until the first PFAIL',
       agree: 'Agree: until FAIL',
@@ -159,20 +162,21 @@ export default {
         VOTES,
       ],
     },
+    { name: 'serve', on: 'main', until: '2 rounds', duration: 2, view: { focus: [REPLICA] } },
     {
       name: 'restart',
       on: 'main',
       does: [`restart ${MASTER}`],
-      until: '200 ms',
+      until: { message: 'update', from: REPORTER, to: MASTER },
       duration: 2,
       show: [
         {
           ...MESSAGES,
-          nodes: [MASTER, INFORMER],
+          nodes: [MASTER, REPORTER],
           since: 'restart',
           until: 'restart',
-          messageKinds: ['update'],
-          messageLabels: { update: 'update' },
+          messageKinds: ['ping', 'pong', 'update'],
+          messageLabels: { ping: 'probe', pong: 'claim', update: 'update' },
           hide: ['timer', 'verdict', 'takeover'],
         },
       ],
@@ -189,16 +193,17 @@ export default {
   },
   facts: ({ replay }) => ({ outage: seconds(lasted(replay.end)) }),
   answer: ({ replay: { end } }) =>
-    !end.came ? 'never' : lasted(end) <= 2e6 ? 'one' : lasted(end) < 10e6 ? 'four' : 'minute',
+    !end.came ? 'never' : lasted(end) < 2.5e6 ? 'one' : lasted(end) <= 5e6 ? 'four' : 'minute',
   holds: ({ main, replay: { end } }) =>
     end.came &&
     lasted(end) > 2.7e6 &&
     lasted(end) < 5.3e6 &&
     [end, main.back].every((moment) => servedBy(moment, 0).join() === String(REPLICA)) &&
     main.back.frame.up === 6,
-  /** Master 2 is the first to suspect node 1, and the first to count a majority. */
+  /** Master 2 is the first to suspect node 1, and the first to count a majority. Master 3 corrects node 1. */
   picked: ({ main, replay }) =>
     main.kill.frame.suspect[MASTER - 1] === 1 &&
     main.report.frame.dead[MASTER - 1] === 1 &&
+    main.restart.came &&
     main.vote.at === replay.end.at,
 };

@@ -22,7 +22,7 @@ const REQUESTS = {
   hide: /** @type {const} */ (['verdict', 'timer', 'takeover']),
 };
 const CODE = { kind: 'code', listing: 'failover' };
-const [WAITING, ASKING, HEARING] = ['if my master', 'after the wait', 'on vote request'];
+const [WAITING, HEARING] = ['if my master', 'on vote request'];
 const CLOCK = { kind: 'timeline', nodes: [6, 7], since: 'kill', title: 'clock' };
 
 /**
@@ -67,10 +67,10 @@ export default {
       'master votes once per epoch.',
     steps: {
       calm: 'Five masters share the slots (groups of keys). Each has one replica.',
-      kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 crash and are marked dead: FAIL. Three are left to vote.'],
-      rule: 'Each replica waits, then asks for votes in a new epoch (election round).',
+      kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 crash and are marked dead: FAIL.'],
+      rule: 'When its master is marked FAIL, a replica first waits a random time.',
       ask: ['Both replicas wait.', 'By chance, the two random waits end at almost the same moment.'],
-      guess: 'Each asks before it hears the other, so both pick epoch {splitEpoch}.',
+      guess: 'The requests cross, so both pick the same new epoch (election round): {splitEpoch}.',
       split: 'Each master votes once per epoch, for the first to ask. Neither replica gets 3.',
       wait: 'After a failed election, a replica must wait four timeouts to retry.',
       hear: ['Each replica draws a new random wait.', 'This time node 7 hears node 6 before asking, and adopts its higher epoch.'],
@@ -79,9 +79,9 @@ export default {
     },
     question: 'How many votes does a replica need to win?',
     options: {
-      two: 'Two',
-      three: 'Three',
-      five: 'Five',
+      two: 'Two (most survivors)',
+      three: 'Three (most of five)',
+      five: 'Five (every master)',
     },
     why:
       'A majority counts all five masters, even crashed ones. The random wait makes a split rare: {collide} of ' +
@@ -94,7 +94,7 @@ export default {
       delay6: 'Node 6 waits 0.5 s + random, then asks',
       delay7: 'Node 7 waits 0.5 s + random, then asks',
       backoff: 'No majority: it waits 4 timeouts',
-      request: 'broadcast',
+      request: 'request',
       requests: 'Vote requests, as the replicas hear them',
       retry: 'It waits 0.5 s + random, asks and wins',
     },
@@ -110,13 +110,13 @@ export default {
   steps: [
     { name: 'calm', until: '2 rounds', duration: 4 },
     { name: 'kill', does: ['kill 1,2'], until: 'node 2 counts as dead', duration: 6 },
-    { name: 'rule', on: 'main', show: [{ ...CODE, node: 6, blocks: [WAITING, ASKING, HEARING] }] },
+    { name: 'rule', on: 'main', show: [{ ...CODE, node: 6, blocks: [WAITING] }] },
     {
       name: 'ask',
       on: 'main',
       until: { message: 'ask-vote' },
       duration: 3,
-      show: [{ ...CLOCK, digits: 3, spans: [delayOf(6), delayOf(7)] }, { ...CODE, node: 6, blocks: [ASKING] }],
+      show: [{ ...CLOCK, digits: 3, spans: [delayOf(6), delayOf(7)] }],
     },
     {
       name: 'guess',
@@ -133,7 +133,7 @@ export default {
       on: 'main',
       until: { message: 'ask-vote', from: 6, to: 7 },
       duration: 2,
-      show: [{ ...REQUESTS, since: 'hear', until: 'hear' }, { ...CODE, node: 7, blocks: [HEARING], weight: 1.5 }],
+      show: [{ ...REQUESTS, since: 'hear', until: 'hear' }, { ...CODE, node: 7, blocks: [HEARING], firstLines: 2, weight: 1.5 }],
     },
     {
       name: 'vote',

@@ -8,13 +8,10 @@ export default {
     'und jeder Master hat eine Stimme pro Epoche.',
   steps: {
     calm: 'Fünf Master teilen sich die Slots (Schlüsselgruppen). Jeder hat eine Replik.',
-    kill: [
-      'Die Master 1 und 2 stürzen zugleich ab.',
-      'Die Master 1 und 2 stürzen ab und gelten als tot: FAIL. Drei können abstimmen.',
-    ],
-    rule: 'Jede Replik wartet und bittet in einer neuen Epoche (Wahlrunde) um Stimmen.',
+    kill: ['Die Master 1 und 2 stürzen zugleich ab.', 'Die Master 1 und 2 stürzen ab und gelten als tot: FAIL.'],
+    rule: 'Gilt ihr Master als FAIL, wartet eine Replik erst zufällig lange.',
     ask: ['Beide Repliken warten.', 'Zufällig enden beide Wartezeiten fast im selben Moment.'],
-    guess: 'Jede fragt, bevor sie die andere hört, also wählen beide Epoche {splitEpoch}.',
+    guess: 'Die Anfragen kreuzen sich: Beide wählen als neue Epoche (Wahlrunde) {splitEpoch}.',
     split: 'Pro Epoche stimmt ein Master nur für die erste Anfrage. Keine Replik erhält 3.',
     wait: 'Nach einer gescheiterten Wahl muss eine Replik vier Timeouts warten.',
     hear: [
@@ -29,9 +26,9 @@ export default {
   },
   question: 'Wie viele Stimmen braucht eine Replik?',
   options: {
-    two: 'Zwei',
-    three: 'Drei',
-    five: 'Fünf',
+    two: 'Zwei (der Lebenden)',
+    three: 'Drei (von allen fünf)',
+    five: 'Fünf (alle Master)',
   },
   why:
     'Für die Mehrheit zählen auch abgestürzte Master. Dank der Zufallszeit brauchten nur {collide} von {runs} ' +
@@ -44,7 +41,7 @@ export default {
     delay6: 'Knoten 6 wartet 0,5 s + Zufall, fragt',
     delay7: 'Knoten 7 wartet 0,5 s + Zufall, fragt',
     backoff: 'Keine Mehrheit: 4 Timeouts warten',
-    request: 'an alle',
+    request: 'Anfrage',
     requests: 'Stimmanfragen der Repliken',
     retry: 'Er wartet 0,5 s + Zufall und gewinnt',
   },

@@ -7,13 +7,10 @@ export default {
     'cada maestro vota una vez por época.',
   steps: {
     calm: 'Cinco maestros se reparten los slots (grupos de claves). Cada uno tiene una réplica.',
-    kill: [
-      'Los maestros 1 y 2 se caen a la vez.',
-      'Los maestros 1 y 2 caen y se dan por muertos: FAIL. Quedan tres para votar.',
-    ],
-    rule: 'Cada réplica espera y pide votos en una nueva época (ronda electoral).',
+    kill: ['Los maestros 1 y 2 se caen a la vez.', 'Los maestros 1 y 2 caen y se dan por muertos: FAIL.'],
+    rule: 'Si su maestro está en FAIL, una réplica espera primero un tiempo al azar.',
     ask: ['Las dos réplicas esperan.', 'Por azar, las dos esperas terminan casi a la vez.'],
-    guess: 'Cada una pide antes de oír a la otra, así que ambas eligen la época {splitEpoch}.',
+    guess: 'Las peticiones se cruzan: ambas abren la misma época (ronda electoral), la {splitEpoch}.',
     split: 'Cada maestro vota una vez por época, a la primera. Ninguna réplica llega a 3.',
     wait: 'Tras una elección fallida, una réplica debe esperar cuatro plazos.',
     hear: [
@@ -28,9 +25,9 @@ export default {
   },
   question: '¿Cuántos votos necesita una réplica?',
   options: {
-    two: 'Dos',
-    three: 'Tres',
-    five: 'Cinco',
+    two: 'Dos (de los vivos)',
+    three: 'Tres (de los cinco)',
+    five: 'Cinco (todos)',
   },
   why:
     'La mayoría cuenta también a los maestros caídos. Con la espera al azar, solo el {collide} de {runs} ' +
@@ -43,7 +40,7 @@ export default {
     delay6: 'El nodo 6 espera 0,5 s + azar y pide',
     delay7: 'El nodo 7 espera 0,5 s + azar y pide',
     backoff: 'Sin mayoría: espera 4 plazos',
-    request: 'a todos',
+    request: 'petición',
     requests: 'Peticiones de voto de las réplicas',
     retry: 'Espera 0,5 s + azar, pide y gana',
   },
