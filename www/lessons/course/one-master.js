@@ -38,8 +38,8 @@ export default {
       'peer, in both directions (push-pull). One node writes an update.',
     steps: {
       poll: [
-        'Each of 10,000 nodes polls one server once per second.',
-        'Every node polls one server once a second (gray lines), even with no updates.',
+        'Each of 10,000 nodes polls the same server once per second.',
+        'Every node polls the same server once a second (gray lines), even with no updates.',
       ],
       write: [
         'Node 2 sends an update to the server.',
@@ -47,9 +47,9 @@ export default {
       ],
       dead: [
         'The server crashes, and node 3 has a new update.',
-        'With the server down, node 3’s write is lost, and no other node gets the update.',
+        'With the server down, node 3’s write reaches no one.',
       ],
-      guess: 'Gossip with 6 nodes: each second, each asks one random peer and gets a reply.',
+      guess: 'Push-pull gossip: every second, each node swaps values with one random peer.',
       all: [
         'Now all 10,000 nodes gossip.',
         'In this run of 10,000 nodes, the busiest got only {busiest} messages in a second.',
@@ -61,7 +61,7 @@ export default {
       ],
       end: 'One crash stops the central design, but not gossip.',
     },
-    question: 'How many messages per second does the busiest of 10,000 get?',
+    question: 'How many messages/s does the busiest of 10,000 nodes get?',
     options: {
       one: '1',
       tens: 'about 10',

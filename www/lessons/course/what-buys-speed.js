@@ -44,6 +44,33 @@ function sizePlot(takes, label) {
 }
 
 /**
+ * Plots the first rounds at both fanouts, beside the growth that would fit two rounds of fanout 3 into one.
+ * @param {Takes} takes
+ * @param {(name: string) => string} label
+ * @returns {import('../../views/types.js').Plot}
+ */
+function growthPlot({ main, double }, label) {
+  const x = [0, 1, 2];
+  const [slow, fast] = [main, double].map(({ spread }) => informedByRound(spread).slice(0, x.length));
+  const needed = [1, slow[2]];
+  return {
+    title: '',
+    x: { label: label('round'), max: 2.2, ticks: x },
+    y: { label: label('informed'), log: true, max: Math.max(slow[2], fast[2]) },
+    lines: [
+      { label: label('main'), x, y: slow, color: 'var(--knows)' },
+      { label: label(`fanout${fast[1] - 1}`), x, y: fast },
+      { label: label('twice'), x: [0, 1], y: needed, color: 'var(--ink)', dashed: true },
+      { label: '', x: [1, 2], y: [needed[1], needed[1]], color: 'var(--ink)', dash: '1 8' },
+    ],
+    marks: [
+      ...[slow, fast, needed].map((counts) => ({ x: 1, y: counts[1], label: `×${counts[1]}` })),
+      { x: 2, y: slow[2], label: `${count(slow[2])} ${label('afterTwo')}` },
+    ].map((mark) => ({ ...mark, shape: 'dot' })),
+  };
+}
+
+/**
  * Compares fanout 3 with the fanout on the slider.
  * @param {Takes} takes
  * @param {(take: Take) => number} measure
@@ -70,7 +97,8 @@ export default {
       spread: ['Node 1 has an update.', 'Each round, every informed node pushes to 3 random peers: the fanout is 3.'],
       sizes: 'Growth starts at ×4 per round, so a cluster 10 times larger needs only {added} more rounds.',
       guess: 'With fanout 3, push reaches 1,000 nodes in {rounds}. Now double the fanout.',
-      double: 'The count now starts at ×7 per round instead of ×4. That does not halve the time.',
+      double: 'The count now grows sevenfold per round at first, but the time does not halve.',
+      growth: 'To grow twice as fast, one round must do the work of two: 4 × 4 = 16, not 7.',
       sweep: 'Each increase in fanout saves fewer rounds than the one before.',
       end: 'Doubling the fanout saves {saved}, but doubles the ongoing traffic.',
     },
@@ -82,16 +110,18 @@ export default {
     },
     so: '{doubleRounds} instead of {mainRounds}.',
     why:
-      'No node can tell when everyone has the update, so all 1,000 keep pushing. Every round then costs 1,000 × ' +
-      'fanout messages.',
+      'One round at ×7 does much less than two at ×4 (×16). No node can tell when all have the update, so all ' +
+      '1,000 keep pushing.',
     takeaway: 'Time grows as log N. More fanout buys less and less speed.',
     labels: {
       round: 'Round',
       informed: 'Informed nodes (log scale)',
       ideal: '×4 per round: each node tells 3 new ones',
+      twice: 'Twice as fast as fanout 3',
+      afterTwo: 'after two rounds',
       sweep: 'Rounds to reach 1,000 nodes (median of 11 runs)',
       time: 'Time to reach 1,000 nodes',
-      load: 'Then, messages per round',
+      load: 'Messages/round afterward',
       main: 'Fanout 3',
       double: 'Fanout 6',
       fanout1: 'Fanout 1',
@@ -124,6 +154,7 @@ export default {
     { name: 'sizes', on: 'main', show: [{ kind: 'plot', plot: 'sizes' }] },
     { name: 'guess', on: 'main', asks: ['more', 'half', 'less'], show: [{ figure: 'columns', step: 'spread' }] },
     { name: 'double', on: 'main', reveals: true, show: [{ figure: 'columns', step: 'spread', casts: ['main', 'double'] }] },
+    { name: 'growth', on: 'main', show: [{ kind: 'plot', plot: 'growth' }] },
     {
       name: 'sweep',
       on: 'main',
@@ -134,7 +165,7 @@ export default {
   ],
   casts: { small: { nodes: 10 }, hundred: { nodes: 100 }, large: { nodes: 10000 }, double: { dice: 1, knobs: { fanout: '6' } } },
   slider: { setting: 'fanout', values: FANOUTS, initial: '6' },
-  plots: { sizes: sizePlot },
+  plots: { sizes: sizePlot, growth: growthPlot },
   bars: {
     sweep: (takes) => SWEPT.map((fanout) => {
       const value = swept(takes, fanout).median;

@@ -150,10 +150,11 @@ function arrowOf(role, from, to, via) {
 /**
  * Lists the marks that occur.
  * @param {Round[]} all
- * @param {{ stops?: boolean, answered?: boolean }} options
+ * @param {{ stops?: boolean, answered?: boolean, load?: boolean }} options
  */
-function keyOf(all, { stops, answered }) {
+function keyOf(all, { stops, answered, load }) {
   const text = words.rings;
+  const request = load ? text.valueAndRequest : answered ? text.answered : text.roles.request;
   const used = new Set(all.flatMap(({ states, messages }) => [...states, ...messages.map(({ role }) => role)]));
   const nodes = /** @type {const} */ (['lacks', 'has', 'stopped']).filter((state) => used.has(state));
   const roles = /** @type {const} */ (['news', 'duplicate', 'request', 'reply']).filter((role) => used.has(role));
@@ -163,7 +164,7 @@ function keyOf(all, { stops, answered }) {
       sample: circle({ x: 28, y: 0 }, 10, { ...LOOKS[state], width: 2 }),
     })),
     ...roles.map((role) => ({
-      text: answered && role === 'request' ? text.answered : text.roles[role],
+      text: role === 'request' ? request : text.roles[role],
       sample: arrowOf(role, { x: 2, y: 0 }, { x: 42, y: 0 }),
     })),
   ];

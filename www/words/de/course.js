@@ -93,6 +93,7 @@ export default {
     gets: (/** @type {number} */ n) => `erhält ${count(n)}`,
     exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
       `${count(requests)} Anfragen, ${count(replies)} Antworten`,
+    valueAndRequest: 'Wert + Anfrage',
     roles: { news: 'neu für den Empfänger', duplicate: 'Duplikat', request: 'Anfrage', reply: 'Antwort' },
   },
 

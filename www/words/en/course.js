@@ -91,6 +91,7 @@ export default {
     gets: (/** @type {number} */ n) => `gets ${count(n)}`,
     exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
       `${count(requests)} requests, ${count(replies)} replies`,
+    valueAndRequest: 'value + request',
     roles: { news: 'new to the receiver', duplicate: 'duplicate', request: 'request', reply: 'reply' },
   },
 

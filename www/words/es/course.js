@@ -93,6 +93,7 @@ export default {
     gets: (/** @type {number} */ n) => `recibe ${count(n)}`,
     exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
       `${count(requests)} peticiones, ${count(replies)} respuestas`,
+    valueAndRequest: 'valor + petición',
     roles: { news: 'nuevo para el receptor', duplicate: 'duplicado', request: 'petición', reply: 'respuesta' },
   },
 

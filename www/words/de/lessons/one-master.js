@@ -7,7 +7,7 @@ export default {
   steps: {
     poll: [
       '10.000 Knoten fragen jede Sekunde denselben Server.',
-      'Alle Knoten fragen jede Sekunde einen Server (graue Linien), auch ohne Updates.',
+      'Alle Knoten fragen jede Sekunde denselben Server (graue Linien), auch ohne Updates.',
     ],
     write: [
       'Knoten 2 sendet ein Update an den Server.',
@@ -17,7 +17,7 @@ export default {
       'Der Server stürzt ab, und Knoten 3 hat ein neues Update.',
       'Ohne den Server erreicht das Update von Knoten 3 (blau) keinen anderen Knoten.',
     ],
-    guess: 'Gossip mit 6 Knoten: Jeder fragt pro Sekunde einen zufälligen und erhält eine Antwort.',
+    guess: 'Push-Pull-Gossip: Jeder Knoten tauscht pro Sekunde Werte mit einem zufälligen anderen.',
     all: [
       'Nun nutzen alle 10.000 Knoten Gossip.',
       'In diesem Lauf erhielt keiner der 10.000 Knoten mehr als {busiest} Nachrichten pro Sekunde.',

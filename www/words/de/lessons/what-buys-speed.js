@@ -12,6 +12,7 @@ export default {
     sizes: 'Anfangs gilt ×4 pro Runde: 10-mal so viele Knoten kosten nur {added} Runden mehr.',
     guess: 'Mit Fanout 3 braucht Push für 1.000 Knoten {rounds}. Nun verdoppeln wir den Fanout.',
     double: 'Anfangs gilt nun ×7 statt ×4 pro Runde. Das halbiert die Dauer nicht.',
+    growth: 'Für doppeltes Tempo muss eine Runde so viel leisten wie zwei: 4 × 4 = 16, nicht 7.',
     sweep: 'Je höher der Fanout, desto weniger spart eine weitere Erhöhung.',
     end: 'Der doppelte Fanout spart {saved}, verdoppelt aber den laufenden Verkehr.',
   },
@@ -23,13 +24,15 @@ export default {
   },
   so: '{doubleRounds} statt {mainRounds}.',
   why:
-    'Kein Knoten weiß, wann alle das Update haben, also senden alle weiter. Jede Runde kostet dann 1.000 × Fanout ' +
-    'Nachrichten.',
+    'Eine Runde mit ×7 leistet viel weniger als zwei mit ×4 (×16). Keiner weiß, wann alle das Update haben, also ' +
+    'senden alle weiter.',
   takeaway: 'Die Dauer wächst mit log N. Mehr Fanout bringt immer weniger.',
   labels: {
     round: 'Runde',
     informed: 'Informierte Knoten (logarithmisch)',
     ideal: '×4 pro Runde: Jeder erreicht 3 neue',
+    twice: 'Doppelt so schnell wie Fanout 3',
+    afterTwo: 'nach zwei Runden',
     sweep: 'Runden für 1.000 Knoten (Median aus 11 Läufen)',
     time: 'Dauer für 1.000 Knoten',
     load: 'Danach: Nachrichten/Runde',

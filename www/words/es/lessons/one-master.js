@@ -7,7 +7,7 @@ export default {
   steps: {
     poll: [
       '10.000 nodos consultan un mismo servidor cada segundo.',
-      'Todos consultan un servidor cada segundo (líneas grises), aun sin novedades.',
+      'Todos consultan el mismo servidor cada segundo (líneas grises), aun sin novedades.',
     ],
     write: [
       'El nodo 2 envía una actualización al servidor.',
@@ -17,7 +17,7 @@ export default {
       'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
       'Con el servidor caído, el valor del nodo 3 (azul) no llega a ningún otro nodo.',
     ],
-    guess: 'Gossip con 6 nodos: cada segundo, cada uno pregunta a otro al azar y recibe respuesta.',
+    guess: 'Gossip push-pull: cada segundo, cada nodo intercambia valores con otro al azar.',
     all: [
       'Ahora los 10.000 nodos usan gossip.',
       'En esta ejecución, ninguno de los 10.000 nodos recibió más de {busiest} mensajes en un segundo.',

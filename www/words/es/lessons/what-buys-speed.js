@@ -12,6 +12,7 @@ export default {
     sizes: 'Al principio crece ×4 por ronda: 10 veces más nodos solo añaden {added} rondas.',
     guess: 'Con fanout 3, push llega a 1000 nodos en {rounds}. Ahora duplicamos el fanout.',
     double: 'Ahora empieza con ×7 por ronda en vez de ×4. El tiempo no baja a la mitad.',
+    growth: 'Para crecer el doble de rápido, una ronda debe valer por dos: 4 × 4 = 16, no 7.',
     sweep: 'Cuanto mayor es el fanout, menos ahorra aumentarlo.',
     end: 'Duplicar el fanout ahorra {saved}, pero duplica el tráfico continuo.',
   },
@@ -23,13 +24,15 @@ export default {
   },
   so: '{doubleRounds} en vez de {mainRounds}.',
   why:
-    'Ningún nodo sabe cuándo lo tienen todos, así que siguen enviando. Cada ronda cuesta entonces 1000 × fanout ' +
-    'mensajes.',
+    'Una ronda a ×7 logra mucho menos que dos a ×4 (×16). Ningún nodo sabe cuándo lo tienen todos, así que ' +
+    'siguen enviando.',
   takeaway: 'El tiempo crece como log N. Más fanout rinde cada vez menos.',
   labels: {
     round: 'Ronda',
     informed: 'Nodos informados (escala logarítmica)',
     ideal: '×4 por ronda: cada uno avisa a 3 nuevos',
+    twice: 'El doble de rápido que el fanout 3',
+    afterTwo: 'tras dos rondas',
     sweep: 'Rondas para 1000 nodos (mediana de 11 ejecuciones)',
     time: 'Tiempo para 1000 nodos',
     load: 'Después, mensajes/ronda',
