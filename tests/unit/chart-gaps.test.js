@@ -1,6 +1,7 @@
-// The views of gaps and confirmations, on their lessons' runs.
+// The views of gaps, overtaken heartbeats and confirmations, on their lessons' runs.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { traceApi } from '../../www/engine/tracing.js';
 import cassandra from '../../www/lessons/course/cassandra.js';
 import sameFailure from '../../www/lessons/course/same-failure.js';
 import { glue, play, view } from '../views/render.js';
@@ -27,6 +28,30 @@ for (const longest of [2, 10]) {
     assert.ok(silence > timeout - 0.5 && silence < timeout + 1.5, `${silence} s against ${timeout} s`);
   });
 }
+
+test('the heartbeats drawn as new are those that the detector recorded', async () => {
+  const [overtaking] = cassandra.steps.find(({ name }) => name === 'jitter').show;
+  const engine = new glue.Workshop(
+    glue.parse_scenario([cassandra.scenario, ...does.map((command) => `at 0s ${command}`)].join('; ')),
+  );
+  engine.seek(60e6);
+  const { trace } = traceApi(
+    () => glue,
+    () => engine,
+    () => '',
+  );
+  const ask = async (name, query) => (name === 'trace' ? trace(query) : engine[name](query));
+  const { data } = await view({ run: { shown: engine.frame(engine.now()) }, client: { ask } }, overtaking);
+  const { ticks } = engine.gauge({ name: 'detector', observer: 1, subject: 3, since: 0 });
+  const counted = data.filter(({ fate }) => fate === 'counted');
+  assert.deepEqual(
+    counted.map(({ arrives }) => arrives),
+    ticks,
+  );
+  assert.ok(counted.length < data.length / 2);
+  assert.equal(new Set(data.map(({ fate }) => fate)).size, 3);
+  assert.ok(data.every(({ sent, arrives = Infinity }) => sent < arrives));
+});
 
 test('a listing can be cut short and shown without values', async () => {
   const [, code] = cassandra.steps.find(({ name }) => name === 'gaps').show;
@@ -71,12 +96,13 @@ test('the compared timeouts are the default settings, in every language', async 
   }
 });
 
-test('each drop of a suspicion timeout is marked as a confirmation', async () => {
+test('each drop of a suspicion timeout is marked with how many nodes suspect', async () => {
   const [chart] = sameFailure.steps.find(({ name }) => name === 'pause').show;
   const source = play(sameFailure.scenario.replace('gossip 1; ', ''), 19);
   const { texts } = await view(source, { ...chart, until: 19e6 }, { width: 1270, height: 540 });
-  assert.deepEqual(texts.filter((text) => text.startsWith('confirmation')).sort(), [
-    'confirmation 1',
-    'confirmation 2',
+  assert.deepEqual(texts.filter((text) => /^\d nodes? suspect/.test(text)).sort(), [
+    '1 node suspects: 35.4 s',
+    '2 nodes suspect: 16.8 s',
+    '3 nodes suspect: 5.9 s',
   ]);
 });

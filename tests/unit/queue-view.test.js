@@ -17,7 +17,8 @@ function rollout(gap, seconds, settings = '') {
     () => engine,
     () => '',
   );
-  return { engine, run: { shown: engine.frame(engine.now()) }, client: { ask: async (_name, query) => trace(query) } };
+  const ask = async (name, query) => (name === 'contents' ? engine.contents(query) : trace(query));
+  return { engine, run: { shown: engine.frame(engine.now()) }, client: { ask } };
 }
 
 test('a fast rollout closes the loop, with an ack behind the member lists', async () => {
@@ -66,4 +67,17 @@ test('the gossip in the queue comes from suspicions: without probes there is nex
 test('a queue can follow no message', async () => {
   const { texts } = await view(rollout('100ms', 4), { ...spec, follow: 'none' });
   assert.ok(texts.includes('server') && !texts.some((text) => /^(ack waits|refutation)/.test(text)));
+});
+
+test('a queued suspicion is labeled with the other node that it is about', async () => {
+  const { texts, data } = await view(rollout('100ms', 9), { ...spec, follow: 'suspicion' });
+  assert.ok(Number(data.relayed.suspect) > 1);
+  assert.ok(texts.includes(`“node ${data.relayed.suspect} is suspect”`));
+});
+
+test('the loop can count the live nodes that were declared dead', async () => {
+  const source = rollout('100ms', 15);
+  const { data, texts } = await view(source, { ...spec, countDead: true });
+  assert.ok(data.totals.dead > 0);
+  assert.ok(texts.join(' ').includes(`${source.run.shown.falsely_accused} live node`));
 });

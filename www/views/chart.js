@@ -58,11 +58,11 @@ function marksOf({ marks }) {
  */
 function confirmationsOf({ at, threshold }) {
   const limits = threshold?.values ?? [];
-  const drops = [...limits.keys()].filter((i) => (limits[i] ?? Infinity) < (limits[i - 1] ?? 0));
-  return drops.map((i, earlier) => ({
+  const levels = [...limits.keys()].filter((i) => (limits[i] ?? Infinity) < (limits[i - 1] ?? Infinity));
+  return levels.map((i, earlier) => ({
     x: at[i] / SECOND_US,
     y: Number(limits[i]),
-    label: words.views.confirmation(earlier + 1),
+    label: words.views.suspecters(earlier + 1, decimal(Number(limits[i]), 1)),
     shape: 'ring',
   }));
 }

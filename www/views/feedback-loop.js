@@ -25,15 +25,17 @@ export const MIN_LOOP_HEIGHT = 4 * CARD_HEIGHT + 124;
 /**
  * Returns the effects that the run has shown, in order, up to `upTo`.
  * @param {QueueData} data
- * @param {Pick<import('./types.js').QueueSpec, 'upTo'>} spec
+ * @param {Pick<import('./types.js').QueueSpec, 'upTo' | 'countDead'>} spec
  */
-export function effectsOf({ totals, delay }, { upTo = 'gossip' }) {
+export function effectsOf({ totals, delay }, { upTo = 'gossip', countDead }) {
   const amounts = { ...totals, delay: delay.y.reduce((a, b) => Math.max(a, b)) };
   const allowed = EFFECTS.slice(0, EFFECTS.findIndex(({ name }) => name === upTo) + 1);
   /** @type {(effect?: (typeof EFFECTS)[number]) => boolean} */
   const isShown = (effect) =>
     !effect || (amounts[effect.name] > 0 && isShown(EFFECTS.find(({ name }) => name === effect.cause)));
-  return allowed.filter(isShown).map((effect) => ({ ...effect, text: words.views.queue.effects[effect.name] }));
+  const say = words.views.queue;
+  const texts = countDead ? { ...say.effects, dead: say.dead(totals.dead) } : say.effects;
+  return allowed.filter(isShown).map((effect) => ({ ...effect, text: texts[effect.name] }));
 }
 
 /**

@@ -2,6 +2,7 @@
 import { bitsView } from './bits.js';
 import { chartView } from './chart.js';
 import { codeView } from './code.js';
+import { heartbeatsView } from './heartbeats.js';
 import { historyView } from './history.js';
 import { plotView } from './plot.js';
 import { queueView } from './queue.js';
@@ -22,6 +23,7 @@ export const VIEW_KINDS = {
   spread: spreadView,
   state: stateView,
   chart: chartView,
+  heartbeats: heartbeatsView,
   plot: plotView,
   history: historyView,
   bits: bitsView,

@@ -51,10 +51,24 @@ function delayOf(queued, now) {
 }
 
 /**
+ * Returns the latest of these gossip messages that carries a suspicion, and which node it suspects.
+ * @param {Source} source
+ * @param {TraceEvent[]} sends
+ */
+async function latestSuspicion({ client }, sends) {
+  for (const { at, node, peer, message } of sends.toReversed()) {
+    const [card] = await client.ask('contents', { from: node, to: peer, kind: message?.kind, sent_at: at });
+    const row = card?.rows.find(({ items }) => items[0]?.text === 'suspect');
+    if (row) return { sent: at, to: peer, suspect: row.key.replace('node ', '') };
+  }
+  return undefined;
+}
+
+/**
  * @param {Source} source
  * @param {QueueSpec} spec
  */
-export async function loadQueue(source, { node, accuser, messageKinds, deadline }) {
+export async function loadQueue(source, { node, accuser, messageKinds, deadline, follow }) {
   const { run } = source;
   const { shown } = run;
   const { now } = shown;
@@ -67,8 +81,10 @@ export async function loadQueue(source, { node, accuser, messageKinds, deadline 
   const sends = events.filter((event) => event.kind === 'send' && event.node === node);
   const queued = queuedOf(sends, messageKinds);
   const ofCategory = (/** @type {Category} */ wanted) => queued.filter(({ category }) => category === wanted);
+  const gossip = sends.filter(({ name }) => messageKinds.gossip.includes(name));
   return {
     now,
+    relayed: follow === 'suspicion' ? await latestSuspicion(source, gossip) : undefined,
     waiting: queued.filter(({ leaves }) => leaves > now),
     memberLists: ofCategory('memberList'),
     delay: delayOf(queued, now),

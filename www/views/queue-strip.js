@@ -35,30 +35,32 @@ function drawBeliefs({ suspect, dead }) {
 /**
  * An ack or a refutation is too small to see at this scale, so it gets a marker. An ack also gets its whole wait.
  * @param {Queued} queued
- * @param {'ack' | 'refutation'} name
+ * @param {'ack' | 'refutation' | 'suspicion'} name
  * @param {number} x
  * @param {Box} lane
+ * @param {string} [content] What the message says.
  */
-function drawFollowed({ sent, leaves }, name, x, lane) {
+function drawFollowed({ sent, leaves }, name, x, lane, content) {
   const say = words.views.queue;
   const right = lane.x + lane.width;
-  const text = name === 'ack' ? say.ackWaits(`${decimal((leaves - sent) / 1e6, 1)}\u00a0s`) : say.refutation;
+  const text =
+    name === 'ack' ? say.ackWaits(`${decimal((leaves - sent) / 1e6, 1)}\u00a0s`) : (content ?? say.refutation);
   const half = textWidth(text, 22) / 2;
   const middle = Math.max(lane.x + half, Math.min(name === 'ack' ? (x + right) / 2 : x, right - half));
   const bottom = lane.y + lane.height;
   return svg`<g data-queued=${name}>
-    ${path(`M${x} ${lane.y + 4}V${bottom + 12}`, { color: COLOR.ink, width: 7 })}
+    ${path(`M${x} ${lane.y + 4}V${bottom + 12}`, { color: content ? COLOR.second : COLOR.ink, width: 7 })}
     ${name === 'ack' ? path(`M${x} ${bottom + 12}H${right}v-6`, { color: COLOR.ink }) : nothing}
     ${label(middle, bottom + 29, text, { size: 22, weight: 650, anchor: 'middle' })}</g>`;
 }
 
 /**
  * @param {QueueData} data
- * @param {'ack' | 'refutation' | 'none'} follow
+ * @param {'ack' | 'refutation' | 'suspicion' | 'none'} follow
  * @param {number} minSpan
  * @param {Box} lane
  */
-function drawWaiting({ waiting, refutation, now }, follow, minSpan, lane) {
+function drawWaiting({ waiting, refutation, relayed, now }, follow, minSpan, lane) {
   const span = Math.max(minSpan, (waiting.at(-1)?.leaves ?? now) - now);
   const x = (/** @type {number} */ at) => lane.x + lane.width * (1 - Math.max(0, at - now) / span);
   const gossipLast = waiting.toSorted((a, b) => Number(a.category === 'gossip') - Number(b.category === 'gossip'));
@@ -71,6 +73,11 @@ function drawWaiting({ waiting, refutation, now }, follow, minSpan, lane) {
       ${label(box.x + box.width / 2, lane.y + lane.height / 2, text, { anchor: 'middle' })}</g>`;
   });
   if (follow === 'none') return boxes;
+  if (follow === 'suspicion') {
+    const copy = waiting.find(({ sent, to }) => sent === relayed?.sent && to === relayed.to);
+    const content = relayed && words.views.queue.suspicionOf(relayed.suspect);
+    return [boxes, copy ? drawFollowed(copy, follow, x(copy.leaves), lane, content) : nothing];
+  }
   const followed = waiting.findLast((one) => (follow === 'ack' ? one.category === 'ack' : one === refutation));
   return [boxes, followed ? drawFollowed(followed, follow, x(followed.leaves), lane) : nothing];
 }

@@ -114,7 +114,7 @@ export interface ChartSpec extends BaseSpec {
    * silence, with the timeout's formula.
    */
   gaps?: 'mean' | 'timeout';
-  /** For the `suspicion` gauge: marks each confirmation that shortens the timeout. */
+  /** For the `suspicion` gauge: marks each value of the timeout with how many nodes suspect. */
   markConfirmations?: boolean;
   /** The longest gap that the detector counts. Longer ones are drawn as ignored. */
   longestGap?: number;
@@ -137,8 +137,8 @@ export interface QueueSpec extends BaseSpec {
   messageKinds: Record<'memberList' | 'gossip' | 'ack', string[]>;
   /** An ack that waits longer than this is late. */
   deadline: number;
-  /** The message to point out in the queue: the latest ack (default), or the node's first refutation. */
-  follow?: 'ack' | 'refutation' | 'none';
+  /** The message to point out in the queue: the latest ack (default), the first refutation or the latest suspicion. */
+  follow?: 'ack' | 'refutation' | 'suspicion' | 'none';
   /** Draws this node's first suspicion timer against that refutation's wait. */
   accuser?: number;
   /** Marks this time as the last restart. */
@@ -149,6 +149,8 @@ export interface QueueSpec extends BaseSpec {
   parts?: ('messages' | 'beliefs' | 'requests' | 'loop')[];
   /** A queue with this much delay fills its lane. */
   span: number;
+  /** Says in the loop how many live nodes were declared dead. */
+  countDead?: boolean;
   /** Stops the loop at this effect, so that a lesson can add one per step. */
   upTo?: Effect;
   /** Marks when the queue has drained. */

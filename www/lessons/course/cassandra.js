@@ -11,6 +11,19 @@ const RESET = [`kill ${OBSERVER}`, `restart ${OBSERVER}`];
 const PHI = { kind: 'chart', gauge: 'detector', observer: OBSERVER, subject: SUBJECT };
 const GAPS = { ...PHI, since: 0, gaps: 'mean' };
 const TIMEOUT = { ...GAPS, gaps: 'timeout' };
+const OVERTAKING = {
+  kind: 'heartbeats',
+  title: 'jittery',
+  observer: OBSERVER,
+  subject: SUBJECT,
+  beatKind: 'syn',
+  row: `node ${SUBJECT}`,
+  messageKinds: ['ack', 'ack2'],
+  // The first heartbeat after the restart only introduces the subject, and starts no gap.
+  since: 1.5 * SECOND_US,
+  until: 60 * SECOND_US,
+  rowLabels: { sent: 'sent', arrived: 'arrived', counted: 'counted', overtaken: 'overtaken', skipped: 'skipped' },
+};
 const CODE = { kind: 'code', node: OBSERVER, listing: 'failure', firstLines: 6, values: false };
 const JITTERY = ['main', 'capped'];
 
@@ -19,7 +32,7 @@ const jitter = (/** @type {string} */ longest) => `set latency 10ms..${longest}`
 /** @param {typeof GAPS} chart */
 const besideSteady = (chart) => [
   { ...chart, title: 'steady', source: 'steady' },
-  { ...chart, title: 'jittery' },
+  { ...chart, title: 'raised' },
 ];
 
 /** @param {Take} take */
@@ -42,24 +55,30 @@ export default {
       gaps: 'Node 1 measures the gaps between node 3’s heartbeats and tracks their mean.',
       baseline: [
         'Node 3 crashes, and its silence drives φ up.',
-        'Node 3 crashes. φ reaches the threshold after about 18 mean gaps of silence.',
+        'Node 3 crashes. φ reaches 8 after 8 × 2.3 = 18.4 mean gaps of silence.',
       ],
-      jitter: 'Start over with random delays (jitter). New heartbeats now arrive less often.',
+      jitter: 'Start over with random delays (jitter). Many heartbeats are overtaken or skipped.',
       guess: 'With jitter, the mean gap is about twice as long.',
       crash: [
         'Node 3 crashes on both networks.',
         'φ has adapted: with about twice the mean gap, it climbs half as fast.',
       ],
       limit: 'A caveat: by default, Cassandra ignores gaps over 2 s, so it barely adapts here.',
-      end: 'At threshold 8, the timeout is about 18 times the mean of the gaps that count.',
+      end: 'At threshold 8, the timeout is 8 × 2.3 = 18.4 times the mean recorded gap.',
     },
     question: 'With the longer mean gap, when is a crash detected?',
     options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
     why:
-      'With jitter, many heartbeats are out of date when they arrive. New ones are rarer, so the mean gap ' +
+      'With jitter, many heartbeats are overtaken or skipped. New ones are rarer, so the mean gap ' +
       'grows and φ climbs more slowly.',
-    takeaway: 'Phi accrual learns its timeout from the gaps that it counts.',
+    takeaway: 'Phi accrual adapts its timeout to recent heartbeat gaps.',
     labels: {
+      sent: 'Heartbeats of node 3, one per second',
+      arrived: 'Arrivals at node 1',
+      counted: 'counted',
+      overtaken: 'overtaken by a newer one: ignored',
+      skipped: 'skipped: gossip carries only the latest',
+      formula: 'φ = silence ÷ (2.3 × mean gap)',
       steady: 'Steady network',
       jittery: 'Jittery network',
       raised: 'Jitter, all gaps count',
@@ -93,16 +112,16 @@ export default {
       on: 'steady',
       until: '40 s',
       duration: 4,
-      show: [GAPS, CODE],
+      show: [{ ...GAPS, title: 'formula' }, CODE],
     },
-    { name: 'baseline', on: 'steady', ...CRASH, show: [{ ...TIMEOUT, title: 'steady' }] },
+    { name: 'baseline', on: 'steady', ...CRASH, show: [{ ...TIMEOUT, title: 'formula' }] },
     {
       name: 'jitter',
       on: JITTERY,
       does: [...RESET, jitter('4s')],
       until: '60 s',
       duration: 4,
-      show: [{ ...PHI, title: 'jittery', since: 45 * SECOND_US, until: 'jitter' }],
+      show: [OVERTAKING],
     },
     { name: 'guess', on: JITTERY, asks: ['sooner', 'same', 'later'], show: besideSteady(GAPS) },
     { name: 'crash', on: JITTERY, ...CRASH, reveals: true, show: besideSteady(TIMEOUT) },

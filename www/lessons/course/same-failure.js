@@ -68,12 +68,12 @@ export default {
       'of its own requests fails. Only Consul and Redis tell the other nodes.',
     steps: {
       calm: 'Nodes 6, 17, and 25 lose power and crash. Node 12 only pauses, for 10 s.',
-      guess: 'Five systems face this failure, with default timeouts (Dynamo’s is our estimate).',
+      guess: 'Five systems face this failure, with default timeouts (estimated for Dynamo).',
       crash: [
         'Each system runs through the same failure.',
         'Consul is fastest, but all its running nodes also declare the paused node dead.',
       ],
-      pause: 'Once others confirm a suspicion, Consul waits about 6 s. The pause lasts longer.',
+      pause: 'As more nodes suspect node 12, the timeout drops to 6 s, less than the pause.',
       patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
       request: 'Dynamo waits only 0.5 s, but a node notices nothing until it sends a request.',
       spread: 'Consul spreads the verdict to all. Dynamo nodes find out one by one.',
@@ -94,7 +94,7 @@ export default {
     takeaway: 'Short timeouts mistake pauses for crashes, and do not guarantee speed.',
     table: [
       ['System', 'A node waits for', 'Timeout', 'Tells others?'],
-      ['Consul', 'a refutation of a confirmed suspicion', `${TIMEOUT.consul} s`, 'yes'],
+      ['Consul', 'a refutation, if several nodes share its suspicion', `${TIMEOUT.consul} s`, 'yes'],
       ['Redis', 'a reply to its next ping, then a majority of masters', `${TIMEOUT.redis} s`, 'yes'],
       ['Cassandra', 'a new heartbeat', `≈ ${TIMEOUT.cassandra} s`, 'no'],
       ['Dynamo', 'a reply, whenever it has a request for that node', `${TIMEOUT.dynamo} s`, 'no'],
@@ -102,7 +102,7 @@ export default {
     ],
     labels: {
       load: 'Dynamo: 1 request per node per second, to 3 replicas',
-      shrinking: 'Consul (its timeout grows with the cluster: 30 nodes here)',
+      shrinking: 'Consul: the timeout counts from the first suspicion',
       giveUp: 'Dynamo, in seconds since the pause began',
       paused: 'Node 12 is paused',
       idle: 'Node 1 has no request for node 12',

@@ -31,10 +31,11 @@ const RESTARTS = {
   until: 1_000_000,
   max: 5,
   span: 5_000_000,
+  title: 'queue',
   upTo: 'delay',
   parts: ['messages', 'requests', 'loop'],
 };
-const ONSET = { ...QUEUE, until: 'suspect', max: 10 };
+const ONSET = { ...QUEUE, title: 'queue', until: 'suspect', max: 10 };
 const RACE = { ...QUEUE, until: 11_000_000, max: 14, follow: 'refutation' };
 const WHOLE = { ...QUEUE, until: 'compare', max: 14 };
 const RECOVERY = { ...WHOLE, parts: [], markRecovery: true };
@@ -56,7 +57,7 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      cluster: 'This cluster has 40 nodes. One of them, node 1, is the server.',
+      cluster: 'This cluster has 40 nodes. Restarted nodes get their member list from server 1.',
       meet: 'Node 20 restarts and asks for the member list. Server 1 queues the reply.',
       roll: 'A rollout restarts ten nodes per second. Member lists pile up in the queue.',
       late: 'Acks to probes wait in the same queue, so they miss the 1 s deadline.',
@@ -66,6 +67,7 @@ export default {
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
+      relay: 'Server 1 also passes on suspicions about other nodes. Each copy joins its queue.',
       loop: 'The member lists have been sent, but suspicion gossip keeps the queue long.',
       compare: 'As an experiment, break the loop by turning probes off. The queue drains sooner.',
       end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
@@ -80,6 +82,7 @@ export default {
       'acks.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
+      queue: 'Server 1’s outgoing queue',
       main: 'With probes',
       unprobed: 'Experiment: no probes, so no suspicions',
     },
@@ -140,6 +143,11 @@ export default {
       show: [{ ...RACE, accuser: ACCUSER, upTo: 'dead' }],
     },
     {
+      name: 'relay',
+      on: BOTH,
+      show: [{ ...RACE, title: 'queue', follow: 'suspicion', parts: ['messages', 'loop'] }],
+    },
+    {
       name: 'loop',
       on: BOTH,
       until: '6 s',
@@ -158,7 +166,7 @@ export default {
         { ...RECOVERY, title: 'unprobed', source: 'unprobed' },
       ],
     },
-    { name: 'end', on: 'main', show: [{ ...WHOLE, parts: ['loop'] }] },
+    { name: 'end', on: 'main', show: [{ ...WHOLE, parts: ['loop'], countDead: true }] },
   ],
   casts: { single: {}, unprobed: { knobs: { 'probe-interval': '60min' } } },
   slider: {

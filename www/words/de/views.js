@@ -31,11 +31,14 @@ export default {
       plural(total, { one: '# hält ihn für tot', other: '# halten ihn für tot' }),
     deadline: (/** @type {string} */ time) => `Frist der Probe: ${time} s`,
     refutation: 'Widerspruch',
+    suspicionOf: (/** @type {string} */ node) => `„Knoten ${node} ist verdächtig“`,
     refutationWaits: (/** @type {string} */ time) => `Widerspruch wartet ${time} s`,
     timer: (/** @type {number} */ node, /** @type {string} */ time) => `Verdachts-Timer von Knoten ${node}: ${time} s`,
     lastRestart: 'letzter Neustart',
     empty: (/** @type {string} */ time) => `leer bei ${time} s`,
     loop: 'Rückkopplung',
+    dead: (/** @type {number} */ total) =>
+      plural(total, { one: '# fälschlich für tot erklärt', other: '# fälschlich für tot erklärt' }),
     effects: {
       rejoins: 'Neustarts',
       delay: 'lange Schlange',
@@ -45,7 +48,8 @@ export default {
       gossip: 'mehr Gossip',
     },
   },
-  confirmation: (/** @type {number} */ nth) => `Bestätigung ${nth}`,
+  suspecters: (/** @type {number} */ total, /** @type {string} */ time) =>
+    plural(total, { one: `# verdächtigt: ${time} s`, other: `# verdächtigen: ${time} s` }),
   gaps: {
     title: (/** @type {number} */ total) =>
       plural(total, { one: '# Heartbeat-Abstand', other: '# Heartbeat-Abstände' }),

@@ -31,11 +31,14 @@ export default {
       plural(total, { one: '# node says it is dead', other: '# nodes say it is dead' }),
     deadline: (/** @type {string} */ time) => `probe deadline: ${time} s`,
     refutation: 'refutation',
+    suspicionOf: (/** @type {string} */ node) => `“node ${node} is suspect”`,
     refutationWaits: (/** @type {string} */ time) => `refutation waits ${time} s in the queue`,
     timer: (/** @type {number} */ node, /** @type {string} */ time) => `node ${node}’s suspicion timer: ${time} s`,
     lastRestart: 'last restart',
     empty: (/** @type {string} */ time) => `empty at ${time} s`,
     loop: 'feedback loop',
+    dead: (/** @type {number} */ total) =>
+      plural(total, { one: '# live node declared dead', other: '# live nodes declared dead' }),
     effects: {
       rejoins: 'restarts',
       delay: 'long queue',
@@ -45,7 +48,8 @@ export default {
       gossip: 'more gossip',
     },
   },
-  confirmation: (/** @type {number} */ nth) => `confirmation ${nth}`,
+  suspecters: (/** @type {number} */ total, /** @type {string} */ time) =>
+    plural(total, { one: `# node suspects: ${time} s`, other: `# nodes suspect: ${time} s` }),
   gaps: {
     title: (/** @type {number} */ total) =>
       plural(total, { one: '# gap between heartbeats', other: '# gaps between heartbeats' }),

@@ -31,11 +31,14 @@ export default {
       plural(total, { one: '# lo da por muerto', other: '# lo dan por muerto' }),
     deadline: (/** @type {string} */ time) => `plazo del sondeo: ${time} s`,
     refutation: 'refutación',
+    suspicionOf: (/** @type {string} */ node) => `«el nodo ${node} es sospechoso»`,
     refutationWaits: (/** @type {string} */ time) => `la refutación espera ${time} s en la cola`,
     timer: (/** @type {number} */ node, /** @type {string} */ time) => `plazo de sospecha del nodo ${node}: ${time} s`,
     lastRestart: 'último reinicio',
     empty: (/** @type {string} */ time) => `vacía a los ${time} s`,
     loop: 'realimentación',
+    dead: (/** @type {number} */ total) =>
+      plural(total, { one: '# vivo dado por muerto', other: '# vivos dados por muertos' }),
     effects: {
       rejoins: 'reinicios',
       delay: 'cola larga',
@@ -45,7 +48,8 @@ export default {
       gossip: 'más gossip',
     },
   },
-  confirmation: (/** @type {number} */ nth) => `confirmación ${nth}`,
+  suspecters: (/** @type {number} */ total, /** @type {string} */ time) =>
+    plural(total, { one: `# sospecha: ${time} s`, other: `# sospechan: ${time} s` }),
   gaps: {
     title: (/** @type {number} */ total) =>
       plural(total, { one: '# intervalo entre latidos', other: '# intervalos entre latidos' }),

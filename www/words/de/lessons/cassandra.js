@@ -12,16 +12,16 @@ export default {
     gaps: 'Knoten 1 misst die Abstände der Heartbeats von Knoten 3 und mittelt sie.',
     baseline: [
       'Knoten 3 stürzt ab, und seine Stille treibt φ hoch.',
-      'Knoten 3 stürzt ab. Nach etwa 18 mittleren Abständen Stille erreicht φ die Schwelle.',
+      'Knoten 3 stürzt ab. Nach 8 × 2,3 = 18,4 mittleren Abständen Stille erreicht φ die 8.',
     ],
-    jitter: 'Von vorn, mit zufälligen Laufzeiten (Jitter): Neue Heartbeats kommen seltener an.',
+    jitter: 'Von vorn, mit zufälligen Laufzeiten (Jitter): Viele Heartbeats werden überholt oder ausgelassen.',
     guess: 'Mit Jitter ist der mittlere Abstand etwa doppelt so lang.',
     crash: [
       'Knoten 3 stürzt in beiden Netzen ab.',
       'φ hat sich angepasst: Bei etwa doppeltem Mittel steigt es halb so schnell.',
     ],
     limit: 'Bisher zählten alle Abstände. Standardmäßig ignoriert Cassandra die über 2 s.',
-    end: 'Bei Schwelle 8 beträgt der Timeout etwa das 18-Fache des Mittels der gezählten Abstände.',
+    end: 'Bei Schwelle 8 ist der Timeout das 18,4-Fache (8 × 2,3) des mittleren erfassten Abstands.',
   },
   question: 'Wann fällt beim längeren Mittel ein Absturz auf?',
   options: {
@@ -30,10 +30,16 @@ export default {
     later: 'Über 30 s',
   },
   why:
-    'Bei Jitter sind viele Heartbeats bei der Ankunft veraltet. Neue sind seltener, also wächst das ' +
+    'Bei Jitter werden viele Heartbeats überholt oder ausgelassen. Neue sind seltener, also wächst das ' +
     'Mittel, und φ steigt langsamer.',
-  takeaway: 'Phi Accrual lernt seinen Timeout aus den gezählten Abständen.',
+  takeaway: 'Phi Accrual passt den Timeout an die letzten Abstände an.',
   labels: {
+    sent: 'Heartbeats von 3, einer pro Sekunde',
+    arrived: 'Ankunft bei Knoten 1',
+    counted: 'gezählt',
+    overtaken: 'überholt: ignoriert',
+    skipped: 'übersprungen: Gossip trägt nur den neuesten',
+    formula: 'φ = Stille ÷ (2,3 × mittlerer Abstand)',
     steady: 'Ruhiges Netz',
     jittery: 'Netz mit Jitter',
     raised: 'Jitter, alle Abstände zählen',

@@ -12,7 +12,7 @@ export default {
       'Jedes System durchläuft denselben Ausfall.',
       'Consul ist am schnellsten, erklärt aber auch den pausierten Knoten für tot.',
     ],
-    pause: 'Ist ein Verdacht bestätigt, wartet Consul nur 6 s. Die Pause dauert länger.',
+    pause: 'Mit jedem weiteren Verdacht sinkt der Timeout, bis auf 6 s. Die Pause dauert länger.',
     patient: 'Cassandra duldet längere Stille: Die Pause endet, bevor φ die 8 erreicht.',
     request: 'Dynamo wartet nur 0,5 s, aber ein Knoten merkt erst etwas, wenn er anfragt.',
     spread: 'Consul teilt sein Urteil mit allen. In Dynamo merkt es jeder Knoten einzeln.',
@@ -31,7 +31,7 @@ export default {
   takeaway: 'Kurze Timeouts geben Fehlalarme und garantieren kein Tempo.',
   table: [
     ['System', 'Ein Knoten wartet auf', 'Timeout', 'Sagt es weiter?'],
-    ['Consul', 'Widerspruch gegen einen bestätigten Verdacht', '6 s', 'ja'],
+    ['Consul', 'Widerspruch, wenn mehrere den Verdacht teilen', '6 s', 'ja'],
     ['Redis', 'die Ping-Antwort, dann die Mehrheit der Master', '15 s', 'ja'],
     ['Cassandra', 'einen neuen Heartbeat', '≈ 20 s', 'nein'],
     ['Dynamo', 'eine Antwort, wenn er gerade eine Anfrage hat', '0,5 s', 'nein'],
@@ -39,7 +39,7 @@ export default {
   ],
   labels: {
     load: 'Dynamo: 1 Anfrage pro Knoten und Sekunde, an 3 Replikate',
-    shrinking: 'Consul (der Timeout wächst mit dem Cluster: hier 30 Knoten)',
+    shrinking: 'Consul: Der Timeout zählt ab dem ersten Verdacht',
     giveUp: 'Dynamo, in Sekunden seit Beginn der Pause',
     paused: 'Knoten 12 pausiert',
     idle: 'Knoten 1 hat keine Anfrage an Knoten 12',

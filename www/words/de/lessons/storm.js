@@ -6,7 +6,7 @@ export default {
     '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
-    cluster: 'Dieser Cluster hat 40 Knoten. Einer davon, Knoten 1, ist der Server.',
+    cluster: 'Der Cluster hat 40 Knoten. Nach einem Neustart holen sie die Mitgliederliste von Server 1.',
     meet: 'Knoten 20 startet neu und bittet Server 1 um die Mitgliederliste. Die Antwort wird eingereiht.',
     roll: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Die Mitgliederlisten stauen sich.',
     late: 'Acks auf Proben stehen in derselben Warteschlange und verpassen die Frist von 1 s.',
@@ -16,6 +16,7 @@ export default {
       'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
       'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
+    relay: 'Server 1 gibt auch Verdacht gegen andere weiter. Jede Kopie kommt in seine Schlange.',
     loop: 'Die Listen sind gesendet, doch nun füllt Verdachts-Gossip die Schlange und hält Acks auf.',
     compare: 'Ein Experiment: Ohne Proben fehlt die Rückkopplung, und die Schlange leert sich früher.',
     end: 'Zehn Neustarts pro Sekunde lösen einen Sturm aus. Bei welcher Rate gilt niemand als tot?',
@@ -30,6 +31,7 @@ export default {
     'hält weitere Acks auf.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
+    queue: 'Sendewarteschlange von Server 1',
     main: 'Mit Proben',
     unprobed: 'Experiment: keine Proben, kein Verdacht',
   },

@@ -12,16 +12,16 @@ export default {
     gaps: 'El nodo 1 mide los intervalos entre los latidos del nodo 3 y calcula su media.',
     baseline: [
       'El nodo 3 se cae, y su silencio hace subir φ.',
-      'El nodo 3 se cae. Tras unos 18 intervalos medios de silencio, φ alcanza el umbral.',
+      'El nodo 3 se cae. φ llega a 8 tras 8 × 2,3 = 18,4 intervalos medios de silencio.',
     ],
-    jitter: 'De nuevo, con retardos aleatorios (jitter): los latidos nuevos llegan menos a menudo.',
+    jitter: 'De nuevo, con retardos aleatorios (jitter): muchos latidos son adelantados u omitidos.',
     guess: 'Con jitter, el intervalo medio es cerca del doble.',
     crash: [
       'El nodo 3 se cae en ambas redes.',
       'φ se ha adaptado: con cerca del doble de media, sube a la mitad de velocidad.',
     ],
     limit: 'Hasta aquí contaban todos los intervalos. Por defecto, Cassandra ignora los de más de 2 s.',
-    end: 'Con umbral 8, el plazo es unas 18 veces la media de los intervalos que cuentan.',
+    end: 'Con umbral 8, el plazo es 8 × 2,3 = 18,4 veces el intervalo medio registrado.',
   },
   question: 'Con la media mayor, ¿cuándo se detecta una caída?',
   options: {
@@ -30,10 +30,16 @@ export default {
     later: 'Más de 30 s',
   },
   why:
-    'Con jitter, muchos latidos llegan ya obsoletos. Los nuevos escasean, así que la media crece y φ ' +
+    'Con jitter, muchos latidos son adelantados u omitidos. Los nuevos escasean, así que la media crece y φ ' +
     'sube más despacio.',
-  takeaway: 'Phi accrual aprende su plazo de los intervalos que cuenta.',
+  takeaway: 'Phi accrual adapta su plazo a los intervalos recientes.',
   labels: {
+    sent: 'Latidos del nodo 3, uno por segundo',
+    arrived: 'Llegadas al nodo 1',
+    counted: 'contados',
+    overtaken: 'rezagados: se ignoran',
+    skipped: 'omitidos: el gossip solo lleva el último',
+    formula: 'φ = silencio ÷ (2,3 × intervalo medio)',
     steady: 'Red estable',
     jittery: 'Red con jitter',
     raised: 'Jitter, cuentan todos',

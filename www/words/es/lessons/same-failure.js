@@ -12,7 +12,7 @@ export default {
       'Cada sistema pasa por el mismo fallo.',
       'Consul es el más rápido, pero también declara muerto al nodo en pausa.',
     ],
-    pause: 'Con la sospecha confirmada, Consul espera solo 6 s. La pausa dura más.',
+    pause: 'Más nodos sospechan del 12 y el plazo baja a unos 6 s. La pausa dura más.',
     patient: 'Cassandra tolera un silencio más largo: la pausa acaba antes de que φ llegue a 8.',
     request: 'Dynamo espera solo 0,5 s, pero un nodo no nota nada hasta enviar una petición.',
     spread: 'Consul comparte el veredicto con todos. En Dynamo, cada nodo lo descubre solo.',
@@ -31,7 +31,7 @@ export default {
   takeaway: 'Un plazo corto da falsos positivos y no garantiza rapidez.',
   table: [
     ['Sistema', 'Un nodo espera', 'Plazo', '¿Avisa?'],
-    ['Consul', 'la refutación de una sospecha confirmada', '6 s', 'sí'],
+    ['Consul', 'una refutación, si varios nodos sospechan', '6 s', 'sí'],
     ['Redis', 'la respuesta al ping y la mayoría de los maestros', '15 s', 'sí'],
     ['Cassandra', 'un latido nuevo', '≈ 20 s', 'no'],
     ['Dynamo', 'una respuesta, cuando tiene una petición', '0,5 s', 'no'],
@@ -39,7 +39,7 @@ export default {
   ],
   labels: {
     load: 'Dynamo: 1 petición por nodo y segundo, a 3 réplicas',
-    shrinking: 'Consul (el plazo crece con el clúster: aquí, 30 nodos)',
+    shrinking: 'Consul: el plazo cuenta desde la primera sospecha',
     giveUp: 'Dynamo, en segundos desde el inicio de la pausa',
     paused: 'El nodo 12 está en pausa',
     idle: 'El nodo 1 no tiene peticiones para el 12',

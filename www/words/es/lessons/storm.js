@@ -6,7 +6,7 @@ export default {
     '1. El servidor lo envía todo por una cola, cuya espera llega a unos 8 s en 2 s. Si un ack tarda más de 1 ' +
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
-    cluster: 'Este clúster tiene 40 nodos. Uno de ellos, el nodo 1, es el servidor.',
+    cluster: 'El clúster tiene 40 nodos. Al reiniciarse, piden la lista de miembros al servidor 1.',
     meet: 'El nodo 20 se reinicia y pide al servidor 1 la lista de miembros. La respuesta entra en cola.',
     roll: 'Un despliegue reinicia diez nodos por segundo. Las listas se acumulan en la cola.',
     late: 'Los acks esperan en la misma cola y no cumplen el plazo de 1 s del sondeo.',
@@ -16,6 +16,7 @@ export default {
       'La refutación avanza por la cola mientras corren los plazos de sospecha.',
       'El plazo de sospecha vence con la refutación aún en la cola.',
     ],
+    relay: 'El servidor 1 también difunde sospechas sobre otros nodos. Cada copia entra en su cola.',
     loop: 'Las listas ya salieron, pero el gossip de sospechas llena la cola y retrasa más acks.',
     compare: 'Un experimento: sin sondeos no hay realimentación, y la cola se vacía antes.',
     end: 'Diez reinicios por segundo causan una tormenta. Busca un ritmo sin falsos positivos.',
@@ -28,6 +29,7 @@ export default {
   why: 'Los reinicios llenan la cola y los acks llegan tarde. Eso causa sospechas, y su gossip retrasa más acks.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
+    queue: 'Cola de envío del servidor 1',
     main: 'Con sondeos',
     unprobed: 'Experimento: sin sondeos ni sospechas',
   },
