@@ -25,14 +25,10 @@ const REPLIES = { written: 'ack', answer: 'done' };
 const PIZZA = { order: 'addPizza', write: 'write' };
 const WRITE = messages('write', [CLIENT, ...REPLICAS], PIZZA);
 const QUORUM = messages('write', [CLIENT, ...REPLICAS], { ...PIZZA, ...REPLIES });
-const DETECT = {
-  ...messages('hint', REPLICAS, { write: 'write' }),
-  hide: ['timer', 'order', 'command', 'restart'],
-};
+const READ = messages('read', [CLIENT, ...REPLICAS], { order: 'read', read: 'read', found: 'copy', answer: 'done' });
 const SLOPPY = messages('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK], { order: 'addSoup', write: 'hint', ...REPLIES });
 const HINT = messages('hint', [COORDINATOR, FALLBACK], { write: 'firstHint', written: 'ack' });
 const RULE = { kind: 'code', node: FALLBACK, listing: 'handoff', blocks: ['on write'], weight: 1.3 };
-const READ = { kind: 'read', nodes: CRASHED, nodeLabels: { client: 'client' }, messageLabels: { request: 'read' } };
 const HANDOFF = messages('handoff', [FALLBACK, ...CRASHED, SECOND_FALLBACK], { write: 'handoff', written: 'ack' });
 
 /**
@@ -57,15 +53,15 @@ export default {
       'Eight nodes form a ring, and nodes 2, 3 and 4 store a shopping cart. A write succeeds once two nodes have ' +
       'stored it. Nodes 3 and 4 crash, and then the customer adds soup.',
     steps: {
-      ring: 'Consistent hashing puts the shopping cart “lunch” on the next three nodes.',
+      ring: 'Consistent hashing puts the cart “lunch” on the three nodes after its hash.',
       write: 'Node 1 forwards a request to add pizza. Node 2 stores it and writes to nodes 3 and 4.',
       quorum: 'Node 2 replies after the first ack. With its own copy, that makes two: a quorum.',
+      read: 'A read also waits for two of the three copies, so it overlaps the write’s two.',
       guess: 'Two of the three replicas crash, and a write still needs two copies.',
-      hint: 'Node 2 loses its connections to nodes 3 and 4, and treats them as dead for now.',
-      fallback: 'The next live nodes, 5 and 7, store the cart as hints: copies held for another node.',
+      hint: 'The next live nodes, 5 and 7, store the cart as hints: copies held for another node.',
       sloppy: 'Node 5’s hint counts as the second copy, so node 2 replies. This is a sloppy quorum.',
       rule: 'The rule: node 5 is not the intended replica, so it stores a hint for node 3, then acks.',
-      stale: 'The price: nodes 3 and 4 are back, and a read from these two misses the soup.',
+      stale: 'The price: nodes 3 and 4 are back, and reading their two copies would miss the soup.',
       handoff: 'The handoff: nodes 5 and 7 deliver their hints to nodes 3 and 4.',
       end: 'Nodes 3 and 4 have the soup that was added while they were down.',
     },
@@ -80,10 +76,10 @@ export default {
     labels: {
       hint: 'hint',
       handoff: 'handoff',
-      client: 'client',
       read: 'read',
       addPizza: 'add pizza',
       addSoup: 'add soup',
+      copy: 'copy',
       write: 'write',
       ack: 'ack',
       done: 'done',
@@ -94,22 +90,23 @@ export default {
       '“sloppy”: a read can miss a recent write. Each node has one token here, drawn in order but not to scale; ' +
       'real nodes have many. Gossip spreads only ring membership, which a crash does not change. DynamoDB is a ' +
       'different system: it elects leaders and does not gossip.',
-    next: 'Kill nodes 2, 3 and 4. Does a write still succeed?',
+    next: 'Kill nodes 2, 3 and 4. Which nodes take a write?',
   },
   scenario: CART_SCENARIO,
   steps: [
     { name: 'ring', show: [ring()] },
     { name: 'write', does: [`put ${CLIENT} item pizza`], until: '1 s', duration: 3, show: [WRITE, ring('write')] },
     { name: 'quorum', show: [QUORUM, ring('write')] },
+    { name: 'read', on: 'reader', does: [`get ${CLIENT}`], until: '1 s', duration: 3, show: [READ, ring('read')] },
     { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], show: [ring()] },
-    { name: 'hint', does: [`put ${CLIENT} item soup`], until: '2 s', duration: 4, show: [DETECT] },
-    { name: 'fallback', reveals: true, show: [ring('hint')] },
+    { name: 'hint', does: [`put ${CLIENT} item soup`], until: '2 s', duration: 4, reveals: true, show: [ring('hint')] },
     { name: 'sloppy', show: [SLOPPY, ring('hint')] },
     { name: 'rule', show: [HINT, RULE] },
-    { name: 'stale', does: [`restart ${CRASHED}`], until: '1 ms', duration: 0.5, show: [READ, ring('stale')] },
+    { name: 'stale', does: [`restart ${CRASHED}`], until: '1 ms', duration: 0.5, show: [ring('stale')] },
     { name: 'handoff', until: '20 s', duration: 4, show: [HANDOFF, ring('handoff')] },
     { name: 'end', show: [ring('handoff')] },
   ],
+  casts: { reader: {} },
   facts: () => ({}),
   answer: ({ main: { hint } }) =>
     [undefined, ...CRASHED].flatMap((owner) => withSoup(hint, owner)).length >= 2 ? 'succeeds' : 'refused',

@@ -1,5 +1,7 @@
+import { count } from '../../words/words.js';
 import { allLivingKnow, knows } from '../reading.js';
 
+const LARGE_DEPTH = 5;
 const HASHES = { message: 'hashes' };
 const TREES = { kind: 'topology', graph: 'merkle', nodes: [1, 2], since: 'write', bars: false, title: '' };
 /** The entries in the leaf that differs. An entry's leaf depends only on its key. */
@@ -26,6 +28,12 @@ const RULE = { kind: 'code', node: 1, blocks: ['every round', 'on hashes'], weig
  */
 const levels = ({ write, leaves }) => leaves.frame.delivered - write.frame.delivered;
 
+/**
+ * Counts the hashes compared in the large tree: the root, then two per message, up to the digest that ends the step.
+ * @param {import('../types.js').Take} take
+ */
+const comparisons = ({ write, cost }) => 1 + 2 * (cost.frame.delivered - write.frame.delivered - 2);
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'merkle',
@@ -40,18 +48,20 @@ export default {
       'hash that differs.',
     steps: {
       start: 'Entries fall into eight buckets. Each leaf is the hash of one bucket.',
+      parents: 'Each parent is the hash of its two children, up to the root.',
       write: 'Node 1 adds {sushi}. Its leaf changes, and so does every hash above it.',
-      guess: 'Each parent is the hash of its two children, up to the root.',
+      guess: 'One leaf differs, but the nodes do not know which.',
       roots: 'The roots differ, so at least one entry differs.',
-      halves: 'They compare both children. One half has the same hash, so it is skipped.',
+      halves: 'The nodes compare both children. The right-hand hashes match, so that half is skipped.',
       quarters: 'Follow the hashes that differ. Skip the subtrees that match.',
       leaves: 'Seven comparisons find the leaf: the root, then two per level.',
       rule: 'The rule: descend wherever a hash differs, until you reach a leaf.',
-      digest: 'A hash cannot tell which entry differs, so node 1 lists that bucket’s keys.',
+      digest: 'Each entry is stored under a key. Node 1 lists the keys in the bucket that differs.',
       repair: [
         'Node 2 asks for what it lacks.',
         'Node 2 asks for the key that it lacks, and node 1 sends only {sushi}.',
       ],
+      cost: 'A larger tree saves more: {leaves} leaves take only {compared} comparisons.',
       end: 'Both nodes have {sushi}, and the roots match again.',
     },
     question: 'From the root down, how many hashes are compared?',
@@ -61,11 +71,18 @@ export default {
       eleven: '11',
       all: 'All 15',
     },
-    why:
-      'One version number cannot describe a replica with gaps, but a hash can. A matching hash rules out ' +
-      'everything below it, so a million leaves take only 20 levels.',
-    takeaway: 'The fewer the differences, the more a Merkle tree saves.',
-    labels: { bucket: 'The leaf’s bucket', oldKey: 'key 12', newKey: 'key 13', have: 'I have:', want: 'Send me:' },
+    why: 'A matching hash rules out everything below it. Doubling the leaves adds only one level: two more comparisons.',
+    takeaway: 'A Merkle tree finds a rare difference in few comparisons.',
+    labels: {
+      bucket: 'The leaf’s bucket',
+      oldKey: 'key 12',
+      newKey: 'key 13',
+      have: 'I have:',
+      want: 'Send me:',
+      cost: 'Hashes compared to find one differing leaf',
+      list: 'compare every leaf',
+      tree: 'descend the tree',
+    },
     teacher:
       'Each level costs a message, and when most entries differ, a list of versions is cheaper. At this size a ' +
       'digest would be cheaper too. Dynamo, Riak and Cassandra’s repair use Merkle trees because they compare ' +
@@ -79,20 +96,35 @@ export default {
   show: [TREES],
   steps: [
     { name: 'start', does: ENTRIES.map((entry) => `inject 1 ${entry}`), until: '3 s', duration: 0.5 },
+    { name: 'parents', show: [{ ...TREES, formula: true }] },
     { name: 'write', does: ['inject 1 {sushi}'] },
-    { name: 'guess', asks: ['one', 'seven', 'eleven', 'all'], show: [{ ...TREES, formula: true }] },
-    { name: 'roots', until: HASHES, duration: 0.5 },
-    { name: 'halves', until: HASHES, duration: 0.5 },
-    { name: 'quarters', until: HASHES, duration: 0.5 },
-    { name: 'leaves', until: HASHES, duration: 0.5, reveals: true },
-    { name: 'rule', show: [TREES, RULE] },
-    { name: 'digest', until: { message: 'digest', from: 1 }, duration: 1, show: [LEAF] },
-    { name: 'repair', until: 'all know', duration: 2, show: [TRANSFER] },
-    { name: 'end' },
+    { name: 'guess', asks: ['one', 'seven', 'eleven', 'all'] },
+    { name: 'roots', on: 'main', until: HASHES, duration: 0.5 },
+    { name: 'halves', on: 'main', until: HASHES, duration: 0.5 },
+    { name: 'quarters', on: 'main', until: HASHES, duration: 0.5 },
+    { name: 'leaves', on: 'main', until: HASHES, duration: 0.5, reveals: true },
+    { name: 'rule', on: 'main', show: [TREES, RULE] },
+    { name: 'digest', on: 'main', until: { message: 'digest', from: 1 }, duration: 1, show: [LEAF] },
+    { name: 'repair', on: 'main', until: 'all know', duration: 2, show: [TRANSFER] },
+    { name: 'cost', on: 'large', until: { message: 'digest' }, duration: 0.5, show: [{ figure: 'bars', of: 'cost' }] },
+    { name: 'end', on: 'main' },
   ],
-  facts: () => ({}),
+  casts: { large: { knobs: { 'merkle-depth': String(LARGE_DEPTH) } } },
+  bars: {
+    cost: ({ large }) =>
+      Object.entries({ list: 2 ** LARGE_DEPTH, tree: comparisons(large) }).map(([label, value]) => ({
+        label,
+        value,
+        text: count(value),
+        highlight: label === 'tree',
+      })),
+  },
+  facts: ({ large }) => ({ leaves: count(2 ** LARGE_DEPTH), compared: count(comparisons(large)) }),
   answer: ({ main }) => (1 + 2 * (levels(main) - 1) === 7 ? 'seven' : 'all'),
   // Four levels of hashes, two digests and the entry.
-  holds: ({ main: { write, leaves, repair } }) =>
-    !knows(leaves, 2) && allLivingKnow(repair) && repair.frame.delivered - write.frame.delivered === 7,
+  holds: ({ main: { write, leaves, repair }, large }) =>
+    comparisons(large) === 1 + 2 * LARGE_DEPTH &&
+    !knows(leaves, 2) &&
+    allLivingKnow(repair) &&
+    repair.frame.delivered - write.frame.delivered === 7,
 };

@@ -41,7 +41,7 @@ export default {
         'A single bit flips in one message from node 1.',
         'One flipped bit turns version 1 into {high} in a message to node 2.',
       ],
-      guess: 'The client writes “{sushi}” to node 3, as version 2.',
+      guess: 'Node 3 now holds a second write: “{sushi}”, as version 2.',
       reject: [
         'Node 3 gossips with node 2.',
         'Version 2 looks older, so node 2 ignores {sushi} and replies with the corrupt version.',

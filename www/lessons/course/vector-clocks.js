@@ -3,6 +3,7 @@ import { allReplicasHold, CART_SCENARIO, carts } from '../carts.js';
 const ITEMS = ['pizza', 'salad', 'tea'];
 const VERSIONS = { kind: 'topology', graph: 'versions', clocks: [2, 4], title: '' };
 const UNJUDGED = { ...VERSIONS, neutral: true };
+const REPLICAS = { kind: 'topology', graph: 'preference-list', title: '', clocks: false };
 const RULE = { kind: 'code', node: 4, listing: 'versions' };
 
 /** @type {import('../types.js').Lesson} */
@@ -22,9 +23,10 @@ export default {
       left: 'Node 2 adds salad, and its counter goes up to 2.',
       right: 'Cut off by a partition, node 4 misses the salad and adds tea.',
       guess: 'The two carts now have different items and different clocks.',
-      heal: 'Each clock is ahead in one counter, so neither cart is newer. Both are kept.',
+      heal: 'Each clock is ahead in one counter, so neither cart is newer.',
       siblings: 'The rule on node 4: neither clock is ≥ the other in every counter, so it keeps both.',
-      merge: 'Node 2’s app merges the carts: each counter’s maximum, plus 1 for this write.',
+      kept: 'After the partition heals, every replica holds both carts.',
+      merge: 'Node 2 merges the carts: it takes each maximum, then adds 1 to its own counter.',
       end: 'The merged clock is ≥ both siblings in every counter, so it replaces them.',
     },
     question: 'Which cart is kept when the partition heals?',
@@ -52,6 +54,7 @@ export default {
     { name: 'guess', asks: ['salad', 'tea', 'both'], show: [UNJUDGED] },
     { name: 'heal', does: ['heal'], until: '30 s', duration: 3, reveals: true },
     { name: 'siblings', show: [{ ...VERSIONS, compareAt: 4 }, RULE] },
+    { name: 'kept', show: [REPLICAS] },
     // A write merges the siblings that it reads. Pizza is in both, so this one adds nothing else.
     { name: 'merge', does: ['put 2 item pizza'], until: '1 s', duration: 2 },
     { name: 'end' },

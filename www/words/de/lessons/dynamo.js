@@ -5,15 +5,15 @@ export default {
     'Acht Knoten bilden einen Ring; die Knoten 2, 3 und 4 speichern einen Warenkorb. Ein Schreibzugriff gelingt, ' +
     'sobald zwei Knoten ihn gespeichert haben. Knoten 3 und 4 stürzen ab, dann fügt der Kunde Suppe hinzu.',
   steps: {
-    ring: 'Konsistentes Hashing legt den Warenkorb „lunch“ auf die nächsten drei Knoten.',
+    ring: 'Konsistentes Hashing legt den Warenkorb „lunch“ auf die drei Knoten nach seinem Hash.',
     write: 'Knoten 1 leitet eine Pizza-Bestellung weiter. Knoten 2 speichert sie und schreibt an 3 und 4.',
     quorum: 'Knoten 2 antwortet nach dem ersten Ack. Mit seiner Kopie sind es zwei: ein Quorum.',
+    read: 'Auch Lesen wartet auf zwei der drei Kopien und trifft so eine der zwei geschriebenen.',
     guess: 'Zwei der drei Replikate stürzen ab, und das Quorum bleibt bei zwei Kopien.',
-    hint: 'Knoten 2 verliert die Verbindungen zu 3 und 4 und hält beide vorerst für tot.',
-    fallback: 'Die nächsten laufenden Knoten, 5 und 7, speichern Hints: Kopien für einen anderen Knoten.',
+    hint: 'Die nächsten laufenden Knoten, 5 und 7, speichern Hints: Kopien für einen anderen Knoten.',
     sloppy: 'Der Hint auf Knoten 5 zählt als zweite Kopie, und Knoten 2 antwortet: ein Sloppy Quorum.',
     rule: 'Die Regel: Knoten 5 ist nicht das Zielreplikat, speichert einen Hint für 3 und bestätigt.',
-    stale: 'Der Preis: Knoten 3 und 4 laufen wieder, und wer von beiden liest, sieht keine Suppe.',
+    stale: 'Der Preis: Knoten 3 und 4 laufen wieder. Wer ihre zwei Kopien läse, sähe keine Suppe.',
     handoff: 'Die Übergabe: Knoten 5 und 7 liefern ihre Hints an Knoten 3 und 4.',
     end: 'Knoten 3 und 4 haben die Suppe, die während ihres Ausfalls hinzukam.',
   },
@@ -28,10 +28,10 @@ export default {
   labels: {
     hint: 'Hint',
     handoff: 'Übergabe',
-    client: 'Client',
     read: 'lesen',
     addPizza: '+ Pizza',
     addSoup: '+ Suppe',
+    copy: 'Kopie',
     write: 'schreiben',
     ack: 'Ack',
     done: 'fertig',
@@ -43,5 +43,5 @@ export default {
     'Reihenfolge, aber nicht maßstäblich; echte Knoten haben viele. Gossip verbreitet nur die ' +
     'Ringmitgliedschaft, die ein Absturz nicht ändert. DynamoDB ist ein anderes System: Es wählt Leader und ' +
     'nutzt kein Gossip.',
-  next: 'Beende Knoten 2, 3 und 4. Was passiert?',
+  next: 'Beende Knoten 2, 3 und 4. Wer speichert nun?',
 };

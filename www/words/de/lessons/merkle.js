@@ -7,18 +7,20 @@ export default {
     'Kinder jedes abweichenden Hashs.',
   steps: {
     start: 'Die Einträge verteilen sich auf acht Buckets. Jedes Blatt ist der Hash eines Buckets.',
+    parents: 'Jeder Elternknoten ist der Hash seiner zwei Kinder, bis zur Wurzel.',
     write: 'Knoten 1 fügt {sushi} hinzu. Das Blatt ändert sich, und jeder Hash darüber auch.',
-    guess: 'Jeder Elternknoten ist der Hash seiner zwei Kinder, bis zur Wurzel.',
+    guess: 'Ein Blatt weicht ab, aber die Knoten wissen nicht, welches.',
     roots: 'Die Wurzeln sind verschieden, also auch mindestens ein Eintrag.',
-    halves: 'Sie vergleichen beide Kinder. Eine Hälfte hat denselben Hash und wird übersprungen.',
+    halves: 'Die Knoten vergleichen beide Kinder. Rechts sind die Hashes gleich: Diese Hälfte entfällt.',
     quarters: 'Folge den abweichenden Hashes. Überspringe gleiche Teilbäume.',
     leaves: 'Sieben Vergleiche finden das Blatt: die Wurzel, dann zwei pro Ebene.',
     rule: 'Die Regel: Steige ab, wo ein Hash abweicht, bis zu einem Blatt.',
-    digest: 'Ein Hash verrät nicht, welcher Eintrag abweicht. Knoten 1 nennt die Schlüssel im Bucket.',
+    digest: 'Jeder Eintrag hat einen Schlüssel. Knoten 1 nennt die Schlüssel im abweichenden Bucket.',
     repair: [
       'Knoten 2 fordert an, was ihm fehlt.',
       'Knoten 2 fordert den fehlenden Schlüssel an, und Knoten 1 sendet nur {sushi}.',
     ],
+    cost: 'Große Bäume sparen mehr: Unter {leaves} Blättern finden {compared} Vergleiche das eine.',
     end: 'Beide Knoten haben {sushi}, und die Wurzeln sind wieder gleich.',
   },
   question: 'Wie viele Hashes vergleichen sie ab der Wurzel?',
@@ -28,11 +30,18 @@ export default {
     eleven: '11',
     all: 'Alle 15',
   },
-  why:
-    'Eine Versionsnummer beschreibt kein Replikat mit Lücken, ein Hash schon. Ein gleicher Hash schließt ' +
-    'alles darunter aus.',
-  takeaway: 'Je weniger Unterschiede, desto mehr spart ein Merkle-Baum.',
-  labels: { bucket: 'Bucket des Blatts', oldKey: 'Key 12', newKey: 'Key 13', have: 'Ich habe:', want: 'Sende mir:' },
+  why: 'Ein gleicher Hash schließt alles darunter aus. Doppelt so viele Blätter kosten nur zwei Vergleiche mehr.',
+  takeaway: 'Ein Merkle-Baum findet seltene Unterschiede schnell.',
+  labels: {
+    bucket: 'Bucket des Blatts',
+    oldKey: 'Key 12',
+    newKey: 'Key 13',
+    have: 'Ich habe:',
+    want: 'Sende mir:',
+    cost: 'Verglichene Hashes für ein abweichendes Blatt',
+    list: 'jedes Blatt',
+    tree: 'im Baum absteigen',
+  },
   teacher:
     'Jede Ebene kostet eine Nachricht, und wenn die meisten Einträge abweichen, ist eine Versionsliste ' +
     'günstiger. Bei dieser Größe wäre auch ein Digest günstiger. Dynamo, Riak und Cassandras Repair nutzen ' +

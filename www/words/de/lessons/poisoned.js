@@ -11,7 +11,7 @@ export default {
       'In einer Nachricht von Knoten 1 kippt ein Bit.',
       'Ein gekipptes Bit macht auf dem Weg zu Knoten 2 aus Version 1 die Version {high}.',
     ],
-    guess: 'Der Client schreibt „{sushi}“ als Version 2 auf Knoten 3.',
+    guess: 'Knoten 3 hat jetzt einen zweiten Wert: „{sushi}“ als Version 2.',
     reject: [
       'Knoten 3 tauscht sich mit Knoten 2 aus.',
       'Version 2 wirkt älter: Knoten 2 ignoriert {sushi} und antwortet mit der verfälschten Version.',

@@ -5,15 +5,15 @@ export default {
     'Ocho nodos forman un anillo, y los nodos 2, 3 y 4 guardan un carrito. Una escritura tiene éxito cuando dos ' +
     'nodos la han guardado. Caen los nodos 3 y 4, y el cliente añade sopa.',
   steps: {
-    ring: 'El hashing consistente lleva el carrito «lunch» a los tres nodos siguientes.',
+    ring: 'El hashing consistente pone el carrito «lunch» en los tres nodos tras su hash.',
     write: 'El nodo 1 reenvía un pedido de pizza. El nodo 2 lo guarda y escribe en los nodos 3 y 4.',
     quorum: 'El nodo 2 responde tras el primer ack. Con su propia copia ya son dos: un cuórum.',
+    read: 'Una lectura también espera dos de las tres copias: coincide con una de las dos escritas.',
     guess: 'Caen dos de las tres réplicas, y una escritura sigue necesitando dos copias.',
-    hint: 'El nodo 2 pierde la conexión con los nodos 3 y 4, y por ahora los da por muertos.',
-    fallback: 'Los siguientes nodos vivos, 5 y 7, guardan la sopa como hints: copias para otro nodo.',
+    hint: 'Los siguientes nodos vivos, 5 y 7, guardan la sopa como hints: copias para otro nodo.',
     sloppy: 'El hint del nodo 5 cuenta como segunda copia, y el nodo 2 responde: es un cuórum laxo.',
     rule: 'La regla: el nodo 5 no es la réplica prevista; guarda un hint para el nodo 3 y confirma.',
-    stale: 'El precio: los nodos 3 y 4 han vuelto, y una lectura de ambos no ve la sopa.',
+    stale: 'El precio: los nodos 3 y 4 han vuelto, y una lectura de sus dos copias no vería la sopa.',
     handoff: 'La entrega: los nodos 5 y 7 pasan sus hints a los nodos 3 y 4.',
     end: 'Los nodos 3 y 4 tienen la sopa que se añadió mientras estaban caídos.',
   },
@@ -28,10 +28,10 @@ export default {
   labels: {
     hint: 'hint',
     handoff: 'entrega',
-    client: 'cliente',
     read: 'leer',
     addPizza: '+ pizza',
     addSoup: '+ sopa',
+    copy: 'copia',
     write: 'escribir',
     ack: 'ack',
     done: 'hecho',
@@ -42,5 +42,5 @@ export default {
     '«laxo»: una lectura puede no ver una escritura reciente. Aquí cada nodo tiene un token, dibujado en orden ' +
     'pero no a escala; los nodos reales tienen muchos. El gossip solo propaga la membresía del anillo, que no ' +
     'cambia con una caída. DynamoDB es otro sistema: elige líderes y no usa gossip.',
-  next: 'Mata los nodos 2, 3 y 4. ¿Aún se puede escribir?',
+  next: 'Mata los nodos 2, 3 y 4. ¿Quién guarda ahora?',
 };

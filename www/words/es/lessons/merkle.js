@@ -7,18 +7,20 @@ export default {
     'hijos de cada hash distinto.',
   steps: {
     start: 'Las entradas se reparten en ocho grupos. Cada hoja es el hash de un grupo.',
+    parents: 'Cada padre es el hash de sus dos hijos, hasta la raíz.',
     write: 'El nodo 1 añade {sushi}. Cambia su hoja, y también cada hash por encima.',
-    guess: 'Cada padre es el hash de sus dos hijos, hasta la raíz.',
+    guess: 'Una hoja difiere, pero los nodos no saben cuál.',
     roots: 'Las raíces difieren, así que al menos una entrada difiere.',
-    halves: 'Comparan ambos hijos. Una mitad tiene el mismo hash, así que se omite.',
+    halves: 'Los nodos comparan ambos hijos. Los hashes de la derecha coinciden: esa mitad se omite.',
     quarters: 'Sigue los hashes distintos. Omite los subárboles iguales.',
     leaves: 'Siete comparaciones hallan la hoja: la raíz y dos por nivel.',
     rule: 'La regla: bajar donde un hash difiere, hasta llegar a una hoja.',
-    digest: 'Un hash no dice qué entrada difiere: el nodo 1 enumera las claves de ese grupo.',
+    digest: 'Cada entrada tiene una clave. El nodo 1 enumera las claves del grupo que difiere.',
     repair: [
       'El nodo 2 pide lo que le falta.',
       'El nodo 2 pide la clave que le falta, y el nodo 1 solo envía {sushi}.',
     ],
+    cost: 'Un árbol grande ahorra más: entre {leaves} hojas, bastan {compared} comparaciones.',
     end: 'Ambos nodos tienen {sushi}, y las raíces vuelven a coincidir.',
   },
   question: 'Desde la raíz, ¿cuántos hashes comparan?',
@@ -28,11 +30,18 @@ export default {
     eleven: '11',
     all: 'Los 15',
   },
-  why:
-    'Un número de versión no describe una réplica con huecos; un hash sí. Un hash igual descarta todo lo ' +
-    'que tiene debajo.',
-  takeaway: 'Cuantas menos diferencias, más ahorra un árbol de Merkle.',
-  labels: { bucket: 'Grupo de la hoja', oldKey: 'clave 12', newKey: 'clave 13', have: 'Tengo:', want: 'Envíame:' },
+  why: 'Un hash igual descarta todo lo que tiene debajo. Duplicar las hojas solo añade dos comparaciones.',
+  takeaway: 'Un árbol de Merkle halla pronto una diferencia aislada.',
+  labels: {
+    bucket: 'Grupo de la hoja',
+    oldKey: 'clave 12',
+    newKey: 'clave 13',
+    have: 'Tengo:',
+    want: 'Envíame:',
+    cost: 'Hashes comparados para hallar una hoja distinta',
+    list: 'todas las hojas',
+    tree: 'bajar por el árbol',
+  },
   teacher:
     'Cada nivel cuesta un mensaje y, si difiere la mayoría de las entradas, una lista de versiones es más ' +
     'barata. Con este tamaño, un resumen también lo sería. Dynamo, Riak y la reparación de Cassandra usan ' +
