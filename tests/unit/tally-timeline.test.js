@@ -39,6 +39,11 @@ test('each master votes for one of two candidates', async () => {
   }
 });
 
+test('a tally with one column shows its detail', async () => {
+  const spec = { kind: 'tally', nodes: [4], voters: [1, 2, 3], messageKinds: ['ask-vote'], since: 2e6 };
+  assert.match((await view(traced(CRASH, 6), { ...spec, detail: 'Epoch' })).markup, /Epoch 7/);
+});
+
 test('a tally can leave out its times', async () => {
   const spec = { kind: 'tally', nodes: [4], voters: [1, 2, 3], messageKinds: ['ask-vote'], since: 2e6 };
   assert.match((await view(traced(CRASH, 6), spec)).markup, /3\.42 s/);

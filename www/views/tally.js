@@ -177,7 +177,8 @@ export const tallyView = {
         { anchor: 'middle', weight: 700 },
       ),
     );
-    const top = head.height + 6 + (columns.length > 1 ? Math.max(...names.map(({ height }) => height)) : 0);
+    const hasHeadings = columns.length > 1 || Boolean(spec.detail);
+    const top = head.height + 6 + (hasHeadings ? Math.max(...names.map(({ height }) => height)) : 0);
     const rest = top + TOTAL_HEIGHT + note.height + 2 * INSET;
     const row = Math.max(ROW.min, Math.min(ROW.max, (canvas.height - rest) / voters.length));
     const bottom = top + row * voters.length;
@@ -186,7 +187,7 @@ export const tallyView = {
       const middle = x + pitch / 2;
       const [total, verdict] = totalText(column, spec);
       return [
-        columns.length > 1 ? names[i].body : [],
+        hasHeadings ? names[i].body : [],
         column.entries.map((entry, k) =>
           drawEntry(entry, spec, { x: x + 3, y: top + k * row + 3, width: pitch - 6, height: row - 6 }),
         ),

@@ -52,9 +52,9 @@ export default {
     steps: {
       calm: 'Master 1 owns a third of the slots (groups of keys). Node 4 is its replica.',
       cut: 'A partition cuts node 1 off from all the other nodes.',
-      heal: 'Node 1 answers (PONG) while replica 4 is still waiting, but node 2 keeps FAIL.',
+      heal: 'While replica 4 waits, node 1 answers (PONG), but node 2 keeps it marked FAIL.',
       guess: 'The timeout expires, and masters 2 and 3 mark node 1 FAIL (dead).',
-      vote: ['Node 4 asks for votes.', 'Masters 2 and 3 still hold FAIL, so they vote for node 4.'],
+      vote: ['Node 4 asks for votes.', 'Masters 2 and 3 still have node 1 marked FAIL, so they vote for node 4.'],
       clear: ['Node 2 pings node 1 again.', 'Node 1 has no slots left, so its next PONG clears FAIL.'],
       after: 'Node 1 never crashed, but it is now a replica of node 4.',
       end: 'The partition healed before the vote, but node 1 was still marked FAIL.',
@@ -66,7 +66,7 @@ export default {
       both: 'Both',
       nobody: 'Neither',
     },
-    why: 'Masters vote while node 1 is marked FAIL, even if it answers. A 3 s partition replaced it in ' +
+    why: 'Masters vote while node 1 is marked FAIL, even if it answers. A 3 s partition caused a failover in ' +
       '{lost} of {runs} runs.',
     takeaway: 'A short timeout can turn a glitch into a failover.',
     labels: {

@@ -4,7 +4,7 @@ import { lasted, servedBy } from '../reading.js';
 const [MASTER, COUNTER, REPORTER, REPLICA] = [1, 2, 3, 4];
 const TALLY = { kind: 'tally', voters: [MASTER, COUNTER, REPORTER], since: 'kill' };
 const REPORTS = { ...TALLY, nodes: [COUNTER], subject: MASTER, messageKinds: ['ping', 'pong'], title: 'reports' };
-const VOTES = { ...TALLY, nodes: [REPLICA], messageKinds: ['ask-vote'], title: 'votes', times: false };
+const VOTES = { ...TALLY, nodes: [REPLICA], messageKinds: ['ask-vote'], title: 'votes', times: false, detail: 'Epoch' };
 const MESSAGES = { kind: 'sequence', origin: 'kill', subject: MASTER, hide: ['timer'], neutral: true };
 const TAKEOVER = /** @type {const} */ ({ event: 'takeover', node: REPLICA });
 
@@ -62,7 +62,7 @@ export default {
       'Three Redis masters share the keys, and each has a replica. A node is suspected after 2 s without a reply. ' +
       'Master 1 crashes.',
     steps: {
-      shares: 'Redis groups its keys into slots. Three masters share them, each with a replica.',
+      shares: 'The slots (groups of keys) are divided among three masters, each with a replica.',
       guess: 'Node 1 is about to crash. The timeout for suspecting a node is set to 2 s.',
       kill: ['Node 1 crashes.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
       report: [
@@ -70,13 +70,13 @@ export default {
         'Master 3’s PING reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.',
       ],
       broadcast: ['Master 2 tells the others.', 'Master 2 broadcasts FAIL. Others, such as nodes 3 and 4, accept it at once.'],
-      wait: 'Replica 4 waits briefly, then asks the masters to elect it in node 1’s place.',
+      wait: 'Replica 4 waits so that FAIL can reach every master, then asks for votes.',
       vote: [
         'Node 4, the replica, asks the masters for their votes.',
-        'Replica 4 gets 2 of 3 votes and takes over, {outage} after the crash.',
+        'Replica 4 wins a new epoch (election round) and takes over after {outage}.',
       ],
       serve: 'Node 4 is now a master and serves the slots that node 1 had.',
-      restart: 'Node 1 restarts and claims its old slots. Master 3 corrects it.',
+      restart: 'Node 1 restarts and claims its slots. Node 4’s claim has a higher epoch, so it wins.',
       back: 'Node 1 gives up its slots and becomes a replica of node 4.',
       end: ['The same failover again, on one clock.', 'Suspect, agree, elect: the failover took {outage}.'],
     },
@@ -90,7 +90,7 @@ export default {
     why:
       'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits 0.5 ' +
       's plus a random time.',
-    takeaway: 'A timeout suspects, gossip reports, a majority decides.',
+    takeaway: 'Timeouts raise suspicion, gossip spreads it, a majority decides.',
     labels: {
       reports: 'Master 2’s PFAIL tally for node 1',
       votes: 'Votes for replica 4',
@@ -99,11 +99,10 @@ export default {
       silence: 'Timeout: no reply (PONG)',
       pfail: 'Its next check marks PFAIL',
       told: 'FAIL reaches replica 4',
-      delay: 'It waits 0.5 s + a random time, then for its next 100 ms check',
+      delay: 'It waits 0.5 s plus a random delay',
       asks: 'It asks the masters for votes',
-      probe: 'PING',
-      claim: 'PONG: I own my old slots',
-      update: 'UPDATE: node 4 owns them',
+      claim: 'I own the slots',
+      update: 'node 4 owns them',
       report: 'PING: node 1 is PFAIL',
       suspect: 'Suspect: until the first PFAIL',
       agree: 'Agree: until FAIL',
@@ -175,8 +174,9 @@ export default {
           nodes: [MASTER, REPORTER],
           since: 'restart',
           until: 'restart',
-          messageKinds: ['ping', 'pong', 'update'],
-          messageLabels: { ping: 'probe', pong: 'claim', update: 'update' },
+          messageKinds: ['pong', 'update'],
+          messageLabels: { pong: 'claim', update: 'update' },
+          detail: 'Config epoch',
           hide: ['timer', 'verdict', 'takeover'],
         },
       ],

@@ -49,6 +49,13 @@ const [DETECT, BACKOFF, RETRY] = [
  */
 const votedIn = ({ tables }, node) => Number(tables[node - 1].facts.find(([label]) => label === 'Voted in epoch')?.[1]);
 
+/**
+ * The latest epoch that a node knows of.
+ * @param {import('../types.js').Moment} moment
+ * @param {number} node
+ */
+const epochOf = ({ tables }, node) => Number(tables[node - 1].facts.find(([label]) => label === 'Epoch')?.[1]);
+
 const hasWinner = (/** @type {import('../types.js').Moment} */ { frame }) =>
   frame.range_node.some((node, i) => (node === 6 || node === 7) && frame.range_answers[i] === 1);
 
@@ -66,21 +73,21 @@ export default {
       'Two of five Redis masters crash. Their replicas ask for votes in the same epoch (election round), and each ' +
       'master votes once per epoch.',
     steps: {
-      calm: 'Five masters share the slots (groups of keys). Each has one replica.',
+      calm: 'The slots (groups of keys) are divided among five masters, each with a replica.',
       kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 crash and are marked dead: FAIL.'],
       rule: 'When its master is marked FAIL, a replica first waits a random time.',
       ask: ['Both replicas wait.', 'By chance, the two random waits end at almost the same moment.'],
-      guess: 'The requests cross, so both pick the same new epoch (election round): {splitEpoch}.',
+      guess: 'Neither has heard the other yet, so both go from epoch (election round) {oldEpoch} to {splitEpoch}.',
       split: 'Each master votes once per epoch, for the first to ask. Neither replica gets 3.',
-      wait: 'After a failed election, a replica must wait four timeouts to retry.',
+      wait: 'After a failed election, a replica must wait four times the timeout to retry.',
       hear: ['Each replica draws a new random wait.', 'This time node 7 hears node 6 before asking, and adopts its higher epoch.'],
       vote: ['Node 7 is still waiting.', 'So node 7 asks in the next epoch, where masters can vote again. Both win.'],
       end: ['The same run again, on one clock.', 'Waiting to retry took up most of the outage.'],
     },
     question: 'How many votes does a replica need to win?',
     options: {
-      two: 'Two (most survivors)',
-      three: 'Three (most of five)',
+      two: 'Two (majority of survivors)',
+      three: 'Three (majority of all five)',
       five: 'Five (every master)',
     },
     why:
@@ -95,14 +102,15 @@ export default {
       delay7: 'Node 7 waits 0.5 s + random, then asks',
       backoff: 'No majority: it waits 4 timeouts',
       request: 'request',
-      requests: 'Vote requests, as the replicas hear them',
+      increment: 'epoch {oldEpoch} + 1 = {splitEpoch}',
+      requests: 'Vote requests go to the masters and, as shown here, to the other replica',
       retry: 'It waits 0.5 s + random, asks and wins',
     },
     teacher:
       'This seed was chosen for its split vote. Of 24 real clusters that lost two of six masters at once, one ' +
       'needed 13.2 seconds and the others 3.7 to 4.7 seconds. Raft uses a random delay for the same reason. ' +
       'Higher latency makes collisions more likely; here it is 5 to 15 ms.',
-    next: 'Kill three masters. Can any replica win?',
+    next: 'How many crashed masters block a failover?',
   },
   terms: ['epoch'],
   scenario: 'gossip 2; protocol redis; nodes 10; seed 256; set masters 5; set node-timeout 2s; set latency 5ms..15ms',
@@ -124,7 +132,7 @@ export default {
       until: '15 ms',
       duration: 2,
       asks: ['two', 'three', 'five'],
-      show: [{ ...REQUESTS, since: 'ask', until: 'guess' }],
+      show: [{ ...REQUESTS, since: 'ask', until: 'guess', messageLabels: { 'ask-vote': 'increment' }, detail: undefined }],
     },
     { name: 'split', on: 'main', until: '50 ms', duration: 1, reveals: true, show: [{ ...VOTES, since: 'ask' }] },
     { name: 'wait', on: 'main', until: '8 s', duration: 3, show: [{ ...CLOCK, spans: [DETECT, delayOf(7), BACKOFF] }] },
@@ -153,6 +161,7 @@ export default {
   casts: { replay: {} },
   facts: ({ main }) => ({
     runs: count(1000),
+    oldEpoch: count(epochOf(main.kill, 6)),
     splitEpoch: count(votedIn(main.split, 3)),
   }),
   /** In this seed, two votes lose and three win. */
@@ -161,6 +170,7 @@ export default {
   holds: ({ replay }) => replay.kill.came && (outage(replay) < 6e6 || outage(replay) > RETRY_US),
   picked: ({ main, replay }) =>
     !hasWinner(main.split) &&
+    [6, 7].every((node) => epochOf(main.kill, node) + 1 === votedIn(main.split, 3)) &&
     outage(replay) > 10e6 &&
     // Node 6 won the next epoch, so it could vote in the one after that.
     votedIn(main.vote, 6) === votedIn(main.split, 3) + 2,

@@ -49,6 +49,10 @@ const compare = (casts, measure, format) => (/** @type {Takes} */ takes) =>
 const byLosses = (/** @type {Takes} */ takes) =>
   compare(TIMEOUTS, falsePositives, count)(takes).map((bar) => ({ ...bar, label: `${bar.label}Losses` }));
 
+const inSeconds = (/** @type {number} */ us) => `${decimal(us / SECOND_US, 1, 1)} s`;
+const byDelay = (/** @type {Takes} */ takes) =>
+  compare(EQUALLY_FAST, detection, inSeconds)(takes).map((bar) => ({ ...bar, label: `${bar.label}Delay` }));
+
 /**
  * @param {string[]} names
  * @returns {Shown[]}
@@ -82,7 +86,7 @@ export default {
       kill: ['Now node 3 really crashes.', 'The price: a longer timeout is slower to detect a real crash.'],
       equal: [
         'Node 7 crashes. How does another detector, SWIM, compare?',
-        'At the same detection time, SWIM (next lesson) sends {probes} messages a second, not {beats}.',
+        'SWIM (next lesson) is as fast with {probes} messages per node per second, not {beats}.',
       ],
       end: 'Every timeout is a point on this curve: faster detection, or fewer false positives.',
     },
@@ -100,7 +104,9 @@ export default {
       fourLosses: '4 s timeout: fooled by 4 losses in a row',
       fiveLosses: '5 s timeout: fooled by 5 losses in a row',
       matched: 'Heartbeats, {matched} s timeout',
+      matchedDelay: 'Heartbeats: {matched} s timeout + up to 1 s until the next check',
       swim: 'SWIM',
+      swimDelay: 'SWIM',
       perPeer: 'Heartbeats: one to each peer',
       perProbe: 'SWIM: one ping, one reply',
       baseline: 'False positives in 30 s (20 nodes, 20% loss)',
@@ -108,7 +114,7 @@ export default {
       mistakes: 'False positives in 30 s',
       detection: 'Timeout (longer is slower to detect a crash)',
       equalMistakes: 'False positives, 20% loss',
-      equalDetection: 'Detection time, 20 nodes',
+      equalDetection: 'Until the last node knows',
       traffic: 'Messages/s per node, no loss',
       chosen: '{timeout} s timeout: {mistakes}',
     },
@@ -184,7 +190,7 @@ export default {
     baseline: (takes) => byLosses(takes).slice(0, 1),
     byLosses,
     equalMistakes: compare(EQUALLY_FAST, falsePositives, count),
-    equalDetection: compare(EQUALLY_FAST, detection, (us) => `${decimal(us / SECOND_US, 1, 1)} s`),
+    equalDetection: byDelay,
     traffic: compare(LOSSLESS, traffic, (value) => decimal(value, 0)),
   },
   plots: {

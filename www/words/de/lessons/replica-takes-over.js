@@ -7,7 +7,7 @@ export default {
     'Drei Redis-Master teilen sich die Schlüssel, jeder hat eine Replik. Nach 2 s ohne Antwort wird ein Knoten ' +
     'verdächtigt. Master 1 stürzt ab.',
   steps: {
-    shares: 'Redis gruppiert Schlüssel in Slots. Drei Master mit je einer Replik teilen sie sich.',
+    shares: 'Die Slots (Schlüsselgruppen) sind auf drei Master mit je einer Replik verteilt.',
     guess: 'Gleich stürzt Knoten 1 ab. Der Timeout für einen Verdacht steht auf 2 s.',
     kill: ['Knoten 1 stürzt ab.', 'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.'],
     report: [
@@ -18,13 +18,13 @@ export default {
       'Master 2 informiert die anderen.',
       'Master 2 sendet FAIL an alle. Sie übernehmen es sofort, etwa Knoten 3 und 4.',
     ],
-    wait: 'Replik 4 wartet kurz und bittet dann die Master, sie zum Nachfolger zu wählen.',
+    wait: 'Replik 4 wartet, damit FAIL alle Master erreicht, und bittet dann um Stimmen.',
     vote: [
       'Die Replik, Knoten 4, bittet die Master um ihre Stimmen.',
-      'Replik 4 erhält 2 von 3 Stimmen und übernimmt, {outage} nach dem Absturz.',
+      'Replik 4 gewinnt eine neue Epoche (Wahlrunde) und übernimmt nach {outage}.',
     ],
     serve: 'Knoten 4 ist jetzt Master und bedient die Slots von Knoten 1.',
-    restart: 'Knoten 1 startet neu und beansprucht seine Slots. Master 3 korrigiert ihn.',
+    restart: 'Knoten 1 startet neu und will seine Slots. Die höhere Epoche von Knoten 4 gewinnt.',
     back: 'Knoten 1 gibt seine Slots auf und wird Replik von Knoten 4.',
     end: [
       'Derselbe Failover noch einmal, auf einer Zeitachse.',
@@ -48,11 +48,10 @@ export default {
     silence: 'Timeout: kein PONG',
     pfail: 'Die nächste Prüfung setzt PFAIL',
     told: 'FAIL erreicht Replik 4',
-    delay: 'Sie wartet 0,5 s + Zufall, dann auf die nächste Prüfung (alle 100 ms)',
+    delay: 'Sie wartet 0,5 s plus eine Zufallszeit',
     asks: 'Sie bittet die Master um Stimmen',
-    probe: 'PING',
-    claim: 'PONG: Das sind meine Slots',
-    update: 'UPDATE: Sie gehören 4',
+    claim: 'meine Slots',
+    update: 'Slots von 4',
     report: 'PING: 1 ist PFAIL',
     suspect: 'Verdacht: bis zum ersten PFAIL',
     agree: 'Einigung: bis FAIL',

@@ -7,11 +7,11 @@ export default {
     'Zwei von fünf Redis-Mastern stürzen ab. Ihre Repliken bitten in derselben Epoche (Wahlrunde) um Stimmen, ' +
     'und jeder Master hat eine Stimme pro Epoche.',
   steps: {
-    calm: 'Fünf Master teilen sich die Slots (Schlüsselgruppen). Jeder hat eine Replik.',
+    calm: 'Die Slots (Schlüsselgruppen) sind auf fünf Master mit je einer Replik verteilt.',
     kill: ['Die Master 1 und 2 stürzen zugleich ab.', 'Die Master 1 und 2 stürzen ab und gelten als tot: FAIL.'],
     rule: 'Gilt ihr Master als FAIL, wartet eine Replik erst zufällig lange.',
     ask: ['Beide Repliken warten.', 'Zufällig enden beide Wartezeiten fast im selben Moment.'],
-    guess: 'Die Anfragen kreuzen sich: Beide wählen als neue Epoche (Wahlrunde) {splitEpoch}.',
+    guess: 'Keine hat die andere gehört: Beide erhöhen die Epoche (Wahlrunde) von {oldEpoch} auf {splitEpoch}.',
     split: 'Pro Epoche stimmt ein Master nur für die erste Anfrage. Keine Replik erhält 3.',
     wait: 'Nach einer gescheiterten Wahl muss eine Replik vier Timeouts warten.',
     hear: [
@@ -42,12 +42,13 @@ export default {
     delay7: 'Knoten 7 wartet 0,5 s + Zufall, fragt',
     backoff: 'Keine Mehrheit: 4 Timeouts warten',
     request: 'Anfrage',
-    requests: 'Stimmanfragen der Repliken',
+    increment: 'Epoche {oldEpoch} + 1 = {splitEpoch}',
+    requests: 'Anfragen gehen an alle (Master nicht gezeigt)',
     retry: 'Er wartet 0,5 s + Zufall und gewinnt',
   },
   teacher:
     'Der Seed wurde wegen der geteilten Stimmen gewählt. Von 24 echten Clustern, die zwei von sechs Mastern ' +
     'zugleich verloren, brauchte einer 13,2 Sekunden, die anderen 3,7 bis 4,7 Sekunden. Raft wartet aus ' +
     'demselben Grund zufällig lange. Höhere Latenz macht Kollisionen häufiger; hier beträgt sie 5 bis 15 ms.',
-  next: 'Schalte drei Master aus. Kann eine Replik gewinnen?',
+  next: 'Wie viele tote Master verhindern den Failover?',
 };

@@ -11,7 +11,7 @@ export default {
       'Donde cae un maestro, su réplica inicia una conmutación.',
       'Las réplicas relevan a los maestros caídos, pero {down} shards perdieron ambas copias.',
     ],
-    coverage: 'Por defecto, perder un solo shard detiene todo el clúster.',
+    coverage: 'Por defecto, si se pierde un shard, todos los nodos rechazan las peticiones.',
     together: 'De nuevo, en tres zonas, como centros de datos. Cada shard está en una zona.',
     power: [
       'La zona 1 se queda sin luz.',

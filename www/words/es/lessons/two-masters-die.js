@@ -10,7 +10,7 @@ export default {
     kill: ['Los maestros 1 y 2 se caen a la vez.', 'Los maestros 1 y 2 caen y se dan por muertos: FAIL.'],
     rule: 'Si su maestro está en FAIL, una réplica espera primero un tiempo al azar.',
     ask: ['Las dos réplicas esperan.', 'Por azar, las dos esperas terminan casi a la vez.'],
-    guess: 'Las peticiones se cruzan: ambas abren la misma época (ronda electoral), la {splitEpoch}.',
+    guess: 'Ninguna ha oído a la otra: ambas pasan de la época (ronda electoral) {oldEpoch} a la {splitEpoch}.',
     split: 'Cada maestro vota una vez por época, a la primera. Ninguna réplica llega a 3.',
     wait: 'Tras una elección fallida, una réplica debe esperar cuatro plazos.',
     hear: [
@@ -41,12 +41,13 @@ export default {
     delay7: 'El nodo 7 espera 0,5 s + azar y pide',
     backoff: 'Sin mayoría: espera 4 plazos',
     request: 'petición',
-    requests: 'Peticiones de voto de las réplicas',
+    increment: 'época {oldEpoch} + 1 = {splitEpoch}',
+    requests: 'Las peticiones van a todos (maestros no dibujados)',
     retry: 'Espera 0,5 s + azar, pide y gana',
   },
   teacher:
     'La semilla se eligió por su voto dividido. De 24 clústeres reales que perdieron a la vez dos de seis ' +
     'maestros, uno necesitó 13,2 segundos y los demás, de 3,7 a 4,7 segundos. Raft usa una espera aleatoria por ' +
     'el mismo motivo. Más latencia causa más colisiones; aquí es de 5 a 15 ms.',
-  next: 'Apaga tres maestros. ¿Puede ganar alguna réplica?',
+  next: '¿Cuántos maestros caídos impiden el relevo?',
 };
