@@ -292,9 +292,11 @@ export class Track {
     return steps.find(({ name }) => name === this.step.name)?.does ?? [];
   }
 
-  /** Whether this step, or one before it, tells of more runs that are still under way. */
+  /** Whether this step, or one before it, tells of more runs that are still under way. Facts wait for them too. */
   get #waits() {
-    return this.#pending !== null && this.lesson.steps.slice(0, this.place + 1).some(takesLong);
+    if (this.#pending === null) return false;
+    const lacksFacts = /\{\w+\}/.test(this.said(this.place, false));
+    return lacksFacts || this.lesson.steps.slice(0, this.place + 1).some(takesLong);
   }
 
   get #onScript() {
