@@ -36,6 +36,7 @@ async function play(page, { id, steps, terms }) {
     await until(page, strip);
     if (step.asks) {
       await page.keyboard.press('PageUp');
+      await until(page, '.lesson-board:not(:has([aria-busy=true]))');
     } else {
       await skipAnimation(page);
       await until(page, `body:not(:has([aria-busy=true]:not(.lesson-histogram))) ${strip}`);

@@ -48,7 +48,8 @@ export default {
   scenario: CART_SCENARIO,
   show: [VERSIONS],
   steps: [
-    { name: 'first', does: ['put 2 item pizza'], until: '1 s', duration: 1, show: [UNJUDGED] },
+    // There are no versions to draw until the write arrives.
+    { name: 'first', does: ['put 2 item pizza'], until: '1 s', duration: 1, during: [REPLICAS], show: [UNJUDGED] },
     { name: 'left', does: ['partition 1-3 | 4-8', 'put 2 item salad'], until: '6 s', duration: 2, show: [UNJUDGED] },
     { name: 'right', does: ['put 4 item tea'], until: '6 s', duration: 2, show: [UNJUDGED] },
     { name: 'guess', asks: ['salad', 'tea', 'both'], show: [UNJUDGED] },
