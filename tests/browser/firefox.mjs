@@ -6,6 +6,8 @@ import { CHANGED_LABEL, withChangedEngine } from './changed-engine.js';
 
 // Puppeteer relaxes the rule that this test is about.
 const STRICT = { 'security.fileuri.strict_origin_policy': true };
+// NS_BINDING_ABORTED: index.html may start loading its font before it moves on to the built page.
+const CANCELED_FONT = /^downloadable font: download failed .* status=2152398850 /;
 
 const browser = await launch({
   browser: 'firefox',
@@ -23,7 +25,7 @@ try {
 async function opens(file) {
   const page = await browser.newPage();
   const errors = [];
-  page.on('pageerror', (error) => errors.push(error.message));
+  page.on('pageerror', ({ message }) => CANCELED_FONT.test(message) || errors.push(message));
   await page.goto(pathToFileURL(file).href);
   await page.waitForFunction(() => /\d/.test(document.querySelector('[role=status]')?.textContent), { timeout: 10_000 })
     .catch(() => errors.push('the live region never stated a run'));
