@@ -38,7 +38,10 @@ test("the speaker's view does not move a lesson behind a dialog", async ({ page 
   await expect(next).toBeEnabled();
   await page.keyboard.press('m');
   await expect(next).toBeDisabled();
+  // The key travels as a message, which must arrive before the dialog closes.
+  await page.evaluate(() => addEventListener('message', ({ data }) => (window.hasKey ||= Boolean(data?.press))));
   await speaker.keyboard.press('PageDown');
+  await page.waitForFunction(() => window.hasKey);
   await page.keyboard.press('Escape');
   await expect(next).toBeEnabled();
   await expect(page.locator('.lesson')).toHaveAttribute('data-step', new RegExp(`^${id}/`));
