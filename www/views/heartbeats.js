@@ -2,7 +2,7 @@
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal } from '../words/words.js';
 import { COLOR, circle, heading, label, legend, path, translate } from './shapes.js';
-import { loadEvents } from './trace-events.js';
+import { loadContents, loadEvents } from './trace-events.js';
 
 /**
  * The subject sends `beatKind` at each heartbeat. `messageKinds` names the messages that can deliver a heartbeat, and
@@ -37,9 +37,7 @@ export const heartbeatsView = {
     for (const { at, cause, kind, node, name } of events) {
       const send = events[cause ?? -1];
       if (!send || kind !== 'receive' || node !== observer || !messageKinds.includes(name)) continue;
-      const query = { from: send.node, to: observer, kind: send.message?.kind, sent_at: send.at };
-      const [card] = await source.client.ask('contents', query);
-      const version = card?.rows.find(({ key }) => key === row)?.version;
+      const version = (await loadContents(source, send)).find(({ key }) => key === row)?.version;
       if (!version) continue;
       // The subject's own messages carry its latest heartbeat, which ties versions to times.
       if (send.node === subject) firstVersion = version - beats.findLastIndex((beat) => beat <= send.at);

@@ -4,7 +4,7 @@ import { translated, words } from '../words/words.js';
 import { drawCard, fittingSize } from './card.js';
 import { compareCounters, deriveCounters, drawClockComparison } from './clock-comparison.js';
 import { noteText } from './graph-notes.js';
-import { neutralRow } from './rows.js';
+import { neutralRow, withPlainClock } from './rows.js';
 import { arrow, COLOR, disc, label, paragraph, path, translate } from './shapes.js';
 import { textWidth } from './text.js';
 
@@ -24,9 +24,8 @@ const WIDE = 1000;
  * @returns {Vertex}
  */
 function styled({ card, ...vertex }, isReplaced) {
-  const rows = card?.rows.map((row) => (isReplaced ? neutralRow(row) : row)) ?? [];
-  const plain = rows.map((row) => ({ ...row, clock: row.clock.map((entry) => ({ ...entry, changed: false })) }));
-  return { ...vertex, card: card && { ...card, rows: plain } };
+  const rows = card?.rows.map((row) => withPlainClock(isReplaced ? neutralRow(row) : row)) ?? [];
+  return { ...vertex, card: card && { ...card, rows } };
 }
 
 /** @param {Vertex} vertex */

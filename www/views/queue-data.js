@@ -1,6 +1,6 @@
 /** What the Queue view shows: one node's send queue, reconstructed from when its messages were sent and are due. */
 
-import { loadEvents } from './trace-events.js';
+import { loadContents, loadEvents } from './trace-events.js';
 
 /** @import { TraceEvent } from './trace.js' */
 /** @import { QueueSpec, Source } from './types.js' */
@@ -55,11 +55,10 @@ function delayOf(queued, now) {
  * @param {Source} source
  * @param {TraceEvent[]} sends
  */
-async function latestSuspicion({ client }, sends) {
-  for (const { at, node, peer, message } of sends.toReversed()) {
-    const [card] = await client.ask('contents', { from: node, to: peer, kind: message?.kind, sent_at: at });
-    const row = card?.rows.find(({ items }) => items[0]?.text === 'suspect');
-    if (row) return { sent: at, to: peer, suspect: row.key.replace('node ', '') };
+async function latestSuspicion(source, sends) {
+  for (const send of sends.toReversed()) {
+    const row = (await loadContents(source, send)).find(({ items }) => items[0]?.text === 'suspect');
+    if (row) return { sent: send.at, to: send.peer, suspect: row.key.replace('node ', '') };
   }
   return undefined;
 }

@@ -54,6 +54,13 @@ export function neutralRow(row) {
 }
 
 /**
+ * Returns the row with none of its clock's counters marked as changed.
+ * @param {Row} row
+ * @returns {Row}
+ */
+export const withPlainClock = (row) => ({ ...row, clock: row.clock.map((entry) => ({ ...entry, changed: false })) });
+
+/**
  * The row's text alternative.
  * @param {Row} row
  */

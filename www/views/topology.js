@@ -11,7 +11,7 @@ import { drawHashTrees, hashLegend } from './hash-trees.js';
 import { drawLayers } from './layers.js';
 import { linkEditor, MAX_EDITABLE_NODES } from './link-editor.js';
 import { drawNodeGraph, EDGE_STYLE } from './node-graph.js';
-import { neutralRow } from './rows.js';
+import { neutralRow, withPlainClock } from './rows.js';
 import { COLOR, heading, legend, paragraph, translate } from './shapes.js';
 
 /** @import { Graph } from './reports.js' */
@@ -69,13 +69,7 @@ const withoutVerdicts = (graph) => ({
   vertices: graph.vertices.map(({ card, ...vertex }) => ({
     ...vertex,
     status: 'neutral',
-    card: card && {
-      ...card,
-      rows: card.rows.map((row) => ({
-        ...neutralRow(row),
-        clock: row.clock.map((entry) => ({ ...entry, changed: false })),
-      })),
-    },
+    card: card && { ...card, rows: card.rows.map((row) => withPlainClock(neutralRow(row))) },
   })),
 });
 

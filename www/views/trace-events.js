@@ -26,19 +26,23 @@ export async function loadEvents({ client, run }, window) {
 }
 
 /**
+ * Returns the rows of a message's contents.
+ * @param {import('./types.js').Source} source
+ * @param {Pick<TraceEvent, 'node' | 'peer' | 'at' | 'message'>} send
+ */
+export async function loadContents({ client }, { node, peer, at, message }) {
+  const [card] = await client.ask('contents', { from: node, to: peer, kind: message?.kind, sent_at: at });
+  return card?.rows ?? [];
+}
+
+/**
  * Returns the row `detail` of a message's contents, such as "Epoch 11".
  * @param {import('./types.js').Source} source
  * @param {Pick<TraceEvent, 'node' | 'peer' | 'at' | 'message'>} send
  * @param {string} detail
  */
-export async function loadDetail({ client }, send, detail) {
-  const [card] = await client.ask('contents', {
-    from: send.node,
-    to: send.peer,
-    kind: send.message?.kind,
-    sent_at: send.at,
-  });
-  const row = card?.rows.find(({ label }) => label === detail);
+export async function loadDetail(source, send, detail) {
+  const row = (await loadContents(source, send)).find(({ label }) => label === detail);
   return row ? `${translated(detail)} ${row.items[0].text}` : '';
 }
 
