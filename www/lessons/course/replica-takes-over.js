@@ -2,10 +2,10 @@ import { seconds } from '../../words/words.js';
 import { lasted, servedBy } from '../reading.js';
 
 const [MASTER, COUNTER, REPORTER, REPLICA] = [1, 2, 3, 4];
-const TALLY = { kind: 'tally', voters: [MASTER, COUNTER, REPORTER], since: 'kill' };
+const TALLY = { kind: 'tally', voters: [MASTER, COUNTER, REPORTER], since: 'guess' };
 const REPORTS = { ...TALLY, nodes: [COUNTER], subject: MASTER, messageKinds: ['ping', 'pong'], title: 'reports' };
-const VOTES = { ...TALLY, nodes: [REPLICA], messageKinds: ['ask-vote'], title: 'votes', times: false, detail: 'Epoch' };
-const MESSAGES = { kind: 'sequence', origin: 'kill', subject: MASTER, hide: ['timer'], neutral: true };
+const VOTES = { ...TALLY, nodes: [REPLICA], messageKinds: ['ask-vote'], title: 'votes', times: false };
+const MESSAGES = { kind: 'sequence', origin: 'guess', subject: MASTER, hide: ['timer'], neutral: true };
 const TAKEOVER = /** @type {const} */ ({ event: 'takeover', node: REPLICA });
 
 const PFAIL = /** @type {const} */ ({ kind: 'verdict', peer: MASTER, belief: 'suspect' });
@@ -14,7 +14,7 @@ const FAIL = /** @type {const} */ ({ ...PFAIL, belief: 'dead' });
 const SILENCE = {
   kind: 'timeline',
   nodes: [COUNTER],
-  since: 'kill',
+  since: 'guess',
   until: 'kill',
   title: 'clock',
   spans: [
@@ -27,13 +27,14 @@ const REQUEST = /** @type {const} */ ({ kind: 'send', node: REPLICA, name: 'ask-
 /** @type {import('../types.js').ViewSpec} */
 const DELAY = {
   kind: 'timeline',
-  nodes: [REPLICA],
-  since: 'kill',
+  nodes: [COUNTER, REPORTER, REPLICA],
+  since: 'guess',
   until: 'wait',
   title: 'clock',
   spans: [
-    { label: 'told', from: { ...FAIL, node: REPLICA }, instant: true },
-    { label: 'delay', from: 'previous', to: REQUEST },
+    { label: 'held2', from: { ...FAIL, node: COUNTER } },
+    { label: 'held3', from: { ...FAIL, node: REPORTER } },
+    { label: 'delay', from: { ...FAIL, node: REPLICA }, to: REQUEST },
     { label: 'asks', from: REQUEST, instant: true },
   ],
 };
@@ -63,21 +64,23 @@ export default {
       'Master 1 crashes.',
     steps: {
       shares: 'The slots (groups of keys) are divided among three masters, each with a replica.',
-      guess: 'Node 1 is about to crash. The timeout for suspecting a node is set to 2 s.',
-      kill: ['Node 1 crashes.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
+      guess: 'Node 1 crashes. The timeout for suspecting a node is set to 2 s.',
+      kill: ['Master 2 sends node 1 a PING.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
       report: [
         'Every PING and PONG reports which nodes its sender suspects.',
         'Master 3’s PING reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.',
       ],
-      broadcast: ['Master 2 tells the others.', 'Master 2 broadcasts FAIL. Others, such as nodes 3 and 4, accept it at once.'],
-      wait: 'Replica 4 waits so that FAIL can reach every master, then asks for votes.',
+      rule: 'The rule: a node that counts a majority marks FAIL and broadcasts it.',
+      broadcast: [
+        'Master 2 tells the others.',
+        'Master 2 broadcasts FAIL. Now all five live nodes consider node 1 dead.',
+      ],
+      wait: 'Replica 4 waits before it asks for votes. By then, both live masters hold FAIL.',
       vote: [
         'Node 4, the replica, asks the masters for their votes.',
-        'Replica 4 wins a new epoch (election round) and takes over after {outage}.',
+        'Two of the three masters vote for replica 4. It takes over after {outage}.',
       ],
       serve: 'Node 4 is now a master and serves the slots that node 1 had.',
-      restart: 'Node 1 restarts and claims its slots. Node 4’s claim has a higher epoch, so it wins.',
-      back: 'Node 1 gives up its slots and becomes a replica of node 4.',
       end: ['The same failover again, on one clock.', 'Suspect, agree, elect: the failover took {outage}.'],
     },
     question: 'How long until its keys are served again?',
@@ -98,11 +101,10 @@ export default {
       ping: 'Master 2 sends node 1 a PING',
       silence: 'Timeout: no reply (PONG)',
       pfail: 'Its next check marks PFAIL',
-      told: 'FAIL reaches replica 4',
-      delay: 'It waits 0.5 s plus a random delay',
+      held2: 'Master 2 holds FAIL (required to vote)',
+      held3: 'Master 3 holds FAIL (required to vote)',
+      delay: 'Replica 4 gets FAIL and waits 0.5 s plus a random delay',
       asks: 'It asks the masters for votes',
-      claim: 'I own the slots',
-      update: 'node 4 owns them',
       report: 'PING: node 1 is PFAIL',
       suspect: 'Suspect: until the first PFAIL',
       agree: 'Agree: until FAIL',
@@ -112,7 +114,8 @@ export default {
       'Every node keeps its own tally, so a replica can be the first to count a majority; in this seed, a master ' +
       'is. With Redis’s default timeout of 15 seconds, a failover takes 16 to 25 seconds. In 47 real clusters with ' +
       'a 2-second timeout, the keys were available again after 3.2 to 4.8 seconds. A winner needs a majority of ' +
-      'all masters, including failed ones, so two replicas cannot both win and a minority partition elects no one.',
+      'all masters, including failed ones, so two replicas cannot both win and a minority partition elects no one. ' +
+      'The fixed wait gives FAIL time to reach the masters, and the random part keeps replicas from asking at once.',
     slider: { label: 'Timeout', result: 'With a timeout of {value}, the failover takes {outage}.' },
     next: 'Kill two of the three masters at once. Who takes over now?',
   },
@@ -121,11 +124,10 @@ export default {
   view: { traffic: { kinds: [] } },
   steps: [
     { name: 'shares', until: '2 rounds' },
-    { name: 'guess', asks: ['one', 'four', 'minute', 'never'] },
+    { name: 'guess', on: 'main', does: [`kill ${MASTER}`], asks: ['one', 'four', 'minute', 'never'] },
     {
       name: 'kill',
       on: 'main',
-      does: [`kill ${MASTER}`],
       until: { event: ['accused', 'belief'], node: COUNTER, peer: MASTER },
       show: [SILENCE, REPORTS],
     },
@@ -139,15 +141,13 @@ export default {
         REPORTS,
       ],
     },
+    { name: 'rule', on: 'main', show: [{ kind: 'code', node: COUNTER, listing: 'failure' }] },
     {
       name: 'broadcast',
       on: 'main',
       until: `node ${MASTER} counts as dead`,
       duration: 2,
-      show: [
-        { ...MESSAGES, nodes: [REPORTER, COUNTER, REPLICA], since: 'broadcast', until: 'broadcast', messageKinds: ['fail'] },
-        { kind: 'code', node: COUNTER, listing: 'failure' },
-      ],
+      view: { traffic: { kinds: ['fail'] } },
     },
     { name: 'wait', on: 'main', until: { message: 'ask-vote' }, duration: 2, show: [DELAY] },
     {
@@ -162,26 +162,6 @@ export default {
       ],
     },
     { name: 'serve', on: 'main', until: '2 rounds', duration: 2, view: { focus: [REPLICA] } },
-    {
-      name: 'restart',
-      on: 'main',
-      does: [`restart ${MASTER}`],
-      until: { message: 'update', from: REPORTER, to: MASTER },
-      duration: 2,
-      show: [
-        {
-          ...MESSAGES,
-          nodes: [MASTER, REPORTER],
-          since: 'restart',
-          until: 'restart',
-          messageKinds: ['pong', 'update'],
-          messageLabels: { pong: 'claim', update: 'update' },
-          detail: 'Config epoch',
-          hide: ['timer', 'verdict', 'takeover'],
-        },
-      ],
-    },
-    { name: 'back', on: 'main', until: '7 rounds', duration: 3, view: { focus: [MASTER] } },
     { name: 'end', on: 'replay', does: [`kill ${MASTER}`], until: TAKEOVER, duration: 3, show: [PHASES] },
   ],
   casts: { replay: {} },
@@ -198,12 +178,12 @@ export default {
     end.came &&
     lasted(end) > 2.7e6 &&
     lasted(end) < 5.3e6 &&
-    [end, main.back].every((moment) => servedBy(moment, 0).join() === String(REPLICA)) &&
-    main.back.frame.up === 6,
-  /** Master 2 is the first to suspect node 1, and the first to count a majority. Master 3 corrects node 1. */
+    [end, main.serve].every((moment) => servedBy(moment, 0).join() === String(REPLICA)) &&
+    main.serve.frame.up === 5,
+  /** Master 2 is the first to suspect node 1, and the first to count a majority. */
   picked: ({ main, replay }) =>
     main.kill.frame.suspect[MASTER - 1] === 1 &&
     main.report.frame.dead[MASTER - 1] === 1 &&
-    main.restart.came &&
+    main.broadcast.frame.dead[MASTER - 1] === 5 &&
     main.vote.at === replay.end.at,
 };

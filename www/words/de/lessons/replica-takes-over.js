@@ -8,24 +8,26 @@ export default {
     'verdächtigt. Master 1 stürzt ab.',
   steps: {
     shares: 'Die Slots (Schlüsselgruppen) sind auf drei Master mit je einer Replik verteilt.',
-    guess: 'Gleich stürzt Knoten 1 ab. Der Timeout für einen Verdacht steht auf 2 s.',
-    kill: ['Knoten 1 stürzt ab.', 'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.'],
+    guess: 'Knoten 1 stürzt ab. Der Timeout für einen Verdacht steht auf 2 s.',
+    kill: [
+      'Master 2 sendet ein PING an Knoten 1.',
+      'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.',
+    ],
     report: [
       'Jedes PING und PONG meldet, wen sein Absender verdächtigt.',
       'Auch das PING von Master 3 meldet PFAIL. Mit der Mehrheit wird daraus FAIL: tot.',
     ],
+    rule: 'Die Regel: Wer eine Mehrheit zählt, setzt FAIL und sendet es an alle.',
     broadcast: [
       'Master 2 informiert die anderen.',
-      'Master 2 sendet FAIL an alle. Sie übernehmen es sofort, etwa Knoten 3 und 4.',
+      'Master 2 sendet FAIL an alle. Für alle fünf lebenden Knoten ist 1 nun tot.',
     ],
-    wait: 'Replik 4 wartet, damit FAIL alle Master erreicht, und bittet dann um Stimmen.',
+    wait: 'Replik 4 wartet, ehe sie um Stimmen bittet. Master 2 und 3 halten da schon FAIL.',
     vote: [
       'Die Replik, Knoten 4, bittet die Master um ihre Stimmen.',
-      'Replik 4 gewinnt eine neue Epoche (Wahlrunde) und übernimmt nach {outage}.',
+      'Zwei der drei Master stimmen für Replik 4. Sie übernimmt nach {outage}.',
     ],
     serve: 'Knoten 4 ist jetzt Master und bedient die Slots von Knoten 1.',
-    restart: 'Knoten 1 startet neu und will seine Slots. Die höhere Epoche von Knoten 4 gewinnt.',
-    back: 'Knoten 1 gibt seine Slots auf und wird Replik von Knoten 4.',
     end: [
       'Derselbe Failover noch einmal, auf einer Zeitachse.',
       'Verdacht, Einigung, Wahl: Der Failover dauerte {outage}.',
@@ -47,11 +49,10 @@ export default {
     ping: 'Master 2 sendet PING an Knoten 1',
     silence: 'Timeout: kein PONG',
     pfail: 'Die nächste Prüfung setzt PFAIL',
-    told: 'FAIL erreicht Replik 4',
-    delay: 'Sie wartet 0,5 s plus eine Zufallszeit',
+    held2: 'Master 2 hält FAIL (nötig zum Abstimmen)',
+    held3: 'Master 3 hält FAIL (nötig zum Abstimmen)',
+    delay: 'Replik 4 erhält FAIL und wartet 0,5 s plus eine Zufallszeit',
     asks: 'Sie bittet die Master um Stimmen',
-    claim: 'meine Slots',
-    update: 'Slots von 4',
     report: 'PING: 1 ist PFAIL',
     suspect: 'Verdacht: bis zum ersten PFAIL',
     agree: 'Einigung: bis FAIL',
@@ -62,7 +63,8 @@ export default {
     'ist es ein Master. Mit dem voreingestellten Timeout von 15 Sekunden dauert ein Failover 16 bis 25 ' +
     'Sekunden. In 47 echten Clustern mit 2 Sekunden Timeout waren die Schlüssel nach 3,2 bis 4,8 Sekunden ' +
     'wieder verfügbar. Nötig ist die Mehrheit aller Master, ausgefallene eingeschlossen. So gewinnen nie zwei ' +
-    'Repliken, und eine abgetrennte Minderheit wählt niemanden.',
+    'Repliken, und eine abgetrennte Minderheit wählt niemanden. Die feste Wartezeit lässt FAIL die Master ' +
+    'erreichen, und der Zufallsanteil verhindert, dass Repliken zugleich fragen.',
   slider: {
     label: 'Timeout',
     result: 'Mit einem Timeout von {value} dauert der Failover {outage}.',

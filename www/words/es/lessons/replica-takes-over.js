@@ -6,24 +6,26 @@ export default {
     's sin respuesta. El maestro 1 se cae.',
   steps: {
     shares: 'Redis agrupa las claves en slots. Se los reparten tres maestros, cada uno con su réplica.',
-    guess: 'El nodo 1 va a caerse. El plazo para sospechar de un nodo está fijado en 2 s.',
-    kill: ['El nodo 1 se cae.', 'Tras 2 s sin respuesta, el maestro 2 marca al nodo 1 como PFAIL: posible fallo.'],
+    guess: 'El nodo 1 se cae. El plazo para sospechar de un nodo está fijado en 2 s.',
+    kill: [
+      'El maestro 2 envía un PING al nodo 1.',
+      'Tras 2 s sin respuesta, el maestro 2 marca al nodo 1 como PFAIL: posible fallo.',
+    ],
     report: [
       'Cada PING y PONG indica de qué nodos sospecha su emisor.',
       'El PING del maestro 3 también avisa de PFAIL. Con mayoría, pasa a FAIL: muerto.',
     ],
+    rule: 'La regla: el nodo que cuenta una mayoría marca FAIL y lo difunde.',
     broadcast: [
       'El maestro 2 avisa a los demás.',
-      'El maestro 2 difunde FAIL. Los demás, como el 3 y el 4, lo aceptan al instante.',
+      'El maestro 2 difunde FAIL. Los cinco nodos vivos ya dan por muerto al nodo 1.',
     ],
-    wait: 'La réplica 4 espera a que FAIL llegue a todos los maestros y pide sus votos.',
+    wait: 'La réplica 4 espera antes de pedir votos. Los maestros 2 y 3 ya tienen el FAIL.',
     vote: [
       'La réplica, el nodo 4, pide el voto a los maestros.',
-      'La réplica 4 gana una nueva época (ronda electoral) y toma el relevo tras {outage}.',
+      'Dos de los tres maestros votan a la réplica 4, que toma el relevo tras {outage}.',
     ],
     serve: 'El nodo 4 ya es maestro y sirve los slots que tenía el nodo 1.',
-    restart: 'El nodo 1 se reinicia y reclama sus slots. Gana el nodo 4: su época es más alta.',
-    back: 'El nodo 1 cede sus slots y pasa a ser réplica del nodo 4.',
     end: ['El mismo relevo otra vez, con un solo reloj.', 'Sospecha, acuerdo y elección: el relevo llevó {outage}.'],
   },
   question: '¿Cuándo vuelven a servirse sus claves?',
@@ -42,11 +44,10 @@ export default {
     ping: 'El maestro 2 envía un PING al 1',
     silence: 'Plazo: no llega el PONG',
     pfail: 'Al revisarlo, marca PFAIL',
-    told: 'FAIL llega a la réplica 4',
-    delay: 'Espera 0,5 s más un tiempo al azar',
+    held2: 'El maestro 2 tiene el FAIL (necesario para votar)',
+    held3: 'El maestro 3 tiene el FAIL (necesario para votar)',
+    delay: 'La réplica 4 recibe FAIL y espera 0,5 s más un tiempo al azar',
     asks: 'Pide el voto a los maestros',
-    claim: 'mis slots',
-    update: 'slots del 4',
     report: 'PING: 1 es PFAIL',
     suspect: 'Sospecha: hasta el primer PFAIL',
     agree: 'Acuerdo: hasta FAIL',
@@ -57,7 +58,8 @@ export default {
     'semilla es un maestro. Con los 15 segundos por defecto de Redis, el relevo tarda de 16 a 25 segundos. En ' +
     '47 clústeres reales con 2 segundos, las claves volvieron a estar disponibles tras 3,2 a 4,8 segundos. Hace ' +
     'falta la mayoría de todos los maestros, incluidos los caídos. Así nunca ganan dos réplicas, y una minoría ' +
-    'aislada no elige a nadie.',
+    'aislada no elige a nadie. La espera fija da tiempo a que FAIL llegue a los maestros, y la parte aleatoria ' +
+    'evita que las réplicas pidan a la vez.',
   slider: {
     label: 'Tiempo de espera',
     result: 'Con un tiempo de espera de {value}, el relevo lleva {outage}.',
