@@ -66,8 +66,9 @@ export default {
       both: 'Both',
       nobody: 'Neither',
     },
-    why: 'Masters vote while node 1 is marked FAIL, even if it answers. A 3 s partition caused a failover in ' +
-      '{lost} of {runs} runs.',
+    why:
+      'Masters hold FAIL to give the replica time, so they vote even if node 1 answers. A 3 s partition caused a ' +
+      'failover in {lost} of {runs} runs.',
     takeaway: 'A short timeout can turn a glitch into a failover.',
     labels: {
       clock: 'Time since node 1 was cut off',
@@ -89,7 +90,8 @@ export default {
     teacher:
       'In all six real clusters tested with these settings, the master lost its role 0.5 to 1.3 seconds after the ' +
       'partition healed. Writes that node 1 accepted while cut off are lost, because Redis replicates ' +
-      'asynchronously. A longer timeout makes this rarer, but every real crash then causes a longer outage.',
+      'asynchronously. A longer timeout makes this rarer, but every real crash then causes a longer outage. ' +
+      'Node 1 steps down because node 4’s claim to the slots has a higher epoch (election number).',
     slider: { label: 'Timeout', result: 'With a timeout of {value}, node {owner} has the keys after a 3 s partition.' },
     next: 'Cut a master off for one second, then for ten. What changes?',
   },

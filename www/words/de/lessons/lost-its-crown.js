@@ -21,7 +21,7 @@ export default {
     both: 'Beide',
     nobody: 'Keiner',
   },
-  why: 'Die Master stimmen ab, solange FAIL gilt. Knoten 1 wurde in {lost} von {runs} Läufen ersetzt.',
+  why: 'FAIL bleibt, damit die Replik Zeit für die Wahl hat. Knoten 1 wurde in {lost} von {runs} Läufen ersetzt.',
   takeaway: 'Ein kurzer Timeout kann unnötige Failover auslösen.',
   labels: {
     clock: 'Zeit seit der Trennung',
@@ -43,7 +43,8 @@ export default {
   teacher:
     'In allen sechs echten Clustern mit diesen Einstellungen verlor der Master seine Rolle 0,5 bis 1,3 Sekunden ' +
     'nach dem Ende der Partition. Was Knoten 1 währenddessen annahm, ist verloren, denn Redis repliziert ' +
-    'asynchron. Ein längerer Timeout macht das seltener, verlängert aber jeden echten Ausfall.',
+    'asynchron. Ein längerer Timeout macht das seltener, verlängert aber jeden echten Ausfall. ' +
+    'Knoten 1 tritt ab, weil der Anspruch von Knoten 4 eine höhere Epoche (Wahlnummer) trägt.',
   slider: {
     label: 'Timeout',
     result: 'Mit einem Timeout von {value} hat nach 3 s Partition Knoten {owner} die Schlüssel.',

@@ -21,7 +21,7 @@ export default {
     both: 'Los dos',
     nobody: 'Ninguno',
   },
-  why: 'Los maestros votan mientras dure el FAIL. El nodo 1 fue relevado en el {lost} de {runs} ejecuciones.',
+  why: 'El FAIL dura para dar tiempo a la réplica. El nodo 1 fue relevado en el {lost} de {runs} ejecuciones.',
   takeaway: 'Una espera corta puede causar un relevo innecesario.',
   labels: {
     clock: 'Tiempo desde el corte',
@@ -43,7 +43,8 @@ export default {
   teacher:
     'En los seis clústeres reales probados con estos ajustes, el maestro perdió su papel entre 0,5 y 1,3 ' +
     'segundos después de repararse la red. Las escrituras que aceptó aislado se pierden, porque Redis replica ' +
-    'de forma asíncrona. Una espera más larga lo hace más raro, pero alarga cada caída real.',
+    'de forma asíncrona. Una espera más larga lo hace más raro, pero alarga cada caída real. ' +
+    'El nodo 1 cede porque el nodo 4 reclama los slots con una época (número de elección) más alta.',
   slider: {
     label: 'Tiempo de espera',
     result: 'Con una espera de {value}, el nodo {owner} tiene las claves tras 3 s de partición.',
