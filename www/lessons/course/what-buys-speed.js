@@ -44,30 +44,21 @@ function sizePlot(takes, label) {
 }
 
 /**
- * Plots the first rounds at both fanouts, beside the growth that would fit two rounds of fanout 3 into one.
+ * Compares the first two rounds of fanout 3 with the first round of fanout 6.
  * @param {Takes} takes
- * @param {(name: string) => string} label
- * @returns {import('../../views/types.js').Plot}
  */
-function growthPlot({ main, double }, label) {
-  const x = [0, 1, 2];
-  const [slow, fast] = [main, double].map(({ spread }) => informedByRound(spread).slice(0, x.length));
-  const needed = [1, slow[2]];
-  return {
-    title: '',
-    x: { label: label('round'), max: 2.2, ticks: x },
-    y: { label: label('informed'), log: true, max: Math.max(slow[2], fast[2]) },
-    lines: [
-      { label: label('main'), x, y: slow, color: 'var(--knows)' },
-      { label: label(`fanout${fast[1] - 1}`), x, y: fast },
-      { label: label('twice'), x: [0, 1], y: needed, color: 'var(--ink)', dashed: true },
-      { label: '', x: [1, 2], y: [needed[1], needed[1]], color: 'var(--ink)', dash: '1 8' },
-    ],
-    marks: [
-      ...[slow, fast, needed].map((counts) => ({ x: 1, y: counts[1], label: `×${counts[1]}` })),
-      { x: 2, y: slow[2], label: `${count(slow[2])} ${label('afterTwo')}` },
-    ].map((mark) => ({ ...mark, shape: 'dot' })),
-  };
+function firstRounds({ main, double }) {
+  const [slow, fast] = [main, double].map(({ spread }) => informedByRound(spread));
+  const bar = (/** @type {string} */ label, /** @type {number} */ had, /** @type {number} */ value) => ({
+    label,
+    value,
+    text: `${count(had)} + ${count(value - had)} = ${count(value)}`,
+  });
+  return [
+    bar('slowFirst', slow[0], slow[1]),
+    bar('slowSecond', slow[1], slow[2]),
+    { ...bar('fastFirst', fast[0], fast[1]), highlight: true },
+  ];
 }
 
 /**
@@ -98,7 +89,7 @@ export default {
       sizes: 'Growth starts at ×4 per round, so a cluster 10 times larger needs only {added} more rounds.',
       guess: 'With fanout 3, push reaches 1,000 nodes in {rounds}. Now double the fanout.',
       double: 'The count now grows sevenfold per round at first, but the time does not halve.',
-      growth: 'To grow twice as fast, one round must do the work of two: 4 × 4 = 16, not 7.',
+      growth: 'Not twice as fast: one round of fanout 6 gets to 7 nodes, two of fanout 3 get to 16.',
       sweep: 'Each increase in fanout saves fewer rounds than the one before.',
       end: 'Doubling the fanout saves {saved}, but doubles the ongoing traffic.',
     },
@@ -110,15 +101,17 @@ export default {
     },
     so: '{doubleRounds} instead of {mainRounds}.',
     why:
-      'One round at ×7 does much less than two at ×4 (×16). No node can tell when all have the update, so all ' +
-      '1,000 keep pushing.',
+      'One round of fanout 6 (×7) does less than two of fanout 3 (×16). No node can tell when all have the ' +
+      'update, so all 1,000 keep pushing.',
     takeaway: 'Time grows as log N. More fanout buys less and less speed.',
     labels: {
       round: 'Round',
       informed: 'Informed nodes (log scale)',
-      ideal: '×4 per round: each node tells 3 new ones',
-      twice: 'Twice as fast as fanout 3',
-      afterTwo: 'after two rounds',
+      ideal: '×4 per round: each node plus the 3 it tells',
+      growth: 'Informed nodes: old + new',
+      slowFirst: 'Fanout 3, round 1: one node tells 3',
+      slowSecond: 'Fanout 3, round 2: four nodes tell 3 each',
+      fastFirst: 'Fanout 6, round 1: one node tells 6',
       sweep: 'Rounds to reach 1,000 nodes (median of 11 runs)',
       time: 'Time to reach 1,000 nodes',
       load: 'Messages/round afterward',
@@ -134,7 +127,8 @@ export default {
     teacher:
       'With fanout k, ten times as many nodes add ln 10 / ln(k + 1) + (ln 10)/k rounds: 5.6 for k = 1, 2.4 for k ' +
       '= 3, and 1.6 for k = 6 (Pittel 1987; Doerr and Kostrygin 2017). These nodes never stop pushing; a stop ' +
-      'rule would end the traffic. Halving the gossip interval also doubles the traffic, but halves the time.',
+      'rule would end the traffic. Halving the gossip interval also doubles the traffic, but halves the time. To fit ' +
+      'two rounds of fanout 3 into one takes fanout 15.',
     slider: {
       label: 'Fanout',
       result: 'Fanout {value} takes {doubleRounds} and sends {load} messages per round.',
@@ -154,7 +148,7 @@ export default {
     { name: 'sizes', on: 'main', show: [{ kind: 'plot', plot: 'sizes' }] },
     { name: 'guess', on: 'main', asks: ['more', 'half', 'less'], show: [{ figure: 'columns', step: 'spread' }] },
     { name: 'double', on: 'main', reveals: true, show: [{ figure: 'columns', step: 'spread', casts: ['main', 'double'] }] },
-    { name: 'growth', on: 'main', show: [{ kind: 'plot', plot: 'growth' }] },
+    { name: 'growth', on: 'main', show: [{ figure: 'bars', of: 'growth' }] },
     {
       name: 'sweep',
       on: 'main',
@@ -165,8 +159,9 @@ export default {
   ],
   casts: { small: { nodes: 10 }, hundred: { nodes: 100 }, large: { nodes: 10000 }, double: { dice: 1, knobs: { fanout: '6' } } },
   slider: { setting: 'fanout', values: FANOUTS, initial: '6' },
-  plots: { sizes: sizePlot, growth: growthPlot },
+  plots: { sizes: sizePlot },
   bars: {
+    growth: firstRounds,
     sweep: (takes) => SWEPT.map((fanout) => {
       const value = swept(takes, fanout).median;
       return { label: `fanout${fanout}`, value, text: words.rounds(value) };
@@ -189,6 +184,7 @@ export default {
     load(takes.double) === 2 * load(takes.main) &&
     SWEPT.map((fanout) => swept(takes, fanout)).every(({ mean, theory }) => Math.abs(mean - theory) < 1.5),
   picked: (takes) =>
+    informedByRound(takes.main.spread)[2] === (FANOUT + 1) ** 2 &&
     toAll(takes.large) - toAll(takes.main) === toAll(takes.main) - toAll(takes.hundred) &&
     toAll(takes.main) === swept(takes, '3').median && toAll(takes.double) === swept(takes, '6').median,
 };

@@ -12,7 +12,7 @@ export default {
     sizes: 'Anfangs gilt ×4 pro Runde: 10-mal so viele Knoten kosten nur {added} Runden mehr.',
     guess: 'Mit Fanout 3 braucht Push für 1.000 Knoten {rounds}. Nun verdoppeln wir den Fanout.',
     double: 'Anfangs gilt nun ×7 statt ×4 pro Runde. Das halbiert die Dauer nicht.',
-    growth: 'Für doppeltes Tempo muss eine Runde so viel leisten wie zwei: 4 × 4 = 16, nicht 7.',
+    growth: 'Kein doppeltes Tempo: Eine Runde mit Fanout 6 ergibt 7, zwei mit 3 ergeben 16.',
     sweep: 'Je höher der Fanout, desto weniger spart eine weitere Erhöhung.',
     end: 'Der doppelte Fanout spart {saved}, verdoppelt aber den laufenden Verkehr.',
   },
@@ -24,15 +24,17 @@ export default {
   },
   so: '{doubleRounds} statt {mainRounds}.',
   why:
-    'Eine Runde mit ×7 leistet viel weniger als zwei mit ×4 (×16). Keiner weiß, wann alle das Update haben, also ' +
-    'senden alle weiter.',
+    'Eine Runde mit Fanout 6 (×7) leistet weniger als zwei mit 3 (×16). Keiner weiß, wann alle das Update ' +
+    'haben, also senden alle weiter.',
   takeaway: 'Die Dauer wächst mit log N. Mehr Fanout bringt immer weniger.',
   labels: {
     round: 'Runde',
     informed: 'Informierte Knoten (logarithmisch)',
-    ideal: '×4 pro Runde: Jeder erreicht 3 neue',
-    twice: 'Doppelt so schnell wie Fanout 3',
-    afterTwo: 'nach zwei Runden',
+    ideal: '×4 pro Runde: jeder Informierte plus 3 neue',
+    growth: 'Informierte Knoten: alte + neue',
+    slowFirst: 'Fanout 3, Runde 1: Einer sendet an 3',
+    slowSecond: 'Fanout 3, Runde 2: Vier senden an je 3',
+    fastFirst: 'Fanout 6, Runde 1: Einer sendet an 6',
     sweep: 'Runden für 1.000 Knoten (Median aus 11 Läufen)',
     time: 'Dauer für 1.000 Knoten',
     load: 'Danach: Nachrichten/Runde',
@@ -49,7 +51,7 @@ export default {
     'Bei Fanout k kosten zehnmal so viele Knoten ln 10 / ln(k + 1) + (ln 10)/k Runden mehr: 5,6 für k = 1, 2,4 ' +
     'für k = 3 und 1,6 für k = 6 (Pittel 1987; Doerr und Kostrygin 2017). Diese Knoten hören nie auf; eine ' +
     'Stoppregel würde den Verkehr beenden. Das halbe Intervall verdoppelt den Verkehr ebenfalls, halbiert aber ' +
-    'die Dauer.',
+    'die Dauer. Erst Fanout 15 schafft in einer Runde so viel wie Fanout 3 in zweien.',
   slider: {
     label: 'Fanout',
     result: 'Fanout {value} braucht {doubleRounds} und sendet {load} Nachrichten pro Runde.',

@@ -12,7 +12,7 @@ export default {
     sizes: 'Al principio crece ×4 por ronda: 10 veces más nodos solo añaden {added} rondas.',
     guess: 'Con fanout 3, push llega a 1000 nodos en {rounds}. Ahora duplicamos el fanout.',
     double: 'Ahora empieza con ×7 por ronda en vez de ×4. El tiempo no baja a la mitad.',
-    growth: 'Para crecer el doble de rápido, una ronda debe valer por dos: 4 × 4 = 16, no 7.',
+    growth: 'No es el doble de rápido: una ronda con fanout 6 da 7 nodos; dos con fanout 3 dan 16.',
     sweep: 'Cuanto mayor es el fanout, menos ahorra aumentarlo.',
     end: 'Duplicar el fanout ahorra {saved}, pero duplica el tráfico continuo.',
   },
@@ -24,15 +24,17 @@ export default {
   },
   so: '{doubleRounds} en vez de {mainRounds}.',
   why:
-    'Una ronda a ×7 logra mucho menos que dos a ×4 (×16). Ningún nodo sabe cuándo lo tienen todos, así que ' +
-    'siguen enviando.',
+    'Una ronda con fanout 6 (×7) logra menos que dos con 3 (×16). Ningún nodo sabe cuándo lo tienen todos, ' +
+    'así que siguen enviando.',
   takeaway: 'El tiempo crece como log N. Más fanout rinde cada vez menos.',
   labels: {
     round: 'Ronda',
     informed: 'Nodos informados (escala logarítmica)',
-    ideal: '×4 por ronda: cada uno avisa a 3 nuevos',
-    twice: 'El doble de rápido que el fanout 3',
-    afterTwo: 'tras dos rondas',
+    ideal: '×4 por ronda: cada informado más 3 nuevos',
+    growth: 'Nodos informados: previos + nuevos',
+    slowFirst: 'Fanout 3, ronda 1: uno avisa a 3',
+    slowSecond: 'Fanout 3, ronda 2: cuatro avisan a 3 cada uno',
+    fastFirst: 'Fanout 6, ronda 1: uno avisa a 6',
     sweep: 'Rondas para 1000 nodos (mediana de 11 ejecuciones)',
     time: 'Tiempo para 1000 nodos',
     load: 'Después, mensajes/ronda',
@@ -48,7 +50,8 @@ export default {
   teacher:
     'Con fanout k, diez veces más nodos añaden ln 10 / ln(k + 1) + (ln 10)/k rondas: 5,6 para k = 1, 2,4 para k = ' +
     '3 y 1,6 para k = 6 (Pittel 1987; Doerr y Kostrygin 2017). Estos nodos nunca paran; una regla de parada ' +
-    'acabaría con el tráfico. La mitad de intervalo también duplica el tráfico, pero reduce el tiempo a la mitad.',
+    'acabaría con el tráfico. La mitad de intervalo también duplica el tráfico, pero reduce el tiempo a la mitad. ' +
+    'Para que una ronda valga por dos de fanout 3 hace falta fanout 15.',
   slider: {
     label: 'Fanout',
     result: 'El fanout {value} tarda {doubleRounds} y envía {load} mensajes por ronda.',
