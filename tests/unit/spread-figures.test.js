@@ -1,11 +1,11 @@
-// The reach figure and the epidemic figure's model, against runs of the engine.
+// The reach figure and the epidemic lesson's counts, against runs of the engine.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { predict } from '../../www/lessons/figures/epidemic-data.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
 import { glue, markupOf } from '../views/render.js';
 
 const { roundsIn } = await import('../../www/lessons/figures/rounds-data.js');
+const { turnover } = await import('../../www/lessons/course/disease.js');
 const { reach } = await import('../../www/lessons/figures/reach.js');
 
 function play(scenario, does, until) {
@@ -77,11 +77,12 @@ test('rounds can hide the requests that get no answer', () => {
   assert.ok(answered.messages.length < all.messages.length);
 });
 
-test('the epidemic model predicts how many nodes a large run misses', () => {
-  const scenario = 'protocol rumor; nodes 10000; set mode push; set clock rounds; set stop coin; set k 1';
-  const { frame } = play(scenario, ['inject 1'], 'quiet');
-  const [susceptible, infective] = predict(frame.nodes, 60)[60];
-  assert.ok(infective < 0.01);
-  // Three standard deviations between runs.
-  assert.ok(Math.abs(frame.nodes - frame.knows - susceptible) < 160, `${frame.knows}, ${susceptible}`);
+test('every node that starts spreading a rumor is counted once as starting and once as stopping', () => {
+  const scenario = 'protocol rumor; nodes 1000; set mode push; set clock rounds; set stop coin; set k 1';
+  const moment = play(scenario, ['inject 1'], 'quiet');
+  const rounds = turnover(moment);
+  const total = (name) => rounds.reduce((sum, round) => sum + round[name], 0);
+  assert.deepEqual(rounds[0], { round: 1, sent: 1, started: 1, stopped: 0 });
+  assert.deepEqual([1 + total('started'), total('stopped')], [moment.frame.knows, moment.frame.knows]);
+  assert.ok(rounds.every(({ sent, started, stopped }) => stopped >= 0 && started + stopped <= sent));
 });

@@ -15,7 +15,7 @@ export default {
       'Dieselbe Regel mit 6 Knoten: Wer ein Duplikat sendet, hört auf. Knoten {missed} wird nie gewählt.',
     ],
     states: 'Wie bei einer Epidemie ist jeder der 1.000 Knoten anfällig, ansteckend oder ausgeschieden.',
-    model: 'Ein Modell aus nur diesen zwei Übergängen (gestrichelt) sagt den Lauf gut voraus.',
+    cause: 'Duplikate nehmen überhand. Ab Runde {turn} hören mehr Knoten auf als anfangen.',
     end: 'Die ansteckenden Knoten gehen aus, während noch {missing} Knoten ({share}) anfällig sind.',
   },
   question: 'Welcher Anteil der Knoten erhält das Update?',
@@ -30,10 +30,16 @@ export default {
     'Je weniger Knoten anfällig sind, desto mehr Nachrichten sind Duplikate. Bald hören mehr Knoten auf als ' +
     'anfangen, und das Gerücht stirbt aus.',
   takeaway: 'Hören Knoten früh auf, erreicht ein Gerücht nicht alle.',
+  labels: {
+    perRound: 'Knoten pro Runde',
+    started: 'neu informiert: fangen an',
+    stopped: 'haben ein Duplikat gesendet: hören auf',
+    turn: 'Runde {turn}: rund 50 % informiert',
+  },
   teacher:
     'Im SIR-Modell sind Knoten anfällig (uninformiert), ansteckend (sendend) oder ausgeschieden. Siehe ' +
-    'Kermack und McKendrick 1927 sowie Demers et al. 1987, Abschnitt 1.4. Die Vorhersage beginnt mit ' +
-    'einem ansteckenden Knoten. Jeder hat 999 andere zur Wahl: Pro Runde werden s·(1 − (1 − 1/999)^i) der s ' +
+    'Kermack und McKendrick 1927 sowie Demers et al. 1987, Abschnitt 1.4. Jeder Knoten ' +
+    'hat 999 andere zur Wahl: Pro Runde werden s·(1 − (1 − 1/999)^i) der s ' +
     'Anfälligen ansteckend, und i·(1 − s/999) der i Ansteckenden scheiden aus. Für Anteile in stetiger Zeit gilt ' +
     'ds/dt = −s·i und dr/dt = (1 − s)·i/k; der verfehlte Anteil löst s = e^(−(k+1)(1−s)): 20 % für k = 1 und 6 % ' +
     'für k = 2. In Runden sind es etwas weniger, denn zwei Sender, die denselben uninformierten Knoten zugleich ' +

@@ -15,7 +15,7 @@ export default {
       'La misma regla con 6 nodos: quien envía un duplicado se detiene. Nadie elige al nodo {missed}.',
     ],
     states: 'Como en una epidemia, cada uno de los 1000 nodos es susceptible, infeccioso o retirado.',
-    model: 'Un modelo con solo estas dos transiciones (a trazos) predice bien la ejecución.',
+    cause: 'Los duplicados se imponen. Desde la ronda {turn} paran más nodos de los que empiezan.',
     end: 'Los infecciosos se agotan cuando {missing} nodos ({share}) aún son susceptibles.',
   },
   question: '¿Qué parte de los nodos lo recibe?',
@@ -30,10 +30,16 @@ export default {
     'Cuantos menos susceptibles hay, más mensajes son duplicados. Pronto paran más nodos de los que empiezan, y ' +
     'el rumor se extingue.',
   takeaway: 'Si los nodos paran pronto, el rumor no llega a todos.',
+  labels: {
+    perRound: 'Nodos por ronda',
+    started: 'recién informados: empiezan',
+    stopped: 'enviaron un duplicado: paran',
+    turn: 'Ronda {turn}: un 50 % ya informado',
+  },
   teacher:
     'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. ' +
-    'Véanse Kermack y McKendrick 1927 y Demers et al. 1987, sección 1.4. La predicción parte de un ' +
-    'infeccioso. Cada uno elige entre 999: por ronda se infectan s·(1 − (1 − 1/999)^i) de los s susceptibles y ' +
+    'Véanse Kermack y McKendrick 1927 y Demers et al. 1987, sección 1.4. Cada nodo ' +
+    'elige entre 999: por ronda se infectan s·(1 − (1 − 1/999)^i) de los s susceptibles y ' +
     'se retiran i·(1 − s/999) de los i infecciosos. Con proporciones y tiempo continuo, ' +
     'ds/dt = −s·i y dr/dt = (1 − s)·i/k, y la proporción omitida cumple s = e^(−(k+1)(1−s)): 20 % para k = 1 y 6 % ' +
     'para k = 2. Con rondas es algo menor, porque dos emisores que llegan a la vez a un nodo sin informar siguen ' +
