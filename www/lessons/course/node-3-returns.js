@@ -34,7 +34,7 @@ export default {
         'Now the same restart with pull: node 3 asks a random peer.',
         'The same restart with pull, round 1: node 3 asks node {peer} and gets {sushi}.',
       ],
-      end: 'Push depends on luck. Pull works with whichever peer node 3 asks.',
+      end: 'In these two runs, push took {pushRounds} to update node 3. Pull took only one.',
     },
     question: 'Which is guaranteed to update node 3 in one round?',
     options: {
@@ -78,7 +78,7 @@ export default {
     },
     { name: 'end', on: 'pull', show: [{ figure: 'bars', of: 'stale' }] },
   ],
-  casts: { pull: { knobs: { mode: 'pull' } } },
+  casts: { pull: { dice: 4, knobs: { mode: 'pull' } } },
   bars: {
     stale: ({ main, pull }) =>
       Object.entries({ push: roundsOfPush(main), pull: roundsOf(pull.pull) }).map(([label, value]) => ({
@@ -90,13 +90,14 @@ export default {
   facts: ({ main, pull }) => ({
     teller: String(parentOf(main.third, 3)),
     peer: String(parentOf(pull.pull, 3)),
+    pushRounds: words.rounds(roundsOfPush(main)),
     runs: count(2000),
   }),
   answer: () => 'pull',
   holds: ({ main, pull }) =>
     [main, pull].every(({ miss }) => allLivingKnow(miss) && says(miss, 3) === words.values.pizza) &&
     knows(main.third, 3) && knows(pull.pull, 3) && roundsOf(pull.pull) === 1,
-  picked: ({ main }) => roundsOfPush(main) === 3,
+  picked: ({ main, pull }) => roundsOfPush(main) === 3 && parentOf(pull.pull, 3) === 4,
   odds: {
     missed: { share: 0.301, runs: 2000, happens: ({ main }) => !knows(main.first, 3) },
   },

@@ -24,7 +24,7 @@ export default {
       'Nun derselbe Neustart mit Pull: Knoten 3 fragt einen zufälligen anderen.',
       'Derselbe Neustart mit Pull, Runde 1: Knoten 3 fragt Knoten {peer} und erhält {sushi}.',
     ],
-    end: 'Push braucht Glück. Pull gelingt, egal wen Knoten 3 fragt.',
+    end: 'In diesen zwei Läufen brauchte Push {pushRounds} für Knoten 3, Pull nur eine.',
   },
   question: 'Womit holt Knoten 3 sicher in einer Runde auf?',
   options: {

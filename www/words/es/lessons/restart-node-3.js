@@ -21,7 +21,7 @@ export default {
       'Ahora el mismo reinicio con pull: el nodo 3 pregunta a otro al azar.',
       'El mismo reinicio con pull, ronda 1: el nodo 3 pregunta al {peer} y recibe {sushi}.',
     ],
-    end: 'Push depende de la suerte. Pull funciona pregunte a quien pregunte.',
+    end: 'En estas dos ejecuciones, push tardó {pushRounds} en actualizar al nodo 3; pull, solo una.',
   },
   question: '¿Qué actualiza seguro al nodo 3 en una ronda?',
   options: {
