@@ -86,5 +86,8 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
 export function legendOf({ coloring, frame, clock, drawn }) {
   const fills = coloring.legend(frame, clock).map(({ label, look, nodes }) => ({ label, shapes: node(look), nodes }));
   const names = /** @type {MarkName[]} */ (Object.keys(MARKS)).filter((name) => drawn.has(name));
-  return [...fills, ...names.map((name) => ({ label: words.marks.legend[name], shapes: MARKS[name] }))];
+  const { legend, otherMessage } = words.marks;
+  // News travels in messages too.
+  const labels = drawn.has('news') ? { ...legend, routine: otherMessage } : legend;
+  return [...fills, ...names.map((name) => ({ label: labels[name], shapes: MARKS[name] }))];
 }

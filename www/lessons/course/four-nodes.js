@@ -1,5 +1,5 @@
 import { count, words } from '../../words/words.js';
-import { allLivingKnow, allSay, parentOf, roundsOf } from '../reading.js';
+import { allLivingKnow, allSay, informedByRound, parentOf, roundsOf } from '../reading.js';
 
 /** @param {import('../types.js').Take} take */
 const roundsToConverge = ({ spread }) => spread.at / spread.frame.interval;
@@ -26,13 +26,17 @@ export default {
       talk: 'Four nodes must agree on lunch. Node 1 writes an update: “{pizza}”.',
       guess: 'Every round, each node that has the update sends it to one random peer.',
       first: ['Node 1 picks a peer at random.', 'In round 1, node 1 happens to pick node 2.'],
-      second: ['Now two nodes send.', 'In round 2, both send. Node 2 tells node 3, but node 1 picks node 2 again.'],
-      spread: ['Now three nodes send.', 'In round 3, node 3 tells node 4. All four agree: the cluster has converged.'],
-      rule: [
-        'Lunch changes: node 3 writes “{sushi}”.',
-        'Node 3 writes “{sushi}” and tells node 2. The newer value replaces the older one.',
+      second: [
+        'Now two nodes send.',
+        'In round 2, both send. The update is news to node 3, but node 2 already has it.',
       ],
-      end: ['Every node that has {sushi} passes it on.', 'The same rule takes {sushi} to everyone, this time in {again}.'],
+      spread: ['Now three nodes send.', 'In round 3, node 3 tells node 4. All four agree: the cluster has converged.'],
+      write: 'Lunch changes: node 3 writes “{sushi}”. A higher version number marks it as newer.',
+      rule: ['Node 3 picks a peer at random.', 'Node 3 tells node 2. The newer value replaces the older one.'],
+      end: [
+        'Every node that has {sushi} passes it on.',
+        'This time it takes {again} to reach everyone: round 3 reached no new node.',
+      ],
     },
     question: 'How many rounds will it most likely take to reach all four?',
     options: {
@@ -45,6 +49,7 @@ export default {
       'Any node can write, and every node that has the update helps spread it. Peers are random, so the time ' +
       'varies: three rounds were enough in {three} of {runs} runs.',
     takeaway: 'Random messages reach every node without a coordinator.',
+    labels: { version: 'version' },
     teacher:
       'No node tracks which peers have the update. Ask how node 1 learns that the cluster has converged: it ' +
       'never does. Right-click a node to inspect its state. Have a student play a node, using only that ' +
@@ -59,8 +64,14 @@ export default {
     { name: 'second', until: '1 round', duration: 1.5 },
     { name: 'spread', until: 'all know', duration: 1.5, reveals: true },
     {
-      name: 'rule',
+      name: 'write',
       does: ['inject 3 {sushi}'],
+      show: [
+        { kind: 'state', title: '', nodes: [1, 2, 3, 4], sections: ['data'], since: 'write', versionLabel: 'version' },
+      ],
+    },
+    {
+      name: 'rule',
       until: '1 round',
       duration: 1.5,
       show: ['stage', { kind: 'code', node: 2 }],
@@ -82,7 +93,8 @@ export default {
     allLivingKnow(main.end) && allSay(main.end, words.values.sushi),
   picked: ({ main }) =>
     sentIn(main.first) === '1>2' && sentIn(main.second) === '1>2 2>3' && roundsToConverge(main) === 3 &&
-    parentOf(main.spread, 4) === 3 && main.rule.deliveries.findLast(({ to }) => to === 2)?.from === 3,
+    parentOf(main.spread, 4) === 3 && main.rule.deliveries.findLast(({ to }) => to === 2)?.from === 3 &&
+    informedByRound(main.end).join() === '1,2,3,3,4',
   odds: {
     three: { share: 0.7115, runs: 2000, happens: ({ main }) => roundsToConverge(main) <= 3 },
   },

@@ -20,6 +20,7 @@ export const badges = {
 export const marks = {
   outdated: 'veraltet',
   stopped: 'sendet\nnicht mehr',
+  otherMessage: 'andere Nachricht',
   legend: {
     glow: 'gerade geändert',
     news: 'Neuigkeit',

@@ -20,6 +20,7 @@ export const badges = {
 export const marks = {
   outdated: 'out of date',
   stopped: 'stopped\nspreading',
+  otherMessage: 'other message',
   legend: {
     glow: 'just changed',
     news: 'news',

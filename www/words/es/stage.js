@@ -20,6 +20,7 @@ export const badges = {
 export const marks = {
   outdated: 'desactualizado',
   stopped: 'ya no\ndifunde',
+  otherMessage: 'otro mensaje',
   legend: {
     glow: 'cambio reciente',
     news: 'novedad',

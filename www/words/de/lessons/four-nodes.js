@@ -10,19 +10,20 @@ export default {
     first: ['Knoten 1 wählt zufällig einen anderen.', 'In Runde 1 wählt Knoten 1 zufällig Knoten 2.'],
     second: [
       'Jetzt senden zwei Knoten.',
-      'In Runde 2 senden beide. Knoten 2 erreicht 3, doch Knoten 1 wählt wieder 2.',
+      'In Runde 2 senden beide. Für Knoten 3 ist es eine Neuigkeit, Knoten 2 hat es schon.',
     ],
     spread: [
       'Jetzt senden drei Knoten.',
       'In Runde 3 sendet Knoten 3 an 4. Alle sind sich einig: Der Cluster ist konvergiert.',
     ],
+    write: 'Planänderung: Knoten 3 schreibt „{sushi}“. Die höhere Version kennzeichnet es als neuer.',
     rule: [
-      'Planänderung: Knoten 3 schreibt „{sushi}“.',
-      'Knoten 3 schreibt „{sushi}“ und sendet es an 2. Der neuere Wert ersetzt den älteren.',
+      'Knoten 3 wählt zufällig einen anderen.',
+      'Knoten 3 sendet an Knoten 2. Der neuere Wert ersetzt den älteren.',
     ],
     end: [
       'Jeder Knoten, der {sushi} hat, gibt es weiter.',
-      'Dieselbe Regel bringt {sushi} zu allen, diesmal in {again}.',
+      'Diesmal haben es alle nach {again}: Runde 3 erreichte keinen neuen Knoten.',
     ],
   },
   question: 'Nach wie vielen Runden haben es wohl alle vier?',
@@ -36,6 +37,7 @@ export default {
     'Jeder Knoten darf schreiben, und wer das Update hat, verbreitet es mit. Die Dauer hängt vom Zufall ab: In ' +
     '{three} von {runs} Läufen reichten drei Runden.',
   takeaway: 'Zufällige Nachrichten erreichen alle, ohne Koordinator.',
+  labels: { version: 'Version' },
   teacher:
     'Kein Knoten weiß, wer das Update schon hat. Frag, wie Knoten 1 von der Konvergenz erfährt: gar nicht. ' +
     'Per Rechtsklick lässt sich ein Knoten untersuchen. Lass jemanden einen Knoten spielen, nur mit dessen ' +

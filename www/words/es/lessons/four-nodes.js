@@ -10,17 +10,18 @@ export default {
     first: ['El nodo 1 elige a otro al azar.', 'En la ronda 1, el nodo 1 elige por azar al nodo 2.'],
     second: [
       'Ahora envían dos nodos.',
-      'En la ronda 2 envían ambos. El nodo 2 avisa al 3, pero el 1 vuelve a elegir al 2.',
+      'En la ronda 2 envían ambos. Para el nodo 3 es una novedad, pero el 2 ya la tiene.',
     ],
     spread: [
       'Ahora envían tres nodos.',
       'En la ronda 3, el nodo 3 avisa al 4. Todos coinciden: el clúster ha convergido.',
     ],
-    rule: [
-      'Cambio de menú: el nodo 3 escribe «{sushi}».',
-      'El nodo 3 escribe «{sushi}» y avisa al 2. El valor nuevo sustituye al antiguo.',
+    write: 'Cambio de menú: el nodo 3 escribe «{sushi}». Su versión mayor lo marca como más nuevo.',
+    rule: ['El nodo 3 elige a otro al azar.', 'El nodo 3 avisa al 2. El valor nuevo sustituye al antiguo.'],
+    end: [
+      'Cada nodo que tiene {sushi} lo reenvía.',
+      'Esta vez llega a todos en {again}: la ronda 3 no alcanzó a ningún nodo nuevo.',
     ],
-    end: ['Cada nodo que tiene {sushi} lo reenvía.', 'La misma regla lleva {sushi} a todos, esta vez en {again}.'],
   },
   question: '¿Cuántas rondas tardará, probablemente, en llegar a todos?',
   options: {
@@ -33,6 +34,7 @@ export default {
     'Cualquier nodo puede escribir, y quien tiene el valor ayuda a difundirlo. El tiempo depende del azar: tres ' +
     'rondas bastaron en el {three} de {runs} ejecuciones.',
   takeaway: 'Los mensajes al azar llegan a todos sin coordinador.',
+  labels: { version: 'versión' },
   teacher:
     'Ningún nodo registra quién tiene la actualización. Pregunta cómo sabe el nodo 1 que el clúster ha ' +
     'convergido: nunca lo sabe. Haz clic derecho en un nodo para ver su estado. Pide a alguien que haga de ' +
