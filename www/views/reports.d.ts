@@ -180,6 +180,8 @@ export interface GraphQuery {
 export interface Graph {
   /** Each node's side of a partition. The view adds this. */
   sides?: number[];
+  /** The nodes that the latest write and read counted. The view adds this. */
+  quorums?: Record<'write' | 'read', number[]>;
   name: string;
   title: string;
   /**

@@ -1,6 +1,7 @@
 /** The Sequence view: a space-time diagram of messages, timers and what they changed. */
 import { svg } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
+import { itemText } from './rows.js';
 import { loadSequence } from './sequence-data.js';
 import { layOut, stoppedTimers } from './sequence-layout.js';
 import { HEAD_RADIUS, heads, leader, lifeline, row, waitBar } from './sequence-marks.js';
@@ -8,7 +9,7 @@ import { deliveryAt, messageArrow, placeLabels } from './sequence-messages.js';
 import { detailText, footnote, isRefutation, messageText, rowText, timeText, withNoun } from './sequence-text.js';
 import { COLOR, heading, label, NARROW, paragraph, rectangle } from './shapes.js';
 import { FONT, textWidth, truncate, wrap } from './text.js';
-import { loadDetail } from './trace-events.js';
+import { loadContents, loadDetail } from './trace-events.js';
 
 /** @import { LinkedEvent, SequenceData, SequenceSpec } from './trace.js' */
 /** @import { Canvas } from './types.js' */
@@ -33,6 +34,9 @@ export const sequenceView = {
     for (const event of data.events) {
       const detail = spec.detail && event.message && (await loadDetail(source, event, spec.detail));
       if (detail) event.label = `${translated(event.label)} · ${detail}`;
+      if (event.message && event.name === spec.itemsOf) {
+        event.label = (await loadContents(source, event)).flatMap(({ items }) => items.map(itemText)).join(', ');
+      }
     }
     if (!spec.neutral) return data;
     for (const event of data.events) event.news = undefined;

@@ -118,6 +118,8 @@ export interface SequenceSpec extends BaseSpec {
   messageLabels?: Record<string, string>;
   /** Adds this row of each message's contents, such as its epoch, to its label. */
   detail?: string;
+  /** Labels messages of this kind with the items that they carry. */
+  itemsOf?: string;
   /** Marks no node as up to date, and does not add to a message's label what it carried. */
   neutral?: boolean;
   /** Keeps only messages of exchanges that these nodes began. */

@@ -176,6 +176,12 @@ export interface TopologySpec extends BaseSpec {
   clocks?: boolean | number[];
   /** In the graph `versions`: compares the sibling that this node wrote with the other one. */
   compareAt?: number;
+  /** In the graph `versions`: explains the newest version's counters, or how the application merged it. */
+  closeUp?: 'counters' | 'merge';
+  /** In the graph `preference-list`: marks the copies that the latest write and read counted, this many for each. */
+  quorum?: number;
+  /** Replaces the titles of cards and the labels of links, by their English text. */
+  cardLabels?: Record<string, string>;
   /** In the graph `merkle`: writes each root as the hash of its children, if the trees are side by side. */
   formula?: boolean;
   /** `false` leaves out the bars that compare byte counts. */

@@ -103,6 +103,15 @@ export default {
   fullMesh: (/** @type {number} */ node) =>
     `Jeder Knoten erreicht jeden anderen. Gezeichnet sind nur die Verbindungen von Knoten ${node}.`,
   replaced: 'ersetzt',
+  quorums: { write: ['Schreib-', 'quorum'], read: ['Lese-', 'quorum'] },
+  readReturns: 'gelesen',
+  writesThrough: (/** @type {number} */ total, /** @type {number} */ node) =>
+    `${plural(total, { one: '# Schreibzugriff', other: '# Schreibzugriffe' })} über Knoten\u00a0${node}`,
+  application: {
+    reads: 'liest beide',
+    combines: 'Die Anwendung vereinigt die Artikel',
+    writes: (/** @type {number} */ node) => `schreibt über Knoten\u00a0${node}`,
+  },
   hashes: { new: 'geändert', stale: 'weicht ab', current: 'gleicher Hash', missing: 'nicht verglichen' },
   skipped: 'gleich',
   noGraph: 'Noch nichts zu sehen. Speise zuerst ein Update ein.',

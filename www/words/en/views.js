@@ -103,6 +103,15 @@ export default {
   fullMesh: (/** @type {number} */ node) =>
     `Every node can contact every other. Only the links of node ${node} are drawn.`,
   replaced: 'replaced',
+  quorums: { write: ['write', 'quorum'], read: ['read', 'quorum'] },
+  readReturns: 'read returns',
+  writesThrough: (/** @type {number} */ total, /** @type {number} */ node) =>
+    `${plural(total, { one: '# write', other: '# writes' })} through node\u00a0${node}`,
+  application: {
+    reads: 'reads both',
+    combines: 'The application combines the items',
+    writes: (/** @type {number} */ node) => `writes through node\u00a0${node}`,
+  },
   hashes: { new: 'changed', stale: 'differs', current: 'same hash', missing: 'not compared' },
   skipped: 'skipped',
   noGraph: 'Nothing to show yet. Inject an update first.',

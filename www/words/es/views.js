@@ -103,6 +103,15 @@ export default {
   fullMesh: (/** @type {number} */ node) =>
     `Cada nodo puede contactar con todos los demás. Solo se dibujan los enlaces del nodo ${node}.`,
   replaced: 'sustituida',
+  quorums: { write: ['cuórum', 'escritura'], read: ['cuórum', 'lectura'] },
+  readReturns: 'se lee',
+  writesThrough: (/** @type {number} */ total, /** @type {number} */ node) =>
+    `${plural(total, { one: '# escritura', other: '# escrituras' })} por el nodo\u00a0${node}`,
+  application: {
+    reads: 'lee ambos',
+    combines: 'La aplicación une los artículos',
+    writes: (/** @type {number} */ node) => `escribe por el nodo\u00a0${node}`,
+  },
   hashes: { new: 'cambiado', stale: 'distinto', current: 'mismo hash', missing: 'sin comparar' },
   skipped: 'se omite',
   noGraph: 'Aún no hay nada. Inyecta primero una actualización.',
