@@ -8,12 +8,13 @@ export default {
     ring: 'Konsistentes Hashing legt den Warenkorb „lunch“ auf die drei Knoten nach seinem Hash.',
     write: 'Knoten 1 leitet eine Pizza-Bestellung weiter. Knoten 2 speichert sie und schreibt an 3 und 4.',
     quorum: 'Knoten 2 antwortet nach dem ersten Ack. Mit seiner Kopie sind es zwei: ein Quorum.',
-    read: 'Auch Lesen wartet auf zwei der drei Kopien und trifft so eine der zwei geschriebenen.',
+    read: 'Knoten 3 liest: Seine Kopie und die erste Antwort zählen. Knoten 4 ist in beiden Quoren.',
     guess: 'Zwei der drei Replikate stürzen ab, und das Quorum bleibt bei zwei Kopien.',
     hint: 'Die nächsten laufenden Knoten, 5 und 7, speichern Hints: Kopien für einen anderen Knoten.',
     sloppy: 'Der Hint auf Knoten 5 zählt als zweite Kopie, und Knoten 2 antwortet: ein Sloppy Quorum.',
     rule: 'Die Regel: Knoten 5 ist nicht das Zielreplikat, speichert einen Hint für 3 und bestätigt.',
-    stale: 'Der Preis: Knoten 3 und 4 laufen wieder. Wer ihre zwei Kopien läse, sähe keine Suppe.',
+    back: 'Knoten 3 und 4 starten neu. In ihren Körben fehlt noch die Suppe.',
+    stale: 'Der Preis: Nun überlappen die Quoren nicht. Die Suppe kommt fürs Lesen zu spät.',
     handoff: 'Die Übergabe: Knoten 5 und 7 liefern ihre Hints an Knoten 3 und 4.',
     end: 'Knoten 3 und 4 haben die Suppe, die während ihres Ausfalls hinzukam.',
   },
@@ -31,15 +32,17 @@ export default {
     read: 'lesen',
     addPizza: '+ Pizza',
     addSoup: '+ Suppe',
-    copy: 'Kopie',
     write: 'schreiben',
     ack: 'Ack',
     done: 'fertig',
     firstHint: 'Hint für Knoten 3',
+    delivered: 'Hint übergeben',
   },
   teacher:
     'Das ist Amazons Dynamo (2007) mit N = 3 und R = W = 2. Ein Hint zählt für W mit, daher heißt das Quorum ' +
-    '„sloppy“: Ein Lesezugriff kann einen neuen Wert verfehlen. Jeder Knoten hat hier ein Token, in richtiger ' +
+    '„sloppy“: Ein Lesezugriff kann einen neuen Wert verfehlen. Das veraltete Lesen ist ein Nebenlauf, der ' +
+    'endet, kurz bevor die späte Antwort von Knoten 2 Read Repair auslöst. ' +
+    'Jeder Knoten hat hier ein Token, in richtiger ' +
     'Reihenfolge, aber nicht maßstäblich; echte Knoten haben viele. Gossip verbreitet nur die ' +
     'Ringmitgliedschaft, die ein Absturz nicht ändert. DynamoDB ist ein anderes System: Es wählt Leader und ' +
     'nutzt kein Gossip.',
