@@ -6,14 +6,15 @@ export default {
     'Salat hinzu, [n2: 2, n4: 0], und Knoten 4 Tee, [n2: 1, n4: 1]. Eine Version ersetzt eine andere nur, wenn ' +
     'keiner ihrer Zähler kleiner ist.',
   steps: {
-    first: 'Die Vektoruhr eines Korbs zählt Schreibzugriffe: einen von Knoten 2, keinen von Knoten 4.',
+    first: 'Die Vektoruhr eines Korbs hat einen Zähler je Knoten: n2 für Knoten 2, n4 für Knoten 4.',
     left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
     right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er legt Tee in den alten Korb.',
     guess: 'Die beiden Körbe haben nun verschiedene Artikel und verschiedene Uhren.',
     heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer.',
     siblings: 'Die Regel auf Knoten 4: Keine Uhr ist in jedem Zähler ≥ der anderen, also bleiben beide.',
     kept: 'Nach der Partition hat jedes Replikat beide Körbe.',
-    merge: 'Knoten 2 vereinigt die Körbe: Er nimmt jedes Maximum und erhöht seinen Zähler um 1.',
+    merge: 'Die Anwendung liest beide Körbe, vereinigt die Artikel und schreibt das Ergebnis zurück.',
+    clock: 'Knoten 2 berechnet nur die Uhr: Er nimmt jedes Maximum und erhöht seinen Zähler um 1.',
     end: 'Die neue Uhr ist in jedem Zähler ≥ beiden Siblings und ersetzt sie daher.',
   },
   question: 'Welcher Korb bleibt nach der Partition erhalten?',
@@ -26,9 +27,11 @@ export default {
     'Jede Uhr zählte einen Schreibzugriff, der der anderen fehlte, also war kein Korb neuer. Dynamo behält ' +
     'solche Siblings, bis die Anwendung sie vereinigt.',
   takeaway: 'Vektoruhren erkennen Konflikte. Die Anwendung löst sie.',
+  labels: { merges: 'die Anwendung vereinigt sie' },
   teacher:
     'Last Writer Wins würde den Tee behalten und den Salat stillschweigend verlieren. Die Vereinigung verliert ' +
     'nie einen hinzugefügten Artikel, aber ein entfernter kann zurückkehren (DeCandia et al. 2007, Abschnitt ' +
-    '4.4). Die Simulation speichert die Uhren als Dotted Version Vectors.',
+    '4.4). Die Simulation speichert die Uhren als Dotted Version Vectors und führt Lesen, Vereinigen und ' +
+    'Schreiben der Anwendung als eine Anfrage auf Knoten 2 aus.',
   next: 'Entferne etwas in einer Partition. Kehrt es zurück?',
 };

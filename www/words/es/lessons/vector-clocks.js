@@ -6,14 +6,15 @@ export default {
     '2 añade ensalada, [n2: 2, n4: 0], y el nodo 4 añade té, [n2: 1, n4: 1]. Una versión sustituye a otra solo ' +
     'si ninguno de sus contadores es menor.',
   steps: {
-    first: 'El reloj vectorial de un carrito cuenta escrituras: una del nodo 2, ninguna del nodo 4.',
+    first: 'El reloj vectorial de un carrito tiene un contador por nodo: n2 para el 2 y n4 para el 4.',
     left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
     right: 'Una partición oculta la ensalada al nodo 4, que añade té al carrito antiguo.',
     guess: 'Los dos carritos tienen ahora artículos distintos y relojes distintos.',
     heal: 'Cada reloj gana en un contador: ningún carrito es más nuevo.',
     siblings: 'La regla en el nodo 4: ningún reloj es ≥ el otro en todo, así que guarda los dos.',
     kept: 'Al acabar la partición, cada réplica guarda los dos carritos.',
-    merge: 'El nodo 2 fusiona los carritos: toma cada máximo y suma 1 a su propio contador.',
+    merge: 'La aplicación lee ambos carritos, une sus artículos y escribe el resultado.',
+    clock: 'El nodo 2 solo calcula el reloj: toma cada máximo y suma 1 a su propio contador.',
     end: 'El reloj fusionado es ≥ ambas hermanas en cada contador, así que las sustituye.',
   },
   question: '¿Qué carrito se conserva al acabar la partición?',
@@ -26,9 +27,11 @@ export default {
     'Cada reloj contaba una escritura que faltaba en el otro, así que ningún carrito era más nuevo. Dynamo ' +
     'conserva ambos hasta que la aplicación los fusiona.',
   takeaway: 'Los relojes vectoriales detectan conflictos. La aplicación los resuelve.',
+  labels: { merges: 'la aplicación los fusiona' },
   teacher:
     'Si ganara la última escritura, quedaría el té y se perdería la ensalada sin aviso. La unión nunca pierde un ' +
     'artículo añadido, pero uno eliminado puede reaparecer (DeCandia et al. 2007, sección 4.4). La simulación ' +
-    'guarda los relojes como dotted version vectors.',
+    'guarda los relojes como dotted version vectors y ejecuta la lectura, la unión y la escritura de la ' +
+    'aplicación como una sola petición en el nodo 2.',
   next: 'Quita un artículo en una partición. ¿Reaparece?',
 };
