@@ -50,3 +50,9 @@ test('each node answers a read from its own copy', async () => {
   assert.ok(['client', 'value?', 'new', 'old'].every((text) => texts.includes(text)));
   for (const canvas of [PROJECTOR, PHONE]) assert.deepEqual(overlaps((await view(source, spec, canvas)).markup), []);
 });
+
+test('a state view can rename a kind of message', async () => {
+  const source = play('protocol rumor; nodes 2; set mode push; at 0s inject 1', 3);
+  const { texts } = await view(source, { kind: 'state', nodes: [1, 2], messageLabels: { push: 'tells' } });
+  assert.deepEqual([texts.includes('tells'), texts.includes('push')], [true, false]);
+});

@@ -73,7 +73,7 @@ function affectedFirst(card, keys) {
 
 /**
  * @param {Source} source
- * @param {StateSpec} spec
+ * @param {StateSpec & { messageLabels?: Record<string, string> }} spec `messageLabels` renames kinds of messages.
  * @param {number[]} nodes
  * @returns {Promise<NamedMessage[]>}
  */
@@ -87,7 +87,10 @@ async function loadMessages({ client, run }, spec, nodes) {
     .filter(({ outcome }) => spec.inFlight !== false || outcome !== 'in-flight')
     .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
     .map((message) => relabel(filterRows(message, spec), spec, kinds[message.kind]?.name))
-    .map((message) => ({ ...message, name: kinds[message.kind]?.label ?? '' }));
+    .map((message) => {
+      const kind = kinds[message.kind];
+      return { ...message, name: spec.messageLabels?.[kind?.name] ?? kind?.label ?? '' };
+    });
 }
 
 /**

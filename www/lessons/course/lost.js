@@ -3,12 +3,19 @@ import { allLivingKnow, parentOf, unaware } from '../reading.js';
 
 /** One of the last nodes to be repaired with this seed, and the peer that repairs it. */
 const [LAST, PEER] = [21, 16];
-const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
-/** @type {import('../types.js').Shown[]} */
-const LAST_REPAIR = [
-  { ...EXCHANGE, title: 'before', nodes: [LAST, PEER], messages: 0, earlier: true, neutral: true },
-  { ...EXCHANGE, title: 'after', nodes: [LAST, PEER], messages: 2, weight: 2.2 },
-];
+/** @type {import('../types.js').Shown} */
+const LAST_REPAIR = {
+  kind: 'state',
+  title: '',
+  nodes: [LAST, PEER],
+  sections: ['data'],
+  since: 'repair',
+  messages: 2,
+  messageLabels: { state: 'allData' },
+  beforeAndAfter: true,
+  versions: false,
+  cardTitles: false,
+};
 
 /** @param {import('../types.js').Moment} moment */
 const lastHeard = ({ frame }) => Math.max(...frame.heard_at.filter((at) => at >= 0));
@@ -89,8 +96,7 @@ export default {
       duplicate: 'Duplicate: the receiver already had the update',
       useful: 'Reached a new node (node 1 had it from the start)',
       early: 'The first sends were lost, so the rumor died out',
-      before: 'Before',
-      after: 'After one exchange',
+      allData: 'sends all it has',
       stopped: '{left} missed; anti-entropy on',
     },
     teacher:
@@ -117,7 +123,7 @@ export default {
     { name: 'spread', until: 'quiet', reveals: true, view: { traffic: { kinds: [] } } },
     { name: 'sends', show: [{ figure: 'bars', of: 'sends' }] },
     { name: 'seeds', show: [{ figure: 'histogram', tail: { from: 42, label: 'early' } }] },
-    { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 8, during: ['stage'], show: LAST_REPAIR },
+    { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 8, during: ['stage'], show: [LAST_REPAIR] },
     { name: 'end', show: [{ kind: 'plot', plot: 'coverage' }] },
   ],
   casts: { calm: { knobs: { loss: '0%' } } },

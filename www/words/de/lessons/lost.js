@@ -41,8 +41,7 @@ export default {
     duplicate: 'Duplikat: Der Empfänger hatte das Update schon',
     useful: 'Erreichte einen neuen Knoten (Knoten 1 hatte es von Anfang an)',
     early: 'Erste Nachrichten verloren: Das Gerücht starb aus',
-    before: 'Vorher',
-    after: 'Nach einem Austausch',
+    allData: 'sendet alles, was er hat',
     stopped: '{left} verfehlt; Anti-Entropie an',
   },
   teacher:

@@ -41,8 +41,7 @@ export default {
     duplicate: 'Duplicado: el receptor ya tenía el valor',
     useful: 'Llegó a un nodo nuevo (el 1 lo tenía desde el principio)',
     early: 'Primeros envíos perdidos: el rumor se extinguió',
-    before: 'Antes',
-    after: 'Tras un intercambio',
+    allData: 'envía todo lo que tiene',
     stopped: 'faltan {left}; antientropía',
   },
   teacher:
