@@ -148,6 +148,17 @@ test('a refuted suspicion can be drawn as a timer that is stopped', async () => 
   assert.ok(!(await view(source, spec)).texts.some(isStopped));
 });
 
+test('the bar of a timer is open until the timer ends', async () => {
+  const spec = { kind, nodes: [1, 2], since: 0, until: 12e6, messageKinds: [], suspicionTimers: true };
+  const outlineAt = async (seconds) => {
+    const source = traced('protocol swim; nodes 2; set detector suspicion; at 1s kill 2', seconds);
+    const { markup } = await view(source, spec);
+    return /<path d="([^"]+)"/.exec(markup.split('data-wait=').at(-1))[1];
+  };
+  assert.doesNotMatch(await outlineAt(5), /Z$/);
+  assert.match(await outlineAt(12), /Z$/);
+});
+
 test('the timer between a suspicion and its verdict can be named', async () => {
   const source = traced('protocol swim; nodes 2; set detector suspicion; at 1s kill 2', 12);
   const spec = { kind, nodes: [1, 2], since: 0, until: 12e6, messageKinds: [] };

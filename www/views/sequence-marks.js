@@ -115,12 +115,14 @@ function waitLabel({ x, y, width, size, gutter, stretch }, { from, to, labeled }
   const half = textWidth(text, size) / 2;
   const fitsRight = x(to.node) + 21 + 2 * half < width;
   const center = fitsRight ? x(to.node) + 21 + half : Math.max(half, x(to.node) - 21 - half);
-  if (to.belief === 'alive') return { text, x: center, y: (y(from) + y(to)) / 2 };
+  // Without a gutter, the row's own label is directly below the bar.
+  const belowEnd = y(to) + size * (gutter ? 1.1 : 2.35);
+  if (to.belief === 'alive') return { text, x: center, y: clock < to.at ? (y(from) + y(to)) / 2 : belowEnd };
   return { text, x: center, y: y(to) - PITCH * stretch * (gutter ? 0.9 : 1.9) };
 }
 
 /**
- * A timer is a bar that grows with the clock.
+ * A timer is a bar that grows with the clock. Its end is open while it runs.
  * @param {Diagram} diagram
  * @param {Diagram['layout']['waits'][number]} wait
  */
@@ -131,9 +133,11 @@ export function waitBar(diagram, wait) {
   const height = (y(to) - y(from)) * Math.min(1, (clock - from.at) / (to.at - from.at));
   const half = labeled ? 9 : 5;
   const box = { x: x(to.node) - half, y: y(from), width: 2 * half, height };
+  const outline = `M${box.x} ${box.y + height}V${box.y}h${box.width}v${height}${clock < to.at ? '' : 'Z'}`;
   const name = waitLabel(diagram, wait, clock);
   return svg`<g data-wait=${to.at - from.at}>
-    ${rectangle(box, { fill: COLOR.wash, stroke: COLOR.ink, width: labeled ? 3 : 2, radius: 3 })}
+    ${rectangle(box, { fill: COLOR.wash, stroke: 'none', radius: 0 })}
+    ${path(outline, { color: COLOR.ink, width: labeled ? 3 : 2 })}
     ${label(name.x, name.y, name.text, { size, weight: 650, anchor: 'middle', halo: true })}</g>`;
 }
 

@@ -44,11 +44,11 @@ export default {
       guess: 'Node 3 has resumed. Two claims about it now compete: “suspect” and “alive”.',
       compare: 'Each claim carries node 3’s counter, its incarnation number. The higher one is newer.',
       refute: 'Node 3 moved to incarnation {after} when it resumed and read the suspicion.',
-      rule: 'The rule: a suspected node increments its incarnation number and gossips “alive”.',
       cleared: [
         'Node 3 gossips that it is alive.',
         '“Alive” at incarnation {after} overrides “suspect” at incarnation {before}.',
       ],
+      rule: 'The rule: a suspected node increments its incarnation number and gossips “alive”.',
       late: ['Suppose that node 3 had stayed paused.', 'Had node 3 stayed paused, the timer would have run out.'],
       end: 'Node 3 refuted the suspicion in time, which stopped node 1’s timer.',
     },
@@ -92,6 +92,7 @@ export default {
     },
     { name: 'compare', on: 'main', reveals: true, show: [CLAIMS] },
     { name: 'refute', on: 'main', show: [REFUTATION] },
+    { name: 'cleared', on: 'main', until: 'node 3 counts as alive', duration: 4, show: [REFUTATION] },
     {
       name: 'rule',
       on: 'main',
@@ -100,7 +101,6 @@ export default {
         { kind: 'code', node: 3, listing: 'suspicion', blocks: ['on news'], dimmed: false },
       ],
     },
-    { name: 'cleared', on: 'main', until: 'node 3 counts as alive', duration: 4, show: [REFUTATION] },
     { name: 'late', on: 'paused', until: 'node 1 declares node 3 dead', duration: 3, show: [TIMEOUT] },
     { name: 'end', on: 'main', show: [REFUTATION] },
   ],

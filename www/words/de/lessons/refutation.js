@@ -14,11 +14,11 @@ export default {
     guess: 'Knoten 3 läuft wieder. Zwei Aussagen konkurrieren jetzt: „verdächtig“ und „aktiv“.',
     compare: 'Jede Aussage trägt den Zähler von Knoten 3, die Inkarnationsnummer. Die höhere ist neuer.',
     refute: 'Knoten 3 wechselte zu Inkarnation {after}, als er weiterlief und den Verdacht las.',
-    rule: 'Die Regel: Wer verdächtigt wird, erhöht seine Inkarnationsnummer und verbreitet „aktiv“.',
     cleared: [
       'Knoten 3 verbreitet, dass er aktiv ist.',
       '„Aktiv“ mit Inkarnation {after} schlägt „verdächtig“ mit Inkarnation {before}.',
     ],
+    rule: 'Die Regel: Wer verdächtigt wird, erhöht seine Inkarnationsnummer und verbreitet „aktiv“.',
     late: [
       'Angenommen, Knoten 3 wäre pausiert geblieben.',
       'Wäre Knoten 3 pausiert geblieben, wäre der Timer abgelaufen.',

@@ -14,11 +14,11 @@ export default {
     guess: 'El nodo 3 se ha reanudado. Compiten dos afirmaciones: «sospechoso» y «vivo».',
     compare: 'Cada una lleva el contador del nodo 3, su número de encarnación. El mayor es más reciente.',
     refute: 'El nodo 3 pasó a la encarnación {after} al reanudarse y leer la sospecha.',
-    rule: 'La regla: un nodo bajo sospecha incrementa su encarnación y difunde «vivo».',
     cleared: [
       'El nodo 3 difunde que está vivo.',
       '«Vivo» con encarnación {after} anula «sospechoso» con encarnación {before}.',
     ],
+    rule: 'La regla: un nodo bajo sospecha incrementa su encarnación y difunde «vivo».',
     late: [
       'Supongamos que el nodo 3 sigue en pausa.',
       'Si el nodo 3 hubiera seguido en pausa, el plazo habría vencido.',
