@@ -34,10 +34,19 @@ const spread = (subject, belief, since, until) => ({
   title: 'spread',
 });
 
-/** @type {Pick<import('../types.js').Step, 'show' | 'view'>} */
-const CONTACT = {
-  show: ['stage', { ...spread(NEW, 'alive', 'contact', 'contact'), title: '' }],
-  view: { focus: [NEW] },
+const LIST = { kind: 'state', sections: ['members'], versions: false, neutral: true };
+const PEERS = Array.from({ length: NEW - 1 }, (_, i) => `node ${i + 1}`);
+const EXCHANGE = {
+  kind: 'sequence',
+  nodes: [NEW, 1],
+  messageKinds: ['push-pull', 'push-pull-reply'],
+  messageLabels: { 'push-pull': 'request', 'push-pull-reply': 'reply' },
+  hide: ['timer', 'timeout', 'order', 'command', 'verdict', 'counter'],
+  since: 'contact',
+  until: 'reply',
+  relative: true,
+  neutral: true,
+  weight: 1.4,
 };
 
 /** @type {import('../types.js').Lesson} */
@@ -53,6 +62,7 @@ export default {
     steps: {
       meet: 'Each of seven nodes keeps a member list. Node 8 is not on it yet.',
       contact: ['Node 8 starts.', 'Node 8 sends a join request to node 1, the only address it knows.'],
+      reply: 'Node 1 replies with its member list. Now node 8 knows every peer.',
       guess: 'The other six nodes have not heard of node 8 yet.',
       join: ['The nodes that know pass it on.', 'The news fans out by gossip, and everyone knows in {join}.'],
       leave: ['Node 3 announces that it is leaving.', 'Node 3 announces that it is leaving. That spreads the same way, in {leave}.'],
@@ -72,7 +82,9 @@ export default {
     labels: {
       list: 'Node 1’s member list',
       request: 'join request',
-      spread: 'Who told whom, and when (duplicates not shown)',
+      reply: 'member list',
+      learned: 'What node 8 has learned',
+      spread: 'Who told whom (gossip every 0.2 s; duplicates not shown)',
       alive: 'node 8 joined',
       left: '3 is leaving',
       times: 'Time until every node knows',
@@ -80,16 +92,17 @@ export default {
       leave: 'Leave: announced',
       crash: 'Crash: failed probe, suspicion timeout, then gossip',
     },
-    teacher: 'Every node that hears of a change sends it to a few random peers; the trees show only the messages that ' +
-'were news. The join request is a push-pull: the two nodes exchange their full member lists. Any live ' +
-'member can be the contact, and real deployments configure several. The crash diagram shows the first node ' +
-'to notice. To keep it small, a probe here has one helper, no TCP fallback and a fixed suspicion timeout. ' +
-'In {missed} of runs, gossip misses a node, and the departure takes seconds too.',
+    teacher:
+      'Every node that hears of a change sends it to a few random peers; the trees show only the messages that were ' +
+      'news. The join request is a push-pull: the two nodes exchange their full member lists. Any live member can ' +
+      'be the contact, and real deployments configure several. The crash diagram shows the first node to notice. To ' +
+      'keep it small, a probe here has two helpers, no TCP fallback and a fixed suspicion timeout. In {missed} of ' +
+      'runs, gossip misses a node, and the departure takes seconds too.',
     next: 'Restart node 5. How do the others learn that it is back?',
   },
   terms: ['membership'],
   scenario:
-    `gossip 4; protocol swim; nodes ${NEW}; seed 301; set absent 1; set detector suspicion; set indirect-checks 1; ` +
+    `gossip 4; protocol swim; nodes ${NEW}; seed 301; set absent 1; set detector suspicion; set indirect-checks 2; ` +
     'set tcp-fallback false',
   view: { traffic: { kinds: [] } },
   steps: [
@@ -97,20 +110,23 @@ export default {
       name: 'meet',
       until: '2 s',
       duration: 1,
-      show: ['stage', { kind: 'state', nodes: [1], sections: ['members'], versions: false, neutral: true, title: 'list' }],
+      show: ['stage', { ...LIST, nodes: [1], title: 'list' }],
     },
     {
       name: 'contact',
       does: [`join ${NEW} via 1`],
       until: { message: 'push-pull', from: NEW },
       duration: 2,
-      ...CONTACT,
+      show: ['stage', { ...EXCHANGE, messageKinds: ['push-pull'] }],
+      view: { focus: [NEW] },
     },
     {
-      name: 'guess',
-      asks: ['self', 'seed', 'gossip'],
-      ...CONTACT,
+      name: 'reply',
+      until: { message: 'push-pull-reply', to: NEW },
+      duration: 2,
+      show: [EXCHANGE, { ...LIST, nodes: [NEW], keys: PEERS, title: 'learned' }],
     },
+    { name: 'guess', asks: ['self', 'seed', 'gossip'], show: ['stage', EXCHANGE], view: { focus: [NEW] } },
     {
       name: 'join',
       until: `node ${NEW} counts as alive`,
@@ -154,8 +170,8 @@ export default {
     join.frame.up === NEW &&
     leave.frame.false_positives === 0 &&
     lasted(crash) > SUSPICION_US,
-  picked: ({ main: { contact, join, leave } }) =>
-    contact.frame.alive[NEW - 1] === 1 && lasted(join) < 1e6 && lasted(leave) < 1e6,
+  picked: ({ main: { reply, join, leave } }) =>
+    reply.frame.alive[NEW - 1] === 1 && lasted(join) < 1e6 && lasted(leave) < 1e6,
   odds: {
     missed: { share: 0.0225, runs: 400, happens: ({ main: { leave, crash } }) => lasted(leave) >= lasted(crash) / 2 },
   },

@@ -8,6 +8,7 @@ export default {
   steps: {
     meet: 'Sieben Knoten führen je eine Mitgliederliste. Knoten 8 steht noch nicht darauf.',
     contact: ['Knoten 8 startet.', 'Knoten 8 kennt nur die Adresse von Knoten 1 und bittet ihn um den Beitritt.'],
+    reply: 'Knoten 1 antwortet mit seiner Mitgliederliste. Jetzt kennt Knoten 8 alle anderen.',
     guess: 'Die anderen sechs Knoten wissen noch nichts von Knoten 8.',
     join: ['Wer es weiß, sagt es weiter.', 'Die Nachricht verzweigt sich per Gossip. Nach {join} wissen es alle.'],
     leave: ['Knoten 3 meldet sich ab.', 'Knoten 3 meldet sich ab. Das verbreitet sich genauso, in {leave}.'],
@@ -30,7 +31,9 @@ export default {
   labels: {
     list: 'Mitgliederliste von Knoten 1',
     request: 'Beitritt',
-    spread: 'Wer es wem wann sagte (ohne Duplikate)',
+    reply: 'Mitgliederliste',
+    learned: 'Was Knoten 8 erfahren hat',
+    spread: 'Wer es wem sagte (Gossip alle 0,2 s; ohne Duplikate)',
     alive: 'Knoten 8 ist neu',
     left: 'Knoten 3 geht',
     times: 'Zeit, bis alle Knoten es wissen',
@@ -40,10 +43,10 @@ export default {
   },
   teacher:
     'Jeder Knoten sendet eine Änderung an einige zufällige Partner; die Bäume zeigen nur Nachrichten, die neu ' +
-    'waren. Der Beitritt ist ein Push-Pull: Beide Knoten tauschen ihre ganze Mitgliederliste aus. Jedes ' +
-    'laufende Mitglied eignet sich als Kontakt; in der Praxis trägt man mehrere ein. Das Diagramm zum Absturz ' +
-    'zeigt den Knoten, der ihn zuerst bemerkt. Der Übersicht halber hat eine Probe hier nur einen Helfer, kein ' +
-    'TCP und einen festen Verdachts-Timeout. In {missed} der Läufe verfehlt der Gossip einen Knoten, und auch ' +
-    'der Austritt dauert Sekunden.',
+    'waren. Der Beitritt ist ein Push-Pull: Beide Knoten tauschen ihre ganze Mitgliederliste aus. Jedes laufende ' +
+    'Mitglied eignet sich als Kontakt; in der Praxis trägt man mehrere ein. Das Diagramm zum Absturz zeigt den ' +
+    'Knoten, der ihn zuerst bemerkt. Der Übersicht halber hat eine Probe hier nur zwei Helfer, kein TCP und einen ' +
+    'festen Verdachts-Timeout. In {missed} der Läufe verfehlt der Gossip einen Knoten, und auch der Austritt dauert ' +
+    'Sekunden.',
   next: 'Starte Knoten 5 neu. Wie erfahren die anderen, dass er zurück ist?',
 };

@@ -7,6 +7,7 @@ export default {
   steps: {
     meet: 'Siete nodos guardan cada uno una lista de miembros. El nodo 8 aún no figura.',
     contact: ['El nodo 8 arranca.', 'El nodo 8 pide el alta al nodo 1, la única dirección que conoce.'],
+    reply: 'El nodo 1 responde con su lista de miembros. Ahora el nodo 8 conoce a todos.',
     guess: 'Los otros seis nodos aún no saben nada del nodo 8.',
     join: ['Los nodos que lo saben lo transmiten.', 'La noticia se ramifica por gossip y todos la saben en {join}.'],
     leave: ['El nodo 3 anuncia su salida.', 'El nodo 3 anuncia su salida, que se difunde igual, en {leave}.'],
@@ -26,7 +27,9 @@ export default {
   labels: {
     list: 'Lista de miembros del nodo 1',
     request: 'pide el alta',
-    spread: 'Quién avisó a quién y cuándo (sin duplicados)',
+    reply: 'lista de miembros',
+    learned: 'Lo que ha aprendido el nodo 8',
+    spread: 'Quién avisó a quién (gossip cada 0,2 s; sin duplicados)',
     alive: 'alta del nodo 8',
     left: 'el nodo 3 se va',
     times: 'Tiempo hasta que todos lo saben',
@@ -35,11 +38,10 @@ export default {
     crash: 'Caída: sondeo, sospecha y luego gossip',
   },
   teacher:
-    'Cada nodo envía un cambio a unos pocos nodos al azar; los árboles solo muestran los mensajes que eran ' +
-    'novedad. El alta es un push-pull: ambos nodos intercambian toda su lista de miembros. Cualquier miembro ' +
-    'vivo sirve de contacto; en la práctica se configuran varios. El diagrama de la caída muestra el primer ' +
-    'nodo que la nota. Para simplificar, aquí un sondeo tiene un solo ayudante, no usa TCP y el plazo de ' +
-    'sospecha es fijo. En el {missed} de las ejecuciones, el gossip no llega a un nodo y la baja también tarda ' +
-    'segundos.',
+    'Cada nodo envía un cambio a unos pocos nodos al azar; los árboles solo muestran los mensajes que eran novedad. ' +
+    'El alta es un push-pull: ambos nodos intercambian toda su lista de miembros. Cualquier miembro vivo sirve de ' +
+    'contacto; en la práctica se configuran varios. El diagrama de la caída muestra el primer nodo que la nota. ' +
+    'Para simplificar, aquí un sondeo tiene solo dos ayudantes, no usa TCP y el plazo de sospecha es fijo. En el ' +
+    '{missed} de las ejecuciones, el gossip no llega a un nodo y la baja también tarda segundos.',
   next: 'Reinicia el nodo 5. ¿Cómo se enteran los demás de que ha vuelto?',
 };
