@@ -66,7 +66,7 @@ export default {
   steps: [
     { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know', during: ['stage'] },
     { name: 'guess', asks: ['new', 'old', 'relay', 'pass'], show: ['stage'], view: { focus: [ASKED] } },
-    { name: 'move', does: [`inject ${SHOP} "{elm}"`], until: '1 round', reveals: true, view: { traffic: { nodes: [SHOP] } } },
+    { name: 'move', does: [`inject ${SHOP} "{elm}"`], until: '1 round', reveals: true, view: { paths: true } },
     { name: 'late', on: 'main', until: `node ${ASKED} knows`, view: { traffic: { nodes: [ASKED], kinds: ['exchange'] } } },
     { name: 'apart', on: 'main', does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`], until: '10 rounds', duration: 8 },
     { name: 'heal', on: 'main', does: ['heal'], until: 'all know', view: { traffic: { nodes: [ASKED] } } },

@@ -110,7 +110,7 @@ export default {
       catalog: 'Only servers keep the service catalog. The “web” service on node 4 is passing (healthy).',
       register: [
         'Node 8 starts “web” too, and registers it.',
-        'Node 8 registers “web” too. The leader sends each follower a copy of the entry.',
+        'Node 8 registers “web” too. One server, the leader, copies the entry to the other two.',
       ],
       lookup: [
         'Node 5 looks up “web”.',
@@ -140,8 +140,8 @@ export default {
     question: 'Which nodes will the lookup return?',
     options: { both: 'Nodes 4 and 8', survivor: 'Only node 4', none: 'None' },
     why:
-      'Servers answer from the catalog without checking the node. They agree on it with Raft, a consensus protocol:' +
-      ' a majority must confirm each change.',
+      'Servers answer from the catalog without checking the node. The leader copies each change with Raft, a ' +
+      'consensus protocol, rather than by gossip.',
     takeaway: 'Gossip tracks who is alive; the catalog says what runs where.',
     labels: {
       members: 'Member lists of a server and a client (excerpt)',
@@ -151,7 +151,7 @@ export default {
       survivor: 'web on 4',
       victim: 'web on 8',
       register: 'register “web”',
-      replicate: 'copy (Raft)',
+      replicate: 'copy',
       client: 'Client: no catalog',
       server: 'Server’s catalog',
       query: 'Where is “web”?',

@@ -64,7 +64,7 @@ export default {
       pair: 'A bad firewall rule blocks messages from node 4 to node 1.',
       detour: 'No harm done: the ping-req goes around the blocked link.',
       worse: 'A worse rule blocks every message to node 4.',
-      guess: 'The nodes run Consul’s SWIM. Node 4 can send, but it receives nothing.',
+      guess: 'All five nodes run SWIM. Node 4 can send, but it receives nothing.',
       accuse: ['Node 4 probes node 1.', 'No ack reaches node 4, so it suspects healthy node 1.'],
       refute: 'Node 1 hears the suspicion and refutes it.',
       condemn: [
@@ -84,14 +84,14 @@ export default {
     },
     why:
       'Node 4 hears nothing, so it can’t refute. The others can, and a newer incarnation beats even “dead”. That is ' +
-      'memberlist’s rule, as in Consul; in the SWIM paper, “dead” is final.',
+      'memberlist’s rule; in the SWIM paper, “dead” is final.',
     takeaway: 'To SWIM, a node that nobody can reach is dead.',
     labels: {
       subject: 'node 1',
       incarnation: 'incarnation',
       lists: 'Member lists',
-      verdict: 'gossip: the verdict',
-      rule: 'The rule in memberlist (Consul’s SWIM): a newer incarnation beats even “dead”',
+      verdict: 'verdict (ignored)',
+      rule: 'The rule in memberlist, a SWIM library: a newer incarnation beats even “dead”',
     },
     teacher:
       'Heartbeats give the opposite result: the others still hear node 4 and keep it, while it declares all ' +

@@ -10,7 +10,7 @@ export default {
     catalog: 'Nur Server führen den Katalog. Darin ist der Dienst „web“ auf Knoten 4 „passing“ (gesund).',
     register: [
       'Auch Knoten 8 startet „web“ und registriert es.',
-      'Auch Knoten 8 registriert „web“. Der Leader schickt jedem Follower eine Kopie.',
+      'Auch Knoten 8 registriert „web“. Ein Server, der Leader, kopiert den Eintrag an die anderen.',
     ],
     lookup: [
       'Knoten 5 sucht „web“.',
@@ -44,8 +44,8 @@ export default {
     none: 'Keinen',
   },
   why:
-    'Server antworten aus dem Katalog, ohne den Knoten zu prüfen. Sie führen ihn mit dem Konsensprotokoll Raft: ' +
-    'Die Mehrheit bestätigt jede Änderung.',
+    'Server antworten aus dem Katalog, ohne den Knoten zu prüfen. Der Leader kopiert Änderungen mit dem ' +
+    'Konsensprotokoll Raft, nicht per Gossip.',
   takeaway: 'Gossip weiß, wer lebt; der Katalog weiß, was wo läuft.',
   labels: {
     members: 'Mitgliederlisten von Server und Client (Auszug)',
@@ -55,7 +55,7 @@ export default {
     follower: 'Follower',
     victim: 'web auf 8',
     register: '„web“ eintragen',
-    replicate: 'Kopie (Raft)',
+    replicate: 'Kopie',
     client: 'Client: kein Katalog',
     server: 'Katalog des Servers',
     query: 'Wo läuft „web“?',

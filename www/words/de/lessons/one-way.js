@@ -8,7 +8,7 @@ export default {
     pair: 'Eine falsche Firewall-Regel blockiert Nachrichten von Knoten 4 an Knoten 1.',
     detour: 'Kein Schaden: Das Ping-Req umgeht die blockierte Verbindung.',
     worse: 'Eine schlimmere Regel blockiert jede Nachricht an Knoten 4.',
-    guess: 'Alle nutzen Consuls SWIM. Knoten 4 kann senden, empfängt aber nichts.',
+    guess: 'Alle nutzen SWIM. Knoten 4 kann senden, empfängt aber nichts.',
     accuse: ['Knoten 4 prüft Knoten 1.', 'Kein Ack erreicht Knoten 4, also verdächtigt er den gesunden Knoten 1.'],
     refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn.',
     condemn: [
@@ -30,15 +30,15 @@ export default {
     all: 'Knoten 4 und wen er beschuldigt',
   },
   why:
-    'Nur Knoten 4 kann nichts widerlegen. In memberlist (Consul) schlägt eine neuere Inkarnation sogar „tot“; im ' +
-    'SWIM-Paper ist „tot“ endgültig.',
+    'Nur Knoten 4 kann nichts widerlegen. In memberlist schlägt eine neuere Inkarnation sogar „tot“; im SWIM-Paper ' +
+    'ist „tot“ endgültig.',
   takeaway: 'Für SWIM ist tot, wen niemand erreicht.',
   labels: {
     subject: 'Knoten 1',
     incarnation: 'Inkarnation',
     lists: 'Mitgliederlisten',
-    rule: 'Regel von memberlist (Consul): Eine neuere Inkarnation schlägt sogar „tot“',
-    verdict: 'Gossip: das Urteil',
+    rule: 'Regel der SWIM-Bibliothek memberlist: Eine neuere Inkarnation schlägt sogar „tot“',
+    verdict: 'Urteil (ignoriert)',
   },
   teacher:
     'Mit Heartbeats ist es umgekehrt: Die anderen hören Knoten 4 weiter und behalten ihn, während er alle ' +

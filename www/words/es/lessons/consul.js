@@ -10,7 +10,7 @@ export default {
     catalog: 'Solo los servidores tienen el catálogo: el servicio «web» del nodo 4 está «passing» (sano).',
     register: [
       'El nodo 8 también inicia «web» y lo registra.',
-      'El nodo 8 también registra «web». El líder envía una copia a cada seguidor.',
+      'El nodo 8 también registra «web». Un servidor, el líder, copia la entrada a los otros dos.',
     ],
     lookup: [
       'El nodo 5 busca «web».',
@@ -47,8 +47,8 @@ export default {
     none: 'Ninguno',
   },
   why:
-    'Los servidores responden con el catálogo, sin comprobar el nodo. Lo acuerdan con Raft, un protocolo de ' +
-    'consenso: la mayoría confirma cada cambio.',
+    'Los servidores responden con el catálogo, sin comprobar el nodo. El líder copia cada cambio con Raft, un ' +
+    'protocolo de consenso, no por gossip.',
   takeaway: 'El gossip sabe quién vive; el catálogo, qué corre dónde.',
   labels: {
     members: 'Miembros según un servidor y un cliente (extracto)',
@@ -58,7 +58,7 @@ export default {
     follower: 'seguidor',
     victim: 'web en 8',
     register: 'registrar «web»',
-    replicate: 'copia (Raft)',
+    replicate: 'copia',
     client: 'Cliente: sin catálogo',
     server: 'Catálogo del servidor',
     query: '¿Dónde está «web»?',

@@ -8,7 +8,7 @@ export default {
     pair: 'Una regla errónea del cortafuegos bloquea los mensajes del nodo 4 al 1.',
     detour: 'No pasa nada: el ping-req rodea el enlace bloqueado.',
     worse: 'Una regla peor bloquea todos los mensajes al nodo 4.',
-    guess: 'Todos usan el SWIM de Consul. El nodo 4 puede enviar, pero no recibe nada.',
+    guess: 'Todos usan SWIM. El nodo 4 puede enviar, pero no recibe nada.',
     accuse: ['El nodo 4 sondea al nodo 1.', 'Ningún ack llega al nodo 4, que sospecha del nodo 1, sano.'],
     refute: 'El nodo 1 se entera de la sospecha y la refuta.',
     condemn: [
@@ -30,15 +30,15 @@ export default {
     all: 'Al 4 y a quienes acuse',
   },
   why:
-    'Solo el nodo 4 no puede refutar. En memberlist (Consul), una encarnación más reciente gana incluso a ' +
-    '«muerto»; en el artículo de SWIM, «muerto» es definitivo.',
+    'Solo el nodo 4 no puede refutar. En memberlist, una encarnación más reciente gana incluso a «muerto»; en el ' +
+    'artículo de SWIM, «muerto» es definitivo.',
   takeaway: 'Para SWIM, un nodo al que nadie llega está muerto.',
   labels: {
     subject: 'nodo 1',
     incarnation: 'encarnación',
     lists: 'Listas de miembros',
-    rule: 'Regla de memberlist (Consul): una encarnación más reciente gana incluso a «muerto»',
-    verdict: 'gossip: el veredicto',
+    rule: 'Regla de memberlist, una biblioteca de SWIM: una encarnación más reciente gana incluso a «muerto»',
+    verdict: 'veredicto (ignorado)',
   },
   teacher:
     'Con latidos ocurre lo contrario: los demás siguen oyendo al nodo 4 y lo conservan, mientras él declara ' +
