@@ -64,6 +64,29 @@ test('a broadcast tree shows each duplicate, and then a PRUNE in the other direc
   );
 });
 
+test('a narrow broadcast tree names its messages once', async () => {
+  const source = traced('protocol riak; nodes 6; seed 1139; set latency 50ms; at 0s inject 1', 0.16);
+  const spec = { kind: 'topology', graph: 'broadcast', messageLabels: { broadcast: 'duplicate' } };
+  const labels = async (width) =>
+    (await view(source, spec, { width, height: 500 })).texts.filter((text) => text === 'duplicate').length;
+  assert.deepEqual([await labels(1200), await labels(450)], [3, 1]);
+});
+
+test('a GRAFT is drawn beside its lazy link, and broken links are in the legend', async () => {
+  const commands = 'at 0s inject 1; at 210ms inject 1; at 2210ms kill 3; at 2210ms inject 1';
+  const spec = { kind: 'topology', graph: 'broadcast', since: 2_210_000, messageLabels: { graft: 'GRAFT' } };
+  for (let seconds = 2.3; seconds < 4; seconds += 0.04) {
+    const source = traced(`protocol riak; nodes 6; seed 1139; set latency 50ms; ${commands}`, seconds);
+    const { data } = await view(source, spec);
+    if (!data.edges.some(({ label }) => label === 'GRAFT')) continue;
+    const between = data.edges.filter(({ from, to }) => [from, to].sort().join() === '1,6');
+    assert.deepEqual(between.map(({ style }) => style).sort(), ['dotted', 'message']);
+    assert.ok(data.legend.some(({ style }) => style === 'broken'));
+    return;
+  }
+  assert.fail('no GRAFT was sent');
+});
+
 test('a route has one arrow to each informed node, from the node that told it', async () => {
   const source = traced('protocol rumor; nodes 8; seed 1; topology ring; at 0s kill 4; at 0s inject 1', 30);
   const { data } = await view(source, { kind: 'topology', route: true });

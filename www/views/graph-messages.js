@@ -1,5 +1,6 @@
 /** Adds labeled arrows for messages to a graph of nodes. */
 
+import { words } from '../words/words.js';
 import { loadEvents } from './trace-events.js';
 
 /** @import { Edge, Graph } from './reports.js' */
@@ -10,12 +11,12 @@ const MAX_EVENTS = 2000;
  * @param {Edge} a
  * @param {Edge} b
  */
-const haveSameEnds = (a, b) => [a.from, a.to].every((end) => end === b.from || end === b.to);
+export const haveSameEnds = (a, b) => [a.from, a.to].every((end) => end === b.from || end === b.to);
 
 /**
  * Replaces each link by the latest message that arrived over it after `since`. A message that first told a node the
- * update keeps its arrow in the tree. The same message in both directions gets two arrows and one label. The legend
- * goes, because it describes links.
+ * update keeps its arrow in the tree. The same message in both directions gets two arrows and one label. A lazy link
+ * stays beside its message while only one end has the update. The legend goes, unless a crash has broken links.
  * @param {Graph} graph
  * @param {import('./types.js').Source} source
  * @param {Record<string, string>} labels By the name of a kind of message. Other kinds are left out.
@@ -40,5 +41,15 @@ export async function withMessages(graph, source, labels, since = 0) {
     sent.set(`${node} ${peer} ${label}`, arrow);
     edges = [...edges.filter((edge) => !haveSameEnds(edge, arrow)), arrow, ...(back ? [{ ...back, label: '' }] : [])];
   }
-  return { ...graph, edges, legend: [] };
+  const lacks = (/** @type {string} */ id) => graph.vertices.some((one) => one.id === id && one.status === 'stale');
+  // The engine reports a message in place of a lazy link, but in addition to an eager one.
+  const isAlone = (/** @type {Edge} */ edge) => graph.edges.every((one) => one === edge || !haveSameEnds(one, edge));
+  /** @type {Edge[]} */
+  const lazy = graph.edges
+    .filter((edge) => (edge.style === 'dotted' ? !edges.includes(edge) : edge.style === 'message' && isAlone(edge)))
+    .filter(({ from, to }) => lacks(from) !== lacks(to))
+    .map((edge) => ({ ...edge, style: 'dotted', directed: false, label: '' }));
+  /** @type {Graph['legend']} */
+  const legend = [...graph.legend, { style: 'broken', label: words.views.deadLink }];
+  return { ...graph, edges: [...edges, ...lazy], legend: edges.some(({ style }) => style === 'broken') ? legend : [] };
 }

@@ -1,7 +1,8 @@
 /** A graph of nodes and their links: a network's shape, or a broadcast tree. */
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { translated } from '../words/words.js';
-import { arrow, COLOR, disc, GLOW_STYLE, glow, pill, toward } from './shapes.js';
+import { haveSameEnds } from './graph-messages.js';
+import { arrow, COLOR, disc, GLOW_STYLE, glow, legend, NARROW, pill, toward, translate } from './shapes.js';
 
 /** @import { Edge, Graph } from './reports.js' */
 /** @import { LineStyle, Point } from './shapes.js' */
@@ -18,6 +19,7 @@ export const EDGE_STYLE = {
 };
 
 const MAX_MINOR_EDGES = 4;
+const MIN_LEGEND_WIDTH = 150;
 /** Beyond this many edges, all are straight and thin. */
 const DENSE = 60;
 /** Offsets of a curve's control point to try, in disc radii. */
@@ -73,6 +75,29 @@ function route(from, to, { centers, radius, width, height }, { rivals, branches,
 }
 
 /**
+ * Whether a lazy link and a message share this edge's ends. The link is then drawn alongside the message.
+ * @param {Edge} edge
+ * @param {Edge[]} edges
+ */
+const isLazyLinkInUse = (edge, edges) =>
+  ['dotted', 'message'].every((style) => edges.some((other) => other.style === style && haveSameEnds(other, edge)));
+
+/**
+ * On a narrow tree, labels would cover the arrows. If all messages have the same one, returns it as a legend for the
+ * corner beside the root.
+ * @param {Graph} graph
+ * @param {Layout} layout
+ */
+function messageLegend({ layout, edges }, { centers, radius, width }) {
+  const labeled = edges.filter(({ label }) => label);
+  const isUniform = labeled.every(({ style, label }) => style === 'message' && label === labeled[0].label);
+  if (layout !== 'tree' || width >= NARROW || labeled.length === 0 || !isUniform) return undefined;
+  const room = [...centers.values()].sort((a, b) => a.y - b.y || a.x - b.x)[0].x - radius;
+  const sample = arrow({ x: 2, y: 0 }, { x: 42, y: 0 }, EDGE_STYLE.message);
+  return room < MIN_LEGEND_WIDTH ? undefined : legend([{ text: translated(labeled[0].label), sample }], room).body;
+}
+
+/**
  * @param {Graph} graph
  * @param {Layout} layout
  */
@@ -86,6 +111,7 @@ export function drawNodeGraph(graph, layout) {
     const [child, above] = [centers.get(id), centers.get(parent ?? '')];
     return child && above ? [[child, above]] : [];
   });
+  const key = messageLegend(graph, layout);
   const isRoute = graph.name === 'route';
   const dense = edges.length > DENSE;
   const thinning = Math.max(0.15, Math.min(1, radius / 30, 24 / edges.length));
@@ -93,12 +119,14 @@ export function drawNodeGraph(graph, layout) {
   const routed = [];
   const lines = edges.map((edge) => {
     const [from, to] = [centers.get(edge.from), centers.get(edge.to)];
-    if (!from || !to) return nothing;
-    const text = translated(edge.label);
+    const isPaired = !dense && isLazyLinkInUse(edge, edges);
+    if (!from || !to || (isPaired && edge.style === 'dotted')) return nothing;
+    const text = key ? '' : translated(edge.label);
     let via = toward(from, to, distance(from, to) / 2);
     const isBranch = branchEnds.some((ends) => ends.includes(from) && ends.includes(to));
     // An unlabeled message back along a drawn one shares its path, which gives one line with two heads.
-    const forth = edge.style === 'message' && !text && routed.find(({ ends }) => ends[0] === to && ends[1] === from);
+    const forth =
+      edge.style === 'message' && !edge.label && routed.find(({ ends }) => ends[0] === to && ends[1] === from);
     if (forth) via = forth.via;
     else if (text || !(dense || isBranch)) {
       const branches = branchEnds
@@ -125,6 +153,7 @@ export function drawNodeGraph(graph, layout) {
     ];
     return svg`<g data-edge="${edge.from} ${edge.to}" data-style=${edge.style}>
       ${edge.style === 'lit' ? glow(arrow(start, end, { color: GLOW_STYLE.fill, width: 22, via, head: false })) : nothing}
+      ${isPaired ? translate(-14, 8, arrow(start, end, { ...EDGE_STYLE.dotted, via, head: false })) : nothing}
       ${arrow(start, end, { ...style, width: style.width * thinning, via, head })}</g>`;
   });
   /** In a tree, a label moves along its line, away from a crossing. @param {(typeof routed)[number]} line */
@@ -136,6 +165,7 @@ export function drawNodeGraph(graph, layout) {
   };
   return [
     lines,
+    key ?? nothing,
     graph.vertices.map((vertex) => disc(centers.get(vertex.id) ?? { x: 0, y: 0 }, radius, vertex)),
     routed.filter(({ text }) => text).map((one) => pill(labelPlace(one), one.text, COLOR.edge)),
   ];

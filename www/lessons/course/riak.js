@@ -3,6 +3,7 @@ import { allLivingKnow, parentOf, unaware } from '../reading.js';
 
 const NODES = 6;
 const [CRASHED, GRAFTER] = [3, 6];
+const RULE = { kind: 'code', node: GRAFTER, listing: 'broadcast', blocks: ['on '] };
 
 /** @param {string} [since] */
 const tree = (since) => ({ kind: 'topology', graph: 'broadcast', title: '', since });
@@ -90,7 +91,7 @@ export default {
       name: 'rule',
       until: '20 ms',
       duration: 1,
-      show: [{ ...tree('rule'), messageLabels: { graft: 'graft' } }, { kind: 'code', node: GRAFTER, listing: 'broadcast' }],
+      show: [{ ...tree('rule'), messageLabels: { graft: 'graft' } }, RULE],
     },
     { name: 'graft', until: 'all know', duration: 4, reveals: true, show: [tree('graft')] },
     { name: 'end' },
