@@ -113,8 +113,9 @@ export interface FigureSpecs {
    * One ring of up to 16 nodes for each round of `step`, or for its `last` few, and one for the `result`. `askers`
    * keeps only the pulls of uninformed nodes. `stops` marks nodes that no longer send, and hides their feedback.
    * For push-pull, `answered` hides unanswered requests, and `load` counts the requests and replies to each node.
+   * `title` names a label that replaces the round's number.
    */
-  rounds: { step: string; last?: number; result?: boolean; askers?: boolean; stops?: boolean; answered?: boolean; load?: boolean };
+  rounds: { step: string; last?: number; result?: boolean; askers?: boolean; stops?: boolean; answered?: boolean; load?: boolean; title?: string };
   /** `zones` lists the nodes in each zone. `outage` also counts the nodes that reject requests. */
   shards: { zones?: number[][]; outage?: boolean };
   table: object;

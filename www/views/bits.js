@@ -85,7 +85,8 @@ export const bitsView = {
       });
       const style = { size: narrow ? 26 : 44, weight: 700 };
       const y = side === 0 ? top - 36 : tops[1] + block + 32;
-      const sum = checksums ? words.views.checksums[side](sums[side]) : '';
+      const title = side === 0 && !narrow ? words.views.bits : '';
+      const sum = checksums ? words.views.checksums[side](sums[side]) : title;
       const sumStyle = /** @type {const} */ ({ size: narrow ? FONT : 30, weight: 650, anchor: 'end' });
       return [
         label(width - 8, y + (side === 0 ? -extra : extra), sum, sumStyle),

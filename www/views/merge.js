@@ -19,14 +19,15 @@ const writerOf = ({ key }) => Number(key.split(':')[1]);
  * @returns {Row[]}
  */
 export function countRows(rows) {
-  const counts = rows.filter(({ key, status }) => key.startsWith('update:') && status !== 'missing');
+  const counts = rows.filter(({ key }) => key.startsWith('update:'));
   const items = counts.map((row) => ({
-    text: counterText({ node: writerOf(row), counter: Number(row.version) }),
+    text: counterText({ node: writerOf(row), counter: row.status === 'missing' ? 0 : Number(row.version) }),
     literal: true,
     status: row.status,
   }));
   const named = { key: 'value', label: words.views.counts, literal: true, version: null, items };
-  return counts.slice(0, 1).map((row) => ({ ...row, ...named, section: 'data' }));
+  const written = counts.find(({ status }) => status !== 'missing');
+  return written ? [{ ...written, ...named, section: 'data' }] : [];
 }
 
 /**

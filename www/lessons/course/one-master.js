@@ -54,7 +54,7 @@ export default {
         'Now all 10,000 nodes gossip.',
         'In this run of 10,000 nodes, the busiest got only {busiest} messages in a second.',
       ],
-      speed: 'Gossip is slower: the update passes from peer to peer (blue lines) for {all} seconds.',
+      speed: 'Gossip is slower: it takes {all} s to inform every node. The server takes {fast} s.',
       kill: [
         'Node 1 crashes here too, and node 3 has a new update.',
         'Node 1 crashes in both designs. With gossip, the others still tell each other (blue lines).',
@@ -78,6 +78,7 @@ export default {
       peers: 'Gossip',
       mainTime: 'Central server: {fast} s',
       peersTime: 'Gossip: {all} s',
+      second: 'Messages received in one second',
       received: 'Messages received in one second',
       average: 'Gossip, average node once all have the update: one request, and one reply to its own request',
       peak: 'Gossip, highest at any node: by chance, many peers picked it in the same second',
@@ -101,7 +102,10 @@ export default {
       until: '4 rounds',
       duration: 1,
       asks: ['one', 'tens', 'hundreds', 'thousands'],
-      show: [{ figure: 'rounds', step: 'guess', last: 1, load: true, result: false }, { kind: 'code', node: 6 }],
+      show: [
+        { figure: 'rounds', step: 'guess', last: 1, load: true, result: false, title: 'second' },
+        { kind: 'code', node: 6 },
+      ],
     },
     {
       name: 'all',

@@ -96,7 +96,7 @@ export default {
       name: 'guess',
       asks: ['none', 'some', 'all'],
       show: ['stage', { kind: 'code', node: 6, dimmed: false }],
-      view: { traffic: { kinds: [] } },
+      view: { traffic: { kinds: [] }, rounds: true },
     },
     { name: 'stop', until: '17 rounds', duration: 6, during: ['stage'], show: [{ kind: 'plot', plot: 'sending' }] },
     { name: 'heal', does: ['heal'], until: '10 rounds', duration: 3, reveals: true, view: { stopped: true } },

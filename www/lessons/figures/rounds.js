@@ -35,6 +35,9 @@ const LOOKS = {
 export function rounds(spec, { track, app }) {
   const moment = track.takes[track.cast][spec.step];
   const all = roundsIn(moment, spec);
+  /** @param {Round} round */
+  const titleOf = ({ number }) =>
+    spec.title ? track.label(spec.title) : number ? words.rings.round(number) : words.rings.result;
 
   return (size) => {
     const scale = size.em / FONT;
@@ -48,7 +51,7 @@ export function rounds(spec, { track, app }) {
         i % cell.columns > 0
           ? path(`M${-cell.width / 2} ${LINE}V${cell.height - LINE}`, { color: COLOR.line })
           : nothing,
-        ring(round, cell, spec.load),
+        ring(round, titleOf(round), cell, spec.load),
       ]),
     );
     return html`<svg role="img" aria-label=${shown.map((round) => `${titleOf(round)}: ${summaryOf(round)}`).join('. ')}>
@@ -71,9 +74,6 @@ function gridOf(cells, width, height) {
 }
 
 /** @param {Round} round */
-const titleOf = ({ number }) => (number ? words.rings.round(number) : words.rings.result);
-
-/** @param {Round} round */
 function summaryOf({ number, states, messages }) {
   if (!number) return words.figures.reach(states.filter((state) => state !== 'lacks').length, states.length);
   const times = (/** @type {string} */ role) => messages.filter((one) => one.role === role).length;
@@ -85,10 +85,11 @@ function summaryOf({ number, states, messages }) {
 /**
  * Draws one round, centered on x = 0.
  * @param {Round} round
+ * @param {string} title
  * @param {{ height: number, diameter: number }} cell
  * @param {boolean} [load]
  */
-function ring(round, { height, diameter }, load) {
+function ring(round, title, { height, diameter }, load) {
   const { states, messages } = round;
   const radius = Math.min(MAX_NODE_RADIUS, diameter * Math.min(0.11, 0.76 / states.length));
   const tall = Math.min(height - 2.8 * LINE, MAX_STRETCH * diameter);
@@ -128,7 +129,7 @@ function ring(round, { height, diameter }, load) {
   });
   const offset = tall / 2 + 0.75 * LINE;
   return [
-    label(0, center.y - offset, titleOf(round), { size: 24, weight: 700, anchor: 'middle' }),
+    label(0, center.y - offset, title, { size: 24, weight: 700, anchor: 'middle' }),
     arrows,
     nodes,
     loads,

@@ -22,7 +22,7 @@ export default {
       'Nun nutzen alle 10.000 Knoten Gossip.',
       'In diesem Lauf erhielt keiner der 10.000 Knoten mehr als {busiest} Nachrichten pro Sekunde.',
     ],
-    speed: 'Gossip ist langsamer: Das Update wandert {all} Sekunden von Knoten zu Knoten (blaue Linien).',
+    speed: 'Gossip ist langsamer: Alle sind nach {all} s informiert, mit Server nach {fast} s.',
     kill: [
       'Auch hier stürzt Knoten 1 ab, und Knoten 3 hat ein Update.',
       'Knoten 1 stürzt beide Male ab. Bei Gossip informieren die anderen einander (blaue Linien).',
@@ -46,6 +46,7 @@ export default {
     peers: 'Gossip',
     mainTime: 'Server: {fast} s',
     peersTime: 'Gossip: {all} s',
+    second: 'Empfangene Nachrichten in 1 s',
     received: 'Empfangene Nachrichten in einer Sekunde',
     average: 'Gossip, Mittel, wenn alle informiert sind: eine Anfrage und eine Antwort auf die eigene',
     peak: 'Gossip, Höchstwert: Zufällig wählten viele zugleich denselben Knoten',

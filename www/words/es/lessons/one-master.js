@@ -22,7 +22,7 @@ export default {
       'Ahora los 10.000 nodos usan gossip.',
       'En esta ejecución, ninguno de los 10.000 nodos recibió más de {busiest} mensajes en un segundo.',
     ],
-    speed: 'El gossip es más lento: el valor pasa de nodo en nodo (líneas azules) durante {all} segundos.',
+    speed: 'El gossip es más lento: tarda {all} s en informar a todos. El servidor tarda {fast} s.',
     kill: [
       'El nodo 1 también se cae aquí, y el nodo 3 tiene un valor nuevo.',
       'El nodo 1 cae en ambos. Con gossip, los demás se avisan entre sí (líneas azules).',
@@ -46,6 +46,7 @@ export default {
     peers: 'Gossip',
     mainTime: 'Servidor: {fast} s',
     peersTime: 'Gossip: {all} s',
+    second: 'Mensajes recibidos en 1 s',
     received: 'Mensajes recibidos en un segundo',
     average: 'Gossip, media con todos informados: una petición y una respuesta a la suya',
     peak: 'Gossip, máximo: por azar, muchos eligieron el mismo nodo a la vez',
