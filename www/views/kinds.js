@@ -1,5 +1,6 @@
 /** The built-in views, by the `kind` of their specs. */
 import { bitsView } from './bits.js';
+import { bucketsView } from './buckets.js';
 import { chartView } from './chart.js';
 import { codeView } from './code.js';
 import { heartbeatsView } from './heartbeats.js';
@@ -27,6 +28,7 @@ export const VIEW_KINDS = {
   plot: plotView,
   history: historyView,
   bits: bitsView,
+  buckets: bucketsView,
   tally: tallyView,
   timeline: timelineView,
   queue: queueView,

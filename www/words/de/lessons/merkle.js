@@ -6,21 +6,19 @@ export default {
     'seine zwei Kinder. Genau ein Eintrag weicht ab. Die Knoten beginnen an der Wurzel und vergleichen beide ' +
     'Kinder jedes abweichenden Hashs.',
   steps: {
-    start: 'Die Einträge verteilen sich auf acht Buckets. Jedes Blatt ist der Hash eines Buckets.',
-    parents: 'Jeder Elternknoten ist der Hash seiner zwei Kinder, bis zur Wurzel.',
+    start: 'Der Hash des Schlüssels bestimmt den Bucket, auf beiden Knoten denselben.',
+    parents: 'Jedes Blatt hasht einen Bucket (leer: 000), jeder Elternknoten seine zwei Kinder.',
     write: 'Knoten 1 fügt {sushi} hinzu. Das Blatt ändert sich, und jeder Hash darüber auch.',
     guess: 'Ein Blatt weicht ab, aber die Knoten wissen nicht, welches.',
-    roots: 'Die Wurzeln sind verschieden, also auch mindestens ein Eintrag.',
-    halves: 'Die Knoten vergleichen beide Kinder. Rechts sind die Hashes gleich: Diese Hälfte entfällt.',
-    quarters: 'Folge den abweichenden Hashes. Überspringe gleiche Teilbäume.',
+    halves: 'Die Wurzeln weichen ab, also folgen beide Kinder. Die rechte Hälfte ist gleich und entfällt.',
     leaves: 'Sieben Vergleiche finden das Blatt: die Wurzel, dann zwei pro Ebene.',
     rule: 'Die Regel: Steige ab, wo ein Hash abweicht, bis zu einem Blatt.',
-    digest: 'Jeder Eintrag hat einen Schlüssel. Knoten 1 nennt die Schlüssel im abweichenden Bucket.',
+    digest: 'Knoten 1 sendet einen Digest des abweichenden Buckets: Schlüssel und Versionen.',
     repair: [
       'Knoten 2 fordert an, was ihm fehlt.',
-      'Knoten 2 fordert den fehlenden Schlüssel an, und Knoten 1 sendet nur {sushi}.',
+      'Knoten 2 antwortet, dass ihm Key 13 fehlt (v0), und Knoten 1 sendet nur {sushi}.',
     ],
-    cost: 'Große Bäume sparen mehr: Unter {leaves} Blättern finden {compared} Vergleiche das eine.',
+    cost: 'Große Bäume sparen mehr: {few} Vergleiche bei {small} Blättern, nur {compared} bei {large}.',
     end: 'Beide Knoten haben {sushi}, und die Wurzeln sind wieder gleich.',
   },
   question: 'Wie viele Hashes vergleichen sie ab der Wurzel?',
@@ -37,15 +35,18 @@ export default {
     oldKey: 'Key 12',
     newKey: 'Key 13',
     have: 'Ich habe:',
-    want: 'Sende mir:',
     cost: 'Verglichene Hashes für ein abweichendes Blatt',
-    list: 'jedes Blatt',
-    tree: 'im Baum absteigen',
+    smallList: '{small} Blätter: jedes vergleichen',
+    smallTree: '{small} Blätter: die Wurzel, dann je 2 auf {depth} Ebenen',
+    largeList: '{large} Blätter: jedes vergleichen',
+    largeTree: '{large} Blätter: die Wurzel, dann je 2 auf {largeDepth} Ebenen',
+    key: 'Key',
+    numberedBucket: 'Bucket',
   },
   teacher:
     'Jede Ebene kostet eine Nachricht, und wenn die meisten Einträge abweichen, ist eine Versionsliste ' +
     'günstiger. Bei dieser Größe wäre auch ein Digest günstiger. Dynamo, Riak und Cassandras Repair nutzen ' +
     'Merkle-Bäume, weil sie Millionen Schlüssel vergleichen, die jeder Knoten schreiben darf. Das Bild zeigt ' +
-    'drei Stellen jedes 64-Bit-Hashs und lässt die Version weg, die ein Digest zu jedem Schlüssel nennt.',
+    'drei Stellen jedes 64-Bit-Hashs.',
   next: 'Sende mehrere Updates. Welche Teilbäume bleiben gleich?',
 };

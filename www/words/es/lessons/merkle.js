@@ -6,21 +6,19 @@ export default {
     'padre con el de sus dos hijos. Solo difiere una entrada. Los nodos empiezan por la raíz y comparan ambos ' +
     'hijos de cada hash distinto.',
   steps: {
-    start: 'Las entradas se reparten en ocho grupos. Cada hoja es el hash de un grupo.',
-    parents: 'Cada padre es el hash de sus dos hijos, hasta la raíz.',
+    start: 'El hash de la clave decide el grupo de cada entrada, el mismo en ambos nodos.',
+    parents: 'Cada hoja es el hash de un grupo (000 si está vacío); cada padre, el de sus dos hijos.',
     write: 'El nodo 1 añade {sushi}. Cambia su hoja, y también cada hash por encima.',
     guess: 'Una hoja difiere, pero los nodos no saben cuál.',
-    roots: 'Las raíces difieren, así que al menos una entrada difiere.',
-    halves: 'Los nodos comparan ambos hijos. Los hashes de la derecha coinciden: esa mitad se omite.',
-    quarters: 'Sigue los hashes distintos. Omite los subárboles iguales.',
+    halves: 'Las raíces difieren, así que se comparan ambos hijos. La mitad derecha coincide: se omite.',
     leaves: 'Siete comparaciones hallan la hoja: la raíz y dos por nivel.',
     rule: 'La regla: bajar donde un hash difiere, hasta llegar a una hoja.',
-    digest: 'Cada entrada tiene una clave. El nodo 1 enumera las claves del grupo que difiere.',
+    digest: 'El nodo 1 envía un resumen del grupo que difiere: sus claves y sus versiones.',
     repair: [
       'El nodo 2 pide lo que le falta.',
-      'El nodo 2 pide la clave que le falta, y el nodo 1 solo envía {sushi}.',
+      'El nodo 2 responde que le falta la clave 13 (v0), y el nodo 1 solo envía {sushi}.',
     ],
-    cost: 'Un árbol grande ahorra más: entre {leaves} hojas, bastan {compared} comparaciones.',
+    cost: 'Un árbol mayor ahorra más: {few} comparaciones con {small} hojas, y solo {compared} con {large}.',
     end: 'Ambos nodos tienen {sushi}, y las raíces vuelven a coincidir.',
   },
   question: 'Desde la raíz, ¿cuántos hashes comparan?',
@@ -37,15 +35,18 @@ export default {
     oldKey: 'clave 12',
     newKey: 'clave 13',
     have: 'Tengo:',
-    want: 'Envíame:',
     cost: 'Hashes comparados para hallar una hoja distinta',
-    list: 'todas las hojas',
-    tree: 'bajar por el árbol',
+    smallList: '{small} hojas: compararlas todas',
+    smallTree: '{small} hojas: la raíz y 2 en cada uno de {depth} niveles',
+    largeList: '{large} hojas: compararlas todas',
+    largeTree: '{large} hojas: la raíz y 2 en cada uno de {largeDepth} niveles',
+    key: 'clave',
+    numberedBucket: 'Grupo',
   },
   teacher:
     'Cada nivel cuesta un mensaje y, si difiere la mayoría de las entradas, una lista de versiones es más ' +
     'barata. Con este tamaño, un resumen también lo sería. Dynamo, Riak y la reparación de Cassandra usan ' +
     'árboles de Merkle porque comparan millones de claves que cualquier nodo puede escribir. Se muestran tres ' +
-    'dígitos de cada hash de 64 bits, y se omite la versión que un resumen indica con cada clave.',
+    'dígitos de cada hash de 64 bits.',
   next: 'Inyecta varios valores. ¿Qué subárboles coinciden?',
 };
