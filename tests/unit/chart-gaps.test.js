@@ -1,4 +1,4 @@
-// The views of gaps, overtaken heartbeats and confirmations, on their lessons' runs.
+// The views of gaps, overtaken heartbeats and detection phases, on their lessons' runs.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { traceApi } from '../../www/engine/tracing.js';
@@ -7,12 +7,13 @@ import sameFailure from '../../www/lessons/course/same-failure.js';
 import { glue, play, view } from '../views/render.js';
 
 const { does } = cassandra.steps.find(({ name }) => name === 'jitter');
+const jittery = [cassandra.scenario, ...does.map((command) => `at 0s ${command}`), 'at 60s kill 2'].join('; ');
 const [spec] = cassandra.steps.find(({ name }) => name === 'end').show;
 
 for (const longest of [2, 10]) {
   test(`the mean and the timeout follow from the bars that count, up to ${longest} s`, async () => {
-    const scenario = cassandra.scenario.replace('gossip 1; ', '').replace('interval 10s', `interval ${longest}s`);
-    const source = play([scenario, ...does.map((command) => `at 0s ${command}`), 'at 60s kill 3'].join('; '), 110);
+    const scenario = jittery.replace('gossip 1; ', '').replace('interval 10s', `interval ${longest}s`);
+    const source = play(scenario, 110);
     const { all, texts, data } = await view(source, { ...spec, longestGap: longest * 1e6 });
     const gaps = data.ticks.slice(1).map((at, i) => (at - data.ticks[i]) / 1e6);
     const counted = gaps.filter((_, i) => all(/data-gap="(\w+)"/g)[i] === 'counted');
@@ -29,28 +30,42 @@ for (const longest of [2, 10]) {
   });
 }
 
-test('the heartbeats drawn as new are those that the detector recorded', async () => {
-  const [overtaking] = cassandra.steps.find(({ name }) => name === 'jitter').show;
-  const engine = new glue.Workshop(
-    glue.parse_scenario([cassandra.scenario, ...does.map((command) => `at 0s ${command}`)].join('; ')),
-  );
-  engine.seek(60e6);
+/** Returns a view source that stands at `seconds`, and can be traced. */
+function traced(scenario, seconds) {
+  const engine = new glue.Workshop(glue.parse_scenario(scenario));
+  engine.seek(seconds * 1e6);
   const { trace } = traceApi(
     () => glue,
     () => engine,
     () => '',
   );
   const ask = async (name, query) => (name === 'trace' ? trace(query) : engine[name](query));
-  const { data } = await view({ run: { shown: engine.frame(engine.now()) }, client: { ask } }, overtaking);
-  const { ticks } = engine.gauge({ name: 'detector', observer: 1, subject: 3, since: 0 });
-  const counted = data.filter(({ fate }) => fate === 'counted');
-  assert.deepEqual(
-    counted.map(({ arrives }) => arrives),
-    ticks,
-  );
-  assert.ok(counted.length < data.length / 2);
-  assert.equal(new Set(data.map(({ fate }) => fate)).size, 3);
-  assert.ok(data.every(({ sent, arrives = Infinity }) => sent < arrives));
+  return { engine, run: { shown: engine.frame(engine.now()) }, client: { ask } };
+}
+
+for (const [network, scenario, counted] of [
+  ['steady', jittery.replace('10ms..6s', '10ms'), 10],
+  ['jittery', jittery, 5],
+]) {
+  test(`of ten heartbeats on the ${network} network, those drawn as new are those that were recorded`, async () => {
+    const [, overtaking] = cassandra.steps.find(({ name }) => name === 'jitter').show;
+    const source = traced(scenario, 60);
+    const { data } = await view(source, overtaking);
+    const { ticks } = source.engine.gauge({ name: 'detector', observer: 1, subject: 2, since: 0 });
+    for (const { sent, arrives, fate } of data) {
+      assert.equal(ticks.includes(arrives), fate === 'counted');
+      assert.ok(sent < arrives && arrives <= sent + 6e6);
+    }
+    assert.deepEqual([data.length, data.filter(({ fate }) => fate === 'counted').length], [10, counted]);
+  });
+}
+
+test('each step of φ divides the odds by ten', async () => {
+  const [odds] = cassandra.steps.find(({ name }) => name === 'odds').show;
+  const { texts } = await view(traced(jittery, 110), odds);
+  const labels = texts.filter((text) => text.includes('1 in')).sort();
+  assert.deepEqual(labels, ['1 in 1,000 (φ = 3)', '1 in 10 (φ = 1)', '1 in 100 (φ = 2)', '1 in 100,000,000 (φ = 8)']);
+  assert.ok(texts.includes('18.4'));
 });
 
 test('a listing can be cut short and shown without values', async () => {
@@ -76,8 +91,8 @@ test('the compared timeouts are the default settings, in every language', async 
     const text = knobs.find(({ name }) => name === knob).default;
     return Number.parseFloat(text) * ({ ms: 0.001, m: 60, min: 60 }[text.match(/[a-z]*$/)[0]] ?? 1);
   };
-  const [chart] = sameFailure.steps.find(({ name }) => name === 'pause').show;
-  const { data } = await view(play(sameFailure.scenario.replace('gossip 1; ', ''), 19), { ...chart, until: 19e6 });
+  const chart = { kind: 'chart', gauge: 'suspicion', observer: 1, subject: 12, since: 4e6, until: 19e6 };
+  const { data } = await view(play(sameFailure.scenario.replace('gossip 1; ', ''), 19), chart);
   const suspicion = data.threshold.values.filter(Boolean);
   const expected = [
     [Math.round(Math.min(...suspicion))],
@@ -96,13 +111,15 @@ test('the compared timeouts are the default settings, in every language', async 
   }
 });
 
-test('each drop of a suspicion timeout is marked with how many nodes suspect', async () => {
-  const [chart] = sameFailure.steps.find(({ name }) => name === 'pause').show;
-  const source = play(sameFailure.scenario.replace('gossip 1; ', ''), 19);
-  const { texts } = await view(source, { ...chart, until: 19e6 }, { width: 1270, height: 540 });
-  assert.deepEqual(texts.filter((text) => /^\d nodes? suspect/.test(text)).sort(), [
-    '1 node suspects: 35.4 s',
-    '2 nodes suspect: 16.8 s',
-    '3 nodes suspect: 5.9 s',
-  ]);
-});
+for (const [step, protocol] of [
+  ['pause', 'consul'],
+  ['majority', 'redis'],
+]) {
+  test(`the phases of ${protocol} add up to the time in their caption`, async () => {
+    const [timeline] = sameFailure.steps.find(({ name }) => name === step).show;
+    const source = traced(sameFailure.scenario.replace('consul', protocol), 31);
+    const { spans } = (await view(source, timeline)).data;
+    assert.ok(spans.every(({ isOver }) => isOver));
+    assert.ok(sameFailure.words.steps[step].includes(` ${Math.round(spans[2].end / 1e6)} s`));
+  });
+}

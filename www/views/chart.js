@@ -52,22 +52,6 @@ function marksOf({ marks }) {
 }
 
 /**
- * A suspicion timeout drops each time another node confirms the suspicion.
- * @param {Gauge} gauge
- * @returns {NonNullable<Plot['marks']>}
- */
-function confirmationsOf({ at, threshold }) {
-  const limits = threshold?.values ?? [];
-  const levels = [...limits.keys()].filter((i) => (limits[i] ?? Infinity) < (limits[i - 1] ?? Infinity));
-  return levels.map((i, earlier) => ({
-    x: at[i] / SECOND_US,
-    y: Number(limits[i]),
-    label: words.views.suspecters(earlier + 1, decimal(Number(limits[i]), 1)),
-    shape: 'ring',
-  }));
-}
-
-/**
  * @param {Gauge} gauge
  * @param {ChartSpec} spec
  * @param {Gauge[]} peers
@@ -90,7 +74,7 @@ function plotOf(gauge, spec, peers) {
       { label: '', x: gauge.at.map((at) => at / SECOND_US), y: gauge.values, stepped: gauge.stepped, area: true },
     ],
     threshold: threshold && { ...threshold, label: translated(threshold.label), excess: translated(threshold.excess) },
-    marks: [...(spec.markConfirmations ? confirmationsOf(gauge) : []), ...marksOf(gauge)],
+    marks: marksOf(gauge),
   };
 }
 

@@ -111,11 +111,9 @@ export interface ChartSpec extends BaseSpec {
   max?: number;
   /**
    * For exponential φ: draws the gaps between heartbeats and their mean instead. `timeout` also adds φ against
-   * silence, with the timeout's formula.
+   * silence, with the timeout's formula. `odds` draws only φ, with the probabilities that it stands for.
    */
-  gaps?: 'mean' | 'timeout';
-  /** For the `suspicion` gauge: marks each value of the timeout with how many nodes suspect. */
-  markConfirmations?: boolean;
+  gaps?: 'mean' | 'timeout' | 'odds';
   /** The longest gap that the detector counts. Longer ones are drawn as ignored. */
   longestGap?: number;
 }

@@ -1,11 +1,12 @@
-import { seconds } from '../../words/words.js';
-import { lasted } from '../reading.js';
+import { decimal } from '../../words/words.js';
 
-/** @import { Take } from '../types.js' */
+/** @import { Moment, Take } from '../types.js' */
 
 const SECOND_US = 1_000_000;
-const [OBSERVER, SUBJECT] = [1, 3];
-const CRASH = { does: [`kill ${SUBJECT}`], until: `node ${OBSERVER} declares node ${SUBJECT} dead`, duration: 6 };
+const [OBSERVER, SUBJECT] = [1, 2];
+const CRASH_SECONDS = 60;
+const KILL = [`kill ${SUBJECT}`];
+const VERDICT = { until: `node ${OBSERVER} declares node ${SUBJECT} dead`, duration: 6 };
 /** A restart clears the observer's history, so that its mean comes from the gaps on screen. */
 const RESET = [`kill ${OBSERVER}`, `restart ${OBSERVER}`];
 const PHI = { kind: 'chart', gauge: 'detector', observer: OBSERVER, subject: SUBJECT };
@@ -13,30 +14,35 @@ const GAPS = { ...PHI, since: 0, gaps: 'mean' };
 const TIMEOUT = { ...GAPS, gaps: 'timeout' };
 const OVERTAKING = {
   kind: 'heartbeats',
-  title: 'jittery',
   observer: OBSERVER,
   subject: SUBJECT,
-  beatKind: 'syn',
   row: `node ${SUBJECT}`,
   messageKinds: ['ack', 'ack2'],
-  // The first heartbeat after the restart only introduces the subject, and starts no gap.
-  since: 1.5 * SECOND_US,
-  until: 60 * SECOND_US,
-  rowLabels: { sent: 'sent', arrived: 'arrived', counted: 'counted', overtaken: 'overtaken', skipped: 'skipped' },
+  since: 35 * SECOND_US,
+  sentUntil: 45 * SECOND_US,
+  until: 51 * SECOND_US,
+  rowLabels: { sent: 'sent', arrived: 'arrived', counted: 'counted', overtaken: 'overtaken' },
 };
 const CODE = { kind: 'code', node: OBSERVER, listing: 'failure', firstLines: 6, values: false };
 const JITTERY = ['main', 'capped'];
 
 const jitter = (/** @type {string} */ longest) => `set latency 10ms..${longest}`;
 
-/** @param {typeof GAPS} chart */
-const besideSteady = (chart) => [
-  { ...chart, title: 'steady', source: 'steady' },
-  { ...chart, title: 'raised' },
+/** @param {import('../types.js').ViewSpec} view */
+const besideSteady = (view) => [
+  { ...view, title: 'steady', source: 'steady' },
+  { ...view, title: 'jittery' },
 ];
 
+/** @param {Moment} moment */
+const sinceCrash = ({ at }) => at - CRASH_SECONDS * SECOND_US;
+
+/** The observer's mean gap in seconds. @param {Moment} moment */
+const meanGap = ({ tables }) =>
+  Number.parseFloat(tables[OBSERVER - 1].facts.find(([name]) => name === 'Mean heartbeat interval')?.[1] ?? '');
+
 /** @param {Take} take */
-const outcome = ({ crash }) => ({ jittery: seconds(lasted(crash)) });
+const outcome = ({ guess }) => ({ mean: `${decimal(meanGap(guess), 2)}\u00a0s` });
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -47,40 +53,40 @@ export default {
     name: 'Cassandra: phi accrual',
     goal: 'Explain how a phi accrual detector turns silence into a verdict, and predict how it handles jitter.',
     setup:
-      'Node 1 rates its suspicion of node 3 as φ: the current silence, relative to the mean gap between ' +
-      'heartbeats. It marks node 3 down when φ passes 8, which takes about 19 s on a steady network. On a jittery ' +
+      'Node 1 rates its suspicion of node 2 as φ: the current silence, relative to the mean gap between ' +
+      'heartbeats. It marks node 2 down when φ passes 8, which takes about 19 s on a steady network. On a jittery ' +
       'network the gaps are longer; assume that all of them count toward the mean.',
     steps: {
       calm: 'φ (phi) measures suspicion. It grows with silence and resets at each new heartbeat.',
-      gaps: 'Node 1 measures the gaps between node 3’s heartbeats and tracks their mean.',
+      gaps: 'Node 1 measures the gaps between node 2’s heartbeats and tracks their mean.',
       baseline: [
-        'Node 3 crashes, and its silence drives φ up.',
-        'Node 3 crashes. φ reaches 8 after 8 × 2.3 = 18.4 mean gaps of silence.',
+        'Node 2 crashes, and its silence drives φ up.',
+        'Node 2 crashes. When φ passes 8, node 1 declares it dead.',
       ],
-      jitter: 'Start over with random delays (jitter). Many heartbeats are overtaken or skipped.',
+      odds: 'Each step of φ makes the silence ten times less likely. φ = 8 takes 18.4 mean gaps.',
+      jitter: 'A second run adds random delays (jitter). Overtaken heartbeats do not count.',
       guess: 'With jitter, the mean gap is about twice as long.',
       crash: [
-        'Node 3 crashes on both networks.',
+        'Node 2 has crashed on both networks.',
         'φ has adapted: with about twice the mean gap, it climbs half as fast.',
       ],
       limit: 'A caveat: by default, Cassandra ignores gaps over 2 s, so it barely adapts here.',
-      end: 'At threshold 8, the timeout is 8 × 2.3 = 18.4 times the mean recorded gap.',
+      end: 'The timeout is not a fixed time: it is 18.4 times the mean gap.',
     },
     question: 'With the longer mean gap, when is a crash detected?',
     options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
     why:
-      'With jitter, many heartbeats are overtaken or skipped. New ones are rarer, so the mean gap ' +
-      'grows and φ climbs more slowly.',
+      'Jitter lets heartbeats overtake each other. Fewer count, so the mean gap grows. It then takes a longer ' +
+      'silence to be equally unlikely for a live node.',
     takeaway: 'Phi accrual adapts its timeout to recent heartbeat gaps.',
     labels: {
-      sent: 'Heartbeats of node 3, one per second',
-      arrived: 'Arrivals at node 1',
-      counted: 'counted',
-      overtaken: 'overtaken by a newer one: ignored',
-      skipped: 'skipped: gossip carries only the latest',
-      formula: 'φ = silence ÷ (2.3 × mean gap)',
+      sent: 'Node 2 sends heartbeats',
+      arrived: 'Node 1 receives them',
+      counted: 'new: counted',
+      overtaken: 'overtaken: ignored',
+      odds: 'Chance that a live node is silent this long (Cassandra assumes exponential gaps)',
       steady: 'Steady network',
-      jittery: 'Jittery network',
+      jittery: 'Jitter: delays up to 6 s',
       raised: 'Jitter, all gaps count',
       capped: 'Jitter, default limit of 2 s',
     },
@@ -89,15 +95,16 @@ export default {
       'gap that counts is cassandra.fd_max_interval_ms, raised here to 10 s. ' +
       'Node 1 restarts as the run begins, so its mean ' +
       'covers little more than the gaps shown. A bug in Cassandra 5.0 disables the limit on gaps. ' +
-      'Heartbeats travel by gossip, so one can arrive after the crash. Each node checks φ once a second ' +
+      'Heartbeats travel in gossip replies, which carry only the latest, so jitter also leaves some unsent. ' +
+      'Each node checks φ once a second ' +
       'and decides for itself. Cassandra can afford slow detection because a write needs only some replicas.',
     slider: {
       label: 'Longest delay',
-      result: 'Delays up to {value}: dead {jittery} after the crash. The chart counts from the last heartbeat.',
+      result: 'With delays up to {value}, the mean gap is {mean}. The timeout is 18.4 times that.',
     },
-    next: 'Pause node 2 for 30 seconds. Is it declared dead?',
+    next: 'Restart the run and pause node 2 for 30 seconds. Is it declared dead?',
   },
-  scenario: 'gossip 1; protocol cassandra; nodes 4; seed 4; set latency 10ms; set fd-max-interval 10s',
+  scenario: 'gossip 1; protocol cassandra; nodes 2; seed 563; set latency 10ms; set fd-max-interval 10s',
   steps: [
     {
       name: 'calm',
@@ -112,19 +119,35 @@ export default {
       on: 'steady',
       until: '40 s',
       duration: 4,
-      show: [{ ...GAPS, title: 'formula' }, CODE],
+      show: [{ ...GAPS, title: 'steady' }, CODE],
     },
-    { name: 'baseline', on: 'steady', ...CRASH, show: [{ ...TIMEOUT, title: 'formula' }] },
+    {
+      name: 'baseline',
+      on: 'steady',
+      does: KILL,
+      ...VERDICT,
+      show: [{ ...PHI, since: 55 * SECOND_US, until: 82 * SECOND_US }],
+    },
+    { name: 'odds', on: 'steady', show: [{ ...GAPS, gaps: 'odds', title: 'odds' }] },
     {
       name: 'jitter',
       on: JITTERY,
-      does: [...RESET, jitter('4s')],
-      until: '60 s',
+      does: [...RESET, jitter('6s')],
+      until: `${CRASH_SECONDS} s`,
       duration: 4,
-      show: [OVERTAKING],
+      show: besideSteady(OVERTAKING),
     },
-    { name: 'guess', on: JITTERY, asks: ['sooner', 'same', 'later'], show: besideSteady(GAPS) },
-    { name: 'crash', on: JITTERY, ...CRASH, reveals: true, show: besideSteady(TIMEOUT) },
+    {
+      name: 'guess',
+      on: JITTERY,
+      // Waits for the heartbeats in flight at the crash, so that the mean in the question is final.
+      does: KILL,
+      until: '8 s',
+      duration: 0.5,
+      asks: ['sooner', 'same', 'later'],
+      show: besideSteady(GAPS),
+    },
+    { name: 'crash', on: JITTERY, ...VERDICT, reveals: true, show: besideSteady(TIMEOUT) },
     {
       name: 'limit',
       on: 'main',
@@ -138,22 +161,23 @@ export default {
   casts: { steady: {}, capped: { knobs: { 'fd-max-interval': '2s' } } },
   slider: {
     setting: 'latency',
-    values: ['1s', '2s', '3s', '4s', '6s'],
-    initial: '4s',
-    vary: (longest) => ({ instead: { [jitter('4s')]: jitter(longest) } }),
+    values: ['1s', '2s', '4s', '6s', '8s'],
+    initial: '6s',
+    vary: (longest) => ({ instead: { [jitter('6s')]: jitter(longest) } }),
     facts: outcome,
   },
   facts: ({ main }) => outcome(main),
   answer({ main }) {
-    if (lasted(main.crash) > 30 * SECOND_US) return 'later';
-    return lasted(main.crash) > 15 * SECOND_US ? 'same' : 'sooner';
+    if (sinceCrash(main.crash) > 30 * SECOND_US) return 'later';
+    return sinceCrash(main.crash) > 15 * SECOND_US ? 'same' : 'sooner';
   },
   holds: ({ main, steady, capped }) =>
     main.crash.came &&
     // A restarted node begins with its peers marked down. Jitter adds no false positive to those.
     main.crash.frame.false_positives === steady.calm.frame.false_positives &&
-    lasted(main.crash) > lasted(steady.baseline) &&
-    lasted(main.crash) > lasted(capped.crash),
+    sinceCrash(main.crash) > sinceCrash(steady.baseline) &&
+    sinceCrash(main.crash) > sinceCrash(capped.crash),
   picked: ({ main, steady, capped }) =>
-    lasted(main.crash) > 1.9 * lasted(steady.baseline) && lasted(capped.crash) < 1.25 * lasted(steady.baseline),
+    sinceCrash(main.crash) > 1.9 * sinceCrash(steady.baseline) &&
+    sinceCrash(capped.crash) < 1.25 * sinceCrash(steady.baseline),
 };

@@ -20,18 +20,56 @@ const PAUSE = { kind: 'chart', gauge: 'detector', observer: 1, subject: FAILURE.
 
 const VERDICT = /** @type {const} */ ({ kind: 'verdict', node: 1, peer: FAILURE.paused });
 
+/** The crash that Consul detects last, the node that suspects it first, and the last to hear the verdict. */
+const CONSUL = { crashed: 17, first: 15, last: 23 };
+
+/**
+ * @param {number} node
+ * @param {number} peer
+ * @param {'suspect' | 'dead'} belief
+ */
+const verdict = (node, peer, belief) => /** @type {const} */ ({ kind: 'verdict', node, peer, belief });
+
+const TIMELINE = { kind: 'timeline', since: FAILURE.from * 1_000_000, until: 17_000_000, digits: 1 };
+const PAUSED = /** @type {const} */ ({ label: 'paused', to: { kind: 'resume', node: FAILURE.paused } });
+
+/** @type {import('../types.js').ViewSpec} */
+const PROBING = {
+  ...TIMELINE,
+  title: 'probing',
+  nodes: [CONSUL.first, CONSUL.last, FAILURE.paused],
+  spans: [
+    { label: 'probe', to: verdict(CONSUL.first, CONSUL.crashed, 'suspect') },
+    { label: 'refutation', from: 'previous', to: verdict(CONSUL.first, CONSUL.crashed, 'dead') },
+    { label: 'gossip', from: 'previous', to: verdict(CONSUL.last, CONSUL.crashed, 'dead') },
+    PAUSED,
+    { label: 'mistake', from: verdict(CONSUL.first, FAILURE.paused, 'dead'), instant: true },
+  ],
+};
+
+/** @type {import('../types.js').ViewSpec} */
+const PINGING = {
+  ...TIMELINE,
+  title: 'pinging',
+  nodes: [1],
+  until: 31_000_000,
+  digits: 0,
+  spans: [
+    { label: 'ping', to: { kind: 'send', node: 1, peer: FAILURE.dead[0], name: 'ping' } },
+    { label: 'pong', from: 'previous', to: verdict(1, FAILURE.dead[0], 'suspect') },
+    { label: 'majority', from: 'previous', to: verdict(1, FAILURE.dead[0], 'dead') },
+  ],
+};
+
 /**
  * How node 1 comes to declare the paused node dead.
  * @type {import('../types.js').ViewSpec}
  */
 const GIVING_UP = {
-  kind: 'timeline',
+  ...TIMELINE,
   nodes: [1, FAILURE.paused],
-  since: FAILURE.from * 1_000_000,
-  until: 17_000_000,
-  digits: 1,
   spans: [
-    { label: 'paused', to: { kind: 'resume', node: FAILURE.paused } },
+    PAUSED,
     { label: 'idle', to: { kind: 'send', node: 1, peer: FAILURE.paused, name: 'read' } },
     { label: 'waiting', from: 'previous', to: VERDICT },
     { label: 'verdict', from: VERDICT, instant: true },
@@ -73,10 +111,11 @@ export default {
         'Each system runs through the same failure.',
         'Consul is fastest, but all its running nodes also declare the paused node dead.',
       ],
-      pause: 'As more nodes suspect node 12, the timeout drops to 6 s, less than the pause.',
+      pause: 'Consul’s probe, timeout, and gossip add up to about 9 s, less than the pause.',
+      majority: 'Redis waits for the next ping, the timeout, and a majority: 23 s in all.',
       patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
       request: 'Dynamo waits only 0.5 s, but a node notices nothing until it sends a request.',
-      spread: 'Consul spreads the verdict to all. Dynamo nodes find out one by one.',
+      spread: 'Consul nodes find out almost together, and Dynamo nodes one by one.',
       end: 'Redis, Cassandra, and Riak wait out the pause, but detect crashes later than Consul.',
     },
     question: 'In which system do all nodes find out first?',
@@ -93,17 +132,25 @@ export default {
       'out for itself.',
     takeaway: 'Short timeouts mistake pauses for crashes, and do not guarantee speed.',
     table: [
-      ['System', 'A node waits for', 'Timeout', 'Tells others?'],
-      ['Consul', 'a refutation, if several nodes share its suspicion', `${TIMEOUT.consul} s`, 'yes'],
-      ['Redis', 'a reply to its next ping, then a majority of masters', `${TIMEOUT.redis} s`, 'yes'],
-      ['Cassandra', 'a new heartbeat', `≈ ${TIMEOUT.cassandra} s`, 'no'],
-      ['Dynamo', 'a reply, whenever it has a request for that node', `${TIMEOUT.dynamo} s`, 'no'],
-      ['Riak', 'any traffic on a connection', `${TIMEOUT.riak.join('–')} s`, 'no'],
+      ['System', 'The timeout counts from', 'Timeout', 'Tells others?'],
+      ['Consul', 'a failed probe', `${TIMEOUT.consul} s`, 'yes'],
+      ['Redis', 'the next ping (then a majority must agree)', `${TIMEOUT.redis} s`, 'yes'],
+      ['Cassandra', 'the last heartbeat', `≈ ${TIMEOUT.cassandra} s`, 'no'],
+      ['Dynamo', 'the next client request for that node', `${TIMEOUT.dynamo} s`, 'no'],
+      ['Riak', 'the last traffic on the connection', `${TIMEOUT.riak.join('–')} s`, 'no'],
     ],
     labels: {
       load: 'Dynamo: 1 request per node per second, to 3 replicas',
-      shrinking: 'Consul: the timeout counts from the first suspicion',
-      giveUp: 'Dynamo, in seconds since the pause began',
+      probing: 'Consul, in seconds since the failure',
+      probe: 'Until node 15’s probe of crashed node 17 fails',
+      refutation: 'Timeout: node 15 waits for a refutation',
+      gossip: 'Gossip carries the verdict to the last node',
+      mistake: 'False positive: node 15 also declares node 12 dead',
+      pinging: 'Redis, in seconds since the failure',
+      ping: 'Until node 1 next pings crashed node 6',
+      pong: 'Timeout: node 1 waits for the reply',
+      majority: 'Until a majority of masters agree, and FAIL is broadcast',
+      giveUp: 'Dynamo, in seconds since the failure',
       paused: 'Node 12 is paused',
       idle: 'Node 1 has no request for node 12',
       waiting: 'Node 1 sends a read and waits for the reply',
@@ -117,6 +164,7 @@ export default {
       riak: 'Riak',
     },
     teacher:
+      'Consul’s timeout starts at 35 s and drops to 6 s once three nodes suspect (Lifeguard). ' +
       'Ask what a false positive costs. In Consul, where {gaveUp} of {others} nodes had one, a healthy ' +
       'server is out of service for a few seconds. In Redis it triggers a failover. In Dynamo it costs almost ' +
       'nothing, so the timeout can be half a second. Each Dynamo node handles one request per second here; with no ' +
@@ -130,12 +178,8 @@ export default {
     { name: 'calm', until: '6100 ms', duration: 1, show: [ROSTER] },
     { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], show: [{ figure: 'table' }] },
     { name: 'crash', until: '10900 ms', watches: FAILURE, reveals: true, during: [ROSTER], show: [COMPARISON] },
-    {
-      name: 'pause',
-      until: '2 s',
-      duration: 1,
-      show: [{ ...PAUSE, gauge: 'suspicion', markConfirmations: true, title: 'shrinking' }],
-    },
+    { name: 'pause', until: '2 s', duration: 1, show: [PROBING] },
+    { name: 'majority', on: 'redis', until: '12 s', duration: 2, show: [PINGING] },
     { name: 'patient', on: 'cassandra', show: [{ ...PAUSE, title: 'cassandra' }] },
     { name: 'request', on: 'dynamo', show: [{ ...GIVING_UP, title: 'giveUp' }] },
     { name: 'spread', show: [{ kind: 'plot', plot: 'spread' }] },
@@ -164,6 +208,8 @@ export default {
   },
   answer: fastest,
   picked: (takes) =>
+    Math.round(of(takes, 'main').all) === 9 &&
+    Math.round(of(takes, 'redis').all) === 23 &&
     PLOTTED.every((cast) => count(summed(takes[cast].crash.noticed?.slice(0, 1) ?? []).all) === count(of(takes, cast).all)),
   /** Consul is the first in which all know, and buries who only paused; who waits longer spares it; Dynamo's first are the quickest, and its last the slowest; Riak waits longest. */
   holds: (takes) => {

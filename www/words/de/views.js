@@ -48,11 +48,11 @@ export default {
       gossip: 'mehr Gossip',
     },
   },
-  suspecters: (/** @type {number} */ total, /** @type {string} */ time) =>
-    plural(total, { one: `# verdächtigt: ${time} s`, other: `# verdächtigen: ${time} s` }),
   gaps: {
-    title: (/** @type {number} */ total) =>
-      plural(total, { one: '# Heartbeat-Abstand', other: '# Heartbeat-Abstände' }),
+    title: 'Heartbeat-Abstand',
+    order: 'Ein Balken je Abstand, ältester zuerst',
+    inGaps: 'Stille, in mittleren Abständen',
+    odds: (/** @type {string} */ total) => `1 von ${total}`,
     deadAfter: (/** @type {string} */ time) => `tot nach ${time}`,
     mean: 'Mittel',
     ignored: (/** @type {string} */ time) => `über ${time} s: ignoriert`,

@@ -48,11 +48,11 @@ export default {
       gossip: 'more gossip',
     },
   },
-  suspecters: (/** @type {number} */ total, /** @type {string} */ time) =>
-    plural(total, { one: `# node suspects: ${time} s`, other: `# nodes suspect: ${time} s` }),
   gaps: {
-    title: (/** @type {number} */ total) =>
-      plural(total, { one: '# gap between heartbeats', other: '# gaps between heartbeats' }),
+    title: 'Gap between heartbeats',
+    order: 'One bar per gap, oldest first',
+    inGaps: 'Silence, counted in mean gaps',
+    odds: (/** @type {string} */ total) => `1 in ${total}`,
     deadAfter: (/** @type {string} */ time) => `dead after ${time}`,
     mean: 'mean',
     ignored: (/** @type {string} */ time) => `over ${time} s: ignored`,

@@ -48,11 +48,11 @@ export default {
       gossip: 'más gossip',
     },
   },
-  suspecters: (/** @type {number} */ total, /** @type {string} */ time) =>
-    plural(total, { one: `# sospecha: ${time} s`, other: `# sospechan: ${time} s` }),
   gaps: {
-    title: (/** @type {number} */ total) =>
-      plural(total, { one: '# intervalo entre latidos', other: '# intervalos entre latidos' }),
+    title: 'Intervalo entre latidos',
+    order: 'Una barra por intervalo, en orden',
+    inGaps: 'Silencio, en intervalos medios',
+    odds: (/** @type {string} */ total) => `1 entre ${total}`,
     deadAfter: (/** @type {string} */ time) => `muerto tras ${time}`,
     mean: 'media',
     ignored: (/** @type {string} */ time) => `más de ${time} s: se ignora`,

@@ -4,24 +4,25 @@ export default {
     'Erklären, wie ein Phi-Accrual-Detektor aus Stille ein Urteil macht, und sein Verhalten bei Jitter ' +
     'vorhersagen.',
   setup:
-    'Knoten 1 misst seinen Verdacht gegen Knoten 3 als φ: die aktuelle Stille im Verhältnis zum mittleren Abstand' +
-    ' der Heartbeats. Übersteigt φ den Wert 8, erklärt er Knoten 3 für tot; in einem ruhigen Netz dauert das etwa' +
+    'Knoten 1 misst seinen Verdacht gegen Knoten 2 als φ: die aktuelle Stille im Verhältnis zum mittleren Abstand' +
+    ' der Heartbeats. Übersteigt φ den Wert 8, erklärt er Knoten 2 für tot; in einem ruhigen Netz dauert das etwa' +
     ' 19 s. Bei Jitter sind die Abstände länger; nimm an, dass alle in den Mittelwert eingehen.',
   steps: {
     calm: 'φ (Phi) misst den Verdacht. Es wächst mit der Stille und fällt bei jedem neuen Heartbeat.',
-    gaps: 'Knoten 1 misst die Abstände der Heartbeats von Knoten 3 und mittelt sie.',
+    gaps: 'Knoten 1 misst die Abstände der Heartbeats von Knoten 2 und mittelt sie.',
     baseline: [
-      'Knoten 3 stürzt ab, und seine Stille treibt φ hoch.',
-      'Knoten 3 stürzt ab. Nach 8 × 2,3 = 18,4 mittleren Abständen Stille erreicht φ die 8.',
+      'Knoten 2 stürzt ab, und seine Stille treibt φ hoch.',
+      'Knoten 2 stürzt ab. Sobald φ die 8 übersteigt, erklärt Knoten 1 ihn für tot.',
     ],
-    jitter: 'Von vorn, mit zufälligen Laufzeiten (Jitter): Viele Heartbeats werden überholt oder ausgelassen.',
+    odds: 'Jede Stufe von φ heißt zehnmal seltener. Die 8 ist nach 18,4 mittleren Abständen erreicht.',
+    jitter: 'Ein zweiter Lauf hat zufällige Laufzeiten (Jitter). Überholte Heartbeats zählen nicht.',
     guess: 'Mit Jitter ist der mittlere Abstand etwa doppelt so lang.',
     crash: [
-      'Knoten 3 stürzt in beiden Netzen ab.',
+      'Knoten 2 ist in beiden Netzen abgestürzt.',
       'φ hat sich angepasst: Bei etwa doppeltem Mittel steigt es halb so schnell.',
     ],
     limit: 'Bisher zählten alle Abstände. Standardmäßig ignoriert Cassandra die über 2 s.',
-    end: 'Bei Schwelle 8 ist der Timeout das 18,4-Fache (8 × 2,3) des mittleren erfassten Abstands.',
+    end: 'Der Timeout ist keine feste Zeit, sondern das 18,4-Fache des mittleren Abstands.',
   },
   question: 'Wann fällt beim längeren Mittel ein Absturz auf?',
   options: {
@@ -30,18 +31,17 @@ export default {
     later: 'Über 30 s',
   },
   why:
-    'Bei Jitter werden viele Heartbeats überholt oder ausgelassen. Neue sind seltener, also wächst das ' +
-    'Mittel, und φ steigt langsamer.',
+    'Bei Jitter überholen sich Heartbeats. Weniger zählen, also wächst das Mittel. Erst eine längere Stille ' +
+    'ist dann ebenso unwahrscheinlich.',
   takeaway: 'Phi Accrual passt den Timeout an die letzten Abstände an.',
   labels: {
-    sent: 'Heartbeats von 3, einer pro Sekunde',
-    arrived: 'Ankunft bei Knoten 1',
-    counted: 'gezählt',
+    sent: 'Knoten 2 sendet Heartbeats',
+    arrived: 'Knoten 1 empfängt sie',
+    counted: 'neu: gezählt',
     overtaken: 'überholt: ignoriert',
-    skipped: 'übersprungen: Gossip trägt nur den neuesten',
-    formula: 'φ = Stille ÷ (2,3 × mittlerer Abstand)',
+    odds: 'Chance, dass ein lebender Knoten so lange schweigt (Cassandras Exponentialmodell)',
     steady: 'Ruhiges Netz',
-    jittery: 'Netz mit Jitter',
+    jittery: 'Jitter: Laufzeiten bis 6 s',
     raised: 'Jitter, alle Abstände zählen',
     capped: 'Jitter, Standardgrenze 2 s',
   },
@@ -50,12 +50,13 @@ export default {
     'längste gezählte Abstand cassandra.fd_max_interval_ms (hier 10 s). ' +
     'Knoten 1 startet zu Beginn neu, sein Mittel umfasst' +
     ' also kaum mehr als die gezeigten Abstände. In Cassandra 5.0 setzt ein Fehler die Grenze ' +
-    'außer Kraft. Heartbeats reisen per Gossip, daher kann einer noch nach dem Absturz ankommen. Jeder Knoten ' +
+    'außer Kraft. Gossip-Antworten tragen nur den neuesten Heartbeat, daher bleiben bei Jitter manche ' +
+    'ungesendet. Jeder Knoten ' +
     'prüft φ einmal pro Sekunde und entscheidet selbst. Cassandra kann sich die langsame Erkennung leisten, ' +
     'weil ein Schreibzugriff nur einen Teil der Replikate braucht.',
   slider: {
     label: 'Längste Laufzeit',
-    result: 'Bis {value} Laufzeit: tot {jittery} nach dem Absturz. Die Kurve beginnt beim letzten Heartbeat.',
+    result: 'Bei Laufzeiten bis {value} ist der mittlere Abstand {mean}, der Timeout das 18,4-Fache.',
   },
-  next: 'Pausiere Knoten 2 für 30 Sekunden. Wird er für tot erklärt?',
+  next: 'Starte den Lauf neu und pausiere Knoten 2 für 30 Sekunden. Wird er für tot erklärt?',
 };

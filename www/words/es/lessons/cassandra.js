@@ -4,24 +4,25 @@ export default {
     'Explicar cómo un detector phi accrual convierte el silencio en un veredicto y predecir cómo responde al ' +
     'jitter.',
   setup:
-    'El nodo 1 mide su sospecha del nodo 3 con φ: el silencio actual en relación con el intervalo medio entre ' +
+    'El nodo 1 mide su sospecha del nodo 2 con φ: el silencio actual en relación con el intervalo medio entre ' +
     'latidos. Lo declara muerto cuando φ supera 8, lo que tarda unos 19 s en una red estable. Con jitter los ' +
     'intervalos son más largos; supón que todos cuentan para la media.',
   steps: {
     calm: 'φ (phi) mide la sospecha. Crece con el silencio y vuelve a cero con cada latido nuevo.',
-    gaps: 'El nodo 1 mide los intervalos entre los latidos del nodo 3 y calcula su media.',
+    gaps: 'El nodo 1 mide los intervalos entre los latidos del nodo 2 y calcula su media.',
     baseline: [
-      'El nodo 3 se cae, y su silencio hace subir φ.',
-      'El nodo 3 se cae. φ llega a 8 tras 8 × 2,3 = 18,4 intervalos medios de silencio.',
+      'El nodo 2 se cae, y su silencio hace subir φ.',
+      'El nodo 2 se cae. Cuando φ supera 8, el nodo 1 lo declara muerto.',
     ],
-    jitter: 'De nuevo, con retardos aleatorios (jitter): muchos latidos son adelantados u omitidos.',
+    odds: 'Cada paso de φ es diez veces menos probable. Llega a 8 tras 18,4 intervalos medios.',
+    jitter: 'Otra ejecución añade retardos aleatorios (jitter). Los latidos rezagados no cuentan.',
     guess: 'Con jitter, el intervalo medio es cerca del doble.',
     crash: [
-      'El nodo 3 se cae en ambas redes.',
+      'El nodo 2 se ha caído en ambas redes.',
       'φ se ha adaptado: con cerca del doble de media, sube a la mitad de velocidad.',
     ],
     limit: 'Hasta aquí contaban todos los intervalos. Por defecto, Cassandra ignora los de más de 2 s.',
-    end: 'Con umbral 8, el plazo es 8 × 2,3 = 18,4 veces el intervalo medio registrado.',
+    end: 'El plazo no es un tiempo fijo: es 18,4 veces el intervalo medio.',
   },
   question: 'Con la media mayor, ¿cuándo se detecta una caída?',
   options: {
@@ -30,18 +31,17 @@ export default {
     later: 'Más de 30 s',
   },
   why:
-    'Con jitter, muchos latidos son adelantados u omitidos. Los nuevos escasean, así que la media crece y φ ' +
-    'sube más despacio.',
+    'Con jitter, unos latidos adelantan a otros. Cuentan menos, así que la media crece. Hace falta un silencio ' +
+    'más largo para que sea igual de improbable.',
   takeaway: 'Phi accrual adapta su plazo a los intervalos recientes.',
   labels: {
-    sent: 'Latidos del nodo 3, uno por segundo',
-    arrived: 'Llegadas al nodo 1',
-    counted: 'contados',
+    sent: 'El nodo 2 envía latidos',
+    arrived: 'El nodo 1 los recibe',
+    counted: 'nuevos: cuentan',
     overtaken: 'rezagados: se ignoran',
-    skipped: 'omitidos: el gossip solo lleva el último',
-    formula: 'φ = silencio ÷ (2,3 × intervalo medio)',
+    odds: 'Probabilidad de que un nodo vivo calle tanto (modelo exponencial de Cassandra)',
     steady: 'Red estable',
-    jittery: 'Red con jitter',
+    jittery: 'Jitter: retardos de hasta 6 s',
     raised: 'Jitter, cuentan todos',
     capped: 'Jitter, límite por defecto de 2 s',
   },
@@ -50,12 +50,13 @@ export default {
     ' intervalo que cuenta, cassandra.fd_max_interval_ms (aquí, 10 s). ' +
     'El nodo 1 se reinicia al empezar, así que su media ' +
     'abarca poco más que los intervalos mostrados. En Cassandra 5.0, un error desactiva ese ' +
-    'límite. Los latidos viajan por gossip, así que alguno puede llegar después de la caída. Cada nodo revisa φ' +
+    'límite. Las respuestas de gossip solo llevan el último latido, así que con jitter algunos no se ' +
+    'envían. Cada nodo revisa φ' +
     ' una vez por segundo y decide por sí mismo. Cassandra puede permitirse una detección lenta porque una ' +
     'escritura solo necesita algunas réplicas.',
   slider: {
     label: 'Retardo máximo',
-    result: 'Retardos de hasta {value}: muerto {jittery} tras la caída. La curva parte del último latido.',
+    result: 'Con retardos de hasta {value}, el intervalo medio es {mean}. El plazo es 18,4 veces eso.',
   },
-  next: 'Pausa el nodo 2 durante 30 segundos. ¿Lo declaran muerto?',
+  next: 'Reinicia la ejecución y pausa el nodo 2 durante 30 segundos. ¿Lo declaran muerto?',
 };
