@@ -59,8 +59,9 @@ function perform(engine, { name, does = [], until }, diagnose) {
   const [tables, deliveries] = frame.nodes <= TABLED ? [engine.tables(), deliveriesOf(engine)] : [[], []];
   const messages = frame.nodes <= TABLED ? messagesSince(engine, from) : [];
   const cards = frame.nodes <= MAX_CARDS ? engine.cards({ nodes: tables.map(({ node }) => node) }) : [];
+  const crashes = frame.believes && frame.nodes <= MATRIX ? engine.detection().crashes : [];
   const { knobs, commands } = engine.setup();
-  return { name, from, at: engine.now(), came, refused, events, frame, tables, cards, deliveries, messages, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), knobs, commands };
+  return { name, from, at: engine.now(), came, refused, events, frame, tables, cards, deliveries, messages, crashes, reports: engine.reports(), series: engine.series(), beliefs: beliefsOf(engine, frame), knobs, commands };
 }
 
 /**

@@ -210,6 +210,8 @@ export interface Moment {
   messages: { from: number; to: number; at: number; carries: boolean }[];
   /** What each believes of each, observer by observer; empty where nobody does, or where there are more than 32 nodes. */
   beliefs: Uint8Array;
+  /** The latest crashes, and how long each took to detect. Empty where `beliefs` is. */
+  crashes: import('../engine/types.js').Crash[];
   /** The gauges and graphs that views can show. */
   reports: import('../views/reports.js').ReportCatalog;
   /** One sample a round, from the start of the run. */

@@ -1,7 +1,14 @@
+import { parseDuration } from '../../engine/duration.js';
 import { BELIEF } from '../../engine/frame.js';
-import { seconds } from '../../words/words.js';
+import { count, decimal } from '../../words/words.js';
 import { lasted } from '../reading.js';
 
+/** @import { Moment, Take, Takes } from '../types.js' */
+
+const SECOND_US = 1_000_000;
+const SMALL = ['main', 'link'];
+/** The two detectors in a cluster of 20 nodes, set to be equally fast. */
+const DETECTORS = ['heartbeat', 'swim'];
 const CHAIN = {
   kind: 'sequence',
   why: { node: 1, about: { node: 3 } },
@@ -25,7 +32,30 @@ const DETOUR = { ...UNANSWERED, nodes: [1, 2, 3], messageKinds: ['ping', 'indire
 const PROBES = { kind: 'sequence', nodes: [1], startedBy: [1], since: 'calm', until: 'calm', weight: 2.3 };
 
 /** Node 1's verdict on node 3. */
-const verdict = (/** @type {import('../types.js').Moment} */ { beliefs }) => beliefs[2];
+const verdict = (/** @type {Moment} */ { beliefs }) => beliefs[2];
+
+const inSeconds = (/** @type {number} */ us) => `${decimal(us / SECOND_US, 1, 1)} s`;
+const delay = (/** @type {Take} */ { compare }) => compare.crashes[0].median ?? Infinity;
+const detection = (/** @type {Take} */ { ping, dead }) => ({ detected: inSeconds(dead.at - ping.from) });
+const mistakes = (/** @type {Take} */ { compare }) => compare.frame.false_positives;
+/** Messages per running node and second. */
+const load = (/** @type {Take} */ { compare: { frame } }) => (frame.sent * SECOND_US) / (frame.up * frame.now);
+/** At 20 nodes, a multiplier of 3 keeps the suspicion timeout near 4 s. */
+const swimAt = (/** @type {string} */ loss) => ({ nodes: 20, knobs: { loss, 'suspicion-mult': '3' }, dice: 3 });
+
+/**
+ * Returns one bar for each detector.
+ * @param {(take: Take) => number} measure
+ * @param {(value: number) => string} format
+ * @param {string} [suffix] Follows the cast's name in the key of the bar's label.
+ */
+function barsOf(measure, format, suffix = '') {
+  return (/** @type {Takes} */ takes) =>
+    DETECTORS.map((cast) => {
+      const value = measure(takes[cast]);
+      return { label: cast + suffix, value, text: format(value) };
+    });
+}
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -49,7 +79,8 @@ export default {
         'Node 3 has until the suspicion timeout to respond.',
         'The suspicion times out, and node 1 declares node 3 dead.',
       ],
-      end: 'Node 3 is declared dead {detected} after it crashes.',
+      compare: 'With 20 nodes, 5% loss and a timeout chosen to match SWIM’s speed, heartbeats send far more.',
+      end: 'Back to five nodes: node 3 is declared dead {detected} after it crashes.',
     },
     question: 'How can node 1 rule out a broken link?',
     options: {
@@ -58,15 +89,27 @@ export default {
       wait: 'Wait longer',
     },
     why:
-      'One missing ack proves little, so SWIM tries other paths first. Even then it only suspects the node, which' +
-      ' gives a slow node time to respond.',
+      'One missing ack proves little, so SWIM tries other paths, then gives the node time to respond. In a large ' +
+      'cluster with little loss, it sends far fewer messages than heartbeats.',
     takeaway: 'Get a second opinion before declaring a node dead.',
-    labels: { crashed: 'If node 3 has crashed', broken: 'If only the link is broken' },
+    labels: {
+      crashed: 'If node 3 has crashed',
+      broken: 'If only the link is broken',
+      delay: 'Time to detect a crash',
+      mistakes: 'False positives in 30 s',
+      load: 'Messages/s per node',
+      heartbeat: 'Heartbeats, {timeout} s timeout',
+      swim: 'SWIM',
+      heartbeatLoad: 'Heartbeats: one to each peer',
+      swimLoad: 'SWIM: pings, acks and gossip',
+    },
     teacher:
-      'This is SWIM with suspicion (Das, Gupta, Motivala 2002). The diagram shows only the events behind node 1’s' +
-      ' verdict; the other nodes probe too. The seed was chosen so that node 1 is first. By default, memberlist ' +
-      'asks three nodes, also tries TCP, and adds Lifeguard, whose timeout shrinks as other nodes confirm the ' +
-      'suspicion.',
+      'This is SWIM with suspicion (Das, Gupta, Motivala 2002). The diagram shows only the events behind node 1’s ' +
+      'verdict; the other nodes probe too. The seed was chosen so that node 1 is first. By default, memberlist asks ' +
+      'three nodes, also tries TCP, and adds Lifeguard, whose timeout shrinks as other nodes confirm the suspicion. ' +
+      'The comparison shows the median time to a verdict, with seeds in which the two tie, and keeps the suspicion ' +
+      'timeout near 4 s. Without loss, SWIM sends one ping and one ack a second at any cluster size. At 20% loss, ' +
+      'retries and false suspicions raise that to {lossy} messages, and most of its advantage is gone.',
     slider: {
       label: 'Suspicion timeout (s)',
       result: 'Node 3 gets {value} s to respond, and is declared dead {detected} after the crash.',
@@ -88,6 +131,7 @@ export default {
     },
     {
       name: 'ping',
+      on: SMALL,
       does: ['kill 3'],
       until: { message: 'ping', from: 1, to: 3 },
       duration: 3,
@@ -95,6 +139,7 @@ export default {
     },
     {
       name: 'guess',
+      on: SMALL,
       asks: ['again', 'others', 'wait'],
       show: [
         { ...UNANSWERED, title: 'crashed' },
@@ -129,16 +174,44 @@ export default {
       until: { event: 'belief', node: 1, peer: 3 },
       duration: 4,
     },
+    {
+      name: 'compare',
+      on: [...DETECTORS, 'lossy'],
+      does: ['kill 3'],
+      until: '28 s',
+      duration: 0.5,
+      show: ['delay', 'mistakes', 'load'].map((of) => ({ figure: 'bars', of })),
+    },
     { name: 'end', on: 'main', show: [CHAIN] },
   ],
-  casts: { link: { instead: { 'kill 3': 'cut 1 > 3' } } },
+  casts: {
+    link: { instead: { 'kill 3': 'cut 1 > 3' } },
+    heartbeat: { nodes: 20, protocol: 'heartbeat', knobs: { loss: '5%', timeout: '5s' }, dice: 5 },
+    swim: swimAt('5%'),
+    lossy: swimAt('20%'),
+  },
+  bars: {
+    delay: barsOf(delay, inSeconds),
+    mistakes: barsOf(mistakes, count),
+    load: barsOf(load, (value) => decimal(value, 0), 'Load'),
+  },
   // With up to ten nodes, the timeout is this many probe intervals of 1 s.
-  slider: { setting: 'suspicion-mult', values: ['1', '2', '4', '8', '16'], initial: '4' },
-  facts: ({ main: { ping, dead } }) => ({ detected: seconds(dead.at - ping.from) }),
+  slider: { setting: 'suspicion-mult', values: ['1', '2', '4', '8', '16'], initial: '4', facts: detection },
+  facts: ({ main, heartbeat, lossy }) => ({
+    ...detection(main),
+    timeout: count(parseDuration(heartbeat.compare.knobs.timeout) / SECOND_US),
+    lossy: decimal(load(lossy), 0),
+  }),
   answer: () => 'others',
-  holds: ({ main: { calm, dead } }) =>
-    verdict(calm) === BELIEF.ALIVE && verdict(dead) !== BELIEF.ALIVE && dead.frame.false_positives === 0,
-  picked: ({ main: { ping, indirect, suspect, dead }, link }) =>
+  holds: ({ main: { calm, dead }, heartbeat, swim }) =>
+    verdict(calm) === BELIEF.ALIVE &&
+    verdict(dead) !== BELIEF.ALIVE &&
+    dead.frame.false_positives === 0 &&
+    [heartbeat, swim].every((take) => delay(take) < Infinity) &&
+    load(swim) < load(heartbeat) / 2,
+  picked: ({ main: { ping, indirect, suspect, dead }, link, heartbeat, swim }) =>
+    [heartbeat, swim].every((take) => inSeconds(delay(take)) === inSeconds(dead.at - ping.from)) &&
+    mistakes(heartbeat) === mistakes(swim) &&
     link.detour.frame.false_suspicions === 0 &&
     lasted(ping) < 1e6 &&
     indirect.frame.suspect[2] === 0 &&

@@ -1,17 +1,13 @@
 import { parseDuration } from '../../engine/duration.js';
 import { BELIEF } from '../../engine/frame.js';
-import { count, decimal } from '../../words/words.js';
-import { lasted, mournedBy } from '../reading.js';
+import { count } from '../../words/words.js';
+import { mournedBy } from '../reading.js';
 
-/** @import { Shown, Take, Takes } from '../types.js' */
+/** @import { Take, Takes } from '../types.js' */
 
 const SECOND_US = 1_000_000;
 const TIMEOUTS = ['two', 'three', 'four', 'five'];
-/** Heartbeats with the timeout that makes them as fast as SWIM, and SWIM. */
-const EQUALLY_FAST = ['matched', 'swim'];
-/** The same two without loss. */
-const LOSSLESS = ['perPeer', 'perProbe'];
-const CLUSTERS = [...TIMEOUTS, ...EQUALLY_FAST, ...LOSSLESS, 'chosen'];
+const CLUSTERS = [...TIMEOUTS, 'seven', 'chosen'];
 const BEATS = { kind: 'sequence', nodes: [3, 1], startedBy: [3], subject: 3, hide: ['timer'], since: 2_500_000 };
 const SILENCE = {
   kind: 'chart',
@@ -27,37 +23,18 @@ const PAIR = [{ ...BEATS, until: 'wrong' }, SILENCE];
 const CRASHES = ['slow', 'quick'];
 const CRASH = { ...SILENCE, lanes: true, since: 0, until: 9_000_000 };
 const SMALL = ['main', 'patient'];
-const NO_TRAFFIC = { traffic: { kinds: [] } };
 
 const falsePositives = (/** @type {Take} */ { cluster }) => cluster.frame.false_positives;
-const detection = (/** @type {Take} */ { equal }) => lasted(equal);
-/** Messages per node and second. */
-const traffic = (/** @type {Take} */ { cluster: { frame } }) => (frame.sent * SECOND_US) / (frame.nodes * frame.now);
 const outcome = (/** @type {Take} */ take) => ({ mistakes: count(falsePositives(take)) });
 const timeoutOf = (/** @type {Take} */ { cluster }) => parseDuration(cluster.knobs.timeout) / SECOND_US;
 const point = (/** @type {Take} */ take) => ({ x: timeoutOf(take), y: falsePositives(take) });
 const cluster = (/** @type {string} */ timeout) => ({ nodes: 20, knobs: { timeout } });
 
-/**
- * @param {string[]} casts
- * @param {(take: Take) => number} measure
- * @param {(value: number) => string} format
- */
-const compare = (casts, measure, format) => (/** @type {Takes} */ takes) =>
-  casts.map((label) => ({ label, value: measure(takes[label]), text: format(measure(takes[label])) }));
-
 const byLosses = (/** @type {Takes} */ takes) =>
-  compare(TIMEOUTS, falsePositives, count)(takes).map((bar) => ({ ...bar, label: `${bar.label}Losses` }));
-
-const inSeconds = (/** @type {number} */ us) => `${decimal(us / SECOND_US, 1, 1)} s`;
-const byDelay = (/** @type {Takes} */ takes) =>
-  compare(EQUALLY_FAST, detection, inSeconds)(takes).map((bar) => ({ ...bar, label: `${bar.label}Delay` }));
-
-/**
- * @param {string[]} names
- * @returns {Shown[]}
- */
-const bars = (...names) => names.map((of) => ({ figure: 'bars', of }));
+  TIMEOUTS.map((cast) => {
+    const value = falsePositives(takes[cast]);
+    return { label: `${cast}Losses`, value, text: count(value) };
+  });
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -81,13 +58,9 @@ export default {
         'Now 20 nodes run for 30 s, and the network loses 20% of the heartbeats.',
         'With 20 nodes and 20% loss, several live nodes are wrongly declared dead.',
       ],
-      guess: 'Over 30 s, the 2 s timeout causes {baseline} false positives.',
+      guess: 'Each node watches 19 peers. In 30 s, the 380 pairs average one false positive each.',
       calm: 'It takes more losses in a row to fool a longer timeout, so false positives fall steeply.',
       kill: ['Now node 3 really crashes.', 'The price: a longer timeout is slower to detect a real crash.'],
-      equal: [
-        'Node 7 crashes. How does another detector, SWIM, compare?',
-        'SWIM (next lesson) is as fast with {probes} messages per node per second, not {beats}.',
-      ],
       end: 'Every timeout is a point on this curve: faster detection, or fewer false positives.',
     },
     question: 'With a 4 s timeout, how many will remain?',
@@ -103,28 +76,17 @@ export default {
       threeLosses: '3 s timeout: fooled by 3 losses in a row',
       fourLosses: '4 s timeout: fooled by 4 losses in a row',
       fiveLosses: '5 s timeout: fooled by 5 losses in a row',
-      matched: 'Heartbeats, {matched} s timeout',
-      matchedDelay: 'Heartbeats: {matched} s timeout + up to 1 s until the next check',
-      swim: 'SWIM',
-      swimDelay: 'SWIM',
-      perPeer: 'Heartbeats: one to each peer',
-      perProbe: 'SWIM: one ping, one reply',
-      baseline: 'False positives in 30 s (20 nodes, 20% loss)',
-      byLosses: 'False positives in 30 s (20 nodes, 20% loss)',
+      baseline: 'False positives in 30 s, over all 20 × 19 pairs (20% loss)',
+      byLosses: 'False positives in 30 s, over all 20 × 19 pairs (20% loss)',
       mistakes: 'False positives in 30 s',
       detection: 'Timeout (longer is slower to detect a crash)',
-      equalMistakes: 'False positives, 20% loss',
-      equalDetection: 'Until the last node knows',
-      traffic: 'Messages/s per node, no loss',
       chosen: '{timeout} s timeout: {mistakes}',
     },
     teacher:
       'A false positive is counted each time one live node declares another dead. At 20% loss, each extra second ' +
       'divides them by about five. Nodes check their timeouts once a second, so a verdict can come up to a second ' +
-      'late. Detection time runs until every node has noticed. Losses are independent here; bursts and pauses fool ' +
-      'both detectors more often. SWIM runs as in memberlist, and its load per node does not grow with the cluster ' +
-      '(Das, Gupta, Motivala 2002). At 20% loss, its retries raise that load to {lossy} messages a second. ' +
-      'Heartbeats match its speed with a 7 s timeout.',
+      'late. Losses are independent here; bursts and pauses fool the detector more often. The next lesson compares ' +
+      'heartbeats with SWIM.',
     slider: {
       label: 'Timeout',
       result: 'Timeout: {value}. False positives in 30 s: {mistakes}.',
@@ -145,9 +107,9 @@ export default {
     { name: 'listen', on: [...SMALL, ...CRASHES], until: '2500 ms', duration: 4, show: PAIR },
     { name: 'wrong', on: SMALL, until: '1700 ms', duration: 4, show: PAIR },
     { name: 'patient', on: 'patient', until: '950 ms', duration: 2, show: [{ ...BEATS, until: 'patient' }, SILENCE] },
-    { name: 'cluster', on: CLUSTERS, until: '30 s', duration: 5, view: NO_TRAFFIC },
-    { name: 'guess', on: CLUSTERS, asks: ['half', 'quarter', 'few'], show: bars('baseline') },
-    { name: 'calm', on: CLUSTERS, reveals: true, show: bars('byLosses') },
+    { name: 'cluster', on: CLUSTERS, until: '30 s', duration: 5, view: { traffic: { kinds: [] } } },
+    { name: 'guess', on: CLUSTERS, asks: ['half', 'quarter', 'few'], show: [{ figure: 'bars', of: 'baseline' }] },
+    { name: 'calm', on: CLUSTERS, reveals: true, show: [{ figure: 'bars', of: 'byLosses' }] },
     {
       name: 'kill',
       on: CRASHES,
@@ -159,16 +121,6 @@ export default {
         { ...CRASH, title: 'four' },
       ],
     },
-    {
-      name: 'equal',
-      on: EQUALLY_FAST,
-      does: ['kill 7'],
-      until: 'node 7 counts as dead',
-      duration: 2,
-      during: ['stage'],
-      show: bars('equalDetection', 'equalMistakes', 'traffic'),
-      view: { ...NO_TRAFFIC, focus: [7] },
-    },
     { name: 'end', on: 'chosen', show: [{ kind: 'plot', plot: 'tradeoff' }] },
   ],
   casts: {
@@ -179,23 +131,17 @@ export default {
     three: cluster('3s'),
     four: cluster('4s'),
     five: cluster('5s'),
-    matched: cluster('7s'),
-    swim: { nodes: 20, protocol: 'swim', knobs: { loss: '20%' }, dice: 24 },
-    perPeer: { nodes: 20, knobs: { loss: '0%', timeout: '7s' } },
-    perProbe: { nodes: 20, protocol: 'swim' },
+    seven: cluster('7s'),
     chosen: cluster('3s'),
   },
   slider: { setting: 'timeout', values: ['2s', '3s', '4s', '5s', '6s', '7s'], initial: '3s', facts: outcome },
   bars: {
     baseline: (takes) => byLosses(takes).slice(0, 1),
     byLosses,
-    equalMistakes: compare(EQUALLY_FAST, falsePositives, count),
-    equalDetection: byDelay,
-    traffic: compare(LOSSLESS, traffic, (value) => decimal(value, 0)),
   },
   plots: {
     tradeoff(takes, label) {
-      const points = [...TIMEOUTS, 'matched'].map((cast) => point(takes[cast]));
+      const points = [...TIMEOUTS, 'seven'].map((cast) => point(takes[cast]));
       return {
         title: label('mistakes'),
         x: { label: label('detection'), suffix: ' s', min: 1, max: 8 },
@@ -205,32 +151,24 @@ export default {
       };
     },
   },
-  facts: ({ chosen, two, swim, matched, perPeer, perProbe }) => ({
+  facts: ({ chosen }) => ({
     ...outcome(chosen),
     timeout: count(timeoutOf(chosen)),
-    baseline: count(falsePositives(two)),
-    matched: count(timeoutOf(matched)),
-    beats: decimal(traffic(perPeer), 0),
-    probes: decimal(traffic(perProbe), 0),
-    lossy: decimal(traffic(swim), 0),
   }),
   answer({ two, four }) {
     const share = falsePositives(four) / falsePositives(two);
     if (share < 0.1) return 'few';
     return share < 0.375 ? 'quarter' : 'half';
   },
-  holds: (takes) =>
-    EQUALLY_FAST.every((cast) => takes[cast].equal.came) &&
-    takes.quick.kill.frame.dead[2] > 0 &&
-    falsePositives(takes.two) > 10 * falsePositives(takes.four) &&
-    EQUALLY_FAST.every((cast) => falsePositives(takes[cast]) < falsePositives(takes.two) / 100) &&
-    traffic(takes.swim) < traffic(takes.matched) / 2,
-  picked: ({ main, patient, two, slow, matched, swim }) =>
+  holds: ({ quick, two, four, seven }) =>
+    quick.kill.frame.dead[2] > 0 &&
+    falsePositives(two) > 10 * falsePositives(four) &&
+    falsePositives(seven) < falsePositives(two) / 100,
+  picked: ({ main, patient, two, slow }) =>
     two.cluster.frame.dead.filter(Boolean).length > 2 &&
+    Math.abs(falsePositives(two) / (20 * 19) - 1) < 0.05 &&
     slow.kill.beliefs[2] === BELIEF.DEAD &&
     mournedBy(patient.patient, 1).length === 0 &&
     mournedBy(main.listen, 1).length === 0 &&
-    mournedBy(main.wrong, 1).includes(3) &&
-    Math.abs(detection(matched) - detection(swim)) < 0.1 * SECOND_US &&
-    falsePositives(matched) === falsePositives(swim),
+    mournedBy(main.wrong, 1).includes(3),
 };

@@ -17,7 +17,8 @@ export default {
       'Knoten 3 hat bis zum Ablauf des Verdachts Zeit zu antworten.',
       'Der Verdacht läuft ab, und Knoten 1 erklärt Knoten 3 für tot.',
     ],
-    end: 'Knoten 3 wird {detected} nach dem Absturz für tot erklärt.',
+    compare: '20 Knoten, 5 % Verlust: Mit einem an SWIMs Tempo angepassten Timeout senden Heartbeats mehr.',
+    end: 'Zurück zu fünf Knoten: Knoten 3 gilt {detected} nach dem Absturz als tot.',
   },
   question: 'Wie schließt Knoten 1 eine defekte Verbindung aus?',
   options: {
@@ -26,15 +27,28 @@ export default {
     wait: 'Länger warten',
   },
   why:
-    'Ein fehlendes Ack beweist wenig, also probiert SWIM erst andere Wege. Auch dann folgt nur ein Verdacht, ' +
-    'sodass ein langsamer Knoten noch antworten kann.',
+    'Ein fehlendes Ack beweist wenig: SWIM probiert andere Wege und wartet dann. In großen Clustern mit wenig ' +
+    'Verlust sendet es weit weniger als Heartbeats.',
   takeaway: 'Erst eine zweite Meinung einholen, dann für tot erklären.',
-  labels: { crashed: 'Wenn Knoten 3 abgestürzt ist', broken: 'Wenn nur die Verbindung defekt ist' },
+  labels: {
+    crashed: 'Wenn Knoten 3 abgestürzt ist',
+    broken: 'Wenn nur die Verbindung defekt ist',
+    delay: 'Absturz erkannt nach',
+    mistakes: 'Fehlalarme in 30 s',
+    load: 'Nachrichten/s je Knoten',
+    heartbeat: 'Heartbeats, {timeout} s Timeout',
+    swim: 'SWIM',
+    heartbeatLoad: 'Heartbeats: einer an jeden',
+    swimLoad: 'SWIM: Pings, Acks, Gossip',
+  },
   teacher:
-    'Das ist SWIM mit Verdacht (Das, Gupta, Motivala 2002). Das Diagramm zeigt nur die Ereignisse hinter dem ' +
-    'Urteil von Knoten 1; auch die anderen prüfen. Der Seed ist so gewählt, dass Knoten 1 der erste ist. ' +
-    'memberlist fragt standardmäßig drei Knoten, versucht auch TCP und nutzt Lifeguard, dessen Timeout mit ' +
-    'jeder Bestätigung schrumpft.',
+    'Das ist SWIM mit Verdacht (Das, Gupta, Motivala 2002). Das Diagramm zeigt nur die Ereignisse hinter dem Urteil ' +
+    'von Knoten 1; auch die anderen prüfen. Der Seed ist so gewählt, dass Knoten 1 der erste ist. memberlist fragt ' +
+    'standardmäßig drei Knoten, versucht auch TCP und nutzt Lifeguard, dessen Timeout mit jeder Bestätigung ' +
+    'schrumpft. Der Vergleich zeigt den Median der Zeit bis zum Urteil, mit Seeds, bei denen beide gleichauf ' +
+    'liegen; der Verdachts-Timeout bleibt bei etwa 4 s. Ohne Verlust sendet SWIM bei jeder Clustergröße einen Ping ' +
+    'und ein Ack pro Sekunde. Bei 20 % Verlust werden daraus durch Wiederholungen und falschen Verdacht {lossy} ' +
+    'Nachrichten, und der Vorteil ist fast dahin.',
   slider: {
     label: 'Verdachts-Timeout (s)',
     result: 'Knoten 3 hat {value} s Zeit und wird {detected} nach dem Absturz für tot erklärt.',

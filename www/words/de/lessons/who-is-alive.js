@@ -17,15 +17,11 @@ export default {
       'Jetzt laufen 20 Knoten 30 s lang, und das Netz verliert 20 % der Heartbeats.',
       'Bei 20 Knoten und 20 % Verlust gelten mehrere laufende Knoten als tot.',
     ],
-    guess: 'In 30 s führen 2 s Timeout zu {baseline} Fehlalarmen.',
+    guess: 'Jeder überwacht 19 andere. In 30 s hat jedes der 380 Paare im Mittel einen Fehlalarm.',
     calm: 'Ein längerer Timeout irrt erst nach mehr Verlusten: Die Fehlalarme sinken steil.',
     kill: [
       'Jetzt stürzt Knoten 3 wirklich ab.',
       'Der Preis: Ein längerer Timeout erkennt einen echten Absturz später.',
-    ],
-    equal: [
-      'Knoten 7 stürzt ab. Wie schneidet ein anderer Detektor ab, SWIM?',
-      'SWIM (nächste Lektion) ist gleich schnell, mit {probes} statt {beats} Nachrichten/s pro Knoten.',
     ],
     end: 'Jeder Timeout ist ein Punkt auf dieser Kurve: schneller erkennen oder seltener irren.',
   },
@@ -46,28 +42,17 @@ export default {
     threeLosses: '3 s Timeout: 3 Verluste in Folge nötig',
     fourLosses: '4 s Timeout: 4 Verluste in Folge nötig',
     fiveLosses: '5 s Timeout: 5 Verluste in Folge nötig',
-    matched: 'Heartbeats, {matched} s Timeout',
-    matchedDelay: 'Heartbeats: {matched} s Timeout + bis zu 1 s bis zur Prüfung',
-    swim: 'SWIM',
-    swimDelay: 'SWIM',
-    perPeer: 'Heartbeats: einer an jeden',
-    perProbe: 'SWIM: ein Ping, eine Antwort',
-    baseline: 'Fehlalarme in 30 s (20 Knoten, 20 % Verlust)',
-    byLosses: 'Fehlalarme in 30 s (20 Knoten, 20 % Verlust)',
+    baseline: 'Fehlalarme in 30 s, über alle 20 × 19 Paare (20 % Verlust)',
+    byLosses: 'Fehlalarme in 30 s, über alle 20 × 19 Paare (20 % Verlust)',
     mistakes: 'Fehlalarme in 30 s',
     detection: 'Timeout (länger erkennt Abstürze später)',
-    equalMistakes: 'Fehlalarme, 20 % Verlust',
-    equalDetection: 'Bis es der Letzte weiß',
-    traffic: 'Nachrichten/s, ohne Verlust',
     chosen: '{timeout} s Timeout: {mistakes}',
   },
   teacher:
-    'Als Fehlalarm zählt jedes Mal, wenn ein laufender Knoten einen anderen für tot erklärt. Bei 20 % Verlust ' +
-    'teilt jede weitere Sekunde ihre Zahl etwa durch fünf. Knoten prüfen ihre Timeouts einmal pro Sekunde, ein ' +
-    'Urteil kann also bis zu einer Sekunde später fallen. Die Erkennungszeit läuft, bis alle Knoten es gemerkt ' +
-    'haben. Verluste sind hier unabhängig; Verlustserien und Pausen täuschen beide Detektoren öfter. SWIM läuft ' +
-    'wie in memberlist, und seine Last pro Knoten wächst nicht mit dem Cluster (Das, Gupta, Motivala 2002). Bei ' +
-    '20 % Verlust steigt sie auf {lossy} Nachrichten pro Sekunde. Heartbeats sind mit 7 s Timeout gleich schnell.',
+    'Als Fehlalarm zählt jedes Mal, wenn ein laufender Knoten einen anderen für tot erklärt. Bei 20 % Verlust teilt ' +
+    'jede weitere Sekunde ihre Zahl etwa durch fünf. Knoten prüfen ihre Timeouts einmal pro Sekunde, ein Urteil ' +
+    'kann also bis zu einer Sekunde später fallen. Verluste sind hier unabhängig; Verlustserien und Pausen täuschen ' +
+    'den Detektor öfter. Die nächste Lektion vergleicht Heartbeats mit SWIM.',
   slider: {
     label: 'Timeout',
     result: 'Timeout: {value}. Fehlalarme in 30 s: {mistakes}.',

@@ -16,7 +16,8 @@ export default {
       'El nodo 3 puede responder hasta que venza la sospecha.',
       'La sospecha vence y el nodo 1 declara muerto al nodo 3.',
     ],
-    end: 'El nodo 3 es declarado muerto {detected} después de caerse.',
+    compare: 'Con 20 nodos, 5 % de pérdida y un plazo elegido para igualar a SWIM, los latidos envían más.',
+    end: 'De nuevo con cinco nodos: el 3 es declarado muerto {detected} después de caerse.',
   },
   question: '¿Cómo puede el nodo 1 descartar un enlace roto?',
   options: {
@@ -25,15 +26,28 @@ export default {
     wait: 'Esperar más',
   },
   why:
-    'Un ack ausente prueba poco, así que SWIM intenta otras rutas. Aun entonces solo sospecha, lo que da tiempo' +
-    ' de responder a un nodo lento.',
+    'Un ack ausente prueba poco: SWIM intenta otras rutas y luego da tiempo al nodo. En un clúster grande con pocas ' +
+    'pérdidas, envía mucho menos que los latidos.',
   takeaway: 'Pide una segunda opinión antes de declarar muerto a un nodo.',
-  labels: { crashed: 'Si el nodo 3 se ha caído', broken: 'Si solo falla el enlace' },
+  labels: {
+    crashed: 'Si el nodo 3 se ha caído',
+    broken: 'Si solo falla el enlace',
+    delay: 'Caída detectada en',
+    mistakes: 'Falsos positivos en 30 s',
+    load: 'Mensajes/s por nodo',
+    heartbeat: 'Latidos, plazo de {timeout} s',
+    swim: 'SWIM',
+    heartbeatLoad: 'Latidos: uno a cada nodo',
+    swimLoad: 'SWIM: pings, acks y gossip',
+  },
   teacher:
-    'Es SWIM con sospecha (Das, Gupta, Motivala 2002). El diagrama solo muestra los eventos que llevan al ' +
-    'veredicto del nodo 1; los demás también sondean. La semilla se eligió para que el nodo 1 sea el primero. ' +
-    'Por defecto, memberlist pregunta a tres nodos, prueba también TCP y añade Lifeguard, cuya espera se acorta' +
-    ' con cada confirmación.',
+    'Es SWIM con sospecha (Das, Gupta, Motivala 2002). El diagrama solo muestra los eventos que llevan al veredicto ' +
+    'del nodo 1; los demás también sondean. La semilla se eligió para que el nodo 1 sea el primero. Por defecto, ' +
+    'memberlist pregunta a tres nodos, prueba también TCP y añade Lifeguard, cuya espera se acorta con cada ' +
+    'confirmación. La comparación muestra la mediana del tiempo hasta el veredicto, con semillas en las que ambos ' +
+    'empatan, y mantiene el plazo de sospecha cerca de 4 s. Sin pérdidas, SWIM envía un ping y un ack por segundo ' +
+    'con cualquier tamaño de clúster. Con un 20 % de pérdida, los reintentos y las sospechas falsas lo elevan a ' +
+    '{lossy} mensajes, y casi toda su ventaja desaparece.',
   slider: {
     label: 'Plazo de sospecha (s)',
     result: 'El nodo 3 tiene {value} s para responder y se declara muerto {detected} tras la caída.',

@@ -16,13 +16,9 @@ export default {
       'Ahora 20 nodos funcionan 30 s y la red pierde el 20 % de los latidos.',
       'Con 20 nodos y un 20 % de pérdida, se da por muertos a varios nodos vivos.',
     ],
-    guess: 'En 30 s, la espera de 2 s causa {baseline} falsos positivos.',
+    guess: 'Cada nodo vigila a otros 19. En 30 s, los 380 pares promedian un falso positivo cada uno.',
     calm: 'Una espera mayor exige más pérdidas seguidas, y los falsos positivos se desploman.',
     kill: ['Ahora el nodo 3 se cae de verdad.', 'El precio: una espera mayor tarda más en detectar una caída real.'],
-    equal: [
-      'El nodo 7 se cae. ¿Cómo lo hace otro detector, SWIM?',
-      'SWIM (próxima lección) es igual de rápido con {probes} mensajes/s por nodo, no {beats}.',
-    ],
     end: 'Cada espera es un punto de esta curva: detectar antes o equivocarse menos.',
   },
   question: 'Con una espera de 4 s, ¿cuántos quedarán?',
@@ -42,28 +38,17 @@ export default {
     threeLosses: 'Espera de 3 s: exige 3 pérdidas seguidas',
     fourLosses: 'Espera de 4 s: exige 4 pérdidas seguidas',
     fiveLosses: 'Espera de 5 s: exige 5 pérdidas seguidas',
-    matched: 'Latidos, plazo de {matched} s',
-    matchedDelay: 'Latidos: plazo de {matched} s + hasta 1 s para revisarlo',
-    swim: 'SWIM',
-    swimDelay: 'SWIM',
-    perPeer: 'Latidos: uno a cada nodo',
-    perProbe: 'SWIM: un ping, una respuesta',
-    baseline: 'Falsos positivos en 30 s (20 nodos, 20 % de pérdida)',
-    byLosses: 'Falsos positivos en 30 s (20 nodos, 20 % de pérdida)',
+    baseline: 'Falsos positivos en 30 s, en los 20 × 19 pares (20 % de pérdida)',
+    byLosses: 'Falsos positivos en 30 s, en los 20 × 19 pares (20 % de pérdida)',
     mistakes: 'Falsos positivos en 30 s',
     detection: 'Espera (más larga, detección más lenta)',
-    equalMistakes: 'Errores, 20 % de pérdida',
-    equalDetection: 'Hasta que el último lo sabe',
-    traffic: 'Mensajes/s, sin pérdida',
     chosen: 'Espera de {timeout} s: {mistakes}',
   },
   teacher:
     'Se cuenta un falso positivo cada vez que un nodo vivo declara muerto a otro. Con un 20 % de pérdida, cada ' +
-    'segundo más los divide por cinco, aproximadamente. Los nodos revisan sus plazos una vez por segundo, así que' +
-    ' un veredicto puede tardar hasta un segundo más. El tiempo de detección corre hasta que todos lo notan. Aquí' +
-    ' las pérdidas son independientes; las ráfagas y las pausas engañan más a ambos detectores. SWIM funciona ' +
-    'como en memberlist, y su carga por nodo no crece con el clúster (Das, Gupta, Motivala 2002). Con un ' +
-    '20 % de pérdida sube a {lossy} mensajes por segundo. Los latidos igualan su rapidez con una espera de 7 s.',
+    'segundo más los divide por cinco, aproximadamente. Los nodos revisan sus plazos una vez por segundo, así que ' +
+    'un veredicto puede tardar hasta un segundo más. Aquí las pérdidas son independientes; las ráfagas y las pausas ' +
+    'engañan más al detector. La próxima lección compara los latidos con SWIM.',
   slider: {
     label: 'Tiempo de espera',
     result: 'Espera: {value}. Falsos positivos en 30 s: {mistakes}.',
