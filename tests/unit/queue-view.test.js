@@ -5,7 +5,14 @@ import { traceApi } from '../../www/engine/tracing.js';
 import storm from '../../www/lessons/course/storm.js';
 import { glue, view } from '../views/render.js';
 
-const spec = { ...storm.steps.find(({ name }) => name === 'loop').show[0], until: 10e6 };
+const specOf = (step) => ({ ...storm.steps.find(({ name }) => name === step).show[0], until: 10e6 });
+const spec = specOf('loop');
+
+/** What a queued message says about members, such as "node 4 suspect". */
+function contentsOf({ engine }, from, { to, sent }) {
+  const cards = engine.contents({ from, to, sent_at: sent });
+  return cards.flatMap(({ rows }) => rows.map(({ key, items }) => `${key} ${items[0].text}`));
+}
 
 function rollout(gap, seconds, settings = '') {
   const engine = new glue.Workshop(
@@ -17,7 +24,7 @@ function rollout(gap, seconds, settings = '') {
     () => engine,
     () => '',
   );
-  const ask = async (name, query) => (name === 'contents' ? engine.contents(query) : trace(query));
+  const ask = async (name, query) => (name === 'trace' ? trace(query) : engine[name](query));
   return { engine, run: { shown: engine.frame(engine.now()) }, client: { ask } };
 }
 
@@ -26,7 +33,7 @@ test('a fast rollout closes the loop, with an ack behind the member lists', asyn
   const { all, data } = await view(source, spec);
   assert.deepEqual(all(/data-effect="(\w+)"/g), ['rejoins', 'delay', 'lateAcks', 'suspicions', 'gossip']);
   assert.deepEqual(all(/data-loop="(\w+)"/g), ['closed']);
-  assert.deepEqual(new Set(all(/data-queued="(\w+)"/g)), new Set(['memberList', 'gossip', 'ack', 'other']));
+  assert.deepEqual(new Set(all(/data-queued="(\w+)"/g)), new Set(['memberList', 'gossip', 'ping', 'ack', 'other']));
   const peak = Math.max(...data.delay.y) * 1e6;
   assert.ok(peak > spec.deadline && peak <= source.run.shown.slowest_link + 2000, String(peak));
 });
@@ -39,11 +46,11 @@ test('a slow rollout stays under the deadline, and no loop is drawn', async () =
 });
 
 test('the suspicion timer runs out while the refutation is still queued', async () => {
-  const race = storm.steps.find(({ reveals }) => reveals).show[0];
+  const race = specOf('dead');
   const source = rollout('100ms', 9);
   const { all, data } = await view(source, race);
-  const { suspicion, refutation } = data;
-  assert.ok(suspicion.since < refutation.sent && suspicion.deadAt < data.now && data.now < refutation.leaves);
+  const { since, verdict, queued: refutation } = data.race;
+  assert.ok(since < refutation.sent && verdict.at < data.now && data.now < refutation.leaves);
   const [timer, wait] = all(/data-race="([\d.]+)"/g).map(Number);
   assert.equal(Math.round(timer / 1e6), 6, 'the timeout that the lesson states');
   assert.ok(wait > timer);
@@ -70,9 +77,44 @@ test('a queue can follow no message', async () => {
 });
 
 test('a queued suspicion is labeled with the other node that it is about', async () => {
-  const { texts, data } = await view(rollout('100ms', 9), { ...spec, follow: 'suspicion' });
-  assert.ok(Number(data.relayed.suspect) > 1);
-  assert.ok(texts.includes(`“node ${data.relayed.suspect} is suspect”`));
+  const source = rollout('100ms', 9);
+  const { texts, data } = await view(source, specOf('relay'));
+  const { suspect, queued } = data.suspicion;
+  assert.ok(contentsOf(source, 1, queued).includes(`node ${suspect} suspect`));
+  assert.ok(texts.includes(`“node ${suspect} is suspect”`));
+});
+
+for (const [step, seconds] of Object.entries({ ping: 2.1, spread: 3.1 })) {
+  test(`in the step "${step}", a node suspects a peer while its ping to that peer is still queued`, async () => {
+    const source = rollout('100ms', seconds);
+    const { node, deadline } = specOf(step);
+    const { all, data } = await view(source, specOf(step));
+    const { suspect, since, verdict, queued } = data.race;
+    assert.ok(!verdict.adopted && verdict.at - since === deadline && queued.leaves > data.now);
+    assert.match(storm.words.steps[step], new RegExp(`node ${suspect}\\.$`));
+    assert.ok(contentsOf(source, node, data.suspicion.queued).includes(`node ${suspect} suspect`));
+    assert.ok(all(/data-queued="(\w+)"/g).includes('suspicion'));
+    const ahead = data.waiting.filter(({ leaves }) => leaves < queued.leaves);
+    assert.ok(ahead.some(({ category }) => category === 'memberList'));
+  });
+}
+
+test('gossip that is drawn as the member list carries no suspicion', async () => {
+  const source = rollout('100ms', 3.1);
+  const { data } = await view(source, specOf('spread'));
+  const contents = data.memberLists.flatMap((queued) => contentsOf(source, 11, queued));
+  assert.ok(contents.length > 40 && contents.every((text) => text.endsWith('alive')));
+});
+
+test('the legend lists only what is in the queue', async () => {
+  const { texts } = await view(rollout('100ms', 0.55), specOf('roll'));
+  assert.ok(texts.includes('member list') && !texts.includes('suspicion gossip'));
+});
+
+test('the chart names each live node that was declared dead', async () => {
+  const source = rollout('100ms', 30);
+  const { texts } = await view(source, { ...specOf('compare'), until: 30e6 });
+  assert.equal(texts.filter((text) => /^node \d+ declared dead$/.test(text)).length, source.run.shown.falsely_accused);
 });
 
 test('the loop can count the live nodes that were declared dead', async () => {

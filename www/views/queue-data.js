@@ -1,11 +1,19 @@
 /** What the Queue view shows: one node's send queue, reconstructed from when its messages were sent and are due. */
 
-import { loadContents, loadEvents } from './trace-events.js';
+import { findEvent, loadEvents } from './trace-events.js';
 
 /** @import { TraceEvent } from './trace.js' */
 /** @import { QueueSpec, Source } from './types.js' */
 /** @typedef {keyof QueueSpec['messageKinds'] | 'other'} Category */
 /** @typedef {{ category: Category, to: number, sent: number, starts: number, leaves: number }} Queued */
+/**
+ * @typedef {object} Race
+ * @property {number} accuser The node whose timer runs.
+ * @property {number} [suspect] The target of its probe. Without one, the timer is a suspicion timer.
+ * @property {number} since
+ * @property {TraceEvent} [verdict]
+ * @property {Queued} queued
+ */
 /** @typedef {Awaited<ReturnType<typeof loadQueue>>} QueueData */
 
 const SECOND_US = 1_000_000;
@@ -15,16 +23,18 @@ const MAX_EVENTS = 50_000;
  * Returns the messages that entered the queue, in order. A full queue drops a message instead.
  * @param {TraceEvent[]} sends
  * @param {QueueSpec['messageKinds']} kinds
+ * @param {number} firstSuspicion Until then, gossip can carry nothing but the member list.
  * @returns {Queued[]}
  */
-function queuedOf(sends, kinds) {
+function queuedOf(sends, kinds, firstSuspicion) {
   const categories = /** @type {(keyof typeof kinds)[]} */ (Object.keys(kinds));
   let free = 0;
   return sends.flatMap(({ at, name, peer, message }) => {
     if (!message || message.due <= at) return [];
     const starts = Math.max(at, free);
     free = Math.max(free, message.due);
-    const category = categories.find((one) => kinds[one].includes(name)) ?? 'other';
+    const named = categories.find((one) => kinds[one].includes(name)) ?? 'other';
+    const category = named === 'gossip' && at < firstSuspicion ? 'memberList' : named;
     return [{ category, to: peer, sent: at, starts, leaves: free }];
   });
 }
@@ -51,51 +61,64 @@ function delayOf(queued, now) {
 }
 
 /**
- * Returns the latest of these gossip messages that carries a suspicion, and which node it suspects.
- * @param {Source} source
- * @param {TraceEvent[]} sends
+ * Returns the probe behind a suspicion, or else the accuser's suspicion timer against the refutation.
+ * @param {TraceEvent[]} events
+ * @param {QueueSpec} spec
+ * @param {Queued} [queued] The ping or the refutation.
+ * @returns {Race | undefined}
  */
-async function latestSuspicion(source, sends) {
-  for (const send of sends.toReversed()) {
-    const row = (await loadContents(source, send)).find(({ items }) => items[0]?.text === 'suspect');
-    if (row) return { sent: send.at, to: send.peer, suspect: row.key.replace('node ', '') };
+function raceOf(events, { node, accuser, follow }, queued) {
+  if (!queued) return undefined;
+  if (follow === 'ping') {
+    const verdict = findEvent(events, { kind: 'verdict', node, peer: queued.to, belief: 'suspect' }, queued.sent);
+    return { accuser: node, suspect: queued.to, since: queued.sent, verdict, queued };
   }
-  return undefined;
+  const about = /** @type {const} */ ({ kind: 'verdict', node: accuser, peer: node });
+  const since = findEvent(events, { ...about, belief: 'suspect' })?.at;
+  if (!accuser || since === undefined) return undefined;
+  return { accuser, since, verdict: findEvent(events, { ...about, belief: 'dead' }), queued };
 }
 
 /**
  * @param {Source} source
  * @param {QueueSpec} spec
  */
-export async function loadQueue(source, { node, accuser, messageKinds, deadline, follow }) {
-  const { run } = source;
-  const { shown } = run;
+export async function loadQueue(source, spec) {
+  const { node, accuser, messageKinds, deadline, follow, markDead } = spec;
+  const { shown } = source.run;
   const { now } = shown;
   const nodes = accuser ? [node, accuser] : [node];
   const events = await loadEvents(source, { nodes, capacity: MAX_EVENTS });
-  const about = events.filter((event) => event.peer === node);
-  const accused = (/** @type {string} */ belief) =>
-    about.find((event) => event.kind === 'verdict' && event.node === accuser && event.belief === belief)?.at;
-  const refutedAt = about.find((event) => event.kind === 'counter' && event.node === node)?.at ?? Infinity;
-  const sends = events.filter((event) => event.kind === 'send' && event.node === node);
-  const queued = queuedOf(sends, messageKinds);
+  const own = events.filter((event) => event.node === node);
+  const suspicions = own.filter(({ kind, belief }) => kind === 'verdict' && belief === 'suspect');
+  const refutedAt = findEvent(own, { kind: 'counter', peer: node })?.at ?? Infinity;
+  const sends = own.filter(({ kind }) => kind === 'send');
+  const queued = queuedOf(sends, messageKinds, Math.min(suspicions[0]?.at ?? Infinity, refutedAt));
   const ofCategory = (/** @type {Category} */ wanted) => queued.filter(({ category }) => category === wanted);
-  const gossip = sends.filter(({ name }) => messageKinds.gossip.includes(name));
+  const gossip = ofCategory('gossip');
+  // The newest update is gossiped first, so the next gossip message carries it.
+  const gossipAfter = (/** @type {number} */ at) => gossip.find(({ sent }) => sent >= at);
+  const refutation = gossipAfter(refutedAt);
+  const isLate = (/** @type {Queued} */ { sent, leaves }) => leaves - sent > deadline;
+  const ping = ofCategory('ping').find(isLate);
+  const suspicion = suspicions.findLast(({ at, peer }) => (follow !== 'ping' || peer === ping?.to) && gossipAfter(at));
+  const load = markDead ? await source.client.ask('gauge', { name: 'load', nodes, since: 0 }) : undefined;
   return {
     now,
-    relayed: follow === 'suspicion' ? await latestSuspicion(source, gossip) : undefined,
     waiting: queued.filter(({ leaves }) => leaves > now),
     memberLists: ofCategory('memberList'),
     delay: delayOf(queued, now),
     beliefs: { suspect: shown.suspect[node - 1], dead: shown.dead[node - 1] },
-    suspicion: { since: accused('suspect'), deadAt: accused('dead') },
-    /** The first message after the node raised its incarnation number. */
-    refutation: queued.find(({ sent }) => sent >= refutedAt),
+    ping,
+    refutation,
+    suspicion: suspicion && { suspect: suspicion.peer, queued: gossipAfter(suspicion.at) },
+    race: raceOf(events, spec, follow === 'ping' ? ping : refutation),
+    falsePositives: load?.marks.filter(({ kind }) => kind === 'false-positive') ?? [],
     totals: {
       rejoins: ofCategory('memberList').length,
-      lateAcks: ofCategory('ack').filter(({ sent, leaves }) => leaves - sent > deadline).length,
+      lateAcks: [...ofCategory('ack'), ...ofCategory('ping')].filter(isLate).length,
       suspicions: shown.false_suspicions,
-      gossip: ofCategory('gossip').length,
+      gossip: gossip.length,
       dead: shown.falsely_accused,
     },
   };

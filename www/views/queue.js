@@ -5,7 +5,7 @@ import { drawFeedbackLoop, effectsOf, MIN_LOOP_HEIGHT } from './feedback-loop.js
 import { message } from './marks.js';
 import { describePlot, drawPlot } from './plot.js';
 import { loadQueue } from './queue-data.js';
-import { drawRace, RACE_HEIGHT } from './queue-race.js';
+import { drawRace, RACE_HEIGHT, raceLabels } from './queue-race.js';
 import { drawQueueStrip } from './queue-strip.js';
 import { COLOR, disc, heading, label, translate } from './shapes.js';
 
@@ -16,32 +16,41 @@ const SECOND_US = 1_000_000;
 const LOOP_WIDTH = 396;
 const GAP = 14;
 const MIN_WIDTH_FOR_LOOP_BESIDE = 690;
+const MIN_WIDTH_FOR_LONG_MARKS = 520;
 const MIN_CHART_HEIGHT = 230;
 
 /**
  * @param {QueueData} data
  * @param {QueueSpec} spec
+ * @param {number} width
  * @returns {NonNullable<Plot['marks']>}
  */
-function marksOf({ delay, now }, { deadline, lastRestart, markRecovery }) {
+function marksOf({ delay, now, falsePositives }, { deadline, lastRestart, markRecovery }, width) {
   const say = words.views.queue;
+  const onCurve = (/** @type {number} */ time) => {
+    const x = time / SECOND_US;
+    return { x, y: delay.y[delay.x.findLastIndex((at) => at <= x)] };
+  };
+  const name = width < MIN_WIDTH_FOR_LONG_MARKS ? String : say.declared;
+  /** @type {NonNullable<Plot['marks']>} */
+  const marks = falsePositives.map(({ at, node }) => ({ ...onCurve(at), shape: 'dead', label: name(node) }));
   if (lastRestart !== undefined && lastRestart <= now) {
-    const x = lastRestart / SECOND_US;
-    return [{ x, y: delay.y[delay.x.findLastIndex((at) => at <= x)], shape: 'ring', label: say.lastRestart }];
+    marks.push({ ...onCurve(lastRestart), shape: 'ring', label: say.lastRestart });
   }
   const last = delay.y.findLastIndex((y) => y * SECOND_US > 2 * deadline);
   const x = delay.x.find((_, i) => i > last && delay.y[i] === 0);
-  if (!markRecovery || last < 0 || x === undefined) return [];
-  return [{ x, y: 0, shape: 'dot', label: say.empty(decimal(x, 0)) }];
+  if (!markRecovery || last < 0 || x === undefined) return marks;
+  return [...marks, { x, y: 0, shape: 'dot', label: say.empty(decimal(x, 0)) }];
 }
 
 /**
  * @param {QueueData} data
  * @param {QueueSpec} spec
  * @param {QueueData[]} peers
+ * @param {number} width
  * @returns {Plot}
  */
-function plotOf(data, spec, peers) {
+function plotOf(data, spec, peers, width) {
   const say = words.views.queue;
   const highest = [data, ...peers].flatMap(({ delay }) => delay.y).reduce((a, b) => Math.max(a, b));
   const [end, deadline] = [(spec.until ?? data.now) / SECOND_US, spec.deadline / SECOND_US];
@@ -59,8 +68,8 @@ function plotOf(data, spec, peers) {
         color: COLOR.soft,
         dashed: true,
       },
-    ],
-    marks: marksOf(data, spec),
+    ].slice(0, spec.upTo === 'delay' ? 1 : 2),
+    marks: marksOf(data, spec, width),
   };
 }
 
@@ -85,32 +94,35 @@ export const queueView = {
   load: loadQueue,
 
   draw(data, spec, { width, height, peers = [] }) {
-    const { parts = ['messages', 'beliefs', 'loop'], accuser } = spec;
+    const { parts = ['messages', 'beliefs', 'loop'] } = spec;
+    const { race, now } = data;
     const hasLoop = parts.includes('loop');
     const isBeside = hasLoop && width >= MIN_WIDTH_FOR_LOOP_BESIDE;
     const left = isBeside ? width - LOOP_WIDTH - GAP : width;
-    const plot = plotOf(data, spec, /** @type {QueueData[]} */ (peers));
+    const plot = plotOf(data, spec, /** @type {QueueData[]} */ (peers), left);
     const head = heading(spec.title ?? '', left);
     const strip = parts.includes('messages')
       ? drawQueueStrip(data, spec, left, parts.includes('beliefs'))
       : { height: 0, body: nothing };
-    const top = head.height + strip.height + (accuser ? RACE_HEIGHT : 0);
+    const top = head.height + strip.height;
     const chartHeight = hasLoop && !isBeside ? MIN_CHART_HEIGHT : height - top;
-    const { body, scales, bottom } = drawPlot(plot, { x: 0, y: top, width: left, height: chartHeight });
+    const { body, scales, bottom } = race
+      ? { body: translate(0, top, drawRace(race, now, left)), scales: undefined, bottom: top + RACE_HEIGHT }
+      : drawPlot(plot, { x: 0, y: top, width: left, height: chartHeight });
+    const summary = race ? `${raceLabels(race, now).join('. ')}.` : describePlot(plot);
     const effects = hasLoop ? effectsOf(data, spec) : [];
     const loop = isBeside
       ? { x: left + GAP, y: 0, width: LOOP_WIDTH, height: Math.max(height, MIN_LOOP_HEIGHT) }
       : { x: 0, y: bottom + GAP, width, height: MIN_LOOP_HEIGHT };
     return {
       title: spec.title || plot.title,
-      description: [describePlot(plot), ...effects.map(({ text }) => `${text}.`)].join(' '),
+      description: [summary, ...effects.map(({ text }) => `${text}.`)].join(' '),
       height: Math.max(bottom, hasLoop ? loop.y + loop.height : 0),
       body: [
         head.body,
         translate(0, head.height, strip.body),
         body,
-        parts.includes('requests') ? drawRequests(data, scales) : nothing,
-        accuser ? drawRace(data, accuser, scales, top - RACE_HEIGHT) : nothing,
+        scales && parts.includes('requests') ? drawRequests(data, scales) : nothing,
         drawFeedbackLoop(effects, loop),
       ],
     };

@@ -132,12 +132,17 @@ export interface QueueSpec extends BaseSpec {
   kind: 'queue';
   node: number;
   /** The protocol's names for the messages that the view tells apart. */
-  messageKinds: Record<'memberList' | 'gossip' | 'ack', string[]>;
+  messageKinds: Record<'memberList' | 'gossip' | 'ping' | 'ack', string[]>;
   /** An ack that waits longer than this is late. */
   deadline: number;
-  /** The message to point out in the queue: the latest ack (default), the first refutation or the latest suspicion. */
-  follow?: 'ack' | 'refutation' | 'suspicion' | 'none';
-  /** Draws this node's first suspicion timer against that refutation's wait. */
+  /**
+   * The message to point out in the queue: the latest ack (default), the first refutation, the latest suspicion, or
+   * the first late ping, whose wait is drawn against the deadline in place of the chart.
+   */
+  follow?: 'ack' | 'refutation' | 'suspicion' | 'ping' | 'none';
+  /** `false` leaves out the tag "server". */
+  isServer?: boolean;
+  /** Draws this node's first suspicion timer against that refutation's wait, in place of the chart. */
   accuser?: number;
   /** Marks this time as the last restart. */
   lastRestart?: number;
@@ -153,6 +158,8 @@ export interface QueueSpec extends BaseSpec {
   upTo?: Effect;
   /** Marks when the queue has drained. */
   markRecovery?: boolean;
+  /** Marks when each live node was first declared dead. It costs a replay, which is too slow for a slider. */
+  markDead?: boolean;
 }
 
 export interface TopologySpec extends BaseSpec {

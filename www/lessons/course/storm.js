@@ -7,7 +7,7 @@ const CAPACITY = 7500;
 /** Bytes in a server's reply to a rejoin. A test compares this with the engine's messages. */
 export const JOIN = 3415;
 const SERVER = 1;
-/** The first node to declare the server dead. */
+/** A node whose suspicion of the server times out. */
 const ACCUSER = 8;
 const RATE = 10;
 const [FIRST, LAST] = [11, 40];
@@ -21,7 +21,7 @@ const rollout = (rate) => `rolling ${FIRST}-${LAST} 1 ${Math.round(1000 / rate)}
 const QUEUE = {
   kind: 'queue',
   node: SERVER,
-  messageKinds: { memberList: ['push-pull-reply'], gossip: ['gossip'], ack: ['ack', 'tcp-ack'] },
+  messageKinds: { memberList: ['push-pull-reply'], gossip: ['gossip'], ping: ['ping'], ack: ['ack', 'tcp-ack'] },
   /** memberlist's probe interval: a probe that has no ack by then has failed. */
   deadline: 1_000_000,
   span: 10_000_000,
@@ -35,10 +35,11 @@ const RESTARTS = {
   upTo: 'delay',
   parts: ['messages', 'requests', 'loop'],
 };
-const ONSET = { ...QUEUE, title: 'queue', until: 'suspect', max: 10 };
-const RACE = { ...QUEUE, until: 11_000_000, max: 14, follow: 'refutation' };
+const ONSET = { ...QUEUE, title: 'queue', until: 'guess', max: 12 };
+const PROBE = { ...ONSET, follow: 'ping', upTo: 'suspicions' };
+const RACE = { ...QUEUE, title: 'queue', until: 'dead', max: 14, follow: 'refutation' };
 const WHOLE = { ...QUEUE, until: 'compare', max: 14 };
-const RECOVERY = { ...WHOLE, parts: [], markRecovery: true };
+const RECOVERY = { ...WHOLE, parts: [], markRecovery: true, markDead: true };
 const BOTH = ['main', 'unprobed'];
 
 /** @param {Take} take */
@@ -47,7 +48,7 @@ const outcome = ({ compare: { frame } }) => ({ victims: count(frame.falsely_accu
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'storm',
-  minutes: 5,
+  minutes: 6,
   terms: ['gossipStorm'],
   words: {
     name: 'Gossip storm',
@@ -57,19 +58,21 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      cluster: 'This cluster has 40 nodes. Restarted nodes get their member list from server 1.',
+      cluster: 'This cluster has 40 healthy nodes. Node 1 is the server.',
       meet: 'Node 20 restarts and asks for the member list. Server 1 queues the reply.',
-      roll: 'A rollout restarts ten nodes per second. Member lists pile up in the queue.',
-      late: 'Acks to probes wait in the same queue, so they miss the 1 s deadline.',
+      roll: 'In a new run, a rollout restarts ten nodes per second. Member lists pile up.',
+      late: 'Server 1’s ack to a ping waits in the same queue, far past the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
-      guess: 'A suspect has about 6 s to prove it is alive. Server 1 queues its refutation.',
+      ping: 'Server 1’s own ping is stuck too, so it suspects healthy node 26.',
+      spread: 'Restarted node 11 passes the list on, which holds up its ping. It suspects node 4.',
+      guess: 'A suspect has about 6 s to prove it is alive. Server 1’s refutation is in its queue.',
       dead: [
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
-      relay: 'Server 1 also passes on suspicions about other nodes. Each copy joins its queue.',
+      relay: 'Gossip about such suspicions now fills the back of server 1’s queue.',
       loop: 'The member lists have been sent, but suspicion gossip keeps the queue long.',
-      compare: 'As an experiment, break the loop by turning probes off. The queue drains sooner.',
+      compare: 'With probes off, the queue drains sooner and no live node is declared dead.',
       end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
     },
     question: 'Which happens first?',
@@ -83,16 +86,19 @@ export default {
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
       queue: 'Server 1’s outgoing queue',
+      restarted: 'Node 11’s outgoing queue',
       main: 'With probes',
       unprobed: 'Experiment: no probes, so no suspicions',
     },
     teacher:
       'Each rejoin takes {join}, so the server needs {need}/s but has {carries}/s. Every link is this narrow, to ' +
-      'stand in for a much larger cluster, so a rejoining node may be briefly suspected at any rate. Periodic full syncs are off. The suspicion timeout starts longer ' +
-      'and shrinks to about 6 s as other nodes confirm it. A refutation that arrives late revives the server, until ' +
-      'the next suspicion. Slack’s outage of February 22, 2022 is often ' +
-      'called a gossip storm, but the public report describes none: Consul restarts emptied caches, and cache ' +
-      'misses overloaded the database. Present this run as a similar loop, not a reconstruction.',
+      'stand in for a much larger cluster, so a rejoining node may be briefly suspected at any rate. Most ' +
+      'suspicions involve restarted nodes, which gossip every member that they learn of, even on pings, which ' +
+      'makes those large. Ping-reqs wait in the same queues. Periodic full syncs are off. The suspicion timeout ' +
+      'starts longer and shrinks to about 6 s as other nodes confirm it. A refutation that arrives late revives ' +
+      'the server, until the next suspicion. Slack’s outage of February 22, 2022 is often called a gossip storm, ' +
+      'but the public report describes none: Consul restarts emptied caches, and cache misses overloaded the ' +
+      'database. Present this run as a similar loop, not a reconstruction.',
     slider: {
       label: 'Restarts per second',
       result: 'Restart rate: {value} per second. Live nodes declared dead: {victims}.',
@@ -124,9 +130,19 @@ export default {
     {
       name: 'suspect',
       on: BOTH,
-      until: '1250 ms',
-      duration: 3,
+      until: '700 ms',
+      duration: 2,
       show: [{ ...ONSET, follow: 'none', upTo: 'suspicions' }],
+    },
+    { name: 'ping', on: BOTH, until: '150 ms', duration: 1, show: [PROBE] },
+    {
+      name: 'spread',
+      on: BOTH,
+      until: '1 s',
+      duration: 3,
+      show: [
+        { ...PROBE, node: FIRST, isServer: false, title: 'restarted', span: 2_000_000, parts: ['messages', 'loop'] },
+      ],
     },
     {
       name: 'guess',
@@ -137,7 +153,7 @@ export default {
     {
       name: 'dead',
       on: BOTH,
-      until: '6500 ms',
+      until: '5900 ms',
       duration: 7,
       reveals: true,
       show: [{ ...RACE, accuser: ACCUSER, upTo: 'dead' }],
@@ -145,7 +161,7 @@ export default {
     {
       name: 'relay',
       on: BOTH,
-      show: [{ ...RACE, title: 'queue', follow: 'suspicion', parts: ['messages', 'loop'] }],
+      show: [{ ...RACE, follow: 'suspicion' }],
     },
     {
       name: 'loop',
@@ -153,7 +169,13 @@ export default {
       until: '6 s',
       duration: 6,
       show: [
-        { ...WHOLE, until: 'loop', parts: ['messages', 'loop'], lastRestart: ((LAST - FIRST) / RATE) * 1_000_000 },
+        {
+          ...WHOLE,
+          title: 'queue',
+          until: 'loop',
+          parts: ['messages', 'loop'],
+          lastRestart: ((LAST - FIRST) / RATE) * 1_000_000,
+        },
       ],
     },
     {

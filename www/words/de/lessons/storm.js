@@ -6,19 +6,21 @@ export default {
     '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
-    cluster: 'Der Cluster hat 40 Knoten. Nach einem Neustart holen sie die Mitgliederliste von Server 1.',
+    cluster: 'Der Cluster hat 40 gesunde Knoten. Knoten 1 ist der Server.',
     meet: 'Knoten 20 startet neu und bittet Server 1 um die Mitgliederliste. Die Antwort wird eingereiht.',
-    roll: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Die Mitgliederlisten stauen sich.',
-    late: 'Acks auf Proben stehen in derselben Warteschlange und verpassen die Frist von 1 s.',
+    roll: 'Neuer Lauf: Ein Rollout startet zehn Knoten pro Sekunde neu. Die Listen stauen sich.',
+    late: 'Das Ack auf einen Ping steht in derselben Schlange, weit über die Frist von 1 s hinaus.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
-    guess: 'Ein Verdächtiger hat etwa 6 s, um sich zu melden. Server 1 reiht seinen Widerspruch ein.',
+    ping: 'Auch der Ping von Server 1 steckt fest, also verdächtigt er den gesunden Knoten 26.',
+    spread: 'Knoten 11 gibt nach dem Neustart die Liste weiter. Sein Ping wartet: Er verdächtigt Knoten 4.',
+    guess: 'Ein Verdächtiger hat etwa 6 s Zeit. Der Widerspruch von Server 1 steht in der Schlange.',
     dead: [
       'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
       'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
-    relay: 'Server 1 gibt auch Verdacht gegen andere weiter. Jede Kopie kommt in seine Schlange.',
+    relay: 'Gossip über solche Verdachtsfälle füllt nun das Ende der Schlange von Server 1.',
     loop: 'Die Listen sind gesendet, doch nun füllt Verdachts-Gossip die Schlange und hält Acks auf.',
-    compare: 'Ein Experiment: Ohne Proben fehlt die Rückkopplung, und die Schlange leert sich früher.',
+    compare: 'Ohne Proben leert sich die Schlange früher, und kein lebender Knoten wird für tot erklärt.',
     end: 'Zehn Neustarts pro Sekunde lösen einen Sturm aus. Bei welcher Rate gilt niemand als tot?',
   },
   question: 'Was geschieht zuerst?',
@@ -32,17 +34,19 @@ export default {
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
     queue: 'Sendewarteschlange von Server 1',
+    restarted: 'Sendewarteschlange von Knoten 11',
     main: 'Mit Proben',
     unprobed: 'Experiment: keine Proben, kein Verdacht',
   },
   teacher:
-    'Jeder Beitritt kostet {join}, also braucht der Server {need}/s, hat aber nur {carries}/s. Alle Leitungen ' +
-    'sind so schmal und stehen für einen viel größeren Cluster; daher kann ein beitretender Knoten bei jeder ' +
-    'Rate kurz verdächtigt werden. Der periodische Vollabgleich ist aus. Der Verdachts-Timeout beginnt länger ' +
-    'und schrumpft mit Bestätigungen auf etwa 6 s. Ein verspäteter Widerspruch belebt den Server wieder, bis ' +
-    'zum nächsten Verdacht. Slacks Ausfall vom 22. Februar 2022 gilt oft als Gossip-Sturm, doch der öffentliche' +
-    ' Bericht nennt keinen: Consul-Neustarts leerten Caches, und Cache-Misses überlasteten die Datenbank. ' +
-    'Dieser Lauf zeigt eine ähnliche Rückkopplung, keine Rekonstruktion.',
+    'Jeder Beitritt kostet {join}, also braucht der Server {need}/s, hat aber nur {carries}/s. Alle Leitungen sind ' +
+    'so schmal und stehen für einen viel größeren Cluster; daher kann ein beitretender Knoten bei jeder Rate kurz ' +
+    'verdächtigt werden. Meist sind neu gestartete Knoten beteiligt, die jedes neue Mitglied per Gossip melden, ' +
+    'auch in Pings, die dadurch groß werden. Ping-Reqs warten in denselben Schlangen. Der periodische Vollabgleich ' +
+    'ist aus. Der Verdachts-Timeout beginnt länger und schrumpft mit Bestätigungen auf etwa 6 s. Ein verspäteter ' +
+    'Widerspruch belebt den Server wieder, bis zum nächsten Verdacht. Slacks Ausfall vom 22. Februar 2022 gilt oft ' +
+    'als Gossip-Sturm, doch der öffentliche Bericht nennt keinen: Consul-Neustarts leerten Caches, und ' +
+    'Cache-Misses überlasteten die Datenbank. Dieser Lauf zeigt eine ähnliche Rückkopplung, keine Rekonstruktion.',
   slider: {
     label: 'Neustarts pro Sekunde',
     result: 'Neustarts pro Sekunde: {value}. Fälschlich für tot erklärt: {victims}.',

@@ -6,19 +6,21 @@ export default {
     '1. El servidor lo envía todo por una cola, cuya espera llega a unos 8 s en 2 s. Si un ack tarda más de 1 ' +
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
-    cluster: 'El clúster tiene 40 nodos. Al reiniciarse, piden la lista de miembros al servidor 1.',
+    cluster: 'El clúster tiene 40 nodos sanos. El nodo 1 es el servidor.',
     meet: 'El nodo 20 se reinicia y pide al servidor 1 la lista de miembros. La respuesta entra en cola.',
-    roll: 'Un despliegue reinicia diez nodos por segundo. Las listas se acumulan en la cola.',
-    late: 'Los acks esperan en la misma cola y no cumplen el plazo de 1 s del sondeo.',
+    roll: 'En otra ejecución, un despliegue reinicia diez nodos por segundo. Las listas se acumulan.',
+    late: 'El ack a un ping espera en la misma cola, mucho más que el plazo de 1 s.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
-    guess: 'Un sospechoso tiene unos 6 s para responder. El servidor 1 pone en cola su refutación.',
+    ping: 'El ping del servidor 1 también se atasca, así que sospecha del nodo 26, que está sano.',
+    spread: 'El nodo 11, reiniciado, difunde la lista y eso retrasa su ping. Sospecha del nodo 4.',
+    guess: 'Un sospechoso tiene unos 6 s para responder. La refutación del servidor 1 está en cola.',
     dead: [
       'La refutación avanza por la cola mientras corren los plazos de sospecha.',
       'El plazo de sospecha vence con la refutación aún en la cola.',
     ],
-    relay: 'El servidor 1 también difunde sospechas sobre otros nodos. Cada copia entra en su cola.',
+    relay: 'El gossip de estas sospechas llena ahora el final de la cola del servidor 1.',
     loop: 'Las listas ya salieron, pero el gossip de sospechas llena la cola y retrasa más acks.',
-    compare: 'Un experimento: sin sondeos no hay realimentación, y la cola se vacía antes.',
+    compare: 'Sin sondeos, la cola se vacía antes y ningún nodo vivo se da por muerto.',
     end: 'Diez reinicios por segundo causan una tormenta. Busca un ritmo sin falsos positivos.',
   },
   question: '¿Qué ocurre primero?',
@@ -30,17 +32,19 @@ export default {
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
     queue: 'Cola de envío del servidor 1',
+    restarted: 'Cola de envío del nodo 11',
     main: 'Con sondeos',
     unprobed: 'Experimento: sin sondeos ni sospechas',
   },
   teacher:
-    'Cada reingreso ocupa {join}, así que el servidor necesita {need}/s, pero tiene {carries}/s. Todos los ' +
-    'enlaces son así de estrechos, para representar un clúster mucho mayor, y un nodo que reingresa puede ser ' +
-    'sospechoso un momento a cualquier ritmo. La sincronización periódica está desactivada. El plazo de ' +
-    'sospecha empieza más largo y baja a unos 6 s con las confirmaciones. Una refutación tardía revive al ' +
-    'servidor, hasta la siguiente sospecha. La caída de Slack del 22 de febrero de 2022 suele llamarse tormenta' +
-    ' de gossip, pero el informe público no describe ninguna: los reinicios de Consul vaciaron cachés y la base' +
-    ' de datos se saturó. Esto es una realimentación parecida, no una reconstrucción.',
+    'Cada reingreso ocupa {join}, así que el servidor necesita {need}/s, pero tiene {carries}/s. Todos los enlaces ' +
+    'son así de estrechos, para representar un clúster mucho mayor, y un nodo que reingresa puede ser sospechoso ' +
+    'un momento a cualquier ritmo. Casi siempre intervienen nodos reiniciados, que difunden cada miembro que ' +
+    'conocen, incluso en los pings, que así crecen. Los ping-req esperan en las mismas colas. La sincronización ' +
+    'periódica está desactivada. El plazo de sospecha empieza más largo y baja a unos 6 s con las confirmaciones. ' +
+    'Una refutación tardía revive al servidor, hasta la siguiente sospecha. La caída de Slack del 22 de febrero de ' +
+    '2022 suele llamarse tormenta de gossip, pero el informe público no describe ninguna: los reinicios de Consul ' +
+    'vaciaron cachés y la base de datos se saturó. Esto es una realimentación parecida, no una reconstrucción.',
   slider: {
     label: 'Reinicios por segundo',
     result: 'Reinicios por segundo: {value}. Nodos vivos dados por muertos: {victims}.',
