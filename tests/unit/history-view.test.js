@@ -35,6 +35,13 @@ test('a history shows a skewed clock, a broken link and the exchange that follow
   }
 });
 
+test('a history stretches to its room, and asks for no more', async () => {
+  for (const clocks of [false, true]) {
+    const { height } = await view(traced(SKEWED, 7), { kind: 'history', nodes: [1, 2], clocks }, PHONE);
+    assert.ok(height <= PHONE.height, String(height));
+  }
+});
+
 test('a history can draw the message that brought each node its copy', async () => {
   const { data } = await view(traced(ZOMBIE, 50), { kind: 'history', nodes: [1, 2, 3, 4], copies: true, since: 40e6 });
   assert.deepEqual(

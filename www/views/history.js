@@ -191,7 +191,7 @@ export const historyView = {
       title: words.views.history,
       description: lanes.map(describe).join(' '),
       body: [drawAxis(layout), link, drawn, walls, arrows.map((transfer) => drawTransfer(transfer, lanes, layout))],
-      height: layout.axis + AXIS_HEIGHT - 4,
+      height: layout.axis + AXIS_HEIGHT - 10,
     };
   },
 };
