@@ -1,6 +1,7 @@
 import { COURSE } from '../../www/lessons/course.js';
 import words from '../../www/words/en.js';
 import { expect, press, status, test } from './fixtures.js';
+import { finishStep, stepOf } from './lesson.js';
 
 test('on a phone, the last step scrolls as one column, with its views whole', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -11,6 +12,26 @@ test('on a phone, the last step scrolls as one column, with its views whole', as
     await part.evaluate((element) => element.scrollIntoView({ block: 'center' }));
     await expect(part).toBeInViewport({ ratio: 0.99 });
   }
+});
+
+test('on a phone, a dense middle step scrolls as one column, and says so', async ({ page }) => {
+  // Shorter than most phones, so that the step overflows even if the lesson gets lighter.
+  await page.setViewportSize({ width: 390, height: 600 });
+  const step = stepOf('cassandra', ({ reveals, show }) => reveals && show.length > 1);
+  await page.goto(`index.html${step.hash}`);
+  await finishStep(page, step.key);
+  const [column, cue] = [page.locator('.lesson-panels'), page.locator('.lesson-scroll-cue')];
+  await expect(column.locator('.view > svg')).toHaveCount(step.show.length);
+  await expect(column.locator('.view.scrolls')).toHaveCount(0);
+  await expect(cue).toBeInViewport();
+
+  await cue.click();
+  await expect(column.locator('.view').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(cue).toBeHidden();
+
+  await column.press('ArrowUp');
+  await expect(cue).toBeVisible();
+  await expect(page.locator('.lesson')).toHaveAttribute('data-step', step.key);
 });
 
 test('the stage is never black after a resize', async ({ page }) => {

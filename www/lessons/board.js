@@ -4,6 +4,7 @@ import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { shownViews } from '../views/stage-views.js';
 import { FigurePanel } from './figure-panel.js';
 import { legend } from './legend.js';
+import { ScrollCue } from './scroll-cue.js';
 import { takeaway } from './takeaway.js';
 import { ViewPanel } from './view-panel.js';
 
@@ -16,6 +17,9 @@ export class Board {
   #app;
   #lessons;
   #host = el('div', { className: 'lesson-board', hidden: true });
+  #cue = new ScrollCue(this.#host);
+  /** The step and the parts that were last laid out. */
+  #layout = '';
   /** @type {Track | null} */
   #track = null;
   /** @type {Track['variation'] | undefined} */
@@ -33,7 +37,7 @@ export class Board {
   constructor(app, lessons) {
     this.#app = app;
     this.#lessons = lessons;
-    app.region('over').after(this.#host);
+    app.region('over').after(this.#host, this.#cue.element);
   }
 
   update() {
@@ -60,6 +64,9 @@ export class Board {
       this.#host,
     );
     for (const panel of this.#panels.values()) panel.update();
+    const layout = [track.place, hasTakeaway, ...this.#panels.keys()].join();
+    if (layout !== this.#layout) this.#cue.reset();
+    this.#layout = layout;
   }
 
   #unmountFigures() {
@@ -71,6 +78,7 @@ export class Board {
   #clear() {
     for (const panel of this.#panels.values()) panel.dispose();
     this.#panels.clear();
+    this.#layout = '';
     this.#host.hidden = true;
     render(nothing, this.#host);
     root.removeAttribute('data-board');

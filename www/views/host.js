@@ -99,7 +99,8 @@ class Panel {
     const { spec, kind, source, data, refusal } = loaded;
     this.#drawnClock = source.run.clock;
     element.dataset.view = spec.kind;
-    element.classList.toggle('outdated', spec !== this.#wanted?.spec || source !== this.#wanted.source);
+    const isOutdated = spec !== this.#wanted?.spec || source !== this.#wanted.source;
+    element.classList.toggle('outdated', isOutdated);
     if (refusal !== undefined) {
       render(html`<p class="hint">${translated(refusal)}</p>`, element);
       return;
@@ -114,8 +115,9 @@ class Panel {
     else element.removeAttribute('tabindex');
     render(figure(drawing, canvas), element);
     this.#scale = element.clientWidth / width;
-    // For a layout that would rather make room than let the view scroll.
-    if (scrolls) element.style.setProperty('--full-height', `${Math.ceil((drawing.height ?? 0) * this.#scale) + 4}px`);
+    // For a layout that would rather make room than let the view scroll. Given that room, the drawing must fit.
+    const fullHeight = Math.ceil((drawing.height ?? 0) * this.#scale) + 4;
+    if (scrolls && !isOutdated) element.style.setProperty('--full-height', `${fullHeight}px`);
     const revealed = `${drawing.reveal} ${width} ${height}`;
     if (revealed === this.#revealed) return;
     this.#revealed = revealed;
