@@ -174,6 +174,16 @@ test('leaves list their entries, and only the new one is marked', async () => {
   );
 });
 
+test('siblings that the counters cannot explain are still named', async () => {
+  const split = 'at 1s partition 1-3 | 4-8; at 1s put 2 item salad; at 7s put 4 item tea; at 8s put 4 item rice';
+  for (const writes of [`${split}; at 13s heal`, 'at 0s put 2 item salad']) {
+    const source = play(`protocol dynamo; nodes 8; seed 3995; set tokens 1; at 0s put 2 item pizza; ${writes}`, 50);
+    const drawn = (await view(source, { kind: 'topology', graph: 'versions' }, PROJECTOR)).texts.join(' ');
+    assert.match(drawn, /siblings/, writes);
+    assert.doesNotMatch(drawn, /n\d: \d (<|>|&lt;|&gt;)/, writes);
+  }
+});
+
 test('siblings are compared counter by counter, and a merge shows where its counters come from', async () => {
   const writes = 'at 0s put 2 item pizza; at 1s partition 1-3 | 4-8; at 1s put 2 item salad; at 7s put 4 item tea';
   const scenario = `protocol dynamo; nodes 8; seed 3995; set tokens 1; ${writes}; at 13s heal; at 44s put 2 item tea`;

@@ -29,6 +29,13 @@ export function compareCounters(a, b) {
 }
 
 /**
+ * Whether each clock is ahead in some counter. Two writes through one node can be siblings without that.
+ * @param {Vertex} a
+ * @param {Vertex} b
+ */
+export const areConcurrent = (a, b) => new Set(compareCounters(a, b).map(({ isBehind }) => isBehind)).size === 2;
+
+/**
  * Returns how each counter of a merged version follows from its parents: "n2: max(2, 1) + 1 = 3".
  * @param {Vertex} merged
  * @param {Vertex[]} parents

@@ -2,7 +2,7 @@
 import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { drawCard, fittingSize } from './card.js';
-import { compareCounters, deriveCounters, drawClockComparison } from './clock-comparison.js';
+import { areConcurrent, compareCounters, deriveCounters, drawClockComparison } from './clock-comparison.js';
 import { noteText } from './graph-notes.js';
 import { neutralRow, withPlainClock } from './rows.js';
 import { arrow, COLOR, disc, label, paragraph, path, translate } from './shapes.js';
@@ -142,8 +142,8 @@ export function drawLayers({ vertices, edges, notes, sides = [] }, width, height
     return drawClockComparison(newest[0].node === compareAt ? newest : newest.toReversed(), width, height);
   }
   const isSplit = newest.length === 2 && sides[newest[0].node - 1] !== sides[newest[1].node - 1];
-  const isJudged = pair === newest && !isSplit && notes.length > 0;
-  const footer = pair && !isSplit ? '' : notes.map(noteText).join(' · ');
+  const isJudged = pair === newest && !isSplit && notes.length > 0 && areConcurrent(newest[0], newest[1]);
+  const footer = isJudged ? '' : notes.map(noteText).join(' · ');
   const room = height - (isJudged ? 60 : footer ? 40 : 4);
   const optionsOf = (/** @type {Vertex[]} */ layer) => ({
     width: layer === pair ? width * 0.31 : width / layer.length - 12,
