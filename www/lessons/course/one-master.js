@@ -1,5 +1,5 @@
 import { count, decimal } from '../../words/words.js';
-import { allLivingKnow, lasted, most, roundsOf } from '../reading.js';
+import { allLivingKnow, most, roundsOf } from '../reading.js';
 
 /** Nobody in 14 s of gossip among 10,000 gets more: so many contacts at one node in a round have a chance below 10^-12. */
 const FEW = 20;
@@ -133,7 +133,7 @@ export default {
       }).map(([label, value]) => ({ label, value, text: count(value) })),
   },
   facts: ({ main, gossip }) => ({
-    fast: decimal(lasted(main.write) / 1e6, 1),
+    fast: decimal((main.write.frame.heard_at.reduce((a, b) => Math.max(a, b)) - main.write.from) / 1e6, 1),
     busiest: count(most(gossip.all, 'busiest')),
     all: count(roundsOf(gossip.all)),
   }),

@@ -58,7 +58,7 @@ export default {
     name: 'One-way network failures',
     goal: 'Predict how SWIM behaves when a link fails in only one direction.',
     setup:
-      'Five nodes run memberlist, Consul’s version of SWIM, and none crashes. A bad firewall rule blocks every ' +
+      'Five nodes run SWIM with a fixed suspicion timeout, and none crashes. A bad firewall rule blocks every ' +
       'message to node 4, but everything that node 4 sends still arrives, including its suspicions of other nodes.',
     steps: {
       pair: 'A bad firewall rule blocks messages from node 4 to node 1.',
@@ -98,7 +98,7 @@ export default {
       '{heartbeat} of them dead. Under SWIM, node 4 goes on accusing healthy nodes; in Consul’s issue 5928, one ' +
       'half-connected agent made healthy ones fail. To keep the picture small, a probe here has one helper and no' +
       ' TCP fallback. The timeout is a fixed 4 s: in a few runs, one node misses a refutation and declares a ' +
-      'healthy peer dead. Lifeguard guards against that by waiting longer on an unconfirmed suspicion.',
+      'healthy peer dead. Lifeguard, which Consul uses, guards against that by waiting longer on an unconfirmed suspicion.',
     next: 'Heal the network. How does node 4 get back in?',
   },
   terms: ['falsePositive'],

@@ -97,7 +97,7 @@ export default {
     { name: 'reject', until: { message: 'any', from: 2, to: 3 }, duration: 4, show: [REJECTION] },
     { name: 'rule', show: RULE },
     { name: 'change', until: '7500 ms', duration: 3, reveals: true },
-    { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty'], until: '1 ms', show: cards('wipe') },
+    { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty'], until: '1 ms', show: unjudged('wipe') },
     { name: 'restart', on: 'main', until: { message: 'any', to: 3 }, duration: 4, show: [REINFECTION] },
     { name: 'empty', on: 'main', does: ['kill all', 'restart all empty'], until: '1 ms' },
     { name: 'checksum', on: 'main', show: [CHECKSUMS] },

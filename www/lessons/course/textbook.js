@@ -87,7 +87,7 @@ export default {
         label,
         value,
         text: percent(value, 1, 0),
-        highlight: label === 'exact',
+        highlight: label === 'fast',
       })),
   },
   casts: { other: { dice: 12 }, again: { dice: 1 }, large: { nodes: 15, dice: 1 } },

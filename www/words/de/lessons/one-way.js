@@ -2,7 +2,7 @@ export default {
   name: 'Einseitige Netzausfälle',
   goal: 'Vorhersagen, wie sich SWIM verhält, wenn eine Verbindung nur in einer Richtung ausfällt.',
   setup:
-    'Fünf Knoten nutzen memberlist, Consuls SWIM, und keiner stürzt ab. Eine falsche Firewall-Regel blockiert ' +
+    'Fünf Knoten nutzen SWIM mit festem Timeout, und keiner stürzt ab. Eine falsche Firewall-Regel blockiert ' +
     'jede Nachricht an Knoten 4. Alles, was er sendet, kommt aber an, auch sein Verdacht gegen andere.',
   steps: {
     pair: 'Eine falsche Firewall-Regel blockiert Nachrichten von Knoten 4 an Knoten 1.',
@@ -45,6 +45,6 @@ export default {
     '{heartbeat} für tot erklärt. Unter SWIM beschuldigt Knoten 4 weiter gesunde Knoten; in Consuls Issue 5928 ' +
     'ließ ein halb verbundener Agent gesunde ausfallen. Der Übersicht halber hat eine Probe hier nur einen ' +
     'Helfer und kein TCP. Der Timeout beträgt fest 4 s: In wenigen Läufen verpasst ein Knoten eine Widerlegung und ' +
-    'erklärt einen gesunden für tot. Lifeguard wartet deshalb bei unbestätigtem Verdacht länger.',
+    'erklärt einen gesunden für tot. Lifeguard, das Consul nutzt, wartet deshalb bei unbestätigtem Verdacht länger.',
   next: 'Repariere das Netz. Wie kommt Knoten 4 zurück?',
 };

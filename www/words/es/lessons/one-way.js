@@ -2,7 +2,7 @@ export default {
   name: 'Fallos de red en un solo sentido',
   goal: 'Predecir cómo se comporta SWIM cuando un enlace falla en un solo sentido.',
   setup:
-    'Cinco nodos usan memberlist, el SWIM de Consul, y ninguno se cae. Una regla errónea del cortafuegos bloquea ' +
+    'Cinco nodos usan SWIM con un plazo fijo, y ninguno se cae. Una regla errónea del cortafuegos bloquea ' +
     'todo mensaje hacia el nodo 4, pero todo lo que este envía llega, incluidas sus sospechas de otros nodos.',
   steps: {
     pair: 'Una regla errónea del cortafuegos bloquea los mensajes del nodo 4 al 1.',
@@ -45,6 +45,6 @@ export default {
     'muertos a los {heartbeat}. Con SWIM, el nodo 4 sigue acusando a nodos sanos; en la incidencia 5928 de ' +
     'Consul, un agente conectado a medias hizo fallar a otros sanos. Para simplificar, aquí un sondeo tiene un ' +
     'solo ayudante y no usa TCP. El plazo es fijo, de 4 s: en unas pocas ejecuciones, un nodo se pierde una ' +
-    'refutación y declara muerto a uno sano. Por eso Lifeguard espera más ante una sospecha sin confirmar.',
+    'refutación y declara muerto a uno sano. Por eso Lifeguard, que Consul usa, espera más ante una sospecha sin confirmar.',
   next: 'Repara la red. ¿Cómo vuelve a entrar el nodo 4?',
 };
