@@ -99,8 +99,8 @@ export interface FigureSpecs {
   bars: { of: string };
   /** The spread that ends with `step`. Several casts are named by `words.labels`. */
   columns: { step: string; casts?: string[] };
-  /** `flow` adds a diagram of the states. `model` adds the SIR model's curves for `clock rounds`, `stop coin` and `k 1`. */
-  epidemic: { flow?: boolean; model?: boolean };
+  /** `flow` adds a diagram of the states. */
+  epidemic: { flow?: boolean };
   /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
   failure: { step: string; column: number };
   /** `tail` brackets the bars from the value `from` on. Its `label` is a key of `words.labels`. */
@@ -163,8 +163,6 @@ export interface Bar {
 
 export interface Spread {
   runs: number;
-  /** The highest possible value. The axis ends there. */
-  max?: number;
   measure(take: Take): number;
 }
 

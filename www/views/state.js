@@ -73,7 +73,7 @@ function affectedFirst(card, keys) {
 
 /**
  * @param {Source} source
- * @param {StateSpec & { messageLabels?: Record<string, string> }} spec `messageLabels` renames kinds of messages.
+ * @param {StateSpec} spec
  * @param {number[]} nodes
  * @returns {Promise<NamedMessage[]>}
  */

@@ -45,6 +45,8 @@ export interface StateSpec extends BaseSpec {
   rowLabels?: Record<string, string>;
   /** Replaces the titles of cards: a node's by its number, and a message's by the name of its kind. */
   cardLabels?: Record<string, string>;
+  /** Replaces the labels of messages, by the names of their kinds. */
+  messageLabels?: Record<string, string>;
   /** Values to fill with the warning color. */
   alerts?: string[];
   /** Shows what the nodes held at `since`, rather than now. */

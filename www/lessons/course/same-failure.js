@@ -158,10 +158,8 @@ export default {
       spread: 'Nodes that have detected all three crashes, in a median run',
       since: 'Time since the power failure',
       main: 'Consul',
-      redis: 'Redis',
       cassandra: 'Cassandra',
       dynamo: 'Dynamo',
-      riak: 'Riak',
     },
     teacher:
       'Consul’s timeout starts at 35 s and drops to 6 s once three nodes suspect (Lifeguard). ' +

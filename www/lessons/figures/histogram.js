@@ -6,7 +6,7 @@ import { binsOf } from './bins.js';
 
 /** @type {import('../types.js').Figure<'histogram'>} */
 export function histogram({ tail }, { track, lessons, redraw, signal }) {
-  const { runs, max = Infinity, measure } = /** @type {import('../types.js').Spread} */ (track.lesson.spread);
+  const { runs, measure } = /** @type {import('../types.js').Spread} */ (track.lesson.spread);
   /** @type {number[]} */
   const values = [];
 
@@ -21,7 +21,7 @@ export function histogram({ tail }, { track, lessons, redraw, signal }) {
 
   return ({ width, em }) => {
     if (values.length === 0) return nothing;
-    const bins = binsOf(values).filter(({ from }) => from <= max);
+    const bins = binsOf(values);
     const highest = Math.max(...bins.map(({ times }) => times));
     const own = measure(track.takes.main);
     const mean = values.reduce((sum, value) => sum + value, 0) / values.length;

@@ -57,10 +57,8 @@ export default {
     spread: 'Knoten, die alle drei Abstürze erkannt haben, im Median-Lauf',
     since: 'Zeit seit dem Stromausfall',
     main: 'Consul',
-    redis: 'Redis',
     cassandra: 'Cassandra',
     dynamo: 'Dynamo',
-    riak: 'Riak',
   },
   teacher:
     'Consuls Timeout beginnt bei 35 s und sinkt auf 6 s, sobald drei Knoten Verdacht haben (Lifeguard). ' +

@@ -57,10 +57,8 @@ export default {
     spread: 'Nodos que han detectado las tres caídas, en la ejecución mediana',
     since: 'Tiempo desde el apagón',
     main: 'Consul',
-    redis: 'Redis',
     cassandra: 'Cassandra',
     dynamo: 'Dynamo',
-    riak: 'Riak',
   },
   teacher:
     'El plazo de Consul empieza en 35 s y baja a 6 s cuando sospechan tres nodos (Lifeguard). ' +
