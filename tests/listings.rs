@@ -122,6 +122,8 @@ const RUMOR_VARIANTS: &[&str] = &[
     "stop heard, mode push-pull",
     "stop counter, k 2, mode pull",
     "stop counter, feedback off",
+    "stop counter, mode pull, fanout 2",
+    "stop heard, mode push-pull, fanout 2",
     "stop coin, k 2",
     "stop coin, k 2, feedback off",
 ];

@@ -28,7 +28,7 @@ const LINES: &[Line] = &[
     Line::new("    if a parent differs: send(children)").when(&[Sent(&["hashes"])]).only(&[MERKLE]),
     Line::new("    if a leaf differs: send(its digest)").when(&[Sent(&["digest"])]).only(&[MERKLE]),
     Line::new("on digest:").on(&[Message("digest")]).when(&[Always]).only(&[DIGESTS]),
-    Line::new("    send(newer entries, requests)").when(&[Sent(&["state", "digest"])]).only(&[DIGESTS]),
+    Line::new("    send(what it lacks); ask(what I lack)").when(&[Sent(&["state", "digest"])]).only(&[DIGESTS]),
     Line::new("on receive(theirs):").on(&[Message("state")]).when(&[Always]),
     Line::new("    send(sender, my newer entries)").when(&[Sent(&["state"])]).only(&[FULL, PUSHES]).needs(&[PULLS]),
     Line::new("    send(requested entries)").when(&[Sent(&["state"])]).only(&[DIGESTS, PUSHES, PULLS]),

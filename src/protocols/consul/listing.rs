@@ -23,7 +23,7 @@ const CATALOG: &[Line] = &[
     Line::new("    if alive: catalog[member] = passing")
         .when(&[Believes(Alive), Increased("index")])
         .shows(Show::Nothing),
-    Line::new("    replicate_with_raft(followers)").when(&[Sent(&["replicate"]), BeliefChanged]).shows(Show::Receivers),
+    Line::new("    replicate_to(followers)").when(&[Sent(&["replicate"]), BeliefChanged]).shows(Show::Receivers),
     Line::new("on replicate(entries):").on(&[Message("replicate")]),
     Line::new("    catalog.apply(entries)").when(&[Increased("index")]),
 ];

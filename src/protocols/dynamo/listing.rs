@@ -52,12 +52,13 @@ const GOSSIP: &[Line] = &[
     Line::new("    send(sender, what it lacks)").when(&[Sent(&["history"])]),
 ];
 
+/// A node that already holds siblings compares each of them as `mine`.
 const VERSIONS: &[Line] = &[
     Line::new("on write(theirs):").on(&[Message("write")]).shows(Show::Nothing),
     Line::new("    if my counters are all >= theirs:").when(&[Always]),
     Line::new("        keep(mine)").when(&[Unchanged("carts"), Unchanged("hints")]),
-    Line::new("    elif theirs are all >= one of mine:").when(&[STORED]).shows(Show::Nothing),
-    Line::new("        replace(that one, theirs)")
+    Line::new("    elif their counters are all >= mine:").when(&[STORED]).shows(Show::Nothing),
+    Line::new("        replace(mine, theirs)")
         .when(&[STORED, Either(&[Unchanged("siblings"), Increased("fewer siblings")])])
         .shows(Show::Nothing),
     Line::new("    else:"),

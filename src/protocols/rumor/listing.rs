@@ -43,8 +43,16 @@ const LINES: &[Line] = &[
     Line::new("    send(random_peers({fanout}), value)")
         .when(&[Sent(&["push"])])
         .only(&[Is("mode", &["push"]), SEVERAL_PEERS]),
-    Line::new("    ask(random_peers({fanout}))").when(&[Sent(&["request"])]).only(&[Is("mode", &["pull"])]),
-    Line::new("    send_and_ask(random_peers({fanout}))").when(&[Sent(&["exchange"])]).only(&[PUSHES, PULLS]),
+    Line::new("    ask(random_peer())").when(&[Sent(&["request"])]).only(&[Is("mode", &["pull"]), ONE_PEER]),
+    Line::new("    ask(random_peers({fanout}))")
+        .when(&[Sent(&["request"])])
+        .only(&[Is("mode", &["pull"]), SEVERAL_PEERS]),
+    Line::new("    send_and_ask(random_peer())").when(&[Sent(&["exchange"])]).only(&[PUSHES, PULLS, ONE_PEER]),
+    Line::new("    send_and_ask(random_peers({fanout}))").when(&[Sent(&["exchange"])]).only(&[
+        PUSHES,
+        PULLS,
+        SEVERAL_PEERS,
+    ]),
     Line::new("on ask, while spreading:")
         .on(ASKS)
         .when(&[Sent(&["reply"])])
@@ -56,8 +64,11 @@ const LINES: &[Line] = &[
     Line::new("    if news is newer:").when(&[HasUpdates, NotSent(&["busy"])]),
     Line::new("        spreading = True").when(&[Spreading(true)]).only(&[STOPS]),
     Line::new("        value = news").when(&[Learned]),
-    Line::new("after {k} sends:").on(CONTACTS).shows(Show::Nothing).only(&[Is("stop", &["sends"]), K_IS_MORE]),
-    Line::new("after one send:").only(&[Is("stop", &["sends"]), K_IS_ONE]),
+    Line::new("after sending {k} messages:")
+        .on(CONTACTS)
+        .shows(Show::Nothing)
+        .only(&[Is("stop", &["sends"]), K_IS_MORE]),
+    Line::new("after sending one message:").only(&[Is("stop", &["sends"]), K_IS_ONE]),
     Line::new("after {k} * ceil(log10(n + 1)) sends:").only(&[Is("stop", &["retransmit"])]),
     Line::new("after receiving it {k} times:").only(&[Is("stop", &["heard"])]),
     Line::new("after {k} peers already had it:").only(&[COUNTER, FEEDBACK, K_IS_MORE]),
