@@ -1,5 +1,5 @@
 import { BELIEF } from '../../engine/frame.js';
-import { seconds } from '../../words/words.js';
+import { decimal } from '../../words/words.js';
 
 /** @import { Moment, Take, ViewSpec } from '../types.js' */
 
@@ -44,6 +44,7 @@ const PHASES = {
   since: 'crash',
   until: 'end',
   title: 'clock',
+  digits: 1,
   spans: [
     { label: 'probe', to: SUSPECTED },
     { label: 'suspicion', from: SUSPECTED, to: DEAD },
@@ -89,7 +90,7 @@ function answerAt({ tables }, agent) {
 }
 
 /** @param {Take} take */
-const delayOf = ({ crash, dead }) => ({ delay: seconds(dead.at - crash.from) });
+const delayOf = ({ crash, dead }) => ({ delay: `${decimal((dead.at - crash.from) / 1e6, 1)} s` });
 
 const BOTH = `${SURVIVOR}, ${VICTIM}`;
 
@@ -106,8 +107,8 @@ export default {
       'lookups from a catalog that lists the service “web” on nodes 4 and 8. Node 8 crashes, and node 6 looks up ' +
       '“web” right away.',
     steps: {
-      agents: 'Consul runs an agent on every node. Each keeps a member list, updated by gossip.',
-      catalog: 'Only servers keep the service catalog. The “web” service on node 4 is passing (healthy).',
+      agents: 'Every node runs a Consul agent, as a server or a client, and keeps a member list.',
+      catalog: 'Only servers keep the catalog. The service “web” on node 4 is passing (healthy).',
       register: [
         'Node 8 starts “web” too, and registers it.',
         'Node 8 registers “web” too. One server, the leader, copies the entry to the other two.',
@@ -118,10 +119,7 @@ export default {
       ],
       guess: 'Node 8 is about to crash. Right afterward, node 6 will look up “web”.',
       crash: 'Node 8 crashes. Every other agent still thinks that it is alive.',
-      stale: [
-        'Node 6 looks up “web”.',
-        'The answer still includes crashed node 8, because the catalog still says “passing”.',
-      ],
+      stale: ['Node 6 looks up “web”.', 'The answer still includes node 8, because the catalog still says “passing”.'],
       suspect: [
         'The agents keep probing each other.',
         'A probe fails, and gossip tells the leader. A suspicion does not change the catalog.',
@@ -222,7 +220,13 @@ export default {
       ],
     },
     lookup('lookup', FIRST),
-    { name: 'guess', on: 'main', asks: ['both', 'survivor', 'none'], view: { focus: [SECOND, VICTIM] } },
+    {
+      name: 'guess',
+      on: 'main',
+      asks: ['both', 'survivor', 'none'],
+      view: { focus: [VICTIM] },
+      show: ['stage', CATALOGS],
+    },
     { name: 'crash', on: 'main', does: [`kill ${VICTIM}`], until: '1 ms', duration: 1 },
     { ...lookup('stale', SECOND), reveals: true },
     {

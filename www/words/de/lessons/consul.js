@@ -6,8 +6,8 @@ export default {
     'Anfragen aus einem Katalog, der den Dienst „web“ auf den Knoten 4 und 8 führt. Knoten 8 stürzt ab, und ' +
     'Knoten 6 fragt sofort nach „web“.',
   steps: {
-    agents: 'Auf jedem Knoten läuft ein Consul-Agent. Gossip hält seine Mitgliederliste aktuell.',
-    catalog: 'Nur Server führen den Katalog. Darin ist der Dienst „web“ auf Knoten 4 „passing“ (gesund).',
+    agents: 'Jeder Knoten hat einen Consul-Agenten, als Server oder Client, und eine Mitgliederliste.',
+    catalog: 'Nur Server führen den Dienstkatalog. „web“ auf Knoten 4 ist „passing“ (gesund).',
     register: [
       'Auch Knoten 8 startet „web“ und registriert es.',
       'Auch Knoten 8 registriert „web“. Ein Server, der Leader, kopiert den Eintrag an die anderen.',

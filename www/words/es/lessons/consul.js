@@ -6,8 +6,8 @@ export default {
     'con un catálogo que sitúa el servicio «web» en los nodos 4 y 8. El nodo 8 se cae y el nodo 6 busca «web» ' +
     'justo después.',
   steps: {
-    agents: 'Cada nodo ejecuta un agente de Consul, con una lista de miembros que el gossip actualiza.',
-    catalog: 'Solo los servidores tienen el catálogo: el servicio «web» del nodo 4 está «passing» (sano).',
+    agents: 'Cada nodo ejecuta un agente de Consul, servidor o cliente, con una lista de miembros.',
+    catalog: 'Solo los servidores tienen el catálogo de servicios. «web» en 4 está «passing» (sano).',
     register: [
       'El nodo 8 también inicia «web» y lo registra.',
       'El nodo 8 también registra «web». Un servidor, el líder, copia la entrada a los otros dos.',
