@@ -52,7 +52,7 @@ test('the suspicion timer runs out while the refutation is still queued', async 
   const { since, verdict, queued: refutation } = data.race;
   assert.ok(since < refutation.sent && verdict.at < data.now && data.now < refutation.leaves);
   const [timer, wait] = all(/data-race="([\d.]+)"/g).map(Number);
-  assert.equal(Math.round(timer / 1e6), 6, 'the timeout that the lesson states');
+  assert.equal(Math.round(timer / 1e6), specOf('guess').timeout / 1e6, 'the timeout that the lesson states');
   assert.ok(wait > timer);
   assert.ok(all(/data-queued="(\w+)"/g).includes('refutation'));
   const [{ rows }] = source.engine.contents({ from: race.node, sent_at: refutation.sent, since: 0 });
@@ -84,26 +84,29 @@ test('a queued suspicion is labeled with the other node that it is about', async
   assert.ok(texts.includes(`“node ${suspect} is suspect”`));
 });
 
-for (const [step, seconds] of Object.entries({ ping: 2.1, spread: 3.1 })) {
-  test(`in the step "${step}", a node suspects a peer while its ping to that peer is still queued`, async () => {
-    const source = rollout('100ms', seconds);
-    const { node, deadline } = specOf(step);
-    const { all, data } = await view(source, specOf(step));
-    const { suspect, since, verdict, queued } = data.race;
-    assert.ok(!verdict.adopted && verdict.at - since === deadline && queued.leaves > data.now);
-    assert.match(storm.words.steps[step], new RegExp(`node ${suspect}\\.$`));
-    assert.ok(contentsOf(source, node, data.suspicion.queued).includes(`node ${suspect} suspect`));
-    assert.ok(all(/data-queued="(\w+)"/g).includes('suspicion'));
-    const ahead = data.waiting.filter(({ leaves }) => leaves < queued.leaves);
-    assert.ok(ahead.some(({ category }) => category === 'memberList'));
-  });
-}
+test('the server suspects a peer while its ping to that peer is still queued', async () => {
+  const source = rollout('100ms', 2.25);
+  const { node, deadline } = specOf('ping');
+  const { all, data } = await view(source, specOf('ping'));
+  const { suspect, since, verdict, queued } = data.race;
+  assert.ok(!verdict.adopted && verdict.at - since === deadline && queued.leaves > data.now);
+  assert.match(storm.words.steps.ping, new RegExp(`node ${suspect}\\.$`));
+  assert.ok(contentsOf(source, node, data.suspicion.queued).includes(`node ${suspect} suspect`));
+  assert.ok(all(/data-queued="(\w+)"/g).includes('suspicion'));
+  const ahead = data.waiting.filter(({ leaves }) => leaves < queued.leaves);
+  assert.ok(ahead.some(({ category }) => category === 'memberList'));
+});
 
-test('gossip that is drawn as the member list carries no suspicion', async () => {
-  const source = rollout('100ms', 3.1);
-  const { data } = await view(source, specOf('spread'));
-  const contents = data.memberLists.flatMap((queued) => contentsOf(source, 11, queued));
-  assert.ok(contents.length > 40 && contents.every((text) => text.endsWith('alive')));
+test('the question shows the queued refutation against the suspicion timeout', async () => {
+  const { texts, data } = await view(rollout('100ms', 2.25), specOf('guess'));
+  assert.ok(texts.includes('suspicion timeout: about 6 s') && texts.includes('refutation queued'));
+  assert.ok(!texts.some((text) => text.startsWith('deadline')));
+  assert.ok(data.refutation.leaves - data.refutation.sent > specOf('guess').timeout);
+});
+
+test('the wait that the caption states is that of the marked ack', async () => {
+  const { texts } = await view(rollout('100ms', 15), spec);
+  assert.ok(texts.includes('ack waits 5.0 s') && storm.words.steps.loop.includes('waits 5 s'));
 });
 
 test('the legend lists only what is in the queue', async () => {
@@ -111,10 +114,10 @@ test('the legend lists only what is in the queue', async () => {
   assert.ok(texts.includes('member list') && !texts.includes('suspicion gossip'));
 });
 
-test('the chart names each live node that was declared dead', async () => {
+test('a chart without the loop counts the live nodes that were declared dead', async () => {
   const source = rollout('100ms', 30);
   const { texts } = await view(source, { ...specOf('compare'), until: 30e6 });
-  assert.equal(texts.filter((text) => /^node \d+ declared dead$/.test(text)).length, source.run.shown.falsely_accused);
+  assert.ok(texts.includes(`${source.run.shown.falsely_accused} live nodes declared dead`));
 });
 
 test('the loop can count the live nodes that were declared dead', async () => {

@@ -23,18 +23,16 @@ const MAX_EVENTS = 50_000;
  * Returns the messages that entered the queue, in order. A full queue drops a message instead.
  * @param {TraceEvent[]} sends
  * @param {QueueSpec['messageKinds']} kinds
- * @param {number} firstSuspicion Until then, gossip can carry nothing but the member list.
  * @returns {Queued[]}
  */
-function queuedOf(sends, kinds, firstSuspicion) {
+function queuedOf(sends, kinds) {
   const categories = /** @type {(keyof typeof kinds)[]} */ (Object.keys(kinds));
   let free = 0;
   return sends.flatMap(({ at, name, peer, message }) => {
     if (!message || message.due <= at) return [];
     const starts = Math.max(at, free);
     free = Math.max(free, message.due);
-    const named = categories.find((one) => kinds[one].includes(name)) ?? 'other';
-    const category = named === 'gossip' && at < firstSuspicion ? 'memberList' : named;
+    const category = categories.find((one) => kinds[one].includes(name)) ?? 'other';
     return [{ category, to: peer, sent: at, starts, leaves: free }];
   });
 }
@@ -84,7 +82,7 @@ function raceOf(events, { node, accuser, follow }, queued) {
  * @param {QueueSpec} spec
  */
 export async function loadQueue(source, spec) {
-  const { node, accuser, messageKinds, deadline, follow, markDead } = spec;
+  const { node, accuser, messageKinds, deadline, follow } = spec;
   const { shown } = source.run;
   const { now } = shown;
   const nodes = accuser ? [node, accuser] : [node];
@@ -93,7 +91,7 @@ export async function loadQueue(source, spec) {
   const suspicions = own.filter(({ kind, belief }) => kind === 'verdict' && belief === 'suspect');
   const refutedAt = findEvent(own, { kind: 'counter', peer: node })?.at ?? Infinity;
   const sends = own.filter(({ kind }) => kind === 'send');
-  const queued = queuedOf(sends, messageKinds, Math.min(suspicions[0]?.at ?? Infinity, refutedAt));
+  const queued = queuedOf(sends, messageKinds);
   const ofCategory = (/** @type {Category} */ wanted) => queued.filter(({ category }) => category === wanted);
   const gossip = ofCategory('gossip');
   // The newest update is gossiped first, so the next gossip message carries it.
@@ -102,7 +100,6 @@ export async function loadQueue(source, spec) {
   const isLate = (/** @type {Queued} */ { sent, leaves }) => leaves - sent > deadline;
   const ping = ofCategory('ping').find(isLate);
   const suspicion = suspicions.findLast(({ at, peer }) => (follow !== 'ping' || peer === ping?.to) && gossipAfter(at));
-  const load = markDead ? await source.client.ask('gauge', { name: 'load', nodes, since: 0 }) : undefined;
   return {
     now,
     waiting: queued.filter(({ leaves }) => leaves > now),
@@ -113,7 +110,6 @@ export async function loadQueue(source, spec) {
     refutation,
     suspicion: suspicion && { suspect: suspicion.peer, queued: gossipAfter(suspicion.at) },
     race: raceOf(events, spec, follow === 'ping' ? ping : refutation),
-    falsePositives: load?.marks.filter(({ kind }) => kind === 'false-positive') ?? [],
     totals: {
       rejoins: ofCategory('memberList').length,
       lateAcks: [...ofCategory('ack'), ...ofCategory('ping')].filter(isLate).length,

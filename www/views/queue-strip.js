@@ -69,7 +69,7 @@ function drawFollowed({ name, text }, x, lane, drop) {
   const half = textWidth(text, 22) / 2;
   const middle = Math.max(lane.x + half, Math.min(name === 'ack' ? (x + right) / 2 : x, right + EXIT - half));
   const bottom = lane.y + lane.height + drop;
-  const color = name === 'suspicion' ? COLOR.second : COLOR.ink;
+  const color = name === 'ack' || name === 'ping' ? COLOR.ink : COLOR.second;
   return svg`<g data-queued=${name}>${path(`M${x} ${lane.y + 4}V${bottom + 12}`, { color, width: 7 })}
     ${name === 'ack' ? path(`M${x} ${bottom + 12}H${right}v-6`, { color }) : nothing}
     ${label(middle, bottom + 29, text, { size: 22, weight: 650, anchor: 'middle' })}</g>`;
@@ -85,9 +85,10 @@ function drawWaiting(data, spec, lane, drop) {
   const { waiting, now } = data;
   const span = Math.max(spec.span, (waiting.at(-1)?.leaves ?? now) - now);
   const x = (/** @type {number} */ at) => lane.x + lane.width * (1 - Math.max(0, at - now) / span);
-  const gossipLast = waiting.toSorted((a, b) => Number(a.category === 'gossip') - Number(b.category === 'gossip'));
-  const boxes = gossipLast.map(({ category, to, starts, leaves }) => {
-    const width = Math.max(category === 'gossip' ? MIN_MESSAGE_WIDTH : 1, x(starts) - x(leaves) - 1);
+  const layer = (/** @type {Queued} */ { category }) => Object.keys(STYLES).indexOf(styleOf(category));
+  const backToFront = waiting.toSorted((a, b) => layer(a) - layer(b));
+  const boxes = backToFront.map(({ category, to, starts, leaves }) => {
+    const width = Math.max(MIN_MESSAGE_WIDTH, x(starts) - x(leaves) - 1);
     const box = { x: x(leaves) + 0.5, y: lane.y + 7, width, height: lane.height - 14 };
     const hasNumber = category === 'memberList' && spec.parts?.includes('requests');
     const text = hasNumber && textWidth(String(to)) < box.width - 20 ? to : '';
@@ -107,7 +108,7 @@ function drawWaiting(data, spec, lane, drop) {
  * @param {boolean} hasBeliefs
  */
 export function drawQueueStrip(data, spec, width, hasBeliefs) {
-  const { node, isServer = true } = spec;
+  const { node } = spec;
   const say = words.views.queue;
   const lane = { x: 2 * RADIUS + 22, y: ROW + 6, width: width - 2 * RADIUS - 22 - EXIT, height: LANE };
   const [middle, bottom, right] = [lane.y + LANE / 2, lane.y + LANE, lane.x + lane.width];
@@ -124,7 +125,7 @@ export function drawQueueStrip(data, spec, width, hasBeliefs) {
     body: [
       hasBeliefs ? drawBeliefs(data.beliefs) : nothing,
       disc({ x: RADIUS + 2, y: middle }, RADIUS, { node }),
-      label(2, bottom + 20, isServer ? say.server : '', { color: COLOR.soft }),
+      label(2, bottom + 20, say.server, { color: COLOR.soft }),
       path(`M${2 * RADIUS + 3} ${middle}H${lane.x - 4}M${lane.x} ${lane.y}H${right}M${lane.x} ${bottom}H${right}`, {
         width: 3,
       }),

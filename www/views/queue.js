@@ -2,7 +2,7 @@
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal, words } from '../words/words.js';
 import { drawFeedbackLoop, effectsOf, MIN_LOOP_HEIGHT } from './feedback-loop.js';
-import { message } from './marks.js';
+import { badge, message } from './marks.js';
 import { describePlot, drawPlot } from './plot.js';
 import { loadQueue } from './queue-data.js';
 import { drawRace, RACE_HEIGHT, raceLabels } from './queue-race.js';
@@ -16,24 +16,23 @@ const SECOND_US = 1_000_000;
 const LOOP_WIDTH = 396;
 const GAP = 14;
 const MIN_WIDTH_FOR_LOOP_BESIDE = 690;
-const MIN_WIDTH_FOR_LONG_MARKS = 520;
 const MIN_CHART_HEIGHT = 230;
+const COUNT_HEIGHT = 44;
 
 /**
  * @param {QueueData} data
  * @param {QueueSpec} spec
- * @param {number} width
  * @returns {NonNullable<Plot['marks']>}
  */
-function marksOf({ delay, now, falsePositives }, { deadline, lastRestart, markRecovery }, width) {
+function marksOf({ delay, now, refutation }, { deadline, timeout, lastRestart, markRecovery }) {
   const say = words.views.queue;
   const onCurve = (/** @type {number} */ time) => {
     const x = time / SECOND_US;
     return { x, y: delay.y[delay.x.findLastIndex((at) => at <= x)] };
   };
-  const name = width < MIN_WIDTH_FOR_LONG_MARKS ? String : say.declared;
   /** @type {NonNullable<Plot['marks']>} */
-  const marks = falsePositives.map(({ at, node }) => ({ ...onCurve(at), shape: 'dead', label: name(node) }));
+  const marks =
+    timeout && refutation ? [{ ...onCurve(refutation.sent), shape: 'dot', label: say.refutationQueued }] : [];
   if (lastRestart !== undefined && lastRestart <= now) {
     marks.push({ ...onCurve(lastRestart), shape: 'ring', label: say.lastRestart });
   }
@@ -47,13 +46,12 @@ function marksOf({ delay, now, falsePositives }, { deadline, lastRestart, markRe
  * @param {QueueData} data
  * @param {QueueSpec} spec
  * @param {QueueData[]} peers
- * @param {number} width
  * @returns {Plot}
  */
-function plotOf(data, spec, peers, width) {
+function plotOf(data, spec, peers) {
   const say = words.views.queue;
   const highest = [data, ...peers].flatMap(({ delay }) => delay.y).reduce((a, b) => Math.max(a, b));
-  const [end, deadline] = [(spec.until ?? data.now) / SECOND_US, spec.deadline / SECOND_US];
+  const [end, deadline] = [(spec.until ?? data.now) / SECOND_US, (spec.timeout ?? spec.deadline) / SECOND_US];
   return {
     title: say.title(spec.node),
     x: { label: '', suffix: ' s', min: 0, max: end },
@@ -62,14 +60,14 @@ function plotOf(data, spec, peers, width) {
       { label: '', ...data.delay, color: COLOR.ink, area: true },
       // A line is named in the legend, where the curve cannot cross its name.
       {
-        label: say.deadline(decimal(deadline, 1, 0)),
+        label: (spec.timeout ? say.timeout : say.deadline)(decimal(deadline, 1, 0)),
         x: [0, end],
         y: [deadline, deadline],
         color: COLOR.soft,
         dashed: true,
       },
     ].slice(0, spec.upTo === 'delay' ? 1 : 2),
-    marks: marksOf(data, spec, width),
+    marks: marksOf(data, spec),
   };
 }
 
@@ -89,6 +87,15 @@ function drawRequests({ memberLists }, { x, y, area }) {
   return [label(area.x + 12, area.y + 14, words.views.queue.requests, { size: 22, weight: 650 }), requests];
 }
 
+/**
+ * @param {string} text
+ * @param {number} total
+ * @param {number} y
+ */
+function drawDeadCount(text, total, y) {
+  return [total > 0 ? badge({ x: 18, y }, 'dead') : nothing, label(total > 0 ? 44 : 2, y, text, { size: 22 })];
+}
+
 /** @type {ViewKind<QueueSpec, QueueData>} */
 export const queueView = {
   load: loadQueue,
@@ -99,12 +106,13 @@ export const queueView = {
     const hasLoop = parts.includes('loop');
     const isBeside = hasLoop && width >= MIN_WIDTH_FOR_LOOP_BESIDE;
     const left = isBeside ? width - LOOP_WIDTH - GAP : width;
-    const plot = plotOf(data, spec, /** @type {QueueData[]} */ (peers), left);
+    const plot = plotOf(data, spec, /** @type {QueueData[]} */ (peers));
     const head = heading(spec.title ?? '', left);
     const strip = parts.includes('messages')
       ? drawQueueStrip(data, spec, left, parts.includes('beliefs'))
       : { height: 0, body: nothing };
-    const top = head.height + strip.height;
+    const count = spec.countDead && !hasLoop ? words.views.queue.dead(data.totals.dead) : '';
+    const top = head.height + strip.height + (count ? COUNT_HEIGHT : 0);
     const chartHeight = hasLoop && !isBeside ? MIN_CHART_HEIGHT : height - top;
     const { body, scales, bottom } = race
       ? { body: translate(0, top, drawRace(race, now, left)), scales: undefined, bottom: top + RACE_HEIGHT }
@@ -116,11 +124,12 @@ export const queueView = {
       : { x: 0, y: bottom + GAP, width, height: MIN_LOOP_HEIGHT };
     return {
       title: spec.title || plot.title,
-      description: [summary, ...effects.map(({ text }) => `${text}.`)].join(' '),
+      description: [summary, ...effects.map(({ text }) => `${text}.`), count].join(' ').trim(),
       height: Math.max(bottom, hasLoop ? loop.y + loop.height : 0),
       body: [
         head.body,
         translate(0, head.height, strip.body),
+        count ? drawDeadCount(count, data.totals.dead, top - COUNT_HEIGHT / 2 - 4) : nothing,
         body,
         scales && parts.includes('requests') ? drawRequests(data, scales) : nothing,
         drawFeedbackLoop(effects, loop),

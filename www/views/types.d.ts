@@ -142,8 +142,8 @@ export interface QueueSpec extends BaseSpec {
    * the first late ping, whose wait is drawn against the deadline in place of the chart.
    */
   follow?: 'ack' | 'refutation' | 'suspicion' | 'ping' | 'none';
-  /** `false` leaves out the tag "server". */
-  isServer?: boolean;
+  /** Draws this suspicion timeout in place of the deadline, and marks when the refutation was queued. */
+  timeout?: number;
   /** Draws this node's first suspicion timer against that refutation's wait, in place of the chart. */
   accuser?: number;
   /** Marks this time as the last restart. */
@@ -154,14 +154,12 @@ export interface QueueSpec extends BaseSpec {
   parts?: ('messages' | 'beliefs' | 'requests' | 'loop')[];
   /** A queue with this much delay fills its lane. */
   span: number;
-  /** Says in the loop how many live nodes were declared dead. */
+  /** Says how many live nodes were declared dead: in the loop, or else above the chart. */
   countDead?: boolean;
   /** Stops the loop at this effect, so that a lesson can add one per step. */
   upTo?: Effect;
   /** Marks when the queue has drained. */
   markRecovery?: boolean;
-  /** Marks when each live node was first declared dead. It costs a replay, which is too slow for a slider. */
-  markDead?: boolean;
 }
 
 export interface TopologySpec extends BaseSpec {

@@ -9,6 +9,8 @@ export const JOIN = 3415;
 const SERVER = 1;
 /** A node whose suspicion of the server times out. */
 const ACCUSER = 8;
+/** The suspicion timeout once other nodes have confirmed it, rounded. A test compares this with the run. */
+const SUSPICION_TIMEOUT = 6_000_000;
 const RATE = 10;
 const [FIRST, LAST] = [11, 40];
 
@@ -36,10 +38,9 @@ const RESTARTS = {
   parts: ['messages', 'requests', 'loop'],
 };
 const ONSET = { ...QUEUE, title: 'queue', until: 'guess', max: 12 };
-const PROBE = { ...ONSET, follow: 'ping', upTo: 'suspicions' };
 const RACE = { ...QUEUE, title: 'queue', until: 'dead', max: 14, follow: 'refutation' };
 const WHOLE = { ...QUEUE, until: 'compare', max: 14 };
-const RECOVERY = { ...WHOLE, parts: [], markRecovery: true, markDead: true };
+const RECOVERY = { ...WHOLE, parts: [], upTo: 'delay', markRecovery: true, countDead: true };
 const BOTH = ['main', 'unprobed'];
 
 /** @param {Take} take */
@@ -58,20 +59,18 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      cluster: 'This cluster has 40 healthy nodes. Node 1 is the server.',
-      meet: 'Node 20 restarts and asks for the member list. Server 1 queues the reply.',
-      roll: 'In a new run, a rollout restarts ten nodes per second. Member lists pile up.',
+      cluster: 'This cluster has 40 healthy nodes. Node 1 is the server, the contact for joining.',
+      roll: 'Ten nodes restart per second. Each asks for the member list, and the replies pile up.',
       late: 'Server 1’s ack to a ping waits in the same queue, far past the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
       ping: 'Server 1’s own ping is stuck too, so it suspects healthy node 26.',
-      spread: 'Restarted node 11 passes the list on, which holds up its ping. It suspects node 4.',
-      guess: 'A suspect has about 6 s to prove it is alive. Server 1’s refutation is in its queue.',
+      guess: 'Server 1 queues its refutation. The suspicion timeout is about 6 s.',
       dead: [
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
       relay: 'Gossip about such suspicions now fills the back of server 1’s queue.',
-      loop: 'The member lists have been sent, but suspicion gossip keeps the queue long.',
+      loop: 'The member lists are gone, but an ack still waits 5 s, now behind suspicion gossip.',
       compare: 'With probes off, the queue drains sooner and no live node is declared dead.',
       end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
     },
@@ -81,12 +80,11 @@ export default {
       dead: 'Server 1 is declared dead',
     },
     why:
-      'Restarts fill the queue, so acks are late. Late acks cause suspicions, and gossip about them delays more ' +
-      'acks.',
+      'Restarts fill the server’s queue (shown) and the restarted nodes’ own. Late acks cause suspicions, and ' +
+      'gossip about them delays more acks.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
       queue: 'Server 1’s outgoing queue',
-      restarted: 'Node 11’s outgoing queue',
       main: 'With probes',
       unprobed: 'Experiment: no probes, so no suspicions',
     },
@@ -109,15 +107,7 @@ export default {
     'gossip 4; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +
     `set compression off; set handling 1ms; set push-pull-interval 60min; set capacity ${CAPACITY}`,
   steps: [
-    { name: 'cluster', on: 'single', show: [{ kind: 'roster', server: SERVER }] },
-    {
-      name: 'meet',
-      on: 'single',
-      does: ['rolling 20 1 1s 10ms'],
-      until: '200 ms',
-      duration: 1,
-      show: [{ ...RESTARTS, parts: ['messages', 'requests'] }],
-    },
+    { name: 'cluster', on: BOTH, show: [{ kind: 'roster', server: SERVER }] },
     {
       name: 'roll',
       on: BOTH,
@@ -134,26 +124,17 @@ export default {
       duration: 2,
       show: [{ ...ONSET, follow: 'none', upTo: 'suspicions' }],
     },
-    { name: 'ping', on: BOTH, until: '150 ms', duration: 1, show: [PROBE] },
-    {
-      name: 'spread',
-      on: BOTH,
-      until: '1 s',
-      duration: 3,
-      show: [
-        { ...PROBE, node: FIRST, isServer: false, title: 'restarted', span: 2_000_000, parts: ['messages', 'loop'] },
-      ],
-    },
+    { name: 'ping', on: BOTH, until: '300 ms', duration: 1, show: [{ ...ONSET, follow: 'ping', upTo: 'suspicions' }] },
     {
       name: 'guess',
       on: BOTH,
       asks: ['slow', 'dead'],
-      show: [{ ...ONSET, follow: 'refutation', upTo: 'suspicions' }],
+      show: [{ ...ONSET, follow: 'refutation', timeout: SUSPICION_TIMEOUT, upTo: 'suspicions' }],
     },
     {
       name: 'dead',
       on: BOTH,
-      until: '5900 ms',
+      until: '6750 ms',
       duration: 7,
       reveals: true,
       show: [{ ...RACE, accuser: ACCUSER, upTo: 'dead' }],
@@ -190,7 +171,7 @@ export default {
     },
     { name: 'end', on: 'main', show: [{ ...WHOLE, parts: ['loop'], countDead: true }] },
   ],
-  casts: { single: {}, unprobed: { knobs: { 'probe-interval': '60min' } } },
+  casts: { unprobed: { knobs: { 'probe-interval': '60min' } } },
   slider: {
     setting: 'restart rate',
     values: ['1', '2', '3', '5', '10', '20'],

@@ -35,11 +35,13 @@ export default {
     noAck: (/** @type {string} */ time, /** @type {number} */ node, /** @type {number} */ peer) =>
       `${time} s ohne Ack: Knoten ${node} verdächtigt Knoten ${peer}`,
     time: (/** @type {string} */ time) => `Zeit (jetzt: ${time} s)`,
-    declared: (/** @type {number} */ node) => `Knoten ${node} für tot erklärt`,
+    timeout: (/** @type {string} */ time) => `Verdachts-Timeout: etwa ${time} s`,
+    refutationQueued: 'Widerspruch eingereiht',
     refutation: 'Widerspruch',
     suspicionOf: (/** @type {number} */ node) => `„Knoten ${node} ist verdächtig“`,
     refutationWaits: (/** @type {string} */ time) => `Widerspruch wartet ${time} s`,
-    timer: (/** @type {number} */ node, /** @type {string} */ time) => `Verdachts-Timer von Knoten ${node}: ${time} s`,
+    timer: (/** @type {number} */ node, /** @type {string} */ time) =>
+      `Knoten ${node} verdächtigt den Server ${time} s lang`,
     lastRestart: 'letzter Neustart',
     empty: (/** @type {string} */ time) => `leer bei ${time} s`,
     loop: 'Rückkopplung',

@@ -35,11 +35,13 @@ export default {
     noAck: (/** @type {string} */ time, /** @type {number} */ node, /** @type {number} */ peer) =>
       `${time} s sin ack: el nodo ${node} sospecha del ${peer}`,
     time: (/** @type {string} */ time) => `Tiempo (ahora: ${time} s)`,
-    declared: (/** @type {number} */ node) => `nodo ${node} dado por muerto`,
+    timeout: (/** @type {string} */ time) => `plazo de sospecha: unos ${time} s`,
+    refutationQueued: 'refutación en cola',
     refutation: 'refutación',
     suspicionOf: (/** @type {number} */ node) => `«el nodo ${node} es sospechoso»`,
     refutationWaits: (/** @type {string} */ time) => `la refutación espera ${time} s en la cola`,
-    timer: (/** @type {number} */ node, /** @type {string} */ time) => `plazo de sospecha del nodo ${node}: ${time} s`,
+    timer: (/** @type {number} */ node, /** @type {string} */ time) =>
+      `el nodo ${node} sospecha del servidor durante ${time} s`,
     lastRestart: 'último reinicio',
     empty: (/** @type {string} */ time) => `vacía a los ${time} s`,
     loop: 'realimentación',

@@ -6,20 +6,18 @@ export default {
     '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
-    cluster: 'Der Cluster hat 40 gesunde Knoten. Knoten 1 ist der Server.',
-    meet: 'Knoten 20 startet neu und bittet Server 1 um die Mitgliederliste. Die Antwort wird eingereiht.',
-    roll: 'Neuer Lauf: Ein Rollout startet zehn Knoten pro Sekunde neu. Die Listen stauen sich.',
+    cluster: 'Der Cluster hat 40 gesunde Knoten. Knoten 1 ist der Server, der Kontakt für den Beitritt.',
+    roll: 'Zehn Neustarts pro Sekunde: Jeder Knoten holt die Mitgliederliste. Die Antworten stauen sich.',
     late: 'Das Ack auf einen Ping steht in derselben Schlange, weit über die Frist von 1 s hinaus.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
     ping: 'Auch der Ping von Server 1 steckt fest, also verdächtigt er den gesunden Knoten 26.',
-    spread: 'Knoten 11 gibt nach dem Neustart die Liste weiter. Sein Ping wartet: Er verdächtigt Knoten 4.',
-    guess: 'Ein Verdächtiger hat etwa 6 s Zeit. Der Widerspruch von Server 1 steht in der Schlange.',
+    guess: 'Server 1 reiht seinen Widerspruch ein. Der Verdachts-Timeout beträgt etwa 6 s.',
     dead: [
       'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
       'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
     relay: 'Gossip über solche Verdachtsfälle füllt nun das Ende der Schlange von Server 1.',
-    loop: 'Die Listen sind gesendet, doch nun füllt Verdachts-Gossip die Schlange und hält Acks auf.',
+    loop: 'Die Listen sind gesendet, doch ein Ack wartet noch 5 s, nun hinter Verdachts-Gossip.',
     compare: 'Ohne Proben leert sich die Schlange früher, und kein lebender Knoten wird für tot erklärt.',
     end: 'Zehn Neustarts pro Sekunde lösen einen Sturm aus. Bei welcher Rate gilt niemand als tot?',
   },
@@ -29,12 +27,11 @@ export default {
     dead: 'Server 1 wird für tot erklärt',
   },
   why:
-    'Neustarts füllen die Schlange, also kommen Acks zu spät. Das erzeugt Verdacht, und der Gossip darüber ' +
-    'hält weitere Acks auf.',
+    'Neustarts füllen die Schlangen des Servers (im Bild) und der neu gestarteten Knoten. Späte Acks erzeugen ' +
+    'Verdacht, und der Gossip darüber hält weitere Acks auf.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
     queue: 'Sendewarteschlange von Server 1',
-    restarted: 'Sendewarteschlange von Knoten 11',
     main: 'Mit Proben',
     unprobed: 'Experiment: keine Proben, kein Verdacht',
   },

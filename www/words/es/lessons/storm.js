@@ -6,20 +6,18 @@ export default {
     '1. El servidor lo envía todo por una cola, cuya espera llega a unos 8 s en 2 s. Si un ack tarda más de 1 ' +
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
-    cluster: 'El clúster tiene 40 nodos sanos. El nodo 1 es el servidor.',
-    meet: 'El nodo 20 se reinicia y pide al servidor 1 la lista de miembros. La respuesta entra en cola.',
-    roll: 'En otra ejecución, un despliegue reinicia diez nodos por segundo. Las listas se acumulan.',
+    cluster: 'El clúster tiene 40 nodos sanos. El nodo 1 es el servidor, el contacto para unirse.',
+    roll: 'Se reinician diez nodos por segundo y piden la lista de miembros. Las respuestas se acumulan.',
     late: 'El ack a un ping espera en la misma cola, mucho más que el plazo de 1 s.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
     ping: 'El ping del servidor 1 también se atasca, así que sospecha del nodo 26, que está sano.',
-    spread: 'El nodo 11, reiniciado, difunde la lista y eso retrasa su ping. Sospecha del nodo 4.',
-    guess: 'Un sospechoso tiene unos 6 s para responder. La refutación del servidor 1 está en cola.',
+    guess: 'El servidor 1 pone en cola su refutación. El plazo de sospecha es de unos 6 s.',
     dead: [
       'La refutación avanza por la cola mientras corren los plazos de sospecha.',
       'El plazo de sospecha vence con la refutación aún en la cola.',
     ],
     relay: 'El gossip de estas sospechas llena ahora el final de la cola del servidor 1.',
-    loop: 'Las listas ya salieron, pero el gossip de sospechas llena la cola y retrasa más acks.',
+    loop: 'Las listas ya salieron, pero un ack aún espera 5 s, ahora tras el gossip de sospechas.',
     compare: 'Sin sondeos, la cola se vacía antes y ningún nodo vivo se da por muerto.',
     end: 'Diez reinicios por segundo causan una tormenta. Busca un ritmo sin falsos positivos.',
   },
@@ -28,11 +26,12 @@ export default {
     slow: 'Sale la refutación',
     dead: 'Declaran muerto al servidor 1',
   },
-  why: 'Los reinicios llenan la cola y los acks llegan tarde. Eso causa sospechas, y su gossip retrasa más acks.',
+  why:
+    'Los reinicios llenan la cola del servidor (en la imagen) y las de los nodos reiniciados. Los acks tardíos ' +
+    'causan sospechas, y su gossip retrasa más acks.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
     queue: 'Cola de envío del servidor 1',
-    restarted: 'Cola de envío del nodo 11',
     main: 'Con sondeos',
     unprobed: 'Experimento: sin sondeos ni sospechas',
   },
