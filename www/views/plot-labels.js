@@ -14,6 +14,16 @@ const STEP = BADGE.size + 4;
 /** Pixels between the samples of a curve. */
 const CURVE_STEP = 10;
 
+/**
+ * Breaks text at the space that is nearest to its middle.
+ * @param {string} text
+ */
+function inTwoLines(text) {
+  const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
+  const at = spaces.reduce((a, b) => (Math.abs(b - text.length / 2) < Math.abs(a - text.length / 2) ? b : a));
+  return [text.slice(0, at), text.slice(at + 1)];
+}
+
 export class PlotLabels {
   #area;
   /** @type {Box[]} */
@@ -31,8 +41,9 @@ export class PlotLabels {
 
   /**
    * Reserves and returns the first of `points` that is inside the area and has room.
-   * @param {Point[]} points
-   * @param {(point: Point) => Box} boxAt
+   * @template {Point} Place
+   * @param {Place[]} points
+   * @param {(point: Place) => Box} boxAt
    */
   #take(points, boxAt) {
     const { y: top, height } = this.#area;
@@ -82,7 +93,7 @@ export class PlotLabels {
   }
 
   /**
-   * Draws text near a point, above it if possible.
+   * Draws text near a point, above it if possible. A narrow plot breaks it in two if that keeps it off the curves.
    * @param {Point} near
    * @param {string} text
    * @param {number} size
@@ -91,16 +102,35 @@ export class PlotLabels {
     if (!text) return nothing;
     const area = this.#area;
     const shown = truncate(text, area.width - 8, size);
-    const half = textWidth(shown, size) / 2;
+    const layouts = area.width < NARROW && shown.includes(' ') ? [[shown], inTwoLines(shown)] : [[shown]];
+    const places = layouts.flatMap((lines) => this.#placesFor(lines, near, size));
+    const offCurves = places.filter(({ box }) => isClear(box, this.#curves));
+    const place = this.#take([...offCurves, ...places], ({ box }) => box);
+    if (!place) return nothing;
+    const style = /** @type {const} */ ({ size, weight: 650, anchor: 'middle', halo: true });
+    return place.lines.map((line, i) => label(place.x, place.y + i * size, line, style));
+  }
+
+  /**
+   * Lists where a label could go, the best place first. Each point is the center of its first line.
+   * @param {string[]} lines
+   * @param {Point} near
+   * @param {number} size
+   */
+  #placesFor(lines, near, size) {
+    const area = this.#area;
+    const widest = lines.reduce((a, b) => (textWidth(b) > textWidth(a) ? b : a));
+    const half = textWidth(widest, size) / 2;
+    const extra = (lines.length - 1) * size;
     const inside = (/** @type {number} */ x) => Math.max(area.x + 10 + half, Math.min(x, area.x + area.width - half));
     const rises = [size + 3, size + 10, -size - 10, 0, size + 36, -size - 36, size + 62];
-    const points = rises.flatMap((rise) =>
-      [0, -half - 20, half + 20, half + 60].map((shift) => ({ x: inside(near.x + shift), y: near.y - rise })),
+    return rises.flatMap((rise) =>
+      [0, -half - 20, half + 20, half + 60].map((shift) => {
+        const point = { x: inside(near.x + shift), y: near.y - rise - (rise < 0 ? 0 : extra) };
+        const box = textBox(point, widest, size);
+        return { ...point, lines, box: { ...box, height: box.height + extra } };
+      }),
     );
-    const boxAt = (/** @type {Point} */ point) => textBox(point, shown, size);
-    const offCurves = points.filter((point) => isClear(boxAt(point), this.#curves));
-    const center = this.#take([...offCurves, ...points], boxAt);
-    return center ? label(center.x, center.y, shown, { size, weight: 650, anchor: 'middle', halo: true }) : nothing;
   }
 
   /**
