@@ -82,6 +82,7 @@ test('a GRAFT is drawn beside its lazy link, and broken links are in the legend'
     const between = data.edges.filter(({ from, to }) => [from, to].sort().join() === '1,6');
     assert.deepEqual(between.map(({ style }) => style).sort(), ['dotted', 'message']);
     assert.ok(data.legend.some(({ style }) => style === 'broken'));
+    assert.ok(data.edges.every(({ from, to, style }) => [from, to].includes('3') === (style === 'broken')));
     return;
   }
   assert.fail('no GRAFT was sent');

@@ -16,7 +16,8 @@ export const haveSameEnds = (a, b) => [a.from, a.to].every((end) => end === b.fr
 /**
  * Replaces each link by the latest message that arrived over it after `since`. A message that first told a node the
  * update keeps its arrow in the tree. The same message in both directions gets two arrows and one label. A lazy link
- * stays beside its message while only one end has the update. The legend goes, unless a crash has broken links.
+ * stays beside an IHAVE, and beside any message while only one end has the update. The legend goes, unless IHAVEs are
+ * drawn or a crash has broken links.
  * @param {Graph} graph
  * @param {import('./types.js').Source} source
  * @param {Record<string, string>} labels By the name of a kind of message. Other kinds are left out.
@@ -41,15 +42,30 @@ export async function withMessages(graph, source, labels, since = 0) {
     sent.set(`${node} ${peer} ${label}`, arrow);
     edges = [...edges.filter((edge) => !haveSameEnds(edge, arrow)), arrow, ...(back ? [{ ...back, label: '' }] : [])];
   }
+  const showsIHave = 'i-have' in labels;
   const lacks = (/** @type {string} */ id) => graph.vertices.some((one) => one.id === id && one.status === 'stale');
   // The engine reports a message in place of a lazy link, but in addition to an eager one.
   const isAlone = (/** @type {Edge} */ edge) => graph.edges.every((one) => one === edge || !haveSameEnds(one, edge));
   /** @type {Edge[]} */
   const lazy = graph.edges
     .filter((edge) => (edge.style === 'dotted' ? !edges.includes(edge) : edge.style === 'message' && isAlone(edge)))
-    .filter(({ from, to }) => lacks(from) !== lacks(to))
+    .filter(({ from, to }) => showsIHave || lacks(from) !== lacks(to))
     .map((edge) => ({ ...edge, style: 'dotted', directed: false, label: '' }));
-  /** @type {Graph['legend']} */
-  const legend = [...graph.legend, { style: 'broken', label: words.views.deadLink }];
-  return { ...graph, edges: [...edges, ...lazy], legend: edges.some(({ style }) => style === 'broken') ? legend : [] };
+  const hasLegend = showsIHave || edges.some(({ style }) => style === 'broken');
+  return { ...graph, edges: [...edges, ...lazy], legend: hasLegend ? graph.legend : [] };
+}
+
+/**
+ * Draws a broadcast tree's lazy links to crashed nodes as broken, like its eager ones, and adds them to the legend.
+ * @param {Graph} graph
+ * @returns {Graph}
+ */
+export function withBrokenLinks(graph) {
+  const crashed = new Set(graph.vertices.filter(({ truth }) => truth === 'crashed').map(({ id }) => id));
+  /** @type {Edge[]} */
+  const edges = graph.edges.map((edge) =>
+    edge.style === 'dotted' && (crashed.has(edge.from) || crashed.has(edge.to)) ? { ...edge, style: 'broken' } : edge,
+  );
+  if (!edges.some(({ style }) => style === 'broken')) return graph;
+  return { ...graph, edges, legend: [...graph.legend, { style: 'broken', label: words.views.deadLink }] };
 }

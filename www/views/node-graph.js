@@ -153,7 +153,7 @@ export function drawNodeGraph(graph, layout) {
     ];
     return svg`<g data-edge="${edge.from} ${edge.to}" data-style=${edge.style}>
       ${edge.style === 'lit' ? glow(arrow(start, end, { color: GLOW_STYLE.fill, width: 22, via, head: false })) : nothing}
-      ${isPaired ? translate(-14, 8, arrow(start, end, { ...EDGE_STYLE.dotted, via, head: false })) : nothing}
+      ${isPaired && !forth ? translate(-8, 12, arrow(start, end, { ...EDGE_STYLE.dotted, via, head: false })) : nothing}
       ${arrow(start, end, { ...style, width: style.width * thinning, via, head })}</g>`;
   });
   /** In a tree, a label moves along its line, away from a crossing. @param {(typeof routed)[number]} line */

@@ -3,7 +3,7 @@ import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { describeCard } from './card.js';
 import { layOut } from './graph-layout.js';
-import { withMessages } from './graph-messages.js';
+import { withBrokenLinks, withMessages } from './graph-messages.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
 import { withRoute } from './graph-route.js';
 import { drawHashRing, ringLegend } from './hash-ring.js';
@@ -132,7 +132,8 @@ export const topologyView = {
     const named = spec.cardLabels ? relabeled(plain, spec.cardLabels) : plain;
     const asked = spec.quorum ? await withQuorums(named, source, spec.quorum) : named;
     const links = bars === false ? { ...asked, bars: [] } : asked;
-    const whole = messageLabels ? await withMessages(links, source, messageLabels, since) : links;
+    const labeled = messageLabels ? await withMessages(links, source, messageLabels, since) : links;
+    const whole = name === 'broadcast' ? withBrokenLinks(labeled) : labeled;
     const reported = clocks === undefined || clocks === true ? whole : withCounters(whole, clocks || []);
     const showsUpdate = name === 'neighbors' || name === 'broadcast';
     const graph = neutral || (showsUpdate && run.shown.updates === 0) ? withoutVerdicts(reported) : reported;

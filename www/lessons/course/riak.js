@@ -29,17 +29,17 @@ export default {
     steps: {
       first: [
         'Node 1 sends an update to its peers.',
-        'Each node forwards a new update to a few peers: {second} copies are new, {duplicates} are duplicates.',
+        'Each node forwards an update to one or two peers: {second} new copies, {duplicates} duplicates.',
       ],
-      prune: 'A duplicate triggers PRUNE: from now on, both ends send each other only update IDs.',
+      prune: 'A node that gets a duplicate replies PRUNE: “no more full updates on this link.”',
       second: [
         'Node 1 sends a second update.',
         'Pruned links are lazy. The rest form a tree: the next update needs only {second} copies.',
       ],
-      ids: 'On a timer, both ends of every lazy link announce the new update’s ID: IHAVE.',
+      ids: 'Both ends of each lazy link periodically announce new update IDs: IHAVE.',
       guess: 'Node 3 has crashed, and node 1 has a new update.',
       stall: 'The update travels down the tree, but node 6 is cut off.',
-      announce: 'Node 1’s timer fires as usual, and its IHAVE reaches node 6.',
+      announce: 'Node 1 announces the update on its lazy link as usual: an IHAVE reaches node 6.',
       rule: 'Node 6 lacks that update, so it asks for it with a GRAFT.',
       graft: [
         'Node 1 receives the GRAFT and sends the update.',
@@ -59,7 +59,7 @@ export default {
     takeaway: 'A tree makes broadcast cheap. Lazy links repair the tree.',
     labels: {
       duplicate: 'duplicate',
-      announce: '1 s timer: IHAVE',
+      announce: 'IHAVE(id)',
       prune: 'PRUNE',
       graft: 'GRAFT',
     },

@@ -8,17 +8,17 @@ export default {
   steps: {
     first: [
       'Knoten 1 sendet ein Update an seine Partner.',
-      'Jeder leitet ein neues Update an einige Partner weiter: {second} Kopien sind neu, {duplicates} Duplikate.',
+      'Jeder leitet ein Update an ein oder zwei Partner weiter: {second} neue Kopien, {duplicates} Duplikate.',
     ],
-    prune: 'Auf ein Duplikat folgt PRUNE: Beide Enden senden einander nur noch Update-IDs.',
+    prune: 'Wer ein Duplikat erhält, antwortet PRUNE: „Keine ganzen Updates mehr auf diesem Weg.“',
     second: [
       'Knoten 1 sendet ein zweites Update.',
       'Diese Verbindungen sind nun lazy. Der Rest ist ein Baum: Das nächste Update kostet {second} Kopien.',
     ],
-    ids: 'Per Timer melden beide Enden jeder Lazy-Verbindung die ID des neuen Updates: IHAVE.',
+    ids: 'Beide Enden jeder Lazy-Verbindung melden regelmäßig neue Update-IDs: IHAVE.',
     guess: 'Knoten 3 ist abgestürzt, und Knoten 1 hat ein neues Update.',
     stall: 'Das Update läuft den Baum hinab, aber Knoten 6 ist abgeschnitten.',
-    announce: 'Der Timer von Knoten 1 läuft wie immer ab, und sein IHAVE erreicht Knoten 6.',
+    announce: 'Knoten 1 meldet das Update wie immer über die Lazy-Verbindung: IHAVE erreicht Knoten 6.',
     rule: 'Knoten 6 fehlt dieses Update, also fordert er es mit GRAFT an.',
     graft: [
       'Knoten 1 erhält das GRAFT und sendet das Update.',
@@ -38,7 +38,7 @@ export default {
   takeaway: 'Ein Baum macht Broadcasts günstig. Lazy-Verbindungen reparieren ihn.',
   labels: {
     duplicate: 'Duplikat',
-    announce: '1-s-Timer: IHAVE',
+    announce: 'IHAVE(id)',
     prune: 'PRUNE',
     graft: 'GRAFT',
   },

@@ -8,17 +8,17 @@ export default {
   steps: {
     first: [
       'El nodo 1 envía un valor a sus pares.',
-      'Cada nodo reenvía un valor nuevo a unos pocos pares: {second} copias nuevas y {duplicates} duplicados.',
+      'Cada nodo reenvía el valor a uno o dos pares: {second} copias nuevas y {duplicates} duplicados.',
     ],
-    prune: 'Un duplicado provoca PRUNE: desde ahora, ambos extremos solo se envían los ID.',
+    prune: 'Quien recibe un duplicado responde PRUNE: «no más valores completos por este enlace».',
     second: [
       'El nodo 1 envía una segunda actualización.',
       'Los enlaces podados ya son diferidos. El resto forma un árbol: ahora bastan {second} copias.',
     ],
-    ids: 'Con un temporizador, ambos extremos de cada enlace diferido anuncian el ID: IHAVE.',
+    ids: 'Ambos extremos de cada enlace diferido anuncian periódicamente los ID nuevos: IHAVE.',
     guess: 'El nodo 3 ha caído, y el nodo 1 tiene otra actualización.',
     stall: 'La actualización baja por el árbol, pero el nodo 6 queda aislado.',
-    announce: 'El temporizador del nodo 1 salta como siempre, y su IHAVE llega al nodo 6.',
+    announce: 'El nodo 1 la anuncia como siempre por su enlace diferido: un IHAVE llega al nodo 6.',
     rule: 'Al nodo 6 le falta esa actualización, así que la pide con un GRAFT.',
     graft: [
       'El nodo 1 recibe el GRAFT y envía la actualización.',
@@ -38,7 +38,7 @@ export default {
   takeaway: 'Un árbol abarata la difusión. Los enlaces diferidos lo reparan.',
   labels: {
     duplicate: 'duplicado',
-    announce: 'cada 1 s: IHAVE',
+    announce: 'IHAVE(id)',
     prune: 'PRUNE',
     graft: 'GRAFT',
   },
