@@ -52,6 +52,7 @@ test('reach draws gossip from many senders around a crashed node', () => {
   const drawn = drawReach(play('protocol rumor; nodes 1000; set mode push-pull', ['kill 1', 'inject 3'], 'all know'));
   assert.equal(drawn.summary, 'Title: 999 of 999 informed');
   assert.deepEqual(drawn.discs, ['crashed', 'current']);
+  assert.equal(drawn.writes, 1);
   assert.ok(new Set(drawn.lineStarts).size > 100);
 });
 

@@ -70,7 +70,7 @@ export default {
       guess: 'Each node spreads the update until it meets a peer that has it.',
       quiet: [
         'The update spreads like an infection.',
-        'In the end, {missing} of {nodes} nodes (gray) never get the update.',
+        'In the end, {informed} nodes have the update. The other {missing} (gray) never get it.',
       ],
       close: [
         'Now watch a cluster of only 6 nodes.',
@@ -96,7 +96,7 @@ export default {
       perRound: 'Nodes per round',
       started: 'told for the first time: they start spreading',
       stopped: 'sent a duplicate: they stop',
-      turn: 'Round {turn}: about half are informed',
+      turn: 'Round {turn} starts with {before} informed',
     },
     teacher:
       'In the SIR model, nodes are susceptible (uninformed), infective (spreading), or removed (stopped). See ' +
@@ -129,6 +129,8 @@ export default {
     missed: count(close.frame.heard_at.findIndex(Number.isNaN) + 1),
     nodes: count(NODES),
     turn: count(turningPoint(quiet)),
+    before: percent(informedByRound(quiet)[turningPoint(quiet) - 1], NODES),
+    informed: count(quiet.frame.knows),
     missing: count(unaware(quiet)),
     share: percent(unaware(quiet), NODES),
     reached: percent(NODES - unaware(quiet), NODES),

@@ -5,6 +5,7 @@ import { allLivingKnow, most, roundsOf } from '../reading.js';
 const FEW = 20;
 
 const SERVER = /** @type {const} */ ({ figure: 'load', cast: 'main', hub: 1, step: 'poll' });
+const POLLING = { kind: 'code', node: 1, blocks: ['every ', 'on poll'], values: false };
 const DELIVERY = /** @type {const} */ ({ figure: 'reach', cast: 'main', hub: 1, step: 'write', title: 'mainTime' });
 /** @type {import('../types.js').FigureSpec[]} */
 const AFTER_CRASH = [
@@ -39,7 +40,7 @@ export default {
     steps: {
       poll: [
         'Each of 10,000 nodes polls the same server once per second.',
-        'Every node polls the same server once a second (gray lines), even with no updates.',
+        'Node 1 is the server. Every round (1 s), all other nodes poll it (gray lines).',
       ],
       write: [
         'Node 2 sends an update to the server.',
@@ -47,12 +48,12 @@ export default {
       ],
       dead: [
         'The server crashes, and node 3 has a new update.',
-        'With the server down, node 3’s write reaches no one.',
+        'The server is down. Of the 9,999 live nodes, only the writer, node 3, has its update.',
       ],
-      guess: 'Push-pull gossip: every second, each node swaps values with one random peer.',
+      guess: 'Push-pull gossip: every round (1 s), each node starts one swap with a random peer.',
       all: [
         'Now all 10,000 nodes gossip.',
-        'In this run of 10,000 nodes, the busiest got only {busiest} messages in a second.',
+        'With gossip, the busiest of 10,000 nodes got only {busiest} messages in a second.',
       ],
       speed: 'Gossip is slower: it takes {all} s to inform every node. The server takes {fast} s.',
       kill: [
@@ -92,7 +93,7 @@ export default {
   },
   scenario: 'gossip 1; protocol central; nodes 10000; seed 1',
   steps: [
-    { name: 'poll', on: 'main', until: '3 rounds', during: [SERVER], show: [SERVER, { kind: 'code', node: 1 }] },
+    { name: 'poll', on: 'main', until: '3 rounds', during: [SERVER], show: [SERVER, POLLING] },
     { name: 'write', on: 'main', does: ['inject 2'], until: 'all know', show: [DELIVERY] },
     { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds', show: [AFTER_CRASH[0]] },
     {

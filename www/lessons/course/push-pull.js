@@ -43,7 +43,7 @@ export default {
       ],
       both: [
         'A new run, with push-pull.',
-        'Push-pull: informed nodes push and answer pulls, so the count roughly triples.',
+        'Push-pull: informed nodes push and answer pulls. Here the count triples: 1, 3, 9.',
       ],
       end: 'Push takes {pushAll} rounds, pull {pullAll}, and push-pull only {bothAll}.',
     },

@@ -10,6 +10,8 @@ const doubling = Math.log(NODES) / Math.log(FANOUT + 1);
 const ending = Math.log(NODES) / FANOUT;
 
 const COLUMNS = /** @type {const} */ ({ figure: 'columns', step: 'all' });
+/** The large cluster takes longer, so its run keeps the time. */
+const SIZES = ['large', 'main'];
 const RULE = { kind: 'code', node: 523 };
 
 /** @type {import('../types.js').Lesson} */
@@ -30,7 +32,7 @@ export default {
       seeds: 'That was not luck: nearly all of 200 runs take {expected}.',
       large: [
         'Now the cluster has 10,000 nodes.',
-        'With 10,000 nodes instead of 1,000, it takes {largeRounds}: only {added} more.',
+        'With N = 10,000 nodes instead of 1,000, it takes {largeRounds}: only {added} more.',
       ],
       end: 'Push with fanout 3 reaches all 1,000 nodes in {rounds}.',
     },
@@ -45,7 +47,8 @@ export default {
     why:
       'Each informed node tells three others, so the count quadruples at first. Later, most messages reach nodes ' +
       'that already have the update.',
-    takeaway: 'Gossip converges in O(log\u00a0N) rounds.',
+    takeaway: 'Gossip reaches N nodes in O(log\u00a0N) rounds.',
+    labels: { large: 'N = 10,000', main: 'N = 1,000' },
     axis: 'Rounds until every node has the update',
     teacher:
       'Gossip is often described as “guaranteed in log N rounds”. It is only very likely: some chance of ' +
@@ -60,7 +63,7 @@ export default {
     { name: 'guess', on: ['main', 'large'], does: [INJECT], asks: ['three', 'eight', 'thirty', 'hundreds'], show: ['stage', RULE] },
     { name: 'all', on: 'main', until: 'all know', reveals: true, duration: 5, show: [COLUMNS] },
     { name: 'seeds', on: 'main', show: [{ figure: 'histogram' }] },
-    { name: 'large', on: 'large', until: 'all know', duration: 5, show: [{ ...COLUMNS, step: 'large' }] },
+    { name: 'large', on: SIZES, until: 'all know', duration: 5, show: [{ ...COLUMNS, step: 'large', casts: SIZES }] },
     { name: 'end', on: 'main', show: [COLUMNS] },
   ],
   casts: { large: { nodes: 10000, dice: 5 } },

@@ -33,8 +33,8 @@ function sizePlot(takes, label) {
     x: { label: label('round'), max: toAll(takes.large) + 1 },
     y: { label: label('informed'), log: true, max: 3 * nodes },
     lines: [
-      ...runs.map((y) => ({ label: '', x: [...y.keys()], y, color: 'var(--knows)', dots: true })),
       { label: label('ideal'), ...ideal, color: 'var(--ink)', dashed: true },
+      ...runs.map((y) => ({ label: '', x: [...y.keys()], y, color: 'var(--knows)', dots: true })),
     ],
     marks: runs.map((counts) => {
       const [x, y] = [counts.length - 1, counts[counts.length - 1]];
@@ -54,11 +54,7 @@ function firstRounds({ main, double }) {
     value,
     text: `${count(had)} + ${count(value - had)} = ${count(value)}`,
   });
-  return [
-    bar('slowFirst', slow[0], slow[1]),
-    bar('slowSecond', slow[1], slow[2]),
-    { ...bar('fastFirst', fast[0], fast[1]), highlight: true },
-  ];
+  return [bar('slowFirst', slow[0], slow[1]), bar('slowSecond', slow[1], slow[2]), bar('fastFirst', fast[0], fast[1])];
 }
 
 /**
@@ -88,10 +84,10 @@ export default {
       spread: ['Node 1 has an update.', 'Each round, every informed node pushes to 3 random peers: the fanout is 3.'],
       sizes: 'Growth starts at ×4 per round, so a cluster 10 times larger needs only {added} more rounds.',
       guess: 'With fanout 3, push reaches 1,000 nodes in {rounds}. Now double the fanout.',
-      double: 'The count now grows sevenfold per round at first, but the time does not halve.',
+      double: 'With fanout 6, the count starts 1, {first}, {second}: about ×7 per round. The time does not halve.',
       growth: 'Not twice as fast: one round of fanout 6 gets to 7 nodes, two of fanout 3 get to 16.',
       sweep: 'Each increase in fanout saves fewer rounds than the one before.',
-      end: 'Doubling the fanout saves {saved}, but doubles the ongoing traffic.',
+      end: 'Going from fanout 3 to 6 saves {saved}, but doubles the ongoing traffic.',
     },
     question: 'How much time does fanout 6 save?',
     options: {
@@ -108,7 +104,7 @@ export default {
       round: 'Round',
       informed: 'Informed nodes (log scale)',
       ideal: '×4 per round: each node plus the 3 it tells',
-      growth: 'Informed nodes: old + new',
+      growth: 'Informed nodes after the round',
       slowFirst: 'Fanout 3, round 1: one node tells 3',
       slowSecond: 'Fanout 3, round 2: four nodes tell 3 each',
       fastFirst: 'Fanout 6, round 1: one node tells 6',
@@ -173,6 +169,8 @@ export default {
     rounds: words.rounds(toAll(main)),
     added: count(toAll(large) - toAll(main)),
     saved: words.rounds(toAll(main) - toAll(double)),
+    first: count(informedByRound(double.spread)[1]),
+    second: count(informedByRound(double.spread)[2]),
     mainRounds: count(toAll(main)),
     doubleRounds: words.rounds(toAll(double)),
     load: count(load(double)),

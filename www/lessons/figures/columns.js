@@ -39,7 +39,7 @@ export function columns(spec, { track, app }) {
       return svg`<g transform="translate(0 ${i * row.height})">
         ${compared ? svg`<text class="title" y=${(left ? 2 : 1.5) * em}>${track.label(cast)}</text>` : legend(perDot, em)}
         ${left && new Set(modes).size > 1 ? exchangeIcon(modes[i], 3.6 * em, em) : nothing}
-        ${compared ? svg`<text class="title" x=${left} y=${(left ? 2 : 2.8) * em}>${done}</text>` : nothing}
+        ${compared ? svg`<text class="title" x=${left && left + em} y=${(left ? 2 : 2.8) * em}>${done}</text>` : nothing}
         <g transform="translate(${left} 0)">${drawRow(shown[i], { slots, perDot, nodes: frame.up }, row)}</g>
       </g>`;
     });

@@ -1,22 +1,23 @@
-/** A small diagram of one contact between two nodes. */
+/** A small diagram of how an informed node passes an update on. */
 import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 
 /**
- * Draws who sends what under a `mode` setting. The node on the left makes the contact.
+ * Draws who sends what under a `mode` setting. A node on the left pulls, and one on the right gets a push.
  * @param {string | undefined} mode
  * @param {number} y
  * @param {number} em
  */
 export function exchangeIcon(mode, y, em) {
   if (mode !== 'push' && mode !== 'pull' && mode !== 'push-pull') return nothing;
-  return svg`<g transform="translate(0 ${y}) scale(${em / 20})" stroke-width="3" fill="none">
-      <circle class=${mode === 'pull' ? 'stale' : 'current'} cx="18" r="16" />
-      <circle class=${mode === 'push' ? 'stale' : 'current'} cx="114" r="16" />
-      <g stroke="var(--${mode === 'pull' ? 'edge' : 'knows'})" transform="translate(0 ${mode === 'push' ? 0 : -8})">
-        <path d="M39 0H90M83 -4l7 4-7 4z" />
-      </g>
-      ${mode === 'push' ? nothing : svg`<path stroke="var(--knows)" d="M93 8H42m7 -4l-7 4 7 4z" />`}
+  const node = (/** @type {string} */ status, /** @type {number} */ x) =>
+    svg`<circle class=${status} cx=${x} r="12" />`;
+  const push = svg`<path stroke="var(--knows)" d="M17 0H41M34 -4l7 4-7 4z" />${node('stale', 60)}`;
+  const pull = svg`${node('stale', -60)}<path stroke="var(--edge)" d="M-43 -7H-19m-7 -4l7 4-7 4z" />
+    <path stroke="var(--knows)" d="M-17 7H-41m7 -4l-7 4 7 4z" />`;
+  return svg`<g transform="translate(0 ${y}) scale(${em / 20}) translate(${mode === 'push' ? 14 : 74} 0)"
+      stroke-width="3" fill="none">
+      ${mode === 'push' ? nothing : pull}${node('current', 0)}${mode === 'pull' ? nothing : push}
     </g>
     <text class="soft" y=${y + 1.9 * em}>${words.figures.modes[mode]}</text>`;
 }

@@ -31,9 +31,10 @@ export function reach({ step, cast, title, hub }, { track, app }) {
     const lines = informed.filter((i) => frame.parent[i]).map((i) => `M${place(frame.parent[i] - 1)}L${place(i)}`);
     const isWriter = (/** @type {number} */ i) => knows(i) && !frame.parent[i];
     const sizeOf = (/** @type {number} */ i) => Math.max(0.7 * em, radius / (i + 1 === hub ? 4.5 : 7));
-    const writes = (hub ? all.filter(isWriter) : []).map((i) => {
+    const writes = all.filter(isWriter).map((i) => {
       const [x, y] = place(i);
-      const server = Number(hub) - 1;
+      if (!hub) return pill(toward({ x, y }, center, sizeOf(i) + 36), words.figures.write);
+      const server = hub - 1;
       const [from, to] = [toward({ x, y }, center, sizeOf(i)), toward(center, { x, y }, sizeOf(server) + 6)];
       const at = {
         x: (from.x + to.x) / 2 + (x < center.x ? 1 : -1) * 56,
@@ -55,7 +56,7 @@ export function reach({ step, cast, title, hub }, { track, app }) {
       });
     const result = words.figures.reach(frame.knows, frame.up);
     return html`<svg role="img" aria-label="${track.label(title)}: ${result}">
-      <path d=${lines.join('')} stroke="var(--knows)" stroke-width=${radius / 400} opacity="0.6" />
+      <path d=${lines.join('')} stroke="var(--knows)" stroke-width=${radius / 300} opacity="0.6" />
       ${dots(sample.map(place), radius / 30, 'speck')}${dots(informed.map(place), radius / 24, 'knows')}
       ${discs}${writes}
       <g transform="translate(${center.x} ${center.y + radius})" text-anchor="middle">

@@ -101,7 +101,11 @@ function ring(round, title, { height, diameter }, load) {
   const routes = messages.map(({ from, to, role }) => {
     const [a, b] = [places[from - 1], places[to - 1]];
     const middle = { x: (a.x + b.x) / 2 + BEND * (b.y - a.y), y: (a.y + b.y) / 2 - BEND * (b.x - a.x) };
-    const via = toward(middle, center, INWARD * Math.hypot(middle.x, middle.y - center.y));
+    // Between neighbors, the full inward curve would lay two opposite arrows on top of each other.
+    const areNeighbors = [1, states.length - 1].includes(Math.abs(from - to));
+    const isMutual = messages.some((other) => other.from === to && other.to === from);
+    const depth = areNeighbors && isMutual ? INWARD / 4 : INWARD;
+    const via = toward(middle, center, depth * Math.hypot(middle.x, middle.y - center.y));
     const inward = Math.atan2(center.y - b.y, -b.x);
     const turn = Math.atan2(via.y - b.y, via.x - b.x) - inward;
     return { a, b, via, role, inward, side: Math.atan2(Math.sin(turn), Math.cos(turn)) };

@@ -8,7 +8,7 @@ export default {
     guess: 'Jeder Knoten sendet das Update, bis er einen schon informierten trifft.',
     quiet: [
       'Das Update breitet sich aus wie eine Infektion.',
-      'Die Ausbreitung ist vorbei, und {missing} von {nodes} Knoten fehlt das Update.',
+      'Am Ende haben {informed} Knoten das Update. Die übrigen {missing} (grau) erhalten es nie.',
     ],
     close: [
       'Nun ein Cluster aus nur 6 Knoten.',
@@ -34,7 +34,7 @@ export default {
     perRound: 'Knoten pro Runde',
     started: 'neu informiert: fangen an',
     stopped: 'haben ein Duplikat gesendet: hören auf',
-    turn: 'Runde {turn}: rund 50 % informiert',
+    turn: 'Vor Runde {turn}: {before} informiert',
   },
   teacher:
     'Im SIR-Modell sind Knoten anfällig (uninformiert), ansteckend (sendend) oder ausgeschieden. Siehe ' +

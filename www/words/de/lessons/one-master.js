@@ -7,7 +7,7 @@ export default {
   steps: {
     poll: [
       '10.000 Knoten fragen jede Sekunde denselben Server.',
-      'Alle Knoten fragen jede Sekunde denselben Server (graue Linien), auch ohne Updates.',
+      'Knoten 1 ist der Server. Jede Runde (1 s) fragen ihn alle anderen (graue Linien).',
     ],
     write: [
       'Knoten 2 sendet ein Update an den Server.',
@@ -15,12 +15,12 @@ export default {
     ],
     dead: [
       'Der Server stürzt ab, und Knoten 3 hat ein neues Update.',
-      'Ohne den Server erreicht das Update von Knoten 3 (blau) keinen anderen Knoten.',
+      'Der Server ist abgestürzt. Von 9.999 lebenden Knoten hat nur Knoten 3 sein Update.',
     ],
-    guess: 'Push-Pull-Gossip: Jeder Knoten tauscht pro Sekunde Werte mit einem zufälligen anderen.',
+    guess: 'Push-Pull-Gossip: Pro Runde (1 s) beginnt jeder einen Tausch mit einem zufälligen Knoten.',
     all: [
       'Nun nutzen alle 10.000 Knoten Gossip.',
-      'In diesem Lauf erhielt keiner der 10.000 Knoten mehr als {busiest} Nachrichten pro Sekunde.',
+      'Mit Gossip erhielt keiner der 10.000 Knoten mehr als {busiest} Nachrichten pro Sekunde.',
     ],
     speed: 'Gossip ist langsamer: Alle sind nach {all} s informiert, mit Server nach {fast} s.',
     kill: [

@@ -26,7 +26,7 @@ export default {
     ],
     both: [
       'Ein neuer Lauf, mit Push-Pull.',
-      'Push-Pull: Informierte senden und antworten auch. Die Zahl verdreifacht sich etwa.',
+      'Push-Pull: Informierte senden und antworten. Hier verdreifacht sich die Zahl: 1, 3, 9.',
     ],
     end: 'Push braucht {pushAll} Runden, Pull {pullAll} und Push-Pull nur {bothAll}.',
   },

@@ -13,7 +13,7 @@ export default {
     seeds: 'Das war kein Glück: Fast alle 200 Läufe brauchen {expected}.',
     large: [
       'Nun hat der Cluster 10.000 Knoten.',
-      '10.000 statt 1.000 Knoten brauchen {largeRounds}: nur {added} mehr.',
+      'N = 10.000 statt 1.000 Knoten brauchen {largeRounds}: nur {added} mehr.',
     ],
     end: 'Push mit Fanout 3 erreicht alle 1.000 Knoten. Es braucht dafür {rounds}.',
   },
@@ -28,7 +28,8 @@ export default {
   why:
     'Jeder informierte Knoten sendet an drei andere, also vervierfacht sich die Zahl anfangs pro Runde. Am ' +
     'Ende sind die meisten Nachrichten Duplikate.',
-  takeaway: 'Gossip konvergiert in O(log\u00a0N) Runden.',
+  takeaway: 'Gossip erreicht N Knoten in O(log\u00a0N) Runden.',
+  labels: { large: 'N = 10.000', main: 'N = 1.000' },
   axis: 'Runden, bis alle Knoten das Update haben',
   teacher:
     'Oft heißt es, Gossip sei „garantiert nach log N Runden“ fertig. Das ist nur sehr wahrscheinlich: Jede ' +

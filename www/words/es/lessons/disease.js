@@ -8,7 +8,7 @@ export default {
     guess: 'Cada nodo difunde el valor hasta dar con otro que ya lo tiene.',
     quiet: [
       'El valor se propaga como una infección.',
-      'La difusión ha cesado, y {missing} de {nodes} nodos siguen sin el valor.',
+      'Al final, {informed} nodos tienen el valor. Los otros {missing} (en gris) nunca lo reciben.',
     ],
     close: [
       'Ahora, un clúster de solo 6 nodos.',
@@ -34,7 +34,7 @@ export default {
     perRound: 'Nodos por ronda',
     started: 'recién informados: empiezan',
     stopped: 'enviaron un duplicado: paran',
-    turn: 'Ronda {turn}: un 50 % ya informado',
+    turn: 'Ronda {turn}: parte de {before} informado',
   },
   teacher:
     'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. ' +

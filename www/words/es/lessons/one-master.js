@@ -7,7 +7,7 @@ export default {
   steps: {
     poll: [
       '10.000 nodos consultan un mismo servidor cada segundo.',
-      'Todos consultan el mismo servidor cada segundo (líneas grises), aun sin novedades.',
+      'El nodo 1 es el servidor. En cada ronda (1 s), los demás lo consultan (líneas grises).',
     ],
     write: [
       'El nodo 2 envía una actualización al servidor.',
@@ -15,12 +15,12 @@ export default {
     ],
     dead: [
       'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
-      'Con el servidor caído, el valor del nodo 3 (azul) no llega a ningún otro nodo.',
+      'El servidor ha caído. De los 9999 nodos vivos, solo el nodo 3 tiene su valor nuevo.',
     ],
-    guess: 'Gossip push-pull: cada segundo, cada nodo intercambia valores con otro al azar.',
+    guess: 'Gossip push-pull: en cada ronda (1 s), cada nodo inicia un intercambio con otro al azar.',
     all: [
       'Ahora los 10.000 nodos usan gossip.',
-      'En esta ejecución, ninguno de los 10.000 nodos recibió más de {busiest} mensajes en un segundo.',
+      'Con gossip, ninguno de los 10.000 nodos recibió más de {busiest} mensajes en un segundo.',
     ],
     speed: 'El gossip es más lento: tarda {all} s en informar a todos. El servidor tarda {fast} s.',
     kill: [

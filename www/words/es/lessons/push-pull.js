@@ -26,7 +26,7 @@ export default {
     ],
     both: [
       'Otra ejecución, con push-pull.',
-      'Push-pull: los informados envían y además responden, y el número viene a triplicarse.',
+      'Push-pull: los informados envían y responden. Aquí el número se triplica: 1, 3, 9.',
     ],
     end: 'Push tarda {pushAll} rondas; pull, {pullAll}; y push-pull, solo {bothAll}.',
   },

@@ -13,7 +13,7 @@ export default {
     seeds: 'No fue suerte: casi todas las ejecuciones tardan {expected}.',
     large: [
       'Ahora el clúster tiene 10.000 nodos.',
-      'Con 10.000 nodos en vez de 1000 tarda {largeRounds}: solo {added} más.',
+      'Con N = 10.000 nodos en vez de 1000 tarda {largeRounds}: solo {added} más.',
     ],
     end: 'Push con fanout 3 llega a los 1000 nodos en {rounds}.',
   },
@@ -28,7 +28,8 @@ export default {
   why:
     'Cada nodo informado avisa a otros tres, así que al principio el número se cuadruplica por ronda. Al ' +
     'final, casi todos los mensajes son duplicados.',
-  takeaway: 'El gossip converge en O(log\u00a0N) rondas.',
+  takeaway: 'El gossip llega a N nodos en O(log\u00a0N) rondas.',
+  labels: { large: 'N = 10.000', main: 'N = 1000' },
   axis: 'Rondas hasta llegar a todos los nodos',
   teacher:
     'Suele decirse que el gossip está «garantizado en log N rondas». Solo es muy probable: cada ronda ' +
