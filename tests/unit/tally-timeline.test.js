@@ -89,3 +89,16 @@ test('a timeline ends spans at their events, and scales timers by the timeout', 
     assert.deepEqual(overlaps(drawn.markup), []);
   }
 });
+
+test('only a running span without a known end has an arrowhead', async () => {
+  const spans = [{ label: 'Running' }, { label: 'Timer', timeouts: 4 }, { label: 'Over', to: { belief: 'dead' } }];
+  const drawn = await view(traced(CRASH, 6), { kind: 'timeline', nodes: [2], since: 2e6, spans });
+  assert.equal(drawn.all(/(data-running)/g).length, 1);
+});
+
+test('a tally on a phone keeps its entries whole, with their times', async () => {
+  const spec = { kind: 'tally', nodes: [6, 7], voters: [3, 4, 5], messageKinds: ['ask-vote'], since: 2e6 };
+  const { texts } = await view(traced(SPLIT, 7), spec, PHONE);
+  assert.equal(texts.filter((text) => text === 'already voted').length, 3);
+  assert.equal(texts.filter((text) => /^3\.\d{3} s$/.test(text)).length, 6);
+});

@@ -96,3 +96,10 @@ export function pathTo({ frame }, node) {
   for (let parent = frame.parent[node - 1]; parent !== 0; parent = frame.parent[parent - 1]) path.unshift(parent);
   return path;
 }
+
+/**
+ * The latest epoch that a Redis node knows of.
+ * @param {import('./types.js').Moment} moment
+ * @param {number} node
+ */
+export const epochOf = ({ tables }, node) => Number(tables[node - 1].facts.find(([label]) => label === 'Epoch')?.[1]);

@@ -3,7 +3,7 @@ import { isUp } from '../engine/frame.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal, words } from '../words/words.js';
 import { badge } from './marks.js';
-import { COLOR, heading, label, paragraph, path, rectangle, translate } from './shapes.js';
+import { COLOR, heading, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
 import { textWidth, truncate } from './text.js';
 import { findEvent, loadDetail, loadEvents } from './trace-events.js';
 
@@ -118,14 +118,20 @@ function drawEntry(entry, spec, box) {
   const { text, time } = entryText(entry, spec);
   const isCounted = COUNTED.has(entry.state);
   const hasBadge = isCounted && spec.subject !== undefined;
-  const [left, right, y] = [box.x + (hasBadge ? 50 : 10), box.x + box.width - 10, box.y + box.height / 2];
+  const [left, right, y] = [
+    box.x + (hasBadge ? 50 : box.width < 160 && !isCounted ? 0 : 10),
+    box.x + box.width - 10,
+    box.y + box.height / 2,
+  ];
   const size = box.width > 300 ? 22 : 20;
   const hasTime = left + textWidth(text, size) + textWidth(time) + 12 < right;
+  const isStacked = time !== '' && !hasTime && box.height >= ROW.max - 6;
   const style = isCounted ? { size, weight: 700 } : { size, color: COLOR.soft };
   return svg`<g data-entry=${entry.state}>
     ${isCounted ? rectangle(box, { fill: COLOR.wash, stroke: COLOR.ink, radius: 8 }) : nothing}
     ${hasBadge ? badge({ x: box.x + 26, y }, 'suspect') : nothing}
-    ${label(left, y, truncate(text, right - left + 8, size), style)}
+    ${label(left, isStacked ? y - 11 : y, truncate(text, right - left + 14, size), style)}
+    ${isStacked ? label(left, y + 11, time, { color: COLOR.soft }) : nothing}
     ${hasTime ? label(right, y, time, { anchor: 'end', color: COLOR.soft }) : nothing}</g>`;
 }
 
@@ -133,11 +139,12 @@ function drawEntry(entry, spec, box) {
  * @param {Column} column
  * @param {TallySpec} spec
  */
-function totalText(column, { voters }) {
+function totalText(column, { voters, subject }) {
   const needed = Math.floor(voters.length / 2) + 1;
   const count = countOf(column);
   const say = words.tally;
-  return [say.total(count, voters.length), count >= needed ? say.majority : say.needs(needed)];
+  const majority = subject ? `${say.majority}: FAIL` : say.majority;
+  return [say.total(count, voters.length), count >= needed ? majority : say.needs(needed)];
 }
 
 /** @type {import('./types.js').ViewKind<TallySpec, Column[]>} */
@@ -180,7 +187,9 @@ export const tallyView = {
     const hasHeadings = columns.length > 1 || Boolean(spec.detail);
     const top = head.height + 6 + (hasHeadings ? Math.max(...names.map(({ height }) => height)) : 0);
     const rest = top + TOTAL_HEIGHT + note.height + 2 * INSET;
-    const row = Math.max(ROW.min, Math.min(ROW.max, (canvas.height - rest) / voters.length));
+    // Narrow columns put each time on a second line.
+    const minRow = width < NARROW && columns.length > 1 && spec.times !== false ? ROW.max : ROW.min;
+    const row = Math.max(minRow, Math.min(ROW.max, (canvas.height - rest) / voters.length));
     const bottom = top + row * voters.length;
     const cells = columns.map((column, i) => {
       const x = left + i * pitch;

@@ -41,7 +41,7 @@ const TICK_SECONDS = [0.5, 1, 2, 5, 10, 30, 60, 300];
 function spanText({ start, end, isOver, due }, isFinal, digits = 2) {
   const say = words.phases;
   if (start === null) return isFinal ? say.never : '';
-  if (due !== null && !isOver) return say.left(seconds(due - end));
+  if (due !== null && !isOver) return say.left(`${decimal((due - end) / 1e6, 1)} s`);
   if (due !== null && end < due) return say.stopped(seconds(end));
   const from = decimal(start / 1e6, start === 0 ? 0 : digits);
   if (isOver && start === end) return `${from} s`;
@@ -82,7 +82,10 @@ function bar({ start, end, isOver, due }, xOf, y, height) {
     return circle({ x: xOf(start), y: y + height / 2 }, Math.min(height / 2, DOT_RADIUS), { fill: COLOR.ink });
   }
   const to = (/** @type {number} */ time) => ({ x: xOf(start), y, width: Math.max(4, xOf(time) - xOf(start)), height });
+  // An arrowhead marks a span that is still running and has no known end.
+  const tip = `M${xOf(start) + to(end).width - 3} ${y}l16 ${height / 2}l-16 ${height / 2}z`;
   return svg`<g data-span=${`${start}-${end}`}>
+    ${isOver || due !== null ? nothing : svg`<path data-running d=${tip} fill=${COLOR.soft} />`}
     ${due === null ? nothing : rectangle(to(due), { stroke: COLOR.ink, radius: 4 })}
     ${rectangle(to(end), { fill: COLOR.soft, stroke: COLOR.soft, radius: 4 })}</g>`;
 }

@@ -78,7 +78,7 @@ export default {
       wait: 'Replica 4 waits before it asks for votes. By then, both live masters hold FAIL.',
       vote: [
         'Node 4, the replica, asks the masters for their votes.',
-        'Two of the three masters vote for replica 4. It takes over after {outage}.',
+        'Two of three masters vote for replica 4. It takes over {outage} after the crash.',
       ],
       serve: 'Node 4 is now a master and serves the slots that node 1 had.',
       end: ['The same failover again, on one clock.', 'Suspect, agree, elect: the failover took {outage}.'],

@@ -1,4 +1,5 @@
 import { count } from '../../words/words.js';
+import { epochOf } from '../reading.js';
 
 /** A second election begins four timeouts after the first. */
 const RETRY_US = 8e6;
@@ -49,13 +50,6 @@ const [DETECT, BACKOFF, RETRY] = [
  */
 const votedIn = ({ tables }, node) => Number(tables[node - 1].facts.find(([label]) => label === 'Voted in epoch')?.[1]);
 
-/**
- * The latest epoch that a node knows of.
- * @param {import('../types.js').Moment} moment
- * @param {number} node
- */
-const epochOf = ({ tables }, node) => Number(tables[node - 1].facts.find(([label]) => label === 'Epoch')?.[1]);
-
 const hasWinner = (/** @type {import('../types.js').Moment} */ { frame }) =>
   frame.range_node.some((node, i) => (node === 6 || node === 7) && frame.range_answers[i] === 1);
 
@@ -78,7 +72,7 @@ export default {
       rule: 'When its master is marked FAIL, a replica first waits a random time.',
       ask: ['Both replicas wait.', 'By chance, the two random waits end at almost the same moment.'],
       guess: 'Neither has heard the other yet, so both go from epoch (election round) {oldEpoch} to {splitEpoch}.',
-      split: 'Each master votes once per epoch, for the first to ask. Neither replica gets 3.',
+      split: 'Each master votes once per epoch, for the first request to arrive. No one gets 3.',
       wait: 'After a failed election, a replica must wait four times the timeout to retry.',
       hear: ['Each replica draws a new random wait.', 'This time node 7 hears node 6 before asking, and adopts its higher epoch.'],
       vote: ['Node 7 is still waiting.', 'So node 7 asks in the next epoch, where masters can vote again. Both win.'],
@@ -124,7 +118,7 @@ export default {
       on: 'main',
       until: { message: 'ask-vote' },
       duration: 3,
-      show: [{ ...CLOCK, digits: 3, spans: [delayOf(6), delayOf(7)] }],
+      show: [{ ...CLOCK, until: 5.5e6, digits: 3, spans: [delayOf(6), delayOf(7)] }],
     },
     {
       name: 'guess',

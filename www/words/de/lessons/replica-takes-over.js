@@ -25,7 +25,7 @@ export default {
     wait: 'Replik 4 wartet, ehe sie um Stimmen bittet. Master 2 und 3 halten da schon FAIL.',
     vote: [
       'Die Replik, Knoten 4, bittet die Master um ihre Stimmen.',
-      'Zwei der drei Master stimmen für Replik 4. Sie übernimmt nach {outage}.',
+      'Zwei von drei Mastern wählen Replik 4. Sie übernimmt {outage} nach dem Absturz.',
     ],
     serve: 'Knoten 4 ist jetzt Master und bedient die Slots von Knoten 1.',
     end: [

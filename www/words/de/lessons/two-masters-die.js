@@ -12,7 +12,7 @@ export default {
     rule: 'Gilt ihr Master als FAIL, wartet eine Replik erst zufällig lange.',
     ask: ['Beide Repliken warten.', 'Zufällig enden beide Wartezeiten fast im selben Moment.'],
     guess: 'Keine hat die andere gehört: Beide erhöhen die Epoche (Wahlrunde) von {oldEpoch} auf {splitEpoch}.',
-    split: 'Pro Epoche stimmt ein Master nur für die erste Anfrage. Keine Replik erhält 3.',
+    split: 'Pro Epoche stimmt ein Master für die zuerst eintreffende Anfrage. Keine erhält 3.',
     wait: 'Nach einer gescheiterten Wahl muss eine Replik vier Timeouts warten.',
     hear: [
       'Jede Replik lost eine neue Wartezeit aus.',

@@ -23,7 +23,7 @@ export default {
     wait: 'La réplica 4 espera antes de pedir votos. Los maestros 2 y 3 ya tienen el FAIL.',
     vote: [
       'La réplica, el nodo 4, pide el voto a los maestros.',
-      'Dos de los tres maestros votan a la réplica 4, que toma el relevo tras {outage}.',
+      'Dos de tres maestros votan a la réplica 4: toma el relevo {outage} tras la caída.',
     ],
     serve: 'El nodo 4 ya es maestro y sirve los slots que tenía el nodo 1.',
     end: ['El mismo relevo otra vez, con un solo reloj.', 'Sospecha, acuerdo y elección: el relevo llevó {outage}.'],

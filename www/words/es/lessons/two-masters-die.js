@@ -11,7 +11,7 @@ export default {
     rule: 'Si su maestro está en FAIL, una réplica espera primero un tiempo al azar.',
     ask: ['Las dos réplicas esperan.', 'Por azar, las dos esperas terminan casi a la vez.'],
     guess: 'Ninguna ha oído a la otra: ambas pasan de la época (ronda electoral) {oldEpoch} a la {splitEpoch}.',
-    split: 'Cada maestro vota una vez por época, a la primera. Ninguna réplica llega a 3.',
+    split: 'Cada maestro vota una vez por época, a la primera petición que llega. Nadie logra 3.',
     wait: 'Tras una elección fallida, una réplica debe esperar cuatro plazos.',
     hear: [
       'Cada réplica sortea una nueva espera.',
