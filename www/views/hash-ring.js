@@ -1,5 +1,5 @@
 /** A key's place on a hash ring, the walk to its replicas, and each replica's copy. */
-import { nothing } from '../vendor/lit-html-3.3.3.js';
+import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { onCircle } from './graph-layout.js';
 import { drawNotes } from './graph-notes.js';
@@ -152,7 +152,10 @@ export function drawHashRing({ vertices, edges, notes, quorums }, width, height)
     const size = vertex.card
       ? Math.min(38, 2.3 * radius * step)
       : Math.min(24, 2.8 * radius * Math.min(step, restStep));
-    return disc(at(vertex.id), size, vertex.status === 'hint' ? { ...vertex, status: 'current' } : vertex);
+    const body = disc(at(vertex.id), size, vertex.status === 'hint' ? { ...vertex, status: 'current' } : vertex);
+    if (vertex.card || vertex.truth !== 'running') return body;
+    // A node without a copy is faded, so that it does not look stale.
+    return [circle(at(vertex.id), size, { fill: COLOR.paper, stroke: 'none' }), svg`<g opacity="0.6">${body}</g>`];
   });
   const ring = circle(center, radius, { fill: 'none', stroke: COLOR.line, width: 8 });
   // The cards already show who holds hints, and a small ring has no room for notes.

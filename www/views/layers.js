@@ -46,12 +46,12 @@ function drawEdge(edge, parent, child, width, labeled) {
   const shift = child.x + child.width / 2 - (parent.x + parent.width / 2);
   const lean = Math.abs(shift) < 1 ? 0 : Math.sign(shift) * 0.2;
   const from = { x: parent.x + parent.width * (0.5 + lean), y: parent.y + parent.height + 2 };
-  const to = { x: child.x + child.width * (0.5 - lean), y: child.y - 5 };
+  const to = { x: child.x + child.width * (0.5 - lean), y: child.y - 11 };
   const onLeft = (from.x + to.x) / 2 < width / 2 - 1;
   const x = onLeft ? Math.min(from.x, to.x) - 16 : Math.max(from.x, to.x) + 16;
   const style = /** @type {const} */ ({ size: width < WIDE ? 20 : 24, anchor: onLeft ? 'end' : 'start' });
   const text = paragraph(x, 0, labeled ? translated(edge.label) : '', onLeft ? x : width - x, style);
-  return [arrow(from, to, { head: 'open' }), translate(0, (from.y + to.y - text.height) / 2, text.body)];
+  return [arrow(from, to, { head: 'open' }), translate(0, (from.y + child.y - text.height) / 2, text.body)];
 }
 
 /**
@@ -115,8 +115,10 @@ function drawVerdict([left, right], x, y, height) {
  */
 function drawDerivation(lines, box, width) {
   const x = box.x + box.width + 18;
-  const size = [28, 22].find((one) => lines.every((line) => x + textWidth(line, one) < width));
-  if (!size || lines.length * size * 1.4 > box.height) return nothing;
+  const size = [28, 22].find(
+    (one) => lines.length * one * 1.4 <= box.height && lines.every((line) => x + textWidth(line, one) < width),
+  );
+  if (!size) return nothing;
   const y = (/** @type {number} */ i) => box.y + box.height / 2 + (i - (lines.length - 1) / 2) * size * 1.4;
   return lines.map((line, i) => label(x, y(i), line, { size, weight: 650 }));
 }
@@ -191,7 +193,9 @@ export function drawLayers({ vertices, edges, notes, sides = [] }, width, height
   });
   const parents = sorted.filter(({ id }) => edges.some(({ from, to }) => from === id && to === newest[0].id));
   const merged = newest.length === 1 && parents.length > 1 && boxes.get(newest[0].id);
-  const derivation = merged ? drawDerivation(deriveCounters(newest[0], parents), merged, width) : nothing;
+  const derivation = merged
+    ? drawDerivation([`${words.node(newest[0].node)}:`, ...deriveCounters(newest[0], parents)], merged, width)
+    : nothing;
   const bottom = Math.max(0, y - gap) + (isJudged ? 56 : 0);
   const note = label(width / 2, bottom + 22, footer, { size: 24, weight: 650, anchor: 'middle' });
   return { body: [arrows, drawn, derivation, note], height: bottom + (footer ? 38 : 2) };

@@ -4,6 +4,7 @@ const [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK] = [1, 2, 5, 7];
 const READER = 3;
 const CRASHED = [3, 4];
 const REPLICAS = [COORDINATOR, ...CRASHED];
+const ADD_SOUP = `put ${CLIENT} item soup`;
 
 /** @param {string} [since] */
 const ring = (since) => ({
@@ -37,7 +38,7 @@ const QUORUM = messages('write', [CLIENT, ...REPLICAS], { ...PIZZA, ...REPLIES }
 const READ = { ...messages('read', [READER, 4, COORDINATOR], { read: 'read', found: 'read' }), itemsOf: 'found' };
 const STALE_READ = { ...READ, since: 'stale', until: 'handoff' };
 const SLOPPY = messages('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK], { order: 'addSoup', write: 'hint', ...REPLIES });
-const HINT = messages('hint', [COORDINATOR, FALLBACK], { write: 'firstHint', written: 'ack' });
+const HINT = messages('rule', [COORDINATOR, FALLBACK], { write: 'firstHint', written: 'ack' });
 const RULE = { kind: 'code', node: FALLBACK, listing: 'handoff', blocks: ['on write'], weight: 1.3 };
 const HANDOFF = messages('handoff', [FALLBACK, ...CRASHED, SECOND_FALLBACK], { write: 'handoff', written: 'ack' });
 
@@ -70,7 +71,7 @@ export default {
       'Eight nodes form a ring, and nodes 2, 3 and 4 store a shopping cart. A write succeeds once two nodes have ' +
       'stored it. Nodes 3 and 4 crash, and then the customer adds soup.',
     steps: {
-      ring: 'Consistent hashing puts the cart “lunch” on the three nodes after its hash.',
+      ring: 'Consistent hashing assigns the cart “lunch” to the three nodes after its hash.',
       write: 'Node 1 forwards a request to add pizza. Node 2 stores it and writes to nodes 3 and 4.',
       quorum: 'Node 2 replies after the first ack. With its own copy, that makes two: a quorum.',
       read: 'Node 3 reads: its copy and the first reply count. The quorums overlap at node 4.',
@@ -100,7 +101,7 @@ export default {
       write: 'write',
       ack: 'ack',
       done: 'done',
-      firstHint: 'hint for node 3',
+      firstHint: 'write for node 3',
       delivered: 'Hint delivered',
     },
     teacher:
@@ -125,9 +126,17 @@ export default {
     { name: 'quorum', show: [QUORUM, QUORUMS] },
     { name: 'read', on: 'reader', does: [`get ${READER}`], until: '1 s', duration: 3, show: [READ, QUORUMS] },
     { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], show: [ring()] },
-    { name: 'hint', does: [`put ${CLIENT} item soup`], until: '3 s', duration: 4, reveals: true, show: [ring('hint')] },
-    { name: 'sloppy', show: [SLOPPY, QUORUMS] },
-    { name: 'rule', show: [HINT, RULE] },
+    { name: 'hint', on: ['main', 'staleReader'], does: [ADD_SOUP], until: '3 s', duration: 4, reveals: true, show: [ring('hint')] },
+    { name: 'sloppy', on: 'main', show: [SLOPPY, QUORUMS] },
+    // The same write again, stopped while it is still the last thing that node 5 handled.
+    {
+      name: 'rule',
+      on: 'fallback',
+      does: [ADD_SOUP],
+      until: { message: 'written', from: FALLBACK, to: COORDINATOR },
+      duration: 2,
+      show: [HINT, RULE],
+    },
     { name: 'back', does: [`restart ${CRASHED}`], until: '1 ms', duration: 0.5, show: [ring()] },
     // This read has its own run, which ends just before node 2's late reply triggers read repair.
     {
@@ -141,7 +150,7 @@ export default {
     { name: 'handoff', until: '20 s', duration: 4, show: [HANDOFF, ring('handoff')] },
     { name: 'end', show: [ring('handoff')] },
   ],
-  casts: { reader: {}, staleReader: {} },
+  casts: { reader: {}, fallback: {}, staleReader: {} },
   facts: () => ({}),
   answer: ({ main: { hint } }) =>
     [undefined, ...CRASHED].flatMap((owner) => withSoup(hint, owner)).length >= 2 ? 'succeeds' : 'refused',

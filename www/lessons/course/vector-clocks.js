@@ -48,7 +48,7 @@ export default {
       'Each clock counted a write that the other lacked, so neither cart was newer. Dynamo keeps such siblings ' +
       'until the application merges them.',
     takeaway: 'Vector clocks detect conflicts. Application code resolves them.',
-    labels: { merges: 'the application merges them' },
+    labels: { merges: 'application merges' },
     teacher:
       'Last writer wins would keep the tea and silently lose the salad. Merging by union never loses an added ' +
       'item, but a removed item can come back (DeCandia et al. 2007, section 4.4). The simulation stores the ' +
@@ -66,7 +66,7 @@ export default {
     { name: 'guess', asks: ['salad', 'tea', 'both'], show: [UNJUDGED] },
     { name: 'heal', does: ['heal'], until: '30 s', duration: 3, reveals: true },
     { name: 'siblings', show: [{ ...VERSIONS, compareAt: 4 }, RULE] },
-    { name: 'kept', show: [REPLICAS] },
+    { name: 'kept', show: [{ ...REPLICAS, clocks: VERSIONS.clocks }] },
     // A write merges the siblings that it reads. Pizza is in both, so this one adds nothing else.
     { name: 'merge', does: ['put 2 item pizza'], until: '1 s', duration: 1, during: [REPLICAS], show: [APPLICATION] },
     { name: 'clock' },

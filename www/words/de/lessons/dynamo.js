@@ -5,7 +5,7 @@ export default {
     'Acht Knoten bilden einen Ring; die Knoten 2, 3 und 4 speichern einen Warenkorb. Ein Schreibzugriff gelingt, ' +
     'sobald zwei Knoten ihn gespeichert haben. Knoten 3 und 4 stürzen ab, dann fügt der Kunde Suppe hinzu.',
   steps: {
-    ring: 'Konsistentes Hashing legt den Warenkorb „lunch“ auf die drei Knoten nach seinem Hash.',
+    ring: 'Konsistentes Hashing weist den Warenkorb „lunch“ den drei Knoten nach seinem Hash zu.',
     write: 'Knoten 1 leitet eine Pizza-Bestellung weiter. Knoten 2 speichert sie und schreibt an 3 und 4.',
     quorum: 'Knoten 2 antwortet nach dem ersten Ack. Mit seiner Kopie sind es zwei: ein Quorum.',
     read: 'Knoten 3 liest: Seine Kopie und die erste Antwort zählen. Knoten 4 ist in beiden Quoren.',
@@ -35,7 +35,7 @@ export default {
     write: 'schreiben',
     ack: 'Ack',
     done: 'fertig',
-    firstHint: 'Hint für Knoten 3',
+    firstHint: 'schreiben für Knoten 3',
     delivered: 'Hint übergeben',
   },
   teacher:

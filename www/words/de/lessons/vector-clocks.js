@@ -27,7 +27,7 @@ export default {
     'Jede Uhr zählte einen Schreibzugriff, der der anderen fehlte, also war kein Korb neuer. Dynamo behält ' +
     'solche Siblings, bis die Anwendung sie vereinigt.',
   takeaway: 'Vektoruhren erkennen Konflikte. Die Anwendung löst sie.',
-  labels: { merges: 'die Anwendung vereinigt sie' },
+  labels: { merges: 'Anwendung vereinigt' },
   teacher:
     'Last Writer Wins würde den Tee behalten und den Salat stillschweigend verlieren. Die Vereinigung verliert ' +
     'nie einen hinzugefügten Artikel, aber ein entfernter kann zurückkehren (DeCandia et al. 2007, Abschnitt ' +

@@ -5,7 +5,7 @@ export default {
     'Ocho nodos forman un anillo, y los nodos 2, 3 y 4 guardan un carrito. Una escritura tiene éxito cuando dos ' +
     'nodos la han guardado. Caen los nodos 3 y 4, y el cliente añade sopa.',
   steps: {
-    ring: 'El hashing consistente pone el carrito «lunch» en los tres nodos tras su hash.',
+    ring: 'El hashing consistente asigna el carrito «lunch» a los tres nodos tras su hash.',
     write: 'El nodo 1 reenvía un pedido de pizza. El nodo 2 lo guarda y escribe en los nodos 3 y 4.',
     quorum: 'El nodo 2 responde tras el primer ack. Con su propia copia ya son dos: un cuórum.',
     read: 'El nodo 3 lee: cuentan su copia y la primera respuesta. El nodo 4 está en ambos cuórums.',
@@ -35,7 +35,7 @@ export default {
     write: 'escribir',
     ack: 'ack',
     done: 'hecho',
-    firstHint: 'hint para el nodo 3',
+    firstHint: 'escritura para el nodo 3',
     delivered: 'Hint entregado',
   },
   teacher:

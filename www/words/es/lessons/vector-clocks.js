@@ -27,7 +27,7 @@ export default {
     'Cada reloj contaba una escritura que faltaba en el otro, así que ningún carrito era más nuevo. Dynamo ' +
     'conserva ambos hasta que la aplicación los fusiona.',
   takeaway: 'Los relojes vectoriales detectan conflictos. La aplicación los resuelve.',
-  labels: { merges: 'la aplicación los fusiona' },
+  labels: { merges: 'la aplicación fusiona' },
   teacher:
     'Si ganara la última escritura, quedaría el té y se perdería la ensalada sin aviso. La unión nunca pierde un ' +
     'artículo añadido, pero uno eliminado puede reaparecer (DeCandia et al. 2007, sección 4.4). La simulación ' +
