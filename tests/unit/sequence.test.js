@@ -133,7 +133,8 @@ test('a neutral diagram names messages without what they carried', async () => {
 test('messages sent in one go start at one point, and rows name their node', async () => {
   const source = traced('protocol swim; nodes 5; set tcp-fallback false; at 2s kill 3', 12);
   const { accuser } = source.engine.detection().cases[0];
-  const drawn = await view(source, { kind, why: { node: accuser }, noAnswer: true, nodeLabels: { 3: 'victim' } });
+  const spec = { kind, why: { node: accuser }, noAnswer: true, nodeLabels: { 3: 'victim' } };
+  const drawn = await view(source, spec, { ...PROJECTOR, width: 1600 });
   const requests = drawn.markup.split('data-message=').filter((part) => part.startsWith('"indirect-ping"'));
   const [, start] = /d="(M[\d.]+ [\d.]+)L/.exec(requests[0]);
   assert.ok(requests.length > 1 && requests.every((part) => part.includes(`d="${start}L`)));
@@ -157,6 +158,24 @@ test('the bar of a timer is open until the timer ends', async () => {
   };
   assert.doesNotMatch(await outlineAt(5), /Z$/);
   assert.match(await outlineAt(12), /Z$/);
+});
+
+test('a timeout that is drawn at a smaller scale than a shorter wait has a break mark', async () => {
+  const source = traced('protocol swim; nodes 3; at 2s kill 3', 12);
+  const { accuser, at, condemned_at: until } = source.engine.detection().cases[0];
+  const marks = async (spec) => (await view(source, { kind, ...spec })).all(/data-(wait|break)/g);
+  assert.deepEqual(await marks({ why: { node: accuser } }), ['wait', 'wait', 'wait', 'break']);
+  const alone = { nodes: [accuser], since: at, until, messageKinds: [], hide: ['timer'], suspicionTimers: true };
+  assert.deepEqual(await marks(alone), ['wait']);
+});
+
+test('either all unanswered pings say so or none does', async () => {
+  const source = traced('protocol swim; nodes 4; set tcp-fallback false; at 2s kill 3', 12);
+  const spec = { kind, why: { node: source.engine.detection().cases[0].accuser }, noAnswer: true };
+  const pings = async (width) =>
+    new Set((await view(source, spec, { ...PROJECTOR, width })).texts.filter((text) => /^ping( |$)/.test(text)));
+  assert.deepEqual([...(await pings(1280))], ['ping (no answer)']);
+  assert.deepEqual([...(await pings(760))], ['ping']);
 });
 
 test('the timer between a suspicion and its verdict can be named', async () => {

@@ -113,13 +113,34 @@ export function heads(diagram) {
 function waitLabel({ x, y, width, size, gutter, stretch }, { from, to, labeled }, clock) {
   const text = labeled ? waitText(from, to, clock) : '';
   const half = textWidth(text, size) / 2;
-  const fitsRight = x(to.node) + 21 + 2 * half < width;
-  const center = fitsRight ? x(to.node) + 21 + half : Math.max(half, x(to.node) - 21 - half);
+  const fitsRight = x(to.node) + 24 + 2 * half < width;
+  const center = fitsRight ? x(to.node) + 24 + half : Math.max(half, x(to.node) - 24 - half);
   // Without a gutter, the row's own label is directly below the bar.
   const belowEnd = y(to) + size * (gutter ? 1.1 : 2.35);
   if (to.belief === 'alive') return { text, x: center, y: clock < to.at ? (y(from) + y(to)) / 2 : belowEnd };
   return { text, x: center, y: y(to) - PITCH * stretch * (gutter ? 0.9 : 1.9) };
 }
+
+/**
+ * Whether a timeout is drawn at less than half the scale of a shorter wait.
+ * @param {Diagram} diagram
+ * @param {Diagram['layout']['waits'][number]} wait
+ */
+function isCompressed({ layout, y }, wait) {
+  const duration = (/** @type {typeof wait} */ { from, to }) => to.at - from.at;
+  const scale = (/** @type {typeof wait} */ one) => (y(one.to) - y(one.from)) / duration(one);
+  if (!wait.labeled || wait.to.belief === 'alive') return false;
+  return layout.waits.some((other) => duration(other) < duration(wait) && scale(other) > 2 * scale(wait));
+}
+
+/**
+ * The slanted gap that marks a break in a scale.
+ * @param {number} x
+ * @param {number} y
+ */
+const breakMark = (x, y) => svg`<g data-break>
+  ${path(`M${x - 15} ${y + 5}l30 -10`, { color: COLOR.paper, width: 10 })}
+  ${path(`M${x - 16} ${y}l32 -11m0 11l-32 11`, { color: COLOR.ink, width: 3 })}</g>`;
 
 /**
  * A timer is a bar that grows with the clock. Its end is open while it runs.
@@ -135,9 +156,11 @@ export function waitBar(diagram, wait) {
   const box = { x: x(to.node) - half, y: y(from), width: 2 * half, height };
   const outline = `M${box.x} ${box.y + height}V${box.y}h${box.width}v${height}${clock < to.at ? '' : 'Z'}`;
   const name = waitLabel(diagram, wait, clock);
+  const isBroken = box.y + height > name.y && isCompressed(diagram, wait);
   return svg`<g data-wait=${to.at - from.at}>
     ${rectangle(box, { fill: COLOR.wash, stroke: 'none', radius: 0 })}
     ${path(outline, { color: COLOR.ink, width: labeled ? 3 : 2 })}
+    ${isBroken ? breakMark(x(to.node), name.y) : nothing}
     ${label(name.x, name.y, name.text, { size, weight: 650, anchor: 'middle', halo: true })}</g>`;
 }
 

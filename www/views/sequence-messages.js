@@ -137,6 +137,11 @@ export function placeLabels(diagram) {
   /** @type {Map<LinkedEvent, Place>} */
   const places = new Map();
   const { noAnswer } = diagram.spec;
+  const isTooWide = (/** @type {string} */ text, /** @type {ReturnType<typeof endsOf>} */ { from, to }) =>
+    textWidth(text, size) > Math.abs(to.x - from.x) - 24;
+  // Either all unanswered messages say so or none does, or they would seem to have fared differently.
+  const unanswered = arrows.filter(({ send }) => noAnswer && send.message?.delivery === 'down');
+  const isCramped = unanswered.some(({ send, ends }) => isTooWide(messageLabel(send, 'down', { noAnswer }), ends));
   const counters = diagram.spec.counters || undefined;
   const longer = diagram.live
     ? []
@@ -147,10 +152,8 @@ export function placeLabels(diagram) {
   for (const detail of [undefined, { noAnswer, counters: counters && !diagram.live ? false : undefined }, ...longer]) {
     for (const { send, ends } of arrows) {
       const text = detail ? messageLabel(send, send.message?.delivery ?? 'pending', detail) : messageName(send);
-      // These additions are made only where they fit above the arrow.
-      const isOptional =
-        longer.some((one) => one === detail) || (detail?.noAnswer && send.message?.delivery === 'down');
-      if (isOptional && textWidth(text, size) > Math.abs(ends.to.x - ends.from.x) - 24) continue;
+      if (longer.some((one) => one === detail) && isTooWide(text, ends)) continue;
+      if (detail && isCramped && send.message?.delivery === 'down') continue;
       const old = places.get(send)?.box;
       const near = [...taken].filter(
         (box) => box !== old && box.y < ends.to.y + size && box.y + box.height > ends.from.y - 2 * size,
