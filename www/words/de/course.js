@@ -6,7 +6,8 @@ const { count, decimal, plural } = numbersIn('de-DE');
 export default {
   course: {
     title: 'Lektionen',
-    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} von ${count(all)} geschafft`,
+    done: (/** @type {number} */ done, /** @type {number} */ all) =>
+      `${count(done)} von ${count(all)} ${all === 1 ? 'Lektion' : 'Lektionen'} geschafft`,
     minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
     finished: 'geschafft',
     continue: (/** @type {string} */ name) => `Weiter: ${name}`,

@@ -6,7 +6,8 @@ const { count, decimal, plural } = numbersIn('en-US');
 export default {
   course: {
     title: 'Lessons',
-    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} of ${count(all)} done`,
+    done: (/** @type {number} */ done, /** @type {number} */ all) =>
+      `${count(done)} of ${count(all)} ${all === 1 ? 'lesson' : 'lessons'} done`,
     minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
     finished: 'done',
     continue: (/** @type {string} */ name) => `Continue: ${name}`,

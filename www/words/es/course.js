@@ -6,7 +6,8 @@ const { count, decimal, plural } = numbersIn('es-ES');
 export default {
   course: {
     title: 'Lecciones',
-    done: (/** @type {number} */ done, /** @type {number} */ all) => `${count(done)} de ${count(all)} hechas`,
+    done: (/** @type {number} */ done, /** @type {number} */ all) =>
+      `${count(done)} de ${count(all)} ${all === 1 ? 'lección hecha' : 'lecciones hechas'}`,
     minutes: (/** @type {number} */ minutes) => `${count(minutes)} min`,
     finished: 'hecha',
     continue: (/** @type {string} */ name) => `Seguir: ${name}`,
