@@ -60,10 +60,10 @@ export default {
       'Each of seven nodes keeps a list of the cluster’s members. Node 8 starts, knows only node 1’s address, and ' +
       'must end up on every list. Consider how many messages the busiest node would send in a cluster of 10,000.',
     steps: {
-      meet: 'Each of seven nodes keeps a member list. Node 8 is not on it yet.',
-      contact: ['Node 8 starts.', 'Node 8 sends a join request to node 1, the only address it knows.'],
+      meet: 'A node keeps a member list. Node 1’s has seven nodes, but not node 8 yet.',
+      contact: ['Node 8 starts.', 'Node 8 starts and sends a join request to one member, node 1.'],
       reply: 'Node 1 replies with its member list. Now node 8 knows every peer.',
-      guess: 'The other six nodes have not heard of node 8 yet.',
+      guess: 'So far, only node 1 has heard from node 8.',
       join: ['The nodes that know pass it on.', 'The news fans out by gossip, and everyone knows in {join}.'],
       leave: ['Node 3 announces that it is leaving.', 'Node 3 announces that it is leaving. That spreads the same way, in {leave}.'],
       crash: ['Node 5 crashes without warning.', 'A crash is not announced: a probe must fail, and a suspicion must time out.'],
@@ -86,11 +86,11 @@ export default {
       learned: 'What node 8 has learned',
       spread: 'Who told whom (gossip every 0.2 s; duplicates not shown)',
       alive: 'node 8 joined',
-      left: '3 is leaving',
+      left: '3 leaves',
       times: 'Time until every node knows',
       join: 'Join: announced',
       leave: 'Leave: announced',
-      crash: 'Crash: failed probe, suspicion timeout, then gossip',
+      crash: 'Crash: failed probe and suspicion timeout',
     },
     teacher:
       'Every node that hears of a change sends it to a few random peers; the trees show only the messages that were ' +
@@ -118,7 +118,6 @@ export default {
       until: { message: 'push-pull', from: NEW },
       duration: 2,
       show: ['stage', { ...EXCHANGE, messageKinds: ['push-pull'] }],
-      view: { focus: [NEW] },
     },
     {
       name: 'reply',
@@ -126,7 +125,7 @@ export default {
       duration: 2,
       show: [EXCHANGE, { ...LIST, nodes: [NEW], keys: PEERS, title: 'learned' }],
     },
-    { name: 'guess', asks: ['self', 'seed', 'gossip'], show: ['stage', EXCHANGE], view: { focus: [NEW] } },
+    { name: 'guess', asks: ['self', 'seed', 'gossip'], show: ['stage', EXCHANGE] },
     {
       name: 'join',
       until: `node ${NEW} counts as alive`,

@@ -69,11 +69,11 @@ export default {
       refute: 'Node 1 hears the suspicion and refutes it.',
       condemn: [
         'Node 4’s suspicion timer is still running.',
-        'Nothing reaches node 4, so it misses the refutation and declares node 1 dead.',
+        'Node 1 has refuted, but nothing reaches node 4, which declares node 1 dead.',
       ],
       ignore: 'Node 2 ignores the verdict: it knows a newer incarnation of node 1.',
       suspect: 'Meanwhile, no ping reaches node 4, so node 1 suspects it.',
-      verdict: ['Node 1 gossips its suspicion.', 'Node 4 never hears the suspicion, so it can’t refute it and is declared dead.'],
+      verdict: ['Node 1 gossips its suspicion.', 'No gossip reaches node 4, so it never refutes. Node 1 declares it dead.'],
       end: 'To node 4, all the others are dead. To node 1, only node 4 is.',
     },
     question: 'Who will nodes 1, 2, 3 and 5 declare dead?',
@@ -117,7 +117,7 @@ export default {
     },
     { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: [DETOUR] },
     { name: 'worse', on: [...SWIM, 'accuser', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], until: '300 ms', duration: 1, view: { traffic: { kinds: [] } } },
-    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], show: ['stage', ONE_WAY], view: { traffic: { kinds: [] } } },
+    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], show: ['stage', { ...ONE_WAY, title: 'rule' }], view: { traffic: { kinds: [] } } },
     {
       name: 'accuse',
       on: [...SWIM, 'accuser'],

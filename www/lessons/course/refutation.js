@@ -3,7 +3,7 @@ import { BELIEF } from '../../engine/frame.js';
 /** @import { Moment } from '../types.js' */
 
 const WHY = { kind: 'sequence', why: { node: 1, about: { node: 3 } }, nodes: [1, 3], counters: true };
-const SUSPICION = { ...WHY, nodes: undefined, until: 'pause', counters: false };
+const SUSPICION = { ...WHY, nodes: undefined, until: 'pause', counters: false, messageLabels: { ping: 'unread' } };
 const CLAIMS = {
   kind: 'state',
   nodes: [1, 3],
@@ -40,9 +40,9 @@ export default {
       'clock.',
     steps: {
       pause: ['Node 3 pauses, as in a long garbage collection.', 'Node 3 is only paused, but node 1 suspects it.'],
-      spread: 'The suspicion spreads by gossip.',
-      guess: 'Node 3 has resumed. Two claims about it now compete: “suspect” and “alive”.',
-      compare: 'Each claim carries node 3’s counter, its incarnation number. The higher one is newer.',
+      spread: 'The suspicion spreads by gossip, here to node 4.',
+      guess: 'Two claims about node 3 now compete: “suspect” and “alive”.',
+      compare: 'Each claim carries node 3’s counter, its incarnation number: {after} is newer than {before}.',
       refute: 'Node 3 moved to incarnation {after} when it resumed and read the suspicion.',
       cleared: [
         'Node 3 gossips that it is alive.',
@@ -50,7 +50,7 @@ export default {
       ],
       rule: 'The rule: a suspected node increments its incarnation number and gossips “alive”.',
       late: ['Suppose that node 3 had stayed paused.', 'Had node 3 stayed paused, the timer would have run out.'],
-      end: 'Node 3 refuted the suspicion in time, which stopped node 1’s timer.',
+      end: 'Node 3 refuted the suspicion, which stopped node 1’s timer.',
     },
     question: 'What reliably shows which claim is newer?',
     options: {
@@ -58,7 +58,12 @@ export default {
       accuser: 'A counter kept by node 1',
       counter: 'A counter kept by node 3',
     },
-    labels: { lists: 'What two member lists say', subject: 'node 3', incarnation: 'incarnation' },
+    labels: {
+      unread: 'ping (waits unread)',
+      lists: 'Two member lists, just after node 3 resumes',
+      subject: 'node 3',
+      incarnation: 'incarnation',
+    },
     why:
       'Messages arrive out of order, and clocks disagree. But only node 3 increments its number, so a higher one is' +
       ' newer. In a tie, “suspect” overrides “alive”.',

@@ -68,9 +68,9 @@ export default {
       'Five nodes are all linked to each other. Every second, each pings one peer and expects a reply, called an ' +
       'ack. Node 1 pings node 3 and gets no ack: either node 3 has crashed, or the link between the two is broken.',
     steps: {
-      calm: 'In SWIM, each node probes one peer per second: it sends a ping and gets an ack.',
+      calm: 'In SWIM, a node probes one peer per second: it sends a ping and gets an ack.',
       ping: ['Node 3 crashes.', 'Node 3 has crashed, so node 1’s ping gets no ack.'],
-      guess: 'To node 1, a crash and a broken link look the same.',
+      guess: 'A crash or a broken link? Either way, all that node 1 sees is a missing ack.',
       request: 'No ack, so node 1 asks two others to ping node 3. This is a ping-req.',
       detour: 'If only the link is broken, a helper reaches node 3 and relays its ack.',
       indirect: 'But node 3 has crashed, so neither helper gets an ack.',
@@ -79,8 +79,8 @@ export default {
         'Node 3 has until the suspicion timeout to respond.',
         'The suspicion times out, and node 1 declares node 3 dead.',
       ],
-      compare: 'With 20 nodes, 5% loss and a timeout chosen to match SWIM’s speed, heartbeats send far more.',
-      end: 'Back to five nodes: node 3 is declared dead {detected} after it crashes.',
+      compare: 'With 20 nodes, heartbeats tuned to SWIM’s speed need far more messages.',
+      end: 'Back to the first run: node 3 is declared dead {detected} after it crashes.',
     },
     question: 'How can node 1 rule out a broken link?',
     options: {
@@ -96,7 +96,7 @@ export default {
       crashed: 'If node 3 has crashed',
       broken: 'If only the link is broken',
       delay: 'Time to detect a crash',
-      mistakes: 'False positives in 30 s',
+      mistakes: 'False positives (30 s, 5% loss)',
       load: 'Messages/s per node',
       heartbeat: 'Heartbeats, {timeout} s timeout',
       swim: 'SWIM',

@@ -17,6 +17,7 @@ const SILENCE = {
   subject: 3,
   since: 2_000_000,
   until: 7_000_000,
+  max: 5,
 };
 const PAIR = [{ ...BEATS, until: 'wrong' }, SILENCE];
 /** Four nodes without loss, of which one crashes. */
@@ -47,7 +48,7 @@ export default {
       'Each of 20 nodes sends every other node a heartbeat once a second, and the network loses one message in ' +
       'five. A node declares a peer dead after 2 s of silence. If that peer is alive, it is a false positive.',
     steps: {
-      beat: 'A simple failure detector: every node sends the others a heartbeat once a second.',
+      beat: 'A simple failure detector: every round, a node sends the others a heartbeat.',
       listen: 'Node 1 measures how long node 3 has been silent. Each heartbeat resets the clock.',
       wrong: [
         'Now the network loses two heartbeats in a row.',
@@ -56,11 +57,14 @@ export default {
       patient: 'With a 4 s timeout, the same two losses do no harm.',
       cluster: [
         'Now 20 nodes run for 30 s, and the network loses 20% of the heartbeats.',
-        'With 20 nodes and 20% loss, several live nodes are wrongly declared dead.',
+        'Back to a 2 s timeout, with 20 nodes and 20% loss: several are wrongly declared dead.',
       ],
       guess: 'Each node watches 19 peers. In 30 s, the 380 pairs average one false positive each.',
       calm: 'It takes more losses in a row to fool a longer timeout, so false positives fall steeply.',
-      kill: ['Now node 3 really crashes.', 'The price: a longer timeout is slower to detect a real crash.'],
+      kill: [
+        'Now node 3 really crashes.',
+        'The price: when node 3 really crashes, a longer timeout is slower to detect it.',
+      ],
       end: 'Every timeout is a point on this curve: faster detection, or fewer false positives.',
     },
     question: 'With a 4 s timeout, how many will remain?',

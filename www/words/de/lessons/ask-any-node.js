@@ -10,9 +10,9 @@ export default {
       'Knoten 3 veröffentlicht die Adresse eines Ladens: {oak}.',
       'Jeder Knoten speichert die Adresse eines Ladens. Ein Client kann jeden fragen.',
     ],
-    guess: 'Knoten 3 ändert sie gleich in {elm}. Jeder spricht pro Runde mit einem Partner.',
+    guess: 'Der Laden zieht um: {elm}. Bisher kennt nur Knoten 3 die neue Adresse.',
     move: [
-      'Knoten 3 veröffentlicht die neue Adresse.',
+      'Jeder Knoten spricht mit einem Partner.',
       'Eine Runde später antwortet Knoten 8 noch {oak}: ein veralteter Lesezugriff.',
     ],
     late: [
@@ -21,12 +21,12 @@ export default {
     ],
     apart: [
       'Knoten 8 ist abgeschnitten, und der Laden zieht in den {lake}.',
-      'Der Laden zieht in den {lake}. Der abgeschnittene Knoten 8 sagt weiter {elm}.',
+      'Der Laden zieht in den {lake}. Hinter einer Partition sagt Knoten 8 weiter {elm}.',
     ],
     heal: ['Knoten 8 ist wieder verbunden.', 'Sobald Knoten 8 wieder verbunden ist, sagen alle acht {lake}.'],
     end: 'Zurück zur Runde nach dem ersten Umzug: Die Antwort hängt davon ab, wen man fragt.',
   },
-  question: 'Was sagt Knoten 8 wohl eine Runde später?',
+  question: 'Was sagt Knoten 8 wohl nach einer Runde mit Fanout 1?',
   options: {
     new: '{elm}',
     old: '{oak}',

@@ -6,10 +6,10 @@ export default {
     'muss auf jede Liste gelangen. Überlege, wie viele Nachrichten der am stärksten belastete Knoten bei 10.000 ' +
     'Knoten senden müsste.',
   steps: {
-    meet: 'Sieben Knoten führen je eine Mitgliederliste. Knoten 8 steht noch nicht darauf.',
-    contact: ['Knoten 8 startet.', 'Knoten 8 kennt nur die Adresse von Knoten 1 und bittet ihn um den Beitritt.'],
+    meet: 'Ein Knoten führt eine Mitgliederliste. Auf der von Knoten 1 fehlt Knoten 8 noch.',
+    contact: ['Knoten 8 startet.', 'Knoten 8 startet und bittet ein Mitglied, Knoten 1, um den Beitritt.'],
     reply: 'Knoten 1 antwortet mit seiner Mitgliederliste. Jetzt kennt Knoten 8 alle anderen.',
-    guess: 'Die anderen sechs Knoten wissen noch nichts von Knoten 8.',
+    guess: 'Bisher hat nur Knoten 1 von Knoten 8 gehört.',
     join: ['Wer es weiß, sagt es weiter.', 'Die Nachricht verzweigt sich per Gossip. Nach {join} wissen es alle.'],
     leave: ['Knoten 3 meldet sich ab.', 'Knoten 3 meldet sich ab. Das verbreitet sich genauso, in {leave}.'],
     crash: [
@@ -35,11 +35,11 @@ export default {
     learned: 'Was Knoten 8 erfahren hat',
     spread: 'Wer es wem sagte (Gossip alle 0,2 s; ohne Duplikate)',
     alive: 'Knoten 8 ist neu',
-    left: 'Knoten 3 geht',
+    left: '3 geht',
     times: 'Zeit, bis alle Knoten es wissen',
     join: 'Beitritt: angekündigt',
     leave: 'Austritt: angekündigt',
-    crash: 'Absturz: Probe, Verdacht, dann Gossip',
+    crash: 'Absturz: gescheiterte Probe und Verdacht',
   },
   teacher:
     'Jeder Knoten sendet eine Änderung an einige zufällige Partner; die Bäume zeigen nur Nachrichten, die neu ' +

@@ -13,13 +13,13 @@ export default {
     refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn.',
     condemn: [
       'Der Timer von Knoten 4 läuft weiter.',
-      'Nichts erreicht Knoten 4: Er verpasst die Widerlegung und erklärt Knoten 1 für tot.',
+      'Knoten 1 hat widerlegt, doch nichts erreicht Knoten 4: Er erklärt Knoten 1 für tot.',
     ],
     ignore: 'Knoten 2 ignoriert das Urteil, denn er kennt eine neuere Inkarnation von Knoten 1.',
     suspect: 'Inzwischen erreicht kein Ping Knoten 4, also verdächtigt ihn Knoten 1.',
     verdict: [
       'Knoten 1 verbreitet seinen Verdacht.',
-      'Knoten 4 erfährt nichts vom Verdacht, kann ihn nicht widerlegen und wird für tot erklärt.',
+      'Kein Gossip erreicht Knoten 4, also widerlegt er nichts. Knoten 1 erklärt ihn für tot.',
     ],
     end: 'Knoten 4 hält alle anderen für tot, Knoten 1 nur Knoten 4.',
   },

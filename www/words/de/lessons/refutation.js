@@ -10,9 +10,9 @@ export default {
       'Knoten 3 pausiert, wie bei einer langen Garbage Collection.',
       'Knoten 3 pausiert nur, doch Knoten 1 verdächtigt ihn.',
     ],
-    spread: 'Der Verdacht verbreitet sich per Gossip.',
-    guess: 'Knoten 3 läuft wieder. Zwei Aussagen konkurrieren jetzt: „verdächtig“ und „aktiv“.',
-    compare: 'Jede Aussage trägt den Zähler von Knoten 3, die Inkarnationsnummer. Die höhere ist neuer.',
+    spread: 'Der Verdacht verbreitet sich per Gossip, hier zu Knoten 4.',
+    guess: 'Zwei Aussagen über Knoten 3 konkurrieren jetzt: „verdächtig“ und „aktiv“.',
+    compare: 'Jede Aussage trägt den Zähler von Knoten 3, die Inkarnationsnummer: {after} ist neuer als {before}.',
     refute: 'Knoten 3 wechselte zu Inkarnation {after}, als er weiterlief und den Verdacht las.',
     cleared: [
       'Knoten 3 verbreitet, dass er aktiv ist.',
@@ -23,11 +23,16 @@ export default {
       'Angenommen, Knoten 3 wäre pausiert geblieben.',
       'Wäre Knoten 3 pausiert geblieben, wäre der Timer abgelaufen.',
     ],
-    end: 'Die Widerlegung kam rechtzeitig und stoppte den Timer von Knoten 1.',
+    end: 'Die Widerlegung stoppte den Timer von Knoten 1.',
   },
   question: 'Was zeigt verlässlich, welche Aussage neuer ist?',
   options: { clock: 'Die Uhr des Absenders', accuser: 'Ein Zähler von Knoten 1', counter: 'Ein Zähler von Knoten 3' },
-  labels: { lists: 'Was zwei Mitgliederlisten sagen', subject: 'Knoten 3', incarnation: 'Inkarnation' },
+  labels: {
+    unread: 'Ping (ungelesen)',
+    lists: 'Zwei Mitgliederlisten, kurz nach der Pause von Knoten 3',
+    subject: 'Knoten 3',
+    incarnation: 'Inkarnation',
+  },
   why:
     'Nachrichten überholen sich, Uhren weichen ab. Aber nur Knoten 3 erhöht seine Nummer: Die höhere ist neuer. ' +
     'Bei Gleichstand gilt „verdächtig“.',

@@ -6,9 +6,9 @@ export default {
     'Antwort, das Ack. Knoten 1 erhält von Knoten 3 kein Ack: Entweder ist Knoten 3 abgestürzt, oder die Verbindung ' +
     'zwischen beiden ist defekt.',
   steps: {
-    calm: 'Bei SWIM prüft jeder Knoten pro Sekunde einen anderen: Ping hin, Ack zurück.',
+    calm: 'Bei SWIM prüft ein Knoten pro Sekunde einen anderen: Ping hin, Ack zurück.',
     ping: ['Knoten 3 stürzt ab.', 'Knoten 3 ist abgestürzt; der Ping von Knoten 1 bleibt ohne Ack.'],
-    guess: 'Für Knoten 1 sehen Absturz und defekte Verbindung gleich aus.',
+    guess: 'Absturz oder defekte Verbindung? Knoten 1 sieht nur, dass das Ack ausbleibt.',
     request: 'Kein Ack, also bittet Knoten 1 zwei andere, Knoten 3 anzupingen: ein Ping-Req.',
     detour: 'Ist nur die Verbindung defekt, erreicht ein Helfer Knoten 3 und leitet sein Ack weiter.',
     indirect: 'Doch Knoten 3 ist abgestürzt, also erhält kein Helfer ein Ack.',
@@ -17,8 +17,8 @@ export default {
       'Knoten 3 hat bis zum Ablauf des Verdachts Zeit zu antworten.',
       'Der Verdacht läuft ab, und Knoten 1 erklärt Knoten 3 für tot.',
     ],
-    compare: '20 Knoten, 5 % Verlust: Mit einem an SWIMs Tempo angepassten Timeout senden Heartbeats mehr.',
-    end: 'Zurück zu fünf Knoten: Knoten 3 gilt {detected} nach dem Absturz als tot.',
+    compare: 'Bei 20 Knoten brauchen Heartbeats für SWIMs Tempo weit mehr Nachrichten.',
+    end: 'Zurück zum ersten Lauf: Knoten 3 gilt {detected} nach dem Absturz als tot.',
   },
   question: 'Wie schließt Knoten 1 eine defekte Verbindung aus?',
   options: {
@@ -34,7 +34,7 @@ export default {
     crashed: 'Wenn Knoten 3 abgestürzt ist',
     broken: 'Wenn nur die Verbindung defekt ist',
     delay: 'Absturz erkannt nach',
-    mistakes: 'Fehlalarme in 30 s',
+    mistakes: 'Fehlalarme (30 s, 5 % Verlust)',
     load: 'Nachrichten/s je Knoten',
     heartbeat: 'Heartbeats, {timeout} s Timeout',
     swim: 'SWIM',

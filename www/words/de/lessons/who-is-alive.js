@@ -6,7 +6,7 @@ export default {
     'Nachricht. Nach 2 s Stille erklärt ein Knoten einen anderen für tot. Läuft dieser noch, ist das ein ' +
     'Fehlalarm.',
   steps: {
-    beat: 'Ein einfacher Fehlerdetektor: Jeder Knoten sendet den anderen jede Sekunde einen Heartbeat.',
+    beat: 'Ein einfacher Fehlerdetektor: Ein Knoten sendet den anderen jede Runde einen Heartbeat.',
     listen: 'Knoten 1 misst, wie lange Knoten 3 schweigt. Jeder Heartbeat setzt die Uhr zurück.',
     wrong: [
       'Jetzt verliert das Netz zwei Heartbeats in Folge.',
@@ -15,13 +15,13 @@ export default {
     patient: 'Mit 4 s Timeout richten dieselben zwei Verluste keinen Schaden an.',
     cluster: [
       'Jetzt laufen 20 Knoten 30 s lang, und das Netz verliert 20 % der Heartbeats.',
-      'Bei 20 Knoten und 20 % Verlust gelten mehrere laufende Knoten als tot.',
+      'Wieder 2 s Timeout, mit 20 Knoten und 20 % Verlust: Mehrere gelten zu Unrecht als tot.',
     ],
     guess: 'Jeder überwacht 19 andere. In 30 s hat jedes der 380 Paare im Mittel einen Fehlalarm.',
     calm: 'Ein längerer Timeout irrt erst nach mehr Verlusten: Die Fehlalarme sinken steil.',
     kill: [
       'Jetzt stürzt Knoten 3 wirklich ab.',
-      'Der Preis: Ein längerer Timeout erkennt einen echten Absturz später.',
+      'Der Preis: Stürzt Knoten 3 wirklich ab, erkennt ein längerer Timeout das später.',
     ],
     end: 'Jeder Timeout ist ein Punkt auf dieser Kurve: schneller erkennen oder seltener irren.',
   },

@@ -10,23 +10,20 @@ export default {
       'El nodo 3 publica la dirección de una tienda: {oak}.',
       'Cada nodo guarda la dirección de una tienda. Un cliente puede preguntar a cualquiera.',
     ],
-    guess: 'El nodo 3 va a cambiarla a {elm}. Cada nodo habla con otro por ronda.',
-    move: [
-      'El nodo 3 publica la nueva dirección.',
-      'Una ronda después, el nodo 8 aún responde {oak}: es una lectura obsoleta.',
-    ],
+    guess: 'La tienda se muda a {elm}. Por ahora, solo el nodo 3 tiene la nueva dirección.',
+    move: ['Cada nodo habla con otro.', 'Una ronda después, el nodo 8 aún responde {oak}: es una lectura obsoleta.'],
     late: [
       'La actualización sigue difundiéndose.',
       'Cuando el gossip llega al nodo 8, la misma pregunta recibe la respuesta nueva.',
     ],
     apart: [
       'El nodo 8 queda aislado, y la tienda se muda a {lake}.',
-      'La tienda se muda otra vez, a {lake}. Aislado, el nodo 8 aún dice {elm}.',
+      'La tienda se muda a {lake}. Tras una partición, el nodo 8 aún dice {elm}.',
     ],
     heal: ['El nodo 8 vuelve a conectarse.', 'Al reconectarse el nodo 8, los ocho dicen {lake}.'],
     end: 'Una ronda tras la primera mudanza: la respuesta depende del nodo consultado.',
   },
-  question: 'Una ronda después, ¿qué dirá el nodo 8?',
+  question: '¿Qué dirá el nodo 8 tras una ronda con fanout 1?',
   options: {
     new: '{elm}',
     old: '{oak}',

@@ -5,10 +5,10 @@ export default {
     'Siete nodos guardan cada uno una lista de miembros. El nodo 8 arranca, solo conoce la dirección del nodo 1 y ' +
     'debe acabar en todas las listas. Piensa cuántos mensajes enviaría el nodo más cargado en un clúster de 10 000.',
   steps: {
-    meet: 'Siete nodos guardan cada uno una lista de miembros. El nodo 8 aún no figura.',
-    contact: ['El nodo 8 arranca.', 'El nodo 8 pide el alta al nodo 1, la única dirección que conoce.'],
+    meet: 'Un nodo guarda una lista de miembros. En la del nodo 1 aún no figura el 8.',
+    contact: ['El nodo 8 arranca.', 'El nodo 8 arranca y pide el alta a un miembro, el nodo 1.'],
     reply: 'El nodo 1 responde con su lista de miembros. Ahora el nodo 8 conoce a todos.',
-    guess: 'Los otros seis nodos aún no saben nada del nodo 8.',
+    guess: 'Por ahora, solo el nodo 1 sabe del nodo 8.',
     join: ['Los nodos que lo saben lo transmiten.', 'La noticia se ramifica por gossip y todos la saben en {join}.'],
     leave: ['El nodo 3 anuncia su salida.', 'El nodo 3 anuncia su salida, que se difunde igual, en {leave}.'],
     crash: ['El nodo 5 se cae sin avisar.', 'Una caída no se anuncia: debe fallar un sondeo y vencer una sospecha.'],
@@ -31,11 +31,11 @@ export default {
     learned: 'Lo que ha aprendido el nodo 8',
     spread: 'Quién avisó a quién (gossip cada 0,2 s; sin duplicados)',
     alive: 'alta del nodo 8',
-    left: 'el nodo 3 se va',
+    left: '3 se va',
     times: 'Tiempo hasta que todos lo saben',
     join: 'Alta: anunciada',
     leave: 'Baja: anunciada',
-    crash: 'Caída: sondeo, sospecha y luego gossip',
+    crash: 'Caída: sondeo fallido y sospecha',
   },
   teacher:
     'Cada nodo envía un cambio a unos pocos nodos al azar; los árboles solo muestran los mensajes que eran novedad. ' +

@@ -13,13 +13,13 @@ export default {
     refute: 'El nodo 1 se entera de la sospecha y la refuta.',
     condemn: [
       'El plazo del nodo 4 sigue corriendo.',
-      'Nada llega al nodo 4, que no conoce la refutación y declara muerto al nodo 1.',
+      'El nodo 1 ha refutado, pero nada llega al nodo 4, que lo declara muerto.',
     ],
     ignore: 'El nodo 2 ignora ese veredicto, porque conoce una encarnación más reciente del nodo 1.',
     suspect: 'Mientras tanto, ningún ping llega al nodo 4, y el nodo 1 sospecha de él.',
     verdict: [
       'El nodo 1 difunde su sospecha.',
-      'El nodo 4 no se entera de la sospecha, no puede refutarla y es declarado muerto.',
+      'Ningún gossip llega al nodo 4, que no refuta nada. El nodo 1 lo declara muerto.',
     ],
     end: 'El nodo 4 da por muertos a todos los demás. El nodo 1, solo al nodo 4.',
   },

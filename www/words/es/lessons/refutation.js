@@ -10,9 +10,9 @@ export default {
       'El nodo 3 se pausa, como en una recolección de basura larga.',
       'El nodo 3 solo está en pausa, pero el nodo 1 sospecha de él.',
     ],
-    spread: 'La sospecha se difunde por gossip.',
-    guess: 'El nodo 3 se ha reanudado. Compiten dos afirmaciones: «sospechoso» y «vivo».',
-    compare: 'Cada una lleva el contador del nodo 3, su número de encarnación. El mayor es más reciente.',
+    spread: 'La sospecha se difunde por gossip, aquí al nodo 4.',
+    guess: 'Ahora compiten dos afirmaciones sobre el nodo 3: «sospechoso» y «vivo».',
+    compare: 'Cada una lleva el contador del nodo 3, su número de encarnación: {after} es más reciente que {before}.',
     refute: 'El nodo 3 pasó a la encarnación {after} al reanudarse y leer la sospecha.',
     cleared: [
       'El nodo 3 difunde que está vivo.',
@@ -23,11 +23,16 @@ export default {
       'Supongamos que el nodo 3 sigue en pausa.',
       'Si el nodo 3 hubiera seguido en pausa, el plazo habría vencido.',
     ],
-    end: 'La refutación llegó a tiempo y canceló el plazo del nodo 1.',
+    end: 'La refutación canceló el plazo del nodo 1.',
   },
   question: '¿Qué indica con certeza cuál es más reciente?',
   options: { clock: 'El reloj de cada emisor', accuser: 'Un contador del nodo 1', counter: 'Un contador del nodo 3' },
-  labels: { lists: 'Lo que dicen dos listas de miembros', subject: 'nodo 3', incarnation: 'encarnación' },
+  labels: {
+    unread: 'ping (sin leer)',
+    lists: 'Dos listas de miembros, justo tras reanudarse el nodo 3',
+    subject: 'nodo 3',
+    incarnation: 'encarnación',
+  },
   why:
     'Los mensajes se desordenan y los relojes difieren. Pero solo el nodo 3 sube su número: el mayor es más ' +
     'reciente. Si empatan, gana «sospechoso».',

@@ -5,9 +5,9 @@ export default {
     'Cinco nodos están enlazados entre sí. Cada segundo, cada uno envía un ping a otro y espera una respuesta, el ' +
     'ack. El nodo 1 no recibe ack del nodo 3: o el nodo 3 se ha caído, o el enlace entre ambos está roto.',
   steps: {
-    calm: 'En SWIM, cada nodo sondea a otro por segundo: envía un ping y recibe un ack.',
+    calm: 'En SWIM, un nodo sondea a otro por segundo: envía un ping y recibe un ack.',
     ping: ['El nodo 3 se cae.', 'El nodo 3 se ha caído y el ping del nodo 1 no recibe ack.'],
-    guess: 'Para el nodo 1, una caída y un enlace roto se ven igual.',
+    guess: '¿Una caída o un enlace roto? El nodo 1 solo ve que falta el ack.',
     request: 'Sin ack, el nodo 1 pide a otros dos que hagan ping al 3: es un ping-req.',
     detour: 'Si solo falla el enlace, un ayudante llega al nodo 3 y reenvía su ack.',
     indirect: 'Pero el nodo 3 se ha caído, y ningún ayudante recibe ack.',
@@ -16,8 +16,8 @@ export default {
       'El nodo 3 puede responder hasta que venza la sospecha.',
       'La sospecha vence y el nodo 1 declara muerto al nodo 3.',
     ],
-    compare: 'Con 20 nodos, 5 % de pérdida y un plazo elegido para igualar a SWIM, los latidos envían más.',
-    end: 'De nuevo con cinco nodos: el 3 es declarado muerto {detected} después de caerse.',
+    compare: 'Con 20 nodos, los latidos necesitan muchos más mensajes para igualar a SWIM.',
+    end: 'De vuelta al primer caso: el nodo 3 es declarado muerto {detected} después de caerse.',
   },
   question: '¿Cómo puede el nodo 1 descartar un enlace roto?',
   options: {
@@ -33,7 +33,7 @@ export default {
     crashed: 'Si el nodo 3 se ha caído',
     broken: 'Si solo falla el enlace',
     delay: 'Caída detectada en',
-    mistakes: 'Falsos positivos en 30 s',
+    mistakes: 'Falsos positivos (30 s, 5 % de pérdida)',
     load: 'Mensajes/s por nodo',
     heartbeat: 'Latidos, plazo de {timeout} s',
     swim: 'SWIM',

@@ -5,7 +5,7 @@ export default {
     'Cada uno de 20 nodos envía un latido por segundo a los demás, y la red pierde uno de cada cinco mensajes. Un' +
     ' nodo declara muerto a otro tras 2 s de silencio. Si ese nodo sigue vivo, es un falso positivo.',
   steps: {
-    beat: 'Un detector de fallos sencillo: cada nodo envía un latido por segundo a los demás.',
+    beat: 'Un detector de fallos sencillo: en cada ronda, un nodo envía un latido a los demás.',
     listen: 'El nodo 1 mide el silencio del nodo 3. Cada latido reinicia la cuenta.',
     wrong: [
       'Ahora la red pierde dos latidos seguidos.',
@@ -14,11 +14,14 @@ export default {
     patient: 'Con una espera de 4 s, las mismas dos pérdidas no causan daño.',
     cluster: [
       'Ahora 20 nodos funcionan 30 s y la red pierde el 20 % de los latidos.',
-      'Con 20 nodos y un 20 % de pérdida, se da por muertos a varios nodos vivos.',
+      'De nuevo 2 s de espera, con 20 nodos y 20 % de pérdida: varios vivos pasan por muertos.',
     ],
     guess: 'Cada nodo vigila a otros 19. En 30 s, los 380 pares promedian un falso positivo cada uno.',
     calm: 'Una espera mayor exige más pérdidas seguidas, y los falsos positivos se desploman.',
-    kill: ['Ahora el nodo 3 se cae de verdad.', 'El precio: una espera mayor tarda más en detectar una caída real.'],
+    kill: [
+      'Ahora el nodo 3 se cae de verdad.',
+      'El precio: si el nodo 3 se cae de verdad, una espera mayor tarda más en detectarlo.',
+    ],
     end: 'Cada espera es un punto de esta curva: detectar antes o equivocarse menos.',
   },
   question: 'Con una espera de 4 s, ¿cuántos quedarán?',
