@@ -20,7 +20,7 @@ export default {
       'Each round, every node exchanges updates with one random peer, and it never stops. Nodes can crash, and the ' +
       'network can be partitioned for any length of time.',
     steps: {
-      guess: 'One rule: every round, exchange updates with a random peer, and never stop.',
+      guess: 'All nodes run this code: every round, exchange updates with a random peer.',
       crash: [
         'A third of the nodes crash, and an update starts to spread.',
         'No node is essential: gossip works with a third of them down.',
@@ -49,9 +49,9 @@ export default {
     labels: {
       informed: 'Live nodes that have the update',
       elapsed: 'Rounds',
-      crash: 'Decentralized: 10 of 30 nodes down',
-      scale: 'Scalable: 1,000 nodes',
-      heal: 'Eventually consistent: a 10-round partition',
+      crash: 'Decentralized: 10\u00a0of\u00a030\u00a0down',
+      scale: 'Scalable: 1,000\u00a0nodes',
+      heal: 'Eventually consistent: 10-round partition',
       rounds: 'Rounds to reach every node (push-pull, fanout 1)',
     },
     teacher:

@@ -5,7 +5,7 @@ export default {
     'Pro Runde tauscht jeder Knoten mit einem zufälligen Partner Updates aus, ohne je aufzuhören. Knoten können ' +
     'abstürzen, und das Netz kann beliebig lange geteilt sein.',
   steps: {
-    guess: 'Eine Regel: Tausche jede Runde Updates mit einem zufälligen Partner aus, ohne Ende.',
+    guess: 'Alle führen diesen Code aus: jede Runde Updates mit einem zufälligen Partner tauschen.',
     crash: [
       'Ein Drittel der Knoten stürzt ab, und ein Update breitet sich aus.',
       'Kein Knoten ist unentbehrlich: Gossip läuft auch ohne ein Drittel von ihnen.',
@@ -34,8 +34,8 @@ export default {
   labels: {
     informed: 'Laufende Knoten mit dem Update',
     elapsed: 'Runden',
-    crash: 'Dezentral: 10 von 30 ausgefallen',
-    scale: 'Skalierbar: 1.000 Knoten',
+    crash: 'Dezentral: 10\u00a0von\u00a030 ausgefallen',
+    scale: 'Skalierbar: 1.000\u00a0Knoten',
     heal: 'Letztlich konsistent: 10 Runden Partition',
     rounds: 'Runden, bis alle informiert sind (Push-Pull, Fanout 1)',
   },

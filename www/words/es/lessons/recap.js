@@ -5,7 +5,7 @@ export default {
     'En cada ronda, cada nodo intercambia actualizaciones con otro al azar, sin parar nunca. Los nodos pueden ' +
     'caerse y la red puede quedar dividida por tiempo indefinido.',
   steps: {
-    guess: 'Una regla: en cada ronda, intercambiar valores con un nodo al azar, sin parar.',
+    guess: 'Todos ejecutan este código: en cada ronda, intercambiar valores con un nodo al azar.',
     crash: [
       'Cae un tercio de los nodos, y un valor empieza a difundirse.',
       'Ningún nodo es esencial: el gossip funciona con un tercio de ellos caído.',
@@ -34,8 +34,8 @@ export default {
   labels: {
     informed: 'Nodos activos con el valor',
     elapsed: 'Rondas',
-    crash: 'Descentralizado: 10 de 30 caídos',
-    scale: 'Escalable: 1000 nodos',
+    crash: 'Descentralizado: 10\u00a0de\u00a030 caídos',
+    scale: 'Escalable: 1000\u00a0nodos',
     heal: 'Consistencia eventual: una partición',
     rounds: 'Rondas hasta llegar a todos (push-pull, fanout 1)',
   },
