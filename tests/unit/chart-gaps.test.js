@@ -56,6 +56,8 @@ for (const [network, scenario, counted] of [
       assert.equal(ticks.includes(arrives), fate === 'counted');
       assert.ok(sent < arrives && arrives <= sent + 6e6);
     }
+    const starts = data.map(({ sent }) => sent).sort((a, b) => a - b);
+    assert.ok(starts.slice(1).every((at, i) => Math.abs(at - starts[i] - 1e6) < 0.1e6));
     assert.deepEqual([data.length, data.filter(({ fate }) => fate === 'counted').length], [10, counted]);
   });
 }
@@ -65,7 +67,15 @@ test('each step of φ divides the odds by ten', async () => {
   const { texts } = await view(traced(jittery, 110), odds);
   const labels = texts.filter((text) => text.includes('1 in')).sort();
   assert.deepEqual(labels, ['1 in 1,000 (φ = 3)', '1 in 10 (φ = 1)', '1 in 100 (φ = 2)', '1 in 100,000,000 (φ = 8)']);
-  assert.ok(texts.includes('18.4'));
+  assert.ok(texts.includes('2.3') && texts.includes('8 × 2.3 = 18.4'));
+});
+
+test('a chart can count its time from the failure', async () => {
+  const [chart] = sameFailure.steps.find(({ name }) => name === 'patient').show;
+  const source = play(sameFailure.scenario.replace('gossip 1; protocol consul', 'protocol cassandra'), 18);
+  const { texts } = await view(source, { ...chart, until: 18e6 });
+  const times = texts.filter((text) => /^\d+ s$/.test(text));
+  assert.deepEqual([times[0], times.at(-1)], ['0 s', '12 s']);
 });
 
 test('a listing can be cut short and shown without values', async () => {
@@ -78,6 +88,12 @@ test('a listing can be cut short and shown without values', async () => {
 test('the roster tells crashed nodes from paused ones', async () => {
   const { data } = await view(play('protocol swim; nodes 3; at 1s kill 1; at 1s freeze 3', 2), { kind: 'roster' });
   assert.deepEqual(data, ['crashed', 'running', 'paused']);
+});
+
+test('the roster can relabel a paused node', async () => {
+  const source = play('protocol swim; nodes 3; at 1s freeze 3', 2);
+  const { texts } = await view(source, { kind: 'roster', nodeLabels: { 3: 'paused 10 s' } });
+  assert.ok(texts.includes('paused 10 s'));
 });
 
 test('the roster labels the server', async () => {
@@ -99,7 +115,7 @@ test('the compared timeouts are the default settings, in every language', async 
     [setting('redis', 'node-timeout')],
     [10 * Math.round((setting('cassandra', 'phi-convict-threshold') * Math.LN10) / 10)],
     [setting('dynamo', 'timeout')],
-    [0.75, 1.25].map((share) => share * setting('riak', 'net-ticktime')),
+    [setting('riak', 'net-ticktime')],
   ];
   const translations = ['de', 'es'].map((code) => import(`../../www/words/${code}/lessons/same-failure.js`));
   for (const { table } of [sameFailure.words, ...(await Promise.all(translations)).map((file) => file.default)]) {
@@ -114,10 +130,11 @@ test('the compared timeouts are the default settings, in every language', async 
 for (const [step, protocol] of [
   ['pause', 'consul'],
   ['majority', 'redis'],
+  ['checks', 'riak'],
 ]) {
   test(`the phases of ${protocol} add up to the time in their caption`, async () => {
     const [timeline] = sameFailure.steps.find(({ name }) => name === step).show;
-    const source = traced(sameFailure.scenario.replace('consul', protocol), 31);
+    const source = traced(sameFailure.scenario.replace('consul', protocol), timeline.until / 1e6);
     const { spans } = (await view(source, timeline)).data;
     assert.ok(spans.every(({ isOver }) => isOver));
     assert.ok(sameFailure.words.steps[step].includes(` ${Math.round(spans[2].end / 1e6)} s`));

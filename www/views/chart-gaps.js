@@ -2,7 +2,7 @@
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal, words } from '../words/words.js';
 import { describePlot, drawPlot, plotView } from './plot.js';
-import { COLOR, heading, label, legend, path, rectangle, translate } from './shapes.js';
+import { COLOR, heading, label, legend, NARROW, path, rectangle, translate } from './shapes.js';
 import { textWidth } from './text.js';
 
 /** @import { Gauge } from './reports.js' */
@@ -131,23 +131,31 @@ function silencePlot(gauge, mean) {
  * φ against silence counted in mean gaps, with the odds that the detector gives a live node of such a silence.
  * @param {Gauge} gauge
  * @param {number} mean
+ * @param {number[]} levels The values of φ to mark below the threshold.
  * @returns {Plot}
  */
-function oddsPlot(gauge, mean) {
+function oddsPlot(gauge, mean, levels) {
   const say = words.views.gaps;
   const { line, limit, gapCount } = climbOf(gauge, mean);
+  const marks = [...levels, limit].map((phi) => ({
+    x: phi * Math.LN10,
+    y: phi,
+    shape: /** @type {'dead' | 'dot'} */ (phi === limit ? 'dead' : 'dot'),
+    label: `${say.odds(decimal(10 ** phi, 0))} (${formatPhi(phi)})`,
+  }));
+  const product = `${limit} × ${decimal(Math.LN10, 1)} = `;
+  const format = (/** @type {number} */ gaps) => (gaps === gapCount ? product : '') + decimal(gaps, 1, 0);
+  const guides = { x: marks.flatMap(({ x }) => [x, x, x]), y: marks.flatMap(({ y }) => [0, y, null]) };
   return {
     title: say.inGaps,
-    x: { label: say.inGaps, min: 0, max: 1.2 * gapCount, ticks: [0, 5, 10, gapCount] },
-    y: { label: '', max: 1.15 * limit, ticks: [0], format: formatPhi },
-    lines: [{ ...line, x: line.x.map((silence) => silence / mean) }],
+    x: { label: say.inGaps, min: 0, max: 1.3 * gapCount, ticks: [0, ...marks.map(({ x }) => x)], format },
+    y: { label: '', max: 1.2 * limit, ticks: [0], format: formatPhi },
+    lines: [
+      { ...line, x: line.x.map((silence) => silence / mean) },
+      { ...guides, label: '', color: COLOR.edge, dashed: true },
+    ],
     threshold: { label: '', value: limit },
-    marks: [...ODDS_LEVELS, limit].map((phi) => ({
-      x: phi * Math.LN10,
-      y: phi,
-      shape: phi === limit ? 'dead' : 'dot',
-      label: `${say.odds(decimal(10 ** phi, 0))} (${formatPhi(phi)})`,
-    })),
+    marks,
   };
 }
 
@@ -162,7 +170,10 @@ export function drawGaps(gauge, spec, canvas) {
   const say = words.views.gaps;
   const gaps = gapsOf(gauge);
   const mean = meanOf(gauge);
-  if (part === 'odds' && mean) return plotView.draw(oddsPlot(gauge, mean), /** @type {PlotSpec} */ ({ title }), canvas);
+  if (part === 'odds' && mean) {
+    const odds = oddsPlot(gauge, mean, width < NARROW ? [1] : ODDS_LEVELS);
+    return plotView.draw(odds, /** @type {PlotSpec} */ ({ title }), canvas);
+  }
   const hasCurve = part === 'timeout';
   const plot = hasCurve && mean ? silencePlot(gauge, mean) : undefined;
   const head = heading(title, width);

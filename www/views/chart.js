@@ -8,6 +8,7 @@ import { textWidth } from './text.js';
 
 /** @import { Gauge } from './reports.js' */
 /** @import { ChartSpec, Plot, ViewKind } from './types.js' */
+/** @typedef {ChartSpec & { zero?: number }} Spec `zero` is the time that the x axis calls 0 s. */
 
 const SECOND_US = 1_000_000;
 const MIN_SPAN_US = 5 * SECOND_US;
@@ -52,8 +53,20 @@ function marksOf({ marks }) {
 }
 
 /**
+ * Ticks that count from `zero`. Times are in seconds.
+ * @param {number} zero
+ * @param {number} end
+ */
+function clockFrom(zero, end) {
+  return {
+    ticks: Array.from({ length: Math.floor(end - zero) + 1 }, (_, i) => zero + i),
+    format: (/** @type {number} */ time) => `${decimal(time - zero, 1, 0)} s`,
+  };
+}
+
+/**
  * @param {Gauge} gauge
- * @param {ChartSpec} spec
+ * @param {Spec} spec
  * @param {Gauge[]} peers
  * @returns {Plot}
  */
@@ -62,9 +75,10 @@ function plotOf(gauge, spec, peers) {
   const [title, unit] = [translated(gauge.title), gauge.unit === 's' ? words.views.seconds : translated(gauge.unit)];
   const until = spec.until ?? since + Math.max(1, Math.ceil((gauge.until - since) / MIN_SPAN_US)) * MIN_SPAN_US;
   const alike = [gauge, ...peers.filter(({ name, unit }) => name === gauge.name && unit === gauge.unit)];
+  const clock = spec.zero ? clockFrom(spec.zero / SECOND_US, until / SECOND_US) : {};
   return {
     title,
-    x: { label: '', suffix: ' s', min: since / SECOND_US, max: until / SECOND_US },
+    x: { label: '', suffix: ' s', min: since / SECOND_US, max: until / SECOND_US, ...clock },
     y: {
       label: spec.title === undefined ? unit : `${title} (${unit})`,
       shortLabel: unit,
@@ -130,7 +144,7 @@ function drawNodes({ subject, observer, truth, ticks }, top, middle) {
   ];
 }
 
-/** @type {ViewKind<ChartSpec, Gauge>} */
+/** @type {ViewKind<Spec, Gauge>} */
 export const chartView = {
   async load({ client }, { gauge, observer, subject, nodes, since }) {
     const name = gauge ?? (await client.ask('reports')).gauges[0].name;

@@ -1,12 +1,13 @@
-/** The Heartbeats view: the messages that carry a node's heartbeats to an observer, and which were overtaken. */
+/** The Heartbeats view: a node's heartbeats on their way to an observer, and which were overtaken. */
 import { svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal } from '../words/words.js';
 import { arrow, COLOR, heading, label, legend, path, translate } from './shapes.js';
 import { loadContents, loadEvents } from './trace-events.js';
 
 /**
- * Shows the heartbeats sent from `since` to `sentUntil`. `messageKinds` names the messages that can deliver one, and
- * `row` its key in their contents. `rowLabels` names the two lines (`sent`, `arrived`) and each `Fate`.
+ * Shows the delivered heartbeats that the subject first announced from `since` to `sentUntil`. `messageKinds` names the
+ * messages that can deliver one, and `row` its key in their contents. `rowLabels` names the two lines (`sent`,
+ * `arrived`) and each `Fate`.
  * @typedef {import('./types.js').BaseSpec & {
  *   observer: number, subject: number, row: string, messageKinds: string[], since: number, sentUntil: number,
  *   until: number, rowLabels: Record<string, string>,
@@ -24,18 +25,24 @@ const STYLE = {
 
 /** @type {import('./types.js').ViewKind<HeartbeatsSpec, Heartbeat[]>} */
 export const heartbeatsView = {
-  /** Returns the first copy of each heartbeat to arrive. */
+  /** Returns each heartbeat from its first announcement, in any message, to its first delivery. */
   async load(source, { observer, subject, row, messageKinds, since, sentUntil, until }) {
     const events = await loadEvents(source, { nodes: [observer, subject], until });
     /** @type {Map<number, Heartbeat>} */
     const firsts = new Map();
-    for (const { at, cause, kind, node, name } of events) {
-      const send = events[cause ?? -1];
-      if (!send || kind !== 'receive' || node !== observer || !messageKinds.includes(name)) continue;
+    /** @type {Map<number, number>} */
+    const announced = new Map();
+    for (const event of events) {
+      const { at, cause, kind, node, name } = event;
+      const isDelivery = kind === 'receive' && node === observer && messageKinds.includes(name);
+      const send = isDelivery ? events[cause ?? -1] : event;
+      if (send?.kind !== 'send' || send.node !== subject) continue;
       const version = (await loadContents(source, send)).find(({ key }) => key === row)?.version;
       if (!version || firsts.has(version)) continue;
+      const sent = announced.get(version) ?? send.at;
+      announced.set(version, sent);
       const fate = version > Math.max(...firsts.keys()) ? 'counted' : 'overtaken';
-      firsts.set(version, { sent: send.at, arrives: at, fate });
+      if (isDelivery) firsts.set(version, { sent, arrives: at, fate });
     }
     return [...firsts.values()].filter(({ sent }) => sent >= since && sent < sentUntil);
   },

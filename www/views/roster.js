@@ -5,7 +5,12 @@ import { disc, label, NARROW } from './shapes.js';
 
 /** @import { Truth } from './reports.js' */
 
-/** @type {import('./types.js').ViewKind<import('./types.js').BaseSpec & { server?: number }, Truth[]>} */
+/**
+ * `nodeLabels` replaces the status under a node that is not running.
+ * @typedef {import('./types.js').BaseSpec & { server?: number, nodeLabels?: Record<number, string> }} RosterSpec
+ */
+
+/** @type {import('./types.js').ViewKind<RosterSpec, Truth[]>} */
 export const rosterView = {
   async load({ run: { shown } }) {
     return Array.from(shown.state, (state, i) => {
@@ -14,7 +19,7 @@ export const rosterView = {
     });
   },
 
-  draw(nodes, { title, server }, { width, height }) {
+  draw(nodes, { title, server, nodeLabels }, { width, height }) {
     const say = words.views.truth;
     const columns = width < NARROW ? 5 : 10;
     const rows = Math.ceil(nodes.length / columns);
@@ -24,7 +29,7 @@ export const rosterView = {
       const x = (((i % columns) + 0.5) * width) / columns;
       const y = (Math.floor(i / columns) + 0.5) * pitch - 12;
       const role = i + 1 === server ? words.views.queue.server : '';
-      const name = truth === 'running' ? role : say[truth];
+      const name = truth === 'running' ? role : (nodeLabels?.[i + 1] ?? say[truth]);
       return [
         disc({ x, y }, radius, { node: i + 1, truth }),
         label(x, y + radius + 16, name, { size: 22, weight: 650, anchor: 'middle' }),

@@ -18,9 +18,9 @@ const OVERTAKING = {
   subject: SUBJECT,
   row: `node ${SUBJECT}`,
   messageKinds: ['ack', 'ack2'],
-  since: 35 * SECOND_US,
-  sentUntil: 45 * SECOND_US,
-  until: 51 * SECOND_US,
+  since: 34 * SECOND_US,
+  sentUntil: 44 * SECOND_US,
+  until: 50 * SECOND_US,
   rowLabels: { sent: 'sent', arrived: 'arrived', counted: 'counted', overtaken: 'overtaken' },
 };
 const CODE = { kind: 'code', node: OBSERVER, listing: 'failure', firstLines: 6, values: false };
@@ -44,6 +44,9 @@ const meanGap = ({ tables }) =>
 /** @param {Take} take */
 const outcome = ({ guess }) => ({ mean: `${decimal(meanGap(guess), 2)}\u00a0s` });
 
+/** The silence that takes φ to 8. @param {Take} take */
+const timeout = ({ guess }) => `${decimal(8 * Math.LN10 * meanGap(guess), 0)}\u00a0s`;
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'cassandra',
@@ -63,31 +66,33 @@ export default {
         'Node 2 crashes, and its silence drives φ up.',
         'Node 2 crashes. When φ passes 8, node 1 declares it dead.',
       ],
-      odds: 'Each step of φ makes the silence ten times less likely. φ = 8 takes 18.4 mean gaps.',
+      odds: 'Every 2.3 mean gaps of silence add 1 to φ. Reaching 8 takes 18.4 mean gaps.',
       jitter: 'A second run adds random delays (jitter). Overtaken heartbeats do not count.',
       guess: 'With jitter, the mean gap is about twice as long.',
       crash: [
         'Node 2 has crashed on both networks.',
         'φ has adapted: with about twice the mean gap, it climbs half as fast.',
       ],
-      limit: 'A caveat: by default, Cassandra ignores gaps over 2 s, so it barely adapts here.',
+      limit: 'By default, Cassandra ignores gaps over 2 s: the timeout is {capped}, not {raised}.',
       end: 'The timeout is not a fixed time: it is 18.4 times the mean gap.',
     },
     question: 'With the longer mean gap, when is a crash detected?',
     options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
     why:
-      'Jitter lets heartbeats overtake each other. Fewer count, so the mean gap grows. It then takes a longer ' +
+      'With jitter, a newer heartbeat often arrives first. Fewer count, so the mean gap grows. It then takes a longer ' +
       'silence to be equally unlikely for a live node.',
     takeaway: 'Phi accrual adapts its timeout to recent heartbeat gaps.',
     labels: {
-      sent: 'Node 2 sends heartbeats',
+      sent: 'Ten of node 2’s heartbeats, 1 s apart',
       arrived: 'Node 1 receives them',
       counted: 'new: counted',
       overtaken: 'overtaken: ignored',
-      odds: 'Chance that a live node is silent this long (Cassandra assumes exponential gaps)',
+      odds:
+        'The line is φ = −log10(p), where p is the chance that a live node is silent this long. ' +
+        'Cassandra\u00a0assumes\u00a0random arrivals: p = exp(−silence / mean gap).',
       steady: 'Steady network',
       jittery: 'Jitter: delays up to 6 s',
-      raised: 'Jitter, all gaps count',
+      raised: 'Jitter, limit raised: all gaps count',
       capped: 'Jitter, default limit of 2 s',
     },
     teacher:
@@ -95,7 +100,8 @@ export default {
       'gap that counts is cassandra.fd_max_interval_ms, raised here to 10 s. ' +
       'Node 1 restarts as the run begins, so its mean ' +
       'covers little more than the gaps shown. A bug in Cassandra 5.0 disables the limit on gaps. ' +
-      'Heartbeats travel in gossip replies, which carry only the latest, so jitter also leaves some unsent. ' +
+      'Heartbeats travel in gossip replies, which carry only the latest, so jitter also leaves about a quarter unsent; ' +
+      'the ten drawn were all sent. ' +
       'Each node checks φ once a second ' +
       'and decides for itself. Cassandra can afford slow detection because a write needs only some replicas.',
     slider: {
@@ -166,7 +172,7 @@ export default {
     vary: (longest) => ({ instead: { [jitter('6s')]: jitter(longest) } }),
     facts: outcome,
   },
-  facts: ({ main }) => outcome(main),
+  facts: ({ main, capped }) => ({ ...outcome(main), raised: timeout(main), capped: timeout(capped) }),
   answer({ main }) {
     if (sinceCrash(main.crash) > 30 * SECOND_US) return 'later';
     return sinceCrash(main.crash) > 15 * SECOND_US ? 'same' : 'sooner';

@@ -5,7 +5,9 @@ import { summed } from '../noticing.js';
 const FAILURE = Object.freeze({ from: 6, seconds: 100, dead: [6, 17, 25], paused: 12, runs: 9 });
 
 /** The table's timeouts in seconds. `holds` checks them against the runs, and a unit test against the settings. */
-const TIMEOUT = { consul: 6, redis: 15, cassandra: 20, dynamo: 0.5, riak: [45, 75] };
+const TIMEOUT = { consul: 6, redis: 15, cassandra: 20, dynamo: 0.5, riak: 60 };
+/** Seconds between a Riak node's checks. Detection can differ from the timeout by this much. */
+const RIAK_CHECK = 15;
 /** Client requests per Dynamo node and second. */
 const REQUEST_RATE = 1;
 
@@ -14,9 +16,18 @@ const PLOTTED = ['main', 'dynamo'];
 
 const COMPARISON = /** @type {const} */ ({ figure: 'failure', step: 'crash', column: 2 });
 
-const ROSTER = { kind: 'roster' };
+const ROSTER = { kind: 'roster', nodeLabels: { [FAILURE.paused]: 'pauseLength' } };
 
-const PAUSE = { kind: 'chart', gauge: 'detector', observer: 1, subject: FAILURE.paused, since: 4_000_000, until: 'pause' };
+const PAUSE = {
+  kind: 'chart',
+  title: 'accrual',
+  gauge: 'detector',
+  observer: 1,
+  subject: FAILURE.paused,
+  since: 4_000_000,
+  zero: FAILURE.from * 1_000_000,
+  until: 'pause',
+};
 
 const VERDICT = /** @type {const} */ ({ kind: 'verdict', node: 1, peer: FAILURE.paused });
 
@@ -43,7 +54,11 @@ const PROBING = {
     { label: 'refutation', from: 'previous', to: verdict(CONSUL.first, CONSUL.crashed, 'dead') },
     { label: 'gossip', from: 'previous', to: verdict(CONSUL.last, CONSUL.crashed, 'dead') },
     PAUSED,
-    { label: 'mistake', from: verdict(CONSUL.first, FAILURE.paused, 'dead'), instant: true },
+    {
+      label: 'mistake',
+      from: verdict(CONSUL.first, FAILURE.paused, 'suspect'),
+      to: verdict(CONSUL.first, FAILURE.paused, 'dead'),
+    },
   ],
 };
 
@@ -58,6 +73,23 @@ const PINGING = {
     { label: 'ping', to: { kind: 'send', node: 1, peer: FAILURE.dead[0], name: 'ping' } },
     { label: 'pong', from: 'previous', to: verdict(1, FAILURE.dead[0], 'suspect') },
     { label: 'majority', from: 'previous', to: verdict(1, FAILURE.dead[0], 'dead') },
+  ],
+};
+
+/** One of the last Riak nodes to detect a crash, and that crash. */
+const RIAK = { observer: 23, crashed: 17 };
+
+/** @type {import('../types.js').ViewSpec} */
+const CHECKING = {
+  ...TIMELINE,
+  title: 'checking',
+  nodes: [RIAK.observer],
+  until: 81_000_000,
+  digits: 0,
+  spans: [
+    { label: 'check', to: { kind: 'timer', node: RIAK.observer, name: 'net tick' } },
+    { label: 'silence', from: 'previous', to: verdict(RIAK.observer, RIAK.crashed, 'dead') },
+    { label: 'closed', from: 'previous', instant: true },
   ],
 };
 
@@ -114,6 +146,7 @@ export default {
       pause: 'Consul’s probe, timeout, and gossip add up to about 9 s, less than the pause.',
       majority: 'Redis waits for the next ping, the timeout, and a majority: 23 s in all.',
       patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
+      checks: 'Riak waits for its next check, then for four silent ones: 71 s in all.',
       request: 'Dynamo waits only 0.5 s, but a node notices nothing until it sends a request.',
       spread: 'Consul nodes find out almost together, and Dynamo nodes one by one.',
       end: 'Redis, Cassandra, and Riak wait out the pause, but detect crashes later than Consul.',
@@ -133,23 +166,31 @@ export default {
     takeaway: 'Short timeouts mistake pauses for crashes, and do not guarantee speed.',
     table: [
       ['System', 'The timeout counts from', 'Timeout', 'Tells others?'],
-      ['Consul', 'a failed probe', `${TIMEOUT.consul} s`, 'yes'],
+      ['Consul', 'a failed probe (larger clusters wait longer)', `${TIMEOUT.consul} s`, 'yes'],
       ['Redis', 'the next ping (then a majority must agree)', `${TIMEOUT.redis} s`, 'yes'],
       ['Cassandra', 'the last heartbeat', `≈ ${TIMEOUT.cassandra} s`, 'no'],
-      ['Dynamo', 'the next client request for that node', `${TIMEOUT.dynamo} s`, 'no'],
-      ['Riak', 'the last traffic on the connection', `${TIMEOUT.riak.join('–')} s`, 'no'],
+      ['Dynamo', 'the next client request for that node (timeout estimated)', `${TIMEOUT.dynamo} s`, 'no'],
+      ['Riak', `the last check that found traffic (one every ${RIAK_CHECK} s)`, `${TIMEOUT.riak} s`, 'no'],
     ],
     labels: {
+      detection: 'Until all know of the crashes',
+      mistaken: 'Nodes that declare paused node 12 dead (of\u00a026)',
       load: 'Dynamo: 1 request per node per second, to 3 replicas',
       probing: 'Consul, in seconds since the failure',
       probe: 'Until node 15’s probe of crashed node 17 fails',
       refutation: 'Timeout: node 15 waits for a refutation',
       gossip: 'Gossip carries the verdict to the last node',
-      mistake: 'False positive: node 15 also declares node 12 dead',
+      mistake: 'False positive: node 15 suspects node 12, then declares it dead',
       pinging: 'Redis, in seconds since the failure',
       ping: 'Until node 1 next pings crashed node 6',
       pong: 'Timeout: node 1 waits for the reply',
       majority: 'Until a majority of masters agree, and FAIL is broadcast',
+      accrual: 'Cassandra, in seconds since the failure (heartbeats as they reach node 1)',
+      checking: 'Riak, in seconds since the failure',
+      check: 'Until node 23’s next check, which still finds earlier traffic from crashed node 17',
+      silence: 'Timeout: four more checks, 15 s apart, find no traffic',
+      closed: 'Node 23 declares node 17 dead',
+      pauseLength: 'paused 10 s',
       giveUp: 'Dynamo, in seconds since the failure',
       paused: 'Node 12 is paused',
       idle: 'Node 1 has no request for node 12',
@@ -158,7 +199,6 @@ export default {
       spread: 'Nodes that have detected all three crashes, in a median run',
       since: 'Time since the power failure',
       main: 'Consul',
-      cassandra: 'Cassandra',
       dynamo: 'Dynamo',
     },
     teacher:
@@ -176,9 +216,10 @@ export default {
     { name: 'calm', until: '6100 ms', duration: 1, show: [ROSTER] },
     { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], show: [{ figure: 'table' }] },
     { name: 'crash', until: '10900 ms', watches: FAILURE, reveals: true, during: [ROSTER], show: [COMPARISON] },
-    { name: 'pause', until: '2 s', duration: 1, show: [PROBING] },
-    { name: 'majority', on: 'redis', until: '12 s', duration: 2, show: [PINGING] },
-    { name: 'patient', on: 'cassandra', show: [{ ...PAUSE, title: 'cassandra' }] },
+    { name: 'pause', until: '1 s', duration: 1, show: [PROBING] },
+    { name: 'majority', on: 'redis', until: '13 s', duration: 2, show: [PINGING] },
+    { name: 'patient', on: 'cassandra', show: [PAUSE] },
+    { name: 'checks', on: 'riak', until: '63 s', duration: 2, show: [CHECKING] },
     { name: 'request', on: 'dynamo', show: [{ ...GIVING_UP, title: 'giveUp' }] },
     { name: 'spread', show: [{ kind: 'plot', plot: 'spread' }] },
     { name: 'end', show: [COMPARISON] },
@@ -208,6 +249,7 @@ export default {
   picked: (takes) =>
     Math.round(of(takes, 'main').all) === 9 &&
     Math.round(of(takes, 'redis').all) === 23 &&
+    Math.round(of(takes, 'riak').all) === 71 &&
     PLOTTED.every((cast) => count(summed(takes[cast].crash.noticed?.slice(0, 1) ?? []).all) === count(of(takes, cast).all)),
   /** Consul is the first in which all know, and buries who only paused; who waits longer spares it; Dynamo's first are the quickest, and its last the slowest; Riak waits longest. */
   holds: (takes) => {
@@ -216,6 +258,6 @@ export default {
       redis.first > TIMEOUT.redis && redis.all < 25 && redis.gaveUp === 0 &&
       Math.abs(cassandra.first - TIMEOUT.cassandra) < 3 && cassandra.all < 30 && cassandra.gaveUp === 0 &&
       dynamo.first >= TIMEOUT.dynamo && dynamo.first < 2 && dynamo.all > 30 && dynamo.gaveUp > 5 &&
-      riak.first > TIMEOUT.riak[0] && riak.all < TIMEOUT.riak[1] + 1 && riak.gaveUp === 0;
+      riak.first > TIMEOUT.riak - RIAK_CHECK && riak.all < TIMEOUT.riak + RIAK_CHECK + 1 && riak.gaveUp === 0;
   },
 };

@@ -7,7 +7,7 @@ import { wordsOf } from '../takes.js';
 const SECOND_US = 1_000_000;
 
 /**
- * The lesson's label `load` states the workload under the table.
+ * The lesson's labels `detection` and `mistaken` head the results, and `load` states the workload under the table.
  * @type {import('../types.js').Figure<'failure'>}
  */
 export function failure({ step, column }, { track, app }) {
@@ -37,8 +37,8 @@ export function failure({ step, column }, { track, app }) {
     );
     return html`<table class="compared lesson-failure">
       <caption>${track.label('load')}. ${text.medians(watch.runs)}</caption>
-      <thead><tr><td></td><th scope="col">${setting}</th><th scope="col">${text.detectionTime}</th>
-        <th scope="col">${text.falsePositives(systems[0].others)}</th></tr></thead>
+      <thead><tr><td></td><th scope="col">${setting}</th><th scope="col">${track.label('detection')}</th>
+        <th scope="col">${track.label('mistaken')}</th></tr></thead>
       <tbody>${rows}</tbody></table>`;
   };
 }

@@ -14,14 +14,14 @@ export default {
       'Knoten 2 stürzt ab, und seine Stille treibt φ hoch.',
       'Knoten 2 stürzt ab. Sobald φ die 8 übersteigt, erklärt Knoten 1 ihn für tot.',
     ],
-    odds: 'Jede Stufe von φ heißt zehnmal seltener. Die 8 ist nach 18,4 mittleren Abständen erreicht.',
+    odds: 'Je 2,3 mittlere Abstände Stille erhöhen φ um 1. Bis zur 8 dauert es 18,4 Abstände.',
     jitter: 'Ein zweiter Lauf hat zufällige Laufzeiten (Jitter). Überholte Heartbeats zählen nicht.',
     guess: 'Mit Jitter ist der mittlere Abstand etwa doppelt so lang.',
     crash: [
       'Knoten 2 ist in beiden Netzen abgestürzt.',
       'φ hat sich angepasst: Bei etwa doppeltem Mittel steigt es halb so schnell.',
     ],
-    limit: 'Bisher zählten alle Abstände. Standardmäßig ignoriert Cassandra die über 2 s.',
+    limit: 'Standardmäßig ignoriert Cassandra Abstände über 2 s: Timeout {capped} statt {raised}.',
     end: 'Der Timeout ist keine feste Zeit, sondern das 18,4-Fache des mittleren Abstands.',
   },
   question: 'Wann fällt beim längeren Mittel ein Absturz auf?',
@@ -31,18 +31,20 @@ export default {
     later: 'Über 30 s',
   },
   why:
-    'Bei Jitter überholen sich Heartbeats. Weniger zählen, also wächst das Mittel. Erst eine längere Stille ' +
+    'Bei Jitter kommt oft ein neuerer Heartbeat zuerst an. Weniger zählen, also wächst das Mittel. Erst eine längere Stille ' +
     'ist dann ebenso unwahrscheinlich.',
   takeaway: 'Phi Accrual passt den Timeout an die letzten Abstände an.',
   labels: {
-    sent: 'Knoten 2 sendet Heartbeats',
+    sent: 'Zehn Heartbeats von Knoten 2',
     arrived: 'Knoten 1 empfängt sie',
     counted: 'neu: gezählt',
     overtaken: 'überholt: ignoriert',
-    odds: 'Chance, dass ein lebender Knoten so lange schweigt (Cassandras Exponentialmodell)',
+    odds:
+      'φ = −log10(p); p ist die Wahrscheinlichkeit, dass ein lebender Knoten so lange schweigt. ' +
+      'Cassandra\u00a0nimmt zufällige Ankünfte an: p = exp(−Stille / mittlerer Abstand).',
     steady: 'Ruhiges Netz',
     jittery: 'Jitter: Laufzeiten bis 6 s',
-    raised: 'Jitter, alle Abstände zählen',
+    raised: 'Jitter, Grenze erhöht: alle zählen',
     capped: 'Jitter, Standardgrenze 2 s',
   },
   teacher:
@@ -50,8 +52,8 @@ export default {
     'längste gezählte Abstand cassandra.fd_max_interval_ms (hier 10 s). ' +
     'Knoten 1 startet zu Beginn neu, sein Mittel umfasst' +
     ' also kaum mehr als die gezeigten Abstände. In Cassandra 5.0 setzt ein Fehler die Grenze ' +
-    'außer Kraft. Gossip-Antworten tragen nur den neuesten Heartbeat, daher bleiben bei Jitter manche ' +
-    'ungesendet. Jeder Knoten ' +
+    'außer Kraft. Gossip-Antworten tragen nur den neuesten Heartbeat, daher bleibt bei Jitter etwa ein Viertel ' +
+    'ungesendet; die zehn gezeigten wurden alle gesendet. Jeder Knoten ' +
     'prüft φ einmal pro Sekunde und entscheidet selbst. Cassandra kann sich die langsame Erkennung leisten, ' +
     'weil ein Schreibzugriff nur einen Teil der Replikate braucht.',
   slider: {

@@ -14,14 +14,14 @@ export default {
       'El nodo 2 se cae, y su silencio hace subir φ.',
       'El nodo 2 se cae. Cuando φ supera 8, el nodo 1 lo declara muerto.',
     ],
-    odds: 'Cada paso de φ es diez veces menos probable. Llega a 8 tras 18,4 intervalos medios.',
+    odds: 'Cada 2,3 intervalos medios de silencio suman 1 a φ. Llega a 8 tras 18,4 intervalos.',
     jitter: 'Otra ejecución añade retardos aleatorios (jitter). Los latidos rezagados no cuentan.',
     guess: 'Con jitter, el intervalo medio es cerca del doble.',
     crash: [
       'El nodo 2 se ha caído en ambas redes.',
       'φ se ha adaptado: con cerca del doble de media, sube a la mitad de velocidad.',
     ],
-    limit: 'Hasta aquí contaban todos los intervalos. Por defecto, Cassandra ignora los de más de 2 s.',
+    limit: 'Por defecto, Cassandra ignora los intervalos de más de 2 s: el plazo es {capped}, no {raised}.',
     end: 'El plazo no es un tiempo fijo: es 18,4 veces el intervalo medio.',
   },
   question: 'Con la media mayor, ¿cuándo se detecta una caída?',
@@ -31,18 +31,20 @@ export default {
     later: 'Más de 30 s',
   },
   why:
-    'Con jitter, unos latidos adelantan a otros. Cuentan menos, así que la media crece. Hace falta un silencio ' +
+    'Con jitter, suele llegar antes un latido más nuevo. Cuentan menos, así que la media crece. Hace falta un silencio ' +
     'más largo para que sea igual de improbable.',
   takeaway: 'Phi accrual adapta su plazo a los intervalos recientes.',
   labels: {
-    sent: 'El nodo 2 envía latidos',
+    sent: 'Diez latidos del nodo 2, cada 1 s',
     arrived: 'El nodo 1 los recibe',
     counted: 'nuevos: cuentan',
     overtaken: 'rezagados: se ignoran',
-    odds: 'Probabilidad de que un nodo vivo calle tanto (modelo exponencial de Cassandra)',
+    odds:
+      'φ = −log10(p), donde p es la probabilidad de que un nodo vivo calle tanto. ' +
+      'Cassandra supone llegadas al azar: p = exp(−silencio / intervalo medio).',
     steady: 'Red estable',
     jittery: 'Jitter: retardos de hasta 6 s',
-    raised: 'Jitter, cuentan todos',
+    raised: 'Jitter, límite ampliado: cuentan todos',
     capped: 'Jitter, límite por defecto de 2 s',
   },
   teacher:
@@ -50,8 +52,8 @@ export default {
     ' intervalo que cuenta, cassandra.fd_max_interval_ms (aquí, 10 s). ' +
     'El nodo 1 se reinicia al empezar, así que su media ' +
     'abarca poco más que los intervalos mostrados. En Cassandra 5.0, un error desactiva ese ' +
-    'límite. Las respuestas de gossip solo llevan el último latido, así que con jitter algunos no se ' +
-    'envían. Cada nodo revisa φ' +
+    'límite. Las respuestas de gossip solo llevan el último latido, así que con jitter cerca de un cuarto no se ' +
+    'envía; los diez dibujados sí se enviaron. Cada nodo revisa φ' +
     ' una vez por segundo y decide por sí mismo. Cassandra puede permitirse una detección lenta porque una ' +
     'escritura solo necesita algunas réplicas.',
   slider: {
