@@ -1,4 +1,4 @@
-// The Buckets view, and the counts of a counter's card.
+// The Buckets view, hash trees, and the cards of merged or wiped values.
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,4 +27,33 @@ test('a counter shows zero for a writer that a node has not heard from', async (
   );
   const { texts } = await view(source, { kind: 'state', nodes: [1, 2], keys: ['value'], counts: true, neutral: true });
   assert.match(texts.join(' '), /n1: 1 n2: 0.*n1: 0 n2: 1/);
+});
+
+test('a changed hash is not called different until it is compared, and folded subtrees are explained', async () => {
+  const source = traced(`${SCENARIO}; at 5s inject 1 sushi`, 5.001);
+  const spec = { kind: 'topology', graph: 'merkle', since: 5e6, bars: false };
+  const drawn = async (width) => (await view(source, spec, { width, height: 500 })).texts.join(' ');
+  assert.match(await drawn(1274), /changed a hash \(its first 3 hex digits\)$/);
+  assert.match(await drawn(700), /skipped subtree$/);
+});
+
+const WRITES = 'at 0s partition 1 | 2; at 0s inject 1; at 0s inject 2';
+
+test('a merge of counters takes the maximum over zeros too', async () => {
+  const source = traced(`protocol anti-entropy; nodes 2; set merge counter; ${WRITES}; at 1s heal`, 4);
+  const spec = { kind: 'state', nodes: [1, 2], keys: ['update:1:0', 'update:2:0'], merge: 'maximum', since: 1e6 };
+  assert.match((await view(source, spec)).texts.join(' '), /had n1: 1 n2: 0.*had n1: 0 n2: 1/);
+});
+
+test('a node whose set lacks an item is stale', async () => {
+  const source = traced(`protocol anti-entropy; nodes 2; set merge union; ${WRITES}`, 1);
+  const { texts } = await view(source, { kind: 'state', nodes: [1, 2], keys: ['value'], messages: 0 });
+  assert.ok(texts.includes('stale'));
+});
+
+test('a wiped node has no data, rather than a lower version', async () => {
+  const wipe = 'at 0s inject 1 pizza; at 5s kill 2; at 5s restart 2 empty';
+  const spec = { kind: 'state', nodes: [1, 2], sections: ['data'], byVersion: true, messages: 0, since: 5e6 };
+  const { texts } = await view(traced(`protocol rumor; nodes 2; ${wipe}`, 5.001), spec);
+  assert.match(texts.join(' '), /no data highest version$/);
 });

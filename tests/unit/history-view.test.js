@@ -31,6 +31,8 @@ test('a history shows a skewed clock, a broken link and the exchange that follow
     assert.deepEqual(data.partitions, [{ since: 0, until: 4e6 }]);
     assert.deepEqual(data.transfers.map(textOf), ['A', 'B']);
     assert.ok(texts.includes(words.views.linkDown) && texts.includes('10\u00a0s'));
+    // A phone has room only for the arrow that wins.
+    assert.equal(texts.includes(words.views.discarded), canvas === PROJECTOR);
     assert.deepEqual(overlaps(markup), []);
   }
 });

@@ -82,7 +82,10 @@ test('a merged counter shows the maximum count per writer, and their sum', async
   const writes = 'at 0s partition 1 | 2; at 0s inject 1; at 1s inject 2; at 2s inject 2; at 3s heal';
   const source = play(`protocol anti-entropy; nodes 2; set merge counter; set mode push; ${writes}`, 5);
   const spec = { kind: 'state', nodes: [1, 2], keys: ['update:1:0', 'update:2:0'], merge: 'keeps', since: 3e6 };
-  assert.match((await view(source, spec)).texts.join(' '), /had n1: 1 received n2: 2 keeps n1: 1 n2: 2.*1 \+ 2 = 3/);
+  assert.match(
+    (await view(source, spec)).texts.join(' '),
+    /had n1: 1 n2: 0 received n1: 0 n2: 2 keeps n1: 1 n2: 2.*1 \+ 2 = 3/,
+  );
 });
 
 test('a node that left does not look like one that crashed', () => {

@@ -69,11 +69,6 @@ export function mournedBy({ frame, beliefs }, observer) {
   return [...held.keys()].filter((index) => held[index] === BELIEF.DEAD && isUp(frame, index)).map((index) => index + 1);
 }
 
-/** What a node takes for the value, under a merge rule that has one. @param {Moment} moment @param {number} node */
-export function valueAt({ tables }, node) {
-  return tables[node - 1].facts.find(([label]) => label === 'Value')?.[1] ?? '';
-}
-
 /**
  * Returns each node's merged value as its state card shows it, such as “A, B”.
  * @param {Moment} moment

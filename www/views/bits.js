@@ -101,7 +101,7 @@ export const bitsView = {
     const change = isRejected ? words.views.rejected : words.views.flippedBit(2 ** (BITS - 1 - flipped));
     const ends = [top + cell / 2 + RADIUS + 4, tops[1] + cell / 2 - RADIUS - 6].map((y) => ({ x: RADIUS + 3, y }));
     const flip = [
-      message(ends[0], ends[1], isRejected ? 'lost' : 'news'),
+      message(ends[0], ends[1], isRejected ? 'routine' : 'news'),
       path(`M${x} ${top + block}V${tops[1] - 6}`, { color: COLOR.ink, width: 4 }),
       label(isRejected && !narrow ? width - 8 : x + 16, middle, change, {
         ...arrowLabelStyle('news'),

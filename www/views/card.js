@@ -151,8 +151,8 @@ export function drawMatchingCards(cards, options) {
  * @param {import('./reports.js').NodeCard} card
  * @returns {import('./reports.js').Status}
  */
-export function holderStatus({ rows, informed }) {
+export function holderStatus({ rows, informed, behind }) {
   const statuses = rows.filter(({ section, local }) => section === 'data' && !local).map(({ status }) => status);
-  if (statuses.includes('stale') || statuses.includes('missing')) return 'stale';
+  if (behind || statuses.includes('stale') || statuses.includes('missing')) return 'stale';
   return informed || statuses.includes('current') || statuses.includes('new') ? 'current' : 'neutral';
 }

@@ -1,4 +1,4 @@
-/** Hash trees side by side, with the path that differs in bold. */
+/** Hash trees side by side, with the hashes that were found to differ in bold. */
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { forestLayout } from './graph-layout.js';
@@ -10,6 +10,8 @@ import { textWidth, truncate } from './text.js';
 /** @import { Point } from './shapes.js' */
 
 const CHIP_WIDTH = 64;
+/** Between two trees, as a share of the width. */
+const GAP = 0.05;
 const ROOT_Y = 36;
 const CAPTION_HEIGHT = 70;
 const MIN_LEVEL_HEIGHT = 52;
@@ -18,6 +20,7 @@ const MAX_ENTRIES = 4;
 const CHIP_STYLE = {
   ...STATUS_STYLE,
   current: { fill: COLOR.area, stroke: COLOR.current, text: COLOR.ink, width: 2 },
+  changed: STATUS_STYLE.current,
   stale: { ...STATUS_STYLE.stale, stroke: COLOR.ink, width: 4.5 },
   missing: { fill: COLOR.paper, stroke: COLOR.edge, text: COLOR.soft, width: 1.5 },
 };
@@ -35,6 +38,51 @@ function subtree(root, vertices, expands = () => true) {
   const children = expands(root) ? vertices.filter(({ parent }) => parent === root.id) : [];
   return [root, ...children.flatMap((child) => subtree(child, vertices, expands))];
 }
+
+/** @param {Vertex[]} vertices */
+const rootsOf = (vertices) => vertices.filter(({ shape, parent }) => shape === 'chip' && parent === null);
+
+/**
+ * @param {number} width
+ * @param {number} trees
+ */
+const treeWidth = (width, trees) => (width < NARROW ? width : (width * (1 + GAP)) / trees - width * GAP);
+
+/**
+ * Returns each hash's key in `CHIP_STYLE`. A changed hash is bold only while its counterpart is known to differ.
+ * @param {Vertex[]} vertices
+ * @returns {Map<Vertex, keyof typeof CHIP_STYLE>}
+ */
+function stylesOf(vertices) {
+  const trees = rootsOf(vertices).map((root) => subtree(root, vertices));
+  /** @type {(vertex: Vertex, other?: Vertex) => keyof typeof CHIP_STYLE} */
+  const styleOf = ({ status, label }, other) => {
+    if (status !== 'new') return status;
+    if (!other || other.status === 'missing') return 'changed';
+    return other.label === label ? 'current' : 'new';
+  };
+  return new Map(trees.flatMap((tree, side) => tree.map((one, i) => [one, styleOf(one, trees[1 - side]?.[i])])));
+}
+
+/**
+ * Lays out one tree. If it is too wide, the subtrees that do not differ fold into their roots.
+ * @param {Vertex} root
+ * @param {Vertex[]} all
+ * @param {number} width
+ */
+function layOutTree(root, all, width) {
+  const arrange = (/** @type {Vertex[]} */ vertices) => {
+    const points = forestLayout(vertices, { cousinGap: 1 });
+    const [left, right] = [Math.min(...points.map(({ x }) => x)), Math.max(...points.map(({ x }) => x))];
+    return { vertices, points, middle: (left + right) / 2, pitch: Math.min(130, width / (right - left + 1)) };
+  };
+  const whole = arrange(subtree(root, all));
+  const depth = Math.max(1, ...whole.points.map(({ y }) => y));
+  return { ...(whole.pitch >= CHIP_WIDTH - 10 ? whole : arrange(subtree(root, all, differs))), depth };
+}
+
+/** @param {Point} tip */
+const foldedSubtree = ({ x, y }) => path(`M${x} ${y}l20 22h-40z`, { color: CHIP_STYLE.missing.stroke, width: 1.5 });
 
 /**
  * Returns how many lines it takes to list each leaf's entries by name, or 0 if they are too many or have no names.
@@ -101,21 +149,13 @@ function drawCaptions(vertices, at, y, hasBuckets) {
 }
 
 /**
- * Draws one tree. If it is too wide, the subtrees that do not differ fold into their roots.
  * @param {Vertex} root
  * @param {Vertex[]} all
  * @param {{ width: number, height: number, ownerOnRight: boolean }} space
  */
 function drawTree(root, all, { width, height, ownerOnRight }) {
-  const arrange = (/** @type {Vertex[]} */ vertices) => {
-    const points = forestLayout(vertices, { cousinGap: 1 });
-    const [left, right] = [Math.min(...points.map(({ x }) => x)), Math.max(...points.map(({ x }) => x))];
-    return { vertices, points, middle: (left + right) / 2, pitch: Math.min(130, width / (right - left + 1)) };
-  };
-  const whole = arrange(subtree(root, all));
-  const { vertices, points, middle, pitch } =
-    whole.pitch >= CHIP_WIDTH - 10 ? whole : arrange(subtree(root, all, differs));
-  const depth = Math.max(1, ...whole.points.map(({ y }) => y));
+  const { vertices, points, middle, pitch, depth } = layOutTree(root, all, width);
+  const styles = stylesOf(all);
   const lines = bucketSize(all);
   const bucket = lines && lines * ENTRY_HEIGHT + 8;
   const level = Math.max(MIN_LEVEL_HEIGHT, Math.min(120, (height - ROOT_Y - CAPTION_HEIGHT - bucket) / depth));
@@ -125,13 +165,14 @@ function drawTree(root, all, { width, height, ownerOnRight }) {
   };
   const edges = vertices.slice(1).map((vertex) => {
     const from = at(vertices.find(({ id }) => id === vertex.parent) ?? root);
-    const quiet = { color: vertex.status === 'current' ? COLOR.current : COLOR.line, width: 3 };
-    const style = differs(vertex) ? { color: COLOR.ink, width: 7 } : quiet;
+    const name = styles.get(vertex);
+    const quiet = { color: name === 'current' ? COLOR.current : COLOR.line, width: 3 };
+    const style = name === 'new' || name === 'stale' ? { color: COLOR.ink, width: 7 } : quiet;
     return path(`M${from.x} ${from.y}L${at(vertex).x} ${at(vertex).y}`, style);
   });
   const chips = vertices.map((vertex) => {
     const { x, y } = at(vertex);
-    const style = CHIP_STYLE[vertex.status];
+    const style = CHIP_STYLE[styles.get(vertex) ?? 'missing'];
     const wide = vertex === root ? CHIP_WIDTH + 12 : Math.min(CHIP_WIDTH + 12, pitch - Math.min(6, pitch / 4));
     const size = wide >= CHIP_WIDTH ? 24 : 20;
     const text = textWidth(vertex.label, size) < wide ? vertex.label : '';
@@ -144,7 +185,7 @@ function drawTree(root, all, { width, height, ownerOnRight }) {
     const { x, y } = at(vertex);
     if (vertex.card) return bucket ? drawBucket(vertex, { x, y: y + 20 }, Math.min(76, pitch - 6), bucket) : nothing;
     const isFolded = !vertices.some(({ parent }) => parent === vertex.id);
-    return isFolded ? path(`M${x} ${y + 20}l22 24h-44z`, { color: CHIP_STYLE.missing.stroke, width: 1.5 }) : nothing;
+    return isFolded ? foldedSubtree({ x, y: y + 20 }) : nothing;
   });
   const isBehind = all.some(({ parent, label, status }) => !parent && label !== root.label && status === 'new');
   const owner = { x: ownerOnRight ? width - 34 : 34, y: ROOT_Y };
@@ -161,15 +202,25 @@ function drawTree(root, all, { width, height, ownerOnRight }) {
 }
 
 /**
- * Explains the styles of the hashes, once the nodes have compared some.
+ * Explains the styles that are drawn. Until the nodes have compared some hashes, it says what a box is.
  * @param {Graph} graph
  * @param {number} width
  */
 export function hashLegend({ vertices }, width) {
-  const used = new Set(vertices.filter(({ shape }) => shape === 'chip').map(({ status }) => status));
-  const statuses = /** @type {const} */ (['new', 'stale', 'current', 'missing']).filter((one) => used.has(one));
-  const entries = statuses.map((status) => ({ text: words.views.hashes[status], swatch: CHIP_STYLE[status] }));
-  return legend(used.has('stale') || used.has('current') ? entries : [], width);
+  const say = words.views;
+  const styles = stylesOf(vertices);
+  const roots = rootsOf(vertices);
+  const drawn = roots.flatMap((root) => layOutTree(root, vertices, treeWidth(width, roots.length)).vertices);
+  const used = new Set(drawn.map((vertex) => styles.get(vertex)));
+  const isCompared = used.has('stale') || used.has('current') || used.has('new');
+  const entries = [
+    { shown: used.has('new') || used.has('changed'), text: say.hashes.new, swatch: CHIP_STYLE.changed },
+    { shown: used.has('new') || used.has('stale'), text: say.hashes.stale, swatch: CHIP_STYLE.stale },
+    { shown: used.has('current'), text: say.hashes.current, swatch: CHIP_STYLE.current },
+    { shown: used.has('missing'), text: isCompared ? say.hashes.missing : say.hash, swatch: CHIP_STYLE.missing },
+    { shown: drawn.length < styles.size, text: say.folded, sample: foldedSubtree({ x: 21, y: -11 }) },
+  ].filter(({ shown }) => shown);
+  return legend(entries, width);
 }
 
 /**
@@ -179,15 +230,15 @@ export function hashLegend({ vertices }, width) {
  * @param {boolean} [formula] Writes each root as the hash of its children, in place of the comparison.
  */
 export function drawHashTrees({ vertices, edges }, width, height, formula) {
-  const roots = vertices.filter(({ shape, parent }) => shape === 'chip' && parent === null);
+  const roots = rootsOf(vertices);
   if (width < NARROW) {
     const trees = roots.map((root) => drawTree(root, vertices, { width, height: height / 2, ownerOnRight: false }));
     const pitch = Math.max(...trees.map((one) => one.height));
     return { body: trees.map(({ body }, i) => translate(0, i * pitch, body)), height: pitch * trees.length };
   }
-  const gap = width * 0.05;
-  const pitch = (width + gap) / roots.length;
-  const trees = roots.map((root, i) => drawTree(root, vertices, { width: pitch - gap, height, ownerOnRight: i > 0 }));
+  const space = { width: treeWidth(width, roots.length), height };
+  const pitch = space.width + width * GAP;
+  const trees = roots.map((root, i) => drawTree(root, vertices, { ...space, ownerOnRight: i > 0 }));
   const comparison = edges.find(({ style }) => style === 'compare');
   /** @type {unknown[]} */
   const body = trees.map((one, i) => translate(i * pitch, 0, one.body));

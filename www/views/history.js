@@ -17,6 +17,8 @@ const MIN_GAP = 34;
 const TICK_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
 /** The first value written is filled, so that it can be followed from lane to lane. */
 const FIRST_VALUE = { fill: COLOR.second, stroke: COLOR.second, text: COLOR.paper };
+/** A later write with a timestamp competes with the first, so it must not look stale. */
+const RIVAL_VALUE = { fill: COLOR.compare, stroke: COLOR.compare, text: COLOR.paper };
 const LATER_VALUE = { fill: COLOR.wash, stroke: COLOR.ink, text: COLOR.ink, width: 3 };
 
 /** @param {number} us */
@@ -60,10 +62,12 @@ function layOut({ lanes, now }, { until = now, clocks }, { width, height }) {
  * @param {Layout} layout
  */
 function drawValue(value, firstKey, y, { x, band }) {
-  const held = valueKey(value) === firstKey ? FIRST_VALUE : LATER_VALUE;
+  const held = valueKey(value) === firstKey ? FIRST_VALUE : value.timestamp ? RIVAL_VALUE : LATER_VALUE;
   const style = value.items.length > 0 ? held : STATUS_STYLE.missing;
   const box = { x: x(value.since), y: y - band / 2, width: x(value.until) - x(value.since), height: band };
-  const fit = [valueText(value), valueText({ items: value.items })]
+  const name = valueText({ items: value.items });
+  const stamped = value.timestamp ? words.views.stamped(name, itemText(value.timestamp)) : name;
+  const fit = [textWidth(stamped, 24) + 12 < box.width ? stamped : valueText(value), name]
     .flatMap((text) => (value.items.length > 0 ? [34, 28, 24, FONT] : [24, FONT]).map((size) => ({ text, size })))
     .find(({ text, size }) => size < band * 0.7 && textWidth(text, size) + 12 < box.width);
   const textStyle = /** @type {const} */ ({ size: fit?.size, weight: 650, color: style.text, anchor: 'middle' });
@@ -121,12 +125,13 @@ function drawTransfer(transfer, lanes, { x, y, band, width }) {
   const end = { x: x(transfer.until), y: y(to) - sign * (band / 2 + 2) };
   const variant = transfer.isNews ? 'news' : 'routine';
   const text = valueText(transfer);
-  const onLeft = end.x + 20 + textWidth(text, 22) > width;
+  const lines = transfer.timestamp && !transfer.isNews ? [text, words.views.discarded] : [text];
+  const onLeft = lines.some((line) => end.x + 20 + textWidth(line, 22) > width);
   const style = { ...arrowLabelStyle(variant), size: 22, halo: true };
-  const name = label(end.x + (onLeft ? -44 : 18), end.y - sign * 16, text, {
-    ...style,
-    anchor: onLeft ? 'end' : 'start',
-  });
+  const top = end.y - sign * 16 - (sign > 0 ? 26 * (lines.length - 1) : 0);
+  const name = lines.map((line, i) =>
+    label(end.x + (onLeft ? -44 : 18), top + 26 * i, line, { ...style, anchor: onLeft ? 'end' : 'start' }),
+  );
   return [message(start, end, variant), name];
 }
 

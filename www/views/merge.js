@@ -26,8 +26,20 @@ export function countRows(rows) {
     status: row.status,
   }));
   const named = { key: 'value', label: words.views.counts, literal: true, version: null, items };
-  const written = counts.find(({ status }) => status !== 'missing');
+  const written = counts.find(({ status }) => status === 'new') ?? counts.find(({ status }) => status !== 'missing');
   return written ? [{ ...written, ...named, section: 'data' }] : [];
+}
+
+/**
+ * Adds a stale count of zero for each writer that only `all` has.
+ * @param {Row[]} rows
+ * @param {Row[]} all
+ * @returns {Row[]}
+ */
+function withZeros(rows, all) {
+  if (rows.length === 0 || all.some(({ key }) => key === 'value')) return rows;
+  const known = rows.filter(({ status }) => status !== 'missing');
+  return all.map((row) => known.find(({ key }) => key === row.key) ?? { ...row, version: 0, status: 'stale' });
 }
 
 /**
@@ -58,7 +70,7 @@ const valueItems = (rows) => valueRows(rows).flatMap(({ items }) => items.filter
  * @returns {Item[][]}
  */
 function sumOf(card, messages) {
-  const had = valueItems(card.before);
+  const had = valueItems(withZeros(card.before, card.rows));
   const received = messages.findLast(({ to, outcome }) => to === card.node && outcome === 'delivered');
   const result = valueItems(card.rows);
   const statusOf = (/** @type {Item} */ item) => {
@@ -127,7 +139,8 @@ function drawAgreement(sums, width) {
  */
 export function drawMerge({ cards, messages: all }, resultLabel, width, height) {
   const carrying = all
-    .map((message) => ({ ...message, title: '', rows: valueRows(message.rows).map((row) => ({ ...row, label: '' })) }))
+    .map((message) => ({ ...message, rows: valueRows(withZeros(message.rows, cards[0].rows)) }))
+    .map((message) => ({ ...message, title: '', rows: message.rows.map((row) => ({ ...row, label: '' })) }))
     .filter(({ rows }) => rows.length > 0);
   // Later messages only repeat the result, so prefer the one that brought something new.
   const messages = cards.flatMap(({ node }) => {

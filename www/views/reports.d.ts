@@ -93,6 +93,8 @@ export interface NodeCard extends Card {
   before: Row[];
   /** Whether it has the latest update. The view adds this. */
   informed?: boolean;
+  /** Set by a view: the node's merged value lacks a write that another node has. */
+  behind?: boolean;
 }
 
 /** `{ from, to, kind, sent_at }` names one message. `{ nodes, since }` asks for a conversation. */

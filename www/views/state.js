@@ -7,7 +7,7 @@ import { drawExchange } from './exchange.js';
 import { focusNodes } from './focus.js';
 import { countRows, drawMerge } from './merge.js';
 import { LOCAL_STYLE, neutralRow } from './rows.js';
-import { disc, heading, legend, path, STATUS_STYLE, translate } from './shapes.js';
+import { circle, disc, heading, legend, path, STATUS_STYLE, translate } from './shapes.js';
 
 /** @import { Card, MessageCard, NodeCard } from './reports.js' */
 /** @import { Source, StateSpec, ViewKind } from './types.js' */
@@ -31,9 +31,12 @@ const GAP = 14;
  * @param {StateSpec} spec
  * @returns {Kind}
  */
-function filterRows(card, { sections, keys, neutral, counts, cardTitles, alerts, versionLabel, versions = true }) {
+function filterRows(card, spec) {
+  const { sections, keys, neutral, counts, cardTitles, alerts, byVersion, versionLabel, versions = true } = spec;
   const wanted = (/** @type {Card['rows'][number]} */ row) =>
-    (sections?.includes(row.section) ?? true) && (keys?.includes(row.key) ?? true);
+    (sections?.includes(row.section) ?? true) &&
+    (keys?.includes(row.key) ?? true) &&
+    !(byVersion && row.status === 'missing');
   // Omitted rows continue the last one's section.
   const continues = !keys && card.rows.slice(-1).every(wanted);
   const kept = card.rows.filter(wanted).map((row) => (versions ? { ...row, versionLabel } : { ...row, version: null }));
@@ -50,17 +53,30 @@ function filterRows(card, { sections, keys, neutral, counts, cardTitles, alerts,
  * @template {Card} Kind
  * @param {Kind} card
  * @param {StateSpec} spec
- * @param {string | number} name The card's node, or its kind of message.
+ * @param {(string | number)[]} names The card's possible keys in `cardLabels`, most specific first.
  * @returns {Kind}
  */
-function relabel(card, { rowLabels, cardLabels }, name) {
-  const titled = { ...card, title: cardLabels?.[name] ?? card.title };
+function relabel(card, { rowLabels, cardLabels }, ...names) {
+  const titled = { ...card, title: names.reduceRight((title, name) => cardLabels?.[name] ?? title, card.title) };
   if (!rowLabels) return titled;
   const rows = Object.entries(rowLabels).flatMap(([key, label]) =>
     card.rows.filter((row) => row.key === key).map((row) => ({ ...row, label, literal: true })),
   );
   return { ...titled, rows, omitted: 0 };
 }
+
+/** @param {Card['rows'][number]} row */
+const lacksWrite = ({ key, status }) => key.startsWith('update:') && (status === 'missing' || status === 'stale');
+
+/**
+ * Returns the row with no item marked as just changed.
+ * @param {Card['rows'][number]} row
+ * @returns {Card['rows'][number]}
+ */
+const unchanged = (row) => ({
+  ...row,
+  items: row.items.map((item) => (item.status === 'new' ? { ...item, status: 'current' } : item)),
+});
 
 /**
  * @param {NodeCard} card
@@ -86,10 +102,11 @@ async function loadMessages({ client, run }, spec, nodes) {
     .filter(({ kind }) => spec.messageKinds?.includes(kinds[kind]?.name) ?? true)
     .filter(({ outcome }) => spec.inFlight !== false || outcome !== 'in-flight')
     .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
-    .map((message) => relabel(filterRows(message, spec), spec, kinds[message.kind]?.name))
     .map((message) => {
       const kind = kinds[message.kind];
-      return { ...message, name: spec.messageLabels?.[kind?.name] ?? kind?.label ?? '' };
+      const card = relabel(filterRows(message, spec), spec, `${kind?.name} from ${message.from}`, kind?.name);
+      const rows = message.outcome === 'lost' ? card.rows.map(unchanged) : card.rows;
+      return { ...card, rows, name: spec.messageLabels?.[kind?.name] ?? kind?.label ?? '' };
     });
 }
 
@@ -184,15 +201,17 @@ function drawLegend({ cards, messages }, { byVersion, merge, neutral }, width) {
     ...all.filter(({ section }) => section !== 'details'),
     ...(merge ? all.flatMap((row) => countRows([row])) : []),
   ];
-  const used = new Set([
-    ...rows.filter((row) => row.status === 'new' || (row.section === 'data' && !row.local)).map(({ status }) => status),
-    ...cards.filter(({ truth }) => truth !== 'crashed').map(holderStatus),
-  ]);
+  const onChips = rows
+    .filter((row) => row.status === 'new' || (row.section === 'data' && !row.local))
+    .map(({ status }) => status);
+  const used = new Set([...onChips, ...cards.filter(({ truth }) => truth !== 'crashed').map(holderStatus)]);
   const swatches = { current: STATUS_STYLE.current, new: LOCAL_STYLE.new, stale: STATUS_STYLE.stale };
   const entries = /** @type {const} */ (['current', 'new', 'stale']).map((status) => ({
     status,
     text: names[status],
     swatch: swatches[status],
+    sample:
+      status === 'stale' && !onChips.includes(status) && circle({ x: 12, y: 0 }, 11, { ...swatches.stale, width: 2 }),
   }));
   const { body } = legend(
     entries.filter(({ status }) => !neutral && used.has(status)),
@@ -220,10 +239,10 @@ export const stateView = {
     const prepare = (/** @type {NodeCard} */ card) => ({
       ...relabel(affectedFirst(filterRows(card, spec), keys?.get(card.node) ?? []), spec, card.node),
       before: before(card),
+      behind: !spec.neutral && spec.keys?.includes('value') && card.rows.some(lacksWrite),
       informed: !spec.neutral && shown.updates > 0 && (shown.state[card.node - 1] & NODE.KNOWS) !== 0,
     });
-    const rewind = (/** @type {NodeCard} */ card) => ({ ...card, rows: card.before, informed: false });
-    return { cards: spec.earlier ? cards.map(prepare).map(rewind) : cards.map(prepare), messages };
+    return { cards: cards.map(prepare), messages };
   },
 
   draw(data, spec, { width, height }) {

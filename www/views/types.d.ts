@@ -43,14 +43,12 @@ export interface StateSpec extends BaseSpec {
   keys?: string[];
   /** Keeps only rows with these keys, in this order, and replaces their labels. */
   rowLabels?: Record<string, string>;
-  /** Replaces the titles of cards: a node's by its number, and a message's by the name of its kind. */
+  /** Replaces the titles of cards: a node's by its number, and a message's by its kind or as `KIND from NODE`. */
   cardLabels?: Record<string, string>;
   /** Replaces the labels of messages, by the names of their kinds. */
   messageLabels?: Record<string, string>;
   /** Values to fill with the warning color. */
   alerts?: string[];
-  /** Shows what the nodes held at `since`, rather than now. */
-  earlier?: boolean;
   /** `false` leaves out version numbers. */
   versions?: boolean;
   /** What to call a version number, in place of "v". */
@@ -72,7 +70,7 @@ export interface StateSpec extends BaseSpec {
   neutral?: boolean;
   /** `false` leaves out the cards' titles. */
   cardTitles?: boolean;
-  /** Calls blue "highest version" rather than "up to date", for a run in which that version is wrong. */
+  /** For a run in which the highest version is wrong: blue is not called "up to date", and nothing is "missing". */
   byVersion?: boolean;
   /** Shows a counter as its value and one count per writer. */
   counts?: boolean;

@@ -6,10 +6,10 @@ const PAIR = { kind: 'state', title: '', nodes: [1, 2], keys: ['value'] };
  * @param {string} since
  * @param {number} messages
  */
-const exchange = (since, messages) => [{ ...PAIR, messages, inFlight: false, neutral: true, since }];
+const exchange = (since, messages) => [{ ...PAIR, messages, inFlight: false, rowLabels: { value: 'set' }, since }];
 /** @param {string} since */
 const union = (since) => [{ ...PAIR, merge: 'result', since }];
-const COUNTERS = [{ ...PAIR, counts: true, messages: 0, neutral: true, since: 'guess' }];
+const COUNTERS = { ...PAIR, counts: true, messages: 0 };
 /** These rows count each node's writes. */
 const MAXIMUM = [{ ...PAIR, keys: ['update:1:0', 'update:2:0'], merge: 'counts', since: 'counter' }];
 const RULE = [...MAXIMUM, { kind: 'code', node: 1, listing: 'merge', weight: 0.8 }];
@@ -34,7 +34,7 @@ export default {
         'The link recovers. Each node takes the union of both sets, so no write is lost.',
       ],
       again: 'Merging again changes nothing, so duplicates are harmless.',
-      guess: 'Now a counter, with one count per node: “n2: 1” is one increment made by node 2.',
+      guess: 'Now a counter. At node 1, “n2: 1” means that it has seen one increment by node 2.',
       counter: [
         'Each node sends its counts to the other.',
         'Each replica keeps the maximum count per node. The value is their sum: {total}.',
@@ -54,6 +54,7 @@ export default {
     takeaway: 'Replicas converge if merging ignores order and repetition.',
     labels: {
       counts: 'maximum',
+      set: 'Set',
       result: 'union',
     },
     teacher:
@@ -72,7 +73,7 @@ export default {
       duration: 0.5,
       show: exchange('add', 0),
     },
-    { name: 'first', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: [{ ...union('first')[0], neutral: true }] },
+    { name: 'first', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: union('first') },
     {
       name: 'second',
       does: ['partition 1 | 2', 'inject 2'],
@@ -82,10 +83,10 @@ export default {
     },
     { name: 'heal', on: 'main', does: ['heal'], until: '1600 ms', duration: 5, show: union('heal') },
     { name: 'again', on: 'main', until: '2 rounds', duration: 4, show: union('again') },
-    { name: 'guess', on: 'counter', asks: ['two', 'three', 'four'], show: COUNTERS },
+    { name: 'guess', on: 'counter', asks: ['two', 'three', 'four'], show: [{ ...COUNTERS, neutral: true, since: 'guess' }] },
     { name: 'counter', on: 'counter', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: MAXIMUM },
     { name: 'rule', on: 'counter', show: RULE },
-    { name: 'end', on: 'counter', show: COUNTERS },
+    { name: 'end', on: 'counter', show: [{ ...COUNTERS, since: 'end' }] },
   ],
   casts: { counter: { knobs: { merge: 'counter' } } },
   facts: ({ counter }) => ({ total: valuesOf(counter.counter)[0] }),

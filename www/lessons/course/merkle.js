@@ -11,14 +11,16 @@ const LEAF = {
   nodes: [1, 2],
   keys: BUCKET,
   rowLabels: { [BUCKET[0]]: 'oldKey', [BUCKET[1]]: 'newKey' },
-  cardLabels: { 1: 'bucket', 2: 'bucket', digest: 'have' },
+  cardLabels: { 1: 'bucket', 2: 'bucket', 'digest from 1': 'have', 'digest from 2': 'lack' },
+  versions: false,
   messages: 1,
   inFlight: false,
   since: 'rule',
   title: '',
 };
 const BUCKETS = { ...TREES, kind: 'buckets', cardLabels: { key: 'key', bucket: 'numberedBucket' } };
-const ENTRIES = '{pizza} {pasta} {tacos} {curry} {ramen} pesto tofu miso naan dal chili pho'.split(' ');
+/** Short enough for a bucket on a phone. */
+const ENTRIES = 'taco feta kiwi flan udon soba tofu miso naan dal pita pho'.split(' ');
 const RULE = { kind: 'code', node: 1, blocks: ['every round', 'on hashes'], weight: 0.85 };
 
 /**
@@ -59,15 +61,12 @@ export default {
       start: 'The hash of an entry’s key picks its bucket, so both nodes use the same one.',
       parents: 'Each leaf hashes one bucket (000 if empty). Each parent hashes its two children.',
       write: 'Node 1 adds {sushi}. Its leaf changes, and so does every hash above it.',
-      guess: 'One leaf differs, but the nodes do not know which.',
+      guess: 'We can see which leaf differs. The nodes must compare hashes to find it.',
       halves: 'The roots differ, so the nodes compare both children. The right half matches: skip it.',
       leaves: 'Seven comparisons find the leaf: the root, then two per level.',
       rule: 'The rule: descend wherever a hash differs, until you reach a leaf.',
-      digest: 'Node 1 sends a digest of the bucket that differs: its keys and their versions.',
-      repair: [
-        'Node 2 asks for what it lacks.',
-        'Node 2 answers that it lacks key 13 (v0), and node 1 sends only {sushi}.',
-      ],
+      digest: 'Node 1 sends a digest of the bucket that differs: it has keys 12 and 13.',
+      repair: ['Node 2 asks for what it lacks.', 'Node 2 answers that it lacks key 13, and node 1 sends only {sushi}.'],
       cost: 'A larger tree saves more: {few} comparisons for {small} leaves, and only {compared} for {large}.',
       end: 'Both nodes have {sushi}, and the roots match again.',
     },
@@ -78,13 +77,16 @@ export default {
       eleven: '11',
       all: 'All 15',
     },
-    why: 'A matching hash rules out everything below it. Doubling the leaves adds only one level: two more comparisons.',
+    why:
+      'Unlike one version number, hashes work even if writes arrive out of order. A matching hash rules out ' +
+      'everything below it, so doubling the leaves adds only two comparisons.',
     takeaway: 'A Merkle tree finds a rare difference in few comparisons.',
     labels: {
       bucket: 'The leaf’s bucket',
       oldKey: 'key 12',
       newKey: 'key 13',
       have: 'I have:',
+      lack: 'I lack:',
       cost: 'Hashes compared to find one differing leaf',
       smallList: '{small} leaves: compare every leaf',
       smallTree: '{small} leaves: the root, then 2 on each of {depth} levels',
@@ -96,7 +98,7 @@ export default {
     teacher:
       'Each level costs a message, and when most entries differ, a list of versions is cheaper. At this size a ' +
       'digest would be cheaper too. Dynamo, Riak and Cassandra’s repair use Merkle trees because they compare ' +
-      'millions of keys that any node may write. The picture shows three digits of each 64-bit hash.',
+      'millions of keys that any node may write. The digest also gives each key’s version.',
     next: 'Inject several updates. How many subtrees still match?',
   },
   scenario:

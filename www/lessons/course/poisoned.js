@@ -7,8 +7,6 @@ const FLIPPED = 2 ** 30;
 const CARDS = { kind: 'state', title: '', nodes: [1, 2, 3], sections: ['data'], byVersion: true };
 /** @param {string} since */
 const cards = (since) => [{ ...CARDS, since }];
-/** @param {string} since */
-const unjudged = (since) => [{ ...CARDS, since, neutral: true }];
 const FLIP = { kind: 'bits', nodes: [1, 2] };
 const CHECKSUMS = { ...FLIP, since: 'reject', checksums: true };
 const EXCHANGE = { ...CARDS, nodes: [3, 2], inFlight: false, beforeAndAfter: true };
@@ -36,7 +34,7 @@ export default {
       'until a flipped bit in one message raises node 2’s version to over a billion. Then a client writes ' +
       '“{sushi}” to node 3 as version 2.',
     steps: {
-      first: 'A client numbers its writes. The first is “{pizza}”, and every node stores it as version 1.',
+      first: 'Writes are numbered. Every node stores the first, “{pizza}”, as version 1.',
       flip: [
         'A single bit flips in one message from node 1.',
         'One flipped bit turns version 1 into {high} in a message to node 2.',
@@ -92,12 +90,12 @@ export default {
       does: ['inject 3 {sushi}'],
       until: '1 ms',
       asks: ['new', 'old', 'both'],
-      show: unjudged('guess'),
+      show: [{ ...CARDS, since: 'guess', neutral: true }],
     },
     { name: 'reject', until: { message: 'any', from: 2, to: 3 }, duration: 4, show: [REJECTION] },
     { name: 'rule', show: RULE },
-    { name: 'change', until: '7500 ms', duration: 3, reveals: true },
-    { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty'], until: '1 ms', show: unjudged('wipe') },
+    { name: 'change', until: '7500 ms', duration: 3, reveals: true, show: cards('reject') },
+    { name: 'wipe', on: 'main', does: ['kill 3', 'restart 3 empty'], until: '1 ms', show: cards('wipe') },
     { name: 'restart', on: 'main', until: { message: 'any', to: 3 }, duration: 4, show: [REINFECTION] },
     { name: 'empty', on: 'main', does: ['kill all', 'restart all empty'], until: '1 ms' },
     { name: 'checksum', on: 'main', show: [CHECKSUMS] },

@@ -19,7 +19,7 @@ const repairBytes = ({ write, delta }) => delta.frame.bytes - write.frame.bytes;
 export default {
   id: 'repair',
   minutes: 3,
-  terms: ['digest'],
+  terms: ['digest', 'antiEntropy'],
   words: {
     name: 'Anti-entropy with digests',
     goal: 'Work out what two replicas must tell each other to find the entries that one of them lacks.',
@@ -31,11 +31,11 @@ export default {
         'Node 1 writes five entries, each with the next version number.',
         'Two replicas hold the same five entries, numbered by version.',
       ],
-      write: 'Node 1, the only writer, adds versions 6 and 7. Node 2 has 1 to 5, with no gaps.',
+      write: 'Node 1, the only writer, adds versions 6 and 7. Node 2 has all of 1 to 5.',
       digest: 'Node 1 opens with a digest: its latest version number.',
-      request: 'One number is enough: node 2 answers that it has everything up to version 5.',
+      request: 'One number is enough: “version 5” means that node 2 has all of 1 to 5.',
       delta: ['Node 1 sends the missing entries.', 'One version number told node 1 which two entries to send.'],
-      rule: 'The rule: answer a digest with the entries that are newer, or request the missing ones.',
+      rule: 'Node 1 follows the rule: it answers a digest with the entries that are newer.',
       cost: 'An entry is 1 kB, so sending two instead of all seven saves most of the bytes.',
       end: 'Three messages bring node 2 from version 5 to version 7.',
     },
@@ -50,8 +50,8 @@ export default {
     takeaway: 'Compare versions first, then send only what is missing.',
     labels: {
       cost: 'Bytes sent for this repair',
-      full: 'send everything',
-      main: 'digest first',
+      full: 'Send everything: 7 entries of 1 kB, plus headers',
+      main: 'Digests first: 2 entries of 1 kB, plus digests and headers',
     },
     teacher:
       'Cassandra calls these three messages SYN, ACK and ACK2. A real digest lists one version per node, and the ' +

@@ -4,7 +4,16 @@ import { allLivingKnow, allSay, lasted, parentOf, says } from '../reading.js';
 const NODES = [1, 2, 3, 4, 5, 6, 7, 8];
 /** With this seed, one of the first nodes that anti-entropy repairs, and its peer. */
 const [STALE, FRESH] = [2, 5];
-const EXCHANGE = { kind: 'state', sections: ['data'], since: 'repair' };
+const EXCHANGE = {
+  kind: 'state',
+  title: '',
+  nodes: [STALE, FRESH],
+  sections: ['data'],
+  since: 'repair',
+  messages: 2,
+  messageLabels: { state: 'allData' },
+  beforeAndAfter: true,
+};
 
 /**
  * Counts the messages that nodes 5–8 send in each round until the partition heals. A node sends at most one per round.
@@ -35,7 +44,7 @@ export default {
         'The network splits in two. Node 1 writes “{pizza}”, and then node 5 writes “{sushi}”.',
         'A network partition keeps the newer value, {sushi}, from reaching nodes 1–4.',
       ],
-      guess: 'Each node forwards a new value for four rounds. The partition heals at round 20.',
+      guess: 'Each node forwards a new value for four rounds. The partition will heal at round 20.',
       stop: [
         'Each node uses up its four sends.',
         'Nobody sends {sushi} after round {last}, long before the partition heals.',
@@ -72,8 +81,7 @@ export default {
       repair: 'anti-entropy on',
       rumor: 'rumor only',
       antiEntropy: 'anti-entropy, every 2 rounds',
-      before: 'Before',
-      after: 'After one exchange',
+      allData: 'sends all it has',
     },
     teacher:
       'This is why Cassandra, Consul, and Riak all have an anti-entropy mechanism. If nodes never stopped ' +
@@ -96,7 +104,7 @@ export default {
       name: 'guess',
       asks: ['none', 'some', 'all'],
       show: ['stage', { kind: 'code', node: 6, dimmed: false }],
-      view: { traffic: { kinds: [] }, rounds: true },
+      view: { traffic: { senders: [6] }, rounds: true },
     },
     { name: 'stop', until: '17 rounds', duration: 6, during: ['stage'], show: [{ kind: 'plot', plot: 'sending' }] },
     { name: 'heal', does: ['heal'], until: '10 rounds', duration: 3, reveals: true, view: { stopped: true } },
@@ -105,10 +113,7 @@ export default {
       does: ['anti-entropy on'],
       until: `node ${STALE} knows`,
       duration: 3,
-      show: [
-        { ...EXCHANGE, title: 'before', nodes: [STALE, FRESH], messages: 0, earlier: true, neutral: true },
-        { ...EXCHANGE, title: 'after', nodes: [STALE, FRESH], messages: 2, weight: 2.2 },
-      ],
+      show: [EXCHANGE],
     },
     { name: 'end', until: 'all know', duration: 2, show: [{ kind: 'plot', plot: 'informed' }] },
   ],

@@ -1,5 +1,5 @@
 import { count } from '../../words/words.js';
-import { valueAt } from '../reading.js';
+import { valuesOf } from '../reading.js';
 
 const NODES = [1, 2, 3, 4];
 
@@ -12,7 +12,7 @@ const RULE = [...copies('zombie'), { kind: 'code', node: 3, listing: 'merge', we
  * Counts the nodes that hold node 1's value, undeleted.
  * @param {import('../types.js').Moment} moment
  */
-const holders = (moment) => NODES.filter((node) => valueAt(moment, node).startsWith('1=')).length;
+const holders = (moment) => valuesOf(moment).filter((value) => value === 'X').length;
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -23,24 +23,24 @@ export default {
     name: 'Deletes and tombstones',
     goal: 'Explain how replicas record a delete, and decide how long they must keep that record.',
     setup:
-      'Four nodes hold A and regularly compare their data. Node 4 crashes, and the others replace A with a ' +
+      'Four nodes hold X and regularly compare their data. Node 4 crashes, and the others replace X with a ' +
       'deletion marker, which they discard after 20 seconds. After 30 seconds, node 4 restarts with its old disk.',
     steps: {
-      value: 'Node 1 writes A, and anti-entropy copies it to every node.',
+      value: 'Node 1 writes X, and anti-entropy copies it to every node.',
       delete: [
-        'Node 4 crashes, and node 1 deletes A.',
-        'While node 4 is down, node 1 deletes A. A deletion marker, or tombstone, spreads.',
+        'Node 4 crashes, and node 1 deletes X.',
+        'While node 4 is down, node 1 deletes X. A deletion marker, or tombstone, spreads.',
       ],
       forget: 'To save space, the nodes discard the tombstone 20 seconds after the delete.',
-      guess: 'Node 4 is about to restart, with A still on its disk.',
+      guess: 'Node 4 is about to restart, with X still on its disk.',
       zombie: [
         'Node 4 restarts and compares its data with the others.',
-        'Node 4 passes A on, and nothing says that it was deleted. It is back on all {holders} nodes.',
+        'Node 4 passes X on, and nothing says that it was deleted. It is back on all {holders} nodes.',
       ],
-      rule: 'A tombstone would beat A, but node 3 has discarded it, so it accepts A.',
-      end: 'Kept for 60 seconds, the tombstones outlast the outage, and node 4 deletes A too.',
+      rule: 'Node 3 has discarded the tombstone that beats X, so it accepts X.',
+      end: 'Kept longer, the tombstones outlast the 30 s outage, and node 4 deletes X too.',
     },
-    question: 'Which nodes will end up with A?',
+    question: 'Which nodes will end up with X?',
     options: {
       none: 'None',
       one: 'Only node 4',
@@ -55,15 +55,15 @@ export default {
       'has been away longer should be wiped before it rejoins.',
     slider: {
       label: 'Keep tombstones for',
-      result: 'Node 4 is down for 30 s. With tombstones kept for {value}, A ends up on {holders} of 4 nodes.',
+      result: 'Node 4 is down for 30 s. With tombstones kept for {value}, X ends up on {holders} of 4 nodes.',
     },
-    next: 'Let these tombstones expire. Does A come back?',
+    next: 'Let these tombstones expire. Does X come back?',
   },
   scenario:
     'gossip 4; protocol anti-entropy; nodes 4; seed 12160; set merge tombstones; set grace 20s; set interval 2s',
   show: [HISTORY],
   steps: [
-    { name: 'value', does: ['inject 1'], until: '10 s', duration: 3, show: copies('value') },
+    { name: 'value', does: ['inject 1 X'], until: '10 s', duration: 3, show: copies('value') },
     { name: 'delete', does: ['kill 4', 'remove 1'], until: '10 s', duration: 3, show: copies('delete') },
     { name: 'forget', until: '20 s', duration: 4 },
     { name: 'guess', asks: ['none', 'one', 'all'] },

@@ -13,7 +13,7 @@ export default {
       'Die Verbindung steht wieder. Jeder bildet die Vereinigung, also geht nichts verloren.',
     ],
     again: 'Erneutes Zusammenführen ändert nichts: Duplikate sind harmlos.',
-    guess: 'Nun ein Zähler mit einem Stand je Knoten: „n2: 1“ ist eine Erhöhung durch Knoten 2.',
+    guess: 'Nun ein Zähler. „n2: 1“ bei Knoten 1 heißt: Er kennt eine Erhöhung durch Knoten 2.',
     counter: [
       'Jeder Knoten sendet dem anderen seine Stände.',
       'Jedes Replikat behält je Knoten das Maximum. Der Wert ist die Summe: {total}.',
@@ -33,6 +33,7 @@ export default {
   takeaway: 'Beim Zusammenführen dürfen Reihenfolge und Duplikate nicht zählen.',
   labels: {
     counts: 'Maximum',
+    set: 'Menge',
     result: 'vereinigt',
   },
   teacher:

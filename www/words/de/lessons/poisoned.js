@@ -6,7 +6,7 @@ export default {
     'ein gekipptes Bit die Version von Knoten 2 auf über eine Milliarde hebt. Dann schreibt ein Client „{sushi}“ ' +
     'als Version 2 auf Knoten 3.',
   steps: {
-    first: 'Ein Client nummeriert, was er schreibt. „{pizza}“ kommt als Version 1 auf alle Knoten.',
+    first: 'Werte sind nummeriert. Alle Knoten speichern den ersten, „{pizza}“, als Version 1.',
     flip: [
       'In einer Nachricht von Knoten 1 kippt ein Bit.',
       'Ein gekipptes Bit macht auf dem Weg zu Knoten 2 aus Version 1 die Version {high}.',

@@ -9,14 +9,14 @@ export default {
       'Knoten 1 schreibt fünf Einträge, jeden mit der nächsten Versionsnummer.',
       'Zwei Replikate halten dieselben fünf Einträge, nach Version nummeriert.',
     ],
-    write: 'Nur Knoten 1 schreibt: nun Version 6 und 7. Knoten 2 hat 1 bis 5, ohne Lücken.',
+    write: 'Nur Knoten 1 schreibt: nun Version 6 und 7. Knoten 2 hat alle von 1 bis 5.',
     digest: 'Knoten 1 beginnt mit einem Digest: seiner neuesten Versionsnummer.',
-    request: 'Eine Zahl genügt: Knoten 2 antwortet, dass er alles bis Version 5 hat.',
+    request: 'Eine Zahl genügt: „Version 5“ heißt, dass Knoten 2 alle von 1 bis 5 hat.',
     delta: [
       'Knoten 1 sendet die fehlenden Einträge.',
       'Eine Versionsnummer verriet Knoten 1, welche zwei Einträge fehlen.',
     ],
-    rule: 'Die Regel: Beantworte einen Digest mit den neueren Einträgen, oder fordere fehlende an.',
+    rule: 'Knoten 1 folgt der Regel: Er beantwortet einen Digest mit den neueren Einträgen.',
     cost: 'Ein Eintrag hat 1 kB. Zwei statt aller sieben zu senden, spart die meisten Bytes.',
     end: 'Drei Nachrichten bringen Knoten 2 von Version 5 auf Version 7.',
   },
@@ -32,8 +32,8 @@ export default {
   takeaway: 'Erst Versionen vergleichen, dann nur Fehlendes senden.',
   labels: {
     cost: 'Gesendete Bytes für diese Reparatur',
-    full: 'alles senden',
-    main: 'erst der Digest',
+    full: 'Alles senden: 7 Einträge zu 1 kB, plus Header',
+    main: 'Erst Digests: 2 Einträge zu 1 kB, plus Digests und Header',
   },
   teacher:
     'Cassandra nennt diese drei Nachrichten SYN, ACK und ACK2. Ein echter Digest nennt eine Version pro Knoten, ' +

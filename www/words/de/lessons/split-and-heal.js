@@ -47,8 +47,7 @@ export default {
     repair: 'Anti-Entropie an',
     rumor: 'nur Gerücht',
     antiEntropy: 'Anti-Entropie, alle 2 Runden',
-    before: 'Vorher',
-    after: 'Nach einem Austausch',
+    allData: 'sendet alles, was er hat',
   },
   teacher:
     'Deshalb haben Cassandra, Consul und Riak alle Anti-Entropie. Würden die Knoten nie aufhören zu senden, ' +

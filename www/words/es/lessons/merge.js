@@ -13,7 +13,7 @@ export default {
       'El enlace vuelve. Cada nodo toma la unión de ambos conjuntos: no se pierde nada.',
     ],
     again: 'Volver a fusionar no cambia nada: los duplicados son inofensivos.',
-    guess: 'Ahora, un contador con una cuenta por nodo: «n2: 1» es un incremento del nodo 2.',
+    guess: 'Ahora, un contador. En el nodo 1, «n2: 1» indica que ha visto un incremento del nodo 2.',
     counter: [
       'Cada nodo envía sus cuentas al otro.',
       'Cada réplica guarda la cuenta máxima de cada nodo. El valor es la suma: {total}.',
@@ -33,6 +33,7 @@ export default {
   takeaway: 'La fusión no debe depender del orden ni de los duplicados.',
   labels: {
     counts: 'máximo',
+    set: 'Conjunto',
     result: 'unión',
   },
   teacher:

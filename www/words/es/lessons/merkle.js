@@ -9,14 +9,14 @@ export default {
     start: 'El hash de la clave decide el grupo de cada entrada, el mismo en ambos nodos.',
     parents: 'Cada hoja es el hash de un grupo (000 si está vacío); cada padre, el de sus dos hijos.',
     write: 'El nodo 1 añade {sushi}. Cambia su hoja, y también cada hash por encima.',
-    guess: 'Una hoja difiere, pero los nodos no saben cuál.',
+    guess: 'Nosotros vemos qué hoja difiere. Los nodos deben comparar hashes para hallarla.',
     halves: 'Las raíces difieren, así que se comparan ambos hijos. La mitad derecha coincide: se omite.',
     leaves: 'Siete comparaciones hallan la hoja: la raíz y dos por nivel.',
     rule: 'La regla: bajar donde un hash difiere, hasta llegar a una hoja.',
-    digest: 'El nodo 1 envía un resumen del grupo que difiere: sus claves y sus versiones.',
+    digest: 'El nodo 1 envía un resumen del grupo que difiere: tiene las claves 12 y 13.',
     repair: [
       'El nodo 2 pide lo que le falta.',
-      'El nodo 2 responde que le falta la clave 13 (v0), y el nodo 1 solo envía {sushi}.',
+      'El nodo 2 responde que le falta la clave 13, y el nodo 1 solo envía {sushi}.',
     ],
     cost: 'Un árbol mayor ahorra más: {few} comparaciones con {small} hojas, y solo {compared} con {large}.',
     end: 'Ambos nodos tienen {sushi}, y las raíces vuelven a coincidir.',
@@ -28,13 +28,16 @@ export default {
     eleven: '11',
     all: 'Los 15',
   },
-  why: 'Un hash igual descarta todo lo que tiene debajo. Duplicar las hojas solo añade dos comparaciones.',
+  why:
+    'A diferencia de un número de versión, los hashes admiten escrituras desordenadas. Un hash igual descarta ' +
+    'todo lo de debajo: duplicar las hojas solo añade dos comparaciones.',
   takeaway: 'Un árbol de Merkle halla pronto una diferencia aislada.',
   labels: {
     bucket: 'Grupo de la hoja',
     oldKey: 'clave 12',
     newKey: 'clave 13',
     have: 'Tengo:',
+    lack: 'Me falta:',
     cost: 'Hashes comparados para hallar una hoja distinta',
     smallList: '{small} hojas: compararlas todas',
     smallTree: '{small} hojas: la raíz y 2 en cada uno de {depth} niveles',
@@ -46,7 +49,7 @@ export default {
   teacher:
     'Cada nivel cuesta un mensaje y, si difiere la mayoría de las entradas, una lista de versiones es más ' +
     'barata. Con este tamaño, un resumen también lo sería. Dynamo, Riak y la reparación de Cassandra usan ' +
-    'árboles de Merkle porque comparan millones de claves que cualquier nodo puede escribir. Se muestran tres ' +
-    'dígitos de cada hash de 64 bits.',
+    'árboles de Merkle porque comparan millones de claves que cualquier nodo puede escribir. El resumen ' +
+    'también da la versión de cada clave.',
   next: 'Inyecta varios valores. ¿Qué subárboles coinciden?',
 };

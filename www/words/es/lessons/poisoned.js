@@ -6,7 +6,7 @@ export default {
     'hasta que un bit alterado sube la versión del nodo 2 a más de mil millones. Luego un cliente escribe ' +
     '«{sushi}» en el nodo 3 como versión 2.',
   steps: {
-    first: 'Un cliente numera sus escrituras. La primera es «{pizza}»: todos la guardan como versión 1.',
+    first: 'Las escrituras se numeran. Todos guardan la primera, «{pizza}», como versión 1.',
     flip: [
       'Un solo bit cambia en un mensaje del nodo 1.',
       'Un bit alterado convierte la versión 1 en {high} de camino al nodo 2.',

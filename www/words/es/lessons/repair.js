@@ -9,14 +9,14 @@ export default {
       'El nodo 1 escribe cinco entradas, cada una con el siguiente número de versión.',
       'Dos réplicas tienen las mismas cinco entradas, numeradas por versión.',
     ],
-    write: 'Solo escribe el nodo 1: añade las versiones 6 y 7. El nodo 2 tiene de la 1 a la 5, sin huecos.',
+    write: 'Solo escribe el nodo 1: añade las versiones 6 y 7. El nodo 2 tiene todas de la 1 a la 5.',
     digest: 'El nodo 1 empieza con un resumen: su último número de versión.',
-    request: 'Basta un número: el nodo 2 responde que lo tiene todo hasta la versión 5.',
+    request: 'Basta un número: «versión 5» significa que el nodo 2 tiene todas de la 1 a la 5.',
     delta: [
       'El nodo 1 envía las entradas que faltan.',
       'Un número de versión le indicó al nodo 1 qué dos entradas enviar.',
     ],
-    rule: 'La regla: responder a un resumen con las entradas más nuevas, o pedir las que faltan.',
+    rule: 'El nodo 1 sigue la regla: responde a un resumen con las entradas más nuevas.',
     cost: 'Una entrada ocupa 1 kB: enviar dos en vez de las siete ahorra la mayoría de los bytes.',
     end: 'Tres mensajes llevan el nodo 2 de la versión 5 a la 7.',
   },
@@ -32,8 +32,8 @@ export default {
   takeaway: 'Compara primero las versiones y envía solo lo que falta.',
   labels: {
     cost: 'Bytes enviados en esta reparación',
-    full: 'enviar todo',
-    main: 'primero el resumen',
+    full: 'Enviar todo: 7 entradas de 1 kB, más cabeceras',
+    main: 'Resúmenes primero: 2 entradas de 1 kB, más resúmenes y cabeceras',
   },
   teacher:
     'Cassandra llama a estos tres mensajes SYN, ACK y ACK2. Un resumen real lleva una versión por nodo, y el ' +

@@ -47,8 +47,7 @@ export default {
     repair: 'antientropía',
     rumor: 'solo el rumor',
     antiEntropy: 'antientropía, cada 2 rondas',
-    before: 'Antes',
-    after: 'Tras un intercambio',
+    allData: 'envía todo lo que tiene',
   },
   teacher:
     'Por eso Cassandra, Consul y Riak tienen antientropía. Si los nodos nunca dejaran de reenviar, {never} ' +

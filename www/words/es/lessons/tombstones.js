@@ -2,25 +2,25 @@ export default {
   name: 'Borrados y lápidas',
   goal: 'Explicar cómo registran las réplicas un borrado y decidir cuánto tiempo deben conservar ese registro.',
   setup:
-    'Cuatro nodos tienen A y comparan sus datos con regularidad. El nodo 4 cae, y los demás sustituyen A por una ' +
+    'Cuatro nodos tienen X y comparan sus datos con regularidad. El nodo 4 cae, y los demás sustituyen X por una ' +
     'marca de borrado, que descartan a los 20 segundos. A los 30 segundos, el nodo 4 se reinicia con su disco ' +
     'antiguo.',
   steps: {
-    value: 'El nodo 1 escribe A, y la antientropía lo copia a todos los nodos.',
+    value: 'El nodo 1 escribe X, y la antientropía lo copia a todos los nodos.',
     delete: [
-      'El nodo 4 se cae, y el nodo 1 borra A.',
-      'Con el nodo 4 caído, el nodo 1 borra A. Se difunde una marca de borrado: una lápida.',
+      'El nodo 4 se cae, y el nodo 1 borra X.',
+      'Con el nodo 4 caído, el nodo 1 borra X. Se difunde una marca de borrado: una lápida.',
     ],
     forget: 'Para ahorrar espacio, la lápida se descarta 20 segundos después del borrado.',
-    guess: 'El nodo 4 va a reiniciarse, con A todavía en su disco.',
+    guess: 'El nodo 4 va a reiniciarse, con X todavía en su disco.',
     zombie: [
       'El nodo 4 se reinicia y compara sus datos con los demás.',
-      'El nodo 4 reenvía A, y nada indica que se borró. Reaparece en los {holders} nodos.',
+      'El nodo 4 reenvía X, y nada indica que se borró. Reaparece en los {holders} nodos.',
     ],
-    rule: 'Una lápida ganaría a A, pero el nodo 3 ya la descartó y acepta A.',
-    end: 'Si duran 60 segundos, las lápidas sobreviven a la caída y el nodo 4 también borra A.',
+    rule: 'El nodo 3 ya descartó la lápida que gana a X, así que acepta X.',
+    end: 'Si duran más, las lápidas sobreviven a los 30 s de caída y el nodo 4 también borra X.',
   },
-  question: '¿Qué nodos acabarán teniendo A?',
+  question: '¿Qué nodos acabarán teniendo X?',
   options: {
     none: 'Ninguno',
     one: 'Solo el nodo 4',
@@ -35,7 +35,7 @@ export default {
     'más tiempo debería vaciarse antes de volver.',
   slider: {
     label: 'Conservar las lápidas',
-    result: 'El nodo 4 falta 30 s. Si las lápidas duran {value}, A acaba en {holders} de 4 nodos.',
+    result: 'El nodo 4 falta 30 s. Si las lápidas duran {value}, X acaba en {holders} de 4 nodos.',
   },
-  next: 'Deja que caduquen estas lápidas. ¿Vuelve A?',
+  next: 'Deja que caduquen estas lápidas. ¿Vuelve X?',
 };
