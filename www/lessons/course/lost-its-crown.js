@@ -1,5 +1,5 @@
 import { count } from '../../words/words.js';
-import { mournedBy, servedBy } from '../reading.js';
+import { epochOf, mournedBy, servedBy } from '../reading.js';
 
 /** @import { SpanSpec } from '../../views/timeline.js' */
 
@@ -34,7 +34,33 @@ const clock = (...rows) => ({
   spans: rows.map((name) => ROWS[name]),
 });
 const RULE = { kind: 'code', node: OBSERVER, listing: 'recovery' };
-const VOTES = { kind: 'tally', nodes: [REPLICA], voters: [1, 2, 3], messageKinds: ['ask-vote'], since: 'cut', times: false, title: 'votes' };
+const VOTES = { kind: 'tally', nodes: [REPLICA], voters: [1, 2, 3], messageKinds: ['ask-vote'], since: 'cut', times: false, detail: 'Epoch', title: 'votes' };
+/** @type {import('../types.js').ViewSpec} */
+const REQUESTS = {
+  kind: 'sequence',
+  nodes: [OBSERVER, REPLICA, 3],
+  since: 'ask',
+  until: 'ask',
+  messageKinds: ['ask-vote'],
+  messageLabels: { 'ask-vote': 'request' },
+  hide: ['timer', 'verdict', 'takeover'],
+  neutral: true,
+  title: 'epochs',
+};
+const CLAIMS = {
+  kind: 'state',
+  nodes: [MASTER, REPLICA],
+  since: 'heal',
+  messageKinds: ['ping', 'pong'],
+  latestPerSender: true,
+  messageLabels: { ping: 'oldClaim', pong: 'newClaim' },
+  cardLabels: { ping: 'claim', pong: 'claim' },
+  keys: ['role', 'config epoch'],
+  rowLabels: { role: 'role', 'config epoch': 'epoch' },
+  beforeAndAfter: true,
+  neutral: true,
+  title: '',
+};
 
 /** @param {import('../types.js').Moment} moment */
 const isReplaced = (moment) => servedBy(moment, 0).includes(REPLICA);
@@ -54,7 +80,12 @@ export default {
       cut: 'A partition cuts node 1 off from all the other nodes.',
       heal: 'While replica 4 waits, node 1 answers (PONG), but node 2 keeps it marked FAIL.',
       guess: 'The timeout expires, and masters 2 and 3 mark node 1 FAIL (dead).',
-      vote: ['Node 4 asks for votes.', 'Masters 2 and 3 still have node 1 marked FAIL, so they vote for node 4.'],
+      ask: ['Replica 4 is still waiting.', 'Replica 4 asks for votes in a new, higher epoch (election number).'],
+      vote: 'Masters 2 and 3 still have node 1 marked FAIL, so node 4 wins epoch {newEpoch}.',
+      claim: [
+        'Node 4 announces that it owns the slots.',
+        'Both claim the same slots. Node 4’s epoch is higher, so node 1 steps down.',
+      ],
       clear: ['Node 2 pings node 1 again.', 'Node 1 has no slots left, so its next PONG clears FAIL.'],
       after: 'Node 1 never crashed, but it is now a replica of node 4.',
       end: 'The partition healed before the vote, but node 1 was still marked FAIL.',
@@ -86,12 +117,19 @@ export default {
       election: 'The vote: node 4 takes the slots',
       cleared: 'PONG, no slots left: FAIL cleared',
       votes: 'Votes for replica 4',
+      epochs: 'At cluster setup, the six nodes got epochs 1 to {oldEpoch}',
+      request: 'vote for me in epoch {oldEpoch} + 1 = {newEpoch}',
+      oldClaim: 'Node 1’s claim, from cluster setup',
+      newClaim: 'Node 4’s claim, from the election',
+      role: 'Role',
+      claim: 'I own slots {slots}',
+      epoch: 'Epoch',
     },
     teacher:
       'In all six real clusters tested with these settings, the master lost its role 0.5 to 1.3 seconds after the ' +
       'partition healed. Writes that node 1 accepted while cut off are lost, because Redis replicates ' +
       'asynchronously. A longer timeout makes this rarer, but every real crash then causes a longer outage. ' +
-      'Node 1 steps down because node 4’s claim to the slots has a higher epoch (election number).',
+      'Every PING and PONG carries its sender’s claim to slots, and the epoch of that claim (configEpoch).',
     slider: { label: 'Timeout', result: 'With a timeout of {value}, node {owner} has the keys after a 3 s partition.' },
     next: 'Cut a master off for one second, then for ten. What changes?',
   },
@@ -109,15 +147,23 @@ export default {
       show: [clock('cut', 'silence', 'agree', 'fail2', 'fail3')],
     },
     { name: 'heal', on: 'main', does: ['heal'], until: PONG, duration: 2, show: [clock('cut', 'mark', 'delay', 'kept'), RULE] },
+    { name: 'ask', on: 'main', until: { event: 'takeover', node: REPLICA }, duration: 2, show: [REQUESTS] },
     {
       name: 'vote',
       on: 'main',
-      until: { event: 'takeover', node: REPLICA },
-      duration: 2,
       reveals: true,
       show: [clock('cut', 'mark', 'other', 'delay', 'election'), VOTES],
     },
-    { name: 'clear', on: 'main', until: PONG, duration: 2, show: [clock('cut', 'held', 'election', 'cleared'), RULE] },
+    {
+      name: 'claim',
+      on: 'main',
+      until: { message: 'pong', from: REPLICA, to: MASTER },
+      duration: 2,
+      during: ['stage'],
+      view: { traffic: { kinds: ['pong'] } },
+      show: [CLAIMS],
+    },
+    { name: 'clear', on: 'main', until: PONG, duration: 2, show: [clock('cut', 'mark', 'election', 'cleared'), RULE] },
     { name: 'after', on: 'main', until: '7 rounds', duration: 2, view: { focus: [MASTER] } },
     {
       name: 'end',
@@ -135,7 +181,12 @@ export default {
     initial: '2s',
     facts: ({ end }) => ({ owner: servedBy(end, 0).join() }),
   },
-  facts: () => ({ runs: count(1000) }),
+  facts: ({ main }) => ({
+    runs: count(1000),
+    slots: String(main.calm.tables[MASTER - 1].facts.find(([label]) => label === 'Slots')?.[1]),
+    oldEpoch: count(epochOf(main.heal, REPLICA)),
+    newEpoch: count(epochOf(main.vote, REPLICA)),
+  }),
   answer: ({ replay }) => (isReplaced(replay.end) ? 'replica' : 'master'),
   /** Whichever node wins, the keys end up with exactly one master. */
   holds: ({ replay }) => servedBy(replay.end, 0).length === 1,
@@ -143,7 +194,9 @@ export default {
   picked: ({ main }) =>
     main.heal.came &&
     !isReplaced(main.heal) &&
-    main.vote.came &&
+    main.ask.came &&
+    main.claim.came &&
+    epochOf(main.vote, REPLICA) === epochOf(main.heal, REPLICA) + 1 &&
     [main.guess, main.heal, main.vote].every((moment) => mournedBy(moment, OBSERVER).includes(MASTER)) &&
     mournedBy(main.clear, OBSERVER).length === 0 &&
     servedBy(main.after, 0).join() === String(REPLICA),

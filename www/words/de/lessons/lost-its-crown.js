@@ -9,7 +9,12 @@ export default {
     cut: 'Eine Partition trennt Knoten 1 von allen anderen.',
     heal: 'Knoten 1 antwortet (PONG), doch FAIL bleibt: Replik 4 hat Zeit für die Wahl.',
     guess: 'Der Timeout läuft ab, und Master 2 und 3 setzen für Knoten 1 FAIL (tot).',
-    vote: ['Knoten 4 bittet um Stimmen.', 'Für Master 2 und 3 gilt FAIL noch, also stimmen sie für Knoten 4.'],
+    ask: ['Replik 4 wartet noch.', 'Replik 4 bittet in einer neuen, höheren Epoche (Wahlnummer) um Stimmen.'],
+    vote: 'Für Master 2 und 3 gilt FAIL noch, also gewinnt Knoten 4 Epoche {newEpoch}.',
+    claim: [
+      'Knoten 4 meldet, dass die Slots ihm gehören.',
+      'Beide beanspruchen dieselben Slots. Die höhere Epoche gewinnt: Knoten 1 tritt ab.',
+    ],
     clear: ['Knoten 2 pingt Knoten 1 erneut.', 'Knoten 1 hat keine Slots mehr, also hebt sein nächstes PONG FAIL auf.'],
     after: 'Knoten 1 ist nie abgestürzt, aber jetzt Replik von Knoten 4.',
     end: 'Die Partition endete vor der Abstimmung, die FAIL-Markierung nicht.',
@@ -39,12 +44,19 @@ export default {
     election: 'Wahl: Knoten 4 übernimmt',
     cleared: 'PONG, keine Slots: FAIL endet',
     votes: 'Stimmen für Replik 4',
+    epochs: 'Beim Start erhielten die sechs Knoten die Epochen 1 bis {oldEpoch}',
+    request: 'wähle mich: Epoche {oldEpoch} + 1 = {newEpoch}',
+    oldClaim: 'Anspruch von 1, seit dem Start',
+    newClaim: 'Anspruch von 4, aus der Wahl',
+    role: 'Rolle',
+    claim: 'Meine Slots: {slots}',
+    epoch: 'Epoche',
   },
   teacher:
     'In allen sechs echten Clustern mit diesen Einstellungen verlor der Master seine Rolle 0,5 bis 1,3 Sekunden ' +
     'nach dem Ende der Partition. Was Knoten 1 währenddessen annahm, ist verloren, denn Redis repliziert ' +
     'asynchron. Ein längerer Timeout macht das seltener, verlängert aber jeden echten Ausfall. ' +
-    'Knoten 1 tritt ab, weil der Anspruch von Knoten 4 eine höhere Epoche (Wahlnummer) trägt.',
+    'Jedes PING und PONG trägt Anspruch und Epoche (configEpoch).',
   slider: {
     label: 'Timeout',
     result: 'Mit einem Timeout von {value} hat nach 3 s Partition Knoten {owner} die Schlüssel.',

@@ -9,7 +9,15 @@ export default {
     cut: 'Una partición aísla al nodo 1 de todos los demás.',
     heal: 'El nodo 1 responde (PONG), pero el FAIL sigue: la réplica 4 puede pedir votos.',
     guess: 'Vence el plazo, y los maestros 2 y 3 marcan FAIL (muerto) al nodo 1.',
-    vote: ['El nodo 4 pide votos.', 'Los maestros 2 y 3 mantienen el FAIL, así que votan al nodo 4.'],
+    ask: [
+      'La réplica 4 sigue esperando.',
+      'La réplica 4 pide votos en una época (número de elección) nueva y más alta.',
+    ],
+    vote: 'Los maestros 2 y 3 mantienen el FAIL, así que el nodo 4 gana la época {newEpoch}.',
+    claim: [
+      'El nodo 4 anuncia que los slots son suyos.',
+      'Ambos reclaman los mismos slots. Gana la época más alta, y el nodo 1 cede.',
+    ],
     clear: ['El nodo 2 envía otro PING al nodo 1.', 'El nodo 1 ya no tiene slots, y su siguiente PONG anula el FAIL.'],
     after: 'El nodo 1 nunca se cayó, pero ahora es réplica del nodo 4.',
     end: 'La partición terminó antes de la votación, pero la marca FAIL no.',
@@ -39,12 +47,19 @@ export default {
     election: 'Votación: gana el nodo 4',
     cleared: 'PONG, sin slots: fin del FAIL',
     votes: 'Votos para la réplica 4',
+    epochs: 'Al inicio, los seis nodos recibieron las épocas 1 a {oldEpoch}',
+    request: 'vótame: época {oldEpoch} + 1 = {newEpoch}',
+    oldClaim: 'El 1 reclama desde el inicio',
+    newClaim: 'El 4 reclama tras la elección',
+    role: 'Rol',
+    claim: 'Mis slots: {slots}',
+    epoch: 'Época',
   },
   teacher:
     'En los seis clústeres reales probados con estos ajustes, el maestro perdió su papel entre 0,5 y 1,3 ' +
     'segundos después de repararse la red. Las escrituras que aceptó aislado se pierden, porque Redis replica ' +
     'de forma asíncrona. Una espera más larga lo hace más raro, pero alarga cada caída real. ' +
-    'El nodo 1 cede porque el nodo 4 reclama los slots con una época (número de elección) más alta.',
+    'Cada PING y PONG lleva los slots y su época (configEpoch).',
   slider: {
     label: 'Tiempo de espera',
     result: 'Con una espera de {value}, el nodo {owner} tiene las claves tras 3 s de partición.',
