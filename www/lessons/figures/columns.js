@@ -23,6 +23,7 @@ export function columns(spec, { track, app }) {
   const { frame, at: end } = track.takes[casts[0]][step];
   const start = writtenAt(frame);
   const compared = casts.length > 1;
+  const isOneSize = casts.every((cast) => track.takes[cast][step].frame.nodes === frame.nodes);
   const modes = casts.map((cast) => track.setup(cast).knobs.mode);
   const perDot = 10 ** Math.max(0, Math.ceil(Math.log10(frame.nodes / MAX_DOTS[compared ? 'compared' : 'single'])));
   const slots = Math.max(...runs.map((counts) => counts.length));
@@ -43,7 +44,9 @@ export function columns(spec, { track, app }) {
         <g transform="translate(${left} 0)">${drawRow(shown[i], { slots, perDot, nodes: frame.up }, row)}</g>
       </g>`;
     });
-    const note = svg`<text class="soft end" x=${width} y=${height - 0.3 * em}>${words.figures.perDot(perDot)}</text>`;
+    const total = isOneSize && width > 50 * em ? words.figures.outOf(frame.nodes) : '';
+    const note = svg`<text class="soft end" x=${width} y=${height - 0.3 * em}
+      >${total} ${words.figures.perDot(perDot)}</text>`;
     const name = svg`<text class="soft ${compared ? '' : 'middle'}" x=${compared ? 0 : width / 2} y=${height - 0.3 * em}
       >${words.figures.round}</text>`;
     return html`<svg role="img" aria-label=${shown.map(words.figures.columns).join('. ')}>${rows}

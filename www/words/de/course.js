@@ -84,7 +84,7 @@ export default {
     round: (/** @type {number} */ round) => `Runde ${count(round)}`,
     result: 'Ergebnis',
     news: (/** @type {number} */ n) => `${count(n)} neu`,
-    lacks: 'ohne Update',
+    lacks: 'zu Rundenbeginn ohne Update',
     has: 'informiert',
     spreading: 'sendet',
     stopped: 'hat aufgehört',
@@ -98,11 +98,13 @@ export default {
 
   figures: {
     informed: 'Informierte Knoten',
+    outOf: (/** @type {number} */ nodes) => `Informierte von ${count(nodes)} Knoten.`,
     fresh: 'neu in dieser Runde',
     old: 'schon informiert',
     round: 'Runde',
     write: 'Update',
-    perDot: (/** @type {number} */ nodes) => plural(nodes, { one: '1 Punkt = 1 Knoten', other: '1 Punkt = # Knoten' }),
+    perDot: (/** @type {number} */ nodes) =>
+      plural(nodes, { one: '1 Punkt = 1 Knoten', other: '1 Punkt = bis zu # Knoten' }),
     columns: (/** @type {readonly number[]} */ counts) =>
       `Informierte Knoten nach jeder Runde: ${counts.map(count).join(', ')}`,
     modes: { push: 'sendet', pull: 'fragt nach', 'push-pull': 'beides' },

@@ -82,7 +82,7 @@ export default {
     round: (/** @type {number} */ round) => `Round ${count(round)}`,
     result: 'Result',
     news: (/** @type {number} */ n) => `${count(n)} new`,
-    lacks: 'lacks the update',
+    lacks: 'lacks the update at round start',
     has: 'has it',
     spreading: 'spreading',
     stopped: 'stopped',
@@ -96,15 +96,16 @@ export default {
 
   figures: {
     informed: 'Informed nodes',
+    outOf: (/** @type {number} */ nodes) => `Informed nodes, out of ${count(nodes)}.`,
     fresh: 'got it this round',
     old: 'already had it',
     round: 'round',
     write: 'write',
     perDot: (/** @type {number} */ nodes) =>
-      plural(nodes, { one: 'One dot is one node.', other: 'One dot is # nodes.' }),
+      plural(nodes, { one: 'One dot is one node.', other: 'One dot is up to # nodes.' }),
     columns: (/** @type {readonly number[]} */ counts) =>
       `Informed nodes after each round: ${counts.map(count).join(', ')}`,
-    modes: { push: 'sends', pull: 'asks for it', 'push-pull': 'both ways' },
+    modes: { push: 'sends', pull: 'asks for it', 'push-pull': 'does both' },
     seeds: (/** @type {number} */ runs) => plural(runs, { one: '# run', other: '# runs with different seeds' }),
     summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
       `Mean ${decimal(mean, 1)}; range ${count(min)}–${count(max)}.`,

@@ -84,7 +84,7 @@ export default {
     round: (/** @type {number} */ round) => `Ronda ${count(round)}`,
     result: 'Resultado',
     news: (/** @type {number} */ n) => plural(n, { one: '# nuevo', other: '# nuevos' }),
-    lacks: 'sin el valor',
+    lacks: 'empieza la ronda sin el valor',
     has: 'informado',
     spreading: 'difunde',
     stopped: 'detenido',
@@ -98,11 +98,13 @@ export default {
 
   figures: {
     informed: 'Nodos informados',
+    outOf: (/** @type {number} */ nodes) => `Nodos informados, de ${count(nodes)}.`,
     fresh: 'nuevos en esta ronda',
     old: 'ya informados',
     round: 'ronda',
     write: 'valor',
-    perDot: (/** @type {number} */ nodes) => plural(nodes, { one: '1 punto = 1 nodo', other: '1 punto = # nodos' }),
+    perDot: (/** @type {number} */ nodes) =>
+      plural(nodes, { one: '1 punto = 1 nodo', other: '1 punto = hasta # nodos' }),
     columns: (/** @type {readonly number[]} */ counts) =>
       `Nodos informados tras cada ronda: ${counts.map(count).join(', ')}`,
     modes: { push: 'envía', pull: 'pregunta', 'push-pull': 'ambas cosas' },
