@@ -95,8 +95,8 @@ export interface ViewSpec {
 
 /** The options of each figure in figures/. */
 export interface FigureSpecs {
-  /** `of` is a key of both `Lesson.bars` and `words.labels`. */
-  bars: { of: string };
+  /** `of` is a key of both `Lesson.bars` and `words.labels`. `whole` draws each bar on a track of that length. */
+  bars: { of: string; whole?: number };
   /** The spread that ends with `step`. Several casts are named by `words.labels`. */
   columns: { step: string; casts?: string[] };
   /** `flow` adds a diagram of the states. */
@@ -120,8 +120,11 @@ export interface FigureSpecs {
   shards: { zones?: number[][]; outage?: boolean };
   table: object;
   text: { items: TextItem[] };
-  /** Grows until the end of `step`. `preview` shows it finished, without its duplicates. `missed` adds the rest. */
-  tree: { step: string; ideal?: boolean; preview?: boolean; missed?: boolean };
+  /**
+   * Grows until the end of `step`. `preview` shows it finished, without its duplicates. `missed` adds the rest.
+   * `cast` defaults to the one on screen.
+   */
+  tree: { step: string; cast?: string; ideal?: boolean; preview?: boolean; missed?: boolean };
 }
 
 /** A paragraph, or a list item if it has a `marker`. `depth` counts the lists around its own. */

@@ -117,7 +117,7 @@ export default {
     {
       name: 'guess',
       asks: ['none', 'some', 'most'],
-      show: ['stage', { kind: 'code', node: 1, dimmed: false }],
+      show: ['stage', { kind: 'code', node: 27, dimmed: false }],
       view: { traffic: { kinds: [] } },
     },
     { name: 'spread', until: 'quiet', reveals: true, view: { traffic: { kinds: [] } } },
@@ -157,7 +157,8 @@ export default {
   },
   holds: ({ main }) => main.spread.came && main.spread.frame.spreading === 0 && allLivingKnow(main.repair),
   picked: ({ main, calm }) =>
-    main.meet.frame.lost === 1 && main.meet.frame.knows === 3 && sentBy(main.spread) === 4 * main.spread.frame.knows &&
+    main.meet.frame.lost === 1 && main.meet.frame.knows === 3 && parentOf(main.meet, 43) === 27 &&
+    sentBy(main.spread) === 4 * main.spread.frame.knows &&
     main.repair.frame.heard_at[LAST - 1] === lastHeard(main.repair) && parentOf(main.repair, LAST) === PEER &&
     unaware(calm.spread) <= 1 && unaware(main.spread) >= 9 && unaware(main.spread) <= 12,
   spread: { runs: 200, measure: ({ spread }) => unaware(spread) },

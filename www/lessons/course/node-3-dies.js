@@ -20,10 +20,10 @@ export default {
       guess: 'Node 3 crashes. Next, node 1 will change lunch to {sushi}.',
       miss: [
         'Node 1 writes “{sushi}” and picks a peer at random.',
-        'Node 1 doesn’t know about the crash. It picks node 3, and the message is lost.',
+        'In round 1, node 1 picks node 3, unaware of the crash. The message is lost.',
       ],
       write: ['Every round brings a new random choice.', 'The update reaches node 4 through node {teller} instead.'],
-      end: 'Only the crashed node misses the update.',
+      end: 'Despite the crash, all three running nodes have {sushi}.',
     },
     question: 'Will {sushi} reach node 4?',
     options: {

@@ -23,12 +23,12 @@ export default {
     steps: {
       know: ['Node 1 writes “{pizza}”, and the update spreads.', 'Node 1 wrote “{pizza}”, and it reached every node.'],
       miss: ['Node 3 crashes, and lunch changes to {sushi}.', 'Node 3 is down, so it misses the change to {sushi}.'],
-      guess: 'Node 3 restarts with {pizza}. Its peers all have {sushi}, and no message gets lost.',
+      guess: 'Node 3 restarts with {pizza}. Its peers all have {sushi}. Assume no message loss.',
       first: [
         'Push: each peer sends {sushi} to a random node.',
-        'Push, round 1: all three peers send {sushi}, but none of them picks node 3.',
+        'Push, round 1: no peer picks node 3. We draw only the {sushi} messages.',
       ],
-      second: ['Each peer picks again.', 'Push, round 2: all three miss node 3 again.'],
+      second: ['Each peer picks again.', 'Push, round 2: all three peers miss node 3 again.'],
       third: ['Each peer picks again.', 'Push, round 3: at last, node {teller} happens to pick node 3.'],
       pull: [
         'Now the same restart with pull: node 3 asks a random peer.',
@@ -38,8 +38,8 @@ export default {
     },
     question: 'Which is guaranteed to update node 3 in one round?',
     options: {
-      push: 'Each peer tells a random node',
-      pull: 'Node 3 asks a random peer',
+      push: 'Push: peers tell random nodes',
+      pull: 'Pull: node 3 asks a random peer',
       both: 'Either one',
     },
     why:
@@ -58,7 +58,7 @@ export default {
       'may never be told. That is the reason for anti-entropy, the subject of the next lesson.',
     next: 'Kill two nodes, inject an update, and restart them.',
   },
-  scenario: 'gossip 4; protocol rumor; nodes 4; seed 106; set mode push; set clock rounds',
+  scenario: 'gossip 4; protocol rumor; nodes 4; seed 1099; set mode push; set clock rounds',
   view: { counts: false },
   steps: [
     { name: 'know', on: BOTH, does: ['inject 1 {pizza}'], until: 'all know', view: PATHS },
@@ -78,7 +78,7 @@ export default {
     },
     { name: 'end', on: 'pull', show: [{ figure: 'bars', of: 'stale' }] },
   ],
-  casts: { pull: { dice: 4, knobs: { mode: 'pull' } } },
+  casts: { pull: { dice: 23, knobs: { mode: 'pull' } } },
   bars: {
     stale: ({ main, pull }) =>
       Object.entries({ push: roundsOfPush(main), pull: roundsOf(pull.pull) }).map(([label, value]) => ({
@@ -97,7 +97,9 @@ export default {
   holds: ({ main, pull }) =>
     [main, pull].every(({ miss }) => allLivingKnow(miss) && says(miss, 3) === words.values.pizza) &&
     knows(main.third, 3) && knows(pull.pull, 3) && roundsOf(pull.pull) === 1,
-  picked: ({ main, pull }) => roundsOfPush(main) === 3 && parentOf(pull.pull, 3) === 4,
+  picked: ({ main, pull }) =>
+    roundsOfPush(main) === 3 && parentOf(pull.pull, 3) === 4 &&
+    pull.pull.messages.every(({ from, to }) => to !== 3 || from === 4),
   odds: {
     missed: { share: 0.301, runs: 2000, happens: ({ main }) => !knows(main.first, 3) },
   },

@@ -18,7 +18,7 @@ const whispers = ({ frame }) => frame.useful + frame.redundant;
 const wasted = (moment) => whispers(moment) - (moment.frame.knows - 1);
 
 const SMALL = /** @type {const} */ ({ figure: 'tree', step: 'second' });
-const PLAN = { ...SMALL, preview: true };
+const PLAN = { ...SMALL, cast: 'main', preview: true };
 const REAL = /** @type {const} */ ({ figure: 'tree', step: 'large' });
 const IDEAL = { ...REAL, ideal: true };
 
@@ -35,7 +35,7 @@ export default {
       'that gets the update tells two of the other four, chosen at random. Consider the first two rounds.',
     steps: {
       plan: 'This ideal tree is planned: it reaches all five nodes in two rounds.',
-      guess: 'Can gossip keep up if each node tells two random peers (a fanout of 2)?',
+      guess: 'The gossip code tells two random peers (a fanout of 2). Can it match the plan?',
       second: [
         'Each node tells two random peers.',
         'We chose a run whose blue arrows match the plan. The gray ones are duplicates.',
@@ -75,9 +75,9 @@ export default {
     { name: 'plan', does: ['inject 1 {pizza}'], show: [PLAN] },
     { name: 'guess', asks: ['half', 'tenth', 'fiftieth'], show: [PLAN, { kind: 'code', node: 1, dimmed: false }] },
     { name: 'second', on: 'main', until: '2 rounds', duration: 4, show: [PLAN, SMALL] },
-    { name: 'other', on: 'other', until: '2 rounds', duration: 3, show: [{ figure: 'tree', step: 'other' }] },
+    { name: 'other', on: 'other', until: '2 rounds', duration: 3, show: [PLAN, { figure: 'tree', step: 'other' }] },
     { name: 'again', on: 'again', until: 'quiet', duration: 3, show: [{ figure: 'tree', step: 'again', missed: true }] },
-    { name: 'odds', on: 'main', reveals: true, show: [{ figure: 'bars', of: 'shares' }] },
+    { name: 'odds', on: 'main', reveals: true, show: [{ figure: 'bars', of: 'shares', whole: 1 }] },
     { name: 'large', on: 'large', until: '3 rounds', duration: 5, show: [IDEAL, REAL] },
     { name: 'end', on: 'large', show: [REAL] },
   ],
@@ -87,7 +87,6 @@ export default {
         label,
         value,
         text: percent(value, 1, 0),
-        highlight: label === 'fast',
       })),
   },
   casts: { other: { dice: 12 }, again: { dice: 1 }, large: { nodes: 15, dice: 1 } },

@@ -40,7 +40,7 @@ export default {
         'The last children to hear it take their turn.',
         'The rumor has died out, and {left} children never heard it.',
       ],
-      seeds: 'In 200 runs with different seeds, three rounds never reach all 15.',
+      seeds: 'Was it bad luck? In 200 random runs, three rounds never reach all 15.',
       end: 'Every branch ends in a duplicate, so the rumor dies out before it reaches everyone.',
     },
     question: 'How many of the 15 will know after three rounds?',

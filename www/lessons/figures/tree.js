@@ -16,8 +16,8 @@ const SHRUNK = 0.35;
 const MIN_WIDTH_FOR_ROW_NAMES = 28;
 
 /** @type {import('../types.js').Figure<'tree'>} */
-export function tree({ step, ideal = false, preview = false, missed = false }, { track, app }) {
-  const moment = track.takes[track.cast][step];
+export function tree({ step, cast, ideal = false, preview = false, missed = false }, { track, app }) {
+  const moment = track.takes[cast ?? track.cast][step];
   const { nodes } = moment.frame;
   const data = ideal ? idealTree(nodes, Number(track.setup().knobs.fanout)) : realTree(moment);
   const unreached = Array.from({ length: missed ? nodes : 0 }, (_, i) => i + 1).filter((node) => !knows(moment, node));

@@ -53,7 +53,10 @@ export default {
     push: { term: 'Push', definition: 'Ein Knoten sendet seine Updates an einen anderen.' },
     pull: { term: 'Pull', definition: 'Ein Knoten fragt einen anderen nach Updates.' },
     pushPull: { term: 'Push-Pull', definition: 'Zwei Knoten tauschen Updates in beide Richtungen aus.' },
-    fanout: { term: 'Fanout', definition: 'Die Zahl der Knoten, die ein Knoten pro Runde kontaktiert.' },
+    fanout: {
+      term: 'Fanout',
+      definition: 'Die Zahl der Knoten, die ein Knoten in einer Runde kontaktiert, wenn er sendet.',
+    },
     topology: { term: 'Topologie', definition: 'Die Verbindungen, die festlegen, welche Knoten einander erreichen.' },
     partition: {
       term: 'Netzwerkpartition',

@@ -54,7 +54,7 @@ export default {
     push: { term: 'push', definition: 'A node sends its updates to a peer.' },
     pull: { term: 'pull', definition: 'A node asks a peer for updates.' },
     pushPull: { term: 'push-pull', definition: 'Two nodes exchange updates in both directions.' },
-    fanout: { term: 'fanout', definition: 'The number of peers a node contacts each round.' },
+    fanout: { term: 'fanout', definition: 'The number of peers a node contacts in a round when it gossips.' },
     topology: { term: 'topology', definition: 'The links that determine which nodes can contact each other.' },
     partition: {
       term: 'network partition',

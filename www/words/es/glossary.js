@@ -50,7 +50,7 @@ export default {
     push: { term: 'push', definition: 'Un nodo envía sus actualizaciones a otro.' },
     pull: { term: 'pull', definition: 'Un nodo pide actualizaciones a otro.' },
     pushPull: { term: 'push-pull', definition: 'Dos nodos intercambian actualizaciones en ambos sentidos.' },
-    fanout: { term: 'fanout', definition: 'El número de nodos que un nodo contacta en cada ronda.' },
+    fanout: { term: 'fanout', definition: 'El número de nodos que un nodo contacta en una ronda cuando difunde.' },
     topology: { term: 'topología', definition: 'Los enlaces que determinan qué nodos pueden comunicarse.' },
     partition: {
       term: 'partición de red',

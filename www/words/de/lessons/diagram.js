@@ -7,7 +7,7 @@ export default {
     'zwei Runden.',
   steps: {
     plan: 'Ein geplanter Baum erreicht alle fünf Knoten in zwei Runden.',
-    guess: 'Hält Gossip mit, wenn jeder an zwei zufällige andere sendet (Fanout 2)?',
+    guess: 'Der Gossip-Code sendet an zwei zufällige andere (Fanout 2). Hält er mit dem Plan mit?',
     second: [
       'Jeder Knoten sendet an zwei zufällige andere.',
       'In diesem ausgesuchten Lauf folgen die blauen Pfeile dem Plan. Graue sind Duplikate.',

@@ -12,13 +12,13 @@ export default {
     guess: 'Knoten 3 stürzt ab. Gleich schreibt Knoten 1 „{sushi}“.',
     miss: [
       'Knoten 1 schreibt „{sushi}“ und wählt zufällig einen anderen.',
-      'Knoten 1 weiß nichts vom Absturz. Er wählt Knoten 3, und die Nachricht geht verloren.',
+      'In Runde 1 wählt Knoten 1 ahnungslos Knoten 3. Die Nachricht geht verloren.',
     ],
     write: [
       'Jede Runde bringt eine neue zufällige Wahl.',
       'Das Update erreicht Knoten 4 stattdessen über Knoten {teller}.',
     ],
-    end: 'Nur der abgestürzte Knoten verpasst das Update.',
+    end: 'Trotz des Absturzes haben alle drei laufenden Knoten {sushi}.',
   },
   question: 'Kommt {sushi} bei Knoten 4 an?',
   options: {

@@ -13,10 +13,10 @@ export default {
       'Knoten 3 stürzt ab, und nun gibt es {sushi}.',
       'Knoten 3 ist ausgefallen und verpasst den Wechsel zu {sushi}.',
     ],
-    guess: 'Knoten 3 startet mit {pizza} neu. Alle anderen haben {sushi}, und nichts geht verloren.',
+    guess: 'Knoten 3 startet mit {pizza} neu. Die anderen haben {sushi}. Annahme: Nichts geht verloren.',
     first: [
       'Push: Jeder sendet {sushi} an einen zufälligen Knoten.',
-      'Push, Runde 1: Alle drei senden {sushi}, aber keiner wählt Knoten 3.',
+      'Push, Runde 1: Keiner wählt Knoten 3. Wir zeigen nur Nachrichten mit {sushi}.',
     ],
     second: ['Jeder wählt neu.', 'Push, Runde 2: Wieder verfehlen alle drei Knoten 3.'],
     third: ['Jeder wählt neu.', 'Push, Runde 3: Endlich wählt Knoten {teller} zufällig Knoten 3.'],
@@ -28,8 +28,8 @@ export default {
   },
   question: 'Womit holt Knoten 3 sicher in einer Runde auf?',
   options: {
-    push: 'Jeder sendet an irgendwen',
-    pull: 'Knoten 3 fragt irgendwen',
+    push: 'Push: Jeder sendet an irgendwen',
+    pull: 'Pull: Knoten 3 fragt irgendwen',
     both: 'Mit jedem von beiden',
   },
   why:

@@ -19,7 +19,7 @@ export default {
       'Die zuletzt Eingeweihten sind noch dran.',
       'Das Gerücht ist verstummt, und {left} Kinder haben es nie gehört.',
     ],
-    seeds: 'In 200 Läufen mit verschiedenen Seeds erreichen drei Runden nie alle 15.',
+    seeds: 'War das Pech? In 200 zufälligen Läufen erreichen drei Runden nie alle 15.',
     end: 'Jeder Ast endet in einem Duplikat, und das Gerücht verstummt, bevor es alle erreicht.',
   },
   question: 'Wie viele der 15 wissen es nach drei Runden?',

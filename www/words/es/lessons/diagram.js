@@ -7,7 +7,7 @@ export default {
     'rondas.',
   steps: {
     plan: 'Un árbol planificado llega a los cinco nodos en dos rondas.',
-    guess: '¿Puede igualarlo el gossip si cada nodo avisa a dos al azar (fanout 2)?',
+    guess: 'El código de gossip avisa a dos al azar (fanout 2). ¿Puede igualar el plan?',
     second: [
       'Cada nodo avisa a dos al azar.',
       'Elegimos una ejecución cuyas flechas azules siguen el plan. Las grises son duplicados.',

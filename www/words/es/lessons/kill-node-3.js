@@ -12,13 +12,13 @@ export default {
     guess: 'El nodo 3 se cae. Ahora el nodo 1 va a escribir «{sushi}».',
     miss: [
       'El nodo 1 escribe «{sushi}» y elige a otro al azar.',
-      'El nodo 1 no sabe de la caída. Elige al nodo 3, y el mensaje se pierde.',
+      'En la ronda 1, el nodo 1 elige al 3 sin saber de la caída. El mensaje se pierde.',
     ],
     write: [
       'Cada ronda trae una nueva elección al azar.',
       'Esta vez, el valor llega al nodo 4 a través del nodo {teller}.',
     ],
-    end: 'Solo el nodo caído se pierde la actualización.',
+    end: 'Pese a la caída, los tres nodos activos tienen {sushi}.',
   },
   question: '¿Llegará «{sushi}» al nodo 4?',
   options: {

@@ -10,10 +10,10 @@ export default {
       'El nodo 1 escribió «{pizza}», que llegó a todos los nodos.',
     ],
     miss: ['El nodo 3 se cae y el menú cambia a {sushi}.', 'El nodo 3 está caído y se pierde el cambio a {sushi}.'],
-    guess: 'El nodo 3 se reinicia con {pizza}. Los demás tienen {sushi}, y no se pierden mensajes.',
+    guess: 'El nodo 3 se reinicia con {pizza}. Los demás tienen {sushi}. Supón que nada se pierde.',
     first: [
       'Push: cada nodo envía {sushi} a otro al azar.',
-      'Push, ronda 1: los tres envían {sushi}, pero ninguno elige al nodo 3.',
+      'Push, ronda 1: nadie elige al nodo 3. Solo dibujamos los mensajes con {sushi}.',
     ],
     second: ['Cada nodo vuelve a elegir.', 'Push, ronda 2: de nuevo, ninguno elige al nodo 3.'],
     third: ['Cada nodo vuelve a elegir.', 'Push, ronda 3: por fin, el nodo {teller} elige por azar al nodo 3.'],
@@ -25,8 +25,8 @@ export default {
   },
   question: '¿Qué actualiza seguro al nodo 3 en una ronda?',
   options: {
-    push: 'Cada uno avisa a otro al azar',
-    pull: 'El 3 pregunta a otro al azar',
+    push: 'Push: cada uno avisa al azar',
+    pull: 'Pull: el 3 pregunta al azar',
     both: 'Cualquiera de los dos',
   },
   why:

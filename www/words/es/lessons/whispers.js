@@ -16,7 +16,7 @@ export default {
       'Tras tres rondas solo lo saben {third}: {wasted} de los {told} susurros fueron duplicados.',
     ],
     rest: ['Les toca a los últimos en oírlo.', 'El rumor se ha apagado, y {left} niños nunca lo oyeron.'],
-    seeds: 'En 200 ejecuciones con semillas distintas, tres rondas nunca llegan a los 15.',
+    seeds: '¿Fue mala suerte? En 200 ejecuciones al azar, tres rondas nunca llegan a los 15.',
     end: 'Cada rama acaba en un duplicado, y el rumor se apaga antes de llegar a todos.',
   },
   question: '¿Cuántos de los 15 lo sabrán tras tres rondas?',
