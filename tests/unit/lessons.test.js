@@ -5,7 +5,7 @@ import { after, test } from 'node:test';
 import { addressOf, placeIn } from '../../www/lessons/address.js';
 import { COURSE } from '../../www/lessons/course.js';
 import storm, { JOIN } from '../../www/lessons/course/storm.js';
-import { binsOf } from '../../www/lessons/figures/bins.js';
+import { binsOf, tailOf } from '../../www/lessons/figures/bins.js';
 import { idealTree, realTree } from '../../www/lessons/figures/tree-data.js';
 import { informedByRound } from '../../www/lessons/reading.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
@@ -125,6 +125,12 @@ test('a rejoin has the size that the storm lesson states', () => {
   const kind = engine.protocol().messages.findIndex(({ name }) => name === 'push-pull-reply');
   assert.equal(engine.contents({ from: 1, kind, since: 2_000_000 })[0].bytes, JOIN);
   engine.free();
+});
+
+test('the bracket over a histogram’s tail starts at its first bar and clears its tallest', () => {
+  const bins = binsOf([0, 0, 0, 0, 9, 11, 11]);
+  assert.deepEqual(tailOf(bins, 7), { width: 0.25, height: 0.5 });
+  assert.equal(tailOf(bins, 12), null);
 });
 
 test('a histogram counts every value, in twelve bins', () => {

@@ -14,3 +14,16 @@ export function binsOf(values) {
     return { from, to, times: values.filter((value) => from <= value && value < to).length };
   });
 }
+
+/**
+ * Measures the bars from the first nonempty bin that reaches `from`: their share of the chart's width, and the height
+ * of the tallest as a share of the chart's. Returns null if there are none.
+ * @param {ReturnType<typeof binsOf>} bins
+ * @param {number} from
+ */
+export function tailOf(bins, from) {
+  const first = bins.findIndex(({ to, times }) => to > from && times > 0);
+  if (first < 0) return null;
+  const counts = bins.map(({ times }) => times);
+  return { width: 1 - first / bins.length, height: Math.max(...counts.slice(first)) / Math.max(...counts) };
+}

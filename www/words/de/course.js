@@ -108,7 +108,9 @@ export default {
     columns: (/** @type {readonly number[]} */ counts) =>
       `Informierte Knoten nach jeder Runde: ${counts.map(count).join(', ')}`,
     modes: { push: 'sendet', pull: 'fragt nach', 'push-pull': 'beides' },
-    seeds: (/** @type {number} */ runs) => plural(runs, { one: '# Lauf', other: '# Läufe mit verschiedenen Seeds' }),
+    runsSoFar: (/** @type {number} */ done, /** @type {number} */ runs) =>
+      `Bisher ${count(done)} von ${count(runs)} Läufen`,
+    allRuns: (/** @type {number} */ runs) => `Zahl der Läufe, von insgesamt ${count(runs)}`,
     summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
       `Mittelwert ${decimal(mean, 1)}; Spanne ${count(min)}–${count(max)}.`,
     idealTree: 'Idealer Baum',
@@ -134,6 +136,6 @@ export default {
     medians: (/** @type {number} */ runs) => `Mediane aus ${count(runs)} Läufen`,
     detectionTime: 'Zeit, bis alle die Abstürze erkennen',
     falsePositives: (/** @type {number} */ nodes) => `Hielten den pausierten Knoten für tot (von\u00a0${count(nodes)})`,
-    thisRun: (/** @type {number} */ value) => `Dieser Lauf: ${count(value)}`,
+    thisRun: (/** @type {number} */ value) => `Enthält unseren Lauf (${count(value)})`,
   },
 };

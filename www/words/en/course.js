@@ -106,7 +106,9 @@ export default {
     columns: (/** @type {readonly number[]} */ counts) =>
       `Informed nodes after each round: ${counts.map(count).join(', ')}`,
     modes: { push: 'sends', pull: 'asks for it', 'push-pull': 'does both' },
-    seeds: (/** @type {number} */ runs) => plural(runs, { one: '# run', other: '# runs with different seeds' }),
+    runsSoFar: (/** @type {number} */ done, /** @type {number} */ runs) =>
+      `${count(done)} of ${count(runs)} runs so far`,
+    allRuns: (/** @type {number} */ runs) => `Number of runs, out of ${count(runs)}`,
     summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
       `Mean ${decimal(mean, 1)}; range ${count(min)}–${count(max)}.`,
     idealTree: 'Ideal tree',
@@ -126,6 +128,6 @@ export default {
     medians: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,
     detectionTime: 'Time until every node knows',
     falsePositives: (/** @type {number} */ nodes) => `False positives (of\u00a0${count(nodes)} nodes)`,
-    thisRun: (/** @type {number} */ value) => `This run: ${count(value)}`,
+    thisRun: (/** @type {number} */ value) => `Includes our run (${count(value)})`,
   },
 };

@@ -108,8 +108,9 @@ export default {
     columns: (/** @type {readonly number[]} */ counts) =>
       `Nodos informados tras cada ronda: ${counts.map(count).join(', ')}`,
     modes: { push: 'envía', pull: 'pregunta', 'push-pull': 'ambas cosas' },
-    seeds: (/** @type {number} */ runs) =>
-      plural(runs, { one: '# ejecución', other: '# ejecuciones con distintas semillas' }),
+    runsSoFar: (/** @type {number} */ done, /** @type {number} */ runs) =>
+      `${count(done)} de ${count(runs)} ejecuciones hasta ahora`,
+    allRuns: (/** @type {number} */ runs) => `Número de ejecuciones, de un total de ${count(runs)}`,
     summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
       `Media ${decimal(mean, 1)}; rango ${count(min)}–${count(max)}.`,
     idealTree: 'Árbol ideal',
@@ -129,6 +130,6 @@ export default {
     medians: (/** @type {number} */ runs) => `Medianas de ${count(runs)} ejecuciones`,
     detectionTime: 'Hasta que todos detectan las caídas',
     falsePositives: (/** @type {number} */ nodes) => `Dieron por muerto al nodo en pausa (de\u00a0${count(nodes)})`,
-    thisRun: (/** @type {number} */ value) => `Esta ejecución: ${count(value)}`,
+    thisRun: (/** @type {number} */ value) => `Incluye la nuestra (${count(value)})`,
   },
 };
