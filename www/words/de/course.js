@@ -134,8 +134,6 @@ export default {
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} von ${count(all)} Shards haben einen Master`,
     medians: (/** @type {number} */ runs) => `Mediane aus ${count(runs)} Läufen`,
-    detectionTime: 'Zeit, bis alle die Abstürze erkennen',
-    falsePositives: (/** @type {number} */ nodes) => `Hielten den pausierten Knoten für tot (von\u00a0${count(nodes)})`,
     thisRun: (/** @type {number} */ value) => `Enthält unseren Lauf (${count(value)})`,
   },
 };

@@ -86,7 +86,7 @@ export default {
     },
     digest: {
       term: 'Digest',
-      definition: 'Eine kurze Liste der Versionen eines Knotens, die statt der Daten gesendet wird.',
+      definition: 'Eine kurze Übersicht der Versionen eines Knotens, die statt der Daten gesendet wird.',
     },
     merkleTree: {
       term: 'Merkle-Baum',

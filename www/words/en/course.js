@@ -126,8 +126,6 @@ export default {
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} of ${count(all)} shards have a master`,
     medians: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,
-    detectionTime: 'Time until every node knows',
-    falsePositives: (/** @type {number} */ nodes) => `False positives (of\u00a0${count(nodes)} nodes)`,
     thisRun: (/** @type {number} */ value) => `Includes our run (${count(value)})`,
   },
 };

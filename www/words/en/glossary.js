@@ -79,7 +79,7 @@ export default {
       term: 'phi accrual',
       definition: 'A failure detector whose suspicion level, φ, rises the longer a heartbeat is overdue.',
     },
-    digest: { term: 'digest', definition: 'A short list of the versions a node holds, sent instead of the data.' },
+    digest: { term: 'digest', definition: 'A short summary of the versions a node holds, sent instead of the data.' },
     merkleTree: {
       term: 'Merkle tree',
       definition: 'A tree of hashes that lets two nodes find differences without sending all their data.',

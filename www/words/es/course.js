@@ -128,8 +128,6 @@ export default {
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} de ${count(all)} shards tienen maestro`,
     medians: (/** @type {number} */ runs) => `Medianas de ${count(runs)} ejecuciones`,
-    detectionTime: 'Hasta que todos detectan las caídas',
-    falsePositives: (/** @type {number} */ nodes) => `Dieron por muerto al nodo en pausa (de\u00a0${count(nodes)})`,
     thisRun: (/** @type {number} */ value) => `Incluye la nuestra (${count(value)})`,
   },
 };

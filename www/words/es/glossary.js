@@ -80,7 +80,7 @@ export default {
     },
     digest: {
       term: 'resumen (digest)',
-      definition: 'Una lista breve de las versiones de un nodo, enviada en lugar de los datos.',
+      definition: 'Un extracto de las versiones de un nodo, enviado en lugar de los datos.',
     },
     merkleTree: {
       term: 'árbol de Merkle',
