@@ -34,7 +34,7 @@ img { display: block; width: 100%; }
  */
 const labeled = (label, text) => (text ? html`<p><b>${label}:</b> ${text}</p>` : nothing);
 
-const WRITING_LINES = 4;
+const WRITING_LINES = 8;
 
 const blank = (label = '') => html`<p class="blank">${label}</p>`;
 
