@@ -29,9 +29,9 @@ const JITTERY = ['main', 'capped'];
 const jitter = (/** @type {string} */ longest) => `set latency 10ms..${longest}`;
 
 /** @param {import('../types.js').ViewSpec} view */
-const besideSteady = (view) => [
+const besideSteady = (view, title = 'raised') => [
   { ...view, title: 'steady', source: 'steady' },
-  { ...view, title: 'jittery' },
+  { ...view, title },
 ];
 
 /** @param {Moment} moment */
@@ -58,7 +58,7 @@ export default {
     setup:
       'Node 1 rates its suspicion of node 2 as φ: the current silence, relative to the mean gap between ' +
       'heartbeats. It marks node 2 down when φ passes 8, which takes about 19 s on a steady network. On a jittery ' +
-      'network the gaps are longer; assume that all of them count toward the mean.',
+      'network the gaps are longer; here all of them count toward the mean, as in the original algorithm.',
     steps: {
       calm: 'φ (phi) measures suspicion. It grows with silence and resets at each new heartbeat.',
       gaps: 'Node 1 measures the gaps between node 2’s heartbeats and tracks their mean.',
@@ -67,33 +67,33 @@ export default {
         'Node 2 crashes. When φ passes 8, node 1 declares it dead.',
       ],
       odds: 'Every 2.3 mean gaps of silence add 1 to φ. Reaching 8 takes 18.4 mean gaps.',
-      jitter: 'A second run adds random delays (jitter). Overtaken heartbeats do not count.',
-      guess: 'With jitter, the mean gap is about twice as long.',
+      jitter: 'A second run adds random delays (jitter). Overtaken heartbeats are ignored.',
+      guess: 'Here every gap counts, as in the original algorithm: jitter about doubles the mean.',
       crash: [
         'Node 2 has crashed on both networks.',
         'φ has adapted: with about twice the mean gap, it climbs half as fast.',
       ],
       limit: 'By default, Cassandra ignores gaps over 2 s: the timeout is {capped}, not {raised}.',
-      end: 'The timeout is not a fixed time: it is 18.4 times the mean gap.',
+      end: 'The timeout is not fixed: it is 18.4 times the mean of the gaps that count.',
     },
-    question: 'With the longer mean gap, when is a crash detected?',
+    question: 'If every gap counts, when is a crash detected with jitter?',
     options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
     why:
-      'With jitter, a newer heartbeat often arrives first. Fewer count, so the mean gap grows. It then takes a longer ' +
-      'silence to be equally unlikely for a live node.',
-    takeaway: 'Phi accrual adapts its timeout to recent heartbeat gaps.',
+      'With jitter, fewer heartbeats are recorded, so the mean gap grows. Cassandra ignores gaps over 2 s ' +
+      'by default, so that an outage does not slow later detection.',
+    takeaway: 'Phi accrual adapts its timeout to the gaps; Cassandra limits how far.',
     labels: {
       sent: 'Ten of node 2’s heartbeats, 1 s apart',
       arrived: 'Node 1 receives them',
-      counted: 'new: counted',
+      counted: 'new: recorded',
       overtaken: 'overtaken: ignored',
       odds:
         'The line is φ = −log10(p), where p is the chance that a live node is silent this long. ' +
-        'Cassandra\u00a0assumes\u00a0random arrivals: p = exp(−silence / mean gap).',
+        'Cassandra\u00a0assumes\u00a0random arrivals: p = exp(−silence / mean gap). Note that ln 10 ≈ 2.3.',
       steady: 'Steady network',
       jittery: 'Jitter: delays up to 6 s',
-      raised: 'Jitter, limit raised: all gaps count',
-      capped: 'Jitter, default limit of 2 s',
+      raised: 'Jitter, all gaps count (not Cassandra’s default)',
+      capped: 'Default limit: outages must not inflate the mean',
     },
     teacher:
       'Cassandra computes φ = silence / (mean gap × ln 10); the threshold is phi_convict_threshold, and the longest ' +
@@ -108,7 +108,7 @@ export default {
       label: 'Longest delay',
       result: 'With delays up to {value}, the mean gap is {mean}. The timeout is 18.4 times that.',
     },
-    next: 'Restart the run and pause node 2 for 30 seconds. Is it declared dead?',
+    next: 'Restart node 2, let it run, then pause it for 30 seconds. Is it declared dead?',
   },
   scenario: 'gossip 1; protocol cassandra; nodes 2; seed 563; set latency 10ms; set fd-max-interval 10s',
   steps: [
@@ -141,7 +141,7 @@ export default {
       does: [...RESET, jitter('6s')],
       until: `${CRASH_SECONDS} s`,
       duration: 4,
-      show: besideSteady(OVERTAKING),
+      show: besideSteady(OVERTAKING, 'jittery'),
     },
     {
       name: 'guess',

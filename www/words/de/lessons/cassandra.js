@@ -6,7 +6,7 @@ export default {
   setup:
     'Knoten 1 misst seinen Verdacht gegen Knoten 2 als φ: die aktuelle Stille im Verhältnis zum mittleren Abstand' +
     ' der Heartbeats. Übersteigt φ den Wert 8, erklärt er Knoten 2 für tot; in einem ruhigen Netz dauert das etwa' +
-    ' 19 s. Bei Jitter sind die Abstände länger; nimm an, dass alle in den Mittelwert eingehen.',
+    ' 19 s. Bei Jitter sind die Abstände länger; hier zählen alle, wie im ursprünglichen Algorithmus.',
   steps: {
     calm: 'φ (Phi) misst den Verdacht. Es wächst mit der Stille und fällt bei jedem neuen Heartbeat.',
     gaps: 'Knoten 1 misst die Abstände der Heartbeats von Knoten 2 und mittelt sie.',
@@ -15,37 +15,37 @@ export default {
       'Knoten 2 stürzt ab. Sobald φ die 8 übersteigt, erklärt Knoten 1 ihn für tot.',
     ],
     odds: 'Je 2,3 mittlere Abstände Stille erhöhen φ um 1. Bis zur 8 dauert es 18,4 Abstände.',
-    jitter: 'Ein zweiter Lauf hat zufällige Laufzeiten (Jitter). Überholte Heartbeats zählen nicht.',
-    guess: 'Mit Jitter ist der mittlere Abstand etwa doppelt so lang.',
+    jitter: 'Ein zweiter Lauf hat zufällige Laufzeiten (Jitter). Überholte Heartbeats entfallen.',
+    guess: 'Hier zählt jeder Abstand, wie im Originalalgorithmus: Jitter verdoppelt etwa das Mittel.',
     crash: [
       'Knoten 2 ist in beiden Netzen abgestürzt.',
       'φ hat sich angepasst: Bei etwa doppeltem Mittel steigt es halb so schnell.',
     ],
-    limit: 'Standardmäßig ignoriert Cassandra Abstände über 2 s: Timeout {capped} statt {raised}.',
-    end: 'Der Timeout ist keine feste Zeit, sondern das 18,4-Fache des mittleren Abstands.',
+    limit: 'Cassandra ignoriert standardmäßig Abstände über 2 s: Timeout {capped} statt {raised}.',
+    end: 'Der Timeout ist nicht fest: Er ist das 18,4-Fache des Mittels der gezählten Abstände.',
   },
-  question: 'Wann fällt beim längeren Mittel ein Absturz auf?',
+  question: 'Alle Abstände zählen: Wann fällt bei Jitter ein Absturz auf?',
   options: {
     sooner: 'Unter 15 s',
     same: '15 bis 30 s',
     later: 'Über 30 s',
   },
   why:
-    'Bei Jitter kommt oft ein neuerer Heartbeat zuerst an. Weniger zählen, also wächst das Mittel. Erst eine längere Stille ' +
-    'ist dann ebenso unwahrscheinlich.',
-  takeaway: 'Phi Accrual passt den Timeout an die letzten Abstände an.',
+    'Bei Jitter werden weniger Heartbeats erfasst: Das Mittel wächst. Cassandra ignoriert Abstände ' +
+    'über 2 s, damit ein Ausfall die Erkennung nicht bremst.',
+  takeaway: 'Phi Accrual passt den Timeout an; Cassandra begrenzt das.',
   labels: {
     sent: 'Zehn Heartbeats von Knoten 2',
     arrived: 'Knoten 1 empfängt sie',
-    counted: 'neu: gezählt',
+    counted: 'neu: erfasst',
     overtaken: 'überholt: ignoriert',
     odds:
       'φ = −log10(p); p ist die Wahrscheinlichkeit, dass ein lebender Knoten so lange schweigt. ' +
-      'Cassandra\u00a0nimmt zufällige Ankünfte an: p = exp(−Stille / mittlerer Abstand).',
+      'Cassandra\u00a0nimmt zufällige Ankünfte an: p = exp(−Stille / mittlerer Abstand); ln 10 ≈ 2,3.',
     steady: 'Ruhiges Netz',
     jittery: 'Jitter: Laufzeiten bis 6 s',
-    raised: 'Jitter, Grenze erhöht: alle zählen',
-    capped: 'Jitter, Standardgrenze 2 s',
+    raised: 'Jitter, alle zählen (nicht der Standard)',
+    capped: 'Standardgrenze: hält Ausfälle aus dem Mittel',
   },
   teacher:
     'Cassandra rechnet φ = Stille / (mittlerer Abstand × ln 10); die Schwelle heißt phi_convict_threshold, der ' +
@@ -60,5 +60,5 @@ export default {
     label: 'Längste Laufzeit',
     result: 'Bei Laufzeiten bis {value} ist der mittlere Abstand {mean}, der Timeout das 18,4-Fache.',
   },
-  next: 'Starte den Lauf neu und pausiere Knoten 2 für 30 Sekunden. Wird er für tot erklärt?',
+  next: 'Starte Knoten 2 neu, lass ihn laufen und pausiere ihn dann 30 s. Wird er für tot erklärt?',
 };

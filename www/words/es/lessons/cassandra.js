@@ -6,7 +6,7 @@ export default {
   setup:
     'El nodo 1 mide su sospecha del nodo 2 con φ: el silencio actual en relación con el intervalo medio entre ' +
     'latidos. Lo declara muerto cuando φ supera 8, lo que tarda unos 19 s en una red estable. Con jitter los ' +
-    'intervalos son más largos; supón que todos cuentan para la media.',
+    'intervalos son más largos; aquí cuentan todos, como en el algoritmo original.',
   steps: {
     calm: 'φ (phi) mide la sospecha. Crece con el silencio y vuelve a cero con cada latido nuevo.',
     gaps: 'El nodo 1 mide los intervalos entre los latidos del nodo 2 y calcula su media.',
@@ -15,37 +15,37 @@ export default {
       'El nodo 2 se cae. Cuando φ supera 8, el nodo 1 lo declara muerto.',
     ],
     odds: 'Cada 2,3 intervalos medios de silencio suman 1 a φ. Llega a 8 tras 18,4 intervalos.',
-    jitter: 'Otra ejecución añade retardos aleatorios (jitter). Los latidos rezagados no cuentan.',
-    guess: 'Con jitter, el intervalo medio es cerca del doble.',
+    jitter: 'Otra ejecución añade retardos aleatorios (jitter). Los latidos rezagados se ignoran.',
+    guess: 'Aquí cuenta cada intervalo, como en el algoritmo original: el jitter casi duplica la media.',
     crash: [
       'El nodo 2 se ha caído en ambas redes.',
       'φ se ha adaptado: con cerca del doble de media, sube a la mitad de velocidad.',
     ],
-    limit: 'Por defecto, Cassandra ignora los intervalos de más de 2 s: el plazo es {capped}, no {raised}.',
-    end: 'El plazo no es un tiempo fijo: es 18,4 veces el intervalo medio.',
+    limit: 'Por defecto, Cassandra ignora los intervalos de más de 2 s: plazo de {capped}, no {raised}.',
+    end: 'El plazo no es fijo: es 18,4 veces la media de los intervalos que cuentan.',
   },
-  question: 'Con la media mayor, ¿cuándo se detecta una caída?',
+  question: 'Si todos cuentan, ¿cuándo se detecta una caída con jitter?',
   options: {
     sooner: 'Menos de 15 s',
     same: 'De 15 a 30 s',
     later: 'Más de 30 s',
   },
   why:
-    'Con jitter, suele llegar antes un latido más nuevo. Cuentan menos, así que la media crece. Hace falta un silencio ' +
-    'más largo para que sea igual de improbable.',
-  takeaway: 'Phi accrual adapta su plazo a los intervalos recientes.',
+    'Con jitter se anotan menos latidos, y la media crece. Cassandra ignora los intervalos de más ' +
+    'de 2 s para que un corte no retrase la detección.',
+  takeaway: 'Phi accrual adapta su plazo; Cassandra limita cuánto.',
   labels: {
     sent: 'Diez latidos del nodo 2, cada 1 s',
     arrived: 'El nodo 1 los recibe',
-    counted: 'nuevos: cuentan',
+    counted: 'nuevos: se anotan',
     overtaken: 'rezagados: se ignoran',
     odds:
       'φ = −log10(p), donde p es la probabilidad de que un nodo vivo calle tanto. ' +
-      'Cassandra supone llegadas al azar: p = exp(−silencio / intervalo medio).',
+      'Cassandra supone llegadas al azar: p = exp(−silencio / intervalo medio); ln 10 ≈ 2,3.',
     steady: 'Red estable',
     jittery: 'Jitter: retardos de hasta 6 s',
-    raised: 'Jitter, límite ampliado: cuentan todos',
-    capped: 'Jitter, límite por defecto de 2 s',
+    raised: 'Jitter, cuentan todos (límite ampliado)',
+    capped: 'Por defecto: los cortes no inflan la media',
   },
   teacher:
     'Cassandra calcula φ = silencio / (intervalo medio × ln 10); el umbral es phi_convict_threshold, y el mayor' +
@@ -60,5 +60,5 @@ export default {
     label: 'Retardo máximo',
     result: 'Con retardos de hasta {value}, el intervalo medio es {mean}. El plazo es 18,4 veces eso.',
   },
-  next: 'Reinicia la ejecución y pausa el nodo 2 durante 30 segundos. ¿Lo declaran muerto?',
+  next: 'Reinicia el nodo 2, déjalo correr y luego páusalo 30 segundos. ¿Lo declaran muerto?',
 };
