@@ -127,16 +127,29 @@ test('the compared timeouts are the default settings, in every language', async 
   }
 });
 
-for (const [step, protocol] of [
-  ['pause', 'consul'],
-  ['majority', 'redis'],
-  ['checks', 'riak'],
+for (const [step, protocol, total] of [
+  ['pause', 'consul', 9],
+  ['majority', 'redis', 23],
 ]) {
-  test(`the phases of ${protocol} add up to the time in their caption`, async () => {
+  test(`the phases of ${protocol} add up to the median that the lesson picks`, async () => {
     const [timeline] = sameFailure.steps.find(({ name }) => name === step).show;
     const source = traced(sameFailure.scenario.replace('consul', protocol), timeline.until / 1e6);
     const { spans } = (await view(source, timeline)).data;
     assert.ok(spans.every(({ isOver }) => isOver));
-    assert.ok(sameFailure.words.steps[step].includes(` ${Math.round(spans[2].end / 1e6)} s`));
+    assert.equal(Math.round(spans[2].end / 1e6), total);
   });
 }
+
+test('a timeline marks Riak’s last message before its zero, and each check after it', async () => {
+  const [timeline] = sameFailure.steps.find(({ name }) => name === 'checks').show;
+  const source = traced(sameFailure.scenario.replace('consul', 'riak'), timeline.until / 1e6);
+  const { all, description } = await view(source, timeline);
+  assert.equal(description, 'message: −3 s. outage: 0 s. check: 11 s. silence: 26 s, 41 s, 56 s, 71 s. closed: 71 s.');
+  const dots = all(/<circle cx="([\d.]+)"/g).map(Number);
+  assert.equal(dots.length, 8);
+  assert.ok(dots[0] > 0 && dots[0] < dots[1]);
+
+  const { from } = timeline.spans[0];
+  const arrivals = { ...timeline, spans: [{ label: 'later', from, each: from }] };
+  assert.deepEqual((await view(source, arrivals)).data.spans[0].dots, []);
+});

@@ -12,18 +12,19 @@ import { findEvent, loadEvents } from './trace-events.js';
  * @property {EventPattern | 'previous'} [from] `previous` is the end of the span above. Default: the timeline's start.
  * @property {EventPattern} [after] Looks for `from` only after this event.
  * @property {boolean} [instant] Makes it a single moment, drawn as a dot.
+ * @property {EventPattern} [each] Draws a dot for each such event after the span's start, instead of a bar.
  * @property {EventPattern} [to] Without it, the span lasts to the end of the timeline.
  * @property {number} [timeouts] Makes it a timer of this many of the failure detector's timeouts.
  */
 /**
- * `digits` is the number of decimals in times. Default: 2.
+ * `digits` is the number of decimals in times. Default: 2. `zero` is the time shown as 0 s. Default: `since`.
  * @typedef {import('./types.js').BaseSpec & {
- *   nodes: number[], since: number, spans: SpanSpec[], digits?: number,
+ *   nodes: number[], since: number, spans: SpanSpec[], digits?: number, zero?: number,
  * }} TimelineSpec
  */
 /**
- * Times count from the start of the timeline. `start` is null until the span begins, and `due` unless it is a timer.
- * @typedef {{ start: number | null, end: number, isOver: boolean, due: number | null }} Span
+ * Times count from the timeline's zero. `start` is null until the span begins, and `due` unless it is a timer.
+ * @typedef {{ start: number | null, end: number, isOver: boolean, due: number | null, dots?: number[] }} Span
  */
 /** @typedef {{ spans: Span[], now: number }} TimelineData */
 
@@ -38,12 +39,13 @@ const TICK_SECONDS = [0.5, 1, 2, 5, 10, 30, 60, 300];
  * @param {boolean} isFinal Whether the timeline has reached its end.
  * @param {number} [digits]
  */
-function spanText({ start, end, isOver, due }, isFinal, digits = 2) {
+function spanText({ start, end, isOver, due, dots }, isFinal, digits = 2) {
   const say = words.phases;
   if (start === null) return isFinal ? say.never : '';
+  if (dots) return dots.map((at) => `${decimal(at / 1e6, digits)} s`).join(', ');
   if (due !== null && !isOver) return say.left(`${decimal((due - end) / 1e6, 1)} s`);
   if (due !== null && end < due) return say.stopped(seconds(end));
-  const from = decimal(start / 1e6, start === 0 ? 0 : digits);
+  const from = decimal(start / 1e6, start === 0 ? 0 : digits).replace('-', '−');
   if (isOver && start === end) return `${from} s`;
   return isOver ? say.between(from, `${decimal(end / 1e6, digits)} s`) : say.since(`${from} s`);
 }
@@ -76,10 +78,11 @@ function caption(name, times, { start, isOver, due }, width) {
  * @param {number} y
  * @param {number} height
  */
-function bar({ start, end, isOver, due }, xOf, y, height) {
+function bar({ start, end, isOver, due, dots }, xOf, y, height) {
   if (start === null) return nothing;
-  if (isOver && start === end) {
-    return circle({ x: xOf(start), y: y + height / 2 }, Math.min(height / 2, DOT_RADIUS), { fill: COLOR.ink });
+  if (dots || (isOver && start === end)) {
+    const radius = Math.min(height / 2, DOT_RADIUS);
+    return (dots ?? [start]).map((at) => circle({ x: xOf(at), y: y + height / 2 }, radius, { fill: COLOR.ink }));
   }
   const to = (/** @type {number} */ time) => ({ x: xOf(start), y, width: Math.max(4, xOf(time) - xOf(start)), height });
   // An arrowhead marks a span that is still running and has no known end.
@@ -96,12 +99,12 @@ function bar({ start, end, isOver, due }, xOf, y, height) {
  * @param {{ top: number, bottom: number }} extent
  */
 function axis(length, xOf, { top, bottom }) {
-  const step = TICK_SECONDS.find((tick) => xOf(tick * 1e6) > 90) ?? length / 1e6;
+  const step = TICK_SECONDS.find((tick) => xOf(tick * 1e6) - xOf(0) > 90) ?? length / 1e6;
   const ticks = Array.from({ length: Math.floor(length / 1e6 / step) + 1 }, (_, i) => i * step);
   return [
     ticks.map((tick) => {
       const x = xOf(tick * 1e6);
-      const anchor = tick === 0 ? 'start' : x > xOf(length) - 24 ? 'end' : 'middle';
+      const anchor = x === 0 ? 'start' : x > xOf(length) - 24 ? 'end' : 'middle';
       return [
         path(`M${x} ${top}V${bottom + 6}`, { color: COLOR.line, width: 1 }),
         label(x, bottom + 22, `${decimal(tick, 1, 0)} s`, { anchor, color: COLOR.soft }),
@@ -114,8 +117,8 @@ function axis(length, xOf, { top, bottom }) {
 /** @type {import('./types.js').ViewKind<TimelineSpec, TimelineData>} */
 export const timelineView = {
   async load(source, spec) {
-    const { since, until = Infinity } = spec;
-    const now = Math.max(0, Math.min(until, source.run.shown.now) - since);
+    const { since, until = Infinity, zero = since } = spec;
+    const now = Math.max(0, Math.min(until, source.run.shown.now) - zero);
     const events = await loadEvents(source, spec);
     const hasTimers = spec.spans.some(({ timeouts }) => timeouts);
     const gauge = hasTimers ? await source.client.ask('gauge', { name: 'detector' }) : null;
@@ -125,19 +128,21 @@ export const timelineView = {
     /** @param {SpanSpec} span */
     function beginningOf({ from, after }) {
       const previous = spans.at(-1);
-      if (from === 'previous') return previous?.isOver ? since + previous.end : undefined;
-      return from ? findEvent(events, from, after && (findEvent(events, after)?.at ?? Infinity))?.at : since;
+      if (from === 'previous') return previous?.isOver ? zero + previous.end : undefined;
+      return from ? findEvent(events, from, after && (findEvent(events, after)?.at ?? Infinity))?.at : zero;
     }
     /** @param {SpanSpec} span */
     function measure(span) {
-      const { to, timeouts, instant } = span;
+      const { to, timeouts, instant, each } = span;
       const began = beginningOf(span);
       if (began === undefined) return { start: null, end: now, isOver: false, due: null };
-      const start = began - since;
+      const start = began - zero;
       if (instant) return { start, end: start, isOver: true, due: null };
       const due = timeouts ? start + timeouts * timeout : null;
-      const end = Math.min(((to && findEvent(events, to, began)?.at) ?? Infinity) - since, due ?? Infinity);
-      return { start, end: Math.min(end, now), isOver: end <= now, due };
+      const end = Math.min(((to && findEvent(events, to, began)?.at) ?? Infinity) - zero, due ?? Infinity);
+      const times = each && events.filter((event) => findEvent([event], each)).map(({ at }) => at - zero);
+      const dots = times?.filter((at) => at > start && at <= end);
+      return { start, end: Math.min(end, now), isOver: end <= now, due, ...(dots && { dots }) };
     }
     for (const span of spec.spans) spans.push(measure(span));
     return { spans, now };
@@ -147,9 +152,10 @@ export const timelineView = {
     const width = canvas.width - 2 * MARGIN;
     const title = spec.title || words.phases.title;
     const head = heading(title, width);
-    const window = (spec.until ?? spec.since) - spec.since;
+    const { since, zero = since, until = zero } = spec;
+    const [lead, window] = [zero - since, until - zero];
     const length = Math.max(1e6, now, window, ...spans.map(({ due }) => due ?? 0));
-    const xOf = (/** @type {number} */ time) => (time / length) * width;
+    const xOf = (/** @type {number} */ time) => ((lead + time) / (lead + length)) * width;
     const texts = spans.map((span) => spanText(span, now >= window, spec.digits));
     const captions = spans.map((span, i) => caption(spec.spans[i].label, texts[i], span, width));
     const fixed = captions.reduce((sum, { height }) => sum + height, head.height + AXIS_HEIGHT);

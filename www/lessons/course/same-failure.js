@@ -54,11 +54,7 @@ const PROBING = {
     { label: 'refutation', from: 'previous', to: verdict(CONSUL.first, CONSUL.crashed, 'dead') },
     { label: 'gossip', from: 'previous', to: verdict(CONSUL.last, CONSUL.crashed, 'dead') },
     PAUSED,
-    {
-      label: 'mistake',
-      from: verdict(CONSUL.first, FAILURE.paused, 'suspect'),
-      to: verdict(CONSUL.first, FAILURE.paused, 'dead'),
-    },
+    { label: 'mistake', from: verdict(CONSUL.first, FAILURE.paused, 'dead'), instant: true },
   ],
 };
 
@@ -78,17 +74,23 @@ const PINGING = {
 
 /** One of the last Riak nodes to detect a crash, and that crash. */
 const RIAK = { observer: 23, crashed: 17 };
+const LAST_MESSAGE = /** @type {const} */ ({ kind: 'receive', node: RIAK.observer, peer: RIAK.crashed });
+const CHECK = /** @type {const} */ ({ kind: 'timer', node: RIAK.observer, name: 'net tick' });
 
 /** @type {import('../types.js').ViewSpec} */
 const CHECKING = {
   ...TIMELINE,
   title: 'checking',
   nodes: [RIAK.observer],
+  since: 0,
+  zero: TIMELINE.since,
   until: 81_000_000,
   digits: 0,
   spans: [
-    { label: 'check', to: { kind: 'timer', node: RIAK.observer, name: 'net tick' } },
-    { label: 'silence', from: 'previous', to: verdict(RIAK.observer, RIAK.crashed, 'dead') },
+    { label: 'message', from: LAST_MESSAGE, instant: true },
+    { label: 'outage', instant: true },
+    { label: 'check', from: CHECK, after: LAST_MESSAGE, instant: true },
+    { label: 'silence', from: 'previous', each: CHECK, to: verdict(RIAK.observer, RIAK.crashed, 'dead') },
     { label: 'closed', from: 'previous', instant: true },
   ],
 };
@@ -143,10 +145,10 @@ export default {
         'Each system runs through the same failure.',
         'Consul is fastest, but all its running nodes also declare the paused node dead.',
       ],
-      pause: 'Consul’s probe, timeout, and gossip add up to about 9 s, less than the pause.',
-      majority: 'Redis waits for the next ping, the timeout, and a majority: 23 s in all.',
+      pause: 'Consul’s probe, timeout, and gossip add up to about {all}, less than the pause.',
+      majority: 'Redis waits for the next ping, the timeout, and a majority: {redis} in all.',
       patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
-      checks: 'Riak waits for its next check, then for four silent ones: 71 s in all.',
+      checks: 'Riak declares a node dead after four checks in a row find no message: {riak} in all.',
       request: 'Dynamo waits only 0.5 s, but a node notices nothing until it sends a request.',
       spread: 'Consul nodes find out almost together, and Dynamo nodes one by one.',
       end: 'Redis, Cassandra, and Riak wait out the pause, but detect crashes later than Consul.',
@@ -169,8 +171,8 @@ export default {
       ['Consul', 'a failed probe (larger clusters wait longer)', `${TIMEOUT.consul} s`, 'yes'],
       ['Redis', 'the next ping (then a majority must agree)', `${TIMEOUT.redis} s`, 'yes'],
       ['Cassandra', 'the last heartbeat', `≈ ${TIMEOUT.cassandra} s`, 'no'],
-      ['Dynamo', 'the next client request for that node (timeout estimated)', `${TIMEOUT.dynamo} s`, 'no'],
-      ['Riak', `the last check that found traffic (one every ${RIAK_CHECK} s)`, `${TIMEOUT.riak} s`, 'no'],
+      ['Dynamo', `the next request for that node (each node handles ${REQUEST_RATE} per second)`, `${TIMEOUT.dynamo} s`, 'no'],
+      ['Riak', `the last check (every ${RIAK_CHECK} s) that found a message from that node`, `${TIMEOUT.riak} s`, 'no'],
     ],
     labels: {
       detection: 'Until all know of the crashes',
@@ -180,15 +182,17 @@ export default {
       probe: 'Until node 15’s probe of crashed node 17 fails',
       refutation: 'Timeout: node 15 waits for a refutation',
       gossip: 'Gossip carries the verdict to the last node',
-      mistake: 'False positive: node 15 suspects node 12, then declares it dead',
+      mistake: 'False positive: node 15 also times out on node 12, and declares it dead',
       pinging: 'Redis, in seconds since the failure',
       ping: 'Until node 1 next pings crashed node 6',
       pong: 'Timeout: node 1 waits for the reply',
       majority: 'Until a majority of masters agree, and FAIL is broadcast',
       accrual: 'Cassandra, in seconds since the failure (heartbeats as they reach node 1)',
-      checking: 'Riak, in seconds since the failure',
-      check: 'Until node 23’s next check, which still finds earlier traffic from crashed node 17',
-      silence: 'Timeout: four more checks, 15 s apart, find no traffic',
+      checking: 'Every 15 s, Riak node 23 checks: did any message come from node 17 in the last 15 s?',
+      message: 'Node 17’s last message arrives',
+      outage: 'Node 17 crashes',
+      check: 'Check: yes, that message is under 15 s old',
+      silence: 'Next four checks: no message (4 × 15 s = the 60 s timeout)',
       closed: 'Node 23 declares node 17 dead',
       pauseLength: 'paused 10 s',
       giveUp: 'Dynamo, in seconds since the failure',
@@ -241,6 +245,8 @@ export default {
     const { all, gaveUp, others } = of(takes, fastest(takes));
     return {
       all: count(all) + '\u00a0s',
+      redis: `${count(of(takes, 'redis').all)}\u00a0s`,
+      riak: `${count(of(takes, 'riak').all)}\u00a0s`,
       gaveUp: count(gaveUp),
       others: count(others),
     };
