@@ -1,13 +1,16 @@
 // The stage as it is really laid out: legible text, whole arrows, and a legend of exactly what is drawn.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { FATE } from '../../www/engine/frame.js';
 import { COURSE } from '../../www/lessons/course.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
 import { scriptsOf, shownOn } from '../../www/lessons/takes.js';
 import { NodeTimer } from '../../www/overlays/looks/node-timer.js';
 import { underWay } from '../../www/stage/flights.js';
 import { distanceTo, overlaps } from '../../www/stage/layout/boxes.js';
+import { pointAt } from '../../www/stage/layout/paths.js';
 import { legendOf } from '../../www/stage/legend.js';
+import { arrowOf } from '../../www/stage/marks/messages.js';
 import { faceOf } from '../../www/stage/marks/nodes.js';
 import { GLOW } from '../../www/stage/visual-language.js';
 import { words } from '../../www/words/words.js';
@@ -122,6 +125,25 @@ test('a glow fades while the run stands still, and leaves a converged cluster in
   const { scene } = paint({ now: GLOW.fadeMs });
   assert.deepEqual(labelsOf(scene), [words.stage.knows]);
   assert.deepEqual(new Set([0, 1, 2, 3].map((i) => faceOf(scene, i).glow)), new Set([0]));
+});
+
+test('the legend shows an uninformed node as a ring among discs and as a solid dot among dots', () => {
+  for (const [nodes, isRing] of Object.entries({ 4: true, 1000: false })) {
+    const { engine } = play(`protocol rumor; nodes ${nodes}; seed 1; at 0s inject 1 pizza`, 0.001);
+    const { shapes } = legendOf(stageOf(engine, STAGES.lesson)().scene).find((entry) => entry.nodes === nodes - 1);
+    assert.equal(Boolean(shapes[0].stroke), isRing);
+  }
+});
+
+test('a message that a partition stops has no bar of its own', () => {
+  const { engine } = play(`${SLOW_RUMOR}; at 0s inject 1 pizza`, 1);
+  const { scene } = stageOf(engine, STAGES.lesson)();
+  const flights = { ...scene.flights, fate: [FATE.CUT] };
+  const { path } = arrowOf(scene, flights, 0, false);
+  const { x, y } = pointAt(path, 0.4);
+  const endsAt = (walls) => arrowOf({ ...scene, walls }, flights, 0, false).endsAtWall;
+  assert.equal(endsAt([[x - 10, y - 30, x + 10, y + 30]]), true);
+  assert.equal(endsAt([]), false);
 });
 
 test('without a value nodes are hollow, and a suspicion is a badge and a named timer', () => {

@@ -4,6 +4,7 @@ import { LOOKS } from './colors.js';
 import { ARROWHEAD, ARROWS, BADGE, GLOW, LOST_BAR, TIMER } from './visual-language.js';
 
 /** @import { Look } from './colors.js' */
+/** @import { Layout } from './layout/layout.js' */
 /** @import { Color } from './palette.js' */
 /**
  * An SVG path within `SWATCH`, which a canvas can draw too.
@@ -80,11 +81,16 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
 
 /**
  * Returns the fills that nodes have, with their counts, and then the other marks.
- * @param {Pick<import('./scene.js').Scene, 'coloring' | 'frame' | 'clock' | 'drawn'>} scene
+ * @param {Pick<import('./scene.js').Scene, 'coloring' | 'frame' | 'clock' | 'drawn'> & { layout?: Layout }} scene
  * @returns {LegendEntry[]}
  */
-export function legendOf({ coloring, frame, clock, drawn }) {
-  const fills = coloring.legend(frame, clock).map(({ label, look, nodes }) => ({ label, shapes: node(look), nodes }));
+export function legendOf({ coloring, frame, clock, drawn, layout }) {
+  /** @type {(look: Look) => Shape[]} */
+  const shapesOf = (look) =>
+    layout?.style === 'dots' && look.dot ? [{ path: circle(look.size ? 10 : 6), fill: look.dot }] : node(look);
+  const fills = coloring
+    .legend(frame, clock)
+    .map(({ label, look, nodes }) => ({ label, shapes: shapesOf(look), nodes }));
   const names = /** @type {MarkName[]} */ (Object.keys(MARKS)).filter((name) => drawn.has(name));
   const { legend, otherMessage } = words.marks;
   // News travels in messages too.

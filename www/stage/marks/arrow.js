@@ -14,6 +14,7 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
  * @property {string} [label]
  * @property {number} [opacity]
  * @property {number} [glow] From 0 to 1.
+ * @property {boolean} [endsAtWall] Whether a partition stops it, so that it needs no bar of its own.
  * @property {boolean} [isUrgent] Whether its label goes before all others.
  */
 /** @typedef {{ x: number, y: number, cos: number, sin: number, length: number }} Head Its tip, direction and length. */
@@ -47,8 +48,8 @@ export function drawArrow(context, scene, arrow) {
   context.globalAlpha = opacity;
   if (variant === 'lost') context.setLineDash(style.dashes.map((dash) => dash * scale));
   strokePart(context, path, 0, share - (0.7 * head.length) / length, palette[style.color], style.width * scale);
-  if (variant === 'lost') {
-    context.setLineDash([]);
+  if (variant === 'lost') context.setLineDash([]);
+  if (variant === 'lost' && !arrow.endsAtWall) {
     const bar = { length: LOST_BAR.length * scale, width: LOST_BAR.width * scale, gap: LOST_BAR.gap * scale };
     drawBar(context, head, bar, palette[LOST_BAR.color]);
   }

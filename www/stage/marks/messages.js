@@ -65,23 +65,15 @@ export function arrowOf(scene, flights, i, isLabeled) {
   const isLost = fate !== FATE.ARRIVES && done === 1;
   const isNews = mayBeNews(flights, i) || (flights.carries[i] === 1 && wasUseful(flights.fate[i]));
   const variant = isLost ? 'lost' : isNews ? 'news' : 'routine';
-  const end = fate === FATE.ARRIVES ? 1 : stopOf(scene, path, fate);
+  const wall = fate === FATE.CUT ? shareAtCrossing(path, scene.walls) : null;
+  const endsAtWall = wall !== null;
+  const gap = (STOP_GAP * scene.letters) / lengthOf(path);
+  const end = fate === FATE.ARRIVES ? 1 : Math.max(0, (wall ?? endOf(fate)) - gap);
   const share = motion === 'none' ? end : end * (HEAD_START + (1 - HEAD_START) * done);
-  if (!isLabeled) return { path, share, variant, key: '' };
+  if (!isLabeled) return { path, share, variant, endsAtWall, key: '' };
   const text = contentOf(scene, flights, i, isNews);
   const key = `${flights.from[i]} ${flights.to[i]} ${flights.kind[i]} ${flights.sent_at[i]}`;
-  return { path, share, variant, key, label: isLost ? words.marks.lostLabel(text) : text };
-}
-
-/**
- * Returns the share of its path at which an undelivered message stops.
- * @param {Scene} scene
- * @param {Arrow['path']} path
- * @param {number} fate
- */
-function stopOf({ walls, letters }, path, fate) {
-  const obstacle = (fate === FATE.CUT ? shareAtCrossing(path, walls) : null) ?? endOf(fate);
-  return Math.max(0, obstacle - (STOP_GAP * letters) / lengthOf(path));
+  return { path, share, variant, endsAtWall, key, label: isLost ? words.marks.lostLabel(text) : text };
 }
 
 /**
