@@ -95,8 +95,8 @@ export default {
     labels: {
       perRound: 'Nodes per round',
       started: 'told for the first time: they start spreading',
-      stopped: 'sent a duplicate: they stop',
-      turn: 'Round {turn} starts with {before} informed',
+      stopped: 'their push was a duplicate: they stop',
+      turn: 'Round {turn}: more stop than start',
     },
     teacher:
       'In the SIR model, nodes are susceptible (uninformed), infective (spreading), or removed (stopped). See ' +
@@ -129,7 +129,6 @@ export default {
     missed: count(close.frame.heard_at.findIndex(Number.isNaN) + 1),
     nodes: count(NODES),
     turn: count(turningPoint(quiet)),
-    before: percent(informedByRound(quiet)[turningPoint(quiet) - 1], NODES),
     informed: count(quiet.frame.knows),
     missing: count(unaware(quiet)),
     share: percent(unaware(quiet), NODES),

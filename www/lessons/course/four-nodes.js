@@ -32,10 +32,10 @@ export default {
       ],
       spread: ['Now three nodes send.', 'In round 3, node 3 tells node 4. All four agree: the cluster has converged.'],
       write: 'Lunch changes: node 3 writes “{sushi}”. A higher version number marks it as newer.',
-      rule: ['Node 3 picks a peer at random.', 'Node 3 tells node 2. The newer value replaces the older one.'],
+      rule: ['Node 3 picks a peer at random.', 'Node 3 tells node 2, and the newer value wins. We draw only the {sushi} message.'],
       end: [
         'Every node that has {sushi} passes it on.',
-        'This time it takes {again} to reach everyone: round 3 reached no new node.',
+        'This time it takes {again} to reach everyone: round {idle} reached no new node.',
       ],
     },
     question: 'How many rounds will it most likely take to reach all four?',
@@ -82,6 +82,7 @@ export default {
   facts: ({ main }) => ({
     rounds: words.rounds(roundsToConverge(main)),
     again: words.rounds(roundsOf(main.rule) + roundsOf(main.end)),
+    idle: count(informedByRound(main.end).findIndex((informed, round, all) => informed === all[round - 1])),
     runs: count(2000),
   }),
   answer: ({ main }) => {

@@ -44,7 +44,10 @@ function coveragePlot({ main: { spread, repair } }, label) {
       { ...line(0, spread.at), label: label('rumor'), area: true },
       { ...line(spread.at, repair.at), label: label('antiEntropy') },
     ],
-    marks: [{ x: spread.at / interval, y: spread.frame.knows, label: label('stopped'), shape: 'ring' }],
+    marks: [
+      { x: spread.at / interval, y: spread.frame.knows, label: label('stopped'), shape: 'ring' },
+      { x: lastHeard(repair) / interval, y: repair.frame.knows, label: label('all'), shape: 'ring' },
+    ],
   };
 }
 
@@ -67,7 +70,7 @@ export default {
         'In the end, {left} of {nodes} nodes have missed the update.',
       ],
       sends: 'Why? All {sent} sends are used up, and most were lost or were duplicates.',
-      seeds: 'All 200 runs miss some nodes. A few miss almost all of them.',
+      seeds: 'All 200 runs miss some nodes. The runs on the right miss almost every node.',
       repair: [
         'Anti-entropy: random pairs of nodes compare all their data.',
         'In anti-entropy, random pairs compare their data. Here node {last} catches up.',
@@ -97,6 +100,7 @@ export default {
       useful: 'Reached a new node (node 1 had it from the start)',
       early: 'The first sends were lost, so the rumor died out',
       allData: 'sends all it has',
+      all: 'all {nodes}',
       stopped: '{left} missed; anti-entropy on',
     },
     teacher:

@@ -48,7 +48,7 @@ export default {
       ],
       dead: [
         'The server crashes, and node 3 has a new update.',
-        'The server is down. Of the 9,999 live nodes, only the writer, node 3, has its update.',
+        'The server is down. Node 3 writes a new update, but no other node gets it.',
       ],
       guess: 'Push-pull gossip: every round (1 s), each node starts one swap with a random peer.',
       all: [
@@ -79,7 +79,6 @@ export default {
       peers: 'Gossip',
       mainTime: 'Central server: {fast} s',
       peersTime: 'Gossip: {all} s',
-      second: 'Messages received in one second',
       received: 'Messages received in one second',
       average: 'Gossip, average node once all have the update: one request, and one reply to its own request',
       peak: 'Gossip, highest at any node: by chance, many peers picked it in the same second',
@@ -104,7 +103,7 @@ export default {
       duration: 1,
       asks: ['one', 'tens', 'hundreds', 'thousands'],
       show: [
-        { figure: 'rounds', step: 'guess', last: 1, load: true, result: false, title: 'second' },
+        { figure: 'rounds', step: 'guess', last: 1, load: true, result: false, title: 'received' },
         { kind: 'code', node: 6 },
       ],
     },
@@ -131,7 +130,7 @@ export default {
         main: serverLoad(main.poll),
         average: Math.round(averageLoad(gossip.all)),
         peak: most(gossip.all, 'busiest'),
-      }).map(([label, value]) => ({ label, value, text: count(value) })),
+      }).map(([label, value]) => ({ label, value, text: `${label === 'main' ? '≈ ' : ''}${count(value)}` })),
   },
   facts: ({ main, gossip }) => ({
     fast: decimal((main.write.frame.heard_at.reduce((a, b) => Math.max(a, b)) - main.write.from) / 1e6, 1),

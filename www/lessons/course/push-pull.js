@@ -23,11 +23,11 @@ export default {
       'One of 500 nodes has an update. With push, each informed node sends it to one random peer per round. With ' +
       'pull, each node asks one random peer per round. Consider a round in which only five nodes still lack it.',
     steps: {
-      guess: '500 nodes, one update. Each round, a node contacts one peer.',
+      guess: '500 nodes, one update. A node starts at most one exchange per round.',
       half: 'At first, push and pull both roughly double the count each round.',
       all: [
         'Watch how long the last few nodes take.',
-        'When pull is done, push has reached {lateNodes} nodes. It needs {lateRounds} more rounds for the rest.',
+        'Pull is done in round {pullAll}, when push is at {lateNodes} nodes. Push needs {lateRounds} more rounds.',
       ],
       pushTail: [
         'Push: the last 3 nodes wait to be picked.',
@@ -43,7 +43,7 @@ export default {
       ],
       both: [
         'A new run, with push-pull.',
-        'Push-pull: informed nodes push and answer pulls. Here the count triples: 1, 3, 9.',
+        'Push-pull: informed nodes push and answer pulls. Here the count triples: {counts}.',
       ],
       end: 'Push takes {pushAll} rounds, pull {pullAll}, and push-pull only {bothAll}.',
     },
@@ -109,13 +109,14 @@ export default {
     smallPull: { nodes: 12, dice: 27, knobs: { mode: 'pull' } },
     smallBoth: { nodes: 12, dice: 3280 },
   },
-  facts: ({ main, push, pull, smallPush: { pushStart, pushTail } }) => {
+  facts: ({ main, push, pull, smallPush: { pushStart, pushTail }, smallBoth }) => {
     const named = Object.entries({ both: main, push, pull }).flatMap(([name, take]) => [
       [`${name}All`, count(toAll(take))],
       [`${name}Bytes`, bytes(take.all.frame.bytes)],
     ]);
     return {
       runs: count(400),
+      counts: informedByRound(smallBoth.both).join(', '),
       lateNodes: count(informedByRound(push.all)[toAll(pull)] ?? push.all.frame.nodes),
       lateRounds: count(Math.max(0, toAll(push) - toAll(pull))),
       useful: count(pushTail.frame.knows - pushStart.frame.knows),

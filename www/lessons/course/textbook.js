@@ -62,7 +62,7 @@ export default {
     takeaway: 'Duplicates are the price of having no coordinator.',
     labels: {
       shares: 'Share of {runs} runs with five nodes',
-      exact: 'Exactly the ideal tree',
+      exact: 'Exactly the ideal tree, with every node in the same place',
       fast: 'All five in two rounds, by any tree',
     },
     teacher:

@@ -28,7 +28,7 @@ export function load({ step, cast, hub }, { track }) {
     ];
     const lines = Array.from({ length: Math.min(messages, MAX_LINES) }, (_, i) => `M${point(i, 0.78)}L${point(i, 0)}`);
     const ring = Array.from({ length: RING_DOTS }, (_, i) => point(i, 0.8 + (0.2 * i) / RING_DOTS));
-    const amount = count(Number(messages.toPrecision(2)));
+    const amount = `≈ ${count(Number(messages.toPrecision(2)))}`;
     const [unit, nodes] = [text.received, words.nodes(frame.nodes)];
     const [x, y] = wide ? [0.7 * width, height / 2 - 3 * em] : [width / 2, 2 * radius + 14];
     return html`<svg role="img" aria-label="${track.label(cast)}: ${amount} ${unit}. ${nodes}">

@@ -34,7 +34,7 @@ export default {
   takeaway: 'Duplikate sind der Preis für den Verzicht auf Koordination.',
   labels: {
     shares: 'Anteil an {runs} Läufen mit fünf Knoten',
-    exact: 'Genau der geplante Baum',
+    exact: 'Genau der geplante Baum, jeder Knoten am selben Platz',
     fast: 'Alle fünf in zwei Runden, egal wie',
   },
   teacher:

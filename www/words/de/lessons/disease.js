@@ -34,7 +34,7 @@ export default {
     perRound: 'Knoten pro Runde',
     started: 'neu informiert: fangen an',
     stopped: 'haben ein Duplikat gesendet: hören auf',
-    turn: 'Vor Runde {turn}: {before} informiert',
+    turn: 'Runde {turn}: Aufhören überwiegt',
   },
   teacher:
     'Im SIR-Modell sind Knoten anfällig (uninformiert), ansteckend (sendend) oder ausgeschieden. Siehe ' +

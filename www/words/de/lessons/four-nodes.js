@@ -19,11 +19,11 @@ export default {
     write: 'Planänderung: Knoten 3 schreibt „{sushi}“. Die höhere Version kennzeichnet es als neuer.',
     rule: [
       'Knoten 3 wählt zufällig einen anderen.',
-      'Knoten 3 sendet an Knoten 2. Der neuere Wert ersetzt den älteren.',
+      'Knoten 3 sendet an 2, der neuere Wert gewinnt. Nur diese Nachricht ist gezeigt.',
     ],
     end: [
       'Jeder Knoten, der {sushi} hat, gibt es weiter.',
-      'Diesmal haben es alle nach {again}: Runde 3 erreichte keinen neuen Knoten.',
+      'Diesmal haben es alle nach {again}: Runde {idle} erreichte keinen neuen Knoten.',
     ],
   },
   question: 'Nach wie vielen Runden haben es wohl alle vier?',

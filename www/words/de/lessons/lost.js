@@ -12,7 +12,7 @@ export default {
       'Am Ende fehlt {left} von {nodes} Knoten das Update.',
     ],
     sends: 'Warum? Alle {sent} Nachrichten sind verbraucht, die meisten verloren oder doppelt.',
-    seeds: 'In allen 200 Läufen fehlen Knoten. In einigen fehlen fast alle.',
+    seeds: 'In allen 200 Läufen fehlen Knoten. In den Läufen rechts fehlen fast alle.',
     repair: [
       'Anti-Entropie: Zufällige Paare vergleichen alle ihre Daten.',
       'Bei Anti-Entropie vergleichen zufällige Paare ihre Daten. Hier holt Knoten {last} auf.',
@@ -42,6 +42,7 @@ export default {
     useful: 'Erreichte einen neuen Knoten (Knoten 1 hatte es von Anfang an)',
     early: 'Erste Nachrichten verloren: Das Gerücht starb aus',
     allData: 'sendet alles, was er hat',
+    all: 'alle {nodes}',
     stopped: '{left} verfehlt; Anti-Entropie an',
   },
   teacher:

@@ -15,7 +15,7 @@ export default {
     ],
     dead: [
       'Der Server stürzt ab, und Knoten 3 hat ein neues Update.',
-      'Der Server ist abgestürzt. Von 9.999 lebenden Knoten hat nur Knoten 3 sein Update.',
+      'Der Server ist abgestürzt. Knoten 3 schreibt ein neues Update, doch niemand erhält es.',
     ],
     guess: 'Push-Pull-Gossip: Pro Runde (1 s) beginnt jeder einen Tausch mit einem zufälligen Knoten.',
     all: [
@@ -46,8 +46,7 @@ export default {
     peers: 'Gossip',
     mainTime: 'Server: {fast} s',
     peersTime: 'Gossip: {all} s',
-    second: 'Empfangene Nachrichten in 1 s',
-    received: 'Empfangene Nachrichten in einer Sekunde',
+    received: 'Empfangene Nachrichten in 1 s',
     average: 'Gossip, Mittel, wenn alle informiert sind: eine Anfrage und eine Antwort auf die eigene',
     peak: 'Gossip, Höchstwert: Zufällig wählten viele zugleich denselben Knoten',
   },

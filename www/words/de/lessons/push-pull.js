@@ -6,11 +6,11 @@ export default {
     'anderen. Bei Pull fragt jeder Knoten pro Runde einen zufälligen anderen. Betrachte eine Runde, in der es nur ' +
     'noch fünf Knoten fehlt.',
   steps: {
-    guess: '500 Knoten, ein Update. Pro Runde kontaktiert jeder Knoten einen anderen.',
+    guess: '500 Knoten, ein Update. Ein Knoten beginnt höchstens einen Austausch pro Runde.',
     half: 'Anfangs verdoppeln Push und Pull die Zahl etwa in jeder Runde.',
     all: [
       'Achte darauf, wie lange die letzten Knoten brauchen.',
-      'Als Pull fertig ist, hat Push {lateNodes} Knoten erreicht. Der Rest dauert noch {lateRounds} Runden.',
+      'Pull ist in Runde {pullAll} fertig. Push steht da bei {lateNodes} Knoten und braucht noch {lateRounds} Runden.',
     ],
     pushTail: [
       'Push: Die letzten 3 Knoten warten, bis sie gewählt werden.',
@@ -26,7 +26,7 @@ export default {
     ],
     both: [
       'Ein neuer Lauf, mit Push-Pull.',
-      'Push-Pull: Informierte senden und antworten. Hier verdreifacht sich die Zahl: 1, 3, 9.',
+      'Push-Pull: Informierte senden und antworten. Hier verdreifacht sich die Zahl: {counts}.',
     ],
     end: 'Push braucht {pushAll} Runden, Pull {pullAll} und Push-Pull nur {bothAll}.',
   },
@@ -37,9 +37,9 @@ export default {
     same: 'Kein Unterschied',
   },
   why:
-    'Gegen Ende trifft ein Push selten einen Uninformierten, ein Pull aber fast immer einen Informierten. ' +
-    'Push-Pull tut beides und startet auch schneller.',
-  takeaway: 'Bei gleichem Fanout braucht Pull meist weniger Runden als Push.',
+    'Am Ende trifft Push selten Uninformierte, Pull aber fast immer Informierte. Push-Pull tut beides und startet ' +
+    'schneller.',
+  takeaway: 'Bei gleichem Fanout ist Pull meist schneller als Push.',
   labels: {
     push: 'Push',
     pull: 'Pull',

@@ -37,7 +37,7 @@ export default {
   takeaway: 'Los duplicados son el precio de no tener coordinador.',
   labels: {
     shares: 'Proporción de {runs} ejecuciones con cinco nodos',
-    exact: 'Justo el árbol planificado',
+    exact: 'Justo el árbol planificado, con cada nodo en su sitio',
     fast: 'Los cinco en dos rondas, con cualquier árbol',
   },
   teacher:

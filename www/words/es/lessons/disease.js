@@ -34,7 +34,7 @@ export default {
     perRound: 'Nodos por ronda',
     started: 'recién informados: empiezan',
     stopped: 'enviaron un duplicado: paran',
-    turn: 'Ronda {turn}: parte de {before} informado',
+    turn: 'Ronda {turn}: paran más que empiezan',
   },
   teacher:
     'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. ' +

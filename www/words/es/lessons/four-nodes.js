@@ -17,10 +17,13 @@ export default {
       'En la ronda 3, el nodo 3 avisa al 4. Todos coinciden: el clúster ha convergido.',
     ],
     write: 'Cambio de menú: el nodo 3 escribe «{sushi}». Su versión mayor lo marca como más nuevo.',
-    rule: ['El nodo 3 elige a otro al azar.', 'El nodo 3 avisa al 2. El valor nuevo sustituye al antiguo.'],
+    rule: [
+      'El nodo 3 elige a otro al azar.',
+      'El nodo 3 avisa al 2 y gana el valor nuevo. Solo se dibuja ese mensaje.',
+    ],
     end: [
       'Cada nodo que tiene {sushi} lo reenvía.',
-      'Esta vez llega a todos en {again}: la ronda 3 no alcanzó a ningún nodo nuevo.',
+      'Esta vez llega a todos en {again}: la ronda {idle} no alcanzó a ningún nodo nuevo.',
     ],
   },
   question: '¿Cuántas rondas tardará, probablemente, en llegar a todos?',

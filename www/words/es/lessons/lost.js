@@ -12,7 +12,7 @@ export default {
       'Al final, a {left} de {nodes} nodos les falta el valor.',
     ],
     sends: '¿Por qué? Se agotaron los {sent} envíos, la mayoría perdidos o duplicados.',
-    seeds: 'En las 200 ejecuciones faltan nodos. En algunas faltan casi todos.',
+    seeds: 'En las 200 ejecuciones faltan nodos. En las de la derecha faltan casi todos.',
     repair: [
       'Antientropía: parejas al azar comparan todos sus datos.',
       'En la antientropía, parejas al azar comparan sus datos. Aquí se pone al día el nodo {last}.',
@@ -42,6 +42,7 @@ export default {
     useful: 'Llegó a un nodo nuevo (el 1 lo tenía desde el principio)',
     early: 'Primeros envíos perdidos: el rumor se extinguió',
     allData: 'envía todo lo que tiene',
+    all: 'los {nodes}',
     stopped: 'faltan {left}; antientropía',
   },
   teacher:

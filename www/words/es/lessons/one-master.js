@@ -15,7 +15,7 @@ export default {
     ],
     dead: [
       'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
-      'El servidor ha caído. De los 9999 nodos vivos, solo el nodo 3 tiene su valor nuevo.',
+      'El servidor ha caído. El nodo 3 escribe un valor nuevo, pero nadie lo recibe.',
     ],
     guess: 'Gossip push-pull: en cada ronda (1 s), cada nodo inicia un intercambio con otro al azar.',
     all: [
@@ -46,8 +46,7 @@ export default {
     peers: 'Gossip',
     mainTime: 'Servidor: {fast} s',
     peersTime: 'Gossip: {all} s',
-    second: 'Mensajes recibidos en 1 s',
-    received: 'Mensajes recibidos en un segundo',
+    received: 'Mensajes recibidos en 1 s',
     average: 'Gossip, media con todos informados: una petición y una respuesta a la suya',
     peak: 'Gossip, máximo: por azar, muchos eligieron el mismo nodo a la vez',
   },

@@ -6,11 +6,11 @@ export default {
     'Con pull, cada nodo pregunta a otro al azar en cada ronda. Piensa en una ronda en la que solo les falte a ' +
     'cinco nodos.',
   steps: {
-    guess: '500 nodos, un valor nuevo. En cada ronda, cada nodo contacta con otro.',
+    guess: '500 nodos, un valor nuevo. Cada nodo inicia como mucho un intercambio por ronda.',
     half: 'Al principio, push y pull duplican más o menos el número por ronda.',
     all: [
       'Observa cuánto tardan los últimos nodos.',
-      'Cuando pull termina, push ha llegado a {lateNodes} nodos. Necesita {lateRounds} rondas más para el resto.',
+      'Pull termina en la ronda {pullAll}, con push en {lateNodes} nodos. Push necesita {lateRounds} rondas más.',
     ],
     pushTail: [
       'Push: los últimos 3 nodos esperan a ser elegidos.',
@@ -26,7 +26,7 @@ export default {
     ],
     both: [
       'Otra ejecución, con push-pull.',
-      'Push-pull: los informados envían y responden. Aquí el número se triplica: 1, 3, 9.',
+      'Push-pull: los informados envían y responden. Aquí el número se triplica: {counts}.',
     ],
     end: 'Push tarda {pushAll} rondas; pull, {pullAll}; y push-pull, solo {bothAll}.',
   },
