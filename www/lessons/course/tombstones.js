@@ -1,4 +1,4 @@
-import { count } from '../../words/words.js';
+import { count, words } from '../../words/words.js';
 import { valuesOf } from '../reading.js';
 
 const NODES = [1, 2, 3, 4];
@@ -12,7 +12,7 @@ const RULE = [...copies('zombie'), { kind: 'code', node: 3, listing: 'merge', we
  * Counts the nodes that hold node 1's value, undeleted.
  * @param {import('../types.js').Moment} moment
  */
-const holders = (moment) => valuesOf(moment).filter((value) => value === 'X').length;
+const holders = (moment) => valuesOf(moment).filter((value) => value === words.values.pizza).length;
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -23,24 +23,25 @@ export default {
     name: 'Deletes and tombstones',
     goal: 'Explain how replicas record a delete, and decide how long they must keep that record.',
     setup:
-      'Four nodes hold X and regularly compare their data. Node 4 crashes, and the others replace X with a ' +
-      'deletion marker, which they discard after 20 seconds. After 30 seconds, node 4 restarts with its old disk.',
+      'Four nodes hold {pizza} and regularly compare their data. Node 4 crashes, and the others replace {pizza} ' +
+      'with a deletion marker, which they discard after 20 seconds. After 30 seconds, node 4 restarts with its old ' +
+      'disk.',
     steps: {
-      value: 'Node 1 writes X, and anti-entropy copies it to every node.',
+      value: 'Node 1 writes {pizza}, and anti-entropy copies it to every node.',
       delete: [
-        'Node 4 crashes, and node 1 deletes X.',
-        'While node 4 is down, node 1 deletes X. A deletion marker, or tombstone, spreads.',
+        'Node 4 crashes, and node 1 deletes {pizza}.',
+        'Node 4 is down. Node 1 deletes {pizza}, and a deletion marker, or tombstone, spreads.',
       ],
       forget: 'To save space, the nodes discard the tombstone 20 seconds after the delete.',
-      guess: 'Node 4 is about to restart, with X still on its disk.',
+      guess: 'Node 4 is about to restart, with {pizza} still on its disk.',
       zombie: [
         'Node 4 restarts and compares its data with the others.',
-        'Node 4 passes X on, and nothing says that it was deleted. It is back on all {holders} nodes.',
+        'Node 4 passes {pizza} on, and no tombstone stops it. It is back on all {holders} nodes.',
       ],
-      rule: 'Node 3 has discarded the tombstone that beats X, so it accepts X.',
-      end: 'Kept longer, the tombstones outlast the 30 s outage, and node 4 deletes X too.',
+      rule: 'Node 3 has discarded the tombstone that beats {pizza}, so it accepts {pizza}.',
+      end: 'Kept longer, tombstones outlast the 30 s outage, and node 4 deletes {pizza} too.',
     },
-    question: 'Which nodes will end up with X?',
+    question: 'Which nodes will end up with {pizza}?',
     options: {
       none: 'None',
       one: 'Only node 4',
@@ -49,21 +50,21 @@ export default {
     why:
       'Without a tombstone, a node that deleted a value looks just like one that never received it. Anti-entropy ' +
       'then copies the old value back.',
-    takeaway: 'Keep tombstones longer than any node can be away.',
+    takeaway: 'Keep tombstones longer than any outage plus its repair.',
     teacher:
       'By default, Cassandra keeps tombstones for ten days and expects a repair within that time. A node that ' +
       'has been away longer should be wiped before it rejoins.',
     slider: {
       label: 'Keep tombstones for',
-      result: 'Node 4 is down for 30 s. With tombstones kept for {value}, X ends up on {holders} of 4 nodes.',
+      result: 'Node 4 is down for 30 s. With tombstones kept for {value}, {pizza} ends up on {holders} of 4 nodes.',
     },
-    next: 'Let these tombstones expire. Does X come back?',
+    next: 'Let these tombstones expire. Does {pizza} come back?',
   },
   scenario:
     'gossip 4; protocol anti-entropy; nodes 4; seed 12160; set merge tombstones; set grace 20s; set interval 2s',
   show: [HISTORY],
   steps: [
-    { name: 'value', does: ['inject 1 X'], until: '10 s', duration: 3, show: copies('value') },
+    { name: 'value', does: ['inject 1 {pizza}'], until: '10 s', duration: 3, show: copies('value') },
     { name: 'delete', does: ['kill 4', 'remove 1'], until: '10 s', duration: 3, show: copies('delete') },
     { name: 'forget', until: '20 s', duration: 4 },
     { name: 'guess', asks: ['none', 'one', 'all'] },
