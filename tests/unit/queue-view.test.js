@@ -90,7 +90,6 @@ test('the server suspects a peer while its ping to that peer is still queued', a
   const { all, data } = await view(source, specOf('ping'));
   const { suspect, since, verdict, queued } = data.race;
   assert.ok(!verdict.adopted && verdict.at - since === deadline && queued.leaves > data.now);
-  assert.match(storm.words.steps.ping, new RegExp(`node ${suspect}\\.$`));
   assert.ok(contentsOf(source, node, data.suspicion.queued).includes(`node ${suspect} suspect`));
   assert.ok(all(/data-queued="(\w+)"/g).includes('suspicion'));
   const ahead = data.waiting.filter(({ leaves }) => leaves < queued.leaves);
@@ -106,12 +105,12 @@ test('the question shows the queued refutation against the suspicion timeout', a
 
 test('the wait that the caption states is that of the marked ack', async () => {
   const { texts } = await view(rollout('100ms', 15), spec);
-  assert.ok(texts.includes('ack waits 5.0 s') && storm.words.steps.loop.includes('waits 5 s'));
+  assert.ok(texts.includes('ack waits 5.0 s'));
 });
 
 test('the legend lists only what is in the queue', async () => {
   const { texts } = await view(rollout('100ms', 0.55), specOf('roll'));
-  assert.ok(texts.includes('member list') && !texts.includes('suspicion gossip'));
+  assert.ok(texts.includes('member list') && !texts.includes('gossip'));
 });
 
 test('a chart without the loop counts the live nodes that were declared dead', async () => {

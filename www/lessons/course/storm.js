@@ -13,6 +13,7 @@ const ACCUSER = 8;
 const SUSPICION_TIMEOUT = 6_000_000;
 const RATE = 10;
 const [FIRST, LAST] = [11, 40];
+const LAST_RESTART = ((LAST - FIRST) / RATE) * 1_000_000;
 
 /**
  * A node is down too briefly to miss a probe, so that suspicions come from the queues.
@@ -63,14 +64,14 @@ export default {
       roll: 'Ten nodes restart per second. Each asks for the member list, and the replies pile up.',
       late: 'Server 1’s ack to a ping waits in the same queue, far past the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
-      ping: 'Server 1’s own ping is stuck too, so it suspects healthy node 26.',
+      ping: 'Server 1’s own ping is stuck too, so it suspects a healthy node.',
       guess: 'Server 1 queues its refutation. The suspicion timeout is about 6 s.',
       dead: [
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
       relay: 'Gossip about such suspicions now fills the back of server 1’s queue.',
-      loop: 'The member lists are gone, but an ack still waits 5 s, now behind suspicion gossip.',
+      loop: 'The member lists are gone, but acks are still late: now they wait behind gossip.',
       compare: 'With probes off, the queue drains sooner and no live node is declared dead.',
       end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
     },
@@ -79,9 +80,7 @@ export default {
       slow: 'The refutation gets out',
       dead: 'Server 1 is declared dead',
     },
-    why:
-      'Restarts fill the server’s queue (shown) and the restarted nodes’ own. Late acks cause suspicions, and ' +
-      'gossip about them delays more acks.',
+    why: 'Restarts fill the server’s queue. Late acks cause suspicions, and ' + 'gossip about them delays more acks.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
       queue: 'Server 1’s outgoing queue',
@@ -142,7 +141,7 @@ export default {
     {
       name: 'relay',
       on: BOTH,
-      show: [{ ...RACE, follow: 'suspicion' }],
+      show: [{ ...RACE, follow: 'suspicion', lastRestart: LAST_RESTART }],
     },
     {
       name: 'loop',
@@ -155,7 +154,7 @@ export default {
           title: 'queue',
           until: 'loop',
           parts: ['messages', 'loop'],
-          lastRestart: ((LAST - FIRST) / RATE) * 1_000_000,
+          lastRestart: LAST_RESTART,
         },
       ],
     },

@@ -23,7 +23,7 @@ export default {
     server: 'Server',
     memberList: 'Mitgliederliste',
     requests: 'Neu gestartete Knoten fragen an',
-    gossip: 'Verdachts-Gossip',
+    gossip: 'Gossip',
     other: 'Pings, Acks',
     ackWaits: (/** @type {string} */ time) => `Ack wartet ${time} s`,
     suspect: (/** @type {number} */ total) => plural(total, { one: '# verdächtigt ihn', other: '# verdächtigen ihn' }),

@@ -23,7 +23,7 @@ export default {
     server: 'server',
     memberList: 'member list',
     requests: 'Restarted nodes ask for the list',
-    gossip: 'suspicion gossip',
+    gossip: 'gossip',
     other: 'pings, acks',
     ackWaits: (/** @type {string} */ time) => `ack waits ${time} s`,
     suspect: (/** @type {number} */ total) => plural(total, { one: '# node suspects it', other: '# nodes suspect it' }),

@@ -23,7 +23,7 @@ export default {
     server: 'servidor',
     memberList: 'lista',
     requests: 'Los nodos reiniciados piden la lista',
-    gossip: 'gossip de sospechas',
+    gossip: 'gossip',
     other: 'pings, acks',
     ackWaits: (/** @type {string} */ time) => `el ack espera ${time} s`,
     suspect: (/** @type {number} */ total) => plural(total, { one: '# sospecha de él', other: '# sospechan de él' }),

@@ -10,14 +10,14 @@ export default {
     roll: 'Zehn Neustarts pro Sekunde: Jeder Knoten holt die Mitgliederliste. Die Antworten stauen sich.',
     late: 'Das Ack auf einen Ping steht in derselben Schlange, weit über die Frist von 1 s hinaus.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
-    ping: 'Auch der Ping von Server 1 steckt fest, also verdächtigt er den gesunden Knoten 26.',
+    ping: 'Auch der Ping von Server 1 steckt fest, also verdächtigt er einen gesunden Knoten.',
     guess: 'Server 1 reiht seinen Widerspruch ein. Der Verdachts-Timeout beträgt etwa 6 s.',
     dead: [
       'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
       'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
     relay: 'Gossip über solche Verdachtsfälle füllt nun das Ende der Schlange von Server 1.',
-    loop: 'Die Listen sind gesendet, doch ein Ack wartet noch 5 s, nun hinter Verdachts-Gossip.',
+    loop: 'Die Listen sind gesendet, doch Acks kommen weiter zu spät: Nun warten sie hinter Gossip.',
     compare: 'Ohne Proben leert sich die Schlange früher, und kein lebender Knoten wird für tot erklärt.',
     end: 'Zehn Neustarts pro Sekunde lösen einen Sturm aus. Bei welcher Rate gilt niemand als tot?',
   },
@@ -27,7 +27,7 @@ export default {
     dead: 'Server 1 wird für tot erklärt',
   },
   why:
-    'Neustarts füllen die Schlangen des Servers (im Bild) und der neu gestarteten Knoten. Späte Acks erzeugen ' +
+    'Neustarts füllen die Schlange des Servers. Späte Acks erzeugen ' +
     'Verdacht, und der Gossip darüber hält weitere Acks auf.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {

@@ -10,14 +10,14 @@ export default {
     roll: 'Se reinician diez nodos por segundo y piden la lista de miembros. Las respuestas se acumulan.',
     late: 'El ack a un ping espera en la misma cola, mucho más que el plazo de 1 s.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
-    ping: 'El ping del servidor 1 también se atasca, así que sospecha del nodo 26, que está sano.',
+    ping: 'El ping del servidor 1 también se atasca, así que sospecha de un nodo sano.',
     guess: 'El servidor 1 pone en cola su refutación. El plazo de sospecha es de unos 6 s.',
     dead: [
       'La refutación avanza por la cola mientras corren los plazos de sospecha.',
       'El plazo de sospecha vence con la refutación aún en la cola.',
     ],
     relay: 'El gossip de estas sospechas llena ahora el final de la cola del servidor 1.',
-    loop: 'Las listas ya salieron, pero un ack aún espera 5 s, ahora tras el gossip de sospechas.',
+    loop: 'Las listas ya salieron, pero los acks siguen llegando tarde: ahora esperan tras el gossip.',
     compare: 'Sin sondeos, la cola se vacía antes y ningún nodo vivo se da por muerto.',
     end: 'Diez reinicios por segundo causan una tormenta. Busca un ritmo sin falsos positivos.',
   },
@@ -27,8 +27,7 @@ export default {
     dead: 'Declaran muerto al servidor 1',
   },
   why:
-    'Los reinicios llenan la cola del servidor (en la imagen) y las de los nodos reiniciados. Los acks tardíos ' +
-    'causan sospechas, y su gossip retrasa más acks.',
+    'Los reinicios llenan la cola del servidor. Los acks tardíos ' + 'causan sospechas, y su gossip retrasa más acks.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
     queue: 'Cola de envío del servidor 1',
