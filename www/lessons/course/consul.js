@@ -31,9 +31,8 @@ const CHAIN = {
   since: 'crash',
   messageKinds: ['ping', 'indirect-ping', 'gossip'],
   nodeLabels: { [LEADER]: 'leader' },
-  noAnswer: true,
   relative: true,
-  weight: 2.5,
+  weight: 3,
 };
 const SUSPECTED = /** @type {const} */ ({ kind: 'verdict', peer: VICTIM, belief: 'suspect' });
 const DEAD = /** @type {const} */ ({ kind: 'verdict', node: LEADER, peer: VICTIM, belief: 'dead' });
@@ -58,9 +57,10 @@ const PHASES = {
  * Returns a step in which an agent looks up the service.
  * @param {string} name
  * @param {number} agent
+ * @param {string} [title]
  * @returns {import('../types.js').Step}
  */
-const lookup = (name, agent) => ({
+const lookup = (name, agent, title = '') => ({
   name,
   on: 'main',
   does: [`ask ${agent} ${SERVICE}`],
@@ -69,10 +69,12 @@ const lookup = (name, agent) => ({
   show: [
     {
       ...CARDS,
+      title,
       nodes: [agent, SERVER],
       rowLabels: { 'healthy nodes': 'result', ...ENTRIES },
       cardLabels: { [agent]: 'client', [SERVER]: 'server', ask: 'query' },
       messageKinds: ['ask', 'found'],
+      messageLabels: { ask: 'dnsQuery', found: 'dnsAnswer' },
       since: name,
     },
   ],
@@ -115,7 +117,7 @@ export default {
       ],
       lookup: [
         'Node 5 looks up “web”.',
-        'Any agent can look up “web”: it asks a server, which answers from its catalog.',
+        'To look up “web” by DNS, an agent asks a server, which answers from its catalog.',
       ],
       guess: 'Node 8 is about to crash. Right afterward, node 6 will look up “web”.',
       crash: 'Node 8 crashes. Every other agent still thinks that it is alive.',
@@ -142,6 +144,9 @@ export default {
       'consensus protocol, rather than by gossip.',
     takeaway: 'Gossip tracks who is alive; the catalog says what runs where.',
     labels: {
+      dnsQuery: 'DNS query',
+      dnsAnswer: 'DNS answer',
+      crashed: 'Just after node 8 crashed',
       members: 'Member lists of a server and a client (excerpt)',
       catalog: 'Each server’s catalog',
       leader: 'leader',
@@ -169,7 +174,7 @@ export default {
       'Consul’s DNS interface: any server answers from its own copy and omits critical instances. Gossip only ' +
       'detects a failed agent; if the service alone fails, its agent’s health check reports that to the servers. ' +
       'The model has no such checks, and every agent starts with one service in the catalog, so node 8’s ' +
-      'registration updates an existing entry.',
+      'registration updates an existing entry. A real agent forwards a DNS query to the server as an RPC.',
     slider: {
       label: 'Suspicion timeout (s)',
       result: 'With a timeout of at least {value} s, node 8 stays in the answers for {delay}.',
@@ -228,7 +233,7 @@ export default {
       show: ['stage', CATALOGS],
     },
     { name: 'crash', on: 'main', does: [`kill ${VICTIM}`], until: '1 ms', duration: 1 },
-    { ...lookup('stale', SECOND), reveals: true },
+    { ...lookup('stale', SECOND, 'crashed'), reveals: true },
     {
       name: 'suspect',
       on: 'main',

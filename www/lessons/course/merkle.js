@@ -18,6 +18,7 @@ const LEAF = {
   since: 'rule',
   title: '',
 };
+const TRANSFER = { ...LEAF, since: 'repair', messages: 2, messageLabels: { digest: 'request' } };
 const BUCKETS = { ...TREES, kind: 'buckets', cardLabels: { key: 'key', bucket: 'numberedBucket' } };
 /** Short enough for a bucket on a phone. */
 const ENTRIES = 'taco feta kiwi flan udon soba tofu miso naan dal pita pho'.split(' ');
@@ -82,6 +83,7 @@ export default {
       'everything below it, so doubling the leaves adds only two comparisons.',
     takeaway: 'A Merkle tree finds a rare difference in few comparisons.',
     labels: {
+      request: 'request',
       bucket: 'The leaf’s bucket',
       oldKey: 'key 12',
       newKey: 'key 13',
@@ -114,7 +116,7 @@ export default {
     { name: 'leaves', on: 'main', until: TWO_LEVELS, duration: 2, reveals: true },
     { name: 'rule', on: 'main', show: [TREES, RULE] },
     { name: 'digest', on: 'main', until: { message: 'digest', from: 1 }, duration: 1, show: [LEAF] },
-    { name: 'repair', on: 'main', until: 'all know', duration: 2, show: [{ ...LEAF, messages: 2 }] },
+    { name: 'repair', on: 'main', until: 'all know', duration: 2, show: [TRANSFER] },
     { name: 'cost', on: 'large', until: { message: 'digest' }, duration: 0.5, show: [{ figure: 'bars', of: 'cost' }] },
     { name: 'end', on: 'main' },
   ],

@@ -7,6 +7,7 @@ const ONE_VERSION_BYTES = 20 + 8 + 4 + 8;
 const CARDS = { kind: 'state', nodes: [1, 2], sections: ['data'], inFlight: false, since: 'write', title: '' };
 /** A card's title is its version, which would answer the question. */
 const UNTITLED = [{ ...CARDS, cardTitles: false }];
+const REPAIRED = { ...CARDS, cardLabels: { 2: 'repaired' } };
 const RULE = { kind: 'code', node: 1, payloads: false, blocks: ['every round', 'on digest'], weight: 0.75 };
 
 /** @param {string[]} dishes */
@@ -49,6 +50,7 @@ export default {
 'replica has. The price is one more round trip.',
     takeaway: 'Compare versions first, then send only what is missing.',
     labels: {
+      repaired: 'Now version 7',
       cost: 'Bytes sent for this repair',
       full: 'Send everything: 7 entries of 1 kB, plus headers',
       main: 'Digests first: 2 entries of 1 kB, plus digests and headers',
@@ -74,10 +76,10 @@ export default {
     { name: 'write', does: write(['sushi', 'paella']), asks: ['bit', 'one', 'five'], show: UNTITLED },
     { name: 'digest', on: 'main', until: { message: 'digest', from: 1 }, duration: 1 },
     { name: 'request', on: 'main', until: { message: 'digest', from: 2 }, duration: 1, reveals: true },
-    { name: 'delta', until: 'all know', duration: 1 },
-    { name: 'rule', on: 'main', show: [{ ...CARDS, messages: 2 }, RULE] },
+    { name: 'delta', until: 'all know', duration: 1, during: [CARDS], show: [REPAIRED] },
+    { name: 'rule', on: 'main', show: [{ ...REPAIRED, messages: 2 }, RULE] },
     { name: 'cost', show: [{ figure: 'bars', of: 'cost' }] },
-    { name: 'end' },
+    { name: 'end', show: [REPAIRED] },
   ],
   casts: { full: { knobs: { compare: 'full' } } },
   bars: {

@@ -38,7 +38,7 @@ export default {
       ],
       ids: 'Both ends of each lazy link periodically announce new update IDs: IHAVE.',
       guess: 'Node 3 has crashed, and node 1 has a new update.',
-      stall: 'The update travels down the tree, but node 6 is cut off.',
+      stall: 'The update travels down the tree, but node 6 has no eager link left.',
       announce: 'Node 1 announces the update on its lazy link as usual: an IHAVE reaches node 6.',
       rule: 'Node 6 lacks that update, so it asks for it with a GRAFT.',
       graft: [

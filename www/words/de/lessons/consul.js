@@ -14,7 +14,7 @@ export default {
     ],
     lookup: [
       'Knoten 5 sucht „web“.',
-      'Jeder Agent kann „web“ suchen: Er fragt einen Server, der aus dem Katalog antwortet.',
+      'Ein Agent sucht „web“ per DNS: Er fragt einen Server, der aus dem Katalog antwortet.',
     ],
     guess: 'Gleich stürzt Knoten 8 ab. Direkt danach sucht Knoten 6 nach „web“.',
     crash: 'Knoten 8 stürzt ab. Alle anderen Agenten halten ihn noch für lebendig.',
@@ -48,6 +48,9 @@ export default {
     'Konsensprotokoll Raft, nicht per Gossip.',
   takeaway: 'Gossip weiß, wer lebt; der Katalog weiß, was wo läuft.',
   labels: {
+    dnsQuery: 'DNS-Anfrage',
+    dnsAnswer: 'DNS-Antwort',
+    crashed: 'Kurz nach dem Absturz von Knoten 8',
     members: 'Mitgliederlisten von Server und Client (Auszug)',
     catalog: 'Der Katalog jedes Servers',
     survivor: 'web auf 4',
@@ -75,7 +78,8 @@ export default {
     'hier wie Consuls DNS-Schnittstelle: Jeder Server antwortet aus seiner Kopie und lässt kritische Instanzen ' +
     'weg. Gossip erkennt nur den Ausfall eines Agenten; fällt allein der Dienst aus, meldet das der Health ' +
     'Check seines Agenten den Servern. Das Modell hat keine solchen Checks, und jeder Agent beginnt mit einem ' +
-    'Dienst im Katalog. Die Registrierung von Knoten 8 aktualisiert also einen vorhandenen Eintrag.',
+    'Dienst im Katalog. Die Registrierung von Knoten 8 aktualisiert also einen vorhandenen Eintrag. ' +
+    'Ein echter Agent reicht DNS-Anfragen per RPC an den Server weiter.',
   slider: {
     label: 'Verdachts-Timeout (s)',
     result: 'Mit mindestens {value} s Timeout bleibt Knoten 8 für {delay} in den Antworten.',

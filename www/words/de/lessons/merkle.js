@@ -33,6 +33,7 @@ export default {
     'aus: Doppelt so viele Blätter kosten nur zwei Vergleiche mehr.',
   takeaway: 'Ein Merkle-Baum findet seltene Unterschiede schnell.',
   labels: {
+    request: 'Anfrage',
     bucket: 'Bucket des Blatts',
     oldKey: 'Key 12',
     newKey: 'Key 13',

@@ -31,6 +31,7 @@ export default {
     ' daher alles. Das kostet einen Roundtrip.',
   takeaway: 'Erst Versionen vergleichen, dann nur Fehlendes senden.',
   labels: {
+    repaired: 'Jetzt Version 7',
     cost: 'Gesendete Bytes für diese Reparatur',
     full: 'Alles senden: 7 Einträge zu 1 kB, plus Header',
     main: 'Erst Digests: 2 Einträge zu 1 kB, plus Digests und Header',

@@ -17,7 +17,7 @@ export default {
     ],
     ids: 'Beide Enden jeder Lazy-Verbindung melden regelmäßig neue Update-IDs: IHAVE.',
     guess: 'Knoten 3 ist abgestürzt, und Knoten 1 hat ein neues Update.',
-    stall: 'Das Update läuft den Baum hinab, aber Knoten 6 ist abgeschnitten.',
+    stall: 'Das Update läuft den Baum hinab, aber Knoten 6 hat keine Eager-Verbindung mehr.',
     announce: 'Knoten 1 meldet das Update wie immer über die Lazy-Verbindung: IHAVE erreicht Knoten 6.',
     rule: 'Knoten 6 fehlt dieses Update, also fordert er es mit GRAFT an.',
     graft: [

@@ -14,7 +14,7 @@ export default {
     ],
     lookup: [
       'El nodo 5 busca «web».',
-      'Cualquier agente puede buscar «web»: pregunta a un servidor, que consulta su catálogo.',
+      'Para buscar «web» por DNS, un agente pregunta a un servidor, que consulta su catálogo.',
     ],
     guess: 'El nodo 8 va a caerse. Justo después, el nodo 6 buscará «web».',
     crash: 'El nodo 8 se cae. Los demás agentes aún lo creen vivo.',
@@ -51,6 +51,9 @@ export default {
     'protocolo de consenso, no por gossip.',
   takeaway: 'El gossip sabe quién vive; el catálogo, qué corre dónde.',
   labels: {
+    dnsQuery: 'consulta DNS',
+    dnsAnswer: 'respuesta DNS',
+    crashed: 'Justo después de caer el nodo 8',
     members: 'Miembros según un servidor y un cliente (extracto)',
     catalog: 'El catálogo de cada servidor',
     survivor: 'web en 4',
@@ -78,7 +81,8 @@ export default {
     'funcionan como la interfaz DNS de Consul: cualquier servidor responde con su copia y omite las instancias ' +
     'críticas. El gossip solo detecta la caída de un agente; si falla solo el servicio, la comprobación de ' +
     'salud de su agente avisa a los servidores. El modelo no tiene esas comprobaciones, y cada agente empieza ' +
-    'con un servicio en el catálogo, por lo que el registro del nodo 8 actualiza una entrada existente.',
+    'con un servicio en el catálogo, por lo que el registro del nodo 8 actualiza una entrada existente. ' +
+    'Un agente real reenvía la consulta DNS al servidor por RPC.',
   slider: {
     label: 'Plazo de sospecha (s)',
     result: 'Con un plazo de al menos {value} s, el nodo 8 sigue {delay} en las respuestas.',

@@ -33,6 +33,7 @@ export default {
     'todo lo de debajo: duplicar las hojas solo añade dos comparaciones.',
   takeaway: 'Un árbol de Merkle halla pronto una diferencia aislada.',
   labels: {
+    request: 'petición',
     bucket: 'Grupo de la hoja',
     oldKey: 'clave 12',
     newKey: 'clave 13',

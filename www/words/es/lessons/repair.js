@@ -31,6 +31,7 @@ export default {
     'una ida y vuelta más.',
   takeaway: 'Compara primero las versiones y envía solo lo que falta.',
   labels: {
+    repaired: 'Ahora versión 7',
     cost: 'Bytes enviados en esta reparación',
     full: 'Enviar todo: 7 entradas de 1 kB, más cabeceras',
     main: 'Resúmenes primero: 2 entradas de 1 kB, más resúmenes y cabeceras',

@@ -17,7 +17,7 @@ export default {
     ],
     ids: 'Ambos extremos de cada enlace diferido anuncian periódicamente los ID nuevos: IHAVE.',
     guess: 'El nodo 3 ha caído, y el nodo 1 tiene otra actualización.',
-    stall: 'La actualización baja por el árbol, pero el nodo 6 queda aislado.',
+    stall: 'La actualización baja por el árbol, pero el nodo 6 ya no tiene enlace inmediato.',
     announce: 'El nodo 1 la anuncia como siempre por su enlace diferido: un IHAVE llega al nodo 6.',
     rule: 'Al nodo 6 le falta esa actualización, así que la pide con un GRAFT.',
     graft: [
