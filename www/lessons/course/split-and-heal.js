@@ -107,7 +107,14 @@ export default {
       view: { traffic: { senders: [6] }, rounds: true },
     },
     { name: 'stop', until: '17 rounds', duration: 6, during: ['stage'], show: [{ kind: 'plot', plot: 'sending' }] },
-    { name: 'heal', does: ['heal'], until: '10 rounds', duration: 3, reveals: true, view: { stopped: true, rounds: true } },
+    {
+      name: 'heal',
+      does: ['heal'],
+      until: '10 rounds',
+      duration: 3,
+      reveals: true,
+      view: { stopped: true, rounds: true },
+    },
     {
       name: 'repair',
       does: ['anti-entropy on'],
