@@ -37,9 +37,9 @@ const verdict = (/** @type {Moment} */ { beliefs }) => beliefs[2];
 const inSeconds = (/** @type {number} */ us) => `${decimal(us / SECOND_US, 1, 1)} s`;
 const delay = (/** @type {Take} */ { compare }) => compare.crashes[0].median ?? Infinity;
 const detection = (/** @type {Take} */ { ping, dead }) => ({ detected: inSeconds(dead.at - ping.from) });
-const mistakes = (/** @type {Take} */ { compare }) => compare.frame.false_positives;
 /** Messages per running node and second. */
-const load = (/** @type {Take} */ { compare: { frame } }) => (frame.sent * SECOND_US) / (frame.up * frame.now);
+const rate = (/** @type {Moment} */ { frame }) => (frame.sent * SECOND_US) / (frame.up * frame.now);
+const load = (/** @type {Take} */ { calm }) => rate(calm);
 /** At 20 nodes, a multiplier of 3 keeps the suspicion timeout near 4 s. */
 const swimAt = (/** @type {string} */ loss) => ({ nodes: 20, knobs: { loss, 'suspicion-mult': '3' }, dice: 3 });
 
@@ -96,20 +96,20 @@ export default {
       crashed: 'If node 3 has crashed',
       broken: 'If only the link is broken',
       delay: 'Time to detect a crash',
-      mistakes: 'False positives (30 s, 5% loss)',
-      load: 'Messages/s per node',
-      heartbeat: 'Heartbeats, {timeout} s timeout',
+      load: 'Messages/s per node (no crash, no loss)',
+      heartbeat: 'Heartbeats, tuned to match',
       swim: 'SWIM',
-      heartbeatLoad: 'Heartbeats: one to each peer',
-      swimLoad: 'SWIM: pings, acks and gossip',
+      heartbeatLoad: 'Heartbeats: one to each of 19 peers',
+      swimLoad: 'SWIM: one ping and one ack',
     },
     teacher:
       'This is SWIM with suspicion (Das, Gupta, Motivala 2002). The diagram shows only the events behind node 1’s ' +
       'verdict; the other nodes probe too. The seed was chosen so that node 1 is first. By default, memberlist asks ' +
       'three nodes, also tries TCP, and adds Lifeguard, whose timeout shrinks as other nodes confirm the suspicion. ' +
-      'The comparison shows the median time to a verdict, with seeds in which the two tie, and keeps the suspicion ' +
-      'timeout near 4 s. Without loss, SWIM sends one ping and one ack a second at any cluster size. At 20% loss, ' +
-      'retries and false suspicions raise that to {lossy} messages, and most of its advantage is gone.',
+      'The comparison shows the median time to a verdict, with seeds in which the two tie. The suspicion timeout ' +
+      'stays near 4 s. The heartbeat timeout is {timeout} s, from the last heartbeat, and is checked once a second. ' +
+      'SWIM’s two messages hold at any cluster size. At 20% loss, retries and gossip about false suspicions raise ' +
+      'them to {lossy}, and most of its advantage is gone.',
     slider: {
       label: 'Suspicion timeout (s)',
       result: 'Node 3 gets {value} s to respond, and is declared dead {detected} after the crash.',
@@ -180,19 +180,18 @@ export default {
       does: ['kill 3'],
       until: '28 s',
       duration: 0.5,
-      show: ['delay', 'mistakes', 'load'].map((of) => ({ figure: 'bars', of })),
+      show: ['delay', 'load'].map((of) => ({ figure: 'bars', of })),
     },
     { name: 'end', on: 'main', show: [CHAIN] },
   ],
   casts: {
     link: { instead: { 'kill 3': 'cut 1 > 3' } },
-    heartbeat: { nodes: 20, protocol: 'heartbeat', knobs: { loss: '5%', timeout: '5s' }, dice: 5 },
-    swim: swimAt('5%'),
+    heartbeat: { nodes: 20, protocol: 'heartbeat', knobs: { timeout: '5s' }, dice: 5 },
+    swim: swimAt('0%'),
     lossy: swimAt('20%'),
   },
   bars: {
     delay: barsOf(delay, inSeconds),
-    mistakes: barsOf(mistakes, count),
     load: barsOf(load, (value) => decimal(value, 0), 'Load'),
   },
   // With up to ten nodes, the timeout is this many probe intervals of 1 s.
@@ -200,7 +199,7 @@ export default {
   facts: ({ main, heartbeat, lossy }) => ({
     ...detection(main),
     timeout: count(parseDuration(heartbeat.compare.knobs.timeout) / SECOND_US),
-    lossy: decimal(load(lossy), 0),
+    lossy: decimal(rate(lossy.compare), 0),
   }),
   answer: () => 'others',
   holds: ({ main: { calm, dead }, heartbeat, swim }) =>
@@ -211,7 +210,9 @@ export default {
     load(swim) < load(heartbeat) / 2,
   picked: ({ main: { ping, indirect, suspect, dead }, link, heartbeat, swim }) =>
     [heartbeat, swim].every((take) => inSeconds(delay(take)) === inSeconds(dead.at - ping.from)) &&
-    mistakes(heartbeat) === mistakes(swim) &&
+    [heartbeat, swim].every(({ compare }) => compare.frame.false_positives === 0) &&
+    Math.round(load(heartbeat)) === 19 &&
+    Math.round(load(swim)) === 2 &&
     link.detour.frame.false_suspicions === 0 &&
     lasted(ping) < 1e6 &&
     indirect.frame.suspect[2] === 0 &&

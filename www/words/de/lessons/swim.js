@@ -34,19 +34,19 @@ export default {
     crashed: 'Wenn Knoten 3 abgestürzt ist',
     broken: 'Wenn nur die Verbindung defekt ist',
     delay: 'Absturz erkannt nach',
-    mistakes: 'Fehlalarme (30 s, 5 % Verlust)',
-    load: 'Nachrichten/s je Knoten',
-    heartbeat: 'Heartbeats, {timeout} s Timeout',
+    load: 'Nachrichten/s je Knoten (ohne Absturz und Verlust)',
+    heartbeat: 'Heartbeats, gleich schnell eingestellt',
     swim: 'SWIM',
-    heartbeatLoad: 'Heartbeats: einer an jeden',
-    swimLoad: 'SWIM: Pings, Acks, Gossip',
+    heartbeatLoad: 'Heartbeats: je einer an 19 Knoten',
+    swimLoad: 'SWIM: ein Ping und ein Ack',
   },
   teacher:
     'Das ist SWIM mit Verdacht (Das, Gupta, Motivala 2002). Das Diagramm zeigt nur die Ereignisse hinter dem Urteil ' +
     'von Knoten 1; auch die anderen prüfen. Der Seed ist so gewählt, dass Knoten 1 der erste ist. memberlist fragt ' +
     'standardmäßig drei Knoten, versucht auch TCP und nutzt Lifeguard, dessen Timeout mit jeder Bestätigung ' +
     'schrumpft. Der Vergleich zeigt den Median der Zeit bis zum Urteil, mit Seeds, bei denen beide gleichauf ' +
-    'liegen; der Verdachts-Timeout bleibt bei etwa 4 s. Ohne Verlust sendet SWIM bei jeder Clustergröße einen Ping ' +
+    'liegen; der Verdachts-Timeout bleibt bei etwa 4 s. Der Heartbeat-Timeout von {timeout} s zählt ab dem ' +
+    'letzten Heartbeat und wird einmal pro Sekunde geprüft. Ohne Verlust sendet SWIM bei jeder Clustergröße einen Ping ' +
     'und ein Ack pro Sekunde. Bei 20 % Verlust werden daraus durch Wiederholungen und falschen Verdacht {lossy} ' +
     'Nachrichten, und der Vorteil ist fast dahin.',
   slider: {

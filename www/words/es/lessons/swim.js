@@ -33,19 +33,19 @@ export default {
     crashed: 'Si el nodo 3 se ha caído',
     broken: 'Si solo falla el enlace',
     delay: 'Caída detectada en',
-    mistakes: 'Falsos positivos (30 s, 5 % de pérdida)',
-    load: 'Mensajes/s por nodo',
-    heartbeat: 'Latidos, plazo de {timeout} s',
+    load: 'Mensajes/s por nodo (sin caídas ni pérdidas)',
+    heartbeat: 'Latidos, ajustados para igualarlo',
     swim: 'SWIM',
-    heartbeatLoad: 'Latidos: uno a cada nodo',
-    swimLoad: 'SWIM: pings, acks y gossip',
+    heartbeatLoad: 'Latidos: uno a cada uno de los otros 19',
+    swimLoad: 'SWIM: un ping y un ack',
   },
   teacher:
     'Es SWIM con sospecha (Das, Gupta, Motivala 2002). El diagrama solo muestra los eventos que llevan al veredicto ' +
     'del nodo 1; los demás también sondean. La semilla se eligió para que el nodo 1 sea el primero. Por defecto, ' +
     'memberlist pregunta a tres nodos, prueba también TCP y añade Lifeguard, cuya espera se acorta con cada ' +
     'confirmación. La comparación muestra la mediana del tiempo hasta el veredicto, con semillas en las que ambos ' +
-    'empatan, y mantiene el plazo de sospecha cerca de 4 s. Sin pérdidas, SWIM envía un ping y un ack por segundo ' +
+    'empatan, y mantiene el plazo de sospecha cerca de 4 s. El plazo de los latidos, de {timeout} s, cuenta desde ' +
+    'el último y se comprueba una vez por segundo. Sin pérdidas, SWIM envía un ping y un ack por segundo ' +
     'con cualquier tamaño de clúster. Con un 20 % de pérdida, los reintentos y las sospechas falsas lo elevan a ' +
     '{lossy} mensajes, y casi toda su ventaja desaparece.',
   slider: {
