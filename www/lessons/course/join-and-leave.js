@@ -61,7 +61,7 @@ export default {
       'must end up on every list. Consider how many messages the busiest node would send in a cluster of 10,000.',
     steps: {
       meet: 'A node keeps a member list. Node 1’s has seven nodes, but not node 8 yet.',
-      contact: ['Node 8 starts.', 'Node 8 starts and sends a join request to one member, node 1.'],
+      contact: ['Node 8 starts.', 'Node 8 sends a join request to one member, node 1, which adds it to its list.'],
       reply: 'Node 1 replies with its member list. Now node 8 knows every peer.',
       guess: 'So far, only node 1 has heard from node 8.',
       join: ['The nodes that know pass it on.', 'The news fans out by gossip, and everyone knows in {join}.'],
@@ -84,9 +84,10 @@ export default {
       request: 'join request',
       reply: 'member list',
       learned: 'What node 8 has learned',
+      added: 'New on node 1’s member list',
       spread: 'Who told whom (gossip every 0.2 s; duplicates not shown)',
       alive: 'node 8 joined',
-      left: '3 leaves',
+      left: 'node 3 left',
       times: 'Time until every node knows',
       join: 'Join: announced',
       leave: 'Leave: announced',
@@ -117,7 +118,10 @@ export default {
       does: [`join ${NEW} via 1`],
       until: { message: 'push-pull', from: NEW },
       duration: 2,
-      show: ['stage', { ...EXCHANGE, messageKinds: ['push-pull'] }],
+      show: [
+        { ...EXCHANGE, messageKinds: ['push-pull'] },
+        { ...LIST, nodes: [1], keys: [`node ${NEW}`], title: 'added' },
+      ],
     },
     {
       name: 'reply',
