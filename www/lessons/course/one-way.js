@@ -76,7 +76,7 @@ export default {
       verdict: ['Node 1 gossips its suspicion.', 'No gossip reaches node 4, so it never refutes. Node 1 declares it dead.'],
       end: 'To node 4, all the others are dead. To node 1, only node 4 is.',
     },
-    question: 'Who will nodes 1, 2, 3 and 5 declare dead?',
+    question: 'Assume “dead” can be refuted. Who will node 1 declare dead?',
     options: {
       none: 'Nobody',
       one: 'Only node 4',
@@ -117,7 +117,7 @@ export default {
     },
     { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: [DETOUR] },
     { name: 'worse', on: [...SWIM, 'accuser', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], until: '300 ms', duration: 1, view: { traffic: { kinds: [] } } },
-    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], show: ['stage', { ...ONE_WAY, title: 'rule' }], view: { traffic: { kinds: [] } } },
+    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], show: ['stage', ONE_WAY], view: { traffic: { kinds: [] } } },
     {
       name: 'accuse',
       on: [...SWIM, 'accuser'],

@@ -23,7 +23,7 @@ export default {
     ],
     end: 'Knoten 4 hält alle anderen für tot, Knoten 1 nur Knoten 4.',
   },
-  question: 'Wen erklären die anderen vier für tot?',
+  question: '„Tot“ sei widerlegbar. Wen erklärt Knoten 1 für tot?',
   options: {
     none: 'Niemanden',
     one: 'Nur Knoten 4',

@@ -23,7 +23,7 @@ export default {
     ],
     end: 'El nodo 4 da por muertos a todos los demás. El nodo 1, solo al nodo 4.',
   },
-  question: '¿A quién declararán muerto los otros cuatro?',
+  question: 'Si «muerto» es refutable, ¿a quién declara muerto el nodo 1?',
   options: {
     none: 'A nadie',
     one: 'Solo al nodo 4',
