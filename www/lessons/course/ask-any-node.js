@@ -4,6 +4,8 @@ import { allLivingKnow, allSay, knows, says, unaware } from '../reading.js';
 const NODES = Array.from({ length: 8 }, (_, i) => i + 1);
 /** Where the shop runs, and who is asked. */
 const [SHOP, ASKED] = [3, 8];
+/** The peer that updates the asked node after the partition, in this seed. */
+const HEALER = 2;
 const READ = {
   kind: 'read',
   nodes: [ASKED],
@@ -61,7 +63,7 @@ export default {
     },
     next: 'Raise the fanout. How long do reads stay stale?',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 8; seed 16; set mode push-pull; set latency 100ms..200ms',
+  scenario: 'gossip 1; protocol rumor; nodes 8; seed 172; set mode push-pull; set latency 100ms..200ms',
   show: ['stage', READ],
   steps: [
     { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know', during: ['stage'] },
@@ -73,9 +75,9 @@ export default {
       view: { focus: [ASKED] },
     },
     { name: 'move', until: '1 round', reveals: true, view: { paths: true } },
-    { name: 'late', on: 'main', until: `node ${ASKED} knows`, view: { traffic: { nodes: [ASKED], kinds: ['exchange'] } } },
+    { name: 'late', on: 'main', until: `node ${ASKED} knows`, view: { paths: true } },
     { name: 'apart', on: 'main', does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`], until: '10 rounds', duration: 8 },
-    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', view: { traffic: { nodes: [ASKED] } } },
+    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', view: { traffic: { nodes: [ASKED], senders: [HEALER] } } },
     { name: 'end', on: 'stale', show: [{ ...READ, nodes: NODES, title: 'answers' }] },
   ],
   casts: { stale: {} },
@@ -96,7 +98,7 @@ export default {
     NODES.every((node) => says(main.move, node) === (knows(main.move, node) ? words.values.elm : words.values.oak)) &&
     says(main.late, ASKED) === words.values.elm && says(main.apart, ASKED) !== words.values.lake && unaware(main.apart) === 1 &&
     allLivingKnow(main.heal) && allSay(main.heal, words.values.lake),
-  picked: ({ main }) => !knows(main.move, ASKED),
+  picked: ({ main }) => !knows(main.move, ASKED) && unaware(main.late) === unaware(main.move) - 1,
   odds: {
     stale8: { share: 0.697, runs: 1000, happens: ({ main }) => !knows(main.move, ASKED) },
   },
