@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { messageAt } from '../../www/overlays/closer/message-at.js';
-import { formerRanges, unservedRanges } from '../../www/overlays/keys/crashed-ranges.js';
+import { formerRanges, splitByOwner, unservedRanges } from '../../www/overlays/keys/crashed-ranges.js';
 import { homesOf, orderOf, placeOnRim, sharesOf } from '../../www/overlays/keys/place.js';
 import { bordersOf, sidesOf } from '../../www/overlays/network/borders.js';
 import { placeDisc } from '../../www/overlays/thousands/disc.js';
@@ -262,4 +262,13 @@ test('a crashed node’s ranges are unserved until another takes them, and are r
   const frames = [before, crashed, takenOver];
   assert.deepEqual(frames.map((frame) => unservedRanges(frame, ring)), [[], [[10, 89]], []]);
   assert.deepEqual(frames.map((frame) => formerRanges(frame, run)), [[], [[10, 89]], [[10, 89]]]);
+});
+
+test('an unserved range is split where its owner changes', () => {
+  const frame = sharing(3, [[3, 0, 9, 0], [1, 0, 9], [2, 10, 19]]);
+  assert.deepEqual(splitByOwner(frame, [0, 29]), [
+    { first: 0, last: 9, owner: 1 },
+    { first: 10, last: 19, owner: 2 },
+    { first: 20, last: 29, owner: 0 },
+  ]);
 });

@@ -57,6 +57,23 @@ export function unservedRanges(frame, { places }) {
 }
 
 /**
+ * Splits an unserved range where its owner changes. `owner` is 0 for a part that has none.
+ * @param {Frame} frame
+ * @param {Span} span
+ */
+export function splitByOwner(frame, [first, last]) {
+  const owned = spansOf(frame, () => true);
+  const owners = [...frame.range_node].filter((_, k) => frame.range_answers[k]);
+  const edges = owned.flatMap(([from, to]) => [from, to + 1]).filter((place) => first < place && place <= last);
+  const starts = [...new Set([first, ...edges])].sort((a, b) => a - b);
+  return starts.map((start, i) => ({
+    first: start,
+    last: (starts[i + 1] ?? last + 1) - 1,
+    owner: owners[owned.findIndex(([from, to]) => from <= start && start <= to)] ?? 0,
+  }));
+}
+
+/**
  * @param {Frame} frame
  * @param {(node: number) => boolean} isWanted
  * @returns {Span[]}

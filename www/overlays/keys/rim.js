@@ -3,12 +3,11 @@
  * of a crashed node is black; once another node has taken it over, only its edge is.
  */
 import { isUp } from '../../engine/frame.js';
-import { orphansIn } from '../../engine/orphans.js';
 import { LINE_HEIGHT } from '../../stage/layout/boxes.js';
 import { drawOnArc } from '../../stage/marks/on-arc.js';
 import { measure, write } from '../../stage/marks/text.js';
 import { words } from '../../words/words.js';
-import { formerRanges, unservedRanges } from './crashed-ranges.js';
+import { formerRanges, splitByOwner, unservedRanges } from './crashed-ranges.js';
 import { angleOf, areNumbered, BAND, widthOf } from './place.js';
 
 /** @import { Ring } from '../../engine/types.js' */
@@ -22,6 +21,7 @@ import { angleOf, areNumbered, BAND, widthOf } from './place.js';
  * @property {number} last
  * @property {Color} fill
  * @property {Color} ink
+ * @property {number} [owner] The crashed node that still owns it.
  * @property {boolean} [isEdge]
  */
 
@@ -59,7 +59,10 @@ function rangesOf({ frame, coloring, clock, ring, run }) {
   }
   const former = areNumbered(ring) ? [] : formerRanges(frame, run.protocol ?? run);
   for (const [first, last] of former) ranges.push({ ...CRASHED, first, last, isEdge: true });
-  for (const [first, last] of unservedRanges(frame, ring)) ranges.push({ ...CRASHED, first, last });
+  for (const [first, last] of unservedRanges(frame, ring)) {
+    const parts = areNumbered(ring) ? splitByOwner(frame, [first, last]) : [{ first, last }];
+    for (const part of parts) ranges.push({ ...CRASHED, ...part });
+  }
   return ranges;
 }
 
@@ -90,14 +93,14 @@ export function keySpaceSign(scene) {
  * @param {number} first
  * @param {number} last
  * @param {number[]} owners
- * @param {boolean} isOrphaned Whether a node that is down still owns the range.
+ * @param {number} [crashedOwner] The node that is down but still owns the range.
  */
-function textsOf(ring, first, last, owners, isOrphaned) {
+function textsOf(ring, first, last, owners, crashedOwner) {
   if (!areNumbered(ring)) return [owners.join(', ')];
   const [span, short, owner] = [
     words.stage.part(ring.label, first, last),
     `${first}–${last}`,
-    isOrphaned ? words.marks.ownerDown : words.marks.owners(owners),
+    crashedOwner ? words.marks.ownerDown(crashedOwner) : words.marks.owners(owners),
   ];
   return [
     `${span}: ${owner}`,
@@ -120,13 +123,9 @@ export function drawKeySpace(context, scene) {
     const rivals = ranges.filter(({ node, first, last }) => node && first === range.first && last === range.last);
     if (range.node && rivals[0] !== range) continue;
     const owners = range.node ? rivals.map(({ node }) => node) : [];
-    // An unserved range can join those of several nodes.
-    const hasOwner = (/** @type {number} */ place) =>
-      orphansIn(scene.frame).some(([first, last]) => first <= place && place <= last);
-    const isOrphaned = !range.node && hasOwner(range.first) && hasOwner(range.last);
     // The form is chosen for the longest numbers, so that equal ranges are labeled alike.
-    const longest = textsOf(ring, ring.places - 1, ring.places - 1, owners, isOrphaned);
-    const texts = textsOf(ring, range.first, range.last, owners, isOrphaned);
+    const longest = textsOf(ring, ring.places - 1, ring.places - 1, owners, range.owner);
+    const texts = textsOf(ring, range.first, range.last, owners, range.owner);
     const textFor = (/** @type {number} */ room) =>
       texts.find((_, form) => Math.max(letters, measure(context, longest[form], WEIGHT, letters)) + GAP < room);
     (circleOf(scene) ? drawOnRim : drawOnBar)(context, scene, range, textFor);

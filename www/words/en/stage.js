@@ -61,7 +61,7 @@ export const marks = {
   timeLeft: (/** @type {number} */ us) => `${seconds(us)} left`,
   suspicionTimeout: 'suspicion timeout',
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} of ${count(total)} votes`,
-  ownerDown: 'owner down',
+  ownerDown: (/** @type {number} */ node) => `node ${node} down`,
   owners: (/** @type {number[]} */ nodes) =>
     nodes.length === 0 ? 'no owner' : `${nodes.length === 1 ? 'node' : 'nodes'} ${list(nodes.map(String))}`,
   ringOf: (/** @type {string} */ places) => `Ring of ${places}`,

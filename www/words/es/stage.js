@@ -61,7 +61,7 @@ export const marks = {
   timeLeft: (/** @type {number} */ us) => `quedan ${seconds(us)}`,
   suspicionTimeout: 'plazo de sospecha',
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} de ${count(total)} votos`,
-  ownerDown: 'dueño caído',
+  ownerDown: (/** @type {number} */ node) => `nodo ${node} caído`,
   owners: (/** @type {number[]} */ nodes) =>
     nodes.length === 0 ? 'sin dueño' : `${nodes.length === 1 ? 'nodo' : 'nodos'} ${list(nodes.map(String))}`,
   ringOf: (/** @type {string} */ places) => `Anillo de ${places}`,
