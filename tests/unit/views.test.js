@@ -246,12 +246,3 @@ test('a stepper stays within its range', () => {
   const share = (value, direction) => stepped({ value, kind: 'share', range: [0, 1] }, direction);
   assert.deepEqual([share('0', -1), share('0.1', 1), share('98%', 1), share('x', 1)], [null, '15%', '100%', null]);
 });
-
-test('an exchange can keep only the latest message of each node', async () => {
-  const source = play('protocol redis; nodes 6; seed 127; set node-timeout 2s', 8);
-  const spec = { kind: 'state', nodes: [1, 4], since: 0, messages: 99, messageKinds: ['ping', 'pong'] };
-  const all = (await view(source, spec)).data.messages;
-  const { messages } = (await view(source, { ...spec, latestPerSender: true })).data;
-  assert.ok(all.length > 2);
-  assert.deepEqual(new Set(messages), new Set([1, 4].map((node) => all.findLast(({ from }) => from === node))));
-});

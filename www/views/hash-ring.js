@@ -66,7 +66,8 @@ function drawCopy(vertex, width, minHeight, quorums) {
   const left = wide ? 230 : 14;
   const named = [words.node(node), role].filter(Boolean).join(' · ');
   const isCrowded = quorums && textWidth(named, style.size) > inner - 20;
-  const text = wide ? role : isCrowded ? `${node} · ${role}` : named;
+  const state = vertex.truth === 'crashed' ? ` (${words.views.truth.crashed})` : '';
+  const text = wide ? role + state : isCrowded ? `${node} · ${role}` : named;
   const title = paragraph(wide ? 20 : 14, 0, text, (wide ? left - 8 : inner) - 20, style);
   let y = 0;
   const rows = (card?.rows ?? []).map((row) => {

@@ -63,11 +63,10 @@ export function drawQuorumTags(quorums, node, left, y) {
   return OPERATIONS.flatMap((name, column) => {
     if (!quorums?.[name].includes(node)) return [];
     const x = left + column * (TAG.width + TAG.gap);
-    const [fill, color] = name === 'write' ? [COLOR.wash, COLOR.ink] : [COLOR.soft, COLOR.paper];
     return [
-      rectangle({ ...TAG, x, y: y - TAG.height / 2 }, { fill, stroke: COLOR.soft, radius: 8 }),
+      rectangle({ ...TAG, x, y: y - TAG.height / 2 }, { fill: COLOR.soft, stroke: COLOR.soft, radius: 8 }),
       words.views.quorums[name].map((line, i) =>
-        label(x + TAG.width / 2, y - 12 + 22 * i, line, { weight: 650, color, anchor: 'middle' }),
+        label(x + TAG.width / 2, y - 12 + 22 * i, line, { weight: 650, color: COLOR.paper, anchor: 'middle' }),
       ),
     ];
   });

@@ -101,7 +101,6 @@ async function loadMessages({ client, run }, spec, nodes) {
   return messages
     .filter(({ kind }) => spec.messageKinds?.includes(kinds[kind]?.name) ?? true)
     .filter(({ outcome }) => spec.inFlight !== false || outcome !== 'in-flight')
-    .filter(({ from }, i, all) => !spec.latestPerSender || i === all.findLastIndex((one) => one.from === from))
     .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
     .map((message) => {
       const kind = kinds[message.kind];

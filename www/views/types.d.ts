@@ -57,8 +57,6 @@ export interface StateSpec extends BaseSpec {
   messages?: number;
   /** Keeps only messages of these kinds, by name. */
   messageKinds?: string[];
-  /** Keeps only each node's latest message. */
-  latestPerSender?: boolean;
   /** `false` hides a message until it arrives, so that a lesson can add one per step. */
   inFlight?: boolean;
   /** Shows this one message between its sender and its receiver. */

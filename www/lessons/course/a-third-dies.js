@@ -32,7 +32,7 @@ export default {
       'if either node survives. Ten of the 30 nodes, chosen at random, crash at once.',
     steps: {
       calm: 'The keys are split into 15 parts, called shards. Each has a master and a replica.',
-      guess: 'Ten of the 30 nodes, chosen at random, are about to crash.',
+      guess: 'With two copies of each shard, the cluster has 30 nodes.',
       kill: [
         'Where a master has crashed, its replica starts a failover.',
         'Replicas replace crashed masters, but {down} shards lost both copies and stay down.',
@@ -44,7 +44,7 @@ export default {
       zoned: 'Even with zones, the same ten random crashes still take out {down} shards.',
       end: ['Zone 1 loses power again.', 'But if zone 1 loses power instead, every shard has a copy elsewhere.'],
     },
-    question: 'How many shards will probably stay down?',
+    question: 'If 10 random nodes crash, how many shards likely stay down?',
     options: {
       none: 'None',
       few: '1 to 3',

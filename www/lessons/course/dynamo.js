@@ -37,7 +37,7 @@ const WRITE = messages('write', [CLIENT, ...REPLICAS], PIZZA);
 const QUORUM = messages('write', [CLIENT, ...REPLICAS], { ...PIZZA, ...REPLIES });
 const READ = { ...messages('read', [READER, 4, COORDINATOR], { read: 'read', found: 'read' }), itemsOf: 'found' };
 const STALE_READ = { ...READ, since: 'stale', until: 'handoff' };
-const SLOPPY = messages('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK], { order: 'addSoup', write: 'hint', ...REPLIES });
+const SLOPPY = messages('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK], { order: 'addSoup', write: 'write', ...REPLIES });
 const HINT = messages('rule', [COORDINATOR, FALLBACK], { write: 'firstHint', written: 'ack' });
 const RULE = { kind: 'code', node: FALLBACK, listing: 'handoff', blocks: ['on write'], weight: 1.3 };
 const HANDOFF = messages('handoff', [FALLBACK, ...CRASHED, SECOND_FALLBACK], { write: 'handoff', written: 'ack' });
@@ -74,8 +74,8 @@ export default {
       ring: 'Consistent hashing assigns the cart “lunch” to the three nodes after its hash.',
       write: 'Node 1 forwards a request to add pizza. Node 2 stores it and writes to nodes 3 and 4.',
       quorum: 'Node 2 replies after the first ack. With its own copy, that makes two: a quorum.',
-      read: 'Node 3 reads: its copy and the first reply count. The quorums overlap at node 4.',
-      guess: 'Two of the three replicas crash, and a write still needs two copies.',
+      read: 'A read counts node 3’s copy and the first reply. The quorums overlap: 2 + 2 > 3.',
+      guess: 'Two of the three replicas crash. The write quorum is still two copies.',
       hint: 'The next live nodes, 5 and 7, store the cart as hints: copies held for another node.',
       sloppy: 'Node 5’s hint counts as the second copy, so node 2 replies. This is a sloppy quorum.',
       rule: 'The rule: node 5 is not the intended replica, so it stores a hint for node 3, then acks.',
@@ -93,7 +93,7 @@ export default {
     why: 'Hints count toward the quorum. The price: until the handoff, a read from nodes 3 and 4 can miss the soup.',
     takeaway: 'Hints keep writes available.',
     labels: {
-      hint: 'hint',
+      needed: 'Write quorum: 2 copies',
       handoff: 'handoff',
       read: 'read',
       addPizza: 'add pizza',
@@ -125,7 +125,7 @@ export default {
     },
     { name: 'quorum', show: [QUORUM, QUORUMS] },
     { name: 'read', on: 'reader', does: [`get ${READER}`], until: '1 s', duration: 3, show: [READ, QUORUMS] },
-    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], show: [ring()] },
+    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], show: [{ ...ring(), title: 'needed' }] },
     { name: 'hint', on: ['main', 'staleReader'], does: [ADD_SOUP], until: '3 s', duration: 4, reveals: true, show: [ring('hint')] },
     { name: 'sloppy', on: 'main', show: [SLOPPY, QUORUMS] },
     // The same write again, stopped while it is still the last thing that node 5 handled.

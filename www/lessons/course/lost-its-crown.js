@@ -50,16 +50,15 @@ const REQUESTS = {
 const CLAIMS = {
   kind: 'state',
   nodes: [MASTER, REPLICA],
-  since: 'heal',
-  messageKinds: ['ping', 'pong'],
-  latestPerSender: true,
-  messageLabels: { ping: 'oldClaim', pong: 'newClaim' },
-  cardLabels: { ping: 'claim', pong: 'claim' },
+  since: 'claim',
+  messageKinds: ['pong'],
+  messageLabels: { pong: 'newClaim' },
+  cardLabels: { pong: 'claim' },
   keys: ['role', 'config epoch'],
   rowLabels: { role: 'role', 'config epoch': 'epoch' },
   beforeAndAfter: true,
   neutral: true,
-  title: '',
+  title: 'oldClaim',
 };
 
 /** @param {import('../types.js').Moment} moment */
@@ -84,7 +83,7 @@ export default {
       vote: 'Masters 2 and 3 still have node 1 marked FAIL, so node 4 wins epoch {newEpoch}.',
       claim: [
         'Node 4 announces that it owns the slots.',
-        'Both claim the same slots. Node 4’s epoch is higher, so node 1 steps down.',
+        'Two masters claim the same slots. The higher epoch wins: node 1 steps down.',
       ],
       clear: ['Node 2 pings node 1 again.', 'Node 1 has no slots left, so its next PONG clears FAIL.'],
       after: 'Node 1 never crashed, but it is now a replica of node 4.',
@@ -117,9 +116,9 @@ export default {
       election: 'The vote: node 4 takes the slots',
       cleared: 'PONG, no slots left: FAIL cleared',
       votes: 'Votes for replica 4',
-      epochs: 'At cluster setup, the six nodes got epochs 1 to {oldEpoch}',
+      epochs: 'Cluster setup used epochs 1 to {oldEpoch}. Node 4 adds 1 to the highest it has seen',
       request: 'vote for me in epoch {oldEpoch} + 1 = {newEpoch}',
-      oldClaim: 'Node 1’s claim, from cluster setup',
+      oldClaim: 'Before: node 1 claims slots {slots}, with epoch {firstEpoch} from cluster setup',
       newClaim: 'Node 4’s claim, from the election',
       role: 'Role',
       claim: 'I own slots {slots}',
@@ -184,6 +183,8 @@ export default {
   facts: ({ main }) => ({
     runs: count(1000),
     slots: String(main.calm.tables[MASTER - 1].facts.find(([label]) => label === 'Slots')?.[1]),
+    // Cluster setup gives each node its own number as its epoch.
+    firstEpoch: count(MASTER),
     oldEpoch: count(epochOf(main.heal, REPLICA)),
     newEpoch: count(epochOf(main.vote, REPLICA)),
   }),

@@ -64,7 +64,7 @@ export default {
       'Master 1 crashes.',
     steps: {
       shares: 'The slots (groups of keys) are divided among three masters, each with a replica.',
-      guess: 'Node 1 crashes. The timeout for suspecting a node is set to 2 s.',
+      guess: 'Node 1 crashes, but the other five still think it’s alive.',
       kill: ['Master 2 sends node 1 a PING.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
       report: [
         'Every PING and PONG reports which nodes its sender suspects.',
@@ -78,12 +78,12 @@ export default {
       wait: 'Replica 4 waits before it asks for votes. By then, both live masters hold FAIL.',
       vote: [
         'Node 4, the replica, asks the masters for their votes.',
-        'Two of three masters vote for replica 4. It takes over {outage} after the crash.',
+        'Two of three masters vote for replica 4. It wins {outage} after the crash.',
       ],
       serve: 'Node 4 is now a master and serves the slots that node 1 had.',
       end: ['The same failover again, on one clock.', 'Suspect, agree, elect: the failover took {outage}.'],
     },
-    question: 'How long until its keys are served again?',
+    question: 'With a 2 s timeout, how long are its keys unavailable?',
     options: {
       one: 'Under 2.5 s',
       four: '2.5 to 5 s',
@@ -103,7 +103,7 @@ export default {
       pfail: 'Its next check marks PFAIL',
       held2: 'Master 2 holds FAIL (required to vote)',
       held3: 'Master 3 holds FAIL (required to vote)',
-      delay: 'Replica 4 gets FAIL and waits 0.5 s plus a random delay',
+      delay: 'Replica 4 gets FAIL, waits 0.5 to 1 s, then until its next check',
       asks: 'It asks the masters for votes',
       report: 'PING: node 1 is PFAIL',
       suspect: 'Suspect: until the first PFAIL',

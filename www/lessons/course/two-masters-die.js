@@ -64,14 +64,14 @@ export default {
     name: 'Redis: a split vote',
     goal: 'Apply the majority rule to two elections at once, and explain why candidates wait a random time.',
     setup:
-      'Two of five Redis masters crash. Their replicas ask for votes in the same epoch (election round), and each ' +
+      'Two of five Redis masters crash. Their replicas ask for votes in the same epoch (election number), and each ' +
       'master votes once per epoch.',
     steps: {
       calm: 'The slots (groups of keys) are divided among five masters, each with a replica.',
       kill: ['Masters 1 and 2 crash together.', 'Masters 1 and 2 crash and are marked dead: FAIL.'],
       rule: 'When its master is marked FAIL, a replica first waits a random time.',
       ask: ['Both replicas wait.', 'By chance, the two random waits end at almost the same moment.'],
-      guess: 'Neither has heard the other yet, so both go from epoch (election round) {oldEpoch} to {splitEpoch}.',
+      guess: 'Neither has heard the other yet, so both go from epoch (election number) {oldEpoch} to {splitEpoch}.',
       split: 'Each master votes once per epoch, for the first request to arrive. No one gets 3.',
       wait: 'After a failed election, a replica must wait four times the timeout to retry.',
       hear: ['Each replica draws a new random wait.', 'This time node 7 hears node 6 before asking, and adopts its higher epoch.'],
@@ -96,6 +96,7 @@ export default {
       delay7: 'Node 7 waits 0.5 s + random, then asks',
       backoff: 'No majority: it waits 4 timeouts',
       request: 'request',
+      firstRequests: 'Vote requests (masters not shown). Cluster setup used epochs 1 to {oldEpoch}',
       increment: 'epoch {oldEpoch} + 1 = {splitEpoch}',
       requests: 'Vote requests go to the masters and, as shown here, to the other replica',
       retry: 'It waits 0.5 s + random, asks and wins',
@@ -126,7 +127,7 @@ export default {
       until: '15 ms',
       duration: 2,
       asks: ['two', 'three', 'five'],
-      show: [{ ...REQUESTS, since: 'ask', until: 'guess', messageLabels: { 'ask-vote': 'increment' }, detail: undefined }],
+      show: [{ ...REQUESTS, since: 'ask', until: 'guess', messageLabels: { 'ask-vote': 'increment' }, detail: undefined, title: 'firstRequests' }],
     },
     { name: 'split', on: 'main', until: '50 ms', duration: 1, reveals: true, show: [{ ...VOTES, since: 'ask' }] },
     { name: 'wait', on: 'main', until: '8 s', duration: 3, show: [{ ...CLOCK, spans: [DETECT, delayOf(7), BACKOFF] }] },

@@ -27,7 +27,7 @@ export default {
       'giving [n2: 2, n4: 0], and node 4 adds tea, giving [n2: 1, n4: 1]. A version replaces another only if ' +
       'every counter is at least as high.',
     steps: {
-      first: 'A cart’s vector clock has a counter per node: n2 for node 2, and n4 for node 4.',
+      first: 'A vector clock has a counter per writing node: n2 for node 2, n4 for node 4.',
       left: 'Node 2 adds salad, and its counter goes up to 2.',
       right: 'Cut off by a partition, node 4 misses the salad and adds tea.',
       guess: 'The two carts now have different items and different clocks.',
@@ -35,7 +35,7 @@ export default {
       siblings: 'The rule on node 4: neither clock is ≥ the other in every counter, so it keeps both.',
       kept: 'After the partition heals, every replica holds both carts.',
       merge: 'The application reads both carts, combines their items, and writes the result back.',
-      clock: 'Node 2 sets only the clock: it takes each maximum and adds 1 to its own counter.',
+      clock: 'For the new clock, node 2 takes each maximum and adds 1 to its own counter.',
       end: 'The merged clock is ≥ both siblings in every counter, so it replaces them.',
     },
     question: 'Which cart is kept when the partition heals?',

@@ -29,6 +29,7 @@ export function shards({ zones, outage }, { track, app }) {
       ? text.rejecting(frame.refusing)
       : text.shardsUp(columns.filter(({ down }) => !down).length, columns.length);
     const used = new Set(columns.flatMap(({ rows, down }) => [...rows.flat(), down ? 'down' : '']));
+    if (dark.includes(true)) used.add('dark');
     const [master, replica] = [roles.master, roles.replica].map((name) => name[0].toUpperCase());
     /** @type {Record<string, string>} */
     const symbols = { master, replica, promoted: master, crashed: '×' };

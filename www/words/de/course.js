@@ -127,6 +127,7 @@ export default {
       promoted: 'befördert',
       crashed: 'abgestürzt',
       down: 'Shard ausgefallen',
+      dark: 'kein Strom',
     },
     serves: 'Aktiv?',
     no: 'nein',

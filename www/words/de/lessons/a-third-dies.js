@@ -6,7 +6,7 @@ export default {
     'erholt sich, wenn einer der beiden überlebt. Zehn zufällig gewählte der 30 Knoten stürzen zugleich ab.',
   steps: {
     calm: 'Die Schlüssel liegen in 15 Teilen, den Shards, mit je einem Master und einer Replik.',
-    guess: 'Gleich stürzen zehn zufällig gewählte der 30 Knoten ab.',
+    guess: 'Mit zwei Kopien je Shard hat der Cluster 30 Knoten.',
     kill: [
       'Wo ein Master fehlt, startet seine Replik einen Failover.',
       'Repliken ersetzen abgestürzte Master, doch {down} Shards haben beide Kopien verloren.',
@@ -21,7 +21,7 @@ export default {
     zoned: 'Gegen Zufall hilft das nicht: Die zehn aus dem ersten Lauf kosten weiter {down} Shards.',
     end: ['In Zone 1 fällt wieder der Strom aus.', 'Fällt aber Zone 1 aus, hat jeder Shard woanders eine Kopie.'],
   },
-  question: 'Wie viele Shards bleiben wohl ausgefallen?',
+  question: '10 Zufallsknoten stürzen ab. Wie viele Shards fallen aus?',
   options: {
     none: 'Keiner',
     few: '1 bis 3',

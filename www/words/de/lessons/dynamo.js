@@ -8,7 +8,7 @@ export default {
     ring: 'Konsistentes Hashing weist den Warenkorb „lunch“ den drei Knoten nach seinem Hash zu.',
     write: 'Knoten 1 leitet eine Pizza-Bestellung weiter. Knoten 2 speichert sie und schreibt an 3 und 4.',
     quorum: 'Knoten 2 antwortet nach dem ersten Ack. Mit seiner Kopie sind es zwei: ein Quorum.',
-    read: 'Knoten 3 liest: Seine Kopie und die erste Antwort zählen. Knoten 4 ist in beiden Quoren.',
+    read: 'Knoten 3 liest seine Kopie und die erste Antwort. Da 2 + 2 > 3, überlappen die Quoren.',
     guess: 'Zwei der drei Replikate stürzen ab, und das Quorum bleibt bei zwei Kopien.',
     hint: 'Die nächsten laufenden Knoten, 5 und 7, speichern Hints: Kopien für einen anderen Knoten.',
     sloppy: 'Der Hint auf Knoten 5 zählt als zweite Kopie, und Knoten 2 antwortet: ein Sloppy Quorum.',
@@ -27,7 +27,7 @@ export default {
   why: 'Hints zählen zum Quorum. Der Preis: Bis zur Übergabe kann beim Lesen von 3 und 4 die Suppe fehlen.',
   takeaway: 'Hints halten das Schreiben am Laufen.',
   labels: {
-    hint: 'Hint',
+    needed: 'Schreibquorum: 2 Kopien',
     handoff: 'Übergabe',
     read: 'lesen',
     addPizza: '+ Pizza',

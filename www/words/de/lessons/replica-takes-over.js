@@ -8,7 +8,7 @@ export default {
     'verdächtigt. Master 1 stürzt ab.',
   steps: {
     shares: 'Die Slots (Schlüsselgruppen) sind auf drei Master mit je einer Replik verteilt.',
-    guess: 'Knoten 1 stürzt ab. Der Timeout für einen Verdacht steht auf 2 s.',
+    guess: 'Knoten 1 stürzt ab, doch die anderen fünf halten ihn noch für lebendig.',
     kill: [
       'Master 2 sendet ein PING an Knoten 1.',
       'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.',
@@ -33,7 +33,7 @@ export default {
       'Verdacht, Einigung, Wahl: Der Failover dauerte {outage}.',
     ],
   },
-  question: 'Wann sind seine Schlüssel wieder verfügbar?',
+  question: 'Timeout 2 s: Wann sind seine Schlüssel wieder verfügbar?',
   options: {
     one: 'Unter 2,5 s',
     four: '2,5 bis 5 s',
@@ -51,7 +51,7 @@ export default {
     pfail: 'Die nächste Prüfung setzt PFAIL',
     held2: 'Master 2 hält FAIL (nötig zum Abstimmen)',
     held3: 'Master 3 hält FAIL (nötig zum Abstimmen)',
-    delay: 'Replik 4 erhält FAIL und wartet 0,5 s plus eine Zufallszeit',
+    delay: 'Replik 4 erhält FAIL, wartet 0,5 bis 1 s und bis zur nächsten Prüfung',
     asks: 'Sie bittet die Master um Stimmen',
     report: 'PING: 1 ist PFAIL',
     suspect: 'Verdacht: bis zum ersten PFAIL',

@@ -4,14 +4,14 @@ export default {
     'Die Mehrheitsregel auf zwei gleichzeitige Wahlen anwenden und erklären, warum Kandidaten zufällig lange ' +
     'warten.',
   setup:
-    'Zwei von fünf Redis-Mastern stürzen ab. Ihre Repliken bitten in derselben Epoche (Wahlrunde) um Stimmen, ' +
+    'Zwei von fünf Redis-Mastern stürzen ab. Ihre Repliken bitten in derselben Epoche (Wahlnummer) um Stimmen, ' +
     'und jeder Master hat eine Stimme pro Epoche.',
   steps: {
     calm: 'Die Slots (Schlüsselgruppen) sind auf fünf Master mit je einer Replik verteilt.',
     kill: ['Die Master 1 und 2 stürzen zugleich ab.', 'Die Master 1 und 2 stürzen ab und gelten als tot: FAIL.'],
     rule: 'Gilt ihr Master als FAIL, wartet eine Replik erst zufällig lange.',
     ask: ['Beide Repliken warten.', 'Zufällig enden beide Wartezeiten fast im selben Moment.'],
-    guess: 'Keine hat die andere gehört: Beide erhöhen die Epoche (Wahlrunde) von {oldEpoch} auf {splitEpoch}.',
+    guess: 'Keine hat die andere gehört: Beide erhöhen die Epoche (Wahlnummer) von {oldEpoch} auf {splitEpoch}.',
     split: 'Pro Epoche stimmt ein Master für die zuerst eintreffende Anfrage. Keine erhält 3.',
     wait: 'Nach einer gescheiterten Wahl muss eine Replik vier Timeouts warten.',
     hear: [
@@ -42,6 +42,7 @@ export default {
     delay7: 'Knoten 7 wartet 0,5 s + Zufall, fragt',
     backoff: 'Keine Mehrheit: 4 Timeouts warten',
     request: 'Anfrage',
+    firstRequests: 'Anfragen (Master nicht gezeigt). Der Start verbrauchte die Epochen 1 bis {oldEpoch}',
     increment: 'Epoche {oldEpoch} + 1 = {splitEpoch}',
     requests: 'Anfragen gehen an alle (Master nicht gezeigt)',
     retry: 'Er wartet 0,5 s + Zufall und gewinnt',

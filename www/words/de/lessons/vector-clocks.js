@@ -6,7 +6,7 @@ export default {
     'Salat hinzu, [n2: 2, n4: 0], und Knoten 4 Tee, [n2: 1, n4: 1]. Eine Version ersetzt eine andere nur, wenn ' +
     'keiner ihrer Zähler kleiner ist.',
   steps: {
-    first: 'Die Vektoruhr eines Korbs hat einen Zähler je Knoten: n2 für Knoten 2, n4 für Knoten 4.',
+    first: 'Eine Vektoruhr hat einen Zähler je schreibendem Knoten: n2 für Knoten 2, n4 für 4.',
     left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
     right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er legt Tee in den alten Korb.',
     guess: 'Die beiden Körbe haben nun verschiedene Artikel und verschiedene Uhren.',
@@ -14,7 +14,7 @@ export default {
     siblings: 'Die Regel auf Knoten 4: Keine Uhr ist in jedem Zähler ≥ der anderen, also bleiben beide.',
     kept: 'Nach der Partition hat jedes Replikat beide Körbe.',
     merge: 'Die Anwendung liest beide Körbe, vereinigt die Artikel und schreibt das Ergebnis zurück.',
-    clock: 'Knoten 2 berechnet nur die Uhr: Er nimmt jedes Maximum und erhöht seinen Zähler um 1.',
+    clock: 'Für die neue Uhr nimmt Knoten 2 jedes Maximum und erhöht seinen Zähler um 1.',
     end: 'Die neue Uhr ist in jedem Zähler ≥ beiden Siblings und ersetzt sie daher.',
   },
   question: 'Welcher Korb bleibt nach der Partition erhalten?',

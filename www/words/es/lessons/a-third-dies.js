@@ -6,7 +6,7 @@ export default {
     'recupera si sobrevive uno de los dos. Se caen a la vez diez de los 30 nodos, elegidos al azar.',
   steps: {
     calm: 'Las claves se reparten en 15 partes, llamadas shards, cada una con maestro y réplica.',
-    guess: 'Van a caerse diez de los 30 nodos, elegidos al azar.',
+    guess: 'Con dos copias de cada shard, el clúster tiene 30 nodos.',
     kill: [
       'Donde cae un maestro, su réplica inicia una conmutación.',
       'Las réplicas relevan a los maestros caídos, pero {down} shards perdieron ambas copias.',
@@ -24,7 +24,7 @@ export default {
       'Pero si lo que cae es la zona 1, cada shard tiene una copia en otra.',
     ],
   },
-  question: '¿Cuántos shards quedarán caídos?',
+  question: 'Si caen 10 nodos al azar, ¿cuántos shards quedarán caídos?',
   options: {
     none: 'Ninguno',
     few: 'De 1 a 3',

@@ -8,7 +8,7 @@ export default {
     ring: 'El hashing consistente asigna el carrito «lunch» a los tres nodos tras su hash.',
     write: 'El nodo 1 reenvía un pedido de pizza. El nodo 2 lo guarda y escribe en los nodos 3 y 4.',
     quorum: 'El nodo 2 responde tras el primer ack. Con su propia copia ya son dos: un cuórum.',
-    read: 'El nodo 3 lee: cuentan su copia y la primera respuesta. El nodo 4 está en ambos cuórums.',
+    read: 'El nodo 3 lee su copia y la primera respuesta. Como 2 + 2 > 3, los cuórums se solapan.',
     guess: 'Caen dos de las tres réplicas, y una escritura sigue necesitando dos copias.',
     hint: 'Los siguientes nodos vivos, 5 y 7, guardan la sopa como hints: copias para otro nodo.',
     sloppy: 'El hint del nodo 5 cuenta como segunda copia, y el nodo 2 responde: es un cuórum laxo.',
@@ -27,7 +27,7 @@ export default {
   why: 'Los hints cuentan para el cuórum. El precio: hasta la entrega, leer de 3 y 4 puede omitir la sopa.',
   takeaway: 'Los hints permiten seguir escribiendo.',
   labels: {
-    hint: 'hint',
+    needed: 'Cuórum de escritura: 2 copias',
     handoff: 'entrega',
     read: 'leer',
     addPizza: '+ pizza',

@@ -6,7 +6,7 @@ export default {
     's sin respuesta. El maestro 1 se cae.',
   steps: {
     shares: 'Redis agrupa las claves en slots. Se los reparten tres maestros, cada uno con su réplica.',
-    guess: 'El nodo 1 se cae. El plazo para sospechar de un nodo está fijado en 2 s.',
+    guess: 'El nodo 1 se cae, pero los otros cinco aún lo creen vivo.',
     kill: [
       'El maestro 2 envía un PING al nodo 1.',
       'Tras 2 s sin respuesta, el maestro 2 marca al nodo 1 como PFAIL: posible fallo.',
@@ -28,7 +28,7 @@ export default {
     serve: 'El nodo 4 ya es maestro y sirve los slots que tenía el nodo 1.',
     end: ['El mismo relevo otra vez, con un solo reloj.', 'Sospecha, acuerdo y elección: el relevo llevó {outage}.'],
   },
-  question: '¿Cuándo vuelven a servirse sus claves?',
+  question: 'Con un plazo de 2 s, ¿cuándo vuelven a servirse sus claves?',
   options: {
     one: 'Menos de 2,5 s',
     four: 'De 2,5 a 5 s',
@@ -46,7 +46,7 @@ export default {
     pfail: 'Al revisarlo, marca PFAIL',
     held2: 'El maestro 2 tiene el FAIL (necesario para votar)',
     held3: 'El maestro 3 tiene el FAIL (necesario para votar)',
-    delay: 'La réplica 4 recibe FAIL y espera 0,5 s más un tiempo al azar',
+    delay: 'La réplica 4 recibe FAIL, espera de 0,5 a 1 s y hasta su próxima revisión',
     asks: 'Pide el voto a los maestros',
     report: 'PING: 1 es PFAIL',
     suspect: 'Sospecha: hasta el primer PFAIL',

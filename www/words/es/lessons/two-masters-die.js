@@ -3,14 +3,14 @@ export default {
   goal:
     'Aplicar la regla de la mayoría a dos elecciones simultáneas y explicar por qué se espera un tiempo al ' + 'azar.',
   setup:
-    'Se caen dos de cinco maestros de Redis. Sus réplicas piden votos en la misma época (ronda electoral), y ' +
+    'Se caen dos de cinco maestros de Redis. Sus réplicas piden votos en la misma época (número de elección), y ' +
     'cada maestro vota una vez por época.',
   steps: {
     calm: 'Cinco maestros se reparten los slots (grupos de claves). Cada uno tiene una réplica.',
     kill: ['Los maestros 1 y 2 se caen a la vez.', 'Los maestros 1 y 2 caen y se dan por muertos: FAIL.'],
     rule: 'Si su maestro está en FAIL, una réplica espera primero un tiempo al azar.',
     ask: ['Las dos réplicas esperan.', 'Por azar, las dos esperas terminan casi a la vez.'],
-    guess: 'Ninguna ha oído a la otra: ambas pasan de la época (ronda electoral) {oldEpoch} a la {splitEpoch}.',
+    guess: 'Ninguna ha oído a la otra: ambas pasan de la época (número de elección) {oldEpoch} a la {splitEpoch}.',
     split: 'Cada maestro vota una vez por época, a la primera petición que llega. Nadie logra 3.',
     wait: 'Tras una elección fallida, una réplica debe esperar cuatro plazos.',
     hear: [
@@ -41,6 +41,7 @@ export default {
     delay7: 'El nodo 7 espera 0,5 s + azar y pide',
     backoff: 'Sin mayoría: espera 4 plazos',
     request: 'petición',
+    firstRequests: 'Peticiones (maestros no dibujados). El inicio usó las épocas 1 a {oldEpoch}',
     increment: 'época {oldEpoch} + 1 = {splitEpoch}',
     requests: 'Las peticiones van a todos (maestros no dibujados)',
     retry: 'Espera 0,5 s + azar, pide y gana',

@@ -6,7 +6,7 @@ export default {
     '2 añade ensalada, [n2: 2, n4: 0], y el nodo 4 añade té, [n2: 1, n4: 1]. Una versión sustituye a otra solo ' +
     'si ninguno de sus contadores es menor.',
   steps: {
-    first: 'El reloj vectorial de un carrito tiene un contador por nodo: n2 para el 2 y n4 para el 4.',
+    first: 'Un reloj vectorial tiene un contador por nodo que escribe: n2 para el 2 y n4 para el 4.',
     left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
     right: 'Una partición oculta la ensalada al nodo 4, que añade té al carrito antiguo.',
     guess: 'Los dos carritos tienen ahora artículos distintos y relojes distintos.',
@@ -14,7 +14,7 @@ export default {
     siblings: 'La regla en el nodo 4: ningún reloj es ≥ el otro en todo, así que guarda los dos.',
     kept: 'Al acabar la partición, cada réplica guarda los dos carritos.',
     merge: 'La aplicación lee ambos carritos, une sus artículos y escribe el resultado.',
-    clock: 'El nodo 2 solo calcula el reloj: toma cada máximo y suma 1 a su propio contador.',
+    clock: 'Para el nuevo reloj, el nodo 2 toma cada máximo y suma 1 a su propio contador.',
     end: 'El reloj fusionado es ≥ ambas hermanas en cada contador, así que las sustituye.',
   },
   question: '¿Qué carrito se conserva al acabar la partición?',
