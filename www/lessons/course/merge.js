@@ -10,6 +10,11 @@ const exchange = (since, messages) => [{ ...PAIR, messages, inFlight: false, row
 /** @param {string} since */
 const union = (since) => [{ ...PAIR, merge: 'result', since }];
 const COUNTERS = { ...PAIR, counts: true, messages: 0 };
+/**
+ * @param {string} since
+ * @param {number} messages
+ */
+const counters = (since, messages) => [{ ...COUNTERS, messages, inFlight: false, neutral: true, since }];
 /** These rows count each node's writes. */
 const MAXIMUM = [{ ...PAIR, keys: ['update:1:0', 'update:2:0'], merge: 'counts', since: 'counter' }];
 const RULE = [...MAXIMUM, { kind: 'code', node: 1, listing: 'merge', weight: 0.8 }];
@@ -34,7 +39,9 @@ export default {
         'The link recovers. Each node takes the union of both sets, so no write is lost.',
       ],
       again: 'Merging again changes nothing, so duplicates are harmless.',
-      guess: 'Now a counter. At node 1, “n2: 1” means that it has seen one increment by node 2.',
+      increment: 'Now a counter: node 1 increments only its own count, n1, and node 2 only n2.',
+      share: 'Only node 2’s counts get across, so node 1 learns of its increment.',
+      guess: 'Node 2 increments again, and node 1 has not heard yet.',
       counter: [
         'Each node sends its counts to the other.',
         'Each replica keeps the maximum count per node. The value is their sum: {total}.',
@@ -68,14 +75,16 @@ export default {
   steps: [
     {
       name: 'add',
+      on: 'main',
       does: ['partition 1 | 2', 'inject 1', 'inject 2'],
       until: '900 ms',
       duration: 0.5,
       show: exchange('add', 0),
     },
-    { name: 'first', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: union('first') },
+    { name: 'first', on: 'main', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: union('first') },
     {
       name: 'second',
+      on: 'main',
       does: ['partition 1 | 2', 'inject 2'],
       until: '2100 ms',
       duration: 1,
@@ -83,7 +92,24 @@ export default {
     },
     { name: 'heal', on: 'main', does: ['heal'], until: '1600 ms', duration: 5, show: union('heal') },
     { name: 'again', on: 'main', until: '2 rounds', duration: 4, show: union('again') },
-    { name: 'guess', on: 'counter', asks: ['two', 'three', 'four'], show: [{ ...COUNTERS, neutral: true, since: 'guess' }] },
+    {
+      name: 'increment',
+      on: 'counter',
+      does: ['partition 1 | 2', 'inject 1', 'inject 2'],
+      until: '900 ms',
+      duration: 0.5,
+      show: counters('increment', 0),
+    },
+    { name: 'share', on: 'counter', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: counters('share', 2) },
+    {
+      name: 'guess',
+      on: 'counter',
+      does: ['partition 1 | 2', 'inject 2'],
+      until: '2100 ms',
+      duration: 0.5,
+      asks: ['two', 'three', 'four'],
+      show: counters('guess', 0),
+    },
     { name: 'counter', on: 'counter', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: MAXIMUM },
     { name: 'rule', on: 'counter', show: RULE },
     { name: 'end', on: 'counter', show: [{ ...COUNTERS, since: 'end' }] },

@@ -13,7 +13,9 @@ export default {
       'Die Verbindung steht wieder. Jeder bildet die Vereinigung, also geht nichts verloren.',
     ],
     again: 'Erneutes Zusammenführen ändert nichts: Duplikate sind harmlos.',
-    guess: 'Nun ein Zähler. „n2: 1“ bei Knoten 1 heißt: Er kennt eine Erhöhung durch Knoten 2.',
+    increment: 'Nun ein Zähler: Knoten 1 erhöht nur seinen Stand n1, Knoten 2 nur n2.',
+    share: 'Nur die Stände von Knoten 2 kommen an: Knoten 1 erfährt von dessen Erhöhung.',
+    guess: 'Knoten 2 erhöht noch einmal, und Knoten 1 weiß noch nichts davon.',
     counter: [
       'Jeder Knoten sendet dem anderen seine Stände.',
       'Jedes Replikat behält je Knoten das Maximum. Der Wert ist die Summe: {total}.',

@@ -13,7 +13,9 @@ export default {
       'El enlace vuelve. Cada nodo toma la unión de ambos conjuntos: no se pierde nada.',
     ],
     again: 'Volver a fusionar no cambia nada: los duplicados son inofensivos.',
-    guess: 'Ahora, un contador. En el nodo 1, «n2: 1» indica que ha visto un incremento del nodo 2.',
+    increment: 'Ahora, un contador: el nodo 1 incrementa solo su cuenta, n1, y el nodo 2, solo n2.',
+    share: 'Solo llegan las cuentas del nodo 2, así que el nodo 1 conoce su incremento.',
+    guess: 'El nodo 2 vuelve a incrementar, y el nodo 1 aún no lo sabe.',
     counter: [
       'Cada nodo envía sus cuentas al otro.',
       'Cada réplica guarda la cuenta máxima de cada nodo. El valor es la suma: {total}.',
