@@ -30,7 +30,7 @@ export default {
   why:
     'Kein Knoten ist besonders, jeder informierte hilft mit, und der Austausch endet nie. Der Preis sind ' +
     'Duplikate und veraltete Antworten.',
-  takeaway: 'Nimm Gossip, wenn Verfügbarkeit vor sofortiger Einigkeit geht.',
+  takeaway: 'Gossip stellt Verfügbarkeit über sofortige Einigkeit.',
   labels: {
     informed: 'Laufende Knoten mit dem Update',
     elapsed: 'Runden',

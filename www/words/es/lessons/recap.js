@@ -30,7 +30,7 @@ export default {
   why:
     'Ningún nodo es especial, todos ayudan y los intercambios nunca cesan. El precio son los duplicados y ' +
     'las lecturas obsoletas.',
-  takeaway: 'Usa gossip si la disponibilidad importa más que el acuerdo inmediato.',
+  takeaway: 'Gossip da disponibilidad, no acuerdo inmediato.',
   labels: {
     informed: 'Nodos activos con el valor',
     elapsed: 'Rondas',
