@@ -68,7 +68,7 @@ export default {
       ],
       odds: 'Every 2.3 mean gaps of silence add 1 to φ. Reaching 8 takes 18.4 mean gaps.',
       jitter: 'A second run adds random delays (jitter). Overtaken heartbeats are ignored.',
-      guess: 'Here every gap counts, as in the original algorithm: jitter about doubles the mean.',
+      guess: 'With no limit on a gap’s length, jitter about doubles the mean gap.',
       crash: [
         'Node 2 has crashed on both networks.',
         'φ has adapted: with about twice the mean gap, it climbs half as fast.',
@@ -76,7 +76,7 @@ export default {
       limit: 'By default, Cassandra ignores gaps over 2 s: the timeout is {capped}, not {raised}.',
       end: 'The timeout is not fixed: it is 18.4 times the mean of the gaps that count.',
     },
-    question: 'If every gap counts, when is a crash detected with jitter?',
+    question: 'With jitter and no gap limit, when is a crash detected?',
     options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
     why:
       'With jitter, fewer heartbeats are recorded, so the mean gap grows. Cassandra ignores gaps over 2 s ' +
@@ -92,7 +92,7 @@ export default {
         'Cassandra\u00a0assumes\u00a0random arrivals: p = exp(−silence / mean gap). Note that ln 10 ≈ 2.3.',
       steady: 'Steady network',
       jittery: 'Jitter: delays up to 6 s',
-      raised: 'Jitter, all gaps count (not Cassandra’s default)',
+      raised: 'Jitter, no gap limit (not Cassandra’s default)',
       capped: 'Default limit: outages must not inflate the mean',
     },
     teacher:

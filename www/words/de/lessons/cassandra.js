@@ -16,7 +16,7 @@ export default {
     ],
     odds: 'Je 2,3 mittlere Abstände Stille erhöhen φ um 1. Bis zur 8 dauert es 18,4 Abstände.',
     jitter: 'Ein zweiter Lauf hat zufällige Laufzeiten (Jitter). Überholte Heartbeats entfallen.',
-    guess: 'Hier zählt jeder Abstand, wie im Originalalgorithmus: Jitter verdoppelt etwa das Mittel.',
+    guess: 'Ohne Obergrenze für Abstände verdoppelt Jitter etwa den mittleren Abstand.',
     crash: [
       'Knoten 2 ist in beiden Netzen abgestürzt.',
       'φ hat sich angepasst: Bei etwa doppeltem Mittel steigt es halb so schnell.',
@@ -24,7 +24,7 @@ export default {
     limit: 'Cassandra ignoriert standardmäßig Abstände über 2 s: Timeout {capped} statt {raised}.',
     end: 'Der Timeout ist nicht fest: Er ist das 18,4-Fache des Mittels der gezählten Abstände.',
   },
-  question: 'Alle Abstände zählen: Wann fällt bei Jitter ein Absturz auf?',
+  question: 'Jitter, keine Obergrenze: Wann fällt ein Absturz auf?',
   options: {
     sooner: 'Unter 15 s',
     same: '15 bis 30 s',
@@ -44,7 +44,7 @@ export default {
       'Cassandra\u00a0nimmt zufällige Ankünfte an: p = exp(−Stille / mittlerer Abstand); ln 10 ≈ 2,3.',
     steady: 'Ruhiges Netz',
     jittery: 'Jitter: Laufzeiten bis 6 s',
-    raised: 'Jitter, alle zählen (nicht der Standard)',
+    raised: 'Jitter, keine Obergrenze (nicht Standard)',
     capped: 'Standardgrenze: hält Ausfälle aus dem Mittel',
   },
   teacher:

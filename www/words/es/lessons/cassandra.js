@@ -16,7 +16,7 @@ export default {
     ],
     odds: 'Cada 2,3 intervalos medios de silencio suman 1 a φ. Llega a 8 tras 18,4 intervalos.',
     jitter: 'Otra ejecución añade retardos aleatorios (jitter). Los latidos rezagados se ignoran.',
-    guess: 'Aquí cuenta cada intervalo, como en el algoritmo original: el jitter casi duplica la media.',
+    guess: 'Sin límite para la duración de un intervalo, el jitter casi duplica la media.',
     crash: [
       'El nodo 2 se ha caído en ambas redes.',
       'φ se ha adaptado: con cerca del doble de media, sube a la mitad de velocidad.',
@@ -24,7 +24,7 @@ export default {
     limit: 'Por defecto, Cassandra ignora los intervalos de más de 2 s: plazo de {capped}, no {raised}.',
     end: 'El plazo no es fijo: es 18,4 veces la media de los intervalos que cuentan.',
   },
-  question: 'Si todos cuentan, ¿cuándo se detecta una caída con jitter?',
+  question: 'Con jitter y sin límite, ¿cuándo se detecta una caída?',
   options: {
     sooner: 'Menos de 15 s',
     same: 'De 15 a 30 s',
@@ -44,7 +44,7 @@ export default {
       'Cassandra supone llegadas al azar: p = exp(−silencio / intervalo medio); ln 10 ≈ 2,3.',
     steady: 'Red estable',
     jittery: 'Jitter: retardos de hasta 6 s',
-    raised: 'Jitter, cuentan todos (límite ampliado)',
+    raised: 'Jitter, sin límite (no es lo predeterminado)',
     capped: 'Por defecto: los cortes no inflan la media',
   },
   teacher:
