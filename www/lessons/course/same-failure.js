@@ -48,13 +48,25 @@ const PAUSED = /** @type {const} */ ({ label: 'paused', to: { kind: 'resume', no
 const PROBING = {
   ...TIMELINE,
   title: 'probing',
-  nodes: [CONSUL.first, CONSUL.last, FAILURE.paused],
+  nodes: [CONSUL.first, CONSUL.last],
   spans: [
     { label: 'probe', to: verdict(CONSUL.first, CONSUL.crashed, 'suspect') },
     { label: 'refutation', from: 'previous', to: verdict(CONSUL.first, CONSUL.crashed, 'dead') },
     { label: 'gossip', from: 'previous', to: verdict(CONSUL.last, CONSUL.crashed, 'dead') },
+  ],
+};
+
+const FALSE_POSITIVE = verdict(CONSUL.first, FAILURE.paused, 'dead');
+
+/** @type {import('../types.js').ViewSpec} */
+const SUSPECTING = {
+  ...TIMELINE,
+  title: 'probing',
+  nodes: [CONSUL.first, FAILURE.paused],
+  spans: [
     PAUSED,
-    { label: 'mistake', from: verdict(CONSUL.first, FAILURE.paused, 'dead'), instant: true },
+    { label: 'suspected', from: verdict(CONSUL.first, FAILURE.paused, 'suspect'), to: FALSE_POSITIVE },
+    { label: 'mistake', from: FALSE_POSITIVE, instant: true },
   ],
 };
 
@@ -145,7 +157,8 @@ export default {
         'Each system runs through the same failure.',
         'Consul is fastest, but all its running nodes also declare the paused node dead.',
       ],
-      pause: 'Consul’s probe, timeout, and gossip add up to about {all}, less than the pause.',
+      pause: 'Consul’s probe, timeout, and gossip add up to about {all}.',
+      mistake: 'The timeout for node 12 ends before its pause does: a false positive.',
       majority: 'Redis waits for the next ping, the timeout, and a majority: {redis} in all.',
       patient: 'Cassandra tolerates a longer silence, so the pause ends before φ reaches 8.',
       checks: 'Riak declares a node dead after four checks in a row find no message: {riak} in all.',
@@ -182,7 +195,8 @@ export default {
       probe: 'Until node 15’s probe of crashed node 17 fails',
       refutation: 'Timeout: node 15 waits for a refutation',
       gossip: 'Gossip carries the verdict to the last node',
-      mistake: 'False positive: node 15 also times out on node 12, and declares it dead',
+      suspected: 'Timeout: node 15 suspects node 12 and waits for a refutation',
+      mistake: 'False positive: node 15 declares node 12 dead',
       pinging: 'Redis, in seconds since the failure',
       ping: 'Until node 1 next pings crashed node 6',
       pong: 'Timeout: node 1 waits for the reply',
@@ -221,6 +235,7 @@ export default {
     { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], show: [{ figure: 'table' }] },
     { name: 'crash', until: '10900 ms', watches: FAILURE, reveals: true, during: [ROSTER], show: [COMPARISON] },
     { name: 'pause', until: '1 s', duration: 1, show: [PROBING] },
+    { name: 'mistake', show: [SUSPECTING] },
     { name: 'majority', on: 'redis', until: '13 s', duration: 2, show: [PINGING] },
     { name: 'patient', on: 'cassandra', show: [PAUSE] },
     { name: 'checks', on: 'riak', until: '63 s', duration: 2, show: [CHECKING] },
