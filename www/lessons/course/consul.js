@@ -144,8 +144,8 @@ export default {
       'consensus protocol, rather than by gossip.',
     takeaway: 'Gossip tracks who is alive; the catalog says what runs where.',
     labels: {
-      dnsQuery: 'DNS query',
-      dnsAnswer: 'DNS answer',
+      dnsQuery: 'RPC for a DNS lookup',
+      dnsAnswer: 'answer',
       crashed: 'Just after node 8 crashed',
       members: 'Member lists of a server and a client (excerpt)',
       catalog: 'Each server’s catalog',

@@ -48,8 +48,8 @@ export default {
     'Konsensprotokoll Raft, nicht per Gossip.',
   takeaway: 'Gossip weiß, wer lebt; der Katalog weiß, was wo läuft.',
   labels: {
-    dnsQuery: 'DNS-Anfrage',
-    dnsAnswer: 'DNS-Antwort',
+    dnsQuery: 'RPC für eine DNS-Anfrage',
+    dnsAnswer: 'Antwort',
     crashed: 'Kurz nach dem Absturz von Knoten 8',
     members: 'Mitgliederlisten von Server und Client (Auszug)',
     catalog: 'Der Katalog jedes Servers',

@@ -51,8 +51,8 @@ export default {
     'protocolo de consenso, no por gossip.',
   takeaway: 'El gossip sabe quién vive; el catálogo, qué corre dónde.',
   labels: {
-    dnsQuery: 'consulta DNS',
-    dnsAnswer: 'respuesta DNS',
+    dnsQuery: 'RPC de una consulta DNS',
+    dnsAnswer: 'respuesta',
     crashed: 'Justo después de caer el nodo 8',
     members: 'Miembros según un servidor y un cliente (extracto)',
     catalog: 'El catálogo de cada servidor',
