@@ -14,7 +14,8 @@ const VOTES = {
 };
 const REQUESTS = {
   kind: 'sequence',
-  nodes: [6, 7],
+  nodes: [6, 3, 7],
+  nodeLabels: { 3: 'master' },
   origin: 'kill',
   messageKinds: ['ask-vote'],
   messageLabels: { 'ask-vote': 'request' },
@@ -36,6 +37,10 @@ const delayOf = (node) => ({
   from: { kind: 'verdict', node, peer: node - 5, belief: 'dead' },
   to: { kind: 'send', node, name: 'ask-vote' },
 });
+/** The same wait before a retry, on a clock that starts when the four timeouts are over. */
+const newDelayOf = (/** @type {number} */ node) => ({ ...delayOf(node), from: undefined });
+/** Two copies of one run: `ahead` plays on to the end of both new waits, while `main` stops between them. */
+const BOTH = ['main', 'ahead'];
 /** @type {import('../../views/timeline.js').SpanSpec[]} */
 const [DETECT, BACKOFF, RETRY] = [
   { label: 'detect', to: { kind: 'verdict', node: 7, peer: 2, belief: 'dead' } },
@@ -74,7 +79,8 @@ export default {
       guess: 'Neither has heard the other yet, so both go from epoch (election number) {oldEpoch} to {splitEpoch}.',
       split: 'Each master votes once per epoch, for the first request to arrive. No one gets 3.',
       wait: 'After a failed election, a replica must wait four times the timeout to retry.',
-      hear: ['Each replica draws a new random wait.', 'This time node 7 hears node 6 before asking, and adopts its higher epoch.'],
+      redraw: ['Each replica draws a new random wait.', 'Each replica draws a new random wait. This time the two waits end apart.'],
+hear: ['Node 6 asks first.', 'Node 7 hears node 6 before asking, and adopts its higher epoch.'],
       vote: ['Node 7 is still waiting.', 'So node 7 asks in the next epoch, where masters can vote again. Both win.'],
       end: ['The same run again, on one clock.', 'Waiting to retry took up most of the outage.'],
     },
@@ -96,9 +102,11 @@ export default {
       delay7: 'Node 7 waits 0.5 s + random, then asks',
       backoff: 'No majority: it waits 4 timeouts',
       request: 'request',
-      firstRequests: 'Vote requests (masters not shown). Cluster setup used epochs 1 to {oldEpoch}',
+      firstRequests: 'Vote requests go to all nodes (one master shown). Setup used epochs 1 to {oldEpoch}',
       increment: 'epoch {oldEpoch} + 1 = {splitEpoch}',
-      requests: 'Vote requests go to the masters and, as shown here, to the other replica',
+      requests: 'Vote requests (one master shown)',
+retryClock: 'Time since the 4 timeouts ended',
+master: 'master',
       retry: 'It waits 0.5 s + random, asks and wins',
     },
     teacher:
@@ -116,25 +124,39 @@ export default {
     { name: 'rule', on: 'main', show: [{ ...CODE, node: 6, blocks: [WAITING] }] },
     {
       name: 'ask',
-      on: 'main',
+      on: BOTH,
       until: { message: 'ask-vote' },
       duration: 3,
       show: [{ ...CLOCK, until: 5.5e6, digits: 3, spans: [delayOf(6), delayOf(7)] }],
     },
     {
       name: 'guess',
-      on: 'main',
+      on: BOTH,
       until: '15 ms',
       duration: 2,
       asks: ['two', 'three', 'five'],
       show: [{ ...REQUESTS, since: 'ask', until: 'guess', messageLabels: { 'ask-vote': 'increment' }, detail: undefined, title: 'firstRequests' }],
     },
-    { name: 'split', on: 'main', until: '50 ms', duration: 1, reveals: true, show: [{ ...VOTES, since: 'ask' }] },
-    { name: 'wait', on: 'main', until: '8 s', duration: 3, show: [{ ...CLOCK, spans: [DETECT, delayOf(7), BACKOFF] }] },
+    { name: 'split', on: BOTH, until: '50 ms', duration: 1, reveals: true, show: [{ ...VOTES, since: 'ask' }] },
+    {
+      name: 'wait',
+      on: BOTH,
+      // The rest of the four timeouts, which began with the requests.
+      until: '7930 ms',
+      duration: 3,
+      show: [{ ...CLOCK, spans: [DETECT, delayOf(7), BACKOFF] }],
+    },
+    {
+      name: 'redraw',
+      on: 'ahead',
+      until: { message: 'ask-vote', from: 7 },
+      duration: 3,
+      show: [{ ...CLOCK, since: 'redraw', title: 'retryClock', spans: [newDelayOf(6), newDelayOf(7)] }],
+    },
     {
       name: 'hear',
       on: 'main',
-      until: { message: 'ask-vote', from: 6, to: 7 },
+      until: { message: 'ask-vote', from: 6, to: 3 },
       duration: 2,
       show: [{ ...REQUESTS, since: 'hear', until: 'hear' }, { ...CODE, node: 7, blocks: [HEARING], firstLines: 2, weight: 1.5 }],
     },
@@ -153,7 +175,7 @@ export default {
       show: [{ ...CLOCK, until: 'end', spans: [DETECT, delayOf(7), BACKOFF, RETRY] }],
     },
   ],
-  casts: { replay: {} },
+  casts: { ahead: {}, replay: {} },
   facts: ({ main }) => ({
     runs: count(1000),
     oldEpoch: count(epochOf(main.kill, 6)),

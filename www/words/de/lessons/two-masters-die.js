@@ -14,10 +14,11 @@ export default {
     guess: 'Keine hat die andere gehört: Beide erhöhen die Epoche (Wahlnummer) von {oldEpoch} auf {splitEpoch}.',
     split: 'Pro Epoche stimmt ein Master für die zuerst eintreffende Anfrage. Keine erhält 3.',
     wait: 'Nach einer gescheiterten Wahl muss eine Replik vier Timeouts warten.',
-    hear: [
+    redraw: [
       'Jede Replik lost eine neue Wartezeit aus.',
-      'Diesmal hört Knoten 7 zuerst Knoten 6 und übernimmt dessen höhere Epoche.',
+      'Beide losen eine neue Wartezeit aus. Diesmal enden sie nacheinander.',
     ],
+    hear: ['Knoten 6 fragt zuerst.', 'Diesmal hört Knoten 7 zuerst Knoten 6 und übernimmt dessen höhere Epoche.'],
     vote: ['Knoten 7 wartet noch.', 'Knoten 7 fragt also eine Epoche später. Die Master stimmen in beiden ab.'],
     end: [
       'Derselbe Lauf noch einmal, auf einer Zeitachse.',
@@ -42,9 +43,11 @@ export default {
     delay7: 'Knoten 7 wartet 0,5 s + Zufall, fragt',
     backoff: 'Keine Mehrheit: 4 Timeouts warten',
     request: 'Anfrage',
-    firstRequests: 'Anfragen (Master nicht gezeigt). Der Start verbrauchte die Epochen 1 bis {oldEpoch}',
+    firstRequests: 'Anfragen an alle (ein Master gezeigt). Der Start verbrauchte die Epochen 1 bis {oldEpoch}',
     increment: 'Epoche {oldEpoch} + 1 = {splitEpoch}',
-    requests: 'Anfragen gehen an alle (Master nicht gezeigt)',
+    requests: 'Anfragen (ein Master gezeigt)',
+    retryClock: 'Zeit seit dem Ende der 4 Timeouts',
+    master: 'Master',
     retry: 'Er wartet 0,5 s + Zufall und gewinnt',
   },
   teacher:

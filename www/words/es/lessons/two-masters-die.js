@@ -13,10 +13,8 @@ export default {
     guess: 'Ninguna ha oído a la otra: ambas pasan de la época (número de elección) {oldEpoch} a la {splitEpoch}.',
     split: 'Cada maestro vota una vez por época, a la primera petición que llega. Nadie logra 3.',
     wait: 'Tras una elección fallida, una réplica debe esperar cuatro plazos.',
-    hear: [
-      'Cada réplica sortea una nueva espera.',
-      'Ahora el nodo 7 oye al 6 antes de pedir y adopta su época, más alta.',
-    ],
+    redraw: ['Cada réplica sortea una nueva espera.', 'Cada réplica sortea otra espera. Esta vez no terminan juntas.'],
+    hear: ['El nodo 6 pide primero.', 'Ahora el nodo 7 oye al 6 antes de pedir y adopta su época, más alta.'],
     vote: [
       'El nodo 7 sigue esperando.',
       'Así, el nodo 7 pide una época después. Los maestros votan en ambas y ganan los dos.',
@@ -41,9 +39,11 @@ export default {
     delay7: 'El nodo 7 espera 0,5 s + azar y pide',
     backoff: 'Sin mayoría: espera 4 plazos',
     request: 'petición',
-    firstRequests: 'Peticiones (maestros no dibujados). El inicio usó las épocas 1 a {oldEpoch}',
+    firstRequests: 'Peticiones a todos (se muestra un maestro). El inicio usó las épocas 1 a {oldEpoch}',
     increment: 'época {oldEpoch} + 1 = {splitEpoch}',
-    requests: 'Las peticiones van a todos (maestros no dibujados)',
+    requests: 'Peticiones (se muestra un maestro)',
+    retryClock: 'Tiempo desde el fin de los 4 plazos',
+    master: 'maestro',
     retry: 'Espera 0,5 s + azar, pide y gana',
   },
   teacher:
