@@ -264,6 +264,10 @@ test('a crashed node’s ranges are unserved until another takes them, and are r
   assert.deepEqual(frames.map((frame) => formerRanges(frame, run)), [[], [[10, 89]], [[10, 89]]]);
 });
 
+test('a range that two crashed nodes claim names neither', () => {
+  assert.deepEqual(splitByOwner(sharing(4, [[1, 0, 9], [4, 0, 9]]), [0, 9]), [{ first: 0, last: 9, owner: 0 }]);
+});
+
 test('an unserved range is split where its owner changes', () => {
   const frame = sharing(3, [[3, 0, 9, 0], [1, 0, 9], [2, 10, 19]]);
   assert.deepEqual(splitByOwner(frame, [0, 29]), [

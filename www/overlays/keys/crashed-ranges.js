@@ -57,7 +57,7 @@ export function unservedRanges(frame, { places }) {
 }
 
 /**
- * Splits an unserved range where its owner changes. `owner` is 0 for a part that has none.
+ * Splits an unserved range where its owner changes. `owner` is 0 for a part that no node claims, or several.
  * @param {Frame} frame
  * @param {Span} span
  */
@@ -66,11 +66,10 @@ export function splitByOwner(frame, [first, last]) {
   const owners = [...frame.range_node].filter((_, k) => frame.range_answers[k]);
   const edges = owned.flatMap(([from, to]) => [from, to + 1]).filter((place) => first < place && place <= last);
   const starts = [...new Set([first, ...edges])].sort((a, b) => a - b);
-  return starts.map((start, i) => ({
-    first: start,
-    last: (starts[i + 1] ?? last + 1) - 1,
-    owner: owners[owned.findIndex(([from, to]) => from <= start && start <= to)] ?? 0,
-  }));
+  return starts.map((start, i) => {
+    const claimants = owners.filter((_, k) => owned[k][0] <= start && start <= owned[k][1]);
+    return { first: start, last: (starts[i + 1] ?? last + 1) - 1, owner: claimants.length === 1 ? claimants[0] : 0 };
+  });
 }
 
 /**

@@ -81,7 +81,10 @@ export function keySpaceSign(scene) {
   const { frame, coloring } = scene;
   if (signs.get(frame)?.coloring !== coloring) {
     // A sum, because a ring can have a thousand ranges and most frames change none of them.
-    const sum = rangesOf(scene).reduce((total, { node, first, last }) => total + (node + 0.5) * (first + 3 * last), 0);
+    const sum = rangesOf(scene).reduce(
+      (total, { node, owner = 0, first, last }) => total + (node - owner + 0.5) * (first + 3 * last),
+      0,
+    );
     signs.set(frame, { coloring, sign: `${sum} ${coloring.name}` });
   }
   return signs.get(frame)?.sign ?? '';

@@ -61,7 +61,7 @@ export const marks = {
   timeLeft: (/** @type {number} */ us) => `noch ${seconds(us)}`,
   suspicionTimeout: 'Verdachts-Timeout',
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} von ${count(total)} Stimmen`,
-  ownerDown: (/** @type {number} */ node) => `${node} ausgefallen`,
+  ownerDown: (/** @type {number} */ node) => `Knoten ${node} aus`,
   owners: (/** @type {number[]} */ nodes) =>
     nodes.length === 0 ? 'ohne Besitzer' : `Knoten ${list(nodes.map(String))}`,
   ringOf: (/** @type {string} */ places) => `Ring der ${places}`,
