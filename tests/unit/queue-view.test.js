@@ -103,7 +103,7 @@ test('the question shows the queued refutation against the suspicion timeout', a
   assert.ok(data.refutation.leaves - data.refutation.sent > specOf('guess').timeout);
 });
 
-test('the wait that the caption states is that of the marked ack', async () => {
+test('the marked ack is labeled with its wait', async () => {
   const { texts } = await view(rollout('100ms', 15), spec);
   assert.ok(texts.includes('ack waits 5.0 s'));
 });

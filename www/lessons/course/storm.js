@@ -80,7 +80,7 @@ export default {
       slow: 'The refutation gets out',
       dead: 'Server 1 is declared dead',
     },
-    why: 'Restarts fill the server’s queue. Late acks cause suspicions, and ' + 'gossip about them delays more acks.',
+    why: 'Restarts fill the server’s queue. Late acks cause suspicions, and gossip about them delays more acks.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
       queue: 'Server 1’s outgoing queue',

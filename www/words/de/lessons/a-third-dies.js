@@ -21,7 +21,7 @@ export default {
     zoned: 'Gegen Zufall hilft das nicht: Die zehn aus dem ersten Lauf kosten weiter {down} Shards.',
     end: ['In Zone 1 fällt wieder der Strom aus.', 'Fällt aber Zone 1 aus, hat jeder Shard woanders eine Kopie.'],
   },
-  question: '10 Zufallsknoten stürzen ab. Wie viele Shards fallen aus?',
+  question: '10 Zufallsabstürze: Wie viele Shards bleiben wohl aus?',
   options: {
     none: 'Keiner',
     few: '1 bis 3',

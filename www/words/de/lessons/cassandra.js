@@ -31,7 +31,7 @@ export default {
     later: 'Über 30 s',
   },
   why:
-    'Bei Jitter werden weniger Heartbeats erfasst: Das Mittel wächst. Cassandra ignoriert Abstände ' +
+    'Bei Jitter werden weniger Heartbeats erfasst: Das Mittel wächst. Cassandra ignoriert standardmäßig Abstände ' +
     'über 2 s, damit ein Ausfall die Erkennung nicht bremst.',
   takeaway: 'Phi Accrual passt den Timeout an; Cassandra begrenzt das.',
   labels: {

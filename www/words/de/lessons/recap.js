@@ -30,7 +30,7 @@ export default {
   why:
     'Kein Knoten ist besonders, jeder informierte hilft mit, und der Austausch endet nie. Der Preis sind ' +
     'Duplikate und veraltete Antworten.',
-  takeaway: 'Gossip stellt Verfügbarkeit über sofortige Einigkeit.',
+  takeaway: 'Nimm Gossip, wenn Verfügbarkeit vorgeht.',
   labels: {
     informed: 'Laufende Knoten mit dem Update',
     elapsed: 'Runden',

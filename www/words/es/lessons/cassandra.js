@@ -21,7 +21,7 @@ export default {
       'El nodo 2 se ha caído en ambas redes.',
       'φ se ha adaptado: con cerca del doble de media, sube a la mitad de velocidad.',
     ],
-    limit: 'Por defecto, Cassandra ignora los intervalos de más de 2 s: plazo de {capped}, no {raised}.',
+    limit: 'Por defecto, Por defecto, Cassandra ignora los intervalos de más de 2 s: plazo de {capped}, no {raised}.',
     end: 'El plazo no es fijo: es 18,4 veces la media de los intervalos que cuentan.',
   },
   question: 'Con jitter y sin límite, ¿cuándo se detecta una caída?',

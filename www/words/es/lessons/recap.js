@@ -30,7 +30,7 @@ export default {
   why:
     'Ningún nodo es especial, todos ayudan y los intercambios nunca cesan. El precio son los duplicados y ' +
     'las lecturas obsoletas.',
-  takeaway: 'Gossip da disponibilidad, no acuerdo inmediato.',
+  takeaway: 'Usa gossip si prima la disponibilidad.',
   labels: {
     informed: 'Nodos activos con el valor',
     elapsed: 'Rondas',

@@ -26,8 +26,7 @@ export default {
     slow: 'Sale la refutación',
     dead: 'Declaran muerto al servidor 1',
   },
-  why:
-    'Los reinicios llenan la cola del servidor. Los acks tardíos ' + 'causan sospechas, y su gossip retrasa más acks.',
+  why: 'Los reinicios llenan la cola del servidor. Los acks tardíos causan sospechas, y su gossip retrasa más acks.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
     queue: 'Cola de envío del servidor 1',
