@@ -72,10 +72,10 @@ const valueItems = (rows) => valueRows(rows).flatMap(({ items }) => items.filter
 function sumOf(card, messages) {
   const had = valueItems(withZeros(card.before, card.rows));
   const received = messages.findLast(({ to, outcome }) => to === card.node && outcome === 'delivered');
-  const result = valueItems(card.rows);
+  const result = valueItems(withZeros(card.rows, card.rows));
   const statusOf = (/** @type {Item} */ item) => {
     if (item.status === 'neutral') return 'neutral';
-    if (!result.some(({ text }) => text === item.text)) return 'stale';
+    if (readItem(item).count === 0 || !result.some(({ text }) => text === item.text)) return 'stale';
     return had.some(({ text }) => text === item.text) ? 'current' : 'new';
   };
   const lines = [had, valueItems(received?.rows ?? []), result];
@@ -161,9 +161,10 @@ export function drawMerge({ cards, messages: all }, resultLabel, width, height) 
       ? { x: 72, y: 2 + side * (box.height + band) }
       : { x: 1 + side * (width - box.width - 2), y: band };
     const center = narrow ? { x: 31, y: corner.y + 85 } : { x: side ? width - inset : inset, y: band / 2 - 4 };
+    const isBehind = sums[side][2].some(({ status }) => status === 'stale');
     return [
       path(`M${center.x} ${center.y}${narrow ? `H${corner.x}` : `V${corner.y}`}`),
-      disc(center, radius, { ...card, status: holderStatus(card) }),
+      disc(center, radius, { ...card, status: isBehind ? 'stale' : holderStatus(card) }),
       translate(corner.x, corner.y, drawSum(sums[side], columns, resultLabel, box)),
     ];
   });

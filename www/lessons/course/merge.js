@@ -10,13 +10,12 @@ const exchange = (since, messages) => [{ ...PAIR, messages, inFlight: false, row
 /** @param {string} since */
 const union = (since) => [{ ...PAIR, merge: 'result', since }];
 const COUNTERS = { ...PAIR, counts: true, messages: 0 };
-/**
- * @param {string} since
- * @param {number} messages
- */
-const counters = (since, messages) => [{ ...COUNTERS, messages, inFlight: false, neutral: true, since }];
+/** @param {string} since */
+const counters = (since) => [{ ...COUNTERS, neutral: true, since }];
 /** These rows count each node's writes. */
 const MAXIMUM = [{ ...PAIR, keys: ['update:1:0', 'update:2:0'], merge: 'counts', since: 'counter' }];
+/** Does not name the maximum, which the question asks about. */
+const SHARED = [{ ...MAXIMUM[0], merge: 'merged', since: 'share' }];
 const RULE = [...MAXIMUM, { kind: 'code', node: 1, listing: 'merge', weight: 0.8 }];
 
 /** @type {import('../types.js').Lesson} */
@@ -61,6 +60,7 @@ export default {
     takeaway: 'Replicas converge if merging ignores order and repetition.',
     labels: {
       counts: 'maximum',
+      merged: 'merged',
       set: 'Set',
       result: 'union',
     },
@@ -98,9 +98,9 @@ export default {
       does: ['partition 1 | 2', 'inject 1', 'inject 2'],
       until: '900 ms',
       duration: 0.5,
-      show: counters('increment', 0),
+      show: counters('increment'),
     },
-    { name: 'share', on: 'counter', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: counters('share', 2) },
+    { name: 'share', on: 'counter', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: SHARED },
     {
       name: 'guess',
       on: 'counter',
@@ -108,7 +108,7 @@ export default {
       until: '2100 ms',
       duration: 0.5,
       asks: ['two', 'three', 'four'],
-      show: counters('guess', 0),
+      show: counters('guess'),
     },
     { name: 'counter', on: 'counter', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: MAXIMUM },
     { name: 'rule', on: 'counter', show: RULE },

@@ -35,6 +35,7 @@ export default {
   takeaway: 'Beim Zusammenführen dürfen Reihenfolge und Duplikate nicht zählen.',
   labels: {
     counts: 'Maximum',
+    merged: 'Ergebnis',
     set: 'Menge',
     result: 'vereinigt',
   },

@@ -35,6 +35,7 @@ export default {
   takeaway: 'La fusión no debe depender del orden ni de los duplicados.',
   labels: {
     counts: 'máximo',
+    merged: 'resultado',
     set: 'Conjunto',
     result: 'unión',
   },
