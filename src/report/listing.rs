@@ -53,6 +53,8 @@ impl Listing {
 pub struct Line {
     /// The text, indented with spaces. `{name}` inserts the value of a setting, or `{nodes}` the cluster size.
     pub text: &'static str,
+    /// The id of the block that it starts. If empty, it belongs to the block of the line above.
+    pub block: &'static str,
     /// The calls that can run it. If empty, those of the line above.
     pub triggers: &'static [Trigger],
     /// What a call must have done, all of it. A line also ran if a line nested in it ran and its own trigger matches.
@@ -70,7 +72,12 @@ pub struct Line {
 impl Line {
     /// Returns a line that runs only through the lines nested in it.
     pub const fn new(text: &'static str) -> Self {
-        Self { text, triggers: &[], evidence: &[], show: Show::Auto, needs: &[], only: &[], repeats: false }
+        Self::block("", text)
+    }
+
+    /// Returns the first line of a block. Lessons select the block by `id`.
+    pub const fn block(id: &'static str, text: &'static str) -> Self {
+        Self { text, block: id, triggers: &[], evidence: &[], show: Show::Auto, needs: &[], only: &[], repeats: false }
     }
 
     /// Sets the triggers of this line and the following ones.

@@ -42,13 +42,17 @@ async function loadListings({ client, run }, node) {
 }
 
 /**
- * @param {Listing['lines']} lines
- * @param {string[]} blocks How the first lines of the wanted blocks begin.
+ * Returns the lines of the wanted blocks, and refuses an id that the listing does not show under the run's settings.
+ * @param {Listing} listing
+ * @param {string[]} ids
  */
-function inBlocks(lines, blocks) {
-  return lines.filter((_, index) => {
+function inBlocks({ lines }, ids) {
+  const known = [...new Set(lines.map(({ block }) => block))];
+  const unknown = ids.find((id) => !id.includes(' ') && !known.includes(id));
+  if (unknown !== undefined) throw refusal(words.code.unknownBlock(unknown, known.join(', ')));
+  return lines.filter(({ block }, index) => {
     const header = lines.slice(0, index + 1).findLast(({ text }) => !text.startsWith(' '));
-    return blocks.some((start) => header?.text.startsWith(start));
+    return ids.some((id) => (id.includes(' ') ? header?.text.startsWith(id) : id === block));
   });
 }
 
@@ -184,7 +188,7 @@ export const codeView = {
       : (listings.find(({ at }) => at !== null) ?? listings[0]);
     if (!listing) throw refusal(words.code.unknown(String(spec.listing), listings.map(({ id }) => id).join(', ')));
     const { shown } = source.run;
-    const lines = (spec.blocks ? inBlocks(listing.lines, spec.blocks) : listing.lines)
+    const lines = (spec.blocks ? inBlocks(listing, spec.blocks) : listing.lines)
       .slice(0, spec.firstLines)
       .map((line) => (spec.values === false ? { ...line, value: null } : line));
     return {

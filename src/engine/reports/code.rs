@@ -45,6 +45,8 @@ pub struct ListingView {
 pub struct LineView {
     /// Its position in [`Listing::lines`].
     pub index: usize,
+    /// The id of its block; empty if the listing names none.
+    pub block: &'static str,
     /// Its text, with the values of settings inserted.
     pub text: String,
     /// Whether the node's latest call in this listing ran it. The last such line is the current one.
@@ -210,7 +212,9 @@ fn view(listing: &Listing, latest: Option<&Highlight>, countdown: Option<&Countd
             (_, own) => own.and_then(|own| own.value.clone()).or(timer),
         };
         let value = value.filter(|_| off.is_none());
-        lines.push(LineView { index, text: insert_settings(line.text, settings), lit, value, off });
+        let block = listing.lines[..=index].iter().map(|line| line.block).rfind(|id| !id.is_empty());
+        let block = block.unwrap_or_default();
+        lines.push(LineView { index, block, text: insert_settings(line.text, settings), lit, value, off });
     }
     let at = latest.filter(|_| lines.iter().any(|line| line.lit)).map(|latest| latest.at.micros() as f64);
     let mut program = String::new();

@@ -17,19 +17,19 @@ const PULL: Condition = Is("mode", &["pull"]);
 const PULLS: Condition = Not("mode", &["push"]);
 
 const LINES: &[Line] = &[
-    Line::new("every round:").on(&[Timer("anti-entropy")]),
+    Line::block("round", "every round:").on(&[Timer("anti-entropy")]),
     Line::new("    send(random_peer(), entries)").when(&[Sent(&["state"])]).only(&[FULL, PUSHES]),
     Line::new("    ask(random_peer())").when(&[Sent(&["ask"])]).only(&[FULL, PULL]),
     Line::new("    send(random_peer(), digest)").when(&[Sent(&["digest"])]).only(&[Is("compare", &["versions"])]),
     Line::new("    send(random_peer(), root_hash)").when(&[Sent(&["hashes"])]).only(&[MERKLE]),
-    Line::new("on ask:").on(&[Message("ask")]).when(&[Always]).only(&[FULL, PULL]),
+    Line::block("ask", "on ask:").on(&[Message("ask")]).when(&[Always]).only(&[FULL, PULL]),
     Line::new("    send(sender, entries)").when(&[Sent(&["state"])]).only(&[FULL, PULL]),
-    Line::new("on hashes:").on(&[Message("hashes")]).when(&[Always]).only(&[MERKLE]),
+    Line::block("hashes", "on hashes:").on(&[Message("hashes")]).when(&[Always]).only(&[MERKLE]),
     Line::new("    if a parent differs: send(children)").when(&[Sent(&["hashes"])]).only(&[MERKLE]),
     Line::new("    if a leaf differs: send(its digest)").when(&[Sent(&["digest"])]).only(&[MERKLE]),
-    Line::new("on digest:").on(&[Message("digest")]).when(&[Always]).only(&[DIGESTS]),
+    Line::block("digest", "on digest:").on(&[Message("digest")]).when(&[Always]).only(&[DIGESTS]),
     Line::new("    send(what it lacks); ask(what I lack)").when(&[Sent(&["state", "digest"])]).only(&[DIGESTS]),
-    Line::new("on receive(theirs):").on(&[Message("state")]).when(&[Always]),
+    Line::block("receive", "on receive(theirs):").on(&[Message("state")]).when(&[Always]),
     Line::new("    send(sender, my newer entries)").when(&[Sent(&["state"])]).only(&[FULL, PUSHES]).needs(&[PULLS]),
     Line::new("    send(requested entries)").when(&[Sent(&["state"])]).only(&[DIGESTS, PUSHES, PULLS]),
     Line::new("    if one of theirs is newer:").when(&[HasUpdates]),
@@ -44,11 +44,11 @@ const OTHER_RULES: &[Condition] = &[Not("merge", &["last-writer", "union", "coun
 
 /// Only a call that changes the replica lights these lines, so the latest change stays in view.
 const MERGE: &[Line] = &[
-    Line::new("on delete:").on(&[Command]).only(TOMBSTONES),
+    Line::block("delete", "on delete:").on(&[Command]).only(TOMBSTONES),
     Line::new("    mine = tombstone").when(&[Increased("tombstones")]).shows(Show::Nothing).only(TOMBSTONES),
-    Line::new("after a tombstone is {grace} old:").on(&[Timer("tombstone expiry")]).only(TOMBSTONES),
+    Line::block("expire", "after a tombstone is {grace} old:").on(&[Timer("tombstone expiry")]).only(TOMBSTONES),
     Line::new("    mine = None").when(&[Changed("tombstones")]).shows(Show::Nothing).only(TOMBSTONES),
-    Line::new("on receive(theirs):").on(&[Message("state")]).shows(Show::Sender),
+    Line::block("receive", "on receive(theirs):").on(&[Message("state")]).shows(Show::Sender),
     Line::new("    if theirs.timestamp > mine.timestamp:").only(LAST_WRITER),
     Line::new("        mine = theirs")
         .when(&[Either(&[Changed("timestamp"), Changed("writer")])])

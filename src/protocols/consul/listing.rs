@@ -8,12 +8,12 @@ pub const LISTINGS: &[Listing] =
     &[Listing::new("catalog", "Catalog", CATALOG), PROBE, ANSWER, SUSPICION, MEMBER_GOSSIP];
 
 const CATALOG: &[Line] = &[
-    Line::new("on service change or catalog sync:").on(&[Command, Timer("catalog sync")]),
+    Line::block("sync", "on service change or catalog sync:").on(&[Command, Timer("catalog sync")]),
     Line::new("    register(server, service)").when(&[Sent(&["register"])]),
-    Line::new("on register(service):").on(&[Message("register")]),
+    Line::block("register", "on register(service):").on(&[Message("register")]),
     Line::new("    if follower: forward(leader)").when(&[Sent(&["register"])]),
     Line::new("    else: write_and_replicate(service)").when(&[Sent(&["replicate"]), Increased("index")]),
-    Line::new("on member change, as leader:")
+    Line::block("member", "on member change, as leader:")
         .on(&[Anything])
         .when(&[BeliefChanged, Increased("index")])
         .shows(Show::Nothing),
@@ -24,6 +24,6 @@ const CATALOG: &[Line] = &[
         .when(&[Believes(Alive), Increased("index")])
         .shows(Show::Nothing),
     Line::new("    replicate_to(followers)").when(&[Sent(&["replicate"]), BeliefChanged]).shows(Show::Receivers),
-    Line::new("on replicate(entries):").on(&[Message("replicate")]),
+    Line::block("replicate", "on replicate(entries):").on(&[Message("replicate")]),
     Line::new("    catalog.apply(entries)").when(&[Increased("index")]),
 ];

@@ -15,7 +15,7 @@ pub const LISTINGS: &[Listing] = &[
 ];
 
 const QUORUM: &[Line] = &[
-    Line::new("on request(cart):").on(&[Command, Message("order"), Timer("client request")]),
+    Line::block("request", "on request(cart):").on(&[Command, Message("order"), Timer("client request")]),
     Line::new("    if I am not a replica:"),
     Line::new("        return forward(replica)").when(&[Sent(&["order"])]),
     Line::new("    read(first {n} live nodes)").when(&[Sent(&["read"])]),
@@ -28,33 +28,33 @@ const QUORUM: &[Line] = &[
 ];
 
 const HANDOFF: &[Line] = &[
-    Line::new("on timeout or refused connection:").on(&[Anything]).shows(Show::Nothing),
+    Line::block("down", "on timeout or refused connection:").on(&[Anything]).shows(Show::Nothing),
     Line::new("    mark_down(peer)").when(&[Believes(Dead)]),
-    Line::new("on write(cart, replica):").on(&[Message("write")]),
+    Line::block("write", "on write(cart, replica):").on(&[Message("write")]),
     Line::new("    if replica is me:").when(&[Always]),
     Line::new("        store(cart)").when(&[Changed("carts")]).shows(Show::Nothing),
     Line::new("    else:"),
     Line::new("        store_hint(cart, replica)").when(&[Changed("hints")]).shows(Show::ChangedFor("hints")),
     Line::new("    ack(sender)").when(&[Sent(&["written"])]),
-    Line::new("on reply from a peer marked down:").on(&[AnyMessage]),
+    Line::block("up", "on reply from a peer marked down:").on(&[AnyMessage]),
     Line::new("    mark_up(peer)").when(&[Believes(Alive), Changed("down")]),
     Line::new("    send(peer, its hints)").when(&[Sent(&["write"]), Believes(Alive), Changed("down")]),
 ];
 
 const GOSSIP: &[Line] = &[
-    Line::new("every {gossip-interval}:").on(&[Timer("gossip")]),
+    Line::block("round", "every {gossip-interval}:").on(&[Timer("gossip")]),
     Line::new("    send(random_member(), digest)").when(&[Sent(&["offer"])]),
-    Line::new("on digest(theirs):").on(&[Message("offer")]),
+    Line::block("digest", "on digest(theirs):").on(&[Message("offer")]),
     Line::new("    if theirs != digest:").when(&[Sent(&["offer", "history"])]).shows(Show::Nothing),
     Line::new("        send(sender, history)").when(&[Sent(&["history"])]),
-    Line::new("on history(theirs):").on(&[Message("history")]).when(&[Always]),
+    Line::block("history", "on history(theirs):").on(&[Message("history")]).when(&[Always]),
     Line::new("    history.merge(theirs)").when(&[Either(&[Learned, BeliefChanged, Always])]),
     Line::new("    send(sender, what it lacks)").when(&[Sent(&["history"])]),
 ];
 
 /// A node that already holds siblings compares each of them as `mine`.
 const VERSIONS: &[Line] = &[
-    Line::new("on write(theirs):").on(&[Message("write")]).shows(Show::Nothing),
+    Line::block("write", "on write(theirs):").on(&[Message("write")]).shows(Show::Nothing),
     Line::new("    if my counters are all >= theirs:").when(&[Always]),
     Line::new("        keep(mine)").when(&[Unchanged("carts"), Unchanged("hints")]),
     Line::new("    elif their counters are all >= mine:").when(&[STORED]).shows(Show::Nothing),

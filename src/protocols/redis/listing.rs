@@ -16,28 +16,28 @@ pub const LISTINGS: &[Listing] = &[
 const SCALED_DELAY: &[&str] = &["valkey-9.0", "valkey-9.1"];
 
 const GOSSIP: &[Line] = &[
-    Line::new("every 100 ms, if a ping is due:").on(&[Timer("cron")]),
+    Line::block("cron", "every 100 ms, if a ping is due:").on(&[Timer("cron")]),
     Line::new("    send(peer, PING, gossip)").when(&[Sent(&["ping"])]),
-    Line::new("on PING:").on(&[Message("ping"), Message("meet")]),
+    Line::block("ping", "on PING:").on(&[Message("ping"), Message("meet")]),
     Line::new("    send(sender, PONG, gossip)").when(&[Sent(&["pong"])]),
-    Line::new("on PONG:").on(&[Message("pong")]).when(&[Always]),
+    Line::block("pong", "on PONG:").on(&[Message("pong")]).when(&[Always]),
     Line::new("    clear_failure(sender)").when(&[Believes(Alive)]),
-    Line::new("on a claim to slots:").on(&[Message("ping"), Message("pong"), Message("update")]),
+    Line::block("claim", "on a claim to slots:").on(&[Message("ping"), Message("pong"), Message("update")]),
     Line::new("    if it is outdated: send(UPDATE)").when(&[Sent(&["update"])]),
     Line::new("    if it takes all my shard's slots:"),
     Line::new("        replicate(new owner)").when(&[Increased("master")]).shows(Show::Nothing),
 ];
 
 const FAILURE: &[Line] = &[
-    Line::new("every 100 ms:").on(&[Timer("cron")]),
+    Line::block("cron", "every 100 ms:").on(&[Timer("cron")]),
     Line::new("    if no PONG for {node-timeout}:"),
     Line::new("        mark(peer, PFAIL)").when(&[Believes(Suspect)]),
-    Line::new("on a master's report of peer:").on(&[Message("ping"), Message("pong"), Message("meet")]),
+    Line::block("report", "on a master's report of peer:").on(&[Message("ping"), Message("pong"), Message("meet")]),
     Line::new("    reports[peer].add(sender)").when(&[Increased("reports")]).shows(Show::Nothing),
     Line::new("    if PFAIL and majority:").when(&[Increased("reports")]).shows(Show::Share("reports", "masters")),
     Line::new("        mark(peer, FAIL)").when(&[Believes(Dead)]),
     Line::new("        broadcast(FAIL, peer)").when(&[Sent(&["fail"])]),
-    Line::new("on FAIL(peer):").on(&[Message("fail")]),
+    Line::block("fail", "on FAIL(peer):").on(&[Message("fail")]),
     Line::new("    mark(peer, FAIL)").when(&[Believes(Dead)]),
 ];
 
@@ -45,7 +45,7 @@ const ELECTION_PLANNED: &[Evidence] = &[Changed("election"), Exists("automatic f
 const VOTES_REQUESTED: &[Evidence] = &[Sent(&["ask-vote"])];
 
 const FAILOVER: &[Line] = &[
-    Line::new("if my master is FAIL:").on(&[Anything]).shows(Show::Nothing),
+    Line::block("wait", "if my master is FAIL:").on(&[Anything]).shows(Show::Nothing),
     Line::new("    let replicas with newer data go first")
         .when(ELECTION_PLANNED)
         .shows(Show::Nothing)
@@ -58,14 +58,14 @@ const FAILOVER: &[Line] = &[
         .when(ELECTION_PLANNED)
         .shows(Show::Nothing)
         .only(&[Condition::Is("version", SCALED_DELAY)]),
-    Line::new("after the wait, or on a manual failover:").on(&[Anything]).shows(Show::Nothing),
+    Line::block("elect", "after the wait, or on a manual failover:").on(&[Anything]).shows(Show::Nothing),
     Line::new("    epoch += 1").when(VOTES_REQUESTED).shows(Show::Change("epoch")),
     Line::new("    broadcast(vote request, epoch)").when(VOTES_REQUESTED),
-    Line::new("on vote request:").on(&[Message("ask-vote")]),
+    Line::block("vote-request", "on vote request:").on(&[Message("ask-vote")]),
     Line::new("    epoch = max(epoch, request.epoch)").when(&[Always]).shows(Show::Change("epoch")),
     Line::new("    if its master is FAIL, or if manual:"),
     Line::new("        masters vote, once per epoch").when(&[Sent(&["vote"])]),
-    Line::new("on vote, if votes > masters / 2:")
+    Line::block("vote", "on vote, if votes > masters / 2:")
         .on(&[Message("vote")])
         .when(&[Increased("votes")])
         .shows(Show::Share("votes", "masters")),
@@ -75,7 +75,7 @@ const FAILOVER: &[Line] = &[
 const FEWER_FAILED: Evidence = Increased("negated FAIL count");
 
 const RECOVERY: &[Line] = &[
-    Line::new("on PONG from a node marked FAIL:").on(&[Message("pong")]).shows(Show::Sender),
+    Line::block("pong", "on PONG from a node marked FAIL:").on(&[Message("pong")]).shows(Show::Sender),
     Line::new("    if it has no slots:"),
     Line::new("        clear(FAIL)").when(&[Believes(Alive), FEWER_FAILED, Unchanged("failed owner")]),
     Line::new("    elif FAIL is older than 2 * timeout:"),

@@ -36,7 +36,7 @@ const CONTACTS: &[Trigger] = &[
 ];
 
 const LINES: &[Line] = &[
-    Line::new("every round, while spreading:").on(&[Timer("gossip")]).only(&[Is("mode", &["push"]), STOPS]),
+    Line::block("round", "every round, while spreading:").on(&[Timer("gossip")]).only(&[Is("mode", &["push"]), STOPS]),
     Line::new("every round, if it has a value:").only(&[Is("mode", &["push"]), NEVER_STOPS]),
     Line::new("every round:").only(&[PULLS]),
     Line::new("    send(random_peer(), value)").when(&[Sent(&["push"])]).only(&[Is("mode", &["push"]), ONE_PEER]),
@@ -53,18 +53,23 @@ const LINES: &[Line] = &[
         PULLS,
         SEVERAL_PEERS,
     ]),
-    Line::new("on ask, while spreading:")
+    Line::block("ask", "on ask, while spreading:")
         .on(ASKS)
         .when(&[Sent(&["reply"])])
         .shows(Show::Incoming)
         .only(&[PULLS, STOPS]),
     Line::new("on ask, if it has a value:").when(&[Sent(&["reply"])]).shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
     Line::new("    send(sender, value)").when(&[Sent(&["reply"])]).only(&[PULLS]),
-    Line::new("on receive(news):").on(&[Message("push"), Message("exchange"), Message("reply"), Message("state")]),
+    Line::block("receive", "on receive(news):").on(&[
+        Message("push"),
+        Message("exchange"),
+        Message("reply"),
+        Message("state"),
+    ]),
     Line::new("    if news is newer:").when(&[HasUpdates, NotSent(&["busy"])]),
     Line::new("        spreading = True").when(&[Spreading(true)]).only(&[STOPS]),
     Line::new("        value = news").when(&[Learned]),
-    Line::new("after sending {k} messages:")
+    Line::block("stop", "after sending {k} messages:")
         .on(CONTACTS)
         .shows(Show::Nothing)
         .only(&[Is("stop", &["sends"]), K_IS_MORE]),
@@ -78,10 +83,13 @@ const LINES: &[Line] = &[
     Line::new("if the peer already had it:").only(&[COUNTER_OR_COIN, FEEDBACK, K_IS_ONE]),
     Line::new("after one contact:").only(&[COUNTER_OR_COIN, BLIND, K_IS_ONE]),
     Line::new("    spreading = False").when(&[Spreading(false)]).only(&[STOPS]),
-    Line::new("every few rounds:").on(&[Timer("anti-entropy, if enabled")]).needs(&[REPAIRS]).only(&[STOPS]),
+    Line::block("repair", "every few rounds:")
+        .on(&[Timer("anti-entropy, if enabled")])
+        .needs(&[REPAIRS])
+        .only(&[STOPS]),
     Line::new("    reconcile(random_peer())").when(&[RECONCILES]).needs(&[REPAIRS]).only(&[STOPS]),
     // A rumor that never stops misses nobody, so the absence of a backup is not worth a dimmed block.
-    Line::new("every few rounds:").only(&[NEVER_STOPS, REPAIRS]),
+    Line::block("repair", "every few rounds:").only(&[NEVER_STOPS, REPAIRS]),
     Line::new("    reconcile(random_peer())").when(&[RECONCILES]).only(&[NEVER_STOPS, REPAIRS]),
 ];
 

@@ -17,7 +17,7 @@ pub const PROBE: Listing = Listing::new(
     "probe",
     "Probe",
     &[
-        Line::new("every probe interval:").on(&[Timer("probe")]).repeats(),
+        Line::block("probe", "every probe interval:").on(&[Timer("probe")]).repeats(),
         Line::new("    peer = next_member()").when(PROBE_STARTED).shows(Show::Receivers),
         Line::new("    ping(peer)").when(PROBE_STARTED).shows(Show::Nothing),
         Line::new("    if no ack by probe timeout:")
@@ -48,9 +48,9 @@ pub const ANSWER: Listing = Listing::new(
     "answer",
     "Answer",
     &[
-        Line::new("on ping:").on(&[Message("ping"), Message("tcp-ping")]),
+        Line::block("ping", "on ping:").on(&[Message("ping"), Message("tcp-ping")]),
         Line::new("    ack(sender)").when(&[Sent(&["ack", "tcp-ack"])]),
-        Line::new("on ping_req(peer):").on(&[Message("indirect-ping")]).needs(&[On("indirect")]),
+        Line::block("ping-req", "on ping_req(peer):").on(&[Message("indirect-ping")]).needs(&[On("indirect")]),
         Line::new("    ping(peer)").when(&[Sent(&["ping"])]).needs(&[On("indirect")]),
         Line::new("    if peer acks:").on(&[Message("ack")]).needs(&[On("indirect")]),
         Line::new("        ack(requester)").when(&[Sent(&["ack"])]).needs(&[On("indirect")]),
@@ -69,7 +69,7 @@ pub const SUSPICION: Listing = Listing::new(
     "suspicion",
     "Suspicion",
     &[
-        Line::new("on news about a member:").on(&[AnyMessage]).shows(Show::Sender),
+        Line::block("news", "on news about a member:").on(&[AnyMessage]).shows(Show::Sender),
         Line::new("    if it accuses me:"),
         Line::new("        incarnation += 1  # refute").when(&[Increased("incarnation")]),
         Line::new("        gossip(alive, incarnation)").when(&[Increased("incarnation")]).shows(Show::Nothing),
@@ -77,7 +77,10 @@ pub const SUSPICION: Listing = Listing::new(
         Line::new("        members[member] = news").when(&[BeliefChanged]),
         Line::new("    elif it confirms a suspicion:").needs(CONFIRMS),
         Line::new("        shorten(suspicion timeout)").when(&[Increased("confirmations")]).needs(CONFIRMS),
-        Line::new("on suspicion timeout:").on(&[Timer("suspicion timeout")]).shows(Show::Countdown).needs(SUSPECTS),
+        Line::block("timeout", "on suspicion timeout:")
+            .on(&[Timer("suspicion timeout")])
+            .shows(Show::Countdown)
+            .needs(SUSPECTS),
         Line::new("    declare_dead(member)").when(&[Believes(Dead)]).needs(SUSPECTS),
     ],
 );
@@ -86,11 +89,11 @@ pub const SUSPICION: Listing = Listing::new(
 pub const MEMBER_GOSSIP: Listing = Listing::new("gossip", "Gossip", GOSSIP.split_at(GOSSIP.len() - 2).0);
 
 const GOSSIP: &[Line] = &[
-    Line::new("every gossip interval, if queue:").on(&[Timer("gossip")]).needs(&[On("gossip")]),
+    Line::block("round", "every gossip interval, if queue:").on(&[Timer("gossip")]).needs(&[On("gossip")]),
     Line::new("    send(random_members(), queue)").when(&[Sent(&["gossip"])]).needs(&[On("gossip")]),
-    Line::new("every push-pull interval:").on(&[Timer("push-pull")]).needs(&[On("anti-entropy")]),
+    Line::block("push-pull", "every push-pull interval:").on(&[Timer("push-pull")]).needs(&[On("anti-entropy")]),
     Line::new("    reconcile(random_member())").when(&[Sent(&["push-pull"])]).needs(&[On("anti-entropy")]),
-    Line::new("on receive(news):").on(&[
+    Line::block("receive", "on receive(news):").on(&[
         Message("gossip"),
         Message("ping"),
         Message("indirect-ping"),

@@ -15,6 +15,8 @@ export const code = {
   none: 'Zu diesem Lauf gibt es keinen Pseudocode.',
   unknown: (/** @type {string} */ id, /** @type {string} */ ids) =>
     `Dieses Protokoll hat kein Listing „${id}“. Es hat: ${ids}.`,
+  unknownBlock: (/** @type {string} */ id, /** @type {string} */ ids) =>
+    `Dieses Listing hat keinen Block „${id}“. Es hat: ${ids}.`,
   tooFast: 'Halte den Lauf an, um die aktuelle Zeile zu sehen.',
   sameRule: (/** @type {number} */ node) => `Jeder Knoten folgt derselben Regel. Hier läuft sie auf Knoten ${node}.`,
   example: 'Dieses Programm folgt derselben Regel. Ändere es und prüfe mit den Tests, welche Fehler es übersteht.',

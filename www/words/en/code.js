@@ -15,6 +15,8 @@ export const code = {
   none: 'This run has no pseudocode.',
   unknown: (/** @type {string} */ id, /** @type {string} */ ids) =>
     `This protocol has no listing “${id}”. It has: ${ids}.`,
+  unknownBlock: (/** @type {string} */ id, /** @type {string} */ ids) =>
+    `This listing has no block “${id}”. It has: ${ids}.`,
   tooFast: 'Pause the run to see the current line.',
   sameRule: (/** @type {number} */ node) => `Every node runs the same rule. Here it is on node ${node}.`,
   example: 'This program follows the same rule. Change it, and run the tests to see which faults it survives.',

@@ -15,6 +15,8 @@ export const code = {
   none: 'Esta ejecución no tiene pseudocódigo.',
   unknown: (/** @type {string} */ id, /** @type {string} */ ids) =>
     `Este protocolo no tiene el listado «${id}». Tiene: ${ids}.`,
+  unknownBlock: (/** @type {string} */ id, /** @type {string} */ ids) =>
+    `Este listado no tiene el bloque «${id}». Tiene: ${ids}.`,
   tooFast: 'Pausa la ejecución para ver la línea actual.',
   sameRule: (/** @type {number} */ node) => `Todos los nodos siguen la misma regla. Aquí la ves en el nodo ${node}.`,
   example: 'Este programa sigue la misma regla. Cámbialo y ejecuta las pruebas para ver qué fallos resiste.',
