@@ -48,9 +48,9 @@ function stepMistakes(glue, { scenario, steps, words, casts = {} }) {
     ...unnamed(view.color, stage.colorsFor(/** @type {any} */ ({ believes: true }), groups), 'coloring'),
     ...[on].flat().filter((cast) => cast !== 'main' && !(cast in casts))
       .map((cast) => ({ about: `'${cast}'`, message: `step “${name}” is on “${cast}”, which is no cast` })),
-    ...(words.steps[name] ? [] : [{ about: `name: '${name}'`, message: `step “${name}” has no sentence in words.steps` }]),
+    ...(words.steps[name] || name === steps.at(-1).name ? [] : [{ about: `name: '${name}'`, message: `step “${name}” has no sentence in words.steps` }]),
     ...asks.filter((option) => !words.options?.[option]).map((option) => ({ about: `'${option}'`, message: `option “${option}” has no words` })),
-    ...(typeof until !== 'string' || /^[\d.]+ ?(round|m?s)/.test(until) || Array.isArray(words.steps[name]) ? [] : [{ about: `${name}:`, message: `step “${name}” waits for “${until}”: it needs a sentence for before and one for after` }]),
+    ...(typeof until !== 'string' || !words.steps[name] || /^[\d.]+ ?(round|m?s)/.test(until) || Array.isArray(words.steps[name]) ? [] : [{ about: `${name}:`, message: `step “${name}” waits for “${until}”: it needs a sentence for before and one for after` }]),
     ...(typeof until !== 'string' ? [] : waitMistakes(until)),
   ]);
 }

@@ -6,10 +6,12 @@ import { Worker } from 'node:worker_threads';
 /** @typedef {{ seed: number, answer: string, holds: boolean, happened: Record<string, boolean>, inBand: boolean | null }} Verdict */
 
 export class Juries {
-  #workers = Array.from({ length: availableParallelism() }, () => new Worker(new URL('jury.js', import.meta.url)));
+  /** @type {Worker[]} */
+  #workers = [];
 
   /** @param {string} file @param {{ from: number, to: number, each: number }} seeds  `each`: as many as one playing uses up. @returns {Promise<Verdict[]>} */
   async hear(file, { from, to, each }) {
+    while (this.#workers.length < availableParallelism()) this.#workers.push(new Worker(new URL('jury.js', import.meta.url)));
     const share = Math.ceil((to - from) / each / this.#workers.length) * each;
     const parts = this.#workers.map((worker, i) => {
       const start = from + i * share;

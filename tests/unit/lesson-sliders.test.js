@@ -1,34 +1,70 @@
-// Every position of every lesson's slider runs, and has a caption that states its result.
+// Every position of every lesson's slider runs, has a caption that states its result, and follows its claim.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COURSE } from '../../www/lessons/course.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
 import { scriptsOf, shownOn, takesOf } from '../../www/lessons/takes.js';
-import { valueText, variedCaption, variedScript, variedTakes } from '../../www/lessons/variation.js';
+import { runVariation, valueText, variedCaption, variedScript, variedTakes } from '../../www/lessons/variation.js';
 import { words } from '../../www/words/words.js';
 import { LONGEST } from '../lessons/check.js';
 import { glue, load } from '../lessons/load.js';
 import { block } from '../lessons/markdown.js';
+import { isSelected } from '../lessons/selected.js';
 
-for (const lesson of COURSE.filter(({ slider }) => slider)) {
-  test(`the slider of ${lesson.id} starts at the lesson's own run, and changes the result`, () => {
-    const { values, initial } = lesson.slider;
-    const setup = glue.parse_scenario(lesson.scenario);
-    const takes = takesOf(scriptsOf(lesson, setup).map(([name, script]) => [name, rehearse(glue, script)]));
+const steps = (values) => values.slice(1).map((value, i) => (value === values[i] ? 0 : value - values[i]));
+const TRENDS = {
+  rises: (values) => steps(values).every((step) => step >= 0) && values.at(-1) > values[0],
+  falls: (values) => steps(values).every((step) => step <= 0) && values.at(-1) < values[0],
+};
+
+async function variationsOf(lesson) {
+  const setup = glue.parse_scenario(lesson.scenario);
+  const play = (script) => rehearse(glue, script);
+  const takes = takesOf(scriptsOf(lesson, setup).map(([name, script]) => [name, play(script)]));
+  const positions = lesson.slider.values.map((_, index) => runVariation(lesson, { setup, takes, index }, play));
+  return { takes, variations: await Promise.all(positions) };
+}
+
+for (const lesson of COURSE.filter(({ id, slider }) => slider && isSelected(id))) {
+  test(`the slider of ${lesson.id} starts at the lesson's own run, and its claim holds at every value`, async (t) => {
+    const { values, initial, claim = {} } = lesson.slider;
+    const { takes, variations } = await variationsOf(lesson);
     const last = lesson.steps.at(-1);
     const outcome = ({ [shownOn(last)]: { [last.name]: moment } }) => [moment.at, moment.frame.sent];
     assert.ok(values.includes(initial));
-    const results = values.map((value, index) => {
-      const varied = variedTakes(lesson, takes, rehearse(glue, variedScript(lesson, setup, index)));
-      if (value === initial) assert.deepEqual(outcome(varied), outcome(takes));
-      const caption = variedCaption(lesson, { index, takes: varied });
+    assert.deepEqual(outcome(variations[values.indexOf(initial)].takes), outcome(takes));
+    const results = variations.map((variation) => {
+      const caption = variedCaption(lesson, variation);
+      if (process.env.LESSON) t.diagnostic(`${caption} ${JSON.stringify(variation.typical)}`);
       assert.doesNotMatch(caption, /[{}]|NaN|undefined|Infinity|∞/);
       assert.ok(caption.length <= LONGEST.sentence, caption);
-      return caption.replace(valueText(value), '');
+      return caption.replace(valueText(values[variation.index]), '');
     });
     assert.ok(new Set(results).size > 1, results[0]);
+    for (const [name, trend] of Object.entries(claim)) {
+      const medians = variations.map(({ typical }) => typical[name]);
+      assert.ok((TRENDS[trend] ?? trend)(medians), `“${name}” is ${medians.join(', ')} at ${values.join(', ')}`);
+    }
   });
 }
+
+test('with several runs, a slider shows the median one, and reruns the other casts with its seed', async () => {
+  const measure = ({ spread }) => ({ informed: spread.frame.knows });
+  const lesson = {
+    scenario: 'gossip 4; nodes 30; seed 1; set stop sends; set loss 0%',
+    steps: [{ name: 'spread', does: ['inject 1'], until: 'quiet' }],
+    casts: { other: { nodes: 10 } },
+    slider: { setting: 'loss', values: ['0%', '60%'], initial: '0%', runs: 5, casts: ['other'], measure },
+  };
+  const { variations } = await variationsOf(lesson);
+  const { scripts, takes, typical } = variations[1];
+  const withSeed = (seed) => rehearse(glue, { ...scripts.main, setup: { ...scripts.main.setup, seed } })[0].frame.knows;
+  const informed = [1, 2, 3, 4, 5].map(withSeed).sort((a, b) => a - b);
+  assert.ok(informed[0] < informed[2] && informed[2] < informed[4], String(informed));
+  assert.deepEqual([typical.informed, measure(takes.main).informed], [informed[2], informed[2]]);
+  assert.deepEqual([scripts.other.setup.seed, scripts.other.setup.knobs.loss], [scripts.main.setup.seed, '60%']);
+  assert.equal(variations[0].scripts.main.setup.seed, 1);
+});
 
 const markdown = (slider, rest = '') => `# Loss
 

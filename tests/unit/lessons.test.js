@@ -14,8 +14,9 @@ import { located, mistakesIn } from '../lessons/check.js';
 import { loadEngine } from '../lessons/engine.js';
 import { Juries } from '../lessons/juries.js';
 import { seedsOf } from '../lessons/seeds.js';
+import { isSelected } from '../lessons/selected.js';
 
-/** `SEEDS=200` searches longer. */
+/** `SEEDS=200` searches longer, and `SEEDS=0` checks only the lesson's own run. */
 const OTHERS = Number(process.env.SEEDS ?? 40);
 /** Apart from the seeds that the shares were measured with, which are 1 to `runs`. */
 const FIRST_OTHER = 1_000_001;
@@ -26,7 +27,8 @@ const MIN_POLL = 20;
 
 const glue = await loadEngine();
 const folder = new URL('../../www/lessons/course/', import.meta.url);
-const files = await readdir(folder);
+/** A folder beside a lesson holds its own drawings. */
+const files = (await readdir(folder)).filter((name) => name.endsWith('.js'));
 const juries = new Juries();
 after(() => juries.dismiss());
 
@@ -38,6 +40,7 @@ test('the course holds every lesson file, once', async () => {
 
 for (const file of files) {
   const { default: lesson } = await import(new URL(file, folder).href);
+  if (!isSelected(lesson.id, file.replace('.js', ''))) continue;
   const others = Math.min(OTHERS, lesson.others?.seeds ?? OTHERS);
 
   test(`${file} has no mistakes`, async () => {
@@ -45,7 +48,7 @@ for (const file of files) {
     assert.deepEqual(mistakesIn(glue, lesson).map((mistake) => located(mistake, file, source)), []);
   });
 
-  test(`${file} tells the truth for ${others} other seeds`, async () => {
+  test(`${file} tells the truth for ${others} other seeds`, { skip: others === 0 }, async () => {
     const verdicts = await juries.hear(file, { from: FIRST_OTHER, to: FIRST_OTHER + others, each: seedsOf(lesson) });
     assert.ok(verdicts.length >= others / seedsOf(lesson), `${verdicts.length} verdicts`);
     assert.deepEqual(verdicts.filter(({ holds }) => !holds).map(({ seed }) => seed), [], 'seeds for which the claim is false');

@@ -46,7 +46,7 @@ const figurePanel = (spec, context) => ({
  * @returns {Panel}
  */
 function castPanel(spec, { track, app }) {
-  const panel = viewPanel(resolveSpec(spec, track));
+  const panel = viewPanel(resolveSpec(spec, track), track.lesson.views?.[spec.kind]);
   const cast = spec.source;
   if (!cast) return panel;
   return {

@@ -4,7 +4,7 @@
  */
 import { words } from '../words/words.js';
 import { factsOf, filled, shownOn, takesLong, wordsOf } from './takes.js';
-import { variedCaption, variedScript, variedTakes } from './variation.js';
+import { runVariation, variedCaption } from './variation.js';
 
 /** @import { Lesson, Moment, Script, Takes } from './types.js' */
 /** @import { Run } from '../session/run.js' */
@@ -123,7 +123,8 @@ export class Track {
 
   /** @param {number} place @param {boolean} before */
   said(place, before) {
-    const said = wordsOf(this.lesson).steps[this.lesson.steps[place].name];
+    const { steps, takeaway } = wordsOf(this.lesson);
+    const said = steps[this.lesson.steps[place].name] ?? takeaway;
     return this.words(typeof said === 'string' ? said : said[before ? 0 : 1]);
   }
 
@@ -178,7 +179,7 @@ export class Track {
 
   /** The run that a cast starts with. @param {string} [cast] */
   setup(cast = shownOn(this.step)) {
-    return ((cast === this.cast && this.variation?.script) || this.#scripts[cast]).setup;
+    return (this.variation?.scripts[cast] ?? this.#scripts[cast]).setup;
   }
 
   /** @param {string | null} guess */
@@ -206,14 +207,14 @@ export class Track {
   async vary(index, rehearse) {
     const { lesson } = this;
     if (!lesson.slider || !this.over) return;
-    const script = variedScript({ ...lesson, slider: lesson.slider }, this.#scripts.main.setup, index);
-    const takes = variedTakes(lesson, this.#takes, await rehearse(script));
+    const position = { setup: this.#scripts.main.setup, takes: this.#takes, index };
+    const variation = await runVariation({ ...lesson, slider: lesson.slider }, position, rehearse);
     if (!this.over) return;
-    const { commands, at } = takes[this.cast][this.step.name];
+    const { commands, at } = variation.takes[this.cast][this.step.name];
     this.isVarying = true;
     try {
-      if (await this.#player.open({ ...script.setup, commands })) await this.#player.run.seek(at);
-      this.variation = { index, script, takes };
+      if (await this.#player.open({ ...variation.scripts[this.cast].setup, commands })) await this.#player.run.seek(at);
+      this.variation = variation;
     } finally {
       this.isVarying = false;
     }

@@ -21,6 +21,8 @@ export interface Step {
   show?: Shown[];
   /** Replaces `show` until the step has finished playing. */
   during?: Shown[];
+  /** What a phone shows of a stage with panels. Default: the lesson's, else both; beside code, only the stage. */
+  phone?: 'stage' | 'panels' | 'both';
   /** Here the class predicts: by one of the options, named as in `words.options`. */
   asks?: string[];
   /** Replaces `words.question` and `Lesson.answer`, so that a lesson can ask several questions. */
@@ -74,6 +76,8 @@ export interface ViewSpec {
   since?: string | number;
   /** The end of the named step, or microseconds. */
   until?: string | number;
+  /** Ends the time axis this many microseconds after `since`, so that it holds still while the slider moves. */
+  window?: number;
   /** The step from whose start a tally counts its times. */
   origin?: string;
   /** A timeline's rows. Their labels are keys of `words.labels`. */
@@ -88,6 +92,8 @@ export interface ViewSpec {
   versionLabel?: string;
   /** A cast other than the one on screen; at most one per step. */
   source?: string;
+  /** Reads what a lesson's own view needs from the rehearsed runs. The view gets the result as `spec.data`. */
+  data?(takes: Takes, label: (name: string) => string, typical?: Record<string, number>): unknown;
   /** A key of `Lesson.plots`. */
   plot?: string;
   [field: string]: unknown;
@@ -96,9 +102,9 @@ export interface ViewSpec {
 /** The options of each figure in figures/. */
 export interface FigureSpecs {
   /** `of` is a key of both `Lesson.bars` and `words.labels`. `whole` draws each bar on a track of that length. */
-  bars: { of: string; whole?: number };
-  /** The spread that ends with `step`. Several casts are named by `words.labels`. */
-  columns: { step: string; casts?: string[] };
+  bars: { of: string; whole?: number; max?: number };
+  /** The spread that ends with `step`. Several casts are named by `words.labels`. `rounds` and `max` fix the axes. */
+  columns: { step: string; casts?: string[]; rounds?: number; max?: number };
   /** `flow` adds a diagram of the states. */
   epidemic: { flow?: boolean };
   /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
@@ -252,9 +258,23 @@ export interface Slider {
   /** The one of them that the lesson uses. */
   initial: string;
   /** The change to the cast, if it is not just the setting. */
-  vary?(value: string): Cast;
-  /** What `words.slider.result` may name. A wait may not have ended: check `came`. Default: the lesson's facts. */
-  facts?(take: Take): Record<string, string>;
+  vary?(value: string, cast: string): Cast;
+  /** Other casts to rerun with each value, such as one that shows what a short timeout costs. */
+  casts?: string[];
+  /** Seeds to run for each value, an odd number. The run shown has the median of the first measure. Default: 1. */
+  runs?: number;
+  /** The numbers that the slider is about, from one run. Use Infinity for what never happened. */
+  measure?(take: Take, takes: Takes): Record<string, number>;
+  /**
+   * How the median of each measure moves as the value grows; a test checks every value. `rises` and `falls` allow
+   * level stretches, but the ends must differ. A function gets the medians in the order of `values`.
+   */
+  claim?: Record<string, 'rises' | 'falls' | ((medians: number[]) => boolean)>;
+  /**
+   * What `words.slider.result` may name; `typical` has the median of each measure. A wait may not have ended: check
+   * `came`. Default: the lesson's facts.
+   */
+  facts?(take: Take, typical: Record<string, number>, takes: Takes): Record<string, string>;
 }
 
 /** By the names of the casts; `main` is the one on screen. */
@@ -317,11 +337,14 @@ export interface Lesson {
   terms: (keyof import('../words/words.js').Words['glossary']['terms'])[];
   /** Defaults for every step. Without `show`, steps show the stage. */
   show?: Shown[];
+  phone?: Step['phone'];
   view?: StageView;
   /** The data of each `bars` figure, read from the runs. */
-  bars?: Record<string, (takes: Takes) => Bar[]>;
+  bars?: Record<string, (takes: Takes, typical?: Record<string, number>) => Bar[]>;
   /** The data of each `plot` view. `label` looks up `words.labels`. */
   plots?: Record<string, (takes: Takes, label: (name: string) => string) => import('../views/types.js').Plot>;
+  /** Drawings that only this lesson uses, by the `kind` of its specs. They live in `course/<lesson>/`. */
+  views?: Record<string, import('../views/types.js').ViewKind<any, any>>;
   slider?: Slider;
   /** Beside `main`, which is the scenario as it stands. */
   casts?: Record<string, Cast>;

@@ -2,8 +2,16 @@
 import { decimal, words } from '../words/words.js';
 import { factsOf, filled, scriptsOf, shownOn, singleRun, wordsOf } from './takes.js';
 
+/** @import { Setup } from '../engine/types.js' */
 /** @import { Lesson, Moment, Script, Slider, Takes } from './types.js' */
-/** @typedef {{ index: number, script: Script, takes: Takes }} Variation */
+/** @typedef {Lesson & { slider: Slider }} SliderLesson */
+/**
+ * @typedef {object} Variation
+ * @property {number} index The slider's position.
+ * @property {Record<string, Script>} scripts Of the casts that were rerun.
+ * @property {Takes} takes
+ * @property {Record<string, number>} typical The median of each of the slider's measures.
+ */
 
 /**
  * Writes a setting's value in the user's language: `2500ms` becomes "2,500 ms".
@@ -15,17 +23,17 @@ export function valueText(value) {
 }
 
 /**
- * Returns the script for one position of the slider. Sweeps are left out, because they do not depend on it.
- * @param {Lesson & { slider: Slider }} lesson
- * @param {import('../engine/types.js').Setup} setup Of the cast `main`.
+ * Returns a cast's script for one position of the slider. Sweeps are left out, because they do not depend on it.
+ * @param {SliderLesson} lesson
+ * @param {Setup} setup Of the cast `main`.
  * @param {number} index
  * @returns {Script}
  */
-export function variedScript(lesson, setup, index) {
+export function variedScript(lesson, setup, index, name = lastCast(lesson)) {
   const { setting, values, vary } = lesson.slider;
   const value = values[index];
-  const change = vary?.(value) ?? (setting === 'nodes' ? { nodes: Number(value) } : { knobs: { [setting]: value } });
-  const name = lastCast(lesson);
+  const change =
+    vary?.(value, name) ?? (setting === 'nodes' ? { nodes: Number(value) } : { knobs: { [setting]: value } });
   const cast = lesson.casts?.[name] ?? {};
   const varied = {
     ...cast,
@@ -37,29 +45,61 @@ export function variedScript(lesson, setup, index) {
 }
 
 /**
- * Returns the lesson's results with those of the varied run in place of the last step's cast.
+ * Returns the lesson's results with those of a varied run in place of one cast's.
  * @param {Lesson} lesson
  * @param {Takes} takes
  * @param {Moment[]} moments
  * @returns {Takes}
  */
-export function variedTakes(lesson, takes, moments) {
-  const name = lastCast(lesson);
+export function variedTakes(lesson, takes, moments, name = lastCast(lesson)) {
   const take = moments.map((moment) => [moment.name, { ...takes[name][moment.name], ...moment }]);
   return { ...takes, [name]: Object.fromEntries(take) };
 }
 
 /**
- * Without words of its own, a slider repeats the last caption with the new numbers.
- * @param {Lesson & { slider: Slider }} lesson
- * @param {Pick<Variation, 'index' | 'takes'>} variation
+ * Runs one position of the slider with each of its seeds, and returns the run to show: the lesson's own at the
+ * initial value, and otherwise the first whose first measure is the median.
+ * @param {SliderLesson} lesson
+ * @param {{ setup: Setup, takes: Takes, index: number }} position `setup` and `takes` are the lesson's own.
+ * @param {(script: Script) => Moment[] | Promise<Moment[]>} rehearse
+ * @returns {Promise<Variation>}
  */
-export function variedCaption(lesson, { index, takes }) {
+export async function runVariation(lesson, { setup, takes, index }, rehearse) {
+  const { runs = 1, casts = [], measure, values, initial } = lesson.slider;
+  const isInitial = values[index] === initial;
+  const trials = [];
+  for (let offset = 0; offset < runs; offset += 1) {
+    /** @type {Record<string, Script>} */
+    const scripts = {};
+    let varied = takes;
+    for (const name of new Set([...casts, lastCast(lesson)])) {
+      scripts[name] = variedScript(lesson, { ...setup, seed: Number(setup.seed) + offset }, index, name);
+      varied = variedTakes(lesson, varied, await rehearse(scripts[name]), name);
+    }
+    trials.push({ scripts, takes: varied, measures: measure?.(varied[lastCast(lesson)], varied) ?? {} });
+  }
+  const all = trials.map(({ measures }) => measures);
+  const names = Object.keys(all[0]);
+  const typical = Object.fromEntries(names.map((name) => [name, median(all.map((measures) => measures[name]))]));
+  const middle = trials.find(({ measures }) => measures[names[0]] === typical[names[0]]);
+  const shown = (isInitial ? undefined : middle) ?? trials[0];
+  return { index, scripts: shown.scripts, takes: shown.takes, typical };
+}
+
+/**
+ * Without words of its own, a slider repeats the last caption with the new numbers.
+ * @param {SliderLesson} lesson
+ * @param {Pick<Variation, 'index' | 'takes'> & Partial<Variation>} variation
+ */
+export function variedCaption(lesson, { index, takes, typical = {} }) {
   const { slider, steps } = wordsOf(lesson);
   const text = slider?.result ?? [steps[lesson.steps[lesson.steps.length - 1].name]].flat().at(-1) ?? '';
-  const facts = lesson.slider.facts?.(takes[lastCast(lesson)]) ?? factsOf(lesson, takes);
+  const facts = lesson.slider.facts?.(takes[lastCast(lesson)], typical, takes) ?? factsOf(lesson, takes);
   return filled(text, { ...words.values, ...facts, value: valueText(lesson.slider.values[index]) });
 }
+
+/** @param {number[]} values */
+const median = (values) => values.sort((a, b) => a - b)[values.length >> 1];
 
 /** @param {Lesson} lesson */
 const lastCast = ({ steps }) => shownOn(steps[steps.length - 1]);

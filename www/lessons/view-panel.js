@@ -9,7 +9,7 @@ export class ViewPanel {
   element = el('div');
   #context;
   #host;
-  /** @type {{ cast: string, source?: { client: import('../engine/client.js').EngineClient, run: Run } } | null} */
+  /** @type {{ cast: string, take: import('./types.js').Take, source?: import('../views/types.js').Source & { run: Run } } | null} */
   #other = null;
 
   /** @param {import('./types.js').PanelContext} context */
@@ -22,14 +22,14 @@ export class ViewPanel {
     const { track, app } = this.#context;
     const specs = track.shows.filter((spec) => spec !== 'stage' && 'kind' in spec);
     const cast = specs.find(({ source }) => source)?.source;
-    if (cast && cast !== this.#other?.cast) this.#open(cast);
+    if (cast && (cast !== this.#other?.cast || track.takes[cast] !== this.#other.take)) this.#open(cast);
     const source = cast ? this.#other?.source : undefined;
     source?.run.chase(app.run.shown.now);
     const isBehind = cast !== undefined && source?.run.shown.now !== app.run.shown.now;
     this.element.setAttribute('aria-busy', String(isBehind));
     if (cast && !source) return this.#host.show([]);
     const resolved = specs.map((spec) => resolveSpec(spec, track));
-    this.#host.show(resolved, { sources: cast && source ? { [cast]: source } : {} });
+    this.#host.show(resolved, { kinds: track.lesson.views, sources: cast && source ? { [cast]: source } : {} });
   }
 
   dispose() {
@@ -39,7 +39,7 @@ export class ViewPanel {
   /** @param {string} cast */
   async #open(cast) {
     const { track, app, lessons } = this.#context;
-    this.#other = { cast };
+    this.#other = { cast, take: track.takes[cast] };
     const other = this.#other;
     const { client } = await lessons.getReady();
     const run = new Run(client);

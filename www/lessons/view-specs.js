@@ -5,14 +5,16 @@
  * @param {import('./track.js').Track} track
  * @returns {import('../views/types.js').ViewSpec}
  */
-export function resolveSpec({ since, until, title, merge, plot, origin, spans, ...rest }, track) {
+export function resolveSpec({ since, until, window, title, merge, plot, origin, spans, data, ...rest }, track) {
   const labeled = (/** @type {Record<string, string> | undefined} */ keys) =>
     keys && Object.fromEntries(Object.entries(keys).map(([name, key]) => [name, track.label(key)]));
   const take = track.takes[rest.source ?? track.cast];
+  const start = typeof since === 'string' ? take[since].from : since;
+  const end = typeof until === 'string' ? take[until].at : until;
   return {
     ...rest,
-    since: typeof since === 'string' ? take[since].from : since,
-    until: typeof until === 'string' ? take[until].at : until,
+    since: start,
+    until: window === undefined ? end : (start ?? 0) + window,
     origin: origin && take[origin].from,
     spans: spans?.map((span) => ({ ...span, label: track.label(span.label) })),
     messageLabels: labeled(rest.messageLabels),
@@ -22,6 +24,7 @@ export function resolveSpec({ since, until, title, merge, plot, origin, spans, .
     title: title && track.label(title),
     versionLabel: rest.versionLabel && track.label(rest.versionLabel),
     merge: merge && track.label(merge),
+    data: data?.(track.takes, (name) => track.label(name), track.variation?.typical),
     plot: plot && track.lesson.plots?.[plot](track.takes, (name) => track.label(name)),
   };
 }

@@ -18,8 +18,9 @@ import { findEvent, loadEvents } from './trace-events.js';
  */
 /**
  * `digits` is the number of decimals in times. Default: 2. `zero` is the time shown as 0 s. Default: `since`.
+ * The axis reaches at least `max` seconds.
  * @typedef {import('./types.js').BaseSpec & {
- *   nodes: number[], since: number, spans: SpanSpec[], digits?: number, zero?: number,
+ *   nodes: number[], since: number, spans: SpanSpec[], digits?: number, zero?: number, max?: number,
  * }} TimelineSpec
  */
 /**
@@ -154,7 +155,7 @@ export const timelineView = {
     const head = heading(title, width);
     const { since, zero = since, until = zero } = spec;
     const [lead, window] = [zero - since, until - zero];
-    const length = Math.max(1e6, now, window, ...spans.map(({ due }) => due ?? 0));
+    const length = Math.max((spec.max ?? 1) * 1e6, now, window, ...spans.map(({ due }) => due ?? 0));
     const xOf = (/** @type {number} */ time) => ((lead + time) / (lead + length)) * width;
     const texts = spans.map((span) => spanText(span, now >= window, spec.digits));
     const captions = spans.map((span, i) => caption(spec.spans[i].label, texts[i], span, width));

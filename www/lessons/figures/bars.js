@@ -3,10 +3,10 @@ import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 
 /** @type {import('../types.js').Figure<'bars'>} */
 export const bars =
-  ({ of, whole }, { track }) =>
+  ({ of, whole, max }, { track }) =>
   () => {
-    const rows = track.lesson.bars?.[of](track.takes) ?? [];
-    const longest = whole ?? (Math.max(...rows.map(({ value }) => value)) || 1);
+    const rows = track.lesson.bars?.[of](track.takes, track.variation?.typical) ?? [];
+    const longest = whole ?? (Math.max(max ?? 0, ...rows.map(({ value }) => value)) || 1);
     const rest = (/** @type {number} */ value) =>
       whole ? html`<i class="rest" style="--share: ${1 - value / whole}"></i>` : nothing;
     return html`<figure class="lesson-bars"><figcaption>${track.label(of)}</figcaption>

@@ -25,8 +25,9 @@ export function columns(spec, { track, app }) {
   const compared = casts.length > 1;
   const isOneSize = casts.every((cast) => track.takes[cast][step].frame.nodes === frame.nodes);
   const modes = casts.map((cast) => track.setup(cast).knobs.mode);
-  const perDot = 10 ** Math.max(0, Math.ceil(Math.log10(frame.nodes / MAX_DOTS[compared ? 'compared' : 'single'])));
-  const slots = Math.max(...runs.map((counts) => counts.length));
+  const top = Math.max(spec.max ?? 0, frame.up);
+  const perDot = 10 ** Math.max(0, Math.ceil(Math.log10(top / MAX_DOTS[compared ? 'compared' : 'single'])));
+  const slots = Math.max((spec.rounds ?? 0) + 1, ...runs.map((counts) => counts.length));
 
   return ({ width, height, em }) => {
     const { now } = app.run.shown;
@@ -41,7 +42,7 @@ export function columns(spec, { track, app }) {
         ${compared ? svg`<text class="title" y=${(left ? 2 : 1.5) * em}>${track.label(cast)}</text>` : legend(perDot, em)}
         ${left && new Set(modes).size > 1 ? exchangeIcon(modes[i], 3.6 * em, em) : nothing}
         ${compared ? svg`<text class="title" x=${left && left + em} y=${(left ? 2 : 2.8) * em}>${done}</text>` : nothing}
-        <g transform="translate(${left} 0)">${drawRow(shown[i], { slots, perDot, nodes: frame.up }, row)}</g>
+        <g transform="translate(${left} 0)">${drawRow(shown[i], { slots, perDot, nodes: top }, row)}</g>
       </g>`;
     });
     const total = isOneSize && width > 50 * em ? words.figures.outOf(frame.nodes) : '';
