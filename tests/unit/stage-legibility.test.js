@@ -5,7 +5,6 @@ import { FATE } from '../../www/engine/frame.js';
 import { COURSE } from '../../www/lessons/course.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
 import { scriptsOf, shownOn } from '../../www/lessons/takes.js';
-import { NodeTimer } from '../../www/overlays/looks/node-timer.js';
 import { underWay } from '../../www/stage/flights.js';
 import { distanceTo, overlaps } from '../../www/stage/layout/boxes.js';
 import { pointAt } from '../../www/stage/layout/paths.js';
@@ -186,23 +185,6 @@ test('without a count in its way, a partition is one unbroken wall', () => {
   const { walls } = stageOf(engine, STAGES.lesson)().scene;
   const ends = walls.flatMap((line) => [line.slice(0, 2).join(), line.slice(2).join()]);
   assert.equal(ends.filter((end) => ends.indexOf(end) === ends.lastIndexOf(end)).length, 2);
-});
-
-test('a lesson’s timer drains with the node’s real timer, and is gone once that has fired', async () => {
-  const { engine, run, client } = play('protocol swim; nodes 5; seed 1; at 0s kill 3', 2.5);
-  const [name, firesAt] = engine.mind(1).timers.find(([says]) => says === 'probe');
-  const paint = stageOf(engine, STAGES.lesson, { timer: { node: 1, name, seconds: 1 }, traffic: { kinds: [] } });
-  const { scene } = paint();
-  const timer = new NodeTimer({ run: scene.run, view: scene.view, client });
-  await timer.update();
-  const textsAt = (clock) => {
-    const { context, scene: painted, texts } = paint();
-    const before = texts.length;
-    timer.draw(context, { ...painted, clock });
-    return texts.slice(before).map(({ text }) => text);
-  };
-  assert.deepEqual(textsAt(run.clock), [name, words.marks.timeLeft(firesAt - run.clock)]);
-  assert.deepEqual(textsAt(firesAt), []);
 });
 
 const ROUNDS = 'protocol rumor; nodes 4; seed 5617; set mode push; set clock rounds';

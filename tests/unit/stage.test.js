@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { View } from '../../www/session/view.js';
 import { messageAt } from '../../www/overlays/closer/message-at.js';
 import { formerRanges, splitByOwner, unservedRanges } from '../../www/overlays/keys/crashed-ranges.js';
 import { homesOf, orderOf, placeOnRim, sharesOf } from '../../www/overlays/keys/place.js';
@@ -156,7 +157,7 @@ test('a point beside the nodes picks the message whose way is nearest, and none 
     const layout = place(count, WALL);
     const path = pathBetween(layout, from, to);
     const at = 2 * Math.round(share * (path.length / 2 - 1));
-    return messageAt({ flights: flightsOf(count), layout, clock, size: WALL, motion: 'flight' }, path[at] + 3, path[at + 1] - 3);
+    return messageAt({ flights: flightsOf(count), layout, clock, size: WALL, motion: 'flight', view: new View(), kinds: [] }, path[at] + 3, path[at + 1] - 3);
   };
   for (const share of [0.2, 0.5, 0.8]) assert.deepEqual([pick(4, [0, 1], 50, share), pick(4, [1, 0], 50, share)], [0, 1]);
   assert.equal(pick(4, [0, 1], 100, 0.5), -1, 'it has arrived');
@@ -168,7 +169,7 @@ test('what flies too quickly to be seen leaves its line for a moment, talk a sho
   const flights = { from: [1, 2], to: [2, 1], kind: [0, 1], fate: [0, 0], carries: [0, 0], sent_at: [0, 0], arrives_at: [300, 300] };
   const kinds = [{ shape: 'push' }, { shape: 'exchange' }];
   const seen = (clock, count = 6, rate = 1) => {
-    const found = lingering({ flights, clock, layout: { count, rim: {} }, run: { rate }, kinds });
+    const found = lingering({ flights, clock, layout: { ...place(count, WALL), rim: {} }, run: { rate }, kinds, view: new View() });
     return [0, 1].map((i) => found.some(({ index }) => index === i));
   };
   assert.deepEqual([seen(100), seen(200_000), seen(600_000), seen(1_000_000)], [[false, false], [true, true], [true, false], [false, false]]);
@@ -247,7 +248,7 @@ test('on the disc who heard first is in the middle, and who never heard at the r
 test('a node that dies shakes, unless motion is unwanted', () => {
   const sceneOf = (motion) => ({
     frame: { ...heard, state: Uint8Array.of(3, 3, 0, 1, 0) }, run: { tables: [] }, clock: 2.1e6, now: 1000, motion, letters: 20,
-    layout: place(5, WALL), groups: [], coloring: KNOWS, deaths: { since: () => 80 },
+    layout: place(5, WALL), groups: [], coloring: KNOWS, view: new View(), kin: null, deaths: { since: () => 80 },
   });
   assert.notEqual(faceOf(sceneOf('flight'), 2).shift, 0);
   assert.equal(faceOf(sceneOf('none'), 2).shift, 0);

@@ -1,5 +1,6 @@
 // Paints the real stage on a canvas that records its text and arrowheads, without a browser.
 import './document.js';
+import { AttachedReader } from '../../www/engine/attached.js';
 import beliefs from '../../www/overlays/beliefs/index.js';
 import keys from '../../www/overlays/keys/index.js';
 import looks from '../../www/overlays/looks/index.js';
@@ -9,6 +10,7 @@ import { endingsOf } from '../../www/stage/flights.js';
 import { NodeMap } from '../../www/stage/layout/map.js';
 import { Painter } from '../../www/stage/painter.js';
 import { Repertoire } from '../../www/stage/repertoire.js';
+import { queryOf } from '../../www/stage/staged.js';
 import { ARROWHEAD, MIN_TEXT_PX } from '../../www/stage/visual-language.js';
 import { textWidth } from '../../www/views/text.js';
 
@@ -60,13 +62,16 @@ export function stageOf(engine, size, settings = {}) {
   const sized = { ...size, ratio: 1 };
   const hand = { hovered: 0, pointed: null, trace: null };
   return ({ motion = 'paused', now = 0, rate = 1 } = {}) => {
-    const frame = engine.frame(Math.max(0, engine.now() - endingsOf(rate)));
+    const query = queryOf(view, protocol.messages);
+    const frame = (query ? new AttachedReader(engine, query) : engine).frame(
+      Math.max(0, engine.now() - endingsOf(rate)),
+    );
     const zones = engine.zones();
     Object.assign(run, { frame, shown: frame, clock: frame.now, tables: engine.tables(), cuts: engine.cuts() });
     Object.assign(run, { zones, rate, speed: rate });
     app.journal.lines = protocol.ring ? engine.log(0, 8192) : [];
     view.number = view.counts && frame.updates > 0;
-    const textSizes = painter.textSizes(frame, protocol.groups, size.letters);
+    const textSizes = painter.textSizes(frame, protocol.groups, size.letters, view);
     const layout = map.look(run, view, { ...sized, ...textSizes }, now, true);
     const kin = view.followed ? repertoire.tools.kin(frame, view.followed) : null;
     const scene = painter.sceneOf(

@@ -3,6 +3,7 @@
  * It never runs ahead of a request, so it cannot flood the page; it never works longer than a slice, so a
  * request never waits long behind another.
  */
+import { AttachedReader } from './attached.js';
 import { codeApi } from './code.js';
 import { instantiate } from './load.js';
 import { playFor } from './play.js';
@@ -44,6 +45,10 @@ class Played {
   regarded = { eyes: 0, subject: 0 };
   /** Which message is followed. @type {import('./types.js').MessageName | null} */
   tracked = null;
+  /** @type {import('./attached.js').AttachedQuery | null} */
+  #query = null;
+  /** @type {AttachedReader | null} */
+  #reader = null;
   #everybody;
 
   /** @param {Workshop} engine */
@@ -56,8 +61,16 @@ class Played {
   /** The commands as last read, as one text. Reading them copies the whole setup, which may hold a large recording. */
   commands = '';
 
+  /** What frames tell from now on. @param {Played['regarded']} regarded @param {import('./attached.js').AttachedQuery | null} query */
+  regard(regarded, query) {
+    this.regarded = regarded;
+    this.#query = query;
+    this.#reader = query && new AttachedReader(this.engine, query);
+  }
+
   /** To be called whenever the commands have changed. */
   readHistory() {
+    this.regard(this.regarded, this.#query);
     const { commands } = this.engine.setup();
     this.commands = commands.join('\n');
     return { commands, branches: this.engine.branches() };
@@ -66,7 +79,7 @@ class Played {
   /** Everything since the last answer, and what ended within the tail. @param {number} tailUs @param {number} [before] @returns {Snapshot} */
   snapshot(tailUs, before = this.engine.now()) {
     const { engine, looked, regarded, tracked } = this;
-    const frame = engine.frame(Math.max(0, Math.min(before, engine.now()) - tailUs));
+    const frame = (this.#reader ?? engine).frame(Math.max(0, Math.min(before, engine.now()) - tailUs));
     Object.assign(frame, regarded, {
       sight: regarded.eyes ? engine.beliefs(Uint32Array.of(regarded.eyes), this.#everybody) : new Uint8Array(),
       held: regarded.subject ? engine.beliefs(this.#everybody, Uint32Array.of(regarded.subject)) : new Uint8Array(),
@@ -145,8 +158,8 @@ function runApi(glue) {
     mind: (node) => run.engine.mind(node),
     beliefs: (observers, subjects) => run.engine.beliefs(observers, subjects),
     detection: () => run.engine.detection(),
-    regard(eyes, subject, tailUs) {
-      run.regarded = { eyes, subject };
+    regard(eyes, subject, tailUs, query = null) {
+      run.regard({ eyes, subject }, query);
       return run.snapshot(tailUs);
     },
     track(name, tailUs) {

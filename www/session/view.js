@@ -1,14 +1,49 @@
+/** @import { Staging } from '../stage/staging.js' */
+
+/**
+ * What a lesson can set, as it is outside of one.
+ * @type {Readonly<Staging>}
+ */
+const UNSTAGED = Object.freeze({
+  arrange: 'usual',
+  color: 'knows',
+  eyes: 0,
+  followed: 0,
+  counts: true,
+  places: null,
+  upright: null,
+  focus: [],
+  dim: [],
+  tags: {},
+  cards: [],
+  timers: [],
+  tallies: [],
+  messages: {},
+  traffic: null,
+  trail: false,
+  headline: null,
+  badges: true,
+  countdowns: true,
+  events: false,
+  paths: false,
+  stopped: false,
+  labels: {},
+  since: null,
+});
+
+/** Gives `View` the fields of a staging. */
+const Staged = /** @type {new () => Staging} */ (
+  class {
+    constructor() {
+      Object.assign(this, UNSTAGED);
+    }
+  }
+);
+
 /** How the cluster is looked at: plain values, so that a link can carry them and a second stage shows the same. */
-export class View {
-  /** Names of what the colors show and of how the nodes stand. */
-  color = 'knows';
-  arrange = 'usual';
+export class View extends Staged {
   /** The moment that an arrangement by hearing shows, in microseconds; null = now. @type {number | null} */
   at = null;
-  /** Through whose eyes we look, 0 = nobody's. */
-  eyes = 0;
-  /** Whose news is followed back to where it came from, 0 = nobody's. */
-  followed = 0;
   /** The node that was selected last, 0 = none. */
   selected = 0;
   /** Several that were chosen together. @type {readonly number[]} */
@@ -20,22 +55,26 @@ export class View {
   proposed = [];
   /** Whether the number stands on the stage. */
   number = true;
-  /** Whether a number would say anything: a lesson about deleting has none. */
-  counts = true;
-  /** The nodes to highlight. @type {readonly number[]} */
-  focus = [];
-  /** Draws only the messages to or from these nodes, from these senders, and of these kinds (by name); null draws all. @type {{ nodes?: readonly number[], senders?: readonly number[], kinds?: readonly string[] } | null} */
-  traffic = null;
-  /** A timer to draw as a ring: its node, its name in the workbench's node panel, and its full length. @type {{ node: number, name: string, seconds: number } | null} */
-  timer = null;
-  /** Whether suspected nodes show their suspicion timeout as a ring. */
-  countdowns = true;
-  /** Whether a lesson asks for the event list beside the stage. */
-  events = false;
-  /** Whether an arrow shows where and in which round each node got the latest update. */
-  paths = false;
-  /** Whether nodes that have stopped spreading say so. */
-  stopped = false;
+
+  /**
+   * Applies a lesson's settings, and resets those that it does not name.
+   * @param {Partial<Staging>} settings
+   */
+  stage(settings) {
+    const given = Object.entries(settings).filter(([name, value]) => name in UNSTAGED && value !== undefined);
+    Object.assign(this, UNSTAGED, Object.fromEntries(given));
+  }
+
+  /**
+   * Shows all that happens when a visitor leaves a lesson's script. Cards, timers and tallies stay, and so do the
+   * places, if every node has one.
+   * @param {number} [nodes] How many the run has.
+   */
+  unstage(nodes) {
+    const { focus, dim, traffic, trail, headline, followed, badges, paths, stopped, since } = UNSTAGED;
+    Object.assign(this, { focus, dim, traffic, trail, headline, followed, badges, paths, stopped, since });
+    if (Object.keys(this.places ?? {}).length !== nodes) Object.assign(this, { places: null, upright: null });
+  }
 
   /** All that Kill, Restart and Inject act on: a group, else the selected node. @returns {readonly number[]} */
   get chosen() {
@@ -64,9 +103,8 @@ export class View {
     this.select(0);
     this.eyes = this.followed = 0;
     this.proposed = [];
-    this.at = this.traffic = this.timer = null;
-    this.countdowns = true;
-    this.focus = [];
-    this.events = this.paths = this.stopped = false;
+    this.at = null;
+    if (this.since !== null) return; // A lesson's staging outlasts its runs.
+    this.stage({ color: this.color, arrange: this.arrange, counts: this.counts });
   }
 }

@@ -27,6 +27,7 @@ import { FILLS } from './visual-language.js';
  * @property {string} name  Its label is in the words of the stage.
  * @property {(frame: Frame, index: number, clock: number) => Look} look
  * @property {(frame: Frame, index: number) => string} word  Inside the disc.
+ * @property {boolean} [showsValue]  Whether a disc shows what its node holds instead.
  * @property {(frame: Frame, clock: number) => (Row & { nodes: number })[]} legend  The kinds that some node has.
  * @property {(view: { eyes: number, color: string }) => boolean} [reigns]  Whether it shows whatever was chosen. Nobody can choose it.
  * @property {(frame: Frame, selected: number) => number} [about]  The node of which all shall tell what they believe.
@@ -56,7 +57,7 @@ const notRunning = () => [{ label: words.state.down, look: LOOKS.down }, { label
 
 /**
  * A coloring by kinds of running nodes.
- * @param {Pick<Coloring, 'name' | 'look' | 'word' | 'reigns' | 'about'> & { rows: (frame: Frame) => Row[] }} kinds
+ * @param {Pick<Coloring, 'name' | 'look' | 'word' | 'showsValue' | 'reigns' | 'about'> & { rows: (frame: Frame) => Row[] }} kinds
  * @returns {Coloring}
  */
 export function sorting({ look, word, rows, ...rest }) {
@@ -81,6 +82,7 @@ export function sorting({ look, word, rows, ...rest }) {
 /** Who has the newest value. Until there is one, all running nodes are hollow. */
 export const KNOWS = sorting({
   name: 'knows',
+  showsValue: true,
   // Of a finished run an earlier moment may be shown.
   look: ({ state, heard_at: heard }, i, clock) => (state[i] & NODE.KNOWS && !(heard[i] > clock) ? LOOKS.knows : LOOKS.empty),
   word: ({ state, updates }, i) => stateWord(state[i], updates > 0),

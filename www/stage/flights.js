@@ -1,5 +1,6 @@
 /** Which messages are under way, and where. That is a pure fraction of their sending and arrival time, so motion is smooth however rarely the engine answers. */
-import { FATE, NODE, fateOf } from '../engine/frame.js';
+import { FATE, NODE, fateOf, wasUseful } from '../engine/frame.js';
+import { isShown } from './layout/placed.js';
 
 /** @import { Frame } from '../engine/types.js' */
 /** What decides which messages are seen. @typedef {Pick<import('./scene.js').Scene, 'flights' | 'clock' | 'layout' | 'size' | 'motion' | 'view' | 'kinds'>} Sight */
@@ -10,10 +11,26 @@ const MOST = 300;
 /** It tells the newest news to somebody who does not know it. @param {Frame} frame @param {number} i */
 export const mayBeNews = (frame, i) => frame.carries[i] === 1 && !(frame.state[frame.to[i] - 1] & NODE.KNOWS);
 
-/** Whether a message passes the view's traffic filter. @param {Pick<Sight, 'flights' | 'view' | 'kinds'>} sight @param {number} i */
-function passesFilter({ flights, view, kinds }, i) {
-  if (!view?.traffic) return true;
-  const { nodes, senders, kinds: names } = view.traffic;
+/**
+ * Returns whether a message tells its receiver something new.
+ * @param {Pick<Sight, 'flights' | 'view' | 'kinds'>} sight
+ * @param {number} i
+ */
+export function isNews({ flights, view, kinds }, i) {
+  const { news, row } = view.messages[kinds[flights.kind[i]]?.name] ?? {};
+  const content = row && flights.attached?.contents[i];
+  if (content) return news ?? content.status === 'new';
+  return (row ? undefined : news) ?? (mayBeNews(flights, i) || (flights.carries[i] === 1 && wasUseful(flights.fate[i])));
+}
+
+/** Whether a message passes the view's filters. @param {Pick<Sight, 'flights' | 'view' | 'kinds' | 'layout'>} sight @param {number} i */
+function passesFilter(sight, i) {
+  const { flights, view, kinds, layout } = sight;
+  if (!isShown(layout, flights.from[i] - 1) || !isShown(layout, flights.to[i] - 1)) return false;
+  if (view.messages[kinds[flights.kind[i]]?.name]?.only && !flights.attached?.contents[i]) return false;
+  if (!view.traffic) return true;
+  const { nodes, senders, kinds: names, news } = view.traffic;
+  if (news && !isNews(sight, i)) return false;
   if (senders && !senders.includes(flights.from[i])) return false;
   const touchesNode = !nodes || nodes.includes(flights.from[i]) || nodes.includes(flights.to[i]);
   return touchesNode && (!names || names.includes(kinds[flights.kind[i]]?.name));
@@ -69,15 +86,16 @@ export const endingsOf = (rate) => LINGER_MS.lost * 1000 * rate;
  * @returns {{ index: number, opacity: number }[]}
  */
 export function lingering(sight) {
-  const { flights, clock, layout, run, motion } = sight;
+  const { flights, clock, layout, run, motion, view } = sight;
   if (layout.style === 'dots') return [];
-  const limit = layout.count > MAX_LINGERING_NODES ? MAX_LINGERING : layout.count + 2;
+  const trailsFrom = view.trail ? view.since : null;
+  const limit = trailsFrom !== null || layout.count > MAX_LINGERING_NODES ? MAX_LINGERING : layout.count + 2;
   const found = [];
   const links = new Set();
   for (let i = flights.from.length - 1; i >= 0 && found.length < limit; i -= 1) {
     if (clock < flights.sent_at[i]) continue;
     const age = (clock - endTime(flights, i)) / (1000 * run.rate);
-    const left = 1 - age / lingerMs(sight, i);
+    const left = trailsFrom === null ? 1 - age / lingerMs(sight, i) : Number(endTime(flights, i) > trailsFrom);
     if (!(left > 0 && left < Infinity) || !passesFilter(sight, i)) continue;
     const link = flights.from[i] * layout.count + flights.to[i];
     if (age >= 0 && !links.has(link)) found.push({ index: i, opacity: motion === 'flight' ? Math.min(1, 2 * left) : 1 });

@@ -4,6 +4,7 @@
  */
 import { say } from '../ui/dom.js';
 import { nodeName } from '../words/words.js';
+import { isShown } from './layout/placed.js';
 import { neighbourTowards } from './picking.js';
 
 /** @import { Run } from '../session/run.js' */
@@ -26,6 +27,8 @@ export class Handles {
   /** @type {Run | null} */
   #run = null;
   #onFocus;
+  /** @type {(node: number) => string[]} */
+  #details = () => [];
 
   /** @param {HTMLElement} host @param {(node: number) => void} onFocus */
   constructor(host, onFocus) {
@@ -48,11 +51,13 @@ export class Handles {
       this.#buttons.push(button);
       this.#host.append(button);
     }
-    this.#aim(Math.min(this.current, layout.count));
+    const current = Math.min(this.current, layout.count);
+    this.#aim(isShown(layout, current - 1) ? current : Math.max(0, layout.x.findIndex((x) => x >= 0)) + 1);
   }
 
-  /** Keeps the names true. @param {Run} run */
-  name(run) {
+  /** Keeps the names true. @param {Run} run @param {(node: number) => string[]} details  What is attached to a node. */
+  name(run, details) {
+    this.#details = details;
     this.#run = run;
     this.#buttons.forEach((button) => this.#say(button, run));
   }
@@ -60,7 +65,9 @@ export class Handles {
   /** @param {HTMLButtonElement | undefined} button @param {Run} run */
   #say(button, run) {
     const node = nodeOf(button);
-    if (button) say(button, nodeName(run.shown, node, run.tables.find((table) => table.node === node)));
+    if (!button) return;
+    const name = nodeName(run.shown, node, run.tables.find((table) => table.node === node));
+    say(button, [name, ...this.#details(node)].join(', '));
   }
 
   /** @param {number} node */
@@ -77,6 +84,7 @@ export class Handles {
     this.#buttons.forEach((button, index) => {
       const here = this.#buttons.length === 1 ? node : index + 1;
       button.dataset.node = String(here);
+      button.hidden = !isShown(layout, here - 1);
       button.tabIndex = here === node ? 0 : -1;
       button.style.width = button.style.height = `${size}px`;
       button.style.transform = `translate(${layout.x[here - 1] - size / 2}px, ${layout.y[here - 1] - size / 2}px)`;

@@ -56,6 +56,7 @@ const badge = (symbol) => [
 /** In the legend's order. Each has its label in `words.marks.legend`. */
 const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
   glow: [{ path: circle(13), fill: GLOW.color }, ...node(LOOKS.knows, 7)],
+  changed: [{ path: 'M8 5h20q4 0 4 4v8q0 4-4 4H8q-4 0-4-4V9q0-4 4-4z', fill: GLOW.color }],
   news: arrow('news'),
   routine: arrow('routine'),
   lost: [...arrow('lost', 30), { path: 'M34 5v16', stroke: LOST_BAR.color, width: 3 }],
@@ -91,9 +92,13 @@ export function legendOf({ coloring, frame, clock, drawn, layout }) {
   const fills = coloring
     .legend(frame, clock)
     .map(({ label, look, nodes }) => ({ label, shapes: shapesOf(look), nodes }));
-  const names = /** @type {MarkName[]} */ (Object.keys(MARKS)).filter((name) => drawn.has(name));
+  const names = /** @type {MarkName[]} */ (Object.keys(MARKS)).filter(
+    (name) => drawn.has(name) && !(name === 'glow' && drawn.has('changed')),
+  );
   const { legend, otherMessage } = words.marks;
   // News travels in messages too.
-  const labels = drawn.has('news') ? { ...legend, routine: otherMessage } : legend;
-  return [...fills, ...names.map((name) => ({ label: labels[name], shapes: MARKS[name] }))];
+  const labels = { ...legend, changed: legend.glow, ...(drawn.has('news') && { routine: otherMessage }) };
+  const omitted = layout?.isPlaced ? layout.x.filter(Number.isNaN).length : 0;
+  const note = omitted > 0 ? [{ label: words.marks.omitted(omitted), shapes: [] }] : [];
+  return [...fills, ...names.map((name) => ({ label: labels[name], shapes: MARKS[name] })), ...note];
 }

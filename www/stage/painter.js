@@ -2,12 +2,14 @@
 import { Deaths } from './deaths.js';
 import { Glows } from './glows.js';
 import { blockNameBox, countBox, shownTagBoxes } from './layout/boxes.js';
+import { attachmentsOf, drawAttachments, placeAttachments } from './marks/attached.js';
 import { Ground } from './marks/ground.js';
 import { drawLabels } from './marks/labels.js';
 import { clearDiscs } from './marks/messages.js';
 import { measure } from './marks/text.js';
 import { possibleTags, tagOf } from './roles.js';
 import { Space } from './space.js';
+import { stagedTag } from './staged.js';
 import { TAG } from './visual-language.js';
 
 /** @import { Frame, Protocol } from '../engine/types.js' */
@@ -17,6 +19,10 @@ import { TAG } from './visual-language.js';
 
 /** While time passes, the legend keeps a mark this long after it was last drawn, so that it does not flicker. */
 const LEGEND_HOLD_MS = 5000;
+
+/** @type {(frame: Frame, groups: Protocol['groups'], view: Scene['view']) => string[]} */
+const tagsOf = (frame, groups, view) =>
+  Array.from(frame.group, (_, i) => stagedTag(view, frame, i + 1) ?? tagOf(frame, groups, i));
 
 export class Painter {
   #ground;
@@ -55,11 +61,14 @@ export class Painter {
    * @param {Frame} frame
    * @param {Protocol['groups']} groups
    * @param {number} letters
+   * @param {Scene['view']} view
    */
-  textSizes(frame, groups, letters) {
+  textSizes(frame, groups, letters, view) {
     const widthOf = (/** @type {string} */ tag) => Math.ceil(measure(this.#air, tag, TAG.weight, letters));
-    const tagWidth = Math.max(0, ...possibleTags(frame, groups).map(widthOf));
-    const tagWidths = tagWidth ? Array.from(frame.group, (_, i) => widthOf(tagOf(frame, groups, i))) : [];
+    const possible = possibleTags(frame, groups);
+    const isTagged = possible.length > 0 || Object.keys(view.tags).length > 0 || view.places !== null;
+    const tagWidths = isTagged ? tagsOf(frame, groups, view).map(widthOf) : [];
+    const tagWidth = Math.max(0, ...possible.map(widthOf), ...tagWidths);
     return { letters, tagWidth, tagWidths };
   }
 
@@ -71,6 +80,7 @@ export class Painter {
   sceneOf(given, { messages: kinds, groups }) {
     const { run, view, layout, size, now } = given;
     const { shown: frame, frame: flights } = run;
+    const clock = view.at ?? run.clock;
     this.#deaths.note(frame, now);
     this.#glows.note(frame, now, run.rate);
     const previous = run.playing || given.motion === 'flight' ? this.#last : null;
@@ -80,11 +90,13 @@ export class Painter {
       flights,
       kinds,
       groups,
-      clock: view.at ?? run.clock,
+      clock,
       letters: layout.letters,
       coloring: this.#repertoire.coloringOf(frame, view, groups),
       chosen: new Set(view.chosen),
-      tags: layout.tagWidth ? Array.from(layout.x, (_, i) => tagOf(frame, groups, i)) : [],
+      tags: layout.tagWidth ? tagsOf(frame, groups, view) : [],
+      attached: attachmentsOf({ view, frame, clock, layout }),
+      arrows: [],
       walls: this.#repertoire.tools.walls?.(run, layout, size) ?? [],
       deaths: this.#deaths,
       glows: this.#glows,
@@ -114,7 +126,8 @@ export class Painter {
     this.#air.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
     this.#air.clearRect(0, 0, size.width, size.height);
     const { behind, above } = this.#repertoire.marks;
-    for (const mark of [...behind, clearDiscs, ...above, drawLabels]) mark(this.#air, scene);
+    const marks = [placeAttachments, ...behind, clearDiscs, drawAttachments, ...above, drawLabels];
+    for (const mark of marks) mark(this.#air, scene);
 
     for (const mark of this.#ground.drawn) drawn.add(mark);
     this.#visible = [...drawn];

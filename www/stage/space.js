@@ -1,5 +1,5 @@
 /** Finds room for text on the stage, clear of nodes, arrowheads and other text. One `Space` serves one frame. */
-import { distanceTo, overlaps } from './layout/boxes.js';
+import { distanceTo, overlaps, sharedArea } from './layout/boxes.js';
 
 /** @import { Box } from './layout/boxes.js' */
 /** @import { Layout, Size } from './layout/layout.js' */
@@ -110,6 +110,25 @@ export class Space {
     this.placements.set(key, chosen);
     this.reserve(candidate.box);
     return candidate;
+  }
+
+  /**
+   * Reserves the candidate that hides the least, for text that must be shown although `place` found no room.
+   * @template {Candidate} T
+   * @param {number} count
+   * @param {(index: number) => T} candidateAt
+   * @returns {T}
+   */
+  squeeze(count, candidateAt) {
+    const { x, y, radius } = this.#layout;
+    const nodes = Array.from(x, (_, i) => ({ x: x[i], y: y[i], width: 2 * radius, height: 2 * radius }));
+    const hiddenBy = (/** @type {Candidate} */ { box }) =>
+      [...nodes, ...this.#taken].reduce((sum, other) => sum + (sharedArea(box, other) || 0), 0);
+    const candidates = Array.from({ length: count }, (_, index) => candidateAt(index));
+    const hidden = candidates.map(hiddenBy);
+    const best = candidates[hidden.indexOf(Math.min(...hidden))];
+    this.reserve(best.box);
+    return best;
   }
 
   /** @param {Box} box */

@@ -8,6 +8,7 @@
  * | `marks/` | what is painted there, each a function `(context, scene) => void` |
  * | `visual-language.js`, `legend.js` | what each mark means and looks like |
  * | `painter.js`, `space.js` | one frame, and where its text goes |
+ * | `staging.d.ts`, `staged.js` | how a lesson sets the stage |
  * | `colors.js` | what the fill of a node tells |
  * | `gestures.js`, `picking.js`, `handles.js`, `blocks.js` | hands and keys |
  */
@@ -19,11 +20,13 @@ import { Blocks } from './blocks.js';
 import { Gestures } from './gestures.js';
 import { Handles, nodeOf } from './handles.js';
 import { NodeMap } from './layout/map.js';
+import { describeAttachments } from './marks/attached.js';
 import { MIN_RADIUS_FOR_VALUE } from './marks/nodes.js';
 import { forgetTextWidths } from './marks/text.js';
 import { Painter } from './painter.js';
 import { readPalette } from './palette.js';
 import { nodeAt, nodesWithin } from './picking.js';
+import { queryOf } from './staged.js';
 
 /** @import { Run } from '../session/run.js' */
 /** @import { MessageName } from '../engine/types.js' */
@@ -41,7 +44,7 @@ import { nodeAt, nodesWithin } from './picking.js';
  * @property {(trace: import('./gestures.js').Trace, scene: Scene) => void} draw
  */
 
-/** What frames should tell from now on. @typedef {{ endings: boolean, tables: number[], eyes: number, about: number }} Needs */
+/** What frames should tell from now on. @typedef {{ endings: boolean, tables: number[], eyes: number, about: number, attached: import('../engine/attached.js').AttachedQuery | null }} Needs */
 
 /** Enough for a 4K screen; more pixels only cost frames. */
 const MOST_PIXELS = 3840 * 2160;
@@ -158,10 +161,12 @@ export class Stage {
 
   /** What the picture lacks: the page lets the run tell it with the frames to come. @returns {Needs} */
   get needs() {
-    if (!this.scene) return { endings: true, tables: [], eyes: 0, about: 0 };
+    const attached = queryOf(this.#view, this.protocol.messages);
+    if (!this.scene) return { endings: true, tables: [], eyes: 0, about: 0, attached };
     const { layout, frame, view, coloring, size } = this.scene;
     const inSight = (layout.zoomed || frame.updates > 0) && layout.radius >= MIN_RADIUS_FOR_VALUE * layout.letters ? nodesWithin(layout, { x: 0, y: 0 }, { x: size.width, y: size.height }) : [];
     return {
+      attached,
       endings: layout.style !== 'dots',
       tables: inSight.length > MOST_TABLES ? [] : inSight, // some with and some without would look like a difference
       eyes: frame.believes && view.eyes <= frame.nodes ? view.eyes : 0,
@@ -188,7 +193,7 @@ export class Stage {
     const still = motion === 'none';
     this.#host.classList.toggle('armed', view.armed);
     const letters = Math.min(this.#letters, Math.min(this.#size.width, this.#size.height) / MIN_LINES);
-    const textSizes = this.#painter.textSizes(run.shown, this.protocol.groups, letters);
+    const textSizes = this.#painter.textSizes(run.shown, this.protocol.groups, letters, view);
     const map = this.#map.look(run, view, { ...this.#size, ...textSizes }, now, still);
     if (this.#map.isGliding) frameLoop.wake();
     const layout = this.camera ? this.camera.see(map, view, this.#size, still) : map;
@@ -203,10 +208,11 @@ export class Stage {
     }
     const given = { run, view, layout, motion, now, kin, aim: this.aim, size: this.#size, palette: this.#palette, hand: this.#hand };
     this.scene = this.#painter.sceneOf(given, this.protocol);
-    this.#painter.paint(this.scene, this.#stale, isQuiet && !view.timer);
+    this.#painter.paint(this.scene, this.#stale, isQuiet && view.timers.length === 0);
     if (this.#stale || (run.version !== this.#named.version && now - this.#named.at > NAMES_MS)) {
       this.#named = { version: run.version, at: now };
-      this.#handles.name(run);
+      const { attached } = this.scene;
+      this.#handles.name(run, (node) => describeAttachments(attached, node));
     }
     this.#stale = false;
   }

@@ -8,6 +8,8 @@
  * | tag | a node's role |
  * | badge | what other nodes believe about a node |
  * | ring | a timer, with its name |
+ * | card | rows of a node's state |
+ * | tally | what a node has counted, against what it needs |
  * | arrow | a message |
  *
  * Colors are names of properties in `style/colors.css`. Sizes are pixels beside text of `MIN_TEXT_PX`.
@@ -25,6 +27,9 @@ export const FILLS = /** @type {const} */ ({
 
 /** `width` is how far the glow reaches beyond its mark. */
 export const GLOW = /** @type {const} */ ({ color: 'glow', pointer: 'fresh', width: 12, fadeMs: 900 });
+
+/** The opacity of what does not matter at the moment. */
+export const DIMMED = 0.3;
 
 export const TAG = /** @type {const} */ ({ color: 'soft', weight: 600 });
 

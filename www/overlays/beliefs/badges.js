@@ -1,5 +1,6 @@
 /** A disc shows what is true of a node. These badges show what other nodes believe about it. */
 import { BELIEF, isUp, NODE, others } from '../../engine/frame.js';
+import { isShown } from '../../stage/layout/placed.js';
 import { badgeSize, drawBadge, drawNote } from '../../stage/marks/badges.js';
 import { radiusOf } from '../../stage/marks/nodes.js';
 import { BADGE } from '../../stage/visual-language.js';
@@ -87,7 +88,7 @@ function halve(row) {
  */
 export function drawBeliefBadges(context, scene) {
   const { frame, view } = scene;
-  if (!frame.believes) return;
+  if (!frame.believes || !view.badges) return;
   const explained = new Set();
   for (const { node, rows } of badgesOf(frame, view.selected ? [view.selected, ...view.focus] : view.focus)) {
     const forms = [rows, rows.flatMap(halve), rows.map((row) => ({ ...row, text: row.short ?? row.text }))];
@@ -97,7 +98,7 @@ export function drawBeliefBadges(context, scene) {
   for (let i = 0; i < frame.nodes; i += 1) {
     const counted = frame.dead[i] > 0 ? 'dead' : frame.suspect[i] > 0 ? 'suspect' : undefined;
     const doubt = frame.eyes ? DOUBTS[frame.sight[i]] : counted;
-    if (doubt && !explained.has(i + 1)) drawOnEdge(context, scene, i, doubt);
+    if (doubt && isShown(scene.layout, i) && !explained.has(i + 1)) drawOnEdge(context, scene, i, doubt);
   }
 }
 

@@ -25,7 +25,7 @@ const CLEARANCE = 0.5;
  */
 export function drawVotes(context, scene) {
   const heir = heirIn(scene.lines, scene.clock);
-  if (!heir || scene.layout.style === 'dots' || since(scene, heir.at) > SHOWN_MS) return;
+  if (!heir || scene.layout.style === 'dots' || scene.layout.isPlaced || since(scene, heir.at) > SHOWN_MS) return;
   if ((searchIn(scene.lines, scene.clock)?.at ?? -1) >= heir.at) return;
   const forms = [[{ text: words.marks.votes(...heir.votes), weight: 700 }]];
   drawNote(context, scene, { key: 'votes', index: heir.node - 1, forms });

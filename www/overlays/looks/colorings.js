@@ -1,6 +1,6 @@
 /** Colorings by a number of each node, and by the group in which its protocol puts it. */
-import { latestRound } from '../../engine/frame.js';
-import { LOOKS, sorting } from '../../stage/colors.js';
+import { latestRound, NODE } from '../../engine/frame.js';
+import { KNOWS, LOOKS, sorting } from '../../stage/colors.js';
 import { STEPS } from '../../stage/steps.js';
 import { count, words } from '../../words/words.js';
 
@@ -51,6 +51,38 @@ const BY_NUMBER = Object.freeze([
   byNumber({ name: 'inbox', none: () => words.stage.none, value: (frame, i) => frame.inbox[i], step: doubling, label: doublingLabel, word: count }),
 ]);
 
+/** @type {import('../../stage/colors.js').Look} */
+const STOPPED = { fill: 'edge', ink: 'paper', size: 1 };
+
+/**
+ * Only lessons choose these.
+ * @type {readonly Coloring[]}
+ */
+const FOR_LESSONS = [
+  sorting({
+    name: 'spreading',
+    reigns: ({ color, eyes }) => color === 'spreading' && !eyes,
+    showsValue: true,
+    look(frame, i, clock) {
+      const look = KNOWS.look(frame, i, clock);
+      return look === LOOKS.knows && !(frame.state[i] & NODE.SPREADING) ? STOPPED : look;
+    },
+    word: KNOWS.word,
+    rows: () => [
+      { label: words.marks.spreading, look: LOOKS.knows },
+      { label: words.marks.stopped.replace('\n', ' '), look: STOPPED },
+      { label: words.stage.empty, look: LOOKS.empty },
+    ],
+  }),
+  sorting({
+    name: 'plain',
+    reigns: ({ color, eyes }) => color === 'plain' && !eyes,
+    look: () => LOOKS.empty,
+    word: () => '',
+    rows: () => [{ label: words.state.up, look: LOOKS.empty }],
+  }),
+];
+
 /** A role, a shard. @param {Groups} groups */
 function byGroup(groups) {
   const last = STEPS.length - 1;
@@ -68,8 +100,8 @@ const grouped = new WeakMap();
 
 /** @param {Frame} _ @param {Groups} groups @returns {readonly Coloring[]} */
 export function colorings(_, groups) {
-  if (groups.length < 2) return BY_NUMBER;
+  if (groups.length < 2) return [...BY_NUMBER, ...FOR_LESSONS];
   const known = grouped.get(groups) ?? byGroup(groups);
   grouped.set(groups, known);
-  return [...BY_NUMBER, known];
+  return [...BY_NUMBER, known, ...FOR_LESSONS];
 }

@@ -2,7 +2,6 @@
 import { heardLast } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { colorings } from './colorings.js';
-import { NodeTimer } from './node-timer.js';
 import { placeRounds } from './rounds.js';
 import { drawPaths, drawStoppedLabels } from './spread.js';
 import { kinOf, placeTree } from './tree.js';
@@ -12,18 +11,14 @@ import { drawBranches, drawWay, links } from './ways.js';
 const next = (list, name) => list[(list.findIndex((one) => one.name === name) + 1) % list.length];
 
 /** @type {import('../../app.js').Part} */
-export default (app) => hooksWith(new NodeTimer(app));
-
-/** @param {NodeTimer} timer @returns {ReturnType<import('../../app.js').Part>} */
-const hooksWith = (timer) => ({
-  paint: () => void timer.update(),
+export default () => ({
   stage: {
     colorings,
     arrangements: [{ name: 'rounds', moves: true, place: placeRounds }, { name: 'tree', moves: true, place: placeTree }],
     kin: kinOf,
     below: [drawBranches, links],
     behind: [drawPaths],
-    above: [drawWay, timer.draw, drawStoppedLabels],
+    above: [drawWay, drawStoppedLabels],
   },
   actions: {
     color: {

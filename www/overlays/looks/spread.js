@@ -18,7 +18,8 @@ export function drawPaths(context, scene) {
   for (const [i, parent] of frame.parent.entries()) {
     if (parent === 0 || frame.heard_round[i] === 0) continue;
     const path = pathBetween(layout, parent - 1, i);
-    const label = words.stage.round(Math.ceil((frame.heard_at[i] - written) / frame.interval));
+    const label =
+      view.paths === 'plain' ? '' : words.stage.round(Math.ceil((frame.heard_at[i] - written) / frame.interval));
     drawArrow(context, scene, { path, share: 1, variant: 'news', key: `path ${i}`, label });
   }
 }

@@ -31,7 +31,7 @@ export function bordersOf(layout, sides, size) {
   const line = lineBetween(layout, sides, size);
   if (line) return aroundNumber(layout, line);
   if (layout.blocks.length === 1) return withinBlock(layout, layout.blocks[0], sides);
-  return layout.style === 'ring' ? throughRing(layout, sides) : [];
+  return layout.style === 'ring' && !layout.isPlaced ? throughRing(layout, sides) : [];
 }
 
 /**

@@ -33,15 +33,23 @@ export const overlaps = (a, b, clearance = 0) =>
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + clearance;
 
 /**
+ * @param {Box} a
+ * @param {Box} b
+ */
+export const sharedArea = (a, b) =>
+  Math.max(0, Math.min(a.width, b.width, (a.width + b.width) / 2 - Math.abs(a.x - b.x))) *
+  Math.max(0, Math.min(a.height, b.height, (a.height + b.height) / 2 - Math.abs(a.y - b.y)));
+
+/**
  * Returns the box of the count and the line below it, if the layout has one.
  * @param {Layout} layout
  * @returns {Box | null}
  */
-export function countBox({ number, count, letters }) {
+export function countBox({ number, count, letters, isPlaced }) {
   if (!number) return null;
   const top = number.y - number.size / 2;
   const bottom = number.y + number.below + Math.max(letters, 0.4 * number.size) * 0.6;
-  const width = Math.max(number.size * (String(count).length + 2), 6.5 * letters);
+  const width = Math.max(number.size * (String(count).length + 2), (isPlaced ? 10 : 6.5) * letters);
   return { x: number.x, y: (top + bottom) / 2, width, height: bottom - top };
 }
 
@@ -61,7 +69,9 @@ export function tagBox({ x, y, radius, letters, tagWidth = 0 }, index) {
  * @param {Layout} layout
  */
 export const shownTagBoxes = (layout) =>
-  (layout.tagWidths ?? []).map((width, i) => (width > 0 ? { ...tagBox(layout, i), width } : null));
+  (layout.tagWidths ?? []).map((width, i) =>
+    width > 0 && !Number.isNaN(layout.x[i]) ? { ...tagBox(layout, i), width } : null,
+  );
 
 /**
  * Returns the layout with room for a tag below every node, or unchanged if the nodes would get too small for that.

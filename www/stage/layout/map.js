@@ -2,10 +2,13 @@
 import { eased } from '../scene.js';
 import { withTags } from './boxes.js';
 import { emptyLayout } from './layout.js';
+import { placeAsStaged } from './placed.js';
 
 /** @import { Layout, Size } from './layout.js' */
+/** @typedef {{ from: Layout, start: number, ms: number }} Glide */
 
-const GLIDE_MS = 1200;
+/** To another arrangement, and to make room for a panel. */
+const GLIDE_MS = { arranged: 1200, resized: 450 };
 /** Arrangements that move need not follow every frame. */
 const SLOW_MS = 120;
 
@@ -13,8 +16,8 @@ export class NodeMap {
   #repertoire;
   #layout = emptyLayout(1);
   /** What it was made for. */
-  #made = { key: '', arrange: '', at: 0 };
-  /** @type {{ from: Layout, start: number } | null} */
+  #made = { key: '', arrange: '', area: '', at: 0 };
+  /** @type {Glide | null} */
   #glide = null;
 
   /** @param {import('../repertoire.js').Repertoire} repertoire */
@@ -42,31 +45,37 @@ export class NodeMap {
    * @param {boolean} still  Whether motion is unwanted. @returns {Layout}
    */
   look({ shown, zones }, view, size, now, still) {
-    const { arrange, number } = view;
-    const { moves, goesBy, place } = this.#repertoire.arrangementOf(arrange);
+    const { places, upright, headline } = view;
+    const number = view.number || headline !== null;
+    const arrange = places ? JSON.stringify([places, upright]) : view.arrange;
+    const { moves, goesBy, place } = this.#repertoire.arrangementOf(places ? 'usual' : arrange);
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
-    const key = `${arrange} ${shown.nodes} ${zones.at(-1)} ${size.width} ${size.height} ${size.ratio} ${size.tagWidths} ${number} ${news}`;
+    const area = `${size.width} ${size.height}`;
+    const key = `${arrange} ${shown.nodes} ${zones.at(-1)} ${area} ${size.ratio} ${size.tagWidths} ${number} ${headline && [headline.at]} ${news}`;
     const same = arrange === this.#made.arrange;
     if (key !== this.#made.key && !(moves && same && now - this.#made.at < SLOW_MS)) {
-      const from = this.#layout;
-      const placed = place(shown, { ...size, number }, zones);
-      this.#layout = withTags({ ...placed, letters: size.letters ?? placed.letters, bounds: { x: size.width, y: size.height } }, size);
-      const glides = !same && !still && this.#made.arrange !== '' && from.count === this.#layout.count;
-      this.#glide = glides ? { from, start: now } : null;
-      this.#made = { key, arrange, at: now };
+      const from = this.#glide ? this.#between(this.#glide, now) : this.#layout;
+      const placed = places ? placeAsStaged(shown.nodes, size, view) : place(shown, { ...size, number }, zones);
+      const layout = { ...placed, letters: size.letters ?? placed.letters, bounds: { x: size.width, y: size.height } };
+      this.#layout = places ? layout : withTags(layout, size);
+      // In a lesson, the stage changes its size when a panel opens beside it.
+      const makesRoom = area !== this.#made.area && view.since !== null && layout.style !== 'dots';
+      if (still || this.#made.arrange === '' || from.count !== layout.count) this.#glide = null;
+      else if (!same || makesRoom) this.#glide = { from, start: now, ms: GLIDE_MS[same ? 'resized' : 'arranged'] };
+      this.#made = { key, arrange, area, at: now };
     }
     return this.#glide ? this.#between(this.#glide, now) : this.#layout;
   }
 
-  /** Names and the number come when the nodes stand. @param {{ from: Layout, start: number }} glide @param {number} now @returns {Layout} */
-  #between({ from, start }, now) {
+  /** Names and the number come when the nodes stand. @param {Glide} glide @param {number} now @returns {Layout} */
+  #between({ from, start, ms }, now) {
     const to = this.#layout;
-    const part = eased(Math.min(1, (now - start) / GLIDE_MS));
+    const part = eased(Math.min(1, (now - start) / ms));
     if (part === 1) {
       this.#glide = null;
       return to;
     }
-    const mix = (/** @type {Float32Array} */ a, /** @type {Float32Array} */ b) => b.map((value, i) => a[i] + (value - a[i]) * part);
+    const mix = (/** @type {Float32Array} */ a, /** @type {Float32Array} */ b) => b.map((value, i) => (Number.isNaN(a[i]) ? value : a[i] + (value - a[i]) * part));
     return { ...to, x: mix(from.x, to.x), y: mix(from.y, to.y), radius: from.radius + (to.radius - from.radius) * part, number: null, button: undefined, blocks: [], sectors: [], paths: new Map() };
   }
 }

@@ -71,7 +71,7 @@ export function route(layout, from, to, keepsToLane) {
 function costsBetween(layout, from, to) {
   const { x, y, radius, letters, rim, middle, bounds } = layout;
   const clearance = CLEARANCE * letters;
-  const others = [...x.keys()].filter((i) => i !== from && i !== to);
+  const others = [...x.keys()].filter((i) => i !== from && i !== to && !Number.isNaN(x[i]));
   const tags = shownTagBoxes(layout).filter((_, i) => i !== from && i !== to);
   const boxes = [countBox(layout), layout.button, layout.bar, ...tags].filter((box) => !!box);
   return (points) => {

@@ -1,6 +1,7 @@
 /** What stands beside a node: a speech bubble, a plain note, or a badge on its edge. */
 import { distanceTo, LINE_HEIGHT } from '../layout/boxes.js';
 import { BADGE, MIN_TEXT_PX } from '../visual-language.js';
+import { spotsBeside } from './beside.js';
 import { drawBackdrop, measure, write } from './text.js';
 
 /** @import { Box } from '../layout/boxes.js' */
@@ -15,12 +16,12 @@ import { drawBackdrop, measure, write } from './text.js';
  * @property {number} index Of its node.
  * @property {Row[][]} forms The same content, from the best wording to the most compact.
  * @property {boolean} [isBubble]
+ * @property {import('../staging.js').Side} [side]
  */
 
-const DIRECTIONS = 16;
 /** Distances from the node, in ems. The last ones need a leader line. */
 const GAPS = [0.75, 1.6, 3.2];
-const COSTS = { form: 7, gap: 6, inward: 3 };
+const FORM_COST = 7;
 const WEIGHT = 600;
 /** In ems. */
 const PADDING = 0.4;
@@ -34,10 +35,10 @@ const MAX_TAIL = 1.8;
  * @param {Scene} scene
  * @param {Note} note
  */
-export function drawNote(context, scene, { key, index, forms, isBubble = false }) {
+export function drawNote(context, scene, { key, index, forms, isBubble = false, side }) {
   const { layout, palette, letters, size, space } = scene;
   const [x, y] = [layout.x[index], layout.y[index]];
-  if (x < 0 || y < 0 || x > size.width || y > size.height) return false;
+  if (!(x >= 0 && y >= 0 && x <= size.width && y <= size.height)) return false;
   const padding = isBubble ? PADDING * letters : 2;
   const indentOf = (/** @type {Row[]} */ rows) => (rows.some(({ badge }) => badge) ? BADGE_COLUMN * letters : 0);
   const heightOf = (/** @type {Row} */ { badge }) => (badge ? BADGE_ROW : LINE_HEIGHT) * letters;
@@ -46,11 +47,11 @@ export function drawNote(context, scene, { key, index, forms, isBubble = false }
     const height = rows.reduce((sum, row) => sum + heightOf(row), 0);
     return { width: indentOf(rows) + Math.max(...widths) + 2.4 * padding, height: height + 1.4 * padding };
   });
-  const spots = DIRECTIONS * GAPS.length;
-  const placed = space.place(key, forms.length * spots, (choice) => {
-    const form = Math.floor(choice / spots) % forms.length;
-    const { box, cost } = spotBeside(scene, index, extents[form], choice % spots);
-    return { box, cost: cost + form * COSTS.form, rows: forms[form] };
+  const spots = spotsBeside(scene, index, GAPS, side);
+  const placed = space.place(key, forms.length * spots.count, (choice) => {
+    const form = Math.floor(choice / spots.count) % forms.length;
+    const { box, cost } = spots.at(choice % spots.count, extents[form]);
+    return { box, cost: cost + form * FORM_COST, rows: forms[form] };
   });
   if (!placed) return false;
   const { box, rows } = placed;
@@ -66,35 +67,6 @@ export function drawNote(context, scene, { key, index, forms, isBubble = false }
     top += heightOf(row);
   }
   return true;
-}
-
-/**
- * Returns one of the places around a node. Those that face away from the cluster cost least.
- * @param {Scene} scene
- * @param {number} index
- * @param {{ width: number, height: number }} extent
- * @param {number} spot
- */
-function spotBeside({ layout, size, letters }, index, { width, height }, spot) {
-  const { rim, middle, radius } = layout;
-  const [x, y] = [layout.x[index], layout.y[index]];
-  const [ring, angle] = [Math.floor(spot / DIRECTIONS), (2 * Math.PI * spot) / DIRECTIONS];
-  const toRim = rim && ring > 0 ? rim.radius - Math.hypot(x - middle.x, y - middle.y) - letters : 0;
-  const gap = Math.max(radius, toRim) + GAPS[ring] * letters;
-  /** @type {(center: number, direction: number, extent: number, limit: number) => number} */
-  const along = (center, direction, extent, limit) => {
-    const wanted = center + direction * gap + (Math.max(-1, Math.min(1, 1.5 * direction)) * extent) / 2;
-    return Math.max(extent / 2 + 2, Math.min(wanted, limit - extent / 2 - 2));
-  };
-  const box = {
-    x: along(x, Math.cos(angle), width, size.width),
-    y: along(y, Math.sin(angle), height, size.height),
-    width,
-    height,
-  };
-  const isTooClose = distanceTo(box, x, y) < radius + 0.6 * letters;
-  const inward = 1 - Math.cos(angle - Math.atan2(y - middle.y, x - middle.x));
-  return { box, cost: isTooClose ? Infinity : ring * COSTS.gap + inward * COSTS.inward };
 }
 
 /**

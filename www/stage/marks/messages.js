@@ -1,8 +1,10 @@
 /** Messages as arrows that grow from sender to receiver, and stay for a moment after they have ended. */
-import { FATE, fateOf, nameOf, progress, sameMessage, wasUseful } from '../../engine/frame.js';
+import { FATE, fateOf, nameOf, progress, sameMessage } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
-import { endOf, lingering, mayBeNews, underWay } from '../flights.js';
+import { endOf, isNews, lingering, underWay } from '../flights.js';
 import { lengthOf, pathBetween, shareAtCrossing } from '../layout/paths.js';
+import { labelOf, rowText } from '../staged.js';
+import { DIMMED } from '../visual-language.js';
 import { drawArrow, strokePart } from './arrow.js';
 import { entry } from './nodes.js';
 
@@ -15,8 +17,6 @@ import { entry } from './nodes.js';
 const MAX_LABELED_NODES = 12;
 /** A message that has just left already covers this share of its way, so that it shows where it is going. */
 const HEAD_START = 0.25;
-/** For messages that do not concern the followed node. */
-const DIMMED = 0.25;
 /** Between the tip of a lost message and what stopped it, in ems. */
 const STOP_GAP = 0.6;
 
@@ -26,19 +26,19 @@ const STOP_GAP = 0.6;
  * @param {Scene} scene
  */
 export function drawMessages(context, scene) {
-  const { flights, layout, kin, run, palette, motion } = scene;
-  const isLabeled = layout.count <= MAX_LABELED_NODES || motion === 'paused';
-  /** @type {Arrow[]} */
-  const arrows = [];
+  const { flights, layout, kin, run, palette, motion, view, arrows } = scene;
+  const isLabeled = layout.count <= MAX_LABELED_NODES || layout.isPlaced || motion === 'paused';
   for (const { index: i, opacity } of [
     ...lingering(scene),
     ...underWay(scene).map((index) => ({ index, opacity: 1 })),
   ]) {
-    if (run.tracked && sameMessage(nameOf(flights, i), run.tracked)) continue;
-    const isAside = kin !== null && kin.of[flights.from[i] - 1] + kin.of[flights.to[i] - 1] < 2;
+    const message = nameOf(flights, i);
+    if (run.tracked && sameMessage(message, run.tracked)) continue;
+    const { from, to } = message;
+    const isAside =
+      view.dim.includes(from) || view.dim.includes(to) || (kin !== null && kin.of[from - 1] + kin.of[to - 1] < 2);
     const arrow = arrowOf(scene, flights, i, isLabeled && !isAside);
-    arrow.opacity = opacity * (isAside ? DIMMED : 1);
-    arrows.push(arrow);
+    arrows.push(Object.assign(arrow, { message, opacity: opacity * (isAside ? DIMMED : 1) }));
   }
   if (motion === 'paused' && layout.count <= MAX_LABELED_NODES) {
     // An arrow that stands still needs the rest of its way to show whom it is for.
@@ -58,20 +58,20 @@ export function drawMessages(context, scene) {
  * @returns {Arrow}
  */
 export function arrowOf(scene, flights, i, isLabeled) {
-  const { layout, clock, motion } = scene;
+  const { layout, clock, motion, view, kinds } = scene;
   const path = pathBetween(layout, flights.from[i] - 1, flights.to[i] - 1);
   const fate = fateOf(flights.fate[i]);
   const done = Math.min(1, progress(flights, i, clock) / endOf(fate));
   const isLost = fate !== FATE.ARRIVES && done === 1;
-  const isNews = mayBeNews(flights, i) || (flights.carries[i] === 1 && wasUseful(flights.fate[i]));
-  const variant = isLost ? 'lost' : isNews ? 'news' : 'routine';
+  const hasNews = isNews({ flights, view, kinds }, i);
+  const variant = isLost ? 'lost' : hasNews ? 'news' : 'routine';
   const wall = fate === FATE.CUT ? shareAtCrossing(path, scene.walls) : null;
   const endsAtWall = wall !== null;
   const gap = (STOP_GAP * scene.letters) / lengthOf(path);
   const end = fate === FATE.ARRIVES ? 1 : Math.max(0, (wall ?? endOf(fate)) - gap);
   const share = motion === 'none' ? end : end * (HEAD_START + (1 - HEAD_START) * done);
   if (!isLabeled) return { path, share, variant, endsAtWall, key: '' };
-  const text = contentOf(scene, flights, i, isNews);
+  const text = contentOf(scene, flights, i, hasNews);
   const key = `${flights.from[i]} ${flights.to[i]} ${flights.kind[i]} ${flights.sent_at[i]}`;
   return { path, share, variant, endsAtWall, key, label: isLost ? words.marks.lostLabel(text) : text };
 }
@@ -81,10 +81,14 @@ export function arrowOf(scene, flights, i, isLabeled) {
  * @param {Scene} scene
  * @param {Frame} flights
  * @param {number} i
- * @param {boolean} isNews
+ * @param {boolean} hasNews
  */
-function contentOf({ kinds, run }, flights, i, isNews) {
-  if (!flights.carries[i] || (flights.believes && !isNews)) return kinds[flights.kind[i]]?.label ?? '';
+function contentOf({ kinds, run, view }, flights, i, hasNews) {
+  const spec = view.messages[kinds[flights.kind[i]]?.name] ?? {};
+  const row = spec.row && flights.attached?.contents[i];
+  if (row) return rowText(view, spec, row);
+  if (!spec.row && spec.label !== undefined) return labelOf(view, spec.label);
+  if (!flights.carries[i] || (flights.believes && !hasNews)) return kinds[flights.kind[i]]?.label ?? '';
   return watchedValue(run, flights);
 }
 

@@ -2,6 +2,7 @@
 import { NODE, absentIn } from '../../engine/frame.js';
 import { percent, words } from '../../words/words.js';
 import { countBox } from '../layout/boxes.js';
+import { labelOf } from '../staged.js';
 import { measure, write, writeFitting } from './text.js';
 
 /** @import { Frame } from '../../engine/types.js' */
@@ -61,7 +62,9 @@ export function drawNames(context, scene) {
 
 /** “2 of 4”, “say pizza”: who lives and has the newest value, of all live nodes. @param {Scene} scene @returns {[string, string]} */
 function numberOf({ frame, view, layout }) {
-  if (!view.number || !layout.number || (frame.updates === 0 && !frame.believes)) return ['', ''];
+  const { value, note = '' } = view.headline ?? {};
+  if (value !== undefined) return [labelOf(view, value), labelOf(view, note)];
+  if (!(view.number || view.headline) || !layout.number || (frame.updates === 0 && !frame.believes)) return ['', ''];
   const there = frame.nodes - absentIn(frame);
   if (frame.updates === 0) return [words.number.of(frame.up, there), words.number.up()];
   const { knows, watched_says: says } = frame;
@@ -81,7 +84,8 @@ export function drawNumber(context, scene) {
   context.textAlign = 'center';
   context.letterSpacing = `${(-size / 28).toFixed(1)}px`;
   context.fillStyle = palette.ink;
-  write(context, big, x, y, 700, size);
+  const width = Math.max(countBox(scene.layout)?.width ?? 0, 4.5 * size);
+  write(context, big, x, y, 700, Math.min(size, width / measure(context, big, 700, 1)));
   context.letterSpacing = '0px';
   context.fillStyle = palette.soft;
   const room = scene.layout.style === 'ring' ? (countBox(scene.layout)?.width ?? 0) * 1.1 : wide;

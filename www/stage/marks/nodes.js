@@ -1,7 +1,7 @@
 /** Nodes as circles. The fill and the words inside say what a node holds. */
 import { words } from '../../words/words.js';
 import { LINE_HEIGHT } from '../layout/boxes.js';
-import { GLOW, MIN_TEXT_PX } from '../visual-language.js';
+import { DIMMED, GLOW, MIN_TEXT_PX } from '../visual-language.js';
 import { measure, write, writeFitting } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
@@ -9,7 +9,7 @@ import { measure, write, writeFitting } from './text.js';
 /** @typedef {CanvasRenderingContext2D} Context */
 /**
  * How a node looks at this moment.
- * @typedef {{ look: Look, lines: string[], glow: number, shift: number, radius: number }} Face
+ * @typedef {{ look: Look, lines: string[], glow: number, shift: number, radius: number, isPale: boolean }} Face
  */
 
 /** Radii, in ems, from which a node has room for a value below its number, and for a symbol there. */
@@ -51,15 +51,16 @@ export function glowOf({ view, frame, clock, glows, now }, index) {
  * @returns {Face}
  */
 export function faceOf(scene, index) {
-  const { frame, coloring, clock, deaths, now, motion } = scene;
+  const { frame, coloring, clock, deaths, now, motion, kin, view } = scene;
   const look = coloring.look(frame, index, clock);
   const died = deaths.since(index, now);
   const radius = radiusOf(scene, index);
   return {
     look,
     radius,
+    isPale: view.dim.includes(index + 1) || (kin !== null && !kin.of[index] && !look.cross),
     lines: radius < MIN_RADIUS_FOR_VALUE * scene.letters ? [] : linesOf(scene, index),
-    glow: look.cross ? 0 : glowOf(scene, index),
+    glow: look.cross || view.dim.includes(index + 1) ? 0 : glowOf(scene, index),
     shift: motion !== 'none' && look.cross && died < SHAKE_MS ? radius * shakeAt(died / SHAKE_MS) : 0,
   };
 }
@@ -71,6 +72,7 @@ export function faceOf(scene, index) {
 export const isSameFace = (a, b) =>
   a.look === b.look &&
   a.glow === b.glow &&
+  a.isPale === b.isPale &&
   a.shift === b.shift &&
   a.radius === b.radius &&
   a.lines.length === b.lines.length &&
@@ -98,7 +100,7 @@ export const entry = ({ protocol }, writer, version) =>
  * @param {number} index
  */
 function linesOf({ frame, run, coloring }, index) {
-  if (coloring.name !== 'knows') return [coloring.word(frame, index)].filter(Boolean);
+  if (!coloring.showsValue) return [coloring.word(frame, index)].filter(Boolean);
   const { known = [], facts = [] } = run.tables.find(({ node }) => node === index + 1) ?? {};
   const spoken = known.findLast(({ says }) => says);
   // Under a merge rule, words have writers, and the node holds what the rule makes of them.
@@ -142,12 +144,11 @@ export function drawGlow(context, { layout, palette, letters, drawn }, i, { glow
  * @param {Face} face
  */
 export function drawNode(context, scene, i, face) {
-  const { layout, palette, kin } = scene;
-  const { look, radius } = face;
+  const { layout, palette } = scene;
+  const { look, radius, isPale } = face;
   const [x, y] = [layout.x[i] + face.shift, layout.y[i]];
-  const isPale = kin !== null && !kin.of[i] && !look.cross;
   if (isPale) disc(context, x, y, radius, palette.paper); // Lines must not show through.
-  context.globalAlpha = isPale ? 0.25 : 1;
+  context.globalAlpha = isPale ? DIMMED : 1;
   const outline = look.edge ? Math.min(radius * 0.1, 2.4 + radius * 0.018) : 0;
   disc(context, x, y, radius - outline / 2, palette[look.fill]);
   if (look.edge) {

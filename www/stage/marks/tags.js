@@ -2,7 +2,7 @@
 import { NODE } from '../../engine/frame.js';
 import { tagBox } from '../layout/boxes.js';
 import { groupTag } from '../roles.js';
-import { TAG } from '../visual-language.js';
+import { DIMMED, TAG } from '../visual-language.js';
 import { drawNote } from './badges.js';
 import { write } from './text.js';
 
@@ -16,13 +16,15 @@ const MAX_TRIES = 4;
  * @param {CanvasRenderingContext2D} context
  * @param {Scene} scene
  */
-export function drawTags(context, { tags, layout, palette, letters }) {
+export function drawTags(context, { tags, layout, palette, letters, view }) {
   context.fillStyle = palette[TAG.color];
   context.textAlign = 'center';
   for (const [i, tag] of tags.entries()) {
     const { x, y } = tagBox(layout, i);
+    context.globalAlpha = view.dim.includes(i + 1) ? DIMMED : 1;
     if (tag) write(context, tag, x, y, TAG.weight, letters);
   }
+  context.globalAlpha = 1;
 }
 
 /**
@@ -32,7 +34,7 @@ export function drawTags(context, { tags, layout, palette, letters }) {
  */
 export function drawSampleTags(context, scene) {
   const { frame, groups, layout } = scene;
-  if (groups.length < 2 || layout.tagWidth || layout.style === 'dots') return;
+  if (groups.length < 2 || layout.tagWidth || layout.isPlaced || layout.style === 'dots') return;
   for (const [group, text] of groups.map(groupTag).entries()) {
     const forms = [[{ text, weight: TAG.weight, color: TAG.color }]];
     let index = frame.group.indexOf(group);

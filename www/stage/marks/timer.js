@@ -5,7 +5,10 @@ import { drawNote } from './badges.js';
 import { radiusOf } from './nodes.js';
 
 /** @import { Scene } from '../scene.js' */
-/** @typedef {{ index: number, name: string, left: number, duration: number }} Timer Times are microseconds. */
+/**
+ * Times are microseconds.
+ * @typedef {{ index: number, name: string, left: number, duration: number, side?: import('../staging.js').Side }} Timer
+ */
 
 const TOP = -Math.PI / 2;
 
@@ -17,7 +20,7 @@ const TOP = -Math.PI / 2;
 export function drawTimerRing(context, scene, { index, left, duration }) {
   const { layout, palette, letters } = scene;
   const width = Math.min((TIMER.width * letters) / MIN_TEXT_PX, 0.16 * layout.radius);
-  const radius = radiusOf(scene, index) + 1.4 * width;
+  const radius = radiusOf(scene, index) + 1.1 * width;
   context.lineWidth = width;
   context.lineCap = 'round';
   for (const [color, share] of /** @type {const} */ ([
@@ -39,11 +42,11 @@ export function drawTimerRing(context, scene, { index, left, duration }) {
  * @param {Scene} scene
  * @param {Timer} timer
  */
-export function drawTimerName(context, scene, { index, name, left }) {
+export function drawTimerName(context, scene, { index, name, left, side }) {
   const time = { text: words.marks.timeLeft(left), weight: 500, color: /** @type {const} */ ('soft') };
   const forms = [[name], name.split(/ |(?<=-)/)].map((lines) => [
-    ...lines.map((text) => ({ text, weight: 700 })),
+    ...lines.filter(Boolean).map((text) => ({ text, weight: 700 })),
     time,
   ]);
-  return drawNote(context, scene, { key: `timer ${index}`, index, forms });
+  return drawNote(context, scene, { key: `timer ${index}`, index, forms, side });
 }

@@ -19,6 +19,7 @@ export const badges = {
 
 export const marks = {
   outdated: 'veraltet',
+  spreading: 'verbreitet',
   stopped: 'sendet\nnicht mehr',
   otherMessage: 'andere Nachricht',
   legend: {
@@ -59,6 +60,10 @@ export const marks = {
   replicaOf: (/** @type {number} */ node) => `Replik von ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (verloren)`,
   timeLeft: (/** @type {number} */ us) => `noch ${seconds(us)}`,
+  empty: 'leer',
+  tally: (/** @type {string} */ name, /** @type {number} */ n, /** @type {number} */ needed) =>
+    `${name}: ${count(n)}, nötig: ${count(needed)}`,
+  omitted: (/** @type {number} */ n) => `${count(n)} Knoten nicht gezeigt`,
   suspicionTimeout: 'Verdachts-Timeout',
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} von ${count(total)} Stimmen`,
   ownerDown: (/** @type {number} */ node) => `Knoten ${node} aus`,

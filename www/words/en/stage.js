@@ -19,6 +19,7 @@ export const badges = {
 
 export const marks = {
   outdated: 'out of date',
+  spreading: 'spreading',
   stopped: 'stopped\nspreading',
   otherMessage: 'other message',
   legend: {
@@ -59,6 +60,10 @@ export const marks = {
   replicaOf: (/** @type {number} */ node) => `replica of ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (lost)`,
   timeLeft: (/** @type {number} */ us) => `${seconds(us)} left`,
+  empty: 'empty',
+  tally: (/** @type {string} */ name, /** @type {number} */ n, /** @type {number} */ needed) =>
+    `${name}: ${count(n)}, needs ${count(needed)}`,
+  omitted: (/** @type {number} */ n) => `${count(n)} ${n === 1 ? 'node' : 'nodes'} not shown`,
   suspicionTimeout: 'suspicion timeout',
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} of ${count(total)} votes`,
   ownerDown: (/** @type {number} */ node) => `node ${node} down`,

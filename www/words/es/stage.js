@@ -19,6 +19,7 @@ export const badges = {
 
 export const marks = {
   outdated: 'desactualizado',
+  spreading: 'difunde',
   stopped: 'ya no\ndifunde',
   otherMessage: 'otro mensaje',
   legend: {
@@ -59,6 +60,10 @@ export const marks = {
   replicaOf: (/** @type {number} */ node) => `réplica de ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (perdido)`,
   timeLeft: (/** @type {number} */ us) => `quedan ${seconds(us)}`,
+  empty: 'vacío',
+  tally: (/** @type {string} */ name, /** @type {number} */ n, /** @type {number} */ needed) =>
+    `${name}: ${count(n)}, necesita ${count(needed)}`,
+  omitted: (/** @type {number} */ n) => `${count(n)} ${n === 1 ? 'nodo oculto' : 'nodos ocultos'}`,
   suspicionTimeout: 'plazo de sospecha',
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} de ${count(total)} votos`,
   ownerDown: (/** @type {number} */ node) => `nodo ${node} caído`,

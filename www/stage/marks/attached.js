@@ -1,0 +1,126 @@
+/** Cards, tallies and timer rings: what the engine reports about a node, attached to that node. */
+import { matchesRow } from '../../engine/attached.js';
+import { isUp } from '../../engine/frame.js';
+import { translated, words } from '../../words/words.js';
+import { isShown } from '../layout/placed.js';
+import { labelOf, rowName, rowValue } from '../staged.js';
+import { drawPanel, placePanel } from './panel.js';
+import { drawTimerName, drawTimerRing } from './timer.js';
+
+/** @import { Row } from '../../views/reports.js' */
+/** @import { Scene } from '../scene.js' */
+/** @import { CardSpec, ProgressSpec } from '../staging.js' */
+/** @import { Panel } from './panel.js' */
+/** @typedef {{ panels: Panel[], timers: import('./timer.js').Timer[] }} Attachments */
+
+/** @param {Row} row */
+function versionOf({ clock, version }) {
+  if (clock.length > 0) return `[${clock.map(({ node, counter }) => `${node}:${counter}`).join(' ')}]`;
+  return version === null ? '' : words.stage.value(version);
+}
+
+/**
+ * @param {Pick<Scene, 'view' | 'frame'>} scene
+ * @param {CardSpec} spec
+ * @returns {Panel[]}
+ */
+function cardOf({ view, frame }, { node, title = '', rows: selectors, versions, side }) {
+  const all = frame.attached?.cards[node];
+  if (!all) return [];
+  /** @type {(row: Row & { changed: boolean }, label?: string, highlight?: boolean) => Panel['rows'][number]} */
+  const lineOf = (row, label, highlight = false) => ({
+    name: label === undefined ? rowName(row) : labelOf(view, label),
+    value: [rowValue(row), versions ? versionOf(row) : ''].filter(Boolean).join(' · ') || words.marks.empty,
+    glows: row.changed || highlight,
+  });
+  const rows =
+    selectors?.flatMap((selector) => {
+      const spec = typeof selector === 'string' ? { row: selector } : selector;
+      return all.filter((row) => matchesRow(row, spec)).map((row) => lineOf(row, spec.label, spec.highlight));
+    }) ?? all.filter(({ section }) => section === 'data').map((row) => lineOf(row));
+  if (rows.length === 0) rows.push({ name: words.marks.empty, value: '', glows: false });
+  return [{ index: node - 1, title: labelOf(view, title), rows, dots: [], side }];
+}
+
+/** @type {(spec: ProgressSpec) => (report: { id: string, subject: number }) => boolean} */
+const matches = (spec) => (report) => report.id === spec.id && (spec.subject ?? report.subject) === report.subject;
+
+/**
+ * @param {Pick<Scene, 'view' | 'frame'>} scene
+ * @param {ProgressSpec} spec
+ * @returns {Panel[]}
+ */
+function tallyOf({ view, frame }, spec) {
+  const tally = frame.attached?.progress[spec.node]?.tallies.find(matches(spec));
+  if (!tally) return [];
+  const { nodes, needed } = tally;
+  const name = spec.label ? labelOf(view, spec.label) : translated(tally.label);
+  const dots = Array.from({ length: Math.max(needed, nodes.length) }, (_, k) => nodes[k] ?? 0);
+  const title = words.marks.tally(name, nodes.length, needed);
+  return [{ index: spec.node - 1, title, rows: [], dots, side: spec.side }];
+}
+
+/**
+ * @param {Pick<Scene, 'view' | 'frame' | 'clock'>} scene
+ * @param {ProgressSpec} spec
+ * @returns {Attachments['timers']}
+ */
+function timerOf({ view, frame, clock }, spec) {
+  const timer = frame.attached?.progress[spec.node]?.timers.find(matches(spec));
+  if (!timer || !isUp(frame, spec.node - 1)) return [];
+  const left = Math.max(0, timer.end - clock);
+  const duration = timer.start === null ? (spec.seconds ?? 0) * 1e6 || left : timer.end - timer.start;
+  const name = spec.label === undefined ? translated(timer.label) : labelOf(view, spec.label);
+  return [{ index: spec.node - 1, name, left, duration, side: spec.side }];
+}
+
+/**
+ * Returns what a scene attaches to its nodes.
+ * @param {Pick<Scene, 'view' | 'frame' | 'clock' | 'layout'>} scene
+ * @returns {Attachments}
+ */
+export function attachmentsOf(scene) {
+  const { view, frame, layout } = scene;
+  if (!frame.attached || layout.style === 'dots') return { panels: [], timers: [] };
+  const shown = (/** @type {{ index: number }} */ { index }) => isShown(layout, index);
+  const cards = view.cards.flatMap((spec) => cardOf(scene, spec));
+  return {
+    panels: [...cards, ...view.tallies.flatMap((spec) => tallyOf(scene, spec))].filter(shown),
+    timers: view.timers.flatMap((spec) => timerOf(scene, spec)).filter(shown),
+  };
+}
+
+/**
+ * Returns a node's attachments as text, for a screen reader.
+ * @param {Attachments} attachments
+ * @param {number} node
+ */
+export function describeAttachments({ panels, timers }, node) {
+  const own = (/** @type {{ index: number }} */ { index }) => index === node - 1;
+  const lines = panels
+    .filter(own)
+    .flatMap(({ title, rows }) => [title, ...rows.map((row) => `${row.name} ${row.value}`)]);
+  return [...lines, ...timers.filter(own).map(({ name }) => name)].map((line) => line.trim()).filter(Boolean);
+}
+
+/**
+ * Panels take their room before any arrow does, so that they stand still.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Scene} scene
+ */
+export function placeAttachments(context, scene) {
+  for (const [key, panel] of scene.attached.panels.entries()) placePanel(context, scene, panel, `panel ${key}`);
+}
+
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Scene} scene
+ */
+export function drawAttachments(context, scene) {
+  const { panels, timers } = scene.attached;
+  for (const panel of panels) drawPanel(context, scene, panel);
+  for (const timer of timers) {
+    drawTimerRing(context, scene, timer);
+    drawTimerName(context, scene, timer);
+  }
+}

@@ -1,0 +1,46 @@
+/** The places around a node where a note or a panel may stand. */
+import { distanceTo } from '../layout/boxes.js';
+
+/** @import { Box } from '../layout/boxes.js' */
+
+const DIRECTIONS = 16;
+const COSTS = { gap: 6, inward: 3, otherSide: 25 };
+const ANGLES = { right: 0, below: Math.PI / 2, left: Math.PI, above: -Math.PI / 2 };
+
+/**
+ * Places that face `side`, or else away from the cluster, cost least.
+ * @param {import('../scene.js').Scene} scene
+ * @param {number} index
+ * @param {number[]} gaps The distances from the node to try, in ems.
+ * @param {import('../staging.js').Side} [side]
+ * @returns {{ count: number, at(spot: number, extent: { width: number, height: number }): { box: Box, cost: number } }}
+ */
+export function spotsBeside({ layout, size, letters }, index, gaps, side) {
+  const { rim, middle, radius } = layout;
+  const [x, y] = [layout.x[index], layout.y[index]];
+  const preferred = side ? ANGLES[side] : Math.atan2(y - middle.y, x - middle.x);
+  return {
+    count: DIRECTIONS * gaps.length,
+    at(spot, { width, height }) {
+      const [ring, angle] = [Math.floor(spot / DIRECTIONS), (2 * Math.PI * spot) / DIRECTIONS];
+      const toRim = rim && ring > 0 ? rim.radius - Math.hypot(x - middle.x, y - middle.y) - letters : 0;
+      const gap = Math.max(radius, toRim) + gaps[ring] * letters;
+      /** @type {(center: number, direction: number, extent: number, limit: number) => number} */
+      const along = (center, direction, extent, limit) => {
+        const wanted = center + direction * gap + (Math.max(-1, Math.min(1, 1.5 * direction)) * extent) / 2;
+        return Math.max(extent / 2 + 2, Math.min(wanted, limit - extent / 2 - 2));
+      };
+      const box = {
+        x: along(x, Math.cos(angle), width, size.width),
+        y: along(y, Math.sin(angle), height, size.height),
+        width,
+        height,
+      };
+      const isTooClose = distanceTo(box, x, y) < radius + 0.6 * letters;
+      const turn = side
+        ? COSTS.otherSide * Math.abs(Math.sin((angle - preferred) / 2)) * 2
+        : COSTS.inward * (1 - Math.cos(angle - preferred));
+      return { box, cost: isTooClose ? Infinity : ring * COSTS.gap + turn };
+    },
+  };
+}

@@ -1,0 +1,62 @@
+/** Reads a lesson's staging: what the engine must report for it, and the text of its labels. */
+import { matchesRow } from '../engine/attached.js';
+import { count, translated } from '../words/words.js';
+
+/** @import { Frame, MessageKind } from '../engine/types.js' */
+/** @import { Row } from '../views/reports.js' */
+/** @import { RowText, Staging } from './staging.js' */
+
+/**
+ * Returns the reports that a staging needs, or null if it needs none.
+ * @param {Staging} staging
+ * @param {MessageKind[]} kinds
+ * @returns {import('../engine/attached.js').AttachedQuery | null}
+ */
+export function queryOf({ cards, tags, timers, tallies, messages, since, trail }, kinds) {
+  const tagged = Object.entries(tags).flatMap(([node, tag]) => (typeof tag === 'string' ? [] : [Number(node)]));
+  const query = {
+    cards: [...new Set([...cards.map(({ node }) => node), ...tagged])],
+    progress: [...new Set([...timers, ...tallies].map(({ node }) => node))],
+    contents: kinds.flatMap(({ name }, kind) => {
+      const { row, about } = messages[name] ?? {};
+      return row ? [{ kind, row, about }] : [];
+    }),
+  };
+  return trail || Object.values(query).some(({ length }) => length > 0) ? { ...query, since, trail } : null;
+}
+
+/**
+ * @param {Staging} staging
+ * @param {string} label A key of `labels`, or the text itself.
+ */
+export const labelOf = ({ labels }, label) => (Object.hasOwn(labels, label) ? labels[label] : label);
+
+/** @param {Row} row */
+export const rowName = ({ label, literal }) => (literal ? label : translated(label));
+
+/** @param {Row} row */
+export const rowValue = ({ items }) => items.map(({ text, literal }) => (literal ? text : translated(text))).join(', ');
+
+/**
+ * Returns a label filled from a row, or without a label the row's value.
+ * @param {Staging} staging
+ * @param {RowText} spec
+ * @param {Row} row
+ */
+export function rowText(staging, { label = '{value}' }, row) {
+  const parts = { '{value}': rowValue(row), '{version}': row.version === null ? '' : count(row.version) };
+  return labelOf(staging, label).replace(/\{(value|version)\}/g, (name) => parts[/** @type {'{value}'} */ (name)]);
+}
+
+/**
+ * Returns the tag that a lesson gives a node, if any.
+ * @param {Staging} staging
+ * @param {Frame} frame
+ * @param {number} node
+ */
+export function stagedTag(staging, frame, node) {
+  const tag = staging.tags[node];
+  if (typeof tag !== 'object') return tag && labelOf(staging, tag);
+  const row = frame.attached?.cards[node]?.find((one) => matchesRow(one, tag));
+  return row && rowText(staging, tag, row);
+}

@@ -1,0 +1,89 @@
+/**
+ * How a lesson sets the stage. Nodes count from 1. Rows, timers and tallies are named by the engine's ids. A `label`,
+ * a `title` or a tag is a key of `labels`; any other text is shown as it is.
+ */
+import type { RowSelector } from '../engine/attached.js';
+
+/** Across and down, in percent of the stage. */
+export type Position = readonly [number, number] | readonly number[];
+export type Side = 'left' | 'right' | 'above' | 'below';
+
+/** `{value}` in the label stands for the row's value, and `{version}` for its version. */
+export interface RowText extends RowSelector {
+  label?: string;
+}
+
+export interface CardSpec {
+  node: number;
+  title?: string;
+  /** Default: the node's data. A row that has changed since `since` glows, and so does one with `highlight`. */
+  rows?: readonly (string | (RowText & { highlight?: boolean }))[];
+  /** Whether rows show their version or vector clock. */
+  versions?: boolean;
+  /** Where it stands if there is room. Default: away from the cluster. */
+  side?: Side;
+}
+
+/** A timer or a tally of `node`. It is drawn only while the engine reports it. */
+export interface ProgressSpec {
+  node: number;
+  id: string;
+  /** The node that it is about. Default: any. */
+  subject?: number;
+  label?: string;
+  side?: Side;
+  /** A timer's full length, where the engine does not know when it was set. */
+  seconds?: number;
+}
+
+/** What the arrows of one kind of message say. With `row`, an arrow is news if that row is new to its receiver. */
+export interface MessageSpec extends RowText {
+  /** Overrides whether they are news. */
+  news?: boolean;
+  /** Hides the messages that lack the row. */
+  only?: boolean;
+}
+
+export interface Staging {
+  arrange: string;
+  color: string;
+  /** Whose beliefs are shown; 0 shows the truth. */
+  eyes: number;
+  /** The node whose update is traced back to its source; 0 for none. */
+  followed: number;
+  /** Whether the count of informed nodes may be shown. */
+  counts: boolean;
+  /** Nodes without a position are left out, with their messages. */
+  places: Record<number, Position> | null;
+  /** Replaces `places` on a stage that is taller than wide. */
+  upright: Record<number, Position> | null;
+  focus: readonly number[];
+  /** These nodes are pale, and so are their tags, cards and arrows. */
+  dim: readonly number[];
+  /** Replaces the role below a node. A tag with a `row` applies while the node has that row. */
+  tags: Record<number, string | RowText>;
+  cards: readonly CardSpec[];
+  timers: readonly ProgressSpec[];
+  tallies: readonly ProgressSpec[];
+  /** By the name of a kind of message. */
+  messages: Record<string, MessageSpec>;
+  /** Draws only the messages to or from `nodes`, from `senders`, of `kinds`, and with `news` only those that are news. */
+  traffic: { nodes?: readonly number[]; senders?: readonly number[]; kinds?: readonly string[]; news?: boolean } | null;
+  /** Whether the arrows that ended since `since` stay, the latest of each link. */
+  trail: boolean;
+  /** Replaces the count of informed nodes. Among `places`, it stands `at` a position; without `value` the count does. */
+  headline: { value?: string; note?: string; at?: Position } | null;
+  /** Whether nodes show what others believe about them. */
+  badges: boolean;
+  /** Whether suspected nodes show their suspicion timeout as a ring. */
+  countdowns: boolean;
+  /** Whether the event list stands beside the stage. */
+  events: boolean;
+  /** Whether an arrow shows where each node got the latest update, and unless `plain`, in which round. */
+  paths: boolean | 'plain';
+  /** Whether nodes that have stopped spreading say so. */
+  stopped: boolean;
+  labels: Record<string, string>;
+  /** When the lesson's step began, in microseconds; null outside a lesson. */
+  since: number | null;
+}
