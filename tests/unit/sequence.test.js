@@ -196,3 +196,21 @@ test('the views beside a diagram can flag a value, and leave out a chart’s lan
   assert.ok((await view(source, { ...cards, alerts: ['alive'] })).markup.includes(fill));
   assert.ok(!(await view(source, cards)).markup.includes(fill));
 });
+
+for (const protocol of PROTOCOLS) {
+  test(`${protocol}: arrows are straight, and end in the order in which their messages arrived`, async () => {
+    const source = traced(eventful(protocol), 11);
+    for (const window of [{ since: 1e6, until: 1.6e6 }, { since: 9.9e6, until: 11e6 }, { since: 0 }]) {
+      const { markup, data } = await view(source, { kind, nodes: [1, 2, 3, 4, 5, 6], ...window });
+      const parts = markup.split('data-message=').slice(1);
+      const sends = data.events.filter(({ message }) => message).slice(-parts.length);
+      const ends = parts.map((part, i) => {
+        const lines = [...part.split('<g data-arrow')[0].matchAll(/d="M\S+ (\S+)L\S+ ([^"]+)"/g)];
+        assert.doesNotMatch(part.split('</g>')[1], /<path[^>]*d="M[^"]*L/, 'an arrow has a second leg');
+        return { at: sends[i].arrival?.at, y: Number(lines[0][2]) };
+      });
+      const arrived = ends.filter(({ at }) => at).sort((a, b) => a.at - b.at || a.y - b.y);
+      for (const [i, { at, y }] of arrived.slice(1).entries()) assert.ok(at === arrived[i].at || y > arrived[i].y);
+    }
+  });
+}

@@ -341,11 +341,13 @@ export interface Lesson {
   view?: StageView;
   /** The data of each `bars` figure, read from the runs. */
   bars?: Record<string, (takes: Takes, typical?: Record<string, number>) => Bar[]>;
-  /** The data of each `plot` view. `label` looks up `words.labels`. */
-  plots?: Record<string, (takes: Takes, label: (name: string) => string) => import('../views/types.js').Plot>;
+  /** The data of each `plot` view. `label` looks up `words.labels`. It is called again whenever `shown` changes. */
+  plots?: Record<string, (takes: Takes, label: (name: string) => string, shown: { step: string; cast: string; now: number }) => import('../views/types.js').Plot>;
   /** Drawings that only this lesson uses, by the `kind` of its specs. They live in `course/<lesson>/`. */
   views?: Record<string, import('../views/types.js').ViewKind<any, any>>;
   slider?: Slider;
+  /** For the author of a Markdown lesson; never projected. */
+  warnings?: { line: number; text: string }[];
   /** Beside `main`, which is the scenario as it stands. */
   casts?: Record<string, Cast>;
   /** What the words may name, read from the runs. */

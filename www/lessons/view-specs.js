@@ -1,4 +1,5 @@
 /** Turns the view specs of a lesson, which name steps and labels, into those of www/views/. */
+import { words } from '../words/words.js';
 
 /**
  * @param {import('./types.js').ViewSpec} spec
@@ -8,7 +9,9 @@
 export function resolveSpec({ since, until, window, title, merge, plot, origin, spans, data, ...rest }, track) {
   const labeled = (/** @type {Record<string, string> | undefined} */ keys) =>
     keys && Object.fromEntries(Object.entries(keys).map(([name, key]) => [name, track.label(key)]));
-  const take = track.takes[rest.source ?? track.cast];
+  const { lesson, takes, step, cast, variation } = track;
+  const label = (/** @type {string} */ name) => track.label(name);
+  const take = takes[rest.source ?? cast];
   const start = typeof since === 'string' ? take[since].from : since;
   const end = typeof until === 'string' ? take[until].at : until;
   return {
@@ -24,7 +27,9 @@ export function resolveSpec({ since, until, window, title, merge, plot, origin, 
     title: title && track.label(title),
     versionLabel: rest.versionLabel && track.label(rest.versionLabel),
     merge: merge && track.label(merge),
-    data: data?.(track.takes, (name) => track.label(name), track.variation?.typical),
-    plot: plot && track.lesson.plots?.[plot](track.takes, (name) => track.label(name)),
+    data: data?.(takes, label, variation?.typical),
+    plot: plot && ((/** @type {number} */ now) => lesson.plots?.[plot](takes, label, { step: step.name, cast, now })),
+    // A host reloads a view when its spec reads differently, which a function never does.
+    key: plot && [step.name, plot, variation?.index, words.locale].join(),
   };
 }

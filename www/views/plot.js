@@ -276,7 +276,7 @@ export function describePlot({ title, lines, threshold, marks = [], x, y }) {
 
 /** @type {ViewKind<PlotSpec, Plot>} */
 export const plotView = {
-  load: async (_source, spec) => spec.plot,
+  load: async ({ run }, { plot }) => (typeof plot === 'function' ? plot(run.shown.now) : plot),
   draw(plot, spec, { width, height }) {
     const head = heading(spec.title ?? plot.title, width);
     const { body, bottom } = drawPlot(plot, { x: 0, y: head.height, width, height: height - head.height });

@@ -1,7 +1,9 @@
 /**
  * Places the events of a sequence diagram. Time runs down, in order but not to scale: events on one lifeline keep their
- * order, no effect is above its cause, and a labeled row is below everything that happened before it.
+ * order, no effect is above its cause, messages arrive in their real order, and a labeled row is below everything that
+ * happened before it.
  */
+import { Flights, PITCH, SLOPE } from './sequence-flights.js';
 
 /** @import { LinkedEvent } from './trace.js' */
 /**
@@ -9,16 +11,13 @@
  * @property {number[][]} columns The nodes on each lifeline. When there are too many, minor nodes share lifelines.
  * @property {Map<number, number>} columnOf
  * @property {Map<LinkedEvent, number>} y
+ * @property {Map<LinkedEvent, number>} landings Where the arrow of each send ends.
  * @property {LinkedEvent[]} rows The events that have a label of their own.
  * @property {Map<LinkedEvent, LinkedEvent[]>} together All events of each row that has several.
  * @property {{ from: LinkedEvent, to: LinkedEvent, labeled: boolean }[]} waits
  * @property {number} height
  */
 
-/** The height of a row or of an arrow with its name. */
-export const PITCH = 33;
-/** How far an arrow descends at least. */
-export const SLOPE = 7;
 /** The height of a row's second line. */
 const DETAIL = 22;
 const MIN_GAP = 8;
@@ -43,7 +42,16 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail, fit
   const columns = assignColumns(events, order, pinned, maxColumns);
   const columnOf = new Map(columns.flatMap((nodes, column) => nodes.map((node) => [node, column])));
   /** @type {Layout} */
-  const layout = { columns, columnOf, y: new Map(), rows: [], together: new Map(), waits: [], height: 0 };
+  const layout = {
+    columns,
+    columnOf,
+    y: new Map(),
+    landings: new Map(),
+    rows: [],
+    together: new Map(),
+    waits: [],
+    height: 0,
+  };
   const results = firstResults(events);
   const senders = new Set(events.filter(({ message }) => message).map(({ cause }) => cause));
   /** @type {Map<number, number>} */
@@ -52,15 +60,31 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail, fit
   const arrows = [];
   let lastRow = live ? 0 : -MIN_GAP;
   let labelEnd = lastRow;
+  const flights = new Flights(layout, events);
+  /**
+   * @param {LinkedEvent} send
+   * @param {number} y
+   */
+  function land(send, y) {
+    flights.land(send, y);
+    if (!live) arrows.push({ ...spanOf(send, columnOf), y: y - SLOPE });
+    layout.height = Math.max(layout.height, y);
+  }
+  const landBefore = (/** @type {number} */ time) => {
+    for (const send of flights.endingBefore(time)) land(send, flights.earliest(send));
+  };
   for (const event of events) {
     if (layout.y.has(event)) continue;
+    landBefore(event.at);
+    const arriving = event.kind === 'receive' && event.cause && flights.has(event.cause) ? event.cause : null;
     const column = columnOf.get(event.node) ?? 0;
     const causeY = event.cause && layout.y.get(event.cause);
     const bottom = bottoms.get(event.node) ?? 0;
     const continues = event.kind === 'send' && causeY === bottom;
     const gap = columns[column].length > 1 ? PITCH - SLOPE : MIN_GAP;
-    let y = Math.max(lastRow, bottom + (continues ? 0 : gap));
-    if (event.kind === 'receive') y = Math.max(y, (causeY ?? 0) + SLOPE);
+    let y = Math.max(lastRow, flights.lastY, bottom + (continues ? 0 : gap));
+    if (arriving) y = flights.earliest(arriving, y);
+    const joinsFan = event.kind === 'send' && !live && columns[column].length === 1 && flights.followsSibling(event);
     const row = results.get(event) ?? (event.kind === 'send' || event.kind === 'receive' ? null : event);
     const above = layout.rows.at(-1);
     const together = above && row ? [...(layout.together.get(above) ?? [above]), row] : [];
@@ -83,8 +107,10 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail, fit
       if (!stacked && detail?.(row)) labelEnd = y + DETAIL;
       layout.rows.push(row);
       layout.y.set(row, y);
+    } else if (joinsFan) {
+      y = bottom;
     } else if (event.kind === 'send') {
-      const [left, right] = [column, columnOf.get(event.peer) ?? 0].sort((a, b) => a - b);
+      const { left, right } = spanOf(event, columnOf);
       const followsRow = causeY !== undefined && causeY >= lastRow;
       if (!followsRow) y = Math.max(y, lastRow + PITCH);
       const crossed = arrows.filter((other) => live || (other.left < right && left < other.right));
@@ -95,8 +121,21 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail, fit
     layout.y.set(event, y);
     bottoms.set(event.node, y);
     layout.height = Math.max(layout.height, lastRow, labelEnd, y + (event.kind === 'send' ? SLOPE : 0));
+    if (arriving) land(arriving, y);
+    if (event.kind === 'send') flights.start(event);
   }
+  landBefore(Infinity);
   return layout;
+}
+
+/**
+ * The columns that a message passes.
+ * @param {LinkedEvent} send
+ * @param {Map<number, number>} columnOf
+ */
+function spanOf({ node, peer }, columnOf) {
+  const [left, right] = [node, peer].map((end) => columnOf.get(end) ?? 0).sort((a, b) => a - b);
+  return { left, right };
 }
 
 /**

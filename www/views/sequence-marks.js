@@ -3,7 +3,7 @@ import { NODE } from '../engine/frame.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 import { boxAround, textBox } from './boxes.js';
-import { PITCH } from './sequence-layout.js';
+import { PITCH } from './sequence-flights.js';
 import { rowText, waitText } from './sequence-text.js';
 import { COLOR, circle, cross, disc, GLOW_STYLE, glow, label, path, rectangle } from './shapes.js';
 import { FONT, textWidth, truncate } from './text.js';

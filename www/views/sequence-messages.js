@@ -2,8 +2,7 @@
 import { NODE, sameMessage } from '../engine/frame.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { boxAround, isClear, textBox } from './boxes.js';
-import { arrowLabelStyle, message as drawMessage, lineStyle } from './marks.js';
-import { SLOPE } from './sequence-layout.js';
+import { arrowLabelStyle, message as drawMessage } from './marks.js';
 import { margin, markBox, nodeTag, occupiedBoxes } from './sequence-marks.js';
 import { messageLabel, messageName, messageText } from './sequence-text.js';
 import { COLOR, label, path, toward } from './shapes.js';
@@ -19,8 +18,6 @@ const MAX_FONT = 26;
 const MIN_LENGTH = 36;
 /** A label tries places this far apart along its arrow. */
 const SLIDE = 12;
-/** How far from its lifeline a message that fans out reaches its own height. */
-const FAN_WIDTH = 36;
 
 /** @param {Delivery} delivery */
 const hasFailed = (delivery) => delivery !== 'pending' && delivery !== 'delivered';
@@ -48,45 +45,22 @@ export function variantAt(send, { states }, clock) {
 }
 
 /**
- * The first of the messages that a node sent in one go. In a fixed diagram, they all start where this one does.
- * @param {Diagram} diagram
- * @param {LinkedEvent} send
- */
-function firstSibling({ layout, live }, send) {
-  if (live || layout.columns[layout.columnOf.get(send.node) ?? 0].length > 1) return send;
-  const { node, at, cause } = send;
-  return (
-    [...layout.y.keys()].find(
-      (other) => other.message && other.node === node && other.at === at && other.cause === cause,
-    ) ?? send
-  );
-}
-
-/**
  * Returns the points on both lifelines, and where the arrow stops once it is complete.
  * @param {Diagram} diagram
  * @param {LinkedEvent} send
  */
 function endsOf(diagram, send) {
-  const { layout, x, y, stretch, spacing } = diagram;
+  const { layout, x, y, top, stretch, spacing } = diagram;
   const { arrival, peer } = send;
-  const origin = { x: x(send.node), y: y(firstSibling(diagram, send)) };
-  const bend = origin.y < y(send) ? Math.sign(x(peer) - origin.x) * Math.min(FAN_WIDTH, spacing / 3) : 0;
-  const from = { x: origin.x + bend, y: y(send) };
-  // A message to a paused node arrives at once, and waits there.
-  const waits = layout.rows.some((row) =>
-    (layout.together.get(row) ?? [row]).some(
-      ({ kind, node, at }) => kind === 'resume' && node === peer && at === arrival?.at,
-    ),
-  );
-  const landing = arrival && layout.y.has(arrival) && !waits ? y(arrival) : from.y + SLOPE * stretch;
+  const from = { x: x(send.node), y: y(send) };
+  const landing = top + (layout.landings.get(send) ?? 0) * stretch;
   // Two nodes on one shared lifeline: the receiver is drawn beside it.
   const aside = x(peer) === from.x ? spacing * (layout.columnOf.get(peer) === 0 ? 0.7 : -0.7) : 0;
   const to = { x: x(peer) + aside, y: landing };
-  const hasDot = !waits && layout.rows.some(({ cause }) => cause && cause === arrival);
+  const hasDot = layout.rows.some(({ cause }) => cause && cause === arrival && y(cause) === landing);
   const gap = hasFailed(send.message?.delivery ?? 'pending') ? 12 : hasDot ? 10 : 0;
   const length = Math.hypot(to.x - from.x, to.y - from.y) - margin(diagram, peer) - gap;
-  return { origin, from, to, length, tip: toward(from, to, length) };
+  return { from, to, length, tip: toward(from, to, length) };
 }
 
 /**
@@ -115,6 +89,18 @@ function placesFor({ gutter, width }, { from, to, tip }, half, size) {
 }
 
 /**
+ * Whether an arrow, which never rises, passes through a box.
+ * @param {{ from: Point, to: Point }} line
+ * @param {Box} box
+ */
+function crosses({ from, to }, box) {
+  const left = Math.max(box.x, Math.min(from.x, to.x));
+  const right = Math.min(box.x + box.width, Math.max(from.x, to.x));
+  const heights = [left, right].map((x) => from.y + ((to.y - from.y) * (x - from.x)) / (to.x - from.x));
+  return left < right && Math.min(...heights) < box.y + box.height - 4 && Math.max(...heights) > box.y + 4;
+}
+
+/**
  * Gives every name a place if it can, and then lengthens the labels that have room. It does not depend on the clock, so
  * labels hold still while the diagram is revealed.
  * @param {Diagram} diagram
@@ -123,12 +109,16 @@ function placesFor({ gutter, width }, { from, to, tip }, half, size) {
 export function placeLabels(diagram) {
   const size = Math.min(diagram.size, MAX_FONT);
   const sends = [...diagram.layout.y.keys()].filter(({ message }) => message);
-  const arrows = sends.map((send) => ({ send, ends: endsOf(diagram, send) }));
+  const all = sends.map((send) => ({ send, ends: endsOf(diagram, send) })).sort((a, b) => a.ends.to.y - b.ends.to.y);
+  // Equal messages that fan out from one point share the label of the topmost.
+  const fanOf = (/** @type {(typeof all)[number]} */ { send, ends: { from } }) =>
+    `${from.x} ${from.y} ${messageLabel(send, send.message?.delivery ?? 'pending', {})}`;
+  const arrows = [...Map.groupBy(all, fanOf).values()].map(([topmost]) => topmost);
   const tagBox = (/** @type {number} */ node, /** @type {Point} */ point) =>
     nodeTag(diagram, node, point) === nothing ? [] : [markBox(diagram, node, point)];
   const taken = new Set([
     ...occupiedBoxes(diagram),
-    ...arrows.flatMap(({ send, ends: { from, to, tip } }) => [
+    ...all.flatMap(({ send, ends: { from, to, tip } }) => [
       boxAround(toward(tip, from, 10), 22, 12),
       ...tagBox(send.node, from),
       ...tagBox(send.peer, to),
@@ -159,7 +149,11 @@ export function placeLabels(diagram) {
         (box) => box !== old && box.y < ends.to.y + size && box.y + box.height > ends.from.y - 2 * size,
       );
       const fits = (/** @type {Point} */ point) => isClear(textBox(point, text, size), near);
-      const center = placesFor(diagram, ends, textWidth(text, size) / 2, size).find(fits);
+      const free = placesFor(diagram, ends, textWidth(text, size) / 2, size).filter(fits);
+      const lines = all.filter(({ ends: { from, to } }) => from.y < ends.to.y + size && to.y > ends.from.y - 2 * size);
+      const isCrossed = (/** @type {Point} */ point) =>
+        lines.some((line) => crosses(line.ends, textBox(point, text, size)));
+      const center = free.find((point) => !isCrossed(point)) ?? free[0];
       if (!center) continue;
       if (old) taken.delete(old);
       const box = textBox(center, text, size);
@@ -181,7 +175,7 @@ export function messageArrow(diagram, send, place) {
   if (!message) return nothing;
   const delivery = deliveryAt(send, clock);
   const variant = variantAt(send, data, clock);
-  const { origin, from, to, length } = endsOf(diagram, send);
+  const { from, to, length } = endsOf(diagram, send);
   const share = variant === 'lost' || clock >= message.due ? 1 : (clock - at) / (message.due - at);
   const tip = toward(from, to, Math.max(Math.min(length, MIN_LENGTH), length * share));
   const text = place?.detail ? messageLabel(send, delivery, place.detail) : messageName(send);
@@ -199,7 +193,6 @@ export function messageArrow(diagram, send, place) {
     aria-label=${press ? messageText(send, delivery) : nothing} @click=${select} @keydown=${onKey}>
     ${place ? nothing : svg`<title>${messageText(send, delivery)}</title>`}
     ${path(`M${from.x} ${from.y}L${to.x} ${to.y}`, backdrop)}${drawMessage(from, tip, variant)}
-    ${origin.x === from.x ? nothing : path(`M${origin.x} ${origin.y}L${from.x} ${from.y}`, lineStyle(variant))}
     ${place ? label(place.center.x, place.center.y, text, { ...style, anchor: 'middle' }) : nothing}
     ${nodeTag(diagram, send.node, from)}${nodeTag(diagram, send.peer, to)}</g>`;
 }

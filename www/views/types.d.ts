@@ -121,7 +121,8 @@ export interface ChartSpec extends BaseSpec {
 /** Lines from data that the caller already has, such as a sweep. */
 export interface PlotSpec extends BaseSpec {
   kind: 'plot';
-  plot: Plot;
+  /** A function gets the moment on screen, so that the lines can grow. */
+  plot: Plot | ((now: number) => Plot);
 }
 
 /** The stages of a gossip storm, from cause to effect. */
