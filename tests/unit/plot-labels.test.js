@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { markupOf } from '../views/render.js';
 
-const { PlotLabels } = await import('../../www/views/plot-labels.js');
+const { PlotLabels } = await import('../../www/views/plot/labels.js');
 
 function linesBeside(curveX) {
   const labels = new PlotLabels({ x: 0, y: 0, width: 400, height: 400 });

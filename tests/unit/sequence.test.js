@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import splitVote from '../../www/lessons/course/two-masters-die.js';
 import { BADGE } from '../../www/stage/visual-language.js';
-import { layOut } from '../../www/views/sequence-layout.js';
+import { layOut } from '../../www/views/sequence/layout.js';
 import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
 import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
 

@@ -1,7 +1,7 @@
 /** How a φ accrual detector gets its timeout: the gaps between heartbeats, their mean, and φ against silence. */
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal, words } from '../words/words.js';
-import { describePlot, drawPlot, plotView } from './plot.js';
+import { describePlot, drawPlot, plotView } from './plot/index.js';
 import { COLOR, heading, label, legend, NARROW, path, rectangle, translate } from './shapes.js';
 import { textWidth } from './text.js';
 

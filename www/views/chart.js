@@ -2,7 +2,7 @@
 import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { decimal, translated, words } from '../words/words.js';
 import { drawGaps } from './chart-gaps.js';
-import { describePlot, drawPlot } from './plot.js';
+import { describePlot, drawPlot } from './plot/index.js';
 import { COLOR, disc, heading, label, paragraph, path, rectangle, STATUS_STYLE } from './shapes.js';
 import { textWidth } from './text.js';
 

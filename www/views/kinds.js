@@ -4,17 +4,17 @@ import { bucketsView } from './buckets.js';
 import { chartView } from './chart.js';
 import { codeView } from './code.js';
 import { heartbeatsView } from './heartbeats.js';
-import { historyView } from './history.js';
-import { plotView } from './plot.js';
+import { historyView } from './history/index.js';
+import { plotView } from './plot/index.js';
 import { queueView } from './queue.js';
 import { readView } from './read.js';
 import { rosterView } from './roster.js';
-import { sequenceView } from './sequence.js';
+import { sequenceView } from './sequence/index.js';
 import { spreadView } from './spread.js';
-import { stateView } from './state.js';
+import { stateView } from './state/index.js';
 import { tallyView } from './tally.js';
 import { timelineView } from './timeline.js';
-import { topologyView } from './topology.js';
+import { topologyView } from './topology/index.js';
 
 /** @type {Record<string, import('./types.js').ViewKind>} */
 export const VIEW_KINDS = {

@@ -3,7 +3,7 @@ import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
 import { decimal, words } from '../words/words.js';
 import { drawFeedbackLoop, effectsOf, MIN_LOOP_HEIGHT } from './feedback-loop.js';
 import { badge, message } from './marks.js';
-import { describePlot, drawPlot } from './plot.js';
+import { describePlot, drawPlot } from './plot/index.js';
 import { loadQueue } from './queue-data.js';
 import { drawRace, RACE_HEIGHT, raceLabels } from './queue-race.js';
 import { drawQueueStrip } from './queue-strip.js';
@@ -74,7 +74,7 @@ function plotOf(data, spec, peers) {
 /**
  * Each restarted node, above the jump in delay that its member list causes.
  * @param {QueueData} data
- * @param {import('./plot.js').Scales} scales
+ * @param {import('./plot/index.js').Scales} scales
  */
 function drawRequests({ memberLists }, { x, y, area }) {
   const radius = Math.min(24, area.width / 22);

@@ -1,7 +1,7 @@
 /** The open question: its progress, its answer, and the bar from which to choose another belief. */
 import { byId, el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
-import { updateText } from '../../views/sequence-text.js';
+import { updateText } from '../../views/sequence/text.js';
 import { showViews } from '../../views/stage-views.js';
 import { translated, words } from '../../words/words.js';
 

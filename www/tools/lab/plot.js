@@ -3,7 +3,7 @@ import { el } from '../../ui/dom.js';
 import { render } from '../../vendor/lit-html-3.3.3.js';
 import { drawingAsSvg } from '../../views/export.js';
 import { figure } from '../../views/figure.js';
-import { plotView } from '../../views/plot.js';
+import { plotView } from '../../views/plot/index.js';
 import { COLOR } from '../../views/shapes.js';
 import { svgImage } from '../../views/slides/element-image.js';
 import { FONT } from '../../views/text.js';

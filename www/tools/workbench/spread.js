@@ -1,6 +1,6 @@
 /** A view of how far an update has spread, against the theory, earlier runs and the run being compared. */
 import { aligned, difference } from '../../session/runs.js';
-import { plotView } from '../../views/plot.js';
+import { plotView } from '../../views/plot/index.js';
 import { COLOR } from '../../views/shapes.js';
 import { words } from '../../words/words.js';
 import { spanOf } from './marks.js';

@@ -1,7 +1,7 @@
 /** What the user has chosen to see in each tab: the fields above a view, and the spec that results. */
 import { lastAction } from '../../views/affected.js';
 import { parseNodes } from '../../views/focus.js';
-import { MAX_WHOLE_MESH } from '../../views/topology.js';
+import { MAX_WHOLE_MESH } from '../../views/topology/index.js';
 import { translated, words } from '../../words/words.js';
 
 /** @import { ReportCatalog, ReportInfo } from '../../views/reports.js' */

@@ -1,8 +1,8 @@
 /** The Sequence view with a legend, for figures that are read away from the page. */
 import { words } from '../../words/words.js';
 import { message } from '../marks.js';
-import { sequenceView } from '../sequence.js';
-import { variantAt } from '../sequence-messages.js';
+import { sequenceView } from '../sequence/index.js';
+import { variantAt } from '../sequence/messages.js';
 import { legend, translate } from '../shapes.js';
 
 const VARIANTS = /** @type {const} */ (['news', 'routine', 'lost']);

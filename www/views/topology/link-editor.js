@@ -1,9 +1,9 @@
 /** Handles for adding and removing links: drag from one node to another, or press Enter on each. */
-import { svg } from '../vendor/lit-html-3.3.3.js';
-import { words } from '../words/words.js';
+import { svg } from '../../vendor/lit-html-3.3.3.js';
+import { words } from '../../words/words.js';
 
-/** @typedef {import('./shapes.js').Point & { node: number }} Handle */
-/** @typedef {NonNullable<import('./types.js').Canvas['press']>} Press */
+/** @typedef {import('../shapes.js').Point & { node: number }} Handle */
+/** @typedef {NonNullable<import('../types.js').Canvas['press']>} Press */
 
 export const MAX_EDITABLE_NODES = 30;
 /** A drop this close to a disc counts. */
@@ -11,7 +11,7 @@ const SLACK = 12;
 
 /**
  * Returns the topology, in scenario syntax, that results from adding or removing the link between two nodes.
- * @param {import('./reports.js').Graph} graph The complete graph of neighbors.
+ * @param {import('../reports.js').Graph} graph The complete graph of neighbors.
  * @param {number} a
  * @param {number} b
  */

@@ -1,9 +1,16 @@
 /** Positions a graph's vertices by its shape. The same graph always gets the same positions. */
-import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from '../vendor/d3-force-3.0.1.js';
-import { hierarchy, tree } from '../vendor/d3-hierarchy-3.1.3.js';
+import {
+  forceCollide,
+  forceLink,
+  forceManyBody,
+  forceSimulation,
+  forceX,
+  forceY,
+} from '../../vendor/d3-force-3.0.1.js';
+import { hierarchy, tree } from '../../vendor/d3-hierarchy-3.1.3.js';
 
-/** @import { Graph, Vertex } from './reports.js' */
-/** @import { Point } from './shapes.js' */
+/** @import { Graph, Vertex } from '../reports.js' */
+/** @import { Point } from '../shapes.js' */
 
 const FORCE_TICKS = 200;
 const MAX_RADIUS = 40;
@@ -27,7 +34,7 @@ export function forestLayout(vertices, { cousinGap = 1.2, deepestLast = false } 
   const children = Map.groupBy(vertices, ({ parent }) => (parent !== null && ids.has(parent) ? parent : ''));
   const root = hierarchy({ id: '' }, ({ id }) => children.get(id));
   if (deepestLast) root.sort((a, b) => a.height - b.height);
-  const layout = /** @type {import('../vendor/d3-hierarchy-3.1.3.js').TreeLayout<{ id: string }>} */ (tree());
+  const layout = /** @type {import('../../vendor/d3-hierarchy-3.1.3.js').TreeLayout<{ id: string }>} */ (tree());
   const placed = layout.nodeSize([1, 1]).separation((a, b) => (a.parent === b.parent ? 1 : cousinGap))(root);
   const points = new Map(placed.descendants().map(({ data, x, depth }) => [data.id, { x, y: depth - 1 }]));
   return vertices.map(({ id }, index) => points.get(id) ?? { x: index, y: root.height });

@@ -1,6 +1,6 @@
 /** Folds a node's retries into one arrow, so that they do not push everything else off a live diagram. */
 
-/** @import { LinkedEvent } from './trace.js' */
+/** @import { LinkedEvent } from '../trace.js' */
 
 /**
  * Keeps the last of each series of identical failed messages, and sets its `attempts`. A series ends at any other

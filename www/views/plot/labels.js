@@ -1,13 +1,13 @@
 /** Places a plot's marks and labels clear of one another and of its threshold. What finds no room is left out. */
-import { BADGE } from '../stage/visual-language.js';
-import { nothing } from '../vendor/lit-html-3.3.3.js';
-import { boxAround, isClear, textBox } from './boxes.js';
-import { badge } from './marks.js';
-import { COLOR, circle, label, NARROW, path } from './shapes.js';
-import { FONT, textWidth, truncate } from './text.js';
+import { BADGE } from '../../stage/visual-language.js';
+import { nothing } from '../../vendor/lit-html-3.3.3.js';
+import { boxAround, isClear, textBox } from '../boxes.js';
+import { badge } from '../marks.js';
+import { COLOR, circle, label, NARROW, path } from '../shapes.js';
+import { FONT, textWidth, truncate } from '../text.js';
 
-/** @import { Box, Point } from './shapes.js' */
-/** @typedef {NonNullable<import('./types.js').Plot['marks']>[number]} Mark With canvas coordinates. */
+/** @import { Box, Point } from '../shapes.js' */
+/** @typedef {NonNullable<import('../types.js').Plot['marks']>[number]} Mark With canvas coordinates. */
 
 const MIN_WIDTH_FOR_MARK_LABELS = 320;
 const STEP = BADGE.size + 4;

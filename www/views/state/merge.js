@@ -1,14 +1,14 @@
 /** The State view of a merge, written out like a sum: what each of two nodes had, what it received, and the result. */
-import { nothing } from '../vendor/lit-html-3.3.3.js';
-import { words } from '../words/words.js';
-import { holderStatus } from './card.js';
+import { nothing } from '../../vendor/lit-html-3.3.3.js';
+import { words } from '../../words/words.js';
+import { holderStatus } from '../card.js';
+import { chip, counterText, itemText } from '../rows.js';
+import { COLOR, disc, label, NARROW, paragraph, path, rectangle, translate } from '../shapes.js';
+import { FONT, textWidth } from '../text.js';
 import { messageArrow, messageCards } from './exchange.js';
-import { chip, counterText, itemText } from './rows.js';
-import { COLOR, disc, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
-import { FONT, textWidth } from './text.js';
 
-/** @import { Item, NodeCard, Row } from './reports.js' */
-/** @import { NamedMessage, StateData } from './state.js' */
+/** @import { Item, NodeCard, Row } from '../reports.js' */
+/** @import { NamedMessage, StateData } from './index.js' */
 
 /** @param {Row} row With a key of the form `update:WRITER:ENTRY`. */
 const writerOf = ({ key }) => Number(key.split(':')[1]);

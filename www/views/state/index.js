@@ -1,16 +1,16 @@
 /** The State view: what nodes hold and what their messages carry, with changes marked. */
-import { NODE } from '../engine/frame.js';
-import { list, words } from '../words/words.js';
-import { affectedByLastAction } from './affected.js';
-import { describeCard, drawMatchingCards, holderStatus } from './card.js';
+import { NODE } from '../../engine/frame.js';
+import { list, words } from '../../words/words.js';
+import { affectedByLastAction } from '../affected.js';
+import { describeCard, drawMatchingCards, holderStatus } from '../card.js';
+import { focusNodes } from '../focus.js';
+import { LOCAL_STYLE, neutralRow } from '../rows.js';
+import { circle, disc, heading, legend, path, STATUS_STYLE, translate } from '../shapes.js';
 import { drawExchange } from './exchange.js';
-import { focusNodes } from './focus.js';
 import { countRows, drawMerge } from './merge.js';
-import { LOCAL_STYLE, neutralRow } from './rows.js';
-import { circle, disc, heading, legend, path, STATUS_STYLE, translate } from './shapes.js';
 
-/** @import { Card, MessageCard, NodeCard } from './reports.js' */
-/** @import { Source, StateSpec, ViewKind } from './types.js' */
+/** @import { Card, MessageCard, NodeCard } from '../reports.js' */
+/** @import { Source, StateSpec, ViewKind } from '../types.js' */
 /** @typedef {MessageCard & { name: string }} NamedMessage */
 /** @typedef {{ cards: NodeCard[], messages: NamedMessage[] }} StateData */
 

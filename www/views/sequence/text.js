@@ -1,7 +1,7 @@
 /** The words for the events of a sequence diagram. */
-import { count, decimal, translated, words } from '../words/words.js';
+import { count, decimal, translated, words } from '../../words/words.js';
 
-/** @import { Explanation, LinkedEvent } from './trace.js' */
+/** @import { Explanation, LinkedEvent } from '../trace.js' */
 
 /**
  * @param {number} us
@@ -89,7 +89,7 @@ export function messageName({ label, attempts }) {
 /**
  * The name of a message with what it tells its receiver, or with why it failed.
  * @param {LinkedEvent} send
- * @param {import('./trace.js').Delivery} delivery
+ * @param {import('../trace.js').Delivery} delivery
  * @param {{ noun?: boolean, counters?: boolean, noAnswer?: boolean }} [options] What a longer label adds.
  */
 export function messageLabel(send, delivery, { noun, counters, noAnswer } = {}) {
@@ -112,7 +112,7 @@ export function messageLabel(send, delivery, { noun, counters, noAnswer } = {}) 
 /**
  * A message as a sentence.
  * @param {LinkedEvent} send
- * @param {import('./trace.js').Delivery} delivery
+ * @param {import('../trace.js').Delivery} delivery
  */
 export function messageText(send, delivery) {
   return `${send.node} → ${send.peer} ${messageName(send)}: ${words.sequence.deliveries[delivery]}`;

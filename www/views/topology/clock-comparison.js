@@ -1,10 +1,10 @@
 /** Two siblings' vector clocks, compared counter by counter. */
-import { words } from '../words/words.js';
-import { drawCard } from './card.js';
-import { counterText, neutralRow } from './rows.js';
-import { COLOR, label, paragraph, translate } from './shapes.js';
+import { words } from '../../words/words.js';
+import { drawCard } from '../card.js';
+import { counterText, neutralRow } from '../rows.js';
+import { COLOR, label, paragraph, translate } from '../shapes.js';
 
-/** @import { Vertex } from './reports.js' */
+/** @import { Vertex } from '../reports.js' */
 
 /** @param {Vertex} vertex */
 const clockOf = ({ card }) => card?.rows[0]?.clock ?? [];

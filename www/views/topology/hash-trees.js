@@ -1,13 +1,25 @@
 /** Hash trees side by side, with the hashes that were found to differ in bold. */
-import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { translated, words } from '../words/words.js';
+import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
+import { translated, words } from '../../words/words.js';
+import { itemText, rowLabel } from '../rows.js';
+import {
+  arrow,
+  COLOR,
+  disc,
+  label,
+  legend,
+  NARROW,
+  path,
+  pill,
+  rectangle,
+  STATUS_STYLE,
+  translate,
+} from '../shapes.js';
+import { textWidth, truncate } from '../text.js';
 import { forestLayout } from './graph-layout.js';
-import { itemText, rowLabel } from './rows.js';
-import { arrow, COLOR, disc, label, legend, NARROW, path, pill, rectangle, STATUS_STYLE, translate } from './shapes.js';
-import { textWidth, truncate } from './text.js';
 
-/** @import { Graph, Vertex } from './reports.js' */
-/** @import { Point } from './shapes.js' */
+/** @import { Graph, Vertex } from '../reports.js' */
+/** @import { Point } from '../shapes.js' */
 
 const CHIP_WIDTH = 64;
 /** Between two trees, as a share of the width. */

@@ -1,6 +1,6 @@
 /** Where the arrows of a sequence diagram end: each below all that ended before it, and clear of its siblings. */
 
-/** @import { LinkedEvent } from './trace.js' */
+/** @import { LinkedEvent } from '../trace.js' */
 
 /** The height of a row or of an arrow with its name. */
 export const PITCH = 33;
@@ -27,7 +27,7 @@ export class Flights {
   #resumptions;
 
   /**
-   * @param {import('./sequence-layout.js').Layout} layout
+   * @param {import('./layout.js').Layout} layout
    * @param {LinkedEvent[]} events
    */
   constructor(layout, events) {

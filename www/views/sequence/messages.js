@@ -1,16 +1,16 @@
 /** Draws the messages of a sequence diagram, and places their labels clear of all other text. */
-import { NODE, sameMessage } from '../engine/frame.js';
-import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { boxAround, isClear, textBox } from './boxes.js';
-import { arrowLabelStyle, message as drawMessage } from './marks.js';
-import { margin, markBox, nodeTag, occupiedBoxes } from './sequence-marks.js';
-import { messageLabel, messageName, messageText } from './sequence-text.js';
-import { COLOR, label, path, toward } from './shapes.js';
-import { textWidth } from './text.js';
+import { NODE, sameMessage } from '../../engine/frame.js';
+import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
+import { boxAround, isClear, textBox } from '../boxes.js';
+import { arrowLabelStyle, message as drawMessage } from '../marks.js';
+import { COLOR, label, path, toward } from '../shapes.js';
+import { textWidth } from '../text.js';
+import { margin, markBox, nodeTag, occupiedBoxes } from './marks.js';
+import { messageLabel, messageName, messageText } from './text.js';
 
-/** @import { Diagram } from './sequence-marks.js' */
-/** @import { Box, Point } from './shapes.js' */
-/** @import { Delivery, LinkedEvent, SequenceData } from './trace.js' */
+/** @import { Diagram } from './marks.js' */
+/** @import { Box, Point } from '../shapes.js' */
+/** @import { Delivery, LinkedEvent, SequenceData } from '../trace.js' */
 /** @typedef {Parameters<typeof messageLabel>[2]} Detail */
 /** @typedef {{ center: Point, box: Box, detail: Detail }} Place Without `detail`, there is room only for the name. */
 

@@ -1,7 +1,9 @@
 /** The Topology view: any graph that a run reports, drawn according to its layout. */
-import { nothing } from '../vendor/lit-html-3.3.3.js';
-import { translated, words } from '../words/words.js';
-import { describeCard } from './card.js';
+import { nothing } from '../../vendor/lit-html-3.3.3.js';
+import { translated, words } from '../../words/words.js';
+import { describeCard } from '../card.js';
+import { neutralRow, withPlainClock } from '../rows.js';
+import { COLOR, heading, legend, paragraph, translate } from '../shapes.js';
 import { layOut } from './graph-layout.js';
 import { withBrokenLinks, withMessages } from './graph-messages.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
@@ -12,12 +14,10 @@ import { drawLayers } from './layers.js';
 import { linkEditor, MAX_EDITABLE_NODES } from './link-editor.js';
 import { drawNodeGraph, EDGE_STYLE } from './node-graph.js';
 import { describeQuorums, withQuorums } from './quorums.js';
-import { neutralRow, withPlainClock } from './rows.js';
-import { COLOR, heading, legend, paragraph, translate } from './shapes.js';
 import { drawApplicationMerge, drawCounters } from './version-details.js';
 
-/** @import { Graph } from './reports.js' */
-/** @import { Canvas, TopologySpec, ViewKind } from './types.js' */
+/** @import { Graph } from '../reports.js' */
+/** @import { Canvas, TopologySpec, ViewKind } from '../types.js' */
 
 const MAX_DESCRIBED_EDGES = 60;
 const MIN_HEIGHT = 220;

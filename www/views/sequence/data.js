@@ -1,12 +1,12 @@
 /** Loads the events of a Sequence view, and keeps those that its spec asks for. */
 
-import { isUp, NODE } from '../engine/frame.js';
-import { hasLeft } from '../stage/colors.js';
-import { foldRepeats } from './sequence-repeats.js';
-import { isOwnAccusation } from './sequence-text.js';
+import { isUp, NODE } from '../../engine/frame.js';
+import { hasLeft } from '../../stage/colors.js';
+import { foldRepeats } from './repeats.js';
+import { isOwnAccusation } from './text.js';
 
-/** @import { LinkedEvent, SequenceData, SequenceSpec, Slice, TraceEvent } from './trace.js' */
-/** @import { Source } from './types.js' */
+/** @import { LinkedEvent, SequenceData, SequenceSpec, Slice, TraceEvent } from '../trace.js' */
+/** @import { Source } from '../types.js' */
 
 /** Up to this many nodes, all traffic is shown by default. With more, it is a tangle. */
 const TINY_CLUSTER = 4;
@@ -39,7 +39,7 @@ export async function loadSequence({ client, run }, spec) {
       if (result || run.acts !== acts) return result;
     }
   }
-  const selected = /** @type {Partial<import('../session/run.js').Run>} */ (run).tracked ?? null;
+  const selected = /** @type {Partial<import('../../session/run.js').Run>} */ (run).tracked ?? null;
   // A node that has left is drawn like one that has not joined yet.
   const states = shown.state.map((state, i) => (hasLeft(shown, i) ? state | NODE.ABSENT : state));
   const common = { states, hasUpdate: shown.updates > 0, now: shown.now, selected };

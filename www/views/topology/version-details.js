@@ -1,10 +1,10 @@
 /** Close-ups of a version graph: what a clock's counters mean, and the application's part in a merge. */
-import { words } from '../words/words.js';
-import { drawCard } from './card.js';
-import { counterText, drawRow, neutralRow } from './rows.js';
-import { arrow, COLOR, disc, label, NARROW, paragraph, path, rectangle, translate } from './shapes.js';
+import { words } from '../../words/words.js';
+import { drawCard } from '../card.js';
+import { counterText, drawRow, neutralRow } from '../rows.js';
+import { arrow, COLOR, disc, label, NARROW, paragraph, path, rectangle, translate } from '../shapes.js';
 
-/** @import { Graph, Row, Vertex } from './reports.js' */
+/** @import { Graph, Row, Vertex } from '../reports.js' */
 
 /** @param {Vertex} vertex */
 const rowsOf = ({ card }) => card?.rows.map((row) => ({ ...neutralRow(row), label: '' })) ?? [];

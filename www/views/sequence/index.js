@@ -1,18 +1,18 @@
 /** The Sequence view: a space-time diagram of messages, timers and what they changed. */
-import { svg } from '../vendor/lit-html-3.3.3.js';
-import { translated, words } from '../words/words.js';
-import { itemText } from './rows.js';
-import { loadSequence } from './sequence-data.js';
-import { layOut, stoppedTimers } from './sequence-layout.js';
-import { HEAD_RADIUS, heads, leader, lifeline, row, waitBar } from './sequence-marks.js';
-import { deliveryAt, messageArrow, placeLabels } from './sequence-messages.js';
-import { detailText, footnote, isRefutation, messageText, rowText, timeText, withNoun } from './sequence-text.js';
-import { COLOR, heading, label, NARROW, paragraph, rectangle } from './shapes.js';
-import { FONT, textWidth, truncate, wrap } from './text.js';
-import { loadContents, loadDetail } from './trace-events.js';
+import { svg } from '../../vendor/lit-html-3.3.3.js';
+import { translated, words } from '../../words/words.js';
+import { itemText } from '../rows.js';
+import { COLOR, heading, label, NARROW, paragraph, rectangle } from '../shapes.js';
+import { FONT, textWidth, truncate, wrap } from '../text.js';
+import { loadContents, loadDetail } from '../trace-events.js';
+import { loadSequence } from './data.js';
+import { layOut, stoppedTimers } from './layout.js';
+import { HEAD_RADIUS, heads, leader, lifeline, row, waitBar } from './marks.js';
+import { deliveryAt, messageArrow, placeLabels } from './messages.js';
+import { detailText, footnote, isRefutation, messageText, rowText, timeText, withNoun } from './text.js';
 
-/** @import { LinkedEvent, SequenceData, SequenceSpec } from './trace.js' */
-/** @import { Canvas } from './types.js' */
+/** @import { LinkedEvent, SequenceData, SequenceSpec } from '../trace.js' */
+/** @import { Canvas } from '../types.js' */
 
 const MIN_SPACING = 76;
 const MAX_SPACING = 520;
@@ -25,7 +25,7 @@ const INDENT = 130;
 /** No more of the latest events than this fit on any screen. */
 const MAX_LATEST = 80;
 
-/** @type {import('./types.js').ViewKind<SequenceSpec, SequenceData>} */
+/** @type {import('../types.js').ViewKind<SequenceSpec, SequenceData>} */
 export const sequenceView = {
   animated: true,
   async load(source, spec) {
@@ -82,7 +82,7 @@ export const sequenceView = {
 
 /**
  * Dates the messages that have no row beside them.
- * @param {import('./sequence-marks.js').Diagram} diagram
+ * @param {import('./marks.js').Diagram} diagram
  * @param {LinkedEvent[]} events
  */
 function messageTimes({ layout, y, time }, events) {
@@ -127,7 +127,7 @@ function linesOf(event, counters, width, text) {
  * @param {Canvas} canvas
  * @param {number} top
  * @param {number} limit
- * @returns {import('./sequence-marks.js').Diagram}
+ * @returns {import('./marks.js').Diagram}
  */
 function arrange(data, spec, { width, clock, press }, top, limit) {
   const stacked = width < NARROW;

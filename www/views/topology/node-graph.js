@@ -1,11 +1,11 @@
 /** A graph of nodes and their links: a network's shape, or a broadcast tree. */
-import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { translated } from '../words/words.js';
+import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
+import { translated } from '../../words/words.js';
+import { arrow, COLOR, disc, GLOW_STYLE, glow, legend, NARROW, pill, toward, translate } from '../shapes.js';
 import { haveSameEnds } from './graph-messages.js';
-import { arrow, COLOR, disc, GLOW_STYLE, glow, legend, NARROW, pill, toward, translate } from './shapes.js';
 
-/** @import { Edge, Graph } from './reports.js' */
-/** @import { LineStyle, Point } from './shapes.js' */
+/** @import { Edge, Graph } from '../reports.js' */
+/** @import { LineStyle, Point } from '../shapes.js' */
 /** @typedef {{ centers: Map<string, Point>, radius: number, width: number, height: number }} Layout */
 
 /** @type {Record<Edge['style'], LineStyle & { width: number }>} */

@@ -1,9 +1,9 @@
 /** What accompanies a graph: the notes in its middle, and bars that compare byte counts. */
-import { translated, words } from '../words/words.js';
-import { COLOR, label, NARROW, paragraph, rectangle, STATUS_STYLE, translate } from './shapes.js';
-import { textWidth } from './text.js';
+import { translated, words } from '../../words/words.js';
+import { COLOR, label, NARROW, paragraph, rectangle, STATUS_STYLE, translate } from '../shapes.js';
+import { textWidth } from '../text.js';
 
-/** @import { Graph } from './reports.js' */
+/** @import { Graph } from '../reports.js' */
 
 const BAR_HEIGHT = 38;
 
@@ -16,7 +16,7 @@ export const barBytes = ({ parts }) => parts.reduce((sum, { bytes }) => sum + by
 /**
  * The first note is large, under its label. The others take a line each.
  * @param {Graph['notes']} notes
- * @param {import('./shapes.js').Point} center
+ * @param {import('../shapes.js').Point} center
  * @param {number} width
  */
 export function drawNotes(notes, center, width) {

@@ -1,15 +1,15 @@
 /** Cards in layers, from top to bottom: the versions of a value, and which descends from which. */
-import { nothing } from '../vendor/lit-html-3.3.3.js';
-import { translated, words } from '../words/words.js';
-import { drawCard, fittingSize } from './card.js';
+import { nothing } from '../../vendor/lit-html-3.3.3.js';
+import { translated, words } from '../../words/words.js';
+import { drawCard, fittingSize } from '../card.js';
+import { neutralRow, withPlainClock } from '../rows.js';
+import { arrow, COLOR, disc, label, paragraph, path, translate } from '../shapes.js';
+import { textWidth } from '../text.js';
 import { areConcurrent, compareCounters, deriveCounters, drawClockComparison } from './clock-comparison.js';
 import { noteText } from './graph-notes.js';
-import { neutralRow, withPlainClock } from './rows.js';
-import { arrow, COLOR, disc, label, paragraph, path, translate } from './shapes.js';
-import { textWidth } from './text.js';
 
-/** @import { Edge, Graph, Vertex } from './reports.js' */
-/** @import { Box } from './shapes.js' */
+/** @import { Edge, Graph, Vertex } from '../reports.js' */
+/** @import { Box } from '../shapes.js' */
 
 const MIN_GAP = 44;
 const MAX_GAP = 110;

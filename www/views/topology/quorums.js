@@ -1,10 +1,10 @@
 /** Which copies a Dynamo run's latest write and read counted, and the tags that mark them. */
-import { translated, words } from '../words/words.js';
-import { COLOR, label, rectangle } from './shapes.js';
-import { loadEvents } from './trace-events.js';
+import { translated, words } from '../../words/words.js';
+import { COLOR, label, rectangle } from '../shapes.js';
+import { loadEvents } from '../trace-events.js';
 
-/** @import { Graph } from './reports.js' */
-/** @import { TraceEvent } from './trace.js' */
+/** @import { Graph } from '../reports.js' */
+/** @import { TraceEvent } from '../trace.js' */
 
 const OPERATIONS = /** @type {const} */ (['write', 'read']);
 const TAG = { width: 102, height: 54, gap: 6 };
@@ -29,7 +29,7 @@ function quorumOf(events, command, reply, size) {
 /**
  * Adds both quorums to a preference list, and replaces its notes with what the read returned.
  * @param {Graph} graph
- * @param {import('./types.js').Source} source
+ * @param {import('../types.js').Source} source
  * @param {number} size
  * @returns {Promise<Graph>}
  */

@@ -1,14 +1,14 @@
 /** The History view: one lane per node, showing the value that it held at each time. It judges no value as stale. */
-import { nothing } from '../vendor/lit-html-3.3.3.js';
-import { decimal, words } from '../words/words.js';
-import { loadHistory, valueKey } from './history-data.js';
-import { arrowLabelStyle, message } from './marks.js';
-import { itemText } from './rows.js';
-import { COLOR, circle, cross, disc, label, NARROW, path, rectangle, STATUS_STYLE } from './shapes.js';
-import { FONT, textWidth } from './text.js';
+import { nothing } from '../../vendor/lit-html-3.3.3.js';
+import { decimal, words } from '../../words/words.js';
+import { arrowLabelStyle, message } from '../marks.js';
+import { itemText } from '../rows.js';
+import { COLOR, circle, cross, disc, label, NARROW, path, rectangle, STATUS_STYLE } from '../shapes.js';
+import { FONT, textWidth } from '../text.js';
+import { loadHistory, valueKey } from './data.js';
 
-/** @import { HistoryData, Lane, Span, Transfer, Value } from './history-data.js' */
-/** @import { Canvas, HistorySpec, ViewKind } from './types.js' */
+/** @import { HistoryData, Lane, Span, Transfer, Value } from './data.js' */
+/** @import { Canvas, HistorySpec, ViewKind } from '../types.js' */
 /** @typedef {ReturnType<typeof layOut>} Layout */
 
 const AXIS_HEIGHT = 40;

@@ -1,9 +1,9 @@
 /** Adds labeled arrows for messages to a graph of nodes. */
 
-import { words } from '../words/words.js';
-import { loadEvents } from './trace-events.js';
+import { words } from '../../words/words.js';
+import { loadEvents } from '../trace-events.js';
 
-/** @import { Edge, Graph } from './reports.js' */
+/** @import { Edge, Graph } from '../reports.js' */
 
 const MAX_EVENTS = 2000;
 
@@ -19,7 +19,7 @@ export const haveSameEnds = (a, b) => [a.from, a.to].every((end) => end === b.fr
  * stays beside an IHAVE, and beside any message while only one end has the update. The legend goes, unless IHAVEs are
  * drawn or a crash has broken links.
  * @param {Graph} graph
- * @param {import('./types.js').Source} source
+ * @param {import('../types.js').Source} source
  * @param {Record<string, string>} labels By the name of a kind of message. Other kinds are left out.
  * @param {number} [since]
  * @returns {Promise<Graph>}

@@ -3,9 +3,9 @@
  * order, no effect is above its cause, messages arrive in their real order, and a labeled row is below everything that
  * happened before it.
  */
-import { Flights, PITCH, SLOPE } from './sequence-flights.js';
+import { Flights, PITCH, SLOPE } from './flights.js';
 
-/** @import { LinkedEvent } from './trace.js' */
+/** @import { LinkedEvent } from '../trace.js' */
 /**
  * @typedef {object} Layout
  * @property {number[][]} columns The nodes on each lifeline. When there are too many, minor nodes share lifelines.

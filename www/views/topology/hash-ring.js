@@ -1,10 +1,7 @@
 /** A key's place on a hash ring, the walk to its replicas, and each replica's copy. */
-import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { translated, words } from '../words/words.js';
-import { onCircle } from './graph-layout.js';
-import { drawNotes } from './graph-notes.js';
-import { drawQuorumTags, TAGS_WIDTH } from './quorums.js';
-import { drawRow, LOCAL_STYLE } from './rows.js';
+import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
+import { translated, words } from '../../words/words.js';
+import { drawRow, LOCAL_STYLE } from '../rows.js';
 import {
   COLOR,
   circle,
@@ -17,10 +14,13 @@ import {
   rectangle,
   STATUS_STYLE,
   translate,
-} from './shapes.js';
-import { textWidth, truncate } from './text.js';
+} from '../shapes.js';
+import { textWidth, truncate } from '../text.js';
+import { onCircle } from './graph-layout.js';
+import { drawNotes } from './graph-notes.js';
+import { drawQuorumTags, TAGS_WIDTH } from './quorums.js';
 
-/** @import { Graph, Vertex } from './reports.js' */
+/** @import { Graph, Vertex } from '../reports.js' */
 
 const CARD_GAP = 12;
 const MIN_NOTES_RADIUS = 120;

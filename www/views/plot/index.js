@@ -1,13 +1,13 @@
 /** Lines over two labeled axes, with a threshold and marks. It knows nothing of the engine. */
-import { scaleLinear, scaleLog } from '../vendor/d3-scale-4.0.3.js';
-import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { decimal, words } from '../words/words.js';
-import { PlotLabels } from './plot-labels.js';
-import { COLOR, circle, heading, label, legend, NARROW, paragraph, path, translate } from './shapes.js';
-import { FONT, textWidth, truncate } from './text.js';
+import { scaleLinear, scaleLog } from '../../vendor/d3-scale-4.0.3.js';
+import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
+import { decimal, words } from '../../words/words.js';
+import { COLOR, circle, heading, label, legend, NARROW, paragraph, path, translate } from '../shapes.js';
+import { FONT, textWidth, truncate } from '../text.js';
+import { PlotLabels } from './labels.js';
 
-/** @import { Box, Point } from './shapes.js' */
-/** @import { Axis, Plot, PlotLine, PlotSpec, ViewKind } from './types.js' */
+/** @import { Box, Point } from '../shapes.js' */
+/** @import { Axis, Plot, PlotLine, PlotSpec, ViewKind } from '../types.js' */
 /** @typedef {{ x: ReturnType<typeof scaleOf>, y: ReturnType<typeof scaleOf>, area: Box }} Scales */
 
 const LINE_COLORS = [COLOR.current, COLOR.second, COLOR.compare, COLOR.ink];

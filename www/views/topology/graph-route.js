@@ -1,7 +1,7 @@
 /** Shows, on a network's links, the route that the latest update took. */
-import { words } from '../words/words.js';
+import { words } from '../../words/words.js';
 
-/** @import { Edge, Graph } from './reports.js' */
+/** @import { Edge, Graph } from '../reports.js' */
 
 /**
  * Turns each link that first brought a node the update into an arrow. Links to crashed nodes become dotted.

@@ -1,13 +1,13 @@
 /** The State view of two nodes: their cards, and between them the messages they exchanged. */
-import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { words } from '../words/words.js';
-import { drawCard, drawMatchingCards, fittingSize, holderStatus } from './card.js';
-import { arrowColor, message as drawMessage } from './marks.js';
-import { COLOR, disc, label, NARROW, path, translate } from './shapes.js';
-import { truncate } from './text.js';
+import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
+import { words } from '../../words/words.js';
+import { drawCard, drawMatchingCards, fittingSize, holderStatus } from '../card.js';
+import { arrowColor, message as drawMessage } from '../marks.js';
+import { COLOR, disc, label, NARROW, path, translate } from '../shapes.js';
+import { truncate } from '../text.js';
 
-/** @import { NamedMessage, StateData } from './state.js' */
-/** @import { Point } from './shapes.js' */
+/** @import { NamedMessage, StateData } from './index.js' */
+/** @import { Point } from '../shapes.js' */
 
 /** From this width on, discs and lifelines fit beside the cards. */
 const WIDE = 1050;
@@ -52,8 +52,8 @@ export function messageCards(messages, { width, height, size }) {
 
 /**
  * Returns what a node held before an exchange. Rows that the exchange replaced are stale.
- * @param {import('./reports.js').NodeCard} card
- * @returns {import('./reports.js').NodeCard}
+ * @param {import('../reports.js').NodeCard} card
+ * @returns {import('../reports.js').NodeCard}
  */
 function earlierCard(card) {
   const { before, empty } = words.views;

@@ -1,9 +1,9 @@
 /** Loads what the History view draws: the values that nodes held over time, and the faults that they suffered. */
-import { parseDuration } from '../engine/duration.js';
+import { parseDuration } from '../../engine/duration.js';
 
-/** @import { Item, Row } from './reports.js' */
-/** @import { TraceEvent } from './trace.js' */
-/** @import { HistorySpec, Source } from './types.js' */
+/** @import { Item, Row } from '../reports.js' */
+/** @import { TraceEvent } from '../trace.js' */
+/** @import { HistorySpec, Source } from '../types.js' */
 /** @typedef {{ since: number, until: number }} Span */
 /** @typedef {{ items: Item[], timestamp?: Item }} Value No items: the node holds nothing. */
 /** @typedef {{ node: number, values: (Span & Value)[], crashes: Span[], skew: number }} Lane */

@@ -1,19 +1,19 @@
 /** Draws a sequence diagram's lifelines, waits and rows. Nothing after the clock is drawn. */
-import { NODE } from '../engine/frame.js';
-import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { words } from '../words/words.js';
-import { boxAround, textBox } from './boxes.js';
-import { PITCH } from './sequence-flights.js';
-import { rowText, waitText } from './sequence-text.js';
-import { COLOR, circle, cross, disc, GLOW_STYLE, glow, label, path, rectangle } from './shapes.js';
-import { FONT, textWidth, truncate } from './text.js';
+import { NODE } from '../../engine/frame.js';
+import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
+import { words } from '../../words/words.js';
+import { boxAround, textBox } from '../boxes.js';
+import { COLOR, circle, cross, disc, GLOW_STYLE, glow, label, path, rectangle } from '../shapes.js';
+import { FONT, textWidth, truncate } from '../text.js';
+import { PITCH } from './flights.js';
+import { rowText, waitText } from './text.js';
 
-/** @import { LinkedEvent, SequenceData } from './trace.js' */
+/** @import { LinkedEvent, SequenceData } from '../trace.js' */
 /**
  * @typedef {object} Diagram
  * @property {SequenceData} data
- * @property {import('./trace.js').SequenceSpec} spec
- * @property {import('./sequence-layout.js').Layout} layout
+ * @property {import('../trace.js').SequenceSpec} spec
+ * @property {import('./layout.js').Layout} layout
  * @property {(node: number) => number} x
  * @property {(event: LinkedEvent) => number} y
  * @property {(event: LinkedEvent) => string} time
@@ -28,7 +28,7 @@ import { FONT, textWidth, truncate } from './text.js';
  * @property {number} stretch
  * @property {number} size The font size of rows.
  * @property {boolean} live Whether it follows the latest events.
- * @property {import('./types.js').Canvas['press']} press Set if messages can be selected.
+ * @property {import('../types.js').Canvas['press']} press Set if messages can be selected.
  */
 
 export const HEAD_RADIUS = 29;
@@ -250,7 +250,7 @@ export function row(diagram, event, isLatest) {
  * The box of the dot or the number at a point of a lifeline.
  * @param {Diagram} diagram
  * @param {number} node
- * @param {import('./shapes.js').Point} point
+ * @param {import('../shapes.js').Point} point
  */
 export const markBox = (diagram, node, point) => boxAround(point, Math.max(22, 2 * margin(diagram, node)), 22);
 
