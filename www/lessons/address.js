@@ -1,7 +1,13 @@
-/** A lesson and a step in the page's address: `#lesson=four-nodes&step=3`; steps are counted from 1. */
+/** A lesson and a step in the page's address: `#lesson=four-nodes&step=3`, from step 1. `&value=15s` sets the slider. */
 
 /** @param {string} id @param {number} place */
 export const addressOf = (id, place) => `#lesson=${id}&step=${place + 1}`;
+
+/** @param {string | undefined} value The slider's, if it has moved. */
+export const valueField = (value) => (value === undefined ? '' : `&value=${encodeURIComponent(value)}`);
+
+/** @param {string} hash */
+export const valueIn = (hash) => new URLSearchParams(hash.replace(/^#/, '')).get('value');
 
 /** Released links can name the tombstone steps as part of `split-and-heal`, which now ends at this place. */
 const TOMBSTONES_START = 5;

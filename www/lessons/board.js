@@ -1,11 +1,11 @@
-/** Lays out what a step shows: the stage with its legend, views and figures, and at the end the takeaway. */
+/** Lays out what a step shows: the stage with its legend, views, and at the end the summary. */
 import { el } from '../ui/dom.js';
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { shownViews } from '../views/stage-views.js';
 import { FigurePanel } from './figure-panel.js';
 import { legend } from './legend.js';
 import { ScrollCue } from './scroll-cue.js';
-import { takeaway } from './takeaway.js';
+import { summary } from './summary.js';
 import { ViewPanel } from './view-panel.js';
 
 /** @import { Track } from './track.js' */
@@ -55,18 +55,23 @@ export class Board {
     const specs = shows.filter((spec) => spec !== 'stage');
     this.#mount(specs, track);
     root.dataset.board = specs.length === 0 ? 'stage' : hasStage ? 'both' : 'panels';
-    const hasTakeaway = track.over && track.lesson.words.takeaway !== '';
-    this.#app.session.modes.set('takeaway', hasTakeaway);
+    root.dataset.phone = track.phone;
+    const hasSummary = track.over && this.#lessons.showsSummary;
     this.#host.hidden = false;
     render(
       html`${hasStage ? legend(this.#app, track) : nothing}<div class="lesson-panels">${[...this.#panels.values()].map(({ element }) => element)}</div>
-        ${hasTakeaway ? takeaway(track) : nothing}`,
+        ${hasSummary ? summary(track) : nothing}`,
       this.#host,
     );
     for (const panel of this.#panels.values()) panel.update();
-    const layout = [track.place, hasTakeaway, ...this.#panels.keys()].join();
+    const layout = [track.place, hasSummary, ...this.#panels.keys()].join();
     if (layout !== this.#layout) this.#cue.reset();
     this.#layout = layout;
+  }
+
+  /** Call it in every frame, so that a second run does not lag behind the one on the stage. */
+  keepTime() {
+    for (const panel of this.#panels.values()) if (panel instanceof ViewPanel) panel.keepTime();
   }
 
   #unmountFigures() {
@@ -82,7 +87,7 @@ export class Board {
     this.#host.hidden = true;
     render(nothing, this.#host);
     root.removeAttribute('data-board');
-    this.#app.session.modes.set('takeaway', false);
+    root.removeAttribute('data-phone');
   }
 
   /**

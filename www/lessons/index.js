@@ -1,12 +1,13 @@
 /** The lessons: a strip at the stage's foot, the answer as a picture, the list of all lessons, and a second window for whoever speaks. */
 import { el } from '../ui/dom.js';
 import { keepFocus } from '../ui/ui.js';
-import { html, render } from '../vendor/lit-html-3.3.3.js';
+import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { Board } from './board.js';
 import { Lessons } from './lessons.js';
 import { Menu } from './menu.js';
 import { Speaker } from './speaker.js';
 import { stepFigure } from './step-figure.js';
+import { stepMarks } from './step-marks.js';
 import { coming, strip } from './strip.js';
 import { wordsOf } from './takes.js';
 import { Teaching } from './teaching.js';
@@ -34,7 +35,10 @@ export default (app) => {
     host.classList.toggle('asks', lessons.asks);
     host.classList.toggle('urged', lessons.asks && lessons.urged && track?.guess === null);
     host.setAttribute('aria-label', track ? wordsOf(track.lesson).name : lessons.coming);
-    render(html`<div class="strip">${track ? strip(lessons, track) : coming(lessons.coming)}</div>`, host);
+    const isOnTrack = track?.strayed === false;
+    render(html`<p class="lesson-result" dir="auto" aria-live="polite">${isOnTrack && track.result ? track.result : nothing}</p>
+      <div class="strip">${track ? strip(lessons, track) : coming(lessons.coming)}</div>
+      ${isOnTrack ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}`, host);
     board.update();
     speaker.update();
   }
@@ -64,6 +68,7 @@ export default (app) => {
     paint,
     frame() {
       lessons.keepPace();
+      board.keepTime();
       if (host.ariaBusy !== String(isBusy())) app.refresh(); // What Next does changes when a step ends.
     },
     shared: () => lessons.shared,

@@ -1,7 +1,7 @@
 /** The course on the page: opens lessons, keeps the class on the track, and lets it off. */
 import { View } from '../session/view.js';
 import { translated, words } from '../words/words.js';
-import { addressOf, placeIn } from './address.js';
+import { addressOf, placeIn, valueField, valueIn } from './address.js';
 import { COURSE, sequenceOf } from './course.js';
 import { Loader } from './custom/loader.js';
 import { titleOf } from './custom/outline.js';
@@ -34,6 +34,8 @@ export class Lessons {
   offersBack = false;
   /** Whether somebody wanted to go on from a question without an answer. */
   urged = false;
+  /** Whether the last step's summary is open. */
+  showsSummary = false;
   loader;
   slider = new LessonSlider(this);
   #app;
@@ -125,9 +127,9 @@ export class Lessons {
   }
 
   /** @param {Track} track */
-  #addressOf({ lesson, place }) {
+  #addressOf({ lesson, place, value }) {
     const { hash, index } = this.#position;
-    return hash ? `#${hash}&item=${index + 1}&step=${place + 1}` : addressOf(lesson.id, place);
+    return (hash ? `#${hash}&item=${index + 1}&step=${place + 1}` : addressOf(lesson.id, place)) + valueField(value);
   }
 
   /** What stands over the stage. */
@@ -144,7 +146,17 @@ export class Lessons {
     if (track?.lesson.id === wanted.id && !this.plan) await this.#go(() => track.go(wanted.place));
     else if (known) await this.open(wanted.id, wanted.place);
     else this.#app.refuse(words.course.unknown(wanted.id));
+    if (known) await this.#restoreSlider(hash);
     return known;
+  }
+
+  /** A value that the slider does not have, or no longer has, is ignored. @param {string} hash */
+  async #restoreSlider(hash) {
+    const { track } = this;
+    const index = track?.lesson.slider?.values.indexOf(valueIn(hash) ?? '') ?? -1;
+    if (index < 0 || !track?.isLast) return;
+    if (!track.over) await this.goTo(track.place);
+    await this.vary(index);
   }
 
   /** @param {string} id @param {number} [place]  The step at whose end to begin; without it the lesson plays from its start. */
@@ -176,6 +188,7 @@ export class Lessons {
   async openPlanAddress(hash) {
     const wanted = await unpackPlan(hash);
     if (wanted) await this.openPlan(wanted.plan, wanted.index, wanted.place);
+    if (wanted) await this.#restoreSlider(hash);
     return wanted !== null;
   }
 
@@ -332,6 +345,17 @@ export class Lessons {
     return previous ? this.#continueAt(previous, Infinity) : this.#go(() => track.back());
   }
 
+  /** Goes to the end of any step. @param {number} place */
+  goTo(place) {
+    const { track } = this;
+    return track && this.#go(() => track.go(place));
+  }
+
+  toggleSummary() {
+    this.showsSummary = !this.showsSummary;
+    this.#app.refresh();
+  }
+
   /** @param {string | null} option  Null selects “Previous”. */
   choose(option) {
     this.track?.choose(option);
@@ -367,7 +391,7 @@ export class Lessons {
 
   #leave() {
     this.#view({});
-    this.offersBack = false;
+    this.offersBack = this.showsSummary = false;
     this.track = null;
   }
 
@@ -389,7 +413,8 @@ export class Lessons {
       if (option || (key === 'Enter' && track.guess !== null)) return true;
     }
     if (/^[1-9]$/.test(key)) return true; // a late answer must not lead away
-    if (key === 'ArrowRight' || (key === ' ' && !track.runs)) this.forward();
+    if (key === 'Escape' && this.showsSummary) this.toggleSummary();
+    else if (key === 'ArrowRight' || (key === ' ' && !track.runs)) this.forward();
     else if (key === 'ArrowLeft') this.back();
     else return false;
     return true;
@@ -430,7 +455,7 @@ export class Lessons {
     const { track } = this;
     const moved = this.#moves.then(async () => {
       if (!track || this.track !== track) return;
-      this.urged = this.offersBack = false;
+      this.urged = this.offersBack = this.showsSummary = false;
       const { session } = this.#app;
       session.start(this.#activity);
       session.restoreSpeed();

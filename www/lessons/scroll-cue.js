@@ -30,7 +30,7 @@ export class ScrollCue {
     );
     for (const part of parts) {
       if (part === scroller) part.tabIndex = 0;
-      else if (!part.matches('.lesson-takeaway')) part.removeAttribute('tabindex');
+      else if (!part.matches('.lesson-summary')) part.removeAttribute('tabindex');
     }
     this.#scroller = scroller;
     this.element.hidden = !scroller || scroller.scrollHeight - scroller.clientHeight - scroller.scrollTop < 2;

@@ -13,7 +13,7 @@ import { resolveSpec } from './view-specs.js';
 
 const POLL_MS = 50;
 /** The stage's share of the width beside other panels, as in board.css. */
-const STAGE_SHARE = 0.38;
+const STAGE_SHARE = 0.45;
 
 /**
  * @param {FigureSpec & { weight?: number }} spec
@@ -75,13 +75,12 @@ export function stepFigure(context) {
     .map((spec) => ('kind' in spec ? castPanel(spec, context) : figurePanel(spec, context)));
   if (shows.includes('stage')) {
     const others = panels.reduce((sum, { weight }) => sum + weight, 0) || 1;
-    const stage = stagePanel(app, track.view);
-    panels.unshift({ ...stage, weight: (others * STAGE_SHARE) / (1 - STAGE_SHARE) });
+    panels.unshift({ ...stagePanel(app, track.view), weight: (others * STAGE_SHARE) / (1 - STAGE_SHARE) });
   }
   return {
     name: `step-${place + 1}`,
     label: words.share.step,
-    title: ({ run }) => track.said(place, run.shown.now < moment.at),
+    title: ({ run }) => track.caption(run.shown.now < moment.at),
     panels,
     clip: moment.at > moment.from ? { from: moment.from, to: moment.at, seconds: step.duration } : undefined,
   };

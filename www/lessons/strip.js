@@ -1,6 +1,7 @@
 /** The lesson at the stage's foot: where the class stands, the question with its answers, what came, and the way on. */
 import { html, nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
+import { hasSummary } from './summary.js';
 import { wordsOf } from './takes.js';
 
 /** @import { Lessons } from './lessons.js' */
@@ -28,10 +29,10 @@ function question(lessons, track) {
   const { asks = [] } = track.step;
   const counts = asks.every((name) => COUNT.test(track.option(name)));
   return html`<fieldset class="question">
-    <legend class=${asked.length > TWO_LINES ? 'long' : ''}>${asked}</legend>
+    <legend dir="auto" class=${asked.length > TWO_LINES ? 'long' : ''}>${asked}</legend>
     ${asks.map((name, place) => html`<div class="option">
       <label><input type="radio" name="guess" .checked=${track.guess === name} @change=${() => lessons.choose(name)}>
-        <span><kbd aria-hidden="true">${'ABCDE'[place]}</kbd> ${counts ? largeNumber(track.option(name)) : track.option(name)}</span></label>
+        <span><kbd aria-hidden="true">${'ABCDE'[place]}</kbd> <bdi>${counts ? largeNumber(track.option(name)) : track.option(name)}</bdi></span></label>
       ${track.guess === name ? way(words.lesson.lock, () => lessons.next(), 'lock') : nothing}
     </div>`)}
   </fieldset>${lessons.offersBack ? way(words.lesson.previous, () => lessons.back(), 'primary') : nothing}`;
@@ -44,10 +45,12 @@ function tale(lessons, track) {
   const explore = plan
     ? way(words.lab.open, () => lessons.openLab(plan), 'aside')
     : way(words.lesson.playOn, () => lessons.close(), 'aside');
-  const shown = track.answers ? answer(track) : html`<div class="about"><p class="where"><b>${wordsOf(lesson).name}</b>
-      ${track.over ? lessons.progress : words.lesson.step(place + 1, lesson.steps.length)}</p>
-    ${track.over && wordsOf(lesson).next ? html`<p class="try">${words.lesson.tryNext(track.words(wordsOf(lesson).next))}</p>` : nothing}</div>`;
+  const shown = track.answers ? answer(track) : html`<p class="where"><b dir="auto">${wordsOf(lesson).name}</b>
+    ${track.over ? lessons.progress : words.lesson.step(place + 1, lesson.steps.length)}</p>`;
+  const summary = html`<button type="button" class="button" aria-expanded=${lessons.showsSummary}
+    @click=${() => lessons.toggleSummary()}>${words.lesson.summary}</button>`;
   return html`${track.over && lesson.slider ? lessons.slider.template(track, lesson.slider) : shown}<div class="ways">
+    ${track.over && hasSummary(track) ? summary : nothing}
     ${way(words.lesson.previous, () => lessons.back(), 'aside', track.isFirst && !lessons.neighbor(-1))}
     ${track.over ? explore : nothing}
     ${way(track.over ? lastWay(lessons) : words.lesson.next, () => lessons.next(), track.runs ? '' : 'primary')}</div>`;
@@ -62,10 +65,12 @@ function answer(track) {
   const { question } = track;
   const guessed = track.guess !== null;
   const correct = guessed && track.guess === question.answer;
-  return html`<p class="answer"><i>${question.text}</i>
-    ${correct ? html`<strong class="correct">${words.lesson.correct}</strong>` : nothing}
-    <b>${result ? track.words(result) : track.option(question.answer)}</b>
-    <span>${guessed && !correct ? words.lesson.guess(track.option(track.guess)) : ''} ${track.words(so)}</span></p>`;
+  // A wrong guess stands apart from the result, so that the two never read as one sentence.
+  const wrong = html`<span class="incorrect">${words.lesson.incorrect} <s dir="auto">${track.option(track.guess)}</s></span>`;
+  return html`<div class="answer"><p class="asked"><i dir="auto">${question.text}</i>${guessed && !correct ? wrong : nothing}</p>
+    ${guessed ? html`<strong class=${correct ? 'correct' : ''}>${correct ? words.lesson.correct : words.lesson.answer}</strong>` : nothing}
+    <b dir="auto">${result ? track.words(result) : track.option(question.answer)}</b>
+    <span dir="auto">${track.words(so)}</span></div>`;
 }
 
 /** “about 8”: where all answers are like that, the number is what the back row must read. */

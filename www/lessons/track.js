@@ -63,7 +63,9 @@ export class Track {
 
   /** The stage's settings: the lesson's, overridden by the step's. */
   get view() {
-    return { ...this.lesson.view, ...this.step.view };
+    const facts = this.#currentFacts;
+    const labels = Object.entries(wordsOf(this.lesson).labels ?? {}).map(([name, text]) => [name, filled(text, facts)]);
+    return { ...this.lesson.view, ...this.step.view, labels: Object.fromEntries(labels), since: this.moment.from };
   }
 
   /**
@@ -73,6 +75,12 @@ export class Track {
   get shows() {
     const { step, lesson } = this;
     return (this.runs ? step.during : undefined) ?? step.show ?? lesson.show ?? ['stage'];
+  }
+
+  /** What a phone shows of a step that has both the stage and panels. */
+  get phone() {
+    const isCode = this.shows.every((spec) => spec === 'stage' || ('kind' in spec && spec.kind === 'code'));
+    return this.step.phone ?? this.lesson.phone ?? (isCode ? 'stage' : 'both');
   }
 
   /** Whether the run is being brought to a step. */
@@ -114,11 +122,37 @@ export class Track {
     return this.step.reveals === true && !this.runs && !this.strayed;
   }
 
-  /** What the class should read now: before something comes, what to watch for. */
+  /** What the class should read now: before something comes, what to watch for; at the end, the takeaway. */
   get sentence() {
+    const { takeaway } = wordsOf(this.lesson);
+    if (this.#waits) return words.lesson.preparing;
+    return takeaway && this.over ? this.words(takeaway) : this.caption(this.runs);
+  }
+
+  /** The line under the last picture, which follows the slider. It is empty if the sentence says it already. */
+  get result() {
+    const caption = this.over ? this.caption(false) : '';
+    return caption === this.sentence ? '' : caption;
+  }
+
+  /**
+   * Returns this step's caption, for the slider's value if that has moved.
+   * @param {boolean} before Whether the step is still playing.
+   */
+  caption(before) {
     const { lesson, variation } = this;
     if (lesson.slider && variation) return variedCaption({ ...lesson, slider: lesson.slider }, variation);
-    return this.#waits ? words.lesson.preparing : this.said(this.place, this.runs);
+    return this.said(this.place, before);
+  }
+
+  /** Whether all of the lesson's runs have finished. */
+  get isRehearsed() {
+    return this.#pending === null;
+  }
+
+  /** The slider's value, if it has moved. */
+  get value() {
+    return this.variation ? this.lesson.slider?.values[this.variation.index] : undefined;
   }
 
   /** @param {number} place @param {boolean} before */
@@ -128,11 +162,22 @@ export class Track {
     return this.words(typeof said === 'string' ? said : said[before ? 0 : 1]);
   }
 
-  /** @param {string} text @param {Takes} [takes]  By default, the slider changes no explanation. */
-  words(text, takes = this.#takes) {
+  /** Fills in the facts of the lesson as it is written: the slider changes no explanation. @param {string} text */
+  words(text) {
+    return text.includes('{') ? filled(text, this.#factsOf(this.#takes)) : text;
+  }
+
+  /** @param {Takes} takes */
+  #factsOf(takes) {
     const { lesson } = this;
-    const facts = factsOf(this.#pending ? { ...lesson, facts: () => ({}) } : lesson, takes);
-    return filled(text, { ...facts, expected: this.expected });
+    return { ...factsOf(this.#pending ? { ...lesson, facts: () => ({}) } : lesson, takes), expected: this.expected };
+  }
+
+  /** The facts of the runs on screen, which follow the slider. */
+  get #currentFacts() {
+    const { lesson, variation, takes } = this;
+    const varied = variation && lesson.slider?.facts?.(takes[this.cast], variation.typical, takes);
+    return { ...this.#factsOf(takes), ...varied };
   }
 
   /**
@@ -140,7 +185,7 @@ export class Track {
    * @param {string} name
    */
   label(name) {
-    return this.words(wordsOf(this.lesson).labels?.[name] ?? name, this.takes);
+    return filled(wordsOf(this.lesson).labels?.[name] ?? name, this.#currentFacts);
   }
 
   /** The question that is being asked or answered, or else the next one. */

@@ -291,6 +291,7 @@ export interface Words {
   goal?: string;
   /** What the worksheet says before the question. Default: the captions that lead up to it. */
   setup?: string;
+  /** The last step's is optional, and stands under the picture once the takeaway is the headline. */
   steps: Record<string, string | [watch: string, came: string]>;
   question: string;
   options: Record<string, string>;
@@ -298,7 +299,7 @@ export interface Words {
   result?: string;
   /** A short sentence more, beside the result. */
   so?: string;
-  /** The explanation beside the last step: two or three short sentences. */
+  /** The explanation in the summary: two or three short sentences. */
   why: string;
   /** The one sentence to remember. */
   takeaway: string;
@@ -310,9 +311,9 @@ export interface Words {
   axis?: string;
   /** For the speaker's eyes only. */
   teacher: string;
-  /** `result` replaces the caption once the slider has moved, and must be true at every `{value}`. */
+  /** `result` replaces the last step's caption once the slider has moved, and must be true at every `{value}`. */
   slider?: { label: string; result: string };
-  /** One thing to try when the lesson is over. A slider takes its place on screen. */
+  /** One thing to try when the lesson is over, for the summary. */
   next: string;
 }
 
@@ -331,7 +332,7 @@ export interface Lesson {
   words: Words;
   /** In the shareable text form, lines ended by semicolons. */
   scenario: string;
-  /** The last step shows the explanation, terms and takeaway beside its picture. */
+  /** The last step shows the takeaway over its picture. Summary opens the explanation and the terms. */
   steps: Step[];
   /** The glossary terms that the lesson teaches. */
   terms: (keyof import('../words/words.js').Words['glossary']['terms'])[];

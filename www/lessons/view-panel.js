@@ -5,6 +5,9 @@ import { el } from '../ui/dom.js';
 import { ViewHost } from '../views/host.js';
 import { resolveSpec } from './view-specs.js';
 
+/** Short enough that a view does not visibly lag behind the stage beside it. */
+const RELOAD_MS = 25;
+
 export class ViewPanel {
   element = el('div');
   #context;
@@ -16,6 +19,7 @@ export class ViewPanel {
   constructor(context) {
     this.#context = context;
     this.#host = new ViewHost(this.element, context.app);
+    this.#host.minReloadMs = RELOAD_MS;
   }
 
   update() {
@@ -24,12 +28,15 @@ export class ViewPanel {
     const cast = specs.find(({ source }) => source)?.source;
     if (cast && (cast !== this.#other?.cast || track.takes[cast] !== this.#other.take)) this.#open(cast);
     const source = cast ? this.#other?.source : undefined;
-    source?.run.chase(app.run.shown.now);
     const isBehind = cast !== undefined && source?.run.shown.now !== app.run.shown.now;
     this.element.setAttribute('aria-busy', String(isBehind));
     if (cast && !source) return this.#host.show([]);
     const resolved = specs.map((spec) => resolveSpec(spec, track));
     this.#host.show(resolved, { kinds: track.lesson.views, sources: cast && source ? { [cast]: source } : {} });
+  }
+
+  keepTime() {
+    this.#other?.source?.run.chase(this.#context.app.run.shown.now);
   }
 
   dispose() {

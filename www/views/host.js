@@ -20,11 +20,9 @@ class Panel {
   element = el('div', { className: 'view' });
   /** @type {{ spec: ViewSpec, kind: ViewKind, source: Source, key: string } | null} */
   #wanted = null;
-  /** @type {{ spec: ViewSpec, kind: ViewKind, source: Source, data?: unknown, refusal?: string } | null} */
+  /** @type {{ spec: ViewSpec, kind: ViewKind, source: Source, clock: number, data?: unknown, refusal?: string }?} */
   loaded = null;
   #version = -1;
-  #loading = false;
-  #nextLoadMs = 0;
   #drawnClock = -1;
   #scale = 1;
   /** What was last scrolled into sight, and in which size. */
@@ -49,7 +47,6 @@ class Panel {
     this.#wanted = { spec, kind, source, key };
     this.element.classList.add('outdated');
     this.#version = -1;
-    this.#nextLoadMs = 0;
     this.#revealed = '';
     this.element.style.removeProperty('--full-height');
     this.element.style.flexGrow = String(spec.weight ?? 1);
@@ -57,43 +54,51 @@ class Panel {
     frameLoop.wake();
   }
 
+  /** Whether the spec has changed since the last load began. */
+  get isNew() {
+    return this.#version === -1;
+  }
+
+  get isStale() {
+    const run = this.#wanted?.source.run;
+    return Boolean(run?.shown) && run?.version !== this.#version;
+  }
+
   /**
-   * Loads new data if the run has moved.
-   * @param {boolean} playing A run that has stopped gets its final picture without delay.
-   * @param {() => void} onLoad
+   * Loads the data of the present moment. Returns a function that makes it the panel's own.
+   * @param {boolean} playing
    */
-  async refresh(playing, onLoad) {
+  async load(playing) {
     const wanted = this.#wanted;
-    const started = performance.now();
-    if (!wanted || this.#loading || (playing && started < this.#nextLoadMs)) return;
+    if (!wanted || !this.isStale) return () => {};
     const { spec, kind, source } = wanted;
-    if (!source.run.shown || source.run.version === this.#version) return;
-    this.#version = source.run.version;
-    this.#loading = true;
+    const { version, clock } = source.run;
+    this.#version = version;
     if (!playing) this.element.ariaBusy = 'true';
-    try {
-      this.loaded = { ...wanted, data: await kind.load(source, spec) };
-    } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
-      // It was asked of a run that has since been replaced or moved. The next frame asks again.
-      if (!source.run.playing && source.run.version !== this.#version) return;
-      this.loaded = { ...wanted, refusal: error.message };
-    } finally {
-      this.#loading = false;
-    }
-    if (wanted === this.#wanted) {
-      this.#nextLoadMs = performance.now() + Math.max(MIN_RELOAD_MS, RELOAD_BACKOFF * (performance.now() - started));
-      this.element.ariaBusy = 'false';
-    }
-    onLoad();
+    const result = await kind.load(source, spec).then(
+      (data) => ({ data }),
+      (error) => {
+        if (!(error instanceof Refusal)) throw error;
+        // It was asked of a run that has since been replaced or moved. The next frame asks again.
+        return !source.run.playing && source.run.version !== version ? null : { refusal: error.message };
+      },
+    );
+    return () => {
+      if (!result) return;
+      this.loaded = { ...wanted, ...result, clock };
+      if (wanted === this.#wanted) this.element.ariaBusy = 'false';
+    };
   }
 
   get needsFrame() {
     return Boolean(this.loaded?.kind.animated) && this.loaded?.source.run.clock !== this.#drawnClock;
   }
 
-  /** @param {Pick<Canvas, 'press' | 'peers'>} shared */
-  draw(shared) {
+  /**
+   * @param {Pick<Canvas, 'press' | 'peers'>} shared
+   * @param {boolean} isLive Whether to draw at the run's clock, rather than at the moment that was loaded.
+   */
+  draw(shared, isLive) {
     const { element, loaded } = this;
     if (!loaded || element.clientWidth === 0 || element.clientHeight === 0) return;
     const { spec, kind, source, data, refusal } = loaded;
@@ -107,7 +112,7 @@ class Panel {
     }
     const scale = Number.parseFloat(getComputedStyle(element).fontSize) / FONT;
     const [width, height] = [element.clientWidth, element.clientHeight - 2].map((side) => Math.floor(side / scale));
-    const canvas = { ...shared, width, height, clock: source.run.clock };
+    const canvas = { ...shared, width, height, clock: isLive ? source.run.clock : loaded.clock };
     const drawing = kind.draw(data, spec, canvas);
     const scrolls = (drawing.height ?? 0) > height + 1;
     element.classList.toggle('scrolls', scrolls);
@@ -135,6 +140,10 @@ export class ViewHost {
   #onFrame = () => this.#frame();
   #isListening = false;
   #dirty = false;
+  #loading = false;
+  #nextLoadMs = 0;
+  /** The least wall time between two loads while the run plays, in milliseconds. */
+  minReloadMs = MIN_RELOAD_MS;
   #visible = true;
   /** The language and text size of the last drawing. */
   #appearance = '';
@@ -185,19 +194,37 @@ export class ViewHost {
     frameLoop.wake();
   }
 
+  /** Loads all views at one moment, and shows them together. A run that has stopped gets its picture without delay. */
+  async #reload() {
+    const { playing } = this.#source.run;
+    const started = performance.now();
+    const isDue = !playing || started >= this.#nextLoadMs || this.#panels.some(({ isNew }) => isNew);
+    if (this.#loading || !isDue || !this.#panels.some(({ isStale }) => isStale)) return;
+    this.#loading = true;
+    try {
+      for (const commit of await Promise.all(this.#panels.map((panel) => panel.load(playing)))) commit();
+    } finally {
+      this.#loading = false;
+    }
+    this.#nextLoadMs = performance.now() + Math.max(this.minReloadMs, RELOAD_BACKOFF * (performance.now() - started));
+    this.#invalidate();
+  }
+
   #frame() {
     if (!this.#visible) return;
     const appearance = `${words.locale} ${document.documentElement.style.cssText}`;
     const dirty = this.#dirty || appearance !== this.#appearance;
     this.#dirty = false;
     this.#appearance = appearance;
+    this.#reload();
+    // An animated view would run ahead of one that changes only with its data.
+    const isLive = !this.#source.run.playing || this.#panels.every(({ loaded }) => loaded?.kind.animated);
     for (const panel of this.#panels) {
-      panel.refresh(this.#source.run.playing, () => this.#invalidate());
-      if (!dirty && !panel.needsFrame) continue;
+      if (!dirty && !(isLive && panel.needsFrame)) continue;
       const peers = this.#panels.flatMap(({ loaded }) =>
         loaded?.data && loaded.kind === panel.loaded?.kind ? [loaded.data] : [],
       );
-      panel.draw({ peers, press: this.#source.press?.bind(this.#source) });
+      panel.draw({ peers, press: this.#source.press?.bind(this.#source) }, isLive);
     }
   }
 }

@@ -1,0 +1,23 @@
+/** What Summary opens on a lesson's last step: the explanation, the standard terms and something to try. */
+import { html, nothing } from '../vendor/lit-html-3.3.3.js';
+import { words } from '../words/words.js';
+import { wordsOf } from './takes.js';
+
+/** @param {import('./track.js').Track} track */
+export function hasSummary({ lesson }) {
+  const { why, next } = wordsOf(lesson);
+  return Boolean(why || next || lesson.terms.length > 0);
+}
+
+/** @param {import('./track.js').Track} track */
+export function summary(track) {
+  const { why, next } = wordsOf(track.lesson);
+  const terms = track.lesson.terms.map((id) => words.glossary.terms[id]);
+  const text = words.lesson;
+  const entries = terms.map(({ term, definition }) => html`<p class="term"><dfn>${term}</dfn>: ${definition}</p>`);
+  return html`<section class="lesson-summary" aria-label=${text.summary} tabindex="0">
+    ${why ? html`<div><h2>${text.why}</h2><p dir="auto">${track.words(why)}</p></div>` : nothing}
+    ${terms.length > 0 ? html`<div><h2>${text.terms(terms.length)}</h2>${entries}</div>` : nothing}
+    ${next ? html`<p class="try" dir="auto">${text.tryNext(track.words(next))}</p>` : nothing}
+  </section>`;
+}
