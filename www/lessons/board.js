@@ -55,7 +55,7 @@ export class Board {
     const specs = shows.filter((spec) => spec !== 'stage');
     this.#mount(specs, track);
     root.dataset.board = specs.length === 0 ? 'stage' : hasStage ? 'both' : 'panels';
-    root.dataset.phone = track.phone;
+    root.dataset.narrow = track.phone;
     const hasSummary = track.over && this.#lessons.showsSummary;
     this.#host.hidden = false;
     render(
@@ -87,7 +87,7 @@ export class Board {
     this.#host.hidden = true;
     render(nothing, this.#host);
     root.removeAttribute('data-board');
-    root.removeAttribute('data-phone');
+    root.removeAttribute('data-narrow');
   }
 
   /**
