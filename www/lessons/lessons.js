@@ -1,5 +1,4 @@
 /** The course on the page: opens lessons, keeps the class on the track, and lets it off. */
-import { View } from '../session/view.js';
 import { translated, words } from '../words/words.js';
 import { addressOf, placeIn, valueField, valueIn } from './address.js';
 import { COURSE, sequenceOf } from './course.js';
@@ -52,6 +51,8 @@ export class Lessons {
   #answered = 0;
   /** Whether the visitor was exploring at the last update. */
   #strayed = false;
+  /** The language of the stage's labels. */
+  #locale = words.locale;
   /** The move that is under way; whoever presses again meanwhile is heeded after it. */
   #moves = Promise.resolve();
   /** @type {import('../session/session.js').Activity} */
@@ -223,7 +224,10 @@ export class Lessons {
     app.session.start(this.#activity);
     this.coming = wordsOf(lesson).name;
     const setup = await app.client.ask('parse', lesson.scenario);
-    if (opening !== this.#openings || !(await this.#player.open(setup))) return null;
+    if (opening !== this.#openings) return null;
+    const labels = wordsOf(lesson).labels ?? {};
+    this.#view({ ...lesson.view, ...lesson.steps[0].view, cards: [], headline: null, labels, since: 0 }, lesson);
+    if (!(await this.#player.open(setup))) return null;
     const scripts = scriptsOf(lesson, setup);
     const takes = await this.#play(scripts.map(([name, script]) => [name, singleRun(script)]));
     const track = new Track(lesson, scripts, takes, this.#player);
@@ -302,6 +306,7 @@ export class Lessons {
    */
   #yieldTo(next) {
     this.#openings += 1;
+    if (this.coming && !this.track) this.#app.view.stage({});
     this.coming = '';
     this.offersBack = false;
     this.track?.pause();
@@ -426,7 +431,9 @@ export class Lessons {
     if (this.track && !session.isIn('lesson') && !session.isIn('free')) this.track = null; // It was only on offer.
     const { track } = this;
     const strayed = track?.strayed ?? false;
-    if (strayed && !this.#strayed) Object.assign(this.#app.view, { focus: [], traffic: null, followed: 0, paths: false, stopped: false });
+    if (strayed && !this.#strayed) this.#app.view.unstage(this.#app.run.shown.nodes);
+    if (track && !strayed && this.#locale !== words.locale) this.#view(track.view);
+    this.#locale = words.locale;
     this.#strayed = strayed;
     if (!track?.answers) this.#answered = 0;
     else if (this.#answered === 0) this.#answered = performance.now();
@@ -472,11 +479,11 @@ export class Lessons {
     return moved;
   }
 
-  /** Most lessons leave the view to the teacher. @param {NonNullable<import('./types.js').Step['view']>} view */
-  #view({ rounds, ...view }) {
-    const { arrange, color, eyes, followed, counts, focus, traffic, timer, countdowns, events, paths, stopped } = new View();
-    const lesson = this.track?.lesson;
-    if (!lesson?.view && !lesson?.steps.some((step) => step.view)) return;
-    Object.assign(this.#app.view, { arrange, color, eyes, followed, counts, focus, traffic, timer, countdowns, events, paths, stopped }, view);
+  /** A lesson that sets no view leaves colors and layout to the teacher. @param {Partial<import('../stage/staging.js').Staging>} staging */
+  #view(staging, lesson = this.track?.lesson) {
+    if (!lesson) return;
+    const { view } = this.#app;
+    const isStaged = lesson.view || lesson.steps.some((step) => step.view);
+    view.stage(isStaged ? staging : { color: view.color, arrange: view.arrange, ...staging });
   }
 }

@@ -65,7 +65,11 @@ export class Track {
   get view() {
     const facts = this.#currentFacts;
     const labels = Object.entries(wordsOf(this.lesson).labels ?? {}).map(([name, text]) => [name, filled(text, facts)]);
-    return { ...this.lesson.view, ...this.step.view, labels: Object.fromEntries(labels), since: this.moment.from };
+    const view = { ...this.lesson.view, ...this.step.view };
+    // What happened in a step's first instant belongs to the step before, unless this one gave commands.
+    const start = this.moment.from + (this.step.does?.length ? 0 : 1);
+    const since = view.since ? this.takes[this.cast][view.since].from : start;
+    return { ...view, labels: Object.fromEntries(labels), since };
   }
 
   /**

@@ -2,7 +2,6 @@
  * What a lesson is. CONTRIBUTING.md says how to write one; tests/unit/lessons.test.js holds each against the engine.
  */
 import type { Frame, LogLine, NodeView, Series, Setup } from '../engine/types.js';
-import type { View } from '../session/view.js';
 import type { Plan, Survey } from '../tools/lab/types.js';
 
 /** One step on the track: what is done, then what is waited for. */
@@ -57,9 +56,10 @@ export interface EventWait {
   count?: number;
 }
 
-/** Settings of the stage; see www/session/view.js. */
-export interface StageView
-  extends Partial<Pick<View, 'arrange' | 'color' | 'eyes' | 'followed' | 'counts' | 'focus' | 'traffic' | 'timer' | 'countdowns' | 'events' | 'paths' | 'stopped'>> {
+/** Settings of the stage; see www/stage/staging.d.ts. */
+export interface StageView extends Partial<Omit<import('../stage/staging.js').Staging, 'labels' | 'since'>> {
+  /** The step from whose start arrows stay and changed rows glow. Default: this one. */
+  since?: string;
   /** Shows the number of rounds since the latest update was written. */
   rounds?: boolean;
 }
