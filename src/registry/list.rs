@@ -8,6 +8,10 @@ use crate::settings::Setup;
 use std::borrow::Cow;
 use std::fmt;
 
+// Statics, because every crate that reads a constant compiles the simulator again for each protocol in it.
+static LISTED: &[Entry] = REGISTRY;
+static UNLISTED: [Entry; 1] = [RECORDED];
+
 /// Protocols by name. The command line, the wasm bindings and the contract tests all take one.
 #[derive(Clone)]
 pub struct Registry {
@@ -19,7 +23,7 @@ pub struct Registry {
 impl Registry {
     /// Returns the protocols of this crate.
     pub const fn builtin() -> Self {
-        Self { entries: Cow::Borrowed(REGISTRY), unlisted: &[RECORDED] }
+        Self { entries: Cow::Borrowed(LISTED), unlisted: &UNLISTED }
     }
 
     /// Returns a registry without any protocols.
