@@ -19,6 +19,7 @@ mod trace;
 use crate::catalog;
 use crate::engine::Engine;
 use crate::engine::message::Name;
+use crate::engine::reports::MindDetails;
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 use crate::registry::Registry;
@@ -63,12 +64,9 @@ pub fn catalog() -> JsValue {
         }
     }
     let catalog = to_js(&catalog);
-    // Set here because a new field on `ProtocolEntry` would break Rust callers.
     let protocols = Reflect::get(&catalog, &"protocols".into()).expect("the catalog is an object");
     for (protocol, entry) in Array::from(&protocols).iter().zip(registry().entries()) {
-        Reflect::set(&protocol, &"default_nodes".into(), &entry.default_nodes.into()).expect("a protocol is an object");
-        let commands: Vec<_> = entry.info.deeds.iter().map(|deed| deed.name).collect();
-        Reflect::set(&protocol, &"commands".into(), &to_js(&commands)).expect("a protocol is an object");
+        extend(protocol, &catalog::ProtocolDetails::from(entry));
     }
     catalog
 }
@@ -231,7 +229,13 @@ impl Workshop {
         put("sent_at", &Float64Array::from(&frame.sent_at[..]));
         put("arrives_at", &Float64Array::from(&frame.arrives_at[..]));
         put("flights_total", &frame.flights_total.into());
-        object.into()
+        let reports = self.engine.reports();
+        let details = reports.map(|reports| (reports.frame_updates(instant(since_us)), reports.estimates()));
+        let (updates, estimates) = details.unwrap_or_default();
+        put("estimates", &Float64Array::from(&estimates.estimates[..]));
+        put("tells", &Uint32Array::from(&updates.tells[..]));
+        put("news", &Uint8Array::from(&updates.news[..]));
+        extend(extend(object.into(), &updates), &estimates)
     }
 
     /// One message and what came of it; null if it is not known here.
@@ -251,7 +255,11 @@ impl Workshop {
         if let Some(reports) = self.engine.reports().filter(|_| protocol.is_object()) {
             Reflect::set(&protocol, &"captions".into(), &to_js(&reports.captions())).expect("a protocol is an object");
         }
-        protocol
+        let name = Reflect::get(&protocol, &"name".into()).ok().and_then(|name| name.as_string());
+        match name.and_then(|name| registry().find(&name).ok()) {
+            Some(entry) => extend(protocol, &catalog::ProtocolDetails::from(entry)),
+            None => protocol,
+        }
     }
 
     /// The closed roads: each node's side of a partition, and groups from which nothing reaches other groups.
@@ -262,13 +270,13 @@ impl Workshop {
     /// One node.
     pub fn inspect(&self, node: u32) -> Result<JsValue, JsValue> {
         let view = self.engine.inspect(NodeId::new(node)).map_err(|problem| refusal(&problem))?;
-        Ok(to_js(&view))
+        Ok(extend(to_js(&view), &self.engine.reports().map(|reports| reports.node_details(&view))))
     }
 
     /// What one node has in mind.
     pub fn mind(&self, node: u32) -> Result<JsValue, JsValue> {
         let view = self.engine.mind(NodeId::new(node)).map_err(|problem| refusal(&problem))?;
-        Ok(to_js(&view))
+        Ok(extend(to_js(&view), &MindDetails::from(&view)))
     }
 
     /// What each of `observers` believes of each of `subjects`, observer by observer: 0 nothing, 1 alive, 2 suspect, 3 dead, 4
@@ -286,8 +294,7 @@ impl Workshop {
     pub fn tables(&self) -> JsValue {
         let nodes = self.engine.status().nodes;
         let listed = if nodes <= 120 { nodes } else { 0 };
-        let views = (1..=listed).filter_map(|node| self.engine.inspect(NodeId::new(node)).ok());
-        views.map(|view| to_js(&view)).collect::<Array>().into()
+        (1..=listed).filter_map(|node| self.inspect(node).ok()).collect::<Array>().into()
     }
 
     /// The samples so far, as an object of columns.
@@ -302,7 +309,9 @@ impl Workshop {
 
     /// The log from line `from` on, at most `most` lines.
     pub fn log(&self, from: f64, most: usize) -> JsValue {
-        to_js(&self.engine.log(from as u64, most))
+        let reports = self.engine.reports();
+        let line = |line| extend(to_js(line), &reports.as_ref().and_then(|reports| reports.log_details(line)));
+        self.engine.log(from as u64, most).iter().map(line).collect::<Array>().into()
     }
 
     /// Sixteen hexadecimal digits that two runs share only if they are the same.
@@ -349,6 +358,11 @@ fn instant(micros: f64) -> Instant {
 
 fn to_js(value: &impl Serialize) -> JsValue {
     value.serialize(&Serializer::json_compatible()).expect("our own types serialise")
+}
+
+/// Adds the fields of `more`, which may be `None`, to an object.
+fn extend(object: JsValue, more: &impl Serialize) -> JsValue {
+    Object::assign(object.unchecked_ref::<Object>(), to_js(more).unchecked_ref()).into()
 }
 
 fn from_js(setup: JsValue) -> Result<Setup, JsValue> {

@@ -81,6 +81,25 @@ pub struct ProtocolEntry<'a> {
     pub names: Description<'a>,
 }
 
+/// What JavaScript's catalog adds to a [`ProtocolEntry`], where a new field would break Rust callers.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct ProtocolDetails {
+    /// A cluster size that is large enough to show the protocol's mechanism.
+    pub default_nodes: u32,
+    /// The names of its own commands.
+    pub commands: Vec<&'static str>,
+    /// The settings that “What if…” offers: names of knobs, `nodes` and `topology`.
+    pub main_settings: &'static [&'static str],
+}
+
+impl From<&Entry> for ProtocolDetails {
+    fn from(entry: &Entry) -> Self {
+        let commands = entry.info.deeds.iter().map(|deed| deed.name).collect();
+        Self { default_nodes: entry.default_nodes, commands, main_settings: entry.main_settings }
+    }
+}
+
 /// One knob.
 #[derive(Clone, Debug, Serialize)]
 pub struct KnobEntry {

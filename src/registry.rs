@@ -24,7 +24,8 @@ use crate::sim::{self, Simulation, clock, machine, network};
 use crate::time::Instant;
 use family::Family;
 
-/// Every protocol, in the order of the menu.
+/// Every protocol, in the order of the menu. Prefer [`Registry::builtin`]: a crate that reads this constant compiles
+/// the simulator again for each protocol.
 pub const REGISTRY: &[Entry] = &[
     RUMOR,
     Entry::shared::<anti_entropy::AntiEntropy>(),
@@ -80,6 +81,8 @@ pub struct Entry {
     pub info: Info,
     /// The cluster size that the page starts with: large enough to show the protocol's mechanism.
     pub default_nodes: u32,
+    /// See [`Protocol::MAIN_SETTINGS`].
+    pub main_settings: &'static [&'static str],
     check: fn(&Setup) -> Result<(), Problems>,
     begin: fn(&Setup) -> Result<Box<dyn Engine>, Problems>,
     trials: Trials,
@@ -95,14 +98,21 @@ impl Entry {
     /// Returns the entry of protocol `P`, for [`Registry::with`].
     pub const fn of<P: Protocol>() -> Self {
         let check = |setup: &Setup| prepare::<P>(setup).map(|_| ());
-        Self { info: P::INFO, default_nodes: 4, check, begin: begin_recorded::<P>, trials: run_trials::<P> }
+        Self {
+            info: P::INFO,
+            default_nodes: 4,
+            main_settings: P::MAIN_SETTINGS,
+            check,
+            begin: begin_recorded::<P>,
+            trials: run_trials::<P>,
+        }
     }
 
     /// One that needs no world of its own; it has a line in [`family`], too.
     const fn shared<P: Protocol>() -> Self {
         // A page must be light. On the command line, sweeps go by the million.
         let trials: Trials = if cfg!(target_arch = "wasm32") { run_trials::<Family> } else { run_trials::<P> };
-        Self { info: P::INFO, trials, ..Self::of::<Family>() }
+        Self { info: P::INFO, main_settings: P::MAIN_SETTINGS, trials, ..Self::of::<Family>() }
     }
 
     /// Sets the cluster size that the page starts with.

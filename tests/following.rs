@@ -44,7 +44,7 @@ fn a_message_is_followed_to_what_it_causes() {
         for view in under_way.iter().filter(|view| view.ended_at.is_none()) {
             let MessageView { ended_at, fate, caused, .. } = again(&*run, view);
             assert_eq!(ended_at, Some(view.arrives_at), "ideal machines are done with a message when it comes");
-            let heard = format!("Node {} received 1:1 from node {}", view.to, view.from);
+            let heard = format!("Node {} received “A” from node {}", view.to, view.from);
             let words: Vec<&str> = caused.iter().map(|line| line.text.as_str()).collect();
             match fate {
                 ended::USEFUL => assert_eq!(words, [heard.as_str()]),

@@ -391,7 +391,8 @@ fn replay_tells_the_story() {
     let scenario = "gossip 1;nodes 3;at 1s inject 2;at 20s kill 3";
     let output = lab_reading(&["replay", "-"], scenario);
     let story = text(&output);
-    for part in ["1s  You: inject 2", "Node 2 wrote 2:1", "Node 1 received 2:1 from node", "20s  Node 3 went down"] {
+    for part in ["1s  You: inject 2", "Node 2 wrote “A”", "Node 1 received “A” from node", "20s  Node 3 went down"]
+    {
         assert!(story.contains(part), "{part} is missing in\n{story}");
     }
     assert!(story.contains("ended at 20s: every live node had every update"));

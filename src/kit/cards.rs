@@ -57,7 +57,7 @@ fn merged(value: &Merged) -> Vec<Row> {
         Merged::Tombstones(store) => {
             let items = store.iter().map(|(_, _, cell)| match cell {
                 Cell::Live(value) => item(value),
-                Cell::Deleted(_) => Item::new("tombstone"),
+                Cell::Deleted(_) => Item { deleted: true, ..Item::new("tombstone") },
             });
             // Versions only grow, so a copy with a lower total has missed a write or a deletion.
             let total = store.iter().map(|(_, version, _)| u64::from(version)).sum();
@@ -119,7 +119,9 @@ pub(crate) fn stored<T: StoredRows>(store: &Store<T>, hints: &Hints<T>, only: Op
     for (owner, key, value) in hints.iter().filter(|(_, key, _)| only.is_none_or(|only| only == &***key)) {
         let label = format!("Hint for node {owner}");
         let label = if only.is_some() { label } else { format!("{label}: “{key}”") };
-        let hint = |row| Row { label: label.clone(), literal: false, status: Status::Hint, ..row };
+        let hint = |row| {
+            Row { label: label.clone(), literal: false, status: Status::Hint, ..row }.with_id("hint").about(owner)
+        };
         rows.extend(value.rows(key).into_iter().map(hint));
     }
     rows

@@ -1,7 +1,7 @@
 //! The messages of a recorded run: those on their way, and those that have just ended.
 
 use super::{Effectiveness, Fate};
-use crate::names::NodeId;
+use crate::names::{NodeId, Update};
 use crate::time::Instant;
 use std::collections::BTreeMap;
 
@@ -30,20 +30,29 @@ pub struct Flight {
     pub marks: Marks,
 }
 
-/// Four things that a message may have or have done, as bits.
+/// Four things that a message may have or have done, as bits. Above them is the tag of the update that it carries.
 #[derive(Clone, Copy, Debug)]
-pub struct Marks(u8);
+pub struct Marks(u16);
 
-const CARRIES: u8 = 1;
-const USEFUL: u8 = 2;
-const REDUNDANT: u8 = 4;
-const ENDED: u8 = 8;
+const CARRIES: u16 = 1;
+const USEFUL: u16 = 2;
+const REDUNDANT: u16 = 4;
+const ENDED: u16 = 8;
+const TAG_SHIFT: u32 = 4;
+/// An update's tag is its index among all writes modulo this, plus 1. A message is in flight for far fewer writes.
+const TAGS: usize = (u16::MAX >> TAG_SHIFT) as usize;
 
 impl Marks {
     /// Those of a message that leaves.
     #[inline(always)]
     pub fn leaving(carries: bool) -> Self {
         Self(if carries { CARRIES } else { 0 })
+    }
+
+    /// Records that the newest update in the message is the one at `index` among all writes.
+    #[inline(always)]
+    pub(crate) fn with_update(self, index: usize) -> Self {
+        Self(self.0 | ((index % TAGS + 1) as u16) << TAG_SHIFT)
     }
 }
 
@@ -59,6 +68,12 @@ impl Flight {
     /// Whether it tells the watched update.
     pub fn carries(&self) -> bool {
         self.marks.0 & CARRIES > 0
+    }
+
+    /// Returns the newest update that it carries, given all writes in their order.
+    pub(crate) fn update(&self, writes: &[Update]) -> Option<Update> {
+        let first = usize::from(self.marks.0 >> TAG_SHIFT).checked_sub(1)?;
+        writes.get(first..)?.iter().step_by(TAGS).next_back().copied()
     }
 
     /// Whether its target, or what stood in its way, is done with it.

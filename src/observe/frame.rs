@@ -139,10 +139,9 @@ impl Frame {
                 frame.add_countdowns(nodes.flat_map(of).collect());
             }
         }
-        let flights: Vec<&Flight> = simulation.observer().flights(since).collect();
-        frame.flights_total = flights.len() as u32;
-        let skipped = flights.len().saturating_sub(MOST_FLIGHTS);
-        flights[skipped..].iter().for_each(|flight| frame.add_flight(flight));
+        let (flights, total) = drawn_flights(simulation.observer(), since);
+        frame.flights_total = total as u32;
+        flights.into_iter().for_each(|flight| frame.add_flight(flight));
         frame
     }
 
@@ -243,6 +242,14 @@ impl Frame {
         self.sent_at.push(flight.sent.micros() as f64);
         self.arrives_at.push(flight.arrives.micros() as f64);
     }
+}
+
+/// Returns the messages that a frame lists, and how many there are in all.
+pub(crate) fn drawn_flights(recorder: &Recorder, since: Instant) -> (Vec<&Flight>, usize) {
+    let mut flights: Vec<&Flight> = recorder.flights(since).collect();
+    let total = flights.len();
+    flights.drain(..total.saturating_sub(MOST_FLIGHTS));
+    (flights, total)
 }
 
 /// What became of a message, as in [`Frame::fate`].

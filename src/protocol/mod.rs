@@ -51,6 +51,9 @@ pub trait Protocol: Clone + Sized + 'static {
     /// How it describes itself.
     const INFO: Info;
 
+    /// The settings that a class is most likely to ask about, for “What if…”: names of knobs, `nodes` and `topology`.
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss"];
+
     /// The kinds of message of this very run, if they are not known before.
     fn messages(&self) -> Cow<'_, [MessageKind<'_>]> {
         Cow::Borrowed(Self::INFO.messages)

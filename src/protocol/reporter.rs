@@ -1,14 +1,30 @@
 //! The optional half of a protocol: describing itself for the Code, State, Chart and Topology views.
 
-use super::{NodeId, Protocol};
+use super::{NodeId, Protocol, Update};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Caption, Card, Clocks, Detector, Merkle, Placement, Reading, Row};
+use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Reading, Row};
 
 /// Describes the nodes and messages of protocol `P`. It is called only on request, and cannot change a run.
 #[allow(unused_variables)]
 pub trait Reporter<P: Protocol> {
     /// Returns what a node holds. `None` shows its [`view`](Protocol::view). The engine adds its beliefs.
     fn state(&self, node: &P::Node) -> Option<Card> {
+        None
+    }
+
+    /// Returns the facts of the node's [`view`](Protocol::view) with their ids and typed values, in the same order.
+    /// A fact that is missing here gets the [`default_id`](crate::report::default_id) of its label.
+    fn facts(&self, node: &P::Node) -> Vec<Fact> {
+        Vec::new()
+    }
+
+    /// Returns the name of an update that has no injected text. `None` names updates A, B, C and so on.
+    fn update_name(&self, update: Update) -> Option<String> {
+        None
+    }
+
+    /// Returns a node's input and estimate, if the protocol computes an average.
+    fn estimate(&self, node: &P::Node) -> Option<Estimate> {
         None
     }
 

@@ -54,6 +54,8 @@ impl Protocol for AntiEntropy {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "mode", "compare", "topology"];
+
     type Node = Replica;
     type Message = repair::Message<Content>;
     type Timer = Timer;

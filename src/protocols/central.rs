@@ -81,6 +81,8 @@ impl Protocol for Central {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "interval"];
+
     type Node = Node;
     type Message = Message;
     type Timer = Turn;

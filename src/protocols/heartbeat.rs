@@ -98,6 +98,8 @@ impl Protocol for Heartbeat {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "timeout", "interval"];
+
     type Node = Node;
     type Message = Beat;
     type Timer = Turn;

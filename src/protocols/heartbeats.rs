@@ -113,6 +113,8 @@ impl Protocol for Heartbeats {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "detector", "timeout"];
+
     type Node = Node;
     type Message = List;
     type Timer = Turn;
@@ -255,12 +257,7 @@ impl Protocol for Heartbeats {
         let written = (1..=self.nodes).map(NodeId::new).map(|of| (of, node.count(of).written));
         let written = written.filter(|(_, version)| *version > 0);
         let known = written.map(|(subject, version)| Known::new(Update { subject, version }, false)).collect();
-        let others = node.members.iter().enumerate().filter(|(_, member)| member.heard.beats > 0).take(SHOWN);
-        let heard: Vec<_> =
-            others.map(|(place, member)| format!("{}: {}", NodeId::at(place), member.heard.beats)).collect();
-        let fact = |label: &str, value| (label.to_string(), value);
-        let facts = vec![fact("Heartbeats", node.own.beats.to_string()), fact("Peer heartbeats", heard.join(", "))];
-        View { known, facts }
+        View { known, facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
     fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {

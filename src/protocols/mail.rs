@@ -72,6 +72,8 @@ impl Protocol for Mail {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "anti-entropy"];
+
     type Node = Replica;
     type Message = Message;
     type Timer = Timer;

@@ -87,6 +87,8 @@ impl Protocol for PushSum {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "topology"];
+
     type Node = Node;
     type Message = Half;
     type Timer = Turn;
@@ -178,17 +180,8 @@ impl Protocol for PushSum {
     }
 
     fn view(&self, node: &Node) -> View {
-        let fact = |label: &str, value: f64| (label.to_string(), format!("{value:.4}"));
         let known = (node.found > 0).then(|| Known::new(average(node.found), false));
-        View {
-            known: known.into_iter().collect(),
-            facts: vec![
-                fact("Own value", node.reading),
-                fact("Estimate", node.estimate()),
-                fact("Sum", node.sum),
-                fact("Weight", node.weight),
-            ],
-        }
+        View { known: known.into_iter().collect(), facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
     fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {

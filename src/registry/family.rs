@@ -12,7 +12,7 @@ use crate::protocol::{
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Caption, Card, Clocks, Detector, Merkle, Placement, Reading, Row};
+use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Reading, Row};
 use crate::settings::Settings;
 use crate::time::Duration;
 use std::borrow::Cow;
@@ -274,6 +274,18 @@ macro_rules! family {
         impl Reporter<Self> for Family {
             fn state(&self, node: &Node) -> Option<Card> {
                 match self { $(Self::$name(one) => one.reporter().state(own!(Node::$name, node)),)* }
+            }
+
+            fn facts(&self, node: &Node) -> Vec<Fact> {
+                match self { $(Self::$name(one) => one.reporter().facts(own!(Node::$name, node)),)* }
+            }
+
+            fn update_name(&self, update: Update) -> Option<String> {
+                match self { $(Self::$name(one) => one.reporter().update_name(update),)* }
+            }
+
+            fn estimate(&self, node: &Node) -> Option<Estimate> {
+                match self { $(Self::$name(one) => one.reporter().estimate(own!(Node::$name, node)),)* }
             }
 
             fn contents(&self, from: NodeId, message: &Message) -> Option<Card> {

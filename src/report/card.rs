@@ -1,6 +1,6 @@
 //! State cards: what a node holds or a message carries, as rows of chips.
 
-use super::MerkleStep;
+use super::{MerkleStep, default_id};
 use crate::belief::Belief;
 use crate::names::{NodeId, Update};
 use serde::Serialize;
@@ -21,6 +21,12 @@ pub struct Card {
 /// One value on a card.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Row {
+    /// What kind of row it is, in kebab case: `update`, `member`, `key`, `hint`, or the protocol's own.
+    pub id: String,
+    /// The node that it is about: a member, an update's writer or a hint's owner; otherwise 0.
+    pub node: NodeId,
+    /// The verdict on that node, in a row about a member.
+    pub belief: Option<Belief>,
     /// Identifies the row across nodes, messages and time. Siblings share a key.
     pub key: String,
     /// The part of the card that it belongs to.
@@ -48,6 +54,10 @@ pub struct Row {
 pub struct Item {
     /// What it shows.
     pub text: String,
+    /// Its value, if it is a number.
+    pub number: Option<f64>,
+    /// Whether it is a tombstone.
+    pub deleted: bool,
     /// Whether the text is the user's, which is not translated.
     pub literal: bool,
     /// How it compares with other nodes and with the past.
@@ -144,14 +154,21 @@ impl Row {
         matches!(self.causality, Causality::None)
     }
 
-    /// Returns a row of data, keyed by its label.
+    /// Returns a row of data, keyed by its label. Its id is the label's [`default_id`].
     pub fn new(label: &str, items: Vec<Item>) -> Self {
-        Self { key: label.to_lowercase(), label: label.into(), items, ..Self::default() }
+        Self { id: default_id(label), key: label.to_lowercase(), label: label.into(), items, ..Self::default() }
     }
 
     /// Returns a row of data under a name that the user chose.
     pub fn named(name: &str, items: Vec<Item>) -> Self {
-        Self { key: format!("name:{name}"), label: name.into(), literal: true, items, ..Self::default() }
+        Self {
+            id: "key".into(),
+            key: format!("name:{name}"),
+            label: name.into(),
+            literal: true,
+            items,
+            ..Self::default()
+        }
     }
 
     /// Returns a row with one number or phrase.
@@ -168,6 +185,8 @@ impl Row {
     pub fn update_in(update: Update, slot: u32) -> Self {
         let writer = update.subject;
         Self {
+            id: "update".into(),
+            node: writer,
             key: format!("update:{writer}:{slot}"),
             label: if writer == NodeId::NOBODY { String::new() } else { format!("node {writer}") },
             items: vec![Item::write(update)],
@@ -187,7 +206,18 @@ impl Row {
             Belief::Left => Some("left"),
         };
         let items = text.map(Item::new).into_iter().collect();
-        Self { section: Section::Members, version, ..Self::new(&format!("node {node}"), items) }
+        let row = Self::new(&format!("node {node}"), items).with_id("member").about(node);
+        Self { section: Section::Members, version, belief: text.map(|_| belief), ..row }
+    }
+
+    /// Sets the id. A row needs its own if its label contains a value, or has been reworded.
+    pub fn with_id(self, id: &str) -> Self {
+        Self { id: id.into(), ..self }
+    }
+
+    /// Sets the node that the row is about.
+    pub fn about(self, node: NodeId) -> Self {
+        Self { node, ..self }
     }
 
     /// Sets how the row is ordered against other copies.
@@ -216,7 +246,9 @@ impl Row {
 impl Item {
     /// Returns a chip with a number or an English phrase.
     pub fn new(text: impl ToString) -> Self {
-        Self { text: text.to_string(), ..Self::default() }
+        let text = text.to_string();
+        let number = text.parse().ok().filter(|number: &f64| number.is_finite());
+        Self { text, number, ..Self::default() }
     }
 
     /// Returns a chip whose text is never translated.

@@ -5,10 +5,12 @@
 
 mod caption;
 mod card;
+mod fact;
 pub mod listing;
 
 pub use caption::{Caption, Phase};
 pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
+pub use fact::{Fact, default_id};
 
 use crate::names::NodeId;
 use crate::time::{Duration, Instant};
@@ -24,6 +26,15 @@ pub enum Detector {
     Timeout(Duration),
     /// A suspicion is not refuted in time: see [`countdowns`](crate::protocol::Protocol::countdowns).
     Suspicion,
+}
+
+/// One node's part in computing an average.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Estimate {
+    /// The node's own value.
+    pub input: f64,
+    /// What it believes the average to be.
+    pub value: f64,
 }
 
 /// The time on a node's own clocks.

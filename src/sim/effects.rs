@@ -11,6 +11,11 @@ use crate::time::{Duration, Instant};
 use slab::Slab;
 use std::slice::IterMut;
 
+/// Up to this size, a message that lacks the latest update is searched for an earlier one.
+const MAX_LABELED_NODES: u32 = 120;
+/// How many of the latest writes that search covers.
+const MAX_SEARCHED_WRITES: usize = 32;
+
 /// From so many bytes on, a message is as much work as an event for each kilobyte, to its sender and to its target: a whole table takes milliseconds.
 const HEAVY: u32 = 1 << 17;
 
@@ -163,9 +168,30 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline(always)]
     fn label(&self, from: NodeId, message: &P::Message) -> Label {
         let wire = self.protocol.wire(message);
-        let carries = self.observer.watched().is_some_and(|update| self.protocol.carries(message, update));
+        let marks = self.observer.watched().map_or(Marks::leaving(false), |watched| self.marks(message, watched));
         let spared_before = self.spared_before(message);
-        Label { from, wire, bytes: wire.bytes(), marks: Marks::leaving(carries), spared_before }
+        Label { from, wire, bytes: wire.bytes(), marks, spared_before }
+    }
+
+    /// Records whether a message carries the watched update, and the newest update that it carries.
+    #[inline(always)]
+    fn marks(&self, message: &P::Message, watched: Update) -> Marks {
+        let carries = self.protocol.carries(message, watched);
+        let (marks, writes) = (Marks::leaving(carries), self.tally.order());
+        let newest = match writes {
+            [.., last] if carries && *last == watched => Some(writes.len() - 1),
+            [_] => None,
+            _ => self.newest_carried(message),
+        };
+        newest.map_or(marks, |index| marks.with_update(index))
+    }
+
+    /// Returns the index of the latest write that a message carries. Large clusters draw no labels, and search less.
+    #[inline(never)]
+    fn newest_carried(&self, message: &P::Message) -> Option<usize> {
+        let depth = if self.settings.nodes <= MAX_LABELED_NODES { MAX_SEARCHED_WRITES } else { 0 };
+        let mut recent = self.tally.order().iter().enumerate().rev().take(depth);
+        recent.find(|(_, update)| self.protocol.carries(message, **update)).map(|(index, _)| index)
     }
 
     #[inline(always)]

@@ -230,10 +230,19 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         word.map(|word| &**word)
     }
 
-    /// A piece of news as people call it: by its words, else as writer and count.
+    /// Returns an update's injected text, its protocol's name for it, or else A, B, … Z, A2, B2 … by its position among
+    /// all writes. Returns `None` if nobody wrote it during the run.
+    pub(crate) fn short_name(&self, update: Update) -> Option<String> {
+        let given = self.word(update).map(String::from).or_else(|| self.protocol.reporter().update_name(update));
+        given.or_else(|| self.tally.letter_of(update))
+    }
+
+    /// Returns an update's name for a sentence: in quotes, or else its writer and version.
     pub fn name(&self, news: Update) -> String {
-        match (self.word(news), news.subject) {
-            (Some(word), _) => format!("“{word}”"),
+        // A corrupt version has no text of its own, so its number shows what is wrong with it.
+        let is_corrupt = news.version & Update::POISON != 0 && self.word(news).is_none();
+        match (self.short_name(news).filter(|_| !is_corrupt), news.subject) {
+            (Some(name), _) => format!("“{name}”"),
             (None, NodeId::NOBODY) => format!("update {}", news.version),
             (None, writer) => format!("{writer}:{}", news.version),
         }

@@ -156,7 +156,7 @@ pub(super) fn finish(world: &dyn World, mut card: Card) -> Card {
     let mut rows = std::mem::take(&mut card.rows);
     rows.sort_by_key(|row| (update_of(row).is_none(), update_of(row)));
     let is_notable = |row: &Row| {
-        let is_down = row.section == Section::Members && row.items.iter().any(|item| item.text != "alive");
+        let is_down = row.section == Section::Members && !row.items.is_empty() && row.belief != Some(Belief::Alive);
         row.status != Status::Current || is_down
     };
     for (section, limit) in MAX_ROWS {
@@ -182,7 +182,7 @@ fn with_text(world: &dyn World, mut row: Row) -> Row {
         row.items.push(Item::literal(format!("+{more}")));
     }
     for item in &mut row.items {
-        if let Some(text) = item.write.and_then(|update| write_text(world, update)) {
+        if let Some(text) = item.write.and_then(|update| world.short_name(update)) {
             item.text = text;
         }
         shorten(&mut item.text);
@@ -195,16 +195,6 @@ fn with_text(world: &dyn World, mut row: Row) -> Row {
     row.items.retain(|item| !item.text.is_empty());
     shorten(&mut row.label);
     row
-}
-
-/// Returns the injected text of a write, or else A, B, … Z, A2, B2 … by its position among all writes.
-fn write_text(world: &dyn World, update: Update) -> Option<String> {
-    if let Some(word) = world.word(update) {
-        return Some(word.into());
-    }
-    let index = world.tally().order().iter().position(|written| [update, update.poisoned()].contains(written))?;
-    let letter = char::from(b'A' + (index % 26) as u8);
-    Some(if index < 26 { letter.into() } else { format!("{letter}{}", index / 26 + 1) })
 }
 
 fn shorten(text: &mut String) {

@@ -116,6 +116,7 @@ impl Reports<'_> {
                 let threshold = threshold("link capacity", "backlog", limits);
                 Gauge { title: info.title.into(), unit: "kB/s", stepped: true, threshold, ..gauge }
             }
+            "error" => Gauge { title: info.title.into(), unit: "%", ..self.sample(Source::Error, since).0 },
             _ => self.detector(query)?,
         };
         Ok(Gauge { name: info.name, until: micros(self.present.now()), ..gauge })

@@ -7,6 +7,8 @@ mod broadcast;
 mod cards;
 pub mod code;
 mod contents;
+mod details;
+mod estimates;
 mod gauge;
 mod graph;
 mod merkle;
@@ -18,6 +20,8 @@ mod world;
 
 pub use cards::NodeCard;
 pub use contents::{MessageCard, Outcome};
+pub use details::{EventId, FrameUpdates, LogDetails, MindDetails, NamedKnown, NamedUpdate, NodeDetails};
+pub use estimates::Estimates;
 pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
 pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
 pub(super) use sampler::Samplers;
@@ -138,7 +142,8 @@ impl<'a> Reports<'a> {
             Detector::Suspicion => info("suspicion", "Suspicion timeout", pair),
         });
         let common = [info("informed", "Informed nodes", &[]), info("load", "Offered load per node", &["nodes"])];
-        detector.into_iter().chain(common).collect()
+        let error = self.present.estimate(NodeId::new(1)).map(|_| info("error", "Largest error", &[]));
+        error.into_iter().chain(detector).chain(common).collect()
     }
 
     fn graphs(&self, keys: &[String]) -> Vec<ReportInfo> {

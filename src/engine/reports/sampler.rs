@@ -4,7 +4,7 @@
 
 use super::gauge::{Gauge, Mark, MarkKind, Period};
 use super::world::World;
-use super::{Truth, micros};
+use super::{Estimates, Truth, micros};
 use crate::protocol::{Belief, NodeId};
 use crate::report::{Detector, Reading};
 use crate::time::{Duration, Instant};
@@ -25,6 +25,8 @@ pub(super) enum Source {
     },
     /// The mean over these nodes, or over all if there are none.
     Load(Vec<NodeId>),
+    /// The largest error of an estimate.
+    Error,
 }
 
 /// The most recently used samplers of a run.
@@ -113,6 +115,7 @@ impl Sampler {
             world,
         };
         sampler.observe();
+        sampler.samples.extend(sampler.error_sample());
         sampler
     }
 
@@ -130,7 +133,11 @@ impl Sampler {
 
         let latest = match &self.last {
             Some(last) => last.sample(now),
-            None => Sample { at: now, value: self.samples.last().and_then(|last| last.value), limit: self.capacity() },
+            None => self.error_sample().unwrap_or_else(|| Sample {
+                at: now,
+                value: self.samples.last().and_then(|last| last.value),
+                limit: self.capacity(),
+            }),
         };
         let samples = self.samples.iter().chain([&latest]);
         let mut gauge = Gauge { since, ..self.gauge.clone() };
@@ -158,7 +165,13 @@ impl Sampler {
                 self.samples.push(Sample { at: start, value, limit: self.capacity() });
             }
             self.samples.extend(self.last.as_ref().map(|last| last.sample(end)));
+            self.samples.extend(self.error_sample());
         }
+    }
+
+    fn error_sample(&self) -> Option<Sample> {
+        let sample = || Sample { at: self.world.now(), value: Estimates::of(&*self.world).error, limit: None };
+        (self.source == Source::Error).then(sample)
     }
 
     /// Returns the link capacity in kB/s, if it is limited.
@@ -170,6 +183,7 @@ impl Sampler {
         let nodes = match &self.source {
             &Source::Detector { observer, subject } => return self.observe_detector(observer, subject),
             Source::Load(nodes) => nodes,
+            Source::Error => return,
         };
         self.world.drain_sends(&mut |sent, _| {
             if nodes.is_empty() || nodes.contains(&sent.from) {

@@ -6,7 +6,7 @@ use crate::observe::recorder::Recorder;
 use crate::observe::{Flight, Tally};
 use crate::protocol::{Belief, Knowledge, MessageKind, NodeId, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Detector, Merkle, Placement, Reading, Row};
+use crate::report::{Caption, Card, Detector, Estimate, Fact, Merkle, Placement, Reading, Row};
 use crate::settings::Settings;
 use crate::sim::Simulation;
 use crate::sim::command::Timed;
@@ -43,7 +43,9 @@ pub(super) trait World {
     fn commands(&self) -> &[Timed];
     fn acted(&self) -> usize;
     fn kinds(&self) -> Cow<'_, [MessageKind<'_>]>;
-    fn word(&self, update: Update) -> Option<&str>;
+    fn estimate(&self, node: NodeId) -> Option<Estimate>;
+    fn short_name(&self, update: Update) -> Option<String>;
+    fn facts(&self, node: NodeId) -> Vec<Fact>;
     fn truth(&self, node: NodeId) -> Truth;
     fn knows(&self, node: NodeId, update: Update) -> bool;
     fn belief(&self, observer: NodeId, subject: NodeId) -> Belief;
@@ -70,6 +72,11 @@ pub(super) trait World {
 impl dyn World + '_ {
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..=self.settings().nodes).map(NodeId::new)
+    }
+
+    /// Returns an update's name, or its writer and version if nobody wrote it during the run.
+    pub fn update_name(&self, update: Update) -> String {
+        self.short_name(update).unwrap_or_else(|| format!("{}:{}", update.subject, update.version))
     }
 
     /// Returns the first running node, or node 1 if there is none.
@@ -121,8 +128,16 @@ impl<P: Protocol> World for Simulation<P, Recorder> {
         self.protocol().messages()
     }
 
-    fn word(&self, update: Update) -> Option<&str> {
-        self.word(update)
+    fn estimate(&self, node: NodeId) -> Option<Estimate> {
+        self.protocol().reporter().estimate(self.node(node))
+    }
+
+    fn short_name(&self, update: Update) -> Option<String> {
+        self.short_name(update)
+    }
+
+    fn facts(&self, node: NodeId) -> Vec<Fact> {
+        self.protocol().reporter().facts(self.node(node))
     }
 
     fn truth(&self, node: NodeId) -> Truth {

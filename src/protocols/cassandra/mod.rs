@@ -194,6 +194,9 @@ impl Protocol for Cassandra {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] =
+        &["nodes", "phi-convict-threshold", "replication-factor", "consistency", "loss"];
+
     type Node = Node;
     type Message = Message;
     type Timer = Timer;

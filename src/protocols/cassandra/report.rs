@@ -9,9 +9,13 @@ use crate::kit::phi::Rhythm;
 use crate::kit::ring::place;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Clocks, Detector, Item, Merkle, Placement, Reading, Row};
+use crate::report::{Card, Clocks, Detector, Fact, Item, Merkle, Placement, Reading, Row};
 
 impl Reporter<Self> for Cassandra {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        node.typed_facts()
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let updates = node.heard.iter().map(|&(subject, version)| Row::update(Update { subject, version }));
         let data = cards::stored(&node.storage.data, &node.storage.hints, None);
@@ -34,6 +38,8 @@ impl Reporter<Self> for Cassandra {
                 let request = |(node, digest): &(NodeId, Digest)| Row {
                     key: format!("request:{node}"),
                     items: vec![Item::new("send newer")],
+                    id: "request".into(),
+                    belief: None,
                     ..member(*node, digest)
                 };
                 Card::new(answer.news.iter().copied().map(Row::update))

@@ -12,6 +12,7 @@ use crate::kit::ring::place;
 use crate::kit::store::Store;
 use crate::kit::{Merge, Stored, shop};
 use crate::protocol::{NodeId, Request};
+use crate::report::Fact;
 use crate::time::Duration;
 use std::rc::Rc;
 
@@ -71,11 +72,10 @@ impl Storage {
     }
 
     /// What the inspector shows: a few keys, and what waits for others.
-    pub fn facts(&self) -> Vec<(String, String)> {
-        let stored = |value: &LastWriter| value.get().map_or_else(String::new, |write| shop::list(write.value));
-        let own = self.data.iter().map(|(key, value)| (format!("Key “{key}”"), stored(value)));
-        let hints = self.hints.iter();
-        let hints = hints.map(|(owner, key, value)| (format!("Hint “{key}” for node {owner}"), stored(value)));
+    pub(super) fn facts(&self) -> Vec<Fact> {
+        let stored = |value: &LastWriter| Vec::from_iter(value.get().map(|write| shop::list(write.value)));
+        let own = self.data.iter().map(|(key, value)| Fact::stored("key", format!("Key “{key}”"), key, stored(value)));
+        let hints = self.hints.iter().map(|(owner, key, value)| Fact::hint(owner, key, stored(value)));
         own.take(SHOWN).chain(hints.take(SHOWN)).collect()
     }
 

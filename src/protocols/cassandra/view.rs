@@ -3,32 +3,35 @@
 use super::state::Digest;
 use super::{Node, Peer, Phase};
 use crate::protocol::NodeId;
+use crate::report::Fact;
 
 impl Node {
     /// What the inspector shows: what `nodetool gossipinfo` and `status` say in short.
     pub fn facts(&self) -> Vec<(String, String)> {
+        Fact::pairs(self.typed_facts())
+    }
+
+    pub(super) fn typed_facts(&self) -> Vec<Fact> {
         let phase = match self.phase {
             Phase::Asks(_) => "discovering peers (shadow round)",
             Phase::Gossips if self.has_joined => "joined the ring",
             Phase::Gossips => "bootstrapping",
         };
-        let peers = |nodes: &[NodeId]| match nodes {
-            [] => "none".to_string(),
-            few if few.len() <= 10 => few.iter().map(NodeId::to_string).collect::<Vec<_>>().join(", "),
-            many => many.len().to_string(),
-        };
         let gaps = self.live.iter().map(|other| self.peers[other.index()].rhythm.mean().seconds());
         let mut facts = vec![
-            ("State", phase.to_string()),
-            ("Generation", self.generation.to_string()),
-            ("Version", self.version.to_string()),
-            ("Up", peers(&self.live)),
-            ("Down", peers(&self.unreachable)),
+            Fact::new("state", "State", phase),
+            Fact::number("generation", "Generation", self.generation),
+            Fact::number("version", "Version", self.version),
+            Fact::node_list("up", "Up", &self.live),
+            Fact::node_list("down", "Down", &self.unreachable),
         ];
         if !self.live.is_empty() {
-            facts.push(("Mean heartbeat interval", format!("{:.2} s", gaps.sum::<f64>() / self.live.len() as f64)));
+            let mean = gaps.sum::<f64>() / self.live.len() as f64;
+            let fact = Fact::new("heartbeat-interval", "Mean heartbeat interval", format!("{mean:.2} s"));
+            facts.push(fact.with_numbers([mean]));
         }
-        facts.into_iter().map(|(label, value)| (label.to_string(), value)).chain(self.storage.facts()).collect()
+        facts.extend(self.storage.facts());
+        facts
     }
 
     /// Roughly how many bytes it takes.

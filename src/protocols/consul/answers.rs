@@ -8,6 +8,7 @@ use super::rpc::Request;
 use super::{Consul, Ctx, Message, Node};
 use crate::knob::Problem;
 use crate::protocol::{Deed, Means, Needs, NodeId, Update};
+use crate::report::Fact;
 use crate::time::{Duration, Instant};
 
 /// A question on its way.
@@ -47,6 +48,12 @@ pub struct Found {
 }
 
 impl Found {
+    /// Returns the answer as a fact about the server that gave it.
+    pub(super) fn fact(&self) -> Fact {
+        let fact = Fact::new("last-answer", "Last answer", self.in_words()).about(self.by);
+        fact.with_nodes(self.named.iter().map(|update| update.subject))
+    }
+
     /// In words.
     pub fn in_words(&self) -> String {
         let Asked { service, centre, .. } = self.asked;

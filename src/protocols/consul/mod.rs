@@ -167,6 +167,8 @@ impl Protocol for Consul {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "servers", "loss", "profile"];
+
     type Node = Node;
     type Message = Message;
     type Timer = Timer;
@@ -408,22 +410,7 @@ impl Protocol for Consul {
     fn view(&self, node: &Node) -> View {
         let rows = node.heard.rows().iter();
         let known = rows.map(|row| Known::new(row.update, false));
-        let fact = |label: &str, value: String| (label.to_string(), value);
-        let role = Self::INFO.groups[self.group(node)].label;
-        let state = if node.registered { "in the catalog" } else { "not in the catalog yet" };
-        let mut facts = vec![
-            fact("Consul agent", format!("{role} in datacenter {}", self.centres.of(node.me) + 1)),
-            fact("Service", format!("{}, registration {}: {state}", self.service(node.me), node.version)),
-        ];
-        facts.extend(node.server.as_ref().map(|server| fact("Catalog", server.in_words(node.me))));
-        facts.extend(node.found.as_ref().map(|found| fact("Last answer", found.in_words())));
-        let named = |pool: &str, view: View| {
-            let named = |(label, value)| (format!("{pool}: {label}"), value);
-            view.facts.into_iter().map(named).collect::<Vec<_>>()
-        };
-        facts.extend(named("LAN", self.wan.view(&node.lan)));
-        facts.extend(node.wan.iter().flat_map(|wan| named("WAN", self.wan.view(wan))));
-        View { known: known.collect(), facts }
+        View { known: known.collect(), facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
     fn answer(&self, node: &Node) -> Option<Answer> {

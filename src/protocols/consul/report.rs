@@ -5,11 +5,35 @@ use super::catalog::{Entry, Health};
 use super::datacentres::Pool;
 use super::raft::RaftMessage;
 use super::{Commons, Consul, Message, Node, listing};
+use crate::protocol::Protocol;
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Detector, Item, Row};
+use crate::report::{Card, Detector, Fact, Item, Row};
 
 impl Reporter<Self> for Consul {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        let role = Self::INFO.groups[self.group(node)].label;
+        let state = if node.registered { "in the catalog" } else { "not in the catalog yet" };
+        let mut facts = vec![
+            Fact::new("consul-agent", "Consul agent", format!("{role} in datacenter {}", self.centres.of(node.me) + 1)),
+            Fact::new(
+                "service",
+                "Service",
+                format!("{}, registration {}: {state}", self.service(node.me), node.version),
+            ),
+        ];
+        facts.extend(node.server.as_ref().map(|server| Fact::new("catalog", "Catalog", server.in_words(node.me))));
+        facts.extend(node.found.as_ref().map(|found| found.fact()));
+        let pools = [("LAN", Some(&node.lan)), ("WAN", node.wan.as_deref())];
+        for (pool, member) in pools {
+            facts.extend(member.into_iter().flat_map(|member| self.wan.facts(member)).map(|fact| {
+                let id = format!("{}-{}", pool.to_ascii_lowercase(), fact.id);
+                Fact { id, label: format!("{pool}: {}", fact.label), ..fact }
+            }));
+        }
+        facts
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let datacenter = self.centres.of(node.me);
         let details = [
@@ -93,6 +117,6 @@ impl Entry {
             Health::Gone => "deregistered",
         };
         let row = Row::new(&format!("Service on node {agent}"), vec![Item::literal(health)]);
-        Row { version: Some(self.version), ..row }
+        Row { version: Some(self.version), ..row.with_id("catalog").about(agent) }
     }
 }

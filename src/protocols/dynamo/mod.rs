@@ -44,6 +44,7 @@ use crate::protocol::{
     Alarm, Belief, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range, Reporter, Ring,
     Start, Update, View, Wire,
 };
+use crate::report::Fact;
 use crate::settings::Settings;
 use crate::time::Duration;
 use knobs::Config;
@@ -162,6 +163,8 @@ impl Protocol for Dynamo {
         ],
         ..Info::PLAIN
     };
+
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "n", "r", "w", "loss"];
 
     type Node = Node;
     type Message = Message;
@@ -322,7 +325,7 @@ impl Protocol for Dynamo {
 
     fn view(&self, node: &Node) -> View {
         let known = node.notes.rows().iter().map(|row| Known::new(row.update, false));
-        View { known: known.collect(), facts: node.facts() }
+        View { known: known.collect(), facts: Fact::pairs(node.facts()) }
     }
 
     fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
@@ -381,13 +384,15 @@ impl Node {
     }
 
     /// What the inspector shows.
-    fn facts(&self) -> Vec<(String, String)> {
-        let versions = |versions: &Siblings| versions.values().map(shop::list).collect::<Vec<_>>().join(" | ");
-        let own = self.carts.iter().take(5).map(|(cart, held)| (format!("Cart “{cart}”"), versions(held)));
-        let kept = self.hints.iter().take(5);
-        let kept = kept.map(|(owner, cart, held)| (format!("Hint “{cart}” for node {owner}"), versions(held)));
+    fn facts(&self) -> Vec<Fact> {
+        let siblings = |versions: &Siblings| versions.values().map(shop::list).collect();
+        let own = self.carts.iter().take(5);
+        let own = own.map(|(cart, held)| Fact::stored("cart", format!("Cart “{cart}”"), cart, siblings(held)));
+        let kept = self.hints.iter().take(5).map(|(owner, cart, held)| Fact::hint(owner, cart, siblings(held)));
         let silent: Vec<_> = self.silent.iter().map(NodeId::to_string).collect();
-        let silent = (!silent.is_empty()).then(|| ("Unreachable peers".to_string(), silent.join(", ")));
+        let silent = (!silent.is_empty()).then(|| {
+            Fact::new("unreachable", "Unreachable peers", silent.join(", ")).with_nodes(self.silent.iter().copied())
+        });
         own.chain(kept).chain(silent).collect()
     }
 

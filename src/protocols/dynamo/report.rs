@@ -9,9 +9,13 @@ use crate::kit::table::Keys;
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Item, Merkle, Placement, Row, Section, short_hash};
+use crate::report::{Card, Fact, Item, Merkle, Placement, Row, Section, short_hash};
 
 impl Reporter<Self> for Dynamo {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        node.facts()
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         Some(cards::table(&node.notes, Keys::ONE).with(cards::stored(&node.carts, &node.hints, None)))
     }

@@ -5,9 +5,19 @@ use crate::kit::phi::Rhythm;
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{self, Card, Clocks, Reading, Row};
+use crate::report::{self, Card, Clocks, Fact, Reading, Row};
 
 impl Reporter<Self> for Heartbeats {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        let others = node.members.iter().enumerate().filter(|(_, member)| member.heard.beats > 0).take(super::SHOWN);
+        let heard: Vec<_> = others.map(|(index, member)| (NodeId::at(index), member.heard.beats)).collect();
+        let texts: Vec<_> = heard.iter().map(|(peer, beats)| format!("{peer}: {beats}")).collect();
+        let peers = Fact::new("peer-heartbeats", "Peer heartbeats", texts.join(", "))
+            .with_nodes(heard.iter().map(|(peer, _)| *peer))
+            .with_numbers(heard.iter().map(|(_, beats)| f64::from(*beats)));
+        vec![Fact::number("heartbeats", "Heartbeats", node.own.beats), peers]
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let latest = |subject| Update { subject, version: node.count(subject).written };
         let updates = (1..=self.nodes).map(NodeId::new).map(latest).filter(|update| update.version > 0);

@@ -116,6 +116,8 @@ impl Protocol for Program {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "topology"];
+
     type Node = Node;
     type Message = Message;
     type Timer = Tick;
@@ -218,12 +220,9 @@ impl Protocol for Program {
     }
 
     fn view(&self, node: &Node) -> View {
-        let variables = self.code.variables(&node.memory);
-        let variables = variables.into_iter().map(|(name, data)| (name.to_string(), data.to_string()));
-        let printed = node.printed.iter().map(|line| ("printed".to_string(), line.to_string()));
         let mut known: Vec<_> = node.known.iter().map(|update| Known::new(*update, false)).collect();
         known.sort_by_key(|known| known.origin);
-        View { known, facts: variables.chain(printed).collect() }
+        View { known, facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
     fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {

@@ -1,11 +1,22 @@
 //! Describes a student's program for drawing: its global variables, and the values that it sends.
 
 use super::{Message, Node, Program};
+use crate::protocol::Update;
 use crate::protocol::{NodeId, Reporter};
-use crate::report::{Card, Item, Row};
+use crate::report::{Card, Fact, Item, Row};
 use small_python::Data;
 
 impl Reporter<Self> for Program {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        let variables = self.code.variables(&node.memory).into_iter();
+        let variables = variables.map(|(name, data)| Fact::new("variable", &*name, data).with_key(&name));
+        variables.chain(node.printed.iter().map(|line| Fact::new("printed", "printed", line))).collect()
+    }
+
+    fn update_name(&self, update: Update) -> Option<String> {
+        Some(format!("x{} = {}", update.subject, update.version))
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let variables = self.code.variables(&node.memory);
         let updates = node.known.iter().copied().map(Row::update);

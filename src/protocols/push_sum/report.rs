@@ -1,11 +1,30 @@
 //! Describes push-sum for drawing.
 
 use super::{Half, Node, PushSum, listing};
+use crate::protocol::Update;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Caption, Card, Item, Row};
+use crate::report::{Caption, Card, Estimate, Fact, Item, Row};
 
 impl Reporter<Self> for PushSum {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        let fact = |id, label: &str, value: f64| Fact::new(id, label, format!("{value:.4}")).with_numbers([value]);
+        vec![
+            fact("own-value", "Own value", node.reading),
+            fact("estimate", "Estimate", node.estimate()),
+            fact("sum", "Sum", node.sum),
+            fact("weight", "Weight", node.weight),
+        ]
+    }
+
+    fn estimate(&self, node: &Node) -> Option<Estimate> {
+        Some(Estimate { input: node.reading, value: node.estimate() })
+    }
+
+    fn update_name(&self, _: Update) -> Option<String> {
+        Some("average".into())
+    }
+
     fn captions(&self) -> &'static [Caption] {
         const CAPTIONS: &[Caption] =
             &[Caption::opening("Each node holds one number. How can they all learn the average?")];

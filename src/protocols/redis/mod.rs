@@ -192,6 +192,8 @@ impl Protocol for Redis {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "replicas", "node-timeout", "loss"];
+
     type Node = Node;
     type Message = Message;
     type Timer = Timer;

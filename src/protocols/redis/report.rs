@@ -5,10 +5,14 @@ use super::slots::Claim;
 use super::{Commons, Node, Redis, listing};
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Clocks, Detector, Item, Reading, Row};
+use crate::report::{Card, Clocks, Detector, Fact, Item, Reading, Row};
 use crate::time::Duration;
 
 impl Reporter<Self> for Redis {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        node.typed_facts()
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let (role, owner) = match node.master {
             NodeId::NOBODY => ("master".into(), node.me),
@@ -16,10 +20,10 @@ impl Reporter<Self> for Redis {
         };
         let updates = node.heard.iter().map(|&(subject, version)| Row::update(Update { subject, version }));
         Some(Card::new(updates).with([
-            Row::new("Role", vec![Item::new(role)]),
+            Row::new("Role", vec![Item::new(role)]).about(node.master),
             slots(&node.slots.claim(owner)),
             Row::detail("Epoch", node.epoch),
-            Row::detail("Voted in epoch", node.voted),
+            Row::detail("Voted in epoch", node.voted).with_id("voted-epoch"),
             Row::detail("Replication offset", node.offset),
         ]))
     }

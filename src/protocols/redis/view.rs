@@ -3,10 +3,15 @@
 use super::Node;
 use super::failover::Handover;
 use crate::protocol::NodeId;
+use crate::report::Fact;
 
 impl Node {
     /// Role, slots, epochs, and whether it answers clients.
     pub fn facts(&self) -> Vec<(String, String)> {
+        Fact::pairs(self.typed_facts())
+    }
+
+    pub(super) fn typed_facts(&self) -> Vec<Fact> {
         let role = match self.master {
             NodeId::NOBODY if self.slots.serves(self.me) => "master".to_string(),
             NodeId::NOBODY => "master without slots".to_string(),
@@ -15,24 +20,26 @@ impl Node {
         let owner = if self.master == NodeId::NOBODY { self.me } else { self.master };
         let ranges: Vec<_> = self.slots.of(owner).map(|(first, last)| format!("{first}–{last}")).collect();
         let slots = if ranges.is_empty() { "none".to_string() } else { ranges.join(", ") };
-        let clients = match self.state.accepts {
+        let clients: String = match self.state.accepts {
             // What it knew of the others is kept only while its process is down.
             _ if self.saved.is_some() => "process is down".into(),
             true => "accepted".into(),
             false => format!("rejected: {}", self.state.why()),
         };
+        let bounds = self.slots.of(owner).flat_map(|(first, last)| [f64::from(first), f64::from(last)]);
+        let accepts = self.state.accepts && self.saved.is_none();
         let mut facts = vec![
-            ("Role", role),
-            ("Slots", slots),
-            ("Client requests", clients),
-            ("Epoch", self.epoch.to_string()),
-            ("Voted in epoch", self.voted.to_string()),
-            ("Known masters", self.state.masters.to_string()),
-            ("Replication offset", self.offset.to_string()),
+            Fact::new("role", "Role", role).about(self.master),
+            Fact::new("slots", "Slots", slots).with_numbers(bounds),
+            Fact::new("accepts-clients", "Client requests", clients).with_numbers([f64::from(accepts)]),
+            Fact::number("epoch", "Epoch", self.epoch),
+            Fact::number("voted-epoch", "Voted in epoch", self.voted),
+            Fact::number("masters", "Known masters", self.state.masters),
+            Fact::number("replication-offset", "Replication offset", self.offset),
         ];
         if let Some(Handover { with, .. }) = self.handover {
-            facts.push(("Manual failover with", format!("node {with}")));
+            facts.push(Fact::new("manual-failover", "Manual failover with", format!("node {with}")).about(with));
         }
-        facts.into_iter().map(|(label, value)| (label.to_string(), value)).collect()
+        facts
     }
 }

@@ -51,6 +51,7 @@ use crate::protocol::{
     Alarm, Belief, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range, Reporter, Ring, Start,
     Update, View, Wire,
 };
+use crate::report::Fact;
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use broadcast::{Links, Trees};
@@ -150,6 +151,8 @@ impl Protocol for Riak {
         ],
         ..Info::PLAIN
     };
+
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "n-val", "r", "w", "loss"];
 
     type Node = Node;
     type Message = Message;
@@ -372,7 +375,7 @@ impl Protocol for Riak {
 
     fn view(&self, node: &Node) -> View {
         let known = node.metadata.rows().iter().map(|row| Known::new(row.update, false));
-        View { known: known.collect(), facts: node.facts() }
+        View { known: known.collect(), facts: Fact::pairs(node.facts()) }
     }
 
     fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
@@ -441,25 +444,20 @@ impl Riak {
 
 impl Node {
     /// What the inspector shows.
-    fn facts(&self) -> Vec<(String, String)> {
-        let names = |nodes: &[NodeId]| match nodes {
-            [] => "none".to_string(),
-            few if few.len() <= 10 => few.iter().map(NodeId::to_string).collect::<Vec<_>>().join(", "),
-            many => many.len().to_string(),
-        };
-        let versions = |versions: &Siblings| versions.values().map(shop::list).collect::<Vec<_>>().join(" | ");
+    fn facts(&self) -> Vec<Fact> {
+        let siblings = |versions: &Siblings| versions.values().map(shop::list).collect();
         let own = self.ring.owners.tokens().iter().filter(|(_, owner)| *owner == self.me).count();
         let links = self.trees.links(self.latest);
         let mut facts = vec![
-            ("State".to_string(), self.ring.status(self.me).to_string()),
-            ("Partitions".to_string(), own.to_string()),
-            ("Ring not yet seen by".to_string(), names(&self.ring.waits_for())),
-            ("Eager peers".to_string(), names(&links.eager)),
-            ("Lazy peers".to_string(), names(&links.lazy)),
+            Fact::new("state", "State", self.ring.status(self.me)),
+            Fact::number("partitions", "Partitions", own as u32),
+            Fact::node_list("ring-unseen", "Ring not yet seen by", &self.ring.waits_for()),
+            Fact::node_list("eager-peers", "Eager peers", &links.eager),
+            Fact::node_list("lazy-peers", "Lazy peers", &links.lazy),
         ];
-        facts.extend(self.data.iter().take(5).map(|(key, held)| (format!("Key “{key}”"), versions(held))));
-        let hints = self.hints.iter().take(5);
-        facts.extend(hints.map(|(owner, key, held)| (format!("Hint “{key}” for node {owner}"), versions(held))));
+        let keys = self.data.iter().take(5);
+        facts.extend(keys.map(|(key, held)| Fact::stored("key", format!("Key “{key}”"), key, siblings(held))));
+        facts.extend(self.hints.iter().take(5).map(|(owner, key, held)| Fact::hint(owner, key, siblings(held))));
         facts
     }
 

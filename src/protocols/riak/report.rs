@@ -10,9 +10,13 @@ use crate::kit::table::Keys;
 use crate::kit::views::Views;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
-use crate::report::{Card, Item, Merkle, Placement, Row, Section, short_hash};
+use crate::report::{Card, Fact, Item, Merkle, Placement, Row, Section, short_hash};
 
 impl Reporter<Self> for Riak {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        node.facts()
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let links = node.trees.links(node.latest);
         let peers = [nodes("Eager peers", &links.eager), nodes("Lazy peers", &links.lazy)];

@@ -167,6 +167,8 @@ impl<V: Payload> Protocol for RumorOf<V> {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "fanout", "loss", "mode", "topology"];
+
     type Node = Node<V>;
     type Message = Message<V>;
     type Timer = Timer;
@@ -374,16 +376,8 @@ impl<V: Payload> Protocol for RumorOf<V> {
             };
             Known { left, ..Known::new(row.update, row.mark.hot) }
         };
-        let interest = node.table.rows().iter().filter(|row| row.mark.hot && self.stop != Stop::Never).map(|row| {
-            let label = format!("Stop counter for {}:{}", row.update.subject, row.update.version);
-            (label, row.mark.count.to_string())
-        });
-        let value = content::sum(node.table.rows().iter().map(|row| &row.says));
-        let value = value.map(|value| ("Value".to_string(), value.to_string()));
-        View {
-            known: node.table.rows().iter().map(known).collect(),
-            facts: value.into_iter().chain(interest).collect(),
-        }
+        let facts = crate::report::Fact::pairs(self.facts(node));
+        View { known: node.table.rows().iter().map(known).collect(), facts }
     }
 
     fn silence(&self) -> Silence {

@@ -2,13 +2,23 @@
 
 use super::{Message, Node, RumorOf, listing};
 use crate::kit::cards;
-use crate::kit::content::Payload;
+use crate::kit::content::{self, Payload};
 use crate::kit::table::Keys;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Item, Merkle, Row, Section};
+use crate::report::{Caption, Card, Fact, Item, Merkle, Row, Section};
 
 impl<V: Payload> Reporter<Self> for RumorOf<V> {
+    fn facts(&self, node: &Node<V>) -> Vec<Fact> {
+        let rows = node.table.rows().iter();
+        let value = content::sum(rows.clone().map(|row| &row.says)).map(|value| Fact::new("value", "Value", value));
+        let counters = rows.filter(|row| row.mark.hot && self.stop != super::Stop::Never).map(|row| {
+            let label = format!("Stop counter for {}:{}", row.update.subject, row.update.version);
+            Fact::number("stop-counter", &label, row.mark.count).about(row.update.subject)
+        });
+        value.into_iter().chain(counters).collect()
+    }
+
     fn captions(&self) -> &'static [Caption] {
         const CAPTIONS: &[Caption] = &[
             Caption::spreading("Whoever has heard tells another node, picked at random.")

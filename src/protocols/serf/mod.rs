@@ -146,6 +146,8 @@ impl Protocol for Serf {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "detector", "profile"];
+
     type Node = Node;
     type Message = Packet;
     type Timer = Timer;
@@ -335,14 +337,7 @@ impl Protocol for Serf {
 
     fn view(&self, node: &Node) -> View {
         let known = node.heard.rows().iter().map(|row| Known::new(row.update, node.is_spreading(row.update.subject)));
-        let fact = |label: &str, value: String| (label.to_string(), value);
-        let facts = vec![
-            fact("Agent", node.phase.to_string()),
-            fact("Serf members", node.census()),
-            fact("Lamport clocks", format!("membership {}, events {}", node.clock.time(), node.event_clock.time())),
-            fact("Serf queue", format!("{} intents, {} events", node.intents.len(), node.events.len())),
-        ];
-        View { known: known.collect(), facts: [facts, self.swim.view(&node.member).facts].concat() }
+        View { known: known.collect(), facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
     fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {

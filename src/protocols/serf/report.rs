@@ -6,9 +6,24 @@ use super::{Commons, Node, Packet, Serf};
 use crate::protocol::{NodeId, Reporter};
 use crate::protocols::swim::listing;
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Detector, Row};
+use crate::report::{Card, Detector, Fact, Row};
 
 impl Reporter<Self> for Serf {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        let (membership, events) = (node.clock.time(), node.event_clock.time());
+        let clocks = Fact::new("lamport-clocks", "Lamport clocks", format!("membership {membership}, events {events}"));
+        let queued = [node.intents.len(), node.events.len()];
+        let queue = Fact::new("serf-queue", "Serf queue", format!("{} intents, {} events", queued[0], queued[1]));
+        let mut facts = vec![
+            Fact::new("agent", "Agent", &node.phase),
+            Fact::new("serf-members", "Serf members", node.census()),
+            clocks.with_numbers([membership.into(), events.into()]),
+            queue.with_numbers(queued.map(|count| count as f64)),
+        ];
+        facts.extend(self.swim.facts(&node.member));
+        facts
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let card = Card::new(node.heard.rows().iter().map(|row| Row::update(row.update)));
         Some(card.with(self.swim.state(&node.member)?.rows).with([Row::detail("Lamport time", node.clock.time())]))

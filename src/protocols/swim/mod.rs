@@ -171,6 +171,8 @@ impl Protocol for Swim {
         ..Info::PLAIN
     };
 
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "indirect", "suspicion", "profile"];
+
     type Node = Node;
     type Message = Message;
     type Timer = Timer;
@@ -363,22 +365,7 @@ impl Protocol for Swim {
     fn view(&self, node: &Node) -> View {
         let hot = |subject| node.broadcasts.iter().any(|sent| sent.update.subject == subject);
         let known = node.heard.rows().iter().map(|row| Known::new(row.update, hot(row.update.subject)));
-        let fact = |label: &str, value: String| (label.to_string(), value);
-        let mut facts = vec![
-            fact("Members", node.census()),
-            fact("Incarnation", node.incarnation.to_string()),
-            fact("Health score", node.health.score().to_string()),
-            fact("Queue", format!("{} broadcasts", node.facts.len() + node.broadcasts.len())),
-            fact("Probes acked only over TCP", node.tcp_only.to_string()),
-        ];
-        facts.extend(node.leaving.then(|| fact("Leaving", "stops after the leave broadcast".into())));
-        facts.extend(node.probe.as_ref().map(|probe| fact("Probing", probe.target.to_string())));
-        facts.extend(node.suspicions.iter().map(|suspicion| {
-            let accusers: Vec<String> = suspicion.accusers().map(|accuser| accuser.to_string()).collect();
-            let text = format!("until {:.1} s, suspected by {}", suspicion.deadline().seconds(), accusers.join(", "));
-            (format!("Suspects node {}", suspicion.subject()), text)
-        }));
-        View { known: known.collect(), facts }
+        View { known: known.collect(), facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
     fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {

@@ -5,9 +5,31 @@ use super::{Message, Node, Standing, Swim, listing};
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Detector, Row};
+use crate::report::{Card, Detector, Fact, Row};
 
 impl Reporter<Self> for Swim {
+    fn facts(&self, node: &Node) -> Vec<Fact> {
+        let queued = node.facts.len() + node.broadcasts.len();
+        let mut facts = vec![
+            Fact::new("members", "Members", node.census()),
+            Fact::number("incarnation", "Incarnation", node.incarnation),
+            Fact::number("health-score", "Health score", node.health.score()),
+            Fact::new("queue", "Queue", format!("{queued} broadcasts")).with_numbers([queued as f64]),
+            Fact::number("tcp-only-probes", "Probes acked only over TCP", node.tcp_only),
+        ];
+        facts.extend(node.leaving.then(|| Fact::new("leaving", "Leaving", "stops after the leave broadcast")));
+        facts
+            .extend(node.probe.as_ref().map(|probe| Fact::new("probing", "Probing", probe.target).about(probe.target)));
+        facts.extend(node.suspicions.iter().map(|suspicion| {
+            let (subject, deadline) = (suspicion.subject(), suspicion.deadline().seconds());
+            let accusers: Vec<String> = suspicion.accusers().map(|accuser| accuser.to_string()).collect();
+            let text = format!("until {deadline:.1} s, suspected by {}", accusers.join(", "));
+            let fact = Fact::new("suspicion", format!("Suspects node {subject}"), text).about(subject);
+            fact.with_numbers([deadline]).with_nodes(suspicion.accusers())
+        }));
+        facts
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let queued = node.facts.len() + node.broadcasts.len();
         let details = [

@@ -1,0 +1,283 @@
+//! Stable ids and typed values for nodes, log lines and messages, so that no caller needs to parse English.
+//!
+//! They are separate from [`NodeView`], [`LogLine`] and [`Frame`](crate::observe::frame::Frame), because a new field
+//! on those would break Rust callers. In JavaScript, each pair is one object.
+
+use super::world::World;
+use super::{Reports, cards};
+use crate::engine::NodeView;
+use crate::engine::log::LogLine;
+use crate::engine::minds::MindView;
+use crate::observe::recorder::Event;
+use crate::observe::{Effectiveness, Fate, Flight, Occasion, frame};
+use crate::protocol::{Belief, Known, Means, NodeId, Update};
+use crate::report::{Fact, default_id};
+use crate::time::Instant;
+use serde::Serialize;
+
+/// An update and its name.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct NamedUpdate {
+    /// Its writer, or 0 for the value that all nodes share.
+    pub origin: NodeId,
+    /// Its version.
+    pub version: u32,
+    /// Its injected text, or else A, B, C … in the order of writing.
+    pub name: String,
+}
+
+/// A row of a node's state table, with the name of its update.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct NamedKnown {
+    /// The row.
+    #[serde(flatten)]
+    pub known: Known,
+    /// See [`NamedUpdate::name`].
+    pub name: String,
+}
+
+/// The typed half of a [`NodeView`].
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct NodeDetails {
+    /// The state table.
+    pub known: Vec<NamedKnown>,
+    /// One entry for each of the view's `facts`.
+    pub details: Vec<Fact>,
+    /// The items of the node's value under a merge rule; empty without one.
+    pub holds: Vec<String>,
+    /// Whether that value includes a tombstone.
+    pub deleted: bool,
+}
+
+/// The typed half of a [`MindView`].
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct MindDetails {
+    /// The id of each of the view's `timers`.
+    pub timer_ids: Vec<String>,
+}
+
+impl From<&MindView> for MindDetails {
+    fn from(view: &MindView) -> Self {
+        Self { timer_ids: view.timers.iter().map(|(name, ..)| default_id(name)).collect() }
+    }
+}
+
+/// What a log line reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum EventId {
+    /// The user or the scenario gave a command.
+    Command,
+    /// The node was killed.
+    Killed,
+    /// The node crashed with an error.
+    Failed,
+    /// The node left the cluster.
+    Left,
+    /// The node started, and joins through `source`.
+    Joined,
+    /// The node restarted with its saved state.
+    Restarted,
+    /// The node restarted with an empty disk.
+    Wiped,
+    /// The node purged the tombstone of `update`.
+    Purged,
+    /// The node answered a client.
+    Replied,
+    /// The node accepts client requests again.
+    Accepting,
+    /// The node rejects client requests.
+    Rejecting,
+    /// The node took over from the peer.
+    Takeover,
+    /// A client asked the node for a key.
+    Asked,
+    /// The node forgot the peer.
+    Forgot,
+    /// The node marked the peer alive.
+    MarkedAlive,
+    /// The node suspects the peer.
+    Suspected,
+    /// The node declared the peer dead.
+    DeclaredDead,
+    /// The node learned that the peer has left.
+    MarkedLeft,
+    /// The node wrote `update`.
+    Wrote,
+    /// The node received `update` from the peer.
+    Learned,
+    /// The node received `update` from the peer through anti-entropy.
+    Repaired,
+    /// A message delivered a new update.
+    Useful,
+    /// A message delivered only known updates.
+    Redundant,
+    /// Any other message arrived.
+    Arrived,
+    /// A message was lost.
+    Lost,
+    /// A message's receiver was down.
+    ReceiverDown,
+    /// A message hit a partition.
+    Partitioned,
+    /// A message was rejected.
+    Rejected,
+}
+
+/// The typed half of a [`LogLine`].
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct LogDetails {
+    /// What happened.
+    pub id: EventId,
+    /// The node's new verdict on the peer.
+    pub belief: Option<Belief>,
+    /// The node that reported the verdict, or that a new node joins through; otherwise 0.
+    pub source: NodeId,
+    /// The update that was written, received or purged.
+    pub update: Option<NamedUpdate>,
+}
+
+/// The updates that the messages of a frame carry. Each column has one entry for each message.
+#[derive(Clone, Debug, Default, Serialize)]
+#[non_exhaustive]
+pub struct FrameUpdates {
+    /// The name of the watched update.
+    pub watched_name: Option<String>,
+    /// The updates that `tells` refers to.
+    pub told: Vec<NamedUpdate>,
+    /// The newest update that the message carries, as an index into `told` plus 1, or 0 for none.
+    #[serde(skip)]
+    pub tells: Vec<u32>,
+    /// 1 if the message delivered something new or, while it is in flight, if its receiver lacks that update.
+    #[serde(skip)]
+    pub news: Vec<u8>,
+}
+
+impl Reports<'_> {
+    /// Returns the ids and typed values of a view of the present.
+    pub fn node_details(&self, view: &NodeView) -> NodeDetails {
+        let world = self.present;
+        let mut declared = world.facts(view.node).into_iter();
+        // The view's text wins, because it has the injected words.
+        let details: Vec<_> = (view.facts.iter())
+            .map(|(label, text)| match declared.next() {
+                Some(fact) => Fact { text: text.clone(), ..fact },
+                None => Fact::new(&default_id(label), label, text),
+            })
+            .collect();
+        let mut values = Vec::new();
+        if details.iter().any(|fact| fact.id == "value") {
+            let rows = cards::finish(world, world.state(view.node)).rows.into_iter();
+            values.extend(rows.filter(|row| row.id == "value").flat_map(|row| row.items));
+        }
+        let named = |known: &Known| NamedKnown {
+            known: known.clone(),
+            name: world.update_name(Update { subject: known.origin, version: known.version }),
+        };
+        NodeDetails {
+            known: view.known.iter().map(named).collect(),
+            details,
+            deleted: values.iter().any(|item| item.deleted),
+            holds: values.into_iter().filter(|item| !item.deleted).map(|item| item.text).collect(),
+        }
+    }
+
+    /// Returns the id and typed values of a log line, unless the log no longer holds it.
+    pub fn log_details(&self, line: &LogLine) -> Option<LogDetails> {
+        let index = line.index as u64;
+        let (first, mut lines) = self.present.recorder().log(index);
+        let event = &lines.next().filter(|_| first == index)?.event;
+        let (belief, source) = match event {
+            Event::Accused(belief) => (Some(*belief), NodeId::NOBODY),
+            Event::Believed(belief, source) => (Some(*belief), *source),
+            Event::Befell(Occasion::Joined(seed)) => (None, *seed),
+            _ => (None, NodeId::NOBODY),
+        };
+        let update = match event {
+            Event::Learned(update, _) | Event::Befell(Occasion::Forgot(update)) => Some(named(self.present, *update)),
+            _ => None,
+        };
+        Some(LogDetails { id: event_id(event), belief, source, update })
+    }
+
+    /// Returns what the messages carry that [`Engine::frame`](crate::engine::Engine::frame) lists for the same time.
+    pub fn frame_updates(&self, since: Instant) -> FrameUpdates {
+        let world = self.present;
+        let watched = world.recorder().watched_story().map(|story| world.update_name(story.update));
+        let mut updates = FrameUpdates { watched_name: watched, ..FrameUpdates::default() };
+        let mut told: Vec<Update> = Vec::new();
+        for flight in frame::drawn_flights(world.recorder(), since).0 {
+            let update = flight.update(world.tally().order());
+            let index = update.map(|update| {
+                told.iter().rposition(|other| *other == update).unwrap_or_else(|| {
+                    told.push(update);
+                    told.len() - 1
+                })
+            });
+            updates.tells.push(index.map_or(0, |index| index as u32 + 1));
+            updates.news.push(is_news(world, flight, update).into());
+        }
+        updates.told = told.into_iter().map(|update| named(world, update)).collect();
+        updates
+    }
+}
+
+fn is_news(world: &dyn World, flight: &Flight, update: Option<Update>) -> bool {
+    match flight.has_ended() && flight.fate == Fate::Arrives {
+        true => flight.was_useful(),
+        false => update.is_some_and(|update| !world.knows(flight.to, update)),
+    }
+}
+
+fn named(world: &dyn World, update: Update) -> NamedUpdate {
+    NamedUpdate { origin: update.subject, version: update.version, name: world.update_name(update) }
+}
+
+fn event_id(event: &Event) -> EventId {
+    match event {
+        Event::Command(_) => EventId::Command,
+        Event::Befell(occasion) => occasion_id(occasion),
+        Event::Accused(belief) | Event::Believed(belief, _) => match belief {
+            Belief::Unknown => EventId::Forgot,
+            Belief::Alive => EventId::MarkedAlive,
+            Belief::Suspect => EventId::Suspected,
+            Belief::Dead => EventId::DeclaredDead,
+            Belief::Left => EventId::MarkedLeft,
+        },
+        Event::Learned(_, Means::Own) => EventId::Wrote,
+        Event::Learned(_, Means::Rumor) => EventId::Learned,
+        Event::Learned(_, Means::Repair) => EventId::Repaired,
+        Event::Message(_, fate, effect) => match fate {
+            Fate::Arrives if effect.has(Effectiveness::USEFUL) => EventId::Useful,
+            Fate::Arrives if effect.has(Effectiveness::REDUNDANT) => EventId::Redundant,
+            Fate::Arrives => EventId::Arrived,
+            Fate::Lost => EventId::Lost,
+            Fate::Down => EventId::ReceiverDown,
+            Fate::Cut => EventId::Partitioned,
+            Fate::Refused => EventId::Rejected,
+        },
+    }
+}
+
+fn occasion_id(occasion: &Occasion) -> EventId {
+    match occasion {
+        Occasion::Killed => EventId::Killed,
+        Occasion::Failed(_) => EventId::Failed,
+        Occasion::Said(_) => EventId::Replied,
+        Occasion::Left => EventId::Left,
+        Occasion::Joined(_) => EventId::Joined,
+        Occasion::Restarted => EventId::Restarted,
+        Occasion::Wiped => EventId::Wiped,
+        Occasion::Forgot(_) => EventId::Purged,
+        Occasion::Serves(true) => EventId::Accepting,
+        Occasion::Serves(false) => EventId::Rejecting,
+        Occasion::TookOver { .. } => EventId::Takeover,
+        Occasion::Asked(_) => EventId::Asked,
+    }
+}

@@ -1,0 +1,103 @@
+//! Facts about one node, each with a stable id and typed values beside its English text.
+
+use crate::names::NodeId;
+use serde::Serialize;
+
+/// One line of the inspector. Programs select it by `id` and read the typed fields; `label` and `text` may be reworded.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Fact {
+    /// What kind of fact it is, in kebab case. Several facts of a node may share it.
+    pub id: String,
+    /// Its English name.
+    pub label: String,
+    /// Its value in English.
+    pub text: String,
+    /// The stored key or the variable that it is about.
+    pub key: Option<String>,
+    /// The node that it is about; 0 for none.
+    pub node: NodeId,
+    /// The numbers in `text`, unrounded.
+    pub numbers: Vec<f64>,
+    /// The nodes that `text` lists.
+    pub nodes: Vec<NodeId>,
+    /// The stored values that `text` lists, one for each sibling.
+    pub texts: Vec<String>,
+}
+
+impl Fact {
+    /// Returns a fact that has only text.
+    pub fn new(id: &str, label: impl Into<String>, text: impl ToString) -> Self {
+        Self { id: id.into(), label: label.into(), text: text.to_string(), ..Self::default() }
+    }
+
+    /// Returns a fact that is one number.
+    pub fn number(id: &str, label: &str, value: impl Into<f64>) -> Self {
+        let value = value.into();
+        Self::new(id, label, value).with_numbers([value])
+    }
+
+    /// Returns a list of nodes. Above ten, the text gives only their count.
+    pub fn node_list(id: &str, label: &str, nodes: &[NodeId]) -> Self {
+        let text = match nodes.len() {
+            0 => "none".to_string(),
+            1..=10 => nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(", "),
+            count => count.to_string(),
+        };
+        Self::new(id, label, text).with_nodes(nodes.iter().copied())
+    }
+
+    /// Returns the siblings that are stored under a key.
+    pub fn stored(id: &str, label: String, key: &str, siblings: Vec<String>) -> Self {
+        let fact = Self::new(id, label, siblings.join(" | ")).with_key(key);
+        Self { texts: siblings, ..fact }
+    }
+
+    /// Returns the siblings of a key that are held for `owner`.
+    pub fn hint(owner: NodeId, key: &str, siblings: Vec<String>) -> Self {
+        Self::stored("hint", format!("Hint “{key}” for node {owner}"), key, siblings).about(owner)
+    }
+
+    /// Sets the node that the fact is about.
+    pub fn about(self, node: NodeId) -> Self {
+        Self { node, ..self }
+    }
+
+    /// Sets the key or variable that the fact is about.
+    pub fn with_key(self, key: &str) -> Self {
+        Self { key: Some(key.into()), ..self }
+    }
+
+    /// Sets the numbers that the text shows.
+    pub fn with_numbers(self, numbers: impl IntoIterator<Item = f64>) -> Self {
+        Self { numbers: numbers.into_iter().collect(), ..self }
+    }
+
+    /// Sets the nodes that the text lists.
+    pub fn with_nodes(self, nodes: impl IntoIterator<Item = NodeId>) -> Self {
+        Self { nodes: nodes.into_iter().collect(), ..self }
+    }
+
+    /// Returns each fact's label and text, as [`View::facts`](crate::protocol::View::facts) holds them.
+    pub fn pairs(facts: Vec<Self>) -> Vec<(String, String)> {
+        facts.into_iter().map(|fact| (fact.label, fact.text)).collect()
+    }
+}
+
+/// Returns the id of something that declares only a name: its ASCII words before any comma, in kebab case.
+pub fn default_id(name: &str) -> String {
+    let head = name.split(',').next().unwrap_or_default();
+    let words = head.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-").to_ascii_lowercase()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_default_id_is_the_name_in_kebab_case() {
+        let names = ["Voted in epoch", "anti-entropy, if enabled", "on_tick", ""];
+        assert_eq!(names.map(default_id), ["voted-in-epoch", "anti-entropy", "on-tick", ""]);
+    }
+}
