@@ -9,8 +9,6 @@ import { translated } from '../words/words.js';
 export function crashCaption({ run: { shown }, journal }) {
   if (shown.up === shown.nodes) return '';
   const isDown = (/** @type {number} */ node) => (shown.state[node - 1] & NODE.UP) === 0;
-  const crash = journal.lines.find(
-    ({ kind, node, text }) => kind === 'down' && isDown(node) && text.includes('error: '),
-  );
+  const crash = journal.lines.find(({ id, node }) => id === 'failed' && isDown(node));
   return crash ? translated(crash.text) : '';
 }

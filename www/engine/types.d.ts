@@ -93,6 +93,7 @@ export interface Protocol extends Choice {
   knobs: Knob[];
   /** In the catalog only: a cluster size that is large enough to show the protocol's mechanism. */
   default_nodes?: number;
+  main_settings: string[];
   /** Indexed by `Frame.kind`. */
   messages: MessageKind[];
   /** Its own commands, given as `NAME NODES`. */
@@ -220,6 +221,8 @@ export interface Frame extends Status {
   /** About whom we ask (0 = nobody), and what each believes of it. */
   subject: number;
   held: Uint8Array;
+  /** The reports that the stage has asked for. */
+  attached?: import('./attached.js').Attached;
   /** The followed message; null while none is, or as long as this run knows of no such message. */
   tracked: Message | null;
   /** How many messages there are; the columns below may hold fewer. */
@@ -233,6 +236,13 @@ export interface Frame extends Status {
   arrives_at: Float64Array;
   /** 1 = tells the watched update. */
   carries: Uint8Array;
+  tells: Uint32Array;
+  told: NamedUpdate[];
+  news: Uint8Array;
+  watched_name: string | null;
+  estimates: Float64Array;
+  true_value: number | null;
+  error: number | null;
 }
 
 /** What tells a message from all others, in every future where it is sent. */
@@ -258,7 +268,11 @@ export interface Message extends MessageName {
   caused: LogLine[];
 }
 
+export interface NamedUpdate { origin: number; version: number; name: string }
+export interface Fact { id: string; label: string; text: string; key: string | null; node: number; numbers: number[]; nodes: number[]; texts: string[] }
+
 export interface Known {
+  name: string;
   /** The node that alone writes this; 0 = news with words, which are about one matter that all share. */
   origin: number;
   version: number;
@@ -281,6 +295,9 @@ export interface NodeView {
   /** The newest version of each writer, of the first hundred and twenty. */
   truth: [writer: number, version: number][];
   facts: [label: string, value: string][];
+  details: Fact[];
+  holds: string[];
+  deleted: boolean;
   /** Why it crashed by itself, if it did and has not started again. */
   fault: string | null;
   neighbours: number[];
@@ -313,6 +330,7 @@ type Counts = [number, number, number, number, number];
 
 /** What a node has in mind. */
 export interface Mind {
+  timer_ids: string[];
   frozen: boolean;
   inbox: number;
   /** What it will do next by itself, and whether only if something has not come by then: timers are never called off. */
@@ -393,6 +411,10 @@ export interface Series {
 }
 
 export interface LogLine {
+  id: string;
+  belief: 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | null;
+  source: number;
+  update: NamedUpdate | null;
   index: number;
   at_us: number;
   kind: 'command' | 'belief' | 'accused' | 'learned' | 'repaired' | 'wrote' | 'down' | 'up' | 'forgot' | 'asked' | 'said' | 'serves' | 'takeover' | 'useful' | 'redundant' | 'lost' | 'refused' | 'message';
@@ -764,7 +786,7 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;
   /** Through whose eyes, and about whom, the frames from now on tell beliefs; 0 = nobody. */
-  regard(eyes: number, subject: number, tailUs: number): Snapshot;
+  regard(eyes: number, subject: number, tailUs: number, query?: import('./attached.js').AttachedQuery | null): Snapshot;
   /** The message of which the frames from now on tell; null = none. */
   track(name: MessageName | null, tailUs: number): Snapshot;
   cuts(): Cuts;

@@ -1,4 +1,5 @@
 /** Reads the shopping cart of the Dynamo lessons from a moment of their run. */
+import { factsOf } from '../engine/facts.js';
 
 /** @import { Moment } from './types.js' */
 
@@ -11,10 +12,13 @@ export const CART_SCENARIO = 'gossip 1; protocol dynamo; nodes 8; seed 3995; set
  * @param {number} [owner] Looks for hints for this node instead.
  */
 export function carts({ tables }, owner) {
-  const wanted = owner ? `Hint “lunch” for node ${owner}` : 'Cart “lunch”';
-  return tables.flatMap(({ node, up, facts }) =>
-    facts.filter(([label]) => up && label === wanted).map(([, text]) => ({ node, siblings: text.split(' | ') })),
-  );
+  return tables
+    .filter(({ up }) => up)
+    .flatMap((view) =>
+      factsOf(view, owner ? 'hint' : 'cart')
+        .filter((fact) => fact.key === 'lunch' && fact.node === (owner ?? 0))
+        .map(({ texts }) => ({ node: view.node, siblings: texts })),
+    );
 }
 
 /**

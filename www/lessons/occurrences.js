@@ -61,12 +61,12 @@ function watchMessages(engine, { message, from, to }) {
  * @param {Workshop} engine
  * @param {EventWait} wait
  */
-function watchLog(engine, { event, node, peer, text = '' }) {
+function watchLog(engine, { event, node, peer, belief, id }) {
   const read = newLines(engine);
   return () =>
     read()
       .filter((line) => [event].flat().includes(line.kind) && fits(node, line.node) && fits(peer, line.peer))
-      .filter((line) => line.text.includes(text))
+      .filter((line) => fits(belief, line.belief) && fits(id, line.id))
       .map((line) => line.at_us);
 }
 
@@ -104,7 +104,8 @@ export function eventsSince(engine, from) {
 }
 
 /**
- * @param {number | undefined} wanted
- * @param {number} node
+ * @template Value
+ * @param {Value | undefined} wanted
+ * @param {Value} value
  */
-const fits = (wanted, node) => wanted === undefined || wanted === node;
+const fits = (wanted, value) => wanted === undefined || wanted === value;

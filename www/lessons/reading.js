@@ -1,4 +1,5 @@
 /** What lessons read from the moments of a run. */
+import { numberOf } from '../engine/facts.js';
 import { BELIEF, NODE, isUp } from '../engine/frame.js';
 
 /** @import { Moment } from './types.js' */
@@ -97,4 +98,4 @@ export function pathTo({ frame }, node) {
  * @param {import('./types.js').Moment} moment
  * @param {number} node
  */
-export const epochOf = ({ tables }, node) => Number(tables[node - 1].facts.find(([label]) => label === 'Epoch')?.[1]);
+export const epochOf = ({ tables }, node) => numberOf(tables[node - 1], 'epoch');

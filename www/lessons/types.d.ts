@@ -51,8 +51,10 @@ export interface EventWait {
   event: LogLine['kind'] | readonly LogLine['kind'][];
   node?: number;
   peer?: number;
-  /** A part of the line's English text. */
-  text?: string;
+  /** Narrows a `belief` or `accused` event to one verdict. */
+  belief?: LogLine['belief'];
+  /** Narrows any event further. */
+  id?: LogLine['id'];
   count?: number;
 }
 

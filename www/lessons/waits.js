@@ -37,11 +37,11 @@ const BELIEFS = /** @type {const} */ (['accused', 'belief']);
  * @type {readonly [example: string, form: string, wait: EventWait][]}
  */
 const EVENTS = [
-  ['node 3 is suspected', 'P (?:is|was) suspected|(?:the )?first suspicion', { event: BELIEFS, text: ' suspects ' }],
-  ['node 1 suspects node 3', 'N suspect(?:s|ed) P', { event: BELIEFS, text: ' suspects ' }],
-  ['node 3 is declared dead', 'P (?:is|was) declared dead', { event: BELIEFS, text: ' declares ' }],
-  ['node 1 declares node 3 dead', 'N declare[sd] P dead', { event: BELIEFS, text: ' declares ' }],
-  ['node 3 is marked alive', 'P (?:is|was) marked alive(?: again)?', { event: BELIEFS, text: ' alive' }],
+  ['node 3 is suspected', 'P (?:is|was) suspected|(?:the )?first suspicion', { event: BELIEFS, belief: 'suspect' }],
+  ['node 1 suspects node 3', 'N suspect(?:s|ed) P', { event: BELIEFS, belief: 'suspect' }],
+  ['node 3 is declared dead', 'P (?:is|was) declared dead', { event: BELIEFS, belief: 'dead' }],
+  ['node 1 declares node 3 dead', 'N declare[sd] P dead', { event: BELIEFS, belief: 'dead' }],
+  ['node 3 is marked alive', 'P (?:is|was) marked alive(?: again)?', { event: BELIEFS, belief: 'alive' }],
   ['node 3 goes down', 'N (?:goes down|went down|crashe[sd]|leaves|left)', { event: 'down' }],
   ['node 3 starts', 'N (?:(?:re)?start(?:s|ed)|join(?:s|ed))', { event: 'up' }],
   ['node 3 writes', 'N (?:writes|wrote)', { event: 'wrote' }],

@@ -37,8 +37,8 @@ function affectedRows({ rows, before }, target) {
     if (row.section === 'details' || row.status === 'missing') return false;
     if (row.section === 'data') return !old.has(contentOf(row));
     // A long list of members is cut short, so a live one may merely have come into view.
-    const isRoutine = row.items[0]?.text === 'alive' && row.status !== 'stale';
-    return !isRoutine && (row.key === `node ${target}` || !old.has(contentOf(row)));
+    const isRoutine = row.belief === 'alive' && row.status !== 'stale';
+    return !isRoutine && (row.node === target || !old.has(contentOf(row)));
   });
 }
 

@@ -42,6 +42,8 @@ export type Truth = 'running' | 'paused' | 'crashed';
 
 /** A chip. Writes that have no text of their own are called A, B, C … in the order they were made. */
 export interface Item {
+  number?: number | null;
+  deleted?: boolean;
   text: string;
   /** The user's own text: do not translate it. */
   literal: boolean;
@@ -51,6 +53,9 @@ export interface Item {
 }
 
 export interface Row {
+  id?: string;
+  node?: number;
+  belief?: 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | null;
   /** The same across nodes, messages and time. Siblings share a key. The result of a merge rule is `value`. */
   key: string;
   /** Rows come in this order: replicated data, beliefs about members, everything else. */

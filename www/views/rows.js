@@ -99,10 +99,10 @@ export function chip(text, status, size, maxWidth, style = STATUS_STYLE[status])
  * @param {number} size
  * @param {number} maxWidth
  */
-function itemChip({ section, local }, item, size, maxWidth) {
-  const { text, status } = item;
+function itemChip({ section, local, belief }, item, size, maxWidth) {
+  const { status } = item;
   if (item.alert) return chip(itemText(item), status, size, maxWidth, BADGE_STYLE);
-  if (section === 'members' && (text === 'suspect' || text === 'dead')) {
+  if (belief === 'suspect' || belief === 'dead') {
     const style = { ...BADGE_STYLE, struck: status === 'stale' };
     return chip(itemText(item), status, size, maxWidth, style);
   }

@@ -215,6 +215,7 @@ export default {
   'Silence and timeout': 'Stille und Timeout',
   'Suspicion timeout': 'Verdachts-Timeout',
   'Informed nodes': 'Informierte Knoten',
+  'Largest error': 'Größter Fehler',
   'Offered load per node': 'Sendelast pro Knoten',
   'How strongly node # suspects node #': 'Wie stark Knoten # Knoten # verdächtigt',
   'How long node # has waited for node #': 'Wie lange Knoten # schon auf Knoten # wartet',

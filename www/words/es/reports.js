@@ -214,6 +214,7 @@ export default {
   'Silence and timeout': 'Silencio y plazo',
   'Suspicion timeout': 'Plazo de sospecha',
   'Informed nodes': 'Nodos informados',
+  'Largest error': 'Error máximo',
   'Offered load per node': 'Carga ofrecida por nodo',
   'How strongly node # suspects node #': 'Cuánto sospecha el nodo # del nodo #',
   'How long node # has waited for node #': 'Cuánto lleva el nodo # esperando al nodo #',
