@@ -16,7 +16,6 @@ import { inLanguage } from './ui/language.js';
 import { wantsStillness } from './ui/look.js';
 import { Notice } from './ui/notice.js';
 import { defaultSpeed, durationUs } from './engine/pace.js';
-import { Run } from './session/run.js';
 import { Sentence } from './captions/sentence.js';
 import { Repertoire } from './stage/repertoire.js';
 import { Stage } from './stage/stage.js';
@@ -25,6 +24,7 @@ import { View } from './session/view.js';
 import { callCrashed, translated, words } from './words/words.js';
 
 /** @import { EngineClient } from './engine/client.js' */
+/** @import { Run } from './session/run.js' */
 /** @import { Catalog, MessageName, Setup } from './engine/types.js' */
 /** @typedef {{ client: EngineClient, catalog: Catalog }} Engine */
 
@@ -41,6 +41,9 @@ import { callCrashed, translated, words } from './words/words.js';
  * @property {(elapsedMs: number) => void} [frame]  With every animation frame. Frames stop while nothing changes: see ui/frame-loop.js.
  * @property {() => void} [paint]  Ten times a second, while there are frames.
  * @property {() => Promise<void>} [read]  Four times a second, if the run has moved: for curves and tables, which cost more.
+ * @property {() => number | undefined} [tempo]  A factor on the run's speed. The first part that gives one decides.
+ * @property {() => Record<string, unknown>} [remember]  The part's state as JSON, under its name, to save with the run.
+ * @property {(state: Record<string, any>) => void} [recall]  Receives that state when the saved run is opened again.
  * @property {() => void} [restyle]  Another theme or text size.
  * @property {() => string} [headline]  A caption that replaces even the activity's; '' = nothing to say.
  * @property {() => string} [sentence]  A caption that replaces the run's own, if the activity has none.
@@ -114,8 +117,8 @@ export class App {
     client.onTraffic = () => this.#noteTraffic();
     this.#usual = this.setup = setup;
     this.protocol = this.#described(setup);
-    this.run = new Run(client);
-    this.session = new Session(this.run, modes, () => this.say(''));
+    this.session = new Session(client, modes, { entering: () => this.startDetour(), switched: () => this.say('') });
+    this.run = this.session.run;
     client.revived = (snapshot) => this.#stand(snapshot);
     this.journal = new Journal(client);
     for (const part of parts) this.#add(part(this));
@@ -176,13 +179,50 @@ export class App {
    * @param {import('./session/session.js').Activity} [options.owner]  By default, free play takes over.
    * @param {boolean} [options.paused]
    * @param {boolean} [options.keepAddress]  Set for a run that came from the address; free play otherwise clears it.
+   * @param {boolean} [options.isDetour]  Whether Back returns to the run on screen. By default it does in free play.
    * @returns {Promise<boolean>}  False if another activity has taken over; the caller must then leave the run alone.
    */
-  async open(setup, { owner = FREE_PLAY, paused = false, keepAddress = false } = {}) {
+  async open(setup, { owner = FREE_PLAY, paused = false, keepAddress = false, isDetour = owner === FREE_PLAY && !keepAddress } = {}) {
+    const startDetour = isDetour ? this.#navigation.prepareDetour() : null;
     if (!(await this.session.replaceRun(setup, owner, () => this.#reset(setup)))) return false;
+    startDetour?.();
     if (owner === FREE_PLAY && !keepAddress) this.session.writeAddress();
     if (!paused) this.session.play();
     return true;
+  }
+
+  /** Saves the run on screen, so that Back and `goBack` return to it. */
+  startDetour() {
+    this.#navigation.prepareDetour()();
+  }
+
+  /** Whether this run is a detour from another. */
+  get canGoBack() {
+    return this.#navigation.hasOrigin;
+  }
+
+  /** Returns to the run from which the latest detour started. Resolves to false if there is none. */
+  goBack() {
+    return this.#navigation.returnToOrigin();
+  }
+
+  /**
+   * Ends an activity, and returns to the run that was on screen before it. If there was none, the run stays.
+   * @param {import('./session/session.js').Activity} activity
+   */
+  async leave(activity) {
+    if (activity !== this.session.activity) return;
+    if (!(await this.#navigation.returnToOrigin(activity.name))) this.session.end(activity);
+  }
+
+  /** Returns the state that the parts save with the run. */
+  remember() {
+    return Object.assign({}, ...this.#parts.map(({ remember }) => remember?.()));
+  }
+
+  /** @param {Record<string, unknown>} state */
+  recall(state) {
+    for (const { recall } of this.#parts) recall?.(state);
   }
 
   /** Brings everything in line with a new run. @param {Setup} setup */
@@ -196,6 +236,7 @@ export class App {
     this.journal.rewind(-1);
     this.view.forget();
     this.stage.reset();
+    this.#sentence.scene = null;
     this.#navigation.keeper.opened();
     for (const { opened } of this.#parts) opened?.();
     this.say('');
@@ -204,7 +245,8 @@ export class App {
   /** Starts a setup from its beginning, without its commands. @param {Setup} setup */
   fresh(setup) {
     this.notice.clear();
-    return this.open({ ...setup, commands: [], branches: [] });
+    const isDetour = !this.session.isIn('free') || this.run.acts.length > 0 || setup.protocol !== this.setup.protocol;
+    return this.open({ ...setup, commands: [], branches: [] }, { isDetour });
   }
 
   /** What came from outside cannot be shown, and why. What was on screen stays. @param {string} sentence */
@@ -243,6 +285,7 @@ export class App {
     if (await this.session.activity.command?.(text)) return this.say(did);
     const futures = this.run.history.branches.length;
     await this.run.command(text);
+    this.session.leaveScript();
     const saved = this.#navigation.keeper.refresh();
     for (const { command } of this.#parts) await command?.(text);
     this.#sentence.happened(this.run.history.branches.length > futures ? `${did} ${words.did.branched}` : did);
@@ -250,9 +293,9 @@ export class App {
     await saved;
   }
 
-  /** Something that the class should read now; '' lets the run speak again. @param {string} remark */
-  say(remark) {
-    this.#sentence.remark(remark);
+  /** Something that the class should read now; '' lets the run speak again. @param {string} remark @param {number[]} [nodes]  Those to mark meanwhile. */
+  say(remark, nodes) {
+    this.#sentence.remark(remark, nodes);
     this.refresh();
   }
 
@@ -270,6 +313,11 @@ export class App {
   /** What the opening's table of states says now; null where it does not apply. */
   get scene() {
     return this.told ? null : this.#sentence.scene;
+  }
+
+  /** The nodes that the caption is about. */
+  get captioned() {
+    return this.#sentence.remarked ?? this.scene?.proposed ?? [];
   }
 
   /** The news to tell next; '' where a run goes by versions. */
@@ -409,6 +457,8 @@ export class App {
     this.#painted = now;
     for (const { paint } of this.#parts) paint?.();
     this.#sentence.update();
+    const tempos = this.#parts.map(({ tempo }) => tempo?.());
+    this.session.setTempo(tempos.find((tempo) => tempo !== undefined) ?? this.#sentence.tempo);
     this.#top.update();
     this.#deck.update();
   }

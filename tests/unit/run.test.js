@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { playFor } from '../../www/engine/play.js';
+import { Playback } from '../../www/session/playback.js';
 import { Run } from '../../www/session/run.js';
 import { loadEngine } from '../lessons/engine.js';
 
@@ -37,20 +38,24 @@ test('the engine is asked for moments that it can reach, and left alone once the
     if (name === 'advance') asked.push(until);
     return { frame: { ...frame, now: name === 'advance' ? Math.floor(until) : 0 }, tables: [] };
   };
-  const run = new Run(/** @type {any} */ ({ ask }));
-  await run.create(/** @type {any} */ ({}));
-  run.speed = 0.727;
-  run.playing = true;
+  const playback = Object.assign(new Playback(), { speed: 0.727, playing: true });
+  const run = new Run({ ask }, playback);
+  await run.create({});
   const tick = async () => {
     run.tick(16.7);
     await new Promise(setImmediate);
   };
   for (let i = 0; i < 5; i += 1) await tick();
-  run.playing = false;
+  playback.playing = false;
   await tick();
   assert.equal(asked.length, 5);
   assert.deepEqual(asked, asked.map(Math.floor));
   assert.ok(asked[4] > 4.9 * 16.7 * 727);
+});
+
+test('only whoever made a run can move its clock', () => {
+  const run = new Run({});
+  for (const field of ['playing', 'tempo']) assert.throws(() => Object.assign(run, { [field]: 2 }), TypeError);
 });
 
 test('an engine that lags behind is asked again at once, until it has caught up', async () => {
@@ -59,9 +64,8 @@ test('an engine that lags behind is asked again at once, until it has caught up'
     if (name === 'advance') now = Math.min(until, now + 3000);
     return { frame: { now, nodes: 4 }, tables: [], amid: now < until };
   };
-  const run = new Run(/** @type {any} */ ({ ask }));
-  await run.create(/** @type {any} */ ({}));
-  run.playing = true;
+  const run = new Run({ ask }, Object.assign(new Playback(), { playing: true }));
+  await run.create({});
   run.tick(16);
   await new Promise(setImmediate);
   assert.equal(run.frame.now, 16_000);

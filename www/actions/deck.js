@@ -38,7 +38,7 @@ export class Deck {
     const app = this.#app;
     const { scene, stage, view, run } = app;
     const middle = scene?.middle;
-    view.proposed = scene?.proposed ?? [];
+    view.proposed = app.captioned;
     stage.aim = middle === 'inject' && run.shown.updates === 0 ? firstLiving(run.shown) : 0;
     view.number = view.counts && middle !== 'inject' && run.shown.updates > 0 && !app.numberAside && !app.session.modes.has('stepping');
     const { playing } = run;

@@ -21,6 +21,7 @@ const NUMBERS = /[\d.,\s]+/g;
 export class Sentence {
   #app;
   #host = byId('sentence');
+  /** @type {{ text: string, until: number, nodes?: number[] }} */
   #passing = { text: '', until: 0 };
   /** What was fitted into which window. */
   #room = '';
@@ -28,6 +29,8 @@ export class Sentence {
   #events;
   /** What the opening's table says now; null where it does not apply. @type {import('./story.js').Scene | null} */
   scene = null;
+  /** The factor on the run's speed that suits that scene. */
+  tempo = 1;
 
   /** @param {App} app */
   constructor(app) {
@@ -41,10 +44,15 @@ export class Sentence {
     return told ? (words.news.find((word) => !told.includes(word)) ?? words.news[told.length % words.news.length]) : '';
   }
 
-  /** Something that should be read now; '' lets the run speak again. @param {string} text */
-  remark(text) {
-    this.#passing = { text, until: text ? performance.now() + REMARK_MS : 0 };
+  /** Something that should be read now; '' lets the run speak again. @param {string} text @param {number[]} [nodes] */
+  remark(text, nodes) {
+    this.#passing = { text, until: text ? performance.now() + REMARK_MS : 0, nodes };
     if (text) frameLoop.wakeAfter(REMARK_MS);
+  }
+
+  /** The nodes that the remark on screen is about, if it names any. */
+  get remarked() {
+    return performance.now() < this.#passing.until ? this.#passing.nodes : undefined;
   }
 
   /** What somebody has just done. In a small run the next sentence tells what has become of it. @param {string} text */
@@ -70,7 +78,7 @@ export class Sentence {
     const app = this.#app;
     const state = this.#events.state();
     this.scene = state && sceneOf(state);
-    if (state) app.run.tempo = state.telling && this.scene?.spread && !app.told ? HURRY : 1;
+    this.tempo = state?.telling && this.scene?.spread && !app.told ? HURRY : 1;
     const passing = performance.now() < this.#passing.until ? this.#passing.text : '';
     const event = state ? this.#events.latest(state) : '';
     const text = passing || app.told || crashCaption(app) || event || this.scene?.text || clusterStory(app);

@@ -68,6 +68,21 @@ export const addressWith = (hash) => location.href.split('#')[0] + hash;
 export const writeHash = (hash) => replaceEntry(addressWith(hash));
 
 /**
+ * Adds a history entry without opening anything. In a frame, the history is the host page's, so the entry is replaced.
+ * @param {string} hash
+ * @param {Record<string, string>} values What `entryValue` returns there.
+ */
+export function pushEntry(hash, values) {
+  const state = { ...history.state, ...values };
+  if (window.parent !== window) return replaceEntry(addressWith(hash), state);
+  try {
+    history.pushState(state, '', addressWith(hash));
+  } catch {
+    // As in `replaceEntry`. Close and Leave still return, because they do not use the browser's history.
+  }
+}
+
+/**
  * Opens an address as a link would, so that Back returns to what is on screen now.
  * @param {string} hash
  */

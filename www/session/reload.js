@@ -15,6 +15,8 @@ import { FREE_PLAY } from './session.js';
  * @property {boolean} [awaitsUser] Whether the clock was held until the user acts.
  * @property {string} view
  * @property {import('./session.js').ActivityName} [activity]
+ * @property {string} [hash] The address of that activity.
+ * @property {Record<string, unknown>} [parts] What the page's parts remember with the run.
  * @property {boolean} [isReproducible] Whether the activity's address alone brings back this run.
  */
 
@@ -71,6 +73,8 @@ export class RunKeeper {
       awaitsUser: run.playing && !session.isTicking,
       view: seenLine(view),
       activity: session.activity.name,
+      hash: session.activity.hash?.() ?? '',
+      parts: this.#app.remember(),
       isReproducible: session.activity.isReproducible?.() ?? false,
     };
   }
@@ -79,8 +83,10 @@ export class RunKeeper {
   #save(event) {
     const saved = this.#isDiscarding ? null : this.snapshot();
     if (!saved || tabStorage.set(KEY, JSON.stringify(saved))) return;
-    // Without storage, the browser asks before it discards the user's actions.
-    if (!saved.isReproducible && saved.setup.commands.length > this.#app.setup.commands.length) event.preventDefault();
+    // Without storage, the browser asks before it discards what the address cannot bring back, such as a recording.
+    const { commands, program } = saved.setup;
+    const isLost = location.hash ? commands.length > this.#app.setup.commands.length : commands.length > 0 || program;
+    if (!saved.isReproducible && isLost) event.preventDefault();
   }
 
   /**
@@ -106,7 +112,9 @@ export class RunKeeper {
     try {
       if (!(await app.open(saved.setup, { owner, paused: true, keepAddress: true }))) return true;
       this.#restoring = saved;
+      owner.suspend?.();
       lookAs(app.view, saved.view);
+      app.recall(saved.parts ?? {});
       const finished = await run.replay(saved.at, (share) => app.say(words.share.replaying(percent(share))));
       if (finished) session.setPlaying(saved.playing);
       if (finished && saved.awaitsUser) session.awaitUser();

@@ -7,6 +7,7 @@ import { readAct } from '../engine/acts.js';
 import { sameMessage } from '../engine/frame.js';
 import { Reached } from '../engine/pace.js';
 import { endingsOf } from '../stage/flights.js';
+import { Playback } from './playback.js';
 
 /** @import { EngineClient } from '../engine/client.js' */
 /** @import { Frame, NodeView, Setup, Snapshot } from '../engine/types.js' */
@@ -23,11 +24,6 @@ const HELD = 0.9;
 const STEP_GLIDE_MS = 350;
 
 export class Run {
-  /** Of the run on screen, only the session sets this. */
-  playing = false;
-  /** Simulated time per wall time, as the visitor wants it, and how much faster the story goes now. */
-  speed = 1;
-  tempo = 1;
   /** The instant on screen, in simulated microseconds: whole ones, since the engine knows no others. */
   clock = 0;
   /** The latest frame: where messages are. @type {Frame} */
@@ -48,8 +44,6 @@ export class Run {
   history = { commands: [], branches: [] };
   /** What was done in this future. @type {import('../engine/acts.js').Act[]} */
   acts = [];
-  /** How far another run has come that shares this clock. */
-  leash = Infinity;
   /** Grows whenever `shown` is replaced. */
   version = 0;
   /** Through whose eyes, and about whom, frames tell beliefs; 0 = nobody. */
@@ -58,6 +52,7 @@ export class Run {
   tracked = null;
 
   #client;
+  #playback;
   /** Requests that will move the run when they are answered. */
   #pending = 0;
   /** Where a search should end; null when none is under way. @type {number | null} */
@@ -82,9 +77,26 @@ export class Run {
   /** When the run last came on, or stood where it was wanted, by the wall clock. */
   #cameOn = performance.now();
 
-  /** @param {EngineClient} client */
-  constructor(client) {
+  /** @param {EngineClient} client @param {Playback} [playback] */
+  constructor(client, playback = new Playback()) {
     this.#client = client;
+    this.#playback = playback;
+  }
+
+  get playing() {
+    return this.#playback.playing;
+  }
+
+  get speed() {
+    return this.#playback.speed;
+  }
+
+  set speed(speed) {
+    this.#playback.speed = speed;
+  }
+
+  get tempo() {
+    return this.#playback.tempo;
   }
 
   /** Replaces the run; if the set-up is refused, the one on screen goes on. @param {Setup} setup */
@@ -98,7 +110,7 @@ export class Run {
 
   /** The engine had to be replaced: the run stands where it was last seen, and waits. @param {Snapshot} snapshot */
   stand(snapshot) {
-    this.playing = false;
+    this.#playback.playing = false;
     this.#stop = Infinity;
     this.#sought = null;
     this.#moves += 1;
@@ -114,7 +126,7 @@ export class Run {
   /** Lifts what the run's previous owner imposed on its clock. */
   release() {
     this.#stop = Infinity;
-    this.tempo = 1;
+    this.#playback.tempo = 1;
   }
 
   /** @param {string} text */
@@ -124,7 +136,7 @@ export class Run {
 
   /** Goes on to the next event that can be seen. */
   async step() {
-    this.playing = false;
+    this.#playback.playing = false;
     const next = await this.#move('step', this.#tail());
     this.frame = next.frame;
     this.#glide = { from: this.clock, ms: 0, next };
@@ -266,10 +278,10 @@ export class Run {
   #advance(ms) {
     if (this.#glide) this.#show(this.#glide.next);
     const perMs = 1000 * this.rate;
-    const reach = Math.min(this.frame.now, this.leash) + LEAD_MS * perMs;
+    const reach = Math.min(this.frame.now, this.#playback.leash) + LEAD_MS * perMs;
     this.clock = Math.ceil(Math.min(this.clock + ms * perMs, reach, this.#stop));
     if (this.frame.now < this.#stop || this.#amid) this.#follow();
-    else [this.playing, this.#stop] = [false, Infinity];
+    else [this.#playback.playing, this.#stop] = [false, Infinity];
   }
 
   /** Stands still, after the glide of a step, exactly where the engine stands. @param {number} ms */

@@ -1,6 +1,8 @@
 /** Who owns the run on screen. Exactly one activity does, and only the session starts and stops the clock. */
 import { frameLoop } from '../ui/frame-loop.js';
 import { writeHash } from './address.js';
+import { Playback } from './playback.js';
+import { Run } from './run.js';
 
 /** @typedef {'free' | 'lesson' | 'editor' | 'real'} ActivityName */
 /**
@@ -8,6 +10,8 @@ import { writeHash } from './address.js';
  * @typedef {object} Activity
  * @property {ActivityName} name
  * @property {(next: Activity) => void} [leave] Called when another activity takes the run.
+ * @property {() => void} [dismiss] Called after `leave` if the user went back to an earlier run: nothing stays on offer.
+ * @property {() => boolean} [suspend] Called when the user leaves the activity's script. Returns whether it was on it.
  * @property {() => string} [lock] Why the user may not move the run now, or ''.
  * @property {() => string} [caption] Replaces the run's own caption, unless it is ''.
  * @property {() => string} [hash] The address that opens this activity where it is now.
@@ -20,8 +24,9 @@ export const FREE_PLAY = Object.freeze({ name: 'free' });
 
 export class Session {
   modes;
-  #run;
-  #onSwitch;
+  run;
+  #playback = new Playback();
+  #listener;
   #activity = FREE_PLAY;
   #switches = 0;
   /** The user's speed while another is borrowed; otherwise 0. */
@@ -30,14 +35,16 @@ export class Session {
   #awaitsUser = false;
 
   /**
-   * @param {import('./run.js').Run} run
+   * @param {import('../engine/client.js').EngineClient} client
    * @param {import('./modes.js').Modes} modes
-   * @param {() => void} onSwitch Called when the activity has changed.
+   * @param {object} listener
+   * @param {() => void} listener.entering Called just before an activity other than free play takes the run.
+   * @param {() => void} listener.switched Called when the activity has changed.
    */
-  constructor(run, modes, onSwitch) {
-    this.#run = run;
+  constructor(client, modes, listener) {
+    this.run = new Run(client, this.#playback);
     this.modes = modes;
-    this.#onSwitch = onSwitch;
+    this.#listener = listener;
   }
 
   get activity() {
@@ -56,12 +63,28 @@ export class Session {
   start(activity) {
     const previous = this.#activity;
     if (activity === previous) return;
+    if (activity !== FREE_PLAY) this.#listener.entering();
     this.#activity = activity;
     this.#switches += 1;
     this.restoreSpeed();
-    this.#run.release();
+    this.run.release();
     previous.leave?.(activity);
-    this.#onSwitch();
+    this.#listener.switched();
+  }
+
+  /** Ends the current activity for good, and leaves the address alone. */
+  dismiss() {
+    const activity = this.#activity;
+    this.start(FREE_PLAY);
+    activity.dismiss?.();
+  }
+
+  /** The user has acted: a scripted activity, such as a lesson, lets go of the clock, and the run plays. */
+  leaveScript() {
+    if (!this.#activity.suspend?.()) return;
+    this.restoreSpeed();
+    this.run.release();
+    this.play();
   }
 
   /**
@@ -90,24 +113,24 @@ export class Session {
   async replaceRun(setup, owner, onReplaced) {
     if (owner !== FREE_PLAY && owner !== this.#activity) return false;
     const switches = this.#switches;
-    await this.#run.create(setup);
+    await this.run.create(setup);
     if (switches === this.#switches) this.start(owner);
     this.restoreSpeed();
     this.pause();
-    this.#run.tempo = 1;
+    this.setTempo(1);
     onReplaced();
     return owner === this.#activity;
   }
 
   /** Whether simulated time passes. */
   get isTicking() {
-    return this.#run.playing && !this.#awaitsUser;
+    return this.run.playing && !this.#awaitsUser;
   }
 
   /** @param {boolean} playing */
   setPlaying(playing) {
     this.#awaitsUser = false;
-    this.#run.playing = playing;
+    this.#playback.playing = playing;
     frameLoop.wake();
   }
 
@@ -124,7 +147,7 @@ export class Session {
    * @param {number} us
    */
   playTo(us) {
-    this.#run.stopAt(us);
+    this.run.stopAt(us);
     this.play();
   }
 
@@ -143,7 +166,7 @@ export class Session {
    */
   setSpeed(speed) {
     this.#userSpeed = 0;
-    this.#run.speed = speed;
+    this.#playback.speed = speed;
   }
 
   /**
@@ -160,8 +183,24 @@ export class Session {
    * @param {number} speed
    */
   borrowSpeed(speed) {
-    this.#userSpeed ||= this.#run.speed;
-    this.#run.speed = speed;
+    this.#userSpeed ||= this.run.speed;
+    this.#playback.speed = speed;
+  }
+
+  /**
+   * Sets a factor on the speed, for a passage of the run.
+   * @param {number} tempo
+   */
+  setTempo(tempo) {
+    this.#playback.tempo = tempo;
+  }
+
+  /**
+   * Makes the clock wait for another run, or for real nodes.
+   * @param {number} us How far they have come; `Infinity` ends the wait.
+   */
+  setLeash(us) {
+    this.#playback.leash = us;
   }
 
   restoreSpeed() {

@@ -45,9 +45,7 @@ export default (app) => {
   const isStory = () => isWatched() || (run.shown.believes && run.acts.some(({ at, verb }) => verb === 'kill' && at <= run.shown.now));
   return {
     stage: { colorings: (frame) => (frame.believes ? [running(frame), ABOUT] : []), above: [drawCountdownRings, drawBeliefBadges, drawCountdownName] },
-    paint() {
-      if (run.shown.believes) run.tempo = isWatched() ? suspense.tempo : 1;
-    },
+    tempo: () => (isWatched() ? suspense.tempo : undefined),
     async read() {
       journal.detection = isStory() ? await app.client.ask('detection') : NOTHING;
     },

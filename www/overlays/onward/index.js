@@ -42,6 +42,15 @@ function drawRepair(context, scene, from, to) {
   drawArrow(context, scene, { path, share: 1, variant: 'news', key: 'repair', label: watchedValue(scene.run, scene.frame) });
 }
 
+/** @param {App} app */
+function ways(app) {
+  const way = (/** @type {import('../../actions/names.js').ActionName} */ name, /** @type {unknown} */ sign, /** @type {readonly string[]} */ [title, about]) =>
+    button(app, name, { look: 'way', text: html`${sign}<span><b>${title}</b><i>${about}</i></span>` });
+  const { why, fifty, thousands, playOn } = words.onward;
+  return html`${way('repairLesson', WHY, why)}${way('fifty', FIFTY, fifty)}${way('thousands', THOUSANDS, thousands)}
+    ${button(app, 'playOn', { text: html`${picture('play')}${playOn}` })}`;
+}
+
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const [inject, forward] = [app.gate.declared('inject'), app.gate.declared('forward')];
@@ -50,10 +59,13 @@ export default (app) => {
   host.addEventListener('mousedown', keepFocus);
   /** In this run: not yet, when it was repaired (endless once time stands still), or already gone on from there. @type {number | 'not yet' | 'done'} */
   let repaired = 'not yet';
+  /** Where time stood still after the repair. @type {{ clock: number, acts: unknown } | null} */
+  let stoppedAt = null;
   const isShown = () => typeof repaired === 'number';
   /** @param {boolean} shown */
   const show = (shown) => {
     host.hidden = !shown;
+    stoppedAt = null;
     app.session.modes.set('onward', shown);
   };
   const leave = () => {
@@ -63,7 +75,8 @@ export default (app) => {
 
   /** While time stands still after the repair, one sees between whom it was, and nothing else on its way. @type {import('../../stage/scene.js').Mark} */
   const drawPair = (context, scene) => {
-    const last = isShown() && !app.run.playing && app.journal.lines.findLast(({ kind }) => kind === 'repaired');
+    const isThere = scene.run === app.run && scene.clock === stoppedAt?.clock && app.run.acts === stoppedAt.acts;
+    const last = isThere && !app.run.playing && app.journal.lines.findLast(({ kind }) => kind === 'repaired');
     if (last) drawRepair(context, scene, last.peer, last.node);
   };
 
@@ -90,6 +103,8 @@ export default (app) => {
       repaired = 'not yet';
       show(false);
     },
+    remember: () => ({ isOnwardDone: repaired === 'done' }),
+    recall: ({ isOnwardDone }) => isOnwardDone && leave(),
     paint() {
       const { scene, journal, run } = app;
       const isRepaired = app.isOpening && scene !== null && journal.lines.some(({ kind }) => kind === 'repaired');
@@ -101,12 +116,9 @@ export default (app) => {
       if (performance.now() - repaired > SEEN_MS) {
         app.session.pause();
         repaired = Infinity;
+        stoppedAt ??= { clock: run.clock, acts: run.acts };
       }
-      const way = (/** @type {import('../../actions/names.js').ActionName} */ name, /** @type {unknown} */ sign, /** @type {readonly string[]} */ [title, about]) =>
-        button(app, name, { look: 'way', text: html`${sign}<span><b>${title}</b><i>${about}</i></span>` });
-      const { why, fifty, thousands, playOn } = words.onward;
-      render(html`${way('repairLesson', WHY, why)}${way('fifty', FIFTY, fifty)}${way('thousands', THOUSANDS, thousands)}
-        ${button(app, 'playOn', { text: html`${picture('play')}${playOn}` })}`, host);
+      render(ways(app), host);
     },
   };
 };

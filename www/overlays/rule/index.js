@@ -30,13 +30,18 @@ export default (app) => {
         name: () => (node ? 'hideRule' : 'showRule'),
         act() {
           follow(node ? 0 : app.view.selected || defaultNode(app.run.shown));
-          app.say(node ? words.code.sameRule(node) : '');
+          app.say(node ? words.code.sameRule(node) : '', [node]);
         },
       },
     },
     opened() {
       hasSpread = false;
       follow(0);
+    },
+    remember: () => ({ rule: { hasSpread, node } }),
+    recall({ rule }) {
+      hasSpread = rule?.hasSpread ?? false;
+      follow(rule?.node ?? 0);
     },
     paint() {
       hasSpread ||= Boolean(app.scene?.spread);

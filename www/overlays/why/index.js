@@ -5,7 +5,7 @@ import { Inquiry } from './inquiry.js';
 export default (app) => {
   const inquiry = new Inquiry(app);
   return {
-    opened: () => inquiry.close(),
+    opened: () => inquiry.close(false),
     paint: () => inquiry.update(),
     headline: () => inquiry.question,
     key: ({ key }) => key === 'Escape' && inquiry.close(),

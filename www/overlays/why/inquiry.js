@@ -93,15 +93,18 @@ export class Inquiry {
     this.#open = null;
   }
 
-  /** Returns whether a question was open. */
-  close() {
+  /**
+   * Returns whether a question was open.
+   * @param {boolean} [resumes] Whether the run plays on if the question had paused it.
+   */
+  close(resumes = true) {
     if (!this.#open) return false;
     const hadFocus = this.#bar.contains(document.activeElement);
     this.#cancel();
     this.#bar.hidden = true;
     showViews(this.#app, 'why', null);
     if (hadFocus && this.#opener instanceof HTMLElement) this.#opener.focus();
-    this.#app.run.playing ||= this.#wasPlaying;
+    if (resumes && this.#wasPlaying) this.#app.session.play();
     this.#app.refresh();
     return true;
   }
@@ -112,8 +115,7 @@ export class Inquiry {
     if (!open) return;
     const { run } = this.#app;
     if (run.acts !== open.acts || run.shown.now > open.query.at) {
-      this.#wasPlaying = false;
-      this.close();
+      this.close(false);
       return;
     }
     const say = words.why;

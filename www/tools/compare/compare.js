@@ -3,6 +3,7 @@ import { byId, el, say } from '../../ui/dom.js';
 import { Refusal } from '../../engine/client.js';
 import { latestRound } from '../../engine/frame.js';
 import { inLanguage } from '../../ui/language.js';
+import { Playback } from '../../session/playback.js';
 import { Run } from '../../session/run.js';
 import { translated, words } from '../../words/words.js';
 import { difference } from '../../session/runs.js';
@@ -20,11 +21,14 @@ export class Comparison {
   #captions = { left: el('p', { className: 'versus left' }), right: el('p', { className: 'versus right' }) };
   #words = { left: '', right: '' };
   #on = false;
+  #playback = new Playback();
+  #close = el('button', { type: 'button', className: 'button small versus-close' });
 
   /** @param {App} app */
   constructor(app) {
     this.#app = app;
-    byId('stage').after(this.#host, this.#captions.left, this.#captions.right);
+    byId('stage').after(this.#host, this.#captions.left, this.#captions.right, this.#close);
+    this.#close.addEventListener('click', () => app.press('compare'));
   }
 
   /** The run on the right, while there is one. */
@@ -45,6 +49,9 @@ export class Comparison {
     if (right.protocol !== app.setup.protocol) this.#words = { left: app.protocol.label, right: protocol.label };
     second.stage.protocol = protocol;
     second.stage.reset();
+    if (!this.#on) app.startDetour();
+    app.session.leaveScript();
+    app.session.pause();
     await app.run.seek(0);
     this.#on = true;
     app.beside = { run: second.run, client: second.client, stage: second.stage, words: this.#words.right };
@@ -52,9 +59,10 @@ export class Comparison {
   }
 
   end() {
+    if (!this.#on) return;
     this.#on = false;
     this.#app.beside = null;
-    this.#app.run.leash = Infinity;
+    this.#app.session.setLeash(Infinity);
     this.#app.session.modes.set('compare', false);
   }
 
@@ -78,8 +86,8 @@ export class Comparison {
     if (!run) return;
     const { run: first, motion } = this.#app;
     first.shown.latest = run.shown.latest = Math.max(latestRound(first.shown), latestRound(run.shown));
-    first.leash = run.frame.now;
-    run.speed = first.speed;
+    this.#app.session.setLeash(run.frame.now);
+    this.#playback.speed = first.speed;
     run.chase(first.clock);
     const alike = run.protocol?.name === first.protocol?.name && run.shown.nodes === first.shown.nodes;
     run.track(alike ? first.tracked : null);
@@ -93,6 +101,7 @@ export class Comparison {
     if (!this.run) return;
     say(this.#captions.left, this.#words.left);
     say(this.#captions.right, this.#words.right);
+    say(this.#close, words.notice.close);
   }
 
   restyle() {
@@ -101,7 +110,7 @@ export class Comparison {
 
   async #make() {
     const { client } = await this.#app.another();
-    const run = new Run(client);
+    const run = new Run(client, this.#playback);
     return { client, run, stage: this.#app.stageIn(this.#host) };
   }
 }

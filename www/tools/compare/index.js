@@ -13,10 +13,13 @@ export default (app) => {
   document.body.append(dialog);
   /** @param {Setup} right */
   const begin = async (right) => {
-    app.session.pause();
     await comparison.begin(right);
     app.journal.rewind(-1);
     app.session.play();
+  };
+  const close = async () => {
+    comparison.end();
+    await app.goBack();
   };
   const versus = new Versus(dialog, {
     current: () => ({ setup: app.done, knobs: app.protocol.knobs, catalog: app.catalog }),
@@ -25,7 +28,7 @@ export default (app) => {
   });
   return {
     actions: {
-      compare: { keys: ['v'], place: 'more', act: () => (comparison.run ? comparison.end() : versus.open()) },
+      compare: { keys: ['v'], place: 'more', act: () => (comparison.run ? close() : versus.open()) },
       runBoth: { act: (_, /** @type {Setup} */ right) => begin(right) },
       /** This future on the left, one that was left on the right. */
       compareFuture: {

@@ -64,6 +64,7 @@ export default (app) => {
     stage: { above: [(context, scene) => watching.room && drawNames(context, scene, watching.room.faces.names)] },
     routes: { phone: async () => new Phone(app.client) !== null, real: () => enter(watching) },
     frame: () => watching.frame(),
+    tempo: () => watching.tempo,
     paint() {
       app.session.modes.set('real', watching.isOn);
       render(watching.isOn ? html`${watching.live ? html`<p>${words.real.live}</p>` : button(app, 'live', { look: 'primary' })}` : nothing, host);

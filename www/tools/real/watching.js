@@ -63,7 +63,7 @@ export class Watching {
   #leave() {
     this.#cluster?.close();
     this.#cluster = null;
-    this.#app.run.leash = Infinity;
+    this.#app.session.setLeash(Infinity);
   }
 
   #follow() {
@@ -103,12 +103,16 @@ export class Watching {
     const news = this.#cluster.news();
     if (news) this.#append(news).catch(({ message }) => this.#app.say(message));
     const head = this.#cluster.now - BEHIND_US;
-    run.leash = Math.max(0, head);
+    this.#app.session.setLeash(Math.max(0, head));
     if (!run.playing || run.speed !== 1) this.live = false;
     if (!this.live) return;
     if (head - run.clock > LATE_US) this.#app.press('live');
-    // A little faster or slower, so that the distance stays.
-    else run.tempo = 1 + (head - run.clock) / LATE_US;
+  }
+
+  /** A little faster or slower, so that the distance stays. */
+  get tempo() {
+    if (!this.#cluster || !this.live) return undefined;
+    return 1 + Math.max(-0.9, Math.min(1, (this.#cluster.now - BEHIND_US - this.#app.run.clock) / LATE_US));
   }
 
   /** The recording grows. @param {import('./recording.js').News} news */
