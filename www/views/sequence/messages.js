@@ -189,6 +189,7 @@ export function messageArrow(diagram, send, place) {
   };
   const backdrop = { color: sameMessage(name, data.selected) ? COLOR.area : 'transparent', width: 26 };
   return svg`<g data-message=${send.name} data-from=${send.node} data-to=${send.peer} data-delivery=${delivery}
+    data-sent=${at}
     role=${press ? 'button' : nothing} tabindex=${press ? 0 : nothing} cursor=${press ? 'pointer' : nothing}
     aria-label=${press ? messageText(send, delivery) : nothing} @click=${select} @keydown=${onKey}>
     ${place ? nothing : svg`<title>${messageText(send, delivery)}</title>`}

@@ -1,0 +1,130 @@
+// The engine's own record of the run on screen, from a second simulation, and what a picture may not contradict.
+import { faceOf, nodesInSight } from '../../www/stage/marks/nodes.js';
+import { words } from '../../www/words/words.js';
+import { glue } from '../views/render.js';
+
+/** An arrow may stay this long on the wall after its message has ended, in microseconds. */
+const MAX_LINGER_US = 1_000_000;
+/** Each message costs a replay, so a crowded frame is sampled. */
+const MAX_ARROWS = 12;
+const MAX_NODES = 32;
+
+const textsOf = (rows) => rows.flatMap(({ items }) => items.map(({ text }) => text));
+const sample = (all, limit) => all.filter((_, i) => i % Math.ceil(all.length / limit) === 0);
+
+export class Record {
+  /** How much has been checked. */
+  counts = { frames: 0, arrows: 0, values: 0, cards: 0, views: 0 };
+  #engine = null;
+  #setup = '';
+  #acts = [];
+
+  /** Returns an engine that has only ever played forward to the moment of `run`. */
+  at(setup, { acts, history, shown }) {
+    const key = JSON.stringify({ ...setup, commands: [] });
+    const added = acts.slice(this.#acts.length);
+    const isSame = ({ at, text }, i) => acts[i]?.at === at && acts[i].text === text;
+    const now = this.#engine?.now();
+    const continues = key === this.#setup && now <= shown.now && this.#acts.every(isSame);
+    if (continues && added.every(({ at }) => now <= at && at <= shown.now)) {
+      for (const { at, text } of added) {
+        this.#engine.advance(at, Infinity);
+        this.#engine.command(text);
+      }
+    } else {
+      this.#engine?.free();
+      this.#engine = new glue.Workshop({ ...setup, commands: history.commands });
+    }
+    [this.#setup, this.#acts] = [key, acts];
+    this.#engine.advance(shown.now, Infinity);
+    return this.#engine;
+  }
+
+  /** Lists what is false in a scene of the stage. */
+  faultsOfScene(scene, setup) {
+    const engine = this.at(setup, scene.run);
+    this.counts.frames += 1;
+    const faults = [
+      ...sample(scene.arrows, MAX_ARROWS).map((arrow) => this.#faultOfArrow(arrow, scene, engine)),
+      ...this.#faultsOfNodes(scene, engine),
+      ...this.#faultsOfCards(scene, engine),
+    ];
+    if (nodesInSight(scene).length === 0) faults.push('the stage shows no node');
+    if (scene.clock !== engine.now()) faults.push(`the clock is at ${scene.clock}, and the nodes at ${engine.now()}`);
+    return faults.filter(Boolean);
+  }
+
+  #faultOfArrow({ message, label, variant }, { kinds, view, clock, run }, engine) {
+    this.counts.arrows += 1;
+    const { from, to, kind, sent_at: sentAt } = message;
+    const name = `the arrow ${from} → ${to} (${kinds[kind].name}, sent at ${sentAt})`;
+    const [card] = engine.contents(message);
+    if (!card || sentAt > clock) return `${name} is no message`;
+    if (variant === 'lost' && card.outcome === 'delivered') return `${name} is drawn as lost`;
+    const { arrives_at: arrivals } = engine.message(from, to, kind, sentAt);
+    const oldest = Math.min(clock - MAX_LINGER_US * run.rate, view.trail ? view.since : Infinity);
+    if (arrivals[0] < oldest) return `${name} has outlived its message`;
+    const spec = view.messages?.[kinds[kind].name];
+    const said = variant === 'lost' ? label?.slice(0, -words.marks.lostLabel('').length) : label;
+    // A lesson's own label says what a kind of message is for.
+    if (!said || said === kinds[kind].label || spec?.label) return '';
+    const carried = [...textsOf(card.rows), ...card.rows.map(({ key, version }) => entryOf(key, version))];
+    const isCarried = carried.includes(said) || said.split(', ').every((part) => carried.includes(part));
+    return isCarried ? '' : `${name} says “${said}”, but carries “${textsOf(card.rows).join(', ')}”`;
+  }
+
+  #faultsOfNodes(scene, engine) {
+    const nodes = sample(nodesInSight(scene), MAX_NODES).map((index) => index + 1);
+    const { state } = engine.frame(engine.now());
+    if (String(state) !== String(scene.frame.state)) return ['the nodes are those of another run or moment'];
+    if (nodes.length === 0 || scene.view.eyes || scene.layout.style === 'dots') return [];
+    return engine.cards({ nodes }).flatMap(({ node, truth, rows }) => {
+      const { look, lines } = faceOf(scene, node - 1);
+      const drawn = look.cross || look.ghost ? 'crashed' : look.paused ? 'paused' : 'running';
+      if (drawn !== truth) return `node ${node} is ${truth}, but drawn as ${drawn}`;
+      if (!scene.coloring.showsValue || truth === 'crashed') return [];
+      this.counts.values += lines.length;
+      const held = rows.filter(({ status }) => status !== 'missing');
+      const items = held.flatMap(({ items }) => items.filter(({ status }) => status !== 'missing'));
+      const texts = [...textsOf([{ items }]), ...held.map(({ key, version }) => entryOf(key, version))];
+      const wrong = lines.filter((line) => !texts.includes(line));
+      return wrong.map((line) => `node ${node} shows “${line}”, but holds “${textsOf([{ items }]).join(', ')}”`);
+    });
+  }
+
+  #faultsOfCards({ frame }, engine) {
+    return Object.entries(frame.attached?.cards ?? {}).flatMap(([node, rows]) => {
+      this.counts.cards += 1;
+      const held = engine.cards({ nodes: [Number(node)] })[0].rows.filter(({ status }) => status !== 'missing');
+      const [shown, real] = [rows, held].map((some) => textsOf(some).join(', '));
+      return shown === real ? [] : `the card of node ${node} shows “${shown}”, but it holds “${real}”`;
+    });
+  }
+
+  /** Lists what is false in the markup of a view. */
+  faultsOfView(markup, setup, run) {
+    const engine = this.at(setup, run);
+    this.counts.views += 1;
+    const faults = [];
+    if (!/<(circle|rect|path)\b/.test(markup)) faults.push('it is empty');
+    if (/NaN|undefined|Infinity|\{\w+\}</.test(markup.replace(/@\w+="[\s\S]*?"(?=[\s>])/g, ''))) {
+      faults.push('it has a value that is missing');
+    }
+    for (const [, node, drawn] of markup.matchAll(/data-node="(\d+)" data-truth="(\w+)"/g)) {
+      const { up } = engine.inspect(Number(node));
+      if (up && drawn === 'crashed') faults.push(`node ${node} is up, but drawn as crashed`);
+    }
+    const arrows = [...markup.matchAll(/data-message="(.*?)" data-from="(\d+)" data-to="(\d+)"[^>]*?data-sent="(\d+)"/g)];
+    for (const [, name, ...numbers] of sample(arrows, MAX_ARROWS / 4)) {
+      this.counts.arrows += 1;
+      const [from, to, sentAt] = numbers.map(Number);
+      const kind = run.protocol.messages.findIndex((one) => one.name === name);
+      const isReal = engine.contents({ from, to, kind, sent_at: sentAt }).length > 0;
+      if (!isReal) faults.push(`the arrow ${from} → ${to} (${name}, sent at ${sentAt}) is no message`);
+    }
+    return faults;
+  }
+}
+
+/** The stage names an update without a text by its writer and version. */
+const entryOf = (key, version) => `${/^update:(\d+)/.exec(key)?.[1]}: ${version}`;

@@ -1,0 +1,156 @@
+// Drives the page's clock through every lesson step and through seeded free play, and holds frames against the engine.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Page, settle, startEngine } from '../frames/page.js';
+import { Record } from '../frames/record.js';
+import { isSelected } from '../lessons/selected.js';
+import { glue, markupOf, PROJECTOR } from '../views/render.js';
+
+// These modules need the document that page.js sets up.
+const { COURSE } = await import('../../www/lessons/course.js');
+const { scriptsOf, takesOf } = await import('../../www/lessons/takes.js');
+const { Track } = await import('../../www/lessons/track.js');
+const { resolveSpec } = await import('../../www/lessons/view-specs.js');
+const { VIEW_KINDS } = await import('../../www/views/kinds.js');
+
+const TICK_MS = 100;
+/** A step that would take longer is played faster. */
+const MAX_TICKS = 30;
+/** When a step is looked at, as shares of its length. */
+const SHARES = [0, 0.3, 0.7, 1];
+const MOVES = 60;
+const VALUES = ['pizza', 'sushi', 'soup', 'salad'];
+
+const page = new Page(await startEngine());
+const other = new Page(await startEngine());
+const [record, otherRecord] = [new Record(), new Record()];
+const rehearse = (script) => other.client.ask('rehearse', script);
+
+/** Results over many seeds are not on the stage, so one run stands for them. */
+async function trackOf(lesson) {
+  const once = (plan) => plan && { ...plan, runs: 1 };
+  const steps = lesson.steps.map((step) => ({ ...step, sweeps: once(step.sweeps), watches: once(step.watches) }));
+  const short = { ...lesson, steps, slider: once(lesson.slider) };
+  const scripts = scriptsOf(short, glue.parse_scenario(lesson.scenario));
+  const played = await Promise.all(scripts.map(async ([name, script]) => [name, await rehearse(script)]));
+  const player = { run: page.run, open: (setup) => page.open(setup), playTo: (us) => page.playTo(us) };
+  return new Track(short, scripts, takesOf(played), player);
+}
+
+/** A view of another cast follows the page's clock in a second engine. */
+async function sourceOf({ source: cast }, track) {
+  if (!cast) return [page, record];
+  const setup = { ...track.setup(cast), commands: Object.values(track.takes[cast]).at(-1).commands };
+  if (JSON.stringify(setup) !== JSON.stringify(other.setup)) await other.open(setup);
+  await other.run.seek(page.run.shown.now);
+  return [other, otherRecord];
+}
+
+/** Returns the faults of what the step shows now, and where each picture has its nodes. */
+async function look(track) {
+  const faults = [];
+  const places = new Map();
+  for (const [index, shown] of track.shows.entries()) {
+    if (shown === 'stage') {
+      const scene = await page.draw();
+      faults.push(...record.faultsOfScene(scene, page.setup));
+    } else if (shown.kind) {
+      const spec = resolveSpec(shown, track);
+      const kind = track.lesson.views?.[spec.kind] ?? VIEW_KINDS[spec.kind];
+      const [source, truth] = await sourceOf(spec, track);
+      const drawing = kind.draw(await kind.load(source, spec), spec, { ...PROJECTOR, clock: source.run.clock });
+      const markup = markupOf(drawing.body);
+      faults.push(...truth.faultsOfView(markup, source.setup, source.run).map((fault) => `${spec.kind}: ${fault}`));
+      const discs = markup.matchAll(/data-node="(\d+)"[^>]*>\s*<circle cx="([\d.-]+)" cy="([\d.-]+)"/g);
+      for (const [, node, x, y] of discs) places.set(`${spec.kind} ${index}: node ${node}`, [Number(x), Number(y)]);
+    }
+  }
+  if (/\{\w+\}|NaN|undefined/.test(track.sentence + track.result)) faults.push(`“${track.sentence} ${track.result}”`);
+  return { faults, places };
+}
+
+/** Plays the step that has just begun. */
+async function watch(track) {
+  const { run } = page;
+  const { from, at } = track.moment;
+  const seconds = Math.min(track.step.duration ?? (at - from) / 1e6 / run.speed, (MAX_TICKS * TICK_MS) / 1000);
+  const { speed } = run;
+  if (at > from) run.speed = (at - from) / 1e6 / seconds;
+  const faults = [];
+  let first;
+  for (const share of at > from ? SHARES : [1]) {
+    while (run.playing && (share === 1 || run.shown.now < from + share * (at - from))) await page.tick(TICK_MS);
+    if (share === 1) run.speed = speed;
+    const { faults: found, places } = await look(track);
+    first ??= places;
+    const hasJumped = ([name, [x, y]]) => first.has(name) && Math.hypot(x - first.get(name)[0], y - first.get(name)[1]) > 40;
+    found.push(...[...places].filter(hasJumped).map(([name]) => `${name} has jumped`));
+    faults.push(...found.map((fault) => `step ${track.place + 1} at ${run.shown.now}: ${fault}`));
+  }
+  assert.equal(run.shown.now, at);
+  return faults;
+}
+
+for (const lesson of COURSE.filter(({ id }) => isSelected(id))) {
+  test(`every frame of ${lesson.id} is true`, async () => {
+    const track = await trackOf(lesson);
+    const faults = [];
+    page.view.stage(track.view);
+    for (const place of lesson.steps.keys()) {
+      await (place === 0 ? track.start() : track.next());
+      page.view.stage(track.view);
+      faults.push(...(await watch(track)));
+    }
+    if (lesson.slider) {
+      await track.vary(lesson.slider.values[0] === lesson.slider.initial ? 1 : 0, rehearse);
+      page.view.stage(track.view);
+      faults.push(...(await look(track)).faults.map((fault) => `with the slider at ${track.value}: ${fault}`));
+    }
+    assert.deepEqual(faults, []);
+  });
+}
+
+/** A linear congruential generator of whole numbers below `limit`. */
+const randomOf = (seed) => (limit) => {
+  seed = (Math.imul(seed, 1_103_515_245) + 12_345) >>> 0;
+  return (seed >>> 8) % limit;
+};
+
+for (const [index, { name }] of glue.catalog().protocols.entries()) {
+  test(`every frame of free play is true: ${name}`, { skip: !isSelected(name) }, async () => {
+    const random = randomOf(index + 1);
+    const { run } = page;
+    page.view.stage({});
+    await page.open(glue.parse_scenario(`gossip 4; protocol ${name}; nodes 6; seed ${index + 1}; set loss 10%`));
+    const node = () => 1 + random(6);
+    // The engine refuses what makes no sense, such as a value for a protocol without values.
+    const command = (text) => run.command(text).catch(() => text.startsWith('inject') && run.command(`inject ${node()}`).catch(() => {}));
+    const play = async () => {
+      run.playing = true;
+      for (let ticks = 1 + random(12); ticks > 0; ticks -= 1) await page.tick(TICK_MS);
+    };
+    const pause = async () => {
+      run.playing = false;
+      await page.tick(TICK_MS);
+    };
+    const inject = () => command(`inject ${node()} ${VALUES[random(VALUES.length)]}`);
+    const rewind = () => run.seek(Math.max(0, run.clock - random(2 * run.shown.interval)));
+    const strike = () => command(`${['kill', 'restart', 'restart', 'freeze', 'thaw'][random(5)]} ${node()}`);
+    const moves = [play, play, play, play, pause, inject, inject, () => command(`inject ${node()}`), rewind, strike];
+    const faults = [];
+    const { arrows } = record.counts;
+    for (let move = 0; move < MOVES; move += 1) {
+      await moves[random(moves.length)]();
+      await settle();
+      const found = record.faultsOfScene(await page.draw(), page.setup);
+      faults.push(...found.map((fault) => `move ${move} at ${run.shown.now}: ${fault}`));
+    }
+    assert.deepEqual(faults, []);
+    assert.ok(record.counts.arrows > arrows, 'no arrow was drawn');
+  });
+}
+
+test('the frames had something to check', { skip: Boolean(process.env.LESSON) }, (t) => {
+  t.diagnostic(JSON.stringify(record.counts));
+  for (const [name, count] of Object.entries(record.counts)) assert.ok(count > 0, name);
+});
