@@ -58,19 +58,22 @@ export class Record {
     this.counts.arrows += 1;
     const { from, to, kind, sent_at: sentAt } = message;
     const name = `the arrow ${from} → ${to} (${kinds[kind].name}, sent at ${sentAt})`;
-    const [card] = engine.contents(message);
-    if (!card || sentAt > clock) return `${name} is no message`;
-    if (variant === 'lost' && card.outcome === 'delivered') return `${name} is drawn as lost`;
-    const { arrives_at: arrivals } = engine.message(from, to, kind, sentAt);
+    // A node can send several messages of one kind to one peer at once.
+    const cards = engine.contents(message);
+    const rows = cards.flatMap((card) => card.rows);
+    // What a node sends as it starts has no card.
+    const sent = engine.message(from, to, kind, sentAt);
+    if (!sent || (cards.length === 0 && sentAt > 0) || sentAt > clock) return `${name} is no message`;
+    if (variant === 'lost' && cards.length === 1 && cards[0].outcome === 'delivered') return `${name} is drawn as lost`;
     const oldest = Math.min(clock - MAX_LINGER_US * run.rate, view.trail ? view.since : Infinity);
-    if (arrivals[0] < oldest) return `${name} has outlived its message`;
+    if (cards.length === 1 && sent.arrives_at[0] < oldest) return `${name} has outlived its message`;
     const spec = view.messages?.[kinds[kind].name];
     const said = variant === 'lost' ? label?.slice(0, -words.marks.lostLabel('').length) : label;
     // A lesson's own label says what a kind of message is for.
     if (!said || said === kinds[kind].label || spec?.label) return '';
-    const carried = [...textsOf(card.rows), ...card.rows.map(({ key, version }) => entryOf(key, version))];
+    const carried = [...textsOf(rows), ...rows.map(({ key, version }) => entryOf(key, version))];
     const isCarried = carried.includes(said) || said.split(', ').every((part) => carried.includes(part));
-    return isCarried ? '' : `${name} says “${said}”, but carries “${textsOf(card.rows).join(', ')}”`;
+    return isCarried ? '' : `${name} says “${said}”, but carries “${textsOf(rows).join(', ')}”`;
   }
 
   #faultsOfNodes(scene, engine) {
@@ -114,7 +117,9 @@ export class Record {
       const { up } = engine.inspect(Number(node));
       if (up && drawn === 'crashed') faults.push(`node ${node} is up, but drawn as crashed`);
     }
-    const arrows = [...markup.matchAll(/data-message="(.*?)" data-from="(\d+)" data-to="(\d+)"[^>]*?data-sent="(\d+)"/g)];
+    const arrows = [
+      ...markup.matchAll(/data-message="(.*?)" data-from="(\d+)" data-to="(\d+)"[^>]*?data-sent="(\d+)"/g),
+    ];
     for (const [, name, ...numbers] of sample(arrows, MAX_ARROWS / 4)) {
       this.counts.arrows += 1;
       const [from, to, sentAt] = numbers.map(Number);

@@ -83,7 +83,8 @@ async function watch(track) {
     if (share === 1) run.speed = speed;
     const { faults: found, places } = await look(track);
     first ??= places;
-    const hasJumped = ([name, [x, y]]) => first.has(name) && Math.hypot(x - first.get(name)[0], y - first.get(name)[1]) > 40;
+    const hasJumped = ([name, [x, y]]) =>
+      first.has(name) && Math.hypot(x - first.get(name)[0], y - first.get(name)[1]) > 40;
     found.push(...[...places].filter(hasJumped).map(([name]) => `${name} has jumped`));
     faults.push(...found.map((fault) => `step ${track.place + 1} at ${run.shown.now}: ${fault}`));
   }
@@ -124,7 +125,8 @@ for (const [index, { name }] of glue.catalog().protocols.entries()) {
     await page.open(glue.parse_scenario(`gossip 4; protocol ${name}; nodes 6; seed ${index + 1}; set loss 10%`));
     const node = () => 1 + random(6);
     // The engine refuses what makes no sense, such as a value for a protocol without values.
-    const command = (text) => run.command(text).catch(() => text.startsWith('inject') && run.command(`inject ${node()}`).catch(() => {}));
+    const command = (text) =>
+      run.command(text).catch(() => text.startsWith('inject') && run.command(`inject ${node()}`).catch(() => {}));
     const play = async () => {
       run.playing = true;
       for (let ticks = 1 + random(12); ticks > 0; ticks -= 1) await page.tick(TICK_MS);
@@ -136,7 +138,22 @@ for (const [index, { name }] of glue.catalog().protocols.entries()) {
     const inject = () => command(`inject ${node()} ${VALUES[random(VALUES.length)]}`);
     const rewind = () => run.seek(Math.max(0, run.clock - random(2 * run.shown.interval)));
     const strike = () => command(`${['kill', 'restart', 'restart', 'freeze', 'thaw'][random(5)]} ${node()}`);
-    const moves = [play, play, play, play, pause, inject, inject, () => command(`inject ${node()}`), rewind, strike];
+    const hurry = () => {
+      run.speed = [0.1, 0.5, 2][random(3)];
+    };
+    const moves = [
+      hurry,
+      play,
+      play,
+      play,
+      play,
+      pause,
+      inject,
+      inject,
+      () => command(`inject ${node()}`),
+      rewind,
+      strike,
+    ];
     const faults = [];
     const { arrows } = record.counts;
     for (let move = 0; move < MOVES; move += 1) {
