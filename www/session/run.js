@@ -46,8 +46,8 @@ export class Run {
   acts = [];
   /** Grows whenever `shown` is replaced. */
   version = 0;
-  /** Through whose eyes, and about whom, frames tell beliefs; 0 = nobody. */
-  regarded = { eyes: 0, subject: 0 };
+  /** Through whose eyes, and about whom, frames tell beliefs; 0 = nobody. `query` names the attached reports. */
+  regarded = { eyes: 0, subject: 0, query: 'null' };
   /** The message that is followed. @type {import('../engine/types.js').MessageName | null} */
   tracked = null;
 
@@ -102,7 +102,7 @@ export class Run {
   /** Replaces the run; if the set-up is refused, the one on screen goes on. @param {Setup} setup */
   async create(setup) {
     this.#stop = Infinity;
-    Object.assign(this, { regarded: { eyes: 0, subject: 0 }, tracked: null });
+    Object.assign(this, { regarded: { eyes: 0, subject: 0, query: 'null' }, tracked: null });
     this.#looked = '';
     this.#coming = true;
     this.#jump(await this.#move('create', setup).finally(() => (this.#coming = false)));
@@ -114,7 +114,7 @@ export class Run {
     this.#stop = Infinity;
     this.#sought = null;
     this.#moves += 1;
-    Object.assign(this, { regarded: { eyes: 0, subject: 0 }, tracked: null });
+    Object.assign(this, { regarded: { eyes: 0, subject: 0, query: 'null' }, tracked: null });
     this.#jump(snapshot);
   }
 
@@ -201,11 +201,12 @@ export class Run {
     return this.#pending > 0 ? performance.now() - this.#cameOn : 0;
   }
 
-  /** Asks for beliefs: of one node about all, of all about one. 0 = nobody. @param {number} eyes @param {number} subject */
-  async regard(eyes, subject) {
-    if (eyes === this.regarded.eyes && subject === this.regarded.subject) return;
-    this.regarded = { eyes, subject };
-    this.#show(await this.#move('regard', eyes, subject, this.#tail()));
+  /** Asks for beliefs: of one node about all, of all about one. 0 = nobody. @param {number} eyes @param {number} subject @param {import('../engine/attached.js').AttachedQuery | null} [attached] */
+  async regard(eyes, subject, attached = null) {
+    const query = JSON.stringify(attached);
+    if (eyes === this.regarded.eyes && subject === this.regarded.subject && query === this.regarded.query) return;
+    this.regarded = { eyes, subject, query };
+    this.#show(await this.#move('regard', eyes, subject, this.#tail(), attached));
   }
 
   /** Follows a message; null = none. @param {import('../engine/types.js').MessageName | null} name */
@@ -229,10 +230,10 @@ export class Run {
   }
 
   /** What frames should tell from now on. The engine is asked only for what differs. @param {import('../stage/stage.js').Needs} needs */
-  heed({ endings, tables, eyes, about }) {
+  heed({ endings, tables, eyes, about, attached }) {
     this.endings = endings;
     if (this.#coming) return;
-    this.regard(eyes, about);
+    this.regard(eyes, about, attached);
     if (tables.join() !== this.#looked) {
       this.#looked = tables.join();
       this.look(tables);
@@ -313,7 +314,7 @@ export class Run {
   async #move(name, ...args) {
     if (this.#pending === 0 && !this.#amid) this.#cameOn = performance.now();
     this.#pending += 1;
-    if (name !== 'advance') this.#moves += 1;
+    if (name !== 'advance' && name !== 'regard') this.#moves += 1;
     try {
       return await this.#client.ask(name, ...args);
     } finally {
