@@ -8,6 +8,7 @@ import beliefs from '../../www/overlays/beliefs/index.js';
 import keys from '../../www/overlays/keys/index.js';
 import looks from '../../www/overlays/looks/index.js';
 import network from '../../www/overlays/network/index.js';
+import { Playback } from '../../www/session/playback.js';
 import { Run } from '../../www/session/run.js';
 import { View } from '../../www/session/view.js';
 import { Repertoire } from '../../www/stage/repertoire.js';
@@ -87,10 +88,11 @@ export async function startEngine() {
 /** What the app does with a run in each frame, without its controls. */
 export class Page {
   view = new View();
+  playback = new Playback();
 
   constructor(client) {
     this.client = client;
-    this.run = new Run(client);
+    this.run = new Run(client, this.playback);
     this.journal = new Journal(client);
     const repertoire = new Repertoire();
     for (const part of [looks, beliefs, keys, network]) repertoire.add(part(this).stage);
@@ -101,11 +103,11 @@ export class Page {
   async open(setup) {
     const { run, stage } = this;
     await run.create(setup);
-    run.playing = false;
+    this.playback.playing = false;
     this.setup = setup;
     this.protocol = stage.protocol = run.protocol;
     const latency = setup.knobs.latency ?? run.protocol.knobs.find(({ name }) => name === 'latency').default;
-    run.speed = defaultSpeed(run.shown.nodes, durationUs(latency), run.shown.interval);
+    this.playback.speed = defaultSpeed(run.shown.nodes, durationUs(latency), run.shown.interval);
     this.journal.rewind(-1);
     this.view.forget();
     stage.reset();
@@ -114,7 +116,7 @@ export class Page {
 
   playTo(us) {
     this.run.stopAt(us);
-    this.run.playing = true;
+    this.playback.playing = true;
   }
 
   async tick(ms) {

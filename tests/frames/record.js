@@ -1,6 +1,6 @@
 // The engine's own record of the run on screen, from a second simulation, and what a picture may not contradict.
 import { faceOf, nodesInSight } from '../../www/stage/marks/nodes.js';
-import { words } from '../../www/words/words.js';
+import { decimal, words } from '../../www/words/words.js';
 import { glue } from '../views/render.js';
 
 /** An arrow may stay this long on the wall after its message has ended, in microseconds. */
@@ -78,7 +78,7 @@ export class Record {
 
   #faultsOfNodes(scene, engine) {
     const nodes = sample(nodesInSight(scene), MAX_NODES).map((index) => index + 1);
-    const { state } = engine.frame(engine.now());
+    const { state, estimates = [] } = engine.frame(engine.now());
     if (String(state) !== String(scene.frame.state)) return ['the nodes are those of another run or moment'];
     if (nodes.length === 0 || scene.view.eyes || scene.layout.style === 'dots') return [];
     return engine.cards({ nodes }).flatMap(({ node, truth, rows }) => {
@@ -90,7 +90,8 @@ export class Record {
       const held = rows.filter(({ status }) => status !== 'missing');
       const items = held.flatMap(({ items }) => items.filter(({ status }) => status !== 'missing'));
       const texts = [...textsOf([{ items }]), ...held.map(({ key, version }) => entryOf(key, version))];
-      const wrong = lines.filter((line) => !texts.includes(line));
+      const estimate = node <= estimates.length && decimal(estimates[node - 1], 1);
+      const wrong = lines.filter((line) => !texts.includes(line) && line !== estimate);
       return wrong.map((line) => `node ${node} shows “${line}”, but holds “${textsOf([{ items }]).join(', ')}”`);
     });
   }

@@ -75,12 +75,12 @@ async function watch(track) {
   const { from, at } = track.moment;
   const seconds = Math.min(track.step.duration ?? (at - from) / 1e6 / run.speed, (MAX_TICKS * TICK_MS) / 1000);
   const { speed } = run;
-  if (at > from) run.speed = (at - from) / 1e6 / seconds;
+  if (at > from) page.playback.speed = (at - from) / 1e6 / seconds;
   const faults = [];
   let first;
   for (const share of at > from ? SHARES : [1]) {
     while (run.playing && (share === 1 || run.shown.now < from + share * (at - from))) await page.tick(TICK_MS);
-    if (share === 1) run.speed = speed;
+    if (share === 1) page.playback.speed = speed;
     const { faults: found, places } = await look(track);
     first ??= places;
     const hasJumped = ([name, [x, y]]) =>
@@ -128,18 +128,18 @@ for (const [index, { name }] of glue.catalog().protocols.entries()) {
     const command = (text) =>
       run.command(text).catch(() => text.startsWith('inject') && run.command(`inject ${node()}`).catch(() => {}));
     const play = async () => {
-      run.playing = true;
+      page.playback.playing = true;
       for (let ticks = 1 + random(12); ticks > 0; ticks -= 1) await page.tick(TICK_MS);
     };
     const pause = async () => {
-      run.playing = false;
+      page.playback.playing = false;
       await page.tick(TICK_MS);
     };
     const inject = () => command(`inject ${node()} ${VALUES[random(VALUES.length)]}`);
     const rewind = () => run.seek(Math.max(0, run.clock - random(2 * run.shown.interval)));
     const strike = () => command(`${['kill', 'restart', 'restart', 'freeze', 'thaw'][random(5)]} ${node()}`);
     const hurry = () => {
-      run.speed = [0.1, 0.5, 2][random(3)];
+      page.playback.speed = [0.1, 0.5, 2][random(3)];
     };
     const moves = [
       hurry,

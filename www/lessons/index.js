@@ -37,7 +37,7 @@ export default (app) => {
     host.setAttribute('aria-label', track ? wordsOf(track.lesson).name : lessons.coming);
     const isOnTrack = track?.strayed === false;
     render(html`<p class="lesson-result" dir="auto" aria-live="polite">${isOnTrack && track.result ? track.result : nothing}</p>
-      <div class="strip">${track ? strip(lessons, track) : coming(lessons.coming)}</div>
+      <div class="strip" aria-live="polite">${track ? strip(lessons, track) : coming(lessons.coming)}</div>
       ${isOnTrack ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}`, host);
     board.update();
     speaker.update();

@@ -59,6 +59,8 @@ export class Lessons {
   #activity = {
     name: 'lesson',
     leave: (next) => this.#yieldTo(next),
+    dismiss: () => this.#leave(),
+    suspend: () => this.#suspend(),
     lock: () => (this.asks ? words.lesson.held : ''),
     caption: () => this.#caption,
     hash: () => (this.track ? this.#addressOf(this.track) : ''),
@@ -292,6 +294,21 @@ export class Lessons {
       /** @type {[string, import('./types.js').Moment[]]} */ ([name, await this.rehearse(script)]))));
   }
 
+  /** Hands the run to the user until the lesson moves again. Returns whether the lesson had it. */
+  #suspend() {
+    const wasPaused = this.track?.isPaused ?? true;
+    this.track?.pause();
+    this.offersBack = false;
+    return !wasPaused;
+  }
+
+  /** Returns to the run that was on screen before the lesson. */
+  async exit() {
+    const { track } = this;
+    if (this.#app.session.isIn('lesson')) await this.#app.leave(this.#activity);
+    if (this.track === track) this.close();
+  }
+
   /** The run stays as it is, and the visitor plays on. */
   close() {
     if (!this.track) return;
@@ -324,9 +341,9 @@ export class Lessons {
     if (!track.over) return this.#go(() => track.next());
     const following = this.neighbor(1);
     if (following) return this.#continueAt(following, 0);
+    if (this.endsInWriting) return this.#app.press('program');
     this.close();
-    if (this.endsInWriting) this.#app.press('program');
-    else this.#menu();
+    this.#menu();
   }
 
   /** The remote's forward key confirms whatever its back key has selected. */

@@ -18,7 +18,7 @@ export function strip(lessons, track) {
 
 /** @param {Lessons} lessons */
 const strayed = (lessons) => html`<p class="where">${words.lesson.strayed}</p>
-  <div class="ways">${way(words.lesson.leave, () => lessons.close())}${way(words.lesson.return, () => lessons.next(), 'primary')}</div>`;
+  <div class="ways">${way(words.lesson.leave, () => lessons.exit())}${way(words.lesson.return, () => lessons.next(), 'primary')}</div>`;
 
 /** So many letters of a question fit beside its answers in the larger size. */
 const TWO_LINES = 42;

@@ -269,6 +269,10 @@ export class Track {
     }
   }
 
+  get isPaused() {
+    return this.#paused;
+  }
+
   /** Hands the run to the visitor until the lesson moves again. */
   pause() {
     this.#paused = true;

@@ -95,7 +95,7 @@ export interface ViewSpec {
   /** A cast other than the one on screen; at most one per step. */
   source?: string;
   /** Reads what a lesson's own view needs from the rehearsed runs. The view gets the result as `spec.data`. */
-  data?(takes: Takes, label: (name: string) => string, typical?: Record<string, number>): unknown;
+  data?(takes: Takes, label: (name: string) => string, typical: Record<string, number> | undefined, cast: string): unknown;
   /** A key of `Lesson.plots`. */
   plot?: string;
   [field: string]: unknown;

@@ -27,7 +27,7 @@ export function resolveSpec({ since, until, window, title, merge, plot, origin, 
     title: title && track.label(title),
     versionLabel: rest.versionLabel && track.label(rest.versionLabel),
     merge: merge && track.label(merge),
-    data: data?.(takes, label, variation?.typical),
+    data: data?.(takes, label, variation?.typical, rest.source ?? cast),
     plot: plot && ((/** @type {number} */ now) => lesson.plots?.[plot](takes, label, { step: step.name, cast, now })),
     // A host reloads a view when its spec reads differently, which a function never does.
     key: plot && [step.name, plot, variation?.index, words.locale].join(),
