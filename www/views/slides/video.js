@@ -68,8 +68,8 @@ export async function recordVideo(app, figure, { from, to, seconds }, { signal, 
   try {
     const setup = await app.client.ask('setup');
     signal.throwIfAborted();
-    const source = await Promise.race([canceled, replay(client, setup, from)]);
-    source.run.speed = (to - from) / (seconds * 1_000_000);
+    const speed = (to - from) / (seconds * 1_000_000);
+    const source = await Promise.race([canceled, replay(client, setup, from, speed)]);
     const draw = await Promise.race([canceled, openSlide(figure, source, { signal: lifetime.signal, isVideo: true })]);
     return await encode((share) => {
       onProgress(share);
