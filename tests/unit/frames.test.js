@@ -103,7 +103,9 @@ for (const lesson of COURSE.filter(({ id }) => isSelected(id))) {
       faults.push(...(await watch(track)));
     }
     if (lesson.slider) {
-      await track.vary(lesson.slider.values[0] === lesson.slider.initial ? 1 : 0, rehearse);
+      await track.vary(lesson.slider.values[0] === lesson.slider.initial ? 1 : 0, (script) =>
+        page.client.ask('rehearse', { ...script, keep: true }),
+      );
       page.view.stage(track.view);
       faults.push(...(await look(track)).faults.map((fault) => `with the slider at ${track.value}: ${fault}`));
     }
@@ -170,4 +172,15 @@ for (const [index, { name }] of glue.catalog().protocols.entries()) {
 test('the frames had something to check', { skip: Boolean(process.env.LESSON) }, (t) => {
   t.diagnostic(JSON.stringify(record.counts));
   for (const [name, count] of Object.entries(record.counts)) assert.ok(count > 0, name);
+});
+
+test('a slider shows the run that it rehearsed, and does not simulate it again', async () => {
+  const setup = glue.parse_scenario('gossip 4; protocol swim; nodes 8');
+  const steps = [{ name: 'crash', does: ['kill 3'], until: '5 s' }];
+  const [{ commands, at }] = await page.client.ask('rehearse', { setup, steps, keep: true });
+  await page.open({ ...setup, commands });
+  assert.equal(page.run.shown.now, at);
+  assert.equal((await page.client.ask('share')).digest, record.at(page.setup, page.run).digest());
+  await page.open({ ...setup, commands });
+  assert.equal(page.run.shown.now, 0);
 });

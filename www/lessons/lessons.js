@@ -385,11 +385,11 @@ export class Lessons {
     this.#app.say('');
   }
 
-  /** Moves the last step's slider. @param {number} index */
+  /** Moves the last step's slider. The page's own engine rehearses, so that it can show that very run. @param {number} index */
   vary(index) {
     const { track } = this;
     if (!track?.over) return;
-    return this.#go(() => track.vary(index, (script) => this.rehearse(script))).catch(({ message }) => this.#app.say(translated(message)));
+    return this.#go(() => track.vary(index, (script) => this.#app.client.ask('rehearse', { ...script, keep: true }))).catch(({ message }) => this.#app.say(translated(message)));
   }
 
   /** @param {string} setting  A knob, or `nodes`. */

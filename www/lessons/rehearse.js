@@ -2,6 +2,7 @@
  * Runs a lesson's script through the engine, unseen, and says where each step ends. The engine is deterministic: what
  * was rehearsed is what the class will see, and what the tests have checked.
  */
+import { keepRun } from '../engine/rehearsed-runs.js';
 import { survey } from '../tools/lab/survey.js';
 import { noticing } from './noticing.js';
 import { deliveriesOf, eventsSince, messagesSince, watch } from './occurrences.js';
@@ -26,16 +27,20 @@ const MAX_CARDS = 4;
  * @param {Script} script
  * @returns {Moment[]}
  */
-export function rehearse(glue, { setup, steps, diagnose = false }) {
+export function rehearse(glue, { setup, steps, diagnose = false, keep = false }) {
   const engine = new glue.Workshop(setup);
+  let commands;
   try {
-    return steps.map((step) => ({
+    const moments = steps.map((step) => ({
       ...perform(engine, step, diagnose),
       ...(step.sweeps && { survey: survey(glue, setup, step.sweeps) }),
       ...(step.watches && { noticed: noticing(glue, setup, step.watches) }),
     }));
+    commands = moments.at(-1)?.commands;
+    return moments;
   } finally {
-    engine.free();
+    if (keep && commands) keepRun({ ...setup, commands }, engine);
+    else engine.free();
   }
 }
 

@@ -375,6 +375,8 @@ export interface Lesson {
 export interface Script {
   /** Goes on after a refused command, to find all of an author's mistakes. */
   diagnose?: boolean;
+  /** Keeps the finished run in the worker, for the next `create` of the same setup and commands. */
+  keep?: boolean;
   setup: Setup;
   steps: Pick<Step, 'name' | 'does' | 'until' | 'sweeps' | 'watches'>[];
 }
