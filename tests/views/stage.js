@@ -1,6 +1,6 @@
 // Paints the real stage on a canvas that records its text and arrowheads, without a browser.
 import './document.js';
-import { AttachedReader } from '../../www/engine/attached.js';
+import { AttachedReader, edgesOf } from '../../www/engine/attached.js';
 import beliefs from '../../www/overlays/beliefs/index.js';
 import keys from '../../www/overlays/keys/index.js';
 import looks from '../../www/overlays/looks/index.js';
@@ -66,6 +66,7 @@ export function stageOf(engine, size, settings = {}) {
     const frame = (query ? new AttachedReader(engine, query) : engine).frame(
       Math.max(0, engine.now() - endingsOf(rate)),
     );
+    frame.edges = edgesOf(engine);
     const zones = engine.zones();
     Object.assign(run, { frame, shown: frame, clock: frame.now, tables: engine.tables(), cuts: engine.cuts() });
     Object.assign(run, { zones, rate, speed: rate });

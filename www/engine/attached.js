@@ -17,25 +17,63 @@
 /**
  * @typedef {object} Attached
  * @property {Record<number, (Row & { changed: boolean })[]>} cards By node.
+ * @property {Attached['cards']} facts What the inspector shows of the same nodes.
  * @property {Record<number, Progress>} progress By node.
  * @property {(Row | undefined)[]} contents The selected row of each message in the frame.
  */
 /**
  * @typedef {object} Progress
- * @property {{ id: string, label: string, subject: number, start: number | null, end: number }[]} timers
+ * @property {{ id: string, label: string, subject: number, length: number | null, end: number }[]} timers
  * @property {{ id: string, label: string, subject: number, nodes: number[], needed: number }[]} tallies
  */
 
 /** The engine's limit for one query. */
 const MAX_CARDS = 32;
+const MAX_LINKED_NODES = 120;
+const MAX_EDGES = 400;
 const MAX_CACHED_MESSAGES = 20_000;
 
 /**
- * @param {Row & { id?: string, node?: number }} row
+ * @param {Row} row
  * @param {RowSelector} selector
  */
 export const matchesRow = (row, { row: name, about }) =>
   (row.id === name || row.key === name) && (about === undefined || row.node === about);
+
+/**
+ * Returns each pair of neighbors once. It is empty for a full mesh, and for a topology that is too large to draw.
+ * @param {Workshop} engine
+ * @returns {number[][]}
+ */
+export function edgesOf(engine) {
+  const { nodes, topology } = engine.setup();
+  if (['', 'mesh'].includes(topology) || Number(nodes) > MAX_LINKED_NODES) return [];
+  const pairs = engine
+    .tables()
+    .flatMap(({ node, neighbours }) => neighbours.map((other) => [Math.min(node, other), Math.max(node, other)]));
+  const edges = [...new Map(pairs.map((pair) => [pair.join(), pair])).values()];
+  return edges.length > MAX_EDGES ? [] : edges;
+}
+
+/**
+ * Returns a fact of the inspector as a row, so that a card can show either.
+ * @param {import('./types.js').NodeView['details'][number]} fact
+ * @returns {Row & { changed: boolean }}
+ */
+const rowOf = ({ id, label, text, node, numbers }) => ({
+  id,
+  key: id,
+  node,
+  label,
+  items: [{ text, number: numbers[0] ?? null, literal: false, deleted: false, status: 'current' }],
+  section: 'details',
+  status: 'current',
+  belief: null,
+  version: null,
+  clock: [],
+  literal: false,
+  changed: false,
+});
 
 /** @param {Row} row */
 const signatureOf = ({ key, items, version }) => JSON.stringify([key, version, items.map(({ text }) => text)]);
@@ -74,8 +112,10 @@ export class AttachedReader {
     const frame = this.#engine.frame(trail && since !== null ? Math.min(from, since) : from);
     const exists = (/** @type {number} */ node) => node >= 1 && node <= frame.nodes;
     const engine = /** @type {any} */ (this.#engine);
+    const nodes = cards.filter(exists).slice(0, MAX_CARDS);
     frame.attached = {
-      cards: this.#cards(cards.filter(exists).slice(0, MAX_CARDS), frame.now),
+      cards: this.#cards(nodes, frame.now),
+      facts: Object.fromEntries(nodes.map((node) => [node, this.#engine.inspect(node).details.map(rowOf)])),
       progress: Object.fromEntries(progress.filter(exists).map((node) => [node, engine.progress?.(node)])),
       contents: this.#contentsOf(frame),
     };

@@ -3,11 +3,12 @@
  * It never runs ahead of a request, so it cannot flood the page; it never works longer than a slice, so a
  * request never waits long behind another.
  */
-import { AttachedReader } from './attached.js';
+import { AttachedReader, edgesOf } from './attached.js';
 import { codeApi } from './code.js';
 import { instantiate } from './load.js';
 import { playFor } from './play.js';
 import { BROKEN } from './problem.js';
+import { takeRun } from './rehearsed-runs.js';
 import { traceApi } from './tracing.js';
 
 /** @import { Glue, Snapshot, WorkerApi, Workshop } from './types.js' */
@@ -50,12 +51,14 @@ class Played {
   /** @type {AttachedReader | null} */
   #reader = null;
   #everybody;
+  #edges;
 
   /** @param {Workshop} engine */
   constructor(engine) {
     this.engine = engine;
     this.zones = engine.zones();
     this.#everybody = Uint32Array.from(this.zones, (_, index) => index + 1);
+    this.#edges = edgesOf(engine);
   }
 
   /** The commands as last read, as one text. Reading them copies the whole setup, which may hold a large recording. */
@@ -81,6 +84,7 @@ class Played {
     const { engine, looked, regarded, tracked } = this;
     const frame = (this.#reader ?? engine).frame(Math.max(0, Math.min(before, engine.now()) - tailUs));
     Object.assign(frame, regarded, {
+      edges: this.#edges,
       sight: regarded.eyes ? engine.beliefs(Uint32Array.of(regarded.eyes), this.#everybody) : new Uint8Array(),
       held: regarded.subject ? engine.beliefs(this.#everybody, Uint32Array.of(regarded.subject)) : new Uint8Array(),
       tracked: tracked && engine.message(tracked.from, tracked.to, tracked.kind, tracked.sent_at),
@@ -126,7 +130,7 @@ function runApi(glue) {
     ...codeApi(() => run.engine),
     create(setup) {
       const { Workshop } = glue();
-      const engine = new Workshop(setup); // throws before the running engine is touched
+      const engine = takeRun(setup) ?? new Workshop(setup); // throws before the running engine is touched
       run?.engine.free();
       run = new Played(engine);
       return { ...run.snapshot(0), history: run.readHistory(), zones: run.zones, protocol: engine.protocol() };

@@ -1,5 +1,5 @@
 /** Which messages are under way, and where. That is a pure fraction of their sending and arrival time, so motion is smooth however rarely the engine answers. */
-import { FATE, NODE, fateOf, wasUseful } from '../engine/frame.js';
+import { FATE, fateOf } from '../engine/frame.js';
 import { isShown } from './layout/placed.js';
 
 /** @import { Frame } from '../engine/types.js' */
@@ -7,9 +7,6 @@ import { isShown } from './layout/placed.js';
 
 /** More arrows are a grey cloth: then only news is drawn. */
 const MOST = 300;
-
-/** It tells the newest news to somebody who does not know it. @param {Frame} frame @param {number} i */
-export const mayBeNews = (frame, i) => frame.carries[i] === 1 && !(frame.state[frame.to[i] - 1] & NODE.KNOWS);
 
 /**
  * Returns whether a message tells its receiver something new.
@@ -20,7 +17,7 @@ export function isNews({ flights, view, kinds }, i) {
   const { news, row } = view.messages[kinds[flights.kind[i]]?.name] ?? {};
   const content = row && flights.attached?.contents[i];
   if (content) return news ?? content.status === 'new';
-  return (row ? undefined : news) ?? (mayBeNews(flights, i) || (flights.carries[i] === 1 && wasUseful(flights.fate[i])));
+  return (row ? undefined : news) ?? (flights.tells[i] > 0 && flights.news[i] === 1 && flights.estimates.length === 0);
 }
 
 /** Whether a message passes the view's filters. @param {Pick<Sight, 'flights' | 'view' | 'kinds' | 'layout'>} sight @param {number} i */
@@ -44,7 +41,7 @@ export function underWay(sight) {
   for (let i = 0; i < flights.from.length; i += 1) {
     if (clock >= flights.sent_at[i] && clock < endTime(flights, i) && crosses(layout, flights.from[i] - 1, flights.to[i] - 1, size) && passesFilter(sight, i)) found.push(i);
   }
-  return found.length > MOST ? found.filter((i) => mayBeNews(flights, i)) : found;
+  return found.length > MOST ? found.filter((i) => isNews(sight, i)) : found;
 }
 
 /** Whether a way may pass through the stage. @param {import('./layout/layout.js').Layout} layout @param {number} a @param {number} b @param {{ width: number, height: number }} size */
@@ -111,9 +108,9 @@ export function lingering(sight) {
 function lingerMs({ flights, kinds, layout, run }, i) {
   const isFew = layout.count <= MAX_LINGERING_NODES;
   const isUnseen = (flights.arrives_at[i] - flights.sent_at[i]) / (1000 * run.rate) < UNSEEN_MS;
-  const isChatter = !flights.carries[i] && kinds[flights.kind[i]]?.shape !== 'push';
+  const isChatter = !flights.tells[i] && kinds[flights.kind[i]]?.shape !== 'push';
   const isLost = fateOf(flights.fate[i]) !== FATE.ARRIVES;
-  if (isLost && !(isUnseen && isChatter)) return isFew || flights.carries[i] ? LINGER_MS.lost : LINGER_MS.arrived;
+  if (isLost && !(isUnseen && isChatter)) return isFew || flights.tells[i] ? LINGER_MS.lost : LINGER_MS.arrived;
   if (isFew) return isUnseen ? LINGER_MS[isChatter ? 'unseenChatter' : 'unseen'] : LINGER_MS.arrived;
   // Where nodes share keys, their rare broadcasts and votes are what there is to see.
   return isUnseen && !isChatter && layout.rim ? LINGER_MS.unseen : 0;

@@ -73,6 +73,7 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
   ],
   owned: [{ path: 'M4 7h28v12H4z', fill: 'line' }],
   orphaned: [{ path: 'M4 7h28v12H4z', fill: 'dead' }],
+  link: [{ path: 'M3 13h30', stroke: 'speck' }],
   eager: [{ path: 'M3 13h30', stroke: 'speck', width: 5 }],
   lazy: [{ path: 'M3 13h30', stroke: 'speck', dashes: [1, 6] }],
   branch: [{ path: 'M8 3c0 12 20 8 20 20', stroke: 'speck' }],

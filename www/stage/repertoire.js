@@ -1,5 +1,5 @@
 /** What a stage can show. The page proper has the least of it; parts add theirs, and every stage on the page can do the same. */
-import { KNOWS } from './colors.js';
+import { ESTIMATES, KNOWS } from './colors.js';
 import { place } from './layout/layout.js';
 import { drawMessages } from './marks/messages.js';
 import { drawAim, drawFocus } from './marks/pointer.js';
@@ -56,7 +56,7 @@ export class Repertoire {
   /** @type {Partial<Pick<Additions, 'kin' | 'camera' | 'messageAt' | 'dots' | 'walls'>>} */
   tools = {};
   /** @type {Additions['colorings'][]} */
-  #colorings = [() => [KNOWS]];
+  #colorings = [({ estimates }) => [estimates.length > 0 ? ESTIMATES : KNOWS]];
 
   /** @param {Partial<Additions>} additions */
   add({ arrangements = [], colorings, below = [], behind = [], above = [], ...tools }) {
@@ -81,6 +81,6 @@ export class Repertoire {
   /** What they tell now. @param {Frame} frame @param {{ color: string, eyes: number }} view @param {Groups} groups */
   coloringOf(frame, view, groups) {
     const all = this.colorsFor(frame, groups);
-    return all.find(({ reigns }) => reigns?.(view)) ?? all.find(({ name }) => name === view.color) ?? KNOWS;
+    return all.find(({ reigns }) => reigns?.(view)) ?? all.find(({ name }) => name === view.color) ?? all[0];
   }
 }

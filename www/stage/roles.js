@@ -35,7 +35,7 @@ export function tagOf(frame, groups, index) {
  * @param {Groups} groups
  */
 export function possibleTags(frame, groups) {
-  if (groups.length < 2 || frame.nodes > MAX_TAGGED_NODES) return [];
+  if (groups.length < 2 || frame.nodes > MAX_TAGGED_NODES || frame.estimates.length > 0) return [];
   if (!frame.group.some((group) => groupTag(groups[group]))) return [];
   return [...groups.map(groupTag), ...(frame.range_answers.includes(0) ? [words.marks.replicaOf(frame.nodes)] : [])];
 }

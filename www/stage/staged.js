@@ -34,8 +34,19 @@ export const labelOf = ({ labels }, label) => (Object.hasOwn(labels, label) ? la
 /** @param {Row} row */
 export const rowName = ({ label, literal }) => (literal ? label : translated(label));
 
-/** @param {Row} row */
-export const rowValue = ({ items }) => items.map(({ text, literal }) => (literal ? text : translated(text))).join(', ');
+/**
+ * @param {Staging} staging
+ * @param {RowText} spec
+ * @param {Row} row
+ */
+export function rowValue(staging, { values = {} }, { items, belief }) {
+  const texts = items.map(({ text, number, literal }) => {
+    const key = String(belief ?? number ?? text);
+    if (Object.hasOwn(values, key)) return labelOf(staging, values[key]);
+    return literal ? text : translated(text);
+  });
+  return texts.join(', ');
+}
 
 /**
  * Returns a label filled from a row, or without a label the row's value.
@@ -43,9 +54,26 @@ export const rowValue = ({ items }) => items.map(({ text, literal }) => (literal
  * @param {RowText} spec
  * @param {Row} row
  */
-export function rowText(staging, { label = '{value}' }, row) {
-  const parts = { '{value}': rowValue(row), '{version}': row.version === null ? '' : count(row.version) };
+export function rowText(staging, spec, row) {
+  const { label = '{value}' } = spec;
+  const parts = {
+    '{value}': rowValue(staging, spec, row),
+    '{version}': row.version === null ? '' : count(row.version),
+  };
   return labelOf(staging, label).replace(/\{(value|version)\}/g, (name) => parts[/** @type {'{value}'} */ (name)]);
+}
+
+/**
+ * Returns the rows of a node's state that match, or else its facts that do.
+ * @param {Frame} frame
+ * @param {number} node
+ * @param {RowText} selector
+ */
+export function rowsOf({ attached }, node, selector) {
+  const [rows, facts] = [attached?.cards, attached?.facts].map(
+    (all) => all?.[node]?.filter((row) => matchesRow(row, selector)) ?? [],
+  );
+  return rows.length > 0 ? rows : facts;
 }
 
 /**
@@ -57,6 +85,6 @@ export function rowText(staging, { label = '{value}' }, row) {
 export function stagedTag(staging, frame, node) {
   const tag = staging.tags[node];
   if (typeof tag !== 'object') return tag && labelOf(staging, tag);
-  const row = frame.attached?.cards[node]?.find((one) => matchesRow(one, tag));
+  const [row] = rowsOf(frame, node, tag);
   return row && rowText(staging, tag, row);
 }

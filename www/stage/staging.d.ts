@@ -11,6 +11,8 @@ export type Side = 'left' | 'right' | 'above' | 'below';
 /** `{value}` in the label stands for the row's value, and `{version}` for its version. */
 export interface RowText extends RowSelector {
   label?: string;
+  /** Labels to show instead of some values: by the row's belief, its number or its text. */
+  values?: Record<string, string>;
 }
 
 export interface CardSpec {

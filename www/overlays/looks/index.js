@@ -5,7 +5,7 @@ import { colorings } from './colorings.js';
 import { placeRounds } from './rounds.js';
 import { drawPaths, drawStoppedLabels } from './spread.js';
 import { kinOf, placeTree } from './tree.js';
-import { drawBranches, drawWay, links } from './ways.js';
+import { drawBranches, drawEdges, drawWay, links } from './ways.js';
 
 /** The one after the chosen one, and after the last the first. @template {{ name: string }} T @param {readonly T[]} list @param {string} name */
 const next = (list, name) => list[(list.findIndex((one) => one.name === name) + 1) % list.length];
@@ -16,7 +16,7 @@ export default () => ({
     colorings,
     arrangements: [{ name: 'rounds', moves: true, place: placeRounds }, { name: 'tree', moves: true, place: placeTree }],
     kin: kinOf,
-    below: [drawBranches, links],
+    below: [drawEdges, drawBranches, links],
     behind: [drawPaths],
     above: [drawWay, drawStoppedLabels],
   },

@@ -1,15 +1,14 @@
 /** Cards, tallies and timer rings: what the engine reports about a node, attached to that node. */
-import { matchesRow } from '../../engine/attached.js';
 import { isUp } from '../../engine/frame.js';
 import { translated, words } from '../../words/words.js';
 import { isShown } from '../layout/placed.js';
-import { labelOf, rowName, rowValue } from '../staged.js';
+import { labelOf, rowName, rowsOf, rowValue } from '../staged.js';
 import { drawPanel, placePanel } from './panel.js';
 import { drawTimerName, drawTimerRing } from './timer.js';
 
 /** @import { Row } from '../../views/reports.js' */
 /** @import { Scene } from '../scene.js' */
-/** @import { CardSpec, ProgressSpec } from '../staging.js' */
+/** @import { CardSpec, ProgressSpec, RowText } from '../staging.js' */
 /** @import { Panel } from './panel.js' */
 /** @typedef {{ panels: Panel[], timers: import('./timer.js').Timer[] }} Attachments */
 
@@ -27,20 +26,26 @@ function versionOf({ clock, version }) {
 function cardOf({ view, frame }, { node, title = '', rows: selectors, versions, side }) {
   const all = frame.attached?.cards[node];
   if (!all) return [];
-  /** @type {(row: Row & { changed: boolean }, label?: string, highlight?: boolean) => Panel['rows'][number]} */
-  const lineOf = (row, label, highlight = false) => ({
+  /** @type {(row: Row & { changed: boolean }, spec?: RowText & { highlight?: boolean }) => Panel['rows'][number]} */
+  const lineOf = (row, { label, values, highlight = false } = {}) => ({
     name: label === undefined ? rowName(row) : labelOf(view, label),
-    value: [rowValue(row), versions ? versionOf(row) : ''].filter(Boolean).join(' · ') || words.marks.empty,
+    value:
+      [rowValue(view, { values }, row), versions ? versionOf(row) : ''].filter(Boolean).join(' · ') ||
+      words.marks.empty,
     glows: row.changed || highlight,
   });
   const rows =
     selectors?.flatMap((selector) => {
       const spec = typeof selector === 'string' ? { row: selector } : selector;
-      return all.filter((row) => matchesRow(row, spec)).map((row) => lineOf(row, spec.label, spec.highlight));
+      return rowsOf(frame, node, spec).map((row) => lineOf(row, spec));
     }) ?? all.filter(({ section }) => section === 'data').map((row) => lineOf(row));
   if (rows.length === 0) rows.push({ name: words.marks.empty, value: '', glows: false });
   return [{ index: node - 1, title: labelOf(view, title), rows, dots: [], side }];
 }
+
+/** @type {(view: Scene['view'], spec: ProgressSpec, report: { id: string, label: string }) => string} */
+const nameOf = (view, { label }, report) =>
+  label === undefined ? (words.marks.progress[report.id] ?? translated(report.label)) : labelOf(view, label);
 
 /** @type {(spec: ProgressSpec) => (report: { id: string, subject: number }) => boolean} */
 const matches = (spec) => (report) => report.id === spec.id && (spec.subject ?? report.subject) === report.subject;
@@ -54,9 +59,8 @@ function tallyOf({ view, frame }, spec) {
   const tally = frame.attached?.progress[spec.node]?.tallies.find(matches(spec));
   if (!tally) return [];
   const { nodes, needed } = tally;
-  const name = spec.label ? labelOf(view, spec.label) : translated(tally.label);
   const dots = Array.from({ length: Math.max(needed, nodes.length) }, (_, k) => nodes[k] ?? 0);
-  const title = words.marks.tally(name, nodes.length, needed);
+  const title = words.marks.tally(nameOf(view, spec, tally), nodes.length, needed);
   return [{ index: spec.node - 1, title, rows: [], dots, side: spec.side }];
 }
 
@@ -69,9 +73,8 @@ function timerOf({ view, frame, clock }, spec) {
   const timer = frame.attached?.progress[spec.node]?.timers.find(matches(spec));
   if (!timer || !isUp(frame, spec.node - 1)) return [];
   const left = Math.max(0, timer.end - clock);
-  const duration = timer.start === null ? (spec.seconds ?? 0) * 1e6 || left : timer.end - timer.start;
-  const name = spec.label === undefined ? translated(timer.label) : labelOf(view, spec.label);
-  return [{ index: spec.node - 1, name, left, duration, side: spec.side }];
+  const duration = timer.length ?? ((spec.seconds ?? 0) * 1e6 || left);
+  return [{ index: spec.node - 1, name: nameOf(view, spec, timer), left, duration, side: spec.side }];
 }
 
 /**

@@ -6,7 +6,6 @@ import { lengthOf, pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { labelOf, rowText } from '../staged.js';
 import { DIMMED } from '../visual-language.js';
 import { drawArrow, strokePart } from './arrow.js';
-import { entry } from './nodes.js';
 
 /** @import { Frame } from '../../engine/types.js' */
 /** @import { Scene } from '../scene.js' */
@@ -77,27 +76,28 @@ export function arrowOf(scene, flights, i, isLabeled) {
 }
 
 /**
- * Returns the value that a message carries, or else its kind. A probe that merely repeats the value keeps its name.
+ * Returns the update that a message carries, or else its kind.
  * @param {Scene} scene
  * @param {Frame} flights
  * @param {number} i
  * @param {boolean} hasNews
  */
-function contentOf({ kinds, run, view }, flights, i, hasNews) {
+function contentOf({ kinds, view }, flights, i, hasNews) {
   const spec = view.messages[kinds[flights.kind[i]]?.name] ?? {};
   const row = spec.row && flights.attached?.contents[i];
   if (row) return rowText(view, spec, row);
   if (!spec.row && spec.label !== undefined) return labelOf(view, spec.label);
-  if (!flights.carries[i] || (flights.believes && !hasNews)) return kinds[flights.kind[i]]?.label ?? '';
-  return watchedValue(run, flights);
+  const update = flights.told[flights.tells[i] - 1];
+  // A probe that repeats a known update is still a probe, and a share of an average is no update.
+  const isAboutUpdate = update && (hasNews || !flights.believes) && flights.estimates.length === 0;
+  return isAboutUpdate ? update.name : (kinds[flights.kind[i]]?.label ?? '');
 }
 
 /**
- * @param {Scene['run']} run
+ * @param {Scene['run']} _
  * @param {Frame} frame
  */
-export const watchedValue = (run, frame) =>
-  frame.watched_says ?? entry(run, frame.watched_origin, frame.watched_version);
+export const watchedValue = (_, frame) => frame.watched_name ?? '';
 
 /**
  * In a crowded grid, messages pass behind the nodes in their way.

@@ -29,7 +29,7 @@ const SHAKE = [0, -0.11, 0.1, -0.07, 0.04, 0];
  * @param {number} index
  */
 export function radiusOf({ layout: { radius }, groups, frame, letters }, index) {
-  if (groups.length < 2 || frame.group[index] === 0) return radius;
+  if (groups.length < 2 || frame.group[index] === 0 || frame.estimates.length > 0) return radius;
   // A smaller node must still have room for all that a larger one shows.
   const needed = [MIN_RADIUS_FOR_VALUE, MIN_RADIUS_FOR_SYMBOL].find((ems) => ems * letters <= radius) ?? 0;
   return Math.max(radius * MINOR_SCALE, needed * letters);
@@ -86,31 +86,17 @@ function shakeAt(share) {
 }
 
 /**
- * Names an update that has no text by its writer and version. A student's program knows it by its key.
- * @param {Scene['run']} run
- * @param {number} writer
- * @param {number} version
- */
-export const entry = ({ protocol }, writer, version) =>
-  `${protocol?.name === 'program' ? 'x' : ''}${writer}: ${version}`;
-
-/**
- * Returns what a node holds: its value if that has a text, or else each writer's version.
+ * Returns what a node holds: its merged value, its shared value, or else each writer's latest update.
  * @param {Scene} scene
  * @param {number} index
  */
 function linesOf({ frame, run, coloring }, index) {
   if (!coloring.showsValue) return [coloring.word(frame, index)].filter(Boolean);
-  const { known = [], facts = [] } = run.tables.find(({ node }) => node === index + 1) ?? {};
+  const { known = [], holds = [], deleted = false } = run.tables.find(({ node }) => node === index + 1) ?? {};
+  if (holds.length > 0) return holds;
+  if (deleted) return [words.stage.deleted];
   const spoken = known.findLast(({ says }) => says);
-  // Under a merge rule, words have writers, and the node holds what the rule makes of them.
-  const merged = spoken?.origin && facts.find(([label]) => label === 'Value');
-  if (merged) return merged[1].split(', ');
-  if (spoken) return [String(spoken.says)];
-  // Where values can be deleted, they are named by their writers: `1=1001` is node 1's first, and `1†` is deleted.
-  const [, value, deleted] = /^\d+(?:=(\d+)|(†))$/.exec(facts.find(([label]) => label === 'Value')?.[1] ?? '') ?? [];
-  if (value || deleted) return [value ? words.stage.value(Number(value) % 1000) : words.stage.deleted];
-  return known.map(({ origin, version }) => entry(run, origin, version));
+  return (spoken ? [spoken] : known).map(({ name }) => name);
 }
 
 /** @param {Scene} scene */

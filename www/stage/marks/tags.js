@@ -34,7 +34,8 @@ export function drawTags(context, { tags, layout, palette, letters, view }) {
  */
 export function drawSampleTags(context, scene) {
   const { frame, groups, layout } = scene;
-  if (groups.length < 2 || layout.tagWidth || layout.isPlaced || layout.style === 'dots') return;
+  if (groups.length < 2 || layout.tagWidth || layout.isPlaced || frame.estimates.length > 0 || layout.style === 'dots')
+    return;
   for (const [group, text] of groups.map(groupTag).entries()) {
     const forms = [[{ text, weight: TAG.weight, color: TAG.color }]];
     let index = frame.group.indexOf(group);

@@ -34,6 +34,7 @@ export const marks = {
     blocked: 'gesperrte Verbindung',
     owned: 'Schlüssel: Knoten läuft',
     orphaned: 'Schlüssel: Knoten ausgefallen',
+    link: 'Verbindung',
     eager: 'Eager-Link',
     lazy: 'Lazy-Link',
     branch: 'wer es wem sagte',
@@ -60,6 +61,18 @@ export const marks = {
   replicaOf: (/** @type {number} */ node) => `Replik von ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (verloren)`,
   timeLeft: (/** @type {number} */ us) => `noch ${seconds(us)}`,
+  /** Timers and tallies, by id. */
+  progress: /** @type {Record<string, string>} */ ({
+    'node-timeout': 'Node-Timeout',
+    'election-delay': 'zufällige Wartezeit',
+    'election-retry': 'neuer Versuch',
+    votes: 'Stimmen',
+    'failure-reports': 'Meldungen',
+    replies: 'Antworten',
+    acks: 'Acks',
+  }),
+  accurate: 'auf 1 % genau',
+  inaccurate: 'weiter entfernt',
   empty: 'leer',
   tally: (/** @type {string} */ name, /** @type {number} */ n, /** @type {number} */ needed) =>
     `${name}: ${count(n)}, nötig: ${count(needed)}`,

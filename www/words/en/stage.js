@@ -34,6 +34,7 @@ export const marks = {
     blocked: 'blocked link',
     owned: 'keys of a live node',
     orphaned: 'keys of a crashed node',
+    link: 'link',
     eager: 'eager link',
     lazy: 'lazy link',
     branch: 'who told whom',
@@ -60,6 +61,18 @@ export const marks = {
   replicaOf: (/** @type {number} */ node) => `replica of ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (lost)`,
   timeLeft: (/** @type {number} */ us) => `${seconds(us)} left`,
+  /** Timers and tallies, by id. */
+  progress: /** @type {Record<string, string>} */ ({
+    'node-timeout': 'node timeout',
+    'election-delay': 'random delay',
+    'election-retry': 'retry',
+    votes: 'Votes',
+    'failure-reports': 'Reports',
+    replies: 'Replies',
+    acks: 'Acks',
+  }),
+  accurate: 'within 1%',
+  inaccurate: 'further off',
   empty: 'empty',
   tally: (/** @type {string} */ name, /** @type {number} */ n, /** @type {number} */ needed) =>
     `${name}: ${count(n)}, needs ${count(needed)}`,

@@ -34,6 +34,7 @@ export const marks = {
     blocked: 'enlace bloqueado',
     owned: 'claves de un nodo activo',
     orphaned: 'claves de un nodo caído',
+    link: 'enlace',
     eager: 'enlace eager',
     lazy: 'enlace lazy',
     branch: 'quién avisó a quién',
@@ -60,6 +61,18 @@ export const marks = {
   replicaOf: (/** @type {number} */ node) => `réplica de ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (perdido)`,
   timeLeft: (/** @type {number} */ us) => `quedan ${seconds(us)}`,
+  /** Timers and tallies, by id. */
+  progress: /** @type {Record<string, string>} */ ({
+    'node-timeout': 'timeout del nodo',
+    'election-delay': 'espera aleatoria',
+    'election-retry': 'reintento',
+    votes: 'Votos',
+    'failure-reports': 'Informes',
+    replies: 'Respuestas',
+    acks: 'Acks',
+  }),
+  accurate: 'a menos del 1 %',
+  inaccurate: 'más lejos',
   empty: 'vacío',
   tally: (/** @type {string} */ name, /** @type {number} */ n, /** @type {number} */ needed) =>
     `${name}: ${count(n)}, necesita ${count(needed)}`,
