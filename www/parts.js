@@ -19,11 +19,12 @@ import real from './tools/real/index.js';
 import rule from './overlays/rule/index.js';
 import share from './tools/share/index.js';
 import thousands from './overlays/thousands/index.js';
+import whatIf from './tools/workbench/what-if/index.js';
 import why from './overlays/why/index.js';
 import workbench from './tools/workbench/index.js';
 
 /** @type {readonly import('./app.js').Part[]} */
 export const PARTS = [
-  why, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
+  why, whatIf, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
   rule, nodeMenu, events, drop,
 ];

@@ -58,7 +58,8 @@ export class Deck {
       <span class="main">${MAIN.filter(has).map((name) => button(app, name, { look: app.gate.actions[name].on ? 'toggle' : '' }))}</span>
       <span class="extra">${offersRule ? button(app, 'showRule') : nothing}
         ${EXTRA.filter(has).map((name) => button(app, name, { look: later(canPartition) }))}
-        ${button(app, 'newRun', { look: `new-run ${app.gate.actions.newRun.due?.(app) ? 'primary' : 'later'}` })}</span>`, this.#host);
+        ${button(app, 'newRun', { look: `new-run ${app.gate.actions.newRun.due?.(app) ? 'primary' : later(false)}` })}
+        ${has('whatIf') ? button(app, 'whatIf') : nothing}</span>`, this.#host);
     if (middle) this.#center();
     if (middle !== this.#middle && !wantsStillness()) this.#host.querySelector('.middle')?.animate([{ opacity: 0, scale: 0.8 }, { opacity: 1, scale: 1 }], IS_BORN);
     this.#middle = middle;

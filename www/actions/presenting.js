@@ -8,6 +8,9 @@ const KEY = 'gossip-workshop.presenting';
 
 /** @type {Promise<WakeLockSentinel | undefined> | undefined} */
 let wakeLock;
+let isRefused = false;
+/** Whether the user started Present since the page was loaded. Only then has it asked for the full screen. */
+let wasStarted = false;
 
 /**
  * Browsers may refuse this, as in a frame or on a low battery. Presenting works without it.
@@ -15,7 +18,12 @@ let wakeLock;
  */
 function keepAwake(isOn) {
   wakeLock?.then((lock) => lock?.release());
-  wakeLock = isOn ? navigator.wakeLock?.request('screen').catch(() => undefined) : undefined;
+  isRefused = false;
+  const refused = () => {
+    isRefused = true;
+    return undefined;
+  };
+  wakeLock = isOn ? navigator.wakeLock?.request('screen').catch(refused) : undefined;
 }
 
 /**
@@ -26,6 +34,7 @@ function setPresenting(app, isOn) {
   app.session.modes.set('presenter', isOn);
   tabStorage.set(KEY, String(isOn));
   keepAwake(isOn);
+  wasStarted = isOn;
   if (isOn && document.fullscreenEnabled) document.documentElement.requestFullscreen().catch(() => {});
   if (!isOn && document.fullscreenElement) document.exitFullscreen().catch(() => {});
   // A control that is now hidden would take keys until the browser's next frame.
@@ -46,6 +55,8 @@ export function setUpPresenting(modes, query) {
   const renewLock = () => keepAwake(modes.has('presenter') && !document.hidden);
   document.addEventListener('visibilitychange', renewLock);
   renewLock();
+  // WebKit grants the first lock only after a gesture, which a link or a reload does not bring.
+  for (const type of ['click', 'keydown']) addEventListener(type, () => isRefused && renewLock());
   addEventListener('pointerdown', () => modes.set('dark', false));
 }
 
@@ -57,6 +68,13 @@ export const PRESENTING = {
     place: 'top',
     act: (app) => setPresenting(app, !app.session.modes.has('presenter')),
   },
-  startPresenting: { needs: 'nothing', act: (app) => setPresenting(app, true) },
+  /** A remote's start key. Once Present is on, it is the only key that is free to open What if. */
+  startPresenting: {
+    needs: 'nothing',
+    act(app) {
+      if (wasStarted) app.press('whatIf');
+      setPresenting(app, true);
+    },
+  },
   blank: { needs: 'nothing', act: ({ session: { modes } }) => modes.set('dark', !modes.has('dark')) },
 };

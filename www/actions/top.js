@@ -10,7 +10,7 @@ const LOGO = html`<svg class="logo" viewBox="0 0 32 32" aria-hidden="true">
   <circle cx="7" cy="7" r="7" fill="var(--fresh)"></circle></svg>`;
 
 /** In this order; what parts add comes after. */
-const FIRST = Object.freeze(/** @type {const} */ (['own', 'own2', 'own3', 'own4', 'lessons', 'presenter', 'share', 'workbench', 'newRun', 'compare', 'lab', 'cluster', 'program', 'speaker', 'theme', 'larger', 'smaller', 'help']));
+const FIRST = Object.freeze(/** @type {const} */ (['own', 'own2', 'own3', 'own4', 'lessons', 'presenter', 'share', 'whatIf', 'workbench', 'newRun', 'goBack', 'compare', 'lab', 'cluster', 'program', 'speaker', 'theme', 'larger', 'smaller', 'help']));
 
 export class Top {
   #host;

@@ -4,7 +4,7 @@ import { frameLoop } from '../ui/frame-loop.js';
 /**
  * `lesson` is on while a lesson narrates the run, and off while the user explores within it.
  * @typedef {'presenter' | 'embed' | 'dark' | 'workbench' | 'compare' | 'sorted' | 'events' | 'onward'
- *   | 'lesson' | 'writing' | 'stepping' | 'real'} Mode
+ *   | 'lesson' | 'what-if' | 'writing' | 'stepping' | 'real'} Mode
  */
 
 export class Modes {

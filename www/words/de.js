@@ -17,6 +17,7 @@ import views from './de/views.js';
 import workbench from './de/workbench.js';
 import lessons from './de/lessons.js';
 import { sequence, traceActions, traceEngine, why } from './de/trace.js';
+import { whatIf, whatIfActions } from './de/what-if.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './de/stage.js';
 import { stepper } from './de/stepper.js';
@@ -72,6 +73,7 @@ export default {
   actions: {
     ...traceActions,
     ...codeActions,
+    ...whatIfActions,
     glossary: ['Glossar', 'Fachbegriffe nachschlagen'],
     play: ['Abspielen', 'abspielen oder anhalten'],
     pause: ['Pause', 'abspielen oder anhalten'],
@@ -88,7 +90,7 @@ export default {
     restart: ['Neustart', 'die gewählten Knoten neu starten, sonst einen zufälligen'],
     leave: ['Gehen lassen', 'die gewählten Knoten geordnet aus dem Cluster abmelden'],
     join: ['Dazuholen', 'die gewählten Knoten in den Cluster aufnehmen'],
-    partition: ['Trennen', 'die gewählten Knoten oder den halben Cluster abtrennen; erneutes Drücken hebt die Partition auf'],
+    partition: ['Trennen', 'die gewählten Knoten oder den halben Cluster abtrennen'],
     oneWay: ['Einseitig', 'Nachrichten der gewählten Knoten an die übrigen blockieren'],
     antiEntropy: ['Anti-Entropie', 'Anti-Entropie ein- oder ausschalten: Zufällige Paare gleichen ihre Daten ab'],
     color: ['Farben zeigen', 'was die Farben zeigen'],
@@ -297,6 +299,7 @@ export default {
 
   program,
   stepper,
+  whatIf,
   tally,
   phases,
   onward: {

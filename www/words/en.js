@@ -12,6 +12,7 @@ import teaching from './en/teaching.js';
 import views from './en/views.js';
 import workbench from './en/workbench.js';
 import { sequence, traceActions, why } from './en/trace.js';
+import { whatIf, whatIfActions } from './en/what-if.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './en/stage.js';
 import { stepper } from './en/stepper.js';
@@ -77,6 +78,7 @@ export default {
   actions: {
     ...traceActions,
     ...codeActions,
+    ...whatIfActions,
     glossary: ['Glossary', 'look up the standard terms'],
     play: ['Play', 'play or pause'],
     pause: ['Pause', 'play or pause'],
@@ -97,7 +99,7 @@ export default {
     restart: ['Restart', 'restart the selected nodes, or a random one'],
     leave: ['Leave', 'make the selected nodes leave the cluster gracefully'],
     join: ['Join', 'add the selected nodes to the cluster'],
-    partition: ['Partition', 'cut off the selected nodes, or half the cluster; press again to heal'],
+    partition: ['Partition', 'cut off the selected nodes, or half the cluster'],
     oneWay: ['One way', 'block messages from the selected nodes to the rest'],
     antiEntropy: ['Anti-entropy', 'turn anti-entropy on or off: random pairs compare and repair their data'],
     color: ['Color by', 'change what the colors show'],
@@ -318,6 +320,7 @@ export default {
 
   program,
   stepper,
+  whatIf,
   tally,
   phases,
   /** After the opening exercise: where to go from there. */

@@ -17,6 +17,7 @@ import views from './es/views.js';
 import workbench from './es/workbench.js';
 import lessons from './es/lessons.js';
 import { sequence, traceActions, traceEngine, why } from './es/trace.js';
+import { whatIf, whatIfActions } from './es/what-if.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './es/stage.js';
 import { stepper } from './es/stepper.js';
@@ -74,6 +75,7 @@ export default {
   actions: {
     ...traceActions,
     ...codeActions,
+    ...whatIfActions,
     glossary: ['Glosario', 'Consultar los términos técnicos'],
     play: ['Seguir', 'seguir o parar'],
     pause: ['Pausa', 'seguir o parar'],
@@ -90,7 +92,7 @@ export default {
     restart: ['Encender', 'encender otra vez los nodos elegidos, o uno al azar'],
     leave: ['Despedir', 'retirar del clúster los nodos elegidos de forma ordenada'],
     join: ['Unir', 'añadir al clúster los nodos elegidos'],
-    partition: ['Dividir', 'aislar los nodos elegidos o medio clúster; pulsa otra vez para reparar la partición'],
+    partition: ['Dividir', 'aislar los nodos elegidos o medio clúster'],
     oneWay: ['Un sentido', 'bloquear los mensajes de los nodos elegidos a los demás'],
     antiEntropy: ['Antientropía', 'activar o desactivar la antientropía: parejas al azar comparan y reparan sus datos'],
     color: ['Colores', 'qué muestran los colores'],
@@ -299,6 +301,7 @@ export default {
 
   program,
   stepper,
+  whatIf,
   tally,
   phases,
   onward: {

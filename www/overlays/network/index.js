@@ -72,7 +72,7 @@ export default () => ({
       place: 'deck',
       commands: true,
       can: ({ run }) => run.shown.nodes > 1,
-      on: ({ run }) => run.shown.cut,
+      name: ({ run }) => (run.shown?.cut ? 'heal' : 'partition'),
       act: (app) => (app.run.shown.cut ? app.command('heal', words.did.healed) : split(app, bothSides(app))),
     },
     /** The others no longer hear the selected nodes, but these hear them. */

@@ -4,7 +4,6 @@ import { el } from '../../ui/dom.js';
 import { button, keepFocus, picture } from '../../ui/ui.js';
 import { pathBetween } from '../../stage/layout/paths.js';
 import { drawArrow } from '../../stage/marks/arrow.js';
-import { watchedValue } from '../../stage/marks/messages.js';
 import { html, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { carry } from './carry.js';
@@ -39,7 +38,7 @@ function drawRepair(context, scene, from, to) {
   scene.labels.length = 0;
   scene.drawn.clear();
   const path = pathBetween(scene.layout, from - 1, to - 1);
-  drawArrow(context, scene, { path, share: 1, variant: 'news', key: 'repair', label: watchedValue(scene.run, scene.frame) });
+  drawArrow(context, scene, { path, share: 1, variant: 'news', key: 'repair', label: scene.frame.watched_name ?? '' });
 }
 
 /** @param {App} app */
@@ -48,7 +47,8 @@ function ways(app) {
     button(app, name, { look: 'way', text: html`${sign}<span><b>${title}</b><i>${about}</i></span>` });
   const { why, fifty, thousands, playOn } = words.onward;
   return html`${way('repairLesson', WHY, why)}${way('fifty', FIFTY, fifty)}${way('thousands', THOUSANDS, thousands)}
-    ${button(app, 'playOn', { text: html`${picture('play')}${playOn}` })}`;
+    ${button(app, 'playOn', { text: html`${picture('play')}${playOn}` })}
+    ${app.gate.actions.whatIf?.place ? button(app, 'whatIf') : ''}`;
 }
 
 /** @type {import('../../app.js').Part} */

@@ -7,6 +7,7 @@ import { words } from '../../words/words.js';
  * @property {string} name
  * @property {string} label
  * @property {string} help
+ * @property {Knob['kind']} [kind]
  * @property {string} value In the run on screen.
  * @property {string} suggestion For the other run.
  * @property {{ name: string, label: string }[]} choices Empty if the value is typed.
@@ -28,7 +29,7 @@ export function variablesOf({ setup, knobs, catalog }) {
     const value = setup.knobs[name] ?? knob.default;
     const choices = (kind === 'switch' ? ['true', 'false'] : knob.choices).map((one) => ({ name: one, label: one }));
     const next = ['int', 'number'].includes(kind) && range ? Math.min(range[1], Number(value) + 2) : undefined;
-    return { name, label, help, value, choices, next };
+    return { name, label, help, kind, value, choices, next };
   });
   return [...general, ...own].map(({ next, choices = [], ...variable }) => {
     const suggestion = next ?? choices.find(({ name }) => name !== variable.value)?.name ?? variable.value;

@@ -1,5 +1,6 @@
 /** The dialog before two runs stand side by side: which one thing shall differ? */
 import { el } from '../../ui/dom.js';
+import { asPercentage } from '../../ui/percentage.js';
 import { translated, words } from '../../words/words.js';
 import { variablesOf, varied } from './variables.js';
 
@@ -72,7 +73,9 @@ export class Versus {
 
   async #submit() {
     const { setup, catalog } = this.#doors.current();
-    const right = varied(setup, this.#chosen().name, this.#value.value.trim(), catalog);
+    const { name, kind } = this.#chosen();
+    const text = this.#value.value.trim();
+    const right = varied(setup, name, kind === 'share' ? asPercentage(text) : text, catalog);
     const [problem] = await this.#doors.check(right);
     this.#error.textContent = translated(problem?.message ?? '');
     this.#value.setAttribute('aria-invalid', String(Boolean(problem)));

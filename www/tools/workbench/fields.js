@@ -11,6 +11,8 @@ import { readable, stepped, written } from './values.js';
 const inputOf = ({ target }) => /** @type {HTMLInputElement} */ (target);
 /** @param {Field} field */
 const isDisabled = ({ name, cosmetic }) => !cosmetic && isLocked(name);
+/** @param {Field} field */
+const idOf = ({ name, scope = 'set' }) => `${scope}-${name}`;
 
 /**
  * Numbers get − and + buttons. The arrow keys do the same, so the buttons are for pointers only.
@@ -26,11 +28,11 @@ function textInput(field, change) {
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     if (event.key === 'ArrowUp' || event.key === 'ArrowDown') step(event.key === 'ArrowUp' ? 1 : -1);
   };
-  const input = html`<input type="text" id="set-${name}" title=${help} ?disabled=${isDisabled(field)}
+  const input = html`<input type="text" id="${idOf(field)}" title=${help} ?disabled=${isDisabled(field)}
     .value=${readable(value, kind)} placeholder=${placeholder ?? nothing} autocomplete="off" spellcheck="false"
-    aria-invalid=${problem !== ''} aria-describedby="set-${name}-problem" @keydown=${onKey}
-    @change=${(/** @type {Event} */ event) => change(name, written(inputOf(event).value))}>`;
-  if (!['int', 'number', 'share'].includes(kind ?? '')) return input;
+    aria-invalid=${problem !== ''} aria-describedby="${idOf(field)}-problem" @keydown=${onKey}
+    @change=${(/** @type {Event} */ event) => change(name, written(inputOf(event).value, kind))}>`;
+  if (!field.steps && !['int', 'number', 'share'].includes(kind ?? '')) return input;
   const stepButton = (/** @type {number} */ direction, /** @type {string} */ sign) =>
     html`<button type="button" tabindex="-1" aria-hidden="true" @click=${() => step(direction)}
       ?disabled=${isDisabled(field) || stepped(field, direction) === null}>${sign}</button>`;
@@ -44,7 +46,7 @@ function textInput(field, change) {
 function control(field, change) {
   const { name, help, value, choices, kind, problem } = field;
   if (kind === 'switch') {
-    return html`<input type="checkbox" id="set-${name}" title=${help} ?disabled=${isDisabled(field)}
+    return html`<input type="checkbox" id="${idOf(field)}" title=${help} ?disabled=${isDisabled(field)}
       .checked=${value === 'true' || value === 'on'}
       @change=${(/** @type {Event} */ event) => change(name, String(inputOf(event).checked))}>`;
   }
@@ -53,8 +55,8 @@ function control(field, change) {
   const options = (choices.some((choice) => choice.name === value) ? choices : [...choices, custom]).map(
     (choice) => html`<option value=${choice.name} .selected=${choice.name === value}>${choice.label}</option>`,
   );
-  return html`<select id="set-${name}" title=${help} ?disabled=${isDisabled(field)} aria-invalid=${problem !== ''}
-    aria-describedby="set-${name}-problem"
+  return html`<select id="${idOf(field)}" title=${help} ?disabled=${isDisabled(field)} aria-invalid=${problem !== ''}
+    aria-describedby="${idOf(field)}-problem"
     @change=${(/** @type {Event} */ event) => change(name, inputOf(event).value)}>${options}</select>`;
 }
 
@@ -62,9 +64,25 @@ function control(field, change) {
  * @param {Field} field
  * @param {Change} change
  */
-export const fieldOf = (field, change) => html`<div class="field">
-  <label for="set-${field.name}">${field.label}</label>${control(field, change)}
-  <span class="error" id="set-${field.name}-problem">${field.problem || field.note}</span></div>`;
+function segments(field, change) {
+  const options = field.choices.map(
+    ({ name, label }) => html`<label><input type="radio" name=${idOf(field)} .checked=${name === field.value}
+      @change=${() => change(field.name, name)}>${label}</label>`,
+  );
+  return html`<fieldset class="field" title=${field.help} ?disabled=${isDisabled(field)}>
+    <legend>${field.label}</legend><div class="segments">${options}</div></fieldset>`;
+}
+
+/**
+ * @param {Field} field
+ * @param {Change} change
+ */
+export function fieldOf(field, change) {
+  if (field.isSegmented && field.choices.length > 0) return segments(field, change);
+  return html`<div class="field">
+    <label for="${idOf(field)}">${field.label}</label>${control(field, change)}
+    <span class="error" id="${idOf(field)}-problem">${field.problem || field.note}</span></div>`;
+}
 
 /**
  * Every setting, by group.

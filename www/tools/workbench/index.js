@@ -81,7 +81,7 @@ class Workbench {
     return {
       ...DEEDS,
       ...ownDeeds(this.#app),
-      workbench: { keys: ['s'], needs: 'nothing', place: 'wide', on: isOpen, act: (app) => toggle(app) },
+      workbench: { keys: ['s'], needs: 'nothing', place: 'wide', on: isOpen, act: toggle },
       /** Looks inside the selected node, or at the followed message. A message is told of over the stage, too: for that alone nothing opens. */
       inspect: {
         needs: 'picture',

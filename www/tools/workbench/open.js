@@ -15,6 +15,8 @@ export function show(app, open) {
 
 /** @param {import('../../app.js').App} app */
 export function toggle(app) {
+  // Present has no room for the columns, so its settings are those of What if.
+  if (app.session.modes.has('presenter')) return app.press('whatIf');
   app.session.userActed();
   show(app, !isOpen(app));
   browserStorage.set(KEY, isOpen(app) ? 'open' : 'closed');

@@ -17,6 +17,9 @@ import { lastSet } from './marks.js';
  * @property {readonly { name: string, label: string }[]} choices  Empty where it is written.
  * @property {Knob['kind']} [kind]
  * @property {Knob['range']} [range]
+ * @property {readonly string[]} [steps] The values that − and + go through, in order. By default they count.
+ * @property {boolean} [isSegmented] Shows all choices at once, instead of a menu.
+ * @property {string} [scope] Keeps its id apart from that of the same field elsewhere on the page.
  * @property {string} [placeholder]
  * @property {boolean} [cosmetic] Changes only the view, so a link cannot lock it.
  * @property {string} problem  Why the engine refuses it; '' = it does not.

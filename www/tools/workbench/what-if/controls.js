@@ -1,0 +1,87 @@
+/** A protocol's main settings as workbench fields, with steps large enough for a class to see a difference. */
+import { settingNow } from '../../../captions/declared.js';
+import { isLocked } from '../../../session/allowed.js';
+import { words } from '../../../words/words.js';
+import { amountOf, stepped } from '../values.js';
+
+/** @import { Field } from '../settings.js' */
+
+const COUNTS = ['0', '1', '2', '3', '4', '5', '6', '8', '12', '16'];
+const NODES = ['2', '3', '4', '10', '20', '50', '100', '200', '500', '1000'];
+/** @type {Partial<Record<NonNullable<Field['kind']>, string[]>>} */
+const STEPS = {
+  int: COUNTS,
+  number: COUNTS,
+  share: ['0%', '10%', '30%', '50%', '70%', '90%'],
+  duration: ['200ms', '500ms', '1s', '2s', '5s', '10s', '15s', '25s', '60s'],
+};
+const MAX_SEGMENTS = 3;
+
+/**
+ * Returns the fields with the values that are in effect at the time on screen.
+ * @param {Pick<import('../../../app.js').App, 'run' | 'protocol' | 'knob' | 'setup' | 'catalog'>} app
+ * @returns {Field[]}
+ */
+export function mainFields(app) {
+  const { protocol, setup, catalog } = app;
+  const base = { help: '', choices: [], problem: '', group: '', scope: 'what-if' };
+  return protocol.main_settings.flatMap(
+    /** @returns {Field | []} */ (name) => {
+      const own = { ...base, name, label: words.settings.labels[name] };
+      if (name === 'nodes') {
+        return { ...own, value: String(setup.nodes), kind: 'int', range: catalog.limits.nodes_on_page, steps: NODES };
+      }
+      if (name === 'topology') {
+        // A custom topology lists its nodes, so it fits only one cluster size.
+        const choices = catalog.topologies.filter((topology) => !topology.name.startsWith('lists '));
+        return { ...own, value: setup.topology || choices[0].name, choices };
+      }
+      const knob = protocol.knobs.find((one) => one.name === name);
+      return knob ? { ...base, ...knobField(knob, settingNow(app, name)) } : [];
+    },
+  );
+}
+
+/**
+ * @param {import('../../../engine/types.js').Knob} knob
+ * @param {string} value
+ */
+function knobField({ name, label, help, kind, range, choices: names }, value) {
+  if (kind === 'switch') {
+    const choices = [
+      { name: 'false', label: words.whatIf.off },
+      { name: 'true', label: words.whatIf.on },
+    ];
+    return { name, label, help, value: String(isOn(value)), choices, isSegmented: true };
+  }
+  const choices = names.map((choice) => ({ name: choice, label: choice }));
+  const fits = (/** @type {string} */ step) => range && amountOf(step) >= range[0] && amountOf(step) <= range[1];
+  const steps = STEPS[kind]?.filter(fits);
+  return { name, label, help, value, kind, range, choices, steps, isSegmented: names.length <= MAX_SEGMENTS };
+}
+
+/** @param {string} value */
+const isOn = (value) => value === 'true' || value === 'on';
+
+/**
+ * Returns what a value of a field is called, such as “Ring” for `ring`.
+ * @param {Field} field
+ * @param {string} value
+ */
+export function valueLabel({ choices }, value) {
+  const name = /^(on|off)$/.test(value) ? String(isOn(value)) : value;
+  return choices.find((choice) => choice.name === name)?.label;
+}
+
+/** @param {Field} field */
+export const isAdjustable = ({ name }) => !isLocked(name);
+
+/**
+ * Returns the value after a field's own, and after the last the first, because a remote has only one key for it.
+ * @param {Field} field
+ */
+export function nextValue(field) {
+  const names = field.choices.map(({ name }) => name);
+  if (names.length > 0) return names[(names.indexOf(field.value) + 1) % names.length];
+  return stepped(field, 1) ?? field.steps?.[0] ?? field.value;
+}
