@@ -23,6 +23,11 @@ impl Workshop {
         respond(reports_of(self)?.contents(&parse(query)?))
     }
 
+    /// Returns a node's running timers and its tallies.
+    pub fn progress(&self, node: u32) -> Result<JsValue, JsValue> {
+        respond(reports_of(self)?.progress(crate::protocol::NodeId::new(node)))
+    }
+
     /// Returns a quantity over time.
     pub fn gauge(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.gauge(&parse(query)?))

@@ -77,6 +77,11 @@ impl Quorum {
         self.answered.len()
     }
 
+    /// Returns the nodes that have answered, in that order.
+    pub fn answered(&self) -> &[NodeId] {
+        &self.answered
+    }
+
     /// How many must.
     pub fn needed(&self) -> usize {
         self.needed

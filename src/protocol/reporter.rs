@@ -2,7 +2,7 @@
 
 use super::{NodeId, Protocol, Update};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Reading, Row};
+use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 
 /// Describes the nodes and messages of protocol `P`. It is called only on request, and cannot change a run.
 #[allow(unused_variables)]
@@ -58,6 +58,11 @@ pub trait Reporter<P: Protocol> {
     /// Reads a running node's failure detector for another node that it knows.
     fn reading(&self, node: &P::Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
         None
+    }
+
+    /// Returns the timers that a running node is waiting on, and the answers that it counts.
+    fn progress(&self, node: &P::Node, clocks: Clocks) -> Progress {
+        Progress::default()
     }
 
     /// Returns the keys that a node stores for clients.

@@ -12,7 +12,7 @@ use crate::protocol::{
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Reading, Row};
+use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::settings::Settings;
 use crate::time::Duration;
 use std::borrow::Cow;
@@ -312,6 +312,10 @@ macro_rules! family {
 
             fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
                 match self { $(Self::$name(one) => one.reporter().reading(own!(Node::$name, node), subject, clocks),)* }
+            }
+
+            fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+                match self { $(Self::$name(one) => one.reporter().progress(own!(Node::$name, node), clocks),)* }
             }
 
             fn keys(&self, node: &Node) -> Vec<String> {

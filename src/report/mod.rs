@@ -7,10 +7,12 @@ mod caption;
 mod card;
 mod fact;
 pub mod listing;
+mod progress;
 
 pub use caption::{Caption, Phase};
 pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
 pub use fact::{Fact, default_id};
+pub use progress::{Count, Progress, Wait};
 
 use crate::names::NodeId;
 use crate::time::{Duration, Instant};

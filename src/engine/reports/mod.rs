@@ -14,6 +14,7 @@ mod graph;
 mod merkle;
 mod neighbors;
 mod preference_list;
+mod progress;
 mod sampler;
 mod versions;
 mod world;
@@ -24,6 +25,7 @@ pub use details::{EventId, FrameUpdates, LogDetails, MindDetails, NamedKnown, Na
 pub use estimates::Estimates;
 pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
 pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
+pub use progress::{NodeProgress, RunningTimer};
 pub(super) use sampler::Samplers;
 
 use crate::kit::shop::LUNCH;

@@ -4,9 +4,9 @@ use super::Truth;
 use crate::belief::Countdown;
 use crate::observe::recorder::Recorder;
 use crate::observe::{Flight, Tally};
-use crate::protocol::{Belief, Knowledge, MessageKind, NodeId, Protocol, Update, View, Wire};
+use crate::protocol::{Alarm, Belief, Knowledge, MessageKind, NodeId, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Detector, Estimate, Fact, Merkle, Placement, Reading, Row};
+use crate::report::{Caption, Card, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::settings::Settings;
 use crate::sim::Simulation;
 use crate::sim::command::Timed;
@@ -50,6 +50,8 @@ pub(super) trait World {
     fn knows(&self, node: NodeId, update: Update) -> bool;
     fn belief(&self, observer: NodeId, subject: NodeId) -> Belief;
     fn countdowns(&self, observer: NodeId) -> Vec<Countdown>;
+    fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)>;
+    fn progress(&self, node: NodeId) -> Progress;
     fn links(&self, node: NodeId) -> Vec<(NodeId, bool)>;
     fn state(&self, node: NodeId) -> Card;
     fn member_version(&self, node: NodeId, member: NodeId) -> Option<u32>;
@@ -158,6 +160,14 @@ impl<P: Protocol> World for Simulation<P, Recorder> {
 
     fn countdowns(&self, observer: NodeId) -> Vec<Countdown> {
         self.countdowns(observer)
+    }
+
+    fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)> {
+        self.timers(node)
+    }
+
+    fn progress(&self, node: NodeId) -> Progress {
+        self.protocol().reporter().progress(self.node(node), self.clocks(node))
     }
 
     fn links(&self, node: NodeId) -> Vec<(NodeId, bool)> {

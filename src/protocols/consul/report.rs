@@ -8,7 +8,7 @@ use super::{Commons, Consul, Message, Node, listing};
 use crate::protocol::Protocol;
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Detector, Fact, Item, Row};
+use crate::report::{Card, Clocks, Detector, Fact, Item, Progress, Row};
 
 impl Reporter<Self> for Consul {
     fn facts(&self, node: &Node) -> Vec<Fact> {
@@ -92,6 +92,14 @@ impl Reporter<Self> for Consul {
 
     fn detector(&self) -> Option<Detector> {
         Some(Detector::Suspicion)
+    }
+
+    fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+        let mut progress = self.lans[self.centres.of(node.me)].progress(&node.lan, clocks);
+        for wait in &mut progress.waits {
+            wait.subject = self.global(Pool::Lan, node.me, wait.subject);
+        }
+        progress
     }
 
     fn listings(&self) -> &'static [Listing] {

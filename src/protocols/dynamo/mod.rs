@@ -31,6 +31,7 @@ mod silence;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
+use crate::kit::quorum::Quorum;
 use crate::kit::Merge;
 use crate::kit::Stored;
 use crate::kit::hints::Hints;
@@ -108,6 +109,9 @@ pub struct Node {
     silent: Vec<NodeId>,
     errands: Vec<Errand>,
     jobs: Vec<Job>,
+    /// For drawing only: the quorums of its latest read, and of the write that followed.
+    last_read: Option<Quorum>,
+    last_write: Option<Quorum>,
 }
 
 /// What timers say.
@@ -199,6 +203,7 @@ impl Protocol for Dynamo {
         node.silent.clear();
         node.errands.clear();
         node.jobs.clear();
+        (node.last_read, node.last_write) = (None, None);
     }
 
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, timer: Timer) {

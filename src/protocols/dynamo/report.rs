@@ -9,7 +9,7 @@ use crate::kit::table::Keys;
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Fact, Item, Merkle, Placement, Row, Section, short_hash};
+use crate::report::{Card, Clocks, Count, Fact, Item, Merkle, Placement, Progress, Row, Section, short_hash};
 
 impl Reporter<Self> for Dynamo {
     fn facts(&self, node: &Node) -> Vec<Fact> {
@@ -44,6 +44,14 @@ impl Reporter<Self> for Dynamo {
             }
             Message::Compare(token, comparison) => cards::comparison(comparison, *token),
         })
+    }
+
+    fn progress(&self, node: &Node, _: Clocks) -> Progress {
+        let quorums = [("replies", "Replies", &node.last_read), ("acks", "Acks", &node.last_write)];
+        let tallies = quorums.into_iter().filter_map(|(id, label, quorum)| {
+            quorum.as_ref().map(|quorum| Count::new(id, label, quorum.answered().to_vec(), quorum.needed() as u32))
+        });
+        Progress::new([], tallies)
     }
 
     fn keys(&self, node: &Node) -> Vec<String> {

@@ -146,6 +146,10 @@ impl Dynamo {
 
     /// Takes the next step if enough have answered, or if nobody is left who might.
     fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
+        match job.written {
+            Some(_) => node.last_write = Some(job.quorum.clone()),
+            None => (node.last_read, node.last_write) = (Some(job.quorum.clone()), None),
+        }
         let waits = node.awaited.iter().any(|awaited| awaited.about == About::Job(job.number));
         if !job.is_done && (job.quorum.is_met() || !waits) {
             if job.written.is_none() && job.task.wish != Wish::Look {

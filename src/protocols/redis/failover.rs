@@ -29,6 +29,9 @@ pub struct Election {
     /// In which epoch it has asked; 0 if it has not yet.
     pub epoch: u32,
     pub votes: u32,
+    /// For drawing only: when the wait began, and whose votes were counted.
+    pub called: Millis,
+    pub voters: Vec<NodeId>,
     /// How much data its fellow replicas have, as they say.
     fellows: Vec<(NodeId, u32)>,
     /// The fellow replicas that have marked their master FAIL.
@@ -58,7 +61,7 @@ impl Redis {
         if !may || !node.slots.serves(own.master()) || !by_order && self.is_stale(node, now) {
             return;
         }
-        let window = (2 * self.config.timeout).max(2_000);
+        let window = self.config.election_window();
         let age = now.saturating_sub(node.election.at);
         if age > 2 * window && now > node.election.at {
             self.call_election(node, ctx, now, by_order);
@@ -110,6 +113,7 @@ impl Redis {
         let delay = if by_order { 0 } else { unit + ctx.dice.below(unit) + lag };
         let election = &mut node.election;
         (election.at, election.lag, election.epoch, election.votes) = (now + delay, lag, 0, 0);
+        (election.called, election.voters) = (now, Vec::new());
         let master = held(ctx, ctx.me).master();
         self.announce(node, ctx, |ctx, other| held(ctx, other).master() == master);
     }
@@ -183,6 +187,7 @@ impl Redis {
         let counts = held(ctx, from).is_master() && node.slots.serves(from);
         if counts && node.election.epoch > 0 && header.epoch >= node.election.epoch {
             node.election.votes += 1;
+            node.election.voters.push(from);
             self.stand(node, ctx, self.clock(ctx));
         }
     }

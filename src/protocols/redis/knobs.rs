@@ -99,6 +99,11 @@ impl Config {
         settings.time("node-timeout") * 8 + settings.time("ping-interval") * 2 + Duration::from_secs(10)
     }
 
+    /// Returns how long a replica waits for votes. It retries after twice as long.
+    pub fn election_window(&self) -> Millis {
+        (2 * self.timeout).max(2_000)
+    }
+
     /// Returns the unit of a replica's wait before an election. It waits one to two units so that FAIL can spread, two
     /// more for each better replica, and one for each failed shard ahead of its own (valkey-io/valkey pull 2449).
     pub fn election_delay(&self) -> Millis {

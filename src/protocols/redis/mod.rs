@@ -45,6 +45,7 @@ mod message;
 mod migration;
 mod node_set;
 mod peers;
+mod progress;
 mod report;
 mod reports;
 mod slots;

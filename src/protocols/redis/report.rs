@@ -5,7 +5,7 @@ use super::slots::Claim;
 use super::{Commons, Node, Redis, listing};
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Clocks, Detector, Fact, Item, Reading, Row};
+use crate::report::{Card, Clocks, Detector, Fact, Item, Progress, Reading, Row};
 use crate::time::Duration;
 
 impl Reporter<Self> for Redis {
@@ -61,6 +61,10 @@ impl Reporter<Self> for Redis {
         };
         let silence = self.millis(clocks.wall).saturating_sub(since);
         Some(Reading::silence(heartbeat, Duration::from_millis(silence.into())))
+    }
+
+    fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+        self.progress_at(node, self.millis(clocks.wall))
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -65,6 +65,12 @@ impl Reports {
         self.counts.each.get(of.index()).map_or(0, |count| u32::from(*count))
     }
 
+    /// Returns the masters that have reported a node.
+    pub fn reporters(&self, of: NodeId) -> impl Iterator<Item = NodeId> {
+        let names = move |report: &&Report| report.missed.iter().any(|name| name.node() == of);
+        self.all.iter().filter(names).map(|report| report.by)
+    }
+
     /// No count is higher.
     pub fn most(&self) -> u32 {
         self.all.len() as u32

@@ -6,7 +6,7 @@ use super::{Commons, Node, Packet, Serf};
 use crate::protocol::{NodeId, Reporter};
 use crate::protocols::swim::listing;
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Detector, Fact, Row};
+use crate::report::{Card, Clocks, Detector, Fact, Progress, Row};
 
 impl Reporter<Self> for Serf {
     fn facts(&self, node: &Node) -> Vec<Fact> {
@@ -45,6 +45,10 @@ impl Reporter<Self> for Serf {
 
     fn detector(&self) -> Option<Detector> {
         Some(Detector::Suspicion)
+    }
+
+    fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+        self.swim.progress(&node.member, clocks)
     }
 
     fn listings(&self) -> &'static [Listing] {

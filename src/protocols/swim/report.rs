@@ -5,7 +5,7 @@ use super::{Message, Node, Standing, Swim, listing};
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Card, Detector, Fact, Row};
+use crate::report::{Card, Clocks, Detector, Fact, Progress, Row, Wait};
 
 impl Reporter<Self> for Swim {
     fn facts(&self, node: &Node) -> Vec<Fact> {
@@ -56,6 +56,15 @@ impl Reporter<Self> for Swim {
 
     fn detector(&self) -> Option<Detector> {
         Some(Detector::Suspicion)
+    }
+
+    fn progress(&self, node: &Node, _: Clocks) -> Progress {
+        let Some(probe) = &node.probe else { return Progress::default() };
+        let deadline = node.health.stretch(self.config.probe_interval);
+        let timeout = self.config.probe_timeout.min(deadline);
+        let rest = crate::time::Duration::from_micros(deadline.micros() - timeout.micros());
+        let waits = [("probe timeout", timeout), ("probe deadline", rest)];
+        Progress::new(waits.map(|(label, length)| Wait::alarm(label, probe.target, length)), [])
     }
 
     fn listings(&self) -> &'static [Listing] {

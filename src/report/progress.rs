@@ -1,0 +1,76 @@
+//! What a node is waiting for: timers that are running, and answers that it counts.
+
+use crate::names::NodeId;
+use crate::time::Duration;
+use serde::Serialize;
+
+/// A node's running timers and its tallies.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Progress {
+    /// The timers that still matter. The engine adds suspicion timeouts and periodic timers.
+    pub waits: Vec<Wait>,
+    /// What the node counts.
+    pub tallies: Vec<Count>,
+}
+
+/// A running timer.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Wait {
+    /// Its name. Its id is the name's [`default_id`](super::default_id).
+    pub label: &'static str,
+    /// The node that it is about, or 0.
+    pub subject: NodeId,
+    /// Its full length.
+    pub length: Duration,
+    /// The time left. `None` means until the latest [`Alarm`](crate::protocol::Alarm) of that name fires.
+    pub left: Option<Duration>,
+}
+
+/// Answers that a node has counted, against the number that it needs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Count {
+    /// What is counted, in kebab case.
+    pub id: &'static str,
+    /// Its name.
+    pub label: &'static str,
+    /// The node that it is about, or 0.
+    pub subject: NodeId,
+    /// The nodes that were counted.
+    pub nodes: Vec<NodeId>,
+    /// How many are needed.
+    pub needed: u32,
+}
+
+impl Progress {
+    /// Returns a report of these timers and tallies.
+    pub fn new(waits: impl IntoIterator<Item = Wait>, tallies: impl IntoIterator<Item = Count>) -> Self {
+        Self { waits: waits.into_iter().collect(), tallies: tallies.into_iter().collect() }
+    }
+}
+
+impl Wait {
+    /// Returns a timer that the protocol keeps in its own state.
+    pub fn new(label: &'static str, subject: NodeId, length: Duration, left: Duration) -> Self {
+        Self { label, subject, length, left: Some(left) }
+    }
+
+    /// Returns a timer that was set as an alarm. Alarms are never canceled, so only the protocol knows if it matters.
+    pub fn alarm(label: &'static str, subject: NodeId, length: Duration) -> Self {
+        Self { label, subject, length, left: None }
+    }
+}
+
+impl Count {
+    /// Returns a tally that is about no particular node.
+    pub fn new(id: &'static str, label: &'static str, nodes: Vec<NodeId>, needed: u32) -> Self {
+        Self { id, label, subject: NodeId::NOBODY, nodes, needed }
+    }
+
+    /// Sets the node that the tally is about.
+    pub fn about(self, subject: NodeId) -> Self {
+        Self { subject, ..self }
+    }
+}
