@@ -1,12 +1,15 @@
 import type * as engine from './engine/types.js';
+import type * as listings from './views/listings.js';
 import type * as trace from './views/trace.js';
 
 export type * from './engine/types.js';
+export type * as calls from './tools/program/calls.js';
+export type * as listings from './views/listings.js';
 export type * as reports from './views/reports.js';
 export type * as trace from './views/trace.js';
 
 /** The counters and columns of a run at one moment. */
-export type Frame = Omit<engine.Frame, 'eyes' | 'held' | 'latest' | 'sight' | 'subject' | 'tracked'>;
+export type Frame = Omit<engine.Frame, 'edges' | 'eyes' | 'held' | 'latest' | 'sight' | 'subject' | 'tracked'>;
 
 /** A run. Times are in microseconds. Call `free()` to release its memory. */
 export interface Workshop extends Omit<engine.Workshop, 'frame'> {
@@ -23,6 +26,9 @@ export const Workshop: new (setup: engine.Setup) => Workshop;
 
 export type Phone = engine.Phone;
 export const Phone: engine.Glue['Phone'];
+
+export type CodeJob = listings.CodeJob;
+export const CodeJob: abstract new () => CodeJob;
 
 export type TraceJob = trace.TraceJob;
 export const TraceJob: abstract new () => TraceJob;

@@ -6,9 +6,18 @@ import { fileURLToPath } from 'node:url';
 import { engineNotices } from './notices.mjs';
 
 const COPIED = ['pkg/gossip_workshop_bg.js', 'pkg/gossip_workshop_bg.wasm', 'LICENSE-APACHE', 'LICENSE-MIT'];
-const TYPES = ['engine/types.d.ts', 'views/reports.d.ts', 'views/trace.d.ts'];
+const TYPES = [
+  'engine/generated.d.ts',
+  'engine/ids.d.ts',
+  'engine/types.d.ts',
+  'tools/program/calls.d.ts',
+  'views/listings.d.ts',
+  'views/reports.d.ts',
+  'views/trace.d.ts',
+];
 /** Declarations that would pull in the rest of the page. */
-const PAGE_ONLY = /^(\/\*\*.*\*\/\n)?export interface (WorkerApi|SequenceSpec) [\s\S]*?^}\n|^import .*BaseSpec.*\n/gm;
+const PAGE_ONLY =
+  /^(\/\*\*.*\*\/\n)?export interface (WorkerApi|SequenceSpec|CodeSpec) [\s\S]*?^}\n|^import .*BaseSpec.*\n|^.*\n {2}attached\?:.*\n/gm;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const output = resolve(process.argv[2] ?? join(root, 'target/dist'));

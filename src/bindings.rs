@@ -11,6 +11,7 @@ mod code;
 mod grade;
 mod lab;
 mod phone;
+mod replies;
 mod reports;
 #[cfg(feature = "python")]
 mod stepper;

@@ -13,6 +13,7 @@ use serde::Serialize;
 
 /// What there is.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Catalog {
     /// The least and the most of what is no knob.
     pub limits: Limits,
@@ -28,6 +29,7 @@ pub struct Catalog {
 
 /// The least and the most of what is no knob.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Limits {
     /// Of nodes.
     pub nodes: [u32; 2],
@@ -39,6 +41,7 @@ pub struct Limits {
 
 /// Something with a name and a help text.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Named {
     /// What is written.
     pub name: &'static str,
@@ -50,6 +53,7 @@ pub struct Named {
 
 /// Something that is measured.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MetricEntry {
     /// Its name in JSON and in tables.
     pub name: &'static str,
@@ -63,6 +67,7 @@ pub struct MetricEntry {
 
 /// One protocol.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ProtocolEntry<'a> {
     /// Its name in scenarios.
     pub name: &'static str,
@@ -83,6 +88,7 @@ pub struct ProtocolEntry<'a> {
 
 /// What JavaScript's catalog adds to a [`ProtocolEntry`], where a new field would break Rust callers.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ProtocolDetails {
     /// A cluster size that is large enough to show the protocol's mechanism.
@@ -102,6 +108,7 @@ impl From<&Entry> for ProtocolDetails {
 
 /// One knob.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct KnobEntry {
     /// Its name in scenarios.
     pub name: &'static str,
@@ -114,6 +121,7 @@ pub struct KnobEntry {
     /// Its default, as it is written.
     pub default: &'static str,
     /// `choice`, `int`, `number`, `share`, `duration`, `latency` or `switch`.
+    #[cfg_attr(test, ts(type = "'choice' | 'int' | 'number' | 'share' | 'duration' | 'latency' | 'switch'"))]
     pub kind: &'static str,
     /// The words of a choice.
     pub choices: &'static [&'static str],

@@ -96,6 +96,7 @@ pub trait Engine {
 
 /// What a protocol may know of itself only when it runs.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Description<'a> {
     /// Its kinds of message; a message's kind is a position here.
     pub messages: Cow<'a, [MessageKind<'a>]>,
@@ -109,6 +110,7 @@ pub struct Description<'a> {
 
 /// The counters of a run.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Status {
     /// In microseconds.
     pub now: f64,
@@ -176,6 +178,7 @@ pub struct Status {
 
 /// One node, for the inspector.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NodeView {
     /// Its number.
     pub node: NodeId,

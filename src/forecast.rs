@@ -12,6 +12,7 @@ use serde::Serialize;
 
 /// A curve, or a sentence in its place.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Forecast {
     /// In rounds, from the writing of the update; empty where no theory applies.
     pub at: Vec<f64>,
@@ -49,6 +50,7 @@ pub fn forecast(setup: &Setup) -> Result<Forecast, Problems> {
 
 /// What a measure comes to, or a sentence in its place.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Expected {
     /// The mean over many runs, in the measure's own unit.
     pub value: Option<f64>,
@@ -91,6 +93,7 @@ pub fn expected(setup: &Setup, until: Option<Until>, metric: &str) -> Result<Exp
 
 /// The equations of a disease for a set-up, as columns over time in intervals.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Epidemic {
     /// Empty where the equations do not apply.
     pub at: Vec<f64>,

@@ -77,6 +77,7 @@ pub enum Latency {
 
 /// What is wrong with an input, for the field that holds it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Problem {
     /// The field: `nodes`, `seed`, `protocol`, `topology`, a knob's name, `command` or `scenario`.
     pub field: String,

@@ -87,3 +87,5 @@ pub mod text;
 pub mod theory;
 pub mod time;
 pub mod topology;
+#[cfg(all(test, feature = "advise", feature = "python"))]
+mod typescript;

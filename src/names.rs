@@ -5,6 +5,7 @@ use std::fmt;
 
 /// A node's number. Nodes count from 1; 0 is nobody.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NodeId(u32);
 
 impl NodeId {

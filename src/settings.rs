@@ -34,6 +34,7 @@ pub fn present(settings: &Settings) -> u32 {
 
 /// A run as somebody wrote it down; nothing in it has been checked.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct Setup {
     /// Name of a registered protocol.
@@ -59,6 +60,7 @@ pub struct Setup {
 
 /// Another future as somebody wrote it down: up to where it parts, it has the commands of the run itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SetupBranch"))]
 #[serde(default)]
 pub struct Branch {
     /// When it parts from the run, such as `8s`.

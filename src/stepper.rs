@@ -29,6 +29,7 @@ type Replay = Simulation<Family, Recorder>;
 
 /// Selects a handler call.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 #[non_exhaustive]
 pub struct CallQuery {
@@ -55,6 +56,7 @@ impl CallQuery {
 
 /// Where a call lies relative to the query's time and index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Direction {
@@ -69,6 +71,7 @@ pub enum Direction {
 
 /// One handler call.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Call {
     /// The node that ran it.
@@ -99,6 +102,7 @@ pub struct Call {
 
 /// A line that is about to run. The fields are those of [`small_python::Step`], with messages as text.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Step {

@@ -26,6 +26,7 @@ pub struct Config {
 
 /// What an answer rests on.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Basis {
     /// The version that is modeled.
@@ -50,6 +51,7 @@ pub struct Basis {
 
 /// Why there is no answer.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Refusal {
     /// The explanation.

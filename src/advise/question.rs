@@ -48,6 +48,7 @@ pub struct Question<'a> {
 
 /// One key with another value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Change {
     /// As the configuration writes it, else as the product does.
     pub key: String,

@@ -38,6 +38,7 @@ type Row = [f64; MEASURES.len()];
 
 /// What happens in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterEvent"))]
 #[serde(rename_all = "lowercase")]
 pub enum Event {
     /// A member crashes; the run ends when all know.
@@ -52,6 +53,7 @@ pub enum Event {
 
 /// Runs to make: the same for each variant, with as many seeds.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterStage"))]
 pub struct Stage {
     /// What happens in them.
     pub event: Event,
@@ -80,6 +82,7 @@ pub struct Found {
 
 /// What a configuration comes to, by the lab's names.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterAnswer"))]
 pub struct Answer {
     /// Seconds from a crash until all know.
     pub detect_all: Option<Summary>,
@@ -95,6 +98,7 @@ pub struct Answer {
 
 /// A change, and what it would bring.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterAdvice"))]
 pub struct Advice {
     /// Which.
     #[serde(flatten)]

@@ -19,6 +19,7 @@ const ELECTION: Duration = Duration::from_secs(5);
 
 /// An [`Answer`] or [`Advice`], with what follows from detection.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Figures<T> {
     /// The figures that every product has.
@@ -38,6 +39,7 @@ pub struct Figures<T> {
 
 /// What the runs so far show.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Findings {
     /// For the configuration as it is.

@@ -1,13 +1,12 @@
 //! My cluster's face for JavaScript.
 
+use super::replies::Understood;
 use super::{refusal, to_js};
 use crate::advise::products::PRODUCTS;
-use crate::advise::reading::{Line, Reading};
-use crate::advise::{Basis, Config, Event, File, Findings, PLACES, Question, STUDY_METRICS, Search, Stage, Study};
+use crate::advise::reading::Reading;
+use crate::advise::{Config, Event, File, PLACES, Question, STUDY_METRICS, Search, Study};
 use crate::knob::{Problem, parse_duration};
-use crate::settings::Setup;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 use wasm_bindgen::prelude::*;
 
 /// What the page asks.
@@ -32,26 +31,6 @@ struct Rows {
     trial: Vec<Vec<f64>>,
     calm: Vec<Vec<f64>>,
     pause: Vec<Vec<f64>>,
-}
-
-/// What it gets.
-#[derive(Serialize)]
-struct Understood {
-    product: &'static str,
-    label: &'static str,
-    basis: Basis,
-    lines: Vec<Line>,
-    others: usize,
-    remarks: Vec<String>,
-    /// What the product fixes in its code, by the lab's names.
-    own: BTreeMap<String, String>,
-    /// Its crash, to be watched.
-    run: Setup,
-    /// What the runs so far come to, and which to make next.
-    told: Findings,
-    next: Option<Stage>,
-    /// What is to be read of each run.
-    measures: [&'static str; STUDY_METRICS.len()],
 }
 
 /// Reads a configuration, and says what it comes to as far as runs have shown, and which to make next. `asked` is `{ text, product,

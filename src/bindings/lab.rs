@@ -1,5 +1,6 @@
 //! The lab's face for JavaScript: bare runs by the seed, what they come to, and what theory says.
 
+use super::replies::Cell;
 use super::{from_js, problems, refusal, registry, to_js};
 use crate::forecast;
 use crate::knob::Problem;
@@ -10,7 +11,7 @@ use crate::lab::{self, Digest, Outcome, Plan, Until};
 use crate::protocol::NodeId;
 use crate::settings::Setup;
 use js_sys::Float64Array;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use wasm_bindgen::prelude::*;
 
 /// What varies, as somebody wrote it.
@@ -18,13 +19,6 @@ use wasm_bindgen::prelude::*;
 struct Varied {
     name: String,
     values: String,
-}
-
-/// One combination of values.
-#[derive(Serialize)]
-struct Cell {
-    setup: Setup,
-    chosen: Vec<(String, String)>,
 }
 
 /// A set-up for each combination of values, the last axis turning fastest; `axes` is a list of `{ name, values }`, where the name is a

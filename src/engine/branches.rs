@@ -7,6 +7,7 @@ use serde::Serialize;
 
 /// A future that was left.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BranchView {
     /// When it parts from the present future, in microseconds.
     pub parted: f64,

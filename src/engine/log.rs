@@ -8,12 +8,19 @@ use serde::Serialize;
 
 /// A line of the log.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LogLine {
     /// Its number, from 0.
     pub index: f64,
     /// When, in microseconds.
     pub at_us: f64,
     /// `command`, `belief`, `accused`, `learned`, `repaired`, `wrote`, `down`, `up`, `forgot`, `asked`, `said`, `serves`, `takeover`, `useful`, `redundant`, `lost`, `refused` or `message`.
+    #[cfg_attr(
+        test,
+        ts(type = "'command' | 'belief' | 'accused' | 'learned' | 'repaired' | 'wrote' | 'down' | \
+            'up' | 'forgot' | 'asked' | 'said' | 'serves' | 'takeover' | 'useful' | \
+            'redundant' | 'lost' | 'refused' | 'message'")
+    )]
     pub kind: &'static str,
     /// To whom; 0 for nobody.
     pub node: NodeId,

@@ -24,6 +24,7 @@ pub struct Name {
 
 /// A message; times are in microseconds.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageView {
     /// Who sent it.
     pub from: u32,

@@ -13,6 +13,7 @@ const LISTED: usize = 24;
 
 /// What a node has in mind.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MindView {
     /// Whether its process is frozen.
     pub frozen: bool,
@@ -26,6 +27,7 @@ pub struct MindView {
 
 /// What a node believes of the others, and they of it. Counts are of `[unknown, alive, suspect, dead, left]`.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BeliefsView {
     /// How many others it believes what of.
     pub of_others: [u32; 5],
@@ -43,6 +45,7 @@ pub struct BeliefsView {
 
 /// A case against a node; times are in microseconds.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CaseView {
     /// Against whom.
     pub node: NodeId,
@@ -64,6 +67,7 @@ pub struct CaseView {
 
 /// How crashes were found out, and who was wrongly suspected.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DetectionView {
     /// All crashes.
     pub crashed: usize,
@@ -83,6 +87,7 @@ pub struct DetectionView {
 
 /// One crash; delays are in microseconds, and missing while they last.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CrashView {
     /// Who crashed.
     pub node: NodeId,

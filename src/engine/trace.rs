@@ -118,6 +118,7 @@ impl<'a> Past<'a> {
 
 /// An event as callers see it. Times are in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TraceEvent {
     /// When it happened.
@@ -126,6 +127,12 @@ pub struct TraceEvent {
     pub node: NodeId,
     /// `command`, `order`, `timer`, `timeout`, `send`, `receive`, `disconnect`, `verdict`, `counter`, `write`, `learn`,
     /// `state`, `takeover`, `crash`, `leave`, `join`, `restart`, `wipe`, `pause` or `resume`.
+    #[cfg_attr(
+        test,
+        ts(type = "'command' | 'order' | 'timer' | 'timeout' | 'send' | 'receive' | 'disconnect' | \
+            'verdict' | 'counter' | 'write' | 'learn' | 'state' | 'takeover' | 'crash' | \
+            'leave' | 'join' | 'restart' | 'wipe' | 'pause' | 'resume'")
+    )]
     pub kind: &'static str,
     /// The command's text, the name of the timer, message or update, or the new value of a state row.
     pub name: String,
@@ -149,6 +156,7 @@ pub struct TraceEvent {
 
 /// A traced message.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TraceMessage {
     /// Position in the protocol's list of message kinds.

@@ -44,6 +44,7 @@ pub struct Assignment {
 
 /// One scenario of an assignment. Each run draws its own faults and writes.
 #[derive(Clone, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Test {
     /// The identifier in reports.
     pub name: String,
@@ -68,6 +69,7 @@ pub(super) enum Planner {
 
 /// How a program did in one test. Serializes to a superset of [`Verdict`](super::Verdict).
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TestResult {
     /// The test's name.
@@ -90,6 +92,7 @@ pub struct TestResult {
     pub seed: Option<u32>,
     /// The smallest failing run that was found.
     #[serde(flatten)]
+    #[cfg_attr(test, ts(skip))]
     pub failure: Option<Failure>,
     /// When that run's traffic began to grow, in microseconds, if it exceeded the message budget.
     pub onset: Option<f64>,

@@ -94,6 +94,7 @@ pub struct Verdict {
 
 /// The smallest run that failed.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Failure {
     /// How many nodes it has.
     pub nodes: u32,

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 /// Statistics of the runs in which a metric had a value.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Summary {
     /// How many runs had a value.
     pub count: usize,

@@ -42,6 +42,7 @@ pub(crate) struct Call {
 
 /// The value beside a line, for the caller to put into words.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LineValue {
     /// What it means:

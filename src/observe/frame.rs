@@ -48,70 +48,102 @@ const MOST_FLIGHTS: usize = 20_000;
 /// Columns: one entry per node, and one per message on its way or just ended. Nodes are numbers from 1, 0 is nobody; times
 /// are in microseconds.
 #[derive(Clone, Debug, Default)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "FrameColumns"))]
 pub struct Frame {
     /// [`bits`] per node.
+    #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub state: Vec<u8>,
     /// Round of first hearing of the watched update, plus 1; 0 for never.
+    #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub heard_round: Vec<u16>,
     /// When it first heard the watched update; not a number for never.
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub heard_at: Vec<f64>,
     /// How often the watched update was told to it.
+    #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub times_heard: Vec<u16>,
     /// Who told it first.
+    #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub parent: Vec<u32>,
     /// Which of its protocol's groups it belongs to.
+    #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub group: Vec<u8>,
     /// How many messages wait at it.
+    #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub inbox: Vec<u16>,
     /// How many other running nodes take each for running; empty, like the next three, if the protocol does not tell the
     /// living from the dead.
+    #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub alive: Vec<u16>,
     /// How many wait for a sign of life.
+    #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub suspect: Vec<u16>,
     /// How many take it for crashed.
+    #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub dead: Vec<u16>,
     /// How many know that it left.
+    #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub left: Vec<u16>,
     /// Who is suspected, of each suspicion that runs out: every one in a small cluster, else the earliest of each suspect.
+    #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub suspected: Vec<u32>,
     /// By whom.
+    #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub suspecting: Vec<u32>,
     /// When the suspect is given up.
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub suspicion_ends: Vec<f64>,
     /// How long such a suspicion lasts at most, in microseconds.
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub suspicion_longest: Vec<f64>,
     /// When each takes its next turn: 0 for who takes none. Empty, like the next, in all but a small cluster.
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub turn_at: Vec<f64>,
     /// How far apart its turns are.
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub turn_every: Vec<f64>,
     /// The parts of the protocol's ring: who has each, its first and its last place, and 1 if that node answers for it, not only keeps
     /// a copy. Empty beyond 120 nodes.
+    #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub range_node: Vec<u32>,
     #[allow(missing_docs)]
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub range_first: Vec<f64>,
     #[allow(missing_docs)]
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub range_last: Vec<f64>,
     #[allow(missing_docs)]
+    #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub range_answers: Vec<u8>,
     /// Who passes news on, to whom, and 1 if that is at once, not only if asked. Empty beyond 120 nodes.
+    #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub link_from: Vec<u32>,
     #[allow(missing_docs)]
+    #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub link_to: Vec<u32>,
     #[allow(missing_docs)]
+    #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub link_eager: Vec<u8>,
     /// Sender of each message.
+    #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub from: Vec<u32>,
     /// Target of each message.
+    #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub to: Vec<u32>,
     /// Position in the protocol's list of message kinds.
+    #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub kind: Vec<u8>,
     /// [`Fate`](super::Fate), with [`ended`] once it has arrived.
+    #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub fate: Vec<u8>,
     /// 1 if it tells the watched update.
+    #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub carries: Vec<u8>,
     /// When it was sent.
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub sent_at: Vec<f64>,
     /// When it arrives, or would have.
+    #[cfg_attr(test, ts(type = "Float64Array"))]
     pub arrives_at: Vec<f64>,
     /// How many messages there are to draw, drawn or not.
     pub flights_total: u32,

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 /// How the parts of the ring stand, each counted with the node that answers for it or did so last.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Shards {
     /// How many there are.
     pub all: usize,

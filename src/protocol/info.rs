@@ -50,6 +50,7 @@ impl Info {
 
 /// One kind of message.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageKind<'a> {
     /// One word. What is called `ping` has a rate of its own in the lab.
     pub name: &'a str,
@@ -61,6 +62,7 @@ pub struct MessageKind<'a> {
 
 /// How a message is drawn, so that kinds differ by shape before colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Shape {
     /// News on its way: solid, filled head.
@@ -107,6 +109,7 @@ impl Alarm<'static> {
 
 /// Nodes of one role, shard or place.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Group<'a> {
     /// One word.
     pub name: &'a str,
@@ -116,6 +119,7 @@ pub struct Group<'a> {
 
 /// The ring of all keys, which a protocol shares out among its nodes: hash slots, tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Ring {
     /// What its places are called, several of them: “slots”.
     pub label: &'static str,
@@ -147,6 +151,7 @@ impl From<(u64, u64)> for Range {
 
 /// A command of the protocol's own. It is given as `NAME NODES`, and may go on as its usage says.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Deed<'a> {
     /// The word that it begins with.
     pub name: &'a str,
@@ -163,6 +168,7 @@ pub struct Deed<'a> {
 
 /// Which nodes a command is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Needs {
     /// Running ones: they do it.

@@ -388,6 +388,7 @@ pub struct Answer {
 
 /// One row of a node's state table.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Known {
     /// What it is about: see [`Update::subject`].
     pub origin: NodeId,

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 /// One English sentence of at most 64 characters. Of those whose conditions hold, the page shows the first.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Caption {
     /// When it is shown.
@@ -16,6 +17,7 @@ pub struct Caption {
 
 /// The part of a run that a [`Caption`] describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Phase {

@@ -7,6 +7,7 @@ use serde::Serialize;
 
 /// The contents of a node or a message.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Card {
     /// A one-line summary; may be empty.
     pub title: String,
@@ -20,8 +21,10 @@ pub struct Card {
 
 /// One value on a card.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Row {
     /// What kind of row it is, in kebab case: `update`, `member`, `key`, `hint`, or the protocol's own.
+    #[cfg_attr(test, ts(type = "import('./ids.js').RowId"))]
     pub id: String,
     /// The node that it is about: a member, an update's writer or a hint's owner; otherwise 0.
     pub node: NodeId,
@@ -51,6 +54,7 @@ pub struct Row {
 
 /// One chip in a row.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Item {
     /// What it shows.
     pub text: String,
@@ -69,6 +73,7 @@ pub struct Item {
 
 /// One entry of a vector clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Counter {
     /// The node that coordinated the writes.
     pub node: NodeId,
@@ -80,6 +85,7 @@ pub struct Counter {
 
 /// The parts of a card, in order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Section {
@@ -94,6 +100,7 @@ pub enum Section {
 
 /// How a value compares with other nodes and with the past.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RowStatus"))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Status {

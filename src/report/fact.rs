@@ -5,9 +5,11 @@ use serde::Serialize;
 
 /// One line of the inspector. Programs select it by `id` and read the typed fields; `label` and `text` may be reworded.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Fact {
     /// What kind of fact it is, in kebab case. Several facts of a node may share it.
+    #[cfg_attr(test, ts(type = "import('./ids.js').FactId"))]
     pub id: String,
     /// Its English name.
     pub label: String,

@@ -30,6 +30,7 @@ pub struct Wait {
 
 /// Answers that a node has counted, against the number that it needs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Count {
     /// What is counted, in kebab case.

@@ -100,6 +100,7 @@ struct Route {
 
 /// Which roads are closed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cuts {
     /// Each node's side of a partition; different sides do not talk. Empty without a partition.
     pub sides: Vec<u16>,

@@ -1,4 +1,5 @@
 /** The Code view's spec, and the data that src/engine/reports/code.rs supplies. */
+import type * as Rust from '../engine/generated.js';
 import type { BaseSpec } from './types.js';
 
 /** The rule that each node runs, with the line that one node ran last. */
@@ -22,32 +23,16 @@ export interface CodeSpec extends BaseSpec {
   values?: boolean;
 }
 
-/** `LineValue` in src/observe/call.rs lists what the fields hold for each kind. */
-export interface LineValue {
+export interface LineValue extends Rust.LineValue {
   kind: 'from' | 'to' | 'nodes' | 'newer' | 'stored' | 'known' | 'belief' | 'change' | 'share' | 'elapsed' | 'timer';
-  nodes: number[];
-  texts: string[];
-  numbers: number[];
 }
 
-export interface ListingLine {
-  index: number;
-  text: string;
-  /** Whether the node's latest call in this listing ran it. The last such line is the current one. */
-  lit: boolean;
+export interface ListingLine extends Rust.LineView {
   value: LineValue | null;
-  /** The label and value of the setting that turns it off. */
-  off: [string, string] | null;
 }
 
-export interface Listing {
-  id: string;
-  title: string;
+export interface Listing extends Rust.ListingView {
   lines: ListingLine[];
-  /** When the lit lines ran. */
-  at: number | null;
-  /** A Python node that follows the same rule, or ''. */
-  program: string;
 }
 
 export interface CodeData {

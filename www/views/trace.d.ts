@@ -1,34 +1,11 @@
 /** Traces and explanations. The Rust side is src/engine/trace.rs and src/engine/why/. Times are microseconds. */
+import type * as Rust from '../engine/generated.js';
 import type { MessageName, Workshop } from '../engine/types.js';
 import type { BaseSpec } from './types.js';
 
-export type Verdict = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left';
-export type Delivery = 'pending' | 'delivered' | 'lost' | 'down' | 'cut' | 'full' | 'dropped';
-type Trigger = 'command' | 'order' | 'timer' | 'timeout' | 'receive' | 'disconnect';
-type Change = 'verdict' | 'counter' | 'write' | 'learn' | 'state' | 'takeover';
-type ProcessChange = 'crash' | 'leave' | 'join' | 'restart' | 'wipe' | 'pause' | 'resume';
-
-export interface TraceEvent {
-  at: number;
-  /** 0 for a command. */
-  node: number;
-  kind: Trigger | Change | ProcessChange | 'send';
-  /** The command's text, the name of the timer, message or update, or the new value of a state row. */
-  name: string;
-  /** The other end of a message, or the subject of a verdict or counter. */
-  peer: number;
-  /** The index of the event that triggered this one. */
-  cause: number | null;
-  /** The index of the earlier event that this one passes on or builds on. */
-  basis: number | null;
-  belief: Verdict | null;
-  counter: [name: string, value: number] | null;
-  /** Whether a verdict was adopted from another node, rather than the node's own finding. */
-  adopted: boolean;
-  /** Set for a verdict of an accrual failure detector. */
-  phi: [value: number, threshold: number] | null;
-  message: { kind: number; shape: string; delivery: Delivery; due: number; carries: boolean } | null;
-}
+export type Verdict = Rust.Belief;
+export type Delivery = Rust.Delivery;
+export type TraceEvent = Rust.TraceEvent;
 
 /** One of: a verdict on `node`; the `value` written by that node (0: the shared value); the `state` row of that key. */
 export interface About {
@@ -37,22 +14,8 @@ export interface About {
   state?: string;
 }
 
-export interface Claim {
-  node: number;
-  about: About;
-  belief: Verdict | null;
-  /** The label of a state row. */
-  label: string;
-  value: string;
-  stale: boolean;
-}
-
-export interface Explanation {
-  claim: Claim;
-  events: TraceEvent[];
-  attempts: number;
-  truncated: boolean;
-}
+export type Claim = Omit<Rust.Claim, 'about'> & { about: About };
+export type Explanation = Omit<Rust.Explanation, 'claim'> & { claim: Claim };
 
 export interface TraceQuery {
   /** Empty for all. */

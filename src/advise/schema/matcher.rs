@@ -35,6 +35,7 @@ pub struct Schema {
 
 /// When the hash ring of Mimir, Loki or Tempo marks a crashed instance unhealthy. Times are in seconds.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterRing"))]
 #[non_exhaustive]
 pub struct Ring {
     /// What the ring's members are called.

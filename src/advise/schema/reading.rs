@@ -23,6 +23,7 @@ pub struct Reading {
 
 /// A key, and what became of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterLine"))]
 pub struct Line {
     /// As it was written.
     pub key: String,
@@ -38,6 +39,7 @@ pub(super) const GOSSIP_SWITCH: &str = "gossip";
 
 /// What became of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "fate", rename_all = "lowercase")]
 pub enum Fate {
     /// It turned this knob.

@@ -7,6 +7,7 @@ use serde::Serialize;
 
 /// A deployment tool. An earlier one may drive a later one, as Terraform drives Helm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Tool {

@@ -17,6 +17,7 @@ const SMALL_CLUSTER: u32 = 32;
 
 /// What one node holds.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NodeCard {
     /// The node.

@@ -25,6 +25,7 @@ const MAX_LOOKBACK_ROUNDS: u32 = 60;
 
 /// A listing under the present settings, and one node's position in it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ListingView {
     /// See [`Listing::id`].
@@ -41,6 +42,7 @@ pub struct ListingView {
 
 /// One line of a [`ListingView`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LineView {
     /// Its position in [`Listing::lines`].

@@ -15,6 +15,7 @@ const DEFAULT_LIMIT: u32 = 16;
 
 /// What one message carries.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct MessageCard {
     /// The sender.
@@ -36,6 +37,7 @@ pub struct MessageCard {
 
 /// What has become of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Outcome {

@@ -17,6 +17,7 @@ use serde::Serialize;
 
 /// An update and its name.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NamedUpdate {
     /// Its writer, or 0 for the value that all nodes share.
@@ -29,6 +30,7 @@ pub struct NamedUpdate {
 
 /// A row of a node's state table, with the name of its update.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NamedKnown {
     /// The row.
@@ -40,6 +42,7 @@ pub struct NamedKnown {
 
 /// The typed half of a [`NodeView`].
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NodeDetails {
     /// The state table.
@@ -54,9 +57,11 @@ pub struct NodeDetails {
 
 /// The typed half of a [`MindView`].
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct MindDetails {
     /// The id of each of the view's `timers`.
+    #[cfg_attr(test, ts(type = "import('./ids.js').TimerId[]"))]
     pub timer_ids: Vec<String>,
 }
 
@@ -68,6 +73,7 @@ impl From<&MindView> for MindDetails {
 
 /// What a log line reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum EventId {
@@ -131,6 +137,7 @@ pub enum EventId {
 
 /// The typed half of a [`LogLine`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LogDetails {
     /// What happened.
@@ -145,6 +152,7 @@ pub struct LogDetails {
 
 /// The updates that the messages of a frame carry. Each column has one entry for each message.
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FrameUpdates {
     /// The name of the watched update.

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 /// Every node's estimate of the average. It is empty unless the protocol computes one.
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Estimates {
     /// One for each node; NaN for a node that is down.

@@ -14,6 +14,7 @@ const MAX_ROUNDS: u64 = 256;
 
 /// A quantity over time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Gauge {
     /// Its name in the catalog.
@@ -48,6 +49,7 @@ pub struct Gauge {
 
 /// The level that a gauge is judged against.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Threshold {
     /// Its name.
@@ -62,6 +64,7 @@ pub struct Threshold {
 
 /// A period in which a node's true state did not change.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Period {
@@ -72,6 +75,7 @@ pub struct Period {
 
 /// An event on a gauge.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Mark {
     /// When it happened.
@@ -88,6 +92,7 @@ pub struct Mark {
 
 /// The kinds of [`Mark`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum MarkKind {

@@ -10,6 +10,7 @@ use serde::Serialize;
 
 /// A structure to draw.
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Graph {
     /// Its name in the catalog.
@@ -36,6 +37,7 @@ pub struct Graph {
 
 /// How to arrange a graph.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 #[allow(missing_docs)]
@@ -54,6 +56,7 @@ pub enum Layout {
 
 /// A node, a hash, a version or a key.
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Vertex {
     /// Unique in the graph, and stable over time.
@@ -82,6 +85,7 @@ pub struct Vertex {
 
 /// How to draw a vertex.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 #[allow(missing_docs)]
@@ -95,6 +99,7 @@ pub enum VertexShape {
 
 /// A link between two vertices.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Edge {
     /// The ID of its first vertex.
@@ -113,6 +118,7 @@ pub struct Edge {
 
 /// How to draw an edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 #[allow(missing_docs)]
@@ -127,6 +133,7 @@ pub enum EdgeStyle {
 
 /// A labeled value that sums up a graph.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Note {
@@ -137,6 +144,7 @@ pub struct Note {
 
 /// The meaning of an edge style.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub struct LegendEntry {
@@ -146,6 +154,7 @@ pub struct LegendEntry {
 
 /// A stacked bar of byte counts.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Bar {
@@ -155,6 +164,7 @@ pub struct Bar {
 
 /// One segment of a [`Bar`].
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub struct BarPart {

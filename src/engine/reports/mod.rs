@@ -83,6 +83,7 @@ pub struct Query {
 
 /// The gauges and graphs of a run, the most specific first.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ReportCatalog"))]
 #[non_exhaustive]
 pub struct Catalog {
     /// What [`Reports::gauge`] accepts.
@@ -97,6 +98,7 @@ pub struct Catalog {
 
 /// An entry of the [`Catalog`].
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ReportInfo {
     /// Its name in a query.
@@ -104,11 +106,13 @@ pub struct ReportInfo {
     /// Its name in a menu.
     pub title: &'static str,
     /// The query fields that it reads.
+    #[cfg_attr(test, ts(type = "('observer' | 'subject' | 'nodes' | 'key')[]"))]
     pub parameters: &'static [&'static str],
 }
 
 /// What a node is really doing, whatever others believe.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 #[allow(missing_docs)]

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 /// What a node is waiting for. A crashed node waits for nothing.
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NodeProgress {
     /// Its running timers, in the order in which they expire.
@@ -19,6 +20,7 @@ pub struct NodeProgress {
 
 /// A timer that has not expired, or whose expiry the node has yet to notice.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct RunningTimer {
     /// What kind of timer it is, in kebab case.

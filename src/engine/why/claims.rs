@@ -12,6 +12,7 @@ const MAX_PER_RANK: usize = 120;
 
 /// What a belief is about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum About {
@@ -25,6 +26,7 @@ pub enum About {
 
 /// One thing that a node believes.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Claim {
     /// Who believes it.

@@ -29,6 +29,7 @@ const MAX_FOLLOWED: usize = 12;
 
 /// The answer to a [`Why`].
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Explanation {
     /// The belief that is explained.

@@ -19,6 +19,7 @@ const RANDOM_SAMPLES: u32 = 8;
 
 /// A challenge with all of its rules. Serializes to a superset of [`Assignment`].
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Challenge"))]
 #[non_exhaustive]
 pub struct Description<'a> {
     /// See [`Assignment::name`].
@@ -38,6 +39,7 @@ pub struct Description<'a> {
 
 /// A test with its rules.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TestDescription<'a> {
     /// The test.

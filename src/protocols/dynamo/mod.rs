@@ -31,10 +31,10 @@ mod silence;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
-use crate::kit::quorum::Quorum;
 use crate::kit::Merge;
 use crate::kit::Stored;
 use crate::kit::hints::Hints;
+use crate::kit::quorum::Quorum;
 use crate::kit::shop;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::Store;

@@ -17,6 +17,7 @@ const MAX_SEARCHED_STEPS: usize = 2_000;
 
 /// Which kind of call to look for, and at which step to open it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Focus {

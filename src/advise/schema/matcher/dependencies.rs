@@ -27,6 +27,7 @@ const PROFILES: [(&str, [&str; 3]); 10] = [
 
 /// Where the value of a setting comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Source {
@@ -38,6 +39,7 @@ pub enum Source {
 
 /// A setting that the answer depends on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Dependency {
     /// Its name in the product's own configuration.

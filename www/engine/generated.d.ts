@@ -1,0 +1,1424 @@
+// Generated from the Rust types by src/typescript.rs. Nodes count from 1, and 0 means none.
+
+/** What a belief is about. */
+export type About = { "node": NodeId } | { "value": NodeId } | { "state": string };
+
+/** A stacked bar of byte counts. */
+export type Bar = { label: string, parts: Array<BarPart>, };
+
+/** One segment of a [`Bar`]. */
+export type BarPart = { label: string, bytes: number, status: RowStatus, };
+
+/** What an answer rests on. */
+export type Basis = {
+  /** The version that is modeled. */
+  version: string,
+  /** What identified the product. Empty if only the user did. */
+  evidence: Array<string>,
+  /** Whether this model was compared with a real cluster of the product. */
+  validated: boolean,
+  /** The same as a sentence. */
+  validation: string,
+  /** What the answer assumes or leaves out, a sentence each. */
+  notes: Array<string>,
+  /** Other products that the same input can be read as. */
+  alternatives: Array<string>,
+  /** Assignments that give the same answer when read as this product. They hold no names, addresses or secrets. */
+  settings: Array<string>,
+  /** Every setting that the answer depends on: those from the input, then the assumed ones. */
+  depends_on: Array<Dependency>,
+  /** The deployment tool that the input is written for. With one, the input is not the final configuration. */
+  tool: Tool | null, };
+
+/** What one node believes of another. */
+export type Belief = "unknown" | "alive" | "suspect" | "dead" | "left";
+
+/** What a node believes of the others, and they of it. Counts are of `[unknown, alive, suspect, dead, left]`. */
+export type BeliefsView = {
+  /** How many others it believes what of. */
+  of_others: [number, number, number, number, number],
+  /** How many of these beliefs are wrong. */
+  wrong: number,
+  /** Those, the first few: of whom, and what. */
+  mistakes: Array<[NodeId, Belief]>,
+  /** How many other running nodes believe what of it. */
+  of_it: [number, number, number, number, number],
+  /** Whom it suspects, and until when in microseconds. */
+  suspicions: Array<[NodeId, number]>,
+  /** The latest case against it. */
+  case: CaseView | null, };
+
+/** A future that was left. */
+export type BranchView = {
+  /** When it parts from the present future, in microseconds. */
+  parted: number,
+  /** How far it had been seen, in microseconds. */
+  seen: number,
+  /** What was done there from then on. */
+  commands: Array<string>, };
+
+/** One handler call. */
+export type Call = {
+  /** The node that ran it. */
+  node: NodeId,
+  /** When it ran. */
+  at: number,
+  /** How many calls that node had already run at the same time. */
+  index: number,
+  /** The handler's name; `None` for the program's top level, which runs when the node starts. */
+  handler: string | null,
+  /** The handler's arguments, as Python text. */
+  arguments: Array<string>,
+  /** The program. */
+  source: string,
+  /** The line of every step. The last step, at line 0, is the end of the call. */
+  lines: Array<number>,
+  /** The step to open the call at. */
+  step: number,
+  /** Some consecutive steps that include `step`. */
+  steps: Array<Step>,
+  /** The number of the first of `steps`. */
+  first_step: number,
+  /** Why the node crashed in this call, if it did. */
+  error: string | null,
+  /** The step that raised the error. */
+  error_step: number | null, };
+
+/** Selects a handler call. */
+export type CallQuery = {
+  /** The node that runs it; 0 for any. */
+  node: NodeId,
+  /** The time to search from. */
+  at: number,
+  /** The [`Call::index`] to search from. Without it, the search starts after all calls at that time. */
+  index: number | null,
+  /** Which way to search. */
+  direction: Direction,
+  /** The kind of call. If there is none of this kind, any call will do. */
+  focus: Focus,
+  /** The step to open the call at. By default, that of its error, or else the one that `focus` selects. */
+  step: number | null, };
+
+/** One English sentence of at most 64 characters. Of those whose conditions hold, the page shows the first. */
+export type Caption = {
+  /** When it is shown. */
+  phase: Phase,
+  /** The settings for which it is true, as pairs of name and value. */
+  when: Array<[string, string]>,
+  /** The sentence. */
+  text: string, };
+
+/** The contents of a node or a message. */
+export type Card = {
+  /** A one-line summary; may be empty. */
+  title: string,
+  /** The contents. */
+  rows: Array<Row>,
+  /** How many rows the engine left out. */
+  omitted: number, };
+
+/** A case against a node; times are in microseconds. */
+export type CaseView = {
+  /** Against whom. */
+  node: NodeId,
+  /** Who began. */
+  accuser: NodeId,
+  /** When. */
+  at: number,
+  /** Of being silent, or dead at once. */
+  verdict: Belief,
+  /** Whether the accused was running then. */
+  falsely: boolean,
+  /** Who first took it for dead by its own finding. */
+  condemned_by: NodeId,
+  /** When. */
+  condemned_at: number | null,
+  /** When the first took it for alive again. */
+  closed: number | null, };
+
+/** What there is. */
+export type Catalog = {
+  /** The least and the most of what is no knob. */
+  limits: Limits,
+  /** Shapes of neighbour lists. */
+  topologies: Array<Named>,
+  /** Protocols, each with all its knobs. */
+  protocols: Array<ProtocolEntry>,
+  /** What may be done to a run. */
+  commands: Array<Named>,
+  /** What is measured of a run without a screen. */
+  metrics: Array<MetricEntry>, };
+
+/** One combination of the values of a sweep. */
+export type Cell = { setup: Setup,
+  /** The name and value on each axis. */
+  chosen: Array<[string, string]>, };
+
+/** A challenge with all of its rules. Serializes to a superset of [`Assignment`]. */
+export type Challenge = {
+  /** See [`Assignment::name`]. */
+  name: string,
+  /** See [`Assignment::label`]. */
+  label: string,
+  /** See [`Assignment::task`]. */
+  task: string,
+  /** See [`Assignment::starter`]. */
+  starter: string,
+  /** The graded variables, and the rules that apply to every test. */
+  rules: Array<string>,
+  /** The tests. */
+  rows: Array<TestDescription>, };
+
+/** One thing that a node believes. */
+export type Claim = {
+  /** Who believes it. */
+  node: NodeId,
+  /** What it is about. */
+  about: About,
+  /** The verdict, if it is about a node. */
+  belief: Belief | null,
+  /** The row's label, if it is about a row. */
+  label: string,
+  /** The row's value, or the name of the update that the node holds or, if it is stale, lacks. */
+  value: string,
+  /** Whether the node lacks the newest update, or its verdict contradicts the truth. */
+  stale: boolean, };
+
+/** A change, and what it would bring. */
+export type ClusterAdvice = {
+  /** Its place among the variants. */
+  variant: number,
+  /** Whether it is for those who only pause, rather than for finding the dead sooner. */
+  spares: boolean,
+  /** As the configuration writes it, else as the product does. */
+  key: string,
+  /** The lab's name. */
+  knob: string,
+  /** The other value, as the lab reads it. */
+  value: string,
+  /** The same as the product's file has it. */
+  written: string,
+  /** Whether its users can't set it: the product's code does. */
+  fixed: boolean,
+  /** Another knob that has to follow, and its value. */
+  also: [string, string] | null,
+  /** Seconds from a crash until all know. */
+  detect_all: Summary | null,
+  /** While nothing happens. */
+  bytes_rate: Summary | null,
+  /** Of the member that pauses. */
+  false_verdicts: Summary | null,
+  /** The share of pauses in which somebody took it for dead. */
+  buried: number | null,
+  /** Seconds until the last member has an update: before each crash one is sent, which travels as a goodbye does. */
+  delay_last: Summary | null, };
+
+/** What a configuration comes to, by the lab's names. */
+export type ClusterAnswer = {
+  /** Seconds from a crash until all know. */
+  detect_all: Summary | null,
+  /** While nothing happens. */
+  bytes_rate: Summary | null,
+  /** Of the member that pauses. */
+  false_verdicts: Summary | null,
+  /** The share of pauses in which somebody took it for dead. */
+  buried: number | null,
+  /** Seconds until the last member has an update: before each crash one is sent, which travels as a goodbye does. */
+  delay_last: Summary | null, };
+
+/** What happens in a run. */
+export type ClusterEvent = "crash" | "trial" | "calm" | "pause";
+
+/** A key, and what became of it. */
+export type ClusterLine = {
+  /** As it was written. */
+  key: string,
+  /** Its value, where it counts: nothing else is shown. */
+  value: string | null, } & ({ "fate": "used",
+  /**
+   * The lab's name, or `heartbeat-timeout` or `heartbeat-period` of a ring, which is not simulated.
+   * `gossip` if the key turns gossip on.
+   */
+  knob: string, } | { "fate": "ignored",
+  /** Why. */
+  why: string, } | { "fate": "unknown",
+  /** The nearest that there is. */
+  near: string | null, });
+
+/** When the hash ring of Mimir, Loki or Tempo marks a crashed instance unhealthy. Times are in seconds. */
+export type ClusterRing = {
+  /** What the ring's members are called. */
+  component: string,
+  /** The key that sets the timeout. */
+  key: string,
+  /** The longest time from a crash until the instance is unhealthy. */
+  heartbeat_timeout: number,
+  /** The time between two heartbeats. */
+  heartbeat_period: number,
+  /** The shortest time: the timeout runs from the last heartbeat, up to one period before the crash. */
+  earliest: number, };
+
+/** Runs to make: the same for each variant, with as many seeds. */
+export type ClusterStage = {
+  /** What happens in them. */
+  event: ClusterEvent,
+  /** Of what: 0 is the configuration as it is, others are its changes, counted from 1. */
+  variants: Array<number>,
+  /** The set-up of each variant. */
+  setups: Array<Setup>,
+  /** When they end, in the grammar of [`Until`](crate::lab::Until). */
+  until: string,
+  /** The first seed. */
+  first: number,
+  /** How many seeds. */
+  runs: number, };
+
+/** Answers that a node has counted, against the number that it needs. */
+export type Count = {
+  /** What is counted, in kebab case. */
+  id: string,
+  /** Its name. */
+  label: string,
+  /** The node that it is about, or 0. */
+  subject: NodeId,
+  /** The nodes that were counted. */
+  nodes: Array<NodeId>,
+  /** How many are needed. */
+  needed: number, };
+
+/** One entry of a vector clock. */
+export type Counter = {
+  /** The node that coordinated the writes. */
+  node: NodeId,
+  /** How many there were. */
+  counter: number,
+  /** Whether it has just advanced. */
+  changed: boolean, };
+
+/** One crash; delays are in microseconds, and missing while they last. */
+export type CrashView = {
+  /** Who crashed. */
+  node: NodeId,
+  /** When. */
+  at: number,
+  /** After how long the first took it for dead. */
+  first: number | null,
+  /** After how long half of the running nodes did. */
+  median: number | null,
+  /** After how long all did. */
+  all: number | null,
+  /** Whether it is still down. */
+  lasts: boolean, };
+
+/** Which roads are closed. */
+export type Cuts = {
+  /** Each node's side of a partition; different sides do not talk. Empty without a partition. */
+  sides: Array<number>,
+  /** Closed one-way roads: from any node of the first list to any of the second. Both are sorted. */
+  one_way: Array<[Array<NodeId>, Array<NodeId>]>, };
+
+/** A command of the protocol's own. It is given as `NAME NODES`, and may go on as its usage says. */
+export type Deed = {
+  /** The word that it begins with. */
+  name: string,
+  /** A button's. */
+  label: string,
+  /**
+   * How all of it is written: `force-leave NODES [at NODE] [prune]`. After `at` or `via` stands the other node; without, it is the
+   * first that runs. Other words in capitals stand for what the protocol reads by itself, those in small letters for themselves.
+   */
+  usage: string,
+  /** What it does. */
+  help: string,
+  /** Which nodes it is for. */
+  needs: Needs, };
+
+/** What became of a message. */
+export type Delivery = "pending" | "delivered" | "lost" | "down" | "cut" | "full" | "dropped";
+
+/** A setting that the answer depends on. */
+export type Dependency = {
+  /** Its name in the product's own configuration. */
+  setting: string,
+  /** The value that the answer is for. Never a name, address or secret. */
+  value: string,
+  /** Where that value comes from. */
+  source: Source,
+  /** More about its origin. `None` if it is written just so, or is the product's default. */
+  why: string | null,
+  /** Whether the leading figure rests mainly on it. */
+  decisive: boolean, };
+
+/** How crashes were found out, and who was wrongly suspected. */
+export type DetectionView = {
+  /** All crashes. */
+  crashed: number,
+  /** The last few, in order of time. */
+  crashes: Array<CrashView>,
+  /** How often a running node came to suspect a running one. */
+  false_suspicions: number,
+  /** How often a running node came to take a running one for dead. */
+  false_positives: number,
+  /** Nodes that were ever taken for dead while they ran. */
+  accused: number,
+  /** The latest cases, the newest first. */
+  cases: Array<CaseView>,
+  /** What the crashes have left of the shards, where there are any. */
+  shards: Shards | null, };
+
+/** Where a call lies relative to the query's time and index. */
+export type Direction = "latest" | "previous" | "next";
+
+/** A link between two vertices. */
+export type Edge = {
+  /** The ID of its first vertex. */
+  from: string,
+  /** The ID of its second vertex. */
+  to: string,
+  /** How to draw it. */
+  style: EdgeStyle,
+  /** Whether it is an arrow. */
+  directed: boolean,
+  /** Its text; may be empty. */
+  label: string,
+  /** Whether a crowded picture can do without it. */
+  minor: boolean, };
+
+/** How to draw an edge. */
+export type EdgeStyle = "solid" | "dotted" | "lit" | "broken" | "compare" | "message";
+
+/** The equations of a disease for a set-up, as columns over time in intervals. */
+export type Epidemic = {
+  /** Empty where the equations do not apply. */
+  at: Array<number>,
+  /** Share that knows. */
+  informed: Array<number>,
+  /** Share that spreads. */
+  infective: Array<number>,
+  /** Share that never hears. */
+  residue: number | null,
+  /** What the curve is, or why there is none. */
+  sentence: string, };
+
+/** Every node's estimate of the average. It is empty unless the protocol computes one. */
+export type Estimates = {
+  /** The average of all nodes' inputs, including those of crashed nodes. */
+  true_value: number | null,
+  /** The largest error of a running node, as a percentage of the true value. */
+  error: number | null, };
+
+/** What a log line reports. */
+export type EventId = "command" | "killed" | "failed" | "left" | "joined" | "restarted" | "wiped" | "purged" | "replied" | "accepting" | "rejecting" | "takeover" | "asked" | "forgot" | "marked-alive" | "suspected" | "declared-dead" | "marked-left" | "wrote" | "learned" | "repaired" | "useful" | "redundant" | "arrived" | "lost" | "receiver-down" | "partitioned" | "rejected";
+
+/** What a measure comes to, or a sentence in its place. */
+export type Expected = {
+  /** The mean over many runs, in the measure's own unit. */
+  value: number | null,
+  /** The leading terms of the published formula, where there is one. */
+  leading: number | null,
+  /** Where it comes from, or why there is none. */
+  sentence: string, };
+
+/** The answer to a [`Why`]. */
+export type Explanation = {
+  /** The belief that is explained. */
+  claim: Claim,
+  /** The chain, in order. Empty if the node has believed this since the run began. */
+  events: Array<TraceEvent>,
+  /** For a stale belief, how many messages could have corrected it and did not. Only the first few are listed. */
+  attempts: number,
+  /** Whether the chain's beginning is missing because the trace was too long to keep. */
+  truncated: boolean, };
+
+/** One line of the inspector. Programs select it by `id` and read the typed fields; `label` and `text` may be reworded. */
+export type Fact = {
+  /** What kind of fact it is, in kebab case. Several facts of a node may share it. */
+  id: import('./ids.js').FactId,
+  /** Its English name. */
+  label: string,
+  /** Its value in English. */
+  text: string,
+  /** The stored key or the variable that it is about. */
+  key: string | null,
+  /** The node that it is about; 0 for none. */
+  node: NodeId,
+  /** The numbers in `text`, unrounded. */
+  numbers: Array<number>,
+  /** The nodes that `text` lists. */
+  nodes: Array<NodeId>,
+  /** The stored values that `text` lists, one for each sibling. */
+  texts: Array<string>, };
+
+/** The smallest run that failed. */
+export type Failure = {
+  /** How many nodes it has. */
+  nodes: number,
+  /** What is missing, and how that came. */
+  says: string,
+  /** The moment to look at, in microseconds. */
+  at: number,
+  /** The node to look at; 0 if it is about all. */
+  node: number,
+  /** The whole run, as a scenario. */
+  scenario: string, };
+
+/** An [`Answer`] or [`Advice`], with what follows from detection. */
+export type Figures<T> = {
+  /** The number of simulated crashes. */
+  crashes: number,
+  /** Seconds from a primary's crash until a replica has taken over, in the runs where one did. */
+  takeover: Summary | null,
+  /** Why no replica takes over, for a product with replicas. */
+  no_takeover: string | null,
+  /** Whether the failover rests on a replica that the input does not show. */
+  assumes_replica: boolean,
+  /** When the ring marks a crashed instance unhealthy. */
+  ring: ClusterRing | null, } & T;
+
+/** What the runs so far show. */
+export type Findings = {
+  /** For the configuration as it is. */
+  answer: Figures<ClusterAnswer>,
+  /** For the one setting worth changing. */
+  advice: Figures<ClusterAdvice> | null,
+  /** For a constant in the product's code that would help if it could be set. Not a recommendation. */
+  fixed: Figures<ClusterAdvice> | null, };
+
+/** Which kind of call to look for, and at which step to open it. */
+export type Focus = { "kind": "any" } | { "kind": "handler",
+  /** The handler's name, such as `on_write`. */
+  name: string, } | { "kind": "send",
+  /** The receiver; 0 for any. */
+  to: NodeId, } | { "kind": "change",
+  /** The variable's name. */
+  variable: string,
+  /** If the variable is a dict, the key of the entry that must change. */
+  key: string | null, };
+
+/** A curve, or a sentence in its place. */
+export type Forecast = {
+  /** In rounds, from the writing of the update; empty where no theory applies. */
+  at: Array<number>,
+  /** Share of nodes that know, on average over many runs. */
+  mean: Array<number>,
+  /** One run in twenty has less. */
+  low: Array<number>,
+  /** One run in twenty has more. */
+  high: Array<number>,
+  /** What the curve is, or why there is none. */
+  sentence: string, };
+
+/**
+ * Columns: one entry per node, and one per message on its way or just ended. Nodes are numbers from 1, 0 is nobody; times
+ * are in microseconds.
+ */
+export type FrameColumns = {
+  /** [`bits`] per node. */
+  state: Uint8Array,
+  /** Round of first hearing of the watched update, plus 1; 0 for never. */
+  heard_round: Uint16Array,
+  /** When it first heard the watched update; not a number for never. */
+  heard_at: Float64Array,
+  /** How often the watched update was told to it. */
+  times_heard: Uint16Array,
+  /** Who told it first. */
+  parent: Uint32Array,
+  /** Which of its protocol's groups it belongs to. */
+  group: Uint8Array,
+  /** How many messages wait at it. */
+  inbox: Uint16Array,
+  /**
+   * How many other running nodes take each for running; empty, like the next three, if the protocol does not tell the
+   * living from the dead.
+   */
+  alive: Uint16Array,
+  /** How many wait for a sign of life. */
+  suspect: Uint16Array,
+  /** How many take it for crashed. */
+  dead: Uint16Array,
+  /** How many know that it left. */
+  left: Uint16Array,
+  /** Who is suspected, of each suspicion that runs out: every one in a small cluster, else the earliest of each suspect. */
+  suspected: Uint32Array,
+  /** By whom. */
+  suspecting: Uint32Array,
+  /** When the suspect is given up. */
+  suspicion_ends: Float64Array,
+  /** How long such a suspicion lasts at most, in microseconds. */
+  suspicion_longest: Float64Array,
+  /** When each takes its next turn: 0 for who takes none. Empty, like the next, in all but a small cluster. */
+  turn_at: Float64Array,
+  /** How far apart its turns are. */
+  turn_every: Float64Array,
+  /**
+   * The parts of the protocol's ring: who has each, its first and its last place, and 1 if that node answers for it, not only keeps
+   * a copy. Empty beyond 120 nodes.
+   */
+  range_node: Uint32Array, range_first: Float64Array, range_last: Float64Array, range_answers: Uint8Array,
+  /** Who passes news on, to whom, and 1 if that is at once, not only if asked. Empty beyond 120 nodes. */
+  link_from: Uint32Array, link_to: Uint32Array, link_eager: Uint8Array,
+  /** Sender of each message. */
+  from: Uint32Array,
+  /** Target of each message. */
+  to: Uint32Array,
+  /** Position in the protocol's list of message kinds. */
+  kind: Uint8Array,
+  /** [`Fate`](super::Fate), with [`ended`] once it has arrived. */
+  fate: Uint8Array,
+  /** 1 if it tells the watched update. */
+  carries: Uint8Array,
+  /** When it was sent. */
+  sent_at: Float64Array,
+  /** When it arrives, or would have. */
+  arrives_at: Float64Array,
+  /** How many messages there are to draw, drawn or not. */
+  flights_total: number, };
+
+/** The updates that the messages of a frame carry. Each column has one entry for each message. */
+export type FrameUpdates = {
+  /** The name of the watched update. */
+  watched_name: string | null,
+  /** The updates that `tells` refers to. */
+  told: Array<NamedUpdate>, };
+
+/** A quantity over time. */
+export type Gauge = {
+  /** Its name in the catalog. */
+  name: string,
+  /** What it measures. */
+  title: string,
+  /** The unit of its values. */
+  unit: string,
+  /** The node whose detector it shows, or 0. */
+  observer: NodeId,
+  /** The monitored node, or 0. */
+  subject: NodeId,
+  /** The start of the period. */
+  since: number,
+  /** The present. */
+  until: number,
+  /** The times of the samples. A jump is two samples at the same time. */
+  at: Array<number>,
+  /** The samples; `None` where there is no reading. */
+  values: Array<number | null>,
+  /** Whether each value holds until the next sample. */
+  stepped: boolean,
+  /** The level that the values are judged against. */
+  threshold: Threshold | null,
+  /** When new heartbeats arrived. */
+  ticks: Array<number>,
+  /** What the subject was really doing. */
+  truth: Array<Period>,
+  /** Verdicts and other events. */
+  marks: Array<Mark>, };
+
+/** A structure to draw. */
+export type Graph = {
+  /** Its name in the catalog. */
+  name: string,
+  /** What it shows. */
+  title: string,
+  /** How to arrange the vertices. */
+  layout: Layout,
+  /** The width of a grid. */
+  columns: number,
+  /** The vertices, in drawing order. */
+  vertices: Array<Vertex>,
+  /** The edges between them. */
+  edges: Array<Edge>,
+  /** How many nodes, versions or subtrees are left out. */
+  omitted: number,
+  /** Text for the middle of the picture. */
+  notes: Array<Note>,
+  /** What the edge styles mean. */
+  legend: Array<LegendEntry>,
+  /** Byte counts to compare. */
+  bars: Array<Bar>, };
+
+/** Nodes of one role, shard or place. */
+export type Group = {
+  /** One word. */
+  name: string,
+  /** What they are, in a few words. */
+  label: string, };
+
+/** One chip in a row. */
+export type Item = {
+  /** What it shows. */
+  text: string,
+  /** Its value, if it is a number. */
+  number: number | null,
+  /** Whether it is a tombstone. */
+  deleted: boolean,
+  /** Whether the text is the user's, which is not translated. */
+  literal: boolean,
+  /** How it compares with other nodes and with the past. */
+  status: RowStatus, };
+
+/** One knob. */
+export type KnobEntry = {
+  /** Its name in scenarios. */
+  name: string,
+  /** Its name on the page. */
+  label: string,
+  /** What it does. */
+  help: string,
+  /** Where its default comes from. */
+  source: string,
+  /** Its default, as it is written. */
+  default: string,
+  /** `choice`, `int`, `number`, `share`, `duration`, `latency` or `switch`. */
+  kind: 'choice' | 'int' | 'number' | 'share' | 'duration' | 'latency' | 'switch',
+  /** The words of a choice. */
+  choices: Array<string>,
+  /** Least and most: whole numbers, shares, or microseconds. */
+  range: [number, number] | null,
+  /** The allowed values in words. */
+  allowed: string,
+  /** Whether it may be turned while a run goes on. */
+  live: boolean,
+  /** The heading under which it is shown. */
+  group: string, };
+
+/** One row of a node's state table. */
+export type Known = {
+  /** What it is about: see [`Update::subject`]. */
+  origin: NodeId,
+  /** The newest version that the node has. */
+  version: number,
+  /** Whether the node is spreading it. */
+  hot: boolean,
+  /** What it says, if anybody can read that. Where the protocol leaves it out, the run fills in the words that were injected. */
+  says: string | null,
+  /** How many more times the node will tell it, where the protocol counts that. */
+  left: number | null, };
+
+/** How to arrange a graph. */
+export type Layout = "mesh" | "ring" | "line" | "star" | "grid" | "force" | "tree" | "hash-ring" | "layers";
+
+/** The meaning of an edge style. */
+export type LegendEntry = { style: EdgeStyle, label: string, };
+
+/** The least and the most of what is no knob. */
+export type Limits = {
+  /** Of nodes. */
+  nodes: [number, number],
+  /** Of nodes, on the page. */
+  nodes_on_page: [number, number],
+  /** Of seeds. */
+  seed: [number, number], };
+
+/** The value beside a line, for the caller to put into words. */
+export type LineValue = {
+  /**
+   * What it means:
+   *
+   * | kind | `nodes` | `texts` | `numbers` |
+   * | --- | --- | --- | --- |
+   * | `from`, `to` | the sender or receivers | the latest update carried, if any | |
+   * | `nodes` | any | | |
+   * | `newer`, `stored` | | the new update, then the one that it replaces, if any | their versions |
+   * | `known` | | the update that is not newer, if identified | |
+   * | `belief` | its subjects | the belief | |
+   * | `change` | the subjects, if any | | the first variable's old value if it changed, and its new value |
+   * | `share` | the subject, if any | | the part and the whole |
+   * | `elapsed` | | | microseconds |
+   * | `timer` | the subject, if any | | its start and end, in microseconds |
+   */
+  kind: string,
+  /** Node numbers. */
+  nodes: Array<NodeId>,
+  /** Names. Those of updates are users' text. */
+  texts: Array<string>,
+  /** Numbers. */
+  numbers: Array<number>, };
+
+/** One line of a [`ListingView`]. */
+export type LineView = {
+  /** Its position in [`Listing::lines`]. */
+  index: number,
+  /** The id of its block; empty if the listing names none. */
+  block: string,
+  /** Its text, with the values of settings inserted. */
+  text: string,
+  /** Whether the node's latest call in this listing ran it. The last such line is the current one. */
+  lit: boolean,
+  /** Its value in that call or earlier in the same pass through its block, or the timer that it waits for. */
+  value: LineValue | null,
+  /** The label and value of the setting that turns it off. */
+  off: [string, string] | null, };
+
+/** A listing under the present settings, and one node's position in it. */
+export type ListingView = {
+  /** See [`Listing::id`]. */
+  id: string,
+  /** See [`Listing::title`]. */
+  title: string,
+  /** The lines that are not hidden. */
+  lines: Array<LineView>,
+  /** When the lit lines ran, in microseconds. */
+  at: number | null,
+  /** The source of a Python node that follows the same rule; empty if there is none. */
+  program: string, };
+
+/** The typed half of a [`LogLine`]. */
+export type LogDetails = {
+  /** What happened. */
+  id: EventId,
+  /** The node's new verdict on the peer. */
+  belief: Belief | null,
+  /** The node that reported the verdict, or that a new node joins through; otherwise 0. */
+  source: NodeId,
+  /** The update that was written, received or purged. */
+  update: NamedUpdate | null, };
+
+/** A line of the log. */
+export type LogLine = {
+  /** Its number, from 0. */
+  index: number,
+  /** When, in microseconds. */
+  at_us: number,
+  /** `command`, `belief`, `accused`, `learned`, `repaired`, `wrote`, `down`, `up`, `forgot`, `asked`, `said`, `serves`, `takeover`, `useful`, `redundant`, `lost`, `refused` or `message`. */
+  kind: 'command' | 'belief' | 'accused' | 'learned' | 'repaired' | 'wrote' | 'down' | 'up' | 'forgot' | 'asked' | 'said' | 'serves' | 'takeover' | 'useful' | 'redundant' | 'lost' | 'refused' | 'message',
+  /** To whom; 0 for nobody. */
+  node: NodeId,
+  /** By whom; 0 for nobody. */
+  peer: NodeId,
+  /** In words. */
+  text: string,
+  /** Which part of the ring it is about, from its first place to its last, if any. */
+  range: [number, number] | null,
+  /** By how many votes of how many it was decided, if it was. */
+  votes: [number, number] | null, };
+
+/** An event on a gauge. */
+export type Mark = {
+  /** When it happened. */
+  at: number,
+  /** The gauge's value then. */
+  value: number,
+  /** What happened. */
+  kind: MarkKind,
+  /** The same in words. */
+  label: string,
+  /** The node that it is about. */
+  node: NodeId, };
+
+/** The kinds of [`Mark`]. */
+export type MarkKind = "suspect" | "dead" | "alive" | "false-positive" | "peak";
+
+/** What one message carries. */
+export type MessageCard = {
+  /** The sender. */
+  from: NodeId,
+  /** The receiver. */
+  to: NodeId,
+  /** The index of its kind. */
+  kind: number,
+  /** When it was sent. */
+  sent_at: number,
+  /** Its size on the wire. */
+  bytes: number,
+  /** What has become of it so far. */
+  outcome: Outcome,
+  /** A one-line summary; may be empty. */
+  title: string,
+  /** The contents. */
+  rows: Array<Row>,
+  /** How many rows the engine left out. */
+  omitted: number, };
+
+/** One kind of message. */
+export type MessageKind = {
+  /** One word. What is called `ping` has a rate of its own in the lab. */
+  name: string,
+  /** What it says, in a few words. */
+  label: string,
+  /** How it is drawn. */
+  shape: Shape, };
+
+/** A message; times are in microseconds. */
+export type MessageView = {
+  /** Who sent it. */
+  from: number,
+  /** To whom. */
+  to: number,
+  /** Position in the protocol's list of message kinds. */
+  kind: number,
+  /** As in [`Frame::fate`](crate::observe::frame::Frame::fate). */
+  fate: number,
+  /** Whether it tells the watched update. */
+  carries: boolean,
+  /** Size on the wire. */
+  bytes: number,
+  /** When it was sent. */
+  sent_at: number,
+  /** When it arrives, or would have. */
+  arrives_at: number,
+  /** When its target was done with it, or it failed; nothing while it is on its way or waits. */
+  ended_at: number | null,
+  /** What changed at its target because of it, in the words of the log. Only of small clusters is so much remembered. */
+  caused: Array<LogLine>, };
+
+/** Something that is measured. */
+export type MetricEntry = {
+  /** Its name in JSON and in tables. */
+  name: string,
+  /** In a few words, for a menu or an axis. */
+  label: string,
+  /** What it says. */
+  help: string,
+  /** What it is counted in. */
+  unit: string, };
+
+/** The typed half of a [`MindView`]. */
+export type MindDetails = {
+  /** The id of each of the view's `timers`. */
+  timer_ids: import('./ids.js').TimerId[], };
+
+/** What a node has in mind. */
+export type MindView = {
+  /** Whether its process is frozen. */
+  frozen: boolean,
+  /** How many messages wait at it. */
+  inbox: number,
+  /** What it will do next by itself: what, when in microseconds, and whether only if something has not come by then. The first few. */
+  timers: Array<[string, number, boolean]>,
+  /** What it believes and what is believed of it; `None` if the protocol does not tell the living from the dead. */
+  beliefs: BeliefsView | null, };
+
+/** Something with a name and a help text. */
+export type Named = {
+  /** What is written. */
+  name: string,
+  /** What is read: a label or a usage. */
+  label: string,
+  /** What it means. */
+  help: string, };
+
+/** A row of a node's state table, with the name of its update. */
+export type NamedKnown = {
+  /** See [`NamedUpdate::name`]. */
+  name: string,
+  /** What it is about: see [`Update::subject`]. */
+  origin: NodeId,
+  /** The newest version that the node has. */
+  version: number,
+  /** Whether the node is spreading it. */
+  hot: boolean,
+  /** What it says, if anybody can read that. Where the protocol leaves it out, the run fills in the words that were injected. */
+  says: string | null,
+  /** How many more times the node will tell it, where the protocol counts that. */
+  left: number | null, };
+
+/** An update and its name. */
+export type NamedUpdate = {
+  /** Its writer, or 0 for the value that all nodes share. */
+  origin: NodeId,
+  /** Its version. */
+  version: number,
+  /** Its injected text, or else A, B, C … in the order of writing. */
+  name: string, };
+
+/** Which nodes a command is for. */
+export type Needs = "running" | "down" | "newcomers";
+
+/** What one node holds. */
+export type NodeCard = {
+  /** The node. */
+  node: NodeId,
+  /** Whether it is running. */
+  truth: Truth,
+  /** Its rows at the query's `since`. */
+  before: Array<Row>,
+  /** A one-line summary; may be empty. */
+  title: string,
+  /** The contents. */
+  rows: Array<Row>,
+  /** How many rows the engine left out. */
+  omitted: number, };
+
+/** The typed half of a [`NodeView`]. */
+export type NodeDetails = {
+  /** The state table. */
+  known: Array<NamedKnown>,
+  /** One entry for each of the view's `facts`. */
+  details: Array<Fact>,
+  /** The items of the node's value under a merge rule; empty without one. */
+  holds: Array<string>,
+  /** Whether that value includes a tombstone. */
+  deleted: boolean, };
+
+/** A node's number. Nodes count from 1; 0 is nobody. */
+export type NodeId = number;
+
+/** What a node is waiting for. A crashed node waits for nothing. */
+export type NodeProgress = {
+  /** Its running timers, in the order in which they expire. */
+  timers: Array<RunningTimer>,
+  /** What it counts. */
+  tallies: Array<Count>, };
+
+/** One node, for the inspector. */
+export type NodeView = {
+  /** Its number. */
+  node: NodeId,
+  /** Whether it is up. */
+  up: boolean,
+  /** How often it has crashed. */
+  life: number,
+  /** Its zone. */
+  zone: number,
+  /** The state table `{writer: version}`. */
+  known: Array<Known>,
+  /** The truth to hold it against: the newest version of each writer, the first hundred and twenty. */
+  truth: Array<[NodeId, number]>,
+  /** Label and value of anything else worth reading. */
+  facts: Array<[string, string]>,
+  /** Why it crashed by itself, if it did and has not started again. */
+  fault: string | null,
+  /** Its neighbours, the first hundred and twenty. */
+  neighbours: Array<NodeId>,
+  /** How many neighbours it has. */
+  degree: number,
+  /** Who told it the watched update first; nobody if it does not know, or wrote it. */
+  parent: NodeId,
+  /** How often messages have told it the watched update. */
+  times_heard: number,
+  /** When it heard the watched update, in microseconds. */
+  heard_at: number | null, };
+
+/** A labeled value that sums up a graph. */
+export type Note = { label: string, text: string, status: RowStatus, };
+
+/** What has become of a message. */
+export type Outcome = "in-flight" | "delivered" | "lost" | "unknown";
+
+/** A period in which a node's true state did not change. */
+export type Period = { since: number, until: number, state: Truth, };
+
+/** The part of a run that a [`Caption`] describes. */
+export type Phase = "opening" | "spreading";
+
+/** What JavaScript's catalog adds to a [`ProtocolEntry`], where a new field would break Rust callers. */
+export type ProtocolDetails = {
+  /** A cluster size that is large enough to show the protocol's mechanism. */
+  default_nodes: number,
+  /** The names of its own commands. */
+  commands: Array<string>,
+  /** The settings that “What if…” offers: names of knobs, `nodes` and `topology`. */
+  main_settings: Array<string>, };
+
+/** One protocol. */
+export type ProtocolEntry = {
+  /** Its name in scenarios. */
+  name: string,
+  /** Its name on the page. */
+  label: string,
+  /** What it is. */
+  help: string,
+  /** All its knobs. */
+  knobs: Array<KnobEntry>,
+  /** What it calls a node that it takes for crashed. */
+  crashed: string,
+  /** Whether who takes a node for crashed tells the others. */
+  tells_crashes: boolean,
+  /** Its kinds of message; a message's kind is a position here. */
+  messages: Array<MessageKind>,
+  /** Its own commands. */
+  deeds: Array<Deed>,
+  /** The groups that its nodes fall into; a node's group is a position here. */
+  groups: Array<Group>,
+  /** The ring that its nodes share, where there is one; unknown before it runs. */
+  ring: Ring | null, };
+
+/** Why there is no answer. */
+export type Refusal = {
+  /** The products that the user can choose from to get an answer. */
+  candidates: Array<string>,
+  /** Whether gossip is turned off, so that the candidate's answer would be hypothetical. */
+  off: boolean,
+  /** The warnings that the explanation ends with. */
+  remarks: Array<string>,
+  /** The field: `nodes`, `seed`, `protocol`, `topology`, a knob's name, `command` or `scenario`. */
+  field: string,
+  /** A sentence that says what is wrong and what is allowed. */
+  message: string, };
+
+/** The gauges and graphs of a run, the most specific first. */
+export type ReportCatalog = {
+  /** What [`Reports::gauge`] accepts. */
+  gauges: Array<ReportInfo>,
+  /** What [`Reports::graph`] accepts. */
+  graphs: Array<ReportInfo>,
+  /** The Code view's listings. */
+  listings: Array<ReportInfo>,
+  /** Some of the stored keys. */
+  keys: Array<string>, };
+
+/** An entry of the [`Catalog`]. */
+export type ReportInfo = {
+  /** Its name in a query. */
+  name: string,
+  /** Its name in a menu. */
+  title: string,
+  /** The query fields that it reads. */
+  parameters: ('observer' | 'subject' | 'nodes' | 'key')[], };
+
+/** The ring of all keys, which a protocol shares out among its nodes: hash slots, tokens. */
+export type Ring = {
+  /** What its places are called, several of them: “slots”. */
+  label: string,
+  /** How many there are, counted from 0. */
+  places: number,
+  /** Whether one node answers for each part, and those with a copy only once they have taken over. */
+  has_shards: boolean, };
+
+/** One value on a card. */
+export type Row = {
+  /** What kind of row it is, in kebab case: `update`, `member`, `key`, `hint`, or the protocol's own. */
+  id: import('./ids.js').RowId,
+  /** The node that it is about: a member, an update's writer or a hint's owner; otherwise 0. */
+  node: NodeId,
+  /** The verdict on that node, in a row about a member. */
+  belief: Belief | null,
+  /** Identifies the row across nodes, messages and time. Siblings share a key. */
+  key: string,
+  /** The part of the card that it belongs to. */
+  section: Section,
+  /** Its name; may be empty. */
+  label: string,
+  /** Whether the label is the user's text, which is not translated. */
+  literal: boolean,
+  /** Its value. */
+  items: Array<Item>,
+  /** Its version, if it has one. */
+  version: number | null,
+  /** Its vector clock; empty if it has none. */
+  clock: Array<Counter>,
+  /** How it compares with other nodes and with the past. */
+  status: RowStatus,
+  /** Whether it is a fact of this node or message alone, such as a role, rather than a copy of replicated data. */
+  local: boolean, };
+
+/** How a value compares with other nodes and with the past. */
+export type RowStatus = "current" | "new" | "stale" | "missing" | "hint";
+
+/** A timer that has not expired, or whose expiry the node has yet to notice. */
+export type RunningTimer = {
+  /** What kind of timer it is, in kebab case. */
+  id: string,
+  /** Its name. */
+  label: string,
+  /** The node that it is about, or 0. */
+  subject: NodeId,
+  /** Its full length in microseconds, if that is known. */
+  length: number | null,
+  /** When it expires. */
+  end: number, };
+
+/** The parts of a card, in order. */
+export type Section = "data" | "members" | "details";
+
+/** A run as somebody wrote it down; nothing in it has been checked. */
+export type Setup = {
+  /** Name of a registered protocol. */
+  protocol: string,
+  /** Number of nodes. */
+  nodes: string,
+  /** The run's seed. */
+  seed: string,
+  /** The neighbour lists, as [`Shape::parse`] reads them; empty is `mesh`. */
+  topology: string,
+  /** Knobs that differ from their defaults. */
+  knobs: { [key in string]: string },
+  /** Timed commands, such as `10s kill 3`. */
+  commands: Array<string>,
+  /** Other futures, which were left by acting in their past. */
+  branches: Array<SetupBranch>,
+  /** The text of a program, for the protocol that runs one. */
+  program: string, };
+
+/** Another future as somebody wrote it down: up to where it parts, it has the commands of the run itself. */
+export type SetupBranch = {
+  /** When it parts from the run, such as `8s`. */
+  parted: string,
+  /** How far it was seen. */
+  seen: string,
+  /** Its timed commands from there on. */
+  commands: Array<string>, };
+
+/** How a message is drawn, so that kinds differ by shape before colour. */
+export type Shape = "push" | "request" | "reply" | "exchange" | "probe" | "repair";
+
+/** How the parts of the ring stand, each counted with the node that answers for it or did so last. */
+export type Shards = {
+  /** How many there are. */
+  all: number,
+  /** For how many no running node answers. */
+  orphaned: number,
+  /** Of how many of these none has a copy, either. */
+  lost: number, };
+
+/** Where the value of a setting comes from. */
+export type Source = "file" | "assumed";
+
+/** The counters of a run. */
+export type Status = {
+  /** In microseconds. */
+  now: number,
+  /** `now` in rounds. */
+  round: number,
+  /** Length of a round, in microseconds. */
+  interval: number,
+  /** How far this future has been seen, in microseconds. */
+  seen: number,
+  /** All nodes. */
+  nodes: number,
+  /** Those that are up. */
+  up: number,
+  /** Those that are up and know the watched update. */
+  knows: number,
+  /** Pairs of node and update where the node is spreading the update. */
+  spreading: number,
+  /** Updates so far. */
+  updates: number,
+  /** What the watched update is about: a writer, or 0 for what all share and if there is none. */
+  watched_origin: number,
+  /** Version of the watched update; 0 if there is none. */
+  watched_version: number,
+  /** Its words, if it has any and is the one value that all nodes share: not under a merge rule. */
+  watched_says: string | null,
+  /** Timers and arrivals so far. */
+  events: number,
+  /** Messages sent so far. */
+  sent: number,
+  /** Messages that reached a running node. */
+  delivered: number,
+  /** Messages lost on the way. */
+  lost: number,
+  /** Messages that found the target down or no road open. */
+  undeliverable: number,
+  /** Messages that told something needed. */
+  useful: number,
+  /** Messages that told only what was known. */
+  redundant: number,
+  /** Bytes sent so far. */
+  bytes: number,
+  /** Messages on their way. */
+  in_flight: number,
+  /** Whether anti-entropy is on, where the protocol has it. */
+  anti_entropy: boolean | null,
+  /** Whether a road is closed. */
+  cut: boolean,
+  /** Messages that wait at the node where most do. */
+  deepest_inbox: number,
+  /** The most that ever waited at one. */
+  deepest_ever: number,
+  /** The longest that a message took through one node's link so far, in microseconds. */
+  slowest_link: number,
+  /** Whether the protocol tells the living from the dead. */
+  believes: boolean,
+  /** Running nodes that refuse their clients. */
+  refusing: number,
+  /** How often a running node came to suspect a running one. */
+  false_suspicions: number,
+  /** How often a running node came to take a running one for dead. */
+  false_positives: number,
+  /** How many nodes were ever taken for dead like that. */
+  falsely_accused: number, };
+
+/** A line that is about to run. The fields are those of [`small_python::Step`], with messages as text. */
+export type Step = { function: string, locals: Array<[string, string]>, globals: Array<[string, string]>, returned: [string, string] | null, condition: boolean | null, comparison: string | null,
+  /** The variable, path, old value and new value of each [change](small_python::Change). */
+  changes: Array<[string, string, string | null, string | null]>, sent: Array<[NodeId, string]>, printed: Array<string>, };
+
+/** Statistics of the runs in which a metric had a value. */
+export type Summary = {
+  /** How many runs had a value. */
+  count: number,
+  /** Their mean. */
+  mean: number,
+  /** The sample standard deviation (divisor n − 1); nothing for a single run. */
+  sd: number | null,
+  /** The 5th percentile. Percentiles lie on the line between the two nearest values (Hyndman and Fan 1996, type 7). */
+  p5: number,
+  /** The median. */
+  p50: number,
+  /** The 95th percentile. */
+  p95: number,
+  /** The least. */
+  min: number,
+  /** The most. */
+  max: number, };
+
+/** A test with its rules. */
+export type TestDescription = {
+  /** The cluster, the network, the writes and the faults. */
+  conditions: Array<string>,
+  /** What must hold, and when. */
+  requirements: Array<string>,
+  /** What a node may use. */
+  budgets: Array<string>,
+  /** The identifier in reports. */
+  name: string,
+  /** What happens, in a few words. */
+  label: string,
+  /** What a program earns by passing every run. */
+  points: number, nodes: number, smallest: number, };
+
+/** How a program did in one test. Serializes to a superset of [`Verdict`](super::Verdict). */
+export type TestResult = {
+  /** The test's name. */
+  name: string,
+  /** The test's label. */
+  label: string,
+  /** How many runs passed. */
+  passed: number,
+  /** How many runs were requested. */
+  of: number,
+  /** How many runs, the last ones, were not made. A test stops at the first run that exceeds a budget. */
+  skipped: number,
+  /** Whether each run passed. */
+  runs: Array<boolean>,
+  /** The points earned: all or none. */
+  score: number,
+  /** The points available. */
+  max_score: number,
+  /** The seed of the run in `failure`. */
+  seed: number | null,
+  /** When that run's traffic began to grow, in microseconds, if it exceeded the message budget. */
+  onset: number | null,
+  /** The last lines that the failing node printed. */
+  printed: Array<string>,
+  /** Finds the handler call to blame in the run in `failure`; see [`find_call`](crate::stepper::find_call). */
+  call: CallQuery | null, };
+
+/** The level that a gauge is judged against. */
+export type Threshold = {
+  /** Its name. */
+  label: string,
+  /** Its latest value. */
+  value: number,
+  /** Its value at each sample; empty if it is constant. */
+  values: Array<number | null>,
+  /** The name of the area above it; may be empty. */
+  excess: string, };
+
+/** A deployment tool. An earlier one may drive a later one, as Terraform drives Helm. */
+export type Tool = "terraform" | "ansible" | "helm" | "kustomize" | "operator";
+
+/** An event as callers see it. Times are in microseconds. */
+export type TraceEvent = {
+  /** When it happened. */
+  at: number,
+  /** Where it happened; 0 for a command. */
+  node: NodeId,
+  /**
+   * `command`, `order`, `timer`, `timeout`, `send`, `receive`, `disconnect`, `verdict`, `counter`, `write`, `learn`,
+   * `state`, `takeover`, `crash`, `leave`, `join`, `restart`, `wipe`, `pause` or `resume`.
+   */
+  kind: 'command' | 'order' | 'timer' | 'timeout' | 'send' | 'receive' | 'disconnect' | 'verdict' | 'counter' | 'write' | 'learn' | 'state' | 'takeover' | 'crash' | 'leave' | 'join' | 'restart' | 'wipe' | 'pause' | 'resume',
+  /** The command's text, the name of the timer, message or update, or the new value of a state row. */
+  name: string,
+  /** The other end of a message or connection, or the subject of a verdict or counter; otherwise 0. */
+  peer: NodeId,
+  /** The index of the event that triggered this one, if it is listed. */
+  cause: number | null,
+  /** In an explanation, the index of the earlier event that this one passes on or builds on. */
+  basis: number | null,
+  /** The new verdict. */
+  belief: Belief | null,
+  /** The name and value of the subject's incarnation number or heartbeat count. */
+  counter: [string, number] | null,
+  /** Whether a verdict was adopted from another node, rather than the node's own finding. */
+  adopted: boolean,
+  /** φ and its threshold, for a verdict of an accrual failure detector. */
+  phi: [number, number] | null,
+  /** The message that a `send` sends. */
+  message: TraceMessage | null, };
+
+/** A traced message. */
+export type TraceMessage = {
+  /** Position in the protocol's list of message kinds. */
+  kind: number,
+  /** How it is drawn. */
+  shape: Shape,
+  /** What has become of it. */
+  delivery: Delivery,
+  /** When it arrives, or would have, in microseconds. */
+  due: number,
+  /** Whether it holds the latest update, or the one being explained. */
+  carries: boolean, };
+
+/** What a node is really doing, whatever others believe. */
+export type Truth = "running" | "paused" | "crashed";
+
+/** A configuration that has been read, and what its runs have shown so far. */
+export type Understood = { product: string, label: string, basis: Basis, lines: Array<ClusterLine>,
+  /** How many other things the input sets. */
+  others: number, remarks: Array<string>,
+  /** The settings that the product hard-codes, by the lab's names. */
+  own: { [key in string]: string },
+  /** A crash to watch. */
+  run: Setup, told: Findings,
+  /** The runs to make next, if any. */
+  next: ClusterStage | null,
+  /** The metrics to read from each run. */
+  measures: [string, string, string, string, string], };
+
+/** A node, a hash, a version or a key. */
+export type Vertex = {
+  /** Unique in the graph, and stable over time. */
+  id: string,
+  /** How to draw it. */
+  shape: VertexShape,
+  /** Its text, which is not translated. */
+  label: string,
+  /** The node that it is or belongs to, or 0. */
+  node: NodeId,
+  /** Whether that node is running. */
+  truth: Truth,
+  /** Whether it is up to date. */
+  status: RowStatus,
+  /** The vertex above it in a tree. */
+  parent: string | null,
+  /** Its position on a hash ring, clockwise from 0 to 1. */
+  position: number | null,
+  /** Its layer, from the top. */
+  layer: number | null,
+  /** What it holds. */
+  card: Card | null,
+  /** A remark; may be empty. */
+  note: string, };
+
+/** How to draw a vertex. */
+export type VertexShape = "disc" | "chip" | "card" | "point";
+
+export type SeriesColumn =
+  | "at"
+  | "update"
+  | "knows"
+  | "residue"
+  | "delay_mean"
+  | "delay_last"
+  | "up"
+  | "sent"
+  | "lost"
+  | "useful"
+  | "redundant"
+  | "times_heard"
+  | "bytes"
+  | "bytes_out_mean"
+  | "bytes_out_p95"
+  | "bytes_out_max"
+  | "bytes_in_mean"
+  | "bytes_in_p95"
+  | "bytes_in_max"
+  | "busiest"
+  | "deepest_inbox"
+  | "staleness"
+  | "noticed"
+  | "false_suspicions"
+  | "false_positives"
+  | `sent_${string}`;
