@@ -10,6 +10,7 @@ import { FREE_PLAY, Session } from './session/session.js';
 import { byId } from './ui/dom.js';
 import { sameMessage } from './engine/frame.js';
 import { Journal } from './engine/journal.js';
+import { rescueFocus, watchFocus } from './ui/focus.js';
 import { frameLoop } from './ui/frame-loop.js';
 import { listen } from './ui/keys.js';
 import { inLanguage } from './ui/language.js';
@@ -127,6 +128,7 @@ export class App {
     this.#top = new Top(byId('top'), this);
     this.#deck = new Deck(byId('deck'), this);
     listen(this);
+    watchFocus();
     frameLoop.watchInput();
     frameLoop.add((now, elapsed) => this.#frame(now, elapsed));
   }
@@ -463,6 +465,7 @@ export class App {
     this.session.setTempo(tempos.find((tempo) => tempo !== undefined) ?? this.#sentence.tempo);
     this.#top.update();
     this.#deck.update();
+    rescueFocus();
   }
 
   /** Asked for only when the last answer has come. @param {number} now */

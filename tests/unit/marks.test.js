@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readAct } from '../../www/engine/acts.js';
-import { lastBefore, lastSet, marksOf, nextAct, spanOf } from '../../www/tools/workbench/marks.js';
+import { lastBefore, lastSet, marksOf, nextAct, placeLabels, spanOf } from '../../www/tools/workbench/marks.js';
 
 const SECOND = 1_000_000;
 const acts = ['0ms inject 1', '1.5s kill 3', '1.501s kill zone 2', '20s set latency 20ms'].map(readAct);
@@ -20,15 +20,18 @@ test('the line covers what was seen and what is planned, and grows in steps', ()
 });
 
 test('what is done at one place has one mark that tells all of it', () => {
-  const marks = marksOf(acts, 20 * SECOND, 0.12);
+  const marks = marksOf(acts, 20 * SECOND);
   assert.deepEqual(marks.map(({ acts: done }) => done.map(({ text }) => text)), [['inject 1'], ['kill 3', 'kill zone 2'], ['set latency 20ms']]);
-  assert.deepEqual(marks.map(({ label }) => label), [true, false, true]);
   assert.deepEqual(marks.map(({ share }) => share), [0, 0.075, 1]);
+});
+
+test('labels stay on the line, and one that would touch the previous is left out', () => {
+  assert.deepEqual(placeLabels([0, 0.3, 0.5, 1], [0.25, 0.25, 0.25, 0.25]), [0.125, null, 0.5, 0.875]);
 });
 
 test('ten thousand commands leave at most as many marks as can be told apart', () => {
   const many = Array.from({ length: 10_000 }, (_, i) => ({ at: i, verb: 'kill', text: `kill ${i}` }));
-  assert.ok(marksOf(many, 10_000, 0.12).length <= 401);
+  assert.ok(marksOf(many, 10_000).length <= 401);
 });
 
 test('from any moment the acts around it are found', () => {

@@ -62,7 +62,7 @@ export const CLUSTER = {
       const chosen = app.view.chosen.filter((node) => isUp(app.run.shown.state[node - 1]));
       const nodes = chosen.length > 0 ? chosen : [firstLiving(app.run.shown)].filter(Boolean);
       if (nodes.length === 0) return;
-      const tell = (/** @type {string} */ word) => app.command(`inject ${namesOf(nodes)} ${word}`.trim(), words.did.injected(nodes, word));
+      const tell = (/** @type {string} */ word) => app.command(`inject ${namesOf(nodes)} ${word}`.trim(), app.run.shown.estimates.length > 0 ? words.estimates.injected(nodes) : words.did.injected(nodes, word));
       // Not every protocol's news are words: Consul's agents tell of their services.
       await tell(app.nextWord).catch((error) => (app.nextWord ? tell('') : Promise.reject(error)));
     },

@@ -40,7 +40,10 @@ export class Deck {
     const middle = scene?.middle;
     view.proposed = app.captioned;
     stage.aim = middle === 'inject' && run.shown.updates === 0 ? firstLiving(run.shown) : 0;
-    view.number = view.counts && middle !== 'inject' && run.shown.updates > 0 && !app.numberAside && !app.session.modes.has('stepping');
+    // On a phone, the only room for either large button is the number's.
+    const isCovered = middle === 'inject' || (middle && matchMedia('(max-aspect-ratio: 3/4)').matches);
+    const hasCount = run.shown.updates > 0 || run.shown.estimates.length > 0;
+    view.number = view.counts && !isCovered && hasCount && !app.numberAside && !app.session.modes.has('stepping');
     const { playing } = run;
     // The steps keep their room and the label its width, so that Play appears where Pause was.
     const look = playing ? 'reserved' : '';
@@ -83,8 +86,8 @@ export class Deck {
     if (shape === this.#shape) return;
     this.#shape = shape;
     host.className = 'deck';
-    const overflows = () => host.scrollWidth > host.clientWidth + parseFloat(getComputedStyle(host).marginRight);
-    for (const size of ['tight', 'tighter']) if (overflows()) host.classList.add(size);
+    const overflows = () => host.scrollWidth > host.clientWidth + parseFloat(getComputedStyle(host).marginRight) / 2;
+    for (const size of ['snug', 'tight', 'tighter']) if (overflows()) host.classList.add(size);
   }
 
   /** The large button in the middle of the stage. @param {ActionName} name */

@@ -3,6 +3,7 @@ import { NODE, downIn, spreadingIn } from '../engine/frame.js';
 import { zoneName } from '../stage/layout/grid.js';
 import { translated, words } from '../words/words.js';
 import { declaredCaption, settingNow } from './declared.js';
+import { estimateCaption } from './estimates.js';
 
 /** Up to so many nodes each event is told. */
 const NARRATED = 12;
@@ -19,7 +20,13 @@ export function clusterStory(app) {
   const turn = journal.lines.findLast(({ kind }) => /^(down|up|takeover|said|wrote)$/.test(kind));
   if (turn?.kind === 'takeover' || turn?.kind === 'said') return `${translated(turn.text).replace(/\.$/, '')}.`;
   if (frame.up === 0) return say.allDead;
+  if (frame.estimates.length > 0) return estimateCaption(app);
   if (frame.updates === 0) return declaredCaption(app, 'opening') || (frame.believes ? say.killOne : frame.cut ? say.splitInject : say.inject);
+  const forgetful = forgetfulNode(app);
+  if (forgetful) return say.lostInRestart(forgetful, frame.watched_says ?? '');
+  // In a data store, Inject and a write are easily taken for the same thing.
+  const write = app.protocol.deeds.find(({ name }) => name === 'put');
+  if (write && !frame.cut) return unaware === 0 ? say.notStored(frame.watched_name ?? '', write.label) : say.metadata(frame.watched_name ?? '', unaware);
   if (frame.watched_says) return newsStory(app, frame.watched_says);
   if (unaware === 0) return frame.up === frame.nodes ? say.allKnow(frame.nodes) : downIn(frame) === 0 ? say.allThereKnow(frame.up) : say.livingKnow(frame.up);
   const spreading = spreadingIn(frame);
@@ -28,6 +35,17 @@ export function clusterStory(app) {
   const event = journal.lines.findLast(({ kind }) => TOLD.has(kind));
   if (event?.kind === 'learned') return say.heard(event.node, event.peer);
   return event ? `${translated(event.text)}.` : '';
+}
+
+/**
+ * Returns the node that restarted last, if it had the latest update before and lacks it now; otherwise 0.
+ * @param {import('../app.js').App} app
+ */
+function forgetfulNode({ run: { shown }, journal: { lines } }) {
+  const node = lines.findLast(({ kind }) => kind === 'up')?.node;
+  if (!node || (shown.state[node - 1] & (NODE.UP | NODE.KNOWS)) !== NODE.UP) return 0;
+  const learned = lines.findLast((line) => line.node === node && ['learned', 'wrote'].includes(line.kind));
+  return learned?.update?.name === shown.watched_name ? node : 0;
 }
 
 /** News with words among many. @param {import('../app.js').App} app @param {string} value */

@@ -1,4 +1,4 @@
-/** The sentence over the stage: what to look at now. And the same run in one line for whoever cannot see it. */
+/** The sentence over the stage: what to look at now. Screen readers announce it; the status line, which changes all the time, they read only on request. */
 import { byId, say } from '../ui/dom.js';
 import { frameLoop } from '../ui/frame-loop.js';
 import { clusterStory } from './cluster-story.js';
@@ -16,6 +16,8 @@ const HAPPENED_MS = 2500;
 /** Once all have heard, the rest of the tellings is hurried through. */
 const HURRY = 4;
 const SETTLED = 4; // looks before a new sentence stands: the log, which tells what has happened, is read later than the state
+/** A caption whose numbers change sooner than this is counting, and is not announced again. */
+const COUNTING_MS = 2000;
 const NUMBERS = /[\d.,\s]+/g;
 
 export class Sentence {
@@ -26,6 +28,7 @@ export class Sentence {
   /** What was fitted into which window. */
   #room = '';
   #due = 0;
+  #changedAt = 0;
   #events;
   /** What the opening's table says now; null where it does not apply. @type {import('./story.js').Scene | null} */
   scene = null;
@@ -66,10 +69,17 @@ export class Sentence {
     this.#room = '';
   }
 
-  /** The line keeps its height whatever is said: two lines are set smaller, and more than two smaller still. @param {string} text */
-  #fit(text) {
+  /** @param {string} text @param {boolean} isAnother  Whether more than its numbers differ. */
+  #show(text, isAnother) {
+    const now = performance.now();
+    this.#host.setAttribute('aria-live', isAnother || now - this.#changedAt > COUNTING_MS ? 'polite' : 'off');
+    this.#host.textContent = text;
+    this.#changedAt = now;
+  }
+
+  /** The line keeps its height whatever is said: two lines are set smaller, and more than two smaller still. */
+  #fit() {
     const host = this.#host;
-    host.textContent = text;
     host.classList.remove('long', 'longer');
     for (const size of ['long', 'longer']) if (host.scrollHeight > host.clientHeight + 1) host.classList.add(size);
   }
@@ -90,9 +100,9 @@ export class Sentence {
     this.#due = isAnother && !app.told && performance.now() > this.#passing.until ? this.#due + 1 : 0;
     if (this.#due > 0 && this.#due < SETTLED) return frameLoop.wake();
     const room = `${innerWidth} ${innerHeight} ${text.replace(/\d/g, '0')}`;
-    if (this.#room !== room) this.#fit(text);
+    if (before !== text) this.#show(text, isAnother);
+    if (this.#room !== room) this.#fit();
     this.#room = room;
-    if (before !== text) this.#host.textContent = text;
     if (isAnother && !wantsStillness()) this.#host.animate([{ opacity: 0 }, { opacity: 1 }], { duration: 240 });
   }
 }

@@ -11,13 +11,6 @@ const REMOTE_KEYS = { ArrowDown: 'PageDown', ArrowUp: 'PageUp' };
 
 /** @param {App} app */
 export function listen(app) {
-  // A control that was clicked would otherwise keep the arrow keys from the remote.
-  addEventListener('click', ({ target, pointerType }) => {
-    if (pointerType && target instanceof HTMLInputElement && target.type === 'radio') target.blur();
-  });
-  addEventListener('pointerup', ({ target }) => {
-    if (target instanceof HTMLInputElement && target.type === 'range') target.blur();
-  });
   addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
     if (handle(app, event)) event.preventDefault();

@@ -180,9 +180,23 @@ export default {
     allSay: (/** @type {number} */ all, /** @type {string} */ value) => `Alle ${spelled(all)} sagen ${value}.`,
     livingSay: (/** @type {number} */ all, /** @type {string} */ value) => (all === 1 ? `Der einzige lebende Knoten sagt ${value}.` : `Alle ${spelled(all)} lebenden Knoten sagen ${value}.`),
     neverHeard: (/** @type {number} */ number) => `${nodes(number)} ${number === 1 ? 'hat' : 'haben'} es nie gehört, und keiner sagt es mehr.`,
+    lostInRestart: (/** @type {number} */ node, /** @type {string} */ value) => `Knoten ${node} hatte ${value || 'das Update'}, aber der Neustart hat es gelöscht.`,
+    metadata: (/** @type {string} */ name, /** @type {number} */ unaware) => `„${name}“ verbreitet sich als Metadatum, nicht als gespeicherter Wert. Es fehlt noch ${count(unaware)} Knoten.`,
+    notStored: (/** @type {string} */ name, /** @type {string} */ write) => `Alle laufenden Knoten haben „${name}“ als Metadatum. Daten speichert „${write}“.`,
     zoneCutOff: (/** @type {string} */ zone) => `${zone} ist abgeschnitten, das Update hat sie nicht erreicht.`,
     rule: (/** @type {number} */ all, /** @type {number} */ fanout) => `${nodes(all)}, dieselbe Regel: ${fanout === 1 ? 'einem anderen' : `${spelled(fanout)} anderen`} weitersagen, zufällig.`,
     began: (/** @type {number} */ all, /** @type {number} */ us) => `${nodes(all)}. Das Update begann bei einem Knoten, vor ${us < 10 * SECOND_US ? decimal(us / SECOND_US, 1) : count(us / SECOND_US)} Sekunden.`,
+  },
+
+  estimates: {
+    moving: 'Die Schätzung jedes Knotens nähert sich dem Mittelwert.',
+    partitioned: 'Der Cluster ist getrennt, also mittelt jede Seite nur ihre eigenen Zahlen.',
+    converged: (/** @type {string} */ average) => `Jede Schätzung liegt höchstens 1 % neben dem Mittelwert ${average}.`,
+    wrong: (/** @type {string} */ agreed, /** @type {string} */ average) => `Die Knoten einigen sich auf ${agreed}, doch der wahre Mittelwert ist ${average}.`,
+    injected: (/** @type {number[]} */ ids) => `Neue Zahl für ${named(ids)}.`,
+    accurate: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} von ${count(all)} auf 1 % genau`,
+    average: 'wahrer Mittelwert',
+    estimate: (/** @type {string} */ value) => `schätzt ${value}`,
   },
 
   watching: {

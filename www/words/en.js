@@ -185,6 +185,9 @@ export default {
     allSay: (/** @type {number} */ all, /** @type {string} */ value) => `All ${spelled(all)} say ${value}.`,
     livingSay: (/** @type {number} */ all, /** @type {string} */ value) => (all === 1 ? `The only live node says ${value}.` : `All ${spelled(all)} live nodes say ${value}.`),
     neverHeard: (/** @type {number} */ number) => `${plural(number, { one: '# node', other: '# nodes' })} never heard, and nobody is telling ${number === 1 ? 'it' : 'them'}.`,
+    lostInRestart: (/** @type {number} */ node, /** @type {string} */ value) => `Node ${node} had ${value || 'the update'}, but lost it when it restarted.`,
+    metadata: (/** @type {string} */ name, /** @type {number} */ unaware) => `“${name}” spreads as cluster metadata, not as stored data. ${plural(unaware, { one: '# node lacks', other: '# nodes lack' })} it.`,
+    notStored: (/** @type {string} */ name, /** @type {string} */ write) => `Every live node has “${name}” as cluster metadata. To store data, press “${write}”.`,
     zoneCutOff: (/** @type {string} */ zone) => `${zone} is cut off, so the update has not reached it.`,
     rule: (/** @type {number} */ all, /** @type {number} */ fanout) => `${nodes(all)}, the same rule: tell ${spelled(fanout)} random ${fanout === 1 ? 'peer' : 'peers'}.`,
     began: (/** @type {number} */ all, /** @type {number} */ us) => `${nodes(all)}. The update started at one node ${us < 10 * SECOND_US ? decimal(us / SECOND_US, 1) : count(us / SECOND_US)} seconds ago.`,
@@ -192,6 +195,18 @@ export default {
     spreading: (/** @type {number} */ telling, /** @type {number} */ unaware) =>
       telling === 0 ? `${plural(unaware, { one: '# node has', other: '# nodes have' })} not heard yet.`
         : `${plural(telling, { one: '# node is', other: '# nodes are' })} spreading the update; ${plural(unaware, { one: '# has', other: '# have' })} not heard yet.`,
+  },
+
+  /** A protocol that computes an average. */
+  estimates: {
+    moving: 'Each node’s estimate moves toward the average.',
+    partitioned: 'The cluster is partitioned, so each side averages only its own numbers.',
+    converged: (/** @type {string} */ average) => `Every estimate is within 1% of the average, ${average}.`,
+    wrong: (/** @type {string} */ agreed, /** @type {string} */ average) => `The nodes agree on ${agreed}, but the true average is ${average}.`,
+    injected: (/** @type {number[]} */ ids) => `You gave ${named(ids)} a new number.`,
+    accurate: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} of ${count(all)} within 1%`,
+    average: 'true average',
+    estimate: (/** @type {string} */ value) => `estimates ${value}`,
   },
 
   /** Nodes that watch each other: how a crash is found out. */

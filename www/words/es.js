@@ -182,9 +182,23 @@ export default {
     allSay: (/** @type {number} */ all, /** @type {string} */ value) => `Los ${spelled(all)} dicen ${value}.`,
     livingSay: (/** @type {number} */ all, /** @type {string} */ value) => (all === 1 ? `El único nodo vivo dice ${value}.` : `Los ${spelled(all)} nodos vivos dicen ${value}.`),
     neverHeard: (/** @type {number} */ number) => `${nodes(number)} no lo ${number === 1 ? 'oyó' : 'oyeron'} nunca, y ya nadie lo cuenta.`,
+    lostInRestart: (/** @type {number} */ node, /** @type {string} */ value) => `El nodo ${node} tenía ${value || 'la actualización'}, pero perdió ese dato al reiniciarse.`,
+    metadata: (/** @type {string} */ name, /** @type {number} */ unaware) => `«${name}» se propaga como metadato, no como dato almacenado. Falta en ${nodes(unaware)}.`,
+    notStored: (/** @type {string} */ name, /** @type {string} */ write) => `Todos los nodos activos tienen «${name}» como metadato. Para guardar datos, pulsa «${write}».`,
     zoneCutOff: (/** @type {string} */ zone) => `${zone} está aislada y no ha recibido la actualización.`,
     rule: (/** @type {number} */ all, /** @type {number} */ fanout) => `${nodes(all)}, la misma regla: contárselo a ${fanout === 1 ? 'otro' : `otros ${spelled(fanout)}`}, al azar.`,
     began: (/** @type {number} */ all, /** @type {number} */ us) => `${nodes(all)}. La actualización salió de un nodo hace ${us < 10 * SECOND_US ? decimal(us / SECOND_US, 1) : count(us / SECOND_US)} segundos.`,
+  },
+
+  estimates: {
+    moving: 'La estimación de cada nodo se acerca al promedio.',
+    partitioned: 'El clúster está dividido, así que cada lado solo promedia sus propios números.',
+    converged: (/** @type {string} */ average) => `Ninguna estimación se desvía más del 1 % del promedio, ${average}.`,
+    wrong: (/** @type {string} */ agreed, /** @type {string} */ average) => `Los nodos coinciden en ${agreed}, pero el promedio real es ${average}.`,
+    injected: (/** @type {number[]} */ ids) => `Un número nuevo para ${named(ids)}.`,
+    accurate: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} de ${count(all)} con error ≤ 1 %`,
+    average: 'promedio real',
+    estimate: (/** @type {string} */ value) => `estima ${value}`,
   },
 
   watching: {

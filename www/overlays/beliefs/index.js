@@ -37,6 +37,18 @@ function watchStory(frame, { cases, crashes }, tells, first) {
   return (tells ? say.tellsOthers : say.givesUp)(about.condemned_by, crash.node);
 }
 
+/**
+ * Whether a failure, or what the others make of it, is more recent than the latest update.
+ * @param {Pick<import('../../app.js').App, 'run' | 'journal'>} app
+ */
+export function isFailureLatest({ run: { shown, acts }, journal: { detection } }) {
+  if (shown.updates === 0) return true;
+  const lastAct = (/** @type {RegExp} */ verbs) => acts.findLast(({ at, verb }) => at <= shown.now && verbs.test(verb))?.at ?? -1;
+  const crashes = detection.crashes.filter(({ lasts }) => lasts).map(({ at, all }) => at + (all ?? 0));
+  const cases = detection.cases.filter(({ closed }) => closed === null).map(({ at, condemned_at }) => condemned_at ?? at);
+  return Math.max(-1, ...crashes, ...cases, shown.cut ? lastAct(/^(partition|cut|isolate)$/) : -1) > lastAct(/^inject$/);
+}
+
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const { run, journal } = app;
@@ -55,7 +67,7 @@ export default (app) => {
       const isTold = ['takeover', 'said'].includes(journal.lines.findLast(({ kind }) => /^(down|up|takeover|said|wrote)$/.test(kind))?.kind ?? '');
       const { own } = app.gate.actions;
       const first = own?.place === 'deck' ? own.name?.(app) : '';
-      return isStory() && shown.updates === 0 && shown.up > 0 && !isTold ? watchStory(shown, journal.detection, app.protocol.tells_crashes, first) : '';
+      return isStory() && isFailureLatest(app) && shown.up > 0 && !isTold ? watchStory(shown, journal.detection, app.protocol.tells_crashes, first) : '';
     },
     actions: {
       /** The cluster as the selected node, or the first living one, believes it to be; once more, as it is. */

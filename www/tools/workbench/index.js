@@ -322,7 +322,7 @@ class Workbench {
 /** In the words that the stage has for it. @param {import('../../engine/types.js').Frame} frame */
 function numberOf(frame) {
   const { knows, up, watched_says: says } = frame;
-  if (frame.updates === 0) return headline(frame);
+  if (frame.updates === 0 || frame.estimates.length > 0) return headline(frame);
   return `${words.number.of(knows, up)} ${says ? words.number.say(knows, says) : words.number.know(knows)}`;
 }
 

@@ -20,14 +20,13 @@ export function spanOf(seen, acts, interval) {
 }
 
 /**
- * At most one mark per place; what was done there together is told together. A mark has a label where there is room for one.
- * @param {Act[]} acts  In order of time. @param {number} span @param {number} room  Share of the line that a label needs.
- * @returns {{ share: number, verb: string, acts: Act[], label: boolean }[]}
+ * At most one mark per place; what was done there together is told together.
+ * @param {Act[]} acts  In order of time. @param {number} span
+ * @returns {{ share: number, verb: string, acts: Act[] }[]}
  */
-export function marksOf(acts, span, room) {
+export function marksOf(acts, span) {
   /** @type {ReturnType<typeof marksOf>} */
   const marks = [];
-  let labeled = -Infinity;
   for (const act of acts) {
     const share = act.at / span;
     const last = marks.at(-1);
@@ -35,11 +34,25 @@ export function marksOf(acts, span, room) {
       last.acts.push(act);
       continue;
     }
-    const label = share - labeled >= room;
-    if (label) labeled = share;
-    marks.push({ share, verb: act.verb, acts: [act], label });
+    marks.push({ share, verb: act.verb, acts: [act] });
   }
   return marks;
+}
+
+/**
+ * Returns the center of each label, or null for one that would touch the label before it.
+ * @param {number[]} shares Where the marks are, in order.
+ * @param {number[]} widths Of their labels, as shares of the line.
+ */
+export function placeLabels(shares, widths) {
+  let taken = -Infinity;
+  return shares.map((share, i) => {
+    const half = widths[i] / 2;
+    const center = Math.max(half, Math.min(1 - half, share));
+    if (center - half < taken) return null;
+    taken = center + half;
+    return center;
+  });
 }
 
 /** The last thing done up to a moment. @param {Act[]} acts @param {number} at */

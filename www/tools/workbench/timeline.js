@@ -4,7 +4,7 @@ import { el } from '../../ui/dom.js';
 import { picture } from '../../ui/ui.js';
 import { html, render } from '../../vendor/lit-html-3.3.3.js';
 import { decimal, seconds, words } from '../../words/words.js';
-import { lastBefore, marksOf, nextAct, spanOf } from './marks.js';
+import { lastBefore, marksOf, nextAct, placeLabels, spanOf } from './marks.js';
 
 /** @import { App } from '../../app.js' */
 /** @import { Run } from '../../session/run.js' */
@@ -12,8 +12,10 @@ import { lastBefore, marksOf, nextAct, spanOf } from './marks.js';
 
 /** What a branch says about itself; more is cut off with dots. */
 const TOLD_COMMANDS = 3;
-/** Room for a label, in sizes of its letters. */
-const LABEL_EM = 6;
+/** Widths in em: of a label's average letter, of the gap between labels, and of the clock. */
+const LETTER_EM = 0.56;
+const GAP_EM = 1;
+const CLOCK_EM = 4;
 
 export class Timeline {
   #app;
@@ -38,10 +40,7 @@ export class Timeline {
     const { run } = this.#app;
     const { shown, history, acts } = run;
     this.span = spanOf(Math.max(shown.seen, ...history.branches.map(({ seen }) => seen)), acts, shown.interval);
-    const room = (LABEL_EM * parseFloat(getComputedStyle(this.#track).fontSize)) / this.#track.clientWidth;
-    const isClear = (/** @type {number} */ share) => Math.abs(share - run.clock / this.span) > 0.85 * room; // else the clock would cover it
-    render(marksOf(acts, this.span, room).map(({ share, verb, acts: done, label }) => html`<i class="mark ${verb}" style="left: ${100 * share}%" title=${done.map(({ text }) => text).join(', ')}></i>
-      ${label && isClear(share) ? html`<span class="label" style="left: clamp(2em, ${100 * share}%, 100% - 2em)">${words.timeline.done(done[0].verb, done[0].text.split(' ').slice(1))}</span>` : ''}`), this.#parts.marks);
+    render(this.#marks(), this.#parts.marks);
     // The future left last lies nearest to the one on screen.
     render(history.branches.map((branch, place) => this.#lane(branch, place)).reverse(), this.#lanes);
     this.#track.setAttribute('aria-valuemax', String(Math.round(shown.seen)));
@@ -50,6 +49,22 @@ export class Timeline {
     // The page fast-forwards through quiet stretches, whatever the Speed field says.
     const rate = run.playing && run.tempo > 1 ? ` · ${decimal(run.rate, 1, 0)}×` : '';
     this.#now.textContent = seconds(run.clock) + rate;
+  }
+
+  /** A mark gets its label only where that touches neither the previous label nor the clock. */
+  #marks() {
+    const { acts, clock } = this.#app.run;
+    const em = parseFloat(getComputedStyle(this.#track).fontSize) / this.#track.clientWidth;
+    const marks = marksOf(acts, this.span);
+    const labels = marks.map(({ verb, acts: done }) => words.timeline.done(verb, done[0].text.split(' ').slice(1)));
+    const widths = labels.map((label) => (label.length * LETTER_EM + GAP_EM) * em);
+    const centers = placeLabels(marks.map(({ share }) => share), widths);
+    return marks.map(({ share, verb, acts: done }, i) => {
+      const center = centers[i];
+      const isShown = center !== null && Math.abs(center - clock / this.span) > (widths[i] + CLOCK_EM * em) / 2;
+      return html`<i class="mark ${verb}" style="left: ${100 * share}%" title=${done.map(({ text }) => text).join(', ')}></i>
+        ${isShown ? html`<span class="label" style="left: ${100 * center}%">${labels[i]}</span>` : ''}`;
+    });
   }
 
   /** One animation frame. */

@@ -33,9 +33,8 @@ export class ViewOptions {
    */
   #report(name) {
     const all = this.catalog[`${name}s`];
-    // Without a failure detector, the spread says more than the load does.
-    const usual =
-      name === 'graph' ? this.#usualGraph : all.find(({ parameters }) => parameters.includes('subject'))?.name;
+    // The engine lists the most specific gauge first.
+    const usual = name === 'graph' ? this.#usualGraph : all[0]?.name;
     const named = (/** @type {string} */ wanted) => all.find((one) => one.name === wanted);
     return named(this.values[name]) ?? named(usual ?? SPREAD_GAUGE) ?? all[0];
   }

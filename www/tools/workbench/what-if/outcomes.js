@@ -1,5 +1,6 @@
 /** The worker's side of What if: which commands still apply to a changed setup, and what comes of each. */
 import { readAct } from '../../../engine/acts.js';
+import { accurateIn, agreedEstimate } from '../../../engine/estimates.js';
 import { isUp } from '../../../engine/frame.js';
 
 /** @import { Frame, Glue, Problem, Setup, Workshop } from '../../../engine/types.js' */
@@ -25,9 +26,6 @@ const MAX_ROUNDS = 1000;
 const STALLED_ROUNDS = 60;
 const QUIET_ROUNDS = 3;
 const SAMPLES_PER_ROUND = 10;
-const MAX_ERROR_PERCENT = 1;
-/** Estimates within this share of each other agree. */
-const AGREEMENT = 0.001;
 
 /**
  * Leaves out the commands that the engine refuses, as when their node is gone. `problems` are those of the settings.
@@ -138,11 +136,8 @@ const MEASURES = {
     for (const frame of frames) {
       const { error, now: at, up: live } = frame;
       if (error === null) continue;
-      if (error <= MAX_ERROR_PERCENT) return { at, isComplete: true, live };
-      const values = frame.estimates.filter((_, index) => isUp(frame, index)).sort();
-      const [lowest, highest] = [values[0], values[values.length - 1]];
-      const agrees = highest - lowest <= AGREEMENT * highest;
-      if (agrees && at > from) return { at, isComplete: false, live, error };
+      if (accurateIn(frame) === live) return { at, isComplete: true, live };
+      if (agreedEstimate(frame) !== null && at > from) return { at, isComplete: false, live, error };
     }
     return null;
   },

@@ -1,6 +1,6 @@
 /** The row of large controls, and how a presenter's remote moves through it. */
 import { readAct } from '../../../engine/acts.js';
-import { el } from '../../../ui/dom.js';
+import { byId, el } from '../../../ui/dom.js';
 import { button, keepFocus } from '../../../ui/ui.js';
 import { html, nothing, render } from '../../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../../words/words.js';
@@ -17,6 +17,8 @@ export class Row {
   #wanted = { name: '', value: '', problem: '' };
   /** The field or action that the remote has selected; '' if none. */
   #selected = '';
+  /** Whether the focused control was reached by pointer, so that it should give the keys back when it is done. */
+  #isPointed = false;
 
   /**
    * @param {import('../../../app.js').App} app
@@ -25,9 +27,14 @@ export class Row {
   constructor(app, experiment) {
     this.#app = app;
     this.#experiment = experiment;
-    app.region('foot').append(this.#host);
     this.#host.addEventListener('mousedown', keepFocus);
     this.#host.addEventListener('keydown', (event) => this.#passOn(event));
+    this.#host.addEventListener('pointerdown', () => {
+      this.#isPointed = true;
+    });
+    this.#host.addEventListener('change', ({ target }) => {
+      if (this.#isPointed && target instanceof HTMLSelectElement) this.focus();
+    });
     this.#host.addEventListener('focusin', ({ target }) => {
       if (target instanceof HTMLInputElement && target.type === 'text') target.select();
     });
@@ -43,6 +50,8 @@ export class Row {
     this.#selected = '';
     this.#wanted = { name: '', value: '', problem: '' };
     if (!isOpen) render(nothing, this.#host);
+    else if (this.#app.session.isIn('lesson')) byId('deck').after(this.#host);
+    else this.#app.region('foot').prepend(this.#host);
   }
 
   focus() {
@@ -89,6 +98,8 @@ export class Row {
    */
   #passOn(event) {
     const target = /** @type {HTMLElement} */ (event.target);
+    if (event.key === 'Tab') this.#isPointed = false;
+    if (event.key === 'Enter' && this.#isPointed && target.matches('[type=text]')) this.focus();
     if (!target.matches('select, [type=text]') || !/^(PageUp|PageDown|Escape|F5)$/.test(event.key)) return;
     event.preventDefault();
     this.focus();
