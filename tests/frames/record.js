@@ -71,9 +71,12 @@ export class Record {
     const said = variant === 'lost' ? label?.slice(0, -words.marks.lostLabel('').length) : label;
     // A lesson's own label says what a kind of message is for.
     if (!said || said === kinds[kind].label || spec?.label) return '';
-    const carried = [...textsOf(rows), ...rows.map(({ key, version }) => entryOf(key, version))];
-    const isCarried = carried.includes(said) || said.split(', ').every((part) => carried.includes(part));
-    return isCarried ? '' : `${name} says “${said}”, but carries “${textsOf(rows).join(', ')}”`;
+    // A row can stand for an update without naming it, as a Consul registration does.
+    const isCarried = ({ origin, version }) => rows.some((row) => row.node === origin && row.version === version);
+    const updates = engine.inspect(from).known.filter(isCarried);
+    const carried = [...textsOf(rows), ...updates.map(({ name }) => name)];
+    const isTrue = carried.includes(said) || said.split(', ').every((part) => carried.includes(part));
+    return isTrue ? '' : `${name} says “${said}”, but carries “${textsOf(rows).join(', ')}”`;
   }
 
   #faultsOfNodes(scene, engine) {
@@ -89,7 +92,7 @@ export class Record {
       this.counts.values += lines.length;
       const held = rows.filter(({ status }) => status !== 'missing');
       const items = held.flatMap(({ items }) => items.filter(({ status }) => status !== 'missing'));
-      const texts = [...textsOf([{ items }]), ...held.map(({ key, version }) => entryOf(key, version))];
+      const texts = textsOf([{ items }]);
       const estimate = node <= estimates.length && decimal(estimates[node - 1], 1);
       const wrong = lines.filter((line) => !texts.includes(line) && line !== estimate);
       return wrong.map((line) => `node ${node} shows “${line}”, but holds “${textsOf([{ items }]).join(', ')}”`);
@@ -131,6 +134,3 @@ export class Record {
     return faults;
   }
 }
-
-/** The stage names an update without a text by its writer and version. */
-const entryOf = (key, version) => `${/^update:(\d+)/.exec(key)?.[1]}: ${version}`;

@@ -1,13 +1,14 @@
 // The Sequence view, held to the trace under every protocol.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import splitVote from '../../www/lessons/course/two-masters-die.js';
 import { BADGE } from '../../www/stage/visual-language.js';
 import { layOut } from '../../www/views/sequence/layout.js';
 import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
 import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
 
 const kind = 'sequence';
+const SPLIT_VOTE =
+  'protocol redis; nodes 10; seed 256; set masters 5; set node-timeout 2s; set latency 5ms..15ms; at 2s kill 1,2';
 const arrows = ({ markup }) =>
   [...markup.matchAll(/data-message="(.*?)" data-from="(\d+)" data-to="(\d+)" data-delivery="(\w+)"/g)].map((match) =>
     match.slice(1).join(),
@@ -70,14 +71,14 @@ test('a timeout is a bar as long as the wait, and only a crashed node is drawn a
   assert.deepEqual(drawn.all(/data-node="(\d+)" data-truth="crashed"/g), ['3']);
 });
 
-test('the split-vote lesson draws two votes for one replica and one for the other', async () => {
-  const source = traced(`${splitVote.scenario.replace(/^gossip \d+;/, '')}; at 2s kill 1,2`, 8);
+test('a split vote shows two votes for one replica and one for the other', async () => {
+  const source = traced(SPLIT_VOTE, 8);
   const drawn = await view(source, { kind, nodes: [3, 4, 5, 6, 7], since: 2e6, until: 8e6, messageKinds: ['vote'] });
   assert.deepEqual(drawn.all(/data-to="(\d+)"/g).sort(), ['6', '6', '7']);
 });
 
 test('a label can name a row of its message, such as the epoch', async () => {
-  const source = traced(`${splitVote.scenario.replace(/^gossip \d+;/, '')}; at 2s kill 1,2`, 15);
+  const source = traced(SPLIT_VOTE, 15);
   const spec = { kind, nodes: [6, 7], since: 2e6, until: 15e6, messageKinds: ['ask-vote'], detail: 'Epoch' };
   const sends = (await view(source, spec)).data.events.filter(({ message }) => message);
   const epochs = sends.map(({ label }) => label.split(' · ')[1]);

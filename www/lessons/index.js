@@ -3,6 +3,7 @@ import { el } from '../ui/dom.js';
 import { keepFocus } from '../ui/ui.js';
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { Board } from './board.js';
+import { pressKey } from './keys.js';
 import { Lessons } from './lessons.js';
 import { Menu } from './menu.js';
 import { Speaker } from './speaker.js';
@@ -62,9 +63,9 @@ export default (app) => {
       lesson: { forward: { act: () => lessons.forward() }, backward: { act: () => lessons.backward() } },
     },
     routes: { lesson: (hash) => lessons.openLessonAddress(hash), plan: (hash) => lessons.openPlanAddress(hash) },
-    files: { lesson: (text, name) => teaching.openFile(text, name) },
+    files: { lesson: (...file) => teaching.openFile(...file) },
     headline: () => lessons.coming,
-    key: (event) => lessons.key(event),
+    key: (event) => pressKey(lessons, event, app.session.isIn('free')),
     paint,
     frame() {
       lessons.keepPace();

@@ -20,7 +20,6 @@ import { Track } from './track.js';
 
 /** Whoever presses at the very instant at which an answer appears did not mean to skip it. */
 const READ_MS = 600;
-const LETTERS = 'abcde';
 
 export class Lessons {
   /** @type {Track | null} */
@@ -415,31 +414,6 @@ export class Lessons {
     this.#view({});
     this.offersBack = this.showsSummary = false;
     this.track = null;
-  }
-
-  /** A question takes digits, letters and Enter; on the way, arrows and space lead through the lesson. @param {import('../ui/keys.js').KeyPress} event @returns {boolean} whether the key was meant for the lesson */
-  key({ key, target }) {
-    const { track } = this;
-    if (track && key === 'PageDown' && this.#app.session.isIn('free')) {
-      this.next();
-      return true;
-    }
-    if (!track || track.strayed) return false;
-    const wanted = /** @type {HTMLElement} */ (target);
-    if (key === 'Enter' && wanted.closest('button, a, summary')) return false;
-    if (track.asks && track.step.asks) {
-      const place = /^[1-9]$/.test(key) ? Number(key) - 1 : LETTERS.indexOf(key.toLowerCase());
-      const option = key.length === 1 && place >= 0 ? track.step.asks[place] : undefined;
-      if (option) this.choose(option);
-      if (key === 'Enter' && track.guess !== null) this.next();
-      if (option || (key === 'Enter' && track.guess !== null)) return true;
-    }
-    if (/^[1-9]$/.test(key)) return true; // a late answer must not lead away
-    if (key === 'Escape' && this.showsSummary) this.toggleSummary();
-    else if (key === 'ArrowRight' || (key === ' ' && !track.runs)) this.forward();
-    else if (key === 'ArrowLeft') this.back();
-    else return false;
-    return true;
   }
 
   /** Follows the run, which may have come to the end of a step. */

@@ -245,6 +245,8 @@ export interface Cast {
   nodes?: number;
   topology?: string;
   knobs?: Record<string, string>;
+  /** Timed commands, such as `at 2s kill 1`, in place of the scenario's. */
+  commands?: string[];
   /** Commands to be given in place of others. */
   instead?: Record<string, string>;
   /** Other dice: so much is added to the seed. */

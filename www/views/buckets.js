@@ -1,7 +1,7 @@
 /** The Buckets view: two replicas' entries by key, in the buckets that their Merkle trees hash. */
 import { itemText } from './rows.js';
 import { arrow, COLOR, disc, label, pill, rectangle } from './shapes.js';
-import { topologyView } from './topology.js';
+import { topologyView } from './topology/index.js';
 
 /** @import { Graph, Row } from './reports.js' */
 /** @import { BaseSpec, ViewKind } from './types.js' */

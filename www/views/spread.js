@@ -2,7 +2,7 @@
 import { svg } from '../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../words/words.js';
 import { arrowLabelStyle, message } from './marks.js';
-import { timeText } from './sequence-text.js';
+import { timeText } from './sequence/text.js';
 import { COLOR, disc, heading, label, toward } from './shapes.js';
 import { textWidth } from './text.js';
 import { loadEvents } from './trace-events.js';

@@ -42,8 +42,8 @@ export async function prepareHandouts(plan, { app, lessons, signal, onProgress }
       for (const place of track.lesson.steps.keys()) {
         track.place = place;
         if (signal.aborted || !isPictured(track)) continue;
-        const source = await replay(client, { ...track.setup(), commands: track.moment.commands }, track.moment.at);
-        source.run.speed = STILL_SPEED;
+        const { commands, at } = track.moment;
+        const source = await replay(client, { ...track.setup(), commands }, at, STILL_SPEED);
         const figure = { ...stepFigure({ track, app, lessons }), title: () => '' };
         images.set(place, (await stillOf(figure, source, 'light')).toDataURL());
       }

@@ -35,7 +35,7 @@ const SIMULTANEOUS = ['crash', 'leave', 'join', 'restart', 'wipe', 'pause', 'res
  * @param {boolean} options.stacked Whether labels stand above their rows rather than beside them.
  * @param {(event: LinkedEvent) => string} [options.detail] A row's second line, if any.
  * @param {(events: LinkedEvent[]) => boolean} [options.fits] Whether one label can name all these events.
- * @param {boolean} [options.live] Gives each message a line of its own, since its name may be wider than its arrow.
+ * @param {boolean} [options.live] Gives each message its own line, since its name may be wider than its arrow.
  * @returns {Layout}
  */
 export function layOut(events, { order, pinned, maxColumns, stacked, detail, fits, live }) {
