@@ -30,7 +30,8 @@ const d3 = (from, names) => ({
 /** @type {Library[]} */
 const LIBRARIES = [
   { from: 'lean-qr', copy: { '.esm.js': 'index.mjs' } },
-  { from: 'lit-html', copy: { '.js': 'lit-html.js' } },
+  // This build also loads without a document, so that lessons with drawings can be imported under Node.
+  { from: 'lit-html', copy: { '.js': 'node/lit-html.js' } },
   {
     from: '@fontsource-variable/inter',
     name: 'inter',

@@ -41,8 +41,8 @@ function context() {
   return new Proxy(state, { get: (target, name) => target[name] ?? (name === 'canvas' ? {} : ignore) });
 }
 
-Object.assign(document, { createElement: () => stub({ getContext: context }), fonts: stub() });
 Object.assign(globalThis, {
+  document: { createElement: () => stub({ getContext: context }), fonts: stub() },
   devicePixelRatio: 1,
   matchMedia: stub(),
   requestAnimationFrame() {},

@@ -45,7 +45,7 @@ function stepMistakes(glue, { scenario, steps, words, casts = {} }) {
   const { groups } = glue.catalog().protocols.find(({ name }) => name === protocol) ?? { groups: [] };
   return steps.flatMap(({ name, until, on = 'main', asks = [], view = {} }) => [
     ...unnamed(view.arrange, stage.arrangements, 'arrangement'),
-    ...unnamed(view.color, stage.colorsFor(/** @type {any} */ ({ believes: true }), groups), 'coloring'),
+    ...unnamed(view.color, stage.colorsFor(/** @type {any} */ ({ believes: true, estimates: [] }), groups), 'coloring'),
     ...[on].flat().filter((cast) => cast !== 'main' && !(cast in casts))
       .map((cast) => ({ about: `'${cast}'`, message: `step “${name}” is on “${cast}”, which is no cast` })),
     ...(words.steps[name] || name === steps.at(-1).name ? [] : [{ about: `name: '${name}'`, message: `step “${name}” has no sentence in words.steps` }]),

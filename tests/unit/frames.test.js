@@ -1,17 +1,15 @@
 // Drives the page's clock through every lesson step and through seeded free play, and holds frames against the engine.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { COURSE } from '../../www/lessons/course.js';
+import { scriptsOf, takesOf } from '../../www/lessons/takes.js';
+import { Track } from '../../www/lessons/track.js';
+import { resolveSpec } from '../../www/lessons/view-specs.js';
+import { VIEW_KINDS } from '../../www/views/kinds.js';
 import { Page, settle, startEngine } from '../frames/page.js';
 import { Record } from '../frames/record.js';
 import { isSelected } from '../lessons/selected.js';
 import { glue, markupOf, PROJECTOR } from '../views/render.js';
-
-// These modules need the document that page.js sets up.
-const { COURSE } = await import('../../www/lessons/course.js');
-const { scriptsOf, takesOf } = await import('../../www/lessons/takes.js');
-const { Track } = await import('../../www/lessons/track.js');
-const { resolveSpec } = await import('../../www/lessons/view-specs.js');
-const { VIEW_KINDS } = await import('../../www/views/kinds.js');
 
 const TICK_MS = 100;
 /** A step that would take longer is played faster. */

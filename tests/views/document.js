@@ -1,6 +1,3 @@
-// lit-html asks for a tree walker when it loads. Building templates needs nothing else of the DOM.
-globalThis.document ??= { createTreeWalker: () => ({}) };
-
 // Browsers have this, and Node from version 21.
 Map.groupBy ??= (items, keyOf) => {
   const groups = new Map();
