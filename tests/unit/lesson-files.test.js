@@ -48,7 +48,6 @@ test('other encodings and Markdown styles give the same lesson', async () => {
 
 test('a mistake gets its line and a suggestion', async () => {
   for (const [right, wrong, line, advice] of [
-    ['# A node', 'A node', 1, /# My lesson/],
     ['gossip 4', 'gossip 99', 4, /version 99/],
     ['gossip 4\n', '', 4, /gossip 4/],
     ['rumor', 'rumr', 5, /mean “rumor”/],
@@ -57,10 +56,6 @@ test('a mistake gets its line and a suggestion', async () => {
     ['nodes 6', 'set fanot 2', 6, /mean “fanout”/],
     ['nodes 6', 'at 1s kill 3', 6, /Put commands/],
     ['nodes 6\n```', 'nodes 6', 3, /Close/],
-    ['## Node', '##Node', 9, /## What/],
-    ['crashes', '{informd}', 9, /mean “informed”/],
-    ['crashes', '{constructor}', 9, /Try one/],
-    ['crashes', 'x'.repeat(140), 9, /Shorten/],
     ['kill 3', 'kil 3', 12, /mean “kill”/],
     ['inject 1', 'inject 9', 13, /1 to 6/],
     ['kill 3', 'view sequnce', 12, /mean “sequence”/],
@@ -71,15 +66,14 @@ test('a mistake gets its line and a suggestion', async () => {
     ['until', 'untill', 14, /mean “until”/],
     ['all know', 'all knows', 14, /mean “all know”/],
     ['all know', 'node 3 knows', 14, /does not happen/],
-    ['> A', '[a]: b\n[a]: c\n\n![x](y) A', 20, /Images/],
+    ['Five', 'x'.repeat(61), 22, /Shorten/],
     ['[x]', '[ ]', 21, /exactly one/],
     ['[x] ', '', 22, /each answer/],
   ]) {
     await assert.rejects(load(MINIMAL.replace(right, wrong)), { line, message: advice }, wrong);
   }
   await assert.rejects(load(''), { line: 1 });
-  await assert.rejects(load(MINIMAL + 'é'.repeat(32_000)), /64 kB/);
-  await assert.rejects(load(MINIMAL + '## More\n'.repeat(199)), /200 steps/);
+  await assert.rejects(load(MINIMAL + 'é'.repeat(250_000)), /500 kB/);
 });
 
 test('braces in backticks, underscores in metrics and entities read as intended', async () => {
@@ -153,7 +147,7 @@ test('version 1 plan links open, and bad ones say why not', async () => {
   for (const bad of [null, { name: '', lessons: [] }, { name: '', lessons: [null] }]) {
     await assert.rejects(unpackPlan(linkTo(bad)), /damaged/);
   }
-  await assert.rejects(packPlan({ name: '', lessons: [{ markdown: 'x'.repeat(140_000) }] }), /Split/);
+  await assert.rejects(packPlan({ name: '', lessons: [{ markdown: 'x'.repeat(1_000_000) }] }), /Split/);
 });
 
 test('version 1 storage opens beside a damaged entry, and a full store keeps edits in memory', () => {

@@ -1,10 +1,9 @@
-// Every piece of text in a Markdown lesson is shown where its author meant it, kept as a note, or refused.
+// Every piece of text in a Markdown lesson is shown where its author meant it, kept as a note, or warned about.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LessonError } from '../../www/lessons/custom/lesson-error.js';
 import { titleOf } from '../../www/lessons/custom/outline.js';
 import { words } from '../../www/words/words.js';
-import { load } from '../lessons/load.js';
+import { listed, load, projected } from '../lessons/load.js';
 import { block, deck, EXAMPLES } from '../lessons/markdown.js';
 
 const errors = words.lessonErrors;
@@ -12,21 +11,6 @@ const PLAY = block('inject 1 pizza\nuntil all know');
 /** The body starts on line 7. */
 const lesson = (body, protocol = 'rumor') => `# Title\n${block(`gossip 4\nprotocol ${protocol}\nnodes 6`)}\n${body}\n`;
 const steps = (protocol, ...blocks) => lesson(blocks.map((lines) => `## Step\n${block(lines)}`).join('\n'), protocol);
-
-/** Returns the text beside the stage. */
-const listed = (track, shown = []) =>
-  shown.flatMap(({ items = [] }) => items.map(({ marker, text }) => `${marker ?? '¶'} ${track.words(text)}`));
-
-/** Returns everything that the class reads, step by step. */
-const projected = (track) =>
-  track.lesson.steps.map((step, place) =>
-    (step.asks
-      ? [track.questionAt(place).text, ...step.asks.map((option) => track.option(option))]
-      : [...new Set([track.said(place, true), track.said(place, false)]), ...listed(track, step.show)]
-    )
-      .join(' | ')
-      .replaceAll('\u2060', ''),
-  );
 
 const DECKS = {
   marp: [
@@ -46,11 +30,14 @@ const DECKS = {
   reveal: [
     'Rumors',
     /^Week 2$/,
-    /^One node hears the news \| Half of them know → growth slows down\.$/,
+    /^One node hears the news$/,
+    /^One node hears the news \| ¶ Half of them know → growth slows down\.$/,
     /^The rest \| About log₂ n rounds, and 2\*n\*k messages\.$/,
   ],
   pandoc: [
     'Dynamo: always writable',
+    /^Setup$/,
+    /^Setup \| 1\. Three replicas per cart$/,
     /^Setup \| 1\. Three replicas per cart \| 2\. Quorums with R \+ W > N$/,
     /^A write during a crash \| The write succeeds anyway\. \(A sloppy quorum\.\)$/,
     /^That took 0\.\d*[1-9]\d* s\.$/,
@@ -142,7 +129,7 @@ test('inline markup reads as its author meant it', async () => {
     ['$HOME/$USER, $PATH:$HOME and $dir/$file'],
     ['the $n$th of $k$ nodes', 'the nth of k nodes'],
     ['set {.a, .b}'],
-    ['<a href="x">a</a> <b class=c>b</b>', 'a b'],
+    ['<a href="#x">a</a> <b class=c>b</b>', 'a b'],
     ['**S**calable *and* __fast__', 'Scalable and fast'],
     ['\\(e^k\\), $O(\\log n)$, $\\frac{n-1}{2} \\le 2^{t+1}$', 'eᵏ, O(log n), (n-1)/2 ≤ 2^(t+1)'],
     ['$a*b$ and $c*d$ of $n = {nodes}$', 'a*b and c*d of n = 6'],
@@ -156,42 +143,42 @@ test('inline markup reads as its author meant it', async () => {
   }
 });
 
-test('what cannot be shown is refused with its line and cause', async () => {
-  for (const [text, message, opensWhenStored] of [
-    ['a) Yes (correct)\nb) No', errors.option, true],
-    ['A. Yes\n\nB. No', errors.option, true],
-    ['- Yes (correct)\n- No', errors.option, true],
-    ['Old.[^1]', errors.footnote('1'), true],
-    ['$\\hbar$', errors.tex('\\hbar'), true],
-    ['\\textbf{Bold}', errors.tex('\\textbf'), true],
-    ['&nope;', errors.entity('&nope;'), true],
-    ['<img src="a.png">', errors.unsupported, true],
-    ['<!-- Unfinished', errors.comment, true],
-    ['> ```gossip\n> kill 1\n> ```', errors.quotedBlock, true],
-    ['- Item\n'.repeat(9), errors.panel(8, 400), true],
-    ['![[a.png]]', errors.unsupported, true],
-    ['```python\nx = 1\n```', errors.code('python')],
-    ['    x = 1', errors.indented],
-    ['\\`\\`\\`gossip\nkill 1\n\\`\\`\\`\n\n- \\[x\\] Yes', errors.escaped, true],
+test('a mistake in a question or a block that 0.2.0 let through is refused, but still plays from a link', async () => {
+  for (const [text, line, message] of [
+    ['a) Yes (correct)\nb) No', 9, errors.option],
+    ['- Yes (correct)\n- No', 9, errors.option],
+    ['> ```gossip\n> kill 1\n> ```', 9, errors.quotedBlock],
+    ['- [x] This:\n\n  ```gossip\n  kill 99\n  ```\n- [ ] No', 11, errors.quotedBlock],
+    ['\\`\\`\\`gossip\nkill 1\n\\`\\`\\`\n\n- \\[x\\] Yes', 9, errors.escaped],
   ]) {
-    const markdown = lesson(`## Step\n\n${text}`);
-    await assert.rejects(load(markdown), { message: errors.at(9, message) }, text);
-    if (opensWhenStored) await load(markdown, { lenient: true });
+    const markdown = lesson(`## Which?\n\n${text}`);
+    await assert.rejects(load(markdown), { message: errors.at(line, message) }, text);
+    await load(markdown, { lenient: true });
   }
 });
 
-test('what 0.2.0 showed as typed is refused for its author, but still plays from a link', async () => {
-  const quiz = (answer) => `## Which?\n\n- [x] ${answer}\n- [ ] No`;
-  for (const [body, shown] of [
-    ['## Step\n\n<div>{foo}</div>', 'Step: {foo}'],
-    ['## Step\n\n\\`\\`\\`gossip\nkill 1\n\\`\\`\\`', 'Step: ```gossip kill 1 ```'],
-    [quiz('This:\n  ```python\n  x = 1\n  ```'), 'Which? | This: x = 1 | No'],
-    [quiz('This:\n\n  ```gossip\n  kill 99\n  ```'), 'Which? | This: kill 99 | No'],
-    [quiz('<p>'), 'Which? | <p> | No'],
+test('code and tags in an answer are shown as text', async () => {
+  for (const [answer, shown] of [
+    ['This:\n  ```python\n  x = 1\n  ```', 'This: x = 1'],
+    ['<p>', '<p>'],
   ]) {
-    await assert.rejects(load(lesson(body)), LessonError, body);
-    assert.equal(projected(await load(lesson(body), { lenient: true }))[0], shown);
+    assert.equal(projected(await load(lesson(`## Which?\n\n- [x] ${answer}\n- [ ] No`)))[0], `Which? | ${shown} | No`);
   }
+});
+
+test('a slider must fit the nodes that are shown, and must not be overridden', async () => {
+  const lines = 'inject 1\nuntil 3 rounds';
+  await assert.rejects(load(steps('rumor', `${lines}\nfocus 5\nview code\nslider nodes 4 6`)), {
+    message: errors.at(13, errors.sliderNodes('4', 5)),
+  });
+  const lossy = (...blocks) => steps('rumor', ...blocks).replace('nodes 6', 'set loss 0%');
+  const slider = 'slider loss 0% 50% 90%';
+  await assert.rejects(load(lossy(`set loss 30%\n${lines}\n${slider}`)), {
+    message: errors.at(12, errors.sliderOverridden('loss', 9)),
+  });
+  const { lesson: later } = await load(lossy(lines, `set loss 30%\nuntil 1 round\n${slider}`));
+  assert.deepEqual(later.warnings, [{ line: 16, text: errors.sliderOverridden('loss', 14) }]);
+  await load(lossy(`set loss 30%\n${lines}\n${slider}`), { lenient: true });
 });
 
 test('all mistakes are reported at once, and none that merely follows from another', async () => {
@@ -199,7 +186,7 @@ test('all mistakes are reported at once, and none that merely follows from anoth
   const { mistakes } = await load(`${markdown}![a](b)\n\n![c](d)`).catch((error) => error);
   assert.deepEqual(
     mistakes.map(({ line }) => line),
-    [9, 10, 15, 16, 17, 19, 21],
+    [9, 10, 15, 16, 17],
   );
   assert.deepEqual(
     [0, 2, 3, 4].map((index) => mistakes[index].text),

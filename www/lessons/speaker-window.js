@@ -11,6 +11,7 @@ import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
  * @typedef {object} SpeakerState
  * @property {string} lang
  * @property {string} title
+ * @property {string} hint What the speaker has to do in the other window, if anything.
  * @property {string} heading
  * @property {string} step
  * @property {{ heading: string, lines: { text: string, look?: string }[], options?: string[], chosen?: number }[]} sections
@@ -25,7 +26,7 @@ const STYLE = `
   header, .ways { display: flex; gap: 1rem; align-items: baseline; }
   header b { margin-right: auto; }
   h2 { margin: 1.2rem 0 0.2rem; font-size: 0.8rem; font-weight: 600; opacity: 0.7; }
-  p { margin: 0 0 0.4rem; }
+  p { margin: 0 0 0.4rem; white-space: pre-wrap; overflow-wrap: anywhere; }
   ol { margin: 0 0 0.4rem; }
   [aria-current=true], .guess, .strong { font-weight: 700; }
   .keys { font-size: 0.8rem; opacity: 0.7; }
@@ -62,7 +63,7 @@ export function startSpeakerWindow() {
  * @param {SpeakerState} state
  * @param {number} openedAt
  */
-function draw({ lang, title, heading, step, sections, buttons }, openedAt) {
+function draw({ lang, title, hint, heading, step, sections, buttons }, openedAt) {
   document.documentElement.lang = lang;
   document.title = title;
   const seconds = Math.floor((Date.now() - openedAt) / 1000);
@@ -73,14 +74,14 @@ function draw({ lang, title, heading, step, sections, buttons }, openedAt) {
   );
   render(
     html`<header><b>${heading}</b><span>${step}</span><span>${clock}</span></header>
-      ${sections.map(section)}<div class="ways">${controls}</div>`,
+      <p class="strong" role="status">${hint}</p>${sections.map(section)}<div class="ways">${controls}</div>`,
     document.body,
   );
 }
 
 /** @param {SpeakerState['sections'][number]} content */
 function section({ heading, lines, options, chosen }) {
-  const items = options?.map((option, index) => html`<li aria-current=${index === chosen}>${option}</li>`);
+  const items = options?.map((option, index) => html`<li dir="auto" aria-current=${index === chosen}>${option}</li>`);
   return html`<h2>${heading}</h2>${items ? html`<ol type="A">${items}</ol>` : nothing}
-    ${lines.map(({ text, look = '' }) => html`<p class=${look}>${text}</p>`)}`;
+    ${lines.map(({ text, look = '' }) => html`<p class=${look} dir="auto">${text}</p>`)}`;
 }

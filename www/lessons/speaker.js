@@ -2,6 +2,7 @@
 import { addressWith, SPEAKER_HASH } from '../session/address.js';
 import { byId } from '../ui/dom.js';
 import { words } from '../words/words.js';
+import { messagesOf } from './custom/lesson-error.js';
 import { wordsOf } from './takes.js';
 
 /** @import { SpeakerRequest, SpeakerState } from './speaker-window.js' */
@@ -15,6 +16,8 @@ export class Speaker {
   #lessons;
   /** @type {Window | null} */
   #window = null;
+  /** Whether F5 was pressed in the speaker's window, and this window has had no gesture since. */
+  #wantsFullScreen = false;
 
   /**
    * @param {import('../app.js').App} app
@@ -30,6 +33,21 @@ export class Speaker {
       this.#obey(data ?? {});
       this.update();
     });
+    addEventListener('click', (event) => this.#enterFullScreen(event), { capture: true });
+    document.addEventListener('fullscreenchange', () => {
+      this.#wantsFullScreen = false;
+    });
+  }
+
+  get #awaitsClick() {
+    return this.#wantsFullScreen && this.#app.session.modes.has('presenter') && !document.fullscreenElement;
+  }
+
+  /** @param {MouseEvent} event */
+  #enterFullScreen({ isTrusted }) {
+    if (!isTrusted || !this.#awaitsClick) return;
+    this.#wantsFullScreen = false;
+    document.documentElement.requestFullscreen().catch(() => {});
   }
 
   open() {
@@ -41,9 +59,11 @@ export class Speaker {
   /** @param {SpeakerRequest} request */
   #obey({ press, move }) {
     if (isBehindDialog()) return;
+    // A browser goes full screen only after a gesture in the window itself.
+    if (press?.key === 'F5') this.#wantsFullScreen = document.fullscreenEnabled;
     if (press) document.body.dispatchEvent(new KeyboardEvent('keydown', { ...press, bubbles: true }));
     if (move === 'back') this.#lessons.back();
-    if (move === 'forward') this.#lessons.forward();
+    if (move === 'forward') this.#lessons.next();
   }
 
   update() {
@@ -54,7 +74,11 @@ export class Speaker {
   get #state() {
     const { track } = this.#lessons;
     const text = words.speaker;
-    const page = { lang: document.documentElement.lang, title: text.title };
+    const page = {
+      lang: document.documentElement.lang,
+      title: text.title,
+      hint: this.#awaitsClick ? words.myLessons.fullScreen : '',
+    };
     const now = { heading: text.now, lines: [{ text: byId('sentence').textContent ?? '', look: 'now' }] };
     if (!track) {
       const sections = [now, { heading: text.notes, lines: [{ text: text.noLesson }] }];
@@ -107,10 +131,15 @@ function notesOf(track) {
     { text: `${track.option(answer)}.`, look: 'strong' },
     { text: track.words(why) },
   ];
-  const notes = [track.step.note ?? '', teacher].filter(Boolean).map((note) => ({ text: track.words(note) }));
+  const notes = [track.step.note ?? '', teacher]
+    .flatMap((note) => note.split('\n\n'))
+    .filter(Boolean)
+    .map((paragraph) => ({ text: track.words(paragraph) }));
+  const warnings = track.isFirst ? messagesOf(track.lesson.warnings ?? []) : [];
   return [
     { heading: text.next, lines: upcoming },
     { heading: text.answer, lines: question ? solution() : [] },
     { heading: text.notes, lines: notes },
+    { heading: words.lessonWarnings.title, lines: warnings.map((warning) => ({ text: warning, look: 'keys' })) },
   ];
 }

@@ -4,10 +4,20 @@ import { translated, words } from '../words/words.js';
 import { MAX_RECORDING_BYTES } from './link.js';
 
 /** @typedef {'scenario' | 'lesson' | 'program' | 'challenge'} FileKind */
+/** @typedef {{ file: File, path: string }} OpenedFile `path` includes the folder, if one was opened. */
+/** @typedef {{ path: string, images: OpenedFile[] }} Companions A file's path, and the images that came with it. */
 /**
  * Each handler opens a file's text, or throws an error for the user.
- * @typedef {Partial<Record<FileKind, (text: string, name: string) => Promise<unknown>>>} FileHandlers
+ * @typedef {(text: string, name: string, companions: Companions) => Promise<unknown>} FileHandler
  */
+/** @typedef {Partial<Record<FileKind, FileHandler>>} FileHandlers */
+
+const IMAGE = /\.(png|jpe?g|gif|webp|avif|svg|bmp)$/i;
+const MARKDOWN = /\.([qr]?md|mdx|markdown)$/i;
+const GOSSIP_BLOCK = /^ {0,3}(```|~~~)[`~ ]*\{?\.?gossip\b/m;
+/** Version control and installed packages are no part of a lesson. */
+const IGNORED = /(^|\/)(\.[^/]|node_modules(\/|$))/;
+const MAX_NAMED_FILES = 5;
 
 /** The first lines are enough to recognize a file, however long a recording is. */
 const SNIFFED_LENGTH = 1 << 20;
@@ -18,9 +28,9 @@ const SNIFFED_LENGTH = 1 << 20;
  */
 const SIGNATURES = [
   ['scenario', (text) => /^\s*gossip\s+\d/.test(text.split('\n').find((line) => /^\s*[^\s#]/.test(line)) ?? '')],
-  ['lesson', (text) => /^ {0,3}(```|~~~)[`~ ]*gossip\b/m.test(text)],
+  ['lesson', (text) => GOSSIP_BLOCK.test(text)],
   ['challenge', (text) => /^gossip-challenge\s*:/m.test(text)],
-  ['lesson', (_, name) => /\.(md|markdown)$/i.test(name)],
+  ['lesson', (_, name) => MARKDOWN.test(name)],
   ['program', (text, name) => /^def \w+\s*\(/m.test(text) || /\.py$/i.test(name)],
   ['challenge', (_, name) => /\.ya?ml$/i.test(name)],
   ['scenario', (_, name) => /\.gossip$/i.test(name)],
@@ -35,9 +45,59 @@ export function kindOfFile(text, name) {
   return SIGNATURES.find(([, matches]) => matches(start, name))?.[0];
 }
 
+function closeDialogs() {
+  for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+}
+
+/**
+ * Lists a dropped file, or the files in a dropped folder.
+ * @param {FileSystemEntry} entry
+ * @returns {Promise<OpenedFile[]>}
+ */
+async function filesIn(entry) {
+  if (entry.isFile) {
+    const file = await new Promise((resolve, reject) =>
+      /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject),
+    );
+    return [{ file, path: entry.fullPath.slice(1) }];
+  }
+  const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
+  const files = [];
+  for (;;) {
+    /** @type {FileSystemEntry[]} */
+    const batch = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    if (batch.length === 0) return files.flat();
+    files.push(...(await Promise.all(batch.filter(({ name }) => !IGNORED.test(name)).map(filesIn))));
+  }
+}
+
+/**
+ * Returns the file to open among several: the one that was chosen by itself rather than with a folder, or else the only
+ * lesson. Returns nothing if all are images, and throws if there is a choice.
+ * @param {OpenedFile[]} files
+ */
+export async function documentAmong(files) {
+  const documents = files.filter(({ path }) => !IMAGE.test(path));
+  const loose = documents.filter(({ path }) => !path.includes('/'));
+  if (loose.length === 1) return loose[0];
+  const markdown = (loose.length > 0 ? loose : documents).filter(({ path }) => MARKDOWN.test(path));
+  if (markdown.length === 0) return loose.at(0);
+  const texts = await Promise.all(markdown.map(({ file }) => readText(file).catch(() => '')));
+  const lessons = markdown.filter((_, index) => GOSSIP_BLOCK.test(texts[index]));
+  const choices = lessons.length > 0 ? lessons : markdown;
+  if (choices.length === 1) return choices[0];
+  const names = choices.slice(0, MAX_NAMED_FILES).map(({ path }) => path);
+  throw new Error(words.myLessons.severalLessons(names.join(', ')));
+}
+
 export class FileOpener {
   /** @type {FileHandlers} */
   handlers = {};
+  /**
+   * Takes images that came without a lesson.
+   * @type {((images: OpenedFile[]) => Promise<unknown>) | undefined}
+   */
+  onImages;
   #refuse;
 
   /** @param {(message: string) => void} refuse */
@@ -54,8 +114,11 @@ export class FileOpener {
   #drag(event) {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
-    const [file] = event.dataTransfer.files;
-    if (event.type === 'drop' && file) this.open(file, 'scenario');
+    if (event.type !== 'drop') return;
+    const entries = [...event.dataTransfer.items].flatMap((item) => item.webkitGetAsEntry?.() ?? []);
+    const files = [...event.dataTransfer.files].map((file) => ({ file, path: file.name }));
+    const hasFolder = entries.some(({ isDirectory }) => isDirectory);
+    this.#openAll(hasFolder ? Promise.all(entries.map(filesIn)).then((lists) => lists.flat()) : files, 'scenario');
   }
 
   /**
@@ -65,22 +128,42 @@ export class FileOpener {
    */
   async openPicked({ target }, expected) {
     const input = /** @type {HTMLInputElement} */ (target);
-    const [file] = input.files ?? [];
+    const files = [...(input.files ?? [])].map((file) => ({ file, path: file.webkitRelativePath || file.name }));
     // Otherwise picking the same file again, after editing it, would not be a change.
     input.value = '';
-    if (file) await this.open(file, expected);
+    const wanted = files.filter(({ path }) => !IGNORED.test(path.replace(/^[^/]*/, '')));
+    if (files.length > 0) await this.#openAll(wanted, expected);
+  }
+
+  /**
+   * @param {OpenedFile[] | Promise<OpenedFile[]>} listed
+   * @param {FileKind} expected
+   */
+  async #openAll(listed, expected) {
+    try {
+      const files = await listed;
+      const images = files.filter(({ path }) => IMAGE.test(path));
+      const chosen = await documentAmong(files);
+      if (chosen) return await this.open(chosen.file, expected, { path: chosen.path, images });
+      closeDialogs();
+      await this.onImages?.(images);
+    } catch (error) {
+      closeDialogs();
+      this.#refuse(/** @type {Error} */ (error).message);
+    }
   }
 
   /**
    * @param {File} file
    * @param {FileKind} expected What an unrecognized file is read as, so that its error is about that format.
+   * @param {Companions} [companions]
    */
-  async open(file, expected) {
-    for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+  async open(file, expected, companions = { path: file.name, images: [] }) {
+    closeDialogs();
     if (file.size > MAX_RECORDING_BYTES) return this.#refuse(words.share.longFile(file.name));
     try {
       const text = await readText(file);
-      await this.handlers[kindOfFile(text, file.name) ?? expected]?.(text, file.name);
+      await this.handlers[kindOfFile(text, file.name) ?? expected]?.(text, file.name, companions);
     } catch (error) {
       this.#refuse(`${file.name}: ${translated(/** @type {Error} */ (error).message)}`);
     }

@@ -1,14 +1,16 @@
 /** Lists the blocks of a Markdown lesson in the order of their lines. */
 import { Lexer } from '../../vendor/marked-18.4.2.js';
 import { bytes, words } from '../../words/words.js';
+import { splitAttachments } from './attachments.js';
 import { plainText } from './inline.js';
 import { separate } from './slides.js';
 
 /** @import { MarkedToken, Token } from '../../vendor/marked-18.4.2.js' */
 /** @import { Mistakes } from './lesson-error.js' */
-/** @typedef {(MarkedToken & { line: number }) | import('./slides.js').Extra} Block */
+/** @typedef {(MarkedToken & { line: number }) | import('./cursor.js').Extra} Block */
 
-export const MAX_LESSON_BYTES = 64_000;
+export const MAX_LESSON_BYTES = 500_000;
+const CUTS = ['separator', 'pause', 'break', 'gossip'];
 const FOOTNOTE = /^ {0,3}\[\^([^\]\s]+)\]:(.*(?:\n+(?: {4}|\t).*|\n(?![[#>*+-])\S.*)*)/gm;
 
 /** Leaves the text of each block to inline.js. */
@@ -36,30 +38,61 @@ export function located(tokens, firstLine) {
   });
 }
 
-/** @param {string} markdown */
+/**
+ * Markdown that is nested too deeply for the lexer is kept as one paragraph.
+ * @param {string} markdown
+ * @returns {Token[] & { links?: import('../../vendor/marked-18.4.2.js').Links }}
+ */
 export function lex(markdown) {
   try {
     return new BlockLexer().lex(markdown);
-  } catch (cause) {
-    throw new Error(words.lessonErrors.nesting, { cause });
+  } catch {
+    return [{ type: 'paragraph', raw: markdown, text: markdown, tokens: [] }];
   }
 }
 
 /**
- * Also returns what `plainText` needs to read them. A footnote or link definition that nothing uses becomes a note.
- * @param {string} markdown
+ * Leaves out each slide that is marked as hidden, except for the setup. If the mark is on a heading, the slide ends at
+ * the next heading of its level.
+ * @param {Block[]} blocks
  * @param {Mistakes} mistakes
  */
-export function blocksOf(markdown, mistakes) {
+function withoutHidden(blocks, mistakes) {
+  const ranges = blocks
+    .filter(({ type }) => type === 'hidden')
+    .map(({ line }) => {
+      mistakes.warn(line, words.lessonWarnings.hidden);
+      const heading = blocks.find((block) => block.type === 'heading' && block.line === line);
+      const depth = heading?.type === 'heading' ? heading.depth : 0;
+      const ends = (/** @type {Block} */ block) =>
+        block.type === 'separator' || (block.type === 'heading' && block.depth <= depth);
+      return [line, blocks.find((block) => block.line > line && ends(block))?.line ?? Infinity];
+    });
+  return blocks.filter(
+    (block) => isSetup(block) || !ranges.some(([from, to]) => from <= block.line && block.line < to),
+  );
+}
+
+/** @param {Block} block */
+export const isSetup = (block) =>
+  block.type === 'gossip' && block.code.some(({ text }) => /^(gossip|protocol|nodes) /.test(text));
+
+/**
+ * Also returns what `plainText` needs to read them. A footnote or link definition that nothing uses becomes a note.
+ * @param {string} source
+ * @param {Mistakes} mistakes
+ */
+export function blocksOf(source, mistakes) {
+  const { markdown, images } = splitAttachments(source);
   if (new Blob([markdown]).size > MAX_LESSON_BYTES) throw new Error(words.lessonErrors.size(bytes(MAX_LESSON_BYTES)));
   // Pasted text can contain unusual spaces, which hide Markdown syntax, and controls, which SVG does not allow.
   const cleaned = markdown
     .replace(/\r\n?/g, '\n')
     .replace(/[\ufeff\u200b]|(?![\t\n])\p{Cc}\[[\d;]*m/gu, '')
     .replace(/[\u00a0\u202f\u2009]|(?![\t\n])\p{Cc}/gu, ' ');
-  const { plain, extras } = separate(cleaned, mistakes);
+  const { plain, extras, settings } = separate(cleaned, mistakes);
   /** @type {import('./inline.js').Context} */
-  const context = { mistakes, links: {}, footnotes: new Map() };
+  const context = { mistakes, links: {}, footnotes: new Map(), settings, images, wantedImages: new Set() };
   /** @type {Map<string, number>} */
   const mentions = new Map();
   for (const [, label] of cleaned.toLowerCase().matchAll(/\[([^[\]]+)\]/g))
@@ -76,7 +109,7 @@ export function blocksOf(markdown, mistakes) {
     })
     .split('\n');
   // Each piece is read by itself, so that no list or HTML block runs on past a heading, a separator or a code block.
-  const cuts = new Set(extras.filter((extra) => !('text' in extra)).map(({ line }) => line - 1));
+  const cuts = new Set(extras.filter(({ type }) => CUTS.includes(type)).map(({ line }) => line - 1));
   const starts = [...lines.keys()].filter((index) => index === 0 || cuts.has(index) || /^#+\s/.test(lines[index]));
   /** @type {Block[]} */
   const blocks = [];
@@ -88,7 +121,8 @@ export function blocksOf(markdown, mistakes) {
       else if (block.type !== 'def' && block.type !== 'space') blocks.push(block);
     }
   }
-  return { blocks: [...blocks, ...extras].sort((a, b) => a.line - b.line), context };
+  const all = [...blocks, ...extras.filter(({ type }) => type !== 'break')].sort((a, b) => a.line - b.line);
+  return { blocks: withoutHidden(all, mistakes), context };
 }
 
 /**

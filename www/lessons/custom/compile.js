@@ -1,44 +1,26 @@
-/** Turns the sections of a Markdown lesson into a lesson for the player. */
+/** Turns the pages of a Markdown lesson into a lesson for the player. */
 import { words } from '../../words/words.js';
-import { visibleLength } from './inline.js';
-import { MAX_CAPTION } from './markdown.js';
+import { isRightToLeft, visibleLength } from './inline.js';
+import { shortened } from './layout.js';
+import { MAX_OPTIONS } from './markdown.js';
 import { METRICS } from './metrics.js';
 
 /** @import { Lesson, Shown, Step } from '../types.js' */
 /** @import { Directions } from './directions.js' */
-/** @import { Line, Mistakes } from './lesson-error.js' */
-/** @import { Section, Text } from './markdown.js' */
-/** @typedef {Section & Directions & { name: string }} SourceStep */
+/** @import { Mistakes } from './lesson-error.js' */
+/** @import { Section } from './markdown.js' */
+/** @import { Item, SourceItem, Span } from './types.js' */
+/** @typedef {import('./layout.js').Page & Directions & { name: string }} SourceStep */
 
-const MAX_OPTIONS = 5;
 const MAX_OPTION_LENGTH = 60;
-/** The text beside the stage. */
-const MAX_PANEL = { items: 8, length: 400 };
 /** A step in which no time passes has no length of its own, so these quote the latest one that has. */
 const LENGTH_METRICS = ['rounds', 'elapsed'];
 
-/** @param {{ text: string }[]} lines */
-const joined = (lines) => lines.map(({ text }) => text).join(' ');
-
 /**
- * A colon keeps a heading such as “Quiz” from running into the sentence below it.
- * @param {string} heading
+ * A browser takes a caption's direction from its first letter, so one that starts with a Latin word needs a mark.
  * @param {string} text
  */
-const titled = (heading, text) =>
-  [heading, text].filter(Boolean).join(/[\p{L}\p{N})}]$/u.test(heading) && !/^\p{Ll}/u.test(text) ? ': ' : ' ');
-
-/**
- * The paragraphs above the first list join the caption, as far as they fit. The rest stands beside the stage.
- * @param {string} heading
- * @param {Text[]} texts
- */
-function arrange(heading, texts) {
-  const captionOf = (/** @type {number} */ count) => titled(heading, joined(texts.slice(0, count)));
-  const overflow = texts.findIndex(({ marker }, index) => marker || visibleLength(captionOf(index + 1)) > MAX_CAPTION);
-  const count = overflow < 0 ? texts.length : overflow;
-  return { caption: captionOf(count), panel: texts.slice(count) };
-}
+const directed = (text) => (isRightToLeft(text) && /^\P{L}*[a-z]/iu.test(text) ? `\u200f${text}` : text);
 
 /**
  * @param {Directions} directions
@@ -56,13 +38,15 @@ const viewsOf = ({ view, focus: nodes }, period) =>
   });
 
 /**
- * @param {Shown[] | undefined} views
- * @param {Text[]} panel
- * @returns {Shown[] | undefined}
+ * Tells each panel which items the following steps add to it.
+ * @param {{ items: Item[], upcoming?: Item[] }[]} panels In the order in which they appear.
  */
-function withPanel(views, panel) {
-  const items = panel.map(({ text, marker, depth }) => ({ text, marker, depth }));
-  return items.length > 0 ? [...(views ?? ['stage']), { figure: 'text', items }] : views;
+function reserveRoom(panels) {
+  for (let index = panels.length - 2; index >= 0; index -= 1) {
+    const [panel, next] = [panels[index], panels[index + 1]];
+    const upcoming = [...next.items, ...(next.upcoming ?? [])].slice(panel.items.length);
+    if (upcoming.length > 0 && panel.items.every((item, at) => item === next.items[at])) panel.upcoming = upcoming;
+  }
 }
 
 class Compiler {
@@ -73,10 +57,17 @@ class Compiler {
   /** @type {Map<string, { metric: string, step: string }>} */
   quoted = new Map();
   #mistakes;
-  /** @type {{ heading: string, caption: string, panel: Text[], directions: Directions }} */
+  /** @type {{ heading: string, caption: string, directions: Directions }} */
   #previous;
   /** @type {string | undefined} */
   #period;
+  /**
+   * An item that stays on screen keeps the numbers with which it appeared.
+   * @type {Map<SourceItem, Item>}
+   */
+  #items = new Map();
+  /** @type {{ items: Item[] }[]} */
+  #panels = [];
 
   /**
    * @param {Section} head
@@ -85,24 +76,15 @@ class Compiler {
    */
   constructor(head, sources, mistakes) {
     this.#mistakes = mistakes;
-    const name = this.#fitted(head.heading);
+    const name = directed(shortened(head.heading.text));
     this.text.name = name;
-    this.#previous = { heading: name, caption: name, panel: [], directions: { commands: [] } };
-    if (head.options.length > 0) mistakes.add(head.options[0].line, words.lessonErrors.step);
+    this.#previous = { heading: name, caption: name, directions: { commands: [] } };
     for (const source of sources) this.#add(source);
+    reserveRoom(this.#panels);
     const last = sources.at(-1)?.name ?? '';
-    const goal = head.texts.map(({ marker, text }) => (marker ? `${marker} ${text}` : text)).join(' ');
+    const goal = head.items.map((item) => ('marker' in item ? `${item.marker} ${item.text}` : item.text)).join(' ');
     this.text.goal = this.#bind(goal, last);
-    this.text.teacher = this.#bind(head.notes.join(' '), last);
-  }
-
-  /**
-   * Reports text that would not fit on a projector.
-   * @param {Line} source
-   */
-  #fitted({ text, line }, limit = MAX_CAPTION) {
-    if (visibleLength(text) > limit) this.#mistakes.doubt(line, words.lessonErrors.length(limit));
-    return text;
+    this.text.teacher = this.#bind(head.notes.join('\n\n'), last);
   }
 
   /**
@@ -120,30 +102,33 @@ class Compiler {
   }
 
   /**
-   * Returns what the class reads before the step plays, and after.
-   * @param {SourceStep} source
+   * @param {SourceItem} source
+   * @param {string} name
    */
-  #layOut({ name, heading, follows, texts, options, until }) {
-    const divider = options.at(0)?.line ?? until?.line ?? Infinity;
-    const [above, below] = [texts.filter(({ line }) => line < divider), texts.filter(({ line }) => line > divider)];
-    const before = arrange(this.#fitted(heading), above);
-    const after = arrange('', below);
-    const bound = (/** @type {Text[]} */ panel) =>
-      panel.map((item) => ({ ...item, text: this.#bind(item.text, name) }));
-    const kept = follows === 'pause' ? this.#previous.panel : [];
-    const first = [...kept, ...bound(before.panel)];
-    const all = [...kept, ...before.panel, ...after.panel];
-    if (all.length > MAX_PANEL.items || visibleLength(joined(all)) > MAX_PANEL.length) {
-      this.#mistakes.doubt(
-        (before.panel[0] ?? after.panel[0] ?? heading).line,
-        words.lessonErrors.panel(MAX_PANEL.items, MAX_PANEL.length),
-      );
+  #bindItem(source, name) {
+    const bound = (/** @type {Span[]} */ spans) =>
+      spans.map((span) => ({ ...span, text: this.#bind(span.text, name) }));
+    const { line: _, ...item } = source;
+    if (!this.#items.has(source)) {
+      if (item.type === 'table') item.rows = item.rows.map((row) => row.map(bound));
+      else if (item.type !== 'code')
+        Object.assign(item, { spans: bound(item.spans), text: this.#bind(item.text, name) });
+      this.#items.set(source, item);
     }
-    const caption = this.#bind(before.caption, name) || this.#previous.heading;
-    return {
-      before: { caption, panel: first },
-      after: { caption: this.#bind(after.caption, name) || caption, panel: [...first, ...bound(after.panel)] },
-    };
+    return /** @type {Item} */ (this.#items.get(source));
+  }
+
+  /**
+   * @param {SourceStep} source
+   * @param {Shown[] | undefined} views
+   * @param {SourceItem[]} items
+   * @returns {Shown[] | undefined}
+   */
+  #withPanel({ name, isFullScreen }, views, items) {
+    if (items.length === 0 && !isFullScreen) return views;
+    const panel = { figure: /** @type {const} */ ('text'), items: items.map((item) => this.#bindItem(item, name)) };
+    this.#panels.push(panel);
+    return isFullScreen ? [panel] : [...(views ?? ['stage']), panel];
   }
 
   /**
@@ -151,26 +136,29 @@ class Compiler {
    * @param {SourceStep} source
    */
   #add(source) {
-    const { name, until, duration } = source;
+    const { name, until, duration, before, after } = source;
     const previous = this.#previous;
     const reveals = source.options.length > 0;
     const directions = reveals || source.follows ? { ...previous.directions, ...source } : source;
     const earlierViews = viewsOf(directions, this.#period);
     if (until) this.#period = name;
-    const { before, after } = this.#layOut(source);
-    const shared = { note: this.#bind(source.notes.join(' '), name), view: { focus: directions.focus ?? [] } };
+    const caption = directed(this.#bind(before.caption, name)) || previous.heading;
+    const result = directed(this.#bind(after.caption, name)) || caption;
+    const shared = { note: this.#bind(source.notes.join('\n\n'), name), view: { focus: directions.focus ?? [] } };
     if (reveals) {
       this.text.steps[`${name}_question`] = this.steps.at(-1)?.reveals ? this.text.name : previous.caption;
-      const show = withPanel(earlierViews, before.panel);
-      this.steps.push({ name: `${name}_question`, ...this.#question(source, before.caption), ...shared, show });
+      const show = this.#withPanel(source, earlierViews, before.panel);
+      this.steps.push({ name: `${name}_question`, ...this.#question(source, caption), ...shared, show });
     }
     const views = viewsOf(directions, this.#period);
-    const during = after.panel.length > before.panel.length ? (withPanel(views, before.panel) ?? ['stage']) : undefined;
+    const grows = after.panel.length > before.panel.length;
+    const during = grows ? (this.#withPanel(source, views, before.panel) ?? ['stage']) : undefined;
     const does = source.commands.map((command) => command.text);
-    const show = withPanel(views, after.panel);
+    const show = this.#withPanel(source, views, after.panel);
     this.steps.push({ name, does, until: until?.text, duration, reveals, ...shared, show, during });
-    this.text.steps[name] = until || reveals ? [before.caption, after.caption] : before.caption;
-    this.#previous = { ...after, heading: this.#bind(source.heading.text, name) || previous.heading, directions };
+    this.text.steps[name] = until || reveals ? [caption, result] : caption;
+    const heading = directed(this.#bind(shortened(source.heading.text), name)) || previous.heading;
+    this.#previous = { caption: result, heading, directions };
   }
 
   /**
@@ -185,7 +173,9 @@ class Compiler {
     else if (marks.filter(Boolean).length !== 1 && !marks.includes(undefined)) this.#mistakes.add(line, errors.correct);
     const asks = options.map((_, index) => `${name}_${index}`);
     for (const [index, option] of options.entries()) {
-      this.text.options[asks[index]] = this.#bind(this.#fitted(option, MAX_OPTION_LENGTH), name);
+      if (visibleLength(option.text) > MAX_OPTION_LENGTH)
+        this.#mistakes.doubt(option.line, errors.length(MAX_OPTION_LENGTH));
+      this.text.options[asks[index]] = directed(this.#bind(option.text, name));
     }
     return { asks, question: { text, answer: asks[marks.indexOf(true)] } };
   }

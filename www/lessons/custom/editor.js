@@ -2,23 +2,28 @@
 import { el } from '../../ui/dom.js';
 import { save, textFile } from '../../ui/files.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { extractImages, inlineImages, storeImages } from '../../views/slides/image-store.js';
 import { bytes, words } from '../../words/words.js';
 import { fileNameOf, sharedPlan, single } from '../plans/plan.js';
 import { way } from '../strip.js';
+import { splitAttachments, withAttachments } from './attachments.js';
 import { MAX_LESSON_BYTES } from './blocks.js';
 import { lessonFromRun, withoutRefused } from './from-run.js';
 import { LessonError } from './lesson-error.js';
 import { MAX_CAPTION } from './markdown.js';
 import { outlineOf, titleOf, withHeading } from './outline.js';
-import { myLessons } from './store.js';
+import { myLessons, releaseImages } from './store.js';
+import { warningList } from './warnings.js';
 
 /** @typedef {{ target: HTMLInputElement }} InputEvent */
 
 export class Editor {
   #dialog = el('dialog', { className: 'teaching', 'aria-labelledby': 'editor-title' });
   #status = el('p', { className: 'error', 'aria-live': 'assertive' });
+  #warnings = el('details', { className: 'warnings', hidden: true });
   #app;
   #lessons;
+  #play;
   #id = '';
   #markdown = '';
   #showsSource = false;
@@ -26,8 +31,10 @@ export class Editor {
   /**
    * @param {import('../../app.js').App} app
    * @param {import('../lessons.js').Lessons} lessons
+   * @param {(markdown: string, id: string) => Promise<void>} play Opens a stored lesson for its author.
    */
-  constructor(app, lessons) {
+  constructor(app, lessons, play) {
+    this.#play = play;
     this.#app = app;
     this.#lessons = lessons;
     document.body.append(this.#dialog);
@@ -49,6 +56,20 @@ export class Editor {
     this.#draw(outlineOf(this.#markdown).length === 0);
     this.#resetStatus();
     this.#dialog.showModal();
+    this.#listWarnings();
+  }
+
+  /** They are folded up, since the editor can be opened in front of a class. */
+  async #listWarnings() {
+    const markdown = this.#markdown;
+    Object.assign(this.#warnings, { hidden: true, open: false });
+    const { warnings = [] } = (await this.#lessons.loader.load(markdown).catch(() => null))?.lesson ?? {};
+    if (markdown !== this.#markdown || warnings.length === 0) return;
+    render(
+      html`<summary>${words.lessonWarnings.count(warnings.length)}</summary>${warningList(warnings)}`,
+      this.#warnings,
+    );
+    this.#warnings.hidden = false;
   }
 
   /** @param {boolean} showsSource */
@@ -58,8 +79,8 @@ export class Editor {
     render(nothing, this.#dialog); // The fields are not redrawn while typing, so their bound values are stale.
     render(
       html`<h2 id="editor-title">${text.editor}</h2><p class="hint">${text.stored}</p>
-      <div class="content">${showsSource ? this.#source() : this.#captions()}</div>${this.#status}
-      <div class="group">${way(text.play, () => this.#play(), 'primary')}
+      <div class="content">${showsSource ? this.#source() : this.#captions()}</div>${this.#warnings}${this.#status}
+      <div class="group">${way(text.play, () => this.#start(), 'primary')}
         ${way(words.share.saveMarkdown, () => this.#download())}${way(text.share, () => this.#share())}
         ${way(showsSource ? text.editCaptions : text.editSource, () => this.#draw(!showsSource))}
         ${way(text.delete, () => this.#delete())}${way(words.course.close, () => this.#dialog.close())}</div>`,
@@ -83,8 +104,14 @@ export class Editor {
   }
 
   #source() {
-    return html`<textarea aria-label="Markdown" rows="16" spellcheck="false" .value=${this.#markdown}
-      @input=${(/** @type {InputEvent} */ { target }) => this.#store(target.value)}></textarea>
+    const { markdown, images } = splitAttachments(this.#markdown);
+    const onInput = (/** @type {InputEvent} */ { target }) => {
+      const typed = extractImages(target.value);
+      this.#store(withAttachments(typed, images));
+      if (typed !== target.value) storeImages(typed);
+    };
+    return html`<textarea aria-label="Markdown" rows="16" spellcheck="false" .value=${markdown}
+      @input=${onInput}></textarea>
       <p class="hint">${words.myLessons.syntax(bytes(MAX_LESSON_BYTES))}</p>`;
   }
 
@@ -99,13 +126,13 @@ export class Editor {
     this.#status.textContent = myLessons.unsaved.has(this.#id) ? words.myLessons.unsaved : '';
   }
 
-  #download() {
-    save(`${fileNameOf(titleOf(this.#markdown))}.md`, textFile(this.#markdown, 'text/markdown'));
+  async #download() {
+    save(`${fileNameOf(titleOf(this.#markdown))}.md`, textFile(await inlineImages(this.#markdown), 'text/markdown'));
   }
 
-  async #play() {
+  async #start() {
     try {
-      await this.#lessons.openChecked(this.#markdown);
+      await this.#play(this.#markdown, this.#id);
       this.#dialog.close();
     } catch (error) {
       this.#report(error);
@@ -124,6 +151,7 @@ export class Editor {
   #delete() {
     if (!confirm(words.myLessons.confirmDelete(titleOf(this.#markdown)))) return;
     myLessons.delete(this.#id);
+    releaseImages(this.#markdown);
     this.#dialog.close();
   }
 

@@ -3,8 +3,10 @@ import { readAct } from '../../engine/acts.js';
 import { words } from '../../words/words.js';
 import { MAX_LESSON_BYTES } from './blocks.js';
 import { LessonError } from './lesson-error.js';
-import { MAX_CAPTION, MAX_STEPS } from './markdown.js';
+import { MAX_CAPTION } from './markdown.js';
 
+/** Each step gets a field in the editor. */
+const MAX_STEPS = 200;
 const SECOND_US = 1_000_000;
 /** Real seconds. Longer waits are sped up, the idle time before the first action most of all. */
 const MAX_DURATION = { intro: 1, step: 10 };

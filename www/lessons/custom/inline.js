@@ -1,22 +1,26 @@
-/** Turns the Markdown of one paragraph into plain text. Only the lexer is used, so no HTML is ever produced. */
+/** Turns the Markdown of one paragraph into styled spans. Only the lexer is used, so no HTML is ever produced. */
 import { Lexer } from '../../vendor/marked-18.4.2.js';
 import { words } from '../../words/words.js';
-import { unknown } from './lesson-error.js';
+import { closest, unknown } from './lesson-error.js';
 import { METRICS } from './metrics.js';
-import { entity, formula, script } from './symbols.js';
+import { entity, formula, LINE_BREAK, script } from './symbols.js';
 
 /** @import { Links, MarkedToken, Token } from '../../vendor/marked-18.4.2.js' */
 /** @import { Mistakes } from './lesson-error.js' */
+/** @import { Span } from './types.js' */
 /**
  * @typedef {object} Context
  * @property {Mistakes} mistakes
  * @property {Links} links
  * @property {Map<string, string>} footnotes
+ * @property {import('./front-matter.js').Settings} [settings]
+ * @property {Map<string, string>} [images] The attached images, by the path that the lesson uses.
+ * @property {Set<string>} [wantedImages] Collects every such path.
  * @property {boolean} [isNote] In a note, whatever cannot be shown stays as typed.
  */
 
 /** Unmatched emphasis takes quadratic time to read, so a longer paragraph keeps its markup as typed. */
-const MAX_STYLED_PARAGRAPH = 1000;
+const MAX_STYLED_PARAGRAPH = 4000;
 const CODE_SPAN = /(?<![`\\])(?<ticks>`+)(?!`).*?(?<!`)\k<ticks>(?!`)/;
 /**
  * As in Pandoc, prices such as “$5 or $6” are not formulas. Nor are shell variables such as “$HOME/$USER”, or escaped
@@ -31,12 +35,25 @@ const FORMULAS = [
 const ESCAPE = /\\[^a-zA-Z]/;
 const SPECIAL = new RegExp([CODE_SPAN, ...FORMULAS, ESCAPE].map(({ source }) => source).join('|'), 'gs');
 /** The attributes of Pandoc and kramdown, such as “{#start}” or “{.fragment}”. Commas make it a set. */
-const ATTRIBUTES = /\{(?![^{}=]*,):?\s*(?:[#.][\p{L}_]|(?:data|background)-[\w-]+=|transition=|-\})[^{}]*\}?/u.source;
-const FORMATTING_TAG =
-  /^<\/?(a|b|i|u|em|strong|code|kbd|mark|small|big|span|font|center|div|p|br|aside|details|summary|v-click)[\s/>]/i;
+const ATTRIBUTES =
+  /\{(?![^{}=]*,):?\s*(?:[#.][\p{L}_]|[\w-]+=["']|(?:data|background|fig)-[\w-]+=|(?:transition|width|height)=|-\})[^{}]*\}?/u
+    .source;
+/** Tags that are dropped: the common ones, and any that has a value, closes itself or is a custom element. */
+const KNOWN_TAG = new RegExp(
+  '^</?(a|b|i|u|em|strong|code|tt|kbd|mark|small|big|span|font|center|div|p|br|hr|aside|details|summary|ul|ol|li|' +
+    'h[1-6]|figure|figcaption|blockquote|cite|abbr|ins|sup|sub|table|t[rdh]|thead|tbody|\\w+-[\\w-]+)[\\s/>]|' +
+    '^<[^>]*(=["\']|/>$)',
+  'i',
+);
+const BLOCK_TAG = /^<\/?(br|p|div|summary|h[1-6]|figcaption|tr)\b/i;
+/** @type {Record<string, NonNullable<Span['styles']>[number]>} */
+const TAG_STYLES = { b: 'strong', strong: 'strong', i: 'em', em: 'em', code: 'code', kbd: 'code', mark: 'mark' };
+/** What Marp, Deckset, remark and Obsidian write in an image's description to place it. */
+const IMAGE_OPTION =
+  /^(bg|left|right|center|fit|fill|cover|contain|auto|inline|original|filtered|vertical|:scale|\d+(%|px|x\d+)?,?|(left|right|w|h|width|height|opacity|blur|brightness|contrast|grayscale|invert|sepia|drop-shadow):\S*)$/;
+const RIGHT_TO_LEFT = /[\p{sc=Hebrew}\p{sc=Arabic}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/u;
 /** What only looks like a tag, as in “a<b and c>d”. */
 const COMPARISON = /^<\w(\s+\w+)+\s*>/;
-const MEDIA_TAG = /^\s*<(?:table\b|(?:img|video|audio|iframe|svg|canvas|figure)\b.*>\s*$)/is;
 
 /**
  * An invisible word joiner keeps the player from reading a brace as the start of a metric.
@@ -48,7 +65,7 @@ const literal = (text) => text.replaceAll('{', '{\u2060');
  * Hides punctuation from the lexer.
  * @param {string} text
  */
-const hidden = (text) => text.replace(/[\\`*_~[\]<>&=^$]/g, (character) => `&#${character.charCodeAt(0)};`);
+const hidden = (text) => text.replace(/[\\`*_~[\]<>&=^$\u2028]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** @param {string} text */
 const decoded = (text) => text.replace(/&(#?\w+);/g, (typed, name) => literal(entity(name) ?? typed));
@@ -59,10 +76,49 @@ const decoded = (text) => text.replace(/&(#?\w+);/g, (typed, name) => literal(en
  */
 export const visibleLength = (text) => text.replace(/\u2060|\p{M}/gu, '').length;
 
+/**
+ * Goes by the majority of words, since a Hebrew or Arabic sentence may well begin with “TCP”.
+ * @param {string} text
+ */
+export function isRightToLeft(text) {
+  const all = text.replace(/\{\w+\}/g, '').match(/[\p{L}\p{M}]+/gu) ?? [];
+  const rightToLeft = all.filter((word) => RIGHT_TO_LEFT.test(word));
+  return rightToLeft.length > 0 && (2 * rightToLeft.length >= all.length || all[0] === rightToLeft[0]);
+}
+
+/**
+ * @param {string} tag
+ * @param {string} name
+ */
+function attributeOf(tag, name) {
+  const [, ...values] = new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s>]+))`, 'i').exec(tag) ?? [];
+  return decoded(values.find(Boolean) ?? '');
+}
+
+/**
+ * Only web and mail addresses become links.
+ * @param {string} address
+ */
+const safeLink = (address) => (/^(https?:\/\/|mailto:)\S+$/i.test(address) ? address : undefined);
+
+/** @param {string} alt */
+function descriptionOf(alt) {
+  const parts = alt.trim().split(/[\s|]+/);
+  const isPlaced = parts.every((part) => IMAGE_OPTION.test(part)) || /^(bg|inline|fit)$/.test(parts[0]);
+  return parts.filter((part) => !IMAGE_OPTION.test(part) || !(isPlaced || part.includes(':'))).join(' ');
+}
+
 class Reader {
   #source;
   #line;
   #context;
+  /** @type {Span[]} */
+  #spans = [];
+  /**
+   * What the open HTML tags add to the style.
+   * @type {{ styles: NonNullable<Span['styles']>, href?: string }}
+   */
+  #open = { styles: [] };
 
   /**
    * @param {string} source
@@ -77,8 +133,7 @@ class Reader {
 
   read() {
     const source = this.#source;
-    if (source.length > MAX_STYLED_PARAGRAPH) return this.#text(source);
-    if (MEDIA_TAG.test(source)) this.#report('<', words.lessonErrors.unsupported);
+    if (source.length > MAX_STYLED_PARAGRAPH) return [{ text: this.#text(source) }];
     /** @type {string[]} */
     const spans = [];
     // Code and escapes are set aside, so that only the lexer reads them.
@@ -89,7 +144,8 @@ class Reader {
     });
     const lexer = new Lexer();
     lexer.tokens.links = this.#context.links;
-    return this.#join(lexer.inlineTokens(this.#standard(masked).replace(/\0(\d+)\0/g, (_, index) => spans[index])));
+    this.#add(lexer.inlineTokens(this.#standard(masked).replace(/\0(\d+)\0/g, (_, index) => spans[index])), {});
+    return this.#spans;
   }
 
   /**
@@ -98,7 +154,7 @@ class Reader {
    */
   #report(part, message) {
     const linesBefore = this.#source.slice(0, Math.max(0, this.#source.indexOf(part))).split('\n').length - 1;
-    if (!this.#context.isNote) this.#context.mistakes.doubt(this.#line + linesBefore, message);
+    if (!this.#context.isNote) this.#context.mistakes.warn(this.#line + linesBefore, message);
   }
 
   /**
@@ -107,7 +163,7 @@ class Reader {
    */
   #formula(tex, typed) {
     const single = typed.startsWith('\\\\') ? tex.replaceAll('\\\\', '\\') : tex;
-    const text = formula(single, (command) => this.#report(command, words.lessonErrors.tex(command)));
+    const text = formula(single, (command) => this.#report(command, words.lessonWarnings.tex(command)));
     return hidden(text).replace(/\{(\w*)/g, (typed, name) => (Object.hasOwn(METRICS, name) ? typed : literal(typed)));
   }
 
@@ -116,27 +172,29 @@ class Reader {
    * @param {string} text
    */
   #standard(text) {
-    const errors = words.lessonErrors;
+    const warnings = words.lessonWarnings;
     return text
+      .replace(/\\(?:textbf|alert)\{([^{}]*)\}/g, '<b>$1</b>')
+      .replace(/\\(?:emph|textit)\{([^{}]*)\}/g, '<i>$1</i>')
+      .replace(/\\[vh]space\*?\{[^{}]*\}/g, ' ')
       .replace(/\\[a-zA-Z]+(\[[^\]]*\])?\{/g, (typed) => {
-        this.#report(typed, errors.tex(typed.replace(/[[{].*/, '')));
+        this.#report(typed, warnings.tex(typed.replace(/[[{].*/, '')));
         return literal(typed);
       })
-      .replace(/!\[\[[^\]]*\]\]/g, (typed) => {
-        this.#report(typed, errors.unsupported);
-        return hidden(typed);
-      })
+      .replace(/!\[\[([^\]|]*)\|?([^\]]*)\]\]/g, '![$2](<$1>)')
+      .replace(/(!\[[^\]]*\]\()([^()<>"]+? [^()<>"]*?\.\w{3,4})\)/g, '$1<$2>)')
+      .replace(/(!\[[^\]]*\]\([^\s()]+) =\d*%?x\d*%?\)/g, '$1)')
       .replace(/(?<![\w\]])\[\[(?:[^[\]|]*\|)?([^[\]]+)\]\]/g, '$1')
       .replace(/\s*\[\^([^\]\s]+)\]/g, (typed, label) => {
         const footnote = this.#context.footnotes.get(label);
-        if (footnote === undefined) this.#report(`[^${label}]`, errors.footnote(label));
+        if (footnote === undefined) this.#report(`[^${label}]`, warnings.footnote(label));
         return footnote === undefined ? typed : ` (${hidden(footnote)})`;
       })
       .replace(/\s*\^\[([^\]]+)\]/g, ' ($1)')
       .replace(/(?<![\w.)\]])(?:\.[a-z][\w-]*)+\[((?:[^[\]]|\[[^[\]]*\])*)(?:\]|$)/g, '$1')
       .replace(new RegExp(`(?<!!)\\[([^[\\]]*)\\]${ATTRIBUTES}`, 'gu'), '$1')
       .replace(new RegExp(`(?<=[)\0])${ATTRIBUTES}|${ATTRIBUTES}\\s*$|\\s\\^[\\w-]{4,}$`, 'gu'), '')
-      .replace(/(?<![\w=])==(?=\S)(.+?)(?<=\S)==(?![\w=])/g, '$1')
+      .replace(/(?<![\w=])==(?=\S)(.+?)(?<=\S)==(?![\w=])/g, '<mark>$1</mark>')
       .replace(/<sup>(.*?)<\/sup>|\^([\w+-]+)\^(?![\w({])/gi, (_, tagged, marked) =>
         hidden(script('^', tagged ?? marked)),
       )
@@ -145,46 +203,112 @@ class Reader {
   }
 
   /**
-   * @param {Token[]} tokens
-   * @returns {string}
+   * @param {string} text
+   * @param {Omit<Span, 'text'>} style
    */
-  #join(tokens) {
-    let text = '';
-    for (const token of /** @type {MarkedToken[]} */ (tokens)) text += this.#token(token, text);
-    return text;
+  #push(text, { styles = [], href = this.#open.href, image }) {
+    const all = [...new Set([...this.#open.styles, ...styles])];
+    const span = { text, ...(all.length > 0 && { styles: all }), ...(href && { href }) };
+    this.#spans.push(image === undefined ? span : { ...span, image });
   }
 
   /**
-   * @param {MarkedToken} token
-   * @param {string} before
+   * @param {Token[]} tokens
+   * @param {Omit<Span, 'text'>} style
    */
-  #token(token, before) {
-    if (token.type === 'image') this.#report('![', words.lessonErrors.unsupported);
-    if (token.type === 'text') return this.#text(token.raw);
-    if (token.type === 'br') return ' ';
-    if (token.type === 'codespan' || token.type === 'escape') return literal(token.text);
-    if (token.type === 'html' && FORMATTING_TAG.test(token.raw) && !COMPARISON.test(token.raw))
-      return /^<\/?(br|p|div|summary)\b/i.test(token.raw) ? ' ' : '';
-    if (token.type === 'image' || !('tokens' in token) || !token.tokens) return literal(decoded(token.raw));
-    const inner = this.#join(token.tokens);
-    if (token.type === 'del') {
-      return token.raw.startsWith('~~') ? inner.replace(/\{\w+\}|./gsu, '$&\u0336') : `~${inner}~`;
+  #add(tokens, style) {
+    const styled = (/** @type {NonNullable<Span['styles']>[number]} */ name) => ({
+      ...style,
+      styles: [...(style.styles ?? []), name],
+    });
+    for (const [index, token] of /** @type {MarkedToken[]} */ (tokens).entries()) {
+      if (token.type === 'text') this.#push(this.#text(token.raw), style);
+      else if (token.type === 'br') this.#push(LINE_BREAK, style);
+      else if (token.type === 'escape') this.#push(literal(token.text), style);
+      else if (token.type === 'codespan') this.#push(literal(token.text), styled('code'));
+      else if (token.type === 'html') this.#addTag(token.raw, style);
+      else if (token.type === 'image') this.#addImage(token.href, decoded(token.text), style);
+      else if (token.type === 'link') this.#addLink(token, style);
+      else if (token.type === 'em' || token.type === 'strong' || token.type === 'del') {
+        const mark = index > 0 || token.type === 'del' ? this.#literalMark(token) : '';
+        this.#push(mark, style);
+        this.#add(token.tokens, mark ? style : styled(token.type));
+        this.#push(mark, style);
+      } else this.#push(literal(decoded(token.raw)), style);
     }
-    // Asterisks right after an operand multiply, as in “2*n*k”, or raise to a power.
-    if (token.type === 'em' && /[\p{sc=Latin}\p{sc=Greek}\p{N})}]$/u.test(before)) return `*${inner}*`;
-    if (token.type === 'strong' && /([\p{N})]|\b[a-z])$/iu.test(before)) return `**${inner}**`;
-    return inner;
+  }
+
+  /**
+   * Returns the marks around a token if they are not emphasis. Asterisks right after an operand multiply, as in
+   * “2*n*k”, or raise to a power.
+   * @param {Token} token
+   */
+  #literalMark({ type, raw }) {
+    const before = this.#spans.findLast(({ text }) => text)?.text ?? '';
+    if (type === 'del') return raw.startsWith('~~') ? '' : '~';
+    if (type === 'em') return /[\p{sc=Latin}\p{sc=Greek}\p{N})}]$/u.test(before) ? '*' : '';
+    return /([\p{N})]|\b[a-z])$/iu.test(before) ? '**' : '';
+  }
+
+  /**
+   * @param {import('../../vendor/marked-18.4.2.js').Tokens.Link} link
+   * @param {Omit<Span, 'text'>} style
+   */
+  #addLink({ href, tokens, raw }, style) {
+    const address = safeLink(decoded(href));
+    // Slidev's icons, such as <carbon:arrow-right/>, look like autolinks.
+    if (!address && /^<.*\/>$/.test(raw)) return;
+    if (!address && /^[^#]/.test(href) && raw.startsWith('[')) this.#report(href, words.lessonWarnings.link);
+    this.#add(tokens, { ...style, href: address });
+  }
+
+  /**
+   * @param {string} address
+   * @param {string} alt
+   * @param {Omit<Span, 'text'>} style
+   */
+  #addImage(address, alt, style) {
+    const { images, wantedImages, isNote } = this.#context;
+    const warnings = words.lessonWarnings;
+    const isRemote = /^(https?:)?\/\//i.test(address);
+    const image = /^(gossip-image:|data:image\/)/.test(address) ? address : (images?.get(address) ?? '');
+    if (!isNote && !isRemote) wantedImages?.add(address);
+    if (!image) this.#report(address, isRemote ? warnings.remoteImage : warnings.missingImage);
+    const description = descriptionOf(alt);
+    if (!image && !description && /\bbg\b/.test(alt)) return;
+    const fileName = address.replace(/^(gossip-image|data):.*|[?#].*/s, '').replace(/.*[/\\]/, '');
+    this.#push(description || literal(fileName), { ...style, image });
+  }
+
+  /**
+   * @param {string} tag
+   * @param {Omit<Span, 'text'>} style
+   */
+  #addTag(tag, style) {
+    const [, closes, name = ''] = /^<(\/?)([\w-]*)/.exec(tag.toLowerCase()) ?? [];
+    const { styles, href } = this.#open;
+    if (name === 'img') return this.#addImage(attributeOf(tag, ':?(?:data-)?src'), attributeOf(tag, 'alt'), style);
+    const isComponent = /^<\/?[A-Z]/.test(tag) && (closes || this.#source.includes(`</${tag.slice(1)}`));
+    if (!(KNOWN_TAG.test(tag) || isComponent) || COMPARISON.test(tag)) return this.#push(literal(decoded(tag)), style);
+    if (/^<[A-Z].*\/>$/s.test(tag) && !BLOCK_TAG.test(tag)) this.#report(tag, words.lessonWarnings.skipped);
+    if (BLOCK_TAG.test(tag)) this.#push(LINE_BREAK, style);
+    if (name === 'li' && !closes) this.#push(`${LINE_BREAK}• `, style);
+    if (name === 'a') this.#open = { styles, href: safeLink(attributeOf(tag, 'href')) };
+    if (!Object.hasOwn(TAG_STYLES, name)) return;
+    const others = styles.filter((one) => one !== TAG_STYLES[name]);
+    this.#open = { href, styles: closes ? others : [...others, TAG_STYLES[name]] };
   }
 
   /** @param {string} text */
   #text(text) {
-    const errors = words.lessonErrors;
-    for (const [typed, name] of text.matchAll(/\{(\w+)\}/g)) {
-      if (Object.hasOwn(METRICS, name)) continue;
-      this.#report(typed, `${unknown(name, Object.keys(METRICS))} ${errors.braces}`);
+    const warnings = words.lessonWarnings;
+    const metrics = Object.keys(METRICS);
+    for (const [typed, name] of text.matchAll(/\{(\w{4,})\}/g)) {
+      const isTypo = !Object.hasOwn(METRICS, name) && closest(name, metrics);
+      if (isTypo) this.#report(typed, `${unknown(name, metrics)} ${warnings.braces}`);
     }
     for (const [typed, name] of text.matchAll(/&(\w{2,});/g)) {
-      if (!entity(name)) this.#report(typed, errors.entity(typed));
+      if (!entity(name)) this.#report(typed, warnings.entity(typed));
     }
     return decoded(
       text.replace(/\{(\w+)\}/g, (typed, name) => (Object.hasOwn(METRICS, name) ? typed : literal(typed))),
@@ -193,12 +317,45 @@ class Reader {
 }
 
 /**
+ * Collapses white space as a browser would, across the spans' borders.
+ * @param {Span[]} spans
+ */
+export function trimmed(spans) {
+  let before = LINE_BREAK;
+  const collapsed = spans.map((span) => {
+    let text = span.text.replace(/[ \t\n]+/g, ' ').replace(/ ?\u2028[ \u2028]*/g, LINE_BREAK);
+    if (/[ \u2028]$/.test(before)) text = text.replace(before.endsWith(LINE_BREAK) ? /^[ \u2028]/ : /^ /, '');
+    before = text || before;
+    return { ...span, text };
+  });
+  const end = collapsed.findLastIndex(({ text, image }) => text.trim() || image !== undefined);
+  return collapsed
+    .slice(0, end + 1)
+    .map((span, index) => (index === end ? { ...span, text: span.text.trimEnd() } : span))
+    .filter(({ text, image }) => text || image !== undefined);
+}
+
+/**
  * @param {string} source
  * @param {number} line Where the source starts.
  * @param {Context} context
  */
-export const plainText = (source, line, context) =>
-  new Reader(source, line, context)
-    .read()
-    .replace(/[ \t\n]+/g, ' ')
+export const spansOf = (source, line, context) => trimmed(new Reader(source, line, context).read());
+
+/**
+ * Returns spans as one line of text. Deleted text is struck through with combining marks.
+ * @param {Span[]} spans
+ */
+export const textOf = (spans) =>
+  spans
+    .map(({ text, styles }) => (styles?.includes('del') ? text.replace(/\{\w+\}|./gsu, '$&\u0336') : text))
+    .join('')
+    .replace(/[ \u2028]+/g, ' ')
     .trim();
+
+/**
+ * @param {string} source
+ * @param {number} line Where the source starts.
+ * @param {Context} context
+ */
+export const plainText = (source, line, context) => textOf(spansOf(source, line, context));

@@ -5,24 +5,35 @@ import { words } from '../../words/words.js';
 
 const MAX_TYPOS = 2;
 
+/**
+ * Returns one message for each distinct text, with all of its lines.
+ * @param {Line[]} found In the order of their lines.
+ */
+export function messagesOf(found) {
+  const { at, also } = words.lessonErrors;
+  return [...new Set(found.map(({ text }) => text))].map((text) => {
+    const [line, ...others] = new Set(found.filter((one) => one.text === text).map((one) => one.line));
+    return at(line, others.length > 0 ? `${text} ${also(others)}` : text);
+  });
+}
+
 export class LessonError extends Error {
-  /** @param {Line[]} mistakes In the order of their lines. One that is repeated is told once. */
+  /** @param {Line[]} mistakes In the order of their lines. */
   constructor(mistakes) {
-    const { at, also, several } = words.lessonErrors;
-    const messages = [...new Set(mistakes.map(({ text }) => text))].map((text) => {
-      const [line, ...others] = new Set(mistakes.filter((one) => one.text === text).map((one) => one.line));
-      return at(line, others.length > 0 ? `${text} ${also(others)}` : text);
-    });
+    const { several } = words.lessonErrors;
+    const messages = messagesOf(mistakes);
     super((messages.length > 1 ? [several(messages.length), ...messages] : messages).join('\n'));
     this.line = mistakes[0].line;
     this.mistakes = mistakes;
   }
 }
 
-/** Collects a lesson's mistakes, so that the author sees them all at once. */
+/** Collects a lesson's mistakes and warnings, so that the author sees them all at once. */
 export class Mistakes {
   /** @type {Line[]} */
   #found = [];
+  /** @type {Line[]} */
+  #warnings = [];
   #lastLine = Infinity;
   #isLenient;
 
@@ -32,6 +43,19 @@ export class Mistakes {
 
   get count() {
     return this.#found.length;
+  }
+
+  get warnings() {
+    return this.#warnings.toSorted((a, b) => a.line - b.line);
+  }
+
+  /**
+   * Notes something that is not shown as its author wrote it. The lesson still opens.
+   * @param {number} line
+   * @param {string} text
+   */
+  warn(line, text) {
+    this.#warnings.push({ line, text });
   }
 
   get isStopped() {

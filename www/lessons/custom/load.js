@@ -3,6 +3,7 @@ import { translated, words } from '../../words/words.js';
 import { scriptsOf, takesOf } from '../takes.js';
 import { compile } from './compile.js';
 import { commandMistake, directionsOf, NAMED_VIEWS, SETUP_KEYWORDS, statementsOf, withHint } from './directions.js';
+import { layOut } from './layout.js';
 import { closest, Mistakes, unknown } from './lesson-error.js';
 import { sectionsOf } from './markdown.js';
 import { neverHappens } from './outcome.js';
@@ -12,6 +13,8 @@ import { sliderOf } from './slider.js';
 /** @import { Problem, Setup } from '../../engine/types.js' */
 /** @import { SourceStep } from './compile.js' */
 /** @typedef {Pick<import('../../engine/client.js').EngineClient, 'ask'>} Client */
+
+const DEFAULT_SETUP = 'gossip 4; protocol rumor; nodes 6';
 
 /**
  * Returns no setup if the engine refuses it.
@@ -78,14 +81,20 @@ function checkRun(steps, take, mistakes) {
  * Rejects with all of the lesson's mistakes, for its author.
  * @param {string} markdown
  * @param {Client} client
- * @param {{ lenient?: boolean }} [options] With `lenient`, text that is merely in doubt is shown as typed.
+ * @param {{ lenient?: boolean }} [options] With `lenient`, the mistakes that earlier releases let through are ignored.
  */
 export async function loadLesson(markdown, client, { lenient = false } = {}) {
   const mistakes = new Mistakes(lenient);
-  const [head, ...sections] = sectionsOf(markdown, mistakes);
+  const { sections } = sectionsOf(markdown, mistakes);
   if (mistakes.isStopped) throw mistakes.error();
+  const { pages, goal } = layOut(sections, mistakes);
+  const head = { ...sections[0], items: goal };
+  if (sections.every(({ code }) => code.length === 0)) {
+    mistakes.warn(head.heading.line, words.lessonWarnings.noSetup);
+    head.code = [{ text: DEFAULT_SETUP, line: head.heading.line }];
+  }
   const { scenario, setup } = await readSetup(head, client, mistakes);
-  const steps = sections.map((section, index) => ({
+  const steps = pages.map((section, index) => ({
     ...section,
     ...directionsOf(section.code, Number(setup?.nodes ?? Infinity), mistakes),
     name: `step${index + 1}`,
@@ -98,5 +107,5 @@ export async function loadLesson(markdown, client, { lenient = false } = {}) {
   checkRun(steps, takes.main, mistakes);
   const slider = await sliderOf(lesson, steps, { setup, client, mistakes });
   if (mistakes.count > 0) throw mistakes.error();
-  return { lesson: { ...lesson, slider }, scripts, takes };
+  return { lesson: { ...lesson, slider, warnings: mistakes.warnings }, scripts, takes };
 }

@@ -1,4 +1,5 @@
 /** Loads Markdown lessons in an engine of their own, which can be stopped: a lesson can ask for any amount of work. */
+import { loadImages } from '../../views/slides/image-store.js';
 import { words } from '../../words/words.js';
 import { loadLesson } from './load.js';
 
@@ -25,7 +26,7 @@ export class Loader {
    * @param {boolean} [forAuthor] Also refuses the mistakes that must not stop a stored or shared lesson.
    */
   async load(markdown, forAuthor = false) {
-    const { client } = await this.prepare();
+    const [{ client }] = await Promise.all([this.prepare(), loadImages(markdown)]);
     let timedOut = false;
     const timer = setTimeout(() => {
       timedOut = true;

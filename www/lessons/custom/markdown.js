@@ -1,101 +1,77 @@
-/** Splits a Markdown lesson into sections of plain text. */
+/** Splits a Markdown lesson into sections, each with its items, notes, commands and answers. */
 import { words } from '../../words/words.js';
-import { blocksOf, lex, lineBreaks, located, titleIn } from './blocks.js';
-import { plainText } from './inline.js';
+import { blocksOf, isSetup, located, titleIn } from './blocks.js';
+import { plainText, spansOf, textOf } from './inline.js';
+import { itemsOf, listItemsOf, noteOf, paragraphOf } from './items.js';
 
-/** @import { Token, Tokens } from '../../vendor/marked-18.4.2.js' */
+/** @import { Tokens } from '../../vendor/marked-18.4.2.js' */
 /** @import { Block } from './blocks.js' */
 /** @import { Context } from './inline.js' */
 /** @import { Line, Mistakes } from './lesson-error.js' */
-/**
- * A paragraph, or a list item if it has a `marker`.
- * @typedef {Line & import('../types.js').TextItem} Text
- */
+/** @import { SourceItem, Span } from './types.js' */
 /**
  * A heading and everything up to the next one, or a slide without a heading.
  * @typedef {object} Section
- * @property {Line} heading Its text is empty if the slide has none.
+ * @property {Line & { spans: Span[], depth?: number, isFragment?: boolean }} heading Empty if the slide has none.
  * @property {'subheading' | 'separator' | 'pause'} [follows] What began it, if not a `#` or `##` heading.
- * @property {Text[]} texts
+ * @property {boolean} [startsSlide] Whether a separator or a pause stands above it.
+ * @property {boolean} [standsAlone] Whether it must not join the section above it.
+ * @property {SourceItem[]} items
  * @property {string[]} notes
  * @property {Line[]} code
  * @property {(Line & { correct?: boolean })[]} options `correct` is missing from an item without a checkbox.
  */
 
 export const MAX_CAPTION = 140;
-export const MAX_STEPS = 200;
-/** Answers that are not a task list. As plain text they would ask nothing, and might give the solution away. */
+export const MAX_OPTIONS = 5;
+/** Answers that are not a task list. As plain text they ask nothing, and a mark gives the solution away. */
 const LETTERED = /^[*(]*a[).].*\s[*(]*b[).]\**\s/is;
-const MARKED = /^(\[[ x]?\]|\([ x]\))\s|\((correct[ao]?|richtig)\)\W*$/im;
+const MARKED = /^(\[[ x]?\]|\([ x]\))\s|\((correct[ao]?|richtig)\)/im;
+const QUESTION = /[?？؟]|\bquiz\b/i;
 
 /**
- * @param {Line} heading
- * @param {Section['follows']} [follows]
+ * @param {Section['heading']} heading
+ * @param {Pick<Section, 'follows' | 'startsSlide'>} [start]
  * @returns {Section}
  */
-const sectionAt = (heading, follows) => ({ heading, follows, texts: [], notes: [], code: [], options: [] });
+const sectionAt = (heading, start) => ({ heading, ...start, items: [], notes: [], code: [], options: [] });
+
+/** @param {Section} section */
+const asksSomething = ({ heading, items }) => [heading, ...items].some(({ text }) => QUESTION.test(text));
 
 /**
- * Returns nested blocks as one line.
- * @param {Token[]} tokens
- * @param {number} firstLine
- * @param {Context} context
- * @returns {string}
- */
-function flattened(tokens, firstLine, context) {
-  const parts = located(tokens, firstLine).map((token) => {
-    const { line } = token;
-    if (token.type === 'checkbox') return '';
-    if (token.type === 'blockquote') return flattened(token.tokens, line, context);
-    if (token.type === 'list') return flattened(token.items, line, context);
-    if (token.type === 'list_item') return `• ${flattened(token.tokens, line, context)}`;
-    if (token.type === 'table' && !context.isNote) context.mistakes.doubt(line, words.lessonErrors.unsupported);
-    if (token.type === 'code' && token.lang === 'gossip' && !context.isNote) {
-      context.mistakes.doubt(line, words.lessonErrors.quotedBlock);
-    }
-    return plainText('text' in token ? token.text : token.raw, line, context);
-  });
-  return parts.filter(Boolean).join(' ');
-}
-
-/**
- * Returns a list's items, and those of the lists in it.
- * @param {Tokens.List & { line: number }} list
- * @param {Context} context
- * @returns {Text[]}
- */
-function itemsOf(list, context, depth = 0) {
-  return located(list.items, list.line).flatMap(({ tokens, line, task }, index) => {
-    if (task) context.mistakes.add(line, words.lessonErrors.option);
-    const parts = located(tokens, line);
-    const own = parts.filter(({ type }) => type !== 'list');
-    const marker = list.ordered ? `${Number(list.start) + index}.` : '•';
-    const nested = parts.flatMap((part) => (part.type === 'list' ? itemsOf(part, context, depth + 1) : []));
-    return [{ text: flattened(own, line, context), line, marker, depth }, ...nested].filter(({ text }) => text);
-  });
-}
-
-/**
- * Markdown joins a bullet list and a task list into one, even across an empty line. This tells them apart again.
+ * Markdown joins a bullet list and a task list into one, even across an empty line. This tells them apart again. Tasks
+ * that neither follow a question nor have exactly one mark are a checklist.
  * @param {Section} section
  * @param {Tokens.List & { line: number }} list
  * @param {Context} context
+ * @param {boolean} isTitle
  */
-function addList(section, list, context) {
+function addList(section, list, context, isTitle) {
   const items = located(list.items, list.line);
   const isApart = (/** @type {number} */ index) => /\n\s*\n$/.test(items[index - 1]?.raw ?? '');
   const firstTask = items.findIndex(({ task }) => task);
   const afterTasks = items.findLastIndex(({ task }) => task) + 1;
-  const start = firstTask < 0 ? items.length : isApart(firstTask) ? firstTask : 0;
+  const start = isApart(firstTask) ? firstTask : 0;
   const end = isApart(afterTasks) && !isApart(afterTasks - 1) ? afterTasks : items.length;
-  for (const bullets of [items.slice(0, start), items.slice(end)]) {
-    section.texts.push(...itemsOf({ ...list, items: bullets, line: bullets[0]?.line }, context));
+  const answers = items.slice(start, end);
+  const hasOneAnswer = answers.filter(({ checked }) => checked).length === 1 && answers.length > 1;
+  const isQuestion =
+    asksSomething(section) || section.options.length > 0 || (hasOneAnswer && answers.length <= MAX_OPTIONS);
+  if (firstTask < 0 || !isQuestion || (isTitle && !asksSomething(section))) {
+    if (firstTask >= 0) context.mistakes.warn(items[firstTask].line, words.lessonWarnings.checklist);
+    section.items.push(...listItemsOf(list, context));
+    return;
   }
-  for (const { tokens, line, task, checked, text: typed } of items.slice(start, end)) {
-    const shown = flattened(tokens, line, context).replace(/^\[[ x]\] /i, '');
+  for (const bullets of [items.slice(0, start), items.slice(end)]) {
+    section.items.push(...listItemsOf({ ...list, items: bullets, line: bullets[0]?.line }, context));
+  }
+  for (const { tokens, line, task, checked, text: typed } of answers) {
+    const parts = located(tokens, line).flatMap((part) => itemsOf(part, context));
+    const shown = parts.map((part) => ('marker' in part ? `• ${part.text}` : part.text.replace(/\s+/g, ' '))).join(' ');
     // An answer that is only a tag, such as “<p>”, stays as typed.
     const text = shown || plainText(typed.replaceAll('<', '&lt;'), line, context);
-    if (!task || !shown) context.mistakes[task && text ? 'doubt' : 'add'](line, words.lessonErrors.option);
+    if (!task || !text) context.mistakes.add(line, words.lessonErrors.option);
     section.options.push({ text, line, correct: task ? checked : undefined });
   }
 }
@@ -104,23 +80,23 @@ function addList(section, list, context) {
  * @param {Section} section
  * @param {Block} block
  * @param {Context} context
+ * @param {boolean} isTitle
  */
-function addBlock(section, block, context) {
-  const errors = words.lessonErrors;
-  const { line } = block;
-  if (block.type === 'paragraph' || block.type === 'html' || block.type === 'text') {
-    if (/^\s*##/.test(block.raw)) context.mistakes.stop(line, errors.step);
-    const text = plainText(block.text, line, context);
-    if (text) section.texts.push({ text, line });
-  } else if (block.type === 'blockquote' || block.type === 'note' || block.type === 'comment') {
-    const tokens = lex(block.text.replace(/^\[!\w+\][+-]?(.*)/, (_, title) => title.trim().replace(/\w$/, '$&:')));
-    section.notes.push(flattened(tokens, line, { ...context, isNote: block.type !== 'blockquote' }));
+function addBlock(section, block, context, isTitle) {
+  const quotes = context.settings?.quotes;
+  if (block.type === 'note' || block.type === 'comment' || (block.type === 'blockquote' && quotes !== 'show')) {
+    if (block.type === 'blockquote' && quotes !== 'notes')
+      context.mistakes.warn(block.line, words.lessonWarnings.quote);
+    section.notes.push(...[noteOf(block, context)].filter(Boolean));
   } else if (block.type === 'gossip') {
     section.code.push(...block.code);
   } else if (block.type === 'list') {
-    addList(section, block, context);
+    addList(section, block, context, isTitle);
   } else {
-    context.mistakes.add(line, block.type === 'code' ? errors.indented : errors.unsupported);
+    // In Pandoc, a list in a quotation appears one item at a time.
+    const builds = block.type === 'blockquote' && block.tokens.every(({ type }) => type === 'list');
+    const items = itemsOf(block, context);
+    section.items.push(...(builds ? items.map((item) => ({ ...item, isQuote: false, isFragment: true })) : items));
   }
 }
 
@@ -128,63 +104,99 @@ function addBlock(section, block, context) {
  * @param {Section} section
  * @param {Mistakes} mistakes
  */
-function checkForAnswers({ texts, options }, mistakes) {
-  if (options.length > 0) return;
-  const all = texts.map(({ text }) => text);
-  const answer = texts.find(
-    ({ text }, index) =>
-      MARKED.test(text) || LETTERED.test([text.replace(/^.*?[?:] (?=\(?a\))/i, ''), all[index + 1]].join(' ')),
+function checkForAnswers(section, mistakes) {
+  if (section.options.length > 0 || !asksSomething(section)) return;
+  const texts = section.items.filter(({ type }) => type === 'text');
+  const marked = texts.find(({ text }) => MARKED.test(text));
+  const lettered = texts.find(({ text }, index) =>
+    LETTERED.test([text.replace(/^.*?[?:] (?=\(?a\))/i, ''), texts[index + 1]?.text].join(' ')),
   );
-  if (answer) mistakes.doubt(answer.line, words.lessonErrors.option);
+  if (marked) mistakes.doubt((lettered ?? marked).line, words.lessonErrors.option);
+  else if (lettered) mistakes.warn(lettered.line, words.lessonWarnings.lettered);
 }
 
-/** @param {Block} block */
-const isShownText = (block) =>
-  block.type === 'paragraph' || block.type === 'html' || (block.type === 'list' && !block.items[0].task);
+/**
+ * @param {Section[]} sections
+ * @param {Block[]} blocks
+ */
+function markFragments(sections, blocks) {
+  const all = sections.flatMap(({ heading, items }) => [...(heading.text ? [heading] : []), ...items]);
+  const isListed = (/** @type {object} */ item) => 'marker' in item;
+  for (const block of blocks) {
+    if (block.type !== 'fragment') continue;
+    const { line, target } = block;
+    const slideEnd = blocks.find((other) => other.type === 'separator' && other.line > line)?.line ?? Infinity;
+    const below = all.filter((item) => item.line >= line && item.line < slideEnd);
+    const list = below.slice(Math.max(0, below.findIndex(isListed)));
+    const listEnd = list.findIndex((item) => !isListed(item));
+    const previousLine = all.findLast((item) => item.line <= line)?.line;
+    const targets = {
+      previous: [all.find((item) => item.line === previousLine)],
+      next: [below[0]],
+      list: listEnd === 0 ? [below[0]] : list.slice(0, listEnd < 0 ? undefined : listEnd),
+    };
+    for (const item of targets[target]) if (item) item.isFragment = true;
+  }
+}
 
 /**
- * Returns the title's section, followed by one for each step. The title's has the setup, wherever that was written.
+ * @param {Block} block
+ * @param {Context} context
+ */
+function isShown(block, context) {
+  if (block.type === 'list') return !block.items[0].task;
+  if (block.type === 'blockquote') return context.settings?.quotes === 'show';
+  return ['paragraph', 'html', 'table', 'htmlTable', 'code', 'listing'].includes(block.type);
+}
+
+/**
+ * Returns the title's section, followed by one for each heading or slide. The title's has the setup, wherever that was
+ * written. Without a title, the first heading names the lesson.
  * @param {string} markdown
  * @param {Mistakes} mistakes
- * @returns {Section[]}
  */
 export function sectionsOf(markdown, mistakes) {
-  const errors = words.lessonErrors;
   const { blocks, context } = blocksOf(markdown, mistakes);
   const title = titleIn(blocks);
   const setup = blocks.find((block) => block.type === 'gossip');
-  const isSetup = setup?.code.some(({ text }) => /^(gossip|protocol|nodes) /.test(text));
-  const head = sectionAt({ text: '', line: title?.line ?? 1 });
+  const head = sectionAt({ text: '', spans: [], line: title?.line ?? 1 });
   const sections = [head];
-  if (blocks.length === 0) mistakes.stop(1, errors.title);
-  else if (!title) mistakes.add(blocks.find(({ type }) => type !== 'separator')?.line ?? 1, errors.title);
+  if (blocks.length === 0) mistakes.stop(1, words.lessonErrors.title);
   /** @type {'separator' | 'pause' | undefined} */
   let pending;
   for (const block of blocks) {
     const { line } = block;
     const section = sections[sections.length - 1];
     if (block.type === 'separator' || block.type === 'pause' || block.type === 'hr') {
-      pending = block.type === 'pause' ? 'pause' : 'separator';
+      pending = block.type === 'pause' && pending !== 'separator' ? 'pause' : 'separator';
     } else if (block.type === 'heading' || (block.type === 'title' && block === title)) {
-      const heading = { text: plainText(block.text, line, context), line };
-      if (!heading.text) mistakes[block.text ? 'doubt' : 'add'](line, errors.emptyHeading);
+      const parts = paragraphOf(spansOf(block.text.replace(/^#+$/, ''), line, context), line);
+      const spans = parts.flatMap((part) => (part.type === 'text' ? part.spans : []));
+      const depth = block.type === 'heading' ? block.depth : 0;
+      const heading = { text: textOf(spans), spans, line, depth };
+      const follows = !pending && depth > 2 ? 'subheading' : undefined;
       if (block === title) head.heading = heading;
-      else
-        sections.push(sectionAt(heading, !pending && 'depth' in block && block.depth > 2 ? 'subheading' : undefined));
+      else sections.push(sectionAt(heading, { follows, startsSlide: pending !== undefined }));
+      (block === title ? head : sections[sections.length - 1]).items.push(
+        ...parts.filter(({ type }) => type !== 'text'),
+      );
       pending = undefined;
-    } else if (block === setup && isSetup) {
-      addBlock(head, block, context);
+    } else if (block === setup && isSetup(block)) {
+      addBlock(head, block, context, true);
     } else if (block.type !== 'title' && !(block.type === 'comment' && line < head.heading.line)) {
-      const hasContent = section.texts.length + section.code.length + section.options.length > 0;
-      if (pending && isShownText(block) && (section === head ? line > head.heading.line : hasContent)) {
-        sections.push(sectionAt({ text: '', line }, pending));
+      const hasContent = section.items.length + section.code.length + section.options.length > 0;
+      const isSlide = section === head ? line > head.heading.line : hasContent || pending === 'separator';
+      const needsStep = section === head && block.type === 'gossip' && block !== setup && pending;
+      if ((pending && isShown(block, context) && isSlide) || needsStep) {
+        sections.push(sectionAt({ text: '', spans: [], line }, { follows: pending, startsSlide: true }));
       }
-      if (isShownText(block) || block.type === 'list') pending = undefined;
-      addBlock(sections[sections.length - 1], block, context);
+      if (isShown(block, context) || block.type === 'list' || needsStep) pending = undefined;
+      addBlock(sections[sections.length - 1], block, context, sections.length === 1);
     }
   }
+  for (const section of sections) section.items.sort((a, b) => a.line - b.line);
   for (const section of sections.slice(1)) checkForAnswers(section, mistakes);
-  if (sections.length > MAX_STEPS + 1) mistakes.stop(sections[MAX_STEPS + 1].heading.line, errors.steps(MAX_STEPS));
-  if (sections.length === 1 && title) mistakes.add(lineBreaks(markdown.trimEnd()) + 1, errors.step);
-  return sections;
+  markFragments(sections, blocks);
+  head.heading.text ||= sections.find(({ heading }) => heading.text)?.heading.text ?? words.myLessons.untitled;
+  return { sections, wantedImages: [...(context.wantedImages ?? [])] };
 }

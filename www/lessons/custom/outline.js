@@ -57,7 +57,7 @@ export function outlineOf(markdown) {
 
 /** @param {string} markdown */
 export function titleOf(markdown) {
-  const typed = outlineOf(markdown)[0]?.text.replace(/<!--.*?-->/g, '') ?? '';
+  const typed = outlineOf(markdown)[0]?.text.replace(/<!--.*?-->|\[fit\]|!\[[^\]]*\]\([^)]*\)/g, '') ?? '';
   const context = { mistakes: new Mistakes(), links: {}, footnotes: new Map(), isNote: true };
   return plainText(typed, 1, context) || words.myLessons.untitled;
 }

@@ -31,9 +31,14 @@ export async function sliderOf(lesson, steps, { setup, client, mistakes }) {
   else if (values.length < 2 || values.length > MAX_VALUES) mistakes.add(line, errors.sliderValues(MAX_VALUES));
   else if (!values.includes(initial)) mistakes.add(line, errors.sliderStart(setting));
   if (mistakes.count > 0) return undefined;
+  const highest = Math.max(...steps.flatMap(({ focus = [] }) => focus));
+  const tooSmall = setting === 'nodes' && values.find((value) => Number(value) < highest);
+  if (tooSmall) mistakes.doubt(line, errors.sliderNodes(tooSmall, highest));
+  const outcomes = new Set();
   for (const [index, value] of values.entries()) {
     try {
       const moments = await client.ask('rehearse', variedScript({ ...lesson, slider }, setup, index));
+      outcomes.add(moments.map(({ at, frame }) => [at, frame.sent, frame.lost, frame.bytes, frame.knows]).join());
       const late = moments.find(({ came }) => !came);
       const wait = steps.find(({ name }) => name === late?.name)?.until;
       if (late && wait) mistakes.add(line, `${setting} ${value}: ${neverHappens(wait.text, late)}`);
@@ -41,5 +46,13 @@ export async function sliderOf(lesson, steps, { setup, client, mistakes }) {
       mistakes.add(line, `${setting} ${value}: ${translated(/** @type {Error} */ (error).message)}`);
     }
   }
+  const override = steps
+    .flatMap(({ commands }) => commands)
+    .find(
+      (command) =>
+        command.text.split(/\s+/, 2).join(' ') === `set ${setting}` || command.text.startsWith(`${setting} `),
+    );
+  if (override) mistakes[outcomes.size === 1 ? 'doubt' : 'warn'](line, errors.sliderOverridden(setting, override.line));
+  else if (outcomes.size === 1) mistakes.warn(line, words.lessonWarnings.sliderSame(setting));
   return slider;
 }

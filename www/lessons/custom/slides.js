@@ -3,61 +3,31 @@
  * Code blocks are taken out too, since nothing in them is markup. Every line keeps its number.
  */
 import { words } from '../../words/words.js';
+import { SlideContent } from './content.js';
+import { Cursor, dedented, indentOf } from './cursor.js';
+import { firstValue, isYaml } from './front-matter.js';
 import { closest } from './lesson-error.js';
+import { entity } from './symbols.js';
+import * as syntax from './syntax.js';
 
-/** @import { Line, Mistakes } from './lesson-error.js' */
-/**
- * A `pause` continues its slide. `title` is the title in the front matter.
- * @typedef {{ type: 'separator' | 'pause', line: number }
- *   | { type: 'title' | 'note' | 'comment', line: number, text: string }
- *   | { type: 'gossip', line: number, code: Line[] }} Extra
- */
+/** @import { Mistakes } from './lesson-error.js' */
 
-const FENCE = /^\s*(`{3,}(?=[^`]*$)|~{3,})\s*\{?\.?([^\s}]*)/;
-const ESCAPED_FENCE = /^\s*(\\[`~]){3}/;
-const HEADING = /^ {0,3}(#{1,6})(\s|$)/;
-const TASK = /^\s*([-*+]|\d+[.)])\s+\[[ x]\]\s/i;
-const RULE = /^ {0,3}([-*_])(\s*\1){2,}\s*$/;
-const PAUSE = /^\s*(--|\. \. \.|\\pause)\s*$/;
-const YAML_LINE = /^([\w"'$][^:]*:(\s|$)|\s|-\s|#(?!#)|$)/;
-/** remark, reveal.js and Deckset. These notes last until the end of the slide. */
-const NOTE = /^\s*(\?\?\?(?=\s|$)|notes?:|\^ )/i;
-/** Pandoc and HTML. These notes have an end mark. */
-const NOTE_BLOCK = /^\s*(:{3,}\s*(notes?\b|\{[^}]*\.notes\b[^}]*\})[\s:]*|<aside\b[^>]*>|<details\b[^>]*>)/i;
-const NOTE_BLOCK_END = /^\s*:{3,}\s*$|<\/(aside|details)>/i;
-/** The slide properties of remark, Marp and Slidev. */
-const PROPERTIES =
-  'class|name|layout|template|count|exclude|background[\\w-]*|theme|paginate|header|footer|color|size|style|' +
-  'transition|marp|math|headingDivider';
-/** These take one word, so “count: 3 messages” is text. */
-const SENTENCE = /(name|count|size|color):\s*\w+\s+\w/.source;
-const PROPERTY = new RegExp(`^(?!${SENTENCE})_?(${PROPERTIES}):`);
-const DIRECTIVE = new RegExp(`^(_?(${PROPERTIES})\\s*:|\\.?(slide|element)(:|\\s+\\w+=)|fit$|markdownlint|prettier-)`);
-const WRAPPER = /<\/?(div|section|center|grid|split|span|p|br|textarea|v-clicks?)(\s[^<>]*)?\/?>/gi;
-/** Pandoc's divs, remark's classes, kramdown's attributes and LaTeX's spacing. */
-const LAYOUT = /^(:{3,}.*|(\.[\w-]+)+\[|\]+|\{:[^}]*\}|\\(newpage|vfill|centering|bigskip|medskip))?$/;
-const TAGS = /^(#[\p{L}_][\p{L}\p{N}_/-]*\s*)+$/u;
-/** @type {Record<string, string>} */
-const COMMENT_ENDS = { '<!--': '-->', '%%': '%%', '<style': '</style>' };
+const { FENCE, HEADING, LAYOUT, NOTE_BLOCK, PAUSE, PROPERTY, RULE, TASK } = syntax;
+const ENCLOSED_START = new RegExp(
+  `${syntax.ENCLOSED.map(({ start }) => `(${start.source})`).join('|')}|\\\\.|(?<ticks>\`+)[^\`]*\\k<ticks>`,
+  'g',
+);
+const DIAGRAM = /^(mermaid|plantuml|dot|graphviz|tikz)$/;
 
-/**
- * An empty line fits any indentation.
- * @param {string} text
- */
-const indentOf = (text) => (text.trim() ? text.replaceAll('\t', '    ').search(/\S/) : Infinity);
-
-class Scanner {
-  /** @type {Extra[]} */
-  extras = [];
-  lines;
-  #mistakes;
-  #index = 0;
+class Scanner extends Cursor {
+  #content = new SlideContent(this);
   /**
    * The note that is being read. `depth` counts the open blocks of a note that has an end mark.
-   * @type {{ extra: { text: string }, depth: number } | null}
+   * @type {{ extra: { text: string }, depth: number, isParagraph?: boolean, isCaret?: boolean } | null}
    */
   #note = null;
   #atSlideStart = true;
+  #hasSeparators = false;
   #headingDepth = 2;
   /** The indentation of the current answer's text, or `Infinity` outside an answer. */
   #answerIndent = Infinity;
@@ -67,188 +37,304 @@ class Scanner {
    * @param {Mistakes} mistakes
    */
   constructor(markdown, mistakes) {
-    this.lines = markdown.split('\n');
-    this.#mistakes = mistakes;
+    super(markdown, mistakes);
     this.#readFrontMatter();
-    for (; this.#index < this.lines.length; this.#index += 1) this.#readLine();
-  }
-
-  /**
-   * Returns the index of the first line after the current one that passes `test`, or -1.
-   * @param {(text: string) => unknown} test
-   */
-  #find(test) {
-    for (let index = this.#index + 1; index < this.lines.length; index += 1) if (test(this.lines[index])) return index;
-    return -1;
-  }
-
-  /**
-   * Blanks the lines from the current one to `last`, moves there, and returns them.
-   * @param {number} [last]
-   */
-  #take(last = this.#index) {
-    const taken = this.lines.slice(this.#index, last + 1);
-    this.lines.fill('', this.#index, last + 1);
-    this.#index = last;
-    return taken;
+    for (; this.index < this.lines.length; this.index += 1) this.#readLine();
   }
 
   #readFrontMatter() {
     const { lines } = this;
     const first = lines.findIndex((text) => text.trim());
-    this.#index = Math.max(first, 0);
-    const opening = lines[this.#index].trim();
+    this.index = Math.max(first, 0);
+    const opening = lines[this.index].trim();
     if (opening.startsWith('% ')) {
       this.extras.push({ type: 'title', line: first + 1, text: opening.slice(2) });
-      this.#take(Math.max(first, this.#find((text) => !/^%(?!%)/.test(text)) - 1));
+      this.take(Math.max(first, this.find((text) => !/^%(?!%)/.test(text)) - 1));
     } else if (opening === '---' || opening === '+++') {
-      const end = this.#find((text) => [opening, '...'].includes(text.trimEnd()));
+      const end = this.find((text) => [opening, '...'].includes(text.trimEnd()));
       const body = lines.slice(first + 1, Math.max(end, 0));
-      const isData = opening === '+++' || body.every((text) => YAML_LINE.test(text));
-      if (!isData || !body.some((text) => /^[\w-]+\s*[:=]/.test(text))) return;
+      if (!(opening === '+++' || isYaml(body)) || !body.some((text) => /^[\w-]+\s*[:=]/.test(text))) return;
       const at = body.findIndex((text) => /^title\s*[:=]/i.test(text));
-      if (at >= 0) this.extras.push({ type: 'title', line: first + at + 2, text: yamlValue(body.slice(at)) });
-      this.#take(end);
+      if (at >= 0) this.extras.push({ type: 'title', line: first + at + 2, text: firstValue(body.slice(at)) });
+      for (const text of body) this.settings.read(text);
+      this.take(end);
     }
   }
 
   #readLine() {
-    const typed = this.lines[this.#index];
+    const typed = this.lines[this.index];
     if (FENCE.test(typed)) return indentOf(typed) < this.#answerIndent ? this.#readCode() : this.#skipCodeInAnswer();
+    if (this.isSeparator(typed)) return this.#startSlide('separator');
     if (TASK.test(typed) && !this.#note?.depth) this.#answerIndent = typed.indexOf('[');
     else if (indentOf(typed) < this.#answerIndent) this.#answerIndent = Infinity;
-    this.#readComments();
-    const line = this.#index + 1;
-    const text = this.lines[this.#index].replace(/^\s*(?:\.[\w-]+)+\[(#+ .*)\]\s*$/, '$1');
-    this.lines[this.#index] = text;
+    if (syntax.LINK_COMMENT.test(typed)) return this.#readLinkComment();
+    if (!this.#readEnclosed()) return;
+    const text = this.#withHeading(this.lines[this.index]);
+    this.lines[this.index] = text;
     if (!text.trim()) return this.#addToNote('');
-    if (ESCAPED_FENCE.test(text)) this.#mistakes.doubt(line, words.lessonErrors.escaped, 'stop');
-    if (PAUSE.test(text) || (RULE.test(text) && !this.#isUnderline())) {
-      this.extras.push({ type: PAUSE.test(text) ? 'pause' : 'separator', line });
-      this.#note = null;
-      this.#atSlideStart = true;
-      this.#take();
-      return;
-    }
-    if (this.#atSlideStart && PROPERTY.test(text)) {
-      if (/^exclude:\s*true/.test(text)) this.#mistakes.doubt(line, words.lessonErrors.hidden);
-      this.#take();
-      return;
-    }
-    this.#atSlideStart = false;
+    if (syntax.ESCAPED_FENCE.test(text)) this.mistakes.doubt(this.line, words.lessonErrors.escaped, 'stop');
+    if (!this.#note && this.#readPandocTable()) return;
+    if (PAUSE.test(text)) return this.#startSlide('pause');
+    if (RULE.test(text) && !this.#isUnderline()) return this.#startSlide('separator');
+    if (this.#atSlideStart && PROPERTY.test(text)) return this.#readProperties();
     this.#readText(text);
+  }
+
+  /**
+   * Writes other forms of a heading in the standard one. In the middle of a slide, `#word` is a tag.
+   * @param {string} text
+   */
+  #withHeading(text) {
+    const standard = text
+      .replace(/^\s*(?:\.[\w-]+)+\[(#+ .*)\]\s*$/, '$1')
+      .replace(/^( {0,3}#{1,6})\s*\[fit\]\s*/, '$1 ')
+      .replace(/^ {0,3}(#{2,6})(?=[^\s#])/, '$1 ')
+      .replace(/^\s*<h([1-6])(\s[^>]*)?>(.*)<\/h\1>\s*$/i, (_, depth, attributes = '', inner) => {
+        return `${'#'.repeat(depth)} <span${attributes}>${inner}</span>`;
+      });
+    if (!this.#atSlideStart || !/^#[\p{Lu}\p{Lo}*_][^#]*$/u.test(text)) return standard;
+    const isTag = syntax.TAGS.test(text) && /^# /.test(this.lines[this.find((other) => other.trim())] ?? '');
+    return isTag ? text : `# ${text.slice(1)}`;
+  }
+
+  /** @param {'separator' | 'pause'} type */
+  #startSlide(type) {
+    this.extras.push({ type, line: this.line });
+    this.#note = null;
+    this.#content = new SlideContent(this);
+    this.#atSlideStart = true;
+    this.#hasSeparators ||= type === 'separator';
+    const [text] = this.take();
+    // Slidev gives each slide front matter of its own, with any keys.
+    if (text.trim() !== '---' || !/^[a-z][\w-]*:(\s|$)/.test(this.lines[this.index + 1] ?? '')) return;
+    const end = this.find((other) => other.trim() === '---');
+    const body = this.lines.slice(this.index + 1, Math.max(end, 0));
+    if (end < 0 || !isYaml(body) || /\n\s*\n(?![a-z][\w-]*:)(?=\S)|^- |\n# /m.test(body.join('\n'))) return;
+    for (const [index, property] of body.entries()) this.#readProperty(property, this.line + 1 + index);
+    this.take(end);
+  }
+
+  /** At the top of a file, every `key: value` line next to a known property is a property too. */
+  #readProperties() {
+    const isProperty = (/** @type {string} */ text) => !this.#hasSeparators && /^[a-z][\w-]*: /.test(text);
+    const line = this.line;
+    for (const [index, text] of this.take(this.lastBefore((other) => !isProperty(other))).entries()) {
+      this.settings.read(text);
+      this.#readProperty(text, line + index);
+    }
+  }
+
+  /**
+   * @param {string} text
+   * @param {number} line
+   */
+  #readProperty(text, line) {
+    if (syntax.HIDDEN.test(text)) this.extras.push({ type: 'hidden', line });
+    if (/^(src|image|url):/.test(text)) this.mistakes.warn(line, words.lessonWarnings.skipped);
+  }
+
+  #readLinkComment() {
+    const line = this.line;
+    const first = this.lines[this.index].replace(syntax.LINK_COMMENT, '').trim();
+    const closer = { '(': ')', '"': '"' }[first[0]];
+    const isOpen = closer && !first.slice(1).includes(closer);
+    const end = isOpen ? this.find((text) => !text.trim() || text.trimEnd().endsWith(closer)) : -1;
+    const text = [first, ...this.take(Math.max(end, this.index)).slice(1)].join('\n').trim();
+    this.extras.push({ type: 'comment', line, text: closer && text.endsWith(closer) ? text.slice(1, -1) : text });
+  }
+
+  /** Pandoc's simple and grid tables are shown as they are typed. Returns whether one starts on this line. */
+  #readPandocTable() {
+    const [text, next = '', third = ''] = this.lines.slice(this.index, this.index + 3);
+    const hasHeader = syntax.TABLE_RULE.test(next) && third.trim() && !HEADING.test(text);
+    if (!hasHeader && !(syntax.TABLE_RULE.test(text) && /\S {2,}\S|^\s*\|/.test(next))) return false;
+    const line = this.line;
+    const rows = this.take(this.lastBefore((other) => !other.trim() || FENCE.test(other)));
+    this.extras.push({ type: 'listing', line, text: dedented(rows).join('\n') });
+    return true;
   }
 
   /** @param {string} text */
   #readText(text) {
     const depth = HEADING.exec(text)?.[1].length ?? Infinity;
-    if (depth <= Math.max(2, this.#headingDepth) || (TASK.test(text) && !this.#note?.depth)) this.#note = null;
-    const mark = this.#note ? null : (NOTE_BLOCK.exec(text) ?? NOTE.exec(text));
+    if (this.#note && this.#endsNote(text, depth)) this.#note = null;
+    const mark = this.#note ? null : (NOTE_BLOCK.exec(text) ?? syntax.NOTE.exec(text) ?? syntax.CARET_NOTE.exec(text));
     if (mark) {
-      const extra = { type: /** @type {const} */ ('note'), line: this.#index + 1, text: '' };
-      this.extras.push(extra);
-      this.#note = { extra, depth: Number(NOTE_BLOCK.test(text)) };
+      if (this.settings.isMarp && /^\s*note/i.test(text)) this.mistakes.warn(this.line, words.lessonWarnings.note);
+      this.#startNote(Number(NOTE_BLOCK.test(text)), !syntax.NOTE.test(text) && !NOTE_BLOCK.test(text));
     }
     if (this.#note) {
-      this.#addToNote(this.#take()[0].slice(mark?.[0].length));
-    } else if (TAGS.test(text)) {
-      this.extras.push({ type: 'comment', line: this.#index + 1, text: this.#take()[0] });
-    } else if (LAYOUT.test(text.replace(WRAPPER, '').trim())) {
-      this.#take();
-    } else if (depth < Infinity) {
-      this.#headingDepth = depth;
+      // Deckset would show this paragraph, but released lessons keep it private.
+      const isUnmarked = !mark && this.#note.extra.text.endsWith('\n\n') && !/^\s*\^/.test(text);
+      if (isUnmarked && this.#note.isCaret) this.mistakes.warn(this.line, words.lessonWarnings.caret);
+      this.#note.isCaret = mark ? mark[0].includes('^') : this.#note.isCaret && !isUnmarked;
+      this.#addToNote(mark ? this.take()[0].slice(mark[0].length).trim() : this.take()[0].replace(/^\s*\^ ?/, ''));
+    } else if (syntax.TAGS.test(text)) {
+      this.extras.push({ type: 'comment', line: this.line, text: this.take()[0] });
+    } else {
+      if (depth < Infinity) this.#headingDepth = depth;
+      if (depth < Infinity && syntax.HIDDEN.test(text)) this.extras.push({ type: 'hidden', line: this.line });
+      this.#content.read(text, indentOf(text) >= this.#answerIndent);
     }
+    this.#atSlideStart = false;
+  }
+
+  /**
+   * A heading ends a note, unless it is part of the note: the slide then ends with a separator, before any step plays.
+   * @param {string} text
+   * @param {number} depth
+   */
+  #endsNote(text, depth) {
+    if (TASK.test(text)) return !this.#note?.depth;
+    if (depth > Math.max(2, this.#headingDepth)) return this.#note?.isParagraph && depth < Infinity;
+    const next = this.find((other) => this.endsSlide(other) || /^\s*[`~]{3}.*gossip/.test(other) || TASK.test(other));
+    return this.#note?.isParagraph || !this.#hasSeparators || next < 0 || !this.endsSlide(this.lines[next]);
+  }
+
+  /**
+   * @param {number} depth
+   * @param {boolean} [isParagraph]
+   */
+  #startNote(depth, isParagraph) {
+    const extra = { type: /** @type {const} */ ('note'), line: this.line, text: '' };
+    this.extras.push(extra);
+    this.#note = { extra, depth, isParagraph };
   }
 
   /** @param {string} text */
   #addToNote(text) {
     const note = this.#note;
     if (!note) return;
-    note.extra.text += `${LAYOUT.test(text.trim()) ? '' : text.trim()}\n`;
+    note.extra.text += `${LAYOUT.test(text.trim()) ? '' : text.trimEnd()}\n`;
+    if (note.isParagraph && !text.trim()) this.#note = null;
     if (note.depth === 0) return;
-    if (NOTE_BLOCK_END.test(text)) note.depth -= 1;
-    else if (/^\s*:{3}/.test(text)) note.depth += 1;
-    if (note.depth === 0) this.#note = null;
+    note.depth += (text.match(syntax.BLOCK_START)?.length ?? 0) - (text.match(syntax.BLOCK_END)?.length ?? 0);
+    if (note.depth <= 0) this.#note = null;
   }
 
   /** Dashes right below one line of text make it a heading, unless a new slide evidently follows. */
   #isUnderline() {
     const { lines } = this;
-    const [before = '', above = '', text] = [-2, -1, 0].map((offset) => lines[this.#index + offset]);
-    if (!/^ {0,3}-+\s*$/.test(text) || !above.trim() || /^\s*([#>|]|([-*+]|\d+[.)])\s)/.test(above)) return false;
+    const [before = '', above = '', text] = [-2, -1, 0].map((offset) => lines[this.index + offset]);
+    if (!/^ {0,3}-+\s*$/.test(text) || !above.trim() || /^\s*([#>|<]|!\[|([-*+]|\d+[.)])\s)/.test(above)) return false;
     if (before.trim() && !/^\s*(-+|=+)\s*$/.test(before)) return false;
-    const next = lines[this.#find((other) => other.trim())];
+    const next = lines[this.find((other) => other.trim())];
     return next !== undefined && !HEADING.test(next) && !PROPERTY.test(next);
   }
 
   /** Leaves the block where it is, as part of the answer's text. */
   #skipCodeInAnswer() {
-    const name = FENCE.exec(this.lines[this.#index])?.[2];
-    this.#mistakes.doubt(
-      this.#index + 1,
-      name && name !== 'gossip' ? words.lessonErrors.code(name) : words.lessonErrors.option,
-    );
-    const end = this.#find((text) => FENCE.test(text) || indentOf(text) < this.#answerIndent);
-    if (end >= 0 && indentOf(this.lines[end]) >= this.#answerIndent) this.#index = end;
+    const isGossip = FENCE.exec(this.lines[this.index])?.[2] === 'gossip';
+    if (isGossip) this.mistakes.doubt(this.line, words.lessonErrors.quotedBlock);
+    const end = this.find((text) => FENCE.test(text) || indentOf(text) < this.#answerIndent);
+    if (end >= 0 && indentOf(this.lines[end]) >= this.#answerIndent) this.index = end;
   }
 
   #readCode() {
     this.#answerIndent = Infinity;
-    const errors = words.lessonErrors;
-    const line = this.#index + 1;
-    const [, fence, name] = /** @type {RegExpExecArray} */ (FENCE.exec(this.lines[this.#index]));
+    this.#atSlideStart = false;
+    const line = this.line;
+    const opening = this.lines[this.index];
+    const [, fence, name] = /** @type {RegExpExecArray} */ (FENCE.exec(opening));
     const language = name.toLowerCase();
     const closes = (/** @type {string} */ text) => /^\s*(`+|~+)\s*$/.test(text) && text.trim().startsWith(fence);
-    const end = this.#find((text) => closes(text) || (language === 'gossip' && FENCE.test(text)));
-    if (end < 0 || !closes(this.lines[end])) return this.#mistakes.stop(line, errors.unclosed);
-    const code = this.#take(end).slice(1, -1);
-    this.#atSlideStart = false;
+    const interrupts = (/** @type {string} */ text) =>
+      FENCE.test(text) && (language === 'gossip' || text.trim().startsWith(`${fence}gossip`));
+    const end = this.find((text) => closes(text) || interrupts(text));
+    const isClosed = end >= 0 && closes(this.lines[end]);
+    if (!isClosed && language === 'gossip') return this.mistakes.stop(line, words.lessonErrors.unclosed);
+    if (!isClosed) this.mistakes.warn(line, words.lessonErrors.unclosed);
+    const last = isClosed ? end : this.lastBefore((text) => this.endsSlide(text) || interrupts(text));
+    const code = this.take(last).slice(1, isClosed ? -1 : undefined);
     if (language === 'gossip') {
       const lines = code.map((text, index) => ({ text: text.trimStart(), line: line + 1 + index }));
       this.extras.push({ type: 'gossip', line, code: lines });
       if (!this.#note?.depth) this.#note = null;
-    } else if (closest(language, ['gossip'])) {
-      this.#mistakes.stop(line, errors.fence);
+    } else if (closest(language, ['gossip']) || (!language && /^gossip \d+$/.test(code[0]?.trim()))) {
+      this.mistakes.stop(line, words.lessonErrors.fence);
     } else if (this.#note) {
-      this.#addToNote(`\`\` ${code.join(' ')} \`\``);
+      this.#addToNote([fence, ...dedented(code), fence].join('\n'));
     } else {
-      this.#mistakes.add(line, language ? errors.code(name) : errors.fence);
+      if (indentOf(opening) === 0) this.extras.push({ type: 'break', line });
+      this.#addListing(dedented(code), language, line);
     }
   }
 
-  /** Cuts out the comments and style sheets that start on this line. Marp uses comments as notes. */
-  #readComments() {
+  /**
+   * @param {string[]} code
+   * @param {string} language
+   * @param {number} line
+   */
+  #addListing(code, language, line) {
+    const warnings = words.lessonWarnings;
+    if (language.startsWith('=')) return this.mistakes.warn(line, warnings.skipped);
+    if (DIAGRAM.test(language)) this.mistakes.warn(line, warnings.diagram);
+    const isCommands = !language && code.some((text) => /^(inject|kill|until) (\d|all know)/.test(text));
+    if (isCommands) this.mistakes.warn(line, words.lessonErrors.fence);
+    // Slidev nests blocks to animate code, and Quarto puts options in comments.
+    const shown = code.filter((text) => !/^(#|\/\/)\| /.test(text) && !(language === 'md' && FENCE.test(text)));
+    this.extras.push({ type: 'listing', line, text: shown.join('\n') });
+  }
+
+  /**
+   * Cuts out the comments and the HTML elements that start on this line. Marp uses comments as notes. Returns false if
+   * a comment is not closed; it then lasts as a note would.
+   */
+  #readEnclosed() {
     const { lines } = this;
-    const first = this.#index;
-    const marks = /\\.|(`+)[^`]*\1|<!--|%%|<style(?=[\s>])/g;
-    for (let mark = marks.exec(lines[first]); mark; mark = marks.exec(lines[first])) {
-      if (!Object.hasOwn(COMMENT_ENDS, mark[0])) continue;
-      const before = lines[first].slice(0, mark.index);
-      const rest = [lines[first].slice(marks.lastIndex), ...lines.slice(first + 1)].join('\n');
-      const length = rest.indexOf(COMMENT_ENDS[mark[0]]);
-      const text = rest.slice(0, length);
-      if (length < 0 || (before.trim() && /\n\s*\n/.test(text))) {
-        if (mark[0] !== '<!--') continue;
-        return this.#mistakes.doubt(first + 1, words.lessonErrors.comment);
+    const first = this.index;
+    const starts = new RegExp(ENCLOSED_START);
+    for (let mark = starts.exec(lines[first]); mark; mark = starts.exec(lines[first])) {
+      const form = syntax.ENCLOSED[mark.slice(1).findIndex(Boolean)];
+      if (!form || (this.#note && form.kind !== 'comment' && form.kind !== 'style')) continue;
+      const [before, rest] = [lines[first].slice(0, mark.index), lines[first].slice(starts.lastIndex)];
+      const last = form.end.test(rest) ? first : this.find((text) => form.end.test(text));
+      const body = [rest, ...lines.slice(first + 1, last + 1)];
+      const isComment = mark[0].startsWith('<!--');
+      if (last < 0 && isComment) {
+        this.mistakes.warn(first + 1, words.lessonWarnings.comment);
+        lines[first] = before;
+        this.#startNote(0);
+        this.#addToNote(rest);
+        return false;
       }
-      const after = rest.slice(length + COMMENT_ENDS[mark[0]].length).split('\n', 1)[0];
-      lines.fill('', first, first + text.split('\n').length);
+      if (last < 0 || (mark[0] === '%%' && before.trim() && body.slice(1).some((text) => !text.trim()))) continue;
+      if (form.kind !== 'comment' && body.some((text) => /^\s*```gossip/.test(text))) continue;
+      const end = /** @type {RegExpExecArray} */ (form.end.exec(body[body.length - 1]));
+      const after = end.input.slice(end.index + end[0].length);
+      lines.fill('', first, last + 1);
       lines[first] = before + (before ? after : after.trimStart());
-      marks.lastIndex = before.length;
-      const isDirective = mark[0] === '<style' || DIRECTIVE.test(text.trim());
-      if (!isDirective) this.extras.push({ type: 'comment', line: first + 1, text: text.replace(/^[ \t]+/gm, '') });
+      starts.lastIndex = before.length;
+      this.#addEnclosed(form.kind, body.with(-1, end.input.slice(0, end.index)));
     }
+    return true;
   }
-}
 
-/**
- * Returns the value of the first key, which may be quoted or continue on indented lines.
- * @param {string[]} lines
- */
-function yamlValue([first, ...rest]) {
-  const [value] = [first.replace(/^\w+\s*[:=]\s*([>|][+-]?\s*$)?/, ''), ...rest].join('\n').split(/\n(?![ \t])/, 1);
-  const [, quote, quoted] = /^(["'])(.*)\1$/s.exec(value.trim()) ?? [];
-  return quote ? quoted.replace(quote === '"' ? /\\(["\\])/g : /'(')/g, '$1') : value.trim();
+  /**
+   * @param {(typeof syntax.ENCLOSED)[number]['kind']} kind
+   * @param {string[]} body
+   */
+  #addEnclosed(kind, [first, ...rest]) {
+    const line = this.line;
+    const text = [first.trim(), ...dedented(rest)].join('\n').trim();
+    if (kind === 'media') this.mistakes.warn(line, words.lessonWarnings.skipped);
+    if (kind === 'table') this.extras.push({ type: 'htmlTable', line, text });
+    if (kind === 'code') {
+      const code = text
+        .replace(/<\/?(code|span)\b[^>]*>/g, '')
+        .replace(/&(#?\w+);/g, (all, name) => entity(name) ?? all);
+      this.extras.push({ type: 'listing', line, text: code });
+    }
+    if ((kind === 'table' || kind === 'code') && syntax.FRAGMENT.test(text)) {
+      this.extras.push({ type: 'fragment', line, target: 'previous' });
+    }
+    if (kind !== 'comment') return;
+    if (!syntax.DIRECTIVE.test(text)) this.extras.push({ type: 'comment', line, text });
+    else if (/^(pause|stop)$/.test(text)) this.extras.push({ type: 'fragment', line, target: 'next' });
+    else if (syntax.FRAGMENT.test(text) && !this.#note)
+      this.extras.push({ type: 'fragment', line, target: 'previous' });
+    else if (syntax.HIDDEN.test(text)) this.extras.push({ type: 'hidden', line });
+  }
 }
 
 /**
@@ -257,6 +343,6 @@ function yamlValue([first, ...rest]) {
  * @param {Mistakes} mistakes
  */
 export function separate(markdown, mistakes) {
-  const { lines, extras } = new Scanner(markdown, mistakes);
-  return { plain: lines.join('\n'), extras };
+  const { lines, extras, settings } = new Scanner(markdown, mistakes);
+  return { plain: lines.join('\n'), extras, settings };
 }

@@ -1,5 +1,6 @@
 /** The user's lessons and plans, in this browser. Each has its own key, so two tabs can add to them safely. */
 import { browserStorage } from '../../ui/storage.js';
+import { deleteImages } from '../../views/slides/image-store.js';
 import { isPlan } from '../plans/plan.js';
 
 const VERSION = 1;
@@ -68,3 +69,9 @@ export const myLessons = new Store('my-lesson', (value) => typeof value?.markdow
 
 /** @type {Store<import('../plans/plan.js').Plan>} */
 export const myPlans = new Store('my-plan', isPlan);
+
+/**
+ * Deletes the images of a lesson that was deleted or replaced, unless another lesson or a plan uses them.
+ * @param {string} markdown
+ */
+export const releaseImages = (markdown) => deleteImages(markdown, JSON.stringify([myLessons.entries, myPlans.entries]));

@@ -12,6 +12,9 @@ const named = (table) =>
     ),
   );
 
+/** Stands for a line break that the author asked for. In a caption it is a space. */
+export const LINE_BREAK = '\u2028';
+
 /** By their names in HTML and in TeX. */
 const SYMBOLS = named(`amp & lt < gt > quot " apos ' ndash – mdash — hellip,ldots,dots,cdots … bull,bullet •
   lsquo ‘ rsquo ’ ldquo “ rdquo ” bdquo „ laquo « raquo » iexcl ¡ iquest ¿ szlig ß copy © reg ® trade ™ sect § euro €
@@ -21,11 +24,16 @@ const SYMBOLS = named(`amp & lt < gt > quot " apos ' ndash – mdash — hellip,
   neg ¬ mid | lceil ⌈ rceil ⌉ lfloor ⌊ rfloor ⌋ langle ⟨ rangle ⟩ rarr,to,rightarrow → larr,gets,leftarrow ← uarr ↑
   darr ↓ harr,leftrightarrow ↔ rArr,Rightarrow,implies ⇒ hArr,iff ⇔ alpha α beta β gamma γ delta δ
   epsilon,varepsilon ε eta η theta θ kappa κ lambda λ mu μ nu ν pi π rho ρ sigma σ tau τ phi,varphi φ chi χ psi ψ
-  omega ω Gamma Γ Delta Δ Theta Θ Lambda Λ Pi Π Sigma Σ Phi Φ Omega Ω`);
+  omega ω zeta ζ xi ξ ell ℓ hbar ℏ partial ∂ nabla ∇ int ∫ oplus ⊕ otimes ⊗ wedge ∧ vee ∨ lnot ¬ setminus ∖ bot,perp ⊥
+  top ⊤ prec ≺ preceq ⪯ succ ≻ succeq ⪰ sqcup ⊔ sqsubseteq ⊑ supset ⊃ supseteq ⊇ mapsto ↦ circ ∘ ast ∗ star ⋆ prime ′
+  simeq ≃ parallel ∥ vert,lvert,rvert | vdots ⋮ Leftarrow ⇐ Leftrightarrow ⇔ longrightarrow ⟶ varnothing ∅ Psi Ψ
+  Gamma Γ Delta Δ Theta Θ Lambda Λ Pi Π Sigma Σ Phi Φ Omega Ω`);
 const ACCENTS = named('uml \u0308 acute \u0301 grave \u0300 circ \u0302 tilde \u0303 cedil \u0327 ring \u030a');
+const MARKS = named('hat,widehat \u0302 bar,overline \u0304 tilde \u0303 dot \u0307 vec \u20d7');
 const FUNCTION = /^(log|ln|lg|exp|min|max|lim|Pr|mod|bmod|sin|cos)$/;
 /** Commands that change only the font, the size or the spacing. */
-const STYLE = /^(text\w*|math\w+|operatorname|left|right|[bB]igg?[lr]?|displaystyle|q?quad)$/;
+const STYLE =
+  /^(text\w*|math\w+|operatorname|left|right|[bB]igg?[lr]?|displaystyle|q?quad|boldsymbol|bf|rm|limits|nonumber)$/;
 const SCRIPTS = {
   '^': ['0123456789+-=()nki', '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿᵏⁱ'],
   _: ['0123456789+-=()nkijt', '₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎ₙₖᵢⱼₜ'],
@@ -68,9 +76,9 @@ export function script(mark, text) {
  * @param {(command: string) => void} onUnknown Called for each command that has no plain form. It is kept as typed.
  */
 export function formula(tex, onUnknown) {
-  const tokens = tex.match(
-    new RegExp(`(?<![\\w}^])\\{(?:${Object.keys(METRICS).join('|')})\\}|\\\\[a-z]+|\\\\?.`, 'gis'),
-  );
+  const tokens = tex
+    .replace(/(?<=\\\\)\[[\d.]+\w\w\]/g, '')
+    .match(new RegExp(`(?<![\\w}^])\\{(?:${Object.keys(METRICS).join('|')})\\}|\\\\[a-z]+|\\\\?.`, 'gis'));
   /** @returns {string} */
   const group = () => {
     let text = '';
@@ -85,12 +93,16 @@ export function formula(tex, onUnknown) {
     const token = tokens?.shift() ?? '';
     if (token === '{') return group();
     if (token === '^' || token === '_') return script(token, argument());
-    if (!token.startsWith('\\')) return token === '~' ? ' ' : token;
+    if (!token.startsWith('\\')) return token === '~' || token === '&' ? ' ' : token;
     const name = token.slice(1);
     if (/^[dt]?frac$/.test(name)) return `${grouped(argument())}/${grouped(argument())}`;
     if (name === 'sqrt' && tokens?.[0] !== '[') return `√${grouped(argument())}`;
     if (FUNCTION.test(name)) return `\t${name}${tokens?.[0] === '{' || tokens?.[0]?.startsWith('\\') ? '\t' : ''}`;
-    if (STYLE.test(name)) return '';
+    if (STYLE.test(name)) return name.endsWith('quad') ? ' ' : '';
+    if (/^(begin|end|label|color|[hv]space)$/.test(name)) return argument().slice(0, 0);
+    if (MARKS.has(name)) return argument() + MARKS.get(name);
+    if (name === 'binom') return `C(${argument()}, ${argument()})`;
+    if (name === '\\') return LINE_BREAK;
     if (/^[\W_]$/.test(name)) return /[,;:! \\]/.test(name) ? ' ' : name;
     if (!SYMBOLS.has(name) || name === 'sqrt') onUnknown(token);
     return SYMBOLS.get(name) ?? token;

@@ -1,11 +1,15 @@
 /**
  * Course plans and their links: `#plan=1.DATA&item=2&step=3`. DATA is the plan as JSON, packed like a run. It contains
- * the text of the user's own lessons, and one such lesson travels as a plan without a name.
+ * the text of the user's own lessons, and one such lesson travels as a plan without a name. Unless it has
+ * `countsFragments`, `step` does not count the steps that only reveal a fragment.
  */
 
-import { LONGEST_LINKED, pack, unpack } from '../../session/link.js';
+import { pack, unpack } from '../../session/link.js';
 import { bytes, words } from '../../words/words.js';
 import { COURSE } from '../course.js';
+import { layOut, placeAmongFragments } from '../custom/layout.js';
+import { Mistakes } from '../custom/lesson-error.js';
+import { sectionsOf } from '../custom/markdown.js';
 import { titleOf } from '../custom/outline.js';
 
 /**
@@ -14,6 +18,7 @@ import { titleOf } from '../custom/outline.js';
  */
 /** @typedef {{ name: string, lessons: PlanItem[] }} Plan */
 
+const MAX_PLAN_BYTES = 1_000_000;
 const SHORT = ['four-nodes', 'kill-node-3', 'restart-node-3'];
 const LECTURE = [
   ...SHORT,
@@ -91,8 +96,8 @@ export const fileNameOf = (title) =>
  * @param {Plan} plan
  */
 export async function packPlan(plan) {
-  const json = JSON.stringify(plan, ['name', 'lessons', 'markdown']);
-  if (new Blob([json]).size > LONGEST_LINKED) throw new Error(words.plans.tooLarge(bytes(LONGEST_LINKED)));
+  const json = JSON.stringify({ ...plan, countsFragments: true }, ['name', 'lessons', 'markdown', 'countsFragments']);
+  if (new Blob([json]).size > MAX_PLAN_BYTES) throw new Error(words.plans.tooLarge(bytes(MAX_PLAN_BYTES)));
   return pack(json, 'plan');
 }
 
@@ -104,12 +109,16 @@ export async function packPlan(plan) {
 export async function unpackPlan(hash) {
   const json = await unpack(hash, 'plan');
   if (json === null) return null;
-  const plan = await new Response(json).json().catch(() => null);
+  const { countsFragments, ...plan } = (await new Response(json).json().catch(() => null)) ?? {};
   if (!isPlan(plan) || plan.lessons.length === 0) throw new Error(words.link.changed);
   for (const item of plan.lessons) if (typeof item === 'string') builtIn(item);
   const query = new URLSearchParams(hash.slice(1));
   const [index, place] = ['item', 'step'].map((name) => Math.max(0, Math.trunc(Number(query.get(name))) - 1 || 0));
-  return { plan, index: Math.min(index, plan.lessons.length - 1), place };
+  const shown = Math.min(index, plan.lessons.length - 1);
+  const { markdown } = plan.lessons[shown];
+  if (countsFragments || !markdown || place === 0) return { plan, index: shown, place };
+  const { pages } = layOut(sectionsOf(markdown, new Mistakes()).sections, new Mistakes());
+  return { plan, index: shown, place: placeAmongFragments(pages, place) };
 }
 
 /**

@@ -5,10 +5,11 @@ import { browserStorage } from '../../ui/storage.js';
 import { named } from '../../ui/ui.js';
 import { generate } from '../../vendor/lean-qr-2.7.4.esm.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { imageIdsIn, inlineImages, loadImages } from '../../views/slides/image-store.js';
 import { seconds, words } from '../../words/words.js';
 import { self } from './copies.js';
 import { FigureExport } from './figure-export.js';
-import { LONGEST_LINK, LONGEST_TEXT, MAX_SAVED_PAGE_HASH, pack, withStanding } from '../../session/link.js';
+import { LONGEST_LINK, LONGEST_TEXT, MAX_SAVED_PAGE_HASH, pack, unpack, withStanding } from '../../session/link.js';
 import { seenLine } from '../../session/seen.js';
 import { recipe, shaped } from './shape.js';
 
@@ -33,6 +34,9 @@ export class Share {
   #digest = '';
   #text = '';
   #copied = '';
+  /** The images of the shared lessons, as data URLs. @type {string[]} */
+  #images = [];
+  #hasImages = false;
 
   /** @param {HTMLDialogElement} dialog @param {App} app */
   constructor(dialog, app) {
@@ -50,6 +54,9 @@ export class Share {
     this.#digest = digest;
     this.#text = withStanding(scenario, { at, digest }) + seenLine(this.#app.view);
     this.#shared = shared ?? { kind: 'run', about, hash: await pack(this.#text), fileName: this.#app.fileName };
+    const plan = (await unpack(this.#shared.hash, 'plan')) ?? '';
+    this.#hasImages = imageIdsIn(plan).length > 0;
+    this.#images = await loadImages(plan);
     await this.#figures.load(this.#shared.fileName);
     render(nothing, this.#dialog); // Resets the fields.
     this.#draw();
@@ -101,8 +108,8 @@ export class Share {
     if (!link && this.#shared.kind !== 'run') return say.lessonTooLong;
     if (this.#text.length > LONGEST_TEXT && !this.#text.includes('\nprotocol recorded\n')) return say.tooMuch;
     if (!link) return say.tooLong;
-    if (link.startsWith('file:')) return say.fromDisk;
-    return scans ? '' : say.noCode;
+    const advice = link.startsWith('file:') ? say.fromDisk : scans ? '' : say.noCode;
+    return this.#hasImages ? `${say.noImages} ${advice}` : advice;
   }
 
   #showField() {
@@ -146,11 +153,11 @@ export class Share {
     const hasRun = kind === 'run' || kind === 'step';
     const chosen = (/** @type {Event} */ event) => this.#app.files.openPicked(event, 'scenario');
     return html`<div class="group">
-        ${markdown ? button(say.saveMarkdown, () => save(`${name}.md`, textFile(markdown, 'text/markdown'))) : nothing}
+        ${markdown ? button(say.saveMarkdown, async () => save(`${name}.md`, textFile(await inlineImages(markdown), 'text/markdown'))) : nothing}
         ${hasRun ? button(say.saveRun, () => save(`${name}.gossip`, textFile(this.#text))) : nothing}
-        ${self.copy && this.#shared.hash.length <= MAX_SAVED_PAGE_HASH ? button(say.savePage, () => save(`${name}.html`, /** @type {Blob} */ (self.copy?.(this.#shared.hash)))) : nothing}
+        ${self.copy && this.#shared.hash.length <= MAX_SAVED_PAGE_HASH ? button(say.savePage, () => save(`${name}.html`, /** @type {Blob} */ (self.copy?.(this.#shared.hash, this.#images)))) : nothing}
         ${hasRun ? button(say.openFile, () => /** @type {HTMLElement} */ (this.#dialog.querySelector('[type=file]')).click()) : nothing}
-        <input type="file" accept=".gossip,.md,.markdown,.txt,text/plain" class="unseen" tabindex="-1" aria-hidden="true" @change=${chosen}>
+        <input type="file" multiple accept=".gossip,.md,.markdown,.qmd,.txt,text/plain,image/*" class="unseen" tabindex="-1" aria-hidden="true" @change=${chosen}>
       </div>
       ${hasRun || self.copy ? nothing : html`<p class="hint">${say.needsBuiltPage}</p>`}
       ${hasRun ? this.#figures.template() : nothing}

@@ -26,6 +26,7 @@ export default {
     tooMuch: 'Dieser Lauf hat zu viele Aktionen zum Teilen.',
     tooLong: 'Dieser Lauf hat zu viele Aktionen für einen Link. Speichere ihn als Datei.',
     lessonTooLong: 'Das ist zu lang für einen Link. Speichere es als Datei.',
+    noImages: 'Ein Link kann die Bilder dieser Lektion nicht enthalten. Speichere sie dafür als Datei.',
     noCode: 'Der Link ist zu lang für einen QR-Code.',
     longFile: (/** @type {string} */ name) => `„${name}“ ist zu groß für einen Lauf.`,
     shape: 'Bedienung einschränken',

@@ -8,6 +8,15 @@ export default {
     title: 'Meine Lektionen',
     fromRun: 'Lektion aus diesem Lauf erstellen',
     openFile: 'Lektionsdatei öffnen',
+    openFolder: 'Lektionsordner öffnen',
+    severalLessons: (/** @type {string} */ names) =>
+      `Es gibt mehrere Lektionen: ${names}. Zieh eine davon zusammen mit dem Ordner oder ihren Bildern hierher.`,
+    imageSize: (/** @type {string} */ size, /** @type {string} */ limit) =>
+      `Die Bilder dieser Lektion haben ${size}; erlaubt sind ${limit}. Verkleinere sie oder lass einige weg.`,
+    imagesAlone: 'Unter diesen Dateien ist keine Lektion. Öffne Bilder zusammen mit ihrer Markdown-Datei.',
+    imagesUnused: 'Diese Dateien ergänzen kein Bild. Ihre Namen müssen denen im Markdown entsprechen.',
+    imagesUnsaved: 'Dieser Browser konnte die Bilder nicht speichern. Speichere die Lektion als Markdown oder HTML.',
+    fullScreen: 'Klicke für das Vollbild einmal ins andere Fenster.',
     untitled: 'Lektion ohne Titel',
     editor: 'Lektion bearbeiten',
     stored: 'Änderungen bleiben in diesem Browser unter Lektionen gespeichert.',
@@ -67,21 +76,48 @@ export default {
     observe: 'Was ist passiert, und warum?',
     next: 'Zum Ausprobieren',
   },
+  lessonWarnings: {
+    title: 'Hinweise zur Datei',
+    count: (/** @type {number} */ count) => plural(count, { one: '# Hinweis', other: '# Hinweise' }),
+    quote: 'Dieses Zitat gilt als Notiz. Mit „quotes: show“ im Dateikopf werden Zitate gezeigt.',
+    showQuotes: 'Zitate zeigen',
+    note: '„Note:“ beginnt eine Notiz; der Rest dieser Folie wird nicht gezeigt.',
+    caret: 'Dieser Text gehört zur „^“-Notiz darüber und wird nicht gezeigt. Setze ihn dazu über die Notiz.',
+    goal: 'Text unter dem Titel ist das Lernziel auf Arbeitsblättern. Mit einer „##“-Überschrift davor wird er gezeigt.',
+    missingImage:
+      'Dieses Bild fehlt; gezeigt wird seine Beschreibung. Öffne die Lektion mit ihren Bildern oder ihrem Ordner.',
+    remoteImage: 'Bilder werden nie aus dem Web geladen; gezeigt wird die Beschreibung. Verwende eine lokale Kopie.',
+    addImages: 'Bilder ergänzen…',
+    link: 'Nur Web- und Mailadressen werden zu Links. Dieser erscheint als Text.',
+    skipped: 'Dieser eingebettete Inhalt lässt sich nicht zeigen und entfällt.',
+    diagram: 'Dieses Diagramm erscheint als Quelltext. Exportiere es als Bild, um es zu zeigen.',
+    hidden: 'Diese Folie ist ausgeblendet und entfällt.',
+    comment: 'Diesem Kommentar fehlt -->; der Rest der Folie gilt als Notiz.',
+    checklist: 'Das erscheint als Checkliste. Eine Frage hat 2 bis 5 Antworten und genau ein [x].',
+    lettered: 'Das erscheint als Text. Für eine Abstimmung schreib „- [ ] Falsch“ und „- [x] Richtig“.',
+    noSetup: 'Diese Datei hat keinen ```gossip-Block; es wird nichts simuliert.',
+    steps: (/** @type {number} */ limit) => `Eine Lektion darf bis zu ${limit} Schritte haben. Der Rest entfällt.`,
+    sliderSame: (/** @type {string} */ name) => `Jeder Wert von „${name}“ scheint denselben Lauf zu ergeben.`,
+    braces: 'Wörtliche Klammern gehören in `Backticks`.',
+    footnote: (/** @type {string} */ label) =>
+      `Dieser Fußnote fehlt der Text. Ergänze eine Zeile, die mit „[^${label}]:“ beginnt.`,
+    tex: (/** @type {string} */ command) =>
+      `Der LaTeX-Befehl ${command} lässt sich nicht zeigen. Schreib ihn als Text.`,
+    entity: (/** @type {string} */ entity) => `Die HTML-Entität ${entity} ist unbekannt. Tippe das Zeichen selbst.`,
+  },
   lessonErrors: {
     at: (/** @type {number} */ line, /** @type {string} */ message) => `Zeile ${line}: ${message}`,
     unknown: (/** @type {string} */ word) => `„${word}“ ist unbekannt.`,
     didYouMean: (/** @type {string} */ word) => `Meintest du „${word}“?`,
     choices: (/** @type {string} */ all) => `Möglich sind: ${all}.`,
-    braces: 'Wörtliche Klammern gehören in `Backticks`.',
     size: (/** @type {string} */ limit) => `Eine Lektion darf bis zu ${limit} haben. Teile sie auf.`,
-    steps: (/** @type {number} */ limit) => `Eine Lektion darf bis zu ${limit} Schritte haben. Teile sie auf.`,
-    length: (/** @type {number} */ limit) => `Kürze das auf ${limit} Zeichen oder mach eine Notiz mit „>“ daraus.`,
-    nesting: 'Das Markdown ist zu tief verschachtelt.',
     title: 'Beginne mit einem Titel: „# Meine Lektion“.',
-    step: 'Beginne einen Schritt so: „## Was passiert“.',
-    emptyHeading: 'Diese Überschrift braucht einen Text.',
-    unsupported: 'Bilder und Tabellen sind nicht möglich. Verwende Text.',
-    fence: 'Beginne einen Befehlsblock mit ```gossip. Anderer Code lässt sich nicht zeigen.',
+    length: (/** @type {number} */ limit) => `Kürze diese Antwort auf ${limit} Zeichen.`,
+    fence: 'Beginne einen Befehlsblock mit ```gossip.',
+    sliderNodes: (/** @type {string} */ nodes, /** @type {number} */ node) =>
+      `Die Lektion zeigt Knoten ${node}, den es bei ${nodes} Knoten nicht gibt.`,
+    sliderOverridden: (/** @type {string} */ name, /** @type {number} */ line) =>
+      `Zeile ${line} setzt „${name}“ neu und übergeht so den Schieberegler.`,
     unclosed: 'Schließe diesen Codeblock mit ```.',
     setup: 'Unter den Titel gehört ein ```gossip-Block, der mit „gossip 4“ beginnt.',
     notSetup: 'Hier stehen protocol, nodes, seed, topology und set. Befehle gehören in einen „##“-Schritt.',
@@ -102,20 +138,8 @@ export default {
     duration: 'Gib die Dauer in Sekunden an: „duration 5s“.',
     several: (/** @type {number} */ count) => `${count} Fehler`,
     also: (/** @type {number[]} */ lines) => `(Auch in Zeile ${lines.join(', ')}.)`,
-    panel: (/** @type {number} */ items, /** @type {number} */ length) =>
-      `Ein Schritt fasst ${items} Listenpunkte oder Absätze und ${length} Zeichen. Teile ihn oder nimm eine „>“-Notiz.`,
-    code: (/** @type {string} */ language) =>
-      `Nur gossip-Blöcke sind möglich; ${language}-Code lässt sich nicht zeigen. Setze kurzen Code in Backticks.`,
-    indented: 'Eingerückter Text gilt als Code und lässt sich nicht zeigen. Entferne die Einrückung.',
     escaped: 'Entferne die Backslashes vor Backticks und Klammern. Sie stammen wohl aus einem Export.',
     quotedBlock: 'Ein gossip-Block in einer Notiz oder Liste läuft nicht. Nimm ihn heraus.',
-    comment: 'Schließe diesen Kommentar mit -->.',
-    hidden: 'Folien lassen sich nicht ausblenden. Lösche diese oder setze sie zwischen <!-- und -->.',
-    footnote: (/** @type {string} */ label) =>
-      `Dieser Fußnote fehlt der Text. Ergänze eine Zeile, die mit „[^${label}]:“ beginnt.`,
-    tex: (/** @type {string} */ command) =>
-      `Der LaTeX-Befehl ${command} lässt sich nicht zeigen. Schreib ihn als Text.`,
-    entity: (/** @type {string} */ entity) => `Die HTML-Entität ${entity} ist unbekannt. Tippe das Zeichen selbst.`,
     comma: (/** @type {string} */ number) =>
       `Schreib „${number}“ mit Dezimalpunkt: Ein Komma ist in Zahlen nicht erlaubt.`,
     timed: (/** @type {string} */ word) =>

@@ -26,6 +26,7 @@ export default {
     tooMuch: 'This run has too many actions to share.',
     tooLong: 'This run has too many actions for a link. Save it as a file instead.',
     lessonTooLong: 'This is too long for a link. Save it as a file instead.',
+    noImages: 'A link cannot hold this lesson’s images. To include them, save it as a file.',
     noCode: 'The link is too long for a QR code.',
     longFile: (/** @type {string} */ name) => `“${name}” is too large to open as a run.`,
     shape: 'Restrict controls',

@@ -26,6 +26,7 @@ export default {
     tooMuch: 'Esta ejecución tiene demasiadas acciones para compartirla.',
     tooLong: 'Esta ejecución tiene demasiadas acciones para un enlace. Guárdala como archivo.',
     lessonTooLong: 'Es demasiado largo para un enlace. Guárdalo como archivo.',
+    noImages: 'Un enlace no puede llevar las imágenes de esta lección. Para incluirlas, guárdala como archivo.',
     noCode: 'El enlace es demasiado largo para un código QR.',
     longFile: (/** @type {string} */ name) => `«${name}» es demasiado grande para una ejecución.`,
     shape: 'Limitar los controles',

@@ -1,0 +1,111 @@
+/** Rewrites the projected lines of a slide as plain Markdown, and notes their fragments. */
+import { words } from '../../words/words.js';
+import { dedented, indentOf } from './cursor.js';
+import * as syntax from './syntax.js';
+
+const { FENCE, LAYOUT, WRAPPER } = syntax;
+const MATH_START = /^\s*\\begin\{(align|equation|gather|eqnarray|multline)\w*\*?\}/;
+
+export class SlideContent {
+  #cursor;
+  /**
+   * The markers of the open HTML lists.
+   * @type {string[]}
+   */
+  #htmlLists = [];
+
+  /** @param {import('./cursor.js').Cursor} cursor */
+  constructor(cursor) {
+    this.#cursor = cursor;
+  }
+
+  /**
+   * Reads a line that the class will see, unless it is only layout.
+   * @param {string} typed
+   * @param {boolean} isInAnswer
+   */
+  read(typed, isInAnswer) {
+    const line = this.#cursor.line;
+    const text = this.#withFormula(this.#withListItem(this.#withoutShortcodes(typed)));
+    const isLayout = LAYOUT.test(text.replace(WRAPPER, '').trim());
+    const markup = typed.replace(/(`+)[^`]*\1/g, '');
+    if (syntax.INCREMENTAL.test(markup)) this.#cursor.extras.push({ type: 'fragment', line, target: 'list' });
+    else if (syntax.FRAGMENT.test(markup) && !/^\s*>/.test(markup)) {
+      this.#cursor.extras.push({
+        type: 'fragment',
+        line,
+        target: isLayout || /^\s*<[^>]*$/.test(text) ? 'next' : 'previous',
+      });
+    }
+    const [, kind, title = kind] = syntax.ADMONITION.exec(text) ?? [];
+    if (isLayout || title !== undefined) {
+      this.#cursor.lines[this.#cursor.index] = title
+        ? `**${title.replace(/^./, (letter) => letter.toUpperCase())}**`
+        : '';
+      if (title) this.#cursor.extras.push({ type: 'break', line: line + 1 });
+      if (!/^\s*(<\/|<[bh]r|\]|:+\s*$)/i.test(typed)) this.#dedentBelow(indentOf(typed));
+      return;
+    }
+    const startsElement = /^\s*<(p|div|center|figcaption|v-click)\b/i.test(text);
+    if (startsElement && !isInAnswer) this.#cursor.extras.push({ type: 'break', line });
+    const isIndentedTag =
+      /^\s+<[a-z/]/i.test(text) && indentOf(text) >= 4 && !this.#cursor.lines[this.#cursor.index - 1]?.trim();
+    this.#cursor.lines[this.#cursor.index] = isIndentedTag || startsElement ? text.trimStart() : text;
+  }
+
+  /**
+   * Markdown would read the indented content of a wrapper as code.
+   * @param {number} wrapperIndent
+   */
+  #dedentBelow(wrapperIndent) {
+    const indent = indentOf(this.#cursor.lines[this.#cursor.find((text) => text.trim())] ?? '');
+    if (indent === Infinity || indent === 0 || (indent <= wrapperIndent && indent < 4)) return;
+    const last = this.#cursor.lastBefore((text) => indentOf(text) < indent);
+    const body = dedented(this.#cursor.lines.slice(this.#cursor.index + 1, last + 1));
+    for (const [offset, text] of body.entries()) this.#cursor.lines[this.#cursor.index + 1 + offset] = text;
+  }
+
+  /** @param {string} text */
+  #withoutShortcodes(text) {
+    const isInclude = /^\s*(<<<\s|--8<--\s|!include\s)/.test(text);
+    if (isInclude) this.#cursor.mistakes.warn(this.#cursor.line, words.lessonWarnings.skipped);
+    return (isInclude ? '' : text).replace(syntax.SHORTCODE, (typed, ticks) => {
+      if (ticks) return typed;
+      const isEmbed = /^\W+(include|video|youtube|figure|embed|gist|tweet)\b/.test(typed);
+      if (isEmbed) this.#cursor.mistakes.warn(this.#cursor.line, words.lessonWarnings.skipped);
+      return /^\W+frag\s+c="(.*)"/.exec(typed)?.[1] ?? '';
+    });
+  }
+
+  /**
+   * Writes an item of an HTML or LaTeX list as Markdown.
+   * @param {string} text
+   */
+  #withListItem(text) {
+    const indent = '    '.repeat(Math.max(0, this.#htmlLists.length - 1));
+    const marker = this.#htmlLists.at(-1) ?? '-';
+    for (const [, closes, name] of text.matchAll(/<(\/?)([uo]l)[\s>]/gi)) {
+      if (closes) this.#htmlLists.pop();
+      else this.#htmlLists.push(name === 'ol' ? '1.' : '-');
+    }
+    return text.replace(/^\s*(<li(\s[^>]*)?>|\\item\s)\s*(?=\S)/i, `${indent}${marker} `);
+  }
+
+  /**
+   * Moves a formula of several lines onto this one, since its lines may look like lists or headings.
+   * @param {string} text
+   */
+  #withFormula(text) {
+    const environment = MATH_START.exec(text)?.[0].trim().replace('begin', 'end');
+    if (environment && text.includes(environment)) return `$$${text}$$`;
+    if (!environment && text.replace(/(`+)[^`]*\1/g, '').split('$$').length % 2 === 1) return text;
+    const closer = environment ?? '$$';
+    const end = this.#cursor.find(
+      (other) => other.includes(closer) || this.#cursor.endsSlide(other) || FENCE.test(other),
+    );
+    if (end < 0 || !this.#cursor.lines[end].includes(closer) || /^\s*>/.test(text)) return text;
+    const formula = [text, ...this.#cursor.lines.slice(this.#cursor.index + 1, end + 1)].join(' ');
+    this.#cursor.lines.fill('', this.#cursor.index + 1, end + 1);
+    return environment ? `$$${formula}$$` : formula;
+  }
+}

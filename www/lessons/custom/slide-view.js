@@ -1,0 +1,111 @@
+/** Builds the elements of a slide from its items, in the largest type that fits. */
+import { el } from '../../ui/dom.js';
+import { imageUrl } from '../../views/slides/image-store.js';
+import { isRightToLeft } from './inline.js';
+
+/** @import { Item, Span, TextItem } from './types.js' */
+/** @typedef {(text: string) => string} Fill Replaces the metrics in a text. */
+
+/** Multiples of the board's type size, from the largest. If a slide does not fit at the smallest, it scrolls. */
+const SCALES = [1.4, 1.25, 1.1, 1, 0.9, 0.8, 0.7, 0.6];
+const MIN_SIZE_PX = 14;
+
+/**
+ * The word joiners that protect braces from `fill` would end up in copied code.
+ * @param {Span} span
+ * @param {Fill} fill
+ */
+function spanElement({ text, styles = [], href, image }, fill) {
+  const shown = fill(text).replaceAll('\u2028', '\n').replaceAll('\u2060', '');
+  const src = image && imageUrl(image);
+  /** @type {HTMLElement | string} */
+  let node = shown;
+  if (src) node = el('img', { src, alt: shown, draggable: false });
+  else if (image !== undefined) node = el('span', { className: 'missing-image', dir: 'auto' }, shown);
+  for (const style of styles) node = el(style, {}, node);
+  return href ? el('a', { href, target: '_blank', rel: 'noopener noreferrer' }, node) : node;
+}
+
+/**
+ * @param {Span[]} spans
+ * @param {Fill} fill
+ */
+const content = (spans, fill) => spans.map((span) => spanElement(span, fill));
+
+/**
+ * @param {TextItem} item
+ * @param {Fill} fill
+ */
+function textElement({ type, spans, marker, depth = 0 }, fill) {
+  // The caption already announces a title.
+  if (type === 'title') return el('p', { className: 'slide-title', 'aria-hidden': true }, ...content(spans, fill));
+  if (marker === undefined) return el(type === 'heading' ? 'h2' : 'p', {}, ...content(spans, fill));
+  const item = el(
+    'p',
+    { className: 'list-item' },
+    el('span', { className: 'marker', 'aria-hidden': marker === '•' }, marker),
+    el('span', {}, ...content(spans, fill)),
+  );
+  item.style.marginInlineStart = `${1.5 * Math.min(depth, 5)}em`;
+  return item;
+}
+
+/**
+ * @param {import('./types.js').TableItem} table
+ * @param {Fill} fill
+ */
+function tableElement({ rows: [header, ...body], align }, fill) {
+  const rowOf = (/** @type {Span[][]} */ cells, /** @type {'th' | 'td'} */ tag) =>
+    el('tr', {}, ...cells.map((cell, index) => el(tag, { className: align[index] ?? '' }, ...content(cell, fill))));
+  const head = header.some((cell) => cell.length > 0) ? [el('thead', {}, rowOf(header, 'th'))] : [];
+  return el('table', {}, ...head, el('tbody', {}, ...body.map((row) => rowOf(row, 'td'))));
+}
+
+/**
+ * @param {Item} item
+ * @param {Fill} fill
+ */
+function itemElement(item, fill) {
+  if (item.type === 'code') return el('pre', {}, el('code', {}, item.text));
+  if (item.type === 'table') return tableElement(item, fill);
+  if (item.type === 'images') return el('div', { className: 'images' }, ...content(item.spans, fill));
+  return textElement(item, fill);
+}
+
+/**
+ * `upcoming` has the fragments that later steps add. Their room is kept free, so that nothing moves when they appear.
+ * @param {{ items: Item[], upcoming?: Item[] }} slide
+ * @param {Fill} fill
+ * @param {{ width: number, height: number, em: number }} size In pixels.
+ */
+export function slideElement({ items, upcoming = [] }, fill, { width, height, em }) {
+  const all = [...items, ...upcoming];
+  const isSlideRightToLeft = isRightToLeft(all.map(({ type, text }) => (type === 'code' ? '' : text)).join(' '));
+  const elements = all.map((item) => {
+    const element = itemElement(item, fill);
+    element.dir = item.type !== 'code' && (isSlideRightToLeft || isRightToLeft(item.text)) ? 'rtl' : 'ltr';
+    element.classList.toggle('quote', item.isQuote === true);
+    return element;
+  });
+  const slide = el('div', { className: 'lesson-text' }, ...elements);
+  // It is measured here, since its host may not be on the page yet.
+  slide.style.cssText = `position: fixed; visibility: hidden; width: ${width}px; height: ${height}px`;
+  document.body.append(slide);
+  const overflows = () => slide.scrollHeight > slide.clientHeight + 1 || slide.scrollWidth > slide.clientWidth + 1;
+  const wrapsCode = () => [...slide.querySelectorAll('pre')].some((code) => code.scrollWidth > code.clientWidth + 1);
+  const hasImage = slide.querySelector('.images img') !== null;
+  const sizes = SCALES.filter((scale) => !hasImage || scale <= 1).map((scale) => Math.max(MIN_SIZE_PX, em * scale));
+  for (const size of sizes) {
+    slide.style.fontSize = `${size}px`;
+    if (!overflows() && (size < 0.75 * em || !wrapsCode())) break;
+  }
+  slide.classList.add('fitted');
+  if (overflows()) slide.tabIndex = 0;
+  const gaps = elements
+    .slice(items.length)
+    .map(({ offsetHeight }) => el('div', { style: `height: ${offsetHeight}px` }));
+  slide.replaceChildren(...elements.slice(0, items.length), ...gaps);
+  slide.remove();
+  slide.style.cssText = `font-size: ${slide.style.fontSize}; height: ${height}px`;
+  return slide;
+}

@@ -1,0 +1,114 @@
+/** Patterns for what slide tools add to Markdown. slides.js applies them. */
+
+export const FENCE = /^\s*(`{3,}(?=[^`]*$)|~{3,})\s*\{?\.?([^\s}]*)/;
+export const ESCAPED_FENCE = /^\s*(\\[`~]){3}\s*gossip/;
+export const HEADING = /^ {0,3}(#{1,6})(\s|$)/;
+export const TASK = /^\s*([-*+]|\d+[.)])\s+\[[ x]\]\s/i;
+export const RULE = /^ {0,3}([-*_])(\s*\1){2,}\s*$/;
+export const PAUSE = /^\s*(--|\. \. \.|\\pause)\s*$/;
+/** The vertical and custom separators of reveal.js, reveal-md, GitPitch, markdown-slides and presenterm. */
+export const SEPARATOR = new RegExp(
+  `^\\s*(${[
+    /-{2,}\s?(v|vertical)\s?-*|v{3,}|\+{3,}|\|{3}|-v-/,
+    /(---|\+\+\+)\?\w+=.*/,
+    /<!--+\s*([vsh]|vertical|horizontal|down|(new|next|end|sub|vertical)?[ _-]?slide)\s*-+->/,
+    /\[comment\]: # \((!!!|\|\|\|).*\)/,
+    /<\/section>(\s*<section[^>]*>)?/,
+  ]
+    .map(({ source }) => source)
+    .join('|')})\\s*$`,
+  'i',
+);
+/** A line of a Pandoc table that Markdown would read as a rule or as text. */
+export const TABLE_RULE = /^\s*(-{3,}( +-{3,})+|(\+[-=:]{2,})+\+)\s*$/;
+
+/** remark, reveal.js and Deckset. These notes last until the end of the slide. */
+export const NOTE = /^\s*(\?\?\?(?=\s|$)|(speaker )?notes?:|\^( |$))/i;
+/** Deckset also takes a note without the space, which lasts for one paragraph. `^[` starts a footnote. */
+export const CARET_NOTE = /^\s*\^(?!\[[^\]]*\](?!\())/;
+/** Pandoc and HTML. These notes have an end mark. */
+export const NOTE_BLOCK = new RegExp(
+  `^\\s*(${[
+    /:{3,}\s*((speaker-)?notes?\b|hidden\b|\{[^}]*\.(notes|hidden|content-hidden)\b[^}]*\})[\s:]*/,
+    /<(aside|details)\b[^>]*>/,
+    /<div\b[^>]*(class=["']?(speaker-)?notes\b|\shidden(?=[\s>=])|display:\s*none)[^>]*>?/,
+  ]
+    .map(({ source }) => source)
+    .join('|')})`,
+  'i',
+);
+export const BLOCK_START = /^\s*:{3,}\s*[^\s:]|<(aside|details|div)\b/gi;
+export const BLOCK_END = /^\s*:{3,}\s*$|<\/(aside|details|div)>/gi;
+/** A link definition that leads nowhere, such as `[//]: # text`. */
+export const LINK_COMMENT = /^\s*(?:[-*+]\s+)?\[(?:\/\/[^\]]*\]:\s*(?:#|<>)?|(?!\^)[^\]]*\]:\s*(?:#|<>)(?=[\s("]|$))/;
+
+/** The slide properties of remark, Marp, Slidev and Deckset. */
+const PROPERTIES =
+  'class|name|layout|template|count|exclude|background[\\w-]*|theme|paginate|header(-\\w+)?|footer(-\\w+)?|color|' +
+  'size|style|transition|marp|math|headingDivider|slidenumbers?|slidecount|autoscale|build-lists|slide-\\w+|quotes';
+/** These take one word, so “count: 3 messages” is text. */
+const SENTENCE = /(name|count|size|color|quotes):\s*\w+\s+\w/.source;
+export const PROPERTY = new RegExp(`^(?!${SENTENCE})_?(${PROPERTIES}):`);
+export const DIRECTIVE = new RegExp(
+  `^(_?(${PROPERTIES})\\s*:|\\.?(slide|element)(:|\\s+[\\w-]+=)|(fit|pause|stop)$|markdownlint|prettier-)`,
+);
+export const HIDDEN = /^\s*(exclude|hide|disabled):\s*true|[{\s](data-)?visibility="?hidden/;
+
+const WRAPPERS =
+  'div|section|center|grid|split|span|p|br|hr|a|textarea|figure|picture|source|small|font|template|ul|ol|li|' +
+  'blockquote|[a-z]+(-[a-z]+)+';
+/** Tags that only arrange other content, including custom elements. */
+export const WRAPPER = new RegExp(`</?(${WRAPPERS})(\\s[^<>]*)?/?>`, 'gi');
+/** A line that only arranges the slide: Pandoc, remark, kramdown, Slidev, Deckset, a table of contents, or LaTeX. */
+export const LAYOUT = new RegExp(
+  `^(${[
+    /:{3,}.*|::[\w-]+::/,
+    /(\.[\w-]+)+\[|\]+/,
+    /\{:[^}]*\}|\{[.#][\w-][^},]*\}/,
+    /\[\.[\w-]+(:.*)?\]|\[\[?_?(toc|TOC)_?\]\]?/,
+    /\\(newpage|vfill|centering|(big|med|small)skip|tiny|small|\w+size|[lL]arge|maketitle|tableofcontents)/,
+    /\\([vh]space\*?|begin|end|(re)?newcommand|usepackage|setlength)[{\\].*/,
+    /(&nbsp;|\\|\s)+/,
+  ]
+    .map(({ source }) => source)
+    .join('|')})?$`,
+);
+/** Hugo's and Quarto's shortcodes, and Liquid's tags, outside code spans. */
+export const SHORTCODE = /(`+)[^`]*\1|\{\{[%<].*?[%>]\}\}|\{%.*?%\}/g;
+/** MkDocs: the body is indented below this line. */
+export const ADMONITION = /^\s*(?:!!!|===)\s+(?=[a-z"])([\w-]*)[^"]*(?:"(.*)")?\s*$/i;
+/** Obsidian's tags. */
+export const TAGS = /^(#[\p{L}_][\p{L}\p{N}_/-]*\s*)+$/u;
+
+export const FRAGMENT =
+  /class=["']?[^"'>]*\b(fragment|step)\b|\{[^{}]*\.fragment\b|^\s*:{3,}\s*fragment|[<\s]v-?click\b|\{\{[%<]\s*frag/i;
+/** Each item of the next list is a fragment. */
+export const INCREMENTAL = /^\s*:{3,}.*(?<!non)incremental|[<\s]v-?clicks\b|\[\.build-lists: *(true|all)/i;
+
+/**
+ * Markup that runs from a start mark to an end mark, over any number of lines. A `comment` becomes a note, `style` is
+ * dropped, and `media` is skipped with a warning. A `start` that begins with `^` must be first on its line.
+ * @type {{ kind: 'comment' | 'style' | 'media' | 'table' | 'code', start: RegExp, end: RegExp }[]}
+ */
+export const ENCLOSED = [
+  { kind: 'comment', start: /<!--+/, end: /-+->/ },
+  { kind: 'comment', start: /%%/, end: /%%/ },
+  { kind: 'comment', start: /(?<=\S\s*)<aside\b[^>]*>/, end: /<\/aside>/ },
+  { kind: 'comment', start: /<span\b[^>]*(?:\shidden\b|display:\s*none)[^>]*>/, end: /<\/span>/ },
+  { kind: 'comment', start: /<[Nn]otes?>/, end: /<\/notes?>/i },
+  { kind: 'comment', start: /\{\{[%<]\s*(?:speaker_)?notes?\s*[%>]\}\}/, end: /\{\{[%<]\s*\/\w*notes?\s*[%>]\}\}/ },
+  { kind: 'comment', start: /\{%-?\s*comment\s*-?%\}/, end: /\{%-?\s*endcomment\s*-?%\}/ },
+  { kind: 'comment', start: /\{::comment\}/, end: /\{:\/\w*\}/ },
+  { kind: 'comment', start: /\{\/\*/, end: /\*\/\}/ },
+  { kind: 'comment', start: /\\note\{/, end: /\}\s*$/ },
+  { kind: 'style', start: /<style(?=[\s>])/, end: /<\/style>/ },
+  { kind: 'media', start: /^\s*<script(?=[\s>])/, end: /<\/script>/ },
+  { kind: 'media', start: /<svg(?=\s|$)|^\s*<svg>/, end: /<\/svg>/ },
+  {
+    kind: 'media',
+    start: /<(?:iframe|video|audio|canvas|object)(?=\s|$)/,
+    end: /<\/(iframe|video|audio|canvas|object)>|^(?!.*<(source|track)\b).*\/>\s*$/,
+  },
+  { kind: 'table', start: /^\s*(?:<center>)?<table\b[^>]*>/, end: /<\/table>/ },
+  { kind: 'code', start: /^\s*<pre\b[^>]*>/, end: /<\/pre>/ },
+];
