@@ -83,7 +83,7 @@ test('a dropped lesson asks each question, shows HTML as text and links to its s
 
 test('a deck shows its list beside the stage, and a faulty one lists all its mistakes', async ({ page }) => {
   await openRun(page, 'nodes 7');
-  await dropFile(page, 'week.md', `${MINIMAL.replace('kill', 'kil')}\n## Why?\n\na) Luck\nb) Design\n`);
+  await dropFile(page, 'week.md', `${MINIMAL.replace('kill', 'kil')}\n## Why?\n\na) Luck (correct)\nb) Design\n`);
   await expect(page.getByRole('alert')).toContainText(/Line 12: .*Line 26: /s);
   await dropFile(page, 'week.md', deck('marp'));
   await settled(page, 'custom/1');

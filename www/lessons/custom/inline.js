@@ -287,7 +287,8 @@ class Reader {
   #addTag(tag, style) {
     const [, closes, name = ''] = /^<(\/?)([\w-]*)/.exec(tag.toLowerCase()) ?? [];
     const { styles, href } = this.#open;
-    if (name === 'img') return this.#addImage(attributeOf(tag, ':?(?:data-)?src'), attributeOf(tag, 'alt'), style);
+    const source = name === 'img' ? attributeOf(tag, ':?(?:data-)?src') : '';
+    if (/[./:]/.test(source)) return this.#addImage(source, attributeOf(tag, 'alt'), style);
     const isComponent = /^<\/?[A-Z]/.test(tag) && (closes || this.#source.includes(`</${tag.slice(1)}`));
     if (!(KNOWN_TAG.test(tag) || isComponent) || COMPARISON.test(tag)) return this.#push(literal(decoded(tag)), style);
     if (/^<[A-Z].*\/>$/s.test(tag) && !BLOCK_TAG.test(tag)) this.#report(tag, words.lessonWarnings.skipped);

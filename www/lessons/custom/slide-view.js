@@ -42,7 +42,7 @@ function textElement({ type, spans, marker, depth = 0 }, fill) {
   if (marker === undefined) return el(type === 'heading' ? 'h2' : 'p', {}, ...content(spans, fill));
   const item = el(
     'p',
-    { className: 'list-item' },
+    { className: 'list-item', role: 'listitem', 'aria-level': depth + 1 },
     el('span', { className: 'marker', 'aria-hidden': marker === '•' }, marker),
     el('span', {}, ...content(spans, fill)),
   );
@@ -70,6 +70,22 @@ function itemElement(item, fill) {
   if (item.type === 'table') return tableElement(item, fill);
   if (item.type === 'images') return el('div', { className: 'images' }, ...content(item.spans, fill));
   return textElement(item, fill);
+}
+
+/**
+ * Puts each run of list items into a list.
+ * @param {HTMLElement[]} elements
+ */
+function withLists(elements) {
+  /** @type {HTMLElement[]} */
+  const grouped = [];
+  for (const element of elements) {
+    const isItem = element.matches('.list-item');
+    if (isItem && !grouped.at(-1)?.matches('.list')) grouped.push(el('div', { className: 'list', role: 'list' }));
+    if (isItem) grouped[grouped.length - 1].append(element);
+    else grouped.push(element);
+  }
+  return grouped;
 }
 
 /**
@@ -104,7 +120,7 @@ export function slideElement({ items, upcoming = [] }, fill, { width, height, em
   const gaps = elements
     .slice(items.length)
     .map(({ offsetHeight }) => el('div', { style: `height: ${offsetHeight}px` }));
-  slide.replaceChildren(...elements.slice(0, items.length), ...gaps);
+  slide.replaceChildren(...withLists(elements.slice(0, items.length)), ...gaps);
   slide.remove();
   slide.style.cssText = `font-size: ${slide.style.fontSize}; height: ${height}px`;
   return slide;

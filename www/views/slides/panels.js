@@ -79,7 +79,7 @@ export const stagePanel = (app, settings) => ({
         run.heed(stage.needs);
         await client.ask('cuts'); // The engine answers in order, so what the stage needs has now arrived.
       }
-      view.number = view.counts && run.shown.updates > 0;
+      view.number = view.counts && (run.shown.updates > 0 || run.shown.estimates.length > 0);
       stage.draw(run, motion);
       for (const layer of element.querySelectorAll('canvas')) canvas.drawImage(layer, box.x, top, box.width, height);
       if (stage.scene) drawLegend(canvas, stage.scene, box);
