@@ -1,13 +1,13 @@
 // Plays the whole course on the built page with the two keys of a presenter's remote. Animations are skipped.
 import { GROUPS, sequenceOf } from '../../www/lessons/course.js';
 import words from '../../www/words/en.js';
-import { expect, test } from './fixtures.js';
+import { expect, press, test } from './fixtures.js';
 import { readAnswer, skipAnimation } from './lesson.js';
-import { ANY, patternOf } from './text.js';
+import { patternOf } from './text.js';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
-const VERDICT = new RegExp(`${words.lesson.correct}|${patternOf(words.lesson.guess(ANY)).source}`);
+const VERDICT = new RegExp(`${words.lesson.correct}|${words.lesson.incorrect}`);
 
 const until = (page, selector) =>
   page.waitForFunction((wanted) => document.querySelector(wanted), selector, { timeout: 60_000 });
@@ -15,22 +15,21 @@ const until = (page, selector) =>
 /** Lists what is wrong with the screen. Runs in the page. */
 function faults() {
   const all = (selector) => [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
-  const pictures = all('#stage, .lesson-figure, .view');
-  const takeaway = all('.lesson-takeaway');
-  const edge = takeaway[0]?.getBoundingClientRect().left ?? innerWidth;
+  const pictures = all('#stage, .view');
   const text = all('#sentence, .lesson, .lesson-board')
     .map((element) => element.textContent)
     .join(' ');
   return [
     pictures.length === 0 && 'no picture',
-    pictures.some((element) => element.getBoundingClientRect().right > edge + 1) && 'a picture is covered',
-    takeaway.some((element) => element.scrollHeight > element.clientHeight + 1) && 'the takeaway is cut off',
+    pictures.some((element) => element.getBoundingClientRect().right > innerWidth + 1) && 'a picture is cut off',
+    all('.lesson-summary').some((element) => element.scrollHeight > element.clientHeight + 1) &&
+      'the summary is cut off',
     text.match(/\{[a-z]\w+\}|undefined|NaN/)?.[0],
     ...all('.view > .hint').map((refusal) => refusal.textContent),
   ].filter(Boolean);
 }
 
-async function play(page, { id, steps, terms }) {
+async function play(page, { id, steps, terms, words: { takeaway } }) {
   for (const [place, step] of steps.entries()) {
     const strip = `.lesson[data-step="${id}/${place + 1}"]`;
     await until(page, strip);
@@ -39,7 +38,7 @@ async function play(page, { id, steps, terms }) {
       await until(page, '.lesson-board:not(:has([aria-busy=true]))');
     } else {
       await skipAnimation(page);
-      await until(page, `body:not(:has([aria-busy=true]:not(.lesson-histogram))) ${strip}`);
+      await until(page, `body:not(:has([aria-busy=true])) ${strip}`);
     }
     expect(await page.evaluate(faults), `${id}, step ${place + 1}`).toEqual([]);
     if (step.reveals) {
@@ -47,9 +46,12 @@ async function play(page, { id, steps, terms }) {
       await readAnswer(page);
     }
     if (step === steps.at(-1)) {
-      await expect(page.locator('.lesson-takeaway dfn')).toHaveText(
+      await expect(page.locator('#sentence')).toHaveText(patternOf(takeaway));
+      await press(page, words.lesson.summary);
+      await expect(page.locator('.lesson-summary dfn')).toHaveText(
         terms.map((term) => words.glossary.terms[term].term),
       );
+      expect(await page.evaluate(faults), `${id}, summary`).toEqual([]);
     }
     await page.keyboard.press('PageDown');
   }

@@ -38,15 +38,9 @@ export function stepOf(id, wanted) {
     hash: addressOf(id, place),
     key: `${id}/${place + 1}`,
     nextKey: `${id}/${place + 2}`,
-    caption: patternOf([words.steps[step.name]].flat().at(-1)),
+    caption: patternOf(place === steps.length - 1 ? words.takeaway : [words.steps[step.name]].flat().at(-1)),
   };
 }
-
-/**
- * Returns a condition for `stepOf`: the step shows this figure.
- * @param {string} figure
- */
-export const showing = (figure) => (/** @type {Step} */ step) => step.show?.some((shown) => shown.figure === figure);
 
 /** Waits until the step on screen is `key`, and has ended. */
 export const settled = (page, key) => page.locator(`.lesson[data-step="${key}"][aria-busy=false]`).waitFor();

@@ -3,8 +3,8 @@
 import { COURSE } from '../../www/lessons/course.js';
 import words from '../../www/words/en.js';
 import { expect, expectAccessible, press, status, test } from './fixtures.js';
-import { finishStep, lessonOf, readAnswer, settled, showing, stepOf } from './lesson.js';
-import { ANY, patternOf } from './text.js';
+import { finishStep, lessonOf, readAnswer, settled, stepOf } from './lesson.js';
+import { patternOf } from './text.js';
 
 const sentence = (page) => page.getByRole('heading', { level: 1 });
 const strip = (page, name) => page.getByRole('region', { name, exact: true });
@@ -35,7 +35,8 @@ test('a remote alone answers, locks, reveals, explains, and goes on to the next 
     }
     if (name === lesson.steps.at(-1).name) {
       const terms = lesson.terms.map((term) => words.glossary.terms[term].term);
-      for (const text of [lesson.words.why, lesson.words.takeaway, ...terms]) await expect(strip(page, words.lesson.takeaway)).toContainText(patternOf(text));
+      await press(page, words.lesson.summary);
+      for (const text of [lesson.words.why, ...terms]) await expect(strip(page, words.lesson.summary)).toContainText(patternOf(text));
     }
     await page.keyboard.press('PageDown');
   }
@@ -59,16 +60,8 @@ test('the remote cycles through the answers, and can go back to the previous les
     await settled(page, `thousand/${place + 1}`);
     await page.keyboard.press('PageUp');
   }
-  await expect(strip(page, words.lesson.takeaway)).toContainText(patternOf(lessonOf('push-pull').words.takeaway));
+  await expect(sentence(page)).toHaveText(stepOf('push-pull', 'last').caption);
   await expectAccessible(page);
-});
-
-test('the epidemic figure follows the slider', async ({ page }) => {
-  await page.goto(`index.html${stepOf('disease', 'last').hash}`);
-  const missed = page.locator('.lesson-board text', { hasText: patternOf(words.epidemic.missed(ANY)) });
-  await expect(missed).toHaveText(/^(1[5-9]|2[0-5])%/);
-  await page.locator('#lesson-slider').press('End');
-  await expect(missed).toHaveText(/^0(\.\d)?%/);
 });
 
 test('a finger opens a lesson, answers it, strays, and returns to the very moment', async ({ page }) => {
@@ -92,7 +85,7 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
   await page.locator('.option label').last().click({ delay: 120 });
   await press(page, words.lesson.lock);
   await finishStep(page, answer.key);
-  await expect(stripOf(page, id)).toContainText(words.lesson.guess(lesson.words.options[question.asks.at(-1)]));
+  await expect(page.locator('.answer .incorrect')).toHaveText(`${words.lesson.incorrect} ${lesson.words.options[question.asks.at(-1)]}`);
   await page.keyboard.press('k');
   await expect(stripOf(page, id)).toContainText(words.lesson.strayed);
   await press(page, words.lesson.return);
@@ -100,28 +93,14 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
   await expect(status(page)).toContainText(`${words.status.know(1000, 1000)}, ${words.status.down(0)}`);
   await readAnswer(page);
   const rest = lesson.steps.slice(answer.place + 1);
-  for (const figure of ['histogram', 'columns']) expect(rest.some(showing(figure)), figure).toBe(true);
   for (const step of rest) {
     await next();
     await finishStep(page, `${id}/${lesson.steps.indexOf(step) + 1}`);
-    if (showing('histogram')(step)) await expect(page.getByRole('img', { name: patternOf(lesson.words.axis) })).toBeVisible();
-    if (showing('columns')(step)) await expect(page.getByRole('img', { name: words.figures.columns([1, 4]) })).toBeVisible();
   }
   await press(page, words.lesson.playOn);
   await expect(stripOf(page, id)).toBeHidden();
   await press(page, words.course.title);
   await expect(page.getByRole('dialog', { name: words.course.title })).toContainText(words.course.done(1, COURSE.length));
-});
-
-test('systems stand side by side in one table, and each opens on the stage and leads back', async ({ page }) => {
-  await page.goto(`index.html${stepOf('same-failure', showing('failure')).hash}`);
-  const row = page.getByRole('row', { name: /^Redis/ });
-  await expect(row.getByRole('cell')).toHaveText(['15 s', /^\s*2\d\ss$/, '0'], { timeout: 40_000 });
-  await row.getByRole('button').press('Enter');
-  await expect(stripOf(page, 'same-failure')).toContainText(words.lesson.strayed);
-  await expect(status(page)).toContainText(words.status.down(3));
-  await press(page, words.lesson.return);
-  await expect(row).toBeVisible();
 });
 
 test('the lesson is in sight and whole, whatever else is open, at any size of window and text', async ({ page }) => {

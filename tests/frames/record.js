@@ -54,7 +54,7 @@ export class Record {
     return faults.filter(Boolean);
   }
 
-  #faultOfArrow({ message, label, variant }, { kinds, view, clock, run }, engine) {
+  #faultOfArrow({ message, label, variant }, { kinds, view, clock, run, flights }, engine) {
     this.counts.arrows += 1;
     const { from, to, kind, sent_at: sentAt } = message;
     const name = `the arrow ${from} → ${to} (${kinds[kind].name}, sent at ${sentAt})`;
@@ -71,9 +71,12 @@ export class Record {
     const said = variant === 'lost' ? label?.slice(0, -words.marks.lostLabel('').length) : label;
     // A lesson's own label says what a kind of message is for.
     if (!said || said === kinds[kind].label || spec?.label) return '';
-    // A row can stand for an update without naming it, as a Consul registration does.
-    const isCarried = ({ origin, version }) => rows.some((row) => row.node === origin && row.version === version);
-    const updates = engine.inspect(from).known.filter(isCarried);
+    // Some rows stand for an update without naming it: a Consul registration, or a program's key and version.
+    const standsFor = ({ origin, version }, { key, node, items, ...row }) =>
+      key === `name:${origin ? `x${origin}` : 'lunch'}`
+        ? items[0].number === version
+        : node === origin && row.version === version;
+    const updates = flights.told.filter((update) => rows.some((row) => standsFor(update, row)));
     const carried = [...textsOf(rows), ...updates.map(({ name }) => name)];
     const isTrue = carried.includes(said) || said.split(', ').every((part) => carried.includes(part));
     return isTrue ? '' : `${name} says “${said}”, but carries “${textsOf(rows).join(', ')}”`;

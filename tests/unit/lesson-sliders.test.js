@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COURSE } from '../../www/lessons/course.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
+import { stepFigure } from '../../www/lessons/step-figure.js';
 import { scriptsOf, shownOn, takesOf } from '../../www/lessons/takes.js';
+import { Track } from '../../www/lessons/track.js';
 import { runVariation, valueText, variedCaption, variedScript, variedTakes } from '../../www/lessons/variation.js';
 import { words } from '../../www/words/words.js';
 import { LONGEST } from '../lessons/check.js';
@@ -83,6 +85,16 @@ test("a Markdown lesson's slider updates the metrics in its caption", async () =
   const script = variedScript(lesson, glue.parse_scenario(lesson.scenario), 1);
   const varied = variedTakes(lesson, takes, rehearse(glue, script));
   assert.equal(variedCaption(lesson, { index: 1, takes: varied }), 'It reached 1 nodes.');
+});
+
+test("an exported slide's title follows the slider", async () => {
+  const { lesson, takes } = await load(markdown('slider loss 0%, 100%'));
+  const setup = glue.parse_scenario(lesson.scenario);
+  const track = new Track(lesson, scriptsOf(lesson, setup), takes, null);
+  track.place = lesson.steps.length - 1;
+  track.variation = await runVariation(lesson, { setup, takes, index: 1 }, (script) => rehearse(glue, script));
+  const run = { shown: track.moment.frame };
+  assert.equal(stepFigure({ track, app: {} }).title({ run }), 'It reached 1 nodes.');
 });
 
 test('a mistake in a slider is refused with its line and cause', async () => {

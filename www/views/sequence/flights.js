@@ -22,6 +22,12 @@ export class Flights {
   #open = new Map();
   /** @type {LinkedEvent[]} */
   #sends = [];
+  /**
+   * The columns and heights that arrows take up.
+   * @type {{ left: number, right: number, y: number }[]}
+   */
+  #lanes = [];
+  #isLive;
   #layout;
   #events;
   #resumptions;
@@ -29,8 +35,10 @@ export class Flights {
   /**
    * @param {import('./layout.js').Layout} layout
    * @param {LinkedEvent[]} events
+   * @param {boolean} isLive Gives each message its own line.
    */
-  constructor(layout, events) {
+  constructor(layout, events, isLive) {
+    this.#isLive = isLive;
     this.#layout = layout;
     this.#events = new Set(events);
     this.#resumptions = events.filter(({ kind }) => kind === 'resume');
@@ -60,13 +68,34 @@ export class Flights {
     return previous?.node === node && previous.at === at && previous.cause === cause;
   }
 
+  /** Where an arrow is clear of all others. */
+  get firstFreeY() {
+    return Math.max(0, ...this.#lanes.map(({ y }) => y + PITCH + SLOPE));
+  }
+
   /**
-   * Returns the messages without an arrival in the diagram, such as lost ones, that end before `time`.
+   * Reserves the highest place, from `top` down, at which a new arrow has room for its name.
+   * @param {LinkedEvent} send
+   * @param {number} top
+   */
+  claim(send, top) {
+    const { left, right } = this.#spanOf(send);
+    const crossed = this.#lanes.filter((other) => this.#isLive || (other.left < right && left < other.right));
+    let y = top;
+    for (const other of crossed.sort((a, b) => a.y - b.y)) {
+      if (y > other.y - PITCH && y < other.y + PITCH + SLOPE) y = other.y + PITCH + SLOPE;
+    }
+    this.#lanes.push({ left, right, y });
+    return y;
+  }
+
+  /**
+   * Ends the messages without an arrival in the diagram, such as lost ones, that are due before `time`.
    * @param {number} time
    */
-  endingBefore(time) {
+  landBefore(time) {
     const ends = [...this.#open].flatMap(([send, end]) => (end !== null && end < time ? [{ send, end }] : []));
-    return ends.sort((a, b) => a.end - b.end).map(({ send }) => send);
+    for (const { send } of ends.sort((a, b) => a.end - b.end)) this.land(send, this.earliest(send));
   }
 
   /**
@@ -99,7 +128,15 @@ export class Flights {
   land(send, y) {
     [this.lastY, this.#lastAt] = [y, this.#endOf(send)];
     this.#layout.landings.set(send, y);
+    this.#layout.height = Math.max(this.#layout.height, y);
     this.#open.delete(send);
+    if (!this.#isLive) this.#lanes.push({ ...this.#spanOf(send), y: y - SLOPE });
+  }
+
+  /** @param {LinkedEvent} send */
+  #spanOf({ node, peer }) {
+    const [left, right] = [node, peer].map((end) => this.#layout.columnOf.get(end) ?? 0).sort((a, b) => a - b);
+    return { left, right };
   }
 
   /** @param {LinkedEvent} send */

@@ -41,41 +41,19 @@ const SIMULTANEOUS = ['crash', 'leave', 'join', 'restart', 'wipe', 'pause', 'res
 export function layOut(events, { order, pinned, maxColumns, stacked, detail, fits, live }) {
   const columns = assignColumns(events, order, pinned, maxColumns);
   const columnOf = new Map(columns.flatMap((nodes, column) => nodes.map((node) => [node, column])));
+  const [ys, landings] = [new Map(), new Map()];
   /** @type {Layout} */
-  const layout = {
-    columns,
-    columnOf,
-    y: new Map(),
-    landings: new Map(),
-    rows: [],
-    together: new Map(),
-    waits: [],
-    height: 0,
-  };
+  const layout = { columns, columnOf, y: ys, landings, rows: [], together: new Map(), waits: [], height: 0 };
   const results = firstResults(events);
   const senders = new Set(events.filter(({ message }) => message).map(({ cause }) => cause));
   /** @type {Map<number, number>} */
   const bottoms = new Map();
-  /** @type {{ left: number, right: number, y: number }[]} */
-  const arrows = [];
   let lastRow = live ? 0 : -MIN_GAP;
   let labelEnd = lastRow;
-  const flights = new Flights(layout, events);
-  /**
-   * @param {LinkedEvent} send
-   * @param {number} y
-   */
-  function land(send, y) {
-    flights.land(send, y);
-    if (!live) arrows.push({ ...spanOf(send, columnOf), y: y - SLOPE });
-    layout.height = Math.max(layout.height, y);
-  }
-  const landBefore = (/** @type {number} */ time) => {
-    for (const send of flights.endingBefore(time)) land(send, flights.earliest(send));
-  };
+  const flights = new Flights(layout, events, Boolean(live));
   for (const event of events) {
     if (layout.y.has(event)) continue;
-    landBefore(event.at);
+    flights.landBefore(event.at);
     const arriving = event.kind === 'receive' && event.cause && flights.has(event.cause) ? event.cause : null;
     const column = columnOf.get(event.node) ?? 0;
     const causeY = event.cause && layout.y.get(event.cause);
@@ -100,7 +78,7 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail, fit
       const isArrival = event.kind === 'receive';
       const clearance = isArrival ? 0 : PITCH - SLOPE + (wait?.labeled ? PITCH : 0) + (stacked ? PITCH : 0);
       // Leaves room for the row's first message to start at its dot.
-      if (!isArrival && senders.has(event)) y = Math.max(y, ...arrows.map((arrow) => arrow.y + PITCH + SLOPE));
+      if (!isArrival && senders.has(event)) y = Math.max(y, flights.firstFreeY);
       y = lastRow = Math.max(y, Math.max(lastRow, labelEnd) + PITCH, layout.height + clearance);
       // A stacked label stands above its row, or below it where an arrow comes in.
       if (stacked && isArrival) lastRow += PITCH;
@@ -110,32 +88,17 @@ export function layOut(events, { order, pinned, maxColumns, stacked, detail, fit
     } else if (joinsFan) {
       y = bottom;
     } else if (event.kind === 'send') {
-      const { left, right } = spanOf(event, columnOf);
       const followsRow = causeY !== undefined && causeY >= lastRow;
-      if (!followsRow) y = Math.max(y, lastRow + PITCH);
-      const crossed = arrows.filter((other) => live || (other.left < right && left < other.right));
-      crossed.sort((a, b) => a.y - b.y);
-      for (const other of crossed) if (y > other.y - PITCH && y < other.y + PITCH + SLOPE) y = other.y + PITCH + SLOPE;
-      arrows.push({ left, right, y });
+      y = flights.claim(event, followsRow ? y : Math.max(y, lastRow + PITCH));
     }
     layout.y.set(event, y);
     bottoms.set(event.node, y);
     layout.height = Math.max(layout.height, lastRow, labelEnd, y + (event.kind === 'send' ? SLOPE : 0));
-    if (arriving) land(arriving, y);
+    if (arriving) flights.land(arriving, y);
     if (event.kind === 'send') flights.start(event);
   }
-  landBefore(Infinity);
+  flights.landBefore(Infinity);
   return layout;
-}
-
-/**
- * The columns that a message passes.
- * @param {LinkedEvent} send
- * @param {Map<number, number>} columnOf
- */
-function spanOf({ node, peer }, columnOf) {
-  const [left, right] = [node, peer].map((end) => columnOf.get(end) ?? 0).sort((a, b) => a - b);
-  return { left, right };
 }
 
 /**
