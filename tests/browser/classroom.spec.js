@@ -44,11 +44,13 @@ test('at a question, Period blanks, Up and Down navigate, and no instructions ar
   await expect(page.locator('.lesson')).toHaveAttribute('data-step', QUESTION.nextKey);
 });
 
-test('Down scrolls a long takeaway that has the focus', async ({ page }) => {
+test('Down scrolls a long summary that has the focus', async ({ page }) => {
+  await page.setViewportSize({ width: 1000, height: 480 });
   await page.goto(`index.html?text=2${stepOf('four-nodes', 'last').hash}`);
-  const takeaway = page.getByRole('region', { name: words.lesson.takeaway });
-  await takeaway.press('ArrowDown');
-  await expect.poll(() => takeaway.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  await page.getByRole('button', { name: words.lesson.summary }).click();
+  const summary = page.getByRole('region', { name: words.lesson.summary });
+  await summary.press('ArrowDown');
+  await expect.poll(() => summary.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
 });
 
 test('outside a lesson and Present, these keys keep their meaning', async ({ page }) => {

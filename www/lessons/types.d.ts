@@ -127,19 +127,12 @@ export interface FigureSpecs {
   /** `zones` lists the nodes in each zone. `outage` also counts the nodes that reject requests. */
   shards: { zones?: number[][]; outage?: boolean };
   table: object;
-  text: { items: TextItem[] };
+  text: { items: import('./custom/types.js').Item[]; upcoming?: import('./custom/types.js').Item[] };
   /**
    * Grows until the end of `step`. `preview` shows it finished, without its duplicates. `missed` adds the rest.
    * `cast` defaults to the one on screen.
    */
   tree: { step: string; cast?: string; ideal?: boolean; preview?: boolean; missed?: boolean };
-}
-
-/** A paragraph, or a list item if it has a `marker`. `depth` counts the lists around its own. */
-export interface TextItem {
-  text: string;
-  marker?: string;
-  depth?: number;
 }
 
 export type FigureSpec = { [Name in keyof FigureSpecs]: { figure: Name } & FigureSpecs[Name] }[keyof FigureSpecs];
