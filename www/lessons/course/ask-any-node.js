@@ -1,17 +1,11 @@
 import { count, words } from '../../words/words.js';
-import { allLivingKnow, allSay, knows, says, unaware } from '../reading.js';
+import { allLivingKnow, allSay, knows, roundsOf, says, unaware } from '../reading.js';
 
 const NODES = Array.from({ length: 8 }, (_, i) => i + 1);
 /** Where the shop runs, and who is asked. */
 const [SHOP, ASKED] = [3, 8];
-/** The peer that updates the asked node after the partition, in this seed. */
-const HEALER = 2;
-const READ = {
-  kind: 'read',
-  nodes: [ASKED],
-  nodeLabels: { client: 'client' },
-  messageLabels: { request: 'request' },
-};
+/** @type {import('../types.js').StageView} */
+const ASKING = { cards: [{ node: ASKED, title: 'answer' }], counts: false, traffic: { kinds: [] } };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -27,7 +21,7 @@ export default {
     steps: {
       meet: [
         'Node 3 publishes a shop’s address: {oak}.',
-        'Every node stores a shop’s street address. A client can ask any of them.',
+        'Every node stores a shop’s address, so a client can ask any of them. Ours asks node 8.',
       ],
       guess: 'The shop moves to {elm}. So far, only node 3 has the new address.',
       move: ['Each node gossips with one peer.', 'One round later, node 8 still answers {oak}. This is called a stale read.'],
@@ -37,9 +31,9 @@ export default {
         'The shop moves to {lake}. Partitioned from its peers, node 8 still says {elm}.',
       ],
       heal: ['Node 8 is reconnected.', 'Once node 8 is reconnected, all eight nodes say {lake}.'],
-      end: 'Back to one round after the first move: the answer depends on which node you ask.',
+      end: 'Back to one second after the first move: {stale} of 8 nodes give a stale answer.',
     },
-    question: 'After one round at fanout 1, what will node 8 likely say?',
+    question: 'After one round of gossip, what will node 8 likely say?',
     options: {
       new: '{elm}',
       old: '{oak}',
@@ -51,43 +45,46 @@ export default {
       'A node answers from its own copy without checking. The copies agree again once updates stop and gossip ' +
       'reaches every node.',
     takeaway: 'Any node can answer right away, but its answer may be old.',
-    labels: { client: 'client', request: 'address?', answers: 'Each node’s answer' },
+    labels: { answer: 'Its answer' },
     teacher:
-      'With fanout 1, node 8 was stale after one round in {stale8} of {runs} runs. ' +
+      'Node 8 was stale after one round in {stale8} of {runs} runs. ' +
       'A stale address is harmless if the old owner can redirect the client. In Redis Cluster, a node that no ' +
       'longer owns a slot replies MOVED. Consul does not gossip its service catalog: gossip tracks ' +
       'membership, and the servers agree on services by consensus.',
     slider: {
-      label: 'Fanout',
-      result: 'With fanout {value}, the new address reaches {informed} of 8 nodes in one round.',
+      label: 'Time between rounds',
+      result: 'One second after the move, {stale} of 8 nodes are typically stale. Rounds per second: {rate}.',
     },
     next: 'Raise the fanout. How long do reads stay stale?',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 8; seed 172; set mode push-pull; set latency 100ms..200ms',
-  show: ['stage', READ],
+  scenario: 'gossip 1; protocol rumor; nodes 8; seed 7; set mode push-pull; set clock rounds',
+  view: ASKING,
   steps: [
-    { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know', during: ['stage'] },
+    { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know', duration: 3 },
+    { name: 'guess', does: [`inject ${SHOP} "{elm}"`], asks: ['new', 'old', 'relay', 'pass'] },
+    { name: 'move', until: '1 s', duration: 2, reveals: true, view: { paths: true } },
+    { name: 'late', on: 'main', until: `node ${ASKED} knows`, duration: 2, view: { paths: true } },
     {
-      name: 'guess',
-      does: [`inject ${SHOP} "{elm}"`],
-      asks: ['new', 'old', 'relay', 'pass'],
-      show: ['stage'],
-      view: { focus: [ASKED] },
+      name: 'apart',
+      on: 'main',
+      does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`],
+      until: '8 rounds',
+      duration: 6,
+      view: { traffic: { nodes: [ASKED] } },
     },
-    { name: 'move', until: '1 round', reveals: true, view: { paths: true } },
-    { name: 'late', on: 'main', until: `node ${ASKED} knows`, view: { paths: true } },
-    { name: 'apart', on: 'main', does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`], until: '10 rounds', duration: 8 },
-    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', view: { traffic: { nodes: [ASKED], senders: [HEALER] } } },
-    { name: 'end', on: 'stale', show: [{ ...READ, nodes: NODES, title: 'answers' }] },
+    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', duration: 2, view: { traffic: { nodes: [ASKED] } } },
+    { name: 'end', on: 'stale' },
   ],
   casts: { stale: {} },
   slider: {
-    setting: 'fanout',
-    values: ['1', '2', '3', '4'],
-    initial: '1',
-    facts: ({ end }) => ({ informed: count(end.frame.knows) }),
+    setting: 'interval',
+    values: ['250ms', '500ms', '1s'],
+    initial: '1s',
+    runs: 21,
+    measure: ({ end }) => ({ stale: unaware(end), rate: 1e6 / end.frame.interval }),
+    claim: { stale: 'rises', rate: 'falls' },
+    facts: (_, { stale, rate }) => ({ stale: count(stale), rate: count(rate) }),
   },
-  view: { traffic: { kinds: [] } },
   facts: ({ main }) => ({
     stale: count(unaware(main.move)),
     runs: count(1000),
@@ -98,7 +95,7 @@ export default {
     NODES.every((node) => says(main.move, node) === (knows(main.move, node) ? words.values.elm : words.values.oak)) &&
     says(main.late, ASKED) === words.values.elm && says(main.apart, ASKED) !== words.values.lake && unaware(main.apart) === 1 &&
     allLivingKnow(main.heal) && allSay(main.heal, words.values.lake),
-  picked: ({ main }) => !knows(main.move, ASKED) && unaware(main.late) === unaware(main.move) - 1,
+  picked: ({ main }) => !knows(main.move, ASKED) && unaware(main.move) === 5 && roundsOf(main.late) === 1,
   odds: {
     stale8: { share: 0.697, runs: 1000, happens: ({ main }) => !knows(main.move, ASKED) },
   },

@@ -1,5 +1,6 @@
-import { count, decimal, percent, words } from '../../words/words.js';
-import { informedByRound, roundsOf, unaware } from '../reading.js';
+import { count, percent } from '../../words/words.js';
+import { COLORS } from '../growth.js';
+import { informedByRound, unaware } from '../reading.js';
 
 /** @import { Lesson, Moment, Takes } from '../types.js' */
 
@@ -9,49 +10,56 @@ const K = 1;
 /** The share of nodes that the SIR model in the teacher's note expects to be missed. */
 const EXPECTED_MISSED = 0.174;
 
+/** Long enough for the slider's highest value. */
+const AXIS_ROUNDS = 50;
+/** The stage's fills for the three states. */
+const FILLS = { susceptible: COLORS.uninformed, infective: COLORS.informed, removed: COLORS.stopped };
+
+/** @param {Moment} moment */
+const stoppedIn = ({ tables }) => tables.filter(({ known }) => known.some(({ hot }) => !hot)).map(({ node }) => node);
+
+/** @param {Moment} moment */
+const lastRound = ({ at, frame }) => Math.floor(at / frame.interval);
+
 /**
- * Counts, for each round from the first, the nodes that send, that start spreading, and that stop.
+ * Counts the nodes in each state after each round. An infective node sends one message in the next round.
  * @param {Moment} moment
  */
-export function turnover(moment) {
+export function statesByRound(moment) {
   const { series, frame } = moment;
   const informed = informedByRound(moment);
   const sentBy = (/** @type {number} */ round) =>
     Math.round(frame.nodes * series.times_heard[series.at.findLastIndex((at) => 1e6 * at <= round * frame.interval)]);
-  const sentIn = (/** @type {number} */ round) => sentBy(round) - sentBy(round - 1);
-  return Array.from({ length: Math.floor(roundsOf(moment)) }, (_, i) => {
-    const round = i + 1;
-    const started = round < informed.length ? informed[round] - informed[i] : 0;
-    return { round, sent: sentIn(round), started, stopped: sentIn(round) + started - sentIn(round + 1) };
+  return Array.from({ length: lastRound(moment) + 1 }, (_, round) => {
+    const known = informed[round] ?? frame.knows;
+    const infective = sentBy(round + 1) - sentBy(round);
+    return { susceptible: frame.nodes - known, infective, removed: known - infective };
   });
 }
 
 /**
- * Returns the first round in which more nodes stop than start.
- * @param {Moment} moment
- */
-const turningPoint = (moment) => turnover(moment).findIndex(({ started, stopped }) => stopped > started) + 1;
-
-/**
- * Plots how many nodes start and stop in each round. With k = 1, every duplicate stops its sender.
+ * Plots the three states up to now.
  * @param {Takes} takes
  * @param {(name: string) => string} label
+ * @param {{ now: number }} shown
  * @returns {import('../../views/types.js').Plot}
  */
-function turnoverPlot({ main: { quiet } }, label) {
-  const rounds = turnover(quiet);
-  const x = rounds.map(({ round }) => round);
-  const [started, stopped] = [rounds.map((round) => round.started), rounds.map((round) => round.stopped)];
-  const turn = turningPoint(quiet);
+function statesPlot({ main: { quiet } }, label, { now }) {
+  const rounds = statesByRound(quiet).slice(0, Math.floor(now / quiet.frame.interval) + 1);
+  const x = [...rounds.keys()];
+  const states = /** @type {const} */ (['susceptible', 'infective', 'removed']);
   return {
     title: '',
-    x: { label: words.epidemic.rounds },
-    y: { label: label('perRound'), max: 1.1 * Math.max(...started, ...stopped) },
-    lines: [
-      { label: label('started'), x, y: started, dots: true },
-      { label: label('stopped'), x, y: stopped, color: 'var(--ink)', dots: true },
-    ],
-    marks: [{ x: turn, y: stopped[turn - 1], label: label('turn'), shape: 'ring' }],
+    x: { label: label('rounds'), max: AXIS_ROUNDS },
+    y: { label: label('nodes'), max: NODES },
+    lines: states.map((state) => ({
+      label: label(state),
+      x,
+      y: rounds.map((row) => row[state]),
+      color: FILLS[state],
+      dashed: state === 'susceptible',
+    })),
+    marks: now < quiet.at ? [] : [{ x: x.length - 1, y: unaware(quiet), label: label('missed'), shape: 'ring' }],
   };
 }
 
@@ -67,17 +75,19 @@ export default {
       'One of 1,000 nodes has an update. Each informed node pushes it to one random peer per round. It stops for ' +
       'good the first time it picks a peer that already has the update.',
     steps: {
-      guess: 'Each node spreads the update until it meets a peer that has it.',
-      quiet: [
-        'The update spreads like an infection.',
-        'In the end, {informed} nodes have the update. The other {missing} (gray) never get it.',
-      ],
       close: [
-        'Now watch a cluster of only 6 nodes.',
-        'With 6 nodes: each stops once it sends a duplicate. Node {missed} is never picked.',
+        'When should a node stop sending? One idea: once it meets a peer that has the update.',
+        'Node {stopper} sent a duplicate, so it takes the update for old news and stops.',
       ],
-      states: 'As in an epidemic, each of the 1,000 nodes is susceptible, infective or removed.',
-      cause: 'Duplicates take over. From round {turn} on, more nodes stop than start.',
+      guess: 'Now 1,000 nodes. Each spreads the update until it meets a peer that has it.',
+      half: [
+        'The update spreads like an infection.',
+        'As in an epidemic, nodes are susceptible, infective (spreading) or removed (stopped).',
+      ],
+      quiet: [
+        'Now most messages are duplicates, so more nodes stop than start.',
+        'More nodes stop than start, until none is spreading. {missing} nodes never get the update.',
+      ],
       end: 'The infective nodes run out while {missing} nodes ({share}) are still susceptible.',
     },
     question: 'What share of the nodes gets the update?',
@@ -93,10 +103,12 @@ export default {
       'start, and the rumor dies out.',
     takeaway: 'If nodes stop early, a rumor dies out before it reaches everyone.',
     labels: {
-      perRound: 'Nodes per round',
-      started: 'told for the first time: they start spreading',
-      stopped: 'their push was a duplicate: they stop',
-      turn: 'Round {turn}: more stop than start',
+      rounds: 'Rounds',
+      nodes: 'Nodes',
+      susceptible: 'susceptible',
+      infective: 'infective',
+      removed: 'removed',
+      missed: '{share} missed',
     },
     teacher:
       'In the SIR model, nodes are susceptible (uninformed), infective (spreading), or removed (stopped). See ' +
@@ -109,31 +121,53 @@ export default {
       'both continue. This run lasted {rounds} rounds.',
     slider: {
       label: 'Duplicates before a node stops, on average:',
-      result: 'With a 1 in {value} chance of stopping, the rumor misses {missing} of {nodes} nodes.',
+      result: 'With a 1 in {value} chance of stopping, {sent} messages miss {missing} of {nodes} nodes.',
     },
     next: 'Raise the fanout. How many nodes are still missed?',
   },
   scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 10; set mode push; set clock rounds; set stop coin; set k ${K}`,
+  view: { color: 'spreading' },
+  show: ['stage', { kind: 'plot', plot: 'states' }],
   steps: [
-    { name: 'guess', does: ['inject 1 {pizza}'], asks: ['all', 'nearly', 'most', 'half'], show: ['stage', { kind: 'code', node: 1, dimmed: false }] },
-    { name: 'quiet', on: 'main', until: 'quiet', reveals: true },
-    { name: 'close', on: 'small', until: 'quiet', duration: 5, show: [{ figure: 'rounds', step: 'close', stops: true }] },
-    { name: 'states', show: [{ figure: 'epidemic', flow: true }] },
-    { name: 'cause', show: [{ kind: 'plot', plot: 'turnover' }] },
-    { name: 'end', show: [{ figure: 'epidemic' }] },
+    {
+      name: 'close',
+      on: 'small',
+      does: ['inject 1 {pizza}'],
+      until: '3 rounds',
+      duration: 7,
+      show: ['stage'],
+      view: { counts: false },
+    },
+    {
+      name: 'guess',
+      on: 'main',
+      does: ['inject 1 {pizza}'],
+      asks: ['all', 'nearly', 'most', 'half'],
+      show: ['stage'],
+      view: { focus: [1] },
+    },
+    { name: 'half', on: 'main', until: 'half know', duration: 6 },
+    { name: 'quiet', on: 'main', until: 'quiet', duration: 5, reveals: true },
+    { name: 'end', on: 'main' },
   ],
-  casts: { small: { nodes: 6, dice: 4 } },
-  plots: { turnover: turnoverPlot },
-  slider: { setting: 'k', values: ['1', '2', '3', '4', '5'], initial: String(K) },
+  casts: { small: { nodes: 6, dice: 5 } },
+  plots: { states: statesPlot },
+  slider: {
+    setting: 'k',
+    values: ['1', '2', '3', '4'],
+    initial: String(K),
+    runs: 5,
+    measure: ({ quiet }) => ({ missed: unaware(quiet), sent: quiet.frame.sent }),
+    claim: { missed: 'falls', sent: 'rises' },
+  },
   facts: ({ main: { quiet }, small: { close } }) => ({
-    missed: count(close.frame.heard_at.findIndex(Number.isNaN) + 1),
+    stopper: stoppedIn(close).join(),
     nodes: count(NODES),
-    turn: count(turningPoint(quiet)),
-    informed: count(quiet.frame.knows),
+    sent: count(quiet.frame.sent),
     missing: count(unaware(quiet)),
     share: percent(unaware(quiet), NODES),
     reached: percent(NODES - unaware(quiet), NODES),
-    rounds: decimal(roundsOf(quiet), 0),
+    rounds: count(lastRound(quiet)),
   }),
   answer: ({ main: { quiet } }) => {
     const share = unaware(quiet) / NODES;
@@ -141,11 +175,7 @@ export default {
   },
   /** Among a thousand nodes the share differs from run to run by 1.7 % on the standard deviation. */
   holds: ({ main: { quiet } }) => quiet.came && Math.abs(unaware(quiet) / NODES - EXPECTED_MISSED) < 0.09,
-  picked({ main: { quiet }, small }) {
-    const turn = turningPoint(quiet);
-    return (
-      unaware(small.close) === 1 && Math.abs(informedByRound(quiet)[turn - 1] / NODES - 0.5) < 0.05 &&
-      turnover(quiet).slice(turn).every(({ started, stopped }) => stopped > started)
-    );
-  },
+  picked: ({ main: { half, quiet }, small: { close } }) =>
+    stoppedIn(close).length === 1 && close.frame.knows === 5 && close.frame.redundant === 1 &&
+    statesByRound(quiet)[lastRound(half) + 1].infective < half.frame.spreading,
 };

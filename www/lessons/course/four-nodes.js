@@ -1,6 +1,12 @@
 import { count, words } from '../../words/words.js';
 import { allLivingKnow, allSay, informedByRound, parentOf, roundsOf } from '../reading.js';
 
+/**
+ * One round, beside the code that node 1 runs.
+ * @type {Partial<import('../types.js').Step>}
+ */
+const ROUND = { until: '1 round', duration: 2, show: ['stage', { kind: 'code', node: 1 }], view: { trail: true } };
+
 /** @param {import('../types.js').Take} take */
 const roundsToConverge = ({ spread }) => spread.at / spread.frame.interval;
 
@@ -23,16 +29,20 @@ export default {
       'Once per round, each node that has an update sends it to one of the other three, chosen at random. Node 1 ' +
       'has just written “{pizza}”.',
     steps: {
-      talk: 'Four nodes must agree on lunch. Node 1 writes an update: “{pizza}”.',
-      guess: 'Every round, each node that has the update sends it to one random peer.',
-      first: ['Node 1 picks a peer at random.', 'In round 1, node 1 happens to pick node 2.'],
+      talk: 'Four nodes must agree on lunch, and none is in charge. Node 1 writes an update: “{pizza}”.',
+      guess: [
+        'Every round, each node that has the update sends it to one random peer.',
+        'Every round, each node with the update tells one random peer. In round 1, node 1 picks 2.',
+      ],
       second: [
         'Now two nodes send.',
         'In round 2, both send. The update is news to node 3, but node 2 already has it.',
       ],
       spread: ['Now three nodes send.', 'In round 3, node 3 tells node 4. All four agree: the cluster has converged.'],
-      write: 'Lunch changes: node 3 writes “{sushi}”. A higher version number marks it as newer.',
-      rule: ['Node 3 picks a peer at random.', 'Node 3 tells node 2, and the newer value wins. We draw only the {sushi} message.'],
+      write: [
+        'Lunch changes: node 3 writes “{sushi}”, with a higher version number.',
+        'Node 3 wrote “{sushi}” and tells node 2. The higher version number wins.',
+      ],
       end: [
         'Every node that has {sushi} passes it on.',
         'This time it takes {again} to reach everyone: round {idle} reached no new node.',
@@ -49,7 +59,6 @@ export default {
       'Any node can write, and every node that has the update helps spread it. Peers are random, so the time ' +
       'varies: three rounds were enough in {three} of {runs} runs.',
     takeaway: 'Random messages reach every node without a coordinator.',
-    labels: { version: 'version' },
     teacher:
       'No node tracks which peers have the update. Ask how node 1 learns that the cluster has converged: it ' +
       'never does. Right-click a node to inspect its state. Have a student play a node, using only that ' +
@@ -59,29 +68,21 @@ export default {
   scenario: 'gossip 4; protocol rumor; nodes 4; seed 5617; set mode push; set clock rounds',
   steps: [
     { name: 'talk', does: ['inject 1 {pizza}'] },
-    { name: 'guess', asks: ['few', 'some', 'many'], show: ['stage', { kind: 'code', node: 1 }] },
-    { name: 'first', until: '1 round', duration: 1.5 },
-    { name: 'second', until: '1 round', duration: 1.5 },
-    { name: 'spread', until: 'all know', duration: 1.5, reveals: true },
+    { name: 'guess', ...ROUND, asks: ['few', 'some', 'many'] },
+    { name: 'second', ...ROUND },
+    { name: 'spread', ...ROUND, until: 'all know', reveals: true },
     {
       name: 'write',
       does: ['inject 3 {sushi}'],
-      show: [
-        { kind: 'state', title: '', nodes: [1, 2, 3, 4], sections: ['data'], since: 'write', versionLabel: 'version' },
-      ],
-    },
-    {
-      name: 'rule',
       until: '1 round',
-      duration: 1.5,
-      show: ['stage', { kind: 'code', node: 2 }],
-      view: { traffic: { senders: [3] } },
+      duration: 4,
+      view: { traffic: { senders: [3] }, trail: true, cards: [2, 3].map((node) => ({ node, versions: true })) },
     },
     { name: 'end', until: 'all know', view: { paths: true, counts: false, traffic: { kinds: [] } } },
   ],
   facts: ({ main }) => ({
     rounds: words.rounds(roundsToConverge(main)),
-    again: words.rounds(roundsOf(main.rule) + roundsOf(main.end)),
+    again: words.rounds(roundsOf(main.write) + roundsOf(main.end)),
     idle: count(informedByRound(main.end).findIndex((informed, round, all) => informed === all[round - 1])),
     runs: count(2000),
   }),
@@ -90,11 +91,11 @@ export default {
     return rounds <= 3 ? 'few' : rounds <= 9 ? 'some' : 'many';
   },
   holds: ({ main }) =>
-    main.first.frame.knows === 2 && allLivingKnow(main.spread) && allSay(main.spread, words.values.pizza) &&
+    main.guess.frame.knows === 2 && allLivingKnow(main.spread) && allSay(main.spread, words.values.pizza) &&
     allLivingKnow(main.end) && allSay(main.end, words.values.sushi),
   picked: ({ main }) =>
-    sentIn(main.first) === '1>2' && sentIn(main.second) === '1>2 2>3' && roundsToConverge(main) === 3 &&
-    parentOf(main.spread, 4) === 3 && main.rule.deliveries.findLast(({ to }) => to === 2)?.from === 3 &&
+    sentIn(main.guess) === '1>2' && sentIn(main.second) === '1>2 2>3' && roundsToConverge(main) === 3 &&
+    parentOf(main.spread, 4) === 3 && main.write.deliveries.findLast(({ to }) => to === 2)?.from === 3 &&
     informedByRound(main.end).join() === '1,2,3,3,4',
   odds: {
     three: { share: 0.7115, runs: 2000, happens: ({ main }) => roundsToConverge(main) <= 3 },

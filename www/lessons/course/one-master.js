@@ -1,29 +1,60 @@
 import { count, decimal } from '../../words/words.js';
-import { allLivingKnow, most, roundsOf } from '../reading.js';
+import { COLORS } from '../growth.js';
+import { allLivingKnow, lasted, most, roundsOf } from '../reading.js';
 
-/** Nobody in 14 s of gossip among 10,000 gets more: so many contacts at one node in a round have a chance below 10^-12. */
+/** @import { Cast, Take, Takes } from '../types.js' */
+
+/** So many messages at one node in a round of gossip have a chance below 10^-12. */
 const FEW = 20;
-
-const SERVER = /** @type {const} */ ({ figure: 'load', cast: 'main', hub: 1, step: 'poll' });
-const POLLING = { kind: 'code', node: 1, blocks: ['every ', 'on poll'], values: false };
-const DELIVERY = /** @type {const} */ ({ figure: 'reach', cast: 'main', hub: 1, step: 'write', title: 'mainTime' });
-/** @type {import('../types.js').FigureSpec[]} */
-const AFTER_CRASH = [
-  { figure: 'reach', cast: 'main', step: 'dead', title: 'main', hub: 1 },
-  { figure: 'reach', cast: 'gossip', step: 'kill', title: 'peers' },
-];
-
-/** @param {import('../types.js').Moment} poll */
-const serverLoad = (poll) => Number(most(poll, 'busiest').toPrecision(2));
+const NODES = 11;
+const SIZES = [10, 100, 1000, 10000];
+/** @type {Cast} */
+const GOSSIP = { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } };
+/** Both designs at each size, the largest gossip cluster first. */
+const SIZED = Object.fromEntries(
+  SIZES.toReversed().flatMap((nodes) => [
+    [`gossip${nodes}`, { ...GOSSIP, nodes }],
+    [`central${nodes}`, { nodes }],
+  ]),
+);
+const CRASH = ['kill 1', 'inject 3 {sushi}'];
+/** @type {import('../types.js').Shown[]} */
+const WITH_PLOT = ['stage', { kind: 'plot', plot: 'load' }];
 
 /**
- * Returns the messages per node in a step's last round.
- * @param {import('../types.js').Moment} moment
+ * Puts node 1 in the middle of a ring of the others.
+ * @param {number} node
+ * @returns {[number, number]}
  */
-function averageLoad({ series: { at, sent }, frame }) {
-  const last = at.length - 1;
-  const before = at.findLastIndex((time) => time <= at[last] - frame.interval / 1e6);
-  return (sent[last] - sent[before]) / (at[last] - at[before]) / frame.up;
+function placeOf(node) {
+  const angle = (2 * Math.PI * (node - 2)) / (NODES - 1);
+  return node === 1 ? [50, 50] : [50 + 38 * Math.sin(angle), 50 - 42 * Math.cos(angle)];
+}
+
+const HUB = { places: Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, placeOf(i + 1)])), counts: false };
+const SERVER = { ...HUB, tags: { 1: 'server' }, trail: true };
+
+/** @param {Take} take */
+const busiest = ({ all }) => Math.round(most(all, 'busiest'));
+
+/**
+ * Plots the messages that the busiest node receives in a second, against the cluster's size.
+ * @param {Takes} takes
+ * @param {(name: string) => string} label
+ * @returns {import('../../views/types.js').Plot}
+ */
+function loadPlot(takes, label) {
+  const lines = Object.entries({ central: COLORS.other, gossip: COLORS.informed }).map(([design, color]) => {
+    const y = SIZES.map((nodes) => busiest(takes[design + nodes]));
+    return { label: label(design), x: SIZES, y, color, dots: true };
+  });
+  return {
+    title: '',
+    x: { label: label('nodes'), log: true, min: 10, max: 15_000 },
+    y: { label: label('received'), log: true, min: 1, max: 30_000 },
+    lines,
+    marks: lines.map(({ y }) => ({ x: SIZES[3], y: y[3], label: count(y[3]), shape: 'ring' })),
+  };
 }
 
 /** @type {import('../types.js').Lesson} */
@@ -38,29 +69,25 @@ export default {
       'A cluster of 10,000 nodes has no central server. Once per second, each node swaps updates with one random ' +
       'peer, in both directions (push-pull). One node writes an update.',
     steps: {
-      poll: [
-        'Each of 10,000 nodes polls the same server once per second.',
-        'Node 1 is the server. Every round (1 s), all other nodes poll it (gray lines).',
-      ],
+      poll: 'Why not use a server? Here every node polls node 1 for updates, once per second.',
       write: [
         'Node 2 sends an update to the server.',
-        'Node 2 writes to the server, whose replies (blue lines) reach every node in {fast} s.',
+        'Node 2 writes to the server, and each node gets the update with its next poll.',
       ],
       dead: [
         'The server crashes, and node 3 has a new update.',
         'The server is down. Node 3 writes a new update, but no other node gets it.',
       ],
-      guess: 'Push-pull gossip: every round (1 s), each node starts one swap with a random peer.',
-      all: [
-        'Now all 10,000 nodes gossip.',
-        'With gossip, the busiest of 10,000 nodes got only {busiest} messages in a second.',
-      ],
-      speed: 'Gossip is slower: it takes {all} s to inform every node. The server takes {fast} s.',
       kill: [
-        'Node 1 crashes here too, and node 3 has a new update.',
-        'Node 1 crashes in both designs. With gossip, the others still tell each other (blue lines).',
+        'The same crash with gossip: each node swaps updates with one random peer per second.',
+        'With gossip, the same crash stops nothing: the other nodes tell each other.',
       ],
-      end: 'One crash stops the central design, but not gossip.',
+      guess: 'Each node starts one swap per second, with a random peer. Now imagine 10,000 nodes.',
+      all: [
+        'Now 10,000 nodes gossip.',
+        'A server’s load grows with the cluster. With gossip, even the busiest node has little to do.',
+      ],
+      end: 'Gossip takes {all} s to inform 10,000 nodes. The server takes {fast} s.',
     },
     question: 'How many messages/s does the busiest of 10,000 nodes get?',
     options: {
@@ -75,79 +102,71 @@ export default {
       'second, so the load is spread out and no node is essential.',
     takeaway: 'Gossip is slower, but has no bottleneck and no single point of failure.',
     labels: {
-      main: 'Central server',
-      peers: 'Gossip',
-      mainTime: 'Central server: {fast} s',
-      peersTime: 'Gossip: {all} s',
-      received: 'Messages received in one second',
-      average: 'Gossip, average node once all have the update: one request, and one reply to its own request',
-      peak: 'Gossip, highest at any node: by chance, many peers picked it in the same second',
+      server: 'server',
+      central: 'Central server',
+      gossip: 'Gossip',
+      nodes: 'Nodes',
+      received: 'Messages/s at the busiest node',
     },
     teacher:
       'The busiest node sets the limit. A central server can be scaled up, replicated, or polled less often, ' +
       'and many systems do this successfully. Its load still grows in proportion to the cluster. With gossip, ' +
-      'the load per node stays nearly constant. The figure draws a sample of the nodes and at most 150 ' +
-      'messages.',
+      'the load per node stays nearly constant. On average, a node gets one request per second, and one ' +
+      'reply to its own.',
     next: 'Kill a tenth of the nodes, then inject an update.',
   },
-  scenario: 'gossip 1; protocol central; nodes 10000; seed 1',
+  scenario: `gossip 1; protocol central; nodes ${NODES}; seed 1; set latency 100ms..200ms`,
   steps: [
-    { name: 'poll', on: 'main', until: '3 rounds', during: [SERVER], show: [SERVER, POLLING] },
-    { name: 'write', on: 'main', does: ['inject 2'], until: 'all know', show: [DELIVERY] },
-    { name: 'dead', on: 'main', does: ['kill 1', 'inject 3'], until: '5 rounds', show: [AFTER_CRASH[0]] },
+    { name: 'poll', on: 'main', until: '1200 ms', duration: 4, view: { ...SERVER, traffic: { kinds: ['poll'] } } },
+    {
+      name: 'write',
+      on: 'main',
+      does: ['inject 2 {pizza}'],
+      until: 'all know',
+      duration: 5,
+      view: { ...SERVER, traffic: { kinds: ['write', 'answer'] } },
+    },
+    {
+      name: 'dead',
+      on: 'main',
+      does: CRASH,
+      until: '2 rounds',
+      duration: 4,
+      view: { ...SERVER, traffic: { kinds: ['write', 'poll'] } },
+    },
+    {
+      name: 'kill',
+      on: 'gossip',
+      does: CRASH,
+      until: 'all know',
+      duration: 5,
+      view: { ...HUB, paths: true, traffic: { kinds: [] } },
+    },
     {
       name: 'guess',
-      on: 'small',
-      does: ['inject 1 {pizza}'],
-      until: '4 rounds',
-      duration: 1,
-      asks: ['one', 'tens', 'hundreds', 'thousands'],
-      show: [
-        { figure: 'rounds', step: 'guess', last: 1, load: true, result: false, title: 'received' },
-        { kind: 'code', node: 6 },
-      ],
-    },
-    {
-      name: 'all',
       on: 'gossip',
-      does: ['inject 2'],
-      until: 'all know',
+      until: '1 round',
       duration: 2,
-      reveals: true,
-      show: [{ figure: 'bars', of: 'received' }],
+      asks: ['one', 'tens', 'hundreds', 'thousands'],
+      view: { ...HUB, trail: true, traffic: { kinds: ['exchange'] } },
     },
-    { name: 'speed', on: 'gossip', show: [DELIVERY, { figure: 'reach', cast: 'gossip', step: 'all', title: 'peersTime' }] },
-    { name: 'kill', on: 'gossip', does: ['kill 1', 'inject 3'], until: 'all know', show: AFTER_CRASH },
-    { name: 'end', on: 'gossip', show: AFTER_CRASH },
+    { name: 'all', on: Object.keys(SIZED), does: ['inject 2'], until: 'all know', duration: 4, reveals: true, show: WITH_PLOT },
+    { name: 'end', on: 'gossip10000', show: WITH_PLOT },
   ],
-  casts: {
-    gossip: { protocol: 'rumor', knobs: { mode: 'push-pull', clock: 'rounds' } },
-    small: { protocol: 'rumor', nodes: 6, dice: 12, knobs: { mode: 'push-pull', clock: 'rounds' } },
-  },
-  bars: {
-    received: ({ main, gossip }) =>
-      Object.entries({
-        main: serverLoad(main.poll),
-        average: Math.round(averageLoad(gossip.all)),
-        peak: most(gossip.all, 'busiest'),
-      }).map(([label, value]) => ({ label, value, text: `${label === 'main' ? '≈ ' : ''}${count(value)}` })),
-  },
-  facts: ({ main, gossip }) => ({
-    fast: decimal((main.write.frame.heard_at.reduce((a, b) => Math.max(a, b)) - main.write.from) / 1e6, 1),
-    busiest: count(most(gossip.all, 'busiest')),
+  casts: { gossip: GOSSIP, ...SIZED },
+  plots: { load: loadPlot },
+  facts: ({ central10000: central, gossip10000: gossip }) => ({
+    fast: decimal(central.all.frame.heard_at.reduce((a, b) => Math.max(a, b)) / 1e6, 1),
+    busiest: count(busiest(gossip)),
     all: count(roundsOf(gossip.all)),
   }),
-  answer: ({ gossip: { all } }) => {
-    const busiest = most(all, 'busiest');
-    return busiest < 3 ? 'one' : busiest < 32 ? 'tens' : busiest < 1000 ? 'hundreds' : 'thousands';
+  answer({ gossip10000 }) {
+    const messages = busiest(gossip10000);
+    return messages < 3 ? 'one' : messages < 32 ? 'tens' : messages < 1000 ? 'hundreds' : 'thousands';
   },
-  holds: ({ main, gossip }) =>
-    allLivingKnow(main.write) && main.dead.frame.knows === 1 &&
-    Math.abs(most(main.poll, 'busiest') / main.poll.frame.nodes - 1) < 0.1 &&
-    Math.round(averageLoad(gossip.all)) === 2 &&
-    allLivingKnow(gossip.all) && allLivingKnow(gossip.kill) && gossip.kill.frame.up === gossip.kill.frame.nodes - 1 &&
-    [gossip.all, gossip.kill].every((moment) => most(moment, 'busiest') <= FEW),
-  picked: ({ small }) => small.guess.messages.slice(-12).every(({ carries }) => carries),
-  expects: { on: 'gossip', share: 1, rounds: ({ gossip }) => roundsOf(gossip.all) },
-  others: { nodes: 500 },
+  holds: (takes) =>
+    allLivingKnow(takes.main.write) && takes.main.dead.frame.knows === 1 && allLivingKnow(takes.gossip.kill) &&
+    SIZES.every((nodes) => busiest(takes[`central${nodes}`]) > nodes / 2 && busiest(takes[`gossip${nodes}`]) <= FEW) &&
+    lasted(takes.central10000.all) < lasted(takes.gossip10000.all),
+  others: { seeds: 8 },
 };

@@ -1,15 +1,53 @@
-import { bytes, count } from '../../words/words.js';
-import { allLivingKnow, informedByRound } from '../reading.js';
+import { bytes, count, words } from '../../words/words.js';
+import { curvesSoFar, plotCurves } from '../growth.js';
+import { allLivingKnow, informedByRound, knows, roundsOf, unaware } from '../reading.js';
 
-/** @param {import('../types.js').Take} take */
-const toAll = ({ all }) => informedByRound(all).length - 1;
-/** @param {import('../types.js').Take} take */
-const toHalf = ({ all }) => informedByRound(all).findIndex((informed) => 2 * informed >= all.frame.nodes);
+/** @import { Take, Takes } from '../types.js' */
 
-/** Push takes longest, so its run keeps the time. */
-const CASTS = ['push', 'pull', 'main'];
-/** One of the last three nodes in the small run of pull. */
-const ASKER = 3;
+/** Two runs of 12 nodes that are the same until three nodes are left. */
+const SMALL = ['main', 'asking'];
+/** Those three, with this seed. */
+const WAITING = [2, 7, 12];
+const LARGE = ['push', 'pull', 'both'];
+const NODES = 500;
+const MANY = { nodes: NODES, dice: -5 };
+/** A log axis has no zero, so “none” gets the place of this value. */
+const NONE = 0.3;
+/** @type {Partial<import('../types.js').Step>} */
+const RACE = {
+  does: ['inject 1 {pizza}'],
+  until: 'all know',
+  show: ['stage', { kind: 'plot', plot: 'waiting' }],
+  view: { counts: false },
+};
+
+/** @param {Take} take */
+const countsOf = (take) => informedByRound(Object.values(take)[0]);
+/** @param {Take} take */
+const toAll = (take) => countsOf(take).length - 1;
+/** @param {Take} take */
+const toHalf = (take) => countsOf(take).findIndex((informed) => 2 * informed >= NODES);
+
+/**
+ * Plots the nodes that still wait on a log axis, which keeps the last few in sight.
+ * @param {Takes} takes
+ * @param {(name: string) => string} label
+ * @param {{ cast: string, now: number }} shown
+ * @returns {import('../../views/types.js').Plot}
+ */
+function waitingPlot(takes, label, shown) {
+  const curves = curvesSoFar(takes, shown, LARGE).map((curve) => ({
+    ...curve,
+    counts: curve.counts.map((informed) => NODES - informed || NONE),
+  }));
+  const format = (/** @type {number} */ value) => count(Math.round(value));
+  return {
+    title: '',
+    x: { label: label('rounds'), max: 20 },
+    y: { label: label('waiting'), log: true, min: NONE, max: 2 * NODES, ticks: [NONE, 1, 10, 100, NODES], format },
+    ...plotCurves(curves, ({ cast }) => label(cast)),
+  };
+}
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -20,32 +58,34 @@ export default {
     name: 'Push, pull, and push-pull',
     goal: 'Compare push and pull at the start and at the end of an update’s spread.',
     setup:
-      'One of 500 nodes has an update. With push, each informed node sends it to one random peer per round. With ' +
-      'pull, each node asks one random peer per round. Consider a round in which only five nodes still lack it.',
+      'Nine of 12 nodes have an update. With push, each informed node sends it to one random peer per round. With ' +
+      'pull, each node asks one random peer per round.',
     steps: {
-      guess: '500 nodes, one update. A node starts at most one exchange per round.',
-      half: 'At first, push and pull both roughly double the count each round.',
-      all: [
-        'Watch how long the last few nodes take.',
-        'Pull is done in round {pullAll}, when push is at {lateNodes} nodes. Push needs {lateRounds} more rounds.',
+      start: [
+        'Push: every round, each informed node sends the update to one random peer.',
+        'Push starts fast: 9 of 12 nodes have the update after {startRounds}.',
       ],
+      guess: 'Three nodes are left. They can wait for a push, or pull: ask a random peer.',
       pushTail: [
-        'Push: the last 3 nodes wait to be picked.',
-        'Push: the last 3 nodes must wait to be picked. Only {useful} of {pushes} messages find them.',
-      ],
-      pushStart: [
-        'Now a cluster of only 12 nodes.',
-        'Up close, with 12 nodes: as more nodes have the update, pushes become duplicates.',
+        'Push: nine nodes each pick a random peer.',
+        'Push: the nine messages reach only {useful} new node. The last nodes must wait to be picked.',
       ],
       pullTail: [
-        'Pull: the last 3 nodes ask for the update.',
-        'A new run, with pull: the last 3 nodes all find an informed peer (other pulls not drawn).',
+        'The same moment with pull. We draw only the messages of the last three nodes.',
+        'Pull, from the same moment: nearly any peer has the update, and all three get it.',
+      ],
+      push: [
+        'Now 500 nodes, with push. Watch how long the last few wait.',
+        'With 500 nodes, push takes {pushAll} rounds, and spends {pushLast} of them on the last ten nodes.',
+      ],
+      pull: [
+        'The same 500 nodes, with pull.',
+        'Pull starts no faster, but the last ten nodes take only {pullLast}.',
       ],
       both: [
-        'A new run, with push-pull.',
-        'Push-pull: informed nodes push and answer pulls. Here the count triples: {counts}.',
+        'Push-pull does both in every exchange.',
+        'Push takes {pushAll} rounds, pull {pullAll}, and push-pull, which does both, only {bothAll}.',
       ],
-      end: 'Push takes {pushAll} rounds, pull {pullAll}, and push-pull only {bothAll}.',
     },
     question: 'Push or pull: which reaches the last few nodes faster?',
     options: {
@@ -56,82 +96,70 @@ export default {
     why:
       'Near the end, a push rarely hits an uninformed node, but a pull almost always finds an informed one. ' +
       'Push-pull does both, so it also starts faster.',
-    takeaway: 'At equal fanout, pull usually needs fewer rounds than push.',
+    takeaway: 'Pull finishes faster than push, and push-pull beats both.',
     labels: {
       push: 'Push',
       pull: 'Pull',
-      main: 'Push-pull',
+      both: 'Push-pull',
+      rounds: 'Rounds',
+      waiting: 'Nodes still waiting (log scale)',
     },
     teacher:
       'If a share p of nodes is uninformed, a round of pull leaves p² and a round of push leaves at least p/e ' +
       '(Demers et al. 1987, section 1.3). Early on, neither is clearly ahead: push reached half the nodes ' +
       'first in {start} of {runs} runs. Pull sends requests even when there are no updates. Total traffic was ' +
       '{pushBytes} for push, {pullBytes} for pull, and {bothBytes} for push-pull.',
-    slider: {
-      label: 'Push fanout',
-      result:
-        'Push with fanout {value} takes {pushAll} rounds. With fanout 1, pull takes {pullAll} and push-pull ' +
-        '{bothAll}.',
-    },
     next: 'Compare push and pull with 30% message loss.',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 500; seed 1; set mode push-pull; set clock rounds',
-  show: [{ figure: 'columns', step: 'all', casts: CASTS }],
+  scenario: 'gossip 1; protocol rumor; nodes 12; seed 6; set mode push; set clock rounds',
   steps: [
-    { name: 'guess', on: CASTS, does: ['inject 1 {pizza}'], asks: ['push', 'pull', 'same'] },
-    { name: 'half', on: CASTS, until: '7 rounds' },
-    { name: 'all', on: CASTS, until: 'all know', reveals: true, duration: 7 },
-    { name: 'pushStart', on: 'smallPush', does: ['inject 1 {pizza}'], until: '9 know', duration: 4, show: [{ figure: 'rounds', step: 'pushStart', result: false }] },
-    { name: 'pushTail', on: 'smallPush', until: 'all know', duration: 4, show: [{ figure: 'rounds', step: 'pushTail' }] },
+    { name: 'start', on: SMALL, does: ['inject 1 {pizza}'], until: '9 know', duration: 6 },
+    { name: 'guess', on: SMALL, asks: ['push', 'pull', 'same'], view: { focus: WAITING, traffic: { kinds: [] } } },
+    { name: 'pushTail', on: 'main', until: '1 round', duration: 3, view: { trail: true, counts: false } },
     {
       name: 'pullTail',
-      on: 'smallPull',
-      does: ['inject 1 {pizza}'],
-      until: 'all know',
-      duration: 3,
-      show: [{ figure: 'rounds', step: 'pullTail', last: 1, askers: true, weight: 1.2 }, { kind: 'code', node: ASKER }],
+      on: 'asking',
+      does: ['set mode pull'],
+      until: '1 round',
+      duration: 4,
+      reveals: true,
+      view: { traffic: { nodes: WAITING }, trail: true, counts: false },
     },
-    {
-      name: 'both',
-      on: 'smallBoth',
-      does: ['inject 1 {pizza}'],
-      until: '2 rounds',
-      duration: 3,
-      show: [{ figure: 'rounds', step: 'both', answered: true }],
-    },
-    { name: 'end', on: CASTS },
+    { name: 'push', on: 'push', ...RACE, duration: 8 },
+    { name: 'pull', on: 'pull', ...RACE, duration: 6 },
+    { name: 'both', on: 'both', ...RACE, duration: 4 },
   ],
-  slider: { setting: 'fanout', values: ['1', '2', '3', '4', '5'], initial: '1' },
   casts: {
-    push: { knobs: { mode: 'push' } },
-    pull: { knobs: { mode: 'pull' } },
-    smallPush: { nodes: 12, dice: 67, knobs: { mode: 'push' } },
-    smallPull: { nodes: 12, dice: 27, knobs: { mode: 'pull' } },
-    smallBoth: { nodes: 12, dice: 3280 },
+    asking: {},
+    push: MANY,
+    pull: { ...MANY, knobs: { mode: 'pull' } },
+    both: { ...MANY, knobs: { mode: 'push-pull' } },
   },
-  facts: ({ main, push, pull, smallPush: { pushStart, pushTail }, smallBoth }) => {
-    const named = Object.entries({ both: main, push, pull }).flatMap(([name, take]) => [
-      [`${name}All`, count(toAll(take))],
-      [`${name}Bytes`, bytes(take.all.frame.bytes)],
+  plots: { waiting: waitingPlot },
+  facts(takes) {
+    const { start, pushTail } = takes.main;
+    const lastTen = (/** @type {Take} */ take) => countsOf(take).filter((informed) => NODES - informed <= 10).length - 1;
+    const totals = LARGE.flatMap((cast) => [
+      [`${cast}All`, count(toAll(takes[cast]))],
+      [`${cast}Bytes`, bytes(takes[cast][cast].frame.bytes)],
     ]);
     return {
       runs: count(400),
-      counts: informedByRound(smallBoth.both).join(', '),
-      lateNodes: count(informedByRound(push.all)[toAll(pull)] ?? push.all.frame.nodes),
-      lateRounds: count(Math.max(0, toAll(push) - toAll(pull))),
-      useful: count(pushTail.frame.knows - pushStart.frame.knows),
-      pushes: count(pushTail.messages.length),
-      ...Object.fromEntries(named),
+      startRounds: words.rounds(roundsOf(start)),
+      useful: count(pushTail.frame.knows - start.frame.knows),
+      pushLast: count(lastTen(takes.push)),
+      pullLast: words.rounds(lastTen(takes.pull)),
+      ...Object.fromEntries(totals),
     };
   },
   answer: ({ push, pull }) => (toAll(push) === toAll(pull) ? 'same' : toAll(push) < toAll(pull) ? 'push' : 'pull'),
-  holds: ({ main, push, pull }) =>
-    [main, push, pull].every(({ all }) => allLivingKnow(all)) &&
-    [push, pull].every(({ all }) => main.all.at < all.at) && toAll(pull) - toHalf(pull) < toAll(push) - toHalf(push),
-  picked: ({ smallPush, smallPull, smallBoth }) =>
-    informedByRound(smallBoth.both).join() === '1,3,9' &&
-    smallPush.pushStart.frame.knows === 9 && informedByRound(smallPull.pullTail).at(-2) === 9 &&
-    smallPull.pullTail.frame.heard_at[ASKER - 1] === smallPull.pullTail.at,
+  holds: ({ push, pull, both }) =>
+    [push.push, pull.pull, both.both].every(allLivingKnow) &&
+    [push, pull].every((take) => toAll(both) < toAll(take)) && toAll(pull) - toHalf(pull) < toAll(push) - toHalf(push),
+  picked: ({ main, asking, push, pull }) =>
+    main.start.frame.knows === 9 && WAITING.every((node) => !knows(main.start, node)) &&
+    unaware(main.pushTail) === 2 && unaware(asking.pullTail) === 0 &&
+    toHalf(pull) >= toHalf(push) && toAll(push) < 20,
   odds: {
     start: { share: 0.3975, runs: 400, happens: ({ push, pull }) => toHalf(push) < toHalf(pull) },
   },

@@ -1,31 +1,14 @@
+import { numberOf } from '../../engine/facts.js';
 import { BELIEF } from '../../engine/frame.js';
 
 /** @import { Moment } from '../types.js' */
 
-const WHY = { kind: 'sequence', why: { node: 1, about: { node: 3 } }, nodes: [1, 3], counters: true };
-const SUSPICION = { ...WHY, nodes: undefined, until: 'pause', counters: false, messageLabels: { ping: 'unread' } };
-const CLAIMS = {
-  kind: 'state',
-  nodes: [1, 3],
-  rowLabels: { 'node 3': 'subject' },
-  messages: 0,
-  neutral: true,
-  versionLabel: 'incarnation',
-  cardTitles: false,
-  title: 'lists',
-};
-const SPREAD = { ...WHY, why: { node: 4, about: { node: 3 } }, nodes: [1, 4], until: 'spread', counters: false };
-const REFUTATION = {
-  ...WHY,
-  until: 'cleared',
-  hide: ['timer', 'timeout'],
-  messageKinds: ['gossip'],
-  stoppedTimers: true,
-};
-const TIMEOUT = { ...WHY, until: 'late', counters: false, messageKinds: [], hide: ['timer'] };
+const ABOUT_THREE = { row: 'member', about: 3 };
+const CLAIM = { ...ABOUT_THREE, label: 'claim' };
+const NEWS = { traffic: { news: true, kinds: ['ping', 'ack'] }, trail: true };
+const QUIET = { traffic: { kinds: [] } };
 
-const incarnation = (/** @type {Moment} */ { tables }) =>
-  Number(tables[2].facts.find(([label]) => label === 'Incarnation')?.[1]);
+const incarnation = (/** @type {Moment} */ { tables }) => numberOf(tables[2], 'incarnation');
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -35,89 +18,98 @@ export default {
     name: 'SWIM: refuting a suspicion',
     goal: 'Explain how a wrongly suspected node convinces the cluster that it is alive.',
     setup:
-      'Node 3 pauses briefly, and node 1 suspects it. Soon “3 is suspect” and “3 is alive” are both spreading by ' +
-      'gossip, and each node must decide which to believe. Messages can be delayed, and every machine has its own ' +
-      'clock.',
+      'Node 3 pauses briefly, and the others suspect it. Every claim about node 3 carries a number, now 1. A higher ' +
+      'number wins, and in a tie “suspect” overrides “alive”. Node 3 resumes and learns of the suspicion.',
     steps: {
-      pause: ['Node 3 pauses, as in a long garbage collection.', 'Node 3 is only paused, but node 1 suspects it.'],
-      spread: 'The suspicion spreads by gossip, here to node 4.',
-      guess: 'Two claims about node 3 now compete: “suspect” and “alive”.',
-      compare: 'Each claim carries node 3’s counter, its incarnation number: {after} is newer than {before}.',
-      refute: 'Node 3 moved to incarnation {after} when it resumed and read the suspicion.',
-      cleared: [
-        'Node 3 gossips that it is alive.',
-        '“Alive” at incarnation {after} overrides “suspect” at incarnation {before}.',
+      pause: [
+        'Node 3 pauses, as in a long garbage collection.',
+        'Node 3 is only paused, but it answers no ping. Node 1 suspects it and starts a timer.',
       ],
-      rule: 'The rule: a suspected node increments its incarnation number and gossips “alive”.',
-      late: ['Suppose that node 3 had stayed paused.', 'Had node 3 stayed paused, the timer would have run out.'],
-      end: 'Node 3 refuted the suspicion, which stopped node 1’s timer.',
+      spread: [
+        'The suspicion spreads on pings and acks.',
+        'The suspicion spreads. Both claims have the number {before}, and in a tie “suspect” wins.',
+      ],
+      guess: 'Node 3 is about to resume. It must clear its name before the timer runs out.',
+      refute: [
+        'Node 3 resumes, and an ack tells it of the suspicion.',
+        'Node 3 reads the suspicion, and raises its own incarnation number from {before} to {after}.',
+      ],
+      cleared: [
+        'Node 3’s messages now carry the new claim.',
+        '“Alive” at {after} overrides “suspect” at {before}. The suspicion is refuted, and the timer stops.',
+      ],
+      late: [
+        'Suppose that node 3 had stayed paused.',
+        'Had node 3 stayed paused, the timer would have run out: a false positive.',
+      ],
+      end: 'Back in the first run, every node lists node 3 as alive, at incarnation {after}.',
     },
-    question: 'What reliably shows which claim is newer?',
+    question: 'How can node 3 end the suspicion?',
     options: {
-      clock: 'The time on the sender’s clock',
-      accuser: 'A counter kept by node 1',
-      counter: 'A counter kept by node 3',
+      ack: 'Answer the waiting pings',
+      repeat: 'Say “alive” again',
+      counter: 'Say “alive” with a higher number',
     },
-    labels: {
-      unread: 'ping (waits unread)',
-      lists: 'Two member lists, just after node 3 resumes',
-      subject: 'node 3',
-      incarnation: 'incarnation',
-    },
+    labels: { about: 'About node 3', claim: '3 {value}, v{version}' },
     why:
       'Messages arrive out of order, and clocks disagree. But only node 3 increments its number, so a higher one is' +
       ' newer. In a tie, “suspect” overrides “alive”.',
     takeaway: 'Only the suspected node can clear its name.',
     teacher:
-      'At the same incarnation, “suspect” overrides “alive”, so a late ack does not end a suspicion. Messages to ' +
-      'a paused node wait in its inbox. A pause longer than the suspicion ' +
-      'timeout ends in a false positive.',
+      'At the same incarnation, “suspect” overrides “alive”, so node 3’s late acks end no suspicion. Messages to a ' +
+      'paused node wait in its inbox. As in the SWIM paper, claims here only piggyback on pings and acks. ' +
+      'memberlist also sends separate gossip messages, which spread them faster.',
     next: 'In Free play, pause a node. How long can it pause before it is declared dead?',
   },
   terms: ['incarnation'],
-  scenario: 'gossip 4; protocol swim; nodes 4; seed 36; set detector suspicion; set tcp-fallback false',
-  view: { traffic: { kinds: [] } },
+  scenario:
+    'gossip 4; protocol swim; nodes 4; seed 36; set detector suspicion; set tcp-fallback false; set gossip false',
+  view: {
+    places: { 1: [34, 18], 2: [66, 18], 3: [66, 82], 4: [34, 82] },
+    upright: { 1: [22, 32], 2: [78, 32], 3: [78, 70], 4: [22, 70] },
+    cards: [1, 2, 3, 4].map((node) => ({
+      node,
+      title: 'about',
+      rows: [{ ...ABOUT_THREE, label: '' }],
+      versions: true,
+    })),
+    timers: [{ node: 1, id: 'suspicion', subject: 3 }],
+    messages: { ping: CLAIM, ack: CLAIM },
+    badges: false,
+    countdowns: false,
+  },
   steps: [
     {
       name: 'pause',
       does: ['freeze 3'],
       until: { event: 'accused', peer: 3 },
       duration: 4,
-      show: [SUSPICION],
+      view: { traffic: { nodes: [3] }, trail: true },
     },
-    { name: 'spread', until: '1 s', duration: 3, show: [{ ...SPREAD, since: 'spread' }] },
+    { name: 'spread', until: { event: 'belief', belief: 'suspect', node: 4 }, duration: 5, view: NEWS },
+    { name: 'guess', until: '900 ms', duration: 1, asks: ['ack', 'repeat', 'counter'], view: QUIET },
     {
-      name: 'guess',
+      name: 'refute',
       on: 'main',
       does: ['thaw 3'],
-      until: '5 ms',
-      duration: 0.5,
-      asks: ['clock', 'accuser', 'counter'],
-      show: [{ ...CLAIMS, versions: false }],
+      until: { message: 'ack', to: 3 },
+      duration: 3,
+      reveals: true,
+      view: NEWS,
     },
-    { name: 'compare', on: 'main', reveals: true, show: [CLAIMS] },
-    { name: 'refute', on: 'main', show: [REFUTATION] },
-    { name: 'cleared', on: 'main', until: 'node 3 counts as alive', duration: 4, show: [REFUTATION] },
-    {
-      name: 'rule',
-      on: 'main',
-      show: [
-        { ...REFUTATION, weight: 1.3 },
-        { kind: 'code', node: 3, listing: 'suspicion', blocks: ['on news'], dimmed: false },
-      ],
-    },
-    { name: 'late', on: 'paused', until: 'node 1 declares node 3 dead', duration: 3, show: [TIMEOUT] },
-    { name: 'end', on: 'main', show: [REFUTATION] },
+    { name: 'cleared', on: 'main', until: 'node 3 counts as alive', duration: 6, view: NEWS },
+    { name: 'late', on: 'paused', until: 'node 1 declares node 3 dead', duration: 3, view: QUIET },
+    { name: 'end', on: 'main', view: { ...NEWS, since: 'cleared' } },
   ],
   casts: { paused: {} },
   facts: ({ main }) => ({ before: String(incarnation(main.pause)), after: String(incarnation(main.cleared)) }),
   answer: () => 'counter',
-  holds: ({ main: { pause, cleared } }) =>
-    cleared.came && incarnation(cleared) > incarnation(pause) && cleared.frame.false_positives === 0,
-  picked: ({ main: { pause, spread, refute }, paused }) =>
+  holds: ({ main: { pause, cleared } }) => cleared.came && incarnation(cleared) > incarnation(pause),
+  picked: ({ main: { pause, spread, refute, cleared }, paused }) =>
     paused.late.came &&
-    refute.beliefs[2] === BELIEF.SUSPECT &&
     pause.beliefs[2] === BELIEF.SUSPECT &&
     spread.frame.suspect[2] === 3 &&
-    incarnation(refute) > incarnation(pause),
+    refute.frame.suspect[2] === 3 &&
+    incarnation(refute) > incarnation(pause) &&
+    cleared.frame.false_positives === 0,
 };

@@ -1,14 +1,11 @@
-import { parseDuration } from '../../engine/duration.js';
 import { BELIEF } from '../../engine/frame.js';
-import { count, decimal } from '../../words/words.js';
+import { decimal } from '../../words/words.js';
 import { lasted } from '../reading.js';
 
-/** @import { Moment, Take, Takes } from '../types.js' */
+/** @import { Moment, Take } from '../types.js' */
 
 const SECOND_US = 1_000_000;
 const SMALL = ['main', 'link'];
-/** The two detectors in a cluster of 20 nodes, set to be equally fast. */
-const DETECTORS = ['heartbeat', 'swim'];
 const CHAIN = {
   kind: 'sequence',
   why: { node: 1, about: { node: 3 } },
@@ -29,33 +26,23 @@ const UNANSWERED = {
   noAnswer: true,
 };
 const DETOUR = { ...UNANSWERED, nodes: [1, 2, 3], messageKinds: ['ping', 'indirect-ping', 'ack'], until: 'detour' };
-const PROBES = { kind: 'sequence', nodes: [1], startedBy: [1], since: 'calm', until: 'calm', weight: 2.3 };
+const PROBES = { kind: 'sequence', nodes: [1], startedBy: [1], since: 'calm', until: 'calm' };
+/** Node 1's probe of node 3, from its first ping on. */
+const PROBE = { traffic: { nodes: [1, 3] }, trail: true, since: 'ping', dim: [5], badges: false };
+const ABOUT_THREE = { row: 'member', about: 3 };
+const NEWS = { traffic: { news: true, kinds: ['ping', 'ack'] }, trail: true };
 
 /** Node 1's verdict on node 3. */
 const verdict = (/** @type {Moment} */ { beliefs }) => beliefs[2];
-
-const inSeconds = (/** @type {number} */ us) => `${decimal(us / SECOND_US, 1, 1)} s`;
-const delay = (/** @type {Take} */ { compare }) => compare.crashes[0].median ?? Infinity;
-const detection = (/** @type {Take} */ { ping, dead }) => ({ detected: inSeconds(dead.at - ping.from) });
-/** Messages per running node and second. */
-const rate = (/** @type {Moment} */ { frame }) => (frame.sent * SECOND_US) / (frame.up * frame.now);
-const load = (/** @type {Take} */ { calm }) => rate(calm);
-/** At 20 nodes, a multiplier of 3 keeps the suspicion timeout near 4 s. */
-const swimAt = (/** @type {string} */ loss) => ({ nodes: 20, knobs: { loss, 'suspicion-mult': '3' }, dice: 3 });
-
-/**
- * Returns one bar for each detector.
- * @param {(take: Take) => number} measure
- * @param {(value: number) => string} format
- * @param {string} [suffix] Follows the cast's name in the key of the bar's label.
- */
-function barsOf(measure, format, suffix = '') {
-  return (/** @type {Takes} */ takes) =>
-    DETECTORS.map((cast) => {
-      const value = measure(takes[cast]);
-      return { label: cast + suffix, value, text: format(value) };
-    });
-}
+/** The messages of a step that the stage draws during the probe. */
+const drawnIn = (/** @type {Moment} */ { messages }) =>
+  messages
+    .filter(({ from, to }) => [from, to].some((node) => PROBE.traffic.nodes.includes(node)))
+    .map(({ from, to }) => `${from}>${to}`)
+    .sort()
+    .join(' ');
+/** Messages per node and second. */
+const load = (/** @type {Take} */ { calm: { frame } }) => (frame.sent * SECOND_US) / (frame.up * frame.now);
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -68,19 +55,23 @@ export default {
       'Five nodes are all linked to each other. Every second, each pings one peer and expects a reply, called an ' +
       'ack. Node 1 pings node 3 and gets no ack: either node 3 has crashed, or the link between the two is broken.',
     steps: {
-      calm: 'In SWIM, a node probes one peer per second: it sends a ping and gets an ack.',
-      ping: ['Node 3 crashes.', 'Node 3 has crashed, so node 1’s ping gets no ack.'],
-      guess: 'A crash or a broken link? Either way, all that node 1 sees is a missing ack.',
+      calm: 'Heartbeats to all do not scale. A SWIM node pings one peer per second and expects an ack.',
+      ping: ['Node 3 crashes.', 'Node 1’s ping gets no ack. It cannot tell a crash from a broken link.'],
       request: 'No ack, so node 1 asks two others to ping node 3. This is a ping-req.',
-      detour: 'If only the link is broken, a helper reaches node 3 and relays its ack.',
-      indirect: 'But node 3 has crashed, so neither helper gets an ack.',
-      suspect: 'With no ack on any path, node 1 suspects node 3.',
-      dead: [
-        'Node 3 has until the suspicion timeout to respond.',
-        'The suspicion times out, and node 1 declares node 3 dead.',
+      detour: 'If only the link is broken, the helpers reach node 3 and relay its ack.',
+      suspect: [
+        'But node 3 has crashed, so neither helper gets an ack.',
+        'Node 3 has crashed, so no path brings an ack. Node 1 suspects it and starts a timer.',
       ],
-      compare: 'With 20 nodes, a heartbeat goes to every peer, but a SWIM probe to only one.',
-      end: 'Back to the first run: node 3 is declared dead {detected} after it crashes.',
+      spread: 'The suspicion needs no message of its own: it piggybacks on pings and acks.',
+      dead: [
+        'Pings to node 3 carry the suspicion too, so that it could object.',
+        'Node 3 never objects. The timer runs out, and node 1 declares it dead.',
+      ],
+      end: [
+        'The verdict piggybacks in the same way.',
+        'The verdict piggybacks too. All nodes know {detected} after the crash.',
+      ],
     },
     question: 'How can node 1 rule out a broken link?',
     options: {
@@ -89,135 +80,97 @@ export default {
       wait: 'Wait longer',
     },
     why:
-      'One missing ack proves little, so SWIM tries other paths, then gives the node time to respond. In a large ' +
-      'cluster with little loss, it sends far fewer messages than heartbeats.',
+      'One missing ack proves little, so SWIM tries other paths, then gives the node time to object. Among 20 ' +
+      'healthy nodes, each sends {swimLoad} messages per second; with heartbeats, {heartbeatLoad}.',
     takeaway: 'Get a second opinion before declaring a node dead.',
-    labels: {
-      crashed: 'If node 3 has crashed',
-      broken: 'If only the link is broken',
-      delay: 'Time to detect a crash',
-      load: 'Messages/s per node (no crash, no loss)',
-      heartbeat: 'Heartbeats every second, timeout set to match SWIM',
-      swim: 'SWIM',
-      heartbeatLoad: 'Heartbeats: one to each of 19 peers',
-      swimLoad: 'SWIM: one ping and one ack',
-    },
+    labels: { ping: 'ping + “3 {value}”', ack: 'ack + “3 {value}”' },
     teacher:
-      'This is SWIM with suspicion (Das, Gupta, Motivala 2002). The diagram shows only the events behind node 1’s ' +
-      'verdict; the other nodes probe too. The seed was chosen so that node 1 is first. By default, memberlist asks ' +
-      'three nodes, also tries TCP, and adds Lifeguard, whose timeout shrinks as other nodes confirm the suspicion. ' +
-      'The comparison shows the median time to a verdict, with seeds in which the two tie. The suspicion timeout ' +
-      'stays near 4 s. The heartbeat timeout is {timeout} s, from the last heartbeat, and is checked once a second. ' +
-      'SWIM’s two messages hold at any cluster size. At 20% loss, retries and gossip about false suspicions raise ' +
-      'them to {lossy}, and most of its advantage is gone.',
-    slider: {
-      label: 'Suspicion timeout (s)',
-      result: 'Node 3 gets {value} s to respond, and is declared dead {detected} after the crash.',
-    },
+      'This is SWIM with suspicion (Das, Gupta, Motivala 2002), which only piggybacks its updates. Separate gossip ' +
+      'messages are memberlist’s addition. By default, memberlist also asks three helpers, tries TCP, and adds ' +
+      'Lifeguard, whose timeout shrinks as other nodes confirm the suspicion. The diagram shows only the events ' +
+      'behind node 1’s verdict; the other nodes probe too. The seed was chosen so that node 1 is first.',
     next: 'Open the menu of node 5 and ask why it believes node 3 is dead.',
   },
   terms: ['indirectProbe'],
   scenario:
-    'gossip 4; protocol swim; nodes 5; seed 103; set detector suspicion; set indirect-checks 2; set tcp-fallback false',
-  show: [CHAIN],
-  view: { traffic: { kinds: [] }, countdowns: false },
+    'gossip 4; protocol swim; nodes 5; seed 3395; set detector suspicion; set indirect-checks 2; ' +
+    'set tcp-fallback false; set gossip false; set anti-entropy false',
+  show: ['stage', CHAIN],
+  view: {
+    places: { 1: [12, 50], 2: [50, 10], 3: [84, 50], 4: [50, 90], 5: [90, 8] },
+    timers: [{ node: 1, id: 'suspicion', subject: 3 }],
+    messages: { ping: { ...ABOUT_THREE, label: 'ping' }, ack: { ...ABOUT_THREE, label: 'ack' } },
+    countdowns: false,
+  },
   steps: [
     {
       name: 'calm',
       until: '2 s',
       duration: 5,
       show: ['stage', PROBES],
-      view: { focus: [1], traffic: { nodes: [1], kinds: ['ping', 'ack'] } },
+      view: { traffic: { senders: [1], kinds: ['ping'] }, trail: true },
     },
     {
       name: 'ping',
       on: SMALL,
       does: ['kill 3'],
       until: { message: 'ping', from: 1, to: 3 },
-      duration: 3,
-      show: [UNANSWERED],
-    },
-    {
-      name: 'guess',
-      on: SMALL,
+      duration: 2,
       asks: ['again', 'others', 'wait'],
-      show: [
-        { ...UNANSWERED, title: 'crashed' },
-        { ...UNANSWERED, title: 'broken', source: 'link' },
-      ],
+      show: ['stage', UNANSWERED],
+      view: { ...PROBE, dim: [] },
     },
     {
       name: 'request',
-      on: 'main',
+      on: SMALL,
       until: { message: 'indirect-ping', from: 1, count: 2 },
-      duration: 4,
+      duration: 3,
       reveals: true,
-      show: ['stage', { kind: 'code', node: 1, listing: 'probe', dimmed: false, weight: 1.3 }],
-      view: { traffic: { nodes: [1], kinds: ['indirect-ping'] } },
-    },
-    { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: [DETOUR] },
-    {
-      name: 'indirect',
-      on: 'main',
-      until: '150 ms',
-      duration: 3,
+      view: PROBE,
     },
     {
-      name: 'suspect',
-      on: 'main',
-      until: { event: 'accused', peer: 3 },
-      duration: 3,
+      name: 'detour',
+      on: 'link',
+      until: { message: 'ack', to: 1, count: 2 },
+      duration: 5,
+      show: ['stage', DETOUR],
+      view: PROBE,
     },
+    { name: 'suspect', on: 'main', until: { event: 'accused', peer: 3 }, duration: 4, view: PROBE },
+    { name: 'spread', on: 'main', until: { event: 'belief', belief: 'suspect', count: 2 }, duration: 5, view: NEWS },
     {
       name: 'dead',
       on: 'main',
-      until: { event: 'belief', node: 1, peer: 3 },
-      duration: 4,
+      until: { event: 'belief', belief: 'dead', node: 1 },
+      duration: 5,
+      view: { traffic: { nodes: [3] }, messages: { ping: { ...ABOUT_THREE, label: 'ping', only: true } }, trail: true },
     },
-    {
-      name: 'compare',
-      on: [...DETECTORS, 'lossy'],
-      does: ['kill 3'],
-      until: '28 s',
-      duration: 0.5,
-      show: ['delay', 'load'].map((of) => ({ figure: 'bars', of })),
-    },
-    { name: 'end', on: 'main', show: [CHAIN] },
+    { name: 'end', on: 'main', until: 'node 3 counts as dead', duration: 3, view: NEWS },
   ],
   casts: {
     link: { instead: { 'kill 3': 'cut 1 > 3' } },
-    heartbeat: { nodes: 20, protocol: 'heartbeat', knobs: { timeout: '5s' }, dice: 5 },
-    swim: swimAt('0%'),
-    lossy: swimAt('20%'),
+    heartbeat: { nodes: 20, protocol: 'heartbeat' },
+    swim: { nodes: 20 },
   },
-  bars: {
-    delay: barsOf(delay, inSeconds),
-    load: barsOf(load, (value) => decimal(value, 0), 'Load'),
-  },
-  // With up to ten nodes, the timeout is this many probe intervals of 1 s.
-  slider: { setting: 'suspicion-mult', values: ['1', '2', '4', '8', '16'], initial: '4', facts: detection },
-  facts: ({ main, heartbeat, lossy }) => ({
-    ...detection(main),
-    timeout: count(parseDuration(heartbeat.compare.knobs.timeout) / SECOND_US),
-    lossy: decimal(rate(lossy.compare), 0),
+  facts: ({ main: { ping, end }, heartbeat, swim }) => ({
+    detected: `${decimal((end.at - ping.from) / SECOND_US, 1, 1)} s`,
+    swimLoad: decimal(load(swim), 0),
+    heartbeatLoad: decimal(load(heartbeat), 0),
   }),
   answer: () => 'others',
-  holds: ({ main: { calm, dead }, heartbeat, swim }) =>
+  holds: ({ main: { calm, end }, heartbeat, swim }) =>
     verdict(calm) === BELIEF.ALIVE &&
-    verdict(dead) !== BELIEF.ALIVE &&
-    dead.frame.false_positives === 0 &&
-    [heartbeat, swim].every((take) => delay(take) < Infinity) &&
+    verdict(end) === BELIEF.DEAD &&
+    end.frame.false_positives === 0 &&
     load(swim) < load(heartbeat) / 2,
-  picked: ({ main: { ping, indirect, suspect, dead }, link, heartbeat, swim }) =>
-    [heartbeat, swim].every((take) => inSeconds(delay(take)) === inSeconds(dead.at - ping.from)) &&
-    [heartbeat, swim].every(({ compare }) => compare.frame.false_positives === 0) &&
-    Math.round(load(heartbeat)) === 19 &&
-    Math.round(load(swim)) === 2 &&
+  picked: ({ main: { ping, request, suspect, dead }, link }) =>
+    lasted(ping) < SECOND_US &&
+    drawnIn(ping) === '1>3' &&
+    drawnIn(request) === '1>2 1>4' &&
+    drawnIn(link.detour) === '2>1 2>3 3>2 3>4 4>1 4>3' &&
+    drawnIn(suspect) === '2>3 4>3' &&
     link.detour.frame.false_suspicions === 0 &&
-    lasted(ping) < 1e6 &&
-    indirect.frame.suspect[2] === 0 &&
     verdict(suspect) === BELIEF.SUSPECT &&
-    suspect.frame.suspect[2] === 1 &&
     verdict(dead) === BELIEF.DEAD &&
     dead.frame.dead[2] === 1,
 };

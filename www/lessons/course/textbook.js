@@ -1,26 +1,25 @@
-import { count, percent } from '../../words/words.js';
-import { knows, parentOf, unaware } from '../reading.js';
+import { count } from '../../words/words.js';
+import { allLivingKnow, roundsOf, unaware } from '../reading.js';
 
-const NODES = [1, 2, 3, 4, 5];
-/** Who tells whom in the textbook: 2 and 3 hear of 1, 4 of 2, 5 of 3. */
-const BOOK = [0, 1, 1, 2, 3];
-const RUNS = 20_000;
-/** Measured shares of runs: those that form the ideal tree, and all that reach five nodes in two rounds. */
-const [EXACT, FAST] = [0.0171, 0.5285];
+const NODES = 15;
+/** Node n's children are 2n and 2n + 1. */
+const TREE = `lists ${[1, 2, 3, 4, 5, 6, 7].map((node) => `${node}:${2 * node},${2 * node + 1}`).join(' ')}`;
 
-/** Nodes 4 and 5 are told once, each by its own friend. @param {import('../types.js').Moment} moment */
-const isBook = (moment) => NODES.every((node) => parentOf(moment, node) === BOOK[node - 1]) && moment.frame.times_heard.slice(3).every((times) => times === 1);
+/**
+ * Returns a node's place in the planned tree.
+ * @param {number} node
+ * @returns {[number, number]}
+ */
+function placeOf(node) {
+  const level = Math.floor(Math.log2(node));
+  return [(100 * (node - 2 ** level + 0.5)) / 2 ** level, 8 + 28 * level];
+}
+
+const PLACES = Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, placeOf(i + 1)]));
+const CRASH = ['kill 2', 'inject 1 {pizza}'];
 
 /** @param {import('../types.js').Moment} moment */
-const whispers = ({ frame }) => frame.useful + frame.redundant;
-
-/** Those that told nobody anything new, or two that told one node at the same time. @param {import('../types.js').Moment} moment */
-const wasted = (moment) => whispers(moment) - (moment.frame.knows - 1);
-
-const SMALL = /** @type {const} */ ({ figure: 'tree', step: 'second' });
-const PLAN = { ...SMALL, cast: 'main', preview: true };
-const REAL = /** @type {const} */ ({ figure: 'tree', step: 'large' });
-const IDEAL = { ...REAL, ideal: true };
+const sent = ({ frame }) => frame.sent;
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -29,80 +28,69 @@ export default {
   terms: ['fanout'],
   words: {
     name: 'Ideal and real gossip trees',
-    goal: 'Compare a planned broadcast tree with the trees that random gossip produces.',
+    goal: 'Compare a planned broadcast tree with gossip, in messages sent and in fault tolerance.',
     setup:
-      'In an ideal tree of five nodes, node 1 tells 2 and 3. Then 2 tells 4, while 3 tells 5. In gossip, each node ' +
-      'that gets the update tells two of the other four, chosen at random. Consider the first two rounds.',
+      'A planned tree reaches 15 nodes with 14 messages, but a crash cuts off a whole branch. In gossip, each ' +
+      'informed node tells two random peers in every round. One of the 15 nodes has crashed.',
     steps: {
-      plan: 'This ideal tree is planned: it reaches all five nodes in two rounds.',
-      guess: 'The gossip code tells two random peers (a fanout of 2). Can it match the plan?',
-      second: [
-        'Each node tells two random peers.',
-        'We chose a run whose blue arrows match the plan. The gray ones are duplicates.',
+      plan: [
+        'Why not plan the routes? Each node tells the two nodes below it.',
+        'A planned tree wastes nothing: {planned} messages reach all 15 nodes in three rounds.',
       ],
-      other: ['Another run makes other choices.', 'This run forms a different tree, but it is just as fast.'],
-      again: ['A third run makes other choices again.', 'This run is unlucky: nobody picks node {left}.'],
-      odds: 'The exact ideal tree is rare, yet about half of all runs are just as fast.',
-      large: [
-        'Now try 15 nodes. The ideal tree wastes no messages.',
-        'With 15 nodes, gossip falls behind: this run reaches only {reached} in three rounds.',
+      broken: [
+        'Now the same plan, but node 2 has crashed.',
+        'One crash cuts off a whole branch: {cutOff} running nodes never get the update.',
       ],
-      end: 'Of these {sent} messages, {duplicates} are duplicates, and a duplicate starts no new branch.',
+      guess: [
+        'The same crash, with gossip instead of a plan.',
+        'Gossip has no plan: every round, each informed node tells two random peers (fanout 2).',
+      ],
+      gossip: [
+        'Blue messages are news to their receiver. Gray ones are duplicates.',
+        'Gossip grows its own tree around the crash, but only {useful} of its {sent} messages were news.',
+      ],
+      end: 'The plan is cheap but fragile. Gossip took {rounds} rounds and reached every running node.',
     },
-    question: 'How often does gossip reach all five in two rounds?',
+    question: 'The plan needs 14 messages. How many will gossip need?',
     options: {
-      half: 'About 1 run in 2',
-      tenth: 'About 1 run in 10',
-      fiftieth: 'About 1 run in 50',
+      same: 'About 14',
+      more: 'About 20',
+      double: 'At least twice as many',
     },
-    result: 'About 1 run in 2: {all}',
+    result: '{sent} messages',
     why:
-      'Random choices cause duplicates: messages to nodes that already have the update. The 15-node ideal tree ' +
-      'needs every message, so each duplicate puts gossip further behind.',
-    takeaway: 'Duplicates are the price of having no coordinator.',
-    labels: {
-      shares: 'Share of {runs} runs with five nodes',
-      exact: 'Exactly the ideal tree, with every node in the same place',
-      fast: 'All five in two rounds, by any tree',
-    },
+      'A plan gives each node one route, so every message counts and every crash hurts. Random choices cause ' +
+      'duplicates, but they also give each node many routes.',
+    takeaway: 'Duplicates are the price of not depending on a plan.',
     teacher:
-      'The seeds were chosen to show each outcome. In theory, the exact tree has a chance of 1/6 × 2/6 × 2/6 = 1/54, ' +
-      'and any tree as fast 19/36. Ask what one crash does to the ideal tree: it cuts off a whole branch.',
+      'The planned tree is the same protocol, with each node linked only to its two children. The count stops when ' +
+      'the last node has the update; the nodes cannot tell when that is. Plumtree, in the Riak lesson, combines ' +
+      'the two: it sends along a tree, and repairs the tree by gossip.',
     next: 'Inject another update and sketch its tree.',
   },
-  scenario: 'gossip 1; protocol rumor; nodes 5; seed 381; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
+  scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 1; set clock rounds; set mode push; set fanout 2`,
+  view: { places: PLACES, counts: false, paths: 'plain' },
   steps: [
-    { name: 'plan', does: ['inject 1 {pizza}'], show: [PLAN] },
-    { name: 'guess', asks: ['half', 'tenth', 'fiftieth'], show: [PLAN, { kind: 'code', node: 1, dimmed: false }] },
-    { name: 'second', on: 'main', until: '2 rounds', duration: 4, show: [PLAN, SMALL] },
-    { name: 'other', on: 'other', until: '2 rounds', duration: 3, show: [PLAN, { figure: 'tree', step: 'other' }] },
-    { name: 'again', on: 'again', until: 'quiet', duration: 3, show: [{ figure: 'tree', step: 'again', missed: true }] },
-    { name: 'odds', on: 'main', reveals: true, show: [{ figure: 'bars', of: 'shares', whole: 1 }] },
-    { name: 'large', on: 'large', until: '3 rounds', duration: 5, show: [IDEAL, REAL] },
-    { name: 'end', on: 'large', show: [REAL] },
+    { name: 'plan', on: 'plan', does: ['inject 1 {pizza}'], until: 'all know', duration: 4 },
+    { name: 'broken', on: 'broken', does: CRASH, until: '3 rounds', duration: 4, view: { trail: true } },
+    { name: 'guess', on: 'main', does: CRASH, until: '1 round', duration: 2, asks: ['same', 'more', 'double'] },
+    { name: 'gossip', on: 'main', until: 'all know', duration: 7, reveals: true },
+    { name: 'end', on: 'main', view: { traffic: { kinds: [] } } },
   ],
-  bars: {
-    shares: () =>
-      Object.entries({ exact: EXACT, fast: FAST }).map(([label, value]) => ({
-        label,
-        value,
-        text: percent(value, 1, 0),
-      })),
+  casts: {
+    plan: { topology: TREE, knobs: { stop: 'sends', k: '2' } },
+    broken: { topology: TREE, knobs: { stop: 'sends', k: '2' } },
   },
-  casts: { other: { dice: 12 }, again: { dice: 1 }, large: { nodes: 15, dice: 1 } },
-  facts: ({ again, large }) => ({
-    left: NODES.filter((node) => !knows(again.again, node)).join(),
-    sent: count(whispers(large.large)),
-    duplicates: count(wasted(large.large)),
-    reached: count(large.large.frame.knows),
-    runs: count(RUNS),
+  facts: ({ main: { guess, gossip }, plan, broken }) => ({
+    planned: count(sent(plan.plan)),
+    cutOff: count(unaware(broken.broken)),
+    sent: count(sent(gossip)),
+    useful: count(gossip.frame.knows - 1),
+    rounds: count(roundsOf(guess) + roundsOf(gossip)),
   }),
-  answer: () => (FAST > 1 / 4 ? 'half' : FAST > 1 / 20 ? 'tenth' : 'fiftieth'),
-  holds: ({ main: { second } }) => whispers(second) === 6 && second.frame.knows <= 5 && wasted(second) >= 2,
-  picked: ({ main, other, again }) =>
-    isBook(main.second) && other.other.frame.knows === 5 && !isBook(other.other) && unaware(again.again) === 1,
-  odds: {
-    picture: { share: EXACT, runs: RUNS, happens: ({ main }) => isBook(main.second) },
-    all: { share: FAST, runs: RUNS, happens: ({ main }) => main.second.frame.knows === 5 },
-  },
+  answer: ({ main: { gossip } }) => (sent(gossip) < 17 ? 'same' : sent(gossip) < 28 ? 'more' : 'double'),
+  holds: ({ main, plan, broken }) =>
+    sent(plan.plan) === NODES - 1 && roundsOf(plan.plan) === 3 && unaware(broken.broken) === 6 &&
+    allLivingKnow(main.gossip) && sent(main.gossip) > sent(plan.plan),
+  picked: ({ main }) => main.guess.frame.knows === 3 && roundsOf(main.gossip) === 3,
 };

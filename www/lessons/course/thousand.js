@@ -1,5 +1,6 @@
 import { count, decimal, percent, words } from '../../words/words.js';
-import { allLivingKnow, roundsOf } from '../reading.js';
+import { curvesSoFar, plotCurves } from '../growth.js';
+import { allLivingKnow, informedByRound } from '../reading.js';
 
 const FANOUT = 3;
 const NODES = 1000;
@@ -9,10 +10,24 @@ const doubling = Math.log(NODES) / Math.log(FANOUT + 1);
 /** And the rounds at the end in which most whispers meet somebody who knows (Pittel 1987 for a fanout of one). */
 const ending = Math.log(NODES) / FANOUT;
 
-const COLUMNS = /** @type {const} */ ({ figure: 'columns', step: 'all' });
-/** The large cluster takes longer, so its run keeps the time. */
-const SIZES = ['large', 'main'];
-const RULE = { kind: 'code', node: 523 };
+/** @param {import('../types.js').Moment} moment */
+const roundsOf = (moment) => informedByRound(moment).length - 1;
+
+/**
+ * Plots the informed nodes on a log axis, where growth by a constant factor is a straight line.
+ * @param {import('../types.js').Takes} takes
+ * @param {(name: string) => string} label
+ * @param {{ cast: string, now: number }} shown
+ * @returns {import('../../views/types.js').Plot}
+ */
+const growthPlot = (takes, label, shown) => ({
+  title: '',
+  x: { label: label('rounds'), max: 12 },
+  y: { label: label('informed'), log: true, min: 1, max: 30_000 },
+  ...plotCurves(curvesSoFar(takes, shown, ['main', 'large']), ({ counts, nodes, isComplete }, round) =>
+    isComplete ? `${words.nodes(nodes)}: ${words.rounds(round)}` : count(counts[round]),
+  ),
+});
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -24,17 +39,20 @@ export default {
     goal: 'Estimate how many rounds gossip needs in a large cluster.',
     setup: 'One of 1,000 nodes has an update. In every round, each node that has it pushes it to three random peers.',
     steps: {
-      guess: '1,000 nodes. Each round, every informed node pushes the update to 3 random peers.',
-      all: [
+      guess: 'One of 1,000 nodes has an update. Each round, every informed node tells 3 random peers.',
+      start: [
         'One node tells three, then four nodes tell twelve.',
-        'At first, the count almost quadruples each round. Then growth slows.',
+        'The count almost quadruples each round: {counts}. On a log scale, that is a straight line.',
       ],
-      seeds: 'That was not luck: nearly all of 200 runs take {expected}.',
+      all: [
+        'The growth continues until few nodes are left to tell.',
+        'Growth slows only near the end, when most messages are duplicates.',
+      ],
       large: [
-        'Now the cluster has 10,000 nodes.',
-        'With N = 10,000 nodes instead of 1,000, it takes {largeRounds}: only {added} more.',
+        'Now the cluster is ten times as large.',
+        'With 10,000 nodes instead of 1,000, it takes {largeRounds}: only {added} more.',
       ],
-      end: 'Push with fanout 3 reaches all 1,000 nodes in {rounds}.',
+      end: 'Ten times as many nodes add only two or three rounds.',
     },
     question: 'How many rounds until every node has it?',
     options: {
@@ -48,32 +66,45 @@ export default {
       'Each informed node tells three others, so the count quadruples at first. Later, most messages reach nodes ' +
       'that already have the update.',
     takeaway: 'Gossip reaches N nodes in O(log\u00a0N) rounds.',
-    labels: { large: 'N = 10,000', main: 'N = 1,000' },
-    axis: 'Rounds until every node has the update',
+    labels: { rounds: 'Rounds', informed: 'Informed nodes (log scale)' },
     teacher:
       'Gossip is often described as “guaranteed in log N rounds”. It is only very likely: some chance of ' +
       'missing a node always remains, and each extra round makes it about 20 times smaller. The estimate is ' +
       'log₄ N + (ln N)/3 = {doubling} + {ending} rounds (Pittel 1987). In this run, {wasted} of the messages ' +
-      'were duplicates.',
-    slider: { label: 'Nodes', result: 'Push with fanout 3 reaches all {value} nodes in {rounds}.' },
+      'were duplicates. Nearly all runs with 1,000 nodes take {expected}.',
+    slider: { label: 'Nodes', result: 'The update typically reaches all {value} nodes in {rounds}.' },
     next: 'Try 100 nodes. How many rounds does that save?',
   },
   scenario: `gossip 1; protocol rumor; nodes ${NODES}; seed 1; set mode push; set fanout ${FANOUT}; set clock rounds`,
+  show: ['stage', { kind: 'plot', plot: 'growth' }],
   steps: [
-    { name: 'guess', on: ['main', 'large'], does: [INJECT], asks: ['three', 'eight', 'thirty', 'hundreds'], show: ['stage', RULE] },
-    { name: 'all', on: 'main', until: 'all know', reveals: true, duration: 5, show: [COLUMNS] },
-    { name: 'seeds', on: 'main', show: [{ figure: 'histogram' }] },
-    { name: 'large', on: SIZES, until: 'all know', duration: 5, show: [{ ...COLUMNS, step: 'large', casts: SIZES }] },
-    { name: 'end', on: 'main', show: [COLUMNS] },
+    {
+      name: 'guess',
+      on: ['main', 'large'],
+      does: [INJECT],
+      asks: ['three', 'eight', 'thirty', 'hundreds'],
+      show: ['stage'],
+      view: { focus: [523] },
+    },
+    { name: 'start', on: 'main', until: '3 rounds', duration: 4 },
+    { name: 'all', on: 'main', until: 'all know', reveals: true, duration: 5 },
+    { name: 'large', on: 'large', until: 'all know', duration: 7 },
+    { name: 'end', on: 'large', view: { traffic: { kinds: [] } } },
   ],
   casts: { large: { nodes: 10000, dice: 5 } },
+  plots: { growth: growthPlot },
   slider: {
     setting: 'nodes',
-    values: ['10', '30', '100', '300', '1000', '3000', '10000'],
-    initial: String(NODES),
+    values: ['10', '100', '1000', '10000'],
+    initial: '10000',
     vary: (nodes) => ({ nodes: Number(nodes), instead: { [INJECT]: `inject ${Math.min(Number(nodes), 523)} {pizza}` } }),
+    runs: 5,
+    measure: ({ large }) => ({ rounds: roundsOf(large) }),
+    claim: { rounds: (medians) => medians.slice(1).every((rounds, i) => [2, 3].includes(rounds - medians[i])) },
+    facts: ({ large }) => ({ rounds: words.rounds(roundsOf(large)) }),
   },
   facts: ({ main: { all }, large: { large } }) => ({
+    counts: informedByRound(all).slice(0, 4).map((informed) => count(informed)).join(', '),
     largeRounds: words.rounds(roundsOf(large)),
     added: count(roundsOf(large) - roundsOf(all)),
     rounds: words.rounds(roundsOf(all)),
@@ -87,5 +118,4 @@ export default {
   },
   holds: ({ main: { all } }) => allLivingKnow(all) && roundsOf(all) >= doubling && roundsOf(all) < 16,
   expects: { on: 'main', share: 1, rounds: ({ main: { all } }) => roundsOf(all) },
-  spread: { runs: 200, measure: ({ all }) => Math.round(roundsOf(all)) },
 };

@@ -1,5 +1,6 @@
 import { count } from '../../words/words.js';
 import { unaware } from '../reading.js';
+import { treeOf, treeView } from './whispers/tree.js';
 
 /** If no whisper ever met an ear that knew: 1, 3, 7, 15. @param {number} round */
 const ideal = (round) => 2 ** (round + 1) - 1;
@@ -10,9 +11,6 @@ const pairs = (from) => (from * (from - 1)) / 2;
 const perfect = [12, 10, 8, 6, 4, 2].reduce((chance, fresh) => chance * (pairs(fresh) / pairs(14)), 1);
 
 const ROUNDS = /** @type {const} */ (['first', 'second', 'third']);
-
-/** @type {import('../types.js').Shown[]} */
-const WHOLE_TREE = [{ figure: 'tree', step: 'rest', missed: true }];
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -26,8 +24,11 @@ export default {
       'One of 15 children has a secret. In the round after hearing it, a child whispers it to two others chosen at ' +
       'random, and then stays silent.',
     steps: {
-      guess: 'Each child who hears the secret, “{pizza}”, tells two random others, then stops.',
-      first: ['Child 1 picks two children at random.', 'After one round, three children know the secret.'],
+      meet: 'Can a secret reach 15 children if each one who hears it tells only two others?',
+      first: [
+        'Child 1 whispers “{pizza}” to two children, picked at random.',
+        'Each child who hears it tells two random others, then stops. After one round, three know.',
+      ],
       second: [
         'Those two children each tell two more.',
         'After two rounds, {second} know. A whisper to a child who already knows is a duplicate.',
@@ -40,7 +41,6 @@ export default {
         'The last children to hear it take their turn.',
         'The rumor has died out, and {left} children never heard it.',
       ],
-      seeds: 'Was it bad luck? In 200 random runs, three rounds never reach all 15.',
       end: 'Every branch ends in a duplicate, so the rumor dies out before it reaches everyone.',
     },
     question: 'How many of the 15 will know after three rounds?',
@@ -54,7 +54,6 @@ export default {
       'The children can’t tell who already knows. As more children know, more whispers are duplicates, and a ' +
       'duplicate starts no new branch.',
     takeaway: 'If nodes stop forwarding too soon, some are never reached.',
-    axis: 'Children who know after three rounds',
     teacher:
       'Act it out first: each student who hears the secret whispers it to two others, then stays silent. Three ' +
       'rounds reach all 15 in about one run out of {perfect}. One turn per node is too few. Real protocols forward ' +
@@ -66,26 +65,24 @@ export default {
     next: 'Inject another secret. Do the same children miss it?',
   },
   scenario: 'gossip 1; protocol rumor; nodes 15; seed 2; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
-  show: [{ figure: 'tree', step: 'third' }],
+  views: { tree: treeView },
+  show: [{ kind: 'tree', data: (/** @type {import('../types.js').Takes} */ { main }) => treeOf(main.rest), missed: true }],
   steps: [
-    {
-      name: 'guess',
-      does: ['inject 1 {pizza}'],
-      asks: ['all', 'some', 'few'],
-      show: ['stage', { kind: 'code', node: 1, dimmed: false }],
-    },
-    { name: 'first', until: '1 round' },
+    { name: 'meet', does: ['inject 1 {pizza}'], show: ['stage'] },
+    { name: 'first', until: '1 round', duration: 1.5, asks: ['all', 'some', 'few'] },
     { name: 'second', until: '1 round' },
     { name: 'third', until: '1 round', reveals: true },
-    { name: 'rest', until: 'quiet', show: WHOLE_TREE },
-    { name: 'seeds', show: [{ figure: 'histogram' }] },
-    { name: 'end', show: WHOLE_TREE },
+    { name: 'rest', until: 'quiet' },
+    { name: 'end' },
   ],
   slider: {
     setting: 'fanout',
-    values: ['1', '2', '3', '4'],
+    values: ['1', '2', '3'],
     initial: '2',
     vary: (whispers) => ({ knobs: { fanout: whispers, k: whispers } }),
+    runs: 21,
+    measure: ({ rest }) => ({ reached: rest.frame.knows }),
+    claim: { reached: 'rises' },
   },
   facts: ({ main: { second, third, rest } }) => ({
     second: count(second.frame.knows),
@@ -99,5 +96,4 @@ export default {
   answer: ({ main: { third: { frame } } }) => (frame.knows === 15 ? 'all' : frame.knows >= 7 ? 'some' : 'few'),
   holds: ({ main }) => ROUNDS.every((name, i) => main[name].frame.knows <= ideal(i + 1)) && main.first.frame.knows === ideal(1),
   picked: ({ main }) => main.second.frame.knows < 7 && unaware(main.rest) > 1,
-  spread: { runs: 200, measure: ({ third }) => third.frame.knows },
 };

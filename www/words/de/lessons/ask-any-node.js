@@ -8,7 +8,7 @@ export default {
   steps: {
     meet: [
       'Knoten 3 veröffentlicht die Adresse eines Ladens: {oak}.',
-      'Jeder Knoten speichert die Adresse eines Ladens. Ein Client kann jeden fragen.',
+      'Jeder Knoten kennt die Adresse eines Ladens. Ein Client kann jeden fragen; unserer fragt die 8.',
     ],
     guess: 'Der Laden zieht um: {elm}. Bisher kennt nur Knoten 3 die neue Adresse.',
     move: [
@@ -24,9 +24,9 @@ export default {
       'Der Laden zieht in den {lake}. Hinter einer Partition sagt Knoten 8 weiter {elm}.',
     ],
     heal: ['Knoten 8 ist wieder verbunden.', 'Sobald Knoten 8 wieder verbunden ist, sagen alle acht {lake}.'],
-    end: 'Zurück zur Runde nach dem ersten Umzug: Die Antwort hängt davon ab, wen man fragt.',
+    end: 'Zurück zu einer Sekunde nach dem ersten Umzug: {stale} von 8 Knoten antworten veraltet.',
   },
-  question: 'Was sagt Knoten 8 wohl nach einer Runde mit Fanout 1?',
+  question: 'Was sagt Knoten 8 wohl nach einer Runde Gossip?',
   options: {
     new: '{elm}',
     old: '{oak}',
@@ -36,15 +36,17 @@ export default {
   so: '{stale} von 8 sind veraltet.',
   why: 'Ein Knoten antwortet ohne Rückfrage. Die Kopien stimmen wieder überein, sobald Gossip alle erreicht.',
   takeaway: 'Jeder Knoten antwortet sofort, aber vielleicht veraltet.',
-  labels: { client: 'Client', request: 'Adresse?', answers: 'Die Antwort jedes Knotens' },
+  labels: {
+    answer: 'Seine Antwort',
+  },
   teacher:
-    'Mit Fanout 1 war Knoten 8 nach einer Runde in {stale8} von {runs} Läufen veraltet. ' +
-    'Eine veraltete Adresse ist harmlos, wenn der alte Besitzer den Client umleitet. In Redis Cluster ' +
-    'antwortet ein Knoten für einen abgegebenen Slot mit MOVED. Consul verteilt seinen Dienstkatalog nicht ' +
-    'per Gossip: Gossip verfolgt die Mitgliedschaft, über Dienste entscheiden die Server per Konsens.',
+    'Knoten 8 war nach einer Runde in {stale8} von {runs} Läufen veraltet. Eine veraltete Adresse ist harmlos, ' +
+    'wenn der alte Besitzer den Client umleitet. In Redis Cluster antwortet ein Knoten für einen abgegebenen Slot ' +
+    'mit MOVED. Consul verteilt seinen Dienstkatalog nicht per Gossip: Gossip verfolgt die Mitgliedschaft, über ' +
+    'Dienste entscheiden die Server per Konsens.',
   slider: {
-    label: 'Fanout',
-    result: 'Mit Fanout {value} erreicht die neue Adresse in einer Runde {informed} von 8 Knoten.',
+    label: 'Zeit zwischen Runden',
+    result: 'Eine Sekunde nach dem Umzug sind typisch {stale} von 8 Knoten veraltet. Runden pro Sekunde: {rate}.',
   },
   next: 'Erhöhe den Fanout. Wie lange bleiben Antworten alt?',
 };

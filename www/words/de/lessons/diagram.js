@@ -1,45 +1,42 @@
 export default {
   name: 'Ideale und echte Bäume',
-  goal: 'Einen geplanten Verteilbaum mit den Bäumen vergleichen, die zufälliges Gossip erzeugt.',
+  goal: 'Einen geplanten Verteilbaum und Gossip nach Nachrichtenzahl und Fehlertoleranz vergleichen.',
   setup:
-    'In einem idealen Baum aus fünf Knoten sendet 1 an 2 und 3. Dann sendet 2 an 4, während 3 an 5 sendet. Bei ' +
-    'Gossip sendet jeder Knoten, der das Update erhält, an zwei zufällige der vier anderen. Betrachte die ersten ' +
-    'zwei Runden.',
+    'Ein geplanter Baum erreicht 15 Knoten mit 14 Nachrichten, doch ein Absturz kappt einen ganzen Ast. Bei Gossip ' +
+    'sendet jeder informierte Knoten in jeder Runde an zwei zufällige andere. Einer der 15 Knoten ist abgestürzt.',
   steps: {
-    plan: 'Ein geplanter Baum erreicht alle fünf Knoten in zwei Runden.',
-    guess: 'Der Gossip-Code sendet an zwei zufällige andere (Fanout 2). Hält er mit dem Plan mit?',
-    second: [
-      'Jeder Knoten sendet an zwei zufällige andere.',
-      'In diesem ausgesuchten Lauf folgen die blauen Pfeile dem Plan. Graue sind Duplikate.',
+    plan: [
+      'Warum nicht die Wege planen? Jeder Knoten sendet an die zwei unter ihm.',
+      'Ein geplanter Baum verschwendet nichts: {planned} Nachrichten erreichen alle 15 in drei Runden.',
     ],
-    other: ['Ein anderer Lauf wählt anders.', 'Dieser Lauf bildet einen anderen Baum, ist aber genauso schnell.'],
-    again: ['Ein dritter Lauf wählt wieder anders.', 'Dieser Lauf hat Pech: Niemand wählt Knoten {left}.'],
-    odds: 'Genau der geplante Baum ist selten, doch etwa jeder zweite Lauf ist genauso schnell.',
-    large: [
-      'Jetzt mit 15 Knoten. Ein geplanter Baum verschwendet keine Nachricht.',
-      'Bei 15 Knoten fällt Gossip zurück: Dieser Lauf erreicht in drei Runden nur {reached}.',
+    broken: [
+      'Nun derselbe Plan, aber Knoten 2 ist abgestürzt.',
+      'Ein Absturz kappt einen ganzen Ast: {cutOff} laufende Knoten erhalten das Update nie.',
     ],
-    end: 'Von diesen {sent} Nachrichten sind {duplicates} Duplikate, und aus einem Duplikat wächst kein Ast.',
+    guess: [
+      'Derselbe Absturz, mit Gossip statt Plan.',
+      'Gossip hat keinen Plan: Pro Runde sendet jeder Informierte an zwei zufällige andere (Fanout 2).',
+    ],
+    gossip: [
+      'Blaue Nachrichten sind für den Empfänger neu, graue sind Duplikate.',
+      'Gossip umgeht den Absturz mit einem eigenen Baum, doch nur {useful} von {sent} Nachrichten waren neu.',
+    ],
+    end: 'Der Plan ist billig, aber zerbrechlich. Gossip erreichte alle laufenden Knoten in {rounds} Runden.',
   },
-  question: 'Wie oft erreicht Gossip alle fünf in zwei Runden?',
+  question: 'Der Plan braucht 14 Nachrichten. Wie viele braucht Gossip?',
   options: {
-    half: 'Etwa 1 von 2 Läufen',
-    tenth: 'Etwa 1 von 10',
-    fiftieth: 'Etwa 1 von 50',
+    same: 'Etwa 14',
+    more: 'Etwa 20',
+    double: 'Mindestens doppelt so viele',
   },
-  result: 'Etwa 1 von 2 Läufen: {all}',
+  result: '{sent} Nachrichten',
   why:
-    'Zufall erzeugt Duplikate: Nachrichten an informierte Knoten. Der Plan für 15 Knoten braucht jede ' +
-    'Nachricht, also wirft jedes Duplikat Gossip zurück.',
-  takeaway: 'Duplikate sind der Preis für den Verzicht auf Koordination.',
-  labels: {
-    shares: 'Anteil an {runs} Läufen mit fünf Knoten',
-    exact: 'Genau der geplante Baum, jeder Knoten am selben Platz',
-    fast: 'Alle fünf in zwei Runden, egal wie',
-  },
+    'Ein Plan gibt jedem Knoten einen Weg: Jede Nachricht zählt, und jeder Absturz schadet. Zufall erzeugt ' +
+    'Duplikate, gibt aber jedem Knoten viele Wege.',
+  takeaway: 'Duplikate sind der Preis dafür, keinen Plan zu brauchen.',
   teacher:
-    'Die Seeds wurden so gewählt, dass jeder Ausgang vorkommt. Theoretisch hat genau dieser Baum die Chance ' +
-    '1/6 × 2/6 × 2/6 = 1/54, ein ebenso schneller 19/36. Frag, was ein Absturz im idealen Baum anrichtet: Er kappt ' +
-    'einen ganzen Ast.',
+    'Der geplante Baum ist dasselbe Protokoll, nur ist jeder Knoten allein mit seinen zwei Kindern verbunden. ' +
+    'Gezählt wird, bis der letzte Knoten das Update hat; die Knoten selbst wissen nicht, wann das ist. Plumtree, ' +
+    'in der Lektion über Riak, verbindet beides: Es sendet entlang eines Baums und repariert ihn per Gossip.',
   next: 'Speise ein Update ein und zeichne seinen Baum.',
 };

@@ -5,9 +5,11 @@ export default {
     'Pro Runde sendet jeder Knoten, der ein Update hat, es an einen zufälligen der drei anderen. Knoten 1 hat ' +
     'gerade „{pizza}“ geschrieben.',
   steps: {
-    talk: 'Vier Knoten müssen sich aufs Essen einigen. Knoten 1 schreibt ein Update: „{pizza}“.',
-    guess: 'Pro Runde sendet jeder Knoten, der das Update hat, es an einen zufälligen anderen.',
-    first: ['Knoten 1 wählt zufällig einen anderen.', 'In Runde 1 wählt Knoten 1 zufällig Knoten 2.'],
+    talk: 'Vier Knoten ohne Chef müssen sich aufs Essen einigen. Knoten 1 schreibt ein Update: „{pizza}“.',
+    guess: [
+      'Pro Runde sendet jeder Knoten, der das Update hat, es an einen zufälligen anderen.',
+      'Pro Runde sendet jeder Informierte an einen zufälligen anderen. In Runde 1 wählt Knoten 1 die 2.',
+    ],
     second: [
       'Jetzt senden zwei Knoten.',
       'In Runde 2 senden beide. Für Knoten 3 ist es eine Neuigkeit, Knoten 2 hat es schon.',
@@ -16,10 +18,9 @@ export default {
       'Jetzt senden drei Knoten.',
       'In Runde 3 sendet Knoten 3 an 4. Alle sind sich einig: Der Cluster ist konvergiert.',
     ],
-    write: 'Planänderung: Knoten 3 schreibt „{sushi}“. Die höhere Version kennzeichnet es als neuer.',
-    rule: [
-      'Knoten 3 wählt zufällig einen anderen.',
-      'Knoten 3 sendet an 2, der neuere Wert gewinnt. Nur diese Nachricht ist gezeigt.',
+    write: [
+      'Planänderung: Knoten 3 schreibt „{sushi}“, mit höherer Versionsnummer.',
+      'Knoten 3 schrieb „{sushi}“ und sendet es an Knoten 2. Die höhere Version gewinnt.',
     ],
     end: [
       'Jeder Knoten, der {sushi} hat, gibt es weiter.',
@@ -37,10 +38,8 @@ export default {
     'Jeder Knoten darf schreiben, und wer das Update hat, verbreitet es mit. Die Dauer hängt vom Zufall ab: In ' +
     '{three} von {runs} Läufen reichten drei Runden.',
   takeaway: 'Zufällige Nachrichten erreichen alle, ohne Koordinator.',
-  labels: { version: 'Version' },
   teacher:
-    'Kein Knoten weiß, wer das Update schon hat. Frag, wie Knoten 1 von der Konvergenz erfährt: gar nicht. ' +
-    'Per Rechtsklick lässt sich ein Knoten untersuchen. Lass jemanden einen Knoten spielen, nur mit dessen ' +
-    'Zustand.',
+    'Kein Knoten weiß, wer das Update schon hat. Frag, wie Knoten 1 von der Konvergenz erfährt: gar nicht. Per ' +
+    'Rechtsklick lässt sich ein Knoten untersuchen. Lass jemanden einen Knoten spielen, nur mit dessen Zustand.',
   next: 'Schalte einen Knoten aus und speise ein Update ein.',
 };

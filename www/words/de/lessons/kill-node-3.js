@@ -16,7 +16,7 @@ export default {
     ],
     write: [
       'Jede Runde bringt eine neue zufällige Wahl.',
-      'Das Update erreicht Knoten 4 stattdessen über Knoten {teller}.',
+      'Das Update erreicht Knoten 4 über Knoten {teller} statt über Knoten 3.',
     ],
     end: 'Trotz des Absturzes haben alle drei laufenden Knoten {sushi}.',
   },
@@ -27,11 +27,11 @@ export default {
     later: 'Erst nach Neustart von 3',
   },
   why:
-    'Ein Update hat keine feste Route, also kann kein einzelner Knoten es aufhalten. Geht eine Nachricht ins Leere, ' +
-    'wählt ihr Absender in der nächsten Runde neu.',
+    'Ein Update hat keine feste Route, also kann kein einzelner Knoten es aufhalten. Geht eine Nachricht ins ' +
+    'Leere, wählt ihr Absender in der nächsten Runde neu.',
   takeaway: 'Gossip umgeht einen Absturz, ohne ihn erkennen zu müssen.',
   teacher:
-    'Nachrichten, die an einem Balken enden, gingen an den abgestürzten Knoten. Die anderen wissen nichts ' +
-    'vom Absturz und machen weiter. Frag, was passiert, wenn jedes Update über Knoten 3 laufen muss.',
+    'Nachrichten, die an einem Balken enden, gingen an den abgestürzten Knoten. Die anderen wissen nichts vom ' +
+    'Absturz und machen weiter. Frag, was passiert, wenn jedes Update über Knoten 3 laufen muss.',
   next: 'Schalte auch Knoten 2 aus und speise ein Update ein.',
 };

@@ -2,22 +2,23 @@ export default {
   name: 'Verlust und Anti-Entropie',
   goal: 'Vorhersagen, was Paketverlust mit einem Update macht, das nur wenige Male weitergesendet wird.',
   setup:
-    'Ein Netz aus 50 Knoten verliert die Hälfte aller Nachrichten. Wer ein Update erhält, sendet es an vier ' +
+    'Ein Netz aus 16 Knoten verliert die Hälfte aller Nachrichten. Wer ein Update erhält, sendet es an vier ' +
     'zufällige Knoten, einen pro Runde, und hört dann auf. Knoten 1 schreibt ein Update.',
   steps: {
-    meet: 'Knoten 1 verbreitet „{pizza}“, doch jede Nachricht geht mit 50 % Chance verloren.',
-    guess: 'Das Update läuft als Gerücht: Jeder sendet es viermal weiter und hört dann auf.',
+    meet: 'Dieses Netz verliert jede zweite Nachricht. Knoten 1 sendet „{pizza}“ pro Runde an einen Knoten.',
+    guess: [
+      'Um Verkehr zu sparen, sendet jeder Knoten ein Update viermal und hört dann auf.',
+      'Jeder sendet ein Update viermal und hört dann auf, auch Knoten 1, trotz zweier Verluste.',
+    ],
     spread: [
-      'Das Update verbreitet sich, obwohl jede zweite Nachricht verloren geht.',
-      'Am Ende fehlt {left} von {nodes} Knoten das Update.',
+      'Das Update läuft als Gerücht, bis alle Informierten aufgehört haben.',
+      'Alle Informierten haben viermal gesendet, und {left} von {nodes} Knoten gingen leer aus.',
     ],
-    sends: 'Warum? Alle {sent} Nachrichten sind verbraucht, die meisten verloren oder doppelt.',
-    seeds: 'In allen 200 Läufen fehlen Knoten. In den Läufen rechts fehlen fast alle.',
     repair: [
-      'Anti-Entropie: Zufällige Paare vergleichen alle ihre Daten.',
-      'Bei Anti-Entropie vergleichen zufällige Paare ihre Daten. Hier holt Knoten {last} auf.',
+      'Anti-Entropie: Zufällige Paare vergleichen alle ihre Daten und hören nie auf.',
+      'Bei Anti-Entropie vergleichen zufällige Paare immer wieder ihre Daten. Das schließt die Lücken.',
     ],
-    end: 'Das Gerücht endet mit Lücken. Anti-Entropie schließt sie.',
+    end: 'Bei 50 % Verlust verfehlte das Gerücht {left} von {nodes} Knoten. Bis alle es hatten: {total}.',
   },
   question: 'Wie viele Knoten verpassen wohl das Update?',
   options: {
@@ -30,29 +31,21 @@ export default {
     'Nach vier Nachrichten ist Schluss, auch wenn sie verloren gingen: mehr Verlust, mehr Lücken. Anti-Entropie ' +
     'hört nie auf; Verlust bremst sie nur.',
   takeaway: 'Gerüchte verfehlen Knoten. Anti-Entropie erledigt den Rest.',
-  axis: 'Knoten ohne das Update',
   labels: {
+    sent: '{value} von 4 gesendet',
     informed: 'Knoten mit dem Update',
     rounds: 'Runden',
     rumor: 'Gerücht',
-    antiEntropy: 'Anti-Entropie, alle 2 Runden',
-    sends: '{reached} informierte Knoten × 4 = {sent} Nachrichten',
-    lost: 'Verloren',
-    duplicate: 'Duplikat: Der Empfänger hatte das Update schon',
-    useful: 'Erreichte einen neuen Knoten (Knoten 1 hatte es von Anfang an)',
-    early: 'Erste Nachrichten verloren: Das Gerücht starb aus',
-    allData: 'sendet alles, was er hat',
-    all: 'alle {nodes}',
-    stopped: '{left} verfehlt; Anti-Entropie an',
+    antiEntropy: 'Anti-Entropie',
+    stopped: 'Gerücht endet: {left} verfehlt',
   },
   teacher:
-    'Der Anteil der verfehlten Knoten heißt Residuum (Demers et al. 1987, Abschnitt 1.4). Ohne Verlust sind ' +
-    'es bei diesem Seed {calm}. Häufigeres Senden verkleinert das Residuum, garantiert aber nie null. ' +
-    'Anti-Entropie konvergiert, solange überhaupt Nachrichten ankommen.',
+    'Der Anteil der verfehlten Knoten heißt Residuum (Demers et al. 1987, Abschnitt 1.4). Häufigeres Senden ' +
+    'verkleinert es, garantiert aber nie null. Gehen die ersten Nachrichten alle verloren, stirbt das Gerücht ' +
+    'sofort. Anti-Entropie läuft hier alle 2 Runden und konvergiert, solange überhaupt Nachrichten ankommen.',
   slider: {
     label: 'Paketverlust',
-    result:
-      'Bei {value} Verlust verfehlt das Gerücht {left} von {nodes} Knoten. Mit Anti-Entropie haben es alle nach {total}.',
+    result: 'Bei {value} Verlust verfehlt das Gerücht typisch {left} von {nodes} Knoten. Anti-Entropie erreicht alle.',
   },
   next: 'Schalte Anti-Entropie aus und speise ein Update ein.',
 };

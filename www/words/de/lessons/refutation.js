@@ -2,44 +2,51 @@ export default {
   name: 'SWIM: einen Verdacht widerlegen',
   goal: 'Erklären, wie ein zu Unrecht verdächtigter Knoten den Cluster überzeugt, dass er läuft.',
   setup:
-    'Knoten 3 pausiert kurz, und Knoten 1 verdächtigt ihn. Bald verbreiten sich „3 ist verdächtig“ und „3 ist ' +
-    'aktiv“ zugleich, und jeder Knoten muss sich entscheiden. Nachrichten können sich verspäten, und jeder Rechner ' +
-    'hat seine eigene Uhr.',
+    'Knoten 3 pausiert kurz, und die anderen verdächtigen ihn. Jede Aussage über Knoten 3 trägt eine Nummer, ' +
+    'derzeit 1. Die höhere Nummer gewinnt, bei Gleichstand schlägt „verdächtig“ die Aussage „aktiv“. Knoten 3 ' +
+    'läuft weiter und erfährt vom Verdacht.',
   steps: {
     pause: [
       'Knoten 3 pausiert, wie bei einer langen Garbage Collection.',
-      'Knoten 3 pausiert nur, doch Knoten 1 verdächtigt ihn.',
+      'Knoten 3 pausiert nur, beantwortet aber keinen Ping. Knoten 1 verdächtigt ihn; ein Timer läuft.',
     ],
-    spread: 'Der Verdacht verbreitet sich per Gossip, hier zu Knoten 4.',
-    guess: 'Zwei Aussagen über Knoten 3 konkurrieren jetzt: „verdächtig“ und „aktiv“.',
-    compare: 'Jede Aussage trägt den Zähler von Knoten 3, die Inkarnationsnummer: {after} ist neuer als {before}.',
-    refute: 'Knoten 3 wechselte zu Inkarnation {after}, als er weiterlief und den Verdacht las.',
+    spread: [
+      'Der Verdacht verbreitet sich auf Pings und Acks.',
+      'Der Verdacht verbreitet sich. Beide Aussagen haben Nummer {before}; dann gewinnt „verdächtig“.',
+    ],
+    guess: 'Knoten 3 läuft gleich weiter. Er muss sich entlasten, bevor der Timer abläuft.',
+    refute: [
+      'Knoten 3 läuft weiter und erfährt durch ein Ack vom Verdacht.',
+      'Knoten 3 liest den Verdacht und erhöht seine Inkarnationsnummer von {before} auf {after}.',
+    ],
     cleared: [
-      'Knoten 3 verbreitet, dass er aktiv ist.',
-      '„Aktiv“ mit Inkarnation {after} schlägt „verdächtig“ mit Inkarnation {before}.',
+      'Die Nachrichten von Knoten 3 tragen nun die neue Aussage.',
+      '„Aktiv“ mit {after} schlägt „verdächtig“ mit {before}. Der Verdacht ist widerlegt, der Timer stoppt.',
     ],
-    rule: 'Die Regel: Wer verdächtigt wird, erhöht seine Inkarnationsnummer und verbreitet „aktiv“.',
     late: [
       'Angenommen, Knoten 3 wäre pausiert geblieben.',
-      'Wäre Knoten 3 pausiert geblieben, wäre der Timer abgelaufen.',
+      'Wäre Knoten 3 pausiert geblieben, wäre der Timer abgelaufen: ein Fehlalarm.',
     ],
-    end: 'Die Widerlegung stoppte den Timer von Knoten 1.',
+    end: 'Zurück im ersten Lauf: Alle führen Knoten 3 als aktiv, mit Inkarnation {after}.',
   },
-  question: 'Was zeigt verlässlich, welche Aussage neuer ist?',
-  options: { clock: 'Die Uhr des Absenders', accuser: 'Ein Zähler von Knoten 1', counter: 'Ein Zähler von Knoten 3' },
+  question: 'Wie kann Knoten 3 den Verdacht beenden?',
+  options: {
+    ack: 'Wartende Pings beantworten',
+    repeat: 'Erneut „aktiv“ melden',
+    counter: '„Aktiv“ mit höherer Nummer',
+  },
   labels: {
-    unread: 'Ping (ungelesen)',
-    lists: 'Zwei Mitgliederlisten, kurz nach der Pause von Knoten 3',
-    subject: 'Knoten 3',
-    incarnation: 'Inkarnation',
+    about: 'Über Knoten 3',
+    claim: '3 {value}, v{version}',
   },
   why:
     'Nachrichten überholen sich, Uhren weichen ab. Aber nur Knoten 3 erhöht seine Nummer: Die höhere ist neuer. ' +
     'Bei Gleichstand gilt „verdächtig“.',
   takeaway: 'Nur der verdächtigte Knoten kann sich entlasten.',
   teacher:
-    'Bei gleicher Inkarnation schlägt „verdächtig“ die Aussage „aktiv“; ein spätes Ack beendet also keinen ' +
-    'Verdacht. Nachrichten an einen pausierten Knoten warten in seinem Eingang. ' +
-    'Dauert die Pause länger als der Verdacht, folgt ein Fehlalarm.',
+    'Bei gleicher Inkarnation schlägt „verdächtig“ die Aussage „aktiv“; die späten Acks von Knoten 3 beenden also ' +
+    'keinen Verdacht. Nachrichten an einen pausierten Knoten warten in seinem Eingang. Wie im SWIM-Artikel reisen ' +
+    'Aussagen hier nur huckepack auf Pings und Acks. memberlist sendet zusätzlich eigene Gossip-Nachrichten, die ' +
+    'sie schneller verbreiten.',
   next: 'Pausiere einen Knoten über sein Menü. Wann wird er für tot erklärt?',
 };

@@ -2,23 +2,25 @@ export default {
   name: 'Anti-Entropie mit Digests',
   goal: 'Herleiten, was zwei Replikate einander mitteilen müssen, um fehlende Einträge zu finden.',
   setup:
-    'Nur Knoten 1 schreibt. Er nummeriert seine Einträge fortlaufend und sendet sie stets der Reihe nach. Knoten ' +
-    '1 hat sieben Einträge und Knoten 2 fünf, aber Knoten 1 weiß nicht, was Knoten 2 hat.',
+    'Nur Knoten 1 schreibt. Er nummeriert seine Einträge fortlaufend und sendet sie stets der Reihe nach. Knoten 1 ' +
+    'hat sieben Einträge und Knoten 2 fünf, aber Knoten 1 weiß nicht, was Knoten 2 hat.',
   steps: {
     start: [
       'Knoten 1 schreibt fünf Einträge, jeden mit der nächsten Versionsnummer.',
       'Zwei Replikate halten dieselben fünf Einträge, nach Version nummeriert.',
     ],
-    write: 'Nur Knoten 1 schreibt: nun Version 6 und 7. Knoten 2 hat alle von 1 bis 5.',
+    full: [
+      'Knoten 1 fügt zwei Einträge hinzu. Um Knoten 2 zu reparieren, könnte er alles senden.',
+      'Knoten 1 hat zwei neue Einträge. Alle sieben zu senden, repariert Knoten 2, kostet aber {fullBytes}.',
+    ],
+    write: 'Geht es billiger? Knoten 1, der einzige Schreiber, hat Version 1 bis 7, Knoten 2 hat 1 bis 5.',
     digest: 'Knoten 1 beginnt mit einem Digest: seiner neuesten Versionsnummer.',
     request: 'Eine Zahl genügt: „Version 5“ heißt, dass Knoten 2 alle von 1 bis 5 hat.',
     delta: [
       'Knoten 1 sendet die fehlenden Einträge.',
       'Eine Versionsnummer verriet Knoten 1, welche zwei Einträge fehlen.',
     ],
-    rule: 'Knoten 1 folgt der Regel: Er beantwortet einen Digest mit den neueren Einträgen.',
-    cost: 'Ein Eintrag hat 1 kB. Zwei statt aller sieben zu senden, spart die meisten Bytes.',
-    end: 'Drei Nachrichten bringen Knoten 2 von Version 5 auf Version 7.',
+    end: 'Die Reparatur brauchte drei Nachrichten und {bytes} statt {fullBytes}.',
   },
   question: 'Welche kürzeste Auskunft von Knoten 2 genügt?',
   options: {
@@ -27,14 +29,11 @@ export default {
     five: 'Fünf Zahlen',
   },
   why:
-    'Ein Schreiber nummeriert seine Updates und sendet sie der Reihe nach. Eine Zahl pro Schreiber beschreibt' +
-    ' daher alles. Das kostet einen Roundtrip.',
+    'Ein Schreiber nummeriert seine Updates und sendet sie der Reihe nach. Eine Zahl pro Schreiber beschreibt ' +
+    'daher alles. Das kostet einen Roundtrip.',
   takeaway: 'Erst Versionen vergleichen, dann nur Fehlendes senden.',
   labels: {
     repaired: 'Jetzt Version 7',
-    cost: 'Gesendete Bytes für diese Reparatur',
-    full: 'Alles senden: 7 Einträge zu 1 kB, plus Header',
-    main: 'Erst Digests: 2 Einträge zu 1 kB, plus Digests und Header',
   },
   teacher:
     'Cassandra nennt diese drei Nachrichten SYN, ACK und ACK2. Ein echter Digest nennt eine Version pro Knoten, ' +

@@ -5,17 +5,20 @@ export default {
     'Einer von 1.000 Knoten hat ein Update. In jeder Runde sendet es jeder informierte Knoten per Push an drei ' +
     'zufällige andere.',
   steps: {
-    guess: '1.000 Knoten. Pro Runde sendet jeder informierte Knoten per Push an 3 zufällige andere.',
-    all: [
+    guess: 'Einer von 1.000 Knoten hat ein Update. Pro Runde sendet jeder Informierte an 3 zufällige andere.',
+    start: [
       'Ein Knoten sendet an drei, dann senden vier an zwölf.',
-      'Anfangs vervierfacht sich die Zahl fast pro Runde. Dann wächst sie langsamer.',
+      'Die Zahl vervierfacht sich fast pro Runde: {counts}. Logarithmisch ist das eine Gerade.',
     ],
-    seeds: 'Das war kein Glück: Fast alle 200 Läufe brauchen {expected}.',
+    all: [
+      'Das Wachstum hält an, bis nur noch wenige Knoten übrig sind.',
+      'Erst gegen Ende wächst die Zahl langsamer, wenn die meisten Nachrichten Duplikate sind.',
+    ],
     large: [
-      'Nun hat der Cluster 10.000 Knoten.',
-      'N = 10.000 statt 1.000 Knoten brauchen {largeRounds}: nur {added} mehr.',
+      'Nun ist der Cluster zehnmal so groß.',
+      '10.000 statt 1.000 Knoten brauchen {largeRounds}: nur {added} mehr.',
     ],
-    end: 'Push mit Fanout 3 erreicht alle 1.000 Knoten. Es braucht dafür {rounds}.',
+    end: 'Zehnmal so viele Knoten kosten nur zwei oder drei Runden mehr.',
   },
   question: 'Nach wie vielen Runden sind alle informiert?',
   options: {
@@ -26,16 +29,21 @@ export default {
   },
   result: '{rounds}',
   why:
-    'Jeder informierte Knoten sendet an drei andere, also vervierfacht sich die Zahl anfangs pro Runde. Am ' +
-    'Ende sind die meisten Nachrichten Duplikate.',
+    'Jeder informierte Knoten sendet an drei andere, also vervierfacht sich die Zahl anfangs pro Runde. Am Ende ' +
+    'sind die meisten Nachrichten Duplikate.',
   takeaway: 'Gossip erreicht N Knoten in O(log\u00a0N) Runden.',
-  labels: { large: 'N = 10.000', main: 'N = 1.000' },
-  axis: 'Runden, bis alle Knoten das Update haben',
+  labels: {
+    rounds: 'Runden',
+    informed: 'Informierte Knoten (logarithmisch)',
+  },
   teacher:
-    'Oft heißt es, Gossip sei „garantiert nach log N Runden“ fertig. Das ist nur sehr wahrscheinlich: Jede ' +
-    'weitere Runde macht das Risiko, einen Knoten zu verfehlen, etwa 20-mal kleiner. Die Schätzung ist log₄ ' +
-    'N + (ln N)/3 = {doubling} + {ending} Runden (Pittel 1987). In diesem Lauf waren {wasted} der ' +
-    'Nachrichten Duplikate.',
-  slider: { label: 'Knoten', result: 'Push mit Fanout 3 erreicht alle {value} Knoten. Es braucht dafür {rounds}.' },
+    'Oft heißt es, Gossip sei „garantiert nach log N Runden“ fertig. Das ist nur sehr wahrscheinlich: Jede weitere ' +
+    'Runde macht das Risiko, einen Knoten zu verfehlen, etwa 20-mal kleiner. Die Schätzung ist log₄ N + (ln N)/3 = ' +
+    '{doubling} + {ending} Runden (Pittel 1987). In diesem Lauf waren {wasted} der Nachrichten Duplikate. Fast ' +
+    'alle Läufe mit 1.000 Knoten brauchen {expected}.',
+  slider: {
+    label: 'Knoten',
+    result: 'Für alle {value} Knoten braucht das Update typisch {rounds}.',
+  },
   next: 'Nimm 100 Knoten. Wie viele Runden spart das?',
 };

@@ -2,11 +2,14 @@ export default {
   name: 'Rumor Mongering',
   goal: 'Ein Gerücht Runde für Runde verfolgen und erklären, was seine Reichweite begrenzt.',
   setup:
-    'Eines von 15 Kindern hat ein Geheimnis. Wer es hört, flüstert es in der nächsten Runde zwei zufällig gewählten ' +
-    'anderen zu und schweigt dann.',
+    'Eines von 15 Kindern hat ein Geheimnis. Wer es hört, flüstert es in der nächsten Runde zwei zufällig ' +
+    'gewählten anderen zu und schweigt dann.',
   steps: {
-    guess: 'Wer das Geheimnis „{pizza}“ hört, sagt es zwei zufälligen anderen und hört dann auf.',
-    first: ['Kind 1 wählt zufällig zwei Kinder.', 'Nach einer Runde kennen drei Kinder das Geheimnis.'],
+    meet: 'Erreicht ein Geheimnis 15 Kinder, wenn jedes es nur zwei anderen weitersagt?',
+    first: [
+      'Kind 1 flüstert „{pizza}“ zwei zufällig gewählten Kindern zu.',
+      'Wer es hört, sagt es zwei zufälligen anderen und hört auf. Nach einer Runde wissen es drei.',
+    ],
     second: [
       'Diese beiden sagen es je zwei weiteren.',
       'Nach zwei Runden wissen es {second}. Was ein Kind zum zweiten Mal hört, ist ein Duplikat.',
@@ -19,7 +22,6 @@ export default {
       'Die zuletzt Eingeweihten sind noch dran.',
       'Das Gerücht ist verstummt, und {left} Kinder haben es nie gehört.',
     ],
-    seeds: 'War das Pech? In 200 zufälligen Läufen erreichen drei Runden nie alle 15.',
     end: 'Jeder Ast endet in einem Duplikat, und das Gerücht verstummt, bevor es alle erreicht.',
   },
   question: 'Wie viele der 15 wissen es nach drei Runden?',
@@ -33,7 +35,6 @@ export default {
     'Die Kinder sehen nicht, wer es schon weiß. Je mehr es wissen, desto mehr Nachrichten sind Duplikate, und aus ' +
     'einem Duplikat wächst kein Ast.',
   takeaway: 'Hören Knoten zu früh auf, gehen einige leer aus.',
-  axis: 'Kinder, die es nach drei Runden wissen',
   teacher:
     'Spielt es zuerst nach: Wer das Geheimnis hört, flüstert es zwei anderen zu und schweigt dann. Nur etwa einer ' +
     'von {perfect} Läufen erreicht in drei Runden alle 15. Eine Runde pro Knoten ist zu wenig. Echte Protokolle ' +

@@ -8,7 +8,7 @@ export default {
   steps: {
     meet: [
       'El nodo 3 publica la dirección de una tienda: {oak}.',
-      'Cada nodo guarda la dirección de una tienda. Un cliente puede preguntar a cualquiera.',
+      'Cada nodo guarda la dirección de una tienda y puede responder. Nuestro cliente pregunta al 8.',
     ],
     guess: 'La tienda se muda a {elm}. Por ahora, solo el nodo 3 tiene la nueva dirección.',
     move: ['Cada nodo habla con otro.', 'Una ronda después, el nodo 8 aún responde {oak}: es una lectura obsoleta.'],
@@ -21,9 +21,9 @@ export default {
       'La tienda se muda a {lake}. Tras una partición, el nodo 8 aún dice {elm}.',
     ],
     heal: ['El nodo 8 vuelve a conectarse.', 'Al reconectarse el nodo 8, los ocho dicen {lake}.'],
-    end: 'Una ronda tras la primera mudanza: la respuesta depende del nodo consultado.',
+    end: 'De vuelta a un segundo tras la primera mudanza: {stale} de 8 nodos dan una respuesta obsoleta.',
   },
-  question: '¿Qué dirá el nodo 8 tras una ronda con fanout 1?',
+  question: '¿Qué dirá el nodo 8 tras una ronda de gossip?',
   options: {
     new: '{elm}',
     old: '{oak}',
@@ -33,15 +33,17 @@ export default {
   so: '{stale} de 8 están obsoletos.',
   why: 'Un nodo responde sin consultar. Las copias vuelven a coincidir cuando el gossip llega a todos.',
   takeaway: 'Todo nodo responde al instante, quizá con un valor viejo.',
-  labels: { client: 'cliente', request: '¿dirección?', answers: 'La respuesta de cada nodo' },
+  labels: {
+    answer: 'Su respuesta',
+  },
   teacher:
-    'Con fanout 1, el nodo 8 seguía obsoleto tras una ronda en el {stale8} de {runs} ejecuciones. ' +
-    'Una dirección obsoleta es inofensiva si el antiguo dueño redirige al cliente. En Redis Cluster, un ' +
-    'nodo que ya no tiene un slot responde MOVED. Consul no difunde su catálogo por gossip: el gossip lleva ' +
-    'la membresía y los servidores acuerdan los servicios por consenso.',
+    'El nodo 8 seguía obsoleto tras una ronda en el {stale8} de {runs} ejecuciones. Una dirección obsoleta es ' +
+    'inofensiva si el antiguo dueño redirige al cliente. En Redis Cluster, un nodo que ya no tiene un slot ' +
+    'responde MOVED. Consul no difunde su catálogo por gossip: el gossip lleva la membresía y los servidores ' +
+    'acuerdan los servicios por consenso.',
   slider: {
-    label: 'Fanout',
-    result: 'Con fanout {value}, la nueva dirección llega a {informed} de 8 nodos en una ronda.',
+    label: 'Tiempo entre rondas',
+    result: 'Un segundo tras la mudanza, suele haber {stale} de 8 nodos obsoletos. Rondas por segundo: {rate}.',
   },
   next: 'Sube el fanout. ¿Cuánto duran los valores viejos?',
 };

@@ -1,48 +1,42 @@
 export default {
   name: 'Árboles ideales y reales',
-  goal: 'Comparar un árbol de difusión planificado con los que produce el gossip al azar.',
+  goal: 'Comparar un árbol de difusión planificado con el gossip, en mensajes y en tolerancia a fallos.',
   setup:
-    'En un árbol ideal de cinco nodos, el 1 avisa al 2 y al 3. Luego el 2 avisa al 4, mientras el 3 avisa al 5. Con ' +
-    'gossip, cada nodo que recibe el valor avisa a dos de los otros cuatro, al azar. Considera las dos primeras ' +
-    'rondas.',
+    'Un árbol planificado llega a 15 nodos con 14 mensajes, pero una caída corta una rama entera. Con gossip, cada ' +
+    'nodo informado avisa a otros dos al azar en cada ronda. Uno de los 15 nodos se ha caído.',
   steps: {
-    plan: 'Un árbol planificado llega a los cinco nodos en dos rondas.',
-    guess: 'El código de gossip avisa a dos al azar (fanout 2). ¿Puede igualar el plan?',
-    second: [
-      'Cada nodo avisa a dos al azar.',
-      'Elegimos una ejecución cuyas flechas azules siguen el plan. Las grises son duplicados.',
+    plan: [
+      '¿Por qué no planificar las rutas? Cada nodo avisa a los dos que tiene debajo.',
+      'Un árbol planificado no desperdicia nada: {planned} mensajes llegan a los 15 nodos en tres rondas.',
     ],
-    other: ['Otra ejecución elige de otro modo.', 'Esta ejecución forma otro árbol, pero es igual de rápida.'],
-    again: [
-      'Una tercera ejecución elige de otro modo.',
-      'Esta ejecución tiene mala suerte: nadie elige al nodo {left}.',
+    broken: [
+      'Ahora el mismo plan, pero el nodo 2 se ha caído.',
+      'Una caída corta una rama entera: {cutOff} nodos activos nunca reciben el valor.',
     ],
-    odds: 'El árbol exacto es raro, pero cerca de la mitad de las ejecuciones son igual de rápidas.',
-    large: [
-      'Ahora con 15 nodos. Un árbol planificado no desperdicia mensajes.',
-      'Con 15 nodos, el gossip se retrasa: esta ejecución solo llega a {reached} en tres rondas.',
+    guess: [
+      'La misma caída, con gossip en vez de un plan.',
+      'El gossip no tiene plan: en cada ronda, cada nodo informado avisa a dos al azar (fanout 2).',
     ],
-    end: 'De estos {sent} mensajes, {duplicates} son duplicados, y un duplicado no abre ninguna rama.',
+    gossip: [
+      'Los mensajes azules son novedad para quien los recibe. Los grises son duplicados.',
+      'El gossip rodea la caída con su propio árbol, pero solo {useful} de {sent} mensajes fueron novedad.',
+    ],
+    end: 'El plan es barato pero frágil. El gossip llegó a todos los nodos activos en {rounds} rondas.',
   },
-  question: '¿Cuántas veces llega el gossip a los cinco en dos rondas?',
+  question: 'El plan usa 14 mensajes. ¿Cuántos usará el gossip?',
   options: {
-    half: '1 de cada 2',
-    tenth: '1 de cada 10',
-    fiftieth: '1 de cada 50',
+    same: 'Unos 14',
+    more: 'Unos 20',
+    double: 'Al menos el doble',
   },
-  result: 'Cerca de 1 de cada 2: {all}',
+  result: '{sent} mensajes',
   why:
-    'El azar causa duplicados: mensajes a nodos ya informados. El plan de 15 nodos necesita todos los ' +
-    'mensajes, así que cada duplicado retrasa al gossip.',
-  takeaway: 'Los duplicados son el precio de no tener coordinador.',
-  labels: {
-    shares: 'Proporción de {runs} ejecuciones con cinco nodos',
-    exact: 'Justo el árbol planificado, con cada nodo en su sitio',
-    fast: 'Los cinco en dos rondas, con cualquier árbol',
-  },
+    'Un plan da a cada nodo una sola ruta: cada mensaje cuenta y cada caída hace daño. El azar causa duplicados, ' +
+    'pero también da a cada nodo muchas rutas.',
+  takeaway: 'Los duplicados son el precio de no depender de un plan.',
   teacher:
-    'Las semillas se escogieron para mostrar cada resultado. En teoría, el árbol exacto tiene probabilidad ' +
-    '1/6 × 2/6 × 2/6 = 1/54, y uno igual de rápido, 19/36. Pregunta qué hace una caída en el árbol ideal: corta ' +
-    'una rama entera.',
+    'El árbol planificado es el mismo protocolo, con cada nodo enlazado solo a sus dos hijos. La cuenta termina ' +
+    'cuando el último nodo tiene el valor; los nodos no saben cuándo ocurre. Plumtree, en la lección de Riak, ' +
+    'combina ambos: envía por un árbol y lo repara mediante gossip.',
   next: 'Inyecta otro valor y dibuja su árbol.',
 };

@@ -5,17 +5,19 @@ export default {
     'Uno de 1000 nodos tiene un valor nuevo. Cada nodo informado lo envía a otro al azar en cada ronda. Se detiene ' +
     'para siempre en cuanto elige a uno que ya lo tiene.',
   steps: {
-    guess: 'Cada nodo difunde el valor hasta dar con otro que ya lo tiene.',
-    quiet: [
-      'El valor se propaga como una infección.',
-      'Al final, {informed} nodos tienen el valor. Los otros {missing} (en gris) nunca lo reciben.',
-    ],
     close: [
-      'Ahora, un clúster de solo 6 nodos.',
-      'La misma regla con 6 nodos: quien envía un duplicado se detiene. Nadie elige al nodo {missed}.',
+      '¿Cuándo debe parar un nodo? Una idea: en cuanto dé con otro que ya tiene el valor.',
+      'El nodo {stopper} envió un duplicado, así que da el valor por conocido y se detiene.',
     ],
-    states: 'Como en una epidemia, cada uno de los 1000 nodos es susceptible, infeccioso o retirado.',
-    cause: 'Los duplicados se imponen. Desde la ronda {turn} paran más nodos de los que empiezan.',
+    guess: 'Ahora 1000 nodos. Cada uno difunde el valor hasta dar con otro que ya lo tiene.',
+    half: [
+      'El valor se propaga como una infección.',
+      'Como en una epidemia, hay nodos susceptibles, infecciosos (difunden) y retirados (pararon).',
+    ],
+    quiet: [
+      'Ahora la mayoría de los mensajes son duplicados: paran más nodos de los que empiezan.',
+      'Paran más nodos de los que empiezan, hasta que nadie difunde. {missing} nunca reciben el valor.',
+    ],
     end: 'Los infecciosos se agotan cuando {missing} nodos ({share}) aún son susceptibles.',
   },
   question: '¿Qué parte de los nodos lo recibe?',
@@ -27,26 +29,27 @@ export default {
   },
   result: '{reached}',
   why:
-    'Cuantos menos susceptibles hay, más mensajes son duplicados. Pronto paran más nodos de los que empiezan, y ' +
-    'el rumor se extingue.',
+    'Cuantos menos susceptibles hay, más mensajes son duplicados. Pronto paran más nodos de los que empiezan, y el ' +
+    'rumor se extingue.',
   takeaway: 'Si los nodos paran pronto, el rumor no llega a todos.',
   labels: {
-    perRound: 'Nodos por ronda',
-    started: 'recién informados: empiezan',
-    stopped: 'enviaron un duplicado: paran',
-    turn: 'Ronda {turn}: paran más que empiezan',
+    rounds: 'Rondas',
+    nodes: 'Nodos',
+    susceptible: 'susceptibles',
+    infective: 'infecciosos',
+    removed: 'retirados',
+    missed: '{share} omitidos',
   },
   teacher:
-    'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. ' +
-    'Véanse Kermack y McKendrick 1927 y Demers et al. 1987, sección 1.4. Cada nodo ' +
-    'elige entre 999: por ronda se infectan s·(1 − (1 − 1/999)^i) de los s susceptibles y ' +
-    'se retiran i·(1 − s/999) de los i infecciosos. Con proporciones y tiempo continuo, ' +
-    'ds/dt = −s·i y dr/dt = (1 − s)·i/k, y la proporción omitida cumple s = e^(−(k+1)(1−s)): 20 % para k = 1 y 6 % ' +
-    'para k = 2. Con rondas es algo menor, porque dos emisores que llegan a la vez a un nodo sin informar siguen ' +
-    'ambos. Esta ejecución duró {rounds} rondas.',
+    'En el modelo SIR, los nodos son susceptibles (sin informar), infecciosos (difunden) o retirados. Véanse ' +
+    'Kermack y McKendrick 1927 y Demers et al. 1987, sección 1.4. Cada nodo elige entre 999: por ronda se infectan ' +
+    's·(1 − (1 − 1/999)^i) de los s susceptibles y se retiran i·(1 − s/999) de los i infecciosos. Con proporciones ' +
+    'y tiempo continuo, ds/dt = −s·i y dr/dt = (1 − s)·i/k, y la proporción omitida cumple s = e^(−(k+1)(1−s)): 20 ' +
+    '% para k = 1 y 6 % para k = 2. Con rondas es algo menor, porque dos emisores que llegan a la vez a un nodo ' +
+    'sin informar siguen ambos. Esta ejecución duró {rounds} rondas.',
   slider: {
     label: 'Duplicados hasta parar, de media:',
-    result: 'Si se para 1 vez de cada {value}, el rumor omite {missing} de {nodes} nodos.',
+    result: 'Si se para 1 vez de cada {value}, {sent} mensajes omiten {missing} de {nodes} nodos.',
   },
   next: 'Sube el fanout. ¿Cuántos nodos siguen faltando?',
 };

@@ -5,9 +5,11 @@ export default {
     'En cada ronda, cada nodo que tiene una actualización la envía a uno de los otros tres, al azar. El nodo 1 ' +
     'acaba de escribir «{pizza}».',
   steps: {
-    talk: 'Cuatro nodos deben acordar el menú. El nodo 1 escribe una actualización: «{pizza}».',
-    guess: 'En cada ronda, cada nodo que tiene la actualización la envía a otro al azar.',
-    first: ['El nodo 1 elige a otro al azar.', 'En la ronda 1, el nodo 1 elige por azar al nodo 2.'],
+    talk: 'Cuatro nodos sin jefe deben acordar el menú. El nodo 1 escribe una actualización: «{pizza}».',
+    guess: [
+      'En cada ronda, cada nodo que tiene la actualización la envía a otro al azar.',
+      'En cada ronda, cada nodo informado avisa a otro al azar. En la ronda 1, el nodo 1 elige al 2.',
+    ],
     second: [
       'Ahora envían dos nodos.',
       'En la ronda 2 envían ambos. Para el nodo 3 es una novedad, pero el 2 ya la tiene.',
@@ -16,10 +18,9 @@ export default {
       'Ahora envían tres nodos.',
       'En la ronda 3, el nodo 3 avisa al 4. Todos coinciden: el clúster ha convergido.',
     ],
-    write: 'Cambio de menú: el nodo 3 escribe «{sushi}». Su versión mayor lo marca como más nuevo.',
-    rule: [
-      'El nodo 3 elige a otro al azar.',
-      'El nodo 3 avisa al 2 y gana el valor nuevo. Solo se dibuja ese mensaje.',
+    write: [
+      'Cambio de menú: el nodo 3 escribe «{sushi}», con un número de versión mayor.',
+      'El nodo 3 escribió «{sushi}» y avisa al 2. Gana el número de versión mayor.',
     ],
     end: [
       'Cada nodo que tiene {sushi} lo reenvía.',
@@ -37,10 +38,9 @@ export default {
     'Cualquier nodo puede escribir, y quien tiene el valor ayuda a difundirlo. El tiempo depende del azar: tres ' +
     'rondas bastaron en el {three} de {runs} ejecuciones.',
   takeaway: 'Los mensajes al azar llegan a todos sin coordinador.',
-  labels: { version: 'versión' },
   teacher:
-    'Ningún nodo registra quién tiene la actualización. Pregunta cómo sabe el nodo 1 que el clúster ha ' +
-    'convergido: nunca lo sabe. Haz clic derecho en un nodo para ver su estado. Pide a alguien que haga de ' +
-    'nodo usando solo ese estado.',
+    'Ningún nodo registra quién tiene la actualización. Pregunta cómo sabe el nodo 1 que el clúster ha convergido: ' +
+    'nunca lo sabe. Haz clic derecho en un nodo para ver su estado. Pide a alguien que haga de nodo usando solo ' +
+    'ese estado.',
   next: 'Apaga un nodo e inyecta otra actualización.',
 };

@@ -16,7 +16,7 @@ export default {
     ],
     write: [
       'Cada ronda trae una nueva elección al azar.',
-      'Esta vez, el valor llega al nodo 4 a través del nodo {teller}.',
+      'El valor llega al nodo 4 a través del nodo {teller}, en vez del nodo 3.',
     ],
     end: 'Pese a la caída, los tres nodos activos tienen {sushi}.',
   },
@@ -31,7 +31,7 @@ export default {
     'emisor vuelve a elegir en la siguiente ronda.',
   takeaway: 'El gossip esquiva una caída sin tener que detectarla.',
   teacher:
-    'Los mensajes que acaban en una barra iban al nodo caído. Los demás no saben que ha caído y siguen ' +
-    'adelante. Pregunta qué ocurriría si todo tuviera que pasar por el nodo 3.',
+    'Los mensajes que acaban en una barra iban al nodo caído. Los demás no saben que ha caído y siguen adelante. ' +
+    'Pregunta qué ocurriría si todo tuviera que pasar por el nodo 3.',
   next: 'Apaga también el nodo 2 e inyecta otro valor.',
 };

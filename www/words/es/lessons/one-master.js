@@ -5,29 +5,25 @@ export default {
     'Un clúster de 10.000 nodos no tiene servidor central. Cada segundo, cada nodo intercambia novedades con otro ' +
     'al azar, en ambos sentidos (push-pull). Un nodo escribe una actualización.',
   steps: {
-    poll: [
-      '10.000 nodos consultan un mismo servidor cada segundo.',
-      'El nodo 1 es el servidor. En cada ronda (1 s), los demás lo consultan (líneas grises).',
-    ],
+    poll: '¿Por qué no un servidor? Aquí cada nodo pide novedades al nodo 1 una vez por segundo.',
     write: [
       'El nodo 2 envía una actualización al servidor.',
-      'El nodo 2 escribe un valor. Las respuestas del servidor (azul) lo reparten en {fast} s.',
+      'El nodo 2 escribe en el servidor, y cada nodo recibe el valor en su siguiente consulta.',
     ],
     dead: [
       'El servidor se cae, y el nodo 3 tiene un valor nuevo.',
       'El servidor ha caído. El nodo 3 escribe un valor nuevo, pero nadie lo recibe.',
     ],
-    guess: 'Gossip push-pull: en cada ronda (1 s), cada nodo inicia un intercambio con otro al azar.',
-    all: [
-      'Ahora los 10.000 nodos usan gossip.',
-      'Con gossip, ninguno de los 10.000 nodos recibió más de {busiest} mensajes en un segundo.',
-    ],
-    speed: 'El gossip es más lento: tarda {all} s en informar a todos. El servidor tarda {fast} s.',
     kill: [
-      'El nodo 1 también se cae aquí, y el nodo 3 tiene un valor nuevo.',
-      'El nodo 1 cae en ambos. Con gossip, los demás se avisan entre sí (líneas azules).',
+      'La misma caída con gossip: cada nodo intercambia novedades con otro al azar cada segundo.',
+      'Con gossip, la misma caída no detiene nada: los demás se avisan entre sí.',
     ],
-    end: 'Una caída detiene el diseño central, pero no el gossip.',
+    guess: 'Cada nodo inicia un intercambio por segundo con otro al azar. Imagina ahora 10.000 nodos.',
+    all: [
+      'Ahora 10.000 nodos usan gossip.',
+      'La carga de un servidor crece con el clúster. Con gossip, ni el más cargado tiene mucho trabajo.',
+    ],
+    end: 'El gossip tarda {all} s en informar a 10.000 nodos. El servidor tarda {fast} s.',
   },
   question: 'Con 10.000 nodos, ¿cuántos mensajes/s recibe el más cargado?',
   options: {
@@ -42,17 +38,15 @@ export default {
     'se reparte y ningún nodo es imprescindible.',
   takeaway: 'El gossip es más lento, pero sin cuello de botella ni punto único de fallo.',
   labels: {
-    main: 'Servidor central',
-    peers: 'Gossip',
-    mainTime: 'Servidor: {fast} s',
-    peersTime: 'Gossip: {all} s',
-    received: 'Mensajes recibidos en 1 s',
-    average: 'Gossip, media con todos informados: una petición y una respuesta a la suya',
-    peak: 'Gossip, máximo: por azar, muchos eligieron el mismo nodo a la vez',
+    server: 'servidor',
+    central: 'Servidor central',
+    gossip: 'Gossip',
+    nodes: 'Nodos',
+    received: 'Mensajes/s en el más cargado',
   },
   teacher:
-    'El nodo más cargado marca el límite. Un servidor se puede ampliar, replicar o consultar menos, y ' +
-    'muchos sistemas lo hacen con éxito. Aun así, su carga crece con el clúster; con gossip es casi ' +
-    'constante. La figura dibuja una muestra de los nodos y 150 mensajes como máximo.',
+    'El nodo más cargado marca el límite. Un servidor se puede ampliar, replicar o consultar menos, y muchos ' +
+    'sistemas lo hacen con éxito. Aun así, su carga crece con el clúster; con gossip es casi constante. De media, ' +
+    'un nodo recibe por segundo una petición y una respuesta a la suya.',
   next: 'Apaga el 10 % de los nodos e inyecta un valor.',
 };

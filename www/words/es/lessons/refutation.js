@@ -2,44 +2,51 @@ export default {
   name: 'SWIM: refutar una sospecha',
   goal: 'Explicar cómo un nodo bajo una sospecha falsa convence al clúster de que está vivo.',
   setup:
-    'El nodo 3 se pausa un momento y el nodo 1 sospecha de él. Pronto circulan a la vez «3 es sospechoso» y «3 está ' +
-    'vivo», y cada nodo debe decidir qué creer. Los mensajes pueden retrasarse y cada máquina tiene su propio ' +
-    'reloj.',
+    'El nodo 3 se pausa un momento y los demás sospechan de él. Cada afirmación sobre el nodo 3 lleva un número, ' +
+    'ahora 1. Gana el número mayor y, si empatan, «sospechoso» anula «vivo». El nodo 3 se reanuda y se entera de ' +
+    'la sospecha.',
   steps: {
     pause: [
       'El nodo 3 se pausa, como en una recolección de basura larga.',
-      'El nodo 3 solo está en pausa, pero el nodo 1 sospecha de él.',
+      'El nodo 3 solo está en pausa, pero no responde. El nodo 1 sospecha de él e inicia un plazo.',
     ],
-    spread: 'La sospecha se difunde por gossip, aquí al nodo 4.',
-    guess: 'Ahora compiten dos afirmaciones sobre el nodo 3: «sospechoso» y «vivo».',
-    compare: 'Cada una lleva el contador del nodo 3, su número de encarnación: {after} es más reciente que {before}.',
-    refute: 'El nodo 3 pasó a la encarnación {after} al reanudarse y leer la sospecha.',
+    spread: [
+      'La sospecha se difunde en los pings y los acks.',
+      'La sospecha se difunde. Ambas afirmaciones llevan el {before} y, si empatan, gana «sospechoso».',
+    ],
+    guess: 'El nodo 3 va a reanudarse. Debe limpiar su nombre antes de que venza el plazo.',
+    refute: [
+      'El nodo 3 se reanuda, y un ack le informa de la sospecha.',
+      'El nodo 3 lee la sospecha y sube su propio número de encarnación de {before} a {after}.',
+    ],
     cleared: [
-      'El nodo 3 difunde que está vivo.',
-      '«Vivo» con encarnación {after} anula «sospechoso» con encarnación {before}.',
+      'Los mensajes del nodo 3 llevan ahora la nueva afirmación.',
+      '«Vivo» con {after} anula «sospechoso» con {before}. La sospecha queda refutada y el plazo se cancela.',
     ],
-    rule: 'La regla: un nodo bajo sospecha incrementa su encarnación y difunde «vivo».',
     late: [
       'Supongamos que el nodo 3 sigue en pausa.',
-      'Si el nodo 3 hubiera seguido en pausa, el plazo habría vencido.',
+      'Si el nodo 3 hubiera seguido en pausa, el plazo habría vencido: un falso positivo.',
     ],
-    end: 'La refutación canceló el plazo del nodo 1.',
+    end: 'De vuelta al primer caso: todos dan al nodo 3 por vivo, con encarnación {after}.',
   },
-  question: '¿Qué indica con certeza cuál es más reciente?',
-  options: { clock: 'El reloj de cada emisor', accuser: 'Un contador del nodo 1', counter: 'Un contador del nodo 3' },
+  question: '¿Cómo puede el nodo 3 acabar con la sospecha?',
+  options: {
+    ack: 'Responder los pings pendientes',
+    repeat: 'Repetir «vivo»',
+    counter: 'Decir «vivo» con un número mayor',
+  },
   labels: {
-    unread: 'ping (sin leer)',
-    lists: 'Dos listas de miembros, justo tras reanudarse el nodo 3',
-    subject: 'nodo 3',
-    incarnation: 'encarnación',
+    about: 'Sobre el nodo 3',
+    claim: '3 {value}, v{version}',
   },
   why:
     'Los mensajes se desordenan y los relojes difieren. Pero solo el nodo 3 sube su número: el mayor es más ' +
     'reciente. Si empatan, gana «sospechoso».',
   takeaway: 'Solo el nodo sospechoso puede limpiar su nombre.',
   teacher:
-    'Con la misma encarnación, «sospechoso» anula «vivo», así que un ack tardío no levanta la sospecha. Los ' +
-    'mensajes a un nodo pausado esperan en su cola. Una pausa más larga que ' +
-    'la sospecha acaba en un falso positivo.',
+    'Con la misma encarnación, «sospechoso» anula «vivo», así que los acks tardíos del nodo 3 no levantan la ' +
+    'sospecha. Los mensajes a un nodo pausado esperan en su cola. Como en el artículo de SWIM, aquí las ' +
+    'afirmaciones solo viajan adjuntas a pings y acks. memberlist envía además mensajes de gossip aparte, que las ' +
+    'difunden más rápido.',
   next: 'Pausa un nodo desde su menú. ¿Cuánto tardan en declararlo muerto?',
 };

@@ -9,16 +9,18 @@ export default {
       'El nodo 1 escribe cinco entradas, cada una con el siguiente número de versión.',
       'Dos réplicas tienen las mismas cinco entradas, numeradas por versión.',
     ],
-    write: 'Solo escribe el nodo 1: añade las versiones 6 y 7. El nodo 2 tiene todas de la 1 a la 5.',
+    full: [
+      'El nodo 1 añade dos entradas. Para reparar el nodo 2, podría enviarlo todo.',
+      'El nodo 1 añadió dos entradas. Enviar las siete repara el nodo 2, pero cuesta {fullBytes}.',
+    ],
+    write: '¿Puede costar menos? El nodo 1, único escritor, tiene las versiones 1 a 7; el nodo 2, 1 a 5.',
     digest: 'El nodo 1 empieza con un resumen: su último número de versión.',
     request: 'Basta un número: «versión 5» significa que el nodo 2 tiene todas de la 1 a la 5.',
     delta: [
       'El nodo 1 envía las entradas que faltan.',
       'Un número de versión le indicó al nodo 1 qué dos entradas enviar.',
     ],
-    rule: 'El nodo 1 sigue la regla: responde a un resumen con las entradas más nuevas.',
-    cost: 'Una entrada ocupa 1 kB: enviar dos en vez de las siete ahorra la mayoría de los bytes.',
-    end: 'Tres mensajes llevan el nodo 2 de la versión 5 a la 7.',
+    end: 'La reparación necesitó tres mensajes, y {bytes} en vez de {fullBytes}.',
   },
   question: '¿Qué es lo mínimo que debe decir el nodo 2?',
   options: {
@@ -27,14 +29,11 @@ export default {
     five: 'Cinco números',
   },
   why:
-    'Cada escritor numera sus entradas y las envía en orden: un número por escritor lo describe todo. Cuesta ' +
-    'una ida y vuelta más.',
+    'Cada escritor numera sus entradas y las envía en orden: un número por escritor lo describe todo. Cuesta una ' +
+    'ida y vuelta más.',
   takeaway: 'Compara primero las versiones y envía solo lo que falta.',
   labels: {
     repaired: 'Ahora versión 7',
-    cost: 'Bytes enviados en esta reparación',
-    full: 'Enviar todo: 7 entradas de 1 kB, más cabeceras',
-    main: 'Resúmenes primero: 2 entradas de 1 kB, más resúmenes y cabeceras',
   },
   teacher:
     'Cassandra llama a estos tres mensajes SYN, ACK y ACK2. Un resumen real lleva una versión por nodo, y el ' +

@@ -5,17 +5,20 @@ export default {
     'Uno de 1000 nodos tiene un valor nuevo. En cada ronda, cada nodo que lo tiene lo envía por push a otros tres ' +
     'al azar.',
   steps: {
-    guess: '1000 nodos. En cada ronda, cada nodo informado avisa por push a otros 3 al azar.',
-    all: [
+    guess: 'Uno de 1000 nodos tiene un valor nuevo. En cada ronda, cada informado avisa a 3 al azar.',
+    start: [
       'Un nodo avisa a tres; luego, cuatro avisan a doce.',
-      'Al principio, el número casi se cuadruplica por ronda. Luego crece más despacio.',
+      'El número casi se cuadruplica por ronda: {counts}. En escala logarítmica, es una recta.',
     ],
-    seeds: 'No fue suerte: casi todas las ejecuciones tardan {expected}.',
+    all: [
+      'El crecimiento sigue hasta que quedan pocos nodos por avisar.',
+      'Solo se frena cerca del final, cuando casi todos los mensajes son duplicados.',
+    ],
     large: [
-      'Ahora el clúster tiene 10.000 nodos.',
-      'Con N = 10.000 nodos en vez de 1000 tarda {largeRounds}: solo {added} más.',
+      'Ahora el clúster es diez veces mayor.',
+      'Con 10.000 nodos en vez de 1000 tarda {largeRounds}: solo {added} más.',
     ],
-    end: 'Push con fanout 3 llega a los 1000 nodos en {rounds}.',
+    end: 'Diez veces más nodos solo añaden dos o tres rondas.',
   },
   question: '¿Cuántas rondas hasta llegar a todos?',
   options: {
@@ -26,16 +29,21 @@ export default {
   },
   result: '{rounds}',
   why:
-    'Cada nodo informado avisa a otros tres, así que al principio el número se cuadruplica por ronda. Al ' +
-    'final, casi todos los mensajes son duplicados.',
+    'Cada nodo informado avisa a otros tres, así que al principio el número se cuadruplica por ronda. Al final, ' +
+    'casi todos los mensajes son duplicados.',
   takeaway: 'El gossip llega a N nodos en O(log\u00a0N) rondas.',
-  labels: { large: 'N = 10.000', main: 'N = 1000' },
-  axis: 'Rondas hasta llegar a todos los nodos',
+  labels: {
+    rounds: 'Rondas',
+    informed: 'Nodos informados (escala log.)',
+  },
   teacher:
-    'Suele decirse que el gossip está «garantizado en log N rondas». Solo es muy probable: cada ronda ' +
-    'adicional reduce unas 20 veces el riesgo de omitir un nodo. La estimación es log₄ N + (ln N)/3 = ' +
-    '{doubling} + {ending} rondas (Pittel 1987). En esta ejecución, el {wasted} de los mensajes fueron ' +
-    'duplicados.',
-  slider: { label: 'Nodos', result: 'Push con fanout 3 llega a los {value} nodos en {rounds}.' },
+    'Suele decirse que el gossip está «garantizado en log N rondas». Solo es muy probable: cada ronda adicional ' +
+    'reduce unas 20 veces el riesgo de omitir un nodo. La estimación es log₄ N + (ln N)/3 = {doubling} + {ending} ' +
+    'rondas (Pittel 1987). En esta ejecución, el {wasted} de los mensajes fueron duplicados. Casi todas las ' +
+    'ejecuciones con 1000 nodos tardan {expected}.',
+  slider: {
+    label: 'Nodos',
+    result: 'El valor suele llegar a los {value} nodos en {rounds}.',
+  },
   next: 'Prueba con 100 nodos. ¿Cuántas rondas se ahorran?',
 };

@@ -5,8 +5,11 @@ export default {
     'Uno de 15 niños tiene un secreto. En la ronda siguiente a oírlo, cada niño se lo susurra a otros dos elegidos ' +
     'al azar y después calla.',
   steps: {
-    guess: 'Cada niño que oye el secreto, «{pizza}», se lo cuenta a otros dos al azar y calla.',
-    first: ['El niño 1 elige a dos niños al azar.', 'Tras una ronda, tres niños conocen el secreto.'],
+    meet: '¿Llegará un secreto a 15 niños si cada uno que lo oye solo se lo cuenta a otros dos?',
+    first: [
+      'El niño 1 susurra «{pizza}» a dos niños elegidos al azar.',
+      'Quien lo oye se lo cuenta a otros dos al azar y calla. Tras una ronda lo saben tres.',
+    ],
     second: [
       'Esos dos se lo cuentan a otros dos cada uno.',
       'Tras dos rondas lo saben {second}. Un susurro a quien ya lo sabe es un duplicado.',
@@ -16,7 +19,6 @@ export default {
       'Tras tres rondas solo lo saben {third}: {wasted} de los {told} susurros fueron duplicados.',
     ],
     rest: ['Les toca a los últimos en oírlo.', 'El rumor se ha apagado, y {left} niños nunca lo oyeron.'],
-    seeds: '¿Fue mala suerte? En 200 ejecuciones al azar, tres rondas nunca llegan a los 15.',
     end: 'Cada rama acaba en un duplicado, y el rumor se apaga antes de llegar a todos.',
   },
   question: '¿Cuántos de los 15 lo sabrán tras tres rondas?',
@@ -30,11 +32,10 @@ export default {
     'Los niños no saben quién lo ha oído ya. Cuantos más lo saben, más susurros son duplicados, y de un duplicado ' +
     'no sale ninguna rama.',
   takeaway: 'Si los nodos paran pronto, algunos quedan sin informar.',
-  axis: 'Niños que lo saben tras tres rondas',
   teacher:
     'Representadlo primero: quien oye el secreto se lo susurra a otros dos y luego calla. Solo una de cada ' +
-    '{perfect} ejecuciones llega a los 15 en tres rondas. Un turno por nodo es poco. Los protocolos reales reenvían ' +
-    'durante varias rondas, o indefinidamente.',
+    '{perfect} ejecuciones llega a los 15 en tres rondas. Un turno por nodo es poco. Los protocolos reales ' +
+    'reenvían durante varias rondas, o indefinidamente.',
   slider: {
     label: 'Susurros por niño',
     result: 'Si cada niño se lo cuenta a {value}, el rumor llega a {reached} de los 15 niños.',
