@@ -16,8 +16,8 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 
 const BROWSERS = Object.entries(MIN_VERSIONS).map(([name, version]) => name.toLowerCase() + version);
 
-/** A string literal of the gzipped data: a third of its size, and every browser can unpack it. @param {string | Buffer} data */
-const packed = (data) => JSON.stringify(gzipSync(data, { level: 9 }).toString('base64'));
+/** A data block with the gzipped data: a third of its size, and no script parser reads it. @param {string} name @param {string | Buffer} data */
+const packed = (name, data) => `  <script type="text/plain" id="packed-${name}">${gzipSync(data, { level: 9 }).toString('base64')}</script>\n`;
 
 /** One entry with all that it imports, as text. */
 async function bundle(entry, define = {}, target = BROWSERS) {
@@ -57,13 +57,13 @@ const withPreview = (page, site) =>
 
 const builtAt = lastCommit();
 const worker = await bundle('scripts/bundle/worker.js');
-const code = await bundle('scripts/bundle/page.js', { WORKER_SOURCE: JSON.stringify(worker), BUILT_AT: String(builtAt) });
+const code = await bundle('scripts/bundle/page.js', { BUILT_AT: String(builtAt) });
 const wasm = await readFile(`${root}/pkg/gossip_workshop_bg.wasm`);
 // The loader must parse in browsers that are too old, in order to tell them so.
-const loader = await bundle('scripts/bundle/loader.js', { PACKED_PAGE: packed(code), PACKED_WASM: packed(wasm) }, 'es2015');
+const loader = await bundle('scripts/bundle/loader.js', { WORKER_SOURCE: JSON.stringify(worker) }, 'es2015');
 const script = `/*!\n${(await notices(root)).replaceAll('*/', '* /')}\n*/\n${loader}`;
 const hashTag = `<meta name="source-hash" content="${process.env.SOURCE_HASH ?? ''}">`;
-const index = (await readFile(`${root}/index.html`, 'utf8')).replace('<title>', `${hashTag}\n  <title>`);
+const index = (await readFile(`${root}/index.html`, 'utf8')).replace('<title>', `${hashTag}\n  <title>`).replace('</body>', `${packed('engine', wasm)}${packed('page', code)}$&`);
 const single = await inlined(process.env.SITE ? withPreview(index, process.env.SITE) : index, script, bundle, [code]);
 
 await mkdir(`${root}/www/dist`, { recursive: true });

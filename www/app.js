@@ -170,6 +170,15 @@ export class App {
     for (const { started } of this.#parts) started?.();
   }
 
+  /** Adds parts after `begin`. @param {readonly Part[]} parts */
+  addParts(parts) {
+    const added = parts.map((part) => part(this));
+    for (const hooks of added) this.#add(hooks);
+    for (const { opened } of added) opened?.();
+    for (const { started } of added) started?.();
+    this.restyle();
+  }
+
   /** Does what a key or a button stands for. @param {import('./actions/names.js').ActionName} name @param {any[]} args */
   press(name, ...args) {
     return this.gate.press(name, ...args);

@@ -1,15 +1,13 @@
 /** Starts the page: the engine in its worker, then everything that shows it. */
 import { setUpPresenting } from './actions/presenting.js';
 import { App } from './app.js';
-import { startSpeakerWindow } from './lessons/speaker-window.js';
-import { isSpeakerWindow } from './session/address.js';
+import { isRevisit, isSpeakerWindow } from './session/address.js';
 import { Modes } from './session/modes.js';
 import { EngineClient, moduleWorker } from './engine/client.js';
 import { checkBrowser, dismissSlowStartNotice, showStartupFailure } from './ui/browser-support.js';
 import { installFallbacks } from './ui/fallbacks.js';
 import { inLanguage, setUpLanguage } from './ui/language.js';
 import { setUpLook } from './ui/look.js';
-import { PARTS } from './parts.js';
 
 /**
  * The workshop's exercise. Nodes only tell, and stop after seven times: so all living nodes hear in 99 runs of 100, and whoever was dead
@@ -18,27 +16,34 @@ import { PARTS } from './parts.js';
  */
 const WORKSHOP = Object.freeze({ protocol: 'rumor', nodes: 4, seed: 1, topology: 'mesh', knobs: { stop: 'sends', k: '7', latency: '700ms..900ms' }, commands: [] });
 
-/** @param {{ worker?: () => Worker, wasm?: () => Promise<BufferSource | null> }} [engine]  Given by a bundle, which carries both. */
+/** @param {{ worker?: () => Worker, wasm?: () => Promise<BufferSource | string | null> }} [engine]  Given by a bundle, which carries both. */
 export async function start({ worker = moduleWorker, wasm = async () => null } = {}) {
   try {
     checkBrowser();
     installFallbacks();
-    if (isSpeakerWindow()) return startSpeakerWindow();
+    if (isSpeakerWindow()) return (await import('./lessons/speaker-window.js')).startSpeakerWindow();
     const query = new URLSearchParams(location.search);
     const modes = new Modes();
     modes.set('embed', query.has('embed'));
     setUpPresenting(modes, query);
     setUpLook(query);
-    setUpLanguage(query);
     const bytes = await wasm();
     const engine = async () => {
       const client = new EngineClient(worker);
       return { client, catalog: inLanguage(await client.ask('open', bytes)) };
     };
-    const app = new App(await engine(), engine, WORKSHOP, PARTS, modes);
+    const [first] = await Promise.all([engine(), setUpLanguage(query)]);
+    const loadParts = async () => (await import('./parts.js')).PARTS;
+    // The opening exercise needs no part, so over a network it plays while they load.
+    const isDeferred = worker === moduleWorker && isPlainVisit();
+    const app = new App(first, engine, WORKSHOP, isDeferred ? [] : await loadParts(), modes);
     dismissSlowStartNotice();
     await app.begin();
+    if (isDeferred) app.addParts(await loadParts());
   } catch (error) {
     showStartupFailure(error, worker === moduleWorker ? 'If the engine is missing from pkg/, run “wasm-pack build” and reload.' : undefined);
   }
 }
+
+/** Returns whether the page can only show the opening exercise: no link, mode or earlier run asks for more. */
+const isPlainVisit = () => !location.hash && !location.search && !isRevisit();

@@ -1,13 +1,23 @@
-// The script of the one-file page. It holds the engine and the page's code, both gzipped, and starts them.
+// The script of the one-file page. It starts the engine and the page's code, which data blocks hold gzipped.
 // The Content Security Policy lists the hash of the unpacked code, so nothing else can run.
-import { checkBrowser, showStartupFailure } from '../../www/ui/browser-support.js';
-import { gunzip } from './gunzip.js';
 
-/* global PACKED_PAGE, PACKED_WASM */
+import { gunzip } from '../../www/engine/gunzip.js';
+import { checkBrowser, showStartupFailure } from '../../www/ui/browser-support.js';
+
+/* global WORKER_SOURCE */
+
+/** @param {string} name */
+const packed = (name) => document.getElementById(`packed-${name}`).textContent;
+
 async function load() {
   checkBrowser();
-  const code = gunzip(PACKED_PAGE).text();
-  self.bundled = { script: document.currentScript, wasm: gunzip(PACKED_WASM).arrayBuffer() };
+  // The worker starts while the data blocks are parsed, and compiles the engine while this thread compiles the page.
+  const worker = new Worker(URL.createObjectURL(new Blob([WORKER_SOURCE], { type: 'text/javascript' })));
+  await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
+  const wasm = packed('engine');
+  worker.postMessage({ id: 0, name: 'open', args: [wasm] });
+  self.bundled = { wasm, workerSource: WORKER_SOURCE, startedWorkers: [worker] };
+  const code = gunzip(packed('page')).text();
   const script = Object.assign(document.createElement('script'), { textContent: await code });
   // An inline script runs as it is added, and reports its errors only to the window.
   const onError = (/** @type {ErrorEvent} */ event) => showStartupFailure(event.error ?? event.message);

@@ -1,20 +1,21 @@
-// The bundled page, for places where a page may load neither modules nor files. The worker's source is text in here
-// and becomes a Blob; it must be a classic worker, because Chromium refuses module workers from a local Blob. The wasm
+// The bundled page, for places where a page may load neither modules nor files. The worker's source is text
+// that becomes a Blob; it must be a classic worker, because Chromium refuses module workers from a local Blob. The wasm
 // comes from loader.js, and is handed to the worker when the page opens the engine.
 import { EngineClient } from '../../www/engine/client.js';
 import { showEngineNote } from '../../www/tools/local-engine/note.js';
 import { storedEngine } from '../../www/tools/local-engine/package.js';
 import { start } from '../../www/main.js';
 import { offerCopies } from './copies.js';
-import { gunzip } from './gunzip.js';
 
-/* global BUILT_AT, WORKER_SOURCE */
+/* global BUILT_AT */
 /** @typedef {import('../../www/tools/local-engine/package.js').LocalEngine} LocalEngine */
 
 /** @param {LocalEngine | null} local  Replaces the built-in engine. */
 function engineOf(local) {
-  const source = URL.createObjectURL(new Blob([local?.glue ?? '', WORKER_SOURCE], { type: 'text/javascript' }));
-  return { worker: () => new Worker(source), wasm: () => (local ? gunzip(local.wasm).arrayBuffer() : self.bundled.wasm) };
+  const { workerSource, startedWorkers, wasm } = self.bundled;
+  const source = URL.createObjectURL(new Blob([local?.glue ?? '', workerSource], { type: 'text/javascript' }));
+  if (local) startedWorkers.pop()?.terminate();
+  return { worker: () => startedWorkers.pop() ?? new Worker(source), wasm: async () => local?.wasm ?? wasm };
 }
 
 /** @param {LocalEngine} local */
@@ -27,6 +28,6 @@ async function verify(local) {
 
 // A saved copy always contains and runs the built-in engine.
 const local = document.documentElement.dataset.run ? null : storedEngine();
-if (!local) offerCopies(self.bundled.script);
+if (!local) offerCopies();
 start(engineOf(local));
 showEngineNote({ builtAt: BUILT_AT * 1000, local, verify });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { LANGUAGES } from '../../www/words/words.js';
 import { afterCaption, speedUpClock } from './clock.js';
 import { dropFile, expect, expectAccessible, status, test } from './fixtures.js';
+import '../lessons/languages.js';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const TYPO = read('../cases/programs/wrong-typo-a.py').replace(/^/gm, '| ');

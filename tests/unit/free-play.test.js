@@ -11,6 +11,7 @@ import { LANGUAGES, speak, translated, words } from '../../www/words/words.js';
 import { textBoxes } from '../views/overlaps.js';
 import { play, view, WORKBENCH } from '../views/render.js';
 import { PROTOCOLS, traced } from '../views/tracing.js';
+import '../lessons/languages.js';
 
 const crash = (protocol, nodes = 6) => `protocol ${protocol}; nodes ${nodes}; seed 1; at 200ms kill 3`;
 const state = (source) => view(source, { kind: 'state', title: '' }, WORKBENCH);

@@ -5,6 +5,7 @@ import { BELIEF } from '../../www/engine/frame.js';
 import { translatorOf } from '../../www/words/translator.js';
 import { LANGUAGES } from '../../www/words/words.js';
 import { loadEngine } from '../lessons/engine.js';
+import '../lessons/languages.js';
 
 const glue = await loadEngine();
 const SECOND = 1e6;

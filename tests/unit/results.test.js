@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { translatorOf } from '../../www/words/translator.js';
 import { LANGUAGES } from '../../www/words/words.js';
 import { loadEngine } from '../lessons/engine.js';
+import '../lessons/languages.js';
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 const glue = await loadEngine();

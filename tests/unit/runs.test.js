@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { aligned, difference } from '../../www/session/runs.js';
 import { LANGUAGES, speak } from '../../www/words/words.js';
+import '../lessons/languages.js';
 
 const setup = (change = {}) => ({ protocol: 'rumor', nodes: 4, seed: 1, topology: 'mesh', knobs: {}, commands: [], ...change });
 const usual = (knob) => ({ fanout: '1', mode: 'push' })[knob];

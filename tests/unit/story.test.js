@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sceneOf } from '../../www/captions/story.js';
 import { LANGUAGES, speak, words } from '../../www/words/words.js';
+import '../lessons/languages.js';
 
 /** The design's line has room for so many. */
 const LONGEST = 64;

@@ -6,9 +6,10 @@ import { COURSE } from '../../www/lessons/course.js';
 import { filled } from '../../www/lessons/takes.js';
 import en from '../../www/words/en.js';
 import { translatorOf } from '../../www/words/translator.js';
-import { LANGUAGES } from '../../www/words/words.js';
+import { AVAILABLE_LANGUAGES, LANGUAGES } from '../../www/words/words.js';
 import { LONGEST } from '../lessons/check.js';
 import { loadEngine } from '../lessons/engine.js';
+import '../lessons/languages.js';
 
 const folder = new URL('../../www/words/', import.meta.url);
 const files = (await readdir(folder)).filter((file) => /^[a-z]{2}\.js$/.test(file) && file !== 'en.js');
@@ -33,7 +34,7 @@ const { protocols, topologies, metrics } = glue.catalog();
 const labels = [...new Set(labelsIn([protocols, topologies, metrics]))].filter((text) => text.includes(' '));
 
 /** All of which the engine's log is made, with holes. */
-const log = (await readFile(new URL('../../src/engine/log.rs', import.meta.url), 'utf8')).replace(/\/\/.*$/gm, '');
+const log = (await readFile(new URL('../../src/engine/log.rs', import.meta.url), 'utf8')).replace(/\/\/.*$|ts\(type = "[^"]*"/gm, '');
 const words = [...log.matchAll(/"([^"]*)"/g)].map(([, text]) => text.replace(/\{[^}]*\}/g, '#')).filter((text) => / |^arrived$/.test(text));
 const told = [...new Set([...words, ...protocols.map(({ crashed }) => crashed)])];
 
@@ -56,7 +57,7 @@ for (const file of files) {
   const { lessons, engine, ...page } = language;
 
   test(`${language.name} says everything on the page`, () => {
-    assert.ok(Object.values(LANGUAGES).some(({ name }) => name === language.name), `${file} is not listed in www/words/words.js`);
+    assert.ok(Object.values(LANGUAGES).some(({ name }) => name === language.name && Object.values(AVAILABLE_LANGUAGES).some((one) => one.name === name)), `${file} is not listed in www/words/words.js`);
     const { lessons: _, engine: __, ...english } = en;
     assert.deepEqual(differences(english, page), []);
   });

@@ -5,6 +5,7 @@
  */
 import { AttachedReader, edgesOf } from './attached.js';
 import { codeApi } from './code.js';
+import { gunzip } from './gunzip.js';
 import { instantiate } from './load.js';
 import { playFor } from './play.js';
 import { BROKEN } from './problem.js';
@@ -101,11 +102,18 @@ class Played {
 function workerApi(loadGlue, answersOf) {
   /** @type {Glue} */
   let glue;
+  /** The one-file page opens the engine before its own code has loaded, and that code asks again. @type {ReturnType<WorkerApi['open']>} */
+  let opening;
+  /** @type {WorkerApi['open']} */
+  const open = async (wasm) => {
+    glue = await loadGlue();
+    await instantiate(glue, typeof wasm === 'string' ? await gunzip(wasm).arrayBuffer() : wasm);
+    return glue.catalog();
+  };
   return {
-    async open(wasm) {
-      glue = await loadGlue();
-      await instantiate(glue, wasm);
-      return glue.catalog();
+    open(wasm) {
+      opening ??= open(wasm);
+      return opening;
     },
     freshSeed: () => glue.fresh_seed(),
     check: (setup) => glue.check(setup),

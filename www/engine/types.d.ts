@@ -259,7 +259,8 @@ export type Verdict = Rust.TestResult & Partial<Rust.Failure>;
 
 /** What the page may ask of the worker; each call is answered exactly once. */
 export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, ReportApi {
-  open(wasm: BufferSource | null): Promise<Catalog>;
+  /** Takes the module's bytes, the same gzipped as Base64, or null to fetch it from pkg/. */
+  open(wasm: BufferSource | string | null): Promise<Catalog>;
   freshSeed(): number;
   check(setup: Setup): Problem[];
   forecast(setup: Setup): Forecast;

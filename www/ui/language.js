@@ -1,11 +1,12 @@
 /** In which language the page speaks: the address wins over what was chosen last time, and that over the browser. */
-import { LANGUAGES, decimal, speak, spokenOf, translated, words } from '../words/words.js';
+import { AVAILABLE_LANGUAGES, decimal, loadLanguage, speak, spokenOf, translated, words } from '../words/words.js';
 import { browserStorage } from './storage.js';
 
 const LANGUAGE = 'gossip-workshop.language';
 
 /** @param {string} tag */
-function change(tag) {
+async function change(tag) {
+  await loadLanguage(tag);
   speak(tag);
   document.documentElement.lang = tag;
   for (const [id, name] of Object.entries(words.landmarks)) {
@@ -34,12 +35,12 @@ export function inLanguage(thing) {
 }
 
 /** A row in the menu for each language, under its own name. @type {Record<string, import('../actions/gate.js').Action>} */
-export const SPEAK = Object.fromEntries(Object.entries(LANGUAGES).map(([tag, { name }]) => [name, {
+export const SPEAK = Object.fromEntries(Object.entries(AVAILABLE_LANGUAGES).map(([tag, { name }]) => [name, {
   needs: 'nothing',
   place: 'more',
   on: () => words.name === name,
-  act(app) {
-    change(tag);
+  async act(app) {
+    await change(tag);
     browserStorage.set(LANGUAGE, tag);
     app.restyle();
   },

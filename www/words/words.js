@@ -2,18 +2,32 @@
  * The page's words: `words` holds every sentence in the visitor's language, the functions say what the run does in them.
  * Read `words` when something is drawn, not when a module is loaded: the language may change.
  */
+import { accurateIn } from '../engine/estimates.js';
 import { BELIEF, NODE, absentIn, classOf, downIn, isUp, others } from '../engine/frame.js';
-import de from './de.js';
 import en from './en.js';
-import es from './es.js';
 import { numbersIn } from './numbers.js';
 import { translatorOf } from './translator.js';
 
 /** @import { Frame, NodeView } from '../engine/types.js' */
 /** @typedef {typeof en} Words */
 
-/** A new language is one file and one word here. @type {Readonly<Record<string, Words>>} */
-export const LANGUAGES = Object.freeze({ en, de: inFull(de, en), es: inFull(es, en) });
+/**
+ * Each language's own name, and how to load its text. A new language is one file and one line here.
+ * @type {Readonly<Record<string, { name: string, load?: () => Promise<{ default: unknown }> }>>}
+ */
+export const AVAILABLE_LANGUAGES = Object.freeze({
+  en: { name: en.name },
+  de: { name: 'Deutsch', load: () => import('./de.js') },
+  es: { name: 'Español', load: () => import('./es.js') },
+});
+
+/** The languages that have been loaded. @type {Record<string, Words>} */
+export const LANGUAGES = { en };
+
+/** @param {string} tag */
+export async function loadLanguage(tag) {
+  LANGUAGES[tag] ??= inFull((await AVAILABLE_LANGUAGES[tag].load?.())?.default, en);
+}
 
 /** What a translation lacks is said in English. @template Value @param {unknown} said @param {Value} english @returns {Value} */
 function inFull(said, english) {
@@ -30,10 +44,11 @@ export let translated = (english) => english;
 let crashed = '';
 
 /** The first of these languages that the page speaks, as a browser lists them: “de-CH” is German. @param {readonly string[]} wished @returns {string} */
-export const spokenOf = (wished) => wished.map((tag) => tag.split('-')[0].toLowerCase()).find((tag) => tag in LANGUAGES) ?? 'en';
+export const spokenOf = (wished) => wished.map((tag) => tag.split('-')[0].toLowerCase()).find((tag) => Object.hasOwn(AVAILABLE_LANGUAGES, tag)) ?? 'en';
 
 /** @param {string} language */
 export function speak(language) {
+  if (!LANGUAGES[language]) throw new Error(`The language “${language}” is not loaded; call loadLanguage first.`);
   words = LANGUAGES[language];
   numbers = numbersIn(words.locale);
   translated = translatorOf(words.engine);
@@ -70,6 +85,7 @@ const roundNumber = (frame) => Math.floor(frame.round);
 
 /** The big number on top. @param {Frame} frame */
 export function headline(frame) {
+  if (frame.estimates.length > 0) return words.estimates.accurate(accurateIn(frame), frame.up);
   const there = frame.nodes - absentIn(frame);
   return frame.updates === 0 ? words.status.up(frame.up, there) : words.status.know(frame.knows, there);
 }
@@ -80,7 +96,7 @@ export function statusSentence(frame) {
   const absent = absentIn(frame);
   const quiet = frame.believes && frame.updates === 0; // then it is said of beliefs how many are down
   return say.round(roundNumber(frame), [
-    ...(frame.updates > 0 || quiet ? [] : [say.nothing]),
+    ...(frame.updates > 0 || quiet || frame.estimates.length > 0 ? [] : [say.nothing]),
     headline(frame),
     ...(quiet ? [] : [say.down(downIn(frame))]),
     ...(absent > 0 ? [say.absent(absent)] : []),
@@ -143,6 +159,7 @@ export function stateWord(state, anyUpdate) {
 export function nodeName(frame, node, view) {
   const state = frame.state[node - 1];
   const parts = [words.node(node), presence(state)];
+  if (frame.estimates.length > 0) return [...parts, words.estimates.estimate(decimal(frame.estimates[node - 1], 1))].join(', ');
   if (frame.updates > 0 && !(state & NODE.ABSENT)) parts.push(knowledge(state));
   if (frame.believes) parts.push(...standing(frame, node - 1));
   const values = view?.known.flatMap(({ says }) => says ?? []) ?? [];
@@ -170,11 +187,11 @@ function standing(frame, index) {
 /** @param {number} state */
 function knowledge(state) {
   if (!(state & NODE.KNOWS)) return words.about.unknowing;
-  if (state & NODE.SPREADING) return words.about.telling;
+  if (state & NODE.UP && state & NODE.SPREADING) return words.about.telling;
   return state & NODE.REPAIRED ? words.about.repaired : words.about.knows;
 }
 
-/** The workshop's way to write a state: `{1: 2, 4: 1}`. @param {NodeView} view */
+/** The workshop's way to write a state: `{A, C}`. @param {NodeView} view */
 function tableText(view) {
-  return `{${view.known.map(({ origin, version }) => `${origin}: ${version}`).join(', ')}}`;
+  return `{${view.known.map(({ name }) => name).join(', ')}}`;
 }

@@ -13,4 +13,4 @@ function decode(base64) {
  * @returns {Response}
  */
 export const gunzip = (base64) =>
-  new Response(new Response(decode(base64)).body.pipeThrough(new DecompressionStream('gzip')));
+  new Response(new Response(decode(base64)).body?.pipeThrough(new DecompressionStream('gzip')));
