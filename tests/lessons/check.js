@@ -107,7 +107,7 @@ function wordMistakes(lesson, takes) {
   // The stage fills these two in a label from the row that it shows.
   const labels = Object.values(words.labels ?? {}).map((label) => label.replace(/\{(value|version)\}/g, ''));
   const sentences = Object.values(words.steps).flat();
-  const texts = [...WORDS.map((name) => words[name]), words.result, words.so, words.axis, ...labels, ...sentences, ...Object.values(words.options), ...(words.table ?? []).flat()];
+  const texts = [...WORDS.map((name) => words[name]), words.result, words.so, ...labels, ...sentences, ...Object.values(words.options), ...(words.table ?? []).flat()];
   const unknown = texts.flatMap((text) => [...(text ?? '').matchAll(/\{(\w+)\}/g)]).filter(([, name]) => !(name in facts));
   const early = Object.values(words.steps).filter(Array.isArray)
     .flatMap(([watch]) => [...watch.matchAll(/\{(\w+)\}/g)]).filter(([, name]) => name in lesson.facts(takes));

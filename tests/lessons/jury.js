@@ -18,18 +18,12 @@ parentPort.on('message', async ({ file, seeds: { from, to } }) => {
 });
 
 function judge(lesson, setup, seed, band) {
-  const scripts = scriptsOf(lesson, setup, seed).map(([name, script]) => [name, shortened(script, setup.nodes)]);
+  const scripts = scriptsOf(lesson, setup, seed);
   const takes = takesOf(scripts.map(([name, script]) => [name, rehearse(glue, script)]));
   const happened = Object.entries(lesson.odds ?? {}).map(([name, { happens }]) => [name, happens(takes)]);
   const came = lesson.expects?.rounds(takes);
   const inBand = band && band[0] <= came && came <= band[1];
   return { seed, answer: lesson.answer(takes), holds: lesson.holds(takes), happened: Object.fromEntries(happened), inBand };
-}
-
-/** A sweep goes no further than the cluster that the tests play with. */
-function shortened({ setup, steps }, most) {
-  const fits = (sizes) => sizes.split(',').filter((size) => Number(size) <= most).join();
-  return { setup, steps: steps.map(({ sweeps, ...step }) => (sweeps ? { ...step, sweeps: { ...sweeps, nodes: fits(sweeps.nodes) } } : step)) };
 }
 
 /** When theory expects the answer; null where it is not asked, or silent. */

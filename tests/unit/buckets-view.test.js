@@ -1,4 +1,4 @@
-// The Buckets view, hash trees, and the cards of merged or wiped values.
+// Hash trees, and the cards of merged or wiped values.
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,18 +7,6 @@ import { traced } from '../views/tracing.js';
 
 const KNOBS = 'set compare merkle; set merkle-fanout 2; set merkle-depth 3; set keys 20';
 const SCENARIO = `protocol anti-entropy; nodes 2; ${KNOBS}; at 0s inject 1 pizza; at 0s inject 1 pasta`;
-const SPEC = { kind: 'buckets', nodes: [1, 2], cardLabels: { key: 'key', bucket: 'Bucket' } };
-
-test('both replicas list an entry in the bucket that its key hashes to', async () => {
-  const text = (await view(traced(SCENARIO, 5), SPEC, { width: 1274, height: 500 })).texts.join(' ');
-  const [, bucket] = /hash\(key 2\) → (Bucket \d)/.exec(text);
-  assert.equal(text.split(`${bucket} key 2: pasta`).length - 1, 2);
-});
-
-test('a narrow Buckets view shows the trees', async () => {
-  const { texts } = await view(traced(SCENARIO, 5), SPEC, { width: 450, height: 500 });
-  assert.ok(texts.includes('pasta') && texts.includes('000'));
-});
 
 test('a counter shows zero for a writer that a node has not heard from', async () => {
   const source = traced(

@@ -1,51 +1,9 @@
-// The messages that the rounds figure and the Topology view draw are those of the run.
+// The messages that the Topology view draws are those of the run.
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { roundsIn } from '../../www/lessons/figures/rounds-data.js';
-import { rehearse } from '../../www/lessons/rehearse.js';
-import { glue, view } from '../views/render.js';
+import { view } from '../views/render.js';
 import { traced } from '../views/tracing.js';
-
-const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
-
-function spread(settings, seed, until) {
-  const setup = glue.parse_scenario(`gossip 4; protocol rumor; nodes 12; seed ${seed}; set clock rounds; ${settings}`);
-  return rehearse(glue, { setup, steps: [{ does: ['inject 1'], until }] })[0];
-}
-
-const withRole = (rounds, wanted) => rounds.flatMap(({ messages }) => messages).filter(({ role }) => role === wanted);
-
-test('the rounds hold every message, and one piece of news for each informed node', () => {
-  for (const seed of SEEDS) {
-    const moment = spread('set mode push; set fanout 2', seed, 'all know');
-    const rounds = roundsIn(moment, {});
-    assert.equal(withRole(rounds, 'news').length, moment.frame.knows - 1);
-    assert.equal(withRole(rounds, 'duplicate').length, moment.frame.delivered - moment.frame.knows + 1);
-    assert.ok(rounds.at(-1).states.every((state) => state === 'has'));
-  }
-});
-
-test('the last round of pull can be cut down to the uninformed nodes', () => {
-  for (const seed of SEEDS) {
-    const rounds = roundsIn(spread('set mode pull', seed, 'all know'), { last: 1, askers: true, result: false });
-    const lacking = rounds[0].states.flatMap((state, i) => (state === 'lacks' ? [i + 1] : []));
-    assert.equal(rounds.length, 1);
-    assert.deepEqual(new Set(withRole(rounds, 'request').map(({ from }) => from)), new Set(lacking));
-    assert.deepEqual(new Set(withRole(rounds, 'news').map(({ to }) => to)), new Set(lacking));
-  }
-});
-
-test('with k = 1, a node is drawn as stopped once it picks an informed peer', () => {
-  for (const seed of SEEDS) {
-    const rounds = roundsIn(spread('set mode push; set stop coin; set k 1', seed, 'quiet'), { stops: true });
-    for (const [i, { states, messages }] of rounds.entries()) {
-      for (const { from, to } of messages) {
-        assert.equal(rounds[i + 1].states[from - 1], states[to - 1] === 'lacks' ? 'has' : 'stopped');
-      }
-    }
-  }
-});
 
 test('a broadcast tree shows each duplicate, and then a PRUNE in the other direction', async () => {
   const scenario = 'protocol riak; nodes 6; seed 1139; set latency 50ms; at 0s inject 1';

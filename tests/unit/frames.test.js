@@ -27,7 +27,7 @@ const rehearse = (script) => other.client.ask('rehearse', script);
 /** Results over many seeds are not on the stage, so one run stands for them. */
 async function trackOf(lesson) {
   const once = (plan) => plan && { ...plan, runs: 1 };
-  const steps = lesson.steps.map((step) => ({ ...step, sweeps: once(step.sweeps), watches: once(step.watches) }));
+  const steps = lesson.steps.map((step) => ({ ...step, watches: once(step.watches) }));
   const short = { ...lesson, steps, slider: once(lesson.slider) };
   const scripts = scriptsOf(short, glue.parse_scenario(lesson.scenario));
   const played = await Promise.all(scripts.map(async ([name, script]) => [name, await rehearse(script)]));

@@ -5,8 +5,7 @@ import { after, test } from 'node:test';
 import { addressOf, placeIn } from '../../www/lessons/address.js';
 import { COURSE } from '../../www/lessons/course.js';
 import storm, { JOIN } from '../../www/lessons/course/storm.js';
-import { binsOf, tailOf } from '../../www/lessons/figures/bins.js';
-import { idealTree, realTree } from '../../www/lessons/figures/tree-data.js';
+import { treeOf } from '../../www/lessons/course/whispers/tree.js';
 import { informedByRound } from '../../www/lessons/reading.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
 import { bandOf } from '../../www/lessons/theory.js';
@@ -114,12 +113,10 @@ test('a gossip tree has each informed node once, and a branch for every message'
   const setup = glue.parse_scenario(COURSE.find(({ id }) => id === 'whispers').scenario);
   for (let seed = 1; seed <= 20; seed += 1) {
     const [moment] = rehearse(glue, { setup: { ...setup, seed }, steps: [{ does: ['inject 1'], until: '3 rounds' }] });
-    const branches = flatten(realTree(moment));
+    const branches = flatten(treeOf(moment).root);
     assert.equal(branches.length - 1, moment.frame.delivered);
     assert.equal(branches.filter(({ duplicate }) => !duplicate).length, moment.frame.knows);
   }
-  const ideal = flatten(idealTree(15, 2));
-  assert.deepEqual([0, 1, 2, 3].map((last) => ideal.filter(({ round }) => round <= last).length), [1, 3, 7, 15]);
 });
 
 test('a rejoin has the size that the storm lesson states', () => {
@@ -128,20 +125,6 @@ test('a rejoin has the size that the storm lesson states', () => {
   const kind = engine.protocol().messages.findIndex(({ name }) => name === 'push-pull-reply');
   assert.equal(engine.contents({ from: 1, kind, since: 2_000_000 })[0].bytes, JOIN);
   engine.free();
-});
-
-test('the bracket over a histogram’s tail starts at its first bar and clears its tallest', () => {
-  const bins = binsOf([0, 0, 0, 0, 9, 11, 11]);
-  assert.deepEqual(tailOf(bins, 7), { width: 0.25, height: 0.5 });
-  assert.equal(tailOf(bins, 12), null);
-});
-
-test('a histogram counts every value, in twelve bins', () => {
-  const values = Array.from({ length: 500 }, (_, i) => (i * 37) % 101);
-  const bins = binsOf(values);
-  assert.equal(bins.length, 12);
-  assert.equal(bins.reduce((sum, { times }) => sum + times, 0), values.length);
-  assert.deepEqual(binsOf([2, 2, 4]).slice(2, 5).map(({ from, times }) => [from, times]), [[2, 2], [3, 0], [4, 1]]);
 });
 
 test('a step ends exactly at the message, event or time that it waits for', () => {

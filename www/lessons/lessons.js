@@ -396,11 +396,6 @@ export class Lessons {
     return this.#app.protocol.knobs.find(({ name }) => name === setting)?.label ?? words.lesson.clusterSize;
   }
 
-  /** @param {import('../tools/lab/types.js').Plan} plan */
-  openLab(plan) {
-    return this.#app.press('lab', plan);
-  }
-
   /** Plays a step that has a `duration` in that time, however much simulated time it covers. */
   keepPace() {
     const { track } = this;

@@ -3,7 +3,6 @@
  * was rehearsed is what the class will see, and what the tests have checked.
  */
 import { keepRun } from '../engine/rehearsed-runs.js';
-import { survey } from '../tools/lab/survey.js';
 import { noticing } from './noticing.js';
 import { deliveriesOf, eventsSince, messagesSince, watch } from './occurrences.js';
 import { waitFor } from './waits.js';
@@ -23,7 +22,7 @@ const MATRIX = 32;
 const MAX_CARDS = 4;
 
 /**
- * @param {Pick<import('../engine/types.js').Glue, 'Workshop'> & import('../tools/lab/survey.js').Teller} glue
+ * @param {Pick<import('../engine/types.js').Glue, 'Workshop'>} glue
  * @param {Script} script
  * @returns {Moment[]}
  */
@@ -33,7 +32,6 @@ export function rehearse(glue, { setup, steps, diagnose = false, keep = false })
   try {
     const moments = steps.map((step) => ({
       ...perform(engine, step, diagnose),
-      ...(step.sweeps && { survey: survey(glue, setup, step.sweeps) }),
       ...(step.watches && { noticed: noticing(glue, setup, step.watches) }),
     }));
     commands = moments.at(-1)?.commands;

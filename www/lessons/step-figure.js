@@ -6,7 +6,7 @@ import { replay } from '../views/slides/replay.js';
 import { delay, TEXT_PX } from '../views/slides/slide.js';
 import { words } from '../words/words.js';
 import { FIGURES } from './figures/index.js';
-import { resolveSpec } from './view-specs.js';
+import { kindsOf, resolveSpec } from './view-specs.js';
 
 /** @import { Panel, SlideFigure } from '../views/slides/types.js' */
 /** @import { Figure, FigureSpec, PanelContext, ViewSpec } from './types.js' */
@@ -46,8 +46,9 @@ const figurePanel = (spec, context) => ({
  * @returns {Panel}
  */
 function castPanel(spec, { track, app }) {
-  const panel = viewPanel(resolveSpec(spec, track), track.lesson.views?.[spec.kind]);
+  const panel = viewPanel(resolveSpec(spec, track), kindsOf(track.lesson)[spec.kind]);
   const cast = spec.source;
+  if (spec.kind === 'text') return { ...panel, svg: undefined }; // It is HTML.
   if (!cast) return panel;
   return {
     weight: panel.weight,

@@ -41,10 +41,7 @@ function question(lessons, track) {
 /** @param {Lessons} lessons @param {Track} track */
 function tale(lessons, track) {
   const { lesson, place } = track;
-  const plan = lesson.steps.find(({ sweeps }) => sweeps)?.sweeps;
-  const explore = plan
-    ? way(words.lab.open, () => lessons.openLab(plan), 'aside explore')
-    : way(words.lesson.playOn, () => lessons.close(), 'aside explore');
+  const explore = way(words.lesson.playOn, () => lessons.close(), 'aside explore');
   const shown = track.answers ? answer(track) : html`<p class="where"><b dir="auto">${wordsOf(lesson).name}</b>
     ${track.over ? lessons.progress : words.lesson.step(place + 1, lesson.steps.length)}</p>`;
   const summary = html`<button type="button" class="button" aria-expanded=${lessons.showsSummary}

@@ -16,17 +16,17 @@ export function scriptsOf({ steps, casts = {} }, setup, seed = setup.seed) {
 /** @param {string} name @param {Lesson['steps']} steps @param {Setup} setup @param {Cast} cast @returns {Script} */
 function scriptOf(name, steps, setup, { protocol = setup.protocol, knobs, instead = {}, dice = 0, ...cluster }) {
   const own = steps.filter(({ on = name }) => [on].flat().includes(name));
-  const played = own.map(({ name, does = [], until, sweeps, watches }) =>
-    ({ name, does: does.map((command) => filled(instead[command] ?? command, words.values)), until, sweeps, watches }));
+  const played = own.map(({ name, does = [], until, watches }) =>
+    ({ name, does: does.map((command) => filled(instead[command] ?? command, words.values)), until, watches }));
   const kept = protocol === setup.protocol ? setup.knobs : {};
   return { setup: { ...setup, ...cluster, protocol, seed: Number(setup.seed) + dice, knobs: { ...kept, ...knobs } }, steps: played };
 }
 
 /** Whether what comes of a step takes longer than a class takes to its question. @param {Script['steps'][number]} step */
-export const takesLong = ({ sweeps, watches }) => (sweeps ?? watches) !== undefined;
+export const takesLong = ({ watches }) => watches !== undefined;
 
 /**
- * Returns a script without its sweeps and repeated runs.
+ * Returns a script without its repeated runs.
  * @param {Script} script
  * @returns {Script}
  */

@@ -2,7 +2,6 @@
  * What a lesson is. CONTRIBUTING.md says how to write one; tests/unit/lessons.test.js holds each against the engine.
  */
 import type { Frame, LogLine, NodeView, Series, Setup } from '../engine/types.js';
-import type { Plan, Survey } from '../tools/lab/types.js';
 
 /** One step on the track: what is done, then what is waited for. */
 export interface Step {
@@ -28,8 +27,6 @@ export interface Step {
   question?: { text: string; answer: string };
   /** For the speaker's view. */
   note?: string;
-  /** A sweep, made beside the run when the step is over; drawn with the answer. See www/tools/lab/types.d.ts. */
-  sweeps?: Plan;
   /** A failure, to be made with other dice, too, beside the run; drawn with the answer, for each cast. */
   watches?: Watch;
   /** When this step is over, the answer is shown. */
@@ -96,6 +93,9 @@ export interface ViewSpec {
   source?: string;
   /** Reads what a lesson's own view needs from the rehearsed runs. The view gets the result as `spec.data`. */
   data?(takes: Takes, label: (name: string) => string, typical: Record<string, number> | undefined, cast: string): unknown;
+  /** The `text` view's slide, and the fragments that later steps add to it. */
+  items?: import('./custom/types.js').Item[];
+  upcoming?: import('./custom/types.js').Item[];
   /** A key of `Lesson.plots`. */
   plot?: string;
   [field: string]: unknown;
@@ -105,34 +105,12 @@ export interface ViewSpec {
 export interface FigureSpecs {
   /** `of` is a key of both `Lesson.bars` and `words.labels`. `whole` draws each bar on a track of that length. */
   bars: { of: string; whole?: number; max?: number };
-  /** The spread that ends with `step`. Several casts are named by `words.labels`. `rounds` and `max` fix the axes. */
-  columns: { step: string; casts?: string[]; rounds?: number; max?: number };
-  /** `flow` adds a diagram of the states. */
-  epidemic: { flow?: boolean };
   /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
   failure: { step: string; column: number };
-  /** `tail` brackets the bars from the value `from` on. Its `label` is a key of `words.labels`. */
-  histogram: { tail?: { from: number; label: string } };
-  /** The peak during `step`. `hub` is the server, in the middle. */
-  load: { step: string; cast: string; hub: number };
-  /** Who has the update after `step`, who told them, and who crashed. `hub` is in the middle. `title` names a label. */
-  reach: { step: string; cast: string; title: string; hub?: number };
-  /**
-   * One ring of up to 16 nodes for each round of `step`, or for its `last` few, and one for the `result`. `askers`
-   * keeps only the pulls of uninformed nodes. `stops` marks nodes that no longer send, and hides their feedback.
-   * For push-pull, `answered` hides unanswered requests, and `load` counts the requests and replies to each node.
-   * `title` names a label that replaces the round's number.
-   */
-  rounds: { step: string; last?: number; result?: boolean; askers?: boolean; stops?: boolean; answered?: boolean; load?: boolean; title?: string };
   /** `zones` lists the nodes in each zone. `outage` also counts the nodes that reject requests. */
   shards: { zones?: number[][]; outage?: boolean };
   table: object;
   text: { items: import('./custom/types.js').Item[]; upcoming?: import('./custom/types.js').Item[] };
-  /**
-   * Grows until the end of `step`. `preview` shows it finished, without its duplicates. `missed` adds the rest.
-   * `cast` defaults to the one on screen.
-   */
-  tree: { step: string; cast?: string; ideal?: boolean; preview?: boolean; missed?: boolean };
 }
 
 export type FigureSpec = { [Name in keyof FigureSpecs]: { figure: Name } & FigureSpecs[Name] }[keyof FigureSpecs];
@@ -163,11 +141,6 @@ export interface Bar {
   /** The value with its unit. */
   text: string;
   highlight?: boolean;
-}
-
-export interface Spread {
-  runs: number;
-  measure(take: Take): number;
 }
 
 /** A failure that the scenario's own commands bring, and who is looked at. */
@@ -222,8 +195,6 @@ export interface Moment {
   knobs: Setup['knobs'];
   /** All commands given so far, with their times. */
   commands: string[];
-  /** What came of the step's sweep; www/tools/lab/survey.js reads it. */
-  survey?: Survey;
   /** What came of the failure that the step watches: a run for each seed, the one on screen first. */
   noticed?: Noticed[];
 }
@@ -304,8 +275,6 @@ export interface Words {
   labels?: Record<string, string>;
   /** For the `table` figure: a row of headings, then rows whose first cell names them. */
   table?: string[][];
-  /** Under the bars of `spread`: what they count. */
-  axis?: string;
   /** For the speaker's eyes only. */
   teacher: string;
   /** `result` replaces the last step's caption once the slider has moved, and must be true at every `{value}`. */
@@ -356,12 +325,10 @@ export interface Lesson {
   holds?(takes: Takes): boolean;
   /** What the scenario's seed was chosen for: the words rely on it. */
   picked?(takes: Takes): boolean;
-  /** Where 200 other seeds would take minutes, the tests try fewer, or with so many nodes; sweeps go no further either. */
+  /** Where 200 other seeds would take minutes, the tests try fewer, or with so many nodes. */
   others?: { nodes?: number; seeds?: number };
   /** Claims that hold only sometimes; their shares are facts too, by name. */
   odds?: Record<string, Odds>;
-  /** A number of each run, gathered over many seeds for the `histogram` figure. */
-  spread?: Spread;
   /** Theory says when so many know; the words may name that as `{expected}`. */
   expects?: { on: string; share: number; rounds(takes: Takes): number };
 }
@@ -373,5 +340,5 @@ export interface Script {
   /** Keeps the finished run in the worker, for the next `create` of the same setup and commands. */
   keep?: boolean;
   setup: Setup;
-  steps: Pick<Step, 'name' | 'does' | 'until' | 'sweeps' | 'watches'>[];
+  steps: Pick<Step, 'name' | 'does' | 'until' | 'watches'>[];
 }

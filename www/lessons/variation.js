@@ -23,7 +23,7 @@ export function valueText(value) {
 }
 
 /**
- * Returns a cast's script for one position of the slider. Sweeps are left out, because they do not depend on it.
+ * Returns a cast's script for one position of the slider. Repeated runs are left out.
  * @param {SliderLesson} lesson
  * @param {Setup} setup Of the cast `main`.
  * @param {number} index

@@ -3,7 +3,7 @@
 import { Run } from '../session/run.js';
 import { el } from '../ui/dom.js';
 import { ViewHost } from '../views/host.js';
-import { resolveSpec } from './view-specs.js';
+import { kindsOf, resolveSpec } from './view-specs.js';
 
 /** Short enough that a view does not visibly lag behind the stage beside it. */
 const RELOAD_MS = 25;
@@ -32,7 +32,7 @@ export class ViewPanel {
     this.element.setAttribute('aria-busy', String(isBehind));
     if (cast && !source) return this.#host.show([]);
     const resolved = specs.map((spec) => resolveSpec(spec, track));
-    this.#host.show(resolved, { kinds: track.lesson.views, sources: cast && source ? { [cast]: source } : {} });
+    this.#host.show(resolved, { kinds: kindsOf(track.lesson), sources: cast && source ? { [cast]: source } : {} });
   }
 
   keepTime() {

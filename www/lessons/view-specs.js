@@ -1,5 +1,13 @@
 /** Turns the view specs of a lesson, which name steps and labels, into those of www/views/. */
 import { words } from '../words/words.js';
+import { textView } from './text-view.js';
+
+/**
+ * Returns the kinds of view that a lesson has beyond the built-in ones.
+ * @param {import('./types.js').Lesson} lesson
+ * @returns {Record<string, import('../views/types.js').ViewKind>}
+ */
+export const kindsOf = ({ views }) => ({ text: textView, ...views });
 
 /**
  * @param {import('./types.js').ViewSpec} spec
@@ -16,6 +24,7 @@ export function resolveSpec({ since, until, window, title, merge, plot, origin, 
   const end = typeof until === 'string' ? take[until].at : until;
   return {
     ...rest,
+    fill: (/** @type {string} */ text) => track.words(text),
     since: start,
     until: window === undefined ? end : (start ?? 0) + window,
     origin: origin && take[origin].from,

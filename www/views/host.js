@@ -112,13 +112,13 @@ class Panel {
     }
     const scale = Number.parseFloat(getComputedStyle(element).fontSize) / FONT;
     const [width, height] = [element.clientWidth, element.clientHeight - 2].map((side) => Math.floor(side / scale));
-    const canvas = { ...shared, width, height, clock: isLive ? source.run.clock : loaded.clock };
+    const canvas = { ...shared, width, height, scale, clock: isLive ? source.run.clock : loaded.clock };
     const drawing = kind.draw(data, spec, canvas);
     const scrolls = (drawing.height ?? 0) > height + 1;
     element.classList.toggle('scrolls', scrolls);
     if (scrolls) element.tabIndex = 0;
     else element.removeAttribute('tabindex');
-    render(figure(drawing, canvas), element);
+    render(drawing.html ?? figure(drawing, canvas), element);
     this.#scale = element.clientWidth / width;
     // For a layout that would rather make room than let the view scroll. Given that room, the drawing must fit.
     const fullHeight = Math.ceil((drawing.height ?? 0) * this.#scale) + 4;

@@ -1,16 +1,13 @@
 /** The built-in views, by the `kind` of their specs. */
 import { bitsView } from './bits.js';
-import { bucketsView } from './buckets.js';
 import { chartView } from './chart.js';
 import { codeView } from './code.js';
 import { heartbeatsView } from './heartbeats.js';
 import { historyView } from './history/index.js';
 import { plotView } from './plot/index.js';
 import { queueView } from './queue.js';
-import { readView } from './read.js';
 import { rosterView } from './roster.js';
 import { sequenceView } from './sequence/index.js';
-import { spreadView } from './spread.js';
 import { stateView } from './state/index.js';
 import { tallyView } from './tally.js';
 import { timelineView } from './timeline.js';
@@ -19,16 +16,13 @@ import { topologyView } from './topology/index.js';
 /** @type {Record<string, import('./types.js').ViewKind>} */
 export const VIEW_KINDS = {
   code: codeView,
-  read: readView,
   sequence: sequenceView,
-  spread: spreadView,
   state: stateView,
   chart: chartView,
   heartbeats: heartbeatsView,
   plot: plotView,
   history: historyView,
   bits: bitsView,
-  buckets: bucketsView,
   tally: tallyView,
   timeline: timelineView,
   queue: queueView,

@@ -249,6 +249,8 @@ export interface Plot {
 export interface Canvas {
   width: number;
   height: number;
+  /** Pixels per unit. */
+  scale?: number;
   /** The moment on screen. */
   clock: number;
   /** Runs an action of the page. Absent in exported figures. */
@@ -264,6 +266,8 @@ export interface Drawing {
   description: string;
   /** lit-html `svg` templates, styled by attributes alone so that they survive export. */
   body: unknown;
+  /** Replaces the SVG, for text that must stay HTML, such as a slide with links. It is sized in pixels. */
+  html?: HTMLElement;
   /** The height needed. If it exceeds the canvas, the view scrolls. */
   height?: number;
   /** A view that scrolls keeps this y in sight whenever it changes. A group of class `pinned` does not scroll. */

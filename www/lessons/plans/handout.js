@@ -52,8 +52,8 @@ function captionAt({ track, images }, place) {
   const caption = track.said(place, false);
   const isRepeat = steps[place].question || (steps[place - 1]?.question && caption === track.said(place, true));
   const panel = images.has(place) ? undefined : steps[place].show?.at(-1);
-  const items = typeof panel === 'object' && !('kind' in panel) && panel.figure === 'text' ? panel.items : [];
-  const listed = items.map(({ marker = '', text }) => `${marker} ${track.words(text)}`);
+  const items = (typeof panel === 'object' && 'items' in panel && panel.items) || [];
+  const listed = items.map((item) => `${('marker' in item && item.marker) || ''} ${track.words(item.text)}`);
   return [isRepeat ? '' : caption, ...listed].join(' ');
 }
 
