@@ -19,17 +19,17 @@ const CHROMIUM = process.env.CHROMIUM || ['/usr/bin/chromium-headless-shell', '/
 export default defineConfig({
   testDir: 'tests/browser',
   globalSetup: './tests/browser/build-site.js',
-  forbidOnly: Boolean(process.env.CI),
+  // `cargo xtask test` sets the variable.
+  forbidOnly: Boolean(process.env.TEST_EXCEPTIONS_FILE),
   // Most of a test is waiting for a run that goes by the clock, so two share the cores well; more would stall each other.
   workers: 2,
-  // The page runs against the clock, and a shared machine may stall it. A test that passes only when it is tried again is
-  // listed as flaky.
-  retries: process.env.CI ? 2 : 0,
-  timeout: 60_000,
-  expect: { timeout: 10_000 },
+  // Tests wait for states, so these limits only end a test that has failed, on however slow a machine.
+  timeout: 300_000,
+  expect: { timeout: 60_000 },
   reporter: [['list'], ['./tests/browser/exceptions-reporter.js']],
   snapshotPathTemplate: '{testDir}/shots/{arg}{ext}',
   use: {
+    actionTimeout: 60_000,
     viewport: { width: 1280, height: 720 },
     deviceScaleFactor: 1,
     screenshot: 'only-on-failure',

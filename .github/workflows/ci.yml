@@ -13,13 +13,14 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v5
+      - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
+      - uses: actions/setup-node@v5
         with:
           node-version: 20
           cache: npm
       # The tools are the slow part of a cold run; the lock names their versions.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cargo/gossip-workshop-tools
@@ -36,16 +37,14 @@ jobs:
     timeout-minutes: 60
     # A failure here fails a pull request, but does not keep pages.yml from publishing.
     continue-on-error: ${{ github.event_name != 'pull_request' }}
-    env:
-      CARGO_INCREMENTAL: 0
-      CARGO_PROFILE_DEV_DEBUG: 0
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v5
+      - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
+      - uses: actions/setup-node@v5
         with:
           node-version: 20
           cache: npm
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cargo/gossip-workshop-tools
@@ -57,3 +56,8 @@ jobs:
       - name: Run real nodes
         if: ${{ !cancelled() }}
         run: cargo test --workspace --all-features --test real
+        # The settings of `cargo xtask`, so that its build is reused.
+        env:
+          CARGO_INCREMENTAL: 0
+          CARGO_PROFILE_DEV_DEBUG: 0
+          CARGO_PROFILE_DEV_CODEGEN_UNITS: 1

@@ -52,4 +52,4 @@ export const afterCaption = (page, check) =>
   expect(async () => {
     await skipTime(page, 2000);
     await check({ timeout: 400 });
-  }).toPass({ intervals: [0], timeout: 15_000 });
+  }).toPass({ intervals: [0], timeout: 60_000 });

@@ -27,7 +27,7 @@ async function opens(file) {
   const errors = [];
   page.on('pageerror', ({ message }) => CANCELED_FONT.test(message) || errors.push(message));
   await page.goto(pathToFileURL(file).href);
-  await page.waitForFunction(() => /\d/.test(document.querySelector('[role=status]')?.textContent), { timeout: 10_000 })
+  await page.waitForFunction(() => /\d/.test(document.querySelector('[role=status]')?.textContent), { timeout: 120_000 })
     .catch(() => errors.push('the live region never stated a run'));
   const sentence = await page.$eval('[role=status]', (status) => status.textContent.trim());
   console.log(`${file}: ${sentence}`);

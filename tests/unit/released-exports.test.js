@@ -4,12 +4,16 @@ import { test } from 'node:test';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url));
 
-test('the wasm still has every export of release 2bcfa64', async () => {
-  const module = await WebAssembly.compile(read('../../pkg/gossip_workshop_bg.wasm'));
-  const names = WebAssembly.Module.exports(module).map(({ name }) => name);
-  const released = String(read('../released-2bcfa64/wasm-exports.txt')).trim().split('\n');
-  assert.deepEqual(
-    released.filter((name) => !names.includes(name)),
-    [],
-  );
-});
+for (const release of ['2bcfa64', '210a2ea']) {
+  test(`the wasm still has every export of release ${release}`, async () => {
+    const module = await WebAssembly.compile(read('../../pkg/gossip_workshop_bg.wasm'));
+    const names = WebAssembly.Module.exports(module).map(({ name }) => name);
+    const released = String(read(`../released-${release}/wasm-exports.txt`))
+      .trim()
+      .split('\n');
+    assert.deepEqual(
+      released.filter((name) => !names.includes(name)),
+      [],
+    );
+  });
+}

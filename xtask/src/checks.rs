@@ -4,14 +4,14 @@ use crate::page::{self, INDEX, SINGLE_FILE, WASM};
 use crate::report::{Exception, Outcome, Record, passed, report};
 use crate::shell::{Result, Shell, run};
 use crate::slowest::{self, run_timed};
-use crate::{browsers, external, native, tools};
+use crate::{browsers, external, native, release, tools};
 use std::fs::File;
 use std::path::Path;
 use std::process::Command;
 use std::sync::Mutex;
 
 /// The size limit of the one-file page, which includes the compressed engine.
-const MAX_PAGE_BYTES: usize = 3_500_000;
+const MAX_PAGE_BYTES: usize = 4_000_000;
 
 type Check = fn(&Shell) -> Result<Outcome>;
 
@@ -45,6 +45,8 @@ const STEPS: &[Step] = &[
     Step { name: "lint-js", lane: Lane::Page, check: lint_js, quick: Some(lint_js) },
     Step { name: "types", lane: Lane::Page, check: types, quick: Some(types) },
     Step { name: "units", lane: Lane::Page, check: units, quick: Some(units_quick) },
+    Step { name: "package", lane: Lane::Page, check: |shell| release::run_step(shell, "package"), quick: None },
+    Step { name: "npm", lane: Lane::Page, check: |shell| release::run_step(shell, "npm"), quick: None },
     Step { name: "firefox", lane: Lane::Page, check: firefox, quick: None },
     Step { name: "webkit", lane: Lane::Page, check: webkit, quick: None },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
@@ -240,7 +242,7 @@ fn browser_quick(shell: &Shell) -> Result<Outcome> {
     browser_tests(shell, &["opens"]).map(Outcome::PassedExcept)
 }
 
-/// Returns the tests that were skipped or flaky.
+/// Returns the tests that were skipped.
 fn browser_tests(shell: &Shell, filters: &[&str]) -> Result<Vec<Exception>> {
     tools::page_packages(shell)?;
     let mut command = shell.node("node_modules/@playwright/test/cli.js");

@@ -60,6 +60,12 @@ pub fn release(shell: &Shell, names: &[&str]) -> Result<bool> {
     Ok(report(&records))
 }
 
+/// Runs one step for `cargo xtask test`.
+pub fn run_step(shell: &Shell, name: &str) -> Result<Outcome> {
+    let (_, step) = STEPS.iter().find(|(known, _)| *known == name).expect("the step exists");
+    step(&Release::new(shell)?)
+}
+
 impl<'a> Release<'a> {
     fn new(shell: &'a Shell) -> Result<Self> {
         let scratch = std::env::temp_dir().join(format!("gossip-release-{}", std::process::id()));
@@ -70,12 +76,10 @@ impl<'a> Release<'a> {
     /// Returns a command whose builds are unoptimized and share their compiled dependencies.
     fn command(&self, program: &str, folder: &Path) -> Command {
         let mut command = self.shell.command(program);
-        command.current_dir(folder).env("CARGO_TARGET_DIR", &self.output).envs([
-            ("CARGO_INCREMENTAL", "0"),
-            ("CARGO_PROFILE_DEV_OPT_LEVEL", "0"),
-            ("CARGO_PROFILE_DEV_DEBUG", "0"),
-            ("CARGO_PROFILE_DEV_STRIP", "true"),
-        ]);
+        command
+            .current_dir(folder)
+            .env("CARGO_TARGET_DIR", &self.output)
+            .envs([("CARGO_PROFILE_DEV_OPT_LEVEL", "0"), ("CARGO_PROFILE_DEV_STRIP", "true")]);
         command
     }
 
@@ -143,7 +147,7 @@ fn write(file: &Path, bytes: &[u8]) -> Result {
 /// Skips Cargo's verification build, because the step `crates` builds the same archives.
 fn package(release: &Release) -> Result {
     let mut cargo = release.command("cargo", &release.shell.root);
-    run(cargo.args(["package", "--workspace", "--exclude", "xtask", "--locked", "--no-verify"]))?;
+    run(cargo.args(["package", "--workspace", "--exclude", "xtask", "--locked", "--no-verify", "--allow-dirty"]))?;
     run(release.shell.node("scripts/pack-npm.mjs").arg(&release.output))?;
     println!("The packages are in {}.", release.output.join("package").display());
     Ok(())

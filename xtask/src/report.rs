@@ -15,7 +15,7 @@ pub fn passed(result: Result) -> Result<Outcome> {
     result.map(|()| Outcome::Passed)
 }
 
-/// A test that was `skipped` or `flaky`.
+/// A test that was `skipped`.
 pub struct Exception {
     pub status: String,
     pub test: String,
@@ -73,10 +73,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn skipped_and_flaky_are_listed_and_not_counted_as_passed() {
-        let flaky = Outcome::PassedExcept(vec![Exception { status: "flaky".into(), test: "opens".into() }]);
-        let steps = [("browser", flaky), ("firefox", Outcome::Skipped("not found"))];
+    fn what_was_skipped_is_listed_and_not_counted_as_passed() {
+        let partly = Outcome::PassedExcept(vec![Exception { status: "skipped".into(), test: "opens".into() }]);
+        let steps = [("browser", partly), ("firefox", Outcome::Skipped("not found"))];
         let table = table(&steps.map(|(name, outcome)| Record { name, seconds: 1.0, result: Ok(outcome) }));
-        assert!(table.ends_with("flaky    browser    opens\nskipped  firefox    not found\n\n1 passed, 0 failed"));
+        assert!(table.ends_with("skipped  browser    opens\nskipped  firefox    not found\n\n1 passed, 0 failed"));
     }
 }

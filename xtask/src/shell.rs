@@ -11,6 +11,15 @@ use std::time::Duration;
 /// How long to wait for the rest of a command's output after it has exited.
 const OUTPUT_TIMEOUT: Duration = Duration::from_secs(5);
 
+/// The cheapest way to compile tests once. A plain `cargo test` keeps the defaults, which suit repeated edits.
+const BUILD_SETTINGS: [(&str, &str); 3] = [
+    ("CARGO_INCREMENTAL", "0"),
+    // A panic names its file and line without debug info.
+    ("CARGO_PROFILE_DEV_DEBUG", "0"),
+    // One unit per crate takes about a quarter less CPU time.
+    ("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1"),
+];
+
 /// What a task gives back; the error is a sentence for the person at the keyboard.
 pub type Result<T = ()> = std::result::Result<T, String>;
 
@@ -50,7 +59,7 @@ impl Shell {
             None => Command::new(found),
         };
         command.current_dir(&self.root).env("PATH", &self.path);
-        command.stdin(Stdio::null());
+        command.stdin(Stdio::null()).envs(BUILD_SETTINGS);
         command
     }
 
