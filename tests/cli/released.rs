@@ -126,3 +126,13 @@ fn vocabulary(protocol: &Value) -> Vec<String> {
     }
     names
 }
+
+#[test]
+fn a_table_of_runs_from_release_210a2ea_is_summarized() {
+    let lab = Lab::new("released-each");
+    lab.write("each.csv", include_str!("../released-210a2ea/each.csv"));
+    let groups = lab.json("summarize each.csv");
+    let sizes: Vec<_> = groups.as_array().unwrap().iter().map(|group| (&group["nodes"], &group["runs"])).collect();
+    assert_eq!(format!("{sizes:?}"), "[(Number(10), Number(4)), (Number(20), Number(4))]");
+    assert_eq!(format!("{:.3}", groups[0]["rounds_to_all"]["mean"].as_f64().unwrap()), "4.286");
+}

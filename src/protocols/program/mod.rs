@@ -187,6 +187,8 @@ impl Protocol for Program {
         }
         let given = [Data::Text(key(update.subject).into()), Data::Int(i64::from(update.version))];
         self.call(node, ctx, Cause::Write(update), "on_write", &given);
+        // The write is noted only after the handler. Observers must see it before the messages that carry it.
+        ctx.effects.sort_by_key(|effect| !matches!(effect, crate::protocol::Effect::Note(_)));
     }
 
     fn crashed(&self, _: NodeId, node: &mut Node, (): &mut ()) {
