@@ -4,6 +4,7 @@
 
 use gossip_workshop::protocol::*;
 use gossip_workshop::registry::{Entry, Registry};
+use gossip_workshop::report::listing::{Line, Listing, Trigger};
 use gossip_workshop::{fingerprint::Fingerprint, knob::Problem, settings::Settings, sim::scenario, time::Instant};
 use std::{collections::BTreeMap, convert::Infallible};
 
@@ -21,7 +22,10 @@ fn store_and_forward(node: &mut Versions, ctx: &mut Context<'_, Flood>, update: 
     let held = node.insert(update.subject, update.version).unwrap_or(0);
     // Notes feed the metrics, the colors and the event list.
     ctx.note(Note::Learned { update, held, from, means });
+    // Marks light the lines of the listing below.
+    ctx.mark("newer").newer(update, held);
     for peer in ctx.topology.neighbours(ctx.me).filter(|peer| *peer != from) {
+        ctx.mark("forward");
         ctx.send(peer, update);
     }
 }
@@ -59,7 +63,9 @@ impl Protocol for Flood {
     }
 
     fn message(&self, node: &mut Versions, ctx: &mut Context<'_, Self>, from: NodeId, update: &Update) {
-        if version(node, update.subject) >= update.version {
+        let held = version(node, update.subject);
+        if held >= update.version {
+            ctx.mark("newer").not_newer(*update, || held);
             return ctx.knew_it();
         }
         store_and_forward(node, ctx, *update, from, Means::Rumor);
@@ -89,6 +95,10 @@ impl Protocol for Flood {
         View { known: known.collect(), ..View::default() }
     }
 
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
+    }
+
     fn fingerprint(&self, node: &Versions, print: &mut Fingerprint) {
         for (subject, &version) in node {
             print.add(subject.number().into());
@@ -98,6 +108,19 @@ impl Protocol for Flood {
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Versions>, (): &()) -> usize {
         nodes.map(|node| node.len() * size_of::<Update>()).sum()
+    }
+}
+
+/// Optional: the rule as pseudocode, for the Code view.
+impl Reporter<Self> for Flood {
+    fn listings(&self) -> &'static [Listing] {
+        const LINES: &[Line] = &[
+            Line::block("receive", "on write or receive(news):").on(&[Trigger::Command, Trigger::Message("update")]),
+            Line::new("    if news is newer:").tests("newer"),
+            Line::new("        value = news").runs("newer"),
+            Line::new("        send(other neighbors, news)").runs("forward").sends(&["update"]),
+        ];
+        const { &[Listing::new("flood", "Flooding", LINES)] }
     }
 }
 

@@ -165,6 +165,7 @@ impl<P: Protocol> Host<P> {
             commons: &mut self.commons,
             effect: Effectiveness::default(),
             effects: &mut effects,
+            marks: None,
         };
         handler(&self.protocol, &mut self.state, &mut ctx);
         let mut did = ctx.effect;

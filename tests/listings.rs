@@ -1,5 +1,8 @@
-//! The Code view's listings are true of real runs. `src/contract/listings.rs` has the rules for any protocol.
+//! The Code view's listings are true of real runs. `src/contract/` has the rules for any protocol.
 
+mod snapshots;
+
+use gossip_workshop::contract::check_conditions;
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::reports::code::{CodeTrace, LineView, ListingView};
 use gossip_workshop::protocol::NodeId;
@@ -70,6 +73,13 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
         "rumor" => variants(WRITES, &[RUMOR_VARIANTS, SHORTER_RUMORS].concat(), 15.0),
         "anti-entropy" => [
             variants(WRITES, &["mode push-pull", "mode pull", "compare versions", "compare merkle"], 9.0),
+            variants(WRITES, &["compare merkle, mode push", "compare merkle, mode pull"], 9.0),
+            variants(
+                WRITES,
+                &["compare merkle, mode push, merkle-depth 1", "compare merkle, mode pull, merkle-depth 1"],
+                9.0,
+            ),
+            variants(WRITES, &["compare versions, mode push", "compare versions, mode pull"], 9.0),
             variants(WRITES, &["merge last-writer", "merge union", "merge counter"], 9.0),
             one("nodes 2; set merge tombstones; set grace 3s; at 0s inject 1; at 2s remove 1", 6.0),
         ]
@@ -83,17 +93,22 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
             25.0,
         ),
         "swim" | "serf" | "consul" => {
-            let base = format!("{SWIM_FAULTS}; at 9s inject 5; at 10s inject 4; at 11s inject 5");
+            let base = format!("{SWIM_FAULTS}; at 9s inject 5; at 10s inject 4; at 11s inject 5; at 20s leave 4");
             variants(&base, &["push-pull-interval 5s", "suspicion off", "detector plain"], 25.0)
         }
         "redis" => [
             variants(
                 "nodes 6; set node-timeout 2s; at 1s freeze 1; at 7s thaw 1",
-                &["version redis-7.0", "version valkey-9.0"],
+                &["version redis-7.0", "version valkey-8.1", "version valkey-9.0", "version valkey-9.1"],
                 11.0,
             ),
             one("nodes 6; set node-timeout 2s; set no-failover on; at 1s freeze 1; at 6s thaw 1", 12.0),
-            one("nodes 9; set replicas 2; set node-timeout 2s; at 1s kill 1", 5.0),
+            variants(
+                "nodes 9; set replicas 2; set node-timeout 2s; at 1s kill 1",
+                &["version redis-7.2", "version valkey-9.1"],
+                5.0,
+            ),
+            one("nodes 6; set node-timeout 2s; at 0s cut 1 > 2; at 4s heal", 9.0),
         ]
         .concat(),
         "dynamo" => [
@@ -102,11 +117,14 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
                 12.0,
             ),
             one("nodes 3; at 1s put 1 item tea; at 2s kill 3; at 2s restart 3 empty; at 2.1s get 1", 3.0),
+            one("nodes 3; set r 3; set w 3; at 0s kill 3; at 1s put 1 item tea", 3.0),
             one(CONFLICT, 20.0),
             one(LATE_HINT, 30.0),
         ]
         .concat(),
-        "cassandra" => one("nodes 3; at 1s inject 1; at 2s kill 3; at 30s restart 3", 45.0),
+        "cassandra" => {
+            one("nodes 3; at 1s inject 1; at 2s kill 3; at 30s restart 3; at 38s kill 2; at 39s restart 2", 50.0)
+        }
         "riak" => one(
             "nodes 8; set absent 1; at 1s inject 1; at 5s kill 2,3; at 6s inject 1; at 10s restart 2,3; \
              at 12s join 8; at 14s commit 1",
@@ -124,6 +142,13 @@ const RUMOR_VARIANTS: &[&str] = &[
     "stop counter, feedback off",
     "stop counter, mode pull, fanout 2",
     "stop heard, mode push-pull, fanout 2",
+    "stop counter, k 2",
+    "stop counter, k 2, reset off",
+    "stop counter, k 2, reset off, mode pull",
+    "stop counter, k 2, mode push-pull",
+    "stop counter, k 2, reset off, mode push-pull",
+    "stop coin, k 2, mode pull",
+    "stop coin, k 2, mode push-pull",
     "stop coin, k 2",
     "stop coin, k 2, feedback off",
 ];
@@ -135,6 +160,9 @@ const SHORTER_RUMORS: &[&str] = &[
     "stop sends, k 1",
     "stop coin, k 1",
     "stop coin, k 1, feedback off",
+    "stop heard, k 1",
+    "stop coin, k 1, mode pull",
+    "stop counter, k 1, mode push-pull",
 ];
 
 #[test]
@@ -150,7 +178,7 @@ fn a_rumor_listing_omits_what_its_settings_rule_out() {
 }
 
 #[test]
-fn every_line_is_lit_in_some_run() {
+fn every_line_is_lit_in_some_run_and_true_of_its_values() {
     let mut unlit = Vec::new();
     for protocol in REGISTRY.iter().map(|entry| entry.info.name).filter(|name| *name != "program") {
         let listings = CodeTrace::listings(&*begin(&format!("protocol {protocol}; nodes 6")));
@@ -162,8 +190,10 @@ fn every_line_is_lit_in_some_run() {
             while run.now() < seconds(length) {
                 run.advance(seconds(length), 1);
                 for view in traces.iter_mut().flat_map(|trace| views(trace, &*run)) {
-                    assert!(view.lines.len() <= MAX_LINES, "{protocol}: {} is too long", view.id);
+                    assert!(view.lines.len() <= MAX_LINES, "{protocol}; {tour}: {} is too long", view.id);
+                    assert_eq!(check_conditions(&view), Ok(()), "{protocol}; {tour} at {}", run.now());
                     for line in &view.lines {
+                        assert!(!line.block.is_empty(), "{line:?}");
                         assert!(line.text.chars().count() <= MAX_COLUMNS && !line.text.contains('{'), "{line:?}");
                         lit.extend(line.lit.then_some((view.id, line.index)));
                     }
@@ -172,10 +202,29 @@ fn every_line_is_lit_in_some_run() {
         }
         for listing in listings {
             let missing = listing.lines.iter().enumerate().filter(|(index, _)| !lit.contains(&(listing.id, *index)));
+            assert!(listing.lines.iter().all(|line| line.evidence.is_empty()), "{protocol}: {} guesses", listing.id);
             unlit.extend(missing.map(|(_, line)| format!("{protocol}, {}: {}", listing.id, line.text)));
         }
     }
     assert!(unlit.is_empty(), "{unlit:#?}");
+}
+
+#[test]
+fn the_contract_rejects_what_does_not_follow_from_the_values() {
+    let mut run = begin("protocol dynamo; nodes 3; set r 3; set w 3; at 0s kill 3; at 1s put 1 item tea");
+    let mut trace = follow(&*run, 1);
+    let view = step_to(&mut *run, &mut trace, "else: answer(failure)");
+    assert_eq!(check_conditions(&view), Ok(()));
+    let check = |text: &str, falsify: fn(&mut LineView)| {
+        let mut view = view.clone();
+        falsify(view.lines.iter_mut().find(|line| line.text.contains(text)).expect("the line"));
+        check_conditions(&view).expect_err(text)
+    };
+    assert!(check("a quorum", |line| line.holds = Some(true)).contains("the other outcome"));
+    assert!(check("a quorum", |line| line.holds = None).contains("an earlier branch"));
+    assert!(check("if updating", |line| line.holds = Some(false)).contains("a condition that failed"));
+    assert!(check("while acks", |line| line.text = line.text.replace('<', "<=")).contains("another operator"));
+    assert!(check("while acks", |line| line.text = line.text.replace('3', "2")).contains("another constant"));
 }
 
 #[test]
@@ -227,7 +276,7 @@ fn a_manual_failover_asks_for_votes_without_waiting() {
         let failover = views(&mut trace, &*run).swap_remove(2);
         lit.extend(failover.lines.into_iter().filter(|line| line.lit).map(|line| line.text.trim().to_string()));
     }
-    assert!(lit.contains("epoch += 1") && lit.contains("take_over(slots)"), "{lit:?}");
+    assert!(lit.contains("epoch += 1") && lit.contains("take_over(my master's slots)"), "{lit:?}");
     assert!(!lit.iter().any(|text| text.contains("FAIL") || text.starts_with("wait")), "{lit:?}");
 }
 
@@ -253,7 +302,7 @@ fn a_switch_turns_lines_on_and_a_crash_clears_the_highlight() {
 fn a_failed_probe_keeps_its_peer_and_counts_down_to_the_deadline() {
     let mut run = begin("protocol swim; nodes 5; at 0s kill 3");
     let mut trace = follow(&*run, 1);
-    let view = step_to(&mut *run, &mut trace, "ping_req(helpers, peer)");
+    let view = step_to(&mut *run, &mut trace, "tcp_ping(peer)");
     let value = |view: &ListingView, text| line(view, text).value.clone().expect("a value");
     assert_eq!(value(&view, "peer = next_member()").nodes, [NodeId::new(3)]);
     assert_eq!(value(&view, "if no ack by probe timeout:").numbers, [500_000.0]);

@@ -37,6 +37,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("observe::state_row", &["report"]),
     ("observe::call", &["report::listing"]),
     ("observe::follower", &["report::listing", "settings"]),
+    ("observe::marked_lines", &["report::listing"]),
     ("sim::following", &["report::listing"]),
     ("sim::tracing", &["report::Detector"]),
     ("contract", &["report::listing"]),

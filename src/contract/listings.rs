@@ -20,7 +20,7 @@ fn message_kinds(line: &Line) -> Vec<&'static str> {
         Trigger::Message(kind) => Some(*kind),
         _ => None,
     });
-    received.chain(line.evidence.iter().flat_map(kinds)).collect()
+    received.chain(line.sends.iter().copied()).chain(line.evidence.iter().flat_map(kinds)).collect()
 }
 
 /// Listings have distinct ids, and name only messages, settings and values that the protocol declares.
@@ -69,7 +69,12 @@ pub fn a_lit_line_has_sent_its_messages(registry: &Registry) {
                 let Some(at) = view.at.filter(|at| *at + 1e5 > run.now().micros() as f64) else { continue };
                 let (frame, messages) = (run.frame(Instant::from_micros(at as u64)), run.describe().messages);
                 for line in view.lines.iter().filter(|line| line.lit) {
-                    let Some(Evidence::Sent(kinds)) = listing.lines[line.index].evidence.first() else { continue };
+                    let kinds = match &listing.lines[line.index] {
+                        Line { sends: kinds @ [_, ..], .. } | Line { evidence: [Evidence::Sent(kinds), ..], .. } => {
+                            kinds
+                        }
+                        _ => continue,
+                    };
                     let is_sent = |flight: &usize| {
                         let kind = messages[usize::from(frame.kind[*flight])].name;
                         frame.from[*flight] == node.number() && frame.sent_at[*flight] == at && kinds.contains(&kind)

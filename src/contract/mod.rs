@@ -3,9 +3,11 @@
 //! Each function checks one rule for every protocol in a registry, and panics like `assert!` if it is broken.
 //! [`contract_tests!`](crate::contract_tests) declares a test for each.
 
+mod conditions;
 mod listings;
 mod rules;
 
+pub use conditions::*;
 pub use listings::*;
 pub use rules::*;
 
@@ -37,6 +39,7 @@ macro_rules! contract_tests {
             shared_knobs_keep_their_kind,
             listings_name_declared_messages_and_settings,
             a_lit_line_has_sent_its_messages,
+            a_lit_comparison_is_true_of_its_values,
         );
     };
     ($registry:expr; $($rule:ident),+ $(,)?) => {

@@ -1,9 +1,11 @@
 //! One handler call of a replay: what it was called for and what it did, with the protocol's types erased.
 
-use crate::protocol::{Belief, NodeId, Note, Update};
+use super::marked_lines::Hit;
+use crate::protocol::{Belief, Mark, NodeId, Note, Update};
 use crate::report::listing::{Evidence, Line, Show, Trigger, Variable};
 use crate::time::Instant;
 use serde::Serialize;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// What a handler was called for.
@@ -31,6 +33,7 @@ pub(crate) struct Envelope {
 #[derive(Clone, Default)]
 pub(crate) struct Call {
     pub input: Input,
+    pub marks: Vec<Mark>,
     pub sent: Vec<Envelope>,
     pub notes: Vec<Note>,
     /// The names of the timers that it set.
@@ -52,10 +55,12 @@ pub struct LineValue {
     /// | `from`, `to` | the sender or receivers | the latest update carried, if any | |
     /// | `nodes` | any | | |
     /// | `newer`, `stored` | | the new update, then the one that it replaces, if any | their versions |
-    /// | `known` | | the update that is not newer, if identified | |
+    /// | `known` | | the update that is not newer, if identified | if marked, its version and the one held |
     /// | `belief` | its subjects | the belief | |
     /// | `change` | the subjects, if any | | the first variable's old value if it changed, and its new value |
     /// | `share` | the subject, if any | | the part and the whole |
+    /// | `numbers`, `durations` | the subjects, if any | the operator, such as `>=` | its two sides; times in microseconds |
+    /// | `flag` | | `True` or `False` | |
     /// | `elapsed` | | | microseconds |
     /// | `timer` | the subject, if any | | its start and end, in microseconds |
     pub kind: &'static str,
@@ -70,8 +75,16 @@ pub struct LineValue {
 impl LineValue {
     pub(crate) fn new(kind: &'static str, mut nodes: Vec<NodeId>, texts: Vec<String>, numbers: &[f64]) -> Self {
         nodes.retain(|node| *node != NodeId::NOBODY);
-        nodes.dedup();
+        let mut seen = BTreeSet::new();
+        nodes.retain(|node| seen.insert(*node));
         Self { kind, nodes, texts, numbers: numbers.to_vec() }
+    }
+
+    /// Returns the value for an update that replaces version `held`.
+    pub(super) fn update(kind: &'static str, update: Update, held: u32, name: Namer<'_>) -> Self {
+        let mut texts = vec![name(update)];
+        texts.extend((held > 0).then(|| name(Update { version: held, ..update })));
+        Self::new(kind, Vec::new(), texts, &[update.version.into(), held.into()])
     }
 
     pub(crate) fn timer(subject: NodeId, start: Instant, end: Instant) -> Self {
@@ -115,9 +128,13 @@ impl Call {
         }
     }
 
-    /// Returns the value of a line that this call ran.
-    pub fn value(&self, line: &Line, name: Namer<'_>) -> Option<LineValue> {
-        let found = || line.evidence.first().and_then(|evidence| self.found(*evidence, name));
+    /// Returns the value of a line that this call ran. `hit` is the mark that lit it, if any.
+    pub(super) fn value(&self, line: &Line, hit: Option<&Hit>, name: Namer<'_>) -> Option<LineValue> {
+        let found = || match hit {
+            Some(hit) if line.sends.is_empty() => hit.value(line, name),
+            Some(hit) => self.sent(line.sends, &hit.subjects, name),
+            None => self.found(*line.evidence.first()?, name),
+        };
         let incoming = || {
             let message = self.incoming()?;
             Some(LineValue::new("from", vec![message.peer], message.latest.map(name).into_iter().collect(), &[]))
@@ -135,19 +152,20 @@ impl Call {
         }
     }
 
+    /// Describes the messages of these kinds. If `receivers` names any node, it leaves out those to other nodes.
+    fn sent(&self, kinds: &[&str], receivers: &[NodeId], name: Namer<'_>) -> Option<LineValue> {
+        let to_anyone = receivers.iter().all(|node| *node == NodeId::NOBODY);
+        let fits =
+            |message: &&Envelope| kinds.contains(&&*message.kind) && (to_anyone || receivers.contains(&message.peer));
+        let sent = self.sent.iter().filter(fits);
+        let latest = sent.clone().next()?.latest.map(name).into_iter().collect();
+        Some(LineValue::new("to", sent.map(|message| message.peer).collect(), latest, &[]))
+    }
+
     fn found(&self, evidence: Evidence, name: Namer<'_>) -> Option<LineValue> {
-        let update = |kind| {
-            let (update, held) = self.learned()?;
-            let mut texts = vec![name(update)];
-            texts.extend((held > 0).then(|| name(Update { version: held, ..update })));
-            Some(LineValue::new(kind, Vec::new(), texts, &[update.version.into(), held.into()]))
-        };
+        let update = |kind| self.learned().map(|(update, held)| LineValue::update(kind, update, held, name));
         match evidence {
-            Evidence::Sent(kinds) => {
-                let sent = self.sent.iter().filter(|message| kinds.contains(&&*message.kind));
-                let latest = sent.clone().next()?.latest.map(name).into_iter().collect();
-                Some(LineValue::new("to", sent.map(|message| message.peer).collect(), latest, &[]))
-            }
+            Evidence::Sent(kinds) => self.sent(kinds, &[], name),
             Evidence::HasUpdates => update("newer").or_else(|| {
                 let latest = self.incoming()?.latest.map(name).into_iter().collect();
                 Some(LineValue::new("known", Vec::new(), latest, &[]))
@@ -237,7 +255,7 @@ fn nodes(nodes: Vec<NodeId>) -> LineValue {
     LineValue::new("nodes", nodes, Vec::new(), &[])
 }
 
-fn belief_name(belief: Belief) -> &'static str {
+pub(super) fn belief_name(belief: Belief) -> &'static str {
     match belief {
         Belief::Unknown => "unknown",
         Belief::Alive => "alive",

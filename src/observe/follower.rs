@@ -1,7 +1,8 @@
 //! Follows one node of a replay through its protocol's listings: which lines each handler call ran.
 
 use super::call::{Call, Input, LineValue, Namer};
-use crate::protocol::NodeId;
+use super::marked_lines::{self, Candidate, Hit};
+use crate::protocol::{Mark, NodeId};
 use crate::report::listing::{Condition, Line, Listing, Trigger, Variable};
 use crate::settings::Settings;
 use crate::time::Instant;
@@ -14,6 +15,8 @@ pub(crate) struct Follower {
     pub life: u16,
     /// The input of the next call, if the tracer cannot tell it.
     pub next_input: Option<Input>,
+    /// The marks of the call that is running.
+    pub marks: Vec<Mark>,
     pub cursors: Vec<Cursor>,
     variables: Vec<Variable>,
 }
@@ -23,15 +26,18 @@ pub(crate) struct Follower {
 pub(crate) struct Cursor {
     lines: &'static [Line],
     /// For each line, how it ran in the latest pass through its block.
-    marks: Vec<Option<Mark>>,
+    visits: Vec<Option<Visit>>,
     /// The latest call that ran any line.
     pub latest: Option<Highlight>,
 }
 
+/// One run of a line.
 #[derive(Clone)]
-pub(crate) struct Mark {
+pub(crate) struct Visit {
     pub at: Instant,
     pub value: Option<LineValue>,
+    /// The outcome, if the line is a marked condition.
+    pub holds: Option<bool>,
 }
 
 /// What one call leaves on screen.
@@ -40,8 +46,8 @@ pub(crate) struct Highlight {
     pub at: Instant,
     /// The lines that it ran, in order.
     pub ran: Vec<usize>,
-    /// The marks of the blocks that it ran.
-    pub marks: Vec<Option<Mark>>,
+    /// The visits of the blocks that it ran.
+    pub visits: Vec<Option<Visit>>,
     /// The later line of its block whose timer it set, and the timer's name.
     pub awaits: Option<(usize, &'static str)>,
     /// When that timer is due.
@@ -62,7 +68,7 @@ pub(crate) fn visible(lines: &'static [Line], settings: &Settings) -> Vec<(usize
 impl Follower {
     pub fn new(node: NodeId, life: u16, listings: &[Listing], variables: Vec<Variable>) -> Box<Self> {
         let cursors = listings.iter().map(|listing| Cursor::new(listing.lines)).collect();
-        Box::new(Self { node, life, next_input: None, cursors, variables })
+        Box::new(Self { node, life, next_input: None, marks: Vec::new(), cursors, variables })
     }
 
     /// Takes in a call of the node. The follower fills in [`Call::before`].
@@ -89,16 +95,17 @@ impl Follower {
 
 impl Cursor {
     fn new(lines: &'static [Line]) -> Self {
-        Self { lines, marks: vec![None; lines.len()], latest: None }
+        Self { lines, visits: vec![None; lines.len()], latest: None }
     }
 
     fn follow(&mut self, at: Instant, call: &Call, settings: &Settings, name: Namer<'_>) {
-        let ran = self.select(call, settings, &|triggers| triggers.iter().any(|trigger| call.matches(*trigger)));
+        let is_triggered = |triggers: &[Trigger]| triggers.iter().any(|trigger| call.matches(*trigger));
+        let (ran, hits) = self.select(call, settings, &is_triggered);
         let Some(&last) = ran.last() else { return };
-        self.mark(&ran, at, call, name);
-        let mut marks = vec![None; self.lines.len()];
+        self.visit(&ran, &hits, at, call, name);
+        let mut visits = vec![None; self.lines.len()];
         for block in ran.iter().map(|index| self.block(*index)) {
-            marks[block.clone()].clone_from_slice(&self.marks[block]);
+            visits[block.clone()].clone_from_slice(&self.visits[block]);
         }
         let block = self.block(last);
         let awaits = (last + 1..block.end).find_map(|index| match self.lines[index].triggers {
@@ -107,44 +114,55 @@ impl Cursor {
         });
         let header = &self.lines[block.start];
         if header.repeats && !ran.contains(&block.start) {
-            let next = self.select(call, settings, &|triggers| triggers == header.triggers);
-            self.mark(&next, at, call, name);
+            let (next, hits) = self.select(call, settings, &|triggers| triggers == header.triggers);
+            self.visit(&next, &hits, at, call, name);
         }
-        self.latest = Some(Highlight { at, ran, marks, awaits, due: None });
+        self.latest = Some(Highlight { at, ran, visits, awaits, due: None });
     }
 
-    /// Returns the lines that `call` ran, among those whose triggers pass `is_triggered`.
-    fn select(&self, call: &Call, settings: &Settings, is_triggered: &dyn Fn(&[Trigger]) -> bool) -> Vec<usize> {
-        let mut ran = vec![false; self.lines.len()];
-        // The current line and those that enclose it: index, indentation, and whether it can have run.
-        let mut path: Vec<(usize, usize, bool)> = Vec::new();
-        let mut triggered = false;
+    /// Returns the lines that `call` ran, among those whose triggers pass `is_triggered`, and the marks that lit them.
+    fn select(
+        &self,
+        call: &Call,
+        settings: &Settings,
+        is_triggered: &dyn Fn(&[Trigger]) -> bool,
+    ) -> (Vec<usize>, Vec<Hit>) {
+        let (mut candidates, mut triggered) = (Vec::new(), false);
         for (index, line) in self.lines.iter().enumerate() {
             if !line.triggers.is_empty() {
                 triggered = is_triggered(line.triggers);
             }
-            if unmet(line.only, settings).is_some() {
-                continue;
-            }
-            let mut sibling_ran = false;
-            while let Some((sibling, ..)) = path.pop_if(|(_, indent, _)| *indent >= line.indent()) {
-                sibling_ran = ran[sibling];
-            }
-            let can_run = triggered && unmet(line.needs, settings).is_none();
-            path.push((index, line.indent(), can_run));
-            if can_run && !line.evidence.is_empty() && line.evidence.iter().all(|one| call.did(*one, sibling_ran)) {
-                path.iter().for_each(|&(index, _, can_run)| ran[index] |= can_run);
+            if unmet(line.only, settings).is_none() {
+                candidates.push(Candidate { index, line, can_run: triggered && unmet(line.needs, settings).is_none() });
             }
         }
-        (0..ran.len()).filter(|index| ran[*index]).collect()
+        let hits = marked_lines::hits(&candidates, &call.marks);
+        let mut ran = vec![false; self.lines.len()];
+        // The lines that enclose the current one.
+        let mut path: Vec<&Candidate> = Vec::new();
+        for current @ &Candidate { index, line, can_run } in &candidates {
+            let mut sibling_ran = false;
+            while let Some(sibling) = path.pop_if(|outer| outer.line.indent() >= line.indent()) {
+                sibling_ran = ran[sibling.index];
+            }
+            let is_evident = !line.evidence.is_empty() && line.evidence.iter().all(|one| call.did(*one, sibling_ran));
+            if can_run && is_evident || hits.iter().any(|hit| hit.index == index) {
+                ran[index] = true;
+                path.iter().for_each(|outer| ran[outer.index] |= outer.can_run && outer.line.mark.is_empty());
+            }
+            path.push(current);
+        }
+        ((0..ran.len()).filter(|index| ran[*index]).collect(), hits)
     }
 
-    /// Marks lines as run. Whatever an earlier pass left below them in their block is cleared.
-    fn mark(&mut self, ran: &[usize], at: Instant, call: &Call, name: Namer<'_>) {
+    /// Records that lines ran. Whatever an earlier pass left below them in their block is cleared.
+    fn visit(&mut self, ran: &[usize], hits: &[Hit], at: Instant, call: &Call, name: Namer<'_>) {
         for &index in ran {
-            let end = self.block(index).end;
-            self.marks[index..end].fill(None);
-            self.marks[index] = Some(Mark { at, value: call.value(&self.lines[index], name) });
+            let (line, end) = (&self.lines[index], self.block(index).end);
+            let hit = hits.iter().find(|hit| hit.index == index);
+            let holds = hit.filter(|_| line.is_condition).map(|hit| hit.mark.holds);
+            self.visits[index..end].fill(None);
+            self.visits[index] = Some(Visit { at, value: call.value(line, hit, name), holds });
         }
     }
 

@@ -10,6 +10,7 @@ pub(crate) mod event;
 pub mod flights;
 pub(crate) mod follower;
 pub mod frame;
+mod marked_lines;
 pub mod outage;
 pub mod recorder;
 pub mod series;

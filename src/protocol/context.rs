@@ -1,6 +1,6 @@
 //! What a handler sees of the world, and what it may want of it.
 
-use super::{Belief, NodeId, Protocol, Range, Update};
+use super::{Belief, Mark, NodeId, Protocol, Range, Update};
 use crate::dice::Dice;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
@@ -25,6 +25,8 @@ pub struct Context<'a, P: Protocol> {
     pub commons: &'a mut P::Commons,
     pub(crate) effect: Effectiveness,
     pub(crate) effects: &'a mut Vec<Effect<P>>,
+    /// Set only while a replay follows this node. Marks are no effects: an effect's position seeds its random draws.
+    pub(crate) marks: Option<&'a mut Vec<Mark>>,
 }
 
 /// What an arrived message did to the node that it reached: any of three things, or nothing. They share a byte, for all are read at
@@ -224,6 +226,7 @@ impl<P: Protocol> Context<'_, P> {
             commons: commons(self.commons),
             effect: self.effect,
             effects: &mut effects,
+            marks: self.marks.as_deref_mut(),
         };
         handler(&mut inner);
         self.effect = inner.effect;

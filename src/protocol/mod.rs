@@ -25,6 +25,7 @@
 
 mod context;
 mod info;
+mod mark;
 mod portable;
 mod reporter;
 mod sprint;
@@ -39,6 +40,8 @@ use crate::time::{Duration, Instant};
 pub(crate) use context::spell_out;
 pub use context::{Context, Effect, Effectiveness, MAX_PEERS, Means, Note, Peers};
 pub use info::{Alarm, Deed, Group, Info, MessageKind, Needs, Range, Ring, Shape};
+pub use mark::Marker;
+pub(crate) use mark::{Mark, Marked};
 pub use portable::Portable;
 pub use reporter::Reporter;
 use serde::Serialize;

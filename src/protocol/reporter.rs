@@ -95,7 +95,7 @@ pub trait Reporter<P: Protocol> {
         &[]
     }
 
-    /// Returns the numbers in a running node's state that the listings test or show.
+    /// Returns the numbers in a running node's state that the listings' evidence tests. Marks need none.
     fn variables(&self, me: NodeId, node: &P::Node, commons: &P::Commons) -> Vec<Variable> {
         Vec::new()
     }

@@ -102,6 +102,7 @@ impl Protocol for AntiEntropy {
             Timer::Turn => {
                 if let Some(peer) = ctx.choose(1).first() {
                     let message = self.replicas.exchange.open(&node.table, ctx.frozen_round, ctx.dice);
+                    ctx.mark("reconcile");
                     ctx.send(*peer, message);
                 }
                 ctx.tick(self.interval, Timer::Turn);

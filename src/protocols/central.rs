@@ -104,8 +104,10 @@ impl Protocol for Central {
 
     fn timer(&self, node: &mut Node, ctx: &mut Context<'_, Self>, Turn: Turn) {
         for row in node.table.rows().iter().filter(|row| row.mark) {
+            ctx.mark("write");
             ctx.send(MASTER, Message::Write(row.told()));
         }
+        ctx.mark("poll");
         ctx.send(MASTER, Message::Poll(tag(node.table.all(ctx.frozen_round))));
         ctx.tick(self.interval, Turn);
     }
@@ -119,6 +121,7 @@ impl Protocol for Central {
             Message::Poll(theirs) => {
                 let all = node.table.all(ctx.frozen_round);
                 let same = tag(all.clone()) == *theirs;
+                ctx.mark(if same { "unchanged" } else { "answer" });
                 ctx.send(from, if same { Message::Unchanged } else { Message::Answer(all.map(Row::told).collect()) });
             }
             Message::Answer(updates) => {
@@ -134,6 +137,7 @@ impl Protocol for Central {
         let Some(told) = node.table.write((), order, ctx.me, 0, ctx.now) else { return };
         learn(node, ctx, told, NodeId::NOBODY, Means::Own);
         if !node.is_master {
+            ctx.mark("write");
             ctx.send(MASTER, Message::Write(told));
         }
     }
@@ -233,7 +237,11 @@ fn hear(node: &mut Node, ctx: &mut Context<'_, Central>, told: Told, from: NodeI
 /// Takes one update if it is newer; the answer is whether it was.
 fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, told: Told, from: NodeId, means: Means) -> bool {
     let mark = node.is_master || means == Means::Own;
-    let Some(replaced) = node.table.take(&told, Keys::ONE, ctx.frozen_round.unwrap_or(0), mark) else { return false };
+    let Some(replaced) = node.table.take(&told, Keys::ONE, ctx.frozen_round.unwrap_or(0), mark) else {
+        ctx.mark("newer").not_newer(told.update, || node.table.version(told.update.subject));
+        return false;
+    };
+    ctx.mark("newer").newer(told.update, replaced.version());
     let was_marked = replaced.0.is_some_and(|row| row.mark);
     if was_marked != mark {
         ctx.note(Note::Spreading(mark));

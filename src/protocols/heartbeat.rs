@@ -138,9 +138,11 @@ impl Protocol for Heartbeat {
 
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Turn) {
         for heard in &node.heard {
+            ctx.mark("beat");
             ctx.send(heard.from, Beat { sender: ctx.me, written: node.written });
-            if ctx.steady.since(heard.at) > self.timeout {
-                judge(ctx, heard.from, Belief::Dead);
+            let silence = ctx.steady.since(heard.at);
+            if silence > self.timeout && judge(ctx, heard.from, Belief::Dead) {
+                ctx.mark("silent").about(heard.from).durations(silence, self.timeout);
             }
         }
         ctx.tick(self.interval, Turn);
@@ -153,6 +155,7 @@ impl Protocol for Heartbeat {
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, beat: &Beat) {
         let Ok(place) = node.place(from) else { return };
         let heard = &mut node.heard[place];
+        ctx.mark("heard");
         heard.at = ctx.steady;
         let held = heard.written;
         heard.written = held.max(beat.written);
@@ -163,7 +166,9 @@ impl Protocol for Heartbeat {
         } else if beat.written > 0 {
             ctx.knew_it();
         }
-        judge(ctx, from, Belief::Alive);
+        if judge(ctx, from, Belief::Alive) {
+            ctx.mark("revive").about(from);
+        }
     }
 
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
@@ -251,12 +256,14 @@ impl Node {
     }
 }
 
-/// Changes what this node takes another for, and says so.
-fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
-    if ctx.commons.get(ctx.me, subject).0 != belief {
+/// Changes what this node takes another for, and says so. Returns whether that is a change.
+fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
+    let changes = ctx.commons.get(ctx.me, subject).0 != belief;
+    if changes {
         ctx.commons.set(ctx.me, subject, Verdict(belief));
         ctx.note(Note::Believes { subject, belief, source: NodeId::NOBODY });
     }
+    changes
 }
 
 const KNOBS: &[Knob] = &[Knob {

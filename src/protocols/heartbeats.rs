@@ -163,6 +163,7 @@ impl Protocol for Heartbeats {
     }
 
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Turn) {
+        ctx.mark("beat").change(node.own.beats, node.own.beats + 1);
         node.own.beats += 1;
         self.look_who_is_silent(node, ctx);
         if let Some(peer) = ctx.choose(1).first() {
@@ -174,6 +175,7 @@ impl Protocol for Heartbeats {
             });
             let list = told.collect();
             drop(view);
+            ctx.mark("send");
             ctx.send(*peer, list);
         }
         ctx.tick(self.interval, Turn);
@@ -198,10 +200,14 @@ impl Protocol for Heartbeats {
                 ctx.note(Note::Needed(update));
             }
             knew |= told.written > 0 && told.written <= held;
-            if told.beats > member.heard.beats {
+            let is_higher = told.beats > member.heard.beats;
+            ctx.mark("higher").holds(is_higher).about(subject).numbers(told.beats, member.heard.beats);
+            if is_higher {
                 member.heard.beats = told.beats;
                 member.rhythm.beat(ctx.steady, Duration::LONGEST);
-                judge(ctx, subject, Belief::Alive);
+                if judge(ctx, subject, Belief::Alive) {
+                    ctx.mark("revive").about(subject);
+                }
             }
         }
         if knew {
@@ -289,10 +295,18 @@ impl Heartbeats {
             match ctx.commons.get(ctx.me, subject).0 {
                 _ if subject == node.me => {}
                 Belief::Alive if self.is_too_long(member, ctx) => {
+                    let now = ctx.steady;
+                    let mark = ctx.mark("stuck").about(subject);
+                    match self.detector {
+                        Detector::Timeout(timeout) => mark.durations(silence, timeout),
+                        Detector::Normal(threshold) => mark.numbers(member.rhythm.normal(now), threshold),
+                        Detector::Exponential(threshold) => mark.numbers(member.rhythm.exponential(now), threshold),
+                    };
                     member.patience = silence;
                     judge(ctx, subject, Belief::Dead);
                 }
                 Belief::Dead if silence > member.patience * 2 => {
+                    ctx.mark("forget").about(subject).durations(silence, member.patience * 2);
                     member.heard.beats = 0;
                     judge(ctx, subject, Belief::Unknown);
                 }
@@ -321,12 +335,14 @@ impl Node {
     }
 }
 
-/// Changes what this node takes another for, and says so.
-fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
-    if ctx.commons.get(ctx.me, subject).0 != belief {
+/// Changes what this node takes another for, and says so. Returns whether that is a change.
+fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
+    let changes = ctx.commons.get(ctx.me, subject).0 != belief;
+    if changes {
         ctx.commons.set(ctx.me, subject, Verdict(belief));
         ctx.note(Note::Believes { subject, belief, source: NodeId::NOBODY });
     }
+    changes
 }
 
 /// Of how many members the inspector shows the counts.

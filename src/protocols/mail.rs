@@ -119,6 +119,7 @@ impl Protocol for Mail {
                     && let Some(peer) = ctx.choose(1).first()
                 {
                     let message = self.replicas.exchange.open(&node.table, ctx.frozen_round, ctx.dice);
+                    ctx.mark("reconcile");
                     ctx.send(*peer, Message::Repair(message));
                 }
                 ctx.tick(self.repair_interval, Timer::Repair);
@@ -159,6 +160,7 @@ impl Protocol for Mail {
     fn order(&self, node: &mut Replica, ctx: &mut Context<'_, Self>, order: Order<'_>) {
         if let Some(told) = self.replicas.write(node, ctx, order, Timer::Purge) {
             for neighbour in ctx.topology.neighbours(ctx.me) {
+                ctx.mark("mail");
                 ctx.send(neighbour, Message::Mail(told.clone()));
             }
         }

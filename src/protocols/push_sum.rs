@@ -110,8 +110,11 @@ impl Protocol for PushSum {
 
     fn timer(&self, node: &mut Node, ctx: &mut Context<'_, Self>, Turn: Turn) {
         if let Some(peer) = ctx.choose(1).first() {
+            ctx.mark("sum").change(node.sum, node.sum / 2.0);
             node.sum /= 2.0;
+            ctx.mark("weight").change(node.weight, node.weight / 2.0);
             node.weight /= 2.0;
+            ctx.mark("send");
             ctx.send(*peer, Half { sum: node.sum, weight: node.weight, heard: node.heard });
         }
         ctx.tick(self.interval, Turn);
@@ -123,8 +126,11 @@ impl Protocol for PushSum {
 
     fn message(&self, node: &mut Node, ctx: &mut Context<'_, Self>, from: NodeId, half: &Half) {
         let before = node.estimate();
+        ctx.mark("sum").change(node.sum, node.sum + half.sum);
         node.sum += half.sum;
+        ctx.mark("weight").change(node.weight, node.weight + half.weight);
         node.weight += half.weight;
+        ctx.mark("estimate").change(before, node.estimate());
         let is_still = (node.estimate() - before).abs() <= self.slack * before.abs();
         node.still = if is_still && half.heard <= node.heard { node.still + 1 } else { 0 };
         node.heard = node.heard.max(half.heard);

@@ -1,6 +1,8 @@
 //! What the protocols of plain replication share: a replica of the workshop's state, and what it does with an order, an
 //! update, a comparison and an old deletion. Anti-entropy and direct mail differ only in when they send what.
 
+mod marks;
+
 use crate::fingerprint::Fingerprint;
 use crate::kit::content::{self, Content, GRACE, Payload, Rule};
 use crate::kit::repair::{self, Exchange};
@@ -100,6 +102,7 @@ impl Replicas {
         purge: P::Timer,
     ) -> Option<repair::Message<Content>> {
         let answer = self.exchange.answer(&replica.table, message, ctx.frozen_round, ctx.dice);
+        marks::exchange(ctx, message, answer.as_ref());
         self.hear(replica, ctx, message.updates(), (from, Means::Repair), purge);
         answer
     }
@@ -107,6 +110,7 @@ impl Replicas {
     /// Forgets deletions that are older than the grace period.
     pub fn purge<P: Protocol>(&self, replica: &mut Replica, ctx: &mut Context<'_, P>) {
         for row in replica.table.purge(ctx.now, self.grace) {
+            ctx.mark("expire");
             ctx.note(Note::Forgot(row.update));
             if row.mark && self.infective {
                 ctx.note(Note::Spreading(false));
@@ -130,12 +134,17 @@ impl Replicas {
         purge: P::Timer,
     ) -> bool {
         // Nearly all that is told is known, and a writer's newest version takes a look at each of its keys.
-        if replica.table.rival(told.update, self.keys).is_some_and(|row| row.update.covers(told.update)) {
+        if let Some(row) = replica.table.rival(told.update, self.keys).filter(|row| row.update.covers(told.update)) {
+            ctx.mark("newer").not_newer(told.update, || row.update.version);
             return false;
+        }
+        if ctx.is_followed() {
+            marks::merge(ctx, replica, &told.says);
         }
         let held = replica.table.version(told.update.subject);
         let round = ctx.frozen_round.unwrap_or(0);
         let Some(replaced) = replica.table.take(told, self.keys, round, true) else { return false };
+        ctx.mark("newer").newer(told.update, replaced.version());
         if self.infective && !replaced.0.is_some_and(|row| row.mark) {
             ctx.note(Note::Spreading(true));
         }

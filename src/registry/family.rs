@@ -11,7 +11,7 @@ use crate::protocol::{
     Reporter, Ring, Silence, Start, Update, Urgency, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -348,12 +348,6 @@ macro_rules! family {
 
             fn listings(&self) -> &'static [Listing] {
                 match self { $(Self::$name(one) => one.reporter().listings(),)* }
-            }
-
-            fn variables(&self, me: NodeId, node: &Node, commons: &Commons) -> Vec<Variable> {
-                match self {
-                    $(Self::$name(one) => one.reporter().variables(me, own!(Node::$name, node), &commons.$name),)*
-                }
             }
         }
     };

@@ -1,22 +1,25 @@
 //! Pseudocode listings: the rule that each node runs, as data.
 //!
-//! A protocol's handlers know nothing of its listings. Each [`Line`] names the handler calls that can run it
-//! ([`Trigger`]) and what such a call must have done if it did ([`Evidence`]). The engine replays the run and compares.
+//! Each [`Line`] names the handler calls that can run it ([`Trigger`]) and the [mark](crate::protocol::Context::mark)
+//! by which the handler says that it did. The engine replays the run and lights the marked lines.
 //!
 //! ```
-//! use gossip_workshop::report::listing::{Evidence::*, Line, Listing, Trigger::*};
+//! use gossip_workshop::report::listing::{Line, Listing, Trigger::*};
 //!
 //! const FLOOD: Listing = Listing::new(
 //!     "flood",
 //!     "Flooding",
 //!     &[
-//!         Line::new("on receive(news):").on(&[Message("news")]),
-//!         Line::new("    if news is newer:").when(&[HasUpdates]),
-//!         Line::new("        value = news").when(&[Learned]),
-//!         Line::new("        send(neighbors, news)").when(&[Sent(&["news"])]),
+//!         Line::block("receive", "on receive(news):").on(&[Message("news")]),
+//!         Line::new("    if news is newer:").tests("newer"),
+//!         Line::new("        value = news").runs("newer"),
+//!         Line::new("        send(neighbors, news)").runs("forward").sends(&["news"]),
 //!     ],
 //! );
 //! ```
+//!
+//! For handlers that make no marks, a line can instead name the [`Evidence`] that a call leaves. That is a guess: it
+//! evaluates no condition.
 
 use crate::belief::Belief;
 use crate::names::NodeId;
@@ -57,7 +60,15 @@ pub struct Line {
     pub block: &'static str,
     /// The calls that can run it. If empty, those of the line above.
     pub triggers: &'static [Trigger],
-    /// What a call must have done, all of it. A line also ran if a line nested in it ran and its own trigger matches.
+    /// The id of the mark that lights it. A line without one ran if a line nested in it ran and its trigger matches.
+    pub mark: &'static str,
+    /// Whether it is a condition, which its mark lights whatever the outcome.
+    pub is_condition: bool,
+    /// How the condition relates the two numbers or times of its mark.
+    pub relation: Option<Relation>,
+    /// The kinds of message that it sends.
+    pub sends: &'static [&'static str],
+    /// In place of a mark: what a call must have done, all of it.
     pub evidence: &'static [Evidence],
     /// The value to show beside it.
     pub show: Show,
@@ -77,7 +88,40 @@ impl Line {
 
     /// Returns the first line of a block. Lessons select the block by `id`.
     pub const fn block(id: &'static str, text: &'static str) -> Self {
-        Self { text, block: id, triggers: &[], evidence: &[], show: Show::Auto, needs: &[], only: &[], repeats: false }
+        Self {
+            text,
+            block: id,
+            triggers: &[],
+            mark: "",
+            is_condition: false,
+            relation: None,
+            sends: &[],
+            evidence: &[],
+            show: Show::Auto,
+            needs: &[],
+            only: &[],
+            repeats: false,
+        }
+    }
+
+    /// Lights the line when the handler makes this mark, unless it marks a condition that failed.
+    pub const fn runs(self, mark: &'static str) -> Self {
+        Self { mark, ..self }
+    }
+
+    /// Makes the line a condition, which is lit with this mark whether it holds or not.
+    pub const fn tests(self, mark: &'static str) -> Self {
+        Self { mark, is_condition: true, ..self }
+    }
+
+    /// Makes the line a condition on the two numbers or times of this mark.
+    pub const fn compares(self, mark: &'static str, relation: Relation) -> Self {
+        Self { relation: Some(relation), ..self.tests(mark) }
+    }
+
+    /// Declares that the line sends a message of one of these kinds, and shows the receivers.
+    pub const fn sends(self, kinds: &'static [&'static str]) -> Self {
+        Self { sends: kinds, ..self }
     }
 
     /// Sets the triggers of this line and the following ones.
@@ -114,6 +158,43 @@ impl Line {
     /// Returns the number of leading spaces.
     pub fn indent(&self) -> usize {
         self.text.bytes().take_while(|byte| *byte == b' ').count()
+    }
+
+    /// Returns whether the line is an `elif` or `else`.
+    pub(crate) fn is_alternative(&self) -> bool {
+        ["elif ", "else:"].iter().any(|keyword| self.text.trim_start().starts_with(keyword))
+    }
+}
+
+/// The operator of a comparison.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Relation {
+    /// `<`
+    Less,
+    /// `>`
+    Greater,
+    /// `>=`
+    AtLeast,
+}
+
+impl Relation {
+    /// Returns the operator as Python writes it.
+    pub fn symbol(self) -> &'static str {
+        match self {
+            Self::Less => "<",
+            Self::Greater => ">",
+            Self::AtLeast => ">=",
+        }
+    }
+
+    /// Returns whether it holds between two numbers.
+    pub fn holds(self, left: f64, right: f64) -> bool {
+        match self {
+            Self::Less => left < right,
+            Self::Greater => left > right,
+            Self::AtLeast => left >= right,
+        }
     }
 }
 
@@ -177,7 +258,8 @@ pub enum Evidence {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Show {
-    /// What the line's first evidence found. Failing that, a line with its own triggers shows the incoming message.
+    /// What the line sent, the values of its mark, or what its first evidence found. Failing that, a line with its own
+    /// triggers shows the incoming message.
     Auto,
     /// No value.
     Nothing,

@@ -69,6 +69,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             commons: &mut self.commons,
             effect: Effectiveness::default(),
             effects: &mut self.effects,
+            marks: match &mut self.tracer {
+                Some(tracer) if O::TRACEABLE => tracer.follower_of(node).map(|follower| &mut follower.marks),
+                _ => None,
+            },
         };
         handler(&self.protocol, &mut host.state, &mut ctx, &self.letters);
         let mut effectiveness = ctx.effect;

@@ -31,7 +31,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             .next_input
             .take()
             .unwrap_or_else(|| tracer.input(&|slot, from| self.envelope(from, &self.letters[slot as usize].message)));
-        let mut call = Call { input, after: self.variables(node), ..Call::default() };
+        let marks = std::mem::take(&mut follower.marks);
+        let mut call = Call { input, marks, after: self.variables(node), ..Call::default() };
         for effect in &self.effects {
             match effect {
                 Effect::Send(to, message) => call.sent.push(self.envelope(*to, message)),
@@ -81,8 +82,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns an update's value without quotation marks, or else its writer and version.
     fn bare_name(&self, update: Update) -> String {
-        match (self.word(update), update.subject) {
-            (Some(word), _) => word.into(),
+        let is_named = update.version & Update::POISON == 0 || self.word(update).is_some();
+        match (self.short_name(update).filter(|_| is_named), update.subject) {
+            (Some(name), _) => name,
             (None, NodeId::NOBODY) => format!("#{}", update.version),
             (None, _) => self.name(update),
         }

@@ -53,6 +53,8 @@ pub struct LineView {
     pub text: String,
     /// Whether the node's latest call in this listing ran it. The last such line is the current one.
     pub lit: bool,
+    /// The outcome of its condition in that call, if the handler marked it.
+    pub holds: Option<bool>,
     /// Its value in that call or earlier in the same pass through its block, or the timer that it waits for.
     pub value: Option<LineValue>,
     /// The label and value of the setting that turns it off.
@@ -191,7 +193,7 @@ impl CodeTrace {
 
 fn view(listing: &Listing, latest: Option<&Highlight>, countdown: Option<&Countdown>, goal: &Position) -> ListingView {
     let (settings, horizon) = (goal.settings, goal.horizon());
-    let mark = |index: usize| latest?.marks[index].as_ref().filter(|mark| mark.at >= horizon);
+    let visit = |index: usize| latest?.visits[index].as_ref().filter(|visit| visit.at >= horizon);
     let mut header = 0;
     let mut lines = Vec::new();
     for (index, line) in visible(listing.lines, settings) {
@@ -204,11 +206,11 @@ fn view(listing: &Listing, latest: Option<&Highlight>, countdown: Option<&Countd
             let due = latest.due.filter(|due| *due > goal.now && latest.awaits.is_some_and(|(line, _)| line == index));
             Some(LineValue::timer(NodeId::NOBODY, latest.at, due?))
         });
-        let value = match (line.show, mark(index)) {
+        let value = match (line.show, visit(index)) {
             (Show::Countdown, _) if !lit => countdown.map(|Countdown { subject, ends, longest }| {
                 LineValue::timer(*subject, Instant::from_micros(ends.micros().saturating_sub(longest.micros())), *ends)
             }),
-            (Show::Elapsed, Some(own)) => mark(header).map(|start| {
+            (Show::Elapsed, Some(own)) => visit(header).map(|start| {
                 LineValue::new("elapsed", Vec::new(), Vec::new(), &[own.at.since(start.at).micros() as f64])
             }),
             (_, own) => own.and_then(|own| own.value.clone()).or(timer),
@@ -216,7 +218,8 @@ fn view(listing: &Listing, latest: Option<&Highlight>, countdown: Option<&Countd
         let value = value.filter(|_| off.is_none());
         let block = listing.lines[..=index].iter().map(|line| line.block).rfind(|id| !id.is_empty());
         let block = block.unwrap_or_default();
-        lines.push(LineView { index, block, text: insert_settings(line.text, settings), lit, value, off });
+        let holds = visit(index).filter(|_| lit).and_then(|visit| visit.holds);
+        lines.push(LineView { index, block, text: insert_settings(line.text, settings), lit, holds, value, off });
     }
     let at = latest.filter(|_| lines.iter().any(|line| line.lit)).map(|latest| latest.at.micros() as f64);
     let mut program = String::new();

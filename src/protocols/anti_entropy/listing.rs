@@ -1,8 +1,6 @@
 //! Anti-entropy as pseudocode, for the Code view.
 
-use super::Replica;
-use crate::kit::content::{self, Merged, Payload};
-use crate::report::listing::{Condition, Condition::*, Evidence::*, Line, Listing, Show, Trigger::*, Variable};
+use crate::report::listing::{Condition, Condition::*, Line, Listing, Relation::Greater, Show, Trigger::*};
 
 pub const LISTINGS: &[Listing] = &[
     Listing::new("anti-entropy", "Anti-entropy", LINES).with_program(PROGRAM),
@@ -16,24 +14,53 @@ const PUSHES: Condition = Not("mode", &["pull"]);
 const PULL: Condition = Is("mode", &["pull"]);
 const PULLS: Condition = Not("mode", &["push"]);
 
+const PUSH: Condition = Is("mode", &["push"]);
+const VERSIONS: Condition = Is("compare", &["versions"]);
+
+const fn open(text: &'static str, only: &'static [Condition]) -> Line {
+    Line::new(text).runs("reconcile").sends(&["state", "ask", "digest", "hashes"]).only(only)
+}
+
+const fn offer(text: &'static str, only: &'static [Condition]) -> Line {
+    Line::new(text).runs("offer").sends(&["state"]).only(only)
+}
+
+/// A request travels with the offered entries, if there are any.
+const fn request(text: &'static str, only: &'static [Condition]) -> Line {
+    Line::new(text).runs("request").sends(&["state", "digest"]).shows(Show::Receivers).only(only)
+}
+
+const fn reply(text: &'static str, only: &'static [Condition]) -> Line {
+    Line::new(text).runs("reply").sends(&["state"]).only(only)
+}
+
 const LINES: &[Line] = &[
     Line::block("round", "every round:").on(&[Timer("anti-entropy")]),
-    Line::new("    send(random_peer(), entries)").when(&[Sent(&["state"])]).only(&[FULL, PUSHES]),
-    Line::new("    ask(random_peer())").when(&[Sent(&["ask"])]).only(&[FULL, PULL]),
-    Line::new("    send(random_peer(), digest)").when(&[Sent(&["digest"])]).only(&[Is("compare", &["versions"])]),
-    Line::new("    send(random_peer(), root_hash)").when(&[Sent(&["hashes"])]).only(&[MERKLE]),
-    Line::block("ask", "on ask:").on(&[Message("ask")]).when(&[Always]).only(&[FULL, PULL]),
-    Line::new("    send(sender, entries)").when(&[Sent(&["state"])]).only(&[FULL, PULL]),
-    Line::block("hashes", "on hashes:").on(&[Message("hashes")]).when(&[Always]).only(&[MERKLE]),
-    Line::new("    if a parent differs: send(children)").when(&[Sent(&["hashes"])]).only(&[MERKLE]),
-    Line::new("    if a leaf differs: send(its digest)").when(&[Sent(&["digest"])]).only(&[MERKLE]),
-    Line::block("digest", "on digest:").on(&[Message("digest")]).when(&[Always]).only(&[DIGESTS]),
-    Line::new("    send(what it lacks); ask(what I lack)").when(&[Sent(&["state", "digest"])]).only(&[DIGESTS]),
-    Line::block("receive", "on receive(theirs):").on(&[Message("state")]).when(&[Always]),
-    Line::new("    send(sender, my newer entries)").when(&[Sent(&["state"])]).only(&[FULL, PUSHES]).needs(&[PULLS]),
-    Line::new("    send(requested entries)").when(&[Sent(&["state"])]).only(&[DIGESTS, PUSHES, PULLS]),
-    Line::new("    if one of theirs is newer:").when(&[HasUpdates]),
-    Line::new("        store(it)").when(&[Learned]),
+    open("    send(random_peer(), entries)", &[FULL, PUSHES]),
+    open("    ask(random_peer())", &[FULL, PULL]),
+    open("    send(random_peer(), digest)", &[VERSIONS]),
+    open("    send(random_peer(), root_hash)", &[MERKLE]),
+    Line::block("ask", "on ask:").on(&[AnyMessage]).runs("on ask").only(&[FULL, PULL]),
+    Line::new("    send(sender, entries)").runs("send all").sends(&["state"]).only(&[FULL, PULL]),
+    Line::block("hashes", "on hashes:").on(&[AnyMessage]).runs("on hashes").only(&[MERKLE]),
+    Line::new("    if a parent differs: send(children)").runs("descend").sends(&["hashes"]).only(&[MERKLE]),
+    Line::new("    if a leaf differs: send(its digest)").runs("leaf").sends(&["digest"]).only(&[MERKLE]),
+    Line::block("digest", "on digest:").on(&[AnyMessage]).runs("on digest").only(&[DIGESTS]),
+    offer("    send(what it lacks)", &[VERSIONS, PULLS]),
+    request("    ask(what I lack)", &[VERSIONS, PUSHES]),
+    offer("    send(what it lacks)", &[MERKLE, PUSHES, PULLS]),
+    request("    ask(what I lack)", &[MERKLE, PUSHES, PULLS]),
+    // The depth of the tree decides which of the two nodes gets the digest.
+    offer("    if I started: send(what it lacks)", &[MERKLE, PUSH]),
+    request("    else: ask(what I lack)", &[MERKLE, PUSH]),
+    request("    if I started: ask(what I lack)", &[MERKLE, PULL]),
+    offer("    else: send(what it lacks)", &[MERKLE, PULL]),
+    Line::block("receive", "on receive(theirs):").on(&[AnyMessage]).runs("on entries"),
+    reply("    if not a reply: send(my newer entries)", &[FULL, PUSHES]).needs(&[PULLS]),
+    reply("    if asked: send(requested entries)", &[VERSIONS, PUSHES]),
+    reply("    if asked: send(requested entries)", &[MERKLE]),
+    Line::new("    if one of theirs is newer:").tests("newer"),
+    Line::new("        store(it)").runs("newer"),
 ];
 
 const LAST_WRITER: &[Condition] = &[Is("merge", &["last-writer"])];
@@ -42,40 +69,26 @@ const COUNTER: &[Condition] = &[Is("merge", &["counter"])];
 const TOMBSTONES: &[Condition] = &[Is("merge", &["tombstones"])];
 const OTHER_RULES: &[Condition] = &[Not("merge", &["last-writer", "union", "counter", "tombstones"])];
 
-/// Only a call that changes the replica lights these lines, so the latest change stays in view.
+/// Only a call that stores or drops an entry lights these lines, so the latest change stays in view.
 const MERGE: &[Line] = &[
     Line::block("delete", "on delete:").on(&[Command]).only(TOMBSTONES),
-    Line::new("    mine = tombstone").when(&[Increased("tombstones")]).shows(Show::Nothing).only(TOMBSTONES),
+    Line::new("    mine = tombstone").runs("delete").only(TOMBSTONES),
     Line::block("expire", "after a tombstone is {grace} old:").on(&[Timer("tombstone expiry")]).only(TOMBSTONES),
-    Line::new("    mine = None").when(&[Changed("tombstones")]).shows(Show::Nothing).only(TOMBSTONES),
-    Line::block("receive", "on receive(theirs):").on(&[Message("state")]).shows(Show::Sender),
-    Line::new("    if theirs.timestamp > mine.timestamp:").only(LAST_WRITER),
-    Line::new("        mine = theirs")
-        .when(&[Either(&[Changed("timestamp"), Changed("writer")])])
-        .shows(Show::Nothing)
-        .only(LAST_WRITER),
-    Line::new("    mine = union(mine, theirs)").when(&[Learned]).shows(Show::Nothing).only(UNION),
-    Line::new("    for n in nodes:").only(COUNTER),
-    Line::new("        mine[n] = max(mine[n], theirs[n])").when(&[Learned]).shows(Show::Nothing).only(COUNTER),
-    Line::new("    value = sum(mine)").when(&[Learned]).shows(Show::Change("count")).only(COUNTER),
+    Line::new("    mine = None").runs("expire").only(TOMBSTONES),
+    Line::block("receive", "on receive(theirs):").on(&[AnyMessage]).shows(Show::Sender),
+    Line::new("    if mine is None: mine = theirs").runs("first write").only(LAST_WRITER),
+    Line::new("    elif theirs.time > mine.time:").compares("later", Greater).only(LAST_WRITER),
+    Line::new("        mine = theirs").runs("later").only(LAST_WRITER),
+    Line::new("    elif tied and theirs.id > mine.id:").compares("tie", Greater).only(LAST_WRITER),
+    Line::new("        mine = theirs").runs("tie").only(LAST_WRITER),
+    Line::new("    mine = union(mine, theirs)").runs("merge").only(UNION),
+    Line::new("    for n in nodes:  # ups and downs apart").only(COUNTER),
+    Line::new("        mine[n] = max(mine[n], theirs[n])").runs("merge").only(COUNTER),
+    Line::new("    value = sum(mine)").runs("count").only(COUNTER),
     Line::new("    if mine is None or theirs is newer:").only(TOMBSTONES),
-    Line::new("        mine = theirs").when(&[Learned]).shows(Show::Nothing).only(TOMBSTONES),
-    Line::new("    mine = merge(mine, theirs)").when(&[Learned]).shows(Show::Nothing).only(OTHER_RULES),
+    Line::new("        mine = theirs").runs("merge").only(TOMBSTONES),
+    Line::new("    mine = merge(mine, theirs)").runs("merge").only(OTHER_RULES),
 ];
-
-pub fn variables(replica: &Replica) -> Vec<Variable> {
-    let values = || replica.table.rows().iter().map(|row| &row.says);
-    let tombstones = values().filter_map(Payload::deleted_at).count();
-    let mut variables = vec![Variable::new("tombstones", tombstones as u32)];
-    match content::sum(values()) {
-        Some(Merged::LastWriter(register)) => variables.extend(register.get().into_iter().flat_map(|write| {
-            [Variable::new("timestamp", write.at.micros() as f64), Variable::new("writer", write.by)]
-        })),
-        Some(Merged::Counter(counter)) => variables.push(Variable::new("count", counter.value() as f64)),
-        _ => {}
-    }
-    variables
-}
 
 const PROGRAM: &[Line] = &[
     Line::new(

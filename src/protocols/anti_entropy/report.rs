@@ -5,7 +5,7 @@ use crate::kit::cards;
 use crate::kit::content::Content;
 use crate::kit::repair::Message;
 use crate::protocol::{NodeId, Reporter};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Merkle};
 
 impl Reporter<Self> for AntiEntropy {
@@ -33,9 +33,5 @@ impl Reporter<Self> for AntiEntropy {
 
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Replica, (): &()) -> Vec<Variable> {
-        listing::variables(node)
     }
 }

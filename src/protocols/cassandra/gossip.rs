@@ -17,7 +17,8 @@ impl Cassandra {
     /// Once a second: the own heartbeat, a SYN to one to three others, and a look at who is silent.
     pub fn gossip(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let version = node.next_version();
-        node.peers[ctx.me.index()].heartbeat = version;
+        let old = std::mem::replace(&mut node.peers[ctx.me.index()].heartbeat, version);
+        ctx.mark("beat").change(old, version);
         self.call(node, ctx);
         self.resume_stage(node, ctx);
         // `doStatusCheck` convicts no peer while the gossip stage has a backlog.
@@ -36,19 +37,23 @@ impl Cassandra {
         let (live, lost) = (node.live.len() as f64, node.unreachable.len() as f64);
         let seeds = self.seeds_of(node);
         let mut met_seed = false;
+        let send = |ctx: &mut Ctx<'_>, peer| {
+            ctx.mark("syn");
+            ctx.send(peer, syn.clone());
+        };
         if let Some(peer) = any(&node.live, ctx) {
             met_seed = seeds.contains(&peer);
-            ctx.send(peer, syn.clone());
+            send(ctx, peer);
         }
         if ctx.dice.unit() < lost / (live + 1.0) {
             let status = |subject: &NodeId| ctx.commons.pool.get(node.peers[subject.index()].values).status;
             let sought: Vec<_> =
                 node.unreachable.iter().copied().filter(|subject| !status(subject).is_dead()).collect();
-            any(&sought, ctx).into_iter().for_each(|peer| ctx.send(peer, syn.clone()));
+            any(&sought, ctx).into_iter().for_each(|peer| send(ctx, peer));
         }
         let calls_seed = !met_seed || node.live.len() < seeds.len();
         if calls_seed && (node.live.is_empty() || ctx.dice.unit() <= seeds.len() as f64 / (live + lost)) {
-            any(&seeds, ctx).into_iter().for_each(|seed| ctx.send(seed, syn.clone()));
+            any(&seeds, ctx).into_iter().for_each(|seed| send(ctx, seed));
         }
     }
 
@@ -77,6 +82,7 @@ impl Cassandra {
                 }
             }
         }
+        ctx.mark("ack");
         ctx.send(from, Message::Ack(Rc::new(answer)));
     }
 
@@ -90,6 +96,7 @@ impl Cassandra {
         for (subject, digest) in &ack.requests {
             self.tell(node, ctx, &mut answer, subject.index(), digest.version);
         }
+        ctx.mark("ack2");
         ctx.send(from, Message::Ack2(Rc::new(answer)));
     }
 

@@ -18,6 +18,7 @@ const LAST_VERSION: u32 = i32::MAX as u32;
 impl Cassandra {
     /// Takes what is new in an ACK or ACK2.
     pub fn take(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, answer: &Answer) {
+        ctx.mark("apply");
         let heard = node.heard.clone();
         for delta in &answer.deltas {
             if delta.subject != ctx.me {
@@ -31,15 +32,24 @@ impl Cassandra {
     }
 
     /// A newer heartbeat is a sign of life, whoever brings it.
-    fn report(&self, node: &mut Node, ctx: &Ctx<'_>, delta: &Delta) {
+    fn report(&self, node: &mut Node, ctx: &mut Ctx<'_>, delta: &Delta) {
         let (place, held) = (delta.subject.index(), node.digests[delta.subject.index()]);
         let rhythm = &mut node.peers[place].rhythm;
+        let mut is_newer = true;
         if !held.is_known() || delta.digest.generation > held.generation && !is_up(ctx, delta.subject) {
             *rhythm = Rhythm::new(ctx.steady, self.config.first_interval, Duration::ZERO);
         } else if delta.digest.generation > held.generation
             || delta.digest.generation == held.generation && delta.heartbeat > held.version
         {
             rhythm.beat(ctx.steady, self.config.longest_interval);
+        } else {
+            is_newer = false;
+        }
+        let mark = ctx.mark("arrival").holds(is_newer).about(delta.subject);
+        if delta.digest.generation == held.generation {
+            mark.numbers(delta.heartbeat, held.version);
+        } else {
+            mark.numbers(delta.digest.generation, held.generation);
         }
     }
 
@@ -54,6 +64,7 @@ impl Cassandra {
         let before = ctx.commons.pool.get(node.peers[subject.index()].values).status;
         let restarted = told.generation > held.generation;
         if restarted || told.version > held.version {
+            ctx.mark("apply").about(subject);
             let peer = &mut node.peers[subject.index()];
             *peer = Peer { heartbeat: delta.heartbeat, values: delta.values, ..*peer };
             node.digests[subject.index()] = told;
@@ -76,6 +87,7 @@ impl Cassandra {
             _ if restarted || !is_up(ctx, subject) || node.asked.contains(&subject) => {
                 // `StorageService.onRestart`: a peer that restarts before it is convicted is reported down, then up.
                 if restarted && is_up(ctx, subject) {
+                    ctx.mark("restarted").about(subject);
                     mark_down(node, ctx, subject, Belief::Dead, from);
                 }
                 self.ask_for_life(node, ctx, subject);
@@ -89,6 +101,7 @@ impl Cassandra {
         let values = *ctx.commons.pool.get(node.peers[subject.index()].values);
         let (held, update) = (node.heard_of(subject), Update { subject, version: values.written });
         if update.version > held {
+            ctx.mark("apply").newer(update, held);
             node.hear(update);
             ctx.note(Note::Learned { update, held, from, means: Means::Rumor });
             ctx.note(Note::Needed(update));
@@ -103,6 +116,7 @@ impl Cassandra {
         if !node.asked.contains(&subject) {
             node.asked.push(subject);
         }
+        ctx.mark("echo");
         ctx.send(subject, Message::Echo);
     }
 
@@ -113,6 +127,7 @@ impl Cassandra {
         if node.asked.len() < asked {
             node.unreachable.retain(|other| *other != subject);
             node.graves.retain(|(other, _)| *other != subject);
+            ctx.mark("up").about(subject);
             judge(node, ctx, subject, Belief::Alive, NodeId::NOBODY);
         }
     }
@@ -160,6 +175,8 @@ impl Cassandra {
         let is_silent = |subject: &&NodeId| node.peers[subject.index()].rhythm.exponential(now) > self.config.threshold;
         let convicted: Vec<_> = node.live.iter().filter(is_silent).copied().collect();
         for subject in convicted {
+            let phi = node.peers[subject.index()].rhythm.exponential(now);
+            ctx.mark("convict").about(subject).numbers(phi, self.config.threshold);
             match ctx.commons.pool.get(node.peers[subject.index()].values).status {
                 Status::Shutdown => self.say_goodbye(node, ctx, subject, NodeId::NOBODY),
                 _ => mark_down(node, ctx, subject, Belief::Dead, NodeId::NOBODY),

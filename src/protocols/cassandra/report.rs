@@ -8,7 +8,7 @@ use crate::kit::cards::{self, StoredRows};
 use crate::kit::phi::Rhythm;
 use crate::kit::ring::place;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Card, Clocks, Detector, Fact, Item, Merkle, Placement, Reading, Row};
 
 impl Reporter<Self> for Cassandra {
@@ -102,9 +102,5 @@ impl Reporter<Self> for Cassandra {
 
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Node, _: &Commons) -> Vec<Variable> {
-        listing::variables(node)
     }
 }

@@ -151,12 +151,14 @@ impl Consul {
         if !server.raft.can_write(ctx.me) {
             let Some(leader) = server.raft.leader.filter(|leader| *leader != ctx.me) else { return false };
             if hops < MOST_HOPS {
+                ctx.mark("forward");
                 ctx.send(leader, Message::Register { agent, version, hops: hops + 1 });
             }
             return true;
         }
         let held = server.catalog.get(&agent).copied();
         if held.is_none_or(|entry| entry.version < version) {
+            ctx.mark("record").about(agent);
             self.record(node, ctx, &[(agent, version, held.map_or(Health::Passing, |entry| entry.health))]);
         }
         let version = held.map_or(version, |entry| entry.version.max(version));
@@ -218,6 +220,7 @@ impl Consul {
         if server.raft.leader != Some(from) {
             return ctx.refuse();
         }
+        entries.iter().for_each(|(agent, _)| _ = ctx.mark("apply").about(*agent));
         let before = server.index;
         entries.iter().for_each(|(agent, entry)| server.write(*agent, *entry));
         server.index = if has_gap { before } else { before.max(index) };
@@ -254,10 +257,19 @@ impl Consul {
                 Belief::Unknown => Health::Gone,
             };
             if held.is_none_or(|entry| entry.health != wanted) {
+                let line = match wanted {
+                    Health::Passing => "passing",
+                    Health::Critical => "critical",
+                    Health::Gone => "deregister",
+                };
+                ctx.mark(line).about(agent);
                 changes.push((agent, 0, wanted));
             }
         }
         if !changes.is_empty() {
+            if ctx.is_followed() && self.running_servers(ctx).len() > 1 {
+                ctx.mark("replicate");
+            }
             self.record(node, ctx, &changes);
         }
     }

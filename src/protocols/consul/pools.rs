@@ -31,7 +31,7 @@ impl Consul {
         let centre = self.centres.of(ctx.me);
         let Some(local) = self.local(pool, ctx.me, ctx.me) else { return };
         // User events are not updates of the catalog, so a duplicate must not count as a redundant message.
-        let effect = ctx.effect;
+        let (effect, marks) = (ctx.effect, ctx.mark_count());
         let wants = match (pool, &mut node.wan) {
             (Pool::Lan, _) => {
                 let (serf, member) = (&self.lans[centre], &mut node.lan);
@@ -43,6 +43,14 @@ impl Consul {
             (Pool::Wan, None) => return,
         };
         ctx.effect = effect;
+        // Of a server's two pools, the listings follow the LAN.
+        let me = ctx.me;
+        ctx.retain_marks(marks, |mark| {
+            if mark.subject != NodeId::NOBODY {
+                mark.subject = self.global(pool, me, mark.subject);
+            }
+            pool == Pool::Lan
+        });
         wants.into_iter().for_each(|want| self.pass(node, ctx, pool, want));
     }
 

@@ -7,7 +7,7 @@ use super::raft::RaftMessage;
 use super::{Commons, Consul, Message, Node, listing};
 use crate::protocol::Protocol;
 use crate::protocol::{NodeId, Reporter, Update};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Card, Clocks, Detector, Fact, Item, Progress, Row};
 
 impl Reporter<Self> for Consul {
@@ -104,16 +104,6 @@ impl Reporter<Self> for Consul {
 
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Node, _: &Commons) -> Vec<Variable> {
-        // Of a server's two pools, the listings follow the LAN.
-        let mut variables = node.lan.variables();
-        for variable in variables.iter_mut().filter(|variable| variable.subject != NodeId::NOBODY) {
-            variable.subject = self.global(Pool::Lan, node.me, variable.subject);
-        }
-        variables.extend(node.server.as_ref().map(|server| Variable::new("index", server.index)));
-        variables
     }
 }
 

@@ -107,9 +107,10 @@ impl Consul {
     }
 
     fn attempt(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut call: Call) {
-        let home = self.centres.of(ctx.me);
+        let (me, home) = (ctx.me, self.centres.of(ctx.me));
         let (datacenter, message) = match call.request {
             Request::Register { agent, version, hops } if node.server.is_some() => {
+                ctx.mark("sync").holds(agent == me).about(me);
                 if !self.register(node, ctx, agent, version, hops) {
                     node.calls.retry_later(ctx, call);
                 }
@@ -123,6 +124,7 @@ impl Consul {
         let servers: Vec<_> = self.centres.servers(datacenter).filter(is_candidate).collect();
         if !servers.is_empty() {
             let server = servers[ctx.dice.below(servers.len() as u32) as usize];
+            ctx.mark("sync").holds(matches!(call.request, Request::Register { .. })).about(server);
             ctx.send(server, message);
             call.tried.push(server);
             node.calls.open.push(Call { retry_at: None, ..call });

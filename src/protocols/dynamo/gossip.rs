@@ -151,6 +151,7 @@ impl Dynamo {
             }
         }
         if let Some(other) = self.somebody(ctx) {
+            ctx.mark("offer");
             self.ask(node, ctx, other, Message::Offer(node.digest), About::Ring);
         }
     }
@@ -178,6 +179,7 @@ impl Dynamo {
 
     /// Somebody offers what it knows.
     pub(super) fn reconcile(&self, node: &Node, ctx: &mut Ctx<'_>, from: NodeId, digest: u64) {
+        ctx.mark("differs").holds(node.digest != digest);
         let history = || Message::History(self.history(node, ctx));
         let message = if node.digest == digest { Message::Same(digest) } else { history() };
         ctx.send(from, message);
@@ -204,6 +206,7 @@ impl Dynamo {
         self.hear(node, ctx, from, theirs);
         let rest = self.missing_from(node, ctx, theirs);
         if !rest.is_empty() {
+            ctx.mark("rest");
             ctx.send(from, Message::Rest(rest));
         }
         self.agreed(node, ctx, from, true);
@@ -218,6 +221,7 @@ impl Dynamo {
 
     /// Takes over what is newer.
     pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
+        ctx.mark("merge");
         for subject in node.changes.union(&theirs.members) {
             let (mine, told) = (held(ctx, subject), theirs.standing(subject));
             if told.rank() <= mine.rank() {
@@ -229,6 +233,7 @@ impl Dynamo {
                 (_, Belief::Dead) => Belief::Dead,
                 _ => Belief::Alive,
             };
+            ctx.mark("merge").about(subject).belief(belief);
             self.change(node, ctx, subject, Standing { at: told.at, belief }, from);
             if subject == ctx.me && belief == Belief::Left {
                 if node.joins {
@@ -247,6 +252,7 @@ impl Node {
     /// Takes one piece of news, if it is new.
     pub(super) fn learn(&mut self, ctx: &mut Ctx<'_>, told: Told, from: NodeId, means: Means) {
         let Some(replaced) = self.notes.take(&told, Keys::ONE, 0, ()) else { return ctx.knew_it() };
+        ctx.mark("merge").newer(told.update, replaced.version());
         self.digest ^= note_digest(told.update) ^ replaced.0.map_or(0, |row| note_digest(row.update));
         ctx.note(Note::Learned { update: told.update, held: replaced.version(), from, means });
         if means != Means::Own {

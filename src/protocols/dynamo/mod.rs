@@ -32,7 +32,6 @@ mod silence;
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
 use crate::kit::Merge;
-use crate::kit::Stored;
 use crate::kit::hints::Hints;
 use crate::kit::quorum::Quorum;
 use crate::kit::shop;
@@ -240,10 +239,7 @@ impl Protocol for Dynamo {
             Message::Answer(errand, answer) => self.finish(node, ctx, from, *errand, answer),
             Message::Read(job, cart) => ctx.send(from, Message::Found(*job, Rc::new(node.versions(cart)))),
             Message::Found(job, versions) => self.found(node, ctx, from, *job, versions),
-            Message::Write(job, owner, cart) => {
-                node.keep(ctx.me, *owner, &cart.0, &cart.1);
-                ctx.send(from, Message::Written(*job, cart.0.clone(), cart.1.digest()));
-            }
+            Message::Write(job, owner, cart) => self.store(node, ctx, from, *job, *owner, cart),
             Message::Written(job, cart, digest) => self.written(node, ctx, from, *job, cart, *digest),
             Message::Compare(token, comparison) => self.compared(node, ctx, from, *token, comparison),
         }

@@ -8,7 +8,7 @@ use crate::kit::ring::place;
 use crate::kit::table::Keys;
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Card, Clocks, Count, Fact, Item, Merkle, Placement, Progress, Row, Section, short_hash};
 
 impl Reporter<Self> for Dynamo {
@@ -74,10 +74,6 @@ impl Reporter<Self> for Dynamo {
 
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Node, _: &Views<Standing>) -> Vec<Variable> {
-        listing::variables(node)
     }
 }
 

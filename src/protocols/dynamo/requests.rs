@@ -10,6 +10,7 @@ use crate::kit::quorum::Quorum;
 use crate::kit::ring::place;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::Entry;
+use crate::kit::version_vector::VersionVector;
 use crate::kit::{Merge, Stored, Value};
 use crate::protocol::NodeId;
 use std::rc::Rc;
@@ -41,17 +42,13 @@ pub struct Job {
 
 /// How many names a node has for its writes; behind them stands its number.
 pub const NAMES: u32 = 1 << 18;
+const NODE_BITS: u32 = 14;
 
 impl Node {
     /// The name under which it counts its writes now. It takes another when it has given away all that it knew of a cart: else it would count
     /// from 1 again, and its new write would pass for an old one.
     fn writer(&self, me: NodeId) -> u32 {
-        (self.name % NAMES) << 14 | me.number()
-    }
-
-    /// Returns the number of the latest write that waits for acks, or 0.
-    pub(super) fn latest_write(&self) -> u32 {
-        self.jobs.iter().filter(|job| job.written.is_some()).map(|job| job.number).max().unwrap_or(0)
+        (self.name % NAMES) << NODE_BITS | me.number()
     }
 
     fn take_job(&mut self, number: u32) -> Option<Job> {
@@ -65,6 +62,11 @@ impl Job {
         self.read.merge(versions);
         self.seen.push((node, versions.digest()));
         self.quorum.answer(node);
+    }
+
+    /// Marks a condition on the number of answers.
+    fn mark(&self, ctx: &mut Ctx<'_>, id: &'static str, holds: bool) {
+        ctx.mark(id).holds(holds).numbers(self.quorum.answers() as u32, self.quorum.needed() as u32);
     }
 
     /// What is in any of the versions.
@@ -86,11 +88,15 @@ impl Dynamo {
     pub(super) fn send_errand(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         let Some(errand) = node.errands.iter().find(|errand| errand.number == number) else { return };
         let task = errand.task.clone();
+        ctx.mark("request");
         match self.keepers(ctx, &task.cart) {
             keepers if keepers.is_empty() || keepers.contains(&ctx.me) => {
                 self.take_on(node, ctx, ctx.me, number, &task);
             }
-            keepers => self.ask(node, ctx, keepers[0], Message::Order(number, task), About::Errand(number)),
+            keepers => {
+                ctx.mark("forward");
+                self.ask(node, ctx, keepers[0], Message::Order(number, task), About::Errand(number));
+            }
         }
     }
 
@@ -102,6 +108,7 @@ impl Dynamo {
 
     /// Takes on a task, beginning with a read.
     pub(super) fn take_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, client: NodeId, errand: u32, task: &Rc<Task>) {
+        ctx.mark("request");
         node.asked = node.asked.wrapping_add(1);
         let job = Job {
             number: node.asked,
@@ -125,6 +132,7 @@ impl Dynamo {
         let around = stranger.into_iter().chain(others);
         let keepers = job.quorum.fill(around, self.config.copies, |peer| is_up(ctx, peer));
         for keeper in keepers {
+            ctx.mark(if job.written.is_some() { "write" } else { "read" }).about(keeper.node);
             match (&job.written, keeper.node == me) {
                 (None, true) => job.read_from(me, &node.versions(&cart)),
                 (Some(written), true) => {
@@ -151,7 +159,11 @@ impl Dynamo {
             None => (node.last_read, node.last_write) = (Some(job.quorum.clone()), None),
         }
         let waits = node.awaited.iter().any(|awaited| awaited.about == About::Job(job.number));
-        if !job.is_done && (job.quorum.is_met() || !waits) {
+        let proceeds = job.quorum.is_met() || !waits;
+        if !job.is_done {
+            job.mark(ctx, if job.written.is_some() { "await acks" } else { "await replies" }, !proceeds);
+        }
+        if !job.is_done && proceeds {
             if job.written.is_none() && job.task.wish != Wish::Look {
                 return self.write(node, ctx, job);
             }
@@ -188,6 +200,8 @@ impl Dynamo {
             answers: job.quorum.answers() as u32,
             is_done: job.quorum.is_met(),
         };
+        job.mark(ctx, "quorum", answer.is_done);
+        ctx.mark("fail").holds(!answer.is_done);
         if job.client == ctx.me {
             node.dismiss(ctx, job.errand, &answer);
         } else {
@@ -200,6 +214,7 @@ impl Dynamo {
         let newest = job.read.digest();
         let cart = Rc::new((job.task.cart.clone(), job.read.clone()));
         for (peer, _) in job.seen.iter().filter(|(_, seen)| *seen != newest) {
+            ctx.mark("repair").about(*peer);
             let owner = job.quorum.owner(*peer).unwrap_or(*peer);
             if *peer == ctx.me {
                 node.keep(ctx.me, owner, &cart.0, &cart.1);
@@ -213,6 +228,28 @@ impl Dynamo {
     pub(super) fn finish(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, errand: u32, answer: &Answer) {
         self.answered(node, ctx, from, About::Errand(errand));
         node.dismiss(ctx, errand, answer);
+    }
+
+    /// Somebody sends a cart for this node to keep, as its own or for `owner`.
+    pub(super) fn store(
+        &self,
+        node: &mut Node,
+        ctx: &mut Ctx<'_>,
+        from: NodeId,
+        job: u32,
+        owner: NodeId,
+        cart: &Entry,
+    ) {
+        let (name, theirs) = cart;
+        ctx.mark(if owner == ctx.me { "store" } else { "hint" }).about(owner);
+        if ctx.is_followed() {
+            let hint = || node.hints.iter().find(|(of, key, _)| *of == owner && *key == name).map(|(.., hint)| hint);
+            let mine = if owner == ctx.me { node.carts.get(name) } else { hint() };
+            mark_clocks(ctx, &mine.map(Siblings::context).unwrap_or_default(), &theirs.context());
+        }
+        node.keep(ctx.me, owner, name, theirs);
+        ctx.mark("ack");
+        ctx.send(from, Message::Written(job, name.clone(), theirs.digest()));
     }
 
     /// Somebody has read the cart.
@@ -254,6 +291,21 @@ impl Dynamo {
             None => {}
         }
     }
+}
+
+/// Marks how two vector clocks are ordered. Each test shows the counter that comes closest to failing it.
+fn mark_clocks(ctx: &mut Ctx<'_>, mine: &VersionVector, theirs: &VersionVector) {
+    for (id, left, right) in [("mine covers", mine, theirs), ("theirs covers", theirs, mine)] {
+        let mark = ctx.mark(id).holds(left >= right);
+        let closest = right.iter().min_by_key(|(writer, count)| i64::from(left.get(*writer)) - i64::from(*count));
+        if let Some((writer, count)) = closest {
+            mark.about(NodeId::new(writer % (1 << NODE_BITS))).numbers(left.get(writer), count);
+        }
+        if left >= right {
+            return;
+        }
+    }
+    ctx.mark("concurrent");
 }
 
 impl Node {

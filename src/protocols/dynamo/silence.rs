@@ -45,7 +45,11 @@ impl Dynamo {
             node.silent.remove(place);
             let standing = held(ctx, from);
             if standing.belief == Belief::Dead {
+                ctx.mark("up").about(from);
                 hold(ctx, from, Standing { belief: Belief::Alive, ..standing }, NodeId::NOBODY);
+            }
+            if ctx.is_followed() && node.hints.iter().any(|(owner, ..)| owner == from) {
+                ctx.mark("hand over").about(from);
             }
             self.hand_over(node, ctx, from);
         }
@@ -57,6 +61,7 @@ impl Dynamo {
         for awaited in &vain {
             let standing = held(ctx, awaited.of);
             if standing.belief == Belief::Alive {
+                ctx.mark("down").about(awaited.of);
                 hold(ctx, awaited.of, Standing { belief: Belief::Dead, ..standing }, NodeId::NOBODY);
                 node.silent.push(awaited.of);
             }

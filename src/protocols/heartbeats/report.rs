@@ -4,7 +4,7 @@ use super::{Detector, Heartbeats, List, Node, Verdict, listing};
 use crate::kit::phi::Rhythm;
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{self, Card, Clocks, Fact, Reading, Row};
 
 impl Reporter<Self> for Heartbeats {
@@ -61,9 +61,5 @@ impl Reporter<Self> for Heartbeats {
 
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Node, _: &Views<Verdict>) -> Vec<Variable> {
-        listing::variables(node)
     }
 }

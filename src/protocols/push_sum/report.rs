@@ -3,7 +3,7 @@
 use super::{Half, Node, PushSum, listing};
 use crate::protocol::Update;
 use crate::protocol::{NodeId, Reporter};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Estimate, Fact, Item, Row};
 
 impl Reporter<Self> for PushSum {
@@ -42,10 +42,6 @@ impl Reporter<Self> for PushSum {
 
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Node, _: &()) -> Vec<Variable> {
-        listing::variables(node)
     }
 }
 

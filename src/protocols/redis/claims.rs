@@ -33,6 +33,7 @@ impl Redis {
             let epoch = held(ctx, owner).epoch;
             if node.links.state(from) == State::Up {
                 let header = Header { slots: node.slots.claim(owner), ..self.header(node, ctx) };
+                ctx.mark("update");
                 ctx.send(from, Message::Update(header, owner, epoch));
             }
         }
@@ -62,6 +63,7 @@ impl Redis {
         }
         gained.into_iter().for_each(|change| self.reassign(node, ctx, change));
         if lost && !node.slots.serves(master) {
+            ctx.mark("follow").about(owner);
             self.follow(node, ctx, owner);
         }
         self.judge_state(node, ctx);

@@ -91,6 +91,7 @@ impl Redis {
     pub fn ping(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId, now: Millis) {
         node.peers.ping(to, now);
         if node.links.state(to) == State::Up {
+            ctx.mark("ping");
             self.greet(node, ctx, to, Greeting::Ping);
         }
     }

@@ -65,6 +65,9 @@ impl Redis {
         let age = now.saturating_sub(node.election.at);
         if age > 2 * window && now > node.election.at {
             self.call_election(node, ctx, now, by_order);
+            if ctx.is_followed() && !by_order && !self.is_best_replica(node, ctx) {
+                ctx.mark("wait");
+            }
             if self.config.version < Version::Valkey91 {
                 return;
             }
@@ -78,6 +81,7 @@ impl Redis {
                 node.election.lag = lag;
             }
             if self.is_best_replica(node, ctx) {
+                ctx.mark("skip wait").holds(now < node.election.at);
                 node.election.at = node.election.at.min(now);
             }
         }
@@ -85,11 +89,17 @@ impl Redis {
             return;
         }
         if node.election.epoch == 0 {
+            ctx.mark("elect").change(node.epoch, node.epoch + 1);
             node.epoch += 1;
             node.election.epoch = node.epoch;
             let header = self.header(node, ctx);
             self.tell_all(node, ctx, &Message::AskVote(header, by_order));
-        } else if node.election.votes > node.state.masters / 2 {
+            return;
+        }
+        let has_won = node.election.votes > node.state.masters / 2;
+        ctx.mark("votes").holds(has_won).majority(node.election.votes, node.state.masters);
+        if has_won {
+            ctx.mark("take over").about(own.master());
             self.take_over(node, ctx);
         }
     }
@@ -178,6 +188,7 @@ impl Redis {
         make_room(&mut node.ballots);
         node.ballots.push((master, now));
         if node.links.state(from) == super::links::State::Up {
+            ctx.mark("vote");
             ctx.send(from, Message::Vote(self.header(node, ctx)));
         }
     }

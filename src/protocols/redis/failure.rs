@@ -6,6 +6,7 @@ use super::node_set::NodeSet;
 use super::{Ctx, Millis, Node, Redis, flags, held, hold};
 use crate::kit::snug::{give_back, make_room};
 use crate::protocol::{Belief, NodeId};
+use crate::time::Duration;
 use std::rc::Rc;
 
 /// Reports and verdicts hold for so many timeouts (`CLUSTER_FAIL_REPORT_VALIDITY_MULT`, `CLUSTER_FAIL_UNDO_TIME_MULT`).
@@ -19,6 +20,12 @@ impl Redis {
     pub fn suspect(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let standing = held(ctx, subject);
         if standing.belief == Belief::Alive {
+            if ctx.is_followed()
+                && let Some(since) = node.peers.silent_since(subject)
+            {
+                let silence = duration(self.clock(ctx).saturating_sub(since));
+                ctx.mark("suspect").about(subject).durations(silence, duration(self.config.timeout));
+            }
             let suspects = Rc::make_mut(&mut node.suspects);
             make_room(suspects);
             suspects.push(Name::new(subject, standing.birth));
@@ -55,10 +62,11 @@ impl Redis {
         node.reports.add(by, missed, self.clock(ctx));
         let needed = node.state.masters / 2 + 1 - u32::from(held(ctx, ctx.me).is_master());
         if node.reports.most() < needed {
-            return;
+            return mark_reports(node, ctx, missed, &[]);
         }
         let is_agreed = |of: &NodeId| node.reports.count(*of) >= needed && flags(ctx).suspected.contains(*of);
         let agreed: Vec<NodeId> = missed.iter().map(|name| name.node()).filter(is_agreed).collect();
+        mark_reports(node, ctx, missed, &agreed);
         for failed in agreed.chunks(if node.misses_many() { usize::MAX } else { 1 }) {
             self.fail(node, ctx, failed, NodeId::NOBODY);
             let header = self.header(node, ctx);
@@ -72,6 +80,7 @@ impl Redis {
         node.failed.reserve_exact(subjects.len());
         for subject in subjects.iter().copied() {
             if subject != ctx.me && node.knows(ctx, subject) && !flags(ctx).failed.contains(subject) {
+                ctx.mark("fail").about(subject);
                 judge(ctx, subject, Belief::Dead, source);
                 node.failed.push((subject, now));
             }
@@ -91,19 +100,49 @@ impl Redis {
     /// taken them: until then an election goes on.
     pub fn answered(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let standing = held(ctx, subject);
+        ctx.mark("answered");
         let is_over = match standing.belief {
-            Belief::Suspect => true,
+            Belief::Suspect => {
+                ctx.mark("clear PFAIL");
+                true
+            }
             Belief::Dead if standing.is_master() && node.slots.serves(subject) => {
                 let since = node.failed.iter().find(|(failed, _)| *failed == subject).map_or(0, |(_, since)| *since);
-                self.clock(ctx).saturating_sub(since) > HOLDS * self.config.timeout
+                let (age, limit) = (self.clock(ctx).saturating_sub(since), HOLDS * self.config.timeout);
+                ctx.mark("old FAIL").holds(age > limit).durations(duration(age), duration(limit));
+                ctx.mark("keep FAIL").holds(age <= limit);
+                age > limit
             }
-            Belief::Dead => true,
+            Belief::Dead => {
+                ctx.mark("no slots");
+                true
+            }
             _ => false,
         };
         if is_over {
             node.acquit(subject);
             judge(ctx, subject, Belief::Alive, NodeId::NOBODY);
             self.judge_state(node, ctx);
+        }
+    }
+}
+
+fn duration(millis: Millis) -> Duration {
+    Duration::from_millis(millis.into())
+}
+
+/// Marks the reports on nodes that are not FAIL yet. On those in `agreed`, the handler has found a majority.
+#[inline]
+fn mark_reports(node: &Node, ctx: &mut Ctx<'_>, missed: &Names, agreed: &[NodeId]) {
+    if !ctx.is_followed() {
+        return;
+    }
+    let (own, failed, suspected) = (u32::from(held(ctx, ctx.me).is_master()), flags(ctx).failed, flags(ctx).suspected);
+    for subject in missed.iter().map(|name| name.node()).filter(|subject| !failed.contains(*subject)) {
+        ctx.mark("report").about(subject);
+        let mark = ctx.mark("majority").holds(agreed.contains(&subject)).about(subject);
+        if suspected.contains(subject) {
+            mark.majority(node.reports.count(subject) + own, node.state.masters);
         }
     }
 }

@@ -64,6 +64,7 @@ impl Redis {
             return false;
         }
         node.peers.hear_from(from, self.clock(ctx));
+        ctx.mark("epoch").change(node.epoch, node.epoch.max(header.epoch));
         node.epoch = node.epoch.max(header.epoch);
         if header.claimed > standing.epoch {
             hold(ctx, from, Standing { epoch: header.claimed, ..standing }, from);
@@ -88,6 +89,7 @@ impl Redis {
             if !is_known && greeting == Greeting::Meet {
                 node.shake_hands(from, self.clock(ctx), false);
             }
+            ctx.mark("pong");
             self.greet(node, ctx, from, Greeting::Pong);
         }
         if greeting == Greeting::Pong && !self.take_pong(node, ctx, from, header, is_known) {

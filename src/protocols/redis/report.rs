@@ -2,9 +2,9 @@
 
 use super::message::{Header, Message};
 use super::slots::Claim;
-use super::{Commons, Node, Redis, listing};
+use super::{Node, Redis, listing};
 use crate::protocol::{Belief, NodeId, Reporter, Update};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Card, Clocks, Detector, Fact, Item, Progress, Reading, Row};
 use crate::time::Duration;
 
@@ -69,10 +69,6 @@ impl Reporter<Self> for Redis {
 
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Node, _: &Commons) -> Vec<Variable> {
-        listing::variables(node)
     }
 }
 

@@ -118,7 +118,10 @@ impl Riak {
     fn pass_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, notice: Notice, from: NodeId) {
         let Links { eager, lazy } = node.trees.links(notice.root).clone();
         node.latest = notice.root;
-        eager.into_iter().filter(|to| *to != from).for_each(|to| node.tell(ctx, to, Message::News(notice)));
+        for to in eager.into_iter().filter(|to| *to != from) {
+            ctx.mark("eager");
+            node.tell(ctx, to, Message::News(notice));
+        }
         for to in lazy.into_iter().filter(|to| *to != from) {
             if !node.trees.owed.contains(&(to, notice)) {
                 node.trees.owed.push((to, notice));
@@ -133,15 +136,19 @@ impl Riak {
         if is_new {
             self.pass_on(node, ctx, Notice { round: notice.round + 1, ..notice }, from);
         } else {
+            ctx.mark("prune");
             node.tell(ctx, from, Message::Prune(notice.root));
         }
     }
 
     /// Somebody mentions that it has something.
     pub(super) fn hear_mention(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, notice: Notice) {
-        if node.metadata.version(notice.update.subject) >= notice.update.version {
+        let held = node.metadata.version(notice.update.subject);
+        if held >= notice.update.version {
+            ctx.mark("lack").not_newer(notice.update, || held);
             return node.tell(ctx, from, Message::Known(notice));
         }
+        ctx.mark("lack").newer(notice.update, held);
         node.trees.set(notice.root, from, true);
         node.tell(ctx, from, Message::Graft(notice));
     }
@@ -151,6 +158,7 @@ impl Riak {
         if node.metadata.version(notice.update.subject) > notice.update.version {
             return node.trees.settle(from, &notice);
         }
+        ctx.mark("graft");
         node.trees.set(notice.root, from, true);
         node.tell(ctx, from, Message::News(notice));
     }
@@ -158,6 +166,7 @@ impl Riak {
     /// Every second a node mentions what it has, to all who have not answered.
     pub(super) fn mention(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for (to, notice) in node.trees.owed.clone() {
+            ctx.mark("lazy");
             node.tell(ctx, to, Message::Have(notice));
         }
         ctx.set_timer(LAZY, Timer::Lazy);
@@ -204,9 +213,11 @@ impl Node {
     /// Takes one piece of news; the answer is whether it is new.
     fn learn(&mut self, ctx: &mut Ctx<'_>, told: Told, from: NodeId, means: Means) -> bool {
         let Some(replaced) = self.metadata.take(&told, Keys::ONE, 0, ()) else {
+            ctx.mark("newer").not_newer(told.update, || self.metadata.version(told.update.subject));
             ctx.knew_it();
             return false;
         };
+        ctx.mark("newer").newer(told.update, replaced.version());
         ctx.note(Note::Learned { update: told.update, held: replaced.version(), from, means });
         if means != Means::Own {
             ctx.note(Note::Needed(told.update));

@@ -31,6 +31,7 @@ impl Riak {
 
     fn push(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         if to != ctx.me && node.tokens > 0 {
+            ctx.mark("push");
             node.tokens -= 1;
             let ring = Message::Ring(node.ring.clone());
             node.tell(ctx, to, ring);
@@ -39,6 +40,7 @@ impl Riak {
 
     /// Every ten seconds there are new tokens, and one goes to somebody at random.
     pub(super) fn renew_tokens(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        ctx.mark("refill").change(node.tokens, self.config.gossip_limit);
         node.tokens = self.config.gossip_limit;
         let mut others = node.ring.active();
         others.retain(|other| *other != ctx.me);
@@ -67,7 +69,9 @@ impl Riak {
             }
             _ => {}
         }
-        let Some(mut ring) = node.ring.merged(ctx.me, theirs) else { return ctx.knew_it() };
+        let merged = node.ring.merged(ctx.me, theirs);
+        ctx.mark("changed").holds(merged.is_some());
+        let Some(mut ring) = merged else { return ctx.knew_it() };
         ring.go_on(ctx.me, self.config.spacing);
         self.adopt(node, ctx, ring);
         if node.ring.active().binary_search(&ctx.me).is_ok() {

@@ -68,6 +68,7 @@ impl Riak {
                 ctx.send(other, Message::Closed);
                 self.lose(node, ctx, other);
             } else if is_mute {
+                ctx.mark("tick");
                 ctx.send(other, Message::Tick);
             }
         }
@@ -78,6 +79,7 @@ impl Riak {
     pub(super) fn lose(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) {
         node.lines[other.index()] = Line::default();
         if ctx.commons.get(ctx.me, other).0 == Belief::Alive {
+            ctx.mark("down").about(other);
             judge(ctx, other, Belief::Dead);
         }
     }
@@ -85,7 +87,10 @@ impl Riak {
     /// Tells these that this node serves requests. The next time is a minute later.
     pub(super) fn report(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: &[NodeId]) {
         let me = ctx.me;
-        to.iter().filter(|other| **other != me).for_each(|other| node.tell(ctx, *other, Message::Up));
+        for other in to.iter().filter(|other| **other != me) {
+            ctx.mark("announce");
+            node.tell(ctx, *other, Message::Up);
+        }
         node.reports = node.reports.wrapping_add(1);
         ctx.set_timer(self.config.gossip_interval, Timer::Report(node.reports));
     }
@@ -99,7 +104,9 @@ impl Riak {
 
     /// Another serves requests. If that is new here, it may not know the same of this node.
     pub(super) fn welcome(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId) {
-        if !is_up(ctx, from) && node.ring.all().contains(&from) {
+        let is_back = !is_up(ctx, from) && node.ring.all().contains(&from);
+        ctx.mark("up").holds(is_back);
+        if is_back {
             judge(ctx, from, Belief::Alive);
             self.report(node, ctx, &[from]);
         }

@@ -1,8 +1,6 @@
 //! Rumor mongering as pseudocode, for the Code view.
 
-use crate::report::listing::{
-    Condition, Condition::*, Evidence, Evidence::*, Line, Listing, Show, Trigger, Trigger::*,
-};
+use crate::report::listing::{Condition, Condition::*, Line, Listing, Relation::AtLeast, Show, Trigger::*};
 
 pub const LISTINGS: &[Listing] = &[Listing::new("rumor", "Rumor mongering", LINES).with_program(PROGRAM)];
 
@@ -21,76 +19,74 @@ const FEEDBACK: Condition = On("feedback");
 const BLIND: Condition = Not("feedback", &["true"]);
 const REPAIRS: Condition = On("anti-entropy");
 
-const ASKS: &[Trigger] = &[Message("request"), Message("exchange")];
-const RECONCILES: Evidence = Sent(&["state", "ask", "digest", "hashes"]);
+const PUSH: Condition = Is("mode", &["push"]);
+const PULL: Condition = Is("mode", &["pull"]);
+const SENDS: Condition = Is("stop", &["sends"]);
+const HEARD: Condition = Is("stop", &["heard"]);
+const RESETS: Condition = On("reset");
+const NO_RESET: Condition = Not("reset", &["true"]);
+const NO_REPAIRS: Condition = Not("anti-entropy", &["true"]);
 
-/// The calls in which a stop rule is applied.
-const CONTACTS: &[Trigger] = &[
-    Timer("gossip"),
-    Message("push"),
-    Message("request"),
-    Message("exchange"),
-    Message("reply"),
-    Message("feedback"),
-    Message("busy"),
-];
+const fn contact(text: &'static str, only: &'static [Condition]) -> Line {
+    Line::new(text).runs("contact").sends(&["push", "request", "exchange"]).only(only)
+}
+
+/// Returns the first line of the stop rule under some settings. The handler marks it only when it stops.
+const fn stop(text: &'static str, only: &'static [Condition]) -> Line {
+    Line::block("stop", text).compares("stop", AtLeast).only(only)
+}
+
+const RECONCILE: Line =
+    Line::new("    reconcile(random_peer())").runs("reconcile").sends(&["state", "ask", "digest", "hashes"]);
 
 const LINES: &[Line] = &[
-    Line::block("round", "every round, while spreading:").on(&[Timer("gossip")]).only(&[Is("mode", &["push"]), STOPS]),
-    Line::new("every round, if it has a value:").only(&[Is("mode", &["push"]), NEVER_STOPS]),
+    Line::block("round", "every round, while spreading:").on(&[Timer("gossip")]).only(&[PUSH, STOPS]),
+    Line::new("every round, if it has a value:").only(&[PUSH, NEVER_STOPS]),
     Line::new("every round:").only(&[PULLS]),
-    Line::new("    send(random_peer(), value)").when(&[Sent(&["push"])]).only(&[Is("mode", &["push"]), ONE_PEER]),
-    Line::new("    send(random_peers({fanout}), value)")
-        .when(&[Sent(&["push"])])
-        .only(&[Is("mode", &["push"]), SEVERAL_PEERS]),
-    Line::new("    ask(random_peer())").when(&[Sent(&["request"])]).only(&[Is("mode", &["pull"]), ONE_PEER]),
-    Line::new("    ask(random_peers({fanout}))")
-        .when(&[Sent(&["request"])])
-        .only(&[Is("mode", &["pull"]), SEVERAL_PEERS]),
-    Line::new("    send_and_ask(random_peer())").when(&[Sent(&["exchange"])]).only(&[PUSHES, PULLS, ONE_PEER]),
-    Line::new("    send_and_ask(random_peers({fanout}))").when(&[Sent(&["exchange"])]).only(&[
-        PUSHES,
-        PULLS,
-        SEVERAL_PEERS,
-    ]),
-    Line::block("ask", "on ask, while spreading:")
-        .on(ASKS)
-        .when(&[Sent(&["reply"])])
-        .shows(Show::Incoming)
-        .only(&[PULLS, STOPS]),
-    Line::new("on ask, if it has a value:").when(&[Sent(&["reply"])]).shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
-    Line::new("    send(sender, value)").when(&[Sent(&["reply"])]).only(&[PULLS]),
-    Line::block("receive", "on receive(news):").on(&[
-        Message("push"),
-        Message("exchange"),
-        Message("reply"),
-        Message("state"),
-    ]),
-    Line::new("    if news is newer:").when(&[HasUpdates, NotSent(&["busy"])]),
-    Line::new("        spreading = True").when(&[Spreading(true)]).only(&[STOPS]),
-    Line::new("        value = news").when(&[Learned]),
-    Line::block("stop", "after sending {k} messages:")
-        .on(CONTACTS)
-        .shows(Show::Nothing)
-        .only(&[Is("stop", &["sends"]), K_IS_MORE]),
-    Line::new("after sending one message:").only(&[Is("stop", &["sends"]), K_IS_ONE]),
-    Line::new("after {k} * ceil(log10(n + 1)) sends:").only(&[Is("stop", &["retransmit"])]),
-    Line::new("after receiving it {k} times:").only(&[Is("stop", &["heard"])]),
-    Line::new("after {k} peers already had it:").only(&[COUNTER, FEEDBACK, K_IS_MORE]),
-    Line::new("after {k} contacts:").only(&[COUNTER, BLIND, K_IS_MORE]),
-    Line::new("if peer had it and random() < 1/{k}:").only(&[COIN, FEEDBACK, K_IS_MORE]),
-    Line::new("after a contact, if random() < 1/{k}:").only(&[COIN, BLIND, K_IS_MORE]),
-    Line::new("if the peer already had it:").only(&[COUNTER_OR_COIN, FEEDBACK, K_IS_ONE]),
-    Line::new("after one contact:").only(&[COUNTER_OR_COIN, BLIND, K_IS_ONE]),
-    Line::new("    spreading = False").when(&[Spreading(false)]).only(&[STOPS]),
-    Line::block("repair", "every few rounds:")
+    contact("    send(random_peer(), value)", &[PUSH, ONE_PEER]),
+    contact("    send(random_peers({fanout}), value)", &[PUSH, SEVERAL_PEERS]),
+    contact("    ask(random_peer())", &[PULL, ONE_PEER]),
+    contact("    ask(random_peers({fanout}))", &[PULL, SEVERAL_PEERS]),
+    contact("    send_and_ask(random_peer())", &[PUSHES, PULLS, ONE_PEER]),
+    contact("    send_and_ask(random_peers({fanout}))", &[PUSHES, PULLS, SEVERAL_PEERS]),
+    Line::block("ask", "on ask, while spreading:").on(&[AnyMessage]).only(&[PULLS, STOPS]),
+    Line::new("on ask, if it has a value:").shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
+    Line::new("    send(sender, value)").runs("reply").sends(&["reply"]).only(&[PULLS]),
+    Line::block("receive", "on receive(news):").on(&[AnyMessage]),
+    Line::new("    if news is newer:").tests("newer"),
+    Line::new("        spreading = True").runs("spread").shows(Show::Nothing).only(&[STOPS, NO_REPAIRS]),
+    Line::new("        spreading = not from_repair").runs("spread").only(&[STOPS, REPAIRS]),
+    Line::new("        value = news").runs("store"),
+    stop("after sending it {k} times:", &[SENDS, K_IS_MORE]).on(&[Anything]),
+    stop("after sending it {k} times:", &[COUNTER, BLIND, K_IS_MORE]),
+    stop("after sending it once:", &[SENDS, K_IS_ONE]),
+    stop("after sending it once:", &[COUNTER_OR_COIN, BLIND, K_IS_ONE]),
+    stop("after {k} * ceil(log10(n + 1)) sends:", &[Is("stop", &["retransmit"])]),
+    stop("after receiving it {k} times:", &[HEARD, K_IS_MORE]),
+    stop("after receiving it once:", &[HEARD, K_IS_ONE]),
+    stop("after a send, if random() < 1/{k}:", &[COIN, BLIND, K_IS_MORE]),
+    // With feedback, each push counts. A round's replies count once, and only if no asker needed the update.
+    stop("after {k} peers in a row already had it:", &[COUNTER, FEEDBACK, K_IS_MORE, PUSH, RESETS]),
+    stop("after {k} peers already had it:", &[COUNTER, FEEDBACK, K_IS_MORE, PUSH, NO_RESET]),
+    stop("after {k} useless reply rounds in a row:", &[COUNTER, FEEDBACK, K_IS_MORE, PULL, RESETS]),
+    stop("after {k} useless reply rounds:", &[COUNTER, FEEDBACK, K_IS_MORE, PULL, NO_RESET]),
+    stop("after {k} useless tries in a row:", &[COUNTER, FEEDBACK, K_IS_MORE, PUSHES, PULLS, RESETS]),
+    stop("after {k} useless pushes or reply rounds:", &[COUNTER, FEEDBACK, K_IS_MORE, PUSHES, PULLS, NO_RESET]),
+    stop("if peer had it and random() < 1/{k}:", &[COIN, FEEDBACK, K_IS_MORE, PUSH]),
+    stop("if all askers had it and random() < 1/{k}:", &[COIN, FEEDBACK, K_IS_MORE, PULL]),
+    stop("if peers had it and random() < 1/{k}:", &[COIN, FEEDBACK, K_IS_MORE, PUSHES, PULLS]),
+    stop("if the peer already had it:", &[COUNTER_OR_COIN, FEEDBACK, K_IS_ONE, PUSH]),
+    stop("if all of a round's askers had it:", &[COUNTER_OR_COIN, FEEDBACK, K_IS_ONE, PULL]),
+    stop("after a useless push or reply round:", &[COUNTER_OR_COIN, FEEDBACK, K_IS_ONE, PUSHES, PULLS]),
+    Line::new("    spreading = False").runs("stop").only(&[STOPS]),
+    Line::block("repair", "every {repair-interval}:")
         .on(&[Timer("anti-entropy, if enabled")])
         .needs(&[REPAIRS])
         .only(&[STOPS]),
-    Line::new("    reconcile(random_peer())").when(&[RECONCILES]).needs(&[REPAIRS]).only(&[STOPS]),
+    RECONCILE.needs(&[REPAIRS]).only(&[STOPS]),
     // A rumor that never stops misses nobody, so the absence of a backup is not worth a dimmed block.
-    Line::block("repair", "every few rounds:").only(&[NEVER_STOPS, REPAIRS]),
-    Line::new("    reconcile(random_peer())").when(&[RECONCILES]).only(&[NEVER_STOPS, REPAIRS]),
+    Line::new("every {repair-interval}:").only(&[NEVER_STOPS, REPAIRS]),
+    RECONCILE.only(&[NEVER_STOPS, REPAIRS]),
 ];
 
 const PROGRAM: &[Line] = &[
@@ -138,7 +134,7 @@ def spread(peer):
         if value > known.get(key, 0):
             known[key] = value",
     ),
-    Line::new("            spreading[key] = 0").only(&[Not("anti-entropy", &["true"])]),
+    Line::new("            spreading[key] = 0").only(&[NO_REPAIRS]),
     Line::new("            if kind == \"rumor\":\n                spreading[key] = 0").only(&[REPAIRS]),
     Line::new(
         "        elif kind == \"rumor\":
@@ -147,6 +143,5 @@ def spread(peer):
             count(key)",
     )
     .only(&[COUNTER_OR_COIN, FEEDBACK]),
-    Line::new("        if kind == \"rumor\" and key in spreading:\n            count(key)")
-        .only(&[Is("stop", &["heard"])]),
+    Line::new("        if kind == \"rumor\" and key in spreading:\n            count(key)").only(&[HEARD]),
 ];

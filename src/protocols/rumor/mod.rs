@@ -243,6 +243,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
                     && let Some(peer) = ctx.choose(1).first()
                 {
                     let message = self.repair.open(&node.table, ctx.frozen_round, ctx.dice);
+                    ctx.mark("reconcile");
                     ctx.send(*peer, Message::Repair(message));
                 }
                 ctx.tick(self.repair_interval, Timer::Repair);

@@ -19,6 +19,9 @@ impl<V: Payload> RumorOf<V> {
         }
         let counts = self.mode != Direction::Pull && self.is_blind();
         if !counts && let Some(message) = self.opening(node, ctx) {
+            if ctx.is_followed() && ctx.topology.degree(ctx.me) > 0 {
+                ctx.mark("contact");
+            }
             ctx.gossip(self.fanout, message);
         } else {
             self.contact(node, ctx, self.fanout, counts);
@@ -41,6 +44,7 @@ impl<V: Payload> RumorOf<V> {
     fn contact(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, peers: u32, counts: bool) {
         for peer in ctx.choose(peers).iter() {
             if let Some(message) = self.opening(node, ctx) {
+                ctx.mark("contact");
                 ctx.send(*peer, message);
             }
             if counts {
@@ -89,6 +93,7 @@ impl<V: Payload> RumorOf<V> {
     pub(super) fn reply(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, to: NodeId) {
         let updates = hot(node, ctx);
         if !updates.is_empty() {
+            ctx.mark("reply");
             ctx.send(to, Message::Reply(updates));
             if self.is_blind() {
                 self.told(node, ctx);
@@ -153,8 +158,14 @@ impl<V: Payload> RumorOf<V> {
         let hot = means != Means::Repair || self.stop == Stop::Never;
         let mark = if hot { HOT } else { COLD };
         let round = ctx.frozen_round.unwrap_or(0);
-        let Some(replaced) = node.table.take(told, Keys::ONE, round, mark) else { return false };
+        let Some(replaced) = node.table.take(told, Keys::ONE, round, mark) else {
+            ctx.mark("newer").not_newer(told.update, || node.table.version(told.update.subject));
+            return false;
+        };
         let held = replaced.version();
+        ctx.mark("newer").newer(told.update, held);
+        ctx.mark("spread").flag(hot);
+        ctx.mark("store").newer(told.update, held);
         let was_hot = replaced.0.is_some_and(|row| row.mark.hot);
         if was_hot != hot {
             ctx.note(Note::Spreading(hot));
@@ -211,6 +222,12 @@ impl<V: Payload> RumorOf<V> {
             Stop::Coin(k) => ctx.dice.below(k) == 0,
         };
         if stops {
+            match self.stop {
+                Stop::Counter(k) | Stop::Sends(k) | Stop::Heard(k) if k > 1 => {
+                    ctx.mark("stop").numbers(row.mark.count, k)
+                }
+                _ => ctx.mark("stop"),
+            };
             cool(row, ctx);
         }
     }

@@ -142,7 +142,9 @@ impl Serf {
             }
         }
         for event in news.events.iter() {
-            if self.take_event(node, ctx, *event, from, Means::Rumor) {
+            let is_new = self.take_event(node, ctx, *event, from, Means::Rumor);
+            ctx.mark("event").holds(is_new);
+            if is_new {
                 self.spread(node, ctx, *event);
             }
         }

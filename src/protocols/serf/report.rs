@@ -5,7 +5,7 @@ use super::packets::Above;
 use super::{Commons, Node, Packet, Serf};
 use crate::protocol::{NodeId, Reporter};
 use crate::protocols::swim::listing;
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Card, Clocks, Detector, Fact, Progress, Row};
 
 impl Reporter<Self> for Serf {
@@ -52,11 +52,7 @@ impl Reporter<Self> for Serf {
     }
 
     fn listings(&self) -> &'static [Listing] {
-        listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Node, _: &Commons) -> Vec<Variable> {
-        node.variables()
+        listing::SERF_LISTINGS
     }
 }
 
@@ -72,12 +68,5 @@ impl Packet {
                 Row { version: Some(intent.ltime), ..Row::detail(label, format!("node {}", global(intent.subject))) }
             })),
         }
-    }
-}
-
-impl Node {
-    /// Returns the variables of SWIM's listings.
-    pub(crate) fn variables(&self) -> Vec<Variable> {
-        listing::variables(&self.member)
     }
 }

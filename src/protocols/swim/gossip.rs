@@ -29,6 +29,7 @@ impl Swim {
             if packet.is_idle() && !node.carries {
                 break;
             }
+            ctx.mark("gossip");
             ctx.send(target, packet);
         }
     }
@@ -138,7 +139,11 @@ impl Swim {
 
     /// Takes a broadcast over if it is new, and passes it on. The caller flushes the queue.
     fn take_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means) -> bool {
-        let Some(replaced) = node.heard.take(&Told::from(update), Keys::ONE, 0, ()) else { return false };
+        let Some(replaced) = node.heard.take(&Told::from(update), Keys::ONE, 0, ()) else {
+            ctx.mark("update").not_newer(update, || node.heard.version(update.subject));
+            return false;
+        };
+        ctx.mark("update").newer(update, replaced.version());
         // A writer's first broadcast replaces nothing, so the queue need not be searched.
         let is_first = replaced.version() == 0;
         if !is_first {

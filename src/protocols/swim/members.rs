@@ -98,6 +98,7 @@ impl Swim {
         if fact.subject() == ctx.me {
             // An accusation, or the memory of an earlier life of mine.
             if !node.leaving {
+                ctx.mark("about me").numbers(fact.standing().incarnation(), held.incarnation());
                 self.refute(node, ctx, fact.standing().incarnation());
             }
             return;
@@ -144,6 +145,7 @@ impl Swim {
             let condemned = Standing::new(State::Condemned, held.incarnation());
             ctx.commons.set(ctx.me, fact.subject(), condemned.with_place(held.place()));
         }
+        ctx.mark("confirm").about(fact.subject());
         node.facts.push_lazily(fact);
         set_alarm(node, ctx, deadline);
     }
@@ -164,6 +166,7 @@ impl Swim {
         ctx.commons.set(ctx.me, fact.subject(), fact.standing());
         node.facts.push_lazily(fact);
         let belief = fact.standing().belief();
+        ctx.mark("override").about(fact.subject()).belief(belief);
         if belief != held.belief() {
             let source = if fact.source() == ctx.me { NodeId::NOBODY } else { fact.source() };
             ctx.note(Note::Believes { subject: fact.subject(), belief, source });
@@ -172,7 +175,9 @@ impl Swim {
 
     /// I live: an incarnation above the accused one says so. Having had to say it speaks against my own health.
     fn refute(&self, node: &mut Node, ctx: &mut Ctx<'_>, accused: u32) {
-        node.incarnation = node.incarnation.max(accused) + 1;
+        let incarnation = node.incarnation.max(accused) + 1;
+        ctx.mark("refute").change(node.incarnation, incarnation);
+        node.incarnation = incarnation;
         ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
         node.health.worsen(1);
         node.facts.push_lazily(Fact::alive(ctx.me, node.incarnation, &self.config.format));
@@ -206,6 +211,7 @@ impl Swim {
                 black_box(node.suspicions.last_subjects(1).next().map(|moved| standing(ctx, moved)));
             }
             let held = standing(ctx, subject);
+            ctx.mark("condemn").about(subject);
             self.bury(node, ctx, Fact::dead(subject, held.incarnation(), ctx.me, &self.config.format), held);
         }
         set_alarm(node, ctx, next);

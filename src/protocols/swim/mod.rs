@@ -278,11 +278,17 @@ impl Protocol for Swim {
         };
         match &message.body {
             Body::Gossip => {}
-            Body::Ping { sequence } => self.send(node, ctx, from, Body::Ack { sequence: *sequence }),
+            Body::Ping { sequence } => {
+                ctx.mark("ack");
+                self.send(node, ctx, from, Body::Ack { sequence: *sequence });
+            }
             Body::IndirectPing { sequence, target, nack } => self.relay(node, ctx, from, *sequence, *target, *nack),
             Body::Ack { sequence } => self.ack(node, ctx, *sequence),
             Body::Nack { sequence } => self.nack(node, *sequence),
-            Body::StreamPing { sequence } => self.send_stream(ctx, from, Body::StreamAck { sequence: *sequence }, &[]),
+            Body::StreamPing { sequence } => {
+                ctx.mark("ack");
+                self.send_stream(ctx, from, Body::StreamAck { sequence: *sequence }, &[]);
+            }
             Body::StreamAck { sequence } => self.stream_ack(node, *sequence),
             Body::Sync(theirs) => {
                 self.answer_sync(node, ctx, from);

@@ -45,6 +45,7 @@ impl Swim {
 
     fn begin_probe(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let Some(target) = self.next_target(node, ctx) else { return };
+        ctx.mark("probe").about(target);
         let held = standing(ctx, target);
         let (sequence, incarnation) = (next_sequence(node), held.incarnation());
         node.probe = Some(Probe { target, sequence, incarnation, nacks_due: 0, nacks: 0, tcp: false });
@@ -91,13 +92,16 @@ impl Swim {
         else {
             return;
         };
+        ctx.mark("probe timeout");
         let fits = |ctx: &Ctx<'_>, helper| helper != ctx.me && helper != target && standing(ctx, helper).is_alive();
         let helpers = self.choose(node, ctx, self.config.indirect_checks, fits);
         let nack = self.config.nacks;
         for helper in &helpers {
+            ctx.mark("ping-req");
             self.send(node, ctx, *helper, Body::IndirectPing { sequence, target, nack });
         }
         if self.config.tcp_fallback {
+            ctx.mark("tcp ping");
             self.send_stream(ctx, target, Body::StreamPing { sequence }, &[]);
         }
         if let Some(probe) = &mut node.probe {
@@ -110,10 +114,12 @@ impl Swim {
     }
 
     pub(super) fn ack(&self, node: &mut Node, ctx: &mut Ctx<'_>, sequence: u32) {
-        if node.probe.as_ref().is_some_and(|probe| probe.sequence == sequence) {
+        if let Some(probe) = node.probe.as_ref().filter(|probe| probe.sequence == sequence) {
+            ctx.mark("answered").about(probe.target);
             node.health.improve();
             self.end_probe(node, ctx);
         } else if let Some(relay) = take_relay(node, sequence) {
+            ctx.mark("relay ack");
             self.send(node, ctx, relay.asker, Body::Ack { sequence: relay.asked });
         }
     }
@@ -135,9 +141,11 @@ impl Swim {
     pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, sequence: u32) {
         let Some(probe) = node.probe.clone().filter(|probe| probe.sequence == sequence) else { return };
         if probe.tcp {
+            ctx.mark("answered").about(probe.target);
             node.tcp_only += 1;
             node.health.improve();
         } else {
+            ctx.mark("unanswered").about(probe.target);
             node.health.worsen(match probe.nacks_due {
                 0 => 1,
                 due => due.saturating_sub(probe.nacks),
@@ -175,12 +183,14 @@ impl Swim {
         }
         let sequence = next_sequence(node);
         node.relays.push(Relay { sequence, asker, asked, nack });
+        ctx.mark("relay");
         self.send(node, ctx, target, Body::Ping { sequence });
         ctx.set_timer(self.config.probe_timeout, Timer::RelayTimeout(sequence));
     }
 
     pub(super) fn relay_failed(&self, node: &mut Node, ctx: &mut Ctx<'_>, sequence: u32) {
         if let Some(relay) = take_relay(node, sequence).filter(|relay| relay.nack) {
+            ctx.mark("nack");
             self.send(node, ctx, relay.asker, Body::Nack { sequence: relay.asked });
         }
     }

@@ -4,7 +4,7 @@ use super::message::Body;
 use super::{Message, Node, Standing, Swim, listing};
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
-use crate::report::listing::{Listing, Variable};
+use crate::report::listing::Listing;
 use crate::report::{Card, Clocks, Detector, Fact, Progress, Row, Wait};
 
 impl Reporter<Self> for Swim {
@@ -69,10 +69,6 @@ impl Reporter<Self> for Swim {
 
     fn listings(&self) -> &'static [Listing] {
         listing::LISTINGS
-    }
-
-    fn variables(&self, _: NodeId, node: &Node, _: &Views<Standing>) -> Vec<Variable> {
-        listing::variables(node)
     }
 }
 

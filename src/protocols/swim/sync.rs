@@ -12,6 +12,7 @@ impl Swim {
         if self.config.push_pull {
             let is_peer = |ctx: &Ctx<'_>, peer| peer != ctx.me && standing(ctx, peer).is_alive();
             if let Some(peer) = self.choose(node, ctx, 1, is_peer).first() {
+                ctx.mark("push-pull");
                 self.send_state(node, ctx, *peer, Body::Sync);
             }
         }

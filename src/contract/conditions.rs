@@ -1,0 +1,96 @@
+//! The rules for the conditions in a listing: what is lit must follow from the values beside it.
+
+use super::rules::{BUSY, NODES, begin, setup};
+use crate::engine::reports::code::{CodeTrace, LineValue, LineView, ListingView};
+use crate::knob::parse_duration;
+use crate::protocol::NodeId;
+use crate::registry::Registry;
+use crate::report::listing::{Listing, Relation};
+use crate::time::Instant;
+
+/// A lit condition has the outcome that its values give, and the lit lines are one path through each `if`.
+/// Listings that rely on evidence are exempt, since they evaluate no condition.
+pub fn a_lit_comparison_is_true_of_its_values(registry: &Registry) {
+    for entry in registry.entries() {
+        let mut run = begin(registry, &setup(entry, NODES, 1, &[], BUSY));
+        let mut trace = CodeTrace::new(&*run, NodeId::new(2)).expect("node 2 exists");
+        for step in 0..600 {
+            run.advance(Instant::from_micros(step * 20_000), u64::MAX);
+            let views = trace.advance(&*run, u32::MAX).expect("there is no event limit");
+            let listings = CodeTrace::listings(&*run).iter();
+            let is_marked = |listing: &Listing| listing.lines.iter().all(|line| line.evidence.is_empty());
+            for (view, _) in views.iter().zip(listings).filter(|(_, listing)| is_marked(listing)) {
+                assert_eq!(check_conditions(view), Ok(()), "{} at {}", entry.info.name, run.now());
+            }
+        }
+    }
+}
+
+/// Checks one moment of a listing by the rule of [`a_lit_comparison_is_true_of_its_values`], for runs of your own.
+///
+/// # Errors
+///
+/// Names the first lit line that is false, and says why.
+pub fn check_conditions(view: &ListingView) -> Result<(), String> {
+    for (position, line) in view.lines.iter().enumerate().filter(|(_, line)| line.lit) {
+        let checked = check_values(line).and_then(|()| check_path(&view.lines[..position], line));
+        checked.map_err(|reason| format!("{}: {reason}: {line:?}", view.id))?;
+    }
+    Ok(())
+}
+
+fn check_values(line: &LineView) -> Result<(), &'static str> {
+    let (Some(holds), Some(LineValue { kind, texts, numbers, .. })) = (line.holds, &line.value) else { return Ok(()) };
+    let [left, right] = numbers[..] else { return Ok(()) };
+    let is_true = match *kind {
+        "newer" | "known" => left > right,
+        "share" => 2.0 * left > right,
+        "numbers" | "durations" => {
+            let relations = [Relation::Less, Relation::Greater, Relation::AtLeast];
+            let relation = relations.into_iter().find(|one| one.symbol() == texts[0]).ok_or("unknown operator")?;
+            check_text(&line.text, relation, right)?;
+            relation.holds(left, right)
+        }
+        _ => return Ok(()),
+    };
+    // The rest of a compound condition may decide it.
+    let is_excused = line.text.contains(if holds { " or " } else { " and " });
+    if is_true == holds || is_excused { Ok(()) } else { Err("the values give the other outcome") }
+}
+
+/// An operator in the text must be the one that is shown, and a constant after it must be the right side.
+fn check_text(text: &str, relation: Relation, right: f64) -> Result<(), &'static str> {
+    let is_operator = |word: &&str| ["<", "<=", ">", ">=", "==", "!="].contains(word);
+    let mut words = text.split([' ', ':']).skip_while(|word| !is_operator(word));
+    let Some(operator) = words.next() else { return Ok(()) };
+    let constant =
+        words.next().and_then(|word| word.parse().ok().or(parse_duration(word).map(|time| time.micros() as f64)));
+    if operator != relation.symbol() {
+        Err("the text has another operator")
+    } else if constant.is_some_and(|constant| constant != right) {
+        Err("the text has another constant")
+    } else {
+        Ok(())
+    }
+}
+
+/// A line cannot run inside a condition that failed, or in the `elif` or `else` of one that held.
+fn check_path(above: &[LineView], line: &LineView) -> Result<(), &'static str> {
+    let indent = |line: &LineView| line.text.len() - line.text.trim_start().len();
+    let is_alternative = |line: &LineView| ["elif ", "else:"].iter().any(|word| line.text.trim().starts_with(word));
+    let mut inner = line;
+    for outer in above.iter().rev() {
+        if indent(outer) < indent(inner) {
+            if outer.holds == Some(false) {
+                return Err("it is inside a condition that failed");
+            }
+            inner = outer;
+        } else if indent(outer) == indent(inner) && is_alternative(inner) {
+            if outer.lit && outer.holds != Some(false) {
+                return Err("an earlier branch is lit too");
+            }
+            inner = outer;
+        }
+    }
+    Ok(())
+}

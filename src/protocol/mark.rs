@@ -1,0 +1,138 @@
+//! Marks: how a handler says which branch it took, and with which values.
+//!
+//! The Code view lights the [lines](crate::report::listing::Line) that name a mark's id. Marks are kept only while a
+//! replay follows the node. Everywhere else each is one test of a null pointer, and none can change a run.
+
+use super::{Belief, Context, NodeId, Protocol, Update};
+use crate::time::Duration;
+
+/// One branch that a handler took.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Mark {
+    pub id: &'static str,
+    /// False if the handler tested a condition and skipped its body.
+    pub holds: bool,
+    pub subject: NodeId,
+    pub value: Option<Marked>,
+}
+
+/// The values of a [`Mark`]. [`Marker`] has a method for each kind.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Marked {
+    Numbers(f64, f64),
+    Durations(Duration, Duration),
+    Majority(u32, u32),
+    Update(Update, u32),
+    Change(f64, f64),
+    Belief(Belief),
+    Flag(bool),
+}
+
+/// Adds details to the mark that [`Context::mark`] has just made.
+pub struct Marker<'a>(Option<&'a mut Mark>);
+
+impl<P: Protocol> Context<'_, P> {
+    /// Says that the handler runs the lines with this id.
+    #[inline(always)]
+    pub fn mark(&mut self, id: &'static str) -> Marker<'_> {
+        Marker(self.marks.as_deref_mut().map(|marks| record(marks, id)))
+    }
+
+    /// Returns whether marks are being kept. Use it only to skip work that nothing but a mark needs.
+    #[inline(always)]
+    pub fn is_followed(&self) -> bool {
+        self.marks.is_some()
+    }
+
+    /// Returns the number of marks that this call has made.
+    #[inline]
+    pub(crate) fn mark_count(&self) -> usize {
+        self.marks.as_ref().map_or(0, |marks| marks.len())
+    }
+
+    /// Keeps only those marks from `start` on for which `keep` returns true. It may also change them.
+    #[inline]
+    pub(crate) fn retain_marks(&mut self, start: usize, mut keep: impl FnMut(&mut Mark) -> bool) {
+        if let Some(marks) = &mut self.marks {
+            marks.extract_if(start.., |mark| !keep(mark)).for_each(drop);
+        }
+    }
+}
+
+#[cold]
+#[inline(never)]
+fn record<'a>(marks: &'a mut Vec<Mark>, id: &'static str) -> &'a mut Mark {
+    let index = marks.len();
+    marks.push(Mark { id, holds: true, subject: NodeId::NOBODY, value: None });
+    &mut marks[index]
+}
+
+impl Marker<'_> {
+    #[inline(always)]
+    fn edit(mut self, change: impl FnOnce(&mut Mark)) -> Self {
+        if let Some(mark) = &mut self.0 {
+            change(mark);
+        }
+        self
+    }
+
+    /// Gives the outcome of a condition. If it is false, only the condition's own line is lit.
+    #[inline(always)]
+    pub fn holds(self, holds: bool) -> Self {
+        self.edit(|mark| mark.holds = holds)
+    }
+
+    /// Names the node that the line is about.
+    #[inline(always)]
+    pub fn about(self, subject: NodeId) -> Self {
+        self.edit(|mark| mark.subject = subject)
+    }
+
+    /// Gives the two sides of a comparison, in the order of the line's text.
+    #[inline(always)]
+    pub fn numbers(self, left: impl Into<f64>, right: impl Into<f64>) -> Self {
+        self.edit(|mark| mark.value = Some(Marked::Numbers(left.into(), right.into())))
+    }
+
+    /// Gives the two sides of a comparison of times.
+    #[inline(always)]
+    pub fn durations(self, left: Duration, right: Duration) -> Self {
+        self.edit(|mark| mark.value = Some(Marked::Durations(left, right)))
+    }
+
+    /// Gives the values of a test for whether `part` is more than half of `whole`.
+    #[inline(always)]
+    pub fn majority(self, part: u32, whole: u32) -> Self {
+        self.edit(|mark| mark.value = Some(Marked::Majority(part, whole)))
+    }
+
+    /// Gives an update that is newer than the version that the node `held` (0 for none).
+    #[inline(always)]
+    pub fn newer(self, update: Update, held: u32) -> Self {
+        self.edit(|mark| mark.value = Some(Marked::Update(update, held)))
+    }
+
+    /// Says that the condition failed, because an update is not newer than the version that `held` returns.
+    #[inline(always)]
+    pub fn not_newer(self, update: Update, held: impl FnOnce() -> u32) -> Self {
+        self.holds(false).edit(|mark| mark.value = Some(Marked::Update(update, held())))
+    }
+
+    /// Gives a number before and after an assignment.
+    #[inline(always)]
+    pub fn change(self, old: impl Into<f64>, new: impl Into<f64>) -> Self {
+        self.edit(|mark| mark.value = Some(Marked::Change(old.into(), new.into())))
+    }
+
+    /// Gives the node's new belief about the subject.
+    #[inline(always)]
+    pub fn belief(self, belief: Belief) -> Self {
+        self.edit(|mark| mark.value = Some(Marked::Belief(belief)))
+    }
+
+    /// Gives the new value of a Boolean variable.
+    #[inline(always)]
+    pub fn flag(self, value: bool) -> Self {
+        self.edit(|mark| mark.value = Some(Marked::Flag(value)))
+    }
+}
