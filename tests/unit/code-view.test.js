@@ -34,7 +34,7 @@ for (const { name } of glue.catalog().protocols.filter(({ name }) => name !== 'p
 }
 
 test('a spec can keep only some blocks of a listing', async () => {
-  const spec = { kind: 'code', node: 1, listing: 'handoff', blocks: ['on write'] };
+  const spec = { kind: 'code', node: 1, listing: 'handoff', blocks: ['write'] };
   const { lines } = (await view(play('protocol dynamo; nodes 4', 0), spec)).data.listing;
   assert.match(lines[0].text, /^on write/);
   assert.equal(lines.at(-1).text.trim(), 'ack(sender)');
@@ -81,5 +81,43 @@ test('a long value does not change the height of a listing', () => {
       );
     const [short, long] = [draw(''), draw('long '.repeat(40))];
     assert.equal(long.height, short.height);
+  }
+});
+
+test('an unknown block is refused with the choices', async () => {
+  await assert.rejects(view(play('protocol heartbeat; nodes 4', 0), { kind: 'code', blocks: ['recieve'] }), {
+    message: say.unknownBlock('recieve', 'round, receive'),
+  });
+});
+
+test('a failed condition says so, and a comparison is written so that it is true', async () => {
+  const scenario = 'protocol dynamo; nodes 3; set r 3; set w 3; at 0s kill 3; at 1s put 1 item tea';
+  const { description } = await view(play(scenario, 2), { kind: 'code', node: 1, listing: 'quorum' });
+  assert.ok(description.includes(`answer(ok) (${say.failed('2 < 3')})`), description);
+  assert.equal(currentLine({ description }), `${say.current} else: answer(failure)`);
+});
+
+test('a comparison has enough decimals to tell its sides apart', async () => {
+  const source = play('protocol heartbeat; nodes 2; set timeout 5180ms; at 1s kill 2', 5.5);
+  const [, silence] = /\(node 2: ([\d.]+) s > 5\.18 s\)/.exec(
+    (await view(source, { kind: 'code', node: 1 })).description,
+  );
+  assert.ok(Number(silence) > 5.18, silence);
+});
+
+test('without a chosen node, the view follows the one that has just acted', async () => {
+  const scenario = 'protocol swim; nodes 20; at 1s kill 3';
+  const { engine } = play(scenario, 30);
+  const lines = engine.log(0, 10_000);
+  for (const [id, line] of [
+    ['suspected', 'suspect(peer)'],
+    ['declared-dead', 'declare_dead(member)'],
+  ]) {
+    const event = lines.find((one) => one.id === id);
+    const source = { ...play(scenario, (event.at_us + 1) / 1e6), journal: { lines } };
+    const drawn = await view(source, { kind: 'code' });
+    assert.equal(drawn.data.node, event.node);
+    assert.equal(currentLine(drawn), `${say.current} ${line} (${say.nodes([3])})`);
+    assert.equal((await view(source, { kind: 'code', node: 3 })).data.node, 3);
   }
 });

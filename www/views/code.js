@@ -17,6 +17,10 @@ const MAX_WIDTH = 920;
 const MAX_NAME_WIDTH = 150;
 const HEADER_ROW = 34;
 const INSET = 8;
+/** In a larger cluster, too many nodes learn something each round for the view to visit them all. */
+const MAX_NODES_TO_FOLLOW_EACH_STEP = 12;
+/** Enough decimals for a microsecond. */
+const MAX_DECIMALS = 6;
 
 /**
  * Returns the node to follow if nobody has chosen one: a running one, and not node 1 once there are updates, since
@@ -26,6 +30,19 @@ const INSET = 8;
 export function defaultNode(frame) {
   const runs = (/** @type {unknown} */ _, /** @type {number} */ index) => isUp(frame, index);
   return (frame.updates > 0 ? frame.state.findLastIndex(runs) : frame.state.findIndex(runs)) + 1 || 1;
+}
+
+/**
+ * Returns the latest event in which a running node decided or learned something.
+ * @param {Source} source
+ */
+function latestAction({ journal, run: { shown } }) {
+  const isSmall = shown.nodes <= MAX_NODES_TO_FOLLOW_EACH_STEP;
+  return journal?.lines.findLast(({ kind, node, source, at_us: at }) => {
+    const isMajor = kind === 'accused' || kind === 'takeover' || kind === 'wrote';
+    const isMinor = kind === 'learned' || kind === 'repaired' || (kind === 'belief' && !source);
+    return (isMajor || (isSmall && isMinor)) && at <= shown.now && isUp(shown, node - 1);
+  });
 }
 
 /**
@@ -60,6 +77,23 @@ function inBlocks({ lines }, ids) {
 const refusal = (message) => new Refusal({ field: 'listing', message });
 
 /**
+ * Writes a comparison so that it is true: with the opposite operator if it fails, and with as many decimals as it takes
+ * to tell its sides apart.
+ * @param {string} operator
+ * @param {number[]} sides
+ * @param {string} [unit]
+ */
+function describeComparison(operator, [left, right], unit = '') {
+  const isLess = left < right;
+  const symbol = operator === '>' ? (left > right ? '>' : '≤') : isLess ? '<' : '≥';
+  const format = (/** @type {number} */ decimals) => [left, right].map((side) => words.code.number(side, decimals));
+  let decimals = 1;
+  while (decimals < MAX_DECIMALS && left !== right && new Set(format(decimals)).size === 1) decimals += 1;
+  const [first, second] = format(decimals);
+  return `${first}${unit} ${symbol} ${second}${unit}`;
+}
+
+/**
  * @param {LineValue} value
  * @param {number} clock
  * @param {boolean} byVersion
@@ -76,7 +110,14 @@ function describeValue({ kind, nodes, texts, numbers }, clock, byVersion) {
     const shortValue = say.timeLeft(left);
     return { value: about(shortValue), shortValue, timeLeft: Math.min(1, left / (end - start || 1)) };
   }
+  if (kind === 'numbers' || kind === 'durations') {
+    const seconds = numbers.map((us) => us / 1e6);
+    const shortValue =
+      kind === 'numbers' ? describeComparison(first, numbers) : describeComparison(first, seconds, ' s');
+    return { value: about(shortValue), shortValue };
+  }
   const phrases = {
+    flag: () => first,
     from: () => say.from(first, who),
     to: () => say.to(first, who),
     nodes: () => who,
@@ -84,12 +125,21 @@ function describeValue({ kind, nodes, texts, numbers }, clock, byVersion) {
     known: () => say.notNewer(first),
     stored: () => (second ? `${second} → ${first}` : first),
     belief: () => about(/** @type {Record<string, string>} */ (say.beliefs)[first]),
-    change: () => (nodes.length > 1 ? who : about(numbers.map(say.number).join(' → '))),
+    change: () => (nodes.length > 1 ? who : about(numbers.map((number) => say.number(number)).join(' → '))),
     share: () => say.share(numbers[0], numbers[1]),
     elapsed: () => say.elapsed(numbers[0]),
   };
   return { value: phrases[kind](), ...(kind === 'to' && { shortValue: say.to('', who) }) };
 }
+
+/**
+ * Says that a condition failed. A line may hold both a condition and its action, so its values alone could mislead.
+ * @param {Pick<CodeLine, 'value' | 'shortValue'> | null} described
+ */
+const asFailed = (described) => ({
+  value: words.code.failed(described?.shortValue ?? described?.value ?? ''),
+  shortValue: words.code.failed(''),
+});
 
 /**
  * @param {Listing} listing
@@ -111,10 +161,11 @@ const withoutPayloads = (listing) => ({
 function linesOf({ lines }, clock, byVersion = false) {
   const current = lines.findLast(({ lit }) => lit);
   return lines.map((line, index) => {
-    const { text, lit, value, off } = line;
+    const { text, lit, holds, value, off } = line;
     const gap = index > 0 && !text.startsWith(' ');
     const described = value && describeValue(value, clock, byVersion);
-    if (!off) return { text, gap, ran: lit, current: line === current, ...described };
+    const outcome = holds === false && value?.kind !== 'known' ? asFailed(described) : described;
+    if (!off) return { text, gap, ran: lit, current: line === current, ...outcome };
     const setting = translated(off[0]);
     const reason = off[1] === 'false' ? words.code.isOff(setting) : `${setting}: ${translated(off[1])}`;
     const isRepeated = !gap && lines[index - 1]?.off?.[0] === off[0];
@@ -180,12 +231,14 @@ export const codeView = {
   animated: true,
 
   async load(source, spec) {
-    const node = spec.node ?? spec.nodes?.[0] ?? defaultNode(source.run.shown);
+    const chosen = spec.node ?? spec.nodes?.[0];
+    const action = chosen === undefined ? latestAction(source) : undefined;
+    const node = chosen ?? action?.node ?? defaultNode(source.run.shown);
     const listings = await loadListings(source, node);
     if (listings.length === 0) throw refusal(words.code.none);
     const listing = spec.listing
       ? listings.find(({ id }) => id === spec.listing)
-      : (listings.find(({ at }) => at !== null) ?? listings[0]);
+      : (listings.find(({ at }) => at === action?.at_us) ?? listings.find(({ at }) => at !== null) ?? listings[0]);
     if (!listing) throw refusal(words.code.unknown(String(spec.listing), listings.map(({ id }) => id).join(', ')));
     const { shown } = source.run;
     const lines = (spec.blocks ? inBlocks(listing, spec.blocks) : listing.lines)

@@ -11,11 +11,11 @@ export interface CodeSpec extends BaseSpec {
   byVersion?: boolean;
   /** `false` omits the lines that a setting turns off, instead of dimming them. */
   dimmed?: boolean;
-  /** The node to follow. Default: the first of `nodes`, or else a running node. */
+  /** The node to follow. Default: the first of `nodes`, or else the node that acted last. */
   node?: number;
   /** The id of one of the protocol's listings. Default: the first one that the node has run lately. */
   listing?: string;
-  /** Keeps only the blocks whose first lines begin with one of these, such as `on receive`. */
+  /** Keeps only the blocks with these ids, such as `receive`. An id that the listing does not show is refused. */
   blocks?: string[];
   /** Keeps only this many lines. */
   firstLines?: number;
@@ -24,7 +24,21 @@ export interface CodeSpec extends BaseSpec {
 }
 
 export interface LineValue extends Rust.LineValue {
-  kind: 'from' | 'to' | 'nodes' | 'newer' | 'stored' | 'known' | 'belief' | 'change' | 'share' | 'elapsed' | 'timer';
+  kind:
+    | 'from'
+    | 'to'
+    | 'nodes'
+    | 'newer'
+    | 'stored'
+    | 'known'
+    | 'belief'
+    | 'change'
+    | 'share'
+    | 'elapsed'
+    | 'timer'
+    | 'numbers'
+    | 'durations'
+    | 'flag';
 }
 
 export interface ListingLine extends Rust.LineView {

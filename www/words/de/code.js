@@ -38,7 +38,8 @@ export const code = {
   newer: (/** @type {string} */ news, /** @type {string} */ old) =>
     old ? `${news} ist neuer als ${old}` : `${news} ist neu`,
   notNewer: (/** @type {string} */ news) => (news ? `${news} ist nicht neuer` : 'nichts Neueres'),
-  number: (/** @type {number} */ value) => decimal(value, 2, 0),
+  number: (/** @type {number} */ value, decimals = 2) => decimal(value, decimals, 0),
+  failed: (/** @type {string} */ values) => (values ? `nein: ${values}` : 'nein'),
   share: (/** @type {number} */ part, /** @type {number} */ whole) => `${count(part)} von ${count(whole)}`,
   elapsed: (/** @type {number} */ us) => `nach ${seconds(us)}`,
   timeLeft: (/** @type {number} */ us) => `noch ${seconds(us)}`,

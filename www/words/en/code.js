@@ -40,7 +40,8 @@ export const code = {
   newer: (/** @type {string} */ news, /** @type {string} */ old) =>
     old ? `${news} is newer than ${old}` : `${news} is new`,
   notNewer: (/** @type {string} */ news) => (news ? `${news} is not newer` : 'nothing newer'),
-  number: (/** @type {number} */ value) => decimal(value, 2, 0),
+  number: (/** @type {number} */ value, decimals = 2) => decimal(value, decimals, 0),
+  failed: (/** @type {string} */ values) => (values ? `no: ${values}` : 'no'),
   share: (/** @type {number} */ part, /** @type {number} */ whole) => `${count(part)} of ${count(whole)}`,
   elapsed: (/** @type {number} */ us) => `after ${seconds(us)}`,
   timeLeft: (/** @type {number} */ us) => `${seconds(us)} left`,

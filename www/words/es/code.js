@@ -40,7 +40,8 @@ export const code = {
   newer: (/** @type {string} */ news, /** @type {string} */ old) =>
     old ? `${news} es más nuevo que ${old}` : `${news} es nuevo`,
   notNewer: (/** @type {string} */ news) => (news ? `${news} no es más nuevo` : 'nada más nuevo'),
-  number: (/** @type {number} */ value) => decimal(value, 2, 0),
+  number: (/** @type {number} */ value, decimals = 2) => decimal(value, decimals, 0),
+  failed: (/** @type {string} */ values) => (values ? `no: ${values}` : 'no'),
   share: (/** @type {number} */ part, /** @type {number} */ whole) => `${count(part)} de ${count(whole)}`,
   elapsed: (/** @type {number} */ us) => `tras ${seconds(us)}`,
   timeLeft: (/** @type {number} */ us) => `quedan ${seconds(us)}`,
