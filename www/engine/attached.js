@@ -18,13 +18,8 @@
  * @typedef {object} Attached
  * @property {Record<number, (Row & { changed: boolean })[]>} cards By node.
  * @property {Attached['cards']} facts What the inspector shows of the same nodes.
- * @property {Record<number, Progress>} progress By node.
+ * @property {Record<number, ReturnType<Workshop['progress']>>} progress By node.
  * @property {(Row | undefined)[]} contents The selected row of each message in the frame.
- */
-/**
- * @typedef {object} Progress
- * @property {{ id: string, label: string, subject: number, length: number | null, end: number }[]} timers
- * @property {{ id: string, label: string, subject: number, nodes: number[], needed: number }[]} tallies
  */
 
 /** The engine's limit for one query. */
@@ -56,12 +51,11 @@ export function edgesOf(engine) {
 }
 
 /**
- * Returns a fact of the inspector as a row, so that a card can show either.
+ * Returns a fact of the inspector as a row whose key is its id, so that a card can show either.
  * @param {import('./types.js').NodeView['details'][number]} fact
  * @returns {Row & { changed: boolean }}
  */
 const rowOf = ({ id, label, text, node, numbers }) => ({
-  id,
   key: id,
   node,
   label,
@@ -111,12 +105,11 @@ export class AttachedReader {
     const { since, trail, cards, progress } = this.#query;
     const frame = this.#engine.frame(trail && since !== null ? Math.min(from, since) : from);
     const exists = (/** @type {number} */ node) => node >= 1 && node <= frame.nodes;
-    const engine = /** @type {any} */ (this.#engine);
     const nodes = cards.filter(exists).slice(0, MAX_CARDS);
     frame.attached = {
       cards: this.#cards(nodes, frame.now),
       facts: Object.fromEntries(nodes.map((node) => [node, this.#engine.inspect(node).details.map(rowOf)])),
-      progress: Object.fromEntries(progress.filter(exists).map((node) => [node, engine.progress?.(node)])),
+      progress: Object.fromEntries(progress.filter(exists).map((node) => [node, this.#engine.progress(node)])),
       contents: this.#contentsOf(frame),
     };
     return frame;

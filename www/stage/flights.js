@@ -24,7 +24,8 @@ export function isNews({ flights, view, kinds }, i) {
 function passesFilter(sight, i) {
   const { flights, view, kinds, layout } = sight;
   if (!isShown(layout, flights.from[i] - 1) || !isShown(layout, flights.to[i] - 1)) return false;
-  if (view.messages[kinds[flights.kind[i]]?.name]?.only && !flights.attached?.contents[i]) return false;
+  const { only, to } = view.messages[kinds[flights.kind[i]]?.name] ?? {};
+  if ((only && !flights.attached?.contents[i]) || (to && !to.includes(flights.to[i]))) return false;
   if (!view.traffic) return true;
   const { nodes, senders, kinds: names, news } = view.traffic;
   if (news && !isNews(sight, i)) return false;
@@ -91,6 +92,7 @@ export function lingering(sight) {
   const links = new Set();
   for (let i = flights.from.length - 1; i >= 0 && found.length < limit; i -= 1) {
     if (clock < flights.sent_at[i]) continue;
+    if (typeof view.trail === 'object' && !view.trail.includes(sight.kinds[flights.kind[i]]?.name)) continue;
     const age = (clock - endTime(flights, i)) / (1000 * run.rate);
     const left = trailsFrom === null ? 1 - age / lingerMs(sight, i) : Number(endTime(flights, i) > trailsFrom);
     if (!(left > 0 && left < Infinity) || !passesFilter(sight, i)) continue;

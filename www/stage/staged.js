@@ -22,7 +22,9 @@ export function queryOf({ cards, tags, timers, tallies, messages, since, trail }
       return row ? [{ kind, row, about }] : [];
     }),
   };
-  return trail || Object.values(query).some(({ length }) => length > 0) ? { ...query, since, trail } : null;
+  return trail || Object.values(query).some(({ length }) => length > 0)
+    ? { ...query, since, trail: trail !== false }
+    : null;
 }
 
 /**
@@ -41,8 +43,8 @@ export const rowName = ({ label, literal }) => (literal ? label : translated(lab
  */
 export function rowValue(staging, { values = {} }, { items, belief }) {
   const texts = items.map(({ text, number, literal }) => {
-    const key = String(belief ?? number ?? text);
-    if (Object.hasOwn(values, key)) return labelOf(staging, values[key]);
+    const key = [String(belief ?? number ?? text), '*'].find((one) => Object.hasOwn(values, one));
+    if (key) return labelOf(staging, values[key]);
     return literal ? text : translated(text);
   });
   return texts.join(', ');

@@ -11,7 +11,7 @@ export type Side = 'left' | 'right' | 'above' | 'below';
 /** `{value}` in the label stands for the row's value, and `{version}` for its version. */
 export interface RowText extends RowSelector {
   label?: string;
-  /** Labels to show instead of some values: by the row's belief, its number or its text. */
+  /** Labels to show instead of some values: by the row's belief, its number or its text; `*` for any. */
   values?: Record<string, string>;
 }
 
@@ -44,6 +44,8 @@ export interface MessageSpec extends RowText {
   news?: boolean;
   /** Hides the messages that lack the row. */
   only?: boolean;
+  /** Hides the messages to other nodes than these. */
+  to?: readonly number[];
 }
 
 export interface Staging {
@@ -71,8 +73,8 @@ export interface Staging {
   messages: Record<string, MessageSpec>;
   /** Draws only the messages to or from `nodes`, from `senders`, of `kinds`, and with `news` only those that are news. */
   traffic: { nodes?: readonly number[]; senders?: readonly number[]; kinds?: readonly string[]; news?: boolean } | null;
-  /** Whether the arrows that ended since `since` stay, the latest of each link. */
-  trail: boolean;
+  /** Whether the arrows that ended since `since` stay, the latest of each link; or the kinds that do. */
+  trail: boolean | readonly string[];
   /** Replaces the count of informed nodes. Among `places`, it stands `at` a position; without `value` the count does. */
   headline: { value?: string; note?: string; at?: Position } | null;
   /** Whether nodes show what others believe about them. */

@@ -1,5 +1,7 @@
 import { isUp } from '../../engine/frame.js';
 import { count } from '../../words/words.js';
+import { shardsOf } from '../reading.js';
+import { shardsView } from './a-third-dies/shards.js';
 
 /** @import { Moment } from '../types.js' */
 
@@ -18,6 +20,8 @@ const down = ({ frame }) => SHARDS.length - frame.range_node.filter((node, k) =>
 const zonesWith = (offset) =>
   [0, 1, 2].map((zone) => SHARDS.flatMap((nodes, i) => nodes.filter((_, copy) => (i + offset * copy) % 3 === zone)));
 const [TOGETHER, APART] = [zonesWith(0), zonesWith(2)];
+/** @type {import('../types.js').ViewSpec} */
+const PICTURE = { kind: 'shards', data: ({ main }) => shardsOf(main.guess) };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -31,8 +35,7 @@ export default {
       'A Redis cluster splits its keys into 15 shards, each stored on a master and one replica. A shard recovers ' +
       'if either node survives. Ten of the 30 nodes, chosen at random, crash at once.',
     steps: {
-      calm: 'The keys are split into 15 parts, called shards. Each has a master and a replica.',
-      guess: 'With two copies of each shard, the cluster has 30 nodes.',
+      guess: 'Redis splits its keys into 15 shards, each on a master and a replica. Are two copies enough?',
       kill: [
         'Where a master has crashed, its replica starts a failover.',
         'Replicas replace crashed masters, but {down} shards lost both copies and stay down.',
@@ -41,8 +44,7 @@ export default {
       together: 'Start over in three zones, such as data centers. Master and replica share a zone.',
       power: ['Zone 1 loses power.', 'Zone 1 loses power. Ten nodes crash again, but now {together} shards lose both copies.'],
       apart: 'Start over, with each replica in a different zone than its master.',
-      zoned: 'Even with zones, the same ten random crashes still take out {down} shards.',
-      end: ['Zone 1 loses power again.', 'But if zone 1 loses power instead, every shard has a copy elsewhere.'],
+      end: ['Zone 1 loses power again.', 'Zone 1 loses power again, but every shard has a copy elsewhere.'],
     },
     question: 'If 10 random nodes crash, how many shards likely stay down?',
     options: {
@@ -65,30 +67,29 @@ export default {
     next: 'Try 45 nodes with two replicas per master.',
   },
   scenario: 'gossip 2; protocol redis; nodes 30; seed 5; set node-timeout 2s',
-  show: [{ figure: 'shards' }],
+  views: { shards: shardsView },
+  show: [PICTURE],
   steps: [
-    { name: 'calm', until: '2 rounds' },
-    { name: 'guess', on: 'main', asks: ['none', 'few', 'many'] },
+    { name: 'guess', until: '2 rounds', duration: 0.2, asks: ['none', 'few', 'many'] },
     { name: 'kill', on: 'main', does: ['kill 34%'], until: '15 rounds', duration: 8, reveals: true },
-    { name: 'coverage', on: 'main', show: [{ figure: 'shards', outage: true }] },
-    { name: 'together', on: 'together', show: [{ figure: 'shards', zones: TOGETHER }] },
+    { name: 'coverage', on: 'main', show: [{ ...PICTURE, outage: true }] },
+    { name: 'together', on: 'together', show: [{ ...PICTURE, zones: TOGETHER }] },
     {
       name: 'power',
       on: 'together',
       does: [`kill ${TOGETHER[0].join()}`],
       until: '5 rounds',
       duration: 2,
-      show: [{ figure: 'shards', zones: TOGETHER }],
+      show: [{ ...PICTURE, zones: TOGETHER }],
     },
-    { name: 'apart', on: 'apart', show: [{ figure: 'shards', zones: APART }] },
-    { name: 'zoned', on: 'main', show: [{ figure: 'shards', zones: APART }] },
+    { name: 'apart', on: 'apart', show: [{ ...PICTURE, zones: APART }] },
     {
       name: 'end',
       on: 'apart',
       does: [`kill ${APART[0].join()}`],
       until: 'all keys are served',
       duration: 4,
-      show: [{ figure: 'shards', zones: APART }],
+      show: [{ ...PICTURE, zones: APART }],
     },
   ],
   casts: { together: {}, apart: {} },

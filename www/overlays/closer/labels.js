@@ -19,16 +19,22 @@ const FADE = 0.75;
  * @param {Message} message
  * @returns {Frame}
  */
-const alone = (frame, { from, to, kind, fate, carries, sent_at: sent, arrives_at: arrives }) => ({
-  ...frame,
-  from: Uint32Array.of(from),
-  to: Uint32Array.of(to),
-  kind: Uint8Array.of(kind),
-  fate: Uint8Array.of(fate),
-  carries: Uint8Array.of(Number(carries)),
-  sent_at: Float64Array.of(sent),
-  arrives_at: Float64Array.of(arrives),
-});
+function alone(frame, message) {
+  const { from, to, kind, fate, sent_at: sent, arrives_at: arrives } = message;
+  const i = frame.from.findIndex((_, index) => sameMessage(nameOf(frame, index), message));
+  return {
+    ...frame,
+    attached: undefined,
+    from: Uint32Array.of(from),
+    to: Uint32Array.of(to),
+    kind: Uint8Array.of(kind),
+    fate: Uint8Array.of(fate),
+    tells: Uint32Array.of(frame.tells[i] ?? Number(message.carries)),
+    news: Uint8Array.of(frame.news[i] ?? Number(wasUseful(fate))),
+    sent_at: Float64Array.of(sent),
+    arrives_at: Float64Array.of(arrives),
+  };
+}
 
 /**
  * Highlights the message that a click would follow.

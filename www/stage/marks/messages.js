@@ -94,12 +94,6 @@ function contentOf({ kinds, view }, flights, i, hasNews) {
 }
 
 /**
- * @param {Scene['run']} _
- * @param {Frame} frame
- */
-export const watchedValue = (_, frame) => frame.watched_name ?? '';
-
-/**
  * In a crowded grid, messages pass behind the nodes in their way.
  * @param {Context} context
  * @param {Scene} scene

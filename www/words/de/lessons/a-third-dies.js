@@ -5,8 +5,7 @@ export default {
     'Ein Redis-Cluster teilt seine Schlüssel in 15 Shards mit je einem Master und einer Replik. Ein Shard ' +
     'erholt sich, wenn einer der beiden überlebt. Zehn zufällig gewählte der 30 Knoten stürzen zugleich ab.',
   steps: {
-    calm: 'Die Schlüssel liegen in 15 Teilen, den Shards, mit je einem Master und einer Replik.',
-    guess: 'Mit zwei Kopien je Shard hat der Cluster 30 Knoten.',
+    guess: 'Redis teilt die Schlüssel in 15 Shards, je auf Master und Replik. Reichen zwei Kopien?',
     kill: [
       'Wo ein Master fehlt, startet seine Replik einen Failover.',
       'Repliken ersetzen abgestürzte Master, doch {down} Shards haben beide Kopien verloren.',
@@ -18,8 +17,10 @@ export default {
       'Stromausfall in Zone 1: wieder zehn Knoten, doch {together} Shards verlieren beide Kopien.',
     ],
     apart: 'Von vorn, mit jeder Replik in einer anderen Zone als ihr Master.',
-    zoned: 'Gegen Zufall hilft das nicht: Die zehn aus dem ersten Lauf kosten weiter {down} Shards.',
-    end: ['In Zone 1 fällt wieder der Strom aus.', 'Fällt aber Zone 1 aus, hat jeder Shard woanders eine Kopie.'],
+    end: [
+      'In Zone 1 fällt wieder der Strom aus.',
+      'Wieder fällt Zone 1 aus, doch jeder Shard hat woanders eine Kopie.',
+    ],
   },
   question: '10 Zufallsabstürze: Wie viele Shards bleiben wohl aus?',
   options: {

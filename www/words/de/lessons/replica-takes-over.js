@@ -4,70 +4,63 @@ export default {
     'Nachvollziehen, wie aus dem Verdacht eines Knotens eine Entscheidung des Clusters wird, und die Dauer ' +
     'abschätzen.',
   setup:
-    'Drei Redis-Master teilen sich die Schlüssel, jeder hat eine Replik. Nach 2 s ohne Antwort wird ein Knoten ' +
-    'verdächtigt. Master 1 stürzt ab.',
+    'Drei Redis-Master teilen sich die Schlüssel, jeder hat eine Replik. Master 1 stürzt ab. Nach 2 s ohne ' +
+    'Antwort verdächtigt ihn Master 2.',
   steps: {
-    shares: 'Die Slots (Schlüsselgruppen) sind auf drei Master mit je einer Replik verteilt.',
-    guess: 'Knoten 1 stürzt ab, doch die anderen fünf halten ihn noch für lebendig.',
-    kill: [
-      'Master 2 sendet ein PING an Knoten 1.',
+    calm: 'Master 1 hat ein Drittel der Schlüssel. Wer lässt seine Replik übernehmen, wenn er abstürzt?',
+    guess: [
+      'Master 1 stürzt ab, und das PING von Master 2 bleibt ohne Antwort.',
       'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.',
     ],
     report: [
-      'Jedes PING und PONG meldet, wen sein Absender verdächtigt.',
-      'Auch das PING von Master 3 meldet PFAIL. Mit der Mehrheit wird daraus FAIL: tot.',
+      'Jedes PING meldet, wen sein Absender verdächtigt.',
+      'Auch Master 3 meldet PFAIL. Mit der Mehrheit wird daraus FAIL: tot.',
     ],
-    rule: 'Die Regel: Wer eine Mehrheit zählt, setzt FAIL und sendet es an alle.',
     broadcast: [
-      'Master 2 informiert die anderen.',
-      'Master 2 sendet FAIL an alle. Für alle fünf lebenden Knoten ist 1 nun tot.',
+      'Master 2 sendet FAIL an alle.',
+      'Master 2 sendet FAIL an alle. Standardmäßig lehnt nun jeder Knoten alle Anfragen ab.',
     ],
-    wait: 'Replik 4 wartet, ehe sie um Stimmen bittet. Master 2 und 3 halten da schon FAIL.',
+    wait: 'Die Replik wartet kurz, damit FAIL jeden Master erreicht.',
     vote: [
-      'Die Replik, Knoten 4, bittet die Master um ihre Stimmen.',
-      'Zwei von drei Mastern wählen Replik 4. Sie übernimmt {outage} nach dem Absturz.',
+      'Dann bittet sie die Master um ihre Stimmen.',
+      'Zwei von drei Mastern wählen Knoten 4. Er übernimmt die Schlüssel von Knoten 1.',
     ],
-    serve: 'Knoten 4 ist jetzt Master und bedient die Slots von Knoten 1.',
-    end: [
-      'Derselbe Failover noch einmal, auf einer Zeitachse.',
-      'Verdacht, Einigung, Wahl: Der Failover dauerte {outage}.',
-    ],
+    end: ['Derselbe Failover noch einmal, in Echtzeit.', 'Der Timeout war der längste Teil des Failovers.'],
   },
-  question: 'Timeout 2 s: Wann sind seine Schlüssel wieder verfügbar?',
+  question: 'Wer muss Knoten 1 verdächtigen, damit er als tot gilt?',
   options: {
-    one: 'Unter 2,5 s',
-    four: '2,5 bis 5 s',
-    minute: 'Über 5 s',
-    never: 'Wenn Knoten 1 zurück ist',
+    one: 'Irgendein Master',
+    replica: 'Seine Replik',
+    majority: 'Die Mehrheit der Master',
+    all: 'Jeder lebende Knoten',
   },
   why: 'Der Verdacht braucht einen Timeout. Die nächsten PINGs melden ihn, dann wartet die Replik 0,5 s plus Zufall.',
   takeaway: 'Timeout verdächtigt, Gossip meldet, Mehrheit entscheidet.',
   labels: {
-    reports: 'Master 2 zählt PFAIL für Knoten 1',
-    votes: 'Stimmen für Replik 4',
-    clock: 'Zeit seit dem Absturz von Knoten 1',
-    ping: 'Master 2 sendet PING an Knoten 1',
-    silence: 'Timeout: kein PONG',
-    pfail: 'Die nächste Prüfung setzt PFAIL',
-    held2: 'Master 2 hält FAIL (nötig zum Abstimmen)',
-    held3: 'Master 3 hält FAIL (nötig zum Abstimmen)',
-    delay: 'Replik 4 erhält FAIL, wartet 0,5 bis 1 s und bis zur nächsten Prüfung',
-    asks: 'Sie bittet die Master um Stimmen',
+    clients: 'Anfragen',
+    served: 'bedient',
+    rejected: 'alle abgelehnt',
+    node: 'Knoten 1',
+    alive: 'lebt',
     report: 'PING: 1 ist PFAIL',
-    suspect: 'Verdacht: bis zum ersten PFAIL',
-    agree: 'Einigung: bis FAIL',
-    elect: 'Wahl: Knoten 4 wartet und gewinnt',
+    fail: '1 ist FAIL',
+    request: 'wähle mich',
+    outage: '{outage}',
+    unavailable: 'bis zum Failover',
+    keeps: 'behält seine Rolle',
+    loses: 'wird auch ersetzt',
   },
   teacher:
     'Jeder Knoten zählt selbst, daher kann auch eine Replik die Mehrheit zuerst feststellen; bei diesem Seed ' +
-    'ist es ein Master. Mit dem voreingestellten Timeout von 15 Sekunden dauert ein Failover 16 bis 25 ' +
-    'Sekunden. In 47 echten Clustern mit 2 Sekunden Timeout waren die Schlüssel nach 3,2 bis 4,8 Sekunden ' +
-    'wieder verfügbar. Nötig ist die Mehrheit aller Master, ausgefallene eingeschlossen. So gewinnen nie zwei ' +
-    'Repliken, und eine abgetrennte Minderheit wählt niemanden. Die feste Wartezeit lässt FAIL die Master ' +
-    'erreichen, und der Zufallsanteil verhindert, dass Repliken zugleich fragen.',
+    'ist es ein Master. Die Repliken 5 und 6 fehlen im Bild. Mit dem voreingestellten Timeout von 15 Sekunden ' +
+    'dauert ein Failover 16 bis 25 Sekunden. In 47 echten Clustern mit 2 Sekunden Timeout waren die Schlüssel ' +
+    'nach 3,2 bis 4,8 Sekunden wieder verfügbar. Nötig ist die Mehrheit aller Master, ausgefallene ' +
+    'eingeschlossen. So gewinnen nie zwei Repliken, und eine abgetrennte Minderheit wählt niemanden. Der ' +
+    'Zufallsanteil der Wartezeit verhindert, dass Repliken zugleich fragen. Ohne cluster-require-full-coverage ' +
+    'stoppt FAIL nur die Schlüssel von Knoten 1.',
   slider: {
     label: 'Timeout',
-    result: 'Mit einem Timeout von {value} dauert der Failover {outage}.',
+    result: 'Mit {value} dauert ein Failover meist {outage}. Ein Master mit 5 s Pause {fate}.',
   },
   next: 'Schalte zwei der drei Master zugleich aus. Wer übernimmt jetzt?',
 };

@@ -5,8 +5,7 @@ export default {
     'Un clúster de Redis reparte sus claves en 15 shards, cada uno con un maestro y una réplica. Un shard se ' +
     'recupera si sobrevive uno de los dos. Se caen a la vez diez de los 30 nodos, elegidos al azar.',
   steps: {
-    calm: 'Las claves se reparten en 15 partes, llamadas shards, cada una con maestro y réplica.',
-    guess: 'Con dos copias de cada shard, el clúster tiene 30 nodos.',
+    guess: 'Redis reparte las claves en 15 shards, con maestro y réplica. ¿Bastan dos copias?',
     kill: [
       'Donde cae un maestro, su réplica inicia una conmutación.',
       'Las réplicas relevan a los maestros caídos, pero {down} shards perdieron ambas copias.',
@@ -18,11 +17,7 @@ export default {
       'La zona 1 se queda sin luz: otra vez diez nodos, pero {together} shards pierden ambas copias.',
     ],
     apart: 'De nuevo, con cada réplica en una zona distinta de la de su maestro.',
-    zoned: 'Eso no ayuda contra el azar: las diez caídas iniciales tumban igual {down} shards.',
-    end: [
-      'La zona 1 vuelve a quedarse sin luz.',
-      'Pero si lo que cae es la zona 1, cada shard tiene una copia en otra.',
-    ],
+    end: ['La zona 1 vuelve a quedarse sin luz.', 'La zona 1 vuelve a caer, pero cada shard tiene una copia en otra.'],
   },
   question: 'Si caen 10 nodos al azar, ¿cuántos shards quedarán caídos?',
   options: {

@@ -6,41 +6,24 @@ export default {
     'con un catálogo que sitúa el servicio «web» en los nodos 4 y 8. El nodo 8 se cae y el nodo 6 busca «web» ' +
     'justo después.',
   steps: {
-    agents: 'Cada nodo ejecuta un agente de Consul, servidor o cliente, con una lista de miembros.',
-    catalog: 'Solo los servidores tienen el catálogo de servicios. «web» en 4 está «passing» (sano).',
-    register: [
-      'El nodo 8 también inicia «web» y lo registra.',
-      'El nodo 8 también registra «web». Un servidor, el líder, copia la entrada a los otros dos.',
-    ],
     lookup: [
-      'El nodo 5 busca «web».',
-      'Para buscar «web» por DNS, un agente pregunta a un servidor, que consulta su catálogo.',
+      'El nodo 6 necesita el servicio «web». Pregunta a un servidor dónde corre.',
+      'El nodo 6 necesita el servicio «web». Un servidor responde con su catálogo.',
     ],
-    guess: 'El nodo 8 va a caerse. Justo después, el nodo 6 buscará «web».',
-    crash: 'El nodo 8 se cae. Los demás agentes aún lo creen vivo.',
-    stale: [
-      'El nodo 6 busca «web».',
-      'La respuesta aún incluye el nodo 8, porque el catálogo sigue diciendo «passing».',
-    ],
+    guess: 'El nodo 8 se cae. Justo después, el nodo 6 volverá a preguntar.',
+    stale: ['El nodo 6 vuelve a preguntar.', 'El nodo 8 se ha caído, pero la respuesta aún lo incluye.'],
     suspect: [
-      'Los agentes siguen sondeándose.',
-      'Falla un sondeo y el gossip avisa al líder. Una sospecha no cambia el catálogo.',
+      'Todos los nodos se envían pings en segundo plano. Mira el nodo 2.',
+      'El ping del nodo 2 no recibe ack. Sospecha del nodo 8 y lo difunde.',
     ],
     dead: [
       'El nodo 8 tiene unos segundos para refutar la sospecha.',
-      'Cuando el nodo 8 se declara muerto, el líder lo marca como «critical» en el catálogo.',
+      'Vence el plazo. El nodo 2 da por muerto al 8, y el gossip avisa al líder.',
     ],
-    copy: [
-      'El líder replica el cambio.',
-      'La regla del líder: «muerto» en el gossip pasa a «critical» en todos los catálogos.',
-    ],
-    gone: [
-      'El nodo 6 vuelve a preguntar.',
-      'Las búsquedas omiten las entradas «critical»: la respuesta ya solo incluye el nodo 4.',
-    ],
-    end: 'El nodo 8 siguió {delay} en las respuestas, hasta que fue declarado muerto.',
+    copy: 'El líder marca «web» en el nodo 8 como «critical» en todos los catálogos.',
+    gone: ['El nodo 6 pregunta una vez más.', 'La siguiente respuesta solo nombra al nodo 4.'],
   },
-  question: '¿Qué nodos devolverá la búsqueda?',
+  question: '¿Qué nodos nombrará la respuesta?',
   options: {
     both: 'Los nodos 4 y 8',
     survivor: 'Solo el nodo 4',
@@ -51,41 +34,31 @@ export default {
     'protocolo de consenso, no por gossip.',
   takeaway: 'El gossip sabe quién vive; el catálogo, qué corre dónde.',
   labels: {
-    dnsQuery: 'RPC de una consulta DNS',
-    dnsAnswer: 'respuesta',
-    crashed: 'Justo después de caer el nodo 8',
-    members: 'Miembros según un servidor y un cliente (extracto)',
-    catalog: 'El catálogo de cada servidor',
+    catalog: 'Catálogo',
     survivor: 'web en 4',
-    leader: 'líder',
-    follower: 'seguidor',
     victim: 'web en 8',
-    register: 'registrar «web»',
-    replicate: 'copia',
-    client: 'Cliente: sin catálogo',
-    server: 'Catálogo del servidor',
-    query: '¿Dónde está «web»?',
-    result: 'Nodos',
-    about: 'El nodo 8 según el líder',
-    inList: 'Miembros',
-    inCatalog: 'Catálogo',
-    clock: 'Tiempo desde la caída del nodo 8',
-    probe: 'Gossip: aún sin detectar',
-    suspicion: 'Gossip: bajo sospecha',
-    dead: 'Gossip: muerto',
-    passing: 'Catálogo: passing, se incluye',
-    critical: 'Catálogo: critical, se omite',
+    leader: 'líder',
+    runsWeb: 'tiene «web»',
+    query: '¿dónde está «web»?',
+    suspected: '8 sospechoso',
+    dead: '8 muerto',
+    entry: '8 {value}',
+    suspicion: 'sospecha',
+    delay: '{delay}',
+    stale: 'de respuestas viejas',
+    survives: 'sigue en las respuestas',
+    dropped: 'se da por muerto sin estarlo',
   },
   teacher:
-    'Los servidores replican el catálogo con Raft, así que escribir exige su mayoría. Aquí las búsquedas ' +
-    'funcionan como la interfaz DNS de Consul: cualquier servidor responde con su copia y omite las instancias ' +
-    'críticas. El gossip solo detecta la caída de un agente; si falla solo el servicio, la comprobación de ' +
-    'salud de su agente avisa a los servidores. El modelo no tiene esas comprobaciones, y cada agente empieza ' +
-    'con un servicio en el catálogo, por lo que el registro del nodo 8 actualiza una entrada existente. ' +
-    'Un agente real reenvía la consulta DNS al servidor por RPC.',
+    'Cada nodo ejecuta un agente de Consul con gossip, pero solo los servidores tienen el catálogo. Lo replican ' +
+    'con Raft, así que escribir exige su mayoría. Aquí las búsquedas funcionan como la interfaz DNS de Consul: ' +
+    'cualquier servidor responde con su copia y omite las instancias críticas. El gossip solo detecta la caída ' +
+    'de un agente; si falla solo el servicio, la comprobación de salud de su agente avisa a los servidores. El ' +
+    'modelo no tiene esas comprobaciones. Solo se dibujan los mensajes relevantes; antes de sospechar, el nodo ' +
+    '2 también pide a otros que sondeen al 8.',
   slider: {
     label: 'Plazo de sospecha (s)',
-    result: 'Con un plazo de al menos {value} s, el nodo 8 sigue {delay} en las respuestas.',
+    result: 'Con {value} s hay {delay} de respuestas viejas. Un nodo que se pausa 6 s {fate}.',
   },
   next: 'Apaga dos de los tres servidores. ¿Siguen funcionando las búsquedas? ¿Y los registros?',
 };
