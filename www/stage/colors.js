@@ -2,6 +2,7 @@
  * What the fill of a node tells. Each coloring sorts nodes into a few kinds; a kind has a color, a word inside the disc, and a
  * row in the legend with its count. Who does not run looks the same in every coloring of the truth.
  */
+import { isAccurate } from '../engine/estimates.js';
 import { BELIEF, NODE, isUp } from '../engine/frame.js';
 import { beliefWord, decimal, stateWord, words } from '../words/words.js';
 import { FILLS } from './visual-language.js';
@@ -79,13 +80,10 @@ export function sorting({ look, word, rows, ...rest }) {
   };
 }
 
-/** An estimate counts as right within this share of the true value. */
-const TOLERANCE = 0.01;
-
 /** What each node estimates an average to be. It takes the place of `KNOWS`. */
 export const ESTIMATES = sorting({
   name: 'knows',
-  look: ({ estimates, true_value: truth }, i) => (Math.abs(estimates[i] - (truth ?? NaN)) <= TOLERANCE * Math.abs(truth ?? 0) ? LOOKS.knows : LOOKS.empty),
+  look: (frame, i) => (isAccurate(frame, frame.estimates[i]) ? LOOKS.knows : LOOKS.empty),
   word: ({ estimates }, i) => (Number.isFinite(estimates[i]) ? decimal(estimates[i], 1, 1) : ''),
   rows: () => [{ label: words.marks.accurate, look: LOOKS.knows }, { label: words.marks.inaccurate, look: LOOKS.empty }],
 });

@@ -1,6 +1,6 @@
 /** What is written beside the nodes: names of zones and how many there know, and the number that matters now. */
 import { NODE, absentIn } from '../../engine/frame.js';
-import { percent, words } from '../../words/words.js';
+import { decimal, headline, percent, words } from '../../words/words.js';
 import { countBox } from '../layout/boxes.js';
 import { labelOf } from '../staged.js';
 import { measure, write, writeFitting } from './text.js';
@@ -64,6 +64,9 @@ export function drawNames(context, scene) {
 function numberOf({ frame, view, layout }) {
   const { value, note = '' } = view.headline ?? {};
   if (value !== undefined) return [labelOf(view, value), labelOf(view, note)];
+  if (view.number && layout.number && frame.true_value !== null) {
+    return [decimal(frame.true_value, 1), `${words.estimates.average} · ${headline(frame)}`];
+  }
   if (!(view.number || view.headline) || !layout.number || (frame.updates === 0 && !frame.believes)) return ['', ''];
   const there = frame.nodes - absentIn(frame);
   if (frame.updates === 0) return [words.number.of(frame.up, there), words.number.up()];
