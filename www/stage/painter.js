@@ -39,6 +39,8 @@ export class Painter {
   #drawnAt = new Map();
   /** @type {MarkName[]} */
   #visible = [];
+  /** @type {number | null} */
+  #since = null;
 
   /**
    * @param {CanvasRenderingContext2D} ground
@@ -118,6 +120,8 @@ export class Painter {
       for (const mark of this.#visible) drawn.add(mark);
       return;
     }
+    if (scene.view.since !== this.#since) this.#drawnAt.clear(); // Another step has another legend.
+    this.#since = scene.view.since;
     this.#last = scene;
     const count = countBox(layout);
     if (count) space.reserve(count);

@@ -76,7 +76,7 @@ const lesson = {
         'Node 2’s ping gets no ack. It suspects node 8, and gossips that.',
       ],
       dead: [
-        'Node 8 has a few seconds to refute the suspicion.',
+        'A live node would refute this. As others confirm it, the timer gets shorter.',
         'The timer runs out. Node 2 declares node 8 dead, and gossip tells the leader.',
       ],
       copy: 'The leader marks “web” on node 8 as critical in every server’s catalog.',
@@ -116,7 +116,7 @@ const lesson = {
       'checks. The stage draws only the messages that matter; node 2 also asks other nodes to ping node 8 ' +
       'before it suspects it.',
     slider: {
-      label: 'Suspicion timeout (s)',
+      label: 'Shortest timeout (s)',
       result: 'With {value} s, answers are stale for {delay}. A node that only pauses for 6 s {fate}.',
     },
     next: 'Crash two of the three servers. Do lookups still work? Do registrations?',
@@ -168,7 +168,7 @@ const lesson = {
     {
       name: 'copy',
       on: 'main',
-      until: '250 ms',
+      until: '60 ms',
       duration: 3,
       view: { dim: [4, 5, 6, 7], traffic: { kinds: ['replicate'] }, badges: true },
     },
@@ -205,7 +205,7 @@ const lesson = {
   picked: ({ main }) =>
     [main.lookup, main.stale, main.gone].every((moment) => answerOf(moment)?.node === SERVER) &&
     main.suspect.beliefs[(SERVER - 1) * main.suspect.frame.nodes + VICTIM - 1] === BELIEF.SUSPECT &&
-    main.suspect.frame.suspect[VICTIM - 1] === 2 &&
+    main.suspect.frame.suspect[VICTIM - 1] <= 3 &&
     main.dead.frame.dead[VICTIM - 1] === 2,
 };
 

@@ -74,7 +74,7 @@ next: 'How many crashed masters block a failover?',
   },
   // The lengths of the steps fit this seed, so that each plays either a wait or a flight. `picked` checks them.
   steps: [
-    { name: 'kill', until: 'node 2 counts as dead', duration: 3 },
+    { name: 'kill', until: 'node 2 counts as dead', duration: 3, view: { timers: [] } },
     { name: 'delay', on: 'main', until: '883 ms', duration: 4 },
     { name: 'guess', on: 'main', until: '8 ms', duration: 3, asks: ['two', 'three', 'five'], view: ELECTION },
     { name: 'split', on: 'main', until: '15 ms', duration: 5, reveals: true, view: { ...ELECTION, tallies: votesOf(REPLICAS) } },
@@ -93,7 +93,6 @@ next: 'How many crashed masters block a failover?',
       duration: 4,
       view: {
         ...ELECTION,
-        traffic: { kinds: ['ask-vote', 'vote'], senders: [...VOTERS, 7] },
         tallies: votesOf([7]),
         headline: { value: 'outage', note: 'unavailable', at: [28, 84] },
       },

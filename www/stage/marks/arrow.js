@@ -11,6 +11,7 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
  * @property {number} share How much of the path it covers.
  * @property {import('../visual-language.js').ArrowVariant} variant
  * @property {string} key Identifies it from frame to frame.
+ * @property {import('../../engine/types.js').MessageName} [message]
  * @property {string} [label]
  * @property {number} [opacity]
  * @property {number} [glow] From 0 to 1.

@@ -33,6 +33,7 @@ function cardOf({ view, frame }, { node, title = '', rows: selectors, versions, 
       [rowValue(view, { values }, row), versions ? versionOf(row) : ''].filter(Boolean).join(' · ') ||
       words.marks.empty,
     glows: row.changed || highlight,
+    hasChanged: row.changed,
   });
   const rows =
     selectors?.flatMap((selector) => {

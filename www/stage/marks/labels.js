@@ -2,7 +2,7 @@
 import { LINE_HEIGHT } from '../layout/boxes.js';
 import { ARROWS } from '../visual-language.js';
 import { offset } from './arrow.js';
-import { drawBackdrop, measure, write } from './text.js';
+import { drawBackdrop, measure, textScale, write } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
 /** @typedef {import('./arrow.js').Arrow & { label: string, head: import('./arrow.js').Head }} Label */
@@ -27,6 +27,8 @@ const SPOTS = [
 const NEAR_SPOTS = 5;
 /** In ems. Arrows with the same text share a label that is this close. */
 const SHARED_REACH = 4;
+/** A longer text is written once for all the arrows that one node sends. */
+const MAX_REPEATED_CHARS = 12;
 /** In ems, where nodes are large. */
 const TEXT_SIZE = { news: 1.4, lost: 1.15, routine: 1.15 };
 
@@ -37,15 +39,17 @@ const TEXT_SIZE = { news: 1.4, lost: 1.15, routine: 1.15 };
 export function drawLabels(context, scene) {
   const { labels, palette, letters, space, layout } = scene;
   const rankOf = (/** @type {Label} */ { isUrgent, variant, opacity = 1 }) => (isUrgent ? 0 : RANKS[variant] - opacity);
-  /** @type {{ label: string, x: number, y: number }[]} */
+  /** @type {{ label: string, x: number, y: number, from?: number }[]} */
   const written = [];
-  for (const { key, label, head, variant, isUrgent, opacity = 1 } of labels.sort((a, b) => rankOf(a) - rankOf(b))) {
+  for (const { key, label, head, variant, isUrgent, message, opacity = 1 } of labels.sort((a, b) => rankOf(a) - rankOf(b))) {
     if (written.length === MAX_LABELS) break;
     if (opacity < MIN_OPACITY) continue;
     const reach = labels.length > MAX_LABELS ? Infinity : SHARED_REACH * letters;
     if (written.some((one) => one.label === label && Math.hypot(one.x - head.x, one.y - head.y) < reach)) continue;
+    const from = label.length > MAX_REPEATED_CHARS ? message?.from : undefined;
+    if (from && written.some((one) => one.label === label && one.from === from)) continue;
     const { text: color, weight } = ARROWS[variant];
-    const size = letters * (layout.radius > 3 * letters ? TEXT_SIZE[variant] : 1);
+    const size = letters * (layout.radius > 3 * letters ? TEXT_SIZE[variant] : textScale(scene));
     const [width, height] = [measure(context, label, weight, size) + 4, LINE_HEIGHT * size];
     // Half of the label's extent across the arrow.
     const across = (Math.abs(head.sin) * width + Math.abs(head.cos) * height) / 2;
@@ -57,7 +61,7 @@ export function drawLabels(context, scene) {
       return { box: { x, y, width, height }, cost: index };
     });
     if (!placed) continue;
-    written.push({ label, x: head.x, y: head.y });
+    written.push({ label, x: head.x, y: head.y, from });
     drawBackdrop(context, placed.box, palette.paper);
     context.fillStyle = palette[color];
     context.textAlign = 'center';

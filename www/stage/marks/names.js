@@ -61,8 +61,10 @@ export function drawNames(context, scene) {
 }
 
 /** “2 of 4”, “say pizza”: who lives and has the newest value, of all live nodes. @param {Scene} scene @returns {[string, string]} */
-function numberOf({ frame, view, layout }) {
+function numberOf({ frame, view, layout, run }) {
   const { value, note = '' } = view.headline ?? {};
+  // A lesson's result waits until its step has played.
+  if (value !== undefined && view.since !== null && run.playing) return ['', ''];
   if (value !== undefined) return [labelOf(view, value), labelOf(view, note)];
   if (view.number && layout.number && frame.true_value !== null) {
     return [decimal(frame.true_value, 1), `${words.estimates.average} · ${headline(frame)}`];

@@ -3,7 +3,7 @@ import { isUp } from '../../engine/frame.js';
 import { DIMMED, GLOW, TAG } from '../visual-language.js';
 import { spotsBeside } from './beside.js';
 import { disc, radiusOf } from './nodes.js';
-import { drawBackdrop, measure, write, writeFitting } from './text.js';
+import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js';
 
 /** @import { Box } from '../layout/boxes.js' */
 /** @import { Scene } from '../scene.js' */
@@ -12,7 +12,7 @@ import { drawBackdrop, measure, write, writeFitting } from './text.js';
  * @typedef {object} Panel
  * @property {number} index Of its node.
  * @property {string} title
- * @property {{ name: string, value: string, glows: boolean }[]} rows
+ * @property {{ name: string, value: string, glows: boolean, hasChanged?: boolean }[]} rows
  * @property {number[]} dots The nodes that were counted, then 0 for each one that is missing.
  * @property {import('../staging.js').Side} [side]
  * @property {{ box: Box, em: number }} [placed]
@@ -56,7 +56,7 @@ export function placePanel(context, scene, panel, key) {
   const spots = spotsBeside(scene, panel.index, GAPS, panel.side);
   const candidateAt = (/** @type {number} */ choice) => {
     const step = Math.floor(choice / spots.count);
-    const em = SCALES[step] * scene.letters;
+    const em = SCALES[step] * textScale(scene) * scene.letters;
     const { box, cost } = spots.at(choice % spots.count, { width: width * em, height: height * em });
     return { box, em, cost: cost + step * SHRINK_COST };
   };
@@ -89,10 +89,10 @@ export function drawPanel(context, scene, { index, title, rows, dots, placed }) 
   context.textAlign = dots.length > 0 ? 'center' : 'left';
   if (title) fit(title, dots.length > 0 ? box.x : left, y, 700, room);
   if (title) y += LINE * em;
-  for (const { name, value, glows } of rows) {
+  for (const { name, value, glows, hasChanged } of rows) {
     if (glows && !isPale) {
       drawBackdrop(context, { x: box.x, y, width: room + 0.6 * em, height: 0.94 * LINE * em }, palette[GLOW.color]);
-      drawn.add('changed');
+      if (hasChanged) drawn.add('changed');
     }
     const nameWidth = Math.min(
       measure(context, name, TAG.weight, em),

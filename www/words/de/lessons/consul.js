@@ -17,7 +17,7 @@ export default {
       'Der Ping von Knoten 2 bleibt ohne Ack. Er verdächtigt 8 und sagt es weiter.',
     ],
     dead: [
-      'Knoten 8 hat einige Sekunden, um den Verdacht zu widerlegen.',
+      'Ein lebender Knoten würde widersprechen. Jede Bestätigung verkürzt den Timer.',
       'Der Timer läuft ab. Knoten 2 erklärt 8 für tot, und Gossip meldet es dem Leader.',
     ],
     copy: 'Der Leader markiert „web“ auf Knoten 8 in jedem Katalog als „critical“.',
@@ -57,7 +57,7 @@ export default {
     'Agenten den Servern. Das Modell hat keine solchen Checks. Die Bühne zeigt nur die wichtigen Nachrichten; ' +
     'vor dem Verdacht lässt Knoten 2 auch andere Knoten 8 pingen.',
   slider: {
-    label: 'Verdachts-Timeout (s)',
+    label: 'Kürzester Timeout (s)',
     result: 'Mit {value} s sind Antworten {delay} lang veraltet. Ein Knoten mit 6 s Pause {fate}.',
   },
   next: 'Schalte zwei der drei Server aus. Funktioniert die Suche noch? Und das Registrieren?',

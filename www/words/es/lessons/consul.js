@@ -17,7 +17,7 @@ export default {
       'El ping del nodo 2 no recibe ack. Sospecha del nodo 8 y lo difunde.',
     ],
     dead: [
-      'El nodo 8 tiene unos segundos para refutar la sospecha.',
+      'Un nodo vivo lo refutaría. Cuando otros lo confirman, el plazo se acorta.',
       'Vence el plazo. El nodo 2 da por muerto al 8, y el gossip avisa al líder.',
     ],
     copy: 'El líder marca «web» en el nodo 8 como «critical» en todos los catálogos.',
@@ -57,7 +57,7 @@ export default {
     'modelo no tiene esas comprobaciones. Solo se dibujan los mensajes relevantes; antes de sospechar, el nodo ' +
     '2 también pide a otros que sondeen al 8.',
   slider: {
-    label: 'Plazo de sospecha (s)',
+    label: 'Plazo mínimo (s)',
     result: 'Con {value} s hay {delay} de respuestas viejas. Un nodo que se pausa 6 s {fate}.',
   },
   next: 'Apaga dos de los tres servidores. ¿Siguen funcionando las búsquedas? ¿Y los registros?',
