@@ -122,7 +122,7 @@ const lesson = {
     next: 'Crash two of the three servers. Do lookups still work? Do registrations?',
   },
   scenario:
-    'gossip 4; protocol consul; nodes 8; seed 1113; set services 4; set suspicion-mult 4; set latency 20ms..30ms',
+    'gossip 4; protocol consul; nodes 8; seed 9364; set services 4; set suspicion-mult 4; set latency 20ms..30ms',
   view: {
     places: { 1: [54, 10], 2: [31, 27], 3: [77, 27], 8: [17, 74], 6: [36, 84], 5: [54, 84], 7: [72, 84], 4: [89, 74] },
     upright: { 1: [66, 8], 2: [66, 40], 3: [90, 24], 8: [14, 62], 6: [36, 88], 5: [62, 88], 7: [88, 88], 4: [88, 62] },

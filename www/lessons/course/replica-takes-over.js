@@ -67,7 +67,7 @@ loses: 'is replaced too',
 teacher: 'Every node keeps its own tally, so a replica can be the first to count a majority; in this seed, a ' + 'master is. Replicas 5 and 6 are not drawn. With Redis’s default timeout of 15 seconds, a failover takes ' + '16 to 25 seconds. In 47 real clusters with a 2-second timeout, the keys were available again after 3.2 ' + 'to 4.8 seconds. A winner needs a majority of all masters, including failed ones, so two replicas cannot ' + 'both win and a minority partition elects no one. The random part of the wait keeps replicas from asking ' + 'at once. With cluster-require-full-coverage off, FAIL stops only node 1’s keys.',
 slider: {
 label: 'Timeout',
-result: 'With {value}, a failover typically takes {outage}. A master that only pauses for 5 s {fate}.',
+result: '{value}: failover typically takes {outage}. A master that pauses for 5 s {fate}.',
 },
 next: 'Kill two of the three masters at once. Who takes over now?',
 },

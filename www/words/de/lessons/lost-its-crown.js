@@ -38,8 +38,8 @@ export default {
     alive: 'lebt',
     request: 'wähle mich',
     claim: 'meine Schlüssel, Epoche {value}',
-    keeps: 'bleibt Master',
-    loses: 'wird ersetzt',
+    keeps: 'bleibt meist Master',
+    loses: 'wird meist ersetzt',
   },
   teacher:
     'In allen sechs echten Clustern mit diesen Einstellungen verlor der Master seine Rolle 0,5 bis 1,3 Sekunden ' +
@@ -50,7 +50,7 @@ export default {
     'höhere gewinnt. Die Repliken 5 und 6 fehlen im Bild.',
   slider: {
     label: 'Timeout',
-    result: 'Mit {value} gilt nach 3 s Partition meist: Knoten 1 {fate}. Ein Absturz fällt nach {detection} auf.',
+    result: '{value}: Knoten 1 {fate}. Ein echter Absturz fällt nach {detection} auf.',
   },
   next: 'Trenne einen Master eine Sekunde lang ab, dann zehn. Was ändert sich?',
 };

@@ -60,7 +60,7 @@ export default {
     'stoppt FAIL nur die Schlüssel von Knoten 1.',
   slider: {
     label: 'Timeout',
-    result: 'Mit {value} dauert ein Failover meist {outage}. Ein Master mit 5 s Pause {fate}.',
+    result: '{value}: Ein Failover dauert meist {outage}. Ein Master mit 5 s Pause {fate}.',
   },
   next: 'Schalte zwei der drei Master zugleich aus. Wer übernimmt jetzt?',
 };

@@ -38,8 +38,8 @@ export default {
     alive: 'vivo',
     request: 'vótame',
     claim: 'mis claves, época {value}',
-    keeps: 'sigue de maestro',
-    loses: 'es relevado',
+    keeps: 'suele seguir de maestro',
+    loses: 'suele ser relevado',
   },
   teacher:
     'En los seis clústeres reales probados con estos ajustes, el maestro perdió su papel entre 0,5 y 1,3 ' +
@@ -49,7 +49,7 @@ export default {
     'PING y PONG lleva los slots y su época (configEpoch); gana la más alta. Las réplicas 5 y 6 no se dibujan.',
   slider: {
     label: 'Tiempo de espera',
-    result: 'Con {value} y 3 s de corte, el nodo 1 normalmente {fate}. Una caída se detecta en {detection}.',
+    result: '{value}: el nodo 1 {fate}. Una caída real se detecta en {detection}.',
   },
   next: 'Aísla un maestro un segundo, y luego diez. ¿Qué cambia?',
 };

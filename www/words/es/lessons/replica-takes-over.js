@@ -58,7 +58,7 @@ export default {
     'nodo 1.',
   slider: {
     label: 'Tiempo de espera',
-    result: 'Con {value}, el relevo suele llevar {outage}. Un maestro que se pausa 5 s {fate}.',
+    result: '{value}: el relevo suele llevar {outage}. Un maestro que se pausa 5 s {fate}.',
   },
   next: 'Apaga a la vez dos de los tres maestros. ¿Quién toma el relevo ahora?',
 };
