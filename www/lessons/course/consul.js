@@ -25,7 +25,13 @@ const catalog = (highlight) => [
     ],
   },
 ];
-const VERDICT = { row: 'member', about: VICTIM, values: { suspect: 'suspected', dead: 'dead' }, only: true };
+const VERDICT = {
+  row: 'member',
+  about: VICTIM,
+  label: 'entry',
+  values: { suspect: 'suspected', dead: 'dead' },
+  only: true,
+};
 
 /**
  * Returns a step in which the client looks up the service.
@@ -99,8 +105,8 @@ const lesson = {
       leader: 'leader',
       runsWeb: 'runs “web”',
       query: 'where is “web”?',
-      suspected: '8 suspected',
-      dead: '8 dead',
+      suspected: 'suspected',
+      dead: 'dead',
       entry: '8 {value}',
       suspicion: 'suspicion',
       delay: '{delay}',
@@ -187,6 +193,7 @@ const lesson = {
     setting: 'suspicion-mult',
     values: ['2', '3', '4', '6', '8', '12'],
     initial: '4',
+    runs: 5,
     casts: ['paused'],
     measure: (take, { paused }) => ({ delay: delayOf(take), falseDeaths: paused.end.frame.falsely_accused }),
     claim: { delay: 'rises', falseDeaths: 'falls' },

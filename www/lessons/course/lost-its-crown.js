@@ -7,7 +7,7 @@ import { wordsOf } from '../takes.js';
 
 const [MASTER, OBSERVER, REPLICA] = [1, 2, 4];
 
-const ACCEPTS = { row: 'accepts-clients', label: 'writes', values: { 1: 'accepted', 0: 'rejected' } };
+const ACCEPTS = { row: 'accepts-clients', label: 'fresh', values: { 1: 'accepted', 0: 'rejected' } };
 /** The row of a node's role is about its master, if it has one. */
 const UNREPLICATED = [
   { row: 'role', about: 0, label: 'unreplicated', values: { '*': 'held' } },
@@ -17,7 +17,7 @@ const VERDICT = { row: 'member', about: MASTER, label: 'node', values: { alive: 
 
 /** @type {(...rows: import('../../stage/staging.js').RowText[]) => StageView['cards']} */
 const cardsWith = (...rows) => [
-  { node: MASTER, side: 'left', rows },
+  { node: MASTER, title: 'writes', side: 'left', rows },
   { node: OBSERVER, side: 'right', rows: [VERDICT] },
 ];
 
@@ -35,12 +35,12 @@ name: 'Redis: a brief partition',
 goal: 'Predict how a failure detector’s timers interact with a partition that heals quickly.',
 setup: 'Redis master 1 is cut off for 3 s. The timeout is 2 s, so the others mark it FAIL. The network heals and ' + 'node 1 answers again before its replica, node 4, has asked the masters for votes.',
 steps: {
-calm: 'Master 1 confirms each write before its replica has it. Is a short network glitch harmless?',
+calm: 'Master 1 copies its writes to replica 4. Is a short network glitch harmless?',
 cut: 'Master 1 is cut off. It keeps accepting writes, which its replica does not get.',
 guess: 'After the timeout, node 1 stops accepting writes, and the others mark it FAIL (dead).',
 heal: 'Node 1 answers again, but the masters keep it marked FAIL for two timeouts.',
 vote: ['The replica asks for votes.', 'Both masters vote for the replica, although node 1 is back.'],
-claim: ['Two masters now claim the same keys.', 'The newer claim wins. Node 1 becomes a replica, and loses any write that node 4 lacks.'],
+claim: ['Two masters now claim the same keys.', 'The newer claim wins. Node 1 steps down, and loses any write that node 4 lacks.'],
 end: 'Node 1 never crashed, and the partition had healed before the vote.',
 },
 question: 'If the cut heals now, who gets node 1’s keys?',
@@ -53,10 +53,10 @@ nobody: 'Neither',
 why: 'Masters hold FAIL to give the replica time, so they vote even if node 1 answers. With a 2 s timeout, a 3 ' + 's partition caused a failover in {lost} of {runs} runs.',
 takeaway: 'A short timeout can turn a glitch into a failover and lost writes.',
 labels: {
-writes: 'New writes',
+writes: 'new',
 accepted: 'accepted',
 rejected: 'rejected',
-unreplicated: 'Not on node 4',
+unreplicated: 'not on node 4',
 held: 'kept',
 lost: 'lost',
 node: 'Node 1',
@@ -81,10 +81,10 @@ next: 'Cut a master off for one second, then for ten. What changes?',
     cards: cardsWith(ACCEPTS, ...UNREPLICATED),
     timers: [
       { node: OBSERVER, id: 'node-timeout', subject: MASTER, side: 'left' },
-      { node: REPLICA, id: 'election-delay', side: 'below' },
+      { node: REPLICA, id: 'election-delay', side: 'right' },
     ],
     messages: {
-      pong: { to: [OBSERVER, 3] },
+      pong: { to: [OBSERVER] },
       'ask-vote': { label: 'request', to: [OBSERVER, 3] },
       vote: { news: true },
     },
@@ -119,6 +119,7 @@ next: 'Cut a master off for one second, then for ten. What changes?',
       until: '45 ms',
       duration: 2,
       view: {
+        cards: cardsWith(...UNREPLICATED),
         traffic: { kinds: ['pong'], senders: [REPLICA] },
         messages: { pong: { row: 'config-epoch', label: 'claim', to: [MASTER], news: true } },
       },

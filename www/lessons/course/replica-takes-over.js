@@ -8,8 +8,8 @@ const [MASTER, COUNTER, REPORTER, REPLICA] = [1, 2, 3, 4];
 
 /** @type {NonNullable<StageView['cards']>[number]} */
 const CLIENTS = {
-  node: REPORTER,
-  side: 'right',
+  node: REPLICA,
+  side: 'below',
   rows: [{ row: 'accepts-clients', label: 'clients', values: { 1: 'served', 0: 'rejected' } }],
 };
 /** @type {NonNullable<StageView['cards']>[number]} */
@@ -19,7 +19,7 @@ const VERDICT = {
   rows: [{ row: 'member', about: MASTER, label: 'node', values: { alive: 'alive', suspect: 'PFAIL', dead: 'FAIL' } }],
 };
 const REPORTS = /** @type {const} */ ({ node: COUNTER, id: 'failure-reports', subject: MASTER, side: 'left' });
-const VOTES = /** @type {const} */ ({ node: REPLICA, id: 'votes', side: 'below' });
+const VOTES = /** @type {const} */ ({ node: REPLICA, id: 'votes', side: 'above' });
 
 /** @param {number} us */
 const inSeconds = (us) => `${decimal(us / 1e6, 1)} s`;
@@ -39,7 +39,7 @@ report: ['Every PING reports which nodes its sender suspects.', 'Master 3 report
 broadcast: ['Master 2 broadcasts FAIL.', 'Master 2 broadcasts FAIL. By default, every node now rejects requests for all keys.'],
 wait: 'The replica waits briefly, so that FAIL can reach every master.',
 vote: ['Then it asks the masters for their votes.', 'Two of three masters vote for node 4. It takes over node 1’s keys.'],
-end: ['The same failover again, in real time.', 'The timeout was the longest part of the failover.'],
+end: ['The same failover again, without a pause.', 'The timeout was the longest part of the failover.'],
 },
 question: 'Who must suspect node 1 before it counts as dead?',
 options: {
@@ -51,9 +51,9 @@ all: 'Every live node',
 why: 'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits 0.5 s ' + 'plus a random time.',
 takeaway: 'Timeouts raise suspicion, gossip spreads it, a majority decides.',
 labels: {
-clients: 'Requests',
-served: 'served',
-rejected: 'all rejected',
+clients: 'Cluster',
+served: 'up',
+rejected: 'down',
 node: 'Node 1',
 alive: 'alive',
 report: 'PING: 1 is PFAIL',
@@ -111,7 +111,7 @@ next: 'Kill two of the three masters at once. Who takes over now?',
       reveals: true,
       view: {
         traffic: { kinds: ['ping'], senders: [REPORTER] },
-        messages: { ping: { row: 'member', about: MASTER, values: { suspect: 'report' }, news: true } },
+        messages: { ping: { row: 'member', about: MASTER, label: 'report', news: true } },
         tallies: [REPORTS],
       },
     },
@@ -127,8 +127,9 @@ next: 'Kill two of the three masters at once. Who takes over now?',
     {
       name: 'end',
       on: ['replay', 'paused'],
+      duration: 4,
       until: `node ${REPLICA} serves keys`,
-      view: { headline: { value: 'outage', note: 'unavailable', at: [30, 84] }, traffic: { kinds: ['fail', 'vote'] }, trail: false },
+      view: { headline: { value: 'outage', note: 'unavailable', at: [27, 14] }, traffic: { kinds: ['vote'] }, trail: false },
     },
   ],
   casts: {

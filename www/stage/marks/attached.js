@@ -1,6 +1,6 @@
 /** Cards, tallies and timer rings: what the engine reports about a node, attached to that node. */
 import { isUp } from '../../engine/frame.js';
-import { translated, words } from '../../words/words.js';
+import { count, translated, words } from '../../words/words.js';
 import { isShown } from '../layout/placed.js';
 import { labelOf, rowName, rowsOf, rowValue } from '../staged.js';
 import { drawPanel, placePanel } from './panel.js';
@@ -15,7 +15,7 @@ import { drawTimerName, drawTimerRing } from './timer.js';
 /** @param {Row} row */
 function versionOf({ clock, version }) {
   if (clock.length > 0) return `[${clock.map(({ node, counter }) => `${node}:${counter}`).join(' ')}]`;
-  return version === null ? '' : words.stage.value(version);
+  return version === null ? '' : `v${count(version)}`;
 }
 
 /**

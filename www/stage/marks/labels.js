@@ -41,7 +41,9 @@ export function drawLabels(context, scene) {
   const rankOf = (/** @type {Label} */ { isUrgent, variant, opacity = 1 }) => (isUrgent ? 0 : RANKS[variant] - opacity);
   /** @type {{ label: string, x: number, y: number, from?: number }[]} */
   const written = [];
-  for (const { key, label, head, variant, isUrgent, message, opacity = 1 } of labels.sort((a, b) => rankOf(a) - rankOf(b))) {
+  for (const { key, label, head, variant, isUrgent, message, opacity = 1 } of labels.sort(
+    (a, b) => rankOf(a) - rankOf(b),
+  )) {
     if (written.length === MAX_LABELS) break;
     if (opacity < MIN_OPACITY) continue;
     const reach = labels.length > MAX_LABELS ? Infinity : SHARED_REACH * letters;

@@ -19,7 +19,8 @@ const WIDE_STAGE = 50;
  * Returns how much larger than the minimum a lesson's text can be.
  * @param {import('../scene.js').Scene} scene
  */
-export const textScale = ({ layout, size, letters }) => (layout.isPlaced && size.width > WIDE_STAGE * letters ? 1.15 : 1);
+export const textScale = ({ layout, size, letters }) =>
+  layout.isPlaced && size.width > WIDE_STAGE * letters ? 1.15 : 1;
 
 /** To be called when a font has loaded. */
 export const forgetTextWidths = () => widths.clear();

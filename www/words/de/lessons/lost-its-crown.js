@@ -5,14 +5,14 @@ export default {
     'Redis-Master 1 ist 3 s lang abgetrennt. Der Timeout beträgt 2 s, also markieren ihn die anderen als FAIL. ' +
     'Das Netz wird repariert, und Knoten 1 antwortet wieder, bevor seine Replik, Knoten 4, um Stimmen bittet.',
   steps: {
-    calm: 'Master 1 bestätigt Schreibzugriffe, ehe seine Replik sie hat. Ist eine kurze Störung harmlos?',
+    calm: 'Master 1 kopiert alles an Replik 4. Ist eine kurze Netzstörung harmlos?',
     cut: 'Master 1 ist abgetrennt. Er nimmt weiter Schreibzugriffe an, die seine Replik nicht erhält.',
     guess: 'Nach dem Timeout nimmt Knoten 1 nichts mehr an, und die anderen setzen FAIL (tot).',
     heal: 'Knoten 1 antwortet wieder, doch die Master halten FAIL zwei Timeouts lang.',
     vote: ['Die Replik bittet um Stimmen.', 'Beide Master wählen die Replik, obwohl Knoten 1 zurück ist.'],
     claim: [
       'Zwei Master beanspruchen nun dieselben Schlüssel.',
-      'Der neuere Anspruch gewinnt. Knoten 1 wird Replik und verliert, was Knoten 4 fehlt.',
+      'Der neuere Anspruch gewinnt. Knoten 1 tritt ab und verliert, was Knoten 4 fehlt.',
     ],
     end: 'Knoten 1 ist nie abgestürzt, und die Partition endete vor der Wahl.',
   },
@@ -28,10 +28,11 @@ export default {
     'Läufen ersetzt.',
   takeaway: 'Ein kurzer Timeout kann aus einer Störung Datenverlust machen.',
   labels: {
-    writes: 'Neue Daten',
+    writes: 'Schreibzugriffe',
+    fresh: 'neue',
     accepted: 'angenommen',
     rejected: 'abgelehnt',
-    unreplicated: 'Nicht auf 4',
+    unreplicated: 'nicht auf 4',
     held: 'behalten',
     lost: 'verloren',
     node: 'Knoten 1',

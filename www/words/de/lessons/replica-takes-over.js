@@ -25,7 +25,7 @@ export default {
       'Dann bittet sie die Master um ihre Stimmen.',
       'Zwei von drei Mastern wählen Knoten 4. Er übernimmt die Schlüssel von Knoten 1.',
     ],
-    end: ['Derselbe Failover noch einmal, in Echtzeit.', 'Der Timeout war der längste Teil des Failovers.'],
+    end: ['Derselbe Failover noch einmal, ohne Pause.', 'Der Timeout war der längste Teil des Failovers.'],
   },
   question: 'Wer muss Knoten 1 verdächtigen, damit er als tot gilt?',
   options: {
@@ -37,9 +37,9 @@ export default {
   why: 'Der Verdacht braucht einen Timeout. Die nächsten PINGs melden ihn, dann wartet die Replik 0,5 s plus Zufall.',
   takeaway: 'Timeout verdächtigt, Gossip meldet, Mehrheit entscheidet.',
   labels: {
-    clients: 'Anfragen',
-    served: 'bedient',
-    rejected: 'alle abgelehnt',
+    clients: 'Cluster',
+    served: 'läuft',
+    rejected: 'steht',
     node: 'Knoten 1',
     alive: 'lebt',
     report: 'PING: 1 ist PFAIL',

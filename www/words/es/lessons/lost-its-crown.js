@@ -5,14 +5,14 @@ export default {
     'El maestro 1 de Redis queda aislado 3 s. El plazo es de 2 s, así que los demás lo marcan como FAIL. La red ' +
     'se repara y el nodo 1 vuelve a responder antes de que su réplica, el nodo 4, pida votos.',
   steps: {
-    calm: 'El maestro 1 confirma cada escritura antes de que la tenga su réplica. ¿Importa un corte breve?',
+    calm: 'El maestro 1 copia sus escrituras a la réplica 4. ¿Importa un corte breve?',
     cut: 'El maestro 1 queda aislado. Sigue aceptando escrituras que su réplica no recibe.',
     guess: 'Vence el plazo: el nodo 1 deja de aceptar escrituras y los demás lo marcan FAIL (muerto).',
     heal: 'El nodo 1 vuelve a responder, pero los maestros mantienen el FAIL dos plazos.',
     vote: ['La réplica pide votos.', 'Los dos maestros votan a la réplica, aunque el nodo 1 ha vuelto.'],
     claim: [
       'Dos maestros reclaman ahora las mismas claves.',
-      'Gana la reclamación más nueva. El nodo 1 pasa a réplica y pierde lo que no tenga el 4.',
+      'Gana la época más alta. El nodo 1 cede y pierde lo que no tenga el nodo 4.',
     ],
     end: 'El nodo 1 nunca se cayó, y la partición terminó antes de la votación.',
   },
@@ -29,9 +29,10 @@ export default {
   takeaway: 'Con un plazo corto, un corte breve puede perder escrituras.',
   labels: {
     writes: 'Escrituras',
+    fresh: 'nuevas',
     accepted: 'aceptadas',
     rejected: 'rechazadas',
-    unreplicated: 'Sin copia en 4',
+    unreplicated: 'sin copia en 4',
     held: 'se conservan',
     lost: 'perdidas',
     node: 'Nodo 1',

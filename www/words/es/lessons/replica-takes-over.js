@@ -23,7 +23,7 @@ export default {
       'Luego pide el voto a los maestros.',
       'Dos de tres maestros votan al nodo 4, que asume las claves del nodo 1.',
     ],
-    end: ['El mismo relevo otra vez, en tiempo real.', 'El plazo fue la parte más larga del relevo.'],
+    end: ['El mismo relevo otra vez, sin pausas.', 'El plazo fue la parte más larga del relevo.'],
   },
   question: '¿Quién debe sospechar del nodo 1 para darlo por muerto?',
   options: {
@@ -35,9 +35,9 @@ export default {
   why: 'Sospechar lleva todo el plazo. Los siguientes PING avisan, y la réplica espera 0,5 s más un tiempo al azar.',
   takeaway: 'El plazo sospecha, el gossip avisa, la mayoría decide.',
   labels: {
-    clients: 'Peticiones',
-    served: 'atendidas',
-    rejected: 'rechazadas',
+    clients: 'Clúster',
+    served: 'activo',
+    rejected: 'parado',
     node: 'Nodo 1',
     alive: 'vivo',
     report: 'PING: 1 es PFAIL',
