@@ -2,7 +2,7 @@
 //
 //   npm run frames [seconds] [part...]      after `cargo xtask build`; $CHROMIUM may name the browser
 //
-// Parts are start, idle, scenes, sliders, engine, members, redis and memory; without any, all are measured.
+// Parts are start, idle, scenes, sliders, what-if, engine, members, redis and memory; without any, all are measured.
 //
 // Beside each run stands an empty page, measured before and after on the same machine: where that one is late too, the
 // machine was busy, not the page. The processor time that a frame takes on each thread hardly depends on who else runs.
@@ -19,6 +19,7 @@ import { KILL_S, measureRedis } from './frames/redis.mjs';
 import { blank, openSpreading, startUp } from './frames/scenes.mjs';
 import { reportSliders } from './frames/sliders.mjs';
 import { threadTimes } from './frames/threads.mjs';
+import { reportWhatIf } from './frames/what-if.mjs';
 
 const WORDS = process.argv.slice(2);
 const SECONDS = WORDS.map(Number).find((number) => number > 0) ?? 10;
@@ -43,7 +44,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const index = pathToFileURL(`${root}/index.html`).href;
 const browser = await chromium.launch(config.use?.launchOptions);
 /** @type {Record<string, () => Promise<void>>} */
-const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, index, SECONDS), scenes: reportScenes, sliders: () => reportSliders(browser, SCREEN, index), engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
+const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, index, SECONDS), scenes: reportScenes, sliders: () => reportSliders(browser, SCREEN, index), 'what-if': () => reportWhatIf(browser, SCREEN, index), engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
 try {
   console.log(`Chromium ${browser.version()}, ${SCREEN.width} by ${SCREEN.height}, software drawing, ${SECONDS} s a scene`);
   const wanted = WORDS.filter((word) => word in PARTS);

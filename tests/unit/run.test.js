@@ -55,7 +55,7 @@ test('the engine is asked for moments that it can reach, and left alone once the
 
 test('only whoever made a run can move its clock', () => {
   const run = new Run({});
-  for (const field of ['playing', 'tempo']) assert.throws(() => Object.assign(run, { [field]: 2 }), TypeError);
+  for (const field of ['playing', 'speed', 'tempo']) assert.throws(() => Object.assign(run, { [field]: 2 }), TypeError);
 });
 
 test('an engine that lags behind is asked again at once, until it has caught up', async () => {

@@ -91,10 +91,6 @@ export class Run {
     return this.#playback.speed;
   }
 
-  set speed(speed) {
-    this.#playback.speed = speed;
-  }
-
   get tempo() {
     return this.#playback.tempo;
   }

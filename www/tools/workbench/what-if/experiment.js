@@ -18,7 +18,7 @@ import { amountOf } from '../values.js';
  * @property {boolean} isSeen Whether a result was shown. Until then, more steps of the same control are one change.
  */
 
-/** Each e-fold of the wait for the next command takes this long, once a result is on screen. */
+/** After a result, the replay plays at the speed that would reach the next command in this much wall time. */
 const HURRY_US = 1_500_000;
 
 /**
@@ -38,8 +38,8 @@ export class Experiment {
   /** @type {Change | null} */
   change = null;
   #app;
-  /** @type {{ now: Outcome[], before: Outcome[] } | null} */
-  #outcomes = null;
+  /** @type {{ now: Outcome[], before: Outcome[], acts: unknown } | null} */
+  #measured = null;
   /** @type {ReturnType<App['another']> | null} */
   #engine = null;
   #measuring = Promise.resolve();
@@ -114,17 +114,23 @@ export class Experiment {
   #measure() {
     const { change } = this;
     const generation = ++this.#generation;
-    this.#outcomes = null;
+    this.#measured = null;
     if (!change) return;
     const setups = [this.#app.done, change.before];
+    const { acts } = this.#app.run;
     const measure = async () => {
       const { client } = await this.prepare();
       if (generation !== this.#generation) return;
       const [now, before] = await Promise.all(setups.map((setup) => client.ask('outcomes', setup)));
-      if (generation === this.#generation) this.#outcomes = { now, before };
+      if (generation === this.#generation) this.#measured = { now, before, acts };
       this.#app.refresh();
     };
     this.#measuring = this.#measuring.then(measure).catch(reportError);
+  }
+
+  /** Null until they are measured, and on another branch of the timeline. */
+  get #outcomes() {
+    return this.#measured?.acts === this.#app.run.acts ? this.#measured : null;
   }
 
   /** The next command that the replay will give by itself. */

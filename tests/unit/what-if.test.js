@@ -1,0 +1,149 @@
+// What if's results are those of the run, and its controls reach what a class asks for.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { clusterStory } from '../../www/captions/cluster-story.js';
+import { readAct } from '../../www/engine/acts.js';
+import { isFailureLatest } from '../../www/overlays/beliefs/index.js';
+import { readable, stepped, written } from '../../www/tools/workbench/values.js';
+import { mainFields, nextValue } from '../../www/tools/workbench/what-if/controls.js';
+import { outcomesOf, replayable } from '../../www/tools/workbench/what-if/outcomes.js';
+import { resultText } from '../../www/tools/workbench/what-if/wording.js';
+import { words } from '../../www/words/words.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const glue = await loadEngine();
+const catalog = glue.catalog();
+const setupOf = (scenario) => glue.parse_scenario(`gossip 4\n${scenario.replaceAll('; ', '\n')}\n`);
+
+/** Returns as much of the app as fields and captions read, with the run at `us`. */
+function appAt(setup, us) {
+  const engine = new glue.Workshop(setup);
+  engine.advance(us, Infinity);
+  const protocol = engine.protocol();
+  const acts = setup.commands.map(readAct);
+  const run = { shown: engine.frame(us), acts, clock: us, zones: engine.zones() };
+  const journal = { lines: engine.log(0, 1e5), detection: engine.detection() };
+  const knob = (name) => setup.knobs[name] ?? protocol.knobs.find((one) => one.name === name)?.default ?? '';
+  engine.free();
+  return { run, journal, protocol, setup, catalog, knob };
+}
+
+test('a spread ends at the very moment when the last live node hears', () => {
+  for (const seed of [1, 2, 3]) {
+    const setup = setupOf(`nodes 20; seed ${seed}; at 1s inject 1 pizza; at 2s kill 3; at 40s inject 2 sushi`);
+    const outcomes = outcomesOf(glue, setup);
+    assert.deepEqual(
+      outcomes.map(({ kind, from, isComplete }) => [kind, from, isComplete]),
+      [
+        ['spread', 1e6, true],
+        ['spread', 40e6, true],
+      ],
+    );
+    for (const { at } of outcomes)
+      assert.deepEqual(
+        [at - 1, at].map((us) => appAt(setup, us).run.shown.knows),
+        [18, 19],
+      );
+  }
+});
+
+test('a spread that stops short says how far it got', () => {
+  const setup = setupOf('nodes 20; at 0s partition 1-5 | 6-20; at 0s inject 1');
+  const [outcome] = outcomesOf(glue, setup);
+  assert.deepEqual([outcome.isComplete, outcome.informed, outcome.live], [false, 5, 20]);
+  const [nodes] = mainFields(appAt(setup, 0));
+  const previous = { kind: 'spread', from: 0, at: 6e6, isComplete: true, live: 4 };
+  const { counter } = resultText({ outcome, previous, previousValue: '4' }, nodes, '20', { interval: 1e6 });
+  assert.deepEqual(counter, { value: '5 of 20', note: 'was 6 rounds with 4 nodes' });
+});
+
+test('a crash is detected when every live node has declared it, and not if the node is back first', () => {
+  const setup = setupOf('protocol swim; nodes 8; at 1s kill 3');
+  const [{ kind, at }] = outcomesOf(glue, setup);
+  assert.deepEqual([kind, ...[at - 1, at].map((us) => appAt(setup, us).run.shown.dead[2])], ['detection', 6, 7]);
+  assert.deepEqual(outcomesOf(glue, setupOf('protocol swim; nodes 8; at 1s kill 3; at 1100ms restart 3')), []);
+});
+
+test('push-sum converges without loss, and agrees on a wrong value with it', () => {
+  const setup = setupOf('protocol push-sum; nodes 6');
+  const [{ isComplete, at }] = outcomesOf(glue, setup);
+  assert.ok(isComplete);
+  assert.equal(clusterStory(appAt(setup, at)), words.estimates.converged('3.5'));
+  const lossy = { ...setup, knobs: { loss: '50%' } };
+  const [wrong] = outcomesOf(glue, lossy);
+  assert.ok(!wrong.isComplete && wrong.error > 1);
+  assert.match(clusterStory(appAt(lossy, wrong.at)), /^The nodes agree on .* 3\.5\.$/);
+});
+
+test('commands for nodes that are gone are skipped, and a refused setting skips none', () => {
+  const setup = setupOf('nodes 8; at 0s inject 1; at 1s kill 7; at 2s kill 2; at 3s restart 7');
+  const { setup: smaller, skipped } = replayable(glue, { ...setup, nodes: '5' });
+  assert.deepEqual(
+    [smaller.commands, skipped],
+    [
+      ['0s inject 1', '2s kill 2'],
+      ['1s kill 7', '3s restart 7'],
+    ],
+  );
+  const refused = replayable(glue, { ...setup, nodes: 'many' });
+  assert.deepEqual([refused.skipped, refused.problems.map(({ field }) => field)], [[], ['nodes']]);
+});
+
+test('every main setting of every protocol has a control, and a remote can cycle through its values', () => {
+  for (const { name, main_settings: names, default_nodes: nodes } of catalog.protocols) {
+    if (name === 'program') continue;
+    const fields = mainFields(appAt(setupOf(`protocol ${name}; nodes ${nodes}`), 0));
+    assert.deepEqual(
+      fields.map((field) => field.name),
+      names,
+    );
+    for (const field of fields) {
+      const seen = new Set();
+      for (let value = nextValue(field); !seen.has(value); value = nextValue({ ...field, value })) seen.add(value);
+      assert.equal(seen.size, field.choices.length || field.steps.length, `${name} ${field.name}`);
+    }
+  }
+});
+
+test('steps go on from a value that is not one of them', () => {
+  const [nodes] = mainFields(appAt(setupOf('nodes 7'), 0));
+  assert.deepEqual([stepped(nodes, -1), stepped(nodes, 1), stepped({ ...nodes, value: '5000' }, 1)], ['4', '10', null]);
+});
+
+test('a percentage field reads a plain number as percent, and shows a share as one', () => {
+  const typed = ['30', '30 %', ' 0,5', '1', 'many'];
+  assert.deepEqual(
+    typed.map((text) => written(text, 'share')),
+    ['30%', '30%', '0.5%', '1%', 'many'],
+  );
+  assert.equal(written('30', 'int'), '30');
+  assert.deepEqual(
+    ['0', '0.3', '0.07', '5%'].map((value) => readable(value, 'share')),
+    ['0%', '30%', '7%', '5%'],
+  );
+});
+
+test('the caption follows a crash after an update, and an update after a crash until the verdict', () => {
+  const isLatest = (commands, seconds) =>
+    isFailureLatest(appAt(setupOf(`protocol swim; nodes 6; ${commands}`), seconds * 1e6));
+  const injectFirst = 'at 0s inject 1 pizza; at 2s kill 3; at 40s restart 3';
+  assert.deepEqual(
+    [1, 3, 30, 60].map((seconds) => isLatest(injectFirst, seconds)),
+    [false, true, true, false],
+  );
+  assert.deepEqual(
+    [1.02, 30].map((seconds) => isLatest('at 1s kill 3; at 1010ms inject 1', seconds)),
+    [false, true],
+  );
+});
+
+test('a data store tells Inject from a write, and a restart that loses an update says so', () => {
+  for (const protocol of ['cassandra', 'dynamo', 'riak']) {
+    const app = appAt(setupOf(`protocol ${protocol}; nodes 7; at 0s inject 1 pizza`), 20e6);
+    const write = app.protocol.deeds.find(({ name }) => name === 'put').label;
+    assert.equal(clusterStory(app), words.cluster.notStored('pizza', write));
+  }
+  const restarted = setupOf('protocol redis; nodes 6; at 0s inject 1 pizza; at 1s kill 3; at 2s restart 3');
+  assert.equal(clusterStory(appAt(restarted, 3e6)), words.cluster.lostInRestart(3, 'pizza'));
+});
