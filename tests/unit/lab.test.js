@@ -5,8 +5,7 @@ import { test } from 'node:test';
 import { Crew, Queue } from '../../www/tools/lab/crew.js';
 import { excesses } from '../../www/tools/lab/bounds.js';
 import { axesOf, commandLine, placeOf, usualValues, valuesIn } from '../../www/tools/lab/question.js';
-import { pictureOf, sweepCsv, unitOf } from '../../www/tools/lab/results.js';
-import { column } from '../../www/tools/lab/survey.js';
+import { column, pictureOf, sweepCsv, unitOf } from '../../www/tools/lab/results.js';
 import { sentenceOf, theoryOf } from '../../www/tools/lab/wording.js';
 import { loadEngine } from '../lessons/engine.js';
 

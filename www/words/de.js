@@ -438,7 +438,6 @@ export default {
     },
     theory: { dashed: 'Gestrichelt, Theorie:', dotted: 'Gepunktete Linien zeigen die führenden Terme der veröffentlichten Formel ohne ihre Konstante. Für Push mit Fanout k ist das log(k+1) n + (ln n)/k.', elsewhere: 'Sonst keine Theorie:', none: 'Keine Theorie im Bild:' },
     band: (/** @type {number} */ runs) => `Jeder Punkt ist der Median von ${plural(runs, { one: '# Lauf', other: '# Läufen' })}. Das Band reicht vom 5. bis zum 95. Perzentil.`,
-    open: 'Im Labor öffnen',
   },
 
   state: {

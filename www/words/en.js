@@ -467,7 +467,6 @@ export default {
     },
     theory: { dashed: 'Dashed lines show the theory:', dotted: 'Dotted lines show the leading terms of the published formula, without its constant. For push with fanout k, that is log(k+1) n + (ln n)/k.', elsewhere: 'No theory applies to the other points:', none: 'No theory applies:' },
     band: (/** @type {number} */ runs) => `Each point is the median of ${plural(runs, { one: '# run', other: '# runs' })}. The band spans the 5th to 95th percentile.`,
-    open: 'Open in the lab',
   },
 
   /** Why a link cannot be opened. */

@@ -440,7 +440,6 @@ export default {
     },
     theory: { dashed: 'A rayas, la teoría:', dotted: 'A puntos, los términos principales de la fórmula publicada, sin su constante; para push con fanout k, log(k+1) n + (ln n)/k.', elsewhere: 'En lo demás no hay teoría:', none: 'No se dibuja la teoría:' },
     band: (/** @type {number} */ runs) => `Cada punto es la mediana de ${plural(runs, { one: '# prueba', other: '# pruebas' })}. La banda va del percentil 5 al 95.`,
-    open: 'Abrir en el laboratorio',
   },
 
   state: {

@@ -17,7 +17,7 @@ export default (app) => {
   }
   return {
     actions: {
-      lab: { keys: ['q'], needs: 'turn', place: 'more', act: (_, /** @type {import('./types.js').Plan | undefined} */ plan) => labHere().open(plan) },
+      lab: { keys: ['q'], needs: 'turn', place: 'more', act: () => labHere().open() },
     },
   };
 };

@@ -7,8 +7,7 @@ import { Crew } from './crew.js';
 import { Form } from './form.js';
 import { Plot } from './plot.js';
 import { axesOf, commandLine } from './question.js';
-import { pictureOf, sweepCsv, titleOf } from './results.js';
-import { column } from './survey.js';
+import { column, pictureOf, sweepCsv, titleOf } from './results.js';
 import { tableOf } from './table.js';
 import { sentenceOf, theoryOf } from './wording.js';
 
@@ -74,16 +73,14 @@ export class Lab {
     this.#idle(true);
   }
 
-  /** @param {import('./types.js').Plan} [plan]  A question to begin with. */
-  open(plan) {
+  open() {
     this.#form.show(this.#doors.current());
     const ready = Object.entries(READY).filter(([, { knob }]) => !knob || this.#form.knobNamed(knob));
     this.#ready.replaceChildren(...ready.map(([name, question]) => button(words.lab.ready[/** @type {keyof typeof READY} */ (name)], () => this.#answer(question))));
     this.#dialog.showModal();
     this.#plot.restyle();
     // Nobody understands an empty plot: it begins with an answer.
-    if (plan) this.#form.fill(plan);
-    else if (this.#points.length === 0 && ready.length > 0) this.#answer(ready[0][1]);
+    if (this.#points.length === 0 && ready.length > 0) this.#answer(ready[0][1]);
   }
 
   /** @param {import('./types.js').Plan} question */

@@ -75,3 +75,13 @@ export function sweepCsv(points, summaries, metrics) {
 
 /** @param {string | number} value */
 const field = (value) => (/[",\n]/.test(String(value)) ? `"${String(value).replaceAll('"', '""')}"` : String(value));
+
+/** One metric of all runs of a point. @param {Point} point @param {number} metric @param {number} width  Numbers per run. @returns {Float64Array} */
+export function column({ rows, runs }, metric, width) {
+  const values = new Float64Array(runs);
+  let place = 0;
+  for (const part of rows) {
+    for (let i = metric; i < part.length; i += width) values[place++] = part[i];
+  }
+  return values;
+}

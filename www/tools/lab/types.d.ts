@@ -43,25 +43,17 @@ export interface Picture {
   y: string;
 }
 
-/** A sweep that a lesson makes: few enough runs to wait for. */
+/** A ready-made sweep: few enough runs to wait for. */
 export interface Plan {
   knob: string;
   values: string;
   /** Cluster sizes, with commas between them, from the least. */
   nodes: string;
-  /** Seeds per point, from that of the lesson on. */
+  /** Seeds per point, from that of the run on. */
   runs: number;
   until?: string;
   /** Names of metrics; the first is drawn first. */
   measures: string[];
-}
-
-/** What came of it. */
-export interface Survey {
-  plan: Plan;
-  /** Those that were asked for. */
-  metrics: import('../../engine/types.js').Metric[];
-  points: { cell: Cell; read: Record<string, { summary: Summary | null; expected: Expected }> }[];
 }
 
 /** Shares of nodes over time, in rounds. */
