@@ -54,7 +54,7 @@ const LINES: &[Line] = &[
     Line::new("    send(sender, value)").runs("reply").sends(&["reply"]).only(&[PULLS]),
     Line::block("receive", "on receive(news):").on(&[AnyMessage]),
     Line::new("    if news is newer:").tests("newer"),
-    Line::new("        spreading = True").runs("spread").shows(Show::Nothing).only(&[STOPS, NO_REPAIRS]),
+    Line::new("        spreading = True").runs("start").only(&[STOPS, NO_REPAIRS]),
     Line::new("        spreading = not from_repair").runs("spread").only(&[STOPS, REPAIRS]),
     Line::new("        value = news").runs("store"),
     stop("after sending it {k} times:", &[SENDS, K_IS_MORE]).on(&[Anything]),

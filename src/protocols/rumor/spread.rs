@@ -164,6 +164,7 @@ impl<V: Payload> RumorOf<V> {
         };
         let held = replaced.version();
         ctx.mark("newer").newer(told.update, held);
+        ctx.mark("start").holds(hot);
         ctx.mark("spread").flag(hot);
         ctx.mark("store").newer(told.update, held);
         let was_hot = replaced.0.is_some_and(|row| row.mark.hot);
