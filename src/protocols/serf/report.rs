@@ -15,7 +15,7 @@ impl Reporter<Self> for Serf {
         let queued = [node.intents.len(), node.events.len()];
         let queue = Fact::new("serf-queue", "Serf queue", format!("{} intents, {} events", queued[0], queued[1]));
         let mut facts = vec![
-            Fact::new("agent", "Agent", &node.phase),
+            Fact::new("agent", "Agent", node.phase),
             Fact::new("serf-members", "Serf members", node.census()),
             clocks.with_numbers([membership.into(), events.into()]),
             queue.with_numbers(queued.map(|count| count as f64)),
