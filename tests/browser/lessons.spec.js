@@ -84,6 +84,10 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
   await expect(status(page)).toContainText(words.status.know(1, 1000));
   await page.locator('.option label').last().click({ delay: 120 });
   await press(page, words.lesson.lock);
+  for (let place = question.place + 1; place < answer.place; place += 1) {
+    await finishStep(page, `${id}/${place + 1}`);
+    await next();
+  }
   await finishStep(page, answer.key);
   await expect(page.locator('.answer .incorrect')).toHaveText(`${words.lesson.incorrect} ${lesson.words.options[question.asks.at(-1)]}`);
   await page.keyboard.press('k');

@@ -1,7 +1,6 @@
 // The Sequence view, held to the trace under every protocol.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { BADGE } from '../../www/stage/visual-language.js';
 import { layOut } from '../../www/views/sequence/layout.js';
 import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
 import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
@@ -77,14 +76,6 @@ test('a split vote shows two votes for one replica and one for the other', async
   assert.deepEqual(drawn.all(/data-to="(\d+)"/g).sort(), ['6', '6', '7']);
 });
 
-test('a label can name a row of its message, such as the epoch', async () => {
-  const source = traced(SPLIT_VOTE, 15);
-  const spec = { kind, nodes: [6, 7], since: 2e6, until: 15e6, messageKinds: ['ask-vote'], detail: 'Epoch' };
-  const sends = (await view(source, spec)).data.events.filter(({ message }) => message);
-  const epochs = sends.map(({ label }) => label.split(' · ')[1]);
-  assert.deepEqual(epochs, ['Epoch 11', 'Epoch 11', 'Epoch 12', 'Epoch 13']);
-});
-
 test('a trace that follows the run equals one made afresh', () => {
   const source = traced(eventful('swim'), 12);
   for (const until of [2e6, 9e6, 5e6]) source.trace({ until });
@@ -123,31 +114,15 @@ test('messages wait at every node that resumes in a shared row', async () => {
   assert.match(drawn.markup, /<title>[^<]*2 resumes, [^<]*3 resumes/);
 });
 
-test('a neutral diagram names messages without what they carried', async () => {
-  const source = traced('protocol mail; nodes 2; at 1s inject 1 tea', 2);
-  assert.ok((await view(source, { kind })).texts.includes('update: “tea”'));
-  const drawn = await view(source, { kind, neutral: true });
-  assert.ok(drawn.texts.includes('update'));
-  assert.doesNotMatch(drawn.markup, /fill="var\(--knows\)"/);
-});
-
 test('messages sent in one go start at one point, and rows name their node', async () => {
   const source = traced('protocol swim; nodes 5; set tcp-fallback false; at 2s kill 3', 12);
   const { accuser } = source.engine.detection().cases[0];
-  const spec = { kind, why: { node: accuser }, noAnswer: true, nodeLabels: { 3: 'victim' } };
+  const spec = { kind, why: { node: accuser }, noAnswer: true };
   const drawn = await view(source, spec, { ...PROJECTOR, width: 1600 });
   const requests = drawn.markup.split('data-message=').filter((part) => part.startsWith('"indirect-ping"'));
   const [, start] = /d="(M[\d.]+ [\d.]+)L/.exec(requests[0]);
   assert.ok(requests.length > 1 && requests.every((part) => part.includes(`d="${start}L`)));
-  for (const text of ['node 3 crashes', 'ping (no answer)', 'victim']) assert.ok(drawn.texts.includes(text), text);
-});
-
-test('a refuted suspicion can be drawn as a timer that is stopped', async () => {
-  const source = traced('protocol swim; nodes 4; at 1s freeze 3; at 5s thaw 3', 7);
-  const spec = { kind, nodes: [1, 2, 3, 4], since: 0, until: 7e6, messageKinds: [] };
-  const isStopped = (text) => text === 'timer stopped';
-  assert.ok((await view(source, { ...spec, stoppedTimers: true })).texts.some(isStopped));
-  assert.ok(!(await view(source, spec)).texts.some(isStopped));
+  for (const text of ['node 3 crashes', 'ping (no answer)']) assert.ok(drawn.texts.includes(text), text);
 });
 
 test('the bar of a timer is open until the timer ends', async () => {
@@ -187,15 +162,11 @@ test('the timer between a suspicion and its verdict can be named', async () => {
   assert.ok(!(await view(source, spec)).texts.some(isTimer));
 });
 
-test('the views beside a diagram can flag a value, and leave out a chart’s lanes', async () => {
+test('a view beside a diagram can leave out a chart’s lanes', async () => {
   const source = traced('protocol heartbeat; nodes 3', 5);
   const chart = { kind: 'chart', gauge: 'detector', observer: 1, subject: 3 };
   assert.ok((await view(source, chart)).texts.includes('running'));
   assert.ok(!(await view(source, { ...chart, lanes: false })).texts.includes('running'));
-  const cards = { kind: 'state', nodes: [1] };
-  const fill = `fill="var(--${BADGE.fill})"`;
-  assert.ok((await view(source, { ...cards, alerts: ['alive'] })).markup.includes(fill));
-  assert.ok(!(await view(source, cards)).markup.includes(fill));
 });
 
 for (const protocol of PROTOCOLS) {

@@ -76,7 +76,10 @@ export class Lessons {
     this.#player = {
       run: app.run,
       open: (setup) => app.open(setup, { owner: this.#activity, paused: true }),
-      playTo: (us) => app.session.playTo(us),
+      playTo: (us) => {
+        this.keepPace(); // One frame at the usual speed would skip a step of a few milliseconds.
+        app.session.playTo(us);
+      },
     };
   }
 
@@ -401,7 +404,7 @@ export class Lessons {
     const { track } = this;
     const { run, session } = this.#app;
     if (!session.isIn('lesson')) return;
-    if (!track?.step.duration || track.moving || !track.runs) session.restoreSpeed();
+    if (!track?.step.duration || !track.runs || track.moment.at === track.moment.from) session.restoreSpeed();
     else session.borrowSpeed((track.moment.at - track.moment.from) / (track.step.duration * 1_000_000) / run.tempo);
   }
 

@@ -77,8 +77,6 @@ export interface ViewSpec {
   until?: string | number;
   /** Ends the time axis this many microseconds after `since`, so that it holds still while the slider moves. */
   window?: number;
-  /** The step from whose start a tally counts its times. */
-  origin?: string;
   /** A timeline's rows. Their labels are keys of `words.labels`. */
   spans?: import('../views/timeline.js').SpanSpec[];
   /** Keys of `words.labels`. */
@@ -107,8 +105,6 @@ export interface FigureSpecs {
   bars: { of: string; whole?: number; max?: number };
   /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
   failure: { step: string; column: number };
-  /** `zones` lists the nodes in each zone. `outage` also counts the nodes that reject requests. */
-  shards: { zones?: number[][]; outage?: boolean };
   table: object;
   text: { items: import('./custom/types.js').Item[]; upcoming?: import('./custom/types.js').Item[] };
 }

@@ -5,9 +5,6 @@ import { el } from '../ui/dom.js';
 import { ViewHost } from '../views/host.js';
 import { kindsOf, resolveSpec } from './view-specs.js';
 
-/** Short enough that a view does not visibly lag behind the stage beside it. */
-const RELOAD_MS = 25;
-
 export class ViewPanel {
   element = el('div');
   #context;
@@ -19,7 +16,7 @@ export class ViewPanel {
   constructor(context) {
     this.#context = context;
     this.#host = new ViewHost(this.element, context.app);
-    this.#host.minReloadMs = RELOAD_MS;
+    this.#host.minReloadMs = 0; // A view must keep up with the stage beside it.
   }
 
   update() {

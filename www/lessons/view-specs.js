@@ -14,7 +14,7 @@ export const kindsOf = ({ views }) => ({ text: textView, ...views });
  * @param {import('./track.js').Track} track
  * @returns {import('../views/types.js').ViewSpec}
  */
-export function resolveSpec({ since, until, window, title, merge, plot, origin, spans, data, ...rest }, track) {
+export function resolveSpec({ since, until, window, title, merge, plot, spans, data, ...rest }, track) {
   const labeled = (/** @type {Record<string, string> | undefined} */ keys) =>
     keys && Object.fromEntries(Object.entries(keys).map(([name, key]) => [name, track.label(key)]));
   const { lesson, takes, step, cast, variation } = track;
@@ -27,7 +27,6 @@ export function resolveSpec({ since, until, window, title, merge, plot, origin, 
     fill: (/** @type {string} */ text) => track.words(text),
     since: start,
     until: window === undefined ? end : (start ?? 0) + window,
-    origin: origin && take[origin].from,
     spans: spans?.map((span) => ({ ...span, label: track.label(span.label) })),
     messageLabels: labeled(rest.messageLabels),
     nodeLabels: labeled(rest.nodeLabels),

@@ -207,7 +207,9 @@ export class ViewHost {
       this.#loading = false;
     }
     this.#nextLoadMs = performance.now() + Math.max(this.minReloadMs, RELOAD_BACKOFF * (performance.now() - started));
-    this.#invalidate();
+    // Waiting for the next frame would leave the views one frame behind the stage.
+    this.#draw(true);
+    frameLoop.wake();
   }
 
   #frame() {
@@ -217,6 +219,11 @@ export class ViewHost {
     this.#dirty = false;
     this.#appearance = appearance;
     this.#reload();
+    this.#draw(dirty);
+  }
+
+  /** @param {boolean} dirty Whether to draw every view, rather than the animated ones. */
+  #draw(dirty) {
     // An animated view would run ahead of one that changes only with its data.
     const isLive = !this.#source.run.playing || this.#panels.every(({ loaded }) => loaded?.kind.animated);
     for (const panel of this.#panels) {

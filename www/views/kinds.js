@@ -9,7 +9,6 @@ import { queueView } from './queue.js';
 import { rosterView } from './roster.js';
 import { sequenceView } from './sequence/index.js';
 import { stateView } from './state/index.js';
-import { tallyView } from './tally.js';
 import { timelineView } from './timeline.js';
 import { topologyView } from './topology/index.js';
 
@@ -23,7 +22,6 @@ export const VIEW_KINDS = {
   plot: plotView,
   history: historyView,
   bits: bitsView,
-  tally: tallyView,
   timeline: timelineView,
   queue: queueView,
   roster: rosterView,

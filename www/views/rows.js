@@ -101,7 +101,6 @@ export function chip(text, status, size, maxWidth, style = STATUS_STYLE[status])
  */
 function itemChip({ section, local, belief }, item, size, maxWidth) {
   const { status } = item;
-  if (item.alert) return chip(itemText(item), status, size, maxWidth, BADGE_STYLE);
   if (belief === 'suspect' || belief === 'dead') {
     const style = { ...BADGE_STYLE, struck: status === 'stale' };
     return chip(itemText(item), status, size, maxWidth, style);

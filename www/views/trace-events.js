@@ -1,5 +1,4 @@
 /** Loads and searches the events of a stretch of a run. */
-import { translated } from '../words/words.js';
 
 /** @import { TraceEvent } from './trace.js' */
 /** @typedef {Partial<Pick<TraceEvent, 'kind' | 'node' | 'peer' | 'name' | 'belief'>>} EventPattern */
@@ -33,17 +32,6 @@ export async function loadEvents({ client, run }, window) {
 export async function loadContents({ client }, { node, peer, at, message }) {
   const [card] = await client.ask('contents', { from: node, to: peer, kind: message?.kind, sent_at: at });
   return card?.rows ?? [];
-}
-
-/**
- * Returns the row `detail` of a message's contents, such as "Epoch 11".
- * @param {import('./types.js').Source} source
- * @param {Pick<TraceEvent, 'node' | 'peer' | 'at' | 'message'>} send
- * @param {string} detail
- */
-export async function loadDetail(source, send, detail) {
-  const row = (await loadContents(source, send)).find(({ label }) => label === detail);
-  return row ? `${translated(detail)} ${row.items[0].text}` : '';
 }
 
 /**

@@ -79,12 +79,8 @@ export interface SequenceSpec extends BaseSpec {
   messageKinds?: string[];
   /** Replaces the labels of these kinds of message, by name. */
   messageLabels?: Record<string, string>;
-  /** Adds this row of each message's contents, such as its epoch, to its label. */
-  detail?: string;
   /** Labels messages of this kind with the items that they carry. */
   itemsOf?: string;
-  /** Marks no node as up to date, and does not add to a message's label what it carried. */
-  neutral?: boolean;
   /** Keeps only messages of exchanges that these nodes began. */
   startedBy?: number[];
   /** Keeps only verdicts on this node. */
@@ -93,18 +89,12 @@ export interface SequenceSpec extends BaseSpec {
   hide?: TraceEvent['kind'][];
   /** Names the incarnation number of each verdict. Default: only in a chain with a refutation. */
   counters?: boolean;
-  /** Draws a suspicion that ends in a refutation as a timer that is stopped. */
-  stoppedTimers?: boolean;
   /** Names the timer between a suspicion and its verdict, as a diagram with `why` always does. */
   suspicionTimers?: boolean;
   /** Labels a message to a crashed node "no answer" rather than "lost". */
   noAnswer?: boolean;
-  /** Writes a role beside these nodes, by number. */
-  nodeLabels?: Record<string, string>;
   /** Counts time from `since` rather than from the start of the run. */
   relative?: boolean;
-  /** Counts time from this moment, which may be before `since`. */
-  origin?: number;
 }
 
 /** An event whose links are references. */

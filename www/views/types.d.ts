@@ -47,16 +47,12 @@ export interface StateSpec extends BaseSpec {
   cardLabels?: Record<string, string>;
   /** Replaces the labels of messages, by the names of their kinds. */
   messageLabels?: Record<string, string>;
-  /** Values to fill with the warning color. */
-  alerts?: string[];
   /** `false` leaves out version numbers. */
   versions?: boolean;
   /** What to call a version number, in place of "v". */
   versionLabel?: string;
   /** With two nodes: how many of the latest messages between them to draw. Default: 3. */
   messages?: number;
-  /** Keeps only messages of these kinds, by name. */
-  messageKinds?: string[];
   /** `false` hides a message until it arrives, so that a lesson can add one per step. */
   inFlight?: boolean;
   /** Shows this one message between its sender and its receiver. */

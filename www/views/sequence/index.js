@@ -1,12 +1,12 @@
 /** The Sequence view: a space-time diagram of messages, timers and what they changed. */
 import { svg } from '../../vendor/lit-html-3.3.3.js';
-import { translated, words } from '../../words/words.js';
+import { words } from '../../words/words.js';
 import { itemText } from '../rows.js';
 import { COLOR, heading, label, NARROW, paragraph, rectangle } from '../shapes.js';
 import { FONT, textWidth, truncate, wrap } from '../text.js';
-import { loadContents, loadDetail } from '../trace-events.js';
+import { loadContents } from '../trace-events.js';
 import { loadSequence } from './data.js';
-import { layOut, stoppedTimers } from './layout.js';
+import { layOut } from './layout.js';
 import { HEAD_RADIUS, heads, leader, lifeline, row, waitBar } from './marks.js';
 import { deliveryAt, messageArrow, placeLabels } from './messages.js';
 import { detailText, footnote, isRefutation, messageText, rowText, timeText, withNoun } from './text.js';
@@ -32,15 +32,11 @@ export const sequenceView = {
     const data = await loadSequence(source, spec);
     for (const event of data.events) if (event.message) event.label = spec.messageLabels?.[event.name] ?? event.label;
     for (const event of data.events) {
-      const detail = spec.detail && event.message && (await loadDetail(source, event, spec.detail));
-      if (detail) event.label = `${translated(event.label)} · ${detail}`;
       if (event.message && event.name === spec.itemsOf) {
         event.label = (await loadContents(source, event)).flatMap(({ items }) => items.map(itemText)).join(', ');
       }
     }
-    if (!spec.neutral) return data;
-    for (const event of data.events) event.news = undefined;
-    return { ...data, hasUpdate: false };
+    return data;
   },
   draw(data, spec, canvas) {
     const title = heading(spec.title ?? '', canvas.width);
@@ -155,14 +151,13 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
     count = Math.min(count, data.events.length) - 1;
     layout = place(latest(data.events, count));
   }
-  if (spec.stoppedTimers) layout.waits.push(...stoppedTimers(layout.rows));
   const lines = (/** @type {LinkedEvent} */ event) => {
     const together = layout.together.get(event);
     return together ? [joined(together)] : (labels.get(event) ?? ['']);
   };
   const stretch = isWhole ? Math.max(1, Math.min(MAX_STRETCH, room / layout.height)) : 1;
   const span = (layout.rows.at(-1)?.at ?? 0) - (layout.rows[0]?.at ?? 0);
-  const origin = spec.origin ?? (spec.relative ? (spec.since ?? 0) : 0);
+  const origin = spec.relative ? (spec.since ?? 0) : 0;
   const time = (/** @type {LinkedEvent} */ { at }) => timeText(at - origin, isWhole && span > 1_500_000 ? 1 : 2);
   const timeWidth = Math.max(
     14,

@@ -137,21 +137,6 @@ function waitBefore(trigger, row, placed) {
 }
 
 /**
- * Returns the waits from a node's own suspicion to the verdict that clears it.
- * @param {LinkedEvent[]} rows
- * @returns {Layout['waits']}
- */
-export function stoppedTimers(rows) {
-  return rows.flatMap((from, index) => {
-    if (from.belief !== 'suspect' || from.adopted) return [];
-    const to = rows
-      .slice(index + 1)
-      .find(({ belief, node, peer }) => belief && node === from.node && peer === from.peer);
-    return to?.belief === 'alive' ? [{ from, to, labeled: true }] : [];
-  });
-}
-
-/**
  * The nodes that do the most get lifelines of their own. The rest share one, or two side by side if they exchange
  * messages.
  * @param {LinkedEvent[]} events

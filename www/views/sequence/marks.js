@@ -75,7 +75,7 @@ export function lifeline(diagram, nodes) {
  * @param {Diagram} diagram
  */
 export function heads(diagram) {
-  const { data, spec, layout, x, top, size, spacing } = diagram;
+  const { data, layout, x, top } = diagram;
   const y = top - HEAD_RADIUS - 1;
   const claim = data.explanation?.claim;
   const discs = layout.columns.flatMap(([node, other]) => {
@@ -83,16 +83,8 @@ export function heads(diagram) {
     const isOfValue = claim?.about.value !== undefined && claim.node === node;
     const hasLatest = isOfValue ? !claim.stale : data.hasUpdate && (data.states[node - 1] & NODE.KNOWS) !== 0;
     const radius = Math.max(HEAD_RADIUS, textWidth(String(node)) / 1.75);
-    const role = spec.nodeLabels?.[node];
-    const hasRoom = role && textWidth(role, size) + 2 * radius + 12 <= spacing;
-    return [
-      disc({ x: x(node), y }, radius, {
-        node,
-        truth: truthOf(diagram, node),
-        status: hasLatest ? 'current' : 'neutral',
-      }),
-      hasRoom ? label(x(node) - radius - 8, y, role, { size, weight: 600, anchor: 'end' }) : nothing,
-    ];
+    const status = hasLatest ? 'current' : 'neutral';
+    return [disc({ x: x(node), y }, radius, { node, truth: truthOf(diagram, node), status })];
   });
   const shared = layout.columns.filter((nodes) => nodes.length > 1).map(([node]) => x(node));
   if (shared.length === 0) return discs;
@@ -115,9 +107,6 @@ function waitLabel({ x, y, width, size, gutter, stretch }, { from, to, labeled }
   const half = textWidth(text, size) / 2;
   const fitsRight = x(to.node) + 24 + 2 * half < width;
   const center = fitsRight ? x(to.node) + 24 + half : Math.max(half, x(to.node) - 24 - half);
-  // Without a gutter, the row's own label is directly below the bar.
-  const belowEnd = y(to) + size * (gutter ? 1.1 : 2.35);
-  if (to.belief === 'alive') return { text, x: center, y: clock < to.at ? (y(from) + y(to)) / 2 : belowEnd };
   return { text, x: center, y: y(to) - PITCH * stretch * (gutter ? 0.9 : 1.9) };
 }
 
@@ -129,7 +118,7 @@ function waitLabel({ x, y, width, size, gutter, stretch }, { from, to, labeled }
 function isCompressed({ layout, y }, wait) {
   const duration = (/** @type {typeof wait} */ { from, to }) => to.at - from.at;
   const scale = (/** @type {typeof wait} */ one) => (y(one.to) - y(one.from)) / duration(one);
-  if (!wait.labeled || wait.to.belief === 'alive') return false;
+  if (!wait.labeled) return false;
   return layout.waits.some((other) => duration(other) < duration(wait) && scale(other) > 2 * scale(wait));
 }
 

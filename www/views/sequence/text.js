@@ -129,7 +129,6 @@ export function waitText(from, to, clock) {
   // A silence that has only just begun is not worth naming.
   if (from.kind !== 'verdict') return 2 * elapsed < to.at - from.at ? '' : words.sequence.silence(timeText(elapsed));
   const length = timeText(to.at - from.at);
-  if (to.belief === 'alive') return clock < to.at ? words.sequence.suspicionTimer : words.sequence.timerStopped;
   return to.cause?.kind === 'timeout' ? `${translated(to.cause.name)}: ${length}` : words.sequence.later(length);
 }
 

@@ -32,7 +32,7 @@ const GAP = 14;
  * @returns {Kind}
  */
 function filterRows(card, spec) {
-  const { sections, keys, neutral, counts, cardTitles, alerts, byVersion, versionLabel, versions = true } = spec;
+  const { sections, keys, neutral, counts, cardTitles, byVersion, versionLabel, versions = true } = spec;
   const wanted = (/** @type {Card['rows'][number]} */ row) =>
     (sections?.includes(row.section) ?? true) &&
     (keys?.includes(row.key) ?? true) &&
@@ -40,10 +40,7 @@ function filterRows(card, spec) {
   // Omitted rows continue the last one's section.
   const continues = !keys && card.rows.slice(-1).every(wanted);
   const kept = card.rows.filter(wanted).map((row) => (versions ? { ...row, versionLabel } : { ...row, version: null }));
-  const rows = [...(counts ? countRows(card.rows) : []), ...kept].map((row) => ({
-    ...row,
-    items: row.items.map((item) => (alerts?.includes(item.text) ? { ...item, alert: true } : item)),
-  }));
+  const rows = [...(counts ? countRows(card.rows) : []), ...kept];
   const title = cardTitles === false ? '' : card.title;
   return { ...card, title, rows: neutral ? rows.map(neutralRow) : rows, omitted: continues ? card.omitted : 0 };
 }
@@ -99,7 +96,6 @@ async function loadMessages({ client, run }, spec, nodes) {
   const kinds = run.protocol?.messages ?? [];
   const messages = await client.ask('contents', spec.message ?? { nodes, since });
   return messages
-    .filter(({ kind }) => spec.messageKinds?.includes(kinds[kind]?.name) ?? true)
     .filter(({ outcome }) => spec.inFlight !== false || outcome !== 'in-flight')
     .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
     .map((message) => {

@@ -6,49 +6,6 @@ import { PHONE, PROJECTOR, view } from '../views/render.js';
 import { traced } from '../views/tracing.js';
 
 const CRASH = 'protocol redis; nodes 6; seed 19; set node-timeout 2s; at 2s kill 1';
-const SPLIT = 'protocol redis; nodes 10; seed 256; set node-timeout 2s; set latency 5ms..15ms; at 2s kill 1,2';
-const states = (drawn) => drawn.all(/data-entry="(\w+)"/g);
-
-test('a tally reaches a majority when its node declares the failure', async () => {
-  const spec = { kind: 'tally', nodes: [2], voters: [1, 2, 3], subject: 1, messageKinds: ['ping', 'pong'], since: 2e6 };
-  const { at } = traced(CRASH, 5)
-    .trace()
-    .find(({ node, belief }) => node === 2 && belief === 'dead');
-  assert.deepEqual(states(await view(traced(CRASH, Math.floor(at / 1e3) / 1e3), spec)), ['subject', 'own', 'none']);
-  const after = await view(traced(CRASH, 5), spec);
-  assert.deepEqual(after.data[0].entries[2], { state: 'report', at });
-});
-
-test('each master votes for one of two candidates', async () => {
-  const spec = {
-    kind: 'tally',
-    nodes: [6, 7],
-    voters: [3, 4, 5],
-    messageKinds: ['ask-vote'],
-    since: 2e6,
-    detail: 'Epoch',
-  };
-  for (const canvas of [PROJECTOR, PHONE]) {
-    const drawn = await view(traced(SPLIT, 7), spec, canvas);
-    assert.deepEqual(states(drawn), ['vote', 'spent', 'vote', 'spent', 'vote', 'spent']);
-    assert.deepEqual(
-      drawn.data.map(({ detail }) => detail),
-      ['Epoch 11', 'Epoch 11'],
-    );
-    assert.deepEqual(overlaps(drawn.markup), []);
-  }
-});
-
-test('a tally with one column shows its detail', async () => {
-  const spec = { kind: 'tally', nodes: [4], voters: [1, 2, 3], messageKinds: ['ask-vote'], since: 2e6 };
-  assert.match((await view(traced(CRASH, 6), { ...spec, detail: 'Epoch' })).markup, /Epoch 7/);
-});
-
-test('a tally can leave out its times', async () => {
-  const spec = { kind: 'tally', nodes: [4], voters: [1, 2, 3], messageKinds: ['ask-vote'], since: 2e6 };
-  assert.match((await view(traced(CRASH, 6), spec)).markup, /3\.42 s/);
-  assert.doesNotMatch((await view(traced(CRASH, 6), { ...spec, times: false })).markup, /3\.42 s|Times/);
-});
 
 test('a timeline chains spans, and marks the first event after another', async () => {
   const source = traced(CRASH, 6);
@@ -94,11 +51,4 @@ test('only a running span without a known end has an arrowhead', async () => {
   const spans = [{ label: 'Running' }, { label: 'Timer', timeouts: 4 }, { label: 'Over', to: { belief: 'dead' } }];
   const drawn = await view(traced(CRASH, 6), { kind: 'timeline', nodes: [2], since: 2e6, spans });
   assert.equal(drawn.all(/(data-running)/g).length, 1);
-});
-
-test('a tally on a phone keeps its entries whole, with their times', async () => {
-  const spec = { kind: 'tally', nodes: [6, 7], voters: [3, 4, 5], messageKinds: ['ask-vote'], since: 2e6 };
-  const { texts } = await view(traced(SPLIT, 7), spec, PHONE);
-  assert.equal(texts.filter((text) => text === 'already voted').length, 3);
-  assert.equal(texts.filter((text) => /^3\.\d{3} s$/.test(text)).length, 6);
 });
