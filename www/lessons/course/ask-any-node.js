@@ -97,6 +97,6 @@ export default {
     allLivingKnow(main.heal) && allSay(main.heal, words.values.lake),
   picked: ({ main }) => !knows(main.move, ASKED) && unaware(main.move) === 5 && roundsOf(main.late) === 1,
   odds: {
-    stale8: { share: 0.697, runs: 1000, happens: ({ main }) => !knows(main.move, ASKED) },
+    stale8: { share: 0.72, runs: 1000, happens: ({ main }) => !knows(main.move, ASKED) },
   },
 };

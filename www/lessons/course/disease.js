@@ -11,7 +11,7 @@ const K = 1;
 const EXPECTED_MISSED = 0.174;
 
 /** Long enough for the slider's highest value. */
-const AXIS_ROUNDS = 50;
+const AXIS_ROUNDS = 35;
 /** The stage's fills for the three states. */
 const FILLS = { susceptible: COLORS.uninformed, infective: COLORS.informed, removed: COLORS.stopped };
 
@@ -134,9 +134,9 @@ export default {
       on: 'small',
       does: ['inject 1 {pizza}'],
       until: '3 rounds',
-      duration: 7,
+      duration: 5,
       show: ['stage'],
-      view: { counts: false },
+      view: { counts: false, traffic: { kinds: ['push'] } },
     },
     {
       name: 'guess',
@@ -154,7 +154,7 @@ export default {
   plots: { states: statesPlot },
   slider: {
     setting: 'k',
-    values: ['1', '2', '3', '4'],
+    values: ['1', '2', '3'],
     initial: String(K),
     runs: 5,
     measure: ({ quiet }) => ({ missed: unaware(quiet), sent: quiet.frame.sent }),

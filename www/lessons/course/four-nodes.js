@@ -5,7 +5,7 @@ import { allLivingKnow, allSay, informedByRound, parentOf, roundsOf } from '../r
  * One round, beside the code that node 1 runs.
  * @type {Partial<import('../types.js').Step>}
  */
-const ROUND = { until: '1 round', duration: 2, show: ['stage', { kind: 'code', node: 1 }], view: { trail: true } };
+const ROUND = { until: '1 round', duration: 1.5, show: ['stage', { kind: 'code', node: 1 }], view: { trail: true } };
 
 /** @param {import('../types.js').Take} take */
 const roundsToConverge = ({ spread }) => spread.at / spread.frame.interval;
@@ -75,7 +75,7 @@ export default {
       name: 'write',
       does: ['inject 3 {sushi}'],
       until: '1 round',
-      duration: 4,
+      duration: 3,
       view: { traffic: { senders: [3] }, trail: true, cards: [2, 3].map((node) => ({ node, versions: true })) },
     },
     { name: 'end', until: 'all know', view: { paths: true, counts: false, traffic: { kinds: [] } } },

@@ -38,7 +38,7 @@ export default {
     steps: {
       contact: [
         'Node 8 wants to join, but knows only node 1’s address.',
-        'Node 8 asks node 1 to join, and gets the member list. The others do not know it yet.',
+        'Node 8 joins through node 1 and gets its member list. Nobody else knows of node 8 yet.',
       ],
       join: ['The nodes that know pass it on.', 'The news fans out by gossip, and everyone knows in {join}.'],
       leave: [
@@ -92,6 +92,7 @@ export default {
       view: {
         messages: { 'push-pull': { label: 'request', news: true }, 'push-pull-reply': { label: 'reply', news: true } },
         traffic: { kinds: ['push-pull', 'push-pull-reply'] },
+        focus: [NEW],
         trail: true,
       },
     },
@@ -132,6 +133,6 @@ export default {
   picked: ({ main: { contact, join, leave } }) =>
     contact.frame.alive[NEW - 1] === 1 && lasted(join) < 1e6 && Math.abs(lasted(leave) - 0.5e6) < 0.15e6,
   odds: {
-    missed: { share: 0.0225, runs: 400, happens: ({ main }) => timesOf(main).leave >= timesOf(main).crash / 2 },
+    missed: { share: 0.03, runs: 400, happens: ({ main }) => timesOf(main).leave >= timesOf(main).crash / 2 },
   },
 };

@@ -15,6 +15,8 @@ const FIRST_SENDER = {
   counts: false,
   tags: Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, { row: 'stop-counter', label: 'sent' }])),
 };
+/** @type {import('../types.js').StageView} */
+const NEWS = { traffic: { news: true }, trail: true, counts: false };
 
 /** @param {import('../types.js').Take} take */
 const roundsToAll = ({ repair: { frame } }) =>
@@ -108,11 +110,11 @@ export default {
     'set repair-interval 2s; set clock rounds',
   view: { color: 'spreading' },
   steps: [
-    { name: 'meet', does: ['inject 1 {pizza}'], until: '2 rounds', duration: 4, view: FIRST_SENDER },
-    { name: 'guess', until: '2 rounds', duration: 4, asks: ['none', 'some', 'most'], view: FIRST_SENDER },
-    { name: 'spread', until: 'quiet', duration: 8, reveals: true, show: WITH_PLOT },
-    { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 6, show: WITH_PLOT },
-    { name: 'end', show: WITH_PLOT, view: { traffic: { kinds: [] } } },
+    { name: 'meet', does: ['inject 1 {pizza}'], until: '2 rounds', duration: 3, view: FIRST_SENDER },
+    { name: 'guess', until: '2 rounds', duration: 3, asks: ['none', 'some', 'most'], view: FIRST_SENDER },
+    { name: 'spread', until: 'quiet', duration: 7, reveals: true, show: WITH_PLOT, view: NEWS },
+    { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 4, show: WITH_PLOT, view: NEWS },
+    { name: 'end', show: WITH_PLOT, view: { ...NEWS, since: 'repair' } },
   ],
   plots: { coverage: coveragePlot },
   slider: {

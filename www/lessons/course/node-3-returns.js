@@ -61,12 +61,12 @@ export default {
       view: { paths: true, traffic: { kinds: [] } },
     },
     { name: 'guess', on: BOTH, does: ['restart 3'], asks: ['push', 'pull', 'both'], view: { traffic: { kinds: [] } } },
-    { name: 'push', on: 'main', until: '1 round', duration: 2, view: { traffic: { senders: [1, 2, 4] }, trail: true } },
+    { name: 'push', on: 'main', until: '1 round', duration: 1.5, view: { traffic: { senders: [1, 2, 4] }, trail: true } },
     {
       name: 'pull',
       on: 'pull',
       until: 'node 3 knows',
-      duration: 3,
+      duration: 2,
       reveals: true,
       show: WITH_CODE,
       view: { traffic: { nodes: [3] }, trail: true },
@@ -83,6 +83,6 @@ export default {
     !knows(main.push, 3) && parentOf(pull.pull, 3) === 4 &&
     pull.pull.messages.every(({ from, to }) => to !== 3 || from === 4),
   odds: {
-    missed: { share: 0.301, runs: 2000, happens: ({ main }) => !knows(main.push, 3) },
+    missed: { share: 0.2965, runs: 2000, happens: ({ main }) => !knows(main.push, 3) },
   },
 };

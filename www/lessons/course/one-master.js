@@ -27,7 +27,7 @@ const WITH_PLOT = ['stage', { kind: 'plot', plot: 'load' }];
  * @returns {[number, number]}
  */
 function placeOf(node) {
-  const angle = (2 * Math.PI * (node - 2)) / (NODES - 1);
+  const angle = (2 * Math.PI * (node - 1.5)) / (NODES - 1);
   return node === 1 ? [50, 50] : [50 + 38 * Math.sin(angle), 50 - 42 * Math.cos(angle)];
 }
 
@@ -35,7 +35,7 @@ const HUB = { places: Object.fromEntries(Array.from({ length: NODES }, (_, i) =>
 const SERVER = { ...HUB, tags: { 1: 'server' }, trail: true };
 
 /** @param {Take} take */
-const busiest = ({ all }) => Math.round(most(all, 'busiest'));
+const busiest = ({ all, end }) => Math.round(Math.max(most(all, 'busiest'), most(end, 'busiest')));
 
 /**
  * Plots the messages that the busiest node receives in a second, against the cluster's size.
@@ -131,8 +131,8 @@ export default {
       on: 'main',
       does: CRASH,
       until: '2 rounds',
-      duration: 4,
-      view: { ...SERVER, traffic: { kinds: ['write', 'poll'] } },
+      duration: 3,
+      view: { ...SERVER, traffic: { kinds: ['write'] } },
     },
     {
       name: 'kill',
@@ -140,18 +140,19 @@ export default {
       does: CRASH,
       until: 'all know',
       duration: 5,
-      view: { ...HUB, paths: true, traffic: { kinds: [] } },
+      view: { ...HUB, paths: 'plain', traffic: { kinds: [] } },
     },
     {
       name: 'guess',
       on: 'gossip',
       until: '1 round',
-      duration: 2,
+      duration: 1,
       asks: ['one', 'tens', 'hundreds', 'thousands'],
       view: { ...HUB, trail: true, traffic: { kinds: ['exchange'] } },
     },
     { name: 'all', on: Object.keys(SIZED), does: ['inject 2'], until: 'all know', duration: 4, reveals: true, show: WITH_PLOT },
-    { name: 'end', on: 'gossip10000', show: WITH_PLOT },
+    // The server's first second is not yet a full one.
+    { name: 'end', on: Object.keys(SIZED), until: '1 round', duration: 0.1, show: WITH_PLOT },
   ],
   casts: { gossip: GOSSIP, ...SIZED },
   plots: { load: loadPlot },

@@ -115,13 +115,13 @@ export default {
   steps: [
     { name: 'start', on: SMALL, does: ['inject 1 {pizza}'], until: '9 know', duration: 6 },
     { name: 'guess', on: SMALL, asks: ['push', 'pull', 'same'], view: { focus: WAITING, traffic: { kinds: [] } } },
-    { name: 'pushTail', on: 'main', until: '1 round', duration: 3, view: { trail: true, counts: false } },
+    { name: 'pushTail', on: 'main', until: '1 round', duration: 1.5, view: { trail: true, counts: false } },
     {
       name: 'pullTail',
       on: 'asking',
       does: ['set mode pull'],
       until: '1 round',
-      duration: 4,
+      duration: 2,
       reveals: true,
       view: { traffic: { nodes: WAITING }, trail: true, counts: false },
     },

@@ -86,7 +86,7 @@ export default {
       duration: 4,
       view: { traffic: { nodes: [3] }, trail: true },
     },
-    { name: 'spread', until: { event: 'belief', belief: 'suspect', node: 4 }, duration: 5, view: NEWS },
+    { name: 'spread', until: { event: 'belief', belief: 'suspect', count: 2 }, duration: 5, view: NEWS },
     { name: 'guess', until: '900 ms', duration: 1, asks: ['ack', 'repeat', 'counter'], view: QUIET },
     {
       name: 'refute',

@@ -160,7 +160,7 @@ export default {
   answer: () => 'others',
   holds: ({ main: { calm, end }, heartbeat, swim }) =>
     verdict(calm) === BELIEF.ALIVE &&
-    verdict(end) === BELIEF.DEAD &&
+    end.frame.alive[2] === 0 &&
     end.frame.false_positives === 0 &&
     load(swim) < load(heartbeat) / 2,
   picked: ({ main: { ping, request, suspect, dead }, link }) =>
@@ -173,4 +173,5 @@ export default {
     verdict(suspect) === BELIEF.SUSPECT &&
     verdict(dead) === BELIEF.DEAD &&
     dead.frame.dead[2] === 1,
+  others: { seeds: 20 },
 };

@@ -16,6 +16,7 @@ function placeOf(node) {
 }
 
 const PLACES = Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, placeOf(i + 1)]));
+const TREE_ONLY = { traffic: { kinds: [] } };
 const CRASH = ['kill 2', 'inject 1 {pizza}'];
 
 /** @param {import('../types.js').Moment} moment */
@@ -46,7 +47,7 @@ export default {
         'Gossip has no plan: every round, each informed node tells two random peers (fanout 2).',
       ],
       gossip: [
-        'Blue messages are news to their receiver. Gray ones are duplicates.',
+        'The arrows show who told each node first. Duplicates are not drawn.',
         'Gossip grows its own tree around the crash, but only {useful} of its {sent} messages were news.',
       ],
       end: 'The plan is cheap but fragile. Gossip took {rounds} rounds and reached every running node.',
@@ -73,9 +74,9 @@ export default {
   steps: [
     { name: 'plan', on: 'plan', does: ['inject 1 {pizza}'], until: 'all know', duration: 4 },
     { name: 'broken', on: 'broken', does: CRASH, until: '3 rounds', duration: 4, view: { trail: true } },
-    { name: 'guess', on: 'main', does: CRASH, until: '1 round', duration: 2, asks: ['same', 'more', 'double'] },
-    { name: 'gossip', on: 'main', until: 'all know', duration: 7, reveals: true },
-    { name: 'end', on: 'main', view: { traffic: { kinds: [] } } },
+    { name: 'guess', on: 'main', does: CRASH, until: '1 round', duration: 1.5, asks: ['same', 'more', 'double'] },
+    { name: 'gossip', on: 'main', until: 'all know', duration: 5, reveals: true, view: TREE_ONLY },
+    { name: 'end', on: 'main', view: TREE_ONLY },
   ],
   casts: {
     plan: { topology: TREE, knobs: { stop: 'sends', k: '2' } },

@@ -1,4 +1,4 @@
-import { count, seconds } from '../../words/words.js';
+import { count, decimal } from '../../words/words.js';
 import { lasted, mournedBy } from '../reading.js';
 
 /** @import { Shown, Take } from '../types.js' */
@@ -16,7 +16,7 @@ const FROM_THREE = { traffic: { senders: [3], nodes: [1] }, dim: [2, 4], focus: 
 const falsePositives = (/** @type {Take} */ { minute, patient = minute }) => patient.frame.false_positives;
 const outcome = (/** @type {Take} */ take) => ({
   mistakes: count(falsePositives(take)),
-  delay: seconds(lasted(take.kill)),
+  delay: `${decimal(lasted(take.kill) / 1e6, 1, 1)} s`,
 });
 
 /** @type {import('../types.js').Lesson} */
@@ -30,7 +30,7 @@ export default {
       'Each of four nodes sends every other node a heartbeat once a second, and the network loses one message in ' +
       'five. A node declares a peer dead after 2 s of silence. If that peer is alive, it is a false positive.',
     steps: {
-      beat: 'A crashed node cannot say so. Instead, each live node sends a heartbeat every second.',
+      beat: 'A crashed node cannot say so. Instead, live nodes send a heartbeat every second.',
       listen: 'Node 1 measures how long node 3 has been silent. After 2 s, it declares it dead.',
       wrong: [
         'Now the network loses two heartbeats in a row.',
@@ -44,10 +44,7 @@ export default {
         'The same minute and the same losses, with a 4 s timeout.',
         'It takes four losses in a row to fool a 4 s timeout, and that is rare.',
       ],
-      kill: [
-        'Now node 3 really crashes.',
-        'The price: when node 3 really crashes, it takes {delay} until every node has noticed.',
-      ],
+      kill: ['Now node 3 really crashes.', 'The price: when node 3 really crashes, node 1 takes {delay} to notice.'],
       end: 'With a 4 s timeout, false positives: {mistakes}. Time to detect the crash: {delay}.',
     },
     question: 'With a 4 s timeout, how many false positives will remain?',
@@ -69,7 +66,7 @@ export default {
     next: 'Raise the timeout until the false positives stop. Then crash a node.',
   },
   terms: ['failureDetector', 'falsePositive'],
-  scenario: 'gossip 4; protocol heartbeat; nodes 4; seed 291; set timeout 2s; set loss 20%',
+  scenario: 'gossip 4; protocol heartbeat; nodes 4; seed 1810; set timeout 2s; set loss 20%',
   show: MINUTE,
   view: { traffic: { kinds: [] } },
   steps: [
@@ -85,7 +82,7 @@ export default {
     { name: 'wrong', on: 'main', until: '1700 ms', duration: 4, show: CLOSE_UP, view: { ...FROM_THREE, trail: true } },
     { name: 'minute', on: 'main', until: '54 s', duration: 6, asks: ['half', 'quarter', 'few'] },
     { name: 'patient', on: 'patient', until: '60 s', duration: 5, reveals: true },
-    { name: 'kill', on: 'patient', does: ['kill 3'], until: 'node 3 counts as dead', duration: 4 },
+    { name: 'kill', on: 'patient', does: ['kill 3'], until: 'node 1 declares node 3 dead', duration: 4 },
     { name: 'end', on: 'patient' },
   ],
   casts: { patient: { knobs: { timeout: '4s' } } },
@@ -106,6 +103,7 @@ export default {
   holds: ({ main, patient }) => patient.kill.came && falsePositives(main) > 2 * falsePositives(patient),
   picked: ({ main, patient }) =>
     Math.abs(main.minute.at - patient.patient.at) < 1e6 &&
-    mournedBy(main.listen, 1).length === 0 &&
+    main.listen.frame.false_positives === 0 &&
+    main.wrong.frame.false_positives === 1 &&
     mournedBy(main.wrong, 1).includes(3),
 };

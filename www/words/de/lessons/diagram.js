@@ -18,7 +18,7 @@ export default {
       'Gossip hat keinen Plan: Pro Runde sendet jeder Informierte an zwei zufällige andere (Fanout 2).',
     ],
     gossip: [
-      'Blaue Nachrichten sind für den Empfänger neu, graue sind Duplikate.',
+      'Die Pfeile zeigen, wer wen zuerst informiert hat. Duplikate sind nicht gezeigt.',
       'Gossip umgeht den Absturz mit einem eigenen Baum, doch nur {useful} von {sent} Nachrichten waren neu.',
     ],
     end: 'Der Plan ist billig, aber zerbrechlich. Gossip erreichte alle laufenden Knoten in {rounds} Runden.',

@@ -21,7 +21,7 @@ export default {
     ],
     kill: [
       'Jetzt stürzt Knoten 3 wirklich ab.',
-      'Der Preis: Stürzt Knoten 3 wirklich ab, dauert es {delay}, bis alle es bemerkt haben.',
+      'Der Preis: Stürzt Knoten 3 wirklich ab, merkt Knoten 1 es erst nach {delay}.',
     ],
     end: 'Fehlalarme bei 4 s Timeout: {mistakes}. Absturz erkannt nach {delay}.',
   },

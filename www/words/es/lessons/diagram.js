@@ -18,7 +18,7 @@ export default {
       'El gossip no tiene plan: en cada ronda, cada nodo informado avisa a dos al azar (fanout 2).',
     ],
     gossip: [
-      'Los mensajes azules son novedad para quien los recibe. Los grises son duplicados.',
+      'Las flechas indican quién avisó primero a cada nodo. No se dibujan los duplicados.',
       'El gossip rodea la caída con su propio árbol, pero solo {useful} de {sent} mensajes fueron novedad.',
     ],
     end: 'El plan es barato pero frágil. El gossip llegó a todos los nodos activos en {rounds} rondas.',

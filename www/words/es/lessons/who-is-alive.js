@@ -21,7 +21,7 @@ export default {
     ],
     kill: [
       'Ahora el nodo 3 se cae de verdad.',
-      'El precio: si el nodo 3 se cae de verdad, pasan {delay} hasta que todos lo notan.',
+      'El precio: si el nodo 3 se cae de verdad, el nodo 1 tarda {delay} en notarlo.',
     ],
     end: 'Falsos positivos con una espera de 4 s: {mistakes}. Caída detectada en {delay}.',
   },
