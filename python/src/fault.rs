@@ -35,6 +35,12 @@ pub(crate) fn indentation<T>(line: u32, says: impl Into<String>) -> Outcome<T> {
     Err(Box::new(Fault { line, name: "IndentationError", says: says.into() }))
 }
 
+/// Indentation whose meaning depends on the width of a tab.
+pub(crate) fn mixed_tabs<T>(line: u32) -> Outcome<T> {
+    let says = "inconsistent use of tabs and spaces in indentation".into();
+    Err(Box::new(Fault { line, name: "TabError", says }))
+}
+
 /// The name of the fault for valid Python that this interpreter does not implement.
 pub(crate) const UNSUPPORTED: &str = "UnsupportedFeature";
 /// The feature that an integer overflow is reported as.

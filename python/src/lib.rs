@@ -48,6 +48,7 @@
 //! Asked again in December 2026: starlark and RustPython make a page two and more times as heavy, rhai is another language, and monty has
 //! no limit but the clock, so that the same program would pass on one machine and fail on the next.
 
+mod analysis;
 mod data;
 mod export;
 mod fault;
@@ -61,6 +62,7 @@ mod trace;
 mod tree;
 mod value;
 
+pub use analysis::LocalAssignment;
 pub use data::Data;
 pub use fault::{Fault, Outcome};
 pub use memory::Memory;

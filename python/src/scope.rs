@@ -98,6 +98,20 @@ impl Scopes<'_> {
         }
     }
 
+    fn record_read(&mut self, name: u16) {
+        for scope in self.open.iter_mut().filter(|scope| !scope.code.reads.contains(&name)) {
+            scope.code.reads.push(name);
+        }
+    }
+
+    fn record_assignment(&mut self, targets: &[Target]) {
+        let mut names = Vec::new();
+        targets.iter().for_each(|target| collect_names(target, &mut names));
+        if let Some(scope) = self.open.last_mut() {
+            scope.code.assignments.extend(names.into_iter().map(|name| (name, self.line)));
+        }
+    }
+
     fn block(&mut self, body: &mut [Statement]) -> Outcome<()> {
         body.iter_mut().try_for_each(|statement| {
             self.line = statement.line;
@@ -109,6 +123,9 @@ impl Scopes<'_> {
         match kind {
             Kind::Expression(value) | Kind::Return(Some(value)) | Kind::Yield(value) => self.expression(value),
             Kind::Assign(targets, value) => {
+                if !matches!(value, Expr::Function(..) | Expr::Class(..) | Expr::Decorated(..)) {
+                    self.record_assignment(targets);
+                }
                 self.expression(value)?;
                 self.targets(targets)
             }
@@ -200,6 +217,9 @@ impl Scopes<'_> {
         match expression {
             Expr::Constant(_) | Expr::Super | Expr::Generator(..) => Ok(()),
             Expr::Name(place) => {
+                if let Place::Named(name) = *place {
+                    self.record_read(name);
+                }
                 self.place(place);
                 Ok(())
             }

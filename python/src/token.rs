@@ -1,6 +1,6 @@
 //! From text to words: names, numbers, signs, and where lines and blocks begin and end.
 
-use crate::fault::{BIG_INTEGER, Outcome, indentation, syntax, unsupported};
+use crate::fault::{BIG_INTEGER, Outcome, indentation, mixed_tabs, syntax, unsupported};
 use std::rc::Rc;
 
 /// One word of a program.
@@ -45,15 +45,39 @@ struct Lexer<'a> {
     at: usize,
     line: u32,
     /// How far each open block is indented.
-    indents: Vec<usize>,
+    indents: Vec<Indent>,
     /// Lines of the brackets that are open: inside them line ends mean nothing.
     brackets: Vec<(&'static str, u32)>,
     tokens: Vec<(Token, u32)>,
 }
 
+/// The whitespace before a statement. It is consistent if both measures order the lines in the same way.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Indent {
+    /// A tab advances to the next eighth column.
+    width: usize,
+    /// A tab counts as one.
+    length: usize,
+}
+
+impl Indent {
+    fn extended(self, character: char) -> Self {
+        match character {
+            '\t' => Self { width: (self.width / 8 + 1) * 8, length: self.length + 1 },
+            ' ' => Self { width: self.width + 1, length: self.length + 1 },
+            _ => Self::default(),
+        }
+    }
+
+    fn has_tab(self) -> bool {
+        self.width > self.length
+    }
+}
+
 /// Splits a program into words, each with its line.
 pub(crate) fn tokens(text: &str, first_line: u32) -> Outcome<Vec<(Token, u32)>> {
-    let mut lexer = Lexer { text, at: 0, line: first_line, indents: vec![0], brackets: Vec::new(), tokens: Vec::new() };
+    let indents = vec![Indent::default()];
+    let mut lexer = Lexer { text, at: 0, line: first_line, indents, brackets: Vec::new(), tokens: Vec::new() };
     let mut fresh = true;
     while lexer.at < text.len() {
         // An empty line leaves the next one as fresh.
@@ -97,9 +121,8 @@ impl Lexer<'_> {
 
     /// Reads the beginning of a line; false if the line is empty.
     fn indentation(&mut self) -> Outcome<bool> {
-        // As Python has it: a tab goes on to the next eighth column.
-        let column = |column: usize, letter| if letter == '\t' { (column / 8 + 1) * 8 } else { column + 1 };
-        let width = self.take(|letter| matches!(letter, ' ' | '\t' | '\u{c}')).chars().fold(0, column);
+        let whitespace = self.take(|letter| matches!(letter, ' ' | '\t' | '\u{c}'));
+        let indent = whitespace.chars().fold(Indent::default(), Indent::extended);
         match self.peek() {
             None => return Ok(false),
             Some('#' | '\n' | '\r') => {
@@ -110,18 +133,27 @@ impl Lexer<'_> {
             }
             _ => {}
         }
-        if self.indents.last().is_some_and(|indent| width > *indent) {
-            self.indents.push(width);
-            self.push(Token::Indent);
-        }
-        while self.indents.last().is_some_and(|indent| width < *indent) {
-            self.indents.pop();
-            self.push(Token::Dedent);
-            if self.indents.last().is_some_and(|indent| width > *indent) {
-                return indentation(self.line, "unindent does not match any outer indentation level");
+        let innermost = self.indents.last().copied().unwrap_or_default();
+        if indent.width > innermost.width {
+            if indent.length <= innermost.length {
+                return mixed_tabs(self.line);
             }
+            self.indents.push(indent);
+            self.push(Token::Indent);
+            return Ok(true);
         }
-        Ok(true)
+        while self.indents.pop_if(|open| indent.width < open.width).is_some() {
+            self.push(Token::Dedent);
+        }
+        match self.indents.last() {
+            Some(open) if open.width != indent.width => {
+                let is_mixed = indent.has_tab() != innermost.has_tab();
+                let hint = if is_mixed { ". This block is indented with both tabs and spaces" } else { "" };
+                indentation(self.line, format!("unindent does not match any outer indentation level{hint}"))
+            }
+            Some(open) if *open != indent => mixed_tabs(self.line),
+            _ => Ok(true),
+        }
     }
 
     /// Reads one word; true if it ended the line.

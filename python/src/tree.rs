@@ -43,6 +43,10 @@ pub(crate) struct Code {
     pub annotations: Vec<(Rc<str>, &'static str)>,
     /// The line where each name in `bound` is first assigned.
     pub bound_at: Vec<u32>,
+    /// The name and line of each assignment with `=` to a plain name.
+    pub assignments: Vec<(u16, u32)>,
+    /// The names that it or a function inside it reads.
+    pub reads: Vec<u16>,
     /// `locals` as text; empty for a slot that has no name.
     pub local_names: Vec<Rc<str>>,
     /// Whether `*values` and `**named` follow the parameters, and take what is left.

@@ -91,6 +91,18 @@ fn mistakes_are_told_to_a_beginner() {
         ("send(peer news)", "line 1: SyntaxError: invalid syntax. Perhaps you forgot a comma before 'news'?"),
         ("print 'x'", "line 1: SyntaxError: Missing parentheses in call to 'print'. Did you mean print(...)?"),
         ("def f(x):\nreturn x", "line 1: IndentationError: expected an indented block after function definition"),
+        ("if 1:\n    x = 1\n\ty = 2", "line 3: TabError: inconsistent use of tabs and spaces in indentation"),
+        ("if 1:\n\tx = 1\n        y = 2", "line 3: TabError: inconsistent use of tabs and spaces in indentation"),
+        (
+            "if 1:\n\tif 1:\n\t\tx = 1\n        y = 2",
+            "line 4: TabError: inconsistent use of tabs and spaces in indentation",
+        ),
+        (
+            "if 1:\n\tx = 1\n    y = 2",
+            "line 3: IndentationError: unindent does not match any outer indentation level. \
+             This block is indented with both tabs and spaces",
+        ),
+        ("if 1:\n\tx = 1\nif 1:\n    if 1:\n    \tx = 1 / 0", "line 5: ZeroDivisionError: division by zero"),
         ("x = [1, 2\ny = 3", "line 1: SyntaxError: '[' was never closed"),
         ("x = 'abc", "line 1: SyntaxError: unterminated string literal"),
         ("[].apend(1)", "line 1: AttributeError: 'list' object has no attribute 'apend'. Did you mean: 'append'?"),
