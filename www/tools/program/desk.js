@@ -145,7 +145,7 @@ export class Desk {
   }
 
   close() {
-    this.#app.session.end(this.#activity);
+    return this.#app.leave(this.#activity);
   }
 
   /** @param {boolean} shown */
@@ -171,7 +171,7 @@ export class Desk {
 
   /** @param {Challenge} challenge */
   #choose(challenge) {
-    writeHash('#write'); // the address may hold another program
+    if (this.isOpen) writeHash('#write'); // the address may hold another program
     return this.#begin(challenge);
   }
 
