@@ -176,6 +176,7 @@ fn input_warnings(input: &Input, matcher: &Matcher, names_files: bool) -> Vec<St
     let relevant = input.embedded_faults.iter().filter(|(entries, _)| entries.clone().any(|at| matcher.is_listed(at)));
     let embedded = relevant.map(|(_, fault)| fill(messages::IN_EMBEDDED_FILE, &[&describe(*fault)]));
     let mut warnings: Vec<_> = files.chain(embedded).map(|fault| fill(messages::PARTLY_READ, &[&fault])).collect();
+    warnings.extend_from_slice(&matcher.unread);
     if input.has_conditions && (matcher.off.is_some() || !matcher.reading.turned().is_empty()) {
         warnings.push(messages::CONDITIONS.to_string());
     }

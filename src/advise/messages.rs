@@ -22,6 +22,10 @@ pub const CONDITIONS: &str =
     "This is a template, and all branches of its conditions were read. Render it first for an exact answer.";
 pub const FILE_MISSING: &str =
     "The input refers to a configuration file that it does not contain. Settings in that file were not applied.";
+pub const UNREAD_ASSUMED: &str =
+    "Line # was not fully understood: “#”. The answer assumes that # is #; check whether that line sets another value.";
+pub const UNREAD_SET: &str =
+    "Line # was not fully understood: “#”. The answer takes # to be #, as set elsewhere; that line may change it.";
 
 // Input that a deployment tool still has to turn into a configuration.
 pub const NOT_FINAL_HELM: &str = "This is input for Helm, not the final configuration: the chart adds its own \
@@ -40,6 +44,7 @@ pub const OR_LIVE: &str = "# A running node also reports its settings: #.";
 pub const SET_BY_IMAGE: &str = "set by the # image";
 pub const SET_BY_CHART: &str = "the chart’s default";
 pub const FOLLOWS: &str = "follows from #";
+pub const IF_EDITED: &str = "if the edit on line # succeeds";
 pub const OMITTED: &str = "omitted from config.json";
 pub const LOCKED: &str = "hard-coded in this version";
 pub const MODELED_AS: &str = "modeled as version #, whose timing may differ";
@@ -156,6 +161,7 @@ pub const SOME_REPLICAS: &str = "There are fewer followers than leaders, so some
     answer is for a cluster in which none has.";
 pub const METALLB_BOTH_MODES: &str =
     "The figures apply only to addresses in layer 2 mode. Gossip does not decide failover in BGP mode.";
+pub const UNKNOWN_VERSION: &str = "# is not a known version of #, so it may be a vendor’s own number. It was ignored.";
 pub const OLD_VERSION: &str = "The image is older than any modeled version, so the real timing may differ.";
 
 // What an answer covers.

@@ -3,6 +3,7 @@
 #[cfg(feature = "cli")]
 mod command_line;
 mod dependencies;
+mod mentions;
 mod reader;
 
 /// A row of `expected.txt`, or a heading of `snippets.txt`.

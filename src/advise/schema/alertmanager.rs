@@ -35,6 +35,7 @@ const SIGNATURE: Signature = Signature {
         *clusterPushpullInterval *clusterPeerTimeout alertmanager_cluster* alertmanager_receivers alertmanager_route",
     common_keys: "route.receiver receivers.name inhibit_rules global.resolve_timeout --storage.path
         --cluster.advertise-address",
+    releases: &[(0, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

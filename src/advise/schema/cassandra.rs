@@ -24,6 +24,7 @@ const SIGNATURE: Signature = Signature {
         cassandra_seeds",
     common_keys: "cluster_name listen_address rpc_address storage_port partitioner",
     variables: &["CASSANDRA_CFG_", "CASSANDRA_NUM_TOKENS"],
+    releases: &[(1, 2), (2, 2), (3, 11), (4, 1), (5, Signature::ONGOING), (6, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

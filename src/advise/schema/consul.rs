@@ -29,6 +29,7 @@ const SIGNATURE: Signature = Signature {
         skip_leave_on_interrupt disable_update_check -bootstrap-expect -retry-join -datacenter",
     since: &[("*", Version::new(1, 2))],
     live: Some("/v1/agent/self"),
+    releases: &[(0, 9), (1, Signature::ONGOING), (2, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

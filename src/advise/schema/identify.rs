@@ -33,6 +33,8 @@ pub struct Signature {
     pub unsupported: Option<&'static str>,
     /// The first version that has a key, for the keys that older versions lack. `*` stands for all other keys.
     pub since: &'static [(&'static str, Version)],
+    /// The last minor version of each major one, or [`Self::ONGOING`]. Any other tag is a vendor's own number.
+    pub releases: &'static [(u32, u32)],
     /// The program's version in a version of its Helm chart, where that is known.
     pub version_in_chart: fn(Version) -> Option<Version>,
     /// The beginnings of the variables that its common images and roles pass on to it.
@@ -42,6 +44,9 @@ pub struct Signature {
 }
 
 impl Signature {
+    /// Stands for the last minor version of a series that may still get more.
+    pub const ONGOING: u32 = u32::MAX;
+
     pub const BLANK: Self = Self {
         program: Program { name: "", images: &[], commands: &[] },
         label: "",
@@ -54,10 +59,15 @@ impl Signature {
         fork_of: None,
         unsupported: None,
         since: &[],
+        releases: &[],
         version_in_chart: |_| None,
         variables: &[],
         live: None,
     };
+
+    pub fn is_release(&self, version: Version) -> bool {
+        self.releases.iter().any(|(major, last)| version.major == *major && version.minor.unwrap_or(0) <= *last)
+    }
 
     /// Whether `name` is a variable that is named after this program, but that no common image or role passes on.
     pub fn is_unread_variable(&self, name: &str) -> bool {

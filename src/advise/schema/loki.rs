@@ -27,6 +27,7 @@ const SIGNATURE: Signature = Signature {
         "memberlist -memberlist.* ingester.lifecycler ingester distributor querier compactor auth_enabled ruler
         ruler_storage frontend_worker",
     live: Some("/config"),
+    releases: &[(0, 4), (1, 6), (2, 9), (3, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

@@ -2,6 +2,7 @@
 
 mod dependencies;
 mod deployment;
+mod mentions;
 mod strays;
 
 pub use dependencies::{Dependency, Source};
@@ -68,6 +69,8 @@ pub struct Matcher<'a> {
     pub depends_on: Vec<Dependency>,
     /// The knobs that the pinned version has no key for.
     pub locked: BTreeSet<&'static str>,
+    /// Warnings about the lines that mention a setting but were not understood.
+    pub unread: Vec<String>,
     input: &'a Input,
     /// This product's entries, by index in the input, with their aliases added to their keys.
     entries: BTreeMap<usize, Entry>,
@@ -96,6 +99,7 @@ impl<'a> Matcher<'a> {
             settings: BTreeMap::new(),
             depends_on: Vec::new(),
             locked: BTreeSet::new(),
+            unread: Vec::new(),
             input,
             entries: own.map(|(index, entry)| (index, aliased(entry))).collect(),
             lines: BTreeMap::new(),
@@ -103,10 +107,12 @@ impl<'a> Matcher<'a> {
         };
         let version = matcher.pinned_version();
         product.keys.iter().for_each(|key| matcher.apply(key, version));
+        matcher.assume_edits();
         matcher.check_deployment();
         (schema.rules)(&mut matcher);
         matcher.report_strays();
         matcher.complete_dependencies();
+        matcher.unread = matcher.unread_lines();
         matcher.finish();
         matcher
     }

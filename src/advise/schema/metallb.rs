@@ -23,6 +23,7 @@ const SIGNATURE: Signature = Signature {
     since: &[("--ml-wan-config", Version::new(0, 14)), ("*", Version::new(0, 16))],
     // The project's chart is numbered like MetalLB. Bitnami's has numbers of its own.
     version_in_chart: |chart| Some(if chart.major == 0 { chart } else { Version::new(0, 15) }),
+    releases: &[(0, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

@@ -21,6 +21,7 @@ const SIGNATURE: Signature = Signature {
     common_keys: "memberlist -memberlist.* ingester distributor querier compactor multitenancy_enabled ruler
         ruler_storage frontend_worker limits.ingestion_rate",
     live: Some("/config"),
+    releases: &[(2, 17), (3, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

@@ -21,6 +21,7 @@ const SIGNATURE: Signature = Signature {
     chart_marks: "nomad_node_role nomad_bootstrap_expect",
     common_keys: "datacenter data_dir bind_addr region plugin_dir leave_on_interrupt leave_on_terminate
         disable_update_check -bootstrap-expect -retry-join",
+    releases: &[(0, 12), (1, Signature::ONGOING), (2, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

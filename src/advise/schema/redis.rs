@@ -50,6 +50,7 @@ pub const SIGNATURE: Signature = Signature {
     since: &[("cluster-message-gossip-perc", Version::NEVER)],
     variables: &["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"],
     live: Some("redis-cli config get 'cluster-*'"),
+    releases: &[(2, 8), (3, 2), (4, 0), (5, 0), (6, 2), (7, 4), (8, Signature::ONGOING)],
     ..Signature::BLANK
 };
 
@@ -195,6 +196,8 @@ fn check_cluster_mode(matcher: &mut Matcher) {
     let enabled = match matcher.switch("cluster-enabled") {
         Some(enabled) => enabled,
         None if is_implied || !is_whole => true,
+        // The line that mentions it gets a warning.
+        None if matcher.mentions("cluster-enabled") => true,
         None if matcher.has("cluster-*") || lacks_file(matcher) || matcher.is_incomplete() => {
             matcher.warn(messages::CLUSTER_MODE_ASSUMED, &[]);
             true

@@ -18,6 +18,7 @@ const SIGNATURE: Signature = Signature {
     file_marks: "event_handlers replay_on_join rpc_auth tags_file tombstone_timeout retry_max_attempts",
     common_keys: "node_name retry_join start_join rejoin_after_leave leave_on_terminate skip_leave_on_interrupt bind
         advertise rpc_addr encrypt_key keyring_file snapshot_path discover profile=local -retry-join -rpc-addr",
+    releases: &[(0, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

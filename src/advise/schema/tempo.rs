@@ -25,6 +25,7 @@ const SIGNATURE: Signature = Signature {
     // Charts 1 and 2, of both `tempo` and `tempo-distributed`, install Tempo 2.
     version_in_chart: |chart| Some(Version { major: chart.major.max(2), minor: None }),
     live: Some("/status/config"),
+    releases: &[(0, 7), (1, 5), (2, Signature::ONGOING), (3, Signature::ONGOING)],
     ..Signature::BLANK
 };
 

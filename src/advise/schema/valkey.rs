@@ -23,6 +23,7 @@ const SIGNATURE: Signature = Signature {
     fork_of: Some("redis"),
     since: &[("cluster-message-gossip-perc", Version::new(9, 1))],
     live: Some("valkey-cli config get 'cluster-*'"),
+    releases: &[(7, 2), (8, 1), (9, Signature::ONGOING)],
     ..redis::SIGNATURE
 };
 

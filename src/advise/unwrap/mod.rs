@@ -54,7 +54,8 @@ pub fn unwrap(files: &[File], programs: &[Program]) -> Result<Input, String> {
             // Text copied from a web page has no-break spaces.
             let text = normalize(&file.text).replace('\u{a0}', " ");
             walker.input.tools.extend(tools::from_file(&file.name, &text));
-            walker.file(&file.name, &expand(&text, variables)).map_err(describe)?;
+            let expanded = expand(&text, variables);
+            walker.file(&file.name, text, expanded).map_err(describe)?;
         }
         Ok::<_, String>(walker.input)
     };

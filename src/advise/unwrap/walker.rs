@@ -50,6 +50,16 @@ pub struct Input {
     pub lacks_file: bool,
     /// The text of all files.
     pub text: String,
+    pub sources: Vec<SourceText>,
+}
+
+/// The text of one file. Both forms have the same lines.
+#[derive(Debug)]
+pub struct SourceText {
+    pub name: String,
+    pub written: String,
+    /// With its variables and template actions replaced.
+    pub expanded: String,
 }
 
 /// A position in the tree.
@@ -99,7 +109,7 @@ impl<'a> Walker<'a> {
     }
 
     /// Adds the entries of one file. Fails if the input exceeds a limit.
-    pub fn file(&mut self, name: &str, file: &Expanded) -> Result<(), Fault> {
+    pub fn file(&mut self, name: &str, written: String, file: Expanded) -> Result<(), Fault> {
         // The files that products ship with start with a title, which survives pasting.
         let title = file.text.lines().next().filter(|line| line.starts_with('#') && line.contains(" config"));
         let mut scope = Scope::default();
@@ -109,6 +119,7 @@ impl<'a> Walker<'a> {
         self.input.faults.extend(fault.map(|fault| (name.to_string(), fault)));
         self.input.has_conditions |= file.has_conditions;
         self.input.text += &file.text;
+        self.input.sources.push(SourceText { name: name.to_string(), written, expanded: file.text });
         Ok(())
     }
 

@@ -107,6 +107,13 @@ export default {
     'Die Eingabe verrät die Tempo-Version nicht. heartbeat_timeout ist standardmäßig 1m für die Live-Stores von Tempo 3, wie hier angenommen, und 5m für die Ingester von Tempo 2.',
   '# was applied, but neither the product nor its common images and Ansible roles are known to read it. Check that yours passes it on.':
     '# wurde angewendet, aber soweit bekannt lesen weder das Produkt noch seine üblichen Images und Ansible-Rollen diese Variable. Prüfe, ob sie bei dir weitergegeben wird.',
+  'Line # was not fully understood: “#”. The answer assumes that # is #; check whether that line sets another value.':
+    'Zeile # wurde nicht ganz verstanden: „#“. Die Antwort nimmt für # den Wert # an; prüfe, ob diese Zeile einen anderen Wert setzt.',
+  'Line # was not fully understood: “#”. The answer takes # to be #, as set elsewhere; that line may change it.':
+    'Zeile # wurde nicht ganz verstanden: „#“. Die Antwort verwendet für # den an anderer Stelle gesetzten Wert #; diese Zeile ändert ihn vielleicht.',
+  'if the edit on line # succeeds': 'falls die Änderung in Zeile # gelingt',
+  '# is not a known version of #, so it may be a vendor’s own number. It was ignored.':
+    '# ist keine bekannte Version von #, also vielleicht die Nummer eines Anbieters. Sie wurde ignoriert.',
   'The image is older than any modeled version, so the real timing may differ.':
     'Das Image ist älter als jede modellierte Version; die echten Zeiten können abweichen.',
   'Validated against a real cluster of #.': 'Mit einem echten Cluster von # validiert.',

@@ -103,6 +103,13 @@ export default {
     'La entrada no indica la versión de Tempo. heartbeat_timeout vale por defecto 1m en los live-stores de Tempo 3, que se supone aquí, y 5m en los ingesters de Tempo 2.',
   '# was applied, but neither the product nor its common images and Ansible roles are known to read it. Check that yours passes it on.':
     'Se aplicó #, pero no consta que la lean ni el producto ni sus imágenes y roles de Ansible habituales. Comprueba que los tuyos la transmitan.',
+  'Line # was not fully understood: “#”. The answer assumes that # is #; check whether that line sets another value.':
+    'La línea # no se entendió del todo: «#». La respuesta supone que # es #; comprueba si esa línea fija otro valor.',
+  'Line # was not fully understood: “#”. The answer takes # to be #, as set elsewhere; that line may change it.':
+    'La línea # no se entendió del todo: «#». La respuesta usa para # el valor #, fijado en otro lugar; esa línea podría cambiarlo.',
+  'if the edit on line # succeeds': 'si la edición de la línea # funciona',
+  '# is not a known version of #, so it may be a vendor’s own number. It was ignored.':
+    '# no es una versión conocida de #; quizá sea la numeración de un proveedor. Se ignoró.',
   'The image is older than any modeled version, so the real timing may differ.':
     'La imagen es anterior a todas las versiones modeladas, así que los tiempos reales pueden variar.',
   'Validated against a real cluster of #.': 'Validado con un clúster real de #.',

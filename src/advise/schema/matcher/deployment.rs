@@ -21,8 +21,13 @@ impl Matcher<'_> {
         self.launches().filter(|launch| launch.is_chart).find_map(|launch| launch.version)
     }
 
-    /// The product's version as the input writes it: in an image's tag, a variable or an operator's resource.
+    /// The product's version as the input writes it.
     pub(super) fn written_version(&self) -> Option<Version> {
+        self.version_numbers().into_iter().find(|version| self.schema.signature.is_release(*version))
+    }
+
+    /// The numbers in the product's image tags, then those in variables and an operator's resource.
+    fn version_numbers(&self) -> Vec<Version> {
         let name = self.schema.signature.program.name;
         let is_own_tag = |entry: &&Entry| {
             let owner = entry.path.iter().rev().skip(1).find(|key| *key != "image");
@@ -31,8 +36,8 @@ impl Matcher<'_> {
         // With a repository, the image has been recognized already, or belongs to another program.
         let tags = self.find("*image.tag tag").into_iter().filter(is_own_tag).filter(|_| !self.has("image.repository"));
         let fields = format!("{name}_version Alertmanager:spec.version alertmanagerSpec.version *.serverVersion");
-        let written = self.find(&fields).into_iter().chain(tags).find_map(|entry| Version::parse(&entry.value));
-        self.launches().filter(|launch| !launch.is_chart).find_map(|launch| launch.version).or(written)
+        let written = self.find(&fields).into_iter().chain(tags).filter_map(|entry| Version::parse(&entry.value));
+        self.launches().filter(|launch| !launch.is_chart).filter_map(|launch| launch.version).chain(written).collect()
     }
 
     /// The product's version, as written or as it follows from the chart's.
@@ -70,6 +75,10 @@ impl Matcher<'_> {
         }
         if self.is_incomplete() {
             self.warn(messages::FILE_MISSING, &[]);
+        }
+        let signature = self.schema.signature;
+        if let Some(unknown) = self.version_numbers().into_iter().find(|version| !signature.is_release(*version)) {
+            self.warn(messages::UNKNOWN_VERSION, &[&unknown.to_string(), signature.label]);
         }
     }
 

@@ -8,7 +8,7 @@ use crate::knob::nearest;
 use std::collections::BTreeSet;
 
 /// A key with fewer letters, such as `profile`, is too common a word to be reported wherever it occurs.
-const MIN_DISTINCTIVE: usize = 9;
+pub(super) const MIN_DISTINCTIVE: usize = 9;
 
 impl Matcher<'_> {
     /// Reports what looks like a gossip setting but matched nothing: unknown, misspelled and misplaced keys.
@@ -40,21 +40,6 @@ impl Matcher<'_> {
                 let unknown = fill(messages::UNKNOWN_KEY, &[label]);
                 self.report(key.clone(), meant.map_or(unknown, |meant| fill(messages::MISSPELLED, &[meant])));
                 self.lines.insert(index, Line { key, value: None, fate: Fate::Unknown { near } });
-            }
-        }
-        self.report_unparsed(names, &misplaced);
-    }
-
-    /// Reports keys in text that no stage understood, such as the argument of `sed`.
-    fn report_unparsed(&mut self, names: Vec<(&str, String)>, why: &str) {
-        let code = self.input.text.lines().flat_map(|line| line.split("\\n")).filter_map(|line| line.split('#').next());
-        let code = code.filter(|line| !line.trim_start().starts_with(['/', '*', ';']));
-        let words: Vec<String> = code.flat_map(str::split_whitespace).map(letters).collect();
-        let parsed: Vec<String> = self.input.entries.iter().map(|entry| letters(entry.name())).collect();
-        for (name, letters) in names {
-            let occurs = |words: &[String]| words.iter().any(|word| word.contains(&letters));
-            if occurs(&words) && !occurs(&parsed) && !self.has(&path_of(self.reading.product, name)) {
-                self.report(name.to_string(), why.to_string());
             }
         }
     }
