@@ -2,6 +2,7 @@
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { seconds, words } from '../../words/words.js';
 import { conditionNote, currentError, currentStep, effectNotes, isFinished } from './step-text.js';
+import { namesInStatement, tokenize } from './tokens.js';
 
 /** @import { Call, Variable } from './calls.js' */
 /**
@@ -17,13 +18,11 @@ import { conditionNote, currentError, currentStep, effectNotes, isFinished } fro
 
 const KEYWORDS = `and as assert break class continue def del elif else except finally for from global if import in is
   lambda nonlocal not or pass raise return try while with yield`.split(/\s+/);
-/** Splits a line into comments, strings, words and what lies between them. */
-const TOKENS = /(#.*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[\p{L}\p{N}_]+)/u;
 const PARAMETERS = { on_write: ['key', 'value'], on_message: ['sender', 'message'], on_tick: [] };
 
 /** @param {string} line */
 function highlight(line) {
-  return line.split(TOKENS).map((token, index, tokens) => {
+  return tokenize(line).map((token, index, tokens) => {
     // Spaces that align a comment would only make the line wrap.
     if (tokens[index + 1]?.startsWith('#')) return token.replace(/ {3,}$/, '  ');
     if (token.startsWith('#')) return html`<span class="comment">${token}</span>`;
@@ -67,12 +66,15 @@ function listing(call) {
 /**
  * @param {string} title
  * @param {Variable[]} variables
- * @param {string[]} changing The names of those that the current line changes.
+ * @param {Set<string>} used The names of those that the current line mentions.
+ * @param {string[]} changing The names of those that it changes.
  */
-function table(title, variables, changing) {
+function table(title, variables, used, changing) {
   if (variables.length === 0) return nothing;
-  const row = (/** @type {Variable} */ [name, value]) =>
-    html`<div class=${changing.includes(name) ? 'changing' : ''}><dt>${name}</dt><dd>${value}</dd></div>`;
+  const row = (/** @type {Variable} */ [name, value]) => {
+    const state = changing.includes(name) ? 'used changing' : used.has(name) ? 'used' : '';
+    return html`<div class=${state} style="--length: ${value.length}"><dt>${name}</dt><dd>${value}</dd></div>`;
+  };
   return html`<h3>${title}</h3><dl>${variables.map(row)}</dl>`;
 }
 
@@ -89,8 +91,10 @@ function values(call) {
     step.function === handler && input.some((given) => given[0] === name && given[1] === value);
   const variables = [...step.globals, ...step.locals.filter((variable) => !isInput(variable))];
   const changing = step.changes.map(([variable]) => variable);
-  return html`${table(handler === 'on_write' ? text.write : text.message, input, [])}
-    ${table(text.variables(node), variables, changing)}`;
+  const used = namesInStatement(call.source, call.lines[call.step]);
+  const usedInput = new Set(step.locals.filter(isInput).flatMap(([name]) => (used.has(name) ? [name] : [])));
+  return html`${table(handler === 'on_write' ? text.write : text.message, input, usedInput, [])}
+    ${table(text.variables(node), variables, used, changing)}`;
 }
 
 /** @param {Panels} panels */
@@ -128,14 +132,29 @@ export function stepperPanels(panels) {
 }
 
 /**
- * Scrolls the panels, but not the page, to the latest line and to the variable that it changes.
+ * Scrolls a panel, but not the page, until a row is in view.
+ * @param {Element} panel
+ * @param {Element} row
+ * @param {boolean} [centers] Whether a row that is out of view goes to the middle, rather than to the nearest edge.
+ */
+function reveal(panel, row, centers = false) {
+  const [inner, outer] = [row.getBoundingClientRect(), panel.getBoundingClientRect()];
+  if (inner.top >= outer.top && inner.bottom <= outer.bottom) return;
+  const room = Math.max(0, outer.height - inner.height);
+  const margin = centers ? room / 2 : inner.top < outer.top ? 0 : room;
+  panel.scrollTop += inner.top - outer.top - margin;
+}
+
+/**
+ * Brings the latest line into view, and the variables that it uses. If not all variables fit, those move to the top.
  * @param {HTMLElement} stepper
  */
 export function revealStep(stepper) {
-  for (const row of stepper.querySelectorAll('[data-latest], .changing')) {
-    const panel = /** @type {Element} */ (row.closest('ol, .values'));
-    const [inner, outer] = [row.getBoundingClientRect(), panel.getBoundingClientRect()];
-    if (inner.top >= outer.top && inner.bottom <= outer.bottom) continue;
-    panel.scrollTop += inner.top - outer.top - Math.max(0, (outer.height - inner.height) / 2);
-  }
+  const [line, panel] = [stepper.querySelector('[data-latest]'), stepper.querySelector('.values')];
+  if (line?.parentElement) reveal(line.parentElement, line, true);
+  if (!panel) return;
+  panel.classList.toggle('crowded', panel.scrollHeight > panel.clientHeight);
+  // Where even these do not fit, the short values win.
+  const values = [...panel.querySelectorAll('.used dd')].sort((a, b) => b.clientHeight - a.clientHeight);
+  for (const value of values) reveal(panel, value);
 }
