@@ -146,12 +146,12 @@ fn a_failed_test_opens_at_the_call_that_it_blames() {
             "    pass\ndef on_message",
             "did not store that",
             "on_write",
-            2,
+            3,
         ),
-        ("anti-entropy", "value > known", "value < known", "but did not store it", "on_message", 4),
+        ("anti-entropy", "value > known", "value < known", "but did not store it", "on_message", 6),
         ("anti-entropy", "known[key] = value\ndef on_tick", shrinks, "removed it", "on_message", 9),
         ("anti-entropy", "message.items()", "message.itmes()", "crashed", "on_message", 5),
-        ("anti-entropy", "send(peer, known)", "pass", "No node sent", "on_write", 2),
+        ("anti-entropy", "send(peer, known)", "pass", "No node sent", "on_tick", 9),
         ("only-pull", "", "", "without an open request", "on_tick", 10),
     ] {
         let (explanation, call) = blamed(challenge, &GOSSIP.replace(from, to));

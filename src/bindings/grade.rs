@@ -24,6 +24,12 @@ pub fn challenge_warnings(file: &str) -> Result<Vec<String>, JsValue> {
     Assignment::parse(file).map(|assignment| assignment.warnings()).map_err(|problem| refusal(&problem))
 }
 
+/// Returns the line that keeps a program from running, if there is one.
+#[wasm_bindgen(js_name = programErrorLine)]
+pub fn program_error_line(program: &str) -> Option<u32> {
+    grade::error_line(program)
+}
+
 /// Runs a program `runs` times through one row of a challenge. Throws a list of problems, where the program can't run.
 ///
 /// `seed` fixes the faults. `file` is the text of a challenge file, which takes the place of the built-in `challenge`.

@@ -3,7 +3,7 @@
 use super::file::Schedule;
 use super::run::Run;
 use super::{Challenge, Failure, Gap, Plan, Row, explain};
-use crate::protocols::program::{self, probe::Probe};
+use crate::protocols::program;
 use crate::registry::Problems;
 use crate::sim::scenario;
 use crate::stepper::CallQuery;
@@ -100,6 +100,8 @@ pub struct TestResult {
     pub printed: Vec<String>,
     /// Finds the handler call to blame in the run in `failure`; see [`find_call`](crate::stepper::find_call).
     pub call: Option<CallQuery>,
+    /// The line of the error that crashed a node in that run.
+    pub error_line: Option<u32>,
 }
 
 /// A run that failed.
@@ -238,13 +240,9 @@ impl Test {
 impl Counterexample {
     /// Adds the explanation and the replay to a result.
     fn report(self, result: TestResult) -> Result<TestResult, Problems> {
-        let Self { plan, seed, mut gap, ended, printed } = self;
-        if let Some(update) = gap.news {
-            let mut run = Run::start(&plan)?;
-            run.install(Probe::targeting(gap.node, update));
-            run.advance(ended);
-            gap = explain::missing_update(&run, gap.node, update);
-        }
+        let Self { plan, seed, gap, ended, printed } = self;
+        let (gap, reprinted) = explain::diagnose(&plan, gap, ended)?;
+        let printed = reprinted.unwrap_or(printed);
         let call = Some(gap.blamed_call(ended));
         let failure = Failure {
             nodes: plan.nodes,
@@ -254,6 +252,14 @@ impl Counterexample {
             scenario: scenario::write(&plan.setup),
         };
         let onset = gap.onset.map(|onset| onset.micros() as f64);
-        Ok(TestResult { seed: Some(seed), failure: Some(failure), onset, printed, call, ..result })
+        Ok(TestResult {
+            seed: Some(seed),
+            failure: Some(failure),
+            onset,
+            printed,
+            call,
+            error_line: gap.error_line,
+            ..result
+        })
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::protocol::{NodeId, Update};
 use crate::protocols::program::key;
+use crate::protocols::program::monitor::Sent;
 use crate::stepper::{CallQuery, Focus};
 use crate::time::Instant;
 
@@ -22,12 +23,57 @@ pub struct Gap {
     pub(super) call: Option<CallQuery>,
     /// Whether a correct program could have been this unlucky.
     pub(super) may_be_bad_luck: bool,
+    pub(super) symptom: Symptom,
+    /// The line of the error, if the program raised one.
+    pub(super) error_line: Option<u32>,
+}
+
+/// The kind of failure, where a replay can find out more about its cause.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Symptom {
+    /// The check has said all there is to say.
+    Explained,
+    /// A graded variable does not exist, or has the wrong type.
+    Undefined(&'static str),
+    /// The node lacks [`Gap::news`].
+    Missing,
+    /// The node lacked [`Gap::news`] at this deadline.
+    Late(Instant),
+    /// The node's `alive` is wrong about this member.
+    Member(NodeId),
+    Average,
+    /// The node sent this message when all should have been silent.
+    Repeated(Sent),
+}
+
+impl Symptom {
+    /// Returns the graded variable to watch in the replay.
+    pub fn variable(self) -> Option<&'static str> {
+        match self {
+            Self::Explained => None,
+            Self::Undefined(variable) => Some(variable),
+            Self::Missing | Self::Late(_) | Self::Repeated(_) => Some("known"),
+            Self::Member(_) => Some("alive"),
+            Self::Average => Some("average"),
+        }
+    }
 }
 
 impl Gap {
     /// A gap that a sentence tells.
     pub fn new(node: NodeId, says: String) -> Self {
-        Self { node, news: None, says, at: None, over_budget: false, onset: None, call: None, may_be_bad_luck: false }
+        Self {
+            node,
+            news: None,
+            says,
+            at: None,
+            over_budget: false,
+            onset: None,
+            call: None,
+            may_be_bad_luck: false,
+            symptom: Symptom::Explained,
+            error_line: None,
+        }
     }
 
     /// The same, and the moment where it came to be.
@@ -40,9 +86,13 @@ impl Gap {
         Self { call: Some(CallQuery::latest(node, at, focus)), ..self }
     }
 
-    /// A gap that a message from `from` to `to` caused, sent at `at`.
-    pub(super) fn sent(from: NodeId, to: NodeId, says: String, at: Instant) -> Self {
-        Self::at(from, says, at).blaming(from, at, Focus::Send { to })
+    /// Blames the call that `call` selects, if there is one.
+    pub(super) fn blaming_call(self, call: impl Into<Option<CallQuery>>) -> Self {
+        Self { call: call.into().or(self.call), ..self }
+    }
+
+    pub(super) fn with_symptom(self, symptom: Symptom) -> Self {
+        Self { symptom, ..self }
     }
 
     /// Returns the call to blame: by default the node's last one, or without a node the last one that sent a message.
@@ -51,14 +101,13 @@ impl Gap {
         self.call.clone().unwrap_or_else(|| CallQuery::latest(self.node, self.at.unwrap_or(ended), focus))
     }
 
-    /// A node never learned something.
-    pub(super) fn news(node: NodeId, news: Update) -> Self {
-        Self { news: Some(news), ..Self::new(node, String::new()) }
-    }
-
     /// Whether another run lacks the same kind of thing: other nodes and numbers, but the same words.
     pub(super) fn resembles(&self, other: &Self) -> bool {
-        let words = |gap: &Self| gap.says.replace(|c: char| c.is_ascii_digit(), "");
+        let words = |gap: &Self| {
+            // Which of the budgets runs out first depends on the cluster's size.
+            let compared = if gap.onset.is_some() { gap.says.split(". ").next() } else { None };
+            compared.unwrap_or(&gap.says).replace(|c: char| c.is_ascii_digit(), "")
+        };
         self.news.is_some() == other.news.is_some() && words(self) == words(other)
     }
 }

@@ -18,6 +18,7 @@ mod property;
 mod rules;
 mod run;
 
+pub use crate::protocols::program::error_line;
 pub use assignment::{Assignment, Test, TestResult};
 pub use gap::{Gap, entry};
 pub use plan::{Demand, Look, Plan};

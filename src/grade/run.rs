@@ -7,6 +7,7 @@ use crate::protocol::NodeId;
 use crate::protocols::program::budget::BUDGETS;
 use crate::protocols::program::monitor::Monitor;
 use crate::protocols::program::probe::Probe;
+use crate::protocols::program::watch::Watch;
 use crate::protocols::program::{self, Program};
 use crate::registry::family::{Family, Node};
 use crate::registry::{self, Problems};
@@ -110,6 +111,10 @@ impl Run {
 
     pub fn install(&mut self, probe: Probe) {
         self.program().monitor_mut().expect("a graded run is monitored").probe = Some(probe);
+    }
+
+    pub fn watch(&mut self, watch: Watch) {
+        self.program().monitor_mut().expect("a graded run is monitored").watch = Some(watch);
     }
 
     pub fn monitor(&self) -> Ref<'_, Monitor> {

@@ -86,6 +86,7 @@ test('a failed test opens at the line at fault, and steps both ways', async ({ p
   const node = await followedNode(page);
   await expectLine(page, 9);
   await expect(caption(page)).toHaveText(captions.regresses(node));
+  await expect(page.locator('.debugger header p')).toContainText(program.shrunk(2, 4));
   await expect(page.locator('.debugger li.ran .number')).toHaveText(['6', '7', '8']);
   const [, key, newer, older] = /known\[(.*)] .* (\d) .* (\d)/.exec(
     await currentLine(page).locator('.note').innerText(),
@@ -139,6 +140,27 @@ test('any program steps without a test, on any node, through a long loop', async
   await page.keyboard.press('Enter');
   await expect(page.locator('.debugger .call')).toContainText(stepper.call('', 3, ''));
 });
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+]) {
+  test(`the variables of the current line stay in view at ${viewport.width} pixels`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    const globals = Array.from({ length: 20 }, (_, index) => `unused${index} = ${index}; `).join('');
+    const text = OVERWRITES.replace('known = {}', `${globals}known = {}`);
+    await write(
+      page,
+      `limit = 0; ${text.replace('known[key] = value\n\ndef on_t', 'known[key] = value + limit\n\ndef on_t')}`,
+    );
+    await openFailure(page);
+    await expectLine(page, 9);
+    await expect(page.locator('.debugger .used dt')).toHaveText(['limit', 'known', 'key', 'value']);
+    for (const value of await page.locator('.debugger .used dd').all()) {
+      await expect(value).toBeInViewport({ ratio: 0.9 });
+    }
+  });
+}
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });

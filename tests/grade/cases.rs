@@ -1,6 +1,6 @@
 //! The programs in `tests/cases/programs`, against their model-labelled verdicts in `expected.tsv`.
 
-use super::{assignment, first_failure, result};
+use super::{SEED, assignment, first_failure};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases/programs");
 
@@ -36,7 +36,11 @@ fn unsupported_python_is_refused_by_name_at_its_line() {
 #[test]
 fn wrong_programs_fail_for_their_real_reason() {
     check_all("fail", |program, challenge, test, reason| {
-        let failure = [2, 20].into_iter().find_map(|runs| result(challenge, test, program, runs).failure);
-        Some(failure.map_or("passed".into(), |failure| failure.says)).filter(|says| !says.contains(reason))
+        let test = assignment(challenge).tests.into_iter().find(|other| other.name == test).expect(test);
+        let says = [2, 20].into_iter().find_map(|runs| match test.grade(program, runs, SEED) {
+            Ok(result) => result.failure.map(|failure| failure.says),
+            Err(problems) => Some(problems[0].message.clone()),
+        });
+        Some(says.unwrap_or("passed".into())).filter(|says| !says.contains(reason))
     });
 }

@@ -1,8 +1,10 @@
 //! The grader: correct programs pass, and wrong ones fail for their real reason.
 
 mod cases;
+mod claims;
 #[cfg(feature = "cli")]
 mod cli;
+mod diagnosis;
 mod files;
 mod margins;
 mod mutants;

@@ -1,8 +1,9 @@
 //! Checks of what the nodes hold. Each returns the first violation.
 
-use crate::grade::gap::{Gap, time, versioned};
+use crate::grade::explain::{members, query};
+use crate::grade::gap::{Gap, Symptom, time, versioned};
 use crate::grade::run::Run;
-use crate::protocol::{Knowledge, Update};
+use crate::protocol::{Knowledge, NodeId, Update};
 use crate::protocols::program::{news, one_line};
 use crate::stepper::Focus;
 use crate::time::{Duration, Instant};
@@ -19,9 +20,17 @@ fn lacking(run: &Run, update: Update) -> Option<Gap> {
     let look = run.look();
     let node = look.running().find(|node| run.simulation.knowledge(*node, update) == Knowledge::Susceptible)?;
     Some(match look.read(node, "known") {
-        Some(Data::Dict(_)) => Gap::news(node, update),
-        _ => Gap::new(node, format!("Node {node} needs a global dict named known that maps keys to numbers.")),
+        Some(Data::Dict(_)) => {
+            let (now, entry, written) = (time(run.now()), versioned(update), time(run.monitor().writes[&update]));
+            let says = format!("At {now}, node {node} is missing {entry}, written at {written}.");
+            Gap { news: Some(update), ..Gap::new(node, says) }.with_symptom(Symptom::Missing)
+        }
+        _ => undefined(node, "known", "a global dict named known that maps keys to numbers"),
     })
+}
+
+fn undefined(node: NodeId, variable: &'static str, needed: &str) -> Gap {
+    Gap::new(node, format!("Node {node} needs {needed}.")).with_symptom(Symptom::Undefined(variable))
 }
 
 pub fn missing_update(run: &Run) -> Option<Gap> {
@@ -36,13 +45,24 @@ pub fn invented_update(run: &Run) -> Option<Gap> {
             let was_written = news(key, version).is_some_and(|held| written.iter().any(|update| update.covers(held)));
             // Version 0 stands for "nothing yet", as in a defaultdict.
             if version != 0 && !was_written && invented.is_none() {
-                let says = format!("Node {node} has {} = {version} in known, which no client wrote.", one_line(key));
-                invented =
-                    Some(Gap::new(node, says).blaming(node, run.now(), Focus::change("known", Some(key.into()))));
+                invented = Some(invention(run, node, key, version));
             }
         });
         invented
     })
+}
+
+/// Blames the first node that stored an invented entry, where that is recorded.
+fn invention(run: &Run, node: NodeId, key: &str, version: i64) -> Gap {
+    let (monitor, focus) = (run.monitor(), Focus::change("known", Some(key.into())));
+    let says = format!("Node {node} has {} = {version} in known, which no client wrote.", one_line(key));
+    match monitor.changes.iter().find(|change| Some(change.entry) == news(key, version)) {
+        Some(first) => {
+            let says = format!("{says} Node {} stored that value first, at {}.", first.node, time(first.at));
+            Gap::new(node, says).blaming_call(query(&monitor.call(first.call), focus))
+        }
+        None => Gap::new(node, says).blaming(node, run.now(), focus),
+    }
 }
 
 /// Considers the nodes that have been up since the write.
@@ -62,7 +82,7 @@ pub fn slow_update(run: &Run, limit: Duration) -> Option<Gap> {
             time(written),
             limit.micros() / 1_000
         );
-        Some(Gap::at(node, says, written).blaming(update.subject, written, Focus::handler("on_write")))
+        Some(Gap { news: Some(update), ..Gap::new(node, says) }.with_symptom(Symptom::Late(written + limit)))
     })
 }
 
@@ -73,12 +93,12 @@ pub fn wrong_average(run: &Run, tolerance: f64) -> Option<Gap> {
         let estimate = match look.read(node, "average") {
             Some(Data::Int(number)) => number as f64,
             Some(Data::Float(number)) => number,
-            _ => return Some(Gap::new(node, format!("Node {node} needs a global number named average."))),
+            _ => return Some(undefined(node, "average", "a global number named average")),
         };
         let is_close = (estimate - mean).abs() <= mean * tolerance;
         let says =
             || format!("At {}, node {node} estimates {estimate:.2}, but the average is {mean:.2}.", time(run.now()));
-        (!is_close).then(|| Gap::new(node, says()).blaming(node, run.now(), Focus::change("average", None)))
+        (!is_close).then(|| Gap::new(node, says()).with_symptom(Symptom::Average))
     })
 }
 
@@ -89,18 +109,16 @@ pub fn wrong_member(run: &Run, grace: Duration) -> Option<Gap> {
     let now = || time(run.now());
     look.running().filter(|node| is_settled(run.uptime(*node).started)).find_map(|node| {
         let wrong_list = |says| Gap::new(node, says).blaming(node, run.now(), Focus::change("alive", None));
-        let alive = match look.read(node, "alive") {
-            Some(Data::List(alive) | Data::Set(alive) | Data::Tuple(alive)) => alive,
-            Some(Data::Dict(entries)) => entries.iter().map(|(key, _)| key.clone()).collect(),
-            _ => return Some(Gap::new(node, format!("Node {node} needs a global list named alive."))),
+        let Some(alive) = look.read(node, "alive").as_ref().and_then(members) else {
+            return Some(undefined(node, "alive", "a global list named alive"));
         };
         if let Some(stranger) = alive.iter().find(|member| !ids.contains(member)) {
             let stranger = one_line(&stranger.to_string());
             return Some(wrong_list(format!("Node {node} lists {stranger} as alive, but there is no such node.")));
         }
-        let says = look.nodes().zip(&ids).find_map(|(other, id)| {
+        look.nodes().zip(&ids).find_map(|(other, id)| {
             let uptime = run.uptime(other);
-            match (uptime.is_up, alive.contains(id), uptime.crashed) {
+            let says = match (uptime.is_up, alive.contains(id), uptime.crashed) {
                 (true, false, None) => {
                     Some(format!("At {}, node {node} does not list node {other}, which is alive.", now()))
                 }
@@ -113,8 +131,8 @@ pub fn wrong_member(run: &Run, grace: Duration) -> Option<Gap> {
                     Some(format!("At {}, node {node} lists node {other}, which crashed at {}.", now(), time(crashed)))
                 }
                 _ => None,
-            }
-        });
-        says.map(wrong_list)
+            };
+            says.map(|says| wrong_list(says).with_symptom(Symptom::Member(other)))
+        })
     })
 }

@@ -1,6 +1,7 @@
 //! Checks of what the nodes have sent. Each returns the first violation.
 
-use crate::grade::gap::{Gap, time, versioned};
+use crate::grade::explain::{heaviest, query, sending};
+use crate::grade::gap::{Gap, Symptom, time, versioned};
 use crate::grade::run::Run;
 use crate::protocol::NodeId;
 use crate::protocols::program::key;
@@ -10,6 +11,18 @@ use crate::time::{Duration, Instant};
 
 const CHECKSUM_HINT: &str = "Send less while nodes agree: comparing checksum(known) takes only a few bytes.";
 
+/// A violation by one message.
+fn by_message(run: &Run, message: &Sent, says: String) -> Gap {
+    Gap::at(message.from, says, message.at).blaming_call(sending(&run.monitor(), message))
+}
+
+/// A violation by all messages from `since` on. Blames the handler whose messages `cost` the most.
+fn by_all(run: &Run, since: Instant, cost: fn(&Sent) -> u64, says: String) -> Gap {
+    let monitor = run.monitor();
+    let call = heaviest(&monitor, monitor.sent_since(since), cost).map(|message| sending(&monitor, message));
+    Gap::new(NodeId::NOBODY, says).blaming_call(call)
+}
+
 pub fn too_many_bytes(run: &Run, limit: u64) -> Option<Gap> {
     let bytes = run.simulation.tally().bytes / u64::from(run.simulation.settings().nodes);
     (bytes > limit).then(|| {
@@ -17,48 +30,49 @@ pub fn too_many_bytes(run: &Run, limit: u64) -> Option<Gap> {
             "The average node had sent {bytes} bytes by {}; the limit for the run is {limit}.",
             time(run.now())
         );
-        Gap::new(NodeId::NOBODY, format!("{fact} {CHECKSUM_HINT}"))
+        by_all(run, Instant::ZERO, |sent| sent.payload.into(), format!("{fact} {CHECKSUM_HINT}"))
     })
 }
 
 pub fn large_messages(run: &Run, period: Duration, limit: u64) -> Option<Gap> {
     let (monitor, since) = (run.monitor(), Instant::from_micros(run.now().micros().saturating_sub(period.micros())));
-    let recent = &monitor.sent[monitor.sent.partition_point(|sent| sent.at < since)..];
+    let recent = monitor.sent_since(since);
     let mean = recent.iter().map(|sent| u64::from(sent.payload)).sum::<u64>().checked_div(recent.len() as u64)?;
     let (from, to) = (time(since), time(run.now()));
     let fact = format!("Between {from} and {to}, the average message had {mean} bytes; the limit is {limit}.");
-    (mean > limit).then(|| Gap::new(NodeId::NOBODY, format!("{fact} {CHECKSUM_HINT}")))
+    (mean > limit).then(|| by_all(run, since, |sent| sent.payload.into(), format!("{fact} {CHECKSUM_HINT}")))
 }
 
 pub fn too_many_messages(run: &Run, limit: u64) -> Option<Gap> {
     let per_write = run.simulation.tally().sent / run.monitor().writes.len().max(1) as u64;
     let says = || format!("The nodes sent {per_write} messages per write; they must send fewer than {limit}.");
-    (per_write >= limit).then(|| Gap::new(NodeId::NOBODY, says()))
+    (per_write >= limit).then(|| by_all(run, Instant::ZERO, |_| 1, says()))
 }
 
 pub fn oversized_message(run: &Run, limit: u64) -> Option<Gap> {
-    let Sent { at, from, to, payload, .. } = *run.monitor().sent.iter().find(|sent| u64::from(sent.payload) > limit)?;
+    let message @ Sent { at, from, payload, .. } =
+        *run.monitor().sent.iter().find(|sent| u64::from(sent.payload) > limit)?;
     let says = format!("At {}, node {from} sent a message of {payload} bytes; the limit is {limit}.", time(at));
-    Some(Gap::sent(from, to, says, at))
+    Some(by_message(run, &message, says))
 }
 
 pub fn late_message(run: &Run, period: Duration) -> Option<Gap> {
     let deadline = Instant::from_micros(run.now().micros().saturating_sub(period.micros()));
-    let Sent { at, from, to, .. } = *run.monitor().sent.iter().find(|sent| sent.at >= deadline)?;
+    let message @ Sent { at, from, to, .. } = *run.monitor().sent.iter().find(|sent| sent.at >= deadline)?;
     let says = format!(
         "At {}, node {from} sent a message to node {to}; the nodes must be silent from {} on.",
         time(at),
         time(deadline)
     );
-    Some(Gap::sent(from, to, says, at))
+    Some(by_message(run, &message, says).with_symptom(Symptom::Repeated(message)))
 }
 
 pub fn shortcut(run: &Run) -> Option<Gap> {
     let knows = |node, other| run.simulation.topology().neighbours(node).any(|neighbor| neighbor == other);
     let is_shortcut = |sent: &&Sent| !knows(sent.from, sent.to) && !knows(sent.to, sent.from);
-    let Sent { at, from, to, .. } = *run.monitor().sent.iter().find(is_shortcut)?;
+    let message @ Sent { at, from, to, .. } = *run.monitor().sent.iter().find(is_shortcut)?;
     let says = format!("At {}, node {from} sent a message to node {to}, which is not its neighbor.", time(at));
-    Some(Gap::sent(from, to, says, at))
+    Some(by_message(run, &message, says))
 }
 
 /// Any message without an update counts as a request.
@@ -68,7 +82,7 @@ pub fn unrequested_update(run: &Run) -> Option<Gap> {
     let mut open_requests = vec![0_u32; nodes * nodes];
     let is_reply = |sent: &Sent| sent.has_update || sent.taught;
     let mut requests = monitor.delivered().filter(|(_, sent)| !is_reply(sent)).peekable();
-    for &Sent { at, from, to, .. } in monitor.sent.iter().filter(|sent| is_reply(sent)) {
+    for message @ Sent { at, from, to, .. } in monitor.sent.iter().copied().filter(is_reply) {
         while let Some((_, request)) = requests.next_if(|(arrived, _)| *arrived <= at) {
             open_requests[pair(request.from, request.to)] += 1;
         }
@@ -76,7 +90,7 @@ pub fn unrequested_update(run: &Run) -> Option<Gap> {
         if *open == 0 {
             let says =
                 format!("At {}, node {from} sent an update to node {to} without an open request from it.", time(at));
-            return Some(Gap::sent(from, to, says, at));
+            return Some(by_message(run, &message, says));
         }
         *open -= 1;
     }
@@ -86,10 +100,11 @@ pub fn unrequested_update(run: &Run) -> Option<Gap> {
 /// Catches a push in a format that the probe cannot read.
 pub fn learned_without_asking(run: &Run) -> Option<Gap> {
     let first_request = earliest(run, run.monitor().delivered().map(|(at, sent)| (sent.from, at)));
-    let Change { at, node, entry, .. } = learned_before(run, &first_request)?;
+    let Change { at, node, entry, call, .. } = learned_before(run, &first_request)?;
     let says =
         format!("At {}, node {node} learned {} before any of its requests had arrived.", time(at), versioned(entry));
-    Some(Gap::at(node, says, at).blaming(node, at, Focus::change("known", Some(key(entry.subject)))))
+    let call = query(&run.monitor().call(call), Focus::change("known", Some(key(entry.subject))));
+    Some(Gap::at(node, says, at).blaming_call(call))
 }
 
 pub fn stale_rumor(run: &Run, times: u64) -> Option<Gap> {
@@ -107,7 +122,7 @@ pub fn stale_rumor(run: &Run, times: u64) -> Option<Gap> {
             stop_at[sent.to.index()] = at;
         }
     }
-    let Sent { at, from, to, .. } =
+    let message @ Sent { at, from, .. } =
         *monitor.sent.iter().find(|sent| counts(sent) && sent.at > stop_at[sent.from.index()])?;
     let (stop, again) = (time(stop_at[from.index()]), time(at));
     let says = if is_opaque {
@@ -117,7 +132,7 @@ pub fn stale_rumor(run: &Run, times: u64) -> Option<Gap> {
     } else {
         format!("Node {from} had heard the rumor {times} times by {stop} but sent it again at {again}.")
     };
-    Some(Gap::sent(from, to, says, at))
+    Some(by_message(run, &message, says))
 }
 
 /// Returns the time of each node's first event, by node index.

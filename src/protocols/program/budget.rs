@@ -59,7 +59,8 @@ pub(crate) struct Bucket {
     pub rate: u64,
     /// When the bucket was last full.
     pub full_at: Instant,
-    spent: u64,
+    /// The tokens taken since then.
+    pub spent: u64,
     nodes: u64,
 }
 

@@ -21,6 +21,7 @@ pub(crate) mod probe;
 mod report;
 mod storm;
 pub(crate) mod tap;
+pub(crate) mod watch;
 
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Kind, Knob, Problem, edits};
@@ -33,14 +34,14 @@ use crate::text;
 use crate::time::Duration;
 use budget::Budgets;
 use ids::{Ids, RANDOM_IDS};
-use monitor::{Change, Halt, Monitor, Reason};
+use monitor::{Halt, Monitor, Reason, Trigger};
 use port::{Port, Usage};
 use small_python::{Data, Fault, Memory, Program as Code};
 use std::cell::{Ref, RefCell, RefMut};
 use std::panic::AssertUnwindSafe;
 use std::rc::Rc;
 use storm::StormGuard;
-use tap::{Entry, Tap};
+use tap::Tap;
 
 /// What runs where no program is given: the one that the challenge starts from.
 pub const STARTER: &str = include_str!("starter.py");
@@ -126,7 +127,8 @@ impl Protocol for Program {
     fn new(settings: &Settings) -> Result<Self, Problem> {
         let code = read(source(settings))?;
         let interval = code.defines("on_tick").map(|_| settings.time(INTERVAL.name));
-        let monitor = Budgets::new(settings).map(|budgets| Rc::new(AssertUnwindSafe(Monitor::new(budgets).into())));
+        let monitor = Budgets::new(settings).map(|budgets| Monitor::new(budgets, settings.nodes));
+        let monitor = monitor.map(|monitor| Rc::new(AssertUnwindSafe(monitor.into())));
         Ok(Self { code: code.into(), interval, nodes: settings.nodes, ids: Ids::new(settings), monitor, tap: None })
     }
 
@@ -141,7 +143,7 @@ impl Protocol for Program {
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
         node.storm_guard = StormGuard::default();
-        if !self.execute(node, ctx, Cause::Itself, (None, &[])).completed {
+        if !self.execute(node, ctx, Cause::Start, &[]).completed {
             return;
         }
         // Nobody's second begins when everybody's does.
@@ -152,7 +154,7 @@ impl Protocol for Program {
     }
 
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Tick) {
-        self.call(node, ctx, Cause::Itself, "on_tick", &[]);
+        self.execute(node, ctx, Cause::Tick, &[]);
         if let Some(interval) = self.interval {
             ctx.set_timer(interval, Tick);
         }
@@ -164,10 +166,7 @@ impl Protocol for Program {
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         let given = [Data::Int(self.ids.of(from)), message.data.clone()];
-        let learned = self.call(node, ctx, Cause::Message(from, message.depth), "on_message", &given);
-        if let Some(mut monitor) = self.monitor_mut() {
-            monitor.record_delivery(ctx.steady, message, learned);
-        }
+        let learned = self.execute(node, ctx, Cause::Message(from, message), &given).learned;
         if message.tells && !learned {
             ctx.knew_it();
         }
@@ -186,7 +185,7 @@ impl Protocol for Program {
             monitor.writes.insert(update, ctx.steady);
         }
         let given = [Data::Text(key(update.subject).into()), Data::Int(i64::from(update.version))];
-        self.call(node, ctx, Cause::Write(update), "on_write", &given);
+        self.execute(node, ctx, Cause::Write(update), &given);
         // The write is noted only after the handler. Observers must see it before the messages that carry it.
         ctx.effects.sort_by_key(|effect| !matches!(effect, crate::protocol::Effect::Note(_)));
     }
@@ -272,21 +271,27 @@ impl Program {
         self.monitor.as_ref().map(|monitor| monitor.borrow_mut())
     }
 
-    /// Calls a handler; whether the node learned anything by that.
-    fn call(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause, handler: &str, given: &[Data]) -> bool {
-        self.execute(node, ctx, cause, (Some(handler), given)).learned
+    pub(crate) fn code(&self) -> &Code {
+        &self.code
     }
 
     /// Runs part of the program, and crashes the node on an error.
-    fn execute(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause, (handler, given): Entry<'_>) -> Executed {
+    fn execute(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause<'_>, given: &[Data]) -> Executed {
         if self.monitor().is_some_and(|monitor| monitor.halt.is_some()) {
             return Executed { completed: false, learned: false };
+        }
+        let handler = cause.trigger().handler();
+        if let Some(mut monitor) = self.monitor_mut() {
+            monitor.begin_call(ctx, cause.trigger());
+            let call = monitor.current_call();
+            monitor.watch.iter_mut().for_each(|watch| watch.before_call(self, node, ctx, (handler, given), call));
         }
         if let Some(tap) = &self.tap {
             tap.borrow_mut().before_call(self, node, ctx, (handler, given));
         }
-        let depth = if let Cause::Message(_, depth) = cause { depth.saturating_add(1) } else { 0 };
-        let mut port = Port { ctx, program: self, printed: &mut node.printed, depth, usage: Usage::default() };
+        let depth = if let Cause::Message(_, message) = cause { message.depth.saturating_add(1) } else { 0 };
+        let mut port =
+            Port { ctx, program: self, printed: &mut node.printed, depth, is_dry_run: false, usage: Usage::default() };
         let result = match handler {
             Some(handler) => self.code.call(&mut node.memory, &mut port, handler, given).map(drop),
             None => self.code.begin(&mut port).map(|memory| node.memory = memory),
@@ -297,6 +302,7 @@ impl Program {
         let multiplied = if depth > 0 && !learned { usage.sent_after_first } else { 0 };
         node.storm_guard.advance(ctx.steady, self.interval.map_or(SECOND, |interval| interval.min(SECOND)));
         let storm = node.storm_guard.count(usage.sent, multiplied, self.nodes);
+        let error_line = result.as_ref().err().and_then(|fault| line_of(fault));
         let crash = result.err().map(|fault| crash_reason(&fault)).or(storm.map(Reason::Limit));
         let error = if let Some(Reason::Error(error) | Reason::Limit(error)) = &crash { Some(&**error) } else { None };
         if let Some(error) = error {
@@ -306,24 +312,27 @@ impl Program {
             tap.borrow_mut().after_call(self, node, ctx, handler, error);
         }
         if let Some(mut monitor) = self.monitor_mut() {
+            let call = monitor.current_call();
+            monitor.watch.iter_mut().for_each(|watch| watch.after_call(self, node, call));
+            monitor.error_line = error_line;
             match crash {
                 // An infinite loop that sends is reported at its line, not as the traffic that it caused.
                 Some(reason @ Reason::Limit(_)) => monitor.halt = Some(Halt { at: ctx.steady, node: ctx.me, reason }),
                 Some(reason) => monitor.stop(ctx, reason),
-                None => monitor.record_call(ctx, usage.steps, node.memory.cells()),
+                None => monitor.finish_call(ctx, usage.steps, node.memory.cells()),
             }
         }
         Executed { completed, learned }
     }
 
-    fn record_change(&self, ctx: &Ctx<'_>, entry: Update, from: NodeId) {
+    fn record_change(&self, entry: Update, previous: u32) {
         if let Some(mut monitor) = self.monitor_mut() {
-            monitor.changes.push(Change { at: ctx.steady, node: ctx.me, entry, from });
+            monitor.record_change(entry, previous);
         }
     }
 
     /// Looks at what `known` holds now, and tells the observers what has changed; whether the node learned anything.
-    fn look(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause) -> bool {
+    fn look(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause<'_>) -> bool {
         let mut known = Vec::with_capacity(node.known.len() + 1);
         let exists = |update: &Update| update.subject.number() <= self.nodes;
         self.code.numbers(&node.memory, "known", &mut |key, number| known.extend(news(key, number).filter(exists)));
@@ -346,7 +355,7 @@ impl Program {
             if !node.known.iter().any(|new| new.covers(*old)) {
                 ctx.note(Note::Dropped(*old));
                 if node.known.iter().all(|new| new.subject != old.subject) {
-                    self.record_change(ctx, Update { version: 0, ..*old }, NodeId::NOBODY);
+                    self.record_change(Update { version: 0, ..*old }, old.version);
                 }
             }
         }
@@ -361,10 +370,10 @@ impl Program {
                 Cause::Message(from, _) => (from, Means::Rumor),
                 _ => (NodeId::NOBODY, Means::Rumor),
             };
+            self.record_change(*update, held);
             // What was dropped is learned from the beginning.
             let held = if held < update.version { held } else { 0 };
             ctx.note(Note::Learned { update: *update, held, from, means });
-            self.record_change(ctx, *update, from);
             if matches!(cause, Cause::Message(..)) {
                 ctx.note(Note::Needed(*update));
             }
@@ -389,13 +398,28 @@ pub(crate) fn source(settings: &Settings) -> &str {
 
 /// Why a handler is called.
 #[derive(Clone, Copy, Debug)]
-enum Cause {
+enum Cause<'a> {
+    Start,
+    Tick,
     /// A client wrote this.
     Write(Update),
-    /// A message came from this node, with this [`Message::depth`].
-    Message(NodeId, u8),
-    /// The node's own doing.
-    Itself,
+    /// A message came from this node.
+    Message(NodeId, &'a Message),
+}
+
+impl Cause<'_> {
+    fn trigger(self) -> Trigger {
+        match self {
+            Self::Start => Trigger::Start,
+            Self::Tick => Trigger::Tick,
+            Self::Write(update) => Trigger::Write(update),
+            Self::Message(_, message) => Trigger::Message(message.index),
+        }
+    }
+}
+
+fn line_of(fault: &Fault) -> Option<u32> {
+    Some(fault.line).filter(|line| *line > 0)
 }
 
 fn crash_reason(fault: &Fault) -> Reason {
@@ -412,13 +436,22 @@ pub(crate) fn one_line(text: &str) -> String {
 
 /// Reads a program, and refuses one that could never learn anything.
 pub fn read(text: &str) -> Result<Code, Problem> {
-    let code =
-        Code::new(&text::normalize(text)).map_err(|fault| Problem::new("program", one_line(&fault.to_string())))?;
+    compile(text).map_err(|(message, _)| Problem::new("program", message))
+}
+
+/// Returns the line for which [`read`] refuses a program, if it does and one line is to blame.
+pub fn error_line(text: &str) -> Option<u32> {
+    compile(text).err()?.1
+}
+
+/// Fails with a message and its line.
+fn compile(text: &str) -> Result<Code, (String, Option<u32>)> {
+    let code = Code::new(&text::normalize(text)).map_err(|fault| (one_line(&fault.to_string()), line_of(&fault)))?;
     for handler in HANDLERS.into_iter().filter(|handler| code.defines(handler).is_none()) {
         let is_slip = |name: &str| !HANDLERS.contains(&name) && edits(&name.to_lowercase(), handler) <= SLIPS;
         if let Some((name, line)) = code.functions().find(|(name, _)| is_slip(name)) {
             let message = format!("line {line}: the workshop calls {handler}(), not {name}().");
-            return Err(Problem::new("program", message));
+            return Err((message, Some(line)));
         }
     }
     match code.defines("on_message") {
@@ -426,7 +459,7 @@ pub fn read(text: &str) -> Result<Code, Problem> {
         None => {
             let message = "The program has no function on_message, which is called when a message arrives. Write: \
                            def on_message(sender, message):";
-            Err(Problem::new("program", message.to_string()))
+            Err((message.to_string(), None))
         }
     }
 }

@@ -5,6 +5,7 @@
 
 use super::budget::Budgets;
 use super::probe::Probe;
+use super::watch::Watch;
 use super::{Ctx, Message, Program};
 use crate::protocol::{NodeId, Update};
 use crate::time::Instant;
@@ -19,16 +20,56 @@ pub(crate) struct Monitor {
     pub budgets: Budgets,
     /// Once this is set, no handler runs any more.
     pub halt: Option<Halt>,
+    /// The line of the error that crashed a node.
+    pub error_line: Option<u32>,
     /// When each client write happened, whatever the program did with it.
     pub writes: BTreeMap<Update, Instant>,
     /// Every message, in the order sent.
     pub sent: Vec<Sent>,
-    /// Every call of `on_message`, in order, with the message's position in `sent`.
-    deliveries: Vec<(Instant, u32)>,
+    /// Every handler call, in order.
+    pub calls: Vec<Call>,
+    /// The time and [`Call::index`] of each node's latest call.
+    latest_calls: Vec<(Instant, u32)>,
     /// Every change to a node's `known`, in order. Crashes are not included.
     pub changes: Vec<Change>,
     /// Decides [`Sent::has_update`], if anything needs it.
     pub probe: Option<Probe>,
+    /// Present only in the replay of a failure.
+    pub watch: Option<Watch>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Call {
+    pub at: Instant,
+    pub node: NodeId,
+    /// How many calls the node had already run at the same time.
+    pub index: u32,
+    pub trigger: Trigger,
+    /// How many messages it sent.
+    pub sent: u32,
+    pub steps: u32,
+}
+
+/// Why a call ran.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Trigger {
+    Start,
+    Tick,
+    Write(Update),
+    /// Holds the message's position in [`Monitor::sent`].
+    Message(u32),
+}
+
+impl Trigger {
+    /// Returns the handler's name, or `None` for the program's top level.
+    pub fn handler(self) -> Option<&'static str> {
+        match self {
+            Self::Start => None,
+            Self::Tick => Some("on_tick"),
+            Self::Write(_) => Some("on_write"),
+            Self::Message(_) => Some("on_message"),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -37,8 +78,12 @@ pub(crate) struct Sent {
     pub from: NodeId,
     pub to: NodeId,
     pub payload: u32,
-    /// Whether `on_message` sent it.
-    pub is_reaction: bool,
+    /// The position in [`Monitor::calls`] of the call that sent it.
+    pub call: u32,
+    /// How many calls of `on_message` in a row led to it.
+    pub depth: u8,
+    /// Whether it visibly holds entries that `known` could.
+    pub has_entries: bool,
     /// Whether it is known to contain an update that the probe looks for.
     pub has_update: bool,
     /// Whether handling it added to the receiver's `known`.
@@ -51,8 +96,10 @@ pub(crate) struct Change {
     pub node: NodeId,
     /// The entry after the change. Version 0 means that it was removed.
     pub entry: Update,
-    /// The sender of the message being handled, or nobody.
-    pub from: NodeId,
+    /// The version before the change, or 0.
+    pub previous: u32,
+    /// The position in [`Monitor::calls`] of the call that made it.
+    pub call: u32,
 }
 
 #[derive(Clone, Debug)]
@@ -68,61 +115,114 @@ pub(crate) enum Reason {
     Error(String),
     /// One node reached a limit that applies to every run, as an infinite loop does.
     Limit(String),
-    /// The nodes have been sending too much since this time.
-    Messages(Instant),
+    Traffic(Traffic),
     Steps,
-    Memory,
+    /// The node holds this many values.
+    Memory(u32),
+}
+
+/// One of the [`Budgets`] for messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Traffic {
+    Messages,
+    Bytes,
+    Chained,
 }
 
 impl Monitor {
-    pub(super) fn new(budgets: Budgets) -> Self {
+    pub(super) fn new(budgets: Budgets, nodes: u32) -> Self {
         Self {
             budgets,
             halt: None,
+            error_line: None,
             writes: BTreeMap::new(),
             sent: Vec::new(),
-            deliveries: Vec::new(),
+            calls: Vec::new(),
+            latest_calls: vec![(Instant::NEVER, 0); nodes as usize],
             changes: Vec::new(),
             probe: None,
+            watch: None,
         }
+    }
+
+    /// Returns the call at a position in [`Self::calls`].
+    pub fn call(&self, position: u32) -> Call {
+        self.calls[position as usize]
+    }
+
+    /// Returns the message that a call handled.
+    pub fn message(&self, call: &Call) -> Option<&Sent> {
+        if let Trigger::Message(index) = call.trigger { Some(&self.sent[index as usize]) } else { None }
+    }
+
+    /// Returns each call of `on_message` with its message, in order.
+    pub fn handled(&self) -> impl DoubleEndedIterator<Item = (&Call, &Sent)> {
+        self.calls.iter().filter_map(|call| Some((call, self.message(call)?)))
+    }
+
+    /// Returns the messages sent at or after `since`.
+    pub fn sent_since(&self, since: Instant) -> &[Sent] {
+        &self.sent[self.sent.partition_point(|message| message.at < since)..]
     }
 
     /// Returns the messages that reached a running node, in order of arrival.
     pub fn delivered(&self) -> impl DoubleEndedIterator<Item = (Instant, &Sent)> {
-        self.deliveries.iter().map(|(at, index)| (*at, &self.sent[*index as usize]))
+        self.handled().map(|(call, message)| (call.at, message))
     }
 
     pub(super) fn stop(&mut self, ctx: &Ctx<'_>, reason: Reason) {
         self.halt.get_or_insert(Halt { at: ctx.steady, node: ctx.me, reason });
     }
 
+    pub(super) fn begin_call(&mut self, ctx: &Ctx<'_>, trigger: Trigger) {
+        let (at, index) = &mut self.latest_calls[ctx.me.index()];
+        (*at, *index) = (ctx.steady, if *at == ctx.steady { *index + 1 } else { 0 });
+        self.calls.push(Call { at: ctx.steady, node: ctx.me, index: *index, trigger, sent: 0, steps: 0 });
+    }
+
+    /// Returns the position of the running call.
+    pub(super) fn current_call(&self) -> u32 {
+        self.calls.len() as u32 - 1
+    }
+
     /// Records and numbers a message.
     pub(super) fn record_send(&mut self, program: &Program, ctx: &Ctx<'_>, to: NodeId, message: &mut Message) {
-        let (at, from, payload) = (ctx.steady, ctx.me, message.payload);
+        let (at, from, call) = (ctx.steady, ctx.me, self.current_call());
+        let Message { payload, depth, tells: has_entries, .. } = *message;
         let probe = self.probe.as_mut().filter(|_| !self.writes.is_empty());
         let has_update = probe.is_some_and(|probe| probe.finds_update(program, ctx, to, message));
         message.index = self.sent.len() as u32;
-        self.sent.push(Sent { at, from, to, payload, is_reaction: message.depth > 0, has_update, taught: false });
+        self.sent.push(Sent { at, from, to, payload, call, depth, has_entries, has_update, taught: false });
+        self.calls[call as usize].sent += 1;
         let Budgets { messages, bytes, chained, .. } = &mut self.budgets;
-        let charges = [(messages, 1), (bytes, payload.into()), (chained, (message.depth >= LONG_CHAIN).into())];
-        let exceeded =
-            charges.into_iter().find_map(|(bucket, cost)| (!bucket.take(cost, at)).then_some(bucket.full_at));
-        if let Some(since) = exceeded {
-            self.stop(ctx, Reason::Messages(since));
+        let charges = [
+            (Traffic::Messages, messages, 1),
+            (Traffic::Bytes, bytes, payload.into()),
+            (Traffic::Chained, chained, (depth >= LONG_CHAIN).into()),
+        ];
+        let exceeded = charges.into_iter().find_map(|(kind, bucket, cost)| (!bucket.take(cost, at)).then_some(kind));
+        if let Some(exceeded) = exceeded {
+            self.stop(ctx, Reason::Traffic(exceeded));
         }
     }
 
-    pub(super) fn record_delivery(&mut self, at: Instant, message: &Message, learned: bool) {
-        self.deliveries.push((at, message.index));
-        self.sent[message.index as usize].taught |= learned;
+    pub(super) fn record_change(&mut self, entry: Update, previous: u32) {
+        let call = self.current_call();
+        let Call { at, node, trigger, .. } = self.call(call);
+        self.changes.push(Change { at, node, entry, previous, call });
+        if let Trigger::Message(index) = trigger {
+            self.sent[index as usize].taught |= entry.version > 0;
+        }
     }
 
     /// Charges a finished call's steps, and checks how many values its node holds.
-    pub(super) fn record_call(&mut self, ctx: &Ctx<'_>, steps: u64, values: u32) {
+    pub(super) fn finish_call(&mut self, ctx: &Ctx<'_>, steps: u64, values: u32) {
+        let call = self.current_call();
+        self.calls[call as usize].steps = steps as u32;
         if !self.budgets.steps.take(steps, ctx.steady) {
             self.stop(ctx, Reason::Steps);
         } else if u64::from(values) > self.budgets.memory {
-            self.stop(ctx, Reason::Memory);
+            self.stop(ctx, Reason::Memory(values));
         }
     }
 }

@@ -18,6 +18,8 @@ pub(super) struct Port<'a, 'b> {
     pub printed: &'a mut Vec<Rc<str>>,
     /// The [`Message::depth`] of what this call sends.
     pub depth: u8,
+    /// Whether the call is only being traced, so that the monitor must not see it.
+    pub is_dry_run: bool,
     pub usage: Usage,
 }
 
@@ -42,7 +44,9 @@ impl Host for Port<'_, '_> {
             return Err(format!("node {to} cannot send to itself: use random_peers() to pick another node"));
         }
         let mut message = Message { depth: self.depth, ..Message::new(data) };
-        if let Some(mut monitor) = self.program.monitor_mut() {
+        if !self.is_dry_run
+            && let Some(mut monitor) = self.program.monitor_mut()
+        {
             if monitor.halt.is_some() {
                 return Ok(());
             }

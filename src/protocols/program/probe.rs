@@ -25,7 +25,7 @@ pub(crate) struct Probe {
 }
 
 impl Probe {
-    /// Looks only for one update, in the messages to one node.
+    /// Looks only for one update, and experiments only on the messages to one node.
     pub fn targeting(node: NodeId, update: Update) -> Self {
         Self { target: Some((node, update)), ..Self::default() }
     }
@@ -35,13 +35,13 @@ impl Probe {
     }
 
     pub(super) fn finds_update(&mut self, program: &Program, ctx: &Ctx<'_>, to: NodeId, message: &Message) -> bool {
-        if self.target.is_some_and(|(node, _)| node != to) {
-            return false;
-        }
         if message.tells {
             let mut found = false;
             message.data.numbers(&mut |key, version| found |= self.wants(key, version));
             return found;
+        }
+        if self.target.is_some_and(|(node, _)| node != to) {
+            return false;
         }
         let key = u64::from(message.data.checksum()) << 32 | u64::from(message.payload);
         if !self.results.contains_key(&key) && self.results.len() < MAX_EXPERIMENTS && self.steps < MAX_STEPS {

@@ -31,10 +31,11 @@ impl StormGuard {
     pub fn count(&mut self, sent: u32, multiplied: u32, nodes: u32) -> Option<String> {
         self.sent = self.sent.saturating_add(sent);
         self.multiplied = self.multiplied.saturating_add(multiplied);
+        let max_sent = 20_000 + 10 * nodes;
         if self.multiplied > (200_000 / nodes).clamp(100, 5_000) {
             Some("message storm: on_message() multiplies messages that contain nothing new".into())
-        } else if self.sent > 20_000 + 10 * nodes {
-            Some("message storm: this node sent too many messages within a second".into())
+        } else if self.sent > max_sent {
+            Some(format!("this node sent {} messages within a second; the limit is {max_sent}", self.sent))
         } else {
             None
         }

@@ -41,13 +41,14 @@ pub enum Focus {
         /// If the variable is a dict, the key of the entry that must change.
         key: Option<String>,
     },
+    /// Any call, at its last condition, which is likely to have kept it from doing more.
+    Condition {
+        /// Prefers the first condition that fails while a local variable holds this key of `known`.
+        key: Option<String>,
+    },
 }
 
 impl Focus {
-    pub(crate) fn handler(name: &str) -> Self {
-        Self::Handler { name: name.into() }
-    }
-
     pub(crate) fn change(variable: &str, key: Option<String>) -> Self {
         Self::Change { variable: variable.into(), key }
     }
@@ -100,6 +101,17 @@ impl Program {
         self.tap.as_ref().expect("a replay has a tap").borrow_mut()
     }
 
+    /// Traces a call that is about to run, and leaves no effect of it.
+    pub(super) fn trace(&self, node: &Node, ctx: &mut Ctx<'_>, entry: Entry<'_>, window: Range<usize>) -> Trace {
+        let (dice, effects) = (*ctx.dice, ctx.effects.len());
+        let printed = &mut Vec::new();
+        let mut port = Port { ctx, program: self, printed, depth: 0, is_dry_run: true, usage: Usage::default() };
+        let trace = self.code.trace(&node.memory, &mut port, entry.0, entry.1, window);
+        *ctx.dice = dice;
+        ctx.effects.truncate(effects);
+        trace
+    }
+
     /// Returns the node on which `me` is `id`.
     pub(crate) fn node_with_id(&self, id: i64) -> Option<NodeId> {
         self.ids.node(id).ok()
@@ -145,7 +157,7 @@ impl Tap {
             traced.error = error.map(String::from);
         }
         let fits = match &self.focus {
-            Focus::Any => true,
+            Focus::Any | Focus::Condition { .. } => true,
             Focus::Handler { name } => handler == Some(name),
             Focus::Send { to } => ctx.effects.iter().any(|effect| {
                 matches!(effect, Effect::Send(peer, _) | Effect::Again(peer) if [NodeId::NOBODY, *peer].contains(to))
@@ -168,15 +180,8 @@ impl Tap {
 
     /// Traces a call that is about to run: once to choose the step, and once for the steps around it.
     fn trace(&self, program: &Program, node: &Node, ctx: &mut Ctx<'_>, (handler, arguments): Entry<'_>) -> TracedCall {
-        let mut run = |window: Range<usize>| {
-            let (dice, effects) = (*ctx.dice, ctx.effects.len());
-            let mut port = Port { ctx, program, printed: &mut Vec::new(), depth: 0, usage: Usage::default() };
-            let trace = program.code.trace(&node.memory, &mut port, handler, arguments, window);
-            *ctx.dice = dice;
-            ctx.effects.truncate(effects);
-            trace
-        };
-        let searches = self.step.is_none() && matches!(self.focus, Focus::Send { .. } | Focus::Change { .. });
+        let mut run = |window| program.trace(node, ctx, (handler, arguments), window);
+        let searches = self.step.is_none() && !matches!(self.focus, Focus::Any | Focus::Handler { .. });
         let survey = run(0..if searches { MAX_SEARCHED_STEPS } else { 0 });
         let error_step = error_step(&survey);
         let step = self.step.or(error_step).or_else(|| self.focused_step(program, &survey.steps)).unwrap_or(0);
@@ -199,9 +204,21 @@ impl Tap {
                 let changes = |step: &Step| step.changes.iter().any(|it| it.variable == *variable && fits(&it.path));
                 steps.iter().rposition(changes)
             }
+            Focus::Condition { key } => Some(deciding_step(steps, key.as_deref())),
             _ => None,
         }
     }
+}
+
+/// Returns the step for [`Focus::Condition`]. Without any condition, that is the handler's first statement.
+fn deciding_step(steps: &[Step], key: Option<&str>) -> usize {
+    let key = key.map(|key| Data::Text(key.into()).to_string());
+    let has_key = |step: &Step| step.locals.iter().any(|(_, value)| Some(value) == key.as_ref());
+    let fails = |step: &Step| step.condition == Some(false);
+    (steps.iter().position(|step| fails(step) && has_key(step)))
+        .or_else(|| steps.iter().rposition(|step| step.condition.is_some() && has_key(step)))
+        .or_else(|| steps.iter().rposition(|step| step.condition.is_some()))
+        .unwrap_or(1)
 }
 
 /// Returns the last step at the fault's line. An error inside a statement of several lines belongs to its first line.

@@ -13,7 +13,7 @@ import { Classroom } from './classroom.js';
 import { Drafts } from './drafts.js';
 import { Editor } from './editor.js';
 import { Moment } from './moment.js';
-import { explanation, results } from './results.js';
+import { explanation, results, sizeNote } from './results.js';
 import { rulesPanel } from './rules.js';
 import { Trials } from './trials.js';
 import { hashOf, holdsProgram } from './travel.js';
@@ -316,10 +316,11 @@ export class Desk {
     if (!verdict.call || !(await this.#stage(setup))) return;
     const { run } = this.#app;
     const tested = run.history.commands.join();
+    const note = this.#challenge ? sizeNote(this.#challenge, verdict) : '';
     // After a command of the user's, the explanation is no longer about the run on screen.
     const heading = () =>
       run.history.commands.join() === tested
-        ? { title: words.stepper.failed(verdict.label), detail: explanation(verdict) }
+        ? { title: words.stepper.failed(verdict.label), detail: `${explanation(verdict)} ${note}`.trim() }
         : { title: FILE, detail: '' };
     await this.#stepper.open({ heading, edit: (line) => this.#editor.focusLine(line) }, [verdict.call]);
   }

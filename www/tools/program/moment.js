@@ -1,4 +1,5 @@
 /** Below the stage: which moment it shows, and what the nodes hold and print there, for whoever looks for a mistake. */
+import { factsOf } from '../../engine/facts.js';
 import { el } from '../../ui/dom.js';
 import { button, picture } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
@@ -9,8 +10,6 @@ import { count, seconds, words } from '../../words/words.js';
 /** While no node is selected, what so many print is shown, the newest line of each; of the selected one so many lines. */
 const HEARD = 12;
 const LINES = 4;
-/** As the engine calls a printed line among what a node holds. */
-const PRINTED = 'printed';
 
 export class Moment {
   element = el('section', { className: 'moment', hidden: true });
@@ -35,10 +34,11 @@ export class Moment {
     const { run, view } = app;
     const { program: said } = words;
     const seek = (/** @type {Event} */ { target }) => app.press('seek', Number(/** @type {HTMLInputElement} */ (target).value));
-    const lines = this.#nodes.flatMap(({ node, facts }) => {
+    const lines = this.#nodes.flatMap((inspected) => {
+      const { node } = inspected;
       const isSelected = node === view.selected;
-      const printed = facts.flatMap(([name, line]) => (name === PRINTED ? [line] : [])).slice(isSelected ? -LINES : -1);
-      const held = isSelected ? facts.filter(([name]) => name !== PRINTED) : [];
+      const printed = factsOf(inspected, 'printed').map(({ text }) => text).slice(isSelected ? -LINES : -1);
+      const held = isSelected ? factsOf(inspected, 'variable').map(({ label, text }) => [label, text]) : [];
       return [...held, ...(printed.length > 0 ? [[said.prints(node), printed.join('\n')]] : [])].map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
     });
     render(html`<div>${button(app, 'play', { look: 'plain', text: picture(run.playing ? 'pause' : 'play') })}

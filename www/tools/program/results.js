@@ -15,6 +15,16 @@ export function explanation({ says = '' }) {
   return sentences.map((sentence) => inLanguage({ says: sentence }).says).join(' ');
 }
 
+/**
+ * Says so if a failure is shown in a smaller cluster than its test has.
+ * @param {Challenge} challenge
+ * @param {Verdict} verdict
+ */
+export function sizeNote({ rows }, { name, nodes = 0 }) {
+  const tested = rows.find((row) => row.name === name)?.nodes ?? 0;
+  return nodes > 0 && nodes < tested ? words.program.shrunk(nodes, tested) : '';
+}
+
 /** @param {Verdict | undefined} verdict */
 function dots(verdict) {
   const made = verdict?.runs.slice(0, verdict.of - verdict.skipped) ?? [];
@@ -28,14 +38,16 @@ function dots(verdict) {
  * @param {boolean} isRunning
  * @param {Record<'replay' | 'step', (verdict: Verdict) => void>} open Ways to look at a failure.
  */
-export function results({ rows, file }, verdicts, isRunning, { replay, step }) {
+export function results(challenge, verdicts, isRunning, { replay, step }) {
+  const { rows, file } = challenge;
   const text = words.program;
   const items = rows.map(({ label, points }, index) => {
     const verdict = verdicts.at(index);
     const outcome = verdict?.says ? ['failed', '✕'] : ['passed', '✓'];
     const [state, mark] = verdict ? outcome : ['', ''];
     const pending = isRunning && index === verdicts.length ? text.next : '';
-    const failure = (/** @type {Verdict} */ failed) => html`<p>${explanation(failed)}</p>
+    const failure = (/** @type {Verdict} */ failed) => html`<p>${explanation(failed)}
+        <small>${sizeNote(challenge, failed)}</small></p>
       <div class="ways">
         <button type="button" class="button" @click=${() => step(failed)}>${words.stepper.openFailure}</button>
         <button type="button" class="button" @click=${() => replay(failed)}>${text.replay}</button></div>`;

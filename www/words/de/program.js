@@ -9,6 +9,8 @@ export const program = {
   stop: 'Stopp',
   next: 'läuft',
   replay: 'Ansehen',
+  shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
+    `Gezeigt mit ${nodes} statt ${tested} Knoten: Der kleinere Cluster scheitert genauso.`,
   wayOut: 'Esc, dann Tab, verlässt den Editor. Untersuche einen Knoten per Rechtsklick.',
   rules: { title: 'Regeln', conditions: 'Bedingungen', requirements: 'Verlangt', budgets: 'Budgets' },
   empty: 'Das Programm ist leer, deshalb führen die Knoten das Startprogramm aus.',
@@ -110,27 +112,64 @@ export const grading = {
   'Node # crashed: #': 'Knoten # ist abgestürzt: #',
   'message storm: on_message() multiplies messages that contain nothing new':
     'Nachrichtensturm: on_message() vervielfacht Nachrichten, die nichts Neues enthalten',
-  'message storm: this node sent too many messages within a second':
-    'Nachrichtensturm: Dieser Knoten hat in einer Sekunde zu viele Nachrichten gesendet',
-  'At #, the program exceeded its budget of # steps per node per second.':
-    'Bei # hat das Programm sein Budget von # Schritten pro Knoten und Sekunde überschritten.',
-  'At #, node # exceeded its memory budget of # values.':
-    'Bei # hat Knoten # sein Speicherbudget von # Werten überschritten.',
+  'this node sent # messages within a second; the limit is #':
+    'Dieser Knoten hat in einer Sekunde # Nachrichten gesendet; erlaubt sind #',
+  'At #, node # held # values; its memory budget is #.':
+    'Bei # hatte Knoten # insgesamt # Werte; sein Speicherbudget beträgt #.',
+  'Step budget exceeded: the nodes ran # steps between # and #.':
+    'Schrittbudget überschritten: Die Knoten haben # Schritte zwischen # und # ausgeführt.',
+  'The longest call took # steps, on node #.': 'Der längste Aufruf brauchte # Schritte, auf Knoten #.',
+  'Message budget exceeded: the nodes sent # messages between # and #.':
+    'Nachrichtenbudget überschritten: Die Knoten haben # Nachrichten zwischen # und # gesendet.',
+  'Byte budget exceeded: the nodes sent # messages between # and #.':
+    'Bytebudget überschritten: Die Knoten haben # Nachrichten zwischen # und # gesendet.',
+  'Together they had # bytes.': 'Zusammen hatten sie # Bytes.',
+  'Of these, # followed # or more on_message() calls in a row.':
+    'Davon folgten # auf mindestens # Aufrufe von on_message() in Folge.',
+  'That is # per node per second; the budget is #.': 'Das sind # pro Knoten und Sekunde; das Budget beträgt #.',
+  'That is # per node in less than a second; the budget is # per second.':
+    'Das sind # pro Knoten in weniger als einer Sekunde; das Budget beträgt # pro Sekunde.',
+  'End these chains: send from on_tick(), or reply only when there is something new.':
+    'Beende diese Ketten: Sende aus on_tick(), oder antworte nur, wenn es etwas Neues gibt.',
+  'Node # had the update but removed it from known at #.':
+    'Knoten # hatte das Update, hat es aber bei # aus known entfernt.',
+  'Node # had the update but removed it from known at #, on a message from node #.':
+    'Knoten # hatte das Update, hat es aber bei # aus known entfernt, nach einer Nachricht von Knoten #.',
+  'Node # overwrote the update with the older # at #.':
+    'Knoten # hat das Update mit dem älteren # überschrieben, bei #.',
+  'Node # overwrote the update with the older # at #, on a message from node #.':
+    'Knoten # hat das Update mit dem älteren # überschrieben, bei #, nach einer Nachricht von Knoten #.',
+  'Node # overwrote # with the older # at #.': 'Knoten # hat # mit dem älteren # überschrieben, bei #.',
+  'Node # overwrote # with the older # at #, on a message from node #.':
+    'Knoten # hat # mit dem älteren # überschrieben, bei #, nach einer Nachricht von Knoten #.',
+  'That was its own write.': 'Er hatte es selbst geschrieben.',
+  'No running node has it any more.': 'Kein laufender Knoten hat es mehr.',
+  'Node # received that value from node # at # but did not store it in known.':
+    'Knoten # hat diesen Wert von Knoten # bei # erhalten, aber nicht in known gespeichert.',
+  'Node # had the update but did not reply to node # at #.':
+    'Knoten # hatte das Update, hat Knoten # aber bei # nicht geantwortet.',
+  'Node # stored that value first, at #.': 'Knoten # hat diesen Wert zuerst gespeichert, bei #.',
+  'Line # assigns to a local variable named #, not to the global one.':
+    'Zeile # setzt eine lokale Variable namens #, nicht die globale.',
+  'Add “global #” at the top of #().': 'Ergänze „global #“ am Anfang von #().',
+  'No message has reached node # since it started.': 'Seit seinem Start hat keine Nachricht Knoten # erreicht.',
+  'No message that node # received changed any of its variables.':
+    'Keine Nachricht an Knoten # hat eine seiner Variablen geändert.',
+  'Node # has not changed # since it started.': 'Knoten # hat # seit seinem Start nicht geändert.',
+  'Node # removed node # from alive at #.': 'Knoten # hat Knoten # bei # aus alive entfernt.',
+  'Node # added node # to alive at #, after that crash.':
+    'Knoten # hat Knoten # bei # in alive aufgenommen, nach diesem Absturz.',
+  'The reply from node # at # changed none of its variables.':
+    'Die Antwort von Knoten # bei # hat keine seiner Variablen geändert.',
   'Message storm: the nodes sent # messages between # and #.':
     'Nachrichtensturm: Die Knoten haben # Nachrichten zwischen # und # gesendet.',
   'Your messages multiply: on_message() sent # of them.':
     'Deine Nachrichten vervielfachen sich: # davon kamen aus on_message().',
   'Forward or reply only when there is something new.': 'Leite nur weiter oder antworte nur, wenn es etwas Neues gibt.',
-  'Message budget exceeded: the nodes sent # messages (# bytes) between # and #.':
-    'Nachrichtenbudget überschritten: Die Knoten haben # Nachrichten (# Bytes) zwischen # und # gesendet.',
   'At #, node # is missing #, written at #.': 'Bei # fehlt Knoten # das Update #, geschrieben bei #.',
   'The call to on_write() did not store that value in known.':
     'Der Aufruf von on_write() hat diesen Wert nicht in known gespeichert.',
   'Node # had restarted at #.': 'Knoten # war bei # neu gestartet.',
-  'It had the update but removed it from known at #.': 'Er hatte das Update, hat es aber bei # aus known entfernt.',
-  'It overwrote the update with the older # at #.': 'Er hat es mit dem älteren # überschrieben, bei #.',
-  'It overwrote the update with the older # at #, on a message from node #.':
-    'Er hat es mit dem älteren # überschrieben, bei #, nach einer Nachricht von Knoten #.',
   'It received that value from node # at # but did not store it in known.':
     'Er hat diesen Wert von Knoten # bei # erhalten, aber nicht in known gespeichert.',
   'No message reached node # after that.': 'Danach hat keine Nachricht Knoten # erreicht.',

@@ -9,6 +9,8 @@ export const program = {
   stop: 'Stop',
   next: 'running',
   replay: 'Replay',
+  shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
+    `Shown with ${nodes} nodes instead of ${tested}: the smaller cluster fails in the same way.`,
   wayOut: 'Press Esc, then Tab, to leave the editor. Right-click a node to inspect it.',
   rules: { title: 'Rules', conditions: 'Conditions', requirements: 'Required', budgets: 'Budgets' },
   empty: 'The program is empty, so the nodes run the starter.',

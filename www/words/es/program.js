@@ -9,6 +9,8 @@ export const program = {
   stop: 'Parar',
   next: 'en marcha',
   replay: 'Ver',
+  shrunk: (/** @type {number} */ nodes, /** @type {number} */ tested) =>
+    `Se muestra con ${nodes} nodos en vez de ${tested}: el clúster más pequeño falla igual.`,
   wayOut: 'Esc y luego Tab sale del editor. Inspecciona un nodo con clic derecho.',
   rules: { title: 'Reglas', conditions: 'Condiciones', requirements: 'Se exige', budgets: 'Presupuestos' },
   empty: 'El programa está vacío, así que los nodos ejecutan el programa inicial.',
@@ -110,25 +112,62 @@ export const grading = {
   'Node # crashed: #': 'El nodo # falló: #',
   'message storm: on_message() multiplies messages that contain nothing new':
     'tormenta de mensajes: on_message() multiplica mensajes que no traen nada nuevo',
-  'message storm: this node sent too many messages within a second':
-    'tormenta de mensajes: este nodo envió demasiados mensajes en un segundo',
-  'At #, the program exceeded its budget of # steps per node per second.':
-    'A los #, el programa superó su límite de # pasos por nodo y segundo.',
-  'At #, node # exceeded its memory budget of # values.':
-    'A los #, el nodo # superó su límite de memoria de # valores.',
+  'this node sent # messages within a second; the limit is #':
+    'este nodo envió # mensajes en un segundo; el límite es #',
+  'At #, node # held # values; its memory budget is #.':
+    'A los #, el nodo # guardaba # valores; su límite de memoria es #.',
+  'Step budget exceeded: the nodes ran # steps between # and #.':
+    'Límite de pasos superado: los nodos ejecutaron # pasos entre los # y los #.',
+  'The longest call took # steps, on node #.': 'La llamada más larga necesitó # pasos, en el nodo #.',
+  'Message budget exceeded: the nodes sent # messages between # and #.':
+    'Límite de mensajes superado: los nodos enviaron # mensajes entre los # y los #.',
+  'Byte budget exceeded: the nodes sent # messages between # and #.':
+    'Límite de bytes superado: los nodos enviaron # mensajes entre los # y los #.',
+  'Together they had # bytes.': 'En total sumaban # bytes.',
+  'Of these, # followed # or more on_message() calls in a row.':
+    'De ellos, # llegaron tras # o más llamadas seguidas a on_message().',
+  'That is # per node per second; the budget is #.': 'Son # por nodo y segundo; el límite es #.',
+  'That is # per node in less than a second; the budget is # per second.':
+    'Son # por nodo en menos de un segundo; el límite es # por segundo.',
+  'End these chains: send from on_tick(), or reply only when there is something new.':
+    'Corta esas cadenas: envía desde on_tick(), o responde solo cuando haya algo nuevo.',
+  'Node # had the update but removed it from known at #.':
+    'El nodo # tenía la actualización, pero la quitó de known a los #.',
+  'Node # had the update but removed it from known at #, on a message from node #.':
+    'El nodo # tenía la actualización, pero la quitó de known a los #, tras un mensaje del nodo #.',
+  'Node # overwrote the update with the older # at #.':
+    'El nodo # sobrescribió la actualización con la anterior # a los #.',
+  'Node # overwrote the update with the older # at #, on a message from node #.':
+    'El nodo # sobrescribió la actualización con la anterior # a los #, tras un mensaje del nodo #.',
+  'Node # overwrote # with the older # at #.': 'El nodo # sobrescribió # con la anterior # a los #.',
+  'Node # overwrote # with the older # at #, on a message from node #.':
+    'El nodo # sobrescribió # con la anterior # a los #, tras un mensaje del nodo #.',
+  'That was its own write.': 'Era su propia escritura.',
+  'No running node has it any more.': 'Ya no la tiene ningún nodo activo.',
+  'Node # received that value from node # at # but did not store it in known.':
+    'El nodo # recibió ese valor del nodo # a los #, pero no lo guardó en known.',
+  'Node # had the update but did not reply to node # at #.':
+    'El nodo # tenía la actualización, pero no respondió al nodo # a los #.',
+  'Node # stored that value first, at #.': 'El nodo # fue el primero en guardar ese valor, a los #.',
+  'Line # assigns to a local variable named #, not to the global one.':
+    'La línea # asigna a una variable local llamada #, no a la global.',
+  'Add “global #” at the top of #().': 'Añade «global #» al principio de #().',
+  'No message has reached node # since it started.': 'Ningún mensaje ha llegado al nodo # desde que arrancó.',
+  'No message that node # received changed any of its variables.':
+    'Ningún mensaje que recibió el nodo # cambió alguna de sus variables.',
+  'Node # has not changed # since it started.': 'El nodo # no ha cambiado # desde que arrancó.',
+  'Node # removed node # from alive at #.': 'El nodo # quitó al nodo # de alive a los #.',
+  'Node # added node # to alive at #, after that crash.':
+    'El nodo # añadió al nodo # a alive a los #, después de esa caída.',
+  'The reply from node # at # changed none of its variables.':
+    'La respuesta del nodo # a los # no cambió ninguna de sus variables.',
   'Message storm: the nodes sent # messages between # and #.':
     'Tormenta de mensajes: los nodos enviaron # mensajes entre los # y los #.',
   'Your messages multiply: on_message() sent # of them.': 'Tus mensajes se multiplican: on_message() envió # de ellos.',
   'Forward or reply only when there is something new.': 'Reenvía o responde solo cuando haya algo nuevo.',
-  'Message budget exceeded: the nodes sent # messages (# bytes) between # and #.':
-    'Límite de mensajes superado: los nodos enviaron # mensajes (# bytes) entre los # y los #.',
   'At #, node # is missing #, written at #.': 'A los #, al nodo # le falta la actualización #, escrita a los #.',
   'The call to on_write() did not store that value in known.': 'La llamada a on_write() no guardó ese valor en known.',
   'Node # had restarted at #.': 'El nodo # se había reiniciado a los #.',
-  'It had the update but removed it from known at #.': 'La tenía, pero la quitó de known a los #.',
-  'It overwrote the update with the older # at #.': 'La sobrescribió con la anterior # a los #.',
-  'It overwrote the update with the older # at #, on a message from node #.':
-    'La sobrescribió con la anterior # a los #, tras un mensaje del nodo #.',
   'It received that value from node # at # but did not store it in known.':
     'Recibió ese valor del nodo # a los #, pero no lo guardó en known.',
   'No message reached node # after that.': 'Después no llegó ningún mensaje al nodo #.',

@@ -1,0 +1,57 @@
+//! Names a missing `global` statement.
+
+use super::{Cause, query};
+use crate::grade::run::Run;
+use crate::protocols::program::watch::Observation;
+use crate::stepper::{CallQuery, Focus};
+use small_python::Program as Code;
+
+/// An assignment to a local variable that may have been meant for a global one.
+pub struct Suspect {
+    function: String,
+    variable: String,
+    pub line: u32,
+    /// Whether the variable is the graded one. Any other is suspect because nothing reads it.
+    is_graded: bool,
+}
+
+pub fn suspects(code: &Code, graded: &str) -> Vec<Suspect> {
+    let assignments = code.local_assignments().into_iter();
+    let suspects = assignments.filter(|it| it.variable == graded || it.shadows_global && !it.is_read);
+    let own = |it: small_python::LocalAssignment| Suspect {
+        function: it.function.into(),
+        variable: it.variable.into(),
+        line: it.line,
+        is_graded: it.variable == graded,
+    };
+    suspects.map(own).collect()
+}
+
+/// Blames a suspect that ran, if it explains the failure, and otherwise only mentions it.
+///
+/// `is_not_stored` says whether a value failed to get into the graded variable.
+pub fn revise(run: &Run, suspects: &[Suspect], mut cause: Cause, is_not_stored: bool) -> Cause {
+    let monitor = run.monitor();
+    let observations = monitor.watch.as_ref().map_or(&[][..], |watch| &watch.observations);
+    let mut remark = None;
+    for Suspect { function, variable, line, is_graded } in suspects {
+        let step = |observation: &Observation| Some(observation.lines.iter().find(|(other, _)| other == line)?.1);
+        let calls: Vec<_> = observations.iter().filter_map(|it| Some((it, step(it)?))).collect();
+        let Some((first, step)) = calls.first() else { continue };
+        let fact = format!("Line {line} assigns to a local variable named {variable}, not to the global one.");
+        // A handler that changes the global some other way uses the local on purpose.
+        if *is_graded && (!is_not_stored || calls.iter().any(|(it, _)| it.changed_watched_variable())) {
+            remark = remark.or(Some(fact));
+            continue;
+        }
+        let sentences = vec![fact, format!("Add “global {variable}” at the top of {function}().")];
+        let call = Some(CallQuery { step: Some(*step), ..query(&monitor.call(first.call), Focus::Any) });
+        return if *is_graded {
+            Cause { sentences, call, ..cause }
+        } else {
+            Cause { sentences: [cause.sentences, sentences].concat(), call, ..cause }
+        };
+    }
+    cause.sentences.extend(remark);
+    cause
+}

@@ -1,0 +1,82 @@
+//! Finds the first thing that went wrong in a failed run, and the handler call to open the stepper on.
+//!
+//! A check reports a symptom, as a [`Gap`]. [`diagnose`] replays the run with more instruments and adds its [`Cause`].
+//! Every sentence states a recorded fact, and begins with a capital, because the page translates one at a time.
+
+mod budget;
+mod global;
+mod update;
+mod variable;
+
+pub(super) use budget::{halt, heaviest};
+pub(super) use variable::members;
+
+use super::Plan;
+use super::gap::{Gap, Symptom};
+use super::run::Run;
+use crate::protocol::NodeId;
+use crate::protocols::program::monitor::{Call, Monitor, Sent, Trigger};
+use crate::protocols::program::probe::Probe;
+use crate::protocols::program::watch::Watch;
+use crate::registry::Problems;
+use crate::stepper::{CallQuery, Focus};
+use crate::time::Instant;
+
+/// Why a check failed.
+struct Cause {
+    sentences: Vec<String>,
+    /// The node and the moment to show in the replay, if they are not those of the symptom.
+    scene: Option<(NodeId, Instant)>,
+    /// The call to blame, if there is a better one than the symptom's.
+    call: Option<CallQuery>,
+}
+
+impl Cause {
+    /// A cause that lies in one call.
+    fn in_call(sentence: String, call: &Call, focus: Focus) -> Self {
+        Self { sentences: vec![sentence], scene: Some((call.node, call.at)), call: Some(query(call, focus)) }
+    }
+}
+
+/// Replays a run that ended with `gap` at `ended`. Returns the gap with its cause, and what its node last printed.
+pub(super) fn diagnose(plan: &Plan, gap: Gap, ended: Instant) -> Result<(Gap, Option<Vec<String>>), Problems> {
+    let Some(variable) = gap.symptom.variable() else { return Ok((gap, None)) };
+    let mut run = Run::start(plan)?;
+    let suspects = global::suspects(run.program().code(), variable);
+    let watched = [gap.node].into_iter().chain(gap.news.map(|update| update.subject)).collect();
+    run.watch(Watch::new(watched, variable, suspects.iter().map(|suspect| suspect.line).collect()));
+    if let Some(update) = gap.news {
+        run.install(Probe::targeting(gap.node, update));
+    }
+    run.advance(if let Symptom::Late(deadline) = gap.symptom { deadline } else { ended });
+    let (cause, is_not_stored) = match (gap.news, gap.symptom) {
+        (Some(update), _) => update::cause(&run, gap.node, update),
+        (None, Symptom::Repeated(message)) => (variable::ignored_reply(&run, message), false),
+        (None, symptom) => (variable::cause(&run, gap.node, symptom), true),
+    };
+    let cause = global::revise(&run, &suspects, cause, is_not_stored);
+    let (node, at) = cause.scene.map_or((gap.node, gap.at), |(node, at)| (node, Some(at)));
+    let says = [vec![gap.says.clone()], cause.sentences].concat().join(" ");
+    Ok((Gap { node, at, says, call: cause.call.or(gap.call.clone()), ..gap }, Some(run.printed(node))))
+}
+
+/// Selects exactly this call.
+pub(super) fn query(call: &Call, focus: Focus) -> CallQuery {
+    CallQuery { index: Some(call.index as usize), ..CallQuery::latest(call.node, call.at, focus) }
+}
+
+/// Selects the line that sent a message.
+pub(super) fn sending(monitor: &Monitor, message: &Sent) -> CallQuery {
+    query(&monitor.call(message.call), Focus::Send { to: message.to })
+}
+
+/// Selects the condition that kept a call from doing more.
+fn deciding(call: &Call) -> CallQuery {
+    query(call, Focus::Condition { key: None })
+}
+
+/// Returns a node's last call of `on_tick`, unless that handler is empty.
+fn last_tick(run: &Run, node: NodeId) -> Option<Call> {
+    let is_tick = |call: &&Call| call.node == node && call.trigger == Trigger::Tick;
+    run.monitor().calls.iter().rfind(is_tick).copied().filter(|_| !run.program().code().is_stub("on_tick"))
+}

@@ -1,0 +1,96 @@
+//! Explains a wrong `alive` or `average`, or a message that should have stopped, from a watched node's calls.
+
+use super::{Cause, deciding, last_tick, query};
+use crate::grade::gap::{Symptom, time};
+use crate::grade::run::Run;
+use crate::protocol::NodeId;
+use crate::protocols::program::monitor::{Call, Monitor, Sent, Trigger};
+use crate::protocols::program::watch::Observation;
+use crate::stepper::Focus;
+use small_python::Data;
+
+/// Returns the calls of the one watched node since it last started, without its top level.
+fn history<'a>(monitor: &'a Monitor) -> Vec<(Call, &'a Observation)> {
+    let observations = monitor.watch.iter().flat_map(|watch| &watch.observations);
+    let mut calls: Vec<_> = observations.map(|observation| (monitor.call(observation.call), observation)).collect();
+    let start = calls.iter().rposition(|(call, _)| call.trigger == Trigger::Start);
+    calls.split_off(start.map_or(0, |start| start + 1))
+}
+
+pub fn cause(run: &Run, node: NodeId, symptom: Symptom) -> Cause {
+    let monitor = run.monitor();
+    let calls = history(&monitor);
+    let variable = symptom.variable().unwrap_or_default();
+    if let Symptom::Member(member) = symptom
+        && let Some(cause) = wrong_change(run, &calls, member)
+    {
+        return cause;
+    }
+    let received: Vec<_> = calls.iter().filter(|(call, _)| monitor.message(call).is_some()).collect();
+    let tick = last_tick(run, node);
+    let last_change = calls.iter().rfind(|(_, observation)| observation.changed_watched_variable());
+    let (sentence, call) = match (received.last(), last_change) {
+        _ if matches!(symptom, Symptom::Undefined(_)) => (None, None),
+        _ if monitor.sent.is_empty() => (Some("No node sent any message.".into()), tick.as_ref().map(deciding)),
+        (None, _) => {
+            (Some(format!("No message has reached node {node} since it started.")), tick.as_ref().map(deciding))
+        }
+        (Some((last, _)), _) if !received.iter().any(|(_, observation)| observation.changed_any_variable()) => {
+            (Some(format!("No message that node {node} received changed any of its variables.")), Some(deciding(last)))
+        }
+        (Some((last, _)), None) => (
+            Some(format!("Node {node} has not changed {variable} since it started.")),
+            Some(deciding(&tick.unwrap_or(*last))),
+        ),
+        // A change from before the crash or restart cannot be to blame, but the timeout that did not follow can.
+        (_, Some((call, _))) if is_before_fault(run, call, symptom) => (None, tick.as_ref().map(deciding)),
+        (_, Some((call, _))) => (None, Some(query(call, Focus::change(variable, None)))),
+    };
+    Cause { sentences: Vec::from_iter(sentence), scene: None, call }
+}
+
+fn is_before_fault(run: &Run, call: &Call, symptom: Symptom) -> bool {
+    matches!(symptom, Symptom::Member(member) if run.uptime(member).crashed.is_some_and(|crashed| call.at < crashed))
+}
+
+/// Finds the call that removed a running member from `alive`, or put a crashed one back.
+fn wrong_change(run: &Run, calls: &[(Call, &Observation)], member: NodeId) -> Option<Cause> {
+    let (id, uptime) = (Data::Int(run.program().id(member)), run.uptime(member));
+    let lists = |value: &Option<Data>| value.as_ref().and_then(members).is_some_and(|alive| alive.contains(&id));
+    let (call, _) = calls.iter().rfind(|(_, it)| lists(&it.values[0]) != lists(&it.values[1]))?;
+    let (node, when) = (call.node, time(call.at));
+    let (since, sentence) = if uptime.is_up {
+        (uptime.started, format!("Node {node} removed node {member} from alive at {when}."))
+    } else {
+        (uptime.crashed?, format!("Node {node} added node {member} to alive at {when}, after that crash."))
+    };
+    (call.at >= since).then(|| Cause::in_call(sentence, call, Focus::change("alive", None)))
+}
+
+/// Returns the IDs in a value of `alive`, if it is a collection.
+pub fn members(alive: &Data) -> Option<Vec<Data>> {
+    match alive {
+        Data::List(alive) | Data::Set(alive) | Data::Tuple(alive) => Some(alive.to_vec()),
+        Data::Dict(entries) => Some(entries.iter().map(|(key, _)| key.clone()).collect()),
+        _ => None,
+    }
+}
+
+/// Explains updates that are sent on and on: their receiver did reply, but the reply had no effect.
+pub fn ignored_reply(run: &Run, repeated: Sent) -> Cause {
+    let monitor = run.monitor();
+    let answers_update = |reply: &Sent| {
+        let answered = monitor.message(&monitor.call(reply.call));
+        reply.from == repeated.to && answered.is_some_and(|it| it.from == repeated.from && it.has_entries)
+    };
+    let mut earlier = history(&monitor).into_iter().filter(|(_, observation)| observation.call < repeated.call);
+    let reply = earlier.rfind(|(call, _)| monitor.message(call).is_some_and(answers_update));
+    match reply.filter(|(_, it)| repeated.depth == 0 && repeated.has_entries && !it.changed_any_variable()) {
+        Some((call, _)) => {
+            let (from, when) = (repeated.to, time(call.at));
+            let sentence = format!("The reply from node {from} at {when} changed none of its variables.");
+            Cause { sentences: vec![sentence], scene: None, call: Some(deciding(&call)) }
+        }
+        None => Cause { sentences: Vec::new(), scene: None, call: None },
+    }
+}
