@@ -70,7 +70,8 @@ test('a dropped lesson asks each question, shows HTML as text and links to its s
   await remote(page, 'PageDown', 'custom/2');
   await page.keyboard.press('PageUp');
   await remote(page, 'PageDown', 'custom/3');
-  await expect(strip(page)).toContainText(patternOf(`Five ${words.lesson.guess('All six')}`));
+  await expect(page.locator('.answer b')).toHaveText('Five');
+  await expect(page.locator('.answer .incorrect')).toContainText('All six');
   await readAnswer(page);
   await remote(page, 'PageDown', 'custom/4');
   await expect(page.getByRole('radio', { name: 'Yes' })).not.toBeChecked();

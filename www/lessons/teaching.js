@@ -9,6 +9,7 @@ import { withImages } from './custom/image-files.js';
 import { titleOf } from './custom/outline.js';
 import { myLessons, releaseImages } from './custom/store.js';
 import { WarningsPanel } from './custom/warnings.js';
+import { HostDeck } from './host-deck.js';
 import { single } from './plans/plan.js';
 import { Planner } from './plans/planner.js';
 import { way } from './strip.js';
@@ -34,6 +35,7 @@ export class Teaching {
       this.#showWarnings(id);
     });
     this.#planner = new Planner(app, lessons);
+    new HostDeck(app, lessons);
     this.#warnings = new WarningsPanel(app, lessons);
     for (const picker of [this.#picker, this.#folderPicker]) {
       picker.addEventListener('change', (event) => app.files.openPicked(event, 'lesson'));

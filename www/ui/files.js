@@ -1,9 +1,13 @@
 /** What a visitor takes home: pictures, tables and texts, each as a file. */
-import { count } from '../words/words.js';
+import { count, words } from '../words/words.js';
+import { copyText } from './clipboard.js';
+import { el } from './dom.js';
 
 /** @import { LogLine, Series } from '../engine/types.js' */
 
 const MICROSECONDS = 1_000_000;
+/** A longer text, such as a copy of the page, would make its field unresponsive. */
+const MAX_SHOWN_TEXT = 500_000;
 
 /** @param {string} name @param {Blob} blob */
 export function save(name, blob) {
@@ -11,6 +15,49 @@ export function save(name, blob) {
   Object.assign(document.createElement('a'), { href: address, download: name }).click();
   // Firefox reads the file only after the click was handled.
   setTimeout(() => URL.revokeObjectURL(address), 10_000);
+  if (mayBlockDownloads()) offerCopy(name, blob);
+}
+
+/** A sandbox blocks downloads silently, and a frame can inspect its sandbox only if it has its host's origin. */
+function mayBlockDownloads() {
+  if (parent === window) return false;
+  const frame = /** @type {HTMLIFrameElement | null} */ (frameElement);
+  return !frame || parent !== top || (frame.hasAttribute('sandbox') && !frame.sandbox.contains('allow-downloads'));
+}
+
+/**
+ * Shows a file's text or image, so that it can be copied instead.
+ * @param {string} name
+ * @param {Blob} blob
+ */
+async function offerCopy(name, blob) {
+  const say = words.share;
+  const dialog = el('dialog', { className: 'download-help', 'aria-label': name }, el('h2', {}, name));
+  const buttons = el('div', { className: 'group' });
+  if (/^text\/|json|svg/.test(blob.type)) {
+    const text = await blob.text();
+    const field = el('textarea', { readOnly: true, rows: 8, 'aria-label': name });
+    const copy = el('button', { type: 'button', className: 'button primary' }, say.copyText);
+    copy.addEventListener('click', async () => {
+      if (await copyText(text)) copy.textContent = say.copied;
+      else field.select();
+    });
+    if (text.length <= MAX_SHOWN_TEXT) field.value = text;
+    dialog.append(el('p', {}, say.blockedText), ...(field.value ? [field] : []));
+    buttons.append(copy);
+  } else if (blob.type.startsWith('image/')) {
+    const src = URL.createObjectURL(blob);
+    dialog.addEventListener('close', () => URL.revokeObjectURL(src));
+    dialog.append(el('p', {}, say.blockedImage), el('img', { src, alt: name }));
+  } else {
+    dialog.append(el('p', {}, say.blockedFile));
+  }
+  buttons.append(el('button', { type: 'button', className: 'button', onclick: () => dialog.close() }, words.notice.close));
+  dialog.append(buttons);
+  dialog.addEventListener('close', () => dialog.remove());
+  // The clipboard's fallback uses the first open dialog, which must be the one on top.
+  document.body.prepend(dialog);
+  dialog.showModal();
 }
 
 /** @param {string} text @param {string} type */

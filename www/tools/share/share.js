@@ -8,10 +8,11 @@ import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { imageIdsIn, inlineImages, loadImages } from '../../views/slides/image-store.js';
 import { seconds, words } from '../../words/words.js';
 import { self } from './copies.js';
+import { Embed } from './embed.js';
 import { FigureExport } from './figure-export.js';
 import { LONGEST_LINK, LONGEST_TEXT, MAX_SAVED_PAGE_HASH, pack, unpack, withStanding } from '../../session/link.js';
 import { seenLine } from '../../session/seen.js';
-import { recipe, shaped } from './shape.js';
+import { shaped } from './shape.js';
 
 /** @import { App, Shared } from '../../app.js' */
 
@@ -31,6 +32,9 @@ export class Share {
   /** @type {Shared} */
   #shared = { kind: 'run', about: '', hash: '', fileName: '' };
   #figures;
+  #embed = new Embed(() => this.#draw());
+  /** The fragment that plays the shared run from its start. @type {string | undefined} */
+  #startHash;
   #digest = '';
   #text = '';
   #copied = '';
@@ -54,6 +58,7 @@ export class Share {
     this.#digest = digest;
     this.#text = withStanding(scenario, { at, digest }) + seenLine(this.#app.view);
     this.#shared = shared ?? { kind: 'run', about, hash: await pack(this.#text), fileName: this.#app.fileName };
+    this.#startHash = shared ? undefined : await pack(scenario + seenLine(this.#app.view));
     const plan = (await unpack(this.#shared.hash, 'plan')) ?? '';
     this.#hasImages = imageIdsIn(plan).length > 0;
     this.#images = await loadImages(plan);
@@ -73,17 +78,21 @@ export class Share {
     const say = words.share;
     const link = this.#link;
     const { kind, about } = this.#shared;
-    const scans = link !== '' && link.length <= LONGEST_CODE && !link.startsWith('file:');
+    const needsLink = this.#shape.show !== 'embed' || !this.#embed.isForSlides;
+    const scans = needsLink && link !== '' && link.length <= LONGEST_CODE && !link.startsWith('file:');
     render(html`<h2 id="share-title">${say.titles[kind]}</h2>
       <div class="share">
         <canvas class="code" role="img" aria-label=${say.code} ?hidden=${!scans}></canvas>
         <div>
           <p>${about}</p><output class="digest" aria-label=${say.digest} ?hidden=${kind !== 'run'}>${say.thisRun(this.#digest)}</output>
           ${this.#showField()}
-          ${location.protocol === 'file:' ? this.#addressField() : nothing}
-          ${field('share-link', say.link, html`<input id="share-link" type="text" readonly .value=${link} @focus=${selectAll}>`)}
-          <p class="hint">${this.#advice(link, scans)}</p>
-          ${this.#copyFields(link)}
+          ${this.#shape.show === 'embed' ? this.#copyFields(link) : nothing}
+          <div ?hidden=${!needsLink}>
+            ${location.protocol === 'file:' ? this.#addressField() : nothing}
+            ${field('share-link', say.link, html`<input id="share-link" type="text" readonly .value=${link} @focus=${selectAll}>`)}
+            <p class="hint">${this.#advice(link, scans)}</p>
+          </div>
+          ${this.#shape.show === 'embed' ? nothing : this.#copyFields(link)}
           ${this.#shapeFields()}
           ${this.#files()}
         </div>
@@ -124,9 +133,10 @@ export class Share {
   /** @param {string} link */
   #copyFields(link) {
     const say = words.share;
-    if (this.#shape.show !== 'embed' || !link) return html`<div class="group">${this.#copyButton(say.copyLink, link)}</div>`;
-    return html`${field('share-frame', say.frame, html`<textarea id="share-frame" rows="3" readonly .value=${recipe(link)} @focus=${selectAll}></textarea>`)}
-      <div class="group">${this.#copyButton(say.copyFrame, recipe(link))}</div>`;
+    if (this.#shape.show !== 'embed') return html`<div class="group">${this.#copyButton(say.copyLink, link)}</div>`;
+    const { hash, fileName } = this.#shared;
+    const subject = { link, hash, startHash: this.#startHash, shape: this.#shape, fileName, images: this.#images };
+    return this.#embed.template(subject, (code) => this.#copyButton(say.copyFrame, code));
   }
 
   /** What the link lets others do. */

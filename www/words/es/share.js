@@ -41,6 +41,19 @@ export default {
     everySetting: 'Todos los ajustes',
     frame: 'Código para insertar',
     copyFrame: 'Copiar código',
+    embedIn: 'Insertar en',
+    targets: { site: 'Sitio web', reveal: 'reveal.js o Quarto', marp: 'Marp' },
+    fromStart: 'Reproducir desde el inicio',
+    embedHint: (/** @type {string} */ file) =>
+      `Pega el código en una diapositiva y guarda ${file} junto a ellas. No hace falta red.`,
+    toolHints: { reveal: 'En Quarto, añade el archivo a «resources».', marp: 'Exporta a HTML con «marp --html».' },
+    saveFile: (/** @type {string} */ file) => `Guardar ${file}`,
+    copyText: 'Copiar texto',
+    blockedText:
+      'El sitio que contiene esta página puede bloquear las descargas. En ese caso, copia el texto a un archivo.',
+    blockedImage:
+      'El sitio que contiene esta página puede bloquear las descargas. En ese caso, copia la imagen con el botón derecho.',
+    blockedFile: 'El sitio que contiene esta página puede bloquear las descargas. En ese caso, ábrela en otra pestaña.',
     saveRun: 'Guardar la ejecución',
     savePage: 'Guardar HTML sin conexión',
     needsBuiltPage: 'Para guardar una copia sin conexión, usa gossip-workshop.html.',

@@ -1,0 +1,120 @@
+/**
+ * The page's side of an embedding. The run waits while its frame is out of sight. With a snippet from
+ * tools/share/snippets.js, the host also says when its slide is shown, and the two share the presenter's remote.
+ *
+ * Messages are `{ gossipWorkshop: … }` with `shown` or `key` from the host, and `ready` or `key` from the page.
+ */
+import { frameLoop } from '../ui/frame-loop.js';
+
+/**
+ * The page's key for each key that moves through slides.
+ * @type {Readonly<Record<string, string>>}
+ */
+const REMOTE_KEYS = {
+  PageDown: 'PageDown',
+  ArrowRight: 'PageDown',
+  ArrowDown: 'PageDown',
+  ' ': 'PageDown',
+  PageUp: 'PageUp',
+  ArrowLeft: 'PageUp',
+  ArrowUp: 'PageUp',
+};
+const TAKES_KEYS = 'dialog[open], select, textarea, input:not([type=range], [type=checkbox], [type=radio])';
+
+/** @param {{ ready: true } | { key: string }} message */
+const send = (message) => parent.postMessage({ gossipWorkshop: message }, '*');
+
+export class HostDeck {
+  #app;
+  #lessons;
+  #hasHost = false;
+  /** Within slides, only the host can tell whether the frame is on screen. */
+  #isOnSlide = new URLSearchParams(location.search).get('embed') === 'slides';
+  #isShown = false;
+  #isHolding = false;
+  /** Whether the user came by the Tab key, and so needs the arrow keys for the page's controls. */
+  #usesKeyboard = false;
+
+  /**
+   * @param {import('../app.js').App} app
+   * @param {import('./lessons.js').Lessons} lessons
+   */
+  constructor(app, lessons) {
+    this.#app = app;
+    this.#lessons = lessons;
+    if (parent === window) return;
+    addEventListener('pointerdown', () => this.#takeFocus(), { capture: true });
+    if (!app.session.modes.has('embed')) return;
+    addEventListener('message', ({ source, data }) => source === parent && this.#receive(data?.gossipWorkshop ?? {}));
+    addEventListener('keydown', (event) => this.#onKey(event), { capture: true });
+    addEventListener('keyup', ({ key }) => {
+      this.#usesKeyboard ||= key === 'Tab';
+    });
+    new IntersectionObserver((entries) => {
+      if (!this.#isOnSlide) this.#setShown(entries[entries.length - 1].isIntersecting);
+    }).observe(document.documentElement);
+    // This listener is older than the app's, so it stops the clock before any time passes.
+    frameLoop.add(() => this.#hold());
+    send({ ready: true });
+  }
+
+  /** Buttons do not take the focus, so a click on one would leave the keys with the host. */
+  #takeFocus() {
+    window.focus();
+    this.#usesKeyboard = false;
+    this.#setShown(true);
+  }
+
+  /** @param {boolean} isShown */
+  #setShown(isShown) {
+    this.#isShown = isShown;
+    if (!isShown) return this.#hold();
+    if (this.#isHolding) this.#app.session.play();
+    this.#isHolding = false;
+  }
+
+  #hold() {
+    if (this.#isShown || !this.#app.session.isTicking) return;
+    this.#isHolding = true;
+    this.#app.session.pause();
+  }
+
+  /** @param {{ shown?: boolean, key?: string }} message */
+  #receive({ shown, key }) {
+    if (typeof shown === 'boolean') {
+      if (!this.#hasHost) send({ ready: true });
+      this.#hasHost = true;
+      this.#setShown(shown);
+    }
+    if (typeof key === 'string' && Object.hasOwn(REMOTE_KEYS, key)) this.#press(key);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    const { key, isTrusted, ctrlKey, metaKey, altKey } = event;
+    if (!this.#hasHost || !isTrusted || ctrlKey || metaKey || altKey) return;
+    if (/** @type {HTMLElement} */ (event.target).closest(TAKES_KEYS)) return;
+    const pausesRun = key === ' ' && !this.#lessons.track;
+    const isRemote = key.startsWith('Page') || (Object.hasOwn(REMOTE_KEYS, key) && !this.#usesKeyboard && !pausesRun);
+    if (!isRemote && key !== '.') return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    if (isRemote) this.#press(key);
+    else send({ key }); // The host blanks the whole screen.
+  }
+
+  /**
+   * Gives a key to the lesson if that has a step left in its direction, and otherwise to the host.
+   * @param {string} key
+   */
+  #press(key) {
+    const pageKey = REMOTE_KEYS[key];
+    const { track, offersBack, plan } = this.#lessons;
+    const goesBack = pageKey === 'PageUp' ? !track?.asks : offersBack;
+    const isAtEnd = goesBack ? track?.isFirst : pageKey === 'PageDown' && track?.over;
+    const hasNeighbor = plan !== null && this.#lessons.neighbor(goesBack ? -1 : 1) !== null;
+    const isUsed = this.#app.session.modes.has('what-if') || (track ? !isAtEnd || hasNeighbor : this.#lessons.coming);
+    if (isUsed) document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pageKey, bubbles: true }));
+    else send({ key: offersBack && goesBack ? 'PageUp' : key });
+  }
+}

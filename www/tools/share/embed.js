@@ -1,0 +1,81 @@
+/** The Share dialog's fields for embedding the page in a website or in slides. */
+import { save } from '../../ui/files.js';
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
+import { words } from '../../words/words.js';
+import { self } from './copies.js';
+import { recipe, shaped } from './shape.js';
+import { slideSnippet } from './snippets.js';
+
+/**
+ * @typedef {object} Subject
+ * @property {string} link For a website; empty if it would be too long.
+ * @property {string} hash
+ * @property {string} [startHash] For a run: the same run, playing from its start.
+ * @property {import('./shape.js').Shape} shape
+ * @property {string} fileName
+ * @property {string[]} images
+ */
+
+const TARGETS = /** @type {const} */ (['site', 'reveal', 'marp']);
+const PAGE_FILE = 'gossip-workshop.html';
+
+export class Embed {
+  /** @type {(typeof TARGETS)[number]} */
+  #target = 'site';
+  #playsFromStart = true;
+  #redraw;
+
+  /** @param {() => void} redraw */
+  constructor(redraw) {
+    this.#redraw = redraw;
+  }
+
+  /** Slides use a file beside them, so they need no link. */
+  get isForSlides() {
+    return this.#target !== 'site';
+  }
+
+  /**
+   * @param {Subject} subject
+   * @param {(code: string) => unknown} copyButton
+   */
+  template(subject, copyButton) {
+    const text = words.share;
+    const target = this.#target;
+    // A lesson's images travel in a copy of the page, which then needs a name of its own.
+    const file = subject.images.length > 0 ? `${subject.fileName}.html` : PAGE_FILE;
+    const hash = (this.#playsFromStart && subject.startHash) || subject.hash;
+    const siteCode = subject.link && recipe(subject.link);
+    const code = target === 'site' ? siteCode : slideSnippet(target, shaped(encodeURI(file), hash, subject.shape));
+    const { copy } = self;
+    const saveButton = html`<button type="button" class="button"
+      @click=${() => copy && save(file, copy('', subject.images))}>${text.saveFile(file)}</button>`;
+    return html`<fieldset><legend class="unseen">${text.embedIn}</legend>
+        ${TARGETS.map((one) => this.#targetChoice(one))}${subject.startHash && this.isForSlides ? this.#startChoice() : nothing}
+      </fieldset>
+      ${target === 'site' ? nothing : html`<p class="hint">${text.embedHint(file)} ${text.toolHints[target]}</p>`}
+      <div class="field"><label for="share-frame">${text.frame}</label>
+        <textarea id="share-frame" rows="3" readonly .value=${code}
+          @focus=${(/** @type {{ target: HTMLTextAreaElement }} */ { target }) => target.select()}></textarea></div>
+      <div class="group">${copyButton(code)}${this.isForSlides && copy ? saveButton : nothing}</div>`;
+  }
+
+  /** @param {(typeof TARGETS)[number]} target */
+  #targetChoice(target) {
+    const choose = () => {
+      this.#target = target;
+      this.#redraw();
+    };
+    return html`<label class="check"><input type="radio" name="share-target" .checked=${target === this.#target}
+      @change=${choose}>${words.share.targets[target]}</label>`;
+  }
+
+  #startChoice() {
+    const toggle = () => {
+      this.#playsFromStart = !this.#playsFromStart;
+      this.#redraw();
+    };
+    return html`<label class="check"><input type="checkbox" .checked=${this.#playsFromStart} @change=${toggle}>
+      ${words.share.fromStart}</label>`;
+  }
+}
