@@ -4,6 +4,7 @@ import { isRightToLeft, visibleLength } from './inline.js';
 import { shortened } from './layout.js';
 import { MAX_OPTIONS } from './markdown.js';
 import { METRICS } from './metrics.js';
+import { stagingOf } from './staging.js';
 
 /** @import { Lesson, Shown, Step } from '../types.js' */
 /** @import { Directions } from './directions.js' */
@@ -139,12 +140,17 @@ class Compiler {
     const { name, until, duration, before, after } = source;
     const previous = this.#previous;
     const reveals = source.options.length > 0;
-    const directions = reveals || source.follows ? { ...previous.directions, ...source } : source;
+    const { places } = previous.directions;
+    const directions = { ...(reveals || source.follows ? previous.directions : { places }), ...source };
+    if (source.places) directions.places = { ...places, ...source.places };
     const earlierViews = viewsOf(directions, this.#period);
     if (until) this.#period = name;
     const caption = directed(this.#bind(before.caption, name)) || previous.heading;
     const result = directed(this.#bind(after.caption, name)) || caption;
-    const shared = { note: this.#bind(source.notes.join('\n\n'), name), view: { focus: directions.focus ?? [] } };
+    const shared = {
+      note: this.#bind(source.notes.join('\n\n'), name),
+      view: { focus: directions.focus ?? [], ...stagingOf(directions) },
+    };
     if (reveals) {
       this.text.steps[`${name}_question`] = this.steps.at(-1)?.reveals ? this.text.name : previous.caption;
       const show = this.#withPanel(source, earlierViews, before.panel);

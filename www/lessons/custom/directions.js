@@ -4,10 +4,11 @@ import { parseNodes } from '../../views/focus.js';
 import { words } from '../../words/words.js';
 import { nodesIn, WAIT_EXAMPLES, waitFor } from '../waits.js';
 import { closest, unknown } from './lesson-error.js';
+import { readStageDirection, STAGE_KEYWORDS } from './staging.js';
 
 /** @import { Line, Mistakes } from './lesson-error.js' */
 /**
- * @typedef {object} Directions
+ * @typedef {object} PlayDirections
  * @property {Line[]} commands
  * @property {Line} [until]
  * @property {{ kind: string, report?: string, line: number }[]} [view] `report` names a listing, gauge or graph.
@@ -16,6 +17,7 @@ import { closest, unknown } from './lesson-error.js';
  * @property {Line} [slider]
  * @property {boolean} [isIncomplete] Whether a command or a wait was left out because of a mistake.
  */
+/** @typedef {PlayDirections & import('./staging.js').StageDirections} Directions */
 
 export const SETUP_KEYWORDS = ['protocol', 'nodes', 'seed', 'topology', 'set'];
 const KEYWORDS = ['until', 'view', 'focus', 'duration', 'slider'];
@@ -90,6 +92,9 @@ export function commandMistake(statement, message) {
   const [verb] = statement.split(/\s/);
   if (['at', 'wait', 'sleep'].includes(verb)) return errors.timed(verb);
   if (verb !== 'set' && ['gossip', ...SETUP_KEYWORDS].includes(verb)) return errors.setupOnly;
+  // These are short, so only a word with the same start counts as a typo of one.
+  const stageWords = STAGE_KEYWORDS.filter((keyword) => keyword.slice(0, 2) === verb.slice(0, 2));
+  if (closest(verb, stageWords)) return unknown(verb, stageWords);
   return closest(verb, KEYWORDS) ? unknown(verb, KEYWORDS) : withHint(message, statement);
 }
 
@@ -147,6 +152,8 @@ function readStatement(directions, statement, nodes) {
     if (!directions.duration || directions.duration >= MAX_STEP_SECONDS) throw new Error(errors.duration);
   } else if (keyword === 'slider') {
     directions.slider = { text, line };
+  } else if (STAGE_KEYWORDS.includes(keyword)) {
+    if (nodes < Infinity) readStageDirection(directions, keyword, { text, line }, nodes);
   } else if (directions.until) {
     throw new Error(commandMistake(statement.text, errors.afterUntil));
   } else {
@@ -167,7 +174,8 @@ export function directionsOf(code, nodes, mistakes) {
       readStatement(directions, statement, nodes);
     } catch (error) {
       mistakes.add(statement.line, withHint(/** @type {Error} */ (error).message, statement.text));
-      if (!/^(view|focus|duration|slider)\b/.test(statement.text)) directions.isIncomplete = true;
+      const [keyword] = statement.text.split(/\s/);
+      if (keyword === 'until' || ![...KEYWORDS, ...STAGE_KEYWORDS].includes(keyword)) directions.isIncomplete = true;
     }
   }
   return directions;

@@ -123,12 +123,19 @@ export function closest(word, choices) {
 }
 
 /**
- * Says that `word` is unknown, and suggests the closest choice or lists them all.
+ * Suggests the choice that is closest to `word`, or lists them all.
+ * @param {string} word
+ * @param {readonly string[]} choices
+ */
+export function suggestion(word, choices) {
+  const match = closest(word, choices);
+  return match ? words.lessonErrors.didYouMean(match) : words.lessonErrors.choices(choices.join(', '));
+}
+
+/**
  * @param {string} word
  * @param {readonly string[]} choices
  */
 export function unknown(word, choices) {
-  const text = words.lessonErrors;
-  const match = closest(word, choices);
-  return `${text.unknown(word)} ${match ? text.didYouMean(match) : text.choices(choices.join(', '))}`;
+  return `${words.lessonErrors.unknown(word)} ${suggestion(word, choices)}`;
 }

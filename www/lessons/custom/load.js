@@ -9,6 +9,7 @@ import { sectionsOf } from './markdown.js';
 import { neverHappens } from './outcome.js';
 import { minutesOf } from './outline.js';
 import { sliderOf } from './slider.js';
+import { checkAttachments } from './staging.js';
 
 /** @import { Problem, Setup } from '../../engine/types.js' */
 /** @import { SourceStep } from './compile.js' */
@@ -60,8 +61,8 @@ async function readSetup({ heading, code }, client, mistakes) {
 function checkRun(steps, take, mistakes) {
   /** After a command or a wait has failed, the run is no longer the one that later conditions were written for. */
   let isAsWritten = true;
-  for (const { name, commands, until, view = [], isIncomplete } of steps) {
-    const { refused = [], came, reports } = take[name];
+  for (const { name, commands, until, view = [], attached = [], isIncomplete } of steps) {
+    const { refused = [], came, reports, reported } = take[name];
     for (const { index, message } of refused) {
       const { text, line } = commands[index];
       mistakes.add(line, commandMistake(text, translated(message)));
@@ -69,6 +70,7 @@ function checkRun(steps, take, mistakes) {
     isAsWritten &&= refused.length === 0 && !isIncomplete;
     if (until && !came && isAsWritten) mistakes.add(until.line, neverHappens(until.text, take[name]));
     isAsWritten &&= came;
+    if (reported && isAsWritten) checkAttachments(attached, reported, mistakes);
     for (const { kind, report, line } of view) {
       if (!report) continue;
       const names = reports[NAMED_VIEWS[/** @type {keyof typeof NAMED_VIEWS} */ (kind)]].map(({ name }) => name);
@@ -103,7 +105,10 @@ export async function loadLesson(markdown, client, { lenient = false } = {}) {
   if (!setup) throw mistakes.error();
   const scripts = scriptsOf(lesson, setup);
   const [[cast, script]] = scripts;
-  const takes = takesOf([[cast, await client.ask('rehearse', { ...script, diagnose: true })]]);
+  const inspect = Object.fromEntries(
+    steps.flatMap(({ name, attached }) => (attached ? [[name, [...new Set(attached.map(({ node }) => node))]]] : [])),
+  );
+  const takes = takesOf([[cast, await client.ask('rehearse', { ...script, diagnose: true, inspect })]]);
   checkRun(steps, takes.main, mistakes);
   const slider = await sliderOf(lesson, steps, { setup, client, mistakes });
   if (mistakes.count > 0) throw mistakes.error();

@@ -2,6 +2,7 @@
 import { translated, words } from '../../words/words.js';
 import { variedScript } from '../variation.js';
 import { neverHappens } from './outcome.js';
+import { stagedNodes } from './staging.js';
 
 /** @import { Lesson, Slider } from '../types.js' */
 
@@ -31,7 +32,7 @@ export async function sliderOf(lesson, steps, { setup, client, mistakes }) {
   else if (values.length < 2 || values.length > MAX_VALUES) mistakes.add(line, errors.sliderValues(MAX_VALUES));
   else if (!values.includes(initial)) mistakes.add(line, errors.sliderStart(setting));
   if (mistakes.count > 0) return undefined;
-  const highest = Math.max(...steps.flatMap(({ focus = [] }) => focus));
+  const highest = Math.max(...steps.flatMap((step) => [...(step.focus ?? []), ...stagedNodes(step)]));
   const tooSmall = setting === 'nodes' && values.find((value) => Number(value) < highest);
   if (tooSmall) mistakes.doubt(line, errors.sliderNodes(tooSmall, highest));
   const outcomes = new Set();

@@ -136,6 +136,16 @@ export default {
     focus: (/** @type {number} */ limit, /** @type {number} */ nodes) =>
       `Nenne bis zu ${limit} Knoten von 1 bis ${nodes}: „focus 1, 2“.`,
     duration: 'Gib die Dauer in Sekunden an: „duration 5s“.',
+    usage: {
+      card: 'Nenne die Knoten und bei Bedarf Zeilen: „card 2 role, epoch“.',
+      timer: 'Nenne den Knoten und seinen Timer: „timer 2 suspicion“.',
+      tally: 'Nenne den Knoten und was er zählt: „tally 6 votes“.',
+      place: 'Gib Knoten und Prozent von links und oben an: „place 1 at 50 20“.',
+    },
+    nodeList: (/** @type {number} */ limit, /** @type {number} */ nodes) =>
+      `Nenne bis zu ${limit} Knoten von 1 bis ${nodes}.`,
+    notReported: (/** @type {string} */ what, /** @type {number} */ node) =>
+      `Knoten ${node} hat in diesem Schritt kein „${what}“.`,
     several: (/** @type {number} */ count) => `${count} Fehler`,
     also: (/** @type {number[]} */ lines) => `(Auch in Zeile ${lines.join(', ')}.)`,
     escaped: 'Entferne die Backslashes vor Backticks und Klammern. Sie stammen wohl aus einem Export.',

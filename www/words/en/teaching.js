@@ -133,6 +133,16 @@ export default {
     focus: (/** @type {number} */ limit, /** @type {number} */ nodes) =>
       `List up to ${limit} nodes from 1 to ${nodes}: “focus 1, 2”.`,
     duration: 'Give the duration in seconds: “duration 5s”.',
+    usage: {
+      card: 'Name the nodes, and any rows: “card 2 role, epoch”.',
+      timer: 'Name the node and its timer: “timer 2 suspicion”.',
+      tally: 'Name the node and what it counts: “tally 6 votes”.',
+      place: 'Give a node and its percent across and down: “place 1 at 50 20”.',
+    },
+    nodeList: (/** @type {number} */ limit, /** @type {number} */ nodes) =>
+      `List up to ${limit} nodes from 1 to ${nodes}.`,
+    notReported: (/** @type {string} */ what, /** @type {number} */ node) =>
+      `Node ${node} has no “${what}” during this step.`,
     several: (/** @type {number} */ count) => `${count} mistakes`,
     also: (/** @type {number[]} */ lines) => `(Also on ${lines.length > 1 ? 'lines' : 'line'} ${lines.join(', ')}.)`,
     escaped: 'Remove the backslashes before the backticks and brackets. They were probably added by an export.',

@@ -137,6 +137,16 @@ export default {
     focus: (/** @type {number} */ limit, /** @type {number} */ nodes) =>
       `Indica hasta ${limit} nodos del 1 al ${nodes}: «focus 1, 2».`,
     duration: 'Indica la duración en segundos: «duration 5s».',
+    usage: {
+      card: 'Indica los nodos y, si quieres, las filas: «card 2 role, epoch».',
+      timer: 'Indica el nodo y su temporizador: «timer 2 suspicion».',
+      tally: 'Indica el nodo y lo que cuenta: «tally 6 votes».',
+      place: 'Indica el nodo y su porcentaje horizontal y vertical: «place 1 at 50 20».',
+    },
+    nodeList: (/** @type {number} */ limit, /** @type {number} */ nodes) =>
+      `Indica hasta ${limit} nodos del 1 al ${nodes}.`,
+    notReported: (/** @type {string} */ what, /** @type {number} */ node) =>
+      `El nodo ${node} no tiene «${what}» en este paso.`,
     several: (/** @type {number} */ count) => `${count} errores`,
     also: (/** @type {number[]} */ lines) =>
       `(También en ${lines.length > 1 ? 'las líneas' : 'la línea'} ${lines.join(', ')}.)`,
