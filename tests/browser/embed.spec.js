@@ -81,7 +81,7 @@ for (const [tool, { current, build }] of Object.entries(TOOLS)) {
         dispatchEvent(new Event('pagehide'));
         return JSON.parse(sessionStorage['gossip-workshop.run.1'] ?? '{}');
       });
-    await expect.poll(async () => (await keptRun()).setup?.nodes).toBe(7);
+    await expect.poll(async () => (await keptRun()).setup?.nodes).toBe('7');
     await someFrames(host);
     expect((await keptRun()).at).toBe(0);
 

@@ -164,7 +164,8 @@ class Reader {
   #formula(tex, typed) {
     const single = typed.startsWith('\\\\') ? tex.replaceAll('\\\\', '\\') : tex;
     const text = formula(single, (command) => this.#report(command, words.lessonWarnings.tex(command)));
-    return hidden(text).replace(/\{(\w*)/g, (typed, name) => (Object.hasOwn(METRICS, name) ? typed : literal(typed)));
+    const placed = typed.startsWith('$$') ? LINE_BREAK + text + LINE_BREAK : text;
+    return hidden(placed).replace(/\{(\w*)/g, (typed, name) => (Object.hasOwn(METRICS, name) ? typed : literal(typed)));
   }
 
   /**
