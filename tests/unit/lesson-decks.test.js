@@ -177,6 +177,15 @@ test('a file without a title, a step or a block opens', async () => {
   assert.deepEqual(track.lesson.warnings, [{ line: 1, text: warnings.noSetup }]);
 });
 
+test('a slide may be just a block, or just images', async () => {
+  const { steps } = (await load(lesson(`## A\n${PLAY}\n\n---\n${block('kill 1\nuntil 1 round')}`))).lesson;
+  assert.deepEqual(
+    steps.map(({ does }) => does),
+    [['inject 1 pizza'], ['kill 1']],
+  );
+  assert.deepEqual(await shown('---\n![a](a.png){height=10%}\\ ![b] (b.png)'), ['Title | ▣ a b']);
+});
+
 test('one line of front matter shows quotations', async () => {
   const source = read('lessons/cases/quotation.md');
   for (const front of ['', '---\nmarp: true\n---\n', '+++\ndraft = true\n+++\n', '% Rumors\n% Week 4\n']) {

@@ -32,7 +32,7 @@ const FORMULAS = [
   /\\\\?\((?<c>.+?)\\\\?\)/,
   /\\\\?\[(?<d>(?=[^\]]*?(?:[\^=]|\\[a-z])).+?)\\\\?\]/,
 ];
-const ESCAPE = /\\[^a-zA-Z]/;
+const ESCAPE = /\\[^a-zA-Z\s]/;
 const SPECIAL = new RegExp([CODE_SPAN, ...FORMULAS, ESCAPE].map(({ source }) => source).join('|'), 'gs');
 /** The attributes of Pandoc and kramdown, such as “{#start}” or “{.fragment}”. Commas make it a set. */
 const ATTRIBUTES =
@@ -182,6 +182,7 @@ class Reader {
         this.#report(typed, warnings.tex(typed.replace(/[[{].*/, '')));
         return literal(typed);
       })
+      .replace(/(?<=[)}])\\(?=\s+!\[)|(?<=!\[[^\]]*\]) (?=\(\S+\))/g, '')
       .replace(/!\[\[([^\]|]*)\|?([^\]]*)\]\]/g, '![$2](<$1>)')
       .replace(/(!\[[^\]]*\]\()([^()<>"]+? [^()<>"]*?\.\w{3,4})\)/g, '$1<$2>)')
       .replace(/(!\[[^\]]*\]\([^\s()]+) =\d*%?x\d*%?\)/g, '$1)')

@@ -99,7 +99,11 @@ export function itemsOf(block, context) {
   if (block.type === 'code' || block.type === 'listing') {
     const isGossip = block.type === 'code' && block.lang === 'gossip';
     if (isGossip && !context.isNote) context.mistakes.doubt(line, words.lessonErrors.quotedBlock);
-    const text = block.text.replaceAll('\t', '    ').replace(/^\n+/, '').trimEnd();
+    const text = block.text
+      .replaceAll('\t', '    ')
+      .replace(/(?<! ) +$/gm, '')
+      .replace(/^\n+/, '')
+      .trimEnd();
     return text ? [{ type: 'code', text, line }] : [];
   }
   if (!('text' in block)) return [];

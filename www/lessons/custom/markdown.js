@@ -186,7 +186,9 @@ export function sectionsOf(markdown, mistakes) {
     } else if (block.type !== 'title' && !(block.type === 'comment' && line < head.heading.line)) {
       const hasContent = section.items.length + section.code.length + section.options.length > 0;
       const isSlide = section === head ? line > head.heading.line : hasContent || pending === 'separator';
-      const needsStep = section === head && block.type === 'gossip' && block !== setup && pending;
+      // A slide with only a block joins the one above it, unless that has played already.
+      const hasPlayed = section === head || section.code.some(({ text }) => /\buntil\s/.test(text));
+      const needsStep = block.type === 'gossip' && block !== setup && pending && hasPlayed;
       if ((pending && isShown(block, context) && isSlide) || needsStep) {
         sections.push(sectionAt({ text: '', spans: [], line }, { follows: pending, startsSlide: true }));
       }
