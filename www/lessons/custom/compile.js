@@ -127,7 +127,7 @@ class Compiler {
    */
   #withPanel({ name, isFullScreen }, views, items) {
     if (items.length === 0 && !isFullScreen) return views;
-    const panel = { figure: /** @type {const} */ ('text'), items: items.map((item) => this.#bindItem(item, name)) };
+    const panel = { kind: 'text', items: items.map((item) => this.#bindItem(item, name)) };
     this.#panels.push(panel);
     return isFullScreen ? [panel] : [...(views ?? ['stage']), panel];
   }

@@ -11,7 +11,7 @@ import { drawingAsSvg, PIXELS_PER_UNIT, viewAsSvg } from '../export.js';
 import { VIEW_KINDS } from '../kinds.js';
 import { shownViews } from '../stage-views.js';
 import { textWidth } from '../text.js';
-import { svgImage } from './element-image.js';
+import { elementImage, svgImage } from './element-image.js';
 import { sequenceWithLegend } from './sequence-legend.js';
 import { TEXT_PX } from './slide.js';
 
@@ -105,7 +105,11 @@ export const viewPanel = (spec, kind = SLIDE_KINDS[spec.kind]) => ({
       if (isVideo) own.data = await kind.load(source, spec);
       const peers = [...loaded.values()].filter((other) => other.kind === kind).map(({ data }) => data);
       const size = { width: box.width / PIXELS_PER_UNIT, height: box.height / PIXELS_PER_UNIT };
-      const drawing = kind.draw(own.data, spec, { ...size, clock: source.run.clock, peers });
+      const drawing = kind.draw(own.data, spec, { ...size, scale: PIXELS_PER_UNIT, clock: source.run.clock, peers });
+      if (drawing.html) {
+        element.replaceChildren(drawing.html);
+        return canvas.drawImage(await elementImage(element), box.x, box.y);
+      }
       const image = await svgImage(drawingAsSvg(drawing, size, { margin: 8, colors: element }));
       const width = Math.min(box.width, (image.width * box.height) / image.height);
       canvas.drawImage(image, box.x + (box.width - width) / 2, box.y, width, (width * image.height) / image.width);
