@@ -12,5 +12,8 @@ const locked = listed('lock');
 /** Whether the cluster may be acted on so. @param {string} action  Its name in the table of actions. */
 export const allows = (action) => only.size === 0 || only.has(action);
 
+/** Whether the link shows any settings. */
+export const showsSettings = () => !listed('hide').has('settings');
+
 /** @param {string} knob */
 export const isLocked = (knob) => locked.has('all') || locked.has(knob);

@@ -6,6 +6,7 @@
  */
 import { tabStorage } from '../ui/storage.js';
 import { entryValue, expandLessonParameter, pushEntry, ROUTES } from './address.js';
+import { LONGEST_TEXT } from './link.js';
 import { RunKeeper } from './reload.js';
 import { FREE_PLAY } from './session.js';
 
@@ -52,7 +53,9 @@ export class Navigation {
     // Storage is limited, so the keeper must find it empty and save the run on screen first.
     tabStorage.remove(DEPARTURES_KEY);
     addEventListener('pagehide', () => {
-      tabStorage.set(DEPARTURES_KEY, JSON.stringify(Object.fromEntries(this.#departures)));
+      // One long recording would exceed the quota, and take all other runs with it.
+      const stored = [...this.#departures].filter(([, saved]) => (saved?.setup.program?.length ?? 0) <= LONGEST_TEXT);
+      tabStorage.set(DEPARTURES_KEY, JSON.stringify(Object.fromEntries(stored)));
     });
   }
 

@@ -1,5 +1,5 @@
 /** What if…: change a main setting, and see the same commands again with the new result beside the previous one. */
-import { allows } from '../../../session/allowed.js';
+import { allows, showsSettings } from '../../../session/allowed.js';
 import { words } from '../../../words/words.js';
 import { isAdjustable, mainFields } from './controls.js';
 import { Experiment } from './experiment.js';
@@ -24,7 +24,7 @@ class WhatIf {
 
   get isAvailable() {
     const app = this.#app;
-    if (!app.run.shown || app.session.isIn('real') || !allows('whatIf')) return false;
+    if (!app.run.shown || app.session.isIn('real') || !allows('whatIf') || !showsSettings()) return false;
     return mainFields(app).some(isAdjustable);
   }
 
