@@ -2,7 +2,6 @@ import { valuesOf } from '../reading.js';
 
 const SYNCHRONIZED = 'clock 1 +0s';
 const HISTORY = { kind: 'history', nodes: [1, 2], clocks: true, until: 7_000_000 };
-const RULE = { kind: 'code', node: 2, listing: 'merge', weight: 0.8 };
 
 /** @param {string} since */
 const exchange = (since) => [{ ...HISTORY, exchangeOf: 1, since }];
@@ -33,7 +32,6 @@ export default {
         'The link recovers, and the nodes compare timestamps.',
         'The fast clock makes A win, although B was written later.',
       ],
-      rule: 'The rule compares only timestamps: 10 s is higher than 2 s, so node 2 takes A.',
       end: 'The replicas agree, but one write is silently discarded.',
     },
     question: 'Which value survives the exchange?',
@@ -64,7 +62,6 @@ export default {
     { name: 'heal', on: 'main', does: ['heal'], until: '3 s', duration: 4, show: exchange('heal') },
     { name: 'guess', on: 'skewed', asks: ['older', 'newer', 'both'] },
     { name: 'skew', on: 'skewed', does: ['heal'], until: '3 s', duration: 4, reveals: true, show: exchange('skew') },
-    { name: 'rule', on: 'skewed', show: [...exchange('skew'), RULE] },
     { name: 'end', on: 'skewed', show: exchange('skew') },
   ],
   casts: { skewed: ahead('10s') },
@@ -73,6 +70,8 @@ export default {
     values: ['0s', '1s', '3s', '5s', '10s'],
     initial: '10s',
     vary: ahead,
+    measure: ({ skew }) => ({ earlierWins: Number(valuesOf(skew)[0] === 'A') }),
+    claim: { earlierWins: 'rises' },
     facts: ({ skew }) => ({ kept: valuesOf(skew)[0] }),
   },
   facts: () => ({}),

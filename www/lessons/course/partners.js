@@ -23,14 +23,14 @@ export default {
       'Twelve nodes form a ring in numerical order, and each can gossip only with its two neighbors. Nodes 4 and 10 ' +
       'crash. Node 1 has an update, and the nodes never stop gossiping.',
     steps: {
-      ring: 'In this ring, each node can gossip with only two partners.',
+      ring: 'In this network, each node can reach only its two partners. What if some crash?',
       guess: 'Nodes 4 and 10 have crashed, and node 1 has an update.',
       stuck: [
         'The update can only travel along the links.',
         'Two crashes split the ring, and the update reaches only {reached} nodes.',
       ],
       more: 'Start over with the same crashes, but link each node to four partners.',
-      end: [
+      bypass: [
         'The update travels along the links.',
         'Links 3–5 and 11–9 bypass the crashes, so the update reaches all {live} live nodes.',
       ],
@@ -62,7 +62,8 @@ export default {
     { name: 'guess', does: [kill(2), 'inject 1 {pizza}'], asks: ['all', 'half', 'three'] },
     { name: 'stuck', on: 'main', until: '15 rounds', duration: 5, reveals: true },
     { name: 'more', on: 'more' },
-    { name: 'end', on: 'more', until: '20 rounds', duration: 7 },
+    { name: 'bypass', on: 'more', until: '20 rounds', duration: 7 },
+    { name: 'end', on: 'more' },
   ],
   casts: { more: { topology: `lists ${FOUR_PARTNERS}` } },
   slider: {
@@ -70,6 +71,8 @@ export default {
     values: CRASHES.map((_, index) => String(index + 1)),
     initial: '2',
     vary: (crashes) => ({ instead: { [kill(2)]: kill(Number(crashes)) } }),
+    measure: ({ end: { frame } }) => ({ reached: frame.knows / frame.up }),
+    claim: { reached: (shares) => shares.every((share, i) => (i < 3 ? share === 1 : share < 1)) },
     facts: ({ end: { frame } }) => ({ reached: count(frame.knows), live: count(frame.up) }),
   },
   facts: ({ main: { stuck } }) => ({ reached: count(stuck.frame.knows), live: count(stuck.frame.up) }),

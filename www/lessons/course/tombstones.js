@@ -6,7 +6,6 @@ const NODES = [1, 2, 3, 4];
 const HISTORY = { kind: 'history', nodes: NODES, until: 54_000_000 };
 /** @param {string} since */
 const copies = (since) => [{ ...HISTORY, copies: true, since }];
-const RULE = [...copies('zombie'), { kind: 'code', node: 3, listing: 'merge', weight: 0.75 }];
 
 /**
  * Counts the nodes that hold node 1's value, undeleted.
@@ -38,7 +37,6 @@ export default {
         'Node 4 restarts and compares its data with the others.',
         'Node 4 passes {pizza} on, and no tombstone stops it. It is back on all {holders} nodes.',
       ],
-      rule: 'Node 3 has discarded the tombstone that beats {pizza}, so it accepts {pizza}.',
       end: 'Kept longer, tombstones outlast the 30 s outage, and node 4 deletes {pizza} too.',
     },
     question: 'Which nodes will end up with {pizza}?',
@@ -69,7 +67,6 @@ export default {
     { name: 'forget', until: '20 s', duration: 4 },
     { name: 'guess', asks: ['none', 'one', 'all'] },
     { name: 'zombie', does: ['restart 4'], until: '14 s', duration: 4, reveals: true, show: copies('zombie') },
-    { name: 'rule', on: 'main', show: RULE },
     { name: 'end', on: 'kept', show: copies('zombie') },
   ],
   casts: { kept: { knobs: { grace: '60s' } } },
@@ -77,6 +74,8 @@ export default {
     setting: 'grace',
     values: ['15s', '20s', '25s', '35s', '45s', '60s'],
     initial: '60s',
+    measure: ({ zombie }) => ({ holders: holders(zombie) }),
+    claim: { holders: 'falls' },
     facts: ({ zombie }) => ({ holders: count(holders(zombie)) }),
   },
   facts: ({ main }) => ({ holders: count(holders(main.zombie)) }),

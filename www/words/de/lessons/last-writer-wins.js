@@ -17,7 +17,6 @@ export default {
       'Die Verbindung steht wieder, die Knoten vergleichen Zeitstempel.',
       'Wegen der falschen Uhr gewinnt A, obwohl B später geschrieben wurde.',
     ],
-    rule: 'Die Regel vergleicht nur Zeitstempel: 10 s ist mehr als 2 s, also nimmt Knoten 2 A.',
     end: 'Die Replikate sind sich einig, aber ein Wert geht unbemerkt verloren.',
   },
   question: 'Welcher Wert übersteht den Abgleich?',

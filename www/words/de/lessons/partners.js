@@ -5,14 +5,14 @@ export default {
     'Zwölf Knoten bilden der Reihe nach einen Ring, und jeder erreicht nur seine beiden Nachbarn. Knoten 4 und 10 ' +
     'stürzen ab. Knoten 1 hat ein Update, und der Gossip hört nie auf.',
   steps: {
-    ring: 'In diesem Ring hat jeder Knoten nur zwei Partner.',
+    ring: 'In diesem Netz erreicht jeder Knoten nur seine zwei Partner. Was, wenn einige abstürzen?',
     guess: 'Knoten 4 und 10 sind abgestürzt, und Knoten 1 hat ein Update.',
     stuck: [
       'Das Update kann nur den Verbindungen folgen.',
       'Zwei Abstürze teilen den Ring, und das Update erreicht nur {reached} Knoten.',
     ],
     more: 'Noch einmal mit denselben Abstürzen, aber mit vier Partnern pro Knoten.',
-    end: [
+    bypass: [
       'Das Update folgt den Verbindungen.',
       'Über 3–5 und 11–9 umgeht das Update die Abstürze und erreicht alle {live} laufenden Knoten.',
     ],

@@ -17,7 +17,6 @@ export default {
       'Knoten 4 startet neu und vergleicht seine Daten mit den anderen.',
       'Knoten 4 gibt {pizza} weiter, kein Tombstone hält sie auf. Sie ist wieder auf allen {holders} Knoten.',
     ],
-    rule: 'Knoten 3 hat den Tombstone verworfen, der {pizza} schlägt, und nimmt {pizza} deshalb an.',
     end: 'Bleiben Tombstones länger, überdauern sie die 30 s Ausfall, und auch Knoten 4 löscht {pizza}.',
   },
   question: 'Welche Knoten haben am Ende {pizza}?',

@@ -6,15 +6,12 @@ export default {
     'Salat hinzu, [n2: 2, n4: 0], und Knoten 4 Tee, [n2: 1, n4: 1]. Eine Version ersetzt eine andere nur, wenn ' +
     'keiner ihrer Zähler kleiner ist.',
   steps: {
-    first: 'Eine Vektoruhr hat einen Zähler je schreibendem Knoten: n2 für Knoten 2, n4 für 4.',
-    left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
-    right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er legt Tee in den alten Korb.',
-    guess: 'Die beiden Körbe haben nun verschiedene Artikel und verschiedene Uhren.',
-    heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer.',
-    siblings: 'Die Regel auf Knoten 4: Keine Uhr ist in jedem Zähler ≥ der anderen, also bleiben beide.',
-    kept: 'Nach der Partition hat jedes Replikat beide Körbe.',
-    merge: 'Die Anwendung liest beide Körbe, vereinigt die Artikel und schreibt das Ergebnis zurück.',
-    clock: 'Für die neue Uhr nimmt Knoten 2 jedes Maximum und erhöht seinen Zähler um 1.',
+    first: 'Knoten 2 und 4 schreiben in denselben Korb. Seine Vektoruhr zählt die Zugriffe je Knoten.',
+    left: 'Eine Partition trennt sie. Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
+    right: 'Knoten 4 kennt den Salat nicht. Er fügt Tee hinzu, und sein eigener Zähler steigt auf 1.',
+    guess: 'Eine Version ersetzt eine andere nur, wenn keiner ihrer Zähler kleiner ist.',
+    heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer. Beide bleiben als Siblings.',
+    merge: 'Die Anwendung liest beide Körbe, vereinigt die Artikel und schreibt über Knoten 2.',
     end: 'Die neue Uhr ist in jedem Zähler ≥ beiden Siblings und ersetzt sie daher.',
   },
   question: 'Welcher Korb bleibt nach der Partition erhalten?',
@@ -27,7 +24,6 @@ export default {
     'Jede Uhr zählte einen Schreibzugriff, der der anderen fehlte, also war kein Korb neuer. Dynamo behält ' +
     'solche Siblings, bis die Anwendung sie vereinigt.',
   takeaway: 'Vektoruhren erkennen Konflikte. Die Anwendung löst sie.',
-  labels: { merges: 'Anwendung vereinigt' },
   teacher:
     'Last Writer Wins würde den Tee behalten und den Salat stillschweigend verlieren. Die Vereinigung verliert ' +
     'nie einen hinzugefügten Artikel, aber ein entfernter kann zurückkehren (DeCandia et al. 2007, Abschnitt ' +

@@ -17,7 +17,6 @@ export default {
       'El enlace vuelve, y los nodos comparan marcas de tiempo.',
       'El reloj adelantado hace ganar a A, aunque B se escribió después.',
     ],
-    rule: 'La regla solo compara marcas de tiempo: 10 s es más que 2 s, y el nodo 2 toma A.',
     end: 'Las réplicas coinciden, pero una escritura se descarta sin aviso.',
   },
   question: '¿Qué valor sobrevive al intercambio?',

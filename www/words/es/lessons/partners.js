@@ -5,14 +5,14 @@ export default {
     'Doce nodos forman un anillo en orden numérico, y cada uno solo habla con sus dos vecinos. Los nodos 4 y 10 se ' +
     'caen. El nodo 1 tiene un valor nuevo, y el gossip nunca se detiene.',
   steps: {
-    ring: 'En este anillo, cada nodo solo habla con dos vecinos.',
+    ring: 'En esta red, cada nodo solo llega a sus dos vecinos. ¿Y si algunos se caen?',
     guess: 'Los nodos 4 y 10 se han caído, y el nodo 1 tiene un valor nuevo.',
     stuck: [
       'El valor solo puede viajar por los enlaces.',
       'Dos caídas parten el anillo, y el valor solo llega a {reached} nodos.',
     ],
     more: 'Repetimos con las mismas caídas, pero con cuatro vecinos por nodo.',
-    end: [
+    bypass: [
       'El valor viaja por los enlaces.',
       'Los enlaces 3–5 y 11–9 rodean las caídas, y el valor llega a los {live} nodos vivos.',
     ],

@@ -17,7 +17,6 @@ export default {
       'El nodo 4 se reinicia y compara sus datos con los demás.',
       'El nodo 4 reenvía {pizza}, y ninguna lápida lo impide. Reaparece en los {holders} nodos.',
     ],
-    rule: 'El nodo 3 ya descartó la lápida que gana a {pizza}, así que acepta {pizza}.',
     end: 'Si duran más, las lápidas sobreviven a los 30 s de caída y el nodo 4 también borra {pizza}.',
   },
   question: '¿Qué nodos acabarán teniendo {pizza}?',

@@ -6,16 +6,13 @@ export default {
     '2 añade ensalada, [n2: 2, n4: 0], y el nodo 4 añade té, [n2: 1, n4: 1]. Una versión sustituye a otra solo ' +
     'si ninguno de sus contadores es menor.',
   steps: {
-    first: 'Un reloj vectorial tiene un contador por nodo que escribe: n2 para el 2 y n4 para el 4.',
-    left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
-    right: 'Una partición oculta la ensalada al nodo 4, que añade té al carrito antiguo.',
-    guess: 'Los dos carritos tienen ahora artículos distintos y relojes distintos.',
-    heal: 'Cada reloj gana en un contador: ningún carrito es más nuevo.',
-    siblings: 'La regla en el nodo 4: ningún reloj es ≥ el otro en todo, así que guarda los dos.',
-    kept: 'Al acabar la partición, cada réplica guarda los dos carritos.',
-    merge: 'La aplicación lee ambos carritos, une sus artículos y escribe el resultado.',
-    clock: 'Para el nuevo reloj, el nodo 2 toma cada máximo y suma 1 a su propio contador.',
-    end: 'El reloj fusionado es ≥ ambas hermanas en cada contador, así que las sustituye.',
+    first: 'Los nodos 2 y 4 escriben en un carrito. Su reloj vectorial cuenta las escrituras de cada uno.',
+    left: 'Una partición los separa. El nodo 2 añade ensalada, y su contador sube a 2.',
+    right: 'El nodo 4 no ha visto la ensalada. Añade té, y su propio contador sube a 1.',
+    guess: 'Una versión sustituye a otra solo si ninguno de sus contadores es menor.',
+    heal: 'Cada reloj gana en un contador: ningún carrito es más nuevo. Quedan ambos, como siblings.',
+    merge: 'La aplicación lee ambos carritos, une sus artículos y escribe a través del nodo 2.',
+    end: 'El reloj fusionado es ≥ ambos en cada contador, así que los sustituye.',
   },
   question: '¿Qué carrito se conserva al acabar la partición?',
   options: {
@@ -27,7 +24,6 @@ export default {
     'Cada reloj contaba una escritura que faltaba en el otro, así que ningún carrito era más nuevo. Dynamo ' +
     'conserva ambos hasta que la aplicación los fusiona.',
   takeaway: 'Los relojes vectoriales detectan conflictos. La aplicación los resuelve.',
-  labels: { merges: 'la aplicación fusiona' },
   teacher:
     'Si ganara la última escritura, quedaría el té y se perdería la ensalada sin aviso. La unión nunca pierde un ' +
     'artículo añadido, pero uno eliminado puede reaparecer (DeCandia et al. 2007, sección 4.4). La simulación ' +
