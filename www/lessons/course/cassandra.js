@@ -1,189 +1,120 @@
-import { decimal } from '../../words/words.js';
+import { numberOf } from '../../engine/facts.js';
+import { count, decimal } from '../../words/words.js';
+import { lasted } from '../reading.js';
 
-/** @import { Moment, Take } from '../types.js' */
+/** @import { Moment } from '../types.js' */
 
 const SECOND_US = 1_000_000;
 const [OBSERVER, SUBJECT] = [1, 2];
-const CRASH_SECONDS = 60;
-const KILL = [`kill ${SUBJECT}`];
-const VERDICT = { until: `node ${OBSERVER} declares node ${SUBJECT} dead`, duration: 6 };
-/** A restart clears the observer's history, so that its mean comes from the gaps on screen. */
-const RESET = [`kill ${OBSERVER}`, `restart ${OBSERVER}`];
-const PHI = { kind: 'chart', gauge: 'detector', observer: OBSERVER, subject: SUBJECT };
-const GAPS = { ...PHI, since: 0, gaps: 'mean' };
-const TIMEOUT = { ...GAPS, gaps: 'timeout' };
-const OVERTAKING = {
-  kind: 'heartbeats',
-  observer: OBSERVER,
-  subject: SUBJECT,
-  row: `node ${SUBJECT}`,
-  messageKinds: ['ack', 'ack2'],
-  since: 34 * SECOND_US,
-  sentUntil: 44 * SECOND_US,
-  until: 50 * SECOND_US,
-  rowLabels: { sent: 'sent', arrived: 'arrived', counted: 'counted', overtaken: 'overtaken' },
-};
-const CODE = { kind: 'code', node: OBSERVER, listing: 'failure', firstLines: 6, values: false };
-const JITTERY = ['main', 'capped'];
+const THRESHOLD = 8;
+const CONGESTED = { until: '225 s', duration: 8 };
+const PHI = { kind: 'chart', gauge: 'detector', observer: OBSERVER, subject: SUBJECT, since: 0 };
+const STEADY = [{ ...PHI, title: 'steady', until: 40 * SECOND_US }];
 
-const jitter = (/** @type {string} */ longest) => `set latency 10ms..${longest}`;
+/** @param {string} title */
+const congested = (title) => [{ ...PHI, title, since: 15 * SECOND_US, until: 240 * SECOND_US, max: 20 }];
 
-/** @param {import('../types.js').ViewSpec} view */
-const besideSteady = (view, title = 'raised') => [
-  { ...view, title: 'steady', source: 'steady' },
-  { ...view, title },
-];
+/**
+ * Returns the observer's mean gap between heartbeats, in seconds.
+ * @param {Moment} moment
+ */
+const meanGap = ({ tables }) => numberOf(tables[OBSERVER - 1], 'heartbeat-interval');
 
-/** @param {Moment} moment */
-const sinceCrash = ({ at }) => at - CRASH_SECONDS * SECOND_US;
+/**
+ * Counts the false positives since the first step. A restarted node begins with its peers marked down.
+ * @param {import('../types.js').Take} take
+ */
+const mistakes = ({ calm, adapt, verdict = adapt }) => verdict.frame.false_positives - calm.frame.false_positives;
 
-/** The observer's mean gap in seconds. @param {Moment} moment */
-const meanGap = ({ tables }) =>
-  Number.parseFloat(tables[OBSERVER - 1].facts.find(([name]) => name === 'Mean heartbeat interval')?.[1] ?? '');
-
-/** @param {Take} take */
-const outcome = ({ guess }) => ({ mean: `${decimal(meanGap(guess), 2)}\u00a0s` });
-
-/** The silence that takes φ to 8. @param {Take} take */
-const timeout = ({ guess }) => `${decimal(8 * Math.LN10 * meanGap(guess), 0)}\u00a0s`;
+/** @param {number} value */
+const seconds = (value, digits = 1) => `${decimal(value, digits)}\u00a0s`;
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'cassandra',
-  minutes: 4,
+  minutes: 3,
   terms: ['phiAccrual'],
   words: {
     name: 'Cassandra: phi accrual',
-    goal: 'Explain how a phi accrual detector turns silence into a verdict, and predict how it handles jitter.',
+    goal: 'Explain how a phi accrual detector turns silence into a verdict, and predict how it handles congestion.',
     setup:
-      'Node 1 rates its suspicion of node 2 as φ: the current silence, relative to the mean gap between ' +
-      'heartbeats. It marks node 2 down when φ passes 8, which takes about 19 s on a steady network. On a jittery ' +
-      'network the gaps are longer; here all of them count toward the mean, as in the original algorithm.',
+      'Node 1 rates its suspicion of node 2 as φ, and declares it dead when φ passes 8: after a silence of 18 mean ' +
+      'gaps between heartbeats. On a congested network, the gaps last several seconds, and some over 20 s. By ' +
+      'default, Cassandra leaves gaps over 2 s out of the mean.',
     steps: {
-      calm: 'φ (phi) measures suspicion. It grows with silence and resets at each new heartbeat.',
-      gaps: 'Node 1 measures the gaps between node 2’s heartbeats and tracks their mean.',
+      calm: 'Is a silent node dead, or just late? φ (phi) rates the silence, and each heartbeat resets it.',
       baseline: [
         'Node 2 crashes, and its silence drives φ up.',
-        'Node 2 crashes. When φ passes 8, node 1 declares it dead.',
+        'Node 2 crashes. φ passes 8 after 18 times the mean gap between heartbeats.',
       ],
-      odds: 'Every 2.3 mean gaps of silence add 1 to φ. Reaching 8 takes 18.4 mean gaps.',
-      jitter: 'A second run adds random delays (jitter). Overtaken heartbeats are ignored.',
-      guess: 'With no limit on a gap’s length, jitter about doubles the mean gap.',
-      crash: [
-        'Node 2 has crashed on both networks.',
-        'φ has adapted: with about twice the mean gap, it climbs half as fast.',
-      ],
-      limit: 'By default, Cassandra ignores gaps over 2 s: the timeout is {capped}, not {raised}.',
-      end: 'The timeout is not fixed: it is 18.4 times the mean of the gaps that count.',
+      adapt: 'On a congested network, the mean gap is {adapted}. φ climbs slowly: no false positive.',
+      guess: 'Some of those gaps last over 20 s. But Cassandra leaves gaps over 2 s out of its mean.',
+      verdict: 'Cassandra’s mean stays at {mean}, so φ passes 8 although node 2 is healthy.',
+      end: 'On such a network, raise the threshold. The price is slower detection.',
     },
-    question: 'With jitter and no gap limit, when is a crash detected?',
-    options: { sooner: 'Under 15 s', same: '15 to 30 s', later: 'Over 30 s' },
+    question: 'Does Cassandra declare the healthy node dead?',
+    options: {
+      never: 'No, it adapts',
+      once: 'Yes, in the longest gaps',
+      always: 'Yes, in every gap over 2 s',
+    },
     why:
-      'With jitter, fewer heartbeats are recorded, so the mean gap grows. Cassandra ignores gaps over 2 s ' +
-      'by default, so that an outage does not slow later detection.',
+      'φ compares a silence with the usual gap, so the timeout follows the network. Cassandra ignores gaps over 2 s, ' +
+      'so that one outage does not slow all later detection. That also limits how far it adapts.',
     takeaway: 'Phi accrual adapts its timeout to the gaps; Cassandra limits how far.',
     labels: {
-      sent: 'Ten of node 2’s heartbeats, 1 s apart',
-      arrived: 'Node 1 receives them',
-      counted: 'new: recorded',
-      overtaken: 'overtaken: ignored',
-      odds:
-        'The line is φ = −log10(p), where p is the chance that a live node is silent this long. ' +
-        'Cassandra\u00a0assumes\u00a0random arrivals: p = exp(−silence / mean gap). Note that ln 10 ≈ 2.3.',
       steady: 'Steady network',
-      jittery: 'Jitter: delays up to 6 s',
-      raised: 'Jitter, no gap limit (not Cassandra’s default)',
-      capped: 'Default limit: outages must not inflate the mean',
+      original: 'Congested network: every gap counts, as in the original algorithm',
+      capped: 'Congested network: Cassandra',
     },
     teacher:
-      'Cassandra computes φ = silence / (mean gap × ln 10); the threshold is phi_convict_threshold, and the longest ' +
-      'gap that counts is cassandra.fd_max_interval_ms, raised here to 10 s. ' +
-      'Node 1 restarts as the run begins, so its mean ' +
-      'covers little more than the gaps shown. A bug in Cassandra 5.0 disables the limit on gaps. ' +
-      'Heartbeats travel in gossip replies, which carry only the latest, so jitter also leaves about a quarter unsent; ' +
-      'the ten drawn were all sent. ' +
-      'Each node checks φ once a second ' +
-      'and decides for itself. Cassandra can afford slow detection because a write needs only some replicas.',
+      'Cassandra computes φ = silence / (mean gap × ln 10), so φ = 8 takes 18.4 mean gaps. If heartbeats arrived at ' +
+      'random, a live node would be silent that long once in 10⁸ gaps. The threshold is phi_convict_threshold, and ' +
+      'the longest gap that counts is cassandra.fd_max_interval_ms; a bug in Cassandra 5.0 disables that limit. The ' +
+      'congestion is exaggerated: messages take up to a minute, and overtaken heartbeats are ignored. Each node ' +
+      'checks φ once a second and decides for itself. Cassandra can afford slow detection because a write needs only ' +
+      'some replicas.',
     slider: {
-      label: 'Longest delay',
-      result: 'With delays up to {value}, the mean gap is {mean}. The timeout is 18.4 times that.',
+      label: 'Threshold for φ',
+      result: 'False positives here: {mistakes}. On the steady network, detecting a crash takes {detection}.',
     },
-    next: 'Restart node 2, let it run, then pause it for 30 seconds. Is it declared dead?',
+    next: 'Make the network fast again, then pause node 2 for 30 seconds. Is it declared dead?',
   },
-  scenario: 'gossip 1; protocol cassandra; nodes 2; seed 563; set latency 10ms; set fd-max-interval 10s',
+  // The restart clears the observer's history, so that its mean comes from the gaps on screen.
+  scenario:
+    'gossip 1; protocol cassandra; nodes 2; seed 124; set latency 10ms; at 0s kill 1; at 0s restart 1; ' +
+    'at 15s set latency 10ms..20s; at 35s set latency 10ms..60s',
   steps: [
-    {
-      name: 'calm',
-      on: 'steady',
-      does: RESET,
-      until: '20 s',
-      duration: 5,
-      show: [{ ...PHI, since: 5 * SECOND_US, until: 'calm' }],
-    },
-    {
-      name: 'gaps',
-      on: 'steady',
-      until: '40 s',
-      duration: 4,
-      show: [{ ...GAPS, title: 'steady' }, CODE],
-    },
+    { name: 'calm', on: ['steady', 'main', 'original'], until: '15 s', duration: 5, show: STEADY },
     {
       name: 'baseline',
       on: 'steady',
-      does: KILL,
-      ...VERDICT,
-      show: [{ ...PHI, since: 55 * SECOND_US, until: 82 * SECOND_US }],
+      does: [`kill ${SUBJECT}`],
+      until: `node ${OBSERVER} declares node ${SUBJECT} dead`,
+      duration: 6,
+      show: STEADY,
     },
-    { name: 'odds', on: 'steady', show: [{ ...GAPS, gaps: 'odds', title: 'odds' }] },
-    {
-      name: 'jitter',
-      on: JITTERY,
-      does: [...RESET, jitter('6s')],
-      until: `${CRASH_SECONDS} s`,
-      duration: 4,
-      show: besideSteady(OVERTAKING, 'jittery'),
-    },
-    {
-      name: 'guess',
-      on: JITTERY,
-      // Waits for the heartbeats in flight at the crash, so that the mean in the question is final.
-      does: KILL,
-      until: '8 s',
-      duration: 0.5,
-      asks: ['sooner', 'same', 'later'],
-      show: besideSteady(GAPS),
-    },
-    { name: 'crash', on: JITTERY, ...VERDICT, reveals: true, show: besideSteady(TIMEOUT) },
-    {
-      name: 'limit',
-      on: 'main',
-      show: [
-        { ...TIMEOUT, title: 'capped', source: 'capped', longestGap: 2 * SECOND_US },
-        { ...TIMEOUT, title: 'raised' },
-      ],
-    },
-    { name: 'end', on: 'main', show: [{ ...TIMEOUT, title: 'raised' }] },
+    { name: 'adapt', on: 'original', ...CONGESTED, show: congested('original') },
+    { name: 'guess', on: 'original', asks: ['never', 'once', 'always'], show: congested('original') },
+    { name: 'verdict', on: 'main', ...CONGESTED, reveals: true, show: congested('capped') },
+    { name: 'end', on: 'main', show: congested('capped') },
   ],
-  casts: { steady: {}, capped: { knobs: { 'fd-max-interval': '2s' } } },
+  casts: { steady: { commands: [] }, original: { knobs: { 'fd-max-interval': '60s' } } },
   slider: {
-    setting: 'latency',
-    values: ['1s', '2s', '4s', '6s', '8s'],
-    initial: '6s',
-    vary: (longest) => ({ instead: { [jitter('6s')]: jitter(longest) } }),
-    facts: outcome,
+    setting: 'phi-convict-threshold',
+    values: ['6', '8', '10', '12', '16'],
+    initial: String(THRESHOLD),
+    casts: ['steady'],
+    measure: (take, { steady }) => ({ mistakes: mistakes(take), detection: lasted(steady.baseline) / SECOND_US }),
+    claim: { mistakes: 'falls', detection: 'rises' },
+    facts: (_, typical) => ({ mistakes: count(typical.mistakes), detection: seconds(typical.detection, 0) }),
   },
-  facts: ({ main, capped }) => ({ ...outcome(main), raised: timeout(main), capped: timeout(capped) }),
-  answer({ main }) {
-    if (sinceCrash(main.crash) > 30 * SECOND_US) return 'later';
-    return sinceCrash(main.crash) > 15 * SECOND_US ? 'same' : 'sooner';
-  },
-  holds: ({ main, steady, capped }) =>
-    main.crash.came &&
-    // A restarted node begins with its peers marked down. Jitter adds no false positive to those.
-    main.crash.frame.false_positives === steady.calm.frame.false_positives &&
-    sinceCrash(main.crash) > sinceCrash(steady.baseline) &&
-    sinceCrash(main.crash) > sinceCrash(capped.crash),
-  picked: ({ main, steady, capped }) =>
-    sinceCrash(main.crash) > 1.9 * sinceCrash(steady.baseline) &&
-    sinceCrash(capped.crash) < 1.25 * sinceCrash(steady.baseline),
+  facts: ({ main, original }) => ({ mean: seconds(meanGap(main.verdict)), adapted: seconds(meanGap(original.adapt)) }),
+  answer: ({ main }) => (mistakes(main) > 0 ? 'once' : 'never'),
+  holds: ({ main, steady, original }) =>
+    lasted(steady.baseline) < 21 * SECOND_US &&
+    steady.calm.frame.false_positives === 0 &&
+    [main.verdict, original.adapt].every(({ frame }) => frame.up === frame.nodes),
+  picked: ({ main, original }) =>
+    mistakes(original) === 0 && mistakes(main) > 0 && THRESHOLD * Math.LN10 * meanGap(main.verdict) > 20,
 };

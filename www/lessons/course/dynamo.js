@@ -4,43 +4,30 @@ const [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK] = [1, 2, 5, 7];
 const READER = 3;
 const CRASHED = [3, 4];
 const REPLICAS = [COORDINATOR, ...CRASHED];
-const ADD_SOUP = `put ${CLIENT} item soup`;
+const READ = `get ${READER}`;
 
-/** @param {string} [since] */
-const ring = (since) => ({
-  kind: 'topology',
-  graph: 'preference-list',
-  title: '',
-  clocks: false,
-  cardLabels: { 'Hint released': 'delivered' },
-  since,
-});
-const QUORUMS = { ...ring(), quorum: 2, weight: 2 };
 /**
- * @param {string} step
- * @param {number[]} nodes
- * @param {Record<string, string>} messageLabels The kinds of message to draw. Hints and handoffs are ordinary writes.
+ * @param {number} node
+ * @param {'left' | 'right'} side
  */
-const messages = (step, nodes, messageLabels) => ({
-  kind: 'sequence',
-  nodes,
-  messageKinds: Object.keys(messageLabels),
-  messageLabels,
-  hide: ['timer', 'timeout', 'order', 'command', 'verdict', 'disconnect', 'restart'],
-  since: step,
-  until: step,
-  title: '',
-});
-const REPLIES = { written: 'ack', answer: 'done' };
-const PIZZA = { order: 'addPizza', write: 'write' };
-const WRITE = messages('write', [CLIENT, ...REPLICAS], PIZZA);
-const QUORUM = messages('write', [CLIENT, ...REPLICAS], { ...PIZZA, ...REPLIES });
-const READ = { ...messages('read', [READER, 4, COORDINATOR], { read: 'read', found: 'read' }), itemsOf: 'found' };
-const STALE_READ = { ...READ, since: 'stale', until: 'handoff' };
-const SLOPPY = messages('hint', [CLIENT, COORDINATOR, FALLBACK, SECOND_FALLBACK], { order: 'addSoup', write: 'write', ...REPLIES });
-const HINT = messages('rule', [COORDINATOR, FALLBACK], { write: 'firstHint', written: 'ack' });
-const RULE = { kind: 'code', node: FALLBACK, listing: 'handoff', blocks: ['on write'], weight: 1.3 };
-const HANDOFF = messages('handoff', [FALLBACK, ...CRASHED, SECOND_FALLBACK], { write: 'handoff', written: 'ack' });
+const cart = (node, side) => ({ node, rows: [{ row: 'key', label: 'cart' }], side });
+const CARTS = [cart(COORDINATOR, 'left'), ...CRASHED.map((node) => cart(node, 'right'))];
+const ROLES = Object.fromEntries(REPLICAS.map((node) => [node, 'replica']));
+/** @type {import('../types.js').StageView} */
+const HINTS = {
+  tags: { ...ROLES, [FALLBACK]: 'fallback', [SECOND_FALLBACK]: 'fallback' },
+  cards: [
+    ...CARTS,
+    { node: FALLBACK, rows: [{ row: 'hint', label: 'forThree' }], side: 'right' },
+    { node: SECOND_FALLBACK, rows: [{ row: 'hint', label: 'forFour' }], side: 'left' },
+  ],
+  dim: [],
+};
+const WRITING = {
+  traffic: { kinds: ['order', 'write', 'written', 'answer'] },
+  tallies: [{ node: COORDINATOR, id: 'acks', label: 'acks' }],
+};
+const READING = { traffic: { kinds: ['found'] }, tallies: [{ node: READER, id: 'replies', label: 'replies' }] };
 
 /**
  * Lists the nodes that have the soup in their cart, or in their hint for `owner`.
@@ -62,26 +49,22 @@ const firstReply = (moment) =>
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'dynamo',
-  minutes: 5,
+  minutes: 4,
   terms: ['quorum', 'hintedHandoff'],
   words: {
     name: 'Dynamo: hinted handoff',
-    goal: 'Trace a write through Dynamo’s ring, and work out when it reaches its quorum.',
+    goal: 'Trace a write to Dynamo’s replicas, and work out when it reaches its quorum.',
     setup:
-      'Eight nodes form a ring, and nodes 2, 3 and 4 store a shopping cart. A write succeeds once two nodes have ' +
-      'stored it. Nodes 3 and 4 crash, and then the customer adds soup.',
+      'A shopping cart’s preference list begins with nodes 2, 3, 4, 5 and 7, and the first N = 3 store it. A write ' +
+      'succeeds once W = 2 nodes have stored it. Nodes 3 and 4 crash, and then the customer adds soup.',
     steps: {
-      ring: 'Consistent hashing assigns the cart “lunch” to the three nodes after its hash.',
-      write: 'Node 1 forwards a request to add pizza. Node 2 stores it and writes to nodes 3 and 4.',
-      quorum: 'Node 2 replies after the first ack. With its own copy, that makes two: a quorum.',
-      read: 'A read counts node 3’s copy and the first reply. The quorums overlap: 2 + 2 > 3.',
-      guess: 'Two of the three replicas crash. The write quorum is still two copies.',
-      hint: 'The next live nodes, 5 and 7, store the cart as hints: copies held for another node.',
-      sloppy: 'Node 5’s hint counts as the second copy, so node 2 replies. This is a sloppy quorum.',
-      rule: 'The rule: node 5 is not the intended replica, so it stores a hint for node 3, then acks.',
-      back: 'Nodes 3 and 4 restart. Their carts still lack the soup.',
-      stale: 'The price: now the quorums do not overlap. The soup comes too late for this read.',
-      handoff: 'The handoff: nodes 5 and 7 deliver their hints to nodes 3 and 4.',
+      ring: 'A cart must survive crashes. Consistent hashing assigns it to N = 3 replicas.',
+      write: 'The customer adds pizza. Node 2 replies once W = 2 nodes have it: a write quorum.',
+      read: 'A read waits for R = 2 copies. Since R + W > N, one of them has the latest write.',
+      guess: 'Two of the three replicas crash. A write still needs W = 2 copies.',
+      hint: 'Next in the preference list, nodes 5 and 7 store hints. They count: a sloppy quorum.',
+      stale: 'The price: nodes 3 and 4 restart, and a read of their two copies misses the soup.',
+      handoff: 'The handoff: nodes 5 and 7 deliver their hints, and then delete them.',
       end: 'Nodes 3 and 4 have the soup that was added while they were down.',
     },
     question: 'The customer adds soup. What happens to the write?',
@@ -90,80 +73,98 @@ export default {
       waits: 'It waits for a restart',
       succeeds: 'It succeeds',
     },
-    why: 'Hints count toward the quorum. The price: until the handoff, a read from nodes 3 and 4 can miss the soup.',
+    why:
+      'Gossip tells every node the ring, so each knows who is next in a preference list. Hints on those nodes count ' +
+      'toward W. Until the handoff, R + W > N no longer guarantees a fresh read.',
     takeaway: 'Hints keep writes available.',
     labels: {
-      needed: 'Write quorum: 2 copies',
-      handoff: 'handoff',
-      read: 'read',
-      addPizza: 'add pizza',
-      addSoup: 'add soup',
-      write: 'write',
-      ack: 'ack',
+      replica: 'replica',
+      fallback: 'fallback',
+      forThree: 'hint for 3',
+      forFour: 'hint for 4',
+      cart: 'cart',
+      add: 'add to cart',
       done: 'done',
-      firstHint: 'write for node 3',
-      delivered: 'Hint delivered',
+      ack: 'ack',
+      acks: 'Copies written',
+      replies: 'Copies read',
     },
     teacher:
       'This is Amazon’s Dynamo (2007) with N = 3 and R = W = 2. A hint counts toward W, which makes the quorum ' +
-      '“sloppy”: a read can miss a recent write. The stale read is a side run, stopped just ' +
-      'before node 2’s late reply triggers read repair. ' +
-      'Each node has one token here, drawn in order but not to scale; ' +
-      'real nodes have many. Gossip spreads only ring membership, which a crash does not change. DynamoDB is a ' +
-      'different system: it elects leaders and does not gossip.',
+      '“sloppy”: a read can miss a recent write. The stale read is a side run, stopped just before node 2’s late ' +
+      'reply triggers read repair. The ring has eight nodes with one token each; real nodes have many. The paper’s ' +
+      'preference list is longer than N for just this purpose. Gossip spreads only ring membership, which a crash ' +
+      'does not change. DynamoDB is a different system: it elects leaders and does not gossip.',
     next: 'Kill nodes 2, 3 and 4. Which nodes take a write?',
   },
-  scenario: CART_SCENARIO,
+  scenario: `${CART_SCENARIO}; set retry-interval 1s`,
+  view: {
+    // Clockwise in the order of the ring.
+    places: { 1: [7, 62], 2: [30, 30], 3: [56, 10], 4: [72, 42], 5: [66, 82], 7: [42, 82] },
+    upright: { 1: [10, 6], 2: [12, 40], 3: [60, 12], 4: [82, 40], 5: [70, 72], 7: [22, 80] },
+    tags: ROLES,
+    cards: CARTS,
+    dim: [FALLBACK, SECOND_FALLBACK],
+    messages: {
+      order: { label: 'add' },
+      write: { row: 'key', news: true },
+      written: { label: 'ack' },
+      answer: { label: 'done' },
+      found: { row: 'value' },
+    },
+    traffic: { kinds: [] },
+    trail: true,
+    color: 'plain',
+    badges: false,
+  },
   steps: [
-    { name: 'ring', show: [ring()] },
+    { name: 'ring' },
+    { name: 'write', does: [`put ${CLIENT} item pizza`], until: '400 ms', duration: 7, view: WRITING },
+    { name: 'read', does: [READ], until: '150 ms', duration: 3, view: READING },
+    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], view: { dim: [] } },
     {
-      name: 'write',
-      does: [`put ${CLIENT} item pizza`],
-      until: '1 s',
-      duration: 3,
-      show: [WRITE, { ...ring('write'), weight: 2 }],
+      name: 'hint',
+      does: [`put ${CLIENT} item soup`],
+      until: '680 ms',
+      duration: 8,
+      reveals: true,
+      view: { ...HINTS, ...WRITING },
     },
-    { name: 'quorum', show: [QUORUM, QUORUMS] },
-    { name: 'read', on: 'reader', does: [`get ${READER}`], until: '1 s', duration: 3, show: [READ, QUORUMS] },
-    { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], show: [{ ...ring(), title: 'needed' }] },
-    { name: 'hint', on: ['main', 'staleReader'], does: [ADD_SOUP], until: '3 s', duration: 4, reveals: true, show: [ring('hint')] },
-    { name: 'sloppy', on: 'main', show: [SLOPPY, QUORUMS] },
-    // The same write again, stopped while it is still the last thing that node 5 handled.
-    {
-      name: 'rule',
-      on: 'fallback',
-      does: [ADD_SOUP],
-      until: { message: 'written', from: FALLBACK, to: COORDINATOR },
-      duration: 2,
-      show: [HINT, RULE],
-    },
-    { name: 'back', does: [`restart ${CRASHED}`], until: '1 ms', duration: 0.5, show: [ring()] },
     // This read has its own run, which ends just before node 2's late reply triggers read repair.
     {
       name: 'stale',
-      on: 'staleReader',
-      does: [`get ${READER}`],
+      on: 'reader',
+      does: [`restart ${CRASHED}`, READ],
       until: '128 ms',
       duration: 3,
-      show: [STALE_READ, QUORUMS],
+      view: { ...HINTS, ...READING, traffic: { kinds: ['found'], senders: CRASHED } },
     },
-    { name: 'handoff', until: '20 s', duration: 4, show: [HANDOFF, ring('handoff')] },
-    { name: 'end', show: [ring('handoff')] },
+    {
+      name: 'handoff',
+      on: 'main',
+      does: [`restart ${CRASHED}`],
+      until: '1200 ms',
+      duration: 7,
+      view: { ...HINTS, traffic: { kinds: ['write', 'written'] } },
+    },
+    { name: 'end', on: 'main', until: '5 s', duration: 0.5, view: HINTS },
   ],
-  casts: { reader: {}, fallback: {}, staleReader: {} },
+  casts: { reader: {} },
   facts: () => ({}),
   answer: ({ main: { hint } }) =>
     [undefined, ...CRASHED].flatMap((owner) => withSoup(hint, owner)).length >= 2 ? 'succeeds' : 'refused',
-  holds: ({ main: { write, back, handoff } }) =>
-    !withSoup(back).some((node) => CRASHED.includes(node)) &&
-    allReplicasHold(write, ['pizza']) &&
-    allReplicasHold(handoff, ['pizza', 'soup']) &&
-    CRASHED.every((owner) => carts(handoff, owner).length === 0),
+  holds: ({ main: { guess, hint, end } }) =>
+    carts(guess).every(({ siblings }) => siblings.join() === 'pizza') &&
+    withSoup(hint).every((node) => !CRASHED.includes(node)) &&
+    allReplicasHold(end, ['pizza', 'soup']) &&
+    CRASHED.every((owner) => carts(end, owner).length === 0),
   // Only one replica has the soup, so the quorum depends on a hint.
-  picked: ({ main: { write, hint }, reader, staleReader: { stale } }) =>
-    [reader.read, stale].every((moment) => firstReply(moment) === 4) &&
-    !withSoup(stale).some((node) => CRASHED.includes(node)) &&
+  picked: ({ main: { write, hint, handoff }, reader: { stale } }) =>
+    allReplicasHold(write, ['pizza']) &&
     carts(write).every(({ node }) => REPLICAS.includes(node)) &&
     [undefined, ...CRASHED].map((owner) => withSoup(hint, owner)).join() ===
-      [COORDINATOR, FALLBACK, SECOND_FALLBACK].join(),
+      [COORDINATOR, FALLBACK, SECOND_FALLBACK].join() &&
+    firstReply(stale) === 4 &&
+    !withSoup(stale).some((node) => CRASHED.includes(node)) &&
+    CRASHED.every((owner) => carts(handoff, owner).length === 0),
 };

@@ -2,21 +2,13 @@ import { valuesOf } from '../reading.js';
 
 const PAIR = { kind: 'state', title: '', nodes: [1, 2], keys: ['value'] };
 
-/**
- * @param {string} since
- * @param {number} messages
- */
-const exchange = (since, messages) => [{ ...PAIR, messages, inFlight: false, rowLabels: { value: 'set' }, since }];
 /** @param {string} since */
 const union = (since) => [{ ...PAIR, merge: 'result', since }];
-const COUNTERS = { ...PAIR, counts: true, messages: 0 };
-/** @param {string} since */
-const counters = (since) => [{ ...COUNTERS, neutral: true, since }];
-/** These rows count each node's writes. */
-const MAXIMUM = [{ ...PAIR, keys: ['update:1:0', 'update:2:0'], merge: 'counts', since: 'counter' }];
-/** Does not name the maximum, which the question asks about. */
-const SHARED = [{ ...MAXIMUM[0], merge: 'merged', since: 'share' }];
-const RULE = [...MAXIMUM, { kind: 'code', node: 1, listing: 'merge', weight: 0.8 }];
+/**
+ * These rows count each node's writes. The default label does not name the maximum, which the question asks about.
+ * @param {string} since
+ */
+const counts = (since, merge = 'merged') => [{ ...PAIR, keys: ['update:1:0', 'update:2:0'], merge, since }];
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -30,13 +22,9 @@ export default {
       'Two nodes share a counter, and each records how many increments it has seen from each node. Node 1 has ' +
       'seen one of its own and one from node 2. Node 2 has seen two of its own and none from node 1.',
     steps: {
-      add: 'Two replicas of a set: node 1 has added A, and node 2 has added B.',
+      add: 'The link is down. Node 1 adds A to a shared set, and node 2 adds B. How can both survive?',
       first: 'Only B gets across. Node 1 merges it into its set by taking the union.',
-      second: 'The link fails completely, and node 2 adds C.',
-      heal: [
-        'The link recovers, and each node sends its set to the other.',
-        'The link recovers. Each node takes the union of both sets, so no write is lost.',
-      ],
+      second: 'Then A gets across. Node 2 merges in the opposite order, and gets the same set.',
       again: 'Merging again changes nothing, so duplicates are harmless.',
       increment: 'Now a counter: node 1 increments only its own count, n1, and node 2 only n2.',
       share: 'Only node 2’s counts get across, so node 1 learns of its increment.',
@@ -45,7 +33,6 @@ export default {
         'Each node sends its counts to the other.',
         'Each replica keeps the maximum count per node. The value is their sum: {total}.',
       ],
-      rule: 'The rule: take the maximum of each count, then add them up.',
       end: 'Node 1 made one increment and node 2 made two. Both replicas read {total}.',
     },
     question: 'Both replicas read 2. What do they read after merging?',
@@ -61,7 +48,6 @@ export default {
     labels: {
       counts: 'maximum',
       merged: 'merged',
-      set: 'Set',
       result: 'union',
     },
     teacher:
@@ -79,28 +65,20 @@ export default {
       does: ['partition 1 | 2', 'inject 1', 'inject 2'],
       until: '900 ms',
       duration: 0.5,
-      show: exchange('add', 0),
+      show: union('add'),
     },
     { name: 'first', on: 'main', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: union('first') },
-    {
-      name: 'second',
-      on: 'main',
-      does: ['partition 1 | 2', 'inject 2'],
-      until: '2100 ms',
-      duration: 1,
-      show: exchange('second', 2),
-    },
-    { name: 'heal', on: 'main', does: ['heal'], until: '1600 ms', duration: 5, show: union('heal') },
-    { name: 'again', on: 'main', until: '2 rounds', duration: 4, show: union('again') },
+    { name: 'second', on: 'main', does: ['heal', 'cut 2 > 1'], until: '1 s', duration: 3, show: union('second') },
+    { name: 'again', on: 'main', does: ['heal'], until: '2 rounds', duration: 4, show: union('again') },
     {
       name: 'increment',
       on: 'counter',
       does: ['partition 1 | 2', 'inject 1', 'inject 2'],
       until: '900 ms',
       duration: 0.5,
-      show: counters('increment'),
+      show: counts('increment'),
     },
-    { name: 'share', on: 'counter', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: SHARED },
+    { name: 'share', on: 'counter', does: ['heal', 'cut 1 > 2'], until: '1 s', duration: 3, show: counts('share') },
     {
       name: 'guess',
       on: 'counter',
@@ -108,17 +86,25 @@ export default {
       until: '2100 ms',
       duration: 0.5,
       asks: ['two', 'three', 'four'],
-      show: counters('guess'),
+      show: counts('guess'),
     },
-    { name: 'counter', on: 'counter', does: ['heal'], until: '1600 ms', duration: 5, reveals: true, show: MAXIMUM },
-    { name: 'rule', on: 'counter', show: RULE },
-    { name: 'end', on: 'counter', show: [{ ...COUNTERS, since: 'end' }] },
+    {
+      name: 'counter',
+      on: 'counter',
+      does: ['heal'],
+      until: '1600 ms',
+      duration: 5,
+      reveals: true,
+      show: counts('counter', 'counts'),
+    },
+    { name: 'end', on: 'counter', show: counts('counter', 'counts') },
   ],
   casts: { counter: { knobs: { merge: 'counter' } } },
   facts: ({ counter }) => ({ total: valuesOf(counter.counter)[0] }),
   answer: ({ counter }) => ['two', 'three', 'four'][Number(valuesOf(counter.counter)[0]) - 2],
   holds: ({ main, counter }) =>
-    valuesOf(main.second).join('|') === 'A, B|B, C' &&
-    [main.heal, main.again].flatMap(valuesOf).every((value) => value === 'A, B, C') &&
+    valuesOf(main.add).join('|') === 'A|B' &&
+    valuesOf(main.again).every((value) => value === 'A, B') &&
     [counter.guess, counter.counter].flatMap(valuesOf).join() === '2,2,3,3',
+  picked: ({ main }) => [main.first, main.second].flatMap(valuesOf).join('|') === 'A, B|B|A, B|A, B',
 };

@@ -2,49 +2,27 @@ import { BELIEF } from '../../engine/frame.js';
 import { count } from '../../words/words.js';
 import { mournedBy } from '../reading.js';
 
-const CUT_OFF = 4;
+const [ACCUSED, WITNESS, CUT_OFF] = [1, 2, 4];
 const OTHERS = [1, 2, 3, 5];
 const SWIM = ['main', 'lifeguard'];
-const CHAIN = { kind: 'sequence', since: 'worse', weight: 2.2 };
-const ACCUSATION = { ...CHAIN, why: { node: CUT_OFF, about: { node: 1 } }, until: 'accuse' };
-const REFUTATION = { ...CHAIN, why: { node: 2, about: { node: 1 } }, since: 'refute', until: 'refute' };
-const LISTS = { kind: 'state', neutral: true, cardTitles: false, title: '' };
-/** The node to which node 4 first gossips its verdict, in this seed. */
-const LISTENER = 2;
-const IGNORED = {
-  ...LISTS,
-  nodes: [CUT_OFF, LISTENER],
-  rowLabels: { 'node 1': 'subject' },
-  versionLabel: 'incarnation',
-  messages: 0,
-  since: 'ignore',
-  title: 'rule',
-};
-const SUSPICION = { ...CHAIN, why: { node: 1, about: { node: CUT_OFF } }, until: 'refute' };
-const UNHEARD = {
-  ...CHAIN,
-  nodes: [1, CUT_OFF],
-  startedBy: [1],
-  messageKinds: ['gossip'],
-  subject: CUT_OFF,
-  suspicionTimers: true,
-  hide: ['timer', 'counter', 'command'],
-  since: 'refute',
-  until: 'verdict',
-};
-const UNREFUTED = { ...UNHEARD, nodes: [CUT_OFF, 1], subject: 1, hide: ['timer', 'command'], until: 'condemn' };
-const RUMOR = {
-  ...UNREFUTED,
-  nodes: [CUT_OFF, LISTENER],
-  startedBy: [CUT_OFF],
-  messageLabels: { gossip: 'verdict' },
-  counters: true,
-  since: 'ignore',
-  until: 'ignore',
-  weight: 1,
-};
-const ONE_WAY = { ...CHAIN, nodes: [CUT_OFF, 1], startedBy: [CUT_OFF], hide: ['command'], until: 'worse', weight: 1.4 };
-const DETOUR = { ...CHAIN, nodes: [CUT_OFF, 2, 1], startedBy: [CUT_OFF], relative: true, since: 'detour', until: 'detour' };
+
+/** @param {number} about */
+const member = (about) => ({ row: 'member', about });
+/** @param {number[]} subjects */
+const lists = (subjects, versions = false) =>
+  [WITNESS, CUT_OFF].map((node) => ({
+    node,
+    title: 'list',
+    rows: subjects.filter((subject) => subject !== node).map(member),
+    versions,
+    side: /** @type {const} */ ('right'),
+  }));
+const PROBE = { traffic: { nodes: [CUT_OFF], senders: [CUT_OFF, ACCUSED], kinds: ['ping', 'ack'] }, dim: [2, 3, 5] };
+/**
+ * @param {number} subject
+ * @param {string} label
+ */
+const gossipAbout = (subject, label) => ({ gossip: { ...member(subject), label, only: true } });
 
 /** Whether every other node has declared the cut-off node dead, and no one else. */
 const agree = (/** @type {import('../types.js').Moment} */ moment) =>
@@ -53,30 +31,30 @@ const agree = (/** @type {import('../types.js').Moment} */ moment) =>
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'one-way',
-  minutes: 4,
+  minutes: 3,
+  terms: ['falsePositive'],
   words: {
     name: 'One-way network failures',
     goal: 'Predict how SWIM behaves when a link fails in only one direction.',
     setup:
-      'Five nodes run SWIM with a fixed suspicion timeout, and none crashes. A bad firewall rule blocks every ' +
-      'message to node 4, but everything that node 4 sends still arrives, including its suspicions of other nodes.',
+      'Five nodes run memberlist’s SWIM, in which even “dead” can be refuted, and none crashes. A bad firewall rule ' +
+      'blocks every message to node 4, but everything that node 4 sends still arrives, including its suspicions of ' +
+      'other nodes.',
     steps: {
-      pair: 'A bad firewall rule blocks messages from node 4 to node 1.',
-      detour: 'No harm done: the ping-req goes around the blocked link.',
-      worse: 'A worse rule blocks every message to node 4.',
-      guess: 'All five nodes run SWIM. Node 4 can send, but it receives nothing.',
-      accuse: ['Node 4 probes node 1.', 'No ack reaches node 4, so it suspects healthy node 1.'],
-      refute: 'Node 1 hears the suspicion and refutes it.',
-      condemn: [
-        'Node 4’s suspicion timer is still running.',
-        'Node 1 has refuted, but nothing reaches node 4, which declares node 1 dead.',
+      detour: 'A bad firewall rule blocks messages from node 4 to node 1. A ping-req goes around it.',
+      accuse: [
+        'A worse rule blocks every message to node 4.',
+        'Now every message to node 4 is blocked. It gets no ack, so it suspects healthy node 1.',
       ],
-      ignore: 'Node 2 ignores the verdict: it knows a newer incarnation of node 1.',
-      suspect: 'Meanwhile, no ping reaches node 4, so node 1 suspects it.',
-      verdict: ['Node 1 gossips its suspicion.', 'No gossip reaches node 4, so it never refutes. Node 1 declares it dead.'],
-      end: 'To node 4, all the others are dead. To node 1, only node 4 is.',
+      guess: 'Node 4 can still gossip its suspicions. But no ping or gossip reaches it.',
+      refute: 'Node 1 hears the suspicion, and refutes it with a higher incarnation number.',
+      verdict: [
+        'The others suspect node 4, and gossip that.',
+        'Node 4 never hears that it is suspected, so it can’t refute. It is declared dead.',
+      ],
+      end: 'To node 4, all the others are dead. To them, only node 4 is.',
     },
-    question: 'Assume “dead” can be refuted. Who will node 1 declare dead?',
+    question: 'Whom will the other nodes end up declaring dead?',
     options: {
       none: 'Nobody',
       one: 'Only node 4',
@@ -87,11 +65,9 @@ export default {
       'memberlist’s rule; in the SWIM paper, “dead” is final.',
     takeaway: 'To SWIM, a node that nobody can reach is dead.',
     labels: {
-      subject: 'node 1',
-      incarnation: 'incarnation',
-      lists: 'Member lists',
-      verdict: 'verdict (ignored)',
-      rule: 'The rule in memberlist, a SWIM library: a newer incarnation beats even “dead”',
+      list: 'Member list',
+      aboutOne: '1: {value}',
+      aboutFour: '4: {value}',
     },
     teacher:
       'Heartbeats give the opposite result: the others still hear node 4 and keep it, while it declares all ' +
@@ -101,51 +77,63 @@ export default {
       'healthy peer dead. Lifeguard, which Consul uses, guards against that by waiting longer on an unconfirmed suspicion.',
     next: 'Heal the network. How does node 4 get back in?',
   },
-  terms: ['falsePositive'],
   scenario:
     'gossip 4; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +
     'set detector suspicion; set tcp-fallback false',
-  view: { traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack', 'indirect-ping'] } },
+  view: {
+    places: { 1: [30, 12], 2: [62, 12], 3: [72, 55], 4: [42, 82], 5: [14, 55] },
+    upright: { 1: [14, 22], 2: [62, 22], 3: [88, 50], 4: [40, 76], 5: [10, 56] },
+    cards: lists([ACCUSED, CUT_OFF], true),
+    countdowns: false,
+    badges: false,
+    trail: true,
+  },
   steps: [
     {
-      name: 'pair',
+      name: 'detour',
       on: 'link',
-      does: [`cut ${CUT_OFF} > 1`],
-      until: { message: 'ping', from: CUT_OFF, to: 1 },
-      duration: 2,
-      view: { traffic: { kinds: [] } },
+      does: [`cut ${CUT_OFF} > ${ACCUSED}`],
+      until: '900 ms',
+      duration: 5,
+      view: { traffic: { senders: [CUT_OFF, WITNESS, ACCUSED], nodes: [CUT_OFF, WITNESS] }, dim: [3, 5], cards: [] },
     },
-    { name: 'detour', on: 'link', until: '900 ms', duration: 5, show: [DETOUR] },
-    { name: 'worse', on: [...SWIM, 'accuser', 'heartbeat'], does: [`cut ${OTHERS} > ${CUT_OFF}`], until: '300 ms', duration: 1, view: { traffic: { kinds: [] } } },
-    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], show: ['stage', ONE_WAY], view: { traffic: { kinds: [] } } },
     {
       name: 'accuse',
-      on: [...SWIM, 'accuser'],
+      on: [...SWIM, 'heartbeat'],
+      does: [`cut ${OTHERS} > ${CUT_OFF}`],
       until: { event: 'accused', node: CUT_OFF },
       duration: 4,
-      show: [ACCUSATION],
+      view: PROBE,
     },
-    { name: 'refute', on: [...SWIM, 'accuser'], until: '800 ms', duration: 4, show: [REFUTATION] },
-    { name: 'condemn', on: 'accuser', until: `node ${CUT_OFF} declares node 1 dead`, duration: 3, show: [UNREFUTED] },
-    { name: 'ignore', on: 'accuser', until: { message: 'gossip', from: CUT_OFF }, duration: 2, show: [RUMOR, IGNORED] },
-    { name: 'suspect', on: 'main', show: [SUSPICION] },
+    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], view: { traffic: { kinds: [] } } },
+    {
+      name: 'refute',
+      on: SWIM,
+      until: '800 ms',
+      duration: 5,
+      view: { traffic: { senders: [CUT_OFF, ACCUSED], nodes: [ACCUSED], kinds: ['gossip'] }, messages: gossipAbout(ACCUSED, 'aboutOne') },
+    },
     {
       name: 'verdict',
       on: SWIM,
-      until: `node 1 declares node ${CUT_OFF} dead`,
-      duration: 5,
+      until: `node ${WITNESS} declares node ${CUT_OFF} dead`,
+      duration: 6,
       reveals: true,
-      show: [UNHEARD],
+      view: {
+        traffic: { senders: OTHERS, nodes: [CUT_OFF], kinds: ['gossip'] },
+        messages: gossipAbout(CUT_OFF, 'aboutFour'),
+        timers: [{ node: WITNESS, id: 'suspicion', subject: CUT_OFF }],
+      },
     },
     {
       name: 'end',
       on: [...SWIM, 'heartbeat'],
       until: '8 s',
-      duration: 1,
-      show: [{ ...LISTS, nodes: [1, CUT_OFF], sections: ['members'], versions: false, messages: 0, since: 'end', title: 'lists' }],
+      duration: 2,
+      view: { traffic: { kinds: [] }, cards: lists([1, 2, 3, 4, 5]) },
     },
   ],
-  casts: { link: {}, accuser: {}, lifeguard: { knobs: { detector: 'lifeguard' } }, heartbeat: { protocol: 'heartbeat' } },
+  casts: { link: {}, lifeguard: { knobs: { detector: 'lifeguard' } }, heartbeat: { protocol: 'heartbeat' } },
   facts: ({ heartbeat }) => ({ heartbeat: count(mournedBy(heartbeat.end, CUT_OFF).length) }),
   answer: ({ main: { verdict, end } }) => (agree(end) ? 'one' : verdict.came ? 'all' : 'none'),
   holds: ({ main, lifeguard, link, heartbeat }) =>
@@ -153,12 +141,10 @@ export default {
     agree(lifeguard.end) &&
     link.detour.frame.false_suspicions === 0 &&
     OTHERS.every((node) => mournedBy(heartbeat.end, node).length === 0),
-  picked: ({ main: { accuse, refute, end }, accuser: { ignore } }) =>
-    ignore.messages.some(({ from, to }) => from === CUT_OFF && to === LISTENER) &&
+  picked: ({ main: { accuse, refute, end }, link: { detour } }) =>
+    detour.messages.some(({ from, to }) => from === CUT_OFF && to === WITNESS) &&
+    accuse.beliefs[(CUT_OFF - 1) * accuse.frame.nodes + ACCUSED - 1] === BELIEF.SUSPECT &&
+    refute.frame.suspect[ACCUSED - 1] === 1 &&
     agree(end) &&
-    !mournedBy(ignore, LISTENER).includes(1) &&
-    mournedBy(end, CUT_OFF).length === OTHERS.length &&
-    accuse.beliefs[(CUT_OFF - 1) * accuse.frame.nodes] === BELIEF.SUSPECT &&
-    refute.frame.suspect[0] === 1 &&
-    refute.beliefs[CUT_OFF - 1] === BELIEF.SUSPECT,
+    mournedBy(end, CUT_OFF).length === OTHERS.length,
 };

@@ -1,12 +1,7 @@
-import { count, words } from '../../words/words.js';
-import { allLivingKnow, informedByRound, roundsOf, unaware } from '../reading.js';
+import { count } from '../../words/words.js';
+import { allLivingKnow, roundsOf, unaware } from '../reading.js';
 
-/** Free space beside each line of the closing plot, in rounds and percent. */
-const LABEL_POSITIONS = [
-  { x: 0.25, y: 105 },
-  { x: 6.9, y: 76 },
-  { x: 7.5, y: 40 },
-];
+const NODES = 12;
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -20,20 +15,20 @@ export default {
       'Each round, every node exchanges updates with one random peer, and it never stops. Nodes can crash, and the ' +
       'network can be partitioned for any length of time.',
     steps: {
-      guess: 'All nodes run this code: every round, exchange updates with a random peer.',
       crash: [
         'A third of the nodes crash, and an update starts to spread.',
         'No node is essential: gossip works with a third of them down.',
       ],
-      scale: [
-        'The same rule runs in three cluster sizes.',
-        'Gossip is scalable: ten times the nodes takes only a few more rounds.',
-      ],
+      guess: 'Every round, each node exchanges updates with a random peer. Now the network splits.',
       split: [
-        'A partition splits the cluster, and one side gets an update.',
+        'One side of the partition gets an update.',
         'Gossip has no deadline: a partition keeps {stale} nodes stale.',
       ],
-      heal: ['The partition heals.', 'The partition heals, and all 30 nodes agree: gossip is eventually consistent.'],
+      heal: ['The partition heals.', 'The partition heals, and all nodes agree: gossip is eventually consistent.'],
+      scale: [
+        'The same rule runs on a hundred times as many nodes.',
+        'Gossip is scalable: a hundred times the nodes take {large} rounds instead of {small}.',
+      ],
       end: 'Gossip is decentralized, scalable, and eventually consistent.',
     },
     question: 'What can gossip promise?',
@@ -46,71 +41,43 @@ export default {
       'No node is special, every informed node helps, and the exchanges never stop. The price is duplicate ' +
       'messages and stale reads.',
     takeaway: 'Use gossip when staying available matters more than agreeing instantly.',
-    labels: {
-      informed: 'Live nodes that have the update',
-      elapsed: 'Rounds',
-      crash: 'Decentralized: 10\u00a0of\u00a030\u00a0down',
-      scale: 'Scalable: 1,000\u00a0nodes',
-      heal: 'Eventually consistent: 10-round partition',
-      rounds: 'Rounds to reach every node (push-pull, fanout 1)',
-    },
     teacher:
       'Ask for data that suits gossip (membership, health, configuration) and data that does not (locks, ' +
       'account balances). Systems that need both combine gossip with voting, as Consul and Redis Cluster do.',
     next: 'Write a gossip node in Python.',
   },
-  scenario: 'gossip 4; protocol rumor; nodes 30; seed 1; set mode push-pull; set clock rounds',
-  view: { rounds: true, traffic: { kinds: [] } },
+  scenario: `gossip 4; protocol rumor; nodes ${NODES}; seed 1; set mode push-pull; set clock rounds; set latency 300ms`,
+  view: { rounds: true },
   steps: [
-    { name: 'guess', asks: ['instant', 'deadline', 'eventual'], show: ['stage', { kind: 'code', node: 20 }] },
-    { name: 'crash', on: 'main', does: ['kill 1-10', 'inject 20 {pizza}'], until: 'all know' },
+    { name: 'crash', on: 'main', does: ['kill 1-4', 'inject 9 {pizza}'], until: 'all know', duration: 6 },
     {
-      name: 'scale',
-      on: ['small', 'medium', 'large'],
-      does: ['inject 1'],
-      until: 'all know',
-      duration: 2,
-      show: [{ figure: 'bars', of: 'rounds' }],
+      name: 'guess',
+      on: 'main',
+      does: ['restart 1-4', 'partition 1-6 | 7-12'],
+      asks: ['instant', 'deadline', 'eventual'],
+      view: { counts: false, traffic: { kinds: [] } },
     },
     {
       name: 'split',
       on: 'main',
-      does: ['restart 1-10', 'partition 1-15 | 16-30', 'inject 20 {sushi}'],
-      until: '10 rounds',
-      view: { counts: false },
+      does: ['inject 9 {sushi}'],
+      until: '6 rounds',
+      duration: 7,
+      view: { counts: false, traffic: { senders: [7, 8, 9, 10, 11, 12] } },
     },
-    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', reveals: true, view: { counts: true } },
-    { name: 'end', on: 'main', show: [{ kind: 'plot', plot: 'informed' }] },
+    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', duration: 4, reveals: true },
+    { name: 'scale', on: ['large', 'small'], does: ['inject 1 {pizza}'], until: 'all know', duration: 5 },
+    { name: 'end', on: 'large' },
   ],
-  casts: { small: { nodes: 10 }, medium: { nodes: 100 }, large: { nodes: 1000 } },
-  bars: {
-    rounds: ({ small, medium, large }) =>
-      [small, medium, large].map(({ scale }) => ({
-        label: words.nodes(scale.frame.nodes),
-        value: roundsOf(scale),
-        text: words.rounds(roundsOf(scale)),
-      })),
-  },
-  plots: {
-    informed({ main: { crash, heal }, large: { scale } }, label) {
-      const lines = Object.entries({ crash, scale, heal }).map(([name, moment], index) => {
-        const y = informedByRound(moment).map((informed) => (100 * informed) / moment.frame.up);
-        const labelAt = LABEL_POSITIONS[index];
-        return { label: label(name), labelAt, x: [...y.keys()], y, dots: name === 'scale', dashed: name === 'heal' };
-      });
-      return {
-        title: label('informed'),
-        x: { label: label('elapsed') },
-        y: { label: '', suffix: '%', max: 105 },
-        lines,
-        marks: lines.map(({ y }) => ({ x: y.length - 1, y: y[y.length - 1], label: '', shape: 'ring' })),
-      };
-    },
-  },
-  facts: ({ main }) => ({ stale: count(unaware(main.split)) }),
+  casts: { small: {}, large: { nodes: 100 * NODES } },
+  facts: ({ main, small, large }) => ({
+    stale: count(unaware(main.split)),
+    small: count(Math.ceil(roundsOf(small.scale))),
+    large: count(Math.ceil(roundsOf(large.scale))),
+  }),
   answer: () => 'eventual',
   holds: ({ main, large }) =>
     [main.crash, main.heal, large.scale].every(allLivingKnow) &&
-    unaware(main.split) >= 15 &&
+    unaware(main.split) >= NODES / 2 &&
     roundsOf(large.scale) < 15,
 };

@@ -3,13 +3,9 @@ import { allLivingKnow, parentOf, unaware } from '../reading.js';
 
 const NODES = 6;
 const [CRASHED, GRAFTER] = [3, 6];
-const RULE = { kind: 'code', node: GRAFTER, listing: 'broadcast', blocks: ['on '] };
 
-/** @param {string} [since] */
-const tree = (since) => ({ kind: 'topology', graph: 'broadcast', title: '', since });
-
-/** @param {string} since */
-const announcements = (since) => ({ ...tree(since), messageLabels: { 'i-have': 'announce' } });
+/** @param {string[]} kinds */
+const only = (...kinds) => ({ traffic: { kinds } });
 
 /** @param {import('../types.js').Moment} moment */
 const deliveries = ({ frame }) => frame.times_heard.reduce((sum, times) => sum + times, 0);
@@ -17,37 +13,37 @@ const deliveries = ({ frame }) => frame.times_heard.reduce((sum, times) => sum +
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'riak',
-  minutes: 4,
+  minutes: 3,
   terms: ['eagerLazyPush'],
   words: {
     name: 'Riak: Plumtree broadcast',
     goal: 'Describe how Plumtree builds a broadcast tree, and predict what a crash does to it.',
     setup:
-      'Six nodes send updates along a tree of eager links, rooted at node 1. Their other links are lazy: once a ' +
-      'second, these carry only the IDs of new updates. Node 6 has an eager link to its parent, node 3, and a ' +
-      'lazy link to node 1. Node 3 crashes.',
+      'Six nodes send updates of the cluster’s metadata along a tree of eager links, rooted at node 1. Their other ' +
+      'links are lazy: once a second, these carry only the IDs of new updates. Node 6 has an eager link to its ' +
+      'parent, node 3, and a lazy link to node 1. Node 3 crashes.',
     steps: {
       first: [
-        'Node 1 sends an update to its peers.',
-        'Each node forwards an update to one or two peers: {second} new copies, {duplicates} duplicates.',
+        'Riak broadcasts cluster metadata, such as bucket settings, but not stored data.',
+        'Flooding a metadata update is wasteful: {second} new copies, but also {duplicates} duplicates.',
       ],
       prune: 'A node that gets a duplicate replies PRUNE: “no more full updates on this link.”',
       second: [
         'Node 1 sends a second update.',
         'Pruned links are lazy. The rest form a tree: the next update needs only {second} copies.',
       ],
-      ids: 'Both ends of each lazy link periodically announce new update IDs: IHAVE.',
-      guess: 'Node 3 has crashed, and node 1 has a new update.',
-      stall: 'The update travels down the tree, but node 6 has no eager link left.',
-      announce: 'Node 1 announces the update on its lazy link as usual: an IHAVE reaches node 6.',
-      rule: 'Node 6 lacks that update, so it asks for it with a GRAFT.',
+      guess: 'Lazy links carry only update IDs, once a second. Next, node 3 crashes and node 1 writes.',
+      announce: [
+        'The update travels down the tree.',
+        'The tree misses node 6, but the update’s ID reaches it over a lazy link: IHAVE.',
+      ],
       graft: [
-        'Node 1 receives the GRAFT and sends the update.',
-        'The GRAFT turns the lazy link eager, and node 1 sends the update over it.',
+        'Node 6 lacks that update, so it asks for it.',
+        'Node 6 replies GRAFT. That turns the link eager, and node 1 sends the update over it.',
       ],
       end: 'The tree has repaired itself around the crashed node.',
     },
-    question: 'When does node\u00a06 get that update?',
+    question: 'When does node\u00a06 get the update?',
     options: {
       same: 'As fast as before',
       late: 'After a delay',
@@ -58,7 +54,7 @@ export default {
       'original Plumtree first waits for a timeout.',
     takeaway: 'A tree makes broadcast cheap. Lazy links repair the tree.',
     labels: {
-      duplicate: 'duplicate',
+      update: 'update',
       announce: 'IHAVE(id)',
       prune: 'PRUNE',
       graft: 'GRAFT',
@@ -72,43 +68,52 @@ export default {
     next: 'Kill node 2 and inject another update.',
   },
   scenario: `gossip 1; protocol riak; nodes ${NODES}; seed 1139; set latency 50ms`,
-  show: [tree()],
+  view: {
+    places: { 1: [50, 8], 2: [28, 42], 3: [72, 42], 4: [40, 88], 5: [12, 88], 6: [58, 88] },
+    upright: { 1: [55, 8], 2: [18, 36], 3: [88, 44], 4: [40, 68], 5: [10, 90], 6: [68, 90] },
+    messages: {
+      broadcast: { label: 'update' },
+      prune: { label: 'prune' },
+      'i-have': { label: 'announce' },
+      graft: { label: 'graft' },
+    },
+    ...only('broadcast'),
+    trail: true,
+    badges: false,
+    counts: false,
+  },
   steps: [
+    { name: 'first', does: ['inject 1'], until: '160 ms', duration: 5 },
+    { name: 'prune', until: '50 ms', duration: 2, view: only('prune') },
+    { name: 'second', does: ['inject 1'], until: '150 ms', duration: 4 },
+    // Waits until the lazy links have announced the earlier updates.
+    { name: 'guess', until: '1850 ms', duration: 0.5, asks: ['same', 'late', 'never'], view: only() },
     {
-      name: 'first',
-      does: ['inject 1 {pizza}'],
-      until: '160 ms',
-      duration: 4,
-      show: [{ ...tree(), messageLabels: { broadcast: 'duplicate' } }],
+      name: 'announce',
+      does: [`kill ${CRASHED}`, 'inject 1'],
+      until: { message: 'i-have', to: GRAFTER },
+      duration: 6,
+      view: only('broadcast', 'i-have'),
     },
-    { name: 'prune', until: '50 ms', duration: 1, show: [{ ...tree('prune'), messageLabels: { prune: 'prune' } }] },
-    { name: 'second', does: ['inject 1 {sushi}'], until: '150 ms', duration: 3 },
-    { name: 'ids', until: '1850 ms', duration: 3, show: [announcements('ids')] },
-    { name: 'guess', does: [`kill ${CRASHED}`, 'inject 1 {pizza}'], asks: ['same', 'late', 'never'] },
-    { name: 'stall', until: '200 ms', duration: 3 },
-    { name: 'announce', until: { message: 'i-have', to: GRAFTER }, duration: 2, show: [announcements('announce')] },
-    {
-      name: 'rule',
-      until: '20 ms',
-      duration: 1,
-      show: [{ ...tree('rule'), messageLabels: { graft: 'graft' } }, RULE],
-    },
-    { name: 'graft', until: 'all know', duration: 4, reveals: true, show: [tree('graft')] },
-    { name: 'end' },
+    { name: 'graft', until: 'all know', duration: 4, reveals: true, view: { traffic: { senders: [1, GRAFTER], kinds: ['graft', 'broadcast'], nodes: [1] } } },
+    { name: 'end', view: only() },
   ],
   facts: ({ main: { first, second } }) => ({
     second: count(deliveries(second)),
     duplicates: count(first.frame.redundant),
   }),
-  answer: ({ main: { stall, graft } }) => (unaware(stall) === 0 ? 'same' : allLivingKnow(graft) ? 'late' : 'never'),
-  holds: ({ main: { first, ids, stall, graft } }) =>
-    [first, ids, graft].every(allLivingKnow) &&
+  answer: ({ main: { announce, graft } }) =>
+    unaware(announce) === 0 ? 'same' : allLivingKnow(graft) ? 'late' : 'never',
+  holds: ({ main: { first, guess, announce, graft } }) =>
+    [first, guess, graft].every(allLivingKnow) &&
     first.frame.redundant > 0 &&
-    !graft.frame.heard_at.some((at) => at > stall.from + 4e6),
+    !graft.frame.heard_at.some((at) => at > announce.from + 4e6),
   odds: {
-    exact: { share: 0.945, runs: 400, happens: ({ main: { ids } }) => deliveries(ids) === NODES - 1 },
+    exact: { share: 0.945, runs: 400, happens: ({ main: { guess } }) => deliveries(guess) === NODES - 1 },
   },
-  picked: ({ main: { second, ids, announce, graft } }) =>
-    allLivingKnow(second) && deliveries(ids) === NODES - 1 &&
-    deliveries(second) === NODES - 1 && unaware(announce) === 1 && parentOf(graft, GRAFTER) === 1,
+  picked: ({ main: { second, guess, announce, graft } }) =>
+    allLivingKnow(second) &&
+    [second, guess].every((moment) => deliveries(moment) === NODES - 1) &&
+    unaware(announce) === 1 &&
+    parentOf(graft, GRAFTER) === 1,
 };

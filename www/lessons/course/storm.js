@@ -1,19 +1,18 @@
-import { bytes, count } from '../../words/words.js';
-
-/** @import { Take } from '../types.js' */
+import { bytes, decimal } from '../../words/words.js';
+import { queueView } from './storm/queue.js';
 
 /** Bytes per second that a link carries. */
 const CAPACITY = 7500;
 /** Bytes in a server's reply to a rejoin. A test compares this with the engine's messages. */
 export const JOIN = 3415;
 const SERVER = 1;
-/** A node whose suspicion of the server times out. */
-const ACCUSER = 8;
+const SECOND_US = 1_000_000;
+/** memberlist's probe interval: a probe that has no ack by then has failed. */
+const DEADLINE = { name: 'deadline', seconds: 1 };
 /** The suspicion timeout once other nodes have confirmed it, rounded. A test compares this with the run. */
-const SUSPICION_TIMEOUT = 6_000_000;
+const TIMEOUT = { name: 'timeout', seconds: 6 };
 const RATE = 10;
 const [FIRST, LAST] = [11, 40];
-const LAST_RESTART = ((LAST - FIRST) / RATE) * 1_000_000;
 
 /**
  * A node is down too briefly to miss a probe, so that suspicions come from the queues.
@@ -21,36 +20,38 @@ const LAST_RESTART = ((LAST - FIRST) / RATE) * 1_000_000;
  */
 const rollout = (rate) => `rolling ${FIRST}-${LAST} 1 ${Math.round(1000 / rate)}ms 10ms`;
 
-const QUEUE = {
-  kind: 'queue',
-  node: SERVER,
-  messageKinds: { memberList: ['push-pull-reply'], gossip: ['gossip'], ping: ['ping'], ack: ['ack', 'tcp-ack'] },
-  /** memberlist's probe interval: a probe that has no ack by then has failed. */
-  deadline: 1_000_000,
-  span: 10_000_000,
-};
-const RESTARTS = {
-  ...QUEUE,
-  until: 1_000_000,
-  max: 5,
-  span: 5_000_000,
-  title: 'queue',
-  upTo: 'delay',
-  parts: ['messages', 'requests', 'loop'],
-};
-const ONSET = { ...QUEUE, title: 'queue', until: 'guess', max: 12 };
-const RACE = { ...QUEUE, title: 'queue', until: 'dead', max: 14, follow: 'refutation' };
-const WHOLE = { ...QUEUE, until: 'compare', max: 14 };
-const RECOVERY = { ...WHOLE, parts: [], upTo: 'delay', markRecovery: true, countDead: true };
 const BOTH = ['main', 'unprobed'];
+/** Forty nodes: the server above four rows. */
+const PLACES = Object.fromEntries([
+  [SERVER, [50, 20]],
+  ...Array.from({ length: LAST - 1 }, (_, i) => [i + 2, [5 + 10 * (i % 10), 50 + 14.5 * Math.floor(i / 10)]]),
+]);
 
-/** @param {Take} take */
-const outcome = ({ compare: { frame } }) => ({ victims: count(frame.falsely_accused) });
+/**
+ * Returns the cluster beside the server's queue.
+ * @param {number} seconds The end of the time axis.
+ * @param {{ limit: typeof TIMEOUT, follow?: string, title?: string }} fields
+ * @returns {import('../types.js').Shown[]}
+ */
+const withQueue = (seconds, fields) => [
+  'stage',
+  {
+    kind: 'queue',
+    node: SERVER,
+    title: 'queue',
+    until: seconds * SECOND_US,
+    max: 14,
+    data: (_, label) => label,
+    ...fields,
+  },
+];
+const ONSET = withQueue(10, { limit: DEADLINE, follow: 'ack' });
+const RACE = withQueue(10, { limit: TIMEOUT, follow: 'refutation' });
 
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'storm',
-  minutes: 6,
+  minutes: 5,
   terms: ['gossipStorm'],
   words: {
     name: 'Gossip storm',
@@ -60,20 +61,17 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
-      cluster: 'This cluster has 40 healthy nodes. Node 1 is the server, the contact for joining.',
-      roll: 'Ten nodes restart per second. Each asks for the member list, and the replies pile up.',
+      roll: 'A rollout restarts ten nodes per second. Each asks server 1 for the member list.',
       late: 'Server 1’s ack to a ping waits in the same queue, far past the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
-      ping: 'Server 1’s own ping is stuck too, so it suspects a healthy node.',
       guess: 'Server 1 queues its refutation. The suspicion timeout is about 6 s.',
       dead: [
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
-      relay: 'Gossip about such suspicions now fills the back of server 1’s queue.',
-      loop: 'The member lists are gone, but acks are still late: now they wait behind gossip.',
-      compare: 'With probes off, the queue drains sooner and no live node is declared dead.',
-      end: 'Ten restarts per second cause a storm. Find a rate at which no node is declared dead.',
+      loop: 'The member lists are out, but acks now wait behind gossip about suspicions: a feedback loop.',
+      compare: 'Without probes, there are no suspicions. The same rollout clears sooner, and harms no node.',
+      end: 'Find a rate at which the delay stays below the suspicion timeout.',
     },
     question: 'Which happens first?',
     options: {
@@ -83,92 +81,60 @@ export default {
     why: 'Restarts fill the server’s queue. Late acks cause suspicions, and gossip about them delays more acks.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
-      queue: 'Server 1’s outgoing queue',
-      main: 'With probes',
-      unprobed: 'Experiment: no probes, so no suspicions',
+      server: 'server',
+      queue: 'Server 1’s send queue',
+      unprobed: 'The same queue, without probes',
+      delay: 'Delay',
+      memberList: 'member list',
+      gossip: 'gossip',
+      other: 'pings, acks',
+      ack: 'ack waits {value} s',
+      refutation: 'refutation',
+      deadline: 'deadline for an ack',
+      timeout: 'suspicion timeout',
     },
     teacher:
       'Each rejoin takes {join}, so the server needs {need}/s but has {carries}/s. Every link is this narrow, to ' +
-      'stand in for a much larger cluster, so a rejoining node may be briefly suspected at any rate. Most ' +
-      'suspicions involve restarted nodes, which gossip every member that they learn of, even on pings, which ' +
-      'makes those large. Ping-reqs wait in the same queues. Periodic full syncs are off. The suspicion timeout ' +
-      'starts longer and shrinks to about 6 s as other nodes confirm it. A refutation that arrives late revives ' +
-      'the server, until the next suspicion. Slack’s outage of February 22, 2022 is often called a gossip storm, ' +
-      'but the public report describes none: Consul restarts emptied caches, and cache misses overloaded the ' +
-      'database. Present this run as a similar loop, not a reconstruction.',
+      'stand in for a much larger cluster, so a rejoining node may be briefly suspected at any rate. Most suspicions ' +
+      'involve restarted nodes, which gossip every member that they learn of, even on pings, which makes those ' +
+      'large. Ping-reqs wait in the same queues. Periodic full syncs are off. The suspicion timeout starts longer ' +
+      'and shrinks to about 6 s as other nodes confirm it. A refutation that arrives late revives the server, until ' +
+      'the next suspicion. In Slack’s outage of February 22, 2022, Consul restarts started a different loop: they ' +
+      'emptied caches, and cache misses overloaded the database. This run is not a reconstruction of it.',
     slider: {
       label: 'Restarts per second',
-      result: 'Restart rate: {value} per second. Live nodes declared dead: {victims}.',
+      result: 'At {value} per second, the longest wait in any node’s queue is {wait}.',
     },
     next: 'Find the highest restart rate that causes no false positive.',
   },
   scenario:
     'gossip 4; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +
     `set compression off; set handling 1ms; set push-pull-interval 60min; set capacity ${CAPACITY}`,
+  view: { places: PLACES, tags: { [SERVER]: 'server' }, traffic: { kinds: [] }, countdowns: false },
+  views: { queue: queueView },
   steps: [
-    { name: 'cluster', on: BOTH, show: [{ kind: 'roster', server: SERVER }] },
     {
       name: 'roll',
       on: BOTH,
       does: [rollout(RATE)],
       until: '550 ms',
-      duration: 4,
-      show: [RESTARTS],
+      duration: 5,
+      show: withQueue(10, { limit: DEADLINE }),
+      view: { traffic: { kinds: ['push-pull'] } },
     },
-    { name: 'late', on: BOTH, until: '700 ms', duration: 3, show: [{ ...ONSET, upTo: 'lateAcks' }] },
-    {
-      name: 'suspect',
-      on: BOTH,
-      until: '700 ms',
-      duration: 2,
-      show: [{ ...ONSET, follow: 'none', upTo: 'suspicions' }],
-    },
-    { name: 'ping', on: BOTH, until: '300 ms', duration: 1, show: [{ ...ONSET, follow: 'ping', upTo: 'suspicions' }] },
-    {
-      name: 'guess',
-      on: BOTH,
-      asks: ['slow', 'dead'],
-      show: [{ ...ONSET, follow: 'refutation', timeout: SUSPICION_TIMEOUT, upTo: 'suspicions' }],
-    },
-    {
-      name: 'dead',
-      on: BOTH,
-      until: '6750 ms',
-      duration: 7,
-      reveals: true,
-      show: [{ ...RACE, accuser: ACCUSER, upTo: 'dead' }],
-    },
-    {
-      name: 'relay',
-      on: BOTH,
-      show: [{ ...RACE, follow: 'suspicion', lastRestart: LAST_RESTART }],
-    },
-    {
-      name: 'loop',
-      on: BOTH,
-      until: '6 s',
-      duration: 6,
-      show: [
-        {
-          ...WHOLE,
-          title: 'queue',
-          until: 'loop',
-          parts: ['messages', 'loop'],
-          lastRestart: LAST_RESTART,
-        },
-      ],
-    },
+    { name: 'late', on: BOTH, until: '700 ms', duration: 3, show: ONSET },
+    { name: 'suspect', on: BOTH, until: '700 ms', duration: 3, show: ONSET },
+    { name: 'guess', on: BOTH, until: '300 ms', duration: 1, asks: ['slow', 'dead'], show: RACE },
+    { name: 'dead', on: BOTH, until: '6750 ms', duration: 7, reveals: true, show: RACE },
+    { name: 'loop', on: 'main', until: '6 s', duration: 6, show: withQueue(30, { limit: TIMEOUT, follow: 'ack' }) },
     {
       name: 'compare',
-      on: BOTH,
-      until: '15 s',
-      duration: 4,
-      show: [
-        { ...RECOVERY, title: 'main' },
-        { ...RECOVERY, title: 'unprobed', source: 'unprobed' },
-      ],
+      on: 'unprobed',
+      until: '6 s',
+      duration: 3,
+      show: withQueue(30, { limit: TIMEOUT, title: 'unprobed' }),
     },
-    { name: 'end', on: 'main', show: [{ ...WHOLE, parts: ['loop'], countDead: true }] },
+    { name: 'end', on: 'main', until: '15 s', duration: 3, show: withQueue(30, { limit: TIMEOUT }) },
   ],
   casts: { unprobed: { knobs: { 'probe-interval': '60min' } } },
   slider: {
@@ -176,15 +142,17 @@ export default {
     values: ['1', '2', '3', '5', '10', '20'],
     initial: String(RATE),
     vary: (rate) => ({ instead: { [rollout(RATE)]: rollout(Number(rate)) } }),
-    facts: outcome,
+    measure: ({ end: { frame } }) => ({ wait: frame.slowest_link / SECOND_US, victims: frame.falsely_accused }),
+    claim: { wait: 'rises', victims: (totals) => totals[0] === 0 && totals.slice(2).every((total) => total > 0) },
+    facts: (_, { wait }) => ({ wait: `${decimal(wait, 1)}\u00a0s` }),
   },
   facts: () => ({ carries: bytes(CAPACITY), join: bytes(JOIN), need: bytes(RATE * JOIN) }),
-  answer: ({ main: { compare } }) => (compare.frame.falsely_accused > 0 ? 'dead' : 'slow'),
-  holds: ({ main: { loop, dead, compare }, unprobed }) =>
+  answer: ({ main: { end } }) => (end.frame.falsely_accused > 0 ? 'dead' : 'slow'),
+  holds: ({ main: { loop, dead, end }, unprobed }) =>
     loop.frame.false_suspicions > 0 &&
-    compare.frame.falsely_accused > 0 &&
+    end.frame.falsely_accused > 0 &&
     dead.frame.up === dead.frame.nodes &&
-    compare.frame.false_suspicions > dead.frame.false_suspicions &&
+    end.frame.false_suspicions > dead.frame.false_suspicions &&
     unprobed.compare.frame.false_suspicions === 0,
   picked: ({ main: { suspect, dead } }) =>
     suspect.frame.suspect[SERVER - 1] > 1 && suspect.frame.falsely_accused === 0 && dead.frame.dead[SERVER - 1] > 20,

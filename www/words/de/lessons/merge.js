@@ -5,13 +5,9 @@ export default {
     'Zwei Knoten teilen einen Zähler; jeder notiert, wie viele Erhöhungen er von jedem Knoten kennt. Knoten 1 ' +
     'kennt eine eigene und eine von Knoten 2. Knoten 2 kennt zwei eigene und keine von Knoten 1.',
   steps: {
-    add: 'Zwei Replikate einer Menge: Knoten 1 hat A hinzugefügt, Knoten 2 hat B hinzugefügt.',
+    add: 'Ohne Verbindung fügt Knoten 1 einer Menge A hinzu, Knoten 2 B. Wie bleibt beides erhalten?',
     first: 'Nur B kommt durch. Knoten 1 bildet die Vereinigung mit seiner Menge.',
-    second: 'Die Verbindung fällt ganz aus, und Knoten 2 fügt C hinzu.',
-    heal: [
-      'Die Verbindung steht wieder, und jeder sendet dem anderen seine Menge.',
-      'Die Verbindung steht wieder. Jeder bildet die Vereinigung, also geht nichts verloren.',
-    ],
+    second: 'Dann kommt A durch. Knoten 2 vereinigt in umgekehrter Reihenfolge und erhält dasselbe.',
     again: 'Erneutes Zusammenführen ändert nichts: Duplikate sind harmlos.',
     increment: 'Nun ein Zähler: Knoten 1 erhöht nur seinen Stand n1, Knoten 2 nur n2.',
     share: 'Nur die Stände von Knoten 2 kommen an: Knoten 1 erfährt von dessen Erhöhung.',
@@ -20,7 +16,6 @@ export default {
       'Jeder Knoten sendet dem anderen seine Stände.',
       'Jedes Replikat behält je Knoten das Maximum. Der Wert ist die Summe: {total}.',
     ],
-    rule: 'Die Regel: Nimm von jedem Stand das Maximum, dann addiere.',
     end: 'Knoten 1 hat einmal erhöht, Knoten 2 zweimal. Beide Replikate zeigen {total}.',
   },
   question: 'Beide zeigen 2. Was zeigen sie nach dem Abgleich?',
@@ -36,7 +31,6 @@ export default {
   labels: {
     counts: 'Maximum',
     merged: 'Ergebnis',
-    set: 'Menge',
     result: 'vereinigt',
   },
   teacher:

@@ -2,28 +2,24 @@ export default {
   name: 'Einseitige Netzausfälle',
   goal: 'Vorhersagen, wie sich SWIM verhält, wenn eine Verbindung nur in einer Richtung ausfällt.',
   setup:
-    'Fünf Knoten nutzen SWIM mit festem Timeout, und keiner stürzt ab. Eine falsche Firewall-Regel blockiert ' +
-    'jede Nachricht an Knoten 4. Alles, was er sendet, kommt aber an, auch sein Verdacht gegen andere.',
+    'Fünf Knoten nutzen das SWIM von memberlist, in dem auch „tot“ widerlegbar ist, und keiner stürzt ab. Eine ' +
+    'falsche Firewall-Regel blockiert jede Nachricht an Knoten 4. Alles, was er sendet, kommt aber an, auch sein ' +
+    'Verdacht gegen andere.',
   steps: {
-    pair: 'Eine falsche Firewall-Regel blockiert Nachrichten von Knoten 4 an Knoten 1.',
-    detour: 'Kein Schaden: Das Ping-Req umgeht die blockierte Verbindung.',
-    worse: 'Eine schlimmere Regel blockiert jede Nachricht an Knoten 4.',
-    guess: 'Alle nutzen SWIM. Knoten 4 kann senden, empfängt aber nichts.',
-    accuse: ['Knoten 4 prüft Knoten 1.', 'Kein Ack erreicht Knoten 4, also verdächtigt er den gesunden Knoten 1.'],
-    refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn.',
-    condemn: [
-      'Der Timer von Knoten 4 läuft weiter.',
-      'Knoten 1 hat widerlegt, doch nichts erreicht Knoten 4: Er erklärt Knoten 1 für tot.',
+    detour: 'Eine Firewall-Regel blockiert Nachrichten von Knoten 4 an 1. Ein Ping-Req umgeht sie.',
+    accuse: [
+      'Eine schlimmere Regel blockiert jede Nachricht an Knoten 4.',
+      'Nun erreicht nichts mehr Knoten 4. Ohne Ack verdächtigt er den gesunden Knoten 1.',
     ],
-    ignore: 'Knoten 2 ignoriert das Urteil, denn er kennt eine neuere Inkarnation von Knoten 1.',
-    suspect: 'Inzwischen erreicht kein Ping Knoten 4, also verdächtigt ihn Knoten 1.',
+    guess: 'Knoten 4 kann seinen Verdacht noch verbreiten. Doch kein Ping und kein Gossip erreicht ihn.',
+    refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn mit einer höheren Inkarnation.',
     verdict: [
-      'Knoten 1 verbreitet seinen Verdacht.',
-      'Kein Gossip erreicht Knoten 4, also widerlegt er nichts. Knoten 1 erklärt ihn für tot.',
+      'Die anderen verdächtigen Knoten 4 und verbreiten das.',
+      'Knoten 4 erfährt nie von dem Verdacht, kann ihn nicht widerlegen und wird für tot erklärt.',
     ],
-    end: 'Knoten 4 hält alle anderen für tot, Knoten 1 nur Knoten 4.',
+    end: 'Knoten 4 hält alle anderen für tot, sie dagegen nur ihn.',
   },
-  question: '„Tot“ sei widerlegbar. Wen erklärt Knoten 1 für tot?',
+  question: 'Wen erklären die anderen am Ende für tot?',
   options: {
     none: 'Niemanden',
     one: 'Nur Knoten 4',
@@ -34,11 +30,9 @@ export default {
     'ist „tot“ endgültig.',
   takeaway: 'Für SWIM ist tot, wen niemand erreicht.',
   labels: {
-    subject: 'Knoten 1',
-    incarnation: 'Inkarnation',
-    lists: 'Mitgliederlisten',
-    rule: 'Regel der SWIM-Bibliothek memberlist: Eine neuere Inkarnation schlägt sogar „tot“',
-    verdict: 'Urteil (ignoriert)',
+    list: 'Mitgliederliste',
+    aboutOne: '1: {value}',
+    aboutFour: '4: {value}',
   },
   teacher:
     'Mit Heartbeats ist es umgekehrt: Die anderen hören Knoten 4 weiter und behalten ihn, während er alle ' +

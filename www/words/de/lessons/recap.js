@@ -5,20 +5,20 @@ export default {
     'Pro Runde tauscht jeder Knoten mit einem zufälligen Partner Updates aus, ohne je aufzuhören. Knoten können ' +
     'abstürzen, und das Netz kann beliebig lange geteilt sein.',
   steps: {
-    guess: 'Alle führen diesen Code aus: jede Runde Updates mit einem zufälligen Partner tauschen.',
     crash: [
       'Ein Drittel der Knoten stürzt ab, und ein Update breitet sich aus.',
       'Kein Knoten ist unentbehrlich: Gossip läuft auch ohne ein Drittel von ihnen.',
     ],
-    scale: [
-      'Dieselbe Regel läuft in drei Clustergrößen.',
-      'Gossip skaliert: Zehnmal so viele Knoten brauchen nur wenige Runden mehr.',
-    ],
+    guess: 'Jede Runde tauscht jeder Updates mit einem zufälligen Partner. Nun zerfällt das Netz.',
     split: [
-      'Eine Partition teilt den Cluster, und eine Seite erhält ein Update.',
+      'Eine Seite der Partition erhält ein Update.',
       'Gossip kennt keine Frist: In der Partition bleiben {stale} Knoten veraltet.',
     ],
-    heal: ['Die Partition endet.', 'Die Partition endet, und alle 30 sind sich einig: Eventual Consistency.'],
+    heal: ['Die Partition endet.', 'Die Partition endet, und alle sind sich einig: Eventual Consistency.'],
+    scale: [
+      'Dieselbe Regel läuft auf hundertmal so vielen Knoten.',
+      'Gossip skaliert: Hundertmal so viele Knoten brauchen {large} Runden statt {small}.',
+    ],
     end: 'Gossip ist dezentral, skalierbar und letztlich konsistent.',
   },
   question: 'Was kann Gossip zusichern?',
@@ -31,14 +31,6 @@ export default {
     'Kein Knoten ist besonders, jeder informierte hilft mit, und der Austausch endet nie. Der Preis sind ' +
     'Duplikate und veraltete Antworten.',
   takeaway: 'Nimm Gossip, wenn Verfügbarkeit vorgeht.',
-  labels: {
-    informed: 'Laufende Knoten mit dem Update',
-    elapsed: 'Runden',
-    crash: 'Dezentral: 10\u00a0von\u00a030 ausgefallen',
-    scale: 'Skalierbar: 1.000\u00a0Knoten',
-    heal: 'Letztlich konsistent: 10 Runden Partition',
-    rounds: 'Runden, bis alle informiert sind (Push-Pull, Fanout 1)',
-  },
   teacher:
     'Frag nach Daten, die zu Gossip passen (Mitgliedschaft, Zustand, Konfiguration), und solchen, die nicht ' +
     'passen (Sperren, Kontostände). Wer beides braucht, kombiniert Gossip mit Abstimmungen, wie Consul und ' +

@@ -2,27 +2,27 @@ export default {
   name: 'Riak: Plumtree-Broadcast',
   goal: 'Beschreiben, wie Plumtree einen Broadcast-Baum aufbaut, und die Folgen eines Absturzes vorhersagen.',
   setup:
-    'Sechs Knoten senden Updates über einen Baum aus Eager-Verbindungen mit Knoten 1 als Wurzel. Die übrigen ' +
-    'Verbindungen sind lazy: Sie tragen jede Sekunde nur die IDs neuer Updates. Knoten 6 ist eager mit Knoten 3 ' +
-    'über ihm verbunden und lazy mit Knoten 1. Knoten 3 stürzt ab.',
+    'Sechs Knoten senden Updates der Cluster-Metadaten über einen Baum aus Eager-Verbindungen mit Knoten 1 als ' +
+    'Wurzel. Die übrigen Verbindungen sind lazy: Sie tragen jede Sekunde nur die IDs neuer Updates. Knoten 6 ist ' +
+    'eager mit Knoten 3 über ihm verbunden und lazy mit Knoten 1. Knoten 3 stürzt ab.',
   steps: {
     first: [
-      'Knoten 1 sendet ein Update an seine Partner.',
-      'Jeder leitet ein Update an ein oder zwei Partner weiter: {second} neue Kopien, {duplicates} Duplikate.',
+      'Riak verteilt so Cluster-Metadaten wie Bucket-Einstellungen, keine gespeicherten Daten.',
+      'Ein Metadaten-Update zu fluten ist teuer: {second} neue Kopien, aber auch {duplicates} Duplikate.',
     ],
     prune: 'Wer ein Duplikat erhält, antwortet PRUNE: „Keine ganzen Updates mehr auf diesem Weg.“',
     second: [
       'Knoten 1 sendet ein zweites Update.',
       'Diese Verbindungen sind nun lazy. Der Rest ist ein Baum: Das nächste Update kostet {second} Kopien.',
     ],
-    ids: 'Beide Enden jeder Lazy-Verbindung melden regelmäßig neue Update-IDs: IHAVE.',
-    guess: 'Knoten 3 ist abgestürzt, und Knoten 1 hat ein neues Update.',
-    stall: 'Das Update läuft den Baum hinab, aber Knoten 6 hat keine Eager-Verbindung mehr.',
-    announce: 'Knoten 1 meldet das Update wie immer über die Lazy-Verbindung: IHAVE erreicht Knoten 6.',
-    rule: 'Knoten 6 fehlt dieses Update, also fordert er es mit GRAFT an.',
+    guess: 'Lazy-Verbindungen tragen jede Sekunde nur IDs. Gleich fällt Knoten 3 aus, und 1 schreibt.',
+    announce: [
+      'Das Update läuft den Baum hinab.',
+      'Der Baum verfehlt Knoten 6, doch die ID erreicht ihn über eine Lazy-Verbindung: IHAVE.',
+    ],
     graft: [
-      'Knoten 1 erhält das GRAFT und sendet das Update.',
-      'Das GRAFT macht die Verbindung eager, und Knoten 1 sendet das Update darüber.',
+      'Knoten 6 fehlt dieses Update, also fordert er es an.',
+      'Knoten 6 antwortet GRAFT. Die Verbindung wird eager, und Knoten 1 sendet das Update.',
     ],
     end: 'Der Baum hat sich um den abgestürzten Knoten herum repariert.',
   },
@@ -37,7 +37,7 @@ export default {
     'ursprüngliche Plumtree wartet erst einen Timeout ab.',
   takeaway: 'Ein Baum macht Broadcasts günstig. Lazy-Verbindungen reparieren ihn.',
   labels: {
-    duplicate: 'Duplikat',
+    update: 'Update',
     announce: 'IHAVE(id)',
     prune: 'PRUNE',
     graft: 'GRAFT',

@@ -6,20 +6,17 @@ export default {
     '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
-    cluster: 'Der Cluster hat 40 gesunde Knoten. Knoten 1 ist der Server, der Kontakt für den Beitritt.',
-    roll: 'Zehn Neustarts pro Sekunde: Jeder Knoten holt die Mitgliederliste. Die Antworten stauen sich.',
+    roll: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Jeder holt die Mitgliederliste von Server 1.',
     late: 'Das Ack auf einen Ping steht in derselben Schlange, weit über die Frist von 1 s hinaus.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
-    ping: 'Auch der Ping von Server 1 steckt fest, also verdächtigt er einen gesunden Knoten.',
     guess: 'Server 1 reiht seinen Widerspruch ein. Der Verdachts-Timeout beträgt etwa 6 s.',
     dead: [
       'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
       'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
-    relay: 'Gossip über solche Verdachtsfälle füllt nun das Ende der Schlange von Server 1.',
-    loop: 'Die Listen sind gesendet, doch Acks kommen weiter zu spät: Nun warten sie hinter Gossip.',
-    compare: 'Ohne Proben leert sich die Schlange früher, und kein lebender Knoten wird für tot erklärt.',
-    end: 'Zehn Neustarts pro Sekunde lösen einen Sturm aus. Bei welcher Rate gilt niemand als tot?',
+    loop: 'Die Listen sind gesendet, doch Acks warten nun hinter Gossip über Verdacht: eine Rückkopplung.',
+    compare: 'Ohne Proben gibt es keinen Verdacht. Derselbe Rollout ist früher vorbei und schadet keinem.',
+    end: 'Finde eine Rate, bei der die Wartezeit unter dem Verdachts-Timeout bleibt.',
   },
   question: 'Was geschieht zuerst?',
   options: {
@@ -31,22 +28,30 @@ export default {
     'Verdacht, und der Gossip darüber hält weitere Acks auf.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
+    server: 'Server',
     queue: 'Sendewarteschlange von Server 1',
-    main: 'Mit Proben',
-    unprobed: 'Experiment: keine Proben, kein Verdacht',
+    unprobed: 'Dieselbe Schlange, ohne Proben',
+    delay: 'Wartezeit',
+    memberList: 'Liste',
+    gossip: 'Gossip',
+    other: 'Pings, Acks',
+    ack: 'Ack wartet {value} s',
+    refutation: 'Widerspruch',
+    deadline: 'Frist für ein Ack',
+    timeout: 'Verdachts-Timeout',
   },
   teacher:
     'Jeder Beitritt kostet {join}, also braucht der Server {need}/s, hat aber nur {carries}/s. Alle Leitungen sind ' +
     'so schmal und stehen für einen viel größeren Cluster; daher kann ein beitretender Knoten bei jeder Rate kurz ' +
-    'verdächtigt werden. Meist sind neu gestartete Knoten beteiligt, die jedes neue Mitglied per Gossip melden, ' +
-    'auch in Pings, die dadurch groß werden. Ping-Reqs warten in denselben Schlangen. Der periodische Vollabgleich ' +
-    'ist aus. Der Verdachts-Timeout beginnt länger und schrumpft mit Bestätigungen auf etwa 6 s. Ein verspäteter ' +
-    'Widerspruch belebt den Server wieder, bis zum nächsten Verdacht. Slacks Ausfall vom 22. Februar 2022 gilt oft ' +
-    'als Gossip-Sturm, doch der öffentliche Bericht nennt keinen: Consul-Neustarts leerten Caches, und ' +
-    'Cache-Misses überlasteten die Datenbank. Dieser Lauf zeigt eine ähnliche Rückkopplung, keine Rekonstruktion.',
+    'verdächtigt werden. Meist sind neu gestartete Knoten beteiligt, die jedes neue Mitglied per Gossip melden, auch ' +
+    'in Pings, die dadurch groß werden. Ping-Reqs warten in denselben Schlangen. Der periodische Vollabgleich ist ' +
+    'aus. Der Verdachts-Timeout beginnt länger und schrumpft mit Bestätigungen auf etwa 6 s. Ein verspäteter ' +
+    'Widerspruch belebt den Server wieder, bis zum nächsten Verdacht. Bei Slacks Ausfall vom 22. Februar 2022 lösten ' +
+    'Consul-Neustarts eine andere Rückkopplung aus: Sie leerten Caches, und Cache-Misses überlasteten die Datenbank. ' +
+    'Dieser Lauf bildet das nicht nach.',
   slider: {
     label: 'Neustarts pro Sekunde',
-    result: 'Neustarts pro Sekunde: {value}. Fälschlich für tot erklärt: {victims}.',
+    result: 'Bei {value} pro Sekunde beträgt die längste Wartezeit aller Knoten {wait}.',
   },
   next: 'Finde die höchste Neustartrate ohne Fehlalarm.',
 };

@@ -5,13 +5,9 @@ export default {
     'Dos nodos comparten un contador, y cada uno anota cuántos incrementos conoce de cada nodo. El nodo 1 conoce ' +
     'uno propio y uno del nodo 2. El nodo 2 conoce dos propios y ninguno del nodo 1.',
   steps: {
-    add: 'Dos réplicas de un conjunto: el nodo 1 ha añadido A, y el nodo 2, B.',
+    add: 'Sin enlace, el nodo 1 añade A a un conjunto, y el nodo 2, B. ¿Cómo conservar ambos?',
     first: 'Solo B llega al otro lado. El nodo 1 toma la unión con su conjunto.',
-    second: 'El enlace falla del todo, y el nodo 2 añade C.',
-    heal: [
-      'El enlace vuelve, y cada nodo envía su conjunto al otro.',
-      'El enlace vuelve. Cada nodo toma la unión de ambos conjuntos: no se pierde nada.',
-    ],
+    second: 'Luego llega A. El nodo 2 fusiona en el orden contrario y obtiene el mismo conjunto.',
     again: 'Volver a fusionar no cambia nada: los duplicados son inofensivos.',
     increment: 'Ahora, un contador: el nodo 1 incrementa solo su cuenta, n1, y el nodo 2, solo n2.',
     share: 'Solo llegan las cuentas del nodo 2, así que el nodo 1 conoce su incremento.',
@@ -20,7 +16,6 @@ export default {
       'Cada nodo envía sus cuentas al otro.',
       'Cada réplica guarda la cuenta máxima de cada nodo. El valor es la suma: {total}.',
     ],
-    rule: 'La regla: tomar el máximo de cada cuenta, y luego sumarlas.',
     end: 'El nodo 1 hizo un incremento y el nodo 2, dos. Ambas réplicas marcan {total}.',
   },
   question: 'Ambas marcan 2. ¿Qué marcarán tras fusionarse?',
@@ -36,7 +31,6 @@ export default {
   labels: {
     counts: 'máximo',
     merged: 'resultado',
-    set: 'Conjunto',
     result: 'unión',
   },
   teacher:

@@ -2,28 +2,24 @@ export default {
   name: 'Fallos de red en un solo sentido',
   goal: 'Predecir cómo se comporta SWIM cuando un enlace falla en un solo sentido.',
   setup:
-    'Cinco nodos usan SWIM con un plazo fijo, y ninguno se cae. Una regla errónea del cortafuegos bloquea ' +
-    'todo mensaje hacia el nodo 4, pero todo lo que este envía llega, incluidas sus sospechas de otros nodos.',
+    'Cinco nodos usan el SWIM de memberlist, donde hasta «muerto» es refutable, y ninguno se cae. Una regla errónea ' +
+    'del cortafuegos bloquea todo mensaje hacia el nodo 4, pero todo lo que este envía llega, incluidas sus ' +
+    'sospechas de otros nodos.',
   steps: {
-    pair: 'Una regla errónea del cortafuegos bloquea los mensajes del nodo 4 al 1.',
-    detour: 'No pasa nada: el ping-req rodea el enlace bloqueado.',
-    worse: 'Una regla peor bloquea todos los mensajes al nodo 4.',
-    guess: 'Todos usan SWIM. El nodo 4 puede enviar, pero no recibe nada.',
-    accuse: ['El nodo 4 sondea al nodo 1.', 'Ningún ack llega al nodo 4, que sospecha del nodo 1, sano.'],
-    refute: 'El nodo 1 se entera de la sospecha y la refuta.',
-    condemn: [
-      'El plazo del nodo 4 sigue corriendo.',
-      'El nodo 1 ha refutado, pero nada llega al nodo 4, que lo declara muerto.',
+    detour: 'Una regla del cortafuegos bloquea los mensajes del nodo 4 al 1. Un ping-req la rodea.',
+    accuse: [
+      'Una regla peor bloquea todos los mensajes al nodo 4.',
+      'Ahora nada llega al nodo 4. Como no recibe el ack, sospecha del nodo 1, que está sano.',
     ],
-    ignore: 'El nodo 2 ignora ese veredicto, porque conoce una encarnación más reciente del nodo 1.',
-    suspect: 'Mientras tanto, ningún ping llega al nodo 4, y el nodo 1 sospecha de él.',
+    guess: 'El nodo 4 aún puede difundir sus sospechas. Pero no le llega ningún ping ni gossip.',
+    refute: 'El nodo 1 se entera de la sospecha y la refuta con una encarnación más alta.',
     verdict: [
-      'El nodo 1 difunde su sospecha.',
-      'Ningún gossip llega al nodo 4, que no refuta nada. El nodo 1 lo declara muerto.',
+      'Los demás sospechan del nodo 4 y lo difunden.',
+      'El nodo 4 nunca se entera de la sospecha y no puede refutarla. Lo declaran muerto.',
     ],
-    end: 'El nodo 4 da por muertos a todos los demás. El nodo 1, solo al nodo 4.',
+    end: 'El nodo 4 da por muertos a todos los demás. Ellos, solo al nodo 4.',
   },
-  question: 'Si «muerto» es refutable, ¿a quién declara muerto el nodo 1?',
+  question: '¿A quién acabarán declarando muerto los demás?',
   options: {
     none: 'A nadie',
     one: 'Solo al nodo 4',
@@ -34,11 +30,9 @@ export default {
     'artículo de SWIM, «muerto» es definitivo.',
   takeaway: 'Para SWIM, un nodo al que nadie llega está muerto.',
   labels: {
-    subject: 'nodo 1',
-    incarnation: 'encarnación',
-    lists: 'Listas de miembros',
-    rule: 'Regla de memberlist, una biblioteca de SWIM: una encarnación más reciente gana incluso a «muerto»',
-    verdict: 'veredicto (ignorado)',
+    list: 'Lista de miembros',
+    aboutOne: '1: {value}',
+    aboutFour: '4: {value}',
   },
   teacher:
     'Con latidos ocurre lo contrario: los demás siguen oyendo al nodo 4 y lo conservan, mientras él declara ' +

@@ -6,23 +6,24 @@ export default {
     'hasta que un bit alterado sube la versión del nodo 2 a más de mil millones. Luego un cliente escribe ' +
     '«{sushi}» en el nodo 3 como versión 2.',
   steps: {
-    first: 'Las escrituras se numeran. Todos guardan la primera, «{pizza}», como versión 1.',
+    first: 'En 2008, un bit alterado paró Amazon S3. Nuestro modelo simplificado difunde un solo valor.',
     flip: [
       'Un solo bit cambia en un mensaje del nodo 1.',
       'Un bit alterado convierte la versión 1 en {high} de camino al nodo 2.',
     ],
-    guess: 'El nodo 3 tiene ahora una segunda escritura: «{sushi}», como versión 2.',
+    guess: 'Cada nodo guarda la versión más alta. Ahora el nodo 3 escribe «{sushi}» como versión 2.',
     reject: [
       'El nodo 3 habla con el nodo 2.',
       'La versión 2 parece anterior: el nodo 2 ignora {sushi} y responde con la versión corrupta.',
     ],
-    rule: 'En la regla, «más nuevo» solo significa una versión más alta, sea válida o no.',
     change: 'La versión corrupta llega a todos los nodos, y {sushi} se pierde.',
-    wipe: 'Un operador intenta limpiar los nodos de uno en uno, y vacía el nodo 3.',
-    restart: ['El nodo 3 vuelve a hablar con los demás.', 'No sirve: el siguiente mensaje reinfecta el nodo 3.'],
+    restart: [
+      'Un operador vacía el nodo 3.',
+      'Vaciar los nodos de uno en uno no sirve: el siguiente mensaje reinfecta el nodo 3.',
+    ],
     empty: 'El remedio es borrar el estado del gossip en todos a la vez: no queda copia corrupta.',
-    checksum: 'Con una suma de verificación, el nodo 2 habría rechazado el mensaje corrupto.',
-    end: 'El mismo bit alterado, dos resultados: si se verifica cada mensaje, {sushi} sobrevive.',
+    checksum: 'Otra vez, con sumas de verificación. El mensaje dañado se rechaza y se reenvía.',
+    end: 'Con verificación, la versión corrupta nunca entra, y {sushi} sobrevive.',
   },
   question: '¿Con qué valor acabarán los nodos?',
   options: {
@@ -35,13 +36,12 @@ export default {
     'S3 durante horas. Nuestro ejemplo es simplificado.',
   takeaway: 'El gossip difunde los errores tan bien como los datos.',
   labels: {
-    unsafe: 'Sin verificación',
-    safe: 'Con verificación',
+    versioned: '{value} · v{version}',
   },
   teacher:
     'El 20 de julio de 2008, algunos mensajes entre servidores de S3 tenían un bit erróneo, pero seguían siendo ' +
-    'legibles. Los datos de clientes tenían sumas de verificación; este estado interno, no. Amazon tuvo que ' +
-    'parar los servidores, borrar su estado y reiniciarlos. La versión corrupta es un ejemplo nuestro, no un ' +
-    'detalle del incidente. La suma dibujada es un CRC-32. Con verificación, el mensaje dañado se reenvía.',
+    'legibles. Los datos de clientes tenían sumas de verificación; este estado interno, no. Amazon tuvo que parar ' +
+    'los servidores, borrar su estado y reiniciarlos. La versión corrupta es un ejemplo nuestro, no un detalle del ' +
+    'incidente.',
   next: 'Reinicia todos los nodos. ¿Se conserva {sushi}?',
 };

@@ -2,31 +2,31 @@ export default {
   name: 'Riak: difusión con Plumtree',
   goal: 'Describir cómo construye Plumtree un árbol de difusión y predecir el efecto de una caída.',
   setup:
-    'Seis nodos envían actualizaciones por un árbol de enlaces inmediatos con raíz en el nodo 1. Los demás ' +
-    'enlaces son diferidos: cada segundo llevan solo los ID de las novedades. El nodo 6 tiene un enlace inmediato ' +
-    'con su padre, el nodo 3, y uno diferido con el nodo 1. Cae el nodo 3.',
+    'Seis nodos envían cambios de los metadatos del clúster por un árbol de enlaces inmediatos con raíz en el nodo ' +
+    '1. Los demás enlaces son diferidos: cada segundo llevan solo los ID de las novedades. El nodo 6 tiene un enlace ' +
+    'inmediato con su padre, el nodo 3, y uno diferido con el nodo 1. Cae el nodo 3.',
   steps: {
     first: [
-      'El nodo 1 envía un valor a sus pares.',
-      'Cada nodo reenvía el valor a uno o dos pares: {second} copias nuevas y {duplicates} duplicados.',
+      'Riak difunde así metadatos del clúster, como ajustes de buckets, no los datos guardados.',
+      'Inundar con un cambio de metadatos es caro: {second} copias nuevas, pero también {duplicates} duplicados.',
     ],
     prune: 'Quien recibe un duplicado responde PRUNE: «no más valores completos por este enlace».',
     second: [
       'El nodo 1 envía una segunda actualización.',
       'Los enlaces podados ya son diferidos. El resto forma un árbol: ahora bastan {second} copias.',
     ],
-    ids: 'Ambos extremos de cada enlace diferido anuncian periódicamente los ID nuevos: IHAVE.',
-    guess: 'El nodo 3 ha caído, y el nodo 1 tiene otra actualización.',
-    stall: 'La actualización baja por el árbol, pero el nodo 6 ya no tiene enlace inmediato.',
-    announce: 'El nodo 1 la anuncia como siempre por su enlace diferido: un IHAVE llega al nodo 6.',
-    rule: 'Al nodo 6 le falta esa actualización, así que la pide con un GRAFT.',
+    guess: 'Los enlaces diferidos solo llevan ID, cada segundo. Ahora caerá el nodo 3 y escribirá el 1.',
+    announce: [
+      'El cambio baja por el árbol.',
+      'El árbol no llega al nodo 6, pero el ID le llega por un enlace diferido: IHAVE.',
+    ],
     graft: [
-      'El nodo 1 recibe el GRAFT y envía la actualización.',
-      'El GRAFT vuelve inmediato el enlace, y el nodo 1 envía por él la actualización.',
+      'Al nodo 6 le falta ese cambio, así que lo pide.',
+      'El nodo 6 responde GRAFT. El enlace pasa a ser inmediato, y el nodo 1 le envía el cambio.',
     ],
     end: 'El árbol se ha reparado rodeando el nodo caído.',
   },
-  question: '¿Cuándo la recibe el nodo\u00a06?',
+  question: '¿Cuándo lo recibe el nodo\u00a06?',
   options: {
     same: 'Tan rápido como antes',
     late: 'Con retraso',
@@ -37,7 +37,7 @@ export default {
     'Plumtree original espera antes un plazo.',
   takeaway: 'Un árbol abarata la difusión. Los enlaces diferidos lo reparan.',
   labels: {
-    duplicate: 'duplicado',
+    update: 'cambio',
     announce: 'IHAVE(id)',
     prune: 'PRUNE',
     graft: 'GRAFT',

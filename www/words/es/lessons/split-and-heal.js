@@ -2,13 +2,12 @@ export default {
   name: 'Particiones de red',
   goal: 'Predecir qué pasa con una actualización durante una partición de red y después de ella.',
   setup:
-    'Una partición separa los nodos 1–4 de los nodos 5–8. Un lado difunde {pizza} y el otro un valor más nuevo, ' +
-    '{sushi}. Un nodo envía un valor nuevo a otro al azar en cada ronda y para tras cuatro envíos. La partición ' +
-    'acaba tras 20 rondas.',
+    'Una partición separa los nodos 1–4 de los nodos 5–8. El nodo 5 escribe {sushi}. Un nodo envía un valor nuevo a ' +
+    'otro al azar en cada ronda y para tras cuatro envíos. La partición acaba tras 20 rondas.',
   steps: {
     write: [
-      'La red se parte. El nodo 1 escribe «{pizza}» y, luego, el nodo 5 escribe «{sushi}».',
-      'Una partición de red impide que el valor más nuevo, {sushi}, llegue a los nodos 1–4.',
+      'La red se parte, y el nodo 5 escribe «{sushi}».',
+      'Una partición de red impide que el valor del nodo 5, {sushi}, llegue a los nodos 1–4.',
     ],
     guess: 'Cada nodo reenvía un valor nuevo cuatro rondas. La partición acaba en la ronda 20.',
     stop: [
@@ -17,15 +16,11 @@ export default {
     ],
     heal: [
       'Los mensajes vuelven a pasar.',
-      'Ya no hay partición, pero nadie envía nada: los nodos 1–4 siguen con {pizza}.',
+      'Ya no hay partición, pero nadie envía nada: los nodos 1–4 nunca reciben {sushi}.',
     ],
     repair: [
       'Antientropía: parejas al azar comparan todos sus datos.',
-      'Con antientropía, los nodos {stale} y {fresh} comparan sus datos y guardan la versión más nueva.',
-    ],
-    end: [
-      'Más parejas comparan sus datos.',
-      'Reparar la red no cambió nada. La antientropía lleva {sushi} a los 8 nodos.',
+      'Con antientropía, parejas al azar comparan sus datos, y {sushi} llega a los 8 nodos.',
     ],
   },
   question: '¿Cuántos tienen {sushi} diez rondas después?',
@@ -39,16 +34,6 @@ export default {
     'Un rumor solo circula un tiempo. Los nodos 5–8 pararon antes de acabar la partición. La antientropía nunca se ' +
     'detiene.',
   takeaway: 'Una partición puede durar más que un rumor: usa antientropía.',
-  labels: {
-    informed: 'Nodos que dicen {sushi}',
-    sending: 'Nodos que envían {sushi} en cada ronda',
-    rounds: 'Rondas',
-    healed: 'fin de la partición',
-    repair: 'antientropía',
-    rumor: 'solo el rumor',
-    antiEntropy: 'antientropía, cada 2 rondas',
-    allData: 'envía todo lo que tiene',
-  },
   teacher:
     'Por eso Cassandra, Consul y Riak tienen antientropía. Si los nodos nunca dejaran de reenviar, {never} ' +
     'de 8 dirían {sushi} tras diez rondas, a costa de duplicados sin fin.',
