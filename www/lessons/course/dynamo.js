@@ -100,7 +100,7 @@ export default {
   scenario: `${CART_SCENARIO}; set retry-interval 1s`,
   view: {
     // Clockwise in the order of the ring.
-    places: { 1: [7, 62], 2: [30, 30], 3: [56, 10], 4: [72, 42], 5: [66, 82], 7: [42, 82] },
+    places: { 1: [6, 86], 2: [28, 44], 3: [52, 12], 4: [72, 40], 5: [68, 82], 7: [46, 82] },
     upright: { 1: [10, 6], 2: [12, 40], 3: [60, 12], 4: [82, 40], 5: [70, 72], 7: [22, 80] },
     tags: ROLES,
     cards: CARTS,

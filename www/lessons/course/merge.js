@@ -86,7 +86,7 @@ export default {
       until: '2100 ms',
       duration: 0.5,
       asks: ['two', 'three', 'four'],
-      show: counts('guess'),
+      show: [{ ...counts('guess')[0], neutral: true }],
     },
     {
       name: 'counter',

@@ -15,9 +15,9 @@ const lists = (subjects, versions = false) =>
     title: 'list',
     rows: subjects.filter((subject) => subject !== node).map(member),
     versions,
-    side: /** @type {const} */ ('right'),
+    side: /** @type {'left' | 'right'} */ (node === CUT_OFF ? 'left' : 'right'),
   }));
-const PROBE = { traffic: { nodes: [CUT_OFF], senders: [CUT_OFF, ACCUSED], kinds: ['ping', 'ack'] }, dim: [2, 3, 5] };
+const PROBE = { traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack'] }, dim: [2, 3, 5] };
 /**
  * @param {number} subject
  * @param {string} label
@@ -41,11 +41,8 @@ export default {
       'blocks every message to node 4, but everything that node 4 sends still arrives, including its suspicions of ' +
       'other nodes.',
     steps: {
-      detour: 'A bad firewall rule blocks messages from node 4 to node 1. A ping-req goes around it.',
-      accuse: [
-        'A worse rule blocks every message to node 4.',
-        'Now every message to node 4 is blocked. It gets no ack, so it suspects healthy node 1.',
-      ],
+      block: 'A bad firewall rule blocks every message to node 4. It can still send.',
+      accuse: ['Node 4 probes node 1.', 'No ack reaches node 4, so it suspects healthy node 1.'],
       guess: 'Node 4 can still gossip its suspicions. But no ping or gossip reaches it.',
       refute: 'Node 1 hears the suspicion, and refutes it with a higher incarnation number.',
       verdict: [
@@ -81,37 +78,26 @@ export default {
     'gossip 4; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +
     'set detector suspicion; set tcp-fallback false',
   view: {
-    places: { 1: [30, 12], 2: [62, 12], 3: [72, 55], 4: [42, 82], 5: [14, 55] },
-    upright: { 1: [14, 22], 2: [62, 22], 3: [88, 50], 4: [40, 76], 5: [10, 56] },
+    places: { 1: [50, 10], 2: [72, 26], 3: [72, 76], 4: [26, 52], 5: [50, 92] },
+    upright: { 1: [10, 30], 2: [62, 24], 3: [90, 46], 4: [42, 76], 5: [90, 72] },
     cards: lists([ACCUSED, CUT_OFF], true),
     countdowns: false,
     badges: false,
     trail: true,
   },
   steps: [
-    {
-      name: 'detour',
-      on: 'link',
-      does: [`cut ${CUT_OFF} > ${ACCUSED}`],
-      until: '900 ms',
-      duration: 5,
-      view: { traffic: { senders: [CUT_OFF, WITNESS, ACCUSED], nodes: [CUT_OFF, WITNESS] }, dim: [3, 5], cards: [] },
-    },
-    {
-      name: 'accuse',
-      on: [...SWIM, 'heartbeat'],
-      does: [`cut ${OTHERS} > ${CUT_OFF}`],
-      until: { event: 'accused', node: CUT_OFF },
-      duration: 4,
-      view: PROBE,
-    },
+    { name: 'block', does: [`cut ${OTHERS} > ${CUT_OFF}`], view: { cards: [] } },
+    { name: 'accuse', on: SWIM, until: { event: 'accused', node: CUT_OFF }, duration: 4, view: PROBE },
     { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], view: { traffic: { kinds: [] } } },
     {
       name: 'refute',
       on: SWIM,
       until: '800 ms',
       duration: 5,
-      view: { traffic: { senders: [CUT_OFF, ACCUSED], nodes: [ACCUSED], kinds: ['gossip'] }, messages: gossipAbout(ACCUSED, 'aboutOne') },
+      view: {
+        traffic: { senders: [CUT_OFF, ACCUSED], nodes: [ACCUSED], kinds: ['gossip'] },
+        messages: gossipAbout(ACCUSED, 'aboutOne'),
+      },
     },
     {
       name: 'verdict',
@@ -133,16 +119,14 @@ export default {
       view: { traffic: { kinds: [] }, cards: lists([1, 2, 3, 4, 5]) },
     },
   ],
-  casts: { link: {}, lifeguard: { knobs: { detector: 'lifeguard' } }, heartbeat: { protocol: 'heartbeat' } },
+  casts: { lifeguard: { knobs: { detector: 'lifeguard' } }, heartbeat: { protocol: 'heartbeat' } },
   facts: ({ heartbeat }) => ({ heartbeat: count(mournedBy(heartbeat.end, CUT_OFF).length) }),
   answer: ({ main: { verdict, end } }) => (agree(end) ? 'one' : verdict.came ? 'all' : 'none'),
-  holds: ({ main, lifeguard, link, heartbeat }) =>
+  holds: ({ main, lifeguard, heartbeat }) =>
     OTHERS.every((node) => mournedBy(main.end, node).includes(CUT_OFF)) &&
     agree(lifeguard.end) &&
-    link.detour.frame.false_suspicions === 0 &&
     OTHERS.every((node) => mournedBy(heartbeat.end, node).length === 0),
-  picked: ({ main: { accuse, refute, end }, link: { detour } }) =>
-    detour.messages.some(({ from, to }) => from === CUT_OFF && to === WITNESS) &&
+  picked: ({ main: { accuse, refute, end } }) =>
     accuse.beliefs[(CUT_OFF - 1) * accuse.frame.nodes + ACCUSED - 1] === BELIEF.SUSPECT &&
     refute.frame.suspect[ACCUSED - 1] === 1 &&
     agree(end) &&

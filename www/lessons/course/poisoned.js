@@ -52,7 +52,7 @@ export default {
         'Wiping one node at a time fails: the next message from a peer reinfects node 3.',
       ],
       empty: 'The cure is to clear the gossiped state on all nodes at once: no corrupt copy is left.',
-      checksum: 'Once more, with a checksum on each message. The damaged one is rejected and sent again.',
+      checksum: 'Start over, with checksums: the damaged message is rejected, and an intact copy arrives.',
       end: 'With checksums, the corrupt version never gets in, and {sushi} survives.',
     },
     question: 'Which value will the nodes end up with?',

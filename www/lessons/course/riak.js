@@ -54,7 +54,6 @@ export default {
       'original Plumtree first waits for a timeout.',
     takeaway: 'A tree makes broadcast cheap. Lazy links repair the tree.',
     labels: {
-      update: 'update',
       announce: 'IHAVE(id)',
       prune: 'PRUNE',
       graft: 'GRAFT',
@@ -71,8 +70,8 @@ export default {
   view: {
     places: { 1: [50, 8], 2: [28, 42], 3: [72, 42], 4: [40, 88], 5: [12, 88], 6: [58, 88] },
     upright: { 1: [55, 8], 2: [18, 36], 3: [88, 44], 4: [40, 68], 5: [10, 90], 6: [68, 90] },
+    tags: { 1: '' },
     messages: {
-      broadcast: { label: 'update' },
       prune: { label: 'prune' },
       'i-have': { label: 'announce' },
       graft: { label: 'graft' },
@@ -91,11 +90,18 @@ export default {
     {
       name: 'announce',
       does: [`kill ${CRASHED}`, 'inject 1'],
-      until: { message: 'i-have', to: GRAFTER },
+      // Ends just before the IHAVE arrives, which turns the link eager at node 6.
+      until: '278 ms',
       duration: 6,
       view: only('broadcast', 'i-have'),
     },
-    { name: 'graft', until: 'all know', duration: 4, reveals: true, view: { traffic: { senders: [1, GRAFTER], kinds: ['graft', 'broadcast'], nodes: [1] } } },
+    {
+      name: 'graft',
+      until: 'all know',
+      duration: 4,
+      reveals: true,
+      view: { traffic: { kinds: ['graft', 'broadcast'], nodes: [1] } },
+    },
     { name: 'end', view: only() },
   ],
   facts: ({ main: { first, second } }) => ({
@@ -115,5 +121,6 @@ export default {
     allLivingKnow(second) &&
     [second, guess].every((moment) => deliveries(moment) === NODES - 1) &&
     unaware(announce) === 1 &&
+    graft.messages.some(({ from, to, at }) => from === 1 && to === GRAFTER && at < announce.at + 10_000) &&
     parentOf(graft, GRAFTER) === 1,
 };

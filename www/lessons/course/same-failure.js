@@ -14,6 +14,7 @@ const TIMEOUT = { consul: 6, redis: 15, cassandra: 20, dynamo: 0.5, riak: 60 };
 const RIAK_CHECK = 15;
 /** Ends just before the pause does. */
 const DURING_PAUSE = { until: '9800 ms', duration: 8 };
+const CRASHES = { focus: FAILURE.dead };
 
 /** @param {number} columns */
 const grid = (columns) =>
@@ -88,11 +89,11 @@ export default {
     },
     question: 'In which system do all nodes find out first?',
     options: {
-      main: 'Consul (6 s)',
-      redis: 'Redis (15 s)',
-      cassandra: 'Cassandra (≈ 20 s)',
-      dynamo: 'Dynamo (0.5 s)',
-      riak: 'Riak (60 s)',
+      main: 'Consul (6\u00a0s)',
+      redis: 'Redis (15\u00a0s)',
+      cassandra: 'Cassandra (≈\u00a020\u00a0s)',
+      dynamo: 'Dynamo (0.5\u00a0s)',
+      riak: 'Riak (60\u00a0s)',
     },
     result: 'Consul, in {all}',
     why:
@@ -127,14 +128,22 @@ export default {
   scenario:
     `gossip 1; protocol consul; nodes ${NODES}; seed 14; ` +
     'at 6s isolate 6,17,25; at 6s kill 6,17,25; at 6s freeze 12; at 16s thaw 12',
-  view: { places: grid(10), upright: grid(5), traffic: { kinds: [] }, countdowns: false, color: 'plain' },
+  view: {
+    places: grid(10),
+    upright: grid(5),
+    // Roles differ between the systems, and play no part.
+    tags: Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, ''])),
+    traffic: { kinds: [] },
+    countdowns: false,
+    color: 'plain',
+  },
   views: { comparison: comparisonView },
   steps: [
     { name: 'calm', until: '6100 ms', duration: 1 },
     { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'] },
-    { name: 'crash', on: 'main', ...DURING_PAUSE, reveals: true },
+    { name: 'crash', on: 'main', ...DURING_PAUSE, reveals: true, view: CRASHES },
     { name: 'mistake', on: 'main', view: { focus: [FAILURE.paused] } },
-    { name: 'request', on: 'dynamo', ...DURING_PAUSE, duration: 5 },
+    { name: 'request', on: 'dynamo', ...DURING_PAUSE, duration: 5, view: CRASHES },
     { name: 'patient', on: 'cassandra', until: '26 s', duration: 8 },
     { name: 'end', watches: FAILURE, show: [{ kind: 'comparison', data: comparisonOf }] },
   ],

@@ -110,7 +110,7 @@ export default {
   scenario:
     'gossip 4; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +
     `set compression off; set handling 1ms; set push-pull-interval 60min; set capacity ${CAPACITY}`,
-  view: { places: PLACES, tags: { [SERVER]: 'server' }, traffic: { kinds: [] }, countdowns: false },
+  view: { places: PLACES, tags: { [SERVER]: 'server' }, focus: [SERVER], traffic: { kinds: [] }, countdowns: false },
   views: { queue: queueView },
   steps: [
     {

@@ -4,7 +4,7 @@ import { parseDuration } from '../../engine/duration.js';
 /** @import { Item, Row } from '../reports.js' */
 /** @import { TraceEvent } from '../trace.js' */
 /** @import { HistorySpec, Source } from '../types.js' */
-/** @typedef {{ since: number, until: number }} Span */
+/** @typedef {{ since: number, until: number, isOngoing?: boolean }} Span */
 /** @typedef {{ items: Item[], timestamp?: Item }} Value No items: the node holds nothing. */
 /** @typedef {{ node: number, values: (Span & Value)[], crashes: Span[], skew: number }} Lane */
 /** @typedef {Value & Span & { from: number, to: number, isNews: boolean }} Transfer */
@@ -40,9 +40,11 @@ export const valueKey = ({ items }) => items.map(({ text }) => text).join();
  * @returns {Span[]}
  */
 const spans = (events, starts, ends, now) =>
-  events.flatMap((event, i) =>
-    starts(event) ? { since: event.at, until: events.slice(i).find(ends)?.at ?? now } : [],
-  );
+  events.flatMap((event, i) => {
+    if (!starts(event)) return [];
+    const end = events.slice(i).find(ends);
+    return { since: event.at, until: end?.at ?? now, isOngoing: !end };
+  });
 
 /**
  * Returns how far commands of the form `clock 1 +10s` have moved a node's clock, in microseconds.

@@ -35,7 +35,7 @@ const valueText = ({ items, timestamp }) =>
  */
 function layOut({ lanes, now }, { until = now, clocks }, { width, height }) {
   const ruler = clocks ? 46 : 0;
-  const room = height - AXIS_HEIGHT - 2 * ruler - (clocks ? 4 : MIN_GAP);
+  const room = height - (clocks ? 2 * ruler + 16 : AXIS_HEIGHT + MIN_GAP);
   const band = Math.max(40, Math.min(76, (room + MIN_GAP) / lanes.length - MIN_GAP - (clocks ? 50 : 0)));
   const pitch = Math.max(band + MIN_GAP, (room - band) / Math.max(1, lanes.length - 1));
   const radius = Math.min(width < NARROW ? 26 : 38, band / 2 + 8);
@@ -153,7 +153,6 @@ function drawAxis({ x, ticks, axis, left, width }) {
   return [
     path(`M${left} ${axis}H${width - 4}`),
     ticks.map((at) => [path(`M${x(at)} ${axis}v7`), label(x(at), axis + 23, seconds(at), style)]),
-    label(2, axis + 23, left > 150 ? words.views.realTime : '', { size: 22, color: COLOR.soft }),
   ];
 }
 
@@ -176,7 +175,7 @@ export const historyView = {
     const written = lanes.flatMap(({ values }) => values).filter(({ items }) => items.length > 0);
     const firstKey = written.toSorted((a, b) => a.since - b.since).map(valueKey)[0];
     const drawn = lanes.map((lane, i) => {
-      const isDown = lane.crashes.some(({ until }) => until === now);
+      const isDown = lane.crashes.some(({ isOngoing }) => isOngoing);
       const downtime = (/** @type {Span} */ crash) => words.views.downFor(seconds(crash.until - crash.since));
       return [
         disc({ x: radius + 3, y: y(i) }, radius, { node: lane.node, truth: isDown ? 'crashed' : 'running' }),
@@ -186,17 +185,19 @@ export const historyView = {
       ];
     });
     const walls = partitions.map((span) => drawFault(span, words.views.linkDown, (y(0) + y(1)) / 2 - 8, layout));
-    const isBroken = partitions.some(({ until }) => until === now);
+    const isBroken = partitions.some(({ isOngoing }) => isOngoing);
     const link = lanes.length === 2 ? drawLink(isBroken, layout) : nothing;
     // On a long axis, a message and its reply would cover each other.
     const isCrowded =
       transfers.length === 2 && Math.abs(layout.x(transfers[0].until) - layout.x(transfers[1].until)) < 16;
     const arrows = transfers.filter(({ isNews }) => isNews || !isCrowded);
+    // The clocks' readings take the place of the time axis.
+    const axis = spec.clocks ? nothing : drawAxis(layout);
     return {
       title: words.views.history,
       description: lanes.map(describe).join(' '),
-      body: [drawAxis(layout), link, drawn, walls, arrows.map((transfer) => drawTransfer(transfer, lanes, layout))],
-      height: layout.axis + AXIS_HEIGHT - 10,
+      body: [axis, link, drawn, walls, arrows.map((transfer) => drawTransfer(transfer, lanes, layout))],
+      height: layout.axis + (spec.clocks ? 0 : AXIS_HEIGHT - 10),
     };
   },
 };

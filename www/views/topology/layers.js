@@ -2,7 +2,7 @@
 import { nothing } from '../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../words/words.js';
 import { drawCard, fittingSize } from '../card.js';
-import { neutralRow, withPlainClock } from '../rows.js';
+import { neutralRow } from '../rows.js';
 import { arrow, COLOR, disc, label, paragraph, path, translate } from '../shapes.js';
 import { textWidth } from '../text.js';
 import { areConcurrent, compareCounters, deriveCounters, drawClockComparison } from './clock-comparison.js';
@@ -18,13 +18,16 @@ const MIN_LAYER_HEIGHT = 140;
 const WIDE = 1000;
 
 /**
- * Grays out a version that a later one has replaced. Counters are compared in writing, so none is underlined.
+ * Grays out a version that a later one has replaced, and underlines the counter that a version's write raised.
  * @param {Vertex} vertex
  * @param {boolean} isReplaced
  * @returns {Vertex}
  */
 function styled({ card, ...vertex }, isReplaced) {
-  const rows = card?.rows.map((row) => withPlainClock(isReplaced ? neutralRow(row) : row)) ?? [];
+  const rows = (card?.rows ?? []).map((row) => ({
+    ...(isReplaced ? neutralRow(row) : row),
+    clock: row.clock.map((entry) => ({ ...entry, changed: !isReplaced && entry.node === vertex.node })),
+  }));
   return { ...vertex, card: card && { ...card, rows } };
 }
 

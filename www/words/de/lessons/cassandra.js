@@ -1,7 +1,6 @@
 export default {
   name: 'Cassandra: Phi Accrual',
-  goal:
-    'Erklären, wie ein Phi-Accrual-Detektor aus Stille ein Urteil macht, und sein Verhalten bei Überlast vorhersagen.',
+  goal: 'Erklären, wie ein Phi-Accrual-Detektor aus Stille ein Urteil macht, und sein Verhalten bei Überlast vorhersagen.',
   setup:
     'Knoten 1 misst seinen Verdacht gegen Knoten 2 als φ und erklärt ihn für tot, wenn φ die 8 übersteigt: nach ' +
     'einer Stille von 18 mittleren Heartbeat-Abständen. In einem überlasteten Netz dauern die Abstände mehrere ' +

@@ -6,11 +6,8 @@ export default {
     'falsche Firewall-Regel blockiert jede Nachricht an Knoten 4. Alles, was er sendet, kommt aber an, auch sein ' +
     'Verdacht gegen andere.',
   steps: {
-    detour: 'Eine Firewall-Regel blockiert Nachrichten von Knoten 4 an 1. Ein Ping-Req umgeht sie.',
-    accuse: [
-      'Eine schlimmere Regel blockiert jede Nachricht an Knoten 4.',
-      'Nun erreicht nichts mehr Knoten 4. Ohne Ack verdächtigt er den gesunden Knoten 1.',
-    ],
+    block: 'Eine falsche Firewall-Regel blockiert jede Nachricht an Knoten 4. Senden kann er noch.',
+    accuse: ['Knoten 4 prüft Knoten 1.', 'Kein Ack erreicht Knoten 4, also verdächtigt er den gesunden Knoten 1.'],
     guess: 'Knoten 4 kann seinen Verdacht noch verbreiten. Doch kein Ping und kein Gossip erreicht ihn.',
     refute: 'Knoten 1 erfährt von dem Verdacht und widerlegt ihn mit einer höheren Inkarnation.',
     verdict: [

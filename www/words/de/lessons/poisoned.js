@@ -22,7 +22,7 @@ export default {
       'Knoten einzeln zu leeren scheitert: Die nächste Nachricht steckt Knoten 3 wieder an.',
     ],
     empty: 'Es hilft nur, den Gossip-Zustand überall zugleich zu löschen: Keine falsche Kopie bleibt.',
-    checksum: 'Noch einmal, mit Prüfsummen. Die beschädigte Nachricht wird verworfen und neu gesendet.',
+    checksum: 'Von vorn, mit Prüfsummen: Die beschädigte Nachricht entfällt, eine intakte Kopie kommt an.',
     end: 'Mit Prüfsummen kommt die verfälschte Version nie an, und {sushi} bleibt.',
   },
   question: 'Welchen Wert haben die Knoten am Ende?',

@@ -37,7 +37,6 @@ export default {
     'ursprüngliche Plumtree wartet erst einen Timeout ab.',
   takeaway: 'Ein Baum macht Broadcasts günstig. Lazy-Verbindungen reparieren ihn.',
   labels: {
-    update: 'Update',
     announce: 'IHAVE(id)',
     prune: 'PRUNE',
     graft: 'GRAFT',

@@ -6,11 +6,8 @@ export default {
     'del cortafuegos bloquea todo mensaje hacia el nodo 4, pero todo lo que este envía llega, incluidas sus ' +
     'sospechas de otros nodos.',
   steps: {
-    detour: 'Una regla del cortafuegos bloquea los mensajes del nodo 4 al 1. Un ping-req la rodea.',
-    accuse: [
-      'Una regla peor bloquea todos los mensajes al nodo 4.',
-      'Ahora nada llega al nodo 4. Como no recibe el ack, sospecha del nodo 1, que está sano.',
-    ],
+    block: 'Una regla errónea del cortafuegos bloquea todo mensaje al nodo 4. Aún puede enviar.',
+    accuse: ['El nodo 4 sondea al nodo 1.', 'Ningún ack llega al nodo 4, que sospecha del nodo 1, sano.'],
     guess: 'El nodo 4 aún puede difundir sus sospechas. Pero no le llega ningún ping ni gossip.',
     refute: 'El nodo 1 se entera de la sospecha y la refuta con una encarnación más alta.',
     verdict: [

@@ -22,7 +22,7 @@ export default {
       'Vaciar los nodos de uno en uno no sirve: el siguiente mensaje reinfecta el nodo 3.',
     ],
     empty: 'El remedio es borrar el estado del gossip en todos a la vez: no queda copia corrupta.',
-    checksum: 'Otra vez, con sumas de verificación. El mensaje dañado se rechaza y se reenvía.',
+    checksum: 'De nuevo, con sumas de verificación: se rechaza el mensaje dañado y llega una copia intacta.',
     end: 'Con verificación, la versión corrupta nunca entra, y {sushi} sobrevive.',
   },
   question: '¿Con qué valor acabarán los nodos?',

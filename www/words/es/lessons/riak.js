@@ -37,7 +37,6 @@ export default {
     'Plumtree original espera antes un plazo.',
   takeaway: 'Un árbol abarata la difusión. Los enlaces diferidos lo reparan.',
   labels: {
-    update: 'cambio',
     announce: 'IHAVE(id)',
     prune: 'PRUNE',
     graft: 'GRAFT',
