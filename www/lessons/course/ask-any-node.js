@@ -6,6 +6,7 @@ const NODES = Array.from({ length: 8 }, (_, i) => i + 1);
 const [SHOP, ASKED] = [3, 8];
 /** @type {import('../types.js').StageView} */
 const ASKING = { cards: [{ node: ASKED, title: 'answer' }], counts: false, traffic: { kinds: [] } };
+const AT_ASKED = { traffic: { nodes: [ASKED] }, trail: true };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -60,20 +61,20 @@ export default {
   scenario: 'gossip 1; protocol rumor; nodes 8; seed 7; set mode push-pull; set clock rounds',
   view: ASKING,
   steps: [
-    { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know', duration: 3 },
+    { name: 'meet', does: [`inject ${SHOP} "{oak}"`], until: 'all know', duration: 3, view: { paths: 'plain' } },
     { name: 'guess', does: [`inject ${SHOP} "{elm}"`], asks: ['new', 'old', 'relay', 'pass'] },
-    { name: 'move', until: '1 s', duration: 2, reveals: true, view: { paths: true } },
-    { name: 'late', on: 'main', until: `node ${ASKED} knows`, duration: 2, view: { paths: true } },
+    { name: 'move', until: '1 s', duration: 1.5, reveals: true, view: { paths: true } },
+    { name: 'late', on: 'main', until: `node ${ASKED} knows`, duration: 1.5, view: { paths: true } },
     {
       name: 'apart',
       on: 'main',
       does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`],
       until: '8 rounds',
       duration: 6,
-      view: { traffic: { nodes: [ASKED] } },
+      view: AT_ASKED,
     },
-    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', duration: 2, view: { traffic: { nodes: [ASKED] } } },
-    { name: 'end', on: 'stale' },
+    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', duration: 2, view: AT_ASKED },
+    { name: 'end', on: 'stale', view: { paths: true } },
   ],
   casts: { stale: {} },
   slider: {

@@ -7,7 +7,6 @@ const ONE_VERSION_BYTES = 20 + 8 + 4 + 8;
 const CARDS = { kind: 'state', nodes: [1, 2], sections: ['data'], inFlight: false, since: 'write', title: '' };
 /** A card's title is its version, which would answer the question. */
 const UNTITLED = [{ ...CARDS, cardTitles: false }];
-const REPAIRED = { ...CARDS, cardLabels: { 2: 'repaired' } };
 
 /** @param {string[]} dishes */
 const write = (dishes) => dishes.map((dish) => `inject 1 {${dish}}`);
@@ -53,7 +52,6 @@ export default {
       'A writer numbers its updates and sends them in order, so one number per writer describes all that a ' +
       'replica has. The price is one more round trip.',
     takeaway: 'Compare versions first, then send only what is missing.',
-    labels: { repaired: 'Now version 7' },
     teacher:
       'Cassandra calls these three messages SYN, ACK and ACK2. A real digest lists one version per node, and the ' +
       'second message can carry data too (Scuttlebutt: van Renesse et al. 2008). This works because each entry ' +
@@ -76,8 +74,8 @@ export default {
     { name: 'write', on: 'main', does: ADDITIONS, asks: ['bit', 'one', 'five'], show: UNTITLED },
     { name: 'digest', on: 'main', until: { message: 'digest', from: 1 }, duration: 1 },
     { name: 'request', on: 'main', until: { message: 'digest', from: 2 }, duration: 1, reveals: true },
-    { name: 'delta', on: 'main', until: 'all know', duration: 1, during: [CARDS], show: [REPAIRED] },
-    { name: 'end', on: 'main', show: [REPAIRED] },
+    { name: 'delta', on: 'main', until: 'all know', duration: 1 },
+    { name: 'end', on: 'main' },
   ],
   casts: { full: { knobs: { compare: 'full', mode: 'push' } } },
   facts: ({ main, full }) => ({ bytes: bytes(repairBytes(main)), fullBytes: bytes(repairBytes(full)) }),

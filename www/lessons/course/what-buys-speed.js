@@ -4,6 +4,8 @@ import { allLivingKnow, informedByRound, roundsOf } from '../reading.js';
 
 /** @import { Take, Takes } from '../types.js' */
 
+const TRAFFIC = { headline: { value: 'load', note: 'perRound' } };
+
 /** @param {Take} take */
 const toAll = ({ spread, double = spread }) => roundsOf(double);
 /**
@@ -21,7 +23,7 @@ const load = ({ spread, double = spread, cost }) => cost.frame.sent - double.fra
  */
 const fanoutPlot = (takes, label, shown) => ({
   title: '',
-  x: { label: label('round'), max: 20 },
+  x: { label: label('round'), max: 12 },
   y: { label: label('informed'), log: true, min: 1, max: 3000 },
   ...plotCurves(curvesSoFar(takes, shown, ['main', 'double']), ({ cast, isComplete }, round) => {
     const name = `${label('fanout')} ${takes[cast].cost.knobs.fanout ?? 1}`;
@@ -68,6 +70,8 @@ export default {
       round: 'Round',
       informed: 'Informed nodes (log scale)',
       fanout: 'Fanout',
+      load: '{load}',
+      perRound: 'messages per round',
     },
     teacher:
       'With fanout k, ten times as many nodes add ln 10 / ln(k + 1) + (ln 10)/k rounds: 5.6 for k = 1, 2.4 for k ' +
@@ -86,13 +90,13 @@ export default {
     { name: 'spread', on: 'main', does: ['inject 1 {pizza}'], until: 'all know', duration: 5 },
     { name: 'guess', on: 'main', asks: ['more', 'half', 'less'] },
     { name: 'double', on: 'double', does: ['inject 1 {pizza}'], until: 'all know', duration: 4, reveals: true },
-    { name: 'cost', on: ['double', 'main'], until: '1 round', duration: 0.5 },
-    { name: 'end', on: 'double' },
+    { name: 'cost', on: ['double', 'main'], until: '1 round', duration: 0.5, view: TRAFFIC },
+    { name: 'end', on: 'double', view: TRAFFIC },
   ],
   casts: { double: { dice: 1, knobs: { fanout: '6' } } },
   slider: {
     setting: 'fanout',
-    values: ['1', '2', '3', '6', '9', '12'],
+    values: ['2', '3', '6', '9', '12'],
     initial: '6',
     runs: 9,
     measure: (take) => ({ rounds: toAll(take), load: load(take) }),

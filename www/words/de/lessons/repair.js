@@ -32,9 +32,6 @@ export default {
     'Ein Schreiber nummeriert seine Updates und sendet sie der Reihe nach. Eine Zahl pro Schreiber beschreibt ' +
     'daher alles. Das kostet einen Roundtrip.',
   takeaway: 'Erst Versionen vergleichen, dann nur Fehlendes senden.',
-  labels: {
-    repaired: 'Jetzt Version 7',
-  },
   teacher:
     'Cassandra nennt diese drei Nachrichten SYN, ACK und ACK2. Ein echter Digest nennt eine Version pro Knoten, ' +
     'und auch die zweite Nachricht kann Daten tragen (Scuttlebutt: van Renesse et al. 2008). Das funktioniert, ' +

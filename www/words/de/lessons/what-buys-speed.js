@@ -32,6 +32,8 @@ export default {
     round: 'Runde',
     informed: 'Informierte Knoten (logarithmisch)',
     fanout: 'Fanout',
+    load: '{load}',
+    perRound: 'Nachrichten pro Runde',
   },
   teacher:
     'Bei Fanout k kosten zehnmal so viele Knoten ln 10 / ln(k + 1) + (ln 10)/k Runden mehr: 5,6 für k = 1, 2,4 für ' +

@@ -32,9 +32,6 @@ export default {
     'Cada escritor numera sus entradas y las envía en orden: un número por escritor lo describe todo. Cuesta una ' +
     'ida y vuelta más.',
   takeaway: 'Compara primero las versiones y envía solo lo que falta.',
-  labels: {
-    repaired: 'Ahora versión 7',
-  },
   teacher:
     'Cassandra llama a estos tres mensajes SYN, ACK y ACK2. Un resumen real lleva una versión por nodo, y el ' +
     'segundo mensaje también puede llevar datos (Scuttlebutt: van Renesse et al. 2008). Funciona porque cada ' +

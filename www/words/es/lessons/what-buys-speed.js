@@ -32,6 +32,8 @@ export default {
     round: 'Ronda',
     informed: 'Nodos informados (escala log.)',
     fanout: 'Fanout',
+    load: '{load}',
+    perRound: 'mensajes por ronda',
   },
   teacher:
     'Con fanout k, diez veces más nodos añaden ln 10 / ln(k + 1) + (ln 10)/k rondas: 5,6 para k = 1, 2,4 para k = ' +
