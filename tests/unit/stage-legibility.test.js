@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { FATE } from '../../www/engine/frame.js';
 import { COURSE } from '../../www/lessons/course.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
-import { scriptsOf, shownOn } from '../../www/lessons/takes.js';
+import { factsOf, filled, scriptsOf, shownOn, singleRun, takesOf } from '../../www/lessons/takes.js';
 import { underWay } from '../../www/stage/flights.js';
 import { distanceTo, overlaps } from '../../www/stage/layout/boxes.js';
 import { pointAt } from '../../www/stage/layout/paths.js';
@@ -13,6 +13,7 @@ import { arrowOf } from '../../www/stage/marks/messages.js';
 import { faceOf } from '../../www/stage/marks/nodes.js';
 import { GLOW } from '../../www/stage/visual-language.js';
 import { words } from '../../www/words/words.js';
+import { isSelected } from '../lessons/selected.js';
 import { glue, play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
 
@@ -39,36 +40,40 @@ function faultsOf({ scene, texts, heads }) {
   return faults;
 }
 
-function stageFor(lesson, step, shows) {
-  if (shows.length > 1) return STAGES.besideViews;
-  return step === lesson.steps.at(-1) || (step.view?.events ?? lesson.view?.events)
-    ? STAGES.besideTakeaway
-    : STAGES.lesson;
+/** The stages on which a step is checked. Marks that a lesson attaches must fit a phone too. */
+function stagesFor(view, shows) {
+  if (shows.length > 1) return ['besideViews'];
+  const hasMarks = view.places || view.cards?.length > 0 || view.tallies?.length > 0;
+  return [view.events ? 'besideEvents' : 'lesson', ...(hasMarks ? ['phone'] : [])];
 }
 
-for (const lesson of COURSE) {
+for (const lesson of COURSE.filter(({ id }) => isSelected(id))) {
+  const showsOf = (step) => step.show ?? lesson.show ?? ['stage'];
+  const steps = lesson.steps.filter((step) => showsOf(step).includes('stage'));
+  if (steps.length === 0) continue;
   test(`every step of ${lesson.id} is legible, halfway and at its end`, () => {
     const faults = [];
-    for (const [cast, script] of scriptsOf(lesson, glue.parse_scenario(lesson.scenario))) {
-      const showsOf = (step) => step.show ?? lesson.show ?? ['stage'];
-      const steps = lesson.steps.filter((step) => shownOn(step) === cast && showsOf(step).includes('stage'));
-      if (steps.length === 0) continue;
-      const last = script.steps.findIndex(({ name }) => name === steps.at(-1).name);
-      const played = script.steps.slice(0, last + 1).map(({ name, does, until }) => ({ name, does, until }));
-      const moments = rehearse(glue, { setup: script.setup, steps: played });
-      for (const step of steps) {
-        const { from, at, commands } = moments.find(({ name }) => name === step.name);
-        const engine = new glue.Workshop({ ...script.setup, commands });
-        const paint = stageOf(engine, stageFor(lesson, step, showsOf(step)), { ...lesson.view, ...step.view });
-        for (const [time, motion] of [
-          [Math.round((from + at) / 2), 'flight'],
-          [at, 'paused'],
-        ]) {
-          engine.seek(time);
-          faults.push(...faultsOf(paint({ motion })).map((fault) => `${step.name}, ${motion}: ${fault}`));
+    const scripts = scriptsOf(lesson, glue.parse_scenario(lesson.scenario));
+    const takes = takesOf(scripts.map(([cast, script]) => [cast, rehearse(glue, singleRun(script))]));
+    const facts = factsOf(lesson, takes);
+    const texts = Object.entries(lesson.words.labels ?? {}).map(([name, text]) => [name, filled(text, facts)]);
+    for (const step of steps) {
+      const take = takes[shownOn(step)];
+      const { from, at, commands } = take[step.name];
+      const view = { ...lesson.view, ...step.view, labels: Object.fromEntries(texts) };
+      view.since = view.since ? take[view.since].from : from + (step.does?.length ? 0 : 1);
+      const engine = new glue.Workshop({ ...new Map(scripts).get(shownOn(step)).setup, commands });
+      const stages = stagesFor(view, showsOf(step)).map((id) => [id, stageOf(engine, STAGES[id], view)]);
+      for (const [time, motion] of [
+        [Math.round((from + at) / 2), 'flight'],
+        [at, 'paused'],
+      ]) {
+        engine.seek(time);
+        for (const [id, paint] of stages) {
+          faults.push(...faultsOf(paint({ motion })).map((fault) => `${step.name}, ${id}, ${motion}: ${fault}`));
         }
-        engine.free();
       }
+      engine.free();
     }
     assert.deepEqual(faults, []);
   });

@@ -17,8 +17,8 @@ import { textWidth } from '../../www/views/text.js';
 /** The stage in a window of 1366 by 768, and on a phone. */
 export const STAGES = {
   lesson: { width: 1366, height: 470, letters: MIN_TEXT_PX },
-  besideViews: { width: 519, height: 450, letters: MIN_TEXT_PX },
-  besideTakeaway: { width: 847, height: 470, letters: MIN_TEXT_PX },
+  besideViews: { width: 615, height: 450, letters: MIN_TEXT_PX },
+  besideEvents: { width: 847, height: 470, letters: MIN_TEXT_PX },
   workbench: { width: 710, height: 450, letters: MIN_TEXT_PX },
   phone: { width: 390, height: 484, letters: 16 },
 };

@@ -23,6 +23,7 @@ const UNSTAGED = Object.freeze({
   trail: false,
   headline: null,
   badges: true,
+  links: true,
   countdowns: true,
   events: false,
   paths: false,

@@ -7,6 +7,8 @@ import type { RowSelector } from '../engine/attached.js';
 /** Across and down, in percent of the stage. */
 export type Position = readonly [number, number] | readonly number[];
 export type Side = 'left' | 'right' | 'above' | 'below';
+/** With two sides, the second applies where `upright` does. */
+export type Sides = Side | readonly [Side, Side];
 
 /** `{value}` in the label stands for the row's value, and `{version}` for its version. */
 export interface RowText extends RowSelector {
@@ -23,7 +25,7 @@ export interface CardSpec {
   /** Whether rows show their version or vector clock. */
   versions?: boolean;
   /** Where it stands if there is room. Default: away from the cluster. */
-  side?: Side;
+  side?: Sides;
 }
 
 /** A timer or a tally of `node`. It is drawn only while the engine reports it. */
@@ -33,7 +35,7 @@ export interface ProgressSpec {
   /** The node that it is about. Default: any. */
   subject?: number;
   label?: string;
-  side?: Side;
+  side?: Sides;
   /** A timer's full length, where the engine does not know when it was set. */
   seconds?: number;
 }
@@ -59,7 +61,7 @@ export interface Staging {
   counts: boolean;
   /** Nodes without a position are left out, with their messages. */
   places: Record<number, Position> | null;
-  /** Replaces `places` on a stage that is taller than wide. */
+  /** Replaces `places` on a narrow stage, such as a phone's. */
   upright: Record<number, Position> | null;
   focus: readonly number[];
   /** These nodes are pale, and so are their tags, cards and arrows. */
@@ -76,9 +78,11 @@ export interface Staging {
   /** Whether the arrows that ended since `since` stay, the latest of each link; or the kinds that do. */
   trail: boolean | readonly string[];
   /** Replaces the count of informed nodes. Among `places`, it stands `at` a position; without `value` the count does. */
-  headline: { value?: string; note?: string; at?: Position } | null;
+  headline: { value?: string; note?: string; at?: Position; upright?: Position } | null;
   /** Whether nodes show what others believe about them. */
   badges: boolean;
+  /** Whether the links of a topology or a broadcast tree are drawn. */
+  links: boolean;
   /** Whether suspected nodes show their suspicion timeout as a ring. */
   countdowns: boolean;
   /** Whether the event list stands beside the stage. */

@@ -13,12 +13,17 @@ const UNREPLICATED = [
   { row: 'role', about: 0, label: 'unreplicated', values: { '*': 'held' } },
   { row: 'role', about: REPLICA, label: 'unreplicated', values: { '*': 'lost' }, highlight: true },
 ];
-const VERDICT = { row: 'member', about: MASTER, label: 'node', values: { alive: 'alive', suspect: 'PFAIL', dead: 'FAIL' } };
+const VERDICT = {
+  row: 'member',
+  about: MASTER,
+  label: 'node',
+  values: { alive: 'alive', suspect: 'PFAIL', dead: 'FAIL' },
+};
 
 /** @type {(...rows: import('../../stage/staging.js').RowText[]) => StageView['cards']} */
 const cardsWith = (...rows) => [
   { node: MASTER, title: 'writes', side: 'left', rows },
-  { node: OBSERVER, side: 'right', rows: [VERDICT] },
+  { node: OBSERVER, side: ['right', 'below'], rows: [VERDICT] },
 ];
 
 /** @param {Moment} moment */
@@ -31,57 +36,71 @@ const lesson = {
   id: 'lost-its-crown',
   minutes: 3,
   words: {
-name: 'Redis: a brief partition',
-goal: 'Predict how a failure detector’s timers interact with a partition that heals quickly.',
-setup: 'Redis master 1 is cut off for 3 s. The timeout is 2 s, so the others mark it FAIL. The network heals and ' + 'node 1 answers again before its replica, node 4, has asked the masters for votes.',
-steps: {
-calm: 'Master 1 copies its writes to replica 4. Is a short network glitch harmless?',
-cut: 'Master 1 is cut off. It keeps accepting writes, which its replica does not get.',
-guess: 'After the timeout, node 1 stops accepting writes, and the others mark it FAIL (dead).',
-heal: 'Node 1 answers again, but the masters keep it marked FAIL for two timeouts.',
-vote: ['The replica asks for votes.', 'Both masters vote for the replica, although node 1 is back.'],
-claim: ['Two masters now claim the same keys.', 'The newer claim wins. Node 1 steps down, and loses any write that node 4 lacks.'],
-end: 'Node 1 never crashed, and the partition had healed before the vote.',
-},
-question: 'If the cut heals now, who gets node 1’s keys?',
-options: {
-master: 'Node 1',
-replica: 'Node 4',
-both: 'Both',
-nobody: 'Neither',
-},
-why: 'Masters hold FAIL to give the replica time, so they vote even if node 1 answers. With a 2 s timeout, a 3 ' + 's partition caused a failover in {lost} of {runs} runs.',
-takeaway: 'A short timeout can turn a glitch into a failover and lost writes.',
-labels: {
-writes: 'new',
-accepted: 'accepted',
-rejected: 'rejected',
-unreplicated: 'not on node 4',
-held: 'kept',
-lost: 'lost',
-node: 'Node 1',
-alive: 'alive',
-request: 'vote for me',
-claim: 'my keys, epoch {value}',
-keeps: 'keeps its role',
-loses: 'loses its role',
-},
-teacher: 'In all six real clusters tested with these settings, the master lost its role 0.5 to 1.3 seconds after ' + 'the partition healed. Redis replicates asynchronously, and a demoted master discards whatever the new ' + 'master lacks. Whether a write from the partition still reaches node 4 before the vote depends on TCP’s ' + 'retransmissions. The model simulates whether a node accepts writes, but not the writes themselves. Every ' + 'PING and PONG carries its sender’s claim to slots and the epoch of that claim (configEpoch); the higher ' + 'epoch wins. Replicas 5 and 6 are not drawn.',
-slider: {
-label: 'Timeout',
-result: '{value}: node 1 typically {fate}. A real crash takes {detection} to detect.',
-},
-next: 'Cut a master off for one second, then for ten. What changes?',
-},
+    name: 'Redis: a brief partition',
+    goal: 'Predict how a failure detector’s timers interact with a partition that heals quickly.',
+    setup:
+      'Redis master 1 is cut off for 3 s. The timeout is 2 s, so the others mark it FAIL. The network heals and ' +
+      'node 1 answers again before its replica, node 4, has asked the masters for votes.',
+    steps: {
+      calm: 'Master 1 copies its writes to replica 4. Is a short network glitch harmless?',
+      cut: 'Master 1 is cut off. It keeps accepting writes, which its replica does not get.',
+      guess: 'After the timeout, node 1 stops accepting writes, and the others mark it FAIL (dead).',
+      heal: 'Node 1 answers again, but the masters keep it marked FAIL for two timeouts.',
+      vote: ['The replica asks for votes.', 'Both masters vote for the replica, although node 1 is back.'],
+      claim: [
+        'Two masters now claim the same keys.',
+        'The newer claim wins. Node 1 steps down, and loses any write that node 4 lacks.',
+      ],
+      end: 'Node 1 never crashed, and the partition had healed before the vote.',
+    },
+    question: 'If the cut heals now, who gets node 1’s keys?',
+    options: {
+      master: 'Node 1',
+      replica: 'Node 4',
+      both: 'Both',
+      nobody: 'Neither',
+    },
+    why:
+      'Masters hold FAIL to give the replica time, so they vote even if node 1 answers. With a 2 s timeout, a 3 ' +
+      's partition caused a failover in {lost} of {runs} runs.',
+    takeaway: 'A short timeout can turn a glitch into a failover and lost writes.',
+    labels: {
+      writes: 'Writes',
+      fresh: 'new',
+      accepted: 'accepted',
+      rejected: 'rejected',
+      unreplicated: 'not on node 4',
+      held: 'kept',
+      lost: 'lost',
+      node: 'Node 1',
+      alive: 'alive',
+      request: 'vote for me',
+      claim: 'my keys, epoch {value}',
+      keeps: 'keeps its role',
+      loses: 'loses its role',
+    },
+    teacher:
+      'In all six real clusters tested with these settings, the master lost its role 0.5 to 1.3 seconds after ' +
+      'the partition healed. Redis replicates asynchronously, and a demoted master discards whatever the new ' +
+      'master lacks. Whether a write from the partition still reaches node 4 before the vote depends on TCP’s ' +
+      'retransmissions. The model simulates whether a node accepts writes, but not the writes themselves. Every ' +
+      'PING and PONG carries its sender’s claim to slots and the epoch of that claim (configEpoch); the higher ' +
+      'epoch wins. Replicas 5 and 6 are not drawn.',
+    slider: {
+      label: 'Timeout',
+      result: '{value}: node 1 typically {fate}. A real crash takes {detection} to detect.',
+    },
+    next: 'Cut a master off for one second, then for ten. What changes?',
+  },
   terms: ['partition', 'failover'],
   scenario: 'gossip 2; protocol redis; nodes 6; seed 127; set node-timeout 2s',
   view: {
     places: { 1: [29, 48], 4: [52, 48], 2: [76, 14], 3: [76, 82] },
-    upright: { 1: [80, 10], 4: [50, 48], 2: [14, 84], 3: [86, 84] },
+    upright: { 1: [82, 6], 4: [82, 56], 2: [14, 62], 3: [82, 92] },
     cards: cardsWith(ACCEPTS, ...UNREPLICATED),
     timers: [
       { node: OBSERVER, id: 'node-timeout', subject: MASTER, side: 'left' },
-      { node: REPLICA, id: 'election-delay', side: 'right' },
+      { node: REPLICA, id: 'election-delay', side: ['right', 'left'] },
     ],
     messages: {
       pong: { to: [OBSERVER] },
@@ -111,7 +130,11 @@ next: 'Cut a master off for one second, then for ten. What changes?',
       until: '1 ms',
       duration: 4,
       reveals: true,
-      view: { traffic: { kinds: ['ask-vote', 'vote'] }, trail: ['vote'], tallies: [{ node: REPLICA, id: 'votes', side: 'below' }] },
+      view: {
+        traffic: { kinds: ['ask-vote', 'vote'] },
+        trail: ['vote'],
+        tallies: [{ node: REPLICA, id: 'votes', side: ['below', 'above'] }],
+      },
     },
     {
       name: 'claim',
@@ -139,7 +162,10 @@ next: 'Cut a master off for one second, then for ten. What changes?',
     initial: '2s',
     runs: 5,
     casts: ['crash'],
-    measure: ({ end }, { crash }) => ({ replaced: Number(isReplaced(end)), detection: crash.end.crashes[0].all ?? Infinity }),
+    measure: ({ end }, { crash }) => ({
+      replaced: Number(isReplaced(end)),
+      detection: crash.end.crashes[0].all ?? Infinity,
+    }),
     claim: { replaced: 'falls', detection: 'rises' },
     facts: (_, { replaced, detection }) => ({
       fate: wordsOf(lesson).labels?.[replaced ? 'loses' : 'keeps'] ?? '',

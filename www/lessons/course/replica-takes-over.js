@@ -15,7 +15,7 @@ const CLIENTS = {
 /** @type {NonNullable<StageView['cards']>[number]} */
 const VERDICT = {
   node: COUNTER,
-  side: 'right',
+  side: ['right', 'above'],
   rows: [{ row: 'member', about: MASTER, label: 'node', values: { alive: 'alive', suspect: 'PFAIL', dead: 'FAIL' } }],
 };
 const REPORTS = /** @type {const} */ ({ node: COUNTER, id: 'failure-reports', subject: MASTER, side: 'left' });
@@ -29,53 +29,75 @@ const lesson = {
   id: 'replica-takes-over',
   minutes: 4,
   words: {
-name: 'Redis: failover',
-goal: 'Trace how one node’s suspicion becomes a cluster’s decision, and estimate how long that takes.',
-setup: 'Three Redis masters share the keys, and each has a replica. Master 1 crashes. After 2 s without a reply, ' + 'master 2 suspects it.',
-steps: {
-calm: 'Master 1 holds a third of the keys. If it crashes, who lets its replica take over?',
-guess: ['Master 1 crashes, and master 2’s PING gets no reply.', 'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.'],
-report: ['Every PING reports which nodes its sender suspects.', 'Master 3 reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.'],
-broadcast: ['Master 2 broadcasts FAIL.', 'Master 2 broadcasts FAIL. By default, every node now rejects requests for all keys.'],
-wait: 'The replica waits briefly, so that FAIL can reach every master.',
-vote: ['Then it asks the masters for their votes.', 'Two of three masters vote for node 4. It takes over node 1’s keys.'],
-end: ['The same failover again, without a pause.', 'The timeout was the longest part of the failover.'],
-},
-question: 'Who must suspect node 1 before it counts as dead?',
-options: {
-one: 'Any one master',
-replica: 'Its replica',
-majority: 'A majority of masters',
-all: 'Every live node',
-},
-why: 'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits 0.5 s ' + 'plus a random time.',
-takeaway: 'Timeouts raise suspicion, gossip spreads it, a majority decides.',
-labels: {
-clients: 'Cluster',
-served: 'up',
-rejected: 'down',
-node: 'Node 1',
-alive: 'alive',
-report: 'PING: 1 is PFAIL',
-fail: '1 is FAIL',
-request: 'vote for me',
-outage: '{outage}',
-unavailable: 'from crash to failover',
-keeps: 'keeps its role',
-loses: 'is replaced too',
-},
-teacher: 'Every node keeps its own tally, so a replica can be the first to count a majority; in this seed, a ' + 'master is. Replicas 5 and 6 are not drawn. With Redis’s default timeout of 15 seconds, a failover takes ' + '16 to 25 seconds. In 47 real clusters with a 2-second timeout, the keys were available again after 3.2 ' + 'to 4.8 seconds. A winner needs a majority of all masters, including failed ones, so two replicas cannot ' + 'both win and a minority partition elects no one. The random part of the wait keeps replicas from asking ' + 'at once. With cluster-require-full-coverage off, FAIL stops only node 1’s keys.',
-slider: {
-label: 'Timeout',
-result: '{value}: failover typically takes {outage}. A master that pauses for 5 s {fate}.',
-},
-next: 'Kill two of the three masters at once. Who takes over now?',
-},
+    name: 'Redis: failover',
+    goal: 'Trace how one node’s suspicion becomes a cluster’s decision, and estimate how long that takes.',
+    setup:
+      'Three Redis masters share the keys, and each has a replica. Master 1 crashes. After 2 s without a reply, ' +
+      'master 2 suspects it.',
+    steps: {
+      calm: 'Master 1 holds a third of the keys. If it crashes, who lets its replica take over?',
+      guess: [
+        'Master 1 crashes, and master 2’s PING gets no reply.',
+        'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.',
+      ],
+      report: [
+        'Every PING reports which nodes its sender suspects.',
+        'Master 3 reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.',
+      ],
+      broadcast: [
+        'Master 2 broadcasts FAIL.',
+        'Master 2 broadcasts FAIL. By default, every node now rejects requests for all keys.',
+      ],
+      wait: 'The replica waits briefly, so that FAIL can reach every master.',
+      vote: [
+        'Then it asks the masters for their votes.',
+        'Two of three masters vote for node 4. It takes over node 1’s keys.',
+      ],
+      end: ['The same failover again, without a pause.', 'The timeout was the longest part of the failover.'],
+    },
+    question: 'Who must suspect node 1 before it counts as dead?',
+    options: {
+      one: 'Any one master',
+      replica: 'Its replica',
+      majority: 'A majority of masters',
+      all: 'Every live node',
+    },
+    why:
+      'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits 0.5 s ' +
+      'plus a random time.',
+    takeaway: 'Timeouts raise suspicion, gossip spreads it, a majority decides.',
+    labels: {
+      clients: 'Cluster',
+      served: 'up',
+      rejected: 'down',
+      node: 'Node 1',
+      alive: 'alive',
+      report: 'PING: 1 is PFAIL',
+      fail: '1 is FAIL',
+      request: 'vote for me',
+      outage: '{outage}',
+      unavailable: 'from crash to failover',
+      keeps: 'keeps its role',
+      loses: 'is replaced too',
+    },
+    teacher:
+      'Every node keeps its own tally, so a replica can be the first to count a majority; in this seed, a ' +
+      'master is. Replicas 5 and 6 are not drawn. With Redis’s default timeout of 15 seconds, a failover takes ' +
+      '16 to 25 seconds. In 47 real clusters with a 2-second timeout, the keys were available again after 3.2 ' +
+      'to 4.8 seconds. A winner needs a majority of all masters, including failed ones, so two replicas cannot ' +
+      'both win and a minority partition elects no one. The random part of the wait keeps replicas from asking ' +
+      'at once. With cluster-require-full-coverage off, FAIL stops only node 1’s keys.',
+    slider: {
+      label: 'Timeout',
+      result: '{value}: failover typically takes {outage}. A master that pauses for 5 s {fate}.',
+    },
+    next: 'Kill two of the three masters at once. Who takes over now?',
+  },
   terms: ['failover', 'pfail'],
   scenario: 'gossip 2; protocol redis; nodes 6; seed 19; set node-timeout 2s',
   view: {
     places: { 1: [27, 48], 4: [52, 48], 2: [76, 14], 3: [76, 82] },
-    upright: { 1: [16, 32], 4: [16, 76], 2: [80, 32], 3: [80, 76] },
+    upright: { 1: [16, 8], 4: [18, 60], 2: [84, 36], 3: [84, 76] },
     cards: [VERDICT, CLIENTS],
     timers: [
       { node: COUNTER, id: 'node-timeout', subject: MASTER, side: 'left' },
@@ -115,7 +137,13 @@ next: 'Kill two of the three masters at once. Who takes over now?',
         tallies: [REPORTS],
       },
     },
-    { name: 'broadcast', on: 'main', until: `node ${MASTER} counts as dead`, duration: 3, view: { traffic: { kinds: ['fail'] } } },
+    {
+      name: 'broadcast',
+      on: 'main',
+      until: `node ${MASTER} counts as dead`,
+      duration: 3,
+      view: { traffic: { kinds: ['fail'] } },
+    },
     { name: 'wait', on: 'main', until: '1052.4 ms', duration: 3 },
     {
       name: 'vote',
@@ -129,7 +157,11 @@ next: 'Kill two of the three masters at once. Who takes over now?',
       on: ['replay', 'paused'],
       duration: 4,
       until: `node ${REPLICA} serves keys`,
-      view: { headline: { value: 'outage', note: 'unavailable', at: [27, 14] }, traffic: { kinds: ['vote'] }, trail: false },
+      view: {
+        headline: { value: 'outage', note: 'unavailable', at: [27, 14], upright: [56, 8] },
+        traffic: { kinds: ['vote'] },
+        trail: false,
+      },
     },
   ],
   casts: {

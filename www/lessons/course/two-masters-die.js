@@ -32,41 +32,68 @@ export default {
   id: 'two-masters-die',
   minutes: 4,
   words: {
-name: 'Redis: a split vote',
-goal: 'Apply the majority rule to two elections at once, and explain why candidates wait a random time.',
-setup: 'Two of five Redis masters crash. Their replicas ask for votes in the same epoch (election number), and ' + 'each master votes once per epoch.',
-steps: {
-kill: ['Two of five masters crash at the same moment.', 'Two masters have crashed. Until both are replaced, Redis rejects all requests.'],
-delay: ['Each replica waits a random time before it asks for votes.', 'Each replica waits a random time. By chance, both waits end together.'],
-guess: 'Both ask at almost the same time, in the same epoch (election number).',
-split: ['Each master votes for the request that reaches it first.', 'A master votes once per epoch, so neither replica gets three votes.'],
-wait: ['Nobody won. Each replica must wait four timeouts before it tries again.', 'After four timeouts, each waits a new random time. Node 6 is first.'],
-retry: ['This time, node 6 asks alone.', 'This time, node 6 asks alone. It gets three votes and becomes a master.'],
-end: ['Now node 7 asks, in the next epoch.', 'Node 7 wins the next epoch. Waiting to retry took up most of the outage.'],
-},
-question: 'How many votes does a replica need to win?',
-options: {
-two: 'Two (majority of survivors)',
-three: 'Three (majority of all five)',
-five: 'Five (every master)',
-},
-why: 'A majority counts all five masters, even crashed ones. The random wait makes a split rare: {collide} of ' + '{runs} runs needed a retry.',
-takeaway: 'Masters vote once per epoch, so a split vote costs a retry.',
-labels: {
-request: 'vote for me, epoch {value}',
-outage: '{outage}',
-unavailable: 'of outage',
-},
-teacher: 'This seed was chosen for its split vote. Of 24 real clusters that lost two of six masters at once, one ' + 'needed 13.2 seconds and the others 3.7 to 4.7 seconds. Raft uses a random delay for the same reason. ' + 'Higher latency makes collisions more likely; here it is 5 to 15 ms, and the timeout is 2 seconds. The ' + 'replicas of masters 3 to 5 do not vote and are not drawn. Rejecting all requests is the default ' + '(cluster-require-full-coverage).',
-next: 'How many crashed masters block a failover?',
-},
+    name: 'Redis: a split vote',
+    goal: 'Apply the majority rule to two elections at once, and explain why candidates wait a random time.',
+    setup:
+      'Two of five Redis masters crash. Their replicas ask for votes in the same epoch (election number), and ' +
+      'each master votes once per epoch.',
+    steps: {
+      kill: [
+        'Two of five masters crash at the same moment.',
+        'Two masters have crashed. Until both are replaced, Redis rejects all requests.',
+      ],
+      delay: [
+        'Each replica waits a random time before it asks for votes.',
+        'Each replica waits a random time. By chance, both waits end together.',
+      ],
+      guess: 'Both ask at almost the same time, in the same epoch (election number).',
+      split: [
+        'Each master votes for the request that reaches it first.',
+        'A master votes once per epoch, so neither replica gets three votes.',
+      ],
+      wait: [
+        'Nobody won. Each replica must wait four timeouts before it tries again.',
+        'After four timeouts, each waits a new random time. Node 6 is first.',
+      ],
+      retry: [
+        'This time, node 6 asks alone.',
+        'This time, node 6 asks alone. It gets three votes and becomes a master.',
+      ],
+      end: [
+        'Now node 7 asks, in the next epoch.',
+        'Node 7 wins the next epoch. Waiting to retry took up most of the outage.',
+      ],
+    },
+    question: 'How many votes does a replica need to win?',
+    options: {
+      two: 'Two (majority of survivors)',
+      three: 'Three (majority of all five)',
+      five: 'Five (every master)',
+    },
+    why:
+      'A majority counts all five masters, even crashed ones. The random wait makes a split rare: {collide} of ' +
+      '{runs} runs needed a retry.',
+    takeaway: 'Masters vote once per epoch, so a split vote costs a retry.',
+    labels: {
+      request: 'vote for me, epoch {value}',
+      outage: '{outage}',
+      unavailable: 'of outage',
+    },
+    teacher:
+      'This seed was chosen for its split vote. Of 24 real clusters that lost two of six masters at once, one ' +
+      'needed 13.2 seconds and the others 3.7 to 4.7 seconds. Raft uses a random delay for the same reason. ' +
+      'Higher latency makes collisions more likely; here it is 5 to 15 ms, and the timeout is 2 seconds. The ' +
+      'replicas of masters 3 to 5 do not vote and are not drawn. Rejecting all requests is the default ' +
+      '(cluster-require-full-coverage).',
+    next: 'How many crashed masters block a failover?',
+  },
   terms: ['epoch'],
   scenario:
     'gossip 2; protocol redis; nodes 10; seed 256; set masters 5; set node-timeout 2s; set latency 5ms..15ms; ' +
     'at 2s kill 1,2',
   view: {
     places: { 1: [15, 12], 2: [85, 12], 3: [50, 10], 4: [50, 45], 5: [50, 80], 6: [15, 52], 7: [85, 52] },
-    upright: { 1: [13, 8], 2: [87, 8], 3: [50, 14], 4: [50, 40], 5: [50, 66], 6: [13, 52], 7: [87, 52] },
+    upright: { 1: [13, 6], 2: [87, 6], 3: [50, 10], 4: [50, 42], 5: [50, 74], 6: [13, 48], 7: [87, 48] },
     timers: timersOf('election-delay'),
     messages: { 'ask-vote': { row: 'epoch', label: 'request', to: VOTERS, news: false }, vote: { news: true } },
     traffic: { kinds: [] },
@@ -77,7 +104,14 @@ next: 'How many crashed masters block a failover?',
     { name: 'kill', until: 'node 2 counts as dead', duration: 3, view: { timers: [] } },
     { name: 'delay', on: 'main', until: '883 ms', duration: 4 },
     { name: 'guess', on: 'main', until: '8 ms', duration: 3, asks: ['two', 'three', 'five'], view: ELECTION },
-    { name: 'split', on: 'main', until: '15 ms', duration: 5, reveals: true, view: { ...ELECTION, tallies: votesOf(REPLICAS) } },
+    {
+      name: 'split',
+      on: 'main',
+      until: '15 ms',
+      duration: 5,
+      reveals: true,
+      view: { ...ELECTION, tallies: votesOf(REPLICAS) },
+    },
     {
       name: 'wait',
       on: 'main',
@@ -94,7 +128,7 @@ next: 'How many crashed masters block a failover?',
       view: {
         ...ELECTION,
         tallies: votesOf([7]),
-        headline: { value: 'outage', note: 'unavailable', at: [28, 84] },
+        headline: { value: 'outage', note: 'unavailable', at: [28, 84], upright: [20, 86] },
       },
     },
   ],

@@ -30,7 +30,7 @@ export function drawBranches(context, { layout, frame, view, palette, drawn }) {
  */
 export function drawEdges(context, { layout, frame, view, palette, drawn }) {
   // A protocol's own links say more, and an arrangement by hearing has its own lines.
-  if (frame.link_from.length > 0 || view.arrange !== 'usual') return;
+  if (!view.links || frame.link_from.length > 0 || view.arrange !== 'usual') return;
   for (const [one, other] of frame.edges ?? []) {
     strokePart(context, pathBetween(layout, one - 1, other - 1, true), 0, 1, palette.speck, layout.letters / 10);
     drawn.add('link');
@@ -41,8 +41,8 @@ export function drawEdges(context, { layout, frame, view, palette, drawn }) {
 const LINK = Object.freeze({ eager: 0.25, lazy: 0.1, dashes: [3, 9] });
 
 /** @param {Context} context @param {Scene} scene */
-function drawLinks(context, { layout, frame: { link_from: from, link_to: to, link_eager: eager }, palette, drawn }) {
-  if (layout.style === 'dots') return;
+function drawLinks(context, { layout, frame: { link_from: from, link_to: to, link_eager: eager }, view, palette, drawn }) {
+  if (layout.style === 'dots' || !view.links) return;
   /** Each pair once, and as the closer of the two has it. @type {Map<string, boolean>} */
   const pairs = new Map();
   from.forEach((node, k) => {
@@ -59,7 +59,7 @@ function drawLinks(context, { layout, frame: { link_from: from, link_to: to, lin
 }
 
 /** Trees that grow while they are used: what is thick is one. */
-export const links = Object.assign(drawLinks, { sign: (/** @type {Scene} */ { frame }) => `${frame.link_to}/${frame.link_eager}` });
+export const links = Object.assign(drawLinks, { sign: (/** @type {Scene} */ { frame, view }) => `${view.links}/${frame.link_to}/${frame.link_eager}` });
 
 /** The way of the news to the followed node, teller by teller. @param {Context} context @param {Scene} scene */
 export function drawWay(context, { kin, layout, palette, frame, clock, drawn }) {

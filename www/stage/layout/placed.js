@@ -6,8 +6,10 @@ import { emptyLayout } from './layout.js';
 /** @import { Layout, Size } from './layout.js' */
 /** @import { Position, Staging } from '../staging.js' */
 
-/** In ems. The largest has room for a value, and the smallest for a number. */
-const RADIUS = { min: 1.1, max: 2.3 };
+/** In ems. The smallest has room for a number, and the others for a value too. */
+const RADIUS = { min: 1.1, upright: 1.8, max: 2.3 };
+/** In ems. A phone's stage counts as upright even while a question leaves it little height. */
+const UPRIGHT_WIDTH = 28;
 /** In ems: room for a timer ring or a glow at the edge of the stage. */
 const MARGIN = 0.7;
 /** The least distance between two nodes, in radii. */
@@ -27,7 +29,8 @@ export const isShown = ({ x }, index) => !Number.isNaN(x[index]);
  */
 export function placeAsStaged(count, size, { places, upright, headline }) {
   const { width, height, letters = MIN_TEXT_PX, tagWidth = 0, tagWidths = [] } = size;
-  const positions = (height > width ? upright : null) ?? places ?? {};
+  const isUpright = height > width || width < UPRIGHT_WIDTH * letters;
+  const positions = (isUpright ? upright : null) ?? places ?? {};
   const pointOf = (/** @type {Position} */ [x, y]) => ({ x: (x * width) / 100, y: (y * height) / 100 });
   const points = Array.from({ length: count }, (_, i) => pointOf(positions[i + 1] ?? [NaN, NaN]));
   const tagHeight = tagWidth ? TAG_HEIGHT * letters : 0;
@@ -36,7 +39,7 @@ export function placeAsStaged(count, size, { places, upright, headline }) {
     points.slice(0, i).map((b) => Math.hypot(a.x - b.x, Math.max(0, Math.abs(a.y - b.y) - tagHeight / 2))),
   );
   const fitting = Math.min(...gaps.filter((gap) => gap >= 0)) / PITCH;
-  const radius = Math.max(RADIUS.min * letters, Math.min(RADIUS.max * letters, fitting));
+  const radius = Math.max(RADIUS.min * letters, Math.min(RADIUS[isUpright ? 'upright' : 'max'] * letters, fitting));
   /** @type {Layout} */
   const layout = { ...emptyLayout(count), radius, letters, pitch: PITCH * radius, unit: radius / 122 };
   const margin = radius + MARGIN * letters;
@@ -47,7 +50,7 @@ export function placeAsStaged(count, size, { places, upright, headline }) {
   }
   const middle = { x: width / 2, y: height / 2 };
   const digits = Math.min(3.2 * letters, 0.11 * width);
-  const at = headline && pointOf(headline.at ?? [50, 50]);
+  const at = headline && pointOf((isUpright ? headline.upright : null) ?? headline.at ?? [50, 50]);
   const number = at && { x: at.x, y: at.y - 0.3 * digits, size: digits, below: 0.55 * digits + 0.7 * letters };
-  return { ...layout, style: 'ring', middle, number, tagWidth, tagWidths, isPlaced: true };
+  return { ...layout, style: 'ring', middle, number, tagWidth, tagWidths, isPlaced: true, isUpright };
 }

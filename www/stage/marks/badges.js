@@ -16,7 +16,7 @@ import { drawBackdrop, measure, write } from './text.js';
  * @property {number} index Of its node.
  * @property {Row[][]} forms The same content, from the best wording to the most compact.
  * @property {boolean} [isBubble]
- * @property {import('../staging.js').Side} [side]
+ * @property {import('../staging.js').Sides} [side]
  */
 
 /** Distances from the node, in ems. The last ones need a leader line. */

@@ -12,10 +12,11 @@ const ANGLES = { right: 0, below: Math.PI / 2, left: Math.PI, above: -Math.PI / 
  * @param {import('../scene.js').Scene} scene
  * @param {number} index
  * @param {number[]} gaps The distances from the node to try, in ems.
- * @param {import('../staging.js').Side} [side]
+ * @param {import('../staging.js').Sides} [sides]
  * @returns {{ count: number, at(spot: number, extent: { width: number, height: number }): { box: Box, cost: number } }}
  */
-export function spotsBeside({ layout, size, letters }, index, gaps, side) {
+export function spotsBeside({ layout, size, letters }, index, gaps, sides) {
+  const side = typeof sides === 'object' ? sides[Number(layout.isUpright ?? size.height > size.width)] : sides;
   const { rim, middle, radius } = layout;
   const [x, y] = [layout.x[index], layout.y[index]];
   const preferred = side ? ANGLES[side] : Math.atan2(y - middle.y, x - middle.x);

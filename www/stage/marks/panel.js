@@ -14,7 +14,7 @@ import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js
  * @property {string} title
  * @property {{ name: string, value: string, glows: boolean, hasChanged?: boolean }[]} rows
  * @property {number[]} dots The nodes that were counted, then 0 for each one that is missing.
- * @property {import('../staging.js').Side} [side]
+ * @property {import('../staging.js').Sides} [side]
  * @property {{ box: Box, em: number }} [placed]
  */
 

@@ -7,7 +7,7 @@ import { radiusOf } from './nodes.js';
 /** @import { Scene } from '../scene.js' */
 /**
  * Times are microseconds.
- * @typedef {{ index: number, name: string, left: number, duration: number, side?: import('../staging.js').Side }} Timer
+ * @typedef {{ index: number, name: string, left: number, duration: number, side?: import('../staging.js').Sides }} Timer
  */
 
 const TOP = -Math.PI / 2;
