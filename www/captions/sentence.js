@@ -29,6 +29,8 @@ export class Sentence {
   #room = '';
   #due = 0;
   #changedAt = 0;
+  /** What was announced since the user last acted. A caption that comes back is not news. @type {Set<string>} */
+  #announced = new Set();
   #events;
   /** What the opening's table says now; null where it does not apply. @type {import('./story.js').Scene | null} */
   scene = null;
@@ -49,6 +51,7 @@ export class Sentence {
 
   /** Something that should be read now; '' lets the run speak again. @param {string} text @param {number[]} [nodes] */
   remark(text, nodes) {
+    this.#announced.clear();
     this.#passing = { text, until: text ? performance.now() + REMARK_MS : 0, nodes };
     if (text) frameLoop.wakeAfter(REMARK_MS);
   }
@@ -60,6 +63,7 @@ export class Sentence {
 
   /** What somebody has just done. In a small run the next sentence tells what has become of it. @param {string} text */
   happened(text) {
+    this.#announced.clear();
     this.#passing = { text: this.scene ? '' : text, until: performance.now() + HAPPENED_MS };
     frameLoop.wakeAfter(HAPPENED_MS);
   }
@@ -72,7 +76,9 @@ export class Sentence {
   /** @param {string} text @param {boolean} isAnother  Whether more than its numbers differ. */
   #show(text, isAnother) {
     const now = performance.now();
-    this.#host.setAttribute('aria-live', isAnother || now - this.#changedAt > COUNTING_MS ? 'polite' : 'off');
+    const isNews = (isAnother || now - this.#changedAt > COUNTING_MS) && !this.#announced.has(text);
+    if (isNews) this.#announced.add(text);
+    this.#host.setAttribute('aria-live', isNews ? 'polite' : 'off');
     this.#host.textContent = text;
     this.#changedAt = now;
   }
