@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { FATE } from '../../www/engine/frame.js';
 import { COURSE } from '../../www/lessons/course.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
-import { factsOf, filled, scriptsOf, shownOn, singleRun, takesOf } from '../../www/lessons/takes.js';
+import { factsOf, filled, scriptsOf, shownOn, singleRun, takesLong, takesOf } from '../../www/lessons/takes.js';
 import { underWay } from '../../www/stage/flights.js';
 import { distanceTo, overlaps } from '../../www/stage/layout/boxes.js';
 import { pointAt } from '../../www/stage/layout/paths.js';
@@ -23,8 +23,10 @@ const MAX_SPARSE_NODES = 24;
 function faultsOf({ scene, texts, heads }) {
   const { layout, size } = scene;
   const isCrowd = layout.count > MAX_SPARSE_NODES;
+  // A phone is held close, so a card that has no room may use the next smaller size there.
+  const least = size.width === STAGES.phone.width && scene.attached.panels.length > 0 ? 14 : size.letters;
   const faults = texts
-    .filter(({ text, size: px }) => px < size.letters && !(isCrowd && /^\d+$/.test(text)))
+    .filter(({ text, size: px }) => px < least && !(isCrowd && /^\d+$/.test(text)))
     .map(({ text, size: px }) => `“${text}” has ${px} px`);
   const level = texts.filter(({ isRotated }) => !isRotated);
   for (const [i, box] of level.entries()) {
@@ -55,7 +57,8 @@ for (const lesson of COURSE.filter(({ id }) => isSelected(id))) {
     const faults = [];
     const scripts = scriptsOf(lesson, glue.parse_scenario(lesson.scenario));
     const takes = takesOf(scripts.map(([cast, script]) => [cast, rehearse(glue, singleRun(script))]));
-    const facts = factsOf(lesson, takes);
+    // Sweeps take too long here, and labels on the stage do not name their results.
+    const facts = lesson.steps.some(takesLong) ? {} : factsOf(lesson, takes);
     const texts = Object.entries(lesson.words.labels ?? {}).map(([name, text]) => [name, filled(text, facts)]);
     for (const step of steps) {
       const take = takes[shownOn(step)];

@@ -25,8 +25,7 @@ export function drawPaths(context, scene) {
 }
 
 /**
- * Labels the nodes that have stopped spreading. A frame says that of single nodes only for the latest update, so the
- * others get their label once the whole cluster has stopped.
+ * Labels the nodes that have the latest update and have stopped spreading it.
  * @param {CanvasRenderingContext2D} context
  * @param {import('../../stage/scene.js').Scene} scene
  */
@@ -35,7 +34,7 @@ export function drawStoppedLabels(context, scene) {
   if (!view.stopped) return;
   const forms = [words.marks.stopped.split('\n').map((text) => ({ text, weight: TAG.weight }))];
   for (const [index, state] of frame.state.entries()) {
-    const hasStopped = state & NODE.KNOWS ? !(state & NODE.SPREADING) : frame.spreading === 0;
+    const hasStopped = state & NODE.KNOWS && !(state & NODE.SPREADING);
     if (hasStopped && isUp(frame, index)) drawNote(context, scene, { key: `stopped ${index}`, index, forms });
   }
 }

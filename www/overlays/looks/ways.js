@@ -1,7 +1,9 @@
 /** Where news go, as lines: all that came in the tree, the way to one whom we follow, and the links by which they will travel. */
+import { isUp } from '../../engine/frame.js';
 import { pathBetween } from '../../stage/layout/paths.js';
 import { drawOpenHead, headAt, strokePart } from '../../stage/marks/arrow.js';
 import { disc } from '../../stage/marks/nodes.js';
+import { DIMMED } from '../../stage/visual-language.js';
 
 /** @import { Scene } from '../../stage/scene.js' */
 /** @typedef {CanvasRenderingContext2D} Context */
@@ -41,7 +43,8 @@ export function drawEdges(context, { layout, frame, view, palette, drawn }) {
 const LINK = Object.freeze({ eager: 0.25, lazy: 0.1, dashes: [3, 9] });
 
 /** @param {Context} context @param {Scene} scene */
-function drawLinks(context, { layout, frame: { link_from: from, link_to: to, link_eager: eager }, view, palette, drawn }) {
+function drawLinks(context, { layout, frame, view, palette, drawn }) {
+  const { link_from: from, link_to: to, link_eager: eager } = frame;
   if (layout.style === 'dots' || !view.links) return;
   /** Each pair once, and as the closer of the two has it. @type {Map<string, boolean>} */
   const pairs = new Map();
@@ -52,10 +55,12 @@ function drawLinks(context, { layout, frame: { link_from: from, link_to: to, lin
   for (const [pair, isEager] of pairs) {
     const [one, other] = pair.split(',').map(Number);
     drawn.add(isEager ? 'eager' : 'lazy');
+    context.globalAlpha = isUp(frame, one - 1) && isUp(frame, other - 1) ? 1 : DIMMED;
     context.setLineDash(isEager ? [] : LINK.dashes);
     strokePart(context, pathBetween(layout, one - 1, other - 1, true), 0, 1, palette.speck, layout.letters * (isEager ? LINK.eager : LINK.lazy));
   }
   context.setLineDash([]);
+  context.globalAlpha = 1;
 }
 
 /** Trees that grow while they are used: what is thick is one. */

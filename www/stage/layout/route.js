@@ -1,4 +1,4 @@
-/** Routes a message between two of a few nodes: straight if possible, else around other nodes, tags and the count. */
+/** Routes a message between two of a few nodes: straight if possible, else around other nodes and text. */
 import { countBox, distanceTo, shownTagBoxes } from './boxes.js';
 
 /** @import { Layout } from './layout.js' */
@@ -42,7 +42,7 @@ export function route(layout, from, to, keepsToLane) {
     x: x[from] + dx * along + (dy / length) * (lane + aside),
     y: y[from] + dy * along - (dx / length) * (lane + aside),
   });
-  const costOf = costsBetween(layout, from, to);
+  const costOf = costsBetween(layout, from, to, keepsToLane ? (layout.panels ?? []) : []);
   const step = Math.max(0.7 * letters, length / 28);
   const samples = Math.max(SAMPLES.search, Math.round(length / letters));
   let best = { cost: Infinity, curve: [at(0, 0), at(0.3, 0), at(0.7, 0), at(1, 0)] };
@@ -66,9 +66,10 @@ export function route(layout, from, to, keepsToLane) {
  * @param {Layout} layout
  * @param {number} from
  * @param {number} to
+ * @param {import('./boxes.js').Box[]} panels
  * @returns {(points: Point[]) => number}
  */
-function costsBetween(layout, from, to) {
+function costsBetween(layout, from, to, panels) {
   const { x, y, radius, letters, rim, middle, bounds } = layout;
   const clearance = CLEARANCE * letters;
   const others = [...x.keys()].filter((i) => i !== from && i !== to && !Number.isNaN(x[i]));
@@ -79,6 +80,7 @@ function costsBetween(layout, from, to) {
     for (const [k, point] of points.entries()) {
       for (const i of others) depth += Math.max(0, radius + clearance - distance(point, x[i], y[i]));
       for (const box of boxes) depth += TEXT_WEIGHT * Math.max(0, clearance - distanceTo(box, point.x, point.y));
+      for (const box of panels) depth += TEXT_WEIGHT * Math.max(0, clearance / 2 - distanceTo(box, point.x, point.y));
       if (rim) depth += Math.max(0, distance(point, middle.x, middle.y) + clearance - rim.radius + rim.band);
       if (bounds) depth += Math.max(0, clearance - Math.min(point.x, point.y, bounds.x - point.x, bounds.y - point.y));
       if (k > 0) length += distance(point, points[k - 1].x, points[k - 1].y);

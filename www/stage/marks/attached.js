@@ -108,12 +108,17 @@ export function describeAttachments({ panels, timers }, node) {
 }
 
 /**
- * Panels take their room before any arrow does, so that they stand still.
+ * Panels take their room before any arrow does, so that they stand still, and arrows go around them.
  * @param {CanvasRenderingContext2D} context
  * @param {Scene} scene
  */
 export function placeAttachments(context, scene) {
-  for (const [key, panel] of scene.attached.panels.entries()) placePanel(context, scene, panel, `panel ${key}`);
+  const { layout, attached } = scene;
+  for (const [key, panel] of attached.panels.entries()) placePanel(context, scene, panel, `panel ${key}`);
+  const boxes = attached.panels.flatMap(({ placed }) => placed?.box ?? []);
+  if (JSON.stringify(boxes) === JSON.stringify(layout.panels ?? [])) return;
+  layout.panels = boxes;
+  layout.paths.clear();
 }
 
 /**

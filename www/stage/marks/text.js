@@ -67,6 +67,7 @@ export function write(context, text, x, y, weight, size) {
  * @param {{ weight: number, size: number, least: number, room: number }} style
  */
 export function writeFitting(context, text, x, y, { weight, size, least, room }) {
+  if (!text) return;
   const fitting = Math.max(least, Math.min(size, room / measure(context, text, weight, 1)));
   let shown = text;
   while (shown.length > 2 && measure(context, shown, weight, fitting) > room * 1.02) {
