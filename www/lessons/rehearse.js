@@ -3,6 +3,7 @@
  * was rehearsed is what the class will see, and what the tests have checked.
  */
 import { keepRun } from '../engine/rehearsed-runs.js';
+import { addReported } from './custom/reported.js';
 import { noticing } from './noticing.js';
 import { deliveriesOf, eventsSince, messagesSince, watch } from './occurrences.js';
 import { waitFor } from './waits.js';
@@ -26,7 +27,7 @@ const MAX_CARDS = 4;
  * @param {Script} script
  * @returns {Moment[]}
  */
-export function rehearse(glue, { setup, steps, diagnose = false, keep = false }) {
+export function rehearse(glue, { setup, steps, diagnose = false, keep = false, inspect }) {
   const engine = new glue.Workshop(setup);
   let commands;
   try {
@@ -35,6 +36,7 @@ export function rehearse(glue, { setup, steps, diagnose = false, keep = false })
       ...(step.watches && { noticed: noticing(glue, setup, step.watches) }),
     }));
     commands = moments.at(-1)?.commands;
+    if (inspect) addReported(engine, moments, inspect);
     return moments;
   } finally {
     if (keep && commands) keepRun({ ...setup, commands }, engine);

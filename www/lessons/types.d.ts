@@ -170,6 +170,7 @@ export interface Moment {
   /** With `Script.diagnose`: the commands that the engine refused, and what happened if the wait failed. */
   refused?: { index: number; message: string }[];
   events?: LogLine[];
+  reported?: Record<number, import('./custom/reported.js').Reported>;
   frame: Frame;
   /** Empty where there are more than 16 nodes. */
   tables: NodeView[];
@@ -333,6 +334,8 @@ export interface Lesson {
 export interface Script {
   /** Goes on after a refused command, to find all of an author's mistakes. */
   diagnose?: boolean;
+  /** By step, the nodes whose rows, timers and tallies are listed in `Moment.reported`. */
+  inspect?: Record<string, number[]>;
   /** Keeps the finished run in the worker, for the next `create` of the same setup and commands. */
   keep?: boolean;
   setup: Setup;
