@@ -10,6 +10,8 @@ import { separate } from './slides.js';
 /** @typedef {(MarkedToken & { line: number }) | import('./cursor.js').Extra} Block */
 
 export const MAX_LESSON_BYTES = 500_000;
+/** Many patterns take quadratic time on a run of spaces, and no table needs a longer one. */
+const LONG_SPACE = /([ \t]{200})[ \t]+/g;
 const CUTS = ['separator', 'pause', 'break', 'gossip'];
 const FOOTNOTE = /^ {0,3}\[\^([^\]\s]+)\]:(.*(?:\n+(?: {4}|\t).*|\n(?![[#>*+-])\S.*)*)/gm;
 
@@ -89,7 +91,8 @@ export function blocksOf(source, mistakes) {
   const cleaned = markdown
     .replace(/\r\n?/g, '\n')
     .replace(/[\ufeff\u200b]|(?![\t\n])\p{Cc}\[[\d;]*m/gu, '')
-    .replace(/[\u00a0\u202f\u2009]|(?![\t\n])\p{Cc}/gu, ' ');
+    .replace(/[\u00a0\u202f\u2009]|(?![\t\n])\p{Cc}/gu, ' ')
+    .replace(LONG_SPACE, '$1');
   const { plain, extras, settings } = separate(cleaned, mistakes);
   /** @type {import('./inline.js').Context} */
   const context = { mistakes, links: {}, footnotes: new Map(), settings, images, wantedImages: new Set() };
