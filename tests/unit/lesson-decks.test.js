@@ -81,6 +81,7 @@ test('private text in any syntax is a note, and the text after it is shown', asy
     '{% comment %}Secret{% endcomment %}',
     '{::comment}\nSecret\n{:/comment}',
     '{/* Secret */}',
+    '??? question "Why?"\n    Secret',
     '\\note{Secret}',
     '<!---\nSecret\n\n---\n\n## Secret\n--->',
   ]) {
@@ -121,6 +122,17 @@ test('a fragment in any syntax waits for a press', async () => {
   }
   const marp = await load(`---\nmarp: true\n---\n${lesson('## L\n* A\n\n---\n## Code\n    x')}`);
   assert.deepEqual(projected(marp), ['L', 'L | • A', 'Code | ``` x']);
+});
+
+test('a fragment within a heading, a sentence or a table waits, and the text around it does not', async () => {
+  const four = '<span class="fragment">Four</span>';
+  assert.deepEqual(await shown(`## How many? ${four}`), ['How many?', 'How many? | ¶ Four']);
+  assert.deepEqual(await shown(`## Q\nPush: ${four} Pull: [Five]{.fragment}`), [
+    'Q | ¶ Push: Pull:',
+    'Q | ¶ Push: Four Pull:',
+    'Q | ¶ Push: Four Pull: Five',
+  ]);
+  assert.deepEqual(await shown(`## Q\n| Rounds |\n| - |\n| ${four} |`), ['Q | ▦ Rounds\n', 'Q | ▦ Rounds\nFour']);
 });
 
 test('a vertical separator in any syntax ends a slide and its note', async () => {

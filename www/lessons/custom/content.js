@@ -28,7 +28,8 @@ export class SlideContent {
     const line = this.#cursor.line;
     const text = this.#withFormula(this.#withListItem(this.#withoutShortcodes(typed)));
     const isLayout = LAYOUT.test(text.replace(WRAPPER, '').trim());
-    const markup = typed.replace(/(`+)[^`]*\1/g, '');
+    // Code is no markup, and inline.js reads the fragments within a line.
+    const markup = typed.replace(/(`+)[^`]*\1/g, '').replace(isLayout ? '' : /<span\b[^>]*>|\]\{[^{}]*\}/g, '');
     if (syntax.INCREMENTAL.test(markup)) this.#cursor.extras.push({ type: 'fragment', line, target: 'list' });
     else if (syntax.FRAGMENT.test(markup) && !/^\s*>/.test(markup)) {
       this.#cursor.extras.push({

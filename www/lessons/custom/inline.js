@@ -4,6 +4,7 @@ import { words } from '../../words/words.js';
 import { closest, unknown } from './lesson-error.js';
 import { METRICS } from './metrics.js';
 import { entity, formula, LINE_BREAK, script } from './symbols.js';
+import { FRAGMENT } from './syntax.js';
 
 /** @import { Links, MarkedToken, Token } from '../../vendor/marked-18.4.2.js' */
 /** @import { Mistakes } from './lesson-error.js' */
@@ -119,6 +120,11 @@ class Reader {
    * @type {{ styles: NonNullable<Span['styles']>, href?: string }}
    */
   #open = { styles: [] };
+  /**
+   * For each open `<span>`, whether it is a fragment.
+   * @type {boolean[]}
+   */
+  #openSpans = [];
 
   /**
    * @param {string} source
@@ -194,6 +200,7 @@ class Reader {
       })
       .replace(/\s*\^\[([^\]]+)\]/g, ' ($1)')
       .replace(/(?<![\w.)\]])(?:\.[a-z][\w-]*)+\[((?:[^[\]]|\[[^[\]]*\])*)(?:\]|$)/g, '$1')
+      .replace(/(?<!!)\[([^[\]]*)\]\{[^{}]*\.fragment\b[^{}]*\}/g, '<span class="fragment">$1</span>')
       .replace(new RegExp(`(?<!!)\\[([^[\\]]*)\\]${ATTRIBUTES}`, 'gu'), '$1')
       .replace(new RegExp(`(?<=[)\0])${ATTRIBUTES}|${ATTRIBUTES}\\s*$|\\s\\^[\\w-]{4,}$`, 'gu'), '')
       .replace(/(?<![\w=])==(?=\S)(.+?)(?<=\S)==(?![\w=])/g, '<mark>$1</mark>')
@@ -211,7 +218,8 @@ class Reader {
   #push(text, { styles = [], href = this.#open.href, image }) {
     const all = [...new Set([...this.#open.styles, ...styles])];
     const span = { text, ...(all.length > 0 && { styles: all }), ...(href && { href }) };
-    this.#spans.push(image === undefined ? span : { ...span, image });
+    const isFragment = this.#openSpans.includes(true);
+    this.#spans.push({ ...span, ...(image !== undefined && { image }), ...(isFragment && { isFragment }) });
   }
 
   /**
@@ -296,6 +304,8 @@ class Reader {
     if (/^<[A-Z].*\/>$/s.test(tag) && !BLOCK_TAG.test(tag)) this.#report(tag, words.lessonWarnings.skipped);
     if (BLOCK_TAG.test(tag)) this.#push(LINE_BREAK, style);
     if (name === 'li' && !closes) this.#push(`${LINE_BREAK}• `, style);
+    if (name === 'span' && closes) this.#openSpans.pop();
+    else if (name === 'span') this.#openSpans.push(FRAGMENT.test(tag));
     if (name === 'a') this.#open = { styles, href: safeLink(attributeOf(tag, 'href')) };
     if (!Object.hasOwn(TAG_STYLES, name)) return;
     const others = styles.filter((one) => one !== TAG_STYLES[name]);

@@ -1,6 +1,7 @@
 /** Decides what each step of a Markdown lesson shows. A long slide, or one with fragments, takes several steps. */
 import { words } from '../../words/words.js';
 import { statementsOf } from './directions.js';
+import { stagesOf } from './fragments.js';
 import { visibleLength } from './inline.js';
 import { MAX_CAPTION } from './markdown.js';
 import { BESIDE_STAGE, FULL_SCREEN, fits, isShortText, screenfulsOf } from './measure.js';
@@ -73,6 +74,7 @@ function arrange(heading, items) {
       item.type !== 'text' ||
       item.marker !== undefined ||
       item.isFragment ||
+      item.spans.some(({ isFragment }) => isFragment) ||
       item.isQuote ||
       visibleLength(captionOf(index + 1)) > MAX_CAPTION,
   );
@@ -160,16 +162,18 @@ function withSubheadings(sections) {
  */
 function screensOf(kept, items, room) {
   const screens = [[...kept]];
-  const parts = items.flatMap(screenfulsOf);
-  for (const [index, item] of parts.entries()) {
+  const parts = items.flatMap(screenfulsOf).map(stagesOf);
+  for (const [index, [item, ...later]] of parts.entries()) {
     const screen = screens[screens.length - 1];
     // A subheading, or a list item with items below it, stays with what follows.
-    const next = parts[index + 1];
+    const next = parts[index + 1]?.at(-1);
     const depthOf = (/** @type {SourceItem} */ one) => ('marker' in one ? (one.depth ?? 0) : Number.NaN);
     const leads = next && (item.type === 'heading' || depthOf(next) > depthOf(item));
-    if (screen.length > 0 && !fits([...screen, item, ...(leads ? [next] : [])], room)) screens.push([item]);
+    if (screen.length > 0 && !fits([...screen, later.at(-1) ?? item, ...(leads ? [next] : [])], room))
+      screens.push([item]);
     else if (item.isFragment) screens.push([...screen, item]);
     else screen.push(item);
+    for (const stage of later) screens.push(screens[screens.length - 1].with(-1, stage));
   }
   return screens;
 }
@@ -225,7 +229,10 @@ export function layOut(sections, mistakes) {
   const [head, ...rest] = sections;
   const inDeck = isDeck(sections);
   for (const item of sections.flatMap(({ items }) => items)) item.isFragment ||= inDeck && item.isMarpFragment;
-  const showsTitle = rest.length === 0 || head.options.length > 0 || (inDeck && head.items.length > 0);
+  const showsTitle =
+    rest.length === 0 ||
+    head.options.length > 0 ||
+    ((inDeck || head.heading.depth === undefined) && head.items.length > 0);
   // A heading right below the title is its subtitle, unless the setup stands between them.
   const setupLine = head.code.at(0)?.line ?? 0;
   if (rest.length > 0 && head.heading.line < setupLine && setupLine < rest[0].heading.line) rest[0].standsAlone = true;
@@ -251,7 +258,7 @@ export function layOut(sections, mistakes) {
     }
     pages.push(...own);
   }
-  return { pages, goal: inDeck ? [] : head.items };
+  return { pages, goal: inDeck || head.heading.depth === undefined ? [] : head.items };
 }
 
 /**

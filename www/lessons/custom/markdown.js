@@ -1,6 +1,7 @@
 /** Splits a Markdown lesson into sections, each with its items, notes, commands and answers. */
 import { words } from '../../words/words.js';
 import { blocksOf, isSetup, located, titleIn } from './blocks.js';
+import { markFragments } from './fragments.js';
 import { plainText, spansOf, textOf } from './inline.js';
 import { itemsOf, listItemsOf, noteOf, paragraphOf } from './items.js';
 
@@ -116,30 +117,6 @@ function checkForAnswers(section, mistakes) {
 }
 
 /**
- * @param {Section[]} sections
- * @param {Block[]} blocks
- */
-function markFragments(sections, blocks) {
-  const all = sections.flatMap(({ heading, items }) => [...(heading.text ? [heading] : []), ...items]);
-  const isListed = (/** @type {object} */ item) => 'marker' in item;
-  for (const block of blocks) {
-    if (block.type !== 'fragment') continue;
-    const { line, target } = block;
-    const slideEnd = blocks.find((other) => other.type === 'separator' && other.line > line)?.line ?? Infinity;
-    const below = all.filter((item) => item.line >= line && item.line < slideEnd);
-    const list = below.slice(Math.max(0, below.findIndex(isListed)));
-    const listEnd = list.findIndex((item) => !isListed(item));
-    const previousLine = all.findLast((item) => item.line <= line)?.line;
-    const targets = {
-      previous: [all.find((item) => item.line === previousLine)],
-      next: [below[0]],
-      list: listEnd === 0 ? [below[0]] : list.slice(0, listEnd < 0 ? undefined : listEnd),
-    };
-    for (const item of targets[target]) if (item) item.isFragment = true;
-  }
-}
-
-/**
  * @param {Block} block
  * @param {Context} context
  */
@@ -171,13 +148,20 @@ export function sectionsOf(markdown, mistakes) {
       pending = block.type === 'pause' && pending !== 'separator' ? 'pause' : 'separator';
     } else if (block.type === 'heading' || (block.type === 'title' && block === title)) {
       const parts = paragraphOf(spansOf(block.text.replace(/^#+$/, ''), line, context), line);
-      const spans = parts.flatMap((part) => (part.type === 'text' ? part.spans : []));
+      const typed = parts.flatMap((part) => (part.type === 'text' ? part.spans : []));
+      const spans = typed.filter(({ isFragment }) => !isFragment);
+      // A caption appears all at once, so its fragments move onto the slide.
+      const fragments = paragraphOf(
+        typed.filter(({ isFragment }) => isFragment),
+        line,
+      );
       const depth = block.type === 'heading' ? block.depth : 0;
       const heading = { text: textOf(spans), spans, line, depth };
       const follows = !pending && depth > 2 ? 'subheading' : undefined;
       if (block === title) head.heading = heading;
       else sections.push(sectionAt(heading, { follows, startsSlide: pending !== undefined }));
       (block === title ? head : sections[sections.length - 1]).items.push(
+        ...fragments,
         ...parts.filter(({ type }) => type !== 'text'),
       );
       pending = undefined;

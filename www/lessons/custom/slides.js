@@ -23,7 +23,8 @@ class Scanner extends Cursor {
   #content = new SlideContent(this);
   /**
    * The note that is being read. `depth` counts the open blocks of a note that has an end mark.
-   * @type {{ extra: { text: string }, depth: number, isParagraph?: boolean, isCaret?: boolean } | null}
+   * @type {{ extra: { text: string }, depth: number, isParagraph?: boolean, isCaret?: boolean,
+   *   isIndented?: boolean } | null}
    */
   #note = null;
   #atSlideStart = true;
@@ -114,9 +115,9 @@ class Scanner extends Cursor {
     this.take(end);
   }
 
-  /** At the top of a file, every `key: value` line next to a known property is a property too. */
+  /** Every `key: value` line right below a known property is a property too. */
   #readProperties() {
-    const isProperty = (/** @type {string} */ text) => !this.#hasSeparators && /^[a-z][\w-]*: /.test(text);
+    const isProperty = (/** @type {string} */ text) => /^[a-z][\w-]*: /.test(text);
     const line = this.line;
     for (const [index, text] of this.take(this.lastBefore((other) => !isProperty(other))).entries()) {
       this.settings.read(text);
@@ -186,6 +187,7 @@ class Scanner extends Cursor {
    */
   #endsNote(text, depth) {
     if (TASK.test(text)) return !this.#note?.depth;
+    if (this.#note?.isIndented) return indentOf(text) === 0;
     if (depth > Math.max(2, this.#headingDepth)) return this.#note?.isParagraph && depth < Infinity;
     const next = this.find((other) => this.endsSlide(other) || /^\s*[`~]{3}.*gossip/.test(other) || TASK.test(other));
     return this.#note?.isParagraph || !this.#hasSeparators || next < 0 || !this.endsSlide(this.lines[next]);
@@ -198,7 +200,8 @@ class Scanner extends Cursor {
   #startNote(depth, isParagraph) {
     const extra = { type: /** @type {const} */ ('note'), line: this.line, text: '' };
     this.extras.push(extra);
-    this.#note = { extra, depth, isParagraph };
+    // MkDocs folds up the indented text below such a line.
+    this.#note = { extra, depth, isParagraph, isIndented: /^\?{3} [a-z]+ ".*"\s*$/.test(this.lines[this.index]) };
   }
 
   /** @param {string} text */
@@ -256,7 +259,9 @@ class Scanner extends Cursor {
       this.#addToNote([fence, ...dedented(code), fence].join('\n'));
     } else {
       if (indentOf(opening) === 0) this.extras.push({ type: 'break', line });
-      this.#addListing(dedented(code), language, line);
+      // Slidev nests blocks to animate code.
+      const own = opening.includes('magic-move') ? code.filter((text) => !FENCE.test(text)) : code;
+      this.#addListing(dedented(own), language, line);
     }
   }
 
@@ -271,8 +276,8 @@ class Scanner extends Cursor {
     if (DIAGRAM.test(language)) this.mistakes.warn(line, warnings.diagram);
     const isCommands = !language && code.some((text) => /^(inject|kill|until) (\d|all know)/.test(text));
     if (isCommands) this.mistakes.warn(line, words.lessonErrors.fence);
-    // Slidev nests blocks to animate code, and Quarto puts options in comments.
-    const shown = code.filter((text) => !/^(#|\/\/)\| /.test(text) && !(language === 'md' && FENCE.test(text)));
+    // Quarto puts options in comments.
+    const shown = code.filter((text) => !/^(#|\/\/)\| /.test(text));
     this.extras.push({ type: 'listing', line, text: shown.join('\n') });
   }
 

@@ -67,7 +67,7 @@ export const LAYOUT = new RegExp(
     /\{:[^}]*\}|\{[.#][\w-][^},]*\}/,
     /\[\.[\w-]+(:.*)?\]|\[\[?_?(toc|TOC)_?\]\]?/,
     /\\(newpage|vfill|centering|(big|med|small)skip|tiny|small|\w+size|[lL]arge|maketitle|tableofcontents)/,
-    /\\([vh]space\*?|begin|end|(re)?newcommand|usepackage|setlength)[{\\].*/,
+    /\\([vh]space\*?|begin|end)(\{[^{}]*\}|\[[^\]]*\])+|\\((re)?newcommand|usepackage|setlength)[{\\[].*/,
     /(&nbsp;|\\|\s)+/,
   ]
     .map(({ source }) => source)

@@ -8,6 +8,8 @@ export interface Span {
   href?: string;
   /** An id in the image store, or a data URL. Empty if the image is missing. */
   image?: string;
+  /** Each run of such spans appears with a press of its own. */
+  isFragment?: boolean;
 }
 
 interface ItemBase {
