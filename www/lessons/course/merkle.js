@@ -47,7 +47,7 @@ export default {
       ],
       end: 'Here {few} comparisons search {small} leaves. A million leaves would need only {million}.',
     },
-    question: 'From the root down, how many hashes are compared?',
+    question: 'From the root down, how many comparisons find that leaf?',
     options: {
       one: '1',
       seven: '7',

@@ -1,6 +1,9 @@
 import { words } from '../../words/words.js';
 import { allLivingKnow, allSay, knows, parentOf, pathTo, says } from '../reading.js';
 
+/** The new route, beside the message that was lost on the old one. */
+const BOTH_ROUTES = { paths: true, traffic: { senders: [1], nodes: [3] }, trail: true, since: 'miss' };
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'kill-node-3',
@@ -52,8 +55,8 @@ export default {
       duration: 1.5,
       view: { traffic: { senders: [1] }, trail: true },
     },
-    { name: 'write', until: 'all know', reveals: true, view: { paths: true } },
-    { name: 'end', view: { paths: true } },
+    { name: 'write', until: 'all know', reveals: true, view: BOTH_ROUTES },
+    { name: 'end', view: BOTH_ROUTES },
   ],
   facts: ({ main }) => ({ teller: String(parentOf(main.write, 4)) }),
   answer: ({ main }) => (knows(main.write, 4) ? 'yes' : 'no'),

@@ -4,6 +4,7 @@ import { allLivingKnow, knows, parentOf, roundsOf, says } from '../reading.js';
 const BOTH = ['main', 'pull'];
 /** @type {import('../types.js').Shown[]} */
 const WITH_CODE = ['stage', { kind: 'code', node: 3 }];
+const PULL = { traffic: { nodes: [3] }, trail: true, since: 'pull', messages: { request: { label: 'pull' } } };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -18,8 +19,8 @@ export default {
       'value to a random peer once per round. With pull, each node asks a random peer once per round.',
     steps: {
       miss: [
-        'Node 3 writes “{pizza}” and crashes. Then lunch changes to {sushi}.',
-        'Node 3 crashed with {pizza}, so it misses the change to {sushi}.',
+        'Node 3 has crashed, and lunch changes from {pizza} to {sushi}.',
+        'Node 3 is down, so it misses the change from {pizza} to {sushi}.',
       ],
       guess: 'Node 3 restarts with {pizza}. Its peers all have {sushi}. Assume no message loss.',
       push: [
@@ -69,9 +70,9 @@ export default {
       duration: 2,
       reveals: true,
       show: WITH_CODE,
-      view: { traffic: { nodes: [3] }, trail: true },
+      view: PULL,
     },
-    { name: 'end', on: 'pull', show: WITH_CODE, view: { traffic: { nodes: [3] } } },
+    { name: 'end', on: 'pull', show: WITH_CODE, view: PULL },
   ],
   casts: { pull: { knobs: { mode: 'pull' } } },
   facts: ({ pull }) => ({ peer: String(parentOf(pull.pull, 3)), runs: count(2000) }),

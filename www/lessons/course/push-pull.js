@@ -123,7 +123,7 @@ export default {
       until: '1 round',
       duration: 2,
       reveals: true,
-      view: { traffic: { nodes: WAITING }, trail: true, counts: false },
+      view: { traffic: { nodes: WAITING }, trail: true, counts: false, messages: { request: { label: 'pull' } } },
     },
     { name: 'push', on: 'push', ...RACE, duration: 8 },
     { name: 'pull', on: 'pull', ...RACE, duration: 6 },

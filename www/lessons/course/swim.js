@@ -96,6 +96,7 @@ export default {
     'gossip 4; protocol swim; nodes 5; seed 3395; set detector suspicion; set indirect-checks 2; ' +
     'set tcp-fallback false; set gossip false; set anti-entropy false',
   show: ['stage', CHAIN],
+  phone: 'stage',
   view: {
     places: { 1: [12, 50], 2: [50, 10], 3: [84, 50], 4: [50, 90], 5: [90, 8] },
     timers: [{ node: 1, id: 'suspicion', subject: 3 }],

@@ -17,7 +17,7 @@ export default {
     ],
     end: 'Hier durchsuchen {few} Vergleiche {small} Blätter. Eine Million Blätter bräuchte nur {million}.',
   },
-  question: 'Wie viele Hashes vergleichen sie ab der Wurzel?',
+  question: 'Wie viele Vergleiche ab der Wurzel finden dieses Blatt?',
   options: {
     one: '1',
     seven: '7',

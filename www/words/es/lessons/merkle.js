@@ -17,7 +17,7 @@ export default {
     ],
     end: 'Aquí, {few} comparaciones cubren {small} hojas. Un millón de hojas solo necesitaría {million}.',
   },
-  question: 'Desde la raíz, ¿cuántos hashes comparan?',
+  question: 'Desde la raíz, ¿cuántas comparaciones hallan esa hoja?',
   options: {
     one: '1',
     seven: '7',

@@ -6,8 +6,8 @@ export default {
     'valor a otro al azar en cada ronda. Con pull, cada nodo pregunta a otro al azar en cada ronda.',
   steps: {
     miss: [
-      'El nodo 3 escribe «{pizza}» y se cae. Luego el menú cambia a {sushi}.',
-      'El nodo 3 se cayó con {pizza} y se pierde el cambio a {sushi}.',
+      'El nodo 3 se ha caído, y el menú cambia de {pizza} a {sushi}.',
+      'El nodo 3 está caído y se pierde el cambio de {pizza} a {sushi}.',
     ],
     guess: 'El nodo 3 se reinicia con {pizza}. Los demás tienen {sushi}. Supón que nada se pierde.',
     push: [
