@@ -158,7 +158,7 @@ const lesson = {
       duration: 4,
       until: `node ${REPLICA} serves keys`,
       view: {
-        headline: { value: 'outage', note: 'unavailable', at: [27, 14], upright: [56, 8] },
+        headline: { value: 'outage', note: 'unavailable', at: [27, 14], upright: [52, 12] },
         traffic: { kinds: ['vote'] },
         trail: false,
       },

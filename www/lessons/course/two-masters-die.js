@@ -127,6 +127,7 @@ export default {
       duration: 4,
       view: {
         ...ELECTION,
+        dim: [6],
         tallies: votesOf([7]),
         headline: { value: 'outage', note: 'unavailable', at: [28, 84], upright: [20, 86] },
       },

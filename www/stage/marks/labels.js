@@ -23,7 +23,7 @@ const SPOTS = [
   [2.2, 0.9],
   [0.6, 1.9],
 ];
-/** Only an urgent label may use the spots after these, where it is less clear which arrow it names. */
+/** Only an urgent label, or one among a lesson's few arrows, may use the spots after these, where it is less clear which arrow it names. */
 const NEAR_SPOTS = 5;
 /** In ems. Arrows with the same text share a label that is this close. */
 const SHARED_REACH = 4;
@@ -56,7 +56,7 @@ export function drawLabels(context, scene) {
     // Half of the label's extent across the arrow.
     const across = (Math.abs(head.sin) * width + Math.abs(head.cos) * height) / 2;
     const along = (Math.abs(head.cos) * (width - height)) / 2;
-    const placed = space.place(key, 2 * (isUrgent ? SPOTS.length : NEAR_SPOTS), (index) => {
+    const placed = space.place(key, 2 * (isUrgent || layout.isPlaced ? SPOTS.length : NEAR_SPOTS), (index) => {
       const [behind, beyond] = SPOTS[index >> 1];
       const aside = (across + 0.75 * head.length + 4 + beyond * letters) * (index % 2 === 0 ? -1 : 1);
       const [x, y] = offset(head, -behind * letters - (behind > 0 ? 0.7 * along : 0), aside);

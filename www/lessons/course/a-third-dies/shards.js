@@ -72,6 +72,17 @@ function shardsIn(frame, { data, zones }) {
   });
 }
 
+/** @param {boolean} hasDarkZone */
+function legendEntries(hasDarkZone) {
+  const { roles } = words.figures;
+  const kinds = /** @type {const} */ (['master', 'replica', 'promoted', 'crashed']);
+  return [
+    ...kinds.map((role) => ({ text: roles[role], sample: drawNode({ x: 20, y: 0 }, 13, role) })),
+    { text: roles.down, swatch: DOWN },
+    ...(hasDarkZone ? [{ text: roles.dark, swatch: DARK }] : []),
+  ];
+}
+
 /** @type {import('../../../views/types.js').ViewKind<ShardsSpec, Frame>} */
 export const shardsView = {
   load: async ({ run }) => run.shown,
@@ -84,13 +95,7 @@ export const shardsView = {
     const title = isStopped ? text.rejecting(frame.refusing) : text.shardsUp(serving, shards.length);
     const names = spec.zones?.map((_, i) => text.zone(i + 1)) ?? [roles.master, roles.replica];
     const dark = spec.zones?.map((zone) => zone.every((node) => !isUp(frame, node - 1))) ?? [];
-    const kinds = /** @type {const} */ (['master', 'replica', 'promoted', 'crashed']);
-    const entries = [
-      ...kinds.map((role) => ({ text: roles[role], sample: drawNode({ x: 20, y: 0 }, 13, role) })),
-      { text: roles.down, swatch: DOWN },
-      ...(dark.includes(true) ? [{ text: roles.dark, swatch: DARK }] : []),
-    ];
-    const [head, key] = [heading(title, width), legend(entries, width)];
+    const [head, key] = [heading(title, width), legend(legendEntries(dark.includes(true)), width)];
     // On a phone each shard is a row: `along` counts through the shards, and `across` through one of them.
     const isNarrow = width < NARROW;
     const tall = Math.max(height - head.height - key.height - 8, isNarrow ? (shards.length + 1) * MIN_LANE : 160);

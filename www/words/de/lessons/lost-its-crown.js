@@ -38,7 +38,7 @@ export default {
     node: 'Knoten 1',
     alive: 'lebt',
     request: 'wähle mich',
-    claim: 'meine Schlüssel, Epoche {value}',
+    claim: 'meine, Epoche {value}',
     keeps: 'bleibt meist Master',
     loses: 'wird meist ersetzt',
   },

@@ -38,7 +38,7 @@ export default {
     node: 'Nodo 1',
     alive: 'vivo',
     request: 'vótame',
-    claim: 'mis claves, época {value}',
+    claim: 'mías, época {value}',
     keeps: 'suele seguir de maestro',
     loses: 'suele ser relevado',
   },
