@@ -3,7 +3,7 @@
 import { COURSE } from '../www/lessons/course.js';
 
 /** @param {import('../www/lessons/types.js').Shown} spec */
-const nameOf = (spec) => (spec === 'stage' ? spec : `${spec.kind ?? spec.figure}${spec.graph ?? ''}`);
+const nameOf = (spec) => (spec === 'stage' ? spec : `${spec.kind}${spec.graph ?? ''}`);
 
 /** @param {import('../www/lessons/types.js').Lesson} lesson */
 function countsOf({ id, steps, show = ['stage'] }) {

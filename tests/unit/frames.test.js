@@ -20,9 +20,8 @@ const MOVES = 60;
 const VALUES = ['pizza', 'sushi', 'soup', 'salad'];
 
 const page = new Page(await startEngine());
-const other = new Page(await startEngine());
-const [record, otherRecord] = [new Record(), new Record()];
-const rehearse = (script) => other.client.ask('rehearse', script);
+const record = new Record();
+const rehearse = (script) => page.client.ask('rehearse', script);
 
 /** Results over many seeds are not on the stage, so one run stands for them. */
 async function trackOf(lesson) {
@@ -35,15 +34,6 @@ async function trackOf(lesson) {
   return new Track(short, scripts, takesOf(played), player);
 }
 
-/** A view of another cast follows the page's clock in a second engine. */
-async function sourceOf({ source: cast }, track) {
-  if (!cast) return [page, record];
-  const setup = { ...track.setup(cast), commands: Object.values(track.takes[cast]).at(-1).commands };
-  if (JSON.stringify(setup) !== JSON.stringify(other.setup)) await other.open(setup);
-  await other.run.seek(page.run.shown.now);
-  return [other, otherRecord];
-}
-
 /** Returns the faults of what the step shows now, and where each picture has its nodes. */
 async function look(track) {
   const faults = [];
@@ -52,13 +42,12 @@ async function look(track) {
     if (shown === 'stage') {
       const scene = await page.draw();
       faults.push(...record.faultsOfScene(scene, page.setup));
-    } else if (shown.kind) {
+    } else {
       const spec = resolveSpec(shown, track);
       const kind = track.lesson.views?.[spec.kind] ?? VIEW_KINDS[spec.kind];
-      const [source, truth] = await sourceOf(spec, track);
-      const drawing = kind.draw(await kind.load(source, spec), spec, { ...PROJECTOR, clock: source.run.clock });
+      const drawing = kind.draw(await kind.load(page, spec), spec, { ...PROJECTOR, clock: page.run.clock });
       const markup = markupOf(drawing.body);
-      faults.push(...truth.faultsOfView(markup, source.setup, source.run).map((fault) => `${spec.kind}: ${fault}`));
+      faults.push(...record.faultsOfView(markup, page.setup, page.run).map((fault) => `${spec.kind}: ${fault}`));
       const discs = markup.matchAll(/data-node="(\d+)"[^>]*>\s*<circle cx="([\d.-]+)" cy="([\d.-]+)"/g);
       for (const [, node, x, y] of discs) places.set(`${spec.kind} ${index}: node ${node}`, [Number(x), Number(y)]);
     }

@@ -30,6 +30,7 @@ async function variationsOf(lesson) {
 for (const lesson of COURSE.filter(({ id, slider }) => slider && isSelected(id))) {
   test(`the slider of ${lesson.id} starts at the lesson's own run, and its claim holds at every value`, async (t) => {
     const { values, initial, claim = {} } = lesson.slider;
+    assert.notDeepEqual(claim, {}, 'the slider declares no claim');
     const { takes, variations } = await variationsOf(lesson);
     const last = lesson.steps.at(-1);
     const outcome = ({ [shownOn(last)]: { [last.name]: moment } }) => [moment.at, moment.frame.sent];

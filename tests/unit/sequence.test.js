@@ -126,7 +126,7 @@ test('messages sent in one go start at one point, and rows name their node', asy
 });
 
 test('the bar of a timer is open until the timer ends', async () => {
-  const spec = { kind, nodes: [1, 2], since: 0, until: 12e6, messageKinds: [], suspicionTimers: true };
+  const spec = { kind, why: { node: 1, about: { node: 2 } }, until: 12e6 };
   const outlineAt = async (seconds) => {
     const source = traced('protocol swim; nodes 2; set detector suspicion; at 1s kill 2', seconds);
     const { markup } = await view(source, spec);
@@ -141,7 +141,7 @@ test('a timeout that is drawn at a smaller scale than a shorter wait has a break
   const { accuser, at, condemned_at: until } = source.engine.detection().cases[0];
   const marks = async (spec) => (await view(source, { kind, ...spec })).all(/data-(wait|break)/g);
   assert.deepEqual(await marks({ why: { node: accuser } }), ['wait', 'wait', 'wait', 'break']);
-  const alone = { nodes: [accuser], since: at, until, messageKinds: [], hide: ['timer'], suspicionTimers: true };
+  const alone = { why: { node: accuser }, since: at, until, messageKinds: [], hide: ['timer'] };
   assert.deepEqual(await marks(alone), ['wait']);
 });
 
@@ -152,14 +152,6 @@ test('either all unanswered pings say so or none does', async () => {
     new Set((await view(source, spec, { ...PROJECTOR, width })).texts.filter((text) => /^ping( |$)/.test(text)));
   assert.deepEqual([...(await pings(1280))], ['ping (no answer)']);
   assert.deepEqual([...(await pings(760))], ['ping']);
-});
-
-test('the timer between a suspicion and its verdict can be named', async () => {
-  const source = traced('protocol swim; nodes 2; set detector suspicion; at 1s kill 2', 12);
-  const spec = { kind, nodes: [1, 2], since: 0, until: 12e6, messageKinds: [] };
-  const isTimer = (text) => /^suspicion.*: [\d.]+\ss$/.test(text);
-  assert.ok((await view(source, { ...spec, suspicionTimers: true })).texts.some(isTimer));
-  assert.ok(!(await view(source, spec)).texts.some(isTimer));
 });
 
 test('a view beside a diagram can leave out a chart’s lanes', async () => {

@@ -9,7 +9,6 @@ import { layOut } from '../../www/views/topology/graph-layout.js';
 import { withLinkToggled } from '../../www/views/topology/link-editor.js';
 import { EXAMPLES } from '../views/examples.js';
 import { glue, PHONE, PROJECTOR, play, view, WORKBENCH } from '../views/render.js';
-import { traced } from '../views/tracing.js';
 
 async function example(name, canvas) {
   const [scenario, seconds, spec] = EXAMPLES[name];
@@ -203,32 +202,7 @@ test('siblings are compared counter by counter, and a merge shows where its coun
     );
   assert.match(await drawn(0.9, { clocks: [2, 4] }), /\[n2: 1, n4: 0\]/);
   assert.match(await drawn(43), /n2: 2 (>|&gt;) 1 n4: 0 (<|&lt;) 1/);
-  assert.match(await drawn(43, { compareAt: 4 }), /mine pizza tea .*n2: 1 (<|&lt;) 2.* theirs .*n4: 0 (<|&lt;) 1/);
   assert.match(await drawn(46), /n2: max\(2, 1\) \+ 1 = 3 n4: max\(0, 1\) = 1/);
-  assert.match(
-    await drawn(0.9, { clocks: [2, 4], closeUp: 'counters' }),
-    /1 write through node.2 .* 0 writes through node.4/,
-  );
-  const merge = await drawn(46, { clocks: false, closeUp: 'merge' });
-  assert.match(merge, /pizza salad pizza tea reads both The application .* pizza salad tea writes through node.2/);
-  assert.match(await drawn(46, { cardLabels: { 'node 2 merges them': 'union' } }), /union/);
-});
-
-test('a hash ring marks the copies that a write and a read counted, and says what the read returned', async () => {
-  const cart = 'protocol dynamo; nodes 8; seed 3995; set tokens 1; at 0s put 1 item pizza';
-  const ring = { kind: 'topology', graph: 'preference-list', quorum: 2 };
-  assert.deepEqual((await view(traced(cart, 0.001), ring)).data.quorums, { write: [], read: [] });
-  assert.deepEqual((await view(traced(`${cart}; at 1s get 3`, 2), ring)).data.quorums, { write: [2, 4], read: [3, 4] });
-  const stale = traced(`${cart}; at 1s kill 3,4; at 1s put 1 item soup; at 4s restart 3,4; at 4001ms get 3`, 4.5);
-  assert.match((await view(stale, ring)).description, /^read returns: pizza\. write quorum: 2, 5\. read quorum: 3, 4/);
-  const { texts } = await view(stale, {
-    kind: 'sequence',
-    nodes: [2, 3, 4],
-    since: 4e6,
-    messageKinds: ['found'],
-    itemsOf: 'found',
-  });
-  assert.ok(texts.includes('pizza') && texts.includes('pizza, soup'));
 });
 
 test('a Merkle root can be written as the hash of its children', async () => {

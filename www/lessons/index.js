@@ -69,10 +69,9 @@ export default (app) => {
     paint,
     frame() {
       lessons.keepPace();
-      board.keepTime();
       if (host.ariaBusy !== String(isBusy())) app.refresh(); // What Next does changes when a step ends.
     },
     shared: () => lessons.shared,
-    figures: async () => (lessons.track?.strayed === false ? [stepFigure({ track: lessons.track, app, lessons })] : []),
+    figures: async () => (lessons.track?.strayed === false ? [stepFigure({ track: lessons.track, app })] : []),
   };
 };

@@ -83,7 +83,7 @@ export class Track {
 
   /** What a phone shows of a step that has both the stage and panels. */
   get phone() {
-    const isCode = this.shows.every((spec) => spec === 'stage' || ('kind' in spec && spec.kind === 'code'));
+    const isCode = this.shows.every((spec) => spec === 'stage' || spec.kind === 'code');
     return this.step.phone ?? this.lesson.phone ?? (isCode ? 'stage' : 'both');
   }
 

@@ -63,10 +63,7 @@ export interface StageView extends Partial<Omit<import('../stage/staging.js').St
   rounds?: boolean;
 }
 
-export type Shown = 'stage' | PanelSpec;
-
-/** `weight` is a panel's width relative to the others. Default: 1. */
-export type PanelSpec = (ViewSpec | FigureSpec) & { weight?: number };
+export type Shown = 'stage' | ViewSpec;
 
 /** A spec of www/views/types.d.ts. The fields listed here take names; all others are passed on unchanged. */
 export interface ViewSpec {
@@ -75,20 +72,11 @@ export interface ViewSpec {
   since?: string | number;
   /** The end of the named step, or microseconds. */
   until?: string | number;
-  /** Ends the time axis this many microseconds after `since`, so that it holds still while the slider moves. */
-  window?: number;
-  /** A timeline's rows. Their labels are keys of `words.labels`. */
-  spans?: import('../views/timeline.js').SpanSpec[];
-  /** Keys of `words.labels`. */
-  messageLabels?: Record<string, string>;
-  nodeLabels?: Record<string, string>;
-  rowLabels?: Record<string, string>;
-  cardLabels?: Record<string, string>;
+  /** Its width relative to the other views. Default: 1. */
+  weight?: number;
+  /** These two are keys of `words.labels`. */
   title?: string;
   merge?: string;
-  versionLabel?: string;
-  /** A cast other than the one on screen; at most one per step. */
-  source?: string;
   /** Reads what a lesson's own view needs from the rehearsed runs. The view gets the result as `spec.data`. */
   data?(takes: Takes, label: (name: string) => string, typical: Record<string, number> | undefined, cast: string): unknown;
   /** The `text` view's slide, and the fragments that later steps add to it. */
@@ -97,46 +85,6 @@ export interface ViewSpec {
   /** A key of `Lesson.plots`. */
   plot?: string;
   [field: string]: unknown;
-}
-
-/** The options of each figure in figures/. */
-export interface FigureSpecs {
-  /** `of` is a key of both `Lesson.bars` and `words.labels`. `whole` draws each bar on a track of that length. */
-  bars: { of: string; whole?: number; max?: number };
-  /** `step` is the one that `watches`. Casts are named by `words.options`. `column` of `words.table` is repeated. */
-  failure: { step: string; column: number };
-  table: object;
-  text: { items: import('./custom/types.js').Item[]; upcoming?: import('./custom/types.js').Item[] };
-}
-
-export type FigureSpec = { [Name in keyof FigureSpecs]: { figure: Name } & FigureSpecs[Name] }[keyof FigureSpecs];
-
-export interface PanelContext {
-  track: import('./track.js').Track;
-  app: import('../app.js').App;
-  lessons: import('./lessons.js').Lessons;
-}
-
-/** In pixels; `em` is the font size. */
-export interface Size {
-  width: number;
-  height: number;
-  em: number;
-}
-
-/** Called when the figure appears. Returns the function that draws it. `signal` aborts when it is removed. */
-export type Figure<Name extends keyof FigureSpecs> = (
-  spec: FigureSpecs[Name],
-  context: PanelContext & { redraw(): void; signal: AbortSignal },
-) => (size: Size) => unknown;
-
-export interface Bar {
-  /** A key of `words.labels`, or text that is already translated. */
-  label: string;
-  value: number;
-  /** The value with its unit. */
-  text: string;
-  highlight?: boolean;
 }
 
 /** A failure that the scenario's own commands bring, and who is looked at. */
@@ -231,7 +179,7 @@ export interface Slider {
   /** The numbers that the slider is about, from one run. Use Infinity for what never happened. */
   measure?(take: Take, takes: Takes): Record<string, number>;
   /**
-   * How the median of each measure moves as the value grows; a test checks every value. `rises` and `falls` allow
+   * How the median of each measure moves as the value grows; a test checks every value of every built-in slider. `rises` and `falls` allow
    * level stretches, but the ends must differ. A function gets the medians in the order of `values`.
    */
   claim?: Record<string, 'rises' | 'falls' | ((medians: number[]) => boolean)>;
@@ -268,10 +216,8 @@ export interface Words {
   why: string;
   /** The one sentence to remember. */
   takeaway: string;
-  /** Titles of views and labels in figures. */
+  /** Titles of views, and labels in them and on the stage. */
   labels?: Record<string, string>;
-  /** For the `table` figure: a row of headings, then rows whose first cell names them. */
-  table?: string[][];
   /** For the speaker's eyes only. */
   teacher: string;
   /** `result` replaces the last step's caption once the slider has moved, and must be true at every `{value}`. */
@@ -303,8 +249,6 @@ export interface Lesson {
   show?: Shown[];
   phone?: Step['phone'];
   view?: StageView;
-  /** The data of each `bars` figure, read from the runs. */
-  bars?: Record<string, (takes: Takes, typical?: Record<string, number>) => Bar[]>;
   /** The data of each `plot` view. `label` looks up `words.labels`. It is called again whenever `shown` changes. */
   plots?: Record<string, (takes: Takes, label: (name: string) => string, shown: { step: string; cast: string; now: number }) => import('../views/types.js').Plot>;
   /** Drawings that only this lesson uses, by the `kind` of its specs. They live in `course/<lesson>/`. */

@@ -1,14 +1,12 @@
 /** The Chart view: a gauge over time against its threshold, under lanes that show what was really happening. */
 import { nothing } from '../vendor/lit-html-3.3.3.js';
 import { decimal, translated, words } from '../words/words.js';
-import { drawGaps } from './chart-gaps.js';
 import { describePlot, drawPlot } from './plot/index.js';
 import { COLOR, disc, heading, label, paragraph, path, rectangle, STATUS_STYLE } from './shapes.js';
 import { textWidth } from './text.js';
 
 /** @import { Gauge } from './reports.js' */
 /** @import { ChartSpec, Plot, ViewKind } from './types.js' */
-/** @typedef {ChartSpec & { zero?: number }} Spec `zero` is the time that the x axis calls 0 s. */
 
 const SECOND_US = 1_000_000;
 const MIN_SPAN_US = 5 * SECOND_US;
@@ -53,20 +51,8 @@ function marksOf({ marks }) {
 }
 
 /**
- * Ticks that count from `zero`. Times are in seconds.
- * @param {number} zero
- * @param {number} end
- */
-function clockFrom(zero, end) {
-  return {
-    ticks: Array.from({ length: Math.floor(end - zero) + 1 }, (_, i) => zero + i),
-    format: (/** @type {number} */ time) => `${decimal(time - zero, 1, 0)} s`,
-  };
-}
-
-/**
  * @param {Gauge} gauge
- * @param {Spec} spec
+ * @param {ChartSpec} spec
  * @param {Gauge[]} peers
  * @returns {Plot}
  */
@@ -75,10 +61,9 @@ function plotOf(gauge, spec, peers) {
   const [title, unit] = [translated(gauge.title), gauge.unit === 's' ? words.views.seconds : translated(gauge.unit)];
   const until = spec.until ?? since + Math.max(1, Math.ceil((gauge.until - since) / MIN_SPAN_US)) * MIN_SPAN_US;
   const alike = [gauge, ...peers.filter(({ name, unit }) => name === gauge.name && unit === gauge.unit)];
-  const clock = spec.zero ? clockFrom(spec.zero / SECOND_US, until / SECOND_US) : {};
   return {
     title,
-    x: { label: '', suffix: ' s', min: since / SECOND_US, max: until / SECOND_US, ...clock },
+    x: { label: '', suffix: ' s', min: since / SECOND_US, max: until / SECOND_US },
     y: {
       label: spec.title === undefined ? unit : `${title} (${unit})`,
       shortLabel: unit,
@@ -144,7 +129,7 @@ function drawNodes({ subject, observer, truth, ticks }, top, middle) {
   ];
 }
 
-/** @type {ViewKind<Spec, Gauge>} */
+/** @type {ViewKind<ChartSpec, Gauge>} */
 export const chartView = {
   async load({ client }, { gauge, observer, subject, nodes, since }) {
     const name = gauge ?? (await client.ask('reports')).gauges[0].name;
@@ -152,7 +137,6 @@ export const chartView = {
   },
 
   draw(gauge, spec, canvas) {
-    if (spec.gaps) return drawGaps(gauge, spec, canvas);
     const { width, height, peers = [] } = canvas;
     const plot = plotOf(gauge, spec, /** @type {Gauge[]} */ (peers));
     const head = heading(spec.title ?? plot.title, width);

@@ -41,8 +41,6 @@ export interface Row extends Omit<Rust.Row, Derived | 'items' | 'status'>, Parti
   status: Status;
   /** Whether it has changed since the last action. The view adds this. */
   affected?: boolean;
-  /** What to call the version. The view adds this. */
-  versionLabel?: string;
 }
 
 export interface Card extends Omit<Rust.Card, 'rows'> {
@@ -114,8 +112,6 @@ export interface Graph extends Omit<Rust.Graph, 'vertices' | 'notes'> {
   notes: (Omit<Rust.Note, 'status'> & { status: Status })[];
   /** Each node's side of a partition. The view adds this. */
   sides?: number[];
-  /** The nodes that the latest write and read counted. The view adds this. */
-  quorums?: Record<'write' | 'read', number[]>;
 }
 
 export interface Vertex extends Omit<Rust.Vertex, 'status' | 'card'> {

@@ -33,9 +33,8 @@ export const itemText = ({ text, literal }) => (literal ? text : translated(text
 export const rowLabel = (row) => (row.literal ? row.label : translated(row.label));
 
 /** @param {FoldedRow} row */
-function versionText({ version, firstVersion, versionLabel }) {
+function versionText({ version, firstVersion }) {
   if (version === null) return '';
-  if (versionLabel) return `${versionLabel} ${count(version)}`;
   return firstVersion === undefined ? `v${count(version)}` : `v${count(firstVersion)}–v${count(version)}`;
 }
 

@@ -25,16 +25,6 @@ export async function loadEvents({ client, run }, window) {
 }
 
 /**
- * Returns the rows of a message's contents.
- * @param {import('./types.js').Source} source
- * @param {Pick<TraceEvent, 'node' | 'peer' | 'at' | 'message'>} send
- */
-export async function loadContents({ client }, { node, peer, at, message }) {
-  const [card] = await client.ask('contents', { from: node, to: peer, kind: message?.kind, sent_at: at });
-  return card?.rows ?? [];
-}
-
-/**
  * Returns the first event at or after `since` that has all the fields of `pattern`.
  * @param {TraceEvent[]} events
  * @param {EventPattern} pattern

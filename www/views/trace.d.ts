@@ -77,20 +77,10 @@ export interface SequenceSpec extends BaseSpec {
   explanation?: Explanation;
   /** Keeps only messages of these kinds, by name. */
   messageKinds?: string[];
-  /** Replaces the labels of these kinds of message, by name. */
-  messageLabels?: Record<string, string>;
-  /** Labels messages of this kind with the items that they carry. */
-  itemsOf?: string;
   /** Keeps only messages of exchanges that these nodes began. */
   startedBy?: number[];
-  /** Keeps only verdicts on this node. */
-  subject?: number;
   /** Leaves out events of these kinds. */
   hide?: TraceEvent['kind'][];
-  /** Names the incarnation number of each verdict. Default: only in a chain with a refutation. */
-  counters?: boolean;
-  /** Names the timer between a suspicion and its verdict, as a diagram with `why` always does. */
-  suspicionTimers?: boolean;
   /** Labels a message to a crashed node "no answer" rather than "lost". */
   noAnswer?: boolean;
   /** Counts time from `since` rather than from the start of the run. */

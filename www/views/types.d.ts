@@ -41,16 +41,6 @@ export interface StateSpec extends BaseSpec {
   sections?: Row['section'][];
   /** Keeps only rows with these keys. */
   keys?: string[];
-  /** Keeps only rows with these keys, in this order, and replaces their labels. */
-  rowLabels?: Record<string, string>;
-  /** Replaces the titles of cards: a node's by its number, and a message's by its kind or as `KIND from NODE`. */
-  cardLabels?: Record<string, string>;
-  /** Replaces the labels of messages, by the names of their kinds. */
-  messageLabels?: Record<string, string>;
-  /** `false` leaves out version numbers. */
-  versions?: boolean;
-  /** What to call a version number, in place of "v". */
-  versionLabel?: string;
   /** With two nodes: how many of the latest messages between them to draw. Default: 3. */
   messages?: number;
   /** `false` hides a message until it arrives, so that a lesson can add one per step. */
@@ -66,12 +56,6 @@ export interface StateSpec extends BaseSpec {
   neutral?: boolean;
   /** `false` leaves out the cards' titles. */
   cardTitles?: boolean;
-  /** For a run in which the highest version is wrong: blue is not called "up to date", and nothing is "missing". */
-  byVersion?: boolean;
-  /** Shows a counter as its value and one count per writer. */
-  counts?: boolean;
-  /** With two nodes: draws what each held at `since` above the messages, and what it holds now below. */
-  beforeAndAfter?: boolean;
 }
 
 /** The row `value` of each node over time, from the start of the run, with crashes and partitions. */
@@ -86,14 +70,6 @@ export interface HistorySpec extends BaseSpec {
   copies?: boolean;
 }
 
-/** The version that the first of two nodes sent and the one that the second now holds, in binary. */
-export interface BitsSpec extends BaseSpec {
-  kind: 'bits';
-  nodes: number[];
-  /** Adds each version's CRC-32, and rejects the message if they differ. */
-  checksums?: boolean;
-}
-
 /** A gauge over time. Charts of one gauge in one host share their y axis. */
 export interface ChartSpec extends BaseSpec {
   kind: 'chart';
@@ -105,13 +81,6 @@ export interface ChartSpec extends BaseSpec {
   lanes?: boolean;
   /** The y axis reaches at least this far. */
   max?: number;
-  /**
-   * For exponential φ: draws the gaps between heartbeats and their mean instead. `timeout` also adds φ against
-   * silence, with the timeout's formula. `odds` draws only φ, with the probabilities that it stands for.
-   */
-  gaps?: 'mean' | 'timeout' | 'odds';
-  /** The longest gap that the detector counts. Longer ones are drawn as ignored. */
-  longestGap?: number;
 }
 
 /** Lines from data that the caller already has, such as a sweep. */
@@ -119,42 +88,6 @@ export interface PlotSpec extends BaseSpec {
   kind: 'plot';
   /** A function gets the moment on screen, so that the lines can grow. */
   plot: Plot | ((now: number) => Plot);
-}
-
-/** The stages of a gossip storm, from cause to effect. */
-export type Effect = 'rejoins' | 'delay' | 'lateAcks' | 'suspicions' | 'dead' | 'gossip';
-
-/** A server's send queue and its delay since the start of the run. It needs a limited link capacity. */
-export interface QueueSpec extends BaseSpec {
-  kind: 'queue';
-  node: number;
-  /** The protocol's names for the messages that the view tells apart. */
-  messageKinds: Record<'memberList' | 'gossip' | 'ping' | 'ack', string[]>;
-  /** An ack that waits longer than this is late. */
-  deadline: number;
-  /**
-   * The message to point out in the queue: the latest ack (default), the first refutation, the latest suspicion, or
-   * the first late ping, whose wait is drawn against the deadline in place of the chart.
-   */
-  follow?: 'ack' | 'refutation' | 'suspicion' | 'ping' | 'none';
-  /** Draws this suspicion timeout in place of the deadline, and marks when the refutation was queued. */
-  timeout?: number;
-  /** Draws this node's first suspicion timer against that refutation's wait, in place of the chart. */
-  accuser?: number;
-  /** Marks this time as the last restart. */
-  lastRestart?: number;
-  /** The y axis reaches at least this many seconds. */
-  max?: number;
-  /** What to draw besides the chart. Default: all but `requests`, which marks the nodes that rejoin. */
-  parts?: ('messages' | 'beliefs' | 'requests' | 'loop')[];
-  /** A queue with this much delay fills its lane. */
-  span: number;
-  /** Says how many live nodes were declared dead: in the loop, or else above the chart. */
-  countDead?: boolean;
-  /** Stops the loop at this effect, so that a lesson can add one per step. */
-  upTo?: Effect;
-  /** Marks when the queue has drained. */
-  markRecovery?: boolean;
 }
 
 export interface TopologySpec extends BaseSpec {
@@ -170,18 +103,8 @@ export interface TopologySpec extends BaseSpec {
   layoutLike?: Graph;
   /** Leaves out the graph's notes and does not mark values as up to date or stale. */
   neutral?: boolean;
-  /** Draws messages of these kinds, by name, that arrived after `since` in place of their links, with these labels. */
-  messageLabels?: Record<string, string>;
   /** `false` leaves out vector clocks. A list of nodes shows their counters, even those that are still zero. */
   clocks?: boolean | number[];
-  /** In the graph `versions`: compares the sibling that this node wrote with the other one. */
-  compareAt?: number;
-  /** In the graph `versions`: explains the newest version's counters, or how the application merged it. */
-  closeUp?: 'counters' | 'merge';
-  /** In the graph `preference-list`: marks the copies that the latest write and read counted, this many for each. */
-  quorum?: number;
-  /** Replaces the titles of cards and the labels of links, by their English text. */
-  cardLabels?: Record<string, string>;
   /** In the graph `merkle`: writes each root as the hash of its children, if the trees are side by side. */
   formula?: boolean;
   /** `false` leaves out the bars that compare byte counts. */

@@ -24,7 +24,9 @@ function isPictured({ step, isLast, lesson, moment: { frame } }) {
 /**
  * Stops early when `signal` aborts.
  * @param {import('./plan.js').Plan} plan
- * @param {Omit<import('../types.js').PanelContext, 'track'> & {
+ * @param {{
+ *   app: import('../../app.js').App,
+ *   lessons: import('../lessons.js').Lessons,
  *   signal: AbortSignal,
  *   onProgress(index: number): void,
  * }} context
@@ -44,7 +46,7 @@ export async function prepareHandouts(plan, { app, lessons, signal, onProgress }
         if (signal.aborted || !isPictured(track)) continue;
         const { commands, at } = track.moment;
         const source = await replay(client, { ...track.setup(), commands }, at, STILL_SPEED);
-        const figure = { ...stepFigure({ track, app, lessons }), title: () => '' };
+        const figure = { ...stepFigure({ track, app }), title: () => '' };
         images.set(place, (await stillOf(figure, source, 'light')).toDataURL());
       }
       chapters.push({ track, images });

@@ -281,7 +281,7 @@ export const plotView = {
     const head = heading(spec.title ?? plot.title, width);
     const { body, bottom } = drawPlot(plot, { x: 0, y: head.height, width, height: height - head.height });
     return {
-      title: spec.title || plot.title,
+      title: spec.title || plot.title || plot.y.label,
       description: describePlot(plot),
       body: [head.body, body],
       height: bottom,

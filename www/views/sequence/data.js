@@ -61,7 +61,6 @@ export async function loadSequence({ client, run }, spec) {
   const showsAll = nodes.length === 1 && shown.nodes <= SMALL_CLUSTER && spec.until === undefined;
   const lifelines = showsAll ? [...new Set([...nodes, ...allNodes(shown)])] : nodes;
   const linked = link(events ?? [], run);
-  if (spec.suspicionTimers) linkSuspicions(linked);
   const isLive = spec.since === undefined && spec.until === undefined;
   const kept = select(isLive ? foldRepeats(linked, until) : linked, spec, nodes);
   return { ...common, explanation: null, nodes: lifelines, events: isLive ? withoutRoutineTimers(kept) : kept };
@@ -74,19 +73,6 @@ export async function loadSequence({ client, run }, spec) {
 function withoutRoutineTimers(events) {
   const causes = new Set(events.filter(({ kind }) => kind !== 'send').map(({ cause }) => cause));
   return events.filter((event) => event.kind !== 'timer' || causes.has(event));
-}
-
-/**
- * Makes the suspicion that started a timer the grounds of the verdict that ends it.
- * @param {LinkedEvent[]} events
- */
-function linkSuspicions(events) {
-  const suspicions = events.filter(({ belief }) => belief === 'suspect');
-  for (const event of events.filter((one) => isOwnAccusation(one) && one.belief === 'dead')) {
-    event.basis ??= suspicions.findLast(
-      ({ node, peer, at }) => node === event.node && peer === event.peer && at < event.at,
-    );
-  }
 }
 
 /** @param {{ nodes: number }} frame */
@@ -108,7 +94,7 @@ function defaultNodes({ shown, acts }) {
  * @param {SequenceSpec} spec
  * @param {number[]} nodes Empty for all.
  */
-function select(events, { since = 0, messageKinds, startedBy, subject, hide = [] }, nodes) {
+function select(events, { since = 0, messageKinds, startedBy, hide = [] }, nodes) {
   const isShown = (/** @type {number} */ node) => nodes.length === 0 || nodes.includes(node);
   const executed = new Set(events.map(({ cause }) => cause));
   /**
@@ -119,9 +105,8 @@ function select(events, { since = 0, messageKinds, startedBy, subject, hide = []
     const { kind, node, peer, cause } = event;
     if (event.at < since || hide.includes(kind)) return false;
     if (kind === 'command') return !executed.has(event);
-    if (kind === 'counter' && subject) return peer === subject && isShown(node);
     if (kind === 'receive') return cause !== undefined && isWanted(cause);
-    if (kind !== 'send') return isShown(node) && (kind !== 'verdict' || !subject || peer === subject);
+    if (kind !== 'send') return isShown(node);
     const isRelayed = cause?.kind === 'receive' && isShown(cause.peer);
     const hasEnds = nodes.length === 1 ? isShown(node) || isShown(peer) || isRelayed : isShown(node) && isShown(peer);
     return hasEnds && (messageKinds?.includes(event.name) ?? true) && (startedBy?.includes(initiator(event)) ?? true);

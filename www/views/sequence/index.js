@@ -1,10 +1,8 @@
 /** The Sequence view: a space-time diagram of messages, timers and what they changed. */
 import { svg } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
-import { itemText } from '../rows.js';
 import { COLOR, heading, label, NARROW, paragraph, rectangle } from '../shapes.js';
 import { FONT, textWidth, truncate, wrap } from '../text.js';
-import { loadContents } from '../trace-events.js';
 import { loadSequence } from './data.js';
 import { layOut } from './layout.js';
 import { HEAD_RADIUS, heads, leader, lifeline, row, waitBar } from './marks.js';
@@ -28,16 +26,7 @@ const MAX_LATEST = 80;
 /** @type {import('../types.js').ViewKind<SequenceSpec, SequenceData>} */
 export const sequenceView = {
   animated: true,
-  async load(source, spec) {
-    const data = await loadSequence(source, spec);
-    for (const event of data.events) if (event.message) event.label = spec.messageLabels?.[event.name] ?? event.label;
-    for (const event of data.events) {
-      if (event.message && event.name === spec.itemsOf) {
-        event.label = (await loadContents(source, event)).flatMap(({ items }) => items.map(itemText)).join(', ');
-      }
-    }
-    return data;
-  },
+  load: loadSequence,
   draw(data, spec, canvas) {
     const title = heading(spec.title ?? '', canvas.width);
     const isOver = spec.until === undefined || canvas.clock >= spec.until;
@@ -130,7 +119,7 @@ function arrange(data, spec, { width, clock, press }, top, limit) {
   const isWhole = data.explanation !== null || spec.until !== undefined;
   const room = limit - top - 20;
   const maxColumns = Math.max(4, Math.round((stacked ? width : width - 260) / MIN_SPACING));
-  const counters = spec.counters ?? (data.explanation !== null && data.events.some(isRefutation));
+  const counters = data.explanation !== null && data.events.some(isRefutation);
   const widthOfTime = (/** @type {string} */ text) => textWidth(text.replaceAll('1', '0')) + 14;
   const maxLabel = stacked ? Infinity : GUTTER_SHARE * width - widthOfTime(timeText(data.events.at(-1)?.at ?? 0, 2));
   const text = wordingFor(data.events, !isWhole || (stacked && counters) ? 0 : Math.min(maxLabel, width - INDENT));

@@ -12,7 +12,7 @@ import { rowText, waitText } from './text.js';
 /**
  * @typedef {object} Diagram
  * @property {SequenceData} data
- * @property {import('../trace.js').SequenceSpec} spec
+ * @property {import('../trace.js').SequenceSpec & { counters: boolean }} spec `counters` names incarnation numbers.
  * @property {import('./layout.js').Layout} layout
  * @property {(node: number) => number} x
  * @property {(event: LinkedEvent) => number} y

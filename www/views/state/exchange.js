@@ -51,22 +51,6 @@ export function messageCards(messages, { width, height, size }) {
 }
 
 /**
- * Returns what a node held before an exchange. Rows that the exchange replaced are stale.
- * @param {import('../reports.js').NodeCard} card
- * @returns {import('../reports.js').NodeCard}
- */
-function earlierCard(card) {
-  const { before, empty } = words.views;
-  const replaced = card.rows.filter(({ status }) => status === 'new').map(({ key }) => key);
-  return {
-    ...card,
-    title: card.before.length > 0 ? before : `${before}: ${empty}`,
-    rows: card.before.map((row) => (replaced.includes(row.key) ? { ...row, status: 'stale' } : row)),
-    informed: false,
-  };
-}
-
-/**
  * @param {StateData} data
  * @param {number} width
  * @param {number} height
@@ -97,10 +81,9 @@ function drawStacked({ cards, messages }, width, height) {
  * @param {StateData} data
  * @param {number} width
  * @param {number} height
- * @param {boolean} [beforeAndAfter] Needs a wide view.
  * @returns {{ body: unknown, height: number }}
  */
-export function drawExchange(data, width, height, beforeAndAfter = false) {
+export function drawExchange(data, width, height) {
   if (width < NARROW) return drawStacked(data, width, height);
   const { cards, messages } = data;
   const wide = width >= WIDE;
@@ -110,24 +93,17 @@ export function drawExchange(data, width, height, beforeAndAfter = false) {
   const mirrored = (/** @type {number} */ side, /** @type {number} */ x) => (side === 0 ? x : width - x);
   const size = wide && [...cards, ...messages].every(({ rows }) => rows.length <= 1) ? 38 : 26;
   const space = { width: cardWidth, maxHeight: height - top - 4, minHeight: wide ? 80 : height - top - 4, size };
-  const twice = wide && beforeAndAfter;
-  const earlier = cards.map(earlierCard);
-  const later = cards.map((card) => ({ ...card, title: words.views.after }));
-  const drawn = drawMatchingCards(twice ? [...earlier, ...later] : cards, space);
-  const holders = drawn.map((card, i) => {
-    const [side, isBelow] = [i % 2, i >= 2];
-    const cardTop = isBelow ? height - card.height - 4 : top;
-    const center = { x: mirrored(side, wide ? lifeline : cardWidth / 2), y: wide ? cardTop + 38 : 33 };
-    const holder = twice && !isBelow ? earlier[side] : cards[side];
+  const holders = drawMatchingCards(cards, space).map((card, side) => {
+    const center = { x: mirrored(side, wide ? lifeline : cardWidth / 2), y: wide ? top + 38 : 33 };
     return [
-      isBelow ? nothing : path(`M${center.x} ${center.y}V${wide ? height - 4 : top}`, { color: COLOR.line, width: 4 }),
+      path(`M${center.x} ${center.y}V${wide ? height - 4 : top}`, { color: COLOR.line, width: 4 }),
       wide ? path(`M${center.x} ${center.y}H${mirrored(side, cardWidth)}`) : nothing,
-      disc(center, wide ? 38 : 30, { ...holder, status: holderStatus(holder) }),
-      translate(side === 0 ? 1 : width - cardWidth - 1, cardTop, card.body),
+      disc(center, wide ? 38 : 30, { ...cards[side], status: holderStatus(cards[side]) }),
+      translate(side === 0 ? 1 : width - cardWidth - 1, top, card.body),
     ];
   });
   const span = width - 2 * lifeline;
-  let y = twice ? Math.max(40, height / 2 - 70 * messages.length) : 40;
+  let y = 40;
   const room = height - y - messages.length * (NAME_HEIGHT + 12);
   const between = messageCards(messages, { width: span - (wide ? 130 : 64), height: room, size }).map((card, i) => {
     const side = messages[i].from === cards[0].node ? 0 : 1;
@@ -147,7 +123,7 @@ export function drawExchange(data, width, height, beforeAndAfter = false) {
   });
   // A presenter cannot scroll, so the oldest message makes room.
   if (y - 8 > height && messages.length > 1) {
-    return drawExchange({ cards, messages: messages.slice(1) }, width, height, beforeAndAfter);
+    return drawExchange({ cards, messages: messages.slice(1) }, width, height);
   }
   return { body: [holders, between], height: y - 8 };
 }

@@ -32,34 +32,14 @@ const GAP = 14;
  * @returns {Kind}
  */
 function filterRows(card, spec) {
-  const { sections, keys, neutral, counts, cardTitles, byVersion, versionLabel, versions = true } = spec;
+  const { sections, keys, neutral, cardTitles } = spec;
   const wanted = (/** @type {Card['rows'][number]} */ row) =>
-    (sections?.includes(row.section) ?? true) &&
-    (keys?.includes(row.key) ?? true) &&
-    !(byVersion && row.status === 'missing');
+    (sections?.includes(row.section) ?? true) && (keys?.includes(row.key) ?? true);
   // Omitted rows continue the last one's section.
   const continues = !keys && card.rows.slice(-1).every(wanted);
-  const kept = card.rows.filter(wanted).map((row) => (versions ? { ...row, versionLabel } : { ...row, version: null }));
-  const rows = [...(counts ? countRows(card.rows) : []), ...kept];
+  const rows = card.rows.filter(wanted);
   const title = cardTitles === false ? '' : card.title;
   return { ...card, title, rows: neutral ? rows.map(neutralRow) : rows, omitted: continues ? card.omitted : 0 };
-}
-
-/**
- * Applies the spec's own names for a card and its rows.
- * @template {Card} Kind
- * @param {Kind} card
- * @param {StateSpec} spec
- * @param {(string | number)[]} names The card's possible keys in `cardLabels`, most specific first.
- * @returns {Kind}
- */
-function relabel(card, { rowLabels, cardLabels }, ...names) {
-  const titled = { ...card, title: names.reduceRight((title, name) => cardLabels?.[name] ?? title, card.title) };
-  if (!rowLabels) return titled;
-  const rows = Object.entries(rowLabels).flatMap(([key, label]) =>
-    card.rows.filter((row) => row.key === key).map((row) => ({ ...row, label, literal: true })),
-  );
-  return { ...titled, rows, omitted: 0 };
 }
 
 /** @param {Card['rows'][number]} row */
@@ -100,9 +80,9 @@ async function loadMessages({ client, run }, spec, nodes) {
     .slice(spec.merge ? 0 : -(spec.messages ?? DEFAULT_MESSAGES))
     .map((message) => {
       const kind = kinds[message.kind];
-      const card = relabel(filterRows(message, spec), spec, `${kind?.name} from ${message.from}`, kind?.name);
+      const card = filterRows(message, spec);
       const rows = message.outcome === 'lost' ? card.rows.map(unchanged) : card.rows;
-      return { ...card, rows, name: spec.messageLabels?.[kind?.name] ?? kind?.label ?? '' };
+      return { ...card, rows, name: kind?.label ?? '' };
     });
 }
 
@@ -167,7 +147,7 @@ function drawCards(data, spec, width, height) {
   const { cards } = data;
   if (cards.length === 2 && spec.messages !== 0) {
     if (spec.merge) return drawMerge(data, spec.merge, width, height);
-    return drawExchange(data, width, height, spec.beforeAndAfter);
+    return drawExchange(data, width, height);
   }
   const short = cards.every(({ title, rows }) => !title && rows.length <= 1 && (rows[0]?.items.length ?? 0) <= 3);
   return (short && height / cards.length >= MIN_LIST_PITCH ? drawList : drawGrid)(cards, width, height);
@@ -190,8 +170,8 @@ function describe({ cards, messages }) {
  * @param {StateSpec} spec
  * @param {number} width
  */
-function drawLegend({ cards, messages }, { byVersion, merge, neutral }, width) {
-  const names = { ...words.views.status, ...(byVersion && words.views.versionStatus) };
+function drawLegend({ cards, messages }, { merge, neutral }, width) {
+  const names = words.views.status;
   const all = [...cards, ...messages].flatMap((card) => card.rows);
   const rows = [
     ...all.filter(({ section }) => section !== 'details'),
@@ -233,7 +213,7 @@ export const stateView = {
     ]);
     const before = (/** @type {NodeCard} */ card) => filterRows({ ...card, rows: card.before }, spec).rows;
     const prepare = (/** @type {NodeCard} */ card) => ({
-      ...relabel(affectedFirst(filterRows(card, spec), keys?.get(card.node) ?? []), spec, card.node),
+      ...affectedFirst(filterRows(card, spec), keys?.get(card.node) ?? []),
       before: before(card),
       behind: !spec.neutral && spec.keys?.includes('value') && card.rows.some(lacksWrite),
       informed: !spec.neutral && shown.updates > 0 && (shown.state[card.node - 1] & NODE.KNOWS) !== 0,

@@ -1,8 +1,5 @@
 /** Two siblings' vector clocks, compared counter by counter. */
-import { words } from '../../words/words.js';
-import { drawCard } from '../card.js';
-import { counterText, neutralRow } from '../rows.js';
-import { COLOR, label, paragraph, translate } from '../shapes.js';
+import { counterText } from '../rows.js';
 
 /** @import { Vertex } from '../reports.js' */
 
@@ -46,28 +43,4 @@ export function deriveCounters(merged, parents) {
     const added = counter - Math.max(...inherited);
     return `n${node}: max(${inherited.join(', ')})${added > 0 ? ` + ${added}` : ''} = ${counter}`;
   });
-}
-
-/**
- * Draws a node's own version and its sibling, each with the counter that keeps it from replacing the other.
- * @param {Vertex[]} pair The node's own version comes first.
- * @param {number} width
- * @param {number} height
- */
-export function drawClockComparison(pair, width, height) {
-  const { owners, covers, no } = words.code.siblings;
-  const [size, gap] = height < 380 ? [22, 12] : [28, 34];
-  let y = 0;
-  const body = pair.map((vertex, side) => {
-    const rows = vertex.card?.rows.map((row) => ({ ...neutralRow(row), label: '' })) ?? [];
-    const card = drawCard({ title: '', omitted: 0, rows }, { width: width - 124, size, clockBelow: true });
-    const behind = compareCounters(vertex, pair[1 - side]).find(({ isBehind }) => isBehind);
-    const test = `${covers(owners[side], owners[1 - side])} ${no(behind?.text ?? '')}`;
-    const verdict = paragraph(2, card.height + 10, test, width - 4, { size: size - 2, weight: 650 });
-    const top = y;
-    y += card.height + verdict.height + 10 + gap;
-    const name = label(2, card.height / 2, owners[side], { size, weight: 650, color: COLOR.soft });
-    return translate(0, top, [name, translate(120, 2, card.body), verdict.body]);
-  });
-  return { body: translate(0, Math.max(0, height - y + gap) / 2, body), height: y - gap };
 }

@@ -1,10 +1,10 @@
-/** Shows, on a network's links, the route that the latest update took. */
+/** Shows, on a network's links, the route that the latest update took, and which links lead to crashed nodes. */
 import { words } from '../../words/words.js';
 
 /** @import { Edge, Graph } from '../reports.js' */
 
 /**
- * Turns each link that first brought a node the update into an arrow. Links to crashed nodes become dotted.
+ * Turns each link that first brought a node the update into an arrow.
  * @param {Graph} graph
  * @param {ArrayLike<number>} parents Who first told each node, or 0.
  * @returns {Graph}
@@ -14,7 +14,7 @@ export function withRoute(graph, parents) {
   /** @type {(edge: Edge) => Edge} */
   const mark = (edge) => {
     const { from, to, style } = edge;
-    if (style === 'broken') return { ...edge, style: 'dotted' };
+    if (style === 'broken') return edge;
     if (told(to, from)) return { ...edge, from: to, to: from, directed: true };
     return { ...edge, directed: told(from, to) };
   };
@@ -22,6 +22,21 @@ export function withRoute(graph, parents) {
   /** @type {Graph['legend']} */
   const legend = [];
   if (edges.some(({ directed }) => directed)) legend.push({ style: 'solid', label: words.views.route });
-  if (edges.some(({ style }) => style === 'dotted')) legend.push({ style: 'dotted', label: words.views.deadLink });
+  if (edges.some(({ style }) => style === 'broken')) legend.push({ style: 'broken', label: words.views.deadLink });
   return { ...graph, name: 'route', edges, legend };
+}
+
+/**
+ * Draws a broadcast tree's lazy links to crashed nodes as broken, like its eager ones, and adds them to the legend.
+ * @param {Graph} graph
+ * @returns {Graph}
+ */
+export function withBrokenLinks(graph) {
+  const crashed = new Set(graph.vertices.filter(({ truth }) => truth === 'crashed').map(({ id }) => id));
+  /** @type {Edge[]} */
+  const edges = graph.edges.map((edge) =>
+    edge.style === 'dotted' && (crashed.has(edge.from) || crashed.has(edge.to)) ? { ...edge, style: 'broken' } : edge,
+  );
+  if (!edges.some(({ style }) => style === 'broken')) return graph;
+  return { ...graph, edges, legend: [...graph.legend, { style: 'broken', label: words.views.deadLink }] };
 }

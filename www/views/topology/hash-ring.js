@@ -15,17 +15,14 @@ import {
   STATUS_STYLE,
   translate,
 } from '../shapes.js';
-import { textWidth, truncate } from '../text.js';
+import { truncate } from '../text.js';
 import { onCircle } from './graph-layout.js';
 import { drawNotes } from './graph-notes.js';
-import { drawQuorumTags, TAGS_WIDTH } from './quorums.js';
 
 /** @import { Graph, Vertex } from '../reports.js' */
 
 const CARD_GAP = 12;
 const MIN_NOTES_RADIUS = 120;
-/** Just enough for notes, which leaves the cards room for their tags. */
-const SIDE_WITH_QUORUMS = 320;
 /** Room for three replicas and two fallbacks, so that no node moves when a hint appears. */
 const MIN_WALKED = 5;
 
@@ -54,24 +51,21 @@ function turnsOf(vertices) {
  * @param {Vertex} vertex
  * @param {number} width
  * @param {number} minHeight
- * @param {Graph['quorums']} quorums
  */
-function drawCopy(vertex, width, minHeight, quorums) {
+function drawCopy(vertex, width, minHeight) {
   const { card, node } = vertex;
   const wide = width >= NARROW;
-  const inner = width - (quorums ? TAGS_WIDTH : 0);
   const hint = holdsHint(vertex);
   const role = translated(card?.title ?? '');
   const style = { size: wide ? 24 : 20, weight: 650 };
   const left = wide ? 230 : 14;
   const named = [words.node(node), role].filter(Boolean).join(' · ');
-  const isCrowded = quorums && textWidth(named, style.size) > inner - 20;
   const state = vertex.truth === 'crashed' ? ` (${words.views.truth.crashed})` : '';
-  const text = wide ? role + state : isCrowded ? `${node} · ${role}` : named;
-  const title = paragraph(wide ? 20 : 14, 0, text, (wide ? left - 8 : inner) - 20, style);
+  const text = wide ? role + state : named;
+  const title = paragraph(wide ? 20 : 14, 0, text, (wide ? left - 8 : width) - 20, style);
   let y = 0;
   const rows = (card?.rows ?? []).map((row) => {
-    const drawn = drawRow({ ...row, label: '' }, { width: inner - left - 10, size: wide ? 26 : 20 });
+    const drawn = drawRow({ ...row, label: '' }, { width: width - left - 10, size: wide ? 26 : 20 });
     y += drawn.height;
     return translate(left, y - drawn.height, drawn.body);
   });
@@ -84,7 +78,6 @@ function drawCopy(vertex, width, minHeight, quorums) {
     rectangle({ x: 0, y: 0, width, height }, hint ? STATUS_STYLE.hint : {}),
     translate(0, titleTop, title.body),
     translate(0, wide ? (height - y) / 2 : titleTop + title.height, content),
-    drawQuorumTags(quorums, node, inner, height / 2),
   ];
   return { body, height };
 }
@@ -111,9 +104,9 @@ export function ringLegend({ vertices }, width) {
  * @param {number} width
  * @param {number} height
  */
-export function drawHashRing({ vertices, edges, notes, quorums }, width, height) {
+export function drawHashRing({ vertices, edges, notes }, width, height) {
   const narrow = width < NARROW;
-  const roomy = quorums ? SIDE_WITH_QUORUMS : Math.max(260, Math.min(height, width * 0.46));
+  const roomy = Math.max(260, Math.min(height, width * 0.46));
   const side = narrow ? Math.min(width, 340) : roomy;
   const radius = side / 2 - 36;
   const center = { x: narrow ? width / 2 : side / 2 - 6, y: (narrow ? side : Math.max(side, height)) / 2 + 8 };
@@ -133,7 +126,7 @@ export function drawHashRing({ vertices, edges, notes, quorums }, width, height)
   const holders = nodes.filter(({ card }) => card);
   const left = narrow ? 2 : side + width * 0.03;
   const pitch = narrow ? 0 : Math.min(124, (height + CARD_GAP - 4) / holders.length);
-  const copies = holders.map((vertex) => drawCopy(vertex, width - left - 2, pitch - CARD_GAP, quorums));
+  const copies = holders.map((vertex) => drawCopy(vertex, width - left - 2, pitch - CARD_GAP));
   const total = copies.reduce((sum, copy) => sum + copy.height + CARD_GAP, -CARD_GAP);
   let y = narrow ? side + 8 : Math.max(2, (height - total) / 2);
   const cards = copies.map((copy, i) => {

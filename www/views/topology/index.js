@@ -5,16 +5,13 @@ import { describeCard } from '../card.js';
 import { neutralRow, withPlainClock } from '../rows.js';
 import { COLOR, heading, legend, paragraph, translate } from '../shapes.js';
 import { layOut } from './graph-layout.js';
-import { withBrokenLinks, withMessages } from './graph-messages.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
-import { withRoute } from './graph-route.js';
+import { withBrokenLinks, withRoute } from './graph-route.js';
 import { drawHashRing, ringLegend } from './hash-ring.js';
 import { drawHashTrees, hashLegend } from './hash-trees.js';
 import { drawLayers } from './layers.js';
 import { linkEditor, MAX_EDITABLE_NODES } from './link-editor.js';
 import { drawNodeGraph, EDGE_STYLE } from './node-graph.js';
-import { describeQuorums, withQuorums } from './quorums.js';
-import { drawApplicationMerge, drawCounters } from './version-details.js';
 
 /** @import { Graph } from '../reports.js' */
 /** @import { Canvas, TopologySpec, ViewKind } from '../types.js' */
@@ -24,7 +21,7 @@ const MIN_HEIGHT = 220;
 export const MAX_WHOLE_MESH = 12;
 
 /** @param {Graph} graph */
-function describe({ vertices, edges, notes, bars, quorums, legend: meanings }) {
+function describe({ vertices, edges, notes, bars, legend: meanings }) {
   const say = words.views;
   const names = new Map(vertices.map(({ id, label }) => [id, label || id]));
   const links = edges.slice(0, MAX_DESCRIBED_EDGES).map(({ from, to, directed, label, style }) => {
@@ -35,7 +32,6 @@ function describe({ vertices, edges, notes, bars, quorums, legend: meanings }) {
   const stopped = vertices.filter(({ shape, truth }) => shape === 'disc' && truth !== 'running');
   return [
     ...notes.map(noteText),
-    ...describeQuorums(quorums),
     ...stopped.map(({ node, truth }) => `${words.node(node)}: ${say.truth[truth]}`),
     ...vertices.flatMap(({ id, card }) => (card ? `${names.get(id)}: ${describeCard(card)}` : [])),
     ...bars.map((bar) => `${translated(bar.label)}: ${say.bytes(barBytes(bar))}`),
@@ -54,8 +50,7 @@ function drawGraph(graph, spec, { width, height, press }) {
     return paragraph(width / 2, height / 3, words.views.noGraph, width, { color: COLOR.soft, anchor: 'middle' });
   }
   if (graph.layout === 'hash-ring') return drawHashRing(graph, width, height);
-  if (spec.closeUp) return (spec.closeUp === 'merge' ? drawApplicationMerge : drawCounters)(graph, width, height);
-  if (graph.layout === 'layers') return drawLayers(graph, width, height, spec.compareAt);
+  if (graph.layout === 'layers') return drawLayers(graph, width, height);
   if (graph.vertices.some(({ shape }) => shape === 'chip')) return drawHashTrees(graph, width, height, spec.formula);
   const model = spec.layoutLike ?? { ...graph, layout: spec.layout ?? graph.layout };
   const layout = { ...layOut(model, width, height), width, height };
@@ -98,20 +93,6 @@ const withCounters = (graph, nodes) => ({
 });
 
 /**
- * @param {Graph} graph
- * @param {Record<string, string>} labels By the text that they replace.
- * @returns {Graph}
- */
-const relabeled = (graph, labels) => ({
-  ...graph,
-  vertices: graph.vertices.map(({ card, ...vertex }) => ({
-    ...vertex,
-    card: card && { ...card, title: labels[card.title] ?? card.title },
-  })),
-  edges: graph.edges.map((edge) => ({ ...edge, label: labels[edge.label] ?? edge.label })),
-});
-
-/**
  * Returns the one node whose links are drawn in a full mesh that would be a solid web; otherwise nothing.
  * @param {Graph} graph
  */
@@ -125,15 +106,11 @@ function sampleOfMesh({ layout, vertices }) {
  * @type {ViewKind<TopologySpec & { route?: boolean }, Graph>}
  */
 export const topologyView = {
-  async load(source, spec) {
-    const { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, messageLabels, route } = spec;
-    const { client, run } = source;
+  async load({ client, run }, spec) {
+    const { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, route } = spec;
     const plain = await client.ask('graph', { name, nodes, key, since });
-    const named = spec.cardLabels ? relabeled(plain, spec.cardLabels) : plain;
-    const asked = spec.quorum ? await withQuorums(named, source, spec.quorum) : named;
-    const links = bars === false ? { ...asked, bars: [] } : asked;
-    const labeled = messageLabels ? await withMessages(links, source, messageLabels, since) : links;
-    const whole = name === 'broadcast' ? withBrokenLinks(labeled) : labeled;
+    const links = bars === false ? { ...plain, bars: [] } : plain;
+    const whole = name === 'broadcast' ? withBrokenLinks(links) : links;
     const reported = clocks === undefined || clocks === true ? whole : withCounters(whole, clocks || []);
     const showsUpdate = name === 'neighbors' || name === 'broadcast';
     const graph = neutral || (showsUpdate && run.shown.updates === 0) ? withoutVerdicts(reported) : reported;

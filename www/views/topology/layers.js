@@ -5,7 +5,7 @@ import { drawCard, fittingSize } from '../card.js';
 import { neutralRow } from '../rows.js';
 import { arrow, COLOR, disc, label, paragraph, path, translate } from '../shapes.js';
 import { textWidth } from '../text.js';
-import { areConcurrent, compareCounters, deriveCounters, drawClockComparison } from './clock-comparison.js';
+import { areConcurrent, compareCounters, deriveCounters } from './clock-comparison.js';
 import { noteText } from './graph-notes.js';
 
 /** @import { Edge, Graph, Vertex } from '../reports.js' */
@@ -131,9 +131,8 @@ function drawDerivation(lines, box, width) {
  * @param {Graph} graph
  * @param {number} width
  * @param {number} height
- * @param {number} [compareAt] Draws only the two latest siblings, as this node compares them.
  */
-export function drawLayers({ vertices, edges, notes, sides = [] }, width, height, compareAt) {
+export function drawLayers({ vertices, edges, notes, sides = [] }, width, height) {
   const isReplaced = (/** @type {Vertex} */ { id, status }) =>
     status !== 'neutral' && edges.some(({ from }) => from === id);
   const sorted = vertices
@@ -143,9 +142,6 @@ export function drawLayers({ vertices, edges, notes, sides = [] }, width, height
   const layers = [...Map.groupBy(sorted, ({ layer }) => layer).values()].slice(-shown);
   const pair = width >= WIDE ? layers.findLast((layer) => layer.length === 2) : undefined;
   const newest = layers.at(-1) ?? [];
-  if (compareAt && newest.length === 2) {
-    return drawClockComparison(newest[0].node === compareAt ? newest : newest.toReversed(), width, height);
-  }
   const isSplit = newest.length === 2 && sides[newest[0].node - 1] !== sides[newest[1].node - 1];
   const isJudged = pair === newest && !isSplit && notes.length > 0 && areConcurrent(newest[0], newest[1]);
   const footer = isJudged ? '' : notes.map(noteText).join(' · ');

@@ -1,8 +1,7 @@
 /** A graph of nodes and their links: a network's shape, or a broadcast tree. */
 import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { translated } from '../../words/words.js';
-import { arrow, COLOR, disc, GLOW_STYLE, glow, legend, NARROW, pill, toward, translate } from '../shapes.js';
-import { haveSameEnds } from './graph-messages.js';
+import { arrow, COLOR, disc, GLOW_STYLE, glow, legend, NARROW, pill, toward } from '../shapes.js';
 
 /** @import { Edge, Graph } from '../reports.js' */
 /** @import { LineStyle, Point } from '../shapes.js' */
@@ -75,14 +74,6 @@ function route(from, to, { centers, radius, width, height }, { rivals, branches,
 }
 
 /**
- * Whether a lazy link and a message share this edge's ends. The link is then drawn alongside the message.
- * @param {Edge} edge
- * @param {Edge[]} edges
- */
-const isLazyLinkInUse = (edge, edges) =>
-  ['dotted', 'message'].every((style) => edges.some((other) => other.style === style && haveSameEnds(other, edge)));
-
-/**
  * On a narrow tree, labels would cover the arrows. If all messages have the same one, returns it as a legend for the
  * corner beside the root.
  * @param {Graph} graph
@@ -119,8 +110,7 @@ export function drawNodeGraph(graph, layout) {
   const routed = [];
   const lines = edges.map((edge) => {
     const [from, to] = [centers.get(edge.from), centers.get(edge.to)];
-    const isPaired = !dense && isLazyLinkInUse(edge, edges);
-    if (!from || !to || (isPaired && edge.style === 'dotted')) return nothing;
+    if (!from || !to) return nothing;
     const text = key ? '' : translated(edge.label);
     let via = toward(from, to, distance(from, to) / 2);
     const isBranch = branchEnds.some((ends) => ends.includes(from) && ends.includes(to));
@@ -153,7 +143,6 @@ export function drawNodeGraph(graph, layout) {
     ];
     return svg`<g data-edge="${edge.from} ${edge.to}" data-style=${edge.style}>
       ${edge.style === 'lit' ? glow(arrow(start, end, { color: GLOW_STYLE.fill, width: 22, via, head: false })) : nothing}
-      ${isPaired && !forth ? translate(-8, 12, arrow(start, end, { ...EDGE_STYLE.dotted, via, head: false })) : nothing}
       ${arrow(start, end, { ...style, width: style.width * thinning, via, head })}</g>`;
   });
   /** In a tree, a label moves along its line, away from a crossing. @param {(typeof routed)[number]} line */

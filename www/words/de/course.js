@@ -72,56 +72,12 @@ export default {
     noLesson: 'Öffne eine Lektion, dann stehen hier ihre Notizen.',
   },
 
-  epidemic: {
-    susceptible: 'anfällig: uninformiert',
-    infective: 'ansteckend: sendet',
-    removed: 'ausgeschieden: sendet nicht mehr',
-    rounds: 'Runde',
-    nodes: 'Knoten',
-    states: ['Anfällig', 'Ansteckend', 'Ausgeschieden'],
-    transitions: ['ein Ansteckender wählt ihn', 'er wählt einen Informierten'],
-    missed: (/** @type {string} */ share) => `${share} verfehlt`,
-  },
-
-  rings: {
-    round: (/** @type {number} */ round) => `Runde ${count(round)}`,
-    result: 'Ergebnis',
-    news: (/** @type {number} */ n) => `${count(n)} neu`,
-    lacks: 'zu Rundenbeginn ohne Update',
-    has: 'informiert',
-    spreading: 'sendet',
-    stopped: 'hat aufgehört',
-    answered: 'Anfrage (nur beantwortete gezeigt)',
-    gets: (/** @type {number} */ n) => `erhält ${count(n)}`,
-    exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
-      `${count(requests)} Anfragen, ${count(replies)} Antworten`,
-    valueAndRequest: 'Wert + Anfrage',
-    roles: { news: 'neu für den Empfänger', duplicate: 'Duplikat', request: 'Anfrage', reply: 'Antwort' },
-  },
-
   figures: {
     informed: 'Informierte Knoten',
-    outOf: (/** @type {number} */ nodes) => `Informierte von ${count(nodes)} Knoten.`,
-    fresh: 'neu in dieser Runde',
-    old: 'schon informiert',
-    round: 'Runde',
-    write: 'Update',
-    perDot: (/** @type {number} */ nodes) =>
-      plural(nodes, { one: '1 Punkt = 1 Knoten', other: '1 Punkt = bis zu # Knoten' }),
     columns: (/** @type {readonly number[]} */ counts) =>
       `Informierte Knoten nach jeder Runde: ${counts.map(count).join(', ')}`,
-    modes: { push: 'sendet', pull: 'fragt nach', 'push-pull': 'beides' },
-    runsSoFar: (/** @type {number} */ done, /** @type {number} */ runs) =>
-      `Bisher ${count(done)} von ${count(runs)} Läufen`,
-    allRuns: (/** @type {number} */ runs) => `Zahl der Läufe, von insgesamt ${count(runs)}`,
-    summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
-      `Mittelwert ${decimal(mean, 1)}; Spanne ${count(min)}–${count(max)}.`,
-    idealTree: 'Idealer Baum',
-    realTree: 'Zufällige Partner',
     duplicates: (/** @type {number} */ n) => plural(n, { one: '# Duplikat', other: '# Duplikate' }),
     unreached: (/** @type {number} */ n) => plural(n, { one: '# Knoten nie erreicht', other: '# Knoten nie erreicht' }),
-    received: 'Nachrichten/s',
-    reach: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} von ${count(all)} informiert`,
     shard: 'Shard',
     zone: (/** @type {number} */ zone) => `Zone ${zone}`,
     roles: {
@@ -137,7 +93,5 @@ export default {
     rejecting: (/** @type {number} */ nodes) => `${count(nodes)} laufende Knoten lehnen alle Anfragen ab`,
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} von ${count(all)} Shards haben einen Master`,
-    medians: (/** @type {number} */ runs) => `Mediane aus ${count(runs)} Läufen`,
-    thisRun: (/** @type {number} */ value) => `Enthält unseren Lauf (${count(value)})`,
   },
 };

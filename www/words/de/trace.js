@@ -65,8 +65,6 @@ export const sequence = {
     dropped: 'verworfen',
   },
   noAnswer: 'keine Antwort',
-  suspicionTimer: 'Verdachts-Timer',
-  timerStopped: 'Timer gestoppt',
   /** @type {Phrase} */
   withNoun: (phrase) => `Knoten ${phrase}`,
   /** @type {Phrase} */

@@ -70,56 +70,12 @@ export default {
     noLesson: 'Open a lesson to see its notes here.',
   },
 
-  epidemic: {
-    susceptible: 'susceptible: has not heard',
-    infective: 'infective: spreading',
-    removed: 'removed: has stopped',
-    rounds: 'Round',
-    nodes: 'Nodes',
-    states: ['Susceptible', 'Infective', 'Removed'],
-    transitions: ['is picked by an infective node', 'picks a node that has the update'],
-    missed: (/** @type {string} */ share) => `${share} missed`,
-  },
-
-  rings: {
-    round: (/** @type {number} */ round) => `Round ${count(round)}`,
-    result: 'Result',
-    news: (/** @type {number} */ n) => `${count(n)} new`,
-    lacks: 'lacks the update at round start',
-    has: 'has it',
-    spreading: 'spreading',
-    stopped: 'stopped',
-    answered: 'request (unanswered ones not drawn)',
-    gets: (/** @type {number} */ n) => `gets ${count(n)}`,
-    exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
-      `${count(requests)} requests, ${count(replies)} replies`,
-    valueAndRequest: 'value + request',
-    roles: { news: 'new to the receiver', duplicate: 'duplicate', request: 'request', reply: 'reply' },
-  },
-
   figures: {
     informed: 'Informed nodes',
-    outOf: (/** @type {number} */ nodes) => `Informed nodes, out of ${count(nodes)}.`,
-    fresh: 'got it this round',
-    old: 'already had it',
-    round: 'round',
-    write: 'write',
-    perDot: (/** @type {number} */ nodes) =>
-      plural(nodes, { one: 'One dot is one node.', other: 'One dot is up to # nodes.' }),
     columns: (/** @type {readonly number[]} */ counts) =>
       `Informed nodes after each round: ${counts.map(count).join(', ')}`,
-    modes: { push: 'sends', pull: 'asks for it', 'push-pull': 'does both' },
-    runsSoFar: (/** @type {number} */ done, /** @type {number} */ runs) =>
-      `${count(done)} of ${count(runs)} runs so far`,
-    allRuns: (/** @type {number} */ runs) => `Number of runs, out of ${count(runs)}`,
-    summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
-      `Mean ${decimal(mean, 1)}; range ${count(min)}–${count(max)}.`,
-    idealTree: 'Ideal tree',
-    realTree: 'Random peers',
     duplicates: (/** @type {number} */ n) => plural(n, { one: '# duplicate', other: '# duplicates' }),
     unreached: (/** @type {number} */ n) => plural(n, { one: '# node never reached', other: '# nodes never reached' }),
-    received: 'messages per second',
-    reach: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} of ${count(all)} informed`,
     shard: 'Shard',
     zone: (/** @type {number} */ zone) => `Zone ${zone}`,
     roles: {
@@ -135,7 +91,5 @@ export default {
     rejecting: (/** @type {number} */ nodes) => `All ${count(nodes)} live nodes reject requests for any key`,
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} of ${count(all)} shards have a master`,
-    medians: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,
-    thisRun: (/** @type {number} */ value) => `Includes our run (${count(value)})`,
   },
 };

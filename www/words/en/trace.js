@@ -64,8 +64,6 @@ export const sequence = {
     dropped: 'dropped',
   },
   noAnswer: 'no answer',
-  suspicionTimer: 'suspicion timer',
-  timerStopped: 'timer stopped',
   /** @type {Phrase} */
   withNoun: (phrase) => `node ${phrase}`,
   /** @type {Phrase} */

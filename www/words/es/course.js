@@ -72,56 +72,12 @@ export default {
     noLesson: 'Abre una lección para ver aquí sus notas.',
   },
 
-  epidemic: {
-    susceptible: 'susceptible: sin informar',
-    infective: 'infeccioso: difunde',
-    removed: 'retirado: ya no difunde',
-    rounds: 'Ronda',
-    nodes: 'Nodos',
-    states: ['Susceptible', 'Infeccioso', 'Retirado'],
-    transitions: ['lo elige un infeccioso', 'elige a uno ya informado'],
-    missed: (/** @type {string} */ share) => `${share} omitido`,
-  },
-
-  rings: {
-    round: (/** @type {number} */ round) => `Ronda ${count(round)}`,
-    result: 'Resultado',
-    news: (/** @type {number} */ n) => plural(n, { one: '# nuevo', other: '# nuevos' }),
-    lacks: 'empieza la ronda sin el valor',
-    has: 'informado',
-    spreading: 'difunde',
-    stopped: 'detenido',
-    answered: 'petición (solo las respondidas)',
-    gets: (/** @type {number} */ n) => `recibe ${count(n)}`,
-    exchanges: (/** @type {number} */ requests, /** @type {number} */ replies) =>
-      `${count(requests)} peticiones, ${count(replies)} respuestas`,
-    valueAndRequest: 'valor + petición',
-    roles: { news: 'nuevo para el receptor', duplicate: 'duplicado', request: 'petición', reply: 'respuesta' },
-  },
-
   figures: {
     informed: 'Nodos informados',
-    outOf: (/** @type {number} */ nodes) => `Nodos informados, de ${count(nodes)}.`,
-    fresh: 'nuevos en esta ronda',
-    old: 'ya informados',
-    round: 'ronda',
-    write: 'valor',
-    perDot: (/** @type {number} */ nodes) =>
-      plural(nodes, { one: '1 punto = 1 nodo', other: '1 punto = hasta # nodos' }),
     columns: (/** @type {readonly number[]} */ counts) =>
       `Nodos informados tras cada ronda: ${counts.map(count).join(', ')}`,
-    modes: { push: 'envía', pull: 'pregunta', 'push-pull': 'ambas cosas' },
-    runsSoFar: (/** @type {number} */ done, /** @type {number} */ runs) =>
-      `${count(done)} de ${count(runs)} ejecuciones hasta ahora`,
-    allRuns: (/** @type {number} */ runs) => `Número de ejecuciones, de un total de ${count(runs)}`,
-    summary: (/** @type {number} */ mean, /** @type {number} */ min, /** @type {number} */ max) =>
-      `Media ${decimal(mean, 1)}; rango ${count(min)}–${count(max)}.`,
-    idealTree: 'Árbol ideal',
-    realTree: 'Pares al azar',
     duplicates: (/** @type {number} */ n) => plural(n, { one: '# duplicado', other: '# duplicados' }),
     unreached: (/** @type {number} */ n) => plural(n, { one: '# nodo sin informar', other: '# nodos sin informar' }),
-    received: 'mensajes/s',
-    reach: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} de ${count(all)} informados`,
     shard: 'Shard',
     zone: (/** @type {number} */ zone) => `Zona ${zone}`,
     roles: {
@@ -137,7 +93,5 @@ export default {
     rejecting: (/** @type {number} */ nodes) => `${count(nodes)} nodos activos rechazan toda petición`,
     shardsUp: (/** @type {number} */ up, /** @type {number} */ all) =>
       `${count(up)} de ${count(all)} shards tienen maestro`,
-    medians: (/** @type {number} */ runs) => `Medianas de ${count(runs)} ejecuciones`,
-    thisRun: (/** @type {number} */ value) => `Incluye la nuestra (${count(value)})`,
   },
 };

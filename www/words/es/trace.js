@@ -65,8 +65,6 @@ export const sequence = {
     dropped: 'descartado',
   },
   noAnswer: 'sin respuesta',
-  suspicionTimer: 'plazo de sospecha',
-  timerStopped: 'plazo cancelado',
   /** @type {Phrase} */
   withNoun: (phrase) => `nodo ${phrase}`,
   /** @type {Phrase} */

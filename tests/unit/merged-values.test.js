@@ -8,15 +8,6 @@ import { traced } from '../views/tracing.js';
 const KNOBS = 'set compare merkle; set merkle-fanout 2; set merkle-depth 3; set keys 20';
 const SCENARIO = `protocol anti-entropy; nodes 2; ${KNOBS}; at 0s inject 1 pizza; at 0s inject 1 pasta`;
 
-test('a counter shows zero for a writer that a node has not heard from', async () => {
-  const source = traced(
-    'protocol anti-entropy; nodes 2; set merge counter; at 0s partition 1 | 2; at 0s inject 1; at 0s inject 2',
-    1,
-  );
-  const { texts } = await view(source, { kind: 'state', nodes: [1, 2], keys: ['value'], counts: true, neutral: true });
-  assert.match(texts.join(' '), /n1: 1 n2: 0.*n1: 0 n2: 1/);
-});
-
 test('a changed hash is not called different until it is compared, and folded subtrees are explained', async () => {
   const source = traced(`${SCENARIO}; at 5s inject 1 sushi`, 5.001);
   const spec = { kind: 'topology', graph: 'merkle', since: 5e6, bars: false };
@@ -37,11 +28,4 @@ test('a node whose set lacks an item is stale', async () => {
   const source = traced(`protocol anti-entropy; nodes 2; set merge union; ${WRITES}`, 1);
   const { texts } = await view(source, { kind: 'state', nodes: [1, 2], keys: ['value'], messages: 0 });
   assert.ok(texts.includes('stale'));
-});
-
-test('a wiped node has no data, rather than a lower version', async () => {
-  const wipe = 'at 0s inject 1 pizza; at 5s kill 2; at 5s restart 2 empty';
-  const spec = { kind: 'state', nodes: [1, 2], sections: ['data'], byVersion: true, messages: 0, since: 5e6 };
-  const { texts } = await view(traced(`protocol rumor; nodes 2; ${wipe}`, 5.001), spec);
-  assert.match(texts.join(' '), /no data highest version$/);
 });
