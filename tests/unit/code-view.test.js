@@ -25,8 +25,8 @@ for (const { name } of glue.catalog().protocols.filter(({ name }) => name !== 'p
           assert.doesNotMatch(`${drawn.markup} ${drawn.description}`, /NaN|undefined|Infinity|null|\[object/, what);
           assert.ok(Math.min(...drawn.all(/font-size="([\d.]+)"/g)) >= 20, what);
           assert.ok(drawn.height <= canvas.height + 1, `${what} needs ${drawn.height}`);
-          const { value } = drawn.data.listing.lines.findLast(({ lit }) => lit) ?? {};
-          assert.equal(drawn.all(/(font-weight="650")/g).length, value ? 1 : 0, what);
+          const { value, holds } = drawn.data.listing.lines.findLast(({ lit }) => lit) ?? {};
+          assert.equal(drawn.all(/(font-weight="650")/g).length, value || holds === false ? 1 : 0, what);
         }
       }
     }
@@ -50,11 +50,6 @@ test('the rumor rule shows who sent what, and which setting dims a line', async 
     assert.equal(drawn.texts.filter((shown) => shown === text).length, 1, text);
   }
   assert.equal(drawn.all(/data-state="(off)"/g).length, 2);
-  const numbered = await view(play(scenario, (heardAt + 1) / 1e6), { kind: 'code', byVersion: true });
-  assert.match(numbered.description, /if news is newer: \(v2 > v1\)/);
-  const short = await view(play(scenario, 1), { kind: 'code', dimmed: false });
-  assert.doesNotMatch(short.description, /reconcile/);
-  assert.match(short.description, /value = news/);
 });
 
 test('a crashed node has no current line', async () => {

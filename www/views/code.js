@@ -2,7 +2,7 @@
 import { Refusal } from '../engine/client.js';
 import { isUp } from '../engine/frame.js';
 import { nothing, svg } from '../vendor/lit-html-3.3.3.js';
-import { count, translated, words } from '../words/words.js';
+import { translated, words } from '../words/words.js';
 import { drawListing } from './listing.js';
 import { COLOR, label, NARROW, path, rectangle, translate } from './shapes.js';
 import { textWidth, truncate } from './text.js';
@@ -39,8 +39,8 @@ export function defaultNode(frame) {
 function latestAction({ journal, run: { shown } }) {
   const isSmall = shown.nodes <= MAX_NODES_TO_FOLLOW_EACH_STEP;
   return journal?.lines.findLast(({ kind, node, source, at_us: at }) => {
-    const isMajor = kind === 'accused' || kind === 'takeover' || kind === 'wrote';
-    const isMinor = kind === 'learned' || kind === 'repaired' || (kind === 'belief' && !source);
+    const isMajor = kind === 'accused' || kind === 'takeover' || kind === 'wrote' || (kind === 'belief' && !source);
+    const isMinor = kind === 'learned' || kind === 'repaired';
     return (isMajor || (isSmall && isMinor)) && at <= shown.now && isUp(shown, node - 1);
   });
 }
@@ -65,12 +65,9 @@ async function loadListings({ client, run }, node) {
  */
 function inBlocks({ lines }, ids) {
   const known = [...new Set(lines.map(({ block }) => block))];
-  const unknown = ids.find((id) => !id.includes(' ') && !known.includes(id));
+  const unknown = ids.find((id) => !known.includes(id));
   if (unknown !== undefined) throw refusal(words.code.unknownBlock(unknown, known.join(', ')));
-  return lines.filter(({ block }, index) => {
-    const header = lines.slice(0, index + 1).findLast(({ text }) => !text.startsWith(' '));
-    return ids.some((id) => (id.includes(' ') ? header?.text.startsWith(id) : id === block));
-  });
+  return lines.filter(({ block }) => ids.includes(block));
 }
 
 /** @param {string} message */
@@ -96,10 +93,9 @@ function describeComparison(operator, [left, right], unit = '') {
 /**
  * @param {LineValue} value
  * @param {number} clock
- * @param {boolean} byVersion
  * @returns {Pick<CodeLine, 'value' | 'shortValue' | 'timeLeft'>}
  */
-function describeValue({ kind, nodes, texts, numbers }, clock, byVersion) {
+function describeValue({ kind, nodes, texts, numbers }, clock) {
   const say = words.code;
   const [first = '', second = ''] = texts.map((text) => truncate(text, MAX_NAME_WIDTH));
   const who = nodes.length > 0 ? say.nodes([...nodes].sort((a, b) => a - b)) : '';
@@ -121,7 +117,7 @@ function describeValue({ kind, nodes, texts, numbers }, clock, byVersion) {
     from: () => say.from(first, who),
     to: () => say.to(first, who),
     nodes: () => who,
-    newer: () => (byVersion ? numbers.map((version) => `v${count(version)}`).join(' > ') : say.newer(first, second)),
+    newer: () => say.newer(first, second),
     known: () => say.notNewer(first),
     stored: () => (second ? `${second} → ${first}` : first),
     belief: () => about(/** @type {Record<string, string>} */ (say.beliefs)[first]),
@@ -143,27 +139,15 @@ const asFailed = (described) => ({
 
 /**
  * @param {Listing} listing
- * @returns {Listing}
- */
-const withoutPayloads = (listing) => ({
-  ...listing,
-  lines: listing.lines.map((line) =>
-    line.value?.kind === 'from' || line.value?.kind === 'to' ? { ...line, value: { ...line.value, texts: [] } } : line,
-  ),
-});
-
-/**
- * @param {Listing} listing
  * @param {number} clock
- * @param {boolean} [byVersion]
  * @returns {CodeLine[]}
  */
-function linesOf({ lines }, clock, byVersion = false) {
+function linesOf({ lines }, clock) {
   const current = lines.findLast(({ lit }) => lit);
   return lines.map((line, index) => {
     const { text, lit, holds, value, off } = line;
     const gap = index > 0 && !text.startsWith(' ');
-    const described = value && describeValue(value, clock, byVersion);
+    const described = value && describeValue(value, clock);
     const outcome = holds === false && value?.kind !== 'known' ? asFailed(described) : described;
     if (!off) return { text, gap, ran: lit, current: line === current, ...outcome };
     const setting = translated(off[0]);
@@ -241,9 +225,7 @@ export const codeView = {
       : (listings.find(({ at }) => at === action?.at_us) ?? listings.find(({ at }) => at !== null) ?? listings[0]);
     if (!listing) throw refusal(words.code.unknown(String(spec.listing), listings.map(({ id }) => id).join(', ')));
     const { shown } = source.run;
-    const lines = (spec.blocks ? inBlocks(listing, spec.blocks) : listing.lines)
-      .slice(0, spec.firstLines)
-      .map((line) => (spec.values === false ? { ...line, value: null } : line));
+    const lines = spec.blocks ? inBlocks(listing, spec.blocks) : listing.lines;
     return {
       node,
       isRunning: isUp(shown, node - 1),
@@ -262,8 +244,7 @@ export const codeView = {
     const edit = press && listing.program ? () => press('editProgram', listing.program) : null;
     const padding = canvas.height > 460 ? 14 : 6;
     const header = drawHeader(spec.title ?? name, subtitle, edit, { width, padding });
-    const all = linesOf(spec.payloads === false ? withoutPayloads(listing) : listing, clock, spec.byVersion);
-    const lines = spec.dimmed === false ? all.filter(({ dimmed }) => !dimmed) : all;
+    const lines = linesOf(listing, clock);
     // The glow fades during the round after the line ran.
     const glow = Math.max(0, Math.min(1, 2 - (2 * (clock - (listing.at ?? 0))) / interval));
     const top = header.height + padding;

@@ -35,7 +35,7 @@ const PADDING = 14;
 const POINTER_WIDTH = 32;
 const RING_WIDTH = 32;
 /** With less room than this beside some line, a row below the listing is kept for the current value. */
-const MIN_VALUE_WIDTH = 130;
+const MIN_VALUE_WIDTH = 125;
 const FOOTER_HEIGHT = 38;
 /** Only a line's first word can be a keyword: the rest of it may be plain English. */
 const KEYWORD = /^(?:every|on|after|if|elif|else|for|while|return)\b/;

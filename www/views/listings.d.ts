@@ -5,22 +5,12 @@ import type { BaseSpec } from './types.js';
 /** The rule that each node runs, with the line that one node ran last. */
 export interface CodeSpec extends BaseSpec {
   kind: 'code';
-  /** `false` names only the sender or receiver of a message, and not what it carries. */
-  payloads?: boolean;
-  /** Compares two updates by their version numbers, rather than by name. */
-  byVersion?: boolean;
-  /** `false` omits the lines that a setting turns off, instead of dimming them. */
-  dimmed?: boolean;
   /** The node to follow. Default: the first of `nodes`, or else the node that acted last. */
   node?: number;
   /** The id of one of the protocol's listings. Default: the first one that the node has run lately. */
   listing?: string;
   /** Keeps only the blocks with these ids, such as `receive`. An id that the listing does not show is refused. */
   blocks?: string[];
-  /** Keeps only this many lines. */
-  firstLines?: number;
-  /** `false` omits the values beside the lines. */
-  values?: boolean;
 }
 
 export interface LineValue extends Rust.LineValue {

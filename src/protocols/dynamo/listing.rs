@@ -21,7 +21,7 @@ const QUORUM: &[Line] = &[
     Line::new("        while acks < {w} and pending: wait").compares("await acks", Less),
     Line::new("    if that was a quorum: answer(ok)").compares("quorum", AtLeast),
     Line::new("    else: answer(failure)").runs("fail"),
-    Line::new("    if reading, once none is pending:"),
+    Line::new("    if reading and none pending:"),
     Line::new("        repair(stale replicas)").runs("repair"),
 ];
 

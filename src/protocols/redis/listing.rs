@@ -62,7 +62,7 @@ const FAILOVER: &[Line] = &[
     Line::new("    epoch += 1").runs("elect"),
     Line::new("    broadcast(vote request, epoch)").runs("elect").sends(&["ask-vote"]),
     Line::block("vote-request", "on vote request:").on(&[Message("ask-vote")]),
-    Line::new("    epoch = max(epoch, request.epoch)").runs("epoch"),
+    Line::new("    epoch = max(epoch, theirs)").runs("epoch"),
     Line::new("    if its master is FAIL, or if manual:"),
     Line::new("        masters may vote, once per epoch").runs("vote").sends(&["vote"]),
     Line::block("vote", "on vote, if votes > masters / 2:").on(&[Message("vote")]).tests("votes"),
