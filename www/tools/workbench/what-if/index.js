@@ -24,7 +24,8 @@ class WhatIf {
 
   get isAvailable() {
     const app = this.#app;
-    if (!app.run.shown || app.session.isIn('real') || !allows('whatIf') || !showsSettings()) return false;
+    const isSuitable = app.session.isIn('free') || app.session.isIn('lesson');
+    if (!app.run.shown || !isSuitable || !allows('whatIf') || !showsSettings()) return false;
     return mainFields(app).some(isAdjustable);
   }
 
