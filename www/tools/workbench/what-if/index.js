@@ -80,7 +80,7 @@ class WhatIf {
   paint() {
     const app = this.#app;
     const isInLesson = app.session.modes.has('lesson');
-    if ((isInLesson && !this.#wasInLesson && !this.experiment.change) || !this.isAvailable) this.show(false);
+    if ((isInLesson && !this.#wasInLesson) || !this.isAvailable) this.show(false);
     this.#wasInLesson = isInLesson;
     const hasResult = this.result !== null;
     if (hasResult && !this.#hadResult && this.experiment.change) {
