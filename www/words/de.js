@@ -21,7 +21,6 @@ import { whatIf, whatIfActions } from './de/what-if.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './de/stage.js';
 import { stepper } from './de/stepper.js';
-import { phases, tally } from './de/tally.js';
 import localEngine from './de/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('de-DE');
@@ -314,8 +313,6 @@ export default {
   program,
   stepper,
   whatIf,
-  tally,
-  phases,
   onward: {
     why: ['Warum das geht', 'Lektion, 4 min'],
     fifty: ['50 Knoten', 'dieselbe Neuigkeit'],

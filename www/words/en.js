@@ -16,7 +16,6 @@ import { whatIf, whatIfActions } from './en/what-if.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './en/stage.js';
 import { stepper } from './en/stepper.js';
-import { phases, tally } from './en/tally.js';
 import localEngine from './en/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('en-US');
@@ -336,8 +335,6 @@ export default {
   program,
   stepper,
   whatIf,
-  tally,
-  phases,
   /** After the opening exercise: where to go from there. */
   onward: {
     why: ['Why it works', 'lesson, 4 min'],

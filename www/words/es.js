@@ -21,7 +21,6 @@ import { whatIf, whatIfActions } from './es/what-if.js';
 import { numbersIn } from './numbers.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './es/stage.js';
 import { stepper } from './es/stepper.js';
-import { phases, tally } from './es/tally.js';
 import localEngine from './es/local-engine.js';
 
 const { count, decimal, list, plural, seconds } = numbersIn('es-ES');
@@ -316,8 +315,6 @@ export default {
   program,
   stepper,
   whatIf,
-  tally,
-  phases,
   onward: {
     why: ['Por qué funciona', 'lección, 4 min'],
     fifty: ['50 nodos', 'la misma noticia'],
