@@ -81,7 +81,7 @@ const SCREENS = {
   },
   'images/question': (page) => openLesson(page, 'kill-node-3', (step) => step.asks),
   'images/lesson': (page) => openLesson(page, 'thousand'),
-  'images/code': (page) => openLesson(page, 'swim', (step) => step.show?.some(({ kind }) => kind === 'code')),
+  'images/code': (page) => openLesson(page, 'restart-node-3', (step) => step.show?.some(({ kind }) => kind === 'code')),
   async 'images/views'(page) {
     await openVerdict(page);
     await page.locator('#tab-state').click();

@@ -1,4 +1,5 @@
 // Measures the CPU that the page uses while nothing moves, beside an empty page.
+import { COURSE } from '../../www/lessons/course.js';
 import { processorMs } from './measure.mjs';
 
 /** @import { Browser, Page } from '@playwright/test' */
@@ -18,7 +19,7 @@ const STATES = {
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
   },
   "a lesson's question": async (page, address) => {
-    await page.goto(`${address}#lesson=four-nodes&step=2`);
+    await page.goto(`${address}#lesson=${COURSE[0].id}&step=${1 + COURSE[0].steps.findIndex(({ asks }) => asks)}`);
     await page.getByRole('radio').first().waitFor();
   },
 };
