@@ -6,20 +6,20 @@ const CRASHED = [3, 4];
 const REPLICAS = [COORDINATOR, ...CRASHED];
 const READ = `get ${READER}`;
 
-/**
- * @param {number} node
- * @param {'left' | 'right'} side
- */
-const cart = (node, side) => ({ node, rows: [{ row: 'key', label: 'cart' }], side });
-const CARTS = [cart(COORDINATOR, 'left'), ...CRASHED.map((node) => cart(node, 'right'))];
+/** @type {import('../../stage/staging.js').CardSpec[]} */
+const CARTS = REPLICAS.map((node) => ({
+  node,
+  rows: [{ row: 'key', label: '' }],
+  side: node === COORDINATOR ? ['left', 'below'] : 'right',
+}));
 const ROLES = Object.fromEntries(REPLICAS.map((node) => [node, 'replica']));
 /** @type {import('../types.js').StageView} */
 const HINTS = {
   tags: { ...ROLES, [FALLBACK]: 'fallback', [SECOND_FALLBACK]: 'fallback' },
   cards: [
     ...CARTS,
-    { node: FALLBACK, rows: [{ row: 'hint', label: 'forThree' }], side: 'right' },
-    { node: SECOND_FALLBACK, rows: [{ row: 'hint', label: 'forFour' }], side: 'left' },
+    { node: FALLBACK, title: 'forThree', rows: [{ row: 'hint', label: '' }], side: 'right' },
+    { node: SECOND_FALLBACK, title: 'forFour', rows: [{ row: 'hint', label: '' }], side: ['left', 'right'] },
   ],
   dim: [],
 };
@@ -62,7 +62,8 @@ export default {
       write: 'The customer adds pizza. Node 2 replies once W = 2 nodes have it: a write quorum.',
       read: 'A read waits for R = 2 copies. Since R + W > N, one of them has the latest write.',
       guess: 'Two of the three replicas crash. A write still needs W = 2 copies.',
-      hint: 'Next in the preference list, nodes 5 and 7 store hints. They count: a sloppy quorum.',
+      fallback: 'Nodes 3 and 4 don’t answer, so node 2 turns to the next nodes in the preference list.',
+      hint: 'Nodes 5 and 7 store the cart as hints for them. Hints count toward W: a sloppy quorum.',
       stale: 'The price: nodes 3 and 4 restart, and a read of their two copies misses the soup.',
       handoff: 'The handoff: nodes 5 and 7 deliver their hints, and then delete them.',
       end: 'Nodes 3 and 4 have the soup that was added while they were down.',
@@ -82,12 +83,11 @@ export default {
       fallback: 'fallback',
       forThree: 'hint for 3',
       forFour: 'hint for 4',
-      cart: 'cart',
       add: 'add to cart',
       done: 'done',
       ack: 'ack',
-      acks: 'Copies written',
-      replies: 'Copies read',
+      acks: 'Written',
+      replies: 'Read',
     },
     teacher:
       'This is Amazon’s Dynamo (2007) with N = 3 and R = W = 2. A hint counts toward W, which makes the quorum ' +
@@ -101,7 +101,7 @@ export default {
   view: {
     // Clockwise in the order of the ring.
     places: { 1: [6, 86], 2: [28, 44], 3: [52, 12], 4: [72, 40], 5: [68, 82], 7: [46, 82] },
-    upright: { 1: [10, 6], 2: [12, 40], 3: [60, 12], 4: [82, 40], 5: [70, 72], 7: [22, 80] },
+    upright: { 1: [10, 8], 2: [12, 46], 3: [56, 16], 4: [58, 40], 5: [56, 64], 7: [44, 86] },
     tags: ROLES,
     cards: CARTS,
     dim: [FALLBACK, SECOND_FALLBACK],
@@ -123,12 +123,19 @@ export default {
     { name: 'read', does: [READ], until: '150 ms', duration: 3, view: READING },
     { name: 'guess', does: [`kill ${CRASHED}`], asks: ['refused', 'waits', 'succeeds'], view: { dim: [] } },
     {
-      name: 'hint',
+      name: 'fallback',
       does: [`put ${CLIENT} item soup`],
-      until: '680 ms',
-      duration: 8,
+      // A write begins with a read, and this reply completes it.
+      until: { message: 'found', to: COORDINATOR },
+      duration: 5,
+      view: { tags: HINTS.tags, dim: [], traffic: { kinds: ['order', 'read'] } },
+    },
+    {
+      name: 'hint',
+      until: '530 ms',
+      duration: 6,
       reveals: true,
-      view: { ...HINTS, ...WRITING },
+      view: { ...HINTS, ...WRITING, traffic: { kinds: ['write', 'written', 'answer'], nodes: [COORDINATOR] } },
     },
     // This read has its own run, which ends just before node 2's late reply triggers read repair.
     {

@@ -8,14 +8,17 @@ const SWIM = ['main', 'lifeguard'];
 
 /** @param {number} about */
 const member = (about) => ({ row: 'member', about });
-/** @param {number[]} subjects */
+/**
+ * @param {number[]} subjects
+ * @returns {import('../../stage/staging.js').CardSpec[]}
+ */
 const lists = (subjects, versions = false) =>
   [WITNESS, CUT_OFF].map((node) => ({
     node,
     title: 'list',
     rows: subjects.filter((subject) => subject !== node).map(member),
     versions,
-    side: /** @type {'left' | 'right'} */ (node === CUT_OFF ? 'left' : 'right'),
+    side: node === CUT_OFF ? ['left', 'below'] : ['right', 'above'],
   }));
 const PROBE = { traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack'] }, dim: [2, 3, 5] };
 /**
@@ -79,7 +82,7 @@ export default {
     'set detector suspicion; set tcp-fallback false',
   view: {
     places: { 1: [50, 10], 2: [72, 26], 3: [72, 76], 4: [26, 52], 5: [50, 92] },
-    upright: { 1: [10, 30], 2: [62, 24], 3: [90, 46], 4: [42, 76], 5: [90, 72] },
+    upright: { 1: [10, 44], 2: [50, 33], 3: [90, 40], 4: [42, 66], 5: [90, 64] },
     cards: lists([ACCUSED, CUT_OFF], true),
     countdowns: false,
     badges: false,

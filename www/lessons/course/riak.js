@@ -82,7 +82,7 @@ export default {
     counts: false,
   },
   steps: [
-    { name: 'first', does: ['inject 1'], until: '160 ms', duration: 5 },
+    { name: 'first', does: ['inject 1'], until: '160 ms', duration: 5, view: { links: false } },
     { name: 'prune', until: '50 ms', duration: 2, view: only('prune') },
     { name: 'second', does: ['inject 1'], until: '150 ms', duration: 4 },
     // Waits until the lazy links have announced the earlier updates.

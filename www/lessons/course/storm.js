@@ -23,8 +23,8 @@ const rollout = (rate) => `rolling ${FIRST}-${LAST} 1 ${Math.round(1000 / rate)}
 const BOTH = ['main', 'unprobed'];
 /** Forty nodes: the server above four rows. */
 const PLACES = Object.fromEntries([
-  [SERVER, [50, 20]],
-  ...Array.from({ length: LAST - 1 }, (_, i) => [i + 2, [5 + 10 * (i % 10), 50 + 14.5 * Math.floor(i / 10)]]),
+  [SERVER, [50, 19]],
+  ...Array.from({ length: LAST - 1 }, (_, i) => [i + 2, [6.8 + 9.6 * (i % 10), 43 + 13.5 * Math.floor(i / 10)]]),
 ]);
 
 /**
@@ -45,6 +45,7 @@ const withQueue = (seconds, fields) => [
     ...fields,
   },
 ];
+const ON_SERVER = { focus: [SERVER] };
 const ONSET = withQueue(10, { limit: DEADLINE, follow: 'ack' });
 const RACE = withQueue(10, { limit: TIMEOUT, follow: 'refutation' });
 
@@ -71,7 +72,10 @@ export default {
       ],
       loop: 'The member lists are out, but acks now wait behind gossip about suspicions: a feedback loop.',
       compare: 'Without probes, there are no suspicions. The same rollout clears sooner, and harms no node.',
-      end: 'Find a rate at which the delay stays below the suspicion timeout.',
+      end: [
+        'With probes, the queue takes longer to drain.',
+        'Find a rate at which the delay stays below the suspicion timeout.',
+      ],
     },
     question: 'Which happens first?',
     options: {
@@ -82,6 +86,7 @@ export default {
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
       server: 'server',
+      join: 'rejoin',
       queue: 'Server 1’s send queue',
       unprobed: 'The same queue, without probes',
       delay: 'Delay',
@@ -110,7 +115,8 @@ export default {
   scenario:
     'gossip 4; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +
     `set compression off; set handling 1ms; set push-pull-interval 60min; set capacity ${CAPACITY}`,
-  view: { places: PLACES, tags: { [SERVER]: 'server' }, focus: [SERVER], traffic: { kinds: [] }, countdowns: false },
+  view: { places: PLACES, tags: { [SERVER]: 'server' }, traffic: { kinds: [] }, countdowns: false },
+  phone: 'panels',
   views: { queue: queueView },
   steps: [
     {
@@ -119,14 +125,22 @@ export default {
       does: [rollout(RATE)],
       until: '550 ms',
       duration: 5,
+      phone: 'stage',
       show: withQueue(10, { limit: DEADLINE }),
-      view: { traffic: { kinds: ['push-pull'] } },
+      view: { traffic: { kinds: ['push-pull'] }, trail: true, messages: { 'push-pull': { label: 'join' } }, badges: false },
     },
-    { name: 'late', on: BOTH, until: '700 ms', duration: 3, show: ONSET },
-    { name: 'suspect', on: BOTH, until: '700 ms', duration: 3, show: ONSET },
-    { name: 'guess', on: BOTH, until: '300 ms', duration: 1, asks: ['slow', 'dead'], show: RACE },
-    { name: 'dead', on: BOTH, until: '6750 ms', duration: 7, reveals: true, show: RACE },
-    { name: 'loop', on: 'main', until: '6 s', duration: 6, show: withQueue(30, { limit: TIMEOUT, follow: 'ack' }) },
+    { name: 'late', on: BOTH, until: '700 ms', duration: 3, show: ONSET, view: { badges: false } },
+    { name: 'suspect', on: BOTH, until: '700 ms', duration: 3, show: ONSET, view: ON_SERVER, phone: 'stage' },
+    { name: 'guess', on: BOTH, until: '300 ms', duration: 1, asks: ['slow', 'dead'], show: RACE, view: ON_SERVER },
+    { name: 'dead', on: BOTH, until: '6750 ms', duration: 7, reveals: true, show: RACE, view: ON_SERVER, phone: 'both' },
+    {
+      name: 'loop',
+      on: 'main',
+      until: '6 s',
+      duration: 6,
+      show: withQueue(30, { limit: TIMEOUT, follow: 'ack' }),
+      view: ON_SERVER,
+    },
     {
       name: 'compare',
       on: 'unprobed',

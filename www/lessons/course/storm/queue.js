@@ -91,8 +91,10 @@ const plotOf = ({ delay }, { until, max, limit, data: text }) => ({
   title: text('delay'),
   x: { label: '', suffix: ' s', min: 0, max: until / SECOND_US },
   y: { label: text('delay'), suffix: ' s', max },
-  lines: [{ label: '', ...delay, color: COLOR.ink }],
-  threshold: { label: text(limit.name), value: limit.seconds },
+  lines: [
+    { label: '', x: [0, until / SECOND_US], y: [limit.seconds, limit.seconds], color: COLOR.soft, dashed: true },
+    { label: '', ...delay, color: COLOR.ink },
+  ],
 });
 
 /** @type {import('../../../views/types.js').ViewKind<QueueSpec, QueueData>} */
@@ -107,15 +109,18 @@ export const queueView = {
     const top = keyTop + key.height;
     const plot = plotOf(data, spec);
     const chart = drawPlot(plot, { x: 0, y: top, width, height: Math.max(MIN_CHART_HEIGHT, height - top) });
+    const limit = `${spec.data(spec.limit.name)}: ${decimal(spec.limit.seconds, 0)}\u00a0s`;
+    const { x, y } = chart.scales;
     return {
       title,
-      description: describePlot(plot),
+      description: `${describePlot(plot)} ${limit}.`,
       height: chart.bottom,
       body: [
         label(2, 14, title, { size: 22, weight: 700 }),
         drawLane(data, spec, { ...LANE, x: 4, width: width - 4 - EXIT_WIDTH }),
         translate(0, keyTop, key.body),
         chart.body,
+        label(x(spec.until / SECOND_US), y(spec.limit.seconds) - 15, limit, { weight: 650, anchor: 'end', halo: true }),
       ],
     };
   },

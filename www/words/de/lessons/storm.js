@@ -16,7 +16,10 @@ export default {
     ],
     loop: 'Die Listen sind gesendet, doch Acks warten nun hinter Gossip über Verdacht: eine Rückkopplung.',
     compare: 'Ohne Proben gibt es keinen Verdacht. Derselbe Rollout ist früher vorbei und schadet keinem.',
-    end: 'Finde eine Rate, bei der die Wartezeit unter dem Verdachts-Timeout bleibt.',
+    end: [
+      'Mit Proben leert sich die Schlange später.',
+      'Finde eine Rate, bei der die Wartezeit unter dem Verdachts-Timeout bleibt.',
+    ],
   },
   question: 'Was geschieht zuerst?',
   options: {
@@ -29,6 +32,7 @@ export default {
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
     server: 'Server',
+    join: 'Beitritt',
     queue: 'Sendewarteschlange von Server 1',
     unprobed: 'Dieselbe Schlange, ohne Proben',
     delay: 'Wartezeit',

@@ -16,7 +16,10 @@ export default {
     ],
     loop: 'Las listas ya salieron, pero los acks esperan tras el gossip de sospechas: una realimentación.',
     compare: 'Sin sondeos no hay sospechas. El mismo despliegue acaba antes y no daña a ningún nodo.',
-    end: 'Busca un ritmo con el que la espera no supere el plazo de sospecha.',
+    end: [
+      'Con sondeos, la cola tarda más en vaciarse.',
+      'Busca un ritmo con el que la espera no supere el plazo de sospecha.',
+    ],
   },
   question: '¿Qué ocurre primero?',
   options: {
@@ -27,6 +30,7 @@ export default {
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
     server: 'servidor',
+    join: 'reingreso',
     queue: 'Cola de envío del servidor 1',
     unprobed: 'La misma cola, sin sondeos',
     delay: 'Espera',
