@@ -24,7 +24,7 @@ export default {
       'parent, node 3, and a lazy link to node 1. Node 3 crashes.',
     steps: {
       first: [
-        'Riak broadcasts cluster metadata, such as bucket settings, but not stored data.',
+        'Riak broadcasts cluster metadata, such as bucket types, but not stored data.',
         'Flooding a metadata update is wasteful: {second} new copies, but also {duplicates} duplicates.',
       ],
       prune: 'A node that gets a duplicate replies PRUNE: “no more full updates on this link.”',

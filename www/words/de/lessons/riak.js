@@ -7,7 +7,7 @@ export default {
     'eager mit Knoten 3 über ihm verbunden und lazy mit Knoten 1. Knoten 3 stürzt ab.',
   steps: {
     first: [
-      'Riak verteilt so Cluster-Metadaten wie Bucket-Einstellungen, keine gespeicherten Daten.',
+      'Riak verteilt so Cluster-Metadaten wie Bucket-Typen, keine gespeicherten Daten.',
       'Ein Metadaten-Update zu fluten ist teuer: {second} neue Kopien, aber auch {duplicates} Duplikate.',
     ],
     prune: 'Wer ein Duplikat erhält, antwortet PRUNE: „Keine ganzen Updates mehr auf diesem Weg.“',

@@ -7,7 +7,7 @@ export default {
     'inmediato con su padre, el nodo 3, y uno diferido con el nodo 1. Cae el nodo 3.',
   steps: {
     first: [
-      'Riak difunde así metadatos del clúster, como ajustes de buckets, no los datos guardados.',
+      'Riak difunde así metadatos del clúster, como tipos de bucket, no los datos guardados.',
       'Inundar con un cambio de metadatos es caro: {second} copias nuevas, pero también {duplicates} duplicados.',
     ],
     prune: 'Quien recibe un duplicado responde PRUNE: «no más valores completos por este enlace».',
