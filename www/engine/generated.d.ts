@@ -718,10 +718,12 @@ export type LineValue = {
    * | `from`, `to` | the sender or receivers | the latest update carried, if any | |
    * | `nodes` | any | | |
    * | `newer`, `stored` | | the new update, then the one that it replaces, if any | their versions |
-   * | `known` | | the update that is not newer, if identified | |
+   * | `known` | | the update that is not newer, if identified | if marked, its version and the one held |
    * | `belief` | its subjects | the belief | |
    * | `change` | the subjects, if any | | the first variable's old value if it changed, and its new value |
    * | `share` | the subject, if any | | the part and the whole |
+   * | `numbers`, `durations` | the subjects, if any | the operator, such as `>=` | its two sides; times in microseconds |
+   * | `flag` | | `True` or `False` | |
    * | `elapsed` | | | microseconds |
    * | `timer` | the subject, if any | | its start and end, in microseconds |
    */
@@ -743,6 +745,8 @@ export type LineView = {
   text: string,
   /** Whether the node's latest call in this listing ran it. The last such line is the current one. */
   lit: boolean,
+  /** The outcome of its condition in that call, if the handler marked it. */
+  holds: boolean | null,
   /** Its value in that call or earlier in the same pass through its block, or the timer that it waits for. */
   value: LineValue | null,
   /** The label and value of the setting that turns it off. */
