@@ -107,6 +107,8 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("grade", &["text"]),
     ("protocols::program", &["text"]),
     ("bin", &["cli", "registry"]),
+    // A test that writes the page's types.
+    ("typescript", &["advise", "catalog", "engine", "forecast", "grade", "lab", "observe", "report", "sim", "stepper"]),
     (
         "bindings",
         &["catalog", "engine", "forecast", "grade", "knob", "lab", "protocol", "registry", "settings", "sim", "time"],
@@ -119,11 +121,11 @@ const BANNED: [(&str, &[&str]); 13] = [
     ("std::collections::HashMap", &[]),
     ("std::collections::HashSet", &[]),
     ("std::time", &[]),
-    ("std::fs", &["cli"]),
+    ("std::fs", &["cli", "typescript"]),
     ("std::io", &["cli"]),
     ("std::thread", &["cli"]),
     ("std::process", &["bin", "cli"]),
-    ("std::env", &["cli"]),
+    ("std::env", &["cli", "typescript"]),
     ("std::net", &[]),
     ("rand::rng", &[]),
     ("rand::random", &[]),

@@ -493,6 +493,8 @@ export type Focus = { "kind": "any" } | { "kind": "handler",
   /** The variable's name. */
   variable: string,
   /** If the variable is a dict, the key of the entry that must change. */
+  key: string | null, } | { "kind": "condition",
+  /** Prefers the first condition that fails while a local variable holds this key of `known`. */
   key: string | null, };
 
 /** A curve, or a sentence in its place. */
@@ -1296,7 +1298,9 @@ export type TestResult = {
   /** The last lines that the failing node printed. */
   printed: Array<string>,
   /** Finds the handler call to blame in the run in `failure`; see [`find_call`](crate::stepper::find_call). */
-  call: CallQuery | null, };
+  call: CallQuery | null,
+  /** The line of the error that crashed a node in that run. */
+  error_line: number | null, };
 
 /** The level that a gauge is judged against. */
 export type Threshold = {

@@ -219,6 +219,7 @@ export interface Glue extends ClusterGlue {
   epidemic(setup: Setup): Epidemic;
   /** What there is to do for a program that somebody writes. */
   challenges(): Challenge[];
+  programErrorLine(program: string): number | undefined;
   /** Runs a program so many times through one row of a challenge; throws problems where it can't run. */
   grade(program: string, challenge: string, row: string, runs: number, seed?: number, file?: string): Verdict;
   parseChallenge(file: string): Challenge;
@@ -296,6 +297,7 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   log(from: number, most: number): LogLine[];
   /** See `Glue`. */
   challenges(): Challenge[];
+  programErrorLine(program: string): number | undefined;
   grade(program: string, challenge: string, row: string, runs: number, seed?: number, file?: string): Verdict;
   parseChallenge(file: string): Challenge;
   /** Returns a warning for each test that an empty program passes. */

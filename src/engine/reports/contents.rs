@@ -5,7 +5,7 @@ use super::world::{Sent, World};
 use super::{Query, Reports, earlier, instant, micros};
 use crate::knob::Problem;
 use crate::observe::Fate;
-use crate::protocol::NodeId;
+use crate::protocol::{Belief, NodeId};
 use crate::report::{Card, Causality, Row, Section, Status};
 use crate::time::{Duration, Instant};
 use serde::Serialize;
@@ -73,6 +73,12 @@ impl Reports<'_> {
         let mut found = VecDeque::new();
         self.replay_messages(period, &matches, &mut |world, sent, mut card| {
             compare_with_receiver(&mut card.rows, &full_state(world, sent.to).rows);
+            // The sender's own list shows that this is a member that the receiver could know.
+            let knows = |node, member| world.belief(node, member) != Belief::Unknown;
+            let members = card.rows.iter_mut().filter(|row| row.belief == Some(Belief::Alive));
+            members
+                .filter(|row| row.node != sent.to && knows(sent.from, row.node) && !knows(sent.to, row.node))
+                .for_each(|row| set_status(row, Status::New));
             found.push_back((sent, card));
             if found.len() > query.limit.unwrap_or(DEFAULT_LIMIT) as usize {
                 found.pop_front();
