@@ -158,3 +158,16 @@ test('the lesson of release 210a2ea opens from its link and from storage', async
   await press(page, 'Loss and fanout');
   await expect(slide(page)).toContainText('A quarter of the messages are lost');
 });
+
+test('a dropped folder opens its lesson with its images @disk', async ({ page, context }, info) => {
+  await mkdir(info.outputPath('talk/img'), { recursive: true });
+  await writeFile(info.outputPath('talk/week.md'), PICTURED);
+  await writeFile(info.outputPath('talk/img/tree.svg'), TREE);
+  await openRun(page, 'nodes 7');
+  const devtools = await context.newCDPSession(page);
+  const data = { items: [], files: [info.outputPath('talk')], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop']) {
+    await devtools.send('Input.dispatchDragEvent', { type, x: 200, y: 200, data });
+  }
+  await expectTree(page);
+});

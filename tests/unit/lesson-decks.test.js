@@ -137,7 +137,8 @@ test('a fragment within a heading, a sentence or a table waits, and the text aro
 
 test('a vertical separator in any syntax ends a slide and its note', async () => {
   for (const separator of ['---v', '--v--', '----', '+++', '<!--v-->', '<!-- vertical -->', '</section>', '@@']) {
-    const markdown = `---\nverticalSeparator: '^@@$'\n---\n${lesson(`## A\n- One\n\nNote: Secret\n\n${separator}\n\n- Two`)}`;
+    const body = `## A\n- One\n\nNote: Secret\n\n${separator}\n\n- Two`;
+    const markdown = `---\nverticalSeparator: '^@@$'\n---\n${lesson(body)}`;
     assert.deepEqual(projected(await load(markdown)), ['A | • One', 'A | • Two'], separator);
   }
 });
@@ -148,7 +149,7 @@ test('the directives of other tools are dropped', async () => {
     '{{% section %}}\n## A\n{{< slide class="x" >}}\n- B\n{{% /section %}}',
     '[.footer: Week 3]\n##[fit] A\n[.column]\n- B',
     '## A {auto-animate="true"}\n\\vspace{6pt}\n\\begin{itemize}\n\\item B\n\\end{itemize}',
-    '<h2 class="x">A</h2>\n<my-columns>\n    <my-column>\n        - B <carbon:arrow-right/>\n    </my-column>\n</my-columns>',
+    '<h2 class="x">A</h2>\n<my-cols>\n    <my-col>\n        - B <carbon:arrow-right/>\n    </my-col>\n</my-cols>',
     '---\n#A\n[TOC]\n.left-column[\n    - B\n]',
   ]) {
     assert.deepEqual(await shown(slide), ['A | • B'], slide);

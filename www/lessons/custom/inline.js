@@ -37,8 +37,8 @@ const ESCAPE = /\\[^a-zA-Z\s]/;
 const SPECIAL = new RegExp([CODE_SPAN, ...FORMULAS, ESCAPE].map(({ source }) => source).join('|'), 'gs');
 /** The attributes of Pandoc and kramdown, such as “{#start}” or “{.fragment}”. Commas make it a set. */
 const ATTRIBUTES =
-  /\{(?![^{}=]*,):?\s*(?:[#.][\p{L}_]|[\w-]+=["']|(?:data|background|fig)-[\w-]+=|(?:transition|width|height)=|-\})[^{}]*\}?/u
-    .source;
+  /\{(?![^{}=]*,):?\s*/.source +
+  /(?:[#.][\p{L}_]|[\w-]+=["']|(?:data|background|fig)-[\w-]+=|(?:transition|width|height)=|-\})[^{}]*\}?/u.source;
 /** Tags that are dropped: the common ones, and any that has a value, closes itself or is a custom element. */
 const KNOWN_TAG = new RegExp(
   '^</?(a|b|i|u|em|strong|code|tt|kbd|mark|small|big|span|font|center|div|p|br|hr|aside|details|summary|ul|ol|li|' +
@@ -50,8 +50,10 @@ const BLOCK_TAG = /^<\/?(br|p|div|summary|h[1-6]|figcaption|tr)\b/i;
 /** @type {Record<string, NonNullable<Span['styles']>[number]>} */
 const TAG_STYLES = { b: 'strong', strong: 'strong', i: 'em', em: 'em', code: 'code', kbd: 'code', mark: 'mark' };
 /** What Marp, Deckset, remark and Obsidian write in an image's description to place it. */
-const IMAGE_OPTION =
-  /^(bg|left|right|center|fit|fill|cover|contain|auto|inline|original|filtered|vertical|:scale|\d+(%|px|x\d+)?,?|(left|right|w|h|width|height|opacity|blur|brightness|contrast|grayscale|invert|sepia|drop-shadow):\S*)$/;
+const IMAGE_OPTION = new RegExp(
+  '^(bg|left|right|center|fit|fill|cover|contain|auto|inline|original|filtered|vertical|:scale|\\d+(%|px|x\\d+)?,?|' +
+    '(left|right|w|h|width|height|opacity|blur|brightness|contrast|grayscale|invert|sepia|drop-shadow):\\S*)$',
+);
 const RIGHT_TO_LEFT = /[\p{sc=Hebrew}\p{sc=Arabic}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/u;
 /** What only looks like a tag, as in “a<b and c>d”. */
 const COMPARISON = /^<\w(\s+\w+)+\s*>/;

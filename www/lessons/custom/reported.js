@@ -43,7 +43,7 @@ function reportedDuring(engine, from, until, nodes) {
   const readRows = () => {
     for (const [index, node] of nodes.entries()) {
       const rows = [...engine.cards({ nodes: [node] }).flatMap((card) => card.rows), ...engine.inspect(node).details];
-      for (const row of rows) add(seen[index].card, { id: row.id, subject: row.node });
+      for (const row of rows) add(seen[index].card, { id: row.id ?? '', subject: row.node ?? 0 });
     }
   };
   engine.seek(from);

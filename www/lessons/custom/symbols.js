@@ -16,18 +16,18 @@ const named = (table) =>
 export const LINE_BREAK = '\u2028';
 
 /** By their names in HTML and in TeX. */
-const SYMBOLS = named(`amp & lt < gt > quot " apos ' ndash – mdash — hellip,ldots,dots,cdots … bull,bullet •
-  lsquo ‘ rsquo ’ ldquo “ rdquo ” bdquo „ laquo « raquo » iexcl ¡ iquest ¿ szlig ß copy © reg ® trade ™ sect § euro €
-  deg ° micro µ check,checkmark ✓ frac12 ½ frac14 ¼ sup2 ² sup3 ³ minus − times × divide,div ÷ middot,sdot,cdot ·
+const SYMBOLS = named(`amp & lt < gt > quot " apos ' ndash – mdash — hellip,ldots,dots,cdots … bull,bullet • lsquo ‘
+  rsquo ’ ldquo “ rdquo ” bdquo „ laquo « raquo » iexcl ¡ iquest ¿ szlig ß copy © reg ® trade ™ sect § euro € deg °
+  micro µ check,checkmark ✓ frac12 ½ frac14 ¼ sup2 ² sup3 ³ minus − times × divide,div ÷ middot,sdot,cdot ·
   plusmn,pm ± le,leq ≤ ge,geq ≥ ne,neq ≠ asymp,approx ≈ sim ∼ equiv ≡ ll ≪ gg ≫ prop,propto ∝ infin,infty ∞ sum ∑
   prod ∏ radic,sqrt √ isin,in ∈ notin ∉ cup ∪ cap ∩ subset ⊂ subseteq ⊆ emptyset ∅ forall ∀ exists ∃ land ∧ lor ∨
   neg ¬ mid | lceil ⌈ rceil ⌉ lfloor ⌊ rfloor ⌋ langle ⟨ rangle ⟩ rarr,to,rightarrow → larr,gets,leftarrow ← uarr ↑
   darr ↓ harr,leftrightarrow ↔ rArr,Rightarrow,implies ⇒ hArr,iff ⇔ alpha α beta β gamma γ delta δ
   epsilon,varepsilon ε eta η theta θ kappa κ lambda λ mu μ nu ν pi π rho ρ sigma σ tau τ phi,varphi φ chi χ psi ψ
-  omega ω zeta ζ xi ξ ell ℓ hbar ℏ partial ∂ nabla ∇ int ∫ oplus ⊕ otimes ⊗ wedge ∧ vee ∨ lnot ¬ setminus ∖ bot,perp ⊥
-  top ⊤ prec ≺ preceq ⪯ succ ≻ succeq ⪰ sqcup ⊔ sqsubseteq ⊑ supset ⊃ supseteq ⊇ mapsto ↦ circ ∘ ast ∗ star ⋆ prime ′
-  simeq ≃ parallel ∥ vert,lvert,rvert | vdots ⋮ Leftarrow ⇐ Leftrightarrow ⇔ longrightarrow ⟶ varnothing ∅ Psi Ψ
-  Gamma Γ Delta Δ Theta Θ Lambda Λ Pi Π Sigma Σ Phi Φ Omega Ω`);
+  omega ω zeta ζ xi ξ ell ℓ hbar ℏ partial ∂ nabla ∇ int ∫ oplus ⊕ otimes ⊗ wedge ∧ vee ∨ lnot ¬ setminus ∖
+  bot,perp ⊥ top ⊤ prec ≺ preceq ⪯ succ ≻ succeq ⪰ sqcup ⊔ sqsubseteq ⊑ supset ⊃ supseteq ⊇ mapsto ↦ circ ∘ ast ∗
+  star ⋆ prime ′ simeq ≃ parallel ∥ vert,lvert,rvert | vdots ⋮ Leftarrow ⇐ Leftrightarrow ⇔ longrightarrow ⟶
+  varnothing ∅ Psi Ψ Gamma Γ Delta Δ Theta Θ Lambda Λ Pi Π Sigma Σ Phi Φ Omega Ω`);
 const ACCENTS = named('uml \u0308 acute \u0301 grave \u0300 circ \u0302 tilde \u0303 cedil \u0327 ring \u030a');
 const MARKS = named('hat,widehat \u0302 bar,overline \u0304 tilde \u0303 dot \u0307 vec \u20d7');
 const FUNCTION = /^(log|ln|lg|exp|min|max|lim|Pr|mod|bmod|sin|cos)$/;

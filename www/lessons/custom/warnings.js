@@ -55,9 +55,10 @@ export class WarningsPanel {
         act();
       }),
     );
+    const list = html`<p><b>${words.lessonWarnings.title}</b></p>${warningList(warnings)}`;
     render(
       html`<div class="scrolls" tabindex="0">${notice && html`<p>${notice}</p>`}
-        ${warnings.length > 0 ? html`<p><b>${words.lessonWarnings.title}</b></p>${warningList(warnings)}` : nothing}</div>
+        ${warnings.length > 0 ? list : nothing}</div>
         <div class="group">${buttons}</div>`,
       this.#host,
     );

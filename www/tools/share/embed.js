@@ -51,7 +51,8 @@ export class Embed {
     const saveButton = html`<button type="button" class="button"
       @click=${() => copy && save(file, copy('', subject.images))}>${text.saveFile(file)}</button>`;
     return html`<fieldset><legend class="unseen">${text.embedIn}</legend>
-        ${TARGETS.map((one) => this.#targetChoice(one))}${subject.startHash && this.isForSlides ? this.#startChoice() : nothing}
+        ${TARGETS.map((one) => this.#targetChoice(one))}
+        ${subject.startHash && this.isForSlides ? this.#startChoice() : nothing}
       </fieldset>
       ${target === 'site' ? nothing : html`<p class="hint">${text.embedHint(file)} ${text.toolHints[target]}</p>`}
       <div class="field"><label for="share-frame">${text.frame}</label>

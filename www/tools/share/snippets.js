@@ -13,24 +13,32 @@ const TOOLS = {
 
 /**
  * Runs in the host as an event handler, because reveal.js does not run the scripts in Markdown slides. It takes the
- * remote's keys only once the page has answered, so a missing file cannot trap the presenter. reveal.js reads `keyCode`.
+ * remote's keys only once the page has answered, so a missing file cannot trap the presenter. reveal.js reads
+ * `keyCode`, and 190 is the period.
  * @param {string} shown
  */
 const hostScript = (shown) => `
-  const f = this, codes = { PageUp: 33, PageDown: 34, ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40, ' ': 32 };
+  const f = this;
   if (f.tell) return f.tell();
+  const codes = { PageUp: 33, PageDown: 34, ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40, ' ': 32 };
   let ready, was;
   const shown = () => ${shown}, send = (m) => f.contentWindow?.postMessage({ gossipWorkshop: m }, '*');
-  f.tell = () => { send({ shown: was = shown() }); if (!was && document.activeElement === f) { f.blur(); window.focus(); } };
-  new MutationObserver(() => was === shown() || f.tell()).observe(document.body, { subtree: true, attributeFilter: ['class'] });
+  f.tell = () => {
+    send({ shown: was = shown() });
+    if (!was && document.activeElement === f) { f.blur(); window.focus(); }
+  };
+  new MutationObserver(() => was === shown() || f.tell())
+    .observe(document.body, { subtree: true, attributeFilter: ['class'] });
   window.addEventListener('message', ({ source, data }) => {
-    const m = source === f.contentWindow && data?.gossipWorkshop;
-    if (m?.ready) { ready = true; f.tell(); }
-    if (m?.key && shown()) document.body.dispatchEvent(new KeyboardEvent('keydown', { key: m.key, keyCode: codes[m.key] ?? 190, bubbles: true }));
+    const { ready: answered, key } = (source === f.contentWindow && data?.gossipWorkshop) || {};
+    if (answered) { ready = true; f.tell(); }
+    const press = { key, keyCode: codes[key] ?? 190, bubbles: true };
+    if (key && shown()) document.body.dispatchEvent(new KeyboardEvent('keydown', press));
   });
   window.addEventListener('keydown', (e) => {
-    if (!ready || !shown() || !e.isTrusted || !codes[e.key] || e.shiftKey || e.altKey || e.ctrlKey || e.metaKey) return;
-    if (e.target.closest('input, textarea, .overview') || document.querySelector('.reveal.overview, .reveal.paused')) return;
+    if (!ready || !shown() || !e.isTrusted || !codes[e.key]) return;
+    if (e.shiftKey || e.altKey || e.ctrlKey || e.metaKey || e.target.closest('input, textarea')) return;
+    if (document.querySelector('.reveal.overview, .reveal.paused')) return;
     e.preventDefault(); e.stopImmediatePropagation(); send({ key: e.key });
   }, true);
   f.tell();`;
