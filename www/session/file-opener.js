@@ -72,6 +72,39 @@ async function filesIn(entry) {
 }
 
 /**
+ * The same for a handle. Chromium refuses to read a dropped folder's entries in a page from disk, but has these.
+ * @param {FileSystemHandle} handle
+ * @returns {Promise<OpenedFile[]>}
+ */
+async function filesBehind(handle, path = handle.name) {
+  if (handle instanceof FileSystemFileHandle) return [{ file: await handle.getFile(), path }];
+  const files = [];
+  for await (const child of /** @type {FileSystemDirectoryHandle} */ (handle).values()) {
+    if (!IGNORED.test(child.name)) files.push(...(await filesBehind(child, `${path}/${child.name}`)));
+  }
+  return files;
+}
+
+/**
+ * Lists all that was dropped. Call it during the event, after which the items are gone.
+ * @param {DataTransfer} transfer
+ * @returns {Promise<OpenedFile[]>}
+ */
+async function droppedFiles({ items, files }) {
+  /** @type {(DataTransferItem & { getAsFileSystemHandle?(): Promise<FileSystemHandle> })[]} */
+  const dropped = [...items].filter((item) => item.webkitGetAsEntry());
+  if (!dropped.some((item) => item.webkitGetAsEntry()?.isDirectory)) {
+    return [...files].map((file) => ({ file, path: file.name }));
+  }
+  const lists = dropped.map(
+    (item) =>
+      item.getAsFileSystemHandle?.().then(filesBehind) ??
+      filesIn(/** @type {FileSystemEntry} */ (item.webkitGetAsEntry())),
+  );
+  return (await Promise.all(lists)).flat();
+}
+
+/**
  * Returns the file to open among several: the one that was chosen by itself rather than with a folder, or else the only
  * lesson. Returns nothing if all are images, and throws if there is a choice.
  * @param {OpenedFile[]} files
@@ -114,11 +147,7 @@ export class FileOpener {
   #drag(event) {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
-    if (event.type !== 'drop') return;
-    const entries = [...event.dataTransfer.items].flatMap((item) => item.webkitGetAsEntry?.() ?? []);
-    const files = [...event.dataTransfer.files].map((file) => ({ file, path: file.name }));
-    const hasFolder = entries.some(({ isDirectory }) => isDirectory);
-    this.#openAll(hasFolder ? Promise.all(entries.map(filesIn)).then((lists) => lists.flat()) : files, 'scenario');
+    if (event.type === 'drop') this.#openAll(droppedFiles(event.dataTransfer), 'scenario');
   }
 
   /**
