@@ -1,23 +1,18 @@
-// One worker: plays a lesson for some seeds and judges each run.
-import { parentPort } from 'node:worker_threads';
+// Plays a lesson for some seeds and judges each run.
 import { bandOf } from '../../www/lessons/theory.js';
 import { rehearse } from '../../www/lessons/rehearse.js';
 import { scriptsOf, takesOf } from '../../www/lessons/takes.js';
-import { loadEngine } from './engine.js';
 import { seedsOf } from './seeds.js';
 
-const glue = await loadEngine();
-
-parentPort.on('message', async ({ file, seeds: { from, to } }) => {
-  const { default: lesson } = await import(new URL(file, new URL('../../www/lessons/course/', import.meta.url)).href);
+export function verdictsOf(glue, lesson, from, to) {
   const setup = glue.parse_scenario(lesson.scenario);
   const played = lesson.others?.nodes ? { ...setup, nodes: lesson.others.nodes } : setup;
-  const band = bandFor(lesson, played);
+  const band = bandFor(glue, lesson, played);
   const stride = seedsOf(lesson);
-  parentPort.postMessage(Array.from({ length: Math.ceil((to - from) / stride) }, (_, i) => judge(lesson, played, from + i * stride, band)));
-});
+  return Array.from({ length: Math.ceil((to - from) / stride) }, (_, i) => judge(glue, lesson, played, from + i * stride, band));
+}
 
-function judge(lesson, setup, seed, band) {
+function judge(glue, lesson, setup, seed, band) {
   const scripts = scriptsOf(lesson, setup, seed);
   const takes = takesOf(scripts.map(([name, script]) => [name, rehearse(glue, script)]));
   const happened = Object.entries(lesson.odds ?? {}).map(([name, { happens }]) => [name, happens(takes)]);
@@ -27,7 +22,7 @@ function judge(lesson, setup, seed, band) {
 }
 
 /** When theory expects the answer; null where it is not asked, or silent. */
-function bandFor(lesson, setup) {
+function bandFor(glue, lesson, setup) {
   if (!lesson.expects) return null;
   const { on, share } = lesson.expects;
   const [, script] = scriptsOf(lesson, setup).find(([name]) => name === on);

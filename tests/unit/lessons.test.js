@@ -1,7 +1,7 @@
 // Every lesson, held against the real engine: its claim for the shipped seed and others, its shares within what chance allows.
 import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { addressOf, placeIn } from '../../www/lessons/address.js';
 import { COURSE } from '../../www/lessons/course.js';
 import storm, { JOIN } from '../../www/lessons/course/storm.js';
@@ -11,7 +11,7 @@ import { rehearse } from '../../www/lessons/rehearse.js';
 import { bandOf } from '../../www/lessons/theory.js';
 import { located, mistakesIn } from '../lessons/check.js';
 import { loadEngine } from '../lessons/engine.js';
-import { Juries } from '../lessons/juries.js';
+import { verdictsOf } from '../lessons/jury.js';
 import { seedsOf } from '../lessons/seeds.js';
 import { isSelected } from '../lessons/selected.js';
 
@@ -28,8 +28,6 @@ const glue = await loadEngine();
 const folder = new URL('../../www/lessons/course/', import.meta.url);
 /** A folder beside a lesson holds its own drawings. */
 const files = (await readdir(folder)).filter((name) => name.endsWith('.js'));
-const juries = new Juries();
-after(() => juries.dismiss());
 
 test('the course holds every lesson file, once', async () => {
   const lessons = await Promise.all(files.map(async (file) => (await import(new URL(file, folder).href)).default));
@@ -47,13 +45,13 @@ for (const file of files) {
     assert.deepEqual(mistakesIn(glue, lesson).map((mistake) => located(mistake, file, source)), []);
   });
 
-  test(`${file} tells the truth for ${others} other seeds`, { skip: others === 0 }, async () => {
-    const verdicts = await juries.hear(file, { from: FIRST_OTHER, to: FIRST_OTHER + others, each: seedsOf(lesson) });
+  test(`${file} tells the truth for ${others} other seeds`, { skip: others === 0 }, () => {
+    const verdicts = verdictsOf(glue, lesson, FIRST_OTHER, FIRST_OTHER + others);
     assert.ok(verdicts.length >= others / seedsOf(lesson), `${verdicts.length} verdicts`);
     assert.deepEqual(verdicts.filter(({ holds }) => !holds).map(({ seed }) => seed), [], 'seeds for which the claim is false');
     if (verdicts.length >= MIN_POLL) {
       const seed = Number(glue.parse_scenario(lesson.scenario).seed);
-      const [own] = await juries.hear(file, { from: seed, to: seed + 1, each: seedsOf(lesson) });
+      const [own] = verdictsOf(glue, lesson, seed, seed + 1);
       const agree = verdicts.filter(({ answer }) => answer === own.answer).length;
       assert.ok(2 * agree > verdicts.length, `the accepted answer is right in only ${agree} of ${verdicts.length} runs`);
     }

@@ -225,7 +225,9 @@ fn unit_tests(shell: &Shell) -> Result<Command> {
     let mut files: Vec<_> = folder.flatten().map(|entry| entry.path()).collect();
     files.retain(|file| file.to_string_lossy().ends_with(".test.js"));
     let mut command = shell.node("--test");
-    command.arg("--test-reporter=spec").args(files);
+    // Node's default leaves one core idle.
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    command.arg(format!("--test-concurrency={cores}")).arg("--test-reporter=spec").args(files);
     Ok(command)
 }
 
