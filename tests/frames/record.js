@@ -76,7 +76,9 @@ export class Record {
       key === `name:${origin ? `x${origin}` : 'lunch'}`
         ? items[0].number === version
         : node === origin && row.version === version;
-    const updates = [...flights.told, ...engine.inspect(from).known].filter((update) => rows.some((row) => standsFor(update, row)));
+    const updates = [...flights.told, ...engine.inspect(from).known].filter((update) =>
+      rows.some((row) => standsFor(update, row)),
+    );
     const carried = [...textsOf(rows), ...updates.map(({ name }) => name)];
     const isTrue = carried.includes(said) || said.split(', ').every((part) => carried.includes(part));
     return isTrue ? '' : `${name} says “${said}”, but carries “${textsOf(rows).join(', ')}”`;
