@@ -148,7 +148,7 @@ export default {
     },
     { name: 'half', on: 'main', until: 'half know', duration: 6 },
     { name: 'quiet', on: 'main', until: 'quiet', duration: 5, reveals: true },
-    { name: 'end', on: 'main' },
+    { name: 'end', on: 'main', phone: 'panels' },
   ],
   casts: { small: { nodes: 6, dice: 5 } },
   plots: { states: statesPlot },

@@ -25,6 +25,10 @@ function newsOf(about) {
   return { messages: { gossip: claim, ping: claim, ack: claim }, traffic: { news: true }, trail: true, focus: [about] };
 }
 
+const ABOUT_NEW = { row: 'member', about: NEW, label: `about${NEW}` };
+/** Tags the nodes whose member list has the new node. */
+const LISTS = Object.fromEntries(Array.from({ length: NEW - 1 }, (_, i) => [i + 1, ABOUT_NEW]));
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'join-and-leave',
@@ -73,7 +77,7 @@ export default {
     },
     teacher:
       'The gossip messages, sent every 0.2 s, are memberlist’s addition: the SWIM paper only piggybacks updates on ' +
-      'pings and acks. The stage draws only the messages that carry news. The join request is a push-pull: the two ' +
+      'pings and acks. The join request is a push-pull: the two ' +
       'nodes exchange their full member lists. Any live member can be the contact, and real deployments configure ' +
       'several. A probe here has two helpers, no TCP fallback and a fixed suspicion timeout. In {missed} of runs, ' +
       'gossip misses a node, and the departure takes seconds too.',
@@ -93,10 +97,16 @@ export default {
         messages: { 'push-pull': { label: 'request', news: true }, 'push-pull-reply': { label: 'reply', news: true } },
         traffic: { kinds: ['push-pull', 'push-pull-reply'] },
         focus: [NEW],
+        tags: LISTS,
         trail: true,
       },
     },
-    { name: 'join', until: `node ${NEW} counts as alive`, duration: 5, view: newsOf(NEW) },
+    {
+      name: 'join',
+      until: `node ${NEW} counts as alive`,
+      duration: 5,
+      view: { messages: { gossip: { ...ABOUT_NEW, only: true } }, traffic: { kinds: ['gossip'] }, focus: [NEW], tags: LISTS },
+    },
     { name: 'leave', does: [`leave ${LEFT}`], until: `node ${LEFT} counts as left`, duration: 5, view: newsOf(LEFT) },
     {
       name: 'guess',

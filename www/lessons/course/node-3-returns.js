@@ -4,7 +4,7 @@ import { allLivingKnow, knows, parentOf, roundsOf, says } from '../reading.js';
 const BOTH = ['main', 'pull'];
 /** @type {import('../types.js').Shown[]} */
 const WITH_CODE = ['stage', { kind: 'code', node: 3 }];
-const PULL = { traffic: { nodes: [3] }, trail: true, since: 'pull', messages: { request: { label: 'pull' } } };
+const PULL = { traffic: { nodes: [3] }, trail: true, since: 'pull' };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -50,7 +50,7 @@ export default {
       'may never be told. That is the reason for anti-entropy, the subject of the next lesson.',
     next: 'Kill two nodes, inject an update, and restart them.',
   },
-  scenario: 'gossip 4; protocol rumor; nodes 4; seed 98; set mode push; set clock rounds',
+  scenario: 'gossip 4; protocol rumor; nodes 4; seed 114; set mode push; set clock rounds',
   view: { counts: false },
   steps: [
     {
@@ -82,7 +82,7 @@ export default {
     knows(pull.pull, 3) && roundsOf(pull.pull) === 1,
   picked: ({ main, pull }) =>
     !knows(main.push, 3) && parentOf(pull.pull, 3) === 4 &&
-    pull.pull.messages.every(({ from, to }) => to !== 3 || from === 4),
+    pull.pull.messages.filter(({ from, to }) => from === 3 || to === 3).length === 2,
   odds: {
     missed: { share: 0.2965, runs: 2000, happens: ({ main }) => !knows(main.push, 3) },
   },

@@ -18,8 +18,8 @@ const SIZED = Object.fromEntries(
   ]),
 );
 const CRASH = ['kill 1', 'inject 3 {sushi}'];
-/** @type {import('../types.js').Shown[]} */
-const WITH_PLOT = ['stage', { kind: 'plot', plot: 'load' }];
+/** @type {Partial<import('../types.js').Step>} */
+const WITH_PLOT = { show: ['stage', { kind: 'plot', plot: 'load' }], phone: 'panels' };
 
 /**
  * Puts node 1 in the middle of a ring of the others.
@@ -150,9 +150,9 @@ export default {
       asks: ['one', 'tens', 'hundreds', 'thousands'],
       view: { ...HUB, trail: true, traffic: { kinds: ['exchange'] } },
     },
-    { name: 'all', on: Object.keys(SIZED), does: ['inject 2'], until: 'all know', duration: 4, reveals: true, show: WITH_PLOT },
+    { name: 'all', on: Object.keys(SIZED), does: ['inject 2'], until: 'all know', duration: 4, reveals: true, ...WITH_PLOT },
     // The server's first second is not yet a full one.
-    { name: 'end', on: Object.keys(SIZED), until: '1 round', duration: 0.1, show: WITH_PLOT },
+    { name: 'end', on: Object.keys(SIZED), until: '1 round', duration: 0.1, ...WITH_PLOT },
   ],
   casts: { gossip: GOSSIP, ...SIZED },
   plots: { load: loadPlot },

@@ -123,11 +123,11 @@ export default {
       until: '1 round',
       duration: 2,
       reveals: true,
-      view: { traffic: { nodes: WAITING }, trail: true, counts: false, messages: { request: { label: 'pull' } } },
+      view: { traffic: { nodes: WAITING }, trail: true, counts: false },
     },
     { name: 'push', on: 'push', ...RACE, duration: 8 },
     { name: 'pull', on: 'pull', ...RACE, duration: 6 },
-    { name: 'both', on: 'both', ...RACE, duration: 4 },
+    { name: 'both', on: 'both', ...RACE, duration: 4, phone: 'panels' },
   ],
   casts: {
     asking: {},

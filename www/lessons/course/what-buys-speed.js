@@ -65,7 +65,7 @@ export default {
     why:
       'One round of fanout 6 (×7) does less than two of fanout 3 (×16). No node can tell when all have the ' +
       'update, so all 1,000 keep pushing.',
-    takeaway: 'More fanout buys less and less speed, at the same price in traffic.',
+    takeaway: 'More fanout buys less and less speed, while traffic keeps growing.',
     labels: {
       round: 'Round',
       informed: 'Informed nodes (log scale)',

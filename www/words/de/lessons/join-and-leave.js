@@ -42,7 +42,7 @@ export default {
   },
   teacher:
     'Die Gossip-Nachrichten alle 0,2 s sind eine Ergänzung von memberlist: Im SWIM-Artikel reisen Updates nur ' +
-    'huckepack auf Pings und Acks. Gezeigt sind nur Nachrichten mit Neuigkeiten. Der Beitritt ist ein Push-Pull: ' +
+    'huckepack auf Pings und Acks. Der Beitritt ist ein Push-Pull: ' +
     'Beide Knoten tauschen ihre ganze Mitgliederliste aus. Jedes laufende Mitglied eignet sich als Kontakt; in der ' +
     'Praxis trägt man mehrere ein. Eine Probe hat hier zwei Helfer, kein TCP und einen festen Verdachts-Timeout. ' +
     'In {missed} der Läufe verfehlt der Gossip einen Knoten, und auch der Austritt dauert Sekunden.',

@@ -27,7 +27,7 @@ export default {
   why:
     'Eine Runde mit Fanout 6 (×7) leistet weniger als zwei mit 3 (×16). Keiner weiß, wann alle das Update haben, ' +
     'also senden alle weiter.',
-  takeaway: 'Mehr Fanout bringt immer weniger Tempo, kostet aber gleich viel Verkehr.',
+  takeaway: 'Mehr Fanout bringt immer weniger Tempo, doch der Verkehr wächst weiter.',
   labels: {
     round: 'Runde',
     informed: 'Informierte Knoten (logarithmisch)',

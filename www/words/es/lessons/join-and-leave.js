@@ -42,7 +42,7 @@ export default {
   },
   teacher:
     'Los mensajes de gossip, cada 0,2 s, son un añadido de memberlist: en el artículo de SWIM, las novedades solo ' +
-    'viajan adjuntas a pings y acks. Solo se dibujan los mensajes con novedades. El alta es un push-pull: ambos ' +
+    'viajan adjuntas a pings y acks. El alta es un push-pull: ambos ' +
     'nodos intercambian toda su lista de miembros. Cualquier miembro vivo sirve de contacto; en la práctica se ' +
     'configuran varios. Aquí un sondeo tiene dos ayudantes, no usa TCP y el plazo de sospecha es fijo. En el ' +
     '{missed} de las ejecuciones, el gossip no llega a un nodo y la baja también tarda segundos.',

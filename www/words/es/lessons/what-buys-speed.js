@@ -27,7 +27,7 @@ export default {
   why:
     'Una ronda con fanout 6 (×7) logra menos que dos con 3 (×16). Ningún nodo sabe cuándo lo tienen todos, así que ' +
     'siguen enviando.',
-  takeaway: 'Más fanout acelera cada vez menos, al mismo precio en tráfico.',
+  takeaway: 'Más fanout acelera cada vez menos, pero el tráfico sigue creciendo.',
   labels: {
     round: 'Ronda',
     informed: 'Nodos informados (escala log.)',
