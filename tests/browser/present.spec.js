@@ -87,3 +87,18 @@ test('axe finds nothing serious in the opening, its menu and the help', async ({
   await press(page, 'More');
   await expectAccessible(page);
 });
+
+test('a wake lock that needs a gesture is requested again after the first key', async ({ page }) => {
+  await page.addInitScript(() => {
+    window.isAwake = false;
+    navigator.wakeLock.request = async () => {
+      if (!window.event?.isTrusted || window.event.type !== 'keydown') throw new DOMException('', 'NotAllowedError');
+      window.isAwake = true;
+      return { release() {} };
+    };
+  });
+  await open(page, '?present');
+  expect(await page.evaluate(() => window.isAwake)).toBe(false);
+  await page.keyboard.press('PageDown');
+  expect(await page.evaluate(() => window.isAwake)).toBe(true);
+});

@@ -43,7 +43,7 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
     await expect(sentence(page)).toHaveText(patternOf(words.story.repaired(3, ANY)));
     expect([1, 2, 4].map((peer) => words.story.repaired(3, peer))).toContain(await sentence(page).textContent());
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
-    await expect(page.getByRole('navigation', { name: words.landmarks.onward }).getByRole('button')).toHaveCount(4);
+    await expect(page.getByRole('navigation', { name: words.landmarks.onward }).getByRole('button')).toHaveCount(5);
     await press(page, words.onward.playOn);
     await expect(button(page, 'Anti-entropy')).toHaveAttribute('aria-pressed', 'true');
     await expect(sentence(page)).toHaveText(patternOf(words.story.noDifference(ANY, ANY)));

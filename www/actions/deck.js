@@ -62,7 +62,7 @@ export class Deck {
       <span class="extra">${offersRule ? button(app, 'showRule') : nothing}
         ${EXTRA.filter(has).map((name) => button(app, name, { look: later(canPartition) }))}
         ${button(app, 'newRun', { look: `new-run ${app.gate.actions.newRun.due?.(app) ? 'primary' : later(false)}` })}
-        ${has('whatIf') ? button(app, 'whatIf') : nothing}</span>`, this.#host);
+        ${has('whatIf') ? button(app, 'whatIf', { look: app.isOpening ? 'corner' : '' }) : nothing}</span>`, this.#host);
     if (middle) this.#center();
     if (middle !== this.#middle && !wantsStillness()) this.#host.querySelector('.middle')?.animate([{ opacity: 0, scale: 0.8 }, { opacity: 1, scale: 1 }], IS_BORN);
     this.#middle = middle;
@@ -87,7 +87,7 @@ export class Deck {
     this.#shape = shape;
     host.className = 'deck';
     const overflows = () => host.scrollWidth > host.clientWidth + parseFloat(getComputedStyle(host).marginRight) / 2;
-    for (const size of ['snug', 'tight', 'tighter']) if (overflows()) host.classList.add(size);
+    for (const size of ['snug', 'tight', 'tighter', 'wrapped']) if (overflows()) host.classList.add(size);
   }
 
   /** The large button in the middle of the stage. @param {ActionName} name */

@@ -1,0 +1,140 @@
+// A lecturer follows the class's questions, and comes back.
+import { words } from '../../www/words/words.js';
+import { speedUpClock } from './clock.js';
+import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { lessonOf, settled, stepOf } from './lesson.js';
+import { ANY, patternOf } from './text.js';
+
+const [WHAT_IF] = words.actions.whatIf;
+const caption = (page) => page.getByRole('heading', { level: 1 });
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const row = (page) => page.getByRole('region', { name: WHAT_IF });
+const field = (page, name) => page.locator(`#what-if-${name}`);
+const plus = (page, name) => page.locator(`#what-if-${name} + button`).click();
+const RUMOR = 'nodes 8\nat 0s inject 1 pizza';
+
+async function expectResult(page, setting, previous) {
+  await expect(caption(page)).toHaveText(patternOf(words.whatIf.complete('spread', setting, ANY)));
+  await expect(caption(page)).toHaveText(patternOf(words.whatIf.before(previous, ANY)));
+}
+
+test('a talk in Present: the opening, four questions, a lesson, a detour, and back @disk', async ({ page }) => {
+  test.slow();
+  await speedUpClock(page);
+  await page.goto('index.html?present');
+  await expect(button(page, words.opening.inject(words.news[0]))).toBeVisible();
+  await expect(button(page, WHAT_IF)).toHaveCount(0);
+  const story = words.story;
+  const prompts = [
+    story.nothingYet(),
+    story.killIt(4, 'pizza', 3),
+    story.changeIt([3]),
+    story.restartIt(3),
+    story.saysTheOld([3], 'pizza'),
+  ];
+  for (const prompt of prompts) {
+    await expect(caption(page)).toHaveText(prompt);
+    await page.keyboard.press('PageDown');
+  }
+  await page.locator('#onward').getByRole('button', { name: WHAT_IF }).click();
+
+  // Typing is one change, however slow the machine is. The test below gets there by two clicks.
+  for (const [name, value, setting, previous] of [
+    ['nodes', '20', '20 nodes', '4 nodes'],
+    ['fanout', '3', 'fanout 3', 'fanout 1'],
+    ['loss', '30', 'packet loss 30%', 'packet loss 0%'],
+  ]) {
+    await field(page, name).click();
+    await page.keyboard.type(`${value}\n`);
+    await expectResult(page, setting, previous);
+  }
+  await row(page).getByRole('radio', { name: 'pull', exact: true }).click();
+  await expectResult(page, 'mode pull', 'mode push');
+  await expect(status(page)).toContainText('of 20 ');
+
+  await page.keyboard.press('m');
+  await page
+    .getByRole('button', { name: lessonOf('four-nodes').words.name })
+    .last()
+    .click();
+  const first = stepOf('four-nodes', 'first');
+  await settled(page, first.key);
+  await expect(row(page)).toBeHidden();
+  await press(page, WHAT_IF);
+  await plus(page, 'nodes');
+  await expect(status(page)).toContainText('of 10 ');
+  await page.keyboard.press('PageDown');
+  await settled(page, first.key);
+  await expect(caption(page)).toHaveText(first.caption);
+  await expect(status(page)).toContainText('of 4 ');
+
+  await page.keyboard.press('k');
+  await press(page, words.lesson.leave);
+  await expect(status(page)).toContainText('of 20 ');
+  await expect(field(page, 'loss')).toHaveValue('30%');
+  await expect(page.locator('html')).toHaveAttribute('data-presenter');
+});
+
+test('two taps reach 20 nodes, fanout 3 and 30% loss on a phone', async ({ browser, baseURL }) => {
+  const page = await browser.newPage({ baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
+  await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
+  await button(page, WHAT_IF).tap();
+  for (const [name, value] of Object.entries({ nodes: '20', fanout: '3', loss: '30%' })) {
+    await page.locator(`#what-if-${name} + button`).tap();
+    await page.locator(`#what-if-${name} + button`).tap();
+    await expect(field(page, name)).toHaveValue(value);
+  }
+  await expect(caption(page)).toContainText('packet loss 30%');
+  await expect(status(page)).toContainText('of 20 ');
+  await expect(row(page)).toBeInViewport({ ratio: 1 });
+  await page.close();
+});
+
+test('a remote opens the row, changes a setting, undoes it and closes the row', async ({ page }) => {
+  await openRun(page, RUMOR);
+  const keys = async (...names) => {
+    for (const name of names) await page.keyboard.press(name);
+  };
+  await keys('p', 'F5');
+  await expect(row(page)).toBeVisible();
+  await keys('PageUp', 'PageDown');
+  await expect(status(page)).toContainText('of 10 ');
+  await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
+  await keys(...Array(5).fill('PageUp'), 'PageDown');
+  await expect(status(page)).toContainText('of 8 ');
+  await keys(...Array(6).fill('PageUp'), 'PageDown');
+  await expect(row(page)).toBeHidden();
+});
+
+test('a skipped command is named, a refused value leaves the run alone, and Undo restores it', async ({ page }) => {
+  await openRun(page, `${RUMOR}\nat 0s kill 7`);
+  await page.keyboard.press(',');
+  await field(page, 'fanout').fill('99');
+  await page.keyboard.press('Enter');
+  await expect(row(page)).toContainText('“99”');
+  await expect(status(page)).toContainText(words.status.down(1));
+  await field(page, 'nodes').fill('5');
+  await page.keyboard.press('Enter');
+  await expect(row(page)).toContainText(words.whatIf.skipped(['kill 7'], 0));
+  await expect(field(page, 'fanout')).toHaveValue('1');
+  await expectAccessible(page);
+  await press(page, words.actions.undoChange[0]);
+  await expect(status(page)).toContainText('of 8 ');
+  await expect(status(page)).toContainText(words.status.down(1));
+});
+
+test('a link can lock a setting, or leave What if out', async ({ page }) => {
+  await openRun(page, RUMOR, '?lock=fanout,mode&present');
+  await page.keyboard.press('s');
+  await expect(field(page, 'fanout')).toBeDisabled();
+  await expect(row(page).getByRole('radio').first()).toBeDisabled();
+  await expect(field(page, 'loss')).toBeEnabled();
+  for (const query of ['?lock=all', '?only=inject,kill', '?hide=settings']) {
+    await openRun(page, RUMOR, query);
+    await page.keyboard.press(',');
+    await page.keyboard.press('k');
+    await expect(status(page)).toContainText(words.status.down(1));
+    await expect(button(page, WHAT_IF)).toHaveCount(0);
+    await expect(row(page)).toBeHidden();
+  }
+});
