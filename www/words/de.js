@@ -339,7 +339,6 @@ export default {
 
   stage: {
     deleted: 'gelöscht',
-    value: (/** @type {number} */ place) => (place === 1 ? 'Wert' : `Wert ${place}`),
     colors: /** @type {Record<string, string>} */ ({ knows: 'Stand des Updates', heard: 'Runde des Empfangs', times: 'empfangene Kopien', inbox: 'wartende Nachrichten', group: 'Rolle', part: 'Schlüsselbereich', share: 'Anteil am Ring', others: 'läuft oder ausgefallen', about: 'was alle vom gewählten Knoten glauben', eyes: 'Sicht eines Knotens' }),
     arrangements: /** @type {Record<string, string>} */ ({ usual: 'Standard', rounds: 'nach Runde des Empfangs', tree: 'wer es wem gesagt hat', heard: 'wer es zuerst gehört hat' }),
     cluster: 'Cluster',

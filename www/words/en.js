@@ -365,7 +365,6 @@ export default {
   /** What the stage writes, and what its colors and places are called. */
   stage: {
     deleted: 'deleted',
-    value: (/** @type {number} */ place) => (place === 1 ? 'value' : `value ${place}`),
     colors: /** @type {Record<string, string>} */ ({ knows: 'update status', heard: 'round received', times: 'copies received', inbox: 'queued messages', group: 'role', part: 'key range', share: 'share of the ring', others: 'running or down', about: 'beliefs about the selected node', eyes: 'one node’s view' }),
     arrangements: /** @type {Record<string, string>} */ ({ usual: 'default', rounds: 'by round received', tree: 'who told whom', heard: 'who heard first' }),
     cluster: 'Cluster',

@@ -341,7 +341,6 @@ export default {
 
   stage: {
     deleted: 'borrado',
-    value: (/** @type {number} */ place) => (place === 1 ? 'valor' : `valor ${place}`),
     colors: /** @type {Record<string, string>} */ ({ knows: 'estado de la actualización', heard: 'ronda de recepción', times: 'copias recibidas', inbox: 'mensajes en espera', group: 'papel', part: 'rango de claves', share: 'porción del anillo', others: 'activo o caído', about: 'lo que se cree del nodo elegido', eyes: 'vista de un nodo' }),
     arrangements: /** @type {Record<string, string>} */ ({ usual: 'predeterminada', rounds: 'por ronda de recepción', tree: 'quién se lo contó a quién', heard: 'quién lo oyó antes' }),
     cluster: 'Clúster',
