@@ -1,5 +1,6 @@
 //! The Code view's listings are true of real runs. `src/contract/` has the rules for any protocol.
 
+mod evidence;
 mod snapshots;
 
 use gossip_workshop::contract::check_conditions;

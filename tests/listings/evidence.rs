@@ -1,0 +1,110 @@
+//! A protocol from another crate, whose handlers make no marks, still gets its lines lit from evidence.
+
+use super::{follow, line, read, step_to};
+use gossip_workshop::protocol::*;
+use gossip_workshop::registry::{Entry, Registry};
+use gossip_workshop::report::listing::{Evidence::*, Line, Listing, Trigger, Variable};
+use gossip_workshop::{fingerprint::Fingerprint, knob::Problem, settings::Settings};
+use std::convert::Infallible;
+
+/// Two nodes return a ball until one of them has had it twice.
+#[derive(Clone)]
+struct PingPong;
+
+impl Protocol for PingPong {
+    const INFO: Info = Info {
+        name: "ping-pong",
+        messages: &[MessageKind { name: "ball", label: "ball", shape: Shape::Push }],
+        ..Info::PLAIN
+    };
+
+    type Node = u32;
+    type Message = ();
+    type Timer = Infallible;
+    type Commons = ();
+
+    fn new(_: &Settings) -> Result<Self, Problem> {
+        Ok(Self)
+    }
+
+    fn node(&self, _: NodeId) -> u32 {
+        0
+    }
+
+    fn start(&self, _: &mut u32, _: &mut Context<'_, Self>, _: Start) {}
+
+    fn order(&self, _: &mut u32, ctx: &mut Context<'_, Self>, _: Order<'_>) {
+        ctx.gossip(1, ());
+    }
+
+    fn message(&self, hits: &mut u32, ctx: &mut Context<'_, Self>, from: NodeId, (): &()) {
+        *hits += 1;
+        if *hits < 2 {
+            ctx.send(from, ());
+        }
+    }
+
+    fn timer(&self, _: &mut u32, _: &mut Context<'_, Self>, _: Infallible) {}
+
+    fn alarm(&self, timer: Infallible) -> Alarm<'_> {
+        match timer {}
+    }
+
+    fn wire(&self, (): &()) -> Wire {
+        Wire { kind: 0, payload: 0, tells: false, opens: true, stream: false }
+    }
+
+    fn carries(&self, (): &(), _: Update) -> bool {
+        false
+    }
+
+    fn knowledge(&self, _: &u32, _: Update) -> Knowledge {
+        Knowledge::Susceptible
+    }
+
+    fn view(&self, _: &u32) -> View {
+        View::default()
+    }
+
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
+    }
+
+    fn fingerprint(&self, hits: &u32, print: &mut Fingerprint) {
+        print.add((*hits).into());
+    }
+
+    fn heap<'a>(&self, _: impl Iterator<Item = &'a u32>, (): &()) -> usize {
+        0
+    }
+}
+
+impl Reporter<Self> for PingPong {
+    fn listings(&self) -> &'static [Listing] {
+        const LINES: &[Line] = &[
+            Line::new("on ball:").on(&[Trigger::Message("ball")]),
+            Line::new("    hits += 1").when(&[Increased("hits")]),
+            Line::new("    if hits < 2:"),
+            Line::new("        send(sender)").when(&[Sent(&["ball"])]),
+            Line::new("    else: stop()").when(&[Otherwise]),
+        ];
+        const { &[Listing::new("ping-pong", "Ping-pong", LINES)] }
+    }
+
+    fn variables(&self, _: NodeId, hits: &u32, (): &()) -> Vec<Variable> {
+        vec![Variable::new("hits", *hits)]
+    }
+}
+
+#[test]
+fn effects_and_variables_light_lines_without_marks() {
+    let registry = Registry::empty().with(Entry::of::<PingPong>());
+    let mut run = registry.begin(&read("protocol ping-pong; nodes 2; at 0s inject 1")).expect("a run");
+    let mut trace = follow(&*run, 2);
+    let view = step_to(&mut *run, &mut trace, "send(sender)");
+    assert_eq!(view.lines.iter().map(|line| line.lit).collect::<Vec<_>>(), [true, true, true, true, false]);
+    assert_eq!(line(&view, "send(sender)").value.as_ref().expect("a value").nodes, [NodeId::new(1)]);
+    let view = step_to(&mut *run, &mut trace, "else: stop()");
+    assert_eq!(view.lines.iter().map(|line| line.lit).collect::<Vec<_>>(), [true, true, false, false, true]);
+    assert_eq!(line(&view, "hits += 1").value.as_ref().expect("a value").numbers, [1.0, 2.0]);
+}
