@@ -39,7 +39,7 @@ export function defaultNode(frame) {
 function latestAction({ journal, run: { shown } }) {
   const isSmall = shown.nodes <= MAX_NODES_TO_FOLLOW_EACH_STEP;
   return journal?.lines.findLast(({ kind, node, source, at_us: at }) => {
-    const isMajor = kind === 'accused' || kind === 'takeover' || kind === 'wrote' || (kind === 'belief' && !source);
+    const isMajor = ['accused', 'takeover', 'wrote', 'said'].includes(kind) || (kind === 'belief' && !source);
     const isMinor = kind === 'learned' || kind === 'repaired';
     return (isMajor || (isSmall && isMinor)) && at <= shown.now && isUp(shown, node - 1);
   });

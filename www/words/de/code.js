@@ -23,9 +23,6 @@ export const code = {
   // The outcome of the rule for vector clocks.
   siblings: {
     kept: 'Siblings: Beide bleiben',
-    owners: ['meins', 'deren'],
-    covers: (/** @type {string} */ a, /** @type {string} */ b) => `${a} überall ≥ ${b}?`,
-    no: (/** @type {string} */ reason) => `Nein (${reason})`,
   },
   off: 'aus',
   isOff: (/** @type {string} */ setting) => `${setting} ist aus`,

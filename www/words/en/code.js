@@ -23,9 +23,6 @@ export const code = {
   // The outcome of the rule for vector clocks.
   siblings: {
     kept: 'siblings: both are kept',
-    owners: ['mine', 'theirs'],
-    covers: (/** @type {string} */ a, /** @type {string} */ b) => `${a} all ≥ ${b}?`,
-    no: (/** @type {string} */ reason) => `No (${reason})`,
   },
   off: 'off',
   isOff: (/** @type {string} */ setting) => `${setting} is off`,

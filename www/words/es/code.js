@@ -23,9 +23,6 @@ export const code = {
   // The outcome of the rule for vector clocks.
   siblings: {
     kept: 'hermanas: quedan ambas',
-    owners: ['mío', 'suyo'],
-    covers: (/** @type {string} */ a, /** @type {string} */ b) => `¿${a} ≥ ${b} en todo?`,
-    no: (/** @type {string} */ reason) => `No (${reason})`,
   },
   off: 'inactivo',
   isOff: (/** @type {string} */ setting) => `${setting}: desactivado`,
