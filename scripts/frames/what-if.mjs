@@ -3,7 +3,8 @@ import { deflateRawSync } from 'node:zlib';
 import { median } from './measure.mjs';
 
 const SIZES = [20, 100];
-const LOSSES = ['10%', '30%', '50%', '5%', '20%', '40%', '0%'];
+/** None is the initial value, since a step back to that is an Undo. */
+const LOSSES = ['10%', '30%', '50%', '5%', '20%', '40%', '15%'];
 /** The lecturer talked for a while first, so the replay has to skip to its first command. */
 const COMMANDS = { rumor: 'inject 1 pizza', swim: 'kill 3', redis: 'kill 3', cassandra: 'kill 3' };
 
@@ -19,8 +20,10 @@ async function timeChange(loss) {
   field.dispatchEvent(new Event('change'));
   // The caption names the new value once the replay has been started.
   const isPlaying = new RegExp(`^[^.]* ${loss}`);
-  do await new Promise(requestAnimationFrame);
-  while (!isPlaying.test(caption.textContent ?? ''));
+  while (!isPlaying.test(caption.textContent ?? '')) {
+    if (performance.now() - start > 30_000) throw new Error(`No replay with ${loss} loss: ${caption.textContent}`);
+    await new Promise(requestAnimationFrame);
+  }
   await new Promise(requestAnimationFrame);
   return performance.now() - start;
 }
