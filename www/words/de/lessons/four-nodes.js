@@ -6,10 +6,7 @@ export default {
     'gerade „{pizza}“ geschrieben.',
   steps: {
     talk: 'Vier Knoten ohne Chef müssen sich aufs Essen einigen. Knoten 1 schreibt ein Update: „{pizza}“.',
-    guess: [
-      'Pro Runde sendet jeder Knoten, der das Update hat, es an einen zufälligen anderen.',
-      'Pro Runde sendet jeder Informierte an einen zufälligen anderen. In Runde 1 wählt Knoten 1 die 2.',
-    ],
+    guess: 'Pro Runde sendet jeder Knoten, der das Update hat, es an einen zufälligen anderen. Hier Runde 1.',
     second: [
       'Jetzt senden zwei Knoten.',
       'In Runde 2 senden beide. Für Knoten 3 ist es eine Neuigkeit, Knoten 2 hat es schon.',
