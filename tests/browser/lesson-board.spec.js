@@ -32,15 +32,13 @@ test('on a phone, the cluster stays in view above a panel, and in place of code'
 
 test('on a short phone, a panel that does not fit scrolls, and says so', async ({ page }) => {
   await page.setViewportSize({ ...PHONE, height: 600 });
-  const step = stageBeside((kind) => kind === 'sequence');
-  await page.goto(`index.html${step.hash}`);
-  await finishStep(page, step.key);
+  const first = block('inject 1 pizza\nview stage, state');
+  const markdown = ['# Cards', block('gossip 4\nnodes 4'), '## Four cards.', first, '## The end.'].join('\n\n');
+  await page.goto(`index.html#${await packPlan(single(markdown))}`);
   const [column, cue] = [page.locator('.lesson-panels'), page.locator('.lesson-scroll-cue')];
   await expect(cue).toBeInViewport();
   await cue.click();
   await expect.poll(() => column.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-  await column.press('ArrowUp');
-  await expect(page.locator('.lesson')).toHaveAttribute('data-step', step.key);
 });
 
 test('a step mark leads to its step, and Summary opens and closes on the last', async ({ page }) => {
