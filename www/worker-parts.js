@@ -8,7 +8,7 @@ import { outcomesOf, replayable } from './tools/workbench/what-if/outcomes.js';
 
 /**
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'forecast' | 'cells' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | 'replayable' | 'outcomes' | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
+ * @returns {Pick<WorkerApi, 'forecast' | 'cells' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | 'replayable' | 'outcomes' | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
  */
 export const answersOf = (glue) => ({
   forecast: (setup) => glue().forecast(setup),
@@ -23,6 +23,7 @@ export const answersOf = (glue) => ({
   challenges: () => glue().challenges(),
   parseChallenge: (file) => glue().parseChallenge(file),
   challengeWarnings: (file) => glue().challengeWarnings(file),
+  programErrorLine: (program) => glue().programErrorLine(program),
   grade: (...args) => glue().grade(...args),
   advisable: () => glue().advisable(),
   advise: (asked, found) => glue().advise(asked, found),

@@ -58,7 +58,7 @@ fn a_line_that_is_not_understood_is_quoted_with_its_number() {
         ("consul", "a: 1\n{{- $_ := set .Values.lan \"suspicion_mult\" 6 }}", "Line 2"),
         ("serf", "agent:\n  profile: wan", "Line 2"),
         ("serf", "jq '.profile = \"wan\"' serf.json", "assumes that profile is lan"),
-        ("loki", "yq -i '.ingester.lifecycler.ring.heartbeat_timeout = \"9m\"' loki.yaml", "heartbeat_timeout"),
+        ("loki", "sed -i 's/heartbeat_timeout: 1m/heartbeat_timeout: 9m/' loki.yaml", "heartbeat_timeout"),
         ("mimir", "yq -i '.ingester.ring.kvstore.store = \"etcd\"' mimir.yaml", "kvstore.store is memberlist"),
     ] {
         let config = read(text, product);
@@ -102,6 +102,8 @@ fn only_the_plain_replacement_of_an_edit_is_assumed() {
             "{script}"
         );
     }
+    let continued = "RUN sed -i \\\n  -e 's/# cluster-node-timeout .*/cluster-node-timeout 4000/' \\\n  r.conf";
+    assert_eq!(read(continued, "redis").reading.knobs["node-timeout"], "4s");
     let config = read("sed -i 's/# phi_convict_threshold: 8/phi_convict_threshold: 12/' c.yaml", "cassandra");
     assert_eq!(config.reading.knobs["phi-convict-threshold"], "12");
 }

@@ -217,7 +217,7 @@ export class Desk {
       return await this.#app.open({ protocol: 'program', program: this.#editor.text, ...setup }, { owner });
     } catch (error) {
       if (!(error instanceof Refusal) || otherwise === undefined) throw error;
-      this.#wrong(error.message);
+      await this.#wrong(error.message);
       return this.#app.open({ protocol: 'program', ...setup, program: otherwise }, { owner });
     }
   }
@@ -251,9 +251,15 @@ export class Desk {
     return this.#drafts.current(challenge) === this.#editor.text ? words.program.saved : '';
   }
 
-  /** A mistake, in words and at its line. @param {string} sentence */
-  #wrong(sentence) {
-    this.#editor.mark(Number(/\bline (\d+): /.exec(sentence)?.[1] ?? 0));
+  /**
+   * Shows why the program cannot run, and marks the line at fault.
+   * @param {string} sentence
+   */
+  async #wrong(sentence) {
+    const { text } = this.#editor;
+    const line = await this.#app.client.ask('programErrorLine', text);
+    if (text !== this.#editor.text) return;
+    this.#editor.mark(line ?? 0);
     this.#problem = sentence;
     this.#paint();
     this.#foot.querySelector('[role=alert]')?.scrollIntoView({ block: 'nearest' });
@@ -269,7 +275,7 @@ export class Desk {
     [this.#verdicts, this.#problem] = [[], ''];
     const done = this.#trials.run(this.#challenge, this.#editor.text, (verdict) => {
       this.#verdicts.push(verdict);
-      if (verdict.says) this.#editor.mark(Number(/\bline (\d+): /.exec(verdict.says)?.[1] ?? 0));
+      if (verdict.says) this.#editor.mark(verdict.error_line ?? 0);
       this.#paint();
       this.#revealResult();
       return verdict.passed === verdict.of;

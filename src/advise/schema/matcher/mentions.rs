@@ -107,35 +107,38 @@ fn without_comment(line: &str) -> &str {
     line
 }
 
+/// Whether a line calls `sed`, or continues such a call with a substitution.
 fn runs_sed(words: &[Word]) -> bool {
-    words.iter().any(|word| word.text.split('_').any(|part| ["sed", "gsed", "SED"].contains(&part)))
+    let is_sed = |word: &Word| word.text.split('_').any(|part| ["sed", "gsed", "SED"].contains(&part));
+    words.iter().find(|word| word.text != "-e").is_some_and(|word| word.text == "s") || words.iter().any(is_sed)
 }
 
 /// Quotes the parts of a line that are safe to show.
 fn excerpt(words: &[Word], needle: &Needle) -> String {
-    let (mut text, mut shown, mut last) = (String::new(), 0, None);
-    let mut follows_key = false;
     let is_secret = needle.letters.contains("encrypt") || needle.letters.contains("label");
-    for (index, word) in words.iter().enumerate() {
-        let is_key = needle.is_in(word);
-        let is_command = COMMANDS.split(' ').any(|command| command == word.text) && shown == 0;
-        if shown < MAX_EXCERPT_WORDS && (is_key || is_command || follows_key && word.is_value() && !is_secret) {
-            let is_adjacent = last.is_some_and(|last| last + 1 == index) && word.before.len() <= 5;
-            let is_plain = word.before.chars().all(|c| " /|:=,@#'\"()^.*".contains(c));
-            text += if is_adjacent && is_plain {
-                word.before
-            } else if index == 0 || is_command {
-                ""
-            } else {
-                " … "
-            };
-            text += if is_key { needle.name } else { word.text };
-            (shown, last) = (shown + 1, Some(index));
-        }
-        follows_key = is_key;
+    let is_key = |index: &usize| needle.is_in(&words[*index]);
+    let is_value =
+        |index: usize| !is_secret && words[index].is_value() && index.checked_sub(1).filter(is_key).is_some();
+    let command = words.iter().position(|word| COMMANDS.split(' ').any(|command| command == word.text));
+    let shown = (0..words.len()).filter(|index| Some(*index) == command || is_key(index) || is_value(*index));
+    let (mut text, mut next) = (String::new(), 0);
+    for index in shown.take(MAX_EXCERPT_WORDS) {
+        let Word { before, text: word, letters } = &words[index];
+        let is_plain = before.len() <= 5 && before.chars().all(|c| " /|:=,@#'\"()^.*".contains(c));
+        text += &match text.as_str() {
+            "" if index == 0 || Some(index) == command => String::new(),
+            _ if index == next && is_plain => before.replace(['\'', '"'], ""),
+            _ => " … ".to_string(),
+        };
+        text += &if is_key(&index) && *letters != needle.letters {
+            let [start, end] = [letters.starts_with(&needle.letters), letters.ends_with(&needle.letters)];
+            format!("{}{}{}", if start { "" } else { "…" }, needle.name, if end { "" } else { "…" })
+        } else {
+            word.to_string()
+        };
+        next = index + 1;
     }
-    let ending = if last.is_some_and(|last| last + 1 == words.len()) { "" } else { " …" };
-    format!("{}{ending}", text.trim_start())
+    format!("{}{}", text.trim_start(), if next < words.len() { " …" } else { "" })
 }
 
 /// A line that mentions at least one setting.
