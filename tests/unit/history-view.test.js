@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { words } from '../../www/words/words.js';
 import { overlaps } from '../views/overlaps.js';
-import { PHONE, PROJECTOR, play, view } from '../views/render.js';
+import { PHONE, PROJECTOR, view } from '../views/render.js';
 import { traced } from '../views/tracing.js';
 
 const DELETE = 'protocol anti-entropy; nodes 4; seed 1; set merge tombstones; set grace 20s; at 0s inject 1';

@@ -37,7 +37,7 @@ test('the delay grows with the restart rate, fits the chart, and agrees with the
   for (const run of runs) assert.ok(peakOf(run) * 1e6 <= run.shown.slowest_link + 2000);
 });
 
-test('the refutation carries the new incarnation, and waits longer than the timeout that the lesson states', async () => {
+test('the refutation carries the new incarnation, and outwaits the timeout that the lesson states', async () => {
   const { engine, data } = await rollout(10, 9);
   const { sent, leaves } = data.refutation;
   const [{ rows }] = engine.contents({ from: 1, sent_at: sent, since: 0 });

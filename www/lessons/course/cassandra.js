@@ -48,7 +48,7 @@ export default {
         'Node 2 crashes. φ passes 8 after 18 times the mean gap between heartbeats.',
       ],
       adapt: 'On a congested network, the mean gap is {adapted}. φ climbs slowly: no false positive.',
-      guess: 'Some of those gaps last over 20 s. But Cassandra leaves gaps over 2 s out of its mean.',
+      guess: 'The longest gap lasts over 20 s. But Cassandra leaves gaps over 2 s out of its mean.',
       verdict: 'Cassandra’s mean stays at {mean}, so φ passes 8 although node 2 is healthy.',
       end: 'On such a network, raise the threshold. The price is slower detection.',
     },
@@ -117,4 +117,5 @@ export default {
     [main.verdict, original.adapt].every(({ frame }) => frame.up === frame.nodes),
   picked: ({ main, original }) =>
     mistakes(original) === 0 && mistakes(main) > 0 && THRESHOLD * Math.LN10 * meanGap(main.verdict) > 20,
+  others: { seeds: 20 },
 };

@@ -10,7 +10,7 @@ const READ = `get ${READER}`;
 const CARTS = REPLICAS.map((node) => ({
   node,
   rows: [{ row: 'key', label: '' }],
-  side: node === COORDINATOR ? ['left', 'below'] : 'right',
+  side: node === COORDINATOR ? ['left', 'above'] : 'right',
 }));
 const ROLES = Object.fromEntries(REPLICAS.map((node) => [node, 'replica']));
 /** @type {import('../types.js').StageView} */
@@ -23,11 +23,15 @@ const HINTS = {
   ],
   dim: [],
 };
+/** @type {import('../types.js').StageView} */
 const WRITING = {
   traffic: { kinds: ['order', 'write', 'written', 'answer'] },
-  tallies: [{ node: COORDINATOR, id: 'acks', label: 'acks' }],
+  tallies: [{ node: COORDINATOR, id: 'acks', label: 'acks', side: ['above', 'below'] }],
 };
-const READING = { traffic: { kinds: ['found'] }, tallies: [{ node: READER, id: 'replies', label: 'replies' }] };
+const READING = {
+  traffic: { kinds: ['found'] },
+  tallies: [{ node: READER, id: 'replies', label: 'replies' }],
+};
 
 /**
  * Lists the nodes that have the soup in their cart, or in their hint for `owner`.
@@ -101,7 +105,7 @@ export default {
   view: {
     // Clockwise in the order of the ring.
     places: { 1: [6, 86], 2: [28, 44], 3: [52, 12], 4: [72, 40], 5: [68, 82], 7: [46, 82] },
-    upright: { 1: [10, 8], 2: [12, 46], 3: [56, 16], 4: [58, 40], 5: [56, 64], 7: [44, 86] },
+    upright: { 1: [8, 6], 2: [20, 44], 3: [56, 16], 4: [58, 40], 5: [56, 64], 7: [44, 86] },
     tags: ROLES,
     cards: CARTS,
     dim: [FALLBACK, SECOND_FALLBACK],
@@ -125,8 +129,8 @@ export default {
     {
       name: 'fallback',
       does: [`put ${CLIENT} item soup`],
-      // A write begins with a read, and this reply completes it.
-      until: { message: 'found', to: COORDINATOR },
+      // A write begins with a read, which is complete by then.
+      until: '140 ms',
       duration: 5,
       view: { tags: HINTS.tags, dim: [], traffic: { kinds: ['order', 'read'] } },
     },

@@ -72,9 +72,9 @@ export default {
     teacher:
       'Heartbeats give the opposite result: the others still hear node 4 and keep it, while it declares all ' +
       '{heartbeat} of them dead. Under SWIM, node 4 goes on accusing healthy nodes; in Consul’s issue 5928, one ' +
-      'half-connected agent made healthy ones fail. To keep the picture small, a probe here has one helper and no' +
-      ' TCP fallback. The timeout is a fixed 4 s: in a few runs, one node misses a refutation and declares a ' +
-      'healthy peer dead. Lifeguard, which Consul uses, guards against that by waiting longer on an unconfirmed suspicion.',
+      'half-connected agent made healthy ones fail. To keep the picture small, a probe here has one helper and no ' +
+      'TCP fallback. The timeout is a fixed 4 s: in a few runs, one node misses a refutation and declares a healthy ' +
+      'peer dead. Lifeguard, which Consul uses, guards against that by waiting longer on an unconfirmed suspicion.',
     next: 'Heal the network. How does node 4 get back in?',
   },
   scenario:

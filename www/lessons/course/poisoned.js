@@ -112,7 +112,8 @@ export default {
     main.guess.tables.map(({ known }) => known[0].version).join() === [1, FLIPPED + 1, 2].join() &&
     says(main.reject, 3) === words.values.pizza &&
     allSay(main.restart, words.values.pizza),
-  answer: ({ main: { change } }) => (allSay(change, words.values.sushi) ? 'new' : allSay(change, words.values.pizza) ? 'old' : 'both'),
+  answer: ({ main: { change } }) =>
+    allSay(change, words.values.sushi) ? 'new' : allSay(change, words.values.pizza) ? 'old' : 'both',
   holds: ({ main, safe }) =>
     [main.first, main.flip, main.change, safe.checksum].every((moment) => allSay(moment, words.values.pizza)) &&
     main.change.tables.every(({ known }) => known.some(({ version }) => version === FLIPPED + 1)) &&

@@ -2,6 +2,7 @@ import { count } from '../../words/words.js';
 import { allLivingKnow, roundsOf, unaware } from '../reading.js';
 
 const NODES = 12;
+const NEWS = { traffic: { news: true }, trail: true };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -47,13 +48,16 @@ export default {
     next: 'Write a gossip node in Python.',
   },
   scenario: `gossip 4; protocol rumor; nodes ${NODES}; seed 1; set mode push-pull; set clock rounds; set latency 300ms`,
-  view: { rounds: true, traffic: { news: true } },
+  view: { rounds: true },
   steps: [
-    { name: 'crash', on: 'main', does: ['kill 1-4', 'inject 9 {pizza}'], until: 'all know', duration: 6 },
+    { name: 'crash', on: 'main', does: ['kill 1-4', 'inject 9 {pizza}'], until: 'all know', duration: 6, view: NEWS },
     {
       name: 'guess',
       on: 'main',
       does: ['restart 1-4', 'partition 3-8 | 1,2,9-12'],
+      // Lets the messages that crossed before the partition arrive.
+      until: '2 rounds',
+      duration: 0.5,
       asks: ['instant', 'deadline', 'eventual'],
       view: { counts: false, traffic: { kinds: [] } },
     },
@@ -65,7 +69,7 @@ export default {
       duration: 7,
       view: { counts: false, traffic: { senders: [1, 2, 9, 10, 11, 12] } },
     },
-    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', duration: 4, reveals: true },
+    { name: 'heal', on: 'main', does: ['heal'], until: 'all know', duration: 4, reveals: true, view: NEWS },
     { name: 'scale', on: ['large', 'small'], does: ['inject 1 {pizza}'], until: 'all know', duration: 5 },
     { name: 'end', on: 'large' },
   ],

@@ -175,7 +175,8 @@ export default {
     );
   },
   holds: (takes) => {
-    const [consul, redis, cassandra, dynamo, riak] = ['main', 'redis', 'cassandra', 'dynamo', 'riak'].map((cast) => of(takes, cast));
+    const casts = ['main', 'redis', 'cassandra', 'dynamo', 'riak'];
+    const [consul, redis, cassandra, dynamo, riak] = casts.map((cast) => of(takes, cast));
     return consul.first > TIMEOUT.consul && consul.all < 13 && consul.gaveUp === consul.others &&
       redis.first > TIMEOUT.redis && redis.all < 25 && redis.gaveUp === 0 &&
       Math.abs(cassandra.first - TIMEOUT.cassandra) < 3 && cassandra.all < 30 && cassandra.gaveUp === 0 &&

@@ -4,6 +4,7 @@ import { BADGE_STYLE } from '../../../views/marks.js';
 import { COLOR, label, NARROW, paragraph, path, rectangle } from '../../../views/shapes.js';
 import { textWidth } from '../../../views/text.js';
 
+/** @import { BaseSpec, ViewKind } from '../../../views/types.js' */
 /**
  * All texts are translated already. `share` is a bar's length, from 0 to 1.
  * @typedef {object} Comparison
@@ -15,7 +16,7 @@ import { textWidth } from '../../../views/text.js';
 const GAP = 16;
 const MIN_ROW = 52;
 
-/** @type {import('../../../views/types.js').ViewKind<import('../../../views/types.js').BaseSpec & { data: Comparison }, Comparison>} */
+/** @type {ViewKind<BaseSpec & { data: Comparison }, Comparison>} */
 export const comparisonView = {
   load: async (_source, { data }) => data,
   draw({ columns, rows, note }, _spec, { width, height }) {

@@ -12,7 +12,7 @@ export default {
       'Knoten 2 stürzt ab. Nach 18 mittleren Heartbeat-Abständen übersteigt φ die 8.',
     ],
     adapt: 'Im überlasteten Netz ist der mittlere Abstand {adapted}. φ steigt langsam: kein Fehlalarm.',
-    guess: 'Manche Abstände dauern über 20 s. Doch Cassandra zählt Abstände über 2 s nicht zum Mittel.',
+    guess: 'Der längste Abstand dauert über 20 s. Doch Cassandra zählt solche über 2 s nicht zum Mittel.',
     verdict: 'Cassandras Mittel bleibt bei {mean}, also übersteigt φ die 8, obwohl Knoten 2 gesund ist.',
     end: 'In so einem Netz hilft eine höhere Schwelle. Der Preis ist eine spätere Erkennung.',
   },

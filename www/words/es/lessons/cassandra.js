@@ -14,7 +14,7 @@ export default {
       'El nodo 2 se cae. φ supera 8 tras 18 veces el intervalo medio entre latidos.',
     ],
     adapt: 'Con congestión, el intervalo medio es {adapted}. φ sube despacio: ningún falso positivo.',
-    guess: 'Algunos intervalos superan los 20 s. Pero Cassandra excluye de su media los de más de 2 s.',
+    guess: 'El mayor intervalo supera los 20 s. Pero Cassandra excluye de su media los de más de 2 s.',
     verdict: 'La media de Cassandra se queda en {mean}, y φ supera 8 aunque el nodo 2 está sano.',
     end: 'En una red así, sube el umbral. El precio es una detección más lenta.',
   },

@@ -32,10 +32,10 @@ export default {
     aboutFour: '4: {value}',
   },
   teacher:
-    'Con latidos ocurre lo contrario: los demás siguen oyendo al nodo 4 y lo conservan, mientras él declara ' +
-    'muertos a los {heartbeat}. Con SWIM, el nodo 4 sigue acusando a nodos sanos; en la incidencia 5928 de ' +
-    'Consul, un agente conectado a medias hizo fallar a otros sanos. Para simplificar, aquí un sondeo tiene un ' +
-    'solo ayudante y no usa TCP. El plazo es fijo, de 4 s: en unas pocas ejecuciones, un nodo se pierde una ' +
-    'refutación y declara muerto a uno sano. Por eso Lifeguard, que Consul usa, espera más ante una sospecha sin confirmar.',
+    'Con latidos ocurre lo contrario: los demás siguen oyendo al nodo 4 y lo conservan, mientras él declara muertos ' +
+    'a los {heartbeat}. Con SWIM, el nodo 4 sigue acusando a nodos sanos; en la incidencia 5928 de Consul, un agente ' +
+    'conectado a medias hizo fallar a otros sanos. Para simplificar, aquí un sondeo tiene un solo ayudante y no usa ' +
+    'TCP. El plazo es fijo, de 4 s: en unas pocas ejecuciones, un nodo se pierde una refutación y declara muerto a ' +
+    'uno sano. Por eso Lifeguard, que Consul usa, espera más ante una sospecha sin confirmar.',
   next: 'Repara la red. ¿Cómo vuelve a entrar el nodo 4?',
 };
