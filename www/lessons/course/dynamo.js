@@ -66,8 +66,8 @@ export default {
       write: 'The customer adds pizza. Node 2 replies once W = 2 nodes have it: a write quorum.',
       read: 'A read waits for R = 2 copies. Since R + W > N, one of them has the latest write.',
       guess: 'Two of the three replicas crash. A write still needs W = 2 copies.',
-      fallback: 'Nodes 3 and 4 don’t answer, so node 2 turns to the next nodes in the preference list.',
-      hint: 'Nodes 5 and 7 store the cart as hints for them. Hints count toward W: a sloppy quorum.',
+      fallback: 'When a replica doesn’t answer, node 2 turns to the next node in the preference list.',
+      hint: 'Nodes 5 and 7 hold the cart as hints for 3 and 4. These count toward W: a sloppy quorum.',
       stale: 'The price: nodes 3 and 4 restart, and a read of their two copies misses the soup.',
       handoff: 'The handoff: nodes 5 and 7 deliver their hints, and then delete them.',
       end: 'Nodes 3 and 4 have the soup that was added while they were down.',
@@ -105,7 +105,7 @@ export default {
   view: {
     // Clockwise in the order of the ring.
     places: { 1: [6, 86], 2: [28, 44], 3: [52, 12], 4: [72, 40], 5: [68, 82], 7: [46, 82] },
-    upright: { 1: [8, 6], 2: [20, 44], 3: [56, 16], 4: [58, 40], 5: [56, 64], 7: [44, 86] },
+    upright: { 1: [8, 6], 2: [20, 44], 3: [56, 16], 4: [58, 40], 5: [60, 63], 7: [30, 86] },
     tags: ROLES,
     cards: CARTS,
     dim: [FALLBACK, SECOND_FALLBACK],
@@ -130,13 +130,13 @@ export default {
       name: 'fallback',
       does: [`put ${CLIENT} item soup`],
       // A write begins with a read, which is complete by then.
-      until: '140 ms',
+      until: '150 ms',
       duration: 5,
       view: { tags: HINTS.tags, dim: [], traffic: { kinds: ['order', 'read'] } },
     },
     {
       name: 'hint',
-      until: '530 ms',
+      until: '520 ms',
       duration: 6,
       reveals: true,
       view: { ...HINTS, ...WRITING, traffic: { kinds: ['write', 'written', 'answer'], nodes: [COORDINATOR] } },

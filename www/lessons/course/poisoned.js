@@ -93,7 +93,7 @@ export default {
       duration: 4,
       view: { traffic: { nodes: [3] }, trail: true },
     },
-    { name: 'change', on: 'main', until: '7500 ms', duration: 4, reveals: true },
+    { name: 'change', on: 'main', until: '7500 ms', duration: 4, reveals: true, view: { traffic: { nodes: [1] } } },
     {
       name: 'restart',
       on: 'main',

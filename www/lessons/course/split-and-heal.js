@@ -79,7 +79,13 @@ export default {
     { name: 'guess', asks: ['none', 'some', 'all'] },
     { name: 'stop', until: '17 rounds', duration: 8 },
     { name: 'heal', does: ['heal'], until: '10 rounds', duration: 2, reveals: true },
-    { name: 'repair', does: ['anti-entropy on'], until: 'all know', duration: 6, view: { stopped: false } },
+    {
+      name: 'repair',
+      does: ['anti-entropy on'],
+      until: 'all know',
+      duration: 5,
+      view: { stopped: false, traffic: { news: true }, trail: true },
+    },
     { name: 'end', view: { stopped: false, paths: 'plain', traffic: { kinds: [] } } },
   ],
   casts: {
