@@ -50,11 +50,11 @@ test('from the opening to the rule, to the editor, to a failed test, to the line
   const rule = (await editor(page).inputValue()).split('\n');
   await openFailure(page);
 
-  // A rumor alone does not survive faults: the test blames the line that sent the update.
+  // A rumor alone does not survive faults: the test blames the tick that should have sent the update again.
   await expect(page.locator('.debugger h2')).toHaveText(stepper.failed(await page.locator('.failed b').textContent()));
   const line = Number(await currentLine(page).locator('.number').innerText());
   await expect(currentLine(page).locator('code')).toHaveText(rule[line - 1].trim());
-  await expect(currentLine(page).locator('code')).toContainText('send(');
+  await expect(page.locator('.debugger .call')).toContainText('on_tick');
   await press(page, stepper.edit);
   const cursor = await editor(page).evaluate((area) => area.value.slice(0, area.selectionStart).split('\n').length);
   expect(cursor).toBe(line);
