@@ -169,5 +169,4 @@ export default {
     allLivingKnow(takes.main.write) && takes.main.dead.frame.knows === 1 && allLivingKnow(takes.gossip.kill) &&
     SIZES.every((nodes) => busiest(takes[`central${nodes}`]) > nodes / 2 && busiest(takes[`gossip${nodes}`]) <= FEW) &&
     lasted(takes.central10000.all) < lasted(takes.gossip10000.all),
-  others: { seeds: 8 },
 };

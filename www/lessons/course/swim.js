@@ -174,5 +174,4 @@ export default {
     verdict(suspect) === BELIEF.SUSPECT &&
     verdict(dead) === BELIEF.DEAD &&
     dead.frame.dead[2] === 1,
-  others: { seeds: 20 },
 };
