@@ -47,10 +47,10 @@ test('a phone becomes a node, dies, and the others find out @real', async ({ pag
     await page.getByRole('button', { name: 'Inject' }).click();
     await expect(status(page)).toContainText(words.status.know(3, 3));
     await ana.getByRole('button', { name: 'Crash' }).tap();
-    await expect(ana.getByRole('status')).toContainText(words.phone.noticed(0, 2, 0), { timeout: 30_000 });
+    await expect(ana.getByRole('status')).toContainText(words.phone.noticed(0, 2, 0));
     await expect(status(page)).toContainText(words.status.down(1));
     await ana.getByRole('button', { name: 'Restart' }).tap();
-    await expect(ana.getByRole('status')).toContainText(words.phone.known(2), { timeout: 30_000 });
+    await expect(ana.getByRole('status')).toContainText(words.phone.known(2));
   } finally {
     laptop.kill();
     await Promise.all(phones.map((phone) => phone.context().close()));

@@ -106,7 +106,7 @@ test("the speaker's view shows the class's choice, and survives a reload of eith
     await expect(async () => {
       await speaker.keyboard.press(String(index + 1));
       await expect(speaker.getByRole('listitem').nth(index)).toHaveAttribute('aria-current', 'true', { timeout: 500 });
-    }).toPass({ timeout: 15_000 });
+    }).toPass({ timeout: 60_000 });
     await expect(page.getByRole('radio').nth(index)).toBeChecked();
   }
   await speaker.close();

@@ -14,7 +14,7 @@ test('the opening offers the rule once an update has spread, and the rule opens 
   await expect(inject).toBeVisible();
   await expect(page.getByRole('button', { name: showRule })).toHaveCount(0);
   await inject.click();
-  await page.getByRole('button', { name: showRule }).click({ timeout: 30_000 });
+  await page.getByRole('button', { name: showRule }).click();
   await expect(code(page)).toContainText(words.code.runningOn(4));
   await expect(page.locator('#stage')).toBeVisible();
   await expect(lines(page, 'current')).toHaveCount(1);
@@ -37,7 +37,7 @@ test('the Code tab follows the timeline, a node and a listing', async ({ page })
   await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 3');
   await page.keyboard.press('s');
   await page.getByRole('tab', { name: words.workbench.tabs.code }).click();
-  await expect(lines(page, 'current')).toHaveCount(1, { timeout: 30_000 });
+  await expect(lines(page, 'current')).toHaveCount(1);
   await press(page, words.actions.pause[0]);
   await page.getByRole('slider', { name: 'Timeline' }).press('Home');
   await expect(lines(page, 'current')).toHaveCount(0);

@@ -17,7 +17,7 @@ test('fanout 1 against fanout 5: same start, same actions, one clock', async ({ 
   await dialog.getByLabel(words.compare.right).fill('5');
   await press(page, words.compare.both);
   await expect(right(page)).toHaveText('fanout 5');
-  await expect.poll(async () => (await numbers(page))[1], { timeout: 20_000 }).toBeGreaterThan(90);
+  await expect.poll(async () => (await numbers(page))[1]).toBeGreaterThan(90);
   const [one, five] = await numbers(page);
   expect(one).toBeLessThan(five);
   await press(page, 'Pause');
@@ -38,7 +38,7 @@ test('a future that was left stands beside the one that replaced it', async ({ p
   await expect(status(page)).toContainText(words.status.up(99, 100));
   await page.getByRole('button', { name: patternOf(words.timeline.compare(ANY)) }).click({ delay: 120 });
   await expect(right(page)).toHaveText(words.compare.otherFuture);
-  await expect(status(page)).toContainText(/the other branch: \d+ of 100 know/, { timeout: 15_000 });
+  await expect(status(page)).toContainText(/the other branch: \d+ of 100 know/);
 });
 
 test('the protocol, the size and the topology can differ', async ({ page }) => {

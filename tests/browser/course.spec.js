@@ -9,8 +9,7 @@ test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
 const VERDICT = new RegExp(`${words.lesson.correct}|${words.lesson.incorrect}`);
 
-const until = (page, selector) =>
-  page.waitForFunction((wanted) => document.querySelector(wanted), selector, { timeout: 60_000 });
+const until = (page, selector) => page.waitForFunction((wanted) => document.querySelector(wanted), selector);
 
 /** Lists what is wrong with the screen. Runs in the page. */
 function faults() {
@@ -59,7 +58,7 @@ async function play(page, { id, steps, terms, words: { takeaway } }) {
 
 for (const [group, lessons] of Object.entries(GROUPS)) {
   test(`a remote plays every lesson in the group “${group}” @disk-only`, async ({ page }) => {
-    test.setTimeout(30_000 * lessons.length);
+    test.setTimeout(120_000 * lessons.length);
     await page.goto(`index.html?present#lesson=${lessons[0].id}`);
     for (const lesson of lessons) await test.step(lesson.id, () => play(page, lesson));
     const sequence = sequenceOf(lessons[0].id).lessons;

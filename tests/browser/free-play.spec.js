@@ -12,7 +12,7 @@ test('Sequence leads to the failure, whose chain shows its conclusion under the 
   await openRun(page, 'protocol swim\nnodes 50\nat 0s kill 3');
   await page.keyboard.press('s');
   await page.getByRole('tab', { name: 'Sequence' }).click();
-  await page.getByRole('button', { name: words.workbench.showFailure(3) }).click({ timeout: 30_000 });
+  await page.getByRole('button', { name: words.workbench.showFailure(3) }).click();
   const chain = page.locator('.view.scrolls[data-view=sequence]');
   await expect(chain.locator('[data-event=verdict]').last().locator('text').nth(1)).toBeInViewport({ ratio: 1 });
   await expect(chain.locator('[data-node="3"]')).toBeInViewport({ ratio: 0.9 });
@@ -41,7 +41,7 @@ test('an anti-entropy run plays on after its first delivery, under its own capti
   await page.goto('index.html?protocol=anti-entropy&nodes=4&latency=900ms');
   await press(page, 'Inject');
   await expect(caption(page)).toHaveText('Each round, every node exchanges data with a random peer.');
-  await expect(status(page)).toContainText(words.status.know(4, 4), { timeout: 30_000 });
+  await expect(status(page)).toContainText(words.status.know(4, 4));
   await expect(page.locator('#onward')).toBeHidden();
   await expect(button(page, 'Pause')).toBeVisible();
 });
@@ -52,10 +52,10 @@ test('the opening still ends with its ways on after a reload', async ({ page }) 
   await expect(button(page, words.opening.inject(words.news[0]))).toBeVisible();
   await press(page, 'Kill');
   await press(page, 'Inject');
-  await expect(caption(page)).toContainText(patternOf(words.story.restartIt(ANY)), { timeout: 30_000 });
+  await expect(caption(page)).toContainText(patternOf(words.story.restartIt(ANY)));
   await page.reload();
   await press(page, 'Restart');
   await press(page, 'Anti-entropy');
   if (await button(page, 'Play').isVisible()) await press(page, 'Play');
-  await expect(page.locator('#onward')).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator('#onward')).toBeVisible();
 });

@@ -14,7 +14,7 @@ const golden = new URL('../golden-sweep.csv', import.meta.url);
 async function open(page, lines = 'nodes 4') {
   await openRun(page, lines);
   await page.keyboard.press('q');
-  await expect(said(page)).toContainText(patternOf(words.lab.finished(ANY, ANY, 0)), { timeout: 40_000 });
+  await expect(said(page)).toContainText(patternOf(words.lab.finished(ANY, ANY, 0)));
 }
 
 /** The settings that the golden table was made from, and the lab upon them. */
@@ -32,7 +32,7 @@ const rows = (csv) => csv.trim().split('\n').map((row) => row.split(/,(?![^(]*\)
 test('@disk a sweep gives the numbers of gossip-lab, as a table, a picture and a line to copy; the run on screen goes on', async ({ page }) => {
   await openLikeGolden(page);
   await button(lab(page), words.lab.run).click();
-  await expect(said(page)).toHaveText(words.lab.finished(24, 4, 0), { timeout: 40_000 });
+  await expect(said(page)).toHaveText(words.lab.finished(24, 4, 0));
   await expect(lab(page).getByRole('table', { name: 'Convergence time (seconds)' }).getByRole('row')).toHaveCount(5);
   await expect(lab(page).getByRole('img')).toHaveAttribute('aria-label', /versus nodes\. Fanout 1: median from/);
   await expect(lab(page).getByText(words.lab.theory.none)).toBeVisible();
@@ -54,7 +54,7 @@ test('cancelling stops the workers and keeps what came', async ({ page }) => {
   await lab(page).getByLabel(words.lab.runs).fill('1000');
   await button(lab(page), words.lab.run).click();
   await expect(lab(page).getByRole('progressbar', { name: words.lab.done })).toBeVisible();
-  await expect.poll(() => page.workers().length, { timeout: 20_000 }).toBeGreaterThan(1);
+  await expect.poll(() => page.workers().length).toBeGreaterThan(1);
   await button(lab(page), words.lab.cancel).click();
   await expect(said(page)).toContainText(patternOf(words.lab.cancelled(ANY, 2000)));
   await expect(lab(page).getByRole('progressbar')).toBeHidden();

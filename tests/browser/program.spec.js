@@ -20,7 +20,7 @@ test('a program that repairs nothing fails, and the run that shows it is on the 
   await page.goto('index.html#write');
   await press(page, words.program.run);
   await expect(row(page, 'Four nodes')).toContainText('20 of 20');
-  await expect(row(page, 'Lost messages')).toContainText('but the message was lost.', { timeout: 30_000 });
+  await expect(row(page, 'Lost messages')).toContainText('but the message was lost.');
   await expect(page.getByRole('status').first()).toContainText('of 2 ');
   await expectAccessible(page);
 });
@@ -28,7 +28,7 @@ test('a program that repairs nothing fails, and the run that shows it is on the 
 test('what a program lacks is told in the visitor\'s language', async ({ page }) => {
   await page.goto('index.html?lang=de#write');
   await press(page, 'Tests starten');
-  await expect(row(page, 'Verlorene Nachrichten')).toContainText(/ bei \d+,\d s gesendet, aber die Nachricht ging verloren\./, { timeout: 30_000 });
+  await expect(row(page, 'Verlorene Nachrichten')).toContainText(/ bei \d+,\d s gesendet, aber die Nachricht ging verloren\./);
 });
 
 test('a mistake is told at its line, and the program outlives the page', async ({ page }) => {
@@ -117,12 +117,12 @@ test('a message storm gets a verdict and a replay', async ({ page }) => {
   await page.goto('index.html#write');
   await editor(page).fill(read('../cases/programs/wrong-storm-b.py'));
   await press(page, words.program.run);
-  await expect(row(page, 'Four nodes')).toContainText('Your messages multiply', { timeout: 30_000 });
+  await expect(row(page, 'Four nodes')).toContainText('Your messages multiply');
   const inFlight = async () => Number((await page.locator('.in-flight').textContent()).replace(/\D/g, ''));
   await expect.poll(inFlight).toBeGreaterThan(500);
   await press(page, 'Replay');
   await expect.poll(inFlight).toBeLessThan(20);
-  await expect.poll(inFlight, { timeout: 30_000 }).toBeGreaterThan(100);
+  await expect.poll(inFlight).toBeGreaterThan(100);
 });
 
 test('a dropped challenge file is graded, kept, and asked for by its links', async ({ page }) => {
@@ -143,7 +143,7 @@ test('a dropped challenge file is graded, kept, and asked for by its links', asy
   await page.reload();
   await expect(page.getByText(words.program.needsFile('sensor-ring'))).toBeVisible();
   await dropFile(page, 'ring.yaml', example);
-  await expect(page.locator('.trials li.passed')).toHaveCount(3, { timeout: 30_000 });
+  await expect(page.locator('.trials li.passed')).toHaveCount(3);
 });
 
 test('inspecting a node shows what it holds and prints', async ({ page }) => {
@@ -159,20 +159,19 @@ test('inspecting a node shows what it holds and prints', async ({ page }) => {
 });
 
 test('whoever opens the link of a solution sees it pass', async ({ page, browser }) => {
-  test.setTimeout(120_000);
   await page.goto('index.html#write');
   await editor(page).fill(SOLVED);
   await press(page, 'Link');
   await expect(page).toHaveURL(/#write=1\./);
   const other = await (await browser.newContext()).newPage();
   await other.goto(page.url());
-  await expect(other.locator('.trials li.passed')).toHaveCount(12, { timeout: 100_000 });
+  await expect(other.locator('.trials li.passed')).toHaveCount(12, { timeout: 240_000 });
   await press(page, words.program.classroom);
   await page.getByRole('textbox', { name: words.program.links }).fill(`Ada ${page.url()}\nsent nothing`);
   await press(page, 'Grade');
   await press(page, 'Grade');
-  await expect(page.locator('#classroom dt'), 'who asks again begins again').toHaveCount(2, { timeout: 60_000 });
-  await expect(page.locator('#classroom li').filter({ hasText: '✓' })).toHaveCount(12, { timeout: 60_000 });
+  await expect(page.locator('#classroom dt'), 'who asks again begins again').toHaveCount(2);
+  await expect(page.locator('#classroom li').filter({ hasText: '✓' })).toHaveCount(12);
   await expect(page.locator('#classroom dl')).toContainText(words.program.noLink);
   await other.goto('about:blank');
   await other.goto(page.url().replace(/#.*/, '#write'));

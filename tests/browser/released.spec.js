@@ -27,7 +27,7 @@ test('lessons and plans open from links and files', async ({ page }) => {
   await page.goto(`index.html${LINKS.plan}`);
   await expect(page.locator('.lesson')).toHaveAttribute('data-step', 'tombstones/1');
   await dropFile(page, 'lesson.txt', released('lesson.md'));
-  await expect(caption(page)).toHaveText('The update reached 5 nodes in 2.3 rounds.', { timeout: 30_000 });
+  await expect(caption(page)).toHaveText('The update reached 5 nodes in 2.3 rounds.');
   await dropFile(page, 'lesson-from-run.md', released('lesson-from-run.md'));
   await expect(page.getByRole('region', { name: 'Draft with a drop' })).toContainText(words.lesson.step(1, 3));
 });
@@ -41,7 +41,7 @@ test('a program link waits for its challenge file', async ({ page }) => {
 
 test('a cluster link opens', async ({ page }) => {
   await page.goto(`index.html${LINKS.cluster}`);
-  await expect(page.locator('#cluster')).toContainText(/15\ss/, { timeout: 30_000 });
+  await expect(page.locator('#cluster')).toContainText(/15\ss/);
 });
 
 test('stored preferences, lessons and programs are read', async ({ page }) => {

@@ -31,7 +31,7 @@ test('a scenario error has its line and its identifiers in German', async ({ pag
 test('a program that crashes says so', async ({ page }) => {
   await speedUpClock(page);
   await open(page, '', 'crash.gossip', `gossip 4\nprotocol program\nat 0s inject 1 pizza\n${TYPO}`);
-  await expect(page.locator('#sentence')).toContainText('NameError', { timeout: 30_000 });
+  await expect(page.locator('#sentence')).toContainText('NameError');
 });
 
 test('an unused program is pointed out', async ({ page }) => {

@@ -33,7 +33,7 @@ async function write(page, text) {
 
 async function openFailure(page) {
   await press(page, program.run);
-  await page.getByRole('button', { name: stepper.openFailure }).click({ timeout: 40_000 });
+  await page.getByRole('button', { name: stepper.openFailure }).click();
   await expect(currentLine(page)).toBeVisible();
 }
 
@@ -41,10 +41,9 @@ const followedNode = async (page) => Number(await page.getByRole('spinbutton', {
 
 test('from the opening to the rule, to the editor, to a failed test, to the line at fault', async ({ page }) => {
   await speedUpClock(page);
-  test.setTimeout(120_000);
   await page.goto('index.html');
   await page.locator('.deck .middle').click();
-  await page.getByRole('button', { name: words.actions.showRule[0] }).click({ timeout: 40_000 });
+  await page.getByRole('button', { name: words.actions.showRule[0] }).click();
   await page.getByRole('button', { name: words.code.edit }).click();
   await expect(editor(page)).toHaveValue(/def on_message/);
   const rule = (await editor(page).inputValue()).split('\n');
@@ -172,7 +171,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('.editor .wrong')).toBeInViewport();
     await editor(page).fill(OVERWRITES.replace('known.get(key)', 'known[key]'));
     await press(page, program.run);
-    await expect(page.locator('.trials .failed p')).toBeInViewport({ ratio: 0.99, timeout: 40_000 });
+    await expect(page.locator('.trials .failed p')).toBeInViewport({ ratio: 0.99 });
     await press(page, stepper.openFailure);
     await expect(currentLine(page)).toBeInViewport({ ratio: 0.99 });
     await expect(page.getByRole('button', { name: stepper.nextEvent })).toBeInViewport({ ratio: 0.99 });
