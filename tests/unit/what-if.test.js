@@ -58,6 +58,18 @@ test('a spread that stops short says how far it got', () => {
   assert.deepEqual(counter, { value: '5 of 20', note: 'was 6 rounds with 4 nodes' });
 });
 
+test('a slow spread is not reported as one that stopped', () => {
+  const star = 'nodes 20; seed 2; topology star; set loss 50%; at 1s inject 1 pizza';
+  assert.ok(outcomesOf(glue, setupOf(star))[0].isComplete);
+  const overtaken = outcomesOf(glue, setupOf(`${star}; at 160s inject 1 sushi`));
+  assert.ok(overtaken.every(({ isComplete }) => isComplete));
+});
+
+test('a spread that dies with its only holder counts the nodes on screen', () => {
+  const [{ informed, live }] = outcomesOf(glue, setupOf('nodes 4; set loss 90%; at 1s inject 1; at 2s kill 1'));
+  assert.deepEqual([informed, live], [0, 3]);
+});
+
 test('a crash is detected when every live node has declared it, and not if the node is back first', () => {
   const setup = setupOf('protocol swim; nodes 8; at 1s kill 3');
   const [{ kind, at }] = outcomesOf(glue, setup);

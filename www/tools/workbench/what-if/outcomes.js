@@ -1,7 +1,7 @@
 /** The worker's side of What if: which commands still apply to a changed setup, and what comes of each. */
 import { readAct } from '../../../engine/acts.js';
 import { accurateIn, agreedEstimate } from '../../../engine/estimates.js';
-import { isUp } from '../../../engine/frame.js';
+import { isUp, spreadingIn } from '../../../engine/frame.js';
 
 /** @import { Frame, Glue, Problem, Setup, Workshop } from '../../../engine/types.js' */
 /**
@@ -24,6 +24,8 @@ const MAX_OUTCOMES = 20;
 const MAX_ROUNDS = 1000;
 /** A spread that reaches nobody new for this long has stopped. It is reported a few rounds after its last delivery. */
 const STALLED_ROUNDS = 60;
+/** The same while nodes still gossip and no link is cut: in a star, the last leaf can wait for hundreds of rounds. */
+const UNLUCKY_ROUNDS = 500;
 const QUIET_ROUNDS = 3;
 const SAMPLES_PER_ROUND = 10;
 
@@ -104,21 +106,24 @@ const MEASURES = {
   spread(frames) {
     /** @type {Frame | undefined} */
     let previous;
+    let progressAt = 0;
     /** @type {Frame | undefined} */
-    let lastProgress;
+    let quiet;
+    let hasStopped = false;
     for (const frame of frames) {
       if (frame.up > 0 && frame.knows === frame.up) {
         const heard = frame.heard_at.reduce((last, at, index) => (isUp(frame, index) && at > last ? at : last), 0);
         // The last uninformed node may have crashed instead.
         return { at: heard > (previous?.now ?? Infinity) ? heard : frame.now, isComplete: true, live: frame.up };
       }
-      if (!lastProgress || frame.knows > (previous?.knows ?? 0)) lastProgress = frame;
+      if (!previous || frame.knows > previous.knows) [progressAt, quiet] = [frame.now, undefined];
       previous = frame;
-      if (frame.now - lastProgress.now > STALLED_ROUNDS * frame.interval) break;
+      const rounds = (frame.now - progressAt) / frame.interval;
+      if (rounds >= QUIET_ROUNDS) quiet ??= frame;
+      hasStopped = frame.cut || spreadingIn(frame) === 0 || rounds > UNLUCKY_ROUNDS;
+      if (hasStopped && rounds > STALLED_ROUNDS) break;
     }
-    if (!lastProgress || !previous) return null;
-    const at = lastProgress.now + QUIET_ROUNDS * lastProgress.interval;
-    return at < previous.now ? { at, isComplete: false, live: lastProgress.up, informed: lastProgress.knows } : null;
+    return quiet && hasStopped ? { at: quiet.now, isComplete: false, live: quiet.up, informed: quiet.knows } : null;
   },
 
   detection(frames, from, engine) {
