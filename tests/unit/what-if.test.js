@@ -7,6 +7,7 @@ import { readAct } from '../../www/engine/acts.js';
 import { isFailureLatest } from '../../www/overlays/beliefs/index.js';
 import { readable, stepped, written } from '../../www/tools/workbench/values.js';
 import { mainFields, nextValue } from '../../www/tools/workbench/what-if/controls.js';
+import { Experiment } from '../../www/tools/workbench/what-if/experiment.js';
 import { outcomesOf, replayable } from '../../www/tools/workbench/what-if/outcomes.js';
 import { resultText } from '../../www/tools/workbench/what-if/wording.js';
 import { words } from '../../www/words/words.js';
@@ -116,6 +117,23 @@ test('every main setting of every protocol has a control, and a remote can cycle
       assert.equal(seen.size, field.choices.length || field.steps.length, `${name} ${field.name}`);
     }
   }
+});
+
+test('stepping down to the value with which a run began does not bring back a later one', async () => {
+  const before = setupOf('nodes 4; at 1s set loss 30%; at 2s inject 1');
+  const opened = [];
+  const app = {
+    ...appAt(before, 3e6),
+    done: before,
+    client: { ask: async (_, setup) => replayable(glue, setup) },
+    goBack: async () => true,
+    open: async (setup) => void opened.push(setup.knobs.loss),
+    session: {},
+  };
+  const experiment = new Experiment(app);
+  experiment.change = { name: 'loss', value: '10%', before, initial: '0', skipped: [], script: [], isSeen: false };
+  await experiment.apply({ name: 'loss', value: '10%' }, '0%');
+  assert.deepEqual(opened, ['0%']);
 });
 
 test('steps go on from a value that is not one of them', () => {

@@ -77,7 +77,9 @@ export class Experiment {
     const continued = this.change?.name === name && this.change.script && !this.change.isSeen ? this.change : null;
     const isOwn = name === 'nodes' || name === 'topology';
     const { before, initial } = continued ?? { before: app.done, initial: isOwn ? current : app.knob(name) };
-    if (continued && isSameValue(value, initial) && (await app.goBack())) return '';
+    // A command may have changed the setting in the previous run. Going back would then bring that value.
+    const wasConstant = !before.commands.some((command) => overrides(readAct(command).text, name));
+    if (continued && wasConstant && isSameValue(value, initial) && (await app.goBack())) return '';
 
     const commands = this.change?.script ?? app.done.commands;
     const overridden = commands.filter((command) => overrides(readAct(command).text, name));
