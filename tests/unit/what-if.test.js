@@ -141,6 +141,12 @@ test('steps go on from a value that is not one of them', () => {
   assert.deepEqual([stepped(nodes, -1), stepped(nodes, 1), stepped({ ...nodes, value: '5000' }, 1)], ['4', '10', null]);
 });
 
+test('the anti-entropy control follows the command of its own', () => {
+  const setup = setupOf('protocol mail; nodes 6; at 5s anti-entropy on');
+  const valueAt = (us) => mainFields(appAt(setup, us)).find(({ name }) => name === 'anti-entropy').value;
+  assert.deepEqual([4e6, 6e6].map(valueAt), ['false', 'true']);
+});
+
 test('a percentage field reads a plain number as percent, and shows a share as one', () => {
   const typed = ['30', '30 %', ' 0,5', '1', 'many'];
   assert.deepEqual(

@@ -1,5 +1,4 @@
 /** A protocol's main settings as workbench fields, with steps large enough for a class to see a difference. */
-import { settingNow } from '../../../captions/declared.js';
 import { isLocked } from '../../../session/allowed.js';
 import { words } from '../../../words/words.js';
 import { amountOf, stepped } from '../values.js';
@@ -37,9 +36,21 @@ export function mainFields(app) {
         return { ...own, value: setup.topology || choices[0].name, choices };
       }
       const knob = protocol.knobs.find((one) => one.name === name);
-      return knob ? { ...base, ...knobField(knob, settingNow(app, name)) } : [];
+      const value = commandedValue(app.run.acts, name, app.run.shown.now) ?? app.knob(name);
+      return knob ? { ...base, ...knobField(knob, value) } : [];
     },
   );
+}
+
+/**
+ * Returns the value that a command last gave a setting, up to a moment. `anti-entropy` has a command of its own.
+ * @param {import('../../../engine/acts.js').Act[]} acts
+ * @param {string} name
+ * @param {number} until
+ */
+export function commandedValue(acts, name, until) {
+  const texts = acts.filter(({ at }) => at <= until).map(({ text }) => text.replace(/^set /, ''));
+  return texts.findLast((text) => text.startsWith(`${name} `))?.slice(name.length + 1);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** One change of a setting: replays the run's commands with it, and measures the result beside the previous one. */
 import { readAct } from '../../../engine/acts.js';
-import { lastSet } from '../marks.js';
 import { amountOf } from '../values.js';
+import { commandedValue } from './controls.js';
 
 /** @import { App } from '../../../app.js' */
 /** @import { Setup } from '../../../engine/types.js' */
@@ -148,7 +148,8 @@ export class Experiment {
     if (!this.change || !outcome || acts.some(({ at }) => at > outcome.at && at <= shown.now)) return null;
     const { name, before, initial } = this.change;
     const previous = this.#outcomes?.before.find(({ kind, from }) => kind === outcome.kind && from === outcome.from);
-    return { outcome, previous, previousValue: lastSet(before.commands.map(readAct), name, outcome.from) ?? initial };
+    const previousValue = commandedValue(before.commands.map(readAct), name, previous?.at ?? outcome.from) ?? initial;
+    return { outcome, previous, previousValue };
   }
 
   /** Hurries through the time that the lecturer spent talking between two commands. */
