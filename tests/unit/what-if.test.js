@@ -174,6 +174,11 @@ test('the caption follows a crash after an update, and an update after a crash u
   );
 });
 
+test('a restart is not blamed for an update that only has the words of an earlier one', () => {
+  const setup = setupOf('nodes 20; at 1s inject 1 pizza; at 14s kill 3; at 15s inject 1 pizza; at 16s restart 3');
+  assert.notEqual(clusterStory(appAt(setup, 16e6)), words.cluster.lostInRestart(3, 'pizza'));
+});
+
 test('a data store tells Inject from a write, and a restart that loses an update says so', () => {
   for (const protocol of ['cassandra', 'dynamo', 'riak']) {
     const app = appAt(setupOf(`protocol ${protocol}; nodes 7; at 0s inject 1 pizza`), 20e6);

@@ -45,7 +45,9 @@ function forgetfulNode({ run: { shown }, journal: { lines } }) {
   const node = lines.findLast(({ kind }) => kind === 'up')?.node;
   if (!node || (shown.state[node - 1] & (NODE.UP | NODE.KNOWS)) !== NODE.UP) return 0;
   const learned = lines.findLast((line) => line.node === node && ['learned', 'wrote'].includes(line.kind));
-  return learned?.update?.name === shown.watched_name ? node : 0;
+  // Two updates can have the same words.
+  const { origin, version } = learned?.update ?? {};
+  return origin === shown.watched_origin && version === shown.watched_version ? node : 0;
 }
 
 /** News with words among many. @param {import('../app.js').App} app @param {string} value */
