@@ -383,3 +383,10 @@ fn the_python_rumor_stops_and_only_anti_entropy_repairs_it() {
     assert_eq!((plain.knows, plain.sent), (4, 4.0 * 7.0));
     assert_eq!(run_in_python("rumor", "stop sends, k 7, anti-entropy on", outage).status().knows, 5);
 }
+
+#[test]
+fn the_retransmit_rule_stops_at_a_limit_above_255() {
+    let mut run = begin("protocol rumor; nodes 100; seed 1; set stop retransmit; set k 86; at 0s inject 1");
+    run.seek(Instant::from_micros(300_000_000));
+    assert_eq!(run.status().spreading, 0.0);
+}

@@ -98,7 +98,7 @@ export class Events {
   }
 
   /** @param {LogLine} line @param {State} state */
-  #note({ kind, node, peer, text }, { nodes, told, telling, antiEntropy, replaces }) {
+  #note({ kind, node, peer, message_kind: messageKind }, { nodes, told, telling, antiEntropy, replaces }) {
     const say = words.story;
     switch (kind) {
       case 'command':
@@ -118,7 +118,7 @@ export class Events {
         return this.#happened(say.repaired(node, peer), Infinity);
       case 'redundant':
       case 'message': {
-        const compares = this.#app.protocol.messages.some(({ name, shape }) => shape === 'repair' && text.startsWith(`${name} `));
+        const compares = messageKind !== null && this.#app.protocol.messages[messageKind]?.shape === 'repair';
         // Who differs has not compared to the end yet.
         const isSame = nodes[node - 1]?.says === nodes[peer - 1]?.says;
         const isRepaired = this.#event.until === Infinity && performance.now() - this.#repairedAt < REPAIR_MS;

@@ -776,7 +776,9 @@ export type LogDetails = {
   /** The node that reported the verdict, or that a new node joins through; otherwise 0. */
   source: NodeId,
   /** The update that was written, received or purged. */
-  update: NamedUpdate | null, };
+  update: NamedUpdate | null,
+  /** The index of a message's kind among the protocol's messages. */
+  message_kind: number | null, };
 
 /** A line of the log. */
 export type LogLine = {

@@ -31,6 +31,8 @@ export type Truth = Rust.Truth;
 /** A chip. Writes that have no text of their own are called A, B, C … in the order they were made. */
 export interface Item extends Pick<Rust.Item, 'text' | 'literal'>, Partial<Pick<Rust.Item, 'number' | 'deleted'>> {
   status: Status;
+  /** Set by the State view, for one writer's part of a counter. */
+  writer?: number;
 }
 
 /** Fields that a row lacks if a view made it. */

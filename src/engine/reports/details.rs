@@ -148,6 +148,8 @@ pub struct LogDetails {
     pub source: NodeId,
     /// The update that was written, received or purged.
     pub update: Option<NamedUpdate>,
+    /// The index of a message's kind among the protocol's messages.
+    pub message_kind: Option<u8>,
 }
 
 /// The updates that the messages of a frame carry. Each column has one entry for each message.
@@ -211,7 +213,8 @@ impl Reports<'_> {
             Event::Learned(update, _) | Event::Befell(Occasion::Forgot(update)) => Some(named(self.present, *update)),
             _ => None,
         };
-        Some(LogDetails { id: event_id(event), belief, source, update })
+        let message_kind = if let Event::Message(kind, ..) = event { Some(*kind) } else { None };
+        Some(LogDetails { id: event_id(event), belief, source, update, message_kind })
     }
 
     /// Returns what the messages carry that [`Engine::frame`](crate::engine::Engine::frame) lists for the same time.

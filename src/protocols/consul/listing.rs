@@ -14,7 +14,7 @@ const CATALOG: &[Line] = &[
     Line::new("    elif new: write_and_replicate()").runs("record"),
     Line::block("member", "on member change, as leader:").on(&[Anything]).shows(Show::Nothing),
     Line::new("    if dead: catalog[member] = critical").runs("critical"),
-    Line::new("    if alive: catalog[member] = passing").runs("passing"),
+    Line::new("    if up: catalog[member] = passing").runs("passing"),
     Line::new("    if gone: deregister(member)").runs("deregister"),
     Line::new("    replicate_to(followers)").runs("replicate").sends(&["replicate"]).shows(Show::Receivers),
     Line::block("replicate", "on entries from my leader:").on(&[Message("replicate")]),

@@ -41,7 +41,7 @@ const RECONCILE: Line =
 
 const LINES: &[Line] = &[
     Line::block("round", "every round, while spreading:").on(&[Timer("gossip")]).only(&[PUSH, STOPS]),
-    Line::new("every round, if it has a value:").only(&[PUSH, NEVER_STOPS]),
+    Line::new("every round, if it has a hot rumor:").only(&[PUSH, NEVER_STOPS]),
     Line::new("every round:").only(&[PULLS]),
     contact("    send(random_peer(), value)", &[PUSH, ONE_PEER]),
     contact("    send(random_peers({fanout}), value)", &[PUSH, SEVERAL_PEERS]),
@@ -50,7 +50,7 @@ const LINES: &[Line] = &[
     contact("    send_and_ask(random_peer())", &[PUSHES, PULLS, ONE_PEER]),
     contact("    send_and_ask(random_peers({fanout}))", &[PUSHES, PULLS, SEVERAL_PEERS]),
     Line::block("ask", "on ask, while spreading:").on(&[AnyMessage]).only(&[PULLS, STOPS]),
-    Line::new("on ask, if it has a value:").shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
+    Line::new("on ask, if it has a hot rumor:").shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
     Line::new("    send(sender, value)").runs("reply").sends(&["reply"]).only(&[PULLS]),
     Line::block("receive", "on receive(news):").on(&[AnyMessage]),
     Line::new("    if news is newer:").tests("newer"),
@@ -135,7 +135,8 @@ def spread(peer):
             known[key] = value",
     ),
     Line::new("            spreading[key] = 0").only(&[NO_REPAIRS]),
-    Line::new("            if kind == \"rumor\":\n                spreading[key] = 0").only(&[REPAIRS]),
+    Line::new("            spreading[key] = 0").only(&[NEVER_STOPS, REPAIRS]),
+    Line::new("            if kind == \"rumor\":\n                spreading[key] = 0").only(&[STOPS, REPAIRS]),
     Line::new(
         "        elif kind == \"rumor\":
             send(sender, (\"had it\", {key: value}))

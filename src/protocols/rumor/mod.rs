@@ -96,14 +96,16 @@ impl<V> Default for Node<V> {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Heat {
     hot: bool,
-    count: u8,
-    /// What askers said of it since the last turn.
-    wanted: bool,
-    unwanted: bool,
+    count: u16,
+    /// What askers said of it since the last turn: [`WANTED`] and [`UNWANTED`].
+    feedback: u8,
 }
 
+const WANTED: u8 = 1;
+const UNWANTED: u8 = 2;
+
 /// Heat of an update that is to be spread.
-const HOT: Heat = Heat { hot: true, count: 0, wanted: false, unwanted: false };
+const HOT: Heat = Heat { hot: true, count: 0, feedback: 0 };
 /// Heat of an update that is not.
 const COLD: Heat = Heat { hot: false, ..HOT };
 
@@ -390,8 +392,9 @@ impl<V: Payload> Protocol for RumorOf<V> {
     }
 
     fn fingerprint(&self, node: &Node<V>, print: &mut Fingerprint) {
-        node.table.fingerprint(print, |Heat { hot, count, wanted, unwanted }| {
-            u64::from(*count) | u64::from(*hot) << 8 | u64::from(*wanted) << 9 | u64::from(*unwanted) << 10
+        node.table.fingerprint(print, |Heat { hot, count, feedback }| {
+            let [low, high] = count.to_le_bytes().map(u64::from);
+            low | u64::from(*hot) << 8 | u64::from(*feedback) << 9 | high << 11
         });
     }
 

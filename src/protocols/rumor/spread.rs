@@ -185,8 +185,8 @@ impl<V: Payload> RumorOf<V> {
             let row = node.table.row_mut(update.subject);
             let Some(row) = row.filter(|row| row.update.version == update.version && row.mark.hot) else { continue };
             match (asked, needed) {
-                (true, true) => row.mark.wanted = true,
-                (true, false) => row.mark.unwanted = true,
+                (true, true) => row.mark.feedback |= super::WANTED,
+                (true, false) => row.mark.feedback |= super::UNWANTED,
                 (false, true) => self.encouraged(row),
                 (false, false) => self.bored(row, ctx),
             }
@@ -198,9 +198,8 @@ impl<V: Payload> RumorOf<V> {
             return;
         }
         for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot) {
-            let Heat { wanted, unwanted, .. } = row.mark;
-            row.mark = Heat { wanted: false, unwanted: false, ..row.mark };
-            match (wanted, unwanted) {
+            let feedback = std::mem::take(&mut row.mark.feedback);
+            match (feedback & super::WANTED != 0, feedback & super::UNWANTED != 0) {
                 (true, _) => self.encouraged(row),
                 (false, true) => self.bored(row, ctx),
                 (false, false) => {}
@@ -216,7 +215,9 @@ impl<V: Payload> RumorOf<V> {
 
     /// One contact that, by the stop rule, speaks for losing interest.
     pub(super) fn bored(&self, row: &mut Row<Heat, V>, ctx: &mut Context<'_, Self>) {
-        row.mark.count = row.mark.count.saturating_add(1);
+        // Saved digests have counts up to 255, so only a higher limit counts further.
+        let ceiling = if let Stop::Sends(limit) = self.stop { limit.max(255) } else { 255 };
+        row.mark.count += u16::from(u32::from(row.mark.count) < ceiling);
         let stops = match self.stop {
             Stop::Never => false,
             Stop::Counter(most) | Stop::Sends(most) | Stop::Heard(most) => u32::from(row.mark.count) >= most,

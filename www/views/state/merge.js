@@ -22,6 +22,8 @@ export function countRows(rows) {
   const counts = rows.filter(({ key }) => key.startsWith('update:'));
   const items = counts.map((row) => ({
     text: counterText({ node: writerOf(row), counter: row.status === 'missing' ? 0 : Number(row.version) }),
+    number: row.status === 'missing' ? 0 : Number(row.version),
+    writer: writerOf(row),
     literal: true,
     status: row.status,
   }));
@@ -43,12 +45,13 @@ function withZeros(rows, all) {
 }
 
 /**
- * Splits a count such as "n2: 5" into its writer and its number. Any other item is its own column.
+ * Returns a count's number, and its writer's column. Any other item is its own column.
  * @param {Item} item
  */
 function readItem(item) {
-  const [, writer, counter] = /^(n\d+): (\d+)$/.exec(item.text) ?? [];
-  return { column: writer ? `${writer}: ${'0'.repeat(counter.length)}` : itemText(item), count: Number(counter) };
+  const { writer, number } = item;
+  if (writer === undefined) return { column: itemText(item), count: Number.NaN };
+  return { column: `n${writer}: ${'0'.repeat(String(number).length)}`, count: Number(number) };
 }
 
 /**
