@@ -54,6 +54,13 @@ pub struct Update {
 }
 
 impl Update {
+    /// Returns A, B, … Z, A2, B2 … by this update's position among all writes.
+    pub(crate) fn letter_among(self, mut writes: impl Iterator<Item = Self>) -> Option<String> {
+        let index = writes.position(|written| [self, self.poisoned()].contains(&written))?;
+        let letter = char::from(b'A' + (index % 26) as u8);
+        Some(if index < 26 { letter.into() } else { format!("{letter}{}", index / 26 + 1) })
+    }
+
     /// The same with one bit of its version flipped, the one that makes it look newest: 2^30. What really happened to
     /// Amazon S3 on 20 July 2008 was one such bit.
     pub const fn poisoned(self) -> Self {

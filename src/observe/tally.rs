@@ -145,13 +145,6 @@ impl Tally {
         &self.order
     }
 
-    /// Returns A, B, … Z, A2, B2 … by the update's position among all writes.
-    pub(crate) fn letter_of(&self, update: Update) -> Option<String> {
-        let index = self.order.iter().position(|written| [update, update.poisoned()].contains(written))?;
-        let letter = char::from(b'A' + (index % 26) as u8);
-        Some(if index < 26 { letter.into() } else { format!("{letter}{}", index / 26 + 1) })
-    }
-
     /// All updates, ordered by subject and version.
     pub fn updates(&self) -> &[UpdateTally] {
         &self.updates

@@ -7,7 +7,7 @@ use crate::belief::{Census, Countdown};
 use crate::fingerprint::Fingerprint;
 use crate::observe::shards::Shards;
 use crate::observe::{Observer, Tally};
-use crate::protocol::{Alarm, Belief, Knowledge, NodeId, Protocol, Range, Update};
+use crate::protocol::{Alarm, Belief, Effect, Knowledge, Means, NodeId, Note, Protocol, Range, Update};
 use crate::report::Clocks;
 use crate::settings::Settings;
 use crate::sim::clock::Turn;
@@ -234,7 +234,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// all writes. Returns `None` if nobody wrote it during the run.
     pub(crate) fn short_name(&self, update: Update) -> Option<String> {
         let given = self.word(update).map(String::from).or_else(|| self.protocol.reporter().update_name(update));
-        given.or_else(|| self.tally.letter_of(update))
+        // A trace names a handler's writes before they are applied.
+        let pending = self.effects.iter().filter_map(|effect| match effect {
+            Effect::Note(Note::Learned { update, means: Means::Own, .. }) => Some(*update),
+            _ => None,
+        });
+        given.or_else(|| update.letter_among(self.tally.order().iter().copied().chain(pending)))
     }
 
     /// Returns an update's name for a sentence: in quotes, or else its writer and version.

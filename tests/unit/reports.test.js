@@ -150,7 +150,7 @@ test('a program’s variables and messages are shown as literal text', () => {
     1,
   );
   const seen = run.cards({ nodes: [2], since: 0 })[0].rows.find(({ label }) => label === 'seen');
-  assert.deepEqual(seen.items, [{ text: '1', literal: true, status: 'new' }]);
+  assert.deepEqual(seen.items, [{ text: '1', number: 1, deleted: false, literal: true, status: 'new' }]);
   const [row] = run.contents({ from: 1, since: 0 })[0].rows;
   assert.deepEqual([row.label, row.literal, texts(row)], ['dead', true, ['7', '8']]);
 });
