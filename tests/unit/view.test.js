@@ -28,6 +28,7 @@ const FRAME = {
   times_heard: Uint16Array.of(0, 1, 3, 40, 0, 0),
   parent: Uint32Array.of(0, 1, 1, 3, 0, 0),
   inbox: Uint16Array.of(0, 0, 1, 2, 0, 0),
+  estimates: new Float64Array(),
 };
 const NOW = 3.5;
 const stage = new Repertoire();
