@@ -64,6 +64,14 @@ test('a note keeps its paragraphs, numbers and addresses', async () => {
   assert.equal(nested.step.note, '• See it (https://example.org/a)\n    1. Then');
 });
 
+test('a stray $$ takes no note and no heading into a formula', async () => {
+  for (const note of ['<!-- Secret -->', 'Note: Secret', '> Secret']) {
+    const steps = await shown(`## One\n- The PID is $$\n\n${note}\n\n## Two\n- Print $$ again`);
+    assert.deepEqual(steps, ['One | • The PID is $$', 'Two | • Print $$ again'], note);
+  }
+  assert.doesNotMatch(String(await shown('## One\n$$\nx = 1\n<!-- Secret -->\n$$')), /Secret/);
+});
+
 test('private text in any syntax is a note, and the text after it is shown', async () => {
   for (const note of [
     '^Secret',
@@ -75,6 +83,11 @@ test('private text in any syntax is a note, and the text after it is shown', asy
     '[_]: <> (Secret)',
     '<div class="notes">\n<div>\nSecret\n</div>\nSecret\n</div>',
     '<div hidden>Secret</div>',
+    '<div class="small notes">\nSecret\n</div>',
+    '<p hidden>Secret</p>',
+    '<p class="notes">\nSecret\n\nSecret\n</p>',
+    '<span class="small speaker-notes">Secret</span>',
+    '<ul style="display: none">\n<li>Secret</li>\n</ul>',
     '::: {.content-hidden}\nSecret\n:::',
     '<aside class="notes">\n\n<table><tr><td>Secret</td></tr></table>\n\n```\nSecret\n```\n</aside>',
     '{{% note %}}\nSecret\n{{% /note %}}',
@@ -93,6 +106,19 @@ test('private text in any syntax is a note, and the text after it is shown', asy
     'One: A b c',
   ]);
   assert.deepEqual(await shown('---\n## One\n???\n## Secret\nSecret\n---\n## Two'), ['One', 'Two']);
+});
+
+test('a comment within a table, a <pre> or parentheses stays private', async () => {
+  for (const body of [
+    '<table>\n<tr><td>A</td></tr>\n<!-- <tr><td>Secret</td></tr> -->\n</table>',
+    '<pre>\nx = 1\n<!-- Secret -->\n</pre>',
+    'Name   Value\n-----  -----\nA      1 <!-- Secret -->\n^Secret',
+    '[//]: # (Ask (twice) about\nthe Secret)',
+  ]) {
+    const track = await load(lesson(`## One\n\n${body}`));
+    assert.doesNotMatch(String(projected(track)), /Secret/, body);
+    assert.match(track.step.note, /Secret/, body);
+  }
 });
 
 test('a fragment in any syntax waits for a press', async () => {
@@ -124,6 +150,15 @@ test('a fragment in any syntax waits for a press', async () => {
   assert.deepEqual(projected(marp), ['L', 'L | • A', 'Code | ``` x']);
 });
 
+test('a note with an end mark keeps its headings, rules and pauses', async () => {
+  for (const divider of ['## Secret', '---', '. . .']) {
+    for (const note of [`::: notes\nA\n\n${divider}\n\nSecret\n:::`, `<aside>\nA\n\n${divider}\n\nSecret\n</aside>`]) {
+      assert.deepEqual(await shown(`## One\n${note}\n\n## Two`), ['One', 'Two'], note);
+    }
+  }
+  assert.deepEqual(await shown('## One\n::: notes\nUnclosed\n\n## Two\n::: notes\nSecret\n:::'), ['One', 'Two']);
+});
+
 test('a fragment within a heading, a sentence or a table waits, and the text around it does not', async () => {
   const four = '<span class="fragment">Four</span>';
   assert.deepEqual(await shown(`## How many? ${four}`), ['How many?', 'How many? | ¶ Four']);
@@ -135,12 +170,62 @@ test('a fragment within a heading, a sentence or a table waits, and the text aro
   assert.deepEqual(await shown(`## Q\n| Rounds |\n| - |\n| ${four} |`), ['Q | ▦ Rounds\n', 'Q | ▦ Rounds\nFour']);
 });
 
+test('a quotation below a list item, an answer or a tag is a note', async () => {
+  for (const body of ['- A\n  > Secret\n- B', '- [ ] A\n- [x] B\n  > Secret', '<img src="a.png">\n> Secret']) {
+    const track = await load(lesson(`## Which?\n\n${body}`));
+    assert.doesNotMatch(String(projected(track)), /Secret/, body);
+    assert.match(track.step.note, /Secret/, body);
+  }
+});
+
 test('a vertical separator in any syntax ends a slide and its note', async () => {
   for (const separator of ['---v', '--v--', '----', '+++', '<!--v-->', '<!-- vertical -->', '</section>', '@@']) {
     const body = `## A\n- One\n\nNote: Secret\n\n${separator}\n\n- Two`;
     const markdown = `---\nverticalSeparator: '^@@$'\n---\n${lesson(body)}`;
     assert.deepEqual(projected(await load(markdown)), ['A | • One', 'A | • Two'], separator);
   }
+});
+
+test('a slide is hidden as a whole, wherever its mark is', async () => {
+  const hidden = '## Secret\n\n<!-- .slide: data-visibility="hidden" -->\n\nSecret';
+  assert.deepEqual(await shown(`## One\n\n---\n\n${hidden}\n\n---\n\n## Two`), ['One', 'Two']);
+});
+
+test('the block of a hidden slide still plays, so that a released lesson runs as it did', async () => {
+  const slides = (mark, between) =>
+    [
+      `## One\n${block('kill 3')}`,
+      `## Secret${mark}\n\n- Secret\n\n${block('inject 1 pizza\nuntil node 2 knows')}`,
+      `## Three\n${block('until all know')}`,
+    ].join(between);
+  const commands = ({ lesson: { steps } }) => steps.map(({ does, until }) => [does, until]);
+  for (const between of ['\n\n', '\n\n---\n\n']) {
+    for (const mark of [' {visibility="hidden"}', '\n<!-- .slide: data-visibility="hidden" -->']) {
+      const track = await load(lesson(slides(mark, between)));
+      assert.deepEqual(commands(track), commands(await load(lesson(slides('', between)))));
+      assert.doesNotMatch(String(projected(track)), /Secret/);
+      assert.equal(projected(track).at(-1), 'Three');
+      assert.ok(track.lesson.warnings.some(({ text }) => text === warnings.hiddenBlock));
+    }
+  }
+});
+
+test('a deck’s checklist without a mark asks nothing, but a question with a mistake is refused', async () => {
+  const list = '## What next?\n- [ ] Read\n- [ ] Write\n';
+  for (const source of [`---\ntitle: Title\n---\n${lesson(list)}`, lesson(`## One\n\n---\n\n${list}\n${PLAY}`)]) {
+    const track = await load(source);
+    assert.equal(projected(track).at(-1), 'What next? | ☐ Read | ☐ Write');
+    assert.ok(track.lesson.warnings.some(({ text }) => text === warnings.checklist));
+  }
+  for (const body of [list, `## One\n\n---\n\n${list.replaceAll('[ ]', '[x]')}`]) {
+    await assert.rejects(load(lesson(body)), /exactly one/);
+  }
+});
+
+test('a checklist in a note stays private, and answers end the note', async () => {
+  const note = '## Which?\n\nNote: Remember\n\n';
+  assert.deepEqual(await shown(`${note}- [ ] Secret\n- [ ] Secret`), ['Which?']);
+  assert.equal((await shown(`${note}- [ ] A\n- [x] B`))[0], 'Which? | A | B');
 });
 
 test('the directives of other tools are dropped', async () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
 import { lessonFromRun, withoutRefused } from '../../www/lessons/custom/from-run.js';
-import { withHeading } from '../../www/lessons/custom/outline.js';
+import { outlineOf, withHeading } from '../../www/lessons/custom/outline.js';
 import { myLessons, myPlans } from '../../www/lessons/custom/store.js';
 import { builtIn, packPlan, presets, unpackPlan } from '../../www/lessons/plans/plan.js';
 import { readText } from '../../www/ui/text.js';
@@ -121,6 +121,14 @@ test('a lesson made from a run opens despite many nodes, many actions or a drop 
 
   const dropped = draft('gossip 1; protocol mail; at 0s inject 1; at 0s drop 1 > 2; at 0s drop 3 > 4', 1e6);
   assert.deepEqual((await load(await withoutRefused(dropped, load))).lesson.steps[1].does, ['inject 1', 'drop 1 > 2']);
+});
+
+test('editing a caption keeps the comment beside it', () => {
+  for (const heading of ['## One <!-- Note -->', 'One <!-- Note -->\n---\nText', '<h2>One</h2> <!-- Note -->']) {
+    const source = `# Title\n\n${heading}\n`;
+    const edited = withHeading(source, 1, outlineOf(source)[1].text.replace('One', 'Two'));
+    assert.match(edited, /^## .*Two.* <!-- Note -->$/m, heading);
+  }
 });
 
 test('editing a caption changes nothing else', () => {

@@ -54,25 +54,49 @@ export function lex(markdown) {
 }
 
 /**
- * Leaves out each slide that is marked as hidden, except for the setup. If the mark is on a heading, the slide ends at
- * the next heading of its level.
+ * Returns the first line of the slide that has a hidden mark on `line`, and the line after its end. If the mark is on a
+ * heading, or the file has no separators, the slide ends at the next heading of its level.
+ * @param {Block[]} blocks
+ * @param {number} line
+ */
+function hiddenRange(blocks, line) {
+  const hasSeparators = blocks.some(({ type }) => type === 'separator');
+  // reveal.js takes the mark anywhere on the slide.
+  const start = blocks.findLast((block) =>
+    block.type === 'heading'
+      ? block.line === line || (!hasSeparators && block.depth > 1 && block.line < line)
+      : block.type === 'separator' && block.line < line,
+  );
+  const sectionDepth = hasSeparators ? 0 : 2;
+  const depth = start?.type === 'heading' ? start.depth : sectionDepth;
+  const ends = (/** @type {Block} */ block) =>
+    block.type === 'separator' || (block.type === 'heading' && block.depth <= depth);
+  return [start?.line ?? line, blocks.find((block) => block.line > line && ends(block))?.line ?? Infinity];
+}
+
+/**
+ * Leaves out each slide that is marked as hidden. Its `gossip` blocks stay, since later steps build on their run.
  * @param {Block[]} blocks
  * @param {Mistakes} mistakes
+ * @returns {Block[]}
  */
 function withoutHidden(blocks, mistakes) {
   const ranges = blocks
     .filter(({ type }) => type === 'hidden')
     .map(({ line }) => {
-      mistakes.warn(line, words.lessonWarnings.hidden);
-      const heading = blocks.find((block) => block.type === 'heading' && block.line === line);
-      const depth = heading?.type === 'heading' ? heading.depth : 0;
-      const ends = (/** @type {Block} */ block) =>
-        block.type === 'separator' || (block.type === 'heading' && block.depth <= depth);
-      return [line, blocks.find((block) => block.line > line && ends(block))?.line ?? Infinity];
+      const [from, to] = hiddenRange(blocks, line);
+      const has = (/** @type {Block} */ block) => from <= block.line && block.line < to;
+      const plays = blocks.some((block) => block.type === 'gossip' && has(block) && !isSetup(block));
+      mistakes.warn(line, plays ? words.lessonWarnings.hiddenBlock : words.lessonWarnings.hidden);
+      return { has, plays };
     });
-  return blocks.filter(
-    (block) => isSetup(block) || !ranges.some(([from, to]) => from <= block.line && block.line < to),
-  );
+  return blocks.flatMap((block) => {
+    const range = ranges.find(({ has }) => has(block));
+    if (!range || block.type === 'separator' || isSetup(block)) return [block];
+    if (block.type === 'gossip') return [{ ...block, isHidden: true }];
+    const startsStep = range.plays && (block.type === 'heading' || block.type === 'pause');
+    return startsStep ? [{ type: 'separator', line: block.line }] : [];
+  });
 }
 
 /** @param {Block} block */

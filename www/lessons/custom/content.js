@@ -5,6 +5,7 @@ import * as syntax from './syntax.js';
 
 const { FENCE, LAYOUT, WRAPPER } = syntax;
 const MATH_START = /^\s*\\begin\{(align|equation|gather|eqnarray|multline)\w*\*?\}/;
+const PARAGRAPH_ENDS = [/^\s*([>^]|$)/, syntax.HEADING, syntax.TASK];
 
 export class SlideContent {
   #cursor;
@@ -49,6 +50,9 @@ export class SlideContent {
     }
     const startsElement = /^\s*<(p|div|center|figcaption|v-click)\b/i.test(text);
     if (startsElement && !isInAnswer) this.#cursor.extras.push({ type: 'break', line });
+    // Markdown would take a quotation right below a tag for more HTML.
+    const followsTag = /^\s*<.*>\s*$/.test(this.#cursor.lines[this.#cursor.index - 1] ?? '');
+    if (followsTag && text.startsWith('>')) this.#cursor.extras.push({ type: 'break', line });
     const isIndentedTag =
       /^\s+<[a-z/]/i.test(text) && indentOf(text) >= 4 && !this.#cursor.lines[this.#cursor.index - 1]?.trim();
     this.#cursor.lines[this.#cursor.index] = isIndentedTag || startsElement ? text.trimStart() : text;
@@ -101,10 +105,12 @@ export class SlideContent {
     if (environment && text.includes(environment)) return `$$${text}$$`;
     if (!environment && text.replace(/(`+)[^`]*\1/g, '').split('$$').length % 2 === 1) return text;
     const closer = environment ?? '$$';
-    const end = this.#cursor.find(
-      (other) => other.includes(closer) || this.#cursor.endsSlide(other) || FENCE.test(other),
-    );
-    if (end < 0 || !this.#cursor.lines[end].includes(closer) || /^\s*>/.test(text)) return text;
+    // Beside other text, `$$` may be a price or a shell's variable, so it does not reach past its paragraph.
+    const stops = [FENCE, ...syntax.PRIVATE, ...(environment || text.trim() === '$$' ? [] : PARAGRAPH_ENDS)];
+    const interrupts = (/** @type {string} */ other) =>
+      this.#cursor.endsSlide(other) || stops.some((pattern) => pattern.test(other));
+    const end = this.#cursor.find((other) => other.includes(closer) || interrupts(other));
+    if (end < 0 || interrupts(this.#cursor.lines[end]) || /^\s*>/.test(text)) return text;
     const formula = [text, ...this.#cursor.lines.slice(this.#cursor.index + 1, end + 1)].join(' ');
     this.#cursor.lines.fill('', this.#cursor.index + 1, end + 1);
     return environment ? `$$${formula}$$` : formula;

@@ -9,7 +9,7 @@ import * as syntax from './syntax.js';
  * @typedef {{ type: 'separator' | 'pause' | 'break' | 'hidden', line: number }
  *   | { type: 'title' | 'note' | 'comment' | 'listing' | 'htmlTable', line: number, text: string }
  *   | { type: 'fragment', line: number, target: 'previous' | 'next' | 'list' }
- *   | { type: 'gossip', line: number, code: Line[] }} Extra
+ *   | { type: 'gossip', line: number, code: Line[], isHidden?: boolean }} Extra
  */
 
 /**

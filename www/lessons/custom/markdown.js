@@ -44,7 +44,7 @@ const asksSomething = ({ heading, items }) => [heading, ...items].some(({ text }
  * Markdown joins a bullet list and a task list into one, even across an empty line. This tells them apart again. Tasks
  * that neither follow a question nor have exactly one mark are a checklist.
  * @param {Section} section
- * @param {Tokens.List & { line: number }} list
+ * @param {Tokens.List & { line: number, isChecklist?: boolean }} list
  * @param {Context} context
  * @param {boolean} isTitle
  */
@@ -59,7 +59,7 @@ function addList(section, list, context, isTitle) {
   const hasOneAnswer = answers.filter(({ checked }) => checked).length === 1 && answers.length > 1;
   const isQuestion =
     asksSomething(section) || section.options.length > 0 || (hasOneAnswer && answers.length <= MAX_OPTIONS);
-  if (firstTask < 0 || !isQuestion || (isTitle && !asksSomething(section))) {
+  if (firstTask < 0 || !isQuestion || list.isChecklist || (isTitle && !asksSomething(section))) {
     if (firstTask >= 0) context.mistakes.warn(items[firstTask].line, words.lessonWarnings.checklist);
     section.items.push(...listItemsOf(list, context));
     return;
@@ -78,6 +78,42 @@ function addList(section, list, context, isTitle) {
 }
 
 /**
+ * Flags the lists of each slide that has no `[x]`, if the file was written for a slide tool. In any other file, tasks
+ * below a question are answers whose mark was forgotten.
+ * @param {Block[]} blocks
+ */
+function flagChecklists(blocks) {
+  if (!blocks.some(({ type }) => type === 'separator' || type === 'title')) return;
+  /** @type {Block[][]} */
+  const slides = [[]];
+  for (const block of blocks) {
+    if (block.type === 'heading' || block.type === 'separator') slides.push([]);
+    slides[slides.length - 1].push(block);
+  }
+  for (const slide of slides) {
+    const lists = slide.filter((block) => block.type === 'list');
+    if (lists.some(({ items }) => items.some(({ checked }) => checked))) continue;
+    for (const list of lists) Object.assign(list, { isChecklist: true });
+  }
+}
+
+/**
+ * Removes the quotations below the text of a list's items, and returns them. An item such as “> 50%” stays.
+ * @param {Tokens.List & { line: number }} list
+ * @returns {Block[]}
+ */
+function takeQuotes(list) {
+  return located(list.items, list.line).flatMap(({ tokens, line }) =>
+    located(tokens, line).flatMap((part, index) => {
+      if (part.type === 'list') return takeQuotes(part);
+      if (part.type !== 'blockquote' || part.line === line) return [];
+      tokens[index] = { type: 'space', raw: part.raw };
+      return [part];
+    }),
+  );
+}
+
+/**
  * @param {Section} section
  * @param {Block} block
  * @param {Context} context
@@ -92,6 +128,7 @@ function addBlock(section, block, context, isTitle) {
   } else if (block.type === 'gossip') {
     section.code.push(...block.code);
   } else if (block.type === 'list') {
+    if (quotes !== 'show') for (const quote of takeQuotes(block)) addBlock(section, quote, context, isTitle);
     addList(section, block, context, isTitle);
   } else {
     // In Pandoc, a list in a quotation appears one item at a time.
@@ -134,6 +171,7 @@ function isShown(block, context) {
  */
 export function sectionsOf(markdown, mistakes) {
   const { blocks, context } = blocksOf(markdown, mistakes);
+  flagChecklists(blocks);
   const title = titleIn(blocks);
   const setup = blocks.find((block) => block.type === 'gossip');
   const head = sectionAt({ text: '', spans: [], line: title?.line ?? 1 });
@@ -172,7 +210,7 @@ export function sectionsOf(markdown, mistakes) {
       const isSlide = section === head ? line > head.heading.line : hasContent || pending === 'separator';
       // A slide with only a block joins the one above it, unless that has played already.
       const hasPlayed = section === head || section.code.some(({ text }) => /\buntil\s/.test(text));
-      const needsStep = block.type === 'gossip' && block !== setup && pending && hasPlayed;
+      const needsStep = block.type === 'gossip' && block !== setup && pending && (hasPlayed || block.isHidden);
       if ((pending && isShown(block, context) && isSlide) || needsStep) {
         sections.push(sectionAt({ text: '', spans: [], line }, { follows: pending, startsSlide: true }));
       }

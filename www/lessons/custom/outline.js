@@ -23,9 +23,11 @@ function entryOf(block, lines) {
   const source = lines[line - 1];
   if (block.type === 'heading') {
     // The source still has the comments that the block has lost.
-    const text = /^ *#/.test(source) ? source.replace(/^ *#+/, '').trim() : block.text;
+    const length = lineBreaks(block.raw.trimEnd()) + 1;
+    const comments = lines.slice(line - 1, line - 1 + length).flatMap((text) => text.match(/<!--.*?(-->|$)/g) ?? []);
+    const text = /^ *#/.test(source) ? source.replace(/^ *#+/, '').trim() : [block.text.trim(), ...comments].join(' ');
     const write = (/** @type {string} */ text) => `${'#'.repeat(block.depth)} ${text}`;
-    return { text, line, length: lineBreaks(block.raw.trimEnd()) + 1, write, code: '' };
+    return { text, line, length, write, code: '' };
   }
   const key = /^\w+\s*[:=]/.exec(source)?.[0];
   const write = (/** @type {string} */ text) => (key ? `${key} ${JSON.stringify(text)}` : `% ${text}`);

@@ -19,6 +19,10 @@ const ENCLOSED_START = new RegExp(
 );
 const DIAGRAM = /^(mermaid|plantuml|dot|graphviz|tikz)$/;
 
+/** @param {string} text */
+const blocksOpenedBy = (text) =>
+  (text.match(syntax.BLOCK_START)?.length ?? 0) - (text.match(syntax.BLOCK_END)?.length ?? 0);
+
 class Scanner extends Cursor {
   #content = new SlideContent(this);
   /**
@@ -65,6 +69,8 @@ class Scanner extends Cursor {
   #readLine() {
     const typed = this.lines[this.index];
     if (FENCE.test(typed)) return indentOf(typed) < this.#answerIndent ? this.#readCode() : this.#skipCodeInAnswer();
+    const isDivider = HEADING.test(typed) || PAUSE.test(typed) || this.endsSlide(typed);
+    if (isDivider && this.#reachesEndMark()) return this.#addToNote(this.take()[0]);
     if (this.isSeparator(typed)) return this.#startSlide('separator');
     if (TASK.test(typed) && !this.#note?.depth) this.#answerIndent = typed.indexOf('[');
     else if (indentOf(typed) < this.#answerIndent) this.#answerIndent = Infinity;
@@ -138,7 +144,8 @@ class Scanner extends Cursor {
     const line = this.line;
     const first = this.lines[this.index].replace(syntax.LINK_COMMENT, '').trim();
     const closer = { '(': ')', '"': '"' }[first[0]];
-    const isOpen = closer && !first.slice(1).includes(closer);
+    const unnested = first.slice(1).replace(/\([^()]*\)/g, '');
+    const isOpen = closer && !unnested.includes(closer);
     const end = isOpen ? this.find((text) => !text.trim() || text.trimEnd().endsWith(closer)) : -1;
     const text = [first, ...this.take(Math.max(end, this.index)).slice(1)].join('\n').trim();
     this.extras.push({ type: 'comment', line, text: closer && text.endsWith(closer) ? text.slice(1, -1) : text });
@@ -150,9 +157,21 @@ class Scanner extends Cursor {
     const hasHeader = syntax.TABLE_RULE.test(next) && third.trim() && !HEADING.test(text);
     if (!hasHeader && !(syntax.TABLE_RULE.test(text) && /\S {2,}\S|^\s*\|/.test(next))) return false;
     const line = this.line;
-    const rows = this.take(this.lastBefore((other) => !other.trim() || FENCE.test(other)));
-    this.extras.push({ type: 'listing', line, text: dedented(rows).join('\n') });
+    const ends = [/^\s*(\^|<!--|$)/, FENCE, syntax.NOTE, NOTE_BLOCK, syntax.LINK_COMMENT];
+    const rows = this.take(this.lastBefore((other) => ends.some((pattern) => pattern.test(other))));
+    this.extras.push({ type: 'listing', line, text: this.#withoutComments(dedented(rows).join('\n')) });
     return true;
+  }
+
+  /**
+   * Cuts the comments out of a table or a `<pre>`, whose lines are not read one by one.
+   * @param {string} text
+   */
+  #withoutComments(text) {
+    return text.replace(/<!--+(.*?)(?:-+->|$)/gs, (_, comment) => {
+      this.#addEnclosed('comment', comment.split('\n'));
+      return '';
+    });
   }
 
   /** @param {string} text */
@@ -186,11 +205,17 @@ class Scanner extends Cursor {
    * @param {number} depth
    */
   #endsNote(text, depth) {
-    if (TASK.test(text)) return !this.#note?.depth;
+    if (TASK.test(text)) return !this.#note?.depth && this.#startsQuestion();
     if (this.#note?.isIndented) return indentOf(text) === 0;
     if (depth > Math.max(2, this.#headingDepth)) return this.#note?.isParagraph && depth < Infinity;
     const next = this.find((other) => this.endsSlide(other) || /^\s*[`~]{3}.*gossip/.test(other) || TASK.test(other));
     return this.#note?.isParagraph || !this.#hasSeparators || next < 0 || !this.endsSlide(this.lines[next]);
+  }
+
+  /** Whether a task from this line on is marked. Otherwise they are the speaker's own checklist. */
+  #startsQuestion() {
+    const last = this.lastBefore((text) => HEADING.test(text) || this.endsSlide(text));
+    return this.lines.slice(this.index, last + 1).some((text) => /x/i.test(TASK.exec(text)?.[0] ?? ''));
   }
 
   /**
@@ -211,8 +236,20 @@ class Scanner extends Cursor {
     note.extra.text += `${LAYOUT.test(text.trim()) ? '' : text.trimEnd()}\n`;
     if (note.isParagraph && !text.trim()) this.#note = null;
     if (note.depth === 0) return;
-    note.depth += (text.match(syntax.BLOCK_START)?.length ?? 0) - (text.match(syntax.BLOCK_END)?.length ?? 0);
+    note.depth += blocksOpenedBy(text);
     if (note.depth <= 0) this.#note = null;
+  }
+
+  /** Whether the open note has an end mark, and no step plays or asks before it. */
+  #reachesEndMark() {
+    let depth = this.#note?.depth ?? 0;
+    if (depth === 0) return false;
+    for (const text of this.lines.slice(this.index)) {
+      if (FENCE.exec(text)?.[2] === 'gossip' || TASK.test(text)) return false;
+      depth += blocksOpenedBy(text);
+      if (depth <= 0) return true;
+    }
+    return false;
   }
 
   /** Dashes right below one line of text make it a heading, unless a new slide evidently follows. */
@@ -321,7 +358,8 @@ class Scanner extends Cursor {
    */
   #addEnclosed(kind, [first, ...rest]) {
     const line = this.line;
-    const text = [first.trim(), ...dedented(rest)].join('\n').trim();
+    const typed = [first.trim(), ...dedented(rest)].join('\n').trim();
+    const text = kind === 'table' || kind === 'code' ? this.#withoutComments(typed) : typed;
     if (kind === 'media') this.mistakes.warn(line, words.lessonWarnings.skipped);
     if (kind === 'table') this.extras.push({ type: 'htmlTable', line, text });
     if (kind === 'code') {

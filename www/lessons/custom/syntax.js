@@ -26,12 +26,20 @@ export const TABLE_RULE = /^\s*(-{3,}( +-{3,})+|(\+[-=:]{2,})+\+)\s*$/;
 export const NOTE = /^\s*(\?\?\?(?=\s|$)|(speaker )?notes?:|\^( |$))/i;
 /** Deckset also takes a note without the space, which lasts for one paragraph. `^[` starts a footnote. */
 export const CARET_NOTE = /^\s*\^(?!\[[^\]]*\](?!\())/;
+/** An attribute that hides its element, or makes it a note. */
+const PRIVATE_ATTRIBUTE = [
+  /\sclass=(?:["'](?:[^"'>]*\s)?)?(?:(?:speaker-)?notes|hidden)(?![\w-])/,
+  /\shidden(?=[\s>=]|$)|display:\s*none/,
+]
+  .map(({ source }) => source)
+  .join('|');
+const HIDEABLE = 'span p li ul ol h1 h2 h3 h4 h5 h6 small blockquote figure footer'.split(' ');
 /** Pandoc and HTML. These notes have an end mark. */
 export const NOTE_BLOCK = new RegExp(
   `^\\s*(${[
     /:{3,}\s*((speaker-)?notes?\b|hidden\b|\{[^}]*\.(notes|hidden|content-hidden)\b[^}]*\})[\s:]*/,
     /<(aside|details)\b[^>]*>/,
-    /<div\b[^>]*(class=["']?(speaker-)?notes\b|\shidden(?=[\s>=])|display:\s*none)[^>]*>?/,
+    new RegExp(`<div\\b[^>]*(${PRIVATE_ATTRIBUTE})[^>]*>?`),
   ]
     .map(({ source }) => source)
     .join('|')})`,
@@ -41,6 +49,8 @@ export const BLOCK_START = /^\s*:{3,}\s*[^\s:]|<(aside|details|div)\b/gi;
 export const BLOCK_END = /^\s*:{3,}\s*$|<\/(aside|details|div)>/gi;
 /** A link definition that leads nowhere, such as `[//]: # text`. */
 export const LINK_COMMENT = /^\s*(?:[-*+]\s+)?\[(?:\/\/[^\]]*\]:\s*(?:#|<>)?|(?!\^)[^\]]*\]:\s*(?:#|<>)(?=[\s("]|$))/;
+/** A line on which a note or a comment starts. */
+export const PRIVATE = [NOTE, NOTE_BLOCK, LINK_COMMENT, /<!--/];
 
 /** The slide properties of remark, Marp, Slidev and Deckset. */
 const PROPERTIES =
@@ -94,7 +104,12 @@ export const ENCLOSED = [
   { kind: 'comment', start: /<!--+/, end: /-+->/ },
   { kind: 'comment', start: /%%/, end: /%%/ },
   { kind: 'comment', start: /(?<=\S\s*)<aside\b[^>]*>/, end: /<\/aside>/ },
-  { kind: 'comment', start: /<span\b[^>]*(?:\shidden\b|display:\s*none)[^>]*>/, end: /<\/span>/ },
+  { kind: 'comment', start: new RegExp(`(?<=\\S\\s*)<div\\b[^>]*(?:${PRIVATE_ATTRIBUTE})[^>]*>`), end: /<\/div>/ },
+  ...HIDEABLE.map((tag) => ({
+    kind: /** @type {const} */ ('comment'),
+    start: new RegExp(`<${tag}\\b[^>]*(?:${PRIVATE_ATTRIBUTE})[^>]*>`),
+    end: new RegExp(`</${tag}>`),
+  })),
   { kind: 'comment', start: /<[Nn]otes?>/, end: /<\/notes?>/i },
   { kind: 'comment', start: /\{\{[%<]\s*(?:speaker_)?notes?\s*[%>]\}\}/, end: /\{\{[%<]\s*\/\w*notes?\s*[%>]\}\}/ },
   { kind: 'comment', start: /\{%-?\s*comment\s*-?%\}/, end: /\{%-?\s*endcomment\s*-?%\}/ },

@@ -92,6 +92,7 @@ export default {
     skipped: 'Dieser eingebettete Inhalt lässt sich nicht zeigen und entfällt.',
     diagram: 'Dieses Diagramm erscheint als Quelltext. Exportiere es als Bild, um es zu zeigen.',
     hidden: 'Diese Folie ist ausgeblendet und entfällt.',
+    hiddenBlock: 'Diese Folie ist ausgeblendet, aber ihr gossip-Block läuft trotzdem, solange er in der Datei steht.',
     comment: 'Diesem Kommentar fehlt -->; der Rest der Folie gilt als Notiz.',
     checklist: 'Das erscheint als Checkliste. Eine Frage hat 2 bis 5 Antworten und genau ein [x].',
     lettered: 'Das erscheint als Text. Für eine Abstimmung schreib „- [ ] Falsch“ und „- [x] Richtig“.',

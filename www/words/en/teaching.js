@@ -91,6 +91,7 @@ export default {
     skipped: 'This embedded content cannot be shown, and was skipped.',
     diagram: 'This diagram is shown as its source code. To draw it, export it as an image.',
     hidden: 'This slide is marked as hidden, and was skipped.',
+    hiddenBlock: 'This slide is hidden, but its gossip block still plays. To skip that too, delete the block.',
     comment: 'This comment has no -->, so the rest of the slide is a speaker’s note.',
     checklist: 'This is shown as a checklist. A question has 2 to 5 answers, and exactly one [x].',
     lettered: 'This is shown as text. To let the class choose, write “- [ ] Wrong” and “- [x] Correct”.',

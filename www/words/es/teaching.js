@@ -93,6 +93,7 @@ export default {
     skipped: 'Este contenido incrustado no se puede mostrar y se omite.',
     diagram: 'Este diagrama se muestra como código. Para dibujarlo, expórtalo como imagen.',
     hidden: 'Esta diapositiva está oculta y se omite.',
+    hiddenBlock: 'Esta diapositiva está oculta, pero su bloque gossip se ejecuta. Para omitirlo, borra el bloque.',
     comment: 'A este comentario le falta -->; el resto de la diapositiva es una nota.',
     checklist: 'Se muestra como lista de tareas. Una pregunta tiene de 2 a 5 respuestas y una sola [x].',
     lettered: 'Se muestra como texto. Para que la clase elija, escribe «- [ ] Mal» y «- [x] Bien».',
