@@ -1,6 +1,6 @@
 // The page's engine grades as the command line does, and every language can explain its verdicts.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import de from '../../www/words/de.js';
 import es from '../../www/words/es.js';
@@ -20,12 +20,19 @@ test('the verdicts are those of the command line', () => {
 });
 
 test('every task and every sentence of an explanation is translated', () => {
-  const source = ['explain', 'property/state', 'property/traffic'].map((name) => read(`src/grade/${name}.rs`)).join('');
+  const explain = readdirSync(new URL('../../src/grade/explain/', import.meta.url)).map((name) => `explain/${name}`);
+  const files = [...explain, 'property/state.rs', 'property/traffic.rs'];
+  const source = files.map((name) => read(`src/grade/${name}`)).join('');
   const sentences = [...source.matchAll(/"([A-Z][^"\n]+)"/g)].map(([, text]) => text.replace(/\{[^}]*\}/g, '#'));
   const tasks = glue.challenges().flatMap(({ label, task, rows }) => [label, task, ...rows.map((row) => row.label)]);
   assert.ok(sentences.length > 40);
   for (const { engine } of [de, es]) {
-    const missing = [...sentences, ...tasks].filter((text) => !(text in engine));
+    // Some sentences are put together from parts, so a `#` may stand for words.
+    const isPart = (text) => {
+      const pattern = new RegExp(`^${text.replace(/[.*+?()[\]]/g, '\\$&').replaceAll('#', '.+')}`);
+      return Object.keys(engine).some((key) => pattern.test(key));
+    };
+    const missing = [...sentences.filter((text) => !isPart(text)), ...tasks.filter((text) => !(text in engine))];
     assert.deepEqual(missing, []);
   }
 });
