@@ -49,6 +49,14 @@ test('a dropped directory gives the files that Consul would load, in lexical ord
   assert.equal(files.map(({ name }) => name).join(), 'a.hcl,b.json');
 });
 
+test('a page from disk reads a dropped directory through its handle, without subdirectories', async () => {
+  const file = (name) => ({ name, kind: 'file', getFile: async () => new File([''], name) });
+  const folder = (name, ...children) => ({ name, kind: 'directory', values: () => children });
+  const handle = folder('consul.d', ...['.env', 'a.hcl', 'notes.yaml'].map(file), folder('old.hcl', file('b.hcl')));
+  const item = { webkitGetAsEntry: () => ({ isDirectory: true }), getAsFileSystemHandle: async () => handle };
+  assert.equal((await droppedFiles({ items: [item] })).map(({ name }) => name).join(), '.env,a.hcl');
+});
+
 test('an oversized file is refused in the words of the engine', async () => {
   const text = '#'.repeat(4_000_000);
   const { message } = await readFiles([new File([text], 'large.hcl')]).catch((error) => error);

@@ -1,10 +1,11 @@
 /** Opens dropped and picked files. A file's content decides what it is; its name only breaks a tie. */
+import { droppedItems } from '../ui/dropped-files.js';
 import { readText } from '../ui/text.js';
 import { translated, words } from '../words/words.js';
 import { MAX_RECORDING_BYTES } from './link.js';
 
 /** @typedef {'scenario' | 'lesson' | 'program' | 'challenge'} FileKind */
-/** @typedef {{ file: File, path: string }} OpenedFile `path` includes the folder, if one was opened. */
+/** @typedef {import('../ui/dropped-files.js').DroppedFile} OpenedFile */
 /** @typedef {{ path: string, images: OpenedFile[] }} Companions A file's path, and the images that came with it. */
 /**
  * Each handler opens a file's text, or throws an error for the user.
@@ -50,61 +51,6 @@ function closeDialogs() {
 }
 
 /**
- * Lists a dropped file, or the files in a dropped folder.
- * @param {FileSystemEntry} entry
- * @returns {Promise<OpenedFile[]>}
- */
-async function filesIn(entry) {
-  if (entry.isFile) {
-    const file = await new Promise((resolve, reject) =>
-      /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject),
-    );
-    return [{ file, path: entry.fullPath.slice(1) }];
-  }
-  const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
-  const files = [];
-  for (;;) {
-    /** @type {FileSystemEntry[]} */
-    const batch = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
-    if (batch.length === 0) return files.flat();
-    files.push(...(await Promise.all(batch.filter(({ name }) => !IGNORED.test(name)).map(filesIn))));
-  }
-}
-
-/**
- * The same for a handle. Chromium refuses to read a dropped folder's entries in a page from disk, but has these.
- * @param {FileSystemHandle} handle
- * @returns {Promise<OpenedFile[]>}
- */
-async function filesBehind(handle, path = handle.name) {
-  if (handle instanceof FileSystemFileHandle) return [{ file: await handle.getFile(), path }];
-  const files = [];
-  for await (const child of /** @type {FileSystemDirectoryHandle} */ (handle).values()) {
-    if (!IGNORED.test(child.name)) files.push(...(await filesBehind(child, `${path}/${child.name}`)));
-  }
-  return files;
-}
-
-/**
- * Lists all that was dropped. Call it during the event, after which the items are gone.
- * @param {DataTransfer} transfer
- * @returns {Promise<OpenedFile[]>}
- */
-async function droppedFiles({ items, files }) {
-  /** @type {(DataTransferItem & { getAsFileSystemHandle?(): Promise<FileSystemHandle> })[]} */
-  const dropped = [...items].filter((item) => item.webkitGetAsEntry());
-  if (!dropped.some((item) => item.webkitGetAsEntry()?.isDirectory)) {
-    return [...files].map((file) => ({ file, path: file.name }));
-  }
-  const lists = dropped.map(
-    (item) =>
-      item.getAsFileSystemHandle?.().then(filesBehind) ??
-      filesIn(/** @type {FileSystemEntry} */ (item.webkitGetAsEntry())),
-  );
-  return (await Promise.all(lists)).flat();
-}
-
-/**
  * Returns the file to open among several: the one that was chosen by itself rather than with a folder, or else the only
  * lesson. Returns nothing if all are images, and throws if there is a choice.
  * @param {OpenedFile[]} files
@@ -147,7 +93,9 @@ export class FileOpener {
   #drag(event) {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
-    if (event.type === 'drop') this.#openAll(droppedFiles(event.dataTransfer), 'scenario');
+    if (event.type !== 'drop') return;
+    const files = droppedItems(event.dataTransfer, (name) => !IGNORED.test(name)).then((lists) => lists.flat());
+    this.#openAll(files, 'scenario');
   }
 
   /**

@@ -1,4 +1,5 @@
 /** Reads dropped files and directories, by the same rules as src/cli/advise/input.rs. */
+import { droppedItems } from '../../ui/dropped-files.js';
 import { readText } from '../../ui/text.js';
 
 /** No encoding fits more bytes than this into the engine's limit. */
@@ -10,34 +11,19 @@ const TERRAFORM_FILES = /\.(tf|tfvars|tftpl|tpl|hcl|json|ya?ml|conf|sh)$/;
 const CONFIG_FILES = /\.(json|env|ya?ml|conf|options|service|sh)$/;
 
 /**
- * @param {FileSystemDirectoryEntry} directory
- * @returns {Promise<File[]>}
- */
-async function filesIn(directory) {
-  const reader = directory.createReader();
-  /** @type {() => Promise<FileSystemEntry[]>} */
-  const nextBatch = () => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
-  /** @type {FileSystemEntry[]} */
-  const entries = [];
-  for (let batch = await nextBatch(); batch.length > 0; batch = await nextBatch()) entries.push(...batch);
-  const has = (/** @type {string} */ extension) => entries.some(({ name }) => name.endsWith(extension));
-  const pattern = (has('.tf') && TERRAFORM_FILES) || (has('.hcl') && AGENT_FILES) || CONFIG_FILES;
-  const files = /** @type {FileSystemFileEntry[]} */ (
-    entries.filter(({ isFile, name }) => isFile && pattern.test(name))
-  );
-  return Promise.all(files.map((entry) => new Promise((resolve, reject) => entry.file(resolve, reject))));
-}
-
-/**
  * Lists the dropped files, with each directory replaced by its configuration files.
  * @param {DataTransfer} transfer
  */
-export async function droppedFiles({ items }) {
-  const lists = [...items].map((item) => {
-    const entry = item.webkitGetAsEntry();
-    return entry?.isDirectory ? filesIn(/** @type {FileSystemDirectoryEntry} */ (entry)) : (item.getAsFile() ?? []);
+export async function droppedFiles(transfer) {
+  const lists = await droppedItems(
+    transfer,
+    (name, isFolder) => !isFolder && [AGENT_FILES, TERRAFORM_FILES, CONFIG_FILES].some((kind) => kind.test(name)),
+  );
+  return lists.flatMap((list) => {
+    const has = (/** @type {string} */ extension) => list.some(({ path }) => path.endsWith(extension));
+    const pattern = (has('.tf') && TERRAFORM_FILES) || (has('.hcl') && AGENT_FILES) || CONFIG_FILES;
+    return list.filter(({ path }) => !path.includes('/') || pattern.test(path)).map(({ file }) => file);
   });
-  return (await Promise.all(lists)).flat();
 }
 
 /**
