@@ -148,7 +148,7 @@ fn the_log_tells_when_a_deletion_is_forgotten() {
     let told = run.log(0, 10_000).into_iter().filter(|line| line.kind == "forgot");
     let told: Vec<_> = told.map(|line| (line.text, line.at_us > 51e6)).collect();
     assert_eq!(told.len(), NODES as usize);
-    assert!(told.contains(&("Node 2 purged the tombstone for 3:2".into(), true)), "{told:?}");
+    assert!(told.contains(&("Node 2 purged the tombstone for “B”".into(), true)), "{told:?}");
 }
 
 #[test]

@@ -7,7 +7,11 @@ import { checkBrowser, showStartupFailure } from '../../www/ui/browser-support.j
 /* global WORKER_SOURCE */
 
 /** @param {string} name */
-const packed = (name) => document.getElementById(`packed-${name}`).textContent;
+function packed(name) {
+  const block = document.getElementById(`packed-${name}`);
+  if (!block) throw new Error('The file is incomplete');
+  return block.textContent;
+}
 
 async function load() {
   checkBrowser();

@@ -186,6 +186,9 @@ test('an error in the first script, or an incomplete download, shows a notice @d
   const page = await context.newPage();
   const whole = readFileSync(new URL(BUILT_PAGE, baseURL), 'utf8');
   await page.setContent(whole.slice(0, whole.length / 2));
+  await expect(page.getByRole('alert')).toContainText('The file is incomplete');
+  await page.goto('about:blank');
+  await page.setContent(whole.slice(0, whole.indexOf('<script>') + 100));
   await page.evaluate(() => document.getAnimations().map((animation) => animation.finish()));
   await expect(page.locator('#slow-start')).toBeVisible();
   await page.addInitScript(() => {

@@ -168,7 +168,7 @@ test('a rectangle and a line sort nodes', () => {
 
 /** Nodes 1 to 3 are up, 4 is down. All know that 4 is dead but 3; and 3 is suspected by 1. We look through the eyes of 1, at 4. */
 const BELIEFS = {
-  nodes: 4, updates: 0, knows: 0, up: 3, round: 7, interval: 1, believes: true,
+  nodes: 4, updates: 0, knows: 0, up: 3, round: 7, interval: 1, believes: true, estimates: new Float64Array(),
   state: Uint8Array.of(UP, UP, UP, 0),
   alive: Uint16Array.of(2, 2, 1, 1), suspect: Uint16Array.of(0, 0, 1, 0), dead: Uint16Array.of(0, 0, 0, 2), left: new Uint16Array(4),
   eyes: 1, sight: Uint8Array.of(1, 1, 2, 3), subject: 4, held: Uint8Array.of(3, 3, 1, 0),

@@ -64,6 +64,7 @@ export class Menu {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
+    if (!this.#isOpen) return; // The focus leaves a hidden item only with the next frame.
     // A presenter's remote keeps working, and Tab moves on from the node.
     if (['PageDown', 'PageUp', 'Tab'].includes(event.key)) return this.close();
     event.stopPropagation();
