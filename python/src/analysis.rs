@@ -38,6 +38,16 @@ impl Program {
         found
     }
 
+    /// Whether any function reads the global variable of this name, rather than a local one.
+    pub fn reads_global(&self, variable: &str) -> bool {
+        let Some(name) = self.name(variable).map(|name| name as u16) else { return false };
+        let is_local = |code: &Code| {
+            let is_assigned = code.assignments.iter().any(|(other, _)| *other == name);
+            code.parameters.contains(&name) || is_assigned && !code.globals.contains(&name)
+        };
+        self.codes[1..].iter().any(|code| code.reads.contains(&name) && !is_local(code))
+    }
+
     /// Whether the program lacks this function, or its body is only `pass`, `...` or a docstring.
     pub fn is_stub(&self, function: &str) -> bool {
         let does_nothing = |it: &Statement| matches!(it.kind, Kind::Pass | Kind::Expression(Expr::Constant(_)));

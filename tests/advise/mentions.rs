@@ -50,6 +50,8 @@ fn a_line_that_is_not_understood_is_quoted_with_its_number() {
         ),
         ("redis", "sed -i '/cluster-slave-no-failover/s/no$/yes/' r.conf", "cluster-replica-no-failover is no"),
         ("redis", "cluster-node-timeout 9000\nsed -i '/cluster-node-timeout/d' r.conf", "to be 9000, as set elsewhere"),
+        ("redis", "RUN set -e \\\n  ; perl -pi -e 's/cluster-node-timeout.*//' r.conf", "Line 2"),
+        ("redis", "case $1 in\n/*) perl -pi -e 's/cluster-node-timeout.*//' r.conf ;;\nesac", "Line 2"),
         ("redis", "image: redis\nCLUSTER_NODE_TIMEOUT_IN_MILLIS: 4000", "Line 2"),
         ("redis", "--- a/r.conf\n+++ b/r.conf\n+cluster-node-timeout 4000", "Line 3"),
         ("cassandra", "- replace:\n    regexp: '^# phi_convict_threshold: \\d+'\n    replace: '\\1 12'", "Line 2"),

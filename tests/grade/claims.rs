@@ -30,9 +30,18 @@ const CLAIMS: &[(&str, Check)] = &[
     }),
     ("Node # overwrote # with the older # at #.", |run, v| run.replaces(v[0], Some(v[2]), v[3])),
     ("Node # had the update but removed it from known at #, on a message from node #.", |run, v| {
-        run.replaces(v[0], None, v[1]) && run.call.arguments[0] == v[2]
+        run.replaces(v[0], None, v[1]) && !run.keeps_key(v[0]) && run.call.arguments[0] == v[2]
     }),
-    ("Node # had the update but removed it from known at #.", |run, v| run.replaces(v[0], None, v[1])),
+    ("Node # had the update but removed it from known at #.", |run, v| {
+        run.replaces(v[0], None, v[1]) && !run.keeps_key(v[0])
+    }),
+    (
+        "Node # overwrote the update with a value that is not a version number at #, on a message from node #.",
+        |run, v| run.replaces(v[0], None, v[1]) && run.keeps_key(v[0]) && run.call.arguments[0] == v[2],
+    ),
+    ("Node # overwrote the update with a value that is not a version number at #.", |run, v| {
+        run.replaces(v[0], None, v[1]) && run.keeps_key(v[0])
+    }),
     ("That was its own write.", |run, _| run.call.node.to_string() == run.writer()),
     ("No running node has it any more.", |run, _| {
         (1..=run.nodes).all(|node| !run.has_update(&node.to_string(), run.end - ROUNDING_MICROS))
@@ -282,7 +291,13 @@ impl Replay {
 
     fn entry(&self, node: &str, key: &str, at: f64) -> Option<f64> {
         let known = self.variable(node, "known", at)?;
-        known.split_once(&format!("'{key}': "))?.1.split([',', '}']).next().map(number)
+        known.split_once(&format!("'{key}': "))?.1.split([',', '}']).next()?.parse().ok()
+    }
+
+    /// Whether the update's key is in `known` after the opened call.
+    fn keeps_key(&self, node: &str) -> bool {
+        let key = format!("'x{}': ", self.writer());
+        self.variable(node, "known", self.call.at).is_some_and(|known| known.contains(&key))
     }
 
     fn has_update(&self, node: &str, at: f64) -> bool {

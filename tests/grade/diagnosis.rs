@@ -53,6 +53,14 @@ fn an_overwrite_on_any_node_opens_at_its_assignment() {
 }
 
 #[test]
+fn an_entry_that_is_no_longer_a_number_is_not_called_removed() {
+    for line in ["known[k] = str(v)", "known[k] = None"] {
+        let program = gossip("known", &format!("for k, v in message.items():\n    {line}"));
+        assert_diagnosis("anti-entropy", "four-nodes", &program, "with a value that is not a version number", line);
+    }
+}
+
+#[test]
 fn a_storm_of_overwrites_opens_at_the_assignment() {
     let flips = super::assignment("anti-entropy").starter.replace("value > known", "value != known");
     assert_diagnosis("quiet", "many-writes", &flips, "with the older", "known.update(news)");
@@ -89,6 +97,21 @@ fn a_local_that_is_meant_to_be_one_is_not_blamed() {
     let program = gossip("known", "known = message\nmerge(known)") + "def merge(theirs):\n    known.update(theirs)\n";
     let says = assert_diagnosis("anti-entropy", "many-writes", &program, "overwrote", "known.update(theirs)");
     assert!(!says.contains("Add “global"), "{says}");
+}
+
+#[test]
+fn an_unrelated_local_gets_no_advice() {
+    let overwrites =
+        gossip("known", "last = sender\nknown.update(message)") + "last = 0\ndef show():\n    print(last)\n";
+    let says = assert_diagnosis("anti-entropy", "many-writes", &overwrites, "overwrote", "known.update(message)");
+    assert!(!says.contains("Add “global"), "{says}");
+
+    let unread = gossip("known", "last = sender") + "last = 0\n";
+    let helper = gossip("known", "size(message)") + "def size(m):\n    known = dict(m)\n    return len(known)\n";
+    for program in [unread, helper] {
+        let says = result("anti-entropy", "four-nodes", &program, 1).failure.expect("it fails").says;
+        assert!(says.contains("did not store it") && !says.contains("Add “global"), "{says}");
+    }
 }
 
 #[test]

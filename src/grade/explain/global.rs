@@ -11,18 +11,22 @@ pub struct Suspect {
     function: String,
     variable: String,
     pub line: u32,
-    /// Whether the variable is the graded one. Any other is suspect because nothing reads it.
+    /// Whether the variable is the graded one. Any other is suspect because only the global of its name is read.
     is_graded: bool,
+    /// Whether a helper reads it, and so uses it as a local variable on purpose.
+    is_used_by_helper: bool,
 }
 
 pub fn suspects(code: &Code, graded: &str) -> Vec<Suspect> {
     let assignments = code.local_assignments().into_iter();
-    let suspects = assignments.filter(|it| it.variable == graded || it.shadows_global && !it.is_read);
+    let suspects = assignments
+        .filter(|it| it.variable == graded || it.shadows_global && !it.is_read && code.reads_global(it.variable));
     let own = |it: small_python::LocalAssignment| Suspect {
         function: it.function.into(),
         variable: it.variable.into(),
         line: it.line,
         is_graded: it.variable == graded,
+        is_used_by_helper: it.is_read && !["on_write", "on_message", "on_tick"].contains(&it.function),
     };
     suspects.map(own).collect()
 }
@@ -33,14 +37,17 @@ pub fn suspects(code: &Code, graded: &str) -> Vec<Suspect> {
 pub fn revise(run: &Run, suspects: &[Suspect], mut cause: Cause, is_not_stored: bool) -> Cause {
     let monitor = run.monitor();
     let observations = monitor.watch.as_ref().map_or(&[][..], |watch| &watch.observations);
+    // An assignment that lost the value is a cause by itself.
+    let is_overwritten = !is_not_stored && matches!(cause.call, Some(CallQuery { focus: Focus::Change { .. }, .. }));
     let mut remark = None;
-    for Suspect { function, variable, line, is_graded } in suspects {
+    for Suspect { function, variable, line, is_graded, is_used_by_helper } in suspects {
         let step = |observation: &Observation| Some(observation.lines.iter().find(|(other, _)| other == line)?.1);
         let calls: Vec<_> = observations.iter().filter_map(|it| Some((it, step(it)?))).collect();
         let Some((first, step)) = calls.first() else { continue };
         let fact = format!("Line {line} assigns to a local variable named {variable}, not to the global one.");
         // A handler that changes the global some other way uses the local on purpose.
-        if *is_graded && (!is_not_stored || calls.iter().any(|(it, _)| it.changed_watched_variable())) {
+        let is_deliberate = *is_used_by_helper || calls.iter().any(|(it, _)| it.changed_watched_variable());
+        if is_overwritten || *is_graded && (!is_not_stored || is_deliberate) {
             remark = remark.or(Some(fact));
             continue;
         }

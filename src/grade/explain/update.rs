@@ -42,11 +42,14 @@ pub fn oscillation(monitor: &Monitor, messages: &[Sent]) -> Option<Cause> {
     (messages.iter().filter(follows_change).count() * 10 > messages.len() * 9).then(|| loss(monitor, first, &replaced))
 }
 
-/// Describes a change that replaced `lost` with an older version, or removed it.
+/// Describes a change that replaced `lost` with an older version or with something else, or removed it.
 fn loss(monitor: &Monitor, change: &Change, lost: &str) -> Cause {
     let call = monitor.call(change.call);
     let (node, when) = (call.node, time(call.at));
     let event = match change.entry.version {
+        0 if change.is_unreadable => {
+            format!("Node {node} overwrote {lost} with a value that is not a version number at {when}")
+        }
         0 => format!("Node {node} had {lost} but removed it from known at {when}"),
         _ => format!("Node {node} overwrote {lost} with the older {} at {when}", versioned(change.entry)),
     };

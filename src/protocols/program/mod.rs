@@ -325,9 +325,9 @@ impl Program {
         Executed { completed, learned }
     }
 
-    fn record_change(&self, entry: Update, previous: u32) {
+    fn record_change(&self, node: &Node, entry: Update, previous: u32) {
         if let Some(mut monitor) = self.monitor_mut() {
-            monitor.record_change(entry, previous);
+            monitor.record_change(self, node, entry, previous);
         }
     }
 
@@ -355,7 +355,7 @@ impl Program {
             if !node.known.iter().any(|new| new.covers(*old)) {
                 ctx.note(Note::Dropped(*old));
                 if node.known.iter().all(|new| new.subject != old.subject) {
-                    self.record_change(Update { version: 0, ..*old }, old.version);
+                    self.record_change(node, Update { version: 0, ..*old }, old.version);
                 }
             }
         }
@@ -370,7 +370,7 @@ impl Program {
                 Cause::Message(from, _) => (from, Means::Rumor),
                 _ => (NodeId::NOBODY, Means::Rumor),
             };
-            self.record_change(*update, held);
+            self.record_change(node, *update, held);
             // What was dropped is learned from the beginning.
             let held = if held < update.version { held } else { 0 };
             ctx.note(Note::Learned { update: *update, held, from, means });

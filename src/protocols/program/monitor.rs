@@ -6,9 +6,10 @@
 use super::budget::Budgets;
 use super::probe::Probe;
 use super::watch::Watch;
-use super::{Ctx, Message, Program};
+use super::{Ctx, Message, Node, Program, key};
 use crate::protocol::{NodeId, Update};
 use crate::time::Instant;
+use small_python::Data;
 use std::collections::BTreeMap;
 
 /// From this many reactions in a row, a message also counts against [`Budgets::chained`].
@@ -94,8 +95,10 @@ pub(crate) struct Sent {
 pub(crate) struct Change {
     pub at: Instant,
     pub node: NodeId,
-    /// The entry after the change. Version 0 means that it was removed.
+    /// The entry after the change. Version 0 means that it was removed, or is unreadable.
     pub entry: Update,
+    /// Whether its key is still there, with a value that is no version. Recorded only with a [`Monitor::watch`].
+    pub is_unreadable: bool,
     /// The version before the change, or 0.
     pub previous: u32,
     /// The position in [`Monitor::calls`] of the call that made it.
@@ -206,10 +209,12 @@ impl Monitor {
         }
     }
 
-    pub(super) fn record_change(&mut self, entry: Update, previous: u32) {
+    pub(super) fn record_change(&mut self, program: &Program, node: &Node, entry: Update, previous: u32) {
+        let keeps_key = || program.read(node, "known").is_some_and(|known| has_key(&known, &key(entry.subject)));
+        let is_unreadable = entry.version == 0 && self.watch.is_some() && keeps_key();
         let call = self.current_call();
         let Call { at, node, trigger, .. } = self.call(call);
-        self.changes.push(Change { at, node, entry, previous, call });
+        self.changes.push(Change { at, node, entry, is_unreadable, previous, call });
         if let Trigger::Message(index) = trigger {
             self.sent[index as usize].taught |= entry.version > 0;
         }
@@ -224,5 +229,14 @@ impl Monitor {
         } else if u64::from(values) > self.budgets.memory {
             self.stop(ctx, Reason::Memory(values));
         }
+    }
+}
+
+/// Whether a dict has this key. An instance of a subclass is a tuple that holds its dict.
+fn has_key(dict: &Data, key: &str) -> bool {
+    match dict {
+        Data::Dict(entries) => entries.iter().any(|(other, _)| matches!(other, Data::Text(other) if **other == *key)),
+        Data::Tuple(parts) => parts.iter().any(|part| has_key(part, key)),
+        _ => false,
     }
 }

@@ -135,6 +135,11 @@ export const grading = {
     'Knoten # hatte das Update, hat es aber bei # aus known entfernt.',
   'Node # had the update but removed it from known at #, on a message from node #.':
     'Knoten # hatte das Update, hat es aber bei # aus known entfernt, nach einer Nachricht von Knoten #.',
+  'Node # overwrote the update with a value that is not a version number at #.':
+    'Knoten # hat das Update bei # mit einem Wert überschrieben, der keine Versionsnummer ist.',
+  'Node # overwrote the update with a value that is not a version number at #, on a message from node #.':
+    'Knoten # hat das Update bei # nach einer Nachricht von Knoten # mit einem Wert überschrieben, ' +
+    'der keine Versionsnummer ist.',
   'Node # overwrote the update with the older # at #.':
     'Knoten # hat das Update mit dem älteren # überschrieben, bei #.',
   'Node # overwrote the update with the older # at #, on a message from node #.':

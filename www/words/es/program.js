@@ -135,6 +135,11 @@ export const grading = {
     'El nodo # tenía la actualización, pero la quitó de known a los #.',
   'Node # had the update but removed it from known at #, on a message from node #.':
     'El nodo # tenía la actualización, pero la quitó de known a los #, tras un mensaje del nodo #.',
+  'Node # overwrote the update with a value that is not a version number at #.':
+    'El nodo # sobrescribió la actualización con un valor que no es un número de versión a los #.',
+  'Node # overwrote the update with a value that is not a version number at #, on a message from node #.':
+    'El nodo # sobrescribió la actualización con un valor que no es un número de versión a los #, ' +
+    'tras un mensaje del nodo #.',
   'Node # overwrote the update with the older # at #.':
     'El nodo # sobrescribió la actualización con la anterior # a los #.',
   'Node # overwrote the update with the older # at #, on a message from node #.':

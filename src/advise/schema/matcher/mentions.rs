@@ -80,10 +80,13 @@ fn words(line: &str) -> Vec<Word<'_>> {
 
 /// Returns each line of `text` without comments, and without the backslashes of patterns and quoted strings.
 fn code_lines(text: &str) -> Vec<String> {
-    let mut is_in_block = false;
+    let (mut is_in_block, mut is_continued) = (false, false);
     let code = |line: &str| {
         let line = line.trim();
-        let is_comment = is_in_block || ["#", "//", "/*", ";"].iter().any(|mark| line.starts_with(mark));
+        // In a shell, `;` may begin a continued line, and `/*)` is a pattern.
+        let is_shell = is_continued && line.starts_with(';') || line.starts_with("/*)");
+        let is_comment = is_in_block || !is_shell && ["#", "//", "/*", ";"].iter().any(|mark| line.starts_with(mark));
+        is_continued = !is_comment && line.ends_with('\\');
         is_in_block = (is_in_block || line == "/*" || line.starts_with("/* ")) && !line.contains("*/");
         // A string may hold a whole file, with comments of its own.
         let pieces = without_comment(line).split("\\n").filter(|piece| !piece.trim_start().starts_with('#'));
