@@ -108,7 +108,7 @@ fn pad_clock(row: &mut Row, versions: &[Version]) {
 
 fn describe_write(version: &Version, parents: &[&Row]) -> String {
     let node = version.coordinator;
-    let [parent] = parents else { return format!("node {node} merges them") };
+    let [parent] = parents else { return format!("merged via node {node}") };
     let only_in = |a: &[Item], b: &[Item]| -> Vec<String> {
         a.iter().filter(|item| !b.contains(item)).map(|item| item.text.clone()).collect()
     };

@@ -250,7 +250,7 @@ export default {
   'node # adds #': 'Knoten # fügt ~ hinzu',
   'node # removes #': 'Knoten # entfernt ~',
   'node # overwrites it': 'Knoten # überschreibt sie',
-  'node # merges them': 'Knoten # vereinigt sie',
+  'merged via node #': 'vereinigt über Knoten #',
   'Merkle trees': 'Merkle-Bäume',
   'Merkle tree': 'Merkle-Baum',
   'roots differ': 'Wurzeln verschieden',

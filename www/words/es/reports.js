@@ -249,7 +249,7 @@ export default {
   'node # adds #': 'el nodo # añade ~',
   'node # removes #': 'el nodo # quita ~',
   'node # overwrites it': 'el nodo # la sobrescribe',
-  'node # merges them': 'el nodo # las fusiona',
+  'merged via node #': 'fusión vía el nodo #',
   'Merkle trees': 'Árboles de Merkle',
   'Merkle tree': 'Árbol de Merkle',
   'roots differ': 'raíces distintas',
