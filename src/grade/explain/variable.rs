@@ -10,7 +10,7 @@ use crate::stepper::Focus;
 use small_python::Data;
 
 /// Returns the calls of the one watched node since it last started, without its top level.
-fn history<'a>(monitor: &'a Monitor) -> Vec<(Call, &'a Observation)> {
+fn history(monitor: &Monitor) -> Vec<(Call, &Observation)> {
     let observations = monitor.watch.iter().flat_map(|watch| &watch.observations);
     let mut calls: Vec<_> = observations.map(|observation| (monitor.call(observation.call), observation)).collect();
     let start = calls.iter().rposition(|(call, _)| call.trigger == Trigger::Start);
