@@ -169,10 +169,13 @@ function drawThreshold({ threshold, lines: [line], y: axis }, scales, labels) {
   const d = moving.map(polyline).join('') || `M${area.x} ${level}h${area.width}`;
   const whole = [area.x, area.x + area.width].map((x) => ({ x, y: level }));
   for (const stretch of moving.length > 0 ? moving : [whole]) labels.avoidLine(stretch);
-  const anchor = moving[0]?.[0] ?? { x: threshold.excess ? Infinity : 0, y: level };
   const size = area.width < NARROW ? FONT : 22;
   const points = stretchesOf(line, scales).flat();
   const labelStart = area.x + area.width - textWidth(threshold.label, size);
+  // On a narrow plot, a curve that crosses only at the left would push the label away from its line.
+  const above = area.width < NARROW ? points.filter(({ y }) => y < level) : [];
+  const goesRight = threshold.excess || (above.length > 0 && above.every(({ x }) => x < area.x + area.width / 2));
+  const anchor = moving[0]?.[0] ?? { x: goesRight ? Infinity : 0, y: level };
   // The filled excess would hide a label above the line.
   const goesBelow = threshold.excess && points.some(({ x, y }) => x > labelStart + size / 2 && y < level);
   const y = anchor.y + (goesBelow ? 2 * size : 6);
