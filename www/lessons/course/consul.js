@@ -10,18 +10,15 @@ const [LEADER, SERVER, SURVIVOR, CLIENT, VICTIM] = [1, 2, 4, 6, 8];
 const SERVICE = 4;
 const BOTH = `${SURVIVOR},${VICTIM}`;
 
-/**
- * @param {boolean} highlight Whether to point at the crashed node's entry.
- * @returns {StageView['cards']}
- */
-const catalog = (highlight) => [
+/** @type {StageView['cards']} */
+const CATALOG = [
   {
     node: SERVER,
     title: 'catalog',
     side: 'left',
     rows: [
       { row: 'catalog', about: SURVIVOR, label: 'survivor' },
-      { row: 'catalog', about: VICTIM, label: 'victim', highlight },
+      { row: 'catalog', about: VICTIM, label: 'victim' },
     ],
   },
 ];
@@ -38,13 +35,13 @@ const VERDICT = {
  * @param {string} name
  * @returns {Step}
  */
-const lookup = (name, isStale = false) => ({
+const lookup = (name) => ({
   name,
   on: 'main',
   does: [`ask ${CLIENT} ${SERVICE}`],
   until: { message: 'found', to: CLIENT },
   duration: 3,
-  view: { dim: [LEADER, 3, 5, 7], traffic: { kinds: ['ask', 'found'], nodes: [CLIENT] }, cards: catalog(isStale) },
+  view: { dim: [LEADER, 3, 5, 7], traffic: { kinds: ['ask', 'found'], nodes: [CLIENT] } },
 });
 
 /** @type {(belief: 'suspect' | 'dead') => Step['until']} */
@@ -133,7 +130,7 @@ const lesson = {
     places: { 1: [54, 10], 2: [31, 27], 3: [77, 27], 8: [17, 74], 6: [36, 84], 5: [54, 84], 7: [72, 84], 4: [89, 74] },
     upright: { 1: [42, 6], 2: [68, 38], 3: [88, 6], 8: [14, 68], 6: [36, 90], 5: [62, 90], 7: [88, 90], 4: [86, 60] },
     tags: { [LEADER]: 'leader', [SURVIVOR]: 'runsWeb', [VICTIM]: 'runsWeb' },
-    cards: catalog(false),
+    cards: CATALOG,
     timers: [{ node: SERVER, id: 'suspicion', subject: VICTIM, label: 'suspicion', side: ['above', 'right'] }],
     messages: {
       ask: { label: 'query' },
@@ -156,7 +153,7 @@ const lesson = {
       asks: ['both', 'survivor', 'none'],
       view: { dim: [LEADER, 3, 5, 7] },
     },
-    { ...lookup('stale', true), reveals: true },
+    { ...lookup('stale'), reveals: true },
     {
       name: 'suspect',
       on: 'main',

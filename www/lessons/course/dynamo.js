@@ -66,7 +66,7 @@ export default {
       write: 'The customer adds pizza. Node 2 replies once W = 2 nodes have it: a write quorum.',
       read: 'A read waits for R = 2 copies. Since R + W > N, one of them has the latest write.',
       guess: 'Two of the three replicas crash. A write still needs W = 2 copies.',
-      fallback: 'When a replica doesn’t answer, node 2 turns to the next node in the preference list.',
+      fallback: 'Node 2 reads the cart first. With no answer, it tries the next in the preference list.',
       hint: 'Nodes 5 and 7 hold the cart as hints for 3 and 4. These count toward W: a sloppy quorum.',
       stale: 'The price: nodes 3 and 4 restart, and a read of their two copies misses the soup.',
       handoff: 'The handoff: nodes 5 and 7 deliver their hints, and then delete them.',
@@ -132,14 +132,14 @@ export default {
       // A write begins with a read, which is complete by then.
       until: '150 ms',
       duration: 5,
-      view: { tags: HINTS.tags, dim: [], traffic: { kinds: ['order', 'read'] } },
+      view: { tags: HINTS.tags, dim: [], traffic: { kinds: ['order', 'read'] }, trail: ['read'] },
     },
     {
       name: 'hint',
       until: '520 ms',
       duration: 6,
       reveals: true,
-      view: { ...HINTS, ...WRITING, traffic: { kinds: ['write', 'written', 'answer'], nodes: [COORDINATOR] } },
+      view: { ...HINTS, ...WRITING, traffic: { kinds: ['write', 'answer'], nodes: [COORDINATOR] } },
     },
     // This read has its own run, which ends just before node 2's late reply triggers read repair.
     {
@@ -156,7 +156,7 @@ export default {
       does: [`restart ${CRASHED}`],
       until: '1200 ms',
       duration: 7,
-      view: { ...HINTS, traffic: { kinds: ['write', 'written'] } },
+      view: { ...HINTS, traffic: { kinds: ['write'] } },
     },
     { name: 'end', on: 'main', until: '5 s', duration: 0.5, view: HINTS },
   ],

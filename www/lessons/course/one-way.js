@@ -20,7 +20,7 @@ const lists = (subjects, versions = false) =>
     versions,
     side: node === CUT_OFF ? ['left', 'below'] : ['right', 'above'],
   }));
-const PROBE = { traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack'] }, dim: [2, 3, 5] };
+const PROBE = { traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack'] }, trail: ['ack'], dim: [2, 3, 5] };
 /**
  * @param {number} subject
  * @param {string} label

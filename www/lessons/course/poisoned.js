@@ -36,7 +36,7 @@ export default {
       'until a flipped bit in one message raises node 2’s version to over a billion. Then a client writes ' +
       '“{sushi}” to node 3 as version 2.',
     steps: {
-      first: 'In 2008, one flipped bit took Amazon S3 down. Our simplified model gossips one value.',
+      first: 'In 2008, flipped bits took Amazon S3 down. Our simplified model gossips one value.',
       flip: [
         'A single bit flips in one message from node 1.',
         'One flipped bit turns version 1 into {high} in a message to node 2.',
@@ -52,7 +52,7 @@ export default {
         'Wiping one node at a time fails: the next message from a peer reinfects node 3.',
       ],
       empty: 'The cure is to clear the gossiped state on all nodes at once: no corrupt copy is left.',
-      checksum: 'Start over, with checksums: the damaged message is rejected, and an intact copy arrives.',
+      checksum: 'Start over, with checksums: only an intact copy gets through, so node 2 keeps version 1.',
       end: 'With checksums, the corrupt version never gets in, and {sushi} survives.',
     },
     question: 'Which value will the nodes end up with?',
@@ -62,7 +62,7 @@ export default {
       both: 'Some of each',
     },
     why:
-      'Nodes pass on whatever looks newest. In 2008, a flipped bit in gossiped server state took Amazon S3 down ' +
+      'Nodes pass on whatever looks newest. In 2008, flipped bits in gossiped server state took Amazon S3 down ' +
       'for hours. Our scenario is a simplified illustration.',
     takeaway: 'Gossip spreads bad data as reliably as good data.',
     labels: {
@@ -93,7 +93,14 @@ export default {
       duration: 4,
       view: { traffic: { nodes: [3] }, trail: true },
     },
-    { name: 'change', on: 'main', until: '7500 ms', duration: 4, reveals: true, view: { traffic: { nodes: [1] } } },
+    {
+      name: 'change',
+      on: 'main',
+      until: '7500 ms',
+      duration: 4,
+      reveals: true,
+      view: { traffic: { nodes: [1], senders: [2, 3] } },
+    },
     {
       name: 'restart',
       on: 'main',

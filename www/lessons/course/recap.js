@@ -20,7 +20,7 @@ export default {
         'A third of the nodes crash, and an update starts to spread.',
         'No node is essential: gossip works with a third of them down.',
       ],
-      guess: 'Every round, each node exchanges updates with a random peer. Now the network splits.',
+      guess: 'All four restart, and the network splits. Nodes keep gossiping with random peers.',
       split: [
         'One side of the partition gets an update.',
         'Gossip has no deadline: a partition keeps {stale} nodes stale.',
@@ -28,7 +28,7 @@ export default {
       heal: ['The partition heals.', 'The partition heals, and all nodes agree: gossip is eventually consistent.'],
       scale: [
         'The same rule runs on a hundred times as many nodes.',
-        'Gossip is scalable: a hundred times the nodes take {large} rounds instead of {small}.',
+        'Gossip is scalable: these nodes take {large} rounds. Twelve nodes, with no crashes, take {small}.',
       ],
       end: 'Gossip is decentralized, scalable, and eventually consistent.',
     },

@@ -80,10 +80,13 @@ export default {
       guess: 'Five systems face this, with these timeouts. Only Consul and Redis tell the other nodes.',
       crash: [
         'In Consul, a probe fails, a suspicion times out, and gossip spreads the verdict.',
-        'In Consul, a probe, its timeout, and gossip add up to about {all}.',
+        'In Consul, all but paused node 12 know in about {all}: a probe, its timeout, and gossip.',
       ],
       mistake: 'But that timeout is shorter than the pause, so node 12 is declared dead: a false positive.',
-      request: 'Dynamo at the same moment: a node finds out only when a request of its own fails.',
+      request: [
+        'Dynamo at the same moment: a node finds out only when a request of its own fails.',
+        'Dynamo at the same moment: only {aware} nodes know about node 6, each from a failed request.',
+      ],
       patient: 'Cassandra waits longer. It spares node 12, but takes about {cassandra} to find the crashes.',
       end: 'Redis, Cassandra, and Riak wait out the pause, but detect crashes later than Consul.',
     },
@@ -144,7 +147,7 @@ export default {
     { name: 'crash', on: 'main', ...DURING_PAUSE, reveals: true, view: CRASHES },
     { name: 'mistake', on: 'main', view: { focus: [FAILURE.paused] } },
     { name: 'request', on: 'dynamo', ...DURING_PAUSE, duration: 5, view: CRASHES },
-    { name: 'patient', on: 'cassandra', until: '26 s', duration: 8 },
+    { name: 'patient', on: 'cassandra', until: '32 s', duration: 8 },
     { name: 'end', watches: FAILURE, show: [{ kind: 'comparison', data: comparisonOf }] },
   ],
   casts: {
@@ -158,6 +161,7 @@ export default {
     redis: seconds(of(takes, 'redis').all),
     cassandra: seconds(of(takes, 'cassandra').all),
     riak: seconds(of(takes, 'riak').all),
+    aware: count(takes.dynamo.request.frame.dead[FAILURE.dead[0] - 1]),
     gaveUp: count(of(takes, 'main').gaveUp),
     others: count(of(takes, 'main').others),
     runs: count(FAILURE.runs),
@@ -171,7 +175,7 @@ export default {
       fastest(takes) === 'main' &&
       verdicts(takes.main.crash).every((total) => total >= others) &&
       verdicts(takes.dynamo.request).every((total) => total > 0 && total < others) &&
-      verdicts(takes.cassandra.patient).map(Boolean).join() === 'true,true,true,false'
+      verdicts(takes.cassandra.patient).join() === [...FAILURE.dead.map(() => others + 1), 0].join()
     );
   },
   holds: (takes) => {

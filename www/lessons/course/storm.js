@@ -63,14 +63,14 @@ export default {
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
       roll: 'A rollout restarts ten nodes per second. Each asks server 1 for the member list.',
-      late: 'Server 1’s ack to a ping waits in the same queue, far past the 1 s deadline.',
+      late: 'Server 1’s ack to a ping queues behind the member lists, far past the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
       guess: 'Server 1 queues its refutation. The suspicion timeout is about 6 s.',
       dead: [
         'The refutation moves through the queue while the suspicion timers run.',
         'The suspicion times out while the refutation is still in the queue.',
       ],
-      loop: 'The member lists are out, but acks now wait behind gossip about suspicions: a feedback loop.',
+      loop: 'As the member lists drain, acks wait behind gossip about suspicions: a feedback loop.',
       compare: 'Without probes, there are no suspicions. The same rollout clears sooner, and harms no node.',
       end: [
         'With probes, the queue takes longer to drain.',
@@ -137,16 +137,7 @@ export default {
     { name: 'late', on: BOTH, until: '700 ms', duration: 3, show: ONSET, view: { badges: false } },
     { name: 'suspect', on: BOTH, until: '700 ms', duration: 3, show: ONSET, view: ON_SERVER, phone: 'stage' },
     { name: 'guess', on: BOTH, until: '300 ms', duration: 1, asks: ['slow', 'dead'], show: RACE, view: ON_SERVER },
-    {
-      name: 'dead',
-      on: BOTH,
-      until: '6750 ms',
-      duration: 7,
-      reveals: true,
-      show: RACE,
-      view: ON_SERVER,
-      phone: 'both',
-    },
+    { name: 'dead', on: BOTH, until: '6750 ms', duration: 7, reveals: true, show: RACE, view: ON_SERVER },
     {
       name: 'loop',
       on: 'main',

@@ -31,13 +31,13 @@ export default {
         'Node 4 crashes, and node 1 deletes {pizza}.',
         'Node 4 is down. Node 1 deletes {pizza}, and a deletion marker, or tombstone, spreads.',
       ],
-      forget: 'To save space, the nodes discard the tombstone 20 seconds after the delete.',
+      forget: 'To save space, nodes discard the tombstone 20 seconds after the delete, leaving no data.',
       guess: 'Node 4 is about to restart, with {pizza} still on its disk.',
       zombie: [
         'Node 4 restarts and compares its data with the others.',
         'Node 4 passes {pizza} on, and no tombstone stops it. It is back on all {holders} nodes.',
       ],
-      end: 'Kept longer, tombstones outlast the 30 s outage, and node 4 deletes {pizza} too.',
+      end: 'Kept longer, tombstones outlast the outage, and node 4 deletes {pizza} too.',
     },
     question: 'Which nodes will end up with {pizza}?',
     options: {

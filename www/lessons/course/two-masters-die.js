@@ -40,7 +40,7 @@ export default {
     steps: {
       kill: [
         'Two of five masters crash at the same moment.',
-        'Two masters have crashed. Until both are replaced, Redis rejects all requests.',
+        'Once it detects the two crashes, Redis rejects all requests until both masters are replaced.',
       ],
       delay: [
         'Each replica waits a random time before it asks for votes.',

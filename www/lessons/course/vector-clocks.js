@@ -17,9 +17,9 @@ export default {
       'giving [n2: 2, n4: 0], and node 4 adds tea, giving [n2: 1, n4: 1]. A version replaces another only if ' +
       'every counter is at least as high.',
     steps: {
-      first: 'Nodes 2 and 4 both take writes to one cart. Its vector clock counts each node’s writes.',
-      left: 'A partition separates them. Node 2 adds salad, and its counter goes up to 2.',
-      right: 'Node 4 has not seen the salad. It adds tea, and its own counter goes up to 1.',
+      first: 'A cart’s vector clock counts the writes made through node 2 (n2) and node 4 (n4).',
+      left: 'Node 2 adds salad, and its counter goes up to 2.',
+      right: 'A partition hides the salad from node 4. It adds tea, and its own counter goes up to 1.',
       guess: 'One version replaces another only if it is at least as high in every counter.',
       heal: 'Each clock is ahead in one counter, so neither cart is newer. Both are kept as siblings.',
       merge: 'The application reads both carts, combines their items, and writes through node 2.',

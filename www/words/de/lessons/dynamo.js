@@ -10,7 +10,7 @@ export default {
     write: 'Der Kunde fügt Pizza hinzu. Knoten 2 antwortet, sobald W = 2 Knoten sie haben: ein Quorum.',
     read: 'Ein Lesezugriff wartet auf R = 2 Kopien. Da R + W > N ist, ist eine davon aktuell.',
     guess: 'Zwei der drei Replikate stürzen ab. Zum Schreiben braucht es weiter W = 2 Kopien.',
-    fallback: 'Antwortet ein Replikat nicht, fragt Knoten 2 den Nächsten in der Präferenzliste.',
+    fallback: 'Knoten 2 liest erst den Korb. Ohne Antwort fragt er den Nächsten in der Präferenzliste.',
     hint: 'Knoten 5 und 7 speichern den Korb als Hints für 3 und 4. Sie zählen für W: Sloppy Quorum.',
     stale: 'Der Preis: Knoten 3 und 4 starten neu, und beim Lesen ihrer zwei Kopien fehlt die Suppe.',
     handoff: 'Die Übergabe: Knoten 5 und 7 liefern ihre Hints ab und löschen sie dann.',

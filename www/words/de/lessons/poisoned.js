@@ -6,7 +6,7 @@ export default {
     'ein gekipptes Bit die Version von Knoten 2 auf über eine Milliarde hebt. Dann schreibt ein Client „{sushi}“ ' +
     'als Version 2 auf Knoten 3.',
   steps: {
-    first: '2008 legte ein Bitfehler Amazon S3 lahm. Unser vereinfachtes Modell verbreitet einen Wert.',
+    first: '2008 legten Bitfehler Amazon S3 lahm. Unser vereinfachtes Modell verbreitet einen Wert.',
     flip: [
       'In einer Nachricht von Knoten 1 kippt ein Bit.',
       'Ein gekipptes Bit macht auf dem Weg zu Knoten 2 aus Version 1 die Version {high}.',
@@ -22,7 +22,7 @@ export default {
       'Knoten einzeln zu leeren scheitert: Die nächste Nachricht steckt Knoten 3 wieder an.',
     ],
     empty: 'Es hilft nur, den Gossip-Zustand überall zugleich zu löschen: Keine falsche Kopie bleibt.',
-    checksum: 'Von vorn, mit Prüfsummen: Die beschädigte Nachricht entfällt, eine intakte Kopie kommt an.',
+    checksum: 'Von vorn, mit Prüfsummen: Nur eine intakte Kopie kommt durch, Knoten 2 behält Version 1.',
     end: 'Mit Prüfsummen kommt die verfälschte Version nie an, und {sushi} bleibt.',
   },
   question: 'Welchen Wert haben die Knoten am Ende?',
@@ -32,7 +32,7 @@ export default {
     both: 'Teils, teils',
   },
   why:
-    'Knoten verbreiten, was am neuesten aussieht. 2008 legte ein Bitfehler im Serverzustand Amazon S3 ' +
+    'Knoten verbreiten, was am neuesten aussieht. 2008 legten Bitfehler im Serverzustand Amazon S3 ' +
     'stundenlang lahm. Unser Beispiel ist vereinfacht.',
   takeaway: 'Gossip verbreitet falsche Daten so zuverlässig wie richtige.',
   labels: {

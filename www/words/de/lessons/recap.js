@@ -9,7 +9,7 @@ export default {
       'Ein Drittel der Knoten stürzt ab, und ein Update breitet sich aus.',
       'Kein Knoten ist unentbehrlich: Gossip läuft auch ohne ein Drittel von ihnen.',
     ],
-    guess: 'Jede Runde tauscht jeder Updates mit einem zufälligen Partner. Nun zerfällt das Netz.',
+    guess: 'Alle vier starten neu, und das Netz zerfällt. Jeder wählt weiter zufällige Partner.',
     split: [
       'Eine Seite der Partition erhält ein Update.',
       'Gossip kennt keine Frist: In der Partition bleiben {stale} Knoten veraltet.',
@@ -17,7 +17,7 @@ export default {
     heal: ['Die Partition endet.', 'Die Partition endet, und alle sind sich einig: Eventual Consistency.'],
     scale: [
       'Dieselbe Regel läuft auf hundertmal so vielen Knoten.',
-      'Gossip skaliert: Hundertmal so viele Knoten brauchen {large} Runden statt {small}.',
+      'Gossip skaliert: Diese Knoten brauchen {large} Runden, zwölf Knoten ohne Abstürze {small}.',
     ],
     end: 'Gossip ist dezentral, skalierbar und letztlich konsistent.',
   },

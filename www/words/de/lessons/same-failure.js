@@ -10,10 +10,13 @@ export default {
     guess: 'Fünf Systeme erleben das, mit diesen Timeouts. Nur Consul und Redis sagen es weiter.',
     crash: [
       'In Consul scheitert eine Prüfung, ein Timeout läuft ab, und Gossip verbreitet das Urteil.',
-      'In Consul ergeben Prüfung, Timeout und Gossip etwa {all}.',
+      'In Consul wissen es nach etwa {all} alle außer Knoten 12: Prüfung, Timeout, Gossip.',
     ],
     mistake: 'Doch der Timeout ist kürzer als die Pause, also gilt Knoten 12 als tot: ein Fehlalarm.',
-    request: 'Dynamo im selben Moment: Ein Knoten merkt es erst, wenn seine eigene Anfrage scheitert.',
+    request: [
+      'Dynamo im selben Moment: Ein Knoten merkt es erst, wenn seine eigene Anfrage scheitert.',
+      'Dynamo im selben Moment: Nur {aware} wissen von Knoten 6, jeder durch eine gescheiterte Anfrage.',
+    ],
     patient: 'Cassandra wartet länger. Es verschont Knoten 12, braucht für die Abstürze aber etwa {cassandra}.',
     end: 'Redis, Cassandra und Riak warten die Pause ab, erkennen Abstürze aber später als Consul.',
   },

@@ -7,14 +7,14 @@ export default {
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
     roll: 'Ein Rollout startet zehn Knoten pro Sekunde neu. Jeder holt die Mitgliederliste von Server 1.',
-    late: 'Das Ack auf einen Ping steht in derselben Schlange, weit über die Frist von 1 s hinaus.',
+    late: 'Das Ack auf einen Ping wartet hinter den Mitgliederlisten, weit über die Frist von 1 s hinaus.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
     guess: 'Server 1 reiht seinen Widerspruch ein. Der Verdachts-Timeout beträgt etwa 6 s.',
     dead: [
       'Der Widerspruch rückt vor, während die Verdachts-Timer laufen.',
       'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
     ],
-    loop: 'Die Listen sind gesendet, doch Acks warten nun hinter Gossip über Verdacht: eine Rückkopplung.',
+    loop: 'Die Listen fließen ab, doch Acks warten nun hinter Gossip über Verdacht: eine Rückkopplung.',
     compare: 'Ohne Proben gibt es keinen Verdacht. Derselbe Rollout ist früher vorbei und schadet keinem.',
     end: [
       'Mit Proben leert sich die Schlange später.',

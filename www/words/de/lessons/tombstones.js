@@ -11,13 +11,13 @@ export default {
       'Knoten 4 stürzt ab, und Knoten 1 löscht {pizza}.',
       'Knoten 4 fällt aus, Knoten 1 löscht {pizza}. Eine Löschmarke, der Tombstone, verbreitet sich.',
     ],
-    forget: 'Um Platz zu sparen, verwerfen die Knoten den Tombstone 20 Sekunden nach dem Löschen.',
+    forget: 'Um Platz zu sparen, entfällt der Tombstone 20 Sekunden nach dem Löschen. Nichts bleibt.',
     guess: 'Gleich startet Knoten 4 neu, noch mit {pizza} auf der Platte.',
     zombie: [
       'Knoten 4 startet neu und vergleicht seine Daten mit den anderen.',
       'Knoten 4 gibt {pizza} weiter, kein Tombstone hält sie auf. Sie ist wieder auf allen {holders} Knoten.',
     ],
-    end: 'Bleiben Tombstones länger, überdauern sie die 30 s Ausfall, und auch Knoten 4 löscht {pizza}.',
+    end: 'Bleiben Tombstones länger, überdauern sie den Ausfall, und auch Knoten 4 löscht {pizza}.',
   },
   question: 'Welche Knoten haben am Ende {pizza}?',
   options: {

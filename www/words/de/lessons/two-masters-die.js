@@ -9,7 +9,7 @@ export default {
   steps: {
     kill: [
       'Zwei von fünf Mastern stürzen im selben Moment ab.',
-      'Zwei Master sind abgestürzt. Bis beide ersetzt sind, lehnt Redis alle Anfragen ab.',
+      'Sobald Redis die zwei Abstürze erkennt, lehnt es alle Anfragen ab, bis beide ersetzt sind.',
     ],
     delay: [
       'Jede Replik wartet zufällig lange, ehe sie um Stimmen bittet.',

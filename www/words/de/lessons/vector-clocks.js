@@ -6,9 +6,9 @@ export default {
     'Salat hinzu, [n2: 2, n4: 0], und Knoten 4 Tee, [n2: 1, n4: 1]. Eine Version ersetzt eine andere nur, wenn ' +
     'keiner ihrer Zähler kleiner ist.',
   steps: {
-    first: 'Knoten 2 und 4 schreiben in denselben Korb. Seine Vektoruhr zählt die Zugriffe je Knoten.',
-    left: 'Eine Partition trennt sie. Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
-    right: 'Knoten 4 kennt den Salat nicht. Er fügt Tee hinzu, und sein eigener Zähler steigt auf 1.',
+    first: 'Die Vektoruhr eines Korbs zählt die Schreibzugriffe über Knoten 2 (n2) und Knoten 4 (n4).',
+    left: 'Knoten 2 fügt Salat hinzu, und sein Zähler steigt auf 2.',
+    right: 'Wegen einer Partition kennt Knoten 4 den Salat nicht. Er fügt Tee hinzu: Sein Zähler wird 1.',
     guess: 'Eine Version ersetzt eine andere nur, wenn keiner ihrer Zähler kleiner ist.',
     heal: 'Jede Uhr liegt in einem Zähler vorn, also ist kein Korb neuer. Beide bleiben als Siblings.',
     merge: 'Die Anwendung liest beide Körbe, vereinigt die Artikel und schreibt über Knoten 2.',

@@ -9,7 +9,7 @@ export default {
     write: 'El cliente añade pizza. El nodo 2 responde cuando W = 2 nodos la tienen: un cuórum.',
     read: 'Una lectura espera R = 2 copias. Como R + W > N, una de ellas tiene la última escritura.',
     guess: 'Caen dos de las tres réplicas. Una escritura sigue necesitando W = 2 copias.',
-    fallback: 'Si una réplica no responde, el nodo 2 acude al siguiente de la lista de preferencia.',
+    fallback: 'El nodo 2 lee antes el carrito. Sin respuesta, acude al siguiente de la lista de preferencia.',
     hint: 'Los nodos 5 y 7 guardan el carrito como hints. Los hints cuentan para W: un cuórum laxo.',
     stale: 'El precio: los nodos 3 y 4 se reinician, y al leer sus dos copias falta la sopa.',
     handoff: 'La entrega: los nodos 5 y 7 pasan sus hints y luego los borran.',

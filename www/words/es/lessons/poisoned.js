@@ -6,7 +6,7 @@ export default {
     'hasta que un bit alterado sube la versión del nodo 2 a más de mil millones. Luego un cliente escribe ' +
     '«{sushi}» en el nodo 3 como versión 2.',
   steps: {
-    first: 'En 2008, un bit alterado paró Amazon S3. Nuestro modelo simplificado difunde un solo valor.',
+    first: 'En 2008, unos bits alterados pararon Amazon S3. Nuestro modelo simplificado difunde un valor.',
     flip: [
       'Un solo bit cambia en un mensaje del nodo 1.',
       'Un bit alterado convierte la versión 1 en {high} de camino al nodo 2.',
@@ -22,7 +22,7 @@ export default {
       'Vaciar los nodos de uno en uno no sirve: el siguiente mensaje reinfecta el nodo 3.',
     ],
     empty: 'El remedio es borrar el estado del gossip en todos a la vez: no queda copia corrupta.',
-    checksum: 'De nuevo, con sumas de verificación: se rechaza el mensaje dañado y llega una copia intacta.',
+    checksum: 'De nuevo, con sumas de verificación: solo pasa una copia intacta, y sigue la versión 1.',
     end: 'Con verificación, la versión corrupta nunca entra, y {sushi} sobrevive.',
   },
   question: '¿Con qué valor acabarán los nodos?',
@@ -32,7 +32,7 @@ export default {
     both: 'De todo un poco',
   },
   why:
-    'Se reenvía lo que parece más nuevo. En 2008, un bit alterado en el estado de los servidores paró Amazon ' +
+    'Se reenvía lo que parece más nuevo. En 2008, bits alterados en el estado de los servidores pararon Amazon ' +
     'S3 durante horas. Nuestro ejemplo es simplificado.',
   takeaway: 'El gossip difunde los errores tan bien como los datos.',
   labels: {

@@ -9,7 +9,7 @@ export default {
       'Cae un tercio de los nodos, y un valor empieza a difundirse.',
       'Ningún nodo es esencial: el gossip funciona con un tercio de ellos caído.',
     ],
-    guess: 'En cada ronda, cada nodo intercambia valores con otro al azar. Ahora la red se parte.',
+    guess: 'Los cuatro se reinician y la red se parte. Cada nodo sigue hablando con otros al azar.',
     split: [
       'Un lado de la partición recibe un valor.',
       'El gossip no tiene plazo: una partición deja {stale} nodos obsoletos.',
@@ -17,7 +17,7 @@ export default {
     heal: ['La partición termina.', 'La partición termina y todos los nodos coinciden: consistencia eventual.'],
     scale: [
       'La misma regla, con cien veces más nodos.',
-      'El gossip es escalable: cien veces más nodos tardan {large} rondas en vez de {small}.',
+      'El gossip escala: estos nodos tardan {large} rondas. Doce nodos, sin caídas, tardan {small}.',
     ],
     end: 'El gossip es descentralizado, escalable y de consistencia eventual.',
   },

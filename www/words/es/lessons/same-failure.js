@@ -10,10 +10,13 @@ export default {
     guess: 'Cinco sistemas lo sufren, con estos plazos. Solo Consul y Redis avisan a los demás nodos.',
     crash: [
       'En Consul, falla un sondeo, vence un plazo, y el gossip difunde el veredicto.',
-      'En Consul, el sondeo, el plazo y el gossip suman unos {all}.',
+      'En Consul, todos salvo el 12, en pausa, lo saben en unos {all}: sondeo, plazo y gossip.',
     ],
     mistake: 'Pero el plazo es más corto que la pausa, y declaran muerto al nodo 12: un falso positivo.',
-    request: 'Dynamo en el mismo instante: un nodo solo se entera cuando falla una petición suya.',
+    request: [
+      'Dynamo en el mismo instante: un nodo solo se entera cuando falla una petición suya.',
+      'Dynamo en el mismo instante: solo {aware} saben del nodo 6, cada uno por una petición fallida.',
+    ],
     patient: 'Cassandra espera más. Respeta al nodo 12, pero tarda unos {cassandra} en detectar las caídas.',
     end: 'Redis, Cassandra y Riak aguantan la pausa, pero detectan las caídas después que Consul.',
   },

@@ -7,14 +7,14 @@ export default {
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
     roll: 'Un despliegue reinicia diez nodos por segundo. Cada uno pide la lista de miembros al servidor.',
-    late: 'El ack a un ping espera en la misma cola, mucho más que el plazo de 1 s.',
+    late: 'El ack a un ping hace cola tras las listas de miembros, mucho más que el plazo de 1 s.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
     guess: 'El servidor 1 pone en cola su refutación. El plazo de sospecha es de unos 6 s.',
     dead: [
       'La refutación avanza por la cola mientras corren los plazos de sospecha.',
       'El plazo de sospecha vence con la refutación aún en la cola.',
     ],
-    loop: 'Las listas ya salieron, pero los acks esperan tras el gossip de sospechas: una realimentación.',
+    loop: 'Las listas van saliendo, pero los acks esperan tras el gossip de sospechas: una realimentación.',
     compare: 'Sin sondeos no hay sospechas. El mismo despliegue acaba antes y no daña a ningún nodo.',
     end: [
       'Con sondeos, la cola tarda más en vaciarse.',

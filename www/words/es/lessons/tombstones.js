@@ -11,13 +11,13 @@ export default {
       'El nodo 4 se cae, y el nodo 1 borra {pizza}.',
       'Con el nodo 4 caído, el nodo 1 borra {pizza}. Se difunde una marca de borrado: una lápida.',
     ],
-    forget: 'Para ahorrar espacio, la lápida se descarta 20 segundos después del borrado.',
+    forget: 'Para ahorrar espacio, la lápida se descarta 20 segundos tras el borrado. No queda nada.',
     guess: 'El nodo 4 va a reiniciarse, con {pizza} todavía en su disco.',
     zombie: [
       'El nodo 4 se reinicia y compara sus datos con los demás.',
       'El nodo 4 reenvía {pizza}, y ninguna lápida lo impide. Reaparece en los {holders} nodos.',
     ],
-    end: 'Si duran más, las lápidas sobreviven a los 30 s de caída y el nodo 4 también borra {pizza}.',
+    end: 'Si duran más, las lápidas sobreviven a la caída y el nodo 4 también borra {pizza}.',
   },
   question: '¿Qué nodos acabarán teniendo {pizza}?',
   options: {

@@ -7,7 +7,7 @@ export default {
   steps: {
     kill: [
       'Dos de cinco maestros se caen en el mismo instante.',
-      'Han caído dos maestros. Hasta relevar a ambos, Redis rechaza todas las peticiones.',
+      'Al detectar las dos caídas, Redis rechaza toda petición hasta relevar a ambos maestros.',
     ],
     delay: [
       'Cada réplica espera un tiempo al azar antes de pedir votos.',

@@ -6,9 +6,9 @@ export default {
     '2 añade ensalada, [n2: 2, n4: 0], y el nodo 4 añade té, [n2: 1, n4: 1]. Una versión sustituye a otra solo ' +
     'si ninguno de sus contadores es menor.',
   steps: {
-    first: 'Los nodos 2 y 4 escriben en un carrito. Su reloj vectorial cuenta las escrituras de cada uno.',
-    left: 'Una partición los separa. El nodo 2 añade ensalada, y su contador sube a 2.',
-    right: 'El nodo 4 no ha visto la ensalada. Añade té, y su propio contador sube a 1.',
+    first: 'El reloj vectorial de un carrito cuenta las escrituras del nodo 2 (n2) y del nodo 4 (n4).',
+    left: 'El nodo 2 añade ensalada, y su contador sube a 2.',
+    right: 'Una partición oculta la ensalada al nodo 4. Añade té, y su propio contador sube a 1.',
     guess: 'Una versión sustituye a otra solo si ninguno de sus contadores es menor.',
     heal: 'Cada reloj gana en un contador: ningún carrito es más nuevo. Quedan ambos, como siblings.',
     merge: 'La aplicación lee ambos carritos, une sus artículos y escribe a través del nodo 2.',
