@@ -30,10 +30,16 @@ test('a history shows a skewed clock, a broken link and the exchange that follow
     assert.deepEqual(data.partitions, [{ since: 0, until: 4e6, isOngoing: false }]);
     assert.deepEqual(data.transfers.map(textOf), ['A', 'B']);
     assert.ok(texts.includes(words.views.linkDown) && texts.includes('10\u00a0s'));
-    // A phone has room only for the arrow that wins.
-    assert.equal(texts.includes(words.views.discarded), canvas === PROJECTOR);
+    assert.ok(texts.includes(words.views.discarded));
     assert.deepEqual(overlaps(markup), []);
   }
+});
+
+test('a long axis has room only for the arrow that wins', async () => {
+  const spec = { kind: 'history', nodes: [1, 2], exchangeOf: 1, since: 4e6, until: 60e6 };
+  const { data, texts } = await view(traced(SKEWED, 7), spec, PHONE);
+  assert.equal(data.transfers.length, 2);
+  assert.ok(!texts.includes(words.views.discarded));
 });
 
 test('a history stretches to its room, and asks for no more', async () => {

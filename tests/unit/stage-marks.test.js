@@ -147,6 +147,16 @@ test('in a lesson, nodes glide when the stage gets narrower, unless motion is un
   assert.deepEqual(xsOf(true), [800, 480, 480, 480]);
 });
 
+test('when the stage gets shorter, nodes start to glide from inside it', () => {
+  const { engine, run } = play('protocol rumor; nodes 4', 0);
+  const view = Object.assign(new View(), { places: { 1: [50, 90] }, since: 0 });
+  const map = new NodeMap(new Repertoire());
+  const look = (height, now) => map.look({ ...run, zones: engine.zones() }, view, { width: 390, height }, now, false);
+  assert.ok(look(500, 0).y[0] > 300);
+  const { y, radius } = look(300, 10);
+  assert.ok(Math.round(y[0] + radius) <= 300, String(y[0]));
+});
+
 test('push-sum’s circles show each estimate, and are blue within 1% of the average', () => {
   const looks = new Set();
   for (const seconds of [1, 30]) {

@@ -248,6 +248,8 @@ export class Stage {
     this.#ground.fillStyle = this.#palette.paper;
     this.#ground.fillRect(0, 0, this.#ground.canvas.width, this.#ground.canvas.height);
     this.#stale = true;
+    // Resizing clears the canvases after this frame was drawn, but before it is shown.
+    if (this.scene) this.draw(this.scene.run, this.scene.motion);
     frameLoop.wake();
   }
 

@@ -22,6 +22,8 @@ export interface CardSpec {
   title?: string;
   /** Default: the node's data. A row that has changed since `since` glows, and so does one with `highlight`. */
   rows?: readonly (string | (RowText & { highlight?: boolean }))[];
+  /** Hides the card while it has no rows. */
+  optional?: boolean;
   /** Whether rows show their version or vector clock. */
   versions?: boolean;
   /** Where it stands if there is room. Default: away from the cluster. */

@@ -12,6 +12,18 @@ const GLIDE_MS = { arranged: 1200, resized: 450 };
 /** Arrangements that move need not follow every frame. */
 const SLOW_MS = 120;
 
+/**
+ * Squeezes a layout into a stage that has become shorter, so that no node starts to glide from beyond its edge.
+ * @param {Layout} layout
+ * @param {number} height
+ * @returns {Layout}
+ */
+function fitHeight(layout, height) {
+  const bottom = layout.y.reduce((lowest, y) => (y > lowest ? y : lowest), 0) + layout.radius;
+  const scale = height / bottom;
+  return scale < 1 ? { ...layout, y: layout.y.map((y) => y * scale), radius: layout.radius * scale } : layout;
+}
+
 export class NodeMap {
   #repertoire;
   #layout = emptyLayout(1);
@@ -61,7 +73,7 @@ export class NodeMap {
       // In a lesson, the stage changes its size when a panel opens beside it.
       const makesRoom = area !== this.#made.area && view.since !== null && layout.style !== 'dots';
       if (still || this.#made.arrange === '' || from.count !== layout.count) this.#glide = null;
-      else if (!same || makesRoom) this.#glide = { from, start: now, ms: GLIDE_MS[same ? 'resized' : 'arranged'] };
+      else if (!same || makesRoom) this.#glide = { from: fitHeight(from, size.height), start: now, ms: GLIDE_MS[same ? 'resized' : 'arranged'] };
       this.#made = { key, arrange, area, at: now };
     }
     return this.#glide ? this.#between(this.#glide, now) : this.#layout;

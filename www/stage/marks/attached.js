@@ -23,7 +23,7 @@ function versionOf({ clock, version }) {
  * @param {CardSpec} spec
  * @returns {Panel[]}
  */
-function cardOf({ view, frame }, { node, title = '', rows: selectors, versions, side }) {
+function cardOf({ view, frame }, { node, title = '', rows: selectors, versions, side, optional }) {
   const all = frame.attached?.cards[node];
   if (!all) return [];
   /** @type {(row: Row & { changed: boolean }, spec?: RowText & { highlight?: boolean }) => Panel['rows'][number]} */
@@ -40,6 +40,7 @@ function cardOf({ view, frame }, { node, title = '', rows: selectors, versions, 
       const spec = typeof selector === 'string' ? { row: selector } : selector;
       return rowsOf(frame, node, spec).map((row) => lineOf(row, spec));
     }) ?? all.filter(({ section }) => section === 'data').map((row) => lineOf(row));
+  if (rows.length === 0 && optional) return [];
   if (rows.length === 0) rows.push({ name: words.marks.empty, value: '', glows: false });
   return [{ index: node - 1, title: labelOf(view, title), rows, dots: [], side }];
 }

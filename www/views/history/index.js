@@ -14,6 +14,7 @@ import { loadHistory, valueKey } from './data.js';
 const AXIS_HEIGHT = 40;
 /** Between two bands, for a crash or a message's label. */
 const MIN_GAP = 34;
+const MIN_ARROW_GAP = 32;
 const TICK_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
 /** The first value written is filled, so that it can be followed from lane to lane. */
 const FIRST_VALUE = { fill: COLOR.second, stroke: COLOR.second, text: COLOR.paper };
@@ -187,9 +188,9 @@ export const historyView = {
     const walls = partitions.map((span) => drawFault(span, words.views.linkDown, (y(0) + y(1)) / 2 - 8, layout));
     const isBroken = partitions.some(({ isOngoing }) => isOngoing);
     const link = lanes.length === 2 ? drawLink(isBroken, layout) : nothing;
-    // On a long axis, a message and its reply would cover each other.
-    const isCrowded =
-      transfers.length === 2 && Math.abs(layout.x(transfers[0].until) - layout.x(transfers[1].until)) < 16;
+    // On a long axis, two opposite messages would cover each other from end to end.
+    const gaps = transfers.map(({ since }, i) => layout.x(since) - layout.x(transfers.at(i - 1)?.until ?? since));
+    const isCrowded = transfers.length === 2 && gaps.every((gap) => Math.abs(gap) < MIN_ARROW_GAP);
     const arrows = transfers.filter(({ isNews }) => isNews || !isCrowded);
     // The clocks' readings take the place of the time axis.
     const axis = spec.clocks ? nothing : drawAxis(layout);

@@ -125,7 +125,7 @@ export class PlotLabels {
     const inside = (/** @type {number} */ x) => Math.max(area.x + 10 + half, Math.min(x, area.x + area.width - half));
     const rises = [size + 3, size + 10, -size - 10, 0, size + 36, -size - 36, size + 62];
     return rises.flatMap((rise) =>
-      [0, -half - 20, half + 20, half + 60].map((shift) => {
+      [0, -half - 20, half + 20, half + 60, -half - 60].map((shift) => {
         const point = { x: inside(near.x + shift), y: near.y - rise - (rise < 0 ? 0 : extra) };
         const box = textBox(point, widest, size);
         return { ...point, lines, box: { ...box, height: box.height + extra } };
@@ -134,14 +134,14 @@ export class PlotLabels {
   }
 
   /**
-   * Labels the marks in order. A repeated label appears once.
+   * Labels the marks in order. A repeated label appears once, and a small plot has only short ones.
    * @param {Mark[]} marks
    */
   names(marks) {
     const { width } = this.#area;
-    if (width < MIN_WIDTH_FOR_MARK_LABELS) return nothing;
     const firsts = marks.filter((mark) => marks.find((one) => one.label === mark.label) === mark);
-    return firsts.map(({ x, y, shape, label: name }) => {
+    const fitting = firsts.filter((mark) => width >= MIN_WIDTH_FOR_MARK_LABELS || textWidth(mark.label) < width / 4);
+    return fitting.map(({ x, y, shape, label: name }) => {
       const lift = shape === 'dead' ? 5 : 0;
       return this.text({ x, y: y - lift }, name, width < NARROW ? FONT : 24);
     });

@@ -213,6 +213,10 @@ function drawTree(root, all, { width, height, ownerOnRight }) {
   return { body, rootX: at(root).x, height: bottom + bucket + CAPTION_HEIGHT };
 }
 
+/** @type {(parent: Vertex, all: Vertex[]) => string} */
+const hashOfChildren = ({ id }, all) =>
+  `hash(${all.flatMap((one) => (one.parent === id ? one.label : [])).join(', ')})`;
+
 /**
  * Explains the styles that are drawn. Until the nodes have compared some hashes, it says what a box is.
  * @param {Graph} graph
@@ -246,7 +250,11 @@ export function drawHashTrees({ vertices, edges }, width, height, formula) {
   if (width < NARROW) {
     const trees = roots.map((root) => drawTree(root, vertices, { width, height: height / 2, ownerOnRight: false }));
     const pitch = Math.max(...trees.map((one) => one.height));
-    return { body: trees.map(({ body }, i) => translate(0, i * pitch, body)), height: pitch * trees.length };
+    const body = trees.map((one, i) => {
+      const sum = label(one.rootX + 46, ROOT_Y, `= ${hashOfChildren(roots[i], vertices)}`, { size: 20, weight: 650 });
+      return translate(0, i * pitch, [one.body, formula ? sum : nothing]);
+    });
+    return { body, height: pitch * trees.length };
   }
   const space = { width: treeWidth(width, roots.length), height };
   const pitch = space.width + width * GAP;
@@ -255,8 +263,8 @@ export function drawHashTrees({ vertices, edges }, width, height, formula) {
   /** @type {unknown[]} */
   const body = trees.map((one, i) => translate(i * pitch, 0, one.body));
   if (formula) {
-    const sums = roots.map(({ id }, i) => {
-      const text = `hash(${vertices.flatMap((one) => (one.parent === id ? one.label : [])).join(', ')})`;
+    const sums = roots.map((root, i) => {
+      const text = hashOfChildren(root, vertices);
       const style = /** @type {const} */ ({ size: 26, weight: 650, anchor: i ? 'end' : 'start' });
       return label(i * pitch + trees[i].rootX + (i ? -48 : 48), ROOT_Y, i ? `${text} =` : `= ${text}`, style);
     });
