@@ -6,7 +6,8 @@ const NODES = Array.from({ length: 8 }, (_, i) => i + 1);
 const [SHOP, ASKED] = [3, 8];
 /** @type {import('../types.js').StageView} */
 const ASKING = { cards: [{ node: ASKED, title: 'answer' }], counts: false, traffic: { kinds: [] } };
-const AT_ASKED = { traffic: { nodes: [ASKED] }, trail: true };
+/** On a phone, the card would cover the partition and the arrows. */
+const AT_ASKED = { cards: [], traffic: { nodes: [ASKED] }, trail: true };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -25,7 +26,10 @@ export default {
         'Every node stores a shop’s address, so a client can ask any of them. Ours asks node 8.',
       ],
       guess: 'The shop moves to {elm}. So far, only node 3 has the new address.',
-      move: ['Each node gossips with one peer.', 'One round later, node 8 still answers {oak}. This is called a stale read.'],
+      move: [
+        'Each node calls one peer, and the two swap what they know.',
+        'One round later, node 8 still answers {oak}. This is called a stale read.',
+      ],
       late: ['The update keeps spreading.', 'Once gossip reaches node 8, the same question gets the new answer.'],
       apart: [
         'Node 8 is cut off, and the shop moves to {lake}.',

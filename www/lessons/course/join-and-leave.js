@@ -1,7 +1,11 @@
+import { BELIEF } from '../../engine/frame.js';
 import { seconds } from '../../words/words.js';
 import { lasted } from '../reading.js';
 
 const [LEFT, CRASHED, NEW] = [3, 5, 8];
+/** The first to suspect the crashed node, with this seed. */
+const ACCUSER = 6;
+const TIMER = { timers: [{ node: ACCUSER, id: 'suspicion', subject: CRASHED }], countdowns: false };
 /** The shortest suspicion timeout at this size. */
 const SUSPICION_US = 4e6;
 
@@ -22,12 +26,24 @@ const timesOf = ({ contact, join, leave, guess, crash }) => ({
  */
 function newsOf(about) {
   const claim = { row: 'member', about, label: `about${about}` };
-  return { messages: { gossip: claim, ping: claim, ack: claim }, traffic: { news: true }, trail: true, focus: [about] };
+  return { messages: { gossip: claim, ping: claim, ack: claim }, traffic: { news: true }, focus: [about] };
 }
 
 const ABOUT_NEW = { row: 'member', about: NEW, label: `about${NEW}` };
 /** Tags the nodes whose member list has the new node. */
 const LISTS = Object.fromEntries(Array.from({ length: NEW - 1 }, (_, i) => [i + 1, ABOUT_NEW]));
+
+/**
+ * Puts the new node far enough from node 1 for two labeled arrows.
+ * @param {[number, number]} position
+ */
+function joining(position) {
+  const members = Array.from({ length: NEW - 1 }, (_, i) => {
+    const angle = (2 * Math.PI * (i - 0.5)) / NEW;
+    return [i + 1, [50 + 42 * Math.sin(angle), 50 - 42 * Math.cos(angle)]];
+  });
+  return { ...Object.fromEntries(members), [NEW]: position };
+}
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -96,6 +112,8 @@ export default {
       view: {
         messages: { 'push-pull': { label: 'request', news: true }, 'push-pull-reply': { label: 'reply', news: true } },
         traffic: { kinds: ['push-pull', 'push-pull-reply'] },
+        places: joining([6, 30]),
+        upright: joining([50, 55]),
         focus: [NEW],
         tags: LISTS,
         trail: true,
@@ -118,14 +136,14 @@ export default {
       name: 'suspect',
       until: { event: 'accused', peer: CRASHED },
       duration: 4,
-      view: { traffic: { nodes: [CRASHED], kinds: ['ping'] }, trail: true, focus: [CRASHED] },
+      view: { ...TIMER, traffic: { nodes: [CRASHED], kinds: ['ping'] }, trail: true, focus: [CRASHED] },
     },
     {
       name: 'crash',
       until: `node ${CRASHED} counts as dead`,
       duration: 6,
       reveals: true,
-      view: { ...newsOf(CRASHED), trail: false },
+      view: { ...newsOf(CRASHED), ...TIMER },
     },
     { name: 'end', view: { traffic: { kinds: [] } } },
   ],
@@ -140,7 +158,8 @@ export default {
     main.join.frame.up === NEW &&
     main.leave.frame.false_positives === 0 &&
     timesOf(main).crash > SUSPICION_US,
-  picked: ({ main: { contact, join, leave } }) =>
+  picked: ({ main: { contact, join, leave, suspect } }) =>
+    suspect.beliefs[(ACCUSER - 1) * NEW + CRASHED - 1] === BELIEF.SUSPECT &&
     contact.frame.alive[NEW - 1] === 1 && lasted(join) < 1e6 && Math.abs(lasted(leave) - 0.5e6) < 0.15e6,
   odds: {
     missed: { share: 0.03, runs: 400, happens: ({ main }) => timesOf(main).leave >= timesOf(main).crash / 2 },

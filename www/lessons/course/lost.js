@@ -13,7 +13,9 @@ const FIRST_SENDER = {
   trail: true,
   since: 'meet',
   counts: false,
-  tags: Object.fromEntries(Array.from({ length: NODES }, (_, i) => [i + 1, { row: 'stop-counter', label: 'sent' }])),
+  // A phone has no room for tags, and node 1's arrows would cross its own.
+  cards: [{ node: 1, rows: [{ row: 'stop-counter', label: 'sends' }], optional: true }],
+  tags: Object.fromEntries(Array.from({ length: NODES - 1 }, (_, i) => [i + 2, { row: 'stop-counter', label: 'sent' }])),
 };
 /** @type {import('../types.js').StageView} */
 const NEWS = { traffic: { news: true }, trail: true, counts: false };
@@ -89,6 +91,7 @@ export default {
     takeaway: 'A rumor can miss nodes. Anti-entropy finishes the job.',
     labels: {
       sent: 'sent {value} of 4',
+      sends: 'Times sent',
       informed: 'Nodes that have the update',
       rounds: 'Rounds',
       rumor: 'rumor',

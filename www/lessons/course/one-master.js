@@ -150,7 +150,16 @@ export default {
       asks: ['one', 'tens', 'hundreds', 'thousands'],
       view: { ...HUB, trail: true, traffic: { kinds: ['exchange'] } },
     },
-    { name: 'all', on: Object.keys(SIZED), does: ['inject 2'], until: 'all know', duration: 4, reveals: true, ...WITH_PLOT },
+    {
+      name: 'all',
+      on: Object.keys(SIZED),
+      does: ['inject 2'],
+      until: 'all know',
+      duration: 4,
+      reveals: true,
+      ...WITH_PLOT,
+      phone: 'both',
+    },
     // The server's first second is not yet a full one.
     { name: 'end', on: Object.keys(SIZED), until: '1 round', duration: 0.1, ...WITH_PLOT },
   ],

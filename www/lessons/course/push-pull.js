@@ -8,6 +8,7 @@ import { allLivingKnow, informedByRound, knows, roundsOf, unaware } from '../rea
 const SMALL = ['main', 'asking'];
 /** Those three, with this seed. */
 const WAITING = [2, 7, 12];
+const INFORMED = [1, 3, 4, 5, 6, 8, 9, 10, 11];
 const LARGE = ['push', 'pull', 'both'];
 const NODES = 500;
 const MANY = { nodes: NODES, dice: -5 };
@@ -123,7 +124,7 @@ export default {
       until: '1 round',
       duration: 2,
       reveals: true,
-      view: { traffic: { nodes: WAITING }, trail: true, counts: false },
+      view: { traffic: { nodes: WAITING }, messages: { request: { to: INFORMED } }, trail: true, counts: false },
     },
     { name: 'push', on: 'push', ...RACE, duration: 8 },
     { name: 'pull', on: 'pull', ...RACE, duration: 6 },

@@ -109,7 +109,7 @@ export default {
       until: '2 s',
       duration: 5,
       show: ['stage', PROBES],
-      view: { traffic: { senders: [1], kinds: ['ping'] }, trail: true },
+      view: { traffic: { nodes: [1] }, messages: { ping: { to: [2, 3, 4, 5] }, ack: { to: [1] } }, trail: true },
     },
     {
       name: 'ping',
@@ -137,7 +137,14 @@ export default {
       show: ['stage', DETOUR],
       view: PROBE,
     },
-    { name: 'suspect', on: 'main', until: { event: 'accused', peer: 3 }, duration: 4, view: PROBE },
+    {
+      name: 'suspect',
+      on: 'main',
+      until: { event: 'accused', peer: 3 },
+      duration: 4,
+      // Node 1's next ping leaves at this very moment, and belongs to the next step.
+      view: { ...PROBE, messages: { ping: { to: [3] } } },
+    },
     { name: 'spread', on: 'main', until: { event: 'belief', belief: 'suspect', count: 2 }, duration: 5, view: NEWS },
     {
       name: 'dead',

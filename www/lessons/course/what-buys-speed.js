@@ -53,7 +53,7 @@ export default {
         'One round of fanout 6 gives {first} informed nodes, but two rounds of fanout 3 give {second}.',
       ],
       cost: 'The traffic does double: in the end, {load} messages per round instead of {mainLoad}.',
-      end: 'Going from fanout 3 to 6 saves {saved}, but doubles the traffic.',
+      end: 'Going from fanout 3 to 6 saves {saved}, but doubles the traffic per round.',
     },
     question: 'How much time does fanout 6 save?',
     options: {

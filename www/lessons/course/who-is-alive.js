@@ -31,7 +31,7 @@ export default {
       'five. A node declares a peer dead after 2 s of silence. If that peer is alive, it is a false positive.',
     steps: {
       beat: 'A crashed node cannot say so. Instead, live nodes send a heartbeat every second.',
-      listen: 'Node 1 measures how long node 3 has been silent. After 2 s, it declares it dead.',
+      listen: 'Node 1 measures how long node 3 has been silent. After 2 s, it would declare it dead.',
       wrong: [
         'Now the network loses two heartbeats in a row.',
         'Two heartbeats are lost, so node 1 declares a live node dead: a false positive.',
@@ -80,7 +80,7 @@ export default {
     },
     { name: 'listen', on: 'main', until: '2500 ms', duration: 4, show: CLOSE_UP, view: FROM_THREE },
     { name: 'wrong', on: 'main', until: '1700 ms', duration: 4, show: CLOSE_UP, view: { ...FROM_THREE, trail: true } },
-    { name: 'minute', on: 'main', until: '54 s', duration: 6, asks: ['half', 'quarter', 'few'] },
+    { name: 'minute', on: 'main', until: '54 s', duration: 6, asks: ['half', 'quarter', 'few'], phone: 'panels' },
     { name: 'patient', on: 'patient', until: '60 s', duration: 5, reveals: true },
     { name: 'kill', on: 'patient', does: ['kill 3'], until: 'node 1 declares node 3 dead', duration: 4 },
     { name: 'end', on: 'patient' },

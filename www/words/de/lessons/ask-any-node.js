@@ -12,7 +12,7 @@ export default {
     ],
     guess: 'Der Laden zieht um: {elm}. Bisher kennt nur Knoten 3 die neue Adresse.',
     move: [
-      'Jeder Knoten spricht mit einem Partner.',
+      'Jeder Knoten wählt einen Partner, und beide tauschen sich aus.',
       'Eine Runde später antwortet Knoten 8 noch {oak}: ein veralteter Lesezugriff.',
     ],
     late: [

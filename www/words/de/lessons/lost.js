@@ -33,6 +33,7 @@ export default {
   takeaway: 'Gerüchte verfehlen Knoten. Anti-Entropie erledigt den Rest.',
   labels: {
     sent: '{value} von 4 gesendet',
+    sends: 'Gesendet',
     informed: 'Knoten mit dem Update',
     rounds: 'Runden',
     rumor: 'Gerücht',

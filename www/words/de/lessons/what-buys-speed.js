@@ -15,7 +15,7 @@ export default {
       'Eine Runde mit Fanout 6 ergibt {first} Informierte, zwei Runden mit Fanout 3 aber {second}.',
     ],
     cost: 'Der Verkehr verdoppelt sich wirklich: am Ende {load} Nachrichten pro Runde statt {mainLoad}.',
-    end: 'Fanout 6 statt 3 spart {saved}, verdoppelt aber den Verkehr.',
+    end: 'Fanout 6 statt 3 spart {saved}, verdoppelt aber den Verkehr pro Runde.',
   },
   question: 'Wie viel Zeit spart Fanout 6?',
   options: {

@@ -6,7 +6,7 @@ export default {
     'Nachricht. Nach 2 s Stille erklärt ein Knoten einen anderen für tot. Läuft dieser noch, ist das ein Fehlalarm.',
   steps: {
     beat: 'Wer abstürzt, kann es nicht melden. Also sendet jeder laufende Knoten pro Sekunde Heartbeats.',
-    listen: 'Knoten 1 misst, wie lange Knoten 3 schweigt. Nach 2 s erklärt er ihn für tot.',
+    listen: 'Knoten 1 misst, wie lange Knoten 3 schweigt. Nach 2 s würde er ihn für tot erklären.',
     wrong: [
       'Jetzt verliert das Netz zwei Heartbeats in Folge.',
       'Zwei Heartbeats gehen verloren, und Knoten 1 erklärt Knoten 3 für tot: ein Fehlalarm.',

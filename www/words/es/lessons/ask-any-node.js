@@ -11,7 +11,10 @@ export default {
       'Cada nodo guarda la dirección de una tienda y puede responder. Nuestro cliente pregunta al 8.',
     ],
     guess: 'La tienda se muda a {elm}. Por ahora, solo el nodo 3 tiene la nueva dirección.',
-    move: ['Cada nodo habla con otro.', 'Una ronda después, el nodo 8 aún responde {oak}: es una lectura obsoleta.'],
+    move: [
+      'Cada nodo elige a otro, y ambos se ponen al día.',
+      'Una ronda después, el nodo 8 aún responde {oak}: es una lectura obsoleta.',
+    ],
     late: [
       'La actualización sigue difundiéndose.',
       'Cuando el gossip llega al nodo 8, la misma pregunta recibe la respuesta nueva.',

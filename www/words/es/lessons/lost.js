@@ -33,6 +33,7 @@ export default {
   takeaway: 'Un rumor puede omitir nodos. La antientropía lo completa.',
   labels: {
     sent: 'envió {value} de 4',
+    sends: 'Envíos',
     informed: 'Nodos con la actualización',
     rounds: 'Rondas',
     rumor: 'rumor',

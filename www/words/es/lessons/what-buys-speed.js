@@ -15,7 +15,7 @@ export default {
       'Una ronda con fanout 6 da {first} nodos informados, pero dos con fanout 3 dan {second}.',
     ],
     cost: 'El tráfico sí se duplica: al final, {load} mensajes por ronda en vez de {mainLoad}.',
-    end: 'Pasar de fanout 3 a 6 ahorra {saved}, pero duplica el tráfico.',
+    end: 'Pasar de fanout 3 a 6 ahorra {saved}, pero duplica el tráfico por ronda.',
   },
   question: '¿Cuánto tiempo ahorra el fanout 6?',
   options: {

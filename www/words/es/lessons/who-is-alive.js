@@ -6,7 +6,7 @@ export default {
     'Un nodo declara muerto a otro tras 2 s de silencio. Si ese nodo sigue vivo, es un falso positivo.',
   steps: {
     beat: 'Un nodo caído no puede avisar. Por eso, cada nodo vivo envía un latido por segundo.',
-    listen: 'El nodo 1 mide el silencio del nodo 3. A los 2 s, lo declara muerto.',
+    listen: 'El nodo 1 mide el silencio del nodo 3. A los 2 s, lo declararía muerto.',
     wrong: [
       'Ahora la red pierde dos latidos seguidos.',
       'Se pierden dos latidos y el nodo 1 declara muerto a un nodo vivo: un falso positivo.',
