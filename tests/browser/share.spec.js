@@ -144,6 +144,7 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
   ]) {
     await openRun(page, 'nodes 5');
     await press(page, 'Share');
+    await expect(dialog(page)).toBeVisible();
     await open();
     await expect(remark(page)).toContainText(words.share.same);
     expect((await read(page)).digest).toBe(digest);
