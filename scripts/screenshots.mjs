@@ -80,7 +80,7 @@ const SCREENS = {
     await page.keyboard.press(' ');
   },
   'images/question': (page) => openLesson(page, 'kill-node-3', (step) => step.asks),
-  'images/lesson': (page) => openLesson(page, 'thousand'),
+  'images/lesson': (page) => openLesson(page, 'two-masters-die'),
   'images/code': (page) => openLesson(page, 'restart-node-3', (step) => step.show?.some(({ kind }) => kind === 'code')),
   async 'images/views'(page) {
     await openVerdict(page);
