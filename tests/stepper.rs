@@ -149,7 +149,7 @@ fn a_failed_test_opens_at_the_call_that_it_blames() {
             3,
         ),
         ("anti-entropy", "value > known", "value < known", "but did not store it", "on_message", 6),
-        ("anti-entropy", "known[key] = value\ndef on_tick", shrinks, "removed it", "on_message", 9),
+        ("anti-entropy", "known[key] = value\ndef on_tick", shrinks, "not a version number", "on_message", 9),
         ("anti-entropy", "message.items()", "message.itmes()", "crashed", "on_message", 5),
         ("anti-entropy", "send(peer, known)", "pass", "No node sent", "on_tick", 9),
         ("only-pull", "", "", "without an open request", "on_tick", 10),
