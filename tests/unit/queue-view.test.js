@@ -4,23 +4,29 @@ import { test } from 'node:test';
 import { traceApi } from '../../www/engine/tracing.js';
 import { queueView } from '../../www/lessons/course/storm/queue.js';
 import storm from '../../www/lessons/course/storm.js';
+import { scriptsOf, takesOf } from '../../www/lessons/takes.js';
+import { Track } from '../../www/lessons/track.js';
+import { loadEvents } from '../../www/views/trace-events.js';
+import { Page, startEngine } from '../frames/page.js';
 import { glue } from '../views/render.js';
 
+/** A frame lists no more, so a longer run would lose the start of the delay's curve. */
+const MAX_LISTED_MESSAGES = 20_000;
 const specOf = (step) => storm.steps.find(({ name }) => name === step).show[1];
 const TIMEOUT = specOf('guess').limit.seconds;
 
-async function rollout(rate, seconds, settings = '') {
+async function rollout(rate, seconds, { settings = '', step = 'roll' } = {}) {
   const commands = `at 0s rolling 11-40 1 ${Math.round(1000 / rate)}ms 10ms`;
   const engine = new glue.Workshop(glue.parse_scenario(`${storm.scenario}; ${settings}${commands}`));
   engine.seek(seconds * 1e6);
-  const { trace } = traceApi(
+  const api = traceApi(
     () => glue,
     () => engine,
     () => '',
   );
-  const ask = async (name, query) => (name === 'trace' ? trace(query) : engine[name](query));
+  const ask = async (name, query) => api[name](query);
   const source = { run: { shown: engine.frame(engine.now()) }, client: { ask } };
-  return { engine, shown: source.run.shown, data: await queueView.load(source, specOf('roll')) };
+  return { engine, source, shown: source.run.shown, data: await queueView.load(source, specOf(step)) };
 }
 
 const peakOf = ({ data }) => Math.max(...data.delay.y);
@@ -38,7 +44,7 @@ test('the delay grows with the restart rate, fits the chart, and agrees with the
 });
 
 test('the refutation carries the new incarnation, and outwaits the timeout that the lesson states', async () => {
-  const { engine, data } = await rollout(10, 9);
+  const { engine, data } = await rollout(10, 9, { step: 'dead' });
   const { sent, leaves } = data.refutation;
   const [{ rows }] = engine.contents({ from: 1, sent_at: sent, since: 0 });
   assert.equal(rows.find(({ id, node }) => id === 'member' && node === 1).version, 2);
@@ -52,5 +58,45 @@ test('after the member lists, acks wait behind gossip, which comes from suspicio
   const categories = new Set(data.waiting.map(({ category }) => category));
   assert.deepEqual(categories, new Set(['gossip', 'ack', 'other']));
   assert.ok(data.delay.y.at(-1) > specOf('roll').limit.seconds);
-  assert.deepEqual((await rollout(10, 15, 'set probe-interval 60min; ')).data.waiting, []);
+  assert.deepEqual((await rollout(10, 15, { settings: 'set probe-interval 60min; ' })).data.waiting, []);
+});
+
+test('the run still has all of the server’s messages at its end, as a replay lists them', async () => {
+  const { source } = await rollout(10, 30);
+  const replayed = (await loadEvents(source, { nodes: [1], capacity: 50_000 }))
+    .filter(({ kind, node }) => kind === 'send' && node === 1)
+    .map(({ at, name, message }) => ({ at, name, due: message.due }));
+  assert.deepEqual(await source.client.ask('sends', 1), replayed);
+});
+
+test('a move of the slider simulates the run once, queue included', async (t) => {
+  const page = new Page(await startEngine());
+  const rehearse = (script) => page.client.ask('rehearse', script);
+  const scripts = scriptsOf(storm, glue.parse_scenario(storm.scenario));
+  const takes = takesOf(await Promise.all(scripts.map(async ([name, script]) => [name, await rehearse(script)])));
+  const track = new Track(storm, scripts, takes, { run: page.run, open: (setup) => page.open(setup) });
+  await track.go(storm.steps.length - 1);
+
+  const { prototype } = glue.Workshop;
+  const replays = t.mock.method(prototype, 'trace');
+  let simulatedUs = 0;
+  for (const name of ['advance', 'seek']) {
+    const original = prototype[name];
+    t.mock.method(prototype, name, function (...args) {
+      const before = this.now();
+      const result = original.apply(this, args);
+      simulatedUs += Math.abs(this.now() - before);
+      return result;
+    });
+  }
+  for (const index of storm.slider.values.keys()) {
+    simulatedUs = 0;
+    await track.vary(index, (script) => rehearse({ ...script, keep: true }));
+    const { delay } = await queueView.load(page, specOf('end'));
+    assert.equal(simulatedUs, track.moment.at);
+    assert.equal(replays.mock.callCount(), 0);
+    assert.ok(Math.max(...delay.y) > 0);
+    const { sent } = page.run.shown;
+    assert.ok(sent < MAX_LISTED_MESSAGES, `${sent} messages`);
+  }
 });

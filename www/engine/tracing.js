@@ -92,6 +92,18 @@ class Question {
 }
 
 /**
+ * @param {Workshop} engine
+ * @param {number} node
+ * @returns {import('../views/trace.js').Send[]}
+ */
+function sendsOf(engine, node) {
+  const { from, kind, sent_at: sent, arrives_at: due } = engine.frame(0);
+  const { messages } = engine.protocol();
+  const own = [...from.keys()].filter((i) => from[i] === node);
+  return own.map((i) => ({ at: sent[i], due: due[i], name: messages[kind[i]].name }));
+}
+
+/**
  * @param {() => Glue} glue
  * @param {() => Workshop} engine The run on screen.
  * @param {() => string} commandsOf Its commands.
@@ -134,6 +146,7 @@ export function traceApi(glue, engine, commandsOf) {
 
   return {
     claims: (node) => engine().claims(node),
+    sends: (node) => sendsOf(engine(), node),
     trace(query) {
       const key = JSON.stringify([query.nodes, query.capacity]);
       const job = find(key);

@@ -41,6 +41,8 @@ export interface Slice<Result> {
 /** Requests to the worker. */
 export interface TraceApi {
   trace(query: TraceQuery): Slice<TraceEvent[]>;
+  /** Lists a node's messages among the run's latest 20,000, in order. Unlike `trace`, it needs no replay. */
+  sends(node: number): Send[];
   claims(node: number): Claim[];
   why(query: WhyQuery): Slice<Explanation>;
   cancelWhy(query: WhyQuery): void;
@@ -51,6 +53,13 @@ export interface Tracing {
   trace(since: number, nodes: Uint32Array, capacity: number): TraceJob;
   claims(node: number): Claim[];
   why(node: number, subject?: number, writer?: number, key?: string): WhyJob;
+}
+
+/** A message's kind, and when it was sent and is due, in microseconds. */
+export interface Send {
+  name: string;
+  at: number;
+  due: number;
 }
 
 export interface TraceJob {

@@ -113,7 +113,8 @@ const lesson = {
     trail: true,
     badges: false,
   },
-  // The lengths of the steps fit this seed, so that each plays either a wait or a flight. `picked` checks them.
+  // The lengths of the steps fit this seed, so that each shows either a timer or messages in flight.
+  // `picked` checks them.
   steps: [
     { name: 'calm', until: '2 s', duration: 0.5, view: { timers: [] } },
     {

@@ -99,7 +99,8 @@ export default {
     traffic: { kinds: [] },
     badges: false,
   },
-  // The lengths of the steps fit this seed, so that each plays either a wait or a flight. `picked` checks them.
+  // The lengths of the steps fit this seed, so that each shows either a timer or messages in flight.
+  // `picked` checks them.
   steps: [
     { name: 'kill', until: 'node 2 counts as dead', duration: 3, view: { timers: [] } },
     { name: 'delay', on: 'main', until: '883 ms', duration: 4 },

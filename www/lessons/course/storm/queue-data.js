@@ -1,7 +1,6 @@
 /** One node's send queue, reconstructed from when its messages were sent and are due. */
 import { findEvent, loadEvents } from '../../../views/trace-events.js';
 
-/** @import { TraceEvent } from '../../../views/trace.js' */
 /** @typedef {'memberList' | 'gossip' | 'ack' | 'other'} Category */
 /** @typedef {{ category: Category, sent: number, starts: number, leaves: number }} Queued */
 /** @typedef {Awaited<ReturnType<typeof loadQueue>>} QueueData */
@@ -13,15 +12,15 @@ const CATEGORIES = { 'push-pull-reply': 'memberList', gossip: 'gossip', ack: 'ac
 
 /**
  * Returns the messages that entered the queue, in order. A full queue drops a message instead.
- * @param {TraceEvent[]} sends
+ * @param {import('../../../views/trace.js').Send[]} sends
  * @returns {Queued[]}
  */
 function queuedOf(sends) {
   let free = 0;
-  return sends.flatMap(({ at, name, message }) => {
-    if (!message || message.due <= at) return [];
+  return sends.flatMap(({ at, name, due }) => {
+    if (due <= at) return [];
     const starts = Math.max(at, free);
-    free = Math.max(free, message.due);
+    free = Math.max(free, due);
     return [{ category: CATEGORIES[name] ?? 'other', sent: at, starts, leaves: free }];
   });
 }
@@ -48,15 +47,26 @@ function delayOf(queued, now) {
 }
 
 /**
+ * Returns when a node first refuted a suspicion, or Infinity. This takes a replay of the run.
  * @param {import('../../../views/types.js').Source} source
- * @param {{ node: number }} spec
+ * @param {number} node
  */
-export async function loadQueue(source, { node }) {
-  const { now } = source.run.shown;
+async function firstRefutation(source, node) {
   const events = await loadEvents(source, { nodes: [node], capacity: MAX_EVENTS });
-  const own = events.filter((event) => event.node === node && event.at <= now);
-  const queued = queuedOf(own.filter(({ kind }) => kind === 'send'));
-  const refutedAt = findEvent(own, { kind: 'counter', peer: node })?.at ?? Infinity;
+  return findEvent(events, { kind: 'counter', node, peer: node })?.at ?? Infinity;
+}
+
+/**
+ * @param {import('../../../views/types.js').Source} source
+ * @param {{ node: number, follow?: string }} spec
+ */
+export async function loadQueue(source, { node, follow }) {
+  const { now } = source.run.shown;
+  const [sends, refutedAt] = await Promise.all([
+    source.client.ask('sends', node),
+    follow === 'refutation' ? firstRefutation(source, node) : Infinity,
+  ]);
+  const queued = queuedOf(sends.filter(({ at }) => at <= now));
   return {
     now,
     waiting: queued.filter(({ leaves }) => leaves > now),
