@@ -3,27 +3,44 @@
 const SECOND_US = 1_000_000;
 const BYTES = /** @type {const} */ (['B', 'kB', 'MB', 'GB', 'TB']);
 
+/**
+ * Returns a function that calls `create` once for each key. An `Intl` format costs far more to create than to use.
+ * @template Key, Value
+ * @param {(key: Key) => Value} create
+ * @returns {(key: Key) => Value}
+ */
+function cached(create) {
+  const values = new Map();
+  return (key) => {
+    if (!values.has(key)) values.set(key, create(key));
+    return values.get(key);
+  };
+}
+
+const pluralRules = cached((/** @type {string} */ locale) => new Intl.PluralRules(locale));
+const listFormat = cached((/** @type {string} */ locale) => new Intl.ListFormat(locale));
+const numberFormat = cached((/** @type {string} */ json) => new Intl.NumberFormat(...JSON.parse(json)));
+
 /** @param {string} locale  As in “en-US”. */
 export function numbersIn(locale) {
-  const whole = new Intl.NumberFormat(locale, { maximumFractionDigits: 0 });
-  const rules = new Intl.PluralRules(locale);
-  const listed = new Intl.ListFormat(locale);
+  const format = (/** @type {Intl.NumberFormatOptions} */ options) => numberFormat(JSON.stringify([locale, options]));
+  const whole = format({ maximumFractionDigits: 0 });
 
   /** @param {number} value */
   const count = (value) => whole.format(value);
 
   /** So many digits after the point, and no more than that. @param {number} value @param {number} digits @param {number} [least] */
   const decimal = (value, digits, least = digits) =>
-    new Intl.NumberFormat(locale, { minimumFractionDigits: least, maximumFractionDigits: digits }).format(value);
+    format({ minimumFractionDigits: least, maximumFractionDigits: digits }).format(value);
 
   return {
     count,
     decimal,
     /** `#` stands for the number. @param {number} value @param {{ one: string, other: string } & Partial<Record<Intl.LDMLPluralRule, string>>} forms */
-    plural: (value, forms) => (forms[rules.select(value)] ?? forms.other).replace('#', count(value)),
+    plural: (value, forms) => (forms[pluralRules(locale).select(value)] ?? forms.other).replace('#', count(value)),
     /** @param {number} part @param {number} [all] @param {number} [digits]  After the point, at most. */
     percent: (part, all = 1, digits = 0) =>
-      new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: digits }).format(all === 0 ? 0 : part / all),
+      format({ style: 'percent', maximumFractionDigits: digits }).format(all === 0 ? 0 : part / all),
     /** Three digits are enough on a wall. @param {number} us  Microseconds. */
     seconds(us) {
       const s = us / SECOND_US;
@@ -36,6 +53,6 @@ export function numbersIn(locale) {
       return `${unit > 0 && scaled < 10 ? decimal(scaled, 1) : count(scaled)} ${BYTES[unit]}`;
     },
     /** “2, 3, and 4”. @param {(string | number)[]} items */
-    list: (items) => listed.format(items.map(String)),
+    list: (items) => listFormat(locale).format(items.map(String)),
   };
 }
