@@ -207,7 +207,7 @@ export class Lessons {
     const opening = ++this.#openings;
     const track = await (typeof item === 'string' ? this.#introduce(item, opening) : this.#announce(item, opening, forAuthor));
     if (!track || opening !== this.#openings) return; // somebody chose another lesson meanwhile
-    this.#leave();
+    this.#makeWay();
     this.#position = position;
     this.track = track;
     this.coming = '';
@@ -224,7 +224,7 @@ export class Lessons {
   async #introduce(id, opening) {
     const app = this.#app;
     const lesson = builtIn(id);
-    this.#leave();
+    this.#makeWay();
     app.session.start(this.#activity);
     this.coming = wordsOf(lesson).name;
     const setup = await app.client.ask('parse', lesson.scenario);
@@ -406,6 +406,12 @@ export class Lessons {
     if (!session.isIn('lesson')) return;
     if (!track?.step.duration || !track.runs || track.moment.at === track.moment.from) session.restoreSpeed();
     else session.borrowSpeed((track.moment.at - track.moment.from) / (track.step.duration * 1_000_000) / run.tempo);
+  }
+
+  /** Leaves the lesson for another one. Back returns to the run if the user has changed it. */
+  #makeWay() {
+    if (this.track?.strayed && this.#app.session.isIn('lesson')) this.#app.startDetour();
+    this.#leave();
   }
 
   #leave() {

@@ -3,6 +3,7 @@ import { byId, el, say } from '../../ui/dom.js';
 import { Refusal } from '../../engine/client.js';
 import { latestRound } from '../../engine/frame.js';
 import { inLanguage } from '../../ui/language.js';
+import { LONGEST_TEXT } from '../../session/link.js';
 import { Playback } from '../../session/playback.js';
 import { Run } from '../../session/run.js';
 import { translated, words } from '../../words/words.js';
@@ -20,6 +21,8 @@ export class Comparison {
   #host = el('section', { id: 'twin', className: 'stage', 'aria-label': words.landmarks.twin });
   #captions = { left: el('p', { className: 'versus left' }), right: el('p', { className: 'versus right' }) };
   #words = { left: '', right: '' };
+  /** @type {Setup | null} */
+  #right = null;
   #on = false;
   #playback = new Playback();
   #close = el('button', { type: 'button', className: 'button small versus-close' });
@@ -39,8 +42,43 @@ export class Comparison {
   /** Both begin at the start and go through the same actions, unless the actions are what differs. @param {Setup} right */
   async begin(right) {
     const app = this.#app;
+    const second = await this.#open(right);
+    if (!this.#on) app.startDetour();
+    app.session.leaveScript();
+    app.session.pause();
+    await app.run.seek(0);
+    this.#show(second);
+  }
+
+  /**
+   * The run on the right, to save with the one on the left.
+   * @returns {{ setup: Setup, at: number } | null}
+   */
+  get saved() {
+    const { run } = this;
+    // A second copy of a long recording would not fit into storage, and cost the first its place.
+    if (!run || !this.#right || (this.#right.program?.length ?? 0) > LONGEST_TEXT) return null;
+    return { setup: { ...this.#right, commands: run.history.commands }, at: run.frame.now };
+  }
+
+  /**
+   * Brings back a saved run beside the one on screen, unless that is replaced meanwhile.
+   * @param {{ setup: Setup, at: number }} saved
+   */
+  async resume({ setup, at }) {
+    const app = this.#app;
+    const left = app.setup;
+    const second = await this.#open(setup);
+    await second.run.seek(Math.max(at, app.run.frame.now));
+    if (app.setup === left && this.#right === setup) this.#show(second);
+  }
+
+  /** @param {Setup} right */
+  async #open(right) {
+    const app = this.#app;
     const second = (this.#second ??= await this.#make());
     await second.run.create(right);
+    this.#right = right;
     const usual = (/** @type {string} */ knob) => app.usual(knob);
     const others = difference(right, app.done, usual);
     const same = others === '';
@@ -49,13 +87,15 @@ export class Comparison {
     if (right.protocol !== app.setup.protocol) this.#words = { left: app.protocol.label, right: protocol.label };
     second.stage.protocol = protocol;
     second.stage.reset();
-    if (!this.#on) app.startDetour();
-    app.session.leaveScript();
-    app.session.pause();
-    await app.run.seek(0);
+    return second;
+  }
+
+  /** @param {{ client: EngineClient, run: Run, stage: Stage }} second */
+  #show(second) {
     this.#on = true;
-    app.beside = { run: second.run, client: second.client, stage: second.stage, words: this.#words.right };
-    app.session.modes.set('compare', true);
+    this.#app.beside = { ...second, words: this.#words.right };
+    this.#app.session.modes.set('compare', true);
+    this.#app.refresh();
   }
 
   end() {

@@ -39,6 +39,8 @@ export default (app) => {
       },
     },
     opened: () => comparison.end(),
+    remember: () => ({ compare: comparison.saved }),
+    recall: ({ compare }) => compare && comparison.resume(compare).catch(({ message }) => app.refuse(message)),
     frame: (elapsed) => comparison.frame(elapsed),
     paint: () => comparison.update(),
     restyle: () => comparison.restyle(),
