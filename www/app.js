@@ -37,6 +37,7 @@ import { callCrashed, translated, words } from './words/words.js';
  * @property {import('./session/navigation.js').RouteHandlers} [routes]  Opens forms of the address.
  * @property {import('./session/file-opener.js').FileHandlers} [files]  Opens kinds of files.
  * @property {Partial<import('./stage/repertoire.js').Additions>} [stage]  More of what a stage can show.
+ * @property {() => Promise<void>} [prepare]  Loads what the first picture needs.
  * @property {() => void} [opened]  Another run is on screen.
  * @property {() => void} [started]  The page has opened its first run.
  * @property {(elapsedMs: number) => void} [frame]  With every animation frame. Frames stop while nothing changes: see ui/frame-loop.js.
@@ -162,21 +163,13 @@ export class App {
 
   /** Shows the run in the page's address, else the workshop's. */
   async begin() {
+    await Promise.all(this.#parts.map(({ prepare }) => prepare?.()));
     await this.#navigation.start(async () => {
       await this.open(this.#usual, { keepAddress: true });
       // The workbench shows a clock, which must not look stuck.
       if (!this.session.modes.has('workbench')) this.session.awaitUser();
     });
     for (const { started } of this.#parts) started?.();
-  }
-
-  /** Adds parts after `begin`. @param {readonly Part[]} parts */
-  addParts(parts) {
-    const added = parts.map((part) => part(this));
-    for (const hooks of added) this.#add(hooks);
-    for (const { opened } of added) opened?.();
-    for (const { started } of added) started?.();
-    this.restyle();
   }
 
   /** Does what a key or a button stands for. @param {import('./actions/names.js').ActionName} name @param {any[]} args */

@@ -1,9 +1,10 @@
 /** Starts the page: the engine in its worker, then everything that shows it. */
 import { setUpPresenting } from './actions/presenting.js';
 import { App } from './app.js';
-import { isRevisit, isSpeakerWindow } from './session/address.js';
+import { isSpeakerWindow } from './session/address.js';
 import { Modes } from './session/modes.js';
 import { EngineClient, moduleWorker } from './engine/client.js';
+import { PARTS } from './parts.js';
 import { checkBrowser, dismissSlowStartNotice, showStartupFailure } from './ui/browser-support.js';
 import { installFallbacks } from './ui/fallbacks.js';
 import { inLanguage, setUpLanguage } from './ui/language.js';
@@ -20,8 +21,10 @@ const WORKSHOP = Object.freeze({ protocol: 'rumor', nodes: 4, seed: 1, topology:
 export async function start({ worker = moduleWorker, wasm = async () => null } = {}) {
   try {
     checkBrowser();
-    installFallbacks();
-    if (isSpeakerWindow()) return (await import('./lessons/speaker-window.js')).startSpeakerWindow();
+    if (isSpeakerWindow()) {
+      await installFallbacks();
+      return (await import('./lessons/speaker-window.js')).startSpeakerWindow();
+    }
     const query = new URLSearchParams(location.search);
     const modes = new Modes();
     modes.set('embed', query.has('embed'));
@@ -32,18 +35,11 @@ export async function start({ worker = moduleWorker, wasm = async () => null } =
       const client = new EngineClient(worker);
       return { client, catalog: inLanguage(await client.ask('open', bytes)) };
     };
-    const [first] = await Promise.all([engine(), setUpLanguage(query)]);
-    const loadParts = async () => (await import('./parts.js')).PARTS;
-    // The opening exercise needs no part, so over a network it plays while they load.
-    const isDeferred = worker === moduleWorker && isPlainVisit();
-    const app = new App(first, engine, WORKSHOP, isDeferred ? [] : await loadParts(), modes);
+    const [first, parts] = await Promise.all([engine(), Promise.all(PARTS), setUpLanguage(query), installFallbacks()]);
+    const app = new App(first, engine, WORKSHOP, parts, modes);
     dismissSlowStartNotice();
     await app.begin();
-    if (isDeferred) app.addParts(await loadParts());
   } catch (error) {
     showStartupFailure(error, worker === moduleWorker ? 'If the engine is missing from pkg/, run “wasm-pack build” and reload.' : undefined);
   }
 }
-
-/** Returns whether the page can only show the opening exercise: no link, mode or earlier run asks for more. */
-const isPlainVisit = () => !location.hash && !location.search && !isRevisit();

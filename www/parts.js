@@ -15,15 +15,18 @@ import network from './overlays/network/index.js';
 import nodeMenu from './overlays/node-menu/index.js';
 import onward from './overlays/onward/index.js';
 import program from './tools/program/index.js';
-import real from './tools/real/index.js';
 import rule from './overlays/rule/index.js';
 import share from './tools/share/index.js';
 import thousands from './overlays/thousands/index.js';
 import whatIf from './tools/workbench/what-if/index.js';
 import why from './overlays/why/index.js';
 import workbench from './tools/workbench/index.js';
+import { isServedAs } from './session/address.js';
 
-/** @type {readonly import('./app.js').Part[]} */
+/** Only a page that gossip-node serves can show real nodes. */
+const real = isServedAs('node') || isServedAs('phone') ? import('./tools/real/index.js').then((part) => part.default) : () => ({});
+
+/** @type {readonly (import('./app.js').Part | Promise<import('./app.js').Part>)[]} */
 export const PARTS = [
   why, whatIf, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
   rule, nodeMenu, events, drop,

@@ -4,6 +4,7 @@
  */
 import { allows } from '../session/allowed.js';
 import { Queue } from '../session/queue.js';
+import { LoadError } from '../ui/on-demand.js';
 import { translated, words } from '../words/words.js';
 import { Refusal } from '../engine/client.js';
 import { CLUSTER } from './cluster.js';
@@ -101,8 +102,9 @@ export class Gate {
     try {
       await act(app, ...args);
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
-      app.say(translated(error.message));
+      if (error instanceof LoadError) app.notice.show(error.message, []);
+      else if (error instanceof Refusal) app.say(translated(error.message));
+      else throw error;
     }
     app.refresh();
   }

@@ -37,7 +37,7 @@ export class HostDeck {
 
   /**
    * @param {import('../app.js').App} app
-   * @param {import('./lessons.js').Lessons} lessons
+   * @param {() => import('./lessons.js').Lessons | undefined} lessons Returns nothing until they have loaded.
    */
   constructor(app, lessons) {
     this.#app = app;
@@ -94,7 +94,7 @@ export class HostDeck {
     const { key, isTrusted, ctrlKey, metaKey, altKey } = event;
     if (!this.#hasHost || !isTrusted || ctrlKey || metaKey || altKey) return;
     if (/** @type {HTMLElement} */ (event.target).closest(TAKES_KEYS)) return;
-    const pausesRun = key === ' ' && !this.#lessons.track;
+    const pausesRun = key === ' ' && !this.#lessons()?.track;
     const isRemote = key.startsWith('Page') || (Object.hasOwn(REMOTE_KEYS, key) && !this.#usesKeyboard && !pausesRun);
     if (!isRemote && key !== '.') return;
     event.preventDefault();
@@ -109,11 +109,12 @@ export class HostDeck {
    */
   #press(key) {
     const pageKey = REMOTE_KEYS[key];
-    const { track, offersBack, plan } = this.#lessons;
+    const lessons = this.#lessons();
+    const { track, offersBack, plan, coming } = lessons ?? {};
     const goesBack = pageKey === 'PageUp' ? !track?.asks : offersBack;
     const isAtEnd = goesBack ? track?.isFirst : pageKey === 'PageDown' && track?.over;
-    const hasNeighbor = plan !== null && this.#lessons.neighbor(goesBack ? -1 : 1) !== null;
-    const isUsed = this.#app.session.modes.has('what-if') || (track ? !isAtEnd || hasNeighbor : this.#lessons.coming);
+    const hasNeighbor = Boolean(plan && lessons?.neighbor(goesBack ? -1 : 1));
+    const isUsed = this.#app.session.modes.has('what-if') || (track ? !isAtEnd || hasNeighbor : coming);
     if (isUsed) document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pageKey, bubbles: true }));
     else send({ key: offersBack && goesBack ? 'PageUp' : key });
   }

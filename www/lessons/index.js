@@ -1,48 +1,34 @@
-/** The lessons: a strip at the stage's foot, the answer as a picture, the list of all lessons, and a second window for whoever speaks. */
+/** The ways into the lessons. The course, its player and the teacher's tools load when one of them is first taken. */
 import { el } from '../ui/dom.js';
-import { keepFocus } from '../ui/ui.js';
-import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
-import { Board } from './board.js';
-import { pressKey } from './keys.js';
-import { Lessons } from './lessons.js';
-import { Menu } from './menu.js';
-import { Speaker } from './speaker.js';
-import { stepFigure } from './step-figure.js';
-import { stepMarks } from './step-marks.js';
-import { coming, strip } from './strip.js';
-import { wordsOf } from './takes.js';
-import { Teaching } from './teaching.js';
+import { OnDemand } from '../ui/on-demand.js';
+import { HostDeck } from './host-deck.js';
+import { isFromSpeakerWindow, openSpeakerWindow } from './speaker-opener.js';
 
 /** @type {import('../app.js').Part} */
 export default (app) => {
   const host = el('section', { className: 'lesson', hidden: true });
   app.region('foot').append(host);
-  host.addEventListener('mousedown', keepFocus);
-  const lessons = new Lessons(app, () => menu.open());
-  const teaching = new Teaching(app, lessons);
-  const menu = new Menu((id) => lessons.open(id), app, teaching);
-  const speaker = new Speaker(app, lessons);
-  const board = new Board(app, lessons);
+  const course = new OnDemand(
+    () => import('./mount.js'),
+    ({ mountLessons }) => mountLessons(app, host),
+  );
+  new HostDeck(app, () => course.value?.lessons);
+  // The speaker's window outlives a reload of this one, and keeps asking until it gets an answer.
+  addEventListener('message', (event) => isFromSpeakerWindow(event) && course.loadInBackground(app));
+  document.addEventListener('dragenter', async () => {
+    await course.loadInBackground(app);
+    course.value?.lessons.loader.prepare();
+  });
+  app.files.onImages = async (images) => (await course.load()).teaching.addImages(images);
 
-  const isBusy = () => lessons.track?.runs ?? lessons.coming !== '';
-
-  function paint() {
-    const { track } = lessons;
-    lessons.update();
-    app.session.modes.set('lesson', track ? !track.strayed : lessons.coming !== '');
-    host.hidden = !track && !lessons.coming;
-    host.ariaBusy = String(isBusy());
-    host.dataset.step = track && !track.moving ? `${track.lesson.id}/${track.place + 1}` : '';
-    host.classList.toggle('asks', lessons.asks);
-    host.classList.toggle('urged', lessons.asks && lessons.urged && track?.guess === null);
-    host.setAttribute('aria-label', track ? wordsOf(track.lesson).name : lessons.coming);
-    const isOnTrack = track?.strayed === false;
-    render(html`<p class="lesson-result" dir="auto" aria-live="polite">${isOnTrack && track.result ? track.result : nothing}</p>
-      <div class="strip" aria-live="polite">${track ? strip(lessons, track) : coming(lessons.coming)}</div>
-      ${isOnTrack ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}`, host);
-    board.update();
-    speaker.update();
-  }
+  /**
+   * @param {'openLessonAddress' | 'openPlanAddress'} method
+   * @returns {(hash: string) => Promise<boolean>}
+   */
+  const route = (method) => async (hash) => {
+    const { lessons } = await course.load();
+    return hash === location.hash && lessons[method](hash);
+  };
 
   return {
     actions: {
@@ -50,28 +36,30 @@ export default (app) => {
         keys: ['m'],
         needs: 'nothing',
         place: 'top',
-        act() {
+        async act() {
+          const { menu, lessons } = await course.load();
           menu.open();
           lessons.getReady();
         },
       },
       /** A real one, to play with. */
       system: { act: (_, /** @type {import('../engine/types.js').Setup} */ setup) => app.fresh(setup) },
-      speaker: { needs: 'nothing', place: 'more', act: () => speaker.open() },
+      // A browser may block a window that does not open directly from the click.
+      speaker: { needs: 'nothing', place: 'more', act: () => course.value?.speaker.focus() || openSpeakerWindow(app) },
     },
     overrides: {
-      lesson: { forward: { act: () => lessons.forward() }, backward: { act: () => lessons.backward() } },
+      lesson: {
+        forward: { act: () => course.value?.lessons.forward() },
+        backward: { act: () => course.value?.lessons.backward() },
+      },
     },
-    routes: { lesson: (hash) => lessons.openLessonAddress(hash), plan: (hash) => lessons.openPlanAddress(hash) },
-    files: { lesson: (...file) => teaching.openFile(...file) },
-    headline: () => lessons.coming,
-    key: (event) => pressKey(lessons, event, app.session.isIn('free')),
-    paint,
-    frame() {
-      lessons.keepPace();
-      if (host.ariaBusy !== String(isBusy())) app.refresh(); // What Next does changes when a step ends.
-    },
-    shared: () => lessons.shared,
-    figures: async () => (lessons.track?.strayed === false ? [stepFigure({ track: lessons.track, app })] : []),
+    routes: { lesson: route('openLessonAddress'), plan: route('openPlanAddress') },
+    files: { lesson: async (...file) => (await course.load()).teaching.openFile(...file) },
+    headline: () => course.value?.lessons.coming ?? '',
+    key: (event) => course.value?.key(event) ?? false,
+    paint: () => course.value?.paint(),
+    frame: () => course.value?.frame(),
+    shared: () => course.value?.lessons.shared ?? null,
+    figures: async () => course.value?.figures() ?? [],
   };
 };

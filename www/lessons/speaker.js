@@ -1,8 +1,8 @@
 /** Tells the speaker's view what the class reads, what comes next, the answer and the notes, and obeys its keys. */
-import { addressWith, SPEAKER_HASH } from '../session/address.js';
 import { byId } from '../ui/dom.js';
 import { words } from '../words/words.js';
 import { messagesOf } from './custom/lesson-error.js';
+import { isFromSpeakerWindow } from './speaker-opener.js';
 import { wordsOf } from './takes.js';
 
 /** @import { SpeakerRequest, SpeakerState } from './speaker-window.js' */
@@ -26,11 +26,10 @@ export class Speaker {
   constructor(app, lessons) {
     this.#app = app;
     this.#lessons = lessons;
-    addEventListener('message', ({ source, data }) => {
-      const sender = /** @type {Window | null} */ (source);
-      if (sender?.opener !== window) return;
-      this.#window = sender;
-      this.#obey(data ?? {});
+    addEventListener('message', (event) => {
+      if (!isFromSpeakerWindow(event)) return;
+      this.#window = /** @type {Window} */ (event.source);
+      this.#obey(event.data ?? {});
       this.update();
     });
     addEventListener('click', (event) => this.#enterFullScreen(event), { capture: true });
@@ -50,10 +49,11 @@ export class Speaker {
     document.documentElement.requestFullscreen().catch(() => {});
   }
 
-  open() {
-    if (this.#window?.closed === false) return this.#window.focus();
-    const opened = window.open(addressWith(SPEAKER_HASH), 'gossip-workshop-speaker', 'popup,width=760,height=820');
-    if (!opened) this.#app.say(words.speaker.blocked);
+  /** Brings the speaker's window to the front. Returns false if there is none. */
+  focus() {
+    if (this.#window?.closed !== false) return false;
+    this.#window.focus();
+    return true;
   }
 
   /** @param {SpeakerRequest} request */

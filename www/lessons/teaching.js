@@ -9,7 +9,6 @@ import { withImages } from './custom/image-files.js';
 import { titleOf } from './custom/outline.js';
 import { myLessons, releaseImages } from './custom/store.js';
 import { WarningsPanel } from './custom/warnings.js';
-import { HostDeck } from './host-deck.js';
 import { single } from './plans/plan.js';
 import { Planner } from './plans/planner.js';
 import { way } from './strip.js';
@@ -35,14 +34,11 @@ export class Teaching {
       this.#showWarnings(id);
     });
     this.#planner = new Planner(app, lessons);
-    new HostDeck(app, lessons);
     this.#warnings = new WarningsPanel(app, lessons);
     for (const picker of [this.#picker, this.#folderPicker]) {
       picker.addEventListener('change', (event) => app.files.openPicked(event, 'lesson'));
       picker.addEventListener('click', () => lessons.loader.prepare());
     }
-    document.addEventListener('dragenter', () => lessons.loader.prepare());
-    app.files.onImages = (images) => this.#addImages(images);
   }
 
   /**
@@ -64,7 +60,7 @@ export class Teaching {
    * Adds images to the user's lesson that is on screen.
    * @param {import('../session/file-opener.js').OpenedFile[]} images
    */
-  async #addImages(images) {
+  async addImages(images) {
     const shown = this.#lessons.plan?.lessons.at(0);
     const isOwn = this.#lessons.track && this.#lessons.plan?.lessons.length === 1 && typeof shown === 'object';
     if (!isOwn) throw new Error(words.myLessons.imagesAlone);

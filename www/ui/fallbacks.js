@@ -1,8 +1,6 @@
 /** Makes the page work in the oldest supported browsers, and under a browser's page translation. */
-import { apply, isSupported } from '../vendor/popover-polyfill-0.7.3.js';
 
-export function installFallbacks() {
-  if (!isSupported()) apply();
+export async function installFallbacks() {
   Map.groupBy ??= groupBy;
   // Chrome's translator replaces text nodes with <font> elements, and lit-html goes on setting their `data`. This puts
   // the new text in the translation's place, where the translator finds it again.
@@ -11,6 +9,7 @@ export function installFallbacks() {
       this.replaceWith(document.createTextNode(text));
     },
   });
+  if (!('popover' in HTMLElement.prototype)) (await import('../vendor/popover-polyfill-0.7.3.js')).apply();
 }
 
 /**

@@ -1,12 +1,13 @@
 /** In which language the page speaks: the address wins over what was chosen last time, and that over the browser. */
 import { AVAILABLE_LANGUAGES, decimal, loadLanguage, speak, spokenOf, translated, words } from '../words/words.js';
+import { failLoad } from './on-demand.js';
 import { browserStorage } from './storage.js';
 
 const LANGUAGE = 'gossip-workshop.language';
 
 /** @param {string} tag */
 async function change(tag) {
-  await loadLanguage(tag);
+  await loadLanguage(tag).catch(failLoad);
   speak(tag);
   document.documentElement.lang = tag;
   for (const [id, name] of Object.entries(words.landmarks)) {

@@ -1,6 +1,6 @@
 /** Puts views in the place of the cluster stage, or beside it. Parts share this place: the last to open is shown. */
 import { byId, el } from '../ui/dom.js';
-import { ViewHost } from './host.js';
+import { OnDemand } from '../ui/on-demand.js';
 
 /** @import { Composition } from './types.js' */
 
@@ -9,7 +9,7 @@ import { ViewHost } from './host.js';
  * @type {Map<string, Composition>}
  */
 const compositions = new Map();
-/** @type {ViewHost | undefined} */
+/** @type {OnDemand<typeof import('./host.js'), import('./host.js').ViewHost> | undefined} */
 let host;
 
 /**
@@ -21,16 +21,28 @@ let host;
 export function showViews(app, owner, composition) {
   if (composition) compositions.set(owner, composition);
   else if (!compositions.delete(owner)) return;
-  if (!host) {
-    const element = el('section', { id: 'views' });
-    byId('stage').after(element);
-    // A click on a node does what it does on the stage.
-    element.addEventListener('click', ({ target }) => {
-      const node = /** @type {Element} */ (target).closest('[data-node][data-truth]')?.getAttribute('data-node');
-      if (node && !app.beside) app.press('strike', Number(node));
-    });
-    host = new ViewHost(element, app);
-  }
+  host ??= new OnDemand(
+    () => import('./host.js'),
+    ({ ViewHost }) => new ViewHost(addElement(app), app),
+  );
+  if (host.value) present(host.value);
+  else host.loadInBackground(app).then(() => host?.value && present(host.value));
+}
+
+/** @param {import('../app.js').App} app */
+function addElement(app) {
+  const element = el('section', { id: 'views' });
+  byId('stage').after(element);
+  // A click on a node does what it does on the stage.
+  element.addEventListener('click', ({ target }) => {
+    const node = /** @type {Element} */ (target).closest('[data-node][data-truth]')?.getAttribute('data-node');
+    if (node && !app.beside) app.press('strike', Number(node));
+  });
+  return element;
+}
+
+/** @param {import('./host.js').ViewHost} viewHost */
+function present(viewHost) {
   const { views = [], stage = 0, tab, ...options } = shownViews() ?? {};
   const { dataset, style } = document.documentElement;
   const mode = stage > 0 ? 'beside' : 'alone';
@@ -39,7 +51,7 @@ export function showViews(app, owner, composition) {
   style.setProperty('--stage-share', String(stage));
   byId('views').role = tab ? 'tabpanel' : null;
   byId('views').setAttribute('aria-labelledby', tab ?? 'sentence');
-  host.show(views, options);
+  viewHost.show(views, options);
 }
 
 /** Returns the views that are in the stage's place now, if any. */

@@ -301,6 +301,8 @@ export default {
     broken: 'Dieser Lauf bringt die Engine immer wieder zum Absturz. Leg einem Fehlerbericht seinen Link oder seine Datei bei.',
     busy: 'Die Engine rechnet seit einigen Sekunden. Vielleicht ist der Lauf zu groß für diesen Rechner. Du kannst warten oder abbrechen.',
     revived: 'Die Engine wurde neu gestartet und hat deinen Lauf wiederhergestellt. Nichts ging verloren.',
+    notLoaded: (/** @type {string} */ cause) =>
+      `Dieser Teil der Seite konnte nicht geladen werden (${cause}). Prüfe deine Verbindung und lade die Seite neu.`,
   },
 
   number: {

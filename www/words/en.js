@@ -322,6 +322,8 @@ export default {
     broken: 'This run keeps crashing the engine. To report the bug, include the run’s link or file.',
     busy: 'The engine has been busy for several seconds. This run may be too large for this computer. You can wait or cancel.',
     revived: 'The engine restarted and restored your run. Nothing was lost.',
+    notLoaded: (/** @type {string} */ cause) =>
+      `This part of the page could not be loaded (${cause}). Check your connection, then reload the page.`,
   },
 
   /** The number in the middle, and what it counts. */

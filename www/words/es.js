@@ -303,6 +303,8 @@ export default {
     broken: 'El motor falla una y otra vez con esta prueba. Para informar del error, adjunta su enlace o archivo.',
     busy: 'El motor lleva unos segundos ocupado con esta prueba. Puede que sea demasiado para esta máquina: espera, o vuelve atrás.',
     revived: 'Hubo que arrancar el motor otra vez. Tu prueba está donde estaba, y no se ha perdido nada.',
+    notLoaded: (/** @type {string} */ cause) =>
+      `No se pudo cargar esta parte de la página (${cause}). Comprueba tu conexión y vuelve a cargar la página.`,
   },
 
   number: {

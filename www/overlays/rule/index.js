@@ -1,5 +1,5 @@
 /** "Show the rule": once the opening's first update has spread, puts the Code view beside the stage. */
-import { defaultNode } from '../../views/code.js';
+import { failLoad } from '../../ui/on-demand.js';
 import { showViews } from '../../views/stage-views.js';
 import { words } from '../../words/words.js';
 
@@ -28,7 +28,8 @@ export default (app) => {
         place: 'deck',
         can: isOffered,
         name: () => (node ? 'hideRule' : 'showRule'),
-        act() {
+        async act() {
+          const { defaultNode } = await import('../../views/code.js').catch(failLoad);
           follow(node ? 0 : app.view.selected || defaultNode(app.run.shown));
           app.say(node ? words.code.sameRule(node) : '', [node]);
         },

@@ -1,13 +1,12 @@
 /** My cluster: a configuration goes in, and what that cluster would do comes out. Nothing of it leaves the browser. */
-import { Panel } from './panel.js';
+import { OnDemand } from '../../ui/on-demand.js';
 import { readAddress } from './address.js';
 import { loadSession } from './session.js';
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
-  /** Made when it is first wanted. @type {Panel | null} */
-  let panel = null;
-  const open = (/** @type {ReturnType<typeof readAddress>} */ link) => (panel ??= new Panel(app)).open(link);
+  const panel = new OnDemand(() => import('./panel.js'), ({ Panel }) => new Panel(app));
+  const open = async (/** @type {ReturnType<typeof readAddress>} */ link) => (await panel.load()).open(link);
   const wasOpen = () => loadSession()?.openAt === location.hash;
   return {
     actions: {
@@ -15,7 +14,7 @@ export default (app) => {
     },
     routes: { cluster: (hash) => open(wasOpen() ? undefined : readAddress(hash)).then(() => true) },
     started() {
-      if (!panel && wasOpen()) open(undefined);
+      if (!panel.value && wasOpen()) app.gate.now('cluster');
     },
   };
 };

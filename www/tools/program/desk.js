@@ -15,6 +15,7 @@ import { Editor } from './editor.js';
 import { Moment } from './moment.js';
 import { explanation, results, sizeNote } from './results.js';
 import { rulesPanel } from './rules.js';
+import { Stepper } from './stepper.js';
 import { Trials } from './trials.js';
 import { hashOf, holdsProgram } from './travel.js';
 import { versionMenu } from './versions.js';
@@ -37,7 +38,7 @@ export class Desk {
   #foot = el('div', { className: 'bar' });
   #right = el('section', { className: 'trials', hidden: true });
   #moment;
-  #stepper;
+  stepper;
   #editor;
   #trials;
   #classroom;
@@ -74,17 +75,14 @@ export class Desk {
     isReproducible: () => this.#app.setup.program !== this.#editor.text,
     leave: () => {
       this.#show(false);
-      this.#stepper.close();
+      this.stepper.close();
       this.#trials.stop();
     },
   };
 
-  /**
-   * @param {import('../../app.js').App} app
-   * @param {import('./stepper.js').Stepper} stepper
-   */
-  constructor(app, stepper) {
-    this.#stepper = stepper;
+  /** @param {import('../../app.js').App} app */
+  constructor(app) {
+    this.stepper = new Stepper(app);
     this.#app = app;
     const host = el('div', { className: 'editor' });
     this.#left.append(this.#bar, host, this.#foot);
@@ -240,7 +238,7 @@ export class Desk {
   #clearResults() {
     if (this.#trials.busy) this.#trials.stop();
     [this.#verdicts, this.#problem, this.#note] = [[], '', ''];
-    this.#stepper.close();
+    this.stepper.close();
     this.#paint();
   }
 
@@ -328,7 +326,7 @@ export class Desk {
       run.history.commands.join() === tested
         ? { title: words.stepper.failed(verdict.label), detail: `${explanation(verdict)} ${note}`.trim() }
         : { title: FILE, detail: '' };
-    await this.#stepper.open({ heading, edit: (line) => this.#editor.focusLine(line) }, [verdict.call]);
+    await this.stepper.open({ heading, edit: (line) => this.#editor.focusLine(line) }, [verdict.call]);
   }
 
   /** Opens the run on the stage in the stepper, or a new run if the program has changed. */
@@ -343,7 +341,7 @@ export class Desk {
       queries.splice(0, 1, { node: 1, at: 0, direction: 'next', focus }, { node: 1, at: 0 });
     }
     const heading = () => ({ title: FILE, detail: '' });
-    await this.#stepper.open({ heading, edit: (line) => this.#editor.focusLine(line) }, queries);
+    await this.stepper.open({ heading, edit: (line) => this.#editor.focusLine(line) }, queries);
   }
 
   /** Puts the program into the page's address. */

@@ -1,14 +1,14 @@
 /** Write the node yourself: twenty lines of Python that the engine runs at every node, and faults judge. */
-import { Desk } from './desk.js';
-import { Stepper } from './stepper.js';
+import { OnDemand } from '../../ui/on-demand.js';
 import { solutionIn } from './travel.js';
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
-  const stepper = new Stepper(app);
-  const desk = new Desk(app, stepper);
+  const editor = new OnDemand(() => import('./desk.js'), ({ Desk }) => new Desk(app));
   /** @param {string} hash */
   async function openAddress(hash) {
+    const desk = await editor.load();
+    if (hash !== location.hash) return false;
     try {
       await desk.open(await solutionIn(hash));
     } catch (error) {
@@ -19,22 +19,38 @@ export default (app) => {
   }
   return {
     actions: {
-      program: { keys: ['h'], needs: 'turn', place: 'more', on: () => desk.isOpen, act: () => (desk.isOpen ? desk.close() : desk.open()) },
-      stepProgram: { act: (_, move) => stepper.move(move) },
-      editProgram: { needs: 'turn', act: (_, source) => desk.openExample(source) },
+      program: {
+        keys: ['h'],
+        needs: 'turn',
+        place: 'more',
+        on: () => editor.value?.isOpen ?? false,
+        async act() {
+          const desk = await editor.load();
+          return desk.isOpen ? desk.close() : desk.open();
+        },
+      },
+      stepProgram: { act: (_, move) => editor.value?.stepper.move(move) },
+      editProgram: { needs: 'turn', act: async (_, source) => (await editor.load()).openExample(source) },
     },
     routes: { editor: openAddress },
-    files: { program: (text) => desk.openProgram(text), challenge: (text) => desk.openChallenge(text) },
-    opened: () => stepper.reset(),
-    headline: () => stepper.caption,
-    key: (event) => stepper.key(event),
+    files: {
+      program: async (text) => (await editor.load()).openProgram(text),
+      challenge: async (text) => (await editor.load()).openChallenge(text),
+    },
+    opened() {
+      // The Code view of a program is the stepper, with or without the editor.
+      if (app.protocol.name === 'program') editor.loadInBackground(app);
+      editor.value?.stepper.reset();
+    },
+    headline: () => editor.value?.stepper.caption ?? '',
+    key: (event) => editor.value?.stepper.key(event) ?? false,
     paint() {
-      desk.paint();
-      stepper.paint();
+      editor.value?.paint();
+      editor.value?.stepper.paint();
     },
     async read() {
-      await Promise.all([desk.read(), stepper.read()]);
+      await Promise.all([editor.value?.read(), editor.value?.stepper.read()]);
     },
-    restyle: () => desk.restyle(),
+    restyle: () => editor.value?.restyle(),
   };
 };

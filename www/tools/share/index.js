@@ -1,11 +1,10 @@
 /** A run travels: as a link, as a code to scan, as a file; and what arrives so is shown. */
 import { el } from '../../ui/dom.js';
-import { screenFigures } from '../../views/slides/panels.js';
+import { failLoad, OnDemand } from '../../ui/on-demand.js';
 import { percent, translated, words } from '../../words/words.js';
 import { standingOf, unpack } from '../../session/link.js';
 import { lookAs } from '../../session/seen.js';
 import { described } from './shape.js';
-import { Share } from './share.js';
 
 /** @import { App } from '../../app.js' */
 
@@ -39,7 +38,7 @@ async function openText(app, text, keepAddress, hasLines = true) {
 export default (app) => {
   const dialog = el('dialog', { id: 'share', 'aria-labelledby': 'share-title' });
   document.body.append(dialog);
-  const share = new Share(dialog, app);
+  const share = new OnDemand(() => import('./share.js'), ({ Share }) => new Share(dialog, app));
   /**
    * @param {string | null} text
    * @param {boolean} [hasLines]
@@ -56,9 +55,9 @@ export default (app) => {
         keys: ['l'],
         needs: 'turn',
         place: 'top',
-        act({ session }, /** @type {import('../../app.js').Shared | undefined} */ shared) {
+        async act({ session }, /** @type {import('../../app.js').Shared | undefined} */ shared) {
           session.pause();
-          return share.open(shared);
+          return (await share.load()).open(shared);
         },
       },
     },
@@ -67,6 +66,6 @@ export default (app) => {
       settings: () => openLinked(described(new URLSearchParams(location.search), app.catalog), false),
     },
     files: { scenario: (text) => openText(app, text, false) },
-    figures: async () => screenFigures(app),
+    figures: async () => (await import('../../views/slides/panels.js').catch(failLoad)).screenFigures(app),
   };
 };

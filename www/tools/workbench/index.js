@@ -1,342 +1,72 @@
-/** The workbench: settings on the left, view tabs and the timeline in the middle, events and details on the right. */
-import { el } from '../../ui/dom.js';
+/** The workbench's actions and exports. Its columns and views load when it is first opened. */
 import { csv, logText, textFile } from '../../ui/files.js';
-import { button, keepFocus, named } from '../../ui/ui.js';
-import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
-import { eventList } from '../../views/event-list.js';
-import { ViewHost } from '../../views/host.js';
-import { headline, words } from '../../words/words.js';
-import { BeliefSheet } from './beliefs.js';
-import { COSTS, perNode } from './costs.js';
+import { OnDemand } from '../../ui/on-demand.js';
+import { words } from '../../words/words.js';
 import { DEEDS, ownDeeds } from './deeds.js';
-import { fieldOf, formOf } from './fields.js';
-import { figuresOf } from './figures.js';
-import { renderLegend } from './legend.js';
-import { Log } from './log.js';
-import { lookFields } from './looks.js';
-import { messageSentence, messageSheet } from './message.js';
-import { nodeSheet } from './node.js';
-import { isOpen, show, toggle, wasOpen } from './open.js';
+import { isOpen, toggle, wasOpen } from './open.js';
 import { Settings } from './settings.js';
-import { SpreadView } from './spread.js';
-import { Tabs } from './tabs.js';
-import { Timeline } from './timeline.js';
 
-/** @import { App } from '../../app.js' */
-/** @typedef {'events' | 'actions' | 'colors' | 'costs' | 'log' | 'node' | 'beliefs'} Sheet */
+/** @import { App, Hooks } from '../../app.js' */
 
-/** Up to so many nodes of one zone stand in a ring, with the number in its middle. */
-const RING = 60;
-/** Gauges are sampled by replay, so above this size the small chart shows the spread, which costs nothing. */
-const MAX_NODES_FOR_SMALL_GAUGE = 100;
-const EVENTS = 12;
-
-class Workbench {
-  /** What the right column shows. @type {Sheet} */
-  #sheet = 'events';
-  #showsAllSettings = false;
-  #app;
-  #side = el('div', { className: 'sheet' });
-  #detail = el('div', { className: 'sheet' });
-  #chart = el('div', { id: 'curve' });
-  #right = el('aside', { className: 'details' }, this.#detail, this.#chart);
-  #sheetButtons = el('div', { className: 'group' });
-  #number = el('p', { className: 'count' });
-  #settings;
-  #log;
-  #beliefs;
-  #colors = el('div', { id: 'legend' });
-  #spread;
-  #tabs;
-  #chartHost;
-  #timeline;
-  /** @type {import('../../engine/types.js').Series | null} */
-  #series = null;
-  /** @type {import('./node.js').Inside | null} */
-  #inside = null;
-  /** What was said of the followed message. */
-  #told = '';
-
-  /** @param {App} app */
-  constructor(app) {
-    this.#app = app;
-    this.#settings = new Settings(app);
-    this.#log = new Log(app);
-    this.#log.hold(this.#detail);
-    this.#beliefs = new BeliefSheet(app);
-    const time = el('section', { id: 'timeline', className: 'timeline', 'aria-label': words.workbench.time });
-    app.region('side').append(this.#side);
-    app.region('side').after(this.#right);
-    app.region('foot').append(el('div', { className: 'workbench' }, this.#number, time, this.#sheetButtons));
-    for (const column of [this.#side, this.#detail]) column.addEventListener('mousedown', keepFocus);
-    this.#spread = new SpreadView(app);
-    this.#tabs = new Tabs(app, this.#spread);
-    this.#chartHost = new ViewHost(this.#chart, app);
-    this.#timeline = new Timeline(time, app);
-    app.session.modes.set('workbench', wasOpen());
-  }
-
-  /** @returns {import('../../app.js').Hooks['actions']} */
-  get actions() {
-    return {
-      ...DEEDS,
-      ...ownDeeds(this.#app),
-      workbench: { keys: ['s'], needs: 'nothing', place: 'wide', on: isOpen, act: toggle },
-      /** Looks inside the selected node, or at the followed message. A message is told of over the stage, too: for that alone nothing opens. */
-      inspect: {
-        needs: 'picture',
-        act: (app, opens = true) => {
-          if (opens) show(app, true);
-          if (opens || app.run.tracked) this.#unfold('node');
-          if (opens) this.#raise(this.#right);
-          app.refresh();
-        },
-      },
-      /** Opens the State tab on the given node, or else on the followed message. */
-      showState: {
-        needs: 'picture',
-        act: (_, node = '') => {
-          this.#tabs.options.values.focus = String(node);
-          this.#tabs.select('state');
-          this.#raise(null);
-        },
-      },
-      toggleLink: { commands: true, act: (_, a, b) => this.#tabs.toggleLink(a, b) },
-      letGo: { needs: 'picture', act: (app) => app.track(null) },
-      /** What comes is another story: the curve compares it with nothing that was. */
-      forgetRuns: { needs: 'nothing', act: () => this.#spread.forget() },
-    };
-  }
-
-  /** @returns {import('../../actions/gate.js').Overrides} */
-  get overrides() {
-    return { any: { newRun: { due: () => this.#settings.isPending, act: () => this.#newRun() } } };
-  }
-
-  /** A refusal stands at its field: there it must be seen. */
-  async #newRun() {
-    if (await this.#settings.submit()) return;
-    show(this.#app, true);
-    this.#showSettings(true);
-    this.#raise(this.#app.region('side'));
-  }
-
-  /** @param {boolean} all */
-  #showSettings(all) {
-    this.#showsAllSettings = all;
-    this.#app.refresh();
-  }
-
-  /**
-   * On a phone, shows one column as a bottom sheet.
-   * @param {HTMLElement | null} column
-   */
-  #raise(column) {
-    const raised = matchMedia('(max-aspect-ratio: 3/4)').matches ? column : null;
-    for (const one of [this.#app.region('side'), this.#right]) one.classList.toggle('raised', one === raised);
-  }
-
-  /**
-   * @param {HTMLElement | null} column
-   * @param {string} text
-   */
-  #raiseButton(column, text) {
-    return html`<button type="button" class="button phone-only" @click=${() => this.#raise(column)}>${text}</button>`;
-  }
-
-  /** @param {Sheet} sheet */
-  #unfold(sheet) {
-    this.#sheet = sheet;
-    this.#app.refresh();
-  }
-
-  opened() {
-    this.#settings.forget();
-    this.#inside = null;
-    if (this.#sheet === 'node' || this.#sheet === 'beliefs') this.#sheet = 'events';
-    this.#spread.nextRun();
-  }
-
-  frame() {
-    if (isOpen(this.#app)) this.#timeline.move();
-  }
-
-  paint() {
-    const { shown, zones } = this.#app.run;
-    this.#tellMessage();
-    this.#app.numberAside = isOpen(this.#app) && (shown.nodes > RING || (zones.at(-1) ?? 1) > 1);
-    this.#paintViews();
-    if (!isOpen(this.#app)) return;
-    this.#timeline.update();
-    this.#number.textContent = this.#app.numberAside ? numberOf(shown) : '';
-    if (this.#sheet === 'colors') renderLegend(this.#colors, this.#app);
-    const say = words.workbench;
-    const close = this.#raiseButton(null, say.close);
-    this.#right.dataset.sheet = this.#sheet;
-    this.#right.ariaLabel = say.details;
-    render([close, this.#showsAllSettings ? this.#allSettings() : this.#mainSettings()], this.#side);
-    render([close, this.#content()], this.#detail);
-    const settings = this.#raiseButton(this.#app.region('side'), say.settings);
-    render([settings, this.#raiseButton(this.#right, words.eventList.title)], this.#sheetButtons);
-  }
-
-  /** Presenting keeps the selected view; lessons and the editor bring their own. */
-  #paintViews() {
-    const active = isOpen(this.#app) && !this.#app.session.modes.has('lesson', 'writing', 'embed');
-    if (active) this.#tabs.paint();
-    else this.#tabs.hide();
-    const hidden = !active || this.#sheet !== 'events' || this.#tabs.selected === 'chart';
-    this.#chart.toggleAttribute('hidden', hidden);
-    if (hidden) return this.#chartHost.show([]);
-    const { run, beside } = this.#app;
-    const hasGauge = run.shown.nodes <= MAX_NODES_FOR_SMALL_GAUGE && !beside;
-    const spec = hasGauge ? this.#tabs.options.spec('chart') : { kind: 'spread' };
-    this.#chartHost.show([spec], { kinds: { spread: this.#spread } });
-  }
-
-  /** What comes of the followed message is said whenever it changes. */
-  #tellMessage() {
-    const told = messageSentence(this.#app);
-    if (told && told !== this.#told) this.#app.say(told);
-    this.#told = told;
-  }
-
-  #content() {
-    const back = html`<button type="button" class="button small back" @click=${() => this.#unfold('events')}>${words.workbench.back}</button>`;
-    switch (this.#sheet) {
-      case 'actions': return html`${back}${this.#allActions()}`;
-      case 'colors': return html`${back}<h2>${words.workbench.colors}</h2>${this.#fields(['color', 'arrange'])}${this.#colors}`;
-      case 'costs': return html`${back}${this.#allCosts()}`;
-      case 'log': return html`${back}${this.#log.sheet()}`;
-      case 'beliefs': return html`${back}${this.#beliefs.element}`;
-      case 'node': return html`${back}${messageSheet(this.#app)}${this.#inside ? nodeSheet(this.#app, this.#inside) : html`<p class="hint">${words.inspector.hint}</p>`}`;
-      default: return this.#events();
-    }
-  }
-
-  #events() {
-    const say = words.workbench;
-    return html`<header><h2>${words.eventList.title}</h2>${this.#link('log', words.log.title)}</header>
-      ${eventList(this.#app, EVENTS)}
-      <p class="more">${this.#link('actions', say.allActions)} ${this.#link('costs', say.statistics)}
-        ${this.#link('colors', say.colors)} ${this.#app.run.shown.believes ? this.#link('beliefs', say.beliefs) : nothing}</p>`;
-  }
-
-  /** @param {string[]} names */
-  #fields(names) {
-    const all = [...this.#settings.fields, ...lookFields(this.#app)];
-    const fields = names.flatMap((name) => all.find((field) => field.name === name) ?? []);
-    return fields.map((field) => fieldOf(field, (name, value) => this.#change(name, value)));
-  }
-
-  #mainSettings() {
-    // A real cluster has no simulated settings.
-    const names = this.#app.session.isIn('real') ? [] : this.#settings.mainNames;
-    return html`<div class="overview">${this.#fields([...names, 'speed'])}<p class="error">${this.#settings.problem}</p>
-      <button type="button" class="button" @click=${() => this.#showSettings(true)}>${words.workbench.allSettings}</button></div>`;
-  }
-
-  /** @param {Sheet} sheet @param {string} text */
-  #link = (sheet, text) => html`<button type="button" class="link" data-sheet=${sheet} @click=${() => this.#unfold(sheet)}>${text}</button>`;
-
-  /** What one sees changes at once; the rest is the settings' to judge. @param {string} name @param {string} value */
-  #change(name, value) {
-    const { view } = this.#app;
-    if (name === 'color') Object.assign(view, { color: value, eyes: 0 });
-    else if (name === 'arrange') view.arrange = value;
-    else if (name === 'speed') return this.#app.press('speed', Number(value));
-    else return this.#settings.change(name, value);
-    return this.#app.refresh();
-  }
-
-  #allSettings() {
-    const settings = this.#settings;
-    const submit = (/** @type {Event} */ event) => {
-      event.preventDefault();
-      this.#app.press('newRun');
-    };
-    return html`<button type="button" class="button small back" @click=${() => this.#showSettings(false)}>${words.workbench.mainSettings}</button>
-      <form novalidate @submit=${submit}><h2>${words.workbench.settings}</h2><p class="error">${settings.problem}</p>
-      ${formOf(settings.fields, (name, value) => settings.change(name, value), () => settings.roll())}
-      <button type="submit" hidden></button></form>`; // for the Enter key: the deck has the one that is seen
-  }
-
-  /** Whatever would do something now and has no button elsewhere: first what changes the cluster. */
-  #allActions() {
-    const { gate } = this.#app;
-    const isRemote = (/** @type {readonly string[]} */ keys) => keys.some((key) => key.startsWith('Page') || key === 'Escape');
-    const isListed = (/** @type {import('../../actions/gate.js').Action} */ { place, keys, tool }) => !place && (tool || (keys && !isRemote(keys)));
-    const names = gate.names.filter((name) => isListed(gate.actions[name]) && gate.can(name))
-      .sort((one, other) => Number(gate.actions[other].commands ?? false) - Number(gate.actions[one].commands ?? false));
-    return html`<h2>${words.workbench.actions}</h2><dl class="facts">${names.map((name) => html`<dt>${button(this.#app, name, { look: 'small' })}</dt><dd>${named(this.#app, name)[1]}</dd>`)}</dl>`;
-  }
-
-  #costs() {
-    const { shown } = this.#app.run;
-    const series = this.#series;
-    if (!series) return nothing;
-    const rows = COSTS.filter(({ where }) => where?.(shown) ?? true);
-    const beside = this.#app.beside?.run.shown;
-    return html`<dl class="costs">${rows.map(({ name, value }) => html`<dt title=${words.costs.each[name][1]}>${words.costs.each[name][0]}</dt>
-      <dd>${value(shown, series)}${beside ? html` <small>${value(beside, series)}</small>` : nothing}</dd>`)}</dl>`;
-  }
-
-  #allCosts() {
-    const { shown } = this.#app.run;
-    const say = words.costs;
-    return html`<h2>${words.workbench.statistics}</h2>${this.#costs()}
-      <h3>${say.perNode}</h3><table class="known" aria-label=${say.perNodeTable}><thead><tr>${say.heads.map((head) => html`<th>${head}</th>`)}</tr></thead>
-      <tbody>${this.#series ? perNode(shown, this.#series).map(({ name, values }) => html`<tr><th>${name}</th>${values.map((value) => html`<td>${value}</td>`)}</tr>`) : nothing}</tbody></table>`;
-  }
-
-  async read() {
-    if (!isOpen(this.#app)) return;
-    const { client, view, journal } = this.#app;
-    this.#series = await client.ask('series');
-    this.#spread.record(this.#series);
-    this.#tabs.options.catalog = await client.ask('reports');
-    const { selected } = view;
-    if (this.#sheet === 'node' && selected) {
-      const [inside, mind] = await Promise.all([client.ask('inspect', selected), client.ask('mind', selected)]);
-      const last = journal.lines.findLast(({ node, kind }) => node === selected && !/useful|redundant|message|lost|refused|command/.test(kind));
-      this.#inside = { view: inside, mind, last };
-    }
-    if (this.#sheet === 'beliefs') await this.#beliefs.update();
-  }
-
-  figures() {
-    return figuresOf(this.#app, this.#tabs.options, this.#spread);
-  }
-
-  /** @returns {ReturnType<NonNullable<import('../../app.js').Hooks['exports']>>} */
-  exports() {
-    const { client, run, journal } = this.#app;
-    return [
-      { label: words.share.table, ending: '.csv', make: async () => textFile(csv(await client.ask('series'), run.shown.interval), 'text/csv') },
-      { label: words.share.log, ending: '-log.txt', make: async () => textFile(logText(await journal.from(0))) },
-    ];
-  }
-
-}
-
-/** In the words that the stage has for it. @param {import('../../engine/types.js').Frame} frame */
-function numberOf(frame) {
-  const { knows, up, watched_says: says } = frame;
-  if (frame.updates === 0 || frame.estimates.length > 0) return headline(frame);
-  return `${words.number.of(knows, up)} ${says ? words.number.say(knows, says) : words.number.know(knows)}`;
-}
+/**
+ * @param {App} app
+ * @returns {ReturnType<NonNullable<Hooks['exports']>>}
+ */
+const exportsOf = ({ client, run, journal }) => [
+  {
+    label: words.share.table,
+    ending: '.csv',
+    make: async () => textFile(csv(await client.ask('series'), run.shown.interval), 'text/csv'),
+  },
+  { label: words.share.log, ending: '-log.txt', make: async () => textFile(logText(await journal.from(0))) },
+];
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
-  const workbench = new Workbench(app);
+  const settings = new Settings(app);
+  const workbench = new OnDemand(
+    () => import('./workbench.js'),
+    ({ Workbench }) => new Workbench(app, settings),
+  );
+
+  async function newRun() {
+    if (!(await settings.submit())) (await workbench.load()).showProblems();
+  }
+
   return {
-    actions: workbench.actions,
-    overrides: workbench.overrides,
-    opened: () => workbench.opened(),
-    frame: () => workbench.frame(),
-    paint: () => workbench.paint(),
-    read: () => workbench.read(),
-    figures: () => workbench.figures(),
-    exports: () => workbench.exports(),
+    actions: {
+      ...DEEDS,
+      ...ownDeeds(app),
+      workbench: {
+        keys: ['s'],
+        needs: 'nothing',
+        place: 'wide',
+        on: isOpen,
+        act: () => workbench.load().then(() => toggle(app)),
+      },
+      /** Looks inside the selected node, or at the followed message, which gets a caption even while this is closed. */
+      inspect: {
+        needs: 'picture',
+        act: async (_, opens = true) => (opens || app.run.tracked) && (await workbench.load()).inspect(opens),
+      },
+      showState: { needs: 'picture', act: (_, node) => workbench.value?.showState(node) },
+      toggleLink: { commands: true, act: async (_, a, b) => (await workbench.load()).toggleLink(a, b) },
+      letGo: { needs: 'picture', act: () => app.track(null) },
+      forgetRuns: { needs: 'nothing', act: () => workbench.value?.forgetRuns() },
+    },
+    overrides: { any: { newRun: { due: () => settings.isPending, act: newRun } } },
+    async prepare() {
+      if (wasOpen()) await workbench.loadInBackground(app);
+      if (wasOpen() && workbench.value) app.session.modes.set('workbench', true);
+    },
+    opened() {
+      settings.forget();
+      workbench.value?.opened();
+    },
+    frame: () => workbench.value?.frame(),
+    paint: () => workbench.value?.paint(),
+    read: async () => workbench.value?.read(),
+    figures: async () => (await workbench.load()).figures(),
+    exports: () => exportsOf(app),
   };
 };

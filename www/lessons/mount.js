@@ -1,0 +1,60 @@
+/** The lessons: a strip at the stage's foot, the answer as a picture, the list of all lessons, and a second window for whoever speaks. */
+import { keepFocus } from '../ui/ui.js';
+import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
+import { Board } from './board.js';
+import { pressKey } from './keys.js';
+import { Lessons } from './lessons.js';
+import { Menu } from './menu.js';
+import { Speaker } from './speaker.js';
+import { stepFigure } from './step-figure.js';
+import { stepMarks } from './step-marks.js';
+import { coming, strip } from './strip.js';
+import { wordsOf } from './takes.js';
+import { Teaching } from './teaching.js';
+
+/**
+ * @param {import('../app.js').App} app
+ * @param {HTMLElement} host The strip's element.
+ */
+export function mountLessons(app, host) {
+  host.addEventListener('mousedown', keepFocus);
+  const lessons = new Lessons(app, () => menu.open());
+  const teaching = new Teaching(app, lessons);
+  const menu = new Menu((id) => lessons.open(id), app, teaching);
+  const speaker = new Speaker(app, lessons);
+  const board = new Board(app, lessons);
+
+  const isBusy = () => lessons.track?.runs ?? lessons.coming !== '';
+
+  function paint() {
+    const { track } = lessons;
+    lessons.update();
+    app.session.modes.set('lesson', track ? !track.strayed : lessons.coming !== '');
+    host.hidden = !track && !lessons.coming;
+    host.ariaBusy = String(isBusy());
+    host.dataset.step = track && !track.moving ? `${track.lesson.id}/${track.place + 1}` : '';
+    host.classList.toggle('asks', lessons.asks);
+    host.classList.toggle('urged', lessons.asks && lessons.urged && track?.guess === null);
+    host.setAttribute('aria-label', track ? wordsOf(track.lesson).name : lessons.coming);
+    const isOnTrack = track?.strayed === false;
+    render(html`<p class="lesson-result" dir="auto" aria-live="polite">${isOnTrack && track.result ? track.result : nothing}</p>
+      <div class="strip" aria-live="polite">${track ? strip(lessons, track) : coming(lessons.coming)}</div>
+      ${isOnTrack ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}`, host);
+    board.update();
+    speaker.update();
+  }
+
+  return {
+    lessons,
+    teaching,
+    menu,
+    speaker,
+    key: (/** @type {import('../ui/keys.js').KeyPress} */ event) => pressKey(lessons, event, app.session.isIn('free')),
+    paint,
+    frame() {
+      lessons.keepPace();
+      if (host.ariaBusy !== String(isBusy())) app.refresh(); // What Next does changes when a step ends.
+    },
+    figures: () => (lessons.track?.strayed === false ? [stepFigure({ track: lessons.track, app })] : []),
+  };
+}

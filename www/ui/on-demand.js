@@ -1,0 +1,63 @@
+/** Loads large parts of the page when they are first needed. */
+import { words } from '../words/words.js';
+
+/** Code could not be loaded. The message is for the user. */
+export class LoadError extends Error {}
+
+/**
+ * Throws a `LoadError`, for the `catch` of an `import()`.
+ * @param {Error} cause
+ * @returns {never}
+ */
+export function failLoad(cause) {
+  throw new LoadError(words.notice.notLoaded(cause.message), { cause });
+}
+
+/**
+ * An object that is created once, after its module has loaded.
+ * @template Module, Value
+ */
+export class OnDemand {
+  /**
+   * Undefined until it has loaded.
+   * @type {Value | undefined}
+   */
+  value;
+  #importModule;
+  #create;
+  /** @type {Promise<Value> | undefined} */
+  #loading;
+
+  /**
+   * @param {() => Promise<Module>} importModule
+   * @param {(module: Module) => Value} create
+   */
+  constructor(importModule, create) {
+    this.#importModule = importModule;
+    this.#create = create;
+  }
+
+  /** Callers resume in the order of their calls. Rejects with a `LoadError` if the module cannot be loaded. */
+  load() {
+    this.#loading ??= this.#importModule().then((module) => {
+      this.value = this.#create(module);
+      return this.value;
+    }, failLoad);
+    return this.#loading;
+  }
+
+  /**
+   * Starts loading for a caller that cannot wait. Repaints the page afterward, or shows the failure once.
+   * @param {Pick<import('../app.js').App, 'refresh' | 'notice'>} app
+   */
+  async loadInBackground(app) {
+    if (this.#loading) return;
+    try {
+      await this.load();
+      app.refresh();
+    } catch (error) {
+      if (!(error instanceof LoadError)) throw error;
+      app.notice.show(error.message, []);
+    }
+  }
+}
