@@ -9,6 +9,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { MIN_VERSIONS } from '../www/ui/browser-support.js';
+import { chunksOf } from './chunks.mjs';
 import { inlined } from './inline.mjs';
 import { notices } from './notices.mjs';
 
@@ -16,25 +17,34 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 
 const BROWSERS = Object.entries(MIN_VERSIONS).map(([name, version]) => name.toLowerCase() + version);
 
-/** A data block with the gzipped data: a third of its size, and no script parser reads it. @param {string} name @param {string | Buffer} data */
-const packed = (name, data) => `  <script type="text/plain" id="packed-${name}">${gzipSync(data, { level: 9 }).toString('base64')}</script>\n`;
+const OPTIONS = {
+  absWorkingDir: root,
+  bundle: true,
+  minify: true,
+  charset: 'utf8',
+  write: false,
+  outdir: 'www/dist',
+  target: BROWSERS,
+  loader: { '.woff2': 'dataurl' },
+  // Modules find their neighbours by it; a bundle has none and never asks.
+  define: { 'import.meta.url': '""' },
+};
+const optionsWith = (define) => ({ ...OPTIONS, define: { ...OPTIONS.define, ...define } });
+
+/**
+ * A data block with the gzipped data: a third of its size, and no script parser reads it.
+ * @param {string} name
+ * @param {string | Buffer} data
+ * @param {string[]} [imports]
+ */
+function packed(name, data, imports = []) {
+  const base64 = gzipSync(data, { level: 9 }).toString('base64');
+  return `  <script type="text/plain" id="packed-${name}" data-imports="${imports.join(' ')}">${base64}</script>\n`;
+}
 
 /** One entry with all that it imports, as text. */
 async function bundle(entry, define = {}, target = BROWSERS) {
-  const { outputFiles } = await build({
-    absWorkingDir: root,
-    entryPoints: [entry],
-    bundle: true,
-    minify: true,
-    charset: 'utf8',
-    write: false,
-    outdir: 'www/dist',
-    format: 'iife',
-    target,
-    loader: { '.woff2': 'dataurl' },
-    // Modules find their neighbours by it; a bundle has none and never asks.
-    define: { 'import.meta.url': '""', ...define },
-  });
+  const { outputFiles } = await build({ ...optionsWith(define), entryPoints: [entry], format: 'iife', target });
   return outputFiles[0].text;
 }
 
@@ -57,14 +67,17 @@ const withPreview = (page, site) =>
 
 const builtAt = lastCommit();
 const worker = await bundle('scripts/bundle/worker.js');
-const code = await bundle('scripts/bundle/page.js', { BUILT_AT: String(builtAt) });
+const chunks = await chunksOf('scripts/bundle/page.js', optionsWith({ BUILT_AT: String(builtAt) }));
+// The entry comes last, so that a truncated download fails at once and not in the middle of a class.
+chunks.sort((a, b) => Number(a.name === 'page.js') - Number(b.name === 'page.js'));
 const wasm = await readFile(`${root}/pkg/gossip_workshop_bg.wasm`);
 // The loader must parse in browsers that are too old, in order to tell them so.
 const loader = await bundle('scripts/bundle/loader.js', { WORKER_SOURCE: JSON.stringify(worker) }, 'es2015');
 const script = `/*!\n${(await notices(root)).replaceAll('*/', '* /')}\n*/\n${loader}`;
 const hashTag = `<meta name="source-hash" content="${process.env.SOURCE_HASH ?? ''}">`;
-const index = (await readFile(`${root}/index.html`, 'utf8')).replace('<title>', `${hashTag}\n  <title>`).replace('</body>', `${packed('engine', wasm)}${packed('page', code)}$&`);
-const single = await inlined(process.env.SITE ? withPreview(index, process.env.SITE) : index, script, bundle, [code]);
+const blocks = [packed('engine', wasm), ...chunks.map(({ name, code, imports }) => packed(name, code, imports))];
+const index = (await readFile(`${root}/index.html`, 'utf8')).replace('<title>', `${hashTag}\n  <title>`).replace('</body>', `${blocks.join('')}$&`);
+const single = await inlined(process.env.SITE ? withPreview(index, process.env.SITE) : index, script, bundle, chunks.map(({ code }) => code));
 
 await mkdir(`${root}/www/dist`, { recursive: true });
 for (const [name, text] of Object.entries({ 'gossip-workshop.html': single, 'built.js': `// When the page beside this was built, for www/boot.js.\nself.builtAt = ${builtAt};\n` })) {
