@@ -18,6 +18,8 @@ const CHROMIUM = process.env.CHROMIUM || ['/usr/bin/chromium-headless-shell', '/
 
 export default defineConfig({
   testDir: 'tests/browser',
+  // Everything is plain JavaScript, which needs no transpiling.
+  build: { external: ['**/*.js'] },
   globalSetup: './tests/browser/build-site.js',
   // `cargo xtask test` sets the variable.
   forbidOnly: Boolean(process.env.TEST_EXCEPTIONS_FILE),
@@ -27,7 +29,6 @@ export default defineConfig({
   timeout: 300_000,
   expect: { timeout: 60_000 },
   reporter: [['list'], ['./tests/browser/exceptions-reporter.js']],
-  snapshotPathTemplate: '{testDir}/shots/{arg}{ext}',
   use: {
     actionTimeout: 60_000,
     viewport: { width: 1280, height: 720 },

@@ -1,18 +1,25 @@
 // Nobody is kept out: on a wall or on a phone, at any size of cluster.
-import { expectAccessible, openRun, press, test } from './fixtures.js';
+import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
 
-// A sentence that is just fading in has little contrast, for a quarter of a second.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-for (const [width, height] of [[1920, 1080], [390, 844]]) {
-  test(`axe finds nothing serious: ${width} by ${height}`, async ({ page }) => {
+test('axe finds nothing serious in the help, the menu, or the opening on a projector or a phone', async ({ page }) => {
+  await page.goto('index.html');
+  await expect(status(page)).toContainText('round');
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  await press(page, 'More');
+  await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  await press(page, 'Inject');
+  await page.getByRole('button', { name: /^Node 3,/ }).click({ modifiers: ['Shift'] });
+  for (const [width, height] of [[1920, 1080], [390, 844]]) {
     await page.setViewportSize({ width, height });
-    await page.goto('index.html');
-    await press(page, 'Inject');
-    await page.getByRole('button', { name: /^Node 3,/ }).click({ modifiers: ['Shift'] });
-    await expectAccessible(page);
-  });
-}
+    await test.step(`${width} by ${height}`, () => expectAccessible(page));
+  }
+});
 
 test('axe finds nothing serious in large clusters', async ({ page }) => {
   for (const nodes of [50, 10_000]) {

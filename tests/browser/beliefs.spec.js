@@ -1,7 +1,7 @@
 // Who believes what of whom: said by the nodes on the stage, in one node's eyes, in the sheet with its matrix, and in the log.
 import words from '../../www/words/en.js';
 import { afterCaption } from './clock.js';
-import { expect, linkTo, press, status, test } from './fixtures.js';
+import { expect, expectCaption, linkTo, press, status, test } from './fixtures.js';
 import { patternOf } from './text.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -13,14 +13,14 @@ async function stand(page, second, lines) {
   await page.goto(linkTo(`gossip 1\n${lines}\n# stands at ${second}000000 us, digest 0123456789abcdef\n`));
   // No run has that digest, and the page says so when it has come there.
   await press(page, 'Close');
-  await page.keyboard.press('s');
+  if (!(await side(page).isVisible())) await page.keyboard.press('s');
   await expect(side(page)).toBeVisible();
 }
 
 /** Ten members of which the third dies at 5 s and the seventh is frozen, so that it is wrongly suspected. */
 const TEN = 'protocol swim\nnodes 10\nseed 3\nat 5s kill 3\nat 30s freeze 7';
 
-test('a crash is found out by all, and the matrix says each cell', async ({ page }) => {
+test('a crash is found out by all, the matrix says each cell, and the stage shows what one node believes', async ({ page }) => {
   await stand(page, 28, TEN);
   await expect(status(page)).toContainText(words.status.found(1, 1));
   await expect(node(page, 3)).toHaveText(/down.*marked dead by 9/);
@@ -34,6 +34,14 @@ test('a crash is found out by all, and the matrix says each cell', async ({ page
   await expect(said).toHaveText(words.matrix.pair(1, 3, 'dead', words.state.down, false));
   for (let i = 0; i < 2; i += 1) await page.keyboard.press('ArrowDown');
   await expect(said).toHaveText(words.matrix.silent(3, words.state.down));
+
+  await node(page, 1).focus();
+  await page.keyboard.press('y');
+  await expect(sentence(page)).toContainText(patternOf(words.eyes.sees(1, ['9 alive', '1 dead'], 0)));
+  await expect(node(page, 3)).toContainText(words.eyes.says('dead', 1));
+  await node(page, 3).focus();
+  await page.keyboard.press('y');
+  await expect(sentence(page)).toContainText(words.eyes.blind(3, words.state.down));
 });
 
 test('a frozen node is wrongly suspected, and everybody sees who began', async ({ page }) => {
@@ -47,17 +55,6 @@ test('a frozen node is wrongly suspected, and everybody sees who began', async (
   await expect(side(page)).toContainText(/suspects node 7 \(local decision\), the first node to do so/);
 });
 
-test('through one node’s eyes the stage shows what it believes, and says so', async ({ page }) => {
-  await stand(page, 28, TEN);
-  await node(page, 1).focus();
-  await page.keyboard.press('y');
-  await expect(sentence(page)).toContainText(patternOf(words.eyes.sees(1, ['9 alive', '1 dead'], 0)));
-  await expect(node(page, 3)).toContainText(words.eyes.says('dead', 1));
-  await node(page, 3).focus();
-  await page.keyboard.press('y');
-  await expect(sentence(page)).toContainText(words.eyes.blind(3, words.state.down));
-});
-
 test('a large cluster is a sample, and says so', async ({ page }) => {
   await stand(page, 12, 'protocol swim\nnodes 3000\nseed 3\nset zones 3\nat 2s kill 3,1500');
   await press(page, words.workbench.beliefs);
@@ -69,16 +66,16 @@ test('who is not there yet looks like nobody who crashed, and a click lets it jo
   await expect(status(page)).toHaveText(/^round 12: 5 of 6 up, 2 not joined, [01] of 1 down detected by all nodes/);
   await expect(node(page, 8)).toContainText(words.state.notThere);
   await node(page, 8).click({ delay: 120 });
-  await expect(sentence(page)).toContainText('ode 8');
+  await expectCaption(page, /ode 8/);
   await expect(node(page, 8)).toHaveText(/^Node 8, up/);
   await page.keyboard.press('r'); // any that crashed: not the one that never was there
   await expect(node(page, 3)).toHaveText(/^Node 3, up/);
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeDisabled();
 });
 
-for (const [second, said] of [[2, words.ring.orphaned(25, 75, 5)], [14, words.ring.lost(5, 75)]]) {
-  test(`of a Redis Cluster too large for its ring to be drawn, the sentence counts the shards at ${second} s`, async ({ page }) => {
+test('of a Redis Cluster too large for its ring to be drawn, the sentence counts the shards', async ({ page }) => {
+  for (const [second, said] of [[2, words.ring.orphaned(25, 75, 5)], [14, words.ring.lost(5, 75)]]) {
     await stand(page, second, 'protocol redis\nnodes 150\nseed 1\nset node-timeout 5s\nat 1s kill 1-25,96-120');
     await afterCaption(page, (options) => expect(sentence(page)).toHaveText(said, options));
-  });
-}
+  }
+});

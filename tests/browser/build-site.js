@@ -1,5 +1,5 @@
 // Runs before the browser tests. Loading hundreds of separate modules takes longer than most tests do, so this bundles
-// them, unminified, into a site with the same entry points. Tests tagged @modules use the modules themselves.
+// them, minified, into a site with the same entry points. Tests tagged @modules use the modules themselves.
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -19,6 +19,7 @@ export default async function buildSite() {
     outdir: `${SITE}/www`,
     bundle: true,
     format: 'esm',
+    minify: true,
     loader: { '.woff2': 'dataurl' },
     // Only modules in www/engine/ resolve addresses against their own.
     banner: { js: `const ENGINE_FOLDER = new URL('/${SITE}/www/engine/', location.href);` },

@@ -13,6 +13,7 @@ const root = (page) => page.locator('html');
 async function openQuestion(page) {
   await page.goto(`index.html${QUESTION.hash}`);
   await expect(page.getByRole('radio').first()).toBeVisible();
+  await expect(caption(page)).toHaveText(QUESTION.caption);
 }
 
 async function open(page, address = 'index.html') {
@@ -95,7 +96,9 @@ test('the stage stays sharp on another screen', async ({ page }) => {
   await expect.poll(ratio).toBeCloseTo(2);
 });
 
-test("the speaker's view shows the class's choice, and survives a reload of either window @disk", async ({ page }) => {
+test("the speaker's view shows the class's choice, and survives a reload of either window @disk-only", async ({
+  page,
+}) => {
   await openQuestion(page);
   await press(page, words.top.more);
   const [speaker] = await Promise.all([page.waitForEvent('popup'), press(page, words.speaker.title)]);
@@ -115,7 +118,8 @@ test("the speaker's view shows the class's choice, and survives a reload of eith
   await expect(reopened.locator('.guess')).toBeVisible();
 });
 
-test('shortcuts work on Russian, Greek and AZERTY keyboards', async ({ page }) => {
+test('answers are chosen on Russian, Greek and AZERTY keyboards, and outlined in forced colors', async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active' });
   await openQuestion(page);
   const keys = [
     [0, { key: 'ф', code: 'KeyA' }],
@@ -127,6 +131,8 @@ test('shortcuts work on Russian, Greek and AZERTY keyboards', async ({ page }) =
     await sendKey(page, key);
     await expect(page.getByRole('radio').nth(option)).toBeChecked();
   }
+  await expect(page.locator('.option').nth(1)).toHaveCSS('outline-style', 'solid');
+  await expect(page.getByRole('button', { name: words.lesson.lock })).toHaveCSS('border-top-style', 'solid');
   await sendKey(page, { key: 'ь', code: 'KeyM' });
   await expect(page.getByRole('dialog')).toBeVisible();
 });
@@ -148,12 +154,6 @@ test('text that changes replaces its browser translation', async ({ page }) => {
   await page.keyboard.press('PageDown');
   await expect(strip).toContainText(words.lesson.step(2, 3));
   await expect(strip).not.toContainText(words.lesson.step(1, 3).toUpperCase());
-});
-
-test("a screen reader hears a node's value", async ({ page }) => {
-  await open(page);
-  await page.keyboard.press('i');
-  await expect(page.getByRole('button', { name: /^Node 1,/ })).toContainText(words.about.says(words.news[0]));
 });
 
 test('Copy link works without the clipboard API', async ({ page }) => {
@@ -226,14 +226,6 @@ test('a lesson plays in a sandboxed frame, which has no storage and no origin', 
   await lesson.locator('.option label').first().click();
   await lesson.getByRole('button', { name: words.lesson.lock }).click();
   await expect(lesson).toHaveAttribute('data-step', QUESTION.nextKey);
-});
-
-test('with forced colors, buttons and the chosen answer keep an outline', async ({ page }) => {
-  await page.emulateMedia({ forcedColors: 'active' });
-  await openQuestion(page);
-  await page.keyboard.press('2');
-  await expect(page.locator('.option').nth(1)).toHaveCSS('outline-style', 'solid');
-  await expect(page.getByRole('button', { name: words.lesson.lock })).toHaveCSS('border-top-style', 'solid');
 });
 
 test('at 200% zoom, no button of the workbench is cut off', async ({ page }) => {

@@ -1,26 +1,57 @@
-// Controls the time that the page reads, so that tests need not wait for it. Timers keep real time, so a click never
-// turns into a long press. Playwright's own clock would draw every frame that it skips.
+// Controls the time that the page reads, so that tests need not wait for it, and a slow machine changes no result.
+// Playwright's own clock would draw every frame that it skips.
 import { expect } from '@playwright/test';
 
 /**
- * Draws about 20 frames per second, because 60 take most of a core without a GPU, and adds `window.testClock`. Runs in
- * the page.
+ * Draws ten frames per second, the fewest that keep a run at its speed, and adds `window.testClock`. Runs in the page.
  */
 export function installClock() {
+  // Just over the most that the page plays in one frame, and the time after which it renews its text.
+  const FRAME_MS = 101;
   const realNow = performance.now.bind(performance);
-  const request = requestAnimationFrame;
+  const { requestAnimationFrame: realRequest, setTimeout: realTimeout } = window;
+  const callbacks = new Map();
+  let lastId = 0;
+  let isStopped = false;
   let offsetMs = 0;
-  let rate = 1;
-  let frameGapMs = 35;
-  performance.now = () => offsetMs + realNow() * rate;
-  window.requestAnimationFrame = (callback) =>
-    setTimeout(() => request((time) => callback(offsetMs + time * rate)), frameGapMs);
-  window.cancelAnimationFrame = (id) => clearTimeout(id);
+  let frameGapMs = 85;
+  let lastFrame = { realMs: -Infinity, ms: -Infinity };
+
+  function drawFrame() {
+    offsetMs += Math.max(0, lastFrame.ms + FRAME_MS - performance.now());
+    lastFrame = { realMs: realNow(), ms: performance.now() };
+    const due = [...callbacks.values()];
+    callbacks.clear();
+    for (const callback of due) callback(lastFrame.ms);
+  }
+
+  performance.now = () => offsetMs + realNow();
+  window.requestAnimationFrame = (callback) => {
+    const waitMs = Math.max(0, lastFrame.realMs + frameGapMs - realNow());
+    if (callbacks.size === 0 && !isStopped) realTimeout(() => realRequest(() => isStopped || drawFrame()), waitMs);
+    lastId += 1;
+    callbacks.set(lastId, callback);
+    return lastId;
+  };
+  window.cancelAnimationFrame = (id) => callbacks.delete(id);
+  // However long the machine stalls with the button down, a click does not turn into a long press.
+  window.setTimeout = (callback, ms, ...args) => {
+    const isPress = window.event?.type === 'pointerdown' && window.event.target.closest('#stage, #twin');
+    return realTimeout(callback, isPress ? 3_600_000 : ms, ...args);
+  };
   window.testClock = {
-    /** Triples the rate. At 30 frames per second, each frame plays 100 ms, the most that the page allows. */
+    /** Draws the same frames up to three times as fast, as far as the machine keeps up. */
     speedUp() {
-      offsetMs += realNow() * (rate - 3);
-      [rate, frameGapMs] = [3, 20];
+      frameGapMs = 20;
+    },
+    /** Draws one frame, and no more until the next call or `resume`. */
+    step() {
+      isStopped = true;
+      drawFrame();
+    },
+    resume() {
+      isStopped = false;
+      drawFrame();
     },
     /** Jumps ahead, and wakes the page as if its tab had slept. */
     skip(ms) {
@@ -31,7 +62,7 @@ export function installClock() {
 }
 
 /**
- * Makes pages that load from now on play three times as fast. Use it only where a test waits for states that last.
+ * Makes pages that load from now on play up to three times as fast. Use it only where a test waits for states that last.
  * @param {import('@playwright/test').Page} page
  */
 export const speedUpClock = (page) => page.context().addInitScript(() => window.testClock.speedUp());
@@ -42,6 +73,23 @@ export const speedUpClock = (page) => page.context().addInitScript(() => window.
  * @param {number} ms
  */
 export const skipTime = (page, ms) => page.evaluate((length) => window.testClock.skip(length), ms);
+
+/**
+ * Stops the page's frames, calls `act`, and then draws one frame at a time until `check` passes, so that it cannot miss
+ * a state that the run only passes through. The run stands in that state until `resumeClock`.
+ * @param {import('@playwright/test').Page} page
+ * @param {() => Promise<unknown>} act
+ * @param {() => Promise<unknown>} check  Must not wait.
+ */
+export async function stepUntil(page, act, check) {
+  const step = () => page.evaluate(() => window.testClock.step());
+  await step();
+  await act();
+  await expect(() => step().then(check)).toPass({ intervals: [20], timeout: 60_000 });
+}
+
+/** @param {import('@playwright/test').Page} page */
+export const resumeClock = (page) => page.evaluate(() => window.testClock.resume());
 
 /**
  * Skips time until `check` passes, for a check that waits for a passing caption to expire.

@@ -4,9 +4,8 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { expect, test } from '@playwright/test';
 import words from '../../www/words/en.js';
-import { linkTo, press, status } from './fixtures.js';
+import { expect, lenientTest as test, linkTo, press, status } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

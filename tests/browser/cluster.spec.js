@@ -1,5 +1,5 @@
 import words from '../../www/words/en.js';
-import { expect, press, status, test } from './fixtures.js';
+import { expect, expectCaption, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 test('somebody’s own settings get an answer, and their cluster goes on the stage', async ({ page }) => {
@@ -7,11 +7,15 @@ test('somebody’s own settings get an answer, and their cluster goes on the sta
   await expect(status(page)).toContainText('up');
   await press(page, 'More');
   await press(page, words.actions.cluster[0]);
+  const ten = page.getByRole('button', { name: '10', exact: true });
+  await ten.hover();
+  await page.mouse.down();
   await page.getByLabel('Settings').fill('gossip_lan {\n  probe_interval = "2s"\n  gosip_nodes = 3\n}\nencrypt = "s3cret"');
-  await press(page, '10');
   const cluster = page.getByRole('dialog', { name: 'Consul' });
-  await expect(cluster).toContainText(patternOf(words.mine.all(10, ANY)));
   await expect(cluster).toContainText('Did you mean gossip_nodes?');
+  await page.mouse.up();
+  await expect(ten, 'a choice counts although what was read moves it away under the held button').toHaveAttribute('aria-pressed', 'true');
+  await expect(cluster).toContainText(patternOf(words.mine.all(10, ANY)));
   await press(page, words.mine.keep);
   await press(page, words.mine.places.zones);
   await expect(cluster.getByRole('rowheader', { name: 'before' })).toBeVisible();
@@ -24,21 +28,7 @@ test('somebody’s own settings get an answer, and their cluster goes on the sta
   await expect(cluster.getByRole('rowheader', { name: 'before' }), 'one link compares').toBeVisible();
   await press(page, words.mine.watch);
   await expect(status(page)).toContainText('of 10');
-  await expect(page.locator('#sentence'), 'the crash, and nothing else').toContainText(/node 1 is dead/i);
-});
-
-test('a choice counts although what was read moves it away under the held button', async ({ page }) => {
-  await page.goto('');
-  await expect(status(page)).toContainText('up');
-  await press(page, 'More');
-  await press(page, words.actions.cluster[0]);
-  const ten = page.getByRole('button', { name: '10', exact: true });
-  await ten.hover();
-  await page.mouse.down();
-  await page.getByLabel('Settings').fill('gossip_lan {\n  probe_interval = "2s"\n  gosip_nodes = 3\n}');
-  await expect(page.getByRole('dialog', { name: 'Consul' })).toContainText('Did you mean gossip_nodes?');
-  await page.mouse.up();
-  await expect(ten).toHaveAttribute('aria-pressed', 'true');
+  await expectCaption(page, /node 1 is dead/i); // the crash, and nothing else
 });
 
 test('an ambiguous file gets a question, and a reload keeps the answer but no secret', async ({ page }) => {

@@ -41,10 +41,9 @@ test('the Code tab follows the timeline, a node and a listing', async ({ page })
   await press(page, words.actions.pause[0]);
   await page.getByRole('slider', { name: 'Timeline' }).press('Home');
   await expect(lines(page, 'current')).toHaveCount(0);
-  await expect(async () => {
-    await press(page, words.actions.step[0]);
-    await expect(lines(page, 'current')).toContainText('ping(peer)', { timeout: 500 });
-  }).toPass();
+  // In this run, the ninth event is a probe.
+  for (let events = 0; events < 9; events += 1) await press(page, words.actions.step[0]);
+  await expect(lines(page, 'current')).toContainText('ping(peer)');
 
   const options = page.locator('.view-options');
   await options.getByLabel(words.workbench.options.listing).selectOption('suspicion');

@@ -1,6 +1,7 @@
 // Two runs side by side: one seed, one clock, one thing different; and a future beside the one that replaced it.
 import words from '../../www/words/en.js';
-import { expect, openRun, press, status, test } from './fixtures.js';
+import { resumeClock, stepUntil } from './clock.js';
+import { expect, expectCaption, openRun, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const right = (page) => page.getByRole('main', { name: 'Stage' }).locator('xpath=..').locator('.versus.right');
@@ -15,11 +16,11 @@ test('fanout 1 against fanout 5: same start, same actions, one clock', async ({ 
   await press(page, words.compare.both);
   await expect(dialog.getByLabel(words.compare.right)).toHaveAccessibleDescription(/1 to 16/);
   await dialog.getByLabel(words.compare.right).fill('5');
-  await press(page, words.compare.both);
-  await expect(right(page)).toHaveText('fanout 5');
-  await expect.poll(async () => (await numbers(page))[1]).toBeGreaterThan(90);
+  await stepUntil(page, () => press(page, words.compare.both), async () => expect((await numbers(page))[1]).toBeGreaterThan(90));
   const [one, five] = await numbers(page);
   expect(one).toBeLessThan(five);
+  await resumeClock(page);
+  await expect(right(page)).toHaveText('fanout 5');
   await press(page, 'Pause');
   const clusters = page.getByRole('group', { name: /cluster$/i });
   await clusters.last().getByRole('button', { name: /^Node 17,/ }).click({ delay: 120 });
@@ -60,5 +61,5 @@ test('the protocol, the size and the topology can differ', async ({ page }) => {
   await compare('nodes', (field) => field.fill('4'));
   await expect(page.locator('#twin').getByRole('button', { name: /^Node \d/ })).toHaveCount(4);
   await page.getByRole('button', { name: /^Node 9,/ }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(patternOf(words.compare.leftOnly(ANY)));
+  await expectCaption(page, patternOf(words.compare.leftOnly(ANY)));
 });

@@ -3,7 +3,7 @@ import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import words from '../../www/words/en.js';
 import { block } from '../lessons/markdown.js';
-import { dropFile, expect, expectAccessible, openRun, press, test } from './fixtures.js';
+import { dropFile, expect, expectAccessible, newProfile, openRun, press, test } from './fixtures.js';
 import { settled } from './lesson.js';
 
 const read = (path) => readFile(new URL(`../${path}`, import.meta.url), 'utf8');
@@ -54,11 +54,10 @@ test('images come from a folder, and stay in the browser, in Markdown and in HTM
       await dropFile(student, 'saved.md', markdown);
     },
   ]) {
-    const profile = await browser.newContext({ offline: true });
-    const student = await profile.newPage();
+    const student = await newProfile(browser, { offline: true });
     await open(student);
     await expectTree(student);
-    await profile.close();
+    await student.close();
   }
 });
 

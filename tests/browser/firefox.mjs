@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { launch } from 'puppeteer-core';
 import { CHANGED_LABEL, withChangedEngine } from './changed-engine.js';
 
+const TIMEOUT_MS = 120_000;
 // Puppeteer relaxes the rule that this test is about.
 const STRICT = { 'security.fileuri.strict_origin_policy': true };
 // NS_BINDING_ABORTED: index.html may start loading its font before it moves on to the built page.
@@ -13,6 +14,7 @@ const browser = await launch({
   browser: 'firefox',
   executablePath: process.env.FIREFOX,
   extraPrefsFirefox: STRICT,
+  timeout: TIMEOUT_MS,
 });
 try {
   for (const file of process.argv.slice(2)) await opens(file);
@@ -24,10 +26,11 @@ try {
 /** @param {string} file */
 async function opens(file) {
   const page = await browser.newPage();
+  page.setDefaultTimeout(TIMEOUT_MS);
   const errors = [];
   page.on('pageerror', ({ message }) => CANCELED_FONT.test(message) || errors.push(message));
   await page.goto(pathToFileURL(file).href);
-  await page.waitForFunction(() => /\d/.test(document.querySelector('[role=status]')?.textContent), { timeout: 120_000 })
+  await page.waitForFunction(() => /\d/.test(document.querySelector('[role=status]')?.textContent))
     .catch(() => errors.push('the live region never stated a run'));
   const sentence = await page.$eval('[role=status]', (status) => status.textContent.trim());
   console.log(`${file}: ${sentence}`);
@@ -38,6 +41,7 @@ async function opens(file) {
 /** @param {string} file  The one-file page. @param {string[]} files  Of a changed engine. */
 async function loadsEngine(file, files) {
   const page = await browser.newPage();
+  page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(`${pathToFileURL(file).href}?instead=engine`);
   const picker = await page.waitForSelector('.engine-note input');
   // The driver passes the folder's files one by one.

@@ -1,7 +1,7 @@
 // Free play opens on the story.
 import { words } from '../../www/words/words.js';
 import { speedUpClock } from './clock.js';
-import { expect, openRun, press, status, test } from './fixtures.js';
+import { expect, expectCaption, openRun, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const caption = (page) => page.getByRole('heading', { level: 1 });
@@ -24,7 +24,7 @@ test('with nothing selected, Kill picks masters of Redis Cluster', async ({ page
   });
   await openRun(page, 'protocol redis\nnodes 6');
   await press(page, 'Kill');
-  await expect(caption(page)).toContainText(/node 3/i);
+  await expectCaption(page, /node 3/i);
 });
 
 test('Play appears where Pause was', async ({ page }) => {
@@ -38,9 +38,10 @@ test('Play appears where Pause was', async ({ page }) => {
 });
 
 test('an anti-entropy run plays on after its first delivery, under its own caption', async ({ page }) => {
+  await speedUpClock(page);
   await page.goto('index.html?protocol=anti-entropy&nodes=4&latency=900ms');
   await press(page, 'Inject');
-  await expect(caption(page)).toHaveText('Each round, every node exchanges data with a random peer.');
+  await expectCaption(page, 'Each round, every node exchanges data with a random peer.');
   await expect(status(page)).toContainText(words.status.know(4, 4));
   await expect(page.locator('#onward')).toBeHidden();
   await expect(button(page, 'Pause')).toBeVisible();
@@ -54,8 +55,10 @@ test('the opening still ends with its ways on after a reload', async ({ page }) 
   await press(page, 'Inject');
   await expect(caption(page)).toContainText(patternOf(words.story.restartIt(ANY)));
   await page.reload();
+  // An action during the replay would leave the run paused.
+  await expect(caption(page)).toContainText(patternOf(words.story.restartIt(ANY)));
+  await expect(button(page, 'Pause')).toBeVisible();
   await press(page, 'Restart');
   await press(page, 'Anti-entropy');
-  if (await button(page, 'Play').isVisible()) await press(page, 'Play');
   await expect(page.locator('#onward')).toBeVisible();
 });

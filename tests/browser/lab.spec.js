@@ -1,11 +1,10 @@
 // The lab: a sweep in workers beside the run on screen, its numbers those of the command line, refused where it is absurd.
 import { readFile } from 'node:fs/promises';
 import words from '../../www/words/en.js';
-import { expect, expectAccessible, openRun, test } from './fixtures.js';
+import { expect, expectAccessible, openRun, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const status = (page) => page.getByRole('status').first();
 const lab = (page) => page.getByRole('dialog', { name: /^Lab/ });
 const said = (page) => lab(page).getByRole('status');
 const golden = new URL('../golden-sweep.csv', import.meta.url);
@@ -29,7 +28,7 @@ async function openLikeGolden(page) {
 
 const rows = (csv) => csv.trim().split('\n').map((row) => row.split(/,(?![^(]*\))/).map((field) => (field === '' || Number.isNaN(Number(field)) ? field : Number(field))));
 
-test('@disk a sweep gives the numbers of gossip-lab, as a table, a picture and a line to copy; the run on screen goes on', async ({ page }) => {
+test('@disk-only a sweep gives the numbers of gossip-lab, as a table, a picture and a line to copy; the run on screen goes on', async ({ page }) => {
   await openLikeGolden(page);
   await button(lab(page), words.lab.run).click();
   await expect(said(page)).toHaveText(words.lab.finished(24, 4, 0));
@@ -61,8 +60,9 @@ test('cancelling stops the workers and keeps what came', async ({ page }) => {
   await expect.poll(() => page.workers().length).toBe(1);
 });
 
-test('what is absurd is refused at its field, in words', async ({ page }) => {
+test('axe finds nothing serious in the lab, and what is absurd is refused at its field, in words', async ({ page }) => {
   await open(page);
+  await expectAccessible(page);
   const refused = async (label, value, sentence) => {
     const field = lab(page).getByLabel(label);
     const before = await field.inputValue();
@@ -78,9 +78,4 @@ test('what is absurd is refused at its field, in words', async ({ page }) => {
   await lab(page).getByText(words.lab.more).click();
   await refused(words.lab.until[0], 'quite', /quiet/);
   await refused(words.lab.commands[0], '1s kil 2', /“kill”/);
-});
-
-test('axe finds nothing serious in the lab', async ({ page }) => {
-  await open(page);
-  await expectAccessible(page);
 });

@@ -26,7 +26,7 @@ const faults = () => {
   }
   const stage = /** @type {HTMLElement} */ (document.getElementById('stage')).getBoundingClientRect();
   // The workbench has a column on each side of the stage.
-  const share = document.querySelector('.details').checkVisibility() ? 0.48 : 0.6;
+  const share = document.querySelector('.details')?.checkVisibility() ? 0.48 : 0.6;
   if (stage.width < share * innerWidth) found.push(`the stage has ${Math.round((100 * stage.width) / innerWidth)}% of the width`);
   return found;
 };
@@ -39,6 +39,8 @@ for (const text of [1, 1.5]) {
     await expect(status(page)).toContainText('round');
     for (const presents of [false, true]) {
       for (const opens of [false, true]) {
+        await expect(page.locator('html[data-presenter]')).toHaveCount(Number(presents));
+        await expect(page.locator(presents ? '#what-if' : '.details')).toBeVisible({ visible: opens });
         for (const [width, height] of SIZES) {
           await page.setViewportSize({ width, height });
           await expect.poll(() => page.evaluate(faults), `${width}×${height}, workbench ${opens}, presenter ${presents}`).toEqual([]);
@@ -62,7 +64,7 @@ test('who writes a node has room for it, though the workbench was left open', as
   expect((await page.locator('#stage').boundingBox()).x).toBeGreaterThan(x + 300);
 });
 
-test('on a phone and a tablet stage, sentence and button come first', async ({ page }) => {
+test('on a phone and a tablet stage, sentence and button come first, and no lesson lies under anything else', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('index.html?lang=es'); // whose words are the longest
   await expect(status(page)).toContainText('ronda');
@@ -74,12 +76,10 @@ test('on a phone and a tablet stage, sentence and button come first', async ({ p
     await expect.poll(() => page.evaluate(faults)).toEqual([]);
     await expect(page.getByRole('button', { name: 'Inject', exact: true })).toBeInViewport({ ratio: 1 });
   }
-});
 
-test('on a phone no lesson lies under anything else', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('index.html');
   await press(page, 'Lessons');
+  await expect(page.getByRole('dialog', { name: 'Lessons' })).toBeVisible();
   const covered = await page.getByRole('dialog', { name: 'Lessons' }).getByRole('button').evaluateAll((buttons) => buttons.filter((button) => {
     button.scrollIntoView({ block: 'center' });
     const { left, top, width, height } = button.getBoundingClientRect();
@@ -93,7 +93,7 @@ for (const [lang, lessons] of [['en', 'Lessons'], ['de', 'Lektionen'], ['es', 'L
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.goto(`index.html?lang=${lang}`);
     await press(page, lessons);
-    expect(await page.getByRole('dialog', { name: lessons }).evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
+    await expect.poll(() => page.getByRole('dialog', { name: lessons }).evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
   });
 }
 

@@ -28,6 +28,7 @@ test('the address follows the slider, and a value or a step that is gone still o
   await expect(slider).toHaveAttribute('aria-valuetext', valueText(initial));
   await slider.press('Home');
   await expect.poll(() => new URL(page.url()).hash).toBe(`${last.hash}&value=${values[0]}`);
+  await expect(page.locator('.lesson-result')).toContainText(valueText(values[0]));
   const result = await page.locator('.lesson-result').textContent();
   await page.reload();
   await expect(slider).toHaveAttribute('aria-valuetext', valueText(values[0]));

@@ -2,7 +2,7 @@
 // What they say is held against the engine by tests/unit/lessons.test.js.
 import { COURSE } from '../../www/lessons/course.js';
 import words from '../../www/words/en.js';
-import { expect, expectAccessible, press, status, test } from './fixtures.js';
+import { expect, expectAccessible, expectCaption, press, status, test } from './fixtures.js';
 import { finishStep, lessonOf, readAnswer, settled, stepOf } from './lesson.js';
 import { patternOf } from './text.js';
 
@@ -80,7 +80,7 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
   await expect(page.getByRole('group', { name: patternOf(lesson.words.question) })).toBeVisible();
   await expect(status(page)).toContainText(words.status.know(1, 1000));
   await page.keyboard.press('i');
-  await expect(sentence(page)).toHaveText(words.lesson.held);
+  await expectCaption(page, words.lesson.held);
   await expect(status(page)).toContainText(words.status.know(1, 1000));
   await page.locator('.option label').last().click({ delay: 120 });
   await press(page, words.lesson.lock);
@@ -117,7 +117,7 @@ test('the lesson is in sight and whole, whatever else is open, at any size of wi
     for (const attributes of [[], ['data-workbench'], ['data-presenter'], ['data-presenter', 'data-workbench']]) {
       for (const text of ['1', '1.5']) {
         if (width < 1024 && (text !== '1' || attributes.length > 0)) continue; // there the page scrolls
-        const cut = await page.evaluate(([names, scale]) => {
+        const cut = () => page.evaluate(([names, scale]) => {
           const root = document.documentElement;
           for (const name of ['data-workbench', 'data-presenter']) root.toggleAttribute(name, names.includes(name));
           root.style.setProperty('--text-scale', scale);
@@ -128,13 +128,13 @@ test('the lesson is in sight and whole, whatever else is open, at any size of wi
             return whole || (element.clientWidth === 0 && right <= innerWidth) ? [] : [`${element.className || element.tagName}: ${element.textContent.trim().slice(0, 20)}`];
           });
         }, [attributes, text]);
-        expect(cut, `${width} × ${height}, ${attributes.join(' ')}, text ${text}`).toEqual([]);
+        await expect.poll(cut, `${width} × ${height}, ${attributes.join(' ')}, text ${text}`).toEqual([]);
       }
     }
   }
 });
 
-test('the speaker’s window shows the same run, and leads it @disk', async ({ page }) => {
+test('the speaker’s window shows the same run, and leads it @disk-only', async ({ page }) => {
   const question = stepOf('kill-node-3', 'question');
   const before = stepOf('kill-node-3', (_, place) => place === question.place - 1);
   const { yes } = lessonOf('kill-node-3').words.options;

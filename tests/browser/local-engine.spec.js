@@ -1,8 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises';
-import { expect, test } from '@playwright/test';
 import words from '../../www/words/en.js';
 import { CHANGED_LABEL, withChangedEngine } from './changed-engine.js';
-import { press, status } from './fixtures.js';
+import { expect, press, status, lenientTest as test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const PAGE = new URL('../../www/dist/gossip-workshop.html?instead=engine', import.meta.url).href;

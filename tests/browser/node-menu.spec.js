@@ -29,17 +29,21 @@ test('a right-click opens the menu, which pauses and resumes the node', async ({
   await expect(node(page, 2)).toHaveText(/^Node 2, up/);
 });
 
-test('a long press opens the menu, and the click that dismisses it kills nothing', async ({ page }) => {
-  await openRun(page, 'protocol rumor');
-  await node(page, 3).hover();
-  await page.mouse.down();
-  await expect(page.getByRole('menu', { name: 'Node 3' })).toBeVisible();
-  await page.mouse.up();
-  await node(page, 1).click();
-  await expect(page.getByRole('menu')).toBeHidden();
-  await node(page, 2).click();
-  await expect(node(page, 2)).toHaveText(/down/);
-  await expect(status(page)).toContainText(words.status.down(1));
+test.describe('on the real clock', () => {
+  test.use({ fullFrameRate: true });
+
+  test('a long press opens the menu, and the click that dismisses it kills nothing', async ({ page }) => {
+    await openRun(page, 'protocol rumor');
+    await node(page, 3).hover();
+    await page.mouse.down();
+    await expect(page.getByRole('menu', { name: 'Node 3' })).toBeVisible();
+    await page.mouse.up();
+    await node(page, 1).click();
+    await expect(page.getByRole('menu')).toBeHidden();
+    await node(page, 2).click();
+    await expect(node(page, 2)).toHaveText(/down/);
+    await expect(status(page)).toContainText(words.status.down(1));
+  });
 });
 
 test('the keyboard opens the menu and returns to the node', async ({ page }) => {

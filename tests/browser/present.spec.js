@@ -1,6 +1,7 @@
 // What a teacher sets in the address, a remote in the hand, and a finger on a phone.
 import words from '../../www/words/en.js';
-import { expect, expectAccessible, press, status, test } from './fixtures.js';
+import { resumeClock, speedUpClock, stepUntil } from './clock.js';
+import { expect, newProfile, press, status, test } from './fixtures.js';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
@@ -22,6 +23,7 @@ test('the address sets theme, text and what is hidden, and takes no nonsense', a
 });
 
 test('presenting, the sentence stands on top and a remote runs the show', async ({ page }) => {
+  await speedUpClock(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await open(page, '?present');
   await page.mouse.move(960, 540); // a pointer at the top edge would reveal the banner
@@ -32,9 +34,10 @@ test('presenting, the sentence stands on top and a remote runs the show', async 
   expect(sentence.y, 'clear of the top line').toBeGreaterThanOrEqual(line.y + line.height);
   expect(sentence.y + sentence.height).toBeLessThanOrEqual(stage.y + 1);
   expect(stage.width).toBe(1920);
-  await page.keyboard.press('PageDown'); // injects, as the opening proposes
-  await expect(status(page)).toContainText(words.status.know(1, 4));
+  const inject = () => page.keyboard.press('PageDown'); // as the opening proposes
+  await stepUntil(page, inject, async () => expect(await status(page).textContent()).toContain(words.status.know(1, 4)));
   await page.keyboard.press('PageDown'); // tells itself, and is not stopped
+  await resumeClock(page);
   await expect(page.getByRole('heading', { level: 1 })).toContainText(words.story.killIt(4, words.news[0], 3));
   await page.keyboard.press('PageDown');
   await expect(status(page)).toContainText(words.status.down(1));
@@ -48,7 +51,7 @@ test('presenting, the sentence stands on top and a remote runs the show', async 
 });
 
 test('a finger finds everything on a phone: nothing is lower than 40 pixels', async ({ browser, baseURL }) => {
-  const page = await browser.newPage({ baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
+  const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
   await open(page);
   await press(page, 'Inject');
   await expect(button(page, 'Pause')).toBeVisible();
@@ -68,24 +71,15 @@ test('a finger finds everything on a phone: nothing is lower than 40 pixels', as
 
 test('who is faster than the engine changes the look, and nothing breaks', async ({ page }) => {
   await page.addInitScript(() => {
-    const begun = setInterval(() => {
+    const observer = new MutationObserver(() => {
       if (!document.querySelector('#stage canvas')) return;
-      clearInterval(begun);
+      observer.disconnect();
       for (const key of ['i', 'k', ' ', 'ArrowRight', 'c', 'a', 'f', 'x', 'l', 'Home', 'p', 'p']) document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-    }, 0);
+    });
+    observer.observe(document, { childList: true, subtree: true });
   });
   await open(page);
   await expect(page.getByRole('dialog')).toBeHidden();
-});
-
-test('axe finds nothing serious in the opening, its menu and the help', async ({ page }) => {
-  await open(page);
-  await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await expectAccessible(page);
-  await page.keyboard.press('Escape');
-  await press(page, 'More');
-  await expectAccessible(page);
 });
 
 test('a wake lock that needs a gesture is requested again after the first key', async ({ page }) => {

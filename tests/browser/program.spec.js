@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import words from '../../www/words/en.js';
-import { dropFile, expect, expectAccessible, press, test } from './fixtures.js';
+import { resumeClock, speedUpClock, stepUntil } from './clock.js';
+import { dropFile, expect, expectAccessible, newProfile, press, status, test } from './fixtures.js';
 
 const read = (path) => readFileSync(fileURLToPath(new URL(path, import.meta.url)), 'utf8');
 const SOLVED = read('../challenges/anti_entropy.py');
@@ -21,7 +22,7 @@ test('a program that repairs nothing fails, and the run that shows it is on the 
   await press(page, words.program.run);
   await expect(row(page, 'Four nodes')).toContainText('20 of 20');
   await expect(row(page, 'Lost messages')).toContainText('but the message was lost.');
-  await expect(page.getByRole('status').first()).toContainText('of 2 ');
+  await expect(status(page)).toContainText('of 2 ');
   await expectAccessible(page);
 });
 
@@ -114,14 +115,15 @@ test('without storage the editor says so, and keeps the program while the tab is
 });
 
 test('a message storm gets a verdict and a replay', async ({ page }) => {
+  await speedUpClock(page);
   await page.goto('index.html#write');
   await editor(page).fill(read('../cases/programs/wrong-storm-b.py'));
   await press(page, words.program.run);
   await expect(row(page, 'Four nodes')).toContainText('Your messages multiply');
   const inFlight = async () => Number((await page.locator('.in-flight').textContent()).replace(/\D/g, ''));
   await expect.poll(inFlight).toBeGreaterThan(500);
-  await press(page, 'Replay');
-  await expect.poll(inFlight).toBeLessThan(20);
+  await stepUntil(page, () => press(page, 'Replay'), async () => expect(await inFlight()).toBeLessThan(20));
+  await resumeClock(page);
   await expect.poll(inFlight).toBeGreaterThan(100);
 });
 
@@ -155,25 +157,31 @@ test('inspecting a node shows what it holds and prints', async ({ page }) => {
   await page.getByText(words.nodeMenu.inspect(4)).click();
   await expect(page.locator('.moment')).toContainText('known');
   await expect(page.locator('.moment')).not.toContainText('here is 1');
-  await expect(page.getByRole('status').first()).toContainText(words.status.down(0));
+  await expect(status(page)).toContainText(words.status.down(0));
 });
 
 test('whoever opens the link of a solution sees it pass', async ({ page, browser }) => {
   await page.goto('index.html#write');
-  await editor(page).fill(SOLVED);
+  // A challenge that is cheap to grade and to draw. tests/grade/ checks that every challenge's solution passes.
+  const challenges = page.getByRole('combobox', { name: 'Challenge' });
+  await challenges.selectOption(await challenges.getByText(/^Stop sending/).textContent());
+  await expect(page.locator('.trials li')).toHaveCount(5);
+  const starter = await editor(page).inputValue();
+  await editor(page).fill(read('../challenges/quiet.py'));
   await press(page, 'Link');
   await expect(page).toHaveURL(/#write=1\./);
-  const other = await (await browser.newContext()).newPage();
+  const other = await newProfile(browser);
   await other.goto(page.url());
-  await expect(other.locator('.trials li.passed')).toHaveCount(12, { timeout: 240_000 });
+  await expect(other.locator('.trials li.passed')).toHaveCount(5);
+  await other.goto('about:blank');
+  await other.goto(page.url().replace(/#.*/, '#write'));
+  await expect(editor(other), 'a link takes the place of nobody\'s own program').toHaveValue(starter);
+  await other.close();
   await press(page, words.program.classroom);
   await page.getByRole('textbox', { name: words.program.links }).fill(`Ada ${page.url()}\nsent nothing`);
   await press(page, 'Grade');
   await press(page, 'Grade');
   await expect(page.locator('#classroom dt'), 'who asks again begins again').toHaveCount(2);
-  await expect(page.locator('#classroom li').filter({ hasText: '✓' })).toHaveCount(12);
+  await expect(page.locator('#classroom li').filter({ hasText: '✓' })).toHaveCount(5);
   await expect(page.locator('#classroom dl')).toContainText(words.program.noLink);
-  await other.goto('about:blank');
-  await other.goto(page.url().replace(/#.*/, '#write'));
-  await expect(editor(other), 'a link takes the place of nobody\'s own program').toHaveValue(/your turn/);
 });

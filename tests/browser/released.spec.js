@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import words from '../../www/words/en.js';
 import { speedUpClock } from './clock.js';
-import { dropFile, expect, status, test } from './fixtures.js';
+import { dropFile, expect, expectCaption, status, test } from './fixtures.js';
 
 const released = (name) => readFileSync(new URL(`../released-2bcfa64/${name}`, import.meta.url), 'utf8');
 const LINKS = JSON.parse(released('links.json'));
@@ -11,11 +11,11 @@ const program = (page) => page.locator('textarea:visible');
 
 test('a run opens from its link and from its file', async ({ page }) => {
   await page.goto(`index.html${LINKS.run_with_drop}`);
-  await expect(caption(page)).toHaveText(words.share.same);
+  await expectCaption(page, words.share.same);
   await page.goto('index.html?nodes=5');
   await expect(status(page)).toContainText('of 5 ');
   await dropFile(page, 'drop.gossip', released('drop.gossip'));
-  await expect(caption(page)).toHaveText(words.share.same);
+  await expectCaption(page, words.share.same);
   await expect(status(page)).toContainText(`${words.status.know(2, 3)}, ${words.status.down(0)}`);
 });
 

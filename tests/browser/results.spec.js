@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { LANGUAGES } from '../../www/words/words.js';
 import { afterCaption, speedUpClock } from './clock.js';
-import { dropFile, expect, expectAccessible, status, test } from './fixtures.js';
+import { dropFile, expect, expectAccessible, expectCaption, status, test } from './fixtures.js';
 import '../lessons/languages.js';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -28,14 +28,11 @@ test('a scenario error has its line and its identifiers in German', async ({ pag
   await expect(page.getByText(`3: ${unknown}`)).toContainText('„stop“');
 });
 
-test('a program that crashes says so', async ({ page }) => {
+test('a program that crashes says so, and an unused one is pointed out', async ({ page }) => {
   await speedUpClock(page);
   await open(page, '', 'crash.gossip', `gossip 4\nprotocol program\nat 0s inject 1 pizza\n${TYPO}`);
-  await expect(page.locator('#sentence')).toContainText('NameError');
-});
-
-test('an unused program is pointed out', async ({ page }) => {
-  await open(page, '', 'unused.gossip', `gossip 4\n${TYPO}`);
+  await expectCaption(page, /NameError/);
+  await dropFile(page, 'unused.gossip', `gossip 4\n${TYPO}`);
   await expect(page.getByText('Line 2: The program is ignored')).toBeVisible();
 });
 

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { decodeQR } from 'qr/decode.js';
 import words from '../../www/words/en.js';
-import { dropFile, expect, linkTo, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, expectCaption, linkTo, openRun, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const RUN = 'nodes 9\nset mode push-pull\nat 0s inject 1\nat 200ms kill 3\nbranch 100ms seen 9s\nat 1s kill 4';
@@ -29,13 +29,13 @@ test('a link opens the run that it was made from, with its other futures @disk',
   await expect(dialog(page)).toContainText(patternOf(words.share.about(2, 1, ANY)));
   const other = await context.newPage();
   await other.goto(first.link);
-  await expect(remark(other)).toContainText(words.share.same);
+  await expectCaption(other, patternOf(words.share.same));
   expect(await read(other)).toEqual(first);
 });
 
-test('the code on the screen reads back as the link', async ({ page }) => {
+test('the code on the screen reads back as the link, which shows only what its maker wants, within another page, too', async ({ page, context }) => {
   await openRun(page, RUN);
-  const { link } = await read(page);
+  const { link: shown } = await read(page);
   const picture = await code(page).evaluate((code) => {
     const side = code.width * 4;
     const big = Object.assign(document.createElement('canvas'), { width: side, height: side }).getContext('2d');
@@ -43,14 +43,10 @@ test('the code on the screen reads back as the link', async ({ page }) => {
     big.fillStyle = 'white';
     big.fillRect(0, 0, side, side);
     big.drawImage(code, 0, 0, side, side);
-    return { width: side, height: side, data: [...big.getImageData(0, 0, side, side).data] };
+    return { width: side, height: side, data: big.getImageData(0, 0, side, side).data };
   });
-  expect(decodeQR({ ...picture, data: Uint8ClampedArray.from(picture.data) })).toBe(link);
-});
+  expect(decodeQR(picture)).toBe(shown);
 
-test('a link shows only what its maker wants, within another page, too', async ({ page, context }) => {
-  await openRun(page, RUN);
-  await read(page);
   await page.getByText(words.share.shape).click();
   await page.getByRole('radio', { name: 'Embed' }).check();
   for (const name of ['Partition', 'Anti-entropy']) await page.getByRole('group', { name: 'Buttons' }).getByLabel(name, { exact: true }).uncheck();
@@ -84,7 +80,7 @@ test('a lesson and a run have addresses that one can write down @disk', async ({
 });
 
 const BOMB = deflateRawSync(Buffer.alloc(20_000_000)).toString('base64url');
-test('a bad link is refused with a sentence, and the run on screen goes on', async ({ page }) => {
+test('a bad link is refused with a sentence, and the run on screen goes on; a corrected run says so', async ({ page }) => {
   await openRun(page, 'nodes 7');
   for (const [what, address, sentence] of [
     ['cut short', linkTo('gossip 1\nnodes 4\nseed 7\n').slice(0, -6), /damaged/],
@@ -106,9 +102,7 @@ test('a bad link is refused with a sentence, and the run on screen goes on', asy
   }
   await page.evaluate((hash) => (location.hash = hash), linkTo('gossip 1\nnodes 4\nat 0ms inject 1\n# stands at 3000000 us, digest 0123456789abcdef\n').split('#')[1]);
   await expect(page.getByRole('alert')).toContainText(patternOf(words.share.differs(ANY, '0123456789abcdef')));
-});
-
-test('a run saved before its model was corrected opens and says so', async ({ page }) => {
+  await press(page, 'Close');
   const saved = 'gossip 4\nprotocol consul\nnodes 12\nseed 1\nset zones 2\nat 5s ask 9 2\nat 10s kill 4\n';
   await page.goto(linkTo(`${saved}# stands at 30000000 us, digest a18cdd87e0f2357a\n`));
   await expect(page.getByRole('alert')).toContainText('The Consul model was corrected');
@@ -133,7 +127,7 @@ async function saved(page, name) {
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
-test('a run saved as a file opens again, dropped or chosen; what is no run does not @disk', async ({ page }) => {
+test('a run saved as a file opens again, dropped or chosen; what is no run does not', async ({ page }) => {
   await openRun(page, RUN);
   const { digest } = await read(page);
   const { name, bytes } = await saved(page, words.share.saveRun);
@@ -146,7 +140,7 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
     await press(page, 'Share');
     await expect(dialog(page)).toBeVisible();
     await open();
-    await expect(remark(page)).toContainText(words.share.same);
+    await expectCaption(page, patternOf(words.share.same));
     expect((await read(page)).digest).toBe(digest);
   }
   await page.keyboard.press('Escape');
@@ -167,7 +161,7 @@ test('the one-file page gives away a copy of itself with the run in it', async (
   await download.saveAs(copy);
   const other = await context.newPage();
   await other.goto(pathToFileURL(copy).href);
-  await expect(remark(other)).toContainText(words.share.same);
+  await expectCaption(other, patternOf(words.share.same));
   expect((await read(other)).digest).toBe(digest);
 });
 
@@ -183,6 +177,7 @@ test('a run too long for a link says that it goes into a file', async ({ page })
 
 test('pictures, tables and the log can be taken home', async ({ page }) => {
   await openRun(page, RUN);
+  await expect(status(page)).toContainText(words.status.down(1));
   await read(page);
   const png = [0x89, 0x50, 0x4e, 0x47];
   const { name, bytes } = await saved(page, words.share.png);

@@ -2,8 +2,8 @@
 import { place } from '../../www/stage/layout/layout.js';
 import { pathBetween, pointAt } from '../../www/stage/layout/paths.js';
 import words from '../../www/words/en.js';
-import { afterCaption } from './clock.js';
-import { expect, openRun, status, test } from './fixtures.js';
+import { afterCaption, speedUpClock } from './clock.js';
+import { expect, expectCaption, openRun, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 const sentence = (page) => page.locator('#sentence');
@@ -80,30 +80,32 @@ test('ten thousand have one button that travels; seen close, each shows what it 
   await expect(async () => {
     await page.keyboard.press('z');
     await expect(node(page, 1)).toHaveText(/table \{/, { timeout: 300 });
-  }).toPass();
+  }).toPass({ intervals: [0] });
 });
 
 test('a click on an arrow follows that message, and another lets it go', async ({ page }) => {
   await open(page, 'nodes 4\nprotocol rumor\nseed 1\nset latency 500ms\nat 0s inject 1');
   const way = /from node (\d+) to node (\d+): in flight/;
+  // In this run, the fourth event leaves a message in flight. The stage may take a frame to show it.
+  for (let events = 0; events < 4; events += 1) await page.keyboard.press('ArrowRight');
+  let [from, to] = [];
   await expect(async () => {
-    await page.keyboard.press('ArrowRight');
     await page.keyboard.press('u');
-    await expect(sentence(page)).toHaveText(way, { timeout: 500 });
-  }).toPass();
-  const [, from, to] = way.exec(await sentence(page).textContent());
+    [, from, to] = way.exec(await sentence(page).textContent());
+  }).toPass({ timeout: 60_000 });
   await page.keyboard.press('Escape');
   await afterCaption(page, (options) => expect(sentence(page)).not.toHaveText(way, options));
   const box = await page.locator('#stage').boundingBox();
   const { x, y } = pointAt(pathBetween(place(4, { ...box, ratio: 1 }), from - 1, to - 1), 0.5);
   await page.mouse.click(box.x + x, box.y + y);
-  await expect(sentence(page)).toContainText(`from node ${from} to node ${to}: in flight`);
+  await expectCaption(page, new RegExp(`from node ${from} to node ${to}: in flight`));
   await expect(status(page)).toContainText(words.status.down(0)); // nobody was struck
   await page.mouse.click(box.x + x, box.y + y);
   await afterCaption(page, (options) => expect(sentence(page)).not.toHaveText(way, options));
 });
 
 test('a run that is over can be sorted by who heard first, and looked at at any moment', async ({ page }) => {
+  await speedUpClock(page);
   await openRun(page, 'nodes 130\nprotocol rumor\nseed 1\nset fanout 3\nat 0s inject 1');
   await page.getByRole('button', { name: words.actions.sort[0], exact: true }).click({ delay: 120 });
   const panel = page.getByRole('region', { name: words.sorted.name });

@@ -185,11 +185,16 @@ test('an interrupted class grading says that it is incomplete', async ({ page })
   await press(page, program.classroom);
   const dialog = page.locator('#classroom');
   await dialog.getByRole('textbox').fill(`no link\nFirst ${page.url()}\nSecond ${page.url()}`);
-  await press(page, program.check);
-  await dialog.evaluate(async (element) => {
-    while (!element.querySelector('li')) await new Promise((resolve) => setTimeout(resolve));
-    element.close();
+  await dialog.evaluate((element) => {
+    const observer = new MutationObserver(() => {
+      if (!element.querySelector('li')) return;
+      observer.disconnect();
+      element.close();
+    });
+    observer.observe(element, { childList: true, subtree: true });
   });
+  await press(page, program.check);
+  await expect(dialog).toBeHidden();
   await press(page, program.classroom);
   await expect(dialog.getByRole('alert')).toHaveText(program.interrupted(1, 3));
   await expect(dialog.locator('dd b')).toHaveText(['', program.unfinished, program.notGraded]);

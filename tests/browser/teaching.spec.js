@@ -3,7 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import words from '../../www/words/en.js';
 import { deck, MINIMAL } from '../lessons/markdown.js';
-import { dropFile, expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { speedUpClock } from './clock.js';
+import { dropFile, expect, expectAccessible, newProfile, openRun, press, status, test } from './fixtures.js';
 import { lessonOf, readAnswer, settled, stepOf } from './lesson.js';
 import { patternOf } from './text.js';
 
@@ -42,8 +43,9 @@ test('a run becomes a lesson that plays by remote, offline, in a fresh profile',
   const path = info.outputPath('week-3.html');
   await (await download(page, words.share.savePage)).saveAs(path);
 
-  const profile = await browser.newContext({ offline: true });
-  const student = await profile.newPage();
+  await page.goto('about:blank');
+  const student = await newProfile(browser, { offline: true });
+  await speedUpClock(student);
   await student.goto(pathToFileURL(path).href);
   await settled(student, 'custom/1');
   await remote(student, 'PageDown', 'custom/2');
@@ -53,10 +55,9 @@ test('a run becomes a lesson that plays by remote, offline, in a fresh profile',
   await remote(student, 'PageUp', 'custom/2');
   await expect(caption(student)).toHaveText(words.myLessons.captions.inject[0].replace('#', 1));
   await expect(status(student)).toContainText(words.status.down(0));
-  await profile.close();
 });
 
-test('a dropped lesson asks each question, shows HTML as text and links to its steps @disk', async ({ page }) => {
+test('a dropped lesson asks each question, shows HTML as text and links to its steps @disk-only', async ({ page }) => {
   await openRun(page, 'nodes 7');
   await dropFile(page, 'week.md', MINIMAL.replace('kill', 'kil'));
   await expect(page.getByRole('alert')).toContainText(/week.md: Line 12: .*“kill”/);
@@ -153,7 +154,7 @@ test('views export at slide size without being opened, and a time range as a vid
   await page.getByLabel(words.share.to).fill('0');
   await press(page, words.share.video);
   await expect(page.getByRole('dialog')).toContainText(words.share.badRange);
-  await page.getByLabel(words.share.to).fill('2');
+  await page.getByLabel(words.share.to).fill('1');
   const bytes = await saved(page, words.share.video);
   const player = await context.newPage();
   await player.setContent(`<video src="data:video/mp4;base64,${bytes.toString('base64')}"></video>`);

@@ -49,6 +49,7 @@ export class WebKit {
     await eventually(() => this.#request('GET', '/status'));
     const { sessionId, capabilities } = await this.#request('POST', '/session', { capabilities: {} });
     this.#session = `/session/${sessionId}`;
+    await this.#command('/timeouts', { script: TIMEOUT_MS });
     await this.#command('/window/rect', { width: 1366, height: 810 });
     return capabilities.browserVersion;
   }

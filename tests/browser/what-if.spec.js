@@ -1,7 +1,7 @@
 // A lecturer follows the class's questions, and comes back.
 import { words } from '../../www/words/words.js';
 import { speedUpClock } from './clock.js';
-import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { expect, expectAccessible, newProfile, openRun, press, status, test } from './fixtures.js';
 import { lessonOf, settled, stepOf } from './lesson.js';
 import { ANY, patternOf } from './text.js';
 
@@ -18,7 +18,7 @@ async function expectResult(page, setting, previous) {
   await expect(caption(page)).toHaveText(patternOf(words.whatIf.before(previous, ANY)));
 }
 
-test('a talk in Present: the opening, four questions, a lesson, a detour, and back @disk', async ({ page }) => {
+test('a talk in Present: the opening, four questions, a lesson, a detour, and back @disk-only', async ({ page }) => {
   test.slow();
   await speedUpClock(page);
   await page.goto('index.html?present');
@@ -76,7 +76,7 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
 });
 
 test('two taps reach 20 nodes, fanout 3 and 30% loss on a phone', async ({ browser, baseURL }) => {
-  const page = await browser.newPage({ baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
+  const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
   await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
   await button(page, WHAT_IF).tap();
   for (const [name, value] of Object.entries({ nodes: '20', fanout: '3', loss: '30%' })) {

@@ -1,5 +1,5 @@
 import words from '../../www/words/en.js';
-import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 async function ask(page) {
@@ -18,7 +18,7 @@ test('a belief is explained, and dropping its message leaves the node stale', as
 
   await page.getByRole('button', { name: /^2 → 1 .*delivered/ }).press('Enter');
   await press(page, words.actions.drop[0]);
-  await expect(headline).toContainText(patternOf(words.why.dropped(ANY, 2, 1)));
+  await expectCaption(page, patternOf(words.why.dropped(ANY, 2, 1)));
   await press(page, 'Play');
   await ask(page);
   await page.getByRole('combobox', { name: 'Belief' }).selectOption(words.why.claims.lacks('“pizza”'));

@@ -1,6 +1,6 @@
 // The workbench: settings, costs, the log, and time with the futures that were left. Every press rests for a tenth of a second.
 import words from '../../www/words/en.js';
-import { expect, expectAccessible, linkTo, press, status, test } from './fixtures.js';
+import { expect, expectAccessible, expectCaption, linkTo, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -38,7 +38,7 @@ test('what is refused is said at the field, what may change at once does, and th
   await field(page, 'Latency').fill('20ms');
   await field(page, 'Packet loss').fill('100%');
   await field(page, 'Packet loss').press('Tab');
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(patternOf(words.did.set(ANY, '100%')));
+  await expectCaption(page, patternOf(words.did.set(ANY, '100%')));
   await press(page, words.actions.newRun[0]);
   await expect(status(page)).toContainText(words.status.up(200, 200));
   await expect(field(page, 'Nodes')).toHaveValue('200');
@@ -47,7 +47,7 @@ test('what is refused is said at the field, what may change at once does, and th
     await expect(page.getByRole('heading', { level: 1 })).toContainText(words.cluster.killOne);
     await press(page, 'Kill');
     await field(page, 'Protocol').selectOption('rumor');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.settings.waits);
+    await expectCaption(page, words.settings.waits);
   });
 });
 
@@ -83,7 +83,8 @@ test('a line of the log that is pressed while the run plays is the line that act
   await expect.poll(() => lines.count()).toBeGreaterThan(5);
   await lines.nth(3).hover();
   const wanted = await lines.nth(3).textContent();
-  await page.waitForTimeout(600); // meanwhile the run has gone on, and there is more to tell
+  const hovered = await now(page);
+  await expect.poll(() => now(page), 'the run goes on, and there is more to tell').toBeGreaterThan(hovered + 6e6);
   expect(await lines.nth(3).textContent()).toBe(wanted);
   await lines.nth(3).click({ delay: 120 });
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();

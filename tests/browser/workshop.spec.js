@@ -1,6 +1,6 @@
 // The opening exercise, act by act, as a hand does it: every press rests for a tenth of a second.
 import words from '../../www/words/en.js';
-import { expect, linkTo, press, status, test } from './fixtures.js';
+import { expect, expectCaption, linkTo, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
 const [first, second] = words.news;
@@ -40,13 +40,12 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
   });
   await test.step('anti-entropy repairs it, and there are ways on', async () => {
     await press(page, 'Anti-entropy');
-    await expect(sentence(page)).toHaveText(patternOf(words.story.repaired(3, ANY)));
-    expect([1, 2, 4].map((peer) => words.story.repaired(3, peer))).toContain(await sentence(page).textContent());
+    await expectCaption(page, new RegExp([1, 2, 4].map((peer) => `^${patternOf(words.story.repaired(3, peer)).source}$`).join('|')));
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     await expect(page.getByRole('navigation', { name: words.landmarks.onward }).getByRole('button')).toHaveCount(5);
     await press(page, words.onward.playOn);
     await expect(button(page, 'Anti-entropy')).toHaveAttribute('aria-pressed', 'true');
-    await expect(sentence(page)).toHaveText(patternOf(words.story.noDifference(ANY, ANY)));
+    await expectCaption(page, patternOf(words.story.noDifference(ANY, ANY)));
   });
 });
 
@@ -66,7 +65,7 @@ test('without any of its parts the page runs @modules', async ({ page }) => {
   await page.goto('index.html');
   await press(page, 'Inject');
   await expect(status(page)).toContainText(/[1-4] of 4 know/);
-  await click(page, 4);
+  await node(page, 4).click();
   await expect(status(page)).toContainText(words.status.down(1));
   await expect(button(page, 'Share')).toHaveCount(0);
 });
@@ -76,6 +75,7 @@ test('the keyboard does all of it', async ({ page }) => {
   await expect(status(page)).toContainText('round');
   await page.keyboard.press('i');
   await expect(status(page)).toContainText('know');
+  await expect(node(page, 1), 'a screen reader hears its value').toContainText(words.about.says(first));
   await node(page, 1).focus();
   await page.keyboard.press('ArrowRight');
   await expect(node(page, 2)).toBeFocused();
@@ -87,7 +87,7 @@ test('the keyboard does all of it', async ({ page }) => {
   await page.keyboard.press('.');
   await expect(button(page, 'Play')).toBeVisible();
   await page.keyboard.press('b');
-  await expect(sentence(page), 'what a protocol lacks is said').toContainText(words.idle.leave);
+  await expectCaption(page, patternOf(words.idle.leave)); // what a protocol lacks is said
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toContainText(words.help.keys);
   await page.keyboard.press('Escape');
