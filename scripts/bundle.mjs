@@ -32,14 +32,14 @@ const OPTIONS = {
 const optionsWith = (define) => ({ ...OPTIONS, define: { ...OPTIONS.define, ...define } });
 
 /**
- * A data block with the gzipped data: a third of its size, and no script parser reads it.
+ * A data block with the gzipped data: a third of its size. Chromium parses a template's text faster than a script's.
  * @param {string} name
  * @param {string | Buffer} data
  * @param {string[]} [imports]
  */
 function packed(name, data, imports = []) {
   const base64 = gzipSync(data, { level: 9 }).toString('base64');
-  return `  <script type="text/plain" id="packed-${name}" data-imports="${imports.join(' ')}">${base64}</script>\n`;
+  return `  <template id="packed-${name}" data-imports="${imports.join(' ')}">${base64}</template>\n`;
 }
 
 /** One entry with all that it imports, as text. */

@@ -9,13 +9,13 @@ const imports = new Map();
 const modules = new Map();
 
 /**
- * Returns the data block that holds `name`, gzipped.
+ * Returns the gzipped data of a block as Base64, and the chunks that it imports.
  * @param {string} name
  */
 export function packed(name) {
-  const block = document.getElementById(`packed-${name}`);
+  const block = /** @type {HTMLTemplateElement | null} */ (document.getElementById(`packed-${name}`));
   if (!block) throw new Error('The file is incomplete');
-  return block;
+  return { data: block.content.textContent, needed: block.dataset.imports.split(' ').filter(Boolean) };
 }
 
 /** @param {string} path */
@@ -37,9 +37,8 @@ function compile(source) {
 
 /** @param {string} name */
 async function run(name) {
-  const { textContent, dataset } = packed(name);
-  const needed = dataset.imports ? dataset.imports.split(' ') : [];
-  const [source] = await Promise.all([gunzip(textContent).text(), ...needed.map(importChunk)]);
+  const { data, needed } = packed(name);
+  const [source] = await Promise.all([gunzip(data).text(), ...needed.map(importChunk)]);
   const module = { exports: {} };
   modules.set(name, module);
   compile(source)(module, (/** @type {string} */ path) => modules.get(nameOf(path)).exports, importChunk);

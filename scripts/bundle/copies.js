@@ -10,9 +10,9 @@ export function offerCopies() {
   const carried = document.getElementById('lesson-images');
   for (const image of JSON.parse(carried?.textContent ?? '[]')) addImage(image);
   carried?.remove();
-  // Scripts do not change, and are large, so they are read only for a copy.
-  const scripts = [...document.body.querySelectorAll('script')];
-  const empty = [...document.body.children].filter((one) => one.tagName !== 'SCRIPT').map((one) => one.outerHTML).join('\n');
+  // Scripts and data blocks do not change, and are large, so they are read only for a copy.
+  const scripts = [...document.body.querySelectorAll('script, template')];
+  const empty = [...document.body.children].filter((one) => !scripts.includes(one)).map((one) => one.outerHTML).join('\n');
   self.copy = (hash, images = []) => new Blob([
     `<!doctype html>\n<html lang="en" data-run="${hash}">\n`, document.head.outerHTML,
     `\n<body>\n${empty}\n<script type="application/json" id="lesson-images">`, JSON.stringify(images).replaceAll('<', '\\u003c'),

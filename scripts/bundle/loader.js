@@ -10,7 +10,7 @@ async function load() {
   // The worker starts while the data blocks are parsed, and compiles the engine while this thread compiles the page.
   const worker = new Worker(URL.createObjectURL(new Blob([WORKER_SOURCE], { type: 'text/javascript' })));
   await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
-  const wasm = packed('engine').textContent;
+  const wasm = packed('engine').data;
   worker.postMessage({ id: 0, name: 'open', args: [wasm] });
   self.bundled = { wasm, workerSource: WORKER_SOURCE, startedWorkers: [worker] };
   await importChunk('page.js');

@@ -42,8 +42,8 @@ test('the opening has all of its buttons, and runs under a third of the code @di
   await page.keyboard.press('i');
   await expect(status(page)).toContainText('know');
   const [used, all] = await page.evaluate(async () => {
-    const unpack = ({ textContent }) => {
-      const bytes = Uint8Array.from(atob(textContent), (character) => character.charCodeAt(0));
+    const unpack = ({ content }) => {
+      const bytes = Uint8Array.from(atob(content.textContent), (character) => character.charCodeAt(0));
       return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
     };
     const chunks = await Promise.all([...document.querySelectorAll('[id^=packed-][id$=".js"]')].map(unpack));
