@@ -62,8 +62,7 @@
 
   function modules() {
     fetch(GLUE, { method: 'HEAD' }).then(function (answer) {
-      if (!answer.ok) return standIn();
-      return import('./main.js').then(function (page) { return page.start(); });
+      return answer.ok ? startModules() : standIn();
     }).catch(function (error) {
       say('The page could not load its modules (' + error.message + '). Serve the whole folder, and open it in a browser from 2024 or later.');
     });
@@ -72,3 +71,12 @@
   if (location.protocol === 'file:') standIn();
   else modules();
 })();
+
+/** Loads the engine in its worker and the page's modules at the same time. */
+function startModules() {
+  var started = [new Worker('www/worker.js', { type: 'module' })];
+  // The page then starts another worker, and reports why that fails.
+  started[0].addEventListener('error', function () { started.pop(); });
+  started[0].postMessage({ id: 0, name: 'open', args: [null] });
+  return import('./main.js').then(function (page) { return page.start({ startedWorkers: started }); });
+}

@@ -17,8 +17,13 @@ import { setUpLook } from './ui/look.js';
  */
 const WORKSHOP = Object.freeze({ protocol: 'rumor', nodes: 4, seed: 1, topology: 'mesh', knobs: { stop: 'sends', k: '7', latency: '700ms..900ms' }, commands: [] });
 
-/** @param {{ worker?: () => Worker, wasm?: () => Promise<BufferSource | string | null> }} [engine]  Given by a bundle, which carries both. */
-export async function start({ worker = moduleWorker, wasm = async () => null } = {}) {
+/**
+ * @param {object} [engine]
+ * @param {() => Worker} [engine.worker] Given by a bundle, which carries the worker and the wasm.
+ * @param {() => Promise<BufferSource | string | null>} [engine.wasm]
+ * @param {Worker[]} [engine.startedWorkers] Used before any new one, because they are already loading the engine.
+ */
+export async function start({ worker = moduleWorker, wasm = async () => null, startedWorkers = [] } = {}) {
   try {
     checkBrowser();
     if (isSpeakerWindow()) {
@@ -32,7 +37,7 @@ export async function start({ worker = moduleWorker, wasm = async () => null } =
     setUpLook(query);
     const bytes = await wasm();
     const engine = async () => {
-      const client = new EngineClient(worker);
+      const client = new EngineClient(() => startedWorkers.pop() ?? worker());
       return { client, catalog: inLanguage(await client.ask('open', bytes)) };
     };
     const [first, parts] = await Promise.all([engine(), Promise.all(PARTS), setUpLanguage(query), installFallbacks()]);

@@ -15,7 +15,7 @@ function engineOf(local) {
   const { workerSource, startedWorkers, wasm } = self.bundled;
   const source = URL.createObjectURL(new Blob([local?.glue ?? '', workerSource], { type: 'text/javascript' }));
   if (local) startedWorkers.pop()?.terminate();
-  return { worker: () => startedWorkers.pop() ?? new Worker(source), wasm: async () => local?.wasm ?? wasm };
+  return { worker: () => new Worker(source), wasm: async () => local?.wasm ?? wasm, startedWorkers };
 }
 
 /** @param {LocalEngine} local */

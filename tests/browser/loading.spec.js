@@ -105,3 +105,10 @@ test('what cannot be loaded is reported, and the run goes on @modules', async ({
   await page.keyboard.press('i');
   await expect(status(page)).toContainText('know');
 });
+
+test('a worker that fails before the page has loaded is reported @modules', async ({ context }) => {
+  const page = await context.newPage();
+  await context.route('**/www/worker.js', (route) => route.abort());
+  await page.goto('index.html');
+  await expect(page.getByRole('alert')).toContainText('could not start');
+});
