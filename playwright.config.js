@@ -18,8 +18,6 @@ const CHROMIUM = process.env.CHROMIUM || ['/usr/bin/chromium-headless-shell', '/
 
 export default defineConfig({
   testDir: 'tests/browser',
-  // Everything is plain JavaScript, which needs no transpiling.
-  build: { external: ['**/*.js'] },
   globalSetup: './tests/browser/build-site.js',
   // `cargo xtask test` sets the variable.
   forbidOnly: Boolean(process.env.TEST_EXCEPTIONS_FILE),
