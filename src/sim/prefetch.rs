@@ -6,7 +6,6 @@
 use super::{Happening, Simulation};
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Protocol};
-use smallvec::SmallVec;
 
 /// The number of events that are prefetched together.
 const BATCH: usize = 16;
@@ -34,23 +33,34 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns the number of events that it looked at.
     #[inline(never)]
     fn prefetch_batch(&self) -> usize {
-        let mut events = SmallVec::<[_; BATCH]>::new();
-        // `for_each` compiles to plain nested loops, unlike `collect`.
-        self.queue.remaining().take(BATCH).for_each(|event| events.push(event));
-        let target = |event: &&Happening<P::Timer>| match event {
-            Happening::Timer { node, .. } => Some((*node, None)),
-            Happening::Arrival(place) => {
-                self.letters.get(*place as usize).map(|letter| (letter.to, Some(letter.flight)))
-            }
-            _ => None,
-        };
         // One short loop for each level of indirection, so that its cache misses overlap.
-        let targets: SmallVec<[(NodeId, Option<u32>); BATCH]> = events.iter().filter_map(target).collect();
+        let (mut events, mut count) = ([Happening::Round; BATCH], 0);
+        self.queue.visit_next(BATCH, |event| {
+            events[count] = *event;
+            count += 1;
+        });
+        let (mut targets, mut found) = ([(NodeId::NOBODY, None); BATCH], 0);
+        for event in &events[..count] {
+            targets[found] = match event {
+                Happening::Timer { node, .. } => (*node, None),
+                Happening::Arrival(place) => {
+                    let letter = &self.letters[*place as usize];
+                    (letter.to, Some(letter.flight))
+                }
+                _ => continue,
+            };
+            found += 1;
+        }
         // A node's state lies between its own body and the next one.
         let body = |index: usize| self.nodes.get(index).map_or(0, |host| host.body.sent);
-        let nodes = targets.iter().fold(0, |all, (node, _)| all ^ body(node.index()) ^ body(node.index() + 1));
-        let records = targets.iter().fold(0, |all, (node, flight)| all ^ self.observer.look(*node, *flight));
-        std::hint::black_box(nodes ^ records);
-        events.len()
+        let mut touched = 0;
+        for (node, _) in &targets[..found] {
+            touched ^= body(node.index()) ^ body(node.index() + 1);
+        }
+        for (node, flight) in &targets[..found] {
+            touched ^= self.observer.look(*node, *flight);
+        }
+        std::hint::black_box(touched);
+        count
     }
 }

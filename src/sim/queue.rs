@@ -12,6 +12,7 @@
 
 use super::slot::{SLOT_BITS, Slot};
 use crate::time::Instant;
+use slab::Slab;
 use std::collections::BTreeMap;
 
 /// Slots in a window, as a power of two.
@@ -33,7 +34,9 @@ pub struct Queue<T: Copy> {
     /// A bit per near slot that holds something.
     occupied: Box<[u64; NEAR / 64]>,
     far: Vec<Vec<Entry<T>>>,
-    later: BTreeMap<u64, Vec<Entry<T>>>,
+    /// Keys into `parked`, so that all protocols share one copy of the map's code.
+    later: BTreeMap<u64, usize>,
+    parked: Slab<Vec<Entry<T>>>,
     blocks: Vec<Block<T>>,
     free: u32,
     len: usize,
@@ -70,8 +73,9 @@ impl<T: Copy> Default for Queue<T> {
             due: Slot::default(),
             near: Box::new([EMPTY; NEAR]),
             occupied: Box::new([0; NEAR / 64]),
-            far: (0..FAR).map(|_| Vec::new()).collect(),
+            far: vec![Vec::new(); FAR as usize],
             later: BTreeMap::new(),
+            parked: Slab::new(),
             blocks: Vec::new(),
             free: NONE,
             len: 0,
@@ -92,7 +96,8 @@ impl<T: Copy + Default> Queue<T> {
 
     /// Roughly how many bytes a copy takes.
     pub fn size(&self) -> usize {
-        let entries: usize = self.far.iter().chain(self.later.values()).map(Vec::len).sum();
+        let entries: usize =
+            self.far.iter().chain(self.later.values().map(|key| &self.parked[*key])).map(Vec::len).sum();
         let empty = NEAR * size_of::<Chain>() + self.far.len() * size_of::<Vec<Entry<T>>>();
         empty + self.due.size() + self.blocks.len() * size_of::<Block<T>>() + entries * size_of::<Entry<T>>()
     }
@@ -120,7 +125,8 @@ impl<T: Copy + Default> Queue<T> {
         } else if window < (self.slot >> WINDOW_BITS) + FAR {
             &mut self.far[(window % FAR) as usize].push_mut(Entry { at, item }).item
         } else {
-            &mut self.later.entry(window).or_default().push_mut(Entry { at, item }).item
+            let key = *self.later.entry(window).or_insert_with(|| self.parked.insert(Vec::new()));
+            &mut self.parked[key].push_mut(Entry { at, item }).item
         }
     }
 
@@ -152,26 +158,32 @@ impl<T: Copy + Default> Queue<T> {
         self.due.added()
     }
 
-    /// Returns the events that are left of the current slot, in order.
+    /// Visits the next `limit` events of the current slot, in order.
     #[inline]
-    pub(super) fn remaining(&self) -> impl Iterator<Item = &T> {
-        self.due.iter().map(|(_, item)| item)
+    pub(super) fn visit_next(&self, limit: usize, mut visit: impl FnMut(&T)) {
+        self.due.visit(limit, |_, item| visit(item));
     }
 
     /// Every event that waits, in no order.
     #[inline(never)]
     pub fn each(&self, visit: &mut dyn FnMut(Instant, &T)) {
         let start = self.slot << SLOT_BITS;
-        self.due.iter().for_each(|(micro, item)| visit(Instant::from_micros(start + micro as u64), item));
+        self.due.visit(usize::MAX, |micro, item| visit(Instant::from_micros(start + micro as u64), item));
         let mut show = |from: u64, entry: &Entry<T>| {
             visit(Instant::from_micros(from + u64::from(entry.at.wrapping_sub(from as u32))), &entry.item);
         };
         for chain in self.near.iter().filter(|chain| chain.head != NONE) {
-            chain.entries(&self.blocks).for_each(|entry| show(start, entry));
+            chain.visit(&self.blocks, |entry| show(start, entry));
         }
-        self.far.iter().flatten().for_each(|entry| show(start, entry));
-        for (window, entries) in &self.later {
-            entries.iter().for_each(|entry| show(window << WINDOW_BITS << SLOT_BITS, entry));
+        for entries in &self.far {
+            for entry in entries {
+                show(start, entry);
+            }
+        }
+        for (window, key) in &self.later {
+            for entry in &self.parked[*key] {
+                show(window << WINDOW_BITS << SLOT_BITS, entry);
+            }
         }
     }
 
@@ -239,8 +251,8 @@ impl<T: Copy + Default> Queue<T> {
     fn open_window(&mut self, current: u64) {
         self.slot = current << WINDOW_BITS;
         while let Some(first) = self.later.first_entry().filter(|first| *first.key() < current + FAR) {
-            let (window, entries) = first.remove_entry();
-            self.far[(window % FAR) as usize] = entries;
+            let (window, key) = first.remove_entry();
+            self.far[(window % FAR) as usize] = self.parked.remove(key);
         }
         let arriving = std::mem::take(&mut self.far[((current + 1) % FAR) as usize]);
         for entry in &arriving {
@@ -259,7 +271,7 @@ impl<T: Copy + Default> Queue<T> {
         if chain.head == NONE {
             return;
         }
-        chain.entries(&self.blocks).for_each(|entry| _ = self.due.push(entry.at, entry.item));
+        chain.visit(&self.blocks, |entry| _ = self.due.push(entry.at, entry.item));
         self.blocks[chain.tail as usize].next = self.free;
         self.free = chain.head;
     }
@@ -297,13 +309,20 @@ impl<T: Copy + Default> Queue<T> {
 }
 
 impl Chain {
-    /// The entries of a chain that has any, in order of insertion.
+    /// Visits the entries of a chain that has any, in order of insertion.
     #[inline]
-    fn entries<T>(self, blocks: &[Block<T>]) -> impl Iterator<Item = &Entry<T>> {
-        let next = move |place: &u32| (*place != self.tail).then(|| blocks[*place as usize].next);
-        std::iter::successors(Some(self.head), next).flat_map(move |place| {
-            &blocks[place as usize].entries[..if place == self.tail { self.filled as usize } else { BLOCK }]
-        })
+    fn visit<T>(self, blocks: &[Block<T>], mut visit: impl FnMut(&Entry<T>)) {
+        let mut place = self.head;
+        loop {
+            let (block, is_last) = (&blocks[place as usize], place == self.tail);
+            for entry in &block.entries[..if is_last { self.filled as usize } else { BLOCK }] {
+                visit(entry);
+            }
+            if is_last {
+                return;
+            }
+            place = block.next;
+        }
     }
 }
 

@@ -76,15 +76,24 @@ impl<T: Copy> Slot<T> {
         self.events.iter().map(|(item, _)| item)
     }
 
-    /// All that are left, in order, each with its microsecond.
+    /// Visits up to `limit` of the events that are left, in order, each with its microsecond.
     #[inline]
-    pub fn iter(&self) -> impl Iterator<Item = (usize, &T)> {
-        let micros = set_bits(self.words).flat_map(|word| set_bits(self.micros[word]).map(move |bit| 64 * word + bit));
-        micros.flat_map(move |micro| {
-            let (first, last) = self.ends[micro];
-            let next = move |place: &u32| (*place != last).then(|| self.events[*place as usize].1);
-            std::iter::successors(Some(first), next).map(move |place| (micro, &self.events[place as usize].0))
-        })
+    pub fn visit(&self, mut limit: usize, mut visit: impl FnMut(usize, &T)) {
+        for word in SetBits(self.words) {
+            for bit in SetBits(self.micros[word]) {
+                let (mut place, last) = self.ends[64 * word + bit];
+                loop {
+                    let Some(left) = limit.checked_sub(1) else { return };
+                    let (item, next) = &self.events[place as usize];
+                    visit(64 * word + bit, item);
+                    limit = left;
+                    if place == last {
+                        break;
+                    }
+                    place = *next;
+                }
+            }
+        }
     }
 
     /// Roughly how many bytes a copy takes.
@@ -93,9 +102,16 @@ impl<T: Copy> Slot<T> {
     }
 }
 
-/// Returns the positions of the set bits, lowest first.
-#[inline]
-fn set_bits(bits: u64) -> impl Iterator<Item = usize> {
-    let rests = std::iter::successors(Some(bits), |rest| Some(rest & rest.wrapping_sub(1)));
-    rests.take_while(|rest| *rest != 0).map(|rest| rest.trailing_zeros() as usize)
+/// The positions of the set bits, lowest first.
+struct SetBits(u64);
+
+impl Iterator for SetBits {
+    type Item = usize;
+
+    #[inline]
+    fn next(&mut self) -> Option<usize> {
+        let position = (self.0 != 0).then(|| self.0.trailing_zeros() as usize)?;
+        self.0 &= self.0 - 1;
+        Some(position)
+    }
 }
