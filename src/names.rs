@@ -55,8 +55,8 @@ pub struct Update {
 
 impl Update {
     /// Returns A, B, … Z, A2, B2 … by this update's position among all writes.
-    pub(crate) fn letter_among(self, mut writes: impl Iterator<Item = Self>) -> Option<String> {
-        let index = writes.position(|written| [self, self.poisoned()].contains(&written))?;
+    pub(crate) fn letter_among(self, earlier: &[Self], pending: &[Self]) -> Option<String> {
+        let index = earlier.iter().chain(pending).position(|written| [self, self.poisoned()].contains(written))?;
         let letter = char::from(b'A' + (index % 26) as u8);
         Some(if index < 26 { letter.into() } else { format!("{letter}{}", index / 26 + 1) })
     }

@@ -2,7 +2,7 @@
 
 use crate::observe::recorder::{Event, Line, Recorder};
 use crate::observe::{Effectiveness, Fate, Occasion};
-use crate::protocol::{Belief, Means, NodeId, Protocol, Range};
+use crate::protocol::{Belief, Means, MessageKind, NodeId, Protocol, Range, Update};
 use crate::sim::Simulation;
 use serde::Serialize;
 
@@ -35,12 +35,12 @@ pub struct LogLine {
 }
 
 /// A changed belief in words.
-fn accuse<P: Protocol>(node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> String {
+fn accuse(crashed: &str, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> String {
     let verdict = match belief {
         Belief::Unknown => format!("forgets node {subject}"),
         Belief::Alive => format!("marks node {subject} alive"),
         Belief::Suspect => format!("suspects node {subject}"),
-        Belief::Dead => format!("declares node {subject} {}", P::INFO.crashed),
+        Belief::Dead => format!("declares node {subject} {crashed}"),
         Belief::Left => format!("learns that node {subject} has left"),
     };
     match source {
@@ -51,6 +51,22 @@ fn accuse<P: Protocol>(node: NodeId, subject: NodeId, belief: Belief, source: No
 
 /// A line of the log in words.
 pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line) -> LogLine {
+    let protocol = run.protocol();
+    let places = protocol.ring().map_or("places", |ring| ring.label);
+    let terms =
+        Terms { crashed: P::INFO.crashed, places, messages: &protocol.messages(), name: &|update| run.name(update) };
+    describe(terms, index, line)
+}
+
+/// What a run calls things.
+struct Terms<'a> {
+    crashed: &'a str,
+    places: &'a str,
+    messages: &'a [MessageKind<'a>],
+    name: &'a dyn Fn(Update) -> String,
+}
+
+fn describe(Terms { crashed, places, messages, name }: Terms<'_>, index: u64, line: &Line) -> LogLine {
     let Line { at, node, peer, event } = line;
     let (kind, text) = match event {
         Event::Command(command) => ("command", format!("You: {command}")),
@@ -63,13 +79,12 @@ pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line)
         Event::Befell(Occasion::Restarted) => ("up", format!("Node {node} restarted with its saved state")),
         Event::Befell(Occasion::Wiped) => ("up", format!("Node {node} restarted with an empty disk")),
         Event::Befell(Occasion::Forgot(update)) => {
-            ("forgot", format!("Node {node} purged the tombstone for {}", run.name(*update)))
+            ("forgot", format!("Node {node} purged the tombstone for {}", name(*update)))
         }
         Event::Befell(Occasion::Said(answer)) => ("said", format!("Node {node} replies: {answer}")),
         Event::Befell(Occasion::Serves(true)) => ("serves", format!("Node {node} accepts client requests again")),
         Event::Befell(Occasion::Serves(false)) => ("serves", format!("Node {node} rejects client requests")),
         Event::Befell(Occasion::TookOver { from, votes, of, range: Some(Range { first, last }) }) => {
-            let places = run.protocol().ring().map_or("places", |ring| ring.label);
             let told =
                 format!("Node {node} takes over {places} {first}–{last} from node {from} with {votes} of {of} votes");
             ("takeover", told)
@@ -81,18 +96,17 @@ pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line)
             ("asked", format!("A client asks node {node} for a key that hashes to {place}"))
         }
         Event::Accused(belief) => {
-            ("accused", format!("{}, the first node to do so", accuse::<P>(*node, *peer, *belief, NodeId::NOBODY)))
+            ("accused", format!("{}, the first node to do so", accuse(crashed, *node, *peer, *belief, NodeId::NOBODY)))
         }
-        Event::Believed(belief, source) => ("belief", accuse::<P>(*node, *peer, *belief, *source)),
-        Event::Learned(update, Means::Own) => ("wrote", format!("Node {node} wrote {}", run.name(*update))),
+        Event::Believed(belief, source) => ("belief", accuse(crashed, *node, *peer, *belief, *source)),
+        Event::Learned(update, Means::Own) => ("wrote", format!("Node {node} wrote {}", name(*update))),
         Event::Learned(update, Means::Rumor) => {
-            ("learned", format!("Node {node} received {} from node {peer}", run.name(*update)))
+            ("learned", format!("Node {node} received {} from node {peer}", name(*update)))
         }
         Event::Learned(update, Means::Repair) => {
-            ("repaired", format!("Node {node} received {} from node {peer} through anti-entropy", run.name(*update)))
+            ("repaired", format!("Node {node} received {} from node {peer} through anti-entropy", name(*update)))
         }
         Event::Message(kind, fate, effect) => {
-            let messages = run.protocol().messages();
             let name = messages[usize::from(*kind)].name;
             let (kind, outcome) = match (fate, effect.has(Effectiveness::USEFUL), effect.has(Effectiveness::REDUNDANT))
             {

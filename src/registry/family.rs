@@ -28,6 +28,16 @@ fn lead<P: Protocol>(
     handler: impl FnOnce(&mut Context<'_, P>),
 ) {
     let effects = ctx.within(ctx.me, commons, handler);
+    wrap(ctx, effects, message, timer);
+}
+
+/// Adds a member's effects to the family's. Apart from [`lead`], so that all handlers of a member share one copy.
+fn wrap<P: Protocol>(
+    ctx: &mut Ctx<'_>,
+    effects: Vec<Effect<P>>,
+    message: fn(P::Message) -> Message,
+    timer: fn(P::Timer) -> Timer,
+) {
     ctx.effects.extend(effects.into_iter().map(|effect| match effect {
         Effect::Send(to, own) => Effect::Send(to, message(own)),
         Effect::Timer(after, own) => Effect::Timer(after, timer(own)),

@@ -307,10 +307,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     #[cold]
+    #[inline(never)]
     fn born(&mut self, writer: NodeId, update: Update, held: u32) {
-        let seems_known = |node: &NodeId| self.is_up(*node) && self.knowledge(*node, update) != Knowledge::Susceptible;
-        let others = || self.ids().filter(|node| *node != writer).filter(seems_known).count() as u32;
-        let knowing = if self.tally.holds_unwritten { others() } else { 0 };
+        let mut knowing = 0;
+        if self.tally.holds_unwritten {
+            for node in self.ids() {
+                let is_other = node != writer && self.is_up(node);
+                knowing += u32::from(is_other && self.knowledge(node, update) != Knowledge::Susceptible);
+            }
+        }
         // Under another key the writer itself may hold what looks newer: then it has learned nothing that would count.
         self.tally.born(update, self.now, knowing + u32::from(held >= update.version));
     }

@@ -6,7 +6,7 @@ use crate::observe::Observer;
 use crate::observe::call::{Call, Envelope, Input};
 use crate::observe::follower::Follower;
 use crate::observe::tracer::{Filter, Topic, Tracer};
-use crate::protocol::{Effect, NodeId, Note, Protocol, Update};
+use crate::protocol::{Effect, NodeId, Protocol, Update};
 use crate::report::listing::Variable;
 
 /// Only this many of the latest updates are looked for in a message.
@@ -53,6 +53,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[cold]
     #[inline(never)]
     pub(super) fn follow_piece(&mut self, node: NodeId, from: NodeId, piece: &P::Message) {
+        if !O::TRACEABLE {
+            return;
+        }
         let input = Input::Message(self.envelope(from, piece));
         if let Some(follower) = self.tracer.as_mut().and_then(|tracer| tracer.follower_of(node)) {
             follower.next_input = Some(input);
@@ -62,31 +65,30 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline(never)]
     fn envelope(&self, peer: NodeId, message: &P::Message) -> Envelope {
         let wire = self.protocol.wire(message);
-        let mut recent = self.tally.order().iter().rev().take(RECENT_UPDATES).copied();
-        // A write is sent before the tally has it.
-        let written = self.effects.iter().find_map(|effect| match effect {
-            Effect::Note(Note::Learned { update, from: NodeId::NOBODY, .. }) => Some(*update),
-            _ => None,
-        });
-        let carries = |update: &Update| wire.tells && self.protocol.carries(message, *update);
-        // A corrupt version covers every real write, so it takes a search of its own.
-        let corrupt = |update: Update| {
-            let flipped = |version: u32| Update { version: version | Update::POISON, ..update };
-            if carries(&flipped(u32::MAX)) { None } else { (1..).map(flipped).take_while(carries).last() }
-        };
-        let latest = written.filter(carries).or_else(|| recent.find(carries));
-        let latest = latest.map(|update| corrupt(update).unwrap_or(update));
+        let carries = |update| wire.tells && self.protocol.carries(message, update);
+        let latest = latest_carried(&self.pending_writes(), self.tally.order(), &carries);
         let kind = self.protocol.messages()[usize::from(wire.kind)].name.into();
         Envelope { peer, kind, has_updates: wire.tells, latest }
     }
 
     /// Returns an update's value without quotation marks, or else its writer and version.
     fn bare_name(&self, update: Update) -> String {
-        let is_named = update.version & Update::POISON == 0 || self.word(update).is_some();
-        match (self.short_name(update).filter(|_| is_named), update.subject) {
+        match (self.intact_name(update), update.subject) {
             (Some(name), _) => name,
             (None, NodeId::NOBODY) => format!("#{}", update.version),
             (None, _) => self.name(update),
         }
     }
+}
+
+/// Returns the latest update that a message carries, given the sender's pending writes and all earlier ones.
+fn latest_carried(pending: &[Update], earlier: &[Update], carries: &dyn Fn(Update) -> bool) -> Option<Update> {
+    let recent = earlier.iter().rev().take(RECENT_UPDATES);
+    let latest = *pending.first().into_iter().chain(recent).find(|update| carries(**update))?;
+    // A corrupt version covers every real write, so it takes a search of its own.
+    let flipped = |version: u32| Update { version: version | Update::POISON, ..latest };
+    if carries(flipped(u32::MAX)) {
+        return Some(latest);
+    }
+    (1..).map(flipped).take_while(|update| carries(*update)).last().or(Some(latest))
 }

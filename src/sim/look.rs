@@ -189,8 +189,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             _ => {}
         });
         if let Some(period) = self.clock.period() {
-            let own = self.due.iter().chain(&self.turns).filter(|turn| turn.node == node && turn.life == here);
-            timers.extend(own.map(|turn| (Instant::ZERO + period * turn.round, self.protocol.alarm(turn.timer))));
+            for turn in self.due.iter().chain(&self.turns).filter(|turn| turn.node == node && turn.life == here) {
+                timers.push((Instant::ZERO + period * turn.round, self.protocol.alarm(turn.timer)));
+            }
         }
         timers
     }
@@ -222,31 +223,35 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// The words of a piece of news that has any. A flipped bit of its version does not change them.
     pub fn word(&self, news: Update) -> Option<&str> {
-        let version = news.version & !Update::POISON;
-        let word = match news.subject {
-            NodeId::NOBODY => self.words.get(version.checked_sub(1)? as usize),
-            subject => self.merged_words.get(&Update { subject, version }),
-        };
-        word.map(|word| &**word)
+        self.words.get(news)
     }
 
     /// Returns an update's injected text, its protocol's name for it, or else A, B, … Z, A2, B2 … by its position among
     /// all writes. Returns `None` if nobody wrote it during the run.
     pub(crate) fn short_name(&self, update: Update) -> Option<String> {
         let given = self.word(update).map(String::from).or_else(|| self.protocol.reporter().update_name(update));
-        // A trace names a handler's writes before they are applied.
-        let pending = self.effects.iter().filter_map(|effect| match effect {
-            Effect::Note(Note::Learned { update, means: Means::Own, .. }) => Some(*update),
-            _ => None,
-        });
-        given.or_else(|| update.letter_among(self.tally.order().iter().copied().chain(pending)))
+        given.or_else(|| update.letter_among(self.tally.order(), &self.pending_writes()))
+    }
+
+    /// Returns the writes of the handler that has just run. A trace sees them before the tally does.
+    pub(super) fn pending_writes(&self) -> Vec<Update> {
+        let mut writes = Vec::new();
+        for effect in &self.effects {
+            if let Effect::Note(Note::Learned { update, means: Means::Own, .. }) = effect {
+                writes.push(*update);
+            }
+        }
+        writes
+    }
+
+    /// Like [`short_name`](Self::short_name), but a corrupt version without a word has none: its number shows the fault.
+    pub(super) fn intact_name(&self, update: Update) -> Option<String> {
+        if update.version & Update::POISON != 0 && self.word(update).is_none() { None } else { self.short_name(update) }
     }
 
     /// Returns an update's name for a sentence: in quotes, or else its writer and version.
     pub fn name(&self, news: Update) -> String {
-        // A corrupt version has no text of its own, so its number shows what is wrong with it.
-        let is_corrupt = news.version & Update::POISON != 0 && self.word(news).is_none();
-        match (self.short_name(news).filter(|_| !is_corrupt), news.subject) {
+        match (self.intact_name(news), news.subject) {
             (Some(name), _) => format!("“{name}”"),
             (None, NodeId::NOBODY) => format!("update {}", news.version),
             (None, writer) => format!("{writer}:{}", news.version),
@@ -290,8 +295,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             self.protocol.fingerprint(state, &mut print);
         }
         self.protocol.fingerprint_commons(&self.commons, &mut print);
-        let words = self.words.iter().chain(self.merged_words.values());
-        words.flat_map(|word| word.bytes()).for_each(|byte| print.add(u64::from(byte)));
+        self.words.fingerprint(&mut print);
         print.value()
     }
 }

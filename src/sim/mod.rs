@@ -9,6 +9,7 @@ mod arrive;
 mod audit;
 pub mod clock;
 pub mod command;
+mod control;
 pub(crate) mod dropping;
 mod effects;
 mod following;
@@ -24,6 +25,7 @@ pub mod scenario;
 mod selection;
 mod slot;
 mod tracing;
+mod words;
 
 #[allow(deprecated)]
 pub use crate::compat::letters;
@@ -32,12 +34,13 @@ use crate::dice::{self, Dice, Purpose};
 use crate::knob::{Kind, Knob, Problem};
 use crate::observe::tracer::Tracer;
 use crate::observe::{Observer, Occasion, Tally};
-use crate::protocol::{Effect, NodeId, Protocol, Start, Update};
+use crate::protocol::{Effect, NodeId, Protocol, Start};
 use crate::settings::{self, Settings};
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use clock::{Clock, Turn};
 use command::Timed;
+use control::Control;
 use machine::Machines;
 use network::Network;
 pub use obey::{check, check_clock};
@@ -46,6 +49,7 @@ use queue::Queue;
 use slab::Slab;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
+use words::Words;
 
 /// Knobs of the world itself, beside those of network and clock.
 pub const KNOBS: &[Knob] = &[
@@ -113,10 +117,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     corrupting: Vec<NodeId>,
     commands: Vec<Timed>,
     next_command: usize,
-    /// What was written about what all share, in order.
-    words: Vec<Rc<str>>,
-    /// The words of the updates that were written under a merge rule.
-    merged_words: BTreeMap<Update, Rc<str>>,
+    words: Words,
     /// Why nodes are down that crashed by their own fault.
     faults: BTreeMap<NodeId, Rc<str>>,
     /// Starts that a rolling restart still owes.
@@ -234,12 +235,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         command::sort(&mut commands);
         let seed = u64::from(settings.seed);
-        let nodes: Vec<NodeId> = (1..=settings.nodes).map(NodeId::new).collect();
         let present = settings::present(&settings);
-        let host = |node: &NodeId| {
+        let host = |index| {
+            let node = NodeId::at(index);
             let dice = Dice::new(seed, Purpose::Protocol, u64::from(node.number()));
             let up = node.number() <= present;
-            Host { body: Body { dice, sent: 0, life: 0, up }, state: protocol.node(*node) }
+            Host { body: Body { dice, sent: 0, life: 0, up }, state: protocol.node(node) }
         };
         let mut simulation = Self {
             topology: Rc::new(Topology::new(&settings.shape, settings.nodes, seed)),
@@ -248,7 +249,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             errands: Slab::new(),
             letters: Slab::new(),
             old_news: OldNews::default(),
-            nodes: nodes.iter().map(host).collect(),
+            nodes: (0..settings.nodes as usize).map(host).collect(),
             commons: P::Commons::default(),
             network: Network::new(&settings),
             machines: machine::wanted(&settings).then(|| Box::new(Machines::new(settings.nodes, &settings))),
@@ -265,8 +266,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             corrupting: Vec::new(),
             commands,
             next_command: 0,
-            words: Vec::new(),
-            merged_words: BTreeMap::new(),
+            words: Words::default(),
             faults: BTreeMap::new(),
             starts_due: 0,
             effects: Vec::new(),
@@ -281,7 +281,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         };
         let first = simulation.nodes.first().map(|host| simulation.protocol.view(&host.state));
         simulation.tally.holds_unwritten = first.is_some_and(|view| !view.known.is_empty());
-        for node in nodes.into_iter().take(present as usize) {
+        for node in (0..simulation.nodes.len().min(present as usize)).map(NodeId::at) {
             simulation.prompt(node, Cause::Start, &|protocol, state, ctx| protocol.start(state, ctx, Start::First));
         }
         Ok(simulation)
@@ -351,6 +351,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Lets the next command act, for which it is now time.
+    #[inline(never)]
     fn act(&mut self, at: Instant) {
         self.pass(at);
         let timed = self.commands[self.next_command].clone();
@@ -358,7 +359,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.observer.commanded(self.now, timed.text().to_string());
         self.trace(|tracer, now| tracer.command(now, timed.text(), matches!(timed.command, command::Command::Own(_))));
         self.old_news.forget();
-        self.obey(&timed.command);
+        <dyn Control>::obey(self, &timed.command);
+        self.settle();
     }
 
     #[inline(always)]
@@ -395,6 +397,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Sees to it that an errand is run then.
+    #[inline(never)]
     fn send_on_errand(&mut self, at: Instant, errand: Errand) {
         let place = self.errands.insert(errand) as u32;
         self.queue.push(at, Happening::Errand(place));
@@ -459,7 +462,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     fn ids(&self) -> impl Iterator<Item = NodeId> + use<P, O> {
-        (1..=self.settings.nodes).map(NodeId::new)
+        (0..self.nodes.len()).map(NodeId::at)
     }
 }
 

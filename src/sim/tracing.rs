@@ -76,6 +76,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[cold]
     #[inline(never)]
     pub(super) fn trace_handler(&mut self, node: NodeId) {
+        // Tested here as a constant, so that nothing below is compiled for a sweep.
+        if !O::TRACEABLE {
+            return;
+        }
         let Some(mut tracer) = self.tracer.take() else { return };
         let mut notes = Vec::new();
         for effect in &self.effects {

@@ -1,0 +1,215 @@
+//! The operations that commands consist of. Only these are compiled for each protocol; [`obey`](super::obey) uses them
+//! through a trait object.
+
+use super::command::Command;
+use super::dropping::Target;
+use super::machine::{self, Machines, Waiting};
+use super::network::Network;
+use super::{Cause, Errand, Simulation};
+use crate::observe::event::Process;
+use crate::observe::{Observer, Occasion};
+use crate::protocol::{Deed, Knowledge, NodeId, Order, Protocol, Start};
+use crate::settings::Settings;
+use crate::time::Instant;
+use std::borrow::Cow;
+use std::rc::Rc;
+
+/// A simulation with the types of its protocol and observer erased.
+pub(super) trait Control {
+    fn now(&self) -> Instant;
+    fn settings(&self) -> &Settings;
+    fn acted(&self) -> usize;
+    fn is_up(&self, node: NodeId) -> bool;
+    fn deeds(&self) -> Cow<'_, [Deed<'_>]>;
+    fn network(&mut self) -> &mut Network;
+    fn start(&mut self, node: NodeId, how: Start);
+    fn kill(&mut self, node: NodeId);
+    /// Schedules one node's part in a rolling restart.
+    fn schedule_restart(&mut self, node: NodeId, stop_at: Instant, start_at: Instant, how: Start);
+    /// Passes a command to one running node.
+    fn order(&mut self, node: NodeId, order: Order<'_>);
+    /// Makes a running node write `word`.
+    fn write(&mut self, node: NodeId, word: &Rc<str>);
+    /// Applies a command that is about a node's machine.
+    fn tamper(&mut self, node: NodeId, command: &Command);
+    /// Flips a bit in the next update that each of these nodes sends.
+    fn corrupt_next(&mut self, nodes: Vec<NodeId>);
+    fn drop_in_flight(&mut self, target: &Target<'_>);
+    fn set(&mut self, knob: &str, value: &str);
+}
+
+impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
+    fn now(&self) -> Instant {
+        self.now
+    }
+
+    fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    fn acted(&self) -> usize {
+        self.next_command
+    }
+
+    fn is_up(&self, node: NodeId) -> bool {
+        self.is_up(node)
+    }
+
+    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
+        self.protocol.deeds()
+    }
+
+    fn network(&mut self) -> &mut Network {
+        &mut self.network
+    }
+
+    fn start(&mut self, node: NodeId, how: Start) {
+        self.start(node, how);
+    }
+
+    fn kill(&mut self, node: NodeId) {
+        self.stop(node, Occasion::Killed);
+    }
+
+    fn schedule_restart(&mut self, node: NodeId, stop_at: Instant, start_at: Instant, how: Start) {
+        for (at, errand) in [(stop_at, Errand::Stop(node)), (start_at, Errand::Start(node, how))] {
+            self.send_on_errand(at, errand);
+        }
+        self.starts_due += 1;
+    }
+
+    fn order(&mut self, node: NodeId, order: Order<'_>) {
+        self.prompt(node, Cause::Other, &|protocol, state, ctx| protocol.order(state, ctx, order));
+    }
+
+    fn write(&mut self, node: NodeId, word: &Rc<str>) {
+        let merged = self.protocol.next_merged_write(node, self.node(node));
+        let order = self.words.add(word, merged);
+        self.order(node, order);
+    }
+
+    fn tamper(&mut self, node: NodeId, command: &Command) {
+        let now = self.now;
+        let machines = self.machines();
+        match command {
+            Command::Freeze(_) => machines.freeze(node),
+            Command::Thaw(_) => machines.thaw(node),
+            Command::Slow(_, handling) => machines.slow(node, *handling),
+            Command::Clock(_, offset) => machines.set_clock(node, offset.micros(), now),
+            Command::Drift(_, drift) => machines.set_drift(node, drift.millionths(), now),
+            _ => {}
+        }
+        match command {
+            Command::Freeze(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Pause)),
+            Command::Thaw(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Resume)),
+            _ => {}
+        }
+        self.resume(node);
+    }
+
+    fn corrupt_next(&mut self, nodes: Vec<NodeId>) {
+        self.corrupting = nodes;
+    }
+
+    fn drop_in_flight(&mut self, target: &Target<'_>) {
+        self.drop_in_flight(target);
+    }
+
+    fn set(&mut self, knob: &str, value: &str) {
+        let mut settings = self.settings.clone();
+        let turned = settings.set(knob, value).and_then(|()| self.protocol.turned(&settings));
+        let Ok(protocol) = turned else { return };
+        let before = std::mem::replace(&mut self.protocol, protocol);
+        self.settings = settings;
+        self.network.configure(&self.settings);
+        match &mut self.machines {
+            Some(machines) => machines.configure(&self.settings),
+            None if machine::wanted(&self.settings) => _ = self.machines(),
+            None => {}
+        }
+        for node in self.ids() {
+            if self.is_up(node) {
+                self.prompt(node, Cause::Start, &|protocol, state, ctx| protocol.adapt(&before, state, ctx));
+            }
+        }
+    }
+}
+
+impl<P: Protocol, O: Observer> Simulation<P, O> {
+    /// The machines, which from now on are not ideal.
+    #[inline(never)]
+    fn machines(&mut self) -> &mut Machines<P::Timer, P::Message> {
+        let fresh = || Box::new(Machines::new(self.settings.nodes, &self.settings));
+        self.machines.get_or_insert_with(fresh)
+    }
+
+    /// A node's process ends, by a crash or in good order. Nothing if it is down already.
+    #[inline(never)]
+    pub(super) fn stop(&mut self, node: NodeId, occasion: Occasion) {
+        let body = &mut self.nodes[node.index()].body;
+        if !body.up {
+            return;
+        }
+        body.up = false;
+        body.life = body.life.wrapping_add(1);
+        self.count(node, false);
+        self.trace(|tracer, now| tracer.process(now, node, Process::of(&occasion)));
+        let waiting = self.machines.as_mut().map(|machines| machines.crash(node)).unwrap_or_default();
+        for waiting in waiting {
+            if let Waiting::Letter(place) = waiting {
+                self.deliver(place);
+            }
+        }
+        self.protocol.crashed(node, &mut self.nodes[node.index()].state, &mut self.commons);
+        if self.protocol.keeps_connections() {
+            for other in self.ids() {
+                if self.is_up(other) {
+                    self.refuse(other, node);
+                }
+            }
+        }
+        match &occasion {
+            Occasion::Left => {}
+            Occasion::Failed(why) => {
+                self.faults.insert(node, why.clone());
+                self.tally.crashed(node, self.now);
+            }
+            _ => self.tally.crashed(node, self.now),
+        }
+        self.observer.befell(self.now, node, occasion);
+    }
+
+    /// A node's process starts: again, with or without its disk, or for the first time. Nothing if it runs.
+    #[inline(never)]
+    pub(super) fn start(&mut self, node: NodeId, how: Start) {
+        if self.is_up(node) {
+            return;
+        }
+        self.nodes[node.index()].body.up = true;
+        self.faults.remove(&node);
+        let occasion = match how {
+            Start::Wiped => Occasion::Wiped,
+            Start::Joining(seed) => Occasion::Joined(seed),
+            Start::First | Start::Recovered => Occasion::Restarted,
+        };
+        if how == Start::Wiped {
+            self.nodes[node.index()].state = self.protocol.wiped(node);
+        }
+        self.count(node, true);
+        self.tally.returned(node);
+        self.trace(|tracer, now| tracer.process(now, node, Process::of(&occasion)));
+        self.observer.befell(self.now, node, occasion);
+        self.prompt(node, Cause::Start, &|protocol, state, ctx| protocol.start(state, ctx, how));
+    }
+
+    /// Brings the tally in line with a node that has just stopped or is about to start.
+    fn count(&mut self, node: NodeId, up: bool) {
+        let (protocol, state) = (&self.protocol, &self.nodes[node.index()].state);
+        let hot = u64::from(protocol.spreading(state));
+        self.tally.came_or_went(up, self.now, |update| protocol.knowledge(state, update) != Knowledge::Susceptible);
+        match up {
+            true => self.tally.spreading += hot,
+            false => self.tally.spreading -= hot,
+        }
+    }
+}
