@@ -28,19 +28,19 @@ use family::Family;
 /// the simulator again for each protocol.
 pub const REGISTRY: &[Entry] = &[
     RUMOR,
-    Entry::shared::<anti_entropy::AntiEntropy>(),
-    Entry::shared::<mail::Mail>(),
-    Entry::shared::<central::Central>(),
-    Entry::shared::<push_sum::PushSum>(),
+    Entry::shared_except_trials::<anti_entropy::AntiEntropy>(),
+    Entry::shared_except_trials::<mail::Mail>(),
+    Entry::shared_except_trials::<central::Central>(),
+    Entry::shared_except_trials::<push_sum::PushSum>(),
     Entry::of::<heartbeat::Heartbeat>(),
     Entry::shared::<heartbeats::Heartbeats>(),
     Entry::of::<swim::Swim>().with_default_nodes(6),
     Entry::of::<serf::Serf>().with_default_nodes(6),
     Entry::of::<consul::Consul>().with_default_nodes(8),
     Entry::of::<redis::Redis>().with_default_nodes(6),
-    Entry::shared::<dynamo::Dynamo>().with_default_nodes(8),
+    Entry::shared_except_trials::<dynamo::Dynamo>().with_default_nodes(8),
     Entry::shared::<cassandra::Cassandra>().with_default_nodes(6),
-    Entry::shared::<riak::Riak>().with_default_nodes(8),
+    Entry::shared_except_trials::<riak::Riak>().with_default_nodes(8),
     #[cfg(feature = "python")]
     Entry::shared::<program::Program>(),
 ];
@@ -110,9 +110,14 @@ impl Entry {
 
     /// One that needs no world of its own; it has a line in [`family`], too.
     const fn shared<P: Protocol>() -> Self {
-        // A page must be light. On the command line, sweeps go by the million.
+        Self { info: P::INFO, main_settings: P::MAIN_SETTINGS, ..Self::of::<Family>() }
+    }
+
+    /// Like [`shared`](Self::shared), for a protocol whose sweeps are faster with a simulator of its own. The page does
+    /// without that copy, to stay small.
+    const fn shared_except_trials<P: Protocol>() -> Self {
         let trials: Trials = if cfg!(target_arch = "wasm32") { run_trials::<Family> } else { run_trials::<P> };
-        Self { info: P::INFO, main_settings: P::MAIN_SETTINGS, trials, ..Self::of::<Family>() }
+        Self { trials, ..Self::shared::<P>() }
     }
 
     /// Sets the cluster size that the page starts with.
