@@ -80,6 +80,10 @@ use smallvec::SmallVec;
 pub use standing::Standing;
 use std::borrow::Cow;
 
+/// The names of a probe's two timers. The progress report finds the timers by them.
+const PROBE_TIMEOUT: &str = "probe timeout";
+const PROBE_DEADLINE: &str = "probe deadline";
+
 /// The protocol with its settings.
 #[derive(Clone, Debug)]
 pub struct Swim {
@@ -259,8 +263,8 @@ impl Protocol for Swim {
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
             Timer::Probe => Alarm::turn("probe", self.config.probe_interval),
-            Timer::ProbeTimeout(_) => Alarm::awaits("probe timeout"),
-            Timer::ProbeDeadline(_) => Alarm::awaits("probe deadline"),
+            Timer::ProbeTimeout(_) => Alarm::awaits(PROBE_TIMEOUT),
+            Timer::ProbeDeadline(_) => Alarm::awaits(PROBE_DEADLINE),
             Timer::RelayTimeout(_) => Alarm::awaits("relay timeout"),
             Timer::Suspicions => Alarm::awaits("suspicion timeout"),
             Timer::Gossip => Alarm::once("gossip"),

@@ -63,7 +63,7 @@ impl Reporter<Self> for Swim {
         let deadline = node.health.stretch(self.config.probe_interval);
         let timeout = self.config.probe_timeout.min(deadline);
         let rest = crate::time::Duration::from_micros(deadline.micros() - timeout.micros());
-        let waits = [("probe timeout", timeout), ("probe deadline", rest)];
+        let waits = [(super::PROBE_TIMEOUT, timeout), (super::PROBE_DEADLINE, rest)];
         Progress::new(waits.map(|(label, length)| Wait::alarm(label, probe.target, length)), [])
     }
 
