@@ -252,15 +252,12 @@ impl Workshop {
 
     /// The run's protocol as in the catalog, but with the names that this very run has for its messages, commands and groups.
     pub fn protocol(&self) -> JsValue {
-        let protocol = to_js(&catalog::of_run_in(registry(), &*self.engine));
-        if let Some(reports) = self.engine.reports().filter(|_| protocol.is_object()) {
+        let Some(entry) = catalog::of_run_in(registry(), &*self.engine) else { return JsValue::NULL };
+        let protocol = to_js(&entry);
+        if let Some(reports) = self.engine.reports() {
             Reflect::set(&protocol, &"captions".into(), &to_js(&reports.captions())).expect("a protocol is an object");
         }
-        let name = Reflect::get(&protocol, &"name".into()).ok().and_then(|name| name.as_string());
-        match name.and_then(|name| registry().find(&name).ok()) {
-            Some(entry) => extend(protocol, &catalog::ProtocolDetails::from(entry)),
-            None => protocol,
-        }
+        extend(protocol, &registry().find(entry.name).ok().map(catalog::ProtocolDetails::from))
     }
 
     /// The closed roads: each node's side of a partition, and groups from which nothing reaches other groups.
