@@ -83,25 +83,30 @@ mod tests {
     use crate::dice::{Dice, Purpose};
     use proptest::prelude::*;
     use std::collections::BTreeMap;
+    use std::ops::Range;
 
     proptest! {
         #[test]
         fn every_card_comes_once(key: u64, cards in 1u32..300) {
             let mut deck = Deck::new(key);
             let mut drawn: Vec<u32> = std::iter::from_fn(|| deck.draw(cards)).collect();
+            let mut skipping = Deck::new(key);
+            skipping.skip(cards / 2);
+            prop_assert_eq!(skipping.draw(cards), Some(drawn[cards as usize / 2]));
             drawn.sort_unstable();
             prop_assert_eq!(drawn, (0..cards).collect::<Vec<_>>());
         }
     }
 
-    /// χ² of how often each of `outcomes` kinds of deck comes, against all equally often.
-    fn chi_squared(outcomes: usize, cards: u32, look: impl Fn(&[u32]) -> Vec<u32>) -> f64 {
+    /// χ² of how often each of `outcomes` kinds of deck comes, against all equally often. `look` sees the cards at `places`.
+    fn chi_squared(outcomes: usize, cards: u32, places: Range<u32>, look: impl Fn(&[u32]) -> Vec<u32>) -> f64 {
         let mut dice = Dice::new(1, Purpose::Protocol, 1);
         let mut counts = BTreeMap::new();
         let hands = 1_000 * outcomes;
         for _ in 0..hands {
             let mut deck = Deck::new(dice.bits());
-            let order: Vec<u32> = std::iter::from_fn(|| deck.draw(cards)).collect();
+            deck.skip(places.start);
+            let order: Vec<u32> = places.clone().map(|_| deck.draw(cards).unwrap()).collect();
             *counts.entry(look(&order)).or_insert(0.0) += 1.0;
         }
         assert_eq!(counts.len(), outcomes);
@@ -111,11 +116,11 @@ mod tests {
     #[test]
     fn orders_come_equally_often() {
         // 23, 89 and 99 degrees of freedom, each exceeded with a chance of 0.1 %.
-        let all_of_four = chi_squared(24, 4, <[u32]>::to_vec);
+        let all_of_four = chi_squared(24, 4, 0..4, <[u32]>::to_vec);
         assert!(all_of_four < 49.7, "χ² = {all_of_four}");
-        let first_two_of_ten = chi_squared(90, 10, |order| order[..2].to_vec());
+        let first_two_of_ten = chi_squared(90, 10, 0..2, <[u32]>::to_vec);
         assert!(first_two_of_ten < 136.0, "χ² = {first_two_of_ten}");
-        let gap_in_a_hundred = chi_squared(99, 100, |order| vec![(order[51] + 100 - order[50]) % 100]);
+        let gap_in_a_hundred = chi_squared(99, 100, 50..52, |pair| vec![(pair[1] + 100 - pair[0]) % 100]);
         assert!(gap_in_a_hundred < 148.2, "χ² = {gap_in_a_hundred}");
     }
 }

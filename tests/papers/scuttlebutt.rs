@@ -32,11 +32,14 @@ const SECOND: u32 = 1_000_000;
 struct Replica {
     versions: Vec<u32>,
     highest: Vec<u32>,
+    /// For each owner, a version up to which no write is missing. Searches start above it.
+    complete: Vec<u32>,
 }
 
 /// A write of some owner's: when it happened, and when the same key was written next.
 #[derive(Clone, Copy)]
 struct Write {
+    entry: usize,
     at: Instant,
     next: Instant,
 }
@@ -67,8 +70,9 @@ struct Look {
 
 impl World {
     fn new(order: Order) -> Self {
-        let empty = Replica { versions: vec![0; ENTRIES], highest: vec![0; PARTICIPANTS] };
-        let given = Write { at: Instant::ZERO, next: Instant::NEVER };
+        let zeros = vec![0; PARTICIPANTS];
+        let empty = Replica { versions: vec![0; ENTRIES], highest: zeros.clone(), complete: zeros };
+        let given = Write { entry: 0, at: Instant::ZERO, next: Instant::NEVER };
         Self {
             order,
             dice: Dice::new(1, Purpose::Protocol, 0),
@@ -115,7 +119,8 @@ impl World {
         }
         replica.highest[owner] += 1;
         replica.versions[entry] = replica.highest[owner];
-        self.writes[owner].push(Write { at: now, next: Instant::NEVER });
+        replica.complete[owner] = replica.highest[owner];
+        self.writes[owner].push(Write { entry, at: now, next: Instant::NEVER });
     }
 
     fn exchange(&mut self, one: usize, budget: usize) {
@@ -127,8 +132,15 @@ impl World {
             let sent = self.order.first(missing, budget, written, &mut self.dice);
             let replica = &mut self.replicas[to];
             for Delta { entry, version } in sent {
+                let owner = entry / KEYS;
                 replica.versions[entry] = version;
-                replica.highest[entry / KEYS] = replica.highest[entry / KEYS].max(version);
+                replica.highest[owner] = replica.highest[owner].max(version);
+                let complete = &mut replica.complete[owner];
+                while let Some(next) = self.writes[owner].get(*complete as usize + 1)
+                    && replica.versions[next.entry] > *complete
+                {
+                    *complete += 1;
+                }
             }
         }
     }
@@ -136,19 +148,21 @@ impl World {
     /// What `to` lacks of what `from` has, by owner, lowest version first: as far as the digest of the order tells.
     fn missing(&self, from: usize, to: usize) -> Vec<Vec<Delta>> {
         let (from, to) = (&self.replicas[from], &self.replicas[to]);
-        let of_owner = |owner: usize| {
-            let (entries, known) = (owner * KEYS..(owner + 1) * KEYS, to.highest[owner]);
-            let is_precise = self.order.is_precise();
-            if from.versions[entries.clone()] == to.versions[entries.clone()] {
-                return Vec::new();
-            }
-            let known = |entry: usize| if is_precise { to.versions[entry] } else { known };
-            let lacking = entries.filter(|entry| from.versions[*entry] > known(*entry));
-            let mut deltas: Vec<_> = lacking.map(|entry| Delta { entry, version: from.versions[entry] }).collect();
-            deltas.sort_unstable_by_key(|delta| delta.version);
-            deltas
-        };
+        let known = if self.order.is_precise() { &to.complete } else { &to.highest };
+        let of_owner = |owner: usize| self.newer(owner, from, to, known[owner]);
         (0..PARTICIPANTS).map(of_owner).filter(|deltas| !deltas.is_empty()).collect()
+    }
+
+    /// Returns the owner's entries above version `known` that are newer in `from` than in `to`, lowest version first.
+    fn newer(&self, owner: usize, from: &Replica, to: &Replica, known: u32) -> Vec<Delta> {
+        let mut deltas = Vec::new();
+        for version in known + 1..from.highest[owner] + 1 {
+            let entry = self.writes[owner][version as usize].entry;
+            if from.versions[entry] == version && to.versions[entry] < version {
+                deltas.push(Delta { entry, version });
+            }
+        }
+        deltas
     }
 
     fn look(&self, now: Instant) -> Look {
@@ -156,13 +170,11 @@ impl World {
         for replica in &self.replicas {
             let mut oldest = now;
             for (owner, truth) in self.replicas.iter().enumerate() {
-                for entry in owner * KEYS..(owner + 1) * KEYS {
+                for Delta { entry, .. } in self.newer(owner, truth, replica, replica.complete[owner]) {
                     let held = replica.versions[entry];
-                    if held < truth.versions[entry] {
-                        look.stale += 1.0 / PARTICIPANTS as f64;
-                        let written = &self.writes[owner][held as usize];
-                        oldest = oldest.min(if held == 0 { self.first[entry] } else { written.next });
-                    }
+                    look.stale += 1.0 / PARTICIPANTS as f64;
+                    let written = &self.writes[owner][held as usize];
+                    oldest = oldest.min(if held == 0 { self.first[entry] } else { written.next });
                 }
             }
             look.worst.push(now.since(oldest).seconds());

@@ -66,8 +66,7 @@ fn a_fast_rollout_declares_healthy_nodes_dead_and_a_slow_one_none() {
 
 #[test]
 fn the_cliff_is_where_the_links_are_full() {
-    // Ten joins a second need 1.8 times what the links carry, and two a third of it.
-    assert_eq!(storms(100, QUARTER, 10).0, 10);
+    // Ten joins a second, the fast rollout above, need 1.8 times what the links carry, and two a third of it.
     assert_eq!(storms(500, QUARTER, 10).0, 0);
     // Four times the links, and the fast rollout is as harmless; a fifth of them, and the slow one is not.
     let (wide, behind) = storms(100, 4 * QUARTER, 10);
