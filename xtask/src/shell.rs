@@ -45,8 +45,7 @@ impl Shell {
         Ok(Self { root, path, log: None })
     }
 
-    /// The same for work that goes on beside what the terminal shows: its commands write to a file, and leave the cores to whoever
-    /// else wants them.
+    /// The same for work that goes on beside what the terminal shows: its commands write to a file.
     pub fn aside(&self, log: File) -> Self {
         Self { root: self.root.clone(), path: self.path.clone(), log: Some(log) }
     }
@@ -54,26 +53,13 @@ impl Shell {
     /// A program found on `PATH`, to be run at the root without a keyboard.
     pub fn command(&self, program: &str) -> Command {
         let found = self.find(program).unwrap_or_else(|| program.into());
-        let mut command = match &self.log {
-            Some(log) => self.polite(found, log),
-            None => Command::new(found),
-        };
+        let mut command = Command::new(found);
+        if let Some(log) = &self.log {
+            let end = || log.try_clone().map_or_else(|_| Stdio::null(), Stdio::from);
+            command.stdout(end()).stderr(end());
+        }
         command.current_dir(&self.root).env("PATH", &self.path);
         command.stdin(Stdio::null()).envs(BUILD_SETTINGS);
-        command
-    }
-
-    fn polite(&self, program: PathBuf, log: &File) -> Command {
-        let mut command = match self.find("nice") {
-            Some(nice) => {
-                let mut command = Command::new(nice);
-                command.args(["-n", "10"]).arg(program);
-                command
-            }
-            None => Command::new(program),
-        };
-        let end = || log.try_clone().map_or_else(|_| Stdio::null(), Stdio::from);
-        command.stdout(end()).stderr(end());
         command
     }
 

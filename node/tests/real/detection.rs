@@ -10,7 +10,7 @@ use std::time::Instant;
 const NODES: u16 = 5;
 /// Twice as fast as a LAN's defaults.
 const KNOBS: [(&str, &str); 2] = [("probe-interval", "500ms"), ("probe-timeout", "250ms")];
-/// Answers are asked for one after another, and a test machine has other things to do.
+/// A real process handles its timers a little late.
 const SLACK: f64 = 0.25;
 
 /// The shortest and the longest that it takes in this many runs, in seconds.
@@ -40,13 +40,23 @@ fn swim_finds_a_kill_as_soon_as_the_simulation_says() {
         [1, 2, 4, 5].into_iter().all(believes).then_some(())
     };
     until("all know node 3", || all_believe(&cluster, "alive"));
+    let before_kill = Instant::now();
     cluster.kill(3);
-    let killed = Instant::now();
-    until("all take it for dead", || all_believe(&cluster, "dead"));
-    let took = killed.elapsed().as_secs_f64();
+    let after_kill = Instant::now();
+    // Detection falls between the last poll that fails and the first that succeeds, however slow the polls are.
+    let mut at_least = 0.0;
+    until("all take it for dead", || {
+        let asked = after_kill.elapsed().as_secs_f64();
+        let verdict = all_believe(&cluster, "dead");
+        if verdict.is_none() {
+            at_least = asked;
+        }
+        verdict
+    });
+    let at_most = before_kill.elapsed().as_secs_f64();
     let (shortest, longest) = simulated(1_000);
     assert!(
-        (shortest..longest + SLACK).contains(&took),
-        "{took:.2} s; the simulation takes {shortest:.2} to {longest:.2} s"
+        at_most >= shortest && at_least < longest + SLACK,
+        "{at_least:.2} to {at_most:.2} s; the simulation takes {shortest:.2} to {longest:.2} s"
     );
 }
