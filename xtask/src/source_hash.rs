@@ -15,6 +15,7 @@ const SOURCES: &[&str] = &[
     "python/src",
     "scripts/bundle",
     "scripts/bundle.mjs",
+    "scripts/chunks.mjs",
     "scripts/inline.mjs",
     "scripts/notices.mjs",
     "src",
