@@ -62,7 +62,7 @@ export function installClock() {
 }
 
 /**
- * Makes pages that load from now on play up to three times as fast. Use it only where a test waits for states that last.
+ * Makes pages that load from now on play up to three times as fast. Use it only to wait for states that last.
  * @param {import('@playwright/test').Page} page
  */
 export const speedUpClock = (page) => page.context().addInitScript(() => window.testClock.speedUp());
