@@ -41,9 +41,10 @@ export async function start({ worker = moduleWorker, wasm = async () => null, st
       return { client, catalog: inLanguage(await client.ask('open', bytes)) };
     };
     const [first, parts] = await Promise.all([engine(), Promise.all(PARTS), setUpLanguage(query), installFallbacks()]);
-    const app = new App(first, engine, WORKSHOP, parts, modes);
-    dismissSlowStartNotice();
+    // A lesson's link still has code to download before its run opens.
+    const app = new App(first, engine, WORKSHOP, [...parts, () => ({ opened: dismissSlowStartNotice })], modes);
     await app.begin();
+    dismissSlowStartNotice();
   } catch (error) {
     showStartupFailure(error, worker === moduleWorker ? 'If the engine is missing from pkg/, run “wasm-pack build” and reload.' : undefined);
   }

@@ -37,6 +37,7 @@ export function installClock() {
   // However long the machine stalls with the button down, a click does not turn into a long press.
   window.setTimeout = (callback, ms, ...args) => {
     const isPress = window.event?.type === 'pointerdown' && window.event.target.closest('#stage, #twin');
+    if (isPress && ms < 300) throw new Error(`After ${ms} ms, an ordinary click would count as a long press`);
     return realTimeout(callback, isPress ? 3_600_000 : ms, ...args);
   };
   window.testClock = {

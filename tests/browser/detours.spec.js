@@ -39,6 +39,25 @@ test('Back and a reload return to both runs of a comparison', async ({ page }) =
   await expectComparison();
   await page.reload();
   await expectComparison();
+
+  // A click before the right side is back acts on both sides.
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    const { promise, resolve } = Promise.withResolvers();
+    let first;
+    window.releaseSecondEngine = resolve;
+    Worker.prototype.postMessage = function (...message) {
+      first ??= this;
+      if (this === first) postMessage.apply(this, message);
+      else promise.then(() => postMessage.apply(this, message));
+    };
+  });
+  await page.reload();
+  await expect(node(page, 3)).toHaveText([/down/]);
+  await node(page, 2).click();
+  await expect(node(page, 2)).toHaveText([/down/]);
+  await page.evaluate(() => window.releaseSecondEngine());
+  await expect(node(page, 2)).toHaveText([/down/, /down/]);
   await page.keyboard.press('v');
   await expect(right).toBeHidden();
   await expect(node(page, 3)).not.toHaveText(/down/);

@@ -112,6 +112,8 @@ test('the lesson is in sight and whole, whatever else is open, at any size of wi
   await page.goto(`index.html${question.hash}`);
   await expect(stripOf(page, 'restart-node-3').getByRole('radio')).toHaveCount(question.asks.length);
   await page.keyboard.press('2');
+  await page.keyboard.press('s');
+  await expect(page.locator('#timeline')).toBeVisible();
   for (const [width, height] of [[1920, 1080], [1366, 768], [1024, 768], [820, 1180], [390, 844]]) {
     await page.setViewportSize({ width, height });
     for (const attributes of [[], ['data-workbench'], ['data-presenter'], ['data-presenter', 'data-workbench']]) {

@@ -82,6 +82,24 @@ test('a lesson’s link does not open after the user has gone back from it @disk
   expect(new URL(page.url()).hash).toBe('');
 });
 
+test('a later choice wins over one that waits for its code @disk-only', async ({ page }) => {
+  await openBuiltPage(page);
+  await hold(page);
+  await page.goto(`${BUILT_PAGE}#cluster=consul`);
+  await page.goBack();
+  for (const language of [de, words]) {
+    await press(page, words.top.more);
+    await page.getByRole('button', { name: language.name }).click();
+  }
+  await dropFile(page, 'lesson.md', LESSON);
+  await dropFile(page, 'run.txt', 'gossip 4\nnodes 50\nseed 9\n');
+  await release(page);
+  await expect(status(page)).toContainText('of 50 ');
+  await expect(page.getByText(words.lesson.strayed)).toBeVisible();
+  await expect(page.locator('dialog[open]')).toHaveCount(0);
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+});
+
 test('what cannot be loaded is reported, and the run goes on @modules', async ({ context }) => {
   // The fixture's page would fail the test for the failed requests.
   const page = await context.newPage();

@@ -127,7 +127,7 @@ async function saved(page, name) {
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
-test('a run saved as a file opens again, dropped or chosen; what is no run does not', async ({ page }) => {
+test('a run saved as a file opens again, dropped or chosen; what is no run does not @disk-only', async ({ page }) => {
   await openRun(page, RUN);
   const { digest } = await read(page);
   const { name, bytes } = await saved(page, words.share.saveRun);

@@ -27,6 +27,7 @@ const send = (message) => parent.postMessage({ gossipWorkshop: message }, '*');
 export class HostDeck {
   #app;
   #lessons;
+  #isLoading;
   #hasHost = false;
   /** Within slides, only the host can tell whether the frame is on screen. */
   #isOnSlide = new URLSearchParams(location.search).get('embed') === 'slides';
@@ -38,10 +39,12 @@ export class HostDeck {
   /**
    * @param {import('../app.js').App} app
    * @param {() => import('./lessons.js').Lessons | undefined} lessons Returns nothing until they have loaded.
+   * @param {() => boolean} isLoading Whether a lesson's link is waiting for them.
    */
-  constructor(app, lessons) {
+  constructor(app, lessons, isLoading) {
     this.#app = app;
     this.#lessons = lessons;
+    this.#isLoading = isLoading;
     if (parent === window) return;
     addEventListener('pointerdown', () => this.#takeFocus(), { capture: true });
     if (!app.session.modes.has('embed')) return;
@@ -108,6 +111,7 @@ export class HostDeck {
    * @param {string} key
    */
   #press(key) {
+    if (this.#isLoading()) return; // The host would skip the slide.
     const pageKey = REMOTE_KEYS[key];
     const lessons = this.#lessons();
     const { track, offersBack, plan, coming } = lessons ?? {};

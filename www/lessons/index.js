@@ -12,7 +12,12 @@ export default (app) => {
     () => import('./mount.js'),
     ({ mountLessons }) => mountLessons(app, host),
   );
-  new HostDeck(app, () => course.value?.lessons);
+  let waitingLinks = 0;
+  new HostDeck(
+    app,
+    () => course.value?.lessons,
+    () => waitingLinks > 0,
+  );
   // The speaker's window outlives a reload of this one, and keeps asking until it gets an answer.
   addEventListener('message', (event) => isFromSpeakerWindow(event) && course.loadInBackground(app));
   document.addEventListener('dragenter', async () => {
@@ -26,7 +31,10 @@ export default (app) => {
    * @returns {(hash: string) => Promise<boolean>}
    */
   const route = (method) => async (hash) => {
-    const { lessons } = await course.load();
+    waitingLinks += 1;
+    const { lessons } = await course.load().finally(() => {
+      waitingLinks -= 1;
+    });
     return hash === location.hash && lessons[method](hash);
   };
 

@@ -78,6 +78,8 @@ export class FileOpener {
    */
   onImages;
   #refuse;
+  /** Files open one after another, so the last one wins even if an earlier one waits for code to load. */
+  #opened = Promise.resolve();
 
   /** @param {(message: string) => void} refuse */
   constructor(refuse) {
@@ -135,8 +137,18 @@ export class FileOpener {
    * @param {FileKind} expected What an unrecognized file is read as, so that its error is about that format.
    * @param {Companions} [companions]
    */
-  async open(file, expected, companions = { path: file.name, images: [] }) {
+  open(file, expected, companions = { path: file.name, images: [] }) {
     closeDialogs();
+    this.#opened = this.#opened.then(() => this.#read(file, expected, companions));
+    return this.#opened;
+  }
+
+  /**
+   * @param {File} file
+   * @param {FileKind} expected
+   * @param {Companions} companions
+   */
+  async #read(file, expected, companions) {
     if (file.size > MAX_RECORDING_BYTES) return this.#refuse(words.share.longFile(file.name));
     try {
       const text = await readText(file);

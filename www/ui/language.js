@@ -5,14 +5,19 @@ import { browserStorage } from './storage.js';
 
 const LANGUAGE = 'gossip-workshop.language';
 
-/** @param {string} tag */
+let chosen = '';
+
+/** Resolves to false if another language was chosen while this one loaded. @param {string} tag */
 async function change(tag) {
+  chosen = tag;
   await loadLanguage(tag).catch(failLoad);
+  if (chosen !== tag) return false;
   speak(tag);
   document.documentElement.lang = tag;
   for (const [id, name] of Object.entries(words.landmarks)) {
     document.getElementById(id)?.setAttribute('aria-label', name);
   }
+  return true;
 }
 
 /** @param {URLSearchParams} query */
@@ -41,7 +46,7 @@ export const SPEAK = Object.fromEntries(Object.entries(AVAILABLE_LANGUAGES).map(
   place: 'more',
   on: () => words.name === name,
   async act(app) {
-    await change(tag);
+    if (!(await change(tag))) return;
     browserStorage.set(LANGUAGE, tag);
     app.restyle();
   },

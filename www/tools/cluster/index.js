@@ -12,7 +12,14 @@ export default (app) => {
     actions: {
       cluster: { needs: 'turn', place: 'more', act: () => open(undefined) },
     },
-    routes: { cluster: (hash) => open(wasOpen() ? undefined : readAddress(hash)).then(() => true) },
+    routes: {
+      async cluster(hash) {
+        await panel.load();
+        if (hash !== location.hash) return false;
+        await open(wasOpen() ? undefined : readAddress(hash));
+        return true;
+      },
+    },
     started() {
       if (!panel.value && wasOpen()) app.gate.now('cluster');
     },

@@ -24,6 +24,8 @@ export class Comparison {
   /** @type {Setup | null} */
   #right = null;
   #on = false;
+  /** A saved run that is being brought back. @type {{ saved: { setup: Setup, at: number }, done: Promise<void> } | null} */
+  #resuming = null;
   #playback = new Playback();
   #close = el('button', { type: 'button', className: 'button small versus-close' });
 
@@ -56,6 +58,7 @@ export class Comparison {
    */
   get saved() {
     const { run } = this;
+    if (this.#resuming) return this.#resuming.saved;
     // A second copy of a long recording would not fit into storage, and cost the first its place.
     if (!run || !this.#right || (this.#right.program?.length ?? 0) > LONGEST_TEXT) return null;
     return { setup: { ...this.#right, commands: run.history.commands }, at: run.frame.now };
@@ -65,7 +68,18 @@ export class Comparison {
    * Brings back a saved run beside the one on screen, unless that is replaced meanwhile.
    * @param {{ setup: Setup, at: number }} saved
    */
-  async resume({ setup, at }) {
+  async resume(saved) {
+    const resuming = { saved, done: this.#restore(saved) };
+    this.#resuming = resuming;
+    try {
+      await resuming.done;
+    } finally {
+      if (this.#resuming === resuming) this.#resuming = null;
+    }
+  }
+
+  /** @param {{ setup: Setup, at: number }} saved */
+  async #restore({ setup, at }) {
     const app = this.#app;
     const left = app.setup;
     const second = await this.#open(setup);
@@ -99,6 +113,7 @@ export class Comparison {
   }
 
   end() {
+    this.#resuming = null;
     if (!this.#on) return;
     this.#on = false;
     this.#app.beside = null;
@@ -108,9 +123,11 @@ export class Comparison {
 
   /** What is done on the left is done on the right in the same instant. @param {string} text */
   async command(text) {
+    const at = this.#app.run.frame.now;
+    await this.#resuming?.done;
     const { run } = this;
     if (!run) return;
-    await run.seek(this.#app.run.frame.now);
+    await run.seek(at);
     try {
       await run.command(text);
     } catch (error) {

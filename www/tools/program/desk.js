@@ -87,7 +87,7 @@ export class Desk {
     const host = el('div', { className: 'editor' });
     this.#left.append(this.#bar, host, this.#foot);
     this.#moment = new Moment(app);
-    document.body.append(this.#left, this.#moment.element, this.#right);
+    byId('deck').after(this.#left, this.#moment.element, this.#right);
     this.#editor = new Editor(host, { run: () => this.run(), changed: (text) => this.#keep(text) });
     this.#trials = new Trials(app.another);
     this.#challenges = new Challenges(app);
