@@ -2,7 +2,7 @@
 import { place } from '../../www/stage/layout/layout.js';
 import { pathBetween, pointAt } from '../../www/stage/layout/paths.js';
 import words from '../../www/words/en.js';
-import { afterCaption, speedUpClock } from './clock.js';
+import { afterCaption, skipTime, speedUpClock } from './clock.js';
 import { expect, expectCaption, openRun, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -79,8 +79,10 @@ test('ten thousand have one button that travels; seen close, each shows what it 
   await node(page, 1).focus();
   await expect(async () => {
     await page.keyboard.press('z');
+    // So large a cluster is redrawn only when the zoom rests, which the next press would prevent.
+    await skipTime(page, 1000);
     await expect(node(page, 1)).toHaveText(/table \{/, { timeout: 300 });
-  }).toPass({ intervals: [0] });
+  }).toPass({ intervals: [0], timeout: 120_000 });
 });
 
 test('a click on an arrow follows that message, and another lets it go', async ({ page }) => {
