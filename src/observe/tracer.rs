@@ -11,7 +11,7 @@ use super::{Fate, Flight, Occasion};
 use crate::protocol::{Alarm, Belief, Means, NodeId, Note, Update, Urgency};
 use crate::time::Instant;
 use std::cell::RefCell;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 /// A chain of direct causes is cut at this length: two nodes may answer each other forever.
@@ -73,6 +73,8 @@ pub(crate) struct Tracer {
     /// Messages in flight, by their slot in the simulator.
     in_flight: Vec<Option<Sent>>,
     timer_names: Vec<Rc<str>>,
+    /// The kinds of message that no failure detector sees: bare TCP segments, and the traffic of extra channels.
+    pub unmonitored_kinds: BTreeSet<u8>,
     nodes: Vec<NodeTrace>,
 }
 
@@ -132,6 +134,7 @@ impl Tracer {
             last_send: None,
             in_flight: Vec::new(),
             timer_names: Vec::new(),
+            unmonitored_kinds: BTreeSet::new(),
         })
     }
 

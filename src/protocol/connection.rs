@@ -55,6 +55,7 @@ impl Connection {
     pub const LINUX_TIMEOUT: Duration = Duration::from_millis(924_600);
 
     /// Selects one of several connections between the same two nodes. They do not wait for each other.
+    /// “Why?” takes only a message on channel 0, the default, as a sign that its sender is alive.
     #[must_use]
     pub const fn channel(self, channel: u8) -> Self {
         Self { channel, ..self }

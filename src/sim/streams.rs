@@ -27,6 +27,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let Label { from, wire, .. } = label;
         let connection = self.connection(from, message);
         let (id, is_persistent) = (StreamId::new(from, to, &connection), connection.lifetime == Lifetime::Persistent);
+        if connection.lifetime == Lifetime::ControlSegment || connection.channel != 0 {
+            self.trace(|tracer, _| _ = tracer.unmonitored_kinds.insert(wire.kind));
+        }
         let mut dice = self.road_dice(from);
         let mut verdict = self.network.verdict(from, to, connection.lifetime != Lifetime::ControlSegment, &mut dice);
         if let Verdict::Arrives(delay) = verdict {

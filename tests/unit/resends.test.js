@@ -35,6 +35,22 @@ test('Why? names the message that TCP was still resending when a node was suspec
   assert.ok(drawings.some(({ texts }) => reason.test(texts.join(' '))));
 });
 
+test('neither a TCP handshake nor replication ends the silence that led to a suspicion', () => {
+  const source = traced(`${REDIS}; set loss 50%`, 40);
+  const claims = [1, 2, 3, 4, 5, 6].flatMap((node) => source.engine.claims(node));
+  const silences = claims
+    .filter(({ belief }) => belief === 'suspect')
+    .map(({ node, about }) => source.why(node, about).events)
+    .flatMap((events) =>
+      events
+        .filter(({ kind, basis }) => kind === 'verdict' && events[basis]?.kind === 'receive')
+        .map(({ at, basis }) => at - events[basis].at),
+    );
+  assert.ok(silences.length > 0);
+  // Redis suspects a node only after a whole timeout without data from it.
+  for (const silence of silences) assert.ok(silence >= 5e6, `${silence} µs`);
+});
+
 test('without loss, nothing is said about resends', async () => {
   const source = traced(`${REDIS}; at 1s kill 3`, 12);
   const { markup } = await view(source, { kind: 'sequence', explanation: source.why(1, { node: 3 }) });

@@ -74,7 +74,15 @@ impl<'a> Chain<'a> {
     /// Returns the last evidence at `node` that `subject` was alive: a higher counter, or else a message from it.
     pub fn sign_of_life(&self, node: NodeId, subject: NodeId, before: u64) -> Option<Link<'a>> {
         let counter = self.last(node, before, &|kind| matches!(kind, Kind::Counter { .. }));
-        counter.or_else(|| self.last(node, before, &|kind| matches!(kind, Kind::Receive(from) if *from == subject)))
+        let is_sign =
+            |event: &Link<'a>| event.node == node && event.sender() == Some(subject) && self.is_monitored(event);
+        counter.or_else(|| self.between(0, before).rfind(is_sign))
+    }
+
+    /// Whether the failure detector sees an arrival. A TCP handshake or a replication stream does not reach it.
+    fn is_monitored(&self, arrival: &Event) -> bool {
+        let send = arrival.cause.as_ref().map(|send| &send.kind);
+        !matches!(send, Some(Kind::Send { kind, .. }) if self.tracer.unmonitored_kinds.contains(kind))
     }
 
     /// Adds the last sign of life before `verdict`, and the first messages that failed to bring another.
