@@ -5,7 +5,7 @@ use super::args::World;
 use super::output::{note, write_json};
 use super::report::Described;
 use super::table;
-use crate::lab::what_if::{self, Asked, Comparison, Kind, Measured, Offer, Sample, Scope, Verdict};
+use crate::lab::what_if::{self, Asked, Comparison, Kind, Measured, Offer, Question, Sample, Scope, Verdict};
 use crate::registry::{Problems, Registry};
 use crate::settings::Setup;
 use crate::sim::command::{Command, Timed};
@@ -16,6 +16,8 @@ use std::io::Write;
 
 /// The time between a scenario's last command and an action that is added to it.
 const OFFER_DELAY: Duration = Duration::from_secs(3);
+/// The number of seeds between two tests.
+const BATCH: u32 = 20;
 
 pub const EXAMPLES: &str = "\
 If the scenario has nothing to measure, the missing action is added: an update, a crash, or reads and writes during a
@@ -33,9 +35,9 @@ pub struct WhatIf {
     /// The change to measure: a setting, nodes, topology or protocol, with its new value
     #[arg(long, value_name = "NAME=VALUE", value_parser = super::args::parse_pair)]
     change: (String, String),
-    /// Runs for each value, with consecutive seeds starting at --seed
-    #[arg(long, value_name = "R", default_value_t = 20, value_parser = value_parser!(u32).range(1..=100_000))]
-    runs: u32,
+    /// Runs for each value, with consecutive seeds starting at --seed [default: 20, and up to 100 while the test is undecided]
+    #[arg(long, value_name = "R", value_parser = value_parser!(u32).range(1..=100_000))]
+    runs: Option<u32>,
     /// Prints JSON, with the results of every run
     #[arg(long)]
     json: bool,
@@ -78,24 +80,40 @@ pub fn what_if(registry: &Registry, args: &WhatIf, out: &mut impl Write) -> Resu
         [&mut before, &mut after].into_iter().for_each(|setup| setup.commands.extend(commands.clone()));
         question = registry.question(&before, &after, setting)?;
     }
-    let side = |setup| -> Result<Side<'_>, Failure> {
-        let described = Described::new(setup);
-        let mut seeds = (0..args.runs).map(|offset| described.seed.wrapping_add(offset));
-        Ok(Side { samples: registry.measure(setup, &question.scope, &mut seeds)?, described })
-    };
-    let (before, after) = (side(&before)?, side(&after)?);
-    let row = |(index, asked): (usize, &Asked)| {
-        let results = |side: &Side<'_>| Vec::from_iter(side.samples.iter().map(|sample| sample.results[index]));
-        Row { asked: *asked, comparison: what_if::compare(&results(&before), &results(&after)) }
-    };
-    let measures = question.measures.iter().enumerate().map(row).collect();
-    let report = Report { before, after, scope: &question.scope, measures };
+    let report = measure(registry, [&before, &after], &question, args.runs)?;
     if args.json {
         write_json(&report, out)?;
     } else {
         out.write_all(in_words(&report).as_bytes())?;
     }
     Ok(())
+}
+
+/// Runs both setups with `runs` seeds, or else with as many as the test asks for.
+fn measure<'a>(
+    registry: &Registry,
+    setups: [&'a Setup; 2],
+    question: &'a Question,
+    runs: Option<u32>,
+) -> Result<Report<'a>, Failure> {
+    let mut sides = setups.map(|setup| Side { described: Described::new(setup), samples: Vec::new() });
+    loop {
+        for (side, setup) in sides.iter_mut().zip(setups) {
+            let first = side.described.seed.wrapping_add(side.samples.len() as u32);
+            let mut seeds = (0..runs.unwrap_or(BATCH)).map(|offset| first.wrapping_add(offset));
+            side.samples.extend(registry.measure(setup, &question.scope, &mut seeds)?);
+        }
+        let row = |(index, asked): (usize, &Asked)| {
+            let results = |side: &Side<'_>| Vec::from_iter(side.samples.iter().map(|sample| sample.results[index]));
+            Row { asked: *asked, comparison: what_if::compare(&results(&sides[0]), &results(&sides[1])) }
+        };
+        let measures: Vec<_> = question.measures.iter().enumerate().map(row).collect();
+        let is_undecided = measures.iter().any(|row| row.comparison.needs_more);
+        if runs.is_some() || !is_undecided || sides[0].samples.len() >= what_if::MAX_PAIRS {
+            let [before, after] = sides;
+            return Ok(Report { before, after, scope: &question.scope, measures });
+        }
+    }
 }
 
 fn changed(registry: &Registry, setup: &Setup, setting: &str, value: &str) -> Result<Setup, Problems> {
@@ -131,6 +149,7 @@ fn in_words(report: &Report<'_>) -> String {
     };
     let rows = report.measures.iter().map(|Row { asked, comparison }| {
         let (verdict, reason) = match comparison.verdict {
+            Verdict::Same if comparison.needs_more => ("undecided".into(), None),
             Verdict::Same => ("about the same".into(), comparison.reason.or(asked.reason)),
             Verdict::Unknown => (id(Verdict::Unknown), comparison.reason),
             verdict => (id(verdict), None),

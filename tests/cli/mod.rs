@@ -7,6 +7,7 @@ mod programs;
 mod released;
 mod resaved;
 mod scenario_files;
+mod what_if;
 
 use serde_json::Value;
 use std::fs;

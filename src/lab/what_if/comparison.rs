@@ -7,7 +7,7 @@ use serde::Serialize;
 /// With fewer pairs there is no verdict.
 const MIN_PAIRS: usize = 8;
 /// More seeds are worth running up to this many pairs. The test is exact up to here.
-const MAX_PAIRS: usize = 100;
+pub const MAX_PAIRS: usize = 100;
 /// The largest two-sided p-value that counts as a difference. Callers test after every 20 pairs, so this is Pocock's
 /// level for five tests with an overall level of 5%.
 const SIGNIFICANCE: f64 = 0.0158;

@@ -11,7 +11,7 @@ mod question;
 mod requests;
 mod sampling;
 
-pub use comparison::{Comparison, Verdict, compare};
+pub use comparison::{Comparison, MAX_PAIRS, Verdict, compare};
 pub(crate) use model::{Model, model};
 pub use question::{Asked, Direction, Offer, OfferedCommand, Question};
 pub(crate) use question::{question, suits};

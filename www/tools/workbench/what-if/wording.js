@@ -151,7 +151,7 @@ export function reasonText(finding) {
     return skippedText(finding) || (why && words.whatIf.previously(why));
   }
   if (isAbsent(finding)) return sentenceOf(reason ?? comparison.after.reason ?? asked.reason);
-  const isSame = verdict === 'same' && !isUnclear(comparison);
+  const isSame = verdict === 'same' && !isUnclear(comparison) && !comparison.needs_more;
   return isSame && !isAboutZero(asked.reason) ? sentenceOf(asked.reason) : '';
 }
 

@@ -1,0 +1,22 @@
+//! `gossip-lab what-if` draws no conclusion from too few seeds.
+
+use super::Lab;
+
+/// Loss delays detection by about an eighth here, which the first 20 seeds do not establish.
+const CLOSE_CALL: &str = "what-if --protocol serf --nodes 12 --seed 5000 --at '5s kill 4' --change loss=35%";
+
+#[test]
+fn seeds_are_added_until_the_test_decides() {
+    let report = Lab::new("what-if-seeds").json(CLOSE_CALL);
+    let seeds: Vec<_> = report["after"]["samples"].as_array().unwrap().iter().map(|one| one["seed"].clone()).collect();
+    assert!(seeds.len() > 20);
+    assert_eq!(seeds, Vec::from_iter(5000..5000 + seeds.len()));
+    assert_eq!(report["measures"][0]["comparison"]["verdict"], "more");
+}
+
+#[test]
+fn an_undecided_test_gives_no_reason() {
+    let text = Lab::new("what-if-undecided").text(&format!("{CLOSE_CALL} --runs 20"));
+    let row = text.lines().find(|line| line.starts_with("detection-time")).unwrap();
+    assert!(text.contains("medians of 20 seeds") && row.ends_with("undecided"), "{text}");
+}
