@@ -38,11 +38,15 @@ function ceilingOf({ values, threshold }) {
 }
 
 /**
+ * Marks only the highest of the peaks that stayed below the threshold, and none beside a false positive.
  * @param {Gauge} gauge
  * @returns {NonNullable<Plot['marks']>}
  */
 function marksOf({ marks }) {
-  return marks.map((mark) => ({
+  const hasErred = marks.some(({ kind }) => kind === 'false-positive');
+  const [highest] = hasErred ? [] : marks.filter(({ kind }) => kind === 'peak').sort((a, b) => b.value - a.value);
+  const shown = marks.filter((mark) => mark.kind !== 'peak' || mark === highest);
+  return shown.map((mark) => ({
     x: mark.at / SECOND_US,
     y: mark.value,
     label: `${mark.kind === 'peak' ? `${words.views.peak} ${decimal(mark.value, 1)}: ` : ''}${translated(mark.label)}`,

@@ -13,7 +13,7 @@ const PAUSES = [6, 10, 15, 8, 21, 11, 25, 30];
 const LONGEST_PAUSE = Math.max(...PAUSES);
 
 /**
- * Returns the second at which a pause begins.
+ * Returns a pause's start time, in seconds.
  * @param {number} index
  */
 const startOf = (index) => PAUSES.slice(0, index).reduce((time, pause) => time + pause + BETWEEN_PAUSES, CALM);

@@ -3,7 +3,7 @@ import { BADGE } from '../../stage/visual-language.js';
 import { nothing } from '../../vendor/lit-html-3.3.3.js';
 import { boxAround, isClear, textBox } from '../boxes.js';
 import { badge } from '../marks.js';
-import { COLOR, circle, label, NARROW, path } from '../shapes.js';
+import { COLOR, circle, label, NARROW, path, toward } from '../shapes.js';
 import { FONT, textWidth, truncate } from '../text.js';
 
 /** @import { Box, Point } from '../shapes.js' */
@@ -13,6 +13,7 @@ const MIN_WIDTH_FOR_MARK_LABELS = 320;
 const STEP = BADGE.size + 4;
 /** Pixels between the samples of a curve. */
 const CURVE_STEP = 10;
+const MIN_LEADER = 6;
 
 /**
  * Breaks text at the space that is nearest to its middle.
@@ -22,6 +23,19 @@ function inTwoLines(text) {
   const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
   const at = spaces.reduce((a, b) => (Math.abs(b - text.length / 2) < Math.abs(a - text.length / 2) ? b : a));
   return [text.slice(0, at), text.slice(at + 1)];
+}
+
+/**
+ * Draws a line from the edge of a mark to the nearest point of its label.
+ * @param {Point} mark
+ * @param {Box} box
+ */
+function leader(mark, box) {
+  const x = Math.max(box.x, Math.min(mark.x, box.x + box.width));
+  const y = Math.max(box.y, Math.min(mark.y, box.y + box.height));
+  if (Math.hypot(x - mark.x, y - mark.y) < STEP / 2 + MIN_LEADER) return nothing;
+  const start = toward(mark, { x, y }, STEP / 2 - 2);
+  return path(`M${start.x} ${start.y}L${x} ${y}`, { color: COLOR.soft, width: 1.5 });
 }
 
 export class PlotLabels {
@@ -97,8 +111,9 @@ export class PlotLabels {
    * @param {Point} near
    * @param {string} text
    * @param {number} size
+   * @param {boolean} [hasLeader] Whether a line ties the text to the point, if they are apart.
    */
-  text(near, text, size) {
+  text(near, text, size, hasLeader = false) {
     if (!text) return nothing;
     const area = this.#area;
     const shown = truncate(text, area.width - 8, size);
@@ -108,7 +123,24 @@ export class PlotLabels {
     const place = this.#take([...offCurves, ...places], ({ box }) => box);
     if (!place) return nothing;
     const style = /** @type {const} */ ({ size, weight: 650, anchor: 'middle', halo: true });
-    return place.lines.map((line, i) => label(place.x, place.y + i * size, line, style));
+    const lines = place.lines.map((line, i) => label(place.x, place.y + i * size, line, style));
+    return [hasLeader ? leader(near, place.box) : nothing, lines];
+  }
+
+  /**
+   * Draws the name of a horizontal line. It moves along the line to stay off the curves, and away from it only if it must.
+   * @param {Point} near
+   * @param {string} text
+   * @param {number} size
+   */
+  alongLine(near, text, size) {
+    const { x: left, width } = this.#area;
+    const xs = Array.from({ length: Math.ceil(width / STEP) + 1 }, (_, i) => left + width - i * STEP);
+    const x = [near.x, ...xs].find((one) => {
+      const [{ box }] = this.#placesFor([text], { x: one, y: near.y }, size);
+      return isClear(box, this.#curves) && isClear(box, this.#taken);
+    });
+    return this.text({ x: x ?? near.x, y: near.y }, text, size);
   }
 
   /**
@@ -134,16 +166,17 @@ export class PlotLabels {
   }
 
   /**
-   * Labels the marks in order. A repeated label appears once, and a small plot has only short ones.
-   * @param {Mark[]} marks
+   * A repeated label appears once, on the earliest mark, so that it stays there as time passes. A small plot has only
+   * short ones.
+   * @param {Mark[]} marks The latest first.
    */
   names(marks) {
     const { width } = this.#area;
-    const firsts = marks.filter((mark) => marks.find((one) => one.label === mark.label) === mark);
+    const firsts = marks.filter((mark) => marks.findLast((one) => one.label === mark.label) === mark);
     const fitting = firsts.filter((mark) => width >= MIN_WIDTH_FOR_MARK_LABELS || textWidth(mark.label) < width / 4);
     return fitting.map(({ x, y, shape, label: name }) => {
       const lift = shape === 'dead' ? 5 : 0;
-      return this.text({ x, y: y - lift }, name, width < NARROW ? FONT : 24);
+      return this.text({ x, y: y - lift }, name, width < NARROW ? FONT : 24, true);
     });
   }
 }
