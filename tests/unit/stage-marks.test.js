@@ -5,6 +5,7 @@ import { FATE, fateOf } from '../../www/engine/frame.js';
 import { previewOf } from '../../www/engine/preview.js';
 import { View } from '../../www/session/view.js';
 import { NodeMap } from '../../www/stage/layout/map.js';
+import { pathBetween, pointAt } from '../../www/stage/layout/paths.js';
 import { legendOf } from '../../www/stage/legend.js';
 import { describeAttachments } from '../../www/stage/marks/attached.js';
 import { faceOf } from '../../www/stage/marks/nodes.js';
@@ -115,6 +116,14 @@ test('a trail keeps the step’s arrows of the chosen kinds, labeled from their 
   assert.deepEqual(arrowsOf({ trail: ['ask-vote'] }), ['6>3 epoch 11', '7>3 epoch 11']);
   assert.equal(arrowsOf({ trail: true }).length, 5);
   assert.deepEqual(arrowsOf({ trail: true, since: 6e6 }), []);
+});
+
+test('a message and its reply keep apart when both bend around a node', () => {
+  const places = { 1: [20, 50], 2: [80, 50], 3: [50, 46] };
+  const { layout } = paint('protocol rumor; nodes 3', 0, { places }).scene;
+  const [there, back] = [pathBetween(layout, 0, 1), pathBetween(layout, 1, 0)].map((path) => pointAt(path, 0.5));
+  assert.ok(Math.min(there.y, back.y) > layout.y[2] + layout.radius);
+  assert.ok(Math.abs(there.y - back.y) >= layout.letters);
 });
 
 test('nodes without a place are left out with their messages, and the legend says so', () => {

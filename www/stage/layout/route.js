@@ -3,6 +3,7 @@ import { countBox, distanceTo, shownTagBoxes } from './boxes.js';
 
 /** @import { Layout } from './layout.js' */
 /** @typedef {{ x: number, y: number }} Point */
+/** @typedef {{ first: number, second: number, along: number }} Shape */
 
 /** In ems: the space kept around obstacles, between an arrow and its own nodes, and between the two directions. */
 const CLEARANCE = 0.75;
@@ -33,32 +34,68 @@ const SAMPLES = { search: 24, result: 160 };
  * @returns {Point[]}
  */
 export function route(layout, from, to, keepsToLane) {
-  const { x, y, radius, letters } = layout;
+  const lane = keepsToLane ? Math.min(LANE * layout.letters, layout.radius / 2) : 0;
+  // Both directions share one shape, so that they do not merge. Where two lanes do not fit, each finds its own way.
+  const [low, high] = [Math.min(from, to), Math.max(from, to)];
+  const { shape: shared, isClear } = bestShape(layout, low, high, lane > 0 ? [lane, -lane] : [0]);
+  const shape = isClear ? (from === low ? shared : reversed(shared)) : bestShape(layout, from, to, [lane]).shape;
+  const curve = curveOf(layout, from, to, shape, lane);
+  const points = visiblePart(layout, from, to, sampled(curve, SAMPLES.result));
+  return points.length > 1 ? points : [cubicAt(curve, 0.45), cubicAt(curve, 0.55)];
+}
+
+/** @type {(shape: Shape) => Shape} */
+const reversed = ({ first, second, along }) => ({ first: -second, second: -first, along });
+
+/**
+ * Returns the four control points of a shape between two nodes.
+ * @param {Layout} layout
+ * @param {number} from
+ * @param {number} to
+ * @param {Shape} shape In pixels.
+ * @param {number} lane How far the whole curve moves sideways.
+ */
+function curveOf({ x, y }, from, to, { first, second, along }, lane) {
   const [dx, dy] = [x[to] - x[from], y[to] - y[from]];
   const length = Math.hypot(dx, dy) || 1;
-  const lane = keepsToLane ? Math.min(LANE * letters, radius / 2) : 0;
-  /** @type {(along: number, aside: number) => Point} */
-  const at = (along, aside) => ({
-    x: x[from] + dx * along + (dy / length) * (lane + aside),
-    y: y[from] + dy * along - (dx / length) * (lane + aside),
+  /** @type {(share: number, aside: number) => Point} */
+  const at = (share, aside) => ({
+    x: x[from] + dx * share + (dy / length) * (lane + aside),
+    y: y[from] + dy * share - (dx / length) * (lane + aside),
   });
-  const costOf = costsBetween(layout, from, to, keepsToLane);
+  return [at(0, 0), at(along, first), at(1 - along, second), at(1, 0)];
+}
+
+/**
+ * Returns the least bend that keeps some lanes clear, or else the one that runs into the least.
+ * @param {Layout} layout
+ * @param {number} from
+ * @param {number} to
+ * @param {number[]} lanes
+ */
+function bestShape(layout, from, to, lanes) {
+  const { x, y, letters } = layout;
+  const length = Math.hypot(x[to] - x[from], y[to] - y[from]) || 1;
+  const costOf = costsBetween(layout, from, to, lanes[0] > 0);
   const step = Math.max(0.7 * letters, length / 28);
   const samples = Math.max(SAMPLES.search, Math.round(length / letters));
-  let best = { cost: Infinity, curve: [at(0, 0), at(0.3, 0), at(0.7, 0), at(1, 0)] };
+  let best = { cost: Infinity, shape: { ...SHAPES[0], first: 0, second: 0 }, isClear: false };
   for (let bend = 0; bend <= BEND_STEPS * step && bend < best.cost; bend += step) {
     for (const side of bend === 0 ? [0] : [bend, -bend]) {
       for (const [rank, { first, second, along }] of SHAPES.entries()) {
-        const curve = [at(0, 0), at(along, side * first), at(1 - along, side * second), at(1, 0)];
+        const shape = { first: side * first, second: side * second, along };
         const detour = bend * (rank === 0 ? 1 : 1.25) + (side < 0 ? 1 : 0);
-        if (detour >= best.cost) continue;
-        const cost = detour + costOf(visiblePart(layout, from, to, sampled(curve, samples)));
-        if (cost < best.cost) best = { cost, curve };
+        let cost = detour;
+        for (const aside of lanes) {
+          if (cost >= best.cost) break;
+          const points = sampled(curveOf(layout, from, to, shape, aside), samples);
+          cost += costOf(visiblePart(layout, from, to, points));
+        }
+        if (cost < best.cost) best = { cost, shape, isClear: cost - detour < COLLISION_COST };
       }
     }
   }
-  const points = visiblePart(layout, from, to, sampled(best.curve, SAMPLES.result));
-  return points.length > 1 ? points : [at(0.45, 0), at(0.55, 0)];
+  return best;
 }
 
 /**

@@ -33,7 +33,7 @@ const SPOTS = [
 const NEAR_SPOTS = 5;
 /** In a step: at which shares of the way a label may stand, and how far from it, in ems. A gap needs a leader line. */
 const STEP_SHARES = [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14];
-const STEP_GAPS = [0, 1.2, 2.4, 4];
+const STEP_GAPS = [0, 1.2, 2.4, 4, 6];
 const GAP_COST = 14;
 /** In ems. Arrows with the same text share a label that is this close. */
 const SHARED_REACH = 4;
@@ -124,7 +124,7 @@ function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isRe
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeBesideWay(context, { space, letters, palette }, { key, path, share, end = share, variant }, extent) {
+function placeBesideWay(context, { space, letters, palette }, { key, path, share, end = share }, extent) {
   const candidateAt = (/** @type {number} */ index) => {
     const [ring, spot] = [Math.floor(index / (2 * STEP_SHARES.length)), index % (2 * STEP_SHARES.length)];
     const at = end * STEP_SHARES[spot >> 1];
@@ -133,9 +133,7 @@ function placeBesideWay(context, { space, letters, palette }, { key, path, share
     const [x, y] = offset(way, 0, spot % 2 === 0 ? -aside : aside);
     return { box: { x, y, ...extent }, cost: spot / 2 + ring * GAP_COST, at, isFar: ring > 0 };
   };
-  // On a phone, a gray arrow goes without its label for the whole step rather than hide something.
-  const isRequired = variant !== 'routine';
-  const placed = space.place(key, 2 * STEP_SHARES.length * STEP_GAPS.length, candidateAt, { isRequired });
+  const placed = space.place(key, 2 * STEP_SHARES.length * STEP_GAPS.length, candidateAt, { isRequired: true });
   if (!placed) return undefined;
   const { box, at, isFar } = placed;
   const { x, y } = pointAt(path, at);
