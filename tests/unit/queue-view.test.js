@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { traceApi } from '../../www/engine/tracing.js';
 import { queueView } from '../../www/lessons/course/storm/queue.js';
-import storm from '../../www/lessons/course/storm.js';
+import storm, { rollout as rolling } from '../../www/lessons/course/storm.js';
 import { scriptsOf, takesOf } from '../../www/lessons/takes.js';
 import { Track } from '../../www/lessons/track.js';
 import { loadEvents } from '../../www/views/trace-events.js';
@@ -16,7 +16,7 @@ const specOf = (step) => storm.steps.find(({ name }) => name === step).show[1];
 const TIMEOUT = specOf('guess').limit.seconds;
 
 async function rollout(rate, seconds, { settings = '', step = 'roll' } = {}) {
-  const commands = `at 0s rolling 11-40 1 ${Math.round(1000 / rate)}ms 10ms`;
+  const commands = `at 0s ${rolling(rate)}`;
   const engine = new glue.Workshop(glue.parse_scenario(`${storm.scenario}; ${settings}${commands}`));
   engine.seek(seconds * 1e6);
   const api = traceApi(

@@ -19,8 +19,11 @@ export interface Step {
   show?: Shown[];
   /** Replaces `show` until the step has finished playing. */
   during?: Shown[];
-  /** What a phone shows of a stage with panels. Default: the lesson's, else both; beside code, only the stage. */
-  phone?: 'stage' | 'panels' | 'both';
+  /**
+   * What a phone shows of a stage with panels. `strip` leaves the panels only a few lines below the stage.
+   * Default: the lesson's, else both; beside code, only the stage.
+   */
+  phone?: 'stage' | 'panels' | 'both' | 'strip';
   /** Here the class predicts: by one of the options, named as in `words.options`. */
   asks?: string[];
   /** Replaces `words.question` and `Lesson.answer`, so that a lesson can ask several questions. */

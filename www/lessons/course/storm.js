@@ -17,34 +17,39 @@ const RATE = 10;
 const [FIRST, LAST] = [11, 40];
 
 /**
- * A node is down too briefly to miss a probe, so that suspicions come from the queues.
+ * A node is back before a missed ping is retried through others, so that suspicions come from the queues.
  * @param {number} rate Restarts per second.
  */
-const rollout = (rate) => `rolling ${FIRST}-${LAST} 1 ${Math.round(1000 / rate)}ms 10ms`;
+export const rollout = (rate) => `rolling ${FIRST}-${LAST} 1 ${Math.round(1000 / rate)}ms 80ms`;
 
 const BOTH = ['main', 'unprobed'];
-/** The server above four rows. The nodes that restart first are nearest to it. */
-const PLACES = Object.fromEntries([
-  [SERVER, [50, 19]],
-  ...Array.from({ length: LAST - 1 }, (_, i) => [
-    2 + ((i + FIRST - 2) % (LAST - 1)),
-    [6.8 + 9.6 * (i % 10), 43 + 13.5 * Math.floor(i / 10)],
-  ]),
-]);
+
+/**
+ * Puts the server above rows of nodes. The nodes that restart first are nearest to it.
+ * @param {number} columns
+ * @param {{ server: number, first: number, pitch: number }} heights
+ */
+const inRows = (columns, { server, first, pitch }) =>
+  Object.fromEntries([
+    [SERVER, [50, server]],
+    ...Array.from({ length: LAST - 1 }, (_, i) => [
+      2 + ((i + FIRST - 2) % (LAST - 1)),
+      [2 + (96 * ((i % columns) + 0.5)) / columns, first + pitch * Math.floor(i / columns)],
+    ]),
+  ]);
 
 /**
  * Returns the cluster beside the server's queue.
- * @param {number} seconds The end of the time axis.
  * @param {Partial<import('../types.js').ViewSpec>} fields
  * @returns {import('../types.js').Shown[]}
  */
-const withQueue = (seconds, fields) => [
+const withQueue = (fields) => [
   'stage',
   {
     kind: 'queue',
     node: SERVER,
     title: 'queue',
-    until: seconds * SECOND_US,
+    until: 30 * SECOND_US,
     max: 14,
     data: (_, text) => ({ text }),
     ...fields,
@@ -68,8 +73,8 @@ const bothUntil = (step) => (takes, text, _, shown) => ({
 /** @type {(value: string) => import('../types.js').StageView} */
 const toll = (value) => ({ headline: { value, note: 'declaredDead', at: [21, 14] }, badges: false });
 const ON_SERVER = { focus: [SERVER] };
-const ONSET = withQueue(10, { limit: DEADLINE, follow: 'ack' });
-const RACE = withQueue(10, { limit: TIMEOUT, follow: 'refutation' });
+const ONSET = withQueue({ limit: DEADLINE, follow: 'ack' });
+const RACE = withQueue({ limit: TIMEOUT, follow: 'refutation' });
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -146,7 +151,13 @@ export default {
   scenario:
     'gossip 5; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +
     `set compression off; set handling 1ms; set push-pull-interval 60min; set capacity ${CAPACITY}`,
-  view: { places: PLACES, tags: { [SERVER]: 'server' }, traffic: { kinds: [] }, countdowns: false },
+  view: {
+    places: inRows(10, { server: 19, first: 43, pitch: 13.5 }),
+    upright: inRows(8, { server: 12, first: 37, pitch: 13.2 }),
+    tags: { [SERVER]: 'server' },
+    traffic: { kinds: [] },
+    countdowns: false,
+  },
   phone: 'panels',
   views: { queue: queueView },
   steps: [
@@ -158,7 +169,7 @@ export default {
       until: '505 ms',
       duration: 5,
       phone: 'stage',
-      show: withQueue(10, { limit: DEADLINE }),
+      show: withQueue({ limit: DEADLINE }),
       view: {
         traffic: { kinds: ['push-pull'] },
         trail: true,
@@ -177,7 +188,7 @@ export default {
       reveals: true,
       show: RACE,
       view: ON_SERVER,
-      phone: 'both',
+      phone: 'strip',
     },
     {
       name: 'loop',
@@ -185,16 +196,16 @@ export default {
       until: '6 s',
       duration: 6,
       sends: SERVER,
-      show: withQueue(30, { limit: TIMEOUT, follow: 'ack' }),
+      show: withQueue({ limit: TIMEOUT, follow: 'ack' }),
       view: ON_SERVER,
-      phone: 'both',
+      phone: 'strip',
     },
     {
       name: 'compare',
       on: 'unprobed',
       until: '6 s',
       duration: 3,
-      show: withQueue(30, { limit: TIMEOUT, title: 'unprobed', data: bothUntil('loop') }),
+      show: withQueue({ limit: TIMEOUT, title: 'unprobed', data: bothUntil('loop') }),
       view: toll('spared'),
     },
     {
@@ -203,7 +214,7 @@ export default {
       until: '15 s',
       duration: 3,
       sends: SERVER,
-      show: withQueue(30, { limit: TIMEOUT, data: bothUntil('end') }),
+      show: withQueue({ limit: TIMEOUT, data: bothUntil('end') }),
       view: toll('victims'),
     },
   ],

@@ -47,7 +47,7 @@ function delayOf(queued, now) {
 }
 
 /**
- * Returns the delay over a rehearsed run, in seconds, with its peak.
+ * Returns the delay up to the end of a step, in seconds, with its peak.
  * @param {import('../../types.js').Moment} moment Of a step that asks for `sends`.
  */
 export function delayUntil({ sends = [], at }) {

@@ -3,7 +3,7 @@ import { BADGE } from '../../../stage/visual-language.js';
 import { nothing, svg } from '../../../vendor/lit-html-3.3.3.js';
 import { message } from '../../../views/marks.js';
 import { describePlot, drawPlot } from '../../../views/plot/index.js';
-import { COLOR, label, legend, path, rectangle, translate } from '../../../views/shapes.js';
+import { COLOR, label, legend, NARROW, path, rectangle, translate } from '../../../views/shapes.js';
 import { textWidth } from '../../../views/text.js';
 import { decimal } from '../../../words/words.js';
 import { loadQueue } from './queue-data.js';
@@ -27,6 +27,7 @@ const SECOND_US = 1_000_000;
 const LANE = { y: 34, height: 48 };
 const EXIT_WIDTH = 40;
 const MIN_MESSAGE_WIDTH = 3;
+/** With less room, only the queue is drawn. */
 const MIN_CHART_HEIGHT = 150;
 /** From back to front. */
 const STYLES = {
@@ -87,20 +88,42 @@ function drawLane({ waiting, refutation, now }, { max, follow, data: { text } },
   ];
 }
 
+/** @param {QueueSpec} spec */
+const limitText = ({ limit, data }) => `${data.text(limit.name)}: ${decimal(limit.seconds, 0)}\u00a0s`;
+
 /**
  * @param {QueueData} data
  * @param {QueueSpec} spec
+ * @param {string} limitLabel Names the limit in the legend, unless it is empty.
  * @returns {import('../../../views/types.js').Plot}
  */
-const plotOf = ({ delay }, { until, max, limit, data: { text, curves = [{ label: '', color: COLOR.ink }] } }) => ({
-  title: text('delay'),
-  x: { label: text('time'), suffix: ' s', min: 0, max: until / SECOND_US },
-  y: { label: text('delay'), suffix: ' s', max },
-  lines: [
-    { label: '', x: [0, until / SECOND_US], y: [limit.seconds, limit.seconds], color: COLOR.soft, dashed: true },
-    ...curves.map((curve) => ({ ...delay, ...curve })),
-  ],
-});
+function plotOf({ delay }, spec, limitLabel) {
+  const { text, curves = [{ label: '', color: COLOR.ink }] } = spec.data;
+  const [end, limit] = [spec.until / SECOND_US, spec.limit.seconds];
+  return {
+    title: text('delay'),
+    x: { label: text('time'), suffix: ' s', min: 0, max: end },
+    y: { label: text('delay'), suffix: ' s', max: spec.max },
+    lines: [
+      { label: limitLabel, x: [0, end], y: [limit, limit], color: COLOR.soft, dashed: true },
+      ...curves.map((curve) => ({ ...delay, ...curve })),
+    ],
+  };
+}
+
+/**
+ * On a narrow chart, the limit's name would cover a curve, so it goes into the legend.
+ * @param {QueueData} data
+ * @param {QueueSpec} spec
+ * @param {Box} box
+ */
+function drawChart(data, spec, box) {
+  const isNarrow = box.width < NARROW;
+  const { body, bottom, scales } = drawPlot(plotOf(data, spec, isNarrow ? limitText(spec) : ''), box);
+  const [x, y] = [scales.x(spec.until / SECOND_US), scales.y(spec.limit.seconds) - 15];
+  const name = isNarrow ? nothing : label(x, y, limitText(spec), { weight: 650, anchor: 'end', halo: true });
+  return { body: [body, name], bottom };
+}
 
 /** @type {import('../../../views/types.js').ViewKind<QueueSpec, QueueData>} */
 export const queueView = {
@@ -112,20 +135,17 @@ export const queueView = {
     const key = legend(entries, width);
     const keyTop = LANE.y + LANE.height + 42;
     const top = keyTop + key.height;
-    const plot = plotOf(data, spec);
-    const chart = drawPlot(plot, { x: 0, y: top, width, height: Math.max(MIN_CHART_HEIGHT, height - top) });
-    const limit = `${spec.data.text(spec.limit.name)}: ${decimal(spec.limit.seconds, 0)}\u00a0s`;
-    const { x, y } = chart.scales;
+    const hasChart = height - top >= MIN_CHART_HEIGHT;
+    const chart = hasChart ? drawChart(data, spec, { x: 0, y: top, width, height: height - top }) : null;
     return {
       title,
-      description: `${describePlot(plot)} ${limit}.`,
-      height: chart.bottom,
+      description: `${describePlot(plotOf(data, spec, ''))} ${limitText(spec)}.`,
+      height: chart?.bottom ?? top,
       body: [
         label(2, 14, title, { size: 22, weight: 700 }),
         drawLane(data, spec, { ...LANE, x: 4, width: width - 4 - EXIT_WIDTH }),
         translate(0, keyTop, key.body),
-        chart.body,
-        label(x(spec.until / SECOND_US), y(spec.limit.seconds) - 15, limit, { weight: 650, anchor: 'end', halo: true }),
+        chart?.body ?? nothing,
       ],
     };
   },
