@@ -125,6 +125,12 @@ export const treeView = {
           : disc(vertex, own, { node: data.node, status: updates > 0 ? 'current' : 'neutral' }),
       ];
     });
+    // A phone has no column for the names, so they stand below the totals.
+    const drawRowName = (/** @type {number} */ row) =>
+      label(left ? 0 : width, rowY(row) + (left ? 0 : LINE - 2), rowName(row), {
+        color: COLOR.soft,
+        anchor: left ? 'start' : 'end',
+      });
     const key = [
       circle({ x: 12, y: height - 14 }, 9, DUPLICATE),
       label(30, height - 14, text.duplicates(duplicates), { weight: 700 }),
@@ -134,7 +140,7 @@ export const treeView = {
       description: `${text.columns(totals)}. ${text.duplicates(duplicates)}.`,
       body: [
         label(width, LINE / 2, text.informed, { color: COLOR.soft, anchor: 'end' }),
-        rows.slice(1).map((row) => label(0, rowY(row), left ? rowName(row) : '', { color: COLOR.soft })),
+        rows.slice(1).map(drawRowName),
         totals.map((total, row) => label(width, rowY(row), total, { size: 38, weight: 700, anchor: 'end' })),
         vertices,
         duplicates > 0 ? key : nothing,

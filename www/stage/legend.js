@@ -1,6 +1,7 @@
 /** The legend of a scene: the marks that were drawn in it, each with a label and a swatch. */
 import { words } from '../words/words.js';
 import { LOOKS } from './colors.js';
+import { labelOf } from './staged.js';
 import { ARROWHEAD, ARROWS, BADGE, GLOW, LOST_BAR, TIMER } from './visual-language.js';
 
 /** @import { Look } from './colors.js' */
@@ -24,7 +25,7 @@ const circle = (radius) =>
  * @returns {Shape[]}
  */
 const node = ({ fill, ink, edge, ghost, cross, paused }, radius = 10) => [
-  { path: circle(radius), fill, stroke: edge, dashes: ghost ? [3, 4] : [] },
+  { path: circle(radius), fill, stroke: edge, dashes: ghost ? [2, 5.85] : [] },
   ...(cross ? [{ path: 'M14 9l8 8m0-8l-8 8', stroke: ink, width: 2.5 }] : []),
   ...(paused ? [{ path: 'M15 9v8m6-8v8', stroke: ink, width: 2.5 }] : []),
 ];
@@ -32,10 +33,11 @@ const node = ({ fill, ink, edge, ghost, cross, paused }, radius = 10) => [
 /**
  * @param {import('./visual-language.js').ArrowVariant} variant
  * @param {number} [tip]
+ * @param {Color} [color]
  * @returns {Shape[]}
  */
-function arrow(variant, tip = 35) {
-  const { color, width, head, dashes } = ARROWS[variant];
+function arrow(variant, tip = 35, color = ARROWS[variant].color) {
+  const { width, head, dashes } = ARROWS[variant];
   const size = 0.6 * head;
   return [
     { path: `M3 13H${tip - 0.7 * size}`, stroke: color, width: 0.8 * width, dashes: dashes.map((dash) => dash / 2) },
@@ -83,10 +85,10 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
 /**
  * Returns the fills that nodes have, with their counts, and then the other marks. In a lesson, it has those of the
  * whole step.
- * @param {Pick<import('./scene.js').Scene, 'coloring' | 'frame' | 'clock' | 'drawn'> & Partial<Pick<import('./scene.js').Scene, 'layout' | 'plan'>>} scene
+ * @param {Pick<import('./scene.js').Scene, 'coloring' | 'frame' | 'clock' | 'drawn'> & Partial<Pick<import('./scene.js').Scene, 'layout' | 'plan' | 'view'>>} scene
  * @returns {LegendEntry[]}
  */
-export function legendOf({ coloring, frame, clock, drawn, layout, plan }) {
+export function legendOf({ coloring, frame, clock, drawn, layout, plan, view }) {
   /** @type {(look: Look) => Shape[]} */
   const shapesOf = (look) =>
     layout?.style === 'dots' && look.dot ? [{ path: circle(look.size ? 10 : 6), fill: look.dot }] : node(look);
@@ -107,6 +109,22 @@ export function legendOf({ coloring, frame, clock, drawn, layout, plan }) {
   // News travels in messages too.
   const labels = { ...legend, changed: legend.glow, ...(drawn.has('news') && { routine: otherMessage }) };
   const omitted = layout?.isPlaced ? layout.x.filter(Number.isNaN).length : 0;
-  const note = omitted > 0 ? [{ label: words.marks.omitted(omitted), shapes: [] }] : [];
-  return [...fills, ...names.map((name) => ({ label: labels[name], shapes: MARKS[name] })), ...note];
+  const note = omitted > 0 ? [{ label: view?.labels.omitted ?? words.marks.omitted(omitted), shapes: [] }] : [];
+  const marks = names.map((name) => ({ label: labels[name], shapes: MARKS[name] }));
+  return [...fills, ...marks, ...(view ? stagedEntries(view) : []), ...note];
+}
+
+/**
+ * Returns the entries for marks that a lesson adds and names.
+ * @param {import('./staging.js').Staging} view
+ * @returns {LegendEntry[]}
+ */
+function stagedEntries(view) {
+  const { ring, messages } = view;
+  const entries = Object.values(messages).flatMap(({ distinctAs }) =>
+    distinctAs ? [{ label: labelOf(view, distinctAs), shapes: arrow('news', undefined, 'ink') }] : [],
+  );
+  if (ring && !ring.isNamed)
+    entries.push({ label: labelOf(view, ring.labels.key), shapes: [{ path: circle(5), fill: 'ink' }] });
+  return entries;
 }

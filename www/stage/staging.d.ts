@@ -51,21 +51,21 @@ export interface MessageSpec extends RowText {
   to?: readonly number[];
   /** The label of a lost message, where it is the receiver that discards it. Its arrow then goes all the way. */
   rejected?: string;
-  /** Draws the arrows in the color of text, to set them apart from gossip. */
-  isDistinct?: boolean;
+  /** Draws the arrows in the color of text, to set them apart from gossip, with this label in the legend. */
+  distinctAs?: string;
 }
 
-/** An ellipse, in percent of the stage. */
-export type Oval = { center: Position; radii: Position };
+/** An ellipse, in percent of the stage. `key` is the key's share of the way around, clockwise from the top. */
+export type Oval = { center: Position; radii: Position; key: number };
 
 export interface RingSpec {
   oval: Oval;
   upright: Oval;
-  /** The key's share of the way around, clockwise from the top. */
-  key: number;
   /** The key's preference list is shaded up to this node. */
   last: number;
-  labels?: { key: string; list: string };
+  labels: { key: string; list: string };
+  /** Whether both labels stand at the ring. Otherwise, the legend names the key. */
+  isNamed?: boolean;
 }
 
 /** The lesson step on screen. Times are microseconds. */
@@ -89,7 +89,7 @@ export interface Staging {
   followed: number;
   /** Whether the count of informed nodes may be shown. */
   counts: boolean;
-  /** Nodes without a position are left out, with their messages. */
+  /** Nodes without a position are left out, with their messages. The label `omitted` says why, in the legend. */
   places: Record<number, Position> | null;
   /** Replaces `places` on a narrow stage, such as a phone's. */
   upright: Record<number, Position> | null;

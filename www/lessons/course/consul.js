@@ -22,7 +22,7 @@ const CATALOG = [
     ],
   },
 ];
-const RAFT = { row: 'catalog', about: VICTIM, label: 'raft', only: true, isDistinct: true };
+const RAFT = { row: 'catalog', about: VICTIM, label: 'raft', only: true, distinctAs: 'Raft' };
 const VERDICT = {
   row: 'member',
   about: VICTIM,

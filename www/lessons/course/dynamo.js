@@ -8,16 +8,16 @@ const READ = `get ${CLIENT}`;
 const ANSWERED = { message: 'answer', to: CLIENT };
 
 /** Each node's share of the way around the ring, clockwise from the top. `picked` checks their order. */
-const TURNS = { 2: 0.73, 3: 0.93, 4: 0.1, 5: 0.26, 7: 0.45 };
-const UPRIGHT_TURNS = { 2: 0.72, 3: 0.02, 4: 0.19, 5: 0.33, 7: 0.47 };
+const TURNS = { 2: 0.73, 3: 0.93, 4: 0.1, 5: 0.26, 7: 0.43 };
+const UPRIGHT_TURNS = { 2: 0.97, 3: 0.19, 4: 0.39, 5: 0.53, 7: 0.75 };
 /** @type {import('../../stage/staging.js').RingSpec} */
 const RING = {
-  oval: { center: [58, 49], radii: [24, 36] },
-  upright: { center: [51, 50], radii: [38, 32] },
-  key: 0.6,
+  oval: { center: [58, 49], radii: [24, 36], key: 0.55 },
+  upright: { center: [50, 49], radii: [39, 25], key: 0.87 },
   last: SECOND_FALLBACK,
+  labels: { key: 'key', list: 'list' },
 };
-const NAMED = { ring: { ...RING, labels: { key: 'key', list: 'list' } } };
+const NAMED = { ring: { ...RING, isNamed: true } };
 
 /**
  * @param {import('../../stage/staging.js').Oval} oval
@@ -35,7 +35,7 @@ const onRing = ({ center: [x, y], radii: [across, down] }, turns) =>
 const CARTS = REPLICAS.map((node) => ({
   node,
   rows: [{ row: 'key', label: '' }],
-  side: node === COORDINATOR ? ['left', 'below'] : ['right', 'above'],
+  side: node === COORDINATOR ? 'left' : ['right', 'below'],
 }));
 /** @type {Omit<import('../../stage/staging.js').CardSpec, 'node'>} */
 const HINT = { rows: [{ row: 'hint', label: '' }], optional: true, side: ['right', 'below'] };
@@ -53,7 +53,7 @@ const MESSAGES = { write: { row: 'key' }, written: { label: 'ack' }, found: { ro
 /** @type {import('../types.js').StageView} */
 const WRITING = {
   traffic: { kinds: ['order', 'write', 'written', 'answer'], nodes: [COORDINATOR] },
-  tallies: [{ node: COORDINATOR, id: 'acks', label: 'acks', side: 'below' }],
+  tallies: [{ node: COORDINATOR, id: 'acks', label: 'acks', side: ['below', 'left'] }],
 };
 /** @type {import('../types.js').StageView} */
 const READING = {
@@ -117,6 +117,7 @@ export default {
     labels: {
       key: 'hash(cart)',
       list: 'preference list',
+      omitted: '6 and 8 play no part',
       client: 'client',
       replica: 'replica',
       fallback: 'fallback',
@@ -131,7 +132,7 @@ export default {
     },
     teacher:
       'This is Amazon’s Dynamo (2007) with N = 3 and R = W = 2. A hint counts toward W, which makes the quorum ' +
-      '“sloppy”: a read can miss a recent write. The stale read is a side run, in which node 2 crashes. Node 1 ' +
+      '“sloppy”: a read can miss a recent write. The stale read is from a second run, in which node 2 crashes. Node 1 ' +
       'stands for the client: it forwards each request to the first replica that answers. It is on the ring too, ' +
       'like nodes 6 and 8, but only the preference list is drawn there, in order but not to scale. Real nodes have ' +
       'many tokens each. Gossip spreads only ring membership, which a crash does not change. DynamoDB is a different ' +
@@ -141,7 +142,7 @@ export default {
   scenario: `${CART_SCENARIO}; set retry-interval 1s; set latency 40ms..60ms`,
   view: {
     places: { ...onRing(RING.oval, TURNS), [CLIENT]: [10, 14] },
-    upright: { ...onRing(RING.upright, UPRIGHT_TURNS), [CLIENT]: [8, 5] },
+    upright: { ...onRing(RING.upright, UPRIGHT_TURNS), [CLIENT]: [84, 3] },
     ring: RING,
     tags: ROLES,
     cards: CARTS,
@@ -162,7 +163,7 @@ export default {
       // Ends when both fallbacks have been asked.
       until: '204 ms',
       duration: 5,
-      view: { ...NAMED, tags: HINTS.tags, traffic: { kinds: ['order', 'read'] }, trail: ['read'] },
+      view: { tags: HINTS.tags, traffic: { kinds: ['order', 'read'] }, trail: ['read'] },
     },
     {
       name: 'hint',
@@ -170,8 +171,7 @@ export default {
       until: '400 ms',
       duration: 6,
       reveals: true,
-      // On a phone, the tally needs the room below node 2.
-      view: { ...HINTS, ...WRITING, cards: HINTS.cards?.with(0, { ...CARTS[0], side: ['left', 'above'] }) },
+      view: { ...HINTS, ...WRITING },
     },
     {
       name: 'stale',

@@ -43,7 +43,7 @@ function joining() {
 }
 
 /** Leaves room below node 6 for its timer, and keeps node 5's bubble clear of the arrows. */
-const UPRIGHT = { 1: [34, 8], 2: [66, 8], 3: [91, 26], 4: [91, 54], 5: [70, 92], 6: [30, 68], 7: [8, 54], 8: [8, 32] };
+const UPRIGHT = { 1: [28, 6], 2: [70, 6], 3: [91, 32], 4: [91, 58], 5: [84, 90], 6: [34, 80], 7: [8, 58], 8: [8, 30] };
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -140,7 +140,7 @@ export default {
       until: `node ${CRASHED} counts as dead`,
       duration: 6,
       reveals: true,
-      view: { ...newsOf(CRASHED), ...TIMER },
+      view: { ...newsOf(CRASHED), ...TIMER, badges: false },
     },
     { name: 'end', view: { focus: [CRASHED] } },
   ],

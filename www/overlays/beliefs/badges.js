@@ -16,6 +16,8 @@ const MAX_BADGES = 3;
 /** @type {Record<number, Doubt | undefined>} */
 const DOUBTS = { [BELIEF.SUSPECT]: 'suspect', [BELIEF.DEAD]: 'dead' };
 const MIN_SYMBOL_PX = 11;
+/** The priority of a running node that some others have not heard of. */
+const NEWCOMER = 0.5;
 /** Among more placed nodes, a full-size symbol would touch several of them. */
 const MAX_SPARSE_NODES = 24;
 /** Where a symbol may sit on a node's edge, in order of preference. */
@@ -54,7 +56,7 @@ function priorityOf(frame, i) {
   const doubters = frame.suspect[i] + frame.dead[i] + frame.left[i];
   if (!up) return doubters + frame.alive[i] > 0 ? 2 : 0;
   if (doubters > 0) return frame.dead[i] > 0 ? 3 : 1;
-  return frame.alive[i] < others(frame, i) ? 0.5 : 0;
+  return frame.alive[i] < others(frame, i) ? NEWCOMER : 0;
 }
 
 /**
@@ -88,9 +90,10 @@ function bubblesOf({ frame, view, preview }) {
   const focused = seen.filter((node) => focus.includes(node));
   const all = focused.length > 0 ? focused : seen;
   const owners = all.length > MAX_BADGES ? all.slice(0, Math.max(1, moments[0].length)) : all;
-  return owners
-    .filter((node) => priorityOf(frame, node - 1) > 0)
-    .map((node) => ({ node, rows: rowsOf(frame, node - 1) }));
+  // The count of those who know a newcomer stays when it is complete.
+  const isShownNow = (/** @type {number} */ node) =>
+    priorityOf(frame, node - 1) > 0 || priorityOf(preview.frames[0], node - 1) === NEWCOMER;
+  return owners.filter(isShownNow).map((node) => ({ node, rows: rowsOf(frame, node - 1) }));
 }
 
 /**

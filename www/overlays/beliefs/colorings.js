@@ -48,14 +48,21 @@ function truthOf(frame) {
   return isUp(frame, i) ? BELIEF.ALIVE : BELIEF.DEAD;
 }
 
+/** @type {Look} */
+const SUSPICIOUS = { fill: BADGE.fill, ink: BADGE.ink, size: 1 };
+
 /** For lessons: fills the nodes that know of one member's join, departure or crash. */
 export const AWARE = sorting({
   name: 'aware',
   reigns: ({ color }) => color === 'aware',
-  look: (frame, i) => (frame.held[i] === truthOf(frame) ? LOOKS.knows : LOOKS.empty),
+  look: (frame, i) => {
+    if (frame.held[i] === truthOf(frame)) return LOOKS.knows;
+    return frame.held[i] === BELIEF.SUSPECT ? SUSPICIOUS : LOOKS.empty;
+  },
   word: ({ subject, held }, i) => (held[i] === BELIEF.SUSPECT ? `${subject}: ${BADGE.symbols.suspect}` : ''),
   rows: (frame) => [
     { label: words.stage.aboutNode(frame.subject, beliefWord(truthOf(frame))), look: LOOKS.knows },
+    { label: words.stage.aboutNode(frame.subject, beliefWord(BELIEF.SUSPECT)), look: SUSPICIOUS },
     { label: words.marks.outdated, look: LOOKS.empty },
   ],
   about: ABOUT.about,

@@ -68,7 +68,7 @@ export function arrowOf(scene, flights, i, isLabeled) {
   const gap = (STOP_GAP * scene.letters) / lengthOf(path);
   const end = fate === FATE.ARRIVES ? 1 : Math.max(0, (wall ?? (spec.rejected ? 1 : endOf(fate))) - gap);
   const share = motion === 'none' ? end : end * (HEAD_START + (1 - HEAD_START) * done);
-  const color = spec.isDistinct ? 'ink' : undefined;
+  const color = spec.distinctAs ? 'ink' : undefined;
   if (!isLabeled) return { path, share, end, variant, color, endsAtWall, key: '' };
   const text = contentOf(scene, flights, i, hasNews);
   const key = `${flights.from[i]} ${flights.to[i]} ${flights.kind[i]} ${flights.sent_at[i]}`;

@@ -31,6 +31,7 @@ export default {
   labels: {
     replica: 'Replikat',
     fallback: 'Ersatz',
+    omitted: '6 und 8 sind unbeteiligt',
     forThree: 'Hint für 3',
     forFour: 'Hint für 4',
     add: 'hinzufügen',

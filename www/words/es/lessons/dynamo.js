@@ -30,6 +30,7 @@ export default {
   labels: {
     replica: 'réplica',
     fallback: 'suplente',
+    omitted: '6 y 8 no intervienen',
     forThree: 'hint para 3',
     forFour: 'hint para 4',
     add: 'añadir',
