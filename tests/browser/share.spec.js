@@ -112,7 +112,7 @@ test('a page that opens with a bad link offers a fresh run', async ({ page }) =>
   await page.goto('index.html#run=1.AAAA');
   await press(page, words.notice.fresh);
   await expect(page.getByRole('alert')).toBeHidden();
-  expect(page.url()).not.toContain('#');
+  await expect(page).not.toHaveURL(/#/);
 });
 
 test('a link to a moment that nobody lives to see can be left at any time', async ({ page }) => {
