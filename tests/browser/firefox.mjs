@@ -62,7 +62,7 @@ async function playsDeck(tool) {
   page.setDefaultTimeout(TIMEOUT_MS);
   const errors = [];
   page.on('pageerror', ({ message }) => errors.push(message));
-  await page.goto(await writeLongDeck(tool, 'test-results/firefox'));
+  await page.goto(await writeLongDeck(tool, 'target/decks/firefox'));
   await playLongDeck(tool, {
     press: (key) => page.keyboard.press(key),
     inDeck: (script, argument) => page.evaluate(script, argument),

@@ -1,5 +1,6 @@
 // Blocked UDP, and runs that were saved before TCP felt packet loss.
 import words from '../../www/words/en.js';
+import { speedUpClock } from './clock.js';
 import { dropFile, expect, expectCaption, openRun, press, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -10,6 +11,7 @@ async function choose(page, action) {
 }
 
 test('Block UDP stops a rumor everywhere, or at the selected nodes, until it is lifted', async ({ page }) => {
+  await speedUpClock(page);
   await openRun(page, 'nodes 4\nset interval 100ms');
   const afterRounds = async (rounds) => {
     const round = async () => Number(/round (\d+)/.exec(await status(page).textContent())[1]);

@@ -153,7 +153,7 @@ test('the editor takes typing, reports a mistake, and grades the starter program
 
 for (const tool of Object.keys(SLIDE_TOOLS)) {
   test(`the cluster plays on slides 2, 9 and 20 in ${tool}, forward and back`, async () => {
-    await browser.goto(await writeLongDeck(tool, 'test-results/webkit'));
+    await browser.goto(await writeLongDeck(tool, 'target/decks/webkit'));
     await playLongDeck(tool, {
       press: (key) => browser.press(key),
       inDeck: (script, argument) => browser.evaluate(script, argument),

@@ -8,7 +8,7 @@ use crate::{browsers, external, native, release, tools};
 use std::fs::File;
 use std::path::Path;
 use std::process::Command;
-use std::sync::Mutex;
+use std::sync::{Mutex, OnceLock};
 
 /// The size limit of the one-file page, which includes the compressed engine.
 const MAX_PAGE_BYTES: usize = 4_000_000;
@@ -32,6 +32,8 @@ enum Lane {
     Page,
     /// Runs in whichever lane finishes first.
     Either,
+    /// Like `Either`, but it needs what `build` made.
+    AfterBuild,
 }
 
 const STEPS: &[Step] = &[
@@ -47,9 +49,9 @@ const STEPS: &[Step] = &[
     Step { name: "units", lane: Lane::Page, check: units, quick: Some(units_quick) },
     Step { name: "package", lane: Lane::Page, check: |shell| release::run_step(shell, "package"), quick: None },
     Step { name: "npm", lane: Lane::Page, check: |shell| release::run_step(shell, "npm"), quick: None },
-    Step { name: "firefox", lane: Lane::Page, check: firefox, quick: None },
-    Step { name: "webkit", lane: Lane::Page, check: webkit, quick: None },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
+    Step { name: "webkit", lane: Lane::AfterBuild, check: webkit, quick: None },
+    Step { name: "firefox", lane: Lane::AfterBuild, check: firefox, quick: None },
 ];
 
 /// Runs the named steps, or all, or what is `quick`, and says whether they passed. A failure doesn't stop the rest: one run shows
@@ -78,39 +80,48 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
 
 /// Runs the engine's steps in the background of the page's, if there are both.
 fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>> {
-    let (engine, page): (Vec<_>, Vec<_>) = steps.into_iter().partition(|(step, _)| step.lane != Lane::Page);
-    if engine.is_empty() || page.is_empty() {
-        return Ok(in_turn(shell, &[engine, page].concat()));
+    let of = |lanes: &[Lane]| Vec::from_iter(steps.iter().copied().filter(|(step, _)| lanes.contains(&step.lane)));
+    let (engine, page) = (of(&[Lane::Engine]), of(&[Lane::Page]));
+    let built = OnceLock::new();
+    if steps.iter().all(|(step, _)| step.name != "build") {
+        built.get_or_init(|| true);
+    }
+    let shown = |(step, check): (&Step, Check)| after_build(step, &built, || in_view(shell, step, check));
+    if page.is_empty() || of(&[Lane::Engine, Lane::Either]).is_empty() {
+        return Ok(steps.into_iter().map(shown).collect());
     }
     // Up front, because rustup must not change the toolchain while the other lane compiles. A step that still lacks
     // its part of the toolchain reports that itself.
     let _ = tools::rust_target(shell, tools::WASM_TARGET);
     let _ = tools::component(shell, "rustfmt", "fmt").and(tools::component(shell, "clippy", "clippy"));
-    let (engine, either): (Vec<_>, Vec<_>) = engine.into_iter().partition(|(step, _)| step.lane == Lane::Engine);
-    let either = Mutex::new(either.into_iter());
+    let either = Mutex::new(of(&[Lane::Either, Lane::AfterBuild]).into_iter());
     let take = || either.lock().expect("no holder panics").next();
+    let hidden = |(step, check): (&Step, Check)| after_build(step, &built, || aside(shell, step, check));
     let records = std::thread::scope(|scope| {
-        let steps = engine.into_iter().chain(std::iter::from_fn(take));
-        let beside = scope.spawn(|| steps.map(|(step, check)| aside(shell, step, check)).collect::<Vec<_>>());
-        let mut shown = in_turn(shell, &page);
-        shown.extend(std::iter::from_fn(take).flat_map(|step| in_turn(shell, &[step])));
-        beside.join().map(|records| [records, shown].into_iter().flatten().collect())
+        let beside = scope.spawn(|| Vec::from_iter(engine.into_iter().chain(std::iter::from_fn(take)).map(hidden)));
+        let in_front = Vec::from_iter(page.into_iter().chain(std::iter::from_fn(take)).map(shown));
+        beside.join().map(|records| [records, in_front].into_iter().flatten().collect())
     });
     records.map_err(|_| "a step panicked".into())
 }
 
-/// One step after the other, before the eyes of whoever started them.
-fn in_turn(shell: &Shell, steps: &[(&Step, Check)]) -> Vec<Record> {
-    let mut records: Vec<Record> = Vec::new();
-    for &(step, check) in steps {
-        println!("\n==> {}", step.name);
-        let build_failed = records.iter().any(|record| record.name == "build" && record.result.is_err());
-        records.push(match step.lane == Lane::Page && build_failed {
-            true => Record { name: step.name, seconds: 0.0, result: Err("not run, because the build failed".into()) },
-            false => Record::of(step.name, || check(shell)),
-        });
+/// Runs a step. One that needs the page waits until `built` says whether the build passed.
+fn after_build(step: &Step, built: &OnceLock<bool>, run: impl FnOnce() -> Record) -> Record {
+    let needs_page = matches!(step.lane, Lane::Page | Lane::AfterBuild) && step.name != "build";
+    if needs_page && !built.wait() {
+        return Record { name: step.name, seconds: 0.0, result: Err("not run, because the build failed".into()) };
     }
-    records
+    let record = run();
+    if step.name == "build" {
+        built.get_or_init(|| record.result.is_ok());
+    }
+    record
+}
+
+/// A step whose output is shown as it runs.
+fn in_view(shell: &Shell, step: &Step, check: Check) -> Record {
+    println!("\n==> {}", step.name);
+    Record::of(step.name, || check(shell))
 }
 
 /// A step whose output is shown only when it fails.
