@@ -287,7 +287,7 @@ fn describe(event: &Event, outcomes: &Outcomes, kinds: &[MessageKind<'_>]) -> Tr
         Kind::Command(text) => ("command", text, nobody),
         Kind::Order(text) => ("order", text, nobody),
         Kind::Timer { name, timeout } => (if *timeout { "timeout" } else { "timer" }, name, nobody),
-        &Kind::Send { to, kind, ref due, carries, ref attempts } => {
+        &Kind::Send { to, kind, ref due, carries, ref attempts, .. } => {
             let MessageKind { name, shape, .. } = kinds[usize::from(kind)];
             let (delivery, due) = (outcomes.delivery(event), due.get().micros() as f64);
             entry.message =

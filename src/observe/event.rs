@@ -31,8 +31,15 @@ pub(crate) enum Kind {
     /// A timer fired. A `timeout` waits for something, so it has a cause even if that was not traced.
     Timer { name: Rc<str>, timeout: bool },
     /// The node sent a message. `carries` says whether it holds the watched update. Under packet loss, TCP adds its
-    /// `attempts` and corrects `due` as it goes.
-    Send { to: NodeId, kind: u8, due: Cell<Instant>, carries: bool, attempts: RefCell<Vec<TraceAttempt>> },
+    /// `attempts` and corrects `due` as it goes. Only a message that `is_monitored` reaches the failure detector.
+    Send {
+        to: NodeId,
+        kind: u8,
+        due: Cell<Instant>,
+        carries: bool,
+        is_monitored: bool,
+        attempts: RefCell<Vec<TraceAttempt>>,
+    },
     /// The node handled a message from this sender.
     Receive(NodeId),
     /// The message that is this event's cause was not delivered.

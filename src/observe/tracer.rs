@@ -11,7 +11,7 @@ use super::{Fate, Flight, Occasion};
 use crate::protocol::{Alarm, Belief, Means, NodeId, Note, Update, Urgency};
 use crate::time::Instant;
 use std::cell::RefCell;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// A chain of direct causes is cut at this length: two nodes may answer each other forever.
@@ -69,12 +69,12 @@ pub(crate) struct Tracer {
     command: Option<Rc<Event>>,
     /// Whether that is one of the protocol's own commands, such as `leave`.
     is_own_command: bool,
+    /// Whether the message being sent is one that failure detectors see.
+    pub is_monitored: bool,
     last_send: Option<Sent>,
     /// Messages in flight, by their slot in the simulator.
     in_flight: Vec<Option<Sent>>,
     timer_names: Vec<Rc<str>>,
-    /// The kinds of message that no failure detector sees: bare TCP segments, and the traffic of extra channels.
-    pub unmonitored_kinds: BTreeSet<u8>,
     nodes: Vec<NodeTrace>,
 }
 
@@ -131,10 +131,10 @@ impl Tracer {
             current: None,
             command: None,
             is_own_command: false,
+            is_monitored: true,
             last_send: None,
             in_flight: Vec::new(),
             timer_names: Vec::new(),
-            unmonitored_kinds: BTreeSet::new(),
         })
     }
 
@@ -233,8 +233,8 @@ impl Tracer {
         let Flight { sent, from, to, kind, arrives, .. } = flight;
         let prompter = self.current.as_ref().and_then(|event| event.sender());
         let kept = [from, to].into_iter().chain(prompter).any(|node| self.is_selected(node));
-        let send =
-            Kind::Send { to, kind, due: arrives.into(), carries: flight.carries(), attempts: RefCell::default() };
+        let (carries, is_monitored) = (flight.carries(), self.is_monitored);
+        let send = Kind::Send { to, kind, due: arrives.into(), carries, is_monitored, attempts: RefCell::default() };
         let event = self.create(sent, from, self.current.clone(), send);
         if kept {
             self.keep(&event);

@@ -215,6 +215,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let Label { from, wire, .. } = label;
         if self.is_traced() {
             self.capture(from, to, message);
+            self.trace_connection(from, wire, message);
         }
         if self.uses_tcp(wire) {
             return self.send_on_stream(label, to, message);

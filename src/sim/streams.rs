@@ -20,6 +20,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.protocol.connection(self.node(from), message)
     }
 
+    /// Tells the tracer whether failure detectors see a message. They miss bare segments and extra channels.
+    #[cold]
+    pub(super) fn trace_connection(&mut self, from: NodeId, wire: Wire, message: &P::Message) {
+        let Connection { lifetime, channel, .. } = self.connection(from, message);
+        let is_monitored = !wire.stream || lifetime != Lifetime::ControlSegment && channel == 0;
+        self.trace(|tracer, _| tracer.is_monitored = is_monitored);
+    }
+
     /// Sends a stream message and counts its bytes. Returns its departure if it needs nothing but the network's delay;
     /// otherwise it was lost, or a copy of it waits in a stream.
     #[inline(never)]
@@ -27,9 +35,6 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let Label { from, wire, .. } = label;
         let connection = self.connection(from, message);
         let (id, is_persistent) = (StreamId::new(from, to, &connection), connection.lifetime == Lifetime::Persistent);
-        if connection.lifetime == Lifetime::ControlSegment || connection.channel != 0 {
-            self.trace(|tracer, _| _ = tracer.unmonitored_kinds.insert(wire.kind));
-        }
         let mut dice = self.road_dice(from);
         let mut verdict = self.network.verdict(from, to, connection.lifetime != Lifetime::ControlSegment, &mut dice);
         if let Verdict::Arrives(delay) = verdict {

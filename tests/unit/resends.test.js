@@ -35,20 +35,29 @@ test('Why? names the message that TCP was still resending when a node was suspec
   assert.ok(drawings.some(({ texts }) => reason.test(texts.join(' '))));
 });
 
-test('neither a TCP handshake nor replication ends the silence that led to a suspicion', () => {
-  const source = traced(`${REDIS}; set loss 50%`, 40);
-  const claims = [1, 2, 3, 4, 5, 6].flatMap((node) => source.engine.claims(node));
-  const silences = claims
-    .filter(({ belief }) => belief === 'suspect')
-    .map(({ node, about }) => source.why(node, about).events)
-    .flatMap((events) =>
-      events
-        .filter(({ kind, basis }) => kind === 'verdict' && events[basis]?.kind === 'receive')
-        .map(({ at, basis }) => at - events[basis].at),
-    );
-  assert.ok(silences.length > 0);
-  // Redis suspects a node only after a whole timeout without data from it.
-  for (const silence of silences) assert.ok(silence >= 5e6, `${silence} µs`);
+/** Returns the lengths of the silences that explain a belief, in seconds. */
+function silencesOf(source, node, about) {
+  const { events } = source.why(node, about);
+  const verdicts = events.filter(({ kind, basis }) => kind === 'verdict' && events[basis]?.kind === 'receive');
+  return verdicts.map(({ at, basis }) => (at - events[basis].at) / 1e6);
+}
+
+for (const fault of ['set loss 50%', 'set tcp ideal; at 33s cut 4 > 1']) {
+  test(`neither a TCP handshake nor replication ends the silence that led to a suspicion (${fault})`, () => {
+    const source = traced(`${REDIS}; ${fault}`, 42);
+    const claims = [1, 2, 3, 4, 5, 6].flatMap((node) => source.engine.claims(node));
+    const suspicions = claims.filter(({ belief }) => belief === 'suspect');
+    const silences = suspicions.flatMap(({ node, about }) => silencesOf(source, node, about));
+    // Redis suspects a node only after a whole timeout without data from it.
+    assert.ok(silences.length > 0 && silences.every((silence) => silence >= 5), String(silences));
+  });
+}
+
+test('Riak’s ticks are signs of life, although a closed connection is reported in a message of the same kind', () => {
+  const source = traced('protocol riak; nodes 6; seed 1; set tcp resend; at 100s freeze 3', 200);
+  const [silence] = silencesOf(source, 1, { node: 3 });
+  // Erlang gives a peer up after net_ticktime, 60 s, and checks four times in that span.
+  assert.ok(silence >= 45 && silence <= 75, String(silence));
 });
 
 test('without loss, nothing is said about resends', async () => {

@@ -14,6 +14,11 @@ fn is_held_up(send: &Event, verdict: &Event) -> bool {
     matches!(&send.kind, Kind::Send { due, attempts, .. } if !attempts.borrow().is_empty() && due.get() > verdict.at)
 }
 
+/// Whether the failure detector sees an arrival. A TCP handshake or a replication stream does not reach it.
+fn is_monitored(arrival: &Event) -> bool {
+    !matches!(arrival.cause.as_deref(), Some(Event { kind: Kind::Send { is_monitored: false, .. }, .. }))
+}
+
 impl<'a> Chain<'a> {
     /// Adds the grounds for a verdict that a node reached by itself. Returns the earlier verdict that it builds on.
     pub fn add_finding(&mut self, verdict: Link<'a>, trigger: Link<'a>, subject: NodeId) -> Option<Link<'a>> {
@@ -74,15 +79,8 @@ impl<'a> Chain<'a> {
     /// Returns the last evidence at `node` that `subject` was alive: a higher counter, or else a message from it.
     pub fn sign_of_life(&self, node: NodeId, subject: NodeId, before: u64) -> Option<Link<'a>> {
         let counter = self.last(node, before, &|kind| matches!(kind, Kind::Counter { .. }));
-        let is_sign =
-            |event: &Link<'a>| event.node == node && event.sender() == Some(subject) && self.is_monitored(event);
+        let is_sign = |event: &Link<'a>| event.node == node && event.sender() == Some(subject) && is_monitored(event);
         counter.or_else(|| self.between(0, before).rfind(is_sign))
-    }
-
-    /// Whether the failure detector sees an arrival. A TCP handshake or a replication stream does not reach it.
-    fn is_monitored(&self, arrival: &Event) -> bool {
-        let send = arrival.cause.as_ref().map(|send| &send.kind);
-        !matches!(send, Some(Kind::Send { kind, .. }) if self.tracer.unmonitored_kinds.contains(kind))
     }
 
     /// Adds the last sign of life before `verdict`, and the first messages that failed to bring another.
