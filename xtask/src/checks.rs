@@ -6,6 +6,7 @@ use crate::shell::{Result, Shell, run};
 use crate::slowest::{self, run_timed};
 use crate::{browsers, external, native, release, tools};
 use std::fs::File;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::Path;
 use std::process::Command;
 use std::sync::{Mutex, OnceLock};
@@ -78,7 +79,7 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
     Ok(report(&records))
 }
 
-/// Runs the engine's steps in the background of the page's, if there are both.
+/// Runs the engine's steps in the background of the page's, if there are both. A lane that is done takes the rest.
 fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>> {
     let of = |lanes: &[Lane]| Vec::from_iter(steps.iter().copied().filter(|(step, _)| lanes.contains(&step.lane)));
     let (engine, page) = (of(&[Lane::Engine]), of(&[Lane::Page]));
@@ -87,7 +88,7 @@ fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>> {
         built.get_or_init(|| true);
     }
     let shown = |(step, check): (&Step, Check)| after_build(step, &built, || in_view(shell, step, check));
-    if page.is_empty() || of(&[Lane::Engine, Lane::Either]).is_empty() {
+    if of(&[Lane::Page, Lane::AfterBuild]).is_empty() || of(&[Lane::Engine, Lane::Either]).is_empty() {
         return Ok(steps.into_iter().map(shown).collect());
     }
     // Up front, because rustup must not change the toolchain while the other lane compiles. A step that still lacks
@@ -111,11 +112,12 @@ fn after_build(step: &Step, built: &OnceLock<bool>, run: impl FnOnce() -> Record
     if needs_page && !built.wait() {
         return Record { name: step.name, seconds: 0.0, result: Err("not run, because the build failed".into()) };
     }
-    let record = run();
+    // Even after a panic, the other lane must not wait forever.
+    let outcome = catch_unwind(AssertUnwindSafe(run));
     if step.name == "build" {
-        built.get_or_init(|| record.result.is_ok());
+        built.get_or_init(|| outcome.as_ref().is_ok_and(|record| record.result.is_ok()));
     }
-    record
+    outcome.unwrap_or_else(|panic| resume_unwind(panic))
 }
 
 /// A step whose output is shown as it runs.
