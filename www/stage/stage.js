@@ -198,7 +198,8 @@ export class Stage {
     this.#host.classList.toggle('armed', view.armed);
     const letters = Math.min(this.#letters, Math.min(this.#size.width, this.#size.height) / MIN_LINES);
     const textSizes = this.#painter.textSizes(run.shown, this.protocol.groups, letters, view, previewIn(run, view));
-    const map = this.#map.look(run, view, { ...this.#size, ...textSizes }, now, still);
+    // A staged ring does not glide, so its nodes must not either.
+    const map = this.#map.look(run, view, { ...this.#size, ...textSizes }, now, still || view.ring !== null);
     if (this.#map.isGliding) frameLoop.wake();
     const layout = this.camera ? this.camera.see(map, view, this.#size, still) : map;
     if (!layout) return; // the picture is moved as it is until the hand rests

@@ -64,7 +64,7 @@ export interface RingSpec {
   /** The key's preference list is shaded up to this node. */
   last: number;
   labels: { key: string; list: string };
-  /** Whether both labels stand at the ring. Otherwise, the legend names the key. */
+  /** Whether both labels appear on the ring. Otherwise, the legend names the key. */
   isNamed?: boolean;
 }
 

@@ -38,7 +38,7 @@ function ceilingOf({ values, threshold }) {
 }
 
 /**
- * Marks only the highest of the peaks that stayed below the threshold, and none beside a false positive.
+ * Marks only the highest of the peaks that stayed below the threshold, and none if there is a false positive.
  * @param {Gauge} gauge
  * @returns {NonNullable<Plot['marks']>}
  */

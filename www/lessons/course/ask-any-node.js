@@ -75,7 +75,7 @@ export default {
       does: [`isolate ${ASKED}`, `inject ${SHOP} "{lake}"`],
       until: '8 rounds',
       duration: 6,
-      view: AT_ASKED,
+      view: { ...AT_ASKED, traffic: { senders: [ASKED] } },
     },
     { name: 'heal', on: 'main', does: ['heal'], until: 'all know', duration: 2, view: AT_ASKED },
     { name: 'end', on: 'stale', view: { paths: true } },

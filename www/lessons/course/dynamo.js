@@ -117,7 +117,7 @@ export default {
     labels: {
       key: 'hash(cart)',
       list: 'preference list',
-      omitted: '6 and 8 play no part',
+      omitted: 'nodes 6 and 8 are not involved',
       client: 'client',
       replica: 'replica',
       fallback: 'fallback',
@@ -127,6 +127,7 @@ export default {
       get: 'read cart',
       cart: 'cart: {value}',
       done: 'done',
+      lost: 'lost',
       ack: 'ack',
       acks: 'Written',
     },
@@ -163,7 +164,13 @@ export default {
       // Ends when both fallbacks have been asked.
       until: '204 ms',
       duration: 5,
-      view: { tags: HINTS.tags, traffic: { kinds: ['order', 'read'] }, trail: ['read'] },
+      view: {
+        tags: HINTS.tags,
+        // A phone has no room for “read (lost)” between two arrows.
+        messages: { order: { label: 'add' }, read: { rejected: 'lost' } },
+        traffic: { kinds: ['order', 'read'] },
+        trail: ['read'],
+      },
     },
     {
       name: 'hint',

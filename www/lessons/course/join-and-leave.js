@@ -43,7 +43,7 @@ function joining() {
 }
 
 /** Leaves room below node 6 for its timer, and keeps node 5's bubble clear of the arrows. */
-const UPRIGHT = { 1: [28, 6], 2: [70, 6], 3: [91, 32], 4: [91, 58], 5: [84, 90], 6: [34, 80], 7: [8, 58], 8: [8, 30] };
+const UPRIGHT = { 1: [44, 6], 2: [75, 6], 3: [91, 40], 4: [91, 68], 5: [64, 92], 6: [22, 80], 7: [8, 58], 8: [8, 32] };
 
 /** @type {import('../types.js').Lesson} */
 export default {

@@ -74,7 +74,7 @@ const bothUntil = (step) => (takes, text, _, shown) => ({
 const toll = (value) => ({ headline: { value, note: 'declaredDead', at: [21, 14] }, badges: false });
 const ON_SERVER = { focus: [SERVER] };
 const ONSET = withQueue({ limit: DEADLINE, follow: 'ack' });
-const RACE = withQueue({ limit: TIMEOUT, follow: 'refutation' });
+const RACE = withQueue({ limit: TIMEOUT, follow: 'refutation', isChartOptional: true });
 
 /** @type {import('../types.js').Lesson} */
 export default {
@@ -196,7 +196,7 @@ export default {
       until: '6 s',
       duration: 6,
       sends: SERVER,
-      show: withQueue({ limit: TIMEOUT, follow: 'ack' }),
+      show: withQueue({ limit: TIMEOUT, follow: 'ack', isChartOptional: true }),
       view: ON_SERVER,
       phone: 'strip',
     },

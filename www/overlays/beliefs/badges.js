@@ -90,7 +90,7 @@ function bubblesOf({ frame, view, preview }) {
   const focused = seen.filter((node) => focus.includes(node));
   const all = focused.length > 0 ? focused : seen;
   const owners = all.length > MAX_BADGES ? all.slice(0, Math.max(1, moments[0].length)) : all;
-  // The count of those who know a newcomer stays when it is complete.
+  // Keep a newcomer's badge after every node has heard of it.
   const isShownNow = (/** @type {number} */ node) =>
     priorityOf(frame, node - 1) > 0 || priorityOf(preview.frames[0], node - 1) === NEWCOMER;
   return owners.filter(isShownNow).map((node) => ({ node, rows: rowsOf(frame, node - 1) }));

@@ -67,7 +67,7 @@ function curveOf({ x, y }, from, to, { first, second, along }, lane) {
 }
 
 /**
- * Returns the least bend that keeps some lanes clear, or else the one that runs into the least.
+ * Returns the least-bent shape that keeps all of `lanes` clear, or else the one with the least overlap.
  * @param {Layout} layout
  * @param {number} from
  * @param {number} to

@@ -124,14 +124,20 @@ function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isRe
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeBesideWay(context, { space, letters, palette }, { key, path, share, end = share }, extent) {
+function placeBesideWay(context, { space, letters, palette, size }, { key, path, share, end = share }, extent) {
   const candidateAt = (/** @type {number} */ index) => {
     const [ring, spot] = [Math.floor(index / (2 * STEP_SHARES.length)), index % (2 * STEP_SHARES.length)];
     const at = end * STEP_SHARES[spot >> 1];
     const way = headAt(path, at, 2);
     const aside = halfAcross(way, extent) + (0.45 + STEP_GAPS[ring]) * letters;
     const [x, y] = offset(way, 0, spot % 2 === 0 ? -aside : aside);
-    return { box: { x, y, ...extent }, cost: spot / 2 + ring * GAP_COST, at, isFar: ring > 0 };
+    const inside = Math.max(extent.width / 2, Math.min(x, size.width - extent.width / 2));
+    return {
+      box: { x: inside, y, ...extent },
+      cost: spot / 2 + ring * GAP_COST + Math.abs(inside - x),
+      at,
+      isFar: ring > 0,
+    };
   };
   const placed = space.place(key, 2 * STEP_SHARES.length * STEP_GAPS.length, candidateAt, { isRequired: true });
   if (!placed) return undefined;

@@ -16,6 +16,7 @@ import { loadQueue } from './queue-data.js';
  * @property {number} until
  * @property {number} max The longest delay, in seconds, that the lane and the chart have room for.
  * @property {{ name: string, seconds: number }} limit A delay to draw as a line. Its name is a label.
+ * @property {boolean} [isChartOptional] Draws only the queue if the chart does not fit.
  * @property {'ack' | 'refutation'} [follow] Points out the latest ack, or the first refutation.
  * @property {{ text(name: string): string, curves?: Curve[] }} data `text` looks up the lesson's labels. `curves`
  *   compares runs; one without points stands for the run on screen.
@@ -27,7 +28,6 @@ const SECOND_US = 1_000_000;
 const LANE = { y: 34, height: 48 };
 const EXIT_WIDTH = 40;
 const MIN_MESSAGE_WIDTH = 3;
-/** With less room, only the queue is drawn. */
 const MIN_CHART_HEIGHT = 150;
 /** From back to front. */
 const STYLES = {
@@ -135,8 +135,10 @@ export const queueView = {
     const key = legend(entries, width);
     const keyTop = LANE.y + LANE.height + 42;
     const top = keyTop + key.height;
-    const hasChart = height - top >= MIN_CHART_HEIGHT;
-    const chart = hasChart ? drawChart(data, spec, { x: 0, y: top, width, height: height - top }) : null;
+    const hasChart = !spec.isChartOptional || height - top >= MIN_CHART_HEIGHT;
+    const chart = hasChart
+      ? drawChart(data, spec, { x: 0, y: top, width, height: Math.max(MIN_CHART_HEIGHT, height - top) })
+      : null;
     return {
       title,
       description: `${describePlot(plotOf(data, spec, ''))} ${limitText(spec)}.`,

@@ -31,7 +31,8 @@ export default {
   labels: {
     replica: 'Replikat',
     fallback: 'Ersatz',
-    omitted: '6 und 8 sind unbeteiligt',
+    omitted: 'Knoten 6 und 8 sind unbeteiligt',
+    lost: 'verloren',
     forThree: 'Hint für 3',
     forFour: 'Hint für 4',
     add: 'hinzufügen',

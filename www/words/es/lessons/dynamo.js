@@ -30,7 +30,8 @@ export default {
   labels: {
     replica: 'réplica',
     fallback: 'suplente',
-    omitted: '6 y 8 no intervienen',
+    omitted: 'los nodos 6 y 8 no intervienen',
+    lost: 'perdido',
     forThree: 'hint para 3',
     forFour: 'hint para 4',
     add: 'añadir',
