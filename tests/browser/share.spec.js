@@ -115,6 +115,14 @@ test('a page that opens with a bad link offers a fresh run', async ({ page }) =>
   await expect(page).not.toHaveURL(/#/);
 });
 
+test('a notice is in the same place before and after the button bar appears', async ({ page }) => {
+  await page.goto('index.html#run=1.AAAA');
+  await expect(page.getByRole('button', { name: 'Inject' })).toBeVisible();
+  const box = await page.getByRole('alert').boundingBox();
+  await page.locator('#deck').evaluate((deck) => void Object.assign(deck.style, { display: 'none' }));
+  expect(await page.getByRole('alert').boundingBox()).toEqual(box);
+});
+
 test('a link to a moment that nobody lives to see can be left at any time', async ({ page }) => {
   await page.goto(linkTo('gossip 1\nnodes 50\nat 0ms inject 1\n# stands at 999999999999999 us, digest 0123456789abcdef\n'));
   await expect(remark(page)).toContainText(patternOf(words.share.replaying(ANY)));
