@@ -127,6 +127,7 @@ export default {
       get: 'read cart',
       cart: 'cart: {value}',
       done: 'done',
+      read: 'read',
       lost: 'lost',
       ack: 'ack',
       acks: 'Written',
@@ -167,7 +168,7 @@ export default {
       view: {
         tags: HINTS.tags,
         // A phone has no room for “read (lost)” between two arrows.
-        messages: { order: { label: 'add' }, read: { rejected: 'lost' } },
+        messages: { order: { label: 'add' }, read: { label: 'read', rejected: 'lost' } },
         traffic: { kinds: ['order', 'read'] },
         trail: ['read'],
       },

@@ -33,6 +33,7 @@ export default {
     fallback: 'Ersatz',
     omitted: 'Knoten 6 und 8 sind unbeteiligt',
     lost: 'verloren',
+    read: 'Lesen',
     forThree: 'Hint für 3',
     forFour: 'Hint für 4',
     add: 'hinzufügen',

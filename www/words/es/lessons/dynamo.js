@@ -32,6 +32,7 @@ export default {
     fallback: 'suplente',
     omitted: 'los nodos 6 y 8 no intervienen',
     lost: 'perdido',
+    read: 'lectura',
     forThree: 'hint para 3',
     forFour: 'hint para 4',
     add: 'añadir',
