@@ -162,6 +162,7 @@ fn under_a_round_clock_all_take_the_next_round() {
 
 #[test]
 fn every_protocol_tells_its_turns_in_a_small_cluster_only() {
+    let mut periodic = 0;
     for entry in registry::REGISTRY {
         let run = |nodes: u32| {
             // Mail takes turns only at anti-entropy.
@@ -173,7 +174,11 @@ fn every_protocol_tells_its_turns_in_a_small_cluster_only() {
         let told = run(12);
         let turns = told.iter().filter(|at| **at > 4.321e6).count();
         // Node 1 is the master of a central cluster: it waits for the others.
-        assert_eq!(turns, if entry.info.name == "central" { 11 } else { 12 }, "{}: {told:?}", entry.info.name);
+        let expected = if entry.info.name == "central" { 11 } else { 12 };
+        assert!(turns == expected || turns == 0, "{}: {told:?}", entry.info.name);
+        periodic += usize::from(turns > 0);
         assert!(run(13).is_empty(), "{}", entry.info.name);
     }
+    // A new protocol may only react to messages, but those of 0.2.1 all take turns.
+    assert!(periodic >= 15, "only {periodic} protocols take turns");
 }

@@ -16,7 +16,8 @@ const steps = protocolsOf(glue).map((protocol) => stepsOf(glue, protocol));
 test('every main setting declares what it gains or costs, in two measures or more', () => {
   for (const { control, setting, before, after } of steps.flat()) {
     const { measures, offer } = glue.question(before, after, setting);
-    assert.ok(measures.length >= 2 && measures.some(({ role }) => role === 'cost'), control);
+    const isDeclared = measures.length >= 2 && measures.some(({ role }) => role === 'cost');
+    assert.ok(isDeclared, `${control}: trade_offs must declare two measures or more, including a cost`);
     assert.equal(offer, null, `${control}: the offered action is enough`);
   }
 });

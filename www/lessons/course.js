@@ -1,4 +1,4 @@
-/** The course: all lessons, in groups, in order. A new lesson is its own file in `course/` and one word here. */
+/** The course: all lessons, in groups, in order. Each lesson is a file in `course/`. */
 import aThirdDies from './course/a-third-dies.js';
 import askAnyNode from './course/ask-any-node.js';
 import cassandra from './course/cassandra.js';
