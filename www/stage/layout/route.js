@@ -35,17 +35,25 @@ const SAMPLES = { search: 24, result: 160 };
  */
 export function route(layout, from, to, keepsToLane) {
   const lane = keepsToLane ? Math.min(LANE * layout.letters, layout.radius / 2) : 0;
-  // Both directions share one shape, so that they do not merge. Where two lanes do not fit, each finds its own way.
-  const [low, high] = [Math.min(from, to), Math.max(from, to)];
-  const { shape: shared, isClear } = bestShape(layout, low, high, lane > 0 ? [lane, -lane] : [0]);
-  const shape = isClear ? (from === low ? shared : reversed(shared)) : bestShape(layout, from, to, [lane]).shape;
+  const shape = (keepsToLane && sharedShape(layout, from, to, lane)) || bestShape(layout, from, to, [lane]).shape;
   const curve = curveOf(layout, from, to, shape, lane);
   const points = visiblePart(layout, from, to, sampled(curve, SAMPLES.result));
   return points.length > 1 ? points : [cubicAt(curve, 0.45), cubicAt(curve, 0.55)];
 }
 
-/** @type {(shape: Shape) => Shape} */
-const reversed = ({ first, second, along }) => ({ first: -second, second: -first, along });
+/**
+ * Returns one shape for both directions, so that they do not merge, or null if there is no room for two lanes.
+ * @param {Layout} layout
+ * @param {number} from
+ * @param {number} to
+ * @param {number} lane
+ * @returns {Shape | null}
+ */
+function sharedShape(layout, from, to, lane) {
+  const { shape, isClear } = bestShape(layout, Math.min(from, to), Math.max(from, to), [lane, -lane]);
+  if (!isClear) return null;
+  return from < to ? shape : { first: -shape.second, second: -shape.first, along: shape.along };
+}
 
 /**
  * Returns the four control points of a shape between two nodes.
