@@ -125,7 +125,7 @@ export const treeView = {
           : disc(vertex, own, { node: data.node, status: updates > 0 ? 'current' : 'neutral' }),
       ];
     });
-    // A phone has no column for the names, so they appear below the totals.
+    // A phone has no room for a column of row labels, so they go below the totals.
     const drawRowName = (/** @type {number} */ row) =>
       label(left ? 0 : width, rowY(row) + (left ? 0 : LINE - 2), rowName(row), {
         color: COLOR.soft,

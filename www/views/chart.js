@@ -43,8 +43,10 @@ function ceilingOf({ values, threshold }) {
  * @returns {NonNullable<Plot['marks']>}
  */
 function marksOf({ marks }) {
-  const hasErred = marks.some(({ kind }) => kind === 'false-positive');
-  const [highest] = hasErred ? [] : marks.filter(({ kind }) => kind === 'peak').sort((a, b) => b.value - a.value);
+  const hasFalsePositive = marks.some(({ kind }) => kind === 'false-positive');
+  const [highest] = hasFalsePositive
+    ? []
+    : marks.filter(({ kind }) => kind === 'peak').sort((a, b) => b.value - a.value);
   const shown = marks.filter((mark) => mark.kind !== 'peak' || mark === highest);
   return shown.map((mark) => ({
     x: mark.at / SECOND_US,

@@ -17,7 +17,7 @@ const RATE = 10;
 const [FIRST, LAST] = [11, 40];
 
 /**
- * A node is back before a missed ping is retried through others, so that suspicions come from the queues.
+ * The downtime is shorter than the probe timeout, so suspicions come from queueing and not from the restarts.
  * @param {number} rate Restarts per second.
  */
 export const rollout = (rate) => `rolling ${FIRST}-${LAST} 1 ${Math.round(1000 / rate)}ms 80ms`;

@@ -51,7 +51,7 @@ export function drawPreferenceList(context, scene) {
 }
 
 /**
- * Keeps text off the key. Names it and the list, outside the ring if there is room.
+ * Reserves the key's dot, and labels the key and the list, outside the ring if there is room.
  * @param {CanvasRenderingContext2D} context
  * @param {Scene} scene
  */

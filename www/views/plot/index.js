@@ -179,7 +179,9 @@ function drawThreshold({ threshold, lines: [line], y: axis }, scales, labels) {
   // The filled excess would hide a label above the line.
   const goesBelow = threshold.excess && points.some(({ x, y }) => x > labelStart + size / 2 && y < level);
   const y = anchor.y + (goesBelow ? 2 * size : 6);
-  const name = labels[moving.length > 0 ? 'text' : 'alongLine']({ x: anchor.x, y }, threshold.label, size);
+  const near = { x: anchor.x, y };
+  const name =
+    moving.length > 0 ? labels.text(near, threshold.label, size) : labels.alongLine(near, threshold.label, size);
   return [
     path(d, { color: COLOR.ink, width: 3, dash: '9 9' }),
     label(area.x - 10, level, tickText(threshold.value, axis), { weight: 700, anchor: 'end' }),

@@ -128,7 +128,7 @@ export class PlotLabels {
   }
 
   /**
-   * Draws the name of a horizontal line. It moves along the line to stay off the curves, and away from it only if it must.
+   * Labels a horizontal line at a spot that is clear of the curves. The label leaves the line only if there is none.
    * @param {Point} near
    * @param {string} text
    * @param {number} size

@@ -94,7 +94,7 @@ const limitText = ({ limit, data }) => `${data.text(limit.name)}: ${decimal(limi
 /**
  * @param {QueueData} data
  * @param {QueueSpec} spec
- * @param {string} limitLabel Names the limit in the legend, unless it is empty.
+ * @param {string} limitLabel The limit's legend entry; '' for none.
  * @returns {import('../../../views/types.js').Plot}
  */
 function plotOf({ delay }, spec, limitLabel) {
@@ -112,7 +112,7 @@ function plotOf({ delay }, spec, limitLabel) {
 }
 
 /**
- * On a narrow chart, the limit's name would cover a curve, so it goes into the legend.
+ * A narrow chart labels the limit in the legend, because an inline label would cover a curve.
  * @param {QueueData} data
  * @param {QueueSpec} spec
  * @param {Box} box
