@@ -4,6 +4,7 @@
 mod browsers;
 mod checks;
 mod external;
+mod failures;
 mod generate;
 mod native;
 mod page;

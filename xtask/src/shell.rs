@@ -87,7 +87,7 @@ pub fn run(command: &mut Command) -> Result {
 }
 
 /// Like [`run`], and also passes each line of standard output to `on_line`.
-pub fn run_and_read(shell: &Shell, command: &mut Command, on_line: fn(&str)) -> Result {
+pub fn run_and_read(shell: &Shell, command: &mut Command, on_line: impl Fn(&str) + Send + 'static) -> Result {
     announce(command);
     let mut child = command.stdout(Stdio::piped()).spawn().map_err(|problem| cannot_start(command, problem))?;
     let output = BufReader::new(child.stdout.take().expect("standard output is piped"));

@@ -1,8 +1,10 @@
 //! Reads each test's duration from the output of the test runners, and lists the slowest tests.
 
+use crate::failures;
 use crate::shell::{Result, Shell, run_and_read};
 use std::process::Command;
 use std::sync::Mutex;
+use std::sync::mpsc::channel;
 
 const LISTED_PER_RUNNER: usize = 10;
 
@@ -23,9 +25,16 @@ struct Timing {
 /// Shared by the steps of both lanes.
 static TIMINGS: Mutex<Vec<Timing>> = Mutex::new(Vec::new());
 
-/// Runs a test command, and records the durations that it prints.
+/// Runs a test command, and records the durations that it prints. The error names the tests that failed.
 pub fn run_timed(shell: &Shell, command: &mut Command) -> Result {
-    run_and_read(shell, command, |line| TIMINGS.lock().expect("no holder panics").extend(parse(line)))
+    let (sender, failed) = channel();
+    let result = run_and_read(shell, command, move |line| {
+        TIMINGS.lock().expect("no holder panics").extend(parse(line));
+        if let Some(test) = failures::parse(line) {
+            let _ = sender.send(test);
+        }
+    });
+    result.map_err(|error| failures::describe(error, failed.try_iter()))
 }
 
 /// Prints the slowest tests of each runner that has run.
