@@ -8,6 +8,7 @@ import { FileOpener } from './session/file-opener.js';
 import { Navigation } from './session/navigation.js';
 import { Session } from './session/session.js';
 import { byId } from './ui/dom.js';
+import { Refusal } from './engine/client.js';
 import { sameMessage } from './engine/frame.js';
 import { Journal } from './engine/journal.js';
 import { Pool } from './engine/pool.js';
@@ -481,10 +482,14 @@ export class App {
   async #readOn(now) {
     if (this.#read.busy) return;
     this.#read = { at: now, version: this.run.version, busy: true };
+    const { setup } = this;
     try {
       await this.journal.read();
       await this.#navigation.keeper.refresh();
       await Promise.all(this.#parts.map(({ read }) => read?.()));
+    } catch (error) {
+      // The run that has opened meanwhile may lack the node that was asked about.
+      if (!(error instanceof Refusal) || setup === this.setup) throw error;
     } finally {
       this.#read.busy = false;
     }

@@ -29,3 +29,29 @@ export function trackRequests() {
  */
 export const pendingRequests = (page, name) =>
   page.evaluate((kind) => window.pendingRequests().filter((request) => request.name === kind).length, name);
+
+/** Keeps requests of the given kinds from their workers until `releaseRequests`. Runs in the page. */
+export function holdRequests(kinds) {
+  const { postMessage } = Worker.prototype;
+  window.heldRequests = [];
+  Worker.prototype.postMessage = function (message, ...rest) {
+    const send = () => postMessage.call(this, message, ...rest);
+    if (kinds.includes(message.name)) window.heldRequests.push({ kind: message.name, send });
+    else send();
+  };
+  window.releaseRequests = () => {
+    Worker.prototype.postMessage = postMessage;
+    for (const { send } of window.heldRequests) send();
+  };
+}
+
+/**
+ * Waits until `holdRequests` has kept a request of one kind.
+ * @param {import('@playwright/test').Page} page
+ * @param {string} name
+ */
+export const untilHeld = (page, name) =>
+  page.waitForFunction((wanted) => window.heldRequests.some(({ kind }) => kind === wanted), name);
+
+/** @param {import('@playwright/test').Page} page */
+export const releaseRequests = (page) => page.evaluate(() => window.releaseRequests());

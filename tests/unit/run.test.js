@@ -30,6 +30,22 @@ test('frames tell what the stage needs, and the engine is asked only for what di
   assert.deepEqual(asked.slice(1).map((one) => one.split(' ')[0]), ['regard', 'look']);
 });
 
+test('while one of two new runs has opened, the other is not asked about its nodes', async () => {
+  const asked = [];
+  const ask = (name) => new Promise((resolve) => asked.push({ name, resolve }));
+  const run = new Run({ ask });
+  const needs = { endings: false, tables: [1, 2, 3, 4], eyes: 0, about: 0 };
+  const [first, second] = [run.create({}), run.create({})];
+  asked[0].resolve({ frame: { now: 0, nodes: 4 }, tables: [] });
+  await first;
+  run.heed(needs);
+  asked[1].resolve({ frame: { now: 0, nodes: 3 }, tables: [] });
+  await second;
+  assert.deepEqual(asked.map(({ name }) => name), ['create', 'create']);
+  run.heed({ ...needs, tables: [1, 2, 3] });
+  assert.equal(asked.at(-1).name, 'look');
+});
+
 test('the engine is asked for moments that it can reach, and left alone once the run is paused', async () => {
   /** @type {number[]} */
   const asked = [];

@@ -77,8 +77,8 @@ export class Run {
   #split = { acts: [], done: 0 };
   /** What the preview was last asked for. */
   #previewed = '';
-  /** Whether another run is on its way: it may lack the nodes that are on screen. */
-  #coming = false;
+  /** How many other runs are on their way: they may lack the nodes that are on screen. */
+  #coming = 0;
   /** Whether more will happen in the very instant at which the engine stands. */
   #amid = false;
   /** When the run last came on, or stood where it was wanted, by the wall clock. */
@@ -107,8 +107,8 @@ export class Run {
     this.#stop = Infinity;
     Object.assign(this, { regarded: { eyes: 0, subject: 0, query: 'null' }, tracked: null });
     this.#looked = '';
-    this.#coming = true;
-    this.#jump(await this.#move('create', setup).finally(() => (this.#coming = false)));
+    this.#coming += 1;
+    this.#jump(await this.#move('create', setup).finally(() => (this.#coming -= 1)));
   }
 
   /** The engine had to be replaced: the run stands where it was last seen, and waits. @param {Snapshot} snapshot */
@@ -232,17 +232,21 @@ export class Run {
     return { speed: held ? reached : wished, held };
   }
 
-  /** What frames should tell from now on. The engine is asked only for what differs. @param {import('../stage/stage.js').Needs} needs */
-  heed({ endings, tables, eyes, about, attached, ahead }) {
+  /**
+   * What frames should tell from now on. The engine is asked only for what differs. Resolves once it has answered.
+   * @param {import('../stage/stage.js').Needs} needs
+   */
+  async heed({ endings, tables, eyes, about, attached, ahead }) {
     this.endings = endings;
-    if (this.#coming) return;
-    this.regard(eyes, about, attached);
-    if (tables.join() !== this.#looked) {
-      this.#looked = tables.join();
-      this.look(tables);
-    }
-    this.#readCuts();
-    this.#readPreview(ahead ? [ahead, { eyes, subject: about }, attached] : null);
+    if (this.#coming > 0) return;
+    const hasOtherTables = tables.join() !== this.#looked;
+    this.#looked = tables.join();
+    await Promise.all([
+      this.regard(eyes, about, attached),
+      hasOtherTables && this.look(tables),
+      this.#readCuts(),
+      this.#readPreview(ahead ? [ahead, { eyes, subject: about }, attached] : null),
+    ]);
   }
 
   /** @param {Parameters<import('../engine/types.js').WorkerApi['preview']> | null} args */

@@ -334,14 +334,12 @@ export class Desk {
   /** Opens the run on the stage in the stepper, or a new run if the program has changed. */
   async #stepThroughRun() {
     const { run, setup, view } = this.#app;
+    const isOnStage = setup.program === this.#editor.text;
+    if (!isOnStage && !(await this.#demonstrate().catch((error) => this.#wrong(error.message)))) return;
     /** @type {import('./calls.js').CallQuery[]} */
-    const queries = [{ node: view.selected || 1, at: run.shown.now }];
-    if (setup.program !== this.#editor.text) {
-      const opened = await this.#demonstrate().catch((error) => this.#wrong(error.message));
-      if (!opened) return;
-      const focus = /** @type {const} */ ({ kind: 'handler', name: 'on_write' });
-      queries.splice(0, 1, { node: 1, at: 0, direction: 'next', focus }, { node: 1, at: 0 });
-    }
+    const queries = isOnStage
+      ? [{ node: view.selected || 1, at: run.shown.now }]
+      : [{ node: 1, at: 0, direction: 'next', focus: { kind: 'handler', name: 'on_write' } }, { node: 1, at: 0 }];
     const heading = () => ({ title: FILE, detail: '' });
     await this.stepper.open({ heading, edit: (line) => this.#editor.focusLine(line) }, queries);
   }

@@ -63,7 +63,7 @@ function drawLegend(canvas, scene, box) {
  */
 export const stagePanel = (app, settings) => ({
   weight: 1,
-  async mount({ element, box, source: { run, client }, isVideo }) {
+  async mount({ element, box, source: { run }, isVideo }) {
     const height = Math.min(box.width, box.height - LEGEND_HEIGHT);
     const top = box.y + Math.floor((box.height - LEGEND_HEIGHT - height) / 2);
     element.style.height = `${height}px`;
@@ -77,10 +77,7 @@ export const stagePanel = (app, settings) => ({
     const motion = isVideo ? 'flight' : 'paused';
     stage.draw(run, motion);
     return async (canvas) => {
-      if (run !== app.run) {
-        run.heed(stage.needs);
-        await client.ask('cuts'); // The engine answers in order, so what the stage needs has now arrived.
-      }
+      if (run !== app.run) await run.heed(stage.needs);
       view.number = view.counts && (run.shown.updates > 0 || run.shown.estimates.length > 0);
       stage.draw(run, motion);
       for (const layer of element.querySelectorAll('canvas')) canvas.drawImage(layer, box.x, top, box.width, height);

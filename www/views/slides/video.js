@@ -66,7 +66,7 @@ export async function recordVideo(app, figure, { from, to, seconds }, { signal, 
     signal.addEventListener('abort', () => reject(signal.reason), { signal: lifetime.signal });
   });
   try {
-    const setup = await app.client.ask('setup');
+    const setup = await Promise.race([canceled, app.client.ask('setup')]);
     signal.throwIfAborted();
     const speed = (to - from) / (seconds * 1_000_000);
     const source = await Promise.race([canceled, replay(client, setup, from, speed)]);

@@ -1,0 +1,47 @@
+// The user acts while the engine still owes an answer. The fixture fails a test if the page throws.
+import words from '../../www/words/en.js';
+import { dropFile, expect, openRun, press, status, test } from './fixtures.js';
+import { holdRequests, releaseRequests, untilHeld } from './workers.js';
+
+test('Step through works before the first run has opened', async ({ page }) => {
+  await page.addInitScript(holdRequests, ['create']);
+  await page.goto('index.html#write');
+  await untilHeld(page, 'create');
+  await press(page, words.stepper.open);
+  await releaseRequests(page);
+  await expect(page.locator('.debugger [aria-current]')).toBeVisible();
+});
+
+test('a smaller run can open while the workbench reads a node that it lacks', async ({ page }) => {
+  const side = page.getByRole('complementary', { name: 'Details' });
+  await openRun(page, 'protocol swim\nnodes 9');
+  await page.keyboard.press('s');
+  await page.getByRole('button', { name: /^Node 9,/ }).click({ modifiers: ['Shift'] });
+  await expect(side).toContainText('Node 9, up');
+  await page.evaluate(holdRequests, ['reports', 'create']);
+  await untilHeld(page, 'reports');
+  await dropFile(page, 'small.gossip', 'gossip 4\nnodes 3\n');
+  await untilHeld(page, 'create');
+  await releaseRequests(page);
+  await expect(status(page)).toContainText('of 3 ');
+  await expect(side).not.toContainText('Node 9');
+});
+
+for (const [when, kind] of [
+  ['before its run has opened', 'setup'],
+  ['while its first frame is drawn', 'look'],
+]) {
+  test(`a video can be canceled ${when}`, async ({ page }) => {
+    await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
+    await press(page, 'Pause');
+    await press(page, 'Share');
+    const record = page.getByRole('button', { name: words.share.video, exact: true });
+    await expect(record).toBeVisible();
+    await page.evaluate(holdRequests, [kind]);
+    await record.click();
+    await untilHeld(page, kind);
+    await press(page, words.share.cancelVideo('0%'));
+    await expect(record).toBeVisible();
+    await expect(page.getByRole('dialog').getByRole('alert')).toHaveCount(0);
+  });
+}
