@@ -299,11 +299,9 @@ export class App {
     const futures = this.run.history.branches.length;
     await this.run.command(text);
     this.session.leaveScript();
-    const saved = this.#navigation.keeper.refresh();
     for (const { command } of this.#parts) await command?.(text);
     this.#sentence.happened(this.run.history.branches.length > futures ? `${did} ${words.did.branched}` : did);
     this.refresh();
-    await saved;
   }
 
   /** Something that the class should read now; '' lets the run speak again. @param {string} remark @param {number[]} [nodes]  Those to mark meanwhile. */

@@ -27,6 +27,24 @@ test('a smaller run can open while the workbench reads a node that it lacks', as
   await expect(side).not.toContainText('Node 9');
 });
 
+test('a reload and Back keep the last action on screen, without asking the engine', async ({ page }) => {
+  const node = (number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
+  const kill = async (number) => {
+    await page.evaluate(holdRequests, ['setup']);
+    await node(number).click();
+    await expect(node(number)).toHaveText(/down/);
+  };
+  await page.goto('index.html?nodes=7');
+  await kill(3);
+  await page.reload();
+  await expect(node(3)).toHaveText(/down/);
+  await kill(4);
+  await dropFile(page, 'other.gossip', 'gossip 4\nnodes 9\n');
+  await expect(status(page)).toContainText('of 9 ');
+  await page.goBack();
+  await expect(status(page)).toContainText(words.status.up(5, 7));
+});
+
 for (const [when, kind] of [
   ['before its run has opened', 'setup'],
   ['while its first frame is drawn', 'look'],

@@ -54,6 +54,7 @@ class Page {
   });
   run = {
     frame: { now: 0 },
+    history: { commands: [], branches: [] },
     create: (setup) => this.#create(setup),
     release() {},
     replay: async (at) => Boolean(Object.assign(this.run.frame, { now: at })),

@@ -2,6 +2,7 @@
  * What it takes to make the run on screen once more when its engine has broken: what it was made from, what was done, how far it was seen,
  * and where it stood. All of that passes by in requests and answers.
  */
+import { withHistory } from './history.js';
 
 /** @import { Setup, Snapshot } from './types.js' */
 
@@ -23,9 +24,6 @@ export class Past {
   /** The requests that lead back to where the run stood; none if there was no run. @returns {[string, ...unknown[]][]} */
   get way() {
     if (!this.#setup) return [];
-    const { commands, branches } = this.#history;
-    const us = (/** @type {number} */ time) => `${Math.round(time)}us`;
-    const left = branches.map((branch) => ({ ...branch, parted: us(branch.parted), seen: us(branch.seen) }));
-    return [['create', { ...this.#setup, commands, branches: left }], ['seek', this.#seen, 0], ['seek', this.#now, 0]];
+    return [['create', withHistory(this.#setup, this.#history)], ['seek', this.#seen, 0], ['seek', this.#now, 0]];
   }
 }

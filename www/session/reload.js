@@ -1,4 +1,5 @@
 /** Keeps the run on screen across a reload of the tab, and for Back and Forward. */
+import { withHistory } from '../engine/history.js';
 import { tabStorage } from '../ui/storage.js';
 import { percent, words } from '../words/words.js';
 import { isRevisit, writeHash } from './address.js';
@@ -25,13 +26,10 @@ const KEY = 'gossip-workshop.run.1';
 
 export class RunKeeper {
   #app;
-  /**
-   * The engine's setup with all branches. An unloading page cannot wait for the worker, so it is read ahead.
-   * @type {Setup | null}
-   */
+  /** @type {Setup | null} */
   #setup = null;
-  /** @type {unknown} */
-  #knownHistory;
+  /** Whether real nodes have been adding to the engine's setup. */
+  #wasRecording = false;
   #isDiscarding = false;
   /**
    * The run that is being restored, until it has reached its moment.
@@ -48,14 +46,14 @@ export class RunKeeper {
 
   opened() {
     this.#setup = this.#app.setup;
-    this.#knownHistory = this.#app.run.history;
+    this.#wasRecording = this.#app.session.isIn('real');
   }
 
-  /** Catches up with the run's commands. */
+  /** Reads a recording of real nodes once it has ended, because an unloading page cannot wait for the worker. */
   async refresh() {
-    const { run, client, session } = this.#app;
-    if (this.#knownHistory === run.history || session.isIn('real')) return;
-    this.#knownHistory = run.history;
+    const { client, session } = this.#app;
+    if (!this.#wasRecording || session.isIn('real')) return;
+    this.#wasRecording = false;
     this.#setup = await client.ask('setup');
   }
 
@@ -68,7 +66,7 @@ export class RunKeeper {
     if (!this.#setup || session.isIn('real')) return null;
     return {
       address: location.href,
-      setup: this.#setup,
+      setup: withHistory(this.#setup, run.history),
       format: 5,
       at: this.#restoring?.at ?? run.frame.now,
       playing: this.#restoring?.playing ?? run.playing,
