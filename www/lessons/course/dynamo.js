@@ -49,6 +49,7 @@ const HINTS = {
     { ...HINT, node: SECOND_FALLBACK, title: 'forFour' },
   ],
 };
+const RETRY_TIMERS = [FALLBACK, SECOND_FALLBACK].map((node) => ({ node, id: 'retry-and-handoff', label: 'retry' }));
 const MESSAGES = { write: { row: 'key' }, written: { label: 'ack' }, found: { row: 'value' } };
 /** @type {import('../types.js').StageView} */
 const WRITING = {
@@ -131,6 +132,7 @@ export default {
       lost: 'lost',
       ack: 'ack',
       acks: 'Written',
+      retry: 'retry',
     },
     teacher:
       'This is Amazon’s Dynamo (2007) with N = 3 and R = W = 2. A hint counts toward W, which makes the quorum ' +
@@ -195,7 +197,7 @@ export default {
       does: [`restart ${CRASHED}`],
       until: '1200 ms',
       duration: 7,
-      view: { ...HINTS, traffic: { kinds: ['write'] } },
+      view: { ...HINTS, traffic: { kinds: ['write'] }, timers: RETRY_TIMERS },
     },
     { name: 'end', on: 'main', until: '5 s', duration: 0.5, view: HINTS },
   ],

@@ -36,6 +36,7 @@ export default {
     read: 'Lesen',
     forThree: 'Hint für 3',
     forFour: 'Hint für 4',
+    retry: 'Wiederholung',
     add: 'hinzufügen',
     done: 'fertig',
     ack: 'Ack',

@@ -35,6 +35,7 @@ export default {
     read: 'lectura',
     forThree: 'hint para 3',
     forFour: 'hint para 4',
+    retry: 'reintento',
     add: 'añadir',
     done: 'hecho',
     ack: 'ack',
