@@ -8,7 +8,7 @@ test('Step through works before the first run has opened', async ({ page }) => {
   await page.goto('index.html#write');
   await untilHeld(page, 'create');
   await press(page, words.stepper.open);
-  await releaseRequests(page);
+  await releaseRequests(page, ['create']);
   await expect(page.locator('.debugger [aria-current]')).toBeVisible();
 });
 
@@ -22,9 +22,39 @@ test('a smaller run can open while the workbench reads a node that it lacks', as
   await untilHeld(page, 'reports');
   await dropFile(page, 'small.gossip', 'gossip 4\nnodes 3\n');
   await untilHeld(page, 'create');
-  await releaseRequests(page);
+  await releaseRequests(page, ['reports', 'create']);
   await expect(status(page)).toContainText('of 3 ');
   await expect(side).not.toContainText('Node 9');
+});
+
+test('the nodes of the Topology view never move when a link is added', async ({ page }) => {
+  const handle = (node) => page.getByRole('button', { name: new RegExp(`^Link node ${node}:`) });
+  const links = page.getByRole('tabpanel').locator('[data-edge]');
+  await openRun(page, 'protocol rumor\nnodes 6\ntopology star');
+  await page.keyboard.press('s');
+  await page.getByRole('tab', { name: 'Topology', exact: true }).click();
+  await expect(links).toHaveCount(5);
+  await page.getByRole('tabpanel').evaluate((panel) => {
+    window.positions = new Set();
+    const record = () => {
+      const { x, y, width, height } = panel.querySelector('[aria-label^="Link node 3:"]').getBoundingClientRect();
+      window.positions.add(`${Math.round(x + width / 2)} ${Math.round(y + height / 2)}`);
+    };
+    record();
+    new MutationObserver(record).observe(panel, { subtree: true, childList: true, attributes: true });
+  });
+  await page.evaluate(holdRequests, ['advance', 'create']);
+  await untilHeld(page, 'advance');
+  await handle(2).dragTo(handle(3));
+  await untilHeld(page, 'create');
+  // The old run's last frame makes the view ask for its graph, and the new run answers.
+  await page.evaluate(holdRequests, ['graph']);
+  await releaseRequests(page, ['advance']);
+  await untilHeld(page, 'graph');
+  await releaseRequests(page, ['create', 'graph']);
+  await expect(links).toHaveCount(6);
+  await expect(page.locator('.view.outdated')).toHaveCount(0);
+  expect(await page.evaluate(() => [...window.positions])).toHaveLength(1);
 });
 
 test('a reload and Back keep the last action on screen, without asking the engine', async ({ page }) => {

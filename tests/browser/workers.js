@@ -30,28 +30,44 @@ export function trackRequests() {
 export const pendingRequests = (page, name) =>
   page.evaluate((kind) => window.pendingRequests().filter((request) => request.name === kind).length, name);
 
-/** Keeps requests of the given kinds from their workers until `releaseRequests`. Runs in the page. */
+/** Waits until no run or lesson is being opened. Needs `trackRequests`. */
+export const untilOpened = (page) =>
+  page.waitForFunction(
+    (kinds) => window.pendingRequests().every(({ name }) => !kinds.includes(name)),
+    ['open', 'parse', 'challenges', 'create', 'rehearse', 'forecast', 'seek'],
+    { polling: 20 },
+  );
+
+/** Keeps requests of the given kinds, and of any given earlier, until `releaseRequests`. Runs in the page. */
 export function holdRequests(kinds) {
-  const { postMessage } = Worker.prototype;
-  window.heldRequests = [];
-  Worker.prototype.postMessage = function (message, ...rest) {
-    const send = () => postMessage.call(this, message, ...rest);
-    if (kinds.includes(message.name)) window.heldRequests.push({ kind: message.name, send });
-    else send();
-  };
-  window.releaseRequests = () => {
-    Worker.prototype.postMessage = postMessage;
-    for (const { send } of window.heldRequests) send();
-  };
+  if (!window.held) {
+    window.held = new Map();
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message, ...rest) {
+      const send = () => postMessage.call(this, message, ...rest);
+      if (window.held.has(message.name)) window.held.get(message.name).push(send);
+      else send();
+    };
+  }
+  for (const kind of kinds) window.held.set(kind, []);
 }
 
 /**
  * Waits until `holdRequests` has kept a request of one kind.
  * @param {import('@playwright/test').Page} page
- * @param {string} name
+ * @param {string} kind
  */
-export const untilHeld = (page, name) =>
-  page.waitForFunction((wanted) => window.heldRequests.some(({ kind }) => kind === wanted), name);
+export const untilHeld = (page, kind) => page.waitForFunction((name) => window.held.get(name).length > 0, kind);
 
-/** @param {import('@playwright/test').Page} page */
-export const releaseRequests = (page) => page.evaluate(() => window.releaseRequests());
+/**
+ * Sends the held requests of these kinds, in this order, and holds no more of them.
+ * @param {import('@playwright/test').Page} page
+ * @param {string[]} kinds
+ */
+export const releaseRequests = (page, kinds) =>
+  page.evaluate((names) => {
+    for (const name of names) {
+      for (const send of window.held.get(name)) send();
+      window.held.delete(name);
+    }
+  }, kinds);

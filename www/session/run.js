@@ -46,6 +46,8 @@ export class Run {
   acts = [];
   /** Grows whenever `shown` is replaced. */
   version = 0;
+  /** Grows whenever another run has opened. */
+  generation = 0;
   /** Through whose eyes, and about whom, frames tell beliefs; 0 = nobody. `query` names the attached reports. */
   regarded = { eyes: 0, subject: 0, query: 'null' };
   /** The message that is followed. @type {import('../engine/types.js').MessageName | null} */
@@ -109,6 +111,7 @@ export class Run {
     this.#looked = '';
     this.#coming += 1;
     this.#jump(await this.#move('create', setup).finally(() => (this.#coming -= 1)));
+    this.generation += 1;
   }
 
   /** The engine had to be replaced: the run stands where it was last seen, and waits. @param {Snapshot} snapshot */

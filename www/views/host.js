@@ -72,7 +72,7 @@ class Panel {
     const wanted = this.#wanted;
     if (!wanted || !this.isStale) return () => {};
     const { spec, kind, source } = wanted;
-    const { version, clock } = source.run;
+    const { version, generation, clock } = source.run;
     this.#version = version;
     if (!playing) this.element.ariaBusy = 'true';
     const result = await kind.load(source, spec).then(
@@ -84,7 +84,8 @@ class Panel {
       },
     );
     return () => {
-      if (!result) return;
+      // Another run may have answered, which this spec was not meant for. The next frame asks again.
+      if (!result || source.run.generation !== generation) return;
       this.loaded = { ...wanted, ...result, clock };
       if (wanted === this.#wanted) this.element.ariaBusy = 'false';
     };

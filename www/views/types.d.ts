@@ -13,7 +13,8 @@ import type { Graph, Row } from './reports.js';
 /** A run and the engine that plays it. `app` and `app.beside` are sources. */
 export interface Source {
   client: Pick<EngineClient, 'ask'>;
-  run: Pick<Run, 'shown' | 'clock' | 'version' | 'protocol' | 'acts' | 'playing'> & Partial<Pick<Run, 'cuts'>>;
+  run: Pick<Run, 'shown' | 'clock' | 'version' | 'protocol' | 'acts' | 'playing'> &
+    Partial<Pick<Run, 'cuts' | 'generation'>>;
   journal?: Pick<import('../engine/journal.js').Journal, 'lines'>;
 }
 
