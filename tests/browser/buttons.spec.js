@@ -37,14 +37,14 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
       expect(Object.keys(first)).toEqual(['inject', 'kill', 'restart', 'antiEntropy']);
       await press(page, 'Inject');
       await expect(page.getByRole('button', { name: words.actions.showRule[0] })).toBeVisible();
-      expect(await page.evaluate(coveringButtons)).toEqual([]);
+      await expect.poll(() => page.evaluate(coveringButtons)).toEqual([]);
       const all = await boxes(page, '#deck .button');
       expect(all).toMatchObject(first);
       expect(Object.keys(all)).toEqual(['play', 'newRun', ...Object.keys(first), 'partition', 'whatIf']);
       for (const name of ['Partition', WHAT_IF, 'Heal', WHAT_IF, 'Pause', 'New run']) {
         await press(page, name);
         await expect.poll(() => boxes(page, '#deck .button'), `after ${name}`).toMatchObject(all);
-        expect(await page.evaluate(coveringButtons), `after ${name}`).toEqual([]);
+        await expect.poll(() => page.evaluate(coveringButtons), `after ${name}`).toEqual([]);
       }
     });
 
