@@ -34,6 +34,7 @@ test('the nodes of the Topology view never move when a link is added', async ({ 
   await page.keyboard.press('s');
   await page.getByRole('tab', { name: 'Topology', exact: true }).click();
   await expect(links).toHaveCount(5);
+  await expect(handle(3)).toBeVisible();
   await page.getByRole('tabpanel').evaluate((panel) => {
     window.positions = new Set();
     const record = () => {

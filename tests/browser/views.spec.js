@@ -62,7 +62,9 @@ test('a drag adds a link and the keyboard removes one, keeping the positions and
 
 test('a locked topology cannot be edited', async ({ page }) => {
   await openTab(page, 'protocol rumor\nnodes 6\ntopology ring', 'Topology', '?lock=topology');
-  await expect(links(page)).toHaveCount(6);
+  // No view has handles until the run's graphs are listed.
+  await expect(page.locator('.view-options').getByLabel(words.workbench.options.graph)).toBeVisible();
+  await expect(page.locator('.view[aria-busy=false] [data-edge]')).toHaveCount(6);
   await expect(handle(page, 1)).toHaveCount(0);
 });
 
