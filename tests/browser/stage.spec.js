@@ -78,7 +78,8 @@ test('ten thousand have one button that travels; seen close, each shows what it 
   await open(page, 'nodes 10000\nprotocol rumor\nseed 1\nat 0s inject 1');
   await node(page, 1).focus();
   await expect(async () => {
-    await page.keyboard.press('z');
+    // The arrow keys bring node 1 back if the zoom has pushed it over the edge.
+    for (const key of ['z', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
     // So large a cluster is redrawn only when the zoom rests, which the next press would prevent.
     await skipTime(page, 1000);
     await expect(node(page, 1)).toHaveText(/table \{/, { timeout: 300 });
