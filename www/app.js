@@ -480,14 +480,14 @@ export class App {
   async #readOn(now) {
     if (this.#read.busy) return;
     this.#read = { at: now, version: this.run.version, busy: true };
-    const { setup } = this;
+    const { generation } = this.run;
     try {
       await this.journal.read();
       await this.#navigation.keeper.refresh();
       await Promise.all(this.#parts.map(({ read }) => read?.()));
     } catch (error) {
-      // The run that has opened meanwhile may lack the node that was asked about.
-      if (!(error instanceof Refusal) || setup === this.setup) throw error;
+      // The run may have been replaced by one that lacks the requested node.
+      if (!(error instanceof Refusal) || generation === this.run.generation) throw error;
     } finally {
       this.#read.busy = false;
     }

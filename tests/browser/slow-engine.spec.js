@@ -1,4 +1,4 @@
-// The user acts while the engine still owes an answer. The fixture fails a test if the page throws.
+// The user acts while a request to the engine is pending. The fixture fails a test if the page throws.
 import words from '../../www/words/en.js';
 import { dropFile, expect, openRun, press, status, test } from './fixtures.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';

@@ -38,36 +38,36 @@ export const untilOpened = (page) =>
     { polling: 20 },
   );
 
-/** Keeps requests of the given kinds, and of any given earlier, until `releaseRequests`. Runs in the page. */
+/** Holds back requests of these kinds until `releaseRequests`. Calls add up. Runs in the page. */
 export function holdRequests(kinds) {
-  if (!window.held) {
-    window.held = new Map();
+  if (!window.heldRequests) {
+    window.heldRequests = new Map();
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (message, ...rest) {
       const send = () => postMessage.call(this, message, ...rest);
-      if (window.held.has(message.name)) window.held.get(message.name).push(send);
+      if (window.heldRequests.has(message.name)) window.heldRequests.get(message.name).push(send);
       else send();
     };
   }
-  for (const kind of kinds) window.held.set(kind, []);
+  for (const kind of kinds) window.heldRequests.set(kind, []);
 }
 
 /**
- * Waits until `holdRequests` has kept a request of one kind.
+ * Waits until `holdRequests` has held back a request of this kind.
  * @param {import('@playwright/test').Page} page
  * @param {string} kind
  */
-export const untilHeld = (page, kind) => page.waitForFunction((name) => window.held.get(name).length > 0, kind);
+export const untilHeld = (page, kind) => page.waitForFunction((name) => window.heldRequests.get(name).length > 0, kind);
 
 /**
- * Sends the held requests of these kinds, in this order, and holds no more of them.
+ * Sends the held requests of these kinds, in this order, and stops holding them back.
  * @param {import('@playwright/test').Page} page
  * @param {string[]} kinds
  */
 export const releaseRequests = (page, kinds) =>
   page.evaluate((names) => {
     for (const name of names) {
-      for (const send of window.held.get(name)) send();
-      window.held.delete(name);
+      for (const send of window.heldRequests.get(name)) send();
+      window.heldRequests.delete(name);
     }
   }, kinds);

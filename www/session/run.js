@@ -46,7 +46,7 @@ export class Run {
   acts = [];
   /** Grows whenever `shown` is replaced. */
   version = 0;
-  /** Grows whenever another run has opened. */
+  /** Incremented each time the run is replaced. */
   generation = 0;
   /** Through whose eyes, and about whom, frames tell beliefs; 0 = nobody. `query` names the attached reports. */
   regarded = { eyes: 0, subject: 0, query: 'null' };
@@ -79,7 +79,7 @@ export class Run {
   #split = { acts: [], done: 0 };
   /** What the preview was last asked for. */
   #previewed = '';
-  /** How many other runs are on their way: they may lack the nodes that are on screen. */
+  /** The number of pending `create` requests. Their runs may lack the nodes that are on screen. */
   #coming = 0;
   /** Whether more will happen in the very instant at which the engine stands. */
   #amid = false;

@@ -84,7 +84,7 @@ class Panel {
       },
     );
     return () => {
-      // Another run may have answered, which this spec was not meant for. The next frame asks again.
+      // If the run was replaced, the data may not match this spec. The next frame loads it again.
       if (!result || source.run.generation !== generation) return;
       this.loaded = { ...wanted, ...result, clock };
       if (wanted === this.#wanted) this.element.ariaBusy = 'false';
