@@ -110,24 +110,37 @@ export function stalledAt({ id, kind, state, start, answers }, { heard_at: heard
 export function stopwatchOf(question, frame) {
   const say = words.question.stopwatch;
   const read = readOf(question);
-  const stalled = read ? null : stalledAt(question, frame);
-  if (!read && stalled === null && question.state === 'stuck') {
-    const label = question.waiting ? say.untilAction : '';
-    return { isStopped: true, isSuccess: false, time: say.stuck, label, shortLabel: '' };
-  }
-  const [start, end] = read ? [read.at, read.answered_at] : [question.start, question.end ?? stalled];
+  const elapsed = (/** @type {number} */ until) => durationText(until - (read?.at ?? question.start));
   const event = say.events[read ? 'read' : question.action];
-  const isInstant = !read && end === start;
-  // The majority may have served every shard all along.
-  const after = question.kind === 'service' && question.action === 'heal' ? say.untilNoneRefuses : say.after(event);
-  const stopped = stalled !== null ? say.stalled : isInstant ? say.instant : after;
-  return {
-    isStopped: end !== null,
-    isSuccess: read ? read.verdict === 'fresh' : question.end !== null,
-    time: durationText((end ?? frame.now) - start),
-    label: end === null ? say.since(event) : read ? say.reads[read.verdict] : stopped,
-    shortLabel: end === null ? '' : say.later,
+  const running = {
+    isStopped: false,
+    isSuccess: false,
+    time: elapsed(frame.now),
+    label: say.since(event),
+    shortLabel: '',
   };
+  /** @type {(end: number, label: string, isSuccess: boolean) => typeof running} */
+  const stopped = (end, label, isSuccess) => ({
+    isStopped: true,
+    isSuccess,
+    time: elapsed(end),
+    label,
+    shortLabel: say.later,
+  });
+
+  if (read) {
+    const { answered_at: answeredAt, verdict } = read;
+    return answeredAt === null ? running : stopped(answeredAt, say.reads[verdict], verdict === 'fresh');
+  }
+  const { kind, action, state, waiting, start, end } = question;
+  if (end === start) return stopped(end, say.instant, true);
+  // After a heal, the majority may have served every shard all along.
+  const isServiceHeal = kind === 'service' && action === 'heal';
+  if (end !== null) return stopped(end, isServiceHeal ? say.untilNoneRefuses : say.after(event), true);
+  if (state !== 'stuck') return running;
+  const stalled = stalledAt(question, frame);
+  if (stalled !== null) return stopped(stalled, say.stalled, false);
+  return { isStopped: true, isSuccess: false, time: say.stuck, label: waiting ? say.untilAction : '', shortLabel: '' };
 }
 
 /**

@@ -5,7 +5,7 @@ use crate::belief::{Census, Countdown};
 use crate::lab::{self, Ending, Until};
 use crate::observe::Stall;
 use crate::observe::recorder::Recorder;
-use crate::observe::{Flight, Tally};
+use crate::observe::{Fate, Flight, Tally};
 use crate::protocol::{Alarm, Belief, Deed, Knowledge, MessageKind, NodeId, Protocol, Range, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
@@ -113,6 +113,12 @@ impl dyn World + '_ {
     /// Returns whether a node is neither down nor paused.
     pub fn is_running(&self, node: NodeId) -> bool {
         self.truth(node) == Truth::Running
+    }
+
+    /// Returns the messages in flight that will arrive.
+    pub fn arriving(&self) -> impl Iterator<Item = &Flight> {
+        let now = self.now();
+        self.recorder().flights(now).filter(move |flight| flight.fate == Fate::Arrives && flight.arrives > now)
     }
 
     /// Returns the first running node, or node 1 if there is none.

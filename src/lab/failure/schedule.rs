@@ -11,7 +11,7 @@ use crate::time::{Duration, Instant};
 
 const MAX_FAULTS: u32 = 3;
 const LOSS_PERCENT: u32 = 30;
-/// Real Cassandra takes messages for expired if clocks differ by between 2 s and 15 minutes, which the model leaves out.
+/// Real Cassandra drops messages as expired if clocks differ by 2 s to 15 minutes, which the model leaves out.
 /// Beyond that, it ignores their timestamps (`Message.Serializer.calculateCreationTimeNanos`).
 const CLOCK_JUMP_SECONDS: u32 = 3600;
 /// The most requests between two changes of the faults.

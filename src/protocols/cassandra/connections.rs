@@ -35,7 +35,7 @@ impl Connections {
             .redial(REDIAL)
             .user_timeout(timeout("tcp-user-timeout", Connection::LINUX_TIMEOUT))
             .deadline(EXPIRY);
-        Self { urgent, opens_streams: !settings.has("tcp") || settings.choice("tcp") == "full" }
+        Self { urgent, opens_streams: settings.has_full_tcp() }
     }
 
     fn streaming(&self, is_reply: bool) -> Connection {

@@ -90,7 +90,7 @@ impl Config {
             abstains: settings.on("no-failover"),
             full_coverage: settings.on("require-full-coverage"),
             version: Version::named(settings.choice("version")),
-            buffers_while_connecting: !settings.has("tcp") || settings.choice("tcp") == "full",
+            buffers_while_connecting: settings.has_full_tcp(),
             phase: Dice::new(u64::from(settings.seed), Purpose::Clock, 0).bits() % 1_000_000,
             nothing: Rc::new(Slots::unassigned()),
             shares: Rc::new(Slots::shared_by(masters)),

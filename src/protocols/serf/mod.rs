@@ -161,7 +161,7 @@ impl Protocol for Serf {
         Ok(Self {
             swim: Swim::new(settings)?,
             reconnect_every: settings.time("reconnect-interval"),
-            awaits_reconnect: !settings.has("tcp") || settings.choice("tcp") == "full",
+            awaits_reconnect: settings.has_full_tcp(),
             reconnect_timeout: settings.time("reconnect-timeout"),
             tombstone_timeout: settings.time("tombstone-timeout"),
             lingers: LEAVE_PROPAGATE_DELAY,

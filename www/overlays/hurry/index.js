@@ -60,7 +60,7 @@ export default (app) => {
   /** The unanswered kinds of message that have been shown for a topic. The first of each is worth slowing down for. */
   let shown = { topic: '', kinds: new Set() };
   let tempo = 1;
-  /** A question is watched anew after each rewind. */
+  /** A rewind restarts the pacing of a question. */
   let [rewinds, lastNow] = [0, 0];
 
   /** @param {number} ms */
@@ -76,7 +76,7 @@ export default (app) => {
     const sight = `${questions.map(progressOf)} ${shown.kinds.size} ${isReplying}`;
     pacer.watch(topic, sight, topic && session.isTicking && !isReplying ? Math.min(ms, MAX_FRAME_MS) : 0);
     view.isOverdue = pacer.isOverdue;
-    // The client is the latest question's, also while the earlier one is on the stage.
+    // Only the latest question has the client, and the earlier one may be on the stage.
     const hasClient = [...open, ...(run.shown.questions?.questions ?? [])].some(awaitsClient);
     if (!topic || isReplying || hasClient || !session.hasDefaultSpeed) return 1;
     if (open[0].kind === 'update' && hasVisibleNews(run.frame)) return 1;

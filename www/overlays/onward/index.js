@@ -20,9 +20,13 @@ const LESSON = '#lesson=restart-node-3';
 const bigger = (app, nodes, knobs = {}) =>
   app.open({ protocol: 'rumor', nodes, seed: 1, topology: 'mesh', knobs: { latency: '700ms..900ms', ...knobs }, commands: [`0s inject 1 ${words.news[0]}`] });
 
+/** Returns the action that the caption offers, unless `?only` excludes it. @param {App['scene']} scene */
+const offerOf = (scene) => (scene?.button && allows(scene.button) ? scene.button : undefined);
+
 /** A presenter's remote does whatever the story proposes; while that goes on by itself, it never stops it. @param {App} app */
 function goOn({ gate, run, scene }) {
-  if (scene?.button && allows(scene.button)) return gate.now(scene.button);
+  const offer = offerOf(scene);
+  if (offer) return gate.now(offer);
   if (scene?.proposed) return gate.now('strike', scene.proposed[0]);
   return run.playing ? undefined : gate.now('play');
 }
@@ -83,7 +87,7 @@ export default (app) => {
     overrides: {
       free: {
         inject: { act: async (one) => (await carry(one), inject.act(one)) },
-        forward: { act: (one) => (isShown() ? one.gate.now('repairLesson') : one.scene && (one.isOpening || (one.scene.button && allows(one.scene.button))) ? goOn(one) : forward.act(one)) },
+        forward: { act: (one) => (isShown() ? one.gate.now('repairLesson') : one.scene && (one.isOpening || offerOf(one.scene)) ? goOn(one) : forward.act(one)) },
       },
     },
     actions: {

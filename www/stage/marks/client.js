@@ -1,9 +1,9 @@
 /** What a store's client got, in a bubble beside the node that it asked. */
 import { words } from '../../words/words.js';
-import { tagBox } from '../layout/boxes.js';
 import { TAG } from '../visual-language.js';
 import { drawNote } from './badges.js';
-import { drawBackdrop, measure, write } from './text.js';
+import { measuredTagBox } from './tags.js';
+import { drawBackdrop, write } from './text.js';
 
 /**
  * @param {CanvasRenderingContext2D} context
@@ -20,10 +20,10 @@ export function drawClient(context, scene) {
   const forms = [...got, [name, verdict], [verdict]];
   drawNote(context, scene, { key: 'client', index: client.node - 1, forms, isBubble: true, isRequired: true });
   // The bubble's tail may cross the node's tag, which then goes on top.
-  const { tags, layout, palette, letters } = scene;
+  const { tags, palette, letters } = scene;
   const tag = tags[client.node - 1];
   if (!tag) return;
-  const box = { ...tagBox(layout, client.node - 1), width: measure(context, tag, TAG.weight, letters) };
+  const box = measuredTagBox(context, scene, client.node - 1);
   drawBackdrop(context, box, palette.paper);
   context.fillStyle = palette[TAG.color];
   context.textAlign = 'center';

@@ -1,9 +1,9 @@
 /** The stopwatch below a question's count. */
 import { words } from '../../words/words.js';
-import { overlaps, tagBox } from '../layout/boxes.js';
+import { overlaps } from '../layout/boxes.js';
 import { currentReply, stopwatchOf } from '../question.js';
-import { TAG } from '../visual-language.js';
 import { countedIn, ROWS } from './count.js';
+import { measuredTagBox } from './tags.js';
 import { drawBackdrop, measure, write } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
@@ -47,13 +47,11 @@ export function drawStopwatch(context, scene) {
   const widthWith = (/** @type {string} */ text) => icon + 2 * gap + timeWidth + measure(context, text, 500, letters);
   const y = room.y + room.height / 2 - (ROWS.stopwatch * letters) / 2;
   const tagBoxes = layout.tagWidth
-    ? scene.tags.map((tag, i) => ({ ...tagBox(layout, i), width: measure(context, tag ?? '', TAG.weight, letters) }))
+    ? scene.tags.flatMap((tag, i) => (tag ? measuredTagBox(context, scene, i) : []))
     : [];
   const fits = (/** @type {string} */ text) => {
     const box = { x: room.x, y, width: widthWith(text) + gap, height: size };
-    return (
-      widthWith(text) <= room.width + OVERHANG * letters && !tagBoxes.some((tag) => tag.width > 0 && overlaps(tag, box))
-    );
+    return widthWith(text) <= room.width + OVERHANG * letters && !tagBoxes.some((tag) => overlaps(tag, box));
   };
   const label = [stopwatch.label, stopwatch.shortLabel].find(fits) ?? '';
   const left = room.x - widthWith(label) / 2;

@@ -6,7 +6,7 @@ import { showsQuestions } from '../question.js';
 import { groupTag } from '../roles.js';
 import { DIMMED, TAG } from '../visual-language.js';
 import { drawNote } from './badges.js';
-import { write } from './text.js';
+import { measure, write } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
 
@@ -53,3 +53,14 @@ export function drawSampleTags(context, scene) {
     }
   }
 }
+
+/**
+ * Returns the box around the text of a node's tag.
+ * @param {CanvasRenderingContext2D} context
+ * @param {import('../scene.js').Scene} scene
+ * @param {number} index
+ */
+export const measuredTagBox = (context, { layout, tags, letters }, index) => ({
+  ...tagBox(layout, index),
+  width: measure(context, tags[index], TAG.weight, letters),
+});

@@ -243,7 +243,7 @@ export const question = {
   },
   injectAgain: 'Gib jetzt etwas Neues ein.',
   lostAtPartition: 'Anteile für die andere Seite gehen verloren: Die Schätzungen bleiben falsch.',
-  noCopy: (ranges) => `An ${sideName(ranges)} bleibt die Antwort leer.`,
+  noCopy: (ranges) => `Ein Lesezugriff an ${sideName(ranges)} findet den Wert nicht.`,
   noReplica: 'keine',
   includesDead: 'Die Zahlen toter Knoten zählen weiter mit.',
   siblings: (versions) => `Der Schlüssel hat jetzt ${count(versions)} konkurrierende Versionen (Siblings).`,

@@ -255,7 +255,7 @@ export const question = {
   },
   injectAgain: 'Now inject again.',
   lostAtPartition: 'Shares that cross the partition are lost, so the estimates stay wrong.',
-  noCopy: (/** @type {number[][]} */ ranges) => `At ${sideName(ranges)}, a read comes back empty.`,
+  noCopy: (/** @type {number[][]} */ ranges) => `A read at ${sideName(ranges)} will not find the value.`,
   noReplica: 'none',
   includesDead: 'The numbers of dead nodes still count.',
   siblings: (/** @type {number} */ versions) => `The key now has ${count(versions)} conflicting versions (siblings).`,

@@ -252,7 +252,7 @@ export const question = {
   },
   injectAgain: 'Ahora cuenta algo nuevo.',
   lostAtPartition: 'Lo que cruza la partición se pierde: las estimaciones seguirán mal.',
-  noCopy: (ranges) => `En ${sideName(ranges)}, la lectura llega vacía.`,
+  noCopy: (ranges) => `Una lectura en ${sideName(ranges)} no encontrará el valor.`,
   noReplica: 'ninguna',
   includesDead: 'Los números de los nodos caídos siguen contando.',
   siblings: (versions) => `La clave tiene ahora ${count(versions)} versiones en conflicto (hermanas).`,

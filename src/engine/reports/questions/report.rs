@@ -183,7 +183,7 @@ pub enum Waiting {
     Join,
     /// The commit of a staged change.
     Commit,
-    /// A packet loss of less than 100%.
+    /// Packet loss to drop below 100%.
     Loss,
     /// Gossip to reach the others.
     Gossip,

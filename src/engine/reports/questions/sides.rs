@@ -2,7 +2,6 @@
 
 use super::QuestionSide;
 use crate::engine::reports::world::World;
-use crate::observe::Fate;
 use crate::protocol::NodeId;
 use crate::sim::network::Cuts;
 
@@ -53,10 +52,7 @@ impl Sides {
 
     /// Returns whether a message that left before the partition will still arrive on another side.
     pub fn is_being_crossed(&self, world: &dyn World) -> bool {
-        let mut flights = world.recorder().flights(world.now());
-        flights.any(|one| {
-            one.fate == Fate::Arrives && one.arrives > world.now() && self.side(one.from) != self.side(one.to)
-        })
+        world.arriving().any(|flight| self.side(flight.from) != self.side(flight.to))
     }
 
     pub fn column(&self) -> &[u16] {

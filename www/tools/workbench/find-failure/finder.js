@@ -164,7 +164,7 @@ export class FailureFinder {
     if (isBefore !== this.#isBeforeViolation && (isBefore || !this.#isAtViolation)) {
       run.stopAt(isBefore ? found.violation.at : Infinity);
     }
-    // A step can land on the violation without using the stop up.
+    // A step can land on the violation without clearing the stop.
     if (this.#isAtViolation && !run.playing) run.stopAt(Infinity);
     this.#isBeforeViolation = isBefore;
     this.#mark(this.#isAtViolation);

@@ -232,7 +232,7 @@ export default (app) => {
       finder.recall(saved?.finder);
     },
     async command(text) {
-      // A search, and its result, are about the settings that it began with.
+      // A changed setting invalidates the search and its result.
       if (text.startsWith('set ')) finder.cancel();
       experiment.follow();
     },
