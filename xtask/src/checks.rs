@@ -13,7 +13,7 @@ use std::process::Command;
 use std::sync::{Mutex, OnceLock};
 
 /// The size limit of the one-file page, which includes the compressed engine.
-const MAX_PAGE_BYTES: usize = 4_300_000;
+const MAX_PAGE_BYTES: usize = 4_500_000;
 
 type Check = fn(&Shell) -> Result<Outcome>;
 

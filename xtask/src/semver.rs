@@ -3,7 +3,7 @@
 use crate::shell::{Result, Shell, run};
 
 /// The commit of the last release.
-pub const BASELINE: &str = "782aa227";
+pub const BASELINE: &str = "612d7fbc";
 
 pub fn check(shell: &Shell, baseline: &str) -> Result {
     // Not pinned like the other tools: each version reads the rustdoc output of only a few Rust releases.
