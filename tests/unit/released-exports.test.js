@@ -4,7 +4,7 @@ import { test } from 'node:test';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url));
 
-for (const release of ['2bcfa64', '210a2ea', '4931014', '782aa22']) {
+for (const release of ['2bcfa64', '210a2ea', '4931014', '782aa22', '612d7fb']) {
   test(`the wasm still has every export of release ${release}`, async () => {
     const module = await WebAssembly.compile(read('../../pkg/gossip_workshop_bg.wasm'));
     const names = WebAssembly.Module.exports(module).map(({ name }) => name);
