@@ -96,7 +96,7 @@ struct Shortcut {
 impl Shortcut {
     fn new<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<Self> {
         let until = plan.until.unwrap_or(Until::All);
-        if matches!(until, Until::Quiet | Until::Detected) {
+        if cfg!(no_shortcuts) || matches!(until, Until::Quiet | Until::Detected) {
             return None;
         }
         Some(Self {

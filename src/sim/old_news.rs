@@ -34,7 +34,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// From now on nobody looks and no command acts before `deadline`; without one, somebody may at any time.
     pub(super) fn unwatched_until(&mut self, deadline: Option<Instant>) {
         let is_calm = self.machines.is_none() && self.errands.is_empty() && self.corrupting.is_empty();
-        self.old_news.until = deadline.filter(|_| is_calm && self.clock.period().is_none());
+        self.old_news.until = deadline.filter(|_| !cfg!(no_shortcuts) && is_calm && self.clock.period().is_none());
     }
 
     /// Notes whether a node that has just been told something knows all now.

@@ -4,13 +4,16 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { ENGINE_FOLDER } from '../lessons/engine.js';
 
 export const SITE = 'target/test-site';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
 export default async function buildSite() {
-  for (const path of ['index.html', 'www/boot.js', 'www/dist', 'pkg']) {
+  await cp(ENGINE_FOLDER, join(root, SITE, 'pkg'), { recursive: true });
+  // The development engine has no one-file page.
+  for (const path of ['index.html', 'www/boot.js', ...(process.env.DEV_ENGINE ? [] : ['www/dist'])]) {
     await cp(join(root, path), join(root, SITE, path), { recursive: true });
   }
   await build({

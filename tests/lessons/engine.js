@@ -2,11 +2,12 @@
 import { readFile } from 'node:fs/promises';
 import { instantiate } from '../../www/engine/load.js';
 
-const pkg = new URL('../../pkg/', import.meta.url);
+/** `cargo xtask test quick` sets `DEV_ENGINE` to the development engine's folder if pkg/ is out of date. */
+export const ENGINE_FOLDER = new URL(`../../${process.env.DEV_ENGINE ?? 'pkg'}/`, import.meta.url);
 
 async function load() {
-  const glue = await import(new URL('gossip_workshop_bg.js', pkg).href);
-  await instantiate(glue, await readFile(new URL('gossip_workshop_bg.wasm', pkg)));
+  const glue = await import(new URL('gossip_workshop_bg.js', ENGINE_FOLDER).href);
+  await instantiate(glue, await readFile(new URL('gossip_workshop_bg.wasm', ENGINE_FOLDER)));
   return glue;
 }
 

@@ -4,6 +4,7 @@
 mod browsers;
 mod changes;
 mod checks;
+mod dev;
 mod external;
 mod failures;
 mod generate;
@@ -24,6 +25,8 @@ use std::process::ExitCode;
 const USAGE: &str = "\
 usage: cargo xtask <command>
   demo               open the page; builds it only if the sources differ from the committed page's
+  dev [port]         serve the page, and rebuild and reload it whenever you save (default port: 8137)
+  dev build          only build the development engine, into target/dev/pkg/
   build              build the page into pkg/ and www/dist/
   serve [port]       build the page and serve it on localhost (default port: 8137)
   generate           rewrite the generated types, snapshots and tables of the manual
@@ -53,6 +56,9 @@ fn dispatch(words: &[&str]) -> Result<bool> {
     let shell = Shell::new(tools::private_folders)?;
     match words {
         ["demo"] => page::demo(&shell)?,
+        ["dev"] => dev::serve(&shell, "8137")?,
+        ["dev", "build"] => dev::build(&shell)?,
+        ["dev", port] => dev::serve(&shell, port)?,
         ["build"] => page::build(&shell)?,
         ["serve"] => page::serve(&shell, "8137")?,
         ["serve", port] => page::serve(&shell, port)?,

@@ -2,7 +2,9 @@
 //! our versions go to a folder of their own under Cargo's home, shared by all clones.
 
 use crate::shell::{Result, Shell, ask, run};
+use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::sync::{Mutex, Once};
 
 /// The version the build was tested with.
@@ -82,12 +84,32 @@ fn cargo_tool(shell: &Shell, name: &str, program: &str, version: &str) -> Result
     if answer.split_whitespace().any(|word| word == version) {
         return Ok(());
     }
-    println!("Installing {name} {version}. This takes a minute or two, the first time only.");
-    let home = private_home(name, version);
-    let build = shell.root.join("target/tools");
+    install(shell, &format!("{name}@{version}"), program, &private_home(name, version), &[])
+}
+
+/// Returns a `wasm-bindgen` that is fast enough to run after every edit. Only the crates that do its work are optimized.
+pub fn optimized_bindgen(shell: &Shell) -> Result<Command> {
+    let version = locked_version(&shell.root, "wasm-bindgen")?;
+    let home = private_home("optimized-wasm-bindgen-cli", &version);
+    let program = home.join(format!("bin/wasm-bindgen{EXE_SUFFIX}"));
+    if !program.is_file() {
+        let optimized = ["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"];
+        install(shell, &format!("wasm-bindgen-cli@{version}"), "wasm-bindgen", &home, &optimized)?;
+    }
+    Ok(shell.command(&program.to_string_lossy()))
+}
+
+/// Installs `program` from `package` into `home`, optimizing only the crates in `optimized`.
+fn install(shell: &Shell, package: &str, program: &str, home: &Path, optimized: &[&str]) -> Result {
+    println!("Installing {package}. This takes a few minutes, the first time only.");
     let mut command = shell.command("cargo");
-    command.args(["install", name, "--version", version, "--bin", program, "--locked", "--debug", "--root"]).arg(home);
-    command.arg("--target-dir").arg(build).env("CARGO_PROFILE_DEV_DEBUG", "0");
+    command.args(["install", package, "--bin", program, "--locked", "--debug", "--root"]).arg(home);
+    command.arg("--target-dir").arg(shell.root.join("target/tools"));
+    for name in optimized {
+        for setting in ["opt-level=2", "debug-assertions=false"] {
+            command.arg("--config").arg(format!("profile.dev.package.{name}.{setting}"));
+        }
+    }
     run(&mut command).map_err(|problem| format!("{problem}; the first run needs access to the crate registry"))
 }
 
