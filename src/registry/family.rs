@@ -11,7 +11,7 @@ use crate::protocol::{
     Protocol, Range, Reporter, Ring, Silence, Start, Update, Urgency, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
-use crate::report::listing::Listing;
+use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::report::{ClientRequest, Clients, Intent, Leadership, Quorums, Service, TradeOff};
 use crate::settings::Settings;
@@ -382,6 +382,12 @@ macro_rules! family {
                 match self { $(Self::$name(one) => one.reporter().listings(),)* }
             }
 
+            fn variables(&self, me: NodeId, node: &Node, commons: &Commons) -> Vec<Variable> {
+                match self {
+                    $(Self::$name(one) => one.reporter().variables(me, own!(Node::$name, node), &commons.$name),)*
+                }
+            }
+
             fn trade_offs(&self) -> &'static [TradeOff] {
                 match self { $(Self::$name(one) => one.reporter().trade_offs(),)* }
             }
@@ -482,12 +488,19 @@ mod tests {
             let functions = text.lines().filter_map(|line| line.trim_start().strip_prefix("fn "));
             functions.filter_map(|function| function.split(['(', '<']).next()).collect::<Vec<_>>()
         };
-        let (_, of_trait) = include_str!("../protocol/mod.rs").split_once("pub trait Protocol").expect("the trait");
-        let (of_trait, _) = of_trait.split_once("\n}\n").expect("its end");
-        let here = named(include_str!("family.rs"));
+        let methods = |source: &'static str, start: &str, end: &str| {
+            let (_, rest) = source.split_once(start).expect(start);
+            named(rest.split_once(end).expect("the closing brace").0)
+        };
         // It has no way of its own through a sweep, and nobody goes on writing what they do.
         let without = ["sprint", "read_on", "written"];
-        let lost = named(of_trait).into_iter().filter(|name| !without.contains(name) && !here.contains(name));
-        assert_eq!(lost.collect::<Vec<_>>(), [""; 0]);
+        let traits =
+            [("Protocol", include_str!("../protocol/mod.rs")), ("Reporter", include_str!("../protocol/reporter.rs"))];
+        for (name, source) in traits {
+            let forwarded = methods(include_str!("family.rs"), &format!("impl {name}"), "\n        }\n");
+            let mut missing = methods(source, &format!("pub trait {name}"), "\n}\n");
+            missing.retain(|method| !without.contains(method) && !forwarded.contains(method));
+            assert!(missing.is_empty(), "Family does not forward these methods of {name}: {missing:?}");
+        }
     }
 }
