@@ -1,8 +1,7 @@
 //! Random storms of faults: nothing may break while they last, and all must agree soon after they end.
 //!
-//! Each commit draws storms that no earlier one has seen: the seed is the commit's, is printed first, and may be given by
-//! hand. A storm that breaks something is shrunk to the fewest faults that still do, and ends with the line that
-//! replays it.
+//! The seed is fixed unless `SEED` gives one; `cargo xtask soak` tries new ones. A storm that breaks something is
+//! shrunk to the fewest faults that still do, and ends with the line that replays it.
 
 mod guard;
 mod storms;
@@ -16,7 +15,6 @@ use gossip_workshop::time::{Duration, Instant};
 use guard::Guard;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestError, TestRng, TestRunner};
-use std::process::Command;
 use storms::{Promise, Storm, storms};
 
 /// Storms per run of the test.
@@ -69,14 +67,9 @@ pub fn for_minutes(search: fn(u64)) {
         .for_each(|step| search(first.wrapping_add(step)));
 }
 
-/// The seed given by hand, else the commit's, else 1.
+/// Returns `SEED`, or 1.
 pub fn seed() -> u64 {
-    let given = std::env::var("SEED").ok().map(|seed| seed.parse().expect("SEED is a whole number"));
-    let commit = || {
-        let output = Command::new("git").args(["rev-parse", "HEAD"]).output().ok()?;
-        u64::from_str_radix(std::str::from_utf8(&output.stdout).ok()?.get(..16)?, 16).ok()
-    };
-    given.or_else(commit).unwrap_or(1)
+    std::env::var("SEED").map_or(1, |seed| seed.parse().expect("SEED is a whole number"))
 }
 
 fn report(seed: u64, failure: TestError<Storm>) -> ! {

@@ -1,7 +1,7 @@
 //! Random scenarios of every protocol, knob and command, and random visitors, who rewind, act in the past and change futures.
 //!
-//! Nothing may panic, no count may be wrong, and what was written of the run must replay to the same digest. Each commit draws scenarios
-//! that no earlier one has seen, a fixed number of them; `cargo xtask soak` draws on for as long as one likes, and also asks that no call
+//! Nothing may panic, no count may be wrong, and what was written of the run must replay to the same digest. The seed is
+//! fixed; `cargo xtask soak` tries new ones for as long as one likes, and also asks that no call
 //! of the engine takes too long. What breaks is shrunk, and ends with the text that does it again.
 
 mod words;
