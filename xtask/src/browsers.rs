@@ -87,7 +87,9 @@ pub fn firefox(shell: &Shell) -> Option<PathBuf> {
 /// Returns whether WebKitGTK's driver and a virtual display are available.
 pub fn has_webkit(shell: &Shell) -> bool {
     let find_both = || shell.find("WebKitWebDriver").and(shell.find("Xvfb"));
-    tools::find_or_install(shell, &["webkit2gtk-driver", "xvfb"], find_both).is_some()
+    // Newer releases of Ubuntu use the second name.
+    let drivers = ["webkit2gtk-driver", "webkitgtk-webdriver"];
+    drivers.into_iter().any(|driver| tools::find_or_install(shell, &[driver, "xvfb"], find_both).is_some())
 }
 
 fn find_or_install(shell: &Shell, browser: &Browser) -> Option<PathBuf> {

@@ -288,11 +288,19 @@ fn browser_tests(shell: &Shell, filters: &[&str]) -> Result<Vec<Exception>> {
     Ok(rows.map(|(status, test)| Exception { status: status.into(), test: test.into() }).collect())
 }
 
+/// Skips a step, or fails it if `REQUIRE_BROWSERS` is set.
+fn missing_browser(reason: &'static str) -> Result<Outcome> {
+    match std::env::var_os("REQUIRE_BROWSERS") {
+        Some(_) => Err(reason.into()),
+        None => Ok(Outcome::Skipped(reason)),
+    }
+}
+
 /// Firefox's rules for local files differ from Chromium's, and Playwright can't drive an ordinary Firefox.
 fn firefox(shell: &Shell) -> Result<Outcome> {
     tools::page_packages(shell)?;
     let Some(firefox) = browsers::firefox(shell) else {
-        return Ok(Outcome::Skipped("Firefox was not found; set FIREFOX to its path"));
+        return missing_browser("Firefox was not found; set FIREFOX to its path");
     };
     let mut command = shell.node("tests/browser/firefox.mjs");
     passed(run(command.args([INDEX, SINGLE_FILE]).env("FIREFOX", firefox)))
@@ -301,7 +309,7 @@ fn firefox(shell: &Shell) -> Result<Outcome> {
 fn webkit(shell: &Shell) -> Result<Outcome> {
     tools::page_packages(shell)?;
     if !browsers::has_webkit(shell) {
-        return Ok(Outcome::Skipped("WebKitWebDriver or Xvfb was not found; on Debian: webkit2gtk-driver, xvfb"));
+        return missing_browser("WebKitWebDriver or Xvfb was not found; on Debian: webkit2gtk-driver, xvfb");
     }
     passed(run_timed(shell, shell.node("--test-reporter=spec").args(["tests/browser/webkit.mjs", SINGLE_FILE])))
 }

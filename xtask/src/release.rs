@@ -5,7 +5,7 @@ mod windows;
 use crate::report::{Outcome, Record, passed, report};
 use crate::shell::{Result, Shell, ask, run};
 use crate::tools::at;
-use crate::{browsers, native, page, tools};
+use crate::{browsers, native, page, semver, tools};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -18,6 +18,7 @@ const STEPS: &[(&str, Step)] = &[
     ("translations", |release| passed(run(&mut release.shell.node("scripts/translations.mjs")))),
     ("what-if", |release| passed(run(&mut release.shell.node("tests/what-if/check.mjs")))),
     ("sweeps", |release| passed(native::test_sweeps(release.shell))),
+    ("semver", |release| passed(semver::check(release.shell, semver::BASELINE))),
     ("package", |release| passed(package(release))),
     ("crates", |release| passed(install_crates(release))),
     ("git", |release| passed(install_from_git(release))),

@@ -9,6 +9,7 @@ use std::sync::{Mutex, Once};
 
 /// The version the build was tested with.
 const WASM_PACK: &str = "0.15.1";
+const SEMVER_CHECKS: &str = "0.51.0";
 /// The oldest Node that the page's tools run on.
 const NODE_MAJOR: u32 = 20;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
@@ -111,6 +112,21 @@ fn install(shell: &Shell, package: &str, program: &str, home: &Path, optimized: 
         }
     }
     run(&mut command).map_err(|problem| format!("{problem}; the first run needs access to the crate registry"))
+}
+
+/// Returns `cargo-semver-checks`. One on `PATH` is preferred, because each version supports only a few Rust releases.
+pub fn semver_checks(shell: &Shell) -> Result<Command> {
+    let name = "cargo-semver-checks";
+    let home = private_home(name, SEMVER_CHECKS);
+    let program = shell.find(name).unwrap_or_else(|| home.join(format!("bin/{name}{EXE_SUFFIX}")));
+    if !program.is_file() {
+        println!("Installing {name} {SEMVER_CHECKS}. This takes several minutes, the first time only.");
+        run(shell
+            .command("cargo")
+            .args(["install", name, "--version", SEMVER_CHECKS, "--locked", "--root"])
+            .arg(home))?;
+    }
+    Ok(shell.command(&program.to_string_lossy()))
 }
 
 /// Node itself, and the packages of package-lock.json, fetched only when the lock differs from what is installed.
