@@ -13,6 +13,7 @@ const DEPENDENTS: [(&str, &[&str]); 3] =
 pub struct Changes {
     pub engine: bool,
     pub page: bool,
+    pub manual: bool,
     /// The protocols that changed. Empty if the change may affect any of them.
     pub protocols: BTreeSet<String>,
     /// Filters for the engine's tests that changed, or that check a changed page of the manual.
@@ -36,6 +37,7 @@ impl Changes {
     fn of(paths: &str) -> Self {
         let paths = paths.lines().filter(|path| !path.is_empty());
         let (page, engine): (Vec<_>, Vec<_>) = paths.partition(|path| is_page(path));
+        let manual = engine.iter().any(|path| is_manual(path));
         // The engine's tests run the manual's examples.
         let engine: Vec<_> = engine.into_iter().filter(|path| page.is_empty() || !is_manual(path)).collect();
         let tests = engine.iter().filter_map(|path| test_filter(path)).collect();
@@ -45,7 +47,7 @@ impl Changes {
             let dependents = DEPENDENTS.iter().filter(move |(base, _)| *base == module).flat_map(|(_, all)| *all);
             dependents.copied().chain([module]).map(|name| name.replace('_', "-"))
         });
-        Self { engine: !engine.is_empty(), page: !page.is_empty(), protocols: protocols.collect(), tests }
+        Self { engine: !engine.is_empty(), page: !page.is_empty(), manual, protocols: protocols.collect(), tests }
     }
 }
 
@@ -55,7 +57,7 @@ fn is_manual(path: &str) -> bool {
 
 fn is_page(path: &str) -> bool {
     PAGE_FOLDERS.iter().chain(&PAGE_FILES).any(|start| path.starts_with(start))
-        || [".js", ".mjs"].iter().any(|extension| path.ends_with(extension))
+        || [".js", ".mjs", ".html"].iter().any(|extension| path.ends_with(extension))
 }
 
 fn test_filter(path: &str) -> Option<String> {
@@ -91,5 +93,6 @@ mod tests {
         }
         let tests = Changes::of("tests/systems/redis.rs\ntests/tcp/mod.rs\ndocs/lab.md").tests;
         assert_eq!(Vec::from_iter(tests), ["cli::docs::", "systems::redis::", "tcp::"]);
+        assert!(Changes::of("README.md").manual && !Changes::of("tests/stories.md").manual);
     }
 }

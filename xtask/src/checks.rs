@@ -5,7 +5,7 @@ use crate::page::{self, INDEX, SINGLE_FILE, WASM};
 use crate::report::{Exception, Outcome, Record, passed, report};
 use crate::shell::{Result, Shell, run};
 use crate::slowest::{self, run_timed};
-use crate::{browsers, external, native, release, tools};
+use crate::{browsers, dev, external, native, release, tools};
 use std::fs::File;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::Path;
@@ -14,6 +14,9 @@ use std::sync::{Mutex, OnceLock};
 
 /// The size limit of the one-file page, which includes the compressed engine.
 const MAX_PAGE_BYTES: usize = 4_500_000;
+
+/// Makes the Node and browser tests load the development engine instead of `pkg/`.
+const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
 
 type Check = fn(&Shell) -> Result<Outcome>;
 
@@ -48,7 +51,7 @@ const STEPS: &[Step] = &[
     Step { name: "size", lane: Lane::Page, check: size, quick: Some(size) },
     Step { name: "lint-js", lane: Lane::Page, check: lint_js, quick: Some(lint_js) },
     Step { name: "types", lane: Lane::Page, check: types, quick: Some(types) },
-    Step { name: "units", lane: Lane::Page, check: units, quick: Some(units_quick) },
+    Step { name: "units", lane: Lane::Page, check: units, quick: Some(|shell| units_quick(shell, &[])) },
     Step { name: "package", lane: Lane::Page, check: |shell| release::run_step(shell, "package"), quick: None },
     Step { name: "npm", lane: Lane::Page, check: |shell| release::run_step(shell, "npm"), quick: None },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
@@ -61,7 +64,8 @@ const STEPS: &[Step] = &[
 pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
     let chosen: Vec<(&Step, Check)> = if names == ["quick"] {
         let changes = Changes::find(shell);
-        STEPS.iter().filter_map(|step| Some((step, quick_check(step, &changes)?))).collect()
+        let is_engine_current = page::is_engine_current(shell);
+        STEPS.iter().filter_map(|step| Some((step, quick_check(step, &changes, is_engine_current)?))).collect()
     } else {
         let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();
         if let Some(name) = names.iter().find(|name| !known.contains(name)) {
@@ -81,13 +85,19 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
     Ok(report(&records))
 }
 
-/// Returns what `test quick` does of a step. The page's steps run or are skipped together with `build`, so they never
-/// see an outdated engine.
-fn quick_check(step: &Step, changes: &Changes) -> Option<Check> {
+/// Returns what `test quick` does of a step. No step sees an outdated engine: if `pkg/` is one, the development engine
+/// takes its place, because a release build takes minutes.
+fn quick_check(step: &Step, changes: &Changes, is_engine_current: bool) -> Option<Check> {
     let check = step.quick?;
-    Some(match step.lane {
-        Lane::Page if !changes.page => |_| Ok(Outcome::Skipped("only the engine changed")),
-        Lane::Engine | Lane::Either if !changes.engine => |_| Ok(Outcome::Skipped("the engine did not change")),
+    Some(match (step.lane, step.name) {
+        (_, "units") if changes.manual && !changes.page => links,
+        (Lane::Page, _) if !changes.page => |_| Ok(Outcome::Skipped("the page did not change")),
+        (Lane::Engine | Lane::Either, _) if !changes.engine => |_| Ok(Outcome::Skipped("the engine did not change")),
+        _ if is_engine_current => check,
+        (_, "build") => |shell| passed(dev::build(shell)),
+        (_, "size") => |_| Ok(Outcome::Skipped("the release engine is out of date")),
+        (_, "units") => |shell| units_quick(shell, DEV_ENGINE_ENV),
+        (_, "browser") => |shell| browser_tests(shell, &["dev-server"], DEV_ENGINE_ENV).map(Outcome::PassedExcept),
         _ => check,
     })
 }
@@ -240,8 +250,14 @@ fn units(shell: &Shell) -> Result<Outcome> {
 }
 
 /// The lessons' claims are held against fewer seeds.
-fn units_quick(shell: &Shell) -> Result<Outcome> {
-    passed(run_timed(shell, unit_tests(shell)?.env("SEEDS", "10")))
+fn units_quick(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
+    passed(run_timed(shell, unit_tests(shell)?.env("SEEDS", "10").envs(env.iter().copied())))
+}
+
+/// Checks the manual's links, which needs no engine.
+fn links(shell: &Shell) -> Result<Outcome> {
+    tools::page_packages(shell)?;
+    passed(run_timed(shell, shell.node("--test").args(["--test-reporter=spec", "tests/unit/doc-links.test.js"])))
 }
 
 fn unit_tests(shell: &Shell) -> Result<Command> {
@@ -261,26 +277,27 @@ fn unit_tests(shell: &Shell) -> Result<Command> {
 
 /// The tests that need `gossip-lab` or `gossip-node` come last, so that the others run while those compile.
 fn browser(shell: &Shell) -> Result<Outcome> {
-    let simulated = browser_tests(shell, &["--grep-invert", "@real"]);
+    let simulated = browser_tests(shell, &["--grep-invert", "@real"], &[]);
     let stopwatch = ["--test-reporter=spec", "tests/questions/stopwatch.test.js"];
     let real = native::build_binaries(shell)
         .and_then(|()| run_timed(shell, shell.node("--test").args(stopwatch)))
-        .and_then(|()| browser_tests(shell, &["--grep", "@real", "--output", "test-results/real"]));
+        .and_then(|()| browser_tests(shell, &["--grep", "@real", "--output", "test-results/real"], &[]));
     Ok(Outcome::PassedExcept(simulated?.into_iter().chain(real?).collect()))
 }
 
 /// Whether the page opens, as modules and from disk.
 fn browser_quick(shell: &Shell) -> Result<Outcome> {
-    browser_tests(shell, &["opens"]).map(Outcome::PassedExcept)
+    browser_tests(shell, &["opens"], &[]).map(Outcome::PassedExcept)
 }
 
 /// Returns the tests that were skipped.
-fn browser_tests(shell: &Shell, filters: &[&str]) -> Result<Vec<Exception>> {
+fn browser_tests(shell: &Shell, filters: &[&str], env: &[(&str, &str)]) -> Result<Vec<Exception>> {
     tools::page_packages(shell)?;
     let mut command = shell.node("node_modules/@playwright/test/cli.js");
     if let Some(chromium) = browsers::headless_chromium(shell)? {
         command.env("CHROMIUM", chromium);
     }
+    command.envs(env.iter().copied());
     let file = shell.root.join("test-results/exceptions.tsv");
     run_timed(shell, command.arg("test").args(filters).env("TEST_EXCEPTIONS_FILE", &file))?;
     let text = std::fs::read_to_string(&file).map_err(tools::at(&file))?;

@@ -55,11 +55,13 @@ pub fn test_all(shell: &Shell) -> Result<Outcome> {
     Ok(Outcome::PassedExcept(skipped.map(|test| Exception { status: "skipped".into(), test }).collect()))
 }
 
-/// Runs the contract of the changed protocols, the changed tests, the TCP model's tests, the short runs of
-/// `stories.md`, the golden digests, the source checks and the unit tests.
+/// Runs the contract and the system tests of the changed protocols, the changed tests, the TCP model's tests, the
+/// snapshots of runs and listings, the golden digests, the source checks and the unit tests.
 pub fn test_quick(shell: &Shell, changes: &Changes) -> Result {
     let names = Vec::from_iter(changes.protocols.iter().map(String::as_str)).join(",");
-    let mut engine = cargo_test(shell, &["--test", "engine", "--", "contract::", "tcp::", "stories::"]);
+    let mut engine = cargo_test(shell, &["--test", "engine", "--"]);
+    engine.args(["contract::", "tcp::", "stories::", "listings::snapshots::"]);
+    engine.args(changes.protocols.iter().map(|name| format!("systems::{name}::")));
     println!("Checking the contract of: {}", if names.is_empty() { "every protocol" } else { &names });
     let results = [
         run_timed(shell, engine.args(&changes.tests).env("PROTOCOLS", &names)),

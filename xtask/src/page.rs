@@ -4,6 +4,7 @@ use crate::shell::{Result, Shell, run};
 use crate::{browsers, native, source_hash, tools};
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::time::SystemTime;
 
 /// The page as a folder: opens from a double click once built.
 pub const INDEX: &str = "index.html";
@@ -14,6 +15,7 @@ const KEPT_FILES: [&str; 2] = [COMMITTED_PAGE, "built.js"];
 const COMMITTED_PAGE: &str = "gossip-workshop.html";
 /// The engine.
 pub const WASM: &str = "pkg/gossip_workshop_bg.wasm";
+const ENGINE_SOURCES: [&str; 5] = ["Cargo.lock", "Cargo.toml", "python/Cargo.toml", "python/src", "src"];
 
 /// Makes `pkg/` and `www/dist/`. Node comes first: to learn after minutes of compiling that it is missing would be sad.
 pub fn build(shell: &Shell) -> Result {
@@ -23,6 +25,19 @@ pub fn build(shell: &Shell) -> Result {
     let hash = source_hash::compute(&shell.root)?;
     run(wasm_command(shell, "wasm-pack").args(["build", "--mode", "no-install"]))?;
     run(shell.node("scripts/bundle.mjs").env("SOURCE_HASH", hash))
+}
+
+/// Returns whether `pkg/` is newer than the engine's sources. Like Cargo, it goes by modification times.
+pub fn is_engine_current(shell: &Shell) -> bool {
+    let built = last_modified(&shell.root.join(WASM));
+    ENGINE_SOURCES.iter().all(|source| last_modified(&shell.root.join(source)) < built)
+}
+
+/// Returns when the newest file at or below `path` was written.
+fn last_modified(path: &Path) -> Option<SystemTime> {
+    let Ok(entries) = path.read_dir() else { return path.metadata().ok()?.modified().ok() };
+    let sources = entries.flatten().filter(|entry| !tools::is_desktop_file(&entry.file_name().to_string_lossy()));
+    sources.filter_map(|entry| last_modified(&entry.path())).max()
 }
 
 /// Fails unless the committed page was built from the current sources.
