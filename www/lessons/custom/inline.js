@@ -1,9 +1,10 @@
 /** Turns the Markdown of one paragraph into styled spans. Only the lexer is used, so no HTML is ever produced. */
 import { Lexer } from '../../vendor/marked-18.4.2.js';
 import { words } from '../../words/words.js';
+import { formula } from './formula.js';
 import { closest, unknown } from './lesson-error.js';
 import { METRICS } from './metrics.js';
-import { entity, escaped, formula, LINE_BREAK, script } from './symbols.js';
+import { entity, escaped, LINE_BREAK, script } from './symbols.js';
 import { FRAGMENT, MAX_MARKUP_LENGTH, UNDERLINE } from './syntax.js';
 import { withoutToolMarkup } from './tool-markup.js';
 
@@ -205,7 +206,7 @@ class Reader {
     const single = typed.startsWith('\\\\') ? tex.replaceAll('\\\\', '\\') : tex;
     const text = formula(single, (command) => this.#report(command, words.lessonWarnings.tex(command)));
     const placed = typed.startsWith('$$') ? LINE_BREAK + text + LINE_BREAK : text;
-    return escaped(placed).replace(/\{(\w*)/g, (typed, name) =>
+    return escaped(placed).replace(/\{(?!\u2060)(\w*)/g, (typed, name) =>
       Object.hasOwn(METRICS, name) ? typed : literal(typed),
     );
   }

@@ -10,6 +10,7 @@ import { EnclosedReader } from './enclosed.js';
 import { firstValue, isYaml } from './front-matter.js';
 import { HiddenSpans } from './hidden-spans.js';
 import { closest, unknown } from './lesson-error.js';
+import { unwrapRemarkClasses } from './remark-class.js';
 import { prepareLine, rewritten } from './rewrite.js';
 import { hidesSlide, propertyBlock } from './slidev.js';
 import * as syntax from './syntax.js';
@@ -119,6 +120,7 @@ class Scanner extends Cursor {
     if (!this.dialect.isLegacy) this.#readHiddenSpans();
     if (this.lines[this.index].length > syntax.MAX_MARKUP_LENGTH) return this.#readText(this.lines[this.index]);
     const isRewritten = !this.#note && !this.dialect.isLegacy;
+    if (isRewritten && this.dialect.name === 'remark') unwrapRemarkClasses(this);
     const text = this.#withHeading(isRewritten ? rewritten(this.lines[this.index], this) : this.lines[this.index]);
     this.lines[this.index] = text;
     if (!text.trim()) return this.#addToNote('');

@@ -1,0 +1,52 @@
+// Formulas and remark's classes come out as their author wrote them.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { words } from '../../www/words/words.js';
+import { load, projected } from '../lessons/load.js';
+
+const { raw } = String;
+const slide = (body) => load(`---\ndialect: remark\n---\n# Title\n\n---\n\n# A\n\n${body}\n`);
+const lastStep = (track) => projected(track).at(-1);
+const warnings = (track) => track.lesson.warnings.map(({ text }) => text);
+
+test('a deck on failure detectors keeps its notation', async () => {
+  const track = await load(readFileSync(new URL('../lessons/cases/detector-notation.md', import.meta.url), 'utf8'));
+  assert.deepEqual(lastStep(track).split(' | '), [
+    'The class ◇P',
+    '• The suspects are S = {a, b}.',
+    '• Node i keeps Hᵢ, and node p keeps Hₚ.',
+    '• Name one run that fools it.',
+    '• Name one that does not.',
+  ]);
+});
+
+test('no character of a formula vanishes', async () => {
+  for (const [tex, expected, unknown] of [
+    [raw`\{a\} \cup \\{b\\} \cup {c, d}`, '{a} ∪ {b} ∪ {c, d}'],
+    [raw`\{informed\}`, '{informed}'],
+    [raw`\Diamond \mathcal{S}, \Box p`, '◇S, □p'],
+    [raw`\text{a, b} = 1{,}000`, 'a, b = 1,000'],
+    [raw`\textcolor{red}{x} &lt; \|y\|`, 'x < ‖y‖'],
+    [raw`\begin{pmatrix}1 & 2\end{pmatrix}`, '(1 2)'],
+    ['T_{max} + H_q', 'Tₘₐₓ + H_q'],
+    ['a & {b^', 'a & {b^'],
+    [raw`a \textbackslash b`, raw`a \textbackslash b`, raw`\textbackslash`],
+    [raw`\overset{a}{b}`, raw`\overset{a}{b}`, raw`\overset`],
+  ]) {
+    const track = await slide(`- $${tex}$\n- End`);
+    assert.equal(lastStep(track), `A | • ${expected} | • End`);
+    const texWarnings = warnings(track).filter((text) => text.includes('LaTeX'));
+    assert.deepEqual(texWarnings, unknown ? [words.lessonWarnings.tex(unknown)] : [], tex);
+  }
+});
+
+test('a class around a list is removed, wherever its brackets are', async () => {
+  const list = '- `a]` in $[0, 1)$\n- b[1]';
+  for (const body of [`.x[${list}]`, `.x[\n${list}]`, `.x[${list}\n]`, `.x.y[.z[${list}]]`, `.x[\n.z[${list}]\n]`]) {
+    assert.equal(lastStep(await slide(body)), 'A | • a] in [0, 1) | • b[1]', body);
+  }
+  for (const body of ['.hidden[- Secret\n- Secret]', '.x[.hidden[- Secret\n- Secret]]']) {
+    assert.doesNotMatch(String(projected(await slide(body))), /Secret/, body);
+  }
+});

@@ -1,0 +1,124 @@
+/** Writes simple TeX formulas as plain Unicode text. Whatever has no plain form stays as typed. */
+import { METRICS } from './metrics.js';
+import { entity, grouped, LINE_BREAK, named, SYMBOLS, script } from './symbols.js';
+
+const MARKS = named('hat,widehat \u0302 bar,overline \u0304 tilde \u0303 dot \u0307 vec \u20d7');
+const FUNCTION = /^(log|ln|lg|exp|min|max|lim|Pr|mod|bmod|sin|cos)$/;
+/** Commands that change only the font or the spacing of their argument. */
+const FONT = /^(text|(text|math)(rm|bf|it|sf|tt|sc|sl|up|normal|cal|bb|frak|scr|op|rel|bin)|operatorname|boldsymbol)$/;
+/** Commands without an argument that change only the font, the size or the spacing. */
+const STYLE = /^(left|right|[bB]igg?[lr]?|(display|text)style|q?quad|bf|rm|limits|nonumber)$/;
+/** The brackets that an environment draws around its content. */
+const BRACKETS = new Map(
+  Object.entries({ cases: '{', pmatrix: '()', bmatrix: '[]', Bmatrix: '{}', vmatrix: '||', Vmatrix: '‖‖' }),
+);
+const TOKEN = new RegExp(`(?<![\\w}^])\\{(?:${Object.keys(METRICS).join('|')})\\}|\\\\[a-z]+|\\\\?.`, 'gisu');
+/** The invisible word joiner keeps a set such as {informed} from being read as a metric. */
+const OPEN_BRACE = '{\u2060';
+
+class Formula {
+  /** @type {string[]} */
+  #tokens;
+  /** Whether `&` separates columns. */
+  #isAligned;
+  #onUnknown;
+
+  /**
+   * @param {string} tex
+   * @param {(command: string) => void} onUnknown
+   */
+  constructor(tex, onUnknown) {
+    this.#tokens = tex.match(TOKEN) ?? [];
+    this.#isAligned = /\\begin|\\\\|&\s*=/.test(tex);
+    this.#onUnknown = onUnknown;
+  }
+
+  /** @param {string} [end] The token before which to stop. */
+  read(end) {
+    let text = '';
+    while (this.#tokens.length > 0 && this.#tokens[0] !== end) text += this.#term();
+    return text;
+  }
+
+  /**
+   * Consumes the next token if it is this one.
+   * @param {string} token
+   */
+  #accept(token) {
+    return this.#tokens[0] === token && Boolean(this.#tokens.shift());
+  }
+
+  /**
+   * Reads the rest of a group. One that is never closed keeps its brace.
+   * @param {(text: string) => boolean} keepsBraces
+   */
+  #group(keepsBraces) {
+    const text = this.read('}');
+    if (!this.#accept('}')) return OPEN_BRACE + text;
+    return keepsBraces(text) ? `${OPEN_BRACE}${text}}` : text;
+  }
+
+  #argument() {
+    while (this.#tokens[0] === ' ') this.#tokens.shift();
+    return this.#accept('{') ? this.#group(() => false) : this.#term();
+  }
+
+  /** @returns {string} */
+  #term() {
+    const token = this.#tokens.shift() ?? '';
+    if (token === '{') {
+      // Bare braces around a list are a set, unless they only limit a style.
+      const isStyled = /^\\(bf|rm|color|\w+style)$/.test(this.#tokens[0]);
+      return this.#group((text) => !isStyled && /.,./.test(text));
+    }
+    if (token === '^' || token === '_') return script(token, this.#argument()) || token;
+    if (token === '~' || (token === '&' && this.#isAligned)) return ' ';
+    return token.startsWith('\\') ? this.#command(token.slice(1)) : token;
+  }
+
+  /** @param {string} name */
+  #command(name) {
+    const [next = ''] = this.#tokens;
+    if (/^[dt]?frac$/.test(name)) return `${grouped(this.#argument())}/${grouped(this.#argument())}`;
+    if (name === 'sqrt' && next !== '[') return `√${grouped(this.#argument())}`;
+    if (FUNCTION.test(name)) return `\t${name}${next === '{' || next.startsWith('\\') ? '\t' : ''}`;
+    if (FONT.test(name)) return this.#argument();
+    if (STYLE.test(name)) return name.endsWith('quad') ? ' ' : '';
+    if (name === 'begin' || name === 'end') return BRACKETS.get(this.#argument())?.[name === 'end' ? 1 : 0] ?? '';
+    if (/^(label|(text)?color|[hv]space)$/.test(name)) {
+      this.#argument();
+      return name.endsWith('color') && this.#tokens[0] === '{' ? this.#argument() : '';
+    }
+    if (name === 'overline') return this.#argument().replace(/[\p{L}\p{N}]|.$/gu, `$&${MARKS.get(name)}`);
+    if (MARKS.has(name)) return this.#argument() + MARKS.get(name);
+    if (name === 'binom') return `C(${this.#argument()}, ${this.#argument()})`;
+    if (name === '\\') return LINE_BREAK;
+    if (name === '{') return OPEN_BRACE;
+    if (name === '|') return '‖';
+    if (/^[\W_]$/.test(name)) return /[,;:! ]/.test(name) ? ' ' : name;
+    return (name !== 'sqrt' && SYMBOLS.get(name)) || this.#unknown(`\\${name}`);
+  }
+
+  /** @param {string} command */
+  #unknown(command) {
+    this.#onUnknown(command);
+    let text = command === '\\sqrt' ? '√' : command;
+    while (this.#accept('{')) text += this.#group(() => true);
+    return text;
+  }
+}
+
+/**
+ * @param {string} typed
+ * @param {(command: string) => void} onUnknown Called for each command that has no plain form.
+ */
+export function formula(typed, onUnknown) {
+  // remark and reveal.js read a formula as Markdown first, so their authors double the backslash of a brace.
+  const hasDoubledBraces = /\\\\\{/.test(typed) && /\\\\\}|\\left\\\\\{/.test(typed);
+  const tex = (hasDoubledBraces ? typed.replace(/(?<!\\)\\(\\[{},;|])/g, '$1') : typed)
+    .replace(/(?<=\\\\)\[[\d.]+\w\w\]|\\(left|right)\./g, '')
+    .replace(/&(lt|gt|amp);/g, (all, name) => entity(name) ?? all);
+  const text = new Formula(tex, onUnknown).read();
+  // A tab stands beside a function's name, where a space is needed only between two letters or digits.
+  return text.replace(/(?<=[\p{L}\p{N}])\t+(?=[\p{L}\p{N}])/gu, ' ').replace(/\t|(?<=\{\u2060?|[◇□]) +| (?=\})/g, '');
+}
