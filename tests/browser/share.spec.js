@@ -171,6 +171,12 @@ test('the one-file page gives away a copy of itself with the run in it', async (
   await other.goto(pathToFileURL(copy).href);
   await expectCaption(other, patternOf(words.share.same));
   expect((await read(other)).digest).toBe(digest);
+
+  await other.close();
+  await openRun(page, 'nodes 5');
+  await dropFile(page, 'copy.html', await readFile(copy, 'utf8'));
+  await expectCaption(page, patternOf(words.share.same));
+  expect((await read(page)).digest).toBe(digest);
 });
 
 test('a run too long for a link says that it goes into a file', async ({ page }) => {

@@ -2,7 +2,7 @@
 import { droppedItems } from '../ui/dropped-files.js';
 import { readText } from '../ui/text.js';
 import { translated, words } from '../words/words.js';
-import { MAX_RECORDING_BYTES } from './link.js';
+import { MAX_RECORDING_BYTES, unpack } from './link.js';
 
 /** @typedef {'scenario' | 'lesson' | 'program' | 'challenge'} FileKind */
 /** @typedef {import('../ui/dropped-files.js').DroppedFile} OpenedFile */
@@ -44,6 +44,20 @@ const SIGNATURES = [
 export function kindOfFile(text, name) {
   const start = text.slice(0, SNIFFED_LENGTH);
   return SIGNATURES.find(([, matches]) => matches(start, name))?.[0];
+}
+
+/**
+ * Returns the scenario in a saved HTML copy of the page, or null for any other file. Throws if the copy holds something
+ * else, such as a lesson with its images.
+ * @param {string} text
+ */
+export async function scenarioInSavedPage(text) {
+  if (!/^\s*<!doctype html>/i.test(text)) return null;
+  const [, hash = ''] = /<html [^<>]*data-run="([\w=.&;%-]*)"/.exec(text) ?? [];
+  if (!hash && !text.includes('<title>Gossip Workshop</title>')) return null;
+  const scenario = await unpack(hash);
+  if (scenario === null) throw new Error(words.share.openDirectly);
+  return scenario;
 }
 
 function closeDialogs() {
@@ -151,7 +165,8 @@ export class FileOpener {
   async #read(file, expected, companions) {
     if (file.size > MAX_RECORDING_BYTES) return this.#refuse(words.share.longFile(file.name));
     try {
-      const text = await readText(file);
+      const content = await readText(file);
+      const text = (await scenarioInSavedPage(content)) ?? content;
       await this.handlers[kindOfFile(text, file.name) ?? expected]?.(text, file.name, companions);
     } catch (error) {
       this.#refuse(`${file.name}: ${translated(/** @type {Error} */ (error).message)}`);

@@ -28,6 +28,7 @@ export default {
     lessonTooLong: 'Das ist zu lang für einen Link. Speichere es als Datei.',
     noImages: 'Ein Link kann die Bilder dieser Lektion nicht enthalten. Speichere sie dafür als Datei.',
     noCode: 'Der Link ist zu lang für einen QR-Code.',
+    openDirectly: 'Das ist eine Kopie der Seite. Öffne die Datei direkt mit einem Doppelklick.',
     longFile: (/** @type {string} */ name) => `„${name}“ ist zu groß für einen Lauf.`,
     shape: 'Bedienung einschränken',
     show: 'Öffnen als',

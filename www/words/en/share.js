@@ -28,6 +28,7 @@ export default {
     lessonTooLong: 'This is too long for a link. Save it as a file instead.',
     noImages: 'A link cannot hold this lesson’s images. To include them, save it as a file.',
     noCode: 'The link is too long for a QR code.',
+    openDirectly: 'This is a copy of the page. Double-click the file to open it directly.',
     longFile: (/** @type {string} */ name) => `“${name}” is too large to open as a run.`,
     shape: 'Restrict controls',
     show: 'Open as',

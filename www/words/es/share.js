@@ -28,6 +28,7 @@ export default {
     lessonTooLong: 'Es demasiado largo para un enlace. Guárdalo como archivo.',
     noImages: 'Un enlace no puede llevar las imágenes de esta lección. Para incluirlas, guárdala como archivo.',
     noCode: 'El enlace es demasiado largo para un código QR.',
+    openDirectly: 'Es una copia de la página. Haz doble clic en el archivo para abrirlo directamente.',
     longFile: (/** @type {string} */ name) => `«${name}» es demasiado grande para una ejecución.`,
     shape: 'Limitar los controles',
     show: 'Abrir como',
