@@ -49,6 +49,19 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
   });
 });
 
+test('the opening ends only when every live node is repaired', async ({ page }) => {
+  const settings = 'gossip 6; protocol rumor; nodes 4; topology mesh; set stop sends; set k 7; set latency 700ms..900ms';
+  const faults = 'at 0s kill 3,4; at 0s inject 1 pizza; at 20s restart 3,4; at 20s partition 1-3 | 4';
+  await page.goto(linkTo(`${settings}; ${faults}; at 21s anti-entropy on`));
+  await hurry(page);
+  await expect(status(page)).toContainText(words.status.know(3, 4));
+  await page.waitForTimeout(1500);
+  await expect(page.locator('#onward')).toBeHidden();
+  await page.keyboard.press('x');
+  await expect(page.locator('#onward')).toBeVisible();
+  await expect(status(page)).toContainText(words.status.know(4, 4));
+});
+
 test('nothing is forced: every button works at any time, and the sentence answers', async ({ page }) => {
   await page.goto('index.html');
   await expect(status(page)).toContainText('round');

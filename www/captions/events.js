@@ -99,7 +99,7 @@ export class Events {
   }
 
   /** @param {LogLine} line @param {State} state */
-  #note({ kind, node, peer, message_kind: messageKind }, { nodes, told, telling, antiEntropy, replaces }) {
+  #note({ kind, node, peer, update, message_kind: messageKind }, { nodes, told, telling, antiEntropy, replaces }) {
     const say = words.story;
     switch (kind) {
       case 'command':
@@ -115,6 +115,7 @@ export class Events {
         return undefined;
       case 'repaired':
         if (antiEntropy === null) return undefined; // comparing is how this protocol spreads everything
+        if (replaces && update?.name !== told.at(-1)) return undefined; // the node is still stale
         this.#repairedAt = performance.now();
         return this.#happened(say.repaired(node, peer), Infinity);
       case 'redundant':

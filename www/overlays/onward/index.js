@@ -1,4 +1,4 @@
-/** The end of the opening exercise: once the first repair is done, three ways on appear above the buttons. */
+/** The end of the opening exercise: once every live node is repaired, three ways on appear above the buttons. */
 import { followHash } from '../../session/address.js';
 import { allows } from '../../session/allowed.js';
 import { el } from '../../ui/dom.js';
@@ -35,15 +35,24 @@ function goOn({ gate, run, scene }) {
  * Replaces all messages with the one that repaired a node.
  * @param {CanvasRenderingContext2D} context
  * @param {import('../../stage/scene.js').Scene} scene
- * @param {number} from
- * @param {number} to
+ * @param {import('../../engine/types.js').LogLine} repair
  */
-function drawRepair(context, scene, from, to) {
+function drawRepair(context, scene, { peer, node, update }) {
   context.clearRect(0, 0, scene.size.width, scene.size.height);
   scene.labels.length = 0;
   scene.drawn.clear();
-  const path = pathBetween(scene.layout, from - 1, to - 1);
-  drawArrow(context, scene, { path, share: 1, variant: 'news', key: 'repair', label: scene.frame.watched_name ?? '' });
+  const path = pathBetween(scene.layout, peer - 1, node - 1);
+  drawArrow(context, scene, { path, share: 1, variant: 'news', key: 'repair', label: update?.name ?? '' });
+}
+
+/**
+ * Returns whether every live node has the newest value, and anti-entropy brought it to at least one.
+ * @param {App} app
+ */
+function isClusterRepaired({ journal, run }) {
+  const { knows, up, watched_name: newest } = run.shown;
+  const repair = journal.lines.findLast(({ kind }) => kind === 'repaired');
+  return repair !== undefined && repair.update?.name === newest && knows === up;
 }
 
 /** @param {App} app */
@@ -79,7 +88,7 @@ export default (app) => {
   const drawPair = (context, scene) => {
     const isThere = scene.run === app.run && scene.clock === stoppedAt?.clock && app.run.acts === stoppedAt.acts;
     const last = isThere && !app.run.playing && app.journal.lines.findLast(({ kind }) => kind === 'repaired');
-    if (last) drawRepair(context, scene, last.peer, last.node);
+    if (last) drawRepair(context, scene, last);
   };
 
   return {
@@ -107,8 +116,8 @@ export default (app) => {
     remember: () => ({ isOnwardDone: repaired === 'done' }),
     recall: ({ isOnwardDone }) => isOnwardDone && leave(),
     paint() {
-      const { scene, journal, run } = app;
-      const isRepaired = app.isOpening && scene !== null && journal.lines.some(({ kind }) => kind === 'repaired');
+      const { scene, run } = app;
+      const isRepaired = app.isOpening && scene !== null && isClusterRepaired(app);
       if (!isRepaired && isShown()) repaired = 'not yet';
       if (isRepaired && repaired === 'not yet') repaired = performance.now();
       if (isShown() !== !host.hidden) show(isShown());
