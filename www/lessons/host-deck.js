@@ -116,6 +116,7 @@ export class HostDeck {
     }
     event.preventDefault();
     event.stopImmediatePropagation();
+    if (event.repeat) return;
     if (isRemote) this.#press(key);
     else send({ key }); // The host blanks the whole screen.
   }

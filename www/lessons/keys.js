@@ -8,13 +8,14 @@ const LETTERS = 'abcde';
  * @param {import('../ui/keys.js').KeyPress} event
  * @param {boolean} isFreePlay Whether the lesson is only on offer, beside another run.
  */
-export function pressKey(lessons, { key, target }, isFreePlay) {
+export function pressKey(lessons, { key, repeat, target }, isFreePlay) {
   const { track } = lessons;
   if (track && key === 'PageDown' && isFreePlay) {
     lessons.next();
     return true;
   }
   if (!track || track.strayed) return false;
+  if (repeat) return true; // A held arrow key moves one step.
   if (key === 'Enter' && /** @type {HTMLElement} */ (target).closest('button, a, summary')) return false;
   const isDigit = /^[1-9]$/.test(key);
   const place = isDigit ? Number(key) - 1 : LETTERS.indexOf(key.toLowerCase());

@@ -50,9 +50,10 @@ export function startSpeakerWindow() {
   addEventListener('keydown', (event) => {
     const { key, code, shiftKey, ctrlKey, metaKey, altKey } = event;
     const pressesButton = (key === 'Enter' || key === ' ') && document.activeElement?.matches('button');
+    if (pressesButton && key === 'Enter' && event.repeat) event.preventDefault();
     if (ctrlKey || metaKey || altKey || key === 'Tab' || key === 'F11' || pressesButton) return;
     event.preventDefault();
-    send({ press: { key, code, shiftKey } });
+    if (!event.repeat) send({ press: { key, code, shiftKey } });
   });
   addEventListener('mousedown', keepFocus);
   send({});

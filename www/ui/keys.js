@@ -1,7 +1,7 @@
 /** Keys lead to the same actions as buttons do; the table says which. */
 
 /** @import { App } from '../app.js' */
-/** @typedef {{ key: string, shiftKey: boolean, target: EventTarget | null }} KeyPress */
+/** @typedef {{ key: string, shiftKey: boolean, repeat?: boolean, target: EventTarget | null }} KeyPress */
 
 /**
  * While a class is watching, these keys of presenters' remotes act as the page keys.
@@ -9,11 +9,29 @@
  */
 const REMOTE_KEYS = { ArrowDown: 'PageDown', ArrowUp: 'PageUp' };
 
+/** The keys that single-step. Any other shortcut acts once, however long it is held. */
+const REPEATING_KEYS = ['ArrowLeft', 'ArrowRight'];
+
 /** @param {App} app */
 export function listen(app) {
+  /** The shortcut that is down. Its repeats must not scroll the page, or type into a field that it opened. */
+  let heldKey = '';
+  /** @param {KeyboardEvent} event */
+  const dropRepeat = (event) => {
+    if (!event.repeat) heldKey = '';
+    // Browsers click a focused button again for each repeat of Enter.
+    const clicks = event.key === 'Enter' && !(event.target instanceof HTMLTextAreaElement);
+    if (!event.repeat || !(clicks || event.key === heldKey)) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  addEventListener('keydown', dropRepeat, { capture: true });
   addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
-    if (handle(app, event)) event.preventDefault();
+    const mayRepeat = REPEATING_KEYS.includes(event.key) && !app.session.modes.has('dark');
+    if ((event.repeat && !mayRepeat) || !handle(app, event)) return;
+    event.preventDefault();
+    if (!mayRepeat) heldKey = event.key;
   });
 }
 
@@ -39,7 +57,7 @@ function handle(app, event) {
   const key = hasAudience && !keepsArrows ? (REMOTE_KEYS[typed] ?? typed) : typed;
   if (wants(target, key)) return false;
   if (hasAudience && key === '.') return press('blank');
-  if (app.offer({ key, shiftKey: event.shiftKey, target })) return true;
+  if (app.offer({ key, shiftKey: event.shiftKey, repeat: event.repeat, target })) return true;
   return press(hasAudience && /^b$/i.test(key) ? 'blank' : actionOf(key));
 }
 

@@ -43,9 +43,10 @@ const hostScript = ({ shown, speakerKeys }) => `
   const codes = { PageUp: 33, PageDown: 34, ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40, ' ': 32 };
   let ready, was, passesKeys;
   const shown = () => ${shown}, send = (m) => f.contentWindow?.postMessage({ gossipWorkshop: m }, '*');
-  const take = (key) => {
+  const take = (key, repeat) => {
     if (!ready || !shown() || !codes[key] || document.querySelector('.reveal.overview, .reveal.paused')) return false;
-    send({ key }); return true;
+    if (!repeat) send({ key });
+    return true;
   };
   f.tell = () => {
     was = shown();${speakerKeys}
@@ -62,7 +63,7 @@ const hostScript = ({ shown, speakerKeys }) => `
   });
   window.addEventListener('keydown', (e) => {
     if (!e.isTrusted || e.shiftKey || e.altKey || e.ctrlKey || e.metaKey || e.target.closest('input, textarea')) return;
-    if (take(e.key)) { e.preventDefault(); e.stopImmediatePropagation(); }
+    if (take(e.key, e.repeat)) { e.preventDefault(); e.stopImmediatePropagation(); }
   }, true);
   f.tell();`;
 

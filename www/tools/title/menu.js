@@ -116,6 +116,7 @@ export class Menu {
     const key = (this.#isByRemote && REMOTE_KEYS[event.key]) || event.key;
     const movesCaret = target instanceof HTMLInputElement && (key === 'ArrowLeft' || key === 'ArrowRight');
     if (event.ctrlKey || event.metaKey || event.altKey || movesCaret) return;
+    if (event.repeat && key.startsWith('Page')) return event.preventDefault();
     if (key === 'PageDown') target.closest('button')?.click();
     else if (Object.hasOwn(MOVES, key)) {
       const stops = this.#stops;
