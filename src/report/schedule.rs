@@ -36,6 +36,8 @@ pub enum Schedule {
     CrashWriteRestart,
     /// Crash a node, write, restart it, then read through it.
     CrashWriteRestartRead,
+    /// Cut off a minority, write and read on both sides at once, and heal a few seconds later.
+    BriefPartition,
 }
 
 /// How many nodes the fault of a [`Schedule`] hits.

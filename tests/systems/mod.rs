@@ -15,6 +15,7 @@ mod memberlist_real;
 mod redis;
 mod redis_large;
 mod riak;
+mod riak_requests;
 mod serf;
 mod serf_real;
 mod store_faults;

@@ -160,7 +160,7 @@ test('a shorter timeout costs false alarms, or says why it does not', () => {
   assert.equal(whatIf('protocol heartbeat; set loss 70%', 'timeout', '2s')['believed-dead'].verdict, 'more');
 });
 
-test('a smaller quorum gives stale reads, and fewer failed requests', () => {
+test('a smaller quorum gives stale reads, and fewer failed requests unless it counts vnodes', () => {
   for (const [protocol, name, value] of [
     ['dynamo', 'r', '1'],
     ['dynamo', 'w', '1'],
@@ -170,7 +170,7 @@ test('a smaller quorum gives stale reads, and fewer failed requests', () => {
   ]) {
     const found = whatIf(`protocol ${protocol}; nodes 8`, name, value);
     const verdicts = [found['stale-reads'].verdict, found['failed-requests'].verdict];
-    assert.deepEqual(verdicts, ['more', 'less'], `${protocol} ${name}`);
+    assert.deepEqual(verdicts, ['more', protocol === 'riak' ? 'same' : 'less'], `${protocol} ${name}`);
   }
 });
 

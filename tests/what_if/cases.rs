@@ -27,13 +27,22 @@ fn one_copy_loses_to_three_when_a_node_crashes() {
 #[test]
 fn riak_is_not_credited_with_overlapping_quorums() {
     let offered = case("offer-riak-overlap", "r=3");
-    assert!(comparison(&offered, "stale-reads")["before"]["value"].as_f64().unwrap() > 0.0);
+    assert_ne!(comparison(&offered, "stale-reads")["reason"], "quorums-overlap");
     let healthy = answer("--protocol riak --nodes 6 --set loss=1% --change r=3 --runs 8");
     assert_eq!(comparison(&healthy, "stale-reads")["reason"], "sloppy-quorum");
     // Both halves have enough fallbacks for any quorum.
     let split = case("textbook-riak-sloppy", "r=3 --runs 8");
     assert!(comparison(&split, "stale-reads")["after"]["value"].as_f64().unwrap() > 0.5);
     assert_eq!(comparison(&split, "failed-requests")["after"]["value"], 0.0);
+}
+
+/// `riak_core_apl.erl` puts several fallback vnodes on one node.
+#[test]
+fn riak_fails_no_request_because_a_side_has_fewer_nodes_than_w() {
+    for commands in ["", "--at '1s partition 1-2 | 3-6' --at '90s put all' --at '95s get all'"] {
+        let answer = case("riak-w3-false-cost", &format!("w=3 --runs 8 {commands}"));
+        assert_eq!(comparison(&answer, "failed-requests")["after"]["value"], 0.0);
+    }
 }
 
 #[test]

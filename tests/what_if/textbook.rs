@@ -95,8 +95,8 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("riak", "n-val=1", "+stale-reads -messages", RIAK),
     ("riak", "n-val=2", "+stale-reads -messages", RIAK),
     ("riak", "n-val=4", "-stale-reads +messages", RIAK),
-    ("riak", "r=1", "+stale-reads -failed-requests -request-latency", RIAK),
-    ("riak", "w=3", "-stale-reads +failed-requests +request-latency", RIAK),
+    ("riak", "r=1", "+stale-reads -request-latency", RIAK),
+    ("riak", "w=3", "-stale-reads +request-latency", RIAK),
     ("riak", "handoff-outbound=false", "+out-of-date-time ~messages", RIAK),
 ];
 

@@ -1445,7 +1445,7 @@ export type Sample = {
   results: Array<Measured>, };
 
 /** An experiment that “What if” can offer. `docs/what-if.md` describes each. */
-export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read";
+export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition";
 
 /** What to measure, and for how long. Use the same scope for both sides of a comparison. */
 export type Scope = {

@@ -73,7 +73,8 @@ pub enum Message {
     Compare(u64),
     /// What one has, and whether it asks for the rest.
     Metadata(Rc<(Vec<Told>, bool)>),
-    Task(u32, Rc<Task>),
+    /// A forwarded put, with the node at which its client waits.
+    Task(u32, NodeId, Rc<Task>),
     Outcome(u32, Rc<Outcome>),
     Read(u32, Rc<str>),
     Found(u32, Rc<Siblings>),
@@ -85,6 +86,11 @@ pub enum Message {
     Taken(usize),
     /// A step in comparing a partition.
     Compared(usize, Rc<Comparison>),
+    /// Asks whether a vnode can coordinate a put.
+    CheckMailbox(u32),
+    MailboxOk(u32),
+    /// The sender now coordinates a forwarded put.
+    Accepted(u32),
 }
 
 /// The kinds of message; [`Wire::kind`] is a position here.
@@ -132,7 +138,9 @@ impl Message {
             Self::Prune(_) => (8, 2 * WORD),
             Self::Compare(_) => (9, 2 * WORD),
             Self::Metadata(told) => (9, WORD + told.0.len() as u32 * (NAME_BYTES + CLOCK + 100)),
-            Self::Task(_, task) => (10, 2 * WORD + text(&task.key) + task.context.size() as u32),
+            Self::CheckMailbox(_) => (10, 2 * WORD),
+            Self::MailboxOk(_) | Self::Accepted(_) => (13, 2 * WORD),
+            Self::Task(.., task) => (10, 2 * WORD + text(&task.key) + task.context.size() as u32),
             Self::Read(_, key) => (11, 2 * WORD + text(key)),
             Self::Write(_, _, entry) => (12, 3 * WORD + entry_bytes(std::slice::from_ref(entry))),
             Self::Outcome(_, outcome) => (13, WORD + outcome.read.size() as u32),

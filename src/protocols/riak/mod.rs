@@ -14,23 +14,25 @@
 //! | [`claimant`], [`claim`] | `riak_core_claimant` | who owns what |
 //! | [`broadcast`] | `riak_core_broadcast` | metadata by broadcast trees |
 //! | [`watcher`] | `riak_core_node_watcher`, `dist_util` | who is up |
-//! | [`requests`] | `riak_kv_get_fsm`, `riak_kv_put_fsm` | reads and writes |
+//! | [`requests`], [`forward`], [`preflist`] | `riak_kv_get_fsm`, `riak_kv_put_fsm` | reads and writes |
 //! | [`handoff`] | `riak_core_vnode_manager`, `riak_kv_entropy_manager` | how keys get where they belong |
 //! | [`orders`] | `riak admin cluster` | what people order |
 //!
-//! Left out: replacing one node by another in one step, resizing the ring, strong consistency, and two copies on one node, as small clusters may have
-//! them. Values that were written at once stay side by side, as in buckets of any type. `restart … empty` stands for a node that has lost its data
+//! Left out: replacing one node by another in one step, resizing the ring, strong consistency, and two primaries on one node in a cluster of N
+//! nodes or more. Values that were written at once stay side by side, as in buckets of any type. `restart … empty` stands for a node that has lost its data
 //! and got its ring back from a backup.
 
 mod broadcast;
 mod claim;
 mod claimant;
+mod forward;
 mod gossip;
 mod handoff;
 mod knobs;
 mod listing;
 mod message;
 mod orders;
+mod preflist;
 mod report;
 mod requests;
 mod ring;
@@ -113,6 +115,8 @@ pub struct Node {
     epochs: u32,
     asked: u32,
     jobs: Vec<Job>,
+    /// The puts that no coordinator has accepted yet, by request.
+    forwards: BTreeMap<u32, forward::Forward>,
     /// Clients that wait here, and what those before have read.
     waiting: Vec<(u32, Rc<Task>)>,
     clients: Vec<(Rc<str>, VersionVector)>,
@@ -192,6 +196,7 @@ impl Protocol for Riak {
             epochs: 0,
             asked: 0,
             jobs: Vec::new(),
+            forwards: BTreeMap::new(),
             waiting: Vec::new(),
             clients: Vec::new(),
             requests: RequestLog::default(),
@@ -249,7 +254,10 @@ impl Protocol for Riak {
             Timer::Exchange => self.exchange(node, ctx),
             Timer::Manage => self.manage(node, ctx),
             Timer::Entropy => self.compare_keys(node, ctx),
-            Timer::Timeout(number) => self.time_out(node, ctx, number),
+            Timer::Timeout(number) => {
+                self.forward_timed_out(node, ctx, number);
+                self.time_out(node, ctx, number);
+            }
         }
     }
 
@@ -431,7 +439,10 @@ impl Riak {
     /// What has to do with what clients store.
     fn hear_of_keys(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         match message {
-            Message::Task(errand, task) => self.take_on(node, ctx, from, *errand, task),
+            Message::CheckMailbox(errand) => node.tell(ctx, from, Message::MailboxOk(*errand)),
+            Message::MailboxOk(errand) => self.forward_put(node, ctx, *errand, Some(from)),
+            Message::Task(errand, origin, task) => self.receive_put(node, ctx, from, *origin, *errand, task),
+            Message::Accepted(errand) => _ = node.forwards.remove(errand),
             Message::Outcome(errand, outcome) => self.finish(node, ctx, *errand, outcome),
             Message::Read(job, key) => {
                 node.touch_fallbacks(ctx, key);

@@ -12,19 +12,31 @@ use crate::kit::table::Keys;
 use crate::kit::views::Views;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
+use crate::report::{Cap, Impact, Measure, Trend, Victims};
 use crate::report::{
     Card, ClientRequest, Clients, Fact, Intent, Item, Merkle, Placement, Quorums, Row, Schedule, Section, TradeOff,
     common, short_hash,
 };
 use crate::time::Duration;
 
+/// Declares R or W. Once a partition is noticed, fallback vnodes meet any quorum, so its size matters only until then.
+const fn quorum(setting: &'static str) -> TradeOff {
+    const IMPACTS: &[Impact] = &[
+        Impact::gain(Measure::StaleReads, Trend::Falls),
+        Impact::cost(Measure::RequestLatency, Trend::Rises),
+        Impact::cost(Measure::FailedRequests, Trend::Varies),
+    ];
+    let trade_off = TradeOff::new(setting, IMPACTS).capped_at(Cap::Setting("n-val"));
+    trade_off.under(Schedule::BriefPartition).hitting(Victims::SmallerValue)
+}
+
 const TRADE_OFFS: &[TradeOff] = &[
     common::REQUEST_NODES,
     common::REQUEST_LOSS,
     common::REQUEST_LATENCY,
     common::sloppy_replicas("n-val"),
-    common::sloppy_quorum("r", "n-val"),
-    common::sloppy_quorum("w", "n-val"),
+    quorum("r"),
+    quorum("w"),
     TradeOff::new("handoff-outbound", common::REPAIR).under(Schedule::CrashWriteRestart),
     common::SPREAD_NODES,
     common::SPREAD_LOSS,
@@ -64,7 +76,10 @@ impl Reporter<Self> for Riak {
             Message::Compare(hash) => Card::new([Row::detail("Hash", short_hash(*hash))]),
             Message::Metadata(told) if told.0.is_empty() => Card::titled("No updates."),
             Message::Metadata(told) => cards::updates(&told.0, Keys::ONE),
-            Message::Task(_, task) => {
+            Message::CheckMailbox(_) => Card::titled("Can you coordinate a write?"),
+            Message::MailboxOk(_) => Card::titled("I can coordinate it."),
+            Message::Accepted(_) => Card::titled("I am coordinating it."),
+            Message::Task(.., task) => {
                 cards::key(&task.key).with(task.value.map(|value| Row::new("Value", cards::shop_items(value))))
             }
             Message::Outcome(_, outcome) => cards::read_result(&outcome.read),
@@ -113,7 +128,7 @@ impl Reporter<Self> for Riak {
     }
 
     fn quorums(&self) -> Option<Quorums> {
-        Some(Quorums::new(self.config.reads, self.config.writes, true))
+        Some(Quorums::new(1, 1, true))
     }
 
     fn suspicion_timeout(&self) -> Duration {

@@ -1,14 +1,11 @@
-//! Reads and writes (`riak_kv: riak_kv_get_fsm.erl`, `riak_kv_put_fsm.erl`). Whoever is asked sends a read to the first N on the way around the ring
-//! that are up, and answers when R have. A write begins at one of these, which counts it, and is done when W have it. Nobody is asked in place
-//! of who does not answer: then the client waits for a minute, in vain.
+//! Reads and writes (`riak_kv: riak_kv_get_fsm.erl`, `riak_kv_put_fsm.erl`). The coordinator asks the key's N vnodes,
+//! and answers when R or W of them have. A silent vnode is not replaced, so the request may time out after a minute.
 
 use super::message::{Message, Outcome, Task};
-use super::watcher::is_up;
 use super::{Ctx, Node, Riak, Timer};
 use crate::kit::Merge;
 use crate::kit::Stored;
-use crate::kit::quorum::Quorum;
-use crate::kit::ring::place;
+use crate::kit::quorum::Keeper;
 use crate::kit::shop;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::Entry;
@@ -27,11 +24,13 @@ pub struct Job {
     client: NodeId,
     errand: u32,
     task: Rc<Task>,
-    quorum: Quorum,
-    asked: usize,
+    /// How many more answers the client waits for.
+    needed: usize,
+    /// The vnodes that have not answered.
+    pending: Vec<Keeper>,
     /// All that was read, and who had what of it.
     read: Siblings,
-    seen: Vec<(NodeId, u64)>,
+    seen: Vec<(Keeper, u64)>,
     is_done: bool,
 }
 
@@ -85,35 +84,31 @@ impl Riak {
         node.requests.begin(errand, &task.key, value, ctx.steady);
         node.waiting.push((errand, task.clone()));
         ctx.set_timer(TIMEOUT, Timer::Timeout(errand));
-        self.send(node, ctx, errand, &task);
+        self.route(node, ctx, errand, task, Vec::new());
     }
 
-    /// A write is for one that is to have the key.
-    fn send(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: u32, task: &Rc<Task>) {
-        let up = node.ring.owners.from(place(&task.key)).filter(|peer| is_up(ctx, *peer));
-        let keepers: Vec<_> = up.take(self.config.copies as usize).collect();
-        match keepers.first() {
-            Some(first) if task.value.is_some() && !keepers.contains(&ctx.me) => {
-                node.tell(ctx, *first, Message::Task(errand, task.clone()));
-            }
-            _ => self.take_on(node, ctx, ctx.me, errand, task),
+    /// Coordinates a request to these vnodes. If they are too few, it fails before anything is written.
+    pub(super) fn take_on(
+        &self,
+        node: &mut Node,
+        ctx: &mut Ctx<'_>,
+        client: NodeId,
+        errand: u32,
+        task: &Rc<Task>,
+        mut keepers: Vec<Keeper>,
+    ) {
+        let needed = if task.value.is_some() { self.config.writes } else { self.config.reads } as usize;
+        if keepers.len() < needed {
+            keepers.clear();
         }
-    }
-
-    /// Asks all that are to have the key, or stand in for them.
-    pub(super) fn take_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, client: NodeId, errand: u32, task: &Rc<Task>) {
-        let needed = if task.value.is_some() { self.config.writes } else { self.config.reads };
-        let mut quorum = Quorum::new(needed);
-        let around = node.ring.owners.from(place(&task.key));
-        let keepers = quorum.fill(around, self.config.copies, |peer| is_up(ctx, peer));
         node.asked = node.asked.wrapping_add(1);
         let mut job = Job {
             number: node.asked,
             client,
             errand,
             task: task.clone(),
-            quorum,
-            asked: keepers.len(),
+            needed,
+            pending: keepers.clone(),
             read: Siblings::default(),
             seen: Vec::new(),
             is_done: false,
@@ -130,7 +125,7 @@ impl Riak {
             match (task.value.is_some(), keeper.node == ctx.me) {
                 (true, true) => {
                     node.keep(ctx, keeper.owner, &entry);
-                    job.quorum.answer(ctx.me);
+                    job.count_answer(ctx.me);
                 }
                 (false, true) => {
                     node.touch_fallbacks(ctx, &task.key);
@@ -148,8 +143,8 @@ impl Riak {
 
     /// Tells the client when enough have answered, or could not; and when all have, brings those up to date that are behind.
     fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
-        let is_hopeless = job.asked < job.quorum.needed();
-        if !job.is_done && (job.quorum.is_met() || is_hopeless) {
+        let is_hopeless = job.pending.len() < job.needed;
+        if !job.is_done && (job.needed == 0 || is_hopeless) {
             job.is_done = true;
             let outcome = Outcome { read: job.read.clone(), is_done: !is_hopeless };
             if job.client == ctx.me {
@@ -158,7 +153,7 @@ impl Riak {
                 node.tell(ctx, job.client, Message::Outcome(job.errand, Rc::new(outcome)));
             }
         }
-        if job.quorum.answers() < job.asked {
+        if !job.pending.is_empty() {
             node.jobs.push(job);
         } else if job.task.value.is_none() {
             self.repair_copies(node, ctx, &job);
@@ -168,12 +163,11 @@ impl Riak {
     /// Who was behind gets the rest.
     fn repair_copies(&self, node: &mut Node, ctx: &mut Ctx<'_>, job: &Job) {
         let (newest, entry) = (job.read.digest(), Rc::new((job.task.key.clone(), job.read.clone())));
-        for (peer, _) in job.seen.iter().filter(|(_, seen)| *seen != newest) {
-            let owner = job.quorum.owner(*peer).unwrap_or(*peer);
+        for (Keeper { node: peer, owner }, _) in job.seen.iter().filter(|(_, seen)| *seen != newest) {
             if *peer == ctx.me {
-                node.keep(ctx, owner, &entry);
+                node.keep(ctx, *owner, &entry);
             } else {
-                node.tell(ctx, *peer, Message::Write(0, owner, entry.clone()));
+                node.tell(ctx, *peer, Message::Write(0, *owner, entry.clone()));
             }
         }
     }
@@ -198,7 +192,7 @@ impl Riak {
     ) {
         node.hints.deliver(from, key, |hint| hint.digest() == had);
         if let Some(mut job) = node.take_job(number) {
-            job.quorum.answer(from);
+            job.count_answer(from);
             self.go_on(node, ctx, job);
         }
     }
@@ -207,6 +201,7 @@ impl Riak {
     pub(super) fn finish(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: u32, outcome: &Outcome) {
         let Some(place) = node.waiting.iter().position(|(number, _)| *number == errand) else { return };
         let (_, task) = node.waiting.swap_remove(place);
+        node.forwards.remove(&errand);
         if outcome.is_done {
             node.requests.succeed(errand, outcome.read.values().fold(0, |all, items| all | items), ctx.steady);
         } else {
@@ -219,9 +214,13 @@ impl Riak {
         ctx.say(outcome.sentence(&task));
     }
 
-    /// A minute has passed.
+    /// Ends a request after a minute. A read still repairs the vnodes that answered (`riak_kv_get_fsm: finalize`).
     pub(super) fn time_out(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
-        node.jobs.retain(|job| job.number != number && (job.client != ctx.me || job.errand != number));
+        let is_over = |job: &mut Job| job.number == number || job.client == ctx.me && job.errand == number;
+        for job in node.jobs.extract_if(.., is_over).collect::<Vec<_>>() {
+            self.repair_copies(node, ctx, &job);
+        }
+        node.forwards.remove(&number);
         if let Some(place) = node.waiting.iter().position(|(errand, _)| *errand == number) {
             let (_, task) = node.waiting.swap_remove(place);
             node.requests.fail(number, ctx.steady);
@@ -238,10 +237,18 @@ impl Node {
 }
 
 impl Job {
+    /// Counts the answer of one of a node's vnodes, and returns that vnode.
+    fn count_answer(&mut self, node: NodeId) -> Option<Keeper> {
+        let index = self.pending.iter().position(|vnode| vnode.node == node)?;
+        self.needed = self.needed.saturating_sub(1);
+        Some(self.pending.remove(index))
+    }
+
     fn read_from(&mut self, node: NodeId, versions: &Siblings) {
-        self.read.merge(versions);
-        self.seen.push((node, versions.digest()));
-        self.quorum.answer(node);
+        if let Some(vnode) = self.count_answer(node) {
+            self.read.merge(versions);
+            self.seen.push((vnode, versions.digest()));
+        }
     }
 }
 

@@ -18,6 +18,9 @@ export default {
     'Das Cassandra-Modell wurde korrigiert: Eine Replik verwirft jetzt Lese- und Schreibzugriffe, die nach ihrem Timeout ankommen.',
   'The Valkey model was corrected: a primary now counts its own vote as soon as it suspects a node.':
     'Das Valkey-Modell wurde korrigiert: Ein Primary zählt seine eigene Stimme jetzt, sobald er einen Knoten verdächtigt.',
+  'Can you coordinate a write?': 'Kannst du einen Schreibvorgang koordinieren?',
+  'I can coordinate it.': 'Ich kann ihn koordinieren.',
+  'I am coordinating it.': 'Ich koordiniere ihn.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
   'a number from # to #': 'eine Zahl von # bis #',

@@ -18,6 +18,9 @@ export default {
     'Se corrigió el modelo de Cassandra: ahora una réplica descarta las lecturas y escrituras que llegan fuera de plazo.',
   'The Valkey model was corrected: a primary now counts its own vote as soon as it suspects a node.':
     'Se corrigió el modelo de Valkey: ahora un primario cuenta su propio voto en cuanto sospecha de un nodo.',
+  'Can you coordinate a write?': '¿Puedes coordinar una escritura?',
+  'I can coordinate it.': 'Puedo coordinarla.',
+  'I am coordinating it.': 'La estoy coordinando.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
   'a number from # to #': 'un número de # a #',

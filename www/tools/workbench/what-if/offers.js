@@ -24,6 +24,7 @@ const NEEDED_ACTIONS = {
   'write-crash-read': ['put', 'kill', 'get'],
   'isolate-write-heal-read': ['partition', 'put', 'get'],
   'partition-write-read': ['partition', 'put', 'get'],
+  'brief-partition': ['partition', 'put', 'get'],
   'crash-write-restart': ['kill', 'put', 'restart'],
   'crash-write-restart-read': ['kill', 'put', 'restart', 'get'],
 };
