@@ -17,6 +17,7 @@ mod trade_off;
 
 pub use caption::{Caption, Phase};
 pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
+pub(crate) use cluster::FAILOVER_TIMED_OUT;
 pub use cluster::{Category, Intent, Leadership, Quorums};
 pub use fact::{Fact, default_id};
 pub use freshness::RequestStatus;

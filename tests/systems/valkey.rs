@@ -1,6 +1,7 @@
 //! Valkey 9 against real processes. `docs/validation.md` describes the method.
 
-use super::cluster::{System, assert_close, believes, median};
+use super::cluster::{Run, System, assert_close, believes, median};
+use gossip_workshop::engine::reports::EventId;
 use gossip_workshop::protocol::Belief;
 
 const REDIS: System = System("redis");
@@ -48,4 +49,46 @@ fn a_frozen_master_is_detected_sooner_than_a_killed_one() {
     };
     let [frozen, killed] = ["20s freeze 1", "20s kill 1"].map(detected);
     assert!(frozen > 15 && killed < 8, "within 20 s: {frozen} and {killed} of 30");
+}
+
+/// Returns the whole seconds at which this was logged.
+fn times_of(run: &Run, id: EventId) -> Vec<u32> {
+    let reports = run.reports().unwrap();
+    let lines = run.log(0, usize::MAX).into_iter().filter(|line| reports.log_details(line).unwrap().id == id);
+    lines.map(|line| (line.at_us / 1e6) as u32).collect()
+}
+
+/// Pull requests 1305 and 1356 are in the release notes of 8.1. `CLUSTER_MF_TIMEOUT` is 5 s.
+#[test]
+fn masters_vote_again_within_two_node_timeouts_since_8_1() {
+    for (version, takeovers, timeouts) in [
+        ("redis-7.0", vec![10, 18], vec![31]),
+        ("redis-7.2", vec![10, 18], vec![31]),
+        ("valkey-8.1", vec![10, 18, 26], vec![]),
+        ("valkey-9.0", vec![10, 18, 26], vec![]),
+    ] {
+        let run = REDIS.run(6, 1, &[("version", version)], &["10s failover 4", "18s failover 1", "26s failover 4"], 50);
+        assert_eq!(times_of(&run, EventId::Takeover), takeovers, "{version}");
+        assert_eq!(times_of(&run, EventId::FailoverTimedOut), timeouts, "{version}");
+    }
+}
+
+/// Real Redis 7.0.15 and Valkey 9.0.3 did this. The third command comes after the limit on votes has ended, but within
+/// four node timeouts of the replica's first election.
+#[test]
+fn only_valkey_resets_the_election_timer_for_a_manual_failover() {
+    let commands = ["10s failover 4", "16s failover 1", "23s failover 4", "32s failover 4"];
+    let run = |version| REDIS.run(6, 1, &[("version", version), ("node-timeout", "5s")], &commands, 40);
+    assert_eq!(times_of(&run("redis-7.0"), EventId::Takeover), [10, 16, 32]);
+    assert_eq!(times_of(&run("redis-7.0"), EventId::FailoverTimedOut), [28]);
+    assert_eq!(times_of(&run("valkey-9.0"), EventId::Takeover), [10, 16, 23]);
+}
+
+/// Pull request 1009. Both replicas ask in the same epoch, and the loser would otherwise wait for a minute.
+#[test]
+fn a_replica_whose_epoch_another_has_won_retries_at_once_since_8_1() {
+    for (version, takeovers) in [("redis-7.2", 1), ("valkey-8.1", 2)] {
+        let run = REDIS.run(6, 1, &[("version", version), ("latency", "200ms")], &["10s failover 4,5 force"], 20);
+        assert_eq!(times_of(&run, EventId::Takeover).len(), takeovers, "{version}");
+    }
 }

@@ -522,7 +522,7 @@ export type Estimates = {
   error: number | null, };
 
 /** What a log line reports. */
-export type EventId = "command" | "killed" | "failed" | "left" | "joined" | "restarted" | "wiped" | "purged" | "replied" | "accepting" | "rejecting" | "takeover" | "asked" | "forgot" | "marked-alive" | "suspected" | "declared-dead" | "marked-left" | "wrote" | "learned" | "repaired" | "useful" | "redundant" | "arrived" | "lost" | "receiver-down" | "partitioned" | "rejected" | "command-waits" | "command-lost" | "message-waits" | "connection-closed";
+export type EventId = "command" | "killed" | "failed" | "left" | "joined" | "restarted" | "wiped" | "purged" | "replied" | "accepting" | "rejecting" | "takeover" | "asked" | "forgot" | "marked-alive" | "suspected" | "declared-dead" | "marked-left" | "wrote" | "learned" | "repaired" | "useful" | "redundant" | "arrived" | "lost" | "receiver-down" | "partitioned" | "rejected" | "command-waits" | "command-lost" | "message-waits" | "connection-closed" | "failover-timed-out";
 
 /** What a measure comes to, or a sentence in its place. */
 export type Expected = {

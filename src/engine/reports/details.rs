@@ -13,7 +13,7 @@ use crate::observe::recorder::{Event, Line};
 use crate::observe::{Effectiveness, Fate, Flight, Occasion, frame};
 use crate::protocol::{Belief, Known, Means, NodeId, Update};
 use crate::report::listing::timer_id;
-use crate::report::{Fact, default_id};
+use crate::report::{FAILOVER_TIMED_OUT, Fact, default_id};
 use crate::time::Instant;
 use serde::Serialize;
 
@@ -143,6 +143,8 @@ pub enum EventId {
     MessageWaits,
     /// A message was lost with its TCP connection.
     ConnectionClosed,
+    /// The node, a replica, gave up a manual failover.
+    FailoverTimedOut,
 }
 
 /// The typed half of a [`LogLine`].
@@ -341,6 +343,7 @@ fn occasion_id(occasion: &Occasion) -> EventId {
     match occasion {
         Occasion::Killed => EventId::Killed,
         Occasion::Failed(_) => EventId::Failed,
+        Occasion::Said(text) if &**text == FAILOVER_TIMED_OUT => EventId::FailoverTimedOut,
         Occasion::Said(_) => EventId::Replied,
         Occasion::Left => EventId::Left,
         Occasion::Joined(_) => EventId::Joined,

@@ -6,6 +6,7 @@ use super::message::{Header, Message};
 use super::{Ctx, Millis, Node, Redis, Timer, held, hold, slots};
 use crate::kit::snug::make_room;
 use crate::protocol::{Belief, NodeId, Note};
+use crate::report::FAILOVER_TIMED_OUT;
 use crate::time::Duration;
 
 /// A replica whose process has started waits so long for a copy of its master's data, for others might want one, too
@@ -181,7 +182,8 @@ impl Redis {
         let now = self.clock(ctx);
         let is_due = by_order || held(ctx, master).belief == Belief::Dead;
         let lately = |(of, at): &(NodeId, Millis)| *of == master && now.saturating_sub(*at) < 2 * self.config.timeout;
-        let is_too_soon = self.config.version < Version::Valkey90 && node.ballots.iter().any(lately);
+        // Valkey dropped this limit in pull requests 1305 and 1356.
+        let is_too_soon = self.config.version < Version::Valkey81 && node.ballots.iter().any(lately);
         if !is_due || is_too_soon || newer_owners(node, ctx, header).next().is_some() {
             return;
         }
@@ -246,7 +248,7 @@ impl Redis {
         if master == NodeId::NOBODY {
             return;
         }
-        if self.config.version >= Version::Valkey90 {
+        if self.config.version >= Version::Valkey81 {
             self.track_election(node, from, header);
         }
         if from == master {
@@ -274,7 +276,10 @@ impl Redis {
             return Some("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         }
         node.handover = Some(Handover { until: self.clock(ctx) + HANDOVER, with: master, is_ready: by_force });
-        node.election.at = 0;
+        // Redis starts no election within the retry time of its last one, even on command (Valkey's pull request 1274).
+        if self.config.version >= Version::Valkey81 {
+            node.election.at = 0;
+        }
         if !by_force {
             ctx.send(master, Message::StartHandover(self.header(node, ctx)));
         }
@@ -312,7 +317,13 @@ impl Redis {
     /// Gives a manual failover up after its time; until then the master pings its replica in every cron.
     pub fn tend_handover(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         match node.handover {
-            Some(handover) if now > handover.until => node.handover = None,
+            Some(handover) if now > handover.until => {
+                node.handover = None;
+                // The master logs this too, but one line is enough.
+                if !held(ctx, ctx.me).is_master() {
+                    ctx.say(FAILOVER_TIMED_OUT);
+                }
+            }
             Some(handover) if held(ctx, ctx.me).is_master() => self.ping(node, ctx, handover.with, now),
             _ => {}
         }

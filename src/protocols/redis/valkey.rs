@@ -1,4 +1,4 @@
-//! What Valkey 9 does differently from Redis. The numbers are pull requests of valkey-io/valkey.
+//! What Valkey does differently from Redis. The numbers are pull requests of valkey-io/valkey.
 
 use super::knobs::Version;
 use super::message::{Header, Message};

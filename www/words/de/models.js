@@ -21,6 +21,7 @@ export default {
   'Can you coordinate a write?': 'Kannst du einen Schreibvorgang koordinieren?',
   'I can coordinate it.': 'Ich kann ihn koordinieren.',
   'I am coordinating it.': 'Ich koordiniere ihn.',
+  'Manual failover timed out.': 'Zeitüberschreitung beim manuellen Failover.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
   'a number from # to #': 'eine Zahl von # bis #',

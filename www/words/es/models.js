@@ -21,6 +21,7 @@ export default {
   'Can you coordinate a write?': '¿Puedes coordinar una escritura?',
   'I can coordinate it.': 'Puedo coordinarla.',
   'I am coordinating it.': 'La estoy coordinando.',
+  'Manual failover timed out.': 'Se agotó el plazo de la conmutación manual.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
   'a number from # to #': 'un número de # a #',
