@@ -140,3 +140,20 @@ fn the_only_valkey_primary_is_a_majority_by_itself() {
     let replica = run("protocol redis; nodes 2; set masters 1; set version valkey-8.1; at 20s kill 1", 50);
     assert_eq!(belief(&replica, 2, 1), Belief::Suspect as u8, "a replica has no vote");
 }
+
+/// CASSANDRA-12510.
+#[test]
+fn a_decommission_below_the_replication_factor_needs_force() {
+    for (text, up, refusal) in [
+        ("nodes 3; at 1s put 1 item tea; at 5s decommission 3", 3, Some("RF = 3, N = 3")),
+        ("nodes 3; at 5s decommission 3 force", 2, None),
+        ("nodes 4; at 5s decommission 4; at 80s decommission 3", 3, Some("RF = 3, N = 3")),
+        ("nodes 4; set absent 1; at 5s decommission 3", 3, Some("RF = 3, N = 3")),
+        ("nodes 2; at 5s decommission 2 force; at 80s decommission 1 force", 1, Some("No other node")),
+    ] {
+        let run = cassandra(text, 160);
+        let reply = said(&run).pop().unwrap_or_default();
+        assert_eq!(run.status().up, up, "{text}");
+        assert!(refusal.map_or(reply.is_empty(), |refusal| reply.contains(refusal)), "{text}: {reply}");
+    }
+}

@@ -5,7 +5,7 @@ use super::state::{Key, Status};
 use super::{Cassandra, Ctx, Node, Phase};
 use crate::kit::{ring, shop};
 use crate::knob::Problem;
-use crate::protocol::{Deed, Needs, Request};
+use crate::protocol::{Deed, Needs, NodeId, Request};
 
 /// A process that starts with one node as its seed, or is told another (`nodetool reloadseeds`).
 pub const JOIN: Deed = Deed {
@@ -21,9 +21,9 @@ pub const JOIN: Deed = Deed {
 pub const DECOMMISSION: Deed = Deed {
     name: "decommission",
     label: "Decommission",
-    usage: "decommission NODES",
+    usage: "decommission NODES [force]",
     help: "These nodes stream their data to other nodes and leave the cluster permanently. This takes about a minute \
-           by default.",
+           by default. Leaving fewer nodes than replicas needs “force”.",
     needs: Needs::Running,
 };
 
@@ -123,11 +123,7 @@ impl Cassandra {
                 self.repair(node, ctx);
                 None
             }
-            "decommission" if is_normal => {
-                node.change(ctx, Key::Status, |values| values.status = Status::Leaving);
-                ctx.set_timer(self.config.ring_delay, Timer::Depart);
-                None
-            }
+            "decommission" if is_normal => self.decommission(node, ctx, request.says("force")),
             "drain" if is_normal => {
                 self.drain(node, ctx);
                 None
@@ -140,6 +136,26 @@ impl Cassandra {
         if let Some(refusal) = refusal {
             ctx.say(refusal);
         }
+    }
+
+    /// Starts to leave the ring, or returns why not (CASSANDRA-12510). Despite the error's wording, every member of the
+    /// ring counts, even one that is down or leaving.
+    fn decommission(&self, node: &mut Node, ctx: &mut Ctx<'_>, is_forced: bool) -> Option<String> {
+        let nodes = (0..node.digests.len()).map(NodeId::at);
+        let members = nodes.filter(|member| node.counts(ctx, *member, Status::has_tokens)).count();
+        let replicas = self.config.copies as usize;
+        if members < 2 {
+            return Some("No other node is in the ring, so this node cannot be decommissioned.".into());
+        }
+        if members <= replicas && !is_forced {
+            return Some(format!(
+                "Not enough live nodes to maintain the replication factor (RF = {replicas}, N = {members}). Add \
+                 “force” to decommission anyway."
+            ));
+        }
+        node.change(ctx, Key::Status, |values| values.status = Status::Leaving);
+        ctx.set_timer(self.config.ring_delay, Timer::Depart);
+        None
     }
 
     /// Who has a key, as this node sees it.

@@ -293,7 +293,7 @@ pub const KNOBS: &[Knob] = &[
     time(
         "tcp-connect-timeout",
         "TCP connect timeout",
-        "Under packet loss, how long a node tries to open a connection before it waits a second and starts over. 0 \
+        "How long a node tries to open a connection before it waits a second and starts over. 0 \
          leaves the limit to Linux.",
         "2 s: internode_tcp_connect_timeout (config/Config.java)",
         "2s",
@@ -302,7 +302,7 @@ pub const KNOBS: &[Knob] = &[
     time(
         "tcp-user-timeout",
         "TCP user timeout",
-        "Under packet loss, how long sent data can stay unacknowledged before a node closes the connection and opens \
+        "How long sent data can stay unacknowledged before a node closes the connection and opens \
          a new one. 0 leaves the limit to Linux: about 15 minutes.",
         "30 s: internode_tcp_user_timeout (config/Config.java)",
         "30s",

@@ -553,8 +553,8 @@ export default {
     'Startet diese Knoten mit dem angegebenen als einzigem Seed-Knoten; sie übernehmen einen Teil des Rings. Laufende Knoten wechseln nur den Seed-Knoten.',
   'These nodes announce their shutdown and then stop, for example before an upgrade. They keep their data.':
     'Diese Knoten kündigen das Herunterfahren an und stoppen dann, etwa vor einem Upgrade. Ihre Daten bleiben erhalten.',
-  'These nodes stream their data to other nodes and leave the cluster permanently. This takes about a minute by default.':
-    'Diese Knoten übergeben ihre Schlüssel und gehen für immer. Das dauert eine Minute.',
+  'These nodes stream their data to other nodes and leave the cluster permanently. This takes about a minute by default. Leaving fewer nodes than replicas needs “force”.':
+    'Diese Knoten übergeben ihre Schlüssel und gehen für immer. Das dauert eine Minute. Bleiben weniger Knoten als Replikate, ist „force“ nötig.',
   'Remove node': 'Knoten entfernen',
   'Removes dead nodes from the ring. The remaining nodes take over their token ranges.':
     'Entfernt tote Knoten aus dem Ring. Die übrigen übernehmen ihre Token-Bereiche.',
@@ -577,11 +577,11 @@ export default {
   'How long a node waits for the reply to an echo. A peer is marked up only if it replies in time.':
     'Wie lange ein Knoten auf die Antwort auf ein Echo wartet. Ein Peer gilt nur als aktiv, wenn er rechtzeitig antwortet.',
   'TCP connect timeout': 'TCP-Verbindungs-Timeout',
-  'Under packet loss, how long a node tries to open a connection before it waits a second and starts over. 0 leaves the limit to Linux.':
-    'Wie lange ein Knoten bei Paketverlust versucht, eine Verbindung zu öffnen, bevor er eine Sekunde wartet und neu beginnt. 0 überlässt die Grenze Linux.',
+  'How long a node tries to open a connection before it waits a second and starts over. 0 leaves the limit to Linux.':
+    'Wie lange ein Knoten versucht, eine Verbindung zu öffnen, bevor er eine Sekunde wartet und neu beginnt. 0 überlässt die Grenze Linux.',
   'TCP user timeout': 'TCP-User-Timeout',
-  'Under packet loss, how long sent data can stay unacknowledged before a node closes the connection and opens a new one. 0 leaves the limit to Linux: about 15 minutes.':
-    'Wie lange gesendete Daten bei Paketverlust unbestätigt bleiben dürfen, bevor ein Knoten die Verbindung schließt und eine neue öffnet. 0 überlässt die Grenze Linux: etwa 15 Minuten.',
+  'How long sent data can stay unacknowledged before a node closes the connection and opens a new one. 0 leaves the limit to Linux: about 15 minutes.':
+    'Wie lange gesendete Daten unbestätigt bleiben dürfen, bevor ein Knoten die Verbindung schließt und eine neue öffnet. 0 überlässt die Grenze Linux: etwa 15 Minuten.',
   'measured: timing and traffic match real clusters. early: a legacy model for old links, which ignores the version, the uptime and the request timeout.':
     'measured: Zeitverhalten und Verkehr echter Cluster. early: älteres Modell für alte Links, das Version, Laufzeit und Anfrage-Timeout ignoriert.',
   'Maximum local pause': 'Maximale lokale Pause',

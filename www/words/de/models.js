@@ -22,6 +22,10 @@ export default {
   'I can coordinate it.': 'Ich kann ihn koordinieren.',
   'I am coordinating it.': 'Ich koordiniere ihn.',
   'Manual failover timed out.': 'Zeitüberschreitung beim manuellen Failover.',
+  'No other node is in the ring, so this node cannot be decommissioned.':
+    'Kein anderer Knoten ist im Ring, daher kann dieser nicht außer Dienst gestellt werden.',
+  'Not enough live nodes to maintain the replication factor (RF = #, N = #). Add “force” to decommission anyway.':
+    'Zu wenige Knoten für den Replikationsfaktor (RF = #, N = #). Mit „force“ geht der Knoten trotzdem.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
   'a number from # to #': 'eine Zahl von # bis #',

@@ -551,8 +551,8 @@ export default {
     'Arranca estos nodos con el indicado como único nodo semilla, y asumen parte del anillo. Los nodos en marcha solo cambian de nodo semilla.',
   'These nodes announce their shutdown and then stop, for example before an upgrade. They keep their data.':
     'Estos nodos anuncian su apagado y se detienen, por ejemplo antes de cambiar de versión. Conservan sus datos.',
-  'These nodes stream their data to other nodes and leave the cluster permanently. This takes about a minute by default.':
-    'Estos nodos entregan sus claves y se van para siempre. Tarda un minuto.',
+  'These nodes stream their data to other nodes and leave the cluster permanently. This takes about a minute by default. Leaving fewer nodes than replicas needs “force”.':
+    'Estos nodos entregan sus claves y se van para siempre. Tarda un minuto. Dejar menos nodos que réplicas requiere «force».',
   'Remove node': 'Quitar el nodo',
   'Removes dead nodes from the ring. The remaining nodes take over their token ranges.':
     'Quita nodos muertos del anillo. Los demás asumen sus rangos de tokens.',
@@ -575,11 +575,11 @@ export default {
   'How long a node waits for the reply to an echo. A peer is marked up only if it replies in time.':
     'Cuánto espera un nodo la respuesta a un eco. El otro solo se marca como activo si responde a tiempo.',
   'TCP connect timeout': 'Espera de conexión TCP',
-  'Under packet loss, how long a node tries to open a connection before it waits a second and starts over. 0 leaves the limit to Linux.':
-    'Con pérdida de paquetes, cuánto tiempo intenta un nodo abrir una conexión antes de esperar un segundo y volver a empezar. 0 deja el límite a Linux.',
+  'How long a node tries to open a connection before it waits a second and starts over. 0 leaves the limit to Linux.':
+    'Cuánto tiempo intenta un nodo abrir una conexión antes de esperar un segundo y volver a empezar. 0 deja el límite a Linux.',
   'TCP user timeout': 'Espera de usuario de TCP',
-  'Under packet loss, how long sent data can stay unacknowledged before a node closes the connection and opens a new one. 0 leaves the limit to Linux: about 15 minutes.':
-    'Con pérdida de paquetes, cuánto pueden seguir sin confirmar los datos enviados antes de que un nodo cierre la conexión y abra otra. 0 deja el límite a Linux: unos 15 minutos.',
+  'How long sent data can stay unacknowledged before a node closes the connection and opens a new one. 0 leaves the limit to Linux: about 15 minutes.':
+    'Cuánto pueden seguir sin confirmar los datos enviados antes de que un nodo cierre la conexión y abra otra. 0 deja el límite a Linux: unos 15 minutos.',
   'measured: timing and traffic match real clusters. early: a legacy model for old links, which ignores the version, the uptime and the request timeout.':
     'measured: tiempos y tráfico de clústeres reales. early: modelo anterior para enlaces antiguos, que ignora la versión, el tiempo en marcha y la espera de una petición.',
   'Maximum local pause': 'Pausa local máxima',

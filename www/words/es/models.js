@@ -22,6 +22,10 @@ export default {
   'I can coordinate it.': 'Puedo coordinarla.',
   'I am coordinating it.': 'La estoy coordinando.',
   'Manual failover timed out.': 'Se agotó el plazo de la conmutación manual.',
+  'No other node is in the ring, so this node cannot be decommissioned.':
+    'No hay otro nodo en el anillo, así que este no se puede retirar.',
+  'Not enough live nodes to maintain the replication factor (RF = #, N = #). Add “force” to decommission anyway.':
+    'No hay nodos suficientes para el factor de replicación (RF = #, N = #). Añade «force» para retirarlo igualmente.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
   'a number from # to #': 'un número de # a #',
