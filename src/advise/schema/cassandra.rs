@@ -35,6 +35,11 @@ const SIGNATURE: Signature = Signature {
 
 const INITIAL_VALUE: &str = "-Dcassandra.fd_initial_value_ms";
 const MAX_INTERVAL: &str = "-Dcassandra.fd_max_interval_ms";
+const RING_DELAY: &str = "-Dcassandra.ring_delay_ms";
+
+/// The blocks of named JVM options: K8ssandra's, then those of cass-operator and CassKop for 3.11 and for later
+/// versions. Of the modeled options, only the ring delay has a name there (datastax/cass-config-definitions).
+const JVM_BLOCKS: [&str; 3] = ["jvmOptions", "jvm-options", "jvm-server-options"];
 
 /// Releases that gossip alike.
 struct Releases {
@@ -70,7 +75,7 @@ pub const SCHEMA: Schema = Schema {
             milliseconds(INITIAL_VALUE, "fd-initial-value"),
             milliseconds(MAX_INTERVAL, "fd-max-interval"),
             milliseconds("-Dcassandra.max_local_pause_in_ms", "max-local-pause"),
-            milliseconds("-Dcassandra.ring_delay_ms", "ring-delay"),
+            milliseconds(RING_DELAY, "ring-delay"),
             milliseconds("-Dcassandra.shutdown_announce_in_ms", "shutdown-announce"),
             ignored("-Dcassandra.skip_wait_for_gossip_to_settle", JOINING),
             ignored("auto_bootstrap", JOINING),
@@ -98,9 +103,11 @@ pub const SCHEMA: Schema = Schema {
     rules,
 };
 
-/// Translates the variables of Bitnami's and Docker's images, Ansible variables and Helm values.
+/// Translates the variables of Bitnami's and Docker's images, Ansible variables, Helm values and operators' options.
 fn alias(key: &str) -> Option<String> {
+    let block = key.strip_suffix(".cassandra_ring_delay_ms").and_then(|path| path.rsplit('.').next());
     match key {
+        _ if block.is_some_and(|block| JVM_BLOCKS.contains(&block)) => Some(RING_DELAY.to_string()),
         "cluster.numTokens" => Some("num_tokens".to_string()),
         "seed_provider.parameters.seeds" => Some("seeds".to_string()),
         _ => {
