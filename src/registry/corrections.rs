@@ -3,6 +3,7 @@
 use crate::kit::content::MERGE;
 use crate::settings::Setup;
 use crate::sim::command::{self, Command, Selection, Timed};
+use crate::topology::Shape;
 
 /// A correction that affects only some settings and commands.
 struct Correction {
@@ -11,7 +12,61 @@ struct Correction {
     applies: fn(&Setup, &[Command]) -> bool,
 }
 
-const CORRECTIONS: &[Correction] = &[
+/// Partitions fill the TCP queues from about 100 nodes on. This leaves a margin.
+const QUEUE_LIMIT_NODES: u32 = 50;
+
+const SINCE_FORMAT_6: &[Correction] = &[
+    Correction {
+        text: "The Riak model was corrected: quorums now count vnodes, and a read that times out still repairs.",
+        applies: |setup, commands| setup.protocol == "riak" && (has_verb(commands, "put") || has_verb(commands, "get")),
+    },
+    Correction {
+        text: "The Riak model was corrected: a forwarded write now looks for a coordinator that responds.",
+        applies: |setup, commands| setup.protocol == "riak" && has_full_tcp(setup) && has_verb(commands, "put"),
+    },
+    Correction {
+        text: "The Valkey model was corrected: 8.1 now allows a second vote, and retries a lost election at once.",
+        applies: |setup, _| setting(setup, "version") == Some("valkey-8.1"),
+    },
+    Correction {
+        text: "The Redis model was corrected: a manual failover no longer resets the election timer.",
+        applies: |setup, commands| {
+            setup.protocol == "redis"
+                && has_verb(commands, "failover")
+                && setting(setup, "version").is_none_or(|version| version.starts_with("redis"))
+        },
+    },
+    Correction {
+        text: "The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.",
+        applies: |setup, commands| setup.protocol == "cassandra" && has_verb(commands, "decommission"),
+    },
+    Correction {
+        text: "The memberlist model was corrected: a starting node now contacts every join address.",
+        applies: |setup, commands| {
+            let restarts = commands.iter().any(|command| matches!(command, Command::Restart(..) | Command::Rolling(_)));
+            ["swim", "serf", "consul"].contains(&setup.protocol.as_str())
+                && has_full_tcp(setup)
+                && (restarts || has_verb(commands, "join") || setup.knobs.contains_key("formed"))
+        },
+    },
+    Correction {
+        text: "The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.",
+        applies: |setup, _| {
+            setup.protocol == "heartbeat" && matches!(Shape::parse(&setup.topology), Ok(Shape::Lists(_)))
+        },
+    },
+    Correction {
+        text: "The TCP model was corrected: the simulator's queue limit no longer closes connections.",
+        applies: |setup, commands| {
+            let blocks =
+                |command: &Command| matches!(command, Command::Partition(_) | Command::Cut(..) | Command::Isolate(_));
+            let is_small = setup.nodes.trim().parse().is_ok_and(|nodes: u32| nodes < QUEUE_LIMIT_NODES);
+            has_full_tcp(setup) && !is_small && commands.iter().any(blocks)
+        },
+    },
+];
+
+const BEFORE_FORMAT_6: &[Correction] = &[
     Correction {
         text: "The model was corrected: the merge rule now also applies to updates with a word.",
         applies: |setup, commands| {
@@ -66,10 +121,16 @@ pub(crate) fn corrections_of(setup: &Setup) -> Vec<&'static str> {
     let mut timed: Vec<_> = setup.commands.iter().filter_map(|text| Timed::parse(text).ok()).collect();
     command::sort(&mut timed);
     let commands: Vec<_> = timed.into_iter().map(|timed| timed.command).collect();
-    let applying = CORRECTIONS.iter().filter(|correction| (correction.applies)(setup, &commands));
-    let mut texts: Vec<_> = applying.map(|correction| correction.text).collect();
+    let applying = |corrections: &[Correction]| -> Vec<_> {
+        let applying = corrections.iter().filter(|correction| (correction.applies)(setup, &commands));
+        applying.map(|correction| correction.text).collect()
+    };
+    if has_full_tcp(setup) {
+        return applying(SINCE_FORMAT_6);
+    }
+    let mut texts = [BEFORE_FORMAT_6, SINCE_FORMAT_6].map(applying).concat();
     // The corrections of whole protocols are older than format 5. Only the earlier formats imply ideal TCP.
-    if texts.is_empty() || setup.knobs.get("tcp").is_some_and(|model| model.trim() == "ideal") {
+    if texts.is_empty() || setting(setup, "tcp") == Some("ideal") {
         texts.extend(correction(&setup.protocol));
     }
     texts
@@ -78,6 +139,16 @@ pub(crate) fn corrections_of(setup: &Setup) -> Vec<&'static str> {
 /// Like [`correction`], but prefers a correction that affects the run's own settings and commands.
 pub fn correction_of(setup: &Setup) -> Option<&'static str> {
     corrections_of(setup).first().copied()
+}
+
+fn setting<'a>(setup: &'a Setup, name: &str) -> Option<&'a str> {
+    setup.knobs.get(name).map(|value| value.trim())
+}
+
+/// Returns whether the run uses the TCP model that came with format 6.
+fn has_full_tcp(setup: &Setup) -> bool {
+    ["swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"].contains(&setup.protocol.as_str())
+        && setting(setup, "tcp").is_none_or(|model| model == "full")
 }
 
 fn has_verb(commands: &[Command], verb: &str) -> bool {

@@ -72,6 +72,41 @@ fn runs_of_release_782aa22_replay_and_say_if_their_partitions_discard_tcp_messag
     }
 }
 
+fn file_of_612d7fb(name: &str) -> String {
+    std::fs::read_to_string(format!("{}/tests/released-612d7fb/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+#[test]
+fn runs_of_release_612d7fb_replay_or_name_their_correction() {
+    let lab = Lab::new("released-format-6");
+    for (name, correction) in [
+        ("cassandra-found-failure", None),
+        ("consul-restart-under-loss", Some("join address")),
+        ("dynamo-partition", None),
+        ("redis-partition", None),
+        ("riak-pause-and-isolation", Some("coordinator")),
+        ("serf-cut-and-udp-blocked", None),
+    ] {
+        lab.write("run.gossip", file_of_612d7fb(&format!("{name}.gossip")));
+        let (out, err) = lab.exits(0, "replay run.gossip");
+        let is_named = correction.is_some_and(|topic| err.contains(topic));
+        assert_ne!(out.contains("matches the saved run"), is_named, "{name}: {err}");
+    }
+}
+
+#[test]
+fn json_output_keeps_the_fields_of_release_612d7fb() {
+    let lab = Lab::new("released-json");
+    let fields_of = |json: &str| fields(&serde_json::from_str(json).unwrap(), "");
+    for line in file_of_612d7fb("commands.txt").lines() {
+        let (command, file) = line.trim_start_matches("gossip-lab ").split_once(" > ").unwrap();
+        let current = fields_of(&lab.exits(command.starts_with("find-failure").into(), command).0);
+        let mut missing = fields_of(&file_of_612d7fb(file));
+        missing.retain(|field| !current.contains(field));
+        assert!(missing.is_empty(), "{file}: {missing:?}");
+    }
+}
+
 #[test]
 fn flags_on_an_old_file_are_warned_of_ignored_loss_and_can_change_its_protocol() {
     let lab = Lab::new("released-flags");

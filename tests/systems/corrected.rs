@@ -38,3 +38,21 @@ fn the_note_names_the_corrections_that_apply_to_the_run() {
         assert_eq!(topics.into_iter().filter(|topic| note.contains(topic)).collect::<Vec<_>>(), expected, "{text}");
     }
 }
+
+#[test]
+fn a_run_of_format_6_names_only_later_corrections() {
+    for (text, topics) in [
+        ("riak; at 1s freeze 2; at 2s put 2", &["vnodes", "coordinator"][..]),
+        ("redis; nodes 6; set version valkey-8.1; at 1s failover 4", &["second vote"]),
+        ("redis; nodes 6; at 1s failover 4", &["election timer"]),
+        ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),
+        ("swim; at 1s kill 1-3; at 2s restart 1-3", &["join address"]),
+        ("heartbeat; nodes 3; topology lists 1:2 2:3 3:1", &["monitors"]),
+        ("riak; nodes 200; at 2s partition 1-100 | 101-200", &["queue limit"]),
+        ("riak; nodes 6; at 2s isolate 1", &[]),
+    ] {
+        let note = replay("format-6", &format!("gossip 6; protocol {text}\n# stands at 2000000 us, digest 0\n"));
+        assert_eq!(note.matches("was corrected").count(), topics.len(), "{text}: {note}");
+        assert!(topics.iter().all(|topic| note.contains(topic)), "{text}: {note}");
+    }
+}

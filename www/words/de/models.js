@@ -26,6 +26,22 @@ export default {
     'Kein anderer Knoten ist im Ring, daher kann dieser nicht außer Dienst gestellt werden.',
   'Not enough live nodes to maintain the replication factor (RF = #, N = #). Add “force” to decommission anyway.':
     'Zu wenige Knoten für den Replikationsfaktor (RF = #, N = #). Mit „force“ geht der Knoten trotzdem.',
+  'The Riak model was corrected: quorums now count vnodes, and a read that times out still repairs.':
+    'Das Riak-Modell wurde korrigiert: Quoren zählen jetzt Vnodes, und ein Lesevorgang repariert auch nach einem Timeout.',
+  'The Riak model was corrected: a forwarded write now looks for a coordinator that responds.':
+    'Das Riak-Modell wurde korrigiert: Ein weitergeleiteter Schreibvorgang sucht jetzt einen Koordinator, der antwortet.',
+  'The Valkey model was corrected: 8.1 now allows a second vote, and retries a lost election at once.':
+    'Das Valkey-Modell wurde korrigiert: 8.1 erlaubt jetzt eine zweite Stimme und wiederholt eine verlorene Wahl sofort.',
+  'The Redis model was corrected: a manual failover no longer resets the election timer.':
+    'Das Redis-Modell wurde korrigiert: Ein manuelles Failover setzt den Wahl-Timer nicht mehr zurück.',
+  'The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.':
+    'Das Cassandra-Modell wurde korrigiert: Bleiben nach einer Stilllegung weniger Knoten als Replikate, ist „force“ nötig.',
+  'The memberlist model was corrected: a starting node now contacts every join address.':
+    'Das memberlist-Modell wurde korrigiert: Ein startender Knoten kontaktiert jetzt jede Beitrittsadresse.',
+  'The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.':
+    'Das Heartbeat-Modell wurde korrigiert: Ein Knoten überwacht jetzt die Knoten, die ihm Heartbeats senden.',
+  "The TCP model was corrected: the simulator's queue limit no longer closes connections.":
+    'Das TCP-Modell wurde korrigiert: Die Warteschlangengrenze des Simulators schließt keine Verbindungen mehr.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
   'a number from # to #': 'eine Zahl von # bis #',

@@ -26,6 +26,22 @@ export default {
     'No hay otro nodo en el anillo, así que este no se puede retirar.',
   'Not enough live nodes to maintain the replication factor (RF = #, N = #). Add “force” to decommission anyway.':
     'No hay nodos suficientes para el factor de replicación (RF = #, N = #). Añade «force» para retirarlo igualmente.',
+  'The Riak model was corrected: quorums now count vnodes, and a read that times out still repairs.':
+    'Se corrigió el modelo de Riak: los cuórums ahora cuentan vnodes, y una lectura que agota su plazo también repara.',
+  'The Riak model was corrected: a forwarded write now looks for a coordinator that responds.':
+    'Se corrigió el modelo de Riak: una escritura reenviada ahora busca un coordinador que responda.',
+  'The Valkey model was corrected: 8.1 now allows a second vote, and retries a lost election at once.':
+    'Se corrigió el modelo de Valkey: 8.1 ahora permite un segundo voto y repite de inmediato una elección perdida.',
+  'The Redis model was corrected: a manual failover no longer resets the election timer.':
+    'Se corrigió el modelo de Redis: una conmutación manual ya no reinicia el temporizador de la elección.',
+  'The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.':
+    'Se corrigió el modelo de Cassandra: una retirada que deja menos nodos que réplicas requiere «force».',
+  'The memberlist model was corrected: a starting node now contacts every join address.':
+    'Se corrigió el modelo de memberlist: un nodo que arranca ahora contacta con todas las direcciones de entrada.',
+  'The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.':
+    'Se corrigió el modelo de latidos: un nodo ahora vigila a los nodos que le envían latidos.',
+  "The TCP model was corrected: the simulator's queue limit no longer closes connections.":
+    'Se corrigió el modelo de TCP: el límite de cola del simulador ya no cierra conexiones.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
   'a number from # to #': 'un número de # a #',
