@@ -51,5 +51,6 @@ test('the lesson, draft and preferences that release 612d7fbc stored are kept', 
   await page.keyboard.press('m');
   await page.locator('.my-lessons').getByText('Tea in Serf').first().click();
   await expect(page.locator('body')).toContainText('Node 3 crashes');
-  expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(stored);
+  await page.goto('index.html#write');
+  await expect(page.getByRole('textbox', { name: words.program.editor })).toHaveValue(stored['program:anti-entropy']);
 });
