@@ -223,7 +223,8 @@ const LISTED: usize = 120;
 
 impl<P: Protocol> Run<P> {
     /// A run that stands at time zero, with futures that were left.
-    pub fn new(setup: Setup, simulation: Simulation<P, Recorder>, branches: Vec<Branch>) -> Self {
+    pub fn new(setup: Setup, mut simulation: Simulation<P, Recorder>, branches: Vec<Branch>) -> Self {
+        reports::questions::Timeline::attach(&mut simulation);
         let planned = simulation.commands().to_vec();
         Self { setup, planned, history: History::new(simulation, branches), watched: 0, replays: Default::default() }
     }

@@ -11,6 +11,8 @@ mod what_if;
 pub use error::SetupError;
 pub use list::Registry;
 
+#[cfg(feature = "cli")]
+use crate::engine::reports::questions::Conclusion;
 use crate::engine::{Engine, Run};
 use crate::kit::content::Content;
 use crate::knob::{Knob, Problem};
@@ -56,6 +58,8 @@ static BUILTIN: Registry = Registry::builtin();
 const RECORDED: Entry = Entry {
     trials: |_, _, _, _| Err(needs_own_seed()),
     model: |_| Err(needs_own_seed()),
+    #[cfg(feature = "cli")]
+    conclude: |_, _, _| Err(needs_own_seed()),
     ..Entry::of::<recorded::Recorded>()
 };
 
@@ -77,6 +81,11 @@ const RUMOR: Entry = Entry {
     model: |setup| match needs_contents(setup) {
         true => model::<RumorOf<Content>>(setup),
         false => model::<Rumor>(setup),
+    },
+    #[cfg(feature = "cli")]
+    conclude: |setup, plan, horizon| match needs_contents(setup) {
+        true => conclude::<RumorOf<Content>>(setup, plan, horizon),
+        false => conclude::<Rumor>(setup, plan, horizon),
     },
     ..Entry::of::<Rumor>()
 };
@@ -100,6 +109,8 @@ pub struct Entry {
     begin: fn(&Setup) -> Result<Box<dyn Engine>, Problems>,
     trials: Trials,
     model: fn(&Setup) -> Result<Model, Problems>,
+    #[cfg(feature = "cli")]
+    pub(crate) conclude: fn(&Setup, Plan, Instant) -> Result<Conclusion, Problems>,
 }
 
 /// Bare runs of one set-up, one per seed; see [`lab::trials`].
@@ -121,6 +132,8 @@ impl Entry {
             begin: begin_recorded::<P>,
             trials: run_trials::<P>,
             model: model::<P>,
+            #[cfg(feature = "cli")]
+            conclude: conclude::<P>,
         }
     }
 
@@ -134,7 +147,13 @@ impl Entry {
     const fn shared_except_trials<P: Protocol>() -> Self {
         let trials: Trials = if cfg!(target_arch = "wasm32") { run_trials::<Family> } else { run_trials::<P> };
         let model = if cfg!(target_arch = "wasm32") { model::<Family> } else { model::<P> };
-        Self { trials, model, ..Self::shared::<P>() }
+        Self {
+            trials,
+            model,
+            #[cfg(feature = "cli")]
+            conclude: conclude::<P>,
+            ..Self::shared::<P>()
+        }
     }
 
     /// Sets the cluster size that the page starts with.
@@ -237,6 +256,12 @@ fn run_trials<P: Protocol>(
 ) -> Result<(), Problems> {
     let (settings, commands) = prepare::<P>(setup)?;
     lab::trials::<P>(&settings, &commands, plan, seeds, report).map_err(|problem| vec![problem])
+}
+
+#[cfg(feature = "cli")]
+fn conclude<P: Protocol>(setup: &Setup, plan: Plan, horizon: Instant) -> Result<Conclusion, Problems> {
+    let (settings, commands) = prepare::<P>(setup)?;
+    Conclusion::of::<P>(settings, commands, plan, horizon).map_err(|problem| vec![problem])
 }
 
 fn model<P: Protocol>(setup: &Setup) -> Result<Model, Problems> {

@@ -112,6 +112,7 @@ fn the_declarations_match_the_rust_types() {
         reports::NodeDetails,
         reports::NodeProgress,
         reports::code::ListingView,
+        reports::questions::AnswerRecord,
         reports::questions::Questions,
         sim::network::Cuts,
         stepper::Call,

@@ -66,6 +66,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("observe::frame", &["belief", "sim::Simulation"]),
     ("engine", &["belief", "knob", "observe", "protocol", "settings", "sim", "time"]),
     ("lab", &["fingerprint", "knob", "observe", "protocol", "settings", "sim", "time"]),
+    ("lab::detection_time", &["report::Detector"]),
     ("lab::failure", &["dice", "report"]),
     ("lab::what_if", &["belief", "report"]),
     ("engine::reports", &["lab"]),

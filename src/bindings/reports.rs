@@ -34,6 +34,11 @@ impl Workshop {
         Ok(object)
     }
 
+    /// Returns who changed their answer to the question with this id, without the first `from` changes.
+    pub fn answer_record(&self, id: i32, from: u32) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.answer_record(id, from)))
+    }
+
     /// Returns what some nodes hold.
     pub fn cards(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.cards(&parse(query)?))

@@ -1,12 +1,15 @@
 //! A run's latest question and its answer, in words and as JSON.
 
-use crate::engine::Engine;
+use super::args::PlanArgs;
 use crate::engine::reports::questions::{
-    ActionQuestion, ClientVerdict, QuestionAction, QuestionKind, QuestionSide, QuestionState, StoreClient, Waiting,
+    ActionQuestion, ClientVerdict, Conclusion, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,
+    QuestionState, StoreClient, Waiting,
 };
-use crate::lab::Until;
+use crate::lab::Plan;
 use crate::protocol::NodeId;
+use crate::registry::{Registry, SetupError};
 use crate::report::Reason;
+use crate::settings::Setup;
 use crate::time::Instant;
 use serde::Serialize;
 
@@ -14,12 +17,9 @@ use serde::Serialize;
 const MAX_NAMED_NODES: usize = 5;
 
 /// Where a run stands with its questions.
-#[derive(Default)]
 pub struct Answers {
     /// The latest question, then the one before if it has no answer.
     questions: Vec<ActionQuestion>,
-    /// Whether the run's end condition cannot be met without another command.
-    pub is_hopeless: bool,
 }
 
 /// The `question` of `run --json`. Times are in seconds.
@@ -32,6 +32,10 @@ pub struct QuestionJson<'a> {
     seconds: Option<f64>,
     reason: Option<Reason>,
     waiting: Option<Waiting>,
+    outcome: Option<QuestionOutcome>,
+    /// The start and end of each.
+    relapses: Vec<(f64, Option<f64>)>,
+    unwatched: &'a [NodeId],
     yes: u32,
     total: u32,
     sides: &'a [QuestionSide],
@@ -39,15 +43,25 @@ pub struct QuestionJson<'a> {
     text: String,
 }
 
+/// Returns how far a run's question may be followed. With `--until`, that is no further than the run itself.
+pub fn horizon(registry: &Registry, setup: &Setup, args: &PlanArgs) -> Result<Instant, SetupError> {
+    if args.until.is_some() {
+        return Ok(Instant::ZERO);
+    }
+    Ok(registry.model(setup)?.deadline().min(args.cap.map_or(Instant::NEVER, |cap| Instant::ZERO + cap)))
+}
+
+/// Runs a setup once, with its own seed, and follows its question at most until `horizon`.
+pub fn conclude(registry: &Registry, setup: &Setup, plan: Plan, horizon: Instant) -> Result<Conclusion, SetupError> {
+    Ok((registry.find(&setup.protocol)?.conclude)(setup, plan, horizon)?)
+}
+
 impl Answers {
-    /// Reads them from a run that stands at its end. `until` is what it waited for, unless that was the default.
-    pub fn of(run: &dyn Engine, until: Option<Until>) -> Self {
-        let Some(reports) = run.reports() else { return Self::default() };
-        let mut questions = reports.questions().questions;
+    pub fn new(mut questions: Vec<ActionQuestion>) -> Self {
         if questions.get(1).is_some_and(|earlier| earlier.end.is_some() || earlier.reason == Some(Reason::NoUpdate)) {
             questions.truncate(1);
         }
-        Self { questions, is_hopeless: reports.is_hopeless(until) }
+        Self { questions }
     }
 
     /// Returns the latest question.
@@ -62,6 +76,9 @@ impl Answers {
             seconds: question.end.map(|end| (end - question.start) / 1e6),
             reason,
             waiting,
+            outcome: question.outcome,
+            relapses: question.relapses.iter().map(|one| (one.start / 1e6, one.end.map(|end| end / 1e6))).collect(),
+            unwatched: &question.unwatched,
             yes,
             total,
             sides: &question.sides,
@@ -96,6 +113,7 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
     if question.reason != Some(Reason::NoUpdate) {
         lines.extend(question.sides.iter().map(side));
         lines.push(outcome(question));
+        lines.extend(relapse(question));
     }
     lines.extend(client_of(question).map(client));
     lines
@@ -112,8 +130,14 @@ fn claim(question: &ActionQuestion) -> String {
         QuestionKind::Dead if question.action == QuestionAction::Pause => format!("have declared {subjects} dead"),
         QuestionKind::Dead => format!("know that {subjects} {is} dead"),
         QuestionKind::Left => format!("know that {subjects} {has} left"),
+        QuestionKind::Back if question.outcome == Some(QuestionOutcome::Unnoticed) => {
+            format!("still take {subjects} for alive")
+        }
         QuestionKind::Back => format!("know that {subjects} {is} alive"),
-        QuestionKind::Split => "have noticed that the cluster is split".into(),
+        QuestionKind::Split if question.doubt > 0 => {
+            format!("have given up on every node across the partition, and {} have begun to", question.doubt)
+        }
+        QuestionKind::Split => "have given up on every node across the partition".into(),
         QuestionKind::Members => "see every running node".into(),
         QuestionKind::Service => "are served".into(),
         QuestionKind::Leader => "have a leader".into(),
@@ -149,7 +173,27 @@ fn side(side: &QuestionSide) -> String {
     format!("Side {}: {} of {}{remark}.", ranges.join(","), side.yes, side.total)
 }
 
+fn relapse(question: &ActionQuestion) -> Option<String> {
+    let (last, time) = (question.relapses.last()?, |at: f64| Instant::from_micros(at as u64));
+    Some(match last.end {
+        Some(end) => format!("The answer later lapsed, most recently from {} to {}.", time(last.start), time(end)),
+        None => format!("The question had been answered, but the answer lapsed at {}.", time(last.start)),
+    })
+}
+
+fn instead(outcome: QuestionOutcome) -> &'static str {
+    match outcome {
+        QuestionOutcome::Refused => "The write was refused, so nothing changed.",
+        QuestionOutcome::Unnoticed => "No node had noticed the absence.",
+        QuestionOutcome::TimedOut => "The manual failover timed out, so nothing changed.",
+        QuestionOutcome::Unaffected => "That was already true, so there was nothing to wait for.",
+    }
+}
+
 fn outcome(question: &ActionQuestion) -> String {
+    if let Some(outcome) = question.outcome {
+        return instead(outcome).into();
+    }
     let verdict = match question.kind {
         QuestionKind::Service => "The cluster never recovered",
         _ if question.reason == Some(Reason::NoMajority) => "There is no leader, and none will be elected",
@@ -157,6 +201,7 @@ fn outcome(question: &ActionQuestion) -> String {
     };
     match (question.end, question.reason, question.waiting) {
         (Some(end), ..) => format!("That took {:.3} s.", (end - question.start) / 1e6),
+        (_, Some(Reason::Unwatched), _) => format!("{verdict}: no live node watches {}.", nodes(&question.unwatched)),
         (_, Some(reason), _) => format!("{verdict}: {}.", because(reason)),
         (_, _, Some(waiting)) if question.kind == QuestionKind::Service => {
             format!("The cluster had not recovered. {}", awaited(waiting))

@@ -291,7 +291,7 @@ pub struct PlanArgs {
     pub until: Option<Until>,
     /// Time limit for a run that waits for a condition [default: 10000 rounds]
     #[arg(long, value_name = "TIME", value_parser = parse_cap)]
-    cap: Option<Duration>,
+    pub cap: Option<Duration>,
 }
 
 /// Reads `NAME=VALUE`.
@@ -311,10 +311,25 @@ impl PlanArgs {
     }
 }
 
+fn with_default_write(mut source: Source) -> Source {
+    if console::takes_writes(&source.setup) {
+        source.setup.commands = crate::lab::with_update(source.setup.commands);
+    }
+    source
+}
+
 impl World {
     /// The checked set-up for a single run.
     pub fn setup(&self, registry: &Registry) -> Result<Setup, Vec<Problem>> {
-        self.checked(registry, self.base(registry)?)
+        let given = self.as_given(registry)?;
+        let commands = given.setup.commands.len();
+        let setup = self.checked(registry, with_default_write(given))?;
+        if self.scenario.is_some() && setup.commands.len() > commands {
+            note(
+                "The scenario has no inject, so “inject 1” was added at 0s. To play it as written, use gossip-lab replay.",
+            );
+        }
+        Ok(setup)
     }
 
     /// Like [`setup`](Self::setup), but adds no update.
@@ -338,11 +353,7 @@ impl World {
 
     /// The set-up but for what may vary in a sweep.
     pub fn base(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {
-        let mut source = self.as_given(registry)?;
-        if console::takes_writes(&source.setup) {
-            source.setup.commands = crate::lab::with_update(source.setup.commands);
-        }
-        Ok(source)
+        self.as_given(registry).map(with_default_write)
     }
 
     fn as_given(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {

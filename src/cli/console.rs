@@ -3,6 +3,7 @@
 use super::Failure;
 use super::output::diagnostic;
 use super::report::Described;
+use crate::engine::reports::questions::Conclusion;
 use crate::lab::grid::Cell;
 use crate::lab::metrics::Scale;
 use crate::lab::{self, Outcome, Plan, Until};
@@ -89,6 +90,13 @@ pub fn run<const ECHO: bool>(setup: &Setup, plan: Plan) -> Result<(Outcome, Opti
     let mut run = Simulation::<Program, Console<ECHO>>::new(settings, commands).map_err(|problem| vec![problem])?;
     let outcome = lab::finish(&mut run, plan, scale);
     Ok((outcome, run.observer().error.clone()))
+}
+
+/// Runs a program, shows what it prints, and follows its question at most until `horizon`.
+pub fn conclude(setup: &Setup, plan: Plan, horizon: Instant) -> Result<(Conclusion, Option<ProgramError>), Problems> {
+    let (settings, commands) = registry::prepare::<Program>(setup)?;
+    let mut run = Simulation::<Program, Console<true>>::new(settings, commands).map_err(|problem| vec![problem])?;
+    Ok((Conclusion::of_run(&mut run, plan, horizon), run.observer().error.clone()))
 }
 
 /// Repeats a run of a program to see whether it crashes. Other protocols are not run.

@@ -1,11 +1,11 @@
 //! `gossip-lab replay`: a scenario's story as text. Nothing is added to the scenario, not even an update.
 
 use super::Failure;
-use super::answer::Answers;
+use super::answer::{Answers, conclude, horizon};
 use super::args::{PlanArgs, Replay};
 use super::console;
 use super::output::diagnostic;
-use super::report::{Described, HOPELESS, digest, ending, ending_of, outcome};
+use super::report::{Described, digest, ending, ending_of};
 use super::saved::Saved;
 use super::source::Source;
 use crate::engine::Engine;
@@ -29,17 +29,20 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     let Source { setup, text } = source;
     let mut run = registry.begin(&setup)?;
     let saved = Saved::find(&text);
-    let (end, reason) = find_end(registry, &setup, &args.plan, saved)?;
-    let error = console::find_error(&setup, Until::Time(end))?;
+    let (end, reason, answered) = find_end(registry, &setup, &args.plan, saved)?;
+    let error = console::find_error(&setup, Until::Time(answered))?;
     let mut out = BufWriter::new(out);
     writeln!(out, "{}\n", Described::new(&setup).line())?;
-    tell(run.as_mut(), end, &mut out)?;
-    let answers = Answers::of(&*run, args.plan.until);
-    let reason = if reason == ending(Ending::Cap) && answers.is_hopeless { HOPELESS } else { reason };
+    let told = tell(run.as_mut(), 0, end, &mut out)?;
+    let result = run.digest();
+    tell(run.as_mut(), told, answered, &mut out)?;
+    let answers = Answers::new(run.reports().map(|reports| reports.questions().questions).unwrap_or_default());
     let reason = error.as_ref().map_or_else(|| reason.into(), ToString::to_string);
     write!(out, "{}", answers.text())?;
     writeln!(out, "\nended at {end}: {reason}")?;
-    let result = run.digest();
+    if answered > end {
+        writeln!(out, "The log follows the question until {answered}; the digest is from {end}.")?;
+    }
     if saved.is_some_and(|saved| saved.digest == result) {
         writeln!(out, "The result matches the saved run.")?;
     }
@@ -55,21 +58,24 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     Err(Failure::Failed)
 }
 
-/// Returns when the replay stops, and why.
+/// Returns when the run ends, why, and how far its question is followed.
 fn find_end(
     registry: &Registry,
     setup: &Setup,
     args: &PlanArgs,
     saved: Option<Saved>,
-) -> Result<(Instant, &'static str), Failure> {
+) -> Result<(Instant, &'static str, Instant), Failure> {
     let from_file = saved.map(|saved| (saved.at, "the run was saved at this time"));
     let from_file = from_file.or_else(|| Some((recording_end(setup)?, "the recording ends here")));
     let plan = args.plan(setup, Digest::Whole);
     Ok(match (args.until, from_file, plan.cap.map(|cap| Instant::ZERO + cap)) {
-        (Some(Until::Time(at)), ..) => (at, ending(Ending::Time)),
-        (None, Some((at, _)), Some(cap)) if cap < at => (cap, ending(Ending::Cap)),
-        (None, Some(end), _) => end,
-        _ => outcome(registry, setup, plan).map(|outcome| (outcome.at, ending_of(&outcome, false)))?,
+        (Some(Until::Time(at)), ..) => (at, ending(Ending::Time), at),
+        (None, Some((at, _)), Some(cap)) if cap < at => (cap, ending(Ending::Cap), cap),
+        (None, Some((at, reason)), _) => (at, reason, at),
+        _ => {
+            let found = conclude(registry, setup, plan, horizon(registry, setup, args)?)?;
+            (found.outcome.at, ending_of(&found.outcome, found.is_hopeless), found.at)
+        }
     })
 }
 
@@ -81,9 +87,8 @@ fn recording_end(setup: &Setup) -> Option<Instant> {
     Some(Instant::ZERO + Duration::from_micros(last.saturating_sub(since)).min(Duration::LONGEST) + RECORDING_LAG)
 }
 
-/// Writes the log as it grows.
-fn tell(run: &mut dyn Engine, end: Instant, out: &mut impl Write) -> Result<(), Failure> {
-    let mut told = 0;
+/// Writes the log as it grows, from line `told` on. Returns the number of the next line.
+fn tell(run: &mut dyn Engine, mut told: u64, end: Instant, out: &mut impl Write) -> Result<u64, Failure> {
     loop {
         let events = run.advance(end, STRIDE);
         for line in run.log(told, usize::MAX) {
@@ -94,7 +99,7 @@ fn tell(run: &mut dyn Engine, end: Instant, out: &mut impl Write) -> Result<(), 
             writeln!(out, "{:>12}  {}", Instant::from_micros(line.at_us as u64).to_string(), line.text)?;
         }
         if events < STRIDE {
-            return Ok(());
+            return Ok(told);
         }
     }
 }

@@ -1,23 +1,12 @@
 //! What is said of runs, in JSON and in words.
 
-use super::Failure;
-use crate::lab::{Ending, Outcome, Plan};
-use crate::registry::Registry;
+use crate::lab::{Ending, Outcome};
 use crate::settings::Setup;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 
 /// Why a run ended that has reached its time limit, where a higher one would not help.
 pub const HOPELESS: &str = "the end condition was not met, and cannot be without another command";
-
-/// Runs a set-up once, with its own seed.
-pub fn outcome(registry: &Registry, setup: &Setup, plan: Plan) -> Result<Outcome, Failure> {
-    registry.check(setup)?;
-    let mut found = None;
-    registry
-        .trials(setup, plan, &mut setup.seed.trim().parse().into_iter(), &mut |_, outcome| found = Some(outcome))?;
-    Ok(found.expect("a checked seed is a number, and every seed has an outcome"))
-}
 
 /// A checked set-up, as JSON.
 #[derive(Serialize)]

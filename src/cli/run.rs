@@ -1,38 +1,37 @@
 //! One run, and what came of it.
 
 use super::Failure;
-use super::answer::{Answers, QuestionJson};
+use super::answer::{Answers, QuestionJson, conclude, horizon};
 use super::args::Run;
 use super::console::{self, ProgramError};
 use super::course::Course;
 use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
-use super::report::{ByName, Described, delays_in, digest, ending_of, outcome};
+use super::report::{ByName, Described, delays_in, digest, ending_of};
 use super::table;
+use crate::engine::reports::questions::Conclusion;
 use crate::lab::metrics::{METRICS, Metric, Unit};
-use crate::lab::{Digest, Ending, Outcome, Plan};
+use crate::lab::{Digest, Ending, Outcome};
 use crate::registry::Registry;
-use crate::settings::{MAX_NODES_ON_PAGE, Setup};
+use crate::settings::Setup;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::Write;
-
-/// The question needs a second, recorded run. Above this many messages, that would take more than a few seconds.
-const MAX_MESSAGES_FOR_QUESTION: f64 = 2e6;
 
 /// `gossip-lab run`.
 pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), Failure> {
     let setup = args.world.setup(registry)?;
     let plan = args.plan.plan(&setup, Digest::Whole);
-    let (outcome, error) = if setup.protocol == "program" {
-        console::run::<true>(&setup, plan)?
+    let horizon = horizon(registry, &setup, &args.plan)?;
+    let (Conclusion { outcome, is_hopeless, questions, .. }, error) = if setup.protocol == "program" {
+        console::conclude(&setup, plan, horizon)?
     } else {
-        (outcome(registry, &setup, plan)?, None)
+        (conclude(registry, &setup, plan, horizon)?, None)
     };
-    let is_needed = error.is_none() && (args.json || !args.series || outcome.ending == Ending::Cap);
-    let answers = if is_needed { answers(registry, &setup, plan, &outcome)? } else { Answers::default() };
+    let answers = Answers::new(if error.is_none() { questions } else { Vec::new() });
+    let ending = ending_of(&outcome, is_hopeless);
     if outcome.ending == Ending::Cap {
-        note(ending_of(&outcome, answers.is_hopeless));
+        note(ending);
     }
     let course = args.series.then(|| Course::of(registry, &setup, &outcome)).transpose()?;
     match (args.json, course) {
@@ -41,21 +40,14 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
             write_json(&RunReport { error: error.as_ref(), question: answers.json(), ..report }, out)?;
         }
         (false, Some(course)) => course.write_csv(out)?,
-        (false, None) => out.write_all(in_words(registry, &setup, &outcome, &answers, error.as_ref()).as_bytes())?,
+        (false, None) => {
+            out.write_all(in_words(registry, &setup, &outcome, ending, &answers, error.as_ref()).as_bytes())?
+        }
     }
     let Some(error) = error else { return Ok(()) };
     out.flush()?;
     diagnostic(format!("error: {error}"));
     Err(Failure::Failed)
-}
-
-fn answers(registry: &Registry, setup: &Setup, plan: Plan, outcome: &Outcome) -> Result<Answers, Failure> {
-    if Described::new(setup).nodes > MAX_NODES_ON_PAGE || outcome.metric("messages") > Some(MAX_MESSAGES_FOR_QUESTION) {
-        return Ok(Answers::default());
-    }
-    let mut run = registry.begin(setup)?;
-    run.advance(outcome.at, u64::MAX);
-    Ok(Answers::of(&*run, plan.until))
 }
 
 #[derive(Serialize)]
@@ -102,6 +94,7 @@ fn in_words(
     registry: &Registry,
     setup: &Setup,
     outcome: &Outcome,
+    ending: &str,
     answers: &Answers,
     error: Option<&ProgramError>,
 ) -> String {
@@ -119,7 +112,7 @@ fn in_words(
         "{}\nended at {}: {}\n\n{}{}\ndigest {}\n",
         described.line(),
         outcome.at,
-        error.map_or_else(|| ending_of(outcome, answers.is_hopeless).into(), ProgramError::to_string),
+        error.map_or_else(|| ending.into(), ProgramError::to_string),
         table::columns([const { String::new() }; 4], rows, &[1]),
         answers.text(),
         digest(outcome.digest)

@@ -80,23 +80,20 @@ fn is(flight: &Flight, Name { from, to, kind, sent }: &Name) -> bool {
     flight.sent == *sent && flight.from.number() == *from && flight.to.number() == *to && flight.kind == *kind
 }
 
-/// When the log says that a message ended, and the lines that its handling wrote there: they stand right before its own.
+/// When the log says that a message ended, and the lines that its handling wrote there: they stand right after its own.
 fn end_of<'a>(recorder: &'a Recorder, flight: &Flight) -> (Option<Instant>, Vec<(u64, &'a Line)>) {
-    let mut caused = Vec::new();
     let (first, lines) = recorder.log(0);
-    let later = lines.enumerate().map(|(offset, line)| (first + offset as u64, line));
-    for (number, line) in later.skip_while(|(_, line)| line.at < flight.arrives) {
-        let here = line.node == flight.to;
-        match &line.event {
-            // Lost ones are told when they are sent, and are no end of another.
-            Event::Message(_, Fate::Lost | Fate::Cut, _) => {}
-            Event::Message(kind, ..) if here && line.peer == flight.from && *kind == flight.kind => {
-                caused.retain(|(_, earlier): &(u64, &Line)| earlier.at == line.at);
-                return (Some(line.at), caused);
-            }
-            Event::Learned(..) | Event::Believed(..) | Event::Accused(..) if here => caused.push((number, line)),
-            _ => caused.clear(),
-        }
-    }
-    (None, Vec::new())
+    // Lost messages are logged when they are sent.
+    let is_loss = |line: &Line| matches!(line.event, Event::Message(_, Fate::Lost | Fate::Cut, _));
+    let mut later = (first..).zip(lines).filter(|(_, line)| line.at >= flight.arrives && !is_loss(line));
+    let is_end = |line: &Line| {
+        (line.peer, line.node) == (flight.from, flight.to)
+            && matches!(line.event, Event::Message(kind, ..) if kind == flight.kind)
+    };
+    let Some((_, end)) = later.find(|(_, line)| is_end(line)) else { return (None, Vec::new()) };
+    let is_effect = |line: &Line| {
+        (line.at, line.node) == (end.at, flight.to)
+            && matches!(line.event, Event::Learned(..) | Event::Believed(..) | Event::Accused(..))
+    };
+    (Some(end.at), later.take_while(|(_, line)| is_effect(line)).collect())
 }

@@ -3,6 +3,7 @@
 //! A [`Plan`] says where a run ends; [`trials`] runs one seed after another to that end, and an [`Outcome`] holds what
 //! [`metrics`] were read there. A sweep also varies the knobs, over a [`grid`]; a [`summary`] says how a metric spreads.
 
+mod detection_time;
 mod ending;
 pub mod failure;
 pub mod grid;
@@ -11,7 +12,10 @@ pub mod summary;
 mod trials;
 pub mod what_if;
 
+pub(crate) use detection_time::DetectionTime;
 pub(crate) use ending::{ending_for, has_spread_ended};
+#[cfg(feature = "cli")]
+pub(crate) use trials::sprint;
 pub use trials::{drive, finish, trials};
 
 use crate::knob::{Problem, nearest, parse_duration};
@@ -86,7 +90,7 @@ pub enum Digest {
 
 impl Plan {
     /// The same for runs of a protocol that knows how long its runs are worth measuring.
-    fn of<P: Protocol>(self, settings: &Settings, commands: &[Timed]) -> Self {
+    pub(crate) fn of<P: Protocol>(self, settings: &Settings, commands: &[Timed]) -> Self {
         let last = commands.iter().map(|timed| timed.at).max().unwrap_or_default();
         let horizon = || P::horizon(settings).map(|horizon| Until::Time(last + horizon));
         Self { until: self.until.or_else(horizon), ..self }

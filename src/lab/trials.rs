@@ -41,6 +41,13 @@ pub fn trials<P: Protocol>(
     Ok(())
 }
 
+/// Makes one run on the protocol's fast path, if it has one for these settings and commands.
+#[cfg(feature = "cli")]
+pub(crate) fn sprint<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<(Outcome, Tally)> {
+    let mut shortcut = Shortcut::new::<P>(settings, commands, plan)?;
+    Some((shortcut.run(settings.seed), shortcut.tally))
+}
+
 /// Drives a run to its end and measures it.
 pub fn finish<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan, scale: Scale) -> Outcome {
     let ending = drive(run, plan);

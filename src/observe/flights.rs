@@ -202,6 +202,11 @@ impl Flights {
         self.ring.get_mut(number as usize % FLIGHTS).filter(|_| is_kept)
     }
 
+    /// Returns the message with this number, which must not have ended.
+    pub(super) fn pending(&self, number: u32) -> Option<&Flight> {
+        self.ousted.get(&number).or_else(|| self.look(number))
+    }
+
     /// What lies where the message of this number lay.
     #[inline(always)]
     pub fn look(&self, number: u32) -> Option<&Flight> {

@@ -100,6 +100,12 @@ pub trait Observer: Clone + 'static {
     fn written(&self, flight: u32) -> Option<Instant> {
         None
     }
+    /// Returns when a flight that has not ended left its sender, if that is known.
+    fn departure(&self, flight: u32) -> Option<Instant> {
+        None
+    }
+    /// A node is about to handle a message. Its effects follow, and then [`ended`](Self::ended).
+    fn receiving(&mut self, flight: u32) {}
     /// A message that was to arrive has come to its end.
     fn ended(&mut self, flight: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness) {}
     /// A command has dropped a message in flight. No more is said of it.

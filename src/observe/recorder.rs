@@ -7,7 +7,6 @@ use super::{Effectiveness, Fate, Observer, Occasion, Tally};
 use crate::protocol::{Belief, Means, NodeId, Update};
 use crate::time::{Duration, Instant};
 use std::collections::VecDeque;
-use std::rc::Rc;
 
 /// Updates whose spread is kept node by node; older ones are forgotten.
 const STORIES: usize = 8;
@@ -17,8 +16,6 @@ const LINES: usize = 1 << 13;
 const CHATTY: u32 = 120;
 /// Among more, so many in a row are told of who find out the same about a node.
 const FINDERS: u8 = 3;
-/// The most replies to one command that are kept.
-const MAX_REPLIES: usize = 8;
 
 /// Records a run for the page.
 #[derive(Clone, Debug)]
@@ -52,10 +49,8 @@ pub struct Recorder {
     findings: Vec<(Belief, u8)>,
     /// By subject, when any node last changed its verdict on it. Tells a replay where it can stop.
     last_verdicts: Vec<Instant>,
-    /// How many occasions there have been.
-    occasions: u64,
-    /// What nodes have said since the latest command.
-    replies: Vec<(Instant, NodeId, Rc<str>)>,
+    /// The flight that is being handled, and the number of the first line about its effects.
+    first_effect: Option<(u32, u64)>,
 }
 
 /// How one update reached each node.
@@ -151,21 +146,6 @@ impl Recorder {
         self.last_verdicts.get(subject.index()).copied().filter(|at| *at != Instant::NEVER)
     }
 
-    /// Returns how many lines the log has had.
-    pub(crate) fn lines(&self) -> u64 {
-        self.lines
-    }
-
-    /// Returns how many occasions there have been.
-    pub(crate) fn occasions(&self) -> u64 {
-        self.occasions
-    }
-
-    /// Returns the first replies since the latest command.
-    pub(crate) fn replies(&self) -> &[(Instant, NodeId, Rc<str>)] {
-        &self.replies
-    }
-
     /// The samples so far.
     pub fn series(&self) -> &Series {
         &self.series
@@ -257,6 +237,14 @@ impl Recorder {
         self.lines += 1;
     }
 
+    /// Moves the last line, which says how a message ended, ahead of what its handler has logged.
+    fn move_before_effects(&mut self, flight: u32) {
+        let Some((_, first)) = self.first_effect.take_if(|(handled, _)| *handled == flight) else { return };
+        for index in (1..self.log.len()).rev().take((self.lines - 1 - first) as usize) {
+            self.log.swap(index - 1, index);
+        }
+    }
+
     /// `waiting`: how many messages wait where most do.
     fn sample(&mut self, tally: &Tally, waiting: usize) {
         let mut sample = Sample::of(tally, self.foreseen[1].len() as u64, self.nodes, self.next_sample);
@@ -315,8 +303,7 @@ impl Observer for Recorder {
             accusations: Accusations::default(),
             findings: Vec::new(),
             last_verdicts: Vec::new(),
-            occasions: 0,
-            replies: Vec::new(),
+            first_effect: None,
         }
     }
 
@@ -358,6 +345,15 @@ impl Observer for Recorder {
         Some(self.attempt(self.flights.look(flight)?).written)
     }
 
+    fn departure(&self, flight: u32) -> Option<Instant> {
+        Some(self.flights.pending(flight)?.sent)
+    }
+
+    #[inline(always)]
+    fn receiving(&mut self, flight: u32) {
+        self.first_effect = Some((flight, self.lines));
+    }
+
     #[inline(always)]
     fn ended(&mut self, number: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness) {
         let Some((from, bytes, kind, carries)) = self.flights.end(number, fate, effect) else { return };
@@ -366,6 +362,7 @@ impl Observer for Recorder {
         }
         if self.nodes <= CHATTY {
             self.note(at, to, from, Event::Message(kind, fate, effect));
+            self.move_before_effects(number);
         }
     }
 
@@ -433,17 +430,10 @@ impl Observer for Recorder {
 
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
         self.accusations.befell(node, &occasion);
-        self.occasions += 1;
-        if let Occasion::Said(text) = &occasion
-            && self.replies.len() < MAX_REPLIES
-        {
-            self.replies.push((at, node, text.clone()));
-        }
         self.note(at, node, NodeId::NOBODY, Event::Befell(occasion));
     }
 
     fn commanded(&mut self, at: Instant, text: String) {
-        self.replies.clear();
         self.note(at, NodeId::NOBODY, NodeId::NOBODY, Event::Command(text));
     }
 

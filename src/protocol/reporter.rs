@@ -4,6 +4,7 @@ use super::{NodeId, Protocol, Update};
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::report::{ClientRequest, Clients, Intent, Leadership, Quorums, Service, TradeOff, common};
+use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
 
@@ -132,6 +133,11 @@ pub trait Reporter<P: Protocol> {
     /// Returns the plural noun for the [`recipients`](Protocol::recipients) of an update, and for those who vote.
     fn noun(&self) -> &'static str {
         "nodes"
+    }
+
+    /// Returns the length of a round, if updates spread by periodic gossip. The page then counts them in bars.
+    fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
+        settings.has("interval").then(|| settings.time("interval"))
     }
 
     /// Returns the node through which every update must pass, if there is one.

@@ -416,6 +416,10 @@ macro_rules! family {
                 match self { $(Self::$name(one) => one.reporter().noun(),)* }
             }
 
+            fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
+                match self { $(Self::$name(one) => one.reporter().gossip_interval(settings),)* }
+            }
+
             fn hub(&self) -> Option<NodeId> {
                 match self { $(Self::$name(one) => one.reporter().hub(),)* }
             }

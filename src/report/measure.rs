@@ -187,4 +187,6 @@ pub enum Reason {
     DiskNotModeled,
     /// No difference: the real cost is CPU time, which the model leaves out.
     CpuNotModeled,
+    /// Never: no live node watches a crashed one.
+    Unwatched,
 }

@@ -2,8 +2,9 @@
 
 use super::clock::{self, Clock};
 use super::machine::{Admission, Waiting};
+use super::monitor::{Input, Received};
 use super::network::Model;
-use super::{Cause, Gate, Happening, Letter, Simulation};
+use super::{Cause, Gate, Happening, Letter, Piece, Simulation};
 use crate::observe::{Effectiveness, Fate, Observer};
 use crate::protocol::{Context, NodeId, Protocol};
 use crate::time::{Duration, Instant};
@@ -23,6 +24,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             self.trace_timer(node, timer, None);
         }
         self.handle(node, Cause::Other, |protocol, state, ctx, _| protocol.timer(state, ctx, timer));
+        self.after_handler(node, Input::Timer(timer));
     }
 
     /// A letter comes to its target: at once into the handler, or, where machines are not ideal, through its link and inbox.
@@ -49,12 +51,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         self.tally.delivered += 1;
         self.trace(|tracer, now| tracer.received(now, place, from, to));
+        self.observer.receiving(flight);
         let effect = self.handle(to, Cause::Other, |protocol, state, ctx, letters| {
             protocol.message(state, ctx, from, &letters[place as usize].message);
         });
         if gate == Gate::Connection {
             self.leave_connection();
         }
+        self.after_handler(to, Input::Message(Received::Letter(place)));
         if self.protocol.merely_tells(&self.letters[place as usize].message) {
             self.note_sated(to);
         }
@@ -142,6 +146,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// A machine that takes time for a letter has read it: what can wait is put aside, the rest is handled.
     fn read(&mut self, place: u32) {
+        let envelope = self.envelope_of(place);
         let letter = &mut self.letters[place as usize];
         let (from, to) = (letter.from, letter.to);
         let takes_time = self.machines.as_ref().is_some_and(|machines| machines.takes_time(to));
@@ -150,7 +155,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         // The handler may have ended the process.
         let Some(machines) = self.machines.as_mut().filter(|_| self.nodes[to.index()].body.up) else { return };
         for (urgency, piece) in aside {
-            let has_room = machines.put_aside(to, urgency, from, piece);
+            let has_room = machines.put_aside(to, urgency, from, (envelope, piece));
             self.tally.overflowed += u64::from(!has_room);
             if let Some(tracer) = self.tracer.as_mut().filter(|_| has_room) {
                 tracer.deferred(to, urgency);
@@ -167,7 +172,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// A machine has come to a piece of a message of `from` that it had put aside.
-    fn take_up(&mut self, node: NodeId, from: NodeId, piece: &P::Message) {
+    fn take_up(&mut self, node: NodeId, from: NodeId, (envelope, piece): &Piece<P>) {
         self.tally.events += 1;
         self.trace(|tracer, now| tracer.resumed(now, node, from));
         if self.is_traced() {
@@ -177,6 +182,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             protocol.message(state, ctx, from, piece);
         };
         let effect = self.prompt(node, Cause::Other, &handler);
+        self.after_handler(node, Input::Message(Received::Piece(*envelope)));
         self.tally.told(effect);
     }
 
@@ -198,6 +204,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if body.up && body.life == life {
             self.trace(|tracer, now| tracer.disconnected(now, node, by));
             self.prompt(node, Cause::Other, &|protocol, state, ctx| protocol.refused(state, ctx, by));
+            self.after_handler(node, Input::Disconnect(by));
         }
     }
 

@@ -6,7 +6,7 @@ use super::dropping::Target;
 use super::machine::{self, Machines, Waiting};
 use super::network::Network;
 use super::paused::Instruction;
-use super::{Cause, Errand, Simulation};
+use super::{Cause, Errand, Piece, Simulation};
 use crate::observe::event::Process;
 use crate::observe::{Observer, Occasion};
 use crate::protocol::{Deed, Knowledge, NodeId, Order, Protocol, Start};
@@ -73,7 +73,8 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
     }
 
     fn schedule_restart(&mut self, node: NodeId, stop_at: Instant, start_at: Instant, how: Start) {
-        for (at, errand) in [(stop_at, Errand::Stop(node)), (start_at, Errand::Start(node, how))] {
+        let command = self.next_command - 1;
+        for (at, errand) in [(stop_at, Errand::Stop(node, command)), (start_at, Errand::Start(node, how, command))] {
             self.send_on_errand(at, errand);
         }
         self.starts_due += 1;
@@ -142,7 +143,7 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// The machines, which from now on are not ideal.
     #[inline(never)]
-    fn machines(&mut self) -> &mut Machines<P::Timer, P::Message> {
+    fn machines(&mut self) -> &mut Machines<P::Timer, Piece<P>> {
         let fresh = || Box::new(Machines::new(self.settings.nodes, &self.settings));
         self.machines.get_or_insert_with(fresh)
     }
@@ -178,6 +179,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.recount_crashes(node);
         self.observer.befell(self.now, node, occasion);
         self.discard_held(node);
+        if let Some(monitoring) = &mut self.monitoring {
+            monitoring.has_node_stopped = true;
+        }
     }
 
     /// A node's process starts: again, with or without its disk, or for the first time. Nothing if it runs.

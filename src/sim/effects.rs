@@ -123,7 +123,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 Effect::Note(note) => self.take_note(node, note, effectiveness),
                 Effect::Quit => end = Some(Occasion::Left),
                 Effect::Fault(why) => end = Some(Occasion::Failed(why.clone())),
-                Effect::Say(answer) => self.observer.befell(self.now, node, Occasion::Said(answer.clone())),
+                Effect::Say(answer) => {
+                    self.observer.befell(self.now, node, Occasion::Said(answer.clone()));
+                    if let Some(monitoring) = &mut self.monitoring {
+                        monitoring.replies.push((node, answer.clone()));
+                    }
+                }
             }
         }
         effects.clear();
@@ -369,6 +374,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     #[inline(never)]
     pub(super) fn take_note(&mut self, node: NodeId, note: &Note, effect: &mut Effectiveness) {
+        if let Some(monitoring) = &mut self.monitoring {
+            monitoring.notes.push((node, *note));
+        }
         match *note {
             Note::Learned { update, held, from, means } => {
                 if means == Means::Own {

@@ -15,10 +15,10 @@ pub(super) enum Errand {
         life: u16,
         by: NodeId,
     },
-    /// A rolling restart has come to this node.
-    Stop(NodeId),
+    /// The rolling restart with this command index has come to this node.
+    Stop(NodeId, usize),
     /// The node is started again.
-    Start(NodeId, Start),
+    Start(NodeId, Start, usize),
     /// The node has resumed, and handles what was first to wait for it.
     Resume(NodeId),
     Tcp(TcpEvent),
@@ -40,10 +40,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             }
             Errand::Resume(node) => self.release_held(node, 0),
             Errand::Refused { node, life, by } => self.hear_refusal(node, life, by),
-            Errand::Stop(node) => self.stop(node, Occasion::Killed),
-            Errand::Start(node, how) => {
+            Errand::Stop(node, command) => {
+                self.stop(node, Occasion::Killed);
+                self.after_command(command);
+            }
+            Errand::Start(node, how, command) => {
                 self.starts_due -= 1;
                 self.start(node, how);
+                self.after_command(command);
             }
             Errand::Tcp(event) => self.run_tcp_event(event),
             Errand::TimedOut { node, life, peer } => self.report_timeout(node, life, peer),

@@ -99,6 +99,7 @@ impl<P: Protocol> History<P> {
     pub(crate) fn replay_from(&self, at: Instant) -> Simulation<P, Recorder> {
         let index = self.checkpoints.partition_point(|checkpoint| checkpoint.run.now() < at).saturating_sub(1);
         let mut replay = self.checkpoints[index].run.clone();
+        replay.set_monitor(None);
         replay.plan(self.simulation.commands().to_vec());
         replay
     }

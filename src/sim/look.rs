@@ -2,7 +2,7 @@
 
 use super::Happening;
 use super::command::Timed;
-use super::{Host, Letter, Simulation, interval};
+use super::{Gate, Host, Letter, Simulation, interval};
 use crate::belief::{Census, Countdown};
 use crate::fingerprint::Fingerprint;
 use crate::observe::shards::Shards;
@@ -140,7 +140,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let node = size_of::<Host<P::Node>>() + size_of::<Turn<P::Timer>>();
         let heap = self.protocol.heap(self.nodes.iter().map(|host| &host.state), &self.commons);
         let letters = self.letters.len() * size_of::<Letter<P::Message>>();
-        self.nodes.len() * node + heap + self.queue.size() + letters + self.tcp.size()
+        let monitor = self.monitor().map_or(0, |monitor| monitor.size());
+        self.nodes.len() * node + heap + monitor + self.queue.size() + letters + self.tcp.size()
     }
 
     /// How many messages are on their way.
@@ -151,6 +152,20 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Whether a message on its way carries an update.
     pub fn telling_in_flight(&self) -> bool {
         self.letters.iter().any(|(_, letter)| self.protocol.wire(&letter.message).tells)
+    }
+
+    /// Returns whether the network is about to deliver a message whose sender and receiver `counts` accepts.
+    pub(crate) fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
+        let is_wanted = |letter: &Letter<_>| letter.gate != Gate::Dropped && counts(letter.from, letter.to);
+        let mut found = false;
+        if self.letters.iter().any(|(_, letter)| is_wanted(letter)) {
+            self.queue.each(&mut |_, happening| {
+                if let Happening::Arrival(slot) | Happening::Landed(slot) = *happening {
+                    found = found || is_wanted(&self.letters[slot as usize]);
+                }
+            });
+        }
+        found
     }
 
     /// The round that the run is in: `now` divided by `interval`, where the protocol has one, else by a second.

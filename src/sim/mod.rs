@@ -21,6 +21,7 @@ pub mod legacy;
 mod legacy_streams;
 mod look;
 pub mod machine;
+pub(crate) mod monitor;
 pub mod network;
 mod obey;
 mod old_news;
@@ -121,7 +122,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     /// The connections that the running handler has closed.
     disconnects: Vec<(NodeId, Connection)>,
     /// Only if something about the machines is not ideal.
-    machines: Option<Box<Machines<P::Timer, P::Message>>>,
+    machines: Option<Box<Machines<P::Timer, Piece<P>>>>,
     clock: Clock,
     /// Turns to come, under a round clock; and whether the next round stands in the queue.
     turns: Vec<Turn<P::Timer>>,
@@ -158,6 +159,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     ping: Option<u8>,
     /// Only in a replay that is traced.
     tracer: Option<Box<Tracer>>,
+    monitoring: Option<Box<monitor::Monitoring<Self>>>,
     /// The node whose messages a replay copies, and the copies.
     captured: Option<Vec<tracing::Captured<P::Message>>>,
 }
@@ -199,6 +201,9 @@ struct Letter<M> {
     /// What it says.
     message: M,
 }
+
+/// A part of a message that a busy node has deferred.
+type Piece<P> = (monitor::Envelope, <P as Protocol>::Message);
 
 /// What decides whether a letter gets into a running process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -305,6 +310,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             keys: Keys { network: dice::key(seed, Purpose::Network), clock: dice::key(seed, Purpose::Clock) },
             ping: protocol.messages().iter().position(|kind| kind.name == "ping").map(|kind| kind as u8),
             tracer: None,
+            monitoring: None,
             captured: None,
             protocol,
             settings,
@@ -385,12 +391,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     fn act(&mut self, at: Instant) {
         self.pass(at);
         let timed = self.commands[self.next_command].clone();
+        self.before_command();
         self.next_command += 1;
         self.observer.commanded(self.now, timed.text().to_string());
         self.trace(|tracer, now| tracer.command(now, timed.text(), matches!(timed.command, command::Command::Own(_))));
         self.old_news.forget();
         <dyn Control>::obey(self, &timed.command);
         self.update_connections(&timed.command);
+        self.after_command(self.next_command - 1);
         self.settle();
     }
 

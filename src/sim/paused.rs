@@ -131,6 +131,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                     tracer.resume_command(cause, timed.at, timed.text(), matches!(timed.command, Command::Own(_)));
                 }
                 self.execute(node, command, instruction);
+                self.after_command(command);
                 self.settle();
             }
         }

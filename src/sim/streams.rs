@@ -308,6 +308,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.is_up(node) && self.life(node) == life {
             self.trace(|tracer, now| tracer.disconnected(now, node, peer));
             self.prompt(node, Cause::Other, &|protocol, state, ctx| protocol.timed_out(state, ctx, peer));
+            self.after_handler(node, super::monitor::Input::Disconnect(peer));
         }
     }
 

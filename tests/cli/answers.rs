@@ -65,3 +65,37 @@ fn the_answer_takes_as_long_as_the_metric_says() {
         assert!((run["question"]["seconds"].as_f64().unwrap() - run[metric].as_f64().unwrap()).abs() < 1e-7, "{run}");
     }
 }
+
+#[test]
+fn the_question_is_followed_beyond_the_end_of_the_metrics() {
+    let lab = Lab::new("followed");
+    lab.write("write.gossip", "gossip 6; protocol dynamo; nodes 6; at 10s put 1 item tea");
+    let [followed, stopped] = ["", "--until 10s"].map(|flag| lab.json(&format!("run --scenario write.gossip {flag}")));
+    assert_eq!([&followed["question"]["client"], &stopped["question"]["client"]], ["acknowledged", "waiting"]);
+    assert_eq!(followed["digest"], stopped["digest"]);
+    assert!(lab.exits(0, "run --scenario write.gossip").1.contains("gossip-lab replay"));
+
+    lab.write("election.gossip", "gossip 6; protocol consul; nodes 6; at 1s kill 1");
+    let log = lab.text("replay election.gossip");
+    assert!(log.contains("is elected leader") && log.contains("2 of 2 servers have a leader"), "{log}");
+    assert_eq!(log.lines().last(), lab.text("replay election.gossip --until detected").lines().last());
+}
+
+#[test]
+fn the_fast_path_gives_the_answer_of_a_replay() {
+    let lab = Lab::new("fast-answer");
+    lab.write("plain.gossip", "gossip 6; protocol rumor; nodes 300; at 0s inject 1");
+    for flag in ["", "--until 4s"] {
+        let log = lab.text(&format!("replay plain.gossip {flag}")).replace("\n  ", " ");
+        let run = lab.json(&format!("run --scenario plain.gossip {flag}"));
+        assert!(log.contains(run["question"]["text"].as_str().unwrap()), "{run}\n{log}");
+    }
+}
+
+#[test]
+fn the_log_has_a_message_before_its_effects() {
+    let lab = Lab::new("log-order");
+    lab.write("pair.gossip", "gossip 6; protocol rumor; nodes 2; at 0s inject 1");
+    let log = lab.text("replay pair.gossip");
+    assert!(log.find("delivered a new update").unwrap() < log.find("Node 2 received").unwrap(), "{log}");
+}

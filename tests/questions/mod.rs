@@ -2,6 +2,7 @@
 
 mod cases;
 mod random;
+mod record;
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::reports::questions::{ActionQuestion, Questions};

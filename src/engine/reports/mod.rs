@@ -1,7 +1,7 @@
 //! State cards, gauges and graphs of a run. `www/views/reports.d.ts` describes their JSON.
 //!
-//! Nothing is recorded for them while a run plays. A report reads the present state, and replays a copy of the run from
-//! a checkpoint for anything about the past. Times in queries and results are microseconds.
+//! Only [`questions`] are recorded while a run plays. Any other report reads the present state, and replays a copy
+//! from a checkpoint for anything about the past. Times in queries and results are microseconds.
 
 mod broadcast;
 mod cards;
@@ -36,7 +36,6 @@ use crate::report::{Caption, Detector};
 use crate::sim::history::History;
 use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
-use std::sync::Mutex;
 use world::World;
 
 /// The most nodes that a query may list.
@@ -58,8 +57,6 @@ pub struct Reports<'a> {
 #[derive(Default)]
 pub(super) struct Replays {
     samplers: sampler::Samplers,
-    // Not a `RefCell`, which would keep `Run` from being `UnwindSafe`.
-    timeline: Mutex<questions::Timeline>,
 }
 
 /// Selects a report. Each kind of report reads only some of the fields.

@@ -2,10 +2,10 @@
 
 use super::Truth;
 use crate::belief::{Census, Countdown};
-use crate::lab::{self, Ending, Until};
+use crate::lab::{self, DetectionTime, Ending, Until};
 use crate::observe::Stall;
 use crate::observe::recorder::Recorder;
-use crate::observe::{Fate, Flight, Tally};
+use crate::observe::{Flight, Observer, Tally};
 use crate::protocol::{Alarm, Belief, Deed, Knowledge, MessageKind, NodeId, Protocol, Range, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
@@ -16,6 +16,7 @@ use crate::sim::command::{Selection, Timed};
 use crate::sim::network::Cuts;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
+use std::any::Any;
 use std::borrow::Cow;
 
 /// A message sent during a replay.
@@ -43,7 +44,12 @@ pub(super) trait World {
     fn settings(&self) -> &Settings;
     fn topology(&self) -> &Topology;
     fn tally(&self) -> &Tally;
-    fn recorder(&self) -> &Recorder;
+    fn observer(&self) -> &dyn Any;
+    fn monitor(&self) -> Option<&dyn Any>;
+    fn detection_time(&self) -> Duration;
+    fn gossip_interval(&self) -> Option<Duration>;
+    fn group(&self, node: NodeId) -> usize;
+    fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool;
     fn commands(&self) -> &[Timed];
     fn acted(&self) -> usize;
     fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)];
@@ -115,10 +121,11 @@ impl dyn World + '_ {
         self.truth(node) == Truth::Running
     }
 
-    /// Returns the messages in flight that will arrive.
-    pub fn arriving(&self) -> impl Iterator<Item = &Flight> {
-        let now = self.now();
-        self.recorder().flights(now).filter(move |flight| flight.fate == Fate::Arrives && flight.arrives > now)
+    /// # Panics
+    ///
+    /// In a run of the command line that records nothing but its questions.
+    pub fn recorder(&self) -> &Recorder {
+        self.observer().downcast_ref().expect("the run is recorded")
     }
 
     /// Returns the first running node, or node 1 if there is none.
@@ -133,7 +140,7 @@ impl dyn World + '_ {
     }
 }
 
-impl<P: Protocol> World for Simulation<P, Recorder> {
+impl<P: Protocol, O: Observer> World for Simulation<P, O> {
     fn now(&self) -> Instant {
         self.now()
     }
@@ -154,8 +161,28 @@ impl<P: Protocol> World for Simulation<P, Recorder> {
         self.tally()
     }
 
-    fn recorder(&self) -> &Recorder {
+    fn observer(&self) -> &dyn Any {
         self.observer()
+    }
+
+    fn monitor(&self) -> Option<&dyn Any> {
+        self.monitor().map(|monitor| monitor as &dyn Any)
+    }
+
+    fn detection_time(&self) -> Duration {
+        DetectionTime::of(self.protocol().reporter(), self.settings()).all
+    }
+
+    fn gossip_interval(&self) -> Option<Duration> {
+        self.protocol().reporter().gossip_interval(self.settings())
+    }
+
+    fn group(&self, node: NodeId) -> usize {
+        self.group(node)
+    }
+
+    fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
+        self.is_arriving(counts)
     }
 
     fn commands(&self) -> &[Timed] {
@@ -179,7 +206,7 @@ impl<P: Protocol> World for Simulation<P, Recorder> {
     }
 
     fn ending(&self, until: Until) -> Option<Ending> {
-        lab::ending_for(self, until, self.observer().watched_story().map(|story| story.update).unwrap_or_default())
+        lab::ending_for(self, until, self.observer().watched().unwrap_or_default())
     }
 
     fn kinds(&self) -> Cow<'_, [MessageKind<'_>]> {

@@ -3,18 +3,18 @@
 use super::schedules::Offered;
 use crate::belief::Census;
 use crate::knob::Problem;
+use crate::lab::DetectionTime;
 use crate::lab::ending::has_spread_ended;
 use crate::lab::trials::Watcher;
 use crate::observe::Tally;
 use crate::observe::shards::Shards;
 use crate::protocol::{Belief, Knowledge, NodeId, Protocol, Silence, Update};
-use crate::report::{Action, Clients, Detector, Estimate, Measure, RequestLog, Row, Service, TradeOff};
+use crate::report::{Action, Clients, Estimate, Measure, RequestLog, Row, Service, TradeOff};
 use crate::settings::Settings;
+use crate::sim::Simulation;
 use crate::sim::command::{self, Command, Own, Timed};
-use crate::sim::{Simulation, interval};
 use crate::time::{Duration, Instant};
 use std::borrow::Cow;
-use std::f64::consts::LN_10;
 
 /// A checked scenario, and what its protocol says about it.
 pub struct Model {
@@ -28,10 +28,7 @@ pub struct Model {
     /// Whether other nodes stand in for replicas that cannot be reached.
     pub(super) is_sloppy: bool,
     silence: Silence,
-    /// About how long the failure detector waits.
-    pub(super) timeout: Duration,
-    /// Whether that wait begins only once a probe has failed.
-    probes_first: bool,
+    pub(super) detection: DetectionTime,
     pub(super) horizon: Duration,
     /// The schedule with which the commands end, if they were drawn for this seed.
     pub(super) offered: Option<Offered>,
@@ -51,13 +48,7 @@ pub fn model<P: Protocol>(settings: Settings, mut commands: Vec<Timed>) -> Resul
         clients: reporter.clients(),
         is_sloppy: reporter.quorums().is_some_and(|quorums| quorums.sloppy),
         silence: protocol.silence(),
-        timeout: match reporter.detector() {
-            Some(Detector::Timeout(timeout)) => timeout,
-            // With exponential arrivals, φ grows by one in every ln 10 intervals.
-            Some(Detector::Phi(threshold)) => interval(&final_settings) * (threshold * LN_10) as u64,
-            _ => reporter.suspicion_timeout(),
-        },
-        probes_first: reporter.detector() == Some(Detector::Suspicion),
+        detection: DetectionTime::of(reporter, &final_settings),
         offered: None,
         horizon: P::horizon(&final_settings).unwrap_or_default(),
         start: |settings, commands| Ok(Box::new(Simulation::<P, Watcher>::new(settings, commands)?)),
@@ -118,14 +109,12 @@ impl Model {
 
     /// Returns about how long a node can be silent before it is declared dead.
     pub(super) fn detection_delay(&self) -> Duration {
-        // One round passes until some node probes it, and one until that probe fails.
-        self.timeout + interval(&self.final_settings) * if self.probes_first { 2 } else { 0 }
+        self.detection.first
     }
 
     /// Returns a time in which all nodes notice a fault, in whole seconds.
     pub(crate) fn time_scale(&self) -> Duration {
-        let micros = (self.detection_delay().micros() * 3 / 2).max(interval(&self.final_settings).micros() * 10);
-        Duration::from_secs(micros.div_ceil(1_000_000))
+        self.detection.all
     }
 
     /// Returns whether a command is a client's read or write.

@@ -154,7 +154,8 @@ fn adapt(measures: &mut Vec<Asked>, models: [&Model; 2]) {
 
 /// Returns whether live nodes can stay marked dead for long, so that a count of false alarms understates the harm.
 fn keeps_nodes_dead(model: &Model) -> bool {
-    let is_too_short = model.timeout > Duration::ZERO && model.timeout <= interval(&model.final_settings);
+    let is_too_short =
+        model.detection.timeout > Duration::ZERO && model.detection.timeout <= interval(&model.final_settings);
     is_too_short || model.silences_live_nodes() || model.final_settings.share("loss") >= HEAVY_LOSS
 }
 
@@ -210,9 +211,17 @@ fn typical(latency: Latency) -> Duration {
     }
 }
 
+#[cfg(feature = "cli")]
+impl Model {
+    /// Returns when What if would stop waiting for an outcome of this scenario.
+    pub(crate) fn deadline(&self) -> crate::time::Instant {
+        self.commanded().1 + Duration::from_micros(scope(Vec::new(), [self, self]).horizon)
+    }
+}
+
 fn scope(measures: Vec<Measure>, models: [&Model; 2]) -> Scope {
     let longest = |length: fn(&Model) -> Duration| length(models[0]).max(length(models[1]));
-    let (timeout, round) = (longest(|model| model.timeout), longest(|model| interval(&model.settings)));
+    let (timeout, round) = (longest(|model| model.detection.timeout), longest(|model| interval(&model.settings)));
     let latency = longest(|model| typical(model.final_settings.latency("latency")));
     let horizon =
         Duration::from_secs(120).max(timeout * 6).max(round.max(latency) * 60).max(longest(|one| one.horizon));

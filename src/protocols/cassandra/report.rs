@@ -16,6 +16,8 @@ use crate::report::{
     Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Impact, Item, Merkle, Placement, Quorums, Reading,
     Reason, Row, Schedule, TradeOff, Victims, common,
 };
+use crate::settings::Settings;
+use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_NODES,
@@ -130,6 +132,10 @@ impl Reporter<Self> for Cassandra {
             placement.is_some_and(|placement| [node.me, peer].iter().all(|end| placement.owners().contains(end)))
         };
         Some(node.storage.data.report(SHAPE, 0, &both_store))
+    }
+
+    fn gossip_interval(&self, _: &Settings) -> Option<Duration> {
+        Some(super::gossip::INTERVAL)
     }
 
     fn listings(&self) -> &'static [Listing] {

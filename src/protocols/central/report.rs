@@ -8,6 +8,8 @@ use crate::report::Measure::{Bytes, Messages, SpreadTime};
 use crate::report::Trend::{Falls, Rises};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Impact, Reason, Row, TradeOff, common};
+use crate::settings::Settings;
+use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
     TradeOff::new(
@@ -36,6 +38,10 @@ impl Reporter<Self> for Central {
 
     fn hub(&self) -> Option<NodeId> {
         Some(super::MASTER)
+    }
+
+    fn gossip_interval(&self, _: &Settings) -> Option<Duration> {
+        None
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -14,6 +14,8 @@ use crate::report::{
     Card, ClientRequest, Clients, Clocks, Count, Fact, Item, Merkle, Placement, Progress, Quorums, Row, Schedule,
     Section, TradeOff, common, short_hash,
 };
+use crate::settings::Settings;
+use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::REQUEST_NODES,
@@ -90,6 +92,10 @@ impl Reporter<Self> for Dynamo {
     fn merkle(&self, node: &Node, _: &Views<Standing>, _: NodeId, key: &str) -> Option<Merkle> {
         let token = self.config.ring.token(place(key));
         Some(node.carts.report(SHAPE, token, &self.lies_before(token)))
+    }
+
+    fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
+        Some(settings.time("gossip-interval"))
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -7,6 +7,8 @@ use crate::report::Measure::{LastDelivery, Messages, Missed};
 use crate::report::Trend::{Falls, Flat, Rises};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Impact, Merkle, Reason, Schedule, TradeOff, common};
+use crate::settings::Settings;
+use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
     TradeOff::new("nodes", &[Impact::gain(LastDelivery, Rises).unless(Reason::Direct), Impact::cost(Messages, Rises)]),
@@ -36,6 +38,10 @@ impl Reporter<Self> for Mail {
 
     fn merkle(&self, node: &Replica, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
         self.replicas.exchange.merkle(&node.table)
+    }
+
+    fn gossip_interval(&self, _: &Settings) -> Option<Duration> {
+        None
     }
 
     fn listings(&self) -> &'static [Listing] {

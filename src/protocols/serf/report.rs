@@ -9,6 +9,7 @@ use crate::report::Measure::{DetectionTime, FalseAlarms};
 use crate::report::Trend::{Falls, Rises};
 use crate::report::listing::Listing;
 use crate::report::{Card, Clocks, Detector, Fact, Impact, Progress, Reason, Row, Schedule, TradeOff, common};
+use crate::settings::Settings;
 use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -67,6 +68,10 @@ impl Reporter<Self> for Serf {
 
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         self.swim.progress(&node.member, clocks)
+    }
+
+    fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
+        self.swim.gossip_interval(settings)
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -8,6 +8,7 @@ use crate::report::Measure::{DetectionTime, FalseAlarms, Messages};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{Card, Clocks, Detector, Fact, Impact, Progress, Reason, Row, Schedule, TradeOff, Wait, common};
+use crate::settings::Settings;
 use crate::time::Duration;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -96,6 +97,10 @@ impl Reporter<Self> for Swim {
     fn reconnects(&self, node: &Node) -> bool {
         let has_gossip = node.facts.len() + node.broadcasts.len() > 0;
         has_gossip && !node.graves.is_empty() || node.members <= 1 && node.attempts > 0
+    }
+
+    fn gossip_interval(&self, _: &Settings) -> Option<Duration> {
+        Some(self.config.gossip_interval)
     }
 
     fn listings(&self) -> &'static [Listing] {

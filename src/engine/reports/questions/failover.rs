@@ -50,8 +50,7 @@ pub(super) fn service(world: &dyn World, sides: &Sides, masters: &[NodeId]) -> P
         };
     }
     let outlook = conclude(world, sides, &poll, waiting);
-    let occasions = world.recorder().occasions();
-    poll.pending(outlook, move |world| world.recorder().occasions() == occasions)
+    poll.pending(outlook)
 }
 
 /// Returns the outlook of a poll whose sides have their reasons.
@@ -152,10 +151,8 @@ pub(super) fn leader(world: &dyn World, sides: &Sides) -> Poll {
             };
         }
     }
-    let (outlook, seen) = (conclude(world, sides, &poll, waiting), servers.by_side.concat());
-    poll.pending(outlook, move |world| {
-        seen.iter().all(|(node, server)| world.leadership(*node).as_ref() == Some(server))
-    })
+    let outlook = conclude(world, sides, &poll, waiting);
+    poll.pending(outlook)
 }
 
 /// Returns why none of `nodes` can get an update, if they are servers without a leader.

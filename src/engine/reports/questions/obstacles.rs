@@ -10,7 +10,7 @@ use crate::topology::Shape;
 /// Returns the action that the update of `poll` needs in order to spread further, if it needs one.
 pub(super) fn needed_action(world: &dyn World, poll: &Poll) -> Option<Waiting> {
     if world.loses_everything() {
-        return world.arriving().next().is_none().then_some(Waiting::Loss);
+        return (!world.is_arriving(&|_, _| true)).then_some(Waiting::Loss);
     }
     // Stores, shards and a central server address any node, whatever the topology.
     let follows_topology = world.clients().is_none() && !world.has_shards() && world.hub().is_none();
@@ -19,7 +19,7 @@ pub(super) fn needed_action(world: &dyn World, poll: &Poll) -> Option<Waiting> {
     }
     let is_any_on_frontier =
         |truth| world.nodes().any(|node| world.truth(node) == truth && is_on_frontier(world, poll, node));
-    if is_any_on_frontier(Truth::Running) || world.arriving().any(|flight| !world.is_running(flight.from)) {
+    if is_any_on_frontier(Truth::Running) || world.is_arriving(&|from, _| !world.is_running(from)) {
         return None;
     }
     Some(if is_any_on_frontier(Truth::Paused) { Waiting::Resume } else { Waiting::Restart })

@@ -3,7 +3,6 @@
 use super::QuestionAction as Action;
 use super::sides::Sides;
 use super::store::Write;
-use super::timeline::Raised;
 use super::topic::{Outlook, Topic};
 use super::{Waiting, spread};
 use crate::engine::reports::Truth;
@@ -14,7 +13,21 @@ use crate::sim::blocked_udp::BLOCK_UDP;
 use crate::sim::command::{Command, Own, Selection};
 use crate::time::Instant;
 
+/// What a command has asked.
+#[derive(Clone)]
+pub(super) struct Raised {
+    /// How many commands had acted, including its own.
+    pub acted: usize,
+    pub start: Instant,
+    pub action: Action,
+    pub subjects: Vec<NodeId>,
+    pub topic: Topic,
+    /// It cannot be answered before this time.
+    pub earliest_end: Instant,
+}
+
 /// What a command is compared with.
+#[derive(Clone)]
 pub(super) struct Before {
     truths: Vec<Truth>,
     updates: usize,
@@ -67,8 +80,8 @@ pub(super) fn opening(world: &dyn World) -> Option<Raised> {
     Some(Raised { acted: 0, start: Instant::ZERO, ..raised(world, Action::Start, Vec::new(), Topic::Average) })
 }
 
-/// Returns the effect of the command that has just acted.
-pub(super) fn effect(world: &dyn World, before: &Before) -> Effect {
+/// Returns the effect of the command that has just acted. A node that refuses a command replies to it at once.
+pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Effect {
     let command = &world.commands()[world.acted() - 1].command;
     let log = world.requests();
     if let (Command::Own(own), Some(request)) = (command, log.requests()[before.requests..].last()) {
@@ -84,7 +97,7 @@ pub(super) fn effect(world: &dyn World, before: &Before) -> Effect {
         };
     }
     let waiting = before.waiting.filter(|index| world.truth(log.requests()[*index].node) != Truth::Paused);
-    let question = action(world, before, command).and_then(|(action, subjects)| {
+    let question = action(world, before, command, has_reply).and_then(|(action, subjects)| {
         let topic = match waiting.filter(|_| matches!(action, Action::Heal | Action::Resume)) {
             Some(index) => Topic::Write(Write::of_request(&log, index)),
             None => topic(world, before, command, action, &subjects)?,
@@ -104,12 +117,11 @@ pub(super) fn effect(world: &dyn World, before: &Before) -> Effect {
 
 fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, topic: Topic) -> Raised {
     let (acted, start) = (world.acted(), world.now());
-    Raised { acted, start, action, subjects, topic, earliest_end: Instant::ZERO, end: None, steps: Vec::new() }
+    Raised { acted, start, action, subjects, topic, earliest_end: Instant::ZERO }
 }
 
 /// Names a command, and returns the nodes that it acted on. Returns `None` if it had no effect or raises no question.
-fn action(world: &dyn World, before: &Before, command: &Command) -> Option<(Action, Vec<NodeId>)> {
-    let has_written = world.tally().order().len() > before.updates;
+fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool) -> Option<(Action, Vec<NodeId>)> {
     let (action, subjects) = match command {
         Command::Partition(_) => return Some((Action::Partition, Vec::new())),
         Command::Cut(..) => return Some((Action::Cut, Vec::new())),
@@ -123,13 +135,13 @@ fn action(world: &dyn World, before: &Before, command: &Command) -> Option<(Acti
         Command::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
         Command::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
         Command::Own(own) if own.deed == BLOCK_UDP.0 => return Some((Action::Cut, Vec::new())),
-        Command::Own(own) => own_action(world, before, own, has_written)?,
+        Command::Own(own) => own_action(world, before, own, has_reply)?,
         _ => return None,
     };
     (!subjects.is_empty()).then_some((action, subjects))
 }
 
-fn own_action(world: &dyn World, before: &Before, own: &Own, has_written: bool) -> Option<(Action, Vec<NodeId>)> {
+fn own_action(world: &dyn World, before: &Before, own: &Own, is_refused: bool) -> Option<(Action, Vec<NodeId>)> {
     let needs = world.deeds().iter().find(|deed| deed.name == own.deed)?.needs;
     // A node that starts or stops would change a random selection.
     let changed = before.changed(world, |_, _| true);
@@ -139,7 +151,7 @@ fn own_action(world: &dyn World, before: &Before, own: &Own, has_written: bool) 
     nodes.extend(changed);
     nodes.sort_unstable();
     nodes.dedup();
-    let is_refused = !world.recorder().replies().is_empty();
+    let has_written = world.tally().order().len() > before.updates;
     let action = match world.intent(&own.deed) {
         _ if needs == Needs::Newcomers => Action::Join,
         Some(Intent::StageLeave) => Action::Leave,

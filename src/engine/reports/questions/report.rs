@@ -45,8 +45,19 @@ pub struct ActionQuestion {
     pub subjects: Vec<NodeId>,
     /// When it acted.
     pub start: f64,
-    /// When the question was first answered. Set exactly if `state` is `answered`.
+    /// When the answer came, or came back after a relapse that began by `aftermath_end`. Set exactly if `state` is
+    /// `answered`.
     pub end: Option<f64>,
+    /// The protocol's detection time after the action.
+    pub aftermath_end: f64,
+    /// The latest relapses that did not move `end`, because they began later or with another command.
+    pub relapses: Vec<Relapse>,
+    /// What happened instead, if there is nothing to time.
+    pub outcome: Option<QuestionOutcome>,
+    /// How many times a node has changed its answer in the question's [`AnswerRecord`](super::AnswerRecord).
+    pub revision: u32,
+    /// The subjects that no live node watches.
+    pub unwatched: Vec<NodeId>,
     /// Whether waiting helps.
     pub state: QuestionState,
     /// Why no answer will come. Unless the question is answered, either this or `waiting` is set.
@@ -59,7 +70,9 @@ pub struct ActionQuestion {
     pub answers: Vec<NodeAnswer>,
     /// How many nodes say yes; for `service`, how many shards they serve.
     pub yes: u32,
-    /// How many could.
+    /// How many nodes are in doubt.
+    pub doubt: u32,
+    /// How many could say yes.
     pub total: u32,
     /// What is counted, in the plural.
     pub noun: &'static str,
@@ -79,6 +92,32 @@ pub struct ActionQuestion {
     pub steps: Vec<QuestionStep>,
     /// In a store, the data under the current key.
     pub store: Option<StoreView>,
+}
+
+/// A period in which an answer no longer held.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Relapse {
+    pub start: f64,
+    /// `None` while it lasts.
+    pub end: Option<f64>,
+}
+
+/// Why an action left nothing to time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum QuestionOutcome {
+    /// The write failed, and no node took it.
+    Refused,
+    /// The nodes were back before anyone had missed them.
+    Unnoticed,
+    /// A manual failover gave up.
+    TimedOut,
+    /// The answer already held.
+    Unaffected,
 }
 
 /// What a question asks each node.
@@ -151,7 +190,9 @@ pub enum QuestionState {
 }
 
 /// One node's answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AnswerName"))]
+#[serde(rename_all = "lowercase")]
 #[repr(u8)]
 #[non_exhaustive]
 pub enum NodeAnswer {

@@ -52,7 +52,7 @@ impl Sides {
 
     /// Returns whether a message that left before the partition will still arrive on another side.
     pub fn is_being_crossed(&self, world: &dyn World) -> bool {
-        world.arriving().any(|flight| self.side(flight.from) != self.side(flight.to))
+        world.is_arriving(&|from, to| self.side(from) != self.side(to))
     }
 
     pub fn column(&self) -> &[u16] {

@@ -1,7 +1,7 @@
 //! Who has an update, and who has found the average?
 
 use super::sides::Sides;
-use super::topic::{Outlook, Poll};
+use super::topic::{Outlook, Poll, Topic};
 use super::{NodeAnswer, Waiting, failover, membership, obstacles};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Estimates, Truth};
@@ -10,41 +10,48 @@ use crate::report::{Estimate, Reason};
 
 pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> Poll {
     let Some(&last) = updates.last() else {
-        return Poll::new(world, sides, &mut |_| NodeAnswer::Unasked)
-            .pending(Outlook::Never(Reason::NoUpdate), |_| true);
+        return Poll::new(world, sides, &mut |_| NodeAnswer::Unasked).pending(Outlook::Never(Reason::NoUpdate));
     };
-    let is_incomplete = |update: &Update| is_incomplete(world, *update);
-    let incomplete: Vec<_> =
-        updates.iter().copied().filter(is_incomplete).map(|one| (one, recipients(world, one))).collect();
+    let incomplete: Vec<_> = updates.iter().copied().filter(|update| is_incomplete(world, *update)).collect();
     let audience: Option<Vec<Vec<NodeId>>> = updates.iter().map(|update| recipients(world, *update)).collect();
     let mut poll = Poll::new(world, sides, &mut |node| {
         if audience.as_ref().is_some_and(|lists| !lists.iter().any(|list| list.contains(&node))) {
             return NodeAnswer::Unasked;
         }
-        let is_meant = |list: &Option<Vec<NodeId>>| list.as_ref().is_none_or(|list| list.contains(&node));
-        NodeAnswer::of(incomplete.iter().all(|(update, list)| !is_meant(list) || world.knows(node, *update)))
+        NodeAnswer::of(has_updates(world, node, &incomplete))
     });
     poll.value = (updates.len() == 1).then(|| world.update_name(last));
     if audience.is_some() {
         poll.noun = world.noun();
     }
-    let Some(&(update, _)) = incomplete.last() else { return poll };
+    judge_updates(world, sides, updates, poll)
+}
+
+/// Returns whether a node has those of `updates` that are meant for it.
+pub(super) fn has_updates(world: &dyn World, node: NodeId, updates: &[Update]) -> bool {
+    let is_meant = |update| recipients(world, update).is_none_or(|list| list.contains(&node));
+    updates.iter().all(|update| world.knows(node, *update) || !is_meant(*update))
+}
+
+/// Sets the outlook of a poll that has the nodes' answers.
+pub(super) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update], mut poll: Poll) -> Poll {
+    let Some(&update) = updates.iter().rfind(|update| is_incomplete(world, **update)) else {
+        return poll.unanimous(world);
+    };
     let outlook = update_outlook(world, sides, update, &poll);
     let writer = update.subject;
     if poll.yes == 1 && writer != NodeId::NOBODY && poll.answers[writer.index()] == NodeAnswer::Yes {
         // A follower holds its own write, but that does not count until a leader has accepted it.
         if world.leadership(writer).is_some_and(|server| server.leader != Some(writer)) {
-            poll.answers[writer.index()] = NodeAnswer::Doubt;
-            (poll.yes, poll.sides[sides.side(writer)].yes) = (0, 0);
+            poll.set(sides, writer, NodeAnswer::Doubt);
         }
     }
-    poll.pending(outlook, move |world| self::is_incomplete(world, update))
+    poll.pending(outlook)
 }
 
 /// Asks about the update that `writer` was told to write while it was paused.
 pub(super) fn held(world: &dyn World, sides: &Sides, writer: NodeId, position: Option<usize>) -> Poll {
-    let written = move |world: &dyn World| world.tally().order().get(position?).copied();
-    if let Some(update) = written(world) {
+    if let Some(update) = update_at(world, position) {
         return updates(world, sides, &[update]);
     }
     let outlook = match world.truth(writer) {
@@ -52,7 +59,25 @@ pub(super) fn held(world: &dyn World, sides: &Sides, writer: NodeId, position: O
         Truth::Running if position.is_some() => Outlook::Waiting(Waiting::Gossip),
         _ => Outlook::Never(Reason::UpdateLost),
     };
-    Poll::new(world, sides, &mut |_| NodeAnswer::No).pending(outlook, move |world| written(world).is_none())
+    Poll::new(world, sides, &mut |_| NodeAnswer::No).pending(outlook)
+}
+
+fn update_at(world: &dyn World, position: Option<usize>) -> Option<Update> {
+    world.tally().order().get(position?).copied()
+}
+
+/// Returns the updates of a topic that have been written, and not purged.
+pub(super) fn written(topic: &Topic, world: &dyn World) -> Vec<Update> {
+    let all = match topic {
+        Topic::Updates(updates) => updates.clone(),
+        Topic::Held { position, .. } => Vec::from_iter(update_at(world, *position)),
+        _ => Vec::new(),
+    };
+    all.into_iter().filter(|update| !is_purged(world, *update)).collect()
+}
+
+pub(super) fn is_purged(world: &dyn World, update: Update) -> bool {
+    world.tally().of(update).is_none_or(|entry| entry.forgotten)
 }
 
 /// Returns who is meant to get an update. As in the tally, that is everyone once none of its own recipients is up.
@@ -67,8 +92,9 @@ pub(super) fn is_incomplete(world: &dyn World, update: Update) -> bool {
 
 fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Outlook {
     let mut has_holder = vec![false; sides.count()];
-    for node in world.nodes().filter(|node| world.is_running(*node) && world.knows(*node, update)) {
-        has_holder[sides.side(node)] = true;
+    for node in world.nodes() {
+        let found = &mut has_holder[sides.side(node)];
+        *found = *found || world.knows(node, update) && world.is_running(node);
     }
     let is_held = world.tally().of(update).is_some_and(|entry| entry.knowing > 0);
     if !is_held && !world.telling_in_flight() {
@@ -78,8 +104,7 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
         return Outlook::Never(Reason::SpreadStopped);
     }
     if let Some(hub) = world.hub() {
-        let may_have_sent =
-            world.knows(hub, update) && world.recorder().flights(world.now()).any(|one| one.from == hub);
+        let may_have_sent = world.knows(hub, update) && world.is_arriving(&|from, _| from == hub);
         match world.truth(hub) {
             Truth::Crashed if !may_have_sent => return Outlook::Waiting(Waiting::Restart),
             Truth::Paused if !may_have_sent => return Outlook::Waiting(Waiting::Resume),
@@ -114,22 +139,34 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
 }
 
 pub(super) fn average(world: &dyn World, sides: &Sides) -> Poll {
-    let Estimates { estimates, true_value, .. } = Estimates::of(world);
-    let average = true_value.unwrap_or_default();
-    let is_accurate = move |value: f64| Estimate::error(value, average) <= Estimate::ACCURACY;
-    let mut poll = Poll::new(world, sides, &mut |node| {
-        NodeAnswer::of(estimates.get(node.index()).copied().is_some_and(is_accurate))
-    });
-    poll.average = true_value;
-    let Some(node) = poll.dissenters().next() else { return poll };
+    let average = Estimates::of(world).true_value;
+    let mut ask = |node| NodeAnswer::of(has_average(world, node, average.unwrap_or_default()));
+    judge_average(world, sides, Poll { average, ..Poll::new(world, sides, &mut ask) })
+}
+
+pub(super) fn has_average(world: &dyn World, node: NodeId, average: f64) -> bool {
+    world.estimate(node).is_some_and(|estimate| Estimate::error(estimate.value, average) <= Estimate::ACCURACY)
+}
+
+/// Returns whether the running nodes of some side still have different estimates.
+fn is_mixing(world: &dyn World, sides: &Sides) -> bool {
     let mut spans = vec![(f64::INFINITY, f64::NEG_INFINITY); sides.count()];
-    for (node, value) in world.nodes().zip(&estimates).filter(|(node, _)| world.is_running(*node)) {
+    world.nodes().filter(|node| world.is_running(*node)).any(|node| {
+        let Some(Estimate { value, .. }) = world.estimate(node) else { return false };
         let (lowest, highest) = &mut spans[sides.side(node)];
-        (*lowest, *highest) = (lowest.min(*value), highest.max(*value));
+        (*lowest, *highest) = (lowest.min(value), highest.max(value));
+        *highest - *lowest > Estimate::AGREEMENT * highest.abs()
+    })
+}
+
+/// Sets the outlook of a poll that has the nodes' answers.
+pub(super) fn judge_average(world: &dyn World, sides: &Sides, poll: Poll) -> Poll {
+    if poll.yes == poll.total {
+        return poll.unanimous(world);
     }
     let outlook = if world.loses_everything() {
         Outlook::Waiting(Waiting::Loss)
-    } else if spans.iter().any(|(lowest, highest)| highest - lowest > Estimate::AGREEMENT * highest.abs()) {
+    } else if is_mixing(world, sides) {
         Outlook::Waiting(Waiting::Gossip)
     } else if sides.is_split() {
         // What was sent across the partition does not come back when it heals.
@@ -139,5 +176,5 @@ pub(super) fn average(world: &dyn World, sides: &Sides) -> Poll {
     } else {
         Outlook::Never(Reason::MassLost)
     };
-    poll.pending(outlook, move |world| !world.estimate(node).is_some_and(|estimate| is_accurate(estimate.value)))
+    poll.pending(outlook)
 }

@@ -1,32 +1,33 @@
-//! Picks the events on the way to an answer from the log.
+//! Picks the events on the way to an answer from the nodes' notes.
 
+use super::raise::Raised;
 use super::{QuestionKind, QuestionStep, StepId};
 use crate::engine::reports::micros;
-use crate::observe::Occasion;
-use crate::observe::recorder::{Event, Line};
-use crate::protocol::{Belief, NodeId};
+use crate::engine::reports::world::World;
+use crate::protocol::{Belief, NodeId, Note};
 
-/// Returns the step that a line of the log is for a question about `subjects`, or about anyone if there are none.
-pub(super) fn of(line: &Line, kind: QuestionKind, subjects: &[NodeId]) -> Option<QuestionStep> {
+/// Adds the step that a note is for a question, if it is the first of its kind.
+pub(super) fn add(steps: &mut Vec<QuestionStep>, raised: &Raised, world: &dyn World, node: NodeId, note: &Note) {
     use QuestionKind::{Back, Dead, Leader, Left, Members, Service, Split};
-    let step = |id| QuestionStep { id, at: micros(line.at), node: line.node, peer: line.peer, votes: None };
-    match (&line.event, kind) {
-        (Event::Accused(belief) | Event::Believed(belief, _), _) => {
+    let (id, peer, votes) = match (*note, raised.topic.kind()) {
+        (Note::Believes { subject, belief, .. }, kind) if subject != node => {
             let id = match (belief, kind) {
                 (Belief::Suspect, Dead | Left | Split | Service | Leader) => StepId::Suspected,
                 (Belief::Dead, Dead | Left | Split | Service | Leader) => StepId::DeclaredDead,
                 (Belief::Left, Left | Leader) => StepId::SeenLeaving,
                 (Belief::Alive, Back | Members) => StepId::SeenAlive,
-                _ => return None,
+                _ => return,
             };
-            let is_relevant = subjects.is_empty() || subjects.binary_search(&line.peer).is_ok();
-            (is_relevant && line.peer != line.node).then(|| step(id))
+            (id, subject, None)
         }
-        (Event::Befell(Occasion::Serves(false)), Service) => Some(step(StepId::Refused)),
-        (Event::Befell(Occasion::TookOver { from, votes, of, .. }), Service | Leader) => {
-            let id = if kind == Leader { StepId::Elected } else { StepId::TookOver };
-            Some(QuestionStep { peer: *from, votes: (*votes > 0).then_some([*votes, *of]), ..step(id) })
+        (Note::Serves(false), Service) => (StepId::Refused, NodeId::NOBODY, None),
+        (Note::TookOver { from, votes, of, .. }, kind @ (Service | Leader)) => {
+            (if kind == Leader { StepId::Elected } else { StepId::TookOver }, from, (votes > 0).then_some([votes, of]))
         }
-        _ => None,
+        _ => return,
+    };
+    let is_subject = || raised.subjects.is_empty() || raised.subjects.binary_search(&peer).is_ok();
+    if steps.iter().all(|step| step.id != id) && (!matches!(note, Note::Believes { .. }) || is_subject()) {
+        steps.push(QuestionStep { id, at: micros(world.now()), node, peer, votes });
     }
 }

@@ -155,7 +155,7 @@ pub(super) fn judge_sides(world: &dyn World, sides: &Sides, replicas: &[NodeId],
 
 /// A replica that is down still counts: the write is not complete without it.
 pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
-    let (log, StoreView { key, replicas, copies, .. }) = (world.requests(), view(world, &write.key, None));
+    let (log, StoreView { replicas, copies, .. }) = (world.requests(), view(world, &write.key, None));
     let request = write.request.map(|index| &log.requests()[index]);
     let change = request.and_then(|request| Change::of(world, request));
     let has_it = |node: NodeId| {
@@ -167,8 +167,8 @@ pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
     });
     (poll.noun, poll.value) = ("replicas", change.as_ref().map(|change| change.item.clone()));
     poll.is_removal = change.as_ref().is_some_and(|change| change.is_removal);
-    let Some((index, request)) = write.request.zip(request) else {
-        return poll.pending(Outlook::Never(Reason::NoUpdate), |_| true);
+    let Some(request) = request else {
+        return poll.pending(Outlook::Never(Reason::NoUpdate));
     };
     for node in replicas.iter().filter(|node| world.truth(**node) == Truth::Crashed) {
         poll.total += 1;
@@ -177,18 +177,22 @@ pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
     let Some(change) = change.clone() else {
         let outlook =
             if request.is_waiting() { client_outlook(world, request) } else { Outlook::Never(Reason::NoAnswers) };
-        let progress = |request: &ClientRequest| (request.served, request.is_waiting());
-        let seen = progress(request);
-        return poll.pending(outlook, move |world| progress(&world.requests().requests()[index]) == seen);
+        return poll.pending(outlook);
     };
-    let Some(&lacking) = replicas.iter().find(|node| poll.answers[node.index()] != NodeAnswer::Yes) else {
+    if poll.yes == poll.total {
         return poll;
-    };
+    }
     let outlook = outlook(world, sides, &poll, request, &change, &copies);
-    poll.pending(outlook, move |world| {
-        let is_lacking = world.truth(lacking) == Truth::Crashed || !change.is_in(&copy(world, lacking, &key).values);
-        is_lacking && self::replicas(world, &key) == replicas
-    })
+    poll.pending(outlook)
+}
+
+pub(super) fn has_write(world: &dyn World, write: &Write, node: NodeId) -> bool {
+    let change = write.request.and_then(|index| Change::of(world, &world.requests().requests()[index]));
+    change.is_some_and(|change| change.is_in(&copy(world, node, &write.key).values))
+}
+
+pub(super) fn is_refused(world: &dyn World, write: &Write) -> bool {
+    poll(world, &Sides::default(), write).outlook == Outlook::Never(Reason::NoAnswers)
 }
 
 fn client_outlook(world: &dyn World, request: &ClientRequest) -> Outlook {

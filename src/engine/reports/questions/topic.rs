@@ -1,7 +1,10 @@
 //! What a question is about, and the result of asking every node.
 
 use super::sides::Sides;
-use super::{NodeAnswer, QuestionKind, QuestionSide, QuestionState, Waiting, failover, membership, spread, store};
+use super::{
+    ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide, QuestionState, Waiting,
+    failover, membership, spread, store,
+};
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
 use crate::protocol::{NodeId, Update};
@@ -41,13 +44,12 @@ pub(super) enum Outlook {
     Never(Reason),
 }
 
-/// A quick test that a question is still unanswered. It is valid until a command acts or a node starts or stops.
-pub(super) type Holdout = Box<dyn Fn(&dyn World) -> bool>;
-
 /// The nodes' answers at one moment.
+#[derive(Clone)]
 pub(super) struct Poll {
     pub answers: Vec<NodeAnswer>,
     pub yes: u32,
+    pub doubt: u32,
     pub total: u32,
     pub noun: &'static str,
     /// Has one entry while the network is whole.
@@ -56,7 +58,8 @@ pub(super) struct Poll {
     pub is_removal: bool,
     pub average: Option<f64>,
     pub outlook: Outlook,
-    pub holdout: Holdout,
+    pub outcome: Option<QuestionOutcome>,
+    pub unwatched: Vec<NodeId>,
 }
 
 impl Topic {
@@ -95,11 +98,9 @@ impl Topic {
             Self::Updates(updates) => spread::updates(world, sides, updates),
             Self::Held { writer, position } => spread::held(world, sides, *writer, *position),
             Self::Average => spread::average(world, sides),
-            Self::Dead(nodes) => membership::dead(world, sides, nodes),
-            Self::Left { nodes, is_staged } => membership::left(world, sides, nodes, *is_staged),
-            Self::Back(nodes) => membership::back(world, sides, nodes),
-            Self::Split => membership::split(world, sides),
-            Self::Members => membership::members(world, sides),
+            Self::Dead(_) | Self::Left { .. } | Self::Back(_) | Self::Split | Self::Members => {
+                membership::poll(self, world, sides)
+            }
             Self::Service(masters) => failover::service(world, sides, masters),
             Self::Leader => failover::leader(world, sides),
             Self::Write(write) => store::poll(world, sides, write),
@@ -130,35 +131,87 @@ impl Outlook {
 }
 
 impl Poll {
-    /// Asks every node that is up, and counts the answers. The caller sets the outlook of an unanswered question.
-    pub fn new(world: &dyn World, sides: &Sides, ask: &mut dyn FnMut(NodeId) -> NodeAnswer) -> Self {
-        let mut counts = vec![QuestionSide::default(); sides.count()];
-        let answer = |node| {
-            let answer = if world.truth(node) == Truth::Crashed { NodeAnswer::Down } else { ask(node) };
-            let count = &mut counts[sides.side(node)];
-            count.yes += u32::from(answer == NodeAnswer::Yes);
-            count.total += u32::from(!matches!(answer, NodeAnswer::Down | NodeAnswer::Unasked));
-            answer
-        };
-        let answers = world.nodes().map(answer).collect();
-        let (yes, total) = counts.iter().fold((0, 0), |(yes, total), side| (yes + side.yes, total + side.total));
+    pub fn empty() -> Self {
         Self {
-            answers,
-            yes,
-            total,
+            answers: Vec::new(),
+            yes: 0,
+            doubt: 0,
+            total: 0,
             noun: "nodes",
-            sides: counts,
+            sides: Vec::new(),
             value: None,
             is_removal: false,
             average: None,
-            outlook: if total == 0 { Outlook::without_nodes(world) } else { Outlook::Answered },
-            holdout: Box::new(|_| true),
+            outlook: Outlook::Answered,
+            outcome: None,
+            unwatched: Vec::new(),
         }
     }
 
-    /// Marks the question as unanswered for as long as `holdout` is true.
-    pub fn pending(self, outlook: Outlook, holdout: impl Fn(&dyn World) -> bool + 'static) -> Self {
-        Self { outlook, holdout: Box::new(holdout), ..self }
+    /// Asks every node that is up, and counts the answers. The caller sets the outlook of an unanswered question.
+    pub fn new(world: &dyn World, sides: &Sides, ask: &mut dyn FnMut(NodeId) -> NodeAnswer) -> Self {
+        let answers = vec![NodeAnswer::Down; world.settings().nodes as usize];
+        let mut poll = Self { answers, sides: vec![QuestionSide::default(); sides.count()], ..Self::empty() };
+        for node in world.nodes().filter(|node| world.truth(*node) != Truth::Crashed) {
+            poll.set(sides, node, ask(node));
+        }
+        poll.unanimous(world)
+    }
+
+    /// Changes a node's answer, and the counts with it.
+    pub fn set(&mut self, sides: &Sides, node: NodeId, new: NodeAnswer) {
+        let old = std::mem::replace(&mut self.answers[node.index()], new);
+        let shift = |count: &mut u32, counts: fn(NodeAnswer) -> bool| {
+            *count = *count + u32::from(counts(new)) - u32::from(counts(old));
+        };
+        let side = &mut self.sides[sides.side(node)];
+        for (yes, total) in [(&mut self.yes, &mut self.total), (&mut side.yes, &mut side.total)] {
+            shift(yes, |answer| answer == NodeAnswer::Yes);
+            shift(total, |answer| !matches!(answer, NodeAnswer::Down | NodeAnswer::Unasked));
+        }
+        shift(&mut self.doubt, |answer| answer == NodeAnswer::Doubt);
+    }
+
+    /// Marks the question as answered, unless there was nobody to ask.
+    pub fn unanimous(self, world: &dyn World) -> Self {
+        Self { outlook: if self.total == 0 { Outlook::without_nodes(world) } else { Outlook::Answered }, ..self }
+    }
+
+    pub fn pending(self, outlook: Outlook) -> Self {
+        Self { outlook, ..self }
+    }
+
+    /// Returns a report with these answers. The caller fills in the action and the times.
+    pub fn into_report(self, sides: &Sides) -> ActionQuestion {
+        ActionQuestion {
+            id: 0,
+            kind: QuestionKind::Update,
+            action: QuestionAction::Start,
+            command: String::new(),
+            subjects: Vec::new(),
+            start: 0.0,
+            end: None,
+            aftermath_end: 0.0,
+            relapses: Vec::new(),
+            revision: 0,
+            steps: Vec::new(),
+            store: None,
+            outcome: self.outcome,
+            unwatched: self.unwatched,
+            state: self.outlook.state(),
+            reason: if let Outlook::Never(reason) = self.outlook { Some(reason) } else { None },
+            waiting: if let Outlook::Waiting(waiting) = self.outlook { Some(waiting) } else { None },
+            answers: self.answers,
+            yes: self.yes,
+            doubt: self.doubt,
+            total: self.total,
+            noun: self.noun,
+            side_of: sides.column().to_vec(),
+            sides: if sides.is_split() { sides.label(self.sides) } else { Vec::new() },
+            value: self.value,
+            is_removal: self.is_removal,
+            average: self.average,
+        }
     }
 
     /// Returns the nodes that were asked and have not said yes.

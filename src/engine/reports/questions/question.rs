@@ -1,0 +1,182 @@
+//! One question on the stage: its answers as they stand, their record, and its stopwatch.
+
+use super::raise::Raised;
+use super::record::{AnswerChange, RecordWriter, Trigger};
+use super::sides::Sides;
+use super::stopwatch::Stopwatch;
+use super::topic::{Outlook, Poll, Topic};
+use super::tracker::{Finding, Tracker};
+use super::{ActionQuestion, QuestionAction, QuestionKind, QuestionOutcome, QuestionStep, Waiting, steps, store};
+use crate::engine::reports::world::World;
+use crate::engine::reports::{Truth, micros};
+use crate::protocol::NodeId;
+use crate::sim::monitor::{Activity, Input};
+use crate::time::Duration;
+
+/// How long a join may take to connect before a split cluster counts as stuck again.
+const JOIN_TIMEOUT: Duration = Duration::from_secs(10);
+/// About how many bytes the answers and the tracker take per node.
+const BYTES_PER_NODE: usize = 24;
+
+#[derive(Clone)]
+pub(super) struct Question {
+    pub raised: Raised,
+    /// Always current, except that the outlook only says whether the question is answered.
+    poll: Poll,
+    tracker: Tracker,
+    pub record: RecordWriter,
+    stopwatch: Stopwatch,
+    steps: Vec<QuestionStep>,
+}
+
+impl Question {
+    /// Starts with the answers right after the action. `record` is that of an earlier question about the same thing.
+    pub fn new(raised: Raised, world: &dyn World, sides: &Sides, record: Option<RecordWriter>) -> Self {
+        let (tracker, poll) = Tracker::start(&raised.topic, world, sides);
+        let record = record.unwrap_or_else(|| RecordWriter::new(world, &poll));
+        let last_act = if raised.action == QuestionAction::Rolling { raised.earliest_end } else { raised.start };
+        let stopwatch = Stopwatch::new(last_act + world.detection_time());
+        let mut question = Self { raised, poll, tracker, record, stopwatch, steps: Vec::new() };
+        question.stopwatch.set(world.now(), question.is_answered(world), true);
+        question
+    }
+
+    pub fn needs_every_handler(&self) -> bool {
+        self.tracker.needs_every_handler()
+    }
+
+    pub fn is_answered(&self, world: &dyn World) -> bool {
+        self.poll.outlook == Outlook::Answered && !self.is_action_under_way(world)
+    }
+
+    fn is_action_under_way(&self, world: &dyn World) -> bool {
+        let Raised { earliest_end, action, subjects, .. } = &self.raised;
+        let is_down = |node: &NodeId| world.truth(*node) == Truth::Crashed;
+        world.now() < *earliest_end
+            || world.now() == *earliest_end && *action == QuestionAction::Rolling && subjects.iter().any(is_down)
+    }
+
+    /// Brings the answers up to date after a handler or a command.
+    pub fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
+        let was_running = self.stopwatch.end().is_none();
+        self.update(world, sides, activity);
+        if was_running || self.stopwatch.end().is_none() {
+            self.add_steps(world, activity);
+        }
+    }
+
+    pub fn add_steps(&mut self, world: &dyn World, activity: &Activity<'_>) {
+        for (node, note) in activity.notes {
+            steps::add(&mut self.steps, &self.raised, world, *node, note);
+        }
+    }
+
+    fn update(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
+        let node = activity.node;
+        let finding = match activity.is_local {
+            true => self.tracker.check(world, sides, node, self.poll.answers[node.index()], activity.notes),
+            false => Finding::PollAgain,
+        };
+        match finding {
+            Finding::Answer(answer, subject) if answer != self.poll.answers[node.index()] => {
+                let was_unanimous = self.poll.yes == self.poll.total;
+                self.poll.set(sides, node, answer);
+                self.record_change(world, activity, node, subject);
+                if was_unanimous || self.poll.yes == self.poll.total {
+                    self.poll = self.tracker.judge(&self.raised.topic, world, sides, &self.poll);
+                }
+            }
+            Finding::PollAgain => {
+                let old = std::mem::take(&mut self.poll.answers);
+                (self.tracker, self.poll) = Tracker::start(&self.raised.topic, world, sides);
+                for (node, old) in world.nodes().zip(old) {
+                    if self.poll.answers[node.index()] != old {
+                        self.record_change(world, activity, node, None);
+                    }
+                }
+            }
+            _ => return,
+        }
+        self.record.count(world.now(), &self.poll);
+        let is_commanded =
+            !activity.is_local && matches!((activity.input)(), Input::Command(index) if index >= self.raised.acted);
+        self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
+    }
+
+    fn record_change(&mut self, world: &dyn World, activity: &Activity<'_>, node: NodeId, subject: Option<NodeId>) {
+        let leader = || world.leadership(node)?.leader.filter(|_| self.raised.topic == Topic::Leader);
+        self.record.change(|| AnswerChange {
+            at: micros(world.now()),
+            node,
+            answer: self.poll.answers[node.index()],
+            subject: subject.or_else(leader),
+            belief: subject.map(|subject| world.belief(node, subject)),
+            trigger: match [node, NodeId::NOBODY].contains(&activity.node) {
+                true => Trigger::of((activity.input)()),
+                false => Trigger::Elsewhere,
+            },
+        });
+    }
+
+    /// Returns the answers with the outlook of this moment.
+    fn current(&self, world: &dyn World, sides: &Sides) -> Poll {
+        let Raised { topic, action, subjects, start, .. } = &self.raised;
+        let mut poll = match self.poll.outlook {
+            Outlook::Answered => self.poll.clone(),
+            _ => self.tracker.judge(topic, world, sides, &self.poll),
+        };
+        if let (Topic::Average, QuestionAction::Inject, [node]) = (topic, action, &subjects[..]) {
+            // A paused node has yet to take its new number.
+            poll.value =
+                world.estimate(*node).filter(|_| world.is_running(*node)).map(|estimate| estimate.input.to_string());
+        }
+        let is_joining = *action == QuestionAction::Join && world.now() < *start + JOIN_TIMEOUT;
+        let is_spreading = matches!(topic.kind(), QuestionKind::Update | QuestionKind::Replicas);
+        let waiting = match poll.outlook {
+            _ if self.is_action_under_way(world) && *action == QuestionAction::Rolling => Waiting::Rolling,
+            _ if self.is_action_under_way(world) => Waiting::FalseAlarm,
+            Outlook::Waiting(Waiting::Join) if is_joining => Waiting::Reconnect,
+            Outlook::Waiting(Waiting::Heal) if is_spreading && sides.is_being_crossed(world) => Waiting::Gossip,
+            _ => return poll,
+        };
+        poll.pending(Outlook::Waiting(waiting))
+    }
+
+    /// Says what happened instead, if the action left nothing to time.
+    fn outcome(&self, world: &dyn World) -> Option<QuestionOutcome> {
+        use QuestionAction::{Failover, Inject, Join, Leave, Remove, Restart, Resume, Start, Write};
+        match (&self.raised.topic, self.raised.action) {
+            (Topic::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),
+            _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
+            // These can take effect at once.
+            (_, Start | Inject | Remove | Write | Failover | Leave) => None,
+            (Topic::Back(_), Restart | Resume | Join) => Some(QuestionOutcome::Unnoticed),
+            _ => Some(QuestionOutcome::Unaffected),
+        }
+    }
+
+    pub fn describe(&self, world: &dyn World, sides: &Sides, id: i32) -> ActionQuestion {
+        let (raised, mut question) = (&self.raised, self.current(world, sides).into_report(sides));
+        if question.reason.is_none() && question.waiting.is_none() {
+            question.end = Some(micros(self.stopwatch.end().unwrap_or(world.now())));
+        }
+        ActionQuestion {
+            id,
+            kind: raised.topic.kind(),
+            action: raised.action,
+            command: raised.acted.checked_sub(1).map_or("", |index| world.commands()[index].text()).into(),
+            subjects: raised.subjects.clone(),
+            start: micros(raised.start),
+            aftermath_end: micros(self.stopwatch.aftermath_end),
+            relapses: self.stopwatch.relapses.clone(),
+            outcome: question.outcome.or_else(|| self.outcome(world)),
+            revision: self.record.revision,
+            steps: self.steps.clone(),
+            ..question
+        }
+    }
+
+    pub fn size(&self) -> usize {
+        self.poll.answers.len() * BYTES_PER_NODE + self.record.size()
+    }
+}

@@ -1,0 +1,177 @@
+//! Who changed their answer to a question, when and why. Times are in microseconds.
+
+use super::NodeAnswer;
+use super::topic::Poll;
+use crate::engine::reports::micros;
+use crate::engine::reports::world::World;
+use crate::protocol::{Belief, NodeId};
+use crate::report::listing::timer_id;
+use crate::sim::monitor::{Envelope, Input};
+use crate::time::{Duration, Instant};
+use serde::Serialize;
+use std::borrow::Cow;
+
+/// A larger cluster gets counts, but no changes.
+const MAX_DETAILED_NODES: usize = 250;
+/// At this many changes, the older half is folded into the initial answers.
+const MAX_CHANGES: usize = 4_096;
+/// At this many counts, their resolution is halved.
+const MAX_COUNTS: usize = 512;
+/// The finest resolution of the counts. A power of two, so that halving it keeps the count at the end of each round.
+const COUNTS_PER_ROUND: u64 = 16;
+
+/// The past of a question's answers. An action that asks about the same update or write continues its record.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct AnswerRecord {
+    /// When the record begins.
+    pub start: f64,
+    /// The protocol's gossip interval, if updates spread in rounds.
+    pub round: Option<f64>,
+    /// How many earlier changes are left out, because they were not requested or are no longer kept.
+    pub skipped: u32,
+    /// Each node's answer before `changes`. Empty above 250 nodes.
+    pub initial: Vec<NodeAnswer>,
+    /// In the order in which they happened. Empty above 250 nodes.
+    pub changes: Vec<AnswerChange>,
+    /// The question's count over time. Of counts that follow each other closely, only the last is kept.
+    pub counts: Vec<AnswerCount>,
+}
+
+/// A change of one node's answer.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct AnswerChange {
+    /// When.
+    pub at: f64,
+    /// Whose.
+    pub node: NodeId,
+    /// Its new answer.
+    pub answer: NodeAnswer,
+    /// The member about which it changed its mind, or the leader that it now follows.
+    pub subject: Option<NodeId>,
+    /// What it now believes about that member.
+    pub belief: Option<Belief>,
+    /// Why.
+    pub trigger: Trigger,
+}
+
+/// What changed an answer.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AnswerTrigger"))]
+#[serde(tag = "type", rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Trigger {
+    /// The node handled a message. `sent` is the departure of the attempt that arrived.
+    #[non_exhaustive]
+    Message { from: NodeId, kind: u8, sent: f64 },
+    /// One of its timers fired.
+    #[non_exhaustive]
+    Timer { id: String },
+    /// Its connection to `peer` was refused or reset, or timed out.
+    #[non_exhaustive]
+    Disconnect { peer: NodeId },
+    /// The command with this index acted.
+    #[non_exhaustive]
+    Command { index: u32 },
+    /// The node believes what it did before, but that counts differently, as when its leader has stepped down.
+    Elsewhere,
+}
+
+/// A question's count from some moment on.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct AnswerCount {
+    pub at: f64,
+    pub yes: u32,
+    pub doubt: u32,
+    pub total: u32,
+}
+
+impl Trigger {
+    pub(super) fn of(input: Input<Cow<'_, str>>) -> Self {
+        match input {
+            Input::Message(Envelope { from, kind, sent }) => Self::Message { from, kind, sent: micros(sent) },
+            Input::Timer(label) => Self::Timer { id: timer_id(&label) },
+            Input::Disconnect(peer) => Self::Disconnect { peer },
+            Input::Command(index) => Self::Command { index: index as u32 },
+        }
+    }
+}
+
+impl AnswerRecord {
+    fn skip(&mut self, changes: usize) {
+        for change in self.changes.drain(..changes.min(self.changes.len())) {
+            self.initial[change.node.index()] = change.answer;
+            self.skipped += 1;
+        }
+    }
+}
+
+/// Writes an [`AnswerRecord`] of bounded size.
+#[derive(Clone)]
+pub(super) struct RecordWriter {
+    record: AnswerRecord,
+    /// At most [`COUNTS_PER_ROUND`] counts are kept in a period of this length.
+    period: Duration,
+    /// How many times the answers have changed, at any size.
+    pub revision: u32,
+}
+
+impl RecordWriter {
+    pub fn new(world: &dyn World, poll: &Poll) -> Self {
+        let (at, interval) = (world.now(), world.gossip_interval());
+        let round = interval.map(|interval| interval.micros() as f64);
+        let initial = if poll.answers.len() <= MAX_DETAILED_NODES { poll.answers.clone() } else { Vec::new() };
+        let record =
+            AnswerRecord { start: micros(at), round, skipped: 0, initial, changes: Vec::new(), counts: Vec::new() };
+        let mut writer = Self { record, period: interval.unwrap_or(world.interval()), revision: 0 };
+        writer.count(at, poll);
+        writer
+    }
+
+    /// Returns the record without its first `from` changes.
+    pub fn read(&self, from: u32) -> AnswerRecord {
+        let mut record = self.record.clone();
+        record.skip(from.saturating_sub(record.skipped) as usize);
+        record
+    }
+
+    /// Records a change. `describe` is called only if the cluster is small enough.
+    pub fn change(&mut self, describe: impl FnOnce() -> AnswerChange) {
+        self.revision = self.revision.wrapping_add(1);
+        if self.record.initial.is_empty() {
+            return;
+        }
+        if self.record.changes.len() == MAX_CHANGES {
+            self.record.skip(MAX_CHANGES / 2);
+        }
+        self.record.changes.push(describe());
+    }
+
+    pub fn count(&mut self, at: Instant, poll: &Poll) {
+        let count = AnswerCount { at: micros(at), yes: poll.yes, doubt: poll.doubt, total: poll.total };
+        if self.record.counts.last().is_some_and(|last| AnswerCount { at: count.at, ..*last } == count) {
+            return;
+        }
+        self.push(count);
+        while self.record.counts.len() > MAX_COUNTS {
+            self.period = self.period * 2;
+            std::mem::take(&mut self.record.counts).into_iter().for_each(|count| self.push(count));
+        }
+    }
+
+    fn push(&mut self, count: AnswerCount) {
+        let (start, period) = (self.record.start, self.period.micros());
+        let slot = |at: f64| ((at - start) as u64).saturating_mul(COUNTS_PER_ROUND).div_ceil(period);
+        self.record.counts.pop_if(|last| slot(last.at) == slot(count.at));
+        self.record.counts.push(count);
+    }
+
+    pub fn size(&self) -> usize {
+        size_of_val(&*self.record.changes) + size_of_val(&*self.record.counts)
+    }
+}

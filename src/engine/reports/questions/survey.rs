@@ -1,0 +1,159 @@
+//! Follows what each node believes about a set of subjects, at a constant average cost per changed belief.
+//!
+//! Both halves of an answer ask whether some subject exists, so one example of each is enough. The subjects are
+//! searched again only when a node changes its mind about its example.
+
+use super::NodeAnswer;
+use super::sides::Sides;
+use crate::engine::reports::Truth;
+use crate::engine::reports::world::World;
+use crate::protocol::{Belief, NodeId};
+
+/// Above this size, a new survey takes a subject for noticed across a partition if exactly as many nodes take it for
+/// alive as its own side has. Checking every pair would hold up the command.
+const MAX_PAIRWISE_NODES: u32 = 2_000;
+
+/// What a node should believe about a subject.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Expected {
+    Alive,
+    /// Neither alive nor suspected, as in the lab's detection times.
+    Gone,
+}
+
+/// Who is asked about which subjects. No node is asked about itself, or about one that it does not monitor.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Audience {
+    /// The nodes that are not subjects.
+    Others,
+    Everyone,
+    /// Every node, about the subjects on other sides of the partition.
+    OtherSides,
+}
+
+/// What an example shows.
+#[derive(Clone, Copy)]
+enum Evidence {
+    /// The node does not believe what it should.
+    Wrong,
+    /// It has begun to notice that subjects are gone, or has given up one that is alive.
+    Shaken,
+}
+
+const EVIDENCE: [Evidence; 2] = [Evidence::Wrong, Evidence::Shaken];
+
+pub(super) fn is_member(belief: Belief) -> bool {
+    matches!(belief, Belief::Alive | Belief::Suspect)
+}
+
+#[derive(Clone)]
+pub(super) struct Survey {
+    pub expected: Expected,
+    audience: Audience,
+    /// Sorted.
+    pub subjects: Vec<NodeId>,
+    is_subject: Vec<bool>,
+    /// For each node that is asked, a subject for each kind of [`Evidence`].
+    examples: Vec<Option<[Option<NodeId>; 2]>>,
+}
+
+impl Survey {
+    pub fn new(
+        world: &dyn World,
+        sides: &Sides,
+        expected: Expected,
+        audience: Audience,
+        subjects: Vec<NodeId>,
+    ) -> Self {
+        let mut is_subject = vec![false; world.settings().nodes as usize];
+        subjects.iter().for_each(|subject| is_subject[subject.index()] = true);
+        let mut survey = Self { expected, audience, subjects, is_subject, examples: Vec::new() };
+        let candidates = EVIDENCE.map(|evidence| survey.candidates(world, sides, evidence));
+        let ask = |node: NodeId| {
+            let is_asked = audience != Audience::Others
+                || !survey.is_subject[node.index()] && survey.subjects.iter().any(|one| world.monitors(node, *one));
+            let example = |evidence| {
+                let mut candidates = candidates[evidence as usize][sides.side(node)].iter().copied();
+                candidates.find(|subject| survey.shows(world, sides, evidence, node, *subject))
+            };
+            (is_asked && world.truth(node) != Truth::Crashed).then(|| EVIDENCE.map(example))
+        };
+        survey.examples = world.nodes().map(ask).collect();
+        survey
+    }
+
+    /// Returns, for each side, the subjects that the census does not rule out as examples.
+    fn candidates(&self, world: &dyn World, sides: &Sides, evidence: Evidence) -> Vec<Vec<NodeId>> {
+        let (census, is_split) = (world.census().unwrap_or_default(), self.audience == Audience::OtherSides);
+        let mut companions = vec![0; sides.count()];
+        if is_split && world.settings().nodes > MAX_PAIRWISE_NODES {
+            self.subjects.iter().for_each(|node| companions[sides.side(*node)] += 1);
+        }
+        let is_candidate = |subject: &NodeId| {
+            let Some(opinion) = census.opinions().get(subject.index()) else { return true };
+            let members = opinion.of(Belief::Alive) + opinion.of(Belief::Suspect);
+            match (self.expected, evidence) {
+                (Expected::Gone, Evidence::Wrong) => members != companions[sides.side(*subject)],
+                (Expected::Alive, Evidence::Shaken) => members < world.tally().up,
+                _ => opinion.of(Belief::Alive) < world.tally().up,
+            }
+        };
+        let all: Vec<_> = self.subjects.iter().copied().filter(is_candidate).collect();
+        let of_side = |side| all.iter().copied().filter(|node| !is_split || sides.side(*node) != side).collect();
+        (0..sides.count()).map(of_side).collect()
+    }
+
+    fn concerns(&self, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
+        node != subject && (self.audience != Audience::OtherSides || sides.side(node) != sides.side(subject))
+    }
+
+    fn fits(&self, evidence: Evidence, belief: Belief) -> bool {
+        match (self.expected, evidence) {
+            (Expected::Gone, Evidence::Wrong) => is_member(belief),
+            (Expected::Alive, Evidence::Shaken) => !is_member(belief),
+            _ => belief != Belief::Alive,
+        }
+    }
+
+    fn shows(&self, world: &dyn World, sides: &Sides, evidence: Evidence, node: NodeId, subject: NodeId) -> bool {
+        self.concerns(sides, node, subject)
+            && self.fits(evidence, world.belief(node, subject))
+            && world.monitors(node, subject)
+    }
+
+    pub fn is_wrong(&self, world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
+        self.shows(world, sides, Evidence::Wrong, node, subject)
+    }
+
+    /// Returns one of the subjects about which a node is wrong.
+    pub fn mistake(&self, node: NodeId) -> Option<NodeId> {
+        self.examples[node.index()]?[Evidence::Wrong as usize]
+    }
+
+    pub fn answer(&self, node: NodeId) -> NodeAnswer {
+        match self.examples[node.index()] {
+            None => NodeAnswer::Unasked,
+            Some([None, _]) => NodeAnswer::Yes,
+            Some([_, shaken]) if shaken.is_some() == (self.expected == Expected::Gone) => NodeAnswer::Doubt,
+            Some(_) => NodeAnswer::No,
+        }
+    }
+
+    /// Reads a node's belief about one subject again. Returns whether that changed its answer.
+    pub fn update(&mut self, world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
+        let is_subject = self.is_subject.get(subject.index()) == Some(&true);
+        let Some(mut examples) = self.examples[node.index()].filter(|_| is_subject) else { return false };
+        for (evidence, example) in EVIDENCE.into_iter().zip(&mut examples) {
+            let shows = |subject: &NodeId| self.shows(world, sides, evidence, node, *subject);
+            if example.is_none() {
+                *example = Some(subject).filter(shows);
+            } else if *example == Some(subject) {
+                let (before, after) = self.subjects.split_at(self.subjects.partition_point(|other| *other < subject));
+                *example = after.iter().chain(before).copied().find(shows);
+            }
+        }
+        let old = self.answer(node);
+        self.examples[node.index()] = Some(examples);
+        self.answer(node) != old
+    }
+}

@@ -1,0 +1,131 @@
+//! Finds out what one handler has done to a question's answers, without asking the other nodes.
+
+use super::sides::Sides;
+use super::store::{self, Write};
+use super::survey::Survey;
+use super::topic::{Poll, Topic};
+use super::{NodeAnswer, membership, spread};
+use crate::engine::reports::world::World;
+use crate::protocol::{Means, NodeId, Note, Update};
+use crate::report::Leadership;
+
+/// What is remembered between two polls of every node.
+#[derive(Clone)]
+pub(super) enum Tracker {
+    /// Empty while the update has yet to be written.
+    Updates(Vec<Update>),
+    Average(f64),
+    Beliefs(Survey),
+    /// The nodes that take part in elections, in order. Their answers depend on one another.
+    Servers(Vec<(NodeId, Leadership)>),
+    /// Each node's group, and whether it accepts clients.
+    Shards(Vec<(usize, bool)>),
+    Replicas(Write),
+    /// Only a command can change an answer.
+    Idle,
+}
+
+/// What a handler has done.
+pub(super) enum Finding {
+    Nothing,
+    /// Its node has this answer, possibly because of its belief about another node.
+    Answer(NodeAnswer, Option<NodeId>),
+    /// Any answer may have changed.
+    PollAgain,
+}
+
+impl Tracker {
+    /// Asks every node, and returns the tracker that goes on from there.
+    pub fn start(topic: &Topic, world: &dyn World, sides: &Sides) -> (Self, Poll) {
+        if let Some(survey) = membership::survey(topic, world, sides) {
+            let poll = membership::ask(topic, world, sides, &survey);
+            return (Self::Beliefs(survey), poll);
+        }
+        let poll = topic.poll(world, sides);
+        let servers = || Vec::from_iter(world.nodes().filter_map(|node| Some((node, world.leadership(node)?))));
+        let tracker = match topic {
+            Topic::Updates(_) | Topic::Held { .. } => match servers() {
+                servers if servers.is_empty() => Self::Updates(spread::written(topic, world)),
+                servers => Self::Servers(servers),
+            },
+            Topic::Leader => Self::Servers(servers()),
+            Topic::Average => Self::Average(poll.average.unwrap_or_default()),
+            Topic::Service(_) => Self::Shards(world.nodes().map(|node| role(world, node)).collect()),
+            Topic::Write(write) => Self::Replicas(write.clone()),
+            _ => Self::Idle,
+        };
+        (tracker, poll)
+    }
+
+    /// Returns whether an answer can change in a handler that writes no note.
+    pub fn needs_every_handler(&self) -> bool {
+        !matches!(self, Self::Updates(_) | Self::Beliefs(_) | Self::Idle)
+    }
+
+    /// Looks at a node whose handler has written `notes`. `old` is its answer before that.
+    pub fn check(
+        &mut self,
+        world: &dyn World,
+        sides: &Sides,
+        node: NodeId,
+        old: NodeAnswer,
+        notes: &[(NodeId, Note)],
+    ) -> Finding {
+        let has = |test: &dyn Fn(&Note) -> bool| notes.iter().any(|(_, note)| test(note));
+        let is_about_update = |note: &Note| matches!(note, Note::Learned { .. } | Note::Dropped(_) | Note::Forgot(_));
+        let poll_if = |has_changed| if has_changed { Finding::PollAgain } else { Finding::Nothing };
+        let answer = |is_yes| Finding::Answer(NodeAnswer::of(is_yes), None);
+        match self {
+            Self::Updates(updates) if updates.is_empty() => {
+                poll_if(has(&|note| matches!(note, Note::Learned { means: Means::Own, .. })))
+            }
+            Self::Updates(_) if old == NodeAnswer::Unasked || !has(&is_about_update) => Finding::Nothing,
+            // Once a node has purged an update, nobody waits for it.
+            Self::Updates(updates)
+                if has(&|note| matches!(note, Note::Forgot(_)))
+                    && updates.iter().any(|update| spread::is_purged(world, *update)) =>
+            {
+                Finding::PollAgain
+            }
+            Self::Updates(updates) => answer(spread::has_updates(world, node, updates)),
+            Self::Average(average) => answer(spread::has_average(world, node, *average)),
+            Self::Beliefs(survey) => {
+                let mut cause = None;
+                for (_, note) in notes {
+                    if let Note::Believes { subject, .. } = *note
+                        && survey.update(world, sides, node, subject)
+                    {
+                        cause = Some(subject);
+                    }
+                }
+                cause.map_or(Finding::Nothing, |_| Finding::Answer(survey.answer(node), cause))
+            }
+            Self::Servers(servers) => {
+                let known = servers.binary_search_by_key(&node, |(id, _)| *id).ok().map(|index| &servers[index].1);
+                poll_if(has(&is_about_update) || world.leadership(node).as_ref() != known)
+            }
+            Self::Shards(roles) => poll_if(
+                has(&|note| matches!(note, Note::Serves(_) | Note::TookOver { .. }))
+                    || roles[node.index()] != role(world, node),
+            ),
+            Self::Replicas(write) => {
+                poll_if(old != NodeAnswer::Unasked && NodeAnswer::of(store::has_write(world, write, node)) != old)
+            }
+            Self::Idle => Finding::Nothing,
+        }
+    }
+
+    /// Returns `poll` with the outlook of this moment, which also depends on messages in flight and the like.
+    pub fn judge(&self, topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> Poll {
+        match self {
+            Self::Updates(updates) if !updates.is_empty() => spread::judge_updates(world, sides, updates, poll.clone()),
+            Self::Average(_) => spread::judge_average(world, sides, poll.clone()),
+            Self::Beliefs(survey) => membership::judge(topic, world, sides, survey, poll.clone()),
+            _ => topic.poll(world, sides),
+        }
+    }
+}
+
+fn role(world: &dyn World, node: NodeId) -> (usize, bool) {
+    (world.group(node), world.accepts_clients(node))
+}

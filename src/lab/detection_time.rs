@@ -1,0 +1,37 @@
+//! How long a protocol takes to notice a fault, estimated from its settings.
+
+use crate::protocol::{Protocol, Reporter};
+use crate::report::Detector;
+use crate::settings::Settings;
+use crate::sim::interval;
+use crate::time::Duration;
+use std::f64::consts::LN_10;
+
+#[derive(Clone, Copy)]
+pub(crate) struct DetectionTime {
+    /// About how long the failure detector waits.
+    pub timeout: Duration,
+    /// About how long a node can be silent before it is declared dead.
+    pub first: Duration,
+    /// A time in which all nodes notice a fault, in whole seconds.
+    pub all: Duration,
+}
+
+impl DetectionTime {
+    pub fn of<P: Protocol>(reporter: &dyn Reporter<P>, settings: &Settings) -> Self {
+        Self::new(reporter.detector(), reporter.suspicion_timeout(), interval(settings))
+    }
+
+    fn new(detector: Option<Detector>, suspicion_timeout: Duration, round: Duration) -> Self {
+        let timeout = match detector {
+            Some(Detector::Timeout(timeout)) => timeout,
+            // With exponential arrivals, φ grows by one in every ln 10 intervals.
+            Some(Detector::Phi(threshold)) => round * (threshold * LN_10) as u64,
+            _ => suspicion_timeout,
+        };
+        // One round passes until some node probes it, and one until that probe fails.
+        let first = timeout + round * if detector == Some(Detector::Suspicion) { 2 } else { 0 };
+        let micros = (first.micros() * 3 / 2).max(round.micros() * 10);
+        Self { timeout, first, all: Duration::from_secs(micros.div_ceil(1_000_000)) }
+    }
+}
