@@ -2,6 +2,7 @@
 
 use super::sockets::Socket;
 use super::stream::Stream;
+use super::table::Entry;
 use super::{Closed, Model, Output, Path, Process, StreamId, Tcp, Write};
 use crate::dice::Dice;
 use crate::protocol::{Connection, Lifetime, NodeId, Wire};
@@ -293,14 +294,15 @@ impl Tcp {
 
     fn open_socket(&mut self, id: StreamId, socket: Socket, now: Instant) {
         self.sockets.set(id, socket);
-        let Some((Some(stream), wake)) = self.streams.get_mut(&id) else { return };
+        let Some(position) = self.streams.find(id) else { return };
+        let Entry { stream: Some(stream), wake, .. } = &mut self.streams[position] else { return };
         if stream.is_dialing() {
             stream.ticket.socket = socket.number;
             stream.open(socket.peer.unwrap_or_default(), now);
             *wake = now;
             self.outputs.push(Output::Wake(id, now));
         } else if stream.ticket.socket != socket.number {
-            self.discard(id, Closed::Reset);
+            self.discard_at(position, Closed::Reset);
         }
     }
 
@@ -347,8 +349,7 @@ impl Tcp {
 
     /// Ends the sockets of a process, and what they had yet to send. Its peers learn of it only through packets.
     pub fn crash(&mut self, node: NodeId, life: u16, now: Instant, network: &Network) {
-        let first = StreamId { from: node, to: NodeId::NOBODY, channel: 0, is_reply: false, serial: 0 };
-        let own: Vec<_> = self.streams.range(first..).map(|(id, _)| *id).take_while(|id| id.from == node).collect();
+        let own: Vec<_> = self.streams.of_sender(node).map(|(id, _)| id).collect();
         own.into_iter().for_each(|id| self.discard(id, Closed::Locally));
         self.sockets.clear(node);
         let network = self.snapshot.get_or_insert_with(|| Rc::new(network.clone()));
@@ -377,10 +378,10 @@ impl Tcp {
 
     /// Wakes the handshakes, which sleep at a closed link or in a paused process.
     pub fn wake_handshakes(&mut self, now: Instant) {
-        for (id, (stream, wake)) in &mut self.streams {
+        for (id, Entry { stream, wake, .. }) in self.streams.iter_mut() {
             if stream.as_ref().is_some_and(|stream| stream.is_dialing()) && *wake != now {
                 *wake = now;
-                self.outputs.push(Output::Wake(*id, now));
+                self.outputs.push(Output::Wake(id, now));
             }
         }
     }

@@ -44,7 +44,7 @@ impl Tcp {
         let id = self.with_serial(self.stream_id(path.from, path.to, &connection), &connection);
         let is_open = connection.is_reply
             || connection.connect_timeout.is_none()
-            || id.serial == 0 && !self.streams.contains_key(&id);
+            || id.serial == 0 && self.streams.find(id).is_none();
         let open = || Stream::new(connection, Ticket::new(id, &connection, path), is_open, path.now, dice);
         self.enqueue(id, write, path, open);
     }
@@ -70,7 +70,8 @@ impl Tcp {
         self.discard(id.opposite(), Closed::Locally);
         if connection.connect_timeout.is_some() {
             let opener = if id.is_reply { id.opposite() } else { id };
-            self.streams.insert(opener, (None, now + MAX_RTO));
+            let position = self.streams.find_or_insert(opener);
+            self.streams[position].wake = now + MAX_RTO;
             self.outputs.push(Output::Wake(opener, now + MAX_RTO));
         }
     }
@@ -86,7 +87,8 @@ impl Tcp {
 
     /// Ends the streams from and to a node whose process has ended. Returns the nodes that were sending to it.
     pub fn crash_format_5(&mut self, node: NodeId) -> Vec<NodeId> {
-        let ended: Vec<_> = self.streams.keys().filter(|id| id.from == node || id.to == node).copied().collect();
+        let ended: Vec<_> =
+            self.streams.iter().map(|(id, _)| id).filter(|id| id.from == node || id.to == node).collect();
         let senders = ended.iter().filter(|id| id.to == node && self.is_busy(**id)).map(|id| id.from).collect();
         ended.into_iter().for_each(|id| self.discard(id, Closed::Locally));
         senders

@@ -13,6 +13,7 @@ mod handshake;
 mod path;
 mod sockets;
 mod stream;
+mod table;
 mod times;
 
 use super::network::{Model, Network};
@@ -27,6 +28,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 pub(super) use stream::{MAX_RTO, MIN_RTO};
 use stream::{Peer, SEGMENT_BYTES, Stream};
+use table::{Entry, Position, StreamTable};
 use times::StreamTimes;
 
 /// The IP and TCP headers of a segment, which are all there is to an acknowledgment.
@@ -115,8 +117,8 @@ pub(super) struct Tcp {
     order: StreamTimes<()>,
     /// Under Nagle's algorithm: when the latest segments are acknowledged, and their round trip in microseconds.
     unacknowledged: StreamTimes<u32>,
-    /// Each stream with data outstanding, and when it is next woken. [`format5`] marks a closed one with `None`.
-    streams: BTreeMap<StreamId, (Option<Box<Stream>>, Instant)>,
+    /// Each stream with data outstanding.
+    streams: StreamTable,
     /// The sum of [`Stream::queued`].
     queued: u64,
     sockets: Sockets,
@@ -168,7 +170,7 @@ impl Tcp {
     /// Returns whether a persistent stream has data outstanding, which a new message must wait behind.
     #[inline]
     pub fn is_busy(&self, id: StreamId) -> bool {
-        !self.streams.is_empty() && self.streams.get(&id).is_some_and(|(stream, _)| stream.is_some())
+        self.streams.find(id).is_some_and(|position| self.streams[position].stream.is_some())
     }
 
     /// Schedules an arrival on a persistent stream: at `earliest`, unless that would overtake another on its socket.
@@ -180,25 +182,25 @@ impl Tcp {
 
     /// Adds a message to a stream, which `open` creates if there is none.
     fn enqueue(&mut self, id: StreamId, write: &Write, path: &Path<'_>, open: impl FnOnce() -> Stream) {
-        let (stream, _) = self.streams.entry(id).or_insert((None, Instant::NEVER));
-        let stream = stream.get_or_insert_with(|| Box::new(open()));
+        let position = self.streams.find_or_insert(id);
+        let stream = self.streams[position].stream.get_or_insert_with(|| Box::new(open()));
         self.queued -= stream.queued();
         stream.write(write);
         self.queued += stream.queued();
-        self.run(id, path);
+        self.run(id, position, path);
     }
 
     /// Answers an [`Output::Wake`], unless a later one has replaced it.
     pub fn wake(&mut self, id: StreamId, path: &Path<'_>) {
-        if self.streams.get(&id).is_some_and(|(_, wake)| *wake == path.now) {
-            self.run(id, path);
+        if let Some(position) = self.streams.find(id).filter(|position| self.streams[*position].wake == path.now) {
+            self.run(id, position, path);
         }
     }
 
-    fn run(&mut self, id: StreamId, path: &Path<'_>) {
-        // It is taken out, so that the rest of `self` can be used meanwhile.
-        let Some(mut stream) = self.streams.get_mut(&id).and_then(|(stream, _)| stream.take()) else {
-            self.streams.remove(&id);
+    fn run(&mut self, id: StreamId, position: Position, path: &Path<'_>) {
+        // It is taken out, so that the rest of `self` can be used meanwhile. That moves no entry of this sender.
+        let Some(mut stream) = self.streams[position].stream.take() else {
+            self.streams.remove(position);
             return;
         };
         let (now, first) = (path.now, self.outputs.len());
@@ -213,7 +215,7 @@ impl Tcp {
                 self.issue(letter, ticket);
             }
         }
-        let Some((place, wake)) = self.streams.get_mut(&id) else { return };
+        let Entry { stream: place, wake, .. } = &mut self.streams[position];
         *place = Some(stream);
         match next {
             Ok(Some(next)) if next == *wake && next > now => {}
@@ -222,10 +224,10 @@ impl Tcp {
                 *wake = next.max(now);
                 self.outputs.push(Output::Wake(id, *wake));
             }
-            Ok(None) => _ = self.streams.remove(&id),
+            Ok(None) => _ = self.streams.remove(position),
             Err(_) if self.model != Model::Full => self.time_out_format_5(id, &connection, now),
             Err(reason) => {
-                self.discard(id, reason);
+                self.discard_at(position, reason);
                 self.abort(&ticket, path, reason);
             }
         }
@@ -250,7 +252,13 @@ impl Tcp {
     }
 
     fn discard(&mut self, id: StreamId, reason: Closed) {
-        if let Some((Some(stream), _)) = self.streams.remove(&id) {
+        if let Some(position) = self.streams.find(id) {
+            self.discard_at(position, reason);
+        }
+    }
+
+    fn discard_at(&mut self, position: Position, reason: Closed) {
+        if let Some(stream) = self.streams.remove(position) {
             self.queued -= stream.queued();
             stream.discard(reason, &mut self.outputs);
         }
@@ -263,13 +271,12 @@ impl Tcp {
 
     /// Returns the undelivered messages in the streams from one node to another, as the protocol sent them.
     pub fn undelivered(&self, from: NodeId, to: NodeId) -> impl Iterator<Item = &Flight> {
-        let first = StreamId { from, to, channel: 0, is_reply: false, serial: 0 };
-        let streams = self.streams.range(first..).take_while(move |(id, _)| (id.from, id.to) == (from, to));
-        streams.filter_map(|(_, (stream, _))| stream.as_deref()).flat_map(Stream::flights)
+        let entries = self.streams.of_sender(from).filter(move |(id, _)| id.to == to);
+        entries.filter_map(|(_, entry)| entry.stream.as_deref()).flat_map(Stream::flights)
     }
 
     fn open_streams(&self) -> impl Iterator<Item = &Stream> {
-        self.streams.values().filter_map(|(stream, _)| stream.as_deref())
+        self.streams.iter().filter_map(|(_, entry)| entry.stream.as_deref())
     }
 
     /// Returns the number of letters that wait in streams.
@@ -279,8 +286,7 @@ impl Tcp {
 
     /// Returns roughly how many bytes a copy takes.
     pub fn size(&self) -> usize {
-        let entries = self.streams.len() * size_of::<(StreamId, usize, Instant)>();
         let tables = self.order.size() + self.unacknowledged.size() + self.sockets.size() + size_of_val(&*self.tickets);
-        tables + entries + self.open_streams().map(Stream::size).sum::<usize>()
+        tables + self.streams.size() + self.open_streams().map(Stream::size).sum::<usize>()
     }
 }

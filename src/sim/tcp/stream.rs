@@ -137,12 +137,21 @@ impl Stream {
 
     /// Queues a message.
     pub fn write(&mut self, &Write { letter, flight, payload, leaves, .. }: &Write) {
-        let segments = payload.div_ceil(SEGMENT_BYTES).max(1);
-        let message = self.delivered + self.messages.len() as u32;
-        let (missing_segments, attempts, is_held) = (segments, 0, false);
+        let (missing_segments, attempts, is_held) = (payload.div_ceil(SEGMENT_BYTES).max(1), 0, false);
         self.messages.push_back(Message { letter, flight, leaves, payload, missing_segments, attempts, is_held });
         self.queued += MESSAGE_BYTES + u64::from(payload);
-        for index in 0..segments {
+        self.link_free = self.link_free.max(leaves);
+        // At a partition, most connections never open, and need no segments.
+        if !self.is_dialing() {
+            self.queue_segments(self.messages.len() - 1);
+        }
+    }
+
+    /// Cuts the message at `position` into segments.
+    fn queue_segments(&mut self, position: usize) {
+        let Message { payload, missing_segments, .. } = self.messages[position];
+        let message = self.delivered + position as u32;
+        for index in 0..missing_segments {
             self.unsent.push_back(Segment {
                 sequence: self.next_sequence,
                 message,
@@ -152,7 +161,6 @@ impl Stream {
             });
             self.next_sequence += 1;
         }
-        self.link_free = self.link_free.max(leaves);
     }
 
     /// Goes on with the handshake. Returns when more is due, or `None` if the connection is open.
@@ -196,6 +204,7 @@ impl Stream {
     /// Ends the handshake, which the receiver's process of `life` has accepted.
     pub fn open(&mut self, life: u16, now: Instant) {
         (self.dial, self.ticket.to_life) = (None, life);
+        (0..self.messages.len()).for_each(|position| self.queue_segments(position));
         if let (true, Some(limit)) = (self.connection.deadline_excludes_opening, self.connection.deadline) {
             self.ticket.deadline = now.max(self.link_free) + limit;
         }
@@ -395,7 +404,7 @@ impl Stream {
     }
 
     /// Gives up on the undelivered messages.
-    pub fn discard(self, reason: Closed, out: &mut Vec<Output>) {
+    pub fn discard(&self, reason: Closed, out: &mut Vec<Output>) {
         out.extend(self.messages.iter().map(|message| {
             let (was_complete, was_attempted) = (message.missing_segments == 0, message.attempts > 0);
             Output::Discard(message.letter, Loss { reason, was_complete, was_held: message.is_held, was_attempted })
