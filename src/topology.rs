@@ -218,6 +218,12 @@ impl Topology {
         }
     }
 
+    /// Returns whether `to` is a neighbor of `from`. Only custom lists can have a link without its reverse.
+    pub(crate) fn has_link(&self, from: NodeId, to: NodeId) -> bool {
+        let Some((starts, peers)) = &self.lists else { return from != to };
+        peers[starts[from.index()] as usize..starts[from.index() + 1] as usize].binary_search(&to).is_ok()
+    }
+
     /// All neighbours of `node`.
     pub fn neighbours(&self, node: NodeId) -> impl Iterator<Item = NodeId> + '_ {
         (0..self.degree(node)).map(move |position| self.neighbour(node, position))

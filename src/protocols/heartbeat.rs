@@ -38,7 +38,7 @@ pub struct Heartbeat {
 #[derive(Clone, Debug, Default)]
 pub struct Node {
     me: NodeId,
-    /// What it last heard of each neighbour, in order of their numbers.
+    /// What it last heard of each node that sends to it, in order of their numbers.
     heard: Vec<Heard>,
     /// How many updates it has written.
     written: u32,
@@ -122,8 +122,13 @@ impl Protocol for Heartbeat {
         ctx.commons.found(self.nodes, self.nodes, Verdict(Belief::Alive));
         let now = ctx.steady;
         let heard = |from| Heard { from, at: now, written: 0 };
-        node.heard = ctx.topology.neighbours(ctx.me).map(heard).collect();
-        node.heard.sort_unstable_by_key(|heard| heard.from);
+        // A real node has only its own list, and expects its neighbors to list it too.
+        let sends_here = |peer: &NodeId| match ctx.is_simulated() {
+            true => ctx.topology.has_link(*peer, ctx.me),
+            false => ctx.topology.has_link(ctx.me, *peer),
+        };
+        node.heard = (1..=self.nodes).map(NodeId::new).filter(sends_here).map(heard).collect();
+        node.heard.shrink_to_fit();
         for other in (1..=self.nodes).map(NodeId::new) {
             ctx.commons.set(ctx.me, other, Verdict(Belief::Alive));
         }
@@ -137,9 +142,11 @@ impl Protocol for Heartbeat {
     }
 
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Turn) {
-        for heard in &node.heard {
+        for peer in ctx.topology.neighbours(ctx.me) {
             ctx.mark("beat");
-            ctx.send(heard.from, Beat { sender: ctx.me, written: node.written });
+            ctx.send(peer, Beat { sender: ctx.me, written: node.written });
+        }
+        for heard in &node.heard {
             let silence = ctx.steady.since(heard.at);
             if silence > self.timeout && judge(ctx, heard.from, Belief::Dead) {
                 ctx.mark("silent").about(heard.from).durations(silence, self.timeout);

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   every interval     its own count + 1, then all counts ───▶ one random neighbour, which keeps the higher ones
-//!   no higher count    for a timeout: dead, and no longer told; for two: forgotten
+//!   no higher count    for a timeout: dead, and no longer told; after the cleanup wait: forgotten
 //! ```
 //!
 //! One message per node and interval, where heartbeats to everybody are n - 1 (van Renesse, Minsky, Hayden 1998). Who is dead is not yet
@@ -34,6 +34,8 @@ pub struct Heartbeats {
     nodes: u32,
     interval: Duration,
     detector: Detector,
+    /// The wait between a verdict and forgetting, as a multiple of the silence that caused the verdict.
+    cleanup: f64,
 }
 
 /// What tells the dead from the silent.
@@ -131,7 +133,12 @@ impl Protocol for Heartbeats {
             "exponential" => Detector::Exponential(threshold),
             _ => Detector::Timeout(settings.time("timeout")),
         };
-        Ok(Self { nodes: settings.nodes, interval: settings.time("interval"), detector })
+        Ok(Self {
+            nodes: settings.nodes,
+            interval: settings.time("interval"),
+            detector,
+            cleanup: settings.share("cleanup"),
+        })
     }
 
     fn horizon(settings: &Settings) -> Option<Duration> {
@@ -287,7 +294,7 @@ impl Protocol for Heartbeats {
 }
 
 impl Heartbeats {
-    /// Takes for dead whose count has stood still for too long, and forgets who has been dead for as long again.
+    /// Takes for dead whose count has stood still for too long, and forgets who has been dead for the cleanup wait.
     fn look_who_is_silent(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for (place, member) in node.members.iter_mut().enumerate() {
             let subject = NodeId::at(place);
@@ -305,14 +312,19 @@ impl Heartbeats {
                     member.patience = silence;
                     judge(ctx, subject, Belief::Dead);
                 }
-                Belief::Dead if silence > member.patience * 2 => {
-                    ctx.mark("forget").about(subject).durations(silence, member.patience * 2);
+                Belief::Dead if silence > self.forget_after(member) => {
+                    ctx.mark("forget").about(subject).durations(silence, self.forget_after(member));
                     member.heard.beats = 0;
                     judge(ctx, subject, Belief::Unknown);
                 }
                 _ => {}
             }
         }
+    }
+
+    /// Returns the silence after which a dead member is forgotten: the paper's T_cleanup.
+    fn forget_after(&self, member: &Member) -> Duration {
+        member.patience + Duration::from_micros((member.patience.micros() as f64 * self.cleanup) as u64)
     }
 
     fn is_too_long(&self, member: &Member, ctx: &Ctx<'_>) -> bool {
@@ -380,6 +392,17 @@ const KNOBS: &[Knob] = &[
         source: "8: most lost messages no longer cause false positives (Hayashibara et al. 2004, Figure 8)",
         default: "8",
         kind: Kind::Int(1, 16),
+        group: "detector",
+        live: true,
+    },
+    Knob {
+        name: "cleanup",
+        label: "Cleanup wait",
+        help: "How long a node remembers a dead member, as a multiple of the silence that caused the verdict. If it \
+               forgets too soon, an old counter from a peer brings the member back.",
+        source: "1: T_cleanup is twice T_fail, both counted from the last heartbeat (van Renesse et al. 1998)",
+        default: "1",
+        kind: Kind::Share(0.0, 100.0),
         group: "detector",
         live: true,
     },

@@ -1,10 +1,11 @@
 //! Heartbeats to everybody: what they cost, how soon they find the dead, and what lost messages do to them.
 
 use gossip_workshop::observe::Bare;
+use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::protocols::heartbeat::Heartbeat;
 use gossip_workshop::registry::prepare;
 use gossip_workshop::settings::Setup;
-use gossip_workshop::sim::Simulation;
+use gossip_workshop::sim::{Simulation, scenario};
 use gossip_workshop::time::Instant;
 
 fn run(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str], seconds: u64) -> Simulation<Heartbeat, Bare> {
@@ -51,5 +52,23 @@ fn who_comes_back_is_alive_again() {
             let id = gossip_workshop::protocol::NodeId::new;
             assert_eq!(run.belief(id(observer), id(subject)), gossip_workshop::protocol::Belief::Alive);
         }
+    }
+}
+
+/// UIUC ECE 428, homework 1, question 1: each process sends heartbeats only to the next.
+#[test]
+fn on_a_one_way_ring_only_the_successor_detects_a_crash() {
+    let ring = "protocol heartbeat; nodes 5; topology lists 1:2 2:3 3:4 4:5 5:1; at 20s kill 3";
+    for seed in 1..=10 {
+        let setup = scenario::read(&format!("gossip 6; seed {seed}; {ring}")).unwrap();
+        let (settings, commands) = prepare::<Heartbeat>(&setup).unwrap();
+        let mut run = Simulation::<Heartbeat, Bare>::new(settings, commands).unwrap();
+        run.advance(Instant::from_micros(60_000_000), u64::MAX);
+        let detection = &run.tally().detection;
+        assert_eq!(detection.false_positives, 0);
+        let seconds = detection.crashes()[0].all.expect("its only monitor notices").seconds();
+        assert!((4.0..=6.1).contains(&seconds), "seed {seed}: {seconds}");
+        let accusers = (1..=5).filter(|node| run.belief(NodeId::new(*node), NodeId::new(3)) == Belief::Dead);
+        assert_eq!(Vec::from_iter(accusers), [4]);
     }
 }

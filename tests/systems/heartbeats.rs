@@ -108,3 +108,25 @@ fn who_lost_its_disk_counts_from_one_again_and_is_not_believed_until_it_is_forgo
     run.advance(second(180), u64::MAX);
     assert_eq!([1, 2].map(|subject| taken_for(&run, subject)), [Belief::Alive; 2]);
 }
+
+/// Section 2 of the paper: a member that is deleted too soon is reinstalled by gossip from those that still list it.
+#[test]
+fn without_a_cleanup_wait_a_dead_node_comes_back_as_a_ghost() {
+    for seed in 1..=5 {
+        let revivals = |cleanup| {
+            let mut run = run(seed, &[("cleanup", cleanup)], &["30s kill 1"], 30);
+            let (mut was_alive, mut revivals) = ([true; NODES as usize], 0);
+            for time in 31..200 {
+                run.advance(second(time), u64::MAX);
+                for (observer, was_alive) in (1..).map(NodeId::new).zip(&mut was_alive) {
+                    let is_alive = run.belief(observer, NodeId::new(1)) == Belief::Alive;
+                    revivals += u32::from(is_alive && !*was_alive);
+                    *was_alive = is_alive;
+                }
+            }
+            revivals
+        };
+        assert!(revivals("0") > 0, "seed {seed}");
+        assert_eq!(revivals("1"), 0, "seed {seed}");
+    }
+}

@@ -43,7 +43,7 @@ impl Reporter<Self> for Heartbeat {
     }
 
     fn monitors(&self, observer: NodeId, subject: NodeId, topology: &Topology) -> bool {
-        topology.degree(observer) + 1 == topology.nodes() || topology.neighbours(observer).any(|peer| peer == subject)
+        topology.degree(subject) + 1 == topology.nodes() || topology.has_link(subject, observer)
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -12,7 +12,7 @@ const LINES: &[Line] = &[
         .only(&[Is("detector", &["timeout"])]),
     Line::new("    if phi(peer) > {phi-threshold}:").compares("stuck", Greater).only(&[Not("detector", &["timeout"])]),
     Line::new("        declare_dead(peer)").runs("stuck"),
-    Line::new("    if dead as long again: forget(peer)").compares("forget", Greater),
+    Line::new("    if dead {cleanup}x as long: forget(peer)").compares("forget", Greater),
     Line::new("    send(random_peer(), live counters)").runs("send").sends(&["counts"]).shows(Show::Receivers),
     Line::block("receive", "on receive(theirs):").on(&[Message("counts")]).shows(Show::Sender),
     Line::new("    if theirs[peer] > counters[peer]:").compares("higher", Greater),
