@@ -167,6 +167,7 @@ impl<P: Protocol> Host<P> {
             effect: Effectiveness::default(),
             effects: &mut effects,
             disconnects: None,
+            limits: None,
             marks: None,
         };
         handler(&self.protocol, &mut self.state, &mut ctx);

@@ -12,6 +12,7 @@ import ignoredLoss from './overlays/ignored-loss/index.js';
 import keys from './overlays/keys/index.js';
 import lab from './tools/lab/index.js';
 import lessons from './lessons/index.js';
+import limits from './overlays/limits/index.js';
 import looks from './overlays/looks/index.js';
 import network from './overlays/network/index.js';
 import nodeMenu from './overlays/node-menu/index.js';
@@ -32,5 +33,5 @@ const real = isServedAs('node') || isServedAs('phone') ? import('./tools/real/in
 /** @type {readonly (import('./app.js').Part | Promise<import('./app.js').Part>)[]} */
 export const PARTS = [
   why, whatIf, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
-  rule, nodeMenu, events, drop, hurry, ignoredLoss, title,
+  rule, nodeMenu, events, drop, hurry, ignoredLoss, limits, title,
 ];

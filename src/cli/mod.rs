@@ -9,6 +9,7 @@ mod each;
 mod find_failure;
 mod grade;
 mod input;
+mod limits;
 mod list;
 mod output;
 mod relevant;

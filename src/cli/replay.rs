@@ -48,6 +48,7 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     }
     writeln!(out, "digest {}", digest(result))?;
     out.flush()?;
+    super::limits::note_each(super::limits::reached(&*run));
     match saved {
         Some(saved) if saved.at == end => saved.compare(result, &setup),
         Some(saved) => saved.check_corrections(registry, &setup),

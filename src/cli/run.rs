@@ -33,6 +33,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     if outcome.ending == Ending::Cap {
         note(ending);
     }
+    super::limits::note_outcome(registry, &setup, &outcome)?;
     let course = args.series.then(|| Course::of(registry, &setup, &outcome)).transpose()?;
     match (args.json, course) {
         (true, course) => {

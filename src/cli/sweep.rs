@@ -87,6 +87,7 @@ pub fn tell(
     let mut reports: Vec<_> = cells.iter().zip(outcomes).map(|(cell, outcomes)| Report::new(cell, outcomes)).collect();
     reports.iter_mut().enumerate().for_each(|(cell, report)| report.error = crashes.of_cell(cell));
     warn_of_caps(&reports);
+    super::limits::note_count(outcomes.iter().flatten().map(|(_, outcome)| outcome));
     match (form.json, form.csv, reports.as_slice()) {
         (true, _, [only]) => write_json(only, out),
         (true, ..) => write_json(&reports, out),

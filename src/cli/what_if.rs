@@ -87,6 +87,8 @@ pub fn what_if(registry: &Registry, args: &WhatIf, out: &mut impl Write) -> Resu
         question = registry.question(&before, &after, setting)?;
     }
     let report = Report { offer: added, ..measure(registry, [&before, &after], &question, args.runs)? };
+    let samples = report.before.samples.iter().chain(&report.after.samples);
+    super::limits::note_each(samples.flat_map(|sample| sample.limits.iter().copied()));
     if args.json {
         write_json(&report, out)?;
     } else {

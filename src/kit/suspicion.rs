@@ -116,7 +116,7 @@ impl Terms {
 }
 
 /// Over four years: half of what a deadline can hold.
-const MAX_WAIT: Duration = Duration::from_micros(1 << 47);
+pub(crate) const MAX_WAIT: Duration = Duration::from_micros(1 << 47);
 
 /// The number of accusers that a [`Suspicion`] stores itself. [`Suspicions`] stores any others.
 pub const MOST_ACCUSERS: usize = 4;

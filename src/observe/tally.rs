@@ -6,7 +6,7 @@ pub use crate::compat::wrappers::name;
 use super::detection::Detection;
 use super::outage::Outage;
 use crate::fingerprint::Fingerprint;
-use crate::protocol::{Belief, Effectiveness, NodeId, Sprinted, Update};
+use crate::protocol::{Belief, Effectiveness, Limits, NodeId, Sprinted, Update};
 use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 
@@ -49,6 +49,8 @@ pub struct Tally {
     pub pings: u64,
     /// Whether a node may hold a version that nobody has written in this run: it began with it, or a bit had flipped.
     pub holds_unwritten: bool,
+    /// The limits of the simulator that have changed the run.
+    pub(crate) limits: Limits,
     /// All updates so far, ordered by subject and version.
     updates: Vec<UpdateTally>,
     /// The same, in the order they were written.

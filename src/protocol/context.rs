@@ -1,6 +1,6 @@
 //! What a handler sees of the world, and what it may want of it.
 
-use super::{Belief, Connection, Mark, NodeId, Protocol, Range, Update};
+use super::{Belief, Connection, Limit, Limits, Mark, NodeId, Protocol, Range, Update};
 use crate::dice::Dice;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
@@ -29,6 +29,8 @@ pub struct Context<'a, P: Protocol> {
     pub(crate) effects: &'a mut Vec<Effect<P>>,
     /// The connections that the handler closes. `None` on a real node, which opens one for each message.
     pub(crate) disconnects: Option<&'a mut Vec<(NodeId, Connection)>>,
+    /// The limits of the simulator that the run has reached. `None` on a real node.
+    pub(crate) limits: Option<&'a mut Limits>,
     /// Set only while a replay follows this node. Marks are no effects: an effect's position seeds its random draws.
     pub(crate) marks: Option<&'a mut Vec<Mark>>,
 }
@@ -189,6 +191,18 @@ impl<P: Protocol> Context<'_, P> {
         self.disconnects.iter_mut().for_each(|disconnects| disconnects.push((peer, connection)));
     }
 
+    /// Records that a limit of the simulator changes what this node does.
+    pub(crate) fn reach(&mut self, limit: Limit) {
+        if let Some(limits) = &mut self.limits {
+            limits.insert(limit);
+        }
+    }
+
+    /// Returns false on a real node, which knows only its own neighbors.
+    pub(crate) fn is_simulated(&self) -> bool {
+        self.limits.is_some()
+    }
+
     /// Ends this process, in good order, after everything else that this handler wants.
     pub fn quit(&mut self) {
         self.effects.push(Effect::Quit);
@@ -243,6 +257,7 @@ impl<P: Protocol> Context<'_, P> {
             effect: self.effect,
             effects: &mut effects,
             disconnects: self.disconnects.as_deref_mut(),
+            limits: self.limits.as_deref_mut(),
             marks: self.marks.as_deref_mut(),
         };
         handler(&mut inner);

@@ -26,6 +26,7 @@
 mod connection;
 mod context;
 mod info;
+mod limit;
 mod mark;
 mod portable;
 mod reporter;
@@ -43,6 +44,8 @@ pub(crate) use connection::Lifetime;
 pub(crate) use context::spell_out;
 pub use context::{Context, Effect, Effectiveness, MAX_PEERS, Means, Note, Peers};
 pub use info::{Alarm, Deed, Group, Info, MessageKind, Needs, Range, Ring, Shape};
+pub use limit::Limit;
+pub(crate) use limit::Limits;
 pub use mark::Marker;
 pub(crate) use mark::{Mark, Marked};
 pub use portable::Portable;

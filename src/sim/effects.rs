@@ -79,6 +79,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             effect: Effectiveness::default(),
             effects: &mut self.effects,
             disconnects: Some(&mut self.disconnects),
+            limits: Some(&mut self.tally.limits),
             marks: match &mut self.tracer {
                 Some(tracer) if O::TRACEABLE => tracer.follower_of(node).map(|follower| &mut follower.marks),
                 _ => None,

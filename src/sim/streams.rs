@@ -8,7 +8,7 @@ use super::tcp::{Closed, Loss, MIN_RTO, Output, Path, Process, StreamId, Tcp, Ti
 use super::{Cause, Errand, Happening, Letter, Simulation};
 use crate::observe::event::Delivery;
 use crate::observe::{Attempt, Effectiveness, Fate, Flight, Observer, Stall};
-use crate::protocol::{Connection, Lifetime, NodeId, Protocol, Wire};
+use crate::protocol::{Connection, Lifetime, Limit, NodeId, Protocol, Wire};
 use crate::time::Instant;
 
 /// How often Linux resends the FIN of a process that has ended (`tcp_orphan_retries`).
@@ -86,6 +86,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let verdict = tcp.shortcut(&mut route, (&connection, label.wire), &path, leaves, &mut dice);
         tcp.issue(slot, route.ticket);
         if let Some(verdict) = verdict {
+            if route.overflows {
+                self.tally.limits.insert(Limit::TcpQueue);
+            }
             return self.depart_on_stream(label, to, verdict, &connection);
         }
         let arrives = leaves + path.delay(&mut dice);

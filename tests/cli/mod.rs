@@ -4,6 +4,7 @@ mod answers;
 mod docs;
 mod each;
 mod find_failure;
+mod limits;
 mod output;
 mod programs;
 mod released;

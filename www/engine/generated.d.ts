@@ -207,7 +207,10 @@ export type CaseView = {
 
 /** What there is. */
 export type Catalog = {
-  /** The least and the most of what is no knob. */
+  /** A limit that the real system does not have. */
+export type Limit = "tcp-queue" | "join-contacts" | "lost-peers" | "incarnation" | "suspicion-timeout" | "clock";
+
+/** The least and the most of what is no knob. */
   limits: Limits,
   /** Shapes of neighbour lists. */
   topologies: Array<Named>,
@@ -742,7 +745,9 @@ export type FrameUpdates = {
    * The TCP connections whose messages a partition or a cut has held up, until a resend gets through or the
    * connection closes. At most 256 are listed.
    */
-  waiting: Array<WaitingMessages>, };
+  waiting: Array<WaitingMessages>,
+  /** The limits of the simulator that have changed the run so far. */
+  limits: Array<Limit>, };
 
 /** A quantity over time. */
 export type Gauge = {
@@ -1442,7 +1447,9 @@ export type Sample = {
   /** The messages sent between the start of the first measure and its result. */
   messages: number,
   /** One result for each measure of the scope. */
-  results: Array<Measured>, };
+  results: Array<Measured>,
+  /** The limits of the simulator that have changed the run. */
+  limits: Array<Limit>, };
 
 /** An experiment that “What if” can offer. `docs/what-if.md` describes each. */
 export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition";

@@ -280,6 +280,16 @@ export default {
     discardsAtPartitions:
       'Dieser Lauf nutzt das TCP-Modell früherer Versionen, in dem eine Partition TCP-Nachrichten verwirft. ' +
       'Aktualisiere ihn, um zu sehen, wie sie warten und später ankommen. Die Ergebnisse ändern sich dabei.',
+    limitReached: 'Dieser Lauf hat eine Grenze des Simulators erreicht. Ein echter Cluster kann sich anders verhalten.',
+    limitedRuns: (/** @type {number} */ runs) => `Läufe, die eine Grenze des Simulators erreicht haben: ${runs}.`,
+    limits: {
+      'tcp-queue': 'Weil 128 MB in TCP warteten, wurden Routinenachrichten an einer Partition verworfen.',
+      'join-contacts': 'Ein beitretender Knoten hörte auf, nachdem 32 seiner Adressen geantwortet hatten.',
+      'lost-peers': 'Ein Knoten, dem über 20 andere fehlten, verband sich seltener neu oder bündelte Ausfallmeldungen.',
+      incarnation: 'Ein Knoten konnte einen Verdacht nicht widerlegen, weil Inkarnationsnummern bei 8.191 enden.',
+      'suspicion-timeout': 'Die Frist eines Verdachts wurde auf etwa vier Jahre verkürzt.',
+      clock: 'Die Uhr eines Knotens ist nach 39 Tagen übergelaufen.',
+    },
     ignoresLoss:
       'Dieser Lauf nutzt das TCP-Modell früherer Versionen, in dem Paketverlust keine TCP-Nachricht verzögert. ' +
       'Aktualisiere ihn, um Wiederholungen und Timeouts von TCP zu sehen. Die Ergebnisse ändern sich dabei.',

@@ -298,6 +298,16 @@ export default {
     broken: 'This run keeps crashing the engine. To report the bug, include the run’s link or file.',
     busy: 'The engine has been busy for several seconds. This run may be too large for this computer. You can wait or cancel.',
     revived: 'The engine restarted and restored your run. Nothing was lost.',
+    limitReached: 'This run reached a limit of the simulator, so a real cluster may behave differently.',
+    limitedRuns: (/** @type {number} */ runs) => `Runs that reached a limit of the simulator: ${runs}.`,
+    limits: {
+      'tcp-queue': 'With 128 MB waiting in TCP, routine messages were dropped at a partition instead of delayed.',
+      'join-contacts': 'A joining node stopped after 32 of its join addresses had answered.',
+      'lost-peers': 'A node that had lost over 20 peers reconnected less often, or combined failure reports.',
+      incarnation: 'A node could not refute an accusation, because incarnation numbers end at 8,191.',
+      'suspicion-timeout': 'A suspicion timeout was shortened to about four years.',
+      clock: 'A node’s clock wrapped around after 39 days.',
+    },
     ignoresLoss:
       'This run uses the TCP model of earlier releases, in which packet loss never delays a TCP message. ' +
       'Update it to see TCP resend and time out. The results will change.',

@@ -282,6 +282,16 @@ export default {
     discardsAtPartitions:
       'Esta ejecución usa el modelo de TCP de versiones anteriores, en el que una partición descarta los mensajes ' +
       'TCP. Actualízala para ver cómo esperan y cruzan después. Los resultados cambiarán.',
+    limitReached: 'Esta ejecución alcanzó un límite del simulador; un clúster real puede comportarse de otro modo.',
+    limitedRuns: (/** @type {number} */ runs) => `Ejecuciones que alcanzaron un límite del simulador: ${runs}.`,
+    limits: {
+      'tcp-queue': 'Con 128 MB en espera en TCP, se descartaron mensajes rutinarios en una partición.',
+      'join-contacts': 'Un nodo que se unía se detuvo cuando respondieron 32 de sus direcciones.',
+      'lost-peers': 'Un nodo que perdió más de 20 pares se reconectó menos a menudo o agrupó avisos de fallo.',
+      incarnation: 'Un nodo no pudo refutar una sospecha, porque los números de encarnación terminan en 8191.',
+      'suspicion-timeout': 'El plazo de una sospecha se acortó a unos cuatro años.',
+      clock: 'El reloj de un nodo se desbordó tras 39 días.',
+    },
     ignoresLoss:
       'Esta ejecución usa el modelo de TCP de versiones anteriores, en el que la pérdida de paquetes nunca retrasa ' +
       'un mensaje TCP. Actualízala para ver cómo TCP reenvía y agota sus plazos. Los resultados cambiarán.',

@@ -4,7 +4,7 @@ use super::{ERROR, Sweep, number};
 use crate::cli::console::ProgramError;
 use crate::cli::relevant::index;
 use crate::lab::grid::Cell;
-use crate::lab::metrics::{METRICS, Values};
+use crate::lab::metrics::{LIMITS_REACHED, METRICS, Values};
 use crate::lab::{Ending, Outcome};
 use crate::protocol::NodeId;
 use crate::protocols::program::one_line;
@@ -85,7 +85,11 @@ impl<'a> Table<'a> {
     }
 
     pub fn missing_metrics(&self) -> impl Iterator<Item = &'static str> {
-        METRICS.iter().map(|metric| metric.name).filter(|name| !self.columns.contains_key(*name))
+        // Releases before 0.2.3 did not record the limits.
+        METRICS
+            .iter()
+            .map(|metric| metric.name)
+            .filter(|name| *name != LIMITS_REACHED && !self.columns.contains_key(*name))
     }
 
     /// Whether the rows say if a program crashed. Files of earlier releases do not.

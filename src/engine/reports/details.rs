@@ -11,7 +11,7 @@ use crate::engine::minds::MindView;
 use crate::observe::Stall;
 use crate::observe::recorder::{Event, Line};
 use crate::observe::{Effectiveness, Fate, Flight, Occasion, frame};
-use crate::protocol::{Belief, Known, Means, NodeId, Update};
+use crate::protocol::{Belief, Known, Limit, Means, NodeId, Update};
 use crate::report::listing::timer_id;
 use crate::report::{FAILOVER_TIMED_OUT, Fact, default_id};
 use crate::time::Instant;
@@ -185,6 +185,8 @@ pub struct FrameUpdates {
     /// The TCP connections whose messages a partition or a cut has held up, until a resend gets through or the
     /// connection closes. At most 256 are listed.
     pub waiting: Vec<WaitingMessages>,
+    /// The limits of the simulator that have changed the run so far.
+    pub limits: Vec<Limit>,
 }
 
 /// The most connections in [`FrameUpdates::waiting`].
@@ -241,6 +243,11 @@ impl Reports<'_> {
         }
     }
 
+    /// Returns the limits of the simulator that have changed the run so far.
+    pub fn limits(&self) -> Vec<Limit> {
+        self.present.tally().limits.iter().collect()
+    }
+
     /// Returns the groups of senders and receivers between which UDP is blocked.
     pub fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)] {
         self.present.udp_blocks()
@@ -270,7 +277,7 @@ impl Reports<'_> {
     pub fn frame_updates(&self, since: Instant) -> FrameUpdates {
         let world = self.present;
         let watched = world.recorder().watched_story().map(|story| world.update_name(story.update));
-        let mut updates = FrameUpdates { watched_name: watched, ..FrameUpdates::default() };
+        let mut updates = FrameUpdates { watched_name: watched, limits: self.limits(), ..FrameUpdates::default() };
         let mut told: Vec<Update> = Vec::new();
         for flight in frame::drawn_flights(world.recorder(), since).0 {
             let update = flight.update(world.tally().order());

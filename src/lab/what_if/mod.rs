@@ -97,6 +97,8 @@ pub struct Sample {
     pub messages: u64,
     /// One result for each measure of the scope.
     pub results: Vec<Measured>,
+    /// The limits of the simulator that have changed the run.
+    pub limits: Vec<crate::protocol::Limit>,
 }
 
 /// One measure's result in one run.

@@ -79,7 +79,7 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
     for one in pending {
         results[one.position] = Measured::none(Reason::TooLarge).between(one.from, run.run.now().max(one.from));
     }
-    Ok(Sample { seed, events: run.events, messages, results })
+    Ok(Sample { seed, events: run.events, messages, results, limits: run.run.tally().limits.iter().collect() })
 }
 
 /// Returns the results of the measures that the scenario has no action for, and meters for the others.

@@ -11,9 +11,6 @@ use crate::protocol::{Belief, Means, NodeId, Protocol, Start, Update};
 use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 
-/// A service that was passed on from server to server more often than this is not registered: they disagree on the leader.
-const MOST_HOPS: u32 = 3;
-
 /// What the catalog says of an agent's service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
@@ -150,10 +147,8 @@ impl Consul {
         let Some(server) = &node.server else { return false };
         if !server.raft.can_write(ctx.me) {
             let Some(leader) = server.raft.leader.filter(|leader| *leader != ctx.me) else { return false };
-            if hops < MOST_HOPS {
-                ctx.mark("forward");
-                ctx.send(leader, Message::Register { agent, version, hops: hops + 1 });
-            }
+            ctx.mark("forward");
+            ctx.send(leader, Message::Register { agent, version, hops: hops + 1 });
             return true;
         }
         let held = server.catalog.get(&agent).copied();

@@ -6,7 +6,7 @@ use super::knobs::Version;
 use super::links::State;
 use super::message::{Greeting, LINK, Message};
 use super::{Ctx, Millis, Node, Redis, Timer, flags};
-use crate::protocol::NodeId;
+use crate::protocol::{Limit, NodeId};
 use crate::time::Duration;
 
 /// From the end of one cron to the next (`run_with_period(100)` at `hz` 10).
@@ -26,6 +26,12 @@ impl Redis {
         self.end_handshakes(node, now);
         if self.config.version >= Version::Valkey90 {
             self.throttle_reconnects(node, now);
+        }
+        if node.links.reopens_in_turns() {
+            ctx.reach(Limit::LostPeers);
+        }
+        if self.unwrapped_millis(ctx.now) != u64::from(now) {
+            ctx.reach(Limit::Clock);
         }
         node.links.reopen(now, node.turns, self.config.timeout, |to| ctx.send(to, Message::Connect));
         if node.turns.is_multiple_of(10) {

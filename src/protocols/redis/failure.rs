@@ -5,7 +5,7 @@ use super::message::{Gossip, Message, Name, Names};
 use super::node_set::NodeSet;
 use super::{Ctx, Millis, Node, Redis, flags, held, hold};
 use crate::kit::snug::{give_back, make_room};
-use crate::protocol::{Belief, NodeId};
+use crate::protocol::{Belief, Limit, NodeId};
 use crate::time::Duration;
 use std::rc::Rc;
 
@@ -51,6 +51,9 @@ impl Redis {
         }
         node.reports.take_back(by, || gossip.rumors.healthy() - *strangers);
 
+        if node.misses_many() {
+            ctx.reach(Limit::LostPeers);
+        }
         let ignored = if node.misses_many() { *strangers | flags(ctx).failed } else { *strangers };
         let failed =
             gossip.rumors.listed.iter().filter(|rumor| rumor.has_failed & !ignored.contains(rumor.name.node()));

@@ -154,6 +154,11 @@ impl Links {
         self.set(to, State::Up, 0);
     }
 
+    /// Returns whether so many connections were refused that [`reopen`](Self::reopen) tries only some of them.
+    pub(super) fn reopens_in_turns(&self) -> bool {
+        self.refused.count() > MOST_ASKED
+    }
+
     /// Makes every missing connection anew, and repeats what TCP repeats. `ask` is called for each packet that leaves.
     pub fn reopen(&mut self, now: Millis, turn: u32, timeout: Millis, ask: impl FnMut(NodeId)) {
         self.young.retain(|link| self.opening.contains(link.to()) || now.saturating_sub(link.since) <= timeout);

@@ -431,7 +431,11 @@ impl Redis {
     }
 
     fn millis(&self, wall: crate::time::Instant) -> Millis {
-        FOUNDED + ((self.config.phase + wall.micros()) / 1_000) as Millis
+        self.unwrapped_millis(wall) as Millis
+    }
+
+    fn unwrapped_millis(&self, wall: crate::time::Instant) -> u64 {
+        u64::from(FOUNDED) + (self.config.phase + wall.micros()) / 1_000
     }
 
     /// All nodes that there could be.

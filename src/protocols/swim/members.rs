@@ -13,8 +13,8 @@ use super::standing::{Standing, State};
 use super::{Ctx, Node, Swim, Timer, standing};
 use crate::kit::prefetch;
 use crate::kit::snug::{give_back, make_room};
-use crate::kit::suspicion::{Accusation, Suspicion};
-use crate::protocol::{NodeId, Note};
+use crate::kit::suspicion::{Accusation, MAX_WAIT, Suspicion};
+use crate::protocol::{Limit, NodeId, Note};
 use crate::time::{Duration, Instant};
 use std::hint::black_box;
 
@@ -126,6 +126,9 @@ impl Swim {
     fn suspect(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
         let terms = &self.config.terms;
         let suspicion = Suspicion::new(fact.subject(), fact.source(), ctx.steady, node.members, terms);
+        if suspicion.deadline().since(ctx.steady) >= MAX_WAIT {
+            ctx.reach(Limit::SuspicionTimeout);
+        }
         self.believe(node, ctx, fact, held);
         let place = node.suspicions.insert(suspicion);
         let state = if terms.expected(node.members) == 0 { State::Condemned } else { State::Suspect };
@@ -178,6 +181,9 @@ impl Swim {
         let incarnation = node.incarnation.max(accused) + 1;
         ctx.mark("refute").change(node.incarnation, incarnation);
         node.incarnation = incarnation;
+        if Standing::alive(incarnation).incarnation() < incarnation {
+            ctx.reach(Limit::Incarnation);
+        }
         ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
         node.health.worsen(1);
         node.facts.push_lazily(Fact::alive(ctx.me, node.incarnation, &self.config.format));

@@ -11,7 +11,7 @@ use crate::time::{Duration, Instant};
 use std::rc::Rc;
 
 /// Once all streams together hold this much, routine messages no longer begin to wait at a closed link. A partition
-/// of a thousand nodes would otherwise hold gigabytes of pings.
+/// of a thousand nodes would otherwise hold gigabytes of pings. Their connections stay open.
 const MAX_QUEUED_BYTES: u64 = 128 << 20;
 
 /// Binds a message to its connection, and to one life of each process.
@@ -58,6 +58,8 @@ pub(in crate::sim) struct Route {
     id: StreamId,
     pub ticket: Ticket,
     state: State,
+    /// Whether [`Tcp::shortcut`] has dropped it because of [`MAX_QUEUED_BYTES`].
+    pub overflows: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -101,7 +103,7 @@ impl Tcp {
         {
             ticket.deadline = ticket.deadline.min(leaves + limit);
         }
-        Route { id, ticket, state }
+        Route { id, ticket, state, overflows: false }
     }
 
     /// Returns the sender's socket. It is closed if the FIN of the process at its other end has arrived.
@@ -188,9 +190,7 @@ impl Tcp {
         if path.is_blocked() {
             let is_routine = !wire.tells && connection.channel == 0;
             let overflows = self.queued > MAX_QUEUED_BYTES && is_routine && (path.is_closed() || !is_open);
-            if overflows && is_persistent && is_open {
-                self.close(route.id, Closed::Locally);
-            }
+            route.overflows = overflows;
             return overflows.then_some(Verdict::Cut);
         }
         if path.network.is_lossy() || !is_open && path.receiver.is_up {

@@ -175,7 +175,7 @@ export class Lab {
     });
     await this.#foretell(signal);
     await this.#show();
-    say(this.#said, this.#finished());
+    say(this.#said, `${this.#finished()} ${this.#limitWarning()}`.trim());
   }
 
   /** What theory says of the chosen measure. @param {AbortSignal} [signal] */
@@ -217,6 +217,15 @@ export class Lab {
   #idle(idle) {
     if (idle) this.#running = null;
     this.#bar.hidden = this.#stop.hidden = idle;
+  }
+
+  /** Says how many runs have reached a limit of the simulator, if any has. */
+  #limitWarning() {
+    const index = this.#form.metrics.findIndex(({ name }) => name === 'limits_reached');
+    if (index < 0) return '';
+    const counts = this.#points.map((point) => column(point, index, this.#width).filter((limits) => limits > 0).length);
+    const runs = counts.reduce((sum, count) => sum + count, 0);
+    return runs > 0 ? words.notice.limitedRuns(runs) : '';
   }
 
   #finished() {

@@ -1,0 +1,53 @@
+//! The limits of the simulator that can change a run. A run records those that it reaches, and its users are told.
+
+use serde::Serialize;
+
+/// A limit that the real system does not have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Limit {
+    /// The bytes that may wait in all TCP connections together.
+    TcpQueue,
+    /// The number of members that a joining node exchanges its state with.
+    JoinContacts,
+    /// The number of lost peers that a node handles one by one.
+    LostPeers,
+    /// The largest incarnation number.
+    Incarnation,
+    /// The longest suspicion timeout.
+    SuspicionTimeout,
+    /// The latest time on a node's clock.
+    Clock,
+}
+
+const ALL: [(Limit, &str); 6] = [
+    (Limit::TcpQueue, "With 128 MB waiting in TCP, routine messages were dropped at a partition instead of delayed."),
+    (Limit::JoinContacts, "A joining node stopped after 32 of its join addresses had answered."),
+    (Limit::LostPeers, "A node that had lost over 20 peers reconnected less often, or combined failure reports."),
+    (Limit::Incarnation, "A node could not refute an accusation, because incarnation numbers end at 8,191."),
+    (Limit::SuspicionTimeout, "A suspicion timeout was shortened to about four years."),
+    (Limit::Clock, "A node's clock wrapped around after 39 days."),
+];
+
+impl Limit {
+    /// Returns a sentence that says how reaching the limit has changed a run.
+    pub fn effect(self) -> &'static str {
+        ALL[self as usize].1
+    }
+}
+
+/// A set of limits.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Limits(u8);
+
+impl Limits {
+    pub fn insert(&mut self, limit: Limit) {
+        self.0 |= 1 << limit as u8;
+    }
+
+    pub fn iter(self) -> impl Iterator<Item = Limit> {
+        ALL.into_iter().map(|(limit, _)| limit).filter(move |limit| self.0 >> *limit as u8 & 1 == 1)
+    }
+}
