@@ -144,14 +144,14 @@ fn an_agent_that_cannot_keep_up_puts_the_news_of_its_pool_aside() {
 
 #[test]
 fn who_comes_back_and_finds_nobody_at_one_address_tries_the_next() {
-    // At two of three addresses nobody runs. Three tries find the third with a chance of 1 - (2/3)^3 = 70 %, one with 33 %.
+    // At two of three addresses nobody runs. memberlist's Join tries each of them.
     let commands = ["10s kill 1,2,10", "60s restart 10 empty"];
     let joins = |seed: &u32| {
         let run = run_seed(12, *seed, &[("contacts", "3")], &commands, 61);
         belief(&run, 10, 11) == Belief::Alive
     };
     let joined = (1..=40).filter(joins).count();
-    assert!((20..=36).contains(&joined), "{joined} of 40");
+    assert_eq!(joined, 40);
 }
 
 #[test]

@@ -14,6 +14,7 @@ mod heartbeats;
 mod memberlist_real;
 mod redis;
 mod redis_large;
+mod rejoin;
 mod riak;
 mod riak_requests;
 mod serf;

@@ -15,6 +15,8 @@ impl Serf {
             return;
         }
         node.phase = Phase::Intends;
+        // The intent of a join that is still under way would override this one.
+        node.joining &= !node.member.is_joining();
         let intent = Intent { ltime: node.clock.tick(), subject: ctx.me, kind: Kind::Leave };
         self.take_intent(node, ctx, intent);
         // With nobody to tell, there is nothing to wait for.

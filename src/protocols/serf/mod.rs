@@ -215,7 +215,11 @@ impl Protocol for Serf {
         match timer {
             Timer::Member(timer) => {
                 node.member.carry(!node.intents.is_empty() || !node.events.is_empty());
+                let was_joining = node.joining && node.member.is_joining();
                 self.ask_member(node, ctx, false, |swim, member, ctx| swim.timer(member, ctx, timer));
+                if was_joining && node.member.has_joined() {
+                    self.finish_join(node, ctx);
+                }
                 self.depart_when_said(node, ctx);
             }
             Timer::Reconnect => self.reconnect(node, ctx),
@@ -249,9 +253,8 @@ impl Protocol for Serf {
         if below.is_state_reply() {
             node.end_reconnect(from, ctx.steady);
         }
-        if is_welcome {
-            node.joining = false;
-            self.announce(node, ctx);
+        if is_welcome && !node.member.is_joining() {
+            self.finish_join(node, ctx);
         }
     }
 
@@ -263,7 +266,11 @@ impl Protocol for Serf {
 
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         node.end_reconnect(to, ctx.steady);
+        let was_joining = node.joining && node.member.is_joining();
         self.ask_member(node, ctx, false, |swim, member, ctx| swim.refused(member, ctx, to));
+        if was_joining && node.member.has_joined() {
+            self.finish_join(node, ctx);
+        }
     }
 
     fn connection(&self, node: &Node, packet: &Packet) -> Connection {
@@ -404,6 +411,12 @@ impl Serf {
         let wants =
             ctx.within(ctx.me, |commons| &mut commons.standings, |inner| act(&self.swim, &mut node.member, inner));
         wants.into_iter().for_each(|want| self.pass(node, ctx, to_ping, want));
+    }
+
+    /// Broadcasts the join intent, which Serf does once memberlist's `Join` has returned with an answer.
+    fn finish_join(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        node.joining = false;
+        self.announce(node, ctx);
     }
 
     /// Does what memberlist wants done, in Serf's way.

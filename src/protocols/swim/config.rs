@@ -23,6 +23,8 @@ pub struct Config {
     /// Whether it is timed as real members were.
     pub measured: bool,
     pub contacts: u32,
+    /// Whether a starting node contacts all of its addresses.
+    pub joins_all: bool,
     pub probe_interval: Duration,
     pub probe_timeout: Duration,
     pub random_targets: bool,
@@ -137,6 +139,7 @@ impl Config {
             started_over: settings.time("started-over"),
             measured: settings.choice("model") == "measured",
             contacts: settings.int("contacts"),
+            joins_all: settings.has_full_tcp(),
             probe_interval,
             probe_timeout: time("probe-timeout", profile.probe_timeout),
             random_targets: settings.choice("targets") == "random",
@@ -318,9 +321,9 @@ const OWN: &[Knob] = &[
         ..number(
             "contacts",
             "Join addresses",
-            "The number of nodes, starting from node 1, that a restarted node can join through; 0 means all. Each join \
-             costs that node a full state transfer. A Consul agent that still has its Serf snapshot can use any \
-             member.",
+            "The number of nodes, starting from node 1, that a restarted node contacts in turn; 0 means all. Each \
+             contact costs a full state transfer. A Consul agent that still has its Serf snapshot also tries other \
+             members until one answers.",
             "all; Consul agents usually list the three servers in retry_join",
             10_000,
         )

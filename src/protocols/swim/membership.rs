@@ -19,7 +19,7 @@ const ADDRESSES: u32 = 3;
 
 /// How long it waits then: `retry_interval` of Consul's agents (reference, "Join parameters") and of Serf's
 /// (`cmd/serf/command/agent/config.go: RetryInterval`). memberlist leaves that to the caller.
-const RETRY_INTERVAL: Duration = Duration::from_secs(30);
+pub(super) const RETRY_INTERVAL: Duration = Duration::from_secs(30);
 
 /// The command with which nodes come.
 pub const JOIN: Deed = Deed {
@@ -41,7 +41,7 @@ pub const LEAVE: Deed = Deed {
 
 impl Swim {
     /// Tries to join through somebody, unless somebody is known already. Who does not answer in time, or on whose machine no
-    /// process runs, is followed by another; after a few it waits.
+    /// process runs, is followed by another; after a few it waits. Only for real nodes and formats 1 to 5.
     pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.members > 1 || node.leaving {
             return;
@@ -76,16 +76,20 @@ impl Swim {
         if node.seed != NodeId::NOBODY {
             return Some(node.seed);
         }
-        let known = match (self.config.formed, self.config.contacts) {
-            (true, 0) => self.config.nodes,
-            _ if node.knows_addresses => self.config.nodes,
-            (true, contacts) => contacts.min(self.config.nodes),
-            (false, _) => 1,
-        };
+        let known = if node.knows_addresses { self.config.nodes } else { self.contacts() };
         match ctx.me.number() {
             me if me > known => Some(NodeId::new(1 + ctx.dice.below(known))),
             me if known > 1 => Some(NodeId::new(ctx.dice.other(me, known))),
             _ => None,
+        }
+    }
+
+    /// Returns how many nodes, starting from node 1, are configured as join addresses.
+    pub(super) fn contacts(&self) -> u32 {
+        match (self.config.formed, self.config.contacts) {
+            (true, 0) => self.config.nodes,
+            (true, contacts) => contacts.min(self.config.nodes),
+            (false, _) => 1,
         }
     }
 

@@ -30,7 +30,7 @@
 //! | [`message`] | `net.go: handleCommand, getNextMessage` | what travels; what is done as it is read, and what is put aside |
 //! | [`wire`], [`compression`] | `net.go: rawSendMsgPacket, rawSendMsgStream` | message sizes |
 //! | [`sync`] | `state.go: pushPull, mergeState` | how two members swap everything |
-//! | [`membership`] | `memberlist.go: Join, Leave` | how a member comes and goes |
+//! | [`join`], [`membership`] | `memberlist.go: Join, Leave` | how a member comes and goes |
 //! | [`above`] | `delegate.go` | what a layer above may see and do |
 //!
 //! Sources: hashicorp/memberlist at 1b4c746c; Das, Gupta, Motivala 2002 (SWIM); Dadgar, Phillips, Currey 2018 (Lifeguard).
@@ -43,6 +43,7 @@ mod compression;
 mod config;
 mod connections;
 mod gossip;
+mod join;
 pub(crate) mod listing;
 mod members;
 mod membership;
@@ -124,6 +125,8 @@ pub struct Node {
     asked: NodeId,
     tries: u32,
     attempts: u32,
+    /// The lists of addresses that it is still working through.
+    passes: Vec<join::Pass>,
     /// Pings sent for others.
     relays: SmallVec<[Relay; 2]>,
     /// All users' broadcasts that it has heard.
@@ -199,6 +202,7 @@ impl Protocol for Swim {
             asked: NodeId::NOBODY,
             tries: 0,
             attempts: 0,
+            passes: Vec::new(),
             sequence: 0,
             probe: None,
             probe_due: false,
@@ -226,7 +230,7 @@ impl Protocol for Swim {
             node.members = self.config.present;
         } else {
             self.introduce(node, ctx);
-            self.try_again(node, ctx, Duration::ZERO);
+            self.begin_join(node, ctx);
         }
         if self.config.measured {
             node.order.skip((age.micros() / self.config.probe_interval.micros()) as u32 % self.config.nodes);
@@ -254,8 +258,7 @@ impl Protocol for Swim {
             Timer::Suspicions => self.condemn(node, ctx),
             Timer::Gossip => self.gossip_tick(node, ctx),
             Timer::PushPull => self.push_pull_tick(node, ctx),
-            Timer::Join(attempts) if attempts == node.attempts => self.join(node, ctx),
-            Timer::Join(_) => {}
+            Timer::Join(timer) => self.join_timer(node, ctx, timer),
             Timer::Quit => ctx.quit(),
         }
         self.quit_at_once(node, ctx);
@@ -303,13 +306,14 @@ impl Protocol for Swim {
         }
         self.learn_all(node, ctx, &message.facts);
         self.hear(node, ctx, from, &message.told, means);
+        if message.is_state_reply() {
+            self.join_answered(node, ctx, from);
+        }
         self.quit_at_once(node, ctx);
     }
 
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
-        if node.asked == to {
-            self.join(node, ctx);
-        }
+        self.join_refused(node, ctx, to);
     }
 
     fn connection(&self, node: &Node, message: &Message) -> Connection {

@@ -1,0 +1,145 @@
+//! How a process that has just started finds its cluster.
+//!
+//! | Addresses | Source | A pass ends | If nobody has answered |
+//! | --- | --- | --- | --- |
+//! | Configured | memberlist's `Join`, Consul's `retryJoin` | After the last address | It is repeated after 30 s |
+//! | From Serf's snapshot | Serf's `handleRejoin` | At the first answer | It is not repeated |
+//!
+//! A pass does one push-pull at a time, in random order. It goes on even if other nodes have joined this one meanwhile,
+//! because they may have just started too.
+
+use super::membership::RETRY_INTERVAL;
+use super::{Ctx, Node, Swim, Timer};
+use crate::kit::deck::Deck;
+use crate::protocol::{Limit, NodeId};
+use crate::time::Duration;
+
+/// A pass ends after this many answers. Otherwise a mass restart would take a state exchange for each pair of nodes.
+const MAX_ANSWERS: u32 = 32;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Addresses {
+    /// The node that a `join` command has named.
+    Named(NodeId),
+    /// This many nodes, starting from node 1.
+    First(u32),
+    /// All members.
+    Snapshot,
+}
+
+/// A pass through a list of addresses.
+#[derive(Clone, Debug)]
+pub(super) struct Pass {
+    addresses: Addresses,
+    /// `None` until the pass begins.
+    order: Option<Deck>,
+    /// The node whose answer is awaited.
+    asked: NodeId,
+    /// The last node that did not answer in time. The dial and the exchange each get the timeout, so it still may.
+    overdue: NodeId,
+    answers: u32,
+    /// The number of its current [`Timer::Join`].
+    timer: u32,
+}
+
+impl Node {
+    /// Returns whether a call of memberlist's `Join` with the configured addresses has yet to return.
+    pub(crate) fn is_joining(&self) -> bool {
+        self.passes.iter().any(|pass| pass.addresses != Addresses::Snapshot && pass.order.is_some())
+    }
+
+    /// Returns whether the configured addresses need no further pass.
+    pub(crate) fn has_joined(&self) -> bool {
+        self.passes.iter().all(|pass| pass.addresses == Addresses::Snapshot)
+    }
+
+    fn take_pass(&mut self, is_wanted: impl Fn(&Pass) -> bool) -> Option<Pass> {
+        Some(self.passes.remove(self.passes.iter().position(is_wanted)?))
+    }
+
+    /// Keeps a pass until it gets an answer, or at most for `wait`.
+    fn suspend(&mut self, ctx: &mut Ctx<'_>, pass: Pass, wait: Duration) {
+        self.attempts += 1;
+        self.passes.push(Pass { timer: self.attempts, ..pass });
+        ctx.set_timer(wait, Timer::Join(self.attempts));
+    }
+}
+
+impl Swim {
+    /// Scenario formats 1 to 5 stop at the first contact. So does a real node, which is given one address at most.
+    fn stops_at_first_contact(&self, ctx: &Ctx<'_>) -> bool {
+        !self.config.joins_all || !ctx.is_simulated()
+    }
+
+    pub(super) fn begin_join(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        if self.stops_at_first_contact(ctx) {
+            return self.try_again(node, ctx, Duration::ZERO);
+        }
+        let configured = match node.seed {
+            NodeId::NOBODY => Addresses::First(self.contacts()),
+            seed => Addresses::Named(seed),
+        };
+        let has_more = node.knows_addresses && configured != Addresses::First(self.config.nodes);
+        for addresses in [configured].into_iter().chain(has_more.then_some(Addresses::Snapshot)) {
+            let (asked, overdue) = (NodeId::NOBODY, NodeId::NOBODY);
+            node.suspend(ctx, Pass { addresses, order: None, asked, overdue, answers: 0, timer: 0 }, Duration::ZERO);
+        }
+    }
+
+    #[cold]
+    pub(super) fn join_timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, timer: u32) {
+        if let Some(pass) = node.take_pass(|pass| pass.timer == timer) {
+            self.ask_next(node, ctx, Pass { overdue: pass.asked, ..pass });
+        } else if self.stops_at_first_contact(ctx) && timer == node.attempts {
+            self.join(node, ctx);
+        }
+    }
+
+    pub(super) fn join_refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, by: NodeId) {
+        if let Some(pass) = node.take_pass(|pass| pass.asked == by) {
+            self.ask_next(node, ctx, pass);
+        } else if node.asked == by {
+            self.join(node, ctx);
+        }
+    }
+
+    pub(super) fn join_answered(&self, node: &mut Node, ctx: &mut Ctx<'_>, by: NodeId) {
+        if let Some(pass) = node.take_pass(|pass| pass.asked == by) {
+            self.ask_next(node, ctx, Pass { answers: pass.answers + 1, ..pass });
+        } else if let Some(pass) = node.take_pass(|pass| pass.overdue == by)
+            // A late answer cancels a repetition that has not begun.
+            && pass.order.is_some()
+        {
+            node.passes.push(Pass { answers: pass.answers + 1, overdue: NodeId::NOBODY, ..pass });
+        }
+    }
+
+    /// Contacts the next address, or ends the pass.
+    fn ask_next(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut pass: Pass) {
+        let is_snapshot = pass.addresses == Addresses::Snapshot;
+        if node.leaving || is_snapshot && pass.answers > 0 {
+            return;
+        }
+        match self.next_address(ctx, &mut pass) {
+            Some(_) if pass.answers >= MAX_ANSWERS => ctx.reach(Limit::JoinContacts),
+            Some(asked) => {
+                self.contact(node, ctx, asked);
+                node.suspend(ctx, Pass { asked, ..pass }, self.config.tcp_timeout);
+            }
+            None if pass.answers > 0 || is_snapshot || pass.order.is_none() => {}
+            None => node.suspend(ctx, Pass { order: None, asked: NodeId::NOBODY, ..pass }, RETRY_INTERVAL),
+        }
+    }
+
+    /// Draws the next address. A pass that has only this node's own address never begins.
+    fn next_address(&self, ctx: &mut Ctx<'_>, pass: &mut Pass) -> Option<NodeId> {
+        let count = match pass.addresses {
+            Addresses::Named(seed) => return pass.order.get_or_insert(Deck::new(0)).draw(1).map(|_| seed),
+            Addresses::First(1) if ctx.me.number() == 1 => return None,
+            Addresses::First(count) => count,
+            Addresses::Snapshot => self.config.nodes,
+        };
+        let order = pass.order.get_or_insert_with(|| Deck::new(ctx.dice.bits()));
+        std::iter::from_fn(|| order.draw(count)).map(|index| NodeId::new(index + 1)).find(|peer| *peer != ctx.me)
+    }
+}
