@@ -37,6 +37,8 @@ mod slot;
 mod streams;
 mod tcp;
 mod tracing;
+#[cfg(target_arch = "wasm32")]
+mod wasm_heap;
 mod words;
 
 #[allow(deprecated)]

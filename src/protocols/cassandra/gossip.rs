@@ -93,7 +93,7 @@ impl Cassandra {
             return self.hear_first(node, ctx, from, ack);
         }
         self.take(node, ctx, from, ack);
-        let mut answer = Answer::default();
+        let mut answer = Answer { deltas: Vec::with_capacity(ack.requests.len()), ..Answer::default() };
         for (subject, digest) in &ack.requests {
             self.tell(node, ctx, &mut answer, subject.index(), digest.version);
         }

@@ -11,6 +11,7 @@ mod connections;
 mod format5;
 mod handshake;
 mod path;
+mod pool;
 mod sockets;
 mod stream;
 mod table;
@@ -23,6 +24,7 @@ use crate::time::Instant;
 use connections::Exit;
 pub(super) use connections::Ticket;
 pub(super) use path::{Path, Process};
+use pool::StreamPool;
 use sockets::Sockets;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -119,6 +121,7 @@ pub(super) struct Tcp {
     unacknowledged: StreamTimes<u32>,
     /// Each stream with data outstanding.
     streams: StreamTable,
+    pool: StreamPool,
     /// The sum of [`Stream::queued`].
     queued: u64,
     sockets: Sockets,
@@ -183,7 +186,7 @@ impl Tcp {
     /// Adds a message to a stream, which `open` creates if there is none.
     fn enqueue(&mut self, id: StreamId, write: &Write, path: &Path<'_>, open: impl FnOnce() -> Stream) {
         let position = self.streams.find_or_insert(id);
-        let stream = self.streams[position].stream.get_or_insert_with(|| Box::new(open()));
+        let stream = self.streams[position].stream.get_or_insert_with(|| self.pool.allocate(open()));
         self.queued -= stream.queued();
         stream.write(write);
         self.queued += stream.queued();
@@ -224,7 +227,7 @@ impl Tcp {
                 *wake = next.max(now);
                 self.outputs.push(Output::Wake(id, *wake));
             }
-            Ok(None) => _ = self.streams.remove(position),
+            Ok(None) => self.pool.release(self.streams.remove(position)),
             Err(_) if self.model != Model::Full => self.time_out_format_5(id, &connection, now),
             Err(reason) => {
                 self.discard_at(position, reason);
@@ -261,6 +264,7 @@ impl Tcp {
         if let Some(stream) = self.streams.remove(position) {
             self.queued -= stream.queued();
             stream.discard(reason, &mut self.outputs);
+            self.pool.release(Some(stream));
         }
     }
 

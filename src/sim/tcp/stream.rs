@@ -114,7 +114,7 @@ impl Stream {
             dial: (!is_open).then_some(Dial::new(now)),
             reset: Instant::NEVER,
             queued: 0,
-            messages: VecDeque::with_capacity(1),
+            messages: VecDeque::new(),
             delivered: 0,
             unsent: VecDeque::new(),
             in_flight: VecDeque::new(),
@@ -135,9 +135,24 @@ impl Stream {
         }
     }
 
+    /// Becomes a new stream, and keeps the memory for its messages.
+    #[inline]
+    pub fn replace(&mut self, new: Self) {
+        self.messages.clear();
+        *self = Self { messages: std::mem::take(&mut self.messages), ..new };
+    }
+
+    /// Returns whether it has never held more than a few messages and segments.
+    pub fn is_small(&self) -> bool {
+        self.messages.capacity().max(self.unsent.capacity()).max(self.in_flight.capacity()) <= 4
+    }
+
     /// Queues a message.
     pub fn write(&mut self, &Write { letter, flight, payload, leaves, .. }: &Write) {
         let (missing_segments, attempts, is_held) = (payload.div_ceil(SEGMENT_BYTES).max(1), 0, false);
+        if self.messages.capacity() == 0 {
+            self.messages.reserve_exact(1);
+        }
         self.messages.push_back(Message { letter, flight, leaves, payload, missing_segments, attempts, is_held });
         self.queued += MESSAGE_BYTES + u64::from(payload);
         self.link_free = self.link_free.max(leaves);
