@@ -1,5 +1,6 @@
 // Compares two builds of the engine: node benches/builds.mjs OLD_PKG [WORKLOAD...] [PROTOCOL...]
-// The workloads are `crash` (the default), `healthy`, `limit` (healthy, at the protocol's node limit) and `partition`.
+// The workloads are `crash` (the default), `healthy`, `limit` (healthy, at the protocol's node limit), `partition`,
+// `no-partition` (the same run without its faults) and `restart` (of a third of the nodes, at the node limit).
 // OLD_PKG is a folder that `wasm-pack build` made; the new build is pkg/. They take turns, each with its own newest
 // models, and each protocol gets a fresh instance. Ratios are new to old: the least CPU time, and the instance's memory.
 import { readFile } from 'node:fs/promises';
@@ -39,6 +40,12 @@ const WORKLOADS = {
     const commands = `at 5s partition 1-${nodes / 2} | ${nodes / 2 + 1}-${nodes}; at 605s heal`;
     return { nodes, seconds: 635, commands, repeats: 3 };
   },
+  'no-partition': (...size) => ({ ...WORKLOADS.partition(...size), commands: '' }),
+  restart: (...size) => {
+    const { nodes } = WORKLOADS.limit(...size);
+    const third = `1-${Math.floor(nodes / 3)}`;
+    return { nodes, seconds: 15, commands: `at 2s kill ${third}; at 3s restart ${third}`, repeats: 1 };
+  },
 };
 
 let instances = 0;
@@ -76,8 +83,9 @@ for (const name of workloads.length > 0 ? workloads : ['crash']) {
     const [oldMs, newMs] = [0, 1].map((side) => Math.min(...runs.map((pair) => pair[side].ms)));
     console.log(
       `${name}, ${protocol}, ${workload.nodes} nodes:`,
-      `time ${(newMs / oldMs).toFixed(2)} (${oldMs.toFixed(0)} ms before),`,
-      `memory ${(after.bytes / before.bytes).toFixed(2)}, digest ${before.digest === after.digest ? 'same' : 'differs'}`,
+      `time ${(newMs / oldMs).toFixed(2)} (${oldMs.toFixed(0)} ms before, ${newMs.toFixed(0)} ms now),`,
+      `memory ${(after.bytes / before.bytes).toFixed(2)} (${(after.bytes / 2 ** 20).toFixed(0)} MiB now),`,
+      `digest ${before.digest === after.digest ? 'same' : 'differs'}`,
     );
   }
 }
