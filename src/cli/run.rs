@@ -23,7 +23,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     let setup = args.world.setup(registry)?;
     let plan = args.plan.plan(&setup, Digest::Whole);
     let horizon = horizon(registry, &setup, &args.plan)?;
-    let (Conclusion { outcome, is_hopeless, questions, .. }, error) = if setup.protocol == "program" {
+    let (Conclusion { outcome, is_hopeless, questions, limits, .. }, error) = if setup.protocol == "program" {
         console::conclude(&setup, plan, horizon)?
     } else {
         (conclude(registry, &setup, plan, horizon)?, None)
@@ -33,7 +33,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     if outcome.ending == Ending::Cap {
         note(ending);
     }
-    super::limits::note_outcome(registry, &setup, &outcome)?;
+    super::limits::note_each(limits.iter());
     let course = args.series.then(|| Course::of(registry, &setup, &outcome)).transpose()?;
     match (args.json, course) {
         (true, course) => {

@@ -10,7 +10,7 @@ use crate::knob::Problem;
 use crate::lab::metrics::Scale;
 use crate::lab::{self, Outcome, Plan, Until};
 use crate::observe::{Bare, Observer, Tally};
-use crate::protocol::Protocol;
+use crate::protocol::{Limits, Protocol};
 use crate::settings::{MAX_NODES_ON_PAGE, Settings};
 use crate::sim::Simulation;
 use crate::sim::command::Timed;
@@ -26,6 +26,8 @@ pub(crate) struct Conclusion {
     pub at: Instant,
     /// The latest first. Empty in a cluster that is too large for the page.
     pub questions: Vec<ActionQuestion>,
+    /// The limits of the simulator that the run had reached by then.
+    pub limits: Limits,
 }
 
 impl Conclusion {
@@ -42,7 +44,7 @@ impl Conclusion {
             let is_asked = settings.nodes <= MAX_NODES_ON_PAGE;
             if !is_asked || tally.all_know() || tally.useful > 0 && settings.shape == crate::topology::Shape::Mesh {
                 let questions = Vec::from_iter(is_asked.then(|| plain_spread(&tally, &commands[0])));
-                return Ok(Self { outcome, is_hopeless: false, at: outcome.at, questions });
+                return Ok(Self { outcome, is_hopeless: false, at: outcome.at, questions, limits: tally.limits });
             }
         }
         Ok(Self::of_run(&mut Simulation::<P, Bare>::new(settings, commands)?, plan, horizon))
@@ -57,7 +59,7 @@ impl Conclusion {
         let outcome = lab::finish(run, plan, scale);
         let is_hopeless = is_asked && is_hopeless(&*run, plan.until);
         let questions = if is_asked { follow(run, horizon) } else { Vec::new() };
-        Self { outcome, is_hopeless, at: run.now(), questions }
+        Self { outcome, is_hopeless, at: run.now(), questions, limits: run.tally().limits }
     }
 }
 
