@@ -21,11 +21,13 @@ import lessons from './de/lessons.js';
 import { sequence, traceActions, traceEngine, why } from './de/trace.js';
 import { whatIf, whatIfActions } from './de/what-if.js';
 import { numbersIn } from './numbers.js';
+import { quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './de/stage.js';
 import { stepper } from './de/stepper.js';
 import localEngine from './de/local-engine.js';
 
 const { count, decimal, list, plural } = numbersIn('de-DE');
+const quote = quoteIn('de');
 
 const SPELLED = ['keine', 'einer', 'zwei', 'drei', 'vier', 'fünf', 'sechs', 'sieben', 'acht', 'neun', 'zehn'];
 /** @param {number} number */
@@ -56,10 +58,7 @@ export default {
   rounds: (/** @type {number} */ number) => `${decimal(number, 1, 0)} ${number === 1 ? 'Runde' : 'Runden'}`,
 
   news: ['Pizza', 'Sushi', 'Curry', 'Suppe', 'Döner', 'Salat'],
-  values: {
-    pizza: 'Pizza', sushi: 'Sushi', oak: 'Eichenweg', elm: 'Ulmenweg', lake: 'Seeweg',
-    pasta: 'Pasta', tacos: 'Tacos', curry: 'Curry', ramen: 'Ramen', paella: 'Paella',
-  },
+  values: VALUES.de,
 
   ...course,
 
@@ -149,7 +148,7 @@ export default {
     allDead: (/** @type {number} */ all) => `Alle ${spelled(all)} sind tot. Ein Klick startet einen neu.`,
     nothingYet: () => 'Ein Knoten erfährt vom Essen. Wie erfahren es die anderen?',
     lostWith: (/** @type {readonly number[]} */ dead, /** @type {string} */ value) =>
-      dead.length === 1 ? `Nur ${named(dead)} wusste es, und er ist tot.` : `Kein Lebender sagt noch ${value}.`,
+      dead.length === 1 ? `Nur ${named(dead)} wusste es, und er ist tot.` : `Kein Lebender sagt noch ${quote(value)}.`,
     onItsWay: () => 'Unterwegs.',
     notYet: (/** @type {number} */ node) => `Knoten ${node} hat es noch nicht gehört.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
@@ -166,12 +165,12 @@ export default {
     saysTheOld: (/** @type {readonly number[]} */ missed, /** @type {string} */ old) =>
       `${named(missed)} ${by(missed, 'sagt', 'sagen')} noch ${old}, und niemand berichtigt ${by(missed, 'ihn', 'sie')}.`,
     cutOff: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
-      `${named(missed)} ${by(missed, 'ist abgetrennt und erfährt', 'sind abgetrennt und erfahren')} nichts von ${value}.`,
+      `${named(missed)} ${by(missed, 'ist abgetrennt und erfährt', 'sind abgetrennt und erfahren')} nichts von ${quote(value)}.`,
     partitioned: () => 'Das Netz ist geteilt. Ändere jetzt das Essen.',
     killIt: (/** @type {number} */ all, /** @type {string} */ value, /** @type {number} */ node) =>
-      `Alle ${spelled(all)} sagen ${value}. Ein Klick schaltet Knoten ${node} aus.`,
-    allSay: (/** @type {number} */ all, /** @type {string} */ value) => `Alle ${spelled(all)} sagen ${value}.`,
-    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${value} ist neuer als ${old} und gilt.`,
+      `Alle ${spelled(all)} sagen ${quote(value)}. Ein Klick schaltet Knoten ${node} aus.`,
+    allSay: (/** @type {number} */ all, /** @type {string} */ value) => `Alle ${spelled(all)} sagen ${quote(value)}.`,
+    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${quote(value)} ist neuer als ${quote(old)} und gilt.`,
     backAmongTellers: (/** @type {number} */ node) => `Knoten ${node} ist zurück, und die anderen erzählen noch.`,
     toldAfterAll: (/** @type {number} */ node) => `Knoten ${node} hat es doch noch gehört.`,
     repaired: (/** @type {number} */ node, /** @type {number} */ other) => `Repariert: Knoten ${node} hat sich mit Knoten ${other} abgeglichen.`,
@@ -205,7 +204,7 @@ export default {
   nodeMenu,
 
   did: {
-    injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => `Du hast ${named(ids)} ${word ? `${word} gesagt` : 'etwas Neues gesagt'}.`,
+    injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => `Du hast ${named(ids)} ${word ? `${quote(word)} gesagt` : 'etwas Neues gesagt'}.`,
     killed: (/** @type {number[]} */ ids) => `Du hast ${named(ids)} ausgeschaltet.`,
     killedTenth: 'Du hast ein Zehntel der Knoten ausgeschaltet.',
     restarted: (/** @type {number[]} */ ids) => `Du hast ${named(ids)} neu gestartet.`,

@@ -17,11 +17,13 @@ import { sequence, traceActions, why } from './en/trace.js';
 import { findFailure, findFailureActions } from './en/find-failure.js';
 import { whatIf, whatIfActions } from './en/what-if.js';
 import { numbersIn } from './numbers.js';
+import { quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './en/stage.js';
 import { stepper } from './en/stepper.js';
 import localEngine from './en/local-engine.js';
 
 const { count, decimal, list, plural } = numbersIn('en-US');
+const quote = quoteIn('en');
 
 const SPELLED = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 /** In a sentence small numbers are words. @param {number} number */
@@ -55,10 +57,7 @@ export default {
   news: ['pizza', 'sushi', 'curry', 'soup', 'tacos', 'salad'],
 
   /** What nodes say in lessons: `{pizza}` in a lesson's words and commands. One word or two, and short. */
-  values: {
-    pizza: 'pizza', sushi: 'sushi', oak: 'Oak St', elm: 'Elm St', lake: 'Lake Rd',
-    pasta: 'pasta', tacos: 'tacos', curry: 'curry', ramen: 'ramen', paella: 'paella',
-  },
+  values: VALUES.en,
 
   /** What the engine calls its settings, protocols and messages, by its own English words: those need no other. */
   engine: /** @type {Record<string, string>} */ ({}),
@@ -151,7 +150,7 @@ export default {
     allDead: (/** @type {number} */ all) => `All ${spelled(all)} are dead. Click one to restart it.`,
     nothingYet: () => 'One node hears about lunch. How do the others find out?',
     lostWith: (/** @type {readonly number[]} */ dead, /** @type {string} */ value) =>
-      dead.length === 1 ? `Only ${named(dead)} had heard, and it is dead.` : `Nobody alive says ${value} anymore.`,
+      dead.length === 1 ? `Only ${named(dead)} had heard, and it is dead.` : `Nobody alive says ${quote(value)} anymore.`,
     onItsWay: () => 'The news is on its way.',
     notYet: (/** @type {number} */ node) => `Node ${node} hasn’t heard yet.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
@@ -168,12 +167,12 @@ export default {
     saysTheOld: (/** @type {readonly number[]} */ missed, /** @type {string} */ old) =>
       `${upper(named(missed))} still ${by(missed, 'says', 'say')} ${old}, and nobody corrects ${by(missed, 'it', 'them')}.`,
     killIt: (/** @type {number} */ all, /** @type {string} */ value, /** @type {number} */ node) =>
-      `All ${spelled(all)} say ${value}. Now click node ${node} to kill it.`,
-    allSay: (/** @type {number} */ all, /** @type {string} */ value) => `All ${spelled(all)} say ${value}.`,
-    cutOff: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) => `${upper(named(missed))} ${by(missed, 'is', 'are')} cut off, and cannot hear about ${value}.`,
+      `All ${spelled(all)} say ${quote(value)}. Now click node ${node} to kill it.`,
+    allSay: (/** @type {number} */ all, /** @type {string} */ value) => `All ${spelled(all)} say ${quote(value)}.`,
+    cutOff: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) => `${upper(named(missed))} ${by(missed, 'is', 'are')} cut off, and cannot hear about ${quote(value)}.`,
     partitioned: () => 'The network is split. Now change what’s for lunch.',
     // Just happened:
-    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${upper(value)} is newer than ${old}, so it wins.`,
+    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${upper(quote(value))} is newer than ${quote(old)}, so it wins.`,
     backAmongTellers: (/** @type {number} */ node) => `Node ${node} is back, and the others are still talking.`,
     toldAfterAll: (/** @type {number} */ node) => `Node ${node} was told after all.`,
     repaired: (/** @type {number} */ node, /** @type {number} */ other) => `Repaired: node ${node} compared notes with node ${other}.`,
@@ -212,7 +211,7 @@ export default {
 
   /** What somebody has just done. */
   did: {
-    injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => `You told ${named(ids)} ${word ? `about ${word}` : 'something new'}.`,
+    injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => `You told ${named(ids)} ${word ? `about ${quote(word)}` : 'something new'}.`,
     killed: (/** @type {number[]} */ ids) => `You killed ${named(ids)}.`,
     killedTenth: 'You killed a tenth of the nodes.',
     restarted: (/** @type {number[]} */ ids) => `You restarted ${named(ids)}.`,

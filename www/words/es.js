@@ -21,11 +21,13 @@ import lessons from './es/lessons.js';
 import { sequence, traceActions, traceEngine, why } from './es/trace.js';
 import { whatIf, whatIfActions } from './es/what-if.js';
 import { numbersIn } from './numbers.js';
+import { quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './es/stage.js';
 import { stepper } from './es/stepper.js';
 import localEngine from './es/local-engine.js';
 
 const { count, decimal, list, plural } = numbersIn('es-ES');
+const quote = quoteIn('es');
 
 const SPELLED = ['ninguno', 'uno', 'dos', 'tres', 'cuatro', 'cinco', 'seis', 'siete', 'ocho', 'nueve', 'diez'];
 /** @param {number} number */
@@ -58,10 +60,7 @@ export default {
   rounds: (/** @type {number} */ number) => `${decimal(number, 1, 0)} ${number === 1 ? 'ronda' : 'rondas'}`,
 
   news: ['pizza', 'sushi', 'curry', 'sopa', 'tacos', 'ensalada'],
-  values: {
-    pizza: 'pizza', sushi: 'sushi', oak: 'Calle Roble', elm: 'Calle Olmo', lake: 'Calle Lago',
-    pasta: 'pasta', tacos: 'tacos', curry: 'curry', ramen: 'ramen', paella: 'paella',
-  },
+  values: VALUES.es,
 
   ...course,
 
@@ -151,7 +150,7 @@ export default {
     allDead: (/** @type {number} */ all) => `Los ${spelled(all)} están muertos. Haz clic en uno para encenderlo.`,
     nothingYet: () => 'Un nodo oye qué hay de comer. ¿Cómo se enteran los demás?',
     lostWith: (/** @type {readonly number[]} */ dead, /** @type {string} */ value) =>
-      dead.length === 1 ? `Solo ${named(dead)} lo sabía, y está muerto.` : `Ningún nodo vivo dice ya ${value}.`,
+      dead.length === 1 ? `Solo ${named(dead)} lo sabía, y está muerto.` : `Ningún nodo vivo dice ya ${quote(value)}.`,
     onItsWay: () => 'En camino.',
     notYet: (/** @type {number} */ node) => `El nodo ${node} aún no lo ha oído.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
@@ -171,9 +170,9 @@ export default {
       `${upper(named(missed))} ${by(missed, 'está aislado y no puede', 'están aislados y no pueden')} oír «${value}».`,
     partitioned: () => 'La red está dividida. Ahora cambia la comida.',
     killIt: (/** @type {number} */ all, /** @type {string} */ value, /** @type {number} */ node) =>
-      `Los ${spelled(all)} dicen ${value}. Haz clic en el nodo ${node} para apagarlo.`,
-    allSay: (/** @type {number} */ all, /** @type {string} */ value) => `Los ${spelled(all)} dicen ${value}.`,
-    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${upper(value)} es más nuevo que ${old}, así que gana.`,
+      `Los ${spelled(all)} dicen ${quote(value)}. Haz clic en el nodo ${node} para apagarlo.`,
+    allSay: (/** @type {number} */ all, /** @type {string} */ value) => `Los ${spelled(all)} dicen ${quote(value)}.`,
+    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${upper(quote(value))} es más nuevo que ${quote(old)}, así que gana.`,
     backAmongTellers: (/** @type {number} */ node) => `El nodo ${node} ha vuelto, y los demás aún lo cuentan.`,
     toldAfterAll: (/** @type {number} */ node) => `Al final se lo han contado al nodo ${node}.`,
     repaired: (/** @type {number} */ node, /** @type {number} */ other) => `Reparado: el nodo ${node} ha comparado con el nodo ${other}.`,

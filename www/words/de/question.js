@@ -1,9 +1,11 @@
 /** Free play: the question that an action raises, its count and its answer. */
 import { numbersIn } from '../numbers.js';
+import { quoteIn } from '../values.js';
 
 /** @import { ActionQuestion } from '../../engine/types.js' */
 
 const { count, decimal, list } = numbersIn('de-DE');
+const quote = quoteIn('de');
 
 const SPELLED = ['null', 'eins', 'zwei', 'drei', 'vier', 'fünf', 'sechs', 'sieben', 'acht', 'neun', 'zehn'];
 const MAX_VALUES = 3;
@@ -49,7 +51,7 @@ function all(q, one, several) {
 }
 const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'nodes' && /[^A-Z]/.test(value ?? '');
 const update = (/** @type {ActionQuestion} */ q) =>
-  q.value === null ? 'das Update' : /[^A-Z]/.test(q.value) ? q.value : `Update ${q.value}`;
+  q.value === null ? 'das Update' : /[^A-Z]/.test(q.value) ? quote(q.value) : `Update ${q.value}`;
 const stored = (/** @type {ActionQuestion} */ q) => q.value ?? 'den Wert';
 const isRemoval = (/** @type {ActionQuestion} */ q) => q.is_removal || q.action === 'remove';
 const average = (/** @type {ActionQuestion} */ q) => decimal(q.average ?? 0, 1);
@@ -73,12 +75,12 @@ export const question = {
       },
       counts(q, yes) {
         if (isRemoval(q)) return [`${has(yes)} es gelöscht`];
-        if (isWord(q)) return [`${by(yes, 'sagt', 'sagen')} ${q.value}`];
+        if (isWord(q)) return [`${by(yes, 'sagt', 'sagen')} ${quote(q.value)}`];
         return [`${counted(q)}${has(yes)} ${update(q)}`, `${counted(q)}${has(yes)} es`];
       },
       answer(q) {
         if (isRemoval(q)) return `${all(q, 'hat', 'haben')} es gelöscht.`;
-        return isWord(q) ? `${all(q, 'sagt', 'sagen')} ${q.value}.` : `${all(q, 'hat', 'haben')} ${update(q)}.`;
+        return isWord(q) ? `${all(q, 'sagt', 'sagen')} ${quote(q.value)}.` : `${all(q, 'hat', 'haben')} ${update(q)}.`;
       },
       faces: [],
     },
@@ -175,7 +177,7 @@ export const question = {
       if (q.kind === 'average')
         return `Du hast ${named(q.subjects)} ${q.value ? `die Zahl ${q.value}` : 'eine neue Zahl'} gegeben.`;
       return isWord(q)
-        ? `Du hast ${named(q.subjects)} von ${q.value} erzählt.`
+        ? `Du hast ${named(q.subjects)} von ${quote(q.value)} erzählt.`
         : `Du hast ${q.value === null ? 'ein Update' : update(q)} an ${named(q.subjects)} geschrieben.`;
     },
     remove: (q) => `Du hast ${stored(q)} an ${named(q.subjects)} gelöscht.`,

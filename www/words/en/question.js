@@ -1,5 +1,6 @@
 /** Free play: the question that an action raises, its count and its answer. Keys are the engine's ids. */
 import { numbersIn } from '../numbers.js';
+import { quoteIn } from '../values.js';
 
 /** @import { ActionQuestion, QuestionAction, QuestionKind, QuestionStep, StoreView } from '../../engine/types.js' */
 /** @typedef {NonNullable<StoreView['client']>} Client */
@@ -13,6 +14,7 @@ import { numbersIn } from '../numbers.js';
  */
 
 const { count, decimal, list } = numbersIn('en-US');
+const quote = quoteIn('en');
 
 const SPELLED = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 /** A longer list of values keeps only its end. */
@@ -52,7 +54,7 @@ function all(question, one, several) {
 /** An update without text is called A, B, C and so on, which a node has but does not say. */
 const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'nodes' && /[^A-Z]/.test(value ?? '');
 const update = (/** @type {ActionQuestion} */ q) =>
-  q.value === null ? 'the update' : /[^A-Z]/.test(q.value) ? q.value : `update ${q.value}`;
+  q.value === null ? 'the update' : /[^A-Z]/.test(q.value) ? quote(q.value) : `update ${q.value}`;
 const isRemoval = (/** @type {ActionQuestion} */ q) => q.is_removal || q.action === 'remove';
 const average = (/** @type {ActionQuestion} */ question) => decimal(question.average ?? 0, 1);
 const arrival = (/** @type {ActionQuestion} */ { action }) => (action === 'join' ? 'here' : 'back');
@@ -68,13 +70,13 @@ const kinds = {
         : `When does ${q.noun === 'nodes' ? 'everyone' : `every ${q.noun.replace(/s$/, '')}`} have ${q.action === 'inject' ? 'it' : update(q)}?`,
     counts(q, yes) {
       if (isRemoval(q)) return [`${by(yes, 'has', 'have')} deleted it`];
-      if (isWord(q)) return [`${by(yes, 'says', 'say')} ${q.value}`];
+      if (isWord(q)) return [`${by(yes, 'says', 'say')} ${quote(q.value)}`];
       const have = q.noun === 'nodes' ? by(yes, 'has', 'have') : `${q.noun} have`;
       return [`${have} ${update(q)}`, `${have} it`];
     },
     answer(q) {
       if (isRemoval(q)) return `${all(q, 'has', 'have')} deleted it.`;
-      return isWord(q) ? `${all(q, 'says', 'say')} ${q.value}.` : `${all(q, 'has', 'have')} ${update(q)}.`;
+      return isWord(q) ? `${all(q, 'says', 'say')} ${quote(q.value)}.` : `${all(q, 'has', 'have')} ${update(q)}.`;
     },
     faces: [],
   },
@@ -180,7 +182,7 @@ const actions = {
     if (q.kind === 'average')
       return `You gave ${named(q.subjects)} ${q.value ? `the number ${q.value}` : 'a new number'}.`;
     return isWord(q)
-      ? `You told ${named(q.subjects)} about ${q.value}.`
+      ? `You told ${named(q.subjects)} about ${quote(q.value)}.`
       : `You wrote ${q.value === null ? 'an update' : update(q)} at ${named(q.subjects)}.`;
   },
   remove: (q) => `You removed ${q.value ?? 'the value'} at ${named(q.subjects)}.`,

@@ -1,9 +1,11 @@
 /** Free play: the question that an action raises, its count and its answer. */
 import { numbersIn } from '../numbers.js';
+import { quoteIn } from '../values.js';
 
 /** @import { ActionQuestion } from '../../engine/types.js' */
 
 const { count, decimal, list } = numbersIn('es-ES');
+const quote = quoteIn('es');
 
 const SPELLED = ['cero', 'uno', 'dos', 'tres', 'cuatro', 'cinco', 'seis', 'siete', 'ocho', 'nueve', 'diez'];
 const MAX_VALUES = 3;
@@ -56,7 +58,7 @@ function all(q, one, several) {
 }
 const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'nodes' && /[^A-Z]/.test(value ?? '');
 const update = (/** @type {ActionQuestion} */ q) =>
-  q.value === null ? 'la actualización' : /[^A-Z]/.test(q.value) ? q.value : `la actualización ${q.value}`;
+  q.value === null ? 'la actualización' : /[^A-Z]/.test(q.value) ? quote(q.value) : `la actualización ${q.value}`;
 const stored = (/** @type {ActionQuestion} */ q) => q.value ?? 'el valor';
 const isRemoval = (/** @type {ActionQuestion} */ q) => q.is_removal || q.action === 'remove';
 const average = (/** @type {ActionQuestion} */ q) => decimal(q.average ?? 0, 1);
@@ -79,12 +81,14 @@ export const question = {
       },
       counts(q, yes) {
         if (isRemoval(q)) return [`lo ${by(yes, 'ha', 'han')} borrado`];
-        if (isWord(q)) return [`${by(yes, 'dice', 'dicen')} ${q.value}`];
+        if (isWord(q)) return [`${by(yes, 'dice', 'dicen')} ${quote(q.value)}`];
         return [`${counted(q)}${has(yes)} ${update(q)}`, `${counted(q)}la ${has(yes)}`];
       },
       answer(q) {
         if (isRemoval(q)) return `${all(q, 'lo ha', 'lo han')} borrado.`;
-        return isWord(q) ? `${all(q, 'dice', 'dicen')} ${q.value}.` : `${all(q, 'tiene', 'tienen')} ${update(q)}.`;
+        return isWord(q)
+          ? `${all(q, 'dice', 'dicen')} ${quote(q.value)}.`
+          : `${all(q, 'tiene', 'tienen')} ${update(q)}.`;
       },
       faces: [],
     },
