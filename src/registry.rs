@@ -219,6 +219,7 @@ pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Pro
     problems.extend(sim::check_clock(&settings).err());
     match P::new(&settings) {
         Ok(protocol) => {
+            sim::aliases::resolve(&mut commands, &protocol.deeds());
             problems.extend(commands.iter().filter_map(|timed| sim::check(&protocol, &settings, &timed.command).err()));
         }
         Err(problem) => problems.push(problem),
@@ -236,6 +237,7 @@ fn branch<P: Protocol>(run: &Simulation<P, Recorder>, written: &settings::Branch
         sim::check(run.protocol(), run.settings(), &timed.command)?;
         all.push(timed);
     }
+    sim::aliases::resolve(&mut all, &run.protocol().deeds());
     command::sort(&mut all);
     Ok(Branch { commands: all, parted, seen: seen.max(parted) })
 }

@@ -4,6 +4,7 @@
 //! which reads the sources.
 
 mod advise;
+mod aliases;
 mod central;
 #[cfg(feature = "cli")]
 mod cli;

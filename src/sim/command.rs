@@ -14,6 +14,7 @@
 //!
 //! Any other name is a protocol's own command ([`Deed`](crate::protocol::Deed)): `join 5-8 via 1`.
 
+use super::aliases;
 use super::blocked_udp::{self, BLOCK_UDP};
 use super::dropping::{self, DROP};
 use crate::knob::{Latency, Problem, nearest, parse_duration, parse_latency};
@@ -174,7 +175,7 @@ pub const COMMANDS: [(&str, &str, &str); 18] = [
     ("set", "set KNOB VALUE", "Changes a setting during the run."),
     ("partition", "partition NODES | NODES", "Blocks all traffic between the groups."),
     ("cut", "cut NODES > NODES", "Blocks traffic from the first group to the second, in that direction only."),
-    ("isolate", "isolate NODES", "Blocks all traffic to and from the nodes."),
+    ("isolate", "isolate NODES", "Blocks all traffic between these nodes and the rest. They still reach one another."),
     ("heal", "heal", "Removes all partitions, cuts, isolation and UDP blocks."),
     ("delay", "delay NODES > NODES LATENCY", "Sets the latency from the first group to the second."),
     ("freeze", "freeze NODES", "Pauses the nodes. Messages, commands and requests wait for them."),
@@ -387,16 +388,31 @@ fn reserved_character(text: &str) -> Problem {
 fn misused(name: &str, text: &str) -> Problem {
     let message = match all().find(|(known, ..)| *known == name) {
         Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => return reserved_character(text),
+        _ if name != "rolling" && counts_from_zero(name, text) => {
+            format!("Invalid command “{text}”: nodes and zones are numbered from 1, as in “kill 1”.")
+        }
+        None if aliases::target(name).is_some() => format!("Invalid command “{text}”. Usage: “{name} NODES”."),
         Some((_, usage, _)) => format!("Invalid command “{text}”. Usage: “{usage}”."),
         None => return unknown(name, &[]),
     };
     Problem::new("command", message)
 }
 
+/// Returns whether an invalid command would be valid with 1 in place of each 0.
+fn counts_from_zero(name: &str, text: &str) -> bool {
+    const SEPARATORS: [char; 5] = [' ', ',', '-', '|', '>'];
+    let parts = text[name.len()..].trim().split_inclusive(SEPARATORS);
+    let parts =
+        parts.map(|part| if part.trim_end_matches(SEPARATORS) == "0" { part.replace('0', "1") } else { part.into() });
+    Command::read(name, &parts.collect::<String>()).is_some()
+}
+
 /// Refuses a name that is neither a command nor among these, the protocol's own.
 pub fn unknown(name: &str, own: &[&str]) -> Problem {
     let names: Vec<_> = all().map(|(known, ..)| *known).chain(own.iter().copied()).collect();
-    let hint = nearest(name, names.iter().copied()).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
+    let hint = nearest(name, names.iter().copied().chain(aliases::ALIASES.map(|(alias, _)| alias)))
+        .map(|near| format!(" Did you mean “{near}”?"))
+        .unwrap_or_default();
     Problem::new("command", format!("There is no command “{name}”. Available commands: {}.{hint}", names.join(", ")))
 }
 
@@ -450,7 +466,7 @@ mod tests {
         assert!(refusal("kill 3").contains("must start with a time"));
         assert!(refusal("1s kil three").contains("Did you mean “kill”"));
         assert!(refusal("1s kill three").contains("kill NODES"));
-        assert!(refusal("1s kill 0").contains("kill NODES"));
+        assert!(refusal("1s kill 0").contains("numbered from 1"));
         assert!(refusal("1s inject 1 Oak St").contains("inject NODES [WORD]"));
         assert!(refusal("1s inject 1 \"a \"b\" c\"").contains("cannot contain quotes"));
         assert!(refusal("1s partition 1,2").contains("NODES | NODES"));

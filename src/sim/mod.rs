@@ -5,6 +5,7 @@
 //!
 //! Order within one microsecond: events in order of their making, then the commands given for it, then what those cause.
 
+pub(crate) mod aliases;
 mod arrive;
 mod audit;
 mod beliefs;
@@ -266,6 +267,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         for timed in &commands {
             check(&protocol, &settings, &timed.command)?;
         }
+        aliases::resolve(&mut commands, &protocol.deeds());
         command::sort(&mut commands);
         let seed = u64::from(settings.seed);
         let present = settings::present(&settings);
@@ -458,7 +460,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Gives a command now. It is recorded, so that a replay gives it again. Refused, and nothing has changed, if it does
     /// not fit the run.
     pub fn command(&mut self, text: &str) -> Result<(), Problem> {
-        let timed = Timed::new(self.now, text)?;
+        let mut timed = Timed::new(self.now, text)?;
+        aliases::resolve(std::slice::from_mut(&mut timed), &self.protocol.deeds());
         check(&self.protocol, &self.settings, &timed.command)?;
         self.commands.insert(self.next_command, timed);
         self.advance(self.now, u64::MAX);
@@ -477,7 +480,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Replaces the commands to come. Those that have acted must be the same.
-    pub fn plan(&mut self, commands: Vec<Timed>) {
+    pub fn plan(&mut self, mut commands: Vec<Timed>) {
+        aliases::resolve(&mut commands, &self.protocol.deeds());
         debug_assert_eq!(self.commands[..self.next_command], commands[..self.next_command]);
         self.commands = commands;
     }

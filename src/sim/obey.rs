@@ -217,6 +217,14 @@ fn timeless(field: &str) -> Problem {
 fn check_own(protocol: &Vocabulary<'_>, own: &Own) -> Result<(), Problem> {
     let deeds = protocol.deeds;
     let Some(deed) = deeds.iter().find(|deed| deed.name == own.deed) else {
+        if super::aliases::target(&own.deed).is_some() {
+            let usage = format!("Invalid arguments for “{0}”. Usage: “{0} NODES”.", own.deed);
+            return if own.others.is_none() && own.words.is_empty() {
+                Ok(())
+            } else {
+                Err(Problem::new("command", usage))
+            };
+        }
         if own.deed == DROP.0 {
             return Err(Problem::new("command", format!("Invalid arguments for “{}”. Usage: “{}”.", DROP.0, DROP.1)));
         }

@@ -15,6 +15,7 @@ impl Protocol for PingPong {
     const INFO: Info = Info {
         name: "ping-pong",
         messages: &[MessageKind { name: "ball", label: "ball", shape: Shape::Push }],
+        deeds: &[Deed { name: "pause", label: "Pause", usage: "pause NODES", help: "", needs: Needs::Running }],
         ..Info::PLAIN
     };
 
@@ -119,4 +120,11 @@ fn a_protocol_from_another_crate_gets_a_question_without_declaring_any() {
     let question = run.reports().unwrap().questions().questions.remove(0);
     assert_eq!(question.subjects, [NodeId::new(2)]);
     assert_eq!(question.reason, Some(gossip_workshop::report::Reason::NoUpdate));
+}
+
+#[test]
+fn its_own_command_takes_precedence_over_an_alias() {
+    let setup = gossip_workshop::sim::scenario::read("gossip 6; protocol ping-pong; at 1s pause 1; at 2s crash 2");
+    let run = Registry::empty().with(Entry::of::<PingPong>()).begin(&setup.unwrap()).unwrap();
+    assert_eq!(run.setup().commands, ["1s pause 1", "2s kill 2"]);
 }

@@ -4,6 +4,7 @@ use super::period;
 use super::yaml::Yaml;
 use crate::grade::Plan;
 use crate::knob::Problem;
+use crate::sim::aliases;
 use crate::time::{Duration, Instant};
 
 /// The simulator's commands that the grader's checks and explanations account for.
@@ -59,13 +60,14 @@ impl Event {
                 field.problem(&format!("This scenario has more than {MAX_EVENTS} events, counting repetitions."))
             );
         }
-        if !COMMANDS.contains(name) {
+        let name = aliases::target(name).unwrap_or(name);
+        if !COMMANDS.contains(&name) {
             return Err(field.unknown("command", name, &COMMANDS));
         }
-        if *name == "restart" && arguments.contains(&"empty") {
+        if name == "restart" && arguments.contains(&"empty") {
             return Err(field.problem("Leave out “empty”: a program always restarts with empty memory."));
         }
-        let command = words[1..].join(" ");
+        let command = [&[name], arguments].concat().join(" ");
         let is_node = |rest: &str| {
             let name = rest.split(|c: char| !c.is_alphanumeric()).next();
             ('a'..='z').take(min_nodes as usize).any(|letter| name == Some(letter.encode_utf8(&mut [0])))

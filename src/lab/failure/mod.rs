@@ -83,7 +83,13 @@ impl FromStr for FaultKind {
     type Err = Problem;
 
     fn from_str(name: &str) -> Result<Self, Problem> {
-        let kind = Self::ALL.iter().find(|kind| kind.to_string() == name.trim());
+        // The commands that begin and end a fault name it too.
+        let fault = match name.trim() {
+            "kill" | "restart" => "crash",
+            "freeze" | "thaw" | "resume" => "pause",
+            other => other,
+        };
+        let kind = Self::ALL.iter().find(|kind| kind.to_string() == fault);
         let unknown = || format!("Unknown kind of fault “{name}”. Choose from: {}.", list(Self::ALL));
         kind.copied().ok_or_else(|| Problem::new("faults", unknown()))
     }

@@ -6,6 +6,8 @@ export default {
   'Unknown protocol “#”. Available protocols: #.': 'Das Protokoll „#“ gibt es nicht. Verfügbar sind: #.',
   'There is no node #; nodes are numbered 1 to #.': 'Knoten # gibt es nicht; die Knoten haben die Nummern 1 bis #.',
   'There is no zone #; zones are numbered 1 to #.': 'Zone # gibt es nicht; die Zonen haben die Nummern 1 bis #.',
+  'Invalid command “#”: nodes and zones are numbered from 1, as in “kill 1”.':
+    'Ungültiger Befehl „#“: Knoten und Zonen werden ab 1 gezählt, wie in „kill 1“.',
   'Invalid arguments for “#”. Usage: “#”.': 'Ungültige Argumente für „#“. Syntax: „#“.',
   'Rolling restart delays must be at most #, not #.':
     'Die Wartezeiten eines Rolling Restarts dürfen höchstens # betragen, nicht #.',

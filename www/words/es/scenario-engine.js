@@ -6,6 +6,8 @@ export default {
   'Unknown protocol “#”. Available protocols: #.': 'El protocolo «#» no existe. Protocolos disponibles: #.',
   'There is no node #; nodes are numbered 1 to #.': 'El nodo # no existe; los nodos van del 1 al #.',
   'There is no zone #; zones are numbered 1 to #.': 'La zona # no existe; las zonas van de la 1 a la #.',
+  'Invalid command “#”: nodes and zones are numbered from 1, as in “kill 1”.':
+    'Comando no válido «#»: los nodos y las zonas se numeran desde 1, como en «kill 1».',
   'Invalid arguments for “#”. Usage: “#”.': 'Argumentos no válidos para «#». Sintaxis: «#».',
   'Rolling restart delays must be at most #, not #.':
     'Las esperas de un reinicio escalonado deben ser como máximo #, no #.',
