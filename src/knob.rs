@@ -105,14 +105,15 @@ impl Knob {
     pub fn parse(&self, text: &str) -> Result<Value, Problem> {
         let text = text.trim();
         self.read(text).ok_or_else(|| {
-            let hint = self.nearest_choice(text).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
+            let hint = self.suggestion(text).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
             Problem::new(self.name, format!("{} must be {}, not “{text}”.{hint}", self.label, self.kind))
         })
     }
 
-    fn nearest_choice(&self, text: &str) -> Option<&'static str> {
+    fn suggestion(&self, text: &str) -> Option<String> {
         match self.kind {
-            Kind::Choice(words) => nearest(text, words.iter().copied()),
+            Kind::Choice(words) => nearest(text, words.iter().copied()).map(String::from),
+            Kind::Share(_, max) if max <= 1.0 => Some(format!("{text}%")).filter(|text| self.read(text).is_some()),
             _ => None,
         }
     }

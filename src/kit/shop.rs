@@ -20,7 +20,8 @@ pub fn read<'a>(words: &'a [String], under: &str) -> Result<(Option<usize>, &'a 
             [word, name] if word == under => place = name,
             [word, name] if word == "item" => {
                 let found = ITEMS.iter().position(|item| item == name);
-                let message = || format!("Unknown item “{name}”. Choose one of: {}.", ITEMS.join(", "));
+                let message =
+                    || format!("Unknown item “{name}”. Stores have a fixed list of items: {}.", ITEMS.join(", "));
                 item = Some(found.ok_or_else(|| Problem::new("command", message()))?);
             }
             _ => {

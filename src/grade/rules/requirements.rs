@@ -115,7 +115,11 @@ impl Drawn<'_> {
                 format!("Within {delay} of the last write or fault: {clause}")
             }
             (Moment::Fixed(from), Moment::Fixed(until), Timing::Always) => format!("From {from} to {until}: {clause}"),
-            (.., Timing::Always) => format!("At all times: {clause}"),
+            // Only `members` has a window that moves, and it opens with the crash.
+            (_, Moment::AfterEvent(delay), Timing::Always) => {
+                format!("From the crash until {delay} after the last crash or restart: {clause}")
+            }
+            (_, Moment::Fixed(at), Timing::Always) => format!("At {at}: {clause}"),
         }
     }
 

@@ -52,6 +52,8 @@ export default {
   'At #: #': 'Bei #: #',
   'By #: #': 'Spätestens bei #: #',
   'From # to #: #': 'Von # bis #: #',
+  'From the crash until # after the last crash or restart: #':
+    'Vom Absturz bis # nach dem letzten Absturz oder Neustart: #',
   'At all times: #': 'Jederzeit: #',
   '# after the last write or fault: #': '# nach dem letzten Schreibzugriff oder Fehler: #',
   'Within # of the last write or fault: #': 'Spätestens # nach dem letzten Schreibzugriff oder Fehler: #',

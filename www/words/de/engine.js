@@ -608,7 +608,8 @@ export default {
   'The cart “#” holds #': 'Der Warenkorb „#“ enthält ~',
   'The cart “#” holds # (merged from # versions)': 'Der Warenkorb „#“ enthält ~ (aus # Versionen zusammengeführt)',
   'Quorum not reached for cart “#” (replies: #)': 'Kein Quorum für den Warenkorb „#“ (Antworten: #)',
-  'Unknown item “#”. Choose one of: #.': 'Unbekannter Artikel „#“. Zur Auswahl stehen: #.',
+  'Unknown item “#”. Stores have a fixed list of items: #.':
+    'Unbekannter Artikel „#“. Datenbanken haben eine feste Liste von Artikeln: #.',
   'Nodes gossip a ring that assigns keys to nodes, and one node, the claimant, coordinates changes to it. Updates spread along self-healing broadcast trees (Plumtree).':
     'Gossip verbreitet den Ring, der Schlüssel den Knoten zuordnet; der Claimant koordiniert Änderungen. Updates laufen über selbstheilende Broadcast-Bäume (Plumtree).',
   'The Riak model supports up to # nodes, not #.': 'Das Riak-Modell unterstützt bis zu # Knoten, nicht #.',

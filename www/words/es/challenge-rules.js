@@ -53,6 +53,8 @@ export default {
   'At #: #': 'A los #: #',
   'By #: #': 'Como muy tarde a los #: #',
   'From # to #: #': 'De # a #: #',
+  'From the crash until # after the last crash or restart: #':
+    'Desde la caída hasta # después de la última caída o reinicio: #',
   'At all times: #': 'En todo momento: #',
   '# after the last write or fault: #': '# después de la última escritura o fallo: #',
   'Within # of the last write or fault: #': 'Como muy tarde # después de la última escritura o fallo: #',

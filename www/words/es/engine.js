@@ -606,7 +606,8 @@ export default {
   'The cart “#” holds #': 'El carrito «#» contiene ~',
   'The cart “#” holds # (merged from # versions)': 'El carrito «#» contiene ~ (fusión de # versiones)',
   'Quorum not reached for cart “#” (replies: #)': 'Sin cuórum para el carrito «#» (respuestas: #)',
-  'Unknown item “#”. Choose one of: #.': 'Artículo desconocido «#». Elige entre: #.',
+  'Unknown item “#”. Stores have a fixed list of items: #.':
+    'Artículo desconocido «#». Los almacenes tienen una lista fija de artículos: #.',
   'Nodes gossip a ring that assigns keys to nodes, and one node, the claimant, coordinates changes to it. Updates spread along self-healing broadcast trees (Plumtree).':
     'El gossip propaga el anillo que asigna claves a nodos, y el claimant coordina sus cambios. Las actualizaciones viajan por árboles de difusión que se autorreparan (Plumtree).',
   'The Riak model supports up to # nodes, not #.': 'El modelo de Riak admite hasta # nodos, no #.',
