@@ -15,6 +15,8 @@ export const PAGES = NAMES.map((name) => new URL(`../docs/${name}`, import.meta.
 const BLOCK = /<!-- npm run docs: (.+?) -->.*?<!-- end -->/gs;
 /** A setting that at least this many protocols share is listed under "Common settings". */
 const COMMON_THRESHOLD = 5;
+/** Nearly every test of a challenge has this condition, so it is stated once. */
+const USUAL_LATENCY = 'Messages take 10 ms to 100 ms.';
 
 /** @param {string} text */
 const code = (text) => `\`${text}\``;
@@ -103,8 +105,13 @@ function protocolReference({ name, messages, deeds }, settings) {
   const knobsIn = (/** @type {string} */ title) => used.filter((one) => one.section === title).map(({ knob }) => knob);
   const otherSections = [...new Set(used.map(({ section }) => section))].filter((section) => section !== name);
   const links = otherSections.map((section) => {
+    const link = `[${section}](#${section.replace(' ', '-')})`;
     const names = knobsIn(section).map((knob) => code(knob.name));
-    return `See [${section}](#${section.replace(' ', '-')}) for ${names.join(', ')}.`;
+    const covered = [...names, ...knobsIn(name).map((knob) => code(knob.name))];
+    const all = settings.filter((one) => one.section === section).map(({ knob }) => code(knob.name));
+    const missing = all.filter((one) => !covered.includes(one));
+    if (missing.length >= names.length) return `${names.join(', ')} from ${link}`;
+    return missing.length > 0 ? `${link} except ${missing.join(', ')}` : link;
   });
   const kinds = messages.map((one) => code(one.name) + (one.label.toLowerCase() === one.name ? '' : ` (${one.label})`));
   const commands = deeds.map(({ usage, help }) => [code(usage), help]);
@@ -112,22 +119,27 @@ function protocolReference({ name, messages, deeds }, settings) {
     `**Messages:** ${kinds.join(', ')}.`,
     commands.length > 0 && table(['Command', 'Effect'], commands),
     knobsIn(name).length > 0 && settingsTable(knobsIn(name)),
-    links.join('\n'),
+    links.length > 0 && `**More settings:** ${links.join('; ')}.`,
   ];
   return parts.filter(Boolean).join('\n\n');
 }
 
 /**
- * Returns a challenge's task and the rules of its tests.
- * @param {Challenge} challenge
+ * Returns the rules that all challenges share, then each one's task and tests.
+ * @param {Challenge[]} challenges
  */
-function challengeReference({ name, label, task, rules, rows }) {
-  const cells = rows.map((row) => [
-    `${row.label} (${code(row.name)})`,
-    ...[row.conditions, row.requirements, row.budgets].map((sentences) => sentences.join(' ')),
-  ]);
-  const tests = table(['Test', 'Conditions', 'Required', 'Budgets'], cells);
-  return [`## ${name}`, `**${label}** ${task}`, rules.join(' '), tests].join('\n\n');
+function challengeReference(challenges) {
+  const shared = challenges[0].rules.filter((rule) => challenges.every(({ rules }) => rules.includes(rule)));
+  const sections = challenges.flatMap(({ name, label, task, rules, rows }) => {
+    const cells = rows.map((row) => [
+      `${row.label} (${code(row.name)})`,
+      row.conditions.filter((sentence) => sentence !== USUAL_LATENCY).join(' '),
+      row.requirements.join(' '),
+    ]);
+    const own = rules.filter((rule) => !shared.includes(rule));
+    return [`## ${name}`, [`**${label}** ${task}`, ...own].join(' '), table(['Test', 'Conditions', 'Required'], cells)];
+  });
+  return [shared.join(' '), `Unless a test says otherwise: ${USUAL_LATENCY}`, ...sections].join('\n\n');
 }
 
 /**
@@ -156,7 +168,7 @@ export function generateBlocks(engine) {
     metrics: table(['Metric', 'Unit', 'Description'], measures),
     glossary: table(['Term', 'Definition'], terms),
     lessons: Object.entries(GROUPS).map(lessonGroup).join('\n\n'),
-    challenges: engine.challenges().map(challengeReference).join('\n\n'),
+    challenges: challengeReference(engine.challenges()),
   };
 }
 

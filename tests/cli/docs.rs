@@ -8,6 +8,7 @@ use gossip_workshop::sim::scenario;
 const LAB: &str = include_str!("../../docs/lab.md");
 const WHAT_IF: &str = include_str!("../../docs/what-if.md");
 const SCENARIOS: &str = include_str!("../../docs/scenarios.md");
+const PROTOCOLS: &str = include_str!("../../docs/protocols.md");
 const LIMITS: &str = include_str!("../../docs/limits.md");
 
 /// Returns a page's code blocks in one language.
@@ -44,14 +45,17 @@ fn the_scenario_examples_run_and_every_command_is_documented() {
         assert_eq!(lab.exits(0, "replay example.gossip --until 30s").1, "");
     }
     let (page, catalog) = (SCENARIOS.replace("\\|", "|"), catalog());
-    let shared = catalog.commands.iter().map(|command| (command.label, ""));
-    let own = catalog.protocols.iter().flat_map(|entry| entry.names.deeds.iter().map(|deed| (deed.usage, entry.name)));
-    for (usage, protocol) in shared.chain(own) {
-        assert!(
-            page.lines().any(|line| line.contains(&format!("`{usage}`")) && line.contains(protocol)),
-            "{protocol} {usage}"
-        );
+    for command in &catalog.commands {
+        assert!(page.contains(&format!("`{}`", command.label)), "{}", command.name);
     }
+    for entry in &catalog.protocols {
+        let section = PROTOCOLS.split("\n## ").find(|section| section.lines().next() == Some(entry.name)).unwrap();
+        for deed in entry.names.deeds.iter() {
+            assert!(section.contains(&format!("`{}`", deed.usage)), "{} {}", entry.name, deed.name);
+        }
+    }
+    let items = page.split_once("fixed list of 16 items:").unwrap().1.split_once('.').unwrap().0;
+    assert!(gossip_workshop::kit::shop::ITEMS.iter().all(|item| items.contains(item)));
 }
 
 #[test]
