@@ -126,7 +126,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
 const BANNED: [(&str, &[&str]); 13] = [
     ("std::collections::HashMap", &[]),
     ("std::collections::HashSet", &[]),
-    ("std::time", &[]),
+    ("std::time", &["cli"]),
     ("std::fs", &["cli", "typescript"]),
     ("std::io", &["cli"]),
     ("std::thread", &["cli"]),

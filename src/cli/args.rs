@@ -1,26 +1,24 @@
-//! What may stand on the command line, and the set-up that it means.
+//! What may stand on the command line.
 
 use super::each::Shard;
 use super::find_failure::{self, FindFailure};
 use super::grade::Grade;
-use super::output::{diagnostic, note};
-use super::saved::Saved;
-use super::source::Source;
+use super::output::diagnostic;
 use super::what_if::{self, WhatIf};
-use super::{console, input, wildcards};
+use super::world::World;
+use super::{console, hints, shorthand, wildcards};
 use crate::advise::PLACES;
 use crate::advise::products::PRODUCTS;
-use crate::knob::{Problem, parse_duration};
-use crate::lab::grid::Axis;
+use crate::knob::parse_duration;
 use crate::lab::{Digest, Plan, Until};
 use crate::registry::Registry;
 use crate::settings::Setup;
-use crate::sim::{legacy, scenario};
 use crate::text::escape_controls;
 use crate::time::Duration;
 use clap::builder::PossibleValuesParser;
+use clap::error::ErrorKind;
 use clap::{Arg, Args, CommandFactory, FromArgMatches, Parser, Subcommand, value_parser};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// Simulates gossip protocols and measures them.
 ///
@@ -34,25 +32,48 @@ pub struct Cli {
 }
 
 impl Cli {
-    /// Parses the arguments of the process. Exits after `--help`, `--version` or a usage error.
-    pub fn parse_for(registry: &Registry) -> Self {
+    /// Returns the grammar, with the protocols of `registry`.
+    pub fn command_for(registry: &Registry) -> clap::Command {
         let protocol = |arg: Arg| {
             arg.value_parser(PossibleValuesParser::new(registry.entries().iter().map(|entry| entry.info.name)))
-                .help(format!("Protocol [default: {}]", default_protocol(registry)))
+                .help(format!("Protocol. A sweep accepts a list [default: {}]", default_protocol(registry)))
         };
-        let command = Self::command().mut_subcommands(|task| {
+        Self::command().mut_subcommands(|task| {
             task.mut_args(|arg| if arg.get_long() == Some("protocol") { protocol(arg) } else { arg })
+        })
+    }
+
+    pub fn from_matches(registry: &Registry, matches: &clap::ArgMatches) -> Result<Self, clap::Error> {
+        let mut cli = Self::from_arg_matches(matches)?;
+        if let Task::Run(Run { world, .. })
+        | Task::Sweep(Sweep { world, .. })
+        | Task::WhatIf(WhatIf { world, .. })
+        | Task::FindFailure(FindFailure { world, .. }) = &mut cli.task
+        {
+            world.resolve(registry).map_err(|message| clap::Error::raw(ErrorKind::InvalidValue, message + "\n"))?;
+        }
+        Ok(cli)
+    }
+
+    /// Parses the arguments of the process. Exits after `--help`, `--version` or a usage error.
+    pub fn parse_for(registry: &Registry) -> Self {
+        let matches = Self::command_for(registry).try_get_matches();
+        let mut cli = matches.and_then(|matches| Self::from_matches(registry, &matches)).unwrap_or_else(|error| {
+            if error.use_stderr()
+                && let Some(line) = hints::corrected(registry)
+            {
+                let text = error.render().to_string();
+                diagnostic(format!("{}\nTry: {line}", text.split("\n\n").next().unwrap_or_default().trim_end()));
+                std::process::exit(error.exit_code());
+            }
+            // clap would echo an argument's control characters along with its own colors.
+            let is_plain = |argument: &str| escape_controls(argument) == argument;
+            if !error.use_stderr() || std::env::args_os().all(|argument| is_plain(&argument.to_string_lossy())) {
+                error.exit();
+            }
+            diagnostic(error.render());
+            std::process::exit(error.exit_code())
         });
-        let mut cli =
-            command.try_get_matches().and_then(|matches| Self::from_arg_matches(&matches)).unwrap_or_else(|error| {
-                // clap would echo an argument's control characters along with its own colors.
-                let is_plain = |argument: &str| escape_controls(argument) == argument;
-                if !error.use_stderr() || std::env::args_os().all(|argument| is_plain(&argument.to_string_lossy())) {
-                    error.exit();
-                }
-                diagnostic(error.render());
-                std::process::exit(error.exit_code())
-            });
         if let Task::Summarise(Summarise { files, .. })
         | Task::Grade(Grade { files, .. })
         | Task::Advise(Advise { files, .. }) = &mut cli.task
@@ -63,13 +84,15 @@ impl Cli {
     }
 }
 
-fn default_protocol(registry: &Registry) -> &'static str {
+pub fn default_protocol(registry: &Registry) -> &'static str {
     registry.entries().first().map_or("", |entry| entry.info.name)
 }
 
 const EXAMPLES: &str = "\
 Examples:
   gossip-lab list swim
+  gossip-lab run swim -n 10 --at \"5s crash 3\"
+  gossip-lab sweep swim,heartbeat -n 20 --at \"5s crash 3\"
   gossip-lab run --nodes 1000 --seed 7 --set fanout=3 --set loss=1%
   gossip-lab run --nodes 50 --at \"10s kill 1\" --at \"20s restart 1 empty\" --until 60s --json
   gossip-lab sweep --nodes 1000 --runs 250 --set clock=rounds --set stop=counter --set k=1,2,3,4,5
@@ -124,7 +147,7 @@ pub struct Advise {
     #[arg(long)]
     pub merge: bool,
     /// Number of nodes in the cluster [default: 100]
-    #[arg(long, value_name = "N", value_parser = value_parser!(u32).range(2..=10_000))]
+    #[arg(short, long, value_name = "N", value_parser = parse_advised_nodes)]
     pub nodes: Option<u32>,
     /// Node placement: one rack, three zones of a region, or two continents
     #[arg(long = "where", value_name = "PLACE", default_value = "rack", value_parser = PossibleValuesParser::new(PLACES.iter().map(|place| place.name)))]
@@ -153,13 +176,21 @@ Examples:
   gossip-lab run --program my_node.py --nodes 20 --set loss=30% --until 60s";
 
 const RUN_EXAMPLES: &str = "\
+Without an inject command, node 1 writes an update at 0s.
+
 Examples:
+  gossip-lab run swim -n 10 --at \"5s crash 3\"
   gossip-lab run --nodes 1000 --seed 7 --set fanout=3 --set loss=1%
   gossip-lab run --nodes 50 --at \"0s inject 1\" --at \"5s partition 1-25 | 26-50\" --at \"20s heal\" --until 60s
-  gossip-lab run --scenario lesson.gossip --seed 8 --json
+  gossip-lab run lesson.gossip --seed 8 --json
   gossip-lab run --nodes 1000 --set mode=push --series > series.csv";
 
 const SWEEP_EXAMPLES: &str = "\
+Without an inject command, node 1 writes an update at 0s.
+
+Compare two failure detectors:
+  gossip-lab sweep swim,heartbeat -n 20 --at \"5s crash 3\"
+
 Reproduce Table 1 of Demers et al. 1987 (see residue, traffic, delay_needed and delay_last):
   gossip-lab sweep --nodes 1000 --runs 250 --set clock=rounds --set stop=counter --set k=1,2,3,4,5
 
@@ -173,8 +204,12 @@ Split a sweep across two machines, then combine the results:
 
 #[derive(Args)]
 pub struct List {
-    /// Shows only this protocol: its messages, commands and settings
-    pub protocol: Option<String>,
+    /// A protocol, or one of: protocols, commands, settings, topologies, metrics
+    #[arg(value_name = "PROTOCOL|TOPIC")]
+    pub subject: Option<String>,
+    /// Lists everything at a terminal too, as for a pipe
+    #[arg(long, conflicts_with = "subject")]
+    pub full: bool,
     /// Prints JSON
     #[arg(long)]
     pub json: bool,
@@ -225,6 +260,12 @@ pub struct Form {
     /// Prints CSV, one row per combination and metric
     #[arg(long, conflicts_with = "json")]
     pub csv: bool,
+    /// Prints a table of metrics for each combination [default for a pipe, and for one combination]
+    #[arg(long, conflicts_with_all = ["json", "csv"])]
+    pub full: bool,
+    /// Prints one table with a row for each combination [default at a terminal]
+    #[arg(long, conflicts_with_all = ["json", "csv", "full"])]
+    pub brief: bool,
 }
 
 #[derive(Args)]
@@ -245,35 +286,6 @@ pub struct Replay {
     pub file: PathBuf,
     #[command(flatten)]
     pub plan: PlanArgs,
-}
-
-/// What is run. Flags win over the scenario.
-#[derive(Args)]
-pub struct World {
-    /// Protocol
-    #[arg(long, value_name = "P")]
-    protocol: Option<String>,
-    /// Number of nodes, 1 to 1000000 (fewer for some protocols). A sweep accepts a list: 10,100,1000 [default: 4]
-    #[arg(long, value_name = "N", allow_negative_numbers = true)]
-    nodes: Option<String>,
-    /// Random seed, 0 to 4294967295 [default: 1]
-    #[arg(long, value_name = "S", allow_negative_numbers = true)]
-    seed: Option<String>,
-    /// Network topology, such as ring or "random 4" [default: mesh]
-    #[arg(long, value_name = "T")]
-    topology: Option<String>,
-    /// Changes a setting; repeatable. A sweep accepts a list: fanout=1,2,3
-    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_pair)]
-    set: Vec<(String, String)>,
-    /// Schedules a command, such as "10s kill 1"; repeatable. Without an inject command, node 1 writes an update at 0s
-    #[arg(long, value_name = "TIME COMMAND")]
-    at: Vec<String>,
-    /// Starts from a scenario file, which other flags override; - reads standard input
-    #[arg(long, value_name = "FILE")]
-    scenario: Option<PathBuf>,
-    /// Runs this Python program on every node, as the protocol "program"; - reads standard input
-    #[arg(long, value_name = "FILE")]
-    program: Option<PathBuf>,
 }
 
 #[derive(Args)]
@@ -300,6 +312,11 @@ pub fn parse_pair(text: &str) -> Result<(String, String), String> {
     Ok((knob.trim().to_string(), value.trim().to_string()))
 }
 
+fn parse_advised_nodes(text: &str) -> Result<u32, &'static str> {
+    let nodes = shorthand::count(text).parse().ok().filter(|nodes| (2..=10_000).contains(nodes));
+    nodes.ok_or("expected a whole number in 2..=10000")
+}
+
 fn parse_cap(text: &str) -> Result<Duration, String> {
     let time = parse_duration(text).filter(|time| *time <= Duration::LONGEST);
     time.ok_or_else(|| "expected a time such as 500ms, 60s or 2h, up to 100 years".to_string())
@@ -308,115 +325,5 @@ fn parse_cap(text: &str) -> Result<Duration, String> {
 impl PlanArgs {
     pub fn plan(&self, setup: &Setup, digest: Digest) -> Plan {
         Plan { until: self.until.or_else(|| console::default_end(setup, self.cap)), cap: self.cap, digest }
-    }
-}
-
-fn with_default_write(mut source: Source) -> Source {
-    if console::takes_writes(&source.setup) {
-        source.setup.commands = crate::lab::with_update(source.setup.commands);
-    }
-    source
-}
-
-impl World {
-    /// The checked set-up for a single run.
-    pub fn setup(&self, registry: &Registry) -> Result<Setup, Vec<Problem>> {
-        let given = self.as_given(registry)?;
-        let commands = given.setup.commands.len();
-        let setup = self.checked(registry, with_default_write(given))?;
-        if self.scenario.is_some() && setup.commands.len() > commands {
-            note(
-                "The scenario has no inject, so “inject 1” was added at 0s. To play it as written, use gossip-lab replay.",
-            );
-        }
-        Ok(setup)
-    }
-
-    /// Like [`setup`](Self::setup), but adds no update.
-    pub fn setup_as_given(&self, registry: &Registry) -> Result<Setup, Vec<Problem>> {
-        self.checked(registry, self.as_given(registry)?)
-    }
-
-    fn checked(&self, registry: &Registry, mut source: Source) -> Result<Setup, Vec<Problem>> {
-        source.setup.knobs.extend(self.set.iter().cloned());
-        source.setup.nodes = self.nodes.clone().unwrap_or(source.setup.nodes);
-        source.check(registry, &source.setup)?;
-        super::source::warn_about_ignored_loss([&source.setup]);
-        Ok(source.setup)
-    }
-
-    /// What varies in a sweep: every knob that was given, and the number of nodes.
-    pub fn axes(&self) -> Vec<Axis> {
-        let nodes = self.nodes.iter().map(|nodes| Axis::new("nodes", nodes));
-        nodes.chain(self.set.iter().map(|(knob, values)| Axis::new(knob, values))).collect()
-    }
-
-    /// The set-up but for what may vary in a sweep.
-    pub fn base(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {
-        self.as_given(registry).map(with_default_write)
-    }
-
-    fn as_given(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {
-        self.refuse_twice()?;
-        self.source(registry).map_err(|problem| vec![problem])
-    }
-
-    fn source(&self, registry: &Registry) -> Result<Source, Problem> {
-        let Source { mut setup, text } = match &self.scenario {
-            Some(file) => Source::read(file)?,
-            None => {
-                let defaults = format!("gossip {}\nprotocol {}", scenario::VERSION, default_protocol(registry));
-                Source { setup: scenario::read(&defaults)?, text: String::new() }
-            }
-        };
-        if let Some(saved) = Saved::find(&text) {
-            saved.check_corrections(registry, &setup);
-        }
-        // What an old format implies for one protocol is not meant for another.
-        if self.protocol.as_ref().is_some_and(|protocol| *protocol != setup.protocol) || self.program.is_some() {
-            setup = legacy::updated(&setup);
-        }
-        if let Some(file) = &self.program {
-            if let Some(protocol) = self.protocol.as_ref().filter(|protocol| *protocol != "program") {
-                let message = format!("“{protocol}” does not run programs. Leave out --protocol or --program.");
-                return Err(Problem::new("protocol", message));
-            }
-            if !setup.program.trim().is_empty() {
-                note("--program replaces the program in the scenario.");
-            }
-            (setup.protocol, setup.program) = ("program".into(), input::read_program(file)?);
-        }
-        setup.protocol = self.protocol.clone().unwrap_or(setup.protocol);
-        setup.seed = self.seed.clone().unwrap_or(setup.seed);
-        setup.topology = self.topology.clone().unwrap_or(setup.topology);
-        setup.commands.extend(self.at.iter().cloned());
-        let source = Source { setup, text };
-        source.warn_about_program();
-        Ok(source)
-    }
-
-    /// Refuses an output file that is also an input.
-    pub fn refuse_overwriting(&self, output: &Path) -> Result<(), Problem> {
-        let Ok(resolved) = output.canonicalize() else { return Ok(()) };
-        if self
-            .scenario
-            .iter()
-            .chain(&self.program)
-            .flat_map(|input| input.canonicalize())
-            .any(|input| input == resolved)
-        {
-            let message = format!("{} is an input of this sweep. Choose another file name.", output.display());
-            return Err(Problem::new("each", message));
-        }
-        Ok(())
-    }
-
-    fn refuse_twice(&self) -> Result<(), Vec<Problem>> {
-        let again = |(index, (knob, _)): (usize, &(String, String))| {
-            let message = "This is set twice. To sweep over several values, list them: fanout=1,2,3.";
-            self.set[..index].iter().any(|(earlier, _)| earlier == knob).then(|| Problem::new(knob, message))
-        };
-        let problems: Vec<_> = self.set.iter().enumerate().filter_map(again).collect();
-        if problems.is_empty() { Ok(()) } else { Err(problems) }
     }
 }

@@ -1,10 +1,14 @@
 //! `gossip-lab find-failure`: searches for a short scenario that breaks a promise.
 
 use super::Failure;
-use super::args::World;
+use super::console::{self, ProgramError};
 use super::output::{diagnostic, note, write_json};
-use super::report::digest;
-use crate::lab::failure::{self, Counterexample, FailingSchedule, FaultKind, Promise, Search, Violation};
+use super::progress;
+use super::report::{counted, digest};
+use super::world::World;
+use crate::knob::Problem;
+use crate::lab::Until;
+use crate::lab::failure::{self, Counterexample, FailingSchedule, FaultKind, Promise, Search, Searcher, Violation};
 use crate::registry::{Registry, SetupError};
 use crate::settings::Setup;
 use crate::sim::scenario;
@@ -18,8 +22,9 @@ use std::{panic, thread};
 const BATCH: u32 = 25;
 
 pub const EXAMPLES: &str = "\
-The search uses the scenario's protocol, settings and size (at most 8 nodes), and its own commands.
-It prints a scenario for `replay`. Exit status: 0 if no run fails, 1 if one does, 2 for invalid input.
+The search uses the scenario's protocol, settings and size (at most 8 nodes), but replaces its commands.
+It prints a scenario for `replay`. Exit status: 0 if no run fails, 1 if one does or a program crashes,
+2 for invalid input.
 
 Examples:
   gossip-lab find-failure --protocol swim --nodes 6 --faults pause
@@ -29,11 +34,11 @@ Examples:
 #[derive(Args)]
 pub struct FindFailure {
     #[command(flatten)]
-    world: World,
+    pub world: World,
     /// The promise to break: fresh-reads, no-false-death or delivery [default: the first that the protocol has]
     #[arg(long, value_name = "NAME")]
     promise: Option<String>,
-    /// The kinds of fault to try, from crash, partition, loss, pause and clock [default: all but clock]
+    /// The kinds of fault to try, from crash (kill), partition, loss, pause (freeze) and clock [default: all but clock]
     #[arg(long, value_name = "KIND,...", value_delimiter = ',')]
     faults: Vec<String>,
     /// Number of schedules to try
@@ -57,6 +62,10 @@ struct Report<'a> {
     schedules: u32,
     failure: Option<&'a Counterexample>,
     scenario: Option<&'a str>,
+    /// False if no read succeeded after an acknowledged write, so that none could be stale.
+    is_tested: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<&'a ProgramError>,
 }
 
 /// Prints the shrunk scenario and fails, if there is one.
@@ -65,7 +74,8 @@ pub fn find_failure(registry: &Registry, args: &FindFailure, out: &mut impl Writ
     let plan = registry.plan_search(&given)?;
     let faults = args.faults.iter().map(|name| name.parse()).collect::<Result<Vec<FaultKind>, _>>()?;
     let faults = if faults.is_empty() { FaultKind::DEFAULT } else { &faults[..] };
-    let search = Search::new(plan.promise(args.promise.as_deref())?, faults);
+    let promise = plan.promise(args.promise.as_deref()).map_err(|problem| explained(problem, args))?;
+    let search = Search::new(promise, faults);
     let setup = &plan.setup;
     if setup.nodes != given.nodes {
         note(format!("Searching a cluster of {} nodes instead of {}.", setup.nodes, given.nodes));
@@ -73,29 +83,101 @@ pub fn find_failure(registry: &Registry, args: &FindFailure, out: &mut impl Writ
     if !given.commands.is_empty() {
         note("The search keeps the settings that the scenario ends with, and replaces its commands.");
     }
-    let found = match scan(registry, setup, &search, args)? {
+    let mut found = match scan(registry, setup, &search, args)? {
         Some(failing) => registry.find_failure(setup, &search, failing.number..failing.number + 1)?,
         None => None,
     };
-    let scenario = found.as_ref().map(|found| scenario_of(registry, search.promise, found)).transpose()?;
     let confirmed = found.as_ref().filter(|found| !found.schedule.is_rare);
     let schedules = confirmed.map_or(args.runs, |found| found.schedule.number + 1);
+    let searcher = registry.searcher(setup, &search)?;
+    let crash = if setup.protocol == "program" { find_crash(&searcher, schedules, found.as_ref())? } else { None };
+    // A violation may only be the result of the crash.
+    found.take_if(|_| crash.is_some());
+    let scenario = match &crash {
+        Some(Crash { setup, end, .. }) => Some(saved_at(registry, setup, *end, "# The program crashes in this run.")?),
+        None => found.as_ref().map(|found| scenario_of(registry, promise, found)).transpose()?,
+    };
+    let report = Report {
+        setup,
+        search: &search,
+        schedules,
+        failure: found.as_ref(),
+        scenario: scenario.as_deref(),
+        is_tested: found.is_some() || promise != Promise::FreshReads || has_read_after_write(&searcher, schedules)?,
+        error: crash.as_ref().map(|crash| &crash.error),
+    };
     if args.json {
-        write_json(
-            &Report { setup, search: &search, schedules, failure: found.as_ref(), scenario: scenario.as_deref() },
-            out,
-        )?;
+        write_json(&report, out)?;
     } else {
-        out.write_all(scenario.unwrap_or_default().as_bytes())?;
+        out.write_all(report.scenario.unwrap_or_default().as_bytes())?;
     }
-    let noun = if schedules == 1 { "schedule" } else { "schedules" };
-    let tried = format!("of {} in {schedules} {noun} (faults: {})", search.promise, failure::list(faults));
-    if found.is_none() {
-        diagnostic(format!("No violation {tried}. That is not a proof."));
-        return Ok(());
+    diagnostic(summary(&report));
+    if scenario.is_some() { Err(Failure::Failed) } else { Ok(()) }
+}
+
+/// Adds why a protocol lacks the promise that was asked for.
+fn explained(problem: Problem, args: &FindFailure) -> Problem {
+    let reason = match args.promise.as_deref() {
+        Some("fresh-reads") => " Only stores that acknowledge writes promise fresh reads.",
+        Some("no-false-death") => " Only a failure detector declares nodes dead.",
+        Some("delivery") => {
+            " Only protocols that exist to spread updates promise delivery. Redis, for example, gossips about nodes \
+             and slots, and sends a published message only once."
+        }
+        _ => "",
+    };
+    Problem { message: problem.message + reason, ..problem }
+}
+
+fn summary(report: &Report<'_>) -> String {
+    let Search { promise, faults, .. } = report.search;
+    let tried = format!("{} (faults: {})", counted(report.schedules as usize, "schedule"), failure::list(faults));
+    let meaning = match promise {
+        Promise::FreshReads => "No read missed an acknowledged write",
+        Promise::NoFalseDeath => "No node was declared dead without having crashed",
+        Promise::Delivery => "Every live node got the update",
+    };
+    match (report.error, report.failure) {
+        (Some(error), _) => format!("error: {error}"),
+        (_, Some(found)) => format!("Found a violation of {promise} in {tried}:\n{}.", in_words(*promise, found)),
+        _ if report.is_tested => format!("No violation of {promise} in {tried}.\n{meaning}. That is not a proof."),
+        _ => format!("There was nothing to test in {tried}:\nno read succeeded after an acknowledged write."),
     }
-    diagnostic(format!("Found a violation {tried}."));
-    Err(Failure::Failed)
+}
+
+/// A run in which a program has crashed by `end`.
+struct Crash {
+    setup: Setup,
+    end: Instant,
+    error: ProgramError,
+}
+
+/// Repeats the schedules that were tried, and then the shrunk one, until the program crashes.
+fn find_crash(searcher: &Searcher, schedules: u32, found: Option<&Counterexample>) -> Result<Option<Crash>, Failure> {
+    progress::count(schedules.into(), "schedules checked for errors");
+    let tried = (0..schedules).map(|number| searcher.play(number).map(|(setup, run)| (setup, run.now())));
+    for run in tried.chain(found.map(|found| Ok((found.setup.clone(), Instant::from_micros(found.violation.at))))) {
+        let (setup, end) = run?;
+        if let Some(error) = console::find_error(&setup, Until::Time(end))? {
+            return Ok(Some(Crash { setup, end, error }));
+        }
+        progress::advance(1);
+    }
+    Ok(None)
+}
+
+/// Returns whether any schedule has a successful read that began after a write was acknowledged.
+fn has_read_after_write(searcher: &Searcher, schedules: u32) -> Result<bool, Problem> {
+    for number in 0..schedules {
+        let (_, run) = searcher.play(number)?;
+        let log = run.requests();
+        let mut answered = log.requests().iter().filter_map(|request| Some((request, request.answer?.0)));
+        let first_ack = answered.clone().filter(|(request, _)| request.written.is_some()).map(|(_, at)| at).min();
+        if first_ack.is_some_and(|at| answered.any(|(request, _)| request.written.is_none() && request.began >= at)) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Gives each thread a batch at a time, and reads their results in order.
@@ -108,6 +190,7 @@ fn scan(
     let cores = args.cores.map_or_else(|| thread::available_parallelism().map_or(1, usize::from), usize::from);
     let starts = Vec::from_iter((0..args.runs).step_by(BATCH as usize));
     let mut rare = None;
+    progress::count(args.runs.into(), "schedules");
     for starts in starts.chunks(cores) {
         let results: Vec<_> = thread::scope(|scope| {
             let spawn = |&start: &u32| {
@@ -123,6 +206,7 @@ fn scan(
             results.collect()
         });
         for result in results {
+            progress::advance(BATCH.into());
             match result? {
                 Some(failing) if !failing.is_rare => return Ok(Some(failing)),
                 failing => rare = rare.or(failing),
@@ -135,16 +219,19 @@ fn scan(
 /// Returns the scenario, saved at the violation so that `replay` stops there.
 fn scenario_of(registry: &Registry, promise: Promise, found: &Counterexample) -> Result<String, SetupError> {
     let at = Instant::from_micros(found.violation.at);
-    let mut run = registry.begin(&found.setup)?;
-    run.seek(at);
     let seeds = match found.schedule.is_rare {
         true => "The failure depends on the seed.".into(),
         false => format!("It fails under {} consecutive seeds.", failure::CONFIRMING_SEEDS),
     };
+    saved_at(registry, &found.setup, at, &format!("# At {at}, {}.\n# {seeds}", in_words(promise, found)))
+}
+
+fn saved_at(registry: &Registry, setup: &Setup, at: Instant, comments: &str) -> Result<String, SetupError> {
+    let mut run = registry.begin(setup)?;
+    run.seek(at);
     Ok(format!(
-        "{}# At {at}, {}.\n# {seeds}\n# stands at {} us, digest {}\n",
-        scenario::write(&found.setup),
-        in_words(promise, found),
+        "{}{comments}\n# stands at {} us, digest {}\n",
+        scenario::write(setup),
         at.micros(),
         digest(run.digest())
     ))

@@ -1,6 +1,6 @@
 //! Reads every input file, in any encoding that [`text::decode`] knows.
 
-use super::wildcards;
+use super::{progress, wildcards};
 use crate::knob::Problem;
 use crate::text;
 use std::fs::File;
@@ -32,7 +32,7 @@ pub fn read_within(path: &Path, max_bytes: u64) -> Result<Option<String>, String
     }
     let mut bytes = Vec::new();
     let length = if path.as_os_str() == "-" {
-        io::stdin().take(max_bytes + 1).read_to_end(&mut bytes)
+        progress::hidden(|| io::stdin().take(max_bytes + 1).read_to_end(&mut bytes))
     } else if path.metadata().is_ok_and(|metadata| metadata.len() > max_bytes) {
         return Ok(None);
     } else {

@@ -3,42 +3,102 @@
 use super::Failure;
 use super::args::List;
 use super::output::write_json;
-use super::table;
+use super::{shorthand, table};
 use crate::catalog::{Catalog, KnobEntry, Limits, MetricEntry, Named, ProtocolEntry, of_registry};
+use crate::knob::{Problem, nearest};
 use crate::registry::Registry;
+use crate::sim::aliases::ALIASES;
 use serde::Serialize;
-use std::io::Write;
+use std::io::{self, IsTerminal, Write};
 
-/// `gossip-lab list`.
+const TOPICS: [&str; 5] = ["protocols", "commands", "settings", "topologies", "metrics"];
+
+const MORE: &str = "
+gossip-lab list PROTOCOL  Its settings, commands and messages
+gossip-lab list TOPIC     commands, settings, topologies or metrics
+gossip-lab list --full    Everything
+gossip-lab run PROTOCOL   Runs it
+";
+
+/// `gossip-lab list`. Scripts rely on the piped form, so only a terminal gets the overview.
 pub fn list(registry: &Registry, args: &List, out: &mut impl Write) -> Result<(), Failure> {
-    let catalog = match &args.protocol {
-        Some(name) => of_registry(&Registry::empty().with(*registry.find(name)?)),
-        None => of_registry(registry),
+    let subject = args.subject.as_ref().map(|name| shorthand::protocol(registry, name));
+    let (catalog, topic) = match subject.as_deref().map(|name| (name, registry.find(name))) {
+        Some((_, Ok(entry))) => (of_registry(&Registry::empty().with(*entry)), None),
+        Some((name, Err(_))) => (of_registry(registry), Some(find_topic(registry, name)?)),
+        None => (of_registry(registry), None),
     };
     if args.json {
         return write_json(&Listing::from(catalog), out);
     }
-    if args.protocol.is_some() {
-        return Ok(write!(out, "{}", described(&catalog.protocols[0]).trim_start())?);
-    }
-    writeln!(out, "PROTOCOLS")?;
-    for protocol in &catalog.protocols {
-        out.write_all(described(protocol).as_bytes())?;
-    }
-    let topologies = catalog.topologies.iter().map(|Named { name, label, help }| [*name, *label, *help]);
-    let metrics = catalog.metrics.iter().map(|MetricEntry { name, unit, help, .. }| [*name, *unit, *help]);
-    let listed: [(&str, Vec<_>); 2] = [("TOPOLOGIES", topologies.collect()), ("METRICS", metrics.collect())];
-    for (heading, rows) in listed {
-        let rows = rows.into_iter().map(|row| row.map(String::from));
-        write!(out, "\n{heading}\n{}", table::columns([const { String::new() }; 3], rows, &[]))?;
-    }
-    let rows = catalog.commands.iter().map(|command| [command.label, command.help].map(String::from));
-    write!(
-        out,
-        "\nCOMMANDS, each preceded by a time, as in \"10s kill 1\"\n{}",
-        table::columns([const { String::new() }; 2], rows, &[])
-    )?;
-    Ok(())
+    let is_terminal = io::stdout().is_terminal();
+    let text = match topic {
+        Some("commands") => commands(&catalog) + "`gossip-lab list PROTOCOL` shows a protocol's own commands.\n",
+        Some("settings") => common_settings(&catalog),
+        Some("topologies") => topologies(&catalog, Some(2)),
+        Some("metrics") => metrics(&catalog, Some(2)),
+        Some(_) => overview(&catalog),
+        None if subject.is_some() => {
+            let common = if is_terminal { format!("\n{}", commands(&catalog)) } else { String::new() };
+            format!("{}{common}", described(&catalog.protocols[0]).trim_start())
+        }
+        None if is_terminal && !args.full => overview(&catalog),
+        None => format!(
+            "PROTOCOLS\n{}\nTOPOLOGIES\n{}\nMETRICS\n{}\nCOMMANDS, each preceded by a time, as in \"10s kill 1\"\n{}",
+            catalog.protocols.iter().map(described).collect::<String>(),
+            topologies(&catalog, None),
+            metrics(&catalog, None),
+            usages(&catalog, None)
+        ),
+    };
+    Ok(out.write_all(text.as_bytes())?)
+}
+
+fn find_topic(registry: &Registry, name: &str) -> Result<&'static str, Problem> {
+    TOPICS.into_iter().find(|topic| topic.eq_ignore_ascii_case(name)).ok_or_else(|| {
+        let names: Vec<_> = registry.entries().iter().map(|entry| entry.info.name).chain(TOPICS).collect();
+        let hint = nearest(name, names.clone()).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
+        Problem::new("list", format!("Unknown protocol or topic “{name}”. Choose from: {}.{hint}", names.join(", ")))
+    })
+}
+
+fn rows<const N: usize>(rows: impl Iterator<Item = [&'static str; N]>, wrapped: Option<usize>) -> String {
+    table::render(&[], rows.map(|row| row.map(String::from).into()), &[], wrapped)
+}
+
+fn overview(catalog: &Catalog) -> String {
+    rows(catalog.protocols.iter().map(|protocol| [protocol.name, protocol.label]), Some(1)) + MORE
+}
+
+fn topologies(catalog: &Catalog, wrapped: Option<usize>) -> String {
+    rows(catalog.topologies.iter().map(|Named { name, label, help }| [*name, *label, *help]), wrapped)
+}
+
+fn metrics(catalog: &Catalog, wrapped: Option<usize>) -> String {
+    rows(catalog.metrics.iter().map(|MetricEntry { name, unit, help, .. }| [*name, *unit, *help]), wrapped)
+}
+
+fn usages(catalog: &Catalog, wrapped: Option<usize>) -> String {
+    rows(catalog.commands.iter().map(|command| [command.label, command.help]), wrapped)
+}
+
+fn commands(catalog: &Catalog) -> String {
+    format!(
+        "Common commands (--at \"TIME COMMAND\", as in --at \"10s kill 1\")\n{}\n\
+         NODES is 3, 1-3,9, zone 2, 30%, random or all.\nYou can also write {}.\n",
+        usages(catalog, Some(1)),
+        ALIASES.map(|(alias, name)| format!("{alias} for {name}")).join(", ")
+    )
+}
+
+fn common_settings(catalog: &Catalog) -> String {
+    let is_common = |name| catalog.protocols.iter().all(|protocol| protocol.knobs.iter().any(|knob| knob.name == name));
+    let knobs = catalog.protocols.iter().take(1).flat_map(|protocol| &protocol.knobs);
+    format!(
+        "Settings of every protocol (--set NAME=VALUE)\n{}\n\
+         `gossip-lab list PROTOCOL` shows all of a protocol's settings, with their defaults and ranges.\n",
+        rows(knobs.filter(|knob| is_common(knob.name)).map(|knob| [knob.name, knob.help]), Some(1))
+    )
 }
 
 fn described(protocol: &ProtocolEntry<'_>) -> String {

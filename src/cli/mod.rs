@@ -3,31 +3,37 @@
 mod advise;
 mod answer;
 mod args;
+mod comparison;
 mod console;
 mod course;
 mod each;
 mod find_failure;
 mod grade;
+mod hints;
 mod input;
 mod limits;
 mod list;
 mod output;
+mod progress;
+mod reasons;
 mod relevant;
 mod replay;
 mod report;
 mod run;
 mod saved;
+mod shorthand;
 mod source;
 mod summarise;
 mod sweep;
 mod table;
 mod what_if;
 mod wildcards;
+mod world;
 
 use crate::knob::Problem;
 use crate::registry::{Registry, SetupError};
 use args::{Cli, Task};
-use output::{Escaped, diagnostic};
+use output::{Escaped, Stdout, diagnostic};
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
@@ -77,8 +83,10 @@ impl From<SetupError> for Failure {
 /// program failed, a failure was found or the output could not be written, and 2 for invalid input. `--help`, `--version` and usage errors
 /// exit the process.
 pub fn main(registry: &Registry) -> ExitCode {
-    let mut out = Escaped::new(io::stdout().lock());
-    let done = match Cli::parse_for(registry).task {
+    let task = Cli::parse_for(registry).task;
+    // A log can be very long, so `replay` stops with its reader. Other tasks finish, to get their exit status right.
+    let mut out = Escaped::new(Stdout { ignores_closed_pipe: !matches!(task, Task::Replay(_)) });
+    let done = progress::during(|| match task {
         Task::List(list) => list::list(registry, &list, &mut out),
         Task::Run(run) => run::run(registry, &run, &mut out),
         Task::Sweep(sweep) => sweep::sweep(registry, &sweep, &mut out),
@@ -88,10 +96,10 @@ pub fn main(registry: &Registry) -> ExitCode {
         Task::Replay(replay) => replay::replay(registry, &replay, &mut out),
         Task::Grade(grade) => grade::grade(&grade, &mut out),
         Task::Advise(advise) => advise::advise(&advise, &mut out),
-    };
+    });
     match done.and_then(|()| Ok(out.flush()?)) {
         Ok(()) => ExitCode::SUCCESS,
-        // Whoever reads has seen enough, as in `gossip-lab list | head`.
+        // Whoever reads has seen enough, as in `gossip-lab replay FILE | head`.
         Err(Failure::Output(error)) if error.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(Failure::Output(error)) => {
             diagnostic(format!("error: cannot write the output: {error}"));

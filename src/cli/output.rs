@@ -1,10 +1,28 @@
 //! Standard output and standard error. Control characters are escaped here, so that no input can drive a terminal.
 
-use super::Failure;
+use super::{Failure, progress};
 use crate::text::escape_controls;
 use serde::Serialize;
 use std::fmt::Display;
 use std::io::{self, Write};
+
+/// Unbuffered standard output that keeps clear of the progress line.
+pub struct Stdout {
+    pub ignores_closed_pipe: bool,
+}
+
+impl Write for Stdout {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        match progress::hidden(|| io::stdout().write_all(bytes).and_then(|()| io::stdout().flush())) {
+            Err(error) if !(self.ignores_closed_pipe && error.kind() == io::ErrorKind::BrokenPipe) => Err(error),
+            _ => Ok(bytes.len()),
+        }
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
 
 /// A line-buffered writer that escapes control characters.
 pub struct Escaped<W> {
@@ -40,7 +58,7 @@ impl<W: Write> Write for Escaped<W> {
 
 /// Prints a line to standard error. The work goes on if nobody reads it.
 pub fn diagnostic(line: impl Display) {
-    let _ = io::stderr().write_all(escape_controls(&format!("{line}\n")).as_bytes());
+    let _ = progress::hidden(|| io::stderr().write_all(escape_controls(&format!("{line}\n")).as_bytes()));
 }
 
 pub fn note(message: impl Display) {

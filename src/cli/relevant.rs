@@ -122,7 +122,7 @@ pub fn index(name: &str) -> usize {
 }
 
 /// Only a running protocol can tell, so this starts a small cluster.
-fn has_failure_detector(registry: &Registry, protocol: &str) -> bool {
+pub fn has_failure_detector(registry: &Registry, protocol: &str) -> bool {
     let Ok(entry) = registry.find(protocol) else { return false };
     let nodes = entry.default_nodes.to_string();
     let setup = Setup { protocol: protocol.into(), nodes, seed: "1".into(), ..Setup::default() };

@@ -5,7 +5,7 @@ use super::answer::{Answers, conclude, horizon};
 use super::args::{PlanArgs, Replay};
 use super::console;
 use super::output::diagnostic;
-use super::report::{Described, digest, ending, ending_of};
+use super::report::{Described, checked_reason, digest, ending, ending_of};
 use super::saved::Saved;
 use super::source::Source;
 use crate::engine::Engine;
@@ -37,6 +37,7 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     let result = run.digest();
     tell(run.as_mut(), told, answered, &mut out)?;
     let answers = Answers::new(run.reports().map(|reports| reports.questions().questions).unwrap_or_default());
+    let reason = checked_reason(registry, &setup, args.plan.until, reason);
     let reason = error.as_ref().map_or_else(|| reason.into(), ToString::to_string);
     write!(out, "{}", answers.text())?;
     writeln!(out, "\nended at {end}: {reason}")?;

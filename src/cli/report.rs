@@ -1,6 +1,8 @@
 //! What is said of runs, in JSON and in words.
 
-use crate::lab::{Ending, Outcome};
+use super::relevant::has_failure_detector;
+use crate::lab::{Ending, Outcome, Until};
+use crate::registry::Registry;
 use crate::settings::Setup;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
@@ -14,7 +16,7 @@ pub struct Described<'a> {
     protocol: &'a str,
     pub nodes: u32,
     pub seed: u32,
-    topology: &'a str,
+    pub topology: &'a str,
     set: &'a BTreeMap<String, String>,
     commands: &'a [String],
 }
@@ -59,9 +61,31 @@ pub fn ending_of(outcome: &Outcome, is_hopeless: bool) -> &'static str {
     match outcome.ending {
         Ending::Cap if is_hopeless => HOPELESS,
         Ending::All | Ending::Quiet | Ending::Detected if outcome.metric("up") == Some(0.0) => "every node was down",
+        // By default, a run also waits for detection.
+        Ending::All | Ending::Quiet if outcome.metric("detect_all").is_some() => match outcome.ending {
+            _ if outcome.metric("informed").is_none() => ending(Ending::Detected),
+            Ending::All => "every live node had declared every crashed node dead, and had every update",
+            _ => "every live node had declared every crashed node dead, and no update was spreading",
+        },
         Ending::All if outcome.metric("informed").is_none() => "no update had been written",
         other => ending(other),
     }
+}
+
+/// Returns `reason`, unless it advises a higher time limit to a protocol that can never detect a crash.
+pub fn checked_reason(registry: &Registry, setup: &Setup, until: Option<Until>, reason: &'static str) -> &'static str {
+    if reason == ending(Ending::Cap)
+        && until == Some(Until::Detected)
+        && !has_failure_detector(registry, &setup.protocol)
+    {
+        return "no crash was detected, because the protocol has no failure detector (try --protocol swim)";
+    }
+    reason
+}
+
+/// Returns "1 run" or "2 runs".
+pub fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 /// Why a run ended, in words.

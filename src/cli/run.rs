@@ -7,7 +7,7 @@ use super::console::{self, ProgramError};
 use super::course::Course;
 use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
-use super::report::{ByName, Described, delays_in, digest, ending_of};
+use super::report::{ByName, Described, checked_reason, delays_in, digest, ending_of};
 use super::table;
 use crate::engine::reports::questions::Conclusion;
 use crate::lab::metrics::{METRICS, Metric, Unit};
@@ -29,7 +29,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
         (conclude(registry, &setup, plan, horizon)?, None)
     };
     let answers = Answers::new(if error.is_none() { questions } else { Vec::new() });
-    let ending = ending_of(&outcome, is_hopeless);
+    let ending = checked_reason(registry, &setup, plan.until, ending_of(&outcome, is_hopeless));
     if outcome.ending == Ending::Cap {
         note(ending);
     }

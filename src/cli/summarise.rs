@@ -55,7 +55,7 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
         outcomes.sort_unstable_by_key(|(seed, _)| *seed);
         cell.setup.seed = outcomes[0].0.to_string();
     }
-    sweep::tell(registry, &cells, &outcomes, &crashes, &args.form, out)?;
+    sweep::tell(registry, &cells, &outcomes, &crashes, None, &args.form, out)?;
     crashes.report(&cells)
 }
 

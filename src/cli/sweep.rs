@@ -7,20 +7,19 @@ use super::each::{self, MAX_RUNS, Outcomes, RunsFile, Shard};
 use super::output::{note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{self, ByName, Described, delays_in, digest};
-use super::table;
+use super::{comparison, hints, progress, table, world};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::lab::grid::{self, Axis, Cell};
 use crate::lab::metrics::{METRICS, Metric};
 use crate::lab::summary::Summary;
-use crate::lab::{Digest, Ending, Outcome, Plan};
+use crate::lab::{Digest, Ending, Outcome, Plan, Until};
 use crate::registry::{Problems, Registry};
 use crate::settings::Setup;
 use crate::sim::scenario;
-use indicatif::{ProgressBar, ProgressStyle};
 use serde::Serialize;
 use std::collections::BTreeMap;
-use std::io::Write;
+use std::io::{self, IsTerminal, Write};
 use std::num::NonZeroUsize;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -36,9 +35,22 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
     let (source, axes) = (args.world.base(registry)?, args.world.axes());
     let base = &source.setup;
     let shard = args.shard.unwrap_or(Shard::WHOLE);
-    check_size(base, &axes, args.runs, shard)?;
-    let cells = grid::cells(base, &axes);
-    cells.iter().try_for_each(|cell| source.check(registry, &cell.setup))?;
+    let variants = args.world.variants(base);
+    check_size(base, variants.len() as u64, &axes, args.runs, shard)?;
+    let mut cells = Vec::new();
+    for variant in &variants {
+        for Cell { mut setup, chosen } in grid::cells(&variant.setup, &axes) {
+            if let Err(mut problems) = source.check(registry, &setup) {
+                if variants.iter().any(|other| other.setup.protocol != setup.protocol) {
+                    problems.iter_mut().for_each(|problem| problem.field += &format!(" in {}", setup.protocol));
+                }
+                return Err(problems.into());
+            }
+            world::resolve_aliases(registry, &mut setup);
+            cells.push(Cell { setup, chosen: [variant.chosen.clone(), chosen].concat() });
+        }
+    }
+    hints::note_whole_shares(registry, cells.iter().map(|cell| &cell.setup));
     super::source::warn_about_ignored_loss(cells.iter().map(|cell| &cell.setup));
     let seeds = seeds(&cells, args.runs)?;
     let plan = args.plan.plan(base, Digest::Counters);
@@ -53,14 +65,14 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
     }
     // A part's statistics would look like those of the whole.
     if args.shard.is_none() {
-        tell(registry, &cells, &outcomes, &crashes, &args.form, out)?;
+        tell(registry, &cells, &outcomes, &crashes, plan.until, &args.form, out)?;
     }
     crashes.report(&cells)
 }
 
 /// Refuses an oversized sweep before its grid is built.
-fn check_size(base: &Setup, axes: &[Axis], runs: u32, shard: Shard) -> Result<(), Problem> {
-    let combinations = axes.iter().map(|axis| axis.values.len() as u64).fold(1, u64::saturating_mul);
+fn check_size(base: &Setup, variants: u64, axes: &[Axis], runs: u32, shard: Shard) -> Result<(), Problem> {
+    let combinations = axes.iter().map(|axis| axis.values.len() as u64).fold(variants, u64::saturating_mul);
     let limit = MAX_COMBINATIONS.min(MAX_GRID_BYTES / scenario::write(base).len() as u64);
     if combinations > limit {
         let scope = if limit < MAX_COMBINATIONS { " for a scenario of this size" } else { "" };
@@ -81,18 +93,25 @@ pub fn tell(
     cells: &[Cell],
     outcomes: &[Outcomes],
     crashes: &Crashes,
+    until: Option<Until>,
     form: &Form,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
     let mut reports: Vec<_> = cells.iter().zip(outcomes).map(|(cell, outcomes)| Report::new(cell, outcomes)).collect();
     reports.iter_mut().enumerate().for_each(|(cell, report)| report.error = crashes.of_cell(cell));
+    for group in reports.chunk_by_mut(Report::has_same_protocol) {
+        let reason = report::checked_reason(registry, &group[0].cell.setup, until, report::ending(Ending::Cap));
+        group.iter_mut().for_each(|report| report.cap_reason = reason);
+    }
     warn_of_caps(&reports);
     super::limits::note_count(outcomes.iter().flatten().map(|(_, outcome)| outcome));
+    let is_brief = form.brief || !form.full && cells.len() > 1 && io::stdout().is_terminal();
     match (form.json, form.csv, reports.as_slice()) {
         (true, _, [only]) => write_json(only, out),
         (true, ..) => write_json(&reports, out),
         (_, true, _) => write_csv(&reports, out),
-        _ => Ok(out.write_all(in_words(registry, &reports, outcomes).as_bytes())?),
+        _ if is_brief => Ok(out.write_all(comparison::text(registry, cells, outcomes, crashes).as_bytes())?),
+        _ => Ok(out.write_all(in_words(registry, &reports).as_bytes())?),
     }
 }
 
@@ -154,7 +173,7 @@ pub fn outcomes(
     let cores = cores.map_or_else(all_cores, usize::from).min(runs as usize);
     let queue = |before| Queue::new(shard.first(seeds, before), step, seeds.end);
     let queues: Vec<_> = (0..).step_by(of_cell as usize).map(queue).take(cells.len()).collect::<Result<_, _>>()?;
-    let bar = progress(runs);
+    progress::count(runs, "runs");
     // The first failure stops every thread.
     let failure = OnceLock::new();
     let crashes = Mutex::new(Crashes::default());
@@ -169,7 +188,7 @@ pub fn outcomes(
                     crashes.lock().expect("a run does not panic").0.insert((index, seed), error);
                 }
                 queue.done.lock().expect("a run does not panic").push((seed, outcome));
-                bar.inc(1);
+                progress::advance(1);
             };
             let result = if cell.setup.protocol == "program" {
                 seeds.try_for_each(|seed| {
@@ -194,19 +213,12 @@ pub fn outcomes(
         }
         work();
     });
-    bar.finish_and_clear();
     failure.into_inner().map_or(Ok(()), Err)?;
     Ok((queues.into_iter().map(Queue::into_sorted).collect(), crashes.into_inner().expect("a run does not panic")))
 }
 
 fn all_cores() -> usize {
     thread::available_parallelism().map_or(1, NonZeroUsize::get)
-}
-
-/// A bar on a terminal, nothing elsewhere.
-fn progress(runs: u64) -> ProgressBar {
-    let style = ProgressStyle::with_template("{bar:40} {pos}/{len} runs, {eta} left");
-    ProgressBar::new(runs).with_style(style.expect("the template is well formed"))
 }
 
 /// What is said of one cell.
@@ -227,6 +239,9 @@ struct Report<'a> {
     cell: &'a Cell,
     #[serde(skip)]
     outcomes: &'a [(u32, Outcome)],
+    /// What to say of the runs that reached the time limit.
+    #[serde(skip)]
+    cap_reason: &'static str,
 }
 
 impl<'a> Report<'a> {
@@ -249,13 +264,20 @@ impl<'a> Report<'a> {
             digest: digest(print.value()),
             cell,
             outcomes,
+            cap_reason: report::ending(Ending::Cap),
         }
+    }
+
+    fn has_same_protocol(&self, other: &Self) -> bool {
+        self.cell.setup.protocol == other.cell.setup.protocol
     }
 
     fn in_words(&self, selection: &Selection) -> String {
         let mut endings = BTreeMap::<_, usize>::new();
         for (_, outcome) in self.outcomes {
-            *endings.entry((outcome.ending, report::ending_of(outcome, false))).or_default() += 1;
+            let reason =
+                if outcome.ending == Ending::Cap { self.cap_reason } else { report::ending_of(outcome, false) };
+            *endings.entry((outcome.ending, reason)).or_default() += 1;
         }
         let ended: Vec<_> = endings.iter().map(|((_, ending), runs)| format!("{runs} × {ending}")).collect();
         let rows = selection.rows(|index| {
@@ -286,19 +308,25 @@ fn statistics(summary: Option<&Summary>) -> [Option<f64>; 7] {
     [Some(mean), sd, Some(p5), Some(p50), Some(p95), Some(min), Some(max)]
 }
 
-/// Every table has the same rows, so that combinations are easy to compare.
-fn in_words(registry: &Registry, reports: &[Report<'_>], outcomes: &[Outcomes]) -> String {
-    let cells = reports.iter().map(|report| report.described.nodes).zip(outcomes);
-    let runs = cells.flat_map(|(nodes, outcomes)| outcomes.iter().map(move |(_, outcome)| (nodes, outcome)));
-    let selection = Selection::new(registry, &reports[0].cell.setup.protocol, runs);
-    reports.iter().map(|report| report.in_words(&selection)).collect::<Vec<_>>().join("\n")
+/// The tables of one protocol have the same rows, so that combinations are easy to compare.
+fn in_words(registry: &Registry, reports: &[Report<'_>]) -> String {
+    let mut tables = Vec::new();
+    for group in reports.chunk_by(Report::has_same_protocol) {
+        let runs = group.iter().flat_map(|report| report.outcomes.iter().map(|(_, run)| (report.described.nodes, run)));
+        let selection = Selection::new(registry, &group[0].cell.setup.protocol, runs);
+        tables.extend(group.iter().map(|report| report.in_words(&selection)));
+    }
+    tables.join("\n")
 }
 
 fn warn_of_caps(reports: &[Report<'_>]) {
-    let capped: usize = reports.iter().filter_map(|report| report.ended.get(&Ending::Cap)).sum();
-    if capped > 0 {
-        note(format!("in {capped} of the runs, {}", report::ending(Ending::Cap)));
+    let mut capped = BTreeMap::<_, usize>::new();
+    for report in reports {
+        if let Some(runs) = report.ended.get(&Ending::Cap) {
+            *capped.entry(report.cap_reason).or_default() += runs;
+        }
     }
+    capped.iter().for_each(|(reason, runs)| note(format!("in {runs} of the runs, {reason}")));
 }
 
 /// A row for each cell and metric.
@@ -314,7 +342,10 @@ fn write_csv(reports: &[Report<'_>], out: &mut impl Write) -> Result<(), Failure
         for (name, summary) in &report.metrics.0 {
             let count = summary.map_or(0, |summary| summary.count);
             let statistics = statistics(summary.as_ref()).map(|value| value.map(|v| v.to_string()).unwrap_or_default());
-            let values = knobs.clone().map(|knob| setup.knobs.get(knob).cloned().unwrap_or_default());
+            let values = knobs.clone().map(|knob| match setup.knobs.get(knob) {
+                None if knob == "topology" => report.described.topology.into(),
+                value => value.cloned().unwrap_or_default(),
+            });
             let place = [setup.protocol.clone(), setup.nodes.clone()].into_iter().chain(values);
             let row = place.chain([name.to_string(), count.to_string()]).chain(statistics);
             rows.write_record(row)?;

@@ -1,6 +1,9 @@
 //! Numbers in columns.
 
-use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
+use comfy_table::{CellAlignment, ColumnConstraint, ContentArrangement, Table, presets};
+
+/// The width of text that is wrapped.
+pub const WIDTH: u16 = 100;
 
 /// Rows under a heading, those columns to the right that hold numbers.
 pub fn columns<const N: usize>(
@@ -8,14 +11,35 @@ pub fn columns<const N: usize>(
     rows: impl IntoIterator<Item = [String; N]>,
     numbers: &[usize],
 ) -> String {
+    render(&heading.each_ref().map(String::as_str), rows.into_iter().map(Vec::from), numbers, None)
+}
+
+/// Wraps text at [`WIDTH`].
+pub fn paragraph(text: &str) -> String {
+    render(&[], [vec![text.into()]], &[], Some(0))
+}
+
+/// Like [`columns`], for any number of them. The column `wrapped` shrinks to keep the table within [`WIDTH`].
+pub fn render(
+    heading: &[&str],
+    rows: impl IntoIterator<Item = Vec<String>>,
+    numbers: &[usize],
+    wrapped: Option<usize>,
+) -> String {
     let mut table = Table::new();
     table.load_style(presets::NOTHING).set_content_arrangement(ContentArrangement::Disabled);
+    if wrapped.is_some() {
+        table.set_content_arrangement(ContentArrangement::Dynamic).set_width(WIDTH);
+    }
     if heading.iter().any(|word| !word.is_empty()) {
         table.set_header(heading);
     }
     table.add_rows(rows);
     for (index, column) in table.column_iter_mut().enumerate() {
         column.set_padding((0, 2));
+        if wrapped != Some(index) {
+            column.set_constraint(ColumnConstraint::ContentWidth);
+        }
         if numbers.contains(&index) {
             column.set_cell_alignment(CellAlignment::Right);
         }

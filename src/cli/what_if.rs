@@ -1,16 +1,18 @@
 //! `gossip-lab what-if`: the figures of the page's “What if” panel.
 
 use super::Failure;
-use super::args::World;
-use super::output::{note, write_json};
-use super::report::Described;
-use super::table;
+use super::console::{self, ProgramError};
+use super::output::{diagnostic, note, write_json};
+use super::report::{Described, counted};
+use super::world::World;
+use super::{hints, progress, reasons, shorthand, table};
+use crate::lab::Until;
 use crate::lab::what_if::{
     self, Asked, Basis, Comparison, Kind, Measured, Offer, Question, SEED_BATCH, Sample, Schedule, Scope, Verdict,
 };
 use crate::registry::Registry;
 use crate::settings::Setup;
-use crate::time::Duration;
+use crate::time::{Duration, Instant};
 use clap::{Args, value_parser};
 use serde::Serialize;
 use std::io::Write;
@@ -28,7 +30,7 @@ Examples:
 #[derive(Args)]
 pub struct WhatIf {
     #[command(flatten)]
-    world: World,
+    pub world: World,
     /// The change to measure: a setting, nodes, topology or protocol, with its new value
     #[arg(long, value_name = "NAME=VALUE", value_parser = super::args::parse_pair)]
     change: (String, String),
@@ -54,6 +56,17 @@ struct Report<'a> {
     offer: Option<Offer>,
     /// The experiment that `--suggested` would run, if these runs leave a side of the trade-off open.
     suggestion: Option<&'a Offer>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<Crash>,
+}
+
+/// The first run in which a program crashed.
+#[derive(Serialize)]
+struct Crash {
+    side: &'static str,
+    seed: u32,
+    #[serde(flatten)]
+    error: ProgramError,
 }
 
 #[derive(Serialize)]
@@ -86,21 +99,42 @@ pub fn what_if(registry: &Registry, args: &WhatIf, out: &mut impl Write) -> Resu
         (before, after, added) = (accepted.before, accepted.after, Some(offer));
         question = registry.question(&before, &after, setting)?;
     }
-    let report = Report { offer: added, ..measure(registry, [&before, &after], &question, args.runs)? };
+    let mut report = Report { offer: added, ..measure(registry, [&before, &after], &question, args.runs)? };
     let samples = report.before.samples.iter().chain(&report.after.samples);
     super::limits::note_each(samples.flat_map(|sample| sample.limits.iter().copied()));
+    report.error = find_crash(registry, [("before", &before, &report.before), ("after", &after, &report.after)])?;
     if args.json {
         write_json(&report, out)?;
-    } else {
+    } else if report.error.is_none() {
         out.write_all(in_words(&report).as_bytes())?;
     }
-    Ok(())
+    let Some(Crash { side, seed, error }) = report.error else { return Ok(()) };
+    diagnostic(format!("error: {side} the change, with seed {seed}, {error}"));
+    Err(Failure::Failed)
+}
+
+/// Repeats a program's runs as far as they were measured.
+fn find_crash(registry: &Registry, sides: [(&'static str, &Setup, &Side<'_>); 2]) -> Result<Option<Crash>, Failure> {
+    for (side, setup, runs) in sides.into_iter().filter(|(_, setup, _)| setup.protocol == "program") {
+        for Sample { seed, results, .. } in &runs.samples {
+            let end = Instant::from_micros(results.iter().map(|result| result.at).max().unwrap_or_default());
+            if let Some(error) = console::find_error(&registry.with_seed(setup, *seed)?, Until::Time(end))? {
+                return Ok(Some(Crash { side, seed: *seed, error }));
+            }
+        }
+    }
+    Ok(None)
 }
 
 fn both_runs(registry: &Registry, args: &WhatIf) -> Result<[Setup; 2], Failure> {
     let (setting, value) = &args.change;
+    let value = match setting.as_str() {
+        "nodes" => shorthand::count(value),
+        "protocol" => shorthand::protocol(registry, value),
+        _ => value.clone(),
+    };
     let setup = args.world.setup_as_given(registry)?;
-    let change = registry.change(&setup, setting, value, &setup);
+    let change = registry.change(&setup, setting, &value, &setup);
     if !change.problems.is_empty() {
         return Err(change.problems.into());
     }
@@ -110,6 +144,8 @@ fn both_runs(registry: &Registry, args: &WhatIf) -> Result<[Setup; 2], Failure> 
     for command in change.overridden.iter().chain(&change.skipped) {
         note(format!("The changed run leaves out “{command}”."));
     }
+    let only_change = Setup { knobs: [(setting.clone(), value)].into(), commands: Vec::new(), ..setup };
+    hints::note_whole_shares(registry, [&only_change]);
     Ok([change.before, change.after])
 }
 
@@ -123,10 +159,13 @@ fn measure<'a>(
     let mut sides = setups.map(|setup| Side { described: Described::new(setup), samples: Vec::new() });
     let mut seeds = runs.unwrap_or(1);
     loop {
+        progress::count(2 * (u64::from(seeds) - sides[0].samples.len() as u64), "runs");
         for (side, setup) in sides.iter_mut().zip(setups) {
             let first = side.described.seed;
-            let mut missing = (side.samples.len() as u32..seeds).map(|offset| first.wrapping_add(offset));
-            side.samples.extend(registry.measure(setup, &question.scope, &mut missing)?);
+            for seed in (side.samples.len() as u32..seeds).map(|offset| first.wrapping_add(offset)) {
+                side.samples.extend(registry.measure(setup, &question.scope, &mut std::iter::once(seed))?);
+                progress::advance(1);
+            }
         }
         let row = |(index, asked): (usize, &Asked)| {
             let results = |side: &Side<'_>| Vec::from_iter(side.samples.iter().map(|sample| sample.results[index]));
@@ -146,7 +185,15 @@ fn measure<'a>(
                 seeds > 1 && measures.iter().any(|row| row.asked.id == offer.shows && offer.is_needed(&row.comparison))
             };
             let ([before, after], suggestion) = (sides, question.suggestion.as_ref().filter(is_needed));
-            return Ok(Report { before, after, scope: &question.scope, measures, offer: None, suggestion });
+            return Ok(Report {
+                before,
+                after,
+                scope: &question.scope,
+                measures,
+                offer: None,
+                suggestion,
+                error: None,
+            });
         }
         seeds = next;
     }
@@ -190,6 +237,26 @@ fn remark(Row { asked, comparison }: &Row) -> Option<String> {
     is_mixed.then(|| format!("{name}: {after} of {pairs} runs never finish, against {before} before."))
 }
 
+/// Returns why a measure is unknown or about the same.
+fn explanation(Row { asked, comparison }: &Row) -> Option<String> {
+    let reason = match comparison.verdict {
+        Verdict::Same if !comparison.needs_more && !comparison.is_unclear => comparison.reason.or(asked.reason),
+        Verdict::Unknown => comparison.reason,
+        _ => None,
+    };
+    Some(format!("{}: {}", id(asked.id), reasons::sentence(reason?)?))
+}
+
+fn missing_verdict(report: &Report<'_>) -> Option<String> {
+    let mut measured = report.measures.iter().map(|row| row.comparison).filter(|one| one.pairs > 0).peekable();
+    if measured.peek().is_none() {
+        return Some("There is no verdict, because nothing could be measured on both sides.".into());
+    }
+    let runs = (2 * report.after.samples.len() as u32).max(SEED_BATCH);
+    let advice = format!("Too few runs have a result to rule out chance. Try --runs {runs}.");
+    measured.any(|one| one.verdict == Verdict::Unknown).then_some(advice)
+}
+
 fn in_words(report: &Report<'_>) -> String {
     let [window, horizon] = [report.scope.window, report.scope.horizon].map(Duration::from_micros);
     let figure = |median: Measured| match median.kind {
@@ -198,16 +265,16 @@ fn in_words(report: &Report<'_>) -> String {
         _ => table::number(median.value),
     };
     let rows = report.measures.iter().map(|Row { asked, comparison }| {
-        let (verdict, reason) = match comparison.verdict {
-            Verdict::Same if comparison.needs_more => ("undecided".into(), None),
-            Verdict::Same if comparison.is_unclear => ("no clear difference".into(), None),
-            Verdict::Same => ("about the same".into(), comparison.reason.or(asked.reason)),
-            Verdict::Unknown => (id(Verdict::Unknown), comparison.reason),
-            verdict => (id(verdict), None),
+        let verdict = match comparison.verdict {
+            Verdict::Same if comparison.needs_more => "undecided".into(),
+            Verdict::Same if comparison.is_unclear => "no clear difference".into(),
+            Verdict::Same => "about the same".into(),
+            verdict => id(verdict),
         };
-        let verdict = reason.map_or_else(|| verdict.clone(), |reason| format!("{verdict} ({})", id(reason)));
+        let p =
+            if comparison.verdict == Verdict::Unknown { table::number(None) } else { format!("{:.3}", comparison.p) };
         let (before, after) = (figure(comparison.before), figure(comparison.after));
-        [id(asked.id), id(asked.role), before, after, id(asked.unit), format!("{:.3}", comparison.p), verdict]
+        [id(asked.id), id(asked.role), before, after, id(asked.unit), p, verdict]
     });
     let suggestion = report.suggestion.map(|offer| {
         format!(
@@ -216,13 +283,14 @@ fn in_words(report: &Report<'_>) -> String {
             sentence(offer)
         )
     });
-    let remarks: Vec<_> = report.measures.iter().filter_map(remark).chain(suggestion).collect();
+    let remarks = report.measures.iter().flat_map(|row| [explanation(row), remark(row)]).flatten();
+    let remarks: Vec<_> = remarks.chain(missing_verdict(report)).chain(suggestion).collect();
     let remarks = if remarks.is_empty() { String::new() } else { format!("\n{}\n", remarks.join("\n")) };
     format!(
-        "before: {}\nafter:  {}\nmedians of {} seeds; rates cover {window}\n\n{}{remarks}",
+        "before: {}\nafter:  {}\nmedians of {}; rates cover {window}\n\n{}{remarks}",
         report.before.described.line(),
         report.after.described.line(),
-        report.after.samples.len(),
+        counted(report.after.samples.len(), "seed"),
         table::columns(
             ["measure", "role", "before", "after", "unit", "p", "verdict"].map(String::from),
             rows,

@@ -53,7 +53,7 @@ impl Registry {
         Ok(self.searcher(setup, search)?.scan(schedules)?)
     }
 
-    fn searcher(&self, setup: &Setup, search: &Search) -> Result<Searcher, SetupError> {
+    pub(crate) fn searcher(&self, setup: &Setup, search: &Search) -> Result<Searcher, SetupError> {
         let setup = self.plan_search(setup)?.setup;
         let model = self.model(&setup)?;
         Ok(Searcher::new(setup, model, search)?)

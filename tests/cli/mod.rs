@@ -1,15 +1,18 @@
 //! How `gossip-lab` reads, writes and prints. `tests/lab.rs` checks what it measures.
 
 mod answers;
+mod comparison;
 mod docs;
 mod each;
 mod find_failure;
+mod guesses;
 mod limits;
 mod output;
 mod programs;
 mod released;
 mod resaved;
 mod scenario_files;
+mod verdicts;
 mod what_if;
 
 use serde_json::Value;

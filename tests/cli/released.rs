@@ -178,7 +178,7 @@ fn current_names(lab: &Lab, subject: &str) -> Vec<String> {
 /// Returns each `--flag` of a help text, and `--flag=value` for its possible values.
 fn flags(help: &str) -> Vec<String> {
     let (mut names, mut flag) = (Vec::new(), "");
-    for line in help.lines().map(|line| line.trim().trim_start_matches("-h, ")) {
+    for line in help.lines().map(|line| line.trim().trim_start_matches("-h, ").trim_start_matches("-n, ")) {
         if line.starts_with("--") {
             flag = line.split(' ').next().unwrap();
             names.push(flag.to_string());

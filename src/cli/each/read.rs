@@ -141,6 +141,7 @@ impl Row<'_> {
                 _ if is_parsed(name) && self.table.columns[name] == column => {}
                 Some((knob, value)) => chosen.push((knob.clone(), value.clone())),
                 None if is_parsed(name) => return Err(format!("Two columns are named {name}. Rename or remove one.")),
+                None if name == "topology" => chosen.push((name.clone(), setup.topology.clone())),
                 None => {}
             }
         }

@@ -5,6 +5,7 @@
 use super::{AFTER, BEFORE, ERROR, Outcomes, Sweep};
 use crate::cli::console::{Crashes, ProgramError};
 use crate::cli::output::{csv_error, text_cell};
+use crate::cli::progress;
 use crate::cli::report::{delays_in, digest};
 use crate::knob::Problem;
 use crate::lab::Outcome;
@@ -27,6 +28,7 @@ pub struct RunsFile<'a> {
     sweep: Sweep,
     cells: &'a [Cell],
     first_seed: u64,
+    has_program: bool,
 }
 
 enum Target {
@@ -55,7 +57,8 @@ impl<'a> RunsFile<'a> {
     /// Call this before the first run, so that an unwritable path is reported at once.
     pub fn create(path: &'a Path, sweep: Sweep, cells: &'a [Cell], first_seed: u64) -> Result<Self, Problem> {
         let target = Target::open(path).map_err(|error| unwritable(path, &error, None))?;
-        let file = Self { path, target, sweep, cells, first_seed };
+        let has_program = cells.iter().any(|cell| cell.setup.protocol == "program");
+        let file = Self { path, target, sweep, cells, first_seed, has_program };
         file.journal(|rows| file.header(rows))?;
         Ok(file)
     }
@@ -74,10 +77,12 @@ impl<'a> RunsFile<'a> {
     /// Writes all rows in the order of the sweep, and removes the partial file.
     pub fn finish(self, outcomes: &[Outcomes], crashes: &Crashes) -> Result<(), Problem> {
         match &self.target {
-            Target::Stream(stream) => match self.write_rows(stream, outcomes, crashes).map_err(csv_error) {
-                Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(unwritable(self.path, &error, None)),
-                _ => Ok(()),
-            },
+            Target::Stream(stream) => {
+                match progress::hidden(|| self.write_rows(stream, outcomes, crashes)).map_err(csv_error) {
+                    Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(unwritable(self.path, &error, None)),
+                    _ => Ok(()),
+                }
+            }
             Target::File { resolved, partial, .. } => {
                 self.replace(resolved, outcomes, crashes)
                     .map_err(|error| unwritable(self.path, &error, Some(partial)))?;
@@ -120,12 +125,8 @@ impl<'a> RunsFile<'a> {
 
     fn header(&self, rows: &mut Writer<impl Write>) -> csv::Result<()> {
         let knobs = knobs(&self.cells[0]).map(|(name, _)| name.as_str());
-        let metrics = METRICS.iter().map(|metric| metric.name).chain(ERROR.into_iter().filter(|_| self.has_program()));
+        let metrics = METRICS.iter().map(|metric| metric.name).chain(ERROR.into_iter().filter(|_| self.has_program));
         rows.write_record(BEFORE[0].into_iter().chain(knobs).chain(BEFORE[1]).chain(metrics).chain(AFTER))
-    }
-
-    fn has_program(&self) -> bool {
-        self.cells[0].setup.protocol == "program"
     }
 
     fn row(
@@ -144,7 +145,7 @@ impl<'a> RunsFile<'a> {
         let error = error.map(|ProgramError { message, node, seconds, crashed_nodes }| {
             [crashed_nodes.to_string(), node.to_string(), seconds.to_string(), text_cell(message)]
         });
-        let error = if self.has_program() { &error.unwrap_or_default()[..] } else { &[] };
+        let error = if self.has_program { &error.unwrap_or_default()[..] } else { &[] };
         rows.serialize((
             (&setup.protocol, &setup.nodes, &values, seed, outcome.ending, &measured[..], error),
             (delays_in(outcome.in_rounds), digest(outcome.digest), in_a_line(&setup)),

@@ -2,9 +2,9 @@
 
 mod output;
 
-use crate::cli::Failure;
 use crate::cli::input::{MAX_SOURCE_BYTES, printable, read};
 use crate::cli::output::{diagnostic, note, write_json};
+use crate::cli::{Failure, progress};
 use crate::grade::{self, Assignment, TestResult, challenges};
 use crate::knob::Problem;
 use crate::registry::Problems;
@@ -96,6 +96,7 @@ pub fn grade(args: &Grade, out: &mut impl Write) -> Result<(), Failure> {
     };
     let is_class = args.files.len() > 1 || files != args.files;
     let mut submissions = Vec::new();
+    progress::count((files.len() * assignment.tests.len()) as u64, "tests");
     for file in &files {
         let program = read(file, MAX_SOURCE_BYTES);
         if let (Err(message), false) = (&program, is_class || args.csv || args.gradescope) {
@@ -197,6 +198,7 @@ fn grade_program<'a>(
     args: &Grade,
 ) -> Submission<'a> {
     let join = |problems: Problems| problems.into_iter().map(|problem| problem.message).collect::<Vec<_>>().join(" ");
+    let program = program.inspect_err(|_| progress::advance(assignment.tests.len() as u64));
     let (rows, problem) = match program.and_then(|program| run_tests(&program, assignment, args).map_err(join)) {
         Ok(rows) => (rows, None),
         Err(problem) => (assignment.tests.iter().map(|test| test.skipped(args.runs)).collect(), Some(problem)),
@@ -219,6 +221,7 @@ fn run_tests(program: &str, assignment: &Assignment, args: &Grade) -> Result<Vec
     let work = || {
         while let Some((test, result)) = jobs.get(next.fetch_add(1, Ordering::Relaxed)) {
             result.get_or_init(|| test.grade(program, args.runs, args.seed));
+            progress::advance(1);
         }
     };
     thread::scope(|scope| {

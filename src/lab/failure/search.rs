@@ -2,9 +2,9 @@
 
 use super::judge::{judge, promises};
 use super::schedule::Schedule;
-use super::{CONFIRMING_SEEDS, Counterexample, FailingSchedule, Search, Violation, choose};
+use super::{CONFIRMING_SEEDS, Counterexample, FailingSchedule, Search, Step, Violation, choose};
 use crate::knob::Problem;
-use crate::lab::what_if::Model;
+use crate::lab::what_if::{Model, Trial};
 use crate::settings::{self, Setup};
 use crate::sim::command::Timed;
 use crate::time::Instant;
@@ -64,14 +64,27 @@ impl Searcher {
         }
         let seed = self.seed(failing.number);
         let steps = schedule.steps(&self.model);
-        let commands = steps.iter().map(|(step, text)| format!("{} {text}", Instant::from_micros(step.at))).collect();
-        let setup = Setup { seed: seed.to_string(), commands, ..self.setup.clone() };
+        let setup = self.setup_of(&steps, seed);
         let steps = steps.into_iter().map(|(step, _)| step).collect();
         let violation = self.violation(&schedule, seed)?;
         let is_rare =
             failing.is_rare && self.failing_seeds(&schedule, failing.number, CONFIRMING_SEEDS)? < CONFIRMING_SEEDS;
         let schedule = FailingSchedule { is_rare, ..failing };
         Ok(violation.map(|violation| Counterexample { setup, steps, violation, schedule }))
+    }
+
+    /// Plays one schedule as the search does. Returns its setup, and the run where the search left it.
+    #[cfg(feature = "cli")]
+    pub fn play(&self, number: u32) -> Result<(Setup, Box<dyn Trial>), Problem> {
+        let (schedule, seed) = (Schedule::draw(&self.model, &self.search, number), self.seed(number));
+        let (mut run, steps) = self.start(&schedule, seed)?;
+        judge(self.search.promise, &self.model, &mut *run, &steps)?;
+        Ok((self.setup_of(&schedule.steps(&self.model), seed), run))
+    }
+
+    fn setup_of(&self, steps: &[(Step, String)], seed: u32) -> Setup {
+        let commands = steps.iter().map(|(step, text)| format!("{} {text}", Instant::from_micros(step.at))).collect();
+        Setup { seed: seed.to_string(), commands, ..self.setup.clone() }
     }
 
     fn seed(&self, number: u32) -> u32 {
@@ -95,9 +108,13 @@ impl Searcher {
     }
 
     fn violation(&self, schedule: &Schedule, seed: u32) -> Result<Option<Violation>, Problem> {
+        let (mut run, steps) = self.start(schedule, seed)?;
+        judge(self.search.promise, &self.model, &mut *run, &steps)
+    }
+
+    fn start(&self, schedule: &Schedule, seed: u32) -> Result<(Box<dyn Trial>, Vec<Step>), Problem> {
         let (steps, texts): (Vec<_>, Vec<_>) = schedule.steps(&self.model).into_iter().unzip();
         let commands = steps.iter().zip(&texts).map(|(step, text)| Timed::new(Instant::from_micros(step.at), text));
-        let mut run = self.model.start_with(seed, commands.collect::<Result<_, _>>()?)?;
-        judge(self.search.promise, &self.model, &mut *run, &steps)
+        Ok((self.model.start_with(seed, commands.collect::<Result<_, _>>()?)?, steps))
     }
 }

@@ -22,7 +22,7 @@ pub struct Model {
     /// The settings once all commands have acted. The fields below describe the protocol with these.
     pub(super) final_settings: Settings,
     /// In order of time.
-    pub(super) commands: Vec<Timed>,
+    pub(crate) commands: Vec<Timed>,
     pub(super) trade_offs: &'static [TradeOff],
     pub(crate) clients: Option<Clients>,
     /// Whether other nodes stand in for replicas that cannot be reached.

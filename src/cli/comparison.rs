@@ -1,0 +1,161 @@
+//! A sweep as one table: a row for each combination, with its outcome, the spread of that, and its cost.
+
+use super::console::Crashes;
+use super::each::Outcomes;
+use super::relevant::{amount, has_failure_detector, index, unit};
+use super::report::{Described, counted};
+use super::table;
+use crate::lab::Outcome;
+use crate::lab::grid::Cell;
+use crate::lab::metrics::METRICS;
+use crate::lab::summary::Summary;
+use crate::registry::Registry;
+use crate::settings::Setup;
+use std::collections::BTreeSet;
+
+/// One combination and its runs.
+struct Row<'a> {
+    setup: &'a Setup,
+    runs: &'a Outcomes,
+    has_detector: bool,
+    has_crashed: bool,
+}
+
+/// What the table shows, which depends on all of its rows.
+struct Layout {
+    /// Whether the outcome is the detection of a crash, rather than the spread of an update.
+    shows_detection: bool,
+    /// Further metrics, each with its heading.
+    means: Vec<(&'static str, &'static str)>,
+    /// Whether traffic is per second. A total would mostly reflect the length of the runs.
+    shows_rates: bool,
+}
+
+/// Returns the table, between a line of what the combinations share and a legend.
+pub fn text(registry: &Registry, cells: &[Cell], outcomes: &[Outcomes], crashes: &Crashes) -> String {
+    let protocols: BTreeSet<_> = cells.iter().map(|cell| &cell.setup.protocol).collect();
+    let detectors: Vec<_> = protocols.iter().copied().filter(|name| has_failure_detector(registry, name)).collect();
+    let rows = cells.iter().zip(outcomes).enumerate().map(|(position, (Cell { setup, .. }, runs))| Row {
+        setup,
+        runs,
+        has_detector: detectors.contains(&&setup.protocol),
+        has_crashed: crashes.of_cell(position).is_some(),
+    });
+    let rows: Vec<_> = rows.collect();
+    let layout = Layout::new(&rows, protocols.len() > 1);
+    let first = rows[0].settings();
+    let (shared, varied): (Vec<_>, Vec<_>) =
+        first.iter().partition(|(name, value)| rows.iter().all(|row| row.setting(name) == *value));
+    let varied: Vec<_> = varied.iter().map(|(name, _)| *name).collect();
+    let shared: String = shared.iter().map(|(name, value)| format!("{name} {value}, ")).collect();
+    let runs = counted(outcomes.iter().map(Vec::len).sum(), "run");
+    [table::paragraph(&format!("{shared}{runs} in all")), layout.table(&rows, &varied), layout.legend()].join("\n")
+}
+
+impl Row<'_> {
+    fn settings(&self) -> Vec<(&str, &str)> {
+        let Setup { protocol, nodes, knobs, .. } = self.setup;
+        let basics = [("protocol", &**protocol), ("nodes", nodes), ("topology", Described::new(self.setup).topology)];
+        basics.into_iter().chain(knobs.iter().map(|(name, value)| (&**name, &**value))).collect()
+    }
+
+    fn setting(&self, name: &str) -> &str {
+        self.settings().into_iter().find(|(known, _)| *known == name).map_or("", |(_, value)| value)
+    }
+
+    fn summary(&self, value: impl Fn(&Outcome) -> Option<f64>) -> Option<Summary> {
+        Summary::of(self.runs.iter().filter_map(|(_, outcome)| value(outcome)).collect())
+    }
+
+    fn metric(&self, name: &str) -> Option<Summary> {
+        self.summary(|outcome| outcome.metric(name))
+    }
+
+    fn nodes(&self) -> f64 {
+        Described::new(self.setup).nodes.into()
+    }
+
+    fn has_crash_to_detect(&self) -> bool {
+        let is_node_down = || self.metric("up").is_some_and(|up| up.min < self.nodes());
+        let kills = self.setup.commands.iter().any(|command| command.split_whitespace().nth(1) == Some("kill"));
+        self.has_detector && (self.metric("detect_first").is_some() || kills && is_node_down())
+    }
+}
+
+impl Layout {
+    fn new(rows: &[Row<'_>], has_several_protocols: bool) -> Self {
+        let shows_detection = rows.iter().any(Row::has_crash_to_detect);
+        let has_detector = rows.iter().any(|row| row.has_detector);
+        let is_measured = |name| rows.iter().any(|row| row.metric(name).is_some());
+        let means = [
+            (!shows_detection && is_measured("residue")).then_some(("residue", "missed %")),
+            is_measured("takeover").then_some(("takeover", "failover s")),
+            has_detector.then_some(("false_positives", "false dead")),
+        ];
+        let means = means.into_iter().flatten().collect();
+        Self { shows_detection, means, shows_rates: has_detector || has_several_protocols }
+    }
+
+    fn headings(&self) -> Vec<&'static str> {
+        let outcome = [if self.shows_detection { "detected" } else { "converged" }, "median", "p5–p95"];
+        let cost = if self.shows_rates { ["messages/s", "bytes/s"] } else { ["messages", "bytes"] };
+        outcome.into_iter().chain(self.means.iter().map(|(_, heading)| *heading)).chain(cost).collect()
+    }
+
+    fn figures(&self, row: &Row<'_>) -> Vec<String> {
+        let (name, applies) = match self.shows_detection {
+            true => ("detect_all", row.has_detector),
+            false => ("rounds_to_all", row.metric("informed").is_some()),
+        };
+        let (number, none) = (|value| table::number(Some(value)), || table::number(None));
+        let mut figures = match row.metric(name) {
+            _ if row.has_crashed => vec!["crashed".into(), none(), none()],
+            Some(Summary { count, p5, p50, p95, .. }) => vec![
+                format!("{count}/{}", row.runs.len()),
+                format!("{} {}", number(p50), unit(&METRICS[index(name)], row.runs[0].1.in_rounds)),
+                format!("{}–{}", number(p5), number(p95)),
+            ],
+            None if applies => vec![format!("0/{}", row.runs.len()), none(), none()],
+            None => vec![none(); 3],
+        };
+        for (name, _) in &self.means {
+            figures.push(amount(&METRICS[index(name)], row.metric(name).map(|summary| summary.mean)));
+        }
+        for name in ["messages", "bytes"] {
+            let cost = row.summary(|outcome| {
+                let seconds =
+                    if self.shows_rates { outcome.metric("seconds").filter(|time| *time > 0.0)? } else { 1.0 };
+                Some(outcome.metric(name)? / seconds)
+            });
+            figures.push(table::number(cost.map(|cost| cost.mean / row.nodes())));
+        }
+        figures
+    }
+
+    /// Gives each varied setting a column. If that is too wide, they share one, which wraps.
+    fn table(&self, rows: &[Row<'_>], varied: &[&str]) -> String {
+        let with_labels = |headings: &[&str], labels: &dyn Fn(&Row<'_>) -> Vec<String>, wrapped| {
+            let all = [headings, &self.headings()].concat();
+            let rows = rows.iter().map(|row| [labels(row), self.figures(row)].concat());
+            table::render(&all, rows, &Vec::from_iter(headings.len()..all.len()), wrapped)
+        };
+        let wide = with_labels(varied, &|row| varied.iter().map(|name| row.setting(name).into()).collect(), None);
+        if wide.lines().all(|line| line.chars().count() <= table::WIDTH.into()) {
+            return wide;
+        }
+        let pairs = |row: &Row<'_>| Vec::from_iter(varied.iter().map(|name| format!("{name}={}", row.setting(name))));
+        with_labels(&["settings"], &|row| vec![pairs(row).join(" ")], Some(0))
+    }
+
+    fn legend(&self) -> String {
+        let mut lines = vec![match self.shows_detection {
+            true => "detected: Runs in which every live node detected every crash, and how long that took.".to_string(),
+            false => "converged: Runs in which every live node got every update, and how long that took.".to_string(),
+        }];
+        lines.extend(
+            self.means.iter().map(|(name, heading)| format!("{heading}: {}, mean.", METRICS[index(name)].label)),
+        );
+        lines.push("Traffic is the mean per node. --full shows every metric.".into());
+        lines.join("\n") + "\n"
+    }
+}

@@ -1,0 +1,124 @@
+//! Turns a plausible but wrong command line into the one to type.
+
+use super::args::Cli;
+use super::output::note;
+use super::shorthand;
+use crate::knob::Kind;
+use crate::registry::Registry;
+use crate::settings::Setup;
+use crate::sim::aliases;
+use crate::sim::command::{self, Command, Timed};
+use std::collections::BTreeSet;
+
+/// Returns the arguments of the process, without its name.
+fn arguments() -> Vec<String> {
+    std::env::args_os().skip(1).map(|argument| argument.to_string_lossy().into()).collect()
+}
+
+/// Returns a command line to paste into a shell.
+fn line(arguments: &[String]) -> String {
+    let program = std::env::args_os().next().unwrap_or_default().to_string_lossy().into_owned();
+    let quoted = std::iter::once(&program).chain(arguments).map(|word| {
+        let is_plain = |c: char| c.is_alphanumeric() || "-_=.,%/:+".contains(c) || c == std::path::MAIN_SEPARATOR;
+        match word {
+            _ if !word.is_empty() && word.chars().all(is_plain) => word.clone(),
+            _ if word.contains(['"', '$', '`', '!']) => shlex::try_quote(word).unwrap_or_default().into(),
+            // Every shell takes double quotes.
+            _ => format!("\"{word}\""),
+        }
+    });
+    quoted.collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the advice for a list of values outside a sweep.
+pub fn use_sweep() -> String {
+    let mut arguments = arguments();
+    if arguments[0] != "run" {
+        return "Only `sweep` takes several values.".into();
+    }
+    arguments[0] = "sweep".into();
+    arguments.retain(|argument| argument != "--series");
+    format!("Only `sweep` takes several values. Try: {}", line(&arguments))
+}
+
+/// Returns a command line to type in place of the one that was refused, if there is an obvious one.
+pub fn corrected(registry: &Registry) -> Option<String> {
+    let cli = Cli::command_for(registry);
+    let mut given = arguments();
+    let first = given.first()?;
+    if cli.find_subcommand(first).is_none() {
+        let is_protocol = registry.find(&shorthand::protocol(registry, first)).is_ok();
+        if !(is_protocol || first.starts_with('-') || first.contains('.')) {
+            return None;
+        }
+        given.insert(0, "run".into());
+    }
+    let task = given.remove(0);
+    let alternative = match task.as_str() {
+        "run" => Some("sweep"),
+        "replay" => Some("run"),
+        _ => None,
+    };
+    std::iter::once(task.as_str()).chain(alternative).find_map(|task| {
+        let fixed = with_known_flags(registry, cli.find_subcommand(task)?, &given);
+        let matches = cli.clone().no_binary_name(true).try_get_matches_from(&fixed).ok()?;
+        Cli::from_matches(registry, &matches).is_ok().then(|| line(&fixed))
+    })
+}
+
+/// Rewrites `--fanout 3` and `fanout=3` with `--set`, and `--kill 3` with `--at`.
+fn with_known_flags(registry: &Registry, task: &clap::Command, given: &[String]) -> Vec<String> {
+    let settings: BTreeSet<_> =
+        registry.entries().iter().flat_map(|entry| entry.knobs()).map(|knob| knob.name).collect();
+    let is_command = |name: &str| aliases::target(name).is_some() || command::all().any(|(known, ..)| *known == name);
+    let mut arguments = vec![task.get_name().to_string()];
+    let mut words = given.iter().peekable();
+    while let Some(word) = words.next() {
+        let (flag, attached) = word.split_once('=').map_or((word.as_str(), None), |(flag, value)| (flag, Some(value)));
+        let (name, is_flag) = (flag.trim_start_matches("--"), flag.starts_with("--"));
+        let mut value = || attached.or_else(|| words.next_if(|next| !next.starts_with('-')).map(String::as_str));
+        match task.get_arguments().find(|known| known.get_long() == Some(name)) {
+            _ if !is_flag && attached.is_none() => arguments.push(word.clone()),
+            Some(known) if known.get_action().takes_values() => {
+                arguments.push(format!("--{name}"));
+                arguments.extend(value().map(String::from));
+            }
+            None if settings.contains(name) => {
+                arguments.extend(["--set".into(), format!("{name}={}", value().unwrap_or("true"))]);
+            }
+            None if is_command(name) => {
+                arguments.extend(["--at".into(), format!("10s {name} {}", value().unwrap_or_default())]);
+            }
+            _ => arguments.push(word.clone()),
+        }
+    }
+    // The last setting is the likeliest to be the one in question.
+    if task.get_name() == "what-if"
+        && !arguments.iter().any(|argument| argument == "--change")
+        && let Some(last) = arguments.iter_mut().rfind(|argument| *argument == "--set")
+    {
+        *last = "--change".into();
+    }
+    arguments
+}
+
+/// Points out each percentage that is written as `1`, which means 100%.
+pub fn note_whole_shares<'a>(registry: &Registry, setups: impl IntoIterator<Item = &'a Setup>) {
+    let mut ones = BTreeSet::new();
+    for setup in setups {
+        let changes =
+            setup.commands.iter().flat_map(|text| Timed::parse(text)).filter_map(|timed| match timed.command {
+                Command::Set(name, value) => Some((name, value)),
+                _ => None,
+            });
+        let settings = setup.knobs.clone().into_iter().chain(changes);
+        ones.extend(settings.filter(|(_, value)| value == "1").map(|(name, _)| (&setup.protocol, name)));
+    }
+    let shares = ones.iter().filter_map(|(protocol, name)| {
+        let knob = registry.find(protocol).ok()?.knobs().into_iter().find(|knob| knob.name == name)?;
+        matches!(knob.kind, Kind::Share(_, max) if max <= 1.0).then_some(name)
+    });
+    for name in BTreeSet::from_iter(shares) {
+        note(format!("{name}=1 means 100%. For one percent, write {name}=1%."));
+    }
+}

@@ -1,0 +1,39 @@
+//! Short forms that only the command line accepts: `10k`, `1..3` and `SWIM`. Setups get the full form.
+
+use crate::lab::grid::Axis;
+use crate::registry::Registry;
+
+/// A longer range is not expanded, and is then refused as a value.
+const MAX_RANGE: u64 = 100_000;
+
+/// Expands `10k` and `1.5M`. Returns any other text unchanged.
+pub fn count(text: &str) -> String {
+    let expanded = [(['k', 'K'], 3), (['m', 'M'], 6)].into_iter().find_map(|(suffixes, zeros)| {
+        let number = text.trim().strip_suffix(suffixes)?;
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+        format!("{whole}{fraction:0<zeros$}")
+            .parse::<u64>()
+            .ok()
+            .filter(|_| !whole.is_empty() && fraction.len() <= zeros)
+    });
+    expanded.map_or_else(|| text.into(), |number| number.to_string())
+}
+
+/// Reads a sweep's list of values. A range of whole numbers includes both ends; `10ms..20ms` is one latency.
+pub fn axis(name: &str, text: &str) -> Axis {
+    let full = |value: &str| if name == "nodes" { count(value) } else { value.into() };
+    let range = |value: &str| {
+        let (first, last) = value.split_once("..")?;
+        let (first, last): (u64, u64) = (full(first).parse().ok()?, full(last).parse().ok()?);
+        (last.checked_sub(first)? < MAX_RANGE).then(|| (first..=last).map(|number| number.to_string()).collect())
+    };
+    let listed = Axis::new(name, text);
+    let values = listed.values.iter().flat_map(|value| range(value).unwrap_or_else(|| vec![full(value)])).collect();
+    Axis { values, ..listed }
+}
+
+/// Returns a protocol's registered name, whatever its case. Returns an unknown name unchanged.
+pub fn protocol(registry: &Registry, name: &str) -> String {
+    let similar = || registry.entries().iter().find(|entry| entry.info.name.eq_ignore_ascii_case(name));
+    registry.find(name).ok().or_else(similar).map_or(name, |entry| entry.info.name).into()
+}

@@ -1,0 +1,245 @@
+//! The arguments that say what to simulate, and the setups that they mean.
+
+use super::args::{default_protocol, parse_pair};
+use super::output::note;
+use super::saved::Saved;
+use super::source::Source;
+use super::{console, hints, input, shorthand};
+use crate::knob::Problem;
+use crate::lab::grid::{Axis, Cell};
+use crate::registry::Registry;
+use crate::settings::Setup;
+use crate::sim::command::Timed;
+use crate::sim::{aliases, legacy, scenario};
+use clap::{ArgAction, Args};
+use std::path::{Path, PathBuf};
+
+/// What is run. Flags win over the scenario.
+#[derive(Args)]
+pub struct World {
+    /// A protocol, a scenario file or a .py file: short for --protocol, --scenario or --program
+    #[arg(value_name = "PROTOCOL|FILE")]
+    subject: Option<PathBuf>,
+    /// Protocol
+    #[arg(long, value_name = "P", value_delimiter = ',', ignore_case = true, action = ArgAction::Set)]
+    protocol: Vec<String>,
+    /// Number of nodes, 1 to 1M (fewer for some protocols). A sweep accepts a list: 10,100,1k [default: 4]
+    #[arg(short, long, value_name = "N", allow_negative_numbers = true)]
+    nodes: Option<String>,
+    /// Random seed, 0 to 4294967295 [default: 1]
+    #[arg(long, value_name = "S", allow_negative_numbers = true)]
+    seed: Option<String>,
+    /// Network topology, such as ring or "random 4". A sweep accepts a list: ring,mesh [default: mesh]
+    #[arg(long, value_name = "T")]
+    topology: Option<String>,
+    /// Changes a setting; repeatable. A sweep accepts a list or a range: fanout=1,2,4 or fanout=1..3
+    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_pair)]
+    set: Vec<(String, String)>,
+    /// Schedules a command, such as "10s kill 1"; repeatable. `list commands` shows them all
+    #[arg(long, value_name = "TIME COMMAND")]
+    at: Vec<String>,
+    /// Starts from a scenario file, which other flags override; - reads standard input
+    #[arg(long, value_name = "FILE")]
+    scenario: Option<PathBuf>,
+    /// Runs this Python program on every node, as the protocol "program"; - reads standard input
+    #[arg(long, value_name = "FILE")]
+    program: Option<PathBuf>,
+}
+
+impl World {
+    /// Moves the positional argument to the flag that it stands for, and spells the protocols as the registry does.
+    pub fn resolve(&mut self, registry: &Registry) -> Result<(), String> {
+        if let Some(subject) = self.subject.take() {
+            let text = subject.to_string_lossy().into_owned();
+            let unknown = text.split(',').find_map(|name| registry.find(&shorthand::protocol(registry, name)).err());
+            let looks_like_file = text == "-" || text.contains(['.', '/', '\\']) && !text.contains('=');
+            let (flag, is_taken) = match unknown {
+                None => {
+                    let names = text.split(',').map(String::from).collect();
+                    ("protocol", !std::mem::replace(&mut self.protocol, names).is_empty())
+                }
+                Some(problem) if !looks_like_file && !subject.exists() => {
+                    return Err(if text.contains('=') {
+                        format!("Unexpected argument “{text}”.")
+                    } else {
+                        problem.message
+                    });
+                }
+                _ if text.to_lowercase().ends_with(".py") => ("program", self.program.replace(subject).is_some()),
+                _ => ("scenario", self.scenario.replace(subject).is_some()),
+            };
+            if is_taken {
+                return Err(format!("Both “{text}” and --{flag} name a {flag}. Leave out one of them."));
+            }
+        }
+        self.protocol.iter_mut().for_each(|name| *name = shorthand::protocol(registry, name));
+        Ok(())
+    }
+
+    /// The checked set-up for a single run.
+    pub fn setup(&self, registry: &Registry) -> Result<Setup, Vec<Problem>> {
+        let given = self.as_given(registry)?;
+        let commands = given.setup.commands.len();
+        let setup = self.checked(registry, with_default_write(given))?;
+        if self.scenario.is_some() && setup.commands.len() > commands {
+            note(
+                "The scenario has no inject, so “inject 1” was added at 0s. To play it as written, use gossip-lab replay.",
+            );
+        }
+        Ok(setup)
+    }
+
+    /// Like [`setup`](Self::setup), but adds no update.
+    pub fn setup_as_given(&self, registry: &Registry) -> Result<Setup, Vec<Problem>> {
+        self.checked(registry, self.as_given(registry)?)
+    }
+
+    fn checked(&self, registry: &Registry, mut source: Source) -> Result<Setup, Vec<Problem>> {
+        self.refuse_lists(registry, &source.setup).map_err(|problem| vec![problem])?;
+        source.setup.knobs.extend(self.set.iter().cloned());
+        source.setup.nodes = self.nodes.as_deref().map_or(source.setup.nodes, shorthand::count);
+        source.check(registry, &source.setup)?;
+        super::source::warn_about_ignored_loss([&source.setup]);
+        hints::note_whole_shares(registry, [&source.setup]);
+        resolve_aliases(registry, &mut source.setup);
+        Ok(source.setup)
+    }
+
+    /// Refuses what only a sweep takes. A list with an invalid value, such as `10,000`, gets the usual error instead.
+    fn refuse_lists(&self, registry: &Registry, base: &Setup) -> Result<(), Problem> {
+        let knobs = registry.find(&base.protocol).map(|entry| entry.knobs()).unwrap_or_default();
+        let is_valid = |name: &str, value: &str| match knobs.iter().find(|knob| knob.name == name) {
+            Some(knob) => knob.parse(value).is_ok(),
+            None => name == "nodes" && value.parse::<u32>().is_ok() && !value.starts_with('0'),
+        };
+        let is_list = |Axis { name, values }: &Axis| values.len() > 1 && values.iter().all(|one| is_valid(name, one));
+        let field = match self.axes().into_iter().find(is_list) {
+            Some(axis) => axis.name,
+            None if self.protocol.len() > 1 => "protocol".into(),
+            None if self.topologies().len() > 1 => "topology".into(),
+            None => return Ok(()),
+        };
+        Err(Problem::new(&field, hints::use_sweep()))
+    }
+
+    /// Splits `ring,mesh`. A comma before a number belongs to its topology, as in `lists 1:2,3`.
+    fn topologies(&self) -> Vec<String> {
+        let parts: Vec<_> = self.topology.iter().flat_map(|text| text.split(',')).collect();
+        let groups = parts.chunk_by(|_, next| !next.trim_start().starts_with(char::is_alphabetic));
+        groups.map(|parts| parts.join(",").trim().into()).collect()
+    }
+
+    /// Returns `base` with each protocol and topology of a sweep. The [axes](Self::axes) vary within each.
+    pub fn variants(&self, base: &Setup) -> Vec<Cell> {
+        let mut setups = vec![base.clone()];
+        if self.protocol.len() > 1 {
+            let with_protocol = |protocol: &String| {
+                let program = if protocol == "program" { base.program.clone() } else { String::new() };
+                Setup { protocol: protocol.clone(), program, ..base.clone() }
+            };
+            setups = self.protocol.iter().map(with_protocol).collect();
+        }
+        let topologies = self.topologies();
+        if topologies.len() < 2 {
+            return setups.into_iter().map(|setup| Cell { setup, chosen: Vec::new() }).collect();
+        }
+        let cell = |setup: &Setup, topology: &String| Cell {
+            setup: Setup { topology: topology.clone(), ..setup.clone() },
+            chosen: vec![("topology".into(), topology.clone())],
+        };
+        setups.iter().flat_map(|setup| topologies.iter().map(move |topology| cell(setup, topology))).collect()
+    }
+
+    /// What varies in a sweep: every knob that was given, and the number of nodes.
+    pub fn axes(&self) -> Vec<Axis> {
+        let nodes = self.nodes.iter().map(|nodes| shorthand::axis("nodes", nodes));
+        nodes.chain(self.set.iter().map(|(knob, values)| shorthand::axis(knob, values))).collect()
+    }
+
+    /// The set-up but for what may vary in a sweep.
+    pub fn base(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {
+        self.as_given(registry).map(with_default_write)
+    }
+
+    fn as_given(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {
+        self.refuse_twice()?;
+        self.source(registry).map_err(|problem| vec![problem])
+    }
+
+    fn source(&self, registry: &Registry) -> Result<Source, Problem> {
+        let Source { mut setup, text } = match &self.scenario {
+            Some(file) => Source::read(file)?,
+            None => {
+                let defaults = format!("gossip {}\nprotocol {}", scenario::VERSION, default_protocol(registry));
+                Source { setup: scenario::read(&defaults)?, text: String::new() }
+            }
+        };
+        if let Some(saved) = Saved::find(&text) {
+            saved.check_corrections(registry, &setup);
+        }
+        // What an old format implies for one protocol is not meant for another.
+        if self.protocol.iter().any(|protocol| *protocol != setup.protocol) || self.program.is_some() {
+            setup = legacy::updated(&setup);
+        }
+        let protocol = self.protocol.iter().find(|protocol| *protocol == "program").or(self.protocol.first());
+        if let Some(file) = &self.program {
+            if let Some(protocol) = protocol.filter(|protocol| *protocol != "program") {
+                let message = format!("“{protocol}” does not run programs. Leave out --protocol or --program.");
+                return Err(Problem::new("protocol", message));
+            }
+            if !setup.program.trim().is_empty() {
+                note("--program replaces the program in the scenario.");
+            }
+            (setup.protocol, setup.program) = ("program".into(), input::read_program(file)?);
+        }
+        setup.protocol = protocol.cloned().unwrap_or(setup.protocol);
+        setup.seed = self.seed.clone().unwrap_or(setup.seed);
+        setup.topology = self.topology.clone().unwrap_or(setup.topology);
+        setup.commands.extend(self.at.iter().cloned());
+        let source = Source { setup, text };
+        source.warn_about_program();
+        Ok(source)
+    }
+
+    /// Refuses an output file that is also an input.
+    pub fn refuse_overwriting(&self, output: &Path) -> Result<(), Problem> {
+        let Ok(resolved) = output.canonicalize() else { return Ok(()) };
+        if self
+            .scenario
+            .iter()
+            .chain(&self.program)
+            .flat_map(|input| input.canonicalize())
+            .any(|input| input == resolved)
+        {
+            let message = format!("{} is an input of this sweep. Choose another file name.", output.display());
+            return Err(Problem::new("each", message));
+        }
+        Ok(())
+    }
+
+    fn refuse_twice(&self) -> Result<(), Vec<Problem>> {
+        let again = |(index, (knob, _)): (usize, &(String, String))| {
+            let message = "This is set twice. To sweep over several values, list them: fanout=1,2,3.";
+            self.set[..index].iter().any(|(earlier, _)| earlier == knob).then(|| Problem::new(knob, message))
+        };
+        let problems: Vec<_> = self.set.iter().enumerate().filter_map(again).collect();
+        if problems.is_empty() { Ok(()) } else { Err(problems) }
+    }
+}
+
+/// Replaces the aliases among a checked setup's commands, so that earlier releases can read what is saved.
+pub fn resolve_aliases(registry: &Registry, setup: &mut Setup) {
+    let is_alias = |command: &String| command.split_whitespace().nth(1).and_then(aliases::target).is_some();
+    if setup.commands.iter().any(is_alias)
+        && let Ok(model) = registry.model(setup)
+    {
+        setup.commands = model.commands.iter().map(Timed::to_string).collect();
+    }
+}
+
+fn with_default_write(mut source: Source) -> Source {
+    if console::takes_writes(&source.setup) {
+        source.setup.commands = crate::lab::with_update(source.setup.commands);
+    }
+    source
+}
