@@ -1,5 +1,6 @@
 //! What may stand on the command line.
 
+use super::completions::{self, Completions};
 use super::each::Shard;
 use super::find_failure::{self, FindFailure};
 use super::grade::Grade;
@@ -126,6 +127,9 @@ pub enum Task {
     /// Predicts how a real cluster handles a crash, from its configuration
     #[command(after_help = ADVISE_EXAMPLES)]
     Advise(Advise),
+    /// Prints a script that completes commands and flags in your shell
+    #[command(after_help = completions::EXAMPLES)]
+    Completions(Completions),
 }
 
 const ADVISE_EXAMPLES: &str = "\

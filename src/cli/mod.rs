@@ -4,6 +4,7 @@ mod advise;
 mod answer;
 mod args;
 mod comparison;
+mod completions;
 mod console;
 mod course;
 mod each;
@@ -96,6 +97,7 @@ pub fn main(registry: &Registry) -> ExitCode {
         Task::Replay(replay) => replay::replay(registry, &replay, &mut out),
         Task::Grade(grade) => grade::grade(&grade, &mut out),
         Task::Advise(advise) => advise::advise(&advise, &mut out),
+        Task::Completions(args) => completions::completions(registry, &args, &mut out),
     });
     match done.and_then(|()| Ok(out.flush()?)) {
         Ok(()) => ExitCode::SUCCESS,
