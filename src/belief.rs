@@ -46,6 +46,11 @@ pub struct Countdown {
     pub longest: Duration,
 }
 
+impl Belief {
+    /// The beliefs of a node that has not noticed a crash yet.
+    pub(crate) const MEMBER: [Self; 2] = [Self::Alive, Self::Suspect];
+}
+
 impl Opinion {
     /// How many believe this.
     pub fn of(&self, belief: Belief) -> u32 {

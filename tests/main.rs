@@ -32,6 +32,7 @@ mod repair;
 mod scenarios;
 mod sprint;
 mod stepper;
+mod store_answers;
 mod stories;
 mod systems;
 mod tcp;

@@ -68,7 +68,9 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("lab", &["fingerprint", "knob", "observe", "protocol", "settings", "sim", "time"]),
     ("lab::detection_time", &["report::Detector"]),
     ("lab::failure", &["dice", "report"]),
-    ("lab::what_if", &["belief", "report"]),
+    ("lab::cluster", &["belief", "report"]),
+    ("lab::facts", &["report"]),
+    ("lab::what_if", &["report"]),
     ("engine::reports", &["lab"]),
     ("contract", &["engine", "kit", "knob", "observe", "protocol", "registry", "settings", "sim", "time"]),
     // Deprecated items, and the modules that re-export them.
@@ -110,6 +112,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("advise", &["knob", "lab", "registry", "settings", "text", "time"]),
     ("bindings", &["advise", "host::Times", "relayed"]),
     ("cli", &["advise", "observe", "protocol", "protocols::program", "report::Reason", "text"]),
+    ("cli::what_if", &["report::Action"]),
     ("grade", &["text"]),
     ("protocols::program", &["text"]),
     ("bin", &["cli", "registry"]),

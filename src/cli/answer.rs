@@ -141,6 +141,11 @@ fn claim(question: &ActionQuestion) -> String {
         QuestionKind::Members => "see every running node".into(),
         QuestionKind::Service => "are served".into(),
         QuestionKind::Leader => "have a leader".into(),
+        QuestionKind::Replicas
+            if question.is_removal && question.store.as_ref().is_some_and(|one| one.is_resurrected) =>
+        {
+            format!("have the removal, but merging siblings brought {} back", value.unwrap_or_default())
+        }
         QuestionKind::Replicas if question.is_removal || question.action == QuestionAction::Remove => {
             format!("have dropped {}", value.as_deref().unwrap_or("the item"))
         }
@@ -164,10 +169,11 @@ fn side(side: &QuestionSide) -> String {
     ranges.extend((side.nodes.len() > MAX_NAMED_NODES).then(|| "…".into()));
     let remark = match (side.reason, side.can_read, side.can_write) {
         (Some(reason), ..) => format!("; {}", because(reason)),
+        _ if side.may_hang => "; requests may hang until the partition is noticed".into(),
         (_, Some(true), Some(true)) => "; it can read and write".into(),
-        (_, Some(true), _) => "; it can only read".into(),
-        (_, _, Some(true)) => "; it can only write".into(),
-        (_, Some(false), _) => "; it can neither read nor write".into(),
+        (_, Some(true), Some(false)) => "; it can only read".into(),
+        (_, Some(false), Some(true)) => "; it can only write".into(),
+        (_, Some(false), Some(false)) => "; it can neither read nor write".into(),
         _ => String::new(),
     };
     format!("Side {}: {} of {}{remark}.", ranges.join(","), side.yes, side.total)
@@ -258,7 +264,14 @@ fn client(client: &StoreClient) -> String {
         ClientVerdict::Acknowledged => "was acknowledged".into(),
         ClientVerdict::Fresh => format!("was fresh: it returned {}", list(&client.values)),
         ClientVerdict::Stale => {
-            format!("was stale: it returned {} and missed {}", list(&client.values), list(&client.missing))
+            let mut text = format!("was stale: it returned {}", list(&client.values));
+            if !client.missing.is_empty() {
+                text += &format!(" and missed {}", list(&client.missing));
+            }
+            if !client.removed.is_empty() {
+                text += &format!("; {} had been removed", list(&client.removed));
+            }
+            if client.is_resurrected { text + ", but came back when siblings were merged" } else { text }
         }
         ClientVerdict::Failed => "failed".into(),
     };

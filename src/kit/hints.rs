@@ -24,6 +24,11 @@ impl<T: Merge> Hints<T> {
         self.0.entry((owner, key.clone())).and_modify(merge).or_insert_with(|| value.clone());
     }
 
+    /// Returns the hint for an owner and a key.
+    pub(crate) fn get(&self, owner: NodeId, key: &str) -> Option<&T> {
+        self.0.get(&(owner, key.into()))
+    }
+
     /// Returns the hint for an owner and a key, which starts empty.
     pub(crate) fn entry(&mut self, owner: NodeId, key: &Rc<str>) -> &mut T
     where

@@ -40,6 +40,7 @@ pub mod suspicion;
 pub mod tombstone;
 
 pub mod version_vector;
+pub(crate) mod versioned;
 
 pub mod grow_set;
 pub mod last_writer;

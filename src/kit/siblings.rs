@@ -69,6 +69,11 @@ impl Siblings {
         merged
     }
 
+    /// Returns how many of a writer's writes these versions include.
+    pub(crate) fn count(&self, writer: Node) -> u32 {
+        self.0.get(&writer).map_or(0, |writes| writes.count)
+    }
+
     /// What a reader has seen.
     pub fn context(&self) -> VersionVector {
         self.0.iter().map(|(&node, writes)| (node, writes.count)).collect()

@@ -11,7 +11,11 @@ use crate::time::Instant;
 pub fn ending<P: Protocol, O: Observer>(run: &Simulation<P, O>, until: Until) -> Option<Ending> {
     match until {
         Until::Time(_) => None,
-        Until::Detected => run.tally().detection.all_noticed().then_some(Ending::Detected),
+        Until::Detected => {
+            let detection = &run.tally().detection;
+            let has_unwatched = || detection.crashes().iter().any(|crash| detection.is_unwatched(crash.node));
+            (detection.all_noticed() && !has_unwatched()).then_some(Ending::Detected)
+        }
         Until::Quiet => is_quiet(run).then_some(Ending::Quiet),
         Until::All if run.tally().all_know() => Some(Ending::All),
         Until::All => has_spread_ended(run).then_some(Ending::Quiet),

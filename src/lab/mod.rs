@@ -3,8 +3,10 @@
 //! A [`Plan`] says where a run ends; [`trials`] runs one seed after another to that end, and an [`Outcome`] holds what
 //! [`metrics`] were read there. A sweep also varies the knobs, over a [`grid`]; a [`summary`] says how a metric spreads.
 
+pub(crate) mod cluster;
 mod detection_time;
 mod ending;
+pub(crate) mod facts;
 pub mod failure;
 pub mod grid;
 pub mod metrics;

@@ -52,6 +52,8 @@ struct Counts {
     strangers: Option<u32>,
     /// Whether any node has known of it. A node can crash before anyone hears that it joined.
     was_known: bool,
+    /// Whether some live node watches it, or no node is live.
+    is_watched: bool,
 }
 
 impl Detection {
@@ -60,9 +62,22 @@ impl Detection {
         &self.crashes
     }
 
-    /// Whether all running nodes have found out everyone who is down.
+    /// Whether all running nodes have found out everyone who is down. A node that none of them watches is left out.
     pub fn all_noticed(&self) -> bool {
-        self.relevant().all(|crash| crash.all.is_some() || !crash.lasts)
+        self.relevant().all(|crash| crash.all.is_some() || !crash.lasts || self.is_unwatched(crash.node))
+    }
+
+    /// Returns whether a node's crash has gone unnoticed, and no live node watches it.
+    pub(crate) fn is_unwatched(&self, node: NodeId) -> bool {
+        self.lasting_crash(node)
+            .is_some_and(|index| !self.counts[index].is_watched && self.crashes[index].all.is_none())
+    }
+
+    /// Records whether any live node watches a crashed one.
+    pub(crate) fn set_watched(&mut self, node: NodeId, is_watched: bool) {
+        if let Some(index) = self.lasting_crash(node) {
+            self.counts[index].is_watched = is_watched;
+        }
     }
 
     /// Returns how many running nodes take a crashed node for alive, or only suspect it. Zero if it has not crashed.
@@ -119,7 +134,7 @@ impl Detection {
         self.lasting.resize(self.lasting.len().max(node.index() + 1), None);
         self.lasting[node.index()] = Some(self.crashes.len() as u32);
         self.crashes.push(Crash { node, at, noticed: 0, first: None, median: None, all: None, lasts: true });
-        self.counts.push(Counts { unaware: 0, strangers: None, was_known: true });
+        self.counts.push(Counts { unaware: 0, strangers: None, was_known: true, is_watched: true });
     }
 
     /// A node starts again.
@@ -157,11 +172,11 @@ impl Detection {
         let was_known = counts.strangers.is_some() && counts.was_known;
         let was_known = was_known || dead + unaware > 0 || self.accused.contains(&node);
         let strangers = counts.strangers.map_or(unknowing, |fewest| fewest.min(unknowing));
-        *counts = Counts { unaware, strangers: Some(strangers), was_known };
+        *counts = Counts { unaware, strangers: Some(strangers), was_known, ..*counts };
         crash.noticed = dead + unknowing - strangers;
 
         let after = now.since(crash.at);
-        let all = was_known && unaware == 0 && up > 0;
+        let all = was_known && counts.is_watched && unaware == 0 && up > 0;
         let conditions = [
             (&mut crash.first, all || dead > 0),
             (&mut crash.median, all || dead > 0 && dead >= unaware),

@@ -290,7 +290,13 @@ impl Tally {
 
     /// Whether every running node has every update that it is meant to get, unless that was deleted and forgotten.
     pub fn all_know(&self) -> bool {
-        self.updates.iter().all(|entry| entry.forgotten || self.lacking(entry) == 0)
+        !self.updates.iter().any(|entry| self.is_incomplete(entry))
+    }
+
+    /// Returns whether a live recipient lacks an update that has not been forgotten.
+    #[inline]
+    pub(crate) fn is_incomplete(&self, entry: &UpdateTally) -> bool {
+        !entry.forgotten && self.lacking(entry) > 0
     }
 
     /// Adds everything to a run's digest.

@@ -23,7 +23,7 @@ pub struct Context<'a, P: Protocol> {
     pub topology: &'a Topology,
     /// The storage that nodes share; this node's part of it is meant.
     pub commons: &'a mut P::Commons,
-    /// The run's own clock, which no real node could read. It is only for a message's time in transit.
+    /// The run's own clock, which no real node could read. It is only for transit times and measurements.
     pub(crate) true_time: Instant,
     pub(crate) effect: Effectiveness,
     pub(crate) effects: &'a mut Vec<Effect<P>>,

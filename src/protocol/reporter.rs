@@ -3,7 +3,7 @@
 use super::{NodeId, Protocol, Update};
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
-use crate::report::{ClientRequest, Clients, Intent, Leadership, Quorums, Service, TradeOff, common};
+use crate::report::{ClientRequest, Clients, Holding, Intent, Leadership, Quorums, Service, TradeOff, Version, common};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -173,6 +173,17 @@ pub trait Reporter<P: Protocol> {
     /// Returns the reads and writes that were commanded at a node.
     fn requests<'a>(&self, node: &'a P::Node) -> &'a [ClientRequest] {
         &[]
+    }
+
+    /// Returns the versions that a node has created or read as the coordinator of request `id` at node `client`.
+    fn versions<'a>(&self, node: &'a P::Node, client: NodeId, id: u32) -> &'a [Version] {
+        &[]
+    }
+
+    /// Compares a node's copy of a key, or its hint for another node, with a write. A write has no version until a
+    /// coordinator takes it, and several if it was retried. With `None`, the engine compares [`copies`](Self::copies).
+    fn holding(&self, node: &P::Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
+        None
     }
 }
 

@@ -13,7 +13,7 @@ use crate::protocol::{
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
-use crate::report::{ClientRequest, Clients, Intent, Leadership, Quorums, Service, TradeOff};
+use crate::report::{ClientRequest, Clients, Holding, Intent, Leadership, Quorums, Service, TradeOff, Version};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -446,6 +446,16 @@ macro_rules! family {
 
             fn requests<'a>(&self, node: &'a Node) -> &'a [ClientRequest] {
                 match self { $(Self::$name(one) => one.reporter().requests(own!(Node::$name, node)),)* }
+            }
+
+            fn versions<'a>(&self, node: &'a Node, client: NodeId, id: u32) -> &'a [Version] {
+                match self { $(Self::$name(one) => one.reporter().versions(own!(Node::$name, node), client, id),)* }
+            }
+
+            fn holding(&self, node: &Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
+                match self {
+                    $(Self::$name(one) => one.reporter().holding(own!(Node::$name, node), key, hint_for, write),)*
+                }
             }
         }
     };

@@ -35,43 +35,71 @@ impl RequestLog {
         }
     }
 
-    /// If the request at `index` is a stale read, returns the index of the write that it missed.
+    /// If the request at `index` is a stale read, returns the index of the latest write that it missed.
     ///
-    /// That is the last write to begin among those that were acknowledged before the read began. The read is fresh if
-    /// it holds that write, a later one, or one that overlaps it. A write without an acknowledgment never ends, so it
-    /// overlaps all later writes. Further items in the read, such as siblings, do not matter. What a read should return
-    /// after a removal depends on the protocol, so such a read is never stale.
+    /// Only a write that was acknowledged before the read began can be missed. One without an acknowledgment never
+    /// ends, so it overlaps all later requests.
+    ///
+    /// - A **register** must hold the last such write to begin, a later one, or one that overlaps it. Further items,
+    ///   such as siblings, do not matter.
+    /// - A [**set**](super::Clients::with_removal) must hold each item that was added, and none that was removed,
+    ///   unless an opposite request may have followed.
     pub fn missed_write(&self, index: usize) -> Option<usize> {
+        self.missed_writes(index).first().copied()
+    }
+
+    /// Returns all that a stale read missed, the latest first: at most one write for each item.
+    pub(crate) fn missed_writes(&self, index: usize) -> Vec<usize> {
         let requests = self.requests();
-        let read = requests.get(index).filter(|request| request.written.is_none())?;
-        let (answered, items) = read.answer?;
-        let writes = || {
-            let all = requests.iter().enumerate();
-            all.filter(|(_, write)| write.written.is_some() && write.key == read.key)
+        let Some(read @ &ClientRequest { written: None, answer: Some((answered, items)), .. }) = requests.get(index)
+        else {
+            return Vec::new();
         };
         // Positions decide between requests in the same microsecond.
         let precedes = |first: usize, second: usize| {
             first < second && requests[first].answer.is_some_and(|(at, _)| at <= requests[second].began)
         };
-        let (latest, _) = writes().rfind(|(write, _)| precedes(*write, index))?;
-        let is_read = |write: &ClientRequest| {
-            write.served.is_some_and(|at| at <= answered) && write.written.is_some_and(|own| own & items == own)
+        let is_write = |position: &usize| requests[*position].written.is_some() && requests[*position].key == read.key;
+        let acknowledged = (0..index).rev().filter(is_write).filter(|write| precedes(*write, index));
+        // The writes that may have taken effect after `write`, including itself. The likeliest come first.
+        let rivals = |write: usize| {
+            let positions = (write..requests.len()).chain((0..write).rev()).filter(is_write);
+            positions.filter(move |other| !precedes(*other, write)).map(|other| &requests[other])
         };
-        (!writes().any(|(position, write)| !precedes(position, latest) && is_read(write))).then_some(latest)
+        if !read.is_set {
+            let is_read = |write: &ClientRequest| {
+                write.served.is_some_and(|at| at <= answered) && write.written.is_some_and(|own| own & items == own)
+            };
+            return acknowledged.take(1).filter(|latest| !rivals(*latest).any(is_read)).collect();
+        }
+        let mut judged = 0;
+        let is_missed = |position: &usize| {
+            let write = &requests[*position];
+            let wrong = write.changed().unwrap_or(0) & !judged & if write.is_removal { items } else { !items };
+            judged |= wrong;
+            let undoes = |other: &ClientRequest| {
+                other.is_removal != write.is_removal
+                    && other.began <= answered
+                    && other.changed().is_none_or(|changed| changed & wrong != 0)
+            };
+            wrong != 0 && !rivals(*position).any(undoes)
+        };
+        acknowledged.filter(is_missed).collect()
     }
 
     /// Returns the log as it stands at `now` for clients that give up after `timeout`, and ignore later answers.
     #[must_use]
     pub fn with_timeout(&self, timeout: Duration, now: Instant) -> Self {
-        let limit = |request: &ClientRequest| {
-            let deadline = request.began + timeout;
-            let ended = request.answer.map(|(at, _)| at).or(request.failed);
-            if ended.map_or(now >= deadline, |at| at > deadline) {
-                ClientRequest { answer: None, failed: Some(deadline), ..request.clone() }
-            } else {
-                request.clone()
-            }
-        };
-        self.requests().iter().map(limit).collect()
+        self.requests().iter().map(|request| request.clone().with_timeout(timeout, now)).collect()
+    }
+}
+
+impl ClientRequest {
+    /// See [`RequestLog::with_timeout`].
+    pub(crate) fn with_timeout(self, timeout: Duration, now: Instant) -> Self {
+        let deadline = self.began + timeout;
+        let ended = self.answer.map(|(at, _)| at).or(self.failed);
+        let is_late = ended.map_or(now >= deadline, |at| at > deadline);
+        if is_late { Self { answer: None, failed: Some(deadline), ..self } } else { self }
     }
 }

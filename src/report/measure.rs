@@ -39,7 +39,7 @@ pub enum Measure {
     Messages,
     /// Bytes sent per second by the whole cluster.
     Bytes,
-    /// The time from the last write, or the end of the last fault, until the live replicas of each written key agree.
+    /// The time from the last write, or the end of the last fault, until the live replicas have every acknowledged write.
     OutOfDateTime,
 }
 

@@ -14,6 +14,7 @@ mod progress;
 mod schedule;
 mod service;
 mod trade_off;
+mod version;
 
 pub use caption::{Caption, Phase};
 pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
@@ -28,6 +29,7 @@ pub(crate) use service::DEFAULT_KEY;
 pub use service::{ClientRequest, Clients, RequestLog, Service};
 pub(crate) use trade_off::common;
 pub use trade_off::{Cap, Impact, Role, TradeOff, Trend};
+pub use version::{Holding, Version};
 
 use crate::names::NodeId;
 use crate::time::{Duration, Instant};
@@ -95,6 +97,8 @@ impl Reading {
 pub struct Placement {
     pub(crate) clockwise: Vec<NodeId>,
     pub(crate) replicas: usize,
+    /// Whether the ring has a member for each replica.
+    pub(crate) is_full: bool,
 }
 
 impl Placement {
@@ -104,7 +108,8 @@ impl Placement {
     /// Takes the ring's members clockwise from the key, each once. The first `replicas` store the key.
     pub fn new(clockwise: impl Iterator<Item = NodeId>, replicas: u32) -> Self {
         let clockwise: Vec<_> = clockwise.take(replicas as usize + Self::SUCCESSORS).collect();
-        Self { replicas: clockwise.len().min(replicas as usize), clockwise }
+        let is_full = clockwise.len() >= replicas as usize;
+        Self { replicas: clockwise.len().min(replicas as usize), is_full, clockwise }
     }
 
     /// Returns the nodes that store the key.

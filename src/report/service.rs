@@ -1,8 +1,9 @@
 //! What a protocol's clients experience: whether it serves them, and what came of their requests.
 
-use super::Reason;
+use super::{Reason, Version};
 use crate::names::NodeId;
 use crate::time::Instant;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The key of a request that names none.
@@ -34,12 +35,14 @@ pub struct Clients {
     pub quorums_overlap: bool,
     /// The word that precedes the value of a write, and the possible values.
     pub(crate) values: (&'static str, &'static [&'static str]),
+    /// The command that removes an item, if a key holds a set.
+    pub(crate) removal: Option<&'static str>,
 }
 
 impl Clients {
     /// Names the two commands, and the word that precedes a key.
     pub const fn new(write: &'static str, read: &'static str, key: &'static str, quorums_overlap: bool) -> Self {
-        Self { write, read, key, quorums_overlap, values: ("", &[]) }
+        Self { write, read, key, quorums_overlap, values: ("", &[]), removal: None }
     }
 
     /// Names the values that a write can have, as in `put 3 item tea`. The search for a failure gives each write its own.
@@ -48,12 +51,37 @@ impl Clients {
         Self { values: (word, values), ..self }
     }
 
-    /// Describes a command that `node` has not taken up yet. Returns `None` if it is no read or write.
-    pub(crate) fn request(self, node: NodeId, verb: &str, words: &[String], sent: Instant) -> Option<ClientRequest> {
-        let key = words.chunks_exact(2).rfind(|pair| pair[0] == self.key).map_or(DEFAULT_KEY, |pair| &pair[1]);
-        let request = ClientRequest::new(0, key, (verb == self.write).then_some(0), sent);
-        [self.write, self.read].contains(&verb).then_some(ClientRequest { node, served: None, ..request })
+    /// Declares that a key holds a set, such as a shopping cart: a write adds an item, and `command` removes one.
+    #[must_use]
+    pub const fn with_removal(self, command: &'static str) -> Self {
+        Self { removal: Some(command), ..self }
     }
+
+    /// Describes a command that `node` has not taken up yet. Returns `None` if it is no read, write or removal.
+    pub(crate) fn request(self, node: NodeId, verb: &str, words: &[String], sent: Instant) -> Option<ClientRequest> {
+        let (is_set, is_removal) = (self.removal.is_some(), self.removal == Some(verb));
+        if verb != self.read && !self.is_write(verb) {
+            return None;
+        }
+        let key = argument(words, self.key).unwrap_or(DEFAULT_KEY);
+        let request = ClientRequest::new(0, key, (verb != self.read).then_some(0), sent);
+        Some(ClientRequest { node, served: None, named: self.named(words), is_set, is_removal, ..request })
+    }
+
+    /// Returns the item that a command's words name.
+    pub(crate) fn named(self, words: &[String]) -> Option<u32> {
+        let name = argument(words, self.values.0)?;
+        1_u32.checked_shl(self.values.1.iter().position(|value| *value == name)? as u32)
+    }
+
+    /// Returns whether a command writes or removes.
+    pub(crate) fn is_write(self, verb: &str) -> bool {
+        verb == self.write || self.removal == Some(verb)
+    }
+}
+
+fn argument<'a>(words: &'a [String], name: &str) -> Option<&'a str> {
+    words.chunks_exact(2).rfind(|pair| pair[0] == name).map(|pair| &*pair[1])
 }
 
 /// A client's read or write. Values are sets of items with one bit for each.
@@ -79,12 +107,28 @@ pub struct ClientRequest {
     pub served: Option<Instant>,
     /// The node that the client sent it to. A node's own log leaves it out.
     pub node: NodeId,
+    /// The item that its command names.
+    pub(crate) named: Option<u32>,
+    /// Whether the key holds a set. Otherwise, it is a register.
+    pub(crate) is_set: bool,
+    /// Whether it takes an item out.
+    pub(crate) is_removal: bool,
 }
 
 impl ClientRequest {
     fn new(id: u32, key: &str, written: Option<u32>, began: Instant) -> Self {
         let (key, served, node) = (key.into(), Some(began), NodeId::NOBODY);
-        Self { id, key, written, began, answer: None, failed: None, served, node }
+        let (named, is_set, is_removal) = (None, false, written == Some(0));
+        Self { id, key, written, began, answer: None, failed: None, served, node, named, is_set, is_removal }
+    }
+
+    /// Returns the items that a write adds or removes, once that is known.
+    pub(crate) fn changed(&self) -> Option<u32> {
+        match self.written? {
+            // Without a name, a removal takes the first item that it reads.
+            0 => self.named.or(self.answer.map(|(_, read)| read & read.wrapping_neg())),
+            items => Some(items),
+        }
     }
 
     /// Returns whether it has neither succeeded nor failed.
@@ -95,36 +139,50 @@ impl ClientRequest {
 
 /// The requests that clients have sent to one node or to all. It is only for measuring: keep it out of the digest.
 #[derive(Clone, Debug, Default)]
-pub struct RequestLog(Vec<ClientRequest>);
+pub struct RequestLog {
+    requests: Vec<ClientRequest>,
+    /// For the requests that the node has coordinated, by the client's node and its id there.
+    versions: BTreeMap<(NodeId, u32), Vec<Version>>,
+}
 
 impl RequestLog {
     /// Records a new request.
     pub fn begin(&mut self, id: u32, key: &str, written: Option<u32>, now: Instant) {
-        self.0.push(ClientRequest::new(id, key, written, now));
+        self.requests.push(ClientRequest::new(id, key, written, now));
     }
 
     /// Records that a request succeeded. Ignores an id that was not recorded.
     pub fn succeed(&mut self, id: u32, read: u32, now: Instant) {
-        if let Some(request) = self.0.iter_mut().rfind(|request| request.id == id) {
+        if let Some(request) = self.requests.iter_mut().rfind(|request| request.id == id) {
             request.answer = Some((now, read));
         }
     }
 
     /// Records that a request failed. Ignores an id that was not recorded.
     pub fn fail(&mut self, id: u32, now: Instant) {
-        if let Some(request) = self.0.iter_mut().rfind(|request| request.id == id) {
+        if let Some(request) = self.requests.iter_mut().rfind(|request| request.id == id) {
             request.failed = Some(now);
         }
     }
 
+    /// Records a version that this node has created or read, as the coordinator of request `id` at node `client`.
+    pub fn add_version(&mut self, client: NodeId, id: u32, version: Version) {
+        self.versions.entry((client, id)).or_insert_with(|| Vec::with_capacity(1)).push(version);
+    }
+
+    /// Returns what [`add_version`](Self::add_version) has recorded for a request.
+    pub fn versions(&self, client: NodeId, id: u32) -> &[Version] {
+        self.versions.get(&(client, id)).map_or(&[], Vec::as_slice)
+    }
+
     /// Returns the requests in the order in which they began.
     pub fn requests(&self) -> &[ClientRequest] {
-        &self.0
+        &self.requests
     }
 }
 
 impl FromIterator<ClientRequest> for RequestLog {
     fn from_iter<I: IntoIterator<Item = ClientRequest>>(requests: I) -> Self {
-        Self(requests.into_iter().collect())
+        Self { requests: requests.into_iter().collect(), versions: BTreeMap::new() }
     }
 }

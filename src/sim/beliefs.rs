@@ -34,9 +34,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline]
     fn recount_beliefs(&mut self, crashed: NodeId) -> bool {
         let Some(opinion) = self.protocol.opinion(&self.commons, crashed) else { return false };
-        let [alive, suspect, dead, left] =
-            [Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left].map(|belief| opinion.of(belief));
-        let unaware = (alive + suspect).saturating_sub(self.bystanders(crashed));
+        let [suspect, dead, left] = [Belief::Suspect, Belief::Dead, Belief::Left].map(|belief| opinion.of(belief));
+        let mut unaware: u32 = Belief::MEMBER.iter().map(|belief| opinion.of(*belief)).sum();
+        if let Some(monitors) = self.live_monitors(crashed) {
+            self.tally.detection.set_watched(crashed, monitors > 0 || self.tally.up == 0);
+            unaware = unaware.saturating_sub(self.tally.up.saturating_sub(monitors));
+        }
         self.tally.detection.recount(crashed, dead + left, unaware, self.tally.up, self.now);
         for (belief, count) in [(Belief::Suspect, suspect), (Belief::Dead, dead)] {
             if count > 0 {
@@ -46,13 +49,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         true
     }
 
-    /// Counts the running nodes that can never notice a crash, in a protocol whose nodes monitor only their neighbors.
-    fn bystanders(&self, crashed: NodeId) -> u32 {
+    /// Counts the live nodes that can notice a crash, in a protocol whose nodes monitor only their neighbors.
+    fn live_monitors(&self, crashed: NodeId) -> Option<u32> {
         // No node is its own neighbor.
         if self.protocol.reporter().monitors(crashed, crashed, self.topology()) {
-            return 0;
+            return None;
         }
-        let monitors = self.topology().neighbours(crashed).filter(|node| self.is_up(*node)).count();
-        self.tally.up.saturating_sub(monitors as u32)
+        Some(self.topology().neighbours(crashed).filter(|node| self.is_up(*node)).count() as u32)
     }
 }

@@ -149,7 +149,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     next_command: usize,
     words: Words,
     held: paused::HeldInputs,
-    requests: Vec<requests::Recorded>,
+    requests: requests::Requests,
     /// Why nodes are down that crashed by their own fault.
     faults: BTreeMap<NodeId, Rc<str>>,
     /// Starts that a rolling restart still owes.
@@ -305,7 +305,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             next_command: 0,
             words: Words::default(),
             held: BTreeMap::new(),
-            requests: Vec::new(),
+            requests: requests::Requests::default(),
             faults: BTreeMap::new(),
             starts_due: 0,
             effects: Vec::new(),

@@ -65,6 +65,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             return self.execute(node, command, instruction);
         }
         let cause = self.tracer.as_ref().and_then(|tracer| tracer.acting_command());
+        self.record_held(node, command);
         self.hold(node, Input::Command { command, instruction, cause });
     }
 
@@ -148,7 +149,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns the commands that wait, each as a node and a position among the run's commands.
-    pub(super) fn held_commands(&self) -> impl Iterator<Item = (NodeId, usize)> {
+    fn held_commands(&self) -> impl Iterator<Item = (NodeId, usize)> {
         self.held.iter().flat_map(|(node, queue)| {
             queue.iter().filter_map(|held| match held.input {
                 Input::Command { command, .. } => Some((*node, command)),

@@ -7,27 +7,86 @@ use super::command::Command;
 use super::{Cause, Simulation};
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Order, Protocol};
-use crate::report::{ClientRequest, RequestLog};
+use crate::report::{ClientRequest, RequestLog, Version};
 use crate::time::Instant;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 
-/// A request that a node has taken up or lost.
+/// All requests so far. Each keeps its index.
+#[derive(Clone, Default)]
+pub(super) struct Requests {
+    all: Vec<Recorded>,
+    /// Those that wait for a paused node, by that node and their command.
+    held: BTreeMap<(NodeId, usize), usize>,
+    /// Includes all that are waiting, in order.
+    open: Vec<usize>,
+    /// The write that was last sent or taken up: to any key, and to each.
+    latest_write: Option<usize>,
+    latest_writes: BTreeMap<Rc<str>, usize>,
+}
+
 #[derive(Clone)]
-pub(super) struct Recorded {
+struct Recorded {
     /// Its position among the run's commands.
     command: usize,
     request: ClientRequest,
     /// Its position in the node's own log, until the outcome has been copied from there.
     source: Option<usize>,
+    /// The versions that were copied from its coordinators.
+    versions: Vec<Version>,
+}
+
+impl Requests {
+    /// Adds a request, or replaces it if it was held. Returns its index.
+    fn insert(&mut self, command: usize, request: ClientRequest, source: Option<usize>) -> usize {
+        let held = self.held.remove(&(request.node, command));
+        let index = held.unwrap_or(self.all.len());
+        if request.written.is_some() && (held.is_none() || request.served.is_some()) {
+            self.latest_write = Some(index);
+            self.latest_writes.insert(request.key.clone(), index);
+        }
+        let recorded = Recorded { command, request, source, versions: Vec::new() };
+        if held.is_some() {
+            self.all[index] = recorded;
+        } else {
+            self.all.push(recorded);
+            self.open.push(index);
+        }
+        index
+    }
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns all reads and writes that were commanded so far, in the order sent and with times on the run's clock.
     pub fn requests(&self) -> RequestLog {
-        let recorded = self.requests.iter().map(|recorded| (recorded.command, self.with_outcome(recorded)));
-        let held = self.held_commands().filter_map(|(node, command)| Some((command, self.unserved(node, command)?)));
-        let mut all: Vec<_> = recorded.chain(held).collect();
-        all.sort_by_key(|(command, request)| (*command, request.node));
-        all.into_iter().map(|(_, request)| request).collect()
+        let mut all = Vec::from_iter(&self.requests.all);
+        all.sort_by_key(|recorded| (recorded.command, recorded.request.node));
+        all.into_iter().map(|recorded| self.with_outcome(recorded)).collect()
+    }
+
+    pub(crate) fn request_count(&self) -> usize {
+        self.requests.all.len()
+    }
+
+    pub(crate) fn request(&self, index: usize) -> ClientRequest {
+        self.with_outcome(&self.requests.all[index])
+    }
+
+    /// Returns the versions that a write has created, or that a read has found. Some may be repeated.
+    pub(crate) fn request_versions(&self, index: usize) -> Vec<Version> {
+        let Recorded { request, versions, .. } = &self.requests.all[index];
+        let logged = (0..self.nodes.len()).flat_map(|node| self.logged_versions(NodeId::at(node), request));
+        versions.iter().copied().chain(logged).collect()
+    }
+
+    /// Returns the latest write to a key, or to any. One that waited at a paused node counts from when it was taken up.
+    pub(crate) fn latest_write(&self, key: Option<&str>) -> Option<usize> {
+        key.map_or(self.requests.latest_write, |key| self.requests.latest_writes.get(key).copied())
+    }
+
+    /// Returns the latest request without an outcome.
+    pub(crate) fn latest_waiting(&self) -> Option<usize> {
+        self.requests.open.iter().copied().rfind(|index| self.request(*index).is_waiting())
     }
 
     /// Runs a node's handler for a command, and records it if it is a client's request.
@@ -38,23 +97,45 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             return self.record_unserved(node, command);
         };
         let (began, served) = (self.commands[command].at, Some(self.now));
-        let request = ClientRequest { node, began, served, answer: None, failed: None, ..logged.clone() };
-        self.requests.push(Recorded { command, request, source: Some(position) });
+        let mut request = ClientRequest { node, began, served, answer: None, failed: None, ..logged.clone() };
+        if let (Some(clients), Order::Do(given)) = (self.protocol.reporter().clients(), order) {
+            (request.named, request.is_set) = (clients.named(given.words), clients.removal.is_some());
+        }
+        self.record_request(command, request, Some(position));
+    }
+
+    /// Records a request that waits for a paused node. Ignores other commands.
+    pub(super) fn record_held(&mut self, node: NodeId, command: usize) {
+        if let Some(request) = self.unserved(node, command) {
+            let index = self.record_request(command, request, None);
+            self.requests.held.insert((node, command), index);
+        }
     }
 
     /// Records the failure of a request that a node refused or lost. Ignores other commands.
     pub(super) fn record_unserved(&mut self, node: NodeId, command: usize) {
         if let Some(request) = self.unserved(node, command) {
-            let request = ClientRequest { failed: Some(self.now), ..request };
-            self.requests.push(Recorded { command, request, source: None });
+            self.record_request(command, ClientRequest { failed: Some(self.now), ..request }, None);
         }
     }
 
-    /// Copies the outcomes from a node's log. Call it before the node's clock changes speed, and before the node loses
-    /// its memory: the open requests of a node that is down have failed.
+    fn record_request(&mut self, command: usize, request: ClientRequest, source: Option<usize>) -> usize {
+        while self.requests.open.last().is_some_and(|index| !self.request(*index).is_waiting()) {
+            self.requests.open.pop();
+        }
+        self.requests.insert(command, request, source)
+    }
+
+    /// Copies the outcomes and versions from a node's log. Call it before the node's clock changes speed, and before
+    /// the node loses its memory: the open requests of a node that is down have failed.
     pub(super) fn copy_outcomes(&mut self, node: NodeId) {
-        for index in 0..self.requests.len() {
-            let recorded = &self.requests[index];
+        let mut all = std::mem::take(&mut self.requests.all);
+        for recorded in &mut all {
+            for version in self.logged_versions(node, &recorded.request) {
+                if !recorded.versions.contains(&version) {
+                    recorded.versions.push(version);
+                }
+            }
             if recorded.request.node != node || recorded.source.is_none() {
                 continue;
             }
@@ -63,9 +144,17 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 request.failed = Some(self.now);
             }
             if !request.is_waiting() {
-                self.requests[index] = Recorded { command: recorded.command, request, source: None };
+                (recorded.request, recorded.source) = (request, None);
             }
         }
+        self.requests.all = all;
+    }
+
+    fn logged_versions(&self, coordinator: NodeId, request: &ClientRequest) -> impl Iterator<Item = Version> {
+        // A node that has lost its disk may use an id again.
+        let served = request.served.unwrap_or(Instant::NEVER);
+        let logged = self.protocol.reporter().versions(self.node(coordinator), request.node, request.id);
+        logged.iter().copied().filter(move |version| version.at >= served)
     }
 
     fn own_log(&self, node: NodeId) -> &[ClientRequest] {

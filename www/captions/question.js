@@ -61,7 +61,9 @@ export function heldCommandCaption({ run, journal }) {
 function accessText({ store, sides, side_of: sideOf, kind }) {
   // A request that succeeds shows as much, and metadata has nothing to do with the key.
   if (kind === 'update' || (store?.client && store.client.verdict !== 'failed')) return '';
-  if (!store || !sides.some(({ can_read: reads }) => reads !== null)) return '';
+  if (sides.some((side) => side.may_hang)) return words.question.mayHang;
+  if (!store || sides.length === 0 || sides.some((side) => side.can_read === null || side.can_write === null))
+    return '';
   /** @type {(reads: boolean, writes: boolean) => QuestionSide['nodes'][]} */
   const able = (reads, writes) =>
     sides.filter((side) => side.can_read === reads && side.can_write === writes).map(({ nodes }) => nodes);
@@ -74,12 +76,14 @@ function accessText({ store, sides, side_of: sideOf, kind }) {
 }
 
 /**
- * Says why a read was stale or failed, if a partition explains it.
+ * Says why a read was stale or failed, if a removal or a partition explains it.
  * @param {ActionQuestion} question
  * @param {NonNullable<ReturnType<typeof readOf>>} read
  */
-function causeText({ sides, side_of: sideOf, yes }, { node, verdict }) {
+function causeText({ sides, side_of: sideOf, yes }, { node, verdict, removed, is_resurrected: isResurrected }) {
   const side = sides[sideOf[node - 1]];
+  if (removed.length > 0) return words.question.client[isResurrected ? 'resurrected' : 'removed'](removed);
+  if (verdict === 'waiting' && side?.may_hang) return words.question.mayHang;
   if (verdict === 'failed' && side?.can_read === false) return words.question.client.tooFewReplicas;
   return verdict === 'stale' && side?.yes === 0 && yes > 0 ? words.question.client.acrossPartition : '';
 }
@@ -104,6 +108,8 @@ function answerText(question, frame) {
   if (isUndisturbed(question)) return `${answer} ${say.injectAgain}`;
   if (kind === 'average' && answers.includes(ANSWER.DOWN)) return `${answer} ${say.includesDead}`;
   const versions = kind === 'replicas' ? Math.max(...(store?.copies.map((copy) => copy.versions) ?? [])) : 0;
+  if (question.is_removal && store?.is_resurrected)
+    return `${answer} ${say.client.resurrected([question.value ?? ''])}`;
   if (versions > 1) return `${answer} ${say.siblings(versions)}`;
   const isRecovery = ['restart', 'resume', 'heal'].includes(action) && ['update', 'replicas'].includes(kind);
   const isListedDead = (/** @type {number} */ count, /** @type {number} */ i) => count > 0 && isUp(frame, i);

@@ -82,11 +82,13 @@ export function currentReply({ run, view }) {
 }
 
 /**
- * Returns the read that has brought up a question, if one has.
+ * Returns the read that has brought up a question, or an earlier one that is all there was left to wait for.
  * @param {ActionQuestion} question
  */
-export const readOf = ({ kind, store, start }) =>
-  kind === 'replicas' && store?.client && !store.client.is_write && store.client.at >= start ? store.client : null;
+export function readOf({ kind, store, start, end, reason }) {
+  if (kind !== 'replicas' || !store?.client || store.client.is_write) return null;
+  return store.client.at >= start || end === start || reason === 'no-update' ? store.client : null;
+}
 
 /**
  * Returns when an update that is stuck reached its last node, or null if it has not moved since the action.

@@ -1,19 +1,18 @@
 //! A simulation with its protocol's type erased, so that the reports are compiled once and not for every protocol.
 
 use super::Truth;
-use crate::belief::{Census, Countdown};
+use crate::belief::Countdown;
+use crate::lab::cluster::Cluster;
 use crate::lab::{self, DetectionTime, Ending, Until};
 use crate::observe::Stall;
 use crate::observe::recorder::Recorder;
 use crate::observe::{Flight, Observer, Tally};
-use crate::protocol::{Alarm, Belief, Deed, Knowledge, MessageKind, NodeId, Protocol, Range, Update, View, Wire};
+use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
-use crate::report::{Clients, Intent, Leadership, Quorums, RequestLog, Service};
-use crate::settings::Settings;
+use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
+use crate::report::{Intent, Leadership};
 use crate::sim::Simulation;
 use crate::sim::command::{Selection, Timed};
-use crate::sim::network::Cuts;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use std::any::Any;
@@ -38,12 +37,9 @@ impl Sent {
 type SendVisitor<'a> = dyn FnMut(Sent, &dyn Fn() -> Card) + 'a;
 
 /// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that reports use.
-pub(super) trait World {
-    fn now(&self) -> Instant;
+pub(super) trait World: Cluster {
     fn interval(&self) -> Duration;
-    fn settings(&self) -> &Settings;
     fn topology(&self) -> &Topology;
-    fn tally(&self) -> &Tally;
     fn observer(&self) -> &dyn Any;
     fn monitor(&self) -> Option<&dyn Any>;
     fn detection_time(&self) -> Duration;
@@ -57,12 +53,9 @@ pub(super) trait World {
     fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool;
     fn ending(&self, until: Until) -> Option<Ending>;
     fn kinds(&self) -> Cow<'_, [MessageKind<'_>]>;
-    fn estimate(&self, node: NodeId) -> Option<Estimate>;
     fn short_name(&self, update: Update) -> Option<String>;
     fn facts(&self, node: NodeId) -> Vec<Fact>;
     fn truth(&self, node: NodeId) -> Truth;
-    fn knows(&self, node: NodeId, update: Update) -> bool;
-    fn belief(&self, observer: NodeId, subject: NodeId) -> Belief;
     fn countdowns(&self, observer: NodeId) -> Vec<Countdown>;
     fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)>;
     fn progress(&self, node: NodeId) -> Progress;
@@ -73,32 +66,17 @@ pub(super) trait World {
     fn detector(&self) -> Option<Detector>;
     fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading>;
     fn keys(&self, node: NodeId) -> Vec<String>;
-    fn copies(&self, node: NodeId, key: &str) -> Vec<Row>;
-    fn placement(&self, node: NodeId, key: &str) -> Option<Placement>;
     fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle>;
     fn tree_repairs(&self) -> &'static [&'static str];
     fn listings(&self) -> &'static [Listing];
-    fn cuts(&self) -> Option<&Cuts>;
     fn loses_everything(&self) -> bool;
-    fn census(&self) -> Option<Cow<'_, Census>>;
     fn deeds(&self) -> Cow<'_, [Deed<'_>]>;
     fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId>;
-    fn recipients(&self, update: Update) -> Option<Vec<NodeId>>;
-    fn telling_in_flight(&self) -> bool;
-    fn has_spread_ended(&self) -> bool;
-    fn has_shards(&self) -> bool;
-    fn ranges(&self, node: NodeId) -> Vec<(Range, bool)>;
-    fn service(&self, running: &[NodeId]) -> Option<Service>;
-    fn accepts_clients(&self, node: NodeId) -> bool;
     fn leadership(&self, node: NodeId) -> Option<Leadership>;
     fn noun(&self) -> &'static str;
     fn hub(&self) -> Option<NodeId>;
-    fn monitors(&self, observer: NodeId, subject: NodeId) -> bool;
     fn reconnects(&self, node: NodeId) -> bool;
     fn intent(&self, command: &str) -> Option<Intent>;
-    fn clients(&self) -> Option<Clients>;
-    fn quorums(&self) -> Option<Quorums>;
-    fn requests(&self) -> RequestLog;
     fn plan(&mut self, commands: &[Timed]);
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     fn happen(&mut self, until: Instant) -> bool;
@@ -141,24 +119,12 @@ impl dyn World + '_ {
 }
 
 impl<P: Protocol, O: Observer> World for Simulation<P, O> {
-    fn now(&self) -> Instant {
-        self.now()
-    }
-
     fn interval(&self) -> Duration {
         self.interval()
     }
 
-    fn settings(&self) -> &Settings {
-        self.settings()
-    }
-
     fn topology(&self) -> &Topology {
         self.topology()
-    }
-
-    fn tally(&self) -> &Tally {
-        self.tally()
     }
 
     fn observer(&self) -> &dyn Any {
@@ -213,10 +179,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().messages()
     }
 
-    fn estimate(&self, node: NodeId) -> Option<Estimate> {
-        self.protocol().reporter().estimate(self.node(node))
-    }
-
     fn short_name(&self, update: Update) -> Option<String> {
         self.short_name(update)
     }
@@ -231,14 +193,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
             (true, true) => Truth::Paused,
             (true, false) => Truth::Running,
         }
-    }
-
-    fn knows(&self, node: NodeId, update: Update) -> bool {
-        self.knowledge(node, update) != Knowledge::Susceptible
-    }
-
-    fn belief(&self, observer: NodeId, subject: NodeId) -> Belief {
-        self.belief(observer, subject)
     }
 
     fn countdowns(&self, observer: NodeId) -> Vec<Countdown> {
@@ -285,14 +239,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().reporter().keys(self.node(node))
     }
 
-    fn copies(&self, node: NodeId, key: &str) -> Vec<Row> {
-        self.protocol().reporter().copies(self.node(node), key)
-    }
-
-    fn placement(&self, node: NodeId, key: &str) -> Option<Placement> {
-        self.protocol().reporter().placement(node, self.node(node), self.commons(), key)
-    }
-
     fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle> {
         self.protocol().reporter().merkle(self.node(node), self.commons(), peer, key)
     }
@@ -305,16 +251,8 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().reporter().listings()
     }
 
-    fn cuts(&self) -> Option<&Cuts> {
-        self.cuts()
-    }
-
     fn loses_everything(&self) -> bool {
         self.loses_everything()
-    }
-
-    fn census(&self) -> Option<Cow<'_, Census>> {
-        self.census()
     }
 
     fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
@@ -323,34 +261,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId> {
         self.selected(selection, only_up)
-    }
-
-    fn recipients(&self, update: Update) -> Option<Vec<NodeId>> {
-        self.protocol().recipients(update)
-    }
-
-    fn telling_in_flight(&self) -> bool {
-        self.telling_in_flight()
-    }
-
-    fn has_spread_ended(&self) -> bool {
-        lab::has_spread_ended(self)
-    }
-
-    fn has_shards(&self) -> bool {
-        self.protocol().ring().is_some_and(|ring| ring.has_shards)
-    }
-
-    fn ranges(&self, node: NodeId) -> Vec<(Range, bool)> {
-        self.ranges(node)
-    }
-
-    fn service(&self, running: &[NodeId]) -> Option<Service> {
-        self.protocol().reporter().service(&Vec::from_iter(running.iter().map(|node| self.node(*node))))
-    }
-
-    fn accepts_clients(&self, node: NodeId) -> bool {
-        self.protocol().reporter().accepts_clients(self.node(node))
     }
 
     fn leadership(&self, node: NodeId) -> Option<Leadership> {
@@ -365,28 +275,12 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().reporter().noun()
     }
 
-    fn monitors(&self, observer: NodeId, subject: NodeId) -> bool {
-        self.protocol().reporter().monitors(observer, subject, self.topology())
-    }
-
     fn reconnects(&self, node: NodeId) -> bool {
         self.protocol().reporter().reconnects(self.node(node))
     }
 
     fn intent(&self, command: &str) -> Option<Intent> {
         self.protocol().reporter().intent(command)
-    }
-
-    fn clients(&self) -> Option<Clients> {
-        self.protocol().reporter().clients()
-    }
-
-    fn quorums(&self) -> Option<Quorums> {
-        self.protocol().reporter().quorums()
-    }
-
-    fn requests(&self) -> RequestLog {
-        self.requests()
     }
 
     fn plan(&mut self, commands: &[Timed]) {

@@ -3,6 +3,7 @@
 use super::schedule::tick;
 use super::{FaultKind, Promise, Search, Step, Violation};
 use crate::knob::Problem;
+use crate::lab::facts::{self, CLIENT_TIMEOUT};
 use crate::lab::what_if::{Model, Trial};
 use crate::protocol::{Belief, NodeId};
 use crate::sim::command::Timed;
@@ -10,8 +11,6 @@ use crate::time::{Duration, Instant};
 
 /// The work after which a run is given up, with an error.
 const MAX_EVENTS: u64 = 1_000_000;
-/// How long the last request may take.
-const CLIENT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long an update may take after the last command, in multiples of the time in which nodes notice a fault.
 const DELIVERY_TIME_SCALES: u64 = 30;
 
@@ -84,10 +83,12 @@ fn missed_update(run: &mut dyn Trial, tick: Duration, deadline: Instant) -> Resu
         if run.awaits_commands() && next < deadline {
             continue;
         }
-        let Some(update) = run.tally().latest().filter(|_| !run.tally().all_know()) else { return Ok(None) };
+        let Some(update) = run.tally().latest().filter(|update| facts::is_incomplete(run, *update)) else {
+            return Ok(None);
+        };
         let has_ended = run.has_spread_ended();
         if has_ended || next >= deadline {
-            return Ok(Some(Violation { is_timeout: !has_ended, ..violation(next, &run.uninformed(update)) }));
+            return Ok(Some(Violation { is_timeout: !has_ended, ..violation(next, &facts::uninformed(run, update)) }));
         }
     }
 }

@@ -1,20 +1,16 @@
 //! A scenario and its runs with the protocol's type erased, so that the meters are compiled only once.
 
 use super::schedules::Offered;
-use crate::belief::Census;
 use crate::knob::Problem;
 use crate::lab::DetectionTime;
-use crate::lab::ending::has_spread_ended;
+use crate::lab::cluster::Cluster;
 use crate::lab::trials::Watcher;
-use crate::observe::Tally;
-use crate::observe::shards::Shards;
-use crate::protocol::{Belief, Knowledge, NodeId, Protocol, Silence, Update};
-use crate::report::{Action, Clients, Estimate, Measure, RequestLog, Row, Service, TradeOff};
+use crate::protocol::{NodeId, Protocol, Silence};
+use crate::report::{Action, Clients, Measure, TradeOff};
 use crate::settings::Settings;
 use crate::sim::Simulation;
 use crate::sim::command::{self, Command, Own, Timed};
 use crate::time::{Duration, Instant};
-use std::borrow::Cow;
 
 /// A checked scenario, and what its protocol says about it.
 pub struct Model {
@@ -120,7 +116,7 @@ impl Model {
     /// Returns whether a command is a client's read or write.
     pub(super) fn is_request(&self, command: &Command) -> bool {
         let Command::Own(own) = command else { return false };
-        self.clients.is_some_and(|client| [client.write, client.read].contains(&own.deed.as_str()))
+        self.clients.is_some_and(|clients| clients.read == own.deed || clients.is_write(&own.deed))
     }
 
     /// Returns whether the nodes stop passing an update on, so that it may miss some of them for good.
@@ -172,7 +168,7 @@ impl Model {
     /// Returns the time of the last command that writes, or that brings a replica back.
     pub(super) fn last_write_or_repair(&self) -> Option<Instant> {
         let times = self.times_when(|command| match command {
-            Command::Own(own) => self.clients.is_some_and(|clients| clients.write == own.deed),
+            Command::Own(own) => self.clients.is_some_and(|clients| clients.is_write(&own.deed)),
             _ => matches!(command, Command::Heal | Command::Restart(..) | Command::Thaw(_)),
         });
         times.last().copied()
@@ -190,34 +186,11 @@ impl Model {
     }
 }
 
-/// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that meters use.
-pub(crate) trait Trial {
+/// A run that a measurement drives.
+pub(crate) trait Trial: Cluster {
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     fn happen(&mut self, until: Instant) -> bool;
-    fn now(&self) -> Instant;
-    fn settings(&self) -> &Settings;
-    fn tally(&self) -> &Tally;
     fn awaits_commands(&self) -> bool;
-    fn is_up(&self, node: NodeId) -> bool;
-    fn telling_in_flight(&self) -> bool;
-    fn has_spread_ended(&self) -> bool;
-    fn census(&self) -> Option<Cow<'_, Census>>;
-    fn estimate(&self, node: NodeId) -> Option<Estimate>;
-    fn belief(&self, observer: NodeId, subject: NodeId) -> Belief;
-    fn is_frozen(&self, node: NodeId) -> bool;
-    /// Returns whether the link between two nodes is open in both directions.
-    fn are_linked(&self, a: NodeId, b: NodeId) -> bool;
-    /// Returns the shards as if only these nodes, in ascending order, were running.
-    fn shards(&self, running: &[NodeId]) -> Option<Shards>;
-    fn serves_keys(&self, node: NodeId) -> bool;
-    fn accepts_clients(&self, node: NodeId) -> bool;
-    fn service(&self, running: &[NodeId]) -> Option<Service>;
-    /// Returns the nodes that should store a key, according to `observer`.
-    fn replicas(&self, observer: NodeId, key: &str) -> Vec<NodeId>;
-    fn copies(&self, node: NodeId, key: &str) -> Vec<Row>;
-    fn requests(&self) -> RequestLog;
-    /// Returns the live nodes that are meant to get an update, but lack it.
-    fn uninformed(&self, update: Update) -> Vec<NodeId>;
 }
 
 impl dyn Trial + '_ {
@@ -235,89 +208,7 @@ impl<P: Protocol> Trial for Simulation<P, Watcher> {
         self.happen(until)
     }
 
-    fn now(&self) -> Instant {
-        self.now()
-    }
-
-    fn settings(&self) -> &Settings {
-        self.settings()
-    }
-
-    fn tally(&self) -> &Tally {
-        self.tally()
-    }
-
     fn awaits_commands(&self) -> bool {
         self.awaits_commands()
-    }
-
-    fn is_up(&self, node: NodeId) -> bool {
-        self.is_up(node)
-    }
-
-    fn telling_in_flight(&self) -> bool {
-        self.telling_in_flight()
-    }
-
-    fn has_spread_ended(&self) -> bool {
-        has_spread_ended(self)
-    }
-
-    fn census(&self) -> Option<Cow<'_, Census>> {
-        self.census()
-    }
-
-    fn estimate(&self, node: NodeId) -> Option<Estimate> {
-        self.protocol().reporter().estimate(self.node(node))
-    }
-
-    fn belief(&self, observer: NodeId, subject: NodeId) -> Belief {
-        self.belief(observer, subject)
-    }
-
-    fn is_frozen(&self, node: NodeId) -> bool {
-        self.is_frozen(node)
-    }
-
-    fn are_linked(&self, a: NodeId, b: NodeId) -> bool {
-        self.cuts().is_none_or(|cuts| !cuts.closes(a, b) && !cuts.closes(b, a))
-    }
-
-    fn shards(&self, running: &[NodeId]) -> Option<Shards> {
-        self.protocol().ring().filter(|ring| ring.has_shards)?;
-        let nodes = (1..=self.settings().nodes).map(NodeId::new);
-        Some(Shards::of(&mut nodes.map(|node| (running.binary_search(&node).is_ok(), self.ranges(node)))))
-    }
-
-    fn serves_keys(&self, node: NodeId) -> bool {
-        self.ranges(node).iter().any(|(_, answers)| *answers)
-    }
-
-    fn accepts_clients(&self, node: NodeId) -> bool {
-        self.protocol().reporter().accepts_clients(self.node(node))
-    }
-
-    fn service(&self, running: &[NodeId]) -> Option<Service> {
-        self.protocol().reporter().service(&Vec::from_iter(running.iter().map(|node| self.node(*node))))
-    }
-
-    fn replicas(&self, observer: NodeId, key: &str) -> Vec<NodeId> {
-        let placement = self.protocol().reporter().placement(observer, self.node(observer), self.commons(), key);
-        placement.map(|placement| placement.owners().to_vec()).unwrap_or_default()
-    }
-
-    fn copies(&self, node: NodeId, key: &str) -> Vec<Row> {
-        self.protocol().reporter().copies(self.node(node), key)
-    }
-
-    fn requests(&self) -> RequestLog {
-        self.requests()
-    }
-
-    fn uninformed(&self, update: Update) -> Vec<NodeId> {
-        let all = || (1..=self.settings().nodes).map(NodeId::new).collect();
-        let mut nodes = self.protocol().recipients(update).unwrap_or_else(all);
-        nodes.retain(|node| self.is_up(*node) && self.knowledge(*node, update) == Knowledge::Susceptible);
-        nodes
     }
 }

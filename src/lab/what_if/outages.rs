@@ -4,7 +4,8 @@
 use super::Measured;
 use super::meters::{Meter, Next, Span};
 use super::model::{Model, Trial};
-use crate::protocol::{Belief, NodeId};
+use crate::lab::facts;
+use crate::protocol::NodeId;
 use crate::report::{Reason, Service};
 use crate::time::Duration;
 
@@ -17,7 +18,7 @@ fn largest_group(run: &dyn Trial) -> Vec<NodeId> {
     let mut largest = Vec::new();
     while rest.len() > largest.len() {
         let first = rest[0];
-        let group: Vec<_> = rest.extract_if(.., |node| *node == first || run.are_linked(first, *node)).collect();
+        let group: Vec<_> = rest.extract_if(.., |node| run.are_linked(first, *node)).collect();
         if group.len() > largest.len() {
             largest = group;
         }
@@ -32,14 +33,20 @@ pub fn silence_detection(span: Span) -> Meter {
         let group = largest_group(run);
         let is_outside = |node: &NodeId| run.is_up(*node) && group.binary_search(node).is_err();
         let victims = victims.get_or_insert_with(|| run.nodes().filter(is_outside).collect());
-        let is_unaware = |observer: &NodeId| {
-            victims.iter().any(|victim| matches!(run.belief(*observer, *victim), Belief::Alive | Belief::Suspect))
-        };
+        let is_unaware =
+            |observer: &NodeId| victims.iter().any(|victim| !facts::knows_is_gone(run, *observer, *victim));
+        let is_watched = |victim: &NodeId| group.iter().any(|observer| run.monitors(*observer, *victim));
+        // A side that is cut off is noticed at its edge, but each paused node must be noticed.
+        let is_noticeable =
+            || victims.iter().any(is_watched) && victims.iter().filter(|node| run.is_frozen(**node)).all(is_watched);
         Next::Done(match run.census() {
             None => Measured::none(Reason::Unsupported),
             _ if group.is_empty() => Measured::none(Reason::NoLiveNodes),
             _ if victims.is_empty() => Measured::none(Reason::NoCrash),
-            _ if !group.iter().any(is_unaware) => span.elapsed(run.now()),
+            _ if !group.iter().any(is_unaware) => match is_noticeable() {
+                true => span.elapsed(run.now()),
+                false => Measured::never(Reason::Unwatched),
+            },
             _ if !victims.iter().all(is_outside) => Measured::none(Reason::FaultEnded),
             _ => return span.poll(run.now(), Measured::NOT_WITHIN),
         })
@@ -51,7 +58,9 @@ pub fn outage(span: Span, model: &Model) -> Meter {
     let commands = model.times_when(|_| true);
     let (mut total, mut down_since) = (Duration::ZERO, None);
     Box::new(move |run, _| {
-        let Some(service) = service(run) else { return Next::Done(Measured::none(Reason::Unsupported)) };
+        let Some(service) = facts::service(run, &largest_group(run)) else {
+            return Next::Done(Measured::none(Reason::Unsupported));
+        };
         let now = run.now();
         if let Some(since) = std::mem::replace(&mut down_since, (service != Service::Up).then_some(now)) {
             total = total + now.since(since);
@@ -68,21 +77,9 @@ pub fn outage(span: Span, model: &Model) -> Meter {
     })
 }
 
-/// Combines the protocol's word with what the engine sees of shards and refusals.
-fn service(run: &dyn Trial) -> Option<Service> {
-    let group = largest_group(run);
-    let (service, shards) = (run.service(&group)?, run.shards(&group).unwrap_or_default());
-    let refuses = group.iter().any(|node| !run.accepts_clients(*node));
-    Some(match service {
-        _ if shards.lost > 0 => Service::Lost(Reason::NoReplica),
-        Service::Up if shards.orphaned > 0 || refuses => Service::Down,
-        service => service,
-    })
-}
-
 pub fn standby_nodes(run: &dyn Trial) -> Measured {
-    match run.shards(&[]) {
-        Some(_) => Measured::value(run.nodes().filter(|node| !run.serves_keys(*node)).count() as f64),
-        None => Measured::none(Reason::Unsupported),
+    match run.has_shards() {
+        true => Measured::value(run.nodes().filter(|node| !facts::is_master(run, *node)).count() as f64),
+        false => Measured::none(Reason::Unsupported),
     }
 }

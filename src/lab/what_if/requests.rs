@@ -3,14 +3,11 @@
 use super::Measured;
 use super::meters::{Meter, Next, Span};
 use super::model::{Model, Trial};
+use crate::lab::facts::{self, CLIENT_TIMEOUT};
 use crate::lab::summary::Summary;
 use crate::protocol::NodeId;
-use crate::report::{Action, Measure, Reason, RequestLog, RequestStatus, Row, Status};
+use crate::report::{Action, Holding, Measure, Reason, RequestLog, RequestStatus, Row, Status};
 use crate::sim::command::{Command, Rolling};
-use crate::time::Duration;
-
-/// A request that has not succeeded after this long has failed.
-const CLIENT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Returns the meter of a share of the requests, or of their latency.
 pub fn meter(measure: Measure, model: &Model) -> Meter {
@@ -61,36 +58,41 @@ fn evaluate(measure: Measure, log: &RequestLog, why_fresh: Option<Reason>) -> Me
     }
 }
 
-/// Measures, to within 1%, the time until the replicas of every acknowledged write agree.
+/// Measures, to within 1%, the time until the live replicas have every acknowledged write.
 pub fn out_of_date(span: Span) -> Meter {
     // The writes before this position have reached all replicas, or have failed.
     let mut settled = 0;
+    let mut why_none = Some(Reason::NoRequests);
     Box::new(move |run, _| {
-        let Some(observer) = run.nodes().find(|node| run.is_up(*node)) else {
+        if run.tally().up == 0 {
             return span.poll(run.now(), Measured::none(Reason::NoLiveNodes));
-        };
-        let log = run.requests().with_timeout(CLIENT_TIMEOUT, run.now());
-        let writes: Vec<_> = log.requests().iter().filter(|request| request.written.is_some()).collect();
-        while let Some(write) = writes.get(settled) {
-            if write.is_waiting() || write.answer.is_some() && !replicas_agree(run, observer, &write.key) {
-                return span.poll(run.now(), Measured::NOT_WITHIN);
+        }
+        while settled < run.request_count() {
+            let request = run.request(settled).with_timeout(CLIENT_TIMEOUT, run.now());
+            if request.written.is_some() {
+                if request.is_waiting() || request.answer.is_some() && !is_up_to_date(run, settled, &request.key) {
+                    return span.poll(run.now(), Measured::NOT_WITHIN);
+                }
+                why_none = why_none.and(request.failed).map(|_| Reason::NoAnswers);
             }
             settled += 1;
         }
-        let has_data = writes.iter().any(|write| write.answer.is_some());
-        Next::Done(match writes[..] {
-            [] => Measured::none(Reason::NoRequests),
-            _ if has_data => span.elapsed(run.now()),
-            _ => Measured::none(Reason::NoAnswers),
-        })
+        Next::Done(why_none.map_or(span.elapsed(run.now()), Measured::none))
     })
 }
 
-/// Returns whether the live replicas of a key hold it, in the same versions. Hints do not count.
-fn replicas_agree(run: &dyn Trial, observer: NodeId, key: &str) -> bool {
-    let replicas = run.replicas(observer, key).into_iter().filter(|node| run.is_up(*node));
+/// Returns whether each live replica has a write, or one that wins over it. Hints do not count.
+fn is_up_to_date(run: &dyn Trial, write: usize, key: &str) -> bool {
+    let replicas = Vec::from_iter(facts::replicas(run, key).into_iter().filter(|node| run.is_up(*node)));
+    let versions = run.request_versions(write);
+    let holdings: Option<Vec<_>> = replicas.iter().map(|node| run.holding(*node, key, None, &versions)).collect();
+    holdings.map_or_else(|| have_same_rows(run, &replicas, key), |holdings| !holdings.contains(&Holding::Lacks))
+}
+
+/// Compares the copies of a protocol that reports no versions.
+fn have_same_rows(run: &dyn Trial, replicas: &[NodeId], key: &str) -> bool {
     let held = |node| Vec::from_iter(run.copies(node, key).into_iter().filter(|row| row.status != Status::Hint));
-    let copies: Vec<_> = replicas.map(held).collect();
+    let copies: Vec<_> = replicas.iter().copied().map(held).collect();
     let is_same = |a: &[Row], b: &[Row]| a.len() == b.len() && a.iter().all(|row| b.contains(row));
     copies.iter().all(|copy| !copy.is_empty() && is_same(copy, &copies[0]))
 }
@@ -98,7 +100,7 @@ fn replicas_agree(run: &dyn Trial, observer: NodeId, key: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::time::Instant;
+    use crate::time::{Duration, Instant};
 
     #[test]
     fn a_late_answer_is_a_failure_and_has_no_latency() {

@@ -3,18 +3,19 @@
 use super::message::Message;
 use super::state::Digest;
 use super::streaming::SHAPE;
-use super::{Cassandra, Commons, Node, listing};
+use super::{Cassandra, Commons, Node, Phase, listing};
 use crate::kit::cards::{self, StoredRows};
 use crate::kit::phi::Rhythm;
 use crate::kit::ring::place;
 use crate::kit::shop::ITEMS;
+use crate::kit::versioned;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::Measure::{FailedRequests, Messages, OutOfDateTime};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Impact, Item, Merkle, Placement, Quorums, Reading,
-    Reason, Row, Schedule, TradeOff, Victims, common,
+    Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Holding, Impact, Item, Merkle, Placement, Quorums,
+    Reading, Reason, Row, Schedule, TradeOff, Version, Victims, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -117,8 +118,8 @@ impl Reporter<Self> for Cassandra {
     }
 
     fn placement(&self, _: NodeId, node: &Node, commons: &Commons, key: &str) -> Option<Placement> {
-        // A crashed node has no gossip state, only the peers saved on its disk.
-        let has_tokens = |other: &NodeId| match node.peers.get(other.index()) {
+        // A node that is down or still starting has no gossip state, only the peers saved on its disk.
+        let has_tokens = |other: &NodeId| match node.peers.get(other.index()).filter(|_| node.phase == Phase::Gossips) {
             Some(_) if node.digests[other.index()] == Digest::SAVED => true,
             Some(peer) => commons.pool.get(peer.values).status.has_tokens(),
             None => *other == node.me || node.saved.contains(other),
@@ -146,6 +147,10 @@ impl Reporter<Self> for Cassandra {
         TRADE_OFFS
     }
 
+    fn accepts_clients(&self, node: &Node) -> bool {
+        node.phase == Phase::Gossips
+    }
+
     fn quorums(&self) -> Option<Quorums> {
         Some(Quorums::new(self.config.needed(), self.config.needed(), false))
     }
@@ -159,5 +164,13 @@ impl Reporter<Self> for Cassandra {
 
     fn requests<'a>(&self, node: &'a Node) -> &'a [ClientRequest] {
         node.storage.requests.requests()
+    }
+
+    fn versions<'a>(&self, node: &'a Node, client: NodeId, id: u32) -> &'a [Version] {
+        node.storage.requests.versions(client, id)
+    }
+
+    fn holding(&self, node: &Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
+        Some(versioned::holding(&node.storage.data, &node.storage.hints, key, hint_for, write))
     }
 }

@@ -147,7 +147,8 @@ impl Cassandra {
             return ctx
                 .say(format!("Cannot achieve consistency level {level} (replicas alive: {up}, required: {needed})"));
         }
-        if writes {
+        if let Some(version) = entry.1.version(ctx.true_time) {
+            node.storage.requests.add_version(ctx.me, node.storage.asked, version);
             let down: Vec<_> = replicas.extract_if(.., |replica| !is_up(replica)).collect();
             down.into_iter().for_each(|replica| self.keep_hint(node, ctx, replica, &entry));
         } else {

@@ -58,6 +58,8 @@ pub enum Wish {
 pub struct Task {
     pub cart: Rc<str>,
     pub wish: Wish,
+    /// Whether a command sent it. Background requests are neither logged nor reported.
+    pub is_commanded: bool,
 }
 
 /// What came of a task.
@@ -104,7 +106,7 @@ impl Dynamo {
             }
             _ => Wish::Take(item.map_or(0, |item| 1 << item)),
         };
-        self.receive(node, ctx, Task { cart: cart.into(), wish }, true);
+        self.receive(node, ctx, Task { cart: cart.into(), wish, is_commanded: true });
     }
 
     /// Somebody comes to one of a thousand carts, to look, or to put something in.
@@ -114,7 +116,7 @@ impl Dynamo {
             item if item < ITEMS.len() as u32 => Wish::Put(1 << item),
             _ => Wish::Look,
         };
-        self.receive(node, ctx, Task { cart, wish }, false);
+        self.receive(node, ctx, Task { cart, wish, is_commanded: false });
     }
 }
 

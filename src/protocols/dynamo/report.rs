@@ -7,12 +7,13 @@ use crate::kit::cards::{self, StoredRows};
 use crate::kit::ring::place;
 use crate::kit::shop::ITEMS;
 use crate::kit::table::Keys;
+use crate::kit::versioned;
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::listing::Listing;
 use crate::report::{
-    Card, ClientRequest, Clients, Clocks, Count, Fact, Item, Merkle, Placement, Progress, Quorums, Row, Schedule,
-    Section, TradeOff, common, short_hash,
+    Card, ClientRequest, Clients, Clocks, Count, Fact, Holding, Item, Merkle, Placement, Progress, Quorums, Row,
+    Schedule, Section, TradeOff, Version, common, short_hash,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -112,11 +113,19 @@ impl Reporter<Self> for Dynamo {
 
     fn clients(&self) -> Option<Clients> {
         // Sloppy quorums need not overlap, however large they are.
-        Some(Clients::new("put", "get", "cart", false).with_values("item", &ITEMS))
+        Some(Clients::new("put", "get", "cart", false).with_values("item", &ITEMS).with_removal("take"))
     }
 
     fn requests<'a>(&self, node: &'a Node) -> &'a [ClientRequest] {
         node.requests.requests()
+    }
+
+    fn versions<'a>(&self, node: &'a Node, client: NodeId, id: u32) -> &'a [Version] {
+        node.requests.versions(client, id)
+    }
+
+    fn holding(&self, node: &Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
+        Some(versioned::holding(&node.carts, &node.hints, key, hint_for, write))
     }
 }
 

@@ -19,8 +19,6 @@ use std::rc::Rc;
 pub struct Errand {
     number: u32,
     task: Rc<Task>,
-    /// Whether somebody is at the keyboard, and told what comes of it.
-    speaks: bool,
 }
 
 /// A task that this node does, for a customer here or elsewhere.
@@ -76,14 +74,14 @@ impl Job {
 
 impl Dynamo {
     /// A customer comes.
-    pub(super) fn receive(&self, node: &mut Node, ctx: &mut Ctx<'_>, task: Task, speaks: bool) {
+    pub(super) fn receive(&self, node: &mut Node, ctx: &mut Ctx<'_>, task: Task) {
         node.asked = node.asked.wrapping_add(1);
         let number = node.asked;
-        if speaks {
+        if task.is_commanded {
             let written = (task.wish != Wish::Look).then(|| task.wish.change(0));
             node.requests.begin(number, &task.cart, written, ctx.steady);
         }
-        node.errands.push(Errand { number, task: Rc::new(task), speaks });
+        node.errands.push(Errand { number, task: Rc::new(task) });
         self.send_errand(node, ctx, number);
     }
 
@@ -193,6 +191,9 @@ impl Dynamo {
         let mut versions = node.versions(&cart);
         versions.merge(&job.read);
         versions.write(node.writer(ctx.me), &job.read.context(), job.task.wish.change(job.held()));
+        if job.task.is_commanded {
+            node.requests.add_version(job.client, job.errand, versions.version(node.writer(ctx.me), ctx.true_time));
+        }
         node.asked = node.asked.wrapping_add(1);
         job.number = node.asked;
         job.quorum = Quorum::new(self.config.writes);
@@ -210,6 +211,11 @@ impl Dynamo {
             answers: job.quorum.answers() as u32,
             is_done: job.quorum.is_met(),
         };
+        if job.task.is_commanded && job.written.is_none() && answer.holds != 0 {
+            for (writer, _) in job.read.superseded() {
+                node.requests.add_version(job.client, job.errand, job.read.version(writer, ctx.true_time));
+            }
+        }
         job.mark(ctx, "quorum", answer.is_done);
         ctx.mark("fail").holds(!answer.is_done);
         if job.client == ctx.me {
@@ -322,7 +328,7 @@ impl Node {
     fn dismiss(&mut self, ctx: &mut Ctx<'_>, number: u32, answer: &Answer) {
         if let Some(place) = self.errands.iter().position(|errand| errand.number == number) {
             let errand = self.errands.swap_remove(place);
-            if errand.speaks {
+            if errand.task.is_commanded {
                 if answer.is_done {
                     self.requests.succeed(number, answer.held, ctx.steady);
                 } else {

@@ -9,13 +9,14 @@ use crate::kit::cards::{self, StoredRows};
 use crate::kit::ring::place;
 use crate::kit::shop::ITEMS;
 use crate::kit::table::Keys;
+use crate::kit::versioned;
 use crate::kit::views::Views;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
 use crate::report::{Cap, Impact, Measure, Trend, Victims};
 use crate::report::{
-    Card, ClientRequest, Clients, Fact, Intent, Item, Merkle, Placement, Quorums, Row, Schedule, Section, TradeOff,
-    common, short_hash,
+    Card, ClientRequest, Clients, Fact, Holding, Intent, Item, Merkle, Placement, Quorums, Row, Schedule, Section,
+    TradeOff, Version, common, short_hash,
 };
 use crate::time::Duration;
 
@@ -144,6 +145,14 @@ impl Reporter<Self> for Riak {
 
     fn requests<'a>(&self, node: &'a Node) -> &'a [ClientRequest] {
         node.requests.requests()
+    }
+
+    fn versions<'a>(&self, node: &'a Node, client: NodeId, id: u32) -> &'a [Version] {
+        node.requests.versions(client, id)
+    }
+
+    fn holding(&self, node: &Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
+        Some(versioned::holding(&node.data, &node.hints, key, hint_for, write))
     }
 }
 

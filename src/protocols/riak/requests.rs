@@ -119,6 +119,7 @@ impl Riak {
             entry.1 = if keeps { node.versions(&task.key) } else { Siblings::default() };
             let actor = node.actor(ctx.me, &entry.1, task);
             entry.1.write(actor, &task.context, value);
+            node.requests.add_version(client, errand, entry.1.version(actor, ctx.true_time));
         }
         let entry = Rc::new(entry);
         for keeper in keepers {

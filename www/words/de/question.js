@@ -164,10 +164,14 @@ export const question = {
           ? `Wann hat jede Replik ${stored(q)} gelöscht?`
           : `Wann hat jede Replik ${q.action === 'write' ? 'den Wert' : stored(q)}?`,
       counts(q, yes) {
+        if (q.store?.is_resurrected) return [`Repliken ${has(yes)} die Löschung`, `${has(yes)} die Löschung`];
         if (isRemoval(q)) return [`Repliken ${has(yes)} ${stored(q)} gelöscht`, `${has(yes)} es gelöscht`];
         return [`Repliken ${has(yes)} ${stored(q)}`, `${has(yes)} ${stored(q)}`];
       },
-      answer: (q) => `${all(q, 'hat', 'haben')} ${stored(q)}${isRemoval(q) ? ' gelöscht' : ''}.`,
+      answer: (q) =>
+        q.store?.is_resurrected
+          ? `${all(q, 'hat', 'haben')} die Löschung.`
+          : `${all(q, 'hat', 'haben')} ${stored(q)}${isRemoval(q) ? ' gelöscht' : ''}.`,
       faces: [],
     },
   },
@@ -245,6 +249,7 @@ export const question = {
   },
   injectAgain: 'Gib jetzt etwas Neues ein.',
   lostAtPartition: 'Anteile für die andere Seite gehen verloren: Die Schätzungen bleiben falsch.',
+  mayHang: 'Anfragen können hängen, bis die Partition bemerkt ist.',
   noCopy: (ranges) => `Ein Lesezugriff an ${sideName(ranges)} findet den Wert nicht.`,
   noReplica: 'keine',
   includesDead: 'Die Zahlen toter Knoten zählen weiter mit.',
@@ -289,6 +294,8 @@ export const question = {
       failed: ({ node }) => `Der Lesezugriff an Knoten ${node} ist gescheitert.`,
     },
     acknowledged: 'Das Schreiben gelang.',
+    removed: (items) => `Bereits gelöscht: ${values(items)}.`,
+    resurrected: (items) => `Das Zusammenführen der Siblings brachte ${values(items)} zurück.`,
     acrossPartition: 'Der Wert liegt nur auf der anderen Seite.',
     tooFewReplicas: 'Seine Seite hat zu wenige Repliken.',
     failed: (isWrite) => `Dem Client wurde der ${request(isWrite)} als gescheitert gemeldet.`,

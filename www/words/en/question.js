@@ -161,10 +161,14 @@ const kinds = {
         : `When does every replica have ${q.action === 'write' ? 'it' : (q.value ?? 'the value')}?`,
     counts(q, yes) {
       const have = by(yes, 'has', 'have');
+      if (q.store?.is_resurrected) return ['replicas have the removal', `${have} the removal`];
       if (isRemoval(q)) return [`replicas dropped ${q.value ?? 'it'}`, 'dropped it'];
       return [`replicas have ${q.value ?? 'it'}`, `${have} ${q.value ?? 'it'}`];
     },
-    answer: (q) => `${all(q, 'has', 'have')} ${isRemoval(q) ? 'dropped ' : ''}${q.value ?? 'the value'}.`,
+    answer: (q) =>
+      q.store?.is_resurrected
+        ? `${all(q, 'has', 'have')} the removal.`
+        : `${all(q, 'has', 'have')} ${isRemoval(q) ? 'dropped ' : ''}${q.value ?? 'the value'}.`,
     faces: [],
   },
 };
@@ -257,6 +261,7 @@ export const question = {
   },
   injectAgain: 'Now inject again.',
   lostAtPartition: 'Shares that cross the partition are lost, so the estimates stay wrong.',
+  mayHang: 'Requests may hang until the partition is noticed.',
   noCopy: (/** @type {number[][]} */ ranges) => `A read at ${sideName(ranges)} will not find the value.`,
   noReplica: 'none',
   includesDead: 'The numbers of dead nodes still count.',
@@ -302,10 +307,12 @@ export const question = {
       waiting: ({ node }) => `You read at node ${node}. What will the client get?`,
       fresh: (client) => `Fresh read at node ${client.node}: the client got ${values(client.values)}.`,
       stale: ({ node, values: got, missing }) =>
-        `Stale read at node ${node}: the client got ${values(got)}${missing.length > 0 ? `, and missed the latest write, ${values(missing)}` : ''}.`,
+        `Stale read at node ${node}: the client got ${values(got)}${missing.length > 0 ? `, and missed ${values(missing)}` : ''}.`,
       failed: ({ node }) => `The read at node ${node} failed.`,
     },
     acknowledged: 'The write succeeded.',
+    removed: (/** @type {string[]} */ items) => `${upper(values(items))} had been removed.`,
+    resurrected: (/** @type {string[]} */ items) => `Merging siblings brought ${values(items)} back.`,
     acrossPartition: 'Only replicas across the partition have it.',
     tooFewReplicas: 'Its side has too few replicas.',
     failed: (/** @type {boolean} */ isWrite) => `The client was told that its ${isWrite ? 'write' : 'read'} failed.`,

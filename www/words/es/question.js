@@ -175,10 +175,14 @@ export const question = {
           : `¿Cuándo ${q.action === 'write' ? 'llega a' : `tendrán ${stored(q)}`} todas las réplicas?`,
       counts(q, yes) {
         const removed = by(yes, 'borró', 'borraron');
+        if (q.store?.is_resurrected) return [`réplicas ${has(yes)} el borrado`, `${has(yes)} el borrado`];
         if (isRemoval(q)) return [`réplicas ${removed} ${stored(q)}`, `lo ${removed}`];
         return [`réplicas ${has(yes)} ${stored(q)}`, `${has(yes)} ${stored(q)}`];
       },
-      answer: (q) => `${isRemoval(q) ? all(q, 'ha borrado', 'han borrado') : all(q, 'tiene', 'tienen')} ${stored(q)}.`,
+      answer: (q) =>
+        q.store?.is_resurrected
+          ? `${all(q, 'tiene', 'tienen')} el borrado.`
+          : `${isRemoval(q) ? all(q, 'ha borrado', 'han borrado') : all(q, 'tiene', 'tienen')} ${stored(q)}.`,
       faces: [],
     },
   },
@@ -256,6 +260,7 @@ export const question = {
   },
   injectAgain: 'Ahora cuenta algo nuevo.',
   lostAtPartition: 'Lo que cruza la partición se pierde: las estimaciones seguirán mal.',
+  mayHang: 'Las solicitudes pueden quedar en espera hasta que se note la partición.',
   noCopy: (ranges) => `Una lectura en ${sideName(ranges)} no encontrará el valor.`,
   noReplica: 'ninguna',
   includesDead: 'Los números de los nodos caídos siguen contando.',
@@ -300,6 +305,8 @@ export const question = {
       failed: ({ node }) => `La lectura en el nodo ${node} falló.`,
     },
     acknowledged: 'La escritura se confirmó.',
+    removed: (items) => `Ya se había borrado ${values(items)}.`,
+    resurrected: (items) => `Fusionar las versiones hermanas hizo reaparecer ${values(items)}.`,
     acrossPartition: 'El valor solo está en el otro lado.',
     tooFewReplicas: 'Su lado tiene muy pocas réplicas.',
     failed: (isWrite) => `Al cliente se le dijo que su ${request(isWrite)} falló.`,

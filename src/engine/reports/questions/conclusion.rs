@@ -3,10 +3,11 @@
 use super::sides::Sides;
 use super::timeline::Timeline;
 use super::topic::{Outlook, Poll, Topic};
-use super::{ActionQuestion, ClientVerdict, QuestionAction, QuestionKind, QuestionState, Waiting, spread};
+use super::{ActionQuestion, ClientVerdict, QuestionAction, QuestionKind, QuestionState, Waiting};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{instant, micros};
 use crate::knob::Problem;
+use crate::lab::facts;
 use crate::lab::metrics::Scale;
 use crate::lab::{self, Outcome, Plan, Until};
 use crate::observe::{Bare, Observer, Tally};
@@ -97,7 +98,7 @@ fn next_look(world: &dyn World, question: &ActionQuestion) -> Option<Instant> {
 fn is_hopeless(world: &dyn World, until: Option<Until>) -> bool {
     let mut topics = Vec::new();
     if matches!(until, None | Some(Until::All)) {
-        let updates = world.tally().order().iter().filter(|update| spread::is_incomplete(world, **update));
+        let updates = world.tally().order().iter().filter(|update| facts::is_incomplete(world, **update));
         topics.extend(updates.map(|update| Topic::Updates(vec![*update])));
     }
     if matches!(until, None | Some(Until::Detected)) && world.census().is_some() {

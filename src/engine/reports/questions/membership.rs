@@ -1,11 +1,12 @@
 //! Who knows that nodes are dead, gone, back or cut off? The answers are the nodes' beliefs.
 
 use super::sides::Sides;
-use super::survey::{Audience, Expected, Survey, is_member};
+use super::survey::{Audience, Expected, Survey};
 use super::topic::{Outlook, Poll, Topic};
 use super::{NodeAnswer, Waiting, failover};
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
+use crate::lab::facts::is_member;
 use crate::protocol::{Belief, NodeId};
 use crate::report::{Intent, Reason};
 use crate::sim::command::Command;

@@ -3,6 +3,7 @@
 //! [`raise`] chooses a command's [`Topic`](topic::Topic), which polls every node. From then on, the [`timeline`] is told
 //! of each handler, a [`tracker`] asks only that handler's node, and any change goes into the [`record`].
 
+mod access;
 #[cfg(feature = "cli")]
 mod conclusion;
 mod failover;

@@ -1,14 +1,15 @@
 //! Chooses the question that a command raises, from what it did and what the protocol implements.
 
 use super::QuestionAction as Action;
+use super::Waiting;
 use super::sides::Sides;
 use super::store::Write;
 use super::topic::{Outlook, Topic};
-use super::{Waiting, spread};
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
+use crate::lab::facts;
 use crate::protocol::{Needs, NodeId};
-use crate::report::{ClientRequest, Intent};
+use crate::report::Intent;
 use crate::sim::blocked_udp::BLOCK_UDP;
 use crate::sim::command::{Command, Own, Selection};
 use crate::time::Instant;
@@ -55,13 +56,12 @@ impl Before {
             Topic::Held { writer, position: None } => Some(writer),
             _ => None,
         };
-        let log = world.requests();
         let starts_nodes = matches!(command, Command::Restart(..) | Command::Thaw(_));
         Self {
             truths: world.nodes().map(|node| world.truth(node)).collect(),
             updates: world.tally().order().len(),
-            requests: log.requests().len(),
-            waiting: log.requests().iter().rposition(ClientRequest::is_waiting),
+            requests: world.request_count(),
+            waiting: world.latest_waiting(),
             held_writers: shown.iter().filter_map(held_writer).collect(),
             was_disturbed: starts_nodes && failover(world).is_some_and(|topic| !is_answered(world, &topic)),
         }
@@ -83,10 +83,9 @@ pub(super) fn opening(world: &dyn World) -> Option<Raised> {
 /// Returns the effect of the command that has just acted. A node that refuses a command replies to it at once.
 pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Effect {
     let command = &world.commands()[world.acted() - 1].command;
-    let log = world.requests();
-    if let (Command::Own(own), Some(request)) = (command, log.requests()[before.requests..].last()) {
-        let index = log.requests().len() - 1;
-        let write = Write::of_request(&log, index);
+    if let (Command::Own(own), Some(index)) = (command, (before.requests..world.request_count()).next_back()) {
+        let request = world.request(index);
+        let write = Write::of_request(world, index);
         let question = |action, write| raised(world, action, vec![request.node], Topic::Write(write));
         return match request.written {
             None => Effect::Read(question(Action::Read, write), index),
@@ -96,10 +95,10 @@ pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
             Some(_) => Effect::Raise(question(Action::Remove, write), Some(index)),
         };
     }
-    let waiting = before.waiting.filter(|index| world.truth(log.requests()[*index].node) != Truth::Paused);
+    let waiting = before.waiting.filter(|index| world.truth(world.request(*index).node) != Truth::Paused);
     let question = action(world, before, command, has_reply).and_then(|(action, subjects)| {
         let topic = match waiting.filter(|_| matches!(action, Action::Heal | Action::Resume)) {
-            Some(index) => Topic::Write(Write::of_request(&log, index)),
+            Some(index) => Topic::Write(Write::of_request(world, index)),
             None => topic(world, before, command, action, &subjects)?,
         };
         let earliest_end = match command {
@@ -230,7 +229,7 @@ fn is_answered(world: &dyn World, topic: &Topic) -> bool {
 
 /// Returns the latest write or update if it can still reach one of `nodes` that lacks it. No nodes means any.
 fn missed(world: &dyn World, action: Action, nodes: &[NodeId]) -> Option<Topic> {
-    let update = world.tally().latest().filter(|update| spread::is_incomplete(world, *update));
+    let update = world.tally().latest().filter(|update| facts::is_incomplete(world, *update));
     // A node that had the update before it crashed has not missed it, even if it has forgotten it.
     let written = update.and_then(|update| world.tally().of(update)).map(|entry| entry.born);
     let crash = world.tally().detection.crashes().iter().rfind(|crash| nodes.binary_search(&crash.node).is_ok());

@@ -84,7 +84,7 @@ pub struct ActionQuestion {
     pub sides: Vec<QuestionSide>,
     /// The name of the update, the item that was written or removed, or the number that a node was given.
     pub value: Option<String>,
-    /// Whether `value` is an item that was removed, so that a replica says yes if it lacks it.
+    /// Whether `value` is an item that was removed, so that a replica says yes if it has the removal.
     pub is_removal: bool,
     /// The true average.
     pub average: Option<f64>,
@@ -269,10 +269,12 @@ pub struct QuestionSide {
     pub total: u32,
     /// Why it cannot serve, or elect a leader.
     pub reason: Option<Reason>,
-    /// In a store, whether it has enough running nodes to read the current key.
+    /// In a store, whether a read of the current key succeeds at its running nodes. Unset if that depends on the node.
     pub can_read: Option<bool>,
     /// The same for a write.
     pub can_write: Option<bool>,
+    /// Whether requests may hang, and then fail, until its nodes have noticed whom they cannot reach.
+    pub may_hang: bool,
 }
 
 /// An event on the way to an answer.
@@ -321,6 +323,8 @@ pub struct StoreView {
     pub copies: Vec<StoreCopy>,
     /// The request that brought the question up, or that was still waiting then.
     pub client: Option<StoreClient>,
+    /// Whether the key's latest write is a removal, whose item came back when siblings were merged.
+    pub is_resurrected: bool,
 }
 
 /// What one node holds under a key.
@@ -365,8 +369,12 @@ pub struct StoreClient {
     pub answered_at: Option<f64>,
     /// The items that a read returned, or that a write adds.
     pub values: Vec<String>,
-    /// The items of the write that a stale read missed.
+    /// The items that a stale read lacks.
     pub missing: Vec<String>,
+    /// The items that a stale read holds, although they were removed.
+    pub removed: Vec<String>,
+    /// Whether the read found their removal, but they came back when siblings were merged.
+    pub is_resurrected: bool,
 }
 
 /// How a client's request went.

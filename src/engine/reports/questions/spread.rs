@@ -5,6 +5,7 @@ use super::topic::{Outlook, Poll, Topic};
 use super::{NodeAnswer, Waiting, failover, membership, obstacles};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Estimates, Truth};
+use crate::lab::facts::{is_incomplete, recipients, why_spread_ended};
 use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{Estimate, Reason};
 
@@ -80,16 +81,6 @@ pub(super) fn is_purged(world: &dyn World, update: Update) -> bool {
     world.tally().of(update).is_none_or(|entry| entry.forgotten)
 }
 
-/// Returns who is meant to get an update. As in the tally, that is everyone once none of its own recipients is up.
-fn recipients(world: &dyn World, update: Update) -> Option<Vec<NodeId>> {
-    world.recipients(update).filter(|list| list.iter().any(|node| world.truth(*node) != Truth::Crashed))
-}
-
-/// Judges an update as the lab does, so that both give the same time.
-pub(super) fn is_incomplete(world: &dyn World, update: Update) -> bool {
-    world.tally().of(update).is_some_and(|entry| !entry.forgotten && world.tally().lacking(entry) > 0)
-}
-
 fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Outlook {
     let mut has_holder = vec![false; sides.count()];
     for node in world.nodes() {
@@ -97,11 +88,8 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
         *found = *found || world.knows(node, update) && world.is_running(node);
     }
     let is_held = world.tally().of(update).is_some_and(|entry| entry.knowing > 0);
-    if !is_held && !world.telling_in_flight() {
-        return Outlook::Never(Reason::UpdateLost);
-    }
-    if world.has_spread_ended() {
-        return Outlook::Never(Reason::SpreadStopped);
+    if let Some(reason) = why_spread_ended(world, update) {
+        return Outlook::Never(reason);
     }
     if let Some(hub) = world.hub() {
         let may_have_sent = world.knows(hub, update) && world.is_arriving(&|from, _| from == hub);

@@ -1,14 +1,14 @@
-//! Which replicas have a write, what did the client get, and which side of a partition can serve the key?
+//! Which replicas have a write, and what did the client get?
 
 use super::sides::Sides;
 use super::topic::{Outlook, Poll};
-use super::{ClientVerdict, NodeAnswer, QuestionSide, StoreClient, StoreCopy, StoreHint, StoreView, Waiting};
+use super::{ClientVerdict, NodeAnswer, StoreClient, StoreCopy, StoreHint, StoreView, Waiting};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
 use crate::kit::shop::{ITEMS, LUNCH};
+use crate::lab::facts::{replica_lists, replicas};
 use crate::protocol::NodeId;
-use crate::report::{ClientRequest, Reason, RequestLog, RequestStatus, Status};
-use crate::sim::command::Command;
+use crate::report::{ClientRequest, Holding, Reason, RequestStatus, Status, Version};
 
 /// A write to a key.
 #[derive(Clone, PartialEq)]
@@ -20,56 +20,102 @@ pub(super) struct Write {
 
 impl Write {
     /// Returns the request at `index` if it is a write, and otherwise the latest write to its key.
-    pub fn of_request(log: &RequestLog, index: usize) -> Self {
-        let key = &*log.requests()[index].key;
-        let request = log.requests()[index].written.map(|_| index).or_else(|| latest_write(log, Some(key)));
-        Self { key: key.into(), request }
+    pub fn of_request(world: &dyn World, index: usize) -> Self {
+        let ClientRequest { key, written, .. } = world.request(index);
+        Self { request: written.map(|_| index).or_else(|| world.latest_write(Some(&key))), key: key.to_string() }
     }
 
     /// Returns the latest write to any key.
     pub fn last(world: &dyn World) -> Option<Self> {
-        let log = world.requests();
-        Some(Self::of_request(&log, latest_write(&log, None)?))
+        Some(Self::of_request(world, world.latest_write(None)?))
     }
 }
 
-/// Returns the write that a node took up last. One that waited at a paused node may have been sent before others.
-fn latest_write(log: &RequestLog, key: Option<&str>) -> Option<usize> {
-    let writes = log.requests().iter().enumerate();
-    let writes = writes.filter(|(_, request)| request.written.is_some() && key.is_none_or(|key| *request.key == *key));
-    writes.max_by_key(|(_, request)| request.served.unwrap_or(request.began)).map(|(index, _)| index)
-}
-
-/// What a write does to one item.
+/// A write's request as it stands, and the versions that identify it.
 #[derive(Clone)]
 struct Change {
-    item: String,
-    is_removal: bool,
+    request: ClientRequest,
+    versions: Vec<Version>,
 }
 
 impl Change {
-    /// Returns `None` while the item is not known.
-    fn of(world: &dyn World, request: &ClientRequest) -> Option<Self> {
-        request.served?;
-        if let Some(item) = items(request.written?).pop() {
-            return Some(Self { item, is_removal: false });
-        }
-        // Without a name, a removal takes the first item that it reads.
-        let item = named_item(world, request).or_else(|| items(request.answer?.1).into_iter().next())?;
-        Some(Self { item, is_removal: true })
+    fn of(world: &dyn World, index: usize) -> Self {
+        Self { request: world.request(index), versions: world.request_versions(index) }
     }
 
-    fn is_in(&self, values: &[String]) -> bool {
-        values.contains(&self.item) != self.is_removal
+    /// Returns the item that it adds or removes, once that is known.
+    fn item(&self) -> Option<String> {
+        items(self.request.changed()?).pop()
+    }
+
+    /// Returns whether it is in a node's own copy, or in its hint for another node.
+    fn is_at(&self, world: &dyn World, node: NodeId, hint_for: Option<NodeId>) -> bool {
+        if let Some(holding) = world.holding(node, &self.request.key, hint_for, &self.versions) {
+            return holding == Holding::Has;
+        }
+        // A protocol that reports no versions can be judged only by its items.
+        let StoreCopy { values, hints, .. } = copy(world, node, &self.request.key);
+        let values = hints.into_iter().find(|hint| Some(hint.owner) == hint_for).map_or(values, |hint| hint.values);
+        self.request.served.and(self.item()).is_some_and(|item| values.contains(&item) != self.request.is_removal)
+    }
+
+    /// Returns each node that has it, with the replica for which that is a hint.
+    fn holders(&self, world: &dyn World) -> Vec<(NodeId, Option<NodeId>)> {
+        let places = world.nodes().flat_map(|node| {
+            let hints = world.copies(node, &self.request.key).into_iter().filter(|row| row.status == Status::Hint);
+            hints.map(move |row| (node, Some(row.node))).chain([(node, None)])
+        });
+        places.filter(|(node, hint_for)| self.is_at(world, *node, *hint_for)).collect()
+    }
+
+    /// Returns whether it is a removal that a node has, and a concurrent version has kept the item there.
+    fn is_undone_at(&self, world: &dyn World, copy: &StoreCopy) -> bool {
+        self.request.is_removal
+            && self.item().is_some_and(|item| copy.values.contains(&item))
+            && self.is_at(world, copy.node, None)
     }
 }
 
-fn named_item(world: &dyn World, request: &ClientRequest) -> Option<String> {
-    let mut commands = world.commands()[..world.acted()].iter().rev().filter(|timed| timed.at == request.began);
-    commands.find_map(|timed| match &timed.command {
-        Command::Own(own) => own.words.chunks_exact(2).find(|pair| pair[0] == "item").map(|pair| pair[1].clone()),
-        _ => None,
-    })
+/// What a poll of a write depends on, so that one node's handler can be checked without asking the others.
+#[derive(Clone)]
+pub(super) struct Watch {
+    write: Write,
+    change: Option<Change>,
+    /// The key's replicas according to each of the nodes that decide who is asked.
+    rings: Vec<(NodeId, Vec<NodeId>)>,
+}
+
+impl Watch {
+    pub fn new(world: &dyn World, write: &Write) -> Self {
+        let change = write.request.map(|index| Change::of(world, index));
+        Self { write: write.clone(), change, rings: replica_lists(world, &write.key) }
+    }
+
+    /// Returns whether a node's handler has changed the poll. `old` is its answer before that.
+    pub fn has_changed(&self, world: &dyn World, node: NodeId, old: NodeAnswer) -> bool {
+        let Some((change, index)) = self.change.as_ref().zip(self.write.request) else { return false };
+        let has_new_answer = match old {
+            NodeAnswer::Yes => !change.is_at(world, node, None),
+            NodeAnswer::No => has_write(world, &self.write, node),
+            _ => false,
+        };
+        let has_new_ring = |(observer, replicas): &(NodeId, Vec<NodeId>)| {
+            *observer == node && world.placement(node, &self.write.key).is_some_and(|now| now.owners() != replicas)
+        };
+        let awaits_item = node == change.request.node && change.request.changed().is_none();
+        has_new_answer || self.rings.iter().any(has_new_ring) || awaits_item && world.request(index).changed().is_some()
+    }
+}
+
+/// Returns whether a node's own copy of the key has the write.
+pub(super) fn has_write(world: &dyn World, write: &Write, node: NodeId) -> bool {
+    write.request.is_some_and(|index| Change::of(world, index).is_at(world, node, None))
+}
+
+/// Returns whether the write has failed, and no node has it.
+pub(super) fn is_refused(world: &dyn World, write: &Write) -> bool {
+    let failed = write.request.filter(|index| world.request(*index).failed.is_some());
+    failed.is_some_and(|index| Change::of(world, index).holders(world).is_empty())
 }
 
 fn items(set: u32) -> Vec<String> {
@@ -79,20 +125,8 @@ fn items(set: u32) -> Vec<String> {
 /// Returns the key of the latest request, or the default key, if the protocol is a store.
 pub(super) fn current_key(world: &dyn World) -> Option<String> {
     world.clients()?;
-    Some(world.requests().requests().last().map_or(LUNCH, |request| &request.key).into())
-}
-
-/// Returns the first list of replicas on which two running nodes agree. A node that has just started has its own.
-fn replicas(world: &dyn World, key: &str) -> Vec<NodeId> {
-    let owners = |node| world.placement(node, key).map(|placement| placement.owners().to_vec()).unwrap_or_default();
-    let mut seen = Vec::new();
-    for list in world.nodes().filter(|node| world.is_running(*node)).map(owners) {
-        if seen.contains(&list) {
-            return list;
-        }
-        seen.push(list);
-    }
-    seen.into_iter().max_by_key(Vec::len).unwrap_or_else(|| owners(NodeId::new(1)))
+    let latest = world.request_count().checked_sub(1);
+    Some(latest.map_or(LUNCH.into(), |index| world.request(index).key.to_string()))
 }
 
 fn copy(world: &dyn World, node: NodeId, key: &str) -> StoreCopy {
@@ -120,12 +154,24 @@ fn copy(world: &dyn World, node: NodeId, key: &str) -> StoreCopy {
 pub(super) fn view(world: &dyn World, key: &str, request: Option<usize>) -> StoreView {
     let replicas = replicas(world, key);
     let matters = |copy: &StoreCopy| replicas.contains(&copy.node) || !copy.values.is_empty() || !copy.hints.is_empty();
-    let copies = world.nodes().map(|node| copy(world, node, key)).filter(matters).collect();
-    StoreView { key: key.into(), copies, client: request.map(|index| client(&world.requests(), index)), replicas }
+    let copies: Vec<_> = world.nodes().map(|node| copy(world, node, key)).filter(matters).collect();
+    let latest = world.latest_write(Some(key)).map(|index| Change::of(world, index));
+    let is_resurrected = latest.is_some_and(|change| copies.iter().any(|copy| change.is_undone_at(world, copy)));
+    StoreView { key: key.into(), copies, client: request.map(|index| client(world, index)), replicas, is_resurrected }
 }
 
-fn client(log: &RequestLog, index: usize) -> StoreClient {
+fn client(world: &dyn World, index: usize) -> StoreClient {
+    let log = world.requests();
     let request = &log.requests()[index];
+    let (removals, additions): (Vec<_>, Vec<_>) =
+        log.missed_writes(index).into_iter().partition(|write| log.requests()[*write].is_removal);
+    let items_of = |writes: &[usize]| {
+        items(writes.iter().filter_map(|write| log.requests()[*write].changed()).fold(0, |all, one| all | one))
+    };
+    let was_read = |write: &usize| {
+        let read = world.request_versions(index);
+        world.request_versions(*write).iter().any(|version| read.iter().any(|seen| seen.includes(version)))
+    };
     StoreClient {
         node: request.node,
         at: micros(request.began),
@@ -139,93 +185,59 @@ fn client(log: &RequestLog, index: usize) -> StoreClient {
         },
         answered_at: request.answer.map(|(at, _)| at).or(request.failed).map(micros),
         values: items(request.written.or(request.answer.map(|(_, read)| read)).unwrap_or_default()),
-        missing: items(log.missed_write(index).and_then(|write| log.requests()[write].written).unwrap_or_default()),
-    }
-}
-
-/// Says of each side whether it has enough running nodes for a read and for a write.
-pub(super) fn judge_sides(world: &dyn World, sides: &Sides, replicas: &[NodeId], reports: &mut [QuestionSide]) {
-    let Some(quorums) = world.quorums() else { return };
-    for (index, side) in reports.iter_mut().enumerate() {
-        let here = world.nodes().filter(|node| sides.side(*node) == index && world.is_running(*node));
-        let usable = here.filter(|node| quorums.sloppy || replicas.contains(node)).count() as u32;
-        (side.can_read, side.can_write) = (Some(usable >= quorums.read), Some(usable >= quorums.write));
+        missing: items_of(&additions),
+        removed: items_of(&removals),
+        is_resurrected: !removals.is_empty() && removals.iter().all(was_read),
     }
 }
 
 /// A replica that is down still counts: the write is not complete without it.
 pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
-    let (log, StoreView { replicas, copies, .. }) = (world.requests(), view(world, &write.key, None));
-    let request = write.request.map(|index| &log.requests()[index]);
-    let change = request.and_then(|request| Change::of(world, request));
-    let has_it = |node: NodeId| {
-        copies.iter().any(|copy| copy.node == node && change.as_ref().is_some_and(|change| change.is_in(&copy.values)))
-    };
-    let mut poll = Poll::new(world, sides, &mut |node| match replicas.contains(&node) && request.is_some() {
-        true => NodeAnswer::of(has_it(node)),
+    let replicas = write.request.map(|_| replicas(world, &write.key)).unwrap_or_default();
+    let mut poll = Poll::new(world, sides, &mut |node| match replicas.contains(&node) {
+        true => NodeAnswer::of(has_write(world, write, node)),
         false => NodeAnswer::Unasked,
     });
-    (poll.noun, poll.value) = ("replicas", change.as_ref().map(|change| change.item.clone()));
-    poll.is_removal = change.as_ref().is_some_and(|change| change.is_removal);
-    let Some(request) = request else {
+    poll.noun = "replicas";
+    let Some(change) = write.request.map(|index| Change::of(world, index)) else {
         return poll.pending(Outlook::Never(Reason::NoUpdate));
     };
+    (poll.value, poll.is_removal) = (change.item(), change.request.is_removal);
     for node in replicas.iter().filter(|node| world.truth(**node) == Truth::Crashed) {
         poll.total += 1;
         poll.sides[sides.side(*node)].total += 1;
     }
-    let Some(change) = change.clone() else {
-        let outlook =
-            if request.is_waiting() { client_outlook(world, request) } else { Outlook::Never(Reason::NoAnswers) };
-        return poll.pending(outlook);
+    let outlook = if poll.yes == poll.total {
+        poll.outlook
+    } else if change.request.is_waiting() {
+        Outlook::Waiting(if world.is_running(change.request.node) { Waiting::Client } else { Waiting::Resume })
+    } else if !change.versions.is_empty() && world.is_arriving(&|from, _| !world.is_running(from)) {
+        // A node may have passed the write on just before it stopped.
+        Outlook::Waiting(Waiting::Gossip)
+    } else if is_refused(world, write) {
+        Outlook::Never(Reason::NoAnswers)
+    } else {
+        outlook(world, sides, &poll, &change.holders(world))
     };
-    if poll.yes == poll.total {
-        return poll;
-    }
-    let outlook = outlook(world, sides, &poll, request, &change, &copies);
     poll.pending(outlook)
 }
 
-pub(super) fn has_write(world: &dyn World, write: &Write, node: NodeId) -> bool {
-    let change = write.request.and_then(|index| Change::of(world, &world.requests().requests()[index]));
-    change.is_some_and(|change| change.is_in(&copy(world, node, &write.key).values))
-}
-
-pub(super) fn is_refused(world: &dyn World, write: &Write) -> bool {
-    poll(world, &Sides::default(), write).outlook == Outlook::Never(Reason::NoAnswers)
-}
-
-fn client_outlook(world: &dyn World, request: &ClientRequest) -> Outlook {
-    Outlook::Waiting(if world.is_running(request.node) { Waiting::Client } else { Waiting::Resume })
-}
-
-fn outlook(
-    world: &dyn World,
-    sides: &Sides,
-    poll: &Poll,
-    request: &ClientRequest,
-    change: &Change,
-    copies: &[StoreCopy],
-) -> Outlook {
-    if request.is_waiting() {
-        return client_outlook(world, request);
-    }
-    let has_hint = |copy: &StoreCopy| copy.hints.iter().any(|hint| change.is_in(&hint.values));
-    let holders: Vec<_> = copies.iter().filter(|copy| change.is_in(&copy.values) || has_hint(copy)).collect();
+fn outlook(world: &dyn World, sides: &Sides, poll: &Poll, holders: &[(NodeId, Option<NodeId>)]) -> Outlook {
     if holders.is_empty() {
-        return Outlook::Never(if request.failed.is_some() { Reason::NoAnswers } else { Reason::UpdateLost });
+        return Outlook::Never(Reason::UpdateLost);
     }
-    let sources = |node| {
-        holders.iter().filter(move |copy| world.is_running(copy.node) && sides.side(copy.node) == sides.side(node))
-    };
-    let is_owed = |node| sources(node).any(|copy| has_hint(copy) && copy.hints.iter().any(|hint| hint.owner == node));
+    let running = || holders.iter().filter(|(holder, _)| world.is_running(*holder));
+    let sources = |node| running().filter(move |(holder, _)| sides.side(*holder) == sides.side(node));
+    let is_owed = |node| sources(node).any(|(_, hint_for)| *hint_for == Some(node));
     let mut reachable = poll.dissenters().filter(|node| world.is_running(*node) && sources(*node).next().is_some());
-    let involved = || poll.dissenters().chain(holders.iter().map(|copy| copy.node));
+    // A paused holder matters only if no other is running, and a replica is up to receive the write.
+    let needs_holder = running().next().is_none() && poll.dissenters().next().is_some();
+    let mut needed = poll.dissenters().chain(holders.iter().filter(|_| needs_holder).map(|(holder, _)| *holder));
     Outlook::Waiting(match reachable.clone().next() {
         Some(_) if reachable.any(is_owed) => Waiting::Handoff,
         Some(_) => Waiting::Repair,
-        None if sides.is_split() && poll.dissenters().any(|node| world.is_running(node)) => Waiting::Heal,
-        None if involved().any(|node| world.truth(node) == Truth::Paused) => Waiting::Resume,
+        None if !needs_holder && poll.dissenters().any(|node| world.is_running(node)) => Waiting::Heal,
+        None if needed.any(|node| world.truth(node) == Truth::Paused) => Waiting::Resume,
         None => Waiting::Restart,
     })
 }

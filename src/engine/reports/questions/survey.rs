@@ -7,6 +7,7 @@ use super::NodeAnswer;
 use super::sides::Sides;
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
+use crate::lab::facts::is_member;
 use crate::protocol::{Belief, NodeId};
 
 /// Above this size, a new survey takes a subject for noticed across a partition if exactly as many nodes take it for
@@ -41,10 +42,6 @@ enum Evidence {
 }
 
 const EVIDENCE: [Evidence; 2] = [Evidence::Wrong, Evidence::Shaken];
-
-pub(super) fn is_member(belief: Belief) -> bool {
-    matches!(belief, Belief::Alive | Belief::Suspect)
-}
 
 #[derive(Clone)]
 pub(super) struct Survey {

@@ -5,7 +5,7 @@ use super::question::Question;
 use super::raise::{self, Before, Effect, Raised};
 use super::sides::Sides;
 use super::topic::Topic;
-use super::{Questions, Reply, failover, store};
+use super::{Questions, Reply, access, failover, store};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::observe::Observer;
@@ -63,7 +63,7 @@ impl Timeline {
             let mut question = shown.describe(world, sides, *id);
             question.store = shown.raised.topic.key().or(key.as_deref()).map(|key| store::view(world, key, request));
             if let Some(store) = &question.store {
-                store::judge_sides(world, sides, &store.replicas, &mut question.sides);
+                access::judge_sides(world, sides, &store.key, &mut question.sides);
             }
             question
         };

@@ -1,7 +1,7 @@
 //! Finds out what one handler has done to a question's answers, without asking the other nodes.
 
 use super::sides::Sides;
-use super::store::{self, Write};
+use super::store::Watch;
 use super::survey::Survey;
 use super::topic::{Poll, Topic};
 use super::{NodeAnswer, membership, spread};
@@ -20,7 +20,7 @@ pub(super) enum Tracker {
     Servers(Vec<(NodeId, Leadership)>),
     /// Each node's group, and whether it accepts clients.
     Shards(Vec<(usize, bool)>),
-    Replicas(Write),
+    Replicas(Box<Watch>),
     /// Only a command can change an answer.
     Idle,
 }
@@ -51,7 +51,7 @@ impl Tracker {
             Topic::Leader => Self::Servers(servers()),
             Topic::Average => Self::Average(poll.average.unwrap_or_default()),
             Topic::Service(_) => Self::Shards(world.nodes().map(|node| role(world, node)).collect()),
-            Topic::Write(write) => Self::Replicas(write.clone()),
+            Topic::Write(write) => Self::Replicas(Box::new(Watch::new(world, write))),
             _ => Self::Idle,
         };
         (tracker, poll)
@@ -108,9 +108,7 @@ impl Tracker {
                 has(&|note| matches!(note, Note::Serves(_) | Note::TookOver { .. }))
                     || roles[node.index()] != role(world, node),
             ),
-            Self::Replicas(write) => {
-                poll_if(old != NodeAnswer::Unasked && NodeAnswer::of(store::has_write(world, write, node)) != old)
-            }
+            Self::Replicas(watch) => poll_if(watch.has_changed(world, node, old)),
             Self::Idle => Finding::Nothing,
         }
     }

@@ -1,0 +1,62 @@
+//! Which side of a partition can read or write a key? Each coordinator acts on its own beliefs.
+
+use super::QuestionSide;
+use super::sides::Sides;
+use crate::engine::reports::world::World;
+use crate::protocol::{Belief, NodeId};
+use crate::report::Quorums;
+
+/// The nodes that could answer one coordinator, counted up to the larger quorum.
+#[derive(Default)]
+struct Reach {
+    /// Those that it can reach.
+    reachable: usize,
+    /// Those of them that it takes for alive, and so asks.
+    usable: usize,
+    /// Whether it may also ask a node that cannot answer.
+    may_hang: bool,
+}
+
+impl Reach {
+    /// `side` holds the running nodes on the coordinator's side.
+    fn of(world: &dyn World, node: NodeId, side: &[NodeId], key: &str, quorums: Quorums) -> Self {
+        let Some(placement) = world.placement(node, key) else { return Self::default() };
+        let has_beliefs = world.census().is_some();
+        let is_reachable = |peer: &NodeId| world.is_running(*peer) && world.are_linked(node, *peer);
+        let is_trusted = |peer: &NodeId| match has_beliefs {
+            true => *peer == node || world.belief(node, *peer) == Belief::Alive,
+            false => is_reachable(peer),
+        };
+        let owners = placement.owners();
+        let candidates = if quorums.sloppy { side } else { owners };
+        let reachable = || candidates.iter().copied().filter(is_reachable);
+        let needed = quorums.read.max(quorums.write) as usize;
+        let usable = if world.accepts_clients(node) { reachable().filter(is_trusted).take(needed).count() } else { 0 };
+
+        let is_silent = |peer: NodeId| !is_reachable(&peer) && is_trusted(&peer);
+        let may_hang = if !quorums.sloppy || owners.iter().all(is_trusted) {
+            owners.iter().copied().any(is_silent)
+        } else if placement.clockwise.iter().copied().filter(is_trusted).count() >= owners.len() {
+            placement.clockwise.iter().copied().any(is_silent)
+        } else {
+            // The placement lists only the first few stand-ins.
+            world.nodes().any(is_silent)
+        };
+        Self { reachable: reachable().take(needed).count(), usable, may_hang }
+    }
+}
+
+/// Says of each side whether a request succeeds at all of its running nodes, or at none.
+pub(super) fn judge_sides(world: &dyn World, sides: &Sides, key: &str, reports: &mut [QuestionSide]) {
+    let Some(quorums) = world.quorums() else { return };
+    for (index, side) in reports.iter_mut().enumerate() {
+        let here: Vec<_> = world.nodes().filter(|node| sides.side(*node) == index && world.is_running(*node)).collect();
+        let reaches: Vec<_> = here.iter().map(|node| Reach::of(world, *node, &here, key, quorums)).collect();
+        let verdict = |needed: u32| match reaches.iter().all(|reach| reach.reachable < needed as usize) {
+            true => Some(false),
+            false => reaches.iter().all(|reach| reach.usable >= needed as usize).then_some(true),
+        };
+        (side.can_read, side.can_write) = (verdict(quorums.read), verdict(quorums.write));
+        side.may_hang = reaches.iter().any(|reach| reach.may_hang);
+    }
+}

@@ -1,0 +1,101 @@
+//! The one definition of each fact that questions, What if and the search for a failure judge.
+//!
+//! The lab's metrics read the same running counts, in the [`Tally`](crate::observe::Tally). Whether a read is fresh is
+//! decided by [`RequestLog::status`](crate::report::RequestLog::status).
+
+use super::cluster::Cluster;
+use crate::observe::shards::Shards;
+use crate::protocol::{Belief, NodeId, Update};
+use crate::report::{Reason, Service};
+use crate::time::Duration;
+
+/// In a measurement, a request that has not succeeded after this long has failed.
+pub(crate) const CLIENT_TIMEOUT: Duration = Duration::from_secs(10);
+
+fn nodes(cluster: &dyn Cluster) -> impl Iterator<Item = NodeId> + use<> {
+    (1..=cluster.settings().nodes).map(NodeId::new)
+}
+
+/// Returns who is meant to get an update, or `None` for everyone. It is everyone once none of its own recipients is up.
+pub(crate) fn recipients(cluster: &dyn Cluster, update: Update) -> Option<Vec<NodeId>> {
+    cluster.recipients(update).filter(|list| list.iter().any(|node| cluster.is_up(*node)))
+}
+
+/// Returns the live recipients that lack an update.
+pub(crate) fn uninformed(cluster: &dyn Cluster, update: Update) -> Vec<NodeId> {
+    let mut lacking = recipients(cluster, update).unwrap_or_else(|| nodes(cluster).collect());
+    lacking.retain(|node| cluster.is_up(*node) && !cluster.knows(*node, update));
+    lacking
+}
+
+/// Returns whether a live recipient lacks an update.
+pub(crate) fn is_incomplete(cluster: &dyn Cluster, update: Update) -> bool {
+    let tally = cluster.tally();
+    tally.of(update).is_some_and(|entry| tally.is_incomplete(entry))
+}
+
+/// Returns why an update will reach no further node without another command, if that is certain.
+pub(crate) fn why_spread_ended(cluster: &dyn Cluster, update: Update) -> Option<Reason> {
+    if cluster.tally().of(update).is_none_or(|entry| entry.knowing == 0) && !cluster.telling_in_flight() {
+        return Some(Reason::UpdateLost);
+    }
+    cluster.has_spread_ended().then_some(Reason::SpreadStopped)
+}
+
+/// Returns whether a node with this belief still counts its subject as a member.
+pub(crate) fn is_member(belief: Belief) -> bool {
+    Belief::MEMBER.contains(&belief)
+}
+
+/// Returns whether `observer` has nothing left to learn about the loss of `subject`, or does not watch it.
+pub(crate) fn knows_is_gone(cluster: &dyn Cluster, observer: NodeId, subject: NodeId) -> bool {
+    !is_member(cluster.belief(observer, subject)) || !cluster.monitors(observer, subject)
+}
+
+/// Returns whether a node takes itself for the master of some keys.
+pub(crate) fn is_master(cluster: &dyn Cluster, node: NodeId) -> bool {
+    cluster.ranges(node).iter().any(|(_, serves)| *serves)
+}
+
+/// Returns the shards as if only the nodes that `counts` accepts were running.
+pub(crate) fn shards(cluster: &dyn Cluster, counts: &dyn Fn(NodeId) -> bool) -> Shards {
+    if !cluster.has_shards() {
+        return Shards::default();
+    }
+    Shards::of(&mut nodes(cluster).map(|node| (counts(node), cluster.ranges(node))))
+}
+
+/// Returns whether a sorted group of running nodes serves every shard, or has a leader. `None` without failover.
+pub(crate) fn service(cluster: &dyn Cluster, group: &[NodeId]) -> Option<Service> {
+    let service = cluster.service(group)?;
+    let shards = shards(cluster, &|node| group.binary_search(&node).is_ok());
+    Some(match service {
+        Service::Lost(Reason::NoMajority) => service,
+        _ if shards.lost > 0 => Service::Lost(Reason::NoReplica),
+        Service::Up if shards.orphaned > 0 || group.iter().any(|node| !cluster.accepts_clients(*node)) => Service::Down,
+        _ => service,
+    })
+}
+
+/// Returns the nodes that should store a key: the first full list that two running nodes share, or else the longest.
+/// A node that has just started may know only a part of the ring.
+pub(crate) fn replicas(cluster: &dyn Cluster, key: &str) -> Vec<NodeId> {
+    // Of several longest lists, this takes the last.
+    replica_lists(cluster, key).into_iter().map(|(_, list)| list).max_by_key(Vec::len).unwrap_or_default()
+}
+
+/// Returns the nodes that [`replicas`] consults, each with its list. While no node runs, those are the stopped ones.
+pub(crate) fn replica_lists(cluster: &dyn Cluster, key: &str) -> Vec<(NodeId, Vec<NodeId>)> {
+    let is_running = |node| cluster.is_up(node) && !cluster.is_frozen(node);
+    let is_any_running = nodes(cluster).any(is_running);
+    let mut lists: Vec<(NodeId, Vec<NodeId>)> = Vec::new();
+    for node in nodes(cluster).filter(|node| is_running(*node) == is_any_running) {
+        let Some(placement) = cluster.placement(node, key) else { continue };
+        let is_shared = placement.is_full && lists.iter().any(|(_, list)| list == placement.owners());
+        lists.push((node, placement.owners().to_vec()));
+        if is_shared {
+            break;
+        }
+    }
+    lists
+}

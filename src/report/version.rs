@@ -1,0 +1,39 @@
+//! The identity of a store's write, which tells it from another write of the same item.
+
+use crate::time::Instant;
+
+/// A version of a key, as a request's coordinator created or read it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Version {
+    /// Who wrote it, in the protocol's own numbering.
+    pub writer: u32,
+    /// The writer's counter or timestamp.
+    pub counter: u64,
+    /// When the coordinator recorded it, on the run's clock.
+    pub at: Instant,
+}
+
+impl Version {
+    /// Returns a version that is recorded at `at`.
+    pub fn new(writer: u32, counter: u64, at: Instant) -> Self {
+        Self { writer, counter, at }
+    }
+
+    /// Returns whether this is `other`, or a later version by the same writer.
+    pub(crate) fn includes(&self, other: &Self) -> bool {
+        self.writer == other.writer && self.counter >= other.counter
+    }
+}
+
+/// How one copy of a key relates to a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Holding {
+    /// The copy is out of date.
+    Lacks,
+    /// It has the write, or a version that descends from it.
+    Has,
+    /// It has another write, which wins over this one.
+    Overwritten,
+}
