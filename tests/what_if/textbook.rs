@@ -1,114 +1,120 @@
-//! What the papers and the products' manuals expect of every main setting. None of it is read from the protocols'
-//! declarations. Each row starts from the page's default run, and accepts the offer.
+//! The expected effect of every main setting, from a source or from our own reasoning. None of it is read from the
+//! protocols' declarations. Each row starts from the page's default run, and accepts the offer.
 
 use super::{answer, comparison, row};
 use gossip_workshop::registry::Registry;
 
-const DEMERS: &str = "Demers et al. 1987, Epidemic Algorithms for Replicated Database Maintenance, section 1";
-const PITTEL: &str = "Pittel 1987, On Spreading a Rumor: rounds grow with log n";
-const KARP: &str = "Karp et al. 2000, Randomized Rumor Spreading";
-const DIAMETER: &str = "An update needs at least as many hops as the farthest node is away";
-const POLLING: &str = "A client that polls every T seconds waits T/2 on average, and sends 1/T requests a second";
-const KEMPE: &str = "Kempe et al. 2003, Gossip-Based Computation of Aggregate Information: mass conservation";
-const RENESSE: &str = "van Renesse et al. 1998, A Gossip-Style Failure Detection Service";
-const CHEN: &str = "Chen et al. 2002, On the Quality of Service of Failure Detectors: speed against accuracy";
-const PHI: &str = "Hayashibara et al. 2004, The φ Accrual Failure Detector";
-const SWIM: &str = "Das et al. 2002, SWIM: constant load for each member; suspicion reduces false positives";
-const MEMBERLIST: &str = "hashicorp/memberlist, config.go: IndirectChecks, SuspicionMult, DefaultWANConfig";
-const RAFT: &str = "Ongaro and Ousterhout 2014, Raft: five servers tolerate two failures, and three tolerate one";
-const REDIS: &str = "Redis cluster specification: Availability, Failure detection, Heartbeat packets";
-const DYNAMO: &str = "DeCandia et al. 2007, Dynamo, sections 4.3 to 4.7, 5 and 6";
-const CASSANDRA: &str = "Apache Cassandra documentation: Dynamo (replication, tunable consistency), Hints, Read repair";
-const RIAK: &str = "Riak KV documentation: Replication Properties, Handoff";
+const DYNAMO: &str = "DeCandia et al. 2007, Dynamo, sections 4.5 and 6: R and W set latency, availability, consistency";
+const LEVELS: &str = "Apache Cassandra documentation, Dynamo: Picking Consistency Levels";
+const INDIRECT: &str = "hashicorp/memberlist, config.go: IndirectChecks helps probes at the expense of bandwidth";
+const SUSPICION: &str = "hashicorp/memberlist, config.go: SuspicionMult delays a verdict, and gives time to refute";
+const PROFILES: &str = "hashicorp/memberlist, config.go: the timers of DefaultWANConfig and DefaultLocalConfig";
 
-/// The protocol, the change, what it does to the measures, and the source.
+const SIZE: &str = "Our reasoning: more nodes send more, and the last of them learns later";
+const CONTACTS: &str = "Our reasoning: more contacts or replies in a round inform more nodes, and add traffic";
+const LOSS: &str = "Our reasoning: what is lost arrives only with a later attempt, if there is one";
+const DIAMETER: &str = "Our reasoning: an update needs at least as many hops as the farthest node is away";
+const MERKLE: &str = "Our reasoning: a tree of hashes skips equal keys, and takes a round trip for each level";
+const POLLING: &str = "Our reasoning: polling every T seconds waits T/2 on average, and sends 1/T requests a second";
+const MASS: &str = "Our reasoning: a lost message takes its share of the sum with it";
+const SILENCE: &str = "Our reasoning: the fewer heartbeats or acks arrive, the likelier a timeout is";
+const TIMEOUT: &str = "Our reasoning: a detector that gives up sooner does so on live nodes too";
+const PINGS: &str = "Our reasoning: a shorter timeout suspects live nodes too, and needs more frequent pings";
+const MAJORITY: &str = "Our reasoning: a majority of five survives two crashes, and one of three only one";
+const COPIES: &str = "Our reasoning: each further copy survives more crashes, and must be stored and sent";
+const QUORUM: &str = "Our reasoning: a larger quorum asks more copies, and waits for the slowest";
+const REPAIR: &str = "Our reasoning: a repair takes messages, and without it a node that missed data stays behind";
+
+/// The protocol, the change, what it does to the measures, and why.
 ///
-/// `+` is more, and `-` is less. `~` marks a cost that the model leaves out: it must either show, or the answer must say so.
+/// `+` is more, and `-` is less. A final `?` marks a cost that is mostly outside the model: if it does not show, the
+/// answer must say so.
 const TABLE: &[(&str, &str, &str, &str)] = &[
-    ("rumor", "nodes=20", "+spread-time +messages", PITTEL),
-    ("rumor", "fanout=3", "-spread-time +messages", DEMERS),
-    ("rumor", "loss=50%", "+spread-time", KARP),
-    ("rumor", "mode=push-pull", "-spread-time +messages", KARP),
+    ("rumor", "nodes=20", "+spread-time +messages", SIZE),
+    ("rumor", "fanout=3", "-spread-time +messages", CONTACTS),
+    ("rumor", "loss=50%", "+spread-time", LOSS),
+    ("rumor", "mode=push-pull", "-spread-time +messages", CONTACTS),
     ("rumor", "topology=line", "+spread-time", DIAMETER),
-    ("anti-entropy", "nodes=20", "+spread-time +messages", DEMERS),
-    ("anti-entropy", "loss=50%", "+spread-time", DEMERS),
-    ("anti-entropy", "mode=push", "+spread-time -bytes", DEMERS),
-    ("anti-entropy", "compare=merkle", "-bytes ~spread-time", DYNAMO),
+    ("anti-entropy", "nodes=20", "+spread-time +messages", SIZE),
+    ("anti-entropy", "loss=50%", "+spread-time", LOSS),
+    ("anti-entropy", "mode=push", "+spread-time -bytes", CONTACTS),
+    ("anti-entropy", "compare=merkle", "-bytes +spread-time?", MERKLE),
     ("anti-entropy", "topology=line", "+spread-time", DIAMETER),
-    ("mail", "nodes=20", "+messages", DEMERS),
-    ("mail", "loss=30%", "+missed", DEMERS),
-    ("mail", "anti-entropy=true", "-missed +messages", DEMERS),
-    ("central", "nodes=20", "+messages", POLLING),
-    ("central", "loss=50%", "+spread-time", POLLING),
+    ("mail", "nodes=20", "+messages", SIZE),
+    ("mail", "loss=30%", "+missed", LOSS),
+    ("mail", "anti-entropy=true", "-missed +messages", REPAIR),
+    ("central", "nodes=20", "+messages", SIZE),
+    ("central", "loss=50%", "+spread-time", LOSS),
     ("central", "interval=5s", "+spread-time -bytes", POLLING),
-    ("push-sum", "nodes=20", "+estimate-time +messages", KEMPE),
-    ("push-sum", "loss=30%", "+estimate-error", KEMPE),
+    ("push-sum", "nodes=20", "+estimate-time +messages", SIZE),
+    ("push-sum", "loss=30%", "+estimate-error", MASS),
     ("push-sum", "topology=line", "+estimate-time", DIAMETER),
-    ("heartbeat", "nodes=20", "+detection-time +messages", RENESSE),
-    ("heartbeat", "loss=70%", "+believed-dead", RENESSE),
-    ("heartbeat", "timeout=2s", "-detection-time +believed-dead", RENESSE),
-    ("heartbeat", "interval=5s", "-bytes +believed-dead", RENESSE),
-    ("heartbeats", "nodes=10", "+messages", CHEN),
-    ("heartbeats", "loss=90%", "+believed-dead", CHEN),
-    ("heartbeats", "timeout=15s", "-detection-time +believed-dead", CHEN),
-    ("heartbeats", "detector=normal", "-detection-time +false-alarms", PHI),
-    ("swim", "nodes=20", "+detection-time +messages", SWIM),
-    ("swim", "loss=70%", "+believed-dead", SWIM),
-    ("swim", "suspicion=false", "-detection-time +false-alarms", SWIM),
-    ("swim", "indirect=false", "+false-alarms -messages", MEMBERLIST),
-    ("swim", "profile=wan", "+detection-time -believed-dead -messages", MEMBERLIST),
-    ("swim", "profile=local", "-detection-time +believed-dead", MEMBERLIST),
-    ("serf", "nodes=20", "+detection-time +messages", SWIM),
-    ("serf", "loss=70%", "+believed-dead", SWIM),
-    ("serf", "detector=plain", "-detection-time +false-alarms", SWIM),
-    ("serf", "profile=wan", "+detection-time -believed-dead -messages", MEMBERLIST),
-    ("consul", "nodes=20", "+detection-time +messages", SWIM),
-    ("consul", "loss=70%", "+believed-dead", SWIM),
-    ("consul", "servers=5", "-outage-time +messages", RAFT),
-    ("consul", "profile=wan", "+detection-time -believed-dead", MEMBERLIST),
-    ("redis", "nodes=10", "+messages", REDIS),
-    ("redis", "loss=50%", "+detection-time", REDIS),
-    ("redis", "replicas=0", "+outage-time -standby-nodes", REDIS),
-    ("redis", "replicas=2", "-outage-time +standby-nodes", REDIS),
-    ("redis", "node-timeout=5s", "-detection-time +believed-dead +messages", REDIS),
-    ("dynamo", "nodes=20", "+messages", DYNAMO),
-    ("dynamo", "loss=30%", "+request-latency", DYNAMO),
-    ("dynamo", "n=1", "+stale-reads -messages", DYNAMO),
-    ("dynamo", "n=5", "-stale-reads +messages", DYNAMO),
+    ("heartbeat", "nodes=20", "+detection-time +messages", SIZE),
+    ("heartbeat", "loss=70%", "+believed-dead", SILENCE),
+    ("heartbeat", "timeout=2s", "-detection-time +believed-dead", TIMEOUT),
+    ("heartbeat", "interval=5s", "-bytes +believed-dead", SILENCE),
+    ("heartbeats", "nodes=10", "+messages", SIZE),
+    ("heartbeats", "loss=90%", "+believed-dead", SILENCE),
+    ("heartbeats", "timeout=15s", "-detection-time +believed-dead", TIMEOUT),
+    ("heartbeats", "detector=normal", "-detection-time +false-alarms", TIMEOUT),
+    ("swim", "nodes=20", "+detection-time +messages", SIZE),
+    ("swim", "loss=70%", "+believed-dead", SILENCE),
+    ("swim", "suspicion=false", "-detection-time +false-alarms", SUSPICION),
+    ("swim", "indirect=false", "+false-alarms -messages", INDIRECT),
+    ("swim", "profile=wan", "+detection-time -believed-dead -messages", PROFILES),
+    ("swim", "profile=local", "-detection-time +believed-dead", PROFILES),
+    ("serf", "nodes=20", "+detection-time +messages", SIZE),
+    ("serf", "loss=70%", "+believed-dead", SILENCE),
+    ("serf", "detector=plain", "-detection-time +false-alarms", SUSPICION),
+    ("serf", "profile=wan", "+detection-time -believed-dead -messages", PROFILES),
+    ("consul", "nodes=20", "+detection-time +messages", SIZE),
+    ("consul", "loss=70%", "+believed-dead", SILENCE),
+    ("consul", "servers=5", "-outage-time +messages", MAJORITY),
+    ("consul", "profile=wan", "+detection-time -believed-dead", PROFILES),
+    ("redis", "nodes=10", "+messages", SIZE),
+    ("redis", "loss=50%", "+detection-time", LOSS),
+    ("redis", "replicas=0", "+outage-time -standby-nodes", COPIES),
+    ("redis", "replicas=2", "-outage-time +standby-nodes", COPIES),
+    ("redis", "node-timeout=5s", "-detection-time +believed-dead +messages", PINGS),
+    ("dynamo", "nodes=20", "+messages", SIZE),
+    ("dynamo", "loss=30%", "+request-latency", LOSS),
+    ("dynamo", "n=1", "+stale-reads -messages", COPIES),
+    ("dynamo", "n=5", "-stale-reads +messages", COPIES),
     ("dynamo", "r=1", "+stale-reads -failed-requests -request-latency", DYNAMO),
     ("dynamo", "r=3", "-stale-reads +failed-requests +request-latency", DYNAMO),
     ("dynamo", "w=1", "+stale-reads -failed-requests -request-latency", DYNAMO),
     ("dynamo", "w=3", "-stale-reads +failed-requests +request-latency", DYNAMO),
-    ("dynamo", "hinted-handoff=false", "+out-of-date-time ~messages", DYNAMO),
-    ("dynamo", "read-repair=false", "+out-of-date-time ~messages", DYNAMO),
-    ("cassandra", "nodes=20", "+messages", CASSANDRA),
-    ("cassandra", "loss=70%", "+believed-dead", PHI),
-    ("cassandra", "phi-convict-threshold=5", "-detection-time +believed-dead", PHI),
-    ("cassandra", "replication-factor=1", "+failed-requests -messages", CASSANDRA),
-    ("cassandra", "replication-factor=5", "-failed-requests +messages", CASSANDRA),
-    ("cassandra", "consistency=one", "+stale-reads -failed-requests -request-latency", CASSANDRA),
-    ("cassandra", "consistency=all", "+failed-requests +request-latency", CASSANDRA),
-    ("cassandra", "hinted-handoff-enabled=false", "+out-of-date-time ~messages", CASSANDRA),
-    ("cassandra", "read-repair=none", "+out-of-date-time ~messages", CASSANDRA),
-    ("riak", "nodes=20", "+messages", RIAK),
-    ("riak", "loss=30%", "+request-latency", RIAK),
-    ("riak", "n-val=1", "+stale-reads -messages", RIAK),
-    ("riak", "n-val=2", "+stale-reads -messages", RIAK),
-    ("riak", "n-val=4", "-stale-reads +messages", RIAK),
-    ("riak", "r=1", "+stale-reads -request-latency", RIAK),
-    ("riak", "w=3", "-stale-reads +request-latency", RIAK),
-    ("riak", "handoff-outbound=false", "+out-of-date-time ~messages", RIAK),
+    ("dynamo", "hinted-handoff=false", "+out-of-date-time -messages?", REPAIR),
+    ("dynamo", "read-repair=false", "+out-of-date-time -messages?", REPAIR),
+    ("cassandra", "nodes=20", "+messages", SIZE),
+    ("cassandra", "loss=70%", "+believed-dead", SILENCE),
+    ("cassandra", "phi-convict-threshold=5", "-detection-time +believed-dead", TIMEOUT),
+    ("cassandra", "replication-factor=1", "+failed-requests -messages", COPIES),
+    ("cassandra", "replication-factor=5", "-failed-requests +messages", COPIES),
+    ("cassandra", "consistency=one", "+stale-reads -failed-requests -request-latency", LEVELS),
+    ("cassandra", "consistency=all", "+failed-requests +request-latency", LEVELS),
+    ("cassandra", "hinted-handoff-enabled=false", "+out-of-date-time -messages?", REPAIR),
+    ("cassandra", "read-repair=none", "+out-of-date-time -messages?", REPAIR),
+    ("riak", "nodes=20", "+messages", SIZE),
+    ("riak", "loss=30%", "+request-latency", LOSS),
+    ("riak", "n-val=1", "+stale-reads -messages", COPIES),
+    ("riak", "n-val=2", "+stale-reads -messages", COPIES),
+    ("riak", "n-val=4", "-stale-reads +messages", COPIES),
+    ("riak", "r=1", "+stale-reads -request-latency", QUORUM),
+    ("riak", "w=3", "-stale-reads +request-latency", QUORUM),
+    ("riak", "handoff-outbound=false", "+out-of-date-time -messages?", REPAIR),
 ];
 
 fn failures(&(protocol, change, expected, source): &(&str, &str, &str, &str)) -> Vec<String> {
     let nodes = Registry::builtin().find(protocol).unwrap().default_nodes;
     let answer = answer(&format!("--protocol {protocol} --nodes {nodes} --change {change}"));
     let check = |effect: &str| {
-        let (sign, measure) = effect.split_at(1);
+        let (sign, measure) = effect.trim_end_matches('?').split_at(1);
         let (comparison, row) = (comparison(&answer, measure), row(&answer, measure));
         let holds = match (sign, comparison["verdict"].as_str().unwrap()) {
-            ("~", "same") => row["reason"].as_str().is_some_and(|reason| reason.ends_with("not-modeled")),
-            ("~", verdict) => row["expected"] == verdict,
+            (_, "same") if effect.ends_with('?') => {
+                row["reason"].as_str().is_some_and(|reason| reason.ends_with("not-modeled"))
+            }
             (sign, verdict) => [("+", "more"), ("-", "less")].contains(&(sign, verdict)),
         };
         (!holds).then(|| format!("{protocol} {change}: expected {effect} ({source}), got {comparison}"))
@@ -117,7 +123,7 @@ fn failures(&(protocol, change, expected, source): &(&str, &str, &str, &str)) ->
 }
 
 #[test]
-fn every_setting_does_what_its_source_expects() {
+fn every_setting_does_what_is_expected_of_it() {
     let failures: Vec<_> = TABLE.iter().flat_map(failures).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
