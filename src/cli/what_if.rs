@@ -11,6 +11,7 @@ use crate::lab::what_if::{
     self, Asked, Basis, Comparison, Kind, Measured, Offer, Question, SEED_BATCH, Sample, Schedule, Scope, Verdict,
 };
 use crate::registry::Registry;
+use crate::report::Action;
 use crate::settings::Setup;
 use crate::time::{Duration, Instant};
 use clap::{Args, value_parser};
@@ -283,8 +284,12 @@ fn in_words(report: &Report<'_>) -> String {
             sentence(offer)
         )
     });
+    let partial = report.measures.iter().filter(|row| row.asked.is_largest_group);
+    let partial = partial.map(|row| format!("{} counts only the largest connected group.", id(row.asked.id)));
+    let has_spread = report.scope.measures.iter().any(|measure| measure.action() == Some(Action::Inject));
+    let window = format!("{window}{}", if has_spread { ", or the spread if it takes longer" } else { "" });
     let remarks = report.measures.iter().flat_map(|row| [explanation(row), remark(row)]).flatten();
-    let remarks: Vec<_> = remarks.chain(missing_verdict(report)).chain(suggestion).collect();
+    let remarks: Vec<_> = remarks.chain(partial).chain(missing_verdict(report)).chain(suggestion).collect();
     let remarks = if remarks.is_empty() { String::new() } else { format!("\n{}\n", remarks.join("\n")) };
     format!(
         "before: {}\nafter:  {}\nmedians of {}; rates cover {window}\n\n{}{remarks}",

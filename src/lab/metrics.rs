@@ -179,23 +179,24 @@ pub const METRICS: &[Metric] = &[
     ),
     metric(
         "detect_first",
-        "Detection time, first node",
+        "Mean detection time, first node",
         Unit::Seconds,
         "Mean time from a crash until the first node declares the crashed node dead.",
         |r| r.tally.detection.mean(|crash| crash.first),
     ),
     metric(
         "detect_median",
-        "Detection time, half of the nodes",
+        "Mean detection time, half of the nodes",
         Unit::Seconds,
         "Mean time from a crash until half of the live nodes declare the crashed node dead.",
         |r| r.tally.detection.mean(|crash| crash.median),
     ),
     metric(
         "detect_all",
-        "Detection time, all nodes",
+        "Mean detection time, all nodes",
         Unit::Seconds,
-        "Mean time from a crash until all live nodes declare the crashed node dead. Empty if any did not.",
+        "Mean time from a crash until all live nodes declare the crashed node dead. Empty if a node that is \
+         still down has not been detected.",
         |r| r.tally.detection.mean(|crash| crash.all),
     ),
     metric(

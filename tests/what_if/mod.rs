@@ -3,6 +3,7 @@
 mod cases;
 mod comparison;
 mod find_failure;
+mod like_with_like;
 mod offers;
 mod textbook;
 

@@ -2,9 +2,11 @@
 
 use super::model::{Model, Trial};
 use super::{Measured, outages, requests};
+use crate::lab::facts;
 use crate::observe::Tally;
 use crate::protocol::Belief;
 use crate::report::{Action, Estimate, Measure, Reason};
+use crate::sim::interval;
 use crate::time::{Duration, Instant};
 
 /// How often beliefs are counted during the window.
@@ -20,6 +22,8 @@ pub enum Next {
     At(Instant),
     /// To look again after the next event, or at this time if there is none.
     Event(Instant),
+    /// To end with this result, unless a spread is still being measured at this time.
+    Provisional(Measured, Instant),
     Done(Measured),
 }
 
@@ -93,14 +97,14 @@ fn spread(measure: Measure, span: Span, why_none_missed: Option<Reason>, run: &d
     if run.awaits_commands() {
         return Next::At(span.last_command);
     }
-    let updates = || run.tally().updates().iter().filter(|entry| entry.born >= span.from && !entry.forgotten);
+    let tally = run.tally();
+    let updates = || tally.updates().iter().filter(|entry| entry.born >= span.from && !entry.forgotten);
     let complete = updates().map(|entry| entry.complete).max().filter(|at| *at != Instant::NEVER);
+    let rarest = || updates().min_by_key(|entry| entry.knowing);
     let end = if updates().all(|entry| entry.complete != Instant::NEVER) {
         None
-    } else if updates().any(|entry| entry.knowing == 0) && !run.telling_in_flight() {
-        Some(Reason::UpdateLost)
-    } else if run.has_spread_ended() {
-        Some(Reason::SpreadStopped)
+    } else if let Some(reason) = rarest().and_then(|entry| facts::why_spread_ended(run, entry.update)) {
+        Some(reason)
     } else if run.now() < span.deadline {
         return Next::Event(span.deadline);
     } else {
@@ -160,6 +164,9 @@ fn detection(span: Span, run: &dyn Trial) -> Next {
         _ if run.tally().up == 0 => Measured::none(Reason::NoLiveNodes),
         Some(Some(delay)) => Measured::value(delay.seconds()),
         Some(None) => Measured::none(Reason::Restarted),
+        None if !run.awaits_commands() && crashes().any(|crash| run.tally().detection.is_unwatched(crash.node)) => {
+            Measured::never(Reason::Unwatched)
+        }
         None => return span.poll(run.now(), Measured::NOT_WITHIN),
     })
 }
@@ -202,6 +209,7 @@ fn why_no_false_alarms(run: &dyn Trial, is_lossless: bool) -> Reason {
     }
 }
 
+/// Traffic grows as an update spreads, so its window is extended by whole rounds for as long as the spread lasts.
 fn rate(measure: Measure, span: Span, is_lossless: bool, run: &dyn Trial, before: &Counters) -> Next {
     if measure == Measure::FalseAlarms && run.census().is_none() {
         return Next::Done(Measured::none(Reason::Unsupported));
@@ -211,11 +219,18 @@ fn rate(measure: Measure, span: Span, is_lossless: bool, run: &dyn Trial, before
     if run.now() < end {
         return Next::At(end);
     }
-    let (now, per_second) = (Counters::of(run.tally()), |count: u64| count as f64 / span.window.seconds());
-    Next::Done(match measure {
-        Measure::Messages => Measured::value(per_second(now.sent - before.sent)),
-        Measure::Bytes => Measured::value(per_second(now.bytes - before.bytes)),
-        _ => Measured::value(per_second(60 * (now.false_alarms - before.false_alarms)))
-            .zero_because(Some(why_no_false_alarms(run, is_lossless))),
-    })
+    let covered = run.now().since(span.from) + Duration::from_micros(1);
+    let (now, per_second) = (Counters::of(run.tally()), |count: u64| count as f64 / covered.seconds());
+    let traffic = Measured::value(per_second(match measure {
+        Measure::Messages => now.sent - before.sent,
+        Measure::Bytes => now.bytes - before.bytes,
+        _ => {
+            let rate = Measured::value(per_second(60 * (now.false_alarms - before.false_alarms)));
+            return Next::Done(rate.zero_because(Some(why_no_false_alarms(run, is_lossless))));
+        }
+    }));
+    if run.tally().all_know() || run.has_spread_ended() {
+        return Next::Done(traffic);
+    }
+    Next::Provisional(traffic, run.now() + interval(run.settings()))
 }

@@ -129,7 +129,9 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
             let limit = if needs_several { MAX_STORE_NODES_FOR_SEVERAL } else { MAX_STORE_NODES };
             // The user's commands may name any node.
             let keeps_commands = is_required && !after.own_commands().is_empty();
-            (if keeps_commands { current } else { current.min(limit) }).max(2 * victims + 1).max(larger)
+            // The nodes that are left must be able to hold every replica.
+            let needed = larger + if schedule == Schedule::WriteCrashRead { victims } else { 0 };
+            (if keeps_commands { current } else { current.min(limit) }).max(2 * victims + 1).max(needed)
         }
         _ if is_required => current,
         _ => current.max(trade_off.suggested_nodes),

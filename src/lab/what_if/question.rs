@@ -1,6 +1,6 @@
 //! Chooses what to measure for a change of one setting, from the protocol's declarations and the run's commands.
 
-use super::model::Model;
+use super::model::{Model, cuts_off};
 use super::{Offer, Scope, plan};
 use crate::knob::{Latency, Value};
 use crate::report::{Action, Cap, Impact, Measure, Reason, Role, TradeOff, Trend, Unit};
@@ -48,6 +48,8 @@ pub struct Asked {
     pub expected: Option<Direction>,
     /// The explanation, should it turn out about the same.
     pub reason: Option<Reason>,
+    /// Whether nodes are cut off or paused, so that it counts only the largest connected group.
+    pub is_largest_group: bool,
 }
 
 /// The direction of a change.
@@ -94,6 +96,13 @@ pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Aske
     };
     let mut measures: Vec<_> = impacts.iter().map(ask).collect();
     adapt(&mut measures, [before, after]);
+    for asked in &mut measures {
+        asked.is_largest_group = match asked.id {
+            Measure::DetectionTime => after.start_of(Action::Crash) > last_done(after, Action::Crash),
+            Measure::OutageTime => after.commands.iter().any(|timed| cuts_off(&timed.command)),
+            _ => false,
+        };
+    }
     measures
 }
 
@@ -106,7 +115,7 @@ pub fn suits(model: &Model, other: &Model) -> bool {
 }
 
 fn asked(id: Measure, role: Role) -> Asked {
-    Asked { id, role, unit: id.unit(), expected: None, reason: None }
+    Asked { id, role, unit: id.unit(), expected: None, reason: None, is_largest_group: false }
 }
 
 /// Returns the setting's declaration for the run's latest action, or else its first.

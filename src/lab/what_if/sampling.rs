@@ -38,6 +38,8 @@ struct Pending {
     /// When it looks at the run next, at the latest.
     due: Instant,
     watches_events: bool,
+    /// Whether it has a result, which it updates only while a spread is measured.
+    is_provisional: bool,
 }
 
 /// Runs a scenario with one seed until every measure has a result.
@@ -58,6 +60,7 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
             break;
         }
         let (trial, now) = (&*run.run, run.run.now());
+        let mut has_result = false;
         pending.retain_mut(|one| {
             if !(one.watches_events || is_due && one.due <= now) {
                 return true;
@@ -66,7 +69,11 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
             match next {
                 Next::At(at) => (one.due, one.watches_events) = (at, false),
                 Next::Event(latest) => (one.due, one.watches_events) = (latest, true),
-                Next::Done(result) => {
+                Next::Done(result) | Next::Provisional(result, _) => {
+                    if let Next::Provisional(_, at) = next {
+                        (one.due, one.is_provisional) = (at, true);
+                    }
+                    has_result = true;
                     results[one.position] = result.between(one.from, now);
                     if one.position == 0 {
                         messages = trial.tally().sent - before.sent;
@@ -75,8 +82,11 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
             }
             !matches!(next, Next::Done(_))
         });
+        if has_result && !pending.iter().any(|one| scope.measures[one.position].action() == Some(Action::Inject)) {
+            pending.retain(|one| !one.is_provisional);
+        }
     }
-    for one in pending {
+    for one in pending.iter().filter(|one| !one.is_provisional) {
         results[one.position] = Measured::none(Reason::TooLarge).between(one.from, run.run.now().max(one.from));
     }
     Ok(Sample { seed, events: run.events, messages, results, limits: run.run.tally().limits.iter().collect() })
@@ -116,7 +126,7 @@ fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>),
         if let Some(from) = measure.action().map_or(Some(window_start), |_| start_of(*measure)) {
             let meter =
                 meters::new(*measure, Span { from, window, last_command, deadline: last_command + horizon }, model);
-            pending.push(Pending { position, meter, from, due: from, watches_events: false });
+            pending.push(Pending { position, meter, from, due: from, watches_events: false, is_provisional: false });
         }
     }
     Ok((results, pending))

@@ -41,15 +41,15 @@ export default {
   'Convergence time': 'Konvergenzzeit',
   'Time until every live node has every update. Empty if the cluster did not converge.':
     'Zeit, bis jeder laufende Knoten jedes Update hat. Leer, wenn der Cluster nicht konvergiert ist.',
-  'Detection time, first node': 'Erkennungszeit, erster Knoten',
+  'Mean detection time, first node': 'Mittlere Erkennungszeit, erster Knoten',
   'Mean time from a crash until the first node declares the crashed node dead.':
     'Mittlere Zeit, bis der erste Knoten einen abgestürzten für tot erklärt.',
-  'Detection time, half of the nodes': 'Erkennungszeit, Hälfte der Knoten',
+  'Mean detection time, half of the nodes': 'Mittlere Erkennungszeit, Hälfte der Knoten',
   'Mean time from a crash until half of the live nodes declare the crashed node dead.':
     'Mittlere Zeit, bis die Hälfte der laufenden Knoten einen abgestürzten für tot erklärt.',
-  'Detection time, all nodes': 'Erkennungszeit, alle Knoten',
-  'Mean time from a crash until all live nodes declare the crashed node dead. Empty if any did not.':
-    'Mittlere Zeit, bis alle laufenden Knoten einen abgestürzten für tot erklären. Leer, wenn einer es nicht tat.',
+  'Mean detection time, all nodes': 'Mittlere Erkennungszeit, alle Knoten',
+  'Mean time from a crash until all live nodes declare the crashed node dead. Empty if a node that is still down has not been detected.':
+    'Mittlere Zeit, bis alle laufenden Knoten einen abgestürzten für tot erklären. Leer, wenn ein andauernder Ausfall unerkannt ist.',
   'Nodes wrongly declared dead': 'Fälschlich für tot erklärte Knoten',
   'Number of live nodes that another live node declared dead.':
     'Anzahl laufender Knoten, die ein anderer laufender Knoten für tot erklärt hat.',

@@ -145,6 +145,16 @@ export const whatIf = {
       same: 'der Verkehr ist etwa gleich',
     },
   },
+  inLargestGroup: {
+    'detection-time': {
+      label: 'Zeit, bis die größte Gruppe es bemerkt',
+      less: 'die Störung wird früher bemerkt',
+      more: 'die Störung wird später bemerkt',
+      never: 'manche Knoten bemerken die Störung nie',
+      notWithin: (time) => `manche Knoten bemerken die Störung nicht binnen ${time}`,
+    },
+    'outage-time': { label: 'Ausfallzeit in der größten Gruppe' },
+  },
   result: (setting, claims, opposed) =>
     `Mit ${setting}: ${capitalized(list(claims))}${opposed.length > 0 ? `, aber ${list(opposed)}` : ''}.`,
   runs: {
@@ -208,6 +218,7 @@ export const whatIf = {
   test: 'Wilcoxon-Vorzeichen-Rang-Test zum Niveau 5 %.',
   untested: 'Zu groß für viele Seeds; ein Unterschied kann Zufall sein.',
   window: (time) => `Raten sind über ${time} gemessen.`,
+  spreadWindow: (time) => `Raten sind über ${time} oder die längere Ausbreitung gemessen.`,
   horizon: (time) => `Jeder Lauf wartet nach seinem letzten Befehl bis zu ${time}.`,
   withoutOutcome: (runs) =>
     `Bei ${plural(runs, { one: '# Lauf', other: '# Läufen' })} fehlt der Wert einer Messgröße. Die Mediane lassen solche Läufe aus.`,
@@ -257,6 +268,7 @@ export const whatIf = {
     'no-replica': 'Ein Shard hat keinen Knoten mehr.',
     'no-majority': 'Für eine Wahl sind zu wenige Stimmberechtigte übrig.',
     'too-few-masters': 'Diese Knoten bilden weniger als drei Master, und ein Failover braucht drei.',
+    unwatched: 'Einen der ausgefallenen Knoten überwacht kein laufender.',
     'mass-lost': 'Ein Teil der Summe ging verloren.',
   },
   whyZero: {

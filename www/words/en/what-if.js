@@ -188,6 +188,17 @@ export const whatIf = {
   updated: 'This older run now uses the current model.',
 
   measures,
+  /** What replaces the words of a measure that leaves out the nodes that are cut off or paused. */
+  inLargestGroup: {
+    'detection-time': {
+      label: 'Time for the largest group to notice',
+      less: 'the fault is noticed sooner',
+      more: 'the fault is noticed later',
+      never: 'some nodes never notice the fault',
+      notWithin: (/** @type {string} */ time) => `some nodes do not notice the fault within ${time}`,
+    },
+    'outage-time': { label: 'Time to restore service in the largest group' },
+  },
   result: (/** @type {string} */ setting, /** @type {string[]} */ claims, /** @type {string[]} */ opposed) =>
     `With ${setting}, ${list(claims)}${opposed.length > 0 ? `, but ${list(opposed)}` : ''}.`,
   runs: { finish: outcomes('finish', 'finishes'), recover: outcomes('recover', 'recovers') },
@@ -245,6 +256,7 @@ export const whatIf = {
   test: 'Wilcoxon signed-rank test at the 5% level.',
   untested: 'Too large for many seeds, so a difference may be chance.',
   window: (/** @type {string} */ time) => `Rates cover ${time}.`,
+  spreadWindow: (/** @type {string} */ time) => `Rates cover ${time}, or the spread if longer.`,
   horizon: (/** @type {string} */ time) => `Each run waits up to ${time} after its last command.`,
   withoutOutcome: (/** @type {number} */ runs) =>
     `${plural(runs, { one: '# run lacks', other: '# runs lack' })} a value for some measure. Medians leave those out.`,
@@ -277,6 +289,7 @@ export const whatIf = {
     'no-replica': 'A shard has no node left.',
     'no-majority': 'Too few voters are left for an election.',
     'too-few-masters': 'These nodes form fewer than three masters, and a failover needs three.',
+    unwatched: 'No live node watches one of the failed nodes.',
     'mass-lost': 'Part of the sum was lost.',
   },
   whyZero: {

@@ -41,15 +41,15 @@ export default {
   'Convergence time': 'Tiempo de convergencia',
   'Time until every live node has every update. Empty if the cluster did not converge.':
     'Tiempo hasta que todos los nodos activos tienen todas las actualizaciones. Vacío si no hubo convergencia.',
-  'Detection time, first node': 'Tiempo de detección, primer nodo',
+  'Mean detection time, first node': 'Tiempo medio de detección, primer nodo',
   'Mean time from a crash until the first node declares the crashed node dead.':
     'Tiempo medio hasta que el primer nodo declara muerto a un nodo caído.',
-  'Detection time, half of the nodes': 'Tiempo de detección, mitad de los nodos',
+  'Mean detection time, half of the nodes': 'Tiempo medio de detección, mitad de los nodos',
   'Mean time from a crash until half of the live nodes declare the crashed node dead.':
     'Tiempo medio hasta que la mitad de los nodos activos declara muerto a un nodo caído.',
-  'Detection time, all nodes': 'Tiempo de detección, todos los nodos',
-  'Mean time from a crash until all live nodes declare the crashed node dead. Empty if any did not.':
-    'Tiempo medio hasta que todos los nodos activos declaran muerto a un nodo caído. Vacío si alguno no lo hizo.',
+  'Mean detection time, all nodes': 'Tiempo medio de detección, todos los nodos',
+  'Mean time from a crash until all live nodes declare the crashed node dead. Empty if a node that is still down has not been detected.':
+    'Tiempo medio hasta que todos los nodos activos declaran muerto a un nodo caído. Vacío si no se detectó un nodo que sigue caído.',
   'Nodes wrongly declared dead': 'Nodos declarados muertos por error',
   'Number of live nodes that another live node declared dead.':
     'Número de nodos activos que otro nodo activo declaró muertos.',

@@ -148,6 +148,16 @@ export const whatIf = {
       same: 'el tráfico es casi igual',
     },
   },
+  inLargestGroup: {
+    'detection-time': {
+      label: 'Tiempo hasta que el grupo mayor lo nota',
+      less: 'el fallo se nota antes',
+      more: 'el fallo se nota más tarde',
+      never: 'algunos nodos nunca notan el fallo',
+      notWithin: (time) => `algunos nodos no notan el fallo en ${time}`,
+    },
+    'outage-time': { label: 'Tiempo sin servicio en el grupo mayor' },
+  },
   result: (setting, claims, opposed) =>
     `Con ${setting}, ${list(claims)}${opposed.length > 0 ? `, pero ${list(opposed)}` : ''}.`,
   runs: {
@@ -212,6 +222,7 @@ export const whatIf = {
   test: 'Prueba de rangos con signo de Wilcoxon al nivel del 5 %.',
   untested: 'Demasiado grande para muchas semillas: una diferencia puede ser casual.',
   window: (time) => `Las tasas abarcan ${time}.`,
+  spreadWindow: (time) => `Las tasas abarcan ${time}, o la difusión si dura más.`,
   horizon: (time) => `Cada ejecución espera hasta ${time} tras su último comando.`,
   withoutOutcome: (runs) =>
     `En ${plural(runs, { one: '# ejecución', other: '# ejecuciones' })} falta el valor de alguna medida. Las medianas excluyen esos casos.`,
@@ -259,6 +270,7 @@ export const whatIf = {
     'no-replica': 'A un shard no le queda ningún nodo.',
     'no-majority': 'No quedan votantes suficientes para una elección.',
     'too-few-masters': 'Estos nodos forman menos de tres maestros, y un failover necesita tres.',
+    unwatched: 'Ningún nodo activo vigila a uno de los nodos que fallaron.',
     'mass-lost': 'Se perdió parte de la suma.',
   },
   whyZero: {

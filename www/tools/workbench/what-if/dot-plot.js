@@ -1,7 +1,15 @@
 /** One measure on an axis: a dot for each seed, a bar for the median, and a ring for the run on stage. */
 import { html, nothing } from '../../../vendor/lit-html-3.3.3.js';
 import { words } from '../../../words/words.js';
-import { amountText, decisiveFigures, differenceText, exceptionsText, reasonText, resultText } from './wording.js';
+import {
+  amountText,
+  decisiveFigures,
+  differenceText,
+  exceptionsText,
+  measureWords,
+  reasonText,
+  resultText,
+} from './wording.js';
 
 /** @import { Measured } from '../../../engine/types.js' */
 /** @import { Finding } from './wording.js' */
@@ -90,7 +98,7 @@ export function dotPlot(finding, labels, cover) {
   const difference = labels.before === undefined ? own : differenceText(finding);
   const isSame = finding.comparison?.verdict === 'same';
   return html`<div class="measure" data-measure=${asked.id}>
-    <header><h2>${words.whatIf.measures[asked.id].label}</h2>
+    <header><h2>${measureWords(asked).label}</h2>
       <p class="difference ${isSame ? 'same' : ''}">${difference}</p></header>
     ${labels.before === undefined ? nothing : rowOf(finding, 'before', labels.before, end)}
     ${rowOf(finding, 'after', labels.after, end)}

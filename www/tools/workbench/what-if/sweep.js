@@ -1,7 +1,7 @@
 /** “All values”: the changed setting as a sweep for the lab, with this run's commands and measures. */
 import { words } from '../../../words/words.js';
 import { typicalAmount } from '../values.js';
-import { lengthText, methodText } from './wording.js';
+import { lengthText, measureWords, methodText } from './wording.js';
 
 /** @import { Field } from '../settings.js' */
 
@@ -35,11 +35,11 @@ export async function sweepOf(client, { setup, seeds }, question, field) {
   return {
     plan: { ...axes, runs: seeds, measures: scope.measures },
     commands: setup.commands,
-    metrics: question.measures.map(({ id, unit }) => ({
-      name: id,
-      label: words.whatIf.measures[id].label,
+    metrics: question.measures.map((asked) => ({
+      name: asked.id,
+      label: measureWords(asked).label,
       help,
-      unit,
+      unit: asked.unit,
     })),
     scope,
     extraKnob:

@@ -111,7 +111,18 @@ export function lengthText(us) {
  */
 export function methodText({ measures, scope }) {
   const hasRates = measures.some(({ id, unit }) => RATE_UNITS.includes(unit) || id === 'believed-dead');
-  return hasRates ? words.whatIf.window(lengthText(scope.window)) : '';
+  const hasSpread = measures.some(({ id }) => ['spread-time', 'last-delivery', 'missed'].includes(id));
+  return hasRates ? words.whatIf[hasSpread ? 'spreadWindow' : 'window'](lengthText(scope.window)) : '';
+}
+
+/**
+ * Returns a measure's label and clauses.
+ * @param {Finding['asked']} asked
+ */
+export function measureWords({ id, is_largest_group: isLargestGroup }) {
+  const { measures, inLargestGroup } = words.whatIf;
+  const isReplaced = isLargestGroup && (id === 'detection-time' || id === 'outage-time');
+  return isReplaced ? { ...measures[id], ...inLargestGroup[id] } : measures[id];
 }
 
 /**
@@ -250,7 +261,7 @@ function claimOf(finding) {
   const { asked, comparison, before, after, horizon } = finding;
   const { kind } = comparison.after;
   const say = words.whatIf;
-  const measure = say.measures[asked.id];
+  const measure = measureWords(asked);
   const direction = { more: 1, less: -1, same: 0, unknown: 0 }[comparison.verdict];
   const isEndless = kind === 'never' || kind === 'not-within';
   if (isEndless && 'never' in measure && after.every((result) => result.kind === kind)) {
@@ -301,7 +312,7 @@ export function captionOf(setting, findings, missing = null) {
   if (first.after.length === 1 && first.comparison.after.kind !== 'none') {
     const figures = findings.map((finding) => {
       const [now, was] = [finding.after[0], finding.before[0]].map((result) => resultText(result, finding));
-      return say.figure(say.measures[finding.asked.id].label, now, was);
+      return say.figure(measureWords(finding.asked).label, now, was);
     });
     return [say.singleRun(setting), ...figures, caveats.find(Boolean) ?? ''].join(' ').trim();
   }
