@@ -222,6 +222,7 @@ fn because(reason: Reason) -> &'static str {
         Reason::UpdateLost => "no running node has the update",
         Reason::NoLiveNodes => "no node is left to ask",
         Reason::NoReplica => "no running node has the data of one shard",
+        Reason::MasterReplaced => "a master came back empty before it was declared dead, so no failover begins",
         Reason::NoMajority => "too few voters are left for a quorum",
         Reason::TooFewMasters => "a failover needs at least three masters",
         Reason::MassLost => "part of the sum was lost, so the estimates stay wrong",
@@ -253,6 +254,7 @@ fn awaited(waiting: Waiting) -> &'static str {
         Waiting::Repair => "The others were still waiting for a repair.",
         Waiting::Departure => "The departure was still in progress.",
         Waiting::Rolling => "The rolling restart was still in progress.",
+        Waiting::Detour => "Some messages were still blocked, so it may take a “heal”.",
         Waiting::FalseAlarm => "The cut was still in place.",
     }
 }

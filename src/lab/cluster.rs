@@ -3,7 +3,7 @@
 use super::has_spread_ended;
 use crate::belief::Census;
 use crate::observe::{Observer, Tally};
-use crate::protocol::{Belief, Knowledge, NodeId, Protocol, Range, Update};
+use crate::protocol::{Belief, Knowledge, NodeId, Protocol, Range, Ring, Update};
 use crate::report::{ClientRequest, Clients, Estimate, Holding, Placement, Quorums, RequestLog, Row, Service, Version};
 use crate::settings::Settings;
 use crate::sim::Simulation;
@@ -27,7 +27,7 @@ pub(crate) trait Cluster {
     fn census(&self) -> Option<Cow<'_, Census>>;
     fn belief(&self, observer: NodeId, subject: NodeId) -> Belief;
     fn monitors(&self, observer: NodeId, subject: NodeId) -> bool;
-    fn has_shards(&self) -> bool;
+    fn sharded_ring(&self) -> Option<Ring>;
     fn ranges(&self, node: NodeId) -> Vec<(Range, bool)>;
     fn service(&self, running: &[NodeId]) -> Option<Service>;
     fn accepts_clients(&self, node: NodeId) -> bool;
@@ -41,6 +41,10 @@ pub(crate) trait Cluster {
     fn request_versions(&self, index: usize) -> Vec<Version>;
     fn latest_write(&self, key: Option<&str>) -> Option<usize>;
     fn latest_waiting(&self) -> Option<usize>;
+
+    fn has_shards(&self) -> bool {
+        self.sharded_ring().is_some()
+    }
 
     /// Returns a copy of every request, at its index.
     fn requests(&self) -> RequestLog {
@@ -110,8 +114,8 @@ impl<P: Protocol, O: Observer> Cluster for Simulation<P, O> {
         self.protocol().reporter().monitors(observer, subject, self.topology())
     }
 
-    fn has_shards(&self) -> bool {
-        self.protocol().ring().is_some_and(|ring| ring.has_shards)
+    fn sharded_ring(&self) -> Option<Ring> {
+        self.protocol().ring().filter(|ring| ring.has_shards)
     }
 
     fn ranges(&self, node: NodeId) -> Vec<(Range, bool)> {

@@ -59,10 +59,8 @@ pub(crate) fn is_master(cluster: &dyn Cluster, node: NodeId) -> bool {
 
 /// Returns the shards as if only the nodes that `counts` accepts were running.
 pub(crate) fn shards(cluster: &dyn Cluster, counts: &dyn Fn(NodeId) -> bool) -> Shards {
-    if !cluster.has_shards() {
-        return Shards::default();
-    }
-    Shards::of(&mut nodes(cluster).map(|node| (counts(node), cluster.ranges(node))))
+    let Some(ring) = cluster.sharded_ring() else { return Shards::default() };
+    Shards::on_ring(ring, &mut nodes(cluster).map(|node| (counts(node), cluster.ranges(node))))
 }
 
 /// Returns whether a sorted group of running nodes serves every shard, or has a leader. `None` without failover.

@@ -1,6 +1,6 @@
 //! For how much of a ring of keys nobody answers, where a copy must take over before it does.
 
-use crate::protocol::Range;
+use crate::protocol::{Range, Ring};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -17,6 +17,18 @@ pub struct Shards {
 }
 
 impl Shards {
+    /// Like [`of`](Self::of), but a part of `ring` that no node claims any more also counts, as an orphaned shard.
+    pub(crate) fn on_ring(ring: Ring, nodes: &mut dyn Iterator<Item = (bool, Vec<(Range, bool)>)>) -> Self {
+        let mut nodes: Vec<_> = nodes.collect();
+        // Each copy, and then the whole ring, stands in for a master that is down. It counts if it claims anything new.
+        let stand_in = |(_, ranges): &(bool, Vec<(Range, bool)>)| {
+            (false, ranges.iter().filter(|(_, answers)| !answers).map(|(range, _)| (*range, true)).collect())
+        };
+        nodes.extend(Vec::from_iter(nodes.iter().map(stand_in)));
+        nodes.push((false, vec![(Range { first: 0, last: (ring.places as u64).saturating_sub(1) }, true)]));
+        Self::of(&mut nodes.into_iter())
+    }
+
     /// `nodes`: whether each runs, and its [`ranges`](crate::protocol::Protocol::ranges).
     pub fn of(nodes: &mut dyn Iterator<Item = (bool, Vec<(Range, bool)>)>) -> Self {
         // The living first: what the dead remember as theirs may have moved on.

@@ -140,6 +140,11 @@ pub trait Reporter<P: Protocol> {
         settings.has("interval").then(|| settings.time("interval"))
     }
 
+    /// Returns whether nodes pass on updates that others wrote.
+    fn relays(&self) -> bool {
+        true
+    }
+
     /// Returns the node through which every update must pass, if there is one.
     fn hub(&self) -> Option<NodeId> {
         None

@@ -420,6 +420,10 @@ macro_rules! family {
                 match self { $(Self::$name(one) => one.reporter().gossip_interval(settings),)* }
             }
 
+            fn relays(&self) -> bool {
+                match self { $(Self::$name(one) => one.reporter().relays(),)* }
+            }
+
             fn hub(&self) -> Option<NodeId> {
                 match self { $(Self::$name(one) => one.reporter().hub(),)* }
             }

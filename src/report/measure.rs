@@ -141,7 +141,7 @@ pub enum Reason {
     SpreadStopped,
     /// Never: no live node has the update.
     UpdateLost,
-    /// Never: a shard has no live node.
+    /// Never: no live node has the recent data of one shard.
     NoReplica,
     /// Never: too few voters are left for an election.
     NoMajority,
@@ -189,4 +189,6 @@ pub enum Reason {
     CpuNotModeled,
     /// Never: no live node watches a crashed one.
     Unwatched,
+    /// Never: a master came back empty before it was declared dead, so no failover begins.
+    MasterReplaced,
 }

@@ -295,8 +295,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// How its shards stand, if the protocol has any.
     pub fn shards(&self) -> Option<Shards> {
-        self.protocol.ring().filter(|ring| ring.has_shards)?;
-        Some(Shards::of(&mut self.ids().map(|node| (self.is_up(node), self.ranges(node)))))
+        let ring = self.protocol.ring().filter(|ring| ring.has_shards)?;
+        Some(Shards::on_ring(ring, &mut self.ids().map(|node| (self.is_up(node), self.ranges(node)))))
     }
 
     /// To whom a node passes news on, at once or only if asked.

@@ -75,6 +75,8 @@ pub(super) trait World: Cluster {
     fn leadership(&self, node: NodeId) -> Option<Leadership>;
     fn noun(&self) -> &'static str;
     fn hub(&self) -> Option<NodeId>;
+    fn relays(&self) -> bool;
+    fn is_silence_final(&self) -> bool;
     fn reconnects(&self, node: NodeId) -> bool;
     fn intent(&self, command: &str) -> Option<Intent>;
     fn plan(&mut self, commands: &[Timed]);
@@ -265,6 +267,14 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn leadership(&self, node: NodeId) -> Option<Leadership> {
         self.protocol().reporter().leadership(self.node(node))
+    }
+
+    fn relays(&self) -> bool {
+        self.protocol().reporter().relays()
+    }
+
+    fn is_silence_final(&self) -> bool {
+        self.protocol().silence().is_final
     }
 
     fn hub(&self) -> Option<NodeId> {

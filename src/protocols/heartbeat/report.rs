@@ -42,6 +42,10 @@ impl Reporter<Self> for Heartbeat {
         Some(Reading::silence(last.micros(), clocks.steady.since(last)))
     }
 
+    fn relays(&self) -> bool {
+        false
+    }
+
     fn monitors(&self, observer: NodeId, subject: NodeId, topology: &Topology) -> bool {
         topology.degree(subject) + 1 == topology.nodes() || topology.has_link(subject, observer)
     }

@@ -109,7 +109,7 @@ impl Redis {
     }
 
     /// Whether a replica has no copy yet, or has not heard from its master for too long. One timeout is forgiven: so long it takes to find out.
-    fn is_stale(&self, node: &Node, now: Millis) -> bool {
+    pub(super) fn is_stale(&self, node: &Node, now: Millis) -> bool {
         if node.uncopied.is_some() {
             return self.config.validity > 0;
         }

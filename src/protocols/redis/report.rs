@@ -1,8 +1,9 @@
 //! Describes Redis Cluster for drawing.
 
+use super::links::State;
 use super::message::{Header, Message};
 use super::slots::Claim;
-use super::{Node, Redis, listing};
+use super::{Millis, Node, Redis, listing};
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::Measure::{BelievedDead, DetectionTime, FalseAlarms, Messages, OutageTime, StandbyNodes};
 use crate::report::Trend::{Falls, Rises, Varies};
@@ -116,8 +117,11 @@ impl Reporter<Self> for Redis {
         let masters = running.iter().map(|node| node.slots.masters().count()).max().unwrap_or_default();
         let voters = running.iter().filter(|node| node.slots.serves(node.me)).count();
         let reason = if masters < 3 { Reason::TooFewMasters } else { Reason::NoMajority };
+        // Masters feed their replicas regularly, so the latest feed is a lower bound on the time.
+        let now = running.iter().map(|node| node.fed).max().unwrap_or_default();
         Some(match 2 * voters > masters as usize {
-            true if running.iter().any(|node| self.is_stranded(node, running)) => Service::Lost(Reason::NoReplica),
+            true if running.iter().any(|node| self.is_stranded(node, running, now)) => Service::Lost(Reason::NoReplica),
+            true if running.iter().any(|node| is_abandoned(node, running)) => Service::Lost(Reason::MasterReplaced),
             true => Service::Up,
             false => Service::Lost(reason),
         })
@@ -126,17 +130,29 @@ impl Reporter<Self> for Redis {
 
 impl Redis {
     /// Returns whether `node` is a replica in a shard where no running node has the data, so that none may take over.
-    fn is_stranded(&self, node: &Node, running: &[&Node]) -> bool {
-        if node.master == NodeId::NOBODY || node.uncopied.is_none() || self.config.validity == 0 {
+    fn is_stranded(&self, node: &Node, running: &[&Node], now: Millis) -> bool {
+        if node.master == NodeId::NOBODY || !self.is_stale(node, now) {
             return false;
         }
         let Some((slot, _)) = node.slots.of(node.master).next() else { return false };
         let has_data = |other: &&Node| match other.master {
             NodeId::NOBODY => other.slots.owner(slot) == other.me,
-            master => other.slots.owner(slot) == master && other.uncopied.is_none(),
+            master => other.slots.owner(slot) == master && !self.is_stale(other, now),
         };
         !running.iter().any(has_data)
     }
+}
+
+/// Returns whether `node` is a replica whose master's address now belongs to a new node. Nobody pings that master any
+/// more, so it is never marked FAIL unless it was before.
+fn is_abandoned(node: &Node, running: &[&Node]) -> bool {
+    let master = node.master;
+    master != NodeId::NOBODY
+        && node.links.state(master) == State::Lost
+        && running.iter().all(|other| other.known <= 1 || other.me == master || other.slots.serves(master))
+        && !running
+            .iter()
+            .any(|other| other.master == master && other.failed.iter().any(|(failed, _)| *failed == master))
 }
 
 impl Header {

@@ -5,52 +5,55 @@
 use super::sides::Sides;
 use super::topic::{Outlook, Poll};
 use super::{NodeAnswer, Waiting};
-use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
-use crate::observe::shards::Shards;
-use crate::protocol::NodeId;
+use crate::lab::facts;
+use crate::protocol::{NodeId, Update};
 use crate::report::{Leadership, Reason, Service};
 
-/// `masters` must be among those that serve.
-pub(super) fn service(world: &dyn World, sides: &Sides, masters: &[NodeId]) -> Poll {
-    let ranges: Vec<_> = world.nodes().map(|node| world.ranges(node)).collect();
-    let is_master = |node: NodeId| ranges[node.index()].iter().any(|(_, serves)| *serves);
+/// `candidates` were told to take over, and must be among the masters.
+pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -> Poll {
+    let has_keys: Vec<_> = world.nodes().map(|node| !world.ranges(node).is_empty()).collect();
     let mut poll = Poll::new(world, sides, &mut |node| match world.accepts_clients(node) {
-        _ if !world.is_running(node) || ranges[node.index()].is_empty() => NodeAnswer::Unasked,
-        true if !is_master(node) => NodeAnswer::Unasked,
+        _ if !world.is_running(node) || !has_keys[node.index()] => NodeAnswer::Unasked,
+        true if !facts::is_master(world, node) => NodeAnswer::Unasked,
         accepts => NodeAnswer::of(accepts),
     });
-    let shards = |counts: &dyn Fn(NodeId) -> bool| {
-        Shards::of(&mut world.nodes().map(|node| (counts(node), ranges[node.index()].clone())))
+    let served = |counts: &dyn Fn(NodeId) -> bool| {
+        let shards = facts::shards(world, &|node| counts(node) && poll.answers[node.index()] == NodeAnswer::Yes);
+        ((shards.all - shards.orphaned) as u32, shards.all as u32)
     };
-    let served = |shards: Shards| ((shards.all - shards.orphaned) as u32, shards.all as u32);
-    let serves = |node: NodeId| poll.answers[node.index()] == NodeAnswer::Yes;
-    (poll.yes, poll.total) = served(shards(&serves));
+    (poll.yes, poll.total) = served(&|_| true);
     poll.noun = "shards";
     let mut waiting = None;
     for (index, side) in poll.sides.iter_mut().enumerate() {
         let is_here = |node: NodeId| sides.side(node) == index && world.is_running(node);
-        let here: Vec<_> = world.nodes().filter(|node| is_here(*node)).collect();
-        (side.yes, side.total) = served(shards(&|node| is_here(node) && serves(node)));
-        let available = shards(&is_here);
-        side.reason = match world.service(&here) {
-            Some(Service::Lost(reason)) if reason != Reason::TooFewMasters || available.lost == 0 => Some(reason),
-            _ => (available.lost > 0).then_some(Reason::NoReplica),
+        let (here, absent): (Vec<_>, Vec<_>) =
+            world.nodes().filter(|node| has_keys[node.index()]).partition(|node| is_here(*node));
+        (side.yes, side.total) = served(&is_here);
+        let service = facts::service(world, &here);
+        side.reason = if let Some(Service::Lost(reason)) = service { Some(reason) } else { None };
+        // It will refuse clients once it notices whom it has lost.
+        let is_unaware = |node: &NodeId| {
+            world.accepts_clients(*node) && absent.iter().any(|other| facts::is_member(world.belief(*node, *other)))
         };
-        let refuses = here.iter().any(|node| poll.answers[node.index()] == NodeAnswer::No);
-        let accepts = |node: &NodeId| !ranges[node.index()].is_empty() && world.accepts_clients(*node);
-        let lacks_master = available.orphaned > 0 || masters.iter().any(|node| is_here(*node) && !is_master(*node));
-        waiting = match side.reason {
-            None if lacks_master => Some(Waiting::Failover),
-            None if refuses => Some(Waiting::Rejoin),
-            Some(reason) if reason != Reason::NoReplica && here.iter().any(accepts) => {
-                waiting.or(Some(Waiting::StepDown))
+        waiting = match service {
+            Some(Service::Down) if facts::shards(world, &is_here).orphaned > 0 => Some(Waiting::Failover),
+            Some(Service::Down) => Some(Waiting::Rejoin),
+            Some(Service::Lost(reason)) if here.iter().any(is_unaware) => {
+                waiting.or(Some(if has_majority(reason) { Waiting::Detection } else { Waiting::StepDown }))
             }
             _ => waiting,
         };
     }
+    if let Some(node) = candidates.iter().find(|node| !facts::is_master(world, **node)) {
+        waiting = Some(if world.is_running(*node) { Waiting::Failover } else { Waiting::Resume });
+    }
     let outlook = conclude(world, sides, &poll, waiting);
     poll.pending(outlook)
+}
+
+fn has_majority(reason: Reason) -> bool {
+    !matches!(reason, Reason::NoMajority | Reason::TooFewMasters)
 }
 
 /// Returns the outlook of a poll whose sides have their reasons.
@@ -72,26 +75,33 @@ pub(super) fn verdict_outlook(world: &dyn World, sides: &Sides, nodes: &[NodeId]
     for side in (0..sides.count()).filter(|side| nodes.iter().any(|node| sides.side(*node) == *side)) {
         let here: Vec<_> = world.nodes().filter(|node| sides.side(*node) == side && world.is_running(*node)).collect();
         match world.service(&here)? {
-            Service::Lost(reason) if reason != Reason::NoReplica => reasons.push(reason),
+            Service::Lost(reason) if !has_majority(reason) => reasons.push(reason),
             _ => return None,
         }
     }
     Some(blocked(world, sides, *reasons.first()?))
 }
 
-/// Returns the action that could bring a majority back, or else `reason`.
+/// Returns the action that would bring the service back, or else why even a heal and a resume would not.
 fn blocked(world: &dyn World, sides: &Sides, reason: Reason) -> Outlook {
-    if sides.is_split() {
-        Outlook::Waiting(Waiting::Heal)
-    } else if world.nodes().any(|node| world.truth(node) == Truth::Paused) {
-        Outlook::Waiting(Waiting::Resume)
-    } else {
-        Outlook::Never(reason)
+    let loss = |counts: &dyn Fn(NodeId) -> bool| match facts::service(
+        world,
+        &Vec::from_iter(world.nodes().filter(|node| counts(*node))),
+    ) {
+        Some(Service::Lost(reason)) => Some(reason),
+        _ => None,
+    };
+    match loss(&|node| world.is_up(node)) {
+        Some(lasting) => Outlook::Never(lasting),
+        None if loss(&|node| world.is_running(node)).is_some() => Outlook::Waiting(Waiting::Resume),
+        None if sides.is_split() => Outlook::Waiting(Waiting::Heal),
+        None => Outlook::Never(reason),
     }
 }
 
 /// The running nodes that take part in elections, by side.
 struct Servers<'a> {
+    world: &'a dyn World,
     sides: &'a Sides,
     by_side: Vec<Vec<(NodeId, Leadership)>>,
     /// Those that lead, or could win an election on their side.
@@ -99,7 +109,7 @@ struct Servers<'a> {
 }
 
 impl<'a> Servers<'a> {
-    fn of(world: &dyn World, sides: &'a Sides) -> Self {
+    fn of(world: &'a dyn World, sides: &'a Sides) -> Self {
         let mut by_side = vec![Vec::new(); sides.count()];
         for node in world.nodes().filter(|node| world.is_running(*node)) {
             by_side[sides.side(node)].extend(world.leadership(node).map(|server| (node, server)));
@@ -108,7 +118,7 @@ impl<'a> Servers<'a> {
         for servers in &by_side {
             electable.extend(servers.iter().filter(|(id, one)| one.is_electable(*id, servers)).map(|(id, _)| *id));
         }
-        Self { sides, by_side, electable }
+        Self { world, sides, by_side, electable }
     }
 
     /// Returns `server` if `node` can reach it.
@@ -116,12 +126,13 @@ impl<'a> Servers<'a> {
         self.by_side[self.sides.side(node)].iter().find(|(id, _)| *id == server).map(|(_, server)| server)
     }
 
+    /// A server that still trusts a lost leader has noticed nothing, so it is not in doubt.
     fn answer(&self, node: NodeId) -> NodeAnswer {
         let Some(own) = self.get(node, node) else { return NodeAnswer::Unasked };
         match own.leader {
-            None => NodeAnswer::No,
+            None => NodeAnswer::Doubt,
             Some(leader) if self.get(node, leader).is_some_and(|its| its.leader == Some(leader)) => NodeAnswer::Yes,
-            Some(_) => NodeAnswer::Doubt,
+            Some(_) => NodeAnswer::No,
         }
     }
 
@@ -131,7 +142,13 @@ impl<'a> Servers<'a> {
         let could_lead = |candidate: &NodeId| {
             self.get(node, *candidate).is_some_and(|its| its.voters.contains(&node) || own.voters.contains(candidate))
         };
-        own.voters.is_empty() || self.electable.iter().any(could_lead)
+        if !own.voters.is_empty() {
+            return self.electable.iter().any(could_lead);
+        }
+        // A new server is added by a leader, or forms a cluster once all of its peers are there.
+        let peers = self.world.recipients(Update { subject: node, version: 0 }).unwrap_or_default();
+        let is_near = |peer: &NodeId| self.get(node, *peer).is_some();
+        peers.iter().all(is_near) || peers.iter().any(|peer| is_near(peer) && self.electable.contains(peer))
     }
 }
 
@@ -145,7 +162,7 @@ pub(super) fn leader(world: &dyn World, sides: &Sides) -> Poll {
         side.reason = (!has_quorum).then_some(Reason::NoMajority);
         for (node, _) in here {
             waiting = match (servers.has_prospect(*node), poll.answers[node.index()]) {
-                (true, NodeAnswer::Yes) | (false, NodeAnswer::No) => waiting,
+                (true, NodeAnswer::Yes) | (false, NodeAnswer::Doubt) => waiting,
                 (true, _) => Some(Waiting::Election),
                 (false, _) => waiting.or(Some(Waiting::StepDown)),
             };
@@ -155,23 +172,37 @@ pub(super) fn leader(world: &dyn World, sides: &Sides) -> Poll {
     poll.pending(outlook)
 }
 
-/// Returns why none of `nodes` can get an update, if they are servers without a leader.
-pub(super) fn leaderless_outlook(world: &dyn World, sides: &Sides, nodes: &[NodeId]) -> Option<Outlook> {
-    world.leadership(*nodes.first()?)?;
-    let servers = Servers::of(world, sides);
-    let hopeful: Vec<_> = nodes.iter().filter(|node| servers.has_prospect(**node)).collect();
-    if hopeful.iter().any(|node| servers.answer(**node) == NodeAnswer::Yes) {
-        return None;
-    }
-    Some(if hopeful.is_empty() {
-        blocked(world, sides, Reason::NoMajority)
-    } else {
-        Outlook::Waiting(Waiting::Election)
-    })
+/// Returns the only server that has an update, unless it leads a majority and so can commit it.
+pub(super) fn uncommitted_at(world: &dyn World, sides: &Sides, update: Update) -> Option<NodeId> {
+    let mut holders = world.recipients(update)?;
+    holders.retain(|node| world.knows(*node, update));
+    let [holder] = holders[..] else { return None };
+    let leads = world.leadership(holder)?.leader == Some(holder);
+    (world.is_up(holder) && !(leads && Servers::of(world, sides).electable.contains(&holder))).then_some(holder)
 }
 
-/// Returns the running nodes that take themselves for the leader.
-pub(super) fn leaders(world: &dyn World) -> Vec<NodeId> {
-    let leads = |node: &NodeId| world.leadership(*node).is_some_and(|server| server.leader == Some(*node));
-    world.nodes().filter(leads).filter(|node| world.is_running(*node)).collect()
+/// Returns why an update gets no further, if the servers that it can reach have no leader.
+pub(super) fn write_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
+    let mut near = world.recipients(update)?;
+    world.leadership(*near.first()?)?;
+    if !near.iter().any(|server| world.is_up(*server)) {
+        return Some(Outlook::Never(Reason::NoMajority));
+    }
+    let holders = sides.representatives(world, &|node| world.is_running(node) && world.knows(node, update));
+    near.retain(|node| world.is_running(*node) && poll.dissents(*node));
+    near.retain(|node| holders.iter().any(|holder| sides.side(*holder) == sides.side(*node)));
+    let servers = Servers::of(world, sides);
+    let is_hopeless = !near.iter().any(|node| servers.has_prospect(*node));
+    if near.is_empty() || near.iter().any(|node| servers.answer(*node) == NodeAnswer::Yes) {
+        return None;
+    }
+    Some(if is_hopeless { blocked(world, sides, Reason::NoMajority) } else { Outlook::Waiting(Waiting::Election) })
+}
+
+/// Returns the running nodes that take themselves for the leader, and the others with the leader that they follow.
+pub(super) fn roles(world: &dyn World) -> (Vec<NodeId>, Vec<[NodeId; 2]>) {
+    let pairs = world.nodes().filter_map(|node| Some([node, world.leadership(node)?.leader?]));
+    let (leaders, followers): (Vec<_>, _) =
+        pairs.filter(|[node, _]| world.is_running(*node)).partition(|[node, leader]| node == leader);
+    (leaders.into_iter().map(|[node, _]| node).collect(), followers)
 }

@@ -1,12 +1,12 @@
 //! Who knows that nodes are dead, gone, back or cut off? The answers are the nodes' beliefs.
 
+use super::obstacles::{self, Islands};
 use super::sides::Sides;
 use super::survey::{Audience, Expected, Survey};
 use super::topic::{Outlook, Poll, Topic};
 use super::{NodeAnswer, Waiting, failover};
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
-use crate::lab::facts::is_member;
 use crate::protocol::{Belief, NodeId};
 use crate::report::{Intent, Reason};
 use crate::sim::command::Command;
@@ -60,42 +60,49 @@ pub(super) fn judge(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Su
         let is_complete = poll.unwatched.is_empty();
         return if is_complete { poll.unanimous(world) } else { poll.pending(Outlook::Never(Reason::Unwatched)) };
     }
-    let is_alone = |node: &NodeId| {
-        !world.reconnects(*node) && world.nodes().all(|other| other == *node || !is_member(world.belief(*node, other)))
-    };
     let is_running = |node: &NodeId| world.is_running(*node);
     let mut subjects = survey.subjects.iter();
     let waiting = match (topic, outlook(world, sides, survey, &poll)) {
         (Topic::Left { is_staged: true, .. }, Outlook::Waiting(_)) if !is_committed(world) => Waiting::Commit,
         (Topic::Left { .. }, Outlook::Waiting(_)) if poll.yes == 0 && subjects.any(is_running) => Waiting::Departure,
-        (Topic::Back(_), Outlook::Waiting(Waiting::Reconnect)) if poll.yes == 0 && subjects.any(is_alone) => {
-            Waiting::Join
-        }
         (_, outlook) => return poll.pending(outlook),
     };
     poll.pending(Outlook::Waiting(waiting))
 }
 
 fn outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Outlook {
-    let is_cut_off = |node| {
-        let mut own_side = survey.subjects.iter().filter(|other| sides.side(**other) == sides.side(node));
-        survey.expected == Expected::Alive
-            && sides.is_split()
-            && own_side.all(|other| !survey.is_wrong(world, sides, node, *other))
-    };
+    if survey.expected == Expected::Alive {
+        return reunion_outlook(world, sides, survey, poll);
+    }
+    let running = || poll.dissenters().filter(|node| world.is_running(*node));
     let suspects = |node: NodeId| {
         poll.answers[node.index()] == NodeAnswer::Doubt
             && survey.mistake(node).is_some_and(|other| world.belief(node, other) == Belief::Suspect)
     };
-    let waiting = poll.needed_action(world, &is_cut_off).unwrap_or_else(|| match survey.expected {
-        Expected::Alive if !sides.is_split() && stays_split(world) => Waiting::Join,
-        Expected::Alive => Waiting::Reconnect,
-        Expected::Gone if poll.doubt > 0 && poll.dissenters().any(suspects) => Waiting::Suspicion,
-        Expected::Gone => Waiting::Detection,
-    });
-    let is_only_suspected = waiting == Waiting::Suspicion && world.has_shards() && poll.dissenters().all(suspects);
-    let doubters = if is_only_suspected { poll.dissenters().collect() } else { Vec::new() };
+    if running().next().is_none() {
+        return Outlook::Waiting(Waiting::Resume);
+    }
+    let doubters = if world.has_shards() && running().all(suspects) { running().collect() } else { Vec::new() };
+    let waiting = if poll.doubt > 0 && running().any(suspects) { Waiting::Suspicion } else { Waiting::Detection };
     failover::verdict_outlook(world, sides, &doubters).unwrap_or(Outlook::Waiting(waiting))
+}
+
+/// Waiting helps as long as some node is wrong about a subject that it can hear from.
+fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Outlook {
+    let islands = Islands::of(world, sides);
+    let can_learn = |node: NodeId| {
+        let subjects = survey.mistake(node).into_iter().chain(survey.subjects.iter().copied());
+        let mut near = subjects.filter(|subject| islands.get(*subject) == islands.get(node));
+        near.any(|subject| survey.is_wrong(world, sides, node, subject))
+    };
+    let is_crossing = |from, to| world.is_running(to) && islands.get(from) != islands.get(to) && !world.has_shards();
+    if poll.dissenters().any(can_learn) || world.is_arriving(&is_crossing) {
+        return Outlook::Waiting(if world.loses_everything() { Waiting::Loss } else { Waiting::Reconnect });
+    }
+    let node = poll.dissenters().min_by_key(|node| !world.is_running(*node));
+    let mistake = node.and_then(|node| Some((node, survey.mistake(node)?)));
+    mistake
+        .map_or(Outlook::Waiting(Waiting::Reconnect), |(node, subject)| obstacles::between(world, sides, node, subject))
 }
 
 /// Returns whether a commit has followed the latest staged leave.
@@ -105,20 +112,4 @@ fn is_committed(world: &dyn World) -> bool {
         _ => None,
     });
     intents.find(|intent| matches!(intent, Intent::Commit | Intent::StageLeave)) == Some(Intent::Commit)
-}
-
-/// Returns whether the running nodes form groups that have given each other up, and will not try again.
-pub(super) fn stays_split(world: &dyn World) -> bool {
-    let running = || world.nodes().filter(|node| world.is_running(*node));
-    if running().any(|node| world.reconnects(node)) {
-        return false;
-    }
-    let mut rest: Vec<_> = running().collect();
-    let mut frontier = Vec::from_iter(rest.pop());
-    while let Some(node) = frontier.pop() {
-        let is_linked =
-            |other: &mut NodeId| is_member(world.belief(node, *other)) || is_member(world.belief(*other, node));
-        frontier.extend(rest.extract_if(.., is_linked));
-    }
-    !rest.is_empty()
 }

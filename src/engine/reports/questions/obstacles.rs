@@ -1,32 +1,151 @@
-//! What stops an update when there is no partition: total packet loss, or a gap in the topology.
+//! What keeps news from a node: cuts, total packet loss, gaps in the topology, and members that have lost touch.
 
-use super::topic::Poll;
-use super::{NodeAnswer, Waiting};
-use crate::engine::reports::Truth;
+use super::Waiting;
+use super::sides::Sides;
+use super::topic::{Outlook, Poll};
 use crate::engine::reports::world::World;
-use crate::protocol::NodeId;
+use crate::lab::facts::is_member;
+use crate::protocol::{NodeId, Update};
+use crate::report::Reason;
 use crate::topology::Shape;
 
-/// Returns the action that the update of `poll` needs in order to spread further, if it needs one.
-pub(super) fn needed_action(world: &dyn World, poll: &Poll) -> Option<Waiting> {
-    if world.loses_everything() {
-        return (!world.is_arriving(&|_, _| true)).then_some(Waiting::Loss);
-    }
-    // Stores, shards and a central server address any node, whatever the topology.
-    let follows_topology = world.clients().is_none() && !world.has_shards() && world.hub().is_none();
-    if world.settings().shape == Shape::Mesh || !follows_topology || world.nodes().all(|node| world.is_running(node)) {
-        return None;
-    }
-    let is_any_on_frontier =
-        |truth| world.nodes().any(|node| world.truth(node) == truth && is_on_frontier(world, poll, node));
-    if is_any_on_frontier(Truth::Running) || world.is_arriving(&|from, _| !world.is_running(from)) {
-        return None;
-    }
-    Some(if is_any_on_frontier(Truth::Paused) { Waiting::Resume } else { Waiting::Restart })
+/// Stores, shards and a central server address any node, whatever the topology.
+fn follows_topology(world: &dyn World) -> bool {
+    world.settings().shape != Shape::Mesh && world.clients().is_none() && !world.has_shards() && world.hub().is_none()
 }
 
-/// Returns whether a node has a running neighbor such that exactly one of the two has the update.
-fn is_on_frontier(world: &dyn World, poll: &Poll, node: NodeId) -> bool {
-    let has_update = |node: NodeId| poll.answers[node.index()] == NodeAnswer::Yes;
-    world.topology().neighbours(node).any(|peer| has_update(peer) != has_update(node) && world.is_running(peer))
+/// Returns why no further node can get an update, if no link leads from a node that has it to one that lacks it.
+pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
+    let is_target = |node| poll.dissents(node);
+    if world.loses_everything() {
+        return (!world.is_arriving(&|_, _| true)).then_some(Outlook::Waiting(Waiting::Loss));
+    }
+    let hub = world.hub();
+    let informed_hub = hub.filter(|hub| world.knows(*hub, update));
+    let only_source = if world.relays() { informed_hub } else { Some(update.subject) };
+    let only_target = hub.filter(|_| informed_hub.is_none());
+    let is_source = |node| only_source.is_none_or(|only| only == node) && world.knows(node, update);
+    let is_next = |node| only_target.map_or_else(|| is_target(node), |only| only == node);
+    let can_pass = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
+        has_link(world, sides, &|node| acts(node) && is_source(node), &|node| acts(node) && is_next(node))
+    };
+    let (is_running, is_up) = (|node| world.is_running(node), |node| world.is_up(node));
+    let is_on_its_way =
+        || world.is_arriving(&|from, to| (is_source(from) || !is_up(from)) && is_next(to) && is_running(to));
+    // Nobody will send it again, so the last copies are in the inboxes of paused nodes, or in blocked connections.
+    let is_sent = world.is_silence_final() && world.tally().spreading == 0;
+    let awaits_paused = is_sent && poll.dissenters().any(|node| !is_running(node));
+    if !awaits_paused && can_pass(sides, &is_running) || is_on_its_way() {
+        return None;
+    }
+    let whole = Sides::default();
+    let could_restart_help = match world.relays() {
+        true => !world.nodes().all(is_up),
+        false => can_pass(&whole, &|_| true),
+    };
+    Some(Outlook::Waiting(if !awaits_paused && can_pass(&whole, &is_running) {
+        Waiting::Heal
+    } else if awaits_paused || can_pass(&whole, &is_up) {
+        Waiting::Resume
+    } else if could_restart_help {
+        Waiting::Restart
+    } else {
+        return Some(Outlook::Never(Reason::SpreadStopped));
+    }))
+}
+
+/// Returns whether some source can send to some target.
+fn has_link(
+    world: &dyn World,
+    sides: &Sides,
+    is_source: &dyn Fn(NodeId) -> bool,
+    is_target: &dyn Fn(NodeId) -> bool,
+) -> bool {
+    if follows_topology(world) {
+        let leads = |from, to| is_target(to) && is_source(from) && sides.is_open(world, from, to);
+        // A node also replies to one that is not on its own list.
+        return world.nodes().any(|a| world.topology().neighbours(a).any(|b| leads(a, b) || leads(b, a)));
+    }
+    let targets = sides.representatives(world, is_target);
+    sides.representatives(world, is_source).iter().any(|from| targets.iter().any(|to| sides.is_open(world, *from, *to)))
+}
+
+/// The groups of running nodes within which news can travel.
+pub(super) struct Islands(Vec<Option<NodeId>>);
+
+impl Islands {
+    pub fn of(world: &dyn World, sides: &Sides) -> Self {
+        Self::among(world, sides, &|node| world.is_running(node))
+    }
+
+    fn among(world: &dyn World, sides: &Sides, acts: &dyn Fn(NodeId) -> bool) -> Self {
+        let mut islands = Self(world.nodes().map(|node| acts(node).then_some(node)).collect());
+        if follows_topology(world) {
+            for node in world.nodes().filter(|node| acts(*node)) {
+                let is_near = |peer: &NodeId| acts(*peer) && sides.side(*peer) == sides.side(node);
+                world.topology().neighbours(node).filter(is_near).for_each(|peer| islands.merge(node, peer));
+            }
+        } else {
+            let mut by_side = vec![Vec::new(); sides.count()];
+            world.nodes().filter(|node| acts(*node)).for_each(|node| by_side[sides.side(node)].push(node));
+            by_side.into_iter().for_each(|nodes| islands.merge_members(world, nodes));
+        }
+        world.nodes().filter(|node| acts(*node)).for_each(|node| islands.0[node.index()] = Some(islands.root(node)));
+        islands
+    }
+
+    /// Merges the nodes of one side, except for groups that have given each other up and will not try again.
+    fn merge_members(&mut self, world: &dyn World, mut rest: Vec<NodeId>) {
+        // A node that has lost its shards has a new identity, so it does not help that others remember the old one.
+        rest.retain(|node| !world.has_shards() || world.reconnects(*node));
+        let is_any_trying = rest.iter().any(|node| world.reconnects(*node));
+        let mut frontier = Vec::new();
+        while let Some(node) = frontier.pop().or_else(|| rest.pop()) {
+            let is_in_touch = |other: &mut NodeId| {
+                is_any_trying || is_member(world.belief(node, *other)) || is_member(world.belief(*other, node))
+            };
+            frontier.extend(rest.extract_if(.., is_in_touch).inspect(|other| self.merge(node, *other)));
+        }
+    }
+
+    fn merge(&mut self, a: NodeId, b: NodeId) {
+        let (a, b) = (self.root(a), self.root(b));
+        self.0[b.index()] = Some(a);
+    }
+
+    fn root(&mut self, mut node: NodeId) -> NodeId {
+        while let Some(parent) = self.0[node.index()].filter(|parent| *parent != node) {
+            self.0[node.index()] = self.0[parent.index()];
+            node = parent;
+        }
+        node
+    }
+
+    /// Returns the node that stands for the island of `node`, if that is running.
+    pub fn get(&self, node: NodeId) -> Option<NodeId> {
+        self.0[node.index()]
+    }
+}
+
+/// Returns what it takes for a node to hear from one on another island.
+pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) -> Outlook {
+    let joins = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
+        let islands = Islands::among(world, sides, acts);
+        islands.get(a) == islands.get(b)
+    };
+    Outlook::Waiting(if sides.side(a) != sides.side(b) {
+        Waiting::Heal
+    } else if !world.is_running(a) || !world.is_running(b) {
+        Waiting::Resume
+    } else if !follows_topology(world) {
+        Waiting::Join
+    } else if joins(sides, &|node| world.is_up(node)) {
+        Waiting::Resume
+    } else if joins(sides, &|_| true) {
+        Waiting::Restart
+    } else if sides.is_split() {
+        Waiting::Heal
+    } else {
+        return Outlook::Never(Reason::SpreadStopped);
+    })
 }

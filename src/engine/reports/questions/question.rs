@@ -6,12 +6,15 @@ use super::sides::Sides;
 use super::stopwatch::Stopwatch;
 use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
-use super::{ActionQuestion, QuestionAction, QuestionKind, QuestionOutcome, QuestionStep, Waiting, steps, store};
+use super::{
+    ActionQuestion, QuestionAction, QuestionKind, QuestionOutcome, QuestionState, QuestionStep, Waiting, steps, store,
+};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
 use crate::protocol::NodeId;
+use crate::report::FAILOVER_TIMED_OUT;
 use crate::sim::monitor::{Activity, Input};
-use crate::time::Duration;
+use crate::time::{Duration, Instant};
 
 /// How long a join may take to connect before a split cluster counts as stuck again.
 const JOIN_TIMEOUT: Duration = Duration::from_secs(10);
@@ -27,6 +30,8 @@ pub(super) struct Question {
     pub record: RecordWriter,
     stopwatch: Stopwatch,
     steps: Vec<QuestionStep>,
+    /// When a manual failover gave up.
+    timed_out: Option<Instant>,
 }
 
 impl Question {
@@ -36,7 +41,7 @@ impl Question {
         let record = record.unwrap_or_else(|| RecordWriter::new(world, &poll));
         let last_act = if raised.action == QuestionAction::Rolling { raised.earliest_end } else { raised.start };
         let stopwatch = Stopwatch::new(last_act + world.detection_time());
-        let mut question = Self { raised, poll, tracker, record, stopwatch, steps: Vec::new() };
+        let mut question = Self { raised, poll, tracker, record, stopwatch, steps: Vec::new(), timed_out: None };
         question.stopwatch.set(world.now(), question.is_answered(world), true);
         question
     }
@@ -73,7 +78,7 @@ impl Question {
 
     fn update(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
         let node = activity.node;
-        let finding = match activity.is_local {
+        let finding = match !self.drop_failed_candidates(world, activity) && activity.is_local {
             true => self.tracker.check(world, sides, node, self.poll.answers[node.index()], activity.notes),
             false => Finding::PollAgain,
         };
@@ -101,6 +106,17 @@ impl Question {
         let is_commanded =
             !activity.is_local && matches!((activity.input)(), Input::Command(index) if index >= self.raised.acted);
         self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
+    }
+
+    /// Stops waiting for replicas whose manual failover has timed out, or that have crashed. Returns whether any has.
+    fn drop_failed_candidates(&mut self, world: &dyn World, activity: &Activity<'_>) -> bool {
+        let Topic::Service(candidates) = &mut self.raised.topic else { return false };
+        let has_given_up =
+            |node: &NodeId| activity.replies.iter().any(|(from, text)| from == node && **text == *FAILOVER_TIMED_OUT);
+        if candidates.iter().any(has_given_up) {
+            self.timed_out = Some(world.now());
+        }
+        candidates.extract_if(.., |node| has_given_up(node) || !world.is_up(*node)).count() > 0
     }
 
     fn record_change(&mut self, world: &dyn World, activity: &Activity<'_>, node: NodeId, subject: Option<NodeId>) {
@@ -131,12 +147,16 @@ impl Question {
                 world.estimate(*node).filter(|_| world.is_running(*node)).map(|estimate| estimate.input.to_string());
         }
         let is_joining = *action == QuestionAction::Join && world.now() < *start + JOIN_TIMEOUT;
-        let is_spreading = matches!(topic.kind(), QuestionKind::Update | QuestionKind::Replicas);
+        let is_spreading = topic.kind() == QuestionKind::Replicas;
+        let is_overdue = poll.outlook.state() == QuestionState::Open && world.now() > self.stopwatch.aftermath_end;
         let waiting = match poll.outlook {
             _ if self.is_action_under_way(world) && *action == QuestionAction::Rolling => Waiting::Rolling,
             _ if self.is_action_under_way(world) => Waiting::FalseAlarm,
             Outlook::Waiting(Waiting::Join) if is_joining => Waiting::Reconnect,
             Outlook::Waiting(Waiting::Heal) if is_spreading && sides.is_being_crossed(world) => Waiting::Gossip,
+            Outlook::Waiting(waiting) if is_overdue && waiting != Waiting::Client && sides.has_inner_cut(world) => {
+                Waiting::Detour
+            }
             _ => return poll,
         };
         poll.pending(Outlook::Waiting(waiting))
@@ -147,6 +167,7 @@ impl Question {
         use QuestionAction::{Failover, Inject, Join, Leave, Remove, Restart, Resume, Start, Write};
         match (&self.raised.topic, self.raised.action) {
             (Topic::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),
+            _ if self.timed_out.is_some() && self.timed_out == self.stopwatch.end() => Some(QuestionOutcome::TimedOut),
             _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
             // These can take effect at once.
             (_, Start | Inject | Remove | Write | Failover | Leave) => None,

@@ -15,6 +15,8 @@ pub struct Questions {
     pub replies: Vec<Reply>,
     /// The running nodes that take themselves for the leader.
     pub leaders: Vec<NodeId>,
+    /// Each running node that takes another for the leader, and that other node.
+    pub followers: Vec<[NodeId; 2]>,
 }
 
 /// What a node said to a command.
@@ -200,7 +202,7 @@ pub enum NodeAnswer {
     Unasked = 0,
     /// No.
     No = 1,
-    /// It suspects, knows only a part, follows a leader that is gone, or has a write that no leader has accepted.
+    /// It suspects, knows only a part, knows that it has no leader, or has a write that no leader has accepted.
     Doubt = 2,
     /// Yes.
     Yes = 3,
@@ -254,6 +256,8 @@ pub enum Waiting {
     Rolling,
     /// Nothing in particular: a cut that splits nobody off may or may not cause false alarms.
     FalseAlarm,
+    /// A way around a cut that splits nobody off. The answer is overdue, and may not come without a heal.
+    Detour,
 }
 
 /// One side of a partition.

@@ -12,6 +12,8 @@ pub(super) struct Sides {
     column: Vec<u16>,
     /// The number of sides after the first.
     others: usize,
+    /// Each node's class, within which every cut treats all nodes alike. Empty without cuts.
+    classes: Vec<usize>,
 }
 
 impl Sides {
@@ -32,10 +34,31 @@ impl Sides {
             }
         }
         let column = renumber(classes.iter().map(|class| groups[*class]));
-        match column.iter().max() {
-            Some(&others) if others > 0 => Self { column: column.iter().map(|side| *side as u16).collect(), others },
-            _ => Self::default(),
-        }
+        let others = column.iter().copied().max().unwrap_or_default();
+        Self { column: column.iter().filter(|_| others > 0).map(|side| *side as u16).collect(), others, classes }
+    }
+
+    /// Returns whether a message can pass directly. The default value ignores all cuts.
+    pub fn is_open(&self, world: &dyn World, from: NodeId, to: NodeId) -> bool {
+        self.classes.is_empty() || world.cuts().is_none_or(|cuts| !cuts.closes(from, to))
+    }
+
+    /// Returns one wanted node of each class that has any.
+    pub fn representatives(&self, world: &dyn World, is_wanted: &dyn Fn(NodeId) -> bool) -> Vec<NodeId> {
+        let mut found = vec![false; self.classes.iter().max().map_or(1, |last| last + 1)];
+        let count = found.len();
+        let is_first = |node: &NodeId| {
+            let found = &mut found[self.classes.get(node.index()).copied().unwrap_or_default()];
+            !*found && is_wanted(*node) && !std::mem::replace(found, true)
+        };
+        world.nodes().filter(is_first).take(count).collect()
+    }
+
+    /// Returns whether some messages are blocked between running nodes of one side.
+    pub fn has_inner_cut(&self, world: &dyn World) -> bool {
+        let nodes = self.representatives(world, &|node| world.is_running(node));
+        let is_cut = |a: NodeId, b: NodeId| self.side(a) == self.side(b) && !self.is_open(world, a, b);
+        !world.udp_blocks().is_empty() || nodes.iter().any(|a| nodes.iter().any(|b| is_cut(*a, *b)))
     }
 
     pub fn is_split(&self) -> bool {

@@ -1,8 +1,9 @@
 //! Who has an update, and who has found the average?
 
+use super::obstacles::{self, Islands};
 use super::sides::Sides;
 use super::topic::{Outlook, Poll, Topic};
-use super::{NodeAnswer, Waiting, failover, membership, obstacles};
+use super::{NodeAnswer, Waiting, failover};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Estimates, Truth};
 use crate::lab::facts::{is_incomplete, recipients, why_spread_ended};
@@ -36,17 +37,15 @@ pub(super) fn has_updates(world: &dyn World, node: NodeId, updates: &[Update]) -
 
 /// Sets the outlook of a poll that has the nodes' answers.
 pub(super) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update], mut poll: Poll) -> Poll {
-    let Some(&update) = updates.iter().rfind(|update| is_incomplete(world, **update)) else {
-        return poll.unanimous(world);
-    };
-    let outlook = update_outlook(world, sides, update, &poll);
-    let writer = update.subject;
-    if poll.yes == 1 && writer != NodeId::NOBODY && poll.answers[writer.index()] == NodeAnswer::Yes {
-        // A follower holds its own write, but that does not count until a leader has accepted it.
-        if world.leadership(writer).is_some_and(|server| server.leader != Some(writer)) {
-            poll.set(sides, writer, NodeAnswer::Doubt);
+    let mut incomplete = updates.iter().copied().rfind(|update| is_incomplete(world, *update));
+    for &update in updates {
+        if let Some(server) = failover::uncommitted_at(world, sides, update) {
+            poll.set(sides, server, NodeAnswer::Doubt);
+            incomplete = Some(update);
         }
     }
+    let Some(update) = incomplete else { return poll.unanimous(world) };
+    let outlook = update_outlook(world, sides, update, &poll);
     poll.pending(outlook)
 }
 
@@ -82,45 +81,30 @@ pub(super) fn is_purged(world: &dyn World, update: Update) -> bool {
 }
 
 fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Outlook {
-    let mut has_holder = vec![false; sides.count()];
-    for node in world.nodes() {
-        let found = &mut has_holder[sides.side(node)];
-        *found = *found || world.knows(node, update) && world.is_running(node);
-    }
-    let is_held = world.tally().of(update).is_some_and(|entry| entry.knowing > 0);
     if let Some(reason) = why_spread_ended(world, update) {
         return Outlook::Never(reason);
     }
-    if let Some(hub) = world.hub() {
-        let may_have_sent = world.knows(hub, update) && world.is_arriving(&|from, _| from == hub);
-        match world.truth(hub) {
-            Truth::Crashed if !may_have_sent => return Outlook::Waiting(Waiting::Restart),
-            Truth::Paused if !may_have_sent => return Outlook::Waiting(Waiting::Resume),
-            _ if !has_holder[sides.side(hub)] && sides.is_split() => return Outlook::Waiting(Waiting::Heal),
-            _ => has_holder = (0..sides.count()).map(|side| side == sides.side(hub)).collect(),
-        }
-    }
-    if is_held && !has_holder.contains(&true) && !world.telling_in_flight() {
-        return Outlook::Waiting(Waiting::Resume);
-    }
-    if let Some(action) = poll.needed_action(world, &|node| sides.is_split() && !has_holder[sides.side(node)]) {
-        return Outlook::Waiting(action);
-    }
-    if let Some(action) = obstacles::needed_action(world, poll) {
-        return Outlook::Waiting(action);
-    }
-    let reachable: Vec<_> = poll.dissenters().filter(|node| has_holder[sides.side(*node)]).collect();
-    if let Some(outlook) = failover::leaderless_outlook(world, sides, &reachable) {
+    if let Some(outlook) = failover::write_outlook(world, sides, update, poll) {
         return outlook;
     }
-    let holder = world.nodes().find(|node| world.is_running(*node) && world.knows(*node, update));
-    let is_given_up = |node: &NodeId| holder.is_some_and(|holder| world.belief(holder, *node) == Belief::Dead);
-    let is_in_touch = |node: &NodeId| holder.is_some_and(|holder| world.belief(holder, *node) == Belief::Alive);
+    if let Some(outlook) = obstacles::of_update(world, sides, update, poll) {
+        return outlook;
+    }
+    let islands = Islands::of(world, sides);
+    let mut holders = vec![None; poll.answers.len()];
+    for node in world.nodes().filter(|node| world.knows(*node, update)) {
+        islands.get(node).into_iter().for_each(|island| holders[island.index()] = Some(node));
+    }
+    let next = poll.dissenters().find_map(|node| Some((holders[islands.get(node)?.index()]?, node)));
+    let Some((holder, node)) = next else {
+        let is_on_its_way =
+            world.is_arriving(&|from, to| poll.dissents(to) && !poll.dissents(from) && world.is_running(to));
+        return Outlook::Waiting(if is_on_its_way { Waiting::Gossip } else { Waiting::Join });
+    };
     let settings = world.settings();
     let has_repair = settings.has("anti-entropy") && settings.on("anti-entropy");
     Outlook::Waiting(match world.tally().spreading {
-        0 if !sides.is_split() && !reachable.iter().any(is_in_touch) && membership::stays_split(world) => Waiting::Join,
-        0 if reachable.first().is_some_and(is_given_up) => Waiting::Reconnect,
+        0 if world.belief(holder, node) == Belief::Dead => Waiting::Reconnect,
         0 if has_repair => Waiting::Repair,
         _ => Waiting::Gossip,
     })
@@ -136,12 +120,13 @@ pub(super) fn has_average(world: &dyn World, node: NodeId, average: f64) -> bool
     world.estimate(node).is_some_and(|estimate| Estimate::error(estimate.value, average) <= Estimate::ACCURACY)
 }
 
-/// Returns whether the running nodes of some side still have different estimates.
+/// Returns whether the running nodes of some island still have different estimates.
 fn is_mixing(world: &dyn World, sides: &Sides) -> bool {
-    let mut spans = vec![(f64::INFINITY, f64::NEG_INFINITY); sides.count()];
-    world.nodes().filter(|node| world.is_running(*node)).any(|node| {
-        let Some(Estimate { value, .. }) = world.estimate(node) else { return false };
-        let (lowest, highest) = &mut spans[sides.side(node)];
+    let islands = Islands::of(world, sides);
+    let mut spans = vec![(f64::INFINITY, f64::NEG_INFINITY); world.settings().nodes as usize];
+    world.nodes().any(|node| {
+        let Some((island, Estimate { value, .. })) = islands.get(node).zip(world.estimate(node)) else { return false };
+        let (lowest, highest) = &mut spans[island.index()];
         (*lowest, *highest) = (lowest.min(value), highest.max(value));
         *highest - *lowest > Estimate::AGREEMENT * highest.abs()
     })

@@ -72,7 +72,8 @@ impl Timeline {
         let latest = world.commands()[..world.acted()].last();
         let has_replies = !is_request && latest.is_some_and(|latest| matches!(latest.command, Command::Own(_)));
         let replies = if has_replies { self.replies.clone() } else { Vec::new() };
-        Questions { questions, replies, leaders: failover::leaders(world) }
+        let (leaders, followers) = failover::roles(world);
+        Questions { questions, replies, leaders, followers }
     }
 
     fn prepare(&mut self, world: &dyn World) {

@@ -214,18 +214,13 @@ impl Poll {
         }
     }
 
-    /// Returns the nodes that were asked and have not said yes.
-    pub fn dissenters(&self) -> impl DoubleEndedIterator<Item = NodeId> + Clone + '_ {
-        let dissents = |(_, answer): &(usize, &NodeAnswer)| matches!(answer, NodeAnswer::No | NodeAnswer::Doubt);
-        self.answers.iter().enumerate().filter(dissents).map(|(index, _)| NodeId::at(index))
+    pub fn dissents(&self, node: NodeId) -> bool {
+        matches!(self.answers[node.index()], NodeAnswer::No | NodeAnswer::Doubt)
     }
 
-    /// Returns the action without which no dissenter can change its answer, if there is one.
-    pub fn needed_action(&self, world: &dyn World, is_cut_off: &dyn Fn(NodeId) -> bool) -> Option<Waiting> {
-        if self.dissenters().any(|node| !is_cut_off(node) && world.is_running(node)) {
-            return None;
-        }
-        Some(if self.dissenters().any(is_cut_off) { Waiting::Heal } else { Waiting::Resume })
+    /// Returns the nodes that were asked and have not said yes.
+    pub fn dissenters(&self) -> impl DoubleEndedIterator<Item = NodeId> + Clone + '_ {
+        (0..self.answers.len()).map(NodeId::at).filter(|node| self.dissents(*node))
     }
 }
 
