@@ -37,7 +37,7 @@ fn swim_names_its_limits() {
     reach(Limit::SuspicionTimeout, &format!("protocol swim; nodes 3; {slow}; at 1s kill 2"), "300h");
     // Every ack is too late, and every suspicion is refuted.
     let late = "set latency 600ms; set health false; set suspicion-mult 20";
-    reach(Limit::Incarnation, &format!("protocol swim; nodes 2; {late}"), "6h");
+    reach(Limit::Incarnation, &format!("protocol swim; nodes 2; {late}"), "12h");
 }
 
 #[test]

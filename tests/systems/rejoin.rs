@@ -18,7 +18,7 @@ fn are_one_cluster(run: &dyn Engine, nodes: &[u32]) -> bool {
 
 /// Restarts the last node without periodic push-pulls. Returns the number of state exchanges, and the limits reached.
 fn exchanges(protocol: &str, nodes: u32, contacts: u32, how: &str) -> (f64, Vec<Limit>) {
-    let settings = format!("set contacts {contacts}; set push-pull false; set latency 1ms");
+    let settings = format!("set contacts {contacts}; set anti-entropy false; set latency 1ms");
     let commands = format!("at 1s kill {nodes}; at 1.1s restart {nodes} {how}");
     let run = run(&format!("protocol {protocol}; nodes {nodes}; seed 1; {settings}; {commands}"), 5);
     let (_, replies) = run.series().into_iter().find(|(name, _)| name == "sent_push-pull-reply").unwrap();
