@@ -82,10 +82,13 @@ for (const lesson of COURSE.filter(({ id }) => isSelected(id))) {
   });
 }
 
-for (const { name } of glue.catalog().protocols) {
+/** Each protocol takes every third size, starting at a different one. `cargo xtask release` checks them all. */
+const SIZE_STEP = process.env.EXHAUSTIVE ? 1 : 3;
+
+for (const [index, { name }] of glue.catalog().protocols.entries()) {
   test(`${name} is legible with 4 to 12 nodes`, () => {
     const faults = [];
-    for (let nodes = 4; nodes <= 12; nodes += 1) {
+    for (let nodes = 4 + (index % SIZE_STEP); nodes <= 12; nodes += SIZE_STEP) {
       const { engine } = play(`protocol ${name}; nodes ${nodes}; seed 1; at 0s inject 1; at 2s kill 3`, 0);
       const stages = ['lesson', 'besideViews', 'workbench', 'phone'].map((id) => [id, stageOf(engine, STAGES[id])]);
       for (const seconds of [1.03, 2.51, 4.07, 9]) {

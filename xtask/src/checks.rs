@@ -51,7 +51,7 @@ const STEPS: &[Step] = &[
     Step { name: "size", lane: Lane::Page, check: size, quick: Some(size) },
     Step { name: "lint-js", lane: Lane::Page, check: lint_js, quick: Some(lint_js) },
     Step { name: "types", lane: Lane::Page, check: types, quick: Some(types) },
-    Step { name: "units", lane: Lane::Page, check: units, quick: Some(|shell| units_quick(shell, &[])) },
+    Step { name: "units", lane: Lane::Page, check: units, quick: Some(units) },
     Step { name: "package", lane: Lane::Page, check: |shell| release::run_step(shell, "package"), quick: None },
     Step { name: "npm", lane: Lane::Page, check: |shell| release::run_step(shell, "npm"), quick: None },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
@@ -96,7 +96,7 @@ fn quick_check(step: &Step, changes: &Changes, is_engine_current: bool) -> Optio
         _ if is_engine_current => check,
         (_, "build") => |shell| passed(dev::build(shell)),
         (_, "size") => |_| Ok(Outcome::Skipped("the release engine is out of date")),
-        (_, "units") => |shell| units_quick(shell, DEV_ENGINE_ENV),
+        (_, "units") => |shell| passed(run_timed(shell, unit_tests(shell)?.envs(DEV_ENGINE_ENV.iter().copied()))),
         (_, "browser") => |shell| browser_tests(shell, &["dev-server"], DEV_ENGINE_ENV).map(Outcome::PassedExcept),
         _ => check,
     })
@@ -247,11 +247,6 @@ fn types(shell: &Shell) -> Result<Outcome> {
 
 fn units(shell: &Shell) -> Result<Outcome> {
     passed(run_timed(shell, &mut unit_tests(shell)?))
-}
-
-/// The lessons' claims are held against fewer seeds.
-fn units_quick(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
-    passed(run_timed(shell, unit_tests(shell)?.env("SEEDS", "10").envs(env.iter().copied())))
 }
 
 /// Checks the manual's links, which needs no engine.

@@ -17,6 +17,7 @@ const STEPS: &[(&str, Step)] = &[
     ("build", |release| passed(page::build(release.shell))),
     ("translations", |release| passed(run(&mut release.shell.node("scripts/translations.mjs")))),
     ("what-if", |release| passed(run(&mut release.shell.node("tests/what-if/check.mjs")))),
+    ("lessons", |release| passed(check_lessons(release.shell))),
     ("sweeps", |release| passed(native::test_sweeps(release.shell))),
     ("semver", |release| passed(semver::check(release.shell, semver::BASELINE))),
     ("package", |release| passed(package(release))),
@@ -146,6 +147,12 @@ impl Drop for Release<'_> {
 
 fn write(file: &Path, bytes: &[u8]) -> Result {
     file.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(file, bytes)).map_err(at(file))
+}
+
+/// Checks the lessons for all seeds and the stage at all sizes, which `cargo xtask test` only samples.
+fn check_lessons(shell: &Shell) -> Result {
+    let arguments = ["--test-reporter=spec", "tests/unit/lessons.test.js", "tests/unit/stage-legibility.test.js"];
+    run(shell.node("--test").args(arguments).envs([("SEEDS", "40"), ("EXHAUSTIVE", "1")]))
 }
 
 /// Skips Cargo's verification build, because the step `crates` builds the same archives.
