@@ -39,3 +39,8 @@ mod tcp;
 mod theory;
 #[cfg(feature = "cli")]
 mod what_if;
+
+/// Returns how many of `all` seeded repetitions to run: a quarter, unless `cargo xtask release` sets `EXHAUSTIVE`.
+fn repetitions(all: u32) -> u32 {
+    if std::env::var_os("EXHAUSTIVE").is_some() { all } else { all / 4 }
+}

@@ -17,7 +17,7 @@ use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestError, TestRng, TestRunner};
 use storms::{Promise, Storm, storms};
 
-/// Storms per run of the test.
+/// Storms per exhaustive run of the test.
 const STORMS: u32 = 200;
 
 #[test]
@@ -34,7 +34,7 @@ fn storms_break_nothing_for_as_long_as_one_likes() {
 /// Storms drawn from this seed.
 fn rage(seed: u64) {
     println!("seed {seed}; the same storms again: SEED={seed} cargo test --test engine -- faults::");
-    let outcome = runner(seed, STORMS).run(&storms(), |storm| {
+    let outcome = runner(seed, crate::repetitions(STORMS)).run(&storms(), |storm| {
         println!("{}", storm.text().trim().replace('\n', "; "));
         storm.rage()
     });

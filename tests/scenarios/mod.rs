@@ -56,7 +56,7 @@ enum Deed {
 
 #[test]
 fn no_scenario_breaks_anything() {
-    search(seed(), SCENARIOS, Duration::LONGEST);
+    search(seed(), crate::repetitions(SCENARIOS), Duration::LONGEST);
 }
 
 #[test]

@@ -17,8 +17,9 @@ fn strings(commands: &[String]) -> Vec<&str> {
 /// One at a time is written under each name, so that no later write takes its place.
 #[test]
 fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
+    let runs = crate::repetitions(100);
     let mut stored = 0;
-    for seed in 1..=100 {
+    for seed in 1..=runs {
         let (copies, writes, reads) =
             [("3", "quorum", "quorum"), ("3", "all", "one"), ("5", "quorum", "quorum")][seed as usize % 3];
         let own_key = |command: String| match command.split_once(" item ") {
@@ -44,7 +45,7 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
         let lost: Vec<_> = put.difference(&found).collect();
         assert!(lost.is_empty(), "seed {seed}: {lost:?} of {} lost: {}", put.len(), commands.join("; "));
     }
-    assert!(stored > 1_500, "only {stored} writes were acknowledged in a hundred runs");
+    assert!(stored > 15 * runs as usize, "only {stored} writes were acknowledged in {runs} runs");
 }
 
 #[test]

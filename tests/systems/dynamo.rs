@@ -130,8 +130,9 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
         [("n", "3"), ("r", "3"), ("w", "1")],
         [("n", "5"), ("r", "2"), ("w", "4")],
     ];
+    let runs = crate::repetitions(100);
     let mut bought = 0;
-    for seed in 1..=100 {
+    for seed in 1..=runs {
         let commands = stress(seed, "cart", 119);
         let commands: Vec<_> = commands.iter().map(String::as_str).collect();
         let said = said(&DYNAMO.run(9, seed, &quorums[seed as usize % 4], &commands, 125));
@@ -149,5 +150,5 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
         let lost: Vec<_> = put.difference(&found).collect();
         assert!(lost.is_empty(), "seed {seed}: {lost:?} of {} lost: {}", put.len(), commands.join("; "));
     }
-    assert!(bought > 2_000, "only {bought} orders were acknowledged in a hundred runs");
+    assert!(bought > 20 * runs as usize, "only {bought} orders were acknowledged in {runs} runs");
 }

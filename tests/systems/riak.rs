@@ -169,8 +169,9 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
         [("n-val", "3"), ("r", "3"), ("w", "1")],
         [("n-val", "5"), ("r", "2"), ("w", "4")],
     ];
+    let runs = crate::repetitions(100);
     let mut stored = 0;
-    for seed in 1..=100 {
+    for seed in 1..=runs {
         let commands = stress(seed, "key", 260);
         let commands: Vec<_> = commands.iter().map(String::as_str).collect();
         let said = said(&RIAK.run(9, seed, &quorums[seed as usize % 4], &commands, 265));
@@ -187,7 +188,7 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
         let lost: Vec<_> = put.difference(&found).collect();
         assert!(lost.is_empty(), "seed {seed}: {lost:?} of {} lost: {}", put.len(), commands.join("; "));
     }
-    assert!(stored > 2_000, "only {stored} writes were acknowledged in a hundred runs");
+    assert!(stored > 20 * runs as usize, "only {stored} writes were acknowledged in {runs} runs");
 }
 
 /// The expected counts come from running riak_core's own claim functions on 64 partitions.

@@ -75,7 +75,10 @@ pub fn test_quick(shell: &Shell, changes: &Changes) -> Result {
 pub fn test_sweeps(shell: &Shell) -> Result {
     let filters = ["detection::", "questions::random", "systems::redis_large::", "tcp::traces", "what_if::"];
     let mut command = cargo_test(shell, &["--test", "engine", "--", "--include-ignored"]);
-    run(command.args(filters).envs([("SEEDS", "150"), ("QUESTION_SEEDS", "60")]))
+    command.args(["storms_break_nothing_and_all_agree", "no_scenario_breaks_anything", "acknowledged_is_lost"]);
+    // This one belongs to `soak`.
+    command.args(["--skip", "no_scenario_breaks_anything_or_takes_long"]);
+    run(command.args(filters).envs([("EXHAUSTIVE", "1"), ("SEEDS", "150"), ("QUESTION_SEEDS", "60")]))
 }
 
 /// Runs the tests of `modules`, and has them rewrite the files that they would compare with.
