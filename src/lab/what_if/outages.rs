@@ -57,15 +57,21 @@ pub fn silence_detection(span: Span) -> Meter {
 pub fn outage(span: Span, model: &Model) -> Meter {
     let commands = model.times_when(|_| true);
     let (mut total, mut down_since) = (Duration::ZERO, None);
+    let (mut judged_at, mut judged) = (None, None);
     Box::new(move |run, _| {
-        let Some(service) = facts::service(run, &largest_group(run)) else {
+        let now = run.now();
+        let (past, coming) = commands.split_at(commands.partition_point(|at| *at <= now));
+        // Right after a command, looks are more frequent than events.
+        let progress = (run.tally().events, run.tally().up, past.len());
+        if judged_at.replace(progress) != Some(progress) {
+            judged = facts::service(run, &largest_group(run));
+        }
+        let Some(service) = judged else {
             return Next::Done(Measured::none(Reason::Unsupported));
         };
-        let now = run.now();
         if let Some(since) = std::mem::replace(&mut down_since, (service != Service::Up).then_some(now)) {
             total = total + now.since(since);
         }
-        let (past, coming) = commands.split_at(commands.partition_point(|at| *at <= now));
         match (service, coming.first()) {
             (Service::Up, None) => Next::Done(Measured::value(total.seconds()).zero_because(Some(Reason::NoOutage))),
             (Service::Up, Some(next)) => Next::At(*next),
