@@ -192,7 +192,7 @@ fn instead(outcome: QuestionOutcome) -> &'static str {
         QuestionOutcome::Refused => "The write was refused, so nothing changed.",
         QuestionOutcome::Unnoticed => "No node had noticed the absence.",
         QuestionOutcome::TimedOut => "The manual failover timed out, so nothing changed.",
-        QuestionOutcome::Unaffected => "That was already true, so there was nothing to wait for.",
+        QuestionOutcome::Unaffected => "That was already true.",
     }
 }
 

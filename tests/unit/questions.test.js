@@ -91,6 +91,24 @@ test('a fault in the same instant as a read asks its own question', () => {
   );
 });
 
+test('a stale cart names the item that was removed, and says if siblings brought it back', () => {
+  const cart = 'protocol dynamo; nodes 6; at 1s put 1 item tea; at 2s partition 1-3 | 4-6; at 10s take 1 item tea';
+  assert.match(captionAt(`${cart}; at 20s get 4`, 30), /^Stale read.* Tea had been removed\.$/);
+  const merged = `${cart}; at 8s put 4 item soup; at 20s heal`;
+  assert.match(captionAt(merged, 70), /have the removal\. Merging siblings brought tea back\./);
+  assert.match(captionAt(`${merged}; at 80s get 4`, 90), /^Stale read.* Merging siblings brought tea back\.$/);
+});
+
+test('an unnoticed partition promises nothing, and a read that hangs outlasts the heal', () => {
+  const split = 'protocol riak; nodes 6; at 1s put 4 item fish; at 2s partition 1-3 | 4-6';
+  assert.match(captionAt(split, 3), /Requests may hang/);
+  assert.match(captionAt(split, 100), /Both sides can read and write/);
+  assert.match(captionAt(`${split}; at 3s get 3`, 4), /Requests may hang/);
+  const { caption, texts } = screenOf(play(`${split}; at 3s get 3; at 5s heal`, 5).engine);
+  assert.match(caption.text, /What will the client get/);
+  assert.ok(texts.includes('2.0 s'), texts.join());
+});
+
 test('the answer to a write names its siblings', () => {
   const text = captionAt('protocol riak; nodes 6; at 1s put 1 item tea; at 5s put 2 item soup', 9);
   assert.ok(text.includes(words.question.siblings(2)), text);

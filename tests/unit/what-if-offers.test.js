@@ -29,6 +29,11 @@ const changeOf = (scenario, name, value) =>
 const accepted = ({ before, after }, name) => requests.acceptOffer(before, after, name, 0);
 const captionFor = (measurement) => captionOf('x', findingsOf(measurement), suggestionOf(measurement)?.missing);
 
+test('a partition is not called a crash', async () => {
+  const change = changeOf('protocol redis; nodes 6; at 2s partition 1 | 2-6', 'node-timeout', '5s');
+  assert.match(captionFor(await measured(change, 'node-timeout')), /^With x, the fault is noticed sooner/);
+});
+
 test('no suspicion does not look free: the page offers loss, and then shows the false alarms', async () => {
   const change = changeOf('protocol swim; nodes 6; at 2s kill 3', 'suspicion', 'false');
   const own = await measured(change, 'suspicion');
