@@ -6,7 +6,7 @@ import { words } from '../../www/words/words.js';
 
 test('a caption quotes an update, unless it is a word of the opening', () => {
   assert.equal(words.did.injected([1], 'The exam is moved'), 'You told node 1 about “The exam is moved”.');
-  assert.equal(words.did.injected([1], 'pizza'), 'You told node 1 about pizza.');
+  for (const word of words.news) assert.equal(words.did.injected([1], word), `You told node 1 about ${word}.`);
 });
 
 test('each language has its own marks', () => {

@@ -21,7 +21,7 @@ import lessons from './de/lessons.js';
 import { sequence, traceActions, traceEngine, why } from './de/trace.js';
 import { whatIf, whatIfActions } from './de/what-if.js';
 import { numbersIn } from './numbers.js';
-import { quoteIn, VALUES } from './values.js';
+import { NEWS, quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './de/stage.js';
 import { stepper } from './de/stepper.js';
 import localEngine from './de/local-engine.js';
@@ -57,7 +57,7 @@ export default {
   node: (/** @type {number} */ id) => `Knoten ${id}`,
   rounds: (/** @type {number} */ number) => `${decimal(number, 1, 0)} ${number === 1 ? 'Runde' : 'Runden'}`,
 
-  news: ['Pizza', 'Sushi', 'Curry', 'Suppe', 'Döner', 'Salat'],
+  news: NEWS.de,
   values: VALUES.de,
 
   ...course,

@@ -17,7 +17,7 @@ import { sequence, traceActions, why } from './en/trace.js';
 import { findFailure, findFailureActions } from './en/find-failure.js';
 import { whatIf, whatIfActions } from './en/what-if.js';
 import { numbersIn } from './numbers.js';
-import { quoteIn, VALUES } from './values.js';
+import { NEWS, quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './en/stage.js';
 import { stepper } from './en/stepper.js';
 import localEngine from './en/local-engine.js';
@@ -54,7 +54,7 @@ export default {
   rounds: (/** @type {number} */ number) => `${decimal(number, 1, 0)} ${number === 1 ? 'round' : 'rounds'}`,
 
   /** What is told in the opening exercise, and how it is asked for. The first is injected first. */
-  news: ['pizza', 'sushi', 'curry', 'soup', 'tacos', 'salad'],
+  news: NEWS.en,
 
   /** What nodes say in lessons: `{pizza}` in a lesson's words and commands. One word or two, and short. */
   values: VALUES.en,

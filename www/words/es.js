@@ -21,7 +21,7 @@ import lessons from './es/lessons.js';
 import { sequence, traceActions, traceEngine, why } from './es/trace.js';
 import { whatIf, whatIfActions } from './es/what-if.js';
 import { numbersIn } from './numbers.js';
-import { quoteIn, VALUES } from './values.js';
+import { NEWS, quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks, nodeMenu } from './es/stage.js';
 import { stepper } from './es/stepper.js';
 import localEngine from './es/local-engine.js';
@@ -59,7 +59,7 @@ export default {
   node: (/** @type {number} */ id) => `Nodo ${id}`,
   rounds: (/** @type {number} */ number) => `${decimal(number, 1, 0)} ${number === 1 ? 'ronda' : 'rondas'}`,
 
-  news: ['pizza', 'sushi', 'curry', 'sopa', 'tacos', 'ensalada'],
+  news: NEWS.es,
   values: VALUES.es,
 
   ...course,

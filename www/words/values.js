@@ -1,5 +1,13 @@
 /** The page's own updates in each language, and how a caption quotes any other. */
 
+/** What the opening injects, in order. */
+export const NEWS = {
+  en: ['pizza', 'sushi', 'curry', 'soup', 'tacos', 'salad'],
+  de: ['Pizza', 'Sushi', 'Curry', 'Suppe', 'Döner', 'Salat'],
+  es: ['pizza', 'sushi', 'curry', 'sopa', 'tacos', 'ensalada'],
+};
+
+/** What lessons inject. */
 export const VALUES = {
   en: {
     pizza: 'pizza',
@@ -41,7 +49,7 @@ export const VALUES = {
 
 const MARKS = { en: '“”', de: '„“', es: '«»' };
 /** Those of every language, because a shared run keeps its words. */
-const OWN = new Set(Object.values(VALUES).flatMap((values) => Object.values(values)));
+const OWN = new Set([...Object.values(NEWS), ...Object.values(VALUES)].flatMap((values) => Object.values(values)));
 
 /**
  * Returns a function that quotes an update. The page's own words read as part of a sentence, and stay unquoted.
