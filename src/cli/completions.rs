@@ -2,6 +2,7 @@
 
 use super::Failure;
 use super::args::Cli;
+use super::list::TOPICS;
 use crate::registry::Registry;
 use clap::Args;
 use clap_complete::Shell;
@@ -26,8 +27,13 @@ pub struct Completions {
 pub fn completions(registry: &Registry, args: &Completions, out: &mut impl Write) -> Result<(), Failure> {
     let program = PathBuf::from(std::env::args_os().next().unwrap_or_default());
     let name = program.file_stem().and_then(|name| name.to_str()).unwrap_or("gossip-lab");
-    // The generator panics if it cannot write.
+    let subjects: Vec<_> = registry.entries().iter().map(|entry| entry.info.name).chain(TOPICS).collect();
+    let mut cli = Cli::command_for(registry)
+        .mut_subcommand("list", |list| list.mut_arg("subject", |subject| subject.value_parser(subjects)));
+    // For a name with a hyphen, the Bash script of clap_complete 4.6 completes nothing after the subcommand.
+    let stand_in = if args.shell == Shell::Bash { name.replace('-', "_") } else { name.into() };
     let mut script = Vec::new();
-    clap_complete::generate(args.shell, &mut Cli::command_for(registry), name, &mut script);
-    Ok(out.write_all(&script)?)
+    clap_complete::generate(args.shell, &mut cli, &stand_in, &mut script);
+    let script = String::from_utf8_lossy(&script).replace(&format!(" {stand_in}\n"), &format!(" {name}\n"));
+    Ok(out.write_all(script.as_bytes())?)
 }

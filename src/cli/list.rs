@@ -11,7 +11,7 @@ use crate::sim::aliases::ALIASES;
 use serde::Serialize;
 use std::io::{self, IsTerminal, Write};
 
-const TOPICS: [&str; 5] = ["protocols", "commands", "settings", "topologies", "metrics"];
+pub const TOPICS: [&str; 5] = ["protocols", "commands", "settings", "topologies", "metrics"];
 
 const MORE: &str = "
 gossip-lab list PROTOCOL  Its settings, commands and messages
