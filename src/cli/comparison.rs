@@ -132,19 +132,22 @@ impl Layout {
         figures
     }
 
-    /// Gives each varied setting a column. If that is too wide, they share one, which wraps.
+    /// Gives each varied setting a column. If that is too wide, the rows are numbered, and a key follows.
     fn table(&self, rows: &[Row<'_>], varied: &[&str]) -> String {
-        let with_labels = |headings: &[&str], labels: &dyn Fn(&Row<'_>) -> Vec<String>, wrapped| {
+        let with_labels = |headings: &[&str], labels: &dyn Fn(u32, &Row<'_>) -> Vec<String>| {
             let all = [headings, &self.headings()].concat();
-            let rows = rows.iter().map(|row| [labels(row), self.figures(row)].concat());
-            table::render(&all, rows, &Vec::from_iter(headings.len()..all.len()), wrapped)
+            let rows = (1..).zip(rows).map(|(number, row)| [labels(number, row), self.figures(row)].concat());
+            table::render(&all, rows, &Vec::from_iter(headings.len()..all.len()), None)
         };
-        let wide = with_labels(varied, &|row| varied.iter().map(|name| row.setting(name).into()).collect(), None);
+        let wide = with_labels(varied, &|_, row| varied.iter().map(|name| row.setting(name).into()).collect());
         if wide.lines().all(|line| line.chars().count() <= table::WIDTH.into()) {
             return wide;
         }
-        let pairs = |row: &Row<'_>| Vec::from_iter(varied.iter().map(|name| format!("{name}={}", row.setting(name))));
-        with_labels(&["settings"], &|row| vec![pairs(row).join(" ")], Some(0))
+        let key = (1u32..).zip(rows).map(|(number, row)| {
+            let settings: Vec<_> = varied.iter().map(|name| format!("{name}={}", row.setting(name))).collect();
+            vec![number.to_string(), settings.join(" ")]
+        });
+        [with_labels(&["#"], &|number, _| vec![number.to_string()]), table::render(&[], key, &[], Some(1))].join("\n")
     }
 
     fn legend(&self) -> String {
@@ -153,9 +156,11 @@ impl Layout {
             false => "converged: Runs in which every live node got every update, and how long that took.".to_string(),
         }];
         lines.extend(
-            self.means.iter().map(|(name, heading)| format!("{heading}: {}, mean.", METRICS[index(name)].label)),
+            self.means.iter().map(|(name, heading)| format!("{heading}: {}, on average.", METRICS[index(name)].label)),
         );
-        lines.push("Traffic is the mean per node. --full shows every metric.".into());
+        lines.push(
+            "Traffic is per node, until each run ends (set a time with --until). --full shows every metric.".into(),
+        );
         lines.join("\n") + "\n"
     }
 }

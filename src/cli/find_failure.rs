@@ -121,8 +121,8 @@ fn explained(problem: Problem, args: &FindFailure) -> Problem {
         Some("fresh-reads") => " Only stores that acknowledge writes promise fresh reads.",
         Some("no-false-death") => " Only a failure detector declares nodes dead.",
         Some("delivery") => {
-            " Only protocols that exist to spread updates promise delivery. Redis, for example, gossips about nodes \
-             and slots, and sends a published message only once."
+            " Only protocols that are meant to get an update to every node promise delivery. Redis, for example, \
+             gossips about nodes and slots, and sends a published message only once."
         }
         _ => "",
     };

@@ -66,7 +66,7 @@ pub fn corrected(registry: &Registry) -> Option<String> {
     })
 }
 
-/// Rewrites `--fanout 3` and `fanout=3` with `--set`, and `--kill 3` with `--at`.
+/// Rewrites `--fanout 3` and `fanout=3` with `--set`, `--kill 3` with `--at`, and a bare number with `-n`.
 fn with_known_flags(registry: &Registry, task: &clap::Command, given: &[String]) -> Vec<String> {
     let settings: BTreeSet<_> =
         registry.entries().iter().flat_map(|entry| entry.knobs()).map(|knob| knob.name).collect();
@@ -76,8 +76,16 @@ fn with_known_flags(registry: &Registry, task: &clap::Command, given: &[String])
     while let Some(word) = words.next() {
         let (flag, attached) = word.split_once('=').map_or((word.as_str(), None), |(flag, value)| (flag, Some(value)));
         let (name, is_flag) = (flag.trim_start_matches("--"), flag.starts_with("--"));
+        let name =
+            if is_flag && ["duration", "time"].contains(&name) && !settings.contains(name) { "until" } else { name };
+        let is_unquoted = words.peek().is_some_and(|next| !next.contains(' '));
         let mut value = || attached.or_else(|| words.next_if(|next| !next.starts_with('-')).map(String::as_str));
         match task.get_arguments().find(|known| known.get_long() == Some(name)) {
+            _ if word == "-n" => arguments.extend([Some("-n"), value()].into_iter().flatten().map(String::from)),
+            _ if shorthand::count(word).parse::<u32>().is_ok() => arguments.extend(["-n".into(), word.clone()]),
+            Some(_) if word == "--at" && is_unquoted => {
+                arguments.extend([word.clone(), Vec::from_iter(std::iter::from_fn(value)).join(" ")]);
+            }
             _ if !is_flag && attached.is_none() => arguments.push(word.clone()),
             Some(known) if known.get_action().takes_values() => {
                 arguments.push(format!("--{name}"));

@@ -1,6 +1,6 @@
 //! The progress line on standard error. It appears at a terminal, once nothing has been printed for a second.
 
-use indicatif::{ProgressBar, ProgressStyle};
+use indicatif::{HumanDuration, ProgressBar, ProgressStyle};
 use std::io::{self, IsTerminal};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -16,9 +16,11 @@ struct Line {
     silent_ticks: u32,
     total: u64,
     unit: &'static str,
+    /// The time since counting began.
+    counted: Duration,
 }
 
-static LINE: Mutex<Line> = Mutex::new(Line { bar: None, silent_ticks: 0, total: 0, unit: "" });
+static LINE: Mutex<Line> = Mutex::new(Line { bar: None, silent_ticks: 0, total: 0, unit: "", counted: Duration::ZERO });
 static DONE: AtomicU64 = AtomicU64::new(0);
 
 fn line() -> MutexGuard<'static, Line> {
@@ -47,7 +49,7 @@ pub fn during<T>(work: impl FnOnce() -> T) -> T {
 /// Starts counting toward `total`, in a unit such as "runs".
 pub fn count(total: u64, unit: &'static str) {
     let mut line = line();
-    (line.total, line.unit) = (total, unit);
+    (line.total, line.unit, line.counted) = (total, unit, Duration::ZERO);
     DONE.store(0, Ordering::Relaxed);
 }
 
@@ -64,6 +66,7 @@ pub fn hidden<T>(io: impl FnOnce() -> T) -> T {
 
 impl Line {
     fn tick(&mut self, elapsed: Duration) {
+        self.counted += TICK;
         if self.silent_ticks < TICKS_BEFORE_SHOWING {
             self.silent_ticks += 1;
             return;
@@ -72,7 +75,11 @@ impl Line {
         let template = match done {
             _ if done >= self.total => "{spinner} Working, {elapsed} so far".into(),
             0 => format!("{{spinner}} {{bar:30}} 0/{{len}} {}, {{elapsed}} so far", self.unit),
-            _ => format!("{{spinner}} {{bar:30}} {{pos}}/{{len}} {}, {{eta}} left", self.unit),
+            _ => {
+                // The bar's own estimate would take all earlier work for the work of its first tick.
+                let left = HumanDuration(self.counted.mul_f64((self.total - done) as f64 / done as f64));
+                format!("{{spinner}} {{bar:30}} {{pos}}/{{len}} {}, {left:#} left", self.unit)
+            }
         };
         let bar = self.bar.get_or_insert_with(|| ProgressBar::no_length().with_elapsed(elapsed));
         bar.set_style(ProgressStyle::with_template(&template).expect("a valid template").tick_chars("|/-\\ "));

@@ -30,7 +30,22 @@ impl Source {
 
     /// Validates this setup or a variant of it, without the branches, which are not measured.
     pub fn check(&self, registry: &Registry, setup: &Setup) -> Result<(), Problems> {
-        Ok(registry.check_scenario(&self.text, &Setup { branches: Vec::new(), ..setup.clone() })?)
+        let checked = registry.check_scenario(&self.text, &Setup { branches: Vec::new(), ..setup.clone() });
+        checked.map_err(|error| error.problems.into_iter().map(|problem| self.with_flag(problem, setup)).collect())
+    }
+
+    /// Names the flag to use for `--set nodes=10` and its like.
+    fn with_flag(&self, problem: Problem, setup: &Setup) -> Problem {
+        let name = problem.field.as_str();
+        match setup.knobs.get(name) {
+            Some(value) if self.text.is_empty() && ["protocol", "nodes", "topology", "seed"].contains(&name) => {
+                Problem::new(
+                    name,
+                    format!("This has its own flag. Write --{name} {value} instead of --set {name}={value}."),
+                )
+            }
+            _ => problem,
+        }
     }
 
     /// Points out a program that is missing or will not run.

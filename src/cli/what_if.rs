@@ -245,7 +245,7 @@ fn explanation(Row { asked, comparison }: &Row) -> Option<String> {
         Verdict::Unknown => comparison.reason,
         _ => None,
     };
-    Some(format!("{}: {}", id(asked.id), reasons::sentence(reason?)?))
+    Some(format!("{}: {}", id(asked.id), reasons::sentence(reason?)))
 }
 
 fn missing_verdict(report: &Report<'_>) -> Option<String> {

@@ -32,6 +32,7 @@ fn a_near_miss_gets_a_command_that_works() {
         ("run swim nodes=5 --crash 3", "run swim --nodes 5 --at '10s crash 3'"),
         ("run --set fanout=1..3", "sweep --set fanout=1..3"),
         ("run rumor,mail", "sweep rumor,mail"),
+        ("run swim 5 --duration 9s --at 5s kill 3", "run swim -n 5 --until 9s --at '5s kill 3'"),
         ("run --runs 2", "sweep --runs 2"),
         ("swim -n 5", "run swim -n 5"),
         ("what-if fanout=2", "what-if --change fanout=2"),
@@ -50,6 +51,7 @@ fn errors_name_the_cause() {
         ("run swimm", "Did you mean “swim”?"),
         ("run missing.gossip", "cannot be read"),
         ("run swim --protocol serf", "Leave out one"),
+        ("run --set nodes=10", "--nodes 10"),
         ("run -n 10,000", "not “10,000”"),
         ("run -n 1.2345k", "not “1.2345k”"),
         ("sweep --set fanout=3..1", "not “3..1”"),
@@ -86,5 +88,22 @@ fn list_has_topics() {
     {
         let text = lab.text(&format!("list {topic}"));
         assert!(text.contains(entry) && text.lines().all(|line| line.chars().count() <= 100), "{text}");
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn bash_completes_flags_protocols_and_topics() {
+    let script = Lab::new("completions").text("completions bash");
+    for (words, expected) in [("run --topo", "--topology"), ("what-if --protocol sw", "swim"), ("list com", "commands")]
+    {
+        let press_tab = r#"
+            COMP_WORDS=(gossip-lab $1); COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+            spec=$(complete -p gossip-lab); spec=${spec##*-F }
+            ${spec%% *} gossip-lab "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"
+            echo "${COMPREPLY[*]}""#;
+        let output =
+            std::process::Command::new("bash").args(["-c", &(script.clone() + press_tab), "-", words]).output();
+        assert_eq!(String::from_utf8(output.unwrap().stdout).unwrap().trim(), expected);
     }
 }
