@@ -1,8 +1,8 @@
 //! The gossip storm: a rolling restart of a healthy cluster, on links that carry a quarter of a megabit.
 //!
 //! A hundred agents, of which nodes 1 to 3 are the servers that everybody joins through, as Consul's `retry_join` has it. Every
-//! agent that comes back swaps the whole membership with one of them: 100 entries with the 87 bytes that Consul's tags take,
-//! 17 kB each way with headers. So many a second fit through three links, and no more: 3 × 31 kB/s ÷ 17 kB = 5.5. What comes
+//! agent that comes back swaps the whole membership with each of them: 100 entries with the 87 bytes that Consul's tags take,
+//! 17 kB each way with headers. So many a second fit through a server's link, and no more: 31 kB/s ÷ 17 kB = 1.8. What comes
 //! faster waits, and pings, acks and refutations wait behind it.
 //!
 //! The numbers stand for larger ones: as many per cent a minute of n nodes are n times the joins, each n times as large. A
@@ -51,25 +51,26 @@ fn storms(gap_ms: u64, capacity: u64, seeds: u32) -> (usize, f64) {
 #[test]
 fn a_fast_rollout_declares_healthy_nodes_dead_and_a_slow_one_none() {
     for seed in 1..=20 {
-        let fast = rollout(100, QUARTER, seed);
+        let fast = rollout(300, QUARTER, seed);
         assert!(fast.detection.falsely_accused() > 0, "seed {seed}: nobody was taken for dead");
         // The verdict of most of a hundred, not one node's mistake.
         assert!(fast.detection.false_positives > 90, "seed {seed}: {}", fast.detection.false_positives);
         // Suspicion lasts 8 s at least: a link that holds everything up for about as long keeps the refutation back.
         assert!(fast.slowest.seconds() > 5.0, "seed {seed}: links were {} s behind at most", fast.slowest.seconds());
-        let slow = rollout(1_000, QUARTER, seed);
+        let slow = rollout(3_000, QUARTER, seed);
         assert_eq!(slow.detection.falsely_accused(), 0, "seed {seed}");
-        assert!(slow.slowest.seconds() < 2.5, "seed {seed}: links were {} s behind", slow.slowest.seconds());
+        // 2.5 s for one exchange and its gossip, and 0.55 s for each of the two full lists that the agent then sends.
+        assert!(slow.slowest.seconds() < 3.6, "seed {seed}: links were {} s behind", slow.slowest.seconds());
         assert!(slow.deepest_inbox > 0 && fast.deepest_inbox > 0, "inboxes were in use");
     }
 }
 
 #[test]
 fn the_cliff_is_where_the_links_are_full() {
-    // Ten joins a second, the fast rollout above, need 1.8 times what the links carry, and two a third of it.
-    assert_eq!(storms(500, QUARTER, 10).0, 0);
+    // The fast rollout above needs 1.8 times what the links carry, and this one a third of it.
+    assert_eq!(storms(1_500, QUARTER, 10).0, 0);
     // Four times the links, and the fast rollout is as harmless; a fifth of them, and the slow one is not.
-    let (wide, behind) = storms(100, 4 * QUARTER, 10);
+    let (wide, behind) = storms(300, 4 * QUARTER, 10);
     assert!(wide == 0 && behind < 1.0, "{wide} storms on wide links, {behind} s behind");
-    assert_eq!(storms(1_000, QUARTER / 5, 5).0, 5);
+    assert_eq!(storms(3_000, QUARTER / 5, 5).0, 5);
 }
