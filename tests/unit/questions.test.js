@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { questionScene, unaskedUpdateScene } from '../../www/captions/question.js';
 import { questionEvents } from '../../www/overlays/events/question-events.js';
 import { faceOf } from '../../www/stage/marks/nodes.js';
-import { currentReply, durationText, hasCount, readOf, stalledAt } from '../../www/stage/question.js';
+import { currentReply, durationText, hasCount, readOf, stalledAt, wordingOf } from '../../www/stage/question.js';
 import { words } from '../../www/words/words.js';
 import { moments, PROTOCOLS } from '../questions/play.js';
 import { play } from '../views/render.js';
@@ -37,6 +37,16 @@ function blueCounts({ scene: { frame, question }, faces }) {
   });
 }
 
+function expectedTime(question, frame) {
+  const { state, outcome, start, relapses } = question;
+  const [say, read] = [words.question.stopwatch, readOf(question)];
+  if (read) return durationText((read.answered_at ?? frame.now) - read.at);
+  if (outcome) return say.outcomes[outcome];
+  if (state === 'open') return durationText(frame.now - (relapses.at(-1)?.start ?? start));
+  const end = question.end ?? stalledAt(question, frame);
+  return end === null ? say.stuck : durationText(end - start);
+}
+
 for (const protocol of PROTOCOLS) {
   test(`the screen answers random actions: ${protocol}`, () => {
     let counted = 0;
@@ -53,8 +63,8 @@ for (const protocol of PROTOCOLS) {
         else assert.deepEqual([question.action, question.start], [raised.action, raised.at], where);
         if (frame.questions.replies.length === 0) {
           const did = words.question.actions[question.action](question);
-          const answer = words.question.kinds[question.kind].answer(question);
-          const expected = raised.action === 'read' ? 'read' : question.state === 'answered' ? answer : did;
+          const answer = wordingOf(question).answer(question);
+          const expected = readOf(question) ? 'read' : question.state === 'answered' ? answer : did;
           assert.ok(caption.text.includes(expected), `${caption.text} (${where})`);
         }
         assert.ok(questionEvents(question, frame).length <= 4, where);
@@ -62,11 +72,7 @@ for (const protocol of PROTOCOLS) {
 
         const shown = texts.flatMap((text) => /^(\d+) of \d+$/.exec(text)?.[1] ?? []).map(Number);
         assert.deepEqual(shown.sort(), blueCounts(screen).sort(), where);
-        const end =
-          raised.action === 'read' ? question.store.client.answered_at : (question.end ?? stalledAt(question, frame));
-        const isEndless = end === null && raised.action !== 'read' && question.state === 'stuck';
-        const time = isEndless ? words.question.stopwatch.stuck : durationText((end ?? frame.now) - raised.at);
-        if (!currentReply(screen.scene)) assert.ok(texts.includes(time), where);
+        if (!currentReply(screen.scene)) assert.ok(texts.includes(expectedTime(question, frame)), where);
         counted += 1;
       }
     }
@@ -75,6 +81,37 @@ for (const protocol of PROTOCOLS) {
 }
 
 const captionAt = (scenario, seconds) => screenOf(play(scenario, seconds).engine).caption.text;
+
+/** A run, a second in it, and what the caption, the stage or the events then say. */
+const STATEMENTS = [
+  ['consul; nodes 8; at 1s kill 1; at 2s kill 3; at 30s inject 2', 60, ['cannot be committed', '0 of 1', 'pending']],
+  ['consul; nodes 6; at 1s kill 1', 1.04, ['follows 1', '0 of 2']],
+  ['riak; nodes 6; at 1s put 4; at 2s partition 1-3 | 4-6', 3, ['may hang']],
+  ['riak; nodes 6; at 1s put 4; at 2s partition 1-3 | 4-6; at 3s get 3; at 5s heal', 5, ['waiting…', '2.0 s']],
+  ['riak; nodes 6; at 1s isolate 5; at 47s heal', 300, ['56.7 s']],
+  ['redis; nodes 6; at 1s partition 1 | 2-6; at 19s heal', 60, ['2.0 s']],
+  ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 32, ['2 of 3', '1.0 s']],
+  ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 90, ['0 of 3', 'no running node has its data']],
+  ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 20.5, ['Two masters']],
+  ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 60, ['Only one side serves']],
+  ['redis; nodes 6; at 1s kill 1; at 2s restart 1 empty', 99, ['2 of 3', 'came back empty', 'Stuck']],
+  ['redis; nodes 6; at 10s failover 4; at 18s failover 1; at 26s failover 4', 50, ['failover timed out', 'Timed out']],
+  ['swim; nodes 6; at 1s kill 3; at 1.001s restart 3', 9, ['Nobody noticed that it was gone', 'Unnoticed']],
+  ['swim; nodes 50; at 1s partition 1-25 | 26-50', 15, ['gave up', '50 in doubt']],
+  ['rumor; nodes 6; at 1s cut 1 > 2-6; at 2s inject 1', 9, ['while messages are blocked']],
+  ['cassandra; nodes 3; at 1s put 1 item tea; at 2s isolate 1; at 40s put 1 item tea', 50, ['0 of 3', 'Refused']],
+  ['heartbeat; nodes 8; topology ring; at 10s kill 2,6', 60, ['The neighbors of nodes 2 and 6', '4 of 4', '5.1 s']],
+  ['heartbeat; nodes 8; topology ring; at 10s kill 3-5', 60, ['No live node watches node 4', 'Stuck']],
+];
+
+for (const [scenario, seconds, statements] of STATEMENTS) {
+  test(`the screen says what happened by ${seconds} s: ${scenario}`, () => {
+    const { caption, texts, scene, faces } = screenOf(play(`protocol ${scenario}`, seconds).engine);
+    const events = questionEvents(scene.question, scene.frame).map(({ text }) => text);
+    const screen = [caption.text, ...texts, ...faces.flatMap(({ lines }) => lines), ...events].join(' | ');
+    for (const statement of statements) assert.ok(screen.includes(statement), `${statement}: ${screen}`);
+  });
+}
 
 test('a read says what the partition has to do with its result', () => {
   const { acrossPartition, tooFewReplicas } = words.question.client;

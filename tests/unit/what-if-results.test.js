@@ -159,7 +159,7 @@ test('seeds without a value are counted, and single runs state their cost', () =
 
 test('only the protocol can say never', async () => {
   const redis = await answer('protocol redis; nodes 6; at 5s kill 1', 'replicas', '0');
-  assert.match(redis.caption, /service never returns.* A shard has no node left\.$/);
+  assert.match(redis.caption, /service never returns.* No running node has the data of one shard\.$/);
   const cut = await answer('protocol anti-entropy; nodes 4; at 0s partition 1-2 | 3-4; at 1s inject 1', 'nodes', '10');
   assert.match(cut.caption, /does not reach everyone within 2 min/);
 });

@@ -1,7 +1,7 @@
 /** The caption of free play. It names the action and asks; then it gives the answer, or says why none will come. */
 import { isUp } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
-import { currentReply, questionOf, REPLY_MS, readOf } from '../stage/question.js';
+import { currentReply, durationText, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
 import { ownerOf } from '../stage/roles.js';
 import { since } from '../stage/scene.js';
 import { translated, words } from '../words/words.js';
@@ -102,7 +102,7 @@ const isUndisturbed = ({ kind, action, start, end }) =>
 function answerText(question, frame) {
   const say = words.question;
   const { kind, action, subjects, answers, store } = question;
-  const answer = say.kinds[kind].answer(question);
+  const answer = wordingOf(question).answer(question);
   const leaders = frame.questions?.leaders.filter((node) => answers[node - 1] === ANSWER.YES) ?? [];
   if (kind === 'leader' && leaders.length > 0) return `${say.leaders(leaders)} ${answer}`;
   if (isUndisturbed(question)) return `${answer} ${say.injectAgain}`;
@@ -124,12 +124,35 @@ function answerText(question, frame) {
  * @param {Context} app
  * @param {ActionQuestion} question
  */
-function waitingText({ run, protocol }, { kind, waiting, answers }) {
+function waitingText({ run, protocol }, { kind, waiting, answers, sides }) {
   const say = words.question;
   const hasLeaders = protocol.category === 'failover' && !protocol.ring;
   const leaderHasIt = run.shown.questions?.leaders.some((node) => answers[node - 1] === ANSWER.YES);
   if (waiting && kind === 'update' && hasLeaders && !leaderHasIt) return say.uncommitted;
+  if (waiting === 'heal' && sides.length === 0) return say.blocked;
   return say.waitingIn[kind]?.[waiting ?? ''] ?? say.waiting[waiting ?? ''] ?? '';
+}
+
+/**
+ * Says why no answer will come.
+ * @param {ActionQuestion} question
+ * @param {string} reason
+ */
+function reasonText({ kind, yes, sides, unwatched }, reason) {
+  const say = words.question;
+  if (kind === 'leader' && yes === 0) return say.noLeader;
+  if (kind === 'update' && reason === 'no-majority') return say.noQuorum;
+  if (reason === 'mass-lost' && sides.length > 0) return say.lostAtPartition;
+  return reason === 'unwatched' ? say.unwatched(unwatched) : (say.reasons[reason] ?? say.otherReason);
+}
+
+/**
+ * Mentions the latest relapse that the stopwatch does not include.
+ * @param {ActionQuestion} question
+ */
+function relapseText({ relapses }) {
+  const last = relapses.at(-1);
+  return last?.end ? words.question.relapsed(durationText(last.end - last.start)) : '';
 }
 
 /**
@@ -149,16 +172,20 @@ function sentencesOf(app, question) {
     return [read.verdict, [outcome, causeText(question, read), isOverdue ? say.waiting.client : access]];
   }
   const did = say.actions[action](question);
+  if (question.outcome === 'refused' || question.outcome === 'timed-out') {
+    return [question.outcome, [did, say.outcomes[question.outcome], access]];
+  }
   const failure = client?.verdict === 'failed' && reason !== 'no-answers' ? say.client.failed(client.is_write) : '';
   if (state === 'answered') {
     const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start;
-    return [state, [isEvident ? '' : did, answerText(question, app.run.shown), failure, access]];
+    return [state, [isEvident ? '' : did, answerText(question, app.run.shown), relapseText(question), failure, access]];
   }
-  if (reason && kind === 'leader' && yes === 0) return [state, [did, say.noLeader]];
-  if (reason === 'mass-lost' && question.sides.length > 0) return [state, [did, say.lostAtPartition]];
-  const obstacle = reason ? (say.reasons[reason] ?? say.otherReason) : waitsFor;
+  const obstacle = reason ? reasonText(question, reason) : waitsFor;
   const outcome = action === 'write' && client?.verdict === 'acknowledged' ? say.client.acknowledged : failure;
   if (state === 'stuck') return [`${state} ${reason ?? question.waiting}`, [did, outcome, access, obstacle]];
+  const masters = kind === 'service' ? question.answers.filter((answer) => answer === ANSWER.YES).length : 0;
+  if (masters > yes) return ['two masters', [did, say.twoMasters]];
+  if (question.relapses.at(-1)?.end === null) return ['relapse', [did, say.relapsing, waitsFor]];
   if (app.view.isOverdue && waitsFor) return ['overdue', [did, failure, access, waitsFor]];
   const rule = kind === 'update' && action === 'inject' && yes > 1 && declaredCaption(app, 'spreading');
   return [state, [did, access, failure || rule || say.kinds[kind].asks(question)]];

@@ -7,6 +7,8 @@ import { since } from './scene.js';
 /** @typedef {Pick<import('../session/view.js').View, 'asks' | 'since' | 'at' | 'earlierThan'>} QuestionView */
 
 const SECOND_US = 1e6;
+/** In a larger cluster, no face says what yellow means. */
+const MAX_NODES_WITH_FACES = 12;
 /** How long a reply stands before the question returns, at the usual speed. */
 export const REPLY_MS = 6000;
 
@@ -51,11 +53,30 @@ export const questionOf = (frame, view) => questionsOf(frame, view)[0] ?? null;
 export const hasCount = ({ reason, total }) => total > 0 && reason !== 'no-update';
 
 /**
+ * Returns the words for a question's count and answer.
+ * @param {ActionQuestion} question
+ */
+export function wordingOf({ kind, outcome, subjects, answers, unwatched }) {
+  const say = words.question;
+  if (outcome === 'unnoticed') return say.unnoticed;
+  if (kind !== 'dead' || subjects.length < 2) return say.kinds[kind];
+  // If some watch none of the subjects, the others need not watch all of them.
+  const hasBystanders = answers.some((answer, i) => answer === ANSWER.UNASKED && !subjects.includes(i + 1));
+  return hasBystanders || unwatched.length > 0 ? say.deadNeighbors : say.kinds.dead;
+}
+
+/**
  * Returns what a count means, from the full wording to the shortest.
  * @param {ActionQuestion} question
  * @param {number} [yes] The count, which the verb agrees with.
  */
-export const countLabels = (question, yes = question.yes) => words.question.kinds[question.kind].counts(question, yes);
+export function countLabels(question, yes = question.yes) {
+  const say = words.question;
+  const { kind, doubt, answers } = question;
+  const labels = wordingOf(question).counts(question, yes);
+  const namesDoubt = doubt > 0 && answers.length > MAX_NODES_WITH_FACES && ['dead', 'split'].includes(kind);
+  return namesDoubt ? [...labels.map((label) => say.withDoubt(label, doubt)), ...labels] : labels;
+}
 
 /**
  * Returns the count with its meaning, as in “2 of 5 know that node 3 is dead”.
@@ -134,12 +155,18 @@ export function stopwatchOf(question, frame) {
     const { answered_at: answeredAt, verdict } = read;
     return answeredAt === null ? running : stopped(answeredAt, say.reads[verdict], verdict === 'fresh');
   }
-  const { kind, action, state, waiting, start, end } = question;
+  const { kind, action, state, waiting, start, end, outcome, relapses, sides } = question;
+  if (outcome) return { isStopped: true, isSuccess: false, time: say.outcomes[outcome], label: '', shortLabel: '' };
   if (end === start) return stopped(end, say.instant, true);
+  if (end !== null && kind === 'service' && sides.length > 0) return stopped(end, say.untilOneSideServes, true);
   // After a heal, the majority may have served every shard all along.
   const isServiceHeal = kind === 'service' && action === 'heal';
   if (end !== null) return stopped(end, isServiceHeal ? say.untilNoneRefuses : say.after(event), true);
-  if (state !== 'stuck') return running;
+  const relapse = relapses.at(-1);
+  if (state === 'open' && relapse?.end === null) {
+    return { ...running, time: durationText(frame.now - relapse.start), label: say.sinceRelapse };
+  }
+  if (state === 'open') return running;
   const stalled = stalledAt(question, frame);
   if (stalled !== null) return stopped(stalled, say.stalled, false);
   return { isStopped: true, isSuccess: false, time: say.stuck, label: waiting ? say.untilAction : '', shortLabel: '' };
@@ -162,7 +189,7 @@ export function timedCountText(question, frame) {
  * @param {number} index
  * @returns {string[] | null}
  */
-export function answerLines({ kind, answers, subjects, store, action, value }, frame, index) {
+export function answerLines({ kind, answers, subjects, store, action, value, outcome }, frame, index) {
   const node = index + 1;
   const say = words.question;
   // A write that no leader has accepted is not counted, so it must not look like the others.
@@ -176,6 +203,9 @@ export function answerLines({ kind, answers, subjects, store, action, value }, f
   if (answers[index] === ANSWER.UNASKED)
     return subjects.includes(node) && say.subjects[action] ? [say.subjects[action]] : [];
   if (kind === 'leader' && answers[index] === ANSWER.YES && frame.questions?.leaders.includes(node)) return [say.leads];
+  const leader = kind === 'leader' && frame.questions?.followers.find(([follower]) => follower === node)?.[1];
+  if (leader) return [say.follows(leader)];
+  if (outcome === 'unnoticed') return [say.kinds.back.faces[0]];
   if (action === 'pause' && kind === 'dead' && answers[index] === ANSWER.YES) return [say.gaveUp];
   const word = say.kinds[kind].faces[answers[index] - ANSWER.NO];
   return word ? [word] : [];

@@ -43,7 +43,9 @@ export function questionEvents(question, frame) {
   }
   const last = end ?? stalledAt(question, frame);
   const isTold = kind === 'leader' && steps.some(({ id, at }) => id === 'elected' && at === end);
-  if (last !== null && hasCount(question) && !isTold) {
+  if (last !== null && question.outcome === 'timed-out') {
+    events.push({ at: last, mark: 'doubt', text: withoutPeriod(say.outcomes['timed-out']) });
+  } else if (last !== null && hasCount(question) && !isTold && !question.outcome) {
     events.push({
       at: last,
       mark: 'change',

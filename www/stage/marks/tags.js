@@ -40,7 +40,8 @@ export function drawSampleTags(context, scene) {
     return;
   for (const node of (showsQuestions(view) && frame.questions?.leaders) || []) {
     const forms = [[{ text: words.question.tags.leader, weight: TAG.weight, color: TAG.color }]];
-    drawNote(context, scene, { key: `tag ${node - 1}`, index: node - 1, forms });
+    // Among close neighbors, only a tail shows whose tag it is.
+    drawNote(context, scene, { key: `tag ${node - 1}`, index: node - 1, forms, isBubble: true, isRequired: true });
   }
   if (question) return; // It decides the sizes instead.
   for (const [group, text] of groups.map(groupTag).entries()) {

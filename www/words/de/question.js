@@ -116,10 +116,10 @@ export const question = {
       faces: ['ahnt nichts', 'unsicher', 'weiß es'],
     },
     split: {
-      asks: () => 'Wann bemerkt es jede Seite?',
-      counts: (_, yes) => [`${has(yes)} die Partition bemerkt`, `${has(yes)} es bemerkt`],
+      asks: () => 'Wann gibt jede Seite die andere auf?',
+      counts: (_, yes) => [`${by(yes, 'gab', 'gaben')} die andere Seite auf`, `${by(yes, 'gab', 'gaben')} auf`],
       answer: () => 'Jede Seite hat die andere für tot erklärt.',
-      faces: ['ahnt nichts', 'unsicher', 'bemerkt'],
+      faces: ['ahnt nichts', 'unsicher', 'gab auf'],
     },
     members: {
       asks: (q) =>
@@ -139,7 +139,7 @@ export const question = {
       answer(q) {
         const heir = q.subjects.length < 2 && q.steps.find(({ id }) => id === 'took-over');
         const serving = q.sides.find(({ yes, total }) => yes === total);
-        if (q.action === 'heal' && !heir) return 'Kein Knoten weist mehr Clients ab.';
+        if (q.action === 'heal' && !heir && !q.outcome) return 'Kein Knoten weist mehr Clients ab.';
         if (q.sides.length === 0) {
           return `${heir ? `Knoten ${heir.node} hat übernommen. ` : ''}${all(q, 'ist', 'sind')} verfügbar.`;
         }
@@ -156,7 +156,7 @@ export const question = {
         if (q.sides.length === 0) return `${all(q, 'hat', 'haben')} einen Leader.`;
         return q.yes === 0 ? 'Keine Seite hat einen Leader.' : 'Die abgetrennte Seite hat keinen Leader.';
       },
-      faces: ['kein Leader', 'unsicher', 'folgt'],
+      faces: ['ahnt nichts', 'kein Leader', 'folgt'],
     },
     replicas: {
       asks: (q) =>
@@ -206,7 +206,8 @@ export const question = {
     'spread-stopped': 'Der Gossip ist verstummt, und keiner sagt es den Übrigen.',
     'update-lost': 'Kein aktiver Knoten hat das Update.',
     'no-live-nodes': 'Alle Knoten sind tot.',
-    'no-replica': 'Ein Shard bleibt weg: Er hat keine Replik mehr, die übernimmt.',
+    'no-replica': 'Ein Shard bleibt weg: Kein laufender Knoten hat seine Daten.',
+    'master-replaced': 'Ein Master kam leer zurück, bevor er als tot galt: Es beginnt kein Failover.',
     'no-majority': 'Ohne Mehrheit kann niemand gewählt werden.',
     'too-few-masters': 'Für ein Failover sind zu wenige Master übrig.',
     'mass-lost': 'Mit Nachrichten oder Knoten ging ein Teil der Summe verloren: Die Schätzungen bleiben falsch.',
@@ -234,6 +235,7 @@ export const question = {
     departure: 'Der Austritt ist noch nicht abgeschlossen.',
     rolling: 'Weitere Knoten müssen noch neu starten.',
     'false-alarm': 'Jeder Verdacht ist jetzt ein Fehlalarm.',
+    detour: 'Einige Nachrichten sind blockiert: Vielleicht geht es so nicht weiter.',
   },
   waitingIn: {
     average: { heal: 'Jede Seite mittelt nur ihre Zahlen, und Anteile für die andere gehen verloren.' },
@@ -243,6 +245,28 @@ export const question = {
       repair: 'Der Cluster wartet auf Read Repair oder Anti-Entropie.',
     },
   },
+  outcomes: {
+    refused: 'Das Schreiben ist gescheitert, und kein Knoten hat den Wert.',
+    'timed-out': 'Das Failover lief in den Timeout.',
+  },
+  unnoticed: {
+    counts: (q, yes) => [
+      `${by(yes, 'hält', 'halten')} ${named(q.subjects)} weiter für aktiv`,
+      `${has(yes)} nichts bemerkt`,
+    ],
+    answer: (q) => `Niemand hat bemerkt, dass ${by(q.subjects.length, 'er weg war', 'sie weg waren')}.`,
+  },
+  deadNeighbors: {
+    counts: (_, yes) => [`${by(yes, 'hält', 'halten')} einen Nachbarn für tot`, `${has(yes)} es bemerkt`],
+    answer: (q) => `${named(q.subjects)} wurden von ihren Nachbarn für tot erklärt.`,
+  },
+  unwatched: (ids) => `Kein aktiver Knoten überwacht ${named(ids)}, also bemerkt es niemand.`,
+  withDoubt: (label, doubt) => `${label}; ${count(doubt)} unsicher`,
+  relapsing: 'Es war geschafft, doch nun gibt es einen Rückfall.',
+  relapsed: (time) => `Ein späterer Rückfall dauerte ${time}.`,
+  twoMasters: 'Zwei Master bedienen jetzt denselben Shard.',
+  noQuorum: 'Ohne Mehrheit kann es nicht bestätigt werden.',
+  blocked: 'Es geht nicht weiter, solange Nachrichten blockiert sind.',
   unaskedUpdate: {
     asks: 'Ein Knoten hat ein Update geschrieben. Wann haben es alle?',
     answer: 'Jeder aktive Knoten hat das Update.',
@@ -313,10 +337,12 @@ export const question = {
         `Knoten ${node} übernahm${votes?.[0] ? ` mit ${votes[0]} von ${votes[1]} Stimmen` : ''}`,
       elected: ({ node }) => `Knoten ${node} wurde zum Leader gewählt`,
     },
-    served: (q) =>
-      q.action === 'heal'
+    served(q) {
+      if (q.sides.length > 0) return 'Nur eine Seite bedient Clients';
+      return q.action === 'heal'
         ? 'Auch der letzte Knoten bediente wieder Clients'
-        : `${count(q.yes)} von ${count(q.total)} ${nounOf(q).dative} verfügbar`,
+        : `${count(q.yes)} von ${count(q.total)} ${nounOf(q).dative} verfügbar`;
+    },
     read: (node) => `Du hast an Knoten ${node} gelesen`,
     verdict({ verdict, values: got, is_write: isWrite }) {
       if (verdict === 'fresh' || verdict === 'stale') {
@@ -331,6 +357,9 @@ export const question = {
     after: (event) => `nach ${event}`,
     stalled: 'bis hierher',
     untilNoneRefuses: 'bis keiner mehr abwies',
+    untilOneSideServes: 'bis nur eine Seite bediente',
+    sinceRelapse: 'seit dem Rückfall',
+    outcomes: { refused: 'Abgelehnt', unnoticed: 'Unbemerkt', 'timed-out': 'Timeout', unaffected: 'Unverändert' },
     stuck: 'Stillstand',
     untilAction: 'bis du eingreifst',
     reads: { fresh: 'Lesen: aktuell', stale: 'Lesen: veraltet', failed: 'Lesen: gescheitert' },
@@ -362,6 +391,7 @@ export const question = {
   sideNames: (ranges) => [sideName(ranges), spans(ranges), `${count(sizeOf(ranges))} Knoten`],
   subjects: { restart: 'ist zurück', resume: 'ist zurück', join: 'tritt bei', leave: 'geht' },
   leads: 'führt',
+  follows: (leader) => `folgt ${leader}`,
   gaveUp: 'gab auf',
   notYet: 'noch nicht',
   pending: 'offen',

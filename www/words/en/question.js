@@ -114,10 +114,10 @@ const kinds = {
     faces: ['unaware', 'unsure', 'knows'],
   },
   split: {
-    asks: () => 'When does each side notice?',
-    counts: (_, yes) => [`${by(yes, 'has', 'have')} noticed the partition`, `${by(yes, 'has', 'have')} noticed`],
+    asks: () => 'When does each side give up on the other?',
+    counts: () => ['gave up on the other side', 'gave up'],
     answer: () => 'Each side has declared the other dead.',
-    faces: ['unaware', 'noticing', 'noticed'],
+    faces: ['unaware', 'noticing', 'gave up'],
   },
   members: {
     asks: (q) =>
@@ -137,7 +137,7 @@ const kinds = {
     answer(q) {
       const heir = q.subjects.length < 2 && stepOf(q, 'took-over');
       const serving = q.sides.find(({ yes, total }) => yes === total);
-      if (q.action === 'heal' && !heir) return 'No node refuses clients anymore.';
+      if (q.action === 'heal' && !heir && !q.outcome) return 'No node refuses clients anymore.';
       if (q.sides.length === 0) return `${heir ? `Node ${heir.node} took over. ` : ''}${all(q, 'is', 'are')} served.`;
       if (!serving) return 'No side can serve clients.';
       if (heir) return `Node ${heir.node} took over, and the cut-off side refuses clients.`;
@@ -152,7 +152,7 @@ const kinds = {
       q.sides.length === 0
         ? `${all(q, 'has', 'have')} a leader.`
         : `${q.yes === 0 ? 'No side has a' : 'The cut-off side has no'} leader.`,
-    faces: ['no leader', 'unsure', 'follows'],
+    faces: ['unaware', 'no leader', 'follows'],
   },
   replicas: {
     asks: (q) =>
@@ -216,7 +216,8 @@ export const question = {
     'spread-stopped': 'The gossip has died down, and nobody tells the rest.',
     'update-lost': 'No live node has the update.',
     'no-live-nodes': 'All nodes are dead.',
-    'no-replica': 'A shard stays down: it has no replica left to take over.',
+    'no-replica': 'A shard stays down: no running node has its data.',
+    'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Without a majority, nobody can be elected.',
     'too-few-masters': 'Too few masters are left for a failover.',
     'mass-lost': 'Part of the sum was lost on the way, so the estimates stay wrong.',
@@ -245,6 +246,7 @@ export const question = {
     departure: 'It has yet to finish leaving.',
     rolling: 'More nodes have yet to restart.',
     'false-alarm': 'Any node that is doubted now is a false alarm.',
+    detour: 'Some messages are blocked, so it may not finish until you heal.',
   }),
   /** The same, where a kind of question needs other words. */
   waitingIn: /** @type {Partial<Record<QuestionKind, Record<string, string>>>} */ ({
@@ -255,6 +257,30 @@ export const question = {
       repair: 'The cluster is waiting for a read repair or anti-entropy.',
     },
   }),
+  outcomes: { refused: 'The write failed, and no node has it.', 'timed-out': 'The failover timed out.' },
+  /**
+   * Replaces `back` if the nodes had not been missed.
+   * @type {Pick<Kind, 'counts' | 'answer'>}
+   */
+  unnoticed: {
+    counts: (q, yes) => [`still ${by(yes, 'thinks', 'think')} ${subjectIs(q)} alive`, 'noticed nothing'],
+    answer: (q) => `Nobody noticed that ${by(q.subjects.length, 'it was', 'they were')} gone.`,
+  },
+  /**
+   * Replaces `dead` if each node watches only some of the subjects.
+   * @type {Pick<Kind, 'counts' | 'answer'>}
+   */
+  deadNeighbors: {
+    counts: () => ['declared a neighbor dead', 'noticed'],
+    answer: (q) => `The neighbors of ${named(q.subjects)} have declared them dead.`,
+  },
+  unwatched: (/** @type {number[]} */ ids) => `No live node watches ${named(ids)}, so nobody will notice.`,
+  withDoubt: (/** @type {string} */ label, /** @type {number} */ doubt) => `${label}; ${count(doubt)} in doubt`,
+  relapsing: 'It had settled, but has relapsed.',
+  relapsed: (/** @type {string} */ time) => `A later relapse lasted ${time}.`,
+  twoMasters: 'Two masters now serve the same shard.',
+  noQuorum: 'Without a majority, it cannot be committed.',
+  blocked: 'It gets no further while messages are blocked.',
   unaskedUpdate: {
     asks: 'A node wrote an update. When does everyone have it?',
     answer: 'Every live node has the update.',
@@ -332,10 +358,12 @@ export const question = {
         `Node ${node} took over${votes?.[0] ? ` with ${votes[0]} of ${votes[1]} votes` : ''}`,
       elected: ({ node }) => `Node ${node} was elected leader`,
     },
-    served: (/** @type {ActionQuestion} */ q) =>
-      q.action === 'heal'
+    served(/** @type {ActionQuestion} */ q) {
+      if (q.sides.length > 0) return 'Only one side serves clients';
+      return q.action === 'heal'
         ? 'The last node stopped refusing clients'
-        : `${count(q.yes)} of ${count(q.total)} ${q.noun} served`,
+        : `${count(q.yes)} of ${count(q.total)} ${q.noun} served`;
+    },
     read: (/** @type {number} */ node) => `You read at node ${node}`,
     /** @param {Client} client */
     verdict({ verdict, values: got, is_write: isWrite }) {
@@ -349,6 +377,9 @@ export const question = {
     after: (/** @type {string} */ event) => `after ${event}`,
     stalled: 'to get this far',
     untilNoneRefuses: 'until no node refused',
+    untilOneSideServes: 'until only one side served',
+    sinceRelapse: 'since the relapse',
+    outcomes: { refused: 'Refused', unnoticed: 'Unnoticed', 'timed-out': 'Timed out', unaffected: 'No change' },
     stuck: 'Stuck',
     untilAction: 'until you act',
     reads: /** @type {Record<string, string>} */ ({
@@ -395,6 +426,7 @@ export const question = {
     leave: 'leaves',
   }),
   leads: 'leads',
+  follows: (/** @type {number} */ leader) => `follows ${leader}`,
   /** The face of a node that takes a paused one for dead. */
   gaveUp: 'gave up',
   notYet: 'not yet',

@@ -127,10 +127,10 @@ export const question = {
       faces: ['no lo sabe', 'duda', 'lo sabe'],
     },
     split: {
-      asks: () => '¿Cuándo lo notará cada lado?',
-      counts: (_, yes) => [`${by(yes, 'ha', 'han')} notado la partición`, `lo ${by(yes, 'ha', 'han')} notado`],
+      asks: () => '¿Cuándo dará cada lado al otro por muerto?',
+      counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto al otro lado`, by(yes, 'desistió', 'desistieron')],
       answer: () => 'Cada lado ha declarado muerto al otro.',
-      faces: ['no lo sabe', 'duda', 'lo notó'],
+      faces: ['no lo sabe', 'duda', 'desistió'],
     },
     members: {
       asks: (q) => (q.action === 'cut' ? '¿Se declara muerto a alguien por error?' : '¿Cuándo volverán a verse todos?'),
@@ -149,7 +149,7 @@ export const question = {
       answer(q) {
         const heir = q.subjects.length < 2 && q.steps.find(({ id }) => id === 'took-over');
         const serving = q.sides.find(({ yes, total }) => yes === total);
-        if (q.action === 'heal' && !heir) return 'Ya ningún nodo rechaza clientes.';
+        if (q.action === 'heal' && !heir && !q.outcome) return 'Ya ningún nodo rechaza clientes.';
         if (q.sides.length === 0) {
           return `${heir ? `El nodo ${heir.node} tomó el relevo. ` : ''}${all(q, 'está', 'están')} en servicio.`;
         }
@@ -166,7 +166,7 @@ export const question = {
         if (q.sides.length === 0) return `${all(q, 'tiene', 'tienen')} líder.`;
         return q.yes === 0 ? 'Ningún lado tiene líder.' : 'El lado aislado no tiene líder.';
       },
-      faces: ['sin líder', 'duda', 'seguidor'],
+      faces: ['no lo sabe', 'sin líder', 'seguidor'],
     },
     replicas: {
       asks: (q) =>
@@ -217,7 +217,8 @@ export const question = {
     'spread-stopped': 'El gossip se ha apagado, y nadie avisa al resto.',
     'update-lost': 'Ningún nodo activo tiene la actualización.',
     'no-live-nodes': 'Todos los nodos están muertos.',
-    'no-replica': 'Un shard sigue caído: no le queda réplica que tome el relevo.',
+    'no-replica': 'Un shard sigue caído: ningún nodo activo tiene sus datos.',
+    'master-replaced': 'Un maestro volvió vacío antes de ser declarado muerto: no habrá failover.',
     'no-majority': 'Sin mayoría no se puede elegir a nadie.',
     'too-few-masters': 'No quedan maestros suficientes para un failover.',
     'mass-lost': 'Parte de la suma se perdió con mensajes o nodos: las estimaciones seguirán mal.',
@@ -245,6 +246,7 @@ export const question = {
     departure: 'La salida aún no ha terminado.',
     rolling: 'Quedan nodos por reiniciar.',
     'false-alarm': 'Ahora, toda sospecha es un falso positivo.',
+    detour: 'Hay mensajes bloqueados: quizá no termine hasta que reconectes la red.',
   },
   waitingIn: {
     average: { heal: 'Cada lado promedia solo sus números, y lo que envía al otro se pierde.' },
@@ -254,6 +256,22 @@ export const question = {
       repair: 'El clúster espera una reparación en lectura o la antientropía.',
     },
   },
+  outcomes: { refused: 'La escritura falló, y ningún nodo la tiene.', 'timed-out': 'El failover agotó su plazo.' },
+  unnoticed: {
+    counts: (_, yes) => [`no ${by(yes, 'notó', 'notaron')} nada`],
+    answer: () => 'Nadie notó su ausencia.',
+  },
+  deadNeighbors: {
+    counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto a un vecino`, `lo ${by(yes, 'notó', 'notaron')}`],
+    answer: (q) => `Los vecinos de ${named(q.subjects)} los han declarado muertos.`,
+  },
+  unwatched: (ids) => `Ningún nodo activo vigila ${toNamed(ids)}, así que nadie lo notará.`,
+  withDoubt: (label, doubt) => `${label}; ${count(doubt)} con dudas`,
+  relapsing: 'Se había resuelto, pero hay una recaída.',
+  relapsed: (time) => `Una recaída posterior duró ${time}.`,
+  twoMasters: 'Ahora dos maestros atienden el mismo shard.',
+  noQuorum: 'Sin mayoría no se puede confirmar.',
+  blocked: 'No avanzará mientras haya mensajes bloqueados.',
   unaskedUpdate: {
     asks: 'Un nodo escribió una actualización. ¿Cuándo llega a todos?',
     answer: 'Todos los nodos activos tienen la actualización.',
@@ -324,10 +342,12 @@ export const question = {
         `El nodo ${node} tomó el relevo${votes?.[0] ? ` con ${votes[0]} de ${votes[1]} votos` : ''}`,
       elected: ({ node }) => `El nodo ${node} fue elegido líder`,
     },
-    served: (q) =>
-      q.action === 'heal'
+    served(q) {
+      if (q.sides.length > 0) return 'Solo un lado atiende a los clientes';
+      return q.action === 'heal'
         ? 'El último nodo dejó de rechazar clientes'
-        : `${count(q.yes)} de ${count(q.total)} ${nounOf(q).plural} en servicio`,
+        : `${count(q.yes)} de ${count(q.total)} ${nounOf(q).plural} en servicio`;
+    },
     read: (node) => `Has leído en el nodo ${node}`,
     verdict({ verdict, values: got, is_write: isWrite }) {
       if (verdict === 'fresh' || verdict === 'stale') {
@@ -342,6 +362,9 @@ export const question = {
     after: (event) => `tras ${event}`,
     stalled: 'hasta aquí',
     untilNoneRefuses: 'hasta el último rechazo',
+    untilOneSideServes: 'hasta atender un solo lado',
+    sinceRelapse: 'desde la recaída',
+    outcomes: { refused: 'Rechazada', unnoticed: 'Inadvertido', 'timed-out': 'Expiró', unaffected: 'Sin cambios' },
     stuck: 'Atascado',
     untilAction: 'hasta que actúes',
     reads: { fresh: 'lectura al día', stale: 'lectura obsoleta', failed: 'lectura fallida' },
@@ -375,6 +398,7 @@ export const question = {
   },
   subjects: { restart: 'ha vuelto', resume: 'ha vuelto', join: 'entra', leave: 'sale' },
   leads: 'lidera',
+  follows: (leader) => `sigue a ${leader}`,
   gaveUp: 'desistió',
   notYet: 'aún no',
   pending: 'pendiente',
