@@ -3,7 +3,7 @@
 use super::{begin, latest, micros, report};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::reports::questions::{
-    ActionQuestion, ClientVerdict, NodeAnswer, QuestionKind as Kind, QuestionState, StepId, Waiting,
+    ActionQuestion, ClientVerdict, NodeAnswer, QuestionKind as Kind, QuestionOutcome, QuestionState, StepId, Waiting,
 };
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::registry;
@@ -87,6 +87,11 @@ fn a_question_without_an_answer_says_why() {
         ("swim; at 1s freeze all", None, Some(Waiting::Resume)),
         ("serf; at 1s freeze 3; at 2s leave 3", None, Some(Waiting::Resume)),
         ("riak; at 1s leave 3", None, Some(Waiting::Commit)),
+        ("consul; at 1s kill 1; at 2s kill 3; at 30s inject 2", Some(Reason::NoMajority), None),
+        ("redis; at 1s kill 1; at 2s restart 1 empty", Some(Reason::MasterReplaced), None),
+        ("rumor; at 1s cut 1 > 2-6; at 2s inject 1", None, Some(Waiting::Heal)),
+        ("heartbeat; topology ring; at 1s inject 1", Some(Reason::SpreadStopped), None),
+        ("heartbeats; topology line; at 1s kill 3,5; at 50s restart 5", None, Some(Waiting::Restart)),
         ("anti-entropy; set loss 100%; at 1s inject 1", None, Some(Waiting::Loss)),
         ("anti-entropy; topology line; at 1s kill 3; at 2s inject 1", None, Some(Waiting::Restart)),
         ("anti-entropy; topology line; at 1s kill 3; at 1s freeze 6; at 2s inject 1", None, Some(Waiting::Restart)),
@@ -149,6 +154,30 @@ fn a_cut_off_master_or_leader_stops_and_the_majority_replaces_it() {
 fn a_write_at_a_server_without_a_leader_does_not_count() {
     let question = at(60.0, "consul; at 1s isolate 1; at 40s inject 1");
     assert_eq!((question.yes, question.answers[0], question.waiting), (0, NodeAnswer::Doubt, Some(Waiting::Heal)));
+}
+
+#[test]
+fn a_follower_trusts_its_dead_leader_until_its_timeout() {
+    let questions = report(&*run_for(1.04, "consul; at 1s kill 1"));
+    let ActionQuestion { yes, doubt, total, .. } = questions.questions[0];
+    assert_eq!((yes, doubt, total), (0, 0, 2));
+    assert_eq!(questions.followers, [[2, 1], [3, 1]].map(|pair| pair.map(NodeId::new)));
+}
+
+#[test]
+fn a_shard_that_no_node_claims_still_counts() {
+    for wiped in ["1", "1,4"] {
+        let question = at(100.0, &format!("redis; at 1s kill {wiped}; at 2s restart {wiped} empty"));
+        assert_eq!((question.yes, question.total, question.state), (2, 3, QuestionState::Stuck), "{wiped}");
+    }
+}
+
+/// `CLUSTER_MF_TIMEOUT` is 5 s, and the cron that checks it runs every 0.1 s.
+#[test]
+fn a_manual_failover_is_awaited_only_until_it_times_out() {
+    let question = at(50.0, "redis; at 10s failover 4; at 18s failover 1; at 26s failover 4");
+    assert_eq!(question.outcome, Some(QuestionOutcome::TimedOut));
+    assert!((31e6..31.11e6).contains(&question.end.unwrap()), "{question:?}");
 }
 
 #[test]

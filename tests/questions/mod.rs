@@ -1,6 +1,7 @@
-//! The questions that actions raise: `cases` by example, and `random` against facts from elsewhere in the engine.
+//! The questions that actions raise: `cases` by example, `claims` by trying them, and `random` along different paths.
 
 mod cases;
+mod claims;
 mod random;
 mod record;
 

@@ -1,0 +1,311 @@
+//! A run that can be forked, and what each of its nodes would say if asked.
+
+use crate::questions::begin;
+use gossip_workshop::engine::Engine;
+use gossip_workshop::engine::reports::Query;
+use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionAction, QuestionKind};
+use gossip_workshop::observe::Bare;
+use gossip_workshop::observe::frame::{Frame, bits};
+use gossip_workshop::protocol::{Belief, NodeId, Protocol};
+use gossip_workshop::protocols::consul::Consul;
+use gossip_workshop::registry;
+use gossip_workshop::report::{Fact, Leadership, Row, Status};
+use gossip_workshop::sim::Simulation;
+use gossip_workshop::time::{Duration, Instant};
+use std::cell::{OnceCell, RefCell};
+use std::fmt;
+
+/// A key of each of Redis's three shards, and its slot by `CLUSTER KEYSLOT`.
+pub const SHARD_KEYS: [(&str, f64); 3] = [("b", 3_300.0), ("c", 7_365.0), ("a", 15_495.0)];
+
+pub struct Cluster {
+    pub run: Box<dyn Engine>,
+    pub protocol: String,
+    pub size: u32,
+    settings: String,
+    commands: Vec<(Instant, String)>,
+    /// Who is up or paused, by the number of commands and of live nodes. A frame after every event would be slow.
+    processes: RefCell<((usize, u32), Vec<u8>)>,
+    /// The same run with its own type, because `Engine` does not show whom a server follows. It catches up on demand.
+    consul: RefCell<Option<Simulation<Consul, Bare>>>,
+}
+
+impl Cluster {
+    pub fn new(settings: &str) -> Self {
+        Self::of(begin(settings), settings, Vec::new())
+    }
+
+    fn of(run: Box<dyn Engine>, settings: &str, commands: Vec<(Instant, String)>) -> Self {
+        let (protocol, size) = (run.setup().protocol, run.status().nodes);
+        Self {
+            run,
+            protocol,
+            size,
+            settings: settings.into(),
+            commands,
+            processes: RefCell::default(),
+            consul: RefCell::default(),
+        }
+    }
+
+    pub fn fork_at(&self, at: Instant) -> Self {
+        let mut run = registry::begin(&self.run.setup()).unwrap();
+        run.advance(at, u64::MAX);
+        Self::of(run, &self.settings, self.commands.clone())
+    }
+
+    pub fn fork(&self) -> Self {
+        self.fork_at(self.run.now())
+    }
+
+    pub fn command(&mut self, command: &str) {
+        self.run.command(command).unwrap_or_else(|problem| panic!("{command}: {problem:?} # {self}"));
+        self.commands.push((self.run.now(), command.into()));
+        self.consul.take();
+    }
+
+    pub fn wait(&mut self, time: Duration) {
+        self.run.advance(self.run.now() + time, u64::MAX);
+    }
+
+    pub fn has_command(&self, name: &str) -> bool {
+        self.run.describe().deeds.iter().any(|deed| deed.name == name)
+    }
+
+    pub fn has_loss(&self) -> bool {
+        let latest = self.commands.iter().rev().find_map(|(_, command)| command.strip_prefix("set loss "));
+        latest.is_some_and(|loss| loss != "0%")
+    }
+
+    pub fn fact(&self, node: u32, id: &str) -> Option<Fact> {
+        let view = self.run.inspect(NodeId::new(node)).unwrap();
+        self.run.reports().unwrap().node_details(&view).details.into_iter().find(|fact| fact.id == id)
+    }
+
+    /// Returns the Raft state of a Consul server.
+    pub fn server(&self, node: u32) -> Option<Leadership> {
+        let mut consul = (self.protocol == "consul").then(|| self.consul.borrow_mut())?;
+        let run = consul.get_or_insert_with(|| {
+            let (settings, commands) = registry::prepare::<Consul>(&self.run.setup()).unwrap();
+            Simulation::new(settings, commands).unwrap()
+        });
+        run.advance(self.run.now(), u64::MAX);
+        run.protocol().reporter().leadership(run.node(NodeId::new(node)))
+    }
+
+    /// Returns each sender and receiver between which the network is open.
+    fn open_links(&self) -> Vec<(u32, u32)> {
+        let cuts = self.run.cuts();
+        let is_open = |from: NodeId, to: NodeId| {
+            cuts.sides.get(from.index()) == cuts.sides.get(to.index())
+                && !cuts.one_way.iter().any(|(senders, receivers)| senders.contains(&from) && receivers.contains(&to))
+        };
+        let pairs = (1..=self.size).flat_map(|from| (1..=self.size).map(move |to| (from, to)));
+        pairs.filter(|(from, to)| is_open(NodeId::new(*from), NodeId::new(*to))).collect()
+    }
+
+    pub fn has_one_way_cut(&self) -> bool {
+        let links = self.open_links();
+        links.iter().any(|(from, to)| !links.contains(&(*to, *from)))
+    }
+
+    pub fn state(&self) -> State<'_> {
+        let (now, mut known) = (self.run.now(), self.processes.borrow_mut());
+        let key = (self.commands.partition_point(|(at, _)| *at <= now), self.run.status().up);
+        if known.0 != key {
+            *known = (key, self.run.frame(now).state);
+        }
+        State { cluster: self, processes: known.1.clone(), frame: OnceCell::new(), links: OnceCell::new() }
+    }
+}
+
+/// Writes a line for `regressions.txt`.
+impl fmt::Display for Cluster {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}", self.settings)?;
+        for (at, command) in self.commands.iter().chain([&(self.run.now(), "check".into())]) {
+            write!(out, "; at {}s {command}", at.micros() as f64 / 1e6)?;
+        }
+        Ok(())
+    }
+}
+
+/// A cluster at one moment.
+pub struct State<'a> {
+    cluster: &'a Cluster,
+    processes: Vec<u8>,
+    frame: OnceCell<Frame>,
+    links: OnceCell<Vec<(u32, u32)>>,
+}
+
+impl State<'_> {
+    fn frame(&self) -> &Frame {
+        self.frame.get_or_init(|| self.cluster.run.frame(self.cluster.run.now()))
+    }
+
+    fn has(&self, node: u32, bit: u8) -> bool {
+        self.processes[node as usize - 1] & bit > 0
+    }
+
+    fn nodes(&self, is_wanted: impl Fn(u32) -> bool) -> Vec<u32> {
+        (1..=self.cluster.size).filter(|node| is_wanted(*node)).collect()
+    }
+
+    fn is_running(&self, node: u32) -> bool {
+        self.has(node, bits::UP) && !self.has(node, bits::FROZEN)
+    }
+
+    pub fn running(&self) -> Vec<u32> {
+        self.nodes(|node| self.is_running(node))
+    }
+
+    pub fn paused(&self) -> Vec<u32> {
+        self.nodes(|node| self.has(node, bits::UP) && !self.is_running(node))
+    }
+
+    pub fn down(&self) -> Vec<u32> {
+        self.nodes(|node| !self.has(node, bits::UP))
+    }
+
+    fn reaches(&self, from: u32, to: u32) -> bool {
+        self.links.get_or_init(|| self.cluster.open_links()).contains(&(from, to))
+    }
+
+    /// The actions cut links only from lower nodes to higher ones, so nodes on one side keep a direct link.
+    fn are_together(&self, a: u32, b: u32) -> bool {
+        self.reaches(a, b) || self.reaches(b, a)
+    }
+
+    fn belief(&self, node: u32, subject: u32) -> u8 {
+        self.cluster.run.beliefs(&[node], &[subject])[0]
+    }
+
+    /// Only all-to-all heartbeats are limited to neighbors.
+    fn watches(&self, node: u32, subject: u32) -> bool {
+        let is_neighbor = || {
+            let view = self.cluster.run.inspect(NodeId::new(node)).unwrap();
+            view.degree + 1 == self.cluster.size || view.neighbours.contains(&NodeId::new(subject))
+        };
+        node != subject && (self.cluster.protocol != "heartbeat" || is_neighbor())
+    }
+
+    fn owns(&self, node: u32, slot: f64) -> bool {
+        let Frame { range_node, range_first, range_last, range_answers, .. } = self.frame();
+        let mut own = (0..range_node.len()).filter(|i| range_node[*i] == node && range_answers[*i] == 1);
+        own.any(|i| (range_first[i]..=range_last[i]).contains(&slot))
+    }
+
+    fn accepts_clients(&self, node: u32) -> bool {
+        self.cluster.fact(node, "accepts-clients").unwrap().numbers == [1.0]
+    }
+
+    pub fn leader_of(&self, node: u32) -> Option<u32> {
+        self.cluster.server(node)?.leader.map(NodeId::number)
+    }
+
+    fn card(&self, node: u32) -> Vec<Row> {
+        let mut query = Query::default();
+        query.nodes = Some(vec![NodeId::new(node)]);
+        self.cluster.run.reports().unwrap().cards(&query).unwrap().remove(0).card.rows
+    }
+
+    fn stores(&self, node: u32, item: &str) -> bool {
+        let rows = self.card(node);
+        let held =
+            rows.iter().filter(|row| row.label == "lunch" && ![Status::Missing, Status::Hint].contains(&row.status));
+        held.flat_map(|row| &row.items).any(|one| one.text == item && one.status != Status::Missing)
+    }
+
+    /// Returns a node's answer as the manual defines it, or `None` if the node is not asked.
+    pub fn ask(&self, question: &ActionQuestion, node: u32) -> Option<bool> {
+        let is_subject = |other| question.subjects.contains(&NodeId::new(other));
+        let all = |is_meant: &dyn Fn(u32) -> bool, beliefs: &[Belief]| {
+            let watched = self.nodes(|other| is_meant(other) && self.watches(node, other));
+            watched.iter().all(|other| beliefs.iter().any(|belief| *belief as u8 == self.belief(node, *other)))
+        };
+        let is_witness = || !is_subject(node) && question.subjects.iter().any(|id| self.watches(node, id.number()));
+        let gone = [Belief::Dead, Belief::Left, Belief::Unknown];
+        match question.kind {
+            QuestionKind::Replicas => question.store.as_ref()?.replicas.contains(&NodeId::new(node)).then(|| {
+                let has_write = |item: &String| self.stores(node, item) != question.is_removal;
+                self.has(node, bits::UP) && question.value.as_ref().is_some_and(has_write)
+            }),
+            _ if !self.has(node, bits::UP) => None,
+            QuestionKind::Update if self.cluster.protocol == "consul" => self.has_committed(node),
+            QuestionKind::Update => Some(self.knows(node)),
+            QuestionKind::Average => {
+                let report = self.cluster.run.reports().unwrap().estimates();
+                Some((report.estimates[node as usize - 1] / report.true_value? - 1.0).abs() <= 0.01)
+            }
+            QuestionKind::Dead | QuestionKind::Left => is_witness().then(|| all(&is_subject, &gone)),
+            QuestionKind::Back => is_witness().then(|| all(&is_subject, &[Belief::Alive])),
+            QuestionKind::Members => Some(all(&|other| self.is_running(other), &[Belief::Alive])),
+            QuestionKind::Split => {
+                Some(all(&|other| self.has(other, bits::UP) && !self.are_together(node, other), &gone))
+            }
+            _ if !self.is_running(node) => None,
+            QuestionKind::Service => {
+                SHARD_KEYS.iter().any(|(_, slot)| self.owns(node, *slot)).then(|| self.accepts_clients(node))
+            }
+            QuestionKind::Leader => self.cluster.server(node).map(|_| {
+                let is_there = |leader: &u32| self.is_running(*leader) && self.are_together(node, *leader);
+                self.leader_of(node).filter(is_there).is_some_and(|leader| self.leader_of(leader) == Some(leader))
+            }),
+            kind => panic!("{kind:?} needs a definition here"),
+        }
+    }
+
+    fn knows(&self, node: u32) -> bool {
+        self.frame().state[node as usize - 1] & bits::KNOWS > 0
+    }
+
+    fn leads_majority(&self, node: u32) -> bool {
+        let Some(server) = self.cluster.server(node).filter(|_| self.is_running(node)) else { return false };
+        let voters = server.voters.iter().map(|voter| voter.number());
+        let near = voters.filter(|voter| self.is_running(*voter) && self.are_together(node, *voter));
+        self.leader_of(node) == Some(node) && 2 * near.count() > server.voters.len()
+    }
+
+    /// A write that only one of Consul's servers knows of counts only if that server can commit it.
+    fn has_committed(&self, node: u32) -> Option<bool> {
+        let servers = self.nodes(|other| self.cluster.server(other).is_some());
+        let is_shared = servers.iter().any(|other| *other != node && self.knows(*other));
+        servers.contains(&node).then(|| self.knows(node) && (is_shared || self.leads_majority(node)))
+    }
+
+    pub fn yeses(&self, question: &ActionQuestion) -> Vec<u32> {
+        self.nodes(|node| self.ask(question, node) == Some(true))
+    }
+
+    /// Returns whether the cluster has the whole answer.
+    pub fn is_answered(&self, question: &ActionQuestion) -> bool {
+        let running = self.running();
+        match question.kind {
+            QuestionKind::Service => {
+                let members = self.nodes(|node| self.is_running(node) && self.frame().range_node.contains(&node));
+                let serving = self.nodes(|node| members.contains(&node) && self.accepts_clients(node));
+                let is_settled = |node: &NodeId| self.cluster.fact(node.number(), "manual-failover").is_none();
+                SHARD_KEYS.iter().all(|(_, slot)| serving.iter().any(|node| self.owns(*node, *slot)))
+                    && members.iter().all(|node| serving.contains(node) == self.are_together(*node, serving[0]))
+                    && (question.action != QuestionAction::Failover || question.subjects.iter().all(is_settled))
+            }
+            QuestionKind::Leader => running.iter().filter(|node| self.leads_majority(**node)).any(|leader| {
+                let mut servers = running.iter().filter(|node| self.cluster.server(**node).is_some());
+                servers.all(|node| match self.are_together(*node, *leader) {
+                    true => self.ask(question, *node) == Some(true),
+                    false => self.leader_of(*node).is_none(),
+                })
+            }),
+            kind => {
+                let is_watched = |subject: &NodeId| {
+                    let is_witness = |node| self.has(node, bits::UP) && self.watches(node, subject.number());
+                    (1..=self.cluster.size).any(is_witness)
+                };
+                let mut answers = (1..=self.cluster.size).filter_map(|node| self.ask(question, node)).peekable();
+                answers.peek().is_some()
+                    && answers.all(|is_yes| is_yes)
+                    && (kind != QuestionKind::Dead || question.subjects.iter().all(is_watched))
+            }
+        }
+    }
+}

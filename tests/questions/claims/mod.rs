@@ -1,0 +1,156 @@
+//! Every statement of a question is a prediction. This test plays random actions, forks the run, and tries each one.
+//!
+//! It judges from the nodes' state, the log and the trace, and calls none of the code that judges for the product.
+//! For a longer sweep, set `CLAIM_SEEDS` to a range such as `1-500`, and optionally `CLAIM_PROTOCOL`.
+
+mod actions;
+mod clients;
+mod cluster;
+mod outlook;
+mod requests;
+mod stopwatch;
+mod triggers;
+
+use super::report;
+use clients::Clients;
+use cluster::Cluster;
+use gossip_workshop::dice::{Dice, Purpose};
+use gossip_workshop::engine::reports::questions::ActionQuestion;
+use gossip_workshop::registry::Registry;
+use gossip_workshop::time::Duration;
+use std::collections::BTreeMap;
+
+const ACTIONS: usize = 6;
+/// How many further seeds are played while some kind of claim has not come up.
+const EXTRA_SEEDS: u32 = 20;
+/// From two actions in quick succession to a wait that outlasts every failure detector.
+const GAPS_MS: [u64; 8] = [1, 30, 400, 3_000, 8_000, 18_000, 46_000, 100_000];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Claim {
+    Count,
+    Request,
+    Stuck,
+    Waiting,
+    Time,
+    Freshness,
+    Trigger,
+}
+
+/// Whether a claim held. `None` if the question makes no firm claim of that kind.
+type Verdict = Option<Result<(), String>>;
+
+fn verdict(holds: bool, fault: impl FnOnce() -> String) -> Verdict {
+    Some(if holds { Ok(()) } else { Err(fault()) })
+}
+
+#[derive(Default)]
+struct Results {
+    tried: BTreeMap<Claim, usize>,
+    faults: Vec<String>,
+    /// The start and outlook of the last question that was tried in this run.
+    last: Option<(f64, String)>,
+}
+
+impl Results {
+    fn try_claims(&mut self, cluster: &Cluster, clients: &Clients, dice: &mut Dice) {
+        let Some(question) = &report(&*cluster.run).questions.into_iter().next() else { return };
+        let mut verdicts = vec![
+            (Claim::Count, stopwatch::check_count(cluster, question)),
+            (Claim::Request, requests::check(cluster, question, clients, dice)),
+            (Claim::Freshness, clients.check(cluster, question)),
+        ];
+        // A read, for one, brings back a question that may have been tried already.
+        if self.last.replace((question.start, summary(question))) != self.last {
+            verdicts.extend([
+                (Claim::Stuck, outlook::check_stuck(cluster, question)),
+                (Claim::Waiting, outlook::check_waiting(cluster, question)),
+                (Claim::Time, stopwatch::check_time(cluster, question)),
+                (Claim::Trigger, triggers::check(cluster, question)),
+            ]);
+        }
+        for (claim, verdict) in verdicts.into_iter().filter(|(_, verdict)| verdict.is_some()) {
+            *self.tried.entry(claim).or_default() += 1;
+            if let Some(Err(fault)) = verdict {
+                self.faults.push(format!("{claim:?} of {}: {fault} # {cluster}", summary(question)));
+            }
+        }
+    }
+
+    fn untried(&self, protocol: &str) -> Vec<Claim> {
+        let mut expected = vec![Claim::Count, Claim::Stuck, Claim::Waiting, Claim::Time, Claim::Trigger];
+        match protocol {
+            "cassandra" | "dynamo" | "riak" => expected.extend([Claim::Request, Claim::Freshness]),
+            "consul" | "redis" => expected.push(Claim::Request),
+            _ => {}
+        }
+        expected.into_iter().filter(|claim| !self.tried.contains_key(claim)).collect()
+    }
+
+    fn play(&mut self, protocol: &str, seed: u32) {
+        let mut dice = Dice::new(seed.into(), Purpose::Command, protocol.bytes().map(u64::from).sum());
+        let (mut cluster, mut clients) = (actions::start(protocol, seed, &mut dice), Clients::default());
+        clients.wait(&mut cluster, Duration::from_secs(1));
+        self.last = None;
+        for _ in 0..ACTIONS + if cluster.has_command("put") { ACTIONS } else { 0 } {
+            let command = actions::choose(&cluster, &clients, &mut dice);
+            clients.send(&mut cluster, &command);
+            clients.wait(&mut cluster, Duration::from_millis(actions::pick(&mut dice, &GAPS_MS).unwrap()));
+            self.try_claims(&cluster, &clients, &mut dice);
+        }
+    }
+}
+
+fn summary(question: &ActionQuestion) -> String {
+    match (question.waiting, question.reason) {
+        (Some(waiting), _) => format!("{:?}/{waiting:?}", question.kind),
+        (_, Some(reason)) => format!("{:?}/{reason:?}", question.kind),
+        _ => format!("{:?}", question.kind),
+    }
+}
+
+#[test]
+fn claims_hold_when_tried_in_every_protocol() {
+    let seeds = std::env::var("CLAIM_SEEDS").unwrap_or("1-4".into());
+    let (first, last) = seeds.split_once('-').expect("CLAIM_SEEDS is a range such as 1-500");
+    let [first, last]: [u32; 2] = [first, last].map(|seed| seed.parse().unwrap());
+    let only = std::env::var("CLAIM_PROTOCOL").ok();
+    let registry = Registry::builtin();
+    let names = registry.entries().iter().map(|entry| entry.info.name);
+    let protocols: Vec<_> = names.filter(|name| only.as_ref().is_none_or(|only| only == name)).collect();
+    assert!(!protocols.is_empty(), "CLAIM_PROTOCOL names no protocol");
+    let mut faults = 0;
+    for protocol in protocols {
+        let mut results = Results::default();
+        for seed in first..=last + EXTRA_SEEDS {
+            if seed <= last || !results.untried(protocol).is_empty() {
+                results.play(protocol, seed);
+            }
+        }
+        results.faults.extend(results.untried(protocol).iter().map(|claim| format!("{claim:?} never came up")));
+        println!("{protocol}: tried {:?}", results.tried);
+        results.faults.iter().for_each(|fault| println!("{fault}"));
+        faults += results.faults.len();
+    }
+    assert_eq!(faults, 0, "some claims did not hold");
+}
+
+/// Random actions rarely hit these.
+#[test]
+fn claims_hold_in_runs_that_once_had_a_false_one() {
+    let (mut results, mut dice) = (Results::default(), Dice::new(1, Purpose::Command, 0));
+    for line in include_str!("regressions.txt").lines() {
+        results.last = None;
+        let mut parts = line.split("; at ");
+        let (mut cluster, mut clients) = (Cluster::new(parts.next().unwrap()), Clients::default());
+        for (at, command) in parts.map(|part| part.split_once("s ").unwrap()) {
+            let gap = super::micros((at.parse::<f64>().unwrap() * 1e6).round()).since(cluster.run.now());
+            clients.wait(&mut cluster, gap);
+            match command {
+                "check" => results.try_claims(&cluster, &clients, &mut dice),
+                _ => clients.send(&mut cluster, command),
+            }
+        }
+    }
+    assert!(results.faults.is_empty(), "{}", results.faults.join("\n"));
+}

@@ -1,0 +1,51 @@
+//! "So many say yes" and "it took so long": a fork asks every node after every event.
+
+use super::cluster::Cluster;
+use super::{Verdict, verdict};
+use crate::questions::micros;
+use gossip_workshop::engine::reports::questions::QuestionAction::{Failover, Inject, Leave, Write};
+use gossip_workshop::engine::reports::questions::{ActionQuestion, NodeAnswer, QuestionKind};
+use gossip_workshop::report::Reason;
+
+pub fn check_count(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
+    // A replica that lacks an item may have dropped it, or never have had it.
+    if question.reason == Some(Reason::NoUpdate) || question.is_removal {
+        return None;
+    }
+    let state = cluster.state();
+    let saying =
+        |answer| Vec::from_iter((1..=cluster.size).filter(|node| question.answers[*node as usize - 1] == answer));
+    if question.kind == QuestionKind::Leader
+        && saying(NodeAnswer::Doubt).iter().any(|node| state.leader_of(*node).is_some())
+    {
+        return Some(Err("a server that trusts its leader is shown in doubt".into()));
+    }
+    let (shown, yeses) = (saying(NodeAnswer::Yes), state.yeses(question));
+    let is_counted = question.kind == QuestionKind::Service || question.yes as usize == yeses.len();
+    let holds = shown == yeses && is_counted && saying(NodeAnswer::Down) == state.down();
+    verdict(holds, || format!("it counts {} in {shown:?}, but {yeses:?} say yes", question.yes))
+}
+
+pub fn check_time(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
+    let end = micros(question.end.filter(|_| !question.is_removal)?);
+    let aftermath_end = micros(question.aftermath_end);
+    let until = cluster.run.now().min(end.max(aftermath_end));
+    let mut fork = cluster.fork_at(micros(question.start));
+    let mut since = None;
+    loop {
+        let now = fork.run.now();
+        fork.run.advance(now, u64::MAX);
+        if since.is_none() || now <= aftermath_end {
+            since = fork.state().is_answered(question).then(|| since.unwrap_or(now));
+        }
+        if fork.run.advance(until, 1) == 0 {
+            break;
+        }
+    }
+    // Only an action that itself writes, leaves or takes over can be done in no time.
+    let is_direct = matches!(question.action, Inject | Write | Leave | Failover);
+    if end == micros(question.start) && question.outcome.is_none() && !is_direct {
+        return Some(Err("nothing happened, but it is done in 0 s".into()));
+    }
+    verdict(since == Some(end), || format!("it ends at {end:?}, but the nodes say {since:?}"))
+}
