@@ -154,6 +154,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.letters.iter().any(|(_, letter)| self.protocol.wire(&letter.message).tells)
     }
 
+    /// Like [`is_arriving`](Self::is_arriving), but includes messages that wait in a connection or an inbox.
+    /// `counts` also learns whether a message carries an update.
+    pub(crate) fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
+        self.letters.iter().any(|(_, letter)| counts(letter.from, letter.to, self.protocol.wire(&letter.message).tells))
+    }
+
     /// Returns whether the network is about to deliver a message whose sender and receiver `counts` accepts.
     pub(crate) fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
         let is_wanted = |letter: &Letter<_>| letter.gate != Gate::Dropped && counts(letter.from, letter.to);

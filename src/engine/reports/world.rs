@@ -75,6 +75,7 @@ pub(super) trait World: Cluster {
     fn leadership(&self, node: NodeId) -> Option<Leadership>;
     fn noun(&self) -> &'static str;
     fn hub(&self) -> Option<NodeId>;
+    fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool;
     fn relays(&self) -> bool;
     fn is_silence_final(&self) -> bool;
     fn reconnects(&self, node: NodeId) -> bool;
@@ -267,6 +268,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn leadership(&self, node: NodeId) -> Option<Leadership> {
         self.protocol().reporter().leadership(self.node(node))
+    }
+
+    fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
+        self.is_undelivered(counts)
     }
 
     fn relays(&self) -> bool {

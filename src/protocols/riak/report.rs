@@ -124,6 +124,10 @@ impl Reporter<Self> for Riak {
         TRADE_OFFS
     }
 
+    fn reconnects(&self, node: &Node) -> bool {
+        node.ring.all().len() > 1
+    }
+
     fn intent(&self, command: &str) -> Option<Intent> {
         Intent::from_name(command).map(|intent| if intent == Intent::Leave { Intent::StageLeave } else { intent })
     }

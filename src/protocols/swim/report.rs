@@ -96,7 +96,9 @@ impl Reporter<Self> for Swim {
     /// memberlist contacts the dead only to gossip, and only until it erases them. A new process keeps trying to join.
     fn reconnects(&self, node: &Node) -> bool {
         let has_gossip = node.facts.len() + node.broadcasts.len() > 0;
-        has_gossip && !node.graves.is_empty() || node.members <= 1 && node.attempts > 0
+        let is_joining =
+            if self.config.joins_all { !node.passes.is_empty() } else { node.members <= 1 && node.attempts > 0 };
+        has_gossip && !node.graves.is_empty() || is_joining
     }
 
     fn gossip_interval(&self, _: &Settings) -> Option<Duration> {

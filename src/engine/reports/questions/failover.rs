@@ -7,7 +7,7 @@ use super::topic::{Outlook, Poll};
 use super::{NodeAnswer, Waiting};
 use crate::engine::reports::world::World;
 use crate::lab::facts;
-use crate::protocol::{NodeId, Update};
+use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{Leadership, Reason, Service};
 
 /// `candidates` were told to take over, and must be among the masters.
@@ -32,9 +32,12 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
         (side.yes, side.total) = served(&is_here);
         let service = facts::service(world, &here);
         side.reason = if let Some(Service::Lost(reason)) = service { Some(reason) } else { None };
-        // It will refuse clients once it notices whom it has lost.
+        // It will refuse clients once it notices whom it has lost. Without a majority, it can only suspect them.
+        let is_final = |belief| {
+            if side.reason.is_some_and(has_majority) { !facts::is_member(belief) } else { belief != Belief::Alive }
+        };
         let is_unaware = |node: &NodeId| {
-            world.accepts_clients(*node) && absent.iter().any(|other| facts::is_member(world.belief(*node, *other)))
+            world.accepts_clients(*node) && !absent.iter().all(|other| is_final(world.belief(*node, *other)))
         };
         waiting = match service {
             Some(Service::Down) if facts::shards(world, &is_here).orphaned > 0 => Some(Waiting::Failover),

@@ -96,7 +96,8 @@ fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Pol
         near.any(|subject| survey.is_wrong(world, sides, node, subject))
     };
     let is_crossing = |from, to| world.is_running(to) && islands.get(from) != islands.get(to) && !world.has_shards();
-    if poll.dissenters().any(can_learn) || world.is_arriving(&is_crossing) {
+    let is_resent = |from, to, _| is_crossing(from, to) && sides.is_open(world, from, to);
+    if poll.dissenters().any(can_learn) || world.is_arriving(&is_crossing) || world.is_undelivered(&is_resent) {
         return Outlook::Waiting(if world.loses_everything() { Waiting::Loss } else { Waiting::Reconnect });
     }
     let node = poll.dissenters().min_by_key(|node| !world.is_running(*node));

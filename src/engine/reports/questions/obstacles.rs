@@ -5,8 +5,9 @@ use super::sides::Sides;
 use super::topic::{Outlook, Poll};
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
-use crate::protocol::{NodeId, Update};
+use crate::protocol::{Needs, NodeId, Update};
 use crate::report::Reason;
+use crate::sim::command::Command;
 use crate::topology::Shape;
 
 /// Stores, shards and a central server address any node, whatever the topology.
@@ -34,7 +35,9 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
         || world.is_arriving(&|from, to| (is_source(from) || !is_up(from)) && is_next(to) && is_running(to));
     // Nobody will send it again, so the last copies are in the inboxes of paused nodes, or in blocked connections.
     let is_sent = world.is_silence_final() && world.tally().spreading == 0;
-    let awaits_paused = is_sent && poll.dissenters().any(|node| !is_running(node));
+    let awaits_paused = is_sent
+        && poll.dissenters().any(|node| !is_running(node))
+        && !world.is_undelivered(&|from, to, tells| tells && is_running(to) && sides.is_open(world, from, to));
     if !awaits_paused && can_pass(sides, &is_running) || is_on_its_way() {
         return None;
     }
@@ -96,9 +99,14 @@ impl Islands {
 
     /// Merges the nodes of one side, except for groups that have given each other up and will not try again.
     fn merge_members(&mut self, world: &dyn World, mut rest: Vec<NodeId>) {
-        // A node that has lost its shards has a new identity, so it does not help that others remember the old one.
-        rest.retain(|node| !world.has_shards() || world.reconnects(*node));
-        let is_any_trying = rest.iter().any(|node| world.reconnects(*node));
+        let is_alone = |node| !world.nodes().any(|other| other != node && is_member(world.belief(node, other)));
+        // A node that starts with a ring of its own is new, so it does not help that others remember the old one.
+        let has_ring = world.has_shards() || world.clients().is_some();
+        rest.retain(|node| !(has_ring && is_alone(*node)) || world.reconnects(*node));
+        let calls_in_vain = |node| {
+            is_alone(node) && join_contacts(world, node).is_some_and(|all| !all.iter().any(|one| rest.contains(one)))
+        };
+        let is_any_trying = rest.iter().any(|node| world.reconnects(*node) && (has_ring || !calls_in_vain(*node)));
         let mut frontier = Vec::new();
         while let Some(node) = frontier.pop().or_else(|| rest.pop()) {
             let is_in_touch = |other: &mut NodeId| {
@@ -125,6 +133,18 @@ impl Islands {
     pub fn get(&self, node: NodeId) -> Option<NodeId> {
         self.0[node.index()]
     }
+}
+
+/// Returns the nodes that `node` was last told to join through, if any were named.
+fn join_contacts(world: &dyn World, node: NodeId) -> Option<Vec<NodeId>> {
+    let names = |nodes| world.selected(nodes, false).contains(&node);
+    let is_join = |name: &str| world.deeds().iter().any(|deed| deed.name == name && deed.needs == Needs::Newcomers);
+    let (_, contacts) = world.commands()[..world.acted()].iter().rev().find_map(|timed| match &timed.command {
+        Command::Own(own) if is_join(&own.deed) && names(&own.nodes) => Some(own.others.as_ref()),
+        Command::Restart(nodes, ..) if names(nodes) => Some(None),
+        _ => None,
+    })??;
+    Some(world.selected(contacts, false))
 }
 
 /// Returns what it takes for a node to hear from one on another island.
