@@ -8,7 +8,7 @@ import { faceOf } from '../../www/stage/marks/nodes.js';
 import { currentReply, durationText, hasCount, readOf, stalledAt, wordingOf } from '../../www/stage/question.js';
 import { words } from '../../www/words/words.js';
 import { moments, PROTOCOLS } from '../questions/play.js';
-import { play } from '../views/render.js';
+import { glue, play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
 
 const SEEDS = Number(process.env.QUESTION_SEEDS ?? 2);
@@ -86,6 +86,7 @@ const captionAt = (scenario, seconds) => screenOf(play(scenario, seconds).engine
 const STATEMENTS = [
   ['consul; nodes 8; at 1s kill 1; at 2s kill 3; at 30s inject 2', 60, ['cannot be committed', '0 of 1', 'pending']],
   ['consul; nodes 6; at 1s kill 1', 1.04, ['follows 1', '0 of 2']],
+  ['consul; nodes 50; at 1s kill 5', 2, ['1 leads']],
   ['riak; nodes 6; at 1s put 4; at 2s partition 1-3 | 4-6', 3, ['may hang']],
   ['riak; nodes 6; at 1s put 4; at 2s partition 1-3 | 4-6; at 3s get 3; at 5s heal', 5, ['waiting…', '2.0 s']],
   ['riak; nodes 6; at 1s isolate 5; at 47s heal', 300, ['56.7 s']],
@@ -106,7 +107,9 @@ const STATEMENTS = [
 
 for (const [scenario, seconds, statements] of STATEMENTS) {
   test(`the screen says what happened by ${seconds} s: ${scenario}`, () => {
-    const { caption, texts, scene, faces } = screenOf(play(`protocol ${scenario}`, seconds).engine);
+    const engine = new glue.Workshop(glue.parse_scenario(`gossip 6; protocol ${scenario}`));
+    engine.seek(seconds * 1e6);
+    const { caption, texts, scene, faces } = screenOf(engine);
     const events = questionEvents(scene.question, scene.frame).map(({ text }) => text);
     const screen = [caption.text, ...texts, ...faces.flatMap(({ lines }) => lines), ...events].join(' | ');
     for (const statement of statements) assert.ok(screen.includes(statement), `${statement}: ${screen}`);

@@ -39,8 +39,8 @@ export function drawSampleTags(context, scene) {
   if (groups.length < 2 || layout.tagWidth || layout.isPlaced || frame.estimates.length > 0 || layout.style === 'dots')
     return;
   for (const node of (showsQuestions(view) && frame.questions?.leaders) || []) {
-    const forms = [[{ text: words.question.tags.leader, weight: TAG.weight, color: TAG.color }]];
-    // Among close neighbors, only a tail shows whose tag it is.
+    const forms = [[{ text: words.question.tags.leaderIs(node), weight: TAG.weight, color: TAG.color }]];
+    // Among close neighbors, position alone does not show whose tag it is.
     drawNote(context, scene, { key: `tag ${node - 1}`, index: node - 1, forms, isBubble: true, isRequired: true });
   }
   if (question) return; // It decides the sizes instead.

@@ -252,7 +252,7 @@ export const question = {
   unnoticed: {
     counts: (q, yes) => [
       `${by(yes, 'hält', 'halten')} ${named(q.subjects)} weiter für aktiv`,
-      `${has(yes)} nichts bemerkt`,
+      `${by(yes, 'ahnt', 'ahnen')} nichts`,
     ],
     answer: (q) => `Niemand hat bemerkt, dass ${by(q.subjects.length, 'er weg war', 'sie weg waren')}.`,
   },
@@ -399,6 +399,7 @@ export const question = {
   tags: {
     leader: 'Leader',
     replica: 'Replik',
+    leaderIs: (node) => `${node} führt`,
     replicaWithHint: 'Replik + Hint',
     has: (held) =>
       held.join(', ').length > MAX_TAG_CHARS

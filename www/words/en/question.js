@@ -435,6 +435,7 @@ export const question = {
   tags: {
     leader: 'leader',
     replica: 'replica',
+    leaderIs: (/** @type {number} */ node) => `${node} leads`,
     replicaWithHint: 'replica + hint',
     has: (/** @type {string[]} */ held) =>
       held.join(', ').length > MAX_TAG_CHARS

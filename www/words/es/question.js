@@ -406,6 +406,7 @@ export const question = {
   tags: {
     leader: 'líder',
     replica: 'réplica',
+    leaderIs: (node) => `${node} lidera`,
     replicaWithHint: 'réplica + hint',
     has: (held) =>
       held.join(', ').length > MAX_TAG_CHARS
