@@ -1,6 +1,6 @@
 //! A run that can be forked, and what each of its nodes would say if asked.
 
-use crate::questions::begin;
+use crate::questions::micros;
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::reports::Query;
 use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionAction, QuestionKind};
@@ -8,15 +8,20 @@ use gossip_workshop::observe::Bare;
 use gossip_workshop::observe::frame::{Frame, bits};
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
 use gossip_workshop::protocols::consul::Consul;
+use gossip_workshop::protocols::program::STARTER;
 use gossip_workshop::registry;
 use gossip_workshop::report::{Fact, Leadership, Row, Status};
 use gossip_workshop::sim::Simulation;
+use gossip_workshop::sim::scenario::{self, VERSION};
 use gossip_workshop::time::{Duration, Instant};
 use std::cell::{OnceCell, RefCell};
 use std::fmt;
 
 /// A key of each of Redis's three shards, and its slot by `CLUSTER KEYSLOT`.
 pub const SHARD_KEYS: [(&str, f64); 3] = [("b", 3_300.0), ("c", 7_365.0), ("a", 15_495.0)];
+
+/// Redis's `CLUSTER_MF_TIMEOUT`.
+const MANUAL_FAILOVER_TIMEOUT: Duration = Duration::from_secs(5);
 
 pub struct Cluster {
     pub run: Box<dyn Engine>,
@@ -32,7 +37,12 @@ pub struct Cluster {
 
 impl Cluster {
     pub fn new(settings: &str) -> Self {
-        Self::of(begin(settings), settings, Vec::new())
+        let mut setup = scenario::read(&format!("gossip {VERSION}; {settings}")).unwrap();
+        // The engine cannot know whether a student's program will send again, so this one keeps trying.
+        if setup.protocol == "program" {
+            setup.program = STARTER.replace("    pass ", "    push(known) ");
+        }
+        Self::of(registry::begin(&setup).unwrap(), settings, Vec::new())
     }
 
     fn of(run: Box<dyn Engine>, settings: &str, commands: Vec<(Instant, String)>) -> Self {
@@ -284,7 +294,8 @@ impl State<'_> {
             QuestionKind::Service => {
                 let members = self.nodes(|node| self.is_running(node) && self.frame().range_node.contains(&node));
                 let serving = self.nodes(|node| members.contains(&node) && self.accepts_clients(node));
-                let is_settled = |node: &NodeId| self.cluster.fact(node.number(), "manual-failover").is_none();
+                let is_over = self.cluster.run.now() > micros(question.start) + MANUAL_FAILOVER_TIMEOUT;
+                let is_settled = |node: &NodeId| is_over || self.ask(question, node.number()).is_some();
                 SHARD_KEYS.iter().all(|(_, slot)| serving.iter().any(|node| self.owns(*node, *slot)))
                     && members.iter().all(|node| serving.contains(node) == self.are_together(*node, serving[0]))
                     && (question.action != QuestionAction::Failover || question.subjects.iter().all(is_settled))

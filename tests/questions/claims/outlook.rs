@@ -78,9 +78,14 @@ fn try_action(mut fork: Cluster, question: &ActionQuestion, action: Waiting) -> 
         let state = fork.state();
         state.is_answered(question) || state.yeses(question).iter().any(|node| !before.contains(node))
     };
-    for next in [action, Waiting::Heal, Waiting::Resume, Waiting::Restart, Waiting::Join] {
+    for next in [action, Waiting::Heal, Waiting::Resume, Waiting::Restart, Waiting::Join, action] {
         let commands = commands(&fork, question, next);
-        commands.iter().for_each(|command| fork.command(command));
+        for command in &commands {
+            fork.command(command);
+            if next == Waiting::Commit {
+                fork.wait(Duration::from_secs(1));
+            }
+        }
         if !commands.is_empty() && run_until(&mut fork, LONG, has_helped) {
             return Some(Ok(()));
         }
@@ -107,8 +112,12 @@ fn commands(cluster: &Cluster, question: &ActionQuestion, action: Waiting) -> Ve
         (Waiting::Heal, ..) if cluster.run.status().cut => vec!["heal".into()],
         (Waiting::Resume, ..) => each("thaw", &state.paused(), ""),
         (Waiting::Restart, ..) => each("restart", &state.down(), ""),
-        (Waiting::Join, [first, others @ ..], Some(verb)) => each(verb, others, &format!(" via {first}")),
-        (Waiting::Commit, [first, ..], _) => vec![format!("commit {first}")],
+        (Waiting::Join, running @ [first, .., last], Some(verb)) => {
+            let via = |node| if node == first { last } else { first };
+            running.iter().map(|node| format!("{verb} {node} via {}", via(node))).collect()
+        }
+        // The leave has to be staged again if it never reached the claimant.
+        (Waiting::Commit, [first, ..], _) => vec![question.command.clone(), format!("commit {first}")],
         (Waiting::Repair, running, _) if cluster.has_command("repair") => each("repair", running, ""),
         _ => Vec::new(),
     }

@@ -4,7 +4,7 @@ use super::cluster::Cluster;
 use super::{Verdict, verdict};
 use crate::questions::micros;
 use gossip_workshop::engine::reports::questions::QuestionAction::{Failover, Inject, Leave, Write};
-use gossip_workshop::engine::reports::questions::{ActionQuestion, NodeAnswer, QuestionKind};
+use gossip_workshop::engine::reports::questions::{ActionQuestion, NodeAnswer, QuestionKind, QuestionOutcome};
 use gossip_workshop::report::Reason;
 
 pub fn check_count(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
@@ -27,7 +27,8 @@ pub fn check_count(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
 }
 
 pub fn check_time(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
-    let end = micros(question.end.filter(|_| !question.is_removal)?);
+    let is_timed = !question.is_removal && question.outcome != Some(QuestionOutcome::TimedOut);
+    let end = micros(question.end.filter(|_| is_timed)?);
     let aftermath_end = micros(question.aftermath_end);
     let until = cluster.run.now().min(end.max(aftermath_end));
     let mut fork = cluster.fork_at(micros(question.start));
@@ -35,7 +36,7 @@ pub fn check_time(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     loop {
         let now = fork.run.now();
         fork.run.advance(now, u64::MAX);
-        if since.is_none() || now <= aftermath_end {
+        if since.is_none() || now < aftermath_end {
             since = fork.state().is_answered(question).then(|| since.unwrap_or(now));
         }
         if fork.run.advance(until, 1) == 0 {
