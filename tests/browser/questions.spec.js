@@ -74,3 +74,25 @@ test('an action during a lesson is answered as in free play', async ({ page }) =
   await settled(page, step.key);
   await expect(status(page)).not.toContainText('the kill');
 });
+
+test('the remote walks back and forth through the steps, and a bar returns to its round', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 6\nat 0s kill 3');
+  await expect(caption(page)).toHaveText('All five know that node 3 is dead.');
+  const current = page.getByRole('list', { name: 'Events' }).locator('[aria-current=true]');
+  for (const [key, step] of [
+    ['PageUp', 'declared node 3 dead'],
+    ['PageUp', 'suspected node 3'],
+    ['PageDown', 'declared node 3 dead'],
+  ]) {
+    await page.keyboard.press(key);
+    await expect(current).toContainText(step);
+  }
+  await expect(status(page)).toContainText('1 of 5 knows');
+
+  await openRun(page, 'protocol rumor\nnodes 50\nset clock rounds\nat 0s inject 1 pizza');
+  await expect(caption(page)).toContainText('All 50 say pizza.');
+  await press(page, 'Round 1: 2 nodes');
+  await expect(status(page)).toContainText('2 of 50 say pizza');
+  await expect(page.getByRole('button', { name: /^Round \d+: 50 nodes/ })).toBeVisible();
+  await expectAccessible(page);
+});

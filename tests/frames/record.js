@@ -55,7 +55,7 @@ export class Record {
     return faults.filter(Boolean);
   }
 
-  #faultOfArrow({ message, label, variant }, { kinds, view, clock, run, flights, arrows }, engine) {
+  #faultOfArrow({ message, label, variant, isCause: isLasting }, { kinds, view, clock, run, flights, arrows }, engine) {
     this.counts.arrows += 1;
     const { from, to, kind, sent_at: sentAt } = message;
     const name = `the arrow ${from} → ${to} (${kinds[kind].name}, sent at ${sentAt})`;
@@ -69,7 +69,7 @@ export class Record {
     const oldest = Math.min(clock - MAX_LINGER_US * run.rate, view.trail ? view.since : Infinity);
     // What changed a node in this step stays, and so does the request that it answers.
     const isKept = view.step && arrows.some((one) => one.variant === 'news' && [from, to].includes(one.message.to));
-    const isCause = isKept || (view.step && view.paths);
+    const isCause = isLasting || isKept || (view.step && view.paths);
     if (cards.length === 1 && sent.arrives_at < oldest && !isCause) return `${name} has outlived its message`;
     const spec = view.messages?.[kinds[kind].name];
     const said = variant === 'lost' ? label?.replace(/ \((lost|blocked)\)$/, '') : label?.replace(RESENT, '');

@@ -1,5 +1,6 @@
 // Paints the real stage on a canvas that records its text and arrowheads, without a browser.
 import './document.js';
+import { AnswerSummaries } from '../../www/engine/answer-summary.js';
 import { AttachedReader, edgesOf } from '../../www/engine/attached.js';
 import beliefs from '../../www/overlays/beliefs/index.js';
 import keys from '../../www/overlays/keys/index.js';
@@ -67,7 +68,10 @@ export function stageOf(engine, size, settings = {}) {
       Math.max(0, engine.now() - endingsOf(rate)),
     );
     frame.edges = edgesOf(engine);
-    if (view.asks) frame.questions = engine.questions();
+    if (view.asks) {
+      frame.questions = engine.questions();
+      frame.summaries = new AnswerSummaries(engine).read(frame.questions.questions);
+    }
     const [subject = 0] = view.color === 'aware' ? view.focus : [];
     const all = Uint32Array.from({ length: frame.nodes }, (_, i) => i + 1);
     Object.assign(frame, { subject, held: subject ? engine.beliefs(all, Uint32Array.of(subject)) : new Uint8Array() });

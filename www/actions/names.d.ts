@@ -39,6 +39,7 @@ type ViewAction =
   | 'follow'
   | 'eyes'
   | 'earlier'
+  | 'nextStep'
   | 'sort'
   | 'closer'
   | 'farther'

@@ -3,6 +3,7 @@
  * It never runs ahead of a request, so it cannot flood the page; it never works longer than a slice, so a
  * request never waits long behind another.
  */
+import { AnswerSummaries } from './answer-summary.js';
 import { AttachedReader, edgesOf } from './attached.js';
 import { codeApi } from './code.js';
 import { gunzip } from './gunzip.js';
@@ -54,6 +55,7 @@ class Played {
   #reader = null;
   #everybody;
   #edges;
+  #summaries;
 
   /** @param {Workshop} engine */
   constructor(engine) {
@@ -61,6 +63,7 @@ class Played {
     this.zones = engine.zones();
     this.#everybody = Uint32Array.from(this.zones, (_, index) => index + 1);
     this.#edges = edgesOf(engine);
+    this.#summaries = new AnswerSummaries(engine);
   }
 
   /** The commands as last read, as one text. Reading them copies the whole setup, which may hold a large recording. */
@@ -76,6 +79,7 @@ class Played {
   /** To be called whenever the commands have changed. */
   readHistory() {
     this.regard(this.regarded, this.#query);
+    this.#summaries = new AnswerSummaries(this.engine);
     const { commands } = this.engine.setup();
     this.commands = commands.join('\n');
     return { commands, branches: this.engine.branches() };
@@ -86,6 +90,7 @@ class Played {
     const { engine, looked } = this;
     const frame = this.frame(Math.max(0, Math.min(before, engine.now()) - tailUs));
     frame.questions = engine.questions();
+    frame.summaries = this.#summaries.read(frame.questions.questions);
     return { frame, tables: frame.nodes <= PRINTED_TABLES ? engine.tables() : looked.map((node) => engine.inspect(node)) };
   }
 
@@ -176,7 +181,7 @@ function runApi(glue) {
     },
     command(text, tailUs) {
       run.engine.command(text);
-      return { ...run.snapshot(tailUs), history: run.readHistory() };
+      return { history: run.readHistory(), ...run.snapshot(tailUs) };
     },
     append: (more) => (run.engine.append(more), more.commands.length > 0 ? run.readHistory() : null),
     seek(us, tailUs) {
@@ -185,7 +190,7 @@ function runApi(glue) {
     },
     enter(branch, tailUs) {
       run.engine.enter(branch);
-      return { ...run.snapshot(tailUs), history: run.readHistory() };
+      return { history: run.readHistory(), ...run.snapshot(tailUs) };
     },
     inspect: (node) => run.engine.inspect(node),
     mind: (node) => run.engine.mind(node),

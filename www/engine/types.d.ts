@@ -74,6 +74,8 @@ export interface Frame extends Status, Rust.FrameColumns, Rust.FrameUpdates, Rus
   attached?: import('./attached.js').Attached;
   /** What the latest two actions ask. Previews have none. */
   questions?: Rust.Questions;
+  /** By the id of their question. */
+  summaries?: Record<number, import('./answer-summary.js').AnswerSummary>;
   /** The links of a topology other than the full mesh. */
   edges?: number[][];
 }
@@ -179,6 +181,7 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;
   questions(): Rust.Questions;
+  answer_record(id: number, from: number): Rust.AnswerRecord | null;
   tables(): NodeView[];
   zones(): Uint16Array<ArrayBuffer>;
   /** The run's own: names may differ from the catalog's, where a program or the settings make them. */

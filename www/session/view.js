@@ -65,6 +65,8 @@ export class View extends Staged {
   earlierThan = null;
   /** Whether the count stands above the event list. */
   countsAside = false;
+  /** Whether nodes stay on the ring that they have without a question, as in a lesson. */
+  keepsLayout = false;
   /** Whether the question on the stage has been open for too long to wait for. */
   isOverdue = false;
 

@@ -67,6 +67,8 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
     { path: circle(10), stroke: TIMER.track, width: 3.5 },
     { path: 'M18 3a10 10 0 1 1-8.7 15', stroke: TIMER.color, width: 3.5 },
   ],
+  ownTimer: [{ path: `${circle(10)}M18 7v6h5`, stroke: 'ink' }],
+  disconnect: [{ path: `${circle(10)}M11 13h4m6 0h4M20 7l-4 12`, stroke: 'ink' }],
   wall: [{ path: 'M12 23L24 3', stroke: 'ink', width: 5 }],
   blocked: [
     { path: 'M2 13h24m-7-6l7 6l-7 6', stroke: 'speck' },
@@ -105,9 +107,15 @@ export function legendOf({ coloring, frame, clock, drawn, layout, plan, view }) 
   const names = /** @type {MarkName[]} */ (Object.keys(MARKS)).filter(
     (name) => drawn.has(name) && !(name === 'glow' && drawn.has('changed')),
   );
-  const { legend, otherMessage } = words.marks;
+  const { legend, otherMessage, causes } = words.marks;
   // News travels in messages too.
-  const labels = { ...legend, changed: legend.glow, ...(drawn.has('news') && { routine: otherMessage }) };
+  const labels = {
+    ...legend,
+    ownTimer: causes.timer,
+    disconnect: causes.disconnect,
+    changed: legend.glow,
+    ...(drawn.has('news') && { routine: otherMessage }),
+  };
   const omitted = layout?.isPlaced ? layout.x.filter(Number.isNaN).length : 0;
   const note = omitted > 0 ? [{ label: view?.labels.omitted ?? words.marks.omitted(omitted), shapes: [] }] : [];
   const marks = names.map((name) => ({ label: labels[name], shapes: MARKS[name] }));

@@ -2,6 +2,7 @@
 import { answerColoring } from './answer-coloring.js';
 import { ESTIMATES, KNOWS } from './colors.js';
 import { place } from './layout/layout.js';
+import { drawOwnFindings } from './marks/answer-causes.js';
 import { drawOwnCauses } from './marks/causes.js';
 import { drawClient } from './marks/client.js';
 import { drawMessages } from './marks/messages.js';
@@ -56,7 +57,7 @@ export class Repertoire {
   /** @type {Arrangement[]} */
   arrangements = [{ name: 'usual', place: ({ nodes }, size, zones) => place(nodes, size, zones) }];
   /** @type {Record<'below' | 'behind' | 'above', Mark[]>} */
-  marks = { below: [], behind: [drawMessages], above: [drawFocus, drawClient, drawSampleTags, drawOwnCauses] };
+  marks = { below: [], behind: [drawMessages], above: [drawFocus, drawOwnFindings, drawClient, drawSampleTags, drawOwnCauses] };
   /** @type {Partial<Pick<Additions, 'kin' | 'camera' | 'messageAt' | 'dots' | 'walls'>>} */
   tools = {};
   /** @type {Additions['colorings'][]} */

@@ -10,6 +10,7 @@ import scenarioEngine from './de/scenario-engine.js';
 import labEngine from './de/lab-engine.js';
 import { findFailure, findFailureActions } from './de/find-failure.js';
 import glossary from './de/glossary.js';
+import { how } from './de/how.js';
 import { question } from './de/question.js';
 import reports from './de/reports.js';
 import { grading, program } from './de/program.js';
@@ -83,6 +84,7 @@ export default {
     ...whatIfActions,
     ...findFailureActions,
     title: ['System und Größe', 'das System und die Zahl der Knoten wählen'],
+    nextStep: ['Nächster Schritt', 'zum nächsten Schritt oder zur nächsten Runde der Frage gehen'],
     earlier: ['Vorige Frage', 'zwischen der neuesten Frage und der davor wechseln'],
     glossary: ['Glossar', 'Fachbegriffe nachschlagen'],
     play: ['Abspielen', 'abspielen oder anhalten'],
@@ -190,6 +192,7 @@ export default {
   },
 
   question,
+  how,
 
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} Knoten haben alle Schlüssel. Schalte einen aus: Wer übernimmt?`,

@@ -7,6 +7,7 @@ import course from './en/course.js';
 import mine from './en/cluster.js';
 import glossary from './en/glossary.js';
 import { program } from './en/program.js';
+import { how } from './en/how.js';
 import { question } from './en/question.js';
 import share from './en/share.js';
 import teaching from './en/teaching.js';
@@ -105,6 +106,7 @@ export default {
     leave: ['Leave', 'make the selected nodes leave the cluster gracefully'],
     join: ['Join', 'add the selected nodes to the cluster'],
     partition: ['Partition', 'cut off the selected nodes, or else a leader, a master, or half the cluster'],
+    nextStep: ['Next step', 'go on to the question’s next step or round'],
     earlier: ['Earlier question', 'switch between the latest question and the one before it'],
     blockUdp: ['Block UDP', 'block UDP between the selected nodes and the rest, or in the whole cluster'],
     unblockUdp: ['Unblock UDP', 'let UDP through again, and end any partition'],
@@ -187,6 +189,7 @@ export default {
   },
 
   question,
+  how,
 
   /** A protocol that computes an average. */
   estimates: {

@@ -10,6 +10,7 @@ import scenarioEngine from './es/scenario-engine.js';
 import labEngine from './es/lab-engine.js';
 import { findFailure, findFailureActions } from './es/find-failure.js';
 import glossary from './es/glossary.js';
+import { how } from './es/how.js';
 import { question } from './es/question.js';
 import reports from './es/reports.js';
 import { grading, program } from './es/program.js';
@@ -85,6 +86,7 @@ export default {
     ...whatIfActions,
     ...findFailureActions,
     title: ['Sistema y tamaño', 'elegir el sistema y el número de nodos'],
+    nextStep: ['Paso siguiente', 'ir al siguiente paso o ronda de la pregunta'],
     earlier: ['Pregunta anterior', 'alternar entre la última pregunta y la anterior'],
     glossary: ['Glosario', 'Consultar los términos técnicos'],
     play: ['Seguir', 'seguir o parar'],
@@ -192,6 +194,7 @@ export default {
   },
 
   question,
+  how,
 
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} nodos sirven todas las claves. Apaga uno: ¿quién lo releva?`,

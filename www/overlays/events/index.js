@@ -4,19 +4,21 @@
  */
 
 import { allows } from '../../session/allowed.js';
-import { countText, currentReply, durationText, hasCount, questionsOf, showsQuestions } from '../../stage/question.js';
+import { countText, currentReply, hasCount, questionsOf, showsQuestions } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
-import { eventList, milestoneList } from '../../views/event-list.js';
+import { eventList } from '../../views/event-list.js';
 import { shownViews } from '../../views/stage-views.js';
 import { words } from '../../words/words.js';
-import { questionEvents, replyEvents } from './question-events.js';
+import { Column, stepList } from './column.js';
+import { replyEvents } from './question-events.js';
 
 /** @import { App } from '../../app.js' */
 
-/** A larger cluster needs the whole stage. */
+/** Outside free play, a larger cluster needs the whole stage. */
 const MAX_NODES = 30;
+const MIN_COLUMN_WINDOW_PX = 900;
 
 /**
  * Returns the question that is not on the stage, if it has a count.
@@ -43,13 +45,37 @@ function links(app) {
   }`;
 }
 
-/** @param {App} app */
-function events(app) {
-  const { run, view } = app;
-  if (!showsQuestions(view)) return eventList(app, innerWidth < innerHeight ? 3 : 7);
-  if (currentReply(app)) return milestoneList(replyEvents(app), durationText);
-  const [question] = questionsOf(run.shown, view);
-  return milestoneList(question ? questionEvents(question, run.shown) : [], durationText);
+/**
+ * @param {App} app
+ * @param {Column} column
+ */
+function events(app, column) {
+  if (!showsQuestions(app.view)) return eventList(app, innerWidth < innerHeight ? 3 : 7);
+  if (!currentReply(app)) return column.render();
+  const replies = replyEvents(app);
+  return stepList(replies, { current: replies.length - 1, visit: (index) => app.press('seek', replies[index].at) });
+}
+
+/**
+ * Decides what there is room for beside the stage.
+ * @param {App} app
+ */
+function roomIn({ run: { shown }, view, session, beside, protocol }) {
+  const { modes } = session;
+  const asks = showsQuestions(view);
+  const isUpright = innerWidth / innerHeight <= 3 / 4;
+  const wantsColumn = asks && session.isIn('free') && view.number && innerWidth >= MIN_COLUMN_WINDOW_PX;
+  const byDefault = (wantsColumn || (shown.believes && shown.nodes <= MAX_NODES)) && !modes.has('lesson', 'embed');
+  const hasWorkbench = modes.has('workbench') && !modes.has('presenter', 'lesson');
+  const isOccupied = hasWorkbench || modes.has('what-if', 'writing') || shownViews() !== undefined;
+  const hasList = (view.events || byDefault) && !beside && !isOccupied && !(asks && isUpright);
+  // Shards leave no room for the count in their middle.
+  const hasShards = protocol.category === 'failover' && Boolean(protocol.ring);
+  return {
+    hasList,
+    hasLinks: asks && !modes.has('what-if', 'writing', 'stepping') && shownViews() === undefined,
+    hasColumn: hasList && (wantsColumn || (asks && hasShards)),
+  };
 }
 
 /** @type {import('../../app.js').Part} */
@@ -59,8 +85,42 @@ export default (app) => {
   app.region('over').append(host);
   host.addEventListener('mousedown', keepFocus);
   const backward = app.gate.declared('backward');
+  const column = new Column(app);
+
+  /** Returns the stops for the remote, if it walks through them now. */
+  function walkthrough() {
+    const stops = column.update();
+    const isLatest = otherQuestion(app)?.id !== app.view.earlierThan;
+    return stops.isActive && isLatest && !modes.has('what-if', 'embed') ? stops : undefined;
+  }
+
+  function goBack() {
+    const stops = walkthrough();
+    if (stops?.previous !== undefined) return app.gate.now('seek', stops.previous);
+    const other = otherQuestion(app);
+    const switches = other && (stops || app.run.playing || other.id === app.view.earlierThan);
+    return switches ? app.gate.now('earlier') : backward.act(app);
+  }
+
+  function paint() {
+    const { hasList, hasLinks, hasColumn } = roomIn(app);
+    column.update();
+    Object.assign(app.view, { countsAside: hasColumn, keepsLayout: !app.session.isIn('free') });
+    host.hidden = !hasList && !hasLinks;
+    host.classList.toggle('links-only', !hasList);
+    host.classList.toggle('below-count', hasColumn);
+    modes.set('events', hasList && !hasColumn);
+    modes.set('links', hasLinks && !hasList && app.run.shown.believes);
+    const list = hasList ? events(app, column) : nothing;
+    render(html`${list}${hasLinks ? html`<p class="links">${links(app)}</p>` : nothing}`, host);
+  }
+
   return {
     actions: {
+      nextStep: {
+        can: () => !app.run.playing && walkthrough()?.next !== undefined,
+        act: () => app.gate.now('seek', walkthrough()?.next),
+      },
       earlier: {
         keys: ['Backspace'],
         needs: 'picture',
@@ -72,31 +132,8 @@ export default (app) => {
         },
       },
     },
-    overrides: {
-      free: {
-        backward: { act: () => (app.run.playing && otherQuestion(app) ? app.gate.now('earlier') : backward.act(app)) },
-      },
-    },
-    paint() {
-      const { believes, nodes } = app.run.shown;
-      const asks = showsQuestions(app.view);
-      const isUpright = innerWidth / innerHeight <= 3 / 4;
-      const byDefault = believes && nodes <= MAX_NODES && !modes.has('lesson', 'embed');
-      const hasWorkbench = modes.has('workbench') && !modes.has('presenter', 'lesson');
-      const isOccupied = hasWorkbench || modes.has('what-if', 'writing') || shownViews() !== undefined;
-      const hasList = (app.view.events || byDefault) && !app.beside && !isOccupied && !(asks && isUpright);
-      const hasLinks = asks && !modes.has('what-if', 'writing', 'stepping') && shownViews() === undefined;
-      host.hidden = !hasList && !hasLinks;
-      host.classList.toggle('links-only', !hasList);
-      // Shards leave no room for the count in their middle.
-      app.view.countsAside = hasList && asks && app.protocol.category === 'failover' && Boolean(app.protocol.ring);
-      host.classList.toggle('below-count', app.view.countsAside);
-      modes.set('events', hasList && !app.view.countsAside);
-      modes.set('links', hasLinks && !hasList && believes);
-      render(
-        html`${hasList ? events(app) : nothing}${hasLinks ? html`<p class="links">${links(app)}</p>` : nothing}`,
-        host,
-      );
-    },
+    overrides: { free: { backward: { act: goBack } } },
+    opened: paint,
+    paint,
   };
 };

@@ -11,13 +11,13 @@ const MARKS = { suspected: 'suspicion', refused: 'doubt' };
 const withoutPeriod = (/** @type {string} */ text) => text.replace(/\.$/, '');
 
 /**
- * Returns the first event and the latest others, timed from the first.
+ * Returns the first event and the latest others.
  * @param {Milestone} first
  * @param {Milestone[]} others
  */
-function timedFrom(first, others) {
+function firstAndLatest(first, others) {
   const latest = others.sort((a, b) => a.at - b.at).slice(1 - MAX_EVENTS);
-  return [first, ...latest].map((event) => ({ ...event, at: event.at - first.at }));
+  return [first, ...latest];
 }
 
 /**
@@ -35,7 +35,7 @@ export function questionEvents(question, frame) {
     const mark = client.verdict === 'stale' || client.verdict === 'failed' ? 'doubt' : 'change';
     events.push({ at: client.answered_at, mark, text: say.events.verdict(client) });
   }
-  if (read) return timedFrom({ at: read.at, mark: 'action', text: say.events.read(read.node) }, events);
+  if (read) return firstAndLatest({ at: read.at, mark: 'action', text: say.events.read(read.node) }, events);
   for (const step of steps) {
     // One verdict is a yes only where the question is about a crash.
     const mark = MARKS[step.id] ?? (step.id === 'declared-dead' && kind !== 'dead' ? 'suspicion' : 'change');
@@ -53,7 +53,7 @@ export function questionEvents(question, frame) {
     });
   }
   const text = withoutPeriod(say.actions[action](question));
-  return timedFrom({ at: start, mark: action === 'kill' ? 'crash' : 'action', text }, events);
+  return firstAndLatest({ at: start, mark: action === 'kill' ? 'crash' : 'action', text }, events);
 }
 
 /**
@@ -65,7 +65,7 @@ export function replyEvents({ run: { shown, acts }, protocol }) {
   const replies = shown.questions?.replies ?? [];
   const { at = 0, verb = '' } = acts.findLast((act) => act.at <= shown.now) ?? {};
   const label = protocol.deeds.find(({ name }) => name === verb)?.label ?? verb;
-  return timedFrom(
+  return firstAndLatest(
     { at, mark: 'action', text: withoutPeriod(words.did.deed(label, [replies[0].node])) },
     replies.map(({ at, node, text }) => ({ at, mark: 'doubt', text: words.question.reply(node, translated(text)) })),
   );

@@ -31,6 +31,13 @@ function goOn({ gate, run, scene }) {
   return run.playing ? undefined : gate.now('play');
 }
 
+/** @param {App} app */
+function goForward(app) {
+  const { gate, scene } = app;
+  if (gate.actions.nextStep?.can?.(app)) return gate.now('nextStep');
+  return scene && (app.isOpening || offerOf(scene)) ? goOn(app) : gate.declared('forward').act(app);
+}
+
 /**
  * Replaces all messages with the one that repaired a node.
  * @param {CanvasRenderingContext2D} context
@@ -65,7 +72,7 @@ function ways(app) {
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
-  const [inject, forward] = [app.gate.declared('inject'), app.gate.declared('forward')];
+  const inject = app.gate.declared('inject');
   const host = el('nav', { id: 'onward', className: 'onward', 'aria-label': words.landmarks.onward, hidden: true });
   app.region('foot').append(host);
   host.addEventListener('mousedown', keepFocus);
@@ -96,7 +103,7 @@ export default (app) => {
     overrides: {
       free: {
         inject: { act: async (one) => (await carry(one), inject.act(one)) },
-        forward: { act: (one) => (isShown() ? one.gate.now('repairLesson') : one.scene && (one.isOpening || offerOf(one.scene)) ? goOn(one) : forward.act(one)) },
+        forward: { act: (one) => (isShown() ? one.gate.now('repairLesson') : goForward(one)) },
       },
     },
     actions: {

@@ -58,7 +58,7 @@ export function withCountRoom(place, size, { isSplit, isAside }) {
     return { ...place({ ...size, width: width - aside.width }), countRoom, aside };
   }
   const whole = place(size);
-  const hasMiddle = whole.style === 'ring' && !whole.bar && !whole.isPlaced;
+  const hasMiddle = whole.style === 'ring' && !whole.bar && !whole.isPlaced && !whole.isEllipse;
   const amid = hasMiddle && boxAmid(whole, isSplit ? 'split' : 'whole');
   if (amid) return { ...whole, countRoom: amid };
   const strip = Math.max(HEIGHT.min * letters, Math.min(HEIGHT.strip * letters, MAX_STRIP * height));

@@ -14,6 +14,7 @@ import { placeRing } from './ring.js';
  * @property {number} ratio  Device pixels to its pixels.
  * @property {boolean} [number]  Whether to leave room for the number.
  * @property {boolean} [asks]  Whether the stage shows questions.
+ * @property {boolean} [isMiddleFree]  Whether the middle is left to the arrows.
  * @property {number} [letters]  The smallest text size, in pixels.
  * @property {number} [tagWidth]  Of the widest tag that a node may get.
  * @property {number[]} [tagWidths]  Of each node's present tag.
@@ -55,6 +56,7 @@ import { placeRing } from './ring.js';
  * @property {import('./boxes.js').Box} [countRoom]  For a question's count and stopwatch, which replace the number.
  * @property {import('./boxes.js').Box} [aside]  The column of that room and of the event list, if the stage extends under them.
  * @property {Block[]} blocks
+ * @property {boolean} [isEllipse]  Whether that track is an ellipse.
  * @property {boolean} [isPlaced]  Whether a lesson has placed the nodes. Those that it leaves out are at NaN.
  * @property {boolean} [isUpright]  Whether it has the places for a narrow stage.
  * @property {Layout} [target]  Where the nodes are gliding to.

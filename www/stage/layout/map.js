@@ -62,7 +62,7 @@ export class NodeMap {
     const { places, upright, headline } = view;
     const number = view.number || headline !== null;
     const asks = showsQuestions(view);
-    const room = { isSplit: asks && shown.cut, isAside: view.countsAside };
+    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout };
     const arrange = places ? JSON.stringify([places, upright]) : view.arrange;
     const { moves, goesBy, place } = this.#repertoire.arrangementOf(places ? 'usual' : arrange);
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
@@ -72,7 +72,7 @@ export class NodeMap {
     if (key !== this.#made.key && !(moves && same && now - this.#made.at < SLOW_MS)) {
       const from = this.#glide ? this.#between(this.#glide, now) : this.#layout;
       const placeIn = (/** @type {Size} */ part) => {
-        const placed = places ? placeAsStaged(shown.nodes, part, view) : place(shown, { ...part, number: number && !asks, asks }, zones);
+        const placed = places ? placeAsStaged(shown.nodes, part, view) : place(shown, { ...part, number: number && !asks, asks, isMiddleFree: room.isMiddleFree }, zones);
         const sized = { ...placed, letters: part.letters ?? placed.letters, bounds: { x: part.width, y: part.height } };
         return places ? sized : withTags(sized, part);
       };

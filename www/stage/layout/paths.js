@@ -39,7 +39,7 @@ function makePath(layout, from, to, aside) {
   const gap = radius * GAP + 4 * Math.min(1, unit);
   if (Number.isNaN(a.x + b.x)) return new Float32Array(2 * POINTS).fill(NaN);
   const routed = () => trimmed(route(layout, from, to, aside > 0), a, b, 0);
-  if (layout.isPlaced || count <= MAX_ROUTED[track ? 'ring' : 'grid']) return routed();
+  if (layout.isPlaced || (layout.isEllipse && !layout.zoomed) || count <= MAX_ROUTED[track ? 'ring' : 'grid']) return routed();
   if (layout.pathOf) return layout.pathOf(from, to, layout);
   if (!track || layout.zoomed || layout.style === 'grid') return openPath(a, b, Math.min(gap, radius + 8));
   const cubic = throughTheMiddle(layout, from, to);

@@ -2,6 +2,7 @@
  * Up to sixty nodes stand on one ring, clockwise from the top left, so that each is found by counting; the middle stays free for the number.
  * Sizes are those of the drawn design, on a stage of 1920 by 744, or of 390 by 484 where it is upright.
  */
+import { placeOnEllipse } from './ellipse.js';
 
 /** @import { Layout, Size } from './layout.js' */
 /** @typedef {{ x: number, y: number }} Point */
@@ -19,13 +20,15 @@ const LARGE_PITCH = 3;
 const NUMBER = Object.freeze({ middle: -0.27, below: 0.75 });
 
 /** The largest drawing that fits: as on a wall, or as on a phone. @param {Layout} layout @param {Size} size */
-export function placeRing(layout, { width, height, number = true }) {
+export function placeRing(layout, { width, height, number = true, isMiddleFree, tagWidth }) {
   const wall = Math.min(width / 1920, height / 744);
   const phone = Math.min(width / 390, height / 484);
   const { count } = layout;
   layout.middle = { x: width / 2, y: height / 2 };
   if (count <= AT_CORNERS) placeCorners(layout, width, wall, phone);
+  else if (isMiddleFree) placeOnEllipse(layout, { width, height, tagWidth });
   else placeOnTrack(layout, width, height, wall);
+  layout.unit = count <= 8 ? layout.radius / 122 : wall;
   layout.pitch = layout.radius * PITCH;
   if (!number) return;
   const room = layout.track ? (layout.track.rx - 1.3 * layout.radius - 2.5 * layout.letters) / (0.25 * (2 * String(count).length + 4)) : Infinity;
@@ -48,7 +51,6 @@ function placeCorners(layout, width, wall, phone) {
     4: [[-1, -1], [1, -1], [1, 1], [-1, 1]],
   };
   layout.radius = radius;
-  layout.unit = radius / 122;
   places[layout.count].forEach(([x, y], i) => {
     layout.x[i] = layout.middle.x + x * rx;
     layout.y[i] = layout.middle.y + y * ry;
@@ -74,7 +76,6 @@ function placeOnTrack(layout, width, height, wall) {
   // The top lies between two nodes, so that left and right mirror each other.
   const before = Math.max(1, Math.round(Math.max(0, track.rx - track.ry) / pitch));
   layout.radius = radius;
-  layout.unit = count <= 8 ? radius / 122 : wall;
   layout.track = track;
   for (let i = 0; i < count; i += 1) {
     const { x, y } = along(track, (i - before + 0.5) * pitch);

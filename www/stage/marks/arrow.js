@@ -21,6 +21,8 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
  * @property {boolean} [endsAtWall] Whether a partition stops it, so that it needs no bar of its own.
  * @property {boolean} [isResent] Whether TCP is sending it again. Its label then ranks with news.
  * @property {boolean} [isWaiting] Whether it stands at a partition. Its label then stays behind the head.
+ * @property {boolean} [isCause] Whether it changed its receiver's answer, and so stays.
+ * @property {boolean} [isFaint] Whether it is thinner, and text may cover it.
  * @property {boolean} [isUrgent] Whether its label goes before all others.
  */
 /** @typedef {{ x: number, y: number, cos: number, sin: number, length: number }} Head Its tip, direction and length. */
@@ -42,7 +44,7 @@ export function drawArrow(context, scene, arrow) {
   const style = ARROWS[variant];
   const color = palette[arrow.color ?? style.color];
   const length = lengthOf(path);
-  const isSparse = layout.count <= MAX_SPARSE_NODES || Boolean(scene.view?.paths);
+  const isSparse = !arrow.isFaint && (layout.count <= MAX_SPARSE_NODES || Boolean(scene.view?.paths));
   const usual = Math.max(letters / 2, Math.min(letters, 0.65 * layout.radius), 0.3 * layout.radius) / MIN_TEXT_PX;
   const scale = Math.min(usual * (isSparse || variant === 'news' ? 1 : 0.7), length / (MIN_LENGTH * style.head));
   const share = Math.max(arrow.share, (MIN_LENGTH * style.head * scale) / length);

@@ -6,6 +6,7 @@ import { lengthOf, pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { labelOf, rowText } from '../staged.js';
 import { DIMMED } from '../visual-language.js';
 import { drawnQueues, isHeld } from '../waiting.js';
+import { areCausesEnough, causeArrows } from './answer-causes.js';
 import { drawArrow, strokePart } from './arrow.js';
 
 /** @import { Frame } from '../../engine/types.js' */
@@ -19,6 +20,8 @@ const MAX_LABELED_NODES = 12;
 const HEAD_START = 0.25;
 /** Between the tip of a lost message and what stopped it, in ems. */
 const STOP_GAP = 0.6;
+/** The opacity of routine traffic beside the causes of an answer. */
+const FAINT = 0.35;
 
 /**
  * Draws all messages but the followed one.
@@ -29,25 +32,40 @@ export function drawMessages(context, scene) {
   const { flights, layout, kin, run, palette, motion, view, arrows } = scene;
   const isLabeled =
     layout.count <= MAX_LABELED_NODES || layout.isPlaced || motion === 'paused' || Boolean(scene.preview?.causes);
+  const causes = causeArrows(scene);
+  const isQuiet = areCausesEnough(scene);
   for (const { index: i, opacity } of drawnFlights(scene)) {
     const message = nameOf(flights, i);
     if (run.tracked && sameMessage(message, run.tracked)) continue;
+    if (causes.some((cause) => sameMessage(message, cause.message))) continue;
     if (isHeld(scene.frame, flights, i)) continue;
     const { from, to } = message;
     const isAside =
       view.dim.includes(from) || view.dim.includes(to) || (kin !== null && kin.of[from - 1] + kin.of[to - 1] < 2);
     const arrow = arrowOf(scene, flights, i, isLabeled && !isAside);
     arrows.push(Object.assign(arrow, { message, opacity: opacity * (isAside ? DIMMED : 1) }));
+    if (isQuiet && !(arrow.variant === 'news' && scene.question?.kind === 'update')) makeFaint(arrow);
   }
+  arrows.push(...causes);
   if (motion === 'paused' && layout.count <= MAX_LABELED_NODES) {
     // An arrow that stands still needs the rest of its way to show whom it is for.
     for (const { path, share, variant } of arrows) {
       if (variant !== 'lost') strokePart(context, path, share, 1, palette.line, layout.letters / 10);
     }
   }
-  for (const queue of drawnQueues(scene)) drawArrow(context, scene, waitingArrow(scene, queue));
+  for (const queue of drawnQueues(scene)) {
+    const arrow = waitingArrow(scene, queue);
+    if (isQuiet && (scene.question?.kind === 'dead' || scene.question?.kind === 'split')) makeFaint(arrow);
+    drawArrow(context, scene, arrow);
+  }
   for (const arrow of arrows) if (arrow.variant !== 'news') drawArrow(context, scene, arrow);
   for (const arrow of arrows) if (arrow.variant === 'news') drawArrow(context, scene, arrow);
+}
+
+/** @param {Arrow} arrow */
+function makeFaint(arrow) {
+  const variant = arrow.variant === 'news' ? 'routine' : arrow.variant;
+  Object.assign(arrow, { variant, isFaint: true, label: undefined, opacity: FAINT * (arrow.opacity ?? 1) });
 }
 
 /**
@@ -121,8 +139,11 @@ function contentOf({ kinds, view }, flights, i, hasNews) {
  * @param {Context} context
  * @param {Scene} scene
  */
-export function clearDiscs(context, { flights, layout: { x, y, radius, count, style }, size: { width, height } }) {
-  if (style !== 'grid' || flights.from.length === 0) return;
+export function clearDiscs(
+  context,
+  { flights, arrows, layout: { x, y, radius, count, style }, size: { width, height } },
+) {
+  if (style !== 'grid' || flights.from.length + arrows.length === 0) return;
   context.globalCompositeOperation = 'destination-out';
   context.fillStyle = '#000';
   for (let i = 0; i < count; i += 1) {

@@ -1,0 +1,54 @@
+/** Places nodes on an ellipse. No three are in line, so arrows can be straight, and halves stand left and right. */
+
+const SAMPLES = 720;
+/** Up to this many nodes have room for a glow, a timer and a straight arrow between neighbors. */
+const MAX_LARGE = 12;
+/** From one center to the next, in radii. */
+const PITCH = { large: 3.5, small: 2.35 };
+/** The longer axis over the shorter. On a flatter ellipse, arrows would graze the nodes between their ends. */
+const MAX_ASPECT = 1.75;
+/** As a share of the stage's shorter side. */
+const MAX_RADIUS = 0.113;
+
+/**
+ * Returns points clockwise from the top, each with its distance along the ellipse.
+ * @param {import('./ring.js').Track} axes
+ */
+function outline({ rx, ry }) {
+  const points = [{ x: 0, y: -ry, distance: 0 }];
+  for (let i = 1; i <= SAMPLES; i += 1) {
+    const [angle, last] = [(2 * Math.PI * i) / SAMPLES, points[i - 1]];
+    const [x, y] = [rx * Math.sin(angle), -ry * Math.cos(angle)];
+    points.push({ x, y, distance: last.distance + Math.hypot(x - last.x, y - last.y) });
+  }
+  return points;
+}
+
+/**
+ * @param {import('./layout.js').Layout} layout
+ * @param {{ width: number, height: number, tagWidth?: number }} size
+ */
+export function placeOnEllipse(layout, { width, height, tagWidth = 0 }) {
+  const { count, middle, letters } = layout;
+  const pitch = count <= MAX_LARGE ? PITCH.large : PITCH.small;
+  const axesFor = (/** @type {number} */ radius) => {
+    const rx = Math.max(1, 0.48 * width - Math.max(1.15 * radius, count <= MAX_LARGE ? tagWidth / 2 : 0));
+    const ry = Math.max(1, height / 2 - 0.4 * letters - 1.15 * radius);
+    return { rx: Math.min(rx, MAX_ASPECT * ry), ry: Math.min(ry, MAX_ASPECT * rx) };
+  };
+  const largest = MAX_RADIUS * Math.min(width, height);
+  let radius = largest;
+  // Smaller nodes leave a longer ellipse; a few steps settle both.
+  for (let step = 0; step < 4; step += 1) {
+    radius = Math.min(largest, outline(axesFor(radius))[SAMPLES].distance / count / pitch);
+  }
+  const points = outline(axesFor(radius));
+  // With an odd count, the smaller half is centered on the right.
+  const offset = count % 2 === 0 ? 0.5 : 0.75;
+  for (let i = 0; i < count; i += 1) {
+    const wanted = ((i + offset) / count) * points[SAMPLES].distance;
+    const { x, y } = points.find(({ distance }) => distance >= wanted) ?? points[0];
+    [layout.x[i], layout.y[i]] = [middle.x + x, middle.y + y];
+  }
+  Object.assign(layout, { radius, track: axesFor(radius), isEllipse: true });
+}
