@@ -73,6 +73,15 @@ fn has_link(
     sides.representatives(world, is_source).iter().any(|from| targets.iter().any(|to| sides.is_open(world, *from, *to)))
 }
 
+/// Returns whether two nodes are directly in touch, and so on one island. It spares a healthy cluster the search.
+pub(super) fn are_in_touch(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) -> bool {
+    let contacts = |from, to| {
+        world.is_running(from)
+            && (is_member(world.belief(from, to)) || world.census().is_none() && world.reconnects(from))
+    };
+    !follows_topology(world) && sides.side(a) == sides.side(b) && contacts(a, b) && contacts(b, a)
+}
+
 /// The groups of running nodes within which news can travel.
 pub(super) struct Islands(Vec<Option<NodeId>>);
 

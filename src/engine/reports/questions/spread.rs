@@ -90,6 +90,11 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
     if let Some(outlook) = obstacles::of_update(world, sides, update, poll) {
         return outlook;
     }
+    let holder = poll.answers.iter().position(|answer| *answer == NodeAnswer::Yes).map(NodeId::at);
+    let pair = holder.zip(poll.dissenters().next()).filter(|_| world.tally().spreading > 0);
+    if pair.is_some_and(|(holder, node)| obstacles::are_in_touch(world, sides, holder, node)) {
+        return Outlook::Waiting(Waiting::Gossip);
+    }
     let islands = Islands::of(world, sides);
     let mut holders = vec![None; poll.answers.len()];
     for node in world.nodes().filter(|node| world.knows(*node, update)) {
@@ -122,13 +127,21 @@ pub(super) fn has_average(world: &dyn World, node: NodeId, average: f64) -> bool
 
 /// Returns whether the running nodes of some island still have different estimates.
 fn is_mixing(world: &dyn World, sides: &Sides) -> bool {
+    let differ = |low: f64, high: f64| high - low > Estimate::AGREEMENT * high.abs();
+    let is_mixing_pair = |(a, b): (NodeId, NodeId)| {
+        obstacles::are_in_touch(world, sides, a, b)
+            && world.estimate(a).zip(world.estimate(b)).is_some_and(|(a, b)| differ(a.value, b.value))
+    };
+    if world.nodes().zip(world.nodes().skip(1)).any(is_mixing_pair) {
+        return true;
+    }
     let islands = Islands::of(world, sides);
     let mut spans = vec![(f64::INFINITY, f64::NEG_INFINITY); world.settings().nodes as usize];
     world.nodes().any(|node| {
         let Some((island, Estimate { value, .. })) = islands.get(node).zip(world.estimate(node)) else { return false };
         let (lowest, highest) = &mut spans[island.index()];
         (*lowest, *highest) = (lowest.min(value), highest.max(value));
-        *highest - *lowest > Estimate::AGREEMENT * highest.abs()
+        differ(*lowest, *highest)
     })
 }
 

@@ -5,7 +5,7 @@ use super::question::Question;
 use super::raise::{self, Before, Effect, Raised};
 use super::sides::Sides;
 use super::topic::Topic;
-use super::{Questions, Reply, access, failover, store};
+use super::{ActionQuestion, Questions, Reply, StoreView, access, failover, store};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::observe::Observer;
@@ -29,6 +29,7 @@ pub(crate) struct Timeline {
     /// What nodes have said since the latest command.
     replies: Vec<Reply>,
     sides: Sides,
+    has_elections: bool,
     /// Set while a command acts.
     before: Option<Before>,
 }
@@ -41,11 +42,18 @@ impl Timeline {
     }
 
     fn new(world: &dyn World) -> Self {
-        let mut timeline = Self { sides: Sides::of(world), ..Self::default() };
+        let mut timeline = Self::default();
+        timeline.survey_cluster(world);
         if let Some(opening) = raise::opening(world) {
             timeline.show(world, timeline.begin(world, opening), None);
         }
         timeline
+    }
+
+    /// Reads what only a command can change.
+    fn survey_cluster(&mut self, world: &dyn World) {
+        self.sides = Sides::of(world);
+        self.has_elections = world.nodes().any(|node| world.leadership(node).is_some());
     }
 
     pub(super) fn of(world: &dyn World) -> &Self {
@@ -59,20 +67,28 @@ impl Timeline {
 
     pub(super) fn report(&self, world: &dyn World) -> Questions {
         let (key, sides) = (store::current_key(world), &self.sides);
-        let describe = |((id, shown), request): (&(i32, Question), Option<usize>)| {
+        let mut questions: Vec<ActionQuestion> = Vec::new();
+        for ((id, shown), request) in self.shown().iter().zip([self.request, None]) {
             let mut question = shown.describe(world, sides, *id);
-            question.store = shown.raised.topic.key().or(key.as_deref()).map(|key| store::view(world, key, request));
-            if let Some(store) = &question.store {
-                access::judge_sides(world, sides, &store.key, &mut question.sides);
+            let key = shown.raised.topic.key().or(key.as_deref());
+            // Both questions are usually about one key, and judging it asks every node.
+            let latest = questions.first().and_then(|latest| Some((latest.store.as_ref()?, &latest.sides)));
+            if let Some((store, judged)) = latest.filter(|(store, _)| Some(store.key.as_str()) == key) {
+                question.store = Some(StoreView { client: None, ..store.clone() });
+                for (side, same) in question.sides.iter_mut().zip(judged) {
+                    (side.can_read, side.can_write, side.may_hang) = (same.can_read, same.can_write, same.may_hang);
+                }
+            } else if let Some(key) = key {
+                question.store = Some(store::view(world, key, request));
+                access::judge_sides(world, sides, key, &mut question.sides);
             }
-            question
-        };
-        let questions: Vec<_> = self.shown().iter().zip([self.request, None]).map(describe).collect();
+            questions.push(question);
+        }
         let is_request = self.request.is_some() && questions[0].id == world.acted() as i32 - 1;
         let latest = world.commands()[..world.acted()].last();
         let has_replies = !is_request && latest.is_some_and(|latest| matches!(latest.command, Command::Own(_)));
         let replies = if has_replies { self.replies.clone() } else { Vec::new() };
-        let (leaders, followers) = failover::roles(world);
+        let (leaders, followers) = if self.has_elections { failover::roles(world) } else { Default::default() };
         Questions { questions, replies, leaders, followers }
     }
 
@@ -87,7 +103,7 @@ impl Timeline {
             self.replies.push(Reply { at: micros(world.now()), node: *node, text: text.to_string() });
         }
         if self.before.is_some() {
-            self.sides = Sides::of(world);
+            self.survey_cluster(world);
         }
         for (_, question) in &mut self.questions {
             question.observe(world, &self.sides, activity);

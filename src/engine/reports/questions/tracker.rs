@@ -3,11 +3,15 @@
 use super::sides::Sides;
 use super::store::Watch;
 use super::survey::Survey;
-use super::topic::{Poll, Topic};
+use super::topic::{Outlook, Poll, Topic};
 use super::{NodeAnswer, membership, spread};
 use crate::engine::reports::world::World;
 use crate::protocol::{Means, NodeId, Note, Update};
 use crate::report::Leadership;
+use crate::time::Instant;
+
+/// In a larger cluster, what an outage waits for is judged once per round instead of in every report. Counts stay exact.
+const MAX_EXACT_OUTAGE_NODES: u32 = 24;
 
 /// What is remembered between two polls of every node.
 #[derive(Clone)]
@@ -18,8 +22,8 @@ pub(super) enum Tracker {
     Beliefs(Survey),
     /// The nodes that take part in elections, in order. Their answers depend on one another.
     Servers(Vec<(NodeId, Leadership)>),
-    /// Each node's group, and whether it accepts clients.
-    Shards(Vec<(usize, bool)>),
+    /// Each node's group, and whether it accepts clients; and when to poll again even if none of that changes.
+    Shards(Vec<(usize, bool)>, Option<Instant>),
     Replicas(Box<Watch>),
     /// Only a command can change an answer.
     Idle,
@@ -50,7 +54,11 @@ impl Tracker {
             },
             Topic::Leader => Self::Servers(servers()),
             Topic::Average => Self::Average(poll.average.unwrap_or_default()),
-            Topic::Service(_) => Self::Shards(world.nodes().map(|node| role(world, node)).collect()),
+            Topic::Service(_) => {
+                let is_sampled = world.settings().nodes > MAX_EXACT_OUTAGE_NODES && poll.outlook != Outlook::Answered;
+                let roles = world.nodes().map(|node| role(world, node)).collect();
+                Self::Shards(roles, is_sampled.then(|| world.now() + world.interval()))
+            }
             Topic::Write(write) => Self::Replicas(Box::new(Watch::new(world, write))),
             _ => Self::Idle,
         };
@@ -104,9 +112,10 @@ impl Tracker {
                 let known = servers.binary_search_by_key(&node, |(id, _)| *id).ok().map(|index| &servers[index].1);
                 poll_if(has(&is_about_update) || world.leadership(node).as_ref() != known)
             }
-            Self::Shards(roles) => poll_if(
+            Self::Shards(roles, next_poll) => poll_if(
                 has(&|note| matches!(note, Note::Serves(_) | Note::TookOver { .. }))
-                    || roles[node.index()] != role(world, node),
+                    || roles[node.index()] != role(world, node)
+                    || next_poll.is_some_and(|due| world.now() >= due),
             ),
             Self::Replicas(watch) => poll_if(watch.has_changed(world, node, old)),
             Self::Idle => Finding::Nothing,
@@ -119,6 +128,7 @@ impl Tracker {
             Self::Updates(updates) if !updates.is_empty() => spread::judge_updates(world, sides, updates, poll.clone()),
             Self::Average(_) => spread::judge_average(world, sides, poll.clone()),
             Self::Beliefs(survey) => membership::judge(topic, world, sides, survey, poll.clone()),
+            Self::Shards(_, Some(_)) => poll.clone(),
             _ => topic.poll(world, sides),
         }
     }
