@@ -219,7 +219,7 @@ fn sentence(offer: &Offer) -> String {
         Schedule::WriteCrashRead => format!("write, crash {}, then read", some("node")),
         Schedule::IsolateWriteHealRead => "isolate a node, write, reconnect it, then read".into(),
         Schedule::PartitionWriteRead => format!("cut off {}, then write and read on both sides", some("node")),
-        Schedule::BriefPartition => format!("briefly cut off {}, and write and read on both sides", some("node")),
+        Schedule::BriefPartition => format!("briefly cut off {} during writes, then read", some("node")),
         Schedule::CrashWriteRestart => "crash a node, write, then restart it".into(),
         Schedule::CrashWriteRestartRead => "crash a node, write, restart it, then read through it".into(),
     };

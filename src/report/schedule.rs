@@ -36,7 +36,7 @@ pub enum Schedule {
     CrashWriteRestart,
     /// Crash a node, write, restart it, then read through it.
     CrashWriteRestartRead,
-    /// Cut off a minority, write and read on both sides at once, and heal a few seconds later.
+    /// Cut off a minority, write before anyone notices, heal, and read at once.
     BriefPartition,
 }
 

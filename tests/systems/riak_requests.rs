@@ -49,13 +49,15 @@ fn a_put_goes_to_a_coordinator_that_answers() {
     }
 }
 
-/// The round trip exceeds the 100 ms of the mailbox check, so the first coordinator is random.
+/// The round trip exceeds the 100 ms of the mailbox check, so each coordinator is random. A fallback passes the put
+/// on, possibly to the silent node again.
 #[test]
 fn a_put_tries_another_coordinator_after_three_seconds() {
-    let run = |seed| RIAK.run(6, seed, &[("latency", "60ms")], &["1s isolate 4", "2s put 2 item soup"], 10);
+    let run = |seed| RIAK.run(6, seed, &[("latency", "60ms")], &["1s isolate 4", "2s put 2 item soup"], 20);
     let (direct, retried): (Vec<_>, Vec<_>) = (1..=20).map(|seed| stored_at(&run(seed))).partition(|at| *at < 2.5);
     assert!(!direct.is_empty() && !retried.is_empty());
-    assert!(retried.iter().all(|at| (5.1..5.5).contains(at)), "{retried:?}");
+    // A failed attempt takes 3.1 s. The last takes at most a mailbox check and five messages.
+    assert!(retried.iter().all(|at| (at - 2.0) % 3.1 < 0.41), "{retried:?}");
 }
 
 #[test]

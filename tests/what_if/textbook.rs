@@ -101,7 +101,9 @@ const TABLE: &[(&str, &str, &str, &str)] = &[
     ("riak", "n-val=2", "+stale-reads -messages", COPIES),
     ("riak", "n-val=4", "-stale-reads +messages", COPIES),
     ("riak", "r=1", "+stale-reads -request-latency", QUORUM),
-    ("riak", "w=3", "-stale-reads +request-latency", QUORUM),
+    ("riak", "w=1", "+stale-reads", QUORUM),
+    // Without fallbacks, the default quorums overlap already.
+    ("riak", "w=3", "+request-latency", QUORUM),
     ("riak", "handoff-outbound=false", "+out-of-date-time -messages?", REPAIR),
 ];
 

@@ -72,9 +72,7 @@ fn steps(schedule: Schedule) -> &'static [Step] {
         Schedule::PartitionWriteRead => {
             &[Begin(Partition), Wait(Noticed), Write, Wait(Seconds(3)), Read, Wait(Seconds(10)), End(Partition)]
         }
-        Schedule::BriefPartition => {
-            &[Begin(Partition), Write, Wait(Seconds(3)), Read, Wait(Seconds(1)), End(Partition)]
-        }
+        Schedule::BriefPartition => &[Begin(Partition), Write, End(Partition), Read],
         Schedule::CrashWriteRestart => &[Begin(Crash), Wait(Seconds(1)), Write, Wait(Seconds(3)), End(Crash)],
         Schedule::CrashWriteRestartRead => {
             &[Begin(Crash), Wait(Seconds(1)), Write, Wait(Seconds(3)), End(Crash), Wait(Noticed), ReadThroughVictim]

@@ -239,8 +239,7 @@ export const whatIf = {
     'isolate-write-heal-read': () => 'Einen Knoten abtrennen, schreiben, verbinden, dann lesen',
     'partition-write-read': ({ victims }) =>
       `${capitalized(nodes(victims))} abtrennen, dann auf beiden Seiten schreiben und lesen`,
-    'brief-partition': ({ victims }) =>
-      `${capitalized(nodes(victims))} kurz abtrennen und auf beiden Seiten schreiben und lesen`,
+    'brief-partition': ({ victims }) => `${capitalized(nodes(victims))} beim Schreiben kurz abtrennen, dann lesen`,
     'crash-write-restart': () => 'Einen Knoten ausschalten, schreiben, dann neu starten',
     'crash-write-restart-read': () => 'Einen Knoten ausschalten, schreiben, neu starten, dann dort lesen',
   },

@@ -156,7 +156,7 @@ const schedules = {
   'write-crash-read': ({ victims }) => `Write, crash ${nodes(victims)}, then read`,
   'isolate-write-heal-read': () => 'Isolate a node, write, reconnect it, then read',
   'partition-write-read': ({ victims }) => `Cut off ${nodes(victims)}, then write and read on both sides`,
-  'brief-partition': ({ victims }) => `Briefly cut off ${nodes(victims)}, and write and read on both sides`,
+  'brief-partition': ({ victims }) => `Briefly cut off ${nodes(victims)} during writes, then read`,
   'crash-write-restart': () => 'Crash a node, write, then restart it',
   'crash-write-restart-read': () => 'Crash a node, write, restart it, then read through it',
 };

@@ -242,7 +242,7 @@ export const whatIf = {
     'write-crash-read': ({ victims }) => `Escribir, apagar ${nodes(victims)} y leer`,
     'isolate-write-heal-read': () => 'Aislar un nodo, escribir, reconectarlo y leer',
     'partition-write-read': ({ victims }) => `Aislar ${nodes(victims)}, y escribir y leer en ambos lados`,
-    'brief-partition': ({ victims }) => `Aislar brevemente ${nodes(victims)}, y escribir y leer en ambos lados`,
+    'brief-partition': ({ victims }) => `Aislar brevemente ${nodes(victims)} al escribir, y luego leer`,
     'crash-write-restart': () => 'Apagar un nodo, escribir y reiniciarlo',
     'crash-write-restart-read': () => 'Apagar un nodo, escribir, reiniciarlo y leer en él',
   },
