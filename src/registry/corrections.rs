@@ -29,6 +29,15 @@ const SINCE_FORMAT_6: &[Correction] = &[
         applies: |setup, _| setting(setup, "version") == Some("valkey-8.1"),
     },
     Correction {
+        text: "The Valkey model was corrected: a replica now forgets its last election when it gets a new primary.",
+        applies: |setup, _| setting(setup, "version").is_some_and(|version| version.starts_with("valkey")),
+    },
+    Correction {
+        text: "The Consul model was corrected: servers now forward a registration any number of times.",
+        // A chain of more than three hops, the old limit, needs more than the default three servers.
+        applies: |setup, _| setup.protocol == "consul" && setup.knobs.contains_key("servers"),
+    },
+    Correction {
         text: "The Redis model was corrected: a manual failover no longer resets the election timer.",
         applies: |setup, commands| {
             setup.protocol == "redis"

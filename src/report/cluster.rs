@@ -77,7 +77,7 @@ impl Leadership {
     }
 }
 
-/// What a replica says when it gives up a manual failover. The log gives this line an id of its own.
+/// What a replica or master says when it gives up a manual failover. The log gives this line an id of its own.
 pub(crate) const FAILOVER_TIMED_OUT: &str = "Manual failover timed out.";
 
 /// How many nodes must answer a store's requests.

@@ -43,7 +43,7 @@ fn the_note_names_the_corrections_that_apply_to_the_run() {
 fn a_run_of_format_6_names_only_later_corrections() {
     for (text, topics) in [
         ("riak; at 1s freeze 2; at 2s put 2", &["vnodes", "coordinator"][..]),
-        ("redis; nodes 6; set version valkey-8.1; at 1s failover 4", &["second vote"]),
+        ("redis; nodes 6; set version valkey-8.1; at 1s failover 4", &["second vote", "new primary"]),
         ("redis; nodes 6; at 1s failover 4", &["election timer"]),
         ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),
         ("swim; at 1s kill 1-3; at 2s restart 1-3", &["join address"]),

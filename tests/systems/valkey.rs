@@ -5,6 +5,7 @@ use gossip_workshop::engine::reports::EventId;
 use gossip_workshop::protocol::Belief;
 
 const REDIS: System = System("redis");
+const THREE_FAILOVERS: [&str; 3] = ["10s failover 4", "18s failover 1", "26s failover 4"];
 
 #[test]
 fn failover_takes_within_10_percent_of_the_real_time() {
@@ -58,18 +59,32 @@ fn times_of(run: &Run, id: EventId) -> Vec<u32> {
     lines.map(|line| (line.at_us / 1e6) as u32).collect()
 }
 
-/// Pull requests 1305 and 1356 are in the release notes of 8.1. `CLUSTER_MF_TIMEOUT` is 5 s.
+/// Pull requests 1305 and 1356 are in the release notes of 8.1.
 #[test]
 fn masters_vote_again_within_two_node_timeouts_since_8_1() {
-    for (version, takeovers, timeouts) in [
-        ("redis-7.0", vec![10, 18], vec![31]),
-        ("redis-7.2", vec![10, 18], vec![31]),
-        ("valkey-8.1", vec![10, 18, 26], vec![]),
-        ("valkey-9.0", vec![10, 18, 26], vec![]),
-    ] {
-        let run = REDIS.run(6, 1, &[("version", version)], &["10s failover 4", "18s failover 1", "26s failover 4"], 50);
-        assert_eq!(times_of(&run, EventId::Takeover), takeovers, "{version}");
-        assert_eq!(times_of(&run, EventId::FailoverTimedOut), timeouts, "{version}");
+    for version in ["valkey-8.1", "valkey-9.0"] {
+        let run = REDIS.run(6, 1, &[("version", version)], &THREE_FAILOVERS, 50);
+        assert_eq!(times_of(&run, EventId::Takeover), [10, 18, 26], "{version}");
+        assert!(times_of(&run, EventId::FailoverTimedOut).is_empty(), "{version}");
+    }
+}
+
+/// In real Redis 7.0.15, the replica won with the votes of its first election, and was demoted 0.1 s later for its old
+/// epoch. The master logged the timeout.
+#[test]
+fn a_redis_failover_that_reuses_old_votes_times_out() {
+    let run = REDIS.run(6, 1, &[], &THREE_FAILOVERS, 50);
+    assert_eq!(times_of(&run, EventId::Takeover), [10, 18, 26]);
+    assert_eq!(times_of(&run, EventId::FailoverTimedOut), [31]);
+}
+
+/// Pull request 782. Redis waits until four node timeouts after the replica's first election.
+#[test]
+fn a_valkey_replica_forgets_its_election_when_it_gets_a_new_primary() {
+    let commands = ["10s failover 4", "12s failover 1", "25s kill 1"];
+    for (version, expected) in [("redis-7.2", 70..72), ("valkey-8.1", 40..55)] {
+        let times = times_of(&REDIS.run(6, 1, &[("version", version)], &commands, 80), EventId::Takeover);
+        assert!(expected.contains(&times[2]), "{version}: {times:?}");
     }
 }
 
@@ -80,7 +95,7 @@ fn only_valkey_resets_the_election_timer_for_a_manual_failover() {
     let commands = ["10s failover 4", "16s failover 1", "23s failover 4", "32s failover 4"];
     let run = |version| REDIS.run(6, 1, &[("version", version), ("node-timeout", "5s")], &commands, 40);
     assert_eq!(times_of(&run("redis-7.0"), EventId::Takeover), [10, 16, 32]);
-    assert_eq!(times_of(&run("redis-7.0"), EventId::FailoverTimedOut), [28]);
+    assert_eq!(times_of(&run("redis-7.0"), EventId::FailoverTimedOut), [28, 28]);
     assert_eq!(times_of(&run("valkey-9.0"), EventId::Takeover), [10, 16, 23]);
 }
 

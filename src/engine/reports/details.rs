@@ -143,7 +143,7 @@ pub enum EventId {
     MessageWaits,
     /// A message was lost with its TCP connection.
     ConnectionClosed,
-    /// The node, a replica, gave up a manual failover.
+    /// The node, a replica or its master, gave up a manual failover.
     FailoverTimedOut,
 }
 

@@ -1,5 +1,6 @@
 //! Who serves which slots: of two claims the one with the newer epoch wins, everywhere and in the end.
 
+use super::knobs::Version;
 use super::message::{Header, Message};
 use super::slots::{Change, Claim};
 use super::{Ctx, Node, Redis, held, hold};
@@ -72,6 +73,10 @@ impl Redis {
         hold(ctx, ctx.me, own.under(master), master);
         node.master = master;
         node.handover = None;
+        // Redis keeps its last election, with its votes and its retry time (Valkey's pull request 782).
+        if self.config.version >= Version::Valkey81 {
+            node.election.at = 0;
+        }
         node.fed = self.clock(ctx);
     }
 

@@ -319,10 +319,7 @@ impl Redis {
         match node.handover {
             Some(handover) if now > handover.until => {
                 node.handover = None;
-                // The master logs this too, but one line is enough.
-                if !held(ctx, ctx.me).is_master() {
-                    ctx.say(FAILOVER_TIMED_OUT);
-                }
+                ctx.say(FAILOVER_TIMED_OUT);
             }
             Some(handover) if held(ctx, ctx.me).is_master() => self.ping(node, ctx, handover.with, now),
             _ => {}

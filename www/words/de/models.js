@@ -42,6 +42,10 @@ export default {
     'Das Heartbeat-Modell wurde korrigiert: Ein Knoten überwacht jetzt die Knoten, die ihm Heartbeats senden.',
   "The TCP model was corrected: the simulator's queue limit no longer closes connections.":
     'Das TCP-Modell wurde korrigiert: Die Warteschlangengrenze des Simulators schließt keine Verbindungen mehr.',
+  'The Valkey model was corrected: a replica now forgets its last election when it gets a new primary.':
+    'Das Valkey-Modell wurde korrigiert: Ein Replikat vergisst jetzt seine letzte Wahl, wenn es einen neuen Primary bekommt.',
+  'The Consul model was corrected: servers now forward a registration any number of times.':
+    'Das Consul-Modell wurde korrigiert: Server leiten eine Registrierung jetzt beliebig oft weiter.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
   'a number from # to #': 'eine Zahl von # bis #',

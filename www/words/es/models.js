@@ -42,6 +42,10 @@ export default {
     'Se corrigió el modelo de latidos: un nodo ahora vigila a los nodos que le envían latidos.',
   "The TCP model was corrected: the simulator's queue limit no longer closes connections.":
     'Se corrigió el modelo de TCP: el límite de cola del simulador ya no cierra conexiones.',
+  'The Valkey model was corrected: a replica now forgets its last election when it gets a new primary.':
+    'Se corrigió el modelo de Valkey: una réplica ahora olvida su última elección al cambiar de primario.',
+  'The Consul model was corrected: servers now forward a registration any number of times.':
+    'Se corrigió el modelo de Consul: los servidores ahora reenvían un registro cuantas veces haga falta.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
   'a number from # to #': 'un número de # a #',
