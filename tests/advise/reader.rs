@@ -193,3 +193,10 @@ fn what_a_desktop_adds_to_a_directory_gets_no_warning() {
     let files = [File::new("redis.conf", "cluster-enabled yes"), File::skipped(".DS_Store")];
     assert!(Config::read(&files, None).unwrap().reading.remarks.is_empty());
 }
+
+#[test]
+fn an_operator_s_own_option_gets_no_warning() {
+    let (_, text) = snippets().find(|(_, text)| text.contains("cassandra_ring_delay_ms")).unwrap();
+    let remarks = read(text, None).unwrap().reading.remarks.join(" ");
+    assert!(!remarks.contains("ring_delay"), "{remarks}");
+}

@@ -28,7 +28,7 @@ const SIGNATURE: Signature = Signature {
         switch: "-Dcassandra.config.allow_system_properties",
         since: Version::new(4, 1),
     }),
-    variables: &["CASSANDRA_CFG_", "CASSANDRA_NUM_TOKENS"],
+    variables: &["CASSANDRA_CFG_", "CASSANDRA_NUM_TOKENS", "cassandra_ring_delay_ms"],
     releases: &[(1, 2), (2, 2), (3, 11), (4, 1), (5, Signature::ONGOING), (6, Signature::ONGOING)],
     ..Signature::BLANK
 };
