@@ -18,7 +18,9 @@ const QUEUE_LIMIT_NODES: u32 = 50;
 const SINCE_FORMAT_6: &[Correction] = &[
     Correction {
         text: "The Riak model was corrected: quorums now count vnodes, and a read that times out still repairs.",
-        applies: |setup, commands| setup.protocol == "riak" && (has_verb(commands, "put") || has_verb(commands, "get")),
+        applies: |setup, commands| {
+            setup.protocol == "riak" && has_full_tcp(setup) && (has_verb(commands, "put") || has_verb(commands, "get"))
+        },
     },
     Correction {
         text: "The Riak model was corrected: a forwarded write now looks for a coordinator that responds.",
@@ -26,11 +28,13 @@ const SINCE_FORMAT_6: &[Correction] = &[
     },
     Correction {
         text: "The Valkey model was corrected: 8.1 now allows a second vote, and retries a lost election at once.",
-        applies: |setup, _| setting(setup, "version") == Some("valkey-8.1"),
+        applies: |setup, _| has_full_tcp(setup) && setting(setup, "version") == Some("valkey-8.1"),
     },
     Correction {
         text: "The Valkey model was corrected: a replica now forgets its last election when it gets a new primary.",
-        applies: |setup, _| setting(setup, "version").is_some_and(|version| version.starts_with("valkey")),
+        applies: |setup, _| {
+            has_full_tcp(setup) && setting(setup, "version").is_some_and(|version| version.starts_with("valkey"))
+        },
     },
     Correction {
         text: "The Consul model was corrected: servers now forward a registration any number of times.",
@@ -41,13 +45,16 @@ const SINCE_FORMAT_6: &[Correction] = &[
         text: "The Redis model was corrected: a manual failover no longer resets the election timer.",
         applies: |setup, commands| {
             setup.protocol == "redis"
+                && has_full_tcp(setup)
                 && has_verb(commands, "failover")
                 && setting(setup, "version").is_none_or(|version| version.starts_with("redis"))
         },
     },
     Correction {
         text: "The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.",
-        applies: |setup, commands| setup.protocol == "cassandra" && has_verb(commands, "decommission"),
+        applies: |setup, commands| {
+            setup.protocol == "cassandra" && has_full_tcp(setup) && has_verb(commands, "decommission")
+        },
     },
     Correction {
         text: "The memberlist model was corrected: a starting node now contacts every join address.",

@@ -56,3 +56,21 @@ fn a_run_of_format_6_names_only_later_corrections() {
         assert!(topics.iter().all(|topic| note.contains(topic)), "{text}: {note}");
     }
 }
+
+/// The digests are those of release 0.2.2.
+#[test]
+fn format_5_keeps_its_quorums_elections_and_decommissions() {
+    for (text, digest) in [
+        ("cassandra; nodes 3; at 5s decommission 3", "09f79b38cc19a13a"),
+        ("riak; nodes 6; at 1s isolate 1; at 2s get all; at 100s put all", "358ad7436a52151c"),
+        ("riak; nodes 6; at 1s isolate 4; at 2s put all; at 90s get all", "1d72fdcebe376cb5"),
+        ("redis; nodes 6; at 10s failover 4; at 18s failover 1; at 26s failover 4", "a33dd3240e1938a6"),
+        (
+            "redis; nodes 6; set version valkey-8.1; at 10s failover 4; at 18s failover 1; at 26s failover 4",
+            "685786db8c8be311",
+        ),
+    ] {
+        let saved = format!("gossip 5; protocol {text}\n# stands at 130000000 us, digest {digest}\n");
+        assert!(!replay("format-5", &saved).contains("has changed"), "{text}");
+    }
+}

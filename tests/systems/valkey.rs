@@ -81,7 +81,7 @@ fn a_redis_failover_that_reuses_old_votes_times_out() {
 /// Pull request 782. Redis waits until four node timeouts after the replica's first election.
 #[test]
 fn a_valkey_replica_forgets_its_election_when_it_gets_a_new_primary() {
-    let commands = ["10s failover 4", "12s failover 1", "25s kill 1"];
+    let commands = ["10s failover 4", "18s failover 1", "25s kill 1"];
     for (version, expected) in [("redis-7.2", 70..72), ("valkey-8.1", 40..55)] {
         let times = times_of(&REDIS.run(6, 1, &[("version", version)], &commands, 80), EventId::Takeover);
         assert!(expected.contains(&times[2]), "{version}: {times:?}");

@@ -144,10 +144,10 @@ impl Cassandra {
         let nodes = (0..node.digests.len()).map(NodeId::at);
         let members = nodes.filter(|member| node.counts(ctx, *member, Status::has_tokens)).count();
         let replicas = self.config.copies as usize;
-        if members < 2 {
+        if self.config.checks_decommission && members < 2 {
             return Some("No other node is in the ring, so this node cannot be decommissioned.".into());
         }
-        if members <= replicas && !is_forced {
+        if self.config.checks_decommission && members <= replicas && !is_forced {
             return Some(format!(
                 "Not enough live nodes to maintain the replication factor (RF = {replicas}, N = {members}). Add \
                  “force” to decommission anyway."

@@ -27,6 +27,8 @@ pub struct Config {
     /// Whether a node waits for an echo's reply or timeout before it sends that peer another.
     pub single_echo: bool,
     pub request_timeout: Duration,
+    /// Whether a decommission can be refused. In formats 1 to 5 it cannot.
+    pub(super) checks_decommission: bool,
     pub connections: Connections,
     pub longest_pause: Duration,
     pub ring_delay: Duration,
@@ -77,6 +79,7 @@ impl Config {
             measured,
             sends_whole_state: !matches!(version, "5.0.2" | "4.1.7"),
             single_echo: version == "5.0.9",
+            checks_decommission: settings.has_full_tcp(),
             request_timeout: settings.time("request-timeout"),
             connections: Connections::new(settings),
             longest_pause: settings.time("max-local-pause"),

@@ -74,7 +74,7 @@ impl Redis {
         node.master = master;
         node.handover = None;
         // Redis keeps its last election, with its votes and its retry time (Valkey's pull request 782).
-        if self.config.version >= Version::Valkey81 {
+        if self.config.version >= Version::Valkey81 && !self.config.is_legacy {
             node.election.at = 0;
         }
         node.fed = self.clock(ctx);

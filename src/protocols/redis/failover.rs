@@ -183,7 +183,7 @@ impl Redis {
         let is_due = by_order || held(ctx, master).belief == Belief::Dead;
         let lately = |(of, at): &(NodeId, Millis)| *of == master && now.saturating_sub(*at) < 2 * self.config.timeout;
         // Valkey dropped this limit in pull requests 1305 and 1356.
-        let is_too_soon = self.config.version < Version::Valkey81 && node.ballots.iter().any(lately);
+        let is_too_soon = !self.config.retries_elections_early() && node.ballots.iter().any(lately);
         if !is_due || is_too_soon || newer_owners(node, ctx, header).next().is_some() {
             return;
         }
@@ -248,7 +248,7 @@ impl Redis {
         if master == NodeId::NOBODY {
             return;
         }
-        if self.config.version >= Version::Valkey81 {
+        if self.config.retries_elections_early() {
             self.track_election(node, from, header);
         }
         if from == master {
@@ -277,7 +277,7 @@ impl Redis {
         }
         node.handover = Some(Handover { until: self.clock(ctx) + HANDOVER, with: master, is_ready: by_force });
         // Redis starts no election within the retry time of its last one, even on command (Valkey's pull request 1274).
-        if self.config.version >= Version::Valkey81 {
+        if self.config.version >= Version::Valkey81 || self.config.is_legacy {
             node.election.at = 0;
         }
         if !by_force {

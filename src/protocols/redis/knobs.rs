@@ -26,6 +26,8 @@ pub struct Config {
     pub abstains: bool,
     pub full_coverage: bool,
     pub version: Version,
+    /// Whether elections work as in formats 1 to 5.
+    pub(super) is_legacy: bool,
     /// Whether a link that is connecting takes messages. It does not in the legacy TCP models.
     pub buffers_while_connecting: bool,
     /// At which microsecond of the wall clock's second the run begins. Nodes ping in step with that clock, so it matters how long after a
@@ -67,6 +69,11 @@ impl Version {
 }
 
 impl Config {
+    /// Returns whether masters may vote again at once, and a replica retries an epoch that another has won.
+    pub(super) fn retries_elections_early(&self) -> bool {
+        self.version >= if self.is_legacy { Version::Valkey90 } else { Version::Valkey81 }
+    }
+
     /// Reads the settings, and refuses what contradicts each other.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
@@ -89,6 +96,7 @@ impl Config {
             barrier: settings.int("migration-barrier"),
             abstains: settings.on("no-failover"),
             full_coverage: settings.on("require-full-coverage"),
+            is_legacy: !settings.has_full_tcp(),
             version: Version::named(settings.choice("version")),
             buffers_while_connecting: settings.has_full_tcp(),
             phase: Dice::new(u64::from(settings.seed), Purpose::Clock, 0).bits() % 1_000_000,

@@ -47,10 +47,10 @@ impl Riak {
     /// Coordinates a local client's request, or starts to forward it. The `tried` nodes count as down.
     pub(super) fn route(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: u32, task: Rc<Task>, tried: Vec<NodeId>) {
         let is_usable = |peer| is_up(ctx, peer) && !tried.contains(&peer);
-        let vnodes = node.ring.preflist(&task.key, self.config.copies, is_usable);
+        let vnodes = node.ring.preflist(&task.key, &self.config, is_usable);
         if !must_forward(ctx.me, &task, &vnodes) {
             self.take_on(node, ctx, ctx.me, request, &task, vnodes);
-        } else if self.config.checks_coordinator {
+        } else if !self.config.is_legacy {
             vnodes.iter().for_each(|vnode| node.tell(ctx, vnode.node, Message::CheckMailbox(request)));
             let timeout = start_timeout(ctx, &mut node.asked, MAILBOX_TIMEOUT);
             node.forwards.insert(request, Forward { task, candidates: vnodes, tried, timeout });
@@ -97,10 +97,10 @@ impl Riak {
         request: u32,
         task: &Rc<Task>,
     ) {
-        let vnodes = node.ring.preflist(&task.key, self.config.copies, |peer| is_up(ctx, peer));
+        let vnodes = node.ring.preflist(&task.key, &self.config, |peer| is_up(ctx, peer));
         if origin == ctx.me {
             node.forwards.remove(&request);
-        } else if self.config.checks_coordinator {
+        } else if !self.config.is_legacy {
             if from == origin && must_forward(ctx.me, task, &vnodes) {
                 let coordinator = random_node(ctx, &vnodes);
                 return node.tell(ctx, coordinator, Message::Task(request, origin, task.clone()));

@@ -20,8 +20,9 @@ pub struct Config {
     pub copies: u32,
     pub reads: u32,
     pub writes: u32,
-    /// Whether a forwarded put must be accepted. The legacy TCP models forward it blindly, as their saved runs did.
-    pub checks_coordinator: bool,
+    /// Whether requests work as in formats 1 to 5: quorums count nodes, a put is forwarded blindly, and a read that
+    /// times out repairs nothing.
+    pub(super) is_legacy: bool,
     pub gossip_limit: u32,
     pub gossip_period: Duration,
     pub gossip_interval: Duration,
@@ -58,7 +59,7 @@ impl Config {
             copies,
             reads: settings.int("r").min(copies),
             writes: settings.int("w").min(copies),
-            checks_coordinator: settings.has_full_tcp(),
+            is_legacy: !settings.has_full_tcp(),
             gossip_limit: settings.int("gossip-limit"),
             gossip_period: Duration::from_secs(10),
             gossip_interval: settings.time("gossip-interval"),

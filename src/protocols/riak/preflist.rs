@@ -1,18 +1,23 @@
 //! The vnodes that serve a request for a key (`riak_core_apl.erl`). R and W count these, not nodes.
 
+use super::knobs::Config;
 use super::ring::Document;
-use crate::kit::quorum::Keeper;
+use crate::kit::quorum::{Keeper, Quorum};
+use crate::kit::ring::place;
 use crate::protocol::NodeId;
 
 impl Document {
     /// Returns a key's vnodes, in the order of their primaries. Each primary that is down gets a fallback on the next
-    /// partition whose owner is up, even if that node is in the list already. The list is shorter than `n_val` only if
+    /// partition whose owner is up, even if that node is in the list already. The list is shorter than N only if
     /// the nodes that are up own too few partitions.
-    pub(super) fn preflist(&self, key: &str, n_val: u32, is_up: impl Fn(NodeId) -> bool) -> Vec<Keeper> {
+    pub(super) fn preflist(&self, key: &str, config: &Config, is_up: impl Fn(NodeId) -> bool) -> Vec<Keeper> {
+        if config.is_legacy {
+            return Quorum::new(0).fill(self.owners.from(place(key)), config.copies, is_up).into_vec();
+        }
         let (before, after) = self.owners.tokens().split_at(self.partition(key));
         let mut spare: Vec<_> = after.iter().chain(before).map(|(_, owner)| *owner).collect();
         let mut primaries = Vec::new();
-        for _ in 0..spare.len().min(n_val as usize) {
+        for _ in 0..spare.len().min(config.copies as usize) {
             // As in `keepers`, primaries share a node only if there are too few nodes.
             let next = spare.iter().position(|owner| !primaries.contains(owner)).unwrap_or(0);
             primaries.push(spare.remove(next));
