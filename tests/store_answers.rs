@@ -130,3 +130,15 @@ fn a_firm_claim_about_a_side_holds_at_each_of_its_nodes() {
         assert!(tried >= 24, "{store}: {tried}");
     }
 }
+
+/// A Riak node hosts at most one of a key's vnodes for each partition that it owns (`riak_core_apl.erl`).
+#[test]
+fn a_lone_riak_node_can_write_if_it_owns_w_partitions() {
+    for (partitions, can_write) in [(8, false), (16, true)] {
+        let scenario = format!("riak; nodes 8; set ring-size {partitions}; at 1s partition 1 | 2-8");
+        let question = at(99.0, &scenario);
+        assert_eq!(question.sides[usize::from(question.side_of[0])].can_write, Some(can_write));
+        let verdict = client(at(101.0, &format!("{scenario}; at 100s put 1"))).verdict;
+        assert_eq!(verdict, if can_write { Acknowledged } else { Failed });
+    }
+}

@@ -80,7 +80,7 @@ impl Leadership {
 /// What a replica or master says when it gives up a manual failover. The log gives this line an id of its own.
 pub(crate) const FAILOVER_TIMED_OUT: &str = "Manual failover timed out.";
 
-/// How many nodes must answer a store's requests.
+/// How many replicas must answer a store's requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Quorums {

@@ -97,6 +97,8 @@ impl Reading {
 pub struct Placement {
     pub(crate) clockwise: Vec<NodeId>,
     pub(crate) replicas: usize,
+    /// Where quorums count vnodes: the host of each vnode that could serve the key, so a node can appear many times.
+    pub(crate) vnode_hosts: Option<Vec<NodeId>>,
     /// Whether the ring has a member for each replica.
     pub(crate) is_full: bool,
 }
@@ -109,7 +111,7 @@ impl Placement {
     pub fn new(clockwise: impl Iterator<Item = NodeId>, replicas: u32) -> Self {
         let clockwise: Vec<_> = clockwise.take(replicas as usize + Self::SUCCESSORS).collect();
         let is_full = clockwise.len() >= replicas as usize;
-        Self { replicas: clockwise.len().min(replicas as usize), is_full, clockwise }
+        Self { replicas: clockwise.len().min(replicas as usize), is_full, clockwise, vnode_hosts: None }
     }
 
     /// Returns the nodes that store the key.

@@ -104,7 +104,9 @@ impl Reporter<Self> for Riak {
     }
 
     fn placement(&self, _: NodeId, node: &Node, _: &Views<Verdict>, key: &str) -> Option<Placement> {
-        Some(Placement::new(node.ring.owners.from(place(key)), self.config.copies))
+        let hosts = node.ring.owners.tokens().iter().map(|(_, owner)| *owner);
+        let vnode_hosts = (!self.config.is_legacy).then(|| hosts.collect());
+        Some(Placement { vnode_hosts, ..Placement::new(node.ring.owners.from(place(key)), self.config.copies) })
     }
 
     fn merkle(&self, node: &Node, _: &Views<Verdict>, _: NodeId, key: &str) -> Option<Merkle> {
@@ -133,7 +135,7 @@ impl Reporter<Self> for Riak {
     }
 
     fn quorums(&self) -> Option<Quorums> {
-        Some(Quorums::new(1, 1, true))
+        Some(Quorums::new(self.config.reads, self.config.writes, true))
     }
 
     fn suspicion_timeout(&self) -> Duration {

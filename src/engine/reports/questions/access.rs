@@ -6,7 +6,7 @@ use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::report::Quorums;
 
-/// The nodes that could answer one coordinator, counted up to the larger quorum.
+/// The nodes, or vnodes, that could answer one coordinator, counted up to the larger quorum.
 #[derive(Default)]
 struct Reach {
     /// Those that it can reach.
@@ -28,7 +28,7 @@ impl Reach {
             false => is_reachable(peer),
         };
         let owners = placement.owners();
-        let candidates = if quorums.sloppy { side } else { owners };
+        let candidates = if quorums.sloppy { placement.vnode_hosts.as_deref().unwrap_or(side) } else { owners };
         let reachable = || candidates.iter().copied().filter(is_reachable);
         let needed = quorums.read.max(quorums.write) as usize;
         let usable = if world.accepts_clients(node) { reachable().filter(is_trusted).take(needed).count() } else { 0 };
