@@ -2,7 +2,7 @@
 
 use super::args::PlanArgs;
 use crate::engine::reports::questions::{
-    ActionQuestion, ClientVerdict, Conclusion, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,
+    ActionQuestion, ClientVerdict, Conclusion, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,
     QuestionState, StoreClient, Waiting,
 };
 use crate::lab::Plan;
@@ -121,12 +121,21 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
 
 /// Returns what is true of those that are counted.
 fn claim(question: &ActionQuestion) -> String {
-    let subjects = nodes(&question.subjects);
-    let [is, has] = if question.subjects.len() == 1 { ["is", "has"] } else { ["are", "have"] };
+    let is_counted = |node: &NodeId| question.total == 0 || question.unwatched.binary_search(node).is_err();
+    let counted: Vec<_> = question.subjects.iter().copied().filter(is_counted).collect();
+    let subjects = nodes(&counted);
+    let [is, has] = if counted.len() == 1 { ["is", "has"] } else { ["are", "have"] };
     let value = question.value.as_ref().map(|value| format!("“{value}”"));
     match question.kind {
         QuestionKind::Update => format!("have {}", value.as_deref().unwrap_or("what was written")),
         QuestionKind::Average => format!("are within 1% of the average, {:.2}", question.average.unwrap_or_default()),
+        QuestionKind::Dead
+            if counted.len() > 1
+                && question.action == QuestionAction::Kill
+                && question.answers.contains(&NodeAnswer::Unasked) =>
+        {
+            format!("know of the crashes that they watch for, among {subjects}")
+        }
         QuestionKind::Dead if question.action == QuestionAction::Pause => format!("have declared {subjects} dead"),
         QuestionKind::Dead => format!("know that {subjects} {is} dead"),
         QuestionKind::Left => format!("know that {subjects} {has} left"),
@@ -222,6 +231,7 @@ fn because(reason: Reason) -> &'static str {
         Reason::UpdateLost => "no running node has the update",
         Reason::NoLiveNodes => "no node is left to ask",
         Reason::NoReplica => "no running node has the data of one shard",
+        Reason::Overwritten => "another write of the key has won over this one",
         Reason::MasterReplaced => "a master came back empty before it was declared dead, so no failover begins",
         Reason::NoMajority => "too few voters are left for a quorum",
         Reason::TooFewMasters => "a failover needs at least three masters",

@@ -191,4 +191,6 @@ pub enum Reason {
     Unwatched,
     /// Never: a master came back empty before it was declared dead, so no failover begins.
     MasterReplaced,
+    /// Never: another write of the key has won.
+    Overwritten,
 }

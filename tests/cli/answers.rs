@@ -99,3 +99,17 @@ fn the_log_has_a_message_before_its_effects() {
     let log = lab.text("replay pair.gossip");
     assert!(log.find("delivered a new update").unwrap() < log.find("Node 2 received").unwrap(), "{log}");
 }
+
+#[test]
+fn every_waiting_client_is_followed() {
+    let lab = Lab::new("clients");
+    lab.write("reads.gossip", "gossip 6; protocol dynamo; nodes 6; at 1s freeze 3; at 2s get 1-3");
+    assert!(lab.text("replay reads.gossip").contains("follows the question"));
+}
+
+#[test]
+fn an_acknowledged_write_that_another_has_beaten_says_so() {
+    let run = Lab::new("overwritten")
+        .json("run --protocol cassandra --nodes 3 --at '0s clock 3 +3600s' --at '1s put 3' --at '2s put 1'");
+    assert_eq!([&run["question"]["reason"], &run["question"]["client"]], ["overwritten", "acknowledged"]);
+}

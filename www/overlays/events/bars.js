@@ -29,7 +29,7 @@ export function barsOf({ start, round: length, rounds }, now) {
     return [...Array.from({ length: idle }, (_, k) => bar(round - idle + k, rounds[i - 1].yes)), bar(round, yes)];
   });
   const stride = Math.ceil(all.length / SLOTS.max);
-  return all.filter((_, i) => i % stride === 0 || i === all.length - 1);
+  return all.filter(({ followsGap }, i) => followsGap || i % stride === 0 || i === all.length - 1);
 }
 
 /**

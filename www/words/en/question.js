@@ -217,6 +217,7 @@ export const question = {
     'update-lost': 'No live node has the update.',
     'no-live-nodes': 'All nodes are dead.',
     'no-replica': 'A shard stays down: no running node has its data.',
+    overwritten: 'Another write has won over this one.',
     'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Without a majority, nobody can be elected.',
     'too-few-masters': 'Too few masters are left for a failover.',

@@ -287,6 +287,7 @@ export const whatIf = {
     'spread-stopped': 'No node passes it on anymore.',
     'update-lost': 'No live node has it.',
     'no-replica': 'No running node has the data of one shard.',
+    overwritten: 'Another write has won over this one.',
     'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Too few voters are left for an election.',
     'too-few-masters': 'These nodes form fewer than three masters, and a failover needs three.',

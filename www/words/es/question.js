@@ -218,6 +218,7 @@ export const question = {
     'update-lost': 'Ningún nodo activo tiene la actualización.',
     'no-live-nodes': 'Todos los nodos están muertos.',
     'no-replica': 'Un shard sigue caído: ningún nodo activo tiene sus datos.',
+    overwritten: 'Otra escritura se impuso a esta.',
     'master-replaced': 'Un maestro volvió vacío antes de ser declarado muerto: no habrá failover.',
     'no-majority': 'Sin mayoría no se puede elegir a nadie.',
     'too-few-masters': 'No quedan maestros suficientes para un failover.',

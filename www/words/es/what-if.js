@@ -268,6 +268,7 @@ export const whatIf = {
     'spread-stopped': 'Ya ningún nodo la transmite.',
     'update-lost': 'Ningún nodo activo la tiene.',
     'no-replica': 'Ningún nodo activo tiene los datos de uno de los shards.',
+    overwritten: 'Otra escritura se impuso a esta.',
     'master-replaced': 'Un maestro volvió vacío antes de ser declarado muerto: no habrá failover.',
     'no-majority': 'No quedan votantes suficientes para una elección.',
     'too-few-masters': 'Estos nodos forman menos de tres maestros, y un failover necesita tres.',

@@ -3,7 +3,7 @@
 use super::sides::Sides;
 use super::timeline::Timeline;
 use super::topic::{Outlook, Poll, Topic};
-use super::{ActionQuestion, ClientVerdict, QuestionAction, QuestionKind, QuestionState, Waiting};
+use super::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Waiting};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{instant, micros};
 use crate::knob::Problem;
@@ -81,8 +81,8 @@ fn follow(world: &mut dyn World, horizon: Instant) -> Vec<ActionQuestion> {
 
 /// Returns when to look at a question again, unless it is settled.
 fn next_look(world: &dyn World, question: &ActionQuestion) -> Option<Instant> {
-    let client = question.store.as_ref().and_then(|store| store.client.as_ref());
-    let is_waiting = client.is_some_and(|one| one.verdict == ClientVerdict::Waiting && world.is_running(one.node));
+    let mut requests = (0..world.latest_waiting().map_or(0, |last| last + 1)).rev().map(|index| world.request(index));
+    let is_waiting = requests.any(|request| request.is_waiting() && world.is_running(request.node));
     if is_waiting || question.state == QuestionState::Open {
         return Some(world.now() + world.interval());
     }

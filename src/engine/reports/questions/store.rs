@@ -59,6 +59,10 @@ impl Change {
         self.request.served.and(self.item()).is_some_and(|item| values.contains(&item) != self.request.is_removal)
     }
 
+    fn is_overwritten_at(&self, world: &dyn World, node: NodeId) -> bool {
+        world.holding(node, &self.request.key, None, &self.versions) == Some(Holding::Overwritten)
+    }
+
     /// Returns each node that has it, with the replica for which that is a hint.
     fn holders(&self, world: &dyn World) -> Vec<(NodeId, Option<NodeId>)> {
         let places = world.nodes().flat_map(|node| {
@@ -211,6 +215,11 @@ pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
         poll.outlook
     } else if change.request.is_waiting() {
         Outlook::Waiting(if world.is_running(change.request.node) { Waiting::Client } else { Waiting::Resume })
+    } else if poll.yes == 0
+        && change.request.failed.is_none()
+        && replicas.iter().all(|node| change.is_overwritten_at(world, *node))
+    {
+        Outlook::Never(Reason::Overwritten)
     } else if !change.versions.is_empty() && world.is_arriving(&|from, _| !world.is_running(from)) {
         // A node may have passed the write on just before it stopped.
         Outlook::Waiting(Waiting::Gossip)
