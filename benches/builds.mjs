@@ -84,6 +84,8 @@ for (const name of workloads.length > 0 ? workloads : ['crash']) {
     console.log(
       `${name}, ${protocol}, ${workload.nodes} nodes:`,
       `time ${(newMs / oldMs).toFixed(2)} (${oldMs.toFixed(0)} ms before, ${newMs.toFixed(0)} ms now),`,
+      // Only the first run has to grow the memory.
+      `first run ${(after.ms / before.ms).toFixed(2)},`,
       `memory ${(after.bytes / before.bytes).toFixed(2)} (${(after.bytes / 2 ** 20).toFixed(0)} MiB now),`,
       `digest ${before.digest === after.digest ? 'same' : 'differs'}`,
     );
