@@ -2,7 +2,7 @@
 import words from '../../www/words/en.js';
 import { expect, linkTo, status, test } from './fixtures.js';
 
-test('a run that reaches a limit of the simulator says so once @disk-only', async ({ page }) => {
+test('a run that reaches a limit of the simulator says so once', async ({ page }) => {
   const commands = 'at 0s kill 2; at 1ms restart 2';
   await page.goto(linkTo(`gossip 6; protocol swim; nodes 40; seed 1; set latency 0.1ms; ${commands}`));
   const notice = page.getByRole('alert');
