@@ -147,8 +147,10 @@ impl Consul {
         let Some(server) = &node.server else { return false };
         if !server.raft.can_write(ctx.me) {
             let Some(leader) = server.raft.leader.filter(|leader| *leader != ctx.me) else { return false };
-            ctx.mark("forward");
-            ctx.send(leader, Message::Register { agent, version, hops: hops + 1 });
+            if hops < self.max_hops {
+                ctx.mark("forward");
+                ctx.send(leader, Message::Register { agent, version, hops: hops + 1 });
+            }
             return true;
         }
         let held = server.catalog.get(&agent).copied();

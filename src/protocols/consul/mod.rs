@@ -70,6 +70,8 @@ pub struct Consul {
     /// Raft's heartbeat and election timeout.
     raft_timeout: Duration,
     cleanup_dead_servers: bool,
+    /// How often a registration is forwarded at most. Only scenario formats 1 to 5 have a limit.
+    max_hops: u32,
 }
 
 /// What one agent holds.
@@ -183,6 +185,7 @@ impl Protocol for Consul {
             services: settings.int("services"),
             raft_timeout: Duration::from_secs(settings.whole("raft-multiplier")),
             cleanup_dead_servers: settings.on("cleanup-dead-servers"),
+            max_hops: if settings.has_full_tcp() { u32::MAX } else { 3 },
             centres,
         })
     }
