@@ -27,7 +27,7 @@ pub fn reached(run: &dyn Engine) -> Vec<Limit> {
 /// Says how many of a sweep's runs have reached a limit, if any has.
 pub fn note_count<'a>(outcomes: impl Iterator<Item = &'a Outcome>) {
     let column = super::relevant::index(LIMITS_REACHED);
-    let count = outcomes.filter(|outcome| outcome.values[column].is_some()).count();
+    let count = outcomes.filter(|outcome| outcome.values[column] > Some(0.0)).count();
     if count > 0 {
         note(format!("{count} of the runs {WARNING} docs/validation.md lists the limits."));
     }

@@ -207,10 +207,7 @@ export type CaseView = {
 
 /** What there is. */
 export type Catalog = {
-  /** A limit that the real system does not have. */
-export type Limit = "tcp-queue" | "join-contacts" | "lost-peers" | "incarnation" | "suspicion-timeout" | "clock";
-
-/** The least and the most of what is no knob. */
+  /** The least and the most of what is no knob. */
   limits: Limits,
   /** Shapes of neighbour lists. */
   topologies: Array<Named>,
@@ -866,6 +863,9 @@ export type Layout = "mesh" | "ring" | "line" | "star" | "grid" | "force" | "tre
 
 /** The meaning of an edge style. */
 export type LegendEntry = { style: EdgeStyle, label: string, };
+
+/** A limit that the real system does not have. */
+export type Limit = "tcp-queue" | "join-contacts" | "lost-peers" | "incarnation" | "suspicion-timeout" | "clock";
 
 /** The least and the most of what is no knob. */
 export type Limits = {

@@ -109,7 +109,8 @@ impl<'a> Table<'a> {
 impl Row<'_> {
     pub fn run(&self) -> Result<Run, String> {
         let (found, expected) = (self.record.len(), self.table.names.len());
-        let is_short = self.table.names.iter().skip(found).any(|name| is_parsed(name));
+        // Spreadsheets may drop a last cell that is empty.
+        let is_short = self.table.names.iter().skip(found).any(|name| is_parsed(name) && name != LIMITS_REACHED);
         if is_short || self.record.iter().skip(expected).any(|cell| !cell.trim().is_empty()) {
             let hint = if is_short { "It was cut off or edited" } else { "Save it with quotes and without row names" };
             return Err(self.error(&format!("The header has {expected} cells, but this row has {found}. {hint}.")));

@@ -10,7 +10,7 @@ use crate::cli::report::{delays_in, digest};
 use crate::knob::Problem;
 use crate::lab::Outcome;
 use crate::lab::grid::Cell;
-use crate::lab::metrics::METRICS;
+use crate::lab::metrics::{LIMITS_REACHED, METRICS};
 use crate::settings::Setup;
 use crate::sim::scenario;
 use csv::Writer;
@@ -125,8 +125,11 @@ impl<'a> RunsFile<'a> {
 
     fn header(&self, rows: &mut Writer<impl Write>) -> csv::Result<()> {
         let knobs = knobs(&self.cells[0]).map(|(name, _)| name.as_str());
-        let metrics = METRICS.iter().map(|metric| metric.name).chain(ERROR.into_iter().filter(|_| self.has_program));
-        rows.write_record(BEFORE[0].into_iter().chain(knobs).chain(BEFORE[1]).chain(metrics).chain(AFTER))
+        let metrics = METRICS.iter().map(|metric| metric.name).filter(|name| *name != LIMITS_REACHED);
+        let metrics = metrics.chain(ERROR.into_iter().filter(|_| self.has_program));
+        // The newest metric comes last, so that the columns of earlier releases keep their positions.
+        let after = AFTER.into_iter().chain([LIMITS_REACHED]);
+        rows.write_record(BEFORE[0].into_iter().chain(knobs).chain(BEFORE[1]).chain(metrics).chain(after))
     }
 
     fn row(
@@ -141,7 +144,7 @@ impl<'a> RunsFile<'a> {
         let run = cell as u64 * (sweep.runs / cells.len() as u64) + (u64::from(seed) - first_seed) + 1;
         let values: Vec<_> = knobs(&cells[cell]).map(|(_, value)| value).collect();
         let setup = Setup { seed: seed.to_string(), ..cells[cell].setup.clone() };
-        let measured = outcome.values.map(|value| value.map(|value| value.to_string()));
+        let [measured @ .., limits_reached] = outcome.values.map(|value| value.map(|value| value.to_string()));
         let error = error.map(|ProgramError { message, node, seconds, crashed_nodes }| {
             [crashed_nodes.to_string(), node.to_string(), seconds.to_string(), text_cell(message)]
         });
@@ -149,7 +152,7 @@ impl<'a> RunsFile<'a> {
         rows.serialize((
             (&setup.protocol, &setup.nodes, &values, seed, outcome.ending, &measured[..], error),
             (delays_in(outcome.in_rounds), digest(outcome.digest), in_a_line(&setup)),
-            (run, sweep.runs, sweep.shards, digest(sweep.print)),
+            (run, sweep.runs, sweep.shards, digest(sweep.print), limits_reached),
         ))
     }
 }
