@@ -115,7 +115,7 @@ const kinds = {
   },
   split: {
     asks: () => 'When does each side give up on the other?',
-    counts: () => ['gave up on the other side', 'gave up'],
+    counts: (_question, _yes) => ['gave up on the other side', 'gave up'],
     answer: () => 'Each side has declared the other dead.',
     faces: ['unaware', 'noticing', 'gave up'],
   },
@@ -272,7 +272,7 @@ export const question = {
    * @type {Pick<Kind, 'counts' | 'answer'>}
    */
   deadNeighbors: {
-    counts: () => ['declared a neighbor dead', 'noticed'],
+    counts: (_question, _yes) => ['declared a neighbor dead', 'noticed'],
     answer: (q) => `The neighbors of ${named(q.subjects)} have declared them dead.`,
   },
   unwatched: (/** @type {number[]} */ ids) => `No live node watches ${named(ids)}, so nobody will notice.`,

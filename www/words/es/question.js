@@ -260,7 +260,7 @@ export const question = {
   outcomes: { refused: 'La escritura falló, y ningún nodo la tiene.', 'timed-out': 'El failover agotó su plazo.' },
   unnoticed: {
     counts: (_, yes) => [`no ${by(yes, 'notó', 'notaron')} nada`],
-    answer: () => 'Nadie notó su ausencia.',
+    answer: (_) => 'Nadie notó su ausencia.',
   },
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto a un vecino`, `lo ${by(yes, 'notó', 'notaron')}`],
