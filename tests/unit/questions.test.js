@@ -84,7 +84,7 @@ const captionAt = (scenario, seconds) => screenOf(play(scenario, seconds).engine
 
 /** A run, a second in it, and what the caption, the stage or the events then say. */
 const STATEMENTS = [
-  ['consul; nodes 8; at 1s kill 1; at 2s kill 3; at 30s inject 2', 60, ['cannot be committed', '0 of 1', 'pending']],
+  ['consul; nodes 6; at 1s kill 1; at 2s kill 3; at 30s inject 2', 60, ['cannot be committed', '0 of 1', 'pending']],
   ['consul; nodes 6; at 1s kill 1', 1.04, ['follows 1', '0 of 2']],
   ['consul; nodes 50; at 1s kill 5', 2, ['1 leads']],
   ['riak; nodes 6; at 1s put 4; at 2s partition 1-3 | 4-6', 3, ['may hang']],
