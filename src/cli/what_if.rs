@@ -272,8 +272,7 @@ fn in_words(report: &Report<'_>) -> String {
             Verdict::Same => "about the same".into(),
             verdict => id(verdict),
         };
-        let p =
-            if comparison.verdict == Verdict::Unknown { table::number(None) } else { format!("{:.3}", comparison.p) };
+        let p = if comparison.pairs == 0 { table::number(None) } else { format!("{:.3}", comparison.p) };
         let (before, after) = (figure(comparison.before), figure(comparison.after));
         [id(asked.id), id(asked.role), before, after, id(asked.unit), p, verdict]
     });

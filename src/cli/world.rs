@@ -179,7 +179,11 @@ impl World {
         }
         // What an old format implies for one protocol is not meant for another.
         if self.protocol.iter().any(|protocol| *protocol != setup.protocol) || self.program.is_some() {
-            setup = legacy::updated(&setup);
+            let updated = legacy::updated(&setup);
+            if updated != setup && self.protocol.contains(&setup.protocol) {
+                note("Protocols are compared on the current models, not on those of the scenario's format.");
+            }
+            setup = updated;
         }
         let protocol = self.protocol.iter().find(|protocol| *protocol == "program").or(self.protocol.first());
         if let Some(file) = &self.program {

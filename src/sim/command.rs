@@ -17,7 +17,7 @@
 use super::aliases;
 use super::blocked_udp::{self, BLOCK_UDP};
 use super::dropping::{self, DROP};
-use crate::knob::{Latency, Problem, nearest, parse_duration, parse_latency};
+use crate::knob::{Latency, Problem, edits, nearest, parse_duration, parse_latency};
 use crate::time::{Duration, Instant};
 use std::fmt;
 use std::rc::Rc;
@@ -386,9 +386,11 @@ fn reserved_character(text: &str) -> Problem {
 }
 
 fn misused(name: &str, text: &str) -> Problem {
+    // Short names are left out, because a store's `put` and `get` are one letter from `cut` and `set`.
+    let is_misspelled = all().any(|(known, ..)| known.len() > 3 && edits(name, known) == 1);
     let message = match all().find(|(known, ..)| *known == name) {
         Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => return reserved_character(text),
-        _ if name != "rolling" && counts_from_zero(name, text) => {
+        _ if name != "rolling" && !is_misspelled && counts_from_zero(name, text) => {
             format!("Invalid command “{text}”: nodes and zones are numbered from 1, as in “kill 1”.")
         }
         None if aliases::target(name).is_some() => format!("Invalid command “{text}”. Usage: “{name} NODES”."),

@@ -51,6 +51,7 @@ fn errors_name_the_cause() {
         ("run swimm", "Did you mean “swim”?"),
         ("run missing.gossip", "cannot be read"),
         ("run swim --protocol serf", "Leave out one"),
+        ("run --at '1s kil 0'", "Did you mean “kill”?"),
         ("run --set nodes=10", "--nodes 10"),
         ("run -n 10,000", "not “10,000”"),
         ("run -n 1.2345k", "not “1.2345k”"),
