@@ -21,7 +21,7 @@ function outcome(scenario, id, options) {
 }
 
 /** Returns the comparisons for a change, by measure. Adds the offered action, if there is one. */
-function whatIf(scenario, name, value) {
+function whatIf(scenario, name, value, seeds = 20) {
   let before = setupOf(scenario);
   const offered = glue.question(before, withKnob(before, name, value), name).offer?.commands ?? [];
   before = {
@@ -30,7 +30,7 @@ function whatIf(scenario, name, value) {
   };
   const after = withKnob(before, name, value);
   const { scope } = glue.question(before, after, name);
-  const sides = [before, after].map((setup) => glue.measure(setup, scope, 1, 20));
+  const sides = [before, after].map((setup) => glue.measure(setup, scope, 1, seeds));
   const comparison = (index) => glue.compare(...sides.map((samples) => samples.map((one) => one.results[index])));
   return Object.fromEntries(scope.measures.map((id, index) => [id, comparison(index)]));
 }
@@ -168,7 +168,7 @@ test('a smaller quorum gives stale reads, and fewer failed requests unless it co
     ['riak', 'w', '1'],
     ['cassandra', 'consistency', 'one'],
   ]) {
-    const found = whatIf(`protocol ${protocol}; nodes 8`, name, value);
+    const found = whatIf(`protocol ${protocol}; nodes 8; set tcp full`, name, value, protocol === 'riak' ? 60 : 20);
     const verdicts = [found['stale-reads'].verdict, found['failed-requests'].verdict];
     assert.deepEqual(verdicts, ['more', protocol === 'riak' ? 'same' : 'less'], `${protocol} ${name}`);
   }
