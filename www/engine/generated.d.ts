@@ -28,8 +28,21 @@ export type ActionQuestion = {
   subjects: Array<NodeId>,
   /** When it acted. */
   start: number,
-  /** When the question was first answered. Set exactly if `state` is `answered`. */
+  /**
+   * When the answer came, or came back after a relapse that began by `aftermath_end`. Set exactly if `state` is
+   * `answered`.
+   */
   end: number | null,
+  /** The protocol's detection time after the action. */
+  aftermath_end: number,
+  /** The latest relapses that did not move `end`, because they began later or with another command. */
+  relapses: Array<Relapse>,
+  /** What happened instead, if there is nothing to time. */
+  outcome: QuestionOutcome | null,
+  /** How many times a node has changed its answer in the question's [`AnswerRecord`](super::AnswerRecord). */
+  revision: number,
+  /** The subjects that no live node watches. */
+  unwatched: Array<NodeId>,
   /** Whether waiting helps. */
   state: QuestionState,
   /** Why no answer will come. Unless the question is answered, either this or `waiting` is set. */
@@ -40,7 +53,9 @@ export type ActionQuestion = {
   answers: Uint8Array,
   /** How many nodes say yes; for `service`, how many shards they serve. */
   yes: number,
-  /** How many could. */
+  /** How many nodes are in doubt. */
+  doubt: number,
+  /** How many could say yes. */
   total: number,
   /** What is counted, in the plural. */
   noun: string,
@@ -50,7 +65,7 @@ export type ActionQuestion = {
   sides: Array<QuestionSide>,
   /** The name of the update, the item that was written or removed, or the number that a node was given. */
   value: string | null,
-  /** Whether `value` is an item that was removed, so that a replica says yes if it lacks it. */
+  /** Whether `value` is an item that was removed, so that a replica says yes if it has the removal. */
   is_removal: boolean,
   /** The true average. */
   average: number | null,
@@ -58,6 +73,45 @@ export type ActionQuestion = {
   steps: Array<QuestionStep>,
   /** In a store, the data under the current key. */
   store: StoreView | null, };
+
+/** A change of one node's answer. */
+export type AnswerChange = {
+  /** When. */
+  at: number,
+  /** Whose. */
+  node: NodeId,
+  /** Its new answer. */
+  answer: AnswerName,
+  /** The member about which it changed its mind, or the leader that it now follows. */
+  subject: NodeId | null,
+  /** What it now believes about that member. */
+  belief: Belief | null,
+  /** Why. */
+  trigger: AnswerTrigger, };
+
+/** A question's count from some moment on. */
+export type AnswerCount = { at: number, yes: number, doubt: number, total: number, };
+
+/** One node's answer. */
+export type AnswerName = "unasked" | "no" | "doubt" | "yes" | "down";
+
+/** The past of a question's answers. An action that asks about the same update or write continues its record. */
+export type AnswerRecord = {
+  /** When the record begins. */
+  start: number,
+  /** The protocol's gossip interval, if updates spread in rounds. */
+  round: number | null,
+  /** How many earlier changes are left out, because they were not requested or are no longer kept. */
+  skipped: number,
+  /** Each node's answer before `changes`. Empty above 250 nodes. */
+  initial: Array<AnswerName>,
+  /** In the order in which they happened. Empty above 250 nodes. */
+  changes: Array<AnswerChange>,
+  /** The question's count over time. Of counts that follow each other closely, only the last is kept. */
+  counts: Array<AnswerCount>, };
+
+/** What changed an answer. */
+export type AnswerTrigger = { "type": "message", from: NodeId, kind: number, sent: number, } | { "type": "timer", id: string, } | { "type": "disconnect", peer: NodeId, } | { "type": "command", index: number, } | { "type": "elsewhere" };
 
 /** One measure of a [`Question`]. */
 export type Asked = {
@@ -70,7 +124,9 @@ export type Asked = {
   /** The direction that the protocol declares for this change, if any. */
   expected: ExpectedDirection | null,
   /** The explanation, should it turn out about the same. */
-  reason: Reason | null, };
+  reason: Reason | null,
+  /** Whether nodes are cut off or paused, so that it counts only the largest connected group. */
+  is_largest_group: boolean, };
 
 /** A stacked bar of byte counts. */
 export type Bar = { label: string, parts: Array<BarPart>, };
@@ -1304,6 +1360,9 @@ export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | 
 /** What a question asks each node. */
 export type QuestionKind = "update" | "average" | "dead" | "left" | "back" | "split" | "members" | "service" | "leader" | "replicas";
 
+/** Why an action left nothing to time. */
+export type QuestionOutcome = "refused" | "unnoticed" | "timed-out" | "unaffected";
+
 /** One side of a partition. */
 export type QuestionSide = {
   /** Its nodes, as ranges that include both ends. */
@@ -1314,10 +1373,12 @@ export type QuestionSide = {
   total: number,
   /** Why it cannot serve, or elect a leader. */
   reason: Reason | null,
-  /** In a store, whether it has enough running nodes to read the current key. */
+  /** In a store, whether a read of the current key succeeds at its running nodes. Unset if that depends on the node. */
   can_read: boolean | null,
   /** The same for a write. */
-  can_write: boolean | null, };
+  can_write: boolean | null,
+  /** Whether requests may hang, and then fail, until its nodes have noticed whom they cannot reach. */
+  may_hang: boolean, };
 
 /** Whether a question has its answer. */
 export type QuestionState = "open" | "answered" | "stuck";
@@ -1345,10 +1406,12 @@ export type Questions = {
   /** What nodes said to the latest command, if that is one of the protocol's own and not a store's request. */
   replies: Array<Reply>,
   /** The running nodes that take themselves for the leader. */
-  leaders: Array<NodeId>, };
+  leaders: Array<NodeId>,
+  /** Each running node that takes another for the leader, and that other node. */
+  followers: Array<[NodeId, NodeId]>, };
 
 /** Why a measure has no value, is zero, or does not depend on a setting. */
-export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled";
+export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "overwritten";
 
 /** Why there is no answer. */
 export type Refusal = {
@@ -1362,6 +1425,11 @@ export type Refusal = {
   field: string,
   /** A sentence that says what is wrong and what is allowed. */
   message: string, };
+
+/** A period in which an answer no longer held. */
+export type Relapse = { start: number,
+  /** `None` while it lasts. */
+  end: number | null, };
 
 /** What a node said to a command. */
 export type Reply = { at: number, node: NodeId, text: string, };
@@ -1618,8 +1686,12 @@ export type StoreClient = {
   answered_at: number | null,
   /** The items that a read returned, or that a write adds. */
   values: Array<string>,
-  /** The items of the write that a stale read missed. */
-  missing: Array<string>, };
+  /** The items that a stale read lacks. */
+  missing: Array<string>,
+  /** The items that a stale read holds, although they were removed. */
+  removed: Array<string>,
+  /** Whether the read found their removal, but they came back when siblings were merged. */
+  is_resurrected: boolean, };
 
 /** What one node holds under a key. */
 export type StoreCopy = {
@@ -1644,7 +1716,9 @@ export type StoreView = {
   /** Each replica, and every other node that holds a copy or a hint. */
   copies: Array<StoreCopy>,
   /** The request that brought the question up, or that was still waiting then. */
-  client: StoreClient | null, };
+  client: StoreClient | null,
+  /** Whether the key's latest write is a removal, whose item came back when siblings were merged. */
+  is_resurrected: boolean, };
 
 /** Statistics of the runs in which a metric had a value. */
 export type Summary = {
@@ -1837,7 +1911,7 @@ export type Violation = {
   is_timeout: boolean, };
 
 /** What a cluster is waiting for. The first six are actions, so the question is stuck. */
-export type Waiting = "heal" | "resume" | "restart" | "join" | "commit" | "loss" | "gossip" | "detection" | "suspicion" | "reconnect" | "election" | "failover" | "rejoin" | "step-down" | "client" | "handoff" | "repair" | "departure" | "rolling" | "false-alarm";
+export type Waiting = "heal" | "resume" | "restart" | "join" | "commit" | "loss" | "gossip" | "detection" | "suspicion" | "reconnect" | "election" | "failover" | "rejoin" | "step-down" | "client" | "handoff" | "repair" | "departure" | "rolling" | "false-alarm" | "detour";
 
 /**
  * The messages that wait on one connection. All but `count` describe the oldest that carries the watched update, or
