@@ -16,8 +16,8 @@ import { verdictsOf } from '../lessons/jury.js';
 import { seedsOf } from '../lessons/seeds.js';
 import { isSelected } from '../lessons/selected.js';
 
-/** `cargo xtask release` sets `SEEDS=40`, and `SEEDS=0` checks only the lesson's own run. */
-const OTHERS = Number(process.env.SEEDS ?? 4);
+/** `SEEDS=200` searches longer, and `SEEDS=0` checks only the lesson's own run. */
+const OTHERS = Number(process.env.SEEDS ?? 40);
 /** Apart from the seeds that the shares were measured with, which are 1 to `runs`. */
 const FIRST_OTHER = 1_000_001;
 /** Standard deviations: one share in 1,400 lies farther out by chance. */
