@@ -118,6 +118,7 @@ export function methodText({ measures, scope }) {
 /**
  * Returns a measure's label and clauses.
  * @param {Finding['asked']} asked
+ * @returns {(typeof words.whatIf.measures)[Finding['asked']['id']]}
  */
 export function measureWords({ id, is_largest_group: isLargestGroup }) {
   const { measures, inLargestGroup } = words.whatIf;
