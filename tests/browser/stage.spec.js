@@ -1,6 +1,4 @@
 // The stage in a real browser: hands and keys on it. What it paints, and where, is tested without one.
-import { place } from '../../www/stage/layout/layout.js';
-import { pathBetween, pointAt } from '../../www/stage/layout/paths.js';
 import words from '../../www/words/en.js';
 import { afterCaption, skipTime, speedUpClock } from './clock.js';
 import { expect, expectCaption, openRun, status, test } from './fixtures.js';
@@ -98,12 +96,14 @@ test('a click on an arrow follows that message, and another lets it go', async (
   }).toPass({ timeout: 60_000 });
   await page.keyboard.press('Escape');
   await afterCaption(page, (options) => expect(sentence(page)).not.toHaveText(way, options));
-  const box = await page.locator('#stage').boundingBox();
-  const { x, y } = pointAt(pathBetween(place(4, { ...box, ratio: 1 }), from - 1, to - 1), 0.5);
-  await page.mouse.click(box.x + x, box.y + y);
+  const [a, b] = await Promise.all([from, to].map((number) => node(page, number).boundingBox()));
+  // The arrow is straight, and keeps a little to the left of the line between the nodes.
+  const lane = 12 / Math.hypot(b.x - a.x, b.y - a.y);
+  const [x, y] = [(a.x + b.x + a.width) / 2 + lane * (b.y - a.y), (a.y + b.y + a.height) / 2 - lane * (b.x - a.x)];
+  await page.mouse.click(x, y);
   await expectCaption(page, new RegExp(`from node ${from} to node ${to}: in flight`));
   await expect(status(page)).toContainText(words.status.down(0)); // nobody was struck
-  await page.mouse.click(box.x + x, box.y + y);
+  await page.mouse.click(x, y);
   await afterCaption(page, (options) => expect(sentence(page)).not.toHaveText(way, options));
 });
 
