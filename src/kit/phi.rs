@@ -22,6 +22,16 @@ pub fn normal(silence: f64, mean: f64, deviation: f64) -> f64 {
     -log10(0.5 * libm::erfc((silence - mean) / deviation / SQRT_2))
 }
 
+/// Returns how many standard deviations late a heartbeat is when [`normal`] reaches `threshold`, by bisection.
+pub(crate) fn deviations(threshold: f64) -> f64 {
+    let (mut low, mut high) = (0.0, 38.0);
+    while high - low > 1e-6 {
+        let middle = (low + high) / 2.0;
+        if normal(middle, 0.0, 1.0) < threshold { low = middle } else { high = middle }
+    }
+    low
+}
+
 /// Cassandra's φ (`FailureDetector.PHI_FACTOR` is 1/ln 10).
 pub fn exponential(silence: f64, mean: f64) -> f64 {
     silence / mean * LOG10_E
@@ -93,15 +103,28 @@ impl Rhythm {
 
     /// Suspicion at `now`, as the 2004 paper reckons it.
     pub fn normal(&self, now: Instant) -> f64 {
+        normal(f64::from(clock(now).wrapping_sub(self.last)), f64::from(self.mean), self.deviation())
+    }
+
+    fn deviation(&self) -> f64 {
         // Gaps that never vary would make the slightest delay certain death; the clock shows no less than a millisecond.
-        let deviation = libm::sqrt(f64::from(self.variance)).max(1.0);
-        normal(f64::from(clock(now).wrapping_sub(self.last)), f64::from(self.mean), deviation)
+        libm::sqrt(f64::from(self.variance)).max(1.0)
     }
 
     /// Suspicion at `now`, as Cassandra reckons it.
     #[inline]
     pub fn exponential(&self, now: Instant) -> f64 {
         exponential(f64::from(clock(now).wrapping_sub(self.last)), f64::from(self.mean))
+    }
+
+    /// Returns the silence at which [`exponential`](Self::exponential) reaches `threshold`.
+    pub(crate) fn exponential_limit(&self, threshold: f64) -> Duration {
+        Duration::from_millis((f64::from(self.mean) * threshold / LOG10_E) as u64)
+    }
+
+    /// Returns the silence that exceeds the mean gap by this many [`deviations`].
+    pub(crate) fn normal_limit(&self, deviations: f64) -> Duration {
+        Duration::from_millis((f64::from(self.mean) + deviations * self.deviation()) as u64)
     }
 
     /// Returns a reading for charts, using the given formula.

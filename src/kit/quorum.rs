@@ -6,6 +6,7 @@
 //! ```
 
 use crate::names::NodeId;
+use crate::report::Count;
 use smallvec::SmallVec;
 
 /// Somebody who keeps a key, and for whom: for itself, or for an owner who is down.
@@ -91,6 +92,12 @@ impl Quorum {
     pub fn is_met(&self) -> bool {
         self.answered.len() >= self.needed
     }
+}
+
+/// Returns the tallies of a request's read and write quorums.
+pub(crate) fn tallies(read: Option<&Quorum>, write: Option<&Quorum>) -> impl Iterator<Item = Count> {
+    let tally = |is_write, quorum: &Quorum| Count::quorum(is_write, &quorum.answered, quorum.needed);
+    read.map(|read| tally(false, read)).into_iter().chain(write.map(|write| tally(true, write)))
 }
 
 #[cfg(test)]

@@ -58,6 +58,11 @@ impl Wait {
         Self { label, subject, length, left: Some(left) }
     }
 
+    /// Returns a timer that has run for `elapsed`.
+    pub(crate) fn running(label: &'static str, subject: NodeId, length: Duration, elapsed: Duration) -> Self {
+        Self::new(label, subject, length, Duration::from_micros(length.micros().saturating_sub(elapsed.micros())))
+    }
+
     /// Returns a timer that was set as an alarm. Alarms are never canceled, so only the protocol knows if it matters.
     pub fn alarm(label: &'static str, subject: NodeId, length: Duration) -> Self {
         Self { label, subject, length, left: None }
@@ -68,6 +73,12 @@ impl Count {
     /// Returns a tally that is about no particular node.
     pub fn new(id: &'static str, label: &'static str, nodes: Vec<NodeId>, needed: u32) -> Self {
         Self { id, label, subject: NodeId::NOBODY, nodes, needed }
+    }
+
+    /// Returns the tally of a store's read or write quorum.
+    pub(crate) fn quorum(is_write: bool, nodes: &[NodeId], needed: usize) -> Self {
+        let (id, label) = if is_write { ("acks", "Acks") } else { ("replies", "Replies") };
+        Self::new(id, label, nodes.to_vec(), needed as u32)
     }
 
     /// Sets the node that the tally is about.

@@ -1,8 +1,8 @@
 //! What a protocol's clients experience: whether it serves them, and what came of their requests.
 
-use super::{Reason, Version};
+use super::{Reason, Version, Wait};
 use crate::names::NodeId;
-use crate::time::Instant;
+use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -173,6 +173,13 @@ impl RequestLog {
     /// Returns what [`add_version`](Self::add_version) has recorded for a request.
     pub fn versions(&self, client: NodeId, id: u32) -> &[Version] {
         self.versions.get(&(client, id)).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the timer of the latest request, if its client still waits.
+    pub(crate) fn timeout(&self, now: Instant, read: Duration, write: Duration) -> Option<Wait> {
+        let request = self.requests.last().filter(|request| request.is_waiting())?;
+        let length = if request.written.is_some() { write } else { read };
+        Some(Wait::running("request timeout", NodeId::NOBODY, length, now.since(request.began)))
     }
 
     /// Returns the requests in the order in which they began.

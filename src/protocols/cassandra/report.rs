@@ -14,8 +14,8 @@ use crate::report::Measure::{FailedRequests, Messages, OutOfDateTime};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Holding, Impact, Item, Merkle, Placement, Quorums,
-    Reading, Reason, Row, Schedule, TradeOff, Version, Victims, common,
+    Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Holding, Impact, Item, Merkle, Placement, Progress,
+    Quorums, Reading, Reason, Row, Schedule, TradeOff, Version, Victims, Wait, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -107,6 +107,16 @@ impl Reporter<Self> for Cassandra {
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
         let peer = node.peers.get(subject.index()).filter(|peer| peer.rhythm.mean().micros() > 0)?;
         Some(peer.rhythm.reading(clocks.steady, Rhythm::exponential))
+    }
+
+    fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+        let mut progress = node.storage.progress(clocks.steady);
+        progress.waits.extend(node.live.iter().map(|peer| {
+            let rhythm = node.peers[peer.index()].rhythm;
+            let limit = rhythm.exponential_limit(self.config.threshold);
+            Wait::running("phi threshold", *peer, limit, rhythm.silence(clocks.steady))
+        }));
+        progress
     }
 
     fn keys(&self, node: &Node) -> Vec<String> {

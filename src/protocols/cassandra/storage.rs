@@ -7,12 +7,12 @@ use super::{Cassandra, Ctx, Node, Timer, client};
 use crate::fingerprint::Fingerprint;
 use crate::kit::hints::Hints;
 use crate::kit::last_writer::LastWriter;
-use crate::kit::quorum::Quorum;
+use crate::kit::quorum::{self, Quorum};
 use crate::kit::ring::place;
 use crate::kit::store::Store;
 use crate::kit::{Merge, Stored, shop};
 use crate::protocol::{NodeId, Request};
-use crate::report::{Fact, RequestLog};
+use crate::report::{Fact, Progress, RequestLog};
 use crate::time::{Duration, Instant};
 use std::rc::Rc;
 
@@ -45,6 +45,9 @@ pub struct Storage {
     pub requests: RequestLog,
     /// The timestamp of the latest write that this process has coordinated.
     last_timestamp: Instant,
+    /// The quorums of the latest request, for drawing. A read that repairs replicas has both.
+    last_read: Option<Box<Quorum>>,
+    last_write: Option<Box<Quorum>>,
 }
 
 /// A client's request.
@@ -87,6 +90,12 @@ impl Storage {
         own.take(SHOWN).chain(hints.take(SHOWN)).collect()
     }
 
+    /// Returns the timeout and the quorums of the latest request.
+    pub(super) fn progress(&self, now: Instant) -> Progress {
+        let tallies = quorum::tallies(self.last_read.as_deref(), self.last_write.as_deref());
+        Progress::new(self.requests.timeout(now, READ_TIMEOUT, WRITE_TIMEOUT), tallies)
+    }
+
     /// Roughly how many bytes it takes.
     pub fn size(&self) -> usize {
         // A name, a place in a tree, and a write.
@@ -125,6 +134,7 @@ impl Cassandra {
     pub fn coordinate(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         let Ok((item, key)) = shop::read(request.words, "key") else { return };
         node.storage.asked = node.storage.asked.wrapping_add(1);
+        (node.storage.last_read, node.storage.last_write) = (None, None);
         let (writes, place) = (request.deed == client::PUT.name, place(key));
         let mut replicas = self.owners(node, ctx, place, Status::has_tokens);
         let mut needed = self.config.needed();
@@ -192,6 +202,10 @@ impl Cassandra {
 
     /// Tells the client as soon as enough have answered. A read that found replicas behind first brings those up to date.
     fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
+        if job.number == node.storage.asked {
+            let last = if job.writes { &mut node.storage.last_write } else { &mut node.storage.last_read };
+            *last = Some(Box::new(job.quorum.clone()));
+        }
         if job.quorum.is_met() && !job.is_done {
             let newest = job.entry.1.digest();
             job.seen.retain(|(_, seen)| *seen != newest);

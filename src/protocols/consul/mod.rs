@@ -239,6 +239,7 @@ impl Protocol for Consul {
         node.calls = Calls::default();
         if let Some(server) = &mut node.server {
             server.raft.step_down();
+            server.raft.ballots.clear();
         } else {
             node.heard = Table::default();
             node.hear_own();

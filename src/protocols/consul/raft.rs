@@ -12,6 +12,7 @@ use super::rpc::jitter;
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;
 use crate::protocol::{Belief, NodeId, Note, Order, Protocol, Update};
+use crate::report::{Count, Wait};
 use crate::time::{Duration, Instant};
 
 /// A message between servers, sent along with the sender's term.
@@ -63,7 +64,10 @@ pub struct Raft {
     last_leader: NodeId,
     /// The votes for this server. Empty unless it is a candidate.
     votes: Vec<NodeId>,
-    /// When the election timer fires next.
+    /// The servers that granted or denied their vote in its latest candidacy, until it follows a leader. For drawing.
+    pub(super) ballots: Vec<(NodeId, bool)>,
+    /// When the election timer was last restarted, and when it fires next.
+    restarted_at: Instant,
     deadline: Instant,
     /// When this server last heard from a leader or granted a vote.
     heard_at: Option<Instant>,
@@ -84,6 +88,8 @@ impl Raft {
             followers: voters.iter().skip(1).map(|voter| (*voter, Instant::ZERO)).collect(),
             voters,
             votes: Vec::new(),
+            ballots: Vec::new(),
+            restarted_at: Instant::ZERO,
             deadline: Instant::ZERO,
             heard_at: (term > 0).then_some(Instant::ZERO),
         }
@@ -109,6 +115,25 @@ impl Raft {
     /// Restarts the election timer.
     pub fn reset_timer(&mut self, ctx: &mut Ctx<'_>, timeout: Duration) {
         self.deadline = ctx.steady + timeout + jitter(ctx, timeout);
+        self.restarted_at = ctx.steady;
+    }
+
+    /// Returns the wait from a voter's last contact or candidacy to its next candidacy. If its next check comes too
+    /// early to fail, the wait ends at the latest possible time of the check after that.
+    pub(super) fn election_timeout(&self, me: NodeId, now: Instant, timeout: Duration) -> Option<Wait> {
+        let start = self.heard_at.unwrap_or(self.restarted_at);
+        let end = if self.deadline.since(start) < timeout { self.deadline + timeout * 2 } else { self.deadline };
+        let wait = Wait::new("election timeout", self.leader.unwrap_or_default(), end.since(start), end.since(now));
+        (self.leader != Some(me) && self.voters.contains(&me)).then_some(wait)
+    }
+
+    /// Returns the votes of the latest candidacy against a majority, and its refusals against what rules one out.
+    pub(super) fn tallies(&self) -> impl Iterator<Item = Count> {
+        let voters = self.voters.len() as u32;
+        let cast = |granted| self.ballots.iter().filter(|ballot| ballot.1 == granted).map(|ballot| ballot.0).collect();
+        let votes = Count::new("votes", "Votes", cast(true), voters / 2 + 1);
+        let refusals = Count::new("refusals", "Refusals", cast(false), voters.div_ceil(2));
+        [votes, refusals].into_iter().filter(|tally| !tally.nodes.is_empty())
     }
 
     fn send(&self, ctx: &mut Ctx<'_>, to: NodeId, message: RaftMessage) {
@@ -177,6 +202,7 @@ impl Consul {
         }
         if raft.voters.contains(&ctx.me) {
             raft.term += 1;
+            raft.ballots.clear();
             raft.voted_for = Some(ctx.me);
             for voter in &raft.voters {
                 raft.send(ctx, *voter, RaftMessage::RequestVote { progress: (raft.catalog_term, server.index) });
@@ -189,6 +215,8 @@ impl Consul {
         let Some(server) = &mut node.server else { return };
         let raft = &mut server.raft;
         raft.votes.push(from);
+        raft.ballots.retain(|(voter, _)| *voter != from);
+        raft.ballots.push((from, true));
         if !raft.is_quorum(raft.votes.iter().copied()) {
             return;
         }
@@ -231,6 +259,7 @@ impl Consul {
                 raft.step_down();
                 (raft.leader, raft.heard_at, server.contact) = (Some(from), Some(ctx.steady), ctx.steady);
                 raft.last_leader = from;
+                raft.ballots.clear();
                 raft.voters =
                     self.centres.servers(self.centres.of(from)).filter(|server| voters.contains(*server)).collect();
                 raft.send(ctx, from, RaftMessage::Ack);
@@ -255,6 +284,11 @@ impl Consul {
             }
             RaftMessage::Vote { granted: true } if is_current && !raft.votes.is_empty() => {
                 self.count_vote(node, ctx, from);
+            }
+            RaftMessage::Vote { granted: false } if !raft.ballots.is_empty() => {
+                if raft.ballots.iter().all(|(voter, _)| *voter != from) {
+                    raft.ballots.push((from, false));
+                }
             }
             RaftMessage::Ack | RaftMessage::Vote { .. } => {}
         }

@@ -126,6 +126,10 @@ impl Reporter<Self> for Consul {
         for wait in &mut progress.waits {
             wait.subject = self.global(Pool::Lan, node.me, wait.subject);
         }
+        if let Some(server) = &node.server {
+            progress.waits.extend(server.raft.election_timeout(node.me, clocks.steady, self.raft_timeout));
+            progress.tallies.extend(server.raft.tallies());
+        }
         progress
     }
 

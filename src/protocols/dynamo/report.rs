@@ -4,6 +4,7 @@ use super::cart::Wish;
 use super::handover::SHAPE;
 use super::{Dynamo, Message, Node, Standing, listing};
 use crate::kit::cards::{self, StoredRows};
+use crate::kit::quorum;
 use crate::kit::ring::place;
 use crate::kit::shop::ITEMS;
 use crate::kit::table::Keys;
@@ -12,8 +13,8 @@ use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::listing::Listing;
 use crate::report::{
-    Card, ClientRequest, Clients, Clocks, Count, Fact, Holding, Item, Merkle, Placement, Progress, Quorums, Row,
-    Schedule, Section, TradeOff, Version, common, short_hash,
+    Card, ClientRequest, Clients, Clocks, Fact, Holding, Item, Merkle, Placement, Progress, Quorums, Row, Schedule,
+    Section, TradeOff, Version, common, short_hash,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -70,11 +71,7 @@ impl Reporter<Self> for Dynamo {
     }
 
     fn progress(&self, node: &Node, _: Clocks) -> Progress {
-        let quorums = [("replies", "Replies", &node.last_read), ("acks", "Acks", &node.last_write)];
-        let tallies = quorums.into_iter().filter_map(|(id, label, quorum)| {
-            quorum.as_ref().map(|quorum| Count::new(id, label, quorum.answered().to_vec(), quorum.needed() as u32))
-        });
-        Progress::new([], tallies)
+        Progress::new([], quorum::tallies(node.last_read.as_ref(), node.last_write.as_ref()))
     }
 
     fn keys(&self, node: &Node) -> Vec<String> {

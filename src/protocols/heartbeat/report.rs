@@ -5,7 +5,7 @@ use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{BelievedDead, Bytes, DetectionTime};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
-use crate::report::{Card, Clocks, Detector, Impact, Reading, Reason, Row, Schedule, TradeOff, common};
+use crate::report::{Card, Clocks, Detector, Impact, Progress, Reading, Reason, Row, Schedule, TradeOff, Wait, common};
 use crate::topology::Topology;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -40,6 +40,16 @@ impl Reporter<Self> for Heartbeat {
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
         let last = node.heard[node.heard.binary_search_by_key(&subject, |heard| heard.from).ok()?].at;
         Some(Reading::silence(last.micros(), clocks.steady.since(last)))
+    }
+
+    /// An expired timer is noticed within an interval.
+    fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+        let waits = node.heard.iter().filter_map(|heard| {
+            let silence = clocks.steady.since(heard.at);
+            let wait = Wait::running("heartbeat timeout", heard.from, self.timeout, silence);
+            (silence <= self.timeout + self.interval).then_some(wait)
+        });
+        Progress::new(waits, [])
     }
 
     fn relays(&self) -> bool {

@@ -1,13 +1,13 @@
 //! Describes gossiped heartbeats for drawing.
 
 use super::{Detector, Heartbeats, List, Node, Verdict, listing};
-use crate::kit::phi::Rhythm;
+use crate::kit::phi::{self, Rhythm};
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::Measure::{DetectionTime, FalseAlarms};
 use crate::report::Trend::Varies;
 use crate::report::listing::Listing;
-use crate::report::{self, Card, Clocks, Fact, Impact, Reading, Row, Schedule, TradeOff, common};
+use crate::report::{self, Card, Clocks, Fact, Impact, Progress, Reading, Row, Schedule, TradeOff, Wait, common};
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_NODES,
@@ -71,6 +71,22 @@ impl Reporter<Self> for Heartbeats {
             Detector::Normal(_) => rhythm.reading(clocks.steady, Rhythm::normal),
             Detector::Exponential(_) => rhythm.reading(clocks.steady, Rhythm::exponential),
         })
+    }
+
+    /// An expired timer is noticed within an interval.
+    fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+        let deviations = if let Detector::Normal(threshold) = self.detector { phi::deviations(threshold) } else { 0.0 };
+        let peers = (1..).map(NodeId::new).zip(&node.members).filter(|(peer, _)| *peer != node.me);
+        let waits = peers.filter_map(|(peer, member)| {
+            let (label, limit) = match self.detector {
+                Detector::Timeout(timeout) => ("heartbeat timeout", timeout),
+                Detector::Normal(_) => ("phi threshold", member.rhythm.normal_limit(deviations)),
+                Detector::Exponential(threshold) => ("phi threshold", member.rhythm.exponential_limit(threshold)),
+            };
+            let silence = member.rhythm.silence(clocks.steady);
+            (silence <= limit + self.interval).then(|| Wait::running(label, peer, limit, silence))
+        });
+        Progress::new(waits, [])
     }
 
     fn listings(&self) -> &'static [Listing] {

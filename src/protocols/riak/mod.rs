@@ -53,7 +53,7 @@ use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range, Reporter, Ring,
     Start, Update, View, Wire,
 };
-use crate::report::{Fact, RequestLog};
+use crate::report::{Count, Fact, RequestLog};
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use broadcast::{Links, Trees};
@@ -99,6 +99,7 @@ pub struct Node {
     /// What operators have planned, where this node decides.
     plan: Vec<(NodeId, Change)>,
     lines: Vec<Line>,
+    next_tick: Instant,
     /// How often it has said that it is up.
     reports: u32,
     metadata: Table<()>,
@@ -115,6 +116,8 @@ pub struct Node {
     epochs: u32,
     asked: u32,
     jobs: Vec<Job>,
+    /// The number and the quorum of the latest job, for drawing.
+    last_quorum: Option<(u32, Count)>,
     /// The puts that no coordinator has accepted yet, by request.
     forwards: BTreeMap<u32, forward::Forward>,
     /// Clients that wait here, and what those before have read.
@@ -185,6 +188,7 @@ impl Protocol for Riak {
             tokens: self.config.gossip_limit,
             plan: Vec::new(),
             lines: Vec::new(),
+            next_tick: Instant::ZERO,
             reports: 0,
             metadata: Table::default(),
             trees: Trees::default(),
@@ -196,6 +200,7 @@ impl Protocol for Riak {
             epochs: 0,
             asked: 0,
             jobs: Vec::new(),
+            last_quorum: None,
             forwards: BTreeMap::new(),
             waiting: Vec::new(),
             clients: Vec::new(),
@@ -216,7 +221,7 @@ impl Protocol for Riak {
         node.lines[ctx.me.index()] = Line::default();
         let members = node.ring.all();
         node.trees.plant(&members, ctx.me, ctx.dice);
-        self.wind(ctx, how);
+        self.wind(node, ctx, how);
         if how == Start::First {
             return;
         }
@@ -419,7 +424,7 @@ impl Protocol for Riak {
 
 impl Riak {
     /// Starts all that comes again and again: in a cluster that has run for long, at different moments.
-    fn wind(&self, ctx: &mut Ctx<'_>, how: Start) {
+    fn wind(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let config = &self.config;
         let turns = [
             (config.gossip_period, Timer::Tokens),
@@ -432,7 +437,11 @@ impl Riak {
         ];
         for (every, timer) in turns {
             let phase = Duration::from_micros(ctx.dice.bits() % every.micros());
-            ctx.set_timer(if how == Start::First { phase } else { every }, timer);
+            let wait = if how == Start::First { phase } else { every };
+            ctx.set_timer(wait, timer);
+            if matches!(timer, Timer::Tick) {
+                node.next_tick = ctx.steady + wait;
+            }
         }
     }
 

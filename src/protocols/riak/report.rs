@@ -2,6 +2,7 @@
 
 use super::handoff::SHAPE;
 use super::message::{Errand, Message, Notice};
+use super::requests::TIMEOUT;
 use super::ring::Document;
 use super::watcher::TICKS;
 use super::{Node, Riak, Verdict, listing};
@@ -15,8 +16,8 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
 use crate::report::{Cap, Impact, Measure, Trend, Victims};
 use crate::report::{
-    Card, ClientRequest, Clients, Fact, Holding, Intent, Item, Merkle, Placement, Quorums, Row, Schedule, Section,
-    TradeOff, Version, common, short_hash,
+    Card, ClientRequest, Clients, Clocks, Fact, Holding, Intent, Item, Merkle, Placement, Progress, Quorums, Row,
+    Schedule, Section, TradeOff, Version, common, short_hash,
 };
 use crate::time::Duration;
 
@@ -93,6 +94,12 @@ impl Reporter<Self> for Riak {
             Message::Taken(index) => Card::new([Row::detail("Ring partition", index)]),
             Message::Compared(index, comparison) => cards::comparison(comparison, *index as u64),
         })
+    }
+
+    fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+        let request = node.requests.timeout(clocks.steady, TIMEOUT, TIMEOUT);
+        let quorum = node.last_quorum.as_ref().map(|(_, tally)| tally.clone());
+        Progress::new(self.tick_timeouts(node, clocks.steady).chain(request), quorum)
     }
 
     fn keys(&self, node: &Node) -> Vec<String> {

@@ -10,11 +10,12 @@ use crate::kit::shop;
 use crate::kit::siblings::Siblings;
 use crate::kit::store::Entry;
 use crate::protocol::{NodeId, Request};
+use crate::report::Count;
 use crate::time::Duration;
 use std::rc::Rc;
 
 /// `DEFAULT_TIMEOUT` of both.
-const TIMEOUT: Duration = Duration::from_secs(60);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Something that a client waits for, or whose last answers are still to come.
 #[derive(Clone, Debug)]
@@ -80,6 +81,7 @@ impl Riak {
         let context = node.clients.iter().find(|(read, _)| *read == key).map(|(_, context)| context.clone());
         let task = Rc::new(Task { key, value, context: context.unwrap_or_default() });
         node.asked = node.asked.wrapping_add(1);
+        node.last_quorum = None;
         let errand = node.asked;
         node.requests.begin(errand, &task.key, value, ctx.steady);
         node.waiting.push((errand, task.clone()));
@@ -102,6 +104,8 @@ impl Riak {
             keepers.clear();
         }
         node.asked = node.asked.wrapping_add(1);
+        let local: Vec<_> = keepers.iter().map(|keeper| keeper.node).filter(|host| *host == ctx.me).collect();
+        node.last_quorum = Some((node.asked, Count::quorum(task.value.is_some(), &local, needed)));
         let mut job = Job {
             number: node.asked,
             client,
@@ -176,6 +180,7 @@ impl Riak {
     /// Somebody has read the key.
     pub(super) fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, number: u32, versions: &Siblings) {
         if let Some(mut job) = node.take_job(number) {
+            node.tally_answer(&job, from);
             job.read_from(from, versions);
             self.go_on(node, ctx, job);
         }
@@ -193,6 +198,7 @@ impl Riak {
     ) {
         node.hints.deliver(from, key, |hint| hint.digest() == had);
         if let Some(mut job) = node.take_job(number) {
+            node.tally_answer(&job, from);
             job.count_answer(from);
             self.go_on(node, ctx, job);
         }
@@ -233,6 +239,14 @@ impl Riak {
 }
 
 impl Node {
+    /// Adds an answer that the latest job waits for to its tally. A node counts once for each of its vnodes.
+    fn tally_answer(&mut self, job: &Job, from: NodeId) {
+        let is_awaited = job.pending.iter().any(|vnode| vnode.node == from);
+        if let Some((_, tally)) = self.last_quorum.as_mut().filter(|(number, _)| is_awaited && *number == job.number) {
+            tally.nodes.push(from);
+        }
+    }
+
     fn take_job(&mut self, number: u32) -> Option<Job> {
         let place = self.jobs.iter().position(|job| job.number == number)?;
         Some(self.jobs.swap_remove(place))

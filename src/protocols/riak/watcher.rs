@@ -7,7 +7,8 @@
 use super::message::Message;
 use super::{Ctx, Node, Riak, Timer};
 use crate::protocol::{Belief, Connection, NodeId, Note};
-use crate::time::Duration;
+use crate::report::Wait;
+use crate::time::{Duration, Instant};
 
 /// After so many ticks without a word a connection is closed (`net_kernel`: `net_tickintensity`).
 pub const TICKS: u8 = 4;
@@ -78,6 +79,17 @@ impl Riak {
             }
         }
         ctx.set_timer(self.config.tick(), Timer::Tick);
+        node.next_tick = ctx.steady + self.config.tick();
+    }
+
+    /// Returns when each open connection closes if it stays silent, counted from the tick before its last message.
+    pub(super) fn tick_timeouts(&self, node: &Node, now: Instant) -> impl Iterator<Item = Wait> {
+        let tick = self.config.tick();
+        (1..).map(NodeId::new).zip(&node.lines).filter(|(_, line)| line.is_open).map(move |(peer, line)| {
+            let more_ticks = if line.heard { TICKS } else { TICKS - 1 - line.silence };
+            let left = node.next_tick.since(now) + tick * u64::from(more_ticks);
+            Wait::new("tick timeout", peer, tick * u64::from(TICKS + 1), left)
+        })
     }
 
     /// The connection to another is gone.

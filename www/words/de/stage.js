@@ -71,9 +71,15 @@ export const marks = {
   /** Timers and tallies, by id. */
   progress: /** @type {Record<string, string>} */ ({
     'node-timeout': 'Node-Timeout',
+    'heartbeat-timeout': 'Timeout',
+    'phi-threshold': 'φ',
+    'tick-timeout': 'Tick-Timeout',
+    'request-timeout': 'Anfrage-Timeout',
+    'election-timeout': 'Wahl-Timeout',
     'election-delay': 'zufällige Wartezeit',
     'election-retry': 'neuer Versuch',
     votes: 'Stimmen',
+    refusals: 'Ablehnungen',
     'failure-reports': 'Meldungen',
     replies: 'Antworten',
     acks: 'Acks',

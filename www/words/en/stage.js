@@ -70,9 +70,15 @@ export const marks = {
   /** Timers and tallies, by id. */
   progress: /** @type {Record<string, string>} */ ({
     'node-timeout': 'node timeout',
+    'heartbeat-timeout': 'timeout',
+    'phi-threshold': 'φ',
+    'tick-timeout': 'tick timeout',
+    'request-timeout': 'request timeout',
+    'election-timeout': 'election timeout',
     'election-delay': 'random delay',
     'election-retry': 'retry',
     votes: 'Votes',
+    refusals: 'Refusals',
     'failure-reports': 'Reports',
     replies: 'Replies',
     acks: 'Acks',

@@ -70,9 +70,15 @@ export const marks = {
   /** Timers and tallies, by id. */
   progress: /** @type {Record<string, string>} */ ({
     'node-timeout': 'timeout del nodo',
+    'heartbeat-timeout': 'timeout',
+    'phi-threshold': 'φ',
+    'tick-timeout': 'timeout de ticks',
+    'request-timeout': 'timeout de la petición',
+    'election-timeout': 'timeout de elección',
     'election-delay': 'espera aleatoria',
     'election-retry': 'reintento',
     votes: 'Votos',
+    refusals: 'Rechazos',
     'failure-reports': 'Informes',
     replies: 'Respuestas',
     acks: 'Acks',
