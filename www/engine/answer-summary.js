@@ -1,6 +1,7 @@
 /** Reduces the engine's record of a question to what the stage draws, which is small enough to send with each frame. */
 
 /** @import { AnswerChange, AnswerRecord } from './generated.js' */
+/** @import { Outlook } from './look-ahead.js' */
 /**
  * @typedef {object} AnswerSummary
  * @property {number} start When the record begins, in microseconds.
@@ -8,6 +9,9 @@
  * @property {number} first The node that was first to find out for itself, or 0.
  * @property {number | null} round The gossip interval, if the question is about an update that spreads in rounds.
  * @property {{ round: number, yes: number }[]} rounds The count after each round in which it changed.
+ * @property {Outlook['narrative']} [narrative] It reaches into the future if `knownUntil` is set.
+ * @property {Outlook['knownUntil']} [knownUntil]
+ * @property {Outlook['settledAt']} [settledAt]
  */
 
 /** A larger cluster has no room for an arrow to each node. */
@@ -44,11 +48,20 @@ function roundsOf({ start, counts }, length) {
   return rounds.filter(({ yes }, i) => yes !== rounds[i - 1]?.yes);
 }
 
+/**
+ * Returns a key that changes when a question's narrative does. Reading a narrative can take a replay.
+ * @param {import('./types.js').ActionQuestion} question
+ * @param {number} round The number of gossip intervals since its start.
+ */
+export const narrativeKey = ({ kind, revision, state, steps, store }, round) =>
+  [revision, state, steps.length, store?.client?.verdict, kind === 'average' && Math.floor(round)].join();
+
 /** Summarizes the questions of one timeline. Replace it when the run's commands change. */
 export class AnswerSummaries {
   #engine;
-  /** @type {Record<number, AnswerSummary & { revision: number }>} */
+  /** @type {Record<number, AnswerSummary & { key: string }>} */
   #latest = {};
+  #interval = 0;
 
   /** @param {import('./types.js').Workshop} engine */
   constructor(engine) {
@@ -58,30 +71,46 @@ export class AnswerSummaries {
   /**
    * Returns the summaries of these questions, by id. A record is read again only if it has changed.
    * @param {import('./types.js').ActionQuestion[]} questions
+   * @param {(id: number) => Outlook | undefined} [outlookOf] Without an outlook, a narrative ends at the present.
    * @returns {Record<number, AnswerSummary>}
    */
-  read(questions) {
+  read(questions, outlookOf) {
+    /** @type {Record<number, AnswerSummary>} */
+    const summaries = {};
+    const now = this.#engine.now();
     const previous = this.#latest;
     this.#latest = {};
     for (const question of questions) {
+      if (question.kind === 'average') this.#interval ||= this.#engine.frame(now).interval;
+      const key = narrativeKey(question, (now - question.start) / this.#interval);
       const known = previous[question.id];
-      const summary = known?.revision === question.revision ? known : this.#summarize(question);
-      if (summary) this.#latest[question.id] = summary;
+      const summary = known?.key === key ? known : this.#summarize(question, key);
+      if (!summary) continue;
+      const outlook = outlookOf?.(question.id);
+      // The earlier question can wait for its outlook, so that its replay does not delay a click.
+      if (!outlook && (!outlookOf || question === questions[0]))
+        summary.narrative ??= this.#engine.narrative?.(question.id);
+      this.#latest[question.id] = summary;
+      summaries[question.id] = { ...summary, ...outlook };
     }
-    return this.#latest;
+    return summaries;
   }
 
-  /** @param {import('./types.js').ActionQuestion} question */
-  #summarize(question) {
+  /**
+   * @param {import('./types.js').ActionQuestion} question
+   * @param {string} key
+   * @returns {(AnswerSummary & { key: string }) | undefined}
+   */
+  #summarize(question, key) {
     const { id, kind, answers, revision } = question;
     // An estimate comes from many shares, so no single message is its cause.
     const hasCauses = answers.length <= MAX_CAUSE_NODES && kind !== 'average';
-    const record = (hasCauses || kind === 'update') && this.#engine.answer_record(id, hasCauses ? 0 : revision);
+    const record = this.#engine.answer_record(id, hasCauses ? 0 : revision);
     if (!record) return undefined;
     const round = kind === 'update' ? record.round : null;
     return {
       ...causesOf(record, question),
-      revision,
+      key,
       start: record.start,
       round,
       rounds: round ? roundsOf(record, round) : [],

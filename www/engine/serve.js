@@ -8,6 +8,7 @@ import { AttachedReader, edgesOf } from './attached.js';
 import { codeApi } from './code.js';
 import { gunzip } from './gunzip.js';
 import { instantiate } from './load.js';
+import { canLookAhead, LookAhead } from './look-ahead.js';
 import { playFor } from './play.js';
 import { previewOf } from './preview.js';
 import { BROKEN } from './problem.js';
@@ -56,9 +57,16 @@ class Played {
   #everybody;
   #edges;
   #summaries;
+  #lookAhead;
+  /** Whether the stage shows questions, so that frames need their summaries. */
+  narrates = false;
 
-  /** @param {Workshop} engine */
-  constructor(engine) {
+  /**
+   * @param {Workshop} engine
+   * @param {LookAhead} [lookAhead]
+   */
+  constructor(engine, lookAhead) {
+    this.#lookAhead = lookAhead;
     this.engine = engine;
     this.zones = engine.zones();
     this.#everybody = Uint32Array.from(this.zones, (_, index) => index + 1);
@@ -80,7 +88,9 @@ class Played {
   readHistory() {
     this.regard(this.regarded, this.#query);
     this.#summaries = new AnswerSummaries(this.engine);
-    const { commands } = this.engine.setup();
+    const setup = this.engine.setup();
+    const { commands } = setup;
+    this.#lookAhead?.update(setup);
     this.commands = commands.join('\n');
     return { commands, branches: this.engine.branches() };
   }
@@ -90,8 +100,35 @@ class Played {
     const { engine, looked } = this;
     const frame = this.frame(Math.max(0, Math.min(before, engine.now()) - tailUs));
     frame.questions = engine.questions();
-    frame.summaries = this.#summaries.read(frame.questions.questions);
-    return { frame, tables: frame.nodes <= PRINTED_TABLES ? engine.tables() : looked.map((node) => engine.inspect(node)) };
+    const { summaries, narration } = this.#summarize(frame.questions.questions);
+    frame.summaries = summaries;
+    const tables = frame.nodes <= PRINTED_TABLES ? engine.tables() : looked.map((node) => engine.inspect(node));
+    return { frame, tables, narration };
+  }
+
+  /** @type {WorkerApi['narrate']} */
+  narrate(isWanted, looksAhead) {
+    this.narrates = isWanted;
+    if (isWanted && looksAhead) this.#lookAhead?.work(this.engine.now());
+    return this.#summarize(isWanted ? this.engine.questions().questions : []);
+  }
+
+  /**
+   * @param {import('./types.js').ActionQuestion[]} questions
+   * @returns {ReturnType<WorkerApi['narrate']>}
+   */
+  #summarize(questions) {
+    if (!this.narrates) return { summaries: {}, narration: 'off' };
+    const [now, ahead] = [this.engine.now(), this.#lookAhead];
+    return {
+      summaries: this.#summaries.read(questions, ahead && ((id) => ahead.outlook(id, now))),
+      narration: questions.length > 0 && ahead?.hasWork(now) ? 'behind' : 'ready',
+    };
+  }
+
+  free() {
+    this.engine.free();
+    this.#lookAhead?.free();
   }
 
   /** @param {number} from Messages that ended before this time are left out. */
@@ -153,9 +190,9 @@ function workerApi(loadGlue, answersOf) {
 /**
  * What is asked of the run on screen.
  * @param {() => Glue} glue
- * @returns {import('../views/trace.js').TraceApi & import('../views/listings.js').CodeApi & import('../tools/program/calls.js').CallApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
+ * @returns {import('../views/trace.js').TraceApi & import('../views/listings.js').CodeApi & import('../tools/program/calls.js').CallApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'narrate' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
  */
-function runApi(glue) {
+export function runApi(glue) {
   /** @type {Played} */
   let run;
   return {
@@ -165,8 +202,8 @@ function runApi(glue) {
     create(setup) {
       const { Workshop } = glue();
       const engine = takeRun(setup) ?? new Workshop(setup); // throws before the running engine is touched
-      run?.engine.free();
-      run = new Played(engine);
+      run?.free();
+      run = new Played(engine, canLookAhead(setup) ? new LookAhead(glue(), engine.setup()) : undefined);
       return { ...run.snapshot(0), history: run.readHistory(), zones: run.zones, protocol: engine.protocol() };
     },
     advance(untilUs, tailUs) {
@@ -204,6 +241,7 @@ function runApi(glue) {
       run.tracked = name;
       return run.snapshot(tailUs);
     },
+    narrate: (isWanted, looksAhead) => run.narrate(isWanted, looksAhead),
     cuts: () => run.engine.cuts(),
     findCall: (query) => run.engine.findCall(query),
     look(nodes) {

@@ -154,11 +154,14 @@ export interface Snapshot {
   tables: NodeView[];
   /** Whether time ran out before all had happened that belongs to the instant. */
   amid?: boolean;
+  /** Whether frames have summaries, and whether the look-ahead has work to do. */
+  narration?: 'off' | 'behind' | 'ready';
 }
 
 /** The class that wasm-bindgen exports. */
 export interface Workshop extends CallApi, Tracing, ReportApi {
   code(node: number): CodeJob;
+  seen(): number;
   advance(untilUs: number, mostEvents: number): number;
   step(): boolean;
   /** Returns why the lab would end the run now, when waiting for `until`. For `all`, `quiet` means never. */
@@ -180,6 +183,7 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   /** Observer by observer. */
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;
+  narrative(id: number): any;
   questions(): Rust.Questions;
   answer_record(id: number, from: number): Rust.AnswerRecord | null;
   tables(): NodeView[];
@@ -330,6 +334,8 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   mind(node: number): Mind;
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;
+  /** Turns the frames' summaries on or off, and does one slice of the look-ahead. Returns those of the present. */
+  narrate(isWanted: boolean, looksAhead: boolean): Pick<Frame, 'summaries'> & Pick<Snapshot, 'narration'>;
   /** Through whose eyes, and about whom, the frames from now on tell beliefs; 0 = nobody. */
   regard(eyes: number, subject: number, tailUs: number, query?: import('./attached.js').AttachedQuery | null): Snapshot;
   /** Plays a lesson's step ahead. Its frames tell what `regard` would make them. */

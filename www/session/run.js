@@ -79,6 +79,11 @@ export class Run {
   #split = { acts: [], done: 0 };
   /** What the preview was last asked for. */
   #previewed = '';
+  /** @type {Snapshot['narration']} */
+  #narration;
+  #isNarrating = false;
+  /** False once the future of this run has crashed an engine. */
+  #looksAhead = true;
   /** The number of pending `create` requests. Their runs may lack the nodes that are on screen. */
   #coming = 0;
   /** Whether more will happen in the very instant at which the engine stands. */
@@ -109,6 +114,7 @@ export class Run {
     this.#stop = Infinity;
     Object.assign(this, { regarded: { eyes: 0, subject: 0, query: 'null' }, tracked: null });
     this.#looked = '';
+    this.#looksAhead = true;
     this.#coming += 1;
     this.#jump(await this.#move('create', setup).finally(() => (this.#coming -= 1)));
     this.generation += 1;
@@ -239,7 +245,7 @@ export class Run {
    * What frames should tell from now on. The engine is asked only for what differs. Resolves once it has answered.
    * @param {import('../stage/stage.js').Needs} needs
    */
-  async heed({ endings, tables, eyes, about, attached, ahead }) {
+  async heed({ endings, tables, eyes, about, attached, ahead, narrates = false }) {
     this.endings = endings;
     if (this.#coming > 0) return;
     const hasOtherTables = tables.join() !== this.#looked;
@@ -248,8 +254,32 @@ export class Run {
       this.regard(eyes, about, attached),
       hasOtherTables && this.look(tables),
       this.#readCuts(),
+      this.#narrate(narrates),
       this.#readPreview(ahead ? [ahead, { eyes, subject: about }, attached] : null),
     ]);
+  }
+
+  /**
+   * Turns the summaries on or off, and drives the look-ahead. Other requests get their turn between two slices.
+   * @param {boolean} isWanted
+   */
+  async #narrate(isWanted) {
+    const isBehind = () => this.#narration === 'behind' && this.#looksAhead && this.#coming === 0;
+    const isSwitched = this.#narration && isWanted === (this.#narration === 'off');
+    if (this.#isNarrating || !(isSwitched || isBehind())) return;
+    this.#isNarrating = true;
+    try {
+      do {
+        const { summaries, narration } = await this.#client.ask('narrate', isWanted, this.#looksAhead);
+        [this.frame.summaries, this.#narration] = [summaries, narration];
+      } while (isBehind());
+      this.version += 1;
+    } catch {
+      // The client has replaced or stopped the engine, and says so itself.
+      this.#looksAhead = false;
+    } finally {
+      this.#isNarrating = false;
+    }
   }
 
   /** @param {Parameters<import('../engine/types.js').WorkerApi['preview']> | null} args */
@@ -347,7 +377,8 @@ export class Run {
   }
 
   /** @param {Snapshot} snapshot */
-  #show({ frame, tables, history, zones, protocol, amid = false }) {
+  #show({ frame, tables, history, zones, protocol, narration, amid = false }) {
+    this.#narration = narration;
     this.#glide = null;
     this.#amid = amid;
     if (frame.now !== this.frame?.now) this.#cameOn = performance.now();

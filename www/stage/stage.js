@@ -28,7 +28,7 @@ import { forgetTextWidths } from './marks/text.js';
 import { Painter } from './painter.js';
 import { readPalette } from './palette.js';
 import { nodeAt, nodesWithin } from './picking.js';
-import { describeAnswer } from './question.js';
+import { describeAnswer, showsQuestions } from './question.js';
 import { previewIn, previewQueryOf, queryOf } from './staged.js';
 
 /** @import { Run } from '../session/run.js' */
@@ -47,7 +47,7 @@ import { previewIn, previewQueryOf, queryOf } from './staged.js';
  * @property {(trace: import('./gestures.js').Trace, scene: Scene) => void} draw
  */
 
-/** What frames should tell from now on. @typedef {{ endings: boolean, tables: number[], eyes: number, about: number, attached: import('../engine/attached.js').AttachedQuery | null, ahead?: import('../engine/preview.js').PreviewQuery | null }} Needs */
+/** What frames should tell from now on. @typedef {{ endings: boolean, tables: number[], eyes: number, about: number, attached: import('../engine/attached.js').AttachedQuery | null, ahead?: import('../engine/preview.js').PreviewQuery | null, narrates?: boolean }} Needs */
 
 /** Enough for a 4K screen; more pixels only cost frames. */
 const MOST_PIXELS = 3840 * 2160;
@@ -167,11 +167,13 @@ export class Stage {
   /** What the picture lacks: the page lets the run tell it with the frames to come. @returns {Needs} */
   get needs() {
     const attached = queryOf(this.#view, this.protocol.messages);
-    if (!this.scene) return { endings: true, tables: [], eyes: 0, about: 0, attached };
+    const narrates = showsQuestions(this.#view);
+    if (!this.scene) return { endings: true, tables: [], eyes: 0, about: 0, attached, narrates };
     const { layout, frame, view, coloring, size } = this.scene;
     const inSight = (layout.zoomed || frame.updates > 0) && layout.radius >= MIN_RADIUS_FOR_VALUE * layout.letters ? nodesWithin(layout, { x: 0, y: 0 }, { x: size.width, y: size.height }) : [];
     return {
       attached,
+      narrates,
       ahead: previewQueryOf(this.#view),
       endings: layout.style !== 'dots',
       tables: inSight.length > MOST_TABLES ? [] : inSight, // some with and some without would look like a difference
