@@ -16,7 +16,7 @@ export type AcceptedOffer = {
 
 /** A question that an action raised, and how far the cluster has got with it. */
 export type ActionQuestion = {
-  /** The index of the command that last brought it up, or -1 if it stood from the start. */
+  /** The index of the command that last brought it up, or -1 if it stood from the start. Less for a real write. */
   id: number,
   /** What is asked. */
   kind: QuestionKind,
@@ -1287,6 +1287,15 @@ export type OfferedSetting = {
 /** What has become of a message. */
 export type Outcome = "in-flight" | "delivered" | "lost" | "unknown";
 
+/** A write that wins over a later one because of its timestamp. */
+export type Overwrite = {
+  /** The position of its step. */
+  step: number,
+  /** Its timestamp, in microseconds. */
+  timestamp: number,
+  /** The timestamp of the write that was missed. */
+  missed_timestamp: number, };
+
 /** A period in which a node's true state did not change. */
 export type Period = { since: number, until: number, state: Truth, };
 
@@ -1908,7 +1917,9 @@ export type Violation = {
   /** The position of the step whose write the read missed. */
   missed_write: number | null,
   /** Whether the search stopped waiting for an update that the nodes may still deliver. */
-  is_timeout: boolean, };
+  is_timeout: boolean,
+  /** The earlier write that the read returned instead, if it has the later timestamp. */
+  overwrite: Overwrite | null, };
 
 /** What a cluster is waiting for. The first six are actions, so the question is stuck. */
 export type Waiting = "heal" | "resume" | "restart" | "join" | "commit" | "loss" | "gossip" | "detection" | "suspicion" | "reconnect" | "election" | "failover" | "rejoin" | "step-down" | "client" | "handoff" | "repair" | "departure" | "rolling" | "false-alarm" | "detour";

@@ -1,11 +1,12 @@
 //! Decides whether one run breaks a promise.
 
 use super::schedule::tick;
-use super::{FaultKind, Promise, Search, Step, Violation};
+use super::{FaultKind, Overwrite, Promise, Search, Step, Violation};
 use crate::knob::Problem;
 use crate::lab::facts::{self, CLIENT_TIMEOUT};
 use crate::lab::what_if::{Model, Trial};
 use crate::protocol::{Belief, NodeId};
+use crate::report::Holding;
 use crate::sim::command::Timed;
 use crate::time::{Duration, Instant};
 
@@ -49,11 +50,26 @@ fn stale_read(run: &mut dyn Trial, steps: &[Step], end: Instant) -> Result<Optio
     advance(run, end)?;
     let log = run.requests();
     let stale = log.requests().iter().enumerate().filter_map(|(index, read)| {
-        let write = &log.requests()[log.missed_write(index)?];
-        let missed_write = steps.iter().position(|step| step.at == write.began.micros());
-        Some(Violation { missed_write, ..violation(read.answer?.0, &[read.node]) })
+        let (missed, (at, items)) = (log.missed_write(index)?, read.answer?);
+        let (missed_write, overwrite) = (step_of(run, steps, missed), overwrite(run, steps, missed, items));
+        Some(Violation { missed_write, overwrite, ..violation(at, &[read.node]) })
     });
     Ok(stale.min_by_key(|violation| violation.at))
+}
+
+fn step_of(run: &dyn Trial, steps: &[Step], request: usize) -> Option<usize> {
+    let began = run.request(request).began.micros();
+    steps.iter().position(|step| step.at == began)
+}
+
+/// Finds the write of the `items` that were read, if the last writer wins and it has beaten the `missed` request.
+fn overwrite(run: &dyn Trial, steps: &[Step], missed: usize, items: u32) -> Option<Overwrite> {
+    let winner = (0..missed).rfind(|index| run.request(*index).written == Some(items))?;
+    let (key, versions) = (run.request(missed).key, run.request_versions(missed));
+    let (timestamp, missed_timestamp) = (run.request_versions(winner).first()?.counter, versions.first()?.counter);
+    let has_lost = run.nodes().any(|node| run.holding(node, &key, None, &versions) == Some(Holding::Overwritten));
+    let step = step_of(run, steps, winner)?;
+    (has_lost && timestamp > missed_timestamp).then_some(Overwrite { step, timestamp, missed_timestamp })
 }
 
 /// A verdict on a node that has crashed before may be about its earlier life, so it does not count.
@@ -95,7 +111,7 @@ fn missed_update(run: &mut dyn Trial, tick: Duration, deadline: Instant) -> Resu
 
 fn violation(at: Instant, nodes: &[NodeId]) -> Violation {
     let nodes = nodes.iter().map(|node| node.number()).collect();
-    Violation { at: at.micros(), nodes, accuser: None, missed_write: None, is_timeout: false }
+    Violation { at: at.micros(), nodes, accuser: None, missed_write: None, is_timeout: false, overwrite: None }
 }
 
 fn advance(run: &mut dyn Trial, until: Instant) -> Result<(), Problem> {

@@ -221,4 +221,19 @@ pub struct Violation {
     pub missed_write: Option<usize>,
     /// Whether the search stopped waiting for an update that the nodes may still deliver.
     pub is_timeout: bool,
+    /// The earlier write that the read returned instead, if it has the later timestamp.
+    pub overwrite: Option<Overwrite>,
+}
+
+/// A write that wins over a later one because of its timestamp.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Overwrite {
+    /// The position of its step.
+    pub step: usize,
+    /// Its timestamp, in microseconds.
+    pub timestamp: u64,
+    /// The timestamp of the write that was missed.
+    pub missed_timestamp: u64,
 }

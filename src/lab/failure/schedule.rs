@@ -221,6 +221,7 @@ impl Schedule {
         let smaller = episodes
             .filter(|episode| episode.nodes.len() > 1)
             .flat_map(move |episode| episode.nodes.iter().map(move |node| self.sparing(episode.id, *node)));
+        let joined = positions.clone().filter_map(|index| self.joined(index));
         let shorter = positions.filter(|index| self.0[*index].0 > 1).flat_map(move |index| {
             let wait = self.0[index].0;
             [1, wait / 2].into_iter().take(if wait < 4 { 1 } else { 2 }).map(move |wait| {
@@ -229,7 +230,7 @@ impl Schedule {
                 variant
             })
         });
-        removals.chain(smaller).chain(shorter)
+        removals.chain(smaller).chain(joined).chain(shorter)
     }
 
     /// Removes an event, and the end of a fault that it begins. The others keep their times.
@@ -243,6 +244,19 @@ impl Schedule {
             }
         }
         Self(events)
+    }
+
+    /// Makes one fault of two, if one ends at `index` and the next event begins it again.
+    fn joined(&self, index: usize) -> Option<Self> {
+        let [(before, Event::End(first)), (between, Event::Begin(second)), ..] = &self.0[index..] else { return None };
+        if (first.kind, &first.nodes) != (second.kind, &second.nodes) {
+            return None;
+        }
+        let mut events = self.0.clone();
+        events.drain(index..index + 2);
+        events[index].0 += before + between;
+        events.iter_mut().find(|(_, event)| event.episode() == Some(second))?.1 = Event::End(first.clone());
+        Some(Self(events))
     }
 
     fn sparing(&self, id: u32, spared: u32) -> Self {
