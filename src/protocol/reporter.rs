@@ -1,6 +1,7 @@
 //! The optional half of a protocol: describing itself for the page's views and questions, and for What if.
 
-use super::{NodeId, Protocol, Update};
+use super::{NodeId, Note, Protocol, Update};
+use crate::report::Origin;
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::report::{ClientRequest, Clients, Holding, Intent, Leadership, Quorums, Service, TradeOff, Version, common};
@@ -67,6 +68,11 @@ pub trait Reporter<P: Protocol> {
     /// Returns the timers that a running node is waiting on, and the answers that it counts.
     fn progress(&self, node: &P::Node, clocks: Clocks) -> Progress {
         Progress::default()
+    }
+
+    /// Returns what caused a note of the node's latest handler, if the protocol replays events that happened elsewhere.
+    fn note_origin(&self, node: &P::Node, note: &Note) -> Option<Origin> {
+        None
     }
 
     /// Returns the keys that a node stores for clients.

@@ -7,13 +7,13 @@ use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Answer, Belief, Connection, Context, Deed, Effect, Group, Info, Knowledge, MessageKind, NodeId, Order,
+    Alarm, Answer, Belief, Connection, Context, Deed, Effect, Group, Info, Knowledge, MessageKind, NodeId, Note, Order,
     Protocol, Range, Reporter, Ring, Silence, Start, Update, Urgency, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
-use crate::report::{ClientRequest, Clients, Holding, Intent, Leadership, Quorums, Service, TradeOff, Version};
+use crate::report::{ClientRequest, Clients, Holding, Intent, Leadership, Origin, Quorums, Service, TradeOff, Version};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -344,6 +344,10 @@ macro_rules! family {
 
             fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
                 match self { $(Self::$name(one) => one.reporter().reading(own!(Node::$name, node), subject, clocks),)* }
+            }
+
+            fn note_origin(&self, node: &Node, note: &Note) -> Option<Origin> {
+                match self { $(Self::$name(one) => one.reporter().note_origin(own!(Node::$name, node), note),)* }
             }
 
             fn progress(&self, node: &Node, clocks: Clocks) -> Progress {

@@ -7,10 +7,10 @@ use crate::lab::{self, DetectionTime, Ending, Until};
 use crate::observe::Stall;
 use crate::observe::recorder::Recorder;
 use crate::observe::{Flight, Observer, Tally};
-use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Protocol, Update, View, Wire};
+use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
-use crate::report::{Intent, Leadership};
+use crate::report::{Intent, Leadership, Origin};
 use crate::sim::Simulation;
 use crate::sim::command::{Selection, Timed};
 use crate::time::{Duration, Instant};
@@ -59,6 +59,7 @@ pub(super) trait World: Cluster {
     fn countdowns(&self, observer: NodeId) -> Vec<Countdown>;
     fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)>;
     fn progress(&self, node: NodeId) -> Progress;
+    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin>;
     fn links(&self, node: NodeId) -> Vec<(NodeId, bool)>;
     fn state(&self, node: NodeId) -> Card;
     fn member_version(&self, node: NodeId, member: NodeId) -> Option<u32>;
@@ -204,6 +205,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)> {
         self.timers(node)
+    }
+
+    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin> {
+        self.protocol().reporter().note_origin(self.node(node), note)
     }
 
     fn progress(&self, node: NodeId) -> Progress {

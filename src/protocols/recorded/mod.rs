@@ -3,6 +3,7 @@
 //! The picture is a little behind the world, and in order: a real message takes a tenth of a millisecond, here one can see it fly, and its
 //! target does nothing else before it has come. Who gets too far behind no longer waits.
 
+mod origins;
 mod recording;
 pub mod report;
 
@@ -11,11 +12,13 @@ use crate::fingerprint::Fingerprint;
 use crate::kit::views::Views;
 use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::{
-    Alarm, Belief, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Start, Update,
-    View, Wire,
+    Alarm, Belief, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Reporter, Start,
+    Update, View, Wire,
 };
+use crate::report::Origin;
 use crate::settings::{ABSENT, Settings};
 use crate::time::{Duration, Instant};
+use origins::Departures;
 use recording::{Deed, Effect, Head, Recording, Word};
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -45,6 +48,8 @@ pub struct Node {
     done: usize,
     /// The messages that have come, and that it has not told of yet.
     arrived: BTreeSet<(NodeId, u64)>,
+    /// What its latest handler learned or came to believe, and why.
+    origins: Vec<(Note, Origin)>,
 }
 
 /// What nodes keep together.
@@ -53,6 +58,7 @@ pub struct Commons {
     views: Views<Opinion>,
     /// What somebody has written here. Who already knew something when the recording began counts as its writer.
     written: BTreeSet<Update>,
+    departures: Departures,
 }
 
 /// What one node believes of another.
@@ -205,6 +211,10 @@ impl Protocol for Recorded {
         self.head.believes.then(|| Cow::Borrowed(commons.views.census()))
     }
 
+    fn reporter(&self) -> &dyn Reporter<Self> {
+        self
+    }
+
     fn view(&self, node: &Node) -> View {
         let known = node.known.iter().map(|update| Known::new(*update, node.hot > 0));
         View { known: known.collect(), facts: Vec::new() }
@@ -231,6 +241,7 @@ impl Recorded {
     /// Does what is due; the answer is how long until the next line, if that is known.
     fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>) -> Option<Duration> {
         let recording = self.recording.borrow();
+        node.origins.clear();
         while let Some(line) = recording.line(ctx.me, node.done) {
             if line.at > ctx.now {
                 return Some(line.at.since(ctx.now));
@@ -240,12 +251,17 @@ impl Recorded {
                     if !node.arrived.remove(&(*from, *sent)) && ctx.now.since(line.at) < PATIENCE {
                         return None;
                     }
-                    self.take_in(node, ctx, *from, notes);
+                    let origin = match !notes.is_empty() && from.number() <= self.nodes && *from != ctx.me {
+                        true => ctx.commons.departures.origin((*from, ctx.me, *sent), &recording, ctx.now),
+                        false => Origin::Unknown,
+                    };
+                    self.take_in(node, ctx, *from, notes, origin);
                 }
-                Deed::Does(notes) => self.take_in(node, ctx, NodeId::NOBODY, notes),
+                Deed::Does(notes) => self.take_in(node, ctx, NodeId::NOBODY, notes, origins::of_own_event(notes)),
                 Deed::Sends { to, sent, kind, bytes, tells } => {
                     let is_kind = usize::from(*kind) < self.head.messages.len();
                     if is_kind && to.number() <= self.nodes && *to != ctx.me {
+                        ctx.commons.departures.add((ctx.me, *to, *sent), *kind, ctx.now);
                         ctx.send(*to, Message { sent: *sent, kind: *kind, bytes: *bytes, tells: tells.clone() });
                     }
                 }
@@ -256,12 +272,12 @@ impl Recorded {
         None
     }
 
-    fn take_in(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, words: &[Word]) {
+    fn take_in(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, words: &[Word], origin: Origin) {
         for word in words {
             match *word {
                 Word::Learned(update, means) if update.subject.number() <= self.nodes => {
                     let means = if ctx.commons.written.insert(update) { Means::Own } else { means };
-                    node.learn(ctx, update, from, means);
+                    node.learn(ctx, update, from, means, origin);
                 }
                 Word::Spreads(true) => {
                     node.hot += 1;
@@ -275,7 +291,7 @@ impl Recorded {
                     if subject.number() <= self.nodes && ctx.commons.views.get(ctx.me, subject) != Opinion(belief) =>
                 {
                     ctx.commons.views.set(ctx.me, subject, Opinion(belief));
-                    ctx.note(Note::Believes { subject, belief, source });
+                    node.note(ctx, Note::Believes { subject, belief, source }, origin);
                 }
                 _ => {}
             }
@@ -284,7 +300,7 @@ impl Recorded {
 }
 
 impl Node {
-    fn learn(&mut self, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means) {
+    fn learn(&mut self, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means, origin: Origin) {
         let place = self.known.binary_search_by_key(&update.subject, |known| known.subject);
         let held = place.map_or(0, |place| self.known[place].version);
         if held >= update.version {
@@ -295,7 +311,12 @@ impl Node {
             Err(place) => self.known.insert(place, update),
         }
         let from = if means == Means::Own { NodeId::NOBODY } else { from };
-        ctx.note(Note::Learned { update, held, from, means });
+        self.note(ctx, Note::Learned { update, held, from, means }, origin);
+    }
+
+    fn note(&mut self, ctx: &mut Ctx<'_>, note: Note, origin: Origin) {
+        self.origins.push((note, origin));
+        ctx.note(note);
     }
 }
 

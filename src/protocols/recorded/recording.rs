@@ -9,6 +9,7 @@
 //! 1734433201300104 2 hears 1 1734433201300000 useful learned:1:1
 //! ```
 
+use super::origins::MessageId;
 use crate::knob::Problem;
 use crate::protocol::{Belief, Means, NodeId, Shape, Update};
 use crate::time::Instant;
@@ -111,6 +112,17 @@ impl Recording {
     /// What a message did to its target; nothing, if that never told of it.
     pub fn effect(&self, from: NodeId, sent: u64) -> Effect {
         self.heard.get(&(from, sent)).copied().unwrap_or(Effect::Nothing)
+    }
+
+    /// Returns the kind of a message and when it was sent, if its sender reported it in time.
+    pub(super) fn departure(&self, (sender, receiver, timestamp): MessageId) -> Option<(u8, Instant)> {
+        let at = Instant::from_micros(timestamp.saturating_sub(self.head.since));
+        let lines = &self.nodes.get(sender.index())?[self.before(sender, at)..];
+        let kind = lines.iter().take_while(|line| line.at == at).find_map(|line| match line.deed {
+            Deed::Sends { to, sent, kind, .. } if (to, sent) == (receiver, timestamp) => Some(kind),
+            _ => None,
+        })?;
+        (usize::from(kind) < self.head.messages.len()).then_some((kind, at))
     }
 
     fn read_line(&mut self, line: &str, soonest: Instant) -> Option<()> {

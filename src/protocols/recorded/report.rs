@@ -3,7 +3,7 @@
 use crate::protocol::{Belief, Effectiveness, Means, NodeId, Note, Update};
 use std::fmt::Write;
 
-fn name(update: Update) -> String {
+pub(super) fn name(update: Update) -> String {
     format!("{}:{}", update.subject, update.version)
 }
 

@@ -12,6 +12,7 @@ mod obstacles;
 mod question;
 mod raise;
 mod record;
+mod replayed;
 mod report;
 mod sides;
 mod spread;

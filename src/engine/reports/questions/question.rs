@@ -7,7 +7,8 @@ use super::stopwatch::Stopwatch;
 use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
 use super::{
-    ActionQuestion, QuestionAction, QuestionKind, QuestionOutcome, QuestionState, QuestionStep, Waiting, steps, store,
+    ActionQuestion, QuestionAction, QuestionKind, QuestionOutcome, QuestionState, QuestionStep, Waiting, replayed,
+    steps, store,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -133,7 +134,8 @@ impl Question {
             subject: subject.or_else(leader),
             belief: subject.map(|subject| world.belief(node, subject)),
             trigger: match [node, NodeId::NOBODY].contains(&activity.node) {
-                true => Trigger::of((activity.input)()),
+                true => replayed::trigger(world, activity, &self.raised.topic, subject)
+                    .unwrap_or_else(|| Trigger::of((activity.input)())),
                 false => Trigger::Elsewhere,
             },
         });
@@ -190,7 +192,12 @@ impl Question {
             id,
             kind: raised.topic.kind(),
             action: raised.action,
-            command: raised.acted.checked_sub(1).map_or("", |index| world.commands()[index].text()).into(),
+            command: raised
+                .acted
+                .checked_sub(1)
+                .filter(|_| id >= 0)
+                .map_or("", |index| world.commands()[index].text())
+                .into(),
             subjects: raised.subjects.clone(),
             start: micros(raised.start),
             aftermath_end: micros(self.stopwatch.aftermath_end),

@@ -114,7 +114,7 @@ pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
     question.map_or(Effect::None, |question| Effect::Raise(question, waiting))
 }
 
-fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, topic: Topic) -> Raised {
+pub(super) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, topic: Topic) -> Raised {
     let (acted, start) = (world.acted(), world.now());
     Raised { acted, start, action, subjects, topic, earliest_end: Instant::ZERO }
 }

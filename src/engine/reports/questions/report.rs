@@ -35,7 +35,7 @@ pub struct Reply {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ActionQuestion {
-    /// The index of the command that last brought it up, or -1 if it stood from the start.
+    /// The index of the command that last brought it up, or -1 if it stood from the start. Less for a real write.
     pub id: i32,
     /// What is asked.
     pub kind: QuestionKind,

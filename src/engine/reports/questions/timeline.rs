@@ -5,7 +5,7 @@ use super::question::Question;
 use super::raise::{self, Before, Effect, Raised};
 use super::sides::Sides;
 use super::topic::Topic;
-use super::{ActionQuestion, Questions, Reply, StoreView, access, failover, store};
+use super::{ActionQuestion, Questions, Reply, StoreView, access, failover, replayed, store};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::observe::Observer;
@@ -110,6 +110,9 @@ impl Timeline {
         }
         if let Some(before) = self.before.take() {
             self.raise(world, &before, activity);
+        } else if let Some((id, raised)) = replayed::write(world, activity) {
+            self.show(world, self.begin(world, raised), None);
+            self.questions[0].0 = id;
         }
         self.questions.iter().any(|(_, question)| question.needs_every_handler())
     }

@@ -1,0 +1,45 @@
+//! Questions and triggers in a recording of real nodes, where commands and handlers are not the true causes.
+
+use super::raise::{self, Raised};
+use super::record::Trigger;
+use super::topic::Topic;
+use super::{QuestionAction, spread};
+use crate::engine::reports::micros;
+use crate::engine::reports::world::World;
+use crate::protocol::{Means, NodeId, Note};
+use crate::report::Origin;
+use crate::sim::monitor::Activity;
+
+/// Returns the question about a client's write that a handler has replayed, and an id that no command has.
+pub(super) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, Raised)> {
+    activity.notes.iter().rev().find_map(|(node, note)| {
+        let Note::Learned { update, means: Means::Own, .. } = *note else { return None };
+        (world.note_origin(*node, note)? == Origin::Client).then(|| {
+            let raised = raise::raised(world, QuestionAction::Inject, vec![*node], Topic::Updates(vec![update]));
+            (-1 - world.tally().order().len() as i32, raised)
+        })
+    })
+}
+
+/// Returns what really changed the answer of a handler's node, if that was replayed. `member` is the node about which
+/// it changed its mind.
+pub(super) fn trigger(
+    world: &dyn World,
+    activity: &Activity<'_>,
+    topic: &Topic,
+    member: Option<NodeId>,
+) -> Option<Trigger> {
+    let is_decisive = |note: &Note| match *note {
+        Note::Believes { subject, .. } => member == Some(subject),
+        Note::Learned { update, held, .. } => {
+            spread::written(topic, world).iter().any(|asked| update.covers(*asked) && held < asked.version)
+        }
+        _ => false,
+    };
+    let mut notes = activity.notes.iter().rev();
+    Some(match notes.find_map(|(node, note)| world.note_origin(*node, note).filter(|_| is_decisive(note)))? {
+        Origin::Message { from, kind, sent } => Trigger::Message { from, kind, sent: micros(sent) },
+        Origin::Timer => Trigger::Timer { id: "recorded-event".into() },
+        Origin::Client | Origin::Unknown => Trigger::Elsewhere,
+    })
+}

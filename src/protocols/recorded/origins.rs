@@ -1,0 +1,54 @@
+//! Tells what caused each replayed event.
+
+use super::recording::{Recording, Word};
+use super::{Node, Recorded};
+use crate::protocol::{Belief, Means, NodeId, Note, Reporter, Update};
+use crate::report::Origin;
+use crate::time::{Duration, Instant};
+use std::collections::VecDeque;
+
+/// How long a departure is remembered. A receiver falls behind by much less.
+const RETENTION: Duration = Duration::from_secs(3);
+
+/// A message's sender, its receiver, and the sender's timestamp.
+pub type MessageId = (NodeId, NodeId, u64);
+
+/// When recent messages left in the replay. That is later than in the recording if their sender was behind.
+#[derive(Clone, Debug, Default)]
+pub struct Departures(VecDeque<(MessageId, u8, Instant)>);
+
+impl Departures {
+    pub fn add(&mut self, message: MessageId, kind: u8, now: Instant) {
+        self.0.drain(..self.0.partition_point(|(.., left)| now.since(*left) > RETENTION));
+        self.0.push_back((message, kind, now));
+    }
+
+    /// Describes a message that is heard at `now`. One that has yet to leave in the replay gets its recorded time.
+    pub fn origin(&self, message: MessageId, recording: &Recording, now: Instant) -> Origin {
+        let replayed = self.0.iter().rfind(|(id, ..)| *id == message).map(|&(_, kind, left)| (kind, left));
+        let departure = replayed.or_else(|| recording.departure(message));
+        departure.map_or(Origin::Unknown, |(kind, left)| Origin::Message { from: message.0, kind, sent: left.min(now) })
+    }
+}
+
+/// Returns the cause of a `does` line. Such a line may also list what a node knew when its stream opened.
+pub fn of_own_event(words: &[Word]) -> Origin {
+    if words.iter().any(|word| matches!(word, Word::Learned(_, Means::Own))) {
+        Origin::Client
+    } else if words.iter().any(|word| matches!(word, Word::Learned(..) | Word::Believes(_, Belief::Alive, _))) {
+        Origin::Unknown
+    } else {
+        Origin::Timer
+    }
+}
+
+impl Reporter<Self> for Recorded {
+    /// Updates have the names that the nodes print.
+    fn update_name(&self, update: Update) -> Option<String> {
+        Some(super::report::name(update))
+    }
+
+    fn note_origin(&self, node: &Node, note: &Note) -> Option<Origin> {
+        node.origins.iter().rfind(|(own, _)| own == note).map(|(_, origin)| *origin)
+    }
+}
