@@ -113,6 +113,7 @@ fn the_declarations_match_the_rust_types() {
         reports::NodeProgress,
         reports::code::ListingView,
         reports::questions::AnswerRecord,
+        reports::questions::Narrative,
         reports::questions::Questions,
         sim::network::Cuts,
         stepper::Call,

@@ -39,6 +39,11 @@ impl Workshop {
         Ok(to_js(&reports_of(self)?.answer_record(id, from)))
     }
 
+    /// Returns how the question with this id came to its answer.
+    pub fn narrative(&self, id: i32) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.narrative(id)))
+    }
+
     /// Returns what some nodes hold.
     pub fn cards(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.cards(&parse(query)?))

@@ -259,6 +259,11 @@ impl Selection {
         self.bases.insert(event.id, basis.clone());
     }
 
+    /// Returns its messages, in order.
+    pub fn into_sends(self) -> Vec<Rc<Event>> {
+        self.events.into_values().filter(|event| event.receiver().is_some()).collect()
+    }
+
     pub fn export(&self, outcomes: &Outcomes, kinds: &[MessageKind<'_>]) -> Vec<TraceEvent> {
         let ids: Vec<u64> = self.events.keys().copied().collect();
         let index = |event: Option<&Rc<Event>>| ids.binary_search(&event?.id).ok();

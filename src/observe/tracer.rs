@@ -181,6 +181,11 @@ impl Tracer {
         }
     }
 
+    /// Returns the event whose effects are being applied.
+    pub fn current(&self) -> Option<&Rc<Event>> {
+        self.current.as_ref()
+    }
+
     /// Makes `event` the cause of what follows.
     pub fn enter(&mut self, event: Option<Rc<Event>>) {
         self.command = None;

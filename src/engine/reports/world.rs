@@ -1,11 +1,13 @@
 //! A simulation with its protocol's type erased, so that the reports are compiled once and not for every protocol.
 
 use super::Truth;
+use super::questions::Witness;
 use crate::belief::Countdown;
 use crate::lab::cluster::Cluster;
 use crate::lab::{self, DetectionTime, Ending, Until};
 use crate::observe::Stall;
 use crate::observe::recorder::Recorder;
+use crate::observe::tracer::{Filter, Tracer};
 use crate::observe::{Flight, Observer, Tally};
 use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
@@ -84,6 +86,9 @@ pub(super) trait World: Cluster {
     fn plan(&mut self, commands: &[Timed]);
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     fn happen(&mut self, until: Instant) -> bool;
+    fn suspicion_timeout(&self) -> Duration;
+    fn tracer(&self) -> Option<&Tracer>;
+    fn start_witnessing(&mut self, filter: Filter, witness: Witness);
     fn capture_sends(&mut self);
     fn drain_sends(&mut self, visit: &mut SendVisitor<'_>);
 }
@@ -313,6 +318,19 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn happen(&mut self, until: Instant) -> bool {
         self.happen(until)
+    }
+
+    fn suspicion_timeout(&self) -> Duration {
+        self.protocol().reporter().suspicion_timeout()
+    }
+
+    fn tracer(&self) -> Option<&Tracer> {
+        self.tracer()
+    }
+
+    fn start_witnessing(&mut self, filter: Filter, witness: Witness) {
+        self.start_trace(filter);
+        self.set_monitor(Some(Box::new(witness)));
     }
 
     fn capture_sends(&mut self) {

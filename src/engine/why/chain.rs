@@ -17,7 +17,7 @@ const MAX_EXCHANGE: usize = 24;
 pub(super) type Link<'a> = &'a Rc<Event>;
 
 /// An explanation under construction.
-pub(super) struct Chain<'a> {
+pub(in crate::engine) struct Chain<'a> {
     pub tracer: &'a Tracer,
     pub kinds: &'a [MessageKind<'a>],
     followed: Vec<NodeId>,
@@ -33,19 +33,23 @@ pub(super) struct Chain<'a> {
 }
 
 impl<'a> Chain<'a> {
-    /// Explains `claim` from a trace that kept the messages of the `followed` nodes.
-    pub fn explain(claim: &Claim, tracer: &'a Tracer, followed: &[NodeId], kinds: &'a [MessageKind<'a>]) -> Self {
-        let mut chain = Self {
+    pub fn new(tracer: &'a Tracer, kinds: &'a [MessageKind<'a>]) -> Self {
+        Self {
             tracer,
             kinds,
-            followed: followed.to_vec(),
-            is_replicated: claim.is_data,
+            followed: Vec::new(),
+            is_replicated: false,
             outcomes: Outcomes::new(tracer),
             selection: Selection::default(),
             attempts: 0,
             needs_past: false,
             needs_node: None,
-        };
+        }
+    }
+
+    /// Explains `claim` from a trace that kept the messages of the `followed` nodes.
+    pub fn explain(claim: &Claim, tracer: &'a Tracer, followed: &[NodeId], kinds: &'a [MessageKind<'a>]) -> Self {
+        let mut chain = Self { followed: followed.to_vec(), is_replicated: claim.is_data, ..Self::new(tracer, kinds) };
         let last = |is_wanted: &dyn Fn(&Kind) -> bool| chain.last(claim.node, u64::MAX, is_wanted);
         match claim.about {
             About::Value(_) if claim.stale => chain.add_missed_update(claim.node, claim.update),

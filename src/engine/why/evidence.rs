@@ -3,6 +3,7 @@
 use super::chain::{Chain, Link, belief, has_untraced_cause, is_comeback, learns};
 use crate::observe::event::{Delivery, Event, Kind};
 use crate::protocol::{Belief, NodeId, Shape, Update};
+use std::rc::Rc;
 
 /// The most failed messages listed for a stale node.
 const MAX_ATTEMPTS: usize = 4;
@@ -33,19 +34,38 @@ impl<'a> Chain<'a> {
         self.needs_past |= has_untraced_cause(trigger) || !is_accusation;
         self.add_outage(subject, verdict.id);
         if matches!(trigger.kind, Kind::Disconnect(_)) {
-            let refused =
-                self.last(verdict.node, trigger.id, &|kind| matches!(kind, Kind::Send { to, .. } if *to == subject));
-            if let Some(refused) = refused
-                .filter(|send| self.outcomes.of(send).is_some_and(|end| end.id < trigger.id) && self.has_failed(send))
-            {
-                self.add_attempt(refused);
-            }
+            self.add_refusal(trigger, subject);
         } else if is_accusation && !self.add_probe(trigger, subject) {
             // A timeout without a probe ends a suspicion that began before the trace.
             self.needs_past |= matches!(trigger.kind, Kind::Timer { timeout: true, .. });
             self.add_silence(verdict, subject);
         }
         None
+    }
+
+    /// Returns only the messages behind the accusation that `trigger` led to, without the history of either node.
+    pub fn unanswered(&mut self, trigger: &Event, subject: NodeId) -> Vec<Rc<Event>> {
+        let mut effects = self.between(trigger.id, u64::MAX).take_while(|event| event.at == trigger.at);
+        let verdict = effects.find(|event| matches!(event.kind, Kind::Verdict { subject: own, .. } if own == subject));
+        let Some((verdict, trigger)) = verdict.and_then(|one| Some((one, one.cause.as_ref()?))) else {
+            return Vec::new();
+        };
+        if matches!(trigger.kind, Kind::Disconnect(_)) {
+            self.add_refusal(trigger, subject);
+        } else if !self.add_probe(trigger, subject) {
+            self.add_missing_messages(verdict, subject, self.sign_of_life(verdict.node, subject, verdict.id));
+        }
+        std::mem::take(&mut self.selection).into_sends()
+    }
+
+    /// Adds the message whose connection `subject` refused, if there was one.
+    fn add_refusal(&mut self, disconnect: Link<'a>, subject: NodeId) {
+        let last =
+            self.last(disconnect.node, disconnect.id, &|kind| matches!(kind, Kind::Send { to, .. } if *to == subject));
+        let has_ended = |send: &Event| self.outcomes.of(send).is_some_and(|end| end.id < disconnect.id);
+        if let Some(refused) = last.filter(|send| has_ended(send) && self.has_failed(send)) {
+            self.add_attempt(refused);
+        }
     }
 
     /// Adds the steps that led to `timeout`, and the messages that they sent to `subject` directly or through others.
@@ -95,6 +115,12 @@ impl<'a> Chain<'a> {
         if let Some(start) = sign.or_else(|| self.last(node, verdict.id, &is_comeback)) {
             self.selection.link(verdict, start);
         }
+        self.add_missing_messages(verdict, subject, sign);
+    }
+
+    /// Adds the first messages after `sign` that failed to bring another sign of life.
+    fn add_missing_messages(&mut self, verdict: Link<'a>, subject: NodeId, sign: Option<Link<'a>>) {
+        let (node, counts) = (verdict.node, matches!(verdict.kind, Kind::Verdict { counter: Some(_), .. }));
         let since = self.between(sign.map_or(0, |sign| sign.id), verdict.id);
         let is_relevant = |send: &Event| {
             let ends = (send.node, send.receiver());

@@ -14,7 +14,7 @@ use crate::observe::event::Kind;
 use crate::observe::tracer::{Filter, Topic, row};
 use crate::protocol::{Belief, NodeId};
 use crate::time::{Duration, Instant};
-use chain::Chain;
+pub(super) use chain::Chain;
 pub use claims::{About, Claim, claims};
 use serde::Serialize;
 

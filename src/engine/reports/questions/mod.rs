@@ -8,12 +8,14 @@ mod access;
 mod conclusion;
 mod failover;
 mod membership;
+mod narrative;
 mod obstacles;
 mod question;
 mod raise;
 mod record;
 mod replayed;
 mod report;
+mod round_errors;
 mod sides;
 mod spread;
 mod steps;
@@ -26,6 +28,11 @@ mod tracker;
 
 #[cfg(feature = "cli")]
 pub(crate) use conclusion::Conclusion;
+pub(super) use narrative::Witness;
+pub use narrative::{
+    ArrowRole, Finding, MessageCount, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId, NarrativeTally,
+    NarrativeTimer,
+};
 pub use record::{AnswerChange, AnswerCount, AnswerRecord, Trigger};
 pub use report::{
     ActionQuestion, ClientVerdict, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,

@@ -2,13 +2,14 @@
 
 use super::raise::Raised;
 use super::record::{AnswerChange, RecordWriter, Trigger};
+use super::round_errors::RoundErrors;
 use super::sides::Sides;
 use super::stopwatch::Stopwatch;
 use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
 use super::{
-    ActionQuestion, QuestionAction, QuestionKind, QuestionOutcome, QuestionState, QuestionStep, Waiting, replayed,
-    steps, store,
+    ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState, QuestionStep, Waiting,
+    replayed, steps, store,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -30,6 +31,7 @@ pub(super) struct Question {
     poll: Poll,
     tracker: Tracker,
     pub record: RecordWriter,
+    pub errors: Option<RoundErrors>,
     stopwatch: Stopwatch,
     steps: Vec<QuestionStep>,
     /// When a manual failover gave up.
@@ -38,12 +40,20 @@ pub(super) struct Question {
 
 impl Question {
     /// Starts with the answers right after the action. `record` is that of an earlier question about the same thing.
-    pub fn new(raised: Raised, world: &dyn World, sides: &Sides, record: Option<RecordWriter>) -> Self {
+    pub fn new(
+        raised: Raised,
+        world: &dyn World,
+        sides: &Sides,
+        record: Option<RecordWriter>,
+        sent_before: u64,
+    ) -> Self {
         let (tracker, poll) = Tracker::start(&raised.topic, world, sides);
-        let record = record.unwrap_or_else(|| RecordWriter::new(world, &poll));
+        let record = record.unwrap_or_else(|| RecordWriter::new(world, &poll, sent_before));
         let last_act = if raised.action == QuestionAction::Rolling { raised.earliest_end } else { raised.start };
         let stopwatch = Stopwatch::new(last_act + world.detection_time());
-        let mut question = Self { raised, poll, tracker, record, stopwatch, steps: Vec::new(), timed_out: None };
+        let errors = poll.average.map(|average| RoundErrors::new(world, average));
+        let mut question =
+            Self { raised, poll, tracker, record, errors, stopwatch, steps: Vec::new(), timed_out: None };
         question.stopwatch.set(world.now(), question.is_answered(world), true);
         question
     }
@@ -67,6 +77,9 @@ impl Question {
     pub fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
         let was_running = self.stopwatch.end().is_none();
         self.update(world, sides, activity);
+        if let Some((errors, average)) = self.errors.as_mut().zip(self.poll.average) {
+            errors.update(world, activity.node, average);
+        }
         if was_running || self.stopwatch.end().is_none() {
             self.add_steps(world, activity);
         }
@@ -127,6 +140,9 @@ impl Question {
 
     fn record_change(&mut self, world: &dyn World, activity: &Activity<'_>, node: NodeId, subject: Option<NodeId>) {
         let leader = || world.leadership(node)?.leader.filter(|_| self.raised.topic == Topic::Leader);
+        if node == activity.node && self.poll.answers[node.index()] == NodeAnswer::Yes {
+            self.record.count_news(world);
+        }
         self.record.change(|| AnswerChange {
             at: micros(world.now()),
             node,

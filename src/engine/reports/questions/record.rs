@@ -1,7 +1,7 @@
 //! Who changed their answer to a question, when and why. Times are in microseconds.
 
-use super::NodeAnswer;
 use super::topic::Poll;
+use super::{MessageCount, NodeAnswer};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
@@ -119,16 +119,20 @@ pub(super) struct RecordWriter {
     period: Duration,
     /// How many times the answers have changed, at any size.
     pub revision: u32,
+    /// How many messages the run had sent when the record began.
+    sent_before: u64,
+    pub messages: MessageCount,
 }
 
 impl RecordWriter {
-    pub fn new(world: &dyn World, poll: &Poll) -> Self {
+    pub fn new(world: &dyn World, poll: &Poll, sent_before: u64) -> Self {
         let (at, interval) = (world.now(), world.gossip_interval());
         let round = interval.map(|interval| interval.micros() as f64);
         let initial = if poll.answers.len() <= MAX_DETAILED_NODES { poll.answers.clone() } else { Vec::new() };
         let record =
             AnswerRecord { start: micros(at), round, skipped: 0, initial, changes: Vec::new(), counts: Vec::new() };
-        let mut writer = Self { record, period: interval.unwrap_or(world.interval()), revision: 0 };
+        let period = interval.unwrap_or(world.interval());
+        let mut writer = Self { record, period, revision: 0, sent_before, messages: MessageCount::default() };
         writer.count(at, poll);
         writer
     }
@@ -150,6 +154,12 @@ impl RecordWriter {
             self.record.skip(MAX_CHANGES / 2);
         }
         self.record.changes.push(describe());
+    }
+
+    /// A handler has made its node say yes.
+    pub fn count_news(&mut self, world: &dyn World) {
+        self.messages.sent = (world.tally().sent - self.sent_before).try_into().unwrap_or(u32::MAX);
+        self.messages.news = self.messages.news.saturating_add(1);
     }
 
     pub fn count(&mut self, at: Instant, poll: &Poll) {

@@ -30,6 +30,8 @@ pub(crate) struct Timeline {
     replies: Vec<Reply>,
     sides: Sides,
     has_elections: bool,
+    /// How many messages had been sent before the latest command.
+    sent_before: u64,
     /// Set while a command acts.
     before: Option<Before>,
 }
@@ -95,6 +97,7 @@ impl Timeline {
     fn prepare(&mut self, world: &dyn World) {
         let shown: Vec<_> = self.shown().iter().map(|(_, question)| &question.raised).collect();
         self.before = Some(Before::new(world, &world.commands()[world.acted()].command, &shown));
+        self.sent_before = world.tally().sent;
         self.replies.clear();
     }
 
@@ -133,7 +136,7 @@ impl Timeline {
     fn begin(&self, world: &dyn World, raised: Raised) -> Question {
         let is_spread = matches!(raised.topic, Topic::Updates(_) | Topic::Write(_));
         let same = self.questions.iter().find(|(_, old)| is_spread && old.raised.topic == raised.topic);
-        Question::new(raised, world, &self.sides, same.map(|(_, old)| old.record.clone()))
+        Question::new(raised, world, &self.sides, same.map(|(_, old)| old.record.clone()), self.sent_before)
     }
 
     /// Gives a question the stage.

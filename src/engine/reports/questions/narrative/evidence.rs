@@ -1,0 +1,117 @@
+//! Finds in a trace the messages that led up to an incident.
+
+use super::incident::{Incident, What};
+use super::{ArrowRole, Case, NarrativeArrow, Witness};
+use crate::engine::reports::micros;
+use crate::engine::reports::questions::Trigger;
+use crate::engine::reports::world::World;
+use crate::engine::why::Chain;
+use crate::observe::event::{Event, Kind};
+use crate::observe::tracer::Tracer;
+use crate::observe::{Fate, Flight};
+use crate::protocol::{MessageKind, NodeId, Shape};
+use crate::time::Instant;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+pub(super) struct Evidence<'a> {
+    pub tracer: &'a Tracer,
+    pub witness: &'a Witness,
+    chain: RefCell<Chain<'a>>,
+    /// By departure, sender, receiver and kind.
+    flights: BTreeMap<(u64, NodeId, NodeId, u8), &'a Flight>,
+}
+
+impl<'a> Evidence<'a> {
+    pub fn new(replay: &'a dyn World, kinds: &'a [MessageKind<'a>], since: Instant) -> Option<Self> {
+        let (tracer, witness) = (replay.tracer()?, replay.monitor()?.downcast_ref()?);
+        let key = |flight: &Flight| (flight.sent.micros(), flight.from, flight.to, flight.kind);
+        let flights = replay.recorder().flights(since).map(|flight| (key(flight), flight)).collect();
+        Some(Self { tracer, witness, chain: Chain::new(tracer, kinds).into(), flights })
+    }
+}
+
+impl NarrativeArrow {
+    fn new(from: NodeId, to: NodeId, kind: u8, [sent, arrives]: [f64; 2], fate: Fate) -> Self {
+        let (fate, role) = (fate as u8, ArrowRole::LeadUp);
+        Self {
+            from,
+            to,
+            kind,
+            sent,
+            arrives,
+            fate,
+            role,
+            answer: None,
+            subject: None,
+            belief: None,
+            step: None,
+            until: None,
+        }
+    }
+
+    /// Returns the message that triggered an incident.
+    pub(super) fn of(incident: &Incident) -> Option<Self> {
+        let Some(Trigger::Message { from, kind, sent }) = incident.trigger else { return None };
+        (from != incident.node).then(|| Self::new(from, incident.node, kind, [sent, incident.at], Fate::Arrives))
+    }
+}
+
+impl Case<'_> {
+    pub(super) fn shape(&self, send: &Event) -> Option<Shape> {
+        if let Kind::Send { kind, .. } = send.kind { Some(self.kinds[usize::from(kind)].shape) } else { None }
+    }
+
+    /// Returns the latest attempt to send a message before `before`, unless it ended before the action.
+    pub(super) fn lead_up(&self, send: &Event, before: f64) -> Option<NarrativeArrow> {
+        let Kind::Send { to, kind, ref attempts, .. } = send.kind else { return None };
+        let attempt = attempts.borrow().iter().map(|attempt| attempt.sent).rfind(|sent| *sent <= before);
+        let sent = attempt.unwrap_or(micros(send.at));
+        let flight = self.evidence.as_ref()?.flights.get(&(sent as u64, send.node, to, kind))?;
+        (to != send.node).then(|| NarrativeArrow::new(send.node, to, kind, [sent, micros(flight.arrives)], flight.fate))
+    }
+
+    /// Returns the node's own message that an incident's trigger answers.
+    pub(super) fn request_behind(&self, incident: &Incident) -> Option<NarrativeArrow> {
+        // Reports and confirmations ride on whatever is sent anyway.
+        let was_requested = match &incident.what {
+            What::Counted(tally) => {
+                tally.subject == NodeId::NOBODY && tally.nodes.len() > usize::from(tally.nodes.contains(&incident.node))
+            }
+            What::Confirmed(_) | What::Hinted => false,
+            _ => true,
+        };
+        let request = incident.exchange().nth(1).filter(|request| was_requested && request.node == incident.node)?;
+        self.lead_up(request, incident.at).filter(|_| self.shape(request) != Some(Shape::Reply))
+    }
+
+    /// Returns the probes or other messages whose failure made a node accuse its subject, one for each link.
+    pub(super) fn failed_attempts(&self, finding: &Incident) -> Vec<NarrativeArrow> {
+        let (Some(evidence), Some(trigger), Some(subject)) = (&self.evidence, &finding.handler, finding.subject) else {
+            return Vec::new();
+        };
+        let mut arrows: Vec<NarrativeArrow> = Vec::new();
+        for send in evidence.chain.borrow_mut().unanswered(trigger, subject) {
+            let is_new = |new: &NarrativeArrow| arrows.iter().all(|old| (old.from, old.to) != (new.from, new.to));
+            let arrow = self.lead_up(&send, finding.at).filter(is_new);
+            arrows.extend(arrow);
+        }
+        arrows
+    }
+
+    /// Returns the messages that follow from the question's command, in order.
+    pub(super) fn commanded_sends(&self) -> impl Iterator<Item = &Rc<Event>> {
+        let events = self.evidence.iter().flat_map(|evidence| &evidence.tracer.events);
+        events.filter(|event| event.receiver().is_some() && self.is_commanded(event))
+    }
+
+    pub(super) fn is_commanded(&self, event: &Rc<Event>) -> bool {
+        let is_command = |root: &Rc<Event>| matches!(&root.kind, Kind::Command(text) if **text == *self.command());
+        event.lineage().last().is_some_and(|root| micros(root.at) == self.start && is_command(root))
+    }
+
+    fn command(&self) -> &str {
+        usize::try_from(self.question.id).map_or("", |index| self.world.commands()[index].text())
+    }
+}

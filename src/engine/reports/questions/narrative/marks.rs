@@ -1,0 +1,168 @@
+//! Decides which arrows, findings, timers and tallies a narrative shows, and until when.
+
+use super::incident::{Incident, What};
+use super::outline::Draft;
+use super::{
+    ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStepId as Id, NarrativeTally, NarrativeTimer,
+    client_of,
+};
+use crate::engine::reports::questions::{ClientVerdict, NodeAnswer, QuestionKind, Trigger};
+use crate::engine::reports::{RunningTimer, micros};
+use crate::observe::event::Kind;
+use crate::protocol::{Belief, NodeId};
+use crate::time::Duration;
+
+/// A shorter wait for a periodic timer needs no explanation.
+const MIN_WAIT: Duration = Duration::from_secs(1);
+/// The same, where the step is not about that timer.
+const MIN_LONG_WAIT: Duration = Duration::from_secs(15);
+/// A timer that stops within this share of its length played no part.
+const MIN_TIMER_SHARE: f64 = 0.01;
+
+/// Returns whether a later incident at the same node takes the place of a cause.
+fn replaces(later: &Incident, cause: &Incident) -> bool {
+    match (&later.what, &cause.what) {
+        _ if later.node != cause.node || later.at == cause.at && later.trigger == cause.trigger => false,
+        (What::Counted(new), What::Counted(old)) => new.id != old.id,
+        (What::Confirmed(_), What::Confirmed(_)) | (What::Hinted, _) => false,
+        // Who told a node is still of interest after it has crashed, and when it is back with the same answer.
+        (What::Answer { new: NodeAnswer::Down, .. }, _) => false,
+        (What::Answer { old: NodeAnswer::Down, new }, _) => Some(*new) != cause.answer(),
+        (What::Answer { .. }, What::Counted(_)) => later.subject.is_some() || later.message().is_some(),
+        (What::Answer { .. }, _) => true,
+        (What::Counted(_) | What::Confirmed(_), _) => later.role() == Some(ArrowRole::Counted),
+        _ => false,
+    }
+}
+
+/// Returns the answer that an incident brings or counts toward.
+fn answer_of(incident: &Incident) -> NodeAnswer {
+    match &incident.what {
+        // A replica is asked only while it refuses clients.
+        What::Answer { new, .. } if *new != NodeAnswer::Unasked => *new,
+        What::Counted(tally) if tally.subject != NodeId::NOBODY => NodeAnswer::Doubt,
+        What::Confirmed(_) | What::Hinted => NodeAnswer::Doubt,
+        _ => NodeAnswer::Yes,
+    }
+}
+
+impl Case<'_> {
+    pub(super) fn add_marks(&self, drafts: &[Draft<'_>], narrative: &mut Narrative) {
+        let step_of = |incident: &Incident| {
+            let has_it = |draft: &&Draft<'_>| draft.incidents.iter().any(|own| std::ptr::eq(*own, incident));
+            drafts.iter().find(has_it).map(|draft| &draft.step)
+        };
+        // Only an update's causes outlast the action that asks about it again.
+        let since = if self.question.kind == QuestionKind::Update { self.record.start } else { self.start };
+        let is_shown = |one: &&Incident| one.at >= since && (one.answer().is_some() || step_of(one).is_some());
+        let shown: Vec<_> = self.incidents.iter().filter(is_shown).collect();
+        let mut arrows = Vec::new();
+        for (index, incident) in shown.iter().enumerate() {
+            let (later, step) = (&shown[index + 1..], step_of(incident));
+            let replaced = later.iter().find(|later| replaces(later, incident)).map(|later| later.at);
+            let step_end = self.end_of_step(narrative, step.map_or(incident.at, |step| step.at));
+            if let Some((arrow, role)) = NarrativeArrow::of(incident).zip(incident.role()) {
+                let answer = (role != ArrowRole::LeadUp).then(|| answer_of(incident));
+                let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
+                let (subject, belief, step) = (incident.subject, incident.belief, step.map(|step| step.id));
+                arrows.push(NarrativeArrow { role, answer, subject, belief, step, until, ..arrow });
+            }
+            let until = replaced.into_iter().chain(step_end).reduce(f64::min);
+            arrows.extend(self.lead_ups_of(incident).into_iter().map(|arrow| NarrativeArrow { until, ..arrow }));
+            self.add_finding(&mut narrative.findings, incident, replaced, &shown[..index]);
+            if let Some(tally) = incident.tally().cloned() {
+                let next = later.iter().find(|later| later.node == incident.node && later.tally().is_some());
+                let is_last = tally.subject == NodeId::NOBODY;
+                let until = next.map(|next| next.at).or(step_end.filter(|_| !is_last));
+                narrative.tallies.push(NarrativeTally { node: incident.node, since: incident.at, until, tally });
+            }
+        }
+        for Draft { step, lead_ups, .. } in drafts {
+            // A request's messages are one picture.
+            let is_request = matches!(step.id, Id::Asked | Id::Quorum | Id::Replied);
+            let until = self.end_of_step(narrative, step.at).filter(|_| !is_request);
+            arrows.extend(lead_ups.iter().map(|arrow| NarrativeArrow { until, ..arrow.clone() }));
+        }
+        let name = |arrow: &NarrativeArrow| (arrow.from, arrow.to, arrow.kind, arrow.sent as u64);
+        arrows.sort_by_key(|arrow| (name(arrow), arrow.role));
+        arrows.dedup_by_key(|arrow| name(arrow));
+        arrows.sort_by_key(|arrow| arrow.arrives as u64);
+        narrative.arrows = arrows;
+        narrative.timers = self.awaited_timers(drafts);
+    }
+
+    /// Returns when the next step or round takes the stage from the one that includes `at`.
+    fn end_of_step(&self, narrative: &Narrative, at: f64) -> Option<f64> {
+        if let Some(length) = narrative.round {
+            let round = |at: f64| ((at - self.record.start) as u64).div_ceil((length as u64).max(1));
+            return self.told().map(|next| next.at).find(|next| round(*next) > round(at));
+        }
+        let mut steps = narrative.steps.iter().skip(1).skip_while(|step| step.at < at);
+        let (own, next) = (steps.next()?, steps.next()?);
+        Some(next.since.max(own.at + 1.0))
+    }
+
+    fn lead_ups_of(&self, incident: &Incident) -> Vec<NarrativeArrow> {
+        // Where no timer counts down to a verdict, every node has its own failed attempt.
+        let is_own_verdict = incident.is_own_finding() && incident.belief == Some(Belief::Dead);
+        match incident.what {
+            What::Answer { .. } if is_own_verdict && self.timers.is_empty() => self.failed_attempts(incident),
+            What::Answer { .. } => Vec::from_iter(self.request_behind(incident)),
+            _ => Vec::new(),
+        }
+    }
+
+    fn add_finding(&self, findings: &mut Vec<Finding>, incident: &Incident, until: Option<f64>, earlier: &[&Incident]) {
+        let (&Incident { at, node, .. }, answer) = (incident, incident.answer());
+        let is_finding = answer.is_some_and(|answer| answer != NodeAnswer::Down) || incident.belief.is_some();
+        if !incident.is_own_finding() || !is_finding {
+            return;
+        }
+        let kind = if matches!(incident.trigger, Some(Trigger::Timer { .. })) { "timer" } else { "disconnect" };
+        // A milestone usually changes an answer too.
+        let milestone = findings.pop_if(|last| (last.at, last.node) == (at, node));
+        let is_about_fault = !matches!(self.question.kind, QuestionKind::Update | QuestionKind::Replicas);
+        let is_earliest = is_about_fault && self.record.skipped == 0 && earlier.iter().all(|one| one.at == at);
+        let is_first = answer.is_none() || milestone.is_some() || is_earliest && findings.is_empty();
+        findings.push(Finding { node, at, until, kind, answer, is_first });
+    }
+
+    fn awaited_timers(&self, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
+        let mut timers = self.timers.to_vec();
+        if self.question.kind == QuestionKind::Replicas {
+            let verdict = client_of(self.question).map(|client| client.verdict);
+            timers.retain(|_| matches!(verdict, Some(ClientVerdict::Waiting | ClientVerdict::Failed)));
+        }
+        let has_run = |one: &NarrativeTimer| {
+            let same = self.timers.iter().filter(|other| (other.node, &other.timer.id) == (one.node, &one.timer.id));
+            let time: f64 = same.map(|other| other.until.unwrap_or(f64::INFINITY) - other.since).sum();
+            time > MIN_TIMER_SHARE * one.timer.length.unwrap_or_default()
+        };
+        timers.retain(has_run);
+        for timer in &mut timers {
+            timer.until = timer.until.or(self.question.end.map(|_| self.end));
+        }
+        for (previous, draft) in drafts.iter().zip(&drafts[1..]) {
+            let min_wait = match draft.step.id {
+                Id::Crossed | Id::FirstMessage | Id::HandedOff | Id::Repaired => MIN_WAIT,
+                _ => MIN_LONG_WAIT,
+            };
+            if draft.step.from != NodeId::NOBODY
+                && self.timers.is_empty()
+                && let Some(origin) = draft.incidents.last().and_then(|incident| incident.origin())
+                && let Kind::Timer { name, .. } = &origin.kind
+                && let wait = Duration::from_micros((micros(origin.at) - previous.step.at) as u64)
+                && wait >= min_wait
+            {
+                let timer = RunningTimer::new(name, NodeId::NOBODY, Some(wait), origin.at);
+                timers.push(NarrativeTimer {
+                    node: origin.node,
+                    since: previous.step.at,
+                    until: Some(timer.end),
+                    timer,
+                });
+            }
+        }
+        timers
+    }
+}

@@ -1,0 +1,114 @@
+//! Tells how a question came to its answer: its steps, with their messages, timers and tallies.
+//!
+//! The record says who changed their answer. In a small cluster, a traced replay with a [`witness`] adds what led up
+//! to that. The [`outline`] picks the steps from these [`incident`]s, and [`marks`] decides what is shown for how long.
+
+mod evidence;
+mod incident;
+mod marks;
+mod outline;
+mod report;
+mod requests;
+mod witness;
+
+pub use report::{
+    ArrowRole, Finding, MessageCount, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId, NarrativeTally,
+    NarrativeTimer,
+};
+pub(in crate::engine::reports) use witness::Witness;
+
+use super::{ActionQuestion, AnswerRecord, QuestionKind, StoreClient, Timeline};
+use crate::engine::reports::world::World;
+use crate::engine::reports::{Reports, instant, micros};
+use crate::observe::tracer::{Filter, Topic};
+use crate::protocol::MessageKind;
+use evidence::Evidence;
+use incident::Incident;
+
+/// A larger cluster is told from its record alone.
+const MAX_TRACED_NODES: u32 = 24;
+/// A larger cluster has no room for an arrow to each node.
+const MAX_MARKED_NODES: u32 = 60;
+/// What happens after this many events is told from the record alone.
+const MAX_TRACED_EVENTS: u64 = 60_000;
+/// How long before the action the trace begins, because a probe may be under way by then.
+const LEAD_MICROS: f64 = 2e6;
+
+/// Everything that is known about one question.
+struct Case<'a> {
+    world: &'a dyn World,
+    question: &'a ActionQuestion,
+    record: &'a AnswerRecord,
+    kinds: &'a [MessageKind<'a>],
+    /// When the question was last brought up. For a read, that is after the start of its write's question.
+    start: f64,
+    /// No step is later than this.
+    end: f64,
+    /// In order of time.
+    incidents: Vec<Incident>,
+    timers: &'a [NarrativeTimer],
+    evidence: Option<Evidence<'a>>,
+}
+
+impl Case<'_> {
+    /// Returns the incidents that can be steps.
+    fn window(&self) -> impl DoubleEndedIterator<Item = &Incident> + Clone {
+        self.incidents.iter().filter(|incident| (self.start..=self.end).contains(&incident.at))
+    }
+}
+
+fn client_of(question: &ActionQuestion) -> Option<&StoreClient> {
+    question.store.as_ref()?.client.as_ref().filter(|_| question.kind == QuestionKind::Replicas)
+}
+
+impl Reports<'_> {
+    /// Tells one of the [`questions`](Self::questions) up to the present, or returns `None` if none has this id.
+    ///
+    /// In a cluster of up to 24 nodes, this replays the run from the action to the answer.
+    pub fn narrative(&self, id: i32) -> Option<Narrative> {
+        let world = self.present;
+        let (_, shown) = Timeline::of(world).shown().iter().find(|(shown, _)| *shown == id)?;
+        let question = &self.questions().questions.into_iter().find(|question| question.id == id)?;
+        let (record, kinds, now) = (&shown.record.read(0), &world.kinds(), micros(world.now()));
+        let client = client_of(question);
+        let start = client.map_or(question.start, |client| client.at.max(question.start));
+        let replied = client.map_or(start, |client| client.answered_at.unwrap_or(now));
+        let end = question.end.unwrap_or(now).max(replied);
+        // An estimate comes from many shares, so no single message is its cause.
+        let has_causes = question.kind != QuestionKind::Average;
+        let nodes = world.settings().nodes;
+        let replay = (has_causes && nodes <= MAX_TRACED_NODES).then(|| self.witnessed(question, record, start, end));
+        let witness = replay.as_ref().and_then(|replay| replay.monitor()?.downcast_ref::<Witness>());
+        let incidents = if has_causes { incident::collect(question, record, witness) } else { Vec::new() };
+        let timers = witness.map_or(&[][..], |witness| &witness.timers);
+        let evidence = replay.as_deref().and_then(|replay| Evidence::new(replay, kinds, instant(start)));
+        let case = Case { world, question, record, kinds, start, end, incidents, timers, evidence };
+        let mut narrative = Narrative {
+            round: record.round.filter(|_| question.kind == QuestionKind::Update),
+            messages: shown.record.messages,
+            ..Narrative::default()
+        };
+        if let Some(errors) = &shown.errors {
+            (narrative.round, narrative.errors) = (Some(errors.round.micros() as f64), errors.read(instant(end)));
+        }
+        let drafts = case.drafts();
+        narrative.steps = outline::select(&drafts);
+        if nodes <= MAX_MARKED_NODES {
+            case.add_marks(&drafts, &mut narrative);
+        }
+        Some(narrative)
+    }
+
+    /// Returns a copy of the run that was traced, and watched by a [`Witness`], from `start` to `end`.
+    fn witnessed(&self, question: &ActionQuestion, record: &AnswerRecord, start: f64, end: f64) -> Box<dyn World> {
+        let from = instant(start - LEAD_MICROS);
+        let mut replay = (self.checkpoint)(from);
+        if replay.now() < from {
+            replay.advance(from, u64::MAX);
+        }
+        let filter = Filter { topic: Topic::Everything, nodes: Vec::new(), capacity: 4 * MAX_TRACED_EVENTS as usize };
+        replay.start_witnessing(filter, Witness::new(question, record, start));
+        replay.advance(instant(end), MAX_TRACED_EVENTS);
+        replay
+    }
+}

@@ -1,0 +1,298 @@
+//! Picks a narrative's steps from its incidents.
+
+use super::incident::{Incident, What};
+use super::witness::VOTES;
+use super::{Case, NarrativeArrow, NarrativeStep, NarrativeStepId as Id};
+use crate::engine::reports::micros;
+use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger};
+use crate::observe::event::Kind;
+use crate::protocol::{Belief, NodeId, Shape};
+use crate::report::{Count, Detector, Reason};
+use crate::time::Duration;
+
+const MAX_STEPS: usize = 6;
+/// The steps that give way, in this order, if there are too many or two coincide.
+const DISPENSABLE: [Id; 9] = [
+    Id::FirstTold,
+    Id::Settled,
+    Id::Forwarded,
+    Id::VerdictSpread,
+    Id::Quorum,
+    Id::Noticed,
+    Id::Refuted,
+    Id::SuspicionSpread,
+    Id::Asked,
+];
+
+/// A possible step, with what it shows.
+pub(super) struct Draft<'a> {
+    pub step: NarrativeStep,
+    pub incidents: Vec<&'a Incident>,
+    pub lead_ups: Vec<NarrativeArrow>,
+}
+
+impl<'a> Draft<'a> {
+    pub fn at(id: Id, at: f64, node: NodeId) -> Self {
+        let step = NarrativeStep { id, since: at, at, node, ..NarrativeStep::default() };
+        Self { step, incidents: Vec::new(), lead_ups: Vec::new() }
+    }
+
+    pub fn of(id: Id, incident: &'a Incident) -> Self {
+        let mut draft = Self::at(id, incident.at, incident.node);
+        let (step, (from, kind)) = (&mut draft.step, incident.message().unzip());
+        (step.from, step.kind) = (from.unwrap_or_default(), kind);
+        (step.peer, step.belief, step.count) = (incident.subject.unwrap_or_default(), incident.belief, 1);
+        if let Some(Kind::Timer { name, .. }) = incident.origin().map(|origin| &origin.kind) {
+            step.timer = Some(name.to_string());
+        }
+        draft.incidents.push(incident);
+        draft
+    }
+
+    /// Returns one step for all of these, if there are any.
+    pub fn merged(id: Id, incidents: impl Iterator<Item = &'a Incident>) -> Option<Self> {
+        let incidents: Vec<_> = incidents.collect();
+        let mut draft = Self::of(id, incidents.last()?);
+        (draft.step.count, draft.incidents) = (incidents.len() as u32, incidents);
+        Some(draft)
+    }
+
+    /// Adds the changes of a tally, the latest first.
+    pub fn counting(mut self, changes: Vec<&'a Incident>) -> Self {
+        if let Some(tally) = changes.first().and_then(|latest| latest.tally()) {
+            (self.step.nodes, self.step.needed) = (tally.nodes.clone(), tally.needed);
+        }
+        self.incidents.extend(changes);
+        self
+    }
+}
+
+/// Returns the steps that there is room for.
+pub(super) fn select(drafts: &[Draft<'_>]) -> Vec<NarrativeStep> {
+    let rank = |step: &NarrativeStep| DISPENSABLE.iter().position(|id| *id == step.id).unwrap_or(DISPENSABLE.len());
+    let mut steps: Vec<NarrativeStep> = Vec::new();
+    for Draft { step, .. } in drafts {
+        match steps.last_mut().filter(|last| last.at == step.at && last.id != Id::Action) {
+            Some(last) if rank(step) >= rank(last) => *last = step.clone(),
+            Some(_) => {}
+            None => steps.push(step.clone()),
+        }
+    }
+    while steps.len() > MAX_STEPS {
+        let least = (1..steps.len() - 1).min_by_key(|index| rank(&steps[*index]));
+        steps.remove(least.unwrap_or(1));
+    }
+    steps
+}
+
+impl Case<'_> {
+    /// Returns every possible step, in order of time.
+    pub(super) fn drafts(&self) -> Vec<Draft<'_>> {
+        use QuestionKind::{Average, Back, Dead, Leader, Left, Members, Replicas, Service, Split, Update};
+        let mut drafts = vec![Draft::at(Id::Action, self.start, NodeId::NOBODY)];
+        drafts.extend(self.contact());
+        let own = match self.question.kind {
+            Average => Vec::new(),
+            Update => vec![self.told().next().map(|first| Draft::of(Id::FirstTold, first))],
+            Dead | Left | Split => self.detection(),
+            Back | Members => self.reunion(),
+            Service => self.failover(),
+            Leader => self.election(),
+            Replicas => self.replication(),
+        };
+        drafts.extend(own.into_iter().flatten().chain(self.settlement()));
+        drafts.sort_by(|a, b| a.step.at.total_cmp(&b.step.at));
+        for Draft { step, incidents, lead_ups } in &mut drafts {
+            lead_ups.extend(incidents.iter().filter_map(|incident| self.request_behind(incident)));
+            let triggers = incidents
+                .iter()
+                .filter(|incident| incident.role().is_some())
+                .filter_map(|incident| Some(NarrativeArrow::of(incident)?.sent));
+            let departures = triggers.chain(lead_ups.iter().map(|arrow| arrow.sent));
+            step.since = departures.fold(step.at, f64::min).max(self.start);
+        }
+        drafts
+    }
+
+    fn milestone(&self, id: StepId) -> Option<&Incident> {
+        self.window().find(|incident| incident.what == What::Milestone(id))
+    }
+
+    fn changes_to(&self, answer: NodeAnswer) -> impl Iterator<Item = &Incident> {
+        self.window().filter(move |incident| incident.answer() == Some(answer))
+    }
+
+    /// Returns the changes to yes that a message brought.
+    pub(super) fn told(&self) -> impl Iterator<Item = &Incident> {
+        self.changes_to(NodeAnswer::Yes).filter(|incident| incident.message().is_some())
+    }
+
+    /// Returns how one of a node's tallies grew to what it was at an incident, the latest change first.
+    pub(super) fn growth(&self, end: &Incident, is_wanted: &dyn Fn(&Count) -> bool) -> Vec<&Incident> {
+        let own = self.window().rev().filter(|incident| incident.node == end.node && incident.at <= end.at);
+        let sizes = own.filter_map(|one| Some((one, one.tally().filter(|tally| is_wanted(tally))?.nodes.len())));
+        let mut later = usize::MAX;
+        sizes.take_while(|(_, size)| *size < std::mem::replace(&mut later, *size)).map(|(one, _)| one).collect()
+    }
+
+    fn settlement(&self) -> Option<Draft<'_>> {
+        let last = self.window().rfind(|incident| incident.answer().is_some());
+        let at = match self.question.state {
+            QuestionState::Answered => self.question.end?,
+            QuestionState::Stuck if self.question.kind == QuestionKind::Update => self.record.counts.last()?.at,
+            _ => return None,
+        };
+        let draft = last.filter(|last| last.at == at).map(|last| Draft::of(Id::Settled, last));
+        let mut draft = draft.unwrap_or_else(|| Draft::at(Id::Settled, at, NodeId::NOBODY));
+        draft.step.count = self.question.yes;
+        (at > self.start).then_some(draft)
+    }
+
+    fn contact(&self) -> Option<Draft<'_>> {
+        let contact = self.window().find(|incident| incident.what == What::Contact)?;
+        let id = match self.question.action {
+            QuestionAction::Heal if self.was_held(contact) => Id::Resent,
+            QuestionAction::Heal => Id::Crossed,
+            _ => Id::FirstMessage,
+        };
+        Some(Draft::of(id, contact))
+    }
+
+    /// Returns whether an incident's message was written before the action, but left after it.
+    pub(super) fn was_held(&self, incident: &Incident) -> bool {
+        incident.handler.is_some()
+            && incident.exchange().next().is_none_or(|send| micros(send.at) < self.start)
+            && NarrativeArrow::of(incident).is_some_and(|arrow| arrow.sent >= self.start)
+    }
+
+    /// Names the mechanism by which a node came to suspect a peer, or to declare it dead.
+    fn accusation<'a>(&'a self, finding: &'a Incident) -> Draft<'a> {
+        let reports = self.growth(finding, &|tally| Some(tally.subject) == finding.subject);
+        let is_complete = |tally: &Count| tally.nodes.len() >= tally.needed as usize;
+        let is_verdict = finding.belief == Some(Belief::Dead);
+        if is_verdict && reports.first().and_then(|last| last.tally()).is_some_and(is_complete) {
+            return Draft::of(Id::Reported, finding).counting(reports);
+        }
+        let has_expired = is_verdict && self.world.suspicion_timeout() > Duration::ZERO;
+        let mut attempts = self.failed_attempts(finding);
+        let own = attempts.iter().find(|arrow| arrow.from == finding.node).map(|arrow| arrow.kind);
+        let timer =
+            self.timers.iter().rfind(|one| one.node == finding.node && one.since < finding.at).map(|one| &one.timer);
+        let id = match (&finding.trigger, self.world.detector()) {
+            (Some(Trigger::Disconnect { .. }), _) if attempts.is_empty() => Id::ConnectionClosed,
+            (Some(Trigger::Disconnect { .. }), _) => Id::ConnectionRefused,
+            (Some(Trigger::Timer { .. }) | None, Some(Detector::Suspicion)) if has_expired => Id::SuspicionExpired,
+            (Some(Trigger::Timer { .. }) | None, Some(Detector::Suspicion)) => Id::ProbeFailed,
+            (Some(Trigger::Timer { .. }), Some(Detector::Phi(_))) => Id::Phi,
+            (Some(Trigger::Timer { .. }), None) if timer.is_some() => Id::Silence,
+            (Some(Trigger::Timer { .. }), _) if own.is_some() => Id::Unanswered,
+            (Some(Trigger::Timer { .. }), Some(Detector::Timeout(_))) => Id::Silence,
+            _ => Id::Noticed,
+        };
+        if matches!(id, Id::SuspicionExpired | Id::Noticed) {
+            attempts.clear();
+        }
+        let mut draft = Draft::of(id, finding);
+        let helpers = attempts.iter().filter(|arrow| arrow.from == finding.node && Some(arrow.to) != finding.subject);
+        draft.step.nodes = helpers.map(|arrow| arrow.to).collect();
+        (draft.step.kind, draft.step.timeout) = (draft.step.kind.or(own), timer.and_then(|timer| timer.length));
+        draft.step.timer = timer.map(|timer| timer.label.clone());
+        Draft { lead_ups: attempts, ..draft }
+    }
+
+    fn detection(&self) -> Vec<Option<Draft<'_>>> {
+        let (suspicion, verdict) = (self.milestone(StepId::Suspected), self.milestone(StepId::DeclaredDead));
+        let confirmations = verdict.and_then(|verdict| {
+            let own = self.window().filter(|one| (one.node, one.subject) == (verdict.node, verdict.subject));
+            let own = own.filter(|one| matches!(one.what, What::Confirmed(_)) && one.at <= verdict.at);
+            let mut draft = Draft::merged(Id::Confirmed, own)?;
+            if let What::Confirmed(length) = draft.incidents.last()?.what {
+                draft.step.timeout = Some(length);
+            }
+            Some(draft)
+        });
+        vec![
+            suspicion.map(|first| self.accusation(first)),
+            suspicion.and_then(|first| self.suspicion_spread(first, verdict)),
+            confirmations,
+            verdict.map(|first| self.accusation(first)),
+            self.milestone(StepId::SeenLeaving).map(|first| Draft::of(Id::Noticed, first)),
+        ]
+    }
+
+    /// Returns the step at which a suspicion has reached everyone, or all that it reaches before the verdict.
+    fn suspicion_spread(&self, first: &Incident, verdict: Option<&Incident>) -> Option<Draft<'_>> {
+        let until = verdict.map_or(f64::INFINITY, |verdict| verdict.at);
+        let mut counts = self.record.counts.iter().filter(|count| count.at > first.at && count.at < until);
+        let everyone = counts.clone().find(|count| count.doubt == count.total);
+        let peak = everyone.or_else(|| counts.next_back().filter(|count| verdict.is_some() && count.doubt > 1))?;
+        let mut draft = Draft::at(Id::SuspicionSpread, peak.at, first.node);
+        (draft.step.peer, draft.step.count) = (first.subject?, peak.doubt);
+        let told = self.changes_to(NodeAnswer::Doubt).filter(|one| one.at <= peak.at && one.message().is_some());
+        draft.incidents.extend(told);
+        (self.world.detector() == Some(Detector::Suspicion)).then_some(draft)
+    }
+
+    fn reunion(&self) -> Vec<Option<Draft<'_>>> {
+        let refutation = self.window().find(|incident| incident.what == What::Refuted);
+        let first = self.milestone(StepId::SeenAlive);
+        let sighting = first.map(|first| self.verification(first).unwrap_or_else(|| Draft::of(Id::Noticed, first)));
+        vec![refutation.map(|first| Draft::of(Id::Refuted, first)), sighting]
+    }
+
+    /// Returns a step if news of a peer made the node probe it, and only the reply changed its mind.
+    fn verification<'a>(&'a self, incident: &'a Incident) -> Option<Draft<'a>> {
+        let [reply, probe, news] = incident.exchange().take(3).collect::<Vec<_>>()[..] else { return None };
+        let is_check = Some(reply.node) == incident.subject && self.shape(probe) == Some(Shape::Probe);
+        let mut draft = Draft::of(Id::Verified, incident);
+        draft.step.nodes.push(news.node);
+        draft.lead_ups.extend(self.lead_up(news, incident.at));
+        (is_check && self.world.detector() != Some(Detector::Suspicion)).then_some(draft)
+    }
+
+    fn victory(&self, id: StepId) -> Option<Draft<'_>> {
+        let winner = self.milestone(id)?;
+        Some(Draft::of(Id::Elected, winner).counting(self.growth(winner, &|tally| tally.id == VOTES)))
+    }
+
+    /// Returns the step at which a node that served or led gives that up by itself.
+    fn resignation(&self, has_resigned: &dyn Fn(&Incident) -> bool) -> Option<Draft<'_>> {
+        let mut own = self.window().filter(|incident| incident.is_own_finding() && has_resigned(incident));
+        let first = own.find(|incident| matches!(incident.what, What::Answer { old: NodeAnswer::Yes, .. }))?;
+        Some(Draft::of(Id::SteppedDown, first))
+    }
+
+    fn failover(&self) -> Vec<Option<Draft<'_>>> {
+        let is_fault = !matches!(self.question.action, QuestionAction::Heal | QuestionAction::Resume);
+        let [suspicion, verdict] = [StepId::Suspected, StepId::DeclaredDead].map(|id| self.milestone(id));
+        let victory = self.victory(StepId::TookOver);
+        let broadcast = verdict.filter(|_| self.evidence.is_some()).and_then(|verdict| {
+            let is_prompted = |one: &&Incident| one.exchange().next().is_some_and(|send| micros(send.at) == verdict.at);
+            Draft::merged(Id::VerdictSpread, self.changes_to(NodeAnswer::No).filter(is_prompted))
+        });
+        vec![
+            suspicion.filter(|_| is_fault).map(|first| self.accusation(first)),
+            verdict.map(|first| self.accusation(first)),
+            broadcast,
+            victory,
+            self.resignation(&|incident| self.lacks_majority(incident.node)),
+        ]
+    }
+
+    fn lacks_majority(&self, node: NodeId) -> bool {
+        let side = self.question.side_of.get(node.index()).map(|side| &self.question.sides[usize::from(*side)]);
+        side.map_or(self.question.reason, |side| side.reason) == Some(Reason::NoMajority)
+    }
+
+    fn election(&self) -> Vec<Option<Draft<'_>>> {
+        let gives_up = What::Answer { old: NodeAnswer::No, new: NodeAnswer::Doubt };
+        let timeout = self.window().find(|incident| incident.what == gives_up && incident.is_own_finding());
+        let refusals = self.window().filter(|incident| incident.what == What::VoteRefused);
+        vec![
+            self.resignation(&|incident| self.lacks_majority(incident.node)),
+            timeout.map(|first| Draft::of(Id::ElectionTimeout, first)),
+            Draft::merged(Id::VoteRefused, refusals),
+            self.victory(StepId::Elected),
+        ]
+    }
+}

@@ -1,0 +1,111 @@
+//! The steps of a store: a client's request, and the ways in which a replica catches up.
+
+use super::incident::{Incident, What};
+use super::outline::Draft;
+use super::{Case, NarrativeStepId as Id, client_of};
+use crate::engine::reports::micros;
+use crate::engine::reports::questions::{ClientVerdict, QuestionAction, StoreClient};
+use crate::protocol::{NodeId, Shape};
+use std::collections::BTreeSet;
+
+/// The ids of a coordinator's tallies.
+const ACKS: &str = "acks";
+const REPLIES: &str = "replies";
+
+impl Case<'_> {
+    pub(super) fn replication(&self) -> Vec<Option<Draft<'_>>> {
+        let mut drafts = client_of(self.question).map(|client| self.request(client)).unwrap_or_default();
+        drafts.push(self.hinting());
+        for id in [Id::Resent, Id::HandedOff, Id::ReadRepaired, Id::Repaired] {
+            drafts.push(Draft::merged(id, self.told().filter(|incident| self.remedy(incident) == Some(id))));
+        }
+        drafts
+    }
+
+    fn hints(&self) -> impl Iterator<Item = &Incident> {
+        self.window().filter(|incident| incident.what == What::Hinted)
+    }
+
+    fn hinting(&self) -> Option<Draft<'_>> {
+        let mut draft = Draft::merged(Id::Hinted, self.hints()).filter(|_| !self.is_read())?;
+        draft.step.nodes = Vec::from_iter(self.hints().filter_map(|hint| hint.subject).collect::<BTreeSet<_>>());
+        Some(draft)
+    }
+
+    fn is_read(&self) -> bool {
+        client_of(self.question).is_some_and(|client| !client.is_write && client.at == self.start)
+    }
+
+    /// Returns how a replica got a write, unless that was in the usual way.
+    fn remedy(&self, incident: &Incident) -> Option<Id> {
+        let ((from, kind), send) = (incident.message()?, incident.exchange().next());
+        let is_hint = |hint: &Incident| {
+            (hint.node, hint.subject) == (from, Some(incident.node))
+                && send.is_some_and(|send| hint.at < micros(send.at))
+        };
+        let had_hint = self.evidence.iter().any(|one| one.witness.earlier_hints.contains(&(from, incident.node)));
+        let is_repair = self.kinds[usize::from(kind)].shape == Shape::Repair
+            || incident.lineage().any(|event| self.shape(event) == Some(Shape::Repair));
+        if is_repair {
+            Some(Id::Repaired)
+        } else if self.was_held(incident) && self.question.action == QuestionAction::Heal {
+            Some(Id::Resent)
+        } else if self.is_read() && send.is_some_and(|send| self.is_commanded(send)) {
+            Some(Id::ReadRepaired)
+        } else {
+            let is_new = send.is_some_and(|send| micros(send.at) >= self.start);
+            (is_new && had_hint || self.hints().any(is_hint)).then_some(Id::HandedOff)
+        }
+    }
+
+    fn request(&self, client: &StoreClient) -> Vec<Option<Draft<'_>>> {
+        let (id, end) = (if client.is_write { ACKS } else { REPLIES }, client.answered_at.unwrap_or(self.end));
+        let is_own = |one: &Incident| client.at < self.start || one.handler.iter().any(|run| self.is_commanded(run));
+        let counts =
+            || self.window().filter(|one| one.at <= end && is_own(one)).filter_map(|one| Some((one, one.tally()?)));
+        let quorum = counts().find(|(_, tally)| tally.id == id && tally.nodes.len() >= tally.needed as usize);
+        let last = quorum.or_else(|| counts().next_back());
+        let growth = || last.map(|(last, own)| self.growth(last, &|tally| tally.id == own.id)).unwrap_or_default();
+        let coordinator = last.map_or(client.node, |(last, _)| last.node);
+        let reply = client.answered_at.map(|at| {
+            let mut draft = Draft::at(Id::Replied, at, client.node).counting(growth());
+            draft.step.peer = coordinator;
+            let sends = self.commanded_sends().filter(|send| send.node == coordinator);
+            let arrows = sends.filter_map(|send| self.lead_up(send, at));
+            draft.lead_ups.extend(arrows.filter(|arrow| arrow.to == client.node && arrow.arrives == at));
+            draft
+        });
+        let first = growth().last().map_or(self.start, |first| first.at);
+        let mut asked =
+            self.fan_out(coordinator, first, last.filter(|_| quorum.is_some()).map_or(end, |last| last.0.at));
+        if let Some(draft) = asked.as_mut().filter(|_| client.verdict == ClientVerdict::Waiting) {
+            draft.incidents.extend(growth());
+        }
+        let quorum = quorum.map(|(last, _)| Draft::of(Id::Quorum, last).counting(growth()));
+        vec![self.forwarding(client.node, coordinator, end), asked, quorum, reply]
+    }
+
+    fn forwarding(&self, entry: NodeId, coordinator: NodeId, end: f64) -> Option<Draft<'_>> {
+        let send = self.commanded_sends().find(|send| send.node == entry && send.receiver() == Some(coordinator))?;
+        let arrow = self.lead_up(send, end).filter(|arrow| arrow.arrives <= end)?;
+        let mut draft = Draft::at(Id::Forwarded, arrow.arrives, coordinator);
+        draft.step.from = entry;
+        Some(Draft { lead_ups: vec![arrow], ..draft })
+    }
+
+    /// Returns the step in which a coordinator asks the replicas, between the start of its tally and `end`.
+    fn fan_out(&self, coordinator: NodeId, start: f64, end: f64) -> Option<Draft<'_>> {
+        let own =
+            self.commanded_sends().filter(|send| send.node == coordinator && (start..end).contains(&micros(send.at)));
+        let requests: Vec<_> = own.filter(|send| self.shape(send) != Some(Shape::Reply)).collect();
+        let lead_ups: Vec<_> = requests.iter().filter_map(|send| self.lead_up(send, end)).collect();
+        let first = requests.iter().take_while(|send| send.at == requests[0].at);
+        let arrivals = first.clone().filter_map(|send| Some(self.lead_up(send, end)?.arrives));
+        let arrivals = arrivals.filter(|at| *at < end && self.hints().all(|hint| hint.at != *at));
+        let mut draft = Draft::at(Id::Asked, arrivals.reduce(f64::max)?, coordinator);
+        let replicas: BTreeSet<_> = first.filter_map(|send| send.receiver()).filter(|to| *to != coordinator).collect();
+        draft.step.nodes = Vec::from_iter(replicas);
+        draft.step.kind = Some(lead_ups.first()?.kind);
+        Some(Draft { lead_ups, ..draft })
+    }
+}

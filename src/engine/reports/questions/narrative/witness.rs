@@ -1,0 +1,224 @@
+//! Watches a traced replay for what the record leaves out: timers, tallies, hints and first contacts.
+
+use super::NarrativeTimer;
+use super::incident::{Incident, What};
+use crate::engine::reports::progress::{SUSPICION, waits};
+use crate::engine::reports::questions::sides::Sides;
+use crate::engine::reports::questions::{ActionQuestion, AnswerRecord, QuestionAction, QuestionKind, Trigger};
+use crate::engine::reports::world::World;
+use crate::engine::reports::{RunningTimer, micros};
+use crate::observe::Observer;
+use crate::observe::event::Event;
+use crate::protocol::{NodeId, Protocol};
+use crate::report::{Count, Detector, Row, Status};
+use crate::sim::Simulation;
+use crate::sim::monitor::{Activity, Monitor};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The ids by which a protocol's reports take part in an election's steps.
+pub(super) const VOTES: &str = "votes";
+const REFUSALS: &str = "refusals";
+const ELECTION_TIMER: &str = "election-timeout";
+/// A timer whose end moves by less has only been rounded differently.
+const ROUNDING_MICROS: f64 = 2_000.0;
+
+/// A handler that ran when its node's answer changed, or reached a milestone.
+#[derive(Clone)]
+pub(super) struct Handler {
+    pub trigger: Trigger,
+    pub event: Option<Rc<Event>>,
+    pub has_notes: bool,
+}
+
+/// A node after its latest handler.
+#[derive(Clone, Default)]
+struct Snapshot {
+    waits: Vec<RunningTimer>,
+    tallies: Vec<Count>,
+    hints: Vec<Row>,
+    incarnation: Option<u32>,
+}
+
+#[derive(Clone)]
+pub(in crate::engine::reports) struct Witness {
+    question: ActionQuestion,
+    start: f64,
+    /// The sides before the action.
+    sides: Sides,
+    /// Empty until the action.
+    nodes: Vec<Snapshot>,
+    handlers: BTreeMap<(u64, NodeId), Vec<Handler>>,
+    /// When each node began to suspect each other.
+    suspicions: BTreeMap<(NodeId, NodeId), f64>,
+    has_contact: bool,
+    /// Each node that had a hint before the action, and whom that was for.
+    pub(super) earlier_hints: Vec<(NodeId, NodeId)>,
+    pub(super) incidents: Vec<Incident>,
+    pub(super) timers: Vec<NarrativeTimer>,
+}
+
+impl Witness {
+    pub(super) fn new(question: &ActionQuestion, record: &AnswerRecord, start: f64) -> Self {
+        let changes = record.changes.iter().map(|change| (change.at, change.node));
+        let moments = changes.chain(question.steps.iter().map(|step| (step.at, step.node)));
+        Self {
+            question: question.clone(),
+            start,
+            sides: Sides::default(),
+            nodes: Vec::new(),
+            handlers: moments.map(|(at, node)| ((at as u64, node), Vec::new())).collect(),
+            suspicions: BTreeMap::new(),
+            has_contact: false,
+            earlier_hints: Vec::new(),
+            incidents: Vec::new(),
+            timers: Vec::new(),
+        }
+    }
+
+    pub(super) fn handlers_at(&self, at: f64, node: NodeId) -> &[Handler] {
+        self.handlers.get(&(at as u64, node)).map_or(&[], Vec::as_slice)
+    }
+
+    fn prepare(&mut self, world: &dyn World) {
+        if !self.nodes.is_empty() || micros(world.now()) < self.start {
+            return;
+        }
+        self.sides = Sides::of(world);
+        self.nodes = world.nodes().map(|node| self.snapshot(world, node)).collect();
+        for (node, snapshot) in world.nodes().zip(&self.nodes) {
+            self.earlier_hints.extend(snapshot.hints.iter().map(|hint| (node, hint.node)));
+        }
+    }
+
+    fn snapshot(&self, world: &dyn World, node: NodeId) -> Snapshot {
+        let store = self.question.store.as_ref().filter(|_| self.question.kind == QuestionKind::Replicas);
+        let mut hints = store.map(|store| world.copies(node, &store.key)).unwrap_or_default();
+        hints.retain(|row| row.status == Status::Hint);
+        if !world.is_up(node) || self.question.kind == QuestionKind::Update {
+            return Snapshot { hints, ..Snapshot::default() };
+        }
+        let progress = world.progress(node);
+        // Finding an alarm searches the whole event queue, and only a request's timeout needs it.
+        let has_alarm = store.is_some() && progress.waits.iter().any(|wait| wait.left.is_none());
+        let alarms = if has_alarm { world.alarms(node) } else { Vec::new() };
+        let incarnation = world.member_version(node, node).filter(|_| world.detector() == Some(Detector::Suspicion));
+        Snapshot { waits: waits(world, node, &progress, &alarms), tallies: progress.tallies, hints, incarnation }
+    }
+
+    fn update(&mut self, world: &dyn World, activity: &Activity<'_>) {
+        if self.nodes.is_empty() {
+            return;
+        }
+        let (at, trigger) = (micros(world.now()), Trigger::of((activity.input)()));
+        let event = world.tracer().and_then(|tracer| tracer.current());
+        for node in world.nodes().filter(|node| [*node, NodeId::NOBODY].contains(&activity.node)) {
+            if let Some(handlers) = self.handlers.get_mut(&(at as u64, node)) {
+                let has_notes = !activity.notes.is_empty();
+                handlers.push(Handler { trigger: trigger.clone(), event: event.cloned(), has_notes });
+            }
+            let snapshot = self.snapshot(world, node);
+            for (what, subject) in self.compare(world, node, &snapshot, &trigger) {
+                let (trigger, handler) = (Some(trigger.clone()), event.cloned());
+                self.incidents.push(Incident { at, node, what, subject, belief: None, trigger, handler });
+            }
+            self.follow_timer(world, node, &snapshot.waits);
+            self.nodes[node.index()] = snapshot;
+        }
+    }
+
+    /// Returns what a handler has done at a node, and whom that is about.
+    fn compare(
+        &mut self,
+        world: &dyn World,
+        node: NodeId,
+        new: &Snapshot,
+        trigger: &Trigger,
+    ) -> Vec<(What, Option<NodeId>)> {
+        let old = &self.nodes[node.index()];
+        let tallies = new.tallies.iter().filter(|tally| !old.tallies.contains(tally));
+        let what = |tally: &Count| if tally.id == REFUSALS { What::VoteRefused } else { What::Counted(tally.clone()) };
+        let mut found: Vec<_> = tallies.map(|tally| (what(tally), Some(tally.subject))).collect();
+        let hints = new.hints.iter().filter(|hint| !old.hints.contains(hint));
+        found.extend(hints.map(|hint| (What::Hinted, Some(hint.node))));
+        for timer in new.waits.iter().filter(|timer| timer.id == SUSPICION) {
+            let pair = (node, timer.subject);
+            match old.waits.iter().find(|old| old.id == SUSPICION && old.subject == timer.subject) {
+                None => drop(self.suspicions.insert(pair, micros(world.now()))),
+                Some(old) if timer.end < old.end - ROUNDING_MICROS => {
+                    let began = self.suspicions.get(&pair);
+                    found.extend(began.map(|began| (What::Confirmed(timer.end - began), Some(timer.subject))));
+                }
+                Some(_) => {}
+            }
+        }
+        let &Trigger::Message { from, .. } = trigger else { return found };
+        if old.incarnation.is_some() && new.incarnation > old.incarnation {
+            found.push((What::Refuted, None));
+        }
+        if !self.has_contact && self.is_contact(from, node) {
+            self.has_contact = true;
+            found.push((What::Contact, None));
+        }
+        found
+    }
+
+    fn is_contact(&self, from: NodeId, to: NodeId) -> bool {
+        use QuestionAction::{Heal, Join, Restart, Resume};
+        match self.question.action {
+            Heal => self.sides.side(from) != self.sides.side(to),
+            Restart | Resume | Join => from != to && self.question.subjects.contains(&from),
+            _ => false,
+        }
+    }
+
+    /// Returns whether the answer waits for one of a node's timers.
+    fn awaits(&self, world: &dyn World, node: NodeId, timer: &RunningTimer) -> bool {
+        let is_lost = |peer| peer != NodeId::NOBODY && !(world.is_running(peer) && world.are_linked(node, peer));
+        match self.question.kind {
+            QuestionKind::Leader => {
+                timer.id == ELECTION_TIMER
+                    && self.question.action != QuestionAction::Heal
+                    && (timer.subject == NodeId::NOBODY || is_lost(timer.subject))
+            }
+            _ if timer.id == ELECTION_TIMER => false,
+            QuestionKind::Dead | QuestionKind::Left => self.question.subjects.contains(&timer.subject),
+            QuestionKind::Split | QuestionKind::Service => is_lost(timer.subject),
+            QuestionKind::Replicas => timer.subject == NodeId::NOBODY,
+            _ => false,
+        }
+    }
+
+    /// Keeps track of the first to expire among the timers that the answer waits for at a node.
+    fn follow_timer(&mut self, world: &dyn World, node: NodeId, waits: &[RunningTimer]) {
+        let awaited = waits.iter().filter(|timer| world.is_running(node) && self.awaits(world, node, timer));
+        let (next, now) = (awaited.min_by(|a, b| a.end.total_cmp(&b.end)), micros(world.now()));
+        if let Some(last) = self.timers.iter_mut().rfind(|last| last.node == node).filter(|last| last.until.is_none()) {
+            if next.is_some_and(|next| next.id == last.timer.id && (next.end - last.timer.end).abs() < ROUNDING_MICROS)
+            {
+                return;
+            }
+            last.until = Some(now);
+        }
+        self.timers.extend(next.map(|timer| NarrativeTimer { node, since: now, until: None, timer: timer.clone() }));
+    }
+}
+
+impl<P: Protocol, O: Observer> Monitor<Simulation<P, O>> for Witness {
+    fn before_command(&mut self, run: &Simulation<P, O>) {
+        self.prepare(run);
+    }
+
+    fn observe(&mut self, run: &Simulation<P, O>, activity: &Activity<'_>) -> bool {
+        self.update(run, activity);
+        true
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Monitor<Simulation<P, O>>> {
+        Box::new(self.clone())
+    }
+
+    fn size(&self) -> usize {
+        size_of_val(&*self.incidents) + size_of_val(&*self.timers)
+    }
+}
