@@ -6,6 +6,7 @@ import { ownerOf } from '../stage/roles.js';
 import { since } from '../stage/scene.js';
 import { translated, words } from '../words/words.js';
 import { declaredCaption } from './declared.js';
+import { remedyText, stepCaption } from './steps.js';
 
 /** @import { ActionQuestion, Frame, QuestionSide } from '../engine/types.js' */
 /** @import { Scene } from './story.js' */
@@ -166,10 +167,16 @@ function sentencesOf(app, question) {
   const { state, action, kind, reason, store, start, end, yes } = question;
   const client = store?.client;
   const [read, access, waitsFor] = [readOf(question), accessText(question), waitingText(app, question)];
+  const [step, remedy] = [
+    stepCaption(question, app.run.shown, app.protocol.messages),
+    remedyText(question, app.run.shown),
+  ];
+  if (step && client?.verdict === 'waiting' && kind === 'replicas')
+    return [step.id, [step.text, read ? causeText(question, read) : access]];
   if (read) {
     const isOverdue = read.verdict === 'waiting' && app.view.isOverdue;
     const outcome = say.client.reads[read.verdict](read);
-    return [read.verdict, [outcome, causeText(question, read), isOverdue ? say.waiting.client : access]];
+    return [read.verdict, [outcome, causeText(question, read), remedy, isOverdue ? say.waiting.client : access]];
   }
   const did = say.actions[action](question);
   if (question.outcome === 'refused' || question.outcome === 'timed-out') {
@@ -178,7 +185,10 @@ function sentencesOf(app, question) {
   const failure = client?.verdict === 'failed' && reason !== 'no-answers' ? say.client.failed(client.is_write) : '';
   if (state === 'answered') {
     const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start;
-    return [state, [isEvident ? '' : did, answerText(question, app.run.shown), relapseText(question), failure, access]];
+    return [
+      state,
+      [remedy || (isEvident ? '' : did), answerText(question, app.run.shown), relapseText(question), failure, access],
+    ];
   }
   const obstacle = reason ? reasonText(question, reason) : waitsFor;
   const outcome = action === 'write' && client?.verdict === 'acknowledged' ? say.client.acknowledged : failure;
@@ -186,6 +196,7 @@ function sentencesOf(app, question) {
   const masters = kind === 'service' ? question.answers.filter((answer) => answer === ANSWER.YES).length : 0;
   if (masters > yes) return ['two masters', [did, say.twoMasters]];
   if (question.relapses.at(-1)?.end === null) return ['relapse', [did, say.relapsing, waitsFor]];
+  if (step) return [step.id, [step.text, failure, kind === 'replicas' && action !== 'write' ? waitsFor : '']];
   if (app.view.isOverdue && waitsFor) return ['overdue', [did, failure, access, waitsFor]];
   const rule = kind === 'update' && action === 'inject' && yes > 1 && declaredCaption(app, 'spreading');
   return [state, [did, access, failure || rule || say.kinds[kind].asks(question)]];

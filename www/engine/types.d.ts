@@ -183,7 +183,7 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   /** Observer by observer. */
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;
-  narrative(id: number): any;
+  narrative(id: number): Rust.Narrative | null;
   questions(): Rust.Questions;
   answer_record(id: number, from: number): Rust.AnswerRecord | null;
   tables(): NodeView[];

@@ -2,7 +2,7 @@
 import { answerColoring } from './answer-coloring.js';
 import { ESTIMATES, KNOWS } from './colors.js';
 import { place } from './layout/layout.js';
-import { drawOwnFindings } from './marks/answer-causes.js';
+import { drawOwnFindings } from './marks/findings.js';
 import { drawOwnCauses } from './marks/causes.js';
 import { drawClient } from './marks/client.js';
 import { drawMessages } from './marks/messages.js';

@@ -8,6 +8,7 @@ import mine from './en/cluster.js';
 import glossary from './en/glossary.js';
 import { program } from './en/program.js';
 import { how } from './en/how.js';
+import { steps } from './en/steps.js';
 import { question } from './en/question.js';
 import share from './en/share.js';
 import teaching from './en/teaching.js';
@@ -190,6 +191,7 @@ export default {
 
   question,
   how,
+  steps,
 
   /** A protocol that computes an average. */
   estimates: {

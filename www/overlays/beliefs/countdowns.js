@@ -1,5 +1,6 @@
 /** The suspicion timeout of each suspected node, as a ring around that node. */
 import { drawTimerName, drawTimerRing } from '../../stage/marks/timer.js';
+import { narrativeOf } from '../../stage/narrative.js';
 import { words } from '../../words/words.js';
 
 /** @import { Scene } from '../../stage/scene.js' */
@@ -15,6 +16,8 @@ const MIN_RADIUS = 11;
  */
 function countdownsOf({ frame, clock, layout, view, question }) {
   if (!view.countdowns || !frame.believes || frame.eyes || layout.radius < MIN_RADIUS) return [];
+  // A question's story puts each ring on the node whose timer it is, and leaves out those that do not matter.
+  if (narrativeOf({ question, frame })?.timers.length) return [];
   const { suspected, suspicion_ends: ends, suspicion_longest: longest } = frame;
   const name = words.marks.suspicionTimeout;
   // A partition starts a timer for nearly every node, and none of them says whose it is.

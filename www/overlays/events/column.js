@@ -1,4 +1,5 @@
 /** What stands below a question's count: its bars or its steps, each of which leads back to its moment. */
+import { mechanismsText } from '../../captions/steps.js';
 import { isHidden } from '../../session/allowed.js';
 import { durationText, hasCount, questionOf } from '../../stage/question.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
@@ -20,19 +21,6 @@ export function stepList(steps, { current, visit }) {
     return html`<li data-mark=${mark} ?data-later=${i > current}>${button}</li>`;
   });
   return html`<ol class="event-list steps" aria-label=${words.eventList.title}>${items}</ol>`;
-}
-
-/**
- * Says how those that know found out, if any did so for itself. It also explains the marks on their nodes.
- * @param {import('../../engine/answer-summary.js').AnswerSummary} summary
- */
-function mechanisms({ causes }) {
-  const counts = /** @type {const} */ (['timer', 'disconnect', 'message']).flatMap((type) => {
-    const nodes = causes.filter(({ answer, trigger }) => answer === 'yes' && trigger.type === type).length;
-    return nodes > 0 ? { type, text: words.how.by[type](nodes) } : [];
-  });
-  if (counts.every(({ type }) => type === 'message')) return nothing;
-  return html`<p class="mechanisms">${counts.map(({ text }) => text).join(', ')}</p>`;
 }
 
 export class Column {
@@ -67,13 +55,13 @@ export class Column {
   }
 
   render() {
-    const { question, summary } = this.#subject;
+    const { question } = this.#subject;
     const { stops, current } = this.#walkthrough;
     if (!question) return nothing;
     const visit = (/** @type {number} */ index) => this.#app.press('seek', stops[index].at);
     const [bars, steps] = [stops.filter((stop) => 'round' in stop), stops.filter((stop) => 'text' in stop)];
     if (bars.length > 0) return barChart(bars, { total: question.total, current, visit });
-    const isAboutFailure = question.kind === 'dead' || question.kind === 'split';
-    return html`${stepList(steps, { current, visit })}${summary && isAboutFailure ? mechanisms(summary) : nothing}`;
+    const mechanisms = mechanismsText(question, this.#app.run.shown);
+    return html`${stepList(steps, { current, visit })}${mechanisms && html`<p class="mechanisms">${mechanisms}</p>`}`;
   }
 }

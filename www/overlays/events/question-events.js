@@ -1,12 +1,23 @@
 /** The few events that lead from an action to its answer. */
-import { countText, hasCount, readOf, stalledAt } from '../../stage/question.js';
+import { stepWords } from '../../captions/steps.js';
+import { narrativeOf } from '../../stage/narrative.js';
+import { countText, readOf } from '../../stage/question.js';
 import { translated, words } from '../../words/words.js';
 
 /** @import { Mark, Milestone } from '../../views/milestones.js' */
 
 const MAX_EVENTS = 4;
-/** @type {Partial<Record<import('../../engine/types.js').QuestionStep['id'], Mark>>} */
-const MARKS = { suspected: 'suspicion', refused: 'doubt' };
+/** @type {Partial<Record<import('../../engine/generated.js').NarrativeStepId, Mark>>} */
+const MARKS = {
+  'suspicion-spread': 'suspicion',
+  confirmed: 'suspicion',
+  reported: 'suspicion',
+  'stepped-down': 'suspicion',
+  'election-timeout': 'suspicion',
+  hinted: 'suspicion',
+  'verdict-spread': 'doubt',
+  'vote-refused': 'doubt',
+};
 
 const withoutPeriod = (/** @type {string} */ text) => text.replace(/\.$/, '');
 
@@ -26,34 +37,31 @@ function firstAndLatest(first, others) {
  * @returns {Milestone[]}
  */
 export function questionEvents(question, frame) {
-  const { action, kind, start, end, steps, store } = question;
+  const { action, kind, start, outcome, store } = question;
   const say = words.question;
-  const [client, read] = [store?.client, readOf(question)];
-  /** @type {Milestone[]} */
-  const events = [];
-  if (client && client.answered_at !== null) {
-    const mark = client.verdict === 'stale' || client.verdict === 'failed' ? 'doubt' : 'change';
-    events.push({ at: client.answered_at, mark, text: say.events.verdict(client) });
-  }
-  if (read) return firstAndLatest({ at: read.at, mark: 'action', text: say.events.read(read.node) }, events);
-  for (const step of steps) {
+  const read = readOf(question);
+  const isFailure = store?.client?.verdict === 'stale' || store?.client?.verdict === 'failed';
+  const settled =
+    outcome === 'timed-out'
+      ? withoutPeriod(say.outcomes[outcome])
+      : kind === 'service'
+        ? say.events.served(question)
+        : countText(question);
+  const steps =
+    narrativeOf({ question, frame })?.steps.filter(({ id, at }) => id !== 'action' && at <= frame.now) ?? [];
+  /** @type {(step: (typeof steps)[number]) => Mark} */
+  const markOf = ({ id, belief }) => {
+    if (id === 'replied' ? isFailure : id === 'settled' && outcome) return 'doubt';
     // One verdict is a yes only where the question is about a crash.
-    const mark = MARKS[step.id] ?? (step.id === 'declared-dead' && kind !== 'dead' ? 'suspicion' : 'change');
-    events.push({ at: step.at, mark, text: say.events.steps[step.id](step, question) });
-  }
-  const last = end ?? stalledAt(question, frame);
-  const isTold = kind === 'leader' && steps.some(({ id, at }) => id === 'elected' && at === end);
-  if (last !== null && question.outcome === 'timed-out') {
-    events.push({ at: last, mark: 'doubt', text: withoutPeriod(say.outcomes['timed-out']) });
-  } else if (last !== null && hasCount(question) && !isTold && !question.outcome) {
-    events.push({
-      at: last,
-      mark: 'change',
-      text: kind === 'service' ? say.events.served(question) : countText(question),
-    });
-  }
-  const text = withoutPeriod(say.actions[action](question));
-  return firstAndLatest({ at: start, mark: action === 'kill' ? 'crash' : 'action', text }, events);
+    const isPartial = id !== 'settled' && (belief === 'suspect' || (belief === 'dead' && kind !== 'dead'));
+    return MARKS[id] ?? (isPartial ? 'suspicion' : 'change');
+  };
+  return [
+    read
+      ? { at: read.at, mark: 'action', text: say.events.read(read.node) }
+      : { at: start, mark: action === 'kill' ? 'crash' : 'action', text: withoutPeriod(say.actions[action](question)) },
+    ...steps.map((step) => ({ at: step.at, mark: markOf(step), text: stepWords(step, question)?.entry ?? settled })),
+  ];
 }
 
 /**

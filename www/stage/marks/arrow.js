@@ -22,6 +22,7 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
  * @property {boolean} [isResent] Whether TCP is sending it again. Its label then ranks with news.
  * @property {boolean} [isWaiting] Whether it stands at a partition. Its label then stays behind the head.
  * @property {boolean} [isCause] Whether it changed its receiver's answer, and so stays.
+ * @property {number} [labelRank] Set if it belongs to a question's story. Of equal labels, only the lowest is written.
  * @property {boolean} [isFaint] Whether it is thinner, and text may cover it.
  * @property {boolean} [isUrgent] Whether its label goes before all others.
  */
@@ -31,6 +32,7 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
 const MAX_SPARSE_NODES = 24;
 /** The shortest arrow, in head lengths. */
 const MIN_LENGTH = 1.7;
+const LASTING_LABEL_SHARE = 0.65;
 
 /**
  * Draws an arrow, and leaves its label to `drawLabels`.
@@ -76,7 +78,10 @@ export function drawArrow(context, scene, arrow) {
     if (end === share) space.reserve({ x, y, width: 1.25 * head.length, height: 1.25 * head.length });
     space.avoid(path, end);
   }
-  if (arrow.label) scene.labels.push({ ...arrow, label: arrow.label, head });
+  if (!arrow.label) return;
+  // Lasting arrows crowd around their receivers, so their labels stand farther back.
+  const anchor = arrow.labelRank ? headAt(path, LASTING_LABEL_SHARE * share, head.length / 2) : head;
+  scene.labels.push({ ...arrow, label: arrow.label, head: anchor });
 }
 
 /**

@@ -2,6 +2,7 @@
 import { isUp } from '../../engine/frame.js';
 import { count, translated, words } from '../../words/words.js';
 import { isShown } from '../layout/placed.js';
+import { isCurrent, narrativeOf } from '../narrative.js';
 import { labelOf, rowName, rowsOf, rowValue } from '../staged.js';
 import { drawPanel, placePanel } from './panel.js';
 import { drawTimerName, drawTimerRing } from './timer.js';
@@ -46,7 +47,7 @@ function cardOf({ view, frame }, { node, title = '', rows: selectors, versions, 
   return [{ key: `card ${position}`, index: node - 1, title: labelOf(view, title), rows, dots: [], side }];
 }
 
-/** @type {(view: Scene['view'], spec: ProgressSpec, report: { id: string, label: string }) => string} */
+/** @type {(view: Scene['view'], spec: Pick<ProgressSpec, 'label'>, report: { id: string, label: string }) => string} */
 const nameOf = (view, { label }, report) =>
   label === undefined ? (words.marks.progress[report.id] ?? translated(report.label)) : labelOf(view, label);
 
@@ -60,20 +61,27 @@ const matches = (spec) => (report) => report.id === spec.id && (spec.subject ?? 
  */
 function tallyOf({ view, frame }, spec) {
   const tally = frame.attached?.progress[spec.node]?.tallies.find(matches(spec));
-  if (!tally) return [];
-  const { nodes, needed } = tally;
+  return tally ? [tallyPanel(view, spec, tally)] : [];
+}
+
+/**
+ * @param {Scene['view']} view
+ * @param {Pick<ProgressSpec, 'node' | 'subject' | 'label' | 'side'>} spec
+ * @param {import('../../engine/generated.js').Count} tally
+ * @returns {Panel}
+ */
+function tallyPanel(view, spec, tally) {
+  const { id, nodes, needed } = tally;
   const dots = Array.from({ length: Math.max(needed, nodes.length) }, (_, k) => nodes[k] ?? 0);
   const title = words.marks.tally(nameOf(view, spec, tally), nodes.length, needed);
-  return [
-    {
-      key: `tally ${spec.node} ${spec.id} ${spec.subject}`,
-      index: spec.node - 1,
-      title,
-      rows: [],
-      dots,
-      side: spec.side,
-    },
-  ];
+  return {
+    key: `tally ${spec.node} ${id} ${spec.subject}`,
+    index: spec.node - 1,
+    title,
+    rows: [],
+    dots,
+    side: spec.side,
+  };
 }
 
 /**
@@ -90,18 +98,43 @@ function timerOf({ view, frame, clock }, spec) {
 }
 
 /**
+ * Returns the tallies and timers of the question on the stage. The timer that will run out first has the name.
+ * @param {Pick<Scene, 'view' | 'frame' | 'clock' | 'question'>} scene
+ * @returns {Attachments}
+ */
+function narratedAttachments(scene) {
+  const { view, frame, clock } = scene;
+  const { tallies = [], timers = [] } = narrativeOf(scene) ?? {};
+  const isOn = (/** @type {{ since: number, until: number | null }} */ one) =>
+    isCurrent(one.since, one.until, frame.now);
+  const running = timers.filter(isOn).sort((a, b) => a.timer.end - b.timer.end);
+  return {
+    panels: tallies.filter(isOn).map(({ node, tally }) => tallyPanel(view, { node }, tally)),
+    timers: running.map(({ node, since, timer }) => ({
+      index: node - 1,
+      name: nameOf(view, {}, timer),
+      left: Math.max(0, timer.end - clock),
+      duration: timer.length ?? timer.end - since,
+      fills: timer.id !== 'suspicion',
+      sharesName: true,
+    })),
+  };
+}
+
+/**
  * Returns what a scene attaches to its nodes.
- * @param {Pick<Scene, 'view' | 'frame' | 'clock' | 'layout'>} scene
+ * @param {Pick<Scene, 'view' | 'frame' | 'clock' | 'layout' | 'question'>} scene
  * @returns {Attachments}
  */
 export function attachmentsOf(scene) {
-  const { view, frame, layout } = scene;
-  if (!frame.attached || layout.style === 'dots') return { panels: [], timers: [] };
+  const { view, layout } = scene;
+  if (layout.style === 'dots') return { panels: [], timers: [] };
   const shown = (/** @type {{ index: number }} */ { index }) => isShown(layout, index);
   const cards = view.cards.flatMap((spec, position) => cardOf(scene, spec, position));
+  const { panels, timers } = narratedAttachments(scene);
   return {
-    panels: [...cards, ...view.tallies.flatMap((spec) => tallyOf(scene, spec))].filter(shown),
-    timers: view.timers.flatMap((spec) => timerOf(scene, spec)).filter(shown),
+    panels: [...panels, ...cards, ...view.tallies.flatMap((spec) => tallyOf(scene, spec))].filter(shown),
+    timers: [...timers, ...view.timers.flatMap((spec) => timerOf(scene, spec))].filter(shown),
   };
 }
 
@@ -139,8 +172,9 @@ export function placeAttachments(context, scene) {
 export function drawAttachments(context, scene) {
   const { panels, timers } = scene.attached;
   for (const panel of panels) drawPanel(context, scene, panel);
+  const named = new Set();
   for (const timer of timers) {
     drawTimerRing(context, scene, timer);
-    drawTimerName(context, scene, timer);
+    if (!(timer.sharesName && named.has(timer.name)) && drawTimerName(context, scene, timer)) named.add(timer.name);
   }
 }

@@ -48,16 +48,21 @@ const TEXT_SIZE = { news: 1.4, lost: 1.15, routine: 1.15 };
  */
 export function drawLabels(context, scene) {
   const { labels, letters, plan } = scene;
-  const rankOf = (/** @type {Label} */ { key, isUrgent, isResent, isWaiting, variant, opacity = 1 }) =>
-    isUrgent || plan?.shows(key) ? 0 : RANKS[isResent || isWaiting ? 'news' : variant] - opacity;
+  const rankOf = (/** @type {Label} */ { key, isUrgent, isResent, isWaiting, variant, labelRank, opacity = 1 }) =>
+    isUrgent || plan?.shows(key)
+      ? 0
+      : labelRank
+        ? 1 - 1 / labelRank
+        : RANKS[isResent || isWaiting ? 'news' : variant] - opacity;
   const reach = labels.length > MAX_LABELS ? Infinity : SHARED_REACH * letters;
   /** @type {Label[]} */
   const written = [];
-  const repeats = (/** @type {Label} */ { label, head, message }) =>
+  const repeats = (/** @type {Label} */ { label, head, message, labelRank }) =>
     written.some(
       (one) =>
         one.label === label &&
-        (Math.hypot(one.head.x - head.x, one.head.y - head.y) < reach ||
+        (labelRank ||
+          Math.hypot(one.head.x - head.x, one.head.y - head.y) < reach ||
           (label.length > MAX_REPEATED_CHARS && message && one.message?.from === message.from)),
     );
   for (const label of labels.sort((a, b) => rankOf(a) - rankOf(b))) {
@@ -108,9 +113,9 @@ const halfAcross = ({ sin, cos }, { width, height }) => (Math.abs(sin) * width +
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isResent, isWaiting }, extent) {
+function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isResent, isWaiting, labelRank }, extent) {
   const along = (Math.abs(head.cos) * (extent.width - extent.height)) / 2;
-  const spots = isUrgent || isResent || isWaiting || layout.isPlaced ? SPOTS.length : NEAR_SPOTS;
+  const spots = isUrgent || isResent || isWaiting || labelRank || layout.isPlaced ? SPOTS.length : NEAR_SPOTS;
   return space.place(key, 2 * spots, (index) => {
     const [behind, beyond] = SPOTS[index >> 1];
     const aside = (halfAcross(head, extent) + 0.75 * head.length + 4 + beyond * letters) * (index % 2 === 0 ? -1 : 1);

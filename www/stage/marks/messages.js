@@ -1,13 +1,17 @@
 /** Messages as arrows that grow from sender to receiver, and stay for a moment after they have ended. */
 import { FATE, fateOf, nameOf, progress, sameMessage } from '../../engine/frame.js';
+import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
 import { drawnFlights, endOf, isNews } from '../flights.js';
-import { lengthOf, pathBetween, shareAtCrossing } from '../layout/paths.js';
+import { pathBetween } from '../layout/paths.js';
+import { isAtStop } from '../narrative.js';
+import { hasCount } from '../question.js';
 import { labelOf, rowText } from '../staged.js';
 import { DIMMED } from '../visual-language.js';
 import { drawnQueues, isHeld } from '../waiting.js';
-import { areCausesEnough, causeArrows } from './answer-causes.js';
 import { drawArrow, strokePart } from './arrow.js';
+import { narratedArrows } from './narrated-arrows.js';
+import { reachOf } from './reach.js';
 
 /** @import { Frame } from '../../engine/types.js' */
 /** @import { Scene } from '../scene.js' */
@@ -16,10 +20,6 @@ import { drawArrow, strokePart } from './arrow.js';
 
 /** Among more nodes, messages have labels only while time stands still. */
 const MAX_LABELED_NODES = 12;
-/** A message that has just left already covers this share of its way, so that it shows where it is going. */
-const HEAD_START = 0.25;
-/** Between the tip of a lost message and what stopped it, in ems. */
-const STOP_GAP = 0.6;
 /** The opacity of routine traffic beside the causes of an answer. */
 const FAINT = 0.35;
 
@@ -32,8 +32,9 @@ export function drawMessages(context, scene) {
   const { flights, layout, kin, run, palette, motion, view, arrows } = scene;
   const isLabeled =
     layout.count <= MAX_LABELED_NODES || layout.isPlaced || motion === 'paused' || Boolean(scene.preview?.causes);
-  const causes = causeArrows(scene);
-  const isQuiet = areCausesEnough(scene);
+  const causes = narratedArrows(scene);
+  const isQuiet = isRoutineFaint(scene);
+  const isForeseen = scene.frame.summaries?.[scene.question?.id ?? 0]?.knownUntil !== undefined;
   for (const { index: i, opacity } of drawnFlights(scene)) {
     const message = nameOf(flights, i);
     if (run.tracked && sameMessage(message, run.tracked)) continue;
@@ -44,23 +45,49 @@ export function drawMessages(context, scene) {
       view.dim.includes(from) || view.dim.includes(to) || (kin !== null && kin.of[from - 1] + kin.of[to - 1] < 2);
     const arrow = arrowOf(scene, flights, i, isLabeled && !isAside);
     arrows.push(Object.assign(arrow, { message, opacity: opacity * (isAside ? DIMMED : 1) }));
-    if (isQuiet && !(arrow.variant === 'news' && scene.question?.kind === 'update')) makeFaint(arrow);
+    if (
+      isQuiet &&
+      !(
+        flights.tells[i] > 0 &&
+        isAwaited(scene, to) &&
+        (fateOf(flights.fate[i]) !== FATE.ARRIVES || (arrow.variant === 'news' && !isForeseen))
+      )
+    )
+      makeFaint(arrow);
   }
   arrows.push(...causes);
-  if (motion === 'paused' && layout.count <= MAX_LABELED_NODES) {
+  if (motion === 'paused' && !isQuiet && layout.count <= MAX_LABELED_NODES) {
     // An arrow that stands still needs the rest of its way to show whom it is for.
     for (const { path, share, variant } of arrows) {
       if (variant !== 'lost') strokePart(context, path, share, 1, palette.line, layout.letters / 10);
     }
   }
   for (const queue of drawnQueues(scene)) {
+    if (causes.some(({ message }) => message.from === queue.from && message.to === queue.to)) continue;
     const arrow = waitingArrow(scene, queue);
-    if (isQuiet && (scene.question?.kind === 'dead' || scene.question?.kind === 'split')) makeFaint(arrow);
+    if (isQuiet && !(queue.carries && isAwaited(scene, queue.to))) makeFaint(arrow);
     drawArrow(context, scene, arrow);
   }
   for (const arrow of arrows) if (arrow.variant !== 'news') drawArrow(context, scene, arrow);
   for (const arrow of arrows) if (arrow.variant === 'news') drawArrow(context, scene, arrow);
 }
+
+/**
+ * Returns whether a question has the stage. An average has no causes: until it is reached, every share matters.
+ * @param {Scene} scene
+ */
+function isRoutineFaint(scene) {
+  const { question, motion } = scene;
+  if (!question || question.kind === 'average' || !(hasCount(question) || question.store?.client)) return false;
+  return motion !== 'paused' || isAtStop(scene);
+}
+
+/**
+ * Returns whether the question waits for an update to reach a node.
+ * @param {Scene} scene
+ * @param {number} node
+ */
+const isAwaited = ({ question }, node) => question?.kind === 'update' && question.answers[node - 1] === ANSWER.NO;
 
 /** @param {Arrow} arrow */
 function makeFaint(arrow) {
@@ -76,7 +103,7 @@ function makeFaint(arrow) {
  * @returns {Arrow}
  */
 export function arrowOf(scene, flights, i, isLabeled) {
-  const { layout, clock, motion, view, kinds } = scene;
+  const { layout, clock, view, kinds } = scene;
   const path = pathBetween(layout, flights.from[i] - 1, flights.to[i] - 1);
   const spec = view.messages[kinds[flights.kind[i]]?.name] ?? {};
   const fate = fateOf(flights.fate[i]);
@@ -84,13 +111,9 @@ export function arrowOf(scene, flights, i, isLabeled) {
   const isLost = fate !== FATE.ARRIVES && done === 1;
   const hasNews = isNews({ ...scene, flights }, i);
   const variant = isLost ? 'lost' : hasNews ? 'news' : 'routine';
-  const wall = fate === FATE.CUT ? shareAtCrossing(path, scene.walls) : null;
-  const endsAtWall = wall !== null;
-  const gap = (STOP_GAP * scene.letters) / lengthOf(path);
-  const end = fate === FATE.ARRIVES ? 1 : Math.max(0, (wall ?? (spec.rejected ? 1 : endOf(fate))) - gap);
-  const share = motion === 'none' ? end : end * (HEAD_START + (1 - HEAD_START) * done);
+  const reach = reachOf(scene, path, fate, done, spec.rejected ? 1 : undefined);
   const color = spec.distinctAs ? 'ink' : undefined;
-  if (!isLabeled) return { path, share, end, variant, color, endsAtWall, key: '' };
+  if (!isLabeled) return { ...reach, variant, color, key: '' };
   const text = contentOf(scene, flights, i, hasNews);
   const key = `${flights.from[i]} ${flights.to[i]} ${flights.kind[i]} ${flights.sent_at[i]}`;
   const isResent = flights.resent_after[i] > 0;
@@ -98,7 +121,7 @@ export function arrowOf(scene, flights, i, isLabeled) {
   const failed = words.marks[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text);
   const ended = fate === FATE.ARRIVES ? sent : labelOf(view, spec.rejected ?? failed);
   const longestLabel = ended.length > sent.length ? ended : sent;
-  return { path, share, end, variant, color, endsAtWall, key, isResent, label: isLost ? ended : sent, longestLabel };
+  return { ...reach, variant, color, key, isResent, label: isLost ? ended : sent, longestLabel };
 }
 
 /**
@@ -107,11 +130,9 @@ export function arrowOf(scene, flights, i, isLabeled) {
  * @param {import('../waiting.js').Queue} queue
  * @returns {Arrow}
  */
-function waitingArrow({ layout, walls, letters, kinds }, { from, to, kind, count, carries, update }) {
-  const path = pathBetween(layout, from - 1, to - 1);
-  const stop = shareAtCrossing(path, walls) ?? endOf(FATE.CUT);
-  const share = Math.max(0, stop - (STOP_GAP * letters) / lengthOf(path));
-  const name = carries && update ? update.name : (kinds[kind]?.label ?? '');
+function waitingArrow(scene, { from, to, kind, count, carries, update }) {
+  const { path, share } = reachOf(scene, pathBetween(scene.layout, from - 1, to - 1), FATE.CUT, 1);
+  const name = carries && update ? update.name : (scene.kinds[kind]?.label ?? '');
   const label = words.marks.waitingLabel(name, count - 1);
   return { path, share, variant: carries ? 'news' : 'routine', key: `${from} ${to} waiting`, label, isWaiting: true };
 }

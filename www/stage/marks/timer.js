@@ -6,8 +6,14 @@ import { radiusOf } from './nodes.js';
 
 /** @import { Scene } from '../scene.js' */
 /**
- * Times are microseconds.
- * @typedef {{ index: number, name: string, left: number, duration: number, side?: import('../staging.js').Sides }} Timer
+ * @typedef {object} Timer Times are microseconds.
+ * @property {number} index
+ * @property {string} name
+ * @property {number} left
+ * @property {number} duration
+ * @property {import('../staging.js').Sides} [side]
+ * @property {boolean} [fills] Whether the ring shows the time that has passed instead, as for a growing silence.
+ * @property {boolean} [sharesName] Whether its name is written for only one of the timers that have it.
  */
 
 const TOP = -Math.PI / 2;
@@ -17,7 +23,7 @@ const TOP = -Math.PI / 2;
  * @param {Scene} scene
  * @param {Timer} timer
  */
-export function drawTimerRing(context, scene, { index, left, duration }) {
+export function drawTimerRing(context, scene, { index, left, duration, fills }) {
   const { layout, palette, letters } = scene;
   const width = Math.min((TIMER.width * letters) / MIN_TEXT_PX, 0.16 * layout.radius);
   const radius = radiusOf(scene, index) + 1.1 * width;
@@ -25,7 +31,7 @@ export function drawTimerRing(context, scene, { index, left, duration }) {
   context.lineCap = 'round';
   for (const [color, share] of /** @type {const} */ ([
     [TIMER.track, 1],
-    [TIMER.color, Math.min(1, left / duration)],
+    [TIMER.color, fills ? Math.max(0, 1 - left / duration) : Math.min(1, left / duration)],
   ])) {
     context.beginPath();
     context.arc(layout.x[index], layout.y[index], radius, TOP, TOP + 2 * Math.PI * share);

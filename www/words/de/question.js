@@ -327,17 +327,6 @@ export const question = {
   },
 
   events: {
-    steps: {
-      suspected: ({ node, peer }) => `Knoten ${node} verdächtigte Knoten ${peer}`,
-      'declared-dead': ({ node, peer }, { kind }) =>
-        `${kind === 'split' ? 'Erstes Urteil: ' : ''}Knoten ${node} erklärte Knoten ${peer} für tot`,
-      'seen-leaving': ({ node, peer }) => `Knoten ${node} sah Knoten ${peer} gehen`,
-      'seen-alive': ({ node, peer }) => `Knoten ${node} markierte Knoten ${peer} als lebend`,
-      refused: ({ node }) => `Knoten ${node} begann, Clients abzuweisen`,
-      'took-over': ({ node, votes }) =>
-        `Knoten ${node} übernahm${votes?.[0] ? ` mit ${votes[0]} von ${votes[1]} Stimmen` : ''}`,
-      elected: ({ node }) => `Knoten ${node} wurde zum Leader gewählt`,
-    },
     served(q) {
       if (q.sides.length > 0) return 'Nur eine Seite bedient Clients';
       return q.action === 'heal'
@@ -345,12 +334,6 @@ export const question = {
         : `${count(q.yes)} von ${count(q.total)} ${nounOf(q).dative} verfügbar`;
     },
     read: (node) => `Du hast an Knoten ${node} gelesen`,
-    verdict({ verdict, values: got, is_write: isWrite }) {
-      if (verdict === 'fresh' || verdict === 'stale') {
-        return `Der Client erhielt ${values(got)}: ${verdict === 'fresh' ? 'aktuell' : 'veraltet'}`;
-      }
-      return `Der ${request(isWrite)} ${verdict === 'failed' ? 'scheiterte' : 'wurde bestätigt'}`;
-    },
   },
 
   stopwatch: {

@@ -347,18 +347,6 @@ export const question = {
 
   /** The event list. */
   events: {
-    /** @type {Record<QuestionStep['id'], (step: QuestionStep, question: ActionQuestion) => string>} */
-    steps: {
-      suspected: ({ node, peer }) => `Node ${node} suspected node ${peer}`,
-      'declared-dead': ({ node, peer }, { kind }) =>
-        `${kind === 'split' ? 'First verdict: node' : 'Node'} ${node} declared node ${peer} dead`,
-      'seen-leaving': ({ node, peer }) => `Node ${node} saw node ${peer} leave`,
-      'seen-alive': ({ node, peer }) => `Node ${node} marked node ${peer} alive`,
-      refused: ({ node }) => `Node ${node} began to refuse clients`,
-      'took-over': ({ node, votes }) =>
-        `Node ${node} took over${votes?.[0] ? ` with ${votes[0]} of ${votes[1]} votes` : ''}`,
-      elected: ({ node }) => `Node ${node} was elected leader`,
-    },
     served(/** @type {ActionQuestion} */ q) {
       if (q.sides.length > 0) return 'Only one side serves clients';
       return q.action === 'heal'
@@ -366,11 +354,6 @@ export const question = {
         : `${count(q.yes)} of ${count(q.total)} ${q.noun} served`;
     },
     read: (/** @type {number} */ node) => `You read at node ${node}`,
-    /** @param {Client} client */
-    verdict({ verdict, values: got, is_write: isWrite }) {
-      if (verdict === 'fresh' || verdict === 'stale') return `The client got ${values(got)}: ${verdict}`;
-      return `The ${isWrite ? 'write' : 'read'} ${verdict === 'failed' ? 'failed' : 'was acknowledged'}`;
-    },
   },
 
   stopwatch: {

@@ -4,14 +4,8 @@ import { numbersIn } from '../numbers.js';
 const { count } = numbersIn('es-ES');
 
 export const how = {
-  first: 'primero',
   round: 'ronda',
   bars: 'Nodos que tienen la actualización tras cada ronda',
   /** @type {(round: number, nodes: number) => string} */
   bar: (round, nodes) => `Ronda ${count(round)}: ${count(nodes)} ${nodes === 1 ? 'nodo' : 'nodos'}`,
-  by: {
-    timer: (/** @type {number} */ nodes) => `${count(nodes)} por su propio plazo`,
-    disconnect: (/** @type {number} */ nodes) => `${count(nodes)} por una conexión cerrada`,
-    message: (/** @type {number} */ nodes) => `${count(nodes)} por un mensaje`,
-  },
 };

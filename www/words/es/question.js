@@ -332,17 +332,6 @@ export const question = {
   },
 
   events: {
-    steps: {
-      suspected: ({ node, peer }) => `El nodo ${node} sospechó del nodo ${peer}`,
-      'declared-dead': ({ node, peer }, { kind }) =>
-        `${kind === 'split' ? 'Primer veredicto: el' : 'El'} nodo ${node} declaró muerto al nodo ${peer}`,
-      'seen-leaving': ({ node, peer }) => `El nodo ${node} vio salir al nodo ${peer}`,
-      'seen-alive': ({ node, peer }) => `El nodo ${node} marcó como vivo al nodo ${peer}`,
-      refused: ({ node }) => `El nodo ${node} empezó a rechazar clientes`,
-      'took-over': ({ node, votes }) =>
-        `El nodo ${node} tomó el relevo${votes?.[0] ? ` con ${votes[0]} de ${votes[1]} votos` : ''}`,
-      elected: ({ node }) => `El nodo ${node} fue elegido líder`,
-    },
     served(q) {
       if (q.sides.length > 0) return 'Solo un lado atiende a los clientes';
       return q.action === 'heal'
@@ -350,12 +339,6 @@ export const question = {
         : `${count(q.yes)} de ${count(q.total)} ${nounOf(q).plural} en servicio`;
     },
     read: (node) => `Has leído en el nodo ${node}`,
-    verdict({ verdict, values: got, is_write: isWrite }) {
-      if (verdict === 'fresh' || verdict === 'stale') {
-        return `El cliente ${received(got)}: lectura ${verdict === 'fresh' ? 'al día' : 'obsoleta'}`;
-      }
-      return `La ${request(isWrite)} ${verdict === 'failed' ? 'falló' : 'se confirmó'}`;
-    },
   },
 
   stopwatch: {

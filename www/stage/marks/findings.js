@@ -1,0 +1,48 @@
+/** Marks the nodes that found out for themselves: a clock for a timer, and a cut line for a connection. */
+import { words } from '../../words/words.js';
+import { findingsAt, firstAt, narrativeOf } from '../narrative.js';
+import { drawNote } from './badges.js';
+
+/** @import { Scene } from '../scene.js' */
+
+/** Strokes within a circle of radius 1, each as x1, y1, x2, y2: a clock's hands, and a cut line. */
+const CLOCK = [
+  [0, -0.55, 0, 0],
+  [0, 0, 0.45, 0],
+];
+const CUT = [
+  [-0.65, 0, -0.35, 0],
+  [0.35, 0, 0.65, 0],
+  [0.2, -0.55, -0.2, 0.55],
+];
+
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Scene} scene
+ */
+export function drawOwnFindings(context, scene) {
+  const { frame, layout, letters, palette, space, drawn } = scene;
+  const narrative = narrativeOf(scene);
+  if (!narrative || layout.style === 'dots') return;
+  const size = Math.min(0.75 * letters, 0.5 * layout.radius);
+  const reach = (layout.radius + 0.3 * size) * Math.SQRT1_2;
+  for (const { node, kind } of findingsAt(narrative, frame.now)) {
+    const [x, y] = [layout.x[node - 1] - reach, layout.y[node - 1] - reach];
+    context.beginPath();
+    context.arc(x, y, size, 0, 2 * Math.PI);
+    context.fillStyle = palette.paper;
+    context.fill();
+    for (const [x1, y1, x2, y2] of kind === 'timer' ? CLOCK : CUT) {
+      context.moveTo(x + x1 * size, y + y1 * size);
+      context.lineTo(x + x2 * size, y + y2 * size);
+    }
+    Object.assign(context, { strokeStyle: palette.ink, lineWidth: size / 5, lineCap: 'round' });
+    context.stroke();
+    context.lineCap = 'butt';
+    space.reserve({ x, y, width: 2 * size, height: 2 * size });
+    drawn.add(kind === 'timer' ? 'ownTimer' : 'disconnect');
+  }
+  const first = firstAt(narrative, frame.now);
+  if (first)
+    drawNote(context, scene, { key: 'first', index: first - 1, forms: [[{ text: words.steps.first, weight: 700 }]] });
+}

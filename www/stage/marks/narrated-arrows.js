@@ -1,0 +1,89 @@
+/** The messages that matter to the question on the stage: its causes are bold, and what led up to them is dark. */
+import { FATE } from '../../engine/frame.js';
+import { words } from '../../words/words.js';
+import { endOf } from '../flights.js';
+import { pathBetween, shareAtCrossing } from '../layout/paths.js';
+import { arrowsAt, narrativeOf } from '../narrative.js';
+import { DIMMED } from '../visual-language.js';
+import { reachOf } from './reach.js';
+
+/** @import { NarrativeArrow } from '../../engine/generated.js' */
+/** @import { Scene } from '../scene.js' */
+
+/** Among more nodes, only the latest round's arrows are bold. */
+const MAX_BOLD_NODES = 24;
+/** @type {Partial<Record<NonNullable<NarrativeArrow['answer']>, import('../palette.js').Color>>} */
+const COLORS = { yes: 'knows', doubt: 'doubt' };
+
+/** @param {NarrativeArrow} arrow */
+const isCause = ({ role }) => role !== 'lead-up';
+
+/**
+ * Returns what a message means for the question, or else its kind.
+ * @param {Scene} scene
+ * @param {NarrativeArrow} arrow
+ */
+function meaningOf({ question, kinds, frame }, { kind, role, step, subject, belief, answer, from }) {
+  const [say, { label, shape }] = [words.steps.arrows, kinds[kind]];
+  if (step === 'hinted') return subject && shape !== 'reply' ? words.question.tags.hint([subject]) : label;
+  const own = step && say.steps[step];
+  if (own) return own;
+  if (role !== 'cause' || !question) return label;
+  if (question.kind === 'update') return question.value && !frame.questions?.leaders.length ? question.value : label;
+  // Where a node hears from the subject itself, the kind of message says more.
+  if (subject && belief && subject !== from) return say.beliefs[belief]?.(subject) ?? label;
+  return question.kind === 'leader' && answer === 'yes' && subject === from
+    ? words.question.tags.leaderIs(from)
+    : label;
+}
+
+/**
+ * Returns the current arrows, one for each direction of a link: the latest, but never a lead-up over a cause.
+ * @param {Scene} scene
+ */
+function visibleArrows(scene) {
+  const { layout, view, clock } = scene;
+  const narrative = narrativeOf(scene);
+  // These arrangements draw the update's path themselves.
+  if (!narrative || layout.style === 'dots' || view.paths || view.arrange === 'tree') return [];
+  const all = arrowsAt(narrative, clock);
+  const rankOf = (/** @type {NarrativeArrow} */ one) => (!isCause(one) ? 0 : one.arrives > clock ? 1 : 2);
+  const ranked = all.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const kept = new Set(new Map(ranked.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow])).values());
+  return all.filter((arrow) => kept.has(arrow) || (isCause(arrow) && arrow.arrives > clock));
+}
+
+/**
+ * @param {Scene} scene
+ * @returns {Scene['arrows']}
+ */
+export function narratedArrows(scene) {
+  const { frame, layout, walls, kin, clock } = scene;
+  const all = visibleArrows(scene);
+  const newest = all.findLast(isCause);
+  const round = narrativeOf(scene)?.round ?? frame.interval;
+  return all.flatMap((arrow) => {
+    const { from, to, kind, sent, arrives, fate, answer } = arrow;
+    const path = pathBetween(layout, from - 1, to - 1);
+    // It left before the partition, but would seem to pass through it.
+    if (fate !== FATE.CUT && shareAtCrossing(path, walls) !== null) return [];
+    const done = arrives > sent ? Math.min(1, (clock - sent) / (arrives - sent) / endOf(fate)) : 1;
+    const isLost = fate !== FATE.ARRIVES && done === 1;
+    const isOld = layout.count > MAX_BOLD_NODES && arrives <= (newest?.arrives ?? 0) - round;
+    const isAside = kin !== null && !(kin.of[from - 1] && kin.of[to - 1]);
+    const text = meaningOf(scene, arrow);
+    const hasLabel = !isCause(arrow) || (newest && text === meaningOf(scene, newest)) || arrow.step === 'hinted';
+    const label = isLost ? words.marks[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text) : text;
+    return {
+      ...reachOf(scene, path, fate, done),
+      variant: isLost ? 'lost' : isCause(arrow) && !isOld ? 'news' : 'routine',
+      color: (answer && COLORS[answer]) ?? 'ink',
+      opacity: isOld || isAside ? DIMMED : 1,
+      key: `${from} ${to} ${kind} ${sent}`,
+      label: hasLabel ? label : undefined,
+      isCause: isCause(arrow),
+      labelRank: isCause(arrow) ? all.length - all.indexOf(arrow) : all.length + all.indexOf(arrow) + 1,
+      message: { from, to, kind, sent_at: sent },
+    };
+  });
+}

@@ -1,0 +1,23 @@
+/** How far along its path a message's arrow reaches. */
+import { FATE } from '../../engine/frame.js';
+import { endOf } from '../flights.js';
+import { lengthOf, shareAtCrossing } from '../layout/paths.js';
+
+/** A message that has just left already covers this share of its way, so that it shows where it is going. */
+const HEAD_START = 0.25;
+/** Between the tip of a lost message and what stopped it, in ems. */
+const STOP_GAP = 0.6;
+
+/**
+ * @param {import('../scene.js').Scene} scene
+ * @param {import('../layout/paths.js').Path} path
+ * @param {number} fate
+ * @param {number} done From 0 when it leaves to 1 when it arrives or is stopped.
+ * @param {number} [stop] The share of the path at which it fails, unless a wall stops it.
+ */
+export function reachOf({ walls, letters, motion }, path, fate, done, stop = endOf(fate)) {
+  const wall = fate === FATE.CUT ? shareAtCrossing(path, walls) : null;
+  const end = fate === FATE.ARRIVES ? 1 : Math.max(0, (wall ?? stop) - (STOP_GAP * letters) / lengthOf(path));
+  const share = motion === 'none' ? end : end * (HEAD_START + (1 - HEAD_START) * done);
+  return { path, share, end, endsAtWall: wall !== null };
+}

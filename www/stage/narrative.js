@@ -1,0 +1,45 @@
+/** Which parts of the engine's narrative belong to the moment on screen. */
+
+/** @import { Narrative, NarrativeArrow } from '../engine/generated.js' */
+/** @import { ActionQuestion, Frame } from '../engine/types.js' */
+
+/**
+ * @param {{ question: ActionQuestion | null, frame: Frame }} scene
+ * @returns {Narrative | undefined}
+ */
+export const narrativeOf = ({ question, frame }) =>
+  (question && frame.summaries?.[question.id]?.narrative) ?? undefined;
+
+/** @type {(since: number, until: number | null, now: number) => boolean} */
+export const isCurrent = (since, until, now) => since <= now && now < (until ?? Infinity);
+
+/**
+ * Returns the arrows that have left and still matter. One that leaves just now belongs to the next picture.
+ * @param {Narrative} narrative
+ * @param {number} now
+ */
+export const arrowsAt = ({ arrows }, now) =>
+  arrows.filter(({ sent, arrives, until }) => isCurrent(sent, until, now) && (sent < now || arrives === now));
+
+/**
+ * @param {Narrative} narrative
+ * @param {number} now
+ */
+export const findingsAt = ({ findings }, now) => findings.filter(({ at, until }) => isCurrent(at, until, now));
+
+/**
+ * Returns the node that was first to find out, and after a suspicion the first to be sure; or 0.
+ * @param {Narrative} narrative
+ * @param {number} now
+ */
+export const firstAt = ({ findings }, now) => findings.findLast((one) => one.is_first && one.at <= now)?.node ?? 0;
+
+/**
+ * Returns whether a step or a round ends at this moment, as when a lecturer has returned to it.
+ * @param {{ question: ActionQuestion | null, frame: Frame }} scene
+ */
+export function isAtStop({ question, frame }) {
+  const summary = question && frame.summaries?.[question.id];
+  if (summary?.round && (frame.now - summary.start) % summary.round === 0) return true;
+  return summary?.narrative?.steps.some(({ at }) => at === frame.now) ?? false;
+}

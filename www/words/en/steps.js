@@ -1,0 +1,199 @@
+/** Free play: the steps from an action to its answer. Keys are the engine's ids. */
+import { numbersIn } from '../numbers.js';
+
+/** @import { NarrativeStep, NarrativeStepId } from '../../engine/generated.js' */
+/** @typedef {NarrativeStep & { message: string, timer: string, time: string }} Step Unknown texts are empty. */
+/**
+ * @typedef {object} StepWords
+ * @property {string} entry In the list of steps.
+ * @property {string} [caption] Once it has happened.
+ * @property {string} [during] While its messages are under way.
+ */
+/** @typedef {(step: Step, question: import('../../engine/types.js').ActionQuestion) => StepWords} Teller */
+/** @typedef {Record<Exclude<NarrativeStepId, 'action' | 'settled'>, Teller>} Tellers */
+
+const { count, list } = numbersIn('en-US');
+
+/** @type {(number: number, one: string, several: string) => string} */
+const by = (number, one, several) => (number === 1 ? one : several);
+const named = (/** @type {number[]} */ ids) =>
+  ids.length > 4 ? `${count(ids.length)} nodes` : `${by(ids.length, 'node', 'nodes')} ${list(ids)}`;
+/** @type {(step: Step, object?: string) => string} */
+const verdict = ({ belief }, object = 'it') =>
+  belief === 'suspect'
+    ? `suspects ${object}`
+    : belief === 'left'
+      ? `sees ${object} leave`
+      : `marks ${object} ${belief === 'alive' ? 'alive' : 'dead'}`;
+/** @type {(step: Step, question: import('../../engine/types.js').ActionQuestion) => string} */
+const tally = ({ nodes, needed }, { store }) =>
+  `${nodes.length} of ${needed} ${store?.client?.is_write ? by(needed, 'ack', 'acks') : by(needed, 'reply', 'replies')}`;
+/** @type {(name: string) => Teller} */
+const remedy = (name) => (s) => ({
+  entry: s.count > 1 ? `${name} reached ${s.count} replicas` : `${name} from node ${s.from} to ${s.node}`,
+  caption: `${name} brought it ${s.count > 1 ? `to ${s.count} replicas` : `from node ${s.from} to node ${s.node}`}.`,
+});
+
+/** @type {Tellers} */
+const tellers = {
+  'first-told': (s) => ({
+    entry: `Node ${s.from} told node ${s.node}`,
+    caption: `Node ${s.node} got it from node ${s.from} (${s.message}).`,
+  }),
+  noticed: (s) => ({
+    entry: `Node ${s.node} ${verdict(s, `node ${s.peer}`)}`,
+    caption: s.from
+      ? `Node ${s.node} heard from node ${s.from} (${s.message}), and ${verdict(s, s.from === s.peer ? 'it' : `node ${s.peer}`)}.`
+      : `Node ${s.node} ${verdict(s, `node ${s.peer}`)}.`,
+  }),
+  'probe-failed': (s) => ({
+    during: `Node ${s.node} probes node ${s.peer}${s.nodes.length > 0 ? ', and asks helpers if it gets no ack' : ''}.`,
+    entry: `Node ${s.node}’s probe failed`,
+    caption: `Node ${s.node} got no ack from node ${s.peer}${s.nodes.length > 0 ? `, even through ${by(s.nodes.length, 'a helper', 'helpers')}` : ''}, so it ${verdict(s)}.`,
+  }),
+  unanswered: (s) => ({
+    during: `Node ${s.node} waits for node ${s.peer} to answer its ${s.message}.`,
+    entry: `Node ${s.node} got no answer from ${s.peer}`,
+    caption: `Node ${s.node}’s ${s.message} to node ${s.peer} timed out, so it ${verdict(s)}.`,
+  }),
+  silence: (s) => ({
+    entry: `Node ${s.node}’s ${s.timer || 'timer'} ran out`,
+    caption: `Node ${s.peer} stayed silent, so node ${s.node}’s own ${s.timer || 'timer'} ran out.`,
+  }),
+  phi: (s) => ({
+    entry: `Node ${s.node}’s φ reached its threshold`,
+    caption: `With no new heartbeat from node ${s.peer}, node ${s.node}’s own φ reached the threshold.`,
+  }),
+  'connection-closed': (s) => ({
+    entry: `Node ${s.node}’s connection closed`,
+    caption: `Node ${s.node}’s connection to node ${s.peer} closed, so it ${verdict(s)}.`,
+  }),
+  'connection-refused': (s) => ({
+    during: `Node ${s.node} tries to reach node ${s.peer}.`,
+    entry: `Node ${s.node} could not reach node ${s.peer}`,
+    caption: `Node ${s.node}’s own attempt to reach node ${s.peer} failed, so it ${verdict(s)}.`,
+  }),
+  'suspicion-spread': (s, { subjects, total }) => {
+    const entry = `${s.count === total ? 'All ' : ''}${count(s.count)} ${subjects.length === 1 && subjects[0] === s.peer && total > 1 ? `suspect node ${s.peer}` : 'have a suspect'}`;
+    return { during: 'The suspicion spreads by gossip.', entry, caption: `${entry}, and each runs its own timer.` };
+  },
+  confirmed: (s) => ({
+    during: `Each other node whose probe fails confirms it, which shortens the timer.`,
+    entry: `${s.count} ${by(s.count, 'confirmation', 'confirmations')} cut the timer`,
+    caption: `${s.count} ${by(s.count, 'confirmation', 'confirmations')} cut node ${s.node}’s suspicion timeout to ${s.time}.`,
+  }),
+  'suspicion-expired': (s) => ({
+    entry: `Node ${s.node}’s timer ran out`,
+    caption: `Node ${s.node}’s timer ran out first. It gossips that node ${s.peer} is dead.`,
+  }),
+  reported: (s) => ({
+    during: `Node ${s.node} counts the masters that report node ${s.peer} as failing.`,
+    entry: `${s.nodes.length} masters agree: ${s.peer} has failed`,
+    caption: `Reports from ${named(s.nodes)} are a majority, so node ${s.node} marks node ${s.peer} dead.`,
+  }),
+  'verdict-spread': (s) => ({
+    entry: `Node ${s.from} told ${count(s.count)} ${by(s.count, 'other', 'others')}`,
+    caption: `Node ${s.from} broadcast ${s.message}. Nodes refuse clients while a shard is down.`,
+  }),
+  'stepped-down': (s, { kind }) => ({
+    entry: `Node ${s.node} ${kind === 'leader' ? 'stepped down' : 'stopped serving'}`,
+    caption: `Node ${s.node} no longer hears from a majority, so it ${kind === 'leader' ? 'steps down' : 'stops serving'}.`,
+  }),
+  'election-timeout': (s) => ({
+    entry: `Node ${s.node}’s election timer ran out`,
+    caption: `Node ${s.node} heard from no leader until its election timeout, so it asks for votes.`,
+  }),
+  'vote-refused': (s) => ({
+    entry: s.count > 1 ? `${s.count} votes were refused` : `Node ${s.from} refused its vote`,
+    caption: `Node ${s.from} refused to vote for node ${s.node}.`,
+  }),
+  elected: (s, { kind }) => {
+    const result = kind === 'leader' ? 'leads' : `replaces node ${s.peer}`;
+    return s.nodes.length === 0
+      ? { entry: `Node ${s.node} took over`, caption: `Node ${s.node} ${result}.` }
+      : {
+          during: `Node ${s.node} asks for votes, and needs ${s.needed}.`,
+          entry: `Node ${s.node} won the vote`,
+          caption: `With the ${by(s.nodes.length, 'vote', 'votes')} of ${named(s.nodes)}, node ${s.node} ${result}.`,
+        };
+  },
+  'first-message': (s) => ({
+    entry: `Node ${s.from} reached node ${s.node}`,
+    caption: `Node ${s.node} is the first to hear from node ${s.from} (${s.message}).`,
+  }),
+  crossed: (s) => ({
+    entry: `First across: node ${s.from} to ${s.node}`,
+    caption: `First across: node ${s.from}’s ${s.message} to node ${s.node}${s.timer ? `, on its “${s.timer}” timer` : ''}.`,
+  }),
+  resent: (s) => ({
+    entry: `TCP got through from ${s.from} to ${s.node}`,
+    caption: `TCP’s next retry delivered node ${s.from}’s waiting ${s.message} to node ${s.node}.`,
+  }),
+  refuted: (s) => ({
+    entry: `Node ${s.node} refuted old news of itself`,
+    caption: `Node ${s.node} heard what node ${s.from} thinks of it, and refutes that with a higher incarnation.`,
+  }),
+  verified: (s) => ({
+    entry: `Node ${s.node} checked on node ${s.peer}`,
+    caption: `Gossip told node ${s.node} about node ${s.peer}, and its ${s.message} confirmed that it is alive.`,
+  }),
+  forwarded: (s) => ({
+    entry: `Node ${s.from} passed it to node ${s.node}`,
+    caption: `Node ${s.from} passed the request to its coordinator, node ${s.node}.`,
+  }),
+  asked: (s) => {
+    const caption = `Node ${s.node} coordinates, and sends the ${s.message} to ${named(s.nodes)}.`;
+    return { during: caption, entry: `Node ${s.node} asked ${named(s.nodes)}`, caption };
+  },
+  hinted: (s) => {
+    const entry =
+      s.count > 1 ? `Hints are kept for ${named(s.nodes)}` : `Node ${s.node} keeps a hint for node ${s.peer}`;
+    return { entry, caption: `${entry}, which could not be reached.` };
+  },
+  quorum: (s, q) => ({
+    entry: `Quorum: ${tally(s, q)}`,
+    caption: `Node ${s.node} has its quorum: ${tally(s, q)}.`,
+  }),
+  replied: (s, q) => {
+    const { verdict: result, is_write: isWrite } = q.store?.client ?? {};
+    const outcome = `${isWrite ? 'Write' : 'Read'} ${result === 'failed' ? 'failed' : isWrite ? 'acknowledged' : `was ${result}`}`;
+    const entry =
+      s.needed > 0
+        ? `${outcome}: ${result === 'failed' ? `${s.nodes.length} of ${s.needed} answers` : tally(s, q)}`
+        : outcome;
+    return { entry };
+  },
+  'handed-off': remedy('Hinted handoff'),
+  'read-repaired': remedy('Read repair'),
+  repaired: remedy('Anti-entropy'),
+};
+
+export const steps = {
+  steps: tellers,
+  arrows: {
+    /** @type {Partial<Record<NarrativeStepId, string>>} */
+    steps: {
+      confirmed: 'confirmation',
+      reported: 'failure report',
+      'vote-refused': 'vote refused',
+      'handed-off': 'hinted handoff',
+      'read-repaired': 'read repair',
+      repaired: 'anti-entropy',
+    },
+    /** @type {Record<string, (node: number) => string>} */
+    beliefs: {
+      alive: (node) => `${node} is alive`,
+      suspect: (node) => `${node} is suspect`,
+      dead: (node) => `${node} is dead`,
+      left: (node) => `${node} left`,
+    },
+  },
+  first: 'first',
+  /** @type {Record<string, (nodes: number) => string>} */
+  by: {
+    timer: (nodes) => `${count(nodes)} by ${by(nodes, 'its', 'their')} own timer`,
+    disconnect: (nodes) => `${count(nodes)} by ${by(nodes, 'its', 'their')} own connection`,
+    subject: (nodes) => `${count(nodes)} from the node itself`,
+    message: (nodes) => `${count(nodes)} told by others`,
+  },
+};
