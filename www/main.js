@@ -3,19 +3,13 @@ import { setUpPresenting } from './actions/presenting.js';
 import { App } from './app.js';
 import { isSpeakerWindow } from './session/address.js';
 import { Modes } from './session/modes.js';
+import { OPENING } from './session/opening.js';
 import { EngineClient, moduleWorker } from './engine/client.js';
 import { PARTS } from './parts.js';
 import { checkBrowser, dismissSlowStartNotice, showStartupFailure } from './ui/browser-support.js';
 import { installFallbacks } from './ui/fallbacks.js';
 import { inLanguage, setUpLanguage } from './ui/language.js';
 import { setUpLook } from './ui/look.js';
-
-/**
- * The workshop's exercise. Nodes only tell, and stop after seven times: so all living nodes hear in 99 runs of 100, and whoever was dead
- * is told nothing afterwards, until anti-entropy.
- * @type {import('./engine/types.js').Setup}
- */
-const WORKSHOP = Object.freeze({ protocol: 'rumor', nodes: 4, seed: 1, topology: 'mesh', knobs: { stop: 'sends', k: '7', latency: '700ms..900ms' }, commands: [] });
 
 /**
  * @param {object} [engine]
@@ -42,7 +36,7 @@ export async function start({ worker = moduleWorker, wasm = async () => null, st
     };
     const [first, parts] = await Promise.all([engine(), Promise.all(PARTS), setUpLanguage(query), installFallbacks()]);
     // A lesson's link still has code to download before its run opens.
-    const app = new App(first, engine, WORKSHOP, [...parts, () => ({ opened: dismissSlowStartNotice })], modes);
+    const app = new App(first, engine, OPENING, [...parts, () => ({ opened: dismissSlowStartNotice })], modes);
     await app.begin();
     dismissSlowStartNotice();
   } catch (error) {

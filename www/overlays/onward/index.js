@@ -1,6 +1,7 @@
 /** The end of the opening exercise: once every live node is repaired, three ways on appear above the buttons. */
 import { followHash } from '../../session/address.js';
 import { allows } from '../../session/allowed.js';
+import { OPENING, resized } from '../../session/opening.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
 import { pathBetween } from '../../stage/layout/paths.js';
@@ -17,8 +18,10 @@ const SEEN_MS = 900;
 const LESSON = '#lesson=restart-node-3';
 
 /** The same news in a bigger cluster, told as soon as it is there. @param {App} app @param {number} nodes @param {Record<string, string>} knobs */
-const bigger = (app, nodes, knobs = {}) =>
-  app.open({ protocol: 'rumor', nodes, seed: 1, topology: 'mesh', knobs: { latency: '700ms..900ms', ...knobs }, commands: [`0s inject 1 ${words.news[0]}`] });
+function bigger(app, nodes, knobs = {}) {
+  const setup = resized(OPENING, nodes);
+  return app.open({ ...setup, knobs: { ...setup.knobs, ...knobs }, commands: [`0s inject 1 ${words.news[0]}`] });
+}
 
 /** Returns the action that the caption offers, unless `?only` excludes it. @param {App['scene']} scene */
 const offerOf = (scene) => (scene?.button && allows(scene.button) ? scene.button : undefined);
@@ -108,7 +111,7 @@ export default (app) => {
     },
     actions: {
       repairLesson: { needs: 'turn', act: () => followHash(LESSON) },
-      fifty: { act: () => bigger(app, 50, { stop: 'sends', k: '7' }) },
+      fifty: { act: () => bigger(app, 50) },
       thousands: { act: () => bigger(app, 10_000, { zones: '5' }) },
     },
     opened() {

@@ -1,13 +1,18 @@
 /** The run that a choice in the title's menu starts. */
+import { followsOpening, resized, SCALED_SETTINGS } from '../../session/opening.js';
+import { words } from '../../words/words.js';
 
 /** @import { Catalog, Setup } from '../../engine/types.js' */
 /** @typedef {{ protocol: string } | { nodes: string }} Choice */
 
+/** A smaller cluster waits for Inject, so that a node can be killed or cut off first. */
+const MIN_SELF_STARTING_NODES = 13;
+
 /**
- * Returns the setups that would satisfy a choice, the closest to the current one first. None has commands.
+ * Returns the setups that would satisfy a choice, the closest to the current one first.
  *
  * Another size keeps the settings and the topology, if they fit it. Another system has its own defaults, and enough
- * nodes to show its mechanism.
+ * nodes to show its mechanism. None has commands, except that the opening's rumor starts at once in a large cluster.
  * @param {Setup} setup
  * @param {Choice} choice
  * @param {Catalog} catalog
@@ -23,8 +28,11 @@ export function candidatesFor(setup, choice, catalog, isLocked) {
     knobs: Object.fromEntries(Object.entries(setup.knobs).filter(([knob]) => isKept(knob))),
   };
   if ('nodes' in choice) {
-    const resized = { ...setup, nodes: choice.nodes, commands: [], branches: [] };
-    return [resized, { ...resized, topology: defaults.topology }, { ...resized, ...defaults }];
+    const plain = { ...setup, nodes: choice.nodes, commands: [], branches: [] };
+    const candidates = [plain, { ...plain, topology: defaults.topology }, { ...plain, ...defaults }];
+    if (!followsOpening(setup) || SCALED_SETTINGS.some(isLocked)) return candidates;
+    const commands = Number(choice.nodes) >= MIN_SELF_STARTING_NODES ? [`0s inject 1 ${words.news[0]}`] : [];
+    return [{ ...resized(setup, choice.nodes), commands }, ...candidates];
   }
   const needed = protocol?.default_nodes ?? 1;
   const sizes = isLocked('nodes') ? [setup.nodes] : [Math.max(Number(setup.nodes), needed), needed];

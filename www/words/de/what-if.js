@@ -30,6 +30,7 @@ export const whatIf = {
     `Ausgelassen, weil nicht mehr anwendbar: ${quoted(commands)}${more > 0 ? ` und ${more} weitere` : ''}`,
   wroteAtOnce: (nodes, values) =>
     `Im selben Moment schreibt Knoten ${nodes[0]} ${values[0]} und Knoten ${nodes[1]} ${values[1]}.`,
+  usesTimers: 'Synchrone Runden ignorieren die Latenz, daher nutzen beide Läufe jetzt Timer.',
   updated: 'Dieser ältere Lauf nutzt jetzt das aktuelle Modell.',
 
   measures: {

@@ -33,6 +33,7 @@ export const whatIf = {
     `Se omite lo que ya no se aplica: ${quoted(commands)}${more > 0 ? ` y ${more} más` : ''}`,
   wroteAtOnce: (nodes, values) =>
     `En el mismo instante, el nodo ${nodes[0]} escribe ${values[0]} y el nodo ${nodes[1]} escribe ${values[1]}.`,
+  usesTimers: 'Las rondas síncronas ignoran la latencia, así que ambas ejecuciones usan ahora temporizadores.',
   updated: 'Esta ejecución antigua usa ahora el modelo actual.',
 
   measures: {

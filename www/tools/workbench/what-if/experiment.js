@@ -1,6 +1,8 @@
 /** One change of a setting: replays the run's commands with it, and has both values measured. */
 import { readAct } from '../../../engine/acts.js';
 import { ignoreAbort } from '../../../engine/pool.js';
+import { isLocked } from '../../../session/allowed.js';
+import { followsOpening } from '../../../session/opening.js';
 import { amountOf } from '../values.js';
 import { commandedValue } from './controls.js';
 import { Measurement, SampleCache } from './measurement.js';
@@ -20,6 +22,7 @@ import { Measurement, SampleCache } from './measurement.js';
  * @property {Setup['nodes']} [scriptNodes] The size of the cluster that they were given to.
  * @property {boolean} [follows] Whether `before` takes the changed run's commands, because the user has added some.
  * @property {boolean} [isUpdated] Whether the run came from an earlier release, and now uses today's model.
+ * @property {boolean} [usesTimers] Whether both runs have left synchronous rounds, in which latency has no effect.
  * @property {boolean} isSeen Whether a result was shown. Until then, more steps of the same control are one change.
  */
 
@@ -101,7 +104,9 @@ export class Experiment {
     const wasConstant = continued && finalValue(continued.before.commands, name) === undefined;
     if (wasConstant && isSameValue(value, initial) && (await app.goBack())) return '';
 
-    const { done } = app;
+    const { clock, ...knobs } = app.setup.knobs;
+    const usesTimers = name === 'latency' && clock === 'rounds' && followsOpening(app.setup) && !isLocked('clock');
+    const done = usesTimers ? { ...app.done, knobs } : app.done;
     const script = change?.script
       ? { ...done, commands: change.script, nodes: change.scriptNodes ?? done.nodes }
       : done;
@@ -119,6 +124,7 @@ export class Experiment {
       script: script.commands.filter((command) => !prepared.overridden.includes(command)),
       scriptNodes: script.nodes,
       isUpdated: continued?.isUpdated || prepared.is_updated,
+      usesTimers: continued?.usesTimers || usesTimers,
       isSeen: false,
     };
     await this.#replay(prepared.after, next, { isDetour: !continued });

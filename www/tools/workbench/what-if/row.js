@@ -167,10 +167,11 @@ export class Row {
   }
 
   get #note() {
-    const { skipped = [], isUpdated = false } = this.#experiment.change ?? {};
+    const { skipped = [], isUpdated, usesTimers } = this.#experiment.change ?? {};
     const listed = skipped.slice(0, MAX_LISTED_COMMANDS).map((command) => readAct(command).text);
     const list = skipped.length > 0 ? words.whatIf.skipped(listed, skipped.length - listed.length) : '';
-    return this.#wanted.problem || [isUpdated ? html`<span>${words.whatIf.updated}</span> ` : nothing, list];
+    const remarks = [isUpdated && words.whatIf.updated, usesTimers && words.whatIf.usesTimers].filter(Boolean);
+    return this.#wanted.problem || [remarks.map((text) => html`<span>${text}</span> `), list];
   }
 
   paint() {
