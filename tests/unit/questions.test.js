@@ -84,7 +84,7 @@ const captionAt = (scenario, seconds) => screenOf(play(scenario, seconds).engine
 
 /** A run, a second in it, and what the caption, the stage or the events then say. */
 const STATEMENTS = [
-  ['consul; nodes 6; at 1s kill 1; at 2s kill 3; at 30s inject 2', 60, ['cannot be committed', '0 of 1', 'pending']],
+  ['consul; nodes 8; at 1s kill 1; at 2s kill 3; at 30s inject 2', 60, ['cannot be committed', '0 of 1', 'pending']],
   ['consul; nodes 6; at 1s kill 1', 1.04, ['follows 1', '0 of 2']],
   ['consul; nodes 50; at 1s kill 5', 2, ['1 leads']],
   ['riak; nodes 6; at 1s put 4; at 2s partition 1-3 | 4-6', 3, ['may hang']],
@@ -98,7 +98,7 @@ const STATEMENTS = [
   ['redis; nodes 6; at 1s kill 1; at 2s restart 1 empty', 99, ['2 of 3', 'came back empty', 'Stuck']],
   ['redis; nodes 6; at 10s failover 4; at 18s failover 1; at 26s failover 4', 50, ['failover timed out', 'Timed out']],
   ['swim; nodes 6; at 1s kill 3; at 1.001s restart 3', 9, ['Nobody noticed that it was gone', 'Unnoticed']],
-  ['swim; nodes 50; at 1s partition 1-25 | 26-50', 15, ['gave up', '50 in doubt']],
+  ['swim; nodes 50; at 1s partition 1-25 | 26-50', 15, ['gave up']],
   ['rumor; nodes 6; at 1s cut 1 > 2-6; at 2s inject 1', 9, ['while messages are blocked']],
   ['cassandra; nodes 3; at 1s put 1 item tea; at 2s isolate 1; at 40s put 1 item tea', 50, ['0 of 3', 'Refused']],
   ['heartbeat; nodes 8; topology ring; at 10s kill 2,6', 60, ['The neighbors of nodes 2 and 6', '4 of 4', '5.1 s']],

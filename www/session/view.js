@@ -65,10 +65,14 @@ export class View extends Staged {
   earlierThan = null;
   /** Whether the count stands above the event list. */
   countsAside = false;
+  /** Whether the stage leaves room below the count's strip, for the legend and the current step. */
+  hasFooter = false;
   /** Whether nodes stay on the ring that they have without a question, as in a lesson. */
   keepsLayout = false;
   /** Whether the question on the stage has been open for too long to wait for. */
   isOverdue = false;
+  /** The search that found this run, while it is explained as a failure. */
+  failure = '';
 
   /**
    * Applies a lesson's settings, and resets those that it does not name.

@@ -38,7 +38,7 @@ export function answerColoring(question) {
       rows() {
         const say = words.question;
         const [no = say.notYet, doubt = say.pending] = say.kinds[kind].faces;
-        const [yes] = countLabels({ ...question, doubt: 0 }, 2);
+        const [yes] = countLabels(question, 2);
         return [
           { label: yes, look: LOOKS.knows },
           { label: `${yes} (${words.state.frozen})`, look: PAUSED_YES },

@@ -7,8 +7,6 @@ import { since } from './scene.js';
 /** @typedef {Pick<import('../session/view.js').View, 'asks' | 'since' | 'at' | 'earlierThan'>} QuestionView */
 
 const SECOND_US = 1e6;
-/** In a larger cluster, no face says what yellow means. */
-const MAX_NODES_WITH_FACES = 12;
 /** How long a reply stands before the question returns, at the usual speed. */
 export const REPLY_MS = 6000;
 
@@ -70,13 +68,7 @@ export function wordingOf({ kind, outcome, subjects, answers, unwatched }) {
  * @param {ActionQuestion} question
  * @param {number} [yes] The count, which the verb agrees with.
  */
-export function countLabels(question, yes = question.yes) {
-  const say = words.question;
-  const { kind, doubt, answers } = question;
-  const labels = wordingOf(question).counts(question, yes);
-  const namesDoubt = doubt > 0 && answers.length > MAX_NODES_WITH_FACES && ['dead', 'split'].includes(kind);
-  return namesDoubt ? [...labels.map((label) => say.withDoubt(label, doubt)), ...labels] : labels;
-}
+export const countLabels = (question, yes = question.yes) => wordingOf(question).counts(question, yes);
 
 /**
  * Returns the count with its meaning, as in “2 of 5 know that node 3 is dead”.
@@ -170,6 +162,27 @@ export function stopwatchOf(question, frame) {
   const stalled = stalledAt(question, frame);
   if (stalled !== null) return stopped(stalled, say.stalled, false);
   return { isStopped: true, isSuccess: false, time: say.stuck, label: waiting ? say.untilAction : '', shortLabel: '' };
+}
+
+/**
+ * Returns how many rounds an injected update has taken so far; undefined if the stopwatch times something else.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+export function roundsTaken({ id, kind, action, start, end, state }, { summaries, now }) {
+  const length = summaries?.[id]?.round;
+  if (!length || kind !== 'update' || action !== 'inject' || state === 'stuck' || end === start) return undefined;
+  return Math.ceil(((end ?? now) - start) / length);
+}
+
+/**
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+export function roundsText(question, frame) {
+  const rounds = roundsTaken(question, frame);
+  if (rounds === undefined) return undefined;
+  return `· ${question.end === null ? words.stage.round(rounds) : words.rounds(rounds)}`;
 }
 
 /**

@@ -81,6 +81,7 @@ export function project(layout, camera) {
     radius: Math.max(layout.radius, Math.min(layout.radius * scale, ZOOMED_RADIUS_MAX)),
     pitch: layout.pitch * scale,
     middle: { x: layout.middle.x * scale + x, y: layout.middle.y * scale + y },
+    track: layout.track && { rx: layout.track.rx * scale, ry: layout.track.ry * scale },
     rim: layout.rim && { radius: layout.rim.radius * scale, band: layout.rim.band * scale },
     number: null,
     countRoom: undefined,

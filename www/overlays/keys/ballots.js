@@ -1,5 +1,6 @@
 /** The votes for a node that has just taken over, and a client that looks for a key. */
 import { distanceTo, tagBox } from '../../stage/layout/boxes.js';
+import { crossingOf } from '../../stage/layout/wall-cost.js';
 import { drawArrow } from '../../stage/marks/arrow.js';
 import { drawNote } from '../../stage/marks/badges.js';
 import { drawBackdrop, measure, write } from '../../stage/marks/text.js';
@@ -14,6 +15,8 @@ import { heirIn, searchIn } from './turns.js';
 /** Wall milliseconds. */
 const SHOWN_MS = 6000;
 const GRID = { columns: 15, rows: 9 };
+/** The client is on the side of the node that it asks, whatever it must cover there. */
+const WRONG_SIDE_COST = 1e6;
 const POINTS = 25;
 /** In ems. */
 const BEST_ARROW_LENGTH = 7;
@@ -48,7 +51,9 @@ export function drawSearch(context, scene) {
     const y = (size.height * (Math.floor(index / GRID.columns) + 0.5)) / GRID.rows;
     const box = { x, y, width, height };
     const requests = search.asked.map((node) => requestOf(scene, box, node - 1));
-    return { box, requests, cost: requests.reduce((sum, { cost }) => sum + cost, 0) };
+    const first = { x: layout.x[search.asked[0] - 1], y: layout.y[search.asked[0] - 1] };
+    const isWalledOff = layout.walls?.some((wall) => crossingOf(box, first, wall) !== null);
+    return { box, requests, cost: requests.reduce((sum, { cost }) => sum + cost, isWalledOff ? WRONG_SIDE_COST : 0) };
   };
   const key = scene.plan ? 'client' : `client ${search.asked} ${search.at}`;
   const placed = space.place(key, GRID.columns * GRID.rows, candidateAt, { isPinned: true });

@@ -1,5 +1,7 @@
 /** Where a split of the network runs across the stage: as straight as the places of the nodes allow. */
 import { countBox, distanceTo } from '../../stage/layout/boxes.js';
+import { clockwise } from '../../stage/layout/sides.js';
+import { aroundStretches, betweenCells } from './enclosures.js';
 
 /** @import { Block, Layout } from '../../stage/layout/layout.js' */
 /** From one end to the other. @typedef {[x1: number, y1: number, x2: number, y2: number]} Line */
@@ -8,19 +10,6 @@ import { countBox, distanceTo } from '../../stage/layout/boxes.js';
 const DIRECTIONS = 90;
 /** A line beside a block reaches so far above its name, in sizes of the name. */
 const ABOVE_NAME = 1.5;
-
-/**
- * Of each node the side on which it stands, and the ways that are closed in one direction only. Who can neither talk to all the others nor
- * hear them is a side of its own.
- * @param {import('../../engine/types.js').Cuts} cuts @param {number} count
- */
-export function sidesOf({ sides, one_way: ways }, count) {
-  const closed = new Set(ways.map((way) => JSON.stringify(way)));
-  const alone = ways.filter(([from, to]) => from.length + to.length === count && closed.has(JSON.stringify([to, from])));
-  const own = sides.length === count ? [...sides] : Array(alone.length > 0 ? count : 0).fill(0);
-  alone.filter(([from, to]) => from.length <= to.length).forEach(([from], i) => from.forEach((node) => (own[node - 1] = -1 - i)));
-  return { sides: own, ways: ways.filter((way) => !alone.includes(way)) };
-}
 
 /** @param {Layout} layout @param {number[]} sides  Of each node. @param {{ width: number, height: number }} size @returns {Line[]} */
 export function bordersOf(layout, sides, size) {
@@ -31,6 +20,11 @@ export function bordersOf(layout, sides, size) {
   // A strip or a column for the count is not part of the cluster.
   const { countRoom, bounds } = layout;
   const line = lineBetween(layout, sides, countRoom && bounds ? { width: bounds.x, height: bounds.y } : size);
+  if (layout.groupsSides) {
+    if (layout.bar) return betweenCells(layout, sides);
+    const isHalved = Math.abs(2 * sides.filter((side) => side === sides[0]).length - sides.length) <= 1;
+    return line && (isHalved || !layout.track) ? [line] : aroundStretches(layout, sides);
+  }
   if (line) return aroundNumber(layout, line);
   if (layout.blocks.length === 1) return withinBlock(layout, layout.blocks[0], sides);
   return layout.style === 'ring' && !layout.isPlaced ? throughRing(layout, sides) : [];
@@ -114,10 +108,9 @@ function withinBlock({ x, y, pitch }, { nodes, width }, sides) {
 }
 
 /** A bar across the track between neighbors that may not talk. @param {Layout} layout @param {number[]} sides @returns {Line[]} */
-function acrossRing({ count, x, y, radius, middle }, sides) {
-  // Who shares a ring of keys may stand in the order of these.
-  const angles = Array.from({ length: count }, (_, i) => Math.atan2(y[i] - middle.y, x[i] - middle.x));
-  const around = Array.from(angles.keys()).sort((a, b) => angles[a] - angles[b]);
+function acrossRing(layout, sides) {
+  const { count, x, y, radius, middle } = layout;
+  const around = clockwise(layout);
   /** @type {Line[]} */
   const lines = [];
   for (const [k, i] of around.entries()) {

@@ -2,9 +2,10 @@
 import { FATE } from '../../engine/frame.js';
 import { endOf } from '../../stage/flights.js';
 import { lengthOf, openPath, pathBetween, pointAt, straightPath } from '../../stage/layout/paths.js';
+import { sidesOf } from '../../stage/layout/sides.js';
 import { drawBar, drawOpenHead, headAt, strokePart } from '../../stage/marks/arrow.js';
 import { udpLinksOf } from './blocked-udp.js';
-import { bordersOf, sidesOf } from './borders.js';
+import { bordersOf } from './borders.js';
 
 /** @import { Scene } from '../../stage/scene.js' */
 /** @import { Line } from './borders.js' */
@@ -33,10 +34,13 @@ function splitsOf({ cuts }, layout, size) {
   let known = found.get(layout);
   if (known?.cuts !== cuts) {
     const { sides, ways } = sidesOf(cuts, layout.count);
+    const resting = (layout.groupsSides && layout.target) || layout;
+    const lines = sides.length > 0 ? bordersOf(resting, sides, size) : [];
+    if (layout.sides) layout.walls = layout.target ? [] : lines;
     const blocked = [...ways, ...udpLinksOf(cuts)].flatMap(linksOf).map(([from, to]) => (from.length + to.length === 2
       ? pathBetween(layout, from[0] - 1, to[0] - 1)
       : openPath(middleOf(layout, from), middleOf(layout, to), layout.radius + 10)));
-    found.set(layout, (known = { cuts, blocked, lines: sides.length > 0 ? bordersOf(layout, sides, size) : [] }));
+    found.set(layout, (known = { cuts, blocked, lines }));
   }
   return known;
 }

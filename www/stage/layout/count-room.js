@@ -6,8 +6,10 @@ import { distanceTo, overlaps, TAG_HEIGHT, tagBox } from './boxes.js';
 /** @import { Layout, Size } from './layout.js' */
 
 /** In ems. */
-const WIDTH = { min: 8.5, whole: 12.5, split: 15, perDigit: 4, strip: 24 };
-const HEIGHT = { min: 5.8, whole: 6.2, split: 7.2, strip: 6.8, aside: 8 };
+const WIDTH = { min: 8.5, whole: 12.5, split: 15, perDigit: 4, strip: 24, inline: 30 };
+const HEIGHT = { min: 5.8, whole: 6.2, split: 7.2, strip: 6.8, aside: 7.4, inline: 3.4 };
+/** The two lines that events.css puts below the strip, in ems. */
+const FOOTER = 2.4;
 /** Shares of the stage: the most for a strip, and what events.css gives the event list. */
 const MAX_STRIP = 0.26;
 const ASIDE = 0.37;
@@ -46,10 +48,11 @@ function boxAmid(layout, network) {
 /**
  * @param {(size: Size) => Layout} place Lays out the nodes alone.
  * @param {Size} size
- * @param {{ isSplit: boolean, isAside: boolean }} options `isAside` keeps a column free, for the count and the event list.
+ * @param {{ isSplit: boolean, isAside: boolean, isMiddleFree: boolean, hasFooter: boolean }} options `isAside` keeps a
+ *   column free, for the count and the event list.
  * @returns {Layout}
  */
-export function withCountRoom(place, size, { isSplit, isAside }) {
+export function withCountRoom(place, size, { isSplit, isAside, isMiddleFree, hasFooter }) {
   const { width, height, letters = MIN_TEXT_PX } = size;
   if (isAside) {
     const aside = { x: width * (1 - ASIDE / 2), y: height / 2, width: width * ASIDE, height };
@@ -57,8 +60,15 @@ export function withCountRoom(place, size, { isSplit, isAside }) {
     const countRoom = { x: aside.x, y: height / 3 - tall / 2, width: aside.width - 3 * letters, height: tall };
     return { ...place({ ...size, width: width - aside.width }), countRoom, aside };
   }
+  if (isMiddleFree) {
+    const [tall, footer] = [HEIGHT.inline * letters, hasFooter ? FOOTER * letters : 0];
+    const aside = { x: width / 2, y: height - (tall + footer) / 2, width, height: tall + footer };
+    const wide = Math.min(width - letters, WIDTH.inline * letters);
+    const countRoom = { x: aside.x, y: aside.y - footer / 2, width: wide, height: tall };
+    return { ...place({ ...size, height: height - aside.height }), countRoom, aside, isCountInline: true };
+  }
   const whole = place(size);
-  const hasMiddle = whole.style === 'ring' && !whole.bar && !whole.isPlaced && !whole.isEllipse;
+  const hasMiddle = whole.style === 'ring' && !whole.bar && !whole.isPlaced;
   const amid = hasMiddle && boxAmid(whole, isSplit ? 'split' : 'whole');
   if (amid) return { ...whole, countRoom: amid };
   const strip = Math.max(HEIGHT.min * letters, Math.min(HEIGHT.strip * letters, MAX_STRIP * height));

@@ -4,22 +4,28 @@ const SAMPLES = 720;
 /** Up to this many nodes have room for a glow, a timer and a straight arrow between neighbors. */
 const MAX_LARGE = 12;
 /** From one center to the next, in radii. */
-const PITCH = { large: 3.5, small: 2.35 };
+const PITCH = { large: 3.5, tight: 2.75, small: 2.35 };
+/** In ems. Nodes stand more tightly if that gives them this radius, which has room for a word. */
+const WORD_RADIUS = { wanted: 2.05, least: 1.75 };
+/** Tags hang below their nodes, so a vertical distance counts for less. */
+const TAGGED_STRETCH = 0.75;
 /** The longer axis over the shorter. On a flatter ellipse, arrows would graze the nodes between their ends. */
-const MAX_ASPECT = 1.75;
+const MAX_ASPECT = { few: 2.2, many: 1.75 };
+const MAX_FEW = 8;
 /** As a share of the stage's shorter side. */
-const MAX_RADIUS = 0.113;
+const MAX_RADIUS = { roomy: 0.113, tight: 0.15 };
 
 /**
  * Returns points clockwise from the top, each with its distance along the ellipse.
  * @param {import('./ring.js').Track} axes
+ * @param {number} stretch The weight of vertical distances.
  */
-function outline({ rx, ry }) {
+function outline({ rx, ry }, stretch) {
   const points = [{ x: 0, y: -ry, distance: 0 }];
   for (let i = 1; i <= SAMPLES; i += 1) {
     const [angle, last] = [(2 * Math.PI * i) / SAMPLES, points[i - 1]];
     const [x, y] = [rx * Math.sin(angle), -ry * Math.cos(angle)];
-    points.push({ x, y, distance: last.distance + Math.hypot(x - last.x, y - last.y) });
+    points.push({ x, y, distance: last.distance + Math.hypot(x - last.x, stretch * (y - last.y)) });
   }
   return points;
 }
@@ -31,18 +37,25 @@ function outline({ rx, ry }) {
 export function placeOnEllipse(layout, { width, height, tagWidth = 0 }) {
   const { count, middle, letters } = layout;
   const pitch = count <= MAX_LARGE ? PITCH.large : PITCH.small;
+  const aspect = count <= MAX_FEW ? MAX_ASPECT.few : MAX_ASPECT.many;
   const axesFor = (/** @type {number} */ radius) => {
     const rx = Math.max(1, 0.48 * width - Math.max(1.15 * radius, count <= MAX_LARGE ? tagWidth / 2 : 0));
     const ry = Math.max(1, height / 2 - 0.4 * letters - 1.15 * radius);
-    return { rx: Math.min(rx, MAX_ASPECT * ry), ry: Math.min(ry, MAX_ASPECT * rx) };
+    return { rx: Math.min(rx, aspect * ry), ry: Math.min(ry, aspect * rx) };
   };
-  const largest = MAX_RADIUS * Math.min(width, height);
-  let radius = largest;
-  // Smaller nodes leave a longer ellipse; a few steps settle both.
-  for (let step = 0; step < 4; step += 1) {
-    radius = Math.min(largest, outline(axesFor(radius))[SAMPLES].distance / count / pitch);
-  }
-  const points = outline(axesFor(radius));
+  /** @type {(largest: number, radii: number) => number} */
+  const fitting = (largest, radii) => {
+    let radius = largest;
+    // Smaller nodes leave a longer ellipse; a few steps settle both.
+    for (let step = 0; step < 4; step += 1) {
+      radius = Math.min(largest, outline(axesFor(radius), 1)[SAMPLES].distance / count / radii);
+    }
+    return radius;
+  };
+  const roomy = fitting(MAX_RADIUS.roomy * Math.min(width, height), pitch);
+  const tight = fitting(Math.min(WORD_RADIUS.wanted * letters, MAX_RADIUS.tight * height), PITCH.tight);
+  const radius = tight >= WORD_RADIUS.least * letters ? Math.max(roomy, tight) : roomy;
+  const points = outline(axesFor(radius), tagWidth > 0 ? TAGGED_STRETCH : 1);
   // With an odd count, the smaller half is centered on the right.
   const offset = count % 2 === 0 ? 0.5 : 0.75;
   for (let i = 0; i < count; i += 1) {

@@ -54,9 +54,14 @@ import { placeRing } from './ring.js';
  * @property {import('./ring.js').Track | null} track  On which the nodes of a ring stand, if there are more than four.
  * @property {Place | null} number  Null where there is no room for it.
  * @property {import('./boxes.js').Box} [countRoom]  For a question's count and stopwatch, which replace the number.
- * @property {import('./boxes.js').Box} [aside]  The column of that room and of the event list, if the stage extends under them.
+ * @property {import('./boxes.js').Box} [aside]  The column or strip of that room and of the event list, if the stage extends under them.
+ * @property {boolean} [isCountInline]  Whether the count stands left of its label and stopwatch, to save height.
  * @property {Block[]} blocks
  * @property {boolean} [isEllipse]  Whether that track is an ellipse.
+ * @property {number[]} [sides]  Each node's side of a partition, if `paths` respect its walls.
+ * @property {readonly number[][]} [walls]  Those walls, each as x1, y1, x2, y2.
+ * @property {boolean} [groupsSides]  Whether each side stands together, and the middle is free for the walls.
+ * @property {boolean} [isRegrouped]  Whether nodes have left their usual places for that.
  * @property {boolean} [isPlaced]  Whether a lesson has placed the nodes. Those that it leaves out are at NaN.
  * @property {boolean} [isUpright]  Whether it has the places for a narrow stage.
  * @property {Layout} [target]  Where the nodes are gliding to.
@@ -69,7 +74,7 @@ import { placeRing } from './ring.js';
  */
 
 /** Up to so many nodes stand on one ring, if it leaves them this large; and up to so many are discs with a number. */
-const ON_A_RING = 60;
+export const ON_A_RING = 60;
 const LEAST_RADIUS = 13;
 export const AS_DISCS = 120;
 

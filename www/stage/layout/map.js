@@ -3,8 +3,9 @@ import { showsQuestions } from '../question.js';
 import { eased } from '../scene.js';
 import { withTags } from './boxes.js';
 import { withCountRoom } from './count-room.js';
-import { emptyLayout } from './layout.js';
+import { emptyLayout, ON_A_RING, place as placePlainly } from './layout.js';
 import { placeAsStaged } from './placed.js';
+import { areSidesTogether, groupedBySide, sidesOf } from './sides.js';
 
 /** @import { Layout, Size } from './layout.js' */
 /** @typedef {{ from: Layout, start: number, ms: number }} Glide */
@@ -24,6 +25,22 @@ function fitHeight(layout, height) {
   const bottom = layout.y.reduce((lowest, y) => (y > lowest ? y : lowest), 0) + layout.radius;
   const scale = height / bottom;
   return scale < 1 ? { ...layout, y: layout.y.map((y) => y * scale), radius: layout.radius * scale } : layout;
+}
+
+/**
+ * Adds a partition to a layout. In free play, the nodes of a scattered side move together, on a plain ring.
+ * @param {Layout} layout
+ * @param {Size} size
+ * @param {number[]} sides
+ * @returns {Layout}
+ */
+function withSides(layout, size, sides) {
+  if (new Set(sides).size < 2) return layout;
+  if (!size.isMiddleFree || layout.style !== 'ring') return { ...layout, sides };
+  if (areSidesTogether(layout, sides)) return { ...layout, sides, groupsSides: true };
+  const ring = placePlainly(layout.count, size);
+  if (ring.style !== 'ring') return { ...layout, sides };
+  return { ...groupedBySide(ring, sides), sides, groupsSides: true, isRegrouped: true };
 }
 
 export class NodeMap {
@@ -58,21 +75,24 @@ export class NodeMap {
    * @param {import('../../session/run.js').Run} run @param {import('../stage.js').View} view @param {Size} size @param {number} now
    * @param {boolean} still  Whether motion is unwanted. @returns {Layout}
    */
-  look({ shown, zones }, view, size, now, still) {
+  look({ shown, zones, cuts }, view, size, now, still) {
     const { places, upright, headline } = view;
     const number = view.number || headline !== null;
     const asks = showsQuestions(view);
-    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout };
+    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter };
     const arrange = places ? JSON.stringify([places, upright]) : view.arrange;
     const { moves, goesBy, place } = this.#repertoire.arrangementOf(places ? 'usual' : arrange);
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
+    const respectsWalls = shown.cut && arrange === 'usual' && view.since === null && shown.nodes <= ON_A_RING;
+    const sides = respectsWalls ? sidesOf(cuts, shown.nodes).sides : [];
     const area = `${size.width} ${size.height}`;
-    const key = `${arrange} ${shown.nodes} ${zones.at(-1)} ${area} ${size.ratio} ${size.tagWidths} ${number} ${asks} ${Object.values(room)} ${headline && [headline.at]} ${news}`;
+    const key = `${arrange} ${shown.nodes} ${zones.at(-1)} ${area} ${size.ratio} ${size.tagWidths} ${number} ${asks} ${Object.values(room)} ${headline && [headline.at]} ${news} ${sides}`;
     const same = arrange === this.#made.arrange;
     if (key !== this.#made.key && !(moves && same && now - this.#made.at < SLOW_MS)) {
       const from = this.#glide ? this.#between(this.#glide, now) : this.#layout;
       const placeIn = (/** @type {Size} */ part) => {
-        const placed = places ? placeAsStaged(shown.nodes, part, view) : place(shown, { ...part, number: number && !asks, asks, isMiddleFree: room.isMiddleFree }, zones);
+        const free = { ...part, number: number && !asks, asks, isMiddleFree: room.isMiddleFree };
+        const placed = places ? placeAsStaged(shown.nodes, part, view) : withSides(place(shown, free, zones), free, sides);
         const sized = { ...placed, letters: part.letters ?? placed.letters, bounds: { x: part.width, y: part.height } };
         return places ? sized : withTags(sized, part);
       };
@@ -80,8 +100,9 @@ export class NodeMap {
       this.#layout = layout;
       // In a lesson, the stage changes its size when a panel opens beside it.
       const makesRoom = area !== this.#made.area && view.since !== null && layout.style !== 'dots';
+      const regroups = `${from.sides}` !== `${layout.sides}` && (from.isRegrouped || layout.isRegrouped);
       if (still || this.#made.arrange === '' || from.count !== layout.count) this.#glide = null;
-      else if (!same || makesRoom) this.#glide = { from: fitHeight(from, size.height), start: now, ms: GLIDE_MS[same ? 'resized' : 'arranged'] };
+      else if (!same || makesRoom || regroups) this.#glide = { from: fitHeight(from, size.height), start: now, ms: GLIDE_MS[same ? 'resized' : 'arranged'] };
       this.#made = { key, arrange, area, at: now };
     }
     return this.#glide ? this.#between(this.#glide, now) : this.#layout;
@@ -96,6 +117,6 @@ export class NodeMap {
       return to;
     }
     const mix = (/** @type {Float32Array} */ a, /** @type {Float32Array} */ b) => b.map((value, i) => (Number.isNaN(a[i]) ? value : a[i] + (value - a[i]) * part));
-    return { ...to, target: to, x: mix(from.x, to.x), y: mix(from.y, to.y), radius: from.radius + (to.radius - from.radius) * part, number: null, countRoom: undefined, blocks: [], sectors: [], paths: new Map() };
+    return { ...to, target: to, x: mix(from.x, to.x), y: mix(from.y, to.y), radius: from.radius + (to.radius - from.radius) * part, number: null, countRoom: from.aside && to.aside ? to.countRoom : undefined, blocks: [], sectors: [], paths: new Map() };
   }
 }

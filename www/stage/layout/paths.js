@@ -5,6 +5,7 @@
 import { countBox, distanceTo } from './boxes.js';
 import { depthIn } from './ring.js';
 import { cubicAt, route, sampled } from './route.js';
+import { crossingOf } from './wall-cost.js';
 
 /** @import { Layout } from './layout.js' */
 /** @typedef {{ x: number, y: number }} Point */
@@ -39,7 +40,7 @@ function makePath(layout, from, to, aside) {
   const gap = radius * GAP + 4 * Math.min(1, unit);
   if (Number.isNaN(a.x + b.x)) return new Float32Array(2 * POINTS).fill(NaN);
   const routed = () => trimmed(route(layout, from, to, aside > 0), a, b, 0);
-  if (layout.isPlaced || (layout.isEllipse && !layout.zoomed) || count <= MAX_ROUTED[track ? 'ring' : 'grid']) return routed();
+  if (layout.isPlaced || ((layout.isEllipse || (layout.sides && track)) && !layout.zoomed) || count <= MAX_ROUTED[track ? 'ring' : 'grid']) return routed();
   if (layout.pathOf) return layout.pathOf(from, to, layout);
   if (!track || layout.zoomed || layout.style === 'grid') return openPath(a, b, Math.min(gap, radius + 8));
   const cubic = throughTheMiddle(layout, from, to);
@@ -178,12 +179,9 @@ export const lengthOf = (path) => Math.max(1, Math.hypot(path[2] - path[0], path
  */
 export function shareAtCrossing(path, lines) {
   for (let at = 0; at + 2 < path.length; at += 2) {
-    const [x, y, dx, dy] = [path[at], path[at + 1], path[at + 2] - path[at], path[at + 3] - path[at + 1]];
-    for (const [x1, y1, x2, y2] of lines) {
-      const cross = dx * (y2 - y1) - dy * (x2 - x1);
-      const onPath = ((x1 - x) * (y2 - y1) - (y1 - y) * (x2 - x1)) / cross;
-      const onLine = ((x1 - x) * dy - (y1 - y) * dx) / cross;
-      if (onPath >= 0 && onPath <= 1 && onLine >= 0 && onLine <= 1) return (at + 2 * onPath) / (path.length - 2);
+    for (const line of lines) {
+      const share = crossingOf({ x: path[at], y: path[at + 1] }, { x: path[at + 2], y: path[at + 3] }, line);
+      if (share !== null) return (at + 2 * share) / (path.length - 2);
     }
   }
   return null;

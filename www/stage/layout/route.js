@@ -1,5 +1,6 @@
 /** Routes a message between two of a few nodes: straight if possible, else around other nodes and text. */
 import { countObstacle, distanceTo, shownTagBoxes } from './boxes.js';
+import { wallCost } from './wall-cost.js';
 
 /** @import { Layout } from './layout.js' */
 /** @typedef {{ x: number, y: number }} Point */
@@ -18,6 +19,12 @@ const SHAPES = [
   { first: 1.6, second: 0.5, along: 0.3 },
   { first: 0.5, second: 1.6, along: 0.3 },
   { first: 1.2, second: 1.2, along: 0.05 },
+];
+/** These reach around the corners of a wall. */
+const WIDE_SHAPES = [
+  { first: 2, second: 2, along: -0.2 },
+  { first: 2.5, second: 0, along: 0 },
+  { first: 0, second: 2.5, along: 0 },
 ];
 const COLLISION_COST = 40;
 /** Crossing text is this much worse than touching a node. */
@@ -87,17 +94,18 @@ function bestShape(layout, from, to, lanes) {
   const costOf = costsBetween(layout, from, to, lanes[0] > 0);
   const step = Math.max(0.7 * letters, length / 28);
   const samples = Math.max(SAMPLES.search, Math.round(length / letters));
+  const shapes = layout.sides ? [...SHAPES, ...WIDE_SHAPES] : SHAPES;
   let best = { cost: Infinity, shape: { ...SHAPES[0], first: 0, second: 0 }, isClear: false };
   for (let bend = 0; bend <= BEND_STEPS * step && bend < best.cost; bend += step) {
     for (const side of bend === 0 ? [0] : [bend, -bend]) {
-      for (const [rank, { first, second, along }] of SHAPES.entries()) {
+      for (const [rank, { first, second, along }] of shapes.entries()) {
         const shape = { first: side * first, second: side * second, along };
         const detour = bend * (rank === 0 ? 1 : 1.25) + (side < 0 ? 1 : 0);
         let cost = detour;
         for (const aside of lanes) {
           if (cost >= best.cost) break;
           const points = sampled(curveOf(layout, from, to, shape, aside), samples);
-          cost += costOf(visiblePart(layout, from, to, points));
+          cost += costOf(visiblePart(layout, from, to, points), best.cost - cost);
         }
         if (cost < best.cost) best = { cost, shape, isClear: cost - detour < COLLISION_COST };
       }
@@ -112,7 +120,7 @@ function bestShape(layout, from, to, lanes) {
  * @param {number} from
  * @param {number} to
  * @param {boolean} isArrow A link may pass under a panel, and be short.
- * @returns {(points: Point[]) => number}
+ * @returns {(points: Point[], limit: number) => number} It gives up beyond `limit`.
  */
 function costsBetween(layout, from, to, isArrow) {
   const { x, y, radius, letters, rim, middle, bounds } = layout;
@@ -122,9 +130,10 @@ function costsBetween(layout, from, to, isArrow) {
   const others = [...x.keys()].filter((i) => i !== from && i !== to && !Number.isNaN(x[i]));
   const tags = shownTagBoxes(layout).filter((_, i) => i !== from && i !== to);
   const boxes = [countObstacle(layout), layout.bar, ...tags].filter((box) => !!box);
-  return (points) => {
-    let [depth, length] = [0, 0];
+  return (points, limit) => {
+    let [depth, length] = [isArrow ? wallCost(layout, from, to, points) : 0, 0];
     for (const [k, point] of points.entries()) {
+      if (COLLISION_COST * depth > limit) return Infinity;
       for (const i of others) depth += Math.max(0, radius + clearance - distance(point, x[i], y[i]));
       for (const box of boxes) depth += TEXT_WEIGHT * Math.max(0, clearance - distanceTo(box, point.x, point.y));
       for (const box of panels) depth += TEXT_WEIGHT * Math.max(0, clearance / 2 - distanceTo(box, point.x, point.y));

@@ -11,21 +11,42 @@ import { measure, write, writeFitting } from './text.js';
 /** In ems. */
 export const ROWS = { heading: 1.15, label: 1.4, stopwatch: 1.75 };
 const SIZES = { count: 3.4, label: 1.2, minColumn: 4.2 };
+/** The count's share of a strip's width. */
+const INLINE_SHARE = { whole: 0.38, split: 0.48 };
 
 /** @type {(yes: number, total: number) => string} */
 const countOf = (yes, total) => (total > 0 ? words.number.of(yes, total) : words.question.noReplica);
 
 /**
+ * Divides the count's room between the numbers, and the label with the stopwatch.
+ * @param {Scene} scene
+ * @param {Box} room
+ * @returns {{ numbers: Box, texts: Box }}
+ */
+export function partsOf({ layout, letters, question }, room) {
+  if (layout.isCountInline) {
+    const width = room.width * INLINE_SHARE[question?.sides.length ? 'split' : 'whole'];
+    return {
+      numbers: { ...room, x: room.x - (room.width - width) / 2, width, height: room.height - 0.6 * letters },
+      texts: { ...room, x: room.x + width / 2, width: room.width - width - letters / 2 },
+    };
+  }
+  const height = (ROWS.stopwatch + ROWS.label) * letters;
+  return { numbers: { ...room, y: room.y - height / 2, height: room.height - height }, texts: room };
+}
+
+/**
  * Returns the sides that get a count of their own, in the order in which they stand. A write has one set of replicas,
  * wherever they are; for a read, it matters which side has them.
  * @param {Scene} scene
+ * @param {number} width
  * @returns {QuestionSide[]}
  */
-function sidesOf({ question, layout, letters }) {
+function sidesOf({ question, layout, letters }, width) {
   if (!question || (question.kind === 'replicas' && !readOf(question))) return [];
   const readerSide = question.side_of[(readOf(question)?.node ?? 0) - 1];
   const sides = question.sides.filter(({ total }, i) => total > 0 || i === readerSide);
-  if (sides.length * SIZES.minColumn * letters > (layout.countRoom?.width ?? 0)) return [];
+  if (sides.length * SIZES.minColumn * letters > width) return [];
   const centerOf = (/** @type {QuestionSide} */ { nodes }) => {
     const xs = nodes.map(([first, last]) => layout.x.subarray(first - 1, last));
     const total = xs.reduce((sum, some) => sum + some.reduce((a, b) => a + b, 0), 0);
@@ -86,30 +107,31 @@ export function drawCount(context, scene) {
   const [question] = countedIn(scene);
   if (!question) return;
 
-  const sides = sidesOf(scene);
+  const { numbers, texts } = partsOf(scene, room);
+  const sides = sidesOf(scene, numbers.width);
   const columns = sides.length > 0 ? sides : [question];
-  const width = room.width / columns.length;
+  const width = numbers.width / columns.length;
   const textRoom = width - (columns.length > 1 ? Math.min(1.8 * letters, 0.22 * width) : 0);
   const heading = sides.length > 0 ? ROWS.heading * letters : 0;
   const labelTop = room.y + room.height / 2 - (ROWS.stopwatch + ROWS.label) * letters;
   const size = Math.min(
     SIZES.count * letters,
-    labelTop - (room.y - room.height / 2) - heading,
+    numbers.height - heading,
     ...columns.map(({ total }) => textRoom / measure(context, countOf(total, total), 700, 1)),
   );
+  const bottom = layout.isCountInline ? numbers.y + (size + heading) / 2 : labelTop;
   context.textAlign = 'center';
   context.fillStyle = palette.ink;
   for (const [i, { yes, total }] of columns.entries()) {
-    const x = room.x + (i - (columns.length - 1) / 2) * width;
-    write(context, countOf(yes, total), x, labelTop - size / 2, 700, size);
-    if (i > 0)
-      context.fillRect(x - width / 2 - 0.1 * letters, labelTop - size - heading, 0.2 * letters, size + heading);
+    const x = numbers.x + (i - (columns.length - 1) / 2) * width;
+    write(context, countOf(yes, total), x, bottom - size / 2, 700, size);
+    if (i > 0) context.fillRect(x - width / 2 - 0.1 * letters, bottom - size - heading, 0.2 * letters, size + heading);
     if (!sides[i]) continue;
     const style = { weight: 600, size: letters, least: letters, room: textRoom };
-    writeFirstFitting(context, words.question.sideNames(sides[i].nodes), x, labelTop - size - heading / 2, style);
+    writeFirstFitting(context, words.question.sideNames(sides[i].nodes), x, bottom - size - heading / 2, style);
   }
   context.fillStyle = palette.soft;
   const labels = countLabels(question, columns.length > 1 ? 2 : columns[0].yes);
-  const style = { weight: 500, size: SIZES.label * letters, least: letters, room: room.width };
-  writeFirstFitting(context, labels, room.x, labelTop + (ROWS.label * letters) / 2, style);
+  const style = { weight: 500, size: SIZES.label * letters, least: letters, room: texts.width };
+  writeFirstFitting(context, labels, texts.x, labelTop + (ROWS.label * letters) / 2, style);
 }

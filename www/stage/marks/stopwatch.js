@@ -1,8 +1,8 @@
 /** The stopwatch below a question's count. */
 import { words } from '../../words/words.js';
 import { overlaps } from '../layout/boxes.js';
-import { currentReply, stopwatchOf } from '../question.js';
-import { countedIn, ROWS } from './count.js';
+import { currentReply, roundsText, stopwatchOf } from '../question.js';
+import { countedIn, partsOf, ROWS } from './count.js';
 import { measuredTagBox } from './tags.js';
 import { drawBackdrop, measure, write } from './text.js';
 
@@ -27,6 +27,7 @@ export function stopwatchIn(scene) {
   // Beside a reply, it would seem to time that.
   if (!question || currentReply(scene)) return null;
   const stopwatch = stopwatchOf(question, scene.frame);
+  if (scene.view.countsAside) stopwatch.label = roundsText(question, scene.frame) ?? stopwatch.label;
   const isHurried = !stopwatch.isStopped && scene.run.playing && scene.run.tempo > 1;
   return { ...stopwatch, isHurried, label: isHurried ? words.question.stopwatch.hurried : stopwatch.label };
 }
@@ -38,7 +39,7 @@ export function stopwatchIn(scene) {
  */
 export function drawStopwatch(context, scene) {
   const { palette, letters, layout } = scene;
-  const [stopwatch, room] = [stopwatchIn(scene), layout.countRoom];
+  const [stopwatch, room] = [stopwatchIn(scene), layout.countRoom && partsOf(scene, layout.countRoom).texts];
   if (!stopwatch || !room) return;
   const { time, isHurried } = stopwatch;
   const [icon, gap, size] = [SIZES.icon, SIZES.gap, SIZES.time].map((ems) => ems * letters);
@@ -49,9 +50,10 @@ export function drawStopwatch(context, scene) {
   const tagBoxes = layout.tagWidth
     ? scene.tags.flatMap((tag, i) => (tag ? measuredTagBox(context, scene, i) : []))
     : [];
+  const overhang = layout.isCountInline ? 0 : OVERHANG * letters;
   const fits = (/** @type {string} */ text) => {
     const box = { x: room.x, y, width: widthWith(text) + gap, height: size };
-    return widthWith(text) <= room.width + OVERHANG * letters && !tagBoxes.some((tag) => overlaps(tag, box));
+    return widthWith(text) <= room.width + overhang && !tagBoxes.some((tag) => overlaps(tag, box));
   };
   const label = [stopwatch.label, stopwatch.shortLabel].find(fits) ?? '';
   const left = room.x - widthWith(label) / 2;
