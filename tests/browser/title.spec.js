@@ -1,5 +1,6 @@
 // The title names the system and its size, and its menu changes both.
 import { words } from '../../www/words/words.js';
+import { speedUpClock } from './clock.js';
 import { expect, expectAccessible, newProfile, openRun, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 
@@ -26,6 +27,26 @@ test('each choice starts a run, and is one step in the history', async ({ page }
     await page.goBack();
     await expect(opener(page)).toHaveText(text);
   }
+});
+
+test('two clicks show the doubling, the next size recalls it, and latency still matters', async ({ page }) => {
+  await speedUpClock(page);
+  await page.goto('index.html');
+  await choose(page, '50');
+  await expect(page.getByRole('button', { name: 'Round 2: 4 nodes' })).toBeVisible();
+  await expect(status(page)).toContainText('50 of 50 say pizza');
+  const last = await page.getByRole('button', { name: /: 50 nodes$/ }).getAttribute('aria-label');
+  await choose(page, '1,000');
+  await expect(page.getByText(`Previous run: 50 nodes took ${/\d+/.exec(last)} rounds`)).toBeVisible();
+  await choose(page, '50');
+  await expect(opener(page)).toContainText('50 nodes');
+  await page.keyboard.press(',');
+  const latency = page.getByLabel('Latency', { exact: true }).filter({ visible: true });
+  await latency.fill('3s');
+  await latency.press('Enter');
+  await expect(page.getByText(words.whatIf.usesTimers)).toBeVisible();
+  await expect(page.locator('#sentence')).toContainText('the spread takes longer');
+  await expect(page.getByRole('list', { name: words.how.steps })).toContainText('Round 0: 1 node');
 });
 
 test('by keyboard, a size over the limit is refused with the limit, and dismissing kills no node', async ({ page }) => {

@@ -1,49 +1,99 @@
-/** How many nodes have an update after each round. */
-import { html } from '../../vendor/lit-html-3.3.3.js';
-import { count, words } from '../../words/words.js';
+/** How many nodes have an update after each round, or how far their estimates are off. */
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
+import { count, decimal, words } from '../../words/words.js';
 
-/** @typedef {{ at: number, round: number, yes: number, followsGap: boolean }} Bar */
+/**
+ * @typedef {object} Bar
+ * @property {number} at
+ * @property {number} round
+ * @property {number} [yes] How many nodes have the update.
+ * @property {number} [error] Or else the largest error of an estimate.
+ * @property {boolean} [followsGap] Whether idle rounds before it are left out.
+ * @property {string[]} [verbs] The commands that were given in its round.
+ */
 
 /** A longer stretch of rounds without a change is left out. */
 const MAX_IDLE_ROUNDS = 2;
 const SLOTS = { min: 8, max: 40 };
+const MAX_TICKS = 11;
 /** About how many digits fit side by side in the column. */
 const DIGITS_PER_ROW = 28;
+
+/** @param {Bar[]} bars */
+function thinned(bars) {
+  const stride = Math.ceil(bars.length / SLOTS.max);
+  return bars.filter((bar, i) => bar.followsGap || bar.verbs?.length || i % stride === 0 || i === bars.length - 1);
+}
 
 /**
  * @param {import('../../engine/answer-summary.js').AnswerSummary} summary
  * @param {number} now The latest round may still be under way.
+ * @param {import('../../engine/acts.js').Act[]} [acts]
  * @returns {Bar[]}
  */
-export function barsOf({ start, round: length, rounds }, now) {
-  /** @type {(round: number, yes: number, followsGap?: boolean) => Bar} */
-  const bar = (round, yes, followsGap = false) => ({
-    at: Math.min(now, start + round * (length ?? 0)),
+export function barsOf({ start, round: length, rounds }, now, acts = []) {
+  if (!length) return [];
+  const marks = acts
+    .filter(({ at }) => at > start && at <= now)
+    .map(({ at, verb }) => ({ round: Math.ceil((at - start) / length), verb }));
+  /** @type {(round: number, followsGap?: boolean) => Bar} */
+  const bar = (round, followsGap = false) => ({
+    at: Math.min(now, start + round * length),
     round,
-    yes,
+    yes: rounds.findLast((one) => one.round <= round)?.yes ?? 0,
     followsGap,
+    verbs: marks.filter((mark) => mark.round === round).map(({ verb }) => verb),
   });
-  const all = rounds.flatMap(({ round, yes }, i) => {
-    const idle = i > 0 ? round - rounds[i - 1].round - 1 : 0;
-    if (idle > MAX_IDLE_ROUNDS) return [bar(round, yes, true)];
-    return [...Array.from({ length: idle }, (_, k) => bar(round - idle + k, rounds[i - 1].yes)), bar(round, yes)];
+  const eventful = [...new Set([...rounds, ...marks].map(({ round }) => round))].sort((a, b) => a - b);
+  const all = eventful.flatMap((round, i) => {
+    const idle = i > 0 ? round - eventful[i - 1] - 1 : 0;
+    return idle > MAX_IDLE_ROUNDS
+      ? bar(round, true)
+      : Array.from({ length: idle + 1 }, (_, k) => bar(round - idle + k));
   });
-  const stride = Math.ceil(all.length / SLOTS.max);
-  return all.filter(({ followsGap }, i) => followsGap || i % stride === 0 || i === all.length - 1);
+  return thinned(all);
 }
 
 /**
- * Returns the indexes of the texts that fit in one row. The current one always does.
+ * @param {{ round: number | null, errors: number[] }} narrative It may reach into the future.
+ * @param {import('../../engine/types.js').ActionQuestion} question
+ * @param {number} now
+ * @returns {Bar[]}
+ */
+export function errorBarsOf({ round: length, errors }, { start }, now) {
+  const all = length ? errors.map((error, round) => ({ at: start + round * length, round, error })) : [];
+  return thinned(all.filter(({ at }) => at <= now));
+}
+
+/** @param {Bar} bar */
+const heightOf = ({ yes, error }) => yes ?? error ?? 0;
+
+/** @param {Bar} bar */
+const valueText = ({ yes = 0, error }) =>
+  error === undefined ? count(yes) : decimal(error, error < 1 ? 2 : error < 10 ? 1 : 0);
+
+/** @param {Bar} bar */
+const markText = ({ verbs = [] }) => [...new Set(verbs)].map((verb) => words.how.marks[verb] ?? verb).join(', ');
+
+/** @param {Bar} bar */
+export function barText(bar) {
+  const text =
+    bar.yes === undefined ? words.how.errorBar(bar.round, valueText(bar)) : words.how.bar(bar.round, bar.yes);
+  return markText(bar) ? `${text} (${markText(bar)})` : text;
+}
+
+/**
+ * Returns the indexes of the texts that fit in one row.
  * @param {string[]} texts
  * @param {number} slots
- * @param {number} current
+ * @param {number[]} wanted Indexes, the most important first.
  */
-function fitting(texts, slots, current) {
-  const shown = [current];
+function fitting(texts, slots, wanted) {
+  const shown = wanted.slice(0, 1);
   /** @type {(a: number, b: number) => boolean} */
   const areApart = (a, b) =>
-    (Math.abs(a - b) * DIGITS_PER_ROW) / slots >= (texts[a].length + texts[b].length) / 2 + 0.3;
-  for (const i of texts.keys()) if (shown.every((other) => areApart(i, other))) shown.push(i);
+    (Math.abs(a - b) * DIGITS_PER_ROW) / slots >= (texts[a].length + texts[b].length) / 2 + 0.45;
+  for (const i of wanted) if (shown.every((other) => areApart(i, other))) shown.push(i);
   return shown;
 }
 
@@ -53,19 +103,31 @@ function fitting(texts, slots, current) {
  */
 export function barChart(bars, { total, current, visit }) {
   const slots = Math.max(SLOTS.min, bars.length);
-  const top = Math.max(1, total, ...bars.map(({ yes }) => yes));
-  const [values, rounds] = [bars.map(({ yes }) => count(yes)), bars.map(({ round }) => count(round))].map((texts) => {
-    const shown = fitting(texts, slots, current);
+  const hasErrors = bars[0].yes === undefined;
+  const top = Math.max(hasErrors ? 0 : total, ...bars.map(heightOf)) || 1;
+  const indexes = [...bars.keys()];
+  /** @type {(texts: string[], wanted: number[]) => string[]} */
+  const labels = (texts, wanted) => {
+    const shown = fitting(texts, slots, [current, ...wanted]);
     return texts.map((text, i) => (shown.includes(i) ? text : ''));
-  });
-  const items = bars.map(
-    ({ round, yes, followsGap }, i) => html`<li ?data-later=${i > current} ?data-gap=${followsGap}>
-      <button type="button" aria-label=${words.how.bar(round, yes)} aria-current=${i === current}
-        style=${`--share:${yes / top}`} @click=${() => visit(i)}><b>${values[i]}</b><i></i><span>${rounds[i]}</span></button>
-    </li>`,
+  };
+  const values = labels(bars.map(valueText), indexes);
+  const step = Math.ceil(slots / MAX_TICKS);
+  const ticks = [...indexes.filter((i) => bars[i].followsGap), ...indexes.filter((i) => i % step === 0)];
+  const rounds = labels(
+    bars.map(({ round }) => count(round)),
+    ticks,
   );
-  return html`<figure class="round-bars">
-    <ol aria-label=${words.how.bars} style=${`--slots:${slots}`}>${items}</ol>
-    <figcaption>${words.how.round}</figcaption>
+  const items = bars.map((bar, i) => {
+    const share = heightOf(bar) / top;
+    return html`<li ?data-later=${i > current} ?data-gap=${bar.followsGap} ?data-low=${share < 0.5}
+      data-action-mark=${markText(bar) || nothing}>
+      <button type="button" aria-label=${barText(bar)} aria-current=${i === current} style=${`--share:${share}`}
+        @click=${() => visit(i)}><b>${values[i]}</b><i></i><span>${rounds[i]}</span></button>
+    </li>`;
+  });
+  return html`<figure class="round-bars" ?data-errors=${hasErrors}>
+    <ol aria-label=${hasErrors ? words.how.errors : words.how.bars} style=${`--slots:${slots}`}>${items}</ol>
+    <figcaption>${hasErrors ? words.how.errors : words.how.round}</figcaption>
   </figure>`;
 }

@@ -1,10 +1,11 @@
 /** What stands below a question's count: its bars or its steps, each of which leads back to its moment. */
-import { mechanismsText } from '../../captions/steps.js';
+import { mechanismsText, stepCaption } from '../../captions/steps.js';
 import { isHidden } from '../../session/allowed.js';
-import { durationText, hasCount, questionOf } from '../../stage/question.js';
+import { countText, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
-import { barChart, barsOf } from './bars.js';
+import { barChart, barsOf, barText, errorBarsOf } from './bars.js';
+import { PreviousSize } from './previous-size.js';
 import { questionEvents } from './question-events.js';
 import { Walkthrough } from './walkthrough.js';
 
@@ -27,8 +28,9 @@ export class Column {
   #app;
   /** @type {Walkthrough<Milestone | import('./bars.js').Bar>} */
   #walkthrough = new Walkthrough();
+  #previousSize = new PreviousSize();
 
-  /** @param {Pick<import('../../app.js').App, 'run' | 'view' | 'press'>} app */
+  /** @param {Pick<import('../../app.js').App, 'run' | 'view' | 'setup' | 'protocol' | 'press'>} app */
   constructor(app) {
     this.#app = app;
   }
@@ -39,14 +41,65 @@ export class Column {
     return { question, summary: question && hasCount(question) ? run.shown.summaries?.[question.id] : undefined };
   }
 
+  get #isFaultless() {
+    return this.#app.run.acts.every(({ verb }) => verb === 'inject');
+  }
+
+  /** How many messages brought news. A narrative has only the total, which must wait until its last node has heard. */
+  get #messagesText() {
+    const { question, summary } = this.#subject;
+    const messages = summary?.round ? summary.narrative?.messages : undefined;
+    if (!question || !messages?.sent || (question.state === 'open' && summary?.knownUntil !== undefined)) return '';
+    return words.how.messages(messages.sent, messages.news);
+  }
+
+  get #previousText() {
+    const { result } = this.#previousSize;
+    return result && this.#isFaultless
+      ? words.how.previous(words.nodes(result.nodes), words.rounds(result.rounds))
+      : '';
+  }
+
+  /**
+   * Returns the current step or round in one line, or '' if the count or the caption says the same.
+   * @param {string} caption
+   * @param {number} [otherRound] The length of the rounds that are on screen elsewhere.
+   */
+  currentText(caption, otherRound) {
+    const { question, summary } = this.#subject;
+    const stop = this.#walkthrough.stops[this.#walkthrough.current];
+    if (!question || !stop) return '';
+    if ('text' in stop) {
+      const sentence = stepCaption(question, this.#app.run.shown, this.#app.protocol.messages)?.text ?? stop.text;
+      return caption.includes(sentence) || stop.text === countText(question) ? '' : stop.text;
+    }
+    if (!summary?.round) return barText(stop);
+    if (otherRound && otherRound !== summary.round) return this.#messagesText;
+    return [words.stage.round(stop.round), this.#previousText || this.#messagesText].filter(Boolean).join(' · ');
+  }
+
+  /** Lists the steps or rounds for a screen reader, where there is no room to show them. */
+  renderUnseen() {
+    const { stops, current } = this.#walkthrough;
+    const items = stops.slice(0, current + 1).map((stop) => {
+      return html`<li>${'text' in stop ? `${durationText(stop.at - stops[0].at)} ${stop.text}` : barText(stop)}</li>`;
+    });
+    return items.length > 0 ? html`<ol class="unseen" aria-label=${words.how.steps}>${items}</ol>` : nothing;
+  }
+
   /** Brings the stops up to date with the frame on screen, and returns them. */
   update() {
     const { shown, acts } = this.#app.run;
     const { question, summary } = this.#subject;
     const isSettled = question?.state !== 'open' && question?.store?.client?.verdict !== 'waiting';
-    if (summary?.round && !isHidden('curve')) {
+    const isComparable = question?.state === 'answered' && this.#isFaultless;
+    this.#previousSize.update(this.#app.setup, isComparable ? roundsTaken(question, shown) : undefined);
+    const errorBars = question && summary?.narrative ? errorBarsOf(summary.narrative, question, shown.now) : [];
+    if (errorBars.length > 0 && !isHidden('curve')) {
+      this.#walkthrough.update([acts, 'errors', question?.id], shown.now, errorBars, isSettled);
+    } else if (summary?.round && !isHidden('curve')) {
       // The bars outlast later questions about the same update.
-      this.#walkthrough.update([acts, 'bars', summary.start], shown.now, barsOf(summary, shown.now), isSettled);
+      this.#walkthrough.update([acts, 'bars', summary.start], shown.now, barsOf(summary, shown.now, acts), isSettled);
     } else {
       const steps = question ? questionEvents(question, shown) : [];
       this.#walkthrough.update([acts, 'steps', question?.id], shown.now, steps, isSettled);
@@ -60,7 +113,10 @@ export class Column {
     if (!question) return nothing;
     const visit = (/** @type {number} */ index) => this.#app.press('seek', stops[index].at);
     const [bars, steps] = [stops.filter((stop) => 'round' in stop), stops.filter((stop) => 'text' in stop)];
-    if (bars.length > 0) return barChart(bars, { total: question.total, current, visit });
+    if (bars.length > 0) {
+      return html`${barChart(bars, { total: question.total, current, visit })}
+        <p class="note">${this.#messagesText}</p>${this.#previousText && html`<p class="note">${this.#previousText}</p>`}`;
+    }
     const mechanisms = mechanismsText(question, this.#app.run.shown);
     return html`${stepList(steps, { current, visit })}${mechanisms && html`<p class="mechanisms">${mechanisms}</p>`}`;
   }

@@ -3,7 +3,8 @@
  * offers. The workbench has a column of its own for events.
  */
 
-import { allows } from '../../session/allowed.js';
+import { isServedAs } from '../../session/address.js';
+import { allows, isHidden } from '../../session/allowed.js';
 import { countText, currentReply, hasCount, questionsOf, showsQuestions } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
@@ -11,6 +12,7 @@ import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { eventList } from '../../views/event-list.js';
 import { shownViews } from '../../views/stage-views.js';
 import { words } from '../../words/words.js';
+import { colorLegend } from './color-legend.js';
 import { Column, stepList } from './column.js';
 import { replyEvents } from './question-events.js';
 
@@ -29,13 +31,18 @@ function otherQuestion({ run, view }) {
   return other && (hasCount(other) || other.id === view.earlierThan) ? other : undefined;
 }
 
+/**
+ * Returns the action that the caption offers, unless the button bar has it.
+ * @param {App} app
+ */
+const offerOf = ({ scene, gate }) =>
+  scene?.button && gate.placeOf(scene.button) !== 'deck' && allows(scene.button) ? scene.button : undefined;
+
 /** @param {App} app */
 function links(app) {
-  const { view, scene, gate } = app;
-  const other = otherQuestion(app);
+  const { view } = app;
+  const [other, offer] = [otherQuestion(app), offerOf(app)];
   const say = words.question;
-  const offer =
-    scene?.button && gate.placeOf(scene.button) !== 'deck' && allows(scene.button) ? scene.button : undefined;
   const text = other && (hasCount(other) ? say.now(countText(other)) : say.actions[other.action](other));
   return html`${offer ? button(app, offer, { look: 'primary' }) : nothing}${
     other
@@ -57,6 +64,30 @@ function events(app, column) {
 }
 
 /**
+ * Fills the two lines below a count's strip. Links take one, or both if they have a button.
+ * @param {App} app
+ * @param {Column} column
+ * @param {boolean} hasLinks
+ */
+function footer(app, column, hasLinks) {
+  const { run, view, setup, protocol, session, scene, beside } = app;
+  const lines = hasLinks && offerOf(app) ? 0 : hasLinks && otherQuestion(app) ? 1 : 2;
+  const caption = beside || isHidden('sentence') || isHidden('caption') ? '' : (scene?.text ?? '');
+  const otherRound = session.modes.has('workbench') ? run.shown.interval : undefined;
+  /** @type {(stage: App['stage'], own: Column) => unknown} */
+  const cell = (stage, own) => {
+    own.update();
+    // A found failure has steps of its own.
+    const text = view.failure ? '' : own.currentText(caption, otherRound);
+    const all = [colorLegend(stage.scene), text && html`<p class="note">${text}</p>`].filter(Boolean);
+    return html`<div>${beside || !scene ? all.slice(Math.max(0, all.length - lines)) : all.slice(0, lines)}</div>`;
+  };
+  const twin =
+    beside && cell(beside.stage, new Column({ run: beside.run, view, setup, protocol, press: app.press.bind(app) }));
+  return html`<div class="runs">${cell(app.stage, column)}${twin}</div>`;
+}
+
+/**
  * Decides what there is room for beside the stage.
  * @param {App} app
  */
@@ -64,15 +95,19 @@ function roomIn({ run: { shown }, view, session, beside, protocol }) {
   const { modes } = session;
   const asks = showsQuestions(view);
   const isUpright = innerWidth / innerHeight <= 3 / 4;
-  const wantsColumn = asks && session.isIn('free') && view.number && innerWidth >= MIN_COLUMN_WINDOW_PX;
+  const isFree = session.isIn('free') || (session.isIn('real') && !isServedAs('class'));
+  const wantsColumn = asks && isFree && view.number && innerWidth >= MIN_COLUMN_WINDOW_PX;
   const byDefault = (wantsColumn || (shown.believes && shown.nodes <= MAX_NODES)) && !modes.has('lesson', 'embed');
   const hasWorkbench = modes.has('workbench') && !modes.has('presenter', 'lesson');
   const isOccupied = hasWorkbench || modes.has('what-if', 'writing') || shownViews() !== undefined;
-  const hasList = (view.events || byDefault) && !beside && !isOccupied && !(asks && isUpright);
+  const isCramped = isFree && view.number && !wantsColumn && !view.events;
+  const hasList = (view.events || byDefault) && !beside && !isOccupied && !(asks && (isUpright || isCramped));
   // Shards leave no room for the count in their middle.
   const hasShards = protocol.category === 'failover' && Boolean(protocol.ring);
   return {
+    isFree,
     hasList,
+    hasFooter: asks && isFree && view.number && !hasList && shownViews() === undefined,
     hasLinks: asks && !modes.has('what-if', 'writing', 'stepping') && shownViews() === undefined,
     hasColumn: hasList && (wantsColumn || (asks && hasShards)),
   };
@@ -103,16 +138,20 @@ export default (app) => {
   }
 
   function paint() {
-    const { hasList, hasLinks, hasColumn } = roomIn(app);
+    const { isFree, hasList, hasLinks, hasColumn, hasFooter } = roomIn(app);
+    const asks = showsQuestions(app.view);
     column.update();
-    Object.assign(app.view, { countsAside: hasColumn, keepsLayout: !app.session.isIn('free') });
-    host.hidden = !hasList && !hasLinks;
-    host.classList.toggle('links-only', !hasList);
+    Object.assign(app.view, { countsAside: hasColumn, keepsLayout: !isFree, hasFooter });
+    host.hidden = !hasList && !asks;
+    host.classList.toggle('links-only', !hasList && !hasFooter);
     host.classList.toggle('below-count', hasColumn);
+    host.classList.toggle('below-strip', hasFooter);
+    host.style.setProperty('--letters', `${app.stage.scene?.letters ?? 0}px`);
     modes.set('events', hasList && !hasColumn);
-    modes.set('links', hasLinks && !hasList && app.run.shown.believes);
-    const list = hasList ? events(app, column) : nothing;
-    render(html`${list}${hasLinks ? html`<p class="links">${links(app)}</p>` : nothing}`, host);
+    modes.set('links', hasLinks && !hasList && !hasFooter && app.run.shown.believes);
+    const above = hasFooter ? footer(app, column, hasLinks) : hasList ? colorLegend(app.stage.scene) : nothing;
+    const list = hasList ? events(app, column) : app.view.failure ? nothing : column.renderUnseen();
+    render(html`${above}${list}${hasLinks ? html`<p class="links">${links(app)}</p>` : nothing}`, host);
   }
 
   return {

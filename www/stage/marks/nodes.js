@@ -22,7 +22,7 @@ const CROWD = { nodes: 24, minRadius: 9 };
 const MINOR_SCALE = 0.82;
 const MAX_LINES = 3;
 /** In ems. The fill and the count's label say the same, so an answer may be smaller than other text. */
-const MIN_ANSWER_SIZE = 0.8;
+export const MIN_ANSWER_SIZE = 0.8;
 const SHAKE_MS = 320;
 /** In radii. */
 const SHAKE = [0, -0.11, 0.1, -0.07, 0.04, 0];

@@ -8,4 +8,25 @@ export const how = {
   bars: 'Knoten, die das Update nach jeder Runde haben',
   /** @type {(round: number, nodes: number) => string} */
   bar: (round, nodes) => `Runde ${count(round)}: ${count(nodes)} Knoten`,
+  errors: 'größter Fehler nach jeder Runde',
+  /** @type {(round: number, error: string) => string} */
+  errorBar: (round, error) => `Runde ${count(round)}: größter Fehler ${error}`,
+  /** By command. */
+  marks: /** @type {Record<string, string>} */ ({
+    kill: 'Absturz',
+    restart: 'Neustart',
+    freeze: 'Pause',
+    thaw: 'weiter',
+    partition: 'Partition',
+    isolate: 'Partition',
+    cut: 'Sperre',
+    heal: 'Heilung',
+    set: 'Einstellung',
+    'anti-entropy': 'Anti-Entropie',
+  }),
+  /** @type {(sent: number, news: number) => string} */
+  messages: (sent, news) => `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'}, ${count(news)} mit Neuem`,
+  /** @type {(nodes: string, rounds: string) => string} */
+  previous: (nodes, rounds) => `Voriger Lauf: ${nodes}, ${rounds}`,
+  steps: 'Bisherige Schritte',
 };

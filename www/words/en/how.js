@@ -8,4 +8,25 @@ export const how = {
   bars: 'Nodes that have the update after each round',
   /** @type {(round: number, nodes: number) => string} */
   bar: (round, nodes) => `Round ${count(round)}: ${count(nodes)} ${nodes === 1 ? 'node' : 'nodes'}`,
+  errors: 'largest error after each round',
+  /** @type {(round: number, error: string) => string} */
+  errorBar: (round, error) => `Round ${count(round)}: largest error ${error}`,
+  /** By command. */
+  marks: /** @type {Record<string, string>} */ ({
+    kill: 'kill',
+    restart: 'restart',
+    freeze: 'pause',
+    thaw: 'resume',
+    partition: 'partition',
+    isolate: 'partition',
+    cut: 'cut',
+    heal: 'heal',
+    set: 'setting',
+    'anti-entropy': 'anti-entropy',
+  }),
+  /** @type {(sent: number, news: number) => string} */
+  messages: (sent, news) => `${count(sent)} ${sent === 1 ? 'message' : 'messages'}, ${count(news)} brought news`,
+  /** @type {(nodes: string, rounds: string) => string} */
+  previous: (nodes, rounds) => `Previous run: ${nodes} took ${rounds}`,
+  steps: 'Steps so far',
 };

@@ -8,4 +8,25 @@ export const how = {
   bars: 'Nodos que tienen la actualización tras cada ronda',
   /** @type {(round: number, nodes: number) => string} */
   bar: (round, nodes) => `Ronda ${count(round)}: ${count(nodes)} ${nodes === 1 ? 'nodo' : 'nodos'}`,
+  errors: 'mayor error tras cada ronda',
+  /** @type {(round: number, error: string) => string} */
+  errorBar: (round, error) => `Ronda ${count(round)}: mayor error ${error}`,
+  /** By command. */
+  marks: /** @type {Record<string, string>} */ ({
+    kill: 'caída',
+    restart: 'reinicio',
+    freeze: 'pausa',
+    thaw: 'reanudación',
+    partition: 'partición',
+    isolate: 'partición',
+    cut: 'corte',
+    heal: 'reconexión',
+    set: 'ajuste',
+    'anti-entropy': 'antientropía',
+  }),
+  /** @type {(sent: number, news: number) => string} */
+  messages: (sent, news) => `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'}, ${count(news)} con novedades`,
+  /** @type {(nodes: string, rounds: string) => string} */
+  previous: (nodes, rounds) => `Ejecución anterior: ${nodes}, ${rounds}`,
+  steps: 'Pasos hasta ahora',
 };

@@ -1,0 +1,38 @@
+/** Names and counts the nodes' colors, where the nodes are too small to carry a word. */
+import { isHidden } from '../../session/allowed.js';
+import { legendOf } from '../../stage/legend.js';
+import { MIN_ANSWER_SIZE, MIN_RADIUS_FOR_VALUE } from '../../stage/marks/nodes.js';
+import { countLabels, hasCount } from '../../stage/question.js';
+import { swatch } from '../../stage/swatch.js';
+import { html } from '../../vendor/lit-html-3.3.3.js';
+import { textWidth } from '../../views/text.js';
+import { count, words } from '../../words/words.js';
+
+/** @import { Scene } from '../../stage/scene.js' */
+
+/** The room for a word on a node, in radii. It is rather too small, because widths are estimated here. */
+const WORD_ROOM = 1.75;
+
+/**
+ * Returns nothing if the nodes say what their colors mean.
+ * @param {Scene} scene
+ */
+export function colorCounts({ question, layout, letters, coloring, frame, clock }) {
+  if (!question || !hasCount(question)) return [];
+  const { faces } = words.question.kinds[question.kind];
+  const fits = (/** @type {string} */ word) => textWidth(word, MIN_ANSWER_SIZE * letters) <= WORD_ROOM * layout.radius;
+  if (layout.radius >= MIN_RADIUS_FOR_VALUE * letters && faces.every(fits)) return [];
+  const labels = countLabels(question, 2);
+  // The count above has the full wording. It counts shards, though, where the nodes serve them.
+  const yes = question.kind === 'service' ? faces[2] : labels[labels.length - 1];
+  const entries = legendOf({ coloring, frame, clock, layout, drawn: new Set() });
+  return entries.map((entry) => ({ ...entry, label: entry.label.replace(labels[0], () => yes) }));
+}
+
+/** @param {Scene | null} scene */
+export function colorLegend(scene) {
+  const items = (scene && !isHidden('legend') ? colorCounts(scene) : []).map(
+    ({ label, shapes, nodes = 0 }) => html`<span>${swatch(shapes)}${label}: <b>${count(nodes)}</b></span> `,
+  );
+  return items.length > 0 ? html`<p class="color-legend">${items}</p>` : undefined;
+}
