@@ -1,5 +1,5 @@
 /** The caption of free play. It names the action and asks; then it gives the answer, or says why none will come. */
-import { isUp } from '../engine/frame.js';
+import { downIn, isUp, NODE } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
 import { currentReply, durationText, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
 import { ownerOf } from '../stage/roles.js';
@@ -28,6 +28,34 @@ const REMEDIES = {
   'spread-stopped': 'antiEntropy',
 };
 
+/** Undoing a fault helps with these reasons. */
+const MISSING_NODES = ['no-majority', 'too-few-masters', 'no-replica', 'update-lost', 'unwatched', 'no-answers'];
+
+/**
+ * Returns the action that helps a stuck question, if any does.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ * @returns {Scene['button']}
+ */
+function remedyFor({ reason, waiting, store }, frame) {
+  if (MISSING_NODES.includes(reason ?? '')) {
+    if (downIn(frame) > 0) return 'restart';
+    if (frame.state.some((state) => state & NODE.FROZEN)) return 'resumeNode';
+    if (frame.cut) return 'partition';
+  }
+  if (['no-update', 'update-lost', 'no-answers', 'overwritten'].includes(reason ?? '')) return store ? 'put' : 'inject';
+  // Anti-entropy cannot cross a partition either.
+  if (frame.cut && reason === 'spread-stopped') return 'partition';
+  const remedy = REMEDIES[reason ?? waiting ?? ''];
+  return remedy === 'antiEntropy' && frame.anti_entropy !== false ? undefined : remedy;
+}
+
+/**
+ * Explains why a node that was given a number may show a far larger or smaller one.
+ * @param {ActionQuestion} question
+ */
+const overshootText = ({ kind, action }) => (kind === 'average' && action === 'inject' ? words.question.overshoot : '');
+
 /**
  * The actions that an answer makes evident, so that the caption need not name them again.
  * @type {Partial<Record<ActionQuestion['kind'], ActionQuestion['action'][]>>}
@@ -42,6 +70,9 @@ const EVIDENT_ACTIONS = {
 };
 
 const asSentence = (/** @type {string} */ text) => `${translated(text).replace(/\.$/, '')}.`;
+
+/** @param {import('../engine/generated.js').Reply} reply */
+export const replyCaption = ({ node, text }) => words.question.reply(node, asSentence(text));
 
 /**
  * Returns the log's remark that the latest command waits at a paused node, or ''.
@@ -192,14 +223,15 @@ function sentencesOf(app, question) {
   }
   const obstacle = reason ? reasonText(question, reason) : waitsFor;
   const outcome = action === 'write' && client?.verdict === 'acknowledged' ? say.client.acknowledged : failure;
-  if (state === 'stuck') return [`${state} ${reason ?? question.waiting}`, [did, outcome, access, obstacle]];
+  if (state === 'stuck')
+    return [`${state} ${reason ?? question.waiting}`, [did, outcome, access, overshootText(question), obstacle]];
   const masters = kind === 'service' ? question.answers.filter((answer) => answer === ANSWER.YES).length : 0;
   if (masters > yes) return ['two masters', [did, say.twoMasters]];
   if (question.relapses.at(-1)?.end === null) return ['relapse', [did, say.relapsing, waitsFor]];
   if (step) return [step.id, [step.text, failure, kind === 'replicas' && action !== 'write' ? waitsFor : '']];
   if (app.view.isOverdue && waitsFor) return ['overdue', [did, failure, access, waitsFor]];
   const rule = kind === 'update' && action === 'inject' && yes > 1 && declaredCaption(app, 'spreading');
-  return [state, [did, access, failure || rule || say.kinds[kind].asks(question)]];
+  return [state, [did, access, failure || rule || overshootText(question) || say.kinds[kind].asks(question)]];
 }
 
 /**
@@ -239,17 +271,15 @@ function invitation(app, command) {
 export function questionScene(app, command) {
   const { run, view } = app;
   const reply = currentReply(app);
-  if (reply) return { text: words.question.reply(reply.node, asSentence(reply.text)) };
+  if (reply) return { text: replyCaption(reply) };
   const question = questionOf(run.shown, view);
   if (!question) return invitation(app, command);
-  const { id, start, state, kind, reason, waiting, store } = question;
+  const { id, start, state, kind, store } = question;
   const [phase, sentences] = sentencesOf(app, question);
-  const remedy = reason === 'no-update' ? (store ? 'put' : 'inject') : REMEDIES[reason ?? waiting ?? ''];
-  const isOffered = state === 'stuck' && !(remedy === 'antiEntropy' && run.shown.anti_entropy !== false);
   return {
     text: sentences.filter(Boolean).join(' '),
     topic: `${id} ${start} ${phase} ${store?.client?.verdict === 'failed'}`,
-    button: isOffered ? remedy : isUndisturbed(question) ? 'inject' : undefined,
+    button: state === 'stuck' ? remedyFor(question, run.shown) : isUndisturbed(question) ? 'inject' : undefined,
     spread: kind === 'update' && state === 'answered' && !run.shown.believes && run.shown.nodes <= MAX_SMALL_NODES,
   };
 }

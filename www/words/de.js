@@ -197,6 +197,7 @@ export default {
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} Knoten haben alle Schlüssel. Schalte einen aus: Wer übernimmt?`,
     answers: (/** @type {number} */ node) => `Knoten ${node} hat den Schlüssel und antwortet dem Client.`,
+    unreachable: (/** @type {number} */ owner) => `Der Client erreicht Knoten ${owner} hinter der Partition nicht.`,
     sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `Knoten ${node} verweist den Client an Knoten ${owner}, der den Schlüssel hat.`,
   },
 

@@ -204,6 +204,7 @@ export default {
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} nodes serve all the keys. Kill one: who takes over?`,
     answers: (/** @type {number} */ node) => `Node ${node} has the key and answers the client.`,
+    unreachable: (/** @type {number} */ owner) => `The client cannot reach node ${owner} across the partition.`,
     sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `Node ${node} redirects the client to node ${owner}, which has the key.`,
   },
 

@@ -199,6 +199,7 @@ export default {
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} nodos sirven todas las claves. Apaga uno: ¿quién lo releva?`,
     answers: (/** @type {number} */ node) => `El nodo ${node} tiene la clave y responde al cliente.`,
+    unreachable: (/** @type {number} */ owner) => `El cliente no alcanza el nodo ${owner}, al otro lado de la partición.`,
     sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `El nodo ${node} redirige al cliente al ${owner}, que tiene la clave.`,
   },
 

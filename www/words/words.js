@@ -99,9 +99,11 @@ export function statusSentence(frame) {
   const say = words.status;
   const absent = absentIn(frame);
   const quiet = frame.believes && frame.updates === 0; // then it is said of beliefs how many are down
+  // A second count of the same update, among all nodes, would contradict the question's.
+  const countsOthers = frame.questions?.questions.some(({ kind, noun }) => kind === 'update' && noun !== 'nodes');
   return say.round(roundNumber(frame), [
     ...(frame.updates > 0 || quiet || frame.estimates.length > 0 ? [] : [say.nothing]),
-    headline(frame),
+    countsOthers ? say.up(frame.up, frame.nodes - absent) : headline(frame),
     ...(quiet ? [] : [say.down(downIn(frame))]),
     ...(absent > 0 ? [say.absent(absent)] : []),
     ...doubtParts(frame),

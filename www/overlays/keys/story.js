@@ -1,4 +1,6 @@
 /** What there is to say of nodes that share a ring of keys, apart from any question: what to try first, and where a key is. */
+import { replyCaption } from '../../captions/question.js';
+import { sidesOf } from '../../stage/layout/sides.js';
 import { currentReply } from '../../stage/question.js';
 import { words } from '../../words/words.js';
 import { searchIn } from './turns.js';
@@ -10,7 +12,8 @@ import { searchIn } from './turns.js';
 export function keysStory(app) {
   const { run: { shown: frame }, protocol: { ring } } = app;
   if (!ring || frame.eyes) return '';
-  if (currentReply(app)) return searchStory(app);
+  const reply = currentReply(app);
+  if (reply) return searchStory(app, replyCaption(reply));
   return frame.questions?.questions.length ? '' : killOne(frame);
 }
 
@@ -20,13 +23,16 @@ function killOne({ range_node: nodes, range_answers: answers }) {
   return owners > 1 && answers.includes(0) ? words.ring.killOne(owners) : '';
 }
 
-/** A client has found its key. One that was turned away gets the reply itself as the caption. @param {App} app */
-function searchStory({ run: { shown: frame, clock }, journal: { lines } }) {
+/** A client has found its key. One that was turned away gets the reply itself as the caption. @param {App} app @param {string} reply */
+function searchStory({ run: { shown: frame, clock, cuts }, journal: { lines } }, reply) {
   const search = searchIn(lines, clock);
   if (!search || search.at < (frame.questions?.replies[0]?.at ?? 0)) return '';
   const { place, asked } = search;
   const last = asked[asked.length - 1];
-  const has = frame.range_node.some((node, k) => node === last && frame.range_answers[k] === 1 && frame.range_first[k] <= place && place <= frame.range_last[k]);
-  if (frame.refusing > 0 || !has) return '';
+  const owners = frame.range_node.filter((_, k) => frame.range_answers[k] === 1 && frame.range_first[k] <= place && place <= frame.range_last[k]);
+  const { sides } = sidesOf(cuts, frame.nodes);
+  const isCutOff = owners.length > 0 && owners.every((node) => sides[node - 1] !== sides[last - 1]);
+  if (isCutOff) return `${reply} ${words.ring.unreachable(owners[0])}`;
+  if (frame.refusing > 0 || !owners.includes(last)) return '';
   return asked.length > 1 ? words.ring.sendsOn(asked[asked.length - 2], last) : words.ring.answers(last);
 }

@@ -14,6 +14,7 @@ import { radiusOf } from './nodes.js';
  * @property {import('../staging.js').Sides} [side]
  * @property {boolean} [fills] Whether the ring shows the time that has passed instead, as for a growing silence.
  * @property {boolean} [sharesName] Whether its name is written for only one of the timers that have it.
+ * @property {boolean} [isUpperBound] Whether it may be cut short.
  */
 
 const TOP = -Math.PI / 2;
@@ -48,8 +49,12 @@ export function drawTimerRing(context, scene, { index, left, duration, fills }) 
  * @param {Scene} scene
  * @param {Timer} timer
  */
-export function drawTimerName(context, scene, { index, name, left, side }) {
-  const time = { text: words.marks.timeLeft(left), weight: 500, color: /** @type {const} */ ('soft') };
+export function drawTimerName(context, scene, { index, name, left, side, isUpperBound }) {
+  const time = {
+    text: words.marks[isUpperBound ? 'mostTimeLeft' : 'timeLeft'](left),
+    weight: 500,
+    color: /** @type {const} */ ('soft'),
+  };
   const forms = [[name], name.split(/ |(?<=-)/)].map((lines) => [
     ...lines.filter(Boolean).map((text) => ({ text, weight: 700 })),
     time,

@@ -55,10 +55,13 @@ const TAKEN_BY = Object.freeze({ failover: 'replica', takeover: 'replica', 'move
 
 /** The selected nodes that run, else any that does and takes the command. @param {App} app @param {string} name  Of the command. */
 function someone(app, name) {
-  const { run: { shown }, protocol, view } = app;
+  const { run: { shown, acts }, protocol, view } = app;
   const running = (/** @type {readonly number[]} */ nodes) => nodes.filter((node) => isUp(shown, node - 1));
   const chosen = running(view.chosen);
   if (chosen.length > 0) return chosen;
+  // Each node has its own client, and only the one that has read can write without creating a sibling.
+  const reader = /^get (\d+)$/.exec(acts.findLast(({ at }) => at <= shown.now)?.text ?? '')?.[1];
+  if (name === 'put' && reader && isUp(shown, Number(reader) - 1)) return [Number(reader)];
   const all = running(everybody(app));
   const group = protocol.groups.findIndex((one) => one.name === TAKEN_BY[name]);
   const fit = all.filter((node) => shown.group[node - 1] === group);

@@ -40,3 +40,21 @@ export function withBrokenLinks(graph) {
   if (!edges.some(({ style }) => style === 'broken')) return graph;
   return { ...graph, edges, legend: [...graph.legend, { style: 'broken', label: words.views.deadLink }] };
 }
+
+/**
+ * Draws the links that a partition blocks as broken, and adds them to the legend.
+ * @param {Graph} graph
+ * @param {number[]} sides Of each node.
+ * @returns {Graph}
+ */
+export function withPartition(graph, sides) {
+  const isBlocked = (/** @type {Edge} */ { from, to, style }) =>
+    style !== 'message' && sides[Number(from) - 1] !== sides[Number(to) - 1];
+  if (!graph.edges.some(isBlocked)) return graph;
+  const legend = graph.legend.filter(({ style }) => style !== 'broken');
+  return {
+    ...graph,
+    edges: graph.edges.map((edge) => (isBlocked(edge) ? { ...edge, style: 'broken' } : edge)),
+    legend: [...legend, { style: 'broken', label: words.views.blockedLink }],
+  };
+}

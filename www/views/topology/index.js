@@ -1,4 +1,5 @@
 /** The Topology view: any graph that a run reports, drawn according to its layout. */
+import { sidesOf } from '../../stage/layout/sides.js';
 import { nothing } from '../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../words/words.js';
 import { describeCard } from '../card.js';
@@ -6,7 +7,7 @@ import { neutralRow, withPlainClock } from '../rows.js';
 import { COLOR, heading, legend, paragraph, translate } from '../shapes.js';
 import { layOut } from './graph-layout.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
-import { withBrokenLinks, withRoute } from './graph-route.js';
+import { withBrokenLinks, withPartition, withRoute } from './graph-route.js';
 import { drawHashRing, ringLegend } from './hash-ring.js';
 import { drawHashTrees, hashLegend } from './hash-trees.js';
 import { drawLayers } from './layers.js';
@@ -123,7 +124,9 @@ export const topologyView = {
     const showsUpdate = name === 'neighbors' || name === 'broadcast';
     const graph = neutral || (showsUpdate && run.shown.updates === 0) ? withoutVerdicts(reported) : reported;
     const routed = route ? withRoute(graph, run.shown.parent) : graph;
-    return run.shown.cut ? { ...routed, sides: run.cuts?.sides } : routed;
+    if (!run.shown.cut || !run.cuts) return routed;
+    const split = showsUpdate ? withPartition(routed, sidesOf(run.cuts, run.shown.nodes).sides) : routed;
+    return { ...split, sides: run.cuts.sides };
   },
 
   draw(graph, spec, { width, height, press }) {

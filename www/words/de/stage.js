@@ -63,6 +63,7 @@ export const marks = {
   blockedLabel: (/** @type {string} */ label) => `${label} (blockiert)`,
   waitingLabel: (/** @type {string} */ label, /** @type {number} */ more) =>
     more > 0 ? `${label} und ${more} weitere (warten)` : `${label} (wartet)`,
+  mostTimeLeft: (/** @type {number} */ us) => `noch höchstens ${seconds(us)}`,
   timeLeft: (/** @type {number} */ us) => `noch ${seconds(us)}`,
   resentLabel: (/** @type {string} */ label, /** @type {number} */ us) =>
     `${label} (nach ${seconds(us)} erneut gesendet)`,

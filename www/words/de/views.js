@@ -49,6 +49,7 @@ export default {
   links: (/** @type {number} */ total) => plural(total, { one: '# Verbindung', other: '# Verbindungen' }),
   notShown: (/** @type {number} */ total) => `${count(total)} weitere ausgeblendet.`,
   route: 'Weg des Updates',
+  blockedLink: 'durch Partition oder Absturz getrennt',
   deadLink: 'Verbindung zu abgestürztem Knoten',
   fullMesh: (/** @type {number} */ node) =>
     `Jeder Knoten erreicht jeden anderen. Gezeichnet sind nur die Verbindungen von Knoten ${node}.`,

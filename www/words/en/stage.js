@@ -66,6 +66,7 @@ export const marks = {
   resentLabel: (/** @type {string} */ label, /** @type {number} */ us) => `${label} (resent after ${seconds(us)})`,
   resent: 'resent',
   waiting: 'waiting',
+  mostTimeLeft: (/** @type {number} */ us) => `at most ${seconds(us)} left`,
   timeLeft: (/** @type {number} */ us) => `${seconds(us)} left`,
   /** Timers and tallies, by id. */
   progress: /** @type {Record<string, string>} */ ({

@@ -49,6 +49,7 @@ export default {
   links: (/** @type {number} */ total) => plural(total, { one: '# link', other: '# links' }),
   notShown: (/** @type {number} */ total) => `${count(total)} more not shown.`,
   route: 'route of the update',
+  blockedLink: 'cut by a partition or a crash',
   deadLink: 'link to a crashed node',
   fullMesh: (/** @type {number} */ node) =>
     `Every node can contact every other. Only the links of node ${node} are drawn.`,

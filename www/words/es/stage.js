@@ -63,6 +63,7 @@ export const marks = {
   blockedLabel: (/** @type {string} */ label) => `${label} (bloqueado)`,
   waitingLabel: (/** @type {string} */ label, /** @type {number} */ more) =>
     `${label}${more > 0 ? ` y ${more} más` : ''} (en espera)`,
+  mostTimeLeft: (/** @type {number} */ us) => `quedan ${seconds(us)} o menos`,
   timeLeft: (/** @type {number} */ us) => `quedan ${seconds(us)}`,
   resentLabel: (/** @type {string} */ label, /** @type {number} */ us) => `${label} (reenviado tras ${seconds(us)})`,
   resent: 'reenviado',

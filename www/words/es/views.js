@@ -49,6 +49,7 @@ export default {
   links: (/** @type {number} */ total) => plural(total, { one: '# enlace', other: '# enlaces' }),
   notShown: (/** @type {number} */ total) => `${count(total)} más sin mostrar.`,
   route: 'ruta del valor',
+  blockedLink: 'cortado por una partición o una caída',
   deadLink: 'enlace a un nodo caído',
   fullMesh: (/** @type {number} */ node) =>
     `Cada nodo puede contactar con todos los demás. Solo se dibujan los enlaces del nodo ${node}.`,
