@@ -1,6 +1,7 @@
 // Measures the built page as the weakest laptop would run it: headless Chromium, drawing in software.
 //
 //   npm run frames [seconds] [part...]      after `cargo xtask build`; $CHROMIUM may name the browser
+//   npm run frames [seconds] base=FOLDER    compares start, frames and clicks with another built checkout
 //
 // Parts are start, idle, scenes, sliders, what-if, engine, members, redis and memory; without any, all are measured.
 //
@@ -10,6 +11,7 @@ import { chromium } from '@playwright/test';
 import { context } from 'esbuild';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import config from '../playwright.config.js';
+import { reportComparison } from './frames/compare.mjs';
 import { measureEngine } from './frames/engine.mjs';
 import { reportIdle } from './frames/idle.mjs';
 import { frameTimes, median, quantile, responseTime } from './frames/measure.mjs';
@@ -23,6 +25,7 @@ import { reportWhatIf } from './frames/what-if.mjs';
 
 const WORDS = process.argv.slice(2);
 const SECONDS = WORDS.map(Number).find((number) => number > 0) ?? 10;
+const BASE = WORDS.find((word) => word.startsWith('base='))?.slice('base='.length);
 const SCREEN = { width: 1920, height: 1080 };
 const PRESSES = 16;
 /** @type {import('./frames/measure.mjs').Press[]} */
@@ -48,7 +51,8 @@ const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, inde
 try {
   console.log(`Chromium ${browser.version()}, ${SCREEN.width} by ${SCREEN.height}, software drawing, ${SECONDS} s a scene`);
   const wanted = WORDS.filter((word) => word in PARTS);
-  for (const part of wanted.length > 0 ? wanted : Object.keys(PARTS)) await PARTS[part]();
+  if (BASE) await reportComparison(browser, SCREEN, [root, BASE], SECONDS);
+  for (const part of wanted.length > 0 || BASE ? wanted : Object.keys(PARTS)) await PARTS[part]();
 } finally {
   await browser.close();
 }

@@ -18,6 +18,12 @@ const STATES = {
     await page.goto(`${address}?protocol=swim&nodes=12`);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
   },
+  'a paused question': async (page, address) => {
+    await STATES['a paused run'](page, address);
+    await page.keyboard.press('k');
+    // The action wakes the page once more, when its remark expires.
+    await page.waitForTimeout(SETTLE_MS);
+  },
   "a lesson's question": async (page, address) => {
     await page.goto(`${address}#lesson=${COURSE[0].id}&step=${1 + COURSE[0].steps.findIndex(({ asks }) => asks)}`);
     await page.getByRole('radio').first().waitFor();

@@ -40,25 +40,27 @@ export async function processorMs(browser) {
 /**
  * @typedef {object} Press  Something that a hand does, and what it changes.
  * @property {string} name
- * @property {'keydown' | 'click'} event
+ * @property {'keydown' | 'click' | 'pointerup'} event
  * @property {(page: import('@playwright/test').Page) => Promise<void>} press
  * @property {string} watched
+ * @property {string} [text] What the watched element must come to contain.
  */
 
 /** From an event to the paint that follows the change it makes, in milliseconds. @param {import('@playwright/test').Page} page @param {Press} press */
-export async function responseTime(page, { event, press, watched }) {
-  const answer = await page.evaluateHandle(({ event, selector }) => ({
-    ms: new Promise((done) => {
+export async function responseTime(page, { event, press, watched, text = '' }) {
+  const answer = await page.evaluateHandle(({ event, selector, text }) => ({
+    ms: new Promise((done, fail) => {
       let pressed = 0;
+      setTimeout(() => fail(new Error(`${selector} did not show the ${event} within 30 s`)), 30_000);
       addEventListener(event, ({ timeStamp }) => (pressed = timeStamp), { once: true, capture: true });
       const change = new MutationObserver(() => {
-        if (!pressed) return;
+        if (!pressed || !document.querySelector(selector)?.textContent?.includes(text)) return;
         change.disconnect();
         requestAnimationFrame(() => setTimeout(() => done(performance.now() - pressed)));
       });
       change.observe(/** @type {Element} */ (document.querySelector(selector)), { childList: true, characterData: true, subtree: true });
     }),
-  }), { event, selector: watched });
+  }), { event, selector: watched, text });
   await press(page);
   return answer.evaluate(({ ms }) => /** @type {Promise<number>} */ (ms));
 }
