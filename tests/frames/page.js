@@ -145,7 +145,7 @@ export class Page {
   async draw() {
     const { run, stage, view } = this;
     const paint = () => {
-      view.number = view.counts && run.shown.updates > 0;
+      view.number = view.counts && (view.asks || run.shown.updates > 0);
       stage.draw(run, run.playing ? 'flight' : 'paused');
     };
     paint();

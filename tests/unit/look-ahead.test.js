@@ -27,7 +27,7 @@ function foretold({ api, engines }) {
   replay.seek(summary.knownUntil);
   engines.at(-1).seek(summary.knownUntil);
   assert.equal(engines.at(-1).digest(), replay.digest());
-  assert.deepEqual(summary.narrative, replay.narrative?.(id));
+  assert.deepEqual(summary.narrative, replay.narrative(id));
   const [{ end }] = replay.questions().questions;
   if (end !== null) assert.equal(summary.settledAt, end);
   replay.free();

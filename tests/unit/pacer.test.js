@@ -1,61 +1,155 @@
-// Nobody waits: playback speeds up while a question is open and nothing changes, but only for so long.
+// Nobody waits, and nobody misses it: playback spends its time on steps, causes and rounds.
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { defaultSpeed, durationUs } from '../../www/engine/pace.js';
-import hurry from '../../www/overlays/hurry/index.js';
-import { View } from '../../www/session/view.js';
-import { PROTOCOLS } from '../questions/play.js';
-import { play } from '../views/render.js';
+import { primaries } from '../../www/actions/cluster.js';
+import { OPENING, resized } from '../../www/session/opening.js';
+import { lingering } from '../../www/stage/flights.js';
+import { FreePlay } from '../frames/free-play.js';
 
-const FRAME_MS = 100;
-const LIMIT_MS = 20_000;
+const LIMIT_MS = 25_000;
+const INJECT = ['inject 1'];
+const REQUESTS = ['put 1', 'get 2'];
+/** With a kill, a restart, a partition and a heal each, these are 58 pairs of system and action. */
+const MAIN_ACTIONS = {
+  rumor: INJECT,
+  'anti-entropy': INJECT,
+  'push-sum': INJECT,
+  heartbeats: INJECT,
+  swim: INJECT,
+  serf: INJECT,
+  consul: INJECT,
+  redis: ['get 1'],
+  cassandra: REQUESTS,
+  dynamo: REQUESTS,
+  riak: REQUESTS,
+};
 
-/** Plays from `seconds` at the default speed until the question has an outcome, and returns each frame's tempo. */
-function watch(scenario, seconds, hasDefaultSpeed = true) {
-  const { engine, run } = play(`nodes 6; seed 1; ${scenario}`, seconds);
-  const latency = run.protocol.knobs.find(({ name }) => name === 'latency').default;
-  run.speed = defaultSpeed(6, durationUs(latency), run.shown.interval);
-  const view = Object.assign(new View(), { asks: true });
-  const part = hurry({ run, view, session: { isTicking: true, hasDefaultSpeed, isIn: () => false }, refresh() {} });
-  const frames = [];
-  for (let ms = 0, from = run.clock; ms < LIMIT_MS; ms += FRAME_MS) {
-    run.shown = Object.assign(engine.frame(from), { questions: engine.questions() });
-    run.frame = run.shown;
-    part.frame(FRAME_MS);
-    const [question] = run.shown.questions.questions;
-    frames.push({ question, tempo: part.tempo() ?? 1, isOverdue: view.isOverdue });
-    if (question.state !== 'open') break;
-    from = run.clock;
-    run.clock = Math.ceil(from + FRAME_MS * 1000 * run.speed * frames.at(-1).tempo);
-    engine.advance(run.clock, Infinity);
-  }
-  engine.free();
-  return frames;
+async function start(protocol, nodes = 6) {
+  const setup = protocol === 'rumor' ? resized(OPENING, nodes) : `protocol ${protocol}; nodes ${nodes}; seed 1`;
+  const page = await FreePlay.start(setup);
+  await page.run.seek(1e6);
+  return page;
 }
 
-test('in every protocol, a kill and a partition have their outcome within 20 s of watching', () => {
-  for (const protocol of PROTOCOLS) {
-    for (const command of ['kill 1', 'partition 1 | 2-6']) {
-      const frames = watch(`protocol ${protocol}; at 0s inject 2; at 5s ${command}`, 5);
-      const { question, tempo } = frames.at(-1);
-      assert.notEqual(question.state, 'open', `${protocol}: ${command}`);
-      assert.equal(tempo, 1);
-      assert.ok(frames.slice(0, 2500 / FRAME_MS).every((frame) => frame.tempo === 1));
+/** Returns for how long some frames were on screen. */
+const msOf = (frames, isCounted) => frames.filter(isCounted).length * frames[0].ms;
+
+/** Returns how long it took until the question was settled for good. */
+const answerMs = (frames) => frames[frames.findLastIndex(({ isSettled }) => !isSettled) + 1]?.ms ?? Infinity;
+
+function assertStepsHeld(frames, where) {
+  const { steps, round } = frames.at(-1).summary?.narrative ?? { steps: [] };
+  const later = round ? [] : steps.filter(({ at }) => at > steps[0].at && at >= frames[0].now);
+  for (const { id, at } of later) assert.ok(msOf(frames, ({ now }) => now === at) >= 2000, `${where}: ${id}`);
+  if (later.length > 0) assert.ok(frames.find(({ now }) => now >= later[0].at).ms >= 2000, `${where}: the action`);
+}
+
+for (const [protocol, main] of Object.entries(MAIN_ACTIONS)) {
+  test(`every action has its outcome within 25 s, and holds each step for 2 s: ${protocol}`, async (t) => {
+    const page = await start(protocol);
+    const times = [];
+    for (const action of [...main, 'kill 3', 'restart 3', 'partition', main[0], 'heal']) {
+      const frames = await page.watch(action === 'partition' ? `isolate ${primaries(page)[0] ?? '1-3'}` : action, 200);
+      times.push(`${action}: ${answerMs(frames) / 1000} s`);
+      assert.ok(answerMs(frames) <= LIMIT_MS, times.join(', '));
+      assert.equal(frames.at(-1).tempo, 1);
+      assertStepsHeld(frames, action);
     }
+    t.diagnostic(times.join(', '));
+  });
+}
+
+test('a request that times out is hurried too, even at two frames per second', async () => {
+  for (const protocol of ['riak', 'cassandra', 'dynamo']) {
+    const page = await start(protocol);
+    await page.run.command('isolate 1');
+    const frames = await page.watch('put 1', 500);
+    assert.equal(page.question.store.client.verdict, 'failed', protocol);
+    assert.ok(answerMs(frames) <= LIMIT_MS, `${protocol}: ${answerMs(frames)}`);
   }
 });
 
-test('a question that stays open says what it waits for, and the usual speed returns', () => {
-  const frames = watch('protocol swim; at 1s cut 1 > 2', 1);
-  assert.ok(frames.some(({ tempo }) => tempo > 10));
-  const { question, tempo, isOverdue } = frames.at(-1);
-  assert.deepEqual([question.waiting, tempo, isOverdue], ['false-alarm', 1, true]);
+test('a stalled machine does not make playback give up', async () => {
+  for (const nodes of [6, 30]) {
+    const page = await start('serf', nodes);
+    await page.run.command('kill 3');
+    page.playback.leash = page.run.clock;
+    for (let i = 0; i < 120; i += 1) await page.tick(500);
+    page.playback.leash = Infinity;
+    for (let ms = 0; ms < LIMIT_MS; ms += 250) await page.tick(250);
+    assert.equal(page.question.state, 'answered');
+  }
 });
 
-test('playback keeps a speed that the user chose, and never hurries a waiting client', () => {
-  assert.ok(watch('protocol swim; at 1s kill 3', 1, false).every(({ tempo }) => tempo === 1));
-  const frames = watch('protocol cassandra; at 1s isolate 1; at 1s put 1', 1);
-  const waiting = frames.filter(({ question }) => question.store.client.verdict === 'waiting');
-  assert.ok(waiting.length * FRAME_MS > 5000 && waiting.every(({ tempo }) => tempo === 1));
+test('a vote that takes a millisecond is seen in flight, and a timer is seen running', async () => {
+  const frames = await (await start('redis')).watch('kill 1', 50);
+  const { arrows, steps } = frames.at(-1).summary.narrative;
+  const votes = arrows.filter(({ role }) => role === 'counted');
+  assert.ok(votes.length > 0);
+  for (const { sent, arrives } of votes) assert.ok(msOf(frames, ({ now }) => sent < now && now < arrives) >= 300);
+  assert.ok(msOf(frames, ({ now }) => steps[0].at + 2e6 < now && now < steps[1].at) >= 1500);
+});
+
+test('at any size, a round with news lasts half a second, and a step two', async () => {
+  for (const nodes of [6, 24, 200]) {
+    for (const protocol of ['rumor', 'serf']) {
+      const frames = await (await start(protocol, nodes)).watch('inject 1', 50);
+      const { start: injectedAt, round: length, rounds } = frames.at(-1).summary;
+      for (const { round } of rounds.slice(1, -1)) {
+        const ms = msOf(frames, ({ now }) => Math.ceil((now - injectedAt) / length) === round);
+        assert.ok(ms >= 500, `${protocol}, ${nodes} nodes, round ${round}: ${ms} ms`);
+      }
+    }
+  }
+  const frames = await (await start('swim', 50)).watch('kill 3');
+  const captions = Map.groupBy(frames, ({ summary }) => summary.narrative.steps.at(-1).id);
+  assert.ok(captions.size > 3 && frames.at(-1).isSettled);
+  for (const [id, shown] of captions) assert.ok(shown.length >= 20, id);
+});
+
+test('a question that stays open says what it waits for, and the usual speed returns', async () => {
+  const frames = await (await start('swim')).watch('cut 1 > 2', 250);
+  assert.ok(frames.find(({ isOverdue }) => isOverdue).ms <= LIMIT_MS);
+  const { question, tempo } = frames.at(-1);
+  assert.deepEqual([question.waiting, tempo], ['false-alarm', 1]);
+});
+
+test('a speed that the user chose, and the tempo of What if, are neither hurried nor slowed', async () => {
+  for (const tempo of [undefined, 2]) {
+    const page = await start('swim');
+    page.session.hasDefaultSpeed = tempo !== undefined;
+    Object.assign(page.playback, { speed: 2, tempo });
+    await page.run.command('kill 3');
+    for (let i = 0; i < 60; i += 1) await page.tick(100);
+    assert.equal(page.run.clock, 1e6 + 12e6 * (tempo ?? 1));
+  }
+});
+
+test('beside another run, the steps of both are held', async () => {
+  const page = Object.assign(await start('swim'), { beside: await start('cassandra') });
+  const frames = await page.watch('kill 3', 200);
+  for (const { summary, question } of [page, page.beside]) {
+    assert.equal(question.state, 'answered');
+    assertStepsHeld([...frames, { summary }], question.command);
+  }
+});
+
+test('an arrow that has faded never comes back', async () => {
+  for (const protocol of ['swim', 'heartbeats', 'redis']) {
+    const page = await start(protocol);
+    await page.run.command('kill 3');
+    const scene = await page.draw();
+    const lastSeen = new Map();
+    for (let frame = 0; frame < 400; frame += 1) {
+      await page.tick(50);
+      const { frame: flights, clock } = page.run;
+      for (const { index } of lingering({ ...scene, flights, clock })) {
+        const name = ['from', 'to', 'kind', 'sent_at', 'arrives_at'].map((column) => flights[column][index]).join();
+        assert.equal(lastSeen.get(name) ?? frame - 1, frame - 1, `${protocol}: ${name}`);
+        lastSeen.set(name, frame);
+      }
+    }
+    assert.ok(lastSeen.size > 20);
+  }
 });

@@ -43,8 +43,8 @@ export class Sentence {
   #earlierThan = null;
   /** Whether that scene is the opening's. */
   #isStory = false;
-  /** The factor on the run's speed that suits that scene. */
-  tempo = 1;
+  /** The factor on the run's speed that suits that scene. @type {number | undefined} */
+  tempo;
 
   /** @param {App} app */
   constructor(app) {
@@ -161,7 +161,7 @@ export class Sentence {
     const main = /** @type {const} */ (['put', 'get', 'own']).find((name) => app.gate.placeOf(name) === 'deck');
     const scene = state ? sceneOf(state) : (unasked ?? questionScene(app, main && app.gate.actions[main].name?.(app)));
     this.scene = scene;
-    this.tempo = state?.telling && scene.spread && !app.told ? HURRY : 1;
+    this.tempo = state?.telling && scene.spread && !app.told ? HURRY : undefined;
     const passing = performance.now() < this.#passing.until ? this.#passing.text : '';
     const event = state ? this.#events.latest(state) : '';
     const text = passing || app.told || crashCaption(app) || event || (app.view.asks && heldCommandCaption(app)) || scene.text;

@@ -202,7 +202,7 @@ export class LookAhead {
       const { id, start } = question;
       const [known, key] = [this.#outlooks.get(id), narrativeKey(question, (knownUntil - start) / this.#interval)];
       const settledAt = this.#settledAt.get(id) ?? null;
-      const narrative = known?.key === key && settledAt !== null ? known.narrative : engine.narrative?.(id);
+      const narrative = known?.key === key && settledAt !== null ? known.narrative : engine.narrative(id);
       this.#outlooks.set(id, { key, narrative, knownUntil, settledAt });
     }
     this.#pass = null;

@@ -6,8 +6,9 @@
 import { readAct } from '../engine/acts.js';
 import { sameMessage } from '../engine/frame.js';
 import { Reached } from '../engine/pace.js';
-import { endingsOf } from '../stage/flights.js';
+import { endingsOf, MAX_LINGER_MS } from '../stage/flights.js';
 import { Playback } from './playback.js';
+import { WatchTime } from './watch-time.js';
 
 /** @import { EngineClient } from '../engine/client.js' */
 /** @import { Frame, NodeView, Setup, Snapshot } from '../engine/types.js' */
@@ -16,6 +17,10 @@ import { Playback } from './playback.js';
 const LEAD_MS = 100;
 /** A tab that slept must not ask for the hours that it missed. */
 const LONGEST_TICK_MS = 100;
+/** A pacer stops at all that must be seen, so it can make up for longer frames. */
+const LONGEST_PACED_TICK_MS = 500;
+/** At a higher tempo, routine messages linger for less time, or a frame would carry thousands. */
+const MAX_LINGERING_TEMPO = 30;
 /** After so long the machine was not busy: the tab slept. */
 const SLEPT_MS = 1000;
 /** Below this share of the wished speed, time is held up. */
@@ -48,6 +53,9 @@ export class Run {
   version = 0;
   /** Incremented each time the run is replaced. */
   generation = 0;
+  /** Incremented each time the clock jumps, as in a rewind. */
+  jumps = 0;
+  watched = new WatchTime(0, 1);
   /** Through whose eyes, and about whom, frames tell beliefs; 0 = nobody. `query` names the attached reports. */
   regarded = { eyes: 0, subject: 0, query: 'null' };
   /** The message that is followed. @type {import('../engine/types.js').MessageName | null} */
@@ -60,6 +68,11 @@ export class Run {
 
   #client;
   #playback;
+  /**
+   * The pacer's latest move, while it moves the clock.
+   * @type {import('./playback.js').Move | undefined}
+   */
+  #paced;
   /** Requests that will move the run when they are answered. */
   #pending = 0;
   /** Where a search should end; null when none is under way. @type {number | null} */
@@ -106,7 +119,12 @@ export class Run {
   }
 
   get tempo() {
-    return this.#playback.tempo;
+    return this.#playback.tempo ?? this.#paced?.tempo ?? 1;
+  }
+
+  /** Whether the question on the stage sets the pace. */
+  get isPaced() {
+    return this.#paced !== undefined;
   }
 
   /** Replaces the run; if the set-up is refused, the one on screen goes on. @param {Setup} setup */
@@ -138,12 +156,14 @@ export class Run {
   /** Lifts what the run's previous owner imposed on its clock. */
   release() {
     this.#stop = Infinity;
-    this.#playback.tempo = 1;
+    this.#playback.tempo = this.#paced = undefined;
   }
 
   /** @param {string} text */
   async command(text) {
     this.#show(await this.#move('command', text, this.#tail()));
+    // The clock has run on meanwhile, perhaps past the command's first effects.
+    if (this.playing) this.clock = this.frame.now;
   }
 
   /** Goes on to the next event that can be seen. */
@@ -306,7 +326,9 @@ export class Run {
 
   /** How long messages are told of after their end. */
   #tail() {
-    return this.endings ? endingsOf(this.rate) : 0;
+    if (!this.endings) return 0;
+    const watched = Math.min(this.watched.coveredIn(MAX_LINGER_MS), endingsOf(MAX_LINGERING_TEMPO * this.speed));
+    return this.#paced ? watched : Math.max(watched, endingsOf(this.rate));
   }
 
   /** One animation frame. @param {number} elapsedMs */
@@ -314,16 +336,24 @@ export class Run {
     const ms = Math.min(elapsedMs, LONGEST_TICK_MS);
     const { clock } = this;
     if (elapsedMs >= SLEPT_MS) this.#cameOn = performance.now();
+    const mayPace = this.playing && this.#playback.tempo === undefined;
+    this.#paced = mayPace ? this.#playback.pacer(Math.min(elapsedMs, LONGEST_PACED_TICK_MS)) : undefined;
     if (this.playing) {
       this.#advance(ms);
-      if (this.playing && elapsedMs < SLEPT_MS) this.#reached.note(this.rate, elapsedMs, this.clock - clock);
-    } else this.#settle(ms);
+      this.watched.add(this.clock, ms);
+      const isHolding = this.#paced?.clock === clock;
+      if (this.playing && elapsedMs < SLEPT_MS && !isHolding) this.#reached.note(this.rate, elapsedMs, this.clock - clock);
+    } else {
+      this.#settle(ms);
+      this.watched.add(this.clock, (this.clock - clock) / (1000 * this.rate));
+    }
   }
 
   /** Follows the clock of another run, also back. @param {number} clock */
   chase(clock) {
     if (clock < this.frame.now) this.seek(clock);
     else if (this.#sought === null) {
+      this.watched.add(clock, (clock - this.clock) / (1000 * this.rate));
       this.clock = clock;
       if (clock > this.frame.now || this.#amid) this.#follow();
     }
@@ -333,10 +363,13 @@ export class Run {
   #advance(ms) {
     if (this.#glide) this.#show(this.#glide.next);
     const perMs = 1000 * this.rate;
-    const reach = Math.min(this.frame.now, this.#playback.leash) + LEAD_MS * perMs;
-    this.clock = Math.ceil(Math.min(this.clock + ms * perMs, reach, this.#stop));
-    if (this.frame.now < this.#stop || this.#amid) this.#follow();
-    else [this.#playback.playing, this.#stop] = [false, Infinity];
+    const wanted = this.#paced?.clock ?? this.clock + ms * perMs;
+    const reach = Math.min(this.frame.now, this.#playback.leash) + Math.max(LEAD_MS * perMs, wanted - this.clock);
+    // Braking shortens the lead, which must not turn the clock back.
+    const next = Math.max(Math.min(wanted, reach), this.#paced ? this.clock : 0);
+    this.clock = Math.ceil(Math.min(next, this.#stop));
+    if (this.frame.now >= this.#stop && !this.#amid) [this.#playback.playing, this.#stop] = [false, Infinity];
+    else if (!this.#paced || this.clock > this.frame.now || this.#amid) this.#follow();
   }
 
   /** Stands still, after the glide of a step, exactly where the engine stands. @param {number} ms */
@@ -397,5 +430,8 @@ export class Run {
   #jump(snapshot) {
     this.#show(snapshot);
     this.clock = snapshot.frame.now;
+    this.jumps += 1;
+    this.#paced = undefined;
+    this.watched = new WatchTime(this.clock, this.rate);
   }
 }

@@ -118,7 +118,7 @@ export class Session {
     if (owner === FREE_PLAY) this.start(owner, signal);
     this.restoreSpeed();
     this.pause();
-    this.setTempo(1);
+    this.setTempo(undefined);
     onReplaced();
   }
 
@@ -194,10 +194,15 @@ export class Session {
 
   /**
    * Sets a factor on the speed, for a passage of the run.
-   * @param {number} tempo
+   * @param {number | undefined} tempo Without one, the pacer decides.
    */
   setTempo(tempo) {
     this.#playback.tempo = tempo;
+  }
+
+  /** @param {Playback['pacer']} pacer */
+  setPacer(pacer) {
+    this.#playback.pacer = pacer;
   }
 
   /**

@@ -133,6 +133,7 @@ const endTime = ({ sent_at: sent, arrives_at: arrives, fate }, i) => sent[i] + (
 
 /** Wall milliseconds for which an arrow stays after its message has ended. */
 const LINGER_MS = { lost: 900, unseen: 900, unseenChatter: 350, arrived: 250 };
+export const MAX_LINGER_MS = LINGER_MS.lost;
 /** Nobody can follow a flight that takes fewer wall milliseconds. */
 const UNSEEN_MS = 150;
 /** Among more nodes, routine messages vanish on arrival. */
@@ -143,29 +144,42 @@ const MAX_LINGERING = 24;
  * Returns how long after its end the stage needs to know of a message, in simulated microseconds.
  * @param {number} rate Simulated time per wall time.
  */
-export const endingsOf = (rate) => LINGER_MS.lost * 1000 * rate;
+export const endingsOf = (rate) => MAX_LINGER_MS * 1000 * rate;
 
 /**
- * Returns the messages that have just ended, the oldest first and one for each direction of a link. They age by the
- * shown clock, so they stay while the run is paused.
+ * Returns for how many wall milliseconds a moment has been past. A lesson's step has one rate throughout.
+ * @param {Sight & { run: { rate: number, watched?: { since: (us: number) => number } } }} sight
+ * @param {number} at
+ */
+function ageOf({ clock, run, view }, at) {
+  return run.watched && !view.step && at <= clock ? run.watched.since(at) : (clock - at) / (1000 * run.rate);
+}
+
+/**
+ * Returns the messages that have just ended, the oldest first and one for each direction of a link. They age only
+ * while the run plays.
  * @param {Sight & { run: { rate: number } }} sight
  * @returns {{ index: number, opacity: number }[]}
  */
 export function lingering(sight) {
-  const { flights, clock, layout, run, motion, view } = sight;
+  const { flights, clock, layout, motion, view } = sight;
   if (layout.style === 'dots' || (isSettled(sight) && !view.trail && !view.inFlight)) return [];
   const trailsFrom = view.trail ? view.since : null;
   const limit = trailsFrom !== null || layout.count > MAX_LINGERING_NODES ? MAX_LINGERING : layout.count + 2;
   const found = [];
   const links = new Set();
-  for (let i = flights.from.length - 1; i >= 0 && found.length < limit; i -= 1) {
+  for (let i = flights.from.length - 1, taken = 0; i >= 0 && taken < limit; i -= 1) {
     if (clock < flights.sent_at[i] || (view.step && endTime(flights, i) <= (view.since ?? 0))) continue;
     if (typeof view.trail === 'object' && !view.trail.includes(sight.kinds[flights.kind[i]]?.name)) continue;
-    const age = (clock - endTime(flights, i)) / (1000 * run.rate);
+    const age = ageOf(sight, endTime(flights, i));
     const left = trailsFrom === null ? 1 - age / lingerMs(sight, i) : Number(endTime(flights, i) > trailsFrom);
-    if (!(left > 0 && left < Infinity) || !passesFilter(sight, i)) continue;
+    // An arrow keeps its place after it has faded, or the one that it displaced would come back.
+    const keepsPlace = !view.step && trailsFrom === null;
+    if (!Number.isFinite(left) || (left <= 0 && !keepsPlace) || !passesFilter(sight, i)) continue;
     const link = flights.from[i] * layout.count + flights.to[i];
-    if (age >= 0 && !links.has(link)) found.push({ index: i, opacity: motion === 'flight' ? Math.min(1, 2 * left) : 1 });
+    const isDrawn = age >= 0 && left > 0 && !links.has(link);
+    if (isDrawn || (keepsPlace && age >= 0)) taken += 1;
+    if (isDrawn) found.push({ index: i, opacity: motion === 'flight' ? Math.min(1, 2 * left) : 1 });
     links.add(link);
   }
   return found.reverse();
@@ -175,9 +189,11 @@ export function lingering(sight) {
  * @param {Sight & { run: { rate: number } }} sight
  * @param {number} i
  */
-function lingerMs({ flights, kinds, layout, run }, i) {
+function lingerMs(sight, i) {
+  const { flights, kinds, layout } = sight;
   const isFew = layout.count <= MAX_LINGERING_NODES;
-  const isUnseen = (flights.arrives_at[i] - flights.sent_at[i]) / (1000 * run.rate) < UNSEEN_MS;
+  const flownMs = ageOf(sight, flights.sent_at[i]) - ageOf(sight, endTime(flights, i));
+  const isUnseen = flownMs / endOf(flights.fate[i]) < UNSEEN_MS;
   const isChatter = !flights.tells[i] && !flights.resent_after[i] && kinds[flights.kind[i]]?.shape !== 'push';
   const isLost = fateOf(flights.fate[i]) !== FATE.ARRIVES;
   if (isLost && !(isUnseen && isChatter)) return isFew || flights.tells[i] ? LINGER_MS.lost : LINGER_MS.arrived;

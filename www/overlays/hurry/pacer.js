@@ -1,53 +1,137 @@
 /**
- * Decides how fast to play while a question is open. Each new sight is first shown at the usual speed; then playback
- * speeds up until the next one. Both phases shorten as the deadline nears, so that many small steps cannot add up.
+ * Moves the clock through one question. What is known ahead plays by its schedule. Beyond that, as in a large cluster,
+ * the pacer can only react: it holds each step when it appears, and speeds up for as long as nothing happens.
  */
+import { isSettled } from '../../engine/questions.js';
+import { heldSteps, ROUND_MS, STEP_MS, scheduleOf } from './schedule.js';
 
-/** Wall time, in milliseconds. After the deadline the caption says what the cluster waits for, and hurrying stops. */
-const DEADLINE_MS = 18_000;
-const HOLD_MS = 3000;
+/** @import { AnswerSummary } from '../../engine/answer-summary.js' */
+/** @import { ActionQuestion, Frame } from '../../engine/types.js' */
+/** @import { Move } from '../../session/playback.js' */
+/** @typedef {{ frame: Frame, question: ActionQuestion, clock: number, speed: number }} Moment */
+
+/** After this much watching with no answer in sight, the caption says what the cluster waits for. */
+const OVERDUE_MS = 18_000;
+/** Such a question is hurried for this much simulated time after its aftermath, however slow the machine is. */
+const MAX_HURRIED_US = 300e6;
+/** After news, the usual speed lasts this long, and then doubles again and again. */
+const CALM_MS = 1200;
 const DOUBLING_MS = 400;
-/** What is left of both at the deadline. */
-const MIN_SCALE = 0.1;
-/** Simulated time per wall time. It may grow with the stopwatch, so that a short timer is still seen running out. */
+/** Simulated time per wall time. It grows with the stopwatch, so that a short timer is still seen running out. */
 const RATE = { min: 2, perSecond: 0.6, max: 30 };
+/** A count is news this many times on its way to the total. */
+const COUNT_MARKS = 5;
+
+/**
+ * Returns when the first suspicion runs out, which is the one step that a frame knows ahead.
+ * @param {Moment} moment
+ */
+function firstVerdict({ frame, question, clock }) {
+  if (question.steps.some(({ id }) => id === 'declared-dead')) return Infinity;
+  return frame.suspicion_ends.reduce((first, end) => (end > clock ? Math.min(first, end) : first), Infinity);
+}
 
 export class Pacer {
-  #topic = '';
-  #sight = '';
+  /** Whether the question has been watched for long, and no answer is in sight. */
+  isOverdue = false;
   #watchedMs = 0;
-  #holdMs = 0;
-  #doublings = 0;
+  /** The clock stands at `at` until that moment has been on screen for `ms`. */
+  #hold = { at: -1, ms: 0 };
+  /** @type {{ key: string, legs: import('./schedule.js').Leg[] } | null} */
+  #schedule = null;
+  /**
+   * The ids of the steps that have appeared. A merged step's time moves with each repeat.
+   * @type {Set<string> | null}
+   */
+  #seenSteps = null;
+  #news = '';
+  #quietMs = 0;
 
-  /** Whether the question has been watched for too long. */
-  get isOverdue() {
-    return this.#watchedMs >= DEADLINE_MS;
+  /**
+   * Returns where the clock goes in one animation frame, or undefined if the usual speed will do.
+   * @param {Moment} moment
+   * @param {number} ms
+   * @returns {Move | undefined}
+   */
+  move(moment, ms) {
+    const { frame, question, clock } = moment;
+    const summary = frame.summaries?.[question.id];
+    const isOpenEnded = !isSettled(question) && (summary?.settledAt ?? -1) < frame.now;
+    this.#watchedMs = isSettled(question) ? 0 : this.#watchedMs + ms;
+    this.isOverdue = isOpenEnded && this.#watchedMs >= OVERDUE_MS;
+    if (summary) this.#read(summary, moment);
+    if (this.#hold.at === clock) {
+      if (frame.now >= clock) this.#hold.ms -= ms;
+      if (this.#hold.ms >= 0) return { clock, tempo: 1 };
+    }
+    return this.#followSchedule(moment, ms) ?? (isOpenEnded ? this.#hurry(moment, ms) : undefined);
   }
 
   /**
-   * Notes some time of playing.
-   * @param {string} topic Identifies the open question.
-   * @param {string} sight Changes whenever there is something new to see.
+   * Renews the schedule, or else holds the steps and rounds that have just appeared.
+   * @param {AnswerSummary} summary
+   * @param {Moment} moment
+   */
+  #read(summary, { question, clock, speed }) {
+    const { narrative, knownUntil } = summary;
+    if (!narrative) return;
+    const { yes, doubt, total } = question;
+    const steps = heldSteps(narrative).filter(({ at }) => at <= clock);
+    // Playback that resumes in the middle of a question has no step to show again.
+    const isStart = clock === steps[0]?.at && !isSettled(question);
+    this.#seenSteps ??= new Set(isStart ? [] : steps.map(({ id }) => id));
+    const seen = this.#seenSteps.size;
+    for (const { id } of steps) this.#seenSteps.add(id);
+    const counts = [yes, doubt].map((count) => Math.ceil((COUNT_MARKS * count) / total));
+    const news = String(narrative.round ? [yes, narrative.errors.length] : [this.#seenSteps.size, counts]);
+    const isHurriedRound = narrative.round && news !== this.#news && this.#quietMs > CALM_MS;
+    if (news !== this.#news) [this.#news, this.#quietMs] = [news, 0];
+
+    const key = `${knownUntil} ${speed}`;
+    if (knownUntil === undefined) {
+      const ms = Math.max(isHurriedRound ? ROUND_MS : 0, STEP_MS * (this.#seenSteps.size - seen));
+      if (ms > 0) this.#hold = { at: clock, ms };
+    } else if (key !== this.#schedule?.key) {
+      // The schedule gives the action its time.
+      if (clock === narrative.steps[0].at) this.#hold.ms = 0;
+      this.#schedule = { key, legs: scheduleOf(summary, narrative, speed) };
+    }
+  }
+
+  /**
+   * @param {Moment} moment
    * @param {number} ms
    */
-  watch(topic, sight, ms) {
-    if (topic !== this.#topic) this.#watchedMs = 0;
-    const scale = Math.max(MIN_SCALE, 1 - this.#watchedMs / DEADLINE_MS);
-    if (topic !== this.#topic || sight !== this.#sight) [this.#holdMs, this.#doublings] = [HOLD_MS * scale ** 2, 0];
-    [this.#topic, this.#sight] = [topic, sight];
-    this.#watchedMs += ms;
-    this.#holdMs -= ms;
-    if (this.#holdMs < 0) this.#doublings += ms / (DOUBLING_MS * scale);
+  #followSchedule({ clock, speed }, ms) {
+    /** @type {Move | undefined} */
+    let move;
+    let leftMs = ms;
+    for (const leg of this.#schedule?.legs.filter(({ to }) => to > clock) ?? []) {
+      const [from, usPerMs] = [move?.clock ?? clock, (leg.to - leg.from) / leg.ms];
+      move = { clock: Math.min(leg.to, Math.ceil(from + leftMs * usPerMs)), tempo: usPerMs / (1000 * speed) };
+      leftMs -= (leg.to - from) / usPerMs;
+      this.#hold = { at: leg.to, ms: leg.holdMs };
+      if (leftMs <= 0 || leg.holdMs > 0) break;
+    }
+    return move;
   }
 
   /**
-   * Returns a factor on the speed.
-   * @param {number} speed
-   * @param {number} elapsedUs On the stopwatch.
+   * @param {Moment} moment
+   * @param {number} ms
    */
-  tempo(speed, elapsedUs) {
-    if (this.isOverdue) return 1;
-    const rate = Math.min(RATE.max, Math.max(RATE.min, (RATE.perSecond * elapsedUs) / 1e6));
-    return Math.max(1, Math.min(rate / speed, 2 ** this.#doublings));
+  #hurry(moment, ms) {
+    const { frame, question, clock, speed } = moment;
+    const start = Math.max(question.start, question.store?.client?.at ?? 0, question.relapses.at(-1)?.start ?? 0);
+    if (this.isOverdue && clock > Math.max(start, question.aftermath_end) + MAX_HURRIED_US) return undefined;
+    const { narrative, knownUntil } = frame.summaries?.[question.id] ?? {};
+    const round = (knownUntil === undefined && narrative?.round) || Infinity;
+    const usual = Math.min(speed, round / (1000 * ROUND_MS));
+    const fastest = Math.min(RATE.max, Math.max(RATE.min, (RATE.perSecond * (clock - start)) / 1e6));
+    const rate = Math.max(usual, Math.min(fastest, usual * 2 ** ((this.#quietMs - CALM_MS) / DOUBLING_MS)));
+    // Waiting for a slow engine is no sign that nothing happens.
+    if (clock - frame.now <= 1000 * ms * rate) this.#quietMs += ms;
+    this.#hold = { at: Math.max(clock, Math.min(firstVerdict(moment), frame.now + round)), ms: 0 };
+    return { clock: Math.min(this.#hold.at, Math.ceil(clock + 1000 * ms * rate)), tempo: rate / speed };
   }
 }

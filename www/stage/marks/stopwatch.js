@@ -9,6 +9,8 @@ import { drawBackdrop, measure, write } from './text.js';
 /** @import { Scene } from '../scene.js' */
 /** @typedef {CanvasRenderingContext2D} Context */
 
+/** The tempo varies around 1 while causes are in flight, and the label must not flicker. */
+const MIN_HURRIED_TEMPO = 2;
 /** In ems. */
 const SIZES = { time: 1.4, icon: 1.3, gap: 0.35 };
 /** The stopwatch stands where a ring's nodes recede, so it may be wider than the count. */
@@ -28,7 +30,7 @@ export function stopwatchIn(scene) {
   if (!question || currentReply(scene)) return null;
   const stopwatch = stopwatchOf(question, scene.frame);
   if (scene.view.countsAside) stopwatch.label = roundsText(question, scene.frame) ?? stopwatch.label;
-  const isHurried = !stopwatch.isStopped && scene.run.playing && scene.run.tempo > 1;
+  const isHurried = !stopwatch.isStopped && scene.run.playing && scene.run.tempo >= MIN_HURRIED_TEMPO;
   return { ...stopwatch, isHurried, label: isHurried ? words.question.stopwatch.hurried : stopwatch.label };
 }
 
