@@ -1,0 +1,103 @@
+// The steps, arrows, timers and tallies that tell how a question was answered.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { stepWords } from '../../www/captions/steps.js';
+import { FATE, fateOf } from '../../www/engine/frame.js';
+import { moments, PROTOCOLS } from '../questions/play.js';
+import { play } from '../views/render.js';
+
+function told(scenario, seconds = 200) {
+  const { engine } = play(`protocol ${scenario.includes('nodes') ? scenario : `${scenario}; nodes 6`}`, seconds);
+  const [question] = engine.questions().questions;
+  const narrative = engine.narrative(question.id);
+  const names = engine.protocol().messages.map(({ name }) => name);
+  return {
+    ...narrative,
+    engine,
+    question,
+    ids: narrative.steps.slice(1).map(({ id }) => id),
+    step: (wanted) => narrative.steps.find(({ id }) => id === wanted),
+    named: (name) => narrative.arrows.filter(({ kind }) => names[kind] === name),
+  };
+}
+
+const STORIES = {
+  'swim; at 1s kill 3': 'probe-failed suspicion-spread confirmed suspicion-expired settled',
+  'swim; nodes 300; at 1s kill 3': 'probe-failed suspicion-spread suspicion-expired settled',
+  'swim; at 1s kill 3; at 15s restart 3': 'first-message refuted noticed settled',
+  'heartbeats; at 1s kill 3': 'silence settled',
+  'cassandra; at 1s kill 3': 'phi settled',
+  'cassandra; at 1s kill 3; at 40s restart 3': 'first-message verified settled',
+  'consul; at 1s kill 1': 'election-timeout vote-refused elected settled',
+  'redis; at 1s kill 2': 'unanswered reported verdict-spread elected settled',
+  'riak; at 1s kill 3': 'connection-closed settled',
+  'riak; at 1s partition 1-3 | 4-6': 'silence settled',
+  'dynamo; at 1s partition 1-3 | 4-6': 'unanswered settled',
+};
+
+for (const [scenario, story] of Object.entries(STORIES)) {
+  test(`the steps name the mechanism: ${scenario}`, () => assert.equal(told(scenario, 80).ids.join(' '), story));
+}
+
+// memberlist's DefaultLANConfig has IndirectChecks 3, SuspicionMult 4 and SuspicionMaxTimeoutMult 6.
+test('a SWIM probe goes through three helpers, and two confirmations cut the timeout from 24 s to 4 s', () => {
+  const { step, named, timers } = told('swim; at 1s kill 3', 20);
+  const { node, nodes: helpers } = step('probe-failed');
+  const lost = named('ping').filter(({ fate }) => fate === FATE.DOWN);
+  assert.equal(helpers.length, 3);
+  assert.deepEqual(lost.map(({ from }) => from).sort(), [node, ...helpers].sort());
+  assert.deepEqual([step('confirmed').count, step('confirmed').timeout], [2, 4e6]);
+  const rings = timers.filter((ring) => ring.node === step('suspicion-expired').node);
+  assert.equal(rings[0].timer.end - rings[0].since, 24e6);
+  assert.equal(rings.at(-1).timer.end, step('suspicion-expired').at);
+});
+
+test('both remaining masters vote for the replica, and both votes stay', () => {
+  const votes = told('redis; at 1s kill 2', 40).named('vote');
+  assert.deepEqual(votes.map(({ from, to, role, until }) => [from, to, role, until]).sort(), [
+    [1, 5, 'counted', null],
+    [3, 5, 'counted', null],
+  ]);
+});
+
+test('a replica catches up by the one way that is left to it', () => {
+  const missed = 'at 1s kill 5; at 30s put 4; at 35s restart 5';
+  for (const store of ['cassandra', 'dynamo', 'riak']) assert.ok(told(`${store}; ${missed}`).step('handed-off'), store);
+  const unhinted = `dynamo; set handoff off; ${missed}`;
+  assert.ok(told(unhinted).step('repaired'));
+  assert.ok(told(`${unhinted}; set anti-entropy off; at 60s get 6`).step('read-repaired'));
+});
+
+test('the largest error of each round is that of the estimates at its end', () => {
+  const { engine, errors, round, question } = told('push-sum; at 2.5s inject 2', 30);
+  assert.ok(errors.length > 3);
+  for (const [index, error] of errors.entries()) {
+    engine.seek(question.start + index * round);
+    const { estimates } = engine.frame(engine.now());
+    assert.equal(error, Math.max(...estimates.map((value) => Math.abs(value - question.average))));
+  }
+});
+
+test('in random play, there are at most six steps in order, each has words, and every arrow was sent', () => {
+  const seen = new Set();
+  for (const protocol of PROTOCOLS) {
+    for (const { engine, where } of moments(protocol, 2, 6)) {
+      const [question] = engine.questions().questions;
+      if (!question) continue;
+      const { steps, arrows } = engine.narrative(question.id);
+      assert.ok(steps.length <= 6 && steps[0].id === 'action', where);
+      for (const [index, step] of steps.entries()) {
+        assert.ok(step.at <= (steps[index + 1]?.at ?? engine.now()), where);
+        const texts = Object.values(stepWords(step, question, engine.protocol().messages) ?? {});
+        for (const text of texts) assert.doesNotMatch(text, /node 0|undefined|null|\(\)| [ .,]/i, where);
+        seen.add(step.id);
+      }
+      for (const { from, to, kind, sent, role } of arrows) {
+        const { fate } = engine.message(from, to, kind, sent);
+        assert.ok(role === 'lead-up' || fateOf(fate) === FATE.ARRIVES, where);
+      }
+    }
+  }
+  assert.ok(seen.size > 15, [...seen].join());
+});
