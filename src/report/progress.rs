@@ -81,6 +81,10 @@ impl Count {
         Self::new(id, label, nodes.to_vec(), needed as u32)
     }
 
+    pub(crate) fn is_complete(&self) -> bool {
+        self.nodes.len() >= self.needed as usize
+    }
+
     /// Sets the node that the tally is about.
     pub fn about(self, subject: NodeId) -> Self {
         Self { subject, ..self }

@@ -64,7 +64,7 @@ test('both remaining masters vote for the replica, and both votes stay', () => {
 test('a replica catches up by the one way that is left to it', () => {
   const missed = 'at 1s kill 5; at 30s put 4; at 35s restart 5';
   for (const store of ['cassandra', 'dynamo', 'riak']) assert.ok(told(`${store}; ${missed}`).step('handed-off'), store);
-  const unhinted = `dynamo; set handoff off; ${missed}`;
+  const unhinted = `dynamo; set hinted-handoff false; ${missed}`;
   assert.ok(told(unhinted).step('repaired'));
   assert.ok(told(`${unhinted}; set anti-entropy off; at 60s get 6`).step('read-repaired'));
 });

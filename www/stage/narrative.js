@@ -32,7 +32,11 @@ export const findingsAt = ({ findings }, now) => findings.filter(({ at, until })
  * @param {Narrative} narrative
  * @param {number} now
  */
-export const firstAt = ({ findings }, now) => findings.findLast((one) => one.is_first && one.at <= now)?.node ?? 0;
+export function firstAt({ findings }, now) {
+  const first = findings.findLast((one) => one.is_first && one.at <= now);
+  // A finding that changed no answer says nothing about the node's later one.
+  return first && (first.answer !== null || isCurrent(first.at, first.until, now)) ? first.node : 0;
+}
 
 /**
  * Returns whether a step or a round ends at this moment, as when a lecturer has returned to it.

@@ -11,6 +11,7 @@ import labEngine from './de/lab-engine.js';
 import { findFailure, findFailureActions } from './de/find-failure.js';
 import glossary from './de/glossary.js';
 import { how } from './de/how.js';
+import { steps } from './de/steps.js';
 import { question } from './de/question.js';
 import reports from './de/reports.js';
 import { grading, program } from './de/program.js';
@@ -193,6 +194,7 @@ export default {
 
   question,
   how,
+  steps,
 
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} Knoten haben alle Schlüssel. Schalte einen aus: Wer übernimmt?`,

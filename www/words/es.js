@@ -11,6 +11,7 @@ import labEngine from './es/lab-engine.js';
 import { findFailure, findFailureActions } from './es/find-failure.js';
 import glossary from './es/glossary.js';
 import { how } from './es/how.js';
+import { steps } from './es/steps.js';
 import { question } from './es/question.js';
 import reports from './es/reports.js';
 import { grading, program } from './es/program.js';
@@ -195,6 +196,7 @@ export default {
 
   question,
   how,
+  steps,
 
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} nodos sirven todas las claves. Apaga uno: ¿quién lo releva?`,

@@ -32,7 +32,6 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
 const MAX_SPARSE_NODES = 24;
 /** The shortest arrow, in head lengths. */
 const MIN_LENGTH = 1.7;
-const LASTING_LABEL_SHARE = 0.65;
 
 /**
  * Draws an arrow, and leaves its label to `drawLabels`.
@@ -78,10 +77,7 @@ export function drawArrow(context, scene, arrow) {
     if (end === share) space.reserve({ x, y, width: 1.25 * head.length, height: 1.25 * head.length });
     space.avoid(path, end);
   }
-  if (!arrow.label) return;
-  // Lasting arrows crowd around their receivers, so their labels stand farther back.
-  const anchor = arrow.labelRank ? headAt(path, LASTING_LABEL_SHARE * share, head.length / 2) : head;
-  scene.labels.push({ ...arrow, label: arrow.label, head: anchor });
+  if (arrow.label) scene.labels.push({ ...arrow, label: arrow.label, head });
 }
 
 /**

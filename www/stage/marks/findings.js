@@ -44,5 +44,10 @@ export function drawOwnFindings(context, scene) {
   }
   const first = firstAt(narrative, frame.now);
   if (first)
-    drawNote(context, scene, { key: 'first', index: first - 1, forms: [[{ text: words.steps.first, weight: 700 }]] });
+    drawNote(context, scene, {
+      key: 'first',
+      isBubble: true,
+      index: first - 1,
+      forms: [[{ text: words.steps.first, weight: 700 }]],
+    });
 }

@@ -4,7 +4,7 @@
  */
 import { words } from '../../words/words.js';
 import { LINE_HEIGHT } from '../layout/boxes.js';
-import { pointAt } from '../layout/paths.js';
+import { lengthOf, pointAt } from '../layout/paths.js';
 import { ARROWS } from '../visual-language.js';
 import { headAt, offset, strokePart } from './arrow.js';
 import { drawBackdrop, measure, textScale, write } from './text.js';
@@ -35,6 +35,9 @@ const NEAR_SPOTS = 5;
 const STEP_SHARES = [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14];
 const STEP_GAPS = [0, 1.2, 2.4, 4, 6];
 const GAP_COST = 14;
+/** A lasting arrow's label stands on its shaft or, with a leader line, this many ems from it. */
+const LEADER_GAPS = [0.7, -0.7, 1.8, -1.8, 3, -3];
+const LEADER_COST = 24;
 /** In ems. Arrows with the same text share a label that is this close. */
 const SHARED_REACH = 4;
 /** A longer text is written once for all the arrows that one node sends. */
@@ -92,7 +95,9 @@ function drawLabel(context, scene, arrow) {
   const box =
     plan && !arrow.isUrgent
       ? placeBesideWay(context, scene, arrow, extentOf(arrow.longestLabel ?? arrow.label))
-      : placeBesideHead(scene, arrow, extentOf(arrow.label));
+      : arrow.labelRank
+        ? placeOnShaft(context, scene, arrow, extentOf(arrow.label))
+        : placeBesideHead(scene, arrow, extentOf(arrow.label));
   if (!box) return false;
   drawBackdrop(context, { ...box, ...extentOf(arrow.label) }, palette.paper);
   context.fillStyle = palette[arrow.color ?? color];
@@ -113,9 +118,9 @@ const halfAcross = ({ sin, cos }, { width, height }) => (Math.abs(sin) * width +
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isResent, isWaiting, labelRank }, extent) {
+function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isResent, isWaiting }, extent) {
   const along = (Math.abs(head.cos) * (extent.width - extent.height)) / 2;
-  const spots = isUrgent || isResent || isWaiting || labelRank || layout.isPlaced ? SPOTS.length : NEAR_SPOTS;
+  const spots = isUrgent || isResent || isWaiting || layout.isPlaced ? SPOTS.length : NEAR_SPOTS;
   return space.place(key, 2 * spots, (index) => {
     const [behind, beyond] = SPOTS[index >> 1];
     const aside = (halfAcross(head, extent) + 0.75 * head.length + 4 + beyond * letters) * (index % 2 === 0 ? -1 : 1);
@@ -158,5 +163,28 @@ function placeBesideWay(context, { space, letters, palette, size }, { key, path,
   if (share < at) strokePart(context, path, share, end, palette.line, letters / 10);
   if (isFar) strokePart(context, Float32Array.of(x, y, box.x, box.y), 0, 1, palette.speck, letters / 14);
   context.globalCompositeOperation = 'source-over';
+  return box;
+}
+
+/**
+ * Lasting arrows stand close together, so a label that is merely beside one could be read as another's.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Scene} scene
+ * @param {Label} arrow
+ * @param {Extent} extent
+ */
+function placeOnShaft(context, { space, letters, palette }, { key, path, share, color = 'ink' }, extent) {
+  const gaps = [0, ...LEADER_GAPS];
+  const placed = space.place(`shaft ${key}`, gaps.length * STEP_SHARES.length, (index) => {
+    const [gap, spot] = [gaps[Math.floor(index / STEP_SHARES.length)], index % STEP_SHARES.length];
+    const root = headAt(path, share * STEP_SHARES[spot], 2);
+    const [x, y] = offset(root, 0, Math.sign(gap) * halfAcross(root, extent) + gap * letters);
+    const hidden = Math.min(extent.width / Math.abs(root.cos), extent.height / Math.abs(root.sin));
+    const onShaft = 2 * hidden < share * lengthOf(path) ? 0 : Infinity;
+    return { box: { x, y, ...extent }, root, cost: spot + (gap === 0 ? onShaft : LEADER_COST + 4 * Math.abs(gap)) };
+  });
+  if (!placed) return undefined;
+  const { box, root } = placed;
+  strokePart(context, Float32Array.of(root.x, root.y, box.x, box.y), 0, 1, palette[color], letters / 14);
   return box;
 }

@@ -30,6 +30,8 @@ function meaningOf({ question, kinds, frame }, { kind, role, step, subject, beli
   if (own) return own;
   if (role !== 'cause' || !question) return label;
   if (question.kind === 'update') return question.value && !frame.questions?.leaders.length ? question.value : label;
+  if (answer === 'yes' && question.steps.some(({ id, node }) => id === 'took-over' && node === from))
+    return say.tookOver(from);
   // Where a node hears from the subject itself, the kind of message says more.
   if (subject && belief && subject !== from) return say.beliefs[belief]?.(subject) ?? label;
   return question.kind === 'leader' && answer === 'yes' && subject === from
@@ -72,7 +74,6 @@ export function narratedArrows(scene) {
     const isOld = layout.count > MAX_BOLD_NODES && arrives <= (newest?.arrives ?? 0) - round;
     const isAside = kin !== null && !(kin.of[from - 1] && kin.of[to - 1]);
     const text = meaningOf(scene, arrow);
-    const hasLabel = !isCause(arrow) || (newest && text === meaningOf(scene, newest)) || arrow.step === 'hinted';
     const label = isLost ? words.marks[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text) : text;
     return {
       ...reachOf(scene, path, fate, done),
@@ -80,7 +81,7 @@ export function narratedArrows(scene) {
       color: (answer && COLORS[answer]) ?? 'ink',
       opacity: isOld || isAside ? DIMMED : 1,
       key: `${from} ${to} ${kind} ${sent}`,
-      label: hasLabel ? label : undefined,
+      label,
       isCause: isCause(arrow),
       labelRank: isCause(arrow) ? all.length - all.indexOf(arrow) : all.length + all.indexOf(arrow) + 1,
       message: { from, to, kind, sent_at: sent },

@@ -78,7 +78,7 @@ const tellers = {
     return { during: 'The suspicion spreads by gossip.', entry, caption: `${entry}, and each runs its own timer.` };
   },
   confirmed: (s) => ({
-    during: `Each other node whose probe fails confirms it, which shortens the timer.`,
+    during: 'Each further failed probe confirms the suspicion, and shortens the timers.',
     entry: `${s.count} ${by(s.count, 'confirmation', 'confirmations')} cut the timer`,
     caption: `${s.count} ${by(s.count, 'confirmation', 'confirmations')} cut node ${s.node}’s suspicion timeout to ${s.time}.`,
   }),
@@ -141,6 +141,10 @@ const tellers = {
     entry: `Node ${s.from} passed it to node ${s.node}`,
     caption: `Node ${s.from} passed the request to its coordinator, node ${s.node}.`,
   }),
+  'read-first': (s) => {
+    const caption = `Node ${s.node} first reads the current versions from the replicas.`;
+    return { during: caption, entry: `Node ${s.node} read the old versions`, caption };
+  },
   asked: (s) => {
     const caption = `Node ${s.node} coordinates, and sends the ${s.message} to ${named(s.nodes)}.`;
     return { during: caption, entry: `Node ${s.node} asked ${named(s.nodes)}`, caption };
@@ -180,6 +184,7 @@ export const steps = {
       'read-repaired': 'read repair',
       repaired: 'anti-entropy',
     },
+    tookOver: (/** @type {number} */ node) => `${node} took over`,
     /** @type {Record<string, (node: number) => string>} */
     beliefs: {
       alive: (node) => `${node} is alive`,

@@ -59,9 +59,15 @@ impl Case<'_> {
         let mut arrows = Vec::new();
         for (index, incident) in shown.iter().enumerate() {
             let (later, step) = (&shown[index + 1..], step_of(incident));
-            let replaced = later.iter().find(|later| replaces(later, incident)).map(|later| later.at);
+            // The answer that completes a tally keeps all that it counted.
+            let is_counting =
+                |later: &Incident| incident.tally().is_some() && step.is_some_and(|step| later.at <= step.at);
+            let replaced =
+                later.iter().find(|later| replaces(later, incident) && !is_counting(later)).map(|later| later.at);
             let step_end = self.end_of_step(narrative, step.map_or(incident.at, |step| step.at));
             if let Some((arrow, role)) = NarrativeArrow::of(incident).zip(incident.role()) {
+                // The replies to a read do not bring the write that follows it.
+                let role = if step.is_some_and(|step| step.id == Id::ReadFirst) { ArrowRole::LeadUp } else { role };
                 let answer = (role != ArrowRole::LeadUp).then(|| answer_of(incident));
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
                 let (subject, belief, step) = (incident.subject, incident.belief, step.map(|step| step.id));

@@ -12,12 +12,13 @@ use crate::time::Duration;
 
 const MAX_STEPS: usize = 6;
 /// The steps that give way, in this order, if there are too many or two coincide.
-const DISPENSABLE: [Id; 9] = [
+const DISPENSABLE: [Id; 10] = [
     Id::FirstTold,
     Id::Settled,
     Id::Forwarded,
     Id::VerdictSpread,
     Id::Quorum,
+    Id::ReadFirst,
     Id::Noticed,
     Id::Refuted,
     Id::SuspicionSpread,
@@ -168,9 +169,8 @@ impl Case<'_> {
     /// Names the mechanism by which a node came to suspect a peer, or to declare it dead.
     fn accusation<'a>(&'a self, finding: &'a Incident) -> Draft<'a> {
         let reports = self.growth(finding, &|tally| Some(tally.subject) == finding.subject);
-        let is_complete = |tally: &Count| tally.nodes.len() >= tally.needed as usize;
         let is_verdict = finding.belief == Some(Belief::Dead);
-        if is_verdict && reports.first().and_then(|last| last.tally()).is_some_and(is_complete) {
+        if is_verdict && reports.first().and_then(|last| last.tally()).is_some_and(Count::is_complete) {
             return Draft::of(Id::Reported, finding).counting(reports);
         }
         let has_expired = is_verdict && self.world.suspicion_timeout() > Duration::ZERO;

@@ -118,6 +118,8 @@ pub enum NarrativeStepId {
     Verified,
     /// A request is passed on to its coordinator.
     Forwarded,
+    /// A coordinator has read the versions that its write will replace.
+    ReadFirst,
     /// A coordinator's requests to `nodes` have arrived or failed.
     Asked,
     /// Hints are kept for `nodes`, the last of them by `node`.

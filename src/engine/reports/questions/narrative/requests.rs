@@ -6,6 +6,7 @@ use super::{Case, NarrativeStepId as Id, client_of};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::{ClientVerdict, QuestionAction, StoreClient};
 use crate::protocol::{NodeId, Shape};
+use crate::report::Count;
 use std::collections::BTreeSet;
 
 /// The ids of a coordinator's tallies.
@@ -63,7 +64,7 @@ impl Case<'_> {
         let is_own = |one: &Incident| client.at < self.start || one.handler.iter().any(|run| self.is_commanded(run));
         let counts =
             || self.window().filter(|one| one.at <= end && is_own(one)).filter_map(|one| Some((one, one.tally()?)));
-        let quorum = counts().find(|(_, tally)| tally.id == id && tally.nodes.len() >= tally.needed as usize);
+        let quorum = counts().find(|(_, tally)| tally.id == id && tally.is_complete());
         let last = quorum.or_else(|| counts().next_back());
         let growth = || last.map(|(last, own)| self.growth(last, &|tally| tally.id == own.id)).unwrap_or_default();
         let coordinator = last.map_or(client.node, |(last, _)| last.node);
@@ -82,7 +83,19 @@ impl Case<'_> {
             draft.incidents.extend(growth());
         }
         let quorum = quorum.map(|(last, _)| Draft::of(Id::Quorum, last).counting(growth()));
-        vec![self.forwarding(client.node, coordinator, end), asked, quorum, reply]
+        let is_read_done = |tally: &Count| client.is_write && tally.id == REPLIES && tally.is_complete();
+        let read = counts()
+            .find(|(one, tally)| is_read_done(tally) && one.message().is_some())
+            .map(|(last, _)| self.read_first(last));
+        vec![self.forwarding(client.node, coordinator, end), read, asked, quorum, reply]
+    }
+
+    fn read_first(&self, last_reply: &Incident) -> Draft<'_> {
+        let &Incident { at, node, .. } = last_reply;
+        let mut draft = Draft::at(Id::ReadFirst, at, node);
+        draft.incidents.extend(self.window().filter(|one| (one.at, one.node) == (at, node) && one.tally().is_none()));
+        draft.lead_ups.extend(self.fan_out(node, self.start, at).into_iter().flat_map(|asked| asked.lead_ups));
+        draft
     }
 
     fn forwarding(&self, entry: NodeId, coordinator: NodeId, end: f64) -> Option<Draft<'_>> {
