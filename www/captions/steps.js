@@ -58,7 +58,7 @@ export function remedyText(question, frame) {
 }
 
 /**
- * Says how those that know of a crash or a comeback found out, or returns ''. It also explains the marks on their nodes.
+ * Says how those that know of a crash or a comeback found out, or returns ''. It explains their marks.
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */

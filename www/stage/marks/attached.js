@@ -116,6 +116,7 @@ function narratedAttachments(scene) {
       left: Math.max(0, timer.end - clock),
       duration: timer.length ?? timer.end - since,
       fills: timer.id !== 'suspicion',
+      isUpperBound: timer.id === 'suspicion',
       sharesName: true,
     })),
   };

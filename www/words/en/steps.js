@@ -26,8 +26,11 @@ const verdict = ({ belief }, object = 'it') =>
       ? `sees ${object} leave`
       : `marks ${object} ${belief === 'alive' ? 'alive' : 'dead'}`;
 /** @type {(step: Step, question: import('../../engine/types.js').ActionQuestion) => string} */
-const tally = ({ nodes, needed }, { store }) =>
-  `${nodes.length} of ${needed} ${store?.client?.is_write ? by(needed, 'ack', 'acks') : by(needed, 'reply', 'replies')}`;
+function tally({ nodes, needed }, { store }) {
+  // A write may fail while it still reads.
+  const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
+  return `${nodes.length} of ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'reply', 'replies')}`;
+}
 /** @type {(name: string) => Teller} */
 const remedy = (name) => (s) => ({
   entry: s.count > 1 ? `${name} reached ${s.count} replicas` : `${name} from node ${s.from} to ${s.node}`,
@@ -40,17 +43,19 @@ const tellers = {
     entry: `Node ${s.from} told node ${s.node}`,
     caption: `Node ${s.node} got it from node ${s.from} (${s.message}).`,
   }),
-  noticed: (s) => ({
-    entry: `Node ${s.node} ${verdict(s, `node ${s.peer}`)}`,
-    caption: s.from
-      ? `Node ${s.node} heard from node ${s.from} (${s.message}), and ${verdict(s, s.from === s.peer ? 'it' : `node ${s.peer}`)}.`
-      : `Node ${s.node} ${verdict(s, `node ${s.peer}`)}.`,
-  }),
-  'probe-failed': (s) => ({
-    during: `Node ${s.node} probes node ${s.peer}${s.nodes.length > 0 ? ', and asks helpers if it gets no ack' : ''}.`,
-    entry: `Node ${s.node}’s probe failed`,
-    caption: `Node ${s.node} got no ack from node ${s.peer}${s.nodes.length > 0 ? `, even through ${by(s.nodes.length, 'a helper', 'helpers')}` : ''}, so it ${verdict(s)}.`,
-  }),
+  noticed: (s) => {
+    const source = s.from ? `heard from node ${s.from} (${s.message}), and ` : '';
+    const result = verdict(s, `node ${s.peer}`);
+    return { entry: `Node ${s.node} ${result}`, caption: `Node ${s.node} ${source}${result}.` };
+  },
+  'probe-failed': (s) => {
+    const helpers = s.nodes.length > 0 ? `, even through ${by(s.nodes.length, 'a helper', 'helpers')}` : '';
+    return {
+      during: `Node ${s.node} probes node ${s.peer}${helpers && ', and asks helpers if it gets no ack'}.`,
+      entry: `Node ${s.node}’s probe failed`,
+      caption: `Node ${s.node} got no ack from node ${s.peer}${helpers}, so it ${verdict(s)}.`,
+    };
+  },
   unanswered: (s) => ({
     during: `Node ${s.node} waits for node ${s.peer} to answer its ${s.message}.`,
     entry: `Node ${s.node} got no answer from ${s.peer}`,
@@ -73,15 +78,19 @@ const tellers = {
     entry: `Node ${s.node} could not reach node ${s.peer}`,
     caption: `Node ${s.node}’s own attempt to reach node ${s.peer} failed, so it ${verdict(s)}.`,
   }),
-  'suspicion-spread': (s, { subjects, total }) => {
-    const entry = `${s.count === total ? 'All ' : ''}${count(s.count)} ${subjects.length === 1 && subjects[0] === s.peer && total > 1 ? `suspect node ${s.peer}` : 'have a suspect'}`;
+  'suspicion-spread': (s, { kind, subjects, total }) => {
+    const suspect = kind !== 'split' && subjects.length === 1 ? `node ${s.peer}` : 'someone';
+    const entry = `${s.count === total ? 'All ' : ''}${count(s.count)} suspect ${suspect}`;
     return { during: 'The suspicion spreads by gossip.', entry, caption: `${entry}, and each runs its own timer.` };
   },
-  confirmed: (s) => ({
-    during: 'Each further failed probe confirms the suspicion, and shortens the timers.',
-    entry: `${s.count} ${by(s.count, 'confirmation', 'confirmations')} cut the timer`,
-    caption: `${s.count} ${by(s.count, 'confirmation', 'confirmations')} cut node ${s.node}’s suspicion timeout to ${s.time}.`,
-  }),
+  confirmed: (s) => {
+    const confirmations = `${s.count} ${by(s.count, 'confirmation', 'confirmations')}`;
+    return {
+      during: 'Each further failed probe confirms the suspicion, and shortens the timers.',
+      entry: `${confirmations} cut the timer`,
+      caption: `${confirmations} cut node ${s.node}’s suspicion timeout to ${s.time}.`,
+    };
+  },
   'suspicion-expired': (s) => ({
     entry: `Node ${s.node}’s timer ran out`,
     caption: `Node ${s.node}’s timer ran out first. It gossips that node ${s.peer} is dead.`,
@@ -97,7 +106,7 @@ const tellers = {
   }),
   'stepped-down': (s, { kind }) => ({
     entry: `Node ${s.node} ${kind === 'leader' ? 'stepped down' : 'stopped serving'}`,
-    caption: `Node ${s.node} no longer hears from a majority, so it ${kind === 'leader' ? 'steps down' : 'stops serving'}.`,
+    caption: `Node ${s.node} hears from no majority, so it ${kind === 'leader' ? 'steps down' : 'stops serving'}.`,
   }),
   'election-timeout': (s) => ({
     entry: `Node ${s.node}’s election timer ran out`,
@@ -123,7 +132,7 @@ const tellers = {
   }),
   crossed: (s) => ({
     entry: `First across: node ${s.from} to ${s.node}`,
-    caption: `First across: node ${s.from}’s ${s.message} to node ${s.node}${s.timer ? `, on its “${s.timer}” timer` : ''}.`,
+    caption: `First across: node ${s.from}’s ${s.message} to node ${s.node}${s.timer && `, on its ${s.timer} timer`}.`,
   }),
   resent: (s) => ({
     entry: `TCP got through from ${s.from} to ${s.node}`,
@@ -160,12 +169,8 @@ const tellers = {
   }),
   replied: (s, q) => {
     const { verdict: result, is_write: isWrite } = q.store?.client ?? {};
-    const outcome = `${isWrite ? 'Write' : 'Read'} ${result === 'failed' ? 'failed' : isWrite ? 'acknowledged' : `was ${result}`}`;
-    const entry =
-      s.needed > 0
-        ? `${outcome}: ${result === 'failed' ? `${s.nodes.length} of ${s.needed} answers` : tally(s, q)}`
-        : outcome;
-    return { entry };
+    const request = isWrite ? 'Write' : result === 'failed' ? 'Read' : 'Read was';
+    return { entry: `${request} ${result}${s.needed > 0 ? `: ${tally(s, q)}` : ''}` };
   },
   'handed-off': remedy('Hinted handoff'),
   'read-repaired': remedy('Read repair'),
