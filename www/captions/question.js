@@ -230,7 +230,8 @@ function sentencesOf(app, question) {
   if (question.relapses.at(-1)?.end === null) return ['relapse', [did, say.relapsing, waitsFor]];
   if (step) return [step.id, [step.text, failure, kind === 'replicas' && action !== 'write' ? waitsFor : '']];
   if (app.view.isOverdue && waitsFor) return ['overdue', [did, failure, access, waitsFor]];
-  const rule = kind === 'update' && action === 'inject' && yes > 1 && declaredCaption(app, 'spreading');
+  const isMixing = kind === 'average' && app.run.shown.now > start + 2 * app.run.shown.interval;
+  const rule = (isMixing || (kind === 'update' && action === 'inject' && yes > 1)) && declaredCaption(app, 'spreading');
   return [state, [did, access, failure || rule || overshootText(question) || say.kinds[kind].asks(question)]];
 }
 

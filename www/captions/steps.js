@@ -1,7 +1,7 @@
 /** Puts the steps of the engine's narrative into words. */
 import { ANSWER } from '../engine/questions.js';
 import { arrowsAt, findingsAt, narrativeOf } from '../stage/narrative.js';
-import { durationText } from '../stage/question.js';
+import { durationText, readOf } from '../stage/question.js';
 import { translated, words } from '../words/words.js';
 
 /** @import { NarrativeStep } from '../engine/generated.js' */
@@ -40,7 +40,9 @@ export function stepCaption(question, frame, kinds) {
   const steps = narrative?.steps.filter(({ id }) => id !== 'first-told' || !narrative.round) ?? [];
   const [last, next] = [steps.findLast(({ at }) => at <= frame.now), steps.find(({ at }) => at > frame.now)];
   const during = next && last && Math.max(next.since, last.at) < frame.now && stepWords(next, question, kinds)?.during;
-  if (during) return { id: `before ${next.id}`, text: during };
+  // The first step may begin at once, before anyone has read what the action was.
+  const did = last?.id === 'action' && !readOf(question) ? `${words.question.actions[question.action](question)} ` : '';
+  if (during) return { id: `before ${next.id}`, text: did + during };
   const text = last && stepWords(last, question, kinds)?.caption;
   return text ? { id: last.id, text } : undefined;
 }

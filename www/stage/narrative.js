@@ -32,10 +32,12 @@ export const findingsAt = ({ findings }, now) => findings.filter(({ at, until })
  * @param {Narrative} narrative
  * @param {number} now
  */
-export function firstAt({ findings }, now) {
+export function firstAt({ findings, arrows }, now) {
   const first = findings.findLast((one) => one.is_first && one.at <= now);
+  if (!first)
+    return arrows.find(({ answer, belief, arrives }) => answer === 'yes' && belief && arrives <= now)?.to ?? 0;
   // A finding that changed no answer says nothing about the node's later one.
-  return first && (first.answer !== null || isCurrent(first.at, first.until, now)) ? first.node : 0;
+  return first.answer !== null || isCurrent(first.at, first.until, now) ? first.node : 0;
 }
 
 /**

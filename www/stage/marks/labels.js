@@ -4,7 +4,7 @@
  */
 import { words } from '../../words/words.js';
 import { LINE_HEIGHT } from '../layout/boxes.js';
-import { lengthOf, pointAt } from '../layout/paths.js';
+import { lengthOf, pointAt, shareAtCrossing } from '../layout/paths.js';
 import { ARROWS } from '../visual-language.js';
 import { headAt, offset, strokePart } from './arrow.js';
 import { drawBackdrop, measure, textScale, write } from './text.js';
@@ -173,7 +173,7 @@ function placeBesideWay(context, { space, letters, palette, size }, { key, path,
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeOnShaft(context, { space, letters, palette }, { key, path, share, color = 'ink' }, extent) {
+function placeOnShaft(context, { space, letters, palette, walls }, { key, path, share, color = 'ink' }, extent) {
   const gaps = [0, ...LEADER_GAPS];
   const placed = space.place(`shaft ${key}`, gaps.length * STEP_SHARES.length, (index) => {
     const [gap, spot] = [gaps[Math.floor(index / STEP_SHARES.length)], index % STEP_SHARES.length];
@@ -181,7 +181,9 @@ function placeOnShaft(context, { space, letters, palette }, { key, path, share, 
     const [x, y] = offset(root, 0, Math.sign(gap) * halfAcross(root, extent) + gap * letters);
     const hidden = Math.min(extent.width / Math.abs(root.cos), extent.height / Math.abs(root.sin));
     const onShaft = 2 * hidden < share * lengthOf(path) ? 0 : Infinity;
-    return { box: { x, y, ...extent }, root, cost: spot + (gap === 0 ? onShaft : LEADER_COST + 4 * Math.abs(gap)) };
+    const reach = Float32Array.of(root.x, root.y, x - extent.width / 2, y, x + extent.width / 2, y);
+    const cost = spot + (gap === 0 ? onShaft : LEADER_COST + 4 * Math.abs(gap));
+    return { box: { x, y, ...extent }, root, cost: shareAtCrossing(reach, walls) === null ? cost : Infinity };
   });
   if (!placed) return undefined;
   const { box, root } = placed;

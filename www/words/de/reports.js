@@ -202,6 +202,8 @@ export default {
   'Each round, every node pushes its data to a random peer.':
     'Jede Runde schickt jeder seine Daten einem zufälligen Knoten.',
   'Each round, every node pulls data from a random peer.': 'Jede Runde holt jeder Daten von einem zufälligen Knoten.',
+  'Each round, every node passes on half of its sum and weight.':
+    'Jede Runde gibt jeder Summe und Gewicht zur Hälfte weiter.',
   'Each round, every node exchanges data with a random peer.':
     'Jede Runde tauscht jeder Daten mit einem zufälligen Knoten.',
   'The writer sends the update to each of its neighbors, once.':

@@ -73,7 +73,7 @@ export const marks = {
   progress: /** @type {Record<string, string>} */ ({
     'node-timeout': 'Node-Timeout',
     'heartbeat-timeout': 'Timeout',
-    'phi-threshold': 'φ',
+    'phi-threshold': 'φ-Schwelle',
     'tick-timeout': 'Tick-Timeout',
     'request-timeout': 'Anfrage-Timeout',
     'election-timeout': 'Wahl-Timeout',

@@ -99,7 +99,7 @@ const tellers = {
   }),
   'vote-refused': (s) => ({
     entry: s.count > 1 ? `${s.count} Stimmen verweigert` : `Knoten ${s.from} verweigerte die Stimme`,
-    caption: `Knoten ${s.from} verweigerte Knoten ${s.node} seine Stimme.`,
+    caption: `Knoten ${s.from} verweigerte Knoten ${s.node} seine Stimme${s.peer ? `: Er folgt noch ${s.peer}` : ''}.`,
   }),
   elected: (s, { kind }) => {
     const result = `Knoten ${s.node} ${kind === 'leader' ? 'führt' : `ersetzt Knoten ${s.peer}`}`;
@@ -112,7 +112,7 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `Knoten ${s.from} erreichte Knoten ${s.node}`,
-    caption: `Knoten ${s.node} hört als Erster von Knoten ${s.from} (${s.message}).`,
+    caption: `Die erste Nachricht von Knoten ${s.from} (${s.message}) erreichte Knoten ${s.node}.`,
   }),
   crossed: (s) => ({
     entry: `Zuerst hinüber: ${s.from} an ${s.node}`,

@@ -72,7 +72,7 @@ export const marks = {
   progress: /** @type {Record<string, string>} */ ({
     'node-timeout': 'node timeout',
     'heartbeat-timeout': 'timeout',
-    'phi-threshold': 'φ',
+    'phi-threshold': 'φ threshold',
     'tick-timeout': 'tick timeout',
     'request-timeout': 'request timeout',
     'election-timeout': 'election timeout',

@@ -114,7 +114,7 @@ const tellers = {
   }),
   'vote-refused': (s) => ({
     entry: s.count > 1 ? `${s.count} votes were refused` : `Node ${s.from} refused its vote`,
-    caption: `Node ${s.from} refused to vote for node ${s.node}.`,
+    caption: `Node ${s.from} refused to vote for node ${s.node}${s.peer ? `: it still follows node ${s.peer}` : ''}.`,
   }),
   elected: (s, { kind }) => {
     const result = kind === 'leader' ? 'leads' : `replaces node ${s.peer}`;
@@ -128,7 +128,7 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `Node ${s.from} reached node ${s.node}`,
-    caption: `Node ${s.node} is the first to hear from node ${s.from} (${s.message}).`,
+    caption: `Node ${s.from}’s first message (${s.message}) reached node ${s.node}.`,
   }),
   crossed: (s) => ({
     entry: `First across: node ${s.from} to ${s.node}`,
@@ -203,7 +203,7 @@ export const steps = {
   by: {
     timer: (nodes) => `${count(nodes)} by ${by(nodes, 'its', 'their')} own timer`,
     disconnect: (nodes) => `${count(nodes)} by ${by(nodes, 'its', 'their')} own connection`,
-    subject: (nodes) => `${count(nodes)} from the node itself`,
+    subject: (nodes) => `${count(nodes)} heard from the node itself`,
     message: (nodes) => `${count(nodes)} told by others`,
   },
 };

@@ -201,6 +201,8 @@ export default {
   'Each round, every node pushes its data to a random peer.':
     'En cada ronda, cada nodo envía sus datos a otro al azar.',
   'Each round, every node pulls data from a random peer.': 'En cada ronda, cada nodo pide datos a otro al azar.',
+  'Each round, every node passes on half of its sum and weight.':
+    'En cada ronda, cada nodo pasa la mitad de su suma y su peso.',
   'Each round, every node exchanges data with a random peer.':
     'En cada ronda, cada nodo intercambia datos con otro al azar.',
   'The writer sends the update to each of its neighbors, once.':

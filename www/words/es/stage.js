@@ -72,7 +72,7 @@ export const marks = {
   progress: /** @type {Record<string, string>} */ ({
     'node-timeout': 'timeout del nodo',
     'heartbeat-timeout': 'timeout',
-    'phi-threshold': 'φ',
+    'phi-threshold': 'umbral de φ',
     'tick-timeout': 'timeout de ticks',
     'request-timeout': 'timeout de la petición',
     'election-timeout': 'timeout de elección',

@@ -98,7 +98,7 @@ const tellers = {
   }),
   'vote-refused': (s) => ({
     entry: s.count > 1 ? `${s.count} votos denegados` : `El nodo ${s.from} negó su voto`,
-    caption: `El nodo ${s.from} negó su voto al nodo ${s.node}.`,
+    caption: `El nodo ${s.from} negó su voto al nodo ${s.node}${s.peer ? `: aún sigue al ${s.peer}` : ''}.`,
   }),
   elected: (s, { kind }) => {
     const result = `El nodo ${s.node} ${kind === 'leader' ? 'lidera' : `sustituye al nodo ${s.peer}`}`;
@@ -111,7 +111,7 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `El nodo ${s.from} contactó con el ${s.node}`,
-    caption: `El nodo ${s.node} es el primero en oír al nodo ${s.from} (${s.message}).`,
+    caption: `El primer mensaje del nodo ${s.from} (${s.message}) llegó al nodo ${s.node}.`,
   }),
   crossed: (s) => ({
     entry: `Primero en cruzar: del ${s.from} al ${s.node}`,

@@ -30,7 +30,7 @@ pub(super) enum What {
     Milestone(StepId),
     /// One of its tallies changed to this.
     Counted(Count),
-    /// It was denied a vote.
+    /// It was denied a vote. The subject is the leader that the voter follows.
     VoteRefused,
     /// Its suspicion was shortened to this many microseconds in all.
     Confirmed(f64),

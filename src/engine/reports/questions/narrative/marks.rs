@@ -75,6 +75,8 @@ impl Case<'_> {
             }
             let until = replaced.into_iter().chain(step_end).reduce(f64::min);
             arrows.extend(self.lead_ups_of(incident).into_iter().map(|arrow| NarrativeArrow { until, ..arrow }));
+            let news = self.verification(incident).into_iter().flat_map(|check| check.lead_ups);
+            arrows.extend(news.map(|arrow| NarrativeArrow { until: Some(incident.at + 1.0), ..arrow }));
             self.add_finding(&mut narrative.findings, incident, replaced, &shown[..index]);
             if let Some(tally) = incident.tally().cloned() {
                 let next = later.iter().find(|later| later.node == incident.node && later.tally().is_some());
@@ -144,7 +146,12 @@ impl Case<'_> {
             let time: f64 = same.map(|other| other.until.unwrap_or(f64::INFINITY) - other.since).sum();
             time > MIN_TIMER_SHARE * one.timer.length.unwrap_or_default()
         };
-        timers.retain(has_run);
+        let is_futile = |one: &NarrativeTimer| {
+            self.question.kind == QuestionKind::Leader
+                && self.lacks_majority(one.node)
+                && one.timer.subject == NodeId::NOBODY
+        };
+        timers.retain(|one| has_run(one) && !is_futile(one));
         for timer in &mut timers {
             timer.until = timer.until.or(self.question.end.map(|_| self.end));
         }

@@ -241,7 +241,7 @@ impl Case<'_> {
     }
 
     /// Returns a step if news of a peer made the node probe it, and only the reply changed its mind.
-    fn verification<'a>(&'a self, incident: &'a Incident) -> Option<Draft<'a>> {
+    pub(super) fn verification<'a>(&'a self, incident: &'a Incident) -> Option<Draft<'a>> {
         let [reply, probe, news] = incident.exchange().take(3).collect::<Vec<_>>()[..] else { return None };
         let is_check = Some(reply.node) == incident.subject && self.shape(probe) == Some(Shape::Probe);
         let mut draft = Draft::of(Id::Verified, incident);
@@ -279,7 +279,7 @@ impl Case<'_> {
         ]
     }
 
-    fn lacks_majority(&self, node: NodeId) -> bool {
+    pub(super) fn lacks_majority(&self, node: NodeId) -> bool {
         let side = self.question.side_of.get(node.index()).map(|side| &self.question.sides[usize::from(*side)]);
         side.map_or(self.question.reason, |side| side.reason) == Some(Reason::NoMajority)
     }

@@ -137,8 +137,12 @@ impl Witness {
     ) -> Vec<(What, Option<NodeId>)> {
         let old = &self.nodes[node.index()];
         let tallies = new.tallies.iter().filter(|tally| !old.tallies.contains(tally));
-        let what = |tally: &Count| if tally.id == REFUSALS { What::VoteRefused } else { What::Counted(tally.clone()) };
-        let mut found: Vec<_> = tallies.map(|tally| (what(tally), Some(tally.subject))).collect();
+        let leader_of_last = |tally: &Count| world.leadership(*tally.nodes.last()?)?.leader;
+        let describe = |tally: &Count| match tally.id {
+            REFUSALS => (What::VoteRefused, leader_of_last(tally)),
+            _ => (What::Counted(tally.clone()), Some(tally.subject)),
+        };
+        let mut found: Vec<_> = tallies.map(describe).collect();
         let hints = new.hints.iter().filter(|hint| !old.hints.contains(hint));
         found.extend(hints.map(|hint| (What::Hinted, Some(hint.node))));
         for timer in new.waits.iter().filter(|timer| timer.id == SUSPICION) {
