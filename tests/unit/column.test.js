@@ -96,3 +96,10 @@ test('Topology breaks the links that cross a partition', async () => {
   const broken = edges.filter(({ style }) => style === 'broken').map(({ from, to }) => `${from}-${to}`);
   assert.deepEqual(broken, ['1-2', '1-3', '1-4']);
 });
+
+test('an overshoot is explained only while it lasts', () => {
+  const captionAt = (commands, seconds) => questionScene(screenAt(`push-sum; nodes 6; ${commands}`, seconds).app).text;
+  // An isolated node loses half of its weight in every round.
+  assert.match(captionAt('at 0s isolate 1; at 8s inject 1', 8), /overshoot/);
+  assert.doesNotMatch(captionAt('at 20s inject 1', 27), /overshoot/);
+});

@@ -14,6 +14,8 @@ import { remedyText, stepCaption } from './steps.js';
 
 /** In a larger cluster, nobody can follow the rule at one node, so the caption does not offer it. */
 const MAX_SMALL_NODES = 12;
+/** An estimate needs explaining if it is this many times as far from the average as the node's own number. */
+const OVERSHOOT = 1.1;
 
 /**
  * The action that gets a stuck question going again, by what it waits for or why it ended.
@@ -51,10 +53,15 @@ function remedyFor({ reason, waiting, store }, frame) {
 }
 
 /**
- * Explains why a node that was given a number may show a far larger or smaller one.
+ * Explains why a node that was given a number shows one that is even farther from the average.
  * @param {ActionQuestion} question
+ * @param {Frame} frame
  */
-const overshootText = ({ kind, action }) => (kind === 'average' && action === 'inject' ? words.question.overshoot : '');
+function overshootText({ action, subjects, value, average }, { estimates }) {
+  if (action !== 'inject' || value === null || average === null) return '';
+  const distance = Math.abs(Number(value) - average);
+  return Math.abs(estimates[subjects[0] - 1] - average) > OVERSHOOT * distance ? words.question.overshoot : '';
+}
 
 /**
  * The actions that an answer makes evident, so that the caption need not name them again.
@@ -221,10 +228,10 @@ function sentencesOf(app, question) {
       [remedy || (isEvident ? '' : did), answerText(question, app.run.shown), relapseText(question), failure, access],
     ];
   }
+  const overshoot = overshootText(question, app.run.shown);
   const obstacle = reason ? reasonText(question, reason) : waitsFor;
   const outcome = action === 'write' && client?.verdict === 'acknowledged' ? say.client.acknowledged : failure;
-  if (state === 'stuck')
-    return [`${state} ${reason ?? question.waiting}`, [did, outcome, access, overshootText(question), obstacle]];
+  if (state === 'stuck') return [`${state} ${reason ?? question.waiting}`, [did, outcome, access, overshoot, obstacle]];
   const masters = kind === 'service' ? question.answers.filter((answer) => answer === ANSWER.YES).length : 0;
   if (masters > yes) return ['two masters', [did, say.twoMasters]];
   if (question.relapses.at(-1)?.end === null) return ['relapse', [did, say.relapsing, waitsFor]];
@@ -232,7 +239,7 @@ function sentencesOf(app, question) {
   if (app.view.isOverdue && waitsFor) return ['overdue', [did, failure, access, waitsFor]];
   const isMixing = kind === 'average' && app.run.shown.now > start + 2 * app.run.shown.interval;
   const rule = (isMixing || (kind === 'update' && action === 'inject' && yes > 1)) && declaredCaption(app, 'spreading');
-  return [state, [did, access, failure || rule || overshootText(question) || say.kinds[kind].asks(question)]];
+  return [state, [did, access, failure || overshoot || rule || say.kinds[kind].asks(question)]];
 }
 
 /**

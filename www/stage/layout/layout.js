@@ -76,6 +76,8 @@ import { placeRing } from './ring.js';
 /** Up to so many nodes stand on one ring, if it leaves them this large; and up to so many are discs with a number. */
 export const ON_A_RING = 60;
 const LEAST_RADIUS = 13;
+/** Rows hide the lasting arrows of free play, so its ellipse accepts smaller nodes. */
+const MIN_ELLIPSE_RADIUS = 8;
 export const AS_DISCS = 120;
 
 /** @param {number} count @returns {Layout} */
@@ -93,7 +95,7 @@ export function emptyLayout(count) {
 export function place(count, size, zones) {
   const severalZones = (zones?.at(-1) ?? 1) > 1;
   const ring = count <= ON_A_RING && !severalZones ? placeRound(count, size) : null;
-  if (ring && ring.radius >= Math.min(LEAST_RADIUS, size.width / 30)) return ring;
+  if (ring && ring.radius >= Math.min(ring.isEllipse ? MIN_ELLIPSE_RADIUS : LEAST_RADIUS, size.width / 30)) return ring;
   const layout = emptyLayout(count);
   placeGrid(layout, size, zones);
   return layout;

@@ -42,11 +42,24 @@ function makePath(layout, from, to, aside) {
   const routed = () => trimmed(route(layout, from, to, aside > 0), a, b, 0);
   if (layout.isPlaced || ((layout.isEllipse || (layout.sides && track)) && !layout.zoomed) || count <= MAX_ROUTED[track ? 'ring' : 'grid']) return routed();
   if (layout.pathOf) return layout.pathOf(from, to, layout);
-  if (!track || layout.zoomed || layout.style === 'grid') return openPath(a, b, Math.min(gap, radius + 8));
+  if (!track || layout.zoomed || layout.style === 'grid') {
+    const bent = openPath(a, b, Math.min(gap, radius + 8));
+    return strays(layout, bent) ? trimmed([a, b], a, b, Math.min(gap, Math.hypot(b.x - a.x, b.y - a.y) / 2.2)) : bent;
+  }
   const cubic = throughTheMiddle(layout, from, to);
   if (!cubic) return routed();
   const lane = count <= MAX_ROUTED.grid ? aside * LANE * layout.letters : 0;
   return trimmed(shifted(sampled(cubic, 2 * POINTS), lane), a, b, gap);
+}
+
+/**
+ * Returns whether a path meets a wall, or leaves the cluster's part of a stage that it shares with a count.
+ * @param {Layout} layout
+ * @param {Path} path
+ */
+function strays({ walls = [], aside, bounds }, path) {
+  const isOutside = aside && bounds && path.some((value, i) => value < 0 || value > (i % 2 ? bounds.y : bounds.x));
+  return isOutside || shareAtCrossing(path, walls) !== null;
 }
 
 /**

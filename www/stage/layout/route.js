@@ -10,6 +10,8 @@ import { wallCost } from './wall-cost.js';
 const CLEARANCE = 0.75;
 const END_GAP = 0.3;
 const LANE = 0.6;
+/** In radii. Small nodes stand so close that the full clearance would bend every arrow. */
+const NODE_CLEARANCE = 0.4;
 /** A shorter arrow would be all head, in ems. */
 const MIN_LENGTH = 2.2;
 const BEND_STEPS = 16;
@@ -127,6 +129,7 @@ function costsBetween(layout, from, to, isArrow) {
   const panels = isArrow ? (layout.panels ?? []) : [];
   const minLength = isArrow ? MIN_LENGTH * letters : 0;
   const clearance = CLEARANCE * letters;
+  const reach = radius + (layout.isEllipse ? Math.min(clearance, NODE_CLEARANCE * radius) : clearance);
   const others = [...x.keys()].filter((i) => i !== from && i !== to && !Number.isNaN(x[i]));
   const tags = shownTagBoxes(layout).filter((_, i) => i !== from && i !== to);
   const boxes = [countObstacle(layout), layout.bar, ...tags].filter((box) => !!box);
@@ -134,7 +137,7 @@ function costsBetween(layout, from, to, isArrow) {
     let [depth, length] = [isArrow ? wallCost(layout, from, to, points) : 0, 0];
     for (const [k, point] of points.entries()) {
       if (COLLISION_COST * depth > limit) return Infinity;
-      for (const i of others) depth += Math.max(0, radius + clearance - distance(point, x[i], y[i]));
+      for (const i of others) depth += Math.max(0, reach - distance(point, x[i], y[i]));
       for (const box of boxes) depth += TEXT_WEIGHT * Math.max(0, clearance - distanceTo(box, point.x, point.y));
       for (const box of panels) depth += TEXT_WEIGHT * Math.max(0, clearance / 2 - distanceTo(box, point.x, point.y));
       if (rim) depth += Math.max(0, distance(point, middle.x, middle.y) + clearance - rim.radius + rim.band);

@@ -200,7 +200,8 @@ function drawContents(context, { letters, layout, question }, number, x, y, { li
   if (lines.length === 0 || (isWord && measure(context, lines[0], 700, least) > 1.8 * radius)) {
     const room = (1.7 * radius) / Math.max(1, measure(context, number, 600, 1));
     const size = Math.min(Math.max(letters, 0.9 * radius), room);
-    const isLegible = size >= letters || (layout.count > CROWD.nodes && radius >= CROWD.minRadius);
+    const isLegible =
+      size >= letters || (layout.count > CROWD.nodes && (layout.isEllipse || radius >= CROWD.minRadius));
     if (isLegible) write(context, number, x, y, 600, size);
     return;
   }
