@@ -26,13 +26,21 @@ export function stepList(steps, { current, visit }) {
 
 export class Column {
   #app;
-  /** @type {Walkthrough<Milestone | import('./bars.js').Bar>} */
-  #walkthrough = new Walkthrough();
+  /**
+   * A look at the earlier question must not lose the latest one's later steps.
+   * @type {Record<'latest' | 'earlier', Walkthrough<Milestone | import('./bars.js').Bar>>}
+   */
+  #walkthroughs = { latest: new Walkthrough(), earlier: new Walkthrough() };
   #previousSize = new PreviousSize();
 
   /** @param {Pick<import('../../app.js').App, 'run' | 'view' | 'setup' | 'protocol' | 'press'>} app */
   constructor(app) {
     this.#app = app;
+  }
+
+  get #walkthrough() {
+    const { run, view } = this.#app;
+    return this.#walkthroughs[run.shown.questions?.questions[0]?.id === view.earlierThan ? 'earlier' : 'latest'];
   }
 
   get #subject() {

@@ -5,7 +5,7 @@
 
 import { isServedAs } from '../../session/address.js';
 import { allows, isHidden } from '../../session/allowed.js';
-import { countText, currentReply, hasCount, questionsOf, showsQuestions } from '../../stage/question.js';
+import { countText, currentReply, hasCount, showsQuestions } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
@@ -15,21 +15,13 @@ import { words } from '../../words/words.js';
 import { colorLegend } from './color-legend.js';
 import { Column, stepList } from './column.js';
 import { replyEvents } from './question-events.js';
+import { otherQuestion, remoteActions } from './remote.js';
 
 /** @import { App } from '../../app.js' */
 
 /** Outside free play, a larger cluster needs the whole stage. */
 const MAX_NODES = 30;
 const MIN_COLUMN_WINDOW_PX = 900;
-
-/**
- * Returns the question that is not on the stage, if it has a count.
- * @param {App} app
- */
-function otherQuestion({ run, view }) {
-  const [, other] = questionsOf(run.shown, view);
-  return other && (hasCount(other) || other.id === view.earlierThan) ? other : undefined;
-}
 
 /**
  * Returns the action that the caption offers, unless the button bar has it.
@@ -119,23 +111,7 @@ export default (app) => {
   const host = el('div', { className: 'stage-events', hidden: true });
   app.region('over').append(host);
   host.addEventListener('mousedown', keepFocus);
-  const backward = app.gate.declared('backward');
   const column = new Column(app);
-
-  /** Returns the stops for the remote, if it walks through them now. */
-  function walkthrough() {
-    const stops = column.update();
-    const isLatest = otherQuestion(app)?.id !== app.view.earlierThan;
-    return stops.isActive && isLatest && !modes.has('what-if', 'embed') ? stops : undefined;
-  }
-
-  function goBack() {
-    const stops = walkthrough();
-    if (stops?.previous !== undefined) return app.gate.now('seek', stops.previous);
-    const other = otherQuestion(app);
-    const switches = other && (stops || app.run.playing || other.id === app.view.earlierThan);
-    return switches ? app.gate.now('earlier') : backward.act(app);
-  }
 
   function paint() {
     const { isFree, hasList, hasLinks, hasColumn, hasFooter } = roomIn(app);
@@ -154,25 +130,5 @@ export default (app) => {
     render(html`${above}${list}${hasLinks ? html`<p class="links">${links(app)}</p>` : nothing}`, host);
   }
 
-  return {
-    actions: {
-      nextStep: {
-        can: () => !app.run.playing && walkthrough()?.next !== undefined,
-        act: () => app.gate.now('seek', walkthrough()?.next),
-      },
-      earlier: {
-        keys: ['Backspace'],
-        needs: 'picture',
-        can: () => otherQuestion(app) !== undefined,
-        act({ run, view }) {
-          const latest = run.shown.questions?.questions[0].id ?? null;
-          view.earlierThan = view.earlierThan === latest ? null : latest;
-          app.say('');
-        },
-      },
-    },
-    overrides: { free: { backward: { act: goBack } } },
-    opened: paint,
-    paint,
-  };
+  return { ...remoteActions(app, column), opened: paint, paint };
 };

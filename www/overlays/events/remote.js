@@ -1,0 +1,58 @@
+/** What a presenter's remote does in free play: it walks through the steps or rounds, and on to the earlier question. */
+import { hasCount, questionsOf } from '../../stage/question.js';
+
+/** @import { App, Hooks } from '../../app.js' */
+
+/**
+ * Returns the question that is not on the stage, if it has a count.
+ * @param {App} app
+ */
+export function otherQuestion({ run, view }) {
+  const [, other] = questionsOf(run.shown, view);
+  return other && (hasCount(other) || other.id === view.earlierThan) ? other : undefined;
+}
+
+/**
+ * @param {App} app
+ * @param {import('./column.js').Column} column
+ * @returns {Pick<Hooks, 'actions' | 'overrides'>}
+ */
+export function remoteActions(app, column) {
+  const { gate, run, view, session } = app;
+  const showsEarlier = () => otherQuestion(app)?.id === view.earlierThan;
+  const mayWalk = () => !session.modes.has('what-if', 'embed');
+
+  /** Returns the stops, if the remote walks through them now. */
+  function walkthrough() {
+    const stops = column.update();
+    return stops.isActive && mayWalk() && !showsEarlier() ? stops : undefined;
+  }
+
+  function goBack() {
+    const stops = walkthrough();
+    if (stops?.previous !== undefined) return gate.now('seek', stops.previous);
+    if (otherQuestion(app) && (stops || run.playing || showsEarlier())) return gate.now('earlier');
+    // Before the first stop there is no question, so Forward could not return.
+    return stops ? gate.now('seek', stops.stops[0].at) : gate.declared('backward').act(app);
+  }
+
+  return {
+    actions: {
+      nextStep: {
+        can: () => !run.playing && (showsEarlier() ? mayWalk() : walkthrough()?.next !== undefined),
+        act: () => (showsEarlier() ? gate.now('earlier') : gate.now('seek', walkthrough()?.next)),
+      },
+      earlier: {
+        keys: ['Backspace'],
+        needs: 'picture',
+        can: () => otherQuestion(app) !== undefined,
+        act() {
+          const latest = run.shown.questions?.questions[0].id ?? null;
+          view.earlierThan = view.earlierThan === latest ? null : latest;
+          app.say('');
+        },
+      },
+    },
+    overrides: { free: { backward: { act: goBack } } },
+  };
+}
