@@ -11,7 +11,7 @@ export const PROTOCOLS = glue
 const GAPS_US = [1e3, 3e5, 4e6, 25e6];
 
 /** Returns a function that picks from a list, by a linear congruential generator. */
-function pickerOf(seed) {
+export function pickerOf(seed) {
   let state = seed * 7919;
   return (items) => {
     state = (state * 48_271) % 2_147_483_647;
@@ -20,7 +20,7 @@ function pickerOf(seed) {
 }
 
 /** Returns the commands that apply now, each with the action that its question must name, or null if it raises none. */
-function choicesOf(engine, pick, turn) {
+export function choicesOf(engine, pick, turn) {
   const { state, cut } = engine.frame(engine.now());
   const nodes = (mask, bits) => [...state.keys()].filter((i) => (state[i] & mask) === bits).map((i) => i + 1);
   const running = nodes(NODE.UP | NODE.FROZEN, NODE.UP);
