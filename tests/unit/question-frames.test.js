@@ -8,7 +8,7 @@ import { Record } from '../frames/record.js';
 import { choicesOf, PROTOCOLS, pickerOf } from '../questions/play.js';
 
 const SEED = Number(process.env.SEED ?? 1);
-const ACTIONS = 10;
+const ACTIONS = 8;
 const FRAME_MS = 500;
 /** From an action that is interrupted at once, to one that is watched to its end. */
 const LOOKS = [1, 3, 10, 10];

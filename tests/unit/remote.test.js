@@ -44,6 +44,8 @@ test('Back pauses and walks to the earlier question; Forward returns the same wa
   for (const at of times.slice(0, -1).reverse()) assert.equal(await page.press('backward'), at);
   await page.press('backward');
   assert.equal(kindOnStage(page), 'update');
+  await page.draw();
+  assert.equal(page.run.shown.summaries[0].narrative.arrows.filter(({ role }) => role === 'cause').length, 5);
   for (const at of [...times, present]) {
     assert.deepEqual([await page.press('forward'), kindOnStage(page), page.run.playing], [at, 'dead', false]);
   }

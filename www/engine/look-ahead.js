@@ -20,10 +20,10 @@ import { isSettled } from './questions.js';
 /** @typedef {{ from: number, events: number, slices: number }} Pass */
 
 const MAX_NODES = 24;
-/** A click waits for at most one slice. */
+/** A click waits for at most one slice. The last of a pass takes longer, because it reads the narrative. */
 const SLICE_MS = 4;
 /** The budget of one pass. Slices count too, because a Python handler can take a thousand times as long as another. */
-const MAX_EVENTS = 100_000;
+const MAX_EVENTS_PER_NODE = 2500;
 const MAX_SLICES = 250;
 /** How many gossip intervals a pass goes on after the questions are settled, for their last causes. */
 const EXTRA_ROUNDS = 30;
@@ -49,6 +49,7 @@ export class LookAhead {
   #limit = -1;
   /** When playback needs the next pass. */
   #renewAt = 0;
+  #hasEarlier = false;
   /** @type {Pass | null} */
   #pass = null;
   /** @type {Map<number, number>} */
@@ -75,6 +76,15 @@ export class LookAhead {
     this.#setup = setup;
     this.#acts = setup.commands.map(readAct);
     this.#limit = -1;
+  }
+
+  /**
+   * Includes the earlier question, which is seldom on the stage, or leaves it out.
+   * @param {boolean} isIncluded
+   */
+  includeEarlier(isIncluded) {
+    if (isIncluded && !this.#hasEarlier) this.#limit = -1;
+    this.#hasEarlier = isIncluded;
   }
 
   /**
@@ -115,6 +125,11 @@ export class LookAhead {
   /** @param {number} now */
   #limitAt(now) {
     return (this.#acts.find(({ at }) => at > now)?.at ?? Infinity) - 1;
+  }
+
+  /** @param {Workshop} engine */
+  #questions(engine) {
+    return engine.questions().questions.slice(0, this.#hasEarlier ? 2 : 1);
   }
 
   #start() {
@@ -158,21 +173,22 @@ export class LookAhead {
    */
   #play(engine, pass, deadline) {
     /** @type {Workshop['advance']} */
-    const advance = (until, maxEvents) => {
-      const events = engine.advance(until, maxEvents);
+    const advance = (until, most) => {
+      const events = engine.advance(until, most);
       pass.events += Math.max(1, events);
       return events;
     };
+    const maxEvents = MAX_EVENTS_PER_NODE * Number(this.#setup.nodes);
     do {
-      const ends = engine.questions().questions.map((question) => this.#noteEnd(question, engine.now(), pass));
+      const ends = this.#questions(engine).map((question) => this.#noteEnd(question, engine.now(), pass));
       const goal = Math.min(this.#limit, Math.max(pass.from + this.#interval, ...ends));
       const stride = Math.ceil(Math.max(this.#interval, STRIDE_SHARE * (engine.now() - pass.from)));
       const isLast = engine.now() >= goal;
       const until = isLast ? engine.now() : Math.min(goal, engine.now() + stride);
       if (playFor({ advance }, until, deadline - performance.now()) && isLast) return true;
-    } while (pass.events < MAX_EVENTS && performance.now() < deadline);
+    } while (pass.events < maxEvents && performance.now() < deadline);
     pass.slices += 1;
-    return pass.events >= MAX_EVENTS || pass.slices >= MAX_SLICES;
+    return pass.events >= maxEvents || pass.slices >= MAX_SLICES;
   }
 
   /**
@@ -183,13 +199,15 @@ export class LookAhead {
    */
   #noteEnd(question, now, pass) {
     const { id, end, store, aftermath_end: aftermathEnd } = question;
+    const extra = EXTRA_ROUNDS * this.#interval;
     if (!isSettled(question)) {
       this.#settledAt.delete(id);
-      return Infinity;
+      // A false alarm that has not come by the end of the aftermath may never come.
+      return question.waiting === 'false-alarm' ? Math.max(aftermathEnd, pass.from) + extra : Infinity;
     }
     const at = Math.max(end ?? this.#settledAt.get(id) ?? now, store?.client?.answered_at ?? 0);
     this.#settledAt.set(id, at);
-    return Math.max(at, aftermathEnd, pass.from) + EXTRA_ROUNDS * this.#interval;
+    return Math.max(at, aftermathEnd, pass.from) + extra;
   }
 
   /**
@@ -198,11 +216,12 @@ export class LookAhead {
    */
   #publish(engine, now) {
     const knownUntil = engine.now();
-    for (const question of engine.questions().questions) {
+    for (const question of this.#questions(engine)) {
       const { id, start } = question;
       const [known, key] = [this.#outlooks.get(id), narrativeKey(question, (knownUntil - start) / this.#interval)];
       const settledAt = this.#settledAt.get(id) ?? null;
-      const narrative = known?.key === key && settledAt !== null ? known.narrative : engine.narrative(id);
+      const isUnchanged = known?.key === key && (settledAt !== null || known.knownUntil > question.aftermath_end);
+      const narrative = isUnchanged ? known.narrative : engine.narrative(id);
       this.#outlooks.set(id, { key, narrative, knownUntil, settledAt });
     }
     this.#pass = null;

@@ -107,7 +107,8 @@ class Played {
   }
 
   /** @type {WorkerApi['narrate']} */
-  narrate(isWanted, looksAhead) {
+  narrate(isWanted, looksAhead, showsEarlier = false) {
+    this.#lookAhead?.includeEarlier(showsEarlier);
     this.narrates = isWanted;
     if (isWanted && looksAhead) this.#lookAhead?.work(this.engine.now());
     return this.#summarize(isWanted ? this.engine.questions().questions : []);
@@ -241,7 +242,7 @@ export function runApi(glue) {
       run.tracked = name;
       return run.snapshot(tailUs);
     },
-    narrate: (isWanted, looksAhead) => run.narrate(isWanted, looksAhead),
+    narrate: (...args) => run.narrate(...args),
     cuts: () => run.engine.cuts(),
     findCall: (query) => run.engine.findCall(query),
     look(nodes) {

@@ -335,7 +335,11 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;
   /** Turns the frames' summaries on or off, and does one slice of the look-ahead. Returns those of the present. */
-  narrate(isWanted: boolean, looksAhead: boolean): Pick<Frame, 'summaries'> & Pick<Snapshot, 'narration'>;
+  narrate(
+    isWanted: boolean,
+    looksAhead: boolean,
+    showsEarlier?: boolean,
+  ): Pick<Frame, 'summaries'> & Pick<Snapshot, 'narration'>;
   /** Through whose eyes, and about whom, the frames from now on tell beliefs; 0 = nobody. */
   regard(eyes: number, subject: number, tailUs: number, query?: import('./attached.js').AttachedQuery | null): Snapshot;
   /** Plays a lesson's step ahead. Its frames tell what `regard` would make them. */

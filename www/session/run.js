@@ -95,6 +95,7 @@ export class Run {
   /** @type {Snapshot['narration']} */
   #narration;
   #isNarrating = false;
+  #showsEarlier = false;
   /** False once the future of this run has crashed an engine. */
   #looksAhead = true;
   /** The number of pending `create` requests. Their runs may lack the nodes that are on screen. */
@@ -265,7 +266,7 @@ export class Run {
    * What frames should tell from now on. The engine is asked only for what differs. Resolves once it has answered.
    * @param {import('../stage/stage.js').Needs} needs
    */
-  async heed({ endings, tables, eyes, about, attached, ahead, narrates = false }) {
+  async heed({ endings, tables, eyes, about, attached, ahead, narrates = false, showsEarlier = false }) {
     this.endings = endings;
     if (this.#coming > 0) return;
     const hasOtherTables = tables.join() !== this.#looked;
@@ -274,7 +275,7 @@ export class Run {
       this.regard(eyes, about, attached),
       hasOtherTables && this.look(tables),
       this.#readCuts(),
-      this.#narrate(narrates),
+      this.#narrate(narrates, showsEarlier),
       this.#readPreview(ahead ? [ahead, { eyes, subject: about }, attached] : null),
     ]);
   }
@@ -282,15 +283,16 @@ export class Run {
   /**
    * Turns the summaries on or off, and drives the look-ahead. Other requests get their turn between two slices.
    * @param {boolean} isWanted
+   * @param {boolean} showsEarlier
    */
-  async #narrate(isWanted) {
+  async #narrate(isWanted, showsEarlier) {
     const isBehind = () => this.#narration === 'behind' && this.#looksAhead && this.#coming === 0;
     const isSwitched = this.#narration && isWanted === (this.#narration === 'off');
-    if (this.#isNarrating || !(isSwitched || isBehind())) return;
-    this.#isNarrating = true;
+    if (this.#isNarrating || !(isSwitched || isBehind() || showsEarlier !== this.#showsEarlier)) return;
+    [this.#isNarrating, this.#showsEarlier] = [true, showsEarlier];
     try {
       do {
-        const { summaries, narration } = await this.#client.ask('narrate', isWanted, this.#looksAhead);
+        const { summaries, narration } = await this.#client.ask('narrate', isWanted, this.#looksAhead, showsEarlier);
         [this.frame.summaries, this.#narration] = [summaries, narration];
       } while (isBehind());
       this.version += 1;

@@ -47,7 +47,7 @@ import { previewIn, previewQueryOf, queryOf } from './staged.js';
  * @property {(trace: import('./gestures.js').Trace, scene: Scene) => void} draw
  */
 
-/** What frames should tell from now on. @typedef {{ endings: boolean, tables: number[], eyes: number, about: number, attached: import('../engine/attached.js').AttachedQuery | null, ahead?: import('../engine/preview.js').PreviewQuery | null, narrates?: boolean }} Needs */
+/** What frames should tell from now on. @typedef {{ endings: boolean, tables: number[], eyes: number, about: number, attached: import('../engine/attached.js').AttachedQuery | null, ahead?: import('../engine/preview.js').PreviewQuery | null, narrates?: boolean, showsEarlier?: boolean }} Needs */
 
 /** Enough for a 4K screen; more pixels only cost frames. */
 const MOST_PIXELS = 3840 * 2160;
@@ -174,6 +174,7 @@ export class Stage {
     return {
       attached,
       narrates,
+      showsEarlier: view.earlierThan !== null,
       ahead: previewQueryOf(this.#view),
       endings: layout.style !== 'dots',
       tables: inSight.length > MOST_TABLES ? [] : inSight, // some with and some without would look like a difference
