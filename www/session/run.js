@@ -123,6 +123,11 @@ export class Run {
     return this.#playback.tempo ?? this.#paced?.tempo ?? 1;
   }
 
+  /** Whether the look-ahead has work to do. */
+  get isLookingAhead() {
+    return this.#narration === 'behind' && this.#looksAhead && this.#coming === 0;
+  }
+
   /** Whether the question on the stage sets the pace. */
   get isPaced() {
     return this.#paced !== undefined;
@@ -286,15 +291,14 @@ export class Run {
    * @param {boolean} showsEarlier
    */
   async #narrate(isWanted, showsEarlier) {
-    const isBehind = () => this.#narration === 'behind' && this.#looksAhead && this.#coming === 0;
     const isSwitched = this.#narration && isWanted === (this.#narration === 'off');
-    if (this.#isNarrating || !(isSwitched || isBehind() || showsEarlier !== this.#showsEarlier)) return;
+    if (this.#isNarrating || !(isSwitched || this.isLookingAhead || showsEarlier !== this.#showsEarlier)) return;
     [this.#isNarrating, this.#showsEarlier] = [true, showsEarlier];
     try {
       do {
         const { summaries, narration } = await this.#client.ask('narrate', isWanted, this.#looksAhead, showsEarlier);
         [this.frame.summaries, this.#narration] = [summaries, narration];
-      } while (isBehind());
+      } while (this.isLookingAhead);
       this.version += 1;
     } catch {
       // The client has replaced or stopped the engine, and says so itself.

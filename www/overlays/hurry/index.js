@@ -36,6 +36,8 @@ export default (app) => {
     const { clock, speed, shown, acts } = run;
     const moves = pacings().flatMap(({ pacer, ...rest }) => pacer.move({ ...rest, clock, speed }, ms) ?? []);
     if (!session.hasDefaultSpeed) return undefined;
+    // An action's first causes must not leave before they are known.
+    if (run.isLookingAhead && acts.some(({ at }) => at === clock)) return { clock, tempo: 1 };
     const usual = { clock: Math.ceil(clock + 1000 * ms * speed), tempo: 1 };
     if (moves.length > 0 && currentReply(app)) moves.push(usual);
     const slowest = moves.sort((a, b) => a.clock - b.clock).at(0);
