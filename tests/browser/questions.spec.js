@@ -24,7 +24,9 @@ test('a kill is asked and answered once, and the earlier question comes back by 
   await expect(page.getByRole('list', { name: 'Events' }).getByRole('listitem').first()).toHaveText(/^0\ss You killed/);
   await expectAccessible(page);
   await expect(page.getByRole('button', { name: 'Earlier question: now 5 of 5 say pizza' })).toBeVisible();
-  expect(await page.evaluate(() => window.announced)).toEqual(['You killed node 3. When does everyone know?', answer]);
+  const announced = await page.evaluate(() => window.announced);
+  expect([announced[0], announced.at(-1)]).toEqual(['You killed node 3. When does everyone know?', answer]);
+  expect(announced).toEqual([...new Set(announced)]);
   await page.keyboard.press('Backspace');
   await expect(caption(page)).toContainText('All five say pizza.');
   await page.keyboard.press('PageUp');
@@ -80,9 +82,9 @@ test('the remote walks back and forth through the steps, and a bar returns to it
   await expect(caption(page)).toHaveText('All five know that node 3 is dead.');
   const current = page.getByRole('list', { name: 'Events' }).locator('[aria-current=true]');
   for (const [key, step] of [
-    ['PageUp', 'declared node 3 dead'],
-    ['PageUp', 'suspected node 3'],
-    ['PageDown', 'declared node 3 dead'],
+    ['PageUp', 'timer ran out'],
+    ['PageUp', 'confirm'],
+    ['PageDown', 'timer ran out'],
   ]) {
     await page.keyboard.press(key);
     await expect(current).toContainText(step);

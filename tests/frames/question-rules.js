@@ -18,16 +18,18 @@ function faultOfBoldArrow(scene, { message, isCause }, engine) {
   return isCause && fateOf(sent.fate) !== FATE.ARRIVES ? 'is a cause, but does not arrive' : '';
 }
 
-function faultOfPath({ walls, layout, run }, { path, share, message }) {
+function faultOfPath({ walls, layout, run }, { path, share, message }, engine) {
   const points = Array.from({ length: 21 }, (_, i) => pointAt(path, (share * i) / 20));
   if (layout.countRoom && points.some(({ x, y }) => distanceTo(layout.countRoom, x, y) === 0))
     return 'crosses the count';
   // A one-way cut has a wall too, which the other direction may pass.
   if (walls.length === 0 || run.cuts.one_way.length > 0) return '';
   counts.besideWalls += 1;
+  if ((shareAtCrossing(path, walls) ?? 1) >= share) return '';
   // A partition lets the messages through that are already in flight.
   const cut = run.acts.findLast(({ at, verb }) => at <= run.clock && ['partition', 'isolate'].includes(verb));
-  return message.sent_at > cut.at && (shareAtCrossing(path, walls) ?? 1) < share ? 'crosses a wall' : '';
+  const { fate } = engine.message(message.from, message.to, message.kind, message.sent_at);
+  return message.sent_at > cut.at || fateOf(fate) === FATE.CUT ? 'crosses a wall' : '';
 }
 
 function faultOfChange(scene, { node, at, trigger }) {
@@ -61,7 +63,7 @@ function changesOf({ question, run }, engine) {
 
 export function faultsOfQuestion(scene, engine) {
   const ofArrows = scene.arrows.flatMap((arrow) =>
-    [arrow.variant === 'news' && faultOfBoldArrow(scene, arrow, engine), faultOfPath(scene, arrow)]
+    [arrow.variant === 'news' && faultOfBoldArrow(scene, arrow, engine), faultOfPath(scene, arrow, engine)]
       .filter(Boolean)
       .map((fault) => `${nameOf(scene, arrow.message)} ${fault}`),
   );

@@ -41,12 +41,12 @@ export class Record {
     return this.#engine;
   }
 
-  /** Lists what is false in a scene of the stage. */
-  faultsOfScene(scene, setup) {
+  /** Lists what is false in a scene of the stage. `lingerUs` is how far the clock came in the last second of play. */
+  faultsOfScene(scene, setup, lingerUs = MAX_LINGER_US * scene.run.rate) {
     const engine = this.at(setup, scene.run);
     this.counts.frames += 1;
     const faults = [
-      ...sample(scene.arrows, MAX_ARROWS).map((arrow) => this.#faultOfArrow(arrow, scene, engine)),
+      ...sample(scene.arrows, MAX_ARROWS).map((arrow) => this.#faultOfArrow(arrow, scene, engine, lingerUs)),
       ...this.#faultsOfNodes(scene, engine),
       ...this.#faultsOfCards(scene, engine),
     ];
@@ -55,7 +55,8 @@ export class Record {
     return faults.filter(Boolean);
   }
 
-  #faultOfArrow({ message, label, variant, isCause: isLasting }, { kinds, view, clock, run, flights, arrows }, engine) {
+  #faultOfArrow({ message, label, variant, isCause: isLasting }, scene, engine, lingerUs) {
+    const { kinds, view, clock, flights, arrows } = scene;
     this.counts.arrows += 1;
     const { from, to, kind, sent_at: sentAt } = message;
     const name = `the arrow ${from} → ${to} (${kinds[kind].name}, sent at ${sentAt})`;
@@ -66,7 +67,7 @@ export class Record {
     const sent = engine.message(from, to, kind, sentAt);
     if (!sent || (cards.length === 0 && sentAt > 0) || sentAt > clock) return `${name} is no message`;
     if (variant === 'lost' && cards.length === 1 && cards[0].outcome === 'delivered') return `${name} is drawn as lost`;
-    const oldest = Math.min(clock - MAX_LINGER_US * run.rate, view.trail ? view.since : Infinity);
+    const oldest = Math.min(clock - lingerUs, view.trail ? view.since : Infinity);
     // What changed a node in this step stays, and so does the request that it answers.
     const isKept = view.step && arrows.some((one) => one.variant === 'news' && [from, to].includes(one.message.to));
     const isCause = isLasting || isKept || (view.step && view.paths);

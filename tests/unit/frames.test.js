@@ -119,16 +119,24 @@ for (const [index, { name }] of glue.catalog().protocols.entries()) {
     // The engine refuses what makes no sense, such as a value for a protocol without values.
     const command = (text) =>
       run.command(text).catch(() => text.startsWith('inject') && run.command(`inject ${node()}`).catch(() => {}));
+    // The speed of each tick in the last second of play.
+    let speeds = Array(1000 / TICK_MS).fill(run.speed);
     const play = async () => {
       page.playback.playing = true;
-      for (let ticks = 1 + random(12); ticks > 0; ticks -= 1) await page.tick(TICK_MS);
+      for (let ticks = 1 + random(12); ticks > 0; ticks -= 1) {
+        speeds = [...speeds.slice(1), run.speed];
+        await page.tick(TICK_MS);
+      }
     };
     const pause = async () => {
       page.playback.playing = false;
       await page.tick(TICK_MS);
     };
     const inject = () => command(`inject ${node()} ${VALUES[random(VALUES.length)]}`);
-    const rewind = () => run.seek(Math.max(0, run.clock - random(2 * run.shown.interval)));
+    const rewind = () => {
+      speeds.fill(run.speed);
+      return run.seek(Math.max(0, run.clock - random(2 * run.shown.interval)));
+    };
     const strike = () => command(`${['kill', 'restart', 'restart', 'freeze', 'thaw'][random(5)]} ${node()}`);
     const hurry = () => {
       page.playback.speed = [0.1, 0.5, 2][random(3)];
@@ -151,7 +159,8 @@ for (const [index, { name }] of glue.catalog().protocols.entries()) {
     for (let move = 0; move < MOVES; move += 1) {
       await moves[random(moves.length)]();
       await settle();
-      const found = record.faultsOfScene(await page.draw(), page.setup);
+      const lingerUs = speeds.reduce((us, speed) => us + 1000 * TICK_MS * speed, 0);
+      const found = record.faultsOfScene(await page.draw(), page.setup, lingerUs);
       faults.push(...found.map((fault) => `move ${move} at ${run.shown.now}: ${fault}`));
     }
     assert.deepEqual(faults, []);
