@@ -5,6 +5,7 @@
 /**
  * @typedef {object} AnswerSummary
  * @property {number} start When the record begins, in microseconds.
+ * @property {number | null} gossipInterval Null if the protocol does not gossip in rounds.
  * @property {number | null} round The gossip interval, if the question is about an update that spreads in rounds.
  * @property {{ round: number, yes: number }[]} rounds The count after each round in which it changed.
  * @property {Outlook['narrative']} [narrative] It reaches into the future if `knownUntil` is set.
@@ -83,6 +84,7 @@ export class AnswerSummaries {
     return {
       key,
       start: record.start,
+      gossipInterval: record.round,
       round,
       rounds: round ? roundsOf(record, round) : [],
     };

@@ -124,9 +124,10 @@ export class Pacer {
     const { frame, question, clock, speed } = moment;
     const start = Math.max(question.start, question.store?.client?.at ?? 0, question.relapses.at(-1)?.start ?? 0);
     if (this.isOverdue && clock > Math.max(start, question.aftermath_end) + MAX_HURRIED_US) return undefined;
-    const { narrative, knownUntil } = frame.summaries?.[question.id] ?? {};
+    const { narrative, knownUntil, gossipInterval } = frame.summaries?.[question.id] ?? {};
     const round = (knownUntil === undefined && narrative?.round) || Infinity;
-    const usual = Math.min(speed, round / (1000 * ROUND_MS));
+    // A verdict spreads in rounds too, although it has no bars.
+    const usual = Math.min(speed, (gossipInterval ?? round) / (1000 * ROUND_MS));
     const fastest = Math.min(RATE.max, Math.max(RATE.min, (RATE.perSecond * (clock - start)) / 1e6));
     const rate = Math.max(usual, Math.min(fastest, usual * 2 ** ((this.#quietMs - CALM_MS) / DOUBLING_MS)));
     // Waiting for a slow engine is no sign that nothing happens.
