@@ -2,7 +2,7 @@
 
 use crate::engine::{Description, Engine};
 use crate::knob::{Kind, Knob};
-use crate::lab::metrics::{METRICS, Metric};
+use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
 use crate::protocol::Info;
 use crate::registry::{Entry, Registry};
 use crate::report::Category;
@@ -158,7 +158,7 @@ pub fn of_registry(registry: &Registry) -> Catalog {
         topologies: SHAPES.iter().map(named).collect(),
         protocols: protocols.collect(),
         commands: command::all().map(named).collect(),
-        metrics: METRICS.iter().map(metric_entry).collect(),
+        metrics: METRICS.iter().chain([&LIMITS_REACHED]).map(metric_entry).collect(),
     }
 }
 

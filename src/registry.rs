@@ -17,7 +17,7 @@ use crate::engine::{Engine, Run};
 use crate::kit::content::Content;
 use crate::knob::{Knob, Problem};
 use crate::lab::what_if::Model;
-use crate::lab::{self, Outcome, Plan};
+use crate::lab::{self, Outcome, Plan, TrialReport};
 use crate::observe::recorder::Recorder;
 use crate::protocol::{Info, Protocol};
 use crate::protocols::rumor::{Rumor, RumorOf};
@@ -114,7 +114,7 @@ pub struct Entry {
 }
 
 /// Bare runs of one set-up, one per seed; see [`lab::trials`].
-type Trials = fn(&Setup, Plan, &mut dyn Iterator<Item = u32>, &mut dyn FnMut(u32, Outcome)) -> Result<(), Problems>;
+type Trials = fn(&Setup, Plan, &mut dyn Iterator<Item = u32>, &mut TrialReport<'_>) -> Result<(), Problems>;
 
 /// Everything that is wrong with a set-up.
 pub type Problems = Vec<Problem>;
@@ -254,10 +254,10 @@ fn run_trials<P: Protocol>(
     setup: &Setup,
     plan: Plan,
     seeds: &mut dyn Iterator<Item = u32>,
-    report: &mut dyn FnMut(u32, Outcome),
+    report: &mut TrialReport<'_>,
 ) -> Result<(), Problems> {
     let (settings, commands) = prepare::<P>(setup)?;
-    lab::trials::<P>(&settings, &commands, plan, seeds, report).map_err(|problem| vec![problem])
+    lab::trials_with_limits::<P>(&settings, &commands, plan, seeds, report).map_err(|problem| vec![problem])
 }
 
 #[cfg(feature = "cli")]

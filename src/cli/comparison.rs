@@ -64,7 +64,7 @@ impl Row<'_> {
     }
 
     fn summary(&self, value: impl Fn(&Outcome) -> Option<f64>) -> Option<Summary> {
-        Summary::of(self.runs.iter().filter_map(|(_, outcome)| value(outcome)).collect())
+        Summary::of(self.runs.iter().filter_map(|run| value(&run.outcome)).collect())
     }
 
     fn metric(&self, name: &str) -> Option<Summary> {
@@ -112,7 +112,7 @@ impl Layout {
             _ if row.has_crashed => vec!["crashed".into(), none(), none()],
             Some(Summary { count, p5, p50, p95, .. }) => vec![
                 format!("{count}/{}", row.runs.len()),
-                format!("{} {}", number(p50), unit(&METRICS[index(name)], row.runs[0].1.in_rounds)),
+                format!("{} {}", number(p50), unit(&METRICS[index(name)], row.runs[0].outcome.in_rounds)),
                 format!("{}–{}", number(p5), number(p95)),
             ],
             None if applies => vec![format!("0/{}", row.runs.len()), none(), none()],

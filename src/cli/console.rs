@@ -1,12 +1,13 @@
 //! `--program`: measures runs while recording why their nodes crash. `run` also shows what the program prints.
 
 use super::Failure;
+use super::each::SeedResult;
 use super::output::diagnostic;
 use super::report::Described;
 use crate::engine::reports::questions::Conclusion;
 use crate::lab::grid::Cell;
 use crate::lab::metrics::Scale;
-use crate::lab::{self, Outcome, Plan, Until};
+use crate::lab::{self, Plan, Until};
 use crate::observe::{Observer, Occasion};
 use crate::protocol::NodeId;
 use crate::protocols::program::{self, Program};
@@ -84,18 +85,22 @@ impl<const ECHO: bool> Observer for Console<ECHO> {
     }
 }
 
-pub fn run<const ECHO: bool>(setup: &Setup, plan: Plan) -> Result<(Outcome, Option<ProgramError>), Problems> {
+fn start<const ECHO: bool>(setup: &Setup) -> Result<Simulation<Program, Console<ECHO>>, Problems> {
     let (settings, commands) = registry::prepare::<Program>(setup)?;
-    let scale = Scale::new(&settings);
-    let mut run = Simulation::<Program, Console<ECHO>>::new(settings, commands).map_err(|problem| vec![problem])?;
+    Simulation::new(settings, commands).map_err(|problem| vec![problem])
+}
+
+/// Measures a run of a program, without showing what it prints.
+pub fn run(setup: &Setup, plan: Plan) -> Result<(SeedResult, Option<ProgramError>), Problems> {
+    let mut run = start::<false>(setup)?;
+    let (seed, scale) = (run.settings().seed, Scale::new(run.settings()));
     let outcome = lab::finish(&mut run, plan, scale);
-    Ok((outcome, run.observer().error.clone()))
+    Ok((SeedResult { seed, outcome, limits: run.tally().limits.metric() }, run.observer().error.clone()))
 }
 
 /// Runs a program, shows what it prints, and follows its question at most until `horizon`.
 pub fn conclude(setup: &Setup, plan: Plan, horizon: Instant) -> Result<(Conclusion, Option<ProgramError>), Problems> {
-    let (settings, commands) = registry::prepare::<Program>(setup)?;
-    let mut run = Simulation::<Program, Console<true>>::new(settings, commands).map_err(|problem| vec![problem])?;
+    let mut run = start::<true>(setup)?;
     Ok((Conclusion::of_run(&mut run, plan, horizon), run.observer().error.clone()))
 }
 
@@ -104,7 +109,7 @@ pub fn find_error(setup: &Setup, until: Until) -> Result<Option<ProgramError>, P
     if setup.protocol != "program" {
         return Ok(None);
     }
-    Ok(run::<false>(setup, Plan { until: Some(until), ..Plan::default() })?.1)
+    Ok(run(setup, Plan { until: Some(until), ..Plan::default() })?.1)
 }
 
 /// The runs of one combination in which the program crashed, with the error of the lowest seed.

@@ -1,9 +1,8 @@
 //! Tells the user when a limit of the simulator has changed a run.
 
+use super::each::Outcomes;
 use super::output::note;
 use crate::engine::Engine;
-use crate::lab::Outcome;
-use crate::lab::metrics::LIMITS_REACHED;
 use crate::protocol::Limit;
 
 const WARNING: &str = "reached a limit of the simulator, so a real cluster may behave differently.";
@@ -24,10 +23,13 @@ pub fn reached(run: &dyn Engine) -> Vec<Limit> {
     run.reports().map(|reports| reports.limits()).unwrap_or_default()
 }
 
-/// Says how many of a sweep's runs have reached a limit, if any has.
-pub fn note_count<'a>(outcomes: impl Iterator<Item = &'a Outcome>) {
-    let column = super::relevant::index(LIMITS_REACHED);
-    let count = outcomes.filter(|outcome| outcome.values[column] > Some(0.0)).count();
+/// Returns how many of a sweep's runs have reached a limit.
+pub fn count(outcomes: &[Outcomes]) -> usize {
+    outcomes.iter().flatten().filter(|run| run.limits > Some(0.0)).count()
+}
+
+/// Says how many runs have reached a limit, if any has.
+pub fn note_count(count: usize) {
     if count > 0 {
         note(format!("{count} of the runs {WARNING} docs/validation.md lists the limits."));
     }

@@ -10,8 +10,9 @@ use super::relevant::{Selection, amount, unit};
 use super::report::{ByName, Described, checked_reason, delays_in, digest, ending_of};
 use super::table;
 use crate::engine::reports::questions::Conclusion;
-use crate::lab::metrics::{METRICS, Metric, Unit};
+use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric, Unit};
 use crate::lab::{Digest, Ending, Outcome};
+use crate::protocol::Limits;
 use crate::registry::Registry;
 use crate::settings::Setup;
 use serde::Serialize;
@@ -37,7 +38,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     let course = args.series.then(|| Course::of(registry, &setup, &outcome)).transpose()?;
     match (args.json, course) {
         (true, course) => {
-            let report = RunReport::new(&setup, &outcome, course.map(Course::by_name));
+            let report = RunReport::new(&setup, &outcome, limits, course.map(Course::by_name));
             write_json(&RunReport { error: error.as_ref(), question: answers.json(), ..report }, out)?;
         }
         (false, Some(course)) => course.write_csv(out)?,
@@ -68,8 +69,8 @@ struct RunReport<'a> {
 }
 
 impl<'a> RunReport<'a> {
-    fn new(setup: &'a Setup, outcome: &Outcome, series: Option<ByName<Vec<f64>, String>>) -> Self {
-        let values = METRICS.iter().zip(outcome.values);
+    fn new(setup: &'a Setup, outcome: &Outcome, limits: Limits, series: Option<ByName<Vec<f64>, String>>) -> Self {
+        let values = METRICS.iter().zip(outcome.values).chain([(&LIMITS_REACHED, limits.metric())]);
         Self {
             described: Described::new(setup),
             ended: outcome.ending,

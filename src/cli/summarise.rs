@@ -2,7 +2,7 @@
 
 use super::args::Summarise;
 use super::console::{self, Crashes, ProgramError};
-use super::each::{MAX_RUNS, Outcomes, Run, Shard, Sweep, Table};
+use super::each::{MAX_RUNS, Outcomes, Run, SeedResult, Shard, Sweep, Table};
 use super::output::note;
 use super::{Failure, input, sweep};
 use crate::knob::Problem;
@@ -52,8 +52,8 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
     let crashes = Crashes(runs.errors.into_iter().map(by_index).collect());
     let (mut cells, mut outcomes): (Vec<_>, Vec<_>) = runs.cells.into_values().unzip();
     for (cell, outcomes) in cells.iter_mut().zip(&mut outcomes) {
-        outcomes.sort_unstable_by_key(|(seed, _)| *seed);
-        cell.setup.seed = outcomes[0].0.to_string();
+        outcomes.sort_unstable_by_key(|run| run.seed);
+        cell.setup.seed = outcomes[0].seed.to_string();
     }
     sweep::tell(registry, &cells, &outcomes, &crashes, None, &args.form, out)?;
     crashes.report(&cells)
@@ -108,7 +108,7 @@ impl<'a> Runs<'a> {
         self.missing_metrics.extend(table.missing_metrics());
         let mut rows = table.rows().peekable();
         while let Some(row) = rows.next() {
-            let Run { sweep, number, seed, outcome } = match row.run() {
+            let Run { sweep, number, seed, outcome, limits } = match row.run() {
                 // A full disk leaves half a row.
                 Err(_) if partial && rows.peek().is_none() && !text.ends_with('\n') => {
                     note(format!("{}: {}", file.display(), row.error("Skipped an incomplete last row.")));
@@ -154,7 +154,7 @@ impl<'a> Runs<'a> {
                 None
             };
             self.errors.extend(error.map(|error| ((key, seed), error)));
-            outcomes.push((seed, outcome));
+            outcomes.push(SeedResult { seed, outcome, limits });
         }
         Ok(())
     }

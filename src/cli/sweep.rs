@@ -3,17 +3,18 @@
 use super::Failure;
 use super::args::{Form, Sweep};
 use super::console::{self, CrashedRuns, Crashes, ProgramError};
-use super::each::{self, MAX_RUNS, Outcomes, RunsFile, Shard};
+use super::each::{self, MAX_RUNS, Outcomes, RunsFile, SeedResult, Shard};
 use super::output::{note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{self, ByName, Described, delays_in, digest};
-use super::{comparison, hints, progress, table, world};
+use super::{comparison, hints, limits, progress, table, world};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::lab::grid::{self, Axis, Cell};
-use crate::lab::metrics::{METRICS, Metric};
+use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
 use crate::lab::summary::Summary;
-use crate::lab::{Digest, Ending, Outcome, Plan, Until};
+use crate::lab::{Digest, Ending, Plan, Until};
+use crate::protocol::Limits;
 use crate::registry::{Problems, Registry};
 use crate::settings::Setup;
 use crate::sim::scenario;
@@ -104,7 +105,7 @@ pub fn tell(
         group.iter_mut().for_each(|report| report.cap_reason = reason);
     }
     warn_of_caps(&reports);
-    super::limits::note_count(outcomes.iter().flatten().map(|(_, outcome)| outcome));
+    limits::note_count(limits::count(outcomes));
     let is_brief = form.brief || !form.full && cells.len() > 1 && io::stdout().is_terminal();
     match (form.json, form.csv, reports.as_slice()) {
         (true, _, [only]) => write_json(only, out),
@@ -152,7 +153,7 @@ impl Queue {
 
     fn into_sorted(self) -> Outcomes {
         let mut outcomes = self.done.into_inner().expect("a run does not panic");
-        outcomes.sort_unstable_by_key(|(seed, _)| *seed);
+        outcomes.sort_unstable_by_key(|run| run.seed);
         outcomes
     }
 }
@@ -180,26 +181,27 @@ pub fn outcomes(
     let work = || {
         for (index, (cell, queue)) in cells.iter().zip(&queues).enumerate() {
             let mut seeds = std::iter::from_fn(|| queue.take().filter(|_| failure.get().is_none()));
-            let record = |seed, outcome, error: Option<ProgramError>| {
-                if let Some(Err(problem)) = file.map(|file| file.append(index, seed, &outcome, error.as_ref())) {
+            let record = |result: SeedResult, error: Option<ProgramError>| {
+                if let Some(Err(problem)) = file.map(|file| file.append(index, &result, error.as_ref())) {
                     failure.get_or_init(|| vec![problem]);
                 }
                 if let Some(error) = error {
-                    crashes.lock().expect("a run does not panic").0.insert((index, seed), error);
+                    crashes.lock().expect("a run does not panic").0.insert((index, result.seed), error);
                 }
-                queue.done.lock().expect("a run does not panic").push((seed, outcome));
+                queue.done.lock().expect("a run does not panic").push(result);
                 progress::advance(1);
             };
             let result = if cell.setup.protocol == "program" {
                 seeds.try_for_each(|seed| {
                     let setup = Setup { seed: seed.to_string(), ..cell.setup.clone() };
-                    let (outcome, error) = console::run::<false>(&setup, plan)?;
-                    record(seed, outcome, error);
+                    let (result, error) = console::run(&setup, plan)?;
+                    record(result, error);
                     Ok(())
                 })
             } else {
-                let mut record = |seed, outcome| record(seed, outcome, None);
-                registry.trials(&cell.setup, plan, &mut seeds, &mut record).map_err(Problems::from)
+                let mut record =
+                    |seed, outcome, limits: Limits| record(SeedResult { seed, outcome, limits: limits.metric() }, None);
+                registry.trials_with_limits(&cell.setup, plan, &mut seeds, &mut record).map_err(Problems::from)
             };
             if let Err(problems) = result {
                 failure.get_or_init(|| problems);
@@ -238,19 +240,20 @@ struct Report<'a> {
     #[serde(skip)]
     cell: &'a Cell,
     #[serde(skip)]
-    outcomes: &'a [(u32, Outcome)],
+    outcomes: &'a [SeedResult],
     /// What to say of the runs that reached the time limit.
     #[serde(skip)]
     cap_reason: &'static str,
 }
 
 impl<'a> Report<'a> {
-    fn new(cell: &'a Cell, outcomes: &'a [(u32, Outcome)]) -> Self {
-        let values = |index: usize| outcomes.iter().filter_map(|(_, outcome)| outcome.values[index]).collect();
+    fn new(cell: &'a Cell, outcomes: &'a [SeedResult]) -> Self {
+        let values = |index: usize| outcomes.iter().filter_map(|run| run.outcome.values[index]).collect();
         let summary = |(index, metric): (usize, &Metric)| (metric.name, Summary::of(values(index)));
+        let limits = (LIMITS_REACHED.name, Summary::of(outcomes.iter().filter_map(|run| run.limits).collect()));
         let mut ended = BTreeMap::new();
         let mut print = Fingerprint::default();
-        for (_, outcome) in outcomes {
+        for SeedResult { outcome, .. } in outcomes {
             *ended.entry(outcome.ending).or_default() += 1;
             print.add(outcome.digest);
         }
@@ -259,8 +262,8 @@ impl<'a> Report<'a> {
             runs: outcomes.len(),
             ended,
             error: None,
-            delays_in: delays_in(outcomes.iter().any(|(_, outcome)| outcome.in_rounds)),
-            metrics: ByName(METRICS.iter().enumerate().map(summary).collect()),
+            delays_in: delays_in(outcomes.iter().any(|run| run.outcome.in_rounds)),
+            metrics: ByName(METRICS.iter().enumerate().map(summary).chain([limits]).collect()),
             digest: digest(print.value()),
             cell,
             outcomes,
@@ -274,7 +277,7 @@ impl<'a> Report<'a> {
 
     fn in_words(&self, selection: &Selection) -> String {
         let mut endings = BTreeMap::<_, usize>::new();
-        for (_, outcome) in self.outcomes {
+        for SeedResult { outcome, .. } in self.outcomes {
             let reason =
                 if outcome.ending == Ending::Cap { self.cap_reason } else { report::ending_of(outcome, false) };
             *endings.entry((outcome.ending, reason)).or_default() += 1;
@@ -312,7 +315,8 @@ fn statistics(summary: Option<&Summary>) -> [Option<f64>; 7] {
 fn in_words(registry: &Registry, reports: &[Report<'_>]) -> String {
     let mut tables = Vec::new();
     for group in reports.chunk_by(Report::has_same_protocol) {
-        let runs = group.iter().flat_map(|report| report.outcomes.iter().map(|(_, run)| (report.described.nodes, run)));
+        let runs =
+            group.iter().flat_map(|report| report.outcomes.iter().map(|run| (report.described.nodes, &run.outcome)));
         let selection = Selection::new(registry, &group[0].cell.setup.protocol, runs);
         tables.extend(group.iter().map(|report| report.in_words(&selection)));
     }

@@ -286,17 +286,17 @@ pub const METRICS: &[Metric] = &[
     metric("seconds", "Simulated time", Unit::Seconds, "Simulated time at the end of the run.", |r| {
         Some(r.now.seconds())
     }),
-    metric(
-        LIMITS_REACHED,
-        "Simulator limits reached",
-        Unit::Count,
-        "Number of the simulator’s own limits that changed the run. It has no value if none did.",
-        |r| Some(r.tally.limits.iter().count() as f64).filter(|count| *count > 0.0),
-    ),
 ];
 
-/// The name of the metric that counts a run's [limits](crate::protocol::Limit).
-pub(crate) const LIMITS_REACHED: &str = "limits_reached";
+/// Counts a run's [limits](crate::protocol::Limit). Reports list it after [`METRICS`], whose length is part of the
+/// public type [`Values`].
+pub(crate) const LIMITS_REACHED: Metric = metric(
+    "limits_reached",
+    "Simulator limits reached",
+    Unit::Count,
+    "Number of the simulator’s own limits that changed the run. It has no value if none did.",
+    |r| r.tally.limits.metric(),
+);
 
 const fn metric(
     name: &'static str,

@@ -11,7 +11,7 @@ pub(super) use crate::observe::Bare as Watcher;
 #[cfg(target_arch = "wasm32")]
 pub(super) use crate::observe::recorder::Recorder as Watcher;
 use crate::observe::{Observer, Tally};
-use crate::protocol::{Course, NodeId, Protocol, Sprint};
+use crate::protocol::{Course, Limits, NodeId, Protocol, Sprint};
 use crate::settings::Settings;
 use crate::sim::command::{Command, Selection, Timed};
 use crate::sim::{Simulation, interval};
@@ -26,9 +26,22 @@ pub fn trials<P: Protocol>(
     seeds: &mut dyn Iterator<Item = u32>,
     report: &mut dyn FnMut(u32, Outcome),
 ) -> Result<(), Problem> {
+    trials_with_limits::<P>(settings, commands, plan, seeds, &mut |seed, outcome, _| report(seed, outcome))
+}
+
+/// Receives a run's seed, its outcome, and the limits of the simulator that it has reached.
+pub(crate) type TrialReport<'a> = dyn FnMut(u32, Outcome, Limits) + 'a;
+
+pub(crate) fn trials_with_limits<P: Protocol>(
+    settings: &Settings,
+    commands: &[Timed],
+    plan: Plan,
+    seeds: &mut dyn Iterator<Item = u32>,
+    report: &mut TrialReport<'_>,
+) -> Result<(), Problem> {
     let plan = plan.of::<P>(settings, commands);
     if let Some(mut shortcut) = Shortcut::new::<P>(settings, commands, plan) {
-        seeds.for_each(|seed| report(seed, shortcut.run(seed)));
+        seeds.for_each(|seed| report(seed, shortcut.run(seed), shortcut.tally.limits));
         return Ok(());
     }
     let scale = Scale::new(settings);
@@ -36,7 +49,7 @@ pub fn trials<P: Protocol>(
         let mut settings = settings.clone();
         settings.seed = seed;
         let mut run = Simulation::<P, Watcher>::new(settings, commands.to_vec())?;
-        report(seed, finish(&mut run, plan, scale));
+        report(seed, finish(&mut run, plan, scale), run.tally().limits);
     }
     Ok(())
 }

@@ -47,6 +47,11 @@ impl Limits {
         self.0 |= 1 << limit as u8;
     }
 
+    /// Returns the value of the metric `limits_reached`.
+    pub fn metric(self) -> Option<f64> {
+        (self.0 > 0).then(|| self.0.count_ones().into())
+    }
+
     pub fn iter(self) -> impl Iterator<Item = Limit> {
         ALL.into_iter().map(|(limit, _)| limit).filter(move |limit| self.0 >> *limit as u8 & 1 == 1)
     }

@@ -58,3 +58,6 @@ fn every_command_that_measures_says_when_a_limit_is_reached_and_only_then() {
         }
     }
 }
+
+/// The length is part of a released type, which `cargo xtask semver` does not check.
+const _: gossip_workshop::lab::metrics::Values = [None; 33];

@@ -7,7 +7,8 @@ mod report;
 use crate::advise::{Config, PLACES, Question, STUDY_METRICS, Search, Stage, Study};
 use crate::cli::Failure;
 use crate::cli::args::Advise;
-use crate::cli::each::Shard;
+use crate::cli::each::{SeedResult, Shard};
+use crate::cli::limits;
 use crate::cli::output::write_json;
 use crate::cli::sweep::outcomes;
 use crate::lab::grid::Cell;
@@ -49,9 +50,11 @@ fn answer<'a>(args: &Advise, config: &'a Config) -> Result<Report<'a>, Failure> 
     let runs = args.runs.unwrap_or_else(|| Search::usual_crashes(nodes));
     let mut study = Study::new(config, &question, runs);
     let crashes = study.next().expect("a study starts with crashes");
+    let mut limited_runs = 0;
     while let Some(stage) = study.next() {
-        run(stage, &mut study)?;
+        limited_runs += run(stage, &mut study)?;
     }
+    limits::note_count(limited_runs);
     Ok(Report {
         product: reading.product.name,
         label: reading.product.label,
@@ -70,7 +73,8 @@ fn answer<'a>(args: &Advise, config: &'a Config) -> Result<Report<'a>, Failure> 
     })
 }
 
-fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut Study) -> Result<(), Failure> {
+/// Makes a stage's runs, and returns how many of them reached a limit of the simulator.
+fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut Study) -> Result<usize, Failure> {
     let columns = STUDY_METRICS.map(|name| METRICS.iter().position(|metric| metric.name == name).expect("a metric"));
     let cells: Vec<Cell> = setups.into_iter().map(|setup| Cell { setup, chosen: Vec::new() }).collect();
     // The default cap, as on the page and in the printed command.
@@ -86,11 +90,11 @@ fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut
         None,
     )?;
     for (variant, outcomes) in variants.into_iter().zip(&found) {
-        for (_, outcome) in outcomes {
+        for SeedResult { outcome, .. } in outcomes {
             study.record(event, variant, &columns.map(|column| outcome.values[column].unwrap_or(f64::NAN)));
         }
     }
-    Ok(())
+    Ok(limits::count(&found))
 }
 
 /// The sweep that gives the same times.

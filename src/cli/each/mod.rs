@@ -23,8 +23,16 @@ const ERROR: [&str; 4] = ["crashed_nodes", "error_node", "error_seconds", "error
 /// Columns after the metrics. The last one always has sixteen digits: a file that breaks off shows it.
 const AFTER: [&str; 7] = ["delays_in", "digest", "scenario", "run", "runs", "shards", "sweep"];
 
-/// Seeds, and what came of each.
-pub type Outcomes = Vec<(u32, Outcome)>;
+/// What came of one seed.
+#[derive(Clone, Copy)]
+pub struct SeedResult {
+    pub seed: u32,
+    pub outcome: Outcome,
+    /// The metric `limits_reached`.
+    pub limits: Option<f64>,
+}
+
+pub type Outcomes = Vec<SeedResult>;
 
 /// Which part of a sweep: one of so many, which take its runs in turns.
 #[derive(Clone, Copy, Debug)]

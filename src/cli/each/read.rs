@@ -41,6 +41,8 @@ pub struct Run {
     pub number: u64,
     pub seed: u32,
     pub outcome: Outcome,
+    /// The metric `limits_reached`, which files before 0.2.3 lack.
+    pub limits: Option<f64>,
 }
 
 /// A row that has not been parsed yet. Its errors name the line.
@@ -85,11 +87,7 @@ impl<'a> Table<'a> {
     }
 
     pub fn missing_metrics(&self) -> impl Iterator<Item = &'static str> {
-        // Releases before 0.2.3 did not record the limits.
-        METRICS
-            .iter()
-            .map(|metric| metric.name)
-            .filter(|name| *name != LIMITS_REACHED && !self.columns.contains_key(*name))
+        METRICS.iter().map(|metric| metric.name).filter(|name| !self.columns.contains_key(*name))
     }
 
     /// Whether the rows say if a program crashed. Files of earlier releases do not.
@@ -109,8 +107,7 @@ impl<'a> Table<'a> {
 impl Row<'_> {
     pub fn run(&self) -> Result<Run, String> {
         let (found, expected) = (self.record.len(), self.table.names.len());
-        // Spreadsheets may drop a last cell that is empty.
-        let is_short = self.table.names.iter().skip(found).any(|name| is_parsed(name) && name != LIMITS_REACHED);
+        let is_short = self.table.names.iter().skip(found).any(|name| is_parsed(name));
         if is_short || self.record.iter().skip(expected).any(|cell| !cell.trim().is_empty()) {
             let hint = if is_short { "It was cut off or edited" } else { "Save it with quotes and without row names" };
             return Err(self.error(&format!("The header has {expected} cells, but this row has {found}. {hint}.")));
@@ -125,6 +122,7 @@ impl Row<'_> {
             number: self.integer("run", 1, runs)?,
             seed: self.integer("seed", 0, u32::MAX.into())? as u32,
             outcome: self.outcome()?,
+            limits: self.metric(LIMITS_REACHED.name)?,
         })
     }
 

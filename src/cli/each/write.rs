@@ -2,13 +2,12 @@
 //!
 //! Each run is appended to `FILE.partial` when it ends. `FILE` is replaced, by a rename, only when all have ended.
 
-use super::{AFTER, BEFORE, ERROR, Outcomes, Sweep};
+use super::{AFTER, BEFORE, ERROR, Outcomes, SeedResult, Sweep};
 use crate::cli::console::{Crashes, ProgramError};
 use crate::cli::output::{csv_error, text_cell};
 use crate::cli::progress;
 use crate::cli::report::{delays_in, digest};
 use crate::knob::Problem;
-use crate::lab::Outcome;
 use crate::lab::grid::Cell;
 use crate::lab::metrics::{LIMITS_REACHED, METRICS};
 use crate::settings::Setup;
@@ -64,14 +63,8 @@ impl<'a> RunsFile<'a> {
     }
 
     /// Saves one finished run of the cell with this index.
-    pub fn append(
-        &self,
-        cell: usize,
-        seed: u32,
-        outcome: &Outcome,
-        error: Option<&ProgramError>,
-    ) -> Result<(), Problem> {
-        self.journal(|rows| self.row(rows, cell, seed, outcome, error))
+    pub fn append(&self, cell: usize, result: &SeedResult, error: Option<&ProgramError>) -> Result<(), Problem> {
+        self.journal(|rows| self.row(rows, cell, result, error))
     }
 
     /// Writes all rows in the order of the sweep, and removes the partial file.
@@ -116,8 +109,8 @@ impl<'a> RunsFile<'a> {
         let mut rows = Writer::from_writer(file);
         self.header(&mut rows)?;
         for (cell, outcomes) in outcomes.iter().enumerate() {
-            for (seed, outcome) in outcomes {
-                self.row(&mut rows, cell, *seed, outcome, crashes.0.get(&(cell, *seed)))?;
+            for result in outcomes {
+                self.row(&mut rows, cell, result, crashes.0.get(&(cell, result.seed)))?;
             }
         }
         Ok(rows.flush()?)
@@ -125,10 +118,10 @@ impl<'a> RunsFile<'a> {
 
     fn header(&self, rows: &mut Writer<impl Write>) -> csv::Result<()> {
         let knobs = knobs(&self.cells[0]).map(|(name, _)| name.as_str());
-        let metrics = METRICS.iter().map(|metric| metric.name).filter(|name| *name != LIMITS_REACHED);
+        let metrics = METRICS.iter().map(|metric| metric.name);
         let metrics = metrics.chain(ERROR.into_iter().filter(|_| self.has_program));
         // The newest metric comes last, so that the columns of earlier releases keep their positions.
-        let after = AFTER.into_iter().chain([LIMITS_REACHED]);
+        let after = AFTER.into_iter().chain([LIMITS_REACHED.name]);
         rows.write_record(BEFORE[0].into_iter().chain(knobs).chain(BEFORE[1]).chain(metrics).chain(after))
     }
 
@@ -136,15 +129,15 @@ impl<'a> RunsFile<'a> {
         &self,
         rows: &mut Writer<impl Write>,
         cell: usize,
-        seed: u32,
-        outcome: &Outcome,
+        result: &SeedResult,
         error: Option<&ProgramError>,
     ) -> csv::Result<()> {
         let Self { sweep, cells, first_seed, .. } = self;
+        let SeedResult { seed, outcome, limits } = *result;
         let run = cell as u64 * (sweep.runs / cells.len() as u64) + (u64::from(seed) - first_seed) + 1;
         let values: Vec<_> = knobs(&cells[cell]).map(|(_, value)| value).collect();
         let setup = Setup { seed: seed.to_string(), ..cells[cell].setup.clone() };
-        let [measured @ .., limits_reached] = outcome.values.map(|value| value.map(|value| value.to_string()));
+        let measured = outcome.values.map(|value| value.map(|value| value.to_string()));
         let error = error.map(|ProgramError { message, node, seconds, crashed_nodes }| {
             [crashed_nodes.to_string(), node.to_string(), seconds.to_string(), text_cell(message)]
         });
@@ -152,7 +145,7 @@ impl<'a> RunsFile<'a> {
         rows.serialize((
             (&setup.protocol, &setup.nodes, &values, seed, outcome.ending, &measured[..], error),
             (delays_in(outcome.in_rounds), digest(outcome.digest), in_a_line(&setup)),
-            (run, sweep.runs, sweep.shards, digest(sweep.print), limits_reached),
+            (run, sweep.runs, sweep.shards, digest(sweep.print), limits.map(|count| count.to_string())),
         ))
     }
 }
