@@ -87,6 +87,7 @@ fn the_declarations_match_the_rust_types() {
         grade::Failure,
         grade::TestResult,
         lab::failure::Counterexample,
+        lab::failure::FailureScan,
         lab::failure::SearchPlan,
         lab::summary::Summary,
         lab::what_if::Accepted,

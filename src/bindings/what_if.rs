@@ -91,6 +91,12 @@ pub fn scan_for_failure(setup: JsValue, search: JsValue, first: u32, end: u32) -
     reply(registry().scan_for_failure(&from_js(setup)?, &read("search", search)?, first..end))
 }
 
+/// Like `scan_for_failure`, but returns a `FailureScan`, which also names the limits that the runs reached.
+#[wasm_bindgen]
+pub fn scan_schedules(setup: JsValue, search: JsValue, first: u32, end: u32) -> Result<JsValue, JsValue> {
+    reply(registry().scan_schedules(&from_js(setup)?, &read("search", search)?, first..end))
+}
+
 /// Like `scan_for_failure`, but shrinks the schedule to a `Counterexample`.
 #[wasm_bindgen]
 pub fn find_failure(setup: JsValue, search: JsValue, first: u32, end: u32) -> Result<JsValue, JsValue> {

@@ -8,7 +8,8 @@ use super::report::{counted, digest};
 use super::world::World;
 use crate::knob::Problem;
 use crate::lab::Until;
-use crate::lab::failure::{self, Counterexample, FailingSchedule, FaultKind, Promise, Search, Searcher, Violation};
+use crate::lab::failure::{self, Counterexample, FailureScan, FaultKind, Promise, Search, Searcher, Violation};
+use crate::protocol::{Limit, Limits};
 use crate::registry::{Registry, SetupError};
 use crate::settings::Setup;
 use crate::sim::scenario;
@@ -64,6 +65,8 @@ struct Report<'a> {
     scenario: Option<&'a str>,
     /// False if no read succeeded after an acknowledged write, so that none could be stale.
     is_tested: bool,
+    /// The limits of the simulator that have changed the failing run, or else any run.
+    limits: &'a [Limit],
     #[serde(skip_serializing_if = "Option::is_none")]
     error: Option<&'a ProgramError>,
 }
@@ -83,7 +86,8 @@ pub fn find_failure(registry: &Registry, args: &FindFailure, out: &mut impl Writ
     if !given.commands.is_empty() {
         note("The search keeps the settings that the scenario ends with, and replaces its commands.");
     }
-    let mut found = match scan(registry, setup, &search, args)? {
+    let FailureScan { failing, limits } = scan(registry, setup, &search, args)?;
+    let mut found = match failing {
         Some(failing) => registry.find_failure(setup, &search, failing.number..failing.number + 1)?,
         None => None,
     };
@@ -104,6 +108,7 @@ pub fn find_failure(registry: &Registry, args: &FindFailure, out: &mut impl Writ
         failure: found.as_ref(),
         scenario: scenario.as_deref(),
         is_tested: found.is_some() || promise != Promise::FreshReads || has_read_after_write(&searcher, schedules)?,
+        limits: found.as_ref().map_or(&limits, |found| &found.limits),
         error: crash.as_ref().map(|crash| &crash.error),
     };
     if args.json {
@@ -111,6 +116,7 @@ pub fn find_failure(registry: &Registry, args: &FindFailure, out: &mut impl Writ
     } else {
         out.write_all(report.scenario.unwrap_or_default().as_bytes())?;
     }
+    super::limits::note_each(report.limits.iter().copied());
     diagnostic(summary(&report));
     if scenario.is_some() { Err(Failure::Failed) } else { Ok(()) }
 }
@@ -181,20 +187,15 @@ fn has_read_after_write(searcher: &Searcher, schedules: u32) -> Result<bool, Pro
 }
 
 /// Gives each thread a batch at a time, and reads their results in order.
-fn scan(
-    registry: &Registry,
-    setup: &Setup,
-    search: &Search,
-    args: &FindFailure,
-) -> Result<Option<FailingSchedule>, SetupError> {
+fn scan(registry: &Registry, setup: &Setup, search: &Search, args: &FindFailure) -> Result<FailureScan, SetupError> {
     let cores = args.cores.map_or_else(|| thread::available_parallelism().map_or(1, usize::from), usize::from);
     let starts = Vec::from_iter((0..args.runs).step_by(BATCH as usize));
-    let mut rare = None;
+    let (mut rare, mut limits) = (None, Limits::default());
     progress::count(args.runs.into(), "schedules");
     for starts in starts.chunks(cores) {
         let results: Vec<_> = thread::scope(|scope| {
             let spawn = |&start: &u32| {
-                let work = move || registry.scan_for_failure(setup, search, start..args.runs.min(start + BATCH));
+                let work = move || registry.scan_schedules(setup, search, start..args.runs.min(start + BATCH));
                 (thread::Builder::new().spawn_scoped(scope, work), work)
             };
             let threads: Vec<_> = starts.iter().map(spawn).collect();
@@ -207,13 +208,15 @@ fn scan(
         });
         for result in results {
             progress::advance(BATCH.into());
-            match result? {
-                Some(failing) if !failing.is_rare => return Ok(Some(failing)),
+            let scan = result?;
+            scan.limits.iter().for_each(|limit| limits.insert(*limit));
+            match scan.failing {
+                Some(failing) if !failing.is_rare => return Ok(scan),
                 failing => rare = rare.or(failing),
             }
         }
     }
-    Ok(rare)
+    Ok(FailureScan { failing: rare, limits: limits.iter().collect() })
 }
 
 /// Returns the scenario, saved at the violation so that `replay` stops there.

@@ -1,7 +1,9 @@
 //! The search for a failure in the protocols of a registry: see [`lab::failure`](crate::lab::failure).
 
 use super::{Registry, SetupError};
-use crate::lab::failure::{self, Counterexample, FailingSchedule, MAX_SEARCH_NODES, Search, SearchPlan, Searcher};
+use crate::lab::failure::{
+    self, Counterexample, FailingSchedule, FailureScan, MAX_SEARCH_NODES, Search, SearchPlan, Searcher,
+};
 use crate::settings::{self, Setup};
 use crate::sim::command::{self, Command, Timed};
 use crate::sim::legacy;
@@ -38,7 +40,7 @@ impl Registry {
         schedules: Range<u32>,
     ) -> Result<Option<Counterexample>, SetupError> {
         let searcher = self.searcher(setup, search)?;
-        let Some(failing) = searcher.scan(schedules)? else { return Ok(None) };
+        let Some(failing) = searcher.scan(schedules)?.failing else { return Ok(None) };
         Ok(searcher.shrink(failing)?)
     }
 
@@ -50,6 +52,15 @@ impl Registry {
         search: &Search,
         schedules: Range<u32>,
     ) -> Result<Option<FailingSchedule>, SetupError> {
+        Ok(self.scan_schedules(setup, search, schedules)?.failing)
+    }
+
+    pub(crate) fn scan_schedules(
+        &self,
+        setup: &Setup,
+        search: &Search,
+        schedules: Range<u32>,
+    ) -> Result<FailureScan, SetupError> {
         Ok(self.searcher(setup, search)?.scan(schedules)?)
     }
 

@@ -59,5 +59,16 @@ fn every_command_that_measures_says_when_a_limit_is_reached_and_only_then() {
     }
 }
 
+#[test]
+fn a_search_for_a_failure_names_the_limits_that_it_reached() {
+    let lab = Lab::new("limit-search");
+    let slow = "--set probe-interval=48h --set gossip-interval=48h --set push-pull-interval=48h";
+    for (multiplier, is_reached) in [(4, false), (1000, true)] {
+        let line = format!("find-failure swim -n 3 --faults crash --runs 3 {slow} --set suspicion-mult={multiplier}");
+        let (_, err) = lab.exits(0, &line);
+        assert_eq!(err.contains(Limit::SuspicionTimeout.effect()), is_reached, "{err}");
+    }
+}
+
 /// The length is part of a released type, which `cargo xtask semver` does not check.
 const _: gossip_workshop::lab::metrics::Values = [None; 33];

@@ -12,6 +12,7 @@ pub(crate) use judge::promises;
 pub(crate) use search::Searcher;
 
 use crate::knob::Problem;
+use crate::protocol::Limit;
 use crate::settings::Setup;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
@@ -158,6 +159,15 @@ pub struct FailingSchedule {
     pub number: u32,
 }
 
+/// The result of trying a range of schedules.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct FailureScan {
+    pub failing: Option<FailingSchedule>,
+    /// The limits of the simulator that have changed any of the runs.
+    pub limits: Vec<Limit>,
+}
+
 /// A shrunk run that breaks a promise.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -171,6 +181,8 @@ pub struct Counterexample {
     pub violation: Violation,
     /// The schedule that it was shrunk from.
     pub schedule: FailingSchedule,
+    /// The limits of the simulator that have changed the run.
+    pub limits: Vec<Limit>,
 }
 
 /// One command of a counterexample.

@@ -2,12 +2,14 @@
 
 use super::judge::{judge, promises};
 use super::schedule::Schedule;
-use super::{CONFIRMING_SEEDS, Counterexample, FailingSchedule, Search, Step, Violation, choose};
+use super::{CONFIRMING_SEEDS, Counterexample, FailingSchedule, FailureScan, Search, Step, Violation, choose};
 use crate::knob::Problem;
 use crate::lab::what_if::{Model, Trial};
+use crate::protocol::Limits;
 use crate::settings::{self, Setup};
 use crate::sim::command::Timed;
 use crate::time::Instant;
+use std::cell::RefCell;
 use std::ops::Range;
 
 /// A checked search of one cluster.
@@ -15,6 +17,8 @@ pub struct Searcher {
     setup: Setup,
     model: Model,
     search: Search,
+    /// The limits of the simulator that runs have reached since this was last taken.
+    limits: RefCell<Limits>,
 }
 
 impl Searcher {
@@ -28,11 +32,14 @@ impl Searcher {
         if settings::present(&model.settings) < 3 {
             return Err(Problem::new("nodes", "Faults hit only a minority, so the search needs at least 3 nodes."));
         }
-        Ok(Self { setup, model, search: search.clone() })
+        Ok(Self { setup, model, search: search.clone(), limits: RefCell::default() })
     }
 
-    /// Returns the least of these schedules that fails.
-    pub fn scan(&self, numbers: Range<u32>) -> Result<Option<FailingSchedule>, Problem> {
+    pub fn scan(&self, numbers: Range<u32>) -> Result<FailureScan, Problem> {
+        Ok(FailureScan { failing: self.least_failing(numbers)?, limits: self.limits.take().iter().collect() })
+    }
+
+    fn least_failing(&self, numbers: Range<u32>) -> Result<Option<FailingSchedule>, Problem> {
         let mut rare = None;
         for number in numbers {
             let schedule = Schedule::draw(&self.model, &self.search, number);
@@ -66,11 +73,13 @@ impl Searcher {
         let steps = schedule.steps(&self.model);
         let setup = self.setup_of(&steps, seed);
         let steps = steps.into_iter().map(|(step, _)| step).collect();
+        self.limits.take();
         let violation = self.violation(&schedule, seed)?;
+        let limits = self.limits.take().iter().collect();
         let is_rare =
             failing.is_rare && self.failing_seeds(&schedule, failing.number, CONFIRMING_SEEDS)? < CONFIRMING_SEEDS;
         let schedule = FailingSchedule { is_rare, ..failing };
-        Ok(violation.map(|violation| Counterexample { setup, steps, violation, schedule }))
+        Ok(violation.map(|violation| Counterexample { setup, steps, violation, schedule, limits }))
     }
 
     /// Plays one schedule as the search does. Returns its setup, and the run where the search left it.
@@ -109,7 +118,9 @@ impl Searcher {
 
     fn violation(&self, schedule: &Schedule, seed: u32) -> Result<Option<Violation>, Problem> {
         let (mut run, steps) = self.start(schedule, seed)?;
-        judge(self.search.promise, &self.model, &mut *run, &steps)
+        let violation = judge(self.search.promise, &self.model, &mut *run, &steps)?;
+        run.tally().limits.iter().for_each(|limit| self.limits.borrow_mut().insert(limit));
+        Ok(violation)
     }
 
     fn start(&self, schedule: &Schedule, seed: u32) -> Result<(Box<dyn Trial>, Vec<Step>), Problem> {
