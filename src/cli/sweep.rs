@@ -15,9 +15,10 @@ use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
 use crate::lab::summary::Summary;
 use crate::lab::{Digest, Ending, Plan, Until};
 use crate::protocol::Limits;
-use crate::registry::{Problems, Registry};
-use crate::settings::Setup;
+use crate::registry::{Problems, Registry, SetupError};
+use crate::settings::{MAX_NODES_ON_PAGE, Setup};
 use crate::sim::scenario;
+use crate::time::Instant;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal, Write};
@@ -104,6 +105,12 @@ pub fn tell(
         let reason = report::checked_reason(registry, &group[0].cell.setup, until, report::ending(Ending::Cap));
         group.iter_mut().for_each(|report| report.cap_reason = reason);
     }
+    for report in reports.iter_mut().filter(|report| report.cap_reason == report::ending(Ending::Cap)) {
+        let mut capped = report.outcomes.iter().filter(|run| run.outcome.ending == Ending::Cap);
+        if capped.all(|run| is_hopeless(registry, &report.cell.setup, run, until).unwrap_or(false)) {
+            report.cap_reason = report::HOPELESS;
+        }
+    }
     warn_of_caps(&reports);
     limits::note_count(limits::count(outcomes));
     let is_brief = form.brief || !form.full && cells.len() > 1 && io::stdout().is_terminal();
@@ -114,6 +121,17 @@ pub fn tell(
         _ if is_brief => Ok(out.write_all(comparison::text(registry, cells, outcomes, crashes).as_bytes())?),
         _ => Ok(out.write_all(in_words(registry, &reports).as_bytes())?),
     }
+}
+
+/// Repeats the start of a run that reached its time limit, to see whether it was stuck. Sweeps keep no questions.
+fn is_hopeless(registry: &Registry, setup: &Setup, run: &SeedResult, until: Option<Until>) -> Result<bool, SetupError> {
+    let setup = registry.with_seed(setup, run.seed)?;
+    if Described::new(&setup).nodes > MAX_NODES_ON_PAGE {
+        return Ok(false);
+    }
+    let cap = registry.model(&setup)?.deadline().min(run.outcome.at).since(Instant::ZERO);
+    let plan = Plan { until, cap: Some(cap), digest: Digest::Counters };
+    Ok(super::answer::conclude(registry, &setup, plan, Instant::ZERO)?.is_hopeless)
 }
 
 /// The seeds of every cell.

@@ -11,7 +11,7 @@ use crate::lab::what_if::{
     self, Asked, Basis, Comparison, Kind, Measured, Offer, Question, SEED_BATCH, Sample, Schedule, Scope, Verdict,
 };
 use crate::registry::Registry;
-use crate::report::Action;
+use crate::report::{Action, Measure};
 use crate::settings::Setup;
 use crate::time::{Duration, Instant};
 use clap::{Args, value_parser};
@@ -229,7 +229,7 @@ fn sentence(offer: &Offer) -> String {
 
 /// Returns what the medians hide.
 fn remark(Row { asked, comparison }: &Row) -> Option<String> {
-    let (name, [before, after], pairs) = (id(asked.id), comparison.unfinished, comparison.pairs);
+    let (name, [before, after], pairs) = (label(asked.id), comparison.unfinished, comparison.pairs);
     if comparison.basis == Basis::Mean {
         let [before, after] = comparison.means.map(|mean| table::number(Some(mean)));
         return Some(format!("{name}: the mean is {after}, against {before} before."));
@@ -245,7 +245,7 @@ fn explanation(Row { asked, comparison }: &Row) -> Option<String> {
         Verdict::Unknown => comparison.reason,
         _ => None,
     };
-    Some(format!("{}: {}", id(asked.id), reasons::sentence(reason?)))
+    Some(format!("{}: {}", label(asked.id), reasons::sentence(reason?)))
 }
 
 fn missing_verdict(report: &Report<'_>) -> Option<String> {
@@ -274,17 +274,17 @@ fn in_words(report: &Report<'_>) -> String {
         };
         let p = if comparison.pairs == 0 { table::number(None) } else { format!("{:.3}", comparison.p) };
         let (before, after) = (figure(comparison.before), figure(comparison.after));
-        [id(asked.id), id(asked.role), before, after, id(asked.unit), p, verdict]
+        [label(asked.id), id(asked.role), before, after, id(asked.unit).replace('-', " "), p, verdict]
     });
     let suggestion = report.suggestion.map(|offer| {
         format!(
-            "This scenario may hide the effect on {}. Add --suggested to run: {}.",
-            id(offer.shows),
+            "This scenario may hide the effect on “{}”. Add --suggested to run: {}.",
+            label(offer.shows),
             sentence(offer)
         )
     });
     let partial = report.measures.iter().filter(|row| row.asked.is_largest_group);
-    let partial = partial.map(|row| format!("{} counts only the largest connected group.", id(row.asked.id)));
+    let partial = partial.map(|row| format!("{} counts only the largest connected group.", label(row.asked.id)));
     let has_spread = report.scope.measures.iter().any(|measure| measure.action() == Some(Action::Inject));
     let window = format!("{window}{}", if has_spread { ", or the spread if it takes longer" } else { "" });
     let remarks = report.measures.iter().flat_map(|row| [explanation(row), remark(row)]).flatten();
@@ -301,6 +301,27 @@ fn in_words(report: &Report<'_>) -> String {
             &[2, 3, 5]
         ),
     )
+}
+
+fn label(measure: Measure) -> String {
+    String::from(match measure {
+        Measure::SpreadTime => "Time to reach everyone",
+        Measure::LastDelivery => "Time until the last delivery",
+        Measure::Missed => "Nodes missed",
+        Measure::EstimateTime => "Time to get within 1%",
+        Measure::EstimateError => "Error of the estimate",
+        Measure::DetectionTime => "Time to detect the fault",
+        Measure::FalseAlarms => "False alarms",
+        Measure::BelievedDead => "Time wrongly believed dead",
+        Measure::OutageTime => "Time to restore service",
+        Measure::StandbyNodes => "Nodes on standby",
+        Measure::StaleReads => "Stale reads",
+        Measure::FailedRequests => "Failed requests",
+        Measure::RequestLatency => "Request latency",
+        Measure::Messages => "Messages",
+        Measure::Bytes => "Traffic",
+        Measure::OutOfDateTime => "Time until replicas agree",
+    })
 }
 
 /// Returns the name that an enum's variant has in JSON.

@@ -70,5 +70,14 @@ fn a_search_for_a_failure_names_the_limits_that_it_reached() {
     }
 }
 
+#[test]
+fn a_sweep_advises_a_higher_time_limit_only_where_it_can_help() {
+    let lab = Lab::new("limit-cap");
+    for (arguments, can_help) in [("--set loss=100%", false), ("--at '0s isolate 3'", false), ("--cap 1s", true)] {
+        let (out, err) = lab.exits(0, &format!("sweep -n 8 --runs 3 {arguments}"));
+        assert_eq!([out.contains("--cap"), err.contains("--cap")], [can_help; 2], "{arguments}: {err}");
+    }
+}
+
 /// The length is part of a released type, which `cargo xtask semver` does not check.
 const _: gossip_workshop::lab::metrics::Values = [None; 33];

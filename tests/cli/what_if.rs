@@ -17,6 +17,6 @@ fn seeds_are_added_until_the_test_decides() {
 #[test]
 fn an_undecided_test_gives_no_reason() {
     let text = Lab::new("what-if-undecided").text(&format!("{CLOSE_CALL} --runs 20"));
-    let row = text.lines().find(|line| line.starts_with("detection-time")).unwrap();
+    let row = text.lines().find(|line| line.starts_with("Time to detect")).unwrap();
     assert!(text.contains("medians of 20 seeds") && row.ends_with("undecided"), "{text}");
 }
