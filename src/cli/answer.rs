@@ -231,6 +231,7 @@ fn because(reason: Reason) -> &'static str {
         Reason::UpdateLost => "no running node has the update",
         Reason::NoLiveNodes => "no node is left to ask",
         Reason::NoReplica => "no running node has the data of one shard",
+        Reason::NotStaged => "the leave is not in the claimant’s plan, so there is nothing to commit",
         Reason::Overwritten => "another write of the key has won over this one",
         Reason::MasterReplaced => "a master came back empty before it was declared dead, so no failover begins",
         Reason::NoMajority => "too few voters are left for a quorum",

@@ -95,7 +95,8 @@ impl<P: Protocol, O: Observer> Cluster for Simulation<P, O> {
     }
 
     fn has_spread_ended(&self) -> bool {
-        has_spread_ended(self)
+        let is_idle = || !self.is_undelivered(&|_, _, _| true) && self.protocol().reporter().is_reactive();
+        has_spread_ended(self) || is_idle()
     }
 
     fn estimate(&self, node: NodeId) -> Option<Estimate> {

@@ -4,7 +4,9 @@ use super::{NodeId, Note, Protocol, Update};
 use crate::report::Origin;
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
-use crate::report::{ClientRequest, Clients, Holding, Intent, Leadership, Quorums, Service, TradeOff, Version, common};
+use crate::report::{
+    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Quorums, Service, TradeOff, Version, common,
+};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -169,6 +171,21 @@ pub trait Reporter<P: Protocol> {
     /// Returns what one of the protocol's own commands sets out to do. Joins, reads and writes need no intent.
     fn intent(&self, command: &str) -> Option<Intent> {
         Intent::from_name(command)
+    }
+
+    /// Returns what a node knows of a staged leave or a manual failover of `subject`, if the protocol reports that.
+    fn command_phase(&self, node: &P::Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
+        None
+    }
+
+    /// Returns the intent of the operator's command that a message passes on, if it does.
+    fn forwards(&self, message: &P::Message) -> Option<Intent> {
+        None
+    }
+
+    /// Returns whether nodes send only in response to a message or a command, so that an empty network stays empty.
+    fn is_reactive(&self) -> bool {
+        false
     }
 
     /// Returns how many nodes must answer a request, if the protocol is a store.

@@ -13,7 +13,7 @@ use crate::protocol::{
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
-use crate::report::{ClientRequest, Clients, Holding, Intent, Leadership, Origin, Quorums, Service, TradeOff, Version};
+use crate::report::{ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, Quorums, Service, TradeOff, Version};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -442,6 +442,18 @@ macro_rules! family {
 
             fn intent(&self, command: &str) -> Option<Intent> {
                 match self { $(Self::$name(one) => one.reporter().intent(command),)* }
+            }
+
+            fn command_phase(&self, node: &Node, what: Intent, of: NodeId) -> Option<CommandPhase> {
+                match self { $(Self::$name(one) => one.reporter().command_phase(own!(Node::$name, node), what, of),)* }
+            }
+
+            fn forwards(&self, message: &Message) -> Option<Intent> {
+                match self { $(Self::$name(one) => one.reporter().forwards(own!(Message::$name, message)),)* }
+            }
+
+            fn is_reactive(&self) -> bool {
+                match self { $(Self::$name(one) => one.reporter().is_reactive(),)* }
             }
 
             fn quorums(&self) -> Option<Quorums> {

@@ -69,12 +69,29 @@ impl Leadership {
         Self { leader, voters, log }
     }
 
+    /// Returns the leader that this server follows, if that is among the `servers` that it reaches, and still leads.
+    pub(crate) fn acting_leader<'a>(&self, servers: &'a [(NodeId, Self)]) -> Option<&'a (NodeId, Self)> {
+        servers.iter().find(|(id, server)| self.leader == Some(*id) && server.leader == Some(*id))
+    }
+
     /// Returns whether server `me` leads or could win an election, if it reaches only `servers`, which include it.
     pub(crate) fn is_electable(&self, me: NodeId, servers: &[(NodeId, Self)]) -> bool {
         let supports = |other: &Self| self.leader == Some(me) || other.log <= self.log;
         let votes = servers.iter().filter(|(id, other)| self.voters.contains(id) && supports(other)).count();
         self.voters.contains(&me) && 2 * votes > self.voters.len()
     }
+}
+
+/// How far an operator's command about some node has got, as one node sees it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum CommandPhase {
+    /// The node knows of no such command, or has given it up.
+    Absent,
+    /// It waits for a commit.
+    Staged,
+    /// It is being carried out.
+    Active,
 }
 
 /// What a replica or master says when it gives up a manual failover. The log gives this line an id of its own.

@@ -191,6 +191,8 @@ pub enum Reason {
     Unwatched,
     /// Never: a master came back empty before it was declared dead, so no failover begins.
     MasterReplaced,
+    /// The node that plans changes has refused, lost or never received the request to leave.
+    NotStaged,
     /// Never: another write of the key has won.
     Overwritten,
 }

@@ -20,7 +20,7 @@ mod version;
 pub use caption::{Caption, Phase};
 pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
 pub(crate) use cluster::FAILOVER_TIMED_OUT;
-pub use cluster::{Category, Intent, Leadership, Quorums};
+pub use cluster::{Category, CommandPhase, Intent, Leadership, Quorums};
 pub use fact::{Fact, default_id};
 pub use freshness::RequestStatus;
 pub use measure::{Action, Measure, Reason, Unit};

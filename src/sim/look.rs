@@ -160,6 +160,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.letters.iter().any(|(_, letter)| counts(letter.from, letter.to, self.protocol.wire(&letter.message).tells))
     }
 
+    /// Returns the sender and receiver of an undelivered message that passes on an operator's command.
+    pub(crate) fn forwarded_command(&self, intent: crate::report::Intent) -> Option<(NodeId, NodeId)> {
+        let mut letters = self.letters.iter().map(|(_, letter)| letter);
+        let letter = letters.find(|letter| self.protocol.reporter().forwards(&letter.message) == Some(intent))?;
+        Some((letter.from, letter.to))
+    }
+
     /// Returns whether the network is about to deliver a message whose sender and receiver `counts` accepts.
     pub(crate) fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
         let is_wanted = |letter: &Letter<_>| letter.gate != Gate::Dropped && counts(letter.from, letter.to);

@@ -69,6 +69,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.hold(node, Input::Command { command, instruction, cause });
     }
 
+    /// Returns whether a node has yet to handle what reached it while it was paused.
+    pub(crate) fn has_held_input(&self, node: NodeId) -> bool {
+        self.held.contains_key(&node)
+    }
+
     /// Holds an errand that would run a handler of a paused node.
     pub(super) fn hold_errand(&mut self, node: NodeId, errand: Errand) {
         self.hold(node, Input::Errand(errand));

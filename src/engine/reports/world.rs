@@ -12,7 +12,7 @@ use crate::observe::{Flight, Observer, Tally};
 use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
-use crate::report::{Intent, Leadership, Origin};
+use crate::report::{CommandPhase, Intent, Leadership, Origin};
 use crate::sim::Simulation;
 use crate::sim::command::{Selection, Timed};
 use crate::time::{Duration, Instant};
@@ -79,6 +79,10 @@ pub(super) trait World: Cluster {
     fn noun(&self) -> &'static str;
     fn hub(&self) -> Option<NodeId>;
     fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool;
+    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase>;
+    fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)>;
+    fn has_held_input(&self, node: NodeId) -> bool;
+    fn is_reactive(&self) -> bool;
     fn relays(&self) -> bool;
     fn is_silence_final(&self) -> bool;
     fn reconnects(&self, node: NodeId) -> bool;
@@ -282,6 +286,22 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
         self.is_undelivered(counts)
+    }
+
+    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
+        self.protocol().reporter().command_phase(self.node(node), intent, subject)
+    }
+
+    fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)> {
+        self.forwarded_command(intent)
+    }
+
+    fn has_held_input(&self, node: NodeId) -> bool {
+        self.has_held_input(node)
+    }
+
+    fn is_reactive(&self) -> bool {
+        self.protocol().reporter().is_reactive()
     }
 
     fn relays(&self) -> bool {

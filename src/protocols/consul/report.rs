@@ -165,12 +165,13 @@ impl Reporter<Self> for Consul {
     fn service(&self, running: &[&Node]) -> Option<Service> {
         let mut service = Service::Up;
         for centre in (0..self.centres.count()).filter(|centre| self.centres.present(*centre).next().is_some()) {
-            let mut members = running.iter().filter(|node| self.centres.of(node.me) == centre);
-            let servers: Vec<_> = members.clone().filter_map(|node| Some((node.me, self.leadership(node)?))).collect();
+            let members = running.iter().filter(|node| self.centres.of(node.me) == centre);
+            let servers: Vec<_> = members.filter_map(|node| Some((node.me, self.leadership(node)?))).collect();
             if servers.iter().all(|(id, server)| !server.voters.is_empty() && !server.is_electable(*id, &servers)) {
                 return Some(Service::Lost(Reason::NoMajority));
             }
-            if !members.any(|node| node.server.as_ref().is_some_and(|server| server.raft.can_write(node.me))) {
+            let mut leaders = servers.iter().filter_map(|(_, server)| server.acting_leader(&servers));
+            if !leaders.any(|(id, leader)| leader.is_electable(*id, &servers)) {
                 service = Service::Down;
             }
         }

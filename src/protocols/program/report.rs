@@ -13,6 +13,10 @@ impl Reporter<Self> for Program {
         variables.chain(node.printed.iter().map(|line| Fact::new("printed", "printed", line))).collect()
     }
 
+    fn is_reactive(&self) -> bool {
+        self.code.is_stub("on_tick")
+    }
+
     fn update_name(&self, update: Update) -> Option<String> {
         Some(format!("x{} = {}", update.subject, update.version))
     }

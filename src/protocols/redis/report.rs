@@ -9,8 +9,8 @@ use crate::report::Measure::{BelievedDead, DetectionTime, FalseAlarms, Messages,
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Card, Clocks, Detector, Fact, Impact, Item, Progress, Reading, Reason, Row, Schedule, Service, TradeOff,
-    common,
+    Cap, Card, Clocks, CommandPhase, Detector, Fact, Impact, Intent, Item, Progress, Reading, Reason, Row, Schedule,
+    Service, TradeOff, common,
 };
 use crate::time::Duration;
 
@@ -106,6 +106,11 @@ impl Reporter<Self> for Redis {
     /// A node that knows nobody must be introduced with `CLUSTER MEET`.
     fn reconnects(&self, node: &Node) -> bool {
         node.known > 1
+    }
+
+    fn command_phase(&self, node: &Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
+        let is_active = node.handover.is_some_and(|handover| [node.me, handover.with].contains(&subject));
+        (intent == Intent::Failover).then_some(if is_active { CommandPhase::Active } else { CommandPhase::Absent })
     }
 
     fn accepts_clients(&self, node: &Node) -> bool {

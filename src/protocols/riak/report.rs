@@ -1,9 +1,10 @@
 //! Describes Riak for drawing.
 
+use super::claimant::Change;
 use super::handoff::SHAPE;
 use super::message::{Errand, Message, Notice};
 use super::requests::TIMEOUT;
-use super::ring::Document;
+use super::ring::{self, Document};
 use super::watcher::TICKS;
 use super::{Node, Riak, Verdict, listing};
 use crate::kit::cards::{self, StoredRows};
@@ -14,7 +15,7 @@ use crate::kit::versioned;
 use crate::kit::views::Views;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
-use crate::report::{Cap, Impact, Measure, Trend, Victims};
+use crate::report::{Cap, CommandPhase, Impact, Measure, Trend, Victims};
 use crate::report::{
     Card, ClientRequest, Clients, Clocks, Fact, Holding, Intent, Item, Merkle, Placement, Progress, Quorums, Row,
     Schedule, Section, TradeOff, Version, common, short_hash,
@@ -139,6 +140,22 @@ impl Reporter<Self> for Riak {
 
     fn intent(&self, command: &str) -> Option<Intent> {
         Intent::from_name(command).map(|intent| if intent == Intent::Leave { Intent::StageLeave } else { intent })
+    }
+
+    fn command_phase(&self, node: &Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
+        (intent == Intent::StageLeave).then(|| match node.ring.status(subject) {
+            ring::Status::Leaving | ring::Status::Exiting | ring::Status::Invalid => CommandPhase::Active,
+            _ if node.plan.iter().any(|(planned, _)| *planned == subject) => CommandPhase::Staged,
+            _ => CommandPhase::Absent,
+        })
+    }
+
+    fn forwards(&self, message: &Message) -> Option<Intent> {
+        match message {
+            Message::Errand(Errand::Plan(_, Change::Leave)) => Some(Intent::StageLeave),
+            Message::Errand(Errand::Commit) => Some(Intent::Commit),
+            _ => None,
+        }
     }
 
     fn quorums(&self) -> Option<Quorums> {

@@ -38,8 +38,8 @@ pub struct Cluster {
 impl Cluster {
     pub fn new(settings: &str) -> Self {
         let mut setup = scenario::read(&format!("gossip {VERSION}; {settings}")).unwrap();
-        // The engine cannot know whether a student's program will send again, so this one keeps trying.
-        if setup.protocol == "program" {
+        // The starter falls silent. With an even seed, it keeps trying instead.
+        if setup.protocol == "program" && setup.seed.ends_with(['0', '2', '4', '6', '8']) {
             setup.program = STARTER.replace("    pass ", "    push(known) ");
         }
         Self::of(registry::begin(&setup).unwrap(), settings, Vec::new())
@@ -307,6 +307,13 @@ impl State<'_> {
                     false => self.leader_of(*node).is_none(),
                 })
             }),
+            // Riak's nodes leave only after a commit.
+            QuestionKind::Left
+                if self.cluster.has_command("commit")
+                    && !self.cluster.commands.iter().any(|(_, text)| text.starts_with("commit")) =>
+            {
+                false
+            }
             kind => {
                 let is_watched = |subject: &NodeId| {
                     let is_witness = |node| self.has(node, bits::UP) && self.watches(node, subject.number());

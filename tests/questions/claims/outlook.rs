@@ -78,7 +78,7 @@ fn try_action(mut fork: Cluster, question: &ActionQuestion, action: Waiting) -> 
         let state = fork.state();
         state.is_answered(question) || state.yeses(question).iter().any(|node| !before.contains(node))
     };
-    for next in [action, Waiting::Heal, Waiting::Resume, Waiting::Restart, Waiting::Join, action] {
+    for next in [action, Waiting::Heal, Waiting::Resume, Waiting::Restart, Waiting::Join, Waiting::Commit] {
         let commands = commands(&fork, question, next);
         for command in &commands {
             fork.command(command);
@@ -116,8 +116,7 @@ fn commands(cluster: &Cluster, question: &ActionQuestion, action: Waiting) -> Ve
             let via = |node| if node == first { last } else { first };
             running.iter().map(|node| format!("{verb} {node} via {}", via(node))).collect()
         }
-        // The leave has to be staged again if it never reached the claimant.
-        (Waiting::Commit, [first, ..], _) => vec![question.command.clone(), format!("commit {first}")],
+        (Waiting::Commit, running, _) if cluster.has_command("commit") => each("commit", running, ""),
         (Waiting::Repair, running, _) if cluster.has_command("repair") => each("repair", running, ""),
         _ => Vec::new(),
     }

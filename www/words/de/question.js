@@ -208,6 +208,7 @@ export const question = {
     'no-live-nodes': 'Alle Knoten sind tot.',
     'no-replica': 'Ein Shard bleibt weg: Kein laufender Knoten hat seine Daten.',
     overwritten: 'Ein anderer Schreibzugriff hat sich gegen diesen durchgesetzt.',
+    'not-staged': 'Der Austritt steht nicht im Plan des Claimants: Es gibt nichts zu bestätigen.',
     'master-replaced': 'Ein Master kam leer zurück, bevor er als tot galt: Es beginnt kein Failover.',
     'no-majority': 'Ohne Mehrheit kann niemand gewählt werden.',
     'too-few-masters': 'Für ein Failover sind zu wenige Master übrig.',

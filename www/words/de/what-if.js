@@ -267,6 +267,7 @@ export const whatIf = {
     'update-lost': 'Kein aktiver Knoten hat es.',
     'no-replica': 'Die Daten eines Shards hat kein laufender Knoten.',
     overwritten: 'Ein anderer Schreibzugriff hat sich gegen diesen durchgesetzt.',
+    'not-staged': 'Der Austritt steht nicht im Plan des Claimants: Es gibt nichts zu bestätigen.',
     'master-replaced': 'Ein Master kam leer zurück, bevor er als tot galt: Es beginnt kein Failover.',
     'no-majority': 'Für eine Wahl sind zu wenige Stimmberechtigte übrig.',
     'too-few-masters': 'Diese Knoten bilden weniger als drei Master, und ein Failover braucht drei.',

@@ -218,6 +218,7 @@ export const question = {
     'no-live-nodes': 'All nodes are dead.',
     'no-replica': 'A shard stays down: no running node has its data.',
     overwritten: 'Another write has won over this one.',
+    'not-staged': 'The leave is not in the claimant’s plan, so there is nothing to commit.',
     'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Without a majority, nobody can be elected.',
     'too-few-masters': 'Too few masters are left for a failover.',

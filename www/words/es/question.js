@@ -219,6 +219,7 @@ export const question = {
     'no-live-nodes': 'Todos los nodos están muertos.',
     'no-replica': 'Un shard sigue caído: ningún nodo activo tiene sus datos.',
     overwritten: 'Otra escritura se impuso a esta.',
+    'not-staged': 'La salida no está en el plan del claimant: no hay nada que confirmar.',
     'master-replaced': 'Un maestro volvió vacío antes de ser declarado muerto: no habrá failover.',
     'no-majority': 'Sin mayoría no se puede elegir a nadie.',
     'too-few-masters': 'No quedan maestros suficientes para un failover.',

@@ -8,7 +8,7 @@ use super::{NodeAnswer, Waiting};
 use crate::engine::reports::world::World;
 use crate::lab::facts;
 use crate::protocol::{Belief, NodeId, Update};
-use crate::report::{Leadership, Reason, Service};
+use crate::report::{CommandPhase, Intent, Leadership, Reason, Service};
 
 /// `candidates` were told to take over, and must be among the masters.
 pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -> Poll {
@@ -53,6 +53,18 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
     }
     let outlook = conclude(world, sides, &poll, waiting);
     poll.pending(outlook)
+}
+
+/// Returns whether a replica that was told to take over has not, and neither it nor its master is still trying.
+pub(super) fn has_given_up(world: &dyn World, replica: NodeId) -> bool {
+    let is_trying = |node| {
+        world.is_running(node) && world.command_phase(node, Intent::Failover, replica) != Some(CommandPhase::Absent)
+    };
+    world.is_running(replica)
+        && !world.has_held_input(replica)
+        && !is_trying(replica)
+        && !facts::is_master(world, replica)
+        && !world.nodes().any(is_trying)
 }
 
 fn has_majority(reason: Reason) -> bool {
@@ -134,8 +146,7 @@ impl<'a> Servers<'a> {
         let Some(own) = self.get(node, node) else { return NodeAnswer::Unasked };
         match own.leader {
             None => NodeAnswer::Doubt,
-            Some(leader) if self.get(node, leader).is_some_and(|its| its.leader == Some(leader)) => NodeAnswer::Yes,
-            Some(_) => NodeAnswer::No,
+            Some(_) => NodeAnswer::of(own.acting_leader(&self.by_side[self.sides.side(node)]).is_some()),
         }
     }
 

@@ -8,7 +8,7 @@ use super::{NodeAnswer, Waiting, failover};
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
-use crate::report::{Intent, Reason};
+use crate::report::{CommandPhase, Intent, Reason};
 use crate::sim::command::Command;
 
 /// Returns `None` if the topic is not about members, or if its subjects are not running and so cannot leave or return.
@@ -56,6 +56,12 @@ pub(super) fn ask(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Surv
 
 /// Sets the outlook of a poll that has the survey's answers.
 pub(super) fn judge(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey, poll: Poll) -> Poll {
+    // A node that the others merely cannot reach has not left.
+    if let Topic::Left { nodes, is_staged: true } = topic
+        && let Some(outlook) = nodes.iter().find_map(|node| staging_outlook(world, *node))
+    {
+        return poll.pending(outlook);
+    }
     if poll.yes == poll.total {
         let is_complete = poll.unwatched.is_empty();
         return if is_complete { poll.unanimous(world) } else { poll.pending(Outlook::Never(Reason::Unwatched)) };
@@ -63,7 +69,6 @@ pub(super) fn judge(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Su
     let is_running = |node: &NodeId| world.is_running(*node);
     let mut subjects = survey.subjects.iter();
     let waiting = match (topic, outlook(world, sides, survey, &poll)) {
-        (Topic::Left { is_staged: true, .. }, Outlook::Waiting(_)) if !is_committed(world) => Waiting::Commit,
         (Topic::Left { .. }, Outlook::Waiting(_)) if poll.yes == 0 && subjects.any(is_running) => Waiting::Departure,
         (_, outlook) => return poll.pending(outlook),
     };
@@ -104,6 +109,23 @@ fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Pol
     let mistake = node.and_then(|node| Some((node, survey.mistake(node)?)));
     mistake
         .map_or(Outlook::Waiting(Waiting::Reconnect), |(node, subject)| obstacles::between(world, sides, node, subject))
+}
+
+/// Returns what a staged leave needs, unless it has begun.
+fn staging_outlook(world: &dyn World, subject: NodeId) -> Option<Outlook> {
+    let phases = world.nodes().filter_map(|node| world.command_phase(node, Intent::StageLeave, subject));
+    let (needed, without) = match phases.max() {
+        None => return (!is_committed(world)).then_some(Outlook::Waiting(Waiting::Commit)),
+        Some(CommandPhase::Absent) => (Intent::StageLeave, Outlook::Never(Reason::NotStaged)),
+        Some(CommandPhase::Staged) => (Intent::Commit, Outlook::Waiting(Waiting::Commit)),
+        Some(CommandPhase::Active) => return None,
+    };
+    Some(match world.forwarded_command(needed) {
+        None => without,
+        Some((_, to)) if world.is_frozen(to) => Outlook::Waiting(Waiting::Resume),
+        // It either arrives, or is lost when its connection times out.
+        Some(_) => Outlook::Waiting(Waiting::Departure),
+    })
 }
 
 /// Returns whether a commit has followed the latest staged leave.

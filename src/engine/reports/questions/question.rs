@@ -13,9 +13,7 @@ use super::{
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
-use crate::lab::facts::is_master;
 use crate::protocol::NodeId;
-use crate::report::FAILOVER_TIMED_OUT;
 use crate::sim::monitor::{Activity, Input};
 use crate::time::{Duration, Instant};
 
@@ -126,11 +124,9 @@ impl Question {
     /// Stops waiting for replicas whose manual failover has timed out, or that have crashed. Returns whether any has.
     fn drop_failed_candidates(&mut self, world: &dyn World, activity: &Activity<'_>) -> bool {
         let Topic::Service(candidates) = &mut self.raised.topic else { return false };
-        // Either the replica or its master may be the one that gives up.
-        let shard = |node| world.ranges(node).first().map(|(range, _)| range.first);
         let has_given_up = |node: &NodeId| {
-            let mut timeouts = activity.replies.iter().filter(|(_, text)| **text == *FAILOVER_TIMED_OUT);
-            timeouts.any(|(from, _)| shard(*from) == shard(*node)) && !is_master(world, *node)
+            let is_concerned = activity.node == *node || !activity.is_local || !activity.replies.is_empty();
+            is_concerned && super::failover::has_given_up(world, *node)
         };
         if candidates.iter().any(has_given_up) {
             self.timed_out = Some(world.now());

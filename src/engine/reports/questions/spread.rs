@@ -84,6 +84,11 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
     if let Some(reason) = why_spread_ended(world, update) {
         return Outlook::Never(reason);
     }
+    if world.is_reactive() && !world.is_undelivered(&|_, to, _| !world.is_frozen(to)) {
+        // What is left lies in the inboxes of paused nodes.
+        let can_help = world.is_undelivered(&|_, to, tells| !tells || poll.dissents(to));
+        return if can_help { Outlook::Waiting(Waiting::Resume) } else { Outlook::Never(Reason::SpreadStopped) };
+    }
     if let Some(outlook) = failover::write_outlook(world, sides, update, poll) {
         return outlook;
     }
