@@ -3,11 +3,13 @@
 //! The simulator is compiled for each protocol anew, which buys speed with some 90 kB of code. Where somebody watches, these need no such
 //! speed: for the simulator they are one protocol, and a node, a message and a timer say whose they are.
 
+mod effects;
+
 use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::protocol::{
-    Alarm, Answer, Belief, Connection, Context, Deed, Effect, Group, Info, Knowledge, MessageKind, NodeId, Note, Order,
+    Alarm, Answer, Belief, Connection, Context, Deed, Group, Info, Knowledge, MessageKind, NodeId, Note, Order,
     Protocol, Range, Reporter, Ring, Silence, Start, Update, Urgency, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
@@ -17,40 +19,10 @@ use crate::report::{ClientRequest, Clients, CommandPhase, Holding, Intent, Leade
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
+use effects::lead;
 use std::borrow::Cow;
 
 type Ctx<'a> = Context<'a, Family>;
-
-/// Lets a member handle something, and wraps what it wants done.
-fn lead<P: Protocol>(
-    ctx: &mut Ctx<'_>,
-    commons: fn(&mut Commons) -> &mut P::Commons,
-    message: fn(P::Message) -> Message,
-    timer: fn(P::Timer) -> Timer,
-    handler: impl FnOnce(&mut Context<'_, P>),
-) {
-    let effects = ctx.within(ctx.me, commons, handler);
-    wrap(ctx, effects, message, timer);
-}
-
-/// Adds a member's effects to the family's. Apart from [`lead`], so that all handlers of a member share one copy.
-fn wrap<P: Protocol>(
-    ctx: &mut Ctx<'_>,
-    effects: Vec<Effect<P>>,
-    message: fn(P::Message) -> Message,
-    timer: fn(P::Timer) -> Timer,
-) {
-    ctx.effects.extend(effects.into_iter().map(|effect| match effect {
-        Effect::Send(to, own) => Effect::Send(to, message(own)),
-        Effect::Timer(after, own) => Effect::Timer(after, timer(own)),
-        Effect::Tick(every, own) => Effect::Tick(every, timer(own)),
-        Effect::Again(to) => Effect::Again(to),
-        Effect::Note(note) => Effect::Note(note),
-        Effect::Quit => Effect::Quit,
-        Effect::Fault(why) => Effect::Fault(why),
-        Effect::Say(answer) => Effect::Say(answer),
-    }));
-}
 
 /// Whoever meets a stranger's node, message or timer.
 fn strange() -> ! {

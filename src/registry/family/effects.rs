@@ -1,0 +1,36 @@
+//! Runs a member's handler in the family's context.
+
+use super::{Commons, Ctx, Message, Timer};
+use crate::protocol::{Context, Effect, Protocol};
+
+/// Lets a member handle something, and wraps what it wants done.
+pub(super) fn lead<P: Protocol>(
+    ctx: &mut Ctx<'_>,
+    commons: fn(&mut Commons) -> &mut P::Commons,
+    message: fn(P::Message) -> Message,
+    timer: fn(P::Timer) -> Timer,
+    handler: impl FnOnce(&mut Context<'_, P>),
+) {
+    let effects = ctx.within(ctx.me, commons, handler);
+    wrap(ctx, effects, message, timer);
+}
+
+/// Adds a member's effects to the family's. Apart from [`lead`], so that all handlers of a member share one copy.
+fn wrap<P: Protocol>(
+    ctx: &mut Ctx<'_>,
+    effects: Vec<Effect<P>>,
+    message: fn(P::Message) -> Message,
+    timer: fn(P::Timer) -> Timer,
+) {
+    ctx.effects.extend(effects.into_iter().map(|effect| match effect {
+        Effect::Send(to, own) => Effect::Send(to, message(own)),
+        Effect::Timer(after, own) => Effect::Timer(after, timer(own)),
+        Effect::Tick(every, own) => Effect::Tick(every, timer(own)),
+        Effect::Again(to) => Effect::Again(to),
+        Effect::Note(note) => Effect::Note(note),
+        Effect::Quit => Effect::Quit,
+        Effect::Fault(why) => Effect::Fault(why),
+        Effect::Say(answer) => Effect::Say(answer),
+    }));
+}
+
