@@ -4,6 +4,7 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { AnswerSummaries } from '../www/engine/answer-summary.js';
 import { instantiate } from '../www/engine/load.js';
 import { cpuMs } from './cpu-time.mjs';
 
@@ -36,11 +37,12 @@ async function playerOf(pkg, asks) {
   await instantiate(glue, await readFile(resolve(pkg, 'gossip_workshop_bg.wasm')));
   return (/** @type {string} */ scenario) => {
     const engine = new glue.Workshop(glue.updated(glue.parse_scenario(`gossip 5; ${scenario}`)));
+    const summaries = new AnswerSummaries(engine);
     const ms = cpuMs(() => {
       for (let frame = 1; frame <= FRAMES; frame++) {
         engine.advance(frame * FRAME_US, 1e9);
         engine.frame(engine.now());
-        if (asks) engine.questions();
+        if (asks) summaries.read(engine.questions().questions);
       }
     });
     engine.free();

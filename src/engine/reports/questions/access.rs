@@ -6,6 +6,10 @@ use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::report::Quorums;
 
+/// Beyond this many coordinators, a side is judged only up to the first whose requests may hang: its verdicts are then
+/// provisional anyway, and each coordinator costs a walk of the ring.
+const MAX_PROVISIONAL_NODES: usize = 24;
+
 /// The nodes, or vnodes, that could answer one coordinator, counted up to the larger quorum.
 #[derive(Default)]
 struct Reach {
@@ -51,12 +55,19 @@ pub(super) fn judge_sides(world: &dyn World, sides: &Sides, key: &str, reports: 
     let Some(quorums) = world.quorums() else { return };
     for (index, side) in reports.iter_mut().enumerate() {
         let here: Vec<_> = world.nodes().filter(|node| sides.side(*node) == index && world.is_running(*node)).collect();
-        let reaches: Vec<_> = here.iter().map(|node| Reach::of(world, *node, &here, key, quorums)).collect();
+        let mut reaches = Vec::new();
+        for node in &here {
+            let reach = Reach::of(world, *node, &here, key, quorums);
+            side.may_hang |= reach.may_hang;
+            reaches.push(reach);
+            if side.may_hang && reaches.len() >= MAX_PROVISIONAL_NODES {
+                break;
+            }
+        }
         let verdict = |needed: u32| match reaches.iter().all(|reach| reach.reachable < needed as usize) {
             true => Some(false),
             false => reaches.iter().all(|reach| reach.usable >= needed as usize).then_some(true),
         };
         (side.can_read, side.can_write) = (verdict(quorums.read), verdict(quorums.write));
-        side.may_hang = reaches.iter().any(|reach| reach.may_hang);
     }
 }

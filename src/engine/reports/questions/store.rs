@@ -159,7 +159,8 @@ pub(super) fn view(world: &dyn World, key: &str, request: Option<usize>) -> Stor
     let replicas = replicas(world, key);
     let matters = |copy: &StoreCopy| replicas.contains(&copy.node) || !copy.values.is_empty() || !copy.hints.is_empty();
     let copies: Vec<_> = world.nodes().map(|node| copy(world, node, key)).filter(matters).collect();
-    let latest = world.latest_write(Some(key)).map(|index| Change::of(world, index));
+    let latest = world.latest_write(Some(key)).filter(|index| world.request(*index).is_removal);
+let latest = latest.map(|index| Change::of(world, index));
     let is_resurrected = latest.is_some_and(|change| copies.iter().any(|copy| change.is_undone_at(world, copy)));
     StoreView { key: key.into(), copies, client: request.map(|index| client(world, index)), replicas, is_resurrected }
 }
@@ -198,12 +199,13 @@ fn client(world: &dyn World, index: usize) -> StoreClient {
 /// A replica that is down still counts: the write is not complete without it.
 pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
     let replicas = write.request.map(|_| replicas(world, &write.key)).unwrap_or_default();
+    let change = write.request.map(|index| Change::of(world, index));
     let mut poll = Poll::new(world, sides, &mut |node| match replicas.contains(&node) {
-        true => NodeAnswer::of(has_write(world, write, node)),
+        true => NodeAnswer::of(change.as_ref().is_some_and(|change| change.is_at(world, node, None))),
         false => NodeAnswer::Unasked,
     });
     poll.noun = "replicas";
-    let Some(change) = write.request.map(|index| Change::of(world, index)) else {
+    let Some(change) = change else {
         return poll.pending(Outlook::Never(Reason::NoUpdate));
     };
     (poll.value, poll.is_removal) = (change.item(), change.request.is_removal);
