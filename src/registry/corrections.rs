@@ -39,7 +39,7 @@ const SINCE_FORMAT_6: &[Correction] = &[
     Correction {
         text: "The Consul model was corrected: servers now forward a registration any number of times.",
         // A chain of more than three hops, the old limit, needs more than the default three servers.
-        applies: |setup, _| setup.protocol == "consul" && setup.knobs.contains_key("servers"),
+        applies: |setup, _| setup.protocol == "consul" && has_full_tcp(setup) && setup.knobs.contains_key("servers"),
     },
     Correction {
         text: "The Redis model was corrected: a manual failover no longer resets the election timer.",

@@ -46,6 +46,7 @@ fn a_run_of_format_6_names_only_later_corrections() {
         ("redis; nodes 6; set version valkey-8.1; at 1s failover 4", &["second vote", "new primary"]),
         ("redis; nodes 6; at 1s failover 4", &["election timer"]),
         ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),
+        ("consul; nodes 8; set servers 5", &["any number of times"]),
         ("swim; at 1s kill 1-3; at 2s restart 1-3", &["join address"]),
         ("heartbeat; nodes 3; topology lists 1:2 2:3 3:1", &["monitors"]),
         ("riak; nodes 200; at 2s partition 1-100 | 101-200", &["queue limit"]),

@@ -271,3 +271,26 @@ impl Consul {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::host::{Host, Times};
+    use crate::protocol::Effect;
+
+    /// Consul's `ForwardRPC` counts no hops. Formats 1 to 5 keep the model's former limit of three.
+    #[test]
+    fn a_follower_forwards_a_registration_however_often_it_was_forwarded() {
+        for (format, hops, is_forwarded) in [(6, 3, true), (6, 100, true), (5, 2, true), (5, 3, false)] {
+            let setup = crate::sim::scenario::read(&format!("gossip {format}; protocol consul; nodes 6")).unwrap();
+            let (settings, _) = crate::registry::prepare::<Consul>(&setup).unwrap();
+            let mut follower = Host::<Consul>::new(&settings, NodeId::new(2), 1).unwrap();
+            let now = Times { wall: Instant::ZERO, steady: Instant::ZERO };
+            follower.start(now, Start::First);
+            follower.wishes();
+            follower.message(now, NodeId::new(3), &Message::Register { agent: NodeId::new(6), version: 1, hops });
+            let forwards = |effect: &Effect<Consul>| matches!(effect, Effect::Send(_, Message::Register { .. }));
+            assert_eq!(follower.wishes().iter().any(forwards), is_forwarded, "format {format}, {hops} hops");
+        }
+    }
+}
