@@ -218,6 +218,9 @@ fn outcome(question: &ActionQuestion) -> String {
         (Some(end), ..) => format!("That took {:.3} s.", (end - question.start) / 1e6),
         (_, Some(Reason::Unwatched), _) => format!("{verdict}: no live node watches {}.", nodes(&question.unwatched)),
         (_, Some(reason), _) => format!("{verdict}: {}.", because(reason)),
+        (_, _, Some(Waiting::Heal)) if question.sides.is_empty() => {
+            "The cut blocks the messages that are needed, and only “heal” can change that.".into()
+        }
         (_, _, Some(waiting)) if question.kind == QuestionKind::Service => {
             format!("The cluster had not recovered. {}", awaited(waiting))
         }

@@ -254,6 +254,7 @@ export interface Glue extends ClusterGlue {
   /** Returns the cluster that is searched for a failure, and its promises. */
   plan_search(setup: Setup): Rust.SearchPlan;
   /** Tries the schedules from `first` up to `end`. */
+  scan_schedules(setup: Setup, search: Rust.FailureSearch, first: number, end: number): Rust.FailureScan;
   scan_for_failure(setup: Setup, search: Rust.FailureSearch, first: number, end: number): Rust.FailingSchedule | null;
   /** Also shrinks the schedule that fails. */
   find_failure(setup: Setup, search: Rust.FailureSearch, first: number, end: number): Rust.Counterexample | null;

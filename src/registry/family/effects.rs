@@ -33,4 +33,3 @@ fn wrap<P: Protocol>(
         Effect::Say(answer) => Effect::Say(answer),
     }));
 }
-

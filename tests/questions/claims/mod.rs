@@ -135,6 +135,27 @@ fn claims_hold_when_tried_in_every_protocol() {
     assert_eq!(faults, 0, "some claims did not hold");
 }
 
+#[test]
+fn a_one_way_cut_without_a_way_around_it_needs_a_heal() {
+    for (protocol, commands) in [
+        ("heartbeats", "cut 1-3 > 4-6; kill 2; restart 2"),
+        ("serf", "cut 1-5 > 6; kill 2; restart 2"),
+        ("consul", "cut 1 > 2; kill 3"),
+        ("consul", "cut 1-3 > 4-6; inject 6"),
+        ("redis", "cut 1-5 > 6; kill 2; restart 2"),
+        ("dynamo", "cut 1-3 > 4-6; inject 6"),
+        ("cassandra", "cut 1-5 > 6; put 1 item tea"),
+        ("riak", "cut 1 > 2; kill 2; restart 2"),
+    ] {
+        let mut cluster = Cluster::new(&format!("protocol {protocol}; nodes 6"));
+        for command in commands.split("; ") {
+            cluster.command(command);
+            cluster.wait(Duration::from_secs(150));
+        }
+        assert_eq!(outlook::check_stuck(&cluster, &super::latest(&*cluster.run)), Some(Ok(())), "{cluster}");
+    }
+}
+
 /// Random actions rarely hit these.
 #[test]
 fn claims_hold_in_runs_that_once_had_a_false_one() {

@@ -10,6 +10,7 @@ mod failover;
 mod membership;
 mod narrative;
 mod obstacles;
+mod partial_cut;
 mod question;
 mod raise;
 mod record;

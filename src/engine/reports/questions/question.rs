@@ -174,7 +174,7 @@ impl Question {
             Outlook::Waiting(Waiting::Join) if is_joining => Waiting::Reconnect,
             Outlook::Waiting(Waiting::Heal) if is_spreading && sides.is_being_crossed(world) => Waiting::Gossip,
             Outlook::Waiting(waiting) if is_overdue && waiting != Waiting::Client && sides.has_inner_cut(world) => {
-                Waiting::Detour
+                super::partial_cut::waiting(topic, world, sides, &poll, waiting)
             }
             _ => return poll,
         };

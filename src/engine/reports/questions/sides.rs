@@ -18,6 +18,16 @@ pub(super) struct Sides {
 
 impl Sides {
     pub fn of(world: &dyn World) -> Self {
+        Self::joined_by(world, |there, back| there || back)
+    }
+
+    /// Returns the groups within which requests can get their replies.
+    pub fn two_way(world: &dyn World) -> Self {
+        Self::joined_by(world, |there, back| there && back)
+    }
+
+    /// `joins` is told whether each direction of a link is open.
+    fn joined_by(world: &dyn World, joins: fn(bool, bool) -> bool) -> Self {
         let Some(cuts) = world.cuts() else { return Self::default() };
         let classes = classes(cuts, world.settings().nodes as usize);
         let mut members: Vec<NodeId> = Vec::new();
@@ -28,7 +38,7 @@ impl Sides {
         for (a, one) in members.iter().enumerate() {
             for (b, other) in members[..a].iter().enumerate() {
                 let (old, new) = (groups[a], groups[b]);
-                if old != new && !(cuts.closes(*one, *other) && cuts.closes(*other, *one)) {
+                if old != new && joins(!cuts.closes(*one, *other), !cuts.closes(*other, *one)) {
                     groups.iter_mut().filter(|group| **group == old).for_each(|group| *group = new);
                 }
             }

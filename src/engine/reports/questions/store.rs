@@ -116,6 +116,11 @@ pub(super) fn has_write(world: &dyn World, write: &Write, node: NodeId) -> bool 
     write.request.is_some_and(|index| Change::of(world, index).is_at(world, node, None))
 }
 
+/// Returns the nodes that have the write, in their own copy or as a hint.
+pub(super) fn holders(world: &dyn World, write: &Write) -> Vec<NodeId> {
+    write.request.iter().flat_map(|index| Change::of(world, *index).holders(world)).map(|(node, _)| node).collect()
+}
+
 /// Returns whether the write has failed, and no node has it.
 pub(super) fn is_refused(world: &dyn World, write: &Write) -> bool {
     let failed = write.request.filter(|index| world.request(*index).failed.is_some());
@@ -160,7 +165,7 @@ pub(super) fn view(world: &dyn World, key: &str, request: Option<usize>) -> Stor
     let matters = |copy: &StoreCopy| replicas.contains(&copy.node) || !copy.values.is_empty() || !copy.hints.is_empty();
     let copies: Vec<_> = world.nodes().map(|node| copy(world, node, key)).filter(matters).collect();
     let latest = world.latest_write(Some(key)).filter(|index| world.request(*index).is_removal);
-let latest = latest.map(|index| Change::of(world, index));
+    let latest = latest.map(|index| Change::of(world, index));
     let is_resurrected = latest.is_some_and(|change| copies.iter().any(|copy| change.is_undone_at(world, copy)));
     StoreView { key: key.into(), copies, client: request.map(|index| client(world, index)), replicas, is_resurrected }
 }

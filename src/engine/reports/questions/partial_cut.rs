@@ -1,0 +1,69 @@
+//! What an overdue question waits for under a cut that splits nobody off.
+//!
+//! By then, whatever can cross a link in one direction has done so. The rest needs replies, and so both directions.
+
+use super::sides::Sides;
+use super::topic::{Poll, Topic};
+use super::{NodeAnswer, Waiting, membership, spread, store};
+use crate::engine::reports::world::World;
+use crate::protocol::NodeId;
+
+/// Returns `Heal` if there is no way around the cut, `usual` if none is needed, and otherwise `Detour`.
+pub(super) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll, usual: Waiting) -> Waiting {
+    let running = |is_wanted: &dyn Fn(NodeId) -> bool| {
+        sides.representatives(world, &|node| world.is_running(node) && is_wanted(node))
+    };
+    let are_apart_from_dissenters = |is_holder: &dyn Fn(NodeId) -> bool| {
+        let dissenters = running(&|node| poll.dissents(node));
+        !running(is_holder).iter().any(|holder| dissenters.iter().any(|node| world.are_linked(*holder, *node)))
+    };
+    let is_blocked = match topic {
+        // Timeouts need no message, unless a verdict takes a majority.
+        Topic::Dead(_) | Topic::Split if !world.has_shards() => return usual,
+        // Stores gossip over TCP.
+        Topic::Updates(_) | Topic::Held { .. } if world.clients().is_some() => {
+            are_apart_from_dissenters(&|node| poll.answers[node.index()] == NodeAnswer::Yes)
+        }
+        Topic::Updates(_) | Topic::Held { .. } => spread::written(topic, world).iter().any(|update| {
+            world.recipients(*update).is_some() && are_apart_from_dissenters(&|node| world.knows(node, *update))
+        }),
+        Topic::Write(write) => {
+            let holders = store::holders(world, write);
+            are_apart_from_dissenters(&|node| holders.contains(&node))
+        }
+        Topic::Back(_) | Topic::Members => is_reunion_blocked(topic, world, sides, poll),
+        Topic::Leader => is_election_blocked(world, sides),
+        Topic::Service(_) => usual == Waiting::Rejoin && is_refusing_node_cut_off(world, sides, poll),
+        _ => false,
+    };
+    if is_blocked { Waiting::Heal } else { Waiting::Detour }
+}
+
+/// Returns whether some node is wrong about one from which it cannot hear.
+fn is_reunion_blocked(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> bool {
+    let Some(survey) = membership::survey(topic, world, sides) else { return false };
+    // Stores and shards take nobody's word that a node is alive.
+    let (needs_reply, groups) = (world.clients().is_some() || world.has_shards(), Sides::two_way(world));
+    let mut mistakes = poll.dissenters().filter_map(|node| Some((node, survey.mistake(node)?)));
+    mistakes.any(|(node, subject)| match needs_reply {
+        true => !world.are_linked(node, subject),
+        false => !sides.is_open(world, subject, node) && (!world.relays() || groups.side(node) != groups.side(subject)),
+    })
+}
+
+/// Returns whether no server is connected to all the others on its side.
+fn is_election_blocked(world: &dyn World, sides: &Sides) -> bool {
+    let servers =
+        Vec::from_iter(world.nodes().filter(|node| world.is_running(*node) && world.leadership(*node).is_some()));
+    let reaches = |a: NodeId, b: NodeId| sides.side(a) != sides.side(b) || world.are_linked(a, b);
+    !servers.iter().any(|leader| servers.iter().all(|server| reaches(*leader, *server)))
+}
+
+/// Returns whether a node that refuses clients is connected to none of the masters that serve on its side.
+fn is_refusing_node_cut_off(world: &dyn World, sides: &Sides, poll: &Poll) -> bool {
+    let masters = sides.representatives(world, &|node| poll.answers[node.index()] == NodeAnswer::Yes);
+    poll.dissenters().any(|node| {
+        masters.iter().any(|master| sides.side(*master) == sides.side(node))
+            && !masters.iter().any(|master| world.are_linked(node, *master))
+    })
+}
