@@ -463,7 +463,9 @@ export type Counterexample = {
   /** How it breaks the promise. */
   violation: Violation,
   /** The schedule that it was shrunk from. */
-  schedule: FailingSchedule, };
+  schedule: FailingSchedule,
+  /** The limits of the simulator that have changed the run. */
+  limits: Array<Limit>, };
 
 /** One crash; delays are in microseconds, and missing while they last. */
 export type CrashView = {
@@ -641,6 +643,11 @@ export type Failure = {
   node: number,
   /** The whole run, as a scenario. */
   scenario: string, };
+
+/** The result of trying a range of schedules. */
+export type FailureScan = { failing: FailingSchedule | null,
+  /** The limits of the simulator that have changed any of the runs. */
+  limits: Array<Limit>, };
 
 /** What to search for. */
 export type FailureSearch = {
@@ -1420,7 +1427,7 @@ export type Questions = {
   followers: Array<[NodeId, NodeId]>, };
 
 /** Why a measure has no value, is zero, or does not depend on a setting. */
-export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "overwritten";
+export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten";
 
 /** Why there is no answer. */
 export type Refusal = {
