@@ -15,7 +15,9 @@ use crate::protocol::{
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
-use crate::report::{ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, Quorums, Service, TradeOff, Version};
+use crate::report::{
+    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, Quorums, Service, TradeOff, Version,
+};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
