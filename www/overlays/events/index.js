@@ -83,7 +83,7 @@ function footer(app, column, hasLinks) {
  * Decides what there is room for beside the stage.
  * @param {App} app
  */
-function roomIn({ run: { shown }, view, session, beside, protocol }) {
+function roomIn({ run: { shown }, view, session, beside, protocol, stage }) {
   const { modes } = session;
   const asks = showsQuestions(view);
   const isUpright = innerWidth / innerHeight <= 3 / 4;
@@ -93,15 +93,20 @@ function roomIn({ run: { shown }, view, session, beside, protocol }) {
   const hasWorkbench = modes.has('workbench') && !modes.has('presenter', 'lesson');
   const isOccupied = hasWorkbench || modes.has('what-if', 'writing') || shownViews() !== undefined;
   const isCramped = isFree && view.number && !wantsColumn && !view.events;
-  const hasList = (view.events || byDefault) && !beside && !isOccupied && !(asks && (isUpright || isCramped));
+  // A lesson's nodes stay where they are, so the list gets only the room that they leave.
+  const layout = stage.scene?.layout;
+  const isKept = session.isIn('lesson') && view.since === null && Boolean(layout?.isScripted);
+  const wantsList = isKept ? asks && Boolean(layout?.aside) : view.events || byDefault;
+  const hasList = wantsList && !beside && !isOccupied && !(asks && (isUpright || isCramped));
   // Shards leave no room for the count in their middle.
   const hasShards = protocol.category === 'failover' && Boolean(protocol.ring);
   return {
     isFree,
+    isKept,
     hasList,
     hasFooter: asks && isFree && view.number && !hasList && shownViews() === undefined,
     hasLinks: asks && !modes.has('what-if', 'writing', 'stepping') && shownViews() === undefined,
-    hasColumn: hasList && (wantsColumn || (asks && hasShards)),
+    hasColumn: hasList && (wantsColumn || isKept || (asks && hasShards)),
   };
 }
 
@@ -114,7 +119,7 @@ export default (app) => {
   const column = new Column(app);
 
   function paint() {
-    const { isFree, hasList, hasLinks, hasColumn, hasFooter } = roomIn(app);
+    const { isFree, isKept, hasList, hasLinks, hasColumn, hasFooter } = roomIn(app);
     const asks = showsQuestions(app.view);
     column.update();
     Object.assign(app.view, { countsAside: hasColumn, keepsLayout: !isFree, hasFooter });
@@ -124,7 +129,7 @@ export default (app) => {
     host.classList.toggle('below-strip', hasFooter);
     host.style.setProperty('--letters', `${app.stage.scene?.letters ?? 0}px`);
     modes.set('events', hasList && !hasColumn);
-    modes.set('links', hasLinks && !hasList && !hasFooter && app.run.shown.believes);
+    modes.set('links', hasLinks && !hasList && !hasFooter && !isKept && app.run.shown.believes);
     const above = hasFooter ? footer(app, column, hasLinks) : hasList ? colorLegend(app.stage.scene) : nothing;
     const list = hasList ? events(app, column) : app.view.failure ? nothing : column.renderUnseen();
     render(html`${above}${list}${hasLinks ? html`<p class="links">${links(app)}</p>` : nothing}`, host);

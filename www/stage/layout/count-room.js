@@ -23,7 +23,7 @@ const USUAL_TAG_WIDTH = 5;
  * @param {'whole' | 'split'} network Messages go around the box, so it is no larger than its counts need.
  * @returns {Box | undefined}
  */
-function boxAmid(layout, network) {
+export function boxAmid(layout, network) {
   const { x, y, radius, letters, middle, tagWidth = 0 } = layout;
   const clearance = CLEARANCE * letters;
   const width = Math.min(tagWidth, USUAL_TAG_WIDTH * letters);
@@ -46,6 +46,16 @@ function boxAmid(layout, network) {
 }
 
 /**
+ * Returns the column beside the cluster, and the count's part of it.
+ * @param {Size} size
+ */
+export function columnIn({ width, height, letters = MIN_TEXT_PX }) {
+  const aside = { x: width * (1 - ASIDE / 2), y: height / 2, width: width * ASIDE, height };
+  const tall = Math.min(HEIGHT.aside * letters, height / 3);
+  return { aside, countRoom: { x: aside.x, y: height / 3 - tall / 2, width: aside.width - 3 * letters, height: tall } };
+}
+
+/**
  * @param {(size: Size) => Layout} place Lays out the nodes alone.
  * @param {Size} size
  * @param {{ isSplit: boolean, isAside: boolean, isMiddleFree: boolean, hasFooter: boolean }} options `isAside` keeps a
@@ -55,9 +65,7 @@ function boxAmid(layout, network) {
 export function withCountRoom(place, size, { isSplit, isAside, isMiddleFree, hasFooter }) {
   const { width, height, letters = MIN_TEXT_PX } = size;
   if (isAside) {
-    const aside = { x: width * (1 - ASIDE / 2), y: height / 2, width: width * ASIDE, height };
-    const tall = Math.min(HEIGHT.aside * letters, height / 3);
-    const countRoom = { x: aside.x, y: height / 3 - tall / 2, width: aside.width - 3 * letters, height: tall };
+    const { aside, countRoom } = columnIn(size);
     return { ...place({ ...size, width: width - aside.width }), countRoom, aside };
   }
   if (isMiddleFree) {

@@ -63,6 +63,7 @@ import { placeRing } from './ring.js';
  * @property {boolean} [groupsSides]  Whether each side stands together, and the middle is free for the walls.
  * @property {boolean} [isRegrouped]  Whether nodes have left their usual places for that.
  * @property {boolean} [isPlaced]  Whether a lesson has placed the nodes. Those that it leaves out are at NaN.
+ * @property {boolean} [isScripted]  Whether the nodes stand where a lesson's step had them.
  * @property {boolean} [isUpright]  Whether it has the places for a narrow stage.
  * @property {Layout} [target]  Where the nodes are gliding to.
  * @property {import('./boxes.js').Box[]} [panels]  The cards and tallies that `paths` avoid.

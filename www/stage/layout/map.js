@@ -3,6 +3,7 @@ import { showsQuestions } from '../question.js';
 import { eased } from '../scene.js';
 import { withTags } from './boxes.js';
 import { withCountRoom } from './count-room.js';
+import { keptLayout } from './kept.js';
 import { emptyLayout, ON_A_RING, place as placePlainly } from './layout.js';
 import { placeAsStaged } from './placed.js';
 import { areSidesTogether, groupedBySide, sidesOf } from './sides.js';
@@ -50,6 +51,8 @@ export class NodeMap {
   #made = { key: '', arrange: '', area: '', at: 0 };
   /** @type {Glide | null} */
   #glide = null;
+  /** The latest layout of a lesson's step, and what it was made for. @type {{ layout: Layout, setting: string } | null} */
+  #scripted = null;
 
   /** @param {import('../repertoire.js').Repertoire} repertoire */
   constructor(repertoire) {
@@ -62,7 +65,7 @@ export class NodeMap {
 
   /** Another run: its nodes come from nowhere. */
   reset() {
-    this.#glide = null;
+    this.#glide = this.#scripted = null;
     this.#made.arrange = this.#made.key = '';
   }
 
@@ -86,7 +89,7 @@ export class NodeMap {
     const respectsWalls = shown.cut && arrange === 'usual' && view.since === null && shown.nodes <= ON_A_RING;
     const sides = respectsWalls ? sidesOf(cuts, shown.nodes).sides : [];
     const area = `${size.width} ${size.height}`;
-    const key = `${arrange} ${shown.nodes} ${zones.at(-1)} ${area} ${size.ratio} ${size.tagWidths} ${number} ${asks} ${Object.values(room)} ${headline && [headline.at]} ${news} ${sides}`;
+    const key = `${arrange} ${shown.nodes} ${zones.at(-1)} ${area} ${size.ratio} ${size.tagWidths} ${number} ${asks} ${Object.values(room)} ${headline && [headline.at]} ${news} ${sides} ${view.since === null}`;
     const same = arrange === this.#made.arrange;
     if (key !== this.#made.key && !(moves && same && now - this.#made.at < SLOW_MS)) {
       const from = this.#glide ? this.#between(this.#glide, now) : this.#layout;
@@ -96,12 +99,19 @@ export class NodeMap {
         const sized = { ...placed, letters: part.letters ?? placed.letters, bounds: { x: part.width, y: part.height } };
         return places ? sized : withTags(sized, part);
       };
-      const layout = asks && number ? withCountRoom(placeIn, size, room) : placeIn(size);
+      const setting = `${view.arrange} ${shown.nodes} ${globalThis.innerWidth} ${globalThis.innerHeight}`;
+      const scripted = view.since === null && view.keepsLayout && this.#scripted?.setting === setting && this.#scripted;
+      const kept = scripted && keptLayout(scripted.layout, size, sides);
+      const layout = kept || (asks && number ? withCountRoom(placeIn, size, room) : placeIn(size));
+      if (view.since !== null) {
+        layout.isScripted = !moves;
+        this.#scripted = moves ? null : { layout, setting };
+      }
       this.#layout = layout;
       // In a lesson, the stage changes its size when a panel opens beside it.
       const makesRoom = area !== this.#made.area && view.since !== null && layout.style !== 'dots';
       const regroups = `${from.sides}` !== `${layout.sides}` && (from.isRegrouped || layout.isRegrouped);
-      if (still || this.#made.arrange === '' || from.count !== layout.count) this.#glide = null;
+      if (still || kept || this.#made.arrange === '' || from.count !== layout.count) this.#glide = null;
       else if (!same || makesRoom || regroups) this.#glide = { from: fitHeight(from, size.height), start: now, ms: GLIDE_MS[same ? 'resized' : 'arranged'] };
       this.#made = { key, arrange, area, at: now };
     }

@@ -1,0 +1,106 @@
+/** Keeps a lesson's nodes in place once the lecturer acts, and fits the question's count around them. */
+import { blockNameBox, distanceTo, overlaps, shownTagBoxes, TAG_HEIGHT, unionOf, withTags } from './boxes.js';
+import { boxAmid, columnIn } from './count-room.js';
+
+/** @import { Box } from './boxes.js' */
+/** @import { Layout, Size } from './layout.js' */
+
+/** The width and height of the count, in ems, from the best to the smallest. */
+const COUNT_SIZES = [
+  [13, 6.2],
+  [9, 5.8],
+];
+/** The height that links take in the bottom right corner, in ems. */
+const LINKS_HEIGHT = 1.4;
+const MARGIN_PX = 20;
+const MAX_HIDDEN_NODES = 6;
+/** The number of positions that are tried along each axis. */
+const GRID = 17;
+
+/**
+ * Returns the boxes of the visible nodes, their tags, and whatever else the layout places.
+ * @param {Layout} layout
+ * @returns {Box[]}
+ */
+function occupiedBy(layout) {
+  const { x, y, radius, rim, middle, bar, blocks, style } = layout;
+  const all = Array.from(x, (_, i) => ({ x: x[i], y: y[i], width: 2 * radius, height: 2 * radius }));
+  const nodes = all.filter((box) => !Number.isNaN(box.x));
+  return [
+    ...(style === 'ring' ? nodes : [unionOf(nodes)]),
+    ...shownTagBoxes(layout).flatMap((box) => box ?? []),
+    ...blocks.map(blockNameBox),
+    ...(bar ? [bar] : []),
+    ...(rim ? [{ ...middle, width: 2 * rim.radius, height: 2 * rim.radius }] : []),
+  ];
+}
+
+/**
+ * Returns the box of this size that is farthest from all others, unless it would cover one wherever it stood.
+ * @param {Box[]} others
+ * @param {{ width: number, height: number }} area
+ * @param {number} width
+ * @param {number} height
+ */
+function freeBox(others, area, width, height) {
+  const boxes = Array.from({ length: GRID * GRID }, (_, i) => ({
+    x: MARGIN_PX + width / 2 + ((area.width - width - 2 * MARGIN_PX) * (i % GRID)) / (GRID - 1),
+    y: height / 2 + ((area.height - height) * Math.floor(i / GRID)) / (GRID - 1),
+    width,
+    height,
+  }));
+  const clearance = (/** @type {Box} */ box) => Math.min(...others.map(({ x, y }) => distanceTo(box, x, y)));
+  const free = boxes.filter((box) => !others.some((other) => overlaps(box, other)));
+  return free.sort((a, b) => clearance(b) - clearance(a)).at(0);
+}
+
+/**
+ * Gives the nodes that a lesson has left out the emptiest places. Returns undefined if they do not fit.
+ * @param {Layout} layout
+ * @param {Size} area
+ */
+function withHiddenNodes(layout, area) {
+  const { radius, letters, tagWidth = 0, countRoom, aside = countRoom } = layout;
+  const hidden = [...layout.x.keys()].filter((i) => Number.isNaN(layout.x[i]));
+  if (hidden.length > MAX_HIDDEN_NODES) return undefined;
+  const whole = { ...layout, x: layout.x.slice(), y: layout.y.slice() };
+  const [width, height] = [Math.max(2 * radius, tagWidth) + 2 * letters, 2 * (radius + TAG_HEIGHT * letters)];
+  for (const i of hidden) {
+    const box = freeBox([...occupiedBy(whole), ...(aside ? [aside] : [])], area, width, height);
+    if (!box) return undefined;
+    [whole.x[i], whole.y[i]] = [box.x, box.y];
+  }
+  return whole;
+}
+
+/**
+ * Returns a lesson's layout with all nodes and with room for the count, or undefined if the stage is too small.
+ * @param {Layout} scripted
+ * @param {Size} size
+ * @param {number[]} sides Each node's side of a partition, if there is one.
+ * @returns {Layout | undefined}
+ */
+export function keptLayout(scripted, size, sides) {
+  const { width, height, tagWidth, tagWidths } = size;
+  const { letters, isPlaced, style, bar } = scripted;
+  const isSplit = new Set(sides).size > 1;
+  // Nodes that stand wherever there is room leave no way for a wall.
+  if (isSplit && scripted.x.some(Number.isNaN)) return undefined;
+  /** @type {Layout} */
+  const layout = { ...scripted, number: null, panels: undefined, walls: undefined, paths: new Map() };
+  Object.assign(layout, { bounds: { x: width, y: height }, sides: isSplit && !isPlaced ? sides : undefined });
+  const occupied = occupiedBy(layout);
+  if (occupied.some((box) => box.x + box.width / 2 > width + 1 || box.y + box.height / 2 > height + 1))
+    return undefined;
+
+  const area = { ...size, height: height - LINKS_HEIGHT * letters };
+  const column = columnIn(size);
+  const isColumnFree = width > height && !occupied.some((box) => overlaps(box, column.aside));
+  const countRoom =
+    (isColumnFree && column.countRoom) ||
+    (style === 'ring' && !bar && !isPlaced && boxAmid(layout, isSplit ? 'split' : 'whole')) ||
+    COUNT_SIZES.map(([wide, tall]) => freeBox(occupied, area, wide * letters, tall * letters)).find(Boolean);
+  const whole = countRoom && withHiddenNodes({ ...layout, ...(isColumnFree ? column : { countRoom }) }, area);
+  // The present tags come last, so that a change of roles moves nothing.
+  return whole && (isPlaced || whole.tagWidth ? { ...whole, tagWidth, tagWidths } : withTags(whole, size));
+}
