@@ -176,8 +176,14 @@ export default {
   'The number of nodes that stay outside the cluster until they join. They are the highest-numbered nodes and never include node 1.':
     'Wie viele Knoten bis zu ihrem Beitritt außerhalb des Clusters bleiben. Es sind die mit den höchsten Nummern, nie Knoten 1.',
   'Join addresses': 'Beitrittsadressen',
-  'The number of nodes, starting from node 1, that a restarted node can join through; 0 means all. Each join costs that node a full state transfer. A Consul agent that still has its Serf snapshot can use any member.':
-    'Über wie viele Knoten, ab Knoten 1, ein neu gestarteter beitreten kann; 0 bedeutet alle. Jeder Beitritt überträgt den ganzen Zustand. Ein Consul-Agent mit Serf-Snapshot kann jedes Mitglied nutzen.',
+  'The number of nodes, starting from node 1, that a restarted node contacts in turn; 0 means all. Each contact costs a full state transfer. A Consul agent that still has its Serf snapshot also tries other members until one answers.':
+    'Wie viele Knoten, ab Knoten 1, ein neu gestarteter nacheinander kontaktiert; 0 bedeutet alle. Jeder Kontakt überträgt den ganzen Zustand. Ein Consul-Agent mit Serf-Snapshot versucht auch andere Mitglieder, bis eines antwortet.',
+  'Cleanup wait': 'Wartezeit bis zum Vergessen',
+  'How long a node remembers a dead member, as a multiple of the silence that caused the verdict. If it forgets too soon, an old counter from a peer brings the member back.':
+    'Wie lange sich ein Knoten ein totes Mitglied merkt, als Vielfaches der Stille, die zum Urteil führte. Vergisst er es zu früh, bringt ein alter Zähler eines anderen Knotens es zurück.',
+  'Simulator limits reached': 'Erreichte Grenzen des Simulators',
+  'Number of the simulator’s own limits that changed the run. It has no value if none did.':
+    'Wie viele Grenzen des Simulators den Lauf verändert haben. Ohne Wert, wenn es keine war.',
   'Probe interval': 'Probe-Intervall',
   "The time between a node's probes. Longer intervals reduce traffic but slow failure detection.":
     'Die Zeit zwischen zwei Proben. Längere Intervalle sparen Datenverkehr, verzögern aber die Fehlererkennung.',

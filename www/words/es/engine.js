@@ -176,8 +176,14 @@ export default {
   'The number of nodes that stay outside the cluster until they join. They are the highest-numbered nodes and never include node 1.':
     'Cuántos nodos quedan fuera del clúster hasta que se unen. Son los de número más alto, nunca el nodo 1.',
   'Join addresses': 'Direcciones de entrada',
-  'The number of nodes, starting from node 1, that a restarted node can join through; 0 means all. Each join costs that node a full state transfer. A Consul agent that still has its Serf snapshot can use any member.':
-    'A través de cuántos nodos, desde el 1, puede unirse uno reiniciado; 0 significa todos. Cada entrada transfiere el estado completo. Un agente de Consul con su instantánea de Serf puede usar cualquier miembro.',
+  'The number of nodes, starting from node 1, that a restarted node contacts in turn; 0 means all. Each contact costs a full state transfer. A Consul agent that still has its Serf snapshot also tries other members until one answers.':
+    'A cuántos nodos, desde el 1, contacta por turno uno reiniciado; 0 significa todos. Cada contacto transfiere el estado completo. Un agente de Consul con su instantánea de Serf también prueba otros miembros hasta que uno responde.',
+  'Cleanup wait': 'Espera de limpieza',
+  'How long a node remembers a dead member, as a multiple of the silence that caused the verdict. If it forgets too soon, an old counter from a peer brings the member back.':
+    'Cuánto tiempo recuerda un nodo a un miembro muerto, como múltiplo del silencio que causó el veredicto. Si lo olvida demasiado pronto, un contador antiguo de otro nodo lo hace volver.',
+  'Simulator limits reached': 'Límites del simulador alcanzados',
+  'Number of the simulator’s own limits that changed the run. It has no value if none did.':
+    'Cuántos límites del simulador alteraron la ejecución. No tiene valor si ninguno lo hizo.',
   'Probe interval': 'Intervalo de sondeo',
   "The time between a node's probes. Longer intervals reduce traffic but slow failure detection.":
     'El tiempo entre sondeos. Un intervalo mayor reduce el tráfico, pero retrasa la detección de fallos.',
