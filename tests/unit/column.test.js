@@ -34,6 +34,17 @@ test('an action is a mark on the bar of its round, even among idle rounds', () =
   assert.deepEqual(bars, ['Round 0: 1 node', 'Round 1: 1 node (partition)', 'Round 21: 1 node (kill)']);
 });
 
+test('the status line and “round received” count the rounds of the bars', () => {
+  const { scene } = screenAt('swim; nodes 24; at 7.1s inject 1', 9, STAGES.lesson, { color: 'heard' });
+  const { frame, question, coloring } = scene;
+  // memberlist gossips every 200 ms, and probes every second.
+  assert.match(statusSentence(frame), /^round 10:/);
+  const received = Array.from(frame.state, (_, i) => Number(/\d+/.exec(coloring.word(frame, i))[0]));
+  const bars = barsOf(frame.summaries[question.id], frame.now);
+  assert.ok(bars.length > 2);
+  for (const { round, yes } of bars) assert.equal(received.filter((one) => one <= round).length, yes);
+});
+
 test('push-sum’s bars stop at the moment on screen', () => {
   const bars = errorBarsOf({ round: 10, errors: [250, 2.5, 0.25] }, { start: 100 }, 115).map(barText);
   assert.deepEqual(bars, ['Round 0: largest error 250', 'Round 1: largest error 2.5']);

@@ -81,7 +81,7 @@ export const isMistaken = (belief, up) => (up ? belief !== BELIEF.ALIVE : belief
 export const firstLiving = ({ state }) => state.findIndex((bits) => (bits & NODE.UP) !== 0) + 1;
 
 /** The latest round in which somebody heard the watched update, counted from 1; 0 = nobody has. @param {Frame} frame */
-export const latestRound = ({ heard_round: heard }) => heard.reduce((most, round) => Math.max(most, round), 0);
+const latestRound = ({ heard_round: heard }) => heard.reduce((most, round) => Math.max(most, round), 0);
 
 /** The node that heard the watched update in that round, or 0. @param {Frame} frame */
 export function heardLast(frame) {

@@ -4,6 +4,7 @@
  */
 import { accurateIn } from '../engine/estimates.js';
 import { BELIEF, NODE, absentIn, classOf, downIn, isUp, others } from '../engine/frame.js';
+import { currentRound } from '../engine/rounds.js';
 import en from './en.js';
 import { withFallback } from './fallback.js';
 import { numbersIn } from './numbers.js';
@@ -84,9 +85,6 @@ export const shortLabel = ({ label }) => label.replace(/ \(.*\)$/, '');
 /** What a node is for who believes this of it. @param {number} belief */
 export const beliefWord = (belief) => (belief === BELIEF.DEAD && crashed ? crashed : words.beliefs[belief]);
 
-/** @param {Frame} frame */
-const roundNumber = (frame) => Math.floor(frame.round);
-
 /** The big number on top. @param {Frame} frame */
 export function headline(frame) {
   if (frame.estimates.length > 0) return words.estimates.accurate(accurateIn(frame), frame.up);
@@ -101,7 +99,7 @@ export function statusSentence(frame) {
   const quiet = frame.believes && frame.updates === 0; // then it is said of beliefs how many are down
   // A second count of the same update, among all nodes, would contradict the question's.
   const countsOthers = frame.questions?.questions.some(({ kind, noun }) => kind === 'update' && noun !== 'nodes');
-  return say.round(roundNumber(frame), [
+  return say.round(currentRound(frame), [
     ...(frame.updates > 0 || quiet || frame.estimates.length > 0 ? [] : [say.nothing]),
     countsOthers ? say.up(frame.up, frame.nodes - absent) : headline(frame),
     ...(quiet ? [] : [say.down(downIn(frame))]),

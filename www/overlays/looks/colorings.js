@@ -1,5 +1,6 @@
 /** Colorings by a number of each node, and by the group in which its protocol puts it. */
-import { latestRound, NODE } from '../../engine/frame.js';
+import { NODE } from '../../engine/frame.js';
+import { receivedRounds } from '../../engine/rounds.js';
 import { KNOWS, LOOKS, sorting } from '../../stage/colors.js';
 import { STEPS } from '../../stage/steps.js';
 import { count, words } from '../../words/words.js';
@@ -17,7 +18,7 @@ const doublingLabel = (/** @type {Frame} */ _, /** @type {number} */ step) => {
 };
 
 /** Rounds that share a step, so that the latest has the last one. @param {Frame} frame */
-const perStep = (frame) => Math.max(1, Math.ceil((frame.latest ??= latestRound(frame)) / STEPS.length));
+const perStep = (frame) => Math.max(1, Math.ceil((frame.latest ?? receivedRounds(frame).latest) / STEPS.length));
 
 /**
  * 0 has a look of its own.
@@ -39,7 +40,7 @@ const BY_NUMBER = Object.freeze([
   byNumber({
     name: 'heard',
     none: () => words.stage.empty,
-    value: (frame, i) => frame.heard_round[i],
+    value: (frame, i) => receivedRounds(frame).rounds[i],
     step: (frame, round) => Math.min(STEPS.length - 1, Math.floor((round - 1) / perStep(frame))),
     label(frame, step) {
       const width = perStep(frame);

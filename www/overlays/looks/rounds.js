@@ -1,5 +1,5 @@
 /** One band of columns per round, those who have not heard last: the bands' widths are the curve. */
-import { latestRound } from '../../engine/frame.js';
+import { receivedRounds } from '../../engine/rounds.js';
 import { evenPitch } from '../../stage/layout/grid.js';
 import { emptyLayout } from '../../stage/layout/layout.js';
 import { words } from '../../words/words.js';
@@ -22,11 +22,11 @@ export const nameSize = ({ height, letters = 0 }) => Math.max(letters, NAME_SHAR
 
 /** @param {Frame} frame @param {Size} size */
 export function placeRounds(frame, size) {
-  const last = latestRound(frame);
+  const { rounds, latest: last } = receivedRounds(frame);
   const grouped = Math.max(1, Math.ceil(last / MOST_BANDS));
   const bands = Array.from({ length: Math.ceil(last / grouped) }, (_, i) => ({ name: words.stage.round(i * grouped), nodes: /** @type {number[]} */ ([]) }));
   const unheard = { name: words.stage.untold, nodes: /** @type {number[]} */ ([]) };
-  frame.heard_round.forEach((round, i) => (round === 0 ? unheard : bands[Math.floor((round - 1) / grouped)]).nodes.push(i));
+  rounds.forEach((round, i) => (round === 0 ? unheard : bands[Math.floor((round - 1) / grouped)]).nodes.push(i));
   return placeBands([...bands, unheard].filter(({ nodes }) => nodes.length > 0), frame.nodes, size);
 }
 

@@ -1,7 +1,7 @@
 /** A second run beside the first: the same seed and the same actions, one thing different, one clock. */
 import { byId, el, say } from '../../ui/dom.js';
 import { Refusal } from '../../engine/client.js';
-import { latestRound } from '../../engine/frame.js';
+import { receivedRounds } from '../../engine/rounds.js';
 import { inLanguage } from '../../ui/language.js';
 import { LONGEST_TEXT } from '../../session/link.js';
 import { Playback } from '../../session/playback.js';
@@ -150,7 +150,7 @@ export class Comparison {
     const { run } = this;
     if (!run) return;
     const { run: first, motion } = this.#app;
-    first.shown.latest = run.shown.latest = Math.max(latestRound(first.shown), latestRound(run.shown));
+    first.shown.latest = run.shown.latest = Math.max(receivedRounds(first.shown).latest, receivedRounds(run.shown).latest);
     this.#app.session.setLeash(run.frame.now);
     this.#playback.speed = first.speed;
     run.chase(first.clock);

@@ -1,0 +1,36 @@
+/** Counts rounds as an update's bars do: in gossip intervals since its injection. Without bars, the run's own apply. */
+
+/** @import { Frame } from './types.js' */
+
+/** @type {WeakMap<Frame, { summaries: Frame['summaries'], rounds: Uint16Array, latest: number }>} */
+const cache = new WeakMap();
+const MAX_ROUND = 0xffff;
+
+/**
+ * Returns the function from a time to its bar, if a current question has bars.
+ * @param {Frame} frame
+ * @returns {((time: number) => number) | undefined}
+ */
+function barCounter({ questions, summaries }) {
+  const update = questions?.questions.find(({ kind }) => kind === 'update');
+  const { start = 0, round } = (update && summaries?.[update.id]) ?? {};
+  return round ? (time) => Math.max(0, Math.ceil((time - start) / round)) : undefined;
+}
+
+/** @param {Frame} frame */
+export const currentRound = (frame) => barCounter(frame)?.(frame.now) ?? Math.floor(frame.round);
+
+/**
+ * Returns the round in which each node received the watched update, plus 1 (0 for never), and the latest of those.
+ * @param {Frame} frame
+ */
+export function receivedRounds(frame) {
+  const { summaries, heard_round: heard, heard_at: times } = frame;
+  const known = cache.get(frame);
+  if (known && known.summaries === summaries) return known;
+  const barAt = barCounter(frame);
+  const rounds = barAt ? heard.map((round, i) => round && Math.min(MAX_ROUND, barAt(times[i]) + 1)) : heard;
+  const result = { summaries, rounds, latest: rounds.reduce((most, round) => Math.max(most, round), 0) };
+  cache.set(frame, result);
+  return result;
+}
