@@ -15,8 +15,9 @@ export const PAGES = NAMES.map((name) => new URL(`../docs/${name}`, import.meta.
 const BLOCK = /<!-- npm run docs: (.+?) -->.*?<!-- end -->/gs;
 /** A setting that at least this many protocols share is listed under "Common settings". */
 const COMMON_THRESHOLD = 5;
-/** Nearly every test of a challenge has this condition, so it is stated once. */
+/** Nearly every test of a challenge has this condition and this requirement, so they are stated once. */
 const USUAL_LATENCY = 'Messages take 10 ms to 100 ms.';
+const CONVERGENCE = 'every live node must have every write, and nothing else';
 
 /** @param {string} text */
 const code = (text) => `\`${text}\``;
@@ -73,7 +74,7 @@ function settingsTable(knobs) {
     allowedValues(knob),
     `${knob.help}<br><sub>${knob.source}</sub>`,
   ]);
-  return table(['Setting', 'Default', 'Values', 'Description and source of the default'], rows);
+  return table(['Setting', 'Default', 'Values', 'Description'], rows);
 }
 
 /**
@@ -131,15 +132,23 @@ function protocolReference({ name, messages, deeds }, settings) {
 function challengeReference(challenges) {
   const shared = challenges[0].rules.filter((rule) => challenges.every(({ rules }) => rules.includes(rule)));
   const sections = challenges.flatMap(({ name, label, task, rules, rows }) => {
-    const cells = rows.map((row) => [
-      `${row.label} (${code(row.name)})`,
-      row.conditions.filter((sentence) => sentence !== USUAL_LATENCY).join(' '),
-      row.requirements.join(' '),
-    ]);
+    const sentences = rows.map((row) =>
+      [...row.conditions, ...row.requirements].filter((one) => one !== USUAL_LATENCY),
+    );
+    const common = sentences[0].filter((one) => sentences.every((list) => list.includes(one)));
+    const cell = (/** @type {string[]} */ list) =>
+      list
+        .filter((one) => one !== USUAL_LATENCY && !common.includes(one))
+        .join(' ')
+        .replace(/^There are /, '')
+        .replaceAll(CONVERGENCE, 'convergence');
+    const cells = rows.map((row) => [`${row.label} (${code(row.name)})`, cell(row.conditions), cell(row.requirements)]);
     const own = rules.filter((rule) => !shared.includes(rule));
+    if (common.length > 0) own.push('**In every test:**', ...common);
     return [`## ${name}`, [`**${label}** ${task}`, ...own].join(' '), table(['Test', 'Conditions', 'Required'], cells)];
   });
-  return [shared.join(' '), `Unless a test says otherwise: ${USUAL_LATENCY}`, ...sections].join('\n\n');
+  const terms = `*Convergence* means that ${CONVERGENCE}. Unless a test says otherwise: ${USUAL_LATENCY}`;
+  return [shared.join(' '), terms, ...sections].join('\n\n');
 }
 
 /**
