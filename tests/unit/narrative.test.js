@@ -26,6 +26,7 @@ const STORIES = {
   'swim; at 1s kill 3': 'probe-failed suspicion-spread confirmed suspicion-expired settled',
   'swim; nodes 300; at 1s kill 3': 'probe-failed suspicion-spread suspicion-expired settled',
   'swim; at 1s kill 3; at 15s restart 3': 'first-message refuted noticed settled',
+  'swim; set suspicion off; at 1s kill 3': 'probe-failed settled',
   'heartbeats; at 1s kill 3': 'silence settled',
   'cassandra; at 1s kill 3': 'phi settled',
   'cassandra; at 1s kill 3; at 40s restart 3': 'first-message verified settled',
@@ -66,7 +67,20 @@ test('a replica catches up by the one way that is left to it', () => {
   for (const store of ['cassandra', 'dynamo', 'riak']) assert.ok(told(`${store}; ${missed}`).step('handed-off'), store);
   const unhinted = `dynamo; set hinted-handoff false; ${missed}`;
   assert.ok(told(unhinted).step('repaired'));
-  assert.ok(told(`${unhinted}; set anti-entropy off; at 60s get 6`).step('read-repaired'));
+  assert.ok(told(`${unhinted}; set merkle-interval 1h; at 60s get 6`).step('read-repaired'));
+});
+
+test('a failed write is a step, even if a hint is stored at the same moment', () => {
+  assert.ok(told('cassandra; at 1s isolate 4; at 1s put 4', 10).step('replied'));
+});
+
+test('the steps of a partition are not about an earlier crash', () => {
+  const { node, peer } = told('cassandra; at 1s kill 1; at 11s partition 1-3 | 4-6', 60).step('phi');
+  assert.ok(peer !== 1 && node <= 3 !== peer <= 3);
+});
+
+test('a write that is still under way at a read is no read repair', () => {
+  assert.ok(!told('dynamo; set read-repair off; at 1s put 4; at 1.05s get 2', 5).step('read-repaired'));
 });
 
 test('the largest error of each round is that of the estimates at its end', () => {

@@ -90,7 +90,6 @@ pub(super) trait World: Cluster {
     fn plan(&mut self, commands: &[Timed]);
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     fn happen(&mut self, until: Instant) -> bool;
-    fn suspicion_timeout(&self) -> Duration;
     fn tracer(&self) -> Option<&Tracer>;
     fn start_witnessing(&mut self, filter: Filter, witness: Witness);
     fn capture_sends(&mut self);
@@ -338,10 +337,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn happen(&mut self, until: Instant) -> bool {
         self.happen(until)
-    }
-
-    fn suspicion_timeout(&self) -> Duration {
-        self.protocol().reporter().suspicion_timeout()
     }
 
     fn tracer(&self) -> Option<&Tracer> {

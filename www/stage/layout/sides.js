@@ -14,7 +14,9 @@ export function sidesOf({ sides, one_way: ways }, count) {
   );
   const own = sides.length === count ? [...sides] : Array(alone.length > 0 ? count : 0).fill(0);
   for (const [i, [from]] of alone.filter(([from, to]) => from.length <= to.length).entries()) {
-    for (const node of from) own[node - 1] = -1 - i;
+    // Nodes that were apart before stay apart.
+    const earlier = from.map((node) => own[node - 1]);
+    for (const node of from) own[node - 1] = -1 - i * count - earlier.indexOf(own[node - 1]);
   }
   return { sides: own, ways: ways.filter((way) => !alone.includes(way)) };
 }

@@ -112,7 +112,7 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `Knoten ${s.from} erreichte Knoten ${s.node}`,
-    caption: `Die erste Nachricht von Knoten ${s.from} (${s.message}) erreichte Knoten ${s.node}.`,
+    caption: `Knoten ${s.from} erreichte zuerst Knoten ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
     entry: `Zuerst hinüber: ${s.from} an ${s.node}`,

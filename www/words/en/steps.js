@@ -29,7 +29,7 @@ const verdict = ({ belief }, object = 'it') =>
 function tally({ nodes, needed }, { store }) {
   // A write may fail while it still reads.
   const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
-  return `${nodes.length} of ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'reply', 'replies')}`;
+  return `${nodes.length} of ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'answer', 'answers')}`;
 }
 /** @type {(name: string) => Teller} */
 const remedy = (name) => (s) => ({
@@ -128,7 +128,7 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `Node ${s.from} reached node ${s.node}`,
-    caption: `Node ${s.from}’s first message (${s.message}) reached node ${s.node}.`,
+    caption: `Node ${s.from} first got through to node ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
     entry: `First across: node ${s.from} to ${s.node}`,

@@ -111,7 +111,7 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `El nodo ${s.from} contactó con el ${s.node}`,
-    caption: `El primer mensaje del nodo ${s.from} (${s.message}) llegó al nodo ${s.node}.`,
+    caption: `El nodo ${s.from} contactó primero con el nodo ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
     entry: `Primero en cruzar: del ${s.from} al ${s.node}`,

@@ -26,7 +26,10 @@ pub(super) fn add(steps: &mut Vec<QuestionStep>, raised: &Raised, world: &dyn Wo
         }
         _ => return,
     };
-    let is_subject = || raised.subjects.is_empty() || raised.subjects.binary_search(&peer).is_ok();
+    let is_subject = || match raised.topic.kind() {
+        Split => world.is_up(peer) && !world.are_linked(node, peer),
+        _ => raised.subjects.is_empty() || raised.subjects.binary_search(&peer).is_ok(),
+    };
     if steps.iter().all(|step| step.id != id) && (!matches!(note, Note::Believes { .. }) || is_subject()) {
         steps.push(QuestionStep { id, at: micros(world.now()), node, peer, votes });
     }

@@ -18,6 +18,8 @@ use std::rc::Rc;
 pub(super) struct Evidence<'a> {
     pub tracer: &'a Tracer,
     pub witness: &'a Witness,
+    /// Where the trace ends.
+    pub end: f64,
     chain: RefCell<Chain<'a>>,
     /// By departure, sender, receiver and kind.
     flights: BTreeMap<(u64, NodeId, NodeId, u8), &'a Flight>,
@@ -28,7 +30,7 @@ impl<'a> Evidence<'a> {
         let (tracer, witness) = (replay.tracer()?, replay.monitor()?.downcast_ref()?);
         let key = |flight: &Flight| (flight.sent.micros(), flight.from, flight.to, flight.kind);
         let flights = replay.recorder().flights(since).map(|flight| (key(flight), flight)).collect();
-        Some(Self { tracer, witness, chain: Chain::new(tracer, kinds).into(), flights })
+        Some(Self { tracer, witness, end: micros(replay.now()), chain: Chain::new(tracer, kinds).into(), flights })
     }
 }
 

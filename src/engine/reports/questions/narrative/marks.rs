@@ -152,8 +152,10 @@ impl Case<'_> {
                 && one.timer.subject == NodeId::NOBODY
         };
         timers.retain(|one| has_run(one) && !is_futile(one));
+        let is_over = |end: &f64| self.question.end.is_some() || *end < micros(self.world.now());
+        let end = self.evidence.as_ref().map(|evidence| evidence.end).filter(is_over);
         for timer in &mut timers {
-            timer.until = timer.until.or(self.question.end.map(|_| self.end));
+            timer.until = timer.until.or(end);
         }
         for (previous, draft) in drafts.iter().zip(&drafts[1..]) {
             let min_wait = match draft.step.id {

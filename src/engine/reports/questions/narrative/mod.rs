@@ -17,7 +17,7 @@ pub use report::{
 };
 pub(in crate::engine::reports) use witness::Witness;
 
-use super::{ActionQuestion, AnswerRecord, QuestionKind, StoreClient, Timeline};
+use super::{ActionQuestion, AnswerRecord, QuestionKind, QuestionState, StoreClient, Timeline};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Reports, instant, micros};
 use crate::observe::tracer::{Filter, Topic};
@@ -30,9 +30,11 @@ const MAX_TRACED_NODES: u32 = 24;
 /// A larger cluster has no room for an arrow to each node.
 const MAX_MARKED_NODES: u32 = 60;
 /// What happens after this many events is told from the record alone.
-const MAX_TRACED_EVENTS: u64 = 60_000;
+const MAX_TRACED_EVENTS: u64 = 30_000;
 /// How long before the action the trace begins, because a probe may be under way by then.
 const LEAD_MICROS: f64 = 2e6;
+/// How long it goes on after the last event of a stuck question, because a hint may wait for a timeout.
+const TRAIL_MICROS: f64 = 5e6;
 
 /// Everything that is known about one question.
 struct Case<'a> {
@@ -70,12 +72,16 @@ impl Reports<'_> {
         let (_, shown) = Timeline::of(world).shown().iter().find(|(shown, _)| *shown == id)?;
         let question = &self.questions().questions.into_iter().find(|question| question.id == id)?;
         let (record, kinds, now) = (&shown.record.read(0), &world.kinds(), micros(world.now()));
+        // An estimate comes from many shares, so no single message is its cause.
+        let has_causes = question.kind != QuestionKind::Average;
         let client = client_of(question);
         let start = client.map_or(question.start, |client| client.at.max(question.start));
         let replied = client.map_or(start, |client| client.answered_at.unwrap_or(now));
-        let end = question.end.unwrap_or(now).max(replied);
-        // An estimate comes from many shares, so no single message is its cause.
-        let has_causes = question.kind != QuestionKind::Average;
+        let events = question.steps.iter().map(|step| step.at).chain(record.counts.last().map(|count| count.at));
+        let end = match question.state {
+            QuestionState::Stuck if has_causes => now.min(events.fold(replied, f64::max) + TRAIL_MICROS),
+            _ => question.end.unwrap_or(now).max(replied),
+        };
         let nodes = world.settings().nodes;
         let replay = (has_causes && nodes <= MAX_TRACED_NODES).then(|| self.witnessed(question, record, start, end));
         let witness = replay.as_ref().and_then(|replay| replay.monitor()?.downcast_ref::<Witness>());

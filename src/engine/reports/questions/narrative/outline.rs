@@ -8,7 +8,6 @@ use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind
 use crate::observe::event::Kind;
 use crate::protocol::{Belief, NodeId, Shape};
 use crate::report::{Count, Detector, Reason};
-use crate::time::Duration;
 
 const MAX_STEPS: usize = 6;
 /// The steps that give way, in this order, if there are too many or two coincide.
@@ -70,7 +69,9 @@ impl<'a> Draft<'a> {
 
 /// Returns the steps that there is room for.
 pub(super) fn select(drafts: &[Draft<'_>]) -> Vec<NarrativeStep> {
-    let rank = |step: &NarrativeStep| DISPENSABLE.iter().position(|id| *id == step.id).unwrap_or(DISPENSABLE.len());
+    let rank = |step: &NarrativeStep| {
+        (DISPENSABLE.iter().position(|id| *id == step.id).unwrap_or(DISPENSABLE.len()), step.id == Id::Replied)
+    };
     let mut steps: Vec<NarrativeStep> = Vec::new();
     for Draft { step, .. } in drafts {
         match steps.last_mut().filter(|last| last.at == step.at && last.id != Id::Action) {
@@ -173,12 +174,14 @@ impl Case<'_> {
         if is_verdict && reports.first().and_then(|last| last.tally()).is_some_and(Count::is_complete) {
             return Draft::of(Id::Reported, finding).counting(reports);
         }
-        let has_expired = is_verdict && self.world.suspicion_timeout() > Duration::ZERO;
         let mut attempts = self.failed_attempts(finding);
         let own = attempts.iter().find(|arrow| arrow.from == finding.node).map(|arrow| arrow.kind);
         let timer =
             self.timers.iter().rfind(|one| one.node == finding.node && one.since < finding.at).map(|one| &one.timer);
+        let has_doubted = self.record.counts.iter().any(|count| count.doubt > 0 && count.at < finding.at);
+        let has_expired = is_verdict && (timer.is_some() || self.evidence.is_none() && has_doubted);
         let id = match (&finding.trigger, self.world.detector()) {
+            (Some(Trigger::Disconnect { .. }), _) if finding.handler.is_none() => Id::Noticed,
             (Some(Trigger::Disconnect { .. }), _) if attempts.is_empty() => Id::ConnectionClosed,
             (Some(Trigger::Disconnect { .. }), _) => Id::ConnectionRefused,
             (Some(Trigger::Timer { .. }) | None, Some(Detector::Suspicion)) if has_expired => Id::SuspicionExpired,

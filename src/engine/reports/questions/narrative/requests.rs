@@ -47,11 +47,12 @@ impl Case<'_> {
         let had_hint = self.evidence.iter().any(|one| one.witness.earlier_hints.contains(&(from, incident.node)));
         let is_repair = self.kinds[usize::from(kind)].shape == Shape::Repair
             || incident.lineage().any(|event| self.shape(event) == Some(Shape::Repair));
+        let was_stored = self.record.counts.iter().any(|count| count.yes > 0 && count.at <= self.start);
         if is_repair {
             Some(Id::Repaired)
         } else if self.was_held(incident) && self.question.action == QuestionAction::Heal {
             Some(Id::Resent)
-        } else if self.is_read() && send.is_some_and(|send| self.is_commanded(send)) {
+        } else if self.is_read() && was_stored && send.is_some_and(|send| self.is_commanded(send)) {
             Some(Id::ReadRepaired)
         } else {
             let is_new = send.is_some_and(|send| micros(send.at) >= self.start);

@@ -10,7 +10,7 @@ use crate::engine::reports::{RunningTimer, micros};
 use crate::observe::Observer;
 use crate::observe::event::Event;
 use crate::protocol::{NodeId, Protocol};
-use crate::report::{Count, Detector, Row, Status};
+use crate::report::{Count, Detector, Progress, Row, Status};
 use crate::sim::Simulation;
 use crate::sim::monitor::{Activity, Monitor};
 use std::collections::BTreeMap;
@@ -58,6 +58,11 @@ pub(in crate::engine::reports) struct Witness {
     pub(super) timers: Vec<NarrativeTimer>,
 }
 
+/// Returns whether a node can no longer hear from a peer.
+fn is_lost(world: &dyn World, node: NodeId, peer: NodeId) -> bool {
+    !(world.is_running(peer) && world.are_linked(node, peer))
+}
+
 impl Witness {
     pub(super) fn new(question: &ActionQuestion, record: &AnswerRecord, start: f64) -> Self {
         let changes = record.changes.iter().map(|change| (change.at, change.node));
@@ -98,7 +103,11 @@ impl Witness {
         if !world.is_up(node) || self.question.kind == QuestionKind::Update {
             return Snapshot { hints, ..Snapshot::default() };
         }
-        let progress = world.progress(node);
+        let is_reunion = matches!(self.question.kind, QuestionKind::Back | QuestionKind::Members);
+        let mut progress = if is_reunion { Progress::default() } else { world.progress(node) };
+        progress
+            .waits
+            .retain(|wait| wait.subject == NodeId::NOBODY || store.is_none() && is_lost(world, node, wait.subject));
         // Finding an alarm searches the whole event queue, and only a request's timeout needs it.
         let has_alarm = store.is_some() && progress.waits.iter().any(|wait| wait.left.is_none());
         let alarms = if has_alarm { world.alarms(node) } else { Vec::new() };
@@ -114,7 +123,8 @@ impl Witness {
         let event = world.tracer().and_then(|tracer| tracer.current());
         for node in world.nodes().filter(|node| [*node, NodeId::NOBODY].contains(&activity.node)) {
             if let Some(handlers) = self.handlers.get_mut(&(at as u64, node)) {
-                let has_notes = !activity.notes.is_empty();
+                // In a recording, a handler replays notes that had other triggers.
+                let has_notes = activity.notes.iter().any(|(node, note)| world.note_origin(*node, note).is_none());
                 handlers.push(Handler { trigger: trigger.clone(), event: event.cloned(), has_notes });
             }
             let snapshot = self.snapshot(world, node);
@@ -178,7 +188,7 @@ impl Witness {
 
     /// Returns whether the answer waits for one of a node's timers.
     fn awaits(&self, world: &dyn World, node: NodeId, timer: &RunningTimer) -> bool {
-        let is_lost = |peer| peer != NodeId::NOBODY && !(world.is_running(peer) && world.are_linked(node, peer));
+        let is_lost = |peer| peer != NodeId::NOBODY && is_lost(world, node, peer);
         match self.question.kind {
             QuestionKind::Leader => {
                 timer.id == ELECTION_TIMER
@@ -187,7 +197,8 @@ impl Witness {
             }
             _ if timer.id == ELECTION_TIMER => false,
             QuestionKind::Dead | QuestionKind::Left => self.question.subjects.contains(&timer.subject),
-            QuestionKind::Split | QuestionKind::Service => is_lost(timer.subject),
+            QuestionKind::Split => is_lost(timer.subject) && world.is_up(timer.subject),
+            QuestionKind::Service => is_lost(timer.subject),
             QuestionKind::Replicas => timer.subject == NodeId::NOBODY,
             _ => false,
         }
