@@ -113,6 +113,9 @@ export type AnswerRecord = {
 /** What changed an answer. */
 export type AnswerTrigger = { "type": "message", from: NodeId, kind: number, sent: number, } | { "type": "timer", id: string, } | { "type": "disconnect", peer: NodeId, } | { "type": "command", index: number, } | { "type": "elsewhere" };
 
+/** Why a message matters, from the most important reason to the least. */
+export type ArrowRole = "counted" | "cause" | "lead-up";
+
 /** One measure of a [`Question`]. */
 export type Asked = {
   /** What is measured. */
@@ -1093,6 +1096,9 @@ export type MessageCard = {
   /** How many rows the engine left out. */
   omitted: number, };
 
+/** How many messages were sent, and how many of them brought news. */
+export type MessageCount = { sent: number, news: number, };
+
 /** One kind of message. */
 export type MessageKind = {
   /** One word. What is called `ping` has a rate of its own in the lab. */
@@ -1184,6 +1190,78 @@ export type NamedUpdate = {
   version: number,
   /** Its injected text, or else A, B, C … in the order of writing. */
   name: string, };
+
+/** How a question came to its answer. Each part has its times, so it can also be drawn at any earlier moment. */
+export type Narrative = {
+  /** At most six, in order of time. The first is the action. */
+  steps: Array<NarrativeStep>,
+  /** In order of arrival. Empty above 60 nodes. */
+  arrows: Array<NarrativeArrow>,
+  /** What nodes found out for themselves. Empty above 60 nodes. */
+  findings: Array<OwnFinding>,
+  /** The timers that the answer waits for. Empty above 24 nodes. */
+  timers: Array<NarrativeTimer>,
+  /** What the steps count. Empty above 24 nodes. */
+  tallies: Array<NarrativeTally>,
+  /** The length of a round, if an update or an average spreads in rounds. */
+  round: number | null,
+  /** The messages from the start of the record to the latest node's yes. */
+  messages: MessageCount,
+  /** The largest error of an estimate, at the action and after each round. */
+  errors: Array<number>, };
+
+/** A message that matters to the answer. */
+export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: number,
+  /** When it is handled, or would have arrived. */
+  arrives: number,
+  /** A [`Fate`](crate::observe::Fate). */
+  fate: number, role: ArrowRole,
+  /** The answer that it brings, or counts toward. */
+  answer: AnswerName | null,
+  /** The node that its news or hint is about. */
+  subject: NodeId | null,
+  /** What its receiver then believes about that node. */
+  belief: Belief | null,
+  /** The kind of step that it completes or counts in. */
+  step: NarrativeStepId | null,
+  /** When it stops mattering. */
+  until: number | null, };
+
+/** A stage on the way to the answer. */
+export type NarrativeStep = { id: NarrativeStepId,
+  /** When its first message leaves. */
+  since: number,
+  /** When it is complete. */
+  at: number,
+  /** Where it happens. */
+  node: NodeId,
+  /** The node that it is about, or 0. */
+  peer: NodeId,
+  /** The sender of the message that completes it, or 0. */
+  from: NodeId,
+  /** That message's kind. */
+  kind: number | null,
+  /** What `node` then believes about `peer`. */
+  belief: Belief | null,
+  /** The others that take part, such as helpers or voters. */
+  nodes: Array<NodeId>,
+  /** How many events it stands for. */
+  count: number,
+  /** How many its tally needs. */
+  needed: number,
+  /** The label of the timer that began it, or that ran out. */
+  timer: string | null,
+  /** The length of the timeout that it is about. */
+  timeout: number | null, };
+
+/** What happens in a [`NarrativeStep`]. */
+export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled";
+
+/** A node's tally, for as long as it stays the same. */
+export type NarrativeTally = { node: NodeId, since: number, until: number | null, tally: Count, };
+
+/** A node's timer, for as long as its end stays the same. */
+export type NarrativeTimer = { node: NodeId, since: number, until: number | null, timer: RunningTimer, };
 
 /** Which nodes a command is for. */
 export type Needs = "running" | "down" | "newcomers";
@@ -1302,6 +1380,15 @@ export type Overwrite = {
   timestamp: number,
   /** The timestamp of the write that was missed. */
   missed_timestamp: number, };
+
+/** A change that no message brought. */
+export type OwnFinding = { node: NodeId, at: number,
+  /** When the node changes again. */
+  until: number | null, kind: 'timer' | 'disconnect',
+  /** Its new answer, if that changed. */
+  answer: AnswerName | null,
+  /** Whether no node found this out earlier. */
+  is_first: boolean, };
 
 /** A period in which a node's true state did not change. */
 export type Period = { since: number, until: number, state: Truth, };
