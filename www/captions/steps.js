@@ -72,6 +72,7 @@ export function mechanismsText(question, frame) {
     ({ role, to, arrives }) => role === 'cause' && knows(to) && arrives <= frame.now,
   );
   const found = findingsAt(narrative, frame.now).filter(({ node, answer }) => answer === 'yes' && knows(node));
+  /** @type {string[]} */
   const ways = [
     ...found.map(({ kind }) => kind),
     ...told.map(({ from, subject }) => (from === subject ? 'subject' : 'message')),

@@ -60,10 +60,10 @@ function visibleArrows(scene) {
  * @returns {Scene['arrows']}
  */
 export function narratedArrows(scene) {
-  const { frame, layout, walls, kin, clock } = scene;
+  const { question, frame, layout, walls, kin, clock } = scene;
   const all = visibleArrows(scene);
   const newest = all.findLast(isCause);
-  const round = narrativeOf(scene)?.round ?? frame.interval;
+  const round = (question && frame.summaries?.[question.id]?.gossipInterval) ?? frame.interval;
   return all.flatMap((arrow) => {
     const { from, to, kind, sent, arrives, fate, answer } = arrow;
     const path = pathBetween(layout, from - 1, to - 1);
