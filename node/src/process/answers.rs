@@ -69,10 +69,11 @@ impl Process {
         let info = self.entry.info;
         let addresses: BTreeMap<_, _> = self.book.all().iter().map(|(node, at)| (node, at.to_string())).collect();
         let now = self.clock.now();
+        let missed = if self.is_starting(now.wall.micros()) { &self.startup_events[..] } else { &[] };
         json!({
             "version": VERSION, "node": self.me, "at": now.wall.micros(), "since": self.clock.since,
             "protocol": info.name, "believes": self.node.believes(), "messages": info.messages, "nodes": addresses,
-            "state": self.state(), "foreign": self.neighbors.describe_foreign(),
+            "state": self.state(), "foreign": self.neighbors.describe_foreign(), "missed": missed,
         })
     }
 }

@@ -33,6 +33,9 @@ use writes::{History, Writes};
 
 /// What does not fit into one packet of an Ethernet goes by stream: a datagram in pieces is lost with any of them.
 const LONGEST_DATAGRAM: usize = 1_472;
+/// A stream that opens this soon after the start also gets the events that it has missed.
+const STARTUP_MICROS: u64 = 2_000_000;
+const MAX_STARTUP_EVENTS: usize = 256;
 /// More letters than this do not wait to be read: as from a socket's own queue, what comes then is lost.
 const MOST_WAITING: usize = 10_000;
 /// Who watches and does not read is let go after so many lines.
@@ -113,6 +116,8 @@ struct Process {
     /// Messages that are to take longer, by when they leave.
     held: BTreeMap<(u64, u64), (NodeId, Vec<u8>, bool)>,
     watchers: Vec<tokio::sync::mpsc::Sender<ServerEvent>>,
+    /// Its first events. A restarted node may catch up before a page has reconnected.
+    startup_events: Vec<String>,
     neighbors: Neighbors,
     /// The nodes known to exist. The state lists them with version 0 until they write.
     writers: BTreeSet<u32>,
@@ -163,6 +168,7 @@ impl Process {
             waiting: Arc::default(),
             held: BTreeMap::new(),
             watchers: Vec::new(),
+            startup_events: Vec::new(),
             neighbors: Neighbors::default(),
             writers: BTreeSet::from([me.number()]),
             writes: Writes::default(),
@@ -410,7 +416,14 @@ impl Process {
         deed.into_iter().for_each(|deed| self.report(at, self.me.number(), &deed));
     }
 
+    fn is_starting(&self, at: u64) -> bool {
+        at < self.clock.since + STARTUP_MICROS
+    }
+
     fn report(&mut self, at: u64, node: u32, deed: &str) {
+        if self.is_starting(at) && self.startup_events.len() < MAX_STARTUP_EVENTS {
+            self.startup_events.push(format!("{at} {node} {deed}"));
+        }
         if !self.watchers.is_empty() {
             self.notify_watchers(&ServerEvent::message(&format!("{at} {node} {deed}")));
         }

@@ -13,6 +13,7 @@ import { Recording } from './recording.js';
  * @property {Record<string, string>} nodes  Addresses of the others, by number.
  * @property {{ states: Record<string, number>, beliefs: Record<string, string> }} state
  * @property {Record<string, { up: boolean, states: Record<string, number> }>} [foreign]  Its foreign neighbors, by ID.
+ * @property {string[]} [missed]  Its lines so far, if it has only just started.
  */
 
 /** What this page understands; a node says which version it speaks. */
@@ -127,7 +128,7 @@ export class Cluster extends Recording {
         for (const [other, { up }] of Object.entries(hello.foreign ?? {})) {
           this.#setLiveness({ node: Number(other), up, at: hello.at });
         }
-        if (this.since) for (const line of initialLines(hello)) this.note(line);
+        if (this.since) for (const line of [...(hello.missed ?? []), ...initialLines(hello)]) this.note(line);
         resolve(hello);
       });
       stream.addEventListener('message', ({ data }) => data.split('\n').forEach((/** @type {string} */ line) => this.#take(line, node)));
