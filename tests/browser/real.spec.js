@@ -36,11 +36,15 @@ test('four real nodes: update, Ctrl+C and restart @real', async ({ page }) => {
     await expect(page.getByRole('heading', { level: 1 })).toContainText(patternOf(words.real.write(ANY)));
     expect(await update()).toEqual({ status: 'updated', new_version: 1 });
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.stop(4, 3));
     nodes[3].kill('SIGINT');
     await expect(status(page)).toContainText(words.status.down(1));
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.writeAgain(3, ports[0]));
     expect(await update()).toEqual({ status: 'updated', new_version: 2 });
     await expect(status(page)).toContainText(`${words.status.know(3, 4)}, ${words.status.down(1)}`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.restartNext(3));
     await start(3);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.caughtUp(3));
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     await test.step('a node that speaks no more than JSON takes part', async () => {
       await fetch(`http://localhost:${ports[0]}/gossip?from=5`, { method: 'POST', body: '{"5":1}' });

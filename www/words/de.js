@@ -481,7 +481,14 @@ export default {
   real: {
     live: 'Live',
     write: (/** @type {string} */ port) => `Diese Knoten sind echt. Drücke „Eingeben“ oder tippe: curl -X POST http://localhost:${port}/update`,
-    stop: (/** @type {number} */ all, /** @type {number} */ node) => `Alle ${spelled(all)} wissen es. Beende Knoten ${node} mit Strg+C und gib Neues ein.`,
+    stop: (/** @type {number} */ all, /** @type {number} */ node) =>
+      `Alle ${spelled(all)} wissen es. Stoppe Knoten ${node}: Tippe ${node}, wo „gossip-node up“ läuft, oder beende seinen Prozess.`,
+    writeAgain: (/** @type {number} */ node, /** @type {string} */ port) =>
+      `Knoten ${node} ist aus. Drücke wieder „Eingeben“ oder tippe: curl -X POST http://localhost:${port}/update`,
+    restartNext: (/** @type {number} */ node) =>
+      `Knoten ${node} hat das Update verpasst. Tippe ${node}, wo „gossip-node up“ läuft, oder starte ihn wie vorher.`,
+    caughtUp: (/** @type {number} */ node) =>
+      `Knoten ${node} ist zurück und hat per Gossip aufgeholt. Alle haben das neueste Update.`,
     kill: (/** @type {number} */ node) => `Knoten ${node} ist ein echter Prozess. Beende ihn mit Strg+C, oder tippe ${node}, wo „gossip-node up“ läuft.`,
     restart: (/** @type {number} */ node, /** @type {string} */ port) => `Tippe ${node}, wo „gossip-node up“ läuft, oder starte ihn wie vorher: gossip-node --port ${port} --id ${node} …`,
     silent: (/** @type {string} */ address) => `Unter ${address} antwortet kein Knoten. Starte dort einen und lade neu.`,

@@ -509,7 +509,14 @@ export default {
   real: {
     live: 'Live',
     write: (/** @type {string} */ port) => `These nodes are real. Press Inject, or run: curl -X POST http://localhost:${port}/update`,
-    stop: (/** @type {number} */ all, /** @type {number} */ node) => `All ${spelled(all)} nodes have the update. Stop node ${node} with Ctrl+C, then press Inject.`,
+    stop: (/** @type {number} */ all, /** @type {number} */ node) =>
+      `All ${spelled(all)} have it. Stop node ${node}: enter ${node} in the “gossip-node up” terminal, or end its own process.`,
+    writeAgain: (/** @type {number} */ node, /** @type {string} */ port) =>
+      `Node ${node} is down. Write again: press Inject, or run: curl -X POST http://localhost:${port}/update`,
+    restartNext: (/** @type {number} */ node) =>
+      `Node ${node} missed the update. Restart it: enter ${node} in the “gossip-node up” terminal, or rerun it.`,
+    caughtUp: (/** @type {number} */ node) =>
+      `Node ${node} is back, and has caught up by gossip. Every node has the latest update.`,
     kill: (/** @type {number} */ node) => `Node ${node} is a real process. Stop it with Ctrl+C, or enter ${node} in the “gossip-node up” terminal.`,
     restart: (/** @type {number} */ node, /** @type {string} */ port) => `Enter ${node} in the “gossip-node up” terminal, or rerun: gossip-node --port ${port} --id ${node} …`,
     silent: (/** @type {string} */ address) => `No node is responding at ${address}. Start one there, then reload.`,

@@ -483,7 +483,14 @@ export default {
   real: {
     live: 'En directo',
     write: (/** @type {string} */ port) => `Estos nodos son reales. Pulsa «Contar» o escribe: curl -X POST http://localhost:${port}/update`,
-    stop: (/** @type {number} */ all, /** @type {number} */ node) => `Los ${spelled(all)} lo saben. Termina el nodo ${node} con Ctrl+C y pulsa «Contar».`,
+    stop: (/** @type {number} */ all, /** @type {number} */ node) =>
+      `Los ${spelled(all)} lo saben. Detén el nodo ${node}: escribe ${node} en «gossip-node up» o termina su proceso.`,
+    writeAgain: (/** @type {number} */ node, /** @type {string} */ port) =>
+      `El nodo ${node} está caído. Pulsa «Contar» otra vez o escribe: curl -X POST http://localhost:${port}/update`,
+    restartNext: (/** @type {number} */ node) =>
+      `El nodo ${node} se perdió la actualización. Escribe ${node} en «gossip-node up» o inícialo como antes.`,
+    caughtUp: (/** @type {number} */ node) =>
+      `El nodo ${node} ha vuelto y se ha puesto al día por gossip. Todos tienen la última actualización.`,
     kill: (/** @type {number} */ node) => `El nodo ${node} es un proceso real. Termínalo con Ctrl+C o escribe ${node} donde se ejecuta «gossip-node up».`,
     restart: (/** @type {number} */ node, /** @type {string} */ port) => `Escribe ${node} donde se ejecuta «gossip-node up» o inícialo como antes: gossip-node --port ${port} --id ${node} …`,
     silent: (/** @type {string} */ address) => `Ningún nodo responde en ${address}. Inicia uno allí y recarga la página.`,

@@ -9,6 +9,7 @@ import { button, keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { Classroom } from './classroom.js';
+import { exerciseCaption } from './exercise.js';
 import { Gathering } from './gathering.js';
 import { drawNames } from './names.js';
 import { Phone } from './phone.js';
@@ -16,8 +17,6 @@ import { Watching } from './watching.js';
 
 /** @typedef {import('../../app.js').App} App */
 
-/** The one to stop, so that everybody speaks of the same one. */
-const VICTIM = 3;
 /** What phones speak, without phones: the same number as in many a class. */
 const SIMULATED = Object.freeze({ protocol: 'swim', nodes: 30, seed: 1, topology: 'mesh', knobs: {}, commands: [] });
 
@@ -41,10 +40,7 @@ export default (app) => {
 
   function caption() {
     if (watching.room) return watching.room.faces.phones === 0 ? words.classroom.scan : '';
-    const { updates, believes, knows, nodes } = run.shown;
-    if (!watching.isOn || believes) return '';
-    if (updates === 0) return words.real.write(watching.port(firstLiving(run.shown)));
-    return knows === nodes ? words.real.stop(nodes, Math.min(VICTIM, nodes)) : '';
+    return watching.isOn ? exerciseCaption(run.shown, view, (node) => watching.port(node)) : '';
   }
 
   return {
