@@ -11,6 +11,8 @@ export class Asking {
   step;
   /** @readonly */
   asked;
+  /** How many runs have reached a limit of the simulator. */
+  limitedRuns = 0;
   #app;
   #running = new AbortController();
   #tell;
@@ -48,11 +50,13 @@ export class Asking {
   async #make({ event, variants, setups, until, first, runs }) {
     const { metrics } = this.#app.catalog;
     const columns = this.step.measures.map((name) => metrics.findIndex((metric) => metric.name === name));
+    const limits = metrics.findIndex(({ name }) => name === 'limits_reached');
     const { pool } = this.#app;
     // Nothing plays meanwhile, so all workers are for the answer.
     await sweep(pool, setups, { first, runs, until, workers: pool.size, signal: this.#running.signal }, (place, rows) => {
       for (let at = 0; at < rows.length; at += metrics.length + 1) {
         this.#of(variants[place])[event].push(columns.map((column) => rows[at + column]));
+        if (rows[at + limits] > 0) this.limitedRuns += 1;
       }
       if (!this.#asks && variants[0] === 0) this.#ask();
     });

@@ -124,6 +124,8 @@ function tableView(rows, pause) {
 export function resultView(asking, kept) {
   const { basis, told } = asking.step;
   const [headline, ...details] = sentences(asking);
+  const limited = asking.limitedRuns + (kept?.limitedRuns ?? 0);
+  if (limited > 0) details.push(words.notice.limitedRuns(limited));
   const rows = rowsOf(asking, kept);
   // A plot of memberlist's times would distract from the ring's.
   const plotted = told.answer.ring ? [] : rows.filter(({ times }) => times.length > 0);

@@ -86,18 +86,20 @@ export class Panel {
    * @param {Measurement} measurement
    * @param {unknown} search The button of Find a failure.
    */
-  #footer({ question, seeds, seedsDone, previous, comparisons }, search) {
+  #footer({ question, seeds, seedsDone, previous, comparisons, before, after }, search) {
     const app = this.#app;
     const say = words.whatIf;
     const median = comparisons ? say.medianOf(seeds) : say.seedsSoFar(seedsDone, seeds);
     const progress = html`<progress max=${seeds} value=${seedsDone} aria-label=${median}></progress>`;
+    const limited = [...before, ...after].filter((sample) => sample?.limits.length).length;
     const notes = [
       previous ? (seeds > 1 ? say.test : say.untested) : say.sentSoFar(app.run.shown.sent),
       question ? methodText(question) : '',
     ];
     const link = (/** @type {'sideBySide' | 'allValues'} */ name) =>
       app.gate.can(name) ? button(app, name, { look: 'plain' }) : nothing;
-    return html`<footer>${comparisons ? nothing : progress}
+    const warning = limited > 0 ? html`<p role="status">${words.notice.limitedRuns(limited)}</p>` : nothing;
+    return html`${warning}<footer>${comparisons ? nothing : progress}
       <p class="symbols"><span class="ring" aria-hidden="true">${say.thisRun}</span>
         <span class=${seeds > 1 ? 'median' : ''}>${seeds > 1 ? median : say.singleRuns}</span></p>
       <p class="links">${link('sideBySide')}${link('allValues')}${search}</p>
