@@ -25,12 +25,25 @@ test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
   await panel.getByLabel(say.faults.pause).check();
   await press(page, label('startSearch'));
   const violation = /Node \d declares node \d dead/;
-  await expect(panel.getByRole('listitem')).toHaveText([/Pause node/, violation, /Resume node/]);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(violation, { timeout: 20_000 });
+  await expect(panel.getByRole('listitem').first()).toHaveText(/Node \d pauses/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(violation);
   await expectAccessible(page);
   // The run has paused there.
-  await expect(panel.locator('[aria-current]')).toHaveText(violation);
+  await expect(panel.locator('[aria-current=true]')).toHaveText(violation);
   await expect(status(page)).toContainText('5 of 5');
+
+  await test.step('a link and a reload keep the explanation', async () => {
+    const steps = await panel.getByRole('listitem').allTextContents();
+    await page.keyboard.press('l');
+    const link = await page.locator('#share-link').inputValue();
+    await page.keyboard.press('Escape');
+    const other = await page.context().newPage();
+    for (const open of [() => other.goto(link), () => other.reload()]) {
+      await open();
+      await expect(other.getByRole('region', { name: label('findFailure') }).getByRole('listitem')).toHaveText(steps);
+    }
+    await other.close();
+  });
 
   await press(page, label('leaveFailure'));
   await expect(status(page)).toContainText('4 of 5');

@@ -12,7 +12,7 @@ export class FreePlay extends Page {
   session = {
     hasDefaultSpeed: true,
     isIn: (activity) => activity === 'free',
-    setPacer: (pacer) => Object.assign(this.playback, { pacer }),
+    addPacer: (pacer) => Object.assign(this.playback, { pacer }),
   };
   #hurry = hurry(this);
 

@@ -2,7 +2,7 @@
 import { View } from './view.js';
 
 /** How the picture looks, not what the hand is about. */
-const TRAVELS = Object.freeze(/** @type {const} */ (['color', 'arrange', 'eyes', 'followed']));
+const TRAVELS = Object.freeze(/** @type {const} */ (['color', 'arrange', 'eyes', 'followed', 'failure']));
 const SEEN = /^# seen (.*)$/m;
 
 /** What differs from the usual look, as a line; '' = nothing. @param {View} view */
@@ -18,4 +18,5 @@ export function lookAs(view, text, nodes = Infinity) {
   const { color, arrange } = new View();
   const node = (/** @type {string} */ name) => (/^\d{1,7}$/.test(told[name]) && Number(told[name]) <= nodes ? Number(told[name]) : 0);
   Object.assign(view, { color: told.color ?? color, arrange: told.arrange ?? arrange, eyes: node('eyes'), followed: node('followed') });
+  view.failure = told.failure ?? '';
 }

@@ -200,9 +200,10 @@ export class Session {
     this.#playback.tempo = tempo;
   }
 
-  /** @param {Playback['pacer']} pacer */
-  setPacer(pacer) {
-    this.#playback.pacer = pacer;
+  /** @param {Playback['pacer']} pacer It is asked if no earlier one has a move. */
+  addPacer(pacer) {
+    const earlier = this.#playback.pacer;
+    this.#playback.pacer = (ms) => earlier(ms) ?? pacer(ms);
   }
 
   /**

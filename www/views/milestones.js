@@ -4,7 +4,7 @@ import { translated, words } from '../words/words.js';
 
 /** @import { Act } from '../engine/acts.js' */
 /** @import { Detection, Frame, LogLine } from '../engine/types.js' */
-/** @typedef {'crash' | 'doubt' | 'suspicion' | 'change' | 'action'} Mark */
+/** @typedef {'crash' | 'doubt' | 'suspicion' | 'change' | 'action' | 'violation'} Mark */
 /** @typedef {{ at: number, mark: Mark, text: string }} Milestone `at` is in microseconds. */
 
 /**

@@ -3,6 +3,7 @@ import { mechanismsText, stepCaption } from '../../captions/steps.js';
 import { isHidden } from '../../session/allowed.js';
 import { countText, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
+import { stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
 import { barChart, barsOf, barText, errorBarsOf } from './bars.js';
 import { PreviousSize } from './previous-size.js';
@@ -10,19 +11,6 @@ import { questionEvents } from './question-events.js';
 import { Walkthrough } from './walkthrough.js';
 
 /** @import { Milestone } from '../../views/milestones.js' */
-
-/**
- * @param {Milestone[]} steps They are timed from the first.
- * @param {{ current: number, visit: (index: number) => void }} state
- */
-export function stepList(steps, { current, visit }) {
-  const items = steps.map(({ at, mark, text }, i) => {
-    const content = html`<b>${durationText(at - steps[0].at)}</b> ${text}`;
-    const button = html`<button type="button" aria-current=${i === current} @click=${() => visit(i)}>${content}</button>`;
-    return html`<li data-mark=${mark} ?data-later=${i > current}>${button}</li>`;
-  });
-  return html`<ol class="event-list steps" aria-label=${words.eventList.title}>${items}</ol>`;
-}
 
 export class Column {
   #app;

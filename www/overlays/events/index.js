@@ -11,9 +11,10 @@ import { button, keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { eventList } from '../../views/event-list.js';
 import { shownViews } from '../../views/stage-views.js';
+import { stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
 import { colorLegend } from './color-legend.js';
-import { Column, stepList } from './column.js';
+import { Column } from './column.js';
 import { replyEvents } from './question-events.js';
 import { otherQuestion, remoteActions } from './remote.js';
 

@@ -46,7 +46,7 @@ export default (app) => {
     return next < (slowest ?? usual).clock ? { clock: next, tempo: 1 } : slowest;
   }
 
-  session.setPacer(move);
+  session.addPacer(move);
   return {
     paint() {
       view.isOverdue = pacings().some(({ pacer }) => pacer.isOverdue);

@@ -7,8 +7,8 @@ const { count, list, plural } = numbersIn('de-DE');
 
 /** @param {number[]} ids */
 const named = (ids) => `Knoten ${list(ids)}`;
-/** @param {number[]} ids */
-const clocks = (ids) => `${ids.length === 1 ? 'Uhr' : 'Uhren'} von ${named(ids)}`;
+/** @type {(ids: number[], one: string, many: string) => string} */
+const subject = (ids, one, many) => `${named(ids)} ${ids.length === 1 ? one : many}`;
 
 export const findFailureActions = {
   findFailure: ['Fehler finden', 'einen kurzen Lauf suchen, der eine Zusage dieses Protokolls bricht'],
@@ -31,11 +31,14 @@ const faultList = (kinds) => list(kinds.map((kind) => faults[kind]));
 
 /** @param {FailureStep} step */
 const faultSteps = ({ nodes, amount }) => ({
-  crash: [`${named(nodes)} ausschalten.`, `${named(nodes)} neu starten.`],
-  partition: [`${named(nodes)} abtrennen.`, 'Die Partition beenden.'],
-  loss: [`${amount}\u00a0% der Pakete verlieren.`, 'Den zusätzlichen Paketverlust beenden.'],
-  pause: [`${named(nodes)} anhalten.`, `${named(nodes)} fortsetzen.`],
-  clock: [`Die ${clocks(nodes)} um ${Number(amount) / 60}\u00a0min vorstellen.`, `Die ${clocks(nodes)} zurückstellen.`],
+  crash: [`${subject(nodes, 'stürzt', 'stürzen')} ab`, `${subject(nodes, 'startet', 'starten')} neu`],
+  partition: [`Eine Partition trennt ${named(nodes)} ab`, 'Die Partition endet'],
+  loss: [`Das Netz verliert ${amount}\u00a0% der Pakete`, 'Der zusätzliche Paketverlust endet'],
+  pause: [subject(nodes, 'pausiert', 'pausieren'), `${subject(nodes, 'läuft', 'laufen')} weiter`],
+  clock: [
+    `Auf ${named(nodes)} springt die Uhr ${Number(amount) / 60}\u00a0min vor`,
+    `Auf ${named(nodes)} springt die Uhr zurück`,
+  ],
 });
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/find-failure.js').findFailure>} */
@@ -65,18 +68,31 @@ export const findFailure = {
   step(step) {
     const { action, fault, nodes, value } = step;
     if (fault) return faultSteps(step)[fault][action === 'begin' ? 0 : 1];
-    if (action === 'inject') return `Ein Update an ${named(nodes)} eingeben.`;
-    return `Über ${named(nodes)} ${action === 'read' ? 'lesen' : `${value ?? 'einen Wert'} schreiben`}.`;
+    if (action === 'inject') return `${named(nodes)} erhält ein Update`;
+    return `Ein Client ${action === 'read' ? 'liest' : `schreibt ${value ?? 'einen Wert'}`} über ${named(nodes)}`;
   },
+  stored: ({ nodes, value }, holders) =>
+    `${named(nodes)} bestätigt ${value ?? 'den Wert'}${holders.length > 0 ? `, gespeichert auf ${named(holders)}` : ''}`,
+  stamped: ({ nodes, value }, time) => `${named(nodes)} schreibt ${value} mit Zeitstempel ${time}`,
+  laterTimestamp: (winner, loser) =>
+    `Der höchste Zeitstempel gewinnt: ${winner.time} (${winner.value}) schlägt ${loser.time}.`,
+  believesDown: (node, ids) => `Knoten ${node} hält ${named(ids)} für ausgefallen.`,
+  repliers: (ids) => `Antworten kamen nur von ${named(ids)}.`,
+  fallbacks: (ids) => `Nur Ersatzreplikate auf ${named(ids)} haben geantwortet.`,
+  notes: { clock: (minutes) => `Uhr +${minutes} min`, unread: 'nicht gelesen' },
+  intro: (promise) => `Dieser Lauf bricht eine Zusage: „${promise}.“`,
+  altered: 'Du hast den Lauf verändert. Diese Befehle folgen noch:',
+  unexplained: 'Die Suche findet diesen Lauf nicht wieder. Er öffnet sich ohne Erklärung.',
+  limited: 'Einige Läufe haben eine Grenze des Simulators erreicht.',
   violation({ steps, violation: { nodes, accuser, missed_write: write, is_timeout: isTimeout } }) {
     if (write !== null) {
-      return `Beim Lesen über ${named(nodes)} fehlt ${steps[write].value ?? 'ein Wert'}, obwohl das Schreiben bestätigt war.`;
+      return `Beim Lesen über ${named(nodes)} fehlt ${steps[write].value ?? 'ein Wert'}, obwohl das Schreiben bestätigt war`;
     }
     if (steps.some(({ action }) => action === 'inject')) {
       return isTimeout
-        ? `Das Update hat ${named(nodes)} noch immer nicht erreicht.`
-        : `Das Update verbreitet sich nicht mehr und hat ${named(nodes)} nie erreicht.`;
+        ? `Das Update hat ${named(nodes)} noch immer nicht erreicht`
+        : `Das Update verbreitet sich nicht mehr und hat ${named(nodes)} nie erreicht`;
     }
-    return `${accuser ? `Knoten ${accuser}` : 'Ein Knoten'} erklärt ${named(nodes)} für tot, doch der ist nie abgestürzt.`;
+    return `${accuser ? `Knoten ${accuser}` : 'Ein Knoten'} erklärt ${named(nodes)} für tot, doch der ist nie abgestürzt`;
   },
 };

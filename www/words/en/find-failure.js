@@ -7,8 +7,8 @@ const { count, list, plural } = numbersIn('en-US');
 
 /** @param {number[]} ids */
 const named = (ids) => `${ids.length === 1 ? 'node' : 'nodes'} ${list(ids.map(String))}`;
-/** @param {number[]} ids */
-const clocks = (ids) => `the ${ids.length === 1 ? 'clock' : 'clocks'} of ${named(ids)}`;
+/** @type {(ids: number[], one: string, many: string) => string} */
+const subject = (ids, one, many) => (ids.length === 1 ? `Node ${ids} ${one}` : `Nodes ${list(ids)} ${many}`);
 
 export const findFailureActions = {
   findFailure: ['Find a failure', 'search for a short run that breaks a promise of this protocol'],
@@ -34,11 +34,14 @@ const faultList = (kinds) => list(kinds.map((kind) => faults[kind].toLowerCase()
  * @param {FailureStep} step
  */
 const faultSteps = ({ nodes, amount }) => ({
-  crash: [`Crash ${named(nodes)}.`, `Restart ${named(nodes)}.`],
-  partition: [`Cut off ${named(nodes)}.`, 'Heal the partition.'],
-  loss: [`Lose ${amount}% of packets.`, 'End the extra packet loss.'],
-  pause: [`Pause ${named(nodes)}.`, `Resume ${named(nodes)}.`],
-  clock: [`Set ${clocks(nodes)} ahead by ${Number(amount) / 60}\u00a0min.`, `Set ${clocks(nodes)} back.`],
+  crash: [subject(nodes, 'crashes', 'crash'), subject(nodes, 'restarts', 'restart')],
+  partition: [`A partition cuts off ${named(nodes)}`, 'The partition heals'],
+  loss: [`The network loses ${amount}% of packets`, 'The extra packet loss ends'],
+  pause: [subject(nodes, 'pauses', 'pause'), subject(nodes, 'resumes', 'resume')],
+  clock: [
+    `The clock gains ${Number(amount) / 60}\u00a0min on ${named(nodes)}`,
+    `The clock is set back on ${named(nodes)}`,
+  ],
 });
 
 export const findFailure = {
@@ -69,19 +72,35 @@ export const findFailure = {
   step(step) {
     const { action, fault, nodes, value } = step;
     if (fault) return faultSteps(step)[fault][action === 'begin' ? 0 : 1];
-    if (action === 'inject') return `Inject an update at ${named(nodes)}.`;
-    return `${action === 'read' ? 'Read' : `Write ${value ?? 'a value'}`} through ${named(nodes)}.`;
+    if (action === 'inject') return `Node ${nodes} gets an update`;
+    return `A client ${action === 'read' ? 'reads' : `writes ${value ?? 'a value'}`} through ${named(nodes)}`;
   },
+  stored: (/** @type {FailureStep} */ { nodes, value }, /** @type {number[]} */ holders) =>
+    `Node ${nodes} acknowledges ${value ?? 'a write'}${holders.length > 0 ? `, stored on ${named(holders)}` : ''}`,
+  stamped: (/** @type {FailureStep} */ { nodes, value }, /** @type {string} */ time) =>
+    `Node ${nodes} writes ${value}, stamped ${time}`,
+  /** @type {(...writes: { value: string, time: string }[]) => string} */
+  laterTimestamp: (winner, loser) =>
+    `The highest timestamp wins: ${winner.value}’s ${winner.time} beats ${loser.time}.`,
+  believesDown: (/** @type {number} */ node, /** @type {number[]} */ ids) =>
+    `Node ${node} considers ${named(ids)} down.`,
+  repliers: (/** @type {number[]} */ ids) => `The read heard only from ${named(ids)}.`,
+  fallbacks: (/** @type {number[]} */ ids) => `Only fallbacks on ${named(ids)} replied.`,
+  notes: { clock: (/** @type {number} */ minutes) => `clock +${minutes} min`, unread: 'not read' },
+  intro: (/** @type {string} */ promise) => `This run breaks a promise: “${promise}.”`,
+  altered: 'You changed this run. These commands still follow:',
+  unexplained: 'The search does not find this run again, so it opens without its explanation.',
+  limited: 'Some runs reached a limit of the simulator.',
   /** @param {Counterexample} found */
   violation({ steps, violation: { nodes, accuser, missed_write: write, is_timeout: isTimeout } }) {
     if (write !== null) {
-      return `The read through ${named(nodes)} misses ${steps[write].value ?? 'a value'}, an acknowledged write.`;
+      return `The read through ${named(nodes)} misses ${steps[write].value ?? 'a value'}, an acknowledged write`;
     }
     if (steps.some(({ action }) => action === 'inject')) {
       return isTimeout
-        ? `The update still has not reached ${named(nodes)}.`
-        : `The update has stopped spreading, and never reached ${named(nodes)}.`;
+        ? `The update still has not reached ${named(nodes)}`
+        : `The update has stopped spreading, and never reached ${named(nodes)}`;
     }
-    return `${accuser ? `Node ${accuser}` : 'A node'} declares ${named(nodes)} dead, but it never crashed.`;
+    return `${accuser ? `Node ${accuser}` : 'A node'} declares ${named(nodes)} dead, but it never crashed`;
   },
 };

@@ -2,12 +2,10 @@
 import { ignoreAbort } from '../../../engine/pool.js';
 import { isLocked } from '../../../session/allowed.js';
 import { words } from '../../../words/words.js';
-import { findFailure } from './search.js';
+import { FailureReplay } from './replay.js';
+import { findAgain, findFailure, recipeOf } from './search.js';
 
-/** @import { Counterexample, FailureSearch, FaultKind, PromiseId, SearchPlan } from '../../../engine/generated.js' */
-
-/** The time between two steps of a failure takes at most this much wall time. */
-const MAX_STEP_US = 3_000_000;
+/** @import { FailureSearch, FaultKind, PromiseId, SearchPlan } from '../../../engine/generated.js' */
 
 export class FailureFinder {
   isOpen = false;
@@ -27,19 +25,21 @@ export class FailureFinder {
   tried = null;
   /** Whether a search with the current choices has ended without a failure. */
   foundNothing = false;
+  /** Whether a run of that search reached a limit of the simulator. */
+  wasLimited = false;
   /** Why the engine has refused the search, or ''. */
   problem = '';
   /**
    * The failure that is the run on screen.
-   * @type {Counterexample | null}
+   * @type {FailureReplay | null}
    */
-  found = null;
+  replay = null;
   /** Whether that failure was found in a smaller cluster than the user's. */
   wasResized = false;
   #app;
   #running = new AbortController();
-  #isBeforeViolation = false;
-  #isMarked = false;
+  /** The view's `failure` that is on stage, or is being found again. */
+  #recipe = '';
 
   /** @param {import('../../../app.js').App} app */
   constructor(app) {
@@ -91,10 +91,9 @@ export class FailureFinder {
 
   close() {
     this.cancel();
-    if (this.#isBeforeViolation) this.#app.run.stopAt(Infinity);
-    this.#mark(false);
-    Object.assign(this, { isOpen: false, plan: null, found: null });
-    this.#isBeforeViolation = false;
+    this.replay?.release();
+    Object.assign(this, { isOpen: false, plan: null, replay: null, wasResized: false });
+    this.#app.view.failure = this.#recipe = '';
   }
 
   cancel() {
@@ -119,11 +118,13 @@ export class FailureFinder {
         this.tried = tried;
       };
       const navigation = app.currentNavigation();
-      const found = await findFailure(app.done, search, { pool, workers, signal, onProgress });
+      const { found, isLimited } = await findFailure(app.done, search, { pool, workers, signal, onProgress });
       this.tried = null;
       this.foundNothing = !found;
+      this.wasLimited = isLimited;
       if (!found || navigation.aborted || !(await app.open(found.setup, { paused: true, isDetour: true }))) return;
-      Object.assign(this, { isOpen: true, found, wasResized: isResized });
+      Object.assign(this, { isOpen: true, replay: new FailureReplay(app, found), wasResized: isResized });
+      app.view.failure = this.#recipe = recipeOf(search, found);
       app.session.play();
       this.update();
     });
@@ -142,55 +143,41 @@ export class FailureFinder {
 
   /** Plain data, to save with the run. */
   get state() {
-    const { isOpen, found, wasResized } = this;
-    return { isOpen, found, wasResized, promise: this.#promise, faults: this.#faults };
+    const { isOpen, wasResized } = this;
+    return { isOpen, wasResized, promise: this.#promise, faults: this.#faults };
   }
 
   /** @param {FailureFinder['state'] | undefined} state */
   recall(state) {
     if (!state?.isOpen) return;
     [this.#promise, this.#faults] = [state.promise, state.faults];
-    if (state.found) Object.assign(this, { isOpen: true, found: state.found, wasResized: state.wasResized });
+    if (this.#app.view.failure) this.wasResized = state.wasResized;
     else this.open();
   }
 
-  /** Makes the run pause at the violation, also after a rewind. A command of the user's makes it another run. */
+  /** Whether a link or a saved run names a failure that has yet to be explained. */
+  get isLinked() {
+    return this.#recipe === '' && this.#app.view.failure !== '';
+  }
+
+  explainLinked() {
+    const app = this.#app;
+    this.#recipe = app.view.failure;
+    this.isOpen = true;
+    this.#inBackground(async (signal) => {
+      const found = await findAgain(app.done, this.#recipe, { pool: app.pool, signal });
+      if (found) this.replay = new FailureReplay(app, found);
+      else this.close();
+      app.say(found ? '' : words.findFailure.unexplained);
+    });
+  }
+
   update() {
-    const { found } = this;
-    const { run } = this.#app;
-    if (!found) return;
-    if (run.history.commands.join() !== found.setup.commands.join()) return this.close();
-    const isBefore = run.shown.now < found.violation.at;
-    if (isBefore !== this.#isBeforeViolation && (isBefore || !this.#isAtViolation)) {
-      run.stopAt(isBefore ? found.violation.at : Infinity);
-    }
-    // A step can land on the violation without clearing the stop.
-    if (this.#isAtViolation && !run.playing) run.stopAt(Infinity);
-    this.#isBeforeViolation = isBefore;
-    this.#mark(this.#isAtViolation);
-  }
-
-  /** @param {boolean} isMarked */
-  #mark(isMarked) {
-    if (isMarked !== this.#isMarked) this.#app.view.focus = (isMarked && this.found?.violation.nodes) || [];
-    this.#isMarked = isMarked;
-  }
-
-  get #isAtViolation() {
-    return this.found?.violation.at === this.#app.run.shown.now;
-  }
-
-  get caption() {
-    return this.found && this.#isAtViolation ? words.findFailure.violation(this.found) : '';
-  }
-
-  /** A factor on the run's speed that keeps long waits short. */
-  get tempo() {
-    if (!this.found || !this.#isBeforeViolation) return undefined;
-    const { shown, speed } = this.#app.run;
-    const times = [0, this.found.violation.at, ...this.found.steps.map(({ at }) => at)];
-    const gap = Math.min(...times.filter((at) => at > shown.now)) - Math.max(...times.filter((at) => at <= shown.now));
-    return Math.max(1, gap / (MAX_STEP_US * speed));
+    const { replay } = this;
+    if (!replay) return;
+    replay.update();
+    this.#app.view.failure = replay.isAltered ? '' : this.#recipe;
+    if (replay.isAltered && replay.steps.length === 0) this.close();
   }
 }
 
@@ -215,7 +202,7 @@ export function finderActions(finder, hasPanel) {
       act: () => finder.start(added()),
     },
     cancelSearch: { needs: 'picture', can: () => finder.tried !== null, act: () => finder.cancel() },
-    leaveFailure: { needs: 'turn', can: (app) => finder.found !== null && app.canGoBack, act: (app) => app.goBack() },
+    leaveFailure: { needs: 'turn', can: (app) => finder.replay !== null && app.canGoBack, act: (app) => app.goBack() },
     closeSearch: { needs: 'picture', can: () => finder.isOpen, act: () => finder.close() },
   };
 }

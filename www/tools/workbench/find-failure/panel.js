@@ -1,8 +1,10 @@
 /** The panel of Find a failure. It takes the place of What if's results. */
+
 import { byId, el } from '../../../ui/dom.js';
 import { button, keepFocus } from '../../../ui/ui.js';
 import { html, nothing, render } from '../../../vendor/lit-html-3.3.3.js';
-import { seconds, translated, words } from '../../../words/words.js';
+import { stepList } from '../../../views/step-list.js';
+import { translated, words } from '../../../words/words.js';
 import { SCHEDULES } from './search.js';
 
 export class FailurePanel {
@@ -11,6 +13,8 @@ export class FailurePanel {
   #host = el('section', { className: 'what-if-panel find-failure', tabIndex: -1, hidden: true });
   /** The action that the remote has selected. */
   #selected = '';
+  /** @type {string | null | undefined} */
+  #currentStep;
 
   /**
    * @param {import('../../../app.js').App} app
@@ -31,17 +35,20 @@ export class FailurePanel {
   /** @param {string} selected */
   paint(selected) {
     const host = this.#host;
-    const { found } = this.#finder;
+    const { replay } = this.#finder;
     const hadFocus = host.hidden || host.contains(document.activeElement);
     this.#selected = selected;
     host.hidden = false;
     host.ariaLabel = words.actions.findFailure[0];
     render(
-      html`<div class="body" tabindex="0">${found ? this.#failure(found) : this.#choices()}</div>
+      html`<div class="body" tabindex="0">${replay ? this.#failure(replay) : this.#choices()}</div>
         <div class="buttons">${this.#button('startSearch', 'primary')}${this.#button('cancelSearch')}
           ${this.#button('leaveFailure')}${this.#button('closeSearch', 'plain')}</div>`,
       host,
     );
+    const current = host.querySelector('[aria-current="true"]');
+    if (current?.textContent !== this.#currentStep) current?.scrollIntoView({ block: 'nearest' });
+    this.#currentStep = current?.textContent;
     // Each button that leads to the next state disappears when it is pressed.
     if (hadFocus && !host.contains(document.activeElement)) host.focus({ preventScroll: true });
   }
@@ -74,28 +81,30 @@ export class FailurePanel {
   }
 
   get #outcome() {
-    const { plan, search, problem, foundNothing } = this.#finder;
+    const { plan, search, problem, foundNothing, wasLimited } = this.#finder;
     if (problem) return translated(problem);
     if (!search) return plan ? words.findFailure.noPromise : '';
     if (search.faults.length === 0) return words.findFailure.noFaults;
-    return foundNothing ? words.findFailure.nothing(SCHEDULES, search.faults) : '';
+    if (!foundNothing) return '';
+    return `${words.findFailure.nothing(SCHEDULES, search.faults)} ${wasLimited ? words.findFailure.limited : ''}`;
   }
 
-  /** @param {import('../../../engine/generated.js').Counterexample} found */
-  #failure(found) {
+  /** @param {import('./replay.js').FailureReplay} replay */
+  #failure({ failure, steps, isAltered }) {
     const say = words.findFailure;
-    const { now } = this.#app.run.shown;
-    const lines = [
-      ...found.steps.map((step) => ({ at: step.at, text: say.step(step), look: '' })),
-      { at: found.violation.at, text: say.violation(found), look: 'violation' },
-    ].sort((a, b) => a.at - b.at);
-    const current = lines.findLast(({ at }) => at <= now);
-    const items = lines.map(
-      (line) => html`<li class="${line.look} ${line.at > now ? 'coming' : ''}"
-        aria-current=${line === current ? 'step' : nothing}><span>${seconds(line.at)}</span> ${line.text}</li>`,
-    );
-    const size = this.#finder.wasResized ? say.resized(Number(found.setup.nodes)) : '';
-    return html`<h2>${say.title(found.steps)}</h2><ol>${items}</ol>
-      <p class="remark">${found.schedule.is_rare ? say.rare : say.confirmed} ${size}</p>`;
+    const app = this.#app;
+    const { now } = app.run.shown;
+    const current = steps.findLastIndex(({ at }) => at <= now);
+    const start = failure.steps[0].at;
+    const list = stepList(steps, { current, start, visit: (index) => app.press('seek', steps[index].at) });
+    if (isAltered) return html`<h2>${say.altered}</h2>${list}`;
+    const commands = failure.steps.filter(({ at }) => at <= failure.violation.at);
+    const limits = failure.limits.map((limit) => words.notice.limits[limit]);
+    const remarks = [
+      ...(limits.length > 0 ? [words.notice.limitReached, ...limits] : []),
+      now < failure.violation.at ? '' : failure.schedule.is_rare ? say.rare : say.confirmed,
+      this.#finder.wasResized ? say.resized(Number(failure.setup.nodes)) : '',
+    ];
+    return html`<h2>${say.title(commands)}</h2>${list}<p class="remark">${remarks.join(' ')}</p>`;
   }
 }

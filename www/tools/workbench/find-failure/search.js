@@ -1,6 +1,7 @@
 /** Shares the search for a failure among the pool's workers. The result does not depend on their number. */
 
-/** @import { Counterexample, FailingSchedule, FailureSearch } from '../../../engine/generated.js' */
+/** @import { Failure } from './evidence.js' */
+/** @import { FailingSchedule, FailureSearch } from '../../../engine/generated.js' */
 
 /** How many schedules a search tries, as on the command line. */
 export const SCHEDULES = 1000;
@@ -8,7 +9,8 @@ export const SCHEDULES = 1000;
 const BATCH = 10;
 
 /**
- * Returns the shrunk failure, or null. Rejects when `signal` aborts.
+ * Returns the shrunk failure, if any, and whether a run reached a limit of the simulator.
+ * Rejects when `signal` aborts.
  * @param {import('../../../engine/types.js').Setup} setup
  * @param {FailureSearch} search
  * @param {object} context
@@ -16,7 +18,7 @@ const BATCH = 10;
  * @param {number} context.workers
  * @param {AbortSignal} [context.signal]
  * @param {(tried: number) => void} [context.onProgress]
- * @returns {Promise<Counterexample | null>}
+ * @returns {Promise<{ found: Failure | null, isLimited: boolean }>}
  */
 export async function findFailure(setup, search, { pool, workers, signal, onProgress }) {
   /** @type {FailingSchedule[]} */
@@ -24,14 +26,16 @@ export async function findFailure(setup, search, { pool, workers, signal, onProg
   /** @type {{ number: number, error: unknown }[]} */
   const refused = [];
   let [next, tried] = [0, 0];
+  let isLimited = false;
   // Batches are taken in order, so all before a confirmed failure are done once the workers have returned.
   const work = async () => {
     while (next < SCHEDULES && refused.length === 0 && failing.every(({ is_rare: isRare }) => isRare)) {
       const number = next;
       next += BATCH;
       try {
-        const found = await pool.ask(signal, 'scanForFailure', setup, search, number, next);
+        const { failing: found, limits } = await pool.ask(signal, 'scanForFailure', setup, search, number, next);
         if (found) failing.push(found);
+        isLimited ||= limits.length > 0;
       } catch (error) {
         if (signal?.aborted) throw error;
         refused.push({ number, error });
@@ -45,5 +49,33 @@ export async function findFailure(setup, search, { pool, workers, signal, onProg
   // A single worker would have stopped at a confirmed failure before it came to the error.
   const [first] = refused.sort((a, b) => a.number - b.number);
   if (first && (!best || best.is_rare || best.number > first.number)) throw first.error;
-  return best ? pool.ask(signal, 'findFailure', setup, search, best.number, best.number + 1) : null;
+  const found = best ? await pool.ask(signal, 'findFailure', setup, search, best.number, best.number + 1) : null;
+  return { found, isLimited };
+}
+
+/**
+ * Returns what a link needs, besides the run, to find a failure again.
+ * @param {FailureSearch} search
+ * @param {Failure} found
+ */
+export const recipeOf = ({ promise, faults }, { schedule }) => [schedule.number, promise, ...faults].join();
+
+/**
+ * Repeats the search for one schedule, so that a link cannot make the page claim anything false. Returns null unless
+ * that leads to the same run.
+ * @param {import('../../../engine/types.js').Setup} setup The failing run.
+ * @param {string} recipe
+ * @param {Pick<Parameters<typeof findFailure>[2], 'pool' | 'signal'>} context
+ */
+export async function findAgain(setup, recipe, { pool, signal }) {
+  const [first, promise, ...faults] = recipe.split(',');
+  const number = Number(first);
+  // A schedule's seed is the search's plus its number.
+  const searched = { ...setup, commands: [], seed: (Number(setup.seed) - number) >>> 0 };
+  const search = /** @type {FailureSearch} */ ({ promise, faults });
+  const found = await pool.ask(signal, 'findFailure', searched, search, number, number + 1).catch(() => null);
+  signal?.throwIfAborted();
+  const identity = (/** @type {typeof setup} */ { nodes, seed, knobs, commands }) =>
+    [nodes, seed, Object.entries(knobs).sort(), commands].join();
+  return found && identity(found.setup) === identity(setup) ? found : null;
 }

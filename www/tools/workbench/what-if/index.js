@@ -137,6 +137,11 @@ class WhatIf {
     const isInLesson = app.session.modes.has('lesson');
     if ((isInLesson && !this.#wasInLesson) || (row.isOpen && !this.isAvailable)) this.show(false);
     this.#wasInLesson = isInLesson;
+    if (finder.isLinked && !this.isAvailable) finder.close();
+    if (finder.isLinked) {
+      this.show(true);
+      finder.explainLinked();
+    }
     finder.update();
     if (finder.isOpen) experiment.stop();
     else if (row.isOpen) experiment.update();
@@ -218,7 +223,9 @@ function panelActions(whatIf) {
 export default (app) => {
   const whatIf = new WhatIf(app);
   const { experiment, row, finder } = whatIf;
+  app.session.addPacer((ms) => (app.session.hasDefaultSpeed ? finder.replay?.move(ms) : undefined));
   return {
+    stage: { above: [(context, scene) => finder.replay?.draw(context, scene)] },
     actions: { ...rowActions(whatIf), ...panelActions(whatIf), ...finderActions(finder, () => whatIf.hasPanel) },
     opened() {
       experiment.reset(null);
@@ -238,7 +245,7 @@ export default (app) => {
     },
     key: ({ key }) => row.isOpen && row.key(key),
     paint: () => whatIf.paint(),
-    tempo: () => finder.tempo ?? whatIf.tempo,
-    headline: () => (finder.isOpen ? finder.caption : whatIf.caption),
+    tempo: () => whatIf.tempo,
+    headline: () => (finder.isOpen ? (finder.replay?.caption ?? '') : whatIf.caption),
   };
 };

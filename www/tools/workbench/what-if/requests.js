@@ -1,4 +1,5 @@
 /** The worker's side of What if. The engine decides what to measure, when a run is over, and what the runs support. */
+import { findWithEvidence } from '../find-failure/evidence.js';
 
 /** @import { Glue, Sample, Scope, Setup } from '../../../engine/types.js' */
 
@@ -14,11 +15,11 @@ const searchRequests = (glue) => ({
   /** @type {Glue['plan_search']} */
   planSearch: (setup) => glue().plan_search(setup),
 
-  /** @type {Glue['scan_for_failure']} */
-  scanForFailure: (...args) => glue().scan_for_failure(...args),
+  /** @type {Glue['scan_schedules']} */
+  scanForFailure: (...args) => glue().scan_schedules(...args),
 
-  /** @type {Glue['find_failure']} */
-  findFailure: (...args) => glue().find_failure(...args),
+  /** @param {Parameters<Glue['find_failure']>} args */
+  findFailure: (...args) => findWithEvidence(glue(), ...args),
 });
 
 /** @param {() => Glue} glue */
