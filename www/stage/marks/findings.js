@@ -5,6 +5,7 @@ import { drawNote } from './badges.js';
 
 /** @import { Scene } from '../scene.js' */
 
+const MAX_SPACED_NODES = 24;
 /** Strokes within a circle of radius 1, each as x1, y1, x2, y2: a clock's hands, and a cut line. */
 const CLOCK = [
   [0, -0.55, 0, 0],
@@ -17,6 +18,16 @@ const CUT = [
 ];
 
 /**
+ * Returns where on a node its mark sits: on the outer shoulder or, where neighbors almost touch, straight outward.
+ * @param {Scene['layout']} layout
+ * @param {number} index
+ */
+function angleOf({ x, y, middle, count }, index) {
+  if (count > MAX_SPACED_NODES) return Math.atan2(y[index] - middle.y, (x[index] - middle.x) / 2);
+  return (x[index] > middle.x ? -0.25 : -0.75) * Math.PI;
+}
+
+/**
  * @param {CanvasRenderingContext2D} context
  * @param {Scene} scene
  */
@@ -25,9 +36,10 @@ export function drawOwnFindings(context, scene) {
   const narrative = narrativeOf(scene);
   if (!narrative || layout.style === 'dots') return;
   const size = Math.min(0.75 * letters, 0.5 * layout.radius);
-  const reach = (layout.radius + 0.3 * size) * Math.SQRT1_2;
+  const reach = layout.radius + 0.3 * size;
   for (const { node, kind } of findingsAt(narrative, frame.now)) {
-    const [x, y] = [layout.x[node - 1] - reach, layout.y[node - 1] - reach];
+    const angle = angleOf(layout, node - 1);
+    const [x, y] = [layout.x[node - 1] + reach * Math.cos(angle), layout.y[node - 1] + reach * Math.sin(angle)];
     context.beginPath();
     context.arc(x, y, size, 0, 2 * Math.PI);
     context.fillStyle = palette.paper;

@@ -173,7 +173,12 @@ function placeBesideWay(context, { space, letters, palette, size }, { key, path,
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeOnShaft(context, { space, letters, palette, walls }, { key, path, share, color = 'ink' }, extent) {
+function placeOnShaft(
+  context,
+  { space, letters, palette, walls, layout },
+  { key, path, share, color = 'ink' },
+  extent,
+) {
   const gaps = [0, ...LEADER_GAPS];
   const placed = space.place(`shaft ${key}`, gaps.length * STEP_SHARES.length, (index) => {
     const [gap, spot] = [gaps[Math.floor(index / STEP_SHARES.length)], index % STEP_SHARES.length];
@@ -183,7 +188,10 @@ function placeOnShaft(context, { space, letters, palette, walls }, { key, path, 
     const onShaft = 2 * hidden < share * lengthOf(path) ? 0 : Infinity;
     const reach = Float32Array.of(root.x, root.y, x - extent.width / 2, y, x + extent.width / 2, y);
     const cost = spot + (gap === 0 ? onShaft : LEADER_COST + 4 * Math.abs(gap));
-    return { box: { x, y, ...extent }, root, cost: shareAtCrossing(reach, walls) === null ? cost : Infinity };
+    const [midX, midY] = [(root.x + x) / 2, (root.y + y) / 2];
+    const crossesNode = layout.x.some((nodeX, i) => Math.hypot(nodeX - midX, layout.y[i] - midY) < layout.radius);
+    const isClear = !crossesNode && shareAtCrossing(reach, walls) === null;
+    return { box: { x, y, ...extent }, root, cost: isClear ? cost : Infinity };
   });
   if (!placed) return undefined;
   const { box, root } = placed;

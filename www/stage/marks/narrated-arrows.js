@@ -64,6 +64,8 @@ export function narratedArrows(scene) {
   const all = visibleArrows(scene);
   const newest = all.findLast(isCause);
   const round = (question && frame.summaries?.[question.id]?.gossipInterval) ?? frame.interval;
+  // A vote needs the middle of the stage, which the news of the failure has filled by then.
+  const vote = narrativeOf(scene)?.steps.find(({ id, since }) => id === 'elected' && since < clock);
   return all.flatMap((arrow) => {
     const { from, to, kind, sent, arrives, fate, answer } = arrow;
     const path = pathBetween(layout, from - 1, to - 1);
@@ -71,7 +73,8 @@ export function narratedArrows(scene) {
     if (fate !== FATE.CUT && shareAtCrossing(path, walls) !== null) return [];
     const done = arrives > sent ? Math.min(1, (clock - sent) / (arrives - sent) / endOf(fate)) : 1;
     const isLost = fate !== FATE.ARRIVES && done === 1;
-    const isOld = layout.count > MAX_BOLD_NODES && arrives <= (newest?.arrives ?? 0) - round;
+    const isOld =
+      layout.count > MAX_BOLD_NODES ? arrives <= (newest?.arrives ?? 0) - round : arrives < (vote?.since ?? 0);
     const isAside = kin !== null && !(kin.of[from - 1] && kin.of[to - 1]);
     const text = meaningOf(scene, arrow);
     const label = isLost ? words.marks[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text) : text;
