@@ -32,6 +32,7 @@ const STORIES = {
   'cassandra; at 1s kill 3; at 40s restart 3': 'first-message verified settled',
   'consul; at 1s kill 1': 'election-timeout vote-refused elected settled',
   'redis; at 1s kill 2': 'unanswered reported verdict-spread elected settled',
+  'redis; at 1s isolate 1; at 40s heal': 'crossed demoted rejoined',
   'riak; at 1s kill 3': 'connection-closed settled',
   'riak; at 1s partition 1-3 | 4-6': 'silence settled',
   'dynamo; at 1s partition 1-3 | 4-6': 'unanswered settled',

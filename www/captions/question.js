@@ -145,6 +145,7 @@ function answerText(question, frame) {
   const leaders = frame.questions?.leaders.filter((node) => answers[node - 1] === ANSWER.YES) ?? [];
   if (kind === 'leader' && leaders.length > 0) return `${say.leaders(leaders)} ${answer}`;
   if (isUndisturbed(question)) return `${answer} ${say.injectAgain}`;
+  if (kind === 'update' && action === 'restart' && question.outcome) return `${words.steps.kept} ${answer}`;
   if (kind === 'average' && answers.includes(ANSWER.DOWN)) return `${answer} ${say.includesDead}`;
   const versions = kind === 'replicas' ? Math.max(...(store?.copies.map((copy) => copy.versions) ?? [])) : 0;
   if (question.is_removal && store?.is_resurrected)

@@ -11,7 +11,7 @@ import { translated, words } from '../words/words.js';
  * The steps that an answer does not make evident.
  * @type {NarrativeStep['id'][]}
  */
-const REMEDIES = ['handed-off', 'read-repaired', 'repaired'];
+const REMEDIES = ['handed-off', 'read-repaired', 'repaired', 'rejoined'];
 
 /**
  * Returns a step's words. The question's own words tell the action and the answer.
@@ -43,12 +43,20 @@ export function stepCaption(question, frame, kinds) {
   // The first step may begin at once, before anyone has read what the action was.
   const did = last?.id === 'action' && !readOf(question) ? `${words.question.actions[question.action](question)} ` : '';
   if (during) return { id: `before ${next.id}`, text: did + during };
+  // Its arrow has given way to the next step's.
+  if (
+    last &&
+    next &&
+    ['crossed', 'resent', 'first-message'].includes(last.id) &&
+    Math.max(next.since, last.at) < frame.now
+  )
+    return undefined;
   const text = last && stepWords(last, question, kinds)?.caption;
   return text ? { id: last.id, text } : undefined;
 }
 
 /**
- * Says how a replica caught up, or returns ''.
+ * Says how a node caught up, or returns ''.
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */
@@ -79,6 +87,6 @@ export function mechanismsText(question, frame) {
   ];
   return Object.entries(words.steps.by)
     .filter(([way]) => ways.includes(way))
-    .map(([way, say]) => say(ways.filter((one) => one === way).length))
-    .join(', ');
+    .map(([way, name]) => `${name}: ${ways.filter((one) => one === way).length}`)
+    .join(' · ');
 }

@@ -104,7 +104,7 @@ function fitting(texts, slots, wanted) {
 export function barChart(bars, { total, current, visit }) {
   const slots = Math.max(SLOTS.min, bars.length);
   const hasErrors = bars[0].yes === undefined;
-  const top = Math.max(hasErrors ? 0 : total, ...bars.map(heightOf)) || 1;
+  const top = Math.max(total, ...bars.map(heightOf)) || 1;
   const indexes = [...bars.keys()];
   /** @type {(texts: string[], wanted: number[]) => string[]} */
   const labels = (texts, wanted) => {

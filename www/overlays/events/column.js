@@ -110,7 +110,9 @@ export class Column {
     const visit = (/** @type {number} */ index) => this.#app.press('seek', stops[index].at);
     const [bars, steps] = [stops.filter((stop) => 'round' in stop), stops.filter((stop) => 'text' in stop)];
     if (bars.length > 0) {
-      return html`${barChart(bars, { total: question.total, current, visit })}
+      // An error that is within the goal of 1% must look small, even beside no larger one.
+      const total = question.average === null ? question.total : Math.abs(question.average) / 10;
+      return html`${barChart(bars, { total, current, visit })}
         <p class="note">${this.#messagesText}</p>${this.#previousText && html`<p class="note">${this.#previousText}</p>`}`;
     }
     const mechanisms = mechanismsText(question, this.#app.run.shown);

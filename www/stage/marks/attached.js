@@ -13,6 +13,9 @@ import { drawTimerName, drawTimerRing } from './timer.js';
 /** @import { Panel } from './panel.js' */
 /** @typedef {{ panels: Panel[], timers: import('./timer.js').Timer[] }} Attachments */
 
+/** The part of an arrow's way that a panel beside its node could cover. */
+const NEAR_SHARES = [0.1, 0.2, 0.3, 0.4];
+
 /** @param {Row} row */
 function versionOf({ clock, version }) {
   if (clock.length > 0) return `[${clock.map(({ node, counter }) => `${node}:${counter}`).join(' ')}]`;
@@ -153,12 +156,30 @@ export function describeAttachments({ panels, timers }, node) {
 }
 
 /**
+ * Keeps a question's tallies off the straight ways to and from their nodes, so that few arrows must bend.
+ * @param {Scene} scene
+ * @param {Panel[]} panels
+ */
+function avoidArrowsOf(scene, panels) {
+  const { x, y } = scene.layout;
+  for (const { index } of panels) {
+    const own = narrativeOf(scene)?.arrows.filter(({ from, to }) => from === index + 1 || to === index + 1) ?? [];
+    for (const peer of new Set(own.map(({ from, to }) => (from === index + 1 ? to : from) - 1))) {
+      const pointAt = (/** @type {number} */ share) =>
+        [x, y].map((axis) => axis[index] + share * (axis[peer] - axis[index]));
+      scene.space.avoid(Float32Array.from(NEAR_SHARES.flatMap(pointAt)));
+    }
+  }
+}
+
+/**
  * Panels take their room before any arrow does, so that they stand still, and arrows go around them.
  * @param {CanvasRenderingContext2D} context
  * @param {Scene} scene
  */
 export function placeAttachments(context, scene) {
   const { layout, attached, plan } = scene;
+  if (!plan) avoidArrowsOf(scene, attached.panels);
   for (const panel of attached.panels) placePanel(context, scene, panel);
   const boxes = plan?.roomsOf('panel') ?? attached.panels.flatMap(({ placed }) => placed?.box ?? []);
   if (JSON.stringify(boxes) === JSON.stringify(layout.panels ?? [])) return;

@@ -17,6 +17,7 @@ import { drawBackdrop, measure, write } from './text.js';
  * @property {Row[][]} forms The same content, from the best wording to the most compact.
  * @property {boolean} [isRequired] Whether it is drawn even if it must hide something.
  * @property {boolean} [isBubble]
+ * @property {boolean} [hasLeader] Whether a line ties it to its node, however near it stands.
  * @property {import('../staging.js').Sides} [side]
  */
 
@@ -38,7 +39,11 @@ const MAX_TAIL = 1.8;
  * @param {Scene} scene
  * @param {Note} note
  */
-export function drawNote(context, scene, { key, index, forms, isBubble = false, isRequired = false, side }) {
+export function drawNote(
+  context,
+  scene,
+  { key, index, forms, isBubble = false, isRequired = false, side, hasLeader = false },
+) {
   const { layout, palette, letters, size, space, plan } = scene;
   const [x, y] = [layout.x[index], layout.y[index]];
   if (!(x >= 0 && y >= 0 && x <= size.width && y <= size.height)) return false;
@@ -59,7 +64,7 @@ export function drawNote(context, scene, { key, index, forms, isBubble = false, 
   const placed = space.place(key, forms.length * spots.count, candidateAt, { isRequired: isRequired || Boolean(plan) });
   if (!placed) return false;
   const { box, rows } = placed;
-  drawOutline(context, scene, index, box, isBubble);
+  drawOutline(context, scene, index, box, isBubble, hasLeader);
   const left = box.x - box.width / 2 + 1.1 * padding;
   let top = box.y - box.height / 2 + 0.7 * padding;
   for (const row of rows) {
@@ -81,8 +86,9 @@ export function drawNote(context, scene, { key, index, forms, isBubble = false, 
  * @param {number} index
  * @param {Box} box
  * @param {boolean} isBubble
+ * @param {boolean} hasLeader
  */
-function drawOutline(context, { layout, palette, letters, plan }, index, box, isBubble) {
+function drawOutline(context, { layout, palette, letters, plan }, index, box, isBubble, hasLeader) {
   const [x, y] = [layout.x[index], layout.y[index]];
   /** @type {(value: number, center: number, extent: number) => number} */
   const within = (value, center, extent) => {
@@ -92,7 +98,7 @@ function drawOutline(context, { layout, palette, letters, plan }, index, box, is
   const root = { x: within(x, box.x, box.width), y: within(y, box.y, box.height) };
   const angle = Math.atan2(root.y - y, root.x - x);
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-  const isFar = distanceTo(box, x, y) - layout.radius > MAX_TAIL * letters || (plan && !isBubble);
+  const isFar = distanceTo(box, x, y) - layout.radius > MAX_TAIL * letters || (plan && !isBubble) || hasLeader;
   const half = isFar ? 0 : 0.6 * letters;
   const tail = () => {
     context.moveTo(root.x - sin * half, root.y + cos * half);

@@ -3,7 +3,7 @@ import { FATE, fateOf, nameOf, progress, sameMessage } from '../../engine/frame.
 import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
 import { drawnFlights, endOf, isNews } from '../flights.js';
-import { pathBetween } from '../layout/paths.js';
+import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { isAtStop } from '../narrative.js';
 import { hasCount } from '../question.js';
 import { labelOf, rowText } from '../staged.js';
@@ -44,16 +44,13 @@ export function drawMessages(context, scene) {
     const isAside =
       view.dim.includes(from) || view.dim.includes(to) || (kin !== null && kin.of[from - 1] + kin.of[to - 1] < 2);
     const arrow = arrowOf(scene, flights, i, isLabeled && !isAside);
-    arrows.push(Object.assign(arrow, { message, opacity: opacity * (isAside ? DIMMED : 1) }));
-    if (
-      isQuiet &&
-      !(
-        flights.tells[i] > 0 &&
-        isAwaited(scene, to) &&
-        (fateOf(flights.fate[i]) !== FATE.ARRIVES || (arrow.variant === 'news' && !isForeseen))
-      )
-    )
-      makeFaint(arrow);
+    arrow.opacity = opacity * (isAside ? DIMMED : 1);
+    const fate = fateOf(flights.fate[i]);
+    const mayMatter = fate !== FATE.ARRIVES || (arrow.variant === 'news' && !isForeseen);
+    if (isQuiet && !(mayMatter && flights.tells[i] > 0 && isAwaited(scene, to))) makeFaint(arrow);
+    // A message that left before the partition would seem to pass through it.
+    if (arrow.isFaint && fate !== FATE.CUT && shareAtCrossing(arrow.path, scene.walls) !== null) continue;
+    arrows.push(Object.assign(arrow, { message }));
   }
   arrows.push(...causes);
   if (motion === 'paused' && !isQuiet && layout.count <= MAX_LABELED_NODES) {

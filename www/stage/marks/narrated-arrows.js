@@ -29,7 +29,11 @@ function meaningOf({ question, kinds, frame }, { kind, role, step, subject, beli
   const own = step && say.steps[step];
   if (own) return own;
   if (role !== 'cause' || !question) return label;
-  if (question.kind === 'update') return question.value && !frame.questions?.leaders.length ? question.value : label;
+  if (question.kind === 'update') {
+    if (!question.value || frame.questions?.leaders.length) return label;
+    // Beside a failure detector, an update rides on messages that have another job.
+    return frame.believes ? `${label} + ${question.value}` : question.value;
+  }
   if (answer === 'yes' && question.steps.some(({ id, node }) => id === 'took-over' && node === from))
     return say.tookOver(from);
   // Where a node hears from the subject itself, the kind of message says more.
@@ -66,6 +70,9 @@ export function narratedArrows(scene) {
   const round = (question && frame.summaries?.[question.id]?.gossipInterval) ?? frame.interval;
   // A vote needs the middle of the stage, which the news of the failure has filled by then.
   const vote = narrativeOf(scene)?.steps.find(({ id, since }) => id === 'elected' && since < clock);
+  const past = narrativeOf(scene)?.steps.filter(({ at }) => at <= clock) ?? [];
+  // The label of an earlier step would contradict the caption. A spread or a request is one picture.
+  const labeledFrom = (['update', 'replicas'].includes(question?.kind ?? '') ? past[0] : past.at(-2))?.at ?? -1;
   return all.flatMap((arrow) => {
     const { from, to, kind, sent, arrives, fate, answer } = arrow;
     const path = pathBetween(layout, from - 1, to - 1);
@@ -84,7 +91,7 @@ export function narratedArrows(scene) {
       color: (answer && COLORS[answer]) ?? 'ink',
       opacity: isOld || isAside ? DIMMED : 1,
       key: `${from} ${to} ${kind} ${sent}`,
-      label,
+      label: arrow.role !== 'cause' || arrives > labeledFrom ? label : undefined,
       isCause: isCause(arrow),
       labelRank: isCause(arrow) ? all.length - all.indexOf(arrow) : all.length + all.indexOf(arrow) + 1,
       message: { from, to, kind, sent_at: sent },

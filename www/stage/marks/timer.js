@@ -49,9 +49,9 @@ export function drawTimerRing(context, scene, { index, left, duration, fills }) 
  * @param {Scene} scene
  * @param {Timer} timer
  */
-export function drawTimerName(context, scene, { index, name, left, side, isUpperBound }) {
+export function drawTimerName(context, scene, { index, name, left, side, isUpperBound, sharesName }) {
   const time = {
-    text: words.marks[isUpperBound ? 'mostTimeLeft' : 'timeLeft'](left),
+    text: sharesName && left === 0 ? words.steps.due : words.marks[isUpperBound ? 'mostTimeLeft' : 'timeLeft'](left),
     weight: 500,
     color: /** @type {const} */ ('soft'),
   };
@@ -59,5 +59,5 @@ export function drawTimerName(context, scene, { index, name, left, side, isUpper
     ...lines.filter(Boolean).map((text) => ({ text, weight: 700 })),
     time,
   ]);
-  return drawNote(context, scene, { key: `timer ${index} ${name}`, index, forms, side });
+  return drawNote(context, scene, { key: `timer ${index} ${name}`, index, forms, side, hasLeader: sharesName });
 }

@@ -343,7 +343,7 @@ export const question = {
     after: (event) => `nach ${event}`,
     stalled: 'bis hierher',
     untilNoneRefuses: 'bis keiner mehr abwies',
-    untilOneSideServes: 'bis nur eine Seite bediente',
+    untilOneSideServes: 'bis zum Endzustand',
     sinceRelapse: 'seit dem Rückfall',
     outcomes: { refused: 'Abgelehnt', unnoticed: 'Unbemerkt', 'timed-out': 'Timeout', unaffected: 'Unverändert' },
     stuck: 'Stillstand',

@@ -48,7 +48,7 @@ const tellers = {
   }),
   silence: (s) => ({
     entry: `Timer von Knoten ${s.node} lief ab`,
-    caption: `Knoten ${s.peer} blieb stumm, also lief der eigene Timer von Knoten ${s.node} ab.`,
+    caption: `Knoten ${s.node} hörte nichts Neues von Knoten ${s.peer}, also lief sein Timer ab.`,
   }),
   phi: (s) => ({
     entry: `φ von Knoten ${s.node} an der Schwelle`,
@@ -93,11 +93,20 @@ const tellers = {
     const result = kind === 'leader' ? 'tritt zurück' : 'weist Clients ab';
     return { entry: `Knoten ${s.node} ${result}`, caption: `Knoten ${s.node} hört keine Mehrheit mehr und ${result}.` };
   },
+  demoted: (s) => ({
+    entry: `Knoten ${s.node} wurde Replik`,
+    caption: `Knoten ${s.node} erfährt von ${s.from} (${s.message}), dass er ersetzt wurde, und wird Replik.`,
+  }),
+  rejoined: (s) => ({
+    entry: `Knoten ${s.node} erreichte die Mehrheit`,
+    caption: `Knoten ${s.node} hört wieder die Mehrheit der Master.`,
+  }),
   'election-timeout': (s) => ({
     entry: `Wahl-Timeout bei Knoten ${s.node}`,
     caption: `Knoten ${s.node} hörte bis zum Wahl-Timeout keinen Leader und bittet um Stimmen.`,
   }),
   'vote-refused': (s) => ({
+    during: 'Wer noch dem alten Leader folgt oder schon gewählt hat, verweigert seine Stimme.',
     entry: s.count > 1 ? `${s.count} Stimmen verweigert` : `Knoten ${s.from} verweigerte die Stimme`,
     caption: `Knoten ${s.from} verweigerte Knoten ${s.node} seine Stimme${s.peer ? `: Er folgt noch ${s.peer}` : ''}.`,
   }),
@@ -110,7 +119,7 @@ const tellers = {
       caption: `${result}, gewählt von ${named(s.nodes)}.`,
     };
   },
-  'first-message': (s) => ({
+  'first-message': (s, _question) => ({
     entry: `Knoten ${s.from} erreichte Knoten ${s.node}`,
     caption: `Knoten ${s.from} erreichte zuerst Knoten ${s.node} (${s.message}).`,
   }),
@@ -140,7 +149,7 @@ const tellers = {
   },
   asked: (s) => {
     const caption = `Knoten ${s.node} koordiniert und fragt ${named(s.nodes)} (${s.message}).`;
-    return { during: caption, entry: `Knoten ${s.node} fragte ${named(s.nodes)}`, caption };
+    return { during: caption, entry: `Knoten ${s.node} fragt ${named(s.nodes)}`, caption };
   },
   hinted: (s) => {
     const entry = s.count > 1 ? `Es gibt Hints für ${named(s.nodes)}` : `Knoten ${s.node} hat einen Hint für ${s.peer}`;
@@ -180,10 +189,7 @@ export const steps = {
     },
   },
   first: 'zuerst',
-  by: {
-    timer: (nodes) => `${count(nodes)} durch eigenen Timer`,
-    disconnect: (nodes) => `${count(nodes)} durch eigene Verbindung`,
-    subject: (nodes) => `${count(nodes)} vom Knoten selbst`,
-    message: (nodes) => `${count(nodes)} von anderen`,
-  },
+  due: 'bei der nächsten Prüfung',
+  kept: 'Gespeichertes ist noch da.',
+  by: { timer: 'Eigener Timer', disconnect: 'Eigene Verbindung', subject: 'Direkt gehört', message: 'Von anderen' },
 };

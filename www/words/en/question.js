@@ -222,7 +222,7 @@ export const question = {
     'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Without a majority, nobody can be elected.',
     'too-few-masters': 'Too few masters are left for a failover.',
-    'mass-lost': 'Part of the sum was lost on the way, so the estimates stay wrong.',
+    'mass-lost': 'Some sum and weight were lost on the way, so the estimates stay wrong.',
     'no-answers': 'The write failed, and no node has it.',
   }),
   otherReason: 'No answer will come.',
@@ -350,7 +350,7 @@ export const question = {
   /** The event list. */
   events: {
     served(/** @type {ActionQuestion} */ q) {
-      if (q.sides.length > 0) return 'Only one side serves clients';
+      if (q.sides.length > 0) return 'Only one side serves, with all shards';
       return q.action === 'heal'
         ? 'The last node stopped refusing clients'
         : `${count(q.yes)} of ${count(q.total)} ${q.noun} served`;
@@ -363,7 +363,7 @@ export const question = {
     after: (/** @type {string} */ event) => `after ${event}`,
     stalled: 'to get this far',
     untilNoneRefuses: 'until no node refused',
-    untilOneSideServes: 'until only one side served',
+    untilOneSideServes: 'until each side settled',
     sinceRelapse: 'since the relapse',
     outcomes: { refused: 'Refused', unnoticed: 'Unnoticed', 'timed-out': 'Timed out', unaffected: 'No change' },
     stuck: 'Stuck',

@@ -1,4 +1,5 @@
 /** Free play: the steps from an action to its answer. Keys are the engine's ids. */
+import { ANSWER } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 
 /** @import { NarrativeStep, NarrativeStepId } from '../../engine/generated.js' */
@@ -31,6 +32,8 @@ function tally({ nodes, needed }, { store }) {
   const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
   return `${nodes.length} of ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'answer', 'answers')}`;
 }
+/** @type {(step: Step, question: import('../../engine/types.js').ActionQuestion) => boolean} */
+const isUnconvinced = ({ node }, { kind, answers }) => kind === 'back' && answers[node - 1] !== ANSWER.YES;
 /** @type {(name: string) => Teller} */
 const remedy = (name) => (s) => ({
   entry: s.count > 1 ? `${name} reached ${s.count} replicas` : `${name} from node ${s.from} to ${s.node}`,
@@ -63,7 +66,7 @@ const tellers = {
   }),
   silence: (s) => ({
     entry: `Node ${s.node}’s ${s.timer || 'timer'} ran out`,
-    caption: `Node ${s.peer} stayed silent, so node ${s.node}’s own ${s.timer || 'timer'} ran out.`,
+    caption: `Node ${s.node} heard nothing new from node ${s.peer}, so its own ${s.timer || 'timer'} ran out.`,
   }),
   phi: (s) => ({
     entry: `Node ${s.node}’s φ reached its threshold`,
@@ -93,7 +96,7 @@ const tellers = {
   },
   'suspicion-expired': (s) => ({
     entry: `Node ${s.node}’s timer ran out`,
-    caption: `Node ${s.node}’s timer ran out first. It gossips that node ${s.peer} is dead.`,
+    caption: `Node ${s.node}’s timer ran out first, so it declares node ${s.peer} dead and spreads that.`,
   }),
   reported: (s) => ({
     during: `Node ${s.node} counts the masters that report node ${s.peer} as failing.`,
@@ -108,11 +111,20 @@ const tellers = {
     entry: `Node ${s.node} ${kind === 'leader' ? 'stepped down' : 'stopped serving'}`,
     caption: `Node ${s.node} hears from no majority, so it ${kind === 'leader' ? 'steps down' : 'stops serving'}.`,
   }),
+  demoted: (s) => ({
+    entry: `Node ${s.node} became a replica`,
+    caption: `Node ${s.from}’s ${s.message} told node ${s.node} that it was replaced, so it becomes a replica.`,
+  }),
+  rejoined: (s) => ({
+    entry: `Node ${s.node} reached a majority`,
+    caption: `Node ${s.node} hears from a majority of the masters again.`,
+  }),
   'election-timeout': (s) => ({
     entry: `Node ${s.node}’s election timer ran out`,
     caption: `Node ${s.node} heard from no leader until its election timeout, so it asks for votes.`,
   }),
   'vote-refused': (s) => ({
+    during: 'A server refuses its vote if it still follows the old leader, or has voted in this term.',
     entry: s.count > 1 ? `${s.count} votes were refused` : `Node ${s.from} refused its vote`,
     caption: `Node ${s.from} refused to vote for node ${s.node}${s.peer ? `: it still follows node ${s.peer}` : ''}.`,
   }),
@@ -126,9 +138,9 @@ const tellers = {
           caption: `With the ${by(s.nodes.length, 'vote', 'votes')} of ${named(s.nodes)}, node ${s.node} ${result}.`,
         };
   },
-  'first-message': (s) => ({
+  'first-message': (s, q) => ({
     entry: `Node ${s.from} reached node ${s.node}`,
-    caption: `Node ${s.from} first got through to node ${s.node} (${s.message}).`,
+    caption: `Node ${s.from} first got through to node ${s.node} (${s.message})${isUnconvinced(s, q) ? ', which is not enough' : ''}.`,
   }),
   crossed: (s) => ({
     entry: `First across: node ${s.from} to ${s.node}`,
@@ -156,7 +168,7 @@ const tellers = {
   },
   asked: (s) => {
     const caption = `Node ${s.node} coordinates, and sends the ${s.message} to ${named(s.nodes)}.`;
-    return { during: caption, entry: `Node ${s.node} asked ${named(s.nodes)}`, caption };
+    return { during: caption, entry: `Node ${s.node} is asking ${named(s.nodes)}`, caption };
   },
   hinted: (s) => {
     const entry =
@@ -199,11 +211,12 @@ export const steps = {
     },
   },
   first: 'first',
-  /** @type {Record<string, (nodes: number) => string>} */
+  due: 'at the next check',
+  kept: 'Stored data survives a restart.',
   by: {
-    timer: (nodes) => `${count(nodes)} by ${by(nodes, 'its', 'their')} own timer`,
-    disconnect: (nodes) => `${count(nodes)} by ${by(nodes, 'its', 'their')} own connection`,
-    subject: (nodes) => `${count(nodes)} heard from the node itself`,
-    message: (nodes) => `${count(nodes)} told by others`,
+    timer: 'Own timer',
+    disconnect: 'Own connection',
+    subject: 'Heard from it directly',
+    message: 'Told by others',
   },
 };

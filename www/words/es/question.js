@@ -348,7 +348,7 @@ export const question = {
     after: (event) => `tras ${event}`,
     stalled: 'hasta aquí',
     untilNoneRefuses: 'hasta el último rechazo',
-    untilOneSideServes: 'hasta atender un solo lado',
+    untilOneSideServes: 'hasta estabilizarse',
     sinceRelapse: 'desde la recaída',
     outcomes: { refused: 'Rechazada', unnoticed: 'Inadvertido', 'timed-out': 'Expiró', unaffected: 'Sin cambios' },
     stuck: 'Atascado',

@@ -47,7 +47,7 @@ const tellers = {
   }),
   silence: (s) => ({
     entry: `Venció el plazo del nodo ${s.node}`,
-    caption: `El nodo ${s.peer} siguió en silencio, y venció el plazo del propio nodo ${s.node}.`,
+    caption: `El nodo ${s.node} no oyó nada nuevo del nodo ${s.peer}, y venció su plazo.`,
   }),
   phi: (s) => ({
     entry: `φ del nodo ${s.node} llegó al umbral`,
@@ -92,11 +92,20 @@ const tellers = {
     const result = kind === 'leader' ? 'deja de liderar' : 'deja de atender';
     return { entry: `El nodo ${s.node} ${result}`, caption: `El nodo ${s.node} ya no oye a la mayoría y ${result}.` };
   },
+  demoted: (s) => ({
+    entry: `El nodo ${s.node} pasó a réplica`,
+    caption: `El nodo ${s.node} sabe por el ${s.from} (${s.message}) que fue sustituido, y pasa a réplica.`,
+  }),
+  rejoined: (s) => ({
+    entry: `El nodo ${s.node} alcanzó a la mayoría`,
+    caption: `El nodo ${s.node} vuelve a oír a la mayoría de los maestros.`,
+  }),
   'election-timeout': (s) => ({
     entry: `Timeout de elección del nodo ${s.node}`,
     caption: `El nodo ${s.node} no oyó a ningún líder antes de su timeout de elección, y pide votos.`,
   }),
   'vote-refused': (s) => ({
+    during: 'Un servidor niega su voto si aún sigue al antiguo líder o ya ha votado.',
     entry: s.count > 1 ? `${s.count} votos denegados` : `El nodo ${s.from} negó su voto`,
     caption: `El nodo ${s.from} negó su voto al nodo ${s.node}${s.peer ? `: aún sigue al ${s.peer}` : ''}.`,
   }),
@@ -109,7 +118,7 @@ const tellers = {
       caption: `${result}, elegido por ${named(s.nodes)}.`,
     };
   },
-  'first-message': (s) => ({
+  'first-message': (s, _question) => ({
     entry: `El nodo ${s.from} contactó con el ${s.node}`,
     caption: `El nodo ${s.from} contactó primero con el nodo ${s.node} (${s.message}).`,
   }),
@@ -139,7 +148,7 @@ const tellers = {
   },
   asked: (s) => {
     const caption = `El nodo ${s.node} coordina y consulta a ${named(s.nodes)} (${s.message}).`;
-    return { during: caption, entry: `El nodo ${s.node} consultó a ${named(s.nodes)}`, caption };
+    return { during: caption, entry: `El nodo ${s.node} consulta a ${named(s.nodes)}`, caption };
   },
   hinted: (s) => {
     const entry =
@@ -177,10 +186,7 @@ export const steps = {
     },
   },
   first: 'primero',
-  by: {
-    timer: (nodes) => `${count(nodes)} por su propio plazo`,
-    disconnect: (nodes) => `${count(nodes)} por su propia conexión`,
-    subject: (nodes) => `${count(nodes)} por el propio nodo`,
-    message: (nodes) => `${count(nodes)} por otros`,
-  },
+  due: 'en la próxima revisión',
+  kept: 'Lo guardado se conserva.',
+  by: { timer: 'Plazo propio', disconnect: 'Conexión propia', subject: 'Directamente', message: 'Por otros' },
 };

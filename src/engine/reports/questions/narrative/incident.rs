@@ -40,6 +40,8 @@ pub(super) enum What {
     Contact,
     /// It raised its incarnation.
     Refuted,
+    /// It was told that it is no longer a master.
+    Demoted,
 }
 
 impl Incident {
@@ -62,7 +64,7 @@ impl Incident {
         let (from, _) = self.message()?;
         match &self.what {
             What::Answer { new: NodeAnswer::Down, .. } => None,
-            What::Answer { .. } | What::Hinted => Some(ArrowRole::Cause),
+            What::Answer { .. } | What::Hinted | What::Demoted => Some(ArrowRole::Cause),
             What::Counted(tally) => tally.nodes.contains(&from).then_some(ArrowRole::Counted),
             What::Confirmed(_) => Some(ArrowRole::Counted),
             _ => Some(ArrowRole::LeadUp),

@@ -24,12 +24,12 @@ fn replaces(later: &Incident, cause: &Incident) -> bool {
     match (&later.what, &cause.what) {
         _ if later.node != cause.node || later.at == cause.at && later.trigger == cause.trigger => false,
         (What::Counted(new), What::Counted(old)) => new.id != old.id,
-        (What::Confirmed(_), What::Confirmed(_)) | (What::Hinted, _) => false,
+        (What::Confirmed(_), What::Confirmed(_)) | (What::Hinted, _) | (_, What::Demoted) => false,
         // Who told a node is still of interest after it has crashed, and when it is back with the same answer.
         (What::Answer { new: NodeAnswer::Down, .. }, _) => false,
         (What::Answer { old: NodeAnswer::Down, new }, _) => Some(*new) != cause.answer(),
         (What::Answer { .. }, What::Counted(_)) => later.subject.is_some() || later.message().is_some(),
-        (What::Answer { .. }, _) => true,
+        (What::Answer { .. }, _) | (What::Milestone(_), What::Confirmed(_)) => true,
         (What::Counted(_) | What::Confirmed(_), _) => later.role() == Some(ArrowRole::Counted),
         _ => false,
     }
@@ -41,7 +41,7 @@ fn answer_of(incident: &Incident) -> NodeAnswer {
         // A replica is asked only while it refuses clients.
         What::Answer { new, .. } if *new != NodeAnswer::Unasked => *new,
         What::Counted(tally) if tally.subject != NodeId::NOBODY => NodeAnswer::Doubt,
-        What::Confirmed(_) | What::Hinted => NodeAnswer::Doubt,
+        What::Confirmed(_) | What::Hinted | What::Demoted => NodeAnswer::Doubt,
         _ => NodeAnswer::Yes,
     }
 }

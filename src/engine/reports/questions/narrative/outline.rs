@@ -92,7 +92,7 @@ impl Case<'_> {
     pub(super) fn drafts(&self) -> Vec<Draft<'_>> {
         use QuestionKind::{Average, Back, Dead, Leader, Left, Members, Replicas, Service, Split, Update};
         let mut drafts = vec![Draft::at(Id::Action, self.start, NodeId::NOBODY)];
-        drafts.extend(self.contact());
+        drafts.extend(self.contact().into_iter().chain(self.demotion()));
         let own = match self.question.kind {
             Average => Vec::new(),
             Update => vec![self.told().next().map(|first| Draft::of(Id::FirstTold, first))],
@@ -172,7 +172,11 @@ impl Case<'_> {
         let reports = self.growth(finding, &|tally| Some(tally.subject) == finding.subject);
         let is_verdict = finding.belief == Some(Belief::Dead);
         if is_verdict && reports.first().and_then(|last| last.tally()).is_some_and(Count::is_complete) {
-            return Draft::of(Id::Reported, finding).counting(reports);
+            let mut draft = Draft::of(Id::Reported, finding).counting(reports);
+            draft
+                .incidents
+                .extend(self.changes_to(NodeAnswer::No).filter(|one| (one.at, one.node) == (finding.at, finding.node)));
+            return draft;
         }
         let mut attempts = self.failed_attempts(finding);
         let own = attempts.iter().find(|arrow| arrow.from == finding.node).map(|arrow| arrow.kind);
@@ -263,6 +267,14 @@ impl Case<'_> {
         let mut own = self.window().filter(|incident| incident.is_own_finding() && has_resigned(incident));
         let first = own.find(|incident| matches!(incident.what, What::Answer { old: NodeAnswer::Yes, .. }))?;
         Some(Draft::of(Id::SteppedDown, first))
+    }
+
+    fn demotion(&self) -> Vec<Draft<'_>> {
+        let Some(demotion) = self.window().find(|incident| incident.what == What::Demoted) else { return Vec::new() };
+        let mut later =
+            self.changes_to(NodeAnswer::Unasked).filter(|one| one.node == demotion.node && one.at > demotion.at);
+        let rejoin = later.next().filter(|_| self.question.action == QuestionAction::Heal);
+        [Draft::of(Id::Demoted, demotion)].into_iter().chain(rejoin.map(|one| Draft::of(Id::Rejoined, one))).collect()
     }
 
     fn failover(&self) -> Vec<Option<Draft<'_>>> {

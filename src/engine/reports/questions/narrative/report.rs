@@ -103,6 +103,10 @@ pub enum NarrativeStepId {
     VerdictSpread,
     /// A leader or master stops serving on its own timer.
     SteppedDown,
+    /// A master hears that another has its keys, and becomes a replica.
+    Demoted,
+    /// That node reaches a majority again, and accepts clients.
+    Rejoined,
     ElectionTimeout,
     VoteRefused,
     Elected,
@@ -120,7 +124,7 @@ pub enum NarrativeStepId {
     Forwarded,
     /// A coordinator has read the versions that its write will replace.
     ReadFirst,
-    /// A coordinator's requests to `nodes` have arrived or failed.
+    /// The first of a coordinator's requests to `nodes` arrives or fails.
     Asked,
     /// Hints are kept for `nodes`, the last of them by `node`.
     Hinted,

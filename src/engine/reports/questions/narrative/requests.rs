@@ -116,7 +116,7 @@ impl Case<'_> {
         let first = requests.iter().take_while(|send| send.at == requests[0].at);
         let arrivals = first.clone().filter_map(|send| Some(self.lead_up(send, end)?.arrives));
         let arrivals = arrivals.filter(|at| *at < end && self.hints().all(|hint| hint.at != *at));
-        let mut draft = Draft::at(Id::Asked, arrivals.reduce(f64::max)?, coordinator);
+        let mut draft = Draft::at(Id::Asked, arrivals.reduce(f64::min)?, coordinator);
         let replicas: BTreeSet<_> = first.filter_map(|send| send.receiver()).filter(|to| *to != coordinator).collect();
         draft.step.nodes = Vec::from_iter(replicas);
         draft.step.kind = Some(lead_ups.first()?.kind);

@@ -7,6 +7,7 @@ use crate::engine::reports::questions::sides::Sides;
 use crate::engine::reports::questions::{ActionQuestion, AnswerRecord, QuestionAction, QuestionKind, Trigger};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{RunningTimer, micros};
+use crate::lab::facts::is_master;
 use crate::observe::Observer;
 use crate::observe::event::Event;
 use crate::protocol::{NodeId, Protocol};
@@ -38,6 +39,7 @@ struct Snapshot {
     tallies: Vec<Count>,
     hints: Vec<Row>,
     incarnation: Option<u32>,
+    is_master: bool,
 }
 
 #[derive(Clone)]
@@ -112,7 +114,13 @@ impl Witness {
         let has_alarm = store.is_some() && progress.waits.iter().any(|wait| wait.left.is_none());
         let alarms = if has_alarm { world.alarms(node) } else { Vec::new() };
         let incarnation = world.member_version(node, node).filter(|_| world.detector() == Some(Detector::Suspicion));
-        Snapshot { waits: waits(world, node, &progress, &alarms), tallies: progress.tallies, hints, incarnation }
+        Snapshot {
+            waits: waits(world, node, &progress, &alarms),
+            tallies: progress.tallies,
+            hints,
+            incarnation,
+            is_master: world.has_shards() && is_master(world, node),
+        }
     }
 
     fn update(&mut self, world: &dyn World, activity: &Activity<'_>) {
@@ -169,6 +177,9 @@ impl Witness {
         let &Trigger::Message { from, .. } = trigger else { return found };
         if old.incarnation.is_some() && new.incarnation > old.incarnation {
             found.push((What::Refuted, None));
+        }
+        if old.is_master && !new.is_master {
+            found.push((What::Demoted, None));
         }
         if !self.has_contact && self.is_contact(from, node) {
             self.has_contact = true;
