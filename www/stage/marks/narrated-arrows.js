@@ -1,9 +1,11 @@
 /** The messages that matter to the question on the stage: its causes are bold, and what led up to them is dark. */
 import { FATE } from '../../engine/frame.js';
+import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
 import { endOf } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { arrowsAt, narrativeOf } from '../narrative.js';
+import { readOf } from '../question.js';
 import { DIMMED } from '../visual-language.js';
 import { reachOf } from './reach.js';
 
@@ -44,6 +46,21 @@ function meaningOf({ question, kinds, frame }, { kind, role, step, subject, beli
 }
 
 /**
+ * Returns the color of the answer that a message brings. A read's reply has it only if its sender had the write.
+ * @param {Scene} scene
+ * @param {NarrativeArrow} arrow
+ */
+function colorOf(scene, { role, answer, from, sent }) {
+  const { question } = scene;
+  if (role === 'counted' && question && readOf(question)) {
+    const isRepair = (/** @type {NarrativeArrow} */ one) =>
+      one.role === 'cause' && one.to === from && one.arrives > sent;
+    if (question.answers[from - 1] !== ANSWER.YES || narrativeOf(scene)?.arrows.some(isRepair)) return 'ink';
+  }
+  return (answer && COLORS[answer]) ?? 'ink';
+}
+
+/**
  * Returns the current arrows, one for each direction of a link: the latest, but never a lead-up over a cause.
  * @param {Scene} scene
  */
@@ -74,7 +91,7 @@ export function narratedArrows(scene) {
   // The label of an earlier step would contradict the caption. A spread or a request is one picture.
   const labeledFrom = (['update', 'replicas'].includes(question?.kind ?? '') ? past[0] : past.at(-2))?.at ?? -1;
   return all.flatMap((arrow) => {
-    const { from, to, kind, sent, arrives, fate, answer } = arrow;
+    const { from, to, kind, sent, arrives, fate } = arrow;
     const path = pathBetween(layout, from - 1, to - 1);
     // It left before the partition, but would seem to pass through it.
     if (fate !== FATE.CUT && shareAtCrossing(path, walls) !== null) return [];
@@ -88,7 +105,7 @@ export function narratedArrows(scene) {
     return {
       ...reachOf(scene, path, fate, done),
       variant: isLost ? 'lost' : isCause(arrow) && !isOld ? 'news' : 'routine',
-      color: (answer && COLORS[answer]) ?? 'ink',
+      color: colorOf(scene, arrow),
       opacity: isOld || isAside ? DIMMED : 1,
       key: `${from} ${to} ${kind} ${sent}`,
       label: arrow.role !== 'cause' || arrives > labeledFrom ? label : undefined,
