@@ -237,7 +237,7 @@ export const question = {
     departure: 'Der Austritt ist noch nicht abgeschlossen.',
     rolling: 'Weitere Knoten müssen noch neu starten.',
     'false-alarm': 'Jeder Verdacht ist jetzt ein Fehlalarm.',
-    detour: 'Einige Nachrichten sind blockiert: Vielleicht hilft erst das Heilen.',
+    detour: 'Einige Nachrichten sind blockiert: Vielleicht hilft erst das Verbinden.',
   },
   waitingIn: {
     average: { heal: 'Jede Seite mittelt nur ihre Zahlen, und Anteile für die andere gehen verloren.' },
