@@ -1,60 +1,93 @@
-// Records the README's animation, docs/opening.gif, by playing the opening exercise on the real page.
+// Records the README's animations, docs/NAME.gif, by playing the real page. `cargo xtask renew` runs this script.
 //
-//   node scripts/animation.mjs [URL]    The default is the built page. `cargo xtask renew` runs this script.
+//   node scripts/animation.mjs [URL] [NAME...]    The defaults are the built page and every key of ANIMATIONS.
 import { writeFile } from 'node:fs/promises';
+import { setTimeout } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
 import config from '../playwright.config.js';
+import { trackRequests } from '../tests/browser/workers.js';
 
 /** @typedef {{ pixels: Uint8Array, delay: number }} Frame  RGBA pixels, and how many milliseconds they are shown. */
+/**
+ * @typedef {object} Step
+ * @property {RegExp[]} buttons Are pressed in order, off camera.
+ * @property {RegExp} caption Ends the step.
+ * @property {number} [frameMs] How long each frame is shown.
+ */
 
-const PAGE = process.argv[2] ?? new URL('../www/dist/gossip-workshop.html', import.meta.url).href;
-const OUTPUT = new URL('../docs/opening.gif', import.meta.url);
+const BUILT_PAGE = new URL('../www/dist/gossip-workshop.html', import.meta.url).href;
+const PAGE = process.argv.slice(2).find((argument) => URL.canParse(argument)) ?? BUILT_PAGE;
 const SIZE = { width: 960, height: 540 };
 /** The page's time between frames. It is longer than FRAME_MS, so the animation plays faster than the page. */
 const STEP_MS = 200;
 const FRAME_MS = 80;
+/** Leaves time to follow each round and step. */
+const SLOW_FRAME_MS = 160;
 /** The time to read a caption. */
 const HOLD_MS = 1800;
 const MAX_FRAMES = 400;
-const COLORS = 127;
+const COLORS = 63;
+/** The palette comes from the held frames, and from one in this many of the others. */
+const SAMPLE_STEP = 10;
 
-/** Each step presses a button and records until the caption appears. */
-const STEPS = [
-  { button: /^Inject/, caption: 'Now click node 3 to kill it' },
-  { button: /^Node 3,/, caption: 'Node 3 is dead' },
-  { button: /^Inject/, caption: 'Now click node 3 to restart it' },
-  { button: /^Node 3,/, caption: 'Node 3 still says pizza' },
-  { button: /^Anti-entropy/, caption: 'Repaired' },
-];
+const TITLE = /\d\snodes/;
+
+/** @type {Record<string, Step[]>} */
+const ANIMATIONS = {
+  opening: [
+    { buttons: [], caption: /./ },
+    { buttons: [/^Inject/], caption: /Now click node 3 to kill it/ },
+    { buttons: [/^Node 3,/], caption: /Node 3 is dead/ },
+    { buttons: [/^Inject/], caption: /Now click node 3 to restart it/ },
+    { buttons: [/^Node 3,/], caption: /Node 3 still says pizza/ },
+    { buttons: [/^Anti-entropy/], caption: /Repaired/ },
+  ],
+  'free-play': [
+    { buttons: [TITLE, /^50\b/], caption: /All 50 say/, frameMs: SLOW_FRAME_MS },
+    { buttons: [TITLE, /^6\b/, TITLE, /^SWIM/], caption: /Click a node/ },
+    { buttons: [/^Node 3,/], caption: /All five know/, frameMs: SLOW_FRAME_MS },
+  ],
+};
 
 /**
  * Advances the page's clock one frame at a time, so that a busy machine drops no frames.
  * @param {import('@playwright/test').Page} page
+ * @param {Step[]} steps
  * @returns {Promise<Frame[]>}
  */
-async function record(page) {
+async function record(page, steps) {
   /** @type {Frame[]} */
   const frames = [];
   const heading = page.getByRole('heading', { level: 1 });
-  const capture = async (/** @type {number} */ delay) => {
+  const advance = async () => {
     await page.clock.runFor(STEP_MS);
+    while (await page.evaluate('pendingRequests().length')) await setTimeout(10);
+  };
+  const capture = async (/** @type {number} */ delay) => {
+    await advance();
     const { data } = PNG.sync.read(await page.screenshot({ animations: 'disabled' }));
     frames.push({ pixels: new Uint8Array(data), delay });
   };
 
+  await page.addInitScript(trackRequests);
   await page.clock.install({ time: 0 });
   await page.goto(PAGE);
-  await page.getByRole('button', { name: STEPS[0].button }).first().waitFor();
+  await page
+    .getByRole('button', { name: /^Inject/ })
+    .first()
+    .waitFor();
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
-  await capture(HOLD_MS);
-  for (const { button, caption } of STEPS) {
-    await page.getByRole('button', { name: button }).first().click();
+  for (const { buttons, caption, frameMs = FRAME_MS } of steps) {
+    for (const name of buttons) {
+      await page.getByRole('button', { name }).first().click();
+      await advance();
+    }
     await page.mouse.move(0, SIZE.height / 2);
-    while (!(await heading.innerText()).includes(caption)) {
-      if (frames.length > MAX_FRAMES) throw new Error(`The caption “${caption}” never appeared.`);
-      await capture(FRAME_MS);
+    while (!caption.test(await heading.innerText())) {
+      if (frames.length > MAX_FRAMES) throw new Error(`The caption ${caption} never appeared.`);
+      await capture(frameMs);
     }
     await capture(HOLD_MS);
   }
@@ -67,8 +100,10 @@ async function record(page) {
  * @returns {Uint8Array}
  */
 function encode(frames) {
-  const held = frames.filter(({ delay }) => delay === HOLD_MS).map(({ pixels }) => pixels);
-  const colors = gifenc.quantize(new Uint8Array(Buffer.concat(held)), COLORS);
+  const sample = frames
+    .filter(({ delay }, i) => delay === HOLD_MS || i % SAMPLE_STEP === 0)
+    .map(({ pixels }) => pixels);
+  const colors = gifenc.quantize(new Uint8Array(Buffer.concat(sample)), COLORS);
   const transparentIndex = colors.length;
   const gif = gifenc.GIFEncoder();
   /** @type {Uint8Array | undefined} */
@@ -84,9 +119,18 @@ function encode(frames) {
   return gif.bytes();
 }
 
+const names = process.argv.slice(2).filter((argument) => argument !== PAGE);
 const browser = await chromium.launch(config.use?.launchOptions);
-const page = await browser.newPage({ viewport: SIZE, colorScheme: 'light', locale: 'en-US' });
-const frames = await record(page).finally(() => browser.close());
-const bytes = encode(frames);
-await writeFile(OUTPUT, bytes);
-console.log(`docs/opening.gif: ${frames.length} frames, ${bytes.length} bytes`);
+try {
+  for (const name of names.length > 0 ? names : Object.keys(ANIMATIONS)) {
+    if (!Object.hasOwn(ANIMATIONS, name)) throw new Error(`There is no animation “${name}”.`);
+    const page = await browser.newPage({ viewport: SIZE, colorScheme: 'light', locale: 'en-US' });
+    const frames = await record(page, ANIMATIONS[name]);
+    await page.close();
+    const bytes = encode(frames);
+    await writeFile(new URL(`../docs/${name}.gif`, import.meta.url), bytes);
+    console.log(`docs/${name}.gif: ${frames.length} frames, ${bytes.length} bytes`);
+  }
+} finally {
+  await browser.close();
+}

@@ -81,16 +81,6 @@ const SCREENS = {
     await page.waitForTimeout(500); // The next message is halfway.
     await page.keyboard.press(' ');
   },
-  async 'images/free-play'(page) {
-    await page.goto(`${PAGE}?protocol=swim&nodes=6&seed=1`);
-    await press(page, 'Inject');
-    await awaitStatus(page, '6 of 6 say');
-    await page.getByRole('button', { name: /^Node 3,/ }).click();
-    await page.waitForFunction(() =>
-      /[1-4] of 5 knows? that/.test(document.getElementById('status')?.textContent ?? ''),
-    );
-    await page.keyboard.press(' ');
-  },
   async 'images/stale-read'(page) {
     const actAt = async (/** @type {number} */ node, /** @type {string} */ action, /** @type {RegExp} */ outcome) => {
       await page.getByRole('button', { name: new RegExp(`^Node ${node},`) }).focus();
@@ -99,8 +89,10 @@ const SCREENS = {
       await page.locator('.event-list').getByText(outcome).waitFor();
     };
     await page.goto(`${PAGE}?protocol=dynamo&nodes=6&seed=1`);
-    await actAt(1, 'put', /3 of 3/);
+    await actAt(1, 'put', /acknowledged/);
+    await awaitStatus(page, '3 of 3');
     await press(page, 'Partition');
+    await awaitStatus(page, 'the partition');
     await actAt(6, 'put', /acknowledged/);
     await actAt(2, 'get', /stale/);
     await press(page, 'Pause');
