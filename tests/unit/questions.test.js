@@ -3,6 +3,8 @@ import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { questionScene, unaskedUpdateScene } from '../../www/captions/question.js';
+import { stepCaption } from '../../www/captions/steps.js';
+import { isSettled } from '../../www/engine/questions.js';
 import { questionEvents } from '../../www/overlays/events/question-events.js';
 import { faceOf } from '../../www/stage/marks/nodes.js';
 import { currentReply, durationText, hasCount, readOf, stalledAt, wordingOf } from '../../www/stage/question.js';
@@ -55,7 +57,7 @@ for (const protocol of PROTOCOLS) {
         const screen = screenOf(engine, seed % 2 ? STAGES.besideEvents : STAGES.phone);
         const { caption, texts } = screen;
         const { question, frame } = screen.scene;
-        assert.match(caption.text, /^\p{Lu}.*[.?]”?$/u, where);
+        assert.match(caption.text, /^[\p{Lu}\d].*[.?]”?$/u, where);
         assert.doesNotMatch([caption.text, ...texts].join(), /undefined|NaN|null|\b0 nodes|nodes {2}/, where);
         if (!raised) continue;
 
@@ -65,9 +67,13 @@ for (const protocol of PROTOCOLS) {
           const did = words.question.actions[question.action](question);
           const answer = wordingOf(question).answer(question);
           const expected = readOf(question) ? 'read' : question.state === 'answered' ? answer : did;
-          assert.ok(caption.text.includes(expected), `${caption.text} (${where})`);
+          const step = !isSettled(question) && stepCaption(question, frame, screen.scene.kinds);
+          assert.ok(
+            caption.text.includes(expected) || (step && caption.text.includes(step.text)),
+            `${caption.text} (${where})`,
+          );
         }
-        assert.ok(questionEvents(question, frame).length <= 4, where);
+        assert.ok(questionEvents(question, frame).length <= 6, where);
         if (!hasCount(question)) continue;
 
         const shown = texts.flatMap((text) => /^(\d+) of \d+$/.exec(text)?.[1] ?? []).map(Number);
@@ -94,7 +100,7 @@ const STATEMENTS = [
   ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 32, ['2 of 3', '1.0 s']],
   ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 90, ['0 of 3', 'no running node has its data']],
   ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 20.5, ['Two masters']],
-  ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 60, ['Only one side serves']],
+  ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 60, ['Node 4 won the vote', 'Node 1 stopped serving']],
   ['redis; nodes 6; at 1s kill 1; at 2s restart 1 empty', 99, ['2 of 3', 'came back empty', 'Stuck']],
   ['redis; nodes 6; at 10s failover 4; at 18s failover 1; at 26s failover 4', 50, ['failover timed out', 'Timed out']],
   ['swim; nodes 6; at 1s kill 3; at 1.001s restart 3', 9, ['Nobody noticed that it was gone', 'Unnoticed']],

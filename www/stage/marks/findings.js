@@ -1,4 +1,5 @@
 /** Marks the nodes that found out for themselves: a clock for a timer, and a cut line for a connection. */
+import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
 import { findingsAt, firstAt, narrativeOf } from '../narrative.js';
 import { drawNote } from './badges.js';
@@ -55,7 +56,8 @@ export function drawOwnFindings(context, scene) {
     drawn.add(kind === 'timer' ? 'ownTimer' : 'disconnect');
   }
   const first = firstAt(narrative, frame.now);
-  if (first)
+  // It may have changed its mind again.
+  if (first && scene.question?.answers[first - 1] !== ANSWER.NO)
     drawNote(context, scene, {
       key: 'first',
       isBubble: true,

@@ -97,8 +97,7 @@ export function narratedArrows(scene) {
     if (fate !== FATE.CUT && shareAtCrossing(path, walls) !== null) return [];
     const done = arrives > sent ? Math.min(1, (clock - sent) / (arrives - sent) / endOf(fate)) : 1;
     const isLost = fate !== FATE.ARRIVES && done === 1;
-    const isOld =
-      layout.count > MAX_BOLD_NODES ? arrives <= (newest?.arrives ?? 0) - round : arrives < (vote?.since ?? 0);
+    const isOld = layout.count > MAX_BOLD_NODES && arrives <= (newest?.arrives ?? 0) - round;
     const isAside = kin !== null && !(kin.of[from - 1] && kin.of[to - 1]);
     const text = meaningOf(scene, arrow);
     const label = isLost ? words.marks[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text) : text;
@@ -106,7 +105,7 @@ export function narratedArrows(scene) {
       ...reachOf(scene, path, fate, done),
       variant: isLost ? 'lost' : isCause(arrow) && !isOld ? 'news' : 'routine',
       color: colorOf(scene, arrow),
-      opacity: isOld || isAside ? DIMMED : 1,
+      opacity: isOld || isAside || arrives < (vote?.since ?? 0) ? DIMMED : 1,
       key: `${from} ${to} ${kind} ${sent}`,
       label: arrow.role !== 'cause' || arrives > labeledFrom ? label : undefined,
       isCause: isCause(arrow),

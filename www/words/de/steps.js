@@ -148,7 +148,7 @@ const tellers = {
     return { during: caption, entry: `Knoten ${s.node} las die alten Versionen`, caption };
   },
   asked: (s) => {
-    const caption = `Knoten ${s.node} koordiniert und fragt ${named(s.nodes)} (${s.message}).`;
+    const caption = `Knoten ${s.node} ${s.needed ? 'koordiniert und ' : ''}fragt ${named(s.nodes)} (${s.message}).`;
     return { during: caption, entry: `Knoten ${s.node} fragt ${named(s.nodes)}`, caption };
   },
   hinted: (s) => {

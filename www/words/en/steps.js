@@ -167,7 +167,7 @@ const tellers = {
     return { during: caption, entry: `Node ${s.node} read the old versions`, caption };
   },
   asked: (s) => {
-    const caption = `Node ${s.node} coordinates, and sends the ${s.message} to ${named(s.nodes)}.`;
+    const caption = `Node ${s.node} ${s.needed ? 'coordinates, and ' : ''}sends the ${s.message} to ${named(s.nodes)}.`;
     return { during: caption, entry: `Node ${s.node} is asking ${named(s.nodes)}`, caption };
   },
   hinted: (s) => {

@@ -147,7 +147,7 @@ const tellers = {
     return { during: caption, entry: `El nodo ${s.node} leyó las versiones`, caption };
   },
   asked: (s) => {
-    const caption = `El nodo ${s.node} coordina y consulta a ${named(s.nodes)} (${s.message}).`;
+    const caption = `El nodo ${s.node} ${s.needed ? 'coordina y ' : ''}consulta a ${named(s.nodes)} (${s.message}).`;
     return { during: caption, entry: `El nodo ${s.node} consulta a ${named(s.nodes)}`, caption };
   },
   hinted: (s) => {

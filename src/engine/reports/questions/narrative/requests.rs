@@ -80,8 +80,10 @@ impl Case<'_> {
         let first = growth().last().map_or(self.start, |first| first.at);
         let mut asked =
             self.fan_out(coordinator, first, last.filter(|_| quorum.is_some()).map_or(end, |last| last.0.at));
-        if let Some(draft) = asked.as_mut().filter(|_| client.verdict == ClientVerdict::Waiting) {
-            draft.incidents.extend(growth());
+        if let Some(draft) = &mut asked {
+            // A node that counts nothing is still looking for a coordinator.
+            draft.step.needed = last.map_or(0, |(_, tally)| tally.needed);
+            draft.incidents.extend(growth().into_iter().filter(|_| client.verdict == ClientVerdict::Waiting));
         }
         let quorum = quorum.map(|(last, _)| Draft::of(Id::Quorum, last).counting(growth()));
         let is_read_done = |tally: &Count| client.is_write && tally.id == REPLIES && tally.is_complete();
