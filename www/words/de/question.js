@@ -330,7 +330,7 @@ export const question = {
 
   events: {
     served(q) {
-      if (q.sides.length > 0) return 'Nur eine Seite bedient Clients';
+      if (q.sides.length > 0) return 'Nur eine Seite bedient, mit allen Shards';
       return q.action === 'heal'
         ? 'Auch der letzte Knoten bediente wieder Clients'
         : `${count(q.yes)} von ${count(q.total)} ${nounOf(q).dative} verfügbar`;

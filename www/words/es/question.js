@@ -335,7 +335,7 @@ export const question = {
 
   events: {
     served(q) {
-      if (q.sides.length > 0) return 'Solo un lado atiende a los clientes';
+      if (q.sides.length > 0) return 'Solo un lado atiende, con todos los shards';
       return q.action === 'heal'
         ? 'El último nodo dejó de rechazar clientes'
         : `${count(q.yes)} de ${count(q.total)} ${nounOf(q).plural} en servicio`;
