@@ -69,6 +69,12 @@ impl Cassandra {
                 (0..node.digests.len()).for_each(|place| self.tell(node, ctx, &mut answer, place, 0));
             }
             (Phase::Gossips, _) => {
+                // Counting first costs less than growing both lists.
+                let count = |order| {
+                    theirs.iter().zip(&node.digests).filter(|(a, b)| a.version.cmp(&b.version) == order).count()
+                };
+                answer.requests.reserve_exact(count(std::cmp::Ordering::Greater));
+                answer.deltas.reserve_exact(count(std::cmp::Ordering::Less));
                 for (place, (theirs, ours)) in theirs.iter().zip(&node.digests).enumerate() {
                     if theirs == ours || !theirs.is_known() {
                         continue;

@@ -3,6 +3,7 @@
 //! The nodes that run at time zero are connected, so only connections that have been closed since take any memory.
 
 use super::StreamId;
+use crate::dice::mix;
 use crate::protocol::NodeId;
 
 /// One end of a persistent connection.
@@ -27,14 +28,50 @@ impl Socket {
 pub(super) struct Sockets {
     /// The number of nodes that run at time zero.
     present: u32,
-    /// By node, sorted by [`key`].
-    changed: Vec<Vec<(u32, Socket)>>,
+    /// By node.
+    changed: Vec<SocketTable>,
     last_number: u32,
 }
 
 /// Node numbers have at most 20 bits.
 fn key(id: StreamId) -> u32 {
     id.to.number() << 9 | u32::from(id.channel) << 1 | u32::from(id.is_reply)
+}
+
+/// One node's sockets by [`key`]. Every message looks one up at each end, so this is a hash table with linear probing.
+#[derive(Clone, Default)]
+struct SocketTable {
+    /// Empty, or a power of two long and at most three quarters full.
+    slots: Vec<Option<(u32, Socket)>>,
+    used: usize,
+}
+
+impl SocketTable {
+    /// Returns the slot that holds a key, or else the free one where it belongs.
+    #[inline]
+    fn position(&self, key: u32) -> usize {
+        let mask = self.slots.len() - 1;
+        let mut index = mix(key.into()) as usize & mask;
+        while self.slots[index].is_some_and(|(other, _)| other != key) {
+            index = (index + 1) & mask;
+        }
+        index
+    }
+
+    #[inline]
+    fn get(&self, key: u32) -> Option<Socket> {
+        if self.used == 0 { None } else { self.slots[self.position(key)].map(|(_, socket)| socket) }
+    }
+
+    fn insert(&mut self, key: u32, socket: Socket) {
+        if 4 * self.used >= 3 * self.slots.len() {
+            let larger = Self { slots: vec![None; (2 * self.slots.len()).max(4)], used: 0 };
+            let old = std::mem::replace(self, larger);
+            old.slots.into_iter().flatten().for_each(|(key, socket)| self.insert(key, socket));
+        }
+        let index = self.position(key);
+        self.used += usize::from(self.slots[index].replace((key, socket)).is_none());
+    }
 }
 
 impl Sockets {
@@ -45,9 +82,8 @@ impl Sockets {
     /// Returns a socket of a process in this life, unless it has never had one.
     #[inline]
     pub fn get(&self, id: StreamId, life: u16) -> Option<Socket> {
-        let row = self.changed.get(id.from.index()).map_or(&[][..], Vec::as_slice);
-        if let Ok(index) = row.binary_search_by_key(&key(id), |(key, _)| *key) {
-            return Some(row[index].1);
+        if let Some(socket) = self.changed.get(id.from.index()).and_then(|row| row.get(key(id))) {
+            return Some(socket);
         }
         let is_original = life == 0 && id.from.number().max(id.to.number()) <= self.present;
         is_original.then_some(Socket::open(0, 0))
@@ -61,24 +97,20 @@ impl Sockets {
 
     pub fn set(&mut self, id: StreamId, socket: Socket) {
         if self.changed.len() <= id.from.index() {
-            self.changed.resize(id.from.index() + 1, Vec::new());
+            self.changed.resize(id.from.index() + 1, SocketTable::default());
         }
-        let row = &mut self.changed[id.from.index()];
-        match row.binary_search_by_key(&key(id), |(key, _)| *key) {
-            Ok(index) => row[index].1 = socket,
-            Err(index) => row.insert(index, (key(id), socket)),
-        }
+        self.changed[id.from.index()].insert(key(id), socket);
     }
 
     /// Forgets the sockets of a process that has ended.
     pub fn clear(&mut self, node: NodeId) {
         if let Some(row) = self.changed.get_mut(node.index()) {
-            *row = Vec::new();
+            *row = SocketTable::default();
         }
     }
 
     /// Returns the bytes that a copy takes.
     pub fn size(&self) -> usize {
-        self.changed.iter().map(|row| size_of_val(row) + size_of_val(&**row)).sum()
+        self.changed.iter().map(|row| size_of_val(row) + size_of_val(&*row.slots)).sum()
     }
 }
