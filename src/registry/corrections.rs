@@ -31,6 +31,10 @@ const SINCE_FORMAT_6: &[Correction] = &[
         applies: |setup, _| has_full_tcp(setup) && setting(setup, "version") == Some("valkey-8.1"),
     },
     Correction {
+        text: "The Valkey model was corrected: in 9.0, a replica no longer repeats its primary's FAIL message.",
+        applies: |setup, _| has_full_tcp(setup) && setting(setup, "version") == Some("valkey-9.0"),
+    },
+    Correction {
         text: "The Valkey model was corrected: a replica now forgets its last election when it gets a new primary.",
         applies: |setup, _| {
             has_full_tcp(setup) && setting(setup, "version").is_some_and(|version| version.starts_with("valkey"))

@@ -58,6 +58,20 @@ fn a_run_of_format_6_names_only_later_corrections() {
     }
 }
 
+/// Valkey's pull request 2209 proposed a second FAIL, but was merged without it.
+#[test]
+fn a_valkey_9_0_replica_that_is_told_of_the_failure_repeats_it_only_in_old_formats() {
+    for (format, repeats) in [(6, false), (5, true)] {
+        let cluster = "protocol redis; nodes 6; seed 1; set version valkey-9.0; set node-timeout 2s; at 1s kill 1";
+        let file = format!("{}/valkey-fail.gossip", env!("CARGO_TARGET_TMPDIR"));
+        std::fs::write(&file, format!("gossip {format}; {cluster}")).unwrap();
+        let output = Command::new(env!("CARGO_BIN_EXE_gossip-lab")).args(["replay", &file, "--until", "8s"]).output();
+        let log = String::from_utf8(output.unwrap().stdout).unwrap();
+        assert!(log.contains("fail from node"), "{log}");
+        assert_eq!(log.contains("fail from node 4"), repeats, "{log}");
+    }
+}
+
 /// The digests are those of release 0.2.2.
 #[test]
 fn format_5_keeps_its_quorums_elections_and_decommissions() {

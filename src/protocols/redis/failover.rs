@@ -170,8 +170,8 @@ impl Redis {
     /// `clusterSendFailoverAuthIfNeeded`.
     pub fn vote(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header, by_order: bool) {
         let master = held(ctx, from).master();
-        // A Valkey 9 replica sends FAIL just before this request. TCP keeps that order; the simulated network may not.
-        if self.config.version >= Version::Valkey90 && header.master_failed {
+        // The replica sends FAIL just before this request. TCP keeps that order; the simulated network may not.
+        if self.config.repeats_verdict() && header.master_failed {
             self.fail(node, ctx, &[header.master], from);
         }
         let may_vote = held(ctx, ctx.me).is_master() && node.slots.serves(ctx.me);

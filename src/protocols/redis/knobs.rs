@@ -69,6 +69,11 @@ impl Version {
 }
 
 impl Config {
+    /// Returns whether a replica tells the voters that its master has failed, so that it can ask for votes at once.
+    pub(super) fn repeats_verdict(&self) -> bool {
+        self.version >= if self.is_legacy { Version::Valkey90 } else { Version::Valkey91 }
+    }
+
     /// Returns whether masters may vote again at once, and a replica retries an epoch that another has won.
     pub(super) fn retries_elections_early(&self) -> bool {
         self.version >= if self.is_legacy { Version::Valkey90 } else { Version::Valkey81 }

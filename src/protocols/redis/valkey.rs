@@ -47,10 +47,12 @@ impl Redis {
         }
     }
 
-    /// A replica whose master has just failed repeats the verdict and does not wait for its next cron (2209).
+    /// A replica whose master has just failed does not wait for its next cron (2209).
     pub(super) fn start_failover_now(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
-        let verdict = Message::Fail(self.header(node, ctx), [node.master].into());
-        self.tell_all(node, ctx, &verdict);
+        if self.config.repeats_verdict() {
+            let verdict = Message::Fail(self.header(node, ctx), [node.master].into());
+            self.tell_all(node, ctx, &verdict);
+        }
         self.stand(node, ctx, now);
     }
 
