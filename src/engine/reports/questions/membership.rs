@@ -107,7 +107,17 @@ fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Pol
     }
     let node = poll.dissenters().min_by_key(|node| !world.is_running(*node));
     let mistake = node.and_then(|node| Some((node, survey.mistake(node)?)));
+    // A node's last signs of life keep spreading on the other side until they time out there.
+    let is_still_rumored = |(node, subject): &(NodeId, NodeId)| {
+        let vouches =
+            |other| islands.get(other) == islands.get(*node) && world.belief(other, *subject) == Belief::Alive;
+        world.relays()
+            && world.is_running(*node)
+            && sides.side(*node) != sides.side(*subject)
+            && world.nodes().any(vouches)
+    };
     mistake
+        .filter(|mistake| !is_still_rumored(mistake))
         .map_or(Outlook::Waiting(Waiting::Reconnect), |(node, subject)| obstacles::between(world, sides, node, subject))
 }
 
