@@ -3,7 +3,7 @@
 use super::args::PlanArgs;
 use crate::engine::reports::questions::{
     ActionQuestion, ClientVerdict, Conclusion, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,
-    QuestionState, StoreClient, Waiting,
+    QuestionState, StepId, StoreClient, Waiting,
 };
 use crate::lab::Plan;
 use crate::protocol::NodeId;
@@ -113,6 +113,7 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
     if question.reason != Some(Reason::NoUpdate) {
         lines.extend(question.sides.iter().map(side));
         lines.push(outcome(question));
+        lines.extend(takeover(question));
         lines.extend(relapse(question));
     }
     lines.extend(client_of(question).map(client));
@@ -186,6 +187,14 @@ fn side(side: &QuestionSide) -> String {
         _ => String::new(),
     };
     format!("Side {}: {} of {}{remark}.", ranges.join(","), side.yes, side.total)
+}
+
+/// Under a partition, the stopwatch runs on after a takeover, until the other side has stopped serving.
+fn takeover(question: &ActionQuestion) -> Option<String> {
+    let step = question.steps.iter().find(|step| step.id == StepId::TookOver && !question.sides.is_empty())?;
+    let (node, seconds) = (step.node, (step.at - question.start) / 1e6);
+    question.end.filter(|end| *end > step.at)?;
+    Some(format!("Node {node} took over after {seconds:.3} s; the time runs until only one side serves."))
 }
 
 fn relapse(question: &ActionQuestion) -> Option<String> {

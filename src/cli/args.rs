@@ -251,6 +251,9 @@ pub struct Sweep {
     /// Runs only this shard, such as 3/100, and prints nothing. Combine the shards with `summarize`
     #[arg(long, value_name = "I/N", requires = "each", value_parser = Shard::parse)]
     pub shard: Option<Shard>,
+    /// Times the answer to the last action, such as a heal, as `run` does, instead of printing metrics
+    #[arg(long, conflicts_with_all = ["each", "cores", "json", "csv", "full"])]
+    pub answers: bool,
     #[command(flatten)]
     pub form: Form,
 }

@@ -49,7 +49,11 @@ pub fn text(registry: &Registry, cells: &[Cell], outcomes: &[Outcomes], crashes:
     let varied: Vec<_> = varied.iter().map(|(name, _)| *name).collect();
     let shared: String = shared.iter().map(|(name, value)| format!("{name} {value}, ")).collect();
     let runs = counted(outcomes.iter().map(Vec::len).sum(), "run");
-    [table::paragraph(&format!("{shared}{runs} in all")), layout.table(&rows, &varied), layout.legend()].join("\n")
+    let mut legend = layout.legend();
+    if protocols.iter().any(|name| *name == "push-sum") {
+        legend += "In push-sum, converged does not mean that the estimates are right: see --answers.\n";
+    }
+    [table::paragraph(&format!("{shared}{runs} in all")), layout.table(&rows, &varied), legend].join("\n")
 }
 
 impl Row<'_> {
@@ -159,7 +163,9 @@ impl Layout {
             self.means.iter().map(|(name, heading)| format!("{heading}: {}, on average.", METRICS[index(name)].label)),
         );
         lines.push(
-            "Traffic is per node, until each run ends (set a time with --until). --full shows every metric.".into(),
+            "Traffic is per node. All counts stop when a run ends, so set --until to compare false alarms.\n\
+             --answers times the last action instead, such as a heal or an average. --full shows every metric."
+                .into(),
         );
         lines.join("\n") + "\n"
     }

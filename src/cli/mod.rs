@@ -26,6 +26,7 @@ mod shorthand;
 mod source;
 mod summarise;
 mod sweep;
+mod sweep_answers;
 mod table;
 mod what_if;
 mod wildcards;

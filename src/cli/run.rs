@@ -9,6 +9,7 @@ use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{ByName, Described, checked_reason, delays_in, digest, ending_of};
 use super::table;
+use crate::engine::reports::Estimates;
 use crate::engine::reports::questions::Conclusion;
 use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric, Unit};
 use crate::lab::{Digest, Ending, Outcome};
@@ -24,7 +25,8 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     let setup = args.world.setup(registry)?;
     let plan = args.plan.plan(&setup, Digest::Whole);
     let horizon = horizon(registry, &setup, &args.plan)?;
-    let (Conclusion { outcome, is_hopeless, questions, limits, .. }, error) = if setup.protocol == "program" {
+    let (Conclusion { outcome, is_hopeless, questions, limits, estimates, at }, error) = if setup.protocol == "program"
+    {
         console::conclude(&setup, plan, horizon)?
     } else {
         (conclude(registry, &setup, plan, horizon)?, None)
@@ -38,11 +40,16 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     let course = args.series.then(|| Course::of(registry, &setup, &outcome)).transpose()?;
     match (args.json, course) {
         (true, course) => {
+            let estimate_error = estimates.error.map(|percent| percent / 100.0);
             let report = RunReport::new(&setup, &outcome, limits, course.map(Course::by_name));
-            write_json(&RunReport { error: error.as_ref(), question: answers.json(), ..report }, out)?;
+            write_json(&RunReport { error: error.as_ref(), question: answers.json(), estimate_error, ..report }, out)?;
         }
         (false, Some(course)) => course.write_csv(out)?,
         (false, None) => {
+            let mut answers = answers.text() + &describe_estimates(&estimates).unwrap_or_default();
+            if at > outcome.at && error.is_none() {
+                answers += &format!("\nThe metrics end at {}; the question was followed until {at}.\n", outcome.at);
+            }
             out.write_all(in_words(registry, &setup, &outcome, ending, &answers, error.as_ref()).as_bytes())?
         }
     }
@@ -63,6 +70,9 @@ struct RunReport<'a> {
     #[serde(flatten)]
     metrics: ByName<Value>,
     question: Option<QuestionJson<'a>>,
+    /// The largest relative error of an estimate of the average, where the question was left.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    estimate_error: Option<f64>,
     digest: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     series: Option<ByName<Vec<f64>, String>>,
@@ -78,6 +88,7 @@ impl<'a> RunReport<'a> {
             delays_in: delays_in(outcome.in_rounds),
             metrics: ByName(values.map(|(metric, value)| (metric.name, figure(metric, value))).collect()),
             question: None,
+            estimate_error: None,
             digest: digest(outcome.digest),
             series,
         }
@@ -92,12 +103,17 @@ fn figure(metric: &Metric, value: Option<f64>) -> Value {
     }
 }
 
+fn describe_estimates(Estimates { estimates, error, .. }: &Estimates) -> Option<String> {
+    let [lowest, highest] = [f64::min, f64::max].map(|pick| table::number(estimates.iter().copied().reduce(pick)));
+    Some(format!("  The estimates range from {lowest} to {highest}; the largest error is {:.2}%.\n", (*error)?))
+}
+
 fn in_words(
     registry: &Registry,
     setup: &Setup,
     outcome: &Outcome,
     ending: &str,
-    answers: &Answers,
+    answers: &str,
     error: Option<&ProgramError>,
 ) -> String {
     let described = Described::new(setup);
@@ -116,7 +132,7 @@ fn in_words(
         outcome.at,
         error.map_or_else(|| ending.into(), ProgramError::to_string),
         table::columns([const { String::new() }; 4], rows, &[1]),
-        answers.text(),
+        answers,
         digest(outcome.digest)
     )
 }

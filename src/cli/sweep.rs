@@ -56,6 +56,9 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
     super::source::warn_about_ignored_loss(cells.iter().map(|cell| &cell.setup));
     let seeds = seeds(&cells, args.runs)?;
     let plan = args.plan.plan(base, Digest::Counters);
+    if args.answers {
+        return super::sweep_answers::print(registry, &cells, &seeds, &args.plan, out);
+    }
     let create = |path| {
         args.world.refuse_overwriting(path)?;
         RunsFile::create(path, each::Sweep::new(&cells, &seeds, plan, shard), &cells, seeds.start)

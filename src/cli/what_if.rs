@@ -8,7 +8,8 @@ use super::world::World;
 use super::{hints, progress, reasons, shorthand, table};
 use crate::lab::Until;
 use crate::lab::what_if::{
-    self, Asked, Basis, Comparison, Kind, Measured, Offer, Question, SEED_BATCH, Sample, Schedule, Scope, Verdict,
+    self, Asked, Basis, Comparison, Direction, Kind, Measured, Offer, Question, SEED_BATCH, Sample, Schedule, Scope,
+    Verdict,
 };
 use crate::registry::Registry;
 use crate::report::{Action, Measure};
@@ -254,7 +255,7 @@ fn missing_verdict(report: &Report<'_>) -> Option<String> {
         return Some("There is no verdict, because nothing could be measured on both sides.".into());
     }
     let runs = (2 * report.after.samples.len() as u32).max(SEED_BATCH);
-    let advice = format!("Too few runs have a result to rule out chance. Try --runs {runs}.");
+    let advice = format!("There are too few results to rule out chance. Try --runs {runs}.");
     measured.any(|one| one.verdict == Verdict::Unknown).then_some(advice)
 }
 
@@ -274,7 +275,13 @@ fn in_words(report: &Report<'_>) -> String {
         };
         let p = if comparison.pairs == 0 { table::number(None) } else { format!("{:.3}", comparison.p) };
         let (before, after) = (figure(comparison.before), figure(comparison.after));
-        [label(asked.id), id(asked.role), before, after, id(asked.unit).replace('-', " "), p, verdict]
+        // Less is better in every measure, so a change in the other direction swaps gain and cost.
+        let role = match (comparison.verdict, asked.expected) {
+            (Verdict::Less, _) | (Verdict::Same | Verdict::Unknown, Some(Direction::Less)) => "gain".into(),
+            (Verdict::More, _) | (_, Some(Direction::More)) => "cost".into(),
+            _ => id(asked.role),
+        };
+        [label(asked.id), role, before, after, id(asked.unit).replace('-', " "), p, verdict]
     });
     let suggestion = report.suggestion.map(|offer| {
         format!(
@@ -312,7 +319,7 @@ fn label(measure: Measure) -> String {
         Measure::EstimateError => "Error of the estimate",
         Measure::DetectionTime => "Time to detect the fault",
         Measure::FalseAlarms => "False alarms",
-        Measure::BelievedDead => "Time wrongly believed dead",
+        Measure::BelievedDead => "Share of time wrongly dead",
         Measure::OutageTime => "Time to restore service",
         Measure::StandbyNodes => "Nodes on standby",
         Measure::StaleReads => "Stale reads",

@@ -113,3 +113,26 @@ fn an_acknowledged_write_that_another_has_beaten_says_so() {
         .json("run --protocol cassandra --nodes 3 --at '0s clock 3 +3600s' --at '1s put 3' --at '2s put 1'");
     assert_eq!([&run["question"]["reason"], &run["question"]["client"]], ["overwritten", "acknowledged"]);
 }
+
+#[test]
+fn a_sweep_of_answers_has_the_median_of_its_runs_and_counts_those_that_are_stuck() {
+    let lab = Lab::new("sweep-answers");
+    let last_cells = |scenario: &str| {
+        let text = lab.text(&format!("sweep {scenario} --runs 3 --answers"));
+        let cells = Vec::from_iter(text.lines().nth(1).unwrap().split_whitespace().map(String::from));
+        cells[cells.len() - 6..].to_vec()
+    };
+    let heal = "serf -n 6 --at '10s isolate 1-3' --at '70s heal'";
+    let time = |seed| lab.json(&format!("run {heal} --seed {seed}"))["question"]["seconds"].as_f64().unwrap();
+    let mut times = [1, 2, 3].map(time);
+    times.sort_by(f64::total_cmp);
+    assert!((last_cells(heal)[1].parse::<f64>().unwrap() / times[1] - 1.0).abs() < 1e-3);
+    assert_eq!(last_cells("-n 6 --at '0s isolate 3' --cap 60s"), ["0", "–", "–", "0", "3", "0"]);
+}
+
+#[test]
+fn a_run_of_push_sum_gives_the_error_of_its_estimates() {
+    let lab = Lab::new("estimate-error");
+    let error = |commands| lab.json(&format!("run push-sum -n 10 {commands}"))["estimate_error"].as_f64().unwrap();
+    assert!(error("") <= 0.01 && error("--at '1s crash 3'") > 0.01);
+}

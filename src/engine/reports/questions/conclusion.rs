@@ -5,7 +5,7 @@ use super::timeline::Timeline;
 use super::topic::{Outlook, Poll, Topic};
 use super::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Waiting};
 use crate::engine::reports::world::World;
-use crate::engine::reports::{instant, micros};
+use crate::engine::reports::{Estimates, instant, micros};
 use crate::knob::Problem;
 use crate::lab::facts;
 use crate::lab::metrics::Scale;
@@ -29,6 +29,8 @@ pub(crate) struct Conclusion {
     pub questions: Vec<ActionQuestion>,
     /// The limits of the simulator that the run had reached by then.
     pub limits: Limits,
+    /// The nodes' estimates of the average by then, if they compute one.
+    pub estimates: Estimates,
 }
 
 impl Conclusion {
@@ -45,7 +47,14 @@ impl Conclusion {
             let is_asked = settings.nodes <= MAX_NODES_ON_PAGE;
             if !is_asked || tally.all_know() || tally.useful > 0 && settings.shape == crate::topology::Shape::Mesh {
                 let questions = Vec::from_iter(is_asked.then(|| plain_spread(&tally, &commands[0])));
-                return Ok(Self { outcome, is_hopeless: false, at: outcome.at, questions, limits: tally.limits });
+                return Ok(Self {
+                    outcome,
+                    is_hopeless: false,
+                    at: outcome.at,
+                    questions,
+                    limits: tally.limits,
+                    estimates: Estimates::default(),
+                });
             }
         }
         Ok(Self::of_run(&mut Simulation::<P, Bare>::new(settings, commands)?, plan, horizon))
@@ -60,7 +69,14 @@ impl Conclusion {
         let outcome = lab::finish(run, plan, scale);
         let is_hopeless = is_asked && is_hopeless(&*run, plan.until);
         let questions = if is_asked { follow(run, horizon) } else { Vec::new() };
-        Self { outcome, is_hopeless, at: run.now(), questions, limits: run.tally().limits }
+        Self {
+            outcome,
+            is_hopeless,
+            at: run.now(),
+            questions,
+            limits: run.tally().limits,
+            estimates: Estimates::of(&*run),
+        }
     }
 }
 
