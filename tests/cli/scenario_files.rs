@@ -102,7 +102,7 @@ fn a_recording_replays_to_its_end_and_may_be_large() {
     let padding = "#".repeat(scenario::LONGEST);
     lab.write("large.gossip", lab.read("recorded.gossip").replace("# stands at", &padding));
     let whole = lab.text("replay large.gossip");
-    assert!(whole.starts_with(saved.split("\nended at").next().unwrap()) && whole.contains("the recording ends here"));
+    assert!(whole.starts_with(saved.split("\n\n").next().unwrap()) && whole.contains("the recording ends here"));
     lab.write("large.gossip", lab.read("mail.gossip") + &padding);
     lab.refuses("replay large.gossip", "limit of 1048576 bytes");
 }
