@@ -103,6 +103,8 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
     let ActionQuestion { command, yes, total, noun, .. } = question;
     let occasion = match question.action {
         QuestionAction::Start => "From the start".into(),
+        // A recording has events, but no commands.
+        _ if command.is_empty() => format!("From {}", Instant::from_micros(question.start as u64)),
         _ => format!("After “{command}” at {}", Instant::from_micros(question.start as u64)),
     };
     let claim = claim(question);

@@ -8,7 +8,6 @@ use crate::lab::facts::is_member;
 use crate::protocol::{Needs, NodeId, Update};
 use crate::report::Reason;
 use crate::sim::command::Command;
-use crate::time::Instant;
 use crate::topology::Shape;
 use std::collections::BTreeSet;
 
@@ -33,21 +32,15 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
         has_link(world, sides, &|node| acts(node) && is_source(node), &|node| acts(node) && is_next(node))
     };
     let (is_running, is_up) = (|node| world.is_running(node), |node| world.is_up(node));
-    // A node may have sent the update, and then lost it in a crash.
-    let crashed_since = |at| {
-        let crashes = world.tally().detection.crashes().iter().filter(|crash| crash.at >= at);
-        BTreeSet::from_iter(crashes.map(|crash| crash.node))
-    };
     let is_on_its_way = || {
-        let just_crashed =
-            crashed_since(Instant::from_micros(world.now().micros().saturating_sub(world.interval().micros())));
+        let just_crashed = just_crashed(world);
         let may_carry = |from| is_source(from) || !is_up(from) || just_crashed.contains(&from);
         world.is_arriving(&|from, to| may_carry(from) && is_next(to) && is_running(to))
     };
     // Nobody will send it again, so the last copies are in the inboxes of paused nodes, or in blocked connections.
     let is_sent = world.is_silence_final() && world.tally().spreading == 0;
     if is_sent {
-        let crashed = crashed_since(Instant::ZERO);
+        let crashed = BTreeSet::from_iter(world.tally().detection.crashes().iter().map(|crash| crash.node));
         if !world.is_undelivered(&|from, _, tells| tells && (world.knows(from, update) || crashed.contains(&from))) {
             return Some(Outlook::Never(Reason::SpreadStopped));
         }
@@ -72,6 +65,19 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     } else {
         return Some(Outlook::Never(Reason::SpreadStopped));
     }))
+}
+
+/// Returns the nodes that crashed within the last round. Their messages may carry an update that they no longer have.
+pub(super) fn just_crashed(world: &dyn World) -> BTreeSet<NodeId> {
+    let (now, round) = (world.now(), world.interval());
+    world
+        .tally()
+        .detection
+        .crashes()
+        .iter()
+        .filter(|crash| now.since(crash.at) <= round)
+        .map(|crash| crash.node)
+        .collect()
 }
 
 /// Returns whether some source can send to some target.

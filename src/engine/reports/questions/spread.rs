@@ -107,8 +107,9 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
     }
     let next = poll.dissenters().find_map(|node| Some((holders[islands.get(node)?.index()]?, node)));
     let Some((holder, node)) = next else {
-        let is_on_its_way =
-            world.is_arriving(&|from, to| poll.dissents(to) && !poll.dissents(from) && world.is_running(to));
+        let just_crashed = obstacles::just_crashed(world);
+        let may_carry = |from| !poll.dissents(from) || just_crashed.contains(&from);
+        let is_on_its_way = world.is_arriving(&|from, to| poll.dissents(to) && may_carry(from) && world.is_running(to));
         return Outlook::Waiting(if is_on_its_way { Waiting::Gossip } else { Waiting::Join });
     };
     let settings = world.settings();
