@@ -8,6 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { gzipAsync as zopfli } from '@gfx/zopfli';
 import { MIN_VERSIONS } from '../www/ui/browser-support.js';
 import { chunksOf } from './chunks.mjs';
 import { inlined } from './inline.mjs';
@@ -34,11 +35,11 @@ const optionsWith = (define) => ({ ...OPTIONS, define: { ...OPTIONS.define, ...d
 /**
  * A data block with the gzipped data: a third of its size. Chromium parses a template's text faster than a script's.
  * @param {string} name
- * @param {string | Buffer} data
+ * @param {Uint8Array} gzipped
  * @param {string[]} [imports]
  */
-function packed(name, data, imports = []) {
-  const base64 = gzipSync(data, { level: 9 }).toString('base64');
+function packed(name, gzipped, imports = []) {
+  const base64 = Buffer.from(gzipped).toString('base64');
   return `  <template id="packed-${name}" data-imports="${imports.join(' ')}">${base64}</template>\n`;
 }
 
@@ -75,7 +76,9 @@ const wasm = await readFile(`${root}/pkg/gossip_workshop_bg.wasm`);
 const loader = await bundle('scripts/bundle/loader.js', { WORKER_SOURCE: JSON.stringify(worker) }, 'es2015');
 const script = `/*!\n${(await notices(root)).replaceAll('*/', '* /')}\n*/\n${loader}`;
 const hashTag = `<meta name="source-hash" content="${process.env.SOURCE_HASH ?? ''}">`;
-const blocks = [packed('engine', wasm), ...chunks.map(({ name, code, imports }) => packed(name, code, imports))];
+// Zopfli writes gzip that is 5% smaller. It is slow, so only the engine is worth it.
+const engine = await zopfli(wasm, { numiterations: 1 });
+const blocks = [packed('engine', engine), ...chunks.map(({ name, code, imports }) => packed(name, gzipSync(code, { level: 9 }), imports))];
 const index = (await readFile(`${root}/index.html`, 'utf8')).replace('<title>', `${hashTag}\n  <title>`).replace('</body>', `${blocks.join('')}$&`);
 const single = await inlined(process.env.SITE ? withPreview(index, process.env.SITE) : index, script, bundle, chunks.map(({ code }) => code));
 
