@@ -252,7 +252,7 @@ pub struct Sweep {
     #[arg(long, value_name = "I/N", requires = "each", value_parser = Shard::parse)]
     pub shard: Option<Shard>,
     /// Times the answer to the last action, such as a heal, as `run` does, instead of printing metrics
-    #[arg(long, conflicts_with_all = ["each", "cores", "json", "csv", "full"])]
+    #[arg(long, conflicts_with_all = ["each", "cores", "json", "csv", "full", "brief"])]
     pub answers: bool,
     #[command(flatten)]
     pub form: Form,

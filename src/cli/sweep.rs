@@ -110,8 +110,12 @@ pub fn tell(
     }
     for report in reports.iter_mut().filter(|report| report.cap_reason == report::ending(Ending::Cap)) {
         let mut capped = report.outcomes.iter().filter(|run| run.outcome.ending == Ending::Cap);
-        if capped.all(|run| is_hopeless(registry, &report.cell.setup, run, until).unwrap_or(false)) {
-            report.cap_reason = report::HOPELESS;
+        if capped
+            .by_ref()
+            .take(MAX_REPEATED_RUNS)
+            .all(|run| is_hopeless(registry, &report.cell.setup, run, until).unwrap_or(false))
+        {
+            report.cap_reason = if capped.next().is_none() { report::HOPELESS } else { FIRST_ARE_HOPELESS };
         }
     }
     warn_of_caps(&reports);
@@ -126,9 +130,14 @@ pub fn tell(
     }
 }
 
+/// How many of a combination's capped runs are repeated to choose the advice.
+const MAX_REPEATED_RUNS: usize = 5;
+const FIRST_ARE_HOPELESS: &str =
+    "the end condition was not met, and in the first five cannot be without another command";
+
 /// Repeats the start of a run that reached its time limit, to see whether it was stuck. Sweeps keep no questions.
 fn is_hopeless(registry: &Registry, setup: &Setup, run: &SeedResult, until: Option<Until>) -> Result<bool, SetupError> {
-    let setup = registry.with_seed(setup, run.seed)?;
+    let setup = Setup { seed: run.seed.to_string(), ..setup.clone() };
     if Described::new(&setup).nodes > MAX_NODES_ON_PAGE {
         return Ok(false);
     }

@@ -11,12 +11,13 @@ use crate::lab::summary::Summary;
 use crate::lab::{Digest, Until};
 use crate::registry::Registry;
 use crate::settings::{MAX_NODES_ON_PAGE, Setup};
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::ops::Range;
 
-const HEADING: [&str; 7] = ["", "answered", "median s", "p5–p95", "no effect", "stuck", "waiting"];
+const HEADING: [&str; 8] = ["", "question", "answered", "median s", "p5–p95", "no effect", "stuck", "waiting"];
 
-/// Prints a row for each combination, and the first run's answer to show what was asked.
+/// Prints a row for each combination and kind of question, and the first run's answer to show what was asked.
 pub fn print(
     registry: &Registry,
     cells: &[Cell],
@@ -30,20 +31,21 @@ pub fn print(
     progress::count((seeds.end - seeds.start) * cells.len() as u64, "runs");
     let (mut rows, mut example, mut limited_runs) = (Vec::new(), None, 0);
     for cell in cells {
-        let mut counts = Counts::default();
+        // A random victim may be a master or a replica, and times of different questions have no common median.
+        let mut by_kind: BTreeMap<String, Counts> = BTreeMap::new();
         for seed in seeds.clone() {
             let conclusion = run(registry, &Setup { seed: seed.to_string(), ..cell.setup.clone() }, args)?;
             limited_runs += usize::from(conclusion.limits.metric().is_some());
             let unasked = || Problem::new("answers", "No command raised a question. Add one with --at.");
             let question = conclusion.questions.into_iter().next().ok_or_else(unasked)?;
-            counts.add(&question);
+            by_kind.entry(format!("{:?}", question.kind).to_lowercase()).or_default().add(&question);
             example.get_or_insert(question);
             progress::advance(1);
         }
-        rows.push(counts.row(cell));
+        rows.extend(by_kind.into_iter().map(|(kind, counts)| counts.row(cell, kind)));
     }
     limits::note_count(limited_runs);
-    let table = table::render(&HEADING, rows, &[1, 2, 3, 4, 5, 6], Some(0));
+    let table = table::render(&HEADING, rows, &[2, 3, 4, 5, 6, 7], Some(0));
     Ok(write!(out, "{table}\nIn the first run:{}", Answers::new(Vec::from_iter(example)).text())?)
 }
 
@@ -78,8 +80,8 @@ impl Counts {
         }
     }
 
-    fn row(self, cell: &Cell) -> Vec<String> {
-        let mut row = vec![Described::new(&cell.setup).line(), self.seconds.len().to_string()];
+    fn row(self, cell: &Cell, kind: String) -> Vec<String> {
+        let mut row = vec![Described::new(&cell.setup).line(), kind, self.seconds.len().to_string()];
         let number = |value| table::number(Some(value));
         row.extend(match Summary::of(self.seconds) {
             Some(Summary { p5, p50, p95, .. }) => [number(p50), format!("{}–{}", number(p5), number(p95))],

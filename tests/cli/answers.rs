@@ -128,6 +128,9 @@ fn a_sweep_of_answers_has_the_median_of_its_runs_and_counts_those_that_are_stuck
     times.sort_by(f64::total_cmp);
     assert!((last_cells(heal)[1].parse::<f64>().unwrap() / times[1] - 1.0).abs() < 1e-3);
     assert_eq!(last_cells("-n 6 --at '0s isolate 3' --cap 60s"), ["0", "–", "–", "0", "3", "0"]);
+    let mixed = lab.text("sweep redis -n 6 --at '1s kill random' --runs 10 --answers");
+    let rows = mixed.split("In the first run").next().unwrap();
+    assert!(rows.contains(" dead ") && rows.contains(" service "), "{mixed}");
 }
 
 #[test]

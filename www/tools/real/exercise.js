@@ -22,6 +22,7 @@ export function exerciseCaption(frame, { asks }, portOf) {
   const question = asks ? questions?.questions.at(0) : undefined;
   const stopped = state.findIndex((_, i) => !isUp(frame, i)) + 1;
   if (question?.action === 'kill') return say.writeAgain(question.subjects[0], port);
-  if (stopped) return say.restartNext(stopped);
+  if (stopped)
+    return Number.isNaN(frame.heard_at[stopped - 1]) ? say.restartNext(stopped) : say.writeAgain(stopped, port);
   return question?.action === 'restart' ? say.caughtUp(question.subjects[0]) : say.stop(nodes, Math.min(VICTIM, nodes));
 }

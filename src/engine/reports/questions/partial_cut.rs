@@ -7,6 +7,7 @@ use super::topic::{Poll, Topic};
 use super::{NodeAnswer, Waiting, membership, spread, store};
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
+use crate::report::Detector;
 
 /// Returns `Heal` if there is no way around the cut, `usual` if none is needed, and otherwise `Detour`.
 pub(super) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll, usual: Waiting) -> Waiting {
@@ -47,8 +48,23 @@ fn is_reunion_blocked(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Po
     let mut mistakes = poll.dissenters().filter_map(|node| Some((node, survey.mistake(node)?)));
     mistakes.any(|(node, subject)| match needs_reply {
         true => !world.are_linked(node, subject),
+        false if world.relays() && world.detector() != Some(Detector::Suspicion) => {
+            !has_path(world, sides, subject, node)
+        }
         false => !sides.is_open(world, subject, node) && (!world.relays() || groups.side(node) != groups.side(subject)),
     })
+}
+
+/// Returns whether news that needs no reply, such as a heartbeat, can be relayed from one node to another.
+fn has_path(world: &dyn World, sides: &Sides, from: NodeId, to: NodeId) -> bool {
+    let (mut reached, mut others) = (vec![from], sides.representatives(world, &|node| world.is_running(node)));
+    while let Some(relay) = reached.pop() {
+        if sides.is_open(world, relay, to) {
+            return true;
+        }
+        reached.extend(others.extract_if(.., |next| sides.is_open(world, relay, *next)));
+    }
+    false
 }
 
 /// Returns whether no server is connected to all the others on its side.

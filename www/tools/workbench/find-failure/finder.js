@@ -97,6 +97,8 @@ export class FailureFinder {
   }
 
   cancel() {
+    // A link's failure that was still being searched for will not be explained.
+    if (this.#recipe && !this.replay) [this.#recipe, this.#app.view.failure] = ['', ''];
     this.#running.abort();
     this.#running = new AbortController();
     Object.assign(this, { tried: null, foundNothing: false, problem: '' });
