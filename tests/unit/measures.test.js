@@ -201,11 +201,12 @@ test('an invalid scope is refused with its cause', () => {
 test('the page gets the figures that gossip-lab prints', () => {
   const manual = readFileSync(new URL('../../docs/what-if.md', import.meta.url), 'utf8');
   const found = whatIf('protocol heartbeat; set loss 30%; at 3s kill 3', 'timeout', '2s');
-  for (const [id, { before, after }] of Object.entries(found)) {
-    const printed = new RegExp(`^${id} +\\w+ +(\\S+) +(\\S+)`, 'm').exec(manual).slice(1).map(Number);
-    assert.deepEqual(
-      printed,
-      [before.value, after.value].map((value) => Number(value.toPrecision(4))),
-    );
-  }
+  const printed = [...manual.matchAll(/ {2}(?:gain|cost) +([\d.]+) +([\d.]+) /g)].map((row) =>
+    row.slice(1).map(Number),
+  );
+  assert.equal(printed.length, 2);
+  assert.deepEqual(
+    printed,
+    Object.values(found).map(({ before, after }) => [before, after].map(({ value }) => Number(value.toPrecision(4)))),
+  );
 });

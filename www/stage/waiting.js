@@ -21,6 +21,16 @@ export const isHeld = ({ waiting }, { from, to, fate, sent_at: sent, arrives_at:
   waiting.some((queue) => queue.from === from[i] && queue.to === to[i] && queue.since <= sent[i]);
 
 /**
+ * Returns whether a client waits for a queue.
+ * @param {Scene['question']} question
+ * @param {Pick<Queue, 'from' | 'to'>} queue
+ */
+export function isForClient(question, { from, to }) {
+  const { client, replicas = [] } = question?.store ?? {};
+  return client?.verdict === 'waiting' && from === client.node && replicas.includes(to);
+}
+
+/**
  * Returns the queues to draw: those that hold the watched update or belong to a waiting client, or else a few others.
  * @param {Scene} scene
  * @returns {Queue[]}
@@ -35,9 +45,6 @@ export function drawnQueues(scene) {
   };
   const sight = { ...scene, flights: columns };
   const shown = frame.waiting.filter(({ since }, i) => since <= clock && passesFilter(sight, i));
-  const client = question?.store?.client;
-  const isForClient = (/** @type {Queue} */ { from, to }) =>
-    client?.verdict === 'waiting' && from === client.node && question?.store?.replicas.includes(to);
-  const urgent = shown.filter((queue) => queue.carries || isForClient(queue));
+  const urgent = shown.filter((queue) => queue.carries || isForClient(question, queue));
   return urgent.length > 0 ? urgent.slice(0, MAX_ARROWS.urgent) : shown.slice(0, MAX_ARROWS.routine);
 }

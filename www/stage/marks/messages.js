@@ -8,7 +8,7 @@ import { isAtStop } from '../narrative.js';
 import { hasCount } from '../question.js';
 import { labelOf, rowText } from '../staged.js';
 import { DIMMED } from '../visual-language.js';
-import { drawnQueues, isHeld } from '../waiting.js';
+import { drawnQueues, isForClient, isHeld } from '../waiting.js';
 import { drawArrow, strokePart } from './arrow.js';
 import { narratedArrows } from './narrated-arrows.js';
 import { reachOf } from './reach.js';
@@ -62,7 +62,8 @@ export function drawMessages(context, scene) {
   for (const queue of drawnQueues(scene)) {
     if (causes.some(({ message }) => message.from === queue.from && message.to === queue.to)) continue;
     const arrow = waitingArrow(scene, queue);
-    if (isQuiet && !(queue.carries && isAwaited(scene, queue.to))) makeFaint(arrow);
+    if (isQuiet && !isForClient(scene.question, queue) && !(queue.carries && isAwaited(scene, queue.to)))
+      makeFaint(arrow);
     drawArrow(context, scene, arrow);
   }
   for (const arrow of arrows) if (arrow.variant !== 'news') drawArrow(context, scene, arrow);

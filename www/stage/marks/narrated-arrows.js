@@ -1,5 +1,5 @@
 /** The messages that matter to the question on the stage: its causes are bold, and what led up to them is dark. */
-import { FATE } from '../../engine/frame.js';
+import { FATE, nameOf, sameMessage } from '../../engine/frame.js';
 import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
 import { endOf } from '../flights.js';
@@ -7,6 +7,7 @@ import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { arrowsAt, narrativeOf } from '../narrative.js';
 import { readOf } from '../question.js';
 import { DIMMED } from '../visual-language.js';
+import { isForClient } from '../waiting.js';
 import { reachOf } from './reach.js';
 
 /** @import { NarrativeArrow } from '../../engine/generated.js' */
@@ -43,6 +44,25 @@ function meaningOf({ question, kinds, frame }, { kind, role, step, subject, beli
   return question.kind === 'leader' && answer === 'yes' && subject === from
     ? words.question.tags.leaderIs(from)
     : label;
+}
+
+/**
+ * Adds to a message's meaning what the network has done to it.
+ * @param {Scene} scene
+ * @param {NarrativeArrow} arrow
+ * @param {boolean} isStopped
+ */
+function labelOf(scene, arrow, isStopped) {
+  const { question, frame, flights } = scene;
+  const { from, to, kind, sent, fate } = arrow;
+  const [say, text] = [words.marks, meaningOf(scene, arrow)];
+  if (isStopped) {
+    const isQueued = isForClient(question, arrow) && frame.waiting.some((one) => one.from === from && one.to === to);
+    return isQueued ? say.waitingLabel(text, 0) : say[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text);
+  }
+  const name = { from, to, kind, sent_at: sent };
+  const delay = flights.resent_after.find((us, i) => us > 0 && sameMessage(nameOf(flights, i), name));
+  return delay ? say.resentLabel(text, delay) : text;
 }
 
 /**
@@ -99,15 +119,13 @@ export function narratedArrows(scene) {
     const isLost = fate !== FATE.ARRIVES && done === 1;
     const isOld = layout.count > MAX_BOLD_NODES && arrives <= (newest?.arrives ?? 0) - round;
     const isAside = kin !== null && !(kin.of[from - 1] && kin.of[to - 1]);
-    const text = meaningOf(scene, arrow);
-    const label = isLost ? words.marks[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text) : text;
     return {
       ...reachOf(scene, path, fate, done),
       variant: isLost ? 'lost' : isCause(arrow) && !isOld ? 'news' : 'routine',
       color: colorOf(scene, arrow),
       opacity: isOld || isAside || arrives < (vote?.since ?? 0) ? DIMMED : 1,
       key: `${from} ${to} ${kind} ${sent}`,
-      label: arrow.role !== 'cause' || arrives > labeledFrom ? label : undefined,
+      label: arrow.role !== 'cause' || arrives > labeledFrom ? labelOf(scene, arrow, isLost) : undefined,
       isCause: isCause(arrow),
       labelRank: isCause(arrow) ? all.length - all.indexOf(arrow) : all.length + all.indexOf(arrow) + 1,
       message: { from, to, kind, sent_at: sent },
