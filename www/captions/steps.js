@@ -43,14 +43,9 @@ export function stepCaption(question, frame, kinds) {
   // The first step may begin at once, before anyone has read what the action was.
   const did = last?.id === 'action' && !readOf(question) ? `${words.question.actions[question.action](question)} ` : '';
   if (during) return { id: `before ${next.id}`, text: did + during };
-  // Its arrow has given way to the next step's.
-  if (
-    last &&
-    next &&
-    ['crossed', 'resent', 'first-message'].includes(last.id) &&
-    Math.max(next.since, last.at) < frame.now
-  )
-    return undefined;
+  // A first contact may have nothing to do with the arrows that follow it.
+  const isContact = last && ['crossed', 'resent', 'first-message'].includes(last.id);
+  if (isContact && narrative?.arrows.some(({ sent }) => last.at <= sent && sent < frame.now)) return undefined;
   const text = last && stepWords(last, question, kinds)?.caption;
   return text ? { id: last.id, text } : undefined;
 }

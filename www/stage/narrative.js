@@ -33,7 +33,7 @@ export const findingsAt = ({ findings }, now) => findings.filter(({ at, until })
  * @param {number} now
  */
 export function firstAt({ findings, arrows }, now) {
-  const first = findings.findLast((one) => one.is_first && one.at <= now);
+  const first = findings.findLast((one, i) => one.is_first && one.at <= now && (i === 0 || one.answer !== null));
   if (!first)
     return arrows.find(({ answer, belief, arrives }) => answer === 'yes' && belief && arrives <= now)?.to ?? 0;
   // A finding that changed no answer says nothing about the node's later one.

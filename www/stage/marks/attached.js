@@ -1,5 +1,6 @@
 /** Cards, tallies and timer rings: what the engine reports about a node, attached to that node. */
 import { isUp } from '../../engine/frame.js';
+import { ANSWER } from '../../engine/questions.js';
 import { count, translated, words } from '../../words/words.js';
 import { isShown } from '../layout/placed.js';
 import { isCurrent, narrativeOf } from '../narrative.js';
@@ -106,11 +107,13 @@ function timerOf({ view, frame, clock }, spec) {
  * @returns {Attachments}
  */
 function narratedAttachments(scene) {
-  const { view, frame, clock } = scene;
+  const { view, frame, clock, question } = scene;
   const { tallies = [], timers = [] } = narrativeOf(scene) ?? {};
   const isOn = (/** @type {{ since: number, until: number | null }} */ one) =>
     isCurrent(one.since, one.until, frame.now);
-  const running = timers.filter(isOn).sort((a, b) => a.timer.end - b.timer.end);
+  const knows = (/** @type {number} */ node) =>
+    ['dead', 'split'].includes(question?.kind ?? '') && question?.answers[node - 1] === ANSWER.YES;
+  const running = timers.filter((one) => isOn(one) && !knows(one.node)).sort((a, b) => a.timer.end - b.timer.end);
   return {
     panels: tallies.filter(isOn).map(({ node, tally }) => tallyPanel(view, { node }, tally)),
     timers: running.map(({ node, since, timer }) => ({

@@ -66,7 +66,7 @@ const tellers = {
   'suspicion-spread': (s, _question) => ({
     during: 'Der Verdacht verbreitet sich per Gossip.',
     entry: `${count(s.count)} haben einen Verdacht`,
-    caption: `${count(s.count)} haben einen Verdacht, und bei jedem läuft ein eigener Timer.`,
+    caption: `${count(s.count)} haben einen Verdacht. Bestätigungen können ihre Timer kürzen.`,
   }),
   confirmed: (s) => {
     const shortened = `${s.count} ${by(s.count, 'Bestätigung kürzte', 'Bestätigungen kürzten')} den Timer`;
@@ -78,7 +78,7 @@ const tellers = {
   },
   'suspicion-expired': (s) => ({
     entry: `Timer von Knoten ${s.node} lief ab`,
-    caption: `Bei Knoten ${s.node} lief der Timer zuerst ab. Er verbreitet, dass Knoten ${s.peer} tot ist.`,
+    caption: `Bei Knoten ${s.node} lief der Timer zuerst ab. Er erklärt Knoten ${s.peer} für tot.`,
   }),
   reported: (s) => ({
     during: `Knoten ${s.node} zählt die Master, die Knoten ${s.peer} als ausgefallen melden.`,
@@ -119,7 +119,7 @@ const tellers = {
       caption: `${result}, gewählt von ${named(s.nodes)}.`,
     };
   },
-  'first-message': (s, _question) => ({
+  'first-message': (s) => ({
     entry: `Knoten ${s.from} erreichte Knoten ${s.node}`,
     caption: `Knoten ${s.from} erreichte zuerst Knoten ${s.node} (${s.message}).`,
   }),
@@ -173,7 +173,7 @@ export const steps = {
   steps: tellers,
   arrows: {
     steps: {
-      confirmed: 'Bestätigung',
+      confirmed: 'gibt Bestätigung weiter',
       reported: 'Ausfallmeldung',
       'vote-refused': 'Stimme verweigert',
       'handed-off': 'Hinted Handoff',

@@ -1,5 +1,4 @@
 /** Free play: the steps from an action to its answer. Keys are the engine's ids. */
-import { ANSWER } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 
 /** @import { NarrativeStep, NarrativeStepId } from '../../engine/generated.js' */
@@ -32,8 +31,6 @@ function tally({ nodes, needed }, { store }) {
   const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
   return `${nodes.length} of ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'answer', 'answers')}`;
 }
-/** @type {(step: Step, question: import('../../engine/types.js').ActionQuestion) => boolean} */
-const isUnconvinced = ({ node }, { kind, answers }) => kind === 'back' && answers[node - 1] !== ANSWER.YES;
 /** @type {(name: string) => Teller} */
 const remedy = (name) => (s) => ({
   entry: s.count > 1 ? `${name} reached ${s.count} replicas` : `${name} from node ${s.from} to ${s.node}`,
@@ -84,19 +81,23 @@ const tellers = {
   'suspicion-spread': (s, { kind, subjects, total }) => {
     const suspect = kind !== 'split' && subjects.length === 1 ? `node ${s.peer}` : 'someone';
     const entry = `${s.count === total ? 'All ' : ''}${count(s.count)} suspect ${suspect}`;
-    return { during: 'The suspicion spreads by gossip.', entry, caption: `${entry}, and each runs its own timer.` };
+    return {
+      during: 'The suspicion spreads by gossip.',
+      entry,
+      caption: `${entry}. Each runs a timer, which confirmations can shorten.`,
+    };
   },
   confirmed: (s) => {
     const confirmations = `${s.count} ${by(s.count, 'confirmation', 'confirmations')}`;
     return {
-      during: 'Each further failed probe confirms the suspicion, and shortens the timers.',
+      during: 'Any other node’s failed probe is a confirmation. Gossip passes it on.',
       entry: `${confirmations} cut the timer`,
       caption: `${confirmations} cut node ${s.node}’s suspicion timeout to ${s.time}.`,
     };
   },
   'suspicion-expired': (s) => ({
     entry: `Node ${s.node}’s timer ran out`,
-    caption: `Node ${s.node}’s timer ran out first, so it declares node ${s.peer} dead and spreads that.`,
+    caption: `Node ${s.node}’s timer ran out first, so it declares node ${s.peer} dead.`,
   }),
   reported: (s) => ({
     during: `Node ${s.node} counts the masters that report node ${s.peer} as failing.`,
@@ -117,7 +118,7 @@ const tellers = {
   }),
   rejoined: (s) => ({
     entry: `Node ${s.node} reached a majority`,
-    caption: `Node ${s.node} hears from a majority of the masters again.`,
+    caption: `Node ${s.node} has now heard from a majority of the masters.`,
   }),
   'election-timeout': (s) => ({
     entry: `Node ${s.node}’s election timer ran out`,
@@ -138,9 +139,9 @@ const tellers = {
           caption: `With the ${by(s.nodes.length, 'vote', 'votes')} of ${named(s.nodes)}, node ${s.node} ${result}.`,
         };
   },
-  'first-message': (s, q) => ({
+  'first-message': (s) => ({
     entry: `Node ${s.from} reached node ${s.node}`,
-    caption: `Node ${s.from} first got through to node ${s.node} (${s.message})${isUnconvinced(s, q) ? ', which is not enough' : ''}.`,
+    caption: `Node ${s.from} first got through to node ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
     entry: `First across: node ${s.from} to ${s.node}`,
@@ -152,7 +153,7 @@ const tellers = {
   }),
   refuted: (s) => ({
     entry: `Node ${s.node} refuted old news of itself`,
-    caption: `Node ${s.node} heard what node ${s.from} thinks of it, and refutes that with a higher incarnation.`,
+    caption: `Node ${s.from} had old news of node ${s.node}. Only a higher incarnation refutes that, so ${s.node} raises it.`,
   }),
   verified: (s) => ({
     entry: `Node ${s.node} checked on node ${s.peer}`,
@@ -194,7 +195,7 @@ export const steps = {
   arrows: {
     /** @type {Partial<Record<NarrativeStepId, string>>} */
     steps: {
-      confirmed: 'confirmation',
+      confirmed: 'passes on a confirmation',
       reported: 'failure report',
       'vote-refused': 'vote refused',
       'handed-off': 'hinted handoff',

@@ -65,7 +65,7 @@ const tellers = {
   'suspicion-spread': (s, _question) => ({
     during: 'La sospecha se difunde por gossip.',
     entry: `${count(s.count)} tienen una sospecha`,
-    caption: `${count(s.count)} tienen una sospecha, cada uno con su propio plazo.`,
+    caption: `${count(s.count)} tienen una sospecha. Las confirmaciones pueden acortar sus plazos.`,
   }),
   confirmed: (s) => {
     const shortened = `${s.count} ${by(s.count, 'confirmación acortó', 'confirmaciones acortaron')} el plazo`;
@@ -77,7 +77,7 @@ const tellers = {
   },
   'suspicion-expired': (s) => ({
     entry: `Venció el plazo del nodo ${s.node}`,
-    caption: `El plazo del nodo ${s.node} venció primero. Difunde que el nodo ${s.peer} está muerto.`,
+    caption: `El plazo del nodo ${s.node} venció primero. Da por muerto al nodo ${s.peer}.`,
   }),
   reported: (s) => ({
     during: `El nodo ${s.node} cuenta los maestros que informan del fallo del nodo ${s.peer}.`,
@@ -118,7 +118,7 @@ const tellers = {
       caption: `${result}, elegido por ${named(s.nodes)}.`,
     };
   },
-  'first-message': (s, _question) => ({
+  'first-message': (s) => ({
     entry: `El nodo ${s.from} contactó con el ${s.node}`,
     caption: `El nodo ${s.from} contactó primero con el nodo ${s.node} (${s.message}).`,
   }),
@@ -170,7 +170,7 @@ export const steps = {
   steps: tellers,
   arrows: {
     steps: {
-      confirmed: 'confirmación',
+      confirmed: 'pasa una confirmación',
       reported: 'informe de fallo',
       'vote-refused': 'voto denegado',
       'handed-off': 'entrega de hint',
