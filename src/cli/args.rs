@@ -61,10 +61,10 @@ impl Cli {
         let matches = Self::command_for(registry).try_get_matches();
         let mut cli = matches.and_then(|matches| Self::from_matches(registry, &matches)).unwrap_or_else(|error| {
             if error.use_stderr()
-                && let Some(line) = hints::corrected(registry)
+                && let Some(advice) = hints::advice(registry)
             {
                 let text = error.render().to_string();
-                diagnostic(format!("{}\nTry: {line}", text.split("\n\n").next().unwrap_or_default().trim_end()));
+                diagnostic(format!("{}\n{advice}", text.split("\n\n").next().unwrap_or_default().trim_end()));
                 std::process::exit(error.exit_code());
             }
             // clap would echo an argument's control characters along with its own colors.

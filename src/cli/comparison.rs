@@ -163,7 +163,7 @@ impl Layout {
             self.means.iter().map(|(name, heading)| format!("{heading}: {}, on average.", METRICS[index(name)].label)),
         );
         lines.push(
-            "Traffic is per node. All counts stop when a run ends, so set --until to compare false alarms.\n\
+            "Traffic is per node. Counts stop when a run ends: set --until to compare traffic or false alarms.\n\
              --answers times the last action instead, such as a heal or an average. --full shows every metric."
                 .into(),
         );

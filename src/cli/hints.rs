@@ -41,8 +41,24 @@ pub fn use_sweep() -> String {
     format!("Only `sweep` takes several values. Try: {}", line(&arguments))
 }
 
+/// Returns what to do about a command line that was refused.
+pub fn advice(registry: &Registry) -> Option<String> {
+    if arguments().iter().any(|argument| argument.starts_with("--metric")) {
+        return Some("`run` and `sweep --full` print every metric, and `list metrics` explains them.".into());
+    }
+    corrected(registry).map(|line| format!("Try: {line}"))
+}
+
+/// Explains the placeholder in a command's usage, if an error message has it.
+pub fn about_nodes(message: &str) -> &'static str {
+    match message.contains(" NODES") {
+        true => " NODES is 3, 1-3,9, zone 2, 30%, random or all. Masters and servers have the lowest numbers at first.",
+        false => "",
+    }
+}
+
 /// Returns a command line to type in place of the one that was refused, if there is an obvious one.
-pub fn corrected(registry: &Registry) -> Option<String> {
+fn corrected(registry: &Registry) -> Option<String> {
     let cli = Cli::command_for(registry);
     let mut given = arguments();
     let first = given.first()?;

@@ -110,7 +110,10 @@ pub fn main(registry: &Registry) -> ExitCode {
         }
         Err(Failure::Failed) => ExitCode::FAILURE,
         Err(Failure::Wrong(problems)) => {
-            problems.iter().for_each(|problem| diagnostic(format!("error: {}: {}", problem.field, problem.message)));
+            for problem in &problems {
+                let (field, message) = (&problem.field, &problem.message);
+                diagnostic(format!("error: {field}: {message}{}", hints::about_nodes(message)));
+            }
             ExitCode::from(2)
         }
     }

@@ -63,6 +63,8 @@ fn errors_name_the_cause() {
         ("run --at '1s pause 3 5s'", "“pause NODES”"),
         ("run --at '1s resum 3'", "Did you mean “resume”?"),
         ("run dynamo --at '1s put 1 item milk'", "fixed list"),
+        ("run redis --at '1s kill master'", "Masters and servers have the lowest numbers"),
+        ("sweep swim --metric bandwidth", "list metrics"),
         ("list comands", "Did you mean “commands”?"),
         ("find-failure redis -n 6 --promise delivery", "only once"),
     ] {
