@@ -1,6 +1,6 @@
 /** Which parts of the engine's narrative belong to the moment on screen. */
 
-/** @import { Narrative, NarrativeArrow } from '../engine/generated.js' */
+/** @import { Narrative } from '../engine/generated.js' */
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
 
 /**

@@ -1,5 +1,6 @@
 /** What stands below a question's count: its bars or its steps, each of which leads back to its moment. */
 import { mechanismsText, stepCaption } from '../../captions/steps.js';
+import { isSettled } from '../../engine/questions.js';
 import { isHidden } from '../../session/allowed.js';
 import { countText, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
@@ -87,18 +88,18 @@ export class Column {
   update() {
     const { shown, acts } = this.#app.run;
     const { question, summary } = this.#subject;
-    const isSettled = question?.state !== 'open' && question?.store?.client?.verdict !== 'waiting';
+    const isOver = !question || isSettled(question);
     const isComparable = question?.state === 'answered' && this.#isFaultless;
     this.#previousSize.update(this.#app.setup, isComparable ? roundsTaken(question, shown) : undefined);
     const errorBars = question && summary?.narrative ? errorBarsOf(summary.narrative, question, shown.now) : [];
     if (errorBars.length > 0 && !isHidden('curve')) {
-      this.#walkthrough.update([acts, 'errors', question?.id], shown.now, errorBars, isSettled);
+      this.#walkthrough.update([acts, 'errors', question?.id], shown.now, errorBars, isOver);
     } else if (summary?.round && !isHidden('curve')) {
       // The bars outlast later questions about the same update.
-      this.#walkthrough.update([acts, 'bars', summary.start], shown.now, barsOf(summary, shown.now, acts), isSettled);
+      this.#walkthrough.update([acts, 'bars', summary.start], shown.now, barsOf(summary, shown.now, acts), isOver);
     } else {
       const steps = question ? questionEvents(question, shown) : [];
-      this.#walkthrough.update([acts, 'steps', question?.id], shown.now, steps, isSettled);
+      this.#walkthrough.update([acts, 'steps', question?.id], shown.now, steps, isOver);
     }
     return this.#walkthrough;
   }

@@ -110,7 +110,7 @@ export function narratedArrows(scene) {
   const past = narrativeOf(scene)?.steps.filter(({ at }) => at <= clock) ?? [];
   // The label of an earlier step would contradict the caption. A spread or a request is one picture.
   const labeledFrom = (['update', 'replicas'].includes(question?.kind ?? '') ? past[0] : past.at(-2))?.at ?? -1;
-  return all.flatMap((arrow) => {
+  return all.flatMap((arrow, index) => {
     const { from, to, kind, sent, arrives, fate } = arrow;
     const path = pathBetween(layout, from - 1, to - 1);
     // It left before the partition, but would seem to pass through it.
@@ -127,7 +127,7 @@ export function narratedArrows(scene) {
       key: `${from} ${to} ${kind} ${sent}`,
       label: arrow.role !== 'cause' || arrives > labeledFrom ? labelOf(scene, arrow, isLost) : undefined,
       isCause: isCause(arrow),
-      labelRank: isCause(arrow) ? all.length - all.indexOf(arrow) : all.length + all.indexOf(arrow) + 1,
+      labelRank: isCause(arrow) ? all.length - index : all.length + index + 1,
       message: { from, to, kind, sent_at: sent },
     };
   });
