@@ -25,11 +25,11 @@ use crate::protocol::MessageKind;
 use evidence::Evidence;
 use incident::Incident;
 
-/// A larger cluster is told from its record alone.
+/// Larger clusters are not traced, and use only the record.
 const MAX_TRACED_NODES: u32 = 24;
 /// A larger cluster has no room for an arrow to each node.
 const MAX_MARKED_NODES: u32 = 60;
-/// What happens after this many events is told from the record alone.
+/// The trace stops after this many events. Later steps use only the record.
 const MAX_TRACED_EVENTS: u64 = 30_000;
 /// How long before the action the trace begins, because a probe may be under way by then.
 const LEAD_MICROS: f64 = 2e6;
@@ -64,7 +64,7 @@ fn client_of(question: &ActionQuestion) -> Option<&StoreClient> {
 }
 
 impl Reports<'_> {
-    /// Tells one of the [`questions`](Self::questions) up to the present, or returns `None` if none has this id.
+    /// Returns the narrative so far of one of the [`questions`](Self::questions), or `None` if none has this id.
     ///
     /// In a cluster of up to 24 nodes, this replays the run from the action to the answer.
     pub fn narrative(&self, id: i32) -> Option<Narrative> {
