@@ -2,6 +2,7 @@
  * The settings: what the run on screen goes by, and what the next one shall. Made from the engine's own list, so that page and engine
  * cannot disagree. What may change at once does; the rest waits for New run, which then stands out.
  */
+import { resized } from '../../session/opening.js';
 import { translated, words } from '../../words/words.js';
 import { lastSet } from './marks.js';
 
@@ -81,8 +82,10 @@ export class Settings {
     const own = (/** @type {string} */ name, /** @type {unknown} */ now, /** @type {string} */ help, /** @type {Field['choices']} */ choices = []) =>
       this.#field({ name, label: say.labels[name], help, value: String(now), choices, group: say.cluster });
     const isSame = this.#protocol.name === setup.protocol;
+    const nodes = Number(this.#wanted.get('nodes'));
+    const { knobs } = nodes >= least && nodes <= most ? resized(setup, nodes) : setup;
     const valueOf = (/** @type {Knob} */ knob) => {
-      const begun = isSame ? (setup.knobs[knob.name] ?? knob.default) : knob.default;
+      const begun = isSame ? (knobs[knob.name] ?? knob.default) : knob.default;
       return (isSame && run.shown && lastSet(run.acts, knob.name, run.clock)) || begun;
     };
     return [
