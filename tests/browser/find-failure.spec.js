@@ -38,7 +38,8 @@ test('SWIM survives crashes, and takes a pause for death', async ({ page }) => {
     const link = await page.locator('#share-link').inputValue();
     await page.keyboard.press('Escape');
     const other = await page.context().newPage();
-    for (const open of [() => other.goto(link), () => other.reload()]) {
+    const withoutSettings = Object.assign(new URL(link), { search: 'hide=settings' }).href;
+    for (const open of [() => other.goto(link), () => other.goto(withoutSettings), () => other.reload()]) {
       await open();
       await expect(other.getByRole('region', { name: label('findFailure') }).getByRole('listitem')).toHaveText(steps);
     }

@@ -59,8 +59,12 @@ class WhatIf {
   }
 
   /** A lesson's step, Compare and other views keep their room. */
+  get #hasRoom() {
+    return !this.#app.session.modes.has('lesson', 'compare') && shownViews() === undefined;
+  }
+
   get hasPanel() {
-    return this.row.isOpen && !this.#app.session.modes.has('lesson', 'compare') && shownViews() === undefined;
+    return this.row.isOpen && this.#hasRoom;
   }
 
   /** It would give the result away before the class has predicted it. */
@@ -131,18 +135,25 @@ class WhatIf {
     if (isReplaying) this.#app.say(this.#replayCaption);
   }
 
+  /** A link that hides the settings still explains its failure, but offers no search. */
+  #updateFinder() {
+    const { session, view } = this.#app;
+    const { row, finder } = this;
+    if (finder.isLinked && this.isAvailable) this.show(true);
+    const isWanted = row.isOpen || (session.isIn('free') && (view.failure !== '' || finder.replay !== null));
+    if (!isWanted && (finder.isOpen || finder.isLinked)) finder.close();
+    if (finder.isLinked) finder.explainLinked();
+    finder.update();
+    session.modes.set('what-if', row.isOpen || finder.isOpen);
+  }
+
   paint() {
     const app = this.#app;
     const { experiment, row, finder } = this;
     const isInLesson = app.session.modes.has('lesson');
     if ((isInLesson && !this.#wasInLesson) || (row.isOpen && !this.isAvailable)) this.show(false);
     this.#wasInLesson = isInLesson;
-    if (finder.isLinked && !this.isAvailable) finder.close();
-    if (finder.isLinked) {
-      this.show(true);
-      finder.explainLinked();
-    }
-    finder.update();
+    this.#updateFinder();
     if (finder.isOpen) experiment.stop();
     else if (row.isOpen) experiment.update();
     const hasResult = this.#resultCaption !== '';
@@ -151,7 +162,7 @@ class WhatIf {
     row.paint();
     if (this.hasPanel && experiment.measurement) this.#panel.paint(experiment.measurement, this.field, row.selected);
     else this.#panel.hide();
-    if (this.hasPanel && finder.isOpen) this.#failurePanel.paint(row.selected);
+    if (this.#hasRoom && finder.isOpen) this.#failurePanel.paint(row.selected);
     else this.#failurePanel.hide();
   }
 }
