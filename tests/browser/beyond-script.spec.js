@@ -22,12 +22,13 @@ const centers = (page) =>
     }),
   );
 
-for (const [id, picture] of [
-  ['four-nodes', 'a ring'],
+for (const [id, picture, viewport] of [
+  ['four-nodes', 'a ring, on a phone', { width: 390, height: 844 }],
   ['swim', 'a view beside the stage'],
   ['replica-takes-over', 'hidden nodes'],
 ]) {
   test(`no node moves when the lecturer acts in a lesson with ${picture}`, async ({ page }) => {
+    if (viewport) await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`index.html#lesson=${id}`);
     await finishStep(page, `${id}/1`);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COURSE } from '../../www/lessons/course.js';
 import { scriptsOf, shownOn } from '../../www/lessons/takes.js';
+import { bordersOf } from '../../www/overlays/network/borders.js';
 import { distanceTo } from '../../www/stage/layout/boxes.js';
 import { keptLayout } from '../../www/stage/layout/kept.js';
 import { placeAsStaged } from '../../www/stage/layout/placed.js';
@@ -32,4 +33,18 @@ test('in a small cluster, placed nodes stay, and hidden nodes and the count cove
     }
   }
   assert.deepEqual(moved, []);
+});
+
+const TWO_OF_SIX = placeAsStaged(6, STAGES.lesson, { places: { 1: [20, 30], 4: [45, 70] } });
+
+test('hidden nodes appear where a partition into halves has a wall, and moves none of them', () => {
+  const halves = [0, 0, 0, 1, 1, 1];
+  const [whole, split] = [[], halves].map((sides) => keptLayout(TWO_OF_SIX, STAGES.lesson, sides));
+  assert.deepEqual([split.x, split.y], [whole.x, whole.y]);
+  assert.ok(bordersOf(split, halves, STAGES.lesson).length > 0);
+});
+
+test('a kept layout takes a new text size', () => {
+  const { letters, x } = keptLayout(TWO_OF_SIX, { ...STAGES.lesson, letters: 26 }, []);
+  assert.deepEqual([letters, x[0]], [26, TWO_OF_SIX.x[0]]);
 });

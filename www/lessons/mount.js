@@ -52,6 +52,7 @@ export function mountLessons(app, host) {
     // What if shows the ordinary buttons as soon as it opens, so that its first change moves nothing.
     const isExploring = track !== null && (track.strayed || app.session.modes.has('what-if'));
     host.classList.toggle('exploring', isExploring);
+    app.session.modes.set('exploring', isExploring);
     const result = track && !isExploring && track.result;
     render(html`<div class="lesson-bar"><p class="lesson-result" dir="auto" aria-live="polite">${result || nothing}</p>
       <div class="strip" aria-live="polite">${content(isExploring)}</div></div>

@@ -2,9 +2,9 @@
 import { frameLoop } from '../ui/frame-loop.js';
 
 /**
- * `lesson` is on while a lesson narrates the run, and off while the user explores within it.
+ * `lesson` is on while a lesson narrates the run, and `exploring` while the user acts within it.
  * @typedef {'presenter' | 'embed' | 'dark' | 'workbench' | 'compare' | 'sorted' | 'events' | 'links'
- *   | 'lesson' | 'what-if' | 'writing' | 'stepping' | 'real'} Mode
+ *   | 'lesson' | 'exploring' | 'what-if' | 'writing' | 'stepping' | 'real'} Mode
  */
 
 export class Modes {

@@ -2,6 +2,8 @@
 
 /** @import { Layout } from './layout.js' */
 
+const WALL_ANGLES = Array.from({ length: 60 }, (_, i) => (i * Math.PI) / 30);
+
 /**
  * Returns each node's side, and the cuts that block only one direction. An isolated group is a side of its own.
  * @param {import('../../engine/types.js').Cuts} cuts
@@ -71,6 +73,20 @@ export function areSidesTogether(layout, sides) {
     erase(column, cells[column].indexOf(side), side);
   }
   return cells.flat().every((side) => side === undefined);
+}
+
+/**
+ * Returns whether a straight wall fits between two sides. Nodes without a position do not count.
+ * @param {Pick<Layout, 'x' | 'y' | 'radius'>} layout
+ * @param {number[]} sides
+ */
+export function fitsStraightWall({ x, y, radius }, sides) {
+  const groups = [...new Set(sides)].map((side) => [...x.keys()].filter((i) => sides[i] === side && x[i] >= 0));
+  if (groups.length !== 2) return false;
+  return WALL_ANGLES.some((angle) => {
+    const [near, far] = groups.map((group) => group.map((i) => x[i] * Math.cos(angle) + y[i] * Math.sin(angle)));
+    return Math.min(...far) - Math.max(...near) > 2 * radius;
+  });
 }
 
 /**
