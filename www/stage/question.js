@@ -95,6 +95,15 @@ export function currentReply({ run, view }) {
 }
 
 /**
+ * Returns whether free play has just shown such a reply.
+ * @param {import('./scene.js').Scene} scene
+ */
+export function hasFreshReply(scene) {
+  const reply = showsQuestions(scene.view) ? currentReply(scene) : undefined;
+  return reply !== undefined && since(scene, reply.at) <= REPLY_MS;
+}
+
+/**
  * Returns the read that has brought up a question, or an earlier one that is all there was left to wait for.
  * @param {ActionQuestion} question
  */

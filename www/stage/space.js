@@ -71,6 +71,11 @@ export class Space {
     this.#shafts.set(path, { share: Math.max(share, this.#shafts.get(path)?.share ?? 0), weight: 1 });
   }
 
+  /** @param {Path} path One that was avoided. */
+  release(path) {
+    this.#shafts.delete(path);
+  }
+
   /**
    * Returns a space with the obstacles of this frame and of others.
    * @param {Space[]} others

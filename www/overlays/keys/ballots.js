@@ -4,6 +4,7 @@ import { crossingOf } from '../../stage/layout/wall-cost.js';
 import { drawArrow } from '../../stage/marks/arrow.js';
 import { drawNote } from '../../stage/marks/badges.js';
 import { drawBackdrop, measure, write } from '../../stage/marks/text.js';
+import { showsQuestions } from '../../stage/question.js';
 import { since } from '../../stage/scene.js';
 import { translated, words } from '../../words/words.js';
 import { heirIn, searchIn } from './turns.js';
@@ -59,10 +60,12 @@ export function drawSearch(context, scene) {
   const placed = space.place(key, GRID.columns * GRID.rows, candidateAt, { isPinned: true });
   if (!placed) return;
   const { box, requests } = placed;
+  /** @type {Pick<import('../../stage/marks/arrow.js').Arrow, 'variant' | 'color'>} */
+  const look = showsQuestions(scene.view) ? { variant: 'news', color: 'ink' } : { variant: 'routine' };
   for (const [turn, { path }] of requests.entries()) {
     const answer = translated(search.answers[turn] ?? '').split(': ')[1] ?? '';
     const label = requests.length > 1 ? `${turn + 1}. ${answer}` : answer;
-    drawArrow(context, scene, { path, share: 1, variant: 'routine', key: `client ${turn}`, label, isUrgent: true });
+    drawArrow(context, scene, { path, share: 1, ...look, key: `client ${turn}`, label, isUrgent: true });
   }
   drawBackdrop(context, { ...box, width: width + 4, height: height + 4 }, palette.edge);
   drawBackdrop(context, box, palette.paper);

@@ -22,6 +22,23 @@ export function crossingOf({ x, y }, to, [x1, y1, x2, y2]) {
 }
 
 /**
+ * Returns whether a box covers a wall, or stands behind one as seen from a point.
+ * @param {import('./boxes.js').Box} box
+ * @param {Point} point
+ * @param {readonly number[][]} walls
+ */
+export function isPastWall({ x, y, width, height }, point, walls) {
+  /** @type {(across: number, down: number) => Point} */
+  const corner = (across, down) => ({ x: x + (across * width) / 2, y: y + (down * height) / 2 });
+  const lines = [
+    [point, { x, y }],
+    [corner(-1, -1), corner(1, 1)],
+    [corner(-1, 1), corner(1, -1)],
+  ];
+  return walls.some((wall) => lines.some(([from, to]) => crossingOf(from, to, wall) !== null));
+}
+
+/**
  * @param {Point} point
  * @param {readonly number[]} line
  */

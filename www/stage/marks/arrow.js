@@ -47,7 +47,8 @@ export function drawArrow(context, scene, arrow) {
   const length = lengthOf(path);
   const isSparse = !arrow.isFaint && (layout.count <= MAX_SPARSE_NODES || Boolean(scene.view?.paths));
   const usual = Math.max(letters / 2, Math.min(letters, 0.65 * layout.radius), 0.3 * layout.radius) / MIN_TEXT_PX;
-  const scale = Math.min(usual * (isSparse || variant === 'news' ? 1 : 0.7), length / (MIN_LENGTH * style.head));
+  const room = length * (arrow.endsAtWall ? (arrow.end ?? 1) : 1);
+  const scale = Math.min(usual * (isSparse || variant === 'news' ? 1 : 0.7), room / (MIN_LENGTH * style.head));
   const share = Math.max(arrow.share, (MIN_LENGTH * style.head * scale) / length);
   const head = headAt(path, share, style.head * scale);
   context.lineCap = 'round';

@@ -8,6 +8,7 @@ import { labelOf, rowName, rowsOf, rowValue } from '../staged.js';
 import { drawPanel, placePanel } from './panel.js';
 import { drawTimerName, drawTimerRing } from './timer.js';
 
+/** @import { NarrativeTimer } from '../../engine/generated.js' */
 /** @import { Row } from '../../views/reports.js' */
 /** @import { Scene } from '../scene.js' */
 /** @import { CardSpec, ProgressSpec, RowText } from '../staging.js' */
@@ -15,7 +16,9 @@ import { drawTimerName, drawTimerRing } from './timer.js';
 /** @typedef {{ panels: Panel[], timers: import('./timer.js').Timer[] }} Attachments */
 
 /** The part of an arrow's way that a panel beside its node could cover. */
-const NEAR_SHARES = [0.1, 0.2, 0.3, 0.4];
+const NEAR_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6];
+/** In ems, for the arrows of both directions. */
+const HALF_WAY_WIDTH = 0.8;
 
 /** @param {Row} row */
 function versionOf({ clock, version }) {
@@ -102,26 +105,40 @@ function timerOf({ view, frame, clock }, spec) {
 }
 
 /**
- * Returns the tallies and timers of the question on the stage. The timer that will run out first has the name.
+ * Returns the tallies and timers of the question on the stage. The first timer has the name: that of the node that
+ * finds out next. Its timeout need not be the earliest, because some nodes check theirs only now and then.
  * @param {Pick<Scene, 'view' | 'frame' | 'clock' | 'question'>} scene
  * @returns {Attachments}
  */
 function narratedAttachments(scene) {
   const { view, frame, clock, question } = scene;
-  const { tallies = [], timers = [] } = narrativeOf(scene) ?? {};
+  const { tallies = [], timers = [], findings = [] } = narrativeOf(scene) ?? {};
   const isOn = (/** @type {{ since: number, until: number | null }} */ one) =>
     isCurrent(one.since, one.until, frame.now);
   const knows = (/** @type {number} */ node) =>
     ['dead', 'split'].includes(question?.kind ?? '') && question?.answers[node - 1] === ANSWER.YES;
-  const running = timers.filter((one) => isOn(one) && !knows(one.node)).sort((a, b) => a.timer.end - b.timer.end);
+  const findsOutAt = (/** @type {NarrativeTimer} */ { node }) =>
+    findings.find((one) => one.node === node && one.at >= frame.now)?.at ?? Number.MAX_VALUE;
+  const hasFired = (/** @type {NarrativeTimer} */ one) =>
+    one.until === frame.now && one.timer.end <= frame.now && findsOutAt(one) === frame.now;
+  // While playback holds the step in which a timer ran out, the node's next timer must not replace it.
+  const running = timers
+    .filter((one) => isOn(one) && !knows(one.node))
+    .map((one) => timers.find((other) => other.node === one.node && hasFired(other)) ?? one)
+    .sort((a, b) => findsOutAt(a) - findsOutAt(b) || a.timer.end - b.timer.end);
+  const namesSubjects = question?.kind === 'split' || (question?.subjects.length ?? 0) > 1;
   return {
-    panels: tallies.filter(isOn).map(({ node, tally }) => tallyPanel(view, { node }, tally)),
-    timers: running.map(({ node, since, timer }) => ({
+    panels: tallies.filter(isOn).map(({ node, tally }) => ({
+      ...tallyPanel(view, { node }, tally),
+      shortTitle: nameOf(view, {}, tally),
+    })),
+    timers: running.map(({ node, since, timer }, i) => ({
       index: node - 1,
       name: nameOf(view, {}, timer),
       left: Math.max(0, timer.end - clock),
       duration: timer.length ?? timer.end - since,
-      fills: timer.id !== 'suspicion',
+      subject: namesSubjects ? timer.subject : 0,
+      hasFired: hasFired(running[i]),
       isUpperBound: timer.id === 'suspicion',
       sharesName: true,
     })),
@@ -159,20 +176,20 @@ export function describeAttachments({ panels, timers }, node) {
 }
 
 /**
- * Keeps a question's tallies off the straight ways to and from their nodes, so that few arrows must bend.
+ * Returns the edges of the straight ways to and from a panel's node. If it keeps off them, few arrows must bend.
  * @param {Scene} scene
- * @param {Panel[]} panels
+ * @param {Panel} panel
  */
-function avoidArrowsOf(scene, panels) {
-  const { x, y } = scene.layout;
-  for (const { index } of panels) {
-    const own = narrativeOf(scene)?.arrows.filter(({ from, to }) => from === index + 1 || to === index + 1) ?? [];
-    for (const peer of new Set(own.map(({ from, to }) => (from === index + 1 ? to : from) - 1))) {
-      const pointAt = (/** @type {number} */ share) =>
-        [x, y].map((axis) => axis[index] + share * (axis[peer] - axis[index]));
-      scene.space.avoid(Float32Array.from(NEAR_SHARES.flatMap(pointAt)));
-    }
-  }
+function waysOf(scene, { index }) {
+  const { x, y, letters } = scene.layout;
+  const own = narrativeOf(scene)?.arrows.filter(({ from, to }) => from === index + 1 || to === index + 1) ?? [];
+  return [...new Set(own.map(({ from, to }) => (from === index + 1 ? to : from) - 1))].map((peer) => {
+    const [dx, dy] = [x[peer] - x[index], y[peer] - y[index]];
+    const edge = (HALF_WAY_WIDTH * letters) / Math.hypot(dx, dy);
+    const pointsAt = (/** @type {number} */ share) =>
+      [-edge, edge].flatMap((aside) => [x[index] + share * dx + aside * dy, y[index] + share * dy - aside * dx]);
+    return Float32Array.from(NEAR_SHARES.flatMap(pointsAt));
+  });
 }
 
 /**
@@ -181,9 +198,11 @@ function avoidArrowsOf(scene, panels) {
  * @param {Scene} scene
  */
 export function placeAttachments(context, scene) {
-  const { layout, attached, plan } = scene;
-  if (!plan) avoidArrowsOf(scene, attached.panels);
+  const { layout, attached, plan, space } = scene;
+  const ways = plan ? [] : attached.panels.flatMap((panel) => waysOf(scene, panel));
+  for (const way of ways) space.avoid(way);
   for (const panel of attached.panels) placePanel(context, scene, panel);
+  for (const way of ways) space.release(way);
   const boxes = plan?.roomsOf('panel') ?? attached.panels.flatMap(({ placed }) => placed?.box ?? []);
   if (JSON.stringify(boxes) === JSON.stringify(layout.panels ?? [])) return;
   layout.panels = boxes;

@@ -1,12 +1,15 @@
 /** The places around a node where a note or a panel may stand. */
 import { distanceTo } from '../layout/boxes.js';
+import { isPastWall } from '../layout/wall-cost.js';
 
 /** @import { Box } from '../layout/boxes.js' */
 
 const DIRECTIONS = 16;
 /** From the stage's edge, in pixels. */
 const MARGIN = 6;
-const COSTS = { gap: 6, inward: 3, otherSide: 25, pastNode: 40 };
+const COSTS = { gap: 6, inward: 3, otherSide: 25, pastNode: 40, nearOther: 30, pastWall: 200 };
+/** How much farther from a text all other nodes should be than its own, in ems. */
+const OWNER_LEAD = 1;
 const ANGLES = { right: 0, below: Math.PI / 2, left: Math.PI, above: -Math.PI / 2 };
 
 /**
@@ -27,6 +30,24 @@ function isBehindNode({ x, y, radius, style }, index, box) {
 }
 
 /**
+ * Returns the cost of a place that seems to belong to another node, or to another side of a partition.
+ * @param {import('../scene.js').Scene} scene
+ * @param {number} index
+ * @param {Box} box
+ */
+function ambiguityCost({ layout: { x, y, style }, letters, walls }, index, box) {
+  if (style === 'dots') return 0;
+  const nearest = x.reduce(
+    (least, _, i) => (i === index || Number.isNaN(x[i]) ? least : Math.min(least, distanceTo(box, x[i], y[i]))),
+    Infinity,
+  );
+  const lead = (nearest - distanceTo(box, x[index], y[index])) / letters;
+  const padded = { ...box, width: box.width + 2 * MARGIN, height: box.height + 2 * MARGIN };
+  const wall = isPastWall(padded, { x: x[index], y: y[index] }, walls) ? COSTS.pastWall : 0;
+  return wall + COSTS.nearOther * Math.max(0, Math.min(2, OWNER_LEAD - lead));
+}
+
+/**
  * Places that face `side`, or else away from the cluster, cost least.
  * @param {import('../scene.js').Scene} scene
  * @param {number} index
@@ -34,7 +55,9 @@ function isBehindNode({ x, y, radius, style }, index, box) {
  * @param {import('../staging.js').Sides} [sides]
  * @returns {{ count: number, at(spot: number, extent: { width: number, height: number }): { box: Box, cost: number } }}
  */
-export function spotsBeside({ layout, size, letters }, index, gaps, sides) {
+export function spotsBeside(scene, index, gaps, sides) {
+  const { layout, size, letters, question } = scene;
+  const bounds = (layout.aside && !layout.zoomed && layout.bounds) || { x: size.width, y: size.height };
   const side = typeof sides === 'object' ? sides[Number(layout.isUpright ?? size.height > size.width)] : sides;
   const { rim, middle, radius } = layout;
   const [x, y] = [layout.x[index], layout.y[index]];
@@ -51,8 +74,8 @@ export function spotsBeside({ layout, size, letters }, index, gaps, sides) {
         return Math.max(extent / 2 + MARGIN, Math.min(wanted, limit - extent / 2 - MARGIN));
       };
       const box = {
-        x: along(x, Math.cos(angle), width, size.width),
-        y: along(y, Math.sin(angle), height, size.height),
+        x: along(x, Math.cos(angle), width, bounds.x),
+        y: along(y, Math.sin(angle), height, bounds.y),
         width,
         height,
       };
@@ -61,7 +84,8 @@ export function spotsBeside({ layout, size, letters }, index, gaps, sides) {
         ? COSTS.otherSide * Math.abs(Math.sin((angle - preferred) / 2)) * 2
         : COSTS.inward * (1 - Math.cos(angle - preferred));
       const detour = ring > 1 && isBehindNode(layout, index, box) ? COSTS.pastNode : 0;
-      return { box, cost: isTooClose ? Infinity : ring * COSTS.gap + turn + detour };
+      const ambiguity = question ? ambiguityCost(scene, index, box) : 0;
+      return { box, cost: isTooClose ? Infinity : ring * COSTS.gap + turn + detour + ambiguity };
     },
   };
 }

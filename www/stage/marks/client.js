@@ -17,7 +17,8 @@ export function drawClient(context, scene) {
   const name = { text: say.name(client.is_write), weight: 500, color: /** @type {const} */ ('soft') };
   const hasValues = client.verdict === 'fresh' || client.verdict === 'stale';
   const got = hasValues ? [[{ ...name, text: say.got(client.values) }, verdict]] : [];
-  const forms = [...got, [name, verdict], [verdict]];
+  const narrow = client.verdict === 'acknowledged' ? [say.ok] : verdict.text.split(' ');
+  const forms = [...got, [name, verdict], [verdict], narrow.map((text) => ({ ...verdict, text }))];
   drawNote(context, scene, { key: 'client', index: client.node - 1, forms, isBubble: true, isRequired: true });
   // The bubble's tail may cross the node's tag, which then goes on top.
   const { tags, palette, letters } = scene;

@@ -175,11 +175,12 @@ function placeBesideWay(context, { space, letters, palette, size }, { key, path,
  */
 function placeOnShaft(
   context,
-  { space, letters, palette, walls, layout },
-  { key, path, share, color = 'ink' },
+  { space, letters, palette, walls, layout, arrows },
+  { key, path, share, isCause, color = 'ink' },
   extent,
 ) {
   const gaps = [0, ...LEADER_GAPS];
+  const others = arrows.filter((other) => other.labelRank && other.path !== path);
   const placed = space.place(`shaft ${key}`, gaps.length * STEP_SHARES.length, (index) => {
     const [gap, spot] = [gaps[Math.floor(index / STEP_SHARES.length)], index % STEP_SHARES.length];
     const root = headAt(path, share * STEP_SHARES[spot], 2);
@@ -190,7 +191,11 @@ function placeOnShaft(
     const cost = spot + (gap === 0 ? onShaft : LEADER_COST + 4 * Math.abs(gap));
     const [midX, midY] = [(root.x + x) / 2, (root.y + y) / 2];
     const crossesNode = layout.x.some((nodeX, i) => Math.hypot(nodeX - midX, layout.y[i] - midY) < layout.radius);
-    const isClear = !crossesNode && shareAtCrossing(reach, walls) === null;
+    // A lead-up has no color of its own, so on another arrow its label would be read as that one's.
+    const line = [...reach.subarray(2)];
+    const isOnOther =
+      gap !== 0 && !isCause && others.some((one) => (shareAtCrossing(one.path, [line]) ?? 1) < one.share);
+    const isClear = !crossesNode && !isOnOther && shareAtCrossing(reach, walls) === null;
     return { box: { x, y, ...extent }, root, cost: isClear ? cost : Infinity };
   });
   if (!placed) return undefined;

@@ -5,7 +5,7 @@ import { words } from '../../words/words.js';
 import { drawnFlights, endOf, isNews } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { isAtStop } from '../narrative.js';
-import { hasCount } from '../question.js';
+import { hasCount, hasFreshReply } from '../question.js';
 import { labelOf, rowText } from '../staged.js';
 import { DIMMED } from '../visual-language.js';
 import { drawnQueues, isForClient, isHeld } from '../waiting.js';
@@ -71,11 +71,12 @@ export function drawMessages(context, scene) {
 }
 
 /**
- * Returns whether a question has the stage. An average has no causes: until it is reached, every share matters.
+ * Returns whether a question or a reply has the stage. An average has no causes: every share matters.
  * @param {Scene} scene
  */
 function isRoutineFaint(scene) {
   const { question, motion } = scene;
+  if (motion !== 'paused' && hasFreshReply(scene)) return true;
   if (!question || question.kind === 'average' || !(hasCount(question) || question.store?.client)) return false;
   return motion !== 'paused' || isAtStop(scene);
 }
@@ -129,10 +130,10 @@ export function arrowOf(scene, flights, i, isLabeled) {
  * @returns {Arrow}
  */
 function waitingArrow(scene, { from, to, kind, count, carries, update }) {
-  const { path, share } = reachOf(scene, pathBetween(scene.layout, from - 1, to - 1), FATE.CUT, 1);
+  const reach = reachOf(scene, pathBetween(scene.layout, from - 1, to - 1), FATE.CUT, 1);
   const name = carries && update ? update.name : (scene.kinds[kind]?.label ?? '');
   const label = words.marks.waitingLabel(name, count - 1);
-  return { path, share, variant: carries ? 'news' : 'routine', key: `${from} ${to} waiting`, label, isWaiting: true };
+  return { ...reach, variant: carries ? 'news' : 'routine', key: `${from} ${to} waiting`, label, isWaiting: true };
 }
 
 /**

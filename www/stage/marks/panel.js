@@ -13,10 +13,11 @@ import { drawBackdrop, measure, textScale, write, writeFitting } from './text.js
  * @property {string} key Identifies it from frame to frame.
  * @property {number} index Of its node.
  * @property {string} title
+ * @property {string} [shortTitle] Replaces the title where that leaves no good place.
  * @property {{ name: string, value: string, glows: boolean, hasChanged?: boolean }[]} rows
  * @property {number[]} dots The nodes that were counted, then 0 for each one that is missing.
  * @property {import('../staging.js').Sides} [side]
- * @property {{ box: Box, em: number } | null} [placed]
+ * @property {{ box: Box, em: number, title: string } | null} [placed]
  */
 
 /** In ems. */
@@ -29,6 +30,7 @@ const GAPS = [0.9, 1.8, 3, 4.6, 7];
 /** A lesson's caption may depend on a panel, so it shrinks rather than disappears. */
 const SCALES = [1, 0.88, 0.76];
 const SHRINK_COST = 40;
+const SHORT_TITLE_COST = 14;
 
 /**
  * Returns a panel's size in ems.
@@ -52,15 +54,19 @@ function extentOf(context, { title, rows, dots }) {
  * @param {Panel} panel
  */
 export function placePanel(context, scene, panel) {
-  const { width, height } = extentOf(context, panel);
+  const titles = panel.shortTitle ? [panel.title, panel.shortTitle] : [panel.title];
+  const forms = titles.flatMap((title, i) => {
+    const extent = extentOf(context, { ...panel, title });
+    return SCALES.map((scale, step) => ({ ...extent, title, scale, extra: i * SHORT_TITLE_COST + step * SHRINK_COST }));
+  });
   const spots = spotsBeside(scene, panel.index, GAPS, panel.side);
   const candidateAt = (/** @type {number} */ choice) => {
-    const step = Math.floor(choice / spots.count);
-    const em = SCALES[step] * textScale(scene) * scene.letters;
+    const { width, height, title, scale, extra } = forms[Math.floor(choice / spots.count) % forms.length];
+    const em = scale * textScale(scene) * scene.letters;
     const { box, cost } = spots.at(choice % spots.count, { width: width * em, height: height * em });
-    return { box, em, cost: cost + step * SHRINK_COST };
+    return { box, em, title, cost: cost + extra };
   };
-  panel.placed = scene.space.place(`panel ${panel.key}`, SCALES.length * spots.count, candidateAt, {
+  panel.placed = scene.space.place(`panel ${panel.key}`, forms.length * spots.count, candidateAt, {
     isRequired: true,
   });
 }
@@ -70,10 +76,10 @@ export function placePanel(context, scene, panel) {
  * @param {Scene} scene
  * @param {Panel} panel
  */
-export function drawPanel(context, scene, { index, title, rows, dots, placed }) {
+export function drawPanel(context, scene, { index, rows, dots, placed }) {
   if (!placed) return;
   const { palette, view, frame, drawn } = scene;
-  const { box, em } = placed;
+  const { box, em, title } = placed;
   const isPale = view.dim.includes(index + 1) || !isUp(frame, index);
   context.globalAlpha = isPale ? DIMMED : 1;
   drawTie(context, scene, index, box);

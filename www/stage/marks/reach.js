@@ -7,6 +7,8 @@ import { lengthOf, shareAtCrossing } from '../layout/paths.js';
 const HEAD_START = 0.25;
 /** Between the tip of a lost message and what stopped it, in ems. */
 const STOP_GAP = 0.6;
+/** Near a wall, that gap shrinks so that the arrow covers this share of the way there. */
+const MIN_REACH = 0.8;
 
 /**
  * @param {import('../scene.js').Scene} scene
@@ -17,7 +19,8 @@ const STOP_GAP = 0.6;
  */
 export function reachOf({ walls, letters, motion }, path, fate, done, stop = endOf(fate)) {
   const wall = fate === FATE.CUT ? shareAtCrossing(path, walls) : null;
-  const end = fate === FATE.ARRIVES ? 1 : Math.max(0, (wall ?? stop) - (STOP_GAP * letters) / lengthOf(path));
+  const stopped = Math.max(MIN_REACH * (wall ?? 0), (wall ?? stop) - (STOP_GAP * letters) / lengthOf(path));
+  const end = fate === FATE.ARRIVES ? 1 : stopped;
   const share = motion === 'none' ? end : end * (HEAD_START + (1 - HEAD_START) * done);
   return { path, share, end, endsAtWall: wall !== null };
 }

@@ -1,4 +1,4 @@
-/** A timer: a ring that drains toward 12 o'clock, with its name and the time left beside it. */
+/** A timer: a ring with its name and the time left. It fills while a question is on stage, and else drains. */
 import { words } from '../../words/words.js';
 import { MIN_TEXT_PX, TIMER } from '../visual-language.js';
 import { drawNote } from './badges.js';
@@ -12,7 +12,8 @@ import { radiusOf } from './nodes.js';
  * @property {number} left
  * @property {number} duration
  * @property {import('../staging.js').Sides} [side]
- * @property {boolean} [fills] Whether the ring shows the time that has passed instead, as for a growing silence.
+ * @property {number} [subject] The node that it waits for, if that is not evident.
+ * @property {boolean} [hasFired] Whether it has run out at this very moment.
  * @property {boolean} [sharesName] Whether its name is written for only one of the timers that have it.
  * @property {boolean} [isUpperBound] Whether it may be cut short.
  */
@@ -24,15 +25,15 @@ const TOP = -Math.PI / 2;
  * @param {Scene} scene
  * @param {Timer} timer
  */
-export function drawTimerRing(context, scene, { index, left, duration, fills }) {
-  const { layout, palette, letters } = scene;
+export function drawTimerRing(context, scene, { index, left, duration }) {
+  const { layout, palette, letters, question } = scene;
   const width = Math.min((TIMER.width * letters) / MIN_TEXT_PX, 0.16 * layout.radius);
   const radius = radiusOf(scene, index) + 1.1 * width;
   context.lineWidth = width;
   context.lineCap = 'round';
   for (const [color, share] of /** @type {const} */ ([
     [TIMER.track, 1],
-    [TIMER.color, fills ? Math.max(0, 1 - left / duration) : Math.min(1, left / duration)],
+    [TIMER.color, question ? Math.max(0, 1 - left / duration) : Math.min(1, left / duration)],
   ])) {
     context.beginPath();
     context.arc(layout.x[index], layout.y[index], radius, TOP, TOP + 2 * Math.PI * share);
@@ -49,14 +50,16 @@ export function drawTimerRing(context, scene, { index, left, duration, fills }) 
  * @param {Scene} scene
  * @param {Timer} timer
  */
-export function drawTimerName(context, scene, { index, name, left, side, isUpperBound, sharesName }) {
+export function drawTimerName(context, scene, timer) {
+  const { index, name, subject, left, side, isUpperBound, sharesName, hasFired } = timer;
+  const due = hasFired ? words.marks.ranOut : words.steps.due;
   const time = {
-    text: sharesName && left === 0 ? words.steps.due : words.marks[isUpperBound ? 'mostTimeLeft' : 'timeLeft'](left),
+    text: sharesName && left === 0 ? due : words.marks[isUpperBound ? 'mostTimeLeft' : 'timeLeft'](left),
     weight: 500,
     color: /** @type {const} */ ('soft'),
   };
   const forms = [[name], name.split(/ |(?<=-)/)].map((lines) => [
-    ...lines.filter(Boolean).map((text) => ({ text, weight: 700 })),
+    ...[...lines, subject ? words.marks.forNode(subject) : ''].filter(Boolean).map((text) => ({ text, weight: 700 })),
     time,
   ]);
   return drawNote(context, scene, { key: `timer ${index} ${name}`, index, forms, side, hasLeader: sharesName });

@@ -304,6 +304,7 @@ export const question = {
   client: {
     name: (isWrite) => request(isWrite),
     got: (got) => `Client erhielt ${got.length > 2 ? values(got) : got.join(', ') || 'nichts'}`,
+    ok: 'OK',
     verdicts: {
       waiting: 'wartet…',
       acknowledged: 'bestätigt',

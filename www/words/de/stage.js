@@ -64,6 +64,8 @@ export const marks = {
   waitingLabel: (/** @type {string} */ label, /** @type {number} */ more) =>
     more > 0 ? `${label} und ${more} weitere (warten)` : `${label} (wartet)`,
   mostTimeLeft: (/** @type {number} */ us) => `noch höchstens ${seconds(us)}`,
+  ranOut: 'abgelaufen',
+  forNode: (/** @type {number} */ node) => `für Knoten ${node}`,
   timeLeft: (/** @type {number} */ us) => `noch ${seconds(us)}`,
   resentLabel: (/** @type {string} */ label, /** @type {number} */ us) =>
     `${label} (nach ${seconds(us)} erneut gesendet)`,

@@ -26,6 +26,8 @@ export const how = {
   }),
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) => `${count(sent)} ${sent === 1 ? 'message' : 'messages'}, ${count(news)} brought news`,
+  /** @type {(news: number) => string} */
+  newsSoFar: (news) => `${count(news)} ${news === 1 ? 'message' : 'messages'} brought news so far`,
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Previous run: ${nodes} took ${rounds}`,
   steps: 'Steps so far',

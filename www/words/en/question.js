@@ -324,6 +324,7 @@ export const question = {
     /** @type {(isWrite: boolean) => string} */
     name: (isWrite) => (isWrite ? 'client’s write' : 'client’s read'),
     got: (/** @type {string[]} */ got) => `client got ${got.length > 2 ? values(got) : got.join(', ') || 'nothing'}`,
+    ok: 'OK',
     verdicts: {
       waiting: 'waiting…',
       acknowledged: 'acknowledged',

@@ -67,6 +67,8 @@ export const marks = {
   resent: 'resent',
   waiting: 'waiting',
   mostTimeLeft: (/** @type {number} */ us) => `at most ${seconds(us)} left`,
+  ranOut: 'ran out',
+  forNode: (/** @type {number} */ node) => `for node ${node}`,
   timeLeft: (/** @type {number} */ us) => `${seconds(us)} left`,
   /** Timers and tallies, by id. */
   progress: /** @type {Record<string, string>} */ ({

@@ -309,6 +309,7 @@ export const question = {
   client: {
     name: (isWrite) => `${request(isWrite)} del cliente`,
     got: (got) => `el cliente ${got.length === 2 ? `recibió ${got.join(', ')}` : received(got)}`,
+    ok: 'OK',
     verdicts: {
       waiting: 'esperando…',
       acknowledged: 'confirmada',

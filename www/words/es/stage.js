@@ -64,6 +64,8 @@ export const marks = {
   waitingLabel: (/** @type {string} */ label, /** @type {number} */ more) =>
     `${label}${more > 0 ? ` y ${more} más` : ''} (en espera)`,
   mostTimeLeft: (/** @type {number} */ us) => `quedan ${seconds(us)} o menos`,
+  ranOut: 'agotado',
+  forNode: (/** @type {number} */ node) => `para el nodo ${node}`,
   timeLeft: (/** @type {number} */ us) => `quedan ${seconds(us)}`,
   resentLabel: (/** @type {string} */ label, /** @type {number} */ us) => `${label} (reenviado tras ${seconds(us)})`,
   resent: 'reenviado',
