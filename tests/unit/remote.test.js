@@ -82,3 +82,21 @@ test('in What if and in an embed, Back goes to the previous event, and Forward p
     assert.ok(page.run.playing);
   }
 });
+
+test('after reads, Earlier returns to the steps of their write', async () => {
+  const page = await lecture('protocol cassandra; nodes 6', ['put 2']);
+  const times = timesOf(page);
+  for (const command of ['get 5', 'get 4']) await page.watch(command, 500);
+  assert.notDeepEqual(timesOf(page), times);
+  await page.press('earlier');
+  assert.deepEqual(timesOf(page), times);
+});
+
+test('a round under way has an empty bar, and the messages that brought news are counted as they arrive', async () => {
+  const page = await lecture('protocol rumor; nodes 12; set clock rounds; set latency 800ms', ['inject 1']);
+  await page.press('seek', page.question.start + 3.5e6);
+  const column = new Column(page);
+  const { round, isPending } = column.update().stops.at(-1);
+  assert.deepEqual([round, isPending], [4, true]);
+  assert.equal(column.currentText(''), `round 4 · ${page.question.yes - 1} messages brought news so far`);
+});

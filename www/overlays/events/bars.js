@@ -9,6 +9,7 @@ import { count, decimal, words } from '../../words/words.js';
  * @property {number} [yes] How many nodes have the update.
  * @property {number} [error] Or else the largest error of an estimate.
  * @property {boolean} [followsGap] Whether idle rounds before it are left out.
+ * @property {boolean} [isPending] Whether its round is under way, and has changed nothing yet.
  * @property {string[]} [verbs] The commands that were given in its round.
  */
 
@@ -29,9 +30,10 @@ function thinned(bars) {
  * @param {import('../../engine/answer-summary.js').AnswerSummary} summary
  * @param {number} now The latest round may still be under way.
  * @param {import('../../engine/acts.js').Act[]} [acts]
+ * @param {number} [current] The round that a running stopwatch names.
  * @returns {Bar[]}
  */
-export function barsOf({ start, round: length, rounds }, now, acts = []) {
+export function barsOf({ start, round: length, rounds }, now, acts = [], current = 0) {
   if (!length) return [];
   const marks = acts
     .filter(({ at }) => at > start && at <= now)
@@ -42,9 +44,11 @@ export function barsOf({ start, round: length, rounds }, now, acts = []) {
     round,
     yes: rounds.findLast((one) => one.round <= round)?.yes ?? 0,
     followsGap,
+    isPending: round === current && round > (rounds.at(-1)?.round ?? 0),
     verbs: marks.filter((mark) => mark.round === round).map(({ verb }) => verb),
   });
-  const eventful = [...new Set([...rounds, ...marks].map(({ round }) => round))].sort((a, b) => a - b);
+  const wanted = [...rounds, ...marks, ...(current > 0 ? [{ round: current }] : [])];
+  const eventful = [...new Set(wanted.map(({ round }) => round))].sort((a, b) => a - b);
   const all = eventful.flatMap((round, i) => {
     const idle = i > 0 ? round - eventful[i - 1] - 1 : 0;
     return idle > MAX_IDLE_ROUNDS
@@ -111,7 +115,10 @@ export function barChart(bars, { total, current, visit }) {
     const shown = fitting(texts, slots, [current, ...wanted]);
     return texts.map((text, i) => (shown.includes(i) ? text : ''));
   };
-  const values = labels(bars.map(valueText), indexes);
+  const values = labels(
+    bars.map((bar) => (bar.isPending ? '' : valueText(bar))),
+    [bars[current]?.isPending ? current - 1 : current, ...indexes],
+  );
   const step = Math.ceil(slots / MAX_TICKS);
   const ticks = [...indexes.filter((i) => bars[i].followsGap), ...indexes.filter((i) => i % step === 0)];
   const rounds = labels(
@@ -121,7 +128,7 @@ export function barChart(bars, { total, current, visit }) {
   const items = bars.map((bar, i) => {
     const share = heightOf(bar) / top;
     return html`<li ?data-later=${i > current} ?data-gap=${bar.followsGap} ?data-low=${share < 0.5}
-      data-action-mark=${markText(bar) || nothing}>
+      ?data-pending=${bar.isPending} data-action-mark=${markText(bar) || nothing}>
       <button type="button" aria-label=${barText(bar)} aria-current=${i === current} style=${`--share:${share}`}
         @click=${() => visit(i)}><b>${values[i]}</b><i></i><span>${rounds[i]}</span></button>
     </li>`;

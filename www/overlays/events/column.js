@@ -42,12 +42,16 @@ export class Column {
     return this.#app.run.acts.every(({ verb }) => verb === 'inject');
   }
 
-  /** How many messages brought news. A narrative has only the total, which must wait until its last node has heard. */
+  /** How many messages brought news. A narrative that looks ahead has only the final count of all messages. */
   get #messagesText() {
     const { question, summary } = this.#subject;
     const messages = summary?.round ? summary.narrative?.messages : undefined;
-    if (!question || !messages?.sent || (question.state === 'open' && summary?.knownUntil !== undefined)) return '';
-    return words.how.messages(messages.sent, messages.news);
+    if (!question || !messages?.sent) return '';
+    const { now } = this.#app.run.shown;
+    const causes = summary?.narrative?.arrows.filter(({ role, answer }) => role === 'cause' && answer === 'yes') ?? [];
+    const news = messages.news - causes.filter(({ arrives }) => arrives > now).length;
+    if (news === messages.news) return words.how.messages(messages.sent, news);
+    return news > 0 ? words.how.newsSoFar(news) : '';
   }
 
   get #previousText() {
@@ -95,8 +99,9 @@ export class Column {
     if (errorBars.length > 0 && !isHidden('curve')) {
       this.#walkthrough.update([acts, 'errors', question?.id], shown.now, errorBars, isOver);
     } else if (summary?.round && !isHidden('curve')) {
+      const bars = barsOf(summary, shown.now, acts, isOver ? 0 : roundsTaken(question, shown));
       // The bars outlast later questions about the same update.
-      this.#walkthrough.update([acts, 'bars', summary.start], shown.now, barsOf(summary, shown.now, acts), isOver);
+      this.#walkthrough.update([acts, 'bars', summary.start], shown.now, bars, isOver);
     } else {
       const steps = question ? questionEvents(question, shown) : [];
       this.#walkthrough.update([acts, 'steps', question?.id], shown.now, steps, isOver);
@@ -110,6 +115,9 @@ export class Column {
     if (!question) return nothing;
     const visit = (/** @type {number} */ index) => this.#app.press('seek', stops[index].at);
     const [bars, steps] = [stops.filter((stop) => 'round' in stop), stops.filter((stop) => 'text' in stop)];
+    // One flat bar between its value and its round would read as a fraction.
+    if (bars.length === 1 && bars[0].error !== undefined && isSettled(question))
+      return html`<p class="note">${barText(bars[0])}</p>`;
     if (bars.length > 0) {
       // An error that is within the goal of 1% must look small, even beside no larger one.
       const total = question.average === null ? question.total : Math.abs(question.average) / 10;

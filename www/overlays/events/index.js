@@ -16,7 +16,7 @@ import { words } from '../../words/words.js';
 import { colorLegend } from './color-legend.js';
 import { Column } from './column.js';
 import { replyEvents } from './question-events.js';
-import { otherQuestion, remoteActions } from './remote.js';
+import { otherQuestion, remoteActions, writeBeforeRead } from './remote.js';
 
 /** @import { App } from '../../app.js' */
 
@@ -34,9 +34,10 @@ const offerOf = ({ scene, gate }) =>
 /** @param {App} app */
 function links(app) {
   const { view } = app;
-  const [other, offer] = [otherQuestion(app), offerOf(app)];
+  const write = writeBeforeRead(app)?.question;
+  const [other, offer] = [write ?? otherQuestion(app), offerOf(app)];
   const say = words.question;
-  const text = other && (hasCount(other) ? say.now(countText(other)) : say.actions[other.action](other));
+  const text = other && (hasCount(other) && !write ? say.now(countText(other)) : say.actions[other.action](other));
   return html`${offer ? button(app, offer, { look: 'primary' }) : nothing}${
     other
       ? html`<button type="button" class="other-question" data-action="earlier" @click=${() => app.press('earlier')}>
@@ -64,7 +65,7 @@ function events(app, column) {
  */
 function footer(app, column, hasLinks) {
   const { run, view, setup, protocol, session, scene, beside } = app;
-  const lines = hasLinks && offerOf(app) ? 0 : hasLinks && otherQuestion(app) ? 1 : 2;
+  const lines = hasLinks && offerOf(app) ? 0 : hasLinks && app.gate.can('earlier') ? 1 : 2;
   const caption = beside || isHidden('sentence') || isHidden('caption') ? '' : (scene?.text ?? '');
   const otherRound = session.modes.has('workbench') ? run.shown.interval : undefined;
   /** @type {(stage: App['stage'], own: Column) => unknown} */

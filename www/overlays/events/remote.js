@@ -1,5 +1,5 @@
 /** What a presenter's remote does in free play: it walks through the steps or rounds, and on to the earlier question. */
-import { hasCount, questionsOf } from '../../stage/question.js';
+import { hasCount, questionsOf, readOf } from '../../stage/question.js';
 
 /** @import { App, Hooks } from '../../app.js' */
 
@@ -13,6 +13,19 @@ export function otherQuestion({ run, view }) {
 }
 
 /**
+ * Returns the question of a write that only reads have followed, and the last moment that shows the write's own steps.
+ * A read takes over that question, so the way back to them is to rewind.
+ * @param {App} app
+ */
+export function writeBeforeRead({ run: { shown, acts }, view, gate }) {
+  const [question] = questionsOf(shown, view);
+  if (question?.action !== 'write' || question.id !== shown.questions?.questions[0].id) return undefined;
+  const later = acts.filter(({ at }) => at > question.start && at <= shown.now);
+  const areReads = readOf(question) && new Set(later.map(({ verb }) => verb)).size === 1;
+  return areReads && gate.can('seek') ? { question, at: later[0].at - 1 } : undefined;
+}
+
+/**
  * @param {App} app
  * @param {import('./column.js').Column} column
  * @returns {Pick<Hooks, 'actions' | 'overrides'>}
@@ -20,6 +33,7 @@ export function otherQuestion({ run, view }) {
 export function remoteActions(app, column) {
   const { gate, run, view, session } = app;
   const showsEarlier = () => otherQuestion(app)?.id === view.earlierThan;
+  const hasOther = () => Boolean(writeBeforeRead(app) ?? otherQuestion(app));
   const mayWalk = () => !session.modes.has('what-if', 'embed');
 
   /** Returns the stops, if the remote walks through them now. */
@@ -31,7 +45,7 @@ export function remoteActions(app, column) {
   function goBack() {
     const stops = walkthrough();
     if (stops?.previous !== undefined) return gate.now('seek', stops.previous);
-    if (otherQuestion(app) && (stops || run.playing || showsEarlier())) return gate.now('earlier');
+    if (hasOther() && (stops || run.playing || showsEarlier())) return gate.now('earlier');
     // Before the first stop there is no question, so Forward could not return.
     return stops ? gate.now('seek', stops.stops[0].at) : gate.declared('backward').act(app);
   }
@@ -45,10 +59,12 @@ export function remoteActions(app, column) {
       earlier: {
         keys: ['Backspace'],
         needs: 'picture',
-        can: () => otherQuestion(app) !== undefined,
-        act() {
+        can: hasOther,
+        async act() {
+          const write = writeBeforeRead(app);
           const latest = run.shown.questions?.questions[0].id ?? null;
-          view.earlierThan = view.earlierThan === latest ? null : latest;
+          if (write) await gate.now('seek', write.at);
+          else view.earlierThan = view.earlierThan === latest ? null : latest;
           app.say('');
         },
       },
