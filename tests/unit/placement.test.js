@@ -10,7 +10,7 @@ import { STAGES, stageOf } from '../views/stage.js';
 
 /** Paints a run at each step of its last question. */
 function picturesOf(scenario, size = STAGES.lesson, settings = { countsAside: true }) {
-  const { engine } = play(`seed 1; nodes 6; protocol ${scenario}`, 40);
+  const { engine } = play(`seed 1; ${scenario.includes('nodes') ? '' : 'nodes 6; '}protocol ${scenario}`, 40);
   const paint = stageOf(engine, size, { asks: true, ...settings });
   return engine.narrative(engine.questions().questions[0].id).steps.map((step) => {
     engine.seek(step.at);
@@ -53,6 +53,17 @@ test('a note is nearer to its own node than to any other', () => {
       const distances = Array.from(scene.layout.x, (x, i) => distanceTo(box, x, scene.layout.y[i]));
       assert.equal(distances.indexOf(Math.min(...distances)), index, scenario);
     }
+  }
+});
+
+test('among twelve nodes, a timer’s label covers no bold arrow', () => {
+  const labels = picturesOf('serf; nodes 12; at 1s kill 3').flatMap(({ scene }) =>
+    [...textsOf(scene)].filter(([key, box]) => box && key.startsWith('timer')).map(([, box]) => ({ box, scene })),
+  );
+  assert.ok(labels.length > 1);
+  for (const { box, scene } of labels) {
+    for (const { path } of scene.arrows.filter(({ isCause }) => isCause))
+      for (let i = 0; i < path.length; i += 2) assert.ok(distanceTo(box, path[i], path[i + 1]) > 0);
   }
 });
 

@@ -11,6 +11,7 @@ import { distanceTo, overlaps, sharedArea } from './layout/boxes.js';
  * @property {(index: number) => Candidate} candidateAt
  * @property {number} [owner] As in `isFree`.
  * @property {boolean} [isRequired] Whether the text is shown even if it must hide something.
+ * @property {boolean} [sparesLines] Whether it is left out rather than put on a line.
  * @property {boolean} [isPinned] Whether it keeps its first place, whatever passes there later.
  */
 /**
@@ -121,7 +122,7 @@ export class Space {
    * @param {string} key Identifies the text from frame to frame.
    * @param {number} count
    * @param {(index: number) => T} candidateAt
-   * @param {Pick<Request, 'owner' | 'isRequired' | 'isPinned'>} [options]
+   * @param {Pick<Request, 'owner' | 'isRequired' | 'isPinned' | 'sparesLines'>} [options]
    * @returns {T | null}
    */
   place(key, count, candidateAt, options) {
@@ -139,13 +140,14 @@ export class Space {
    * @param {number} [current] The index that the text has now.
    */
   choose(request, current) {
-    const { count, candidateAt, owner, isRequired } = request;
+    const { count, candidateAt, owner, isRequired, sparesLines } = request;
     let [least, chosen] = [Infinity, -1];
     for (let index = 0; index < count; index += 1) {
       const { box, cost } = candidateAt(index);
       const base = cost - (index === current ? MOVE_COST : 0);
       if (base >= least || !this.isFree(box, owner)) continue;
       const total = base + SHAFT_COST * this.#crossings(box);
+      if (sparesLines && total > base) continue;
       if (total < least) [least, chosen] = [total, index];
     }
     return chosen < 0 && isRequired ? this.#squeeze(request) : chosen;

@@ -16,6 +16,7 @@ import { drawBackdrop, measure, write } from './text.js';
  * @property {number} index Of its node.
  * @property {Row[][]} forms The same content, from the best wording to the most compact.
  * @property {boolean} [isRequired] Whether it is drawn even if it must hide something.
+ * @property {boolean} [sparesLines] Whether it is left out rather than put on an arrow, or in a misleading place.
  * @property {boolean} [isBubble]
  * @property {boolean} [hasLeader] Whether a line ties it to its node, however near it stands.
  * @property {import('../staging.js').Sides} [side]
@@ -26,6 +27,8 @@ const GAPS = [0.75, 1.6, 3.2];
 /** In a lesson's step, a note is never left out, so it may stand farther away. */
 const STEP_GAPS = [...GAPS, 5, 7.5];
 const FORM_COST = 7;
+/** A place of this cost is behind a wall, or well nearer to another node. */
+const MISLEADING_COST = 50;
 const WEIGHT = 600;
 /** In ems. */
 const PADDING = 0.4;
@@ -42,7 +45,7 @@ const MAX_TAIL = 1.8;
 export function drawNote(
   context,
   scene,
-  { key, index, forms, isBubble = false, isRequired = false, side, hasLeader = false },
+  { key, index, forms, isBubble = false, isRequired = false, side, hasLeader = false, sparesLines },
 ) {
   const { layout, palette, letters, size, space, plan } = scene;
   const [x, y] = [layout.x[index], layout.y[index]];
@@ -59,9 +62,16 @@ export function drawNote(
   const candidateAt = (/** @type {number} */ choice) => {
     const form = Math.floor(choice / spots.count) % forms.length;
     const { box, cost } = spots.at(choice % spots.count, extents[form]);
-    return { box, cost: cost + form * FORM_COST, rows: forms[form] };
+    return {
+      box,
+      cost: sparesLines && cost >= MISLEADING_COST ? Infinity : cost + form * FORM_COST,
+      rows: forms[form],
+    };
   };
-  const placed = space.place(key, forms.length * spots.count, candidateAt, { isRequired: isRequired || Boolean(plan) });
+  const placed = space.place(key, forms.length * spots.count, candidateAt, {
+    isRequired: isRequired || Boolean(plan),
+    sparesLines,
+  });
   if (!placed) return false;
   const { box, rows } = placed;
   drawOutline(context, scene, index, box, isBubble, hasLeader);

@@ -45,6 +45,16 @@ export function drawTimerRing(context, scene, { index, left, duration }) {
 }
 
 /**
+ * Breaks a long text into two lines, but not between a number and its unit.
+ * @param {string} text
+ */
+function halvesOf(text) {
+  const parts = text.match(/\S*\d\s\S+|\S+/g) ?? [];
+  const half = Math.floor(parts.length / 2);
+  return parts.length > 2 ? [parts.slice(0, half).join(' '), parts.slice(half).join(' ')] : [text];
+}
+
+/**
  * Returns whether there was room for the name.
  * @param {CanvasRenderingContext2D} context
  * @param {Scene} scene
@@ -62,5 +72,7 @@ export function drawTimerName(context, scene, timer) {
     ...[...lines, subject ? words.marks.forNode(subject) : ''].filter(Boolean).map((text) => ({ text, weight: 700 })),
     time,
   ]);
-  return drawNote(context, scene, { key: `timer ${index} ${name}`, index, forms, side, hasLeader: sharesName });
+  if (sharesName) forms.push([...forms[1].slice(0, -1), ...halvesOf(time.text).map((text) => ({ ...time, text }))]);
+  const key = `timer ${index} ${name}`;
+  return drawNote(context, scene, { key, index, forms, side, hasLeader: sharesName, sparesLines: sharesName });
 }
