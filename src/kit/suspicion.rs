@@ -129,7 +129,7 @@ pub struct Suspicion {
     subject: u16,
     /// The size of the cluster when suspicion began, on which its terms depend.
     nodes: u16,
-    /// The first, then those that confirmed; 0 for none. The one that convinces is not kept: nobody counts after it.
+    /// The first, then those that confirmed; 0 for none.
     accusers: [u16; MOST_ACCUSERS],
 }
 
@@ -189,7 +189,7 @@ impl Suspicion {
         self.accusers[1..].iter().map(|accuser| u32::from(*accuser != 0)).sum()
     }
 
-    /// Who suspected first, then who confirmed, but for the one that convinced.
+    /// Who suspected first, then who confirmed. [`accuse`](Self::accuse) leaves out the one that convinced.
     pub fn accusers(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.accusers.iter().filter(|accuser| **accuser != 0).map(|accuser| NodeId::new(u32::from(*accuser)))
     }
@@ -221,7 +221,7 @@ impl Suspicion {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Suspicions {
     all: Vec<Suspicion>,
-    /// Sorted pairs of subject and accuser that do not fit into their suspicion. Empty up to a multiplier of 6.
+    /// Sorted pairs of subject and accuser that do not fit into their suspicion. Empty up to a multiplier of 5.
     overflow: Vec<(u16, u16)>,
 }
 
@@ -258,19 +258,31 @@ impl Suspicions {
         prefetch::slice(&self.all[self.all.len().saturating_sub(count)..], Suspicion::members);
     }
 
-    /// Counts an accusation toward the suspicion at `place`, for any number of expected accusers.
+    /// Counts an accusation toward the suspicion at `place`, for any number of expected accusers. Unlike
+    /// [`Suspicion::accuse`], it also keeps the one that convinces.
     pub(crate) fn accuse(&mut self, place: usize, accuser: NodeId, terms: &Terms) -> Accusation {
-        if self.all[place].accusers[MOST_ACCUSERS - 1] == 0 {
-            return self.all[place].accuse(accuser, terms);
+        let suspicion = &mut self.all[place];
+        if suspicion.accusers[MOST_ACCUSERS - 1] == 0 {
+            let accusation = suspicion.accuse(accuser, terms);
+            if accusation == Accusation::Convinces {
+                suspicion.accusers[suspicion.confirmations() as usize + 1] = accuser.number() as u16;
+            }
+            return accusation;
         }
         let pair = (self.all[place].subject, accuser.number() as u16);
         let Err(position) = self.overflow.binary_search(&pair) else { return Accusation::Known };
         let overflow = self.overflow_of(place).len() as u32;
         let accusation = self.all[place].confirm(accuser, overflow, terms);
-        if accusation == Accusation::Counts {
+        if accusation != Accusation::Known {
             self.overflow.insert(position, pair);
         }
         accusation
+    }
+
+    /// Returns the accusers of the suspicion at `place`, except the first.
+    pub(crate) fn confirmers(&self, place: usize) -> impl Iterator<Item = NodeId> {
+        let others = self.overflow[self.overflow_of(place)].iter().map(|(_, accuser)| NodeId::new(u32::from(*accuser)));
+        self.all[place].accusers().skip(1).chain(others)
     }
 
     fn overflow_of(&self, place: usize) -> std::ops::Range<usize> {
@@ -410,6 +422,7 @@ mod tests {
         }
         assert_eq!(suspicions.accuse(0, node(9), &terms), Accusation::Convinces);
         assert_eq!(suspicions.next_deadline(), Some(Instant::ZERO + SECOND * 20));
+        assert!(suspicions.confirmers(0).eq((2..=9).map(node)));
         suspicions.remove(0);
         assert_eq!(suspicions, Suspicions::default());
     }

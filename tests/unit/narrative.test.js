@@ -33,6 +33,8 @@ const STORIES = {
   'consul; at 1s kill 1': 'election-timeout vote-refused elected settled',
   'redis; at 1s kill 2': 'unanswered reported verdict-spread elected settled',
   'redis; at 1s isolate 1; at 40s heal': 'crossed demoted rejoined',
+  'dynamo; at 1s kill 3; at 20s restart 3': 'answered settled',
+  'consul; at 1s isolate 1; at 30s inject 1; at 31s heal': 'followed first-told settled',
   'riak; at 1s kill 3': 'connection-closed settled',
   'riak; at 1s partition 1-3 | 4-6': 'silence settled',
   'dynamo; at 1s partition 1-3 | 4-6': 'unanswered settled',
@@ -53,6 +55,42 @@ test('a SWIM probe goes through three helpers, and two confirmations cut the tim
   const rings = timers.filter((ring) => ring.node === step('suspicion-expired').node);
   assert.equal(rings[0].timer.end - rings[0].since, 24e6);
   assert.equal(rings.at(-1).timer.end, step('suspicion-expired').at);
+});
+
+test('a confirmation names the node whose probe failed, not the one that passed it on', () => {
+  // Merging a push-pull confirms a suspicion too, as in memberlist's mergeState.
+  const { engine, step, arrows } = told('swim; set anti-entropy off; at 585ms kill 3', 20);
+  const { nodes, at } = step('confirmed');
+  const isFailure = ({ id, subject, end }) => id === 'probe-deadline' && subject === 3 && end <= at;
+  const probers = new Set();
+  for (let time = 0; time < at; time += 10e3) {
+    engine.seek(time);
+    for (const node of [1, 2, 4, 5, 6]) if (engine.progress(node).timers.some(isFailure)) probers.add(node);
+  }
+  // Only the first two confirmations count.
+  assert.deepEqual([step('probe-failed').node, ...nodes].sort(), [...probers].slice(0, 3).sort());
+  assert.ok(arrows.some(({ from, accusers }) => accusers.some((accuser) => accuser !== from)));
+});
+
+test('a former master needs two of three masters to serve again, and both replies stay', () => {
+  const { step, named } = told('redis; at 1s isolate 1; at 40s heal', 50);
+  const replies = named('pong').filter(({ to, role, until }) => to === 1 && role === 'counted' && until === null);
+  assert.equal(replies.length, 2);
+  assert.deepEqual(replies.map(({ from }) => from).sort(), step('rejoined').nodes.sort());
+});
+
+test('after a heal, the steps follow the node that has the hint', () => {
+  const { step } = told('dynamo; at 1s partition 1-3 | 4-6; at 40s put 5; at 42s heal', 60);
+  const { from, node } = step('handed-off');
+  assert.deepEqual([step('answered').node, step('answered').peer], [from, node]);
+});
+
+test('a read long after a restart is about the read, and a stale reply brings no answer', () => {
+  const missed = 'set hinted-handoff off; set merkle-interval 1h; at 1s kill 5; at 30s put 4; at 35s restart 5';
+  const { ids, named } = told(`dynamo; set r 3; ${missed}; at 60s get 6`, 62);
+  assert.ok(!ids.includes('first-message'));
+  const replies = named('found').map(({ from, answer }) => [from, answer]);
+  assert.deepEqual(Object.fromEntries(replies), { 1: 'yes', 5: null });
 });
 
 test('both remaining masters vote for the replica, and both votes stay', () => {

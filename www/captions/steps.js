@@ -12,6 +12,7 @@ import { translated, words } from '../words/words.js';
  * @type {NarrativeStep['id'][]}
  */
 const REMEDIES = ['handed-off', 'read-repaired', 'repaired', 'rejoined'];
+const NO_BREAK_SPACE = '\u00a0';
 
 /**
  * Returns a step's words. The question's own words tell the action and the answer.
@@ -43,9 +44,9 @@ export function stepCaption(question, frame, kinds) {
   // The first step may begin at once, before anyone has read what the action was.
   const did = last?.id === 'action' && !readOf(question) ? `${words.question.actions[question.action](question)} ` : '';
   if (during) return { id: `before ${next.id}`, text: did + during };
-  // A first contact may have nothing to do with the arrows that follow it.
-  const isContact = last && ['crossed', 'resent', 'first-message'].includes(last.id);
-  if (isContact && narrative?.arrows.some(({ sent }) => last.at <= sent && sent < frame.now)) return undefined;
+  // The bars take over once the update is on its way to others.
+  if (last && narrative?.round && narrative.arrows.some(({ sent }) => last.at < sent && sent < frame.now))
+    return undefined;
   const text = last && stepWords(last, question, kinds)?.caption;
   return text ? { id: last.id, text } : undefined;
 }
@@ -82,6 +83,7 @@ export function mechanismsText(question, frame) {
   ];
   return Object.entries(words.steps.by)
     .filter(([way]) => ways.includes(way))
-    .map(([way, name]) => `${name}: ${ways.filter((one) => one === way).length}`)
+    .map(([way, name]) => `${name}: ${words.steps.nodes(ways.filter((one) => one === way).length)}`)
+    .map((text) => text.replaceAll(' ', NO_BREAK_SPACE))
     .join(' · ');
 }

@@ -1222,6 +1222,8 @@ export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: num
   subject: NodeId | null,
   /** What its receiver then believes about that node. */
   belief: Belief | null,
+  /** Whose confirmations of a suspicion it brings. */
+  accusers: Array<NodeId>,
   /** The kind of step that it completes or counts in. */
   step: NarrativeStepId | null,
   /** When it stops mattering. */
@@ -1249,13 +1251,13 @@ export type NarrativeStep = { id: NarrativeStepId,
   count: number,
   /** How many its tally needs. */
   needed: number,
-  /** The label of the timer that began it, or that ran out. */
+  /** The label of the sender's timer that began it, or that ran out. */
   timer: string | null,
   /** The length of the timeout that it is about. */
   timeout: number | null, };
 
 /** What happens in a [`NarrativeStep`]. */
-export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled";
+export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled";
 
 /** A node's tally, for as long as it stays the same. */
 export type NarrativeTally = { node: NodeId, since: number, until: number | null, tally: Count, };

@@ -34,8 +34,10 @@ export const findingsAt = ({ findings }, now) => findings.filter(({ at, until })
  */
 export function firstAt({ findings, arrows }, now) {
   const first = findings.findLast((one, i) => one.is_first && one.at <= now && (i === 0 || one.answer !== null));
-  if (!first)
-    return arrows.find(({ answer, belief, arrives }) => answer === 'yes' && belief && arrives <= now)?.to ?? 0;
+  if (!first) {
+    const told = arrows.find(({ role, answer, belief }) => role === 'cause' && answer === 'yes' && belief);
+    return told && told.arrives <= now ? told.to : 0;
+  }
   // A finding that changed no answer says nothing about the node's later one.
   return first.answer !== null || isCurrent(first.at, first.until, now) ? first.node : 0;
 }

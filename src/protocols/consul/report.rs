@@ -123,8 +123,9 @@ impl Reporter<Self> for Consul {
 
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         let mut progress = self.lans[self.centres.of(node.me)].progress(&node.lan, clocks);
-        for wait in &mut progress.waits {
-            wait.subject = self.global(Pool::Lan, node.me, wait.subject);
+        let counted = progress.tallies.iter_mut().flat_map(|tally| tally.nodes.iter_mut().chain([&mut tally.subject]));
+        for member in progress.waits.iter_mut().map(|wait| &mut wait.subject).chain(counted) {
+            *member = self.global(Pool::Lan, node.me, *member);
         }
         if let Some(server) = &node.server {
             progress.waits.extend(server.raft.election_timeout(node.me, clocks.steady, self.raft_timeout));

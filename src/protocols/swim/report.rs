@@ -7,7 +7,9 @@ use crate::protocol::{Belief, NodeId, Reporter};
 use crate::report::Measure::{DetectionTime, FalseAlarms, Messages};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
-use crate::report::{Card, Clocks, Detector, Fact, Impact, Progress, Reason, Row, Schedule, TradeOff, Wait, common};
+use crate::report::{
+    Card, Clocks, Count, Detector, Fact, Impact, Progress, Reason, Row, Schedule, TradeOff, Wait, common,
+};
 use crate::settings::Settings;
 use crate::time::Duration;
 
@@ -85,12 +87,18 @@ impl Reporter<Self> for Swim {
     }
 
     fn progress(&self, node: &Node, _: Clocks) -> Progress {
-        let Some(probe) = &node.probe else { return Progress::default() };
+        let tallies = node.suspicions.iter().enumerate().filter_map(|(place, suspicion)| {
+            let needed = self.config.terms.expected(suspicion.members());
+            let tally =
+                Count::new("confirmations", "Confirmations", node.suspicions.confirmers(place).collect(), needed);
+            (needed > 0).then(|| tally.about(suspicion.subject()))
+        });
+        let Some(probe) = &node.probe else { return Progress::new([], tallies) };
         let deadline = node.health.stretch(self.config.probe_interval);
         let timeout = self.config.probe_timeout.min(deadline);
         let rest = Duration::from_micros(deadline.micros() - timeout.micros());
         let waits = [(super::PROBE_TIMEOUT, timeout), (super::PROBE_DEADLINE, rest)];
-        Progress::new(waits.map(|(label, length)| Wait::alarm(label, probe.target, length)), [])
+        Progress::new(waits.map(|(label, length)| Wait::alarm(label, probe.target, length)), tallies)
     }
 
     /// memberlist contacts the dead only to gossip, and only until it erases them. A new process keeps trying to join.

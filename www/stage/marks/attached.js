@@ -1,6 +1,5 @@
 /** Cards, tallies and timer rings: what the engine reports about a node, attached to that node. */
 import { isUp } from '../../engine/frame.js';
-import { ANSWER } from '../../engine/questions.js';
 import { count, translated, words } from '../../words/words.js';
 import { isShown } from '../layout/placed.js';
 import { isCurrent, narrativeOf } from '../narrative.js';
@@ -115,15 +114,13 @@ function narratedAttachments(scene) {
   const { tallies = [], timers = [], findings = [] } = narrativeOf(scene) ?? {};
   const isOn = (/** @type {{ since: number, until: number | null }} */ one) =>
     isCurrent(one.since, one.until, frame.now);
-  const knows = (/** @type {number} */ node) =>
-    ['dead', 'split'].includes(question?.kind ?? '') && question?.answers[node - 1] === ANSWER.YES;
   const findsOutAt = (/** @type {NarrativeTimer} */ { node }) =>
     findings.find((one) => one.node === node && one.at >= frame.now)?.at ?? Number.MAX_VALUE;
   const hasFired = (/** @type {NarrativeTimer} */ one) =>
     one.until === frame.now && one.timer.end <= frame.now && findsOutAt(one) === frame.now;
   // While playback holds the step in which a timer ran out, the node's next timer must not replace it.
   const running = timers
-    .filter((one) => isOn(one) && !knows(one.node))
+    .filter(isOn)
     .map((one) => timers.find((other) => other.node === one.node && hasFired(other)) ?? one)
     .sort((a, b) => findsOutAt(a) - findsOutAt(b) || a.timer.end - b.timer.end);
   const namesSubjects = question?.kind === 'split' || (question?.subjects.length ?? 0) > 1;

@@ -1,11 +1,9 @@
 /** The messages that matter to the question on the stage: its causes are bold, and what led up to them is dark. */
 import { FATE, nameOf, sameMessage } from '../../engine/frame.js';
-import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
 import { endOf } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { arrowsAt, narrativeOf } from '../narrative.js';
-import { readOf } from '../question.js';
 import { DIMMED } from '../visual-language.js';
 import { isForClient } from '../waiting.js';
 import { reachOf } from './reach.js';
@@ -26,10 +24,11 @@ const isCause = ({ role }) => role !== 'lead-up';
  * @param {Scene} scene
  * @param {NarrativeArrow} arrow
  */
-function meaningOf({ question, kinds, frame }, { kind, role, step, subject, belief, answer, from }) {
+function meaningOf({ question, kinds, frame }, { kind, role, step, subject, belief, accusers, answer, from }) {
   const [say, { label, shape }] = [words.steps.arrows, kinds[kind]];
   if (step === 'hinted') return subject && shape !== 'reply' ? words.question.tags.hint([subject]) : label;
-  const own = step && say.steps[step];
+  if (accusers.length > 0) return say.confirmedBy(accusers);
+  const own = step && question?.kind !== 'update' && say.steps[step];
   if (own) return own;
   if (role !== 'cause' || !question) return label;
   if (question.kind === 'update') {
@@ -63,21 +62,6 @@ function labelOf(scene, arrow, isStopped) {
   const name = { from, to, kind, sent_at: sent };
   const delay = flights.resent_after.find((us, i) => us > 0 && sameMessage(nameOf(flights, i), name));
   return delay ? say.resentLabel(text, delay) : text;
-}
-
-/**
- * Returns the color of the answer that a message brings. A read's reply has it only if its sender had the write.
- * @param {Scene} scene
- * @param {NarrativeArrow} arrow
- */
-function colorOf(scene, { role, answer, from, sent }) {
-  const { question } = scene;
-  if (role === 'counted' && question && readOf(question)) {
-    const isRepair = (/** @type {NarrativeArrow} */ one) =>
-      one.role === 'cause' && one.to === from && one.arrives > sent;
-    if (question.answers[from - 1] !== ANSWER.YES || narrativeOf(scene)?.arrows.some(isRepair)) return 'ink';
-  }
-  return (answer && COLORS[answer]) ?? 'ink';
 }
 
 /**
@@ -122,7 +106,7 @@ export function narratedArrows(scene) {
     return {
       ...reachOf(scene, path, fate, done),
       variant: isLost ? 'lost' : isCause(arrow) && !isOld ? 'news' : 'routine',
-      color: colorOf(scene, arrow),
+      color: (arrow.answer && COLORS[arrow.answer]) ?? 'ink',
       opacity: isOld || isAside || arrives < (vote?.since ?? 0) ? DIMMED : 1,
       key: `${from} ${to} ${kind} ${sent}`,
       label: arrow.role !== 'cause' || arrives > labeledFrom ? labelOf(scene, arrow, isLost) : undefined,

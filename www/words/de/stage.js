@@ -82,6 +82,7 @@ export const marks = {
     'election-delay': 'zufällige Wartezeit',
     'election-retry': 'neuer Versuch',
     votes: 'Stimmen',
+    confirmations: 'Bestätigungen',
     refusals: 'Ablehnungen',
     'failure-reports': 'Meldungen',
     replies: 'Antworten',

@@ -9,6 +9,7 @@ const { count, list } = numbersIn('de-DE');
 const BELIEFS = { alive: 'lebendig', suspect: 'verdächtig', dead: 'tot', left: 'ausgetreten' };
 /** @type {Record<string, string>} */
 const RESULTS = { acknowledged: 'bestätigt', fresh: 'aktuell', stale: 'veraltet', failed: 'gescheitert' };
+const CONFIRMING = 'Jede weitere gescheiterte Probe bestätigt den Verdacht und kürzt die Timer.';
 
 /** @type {(number: number, one: string, several: string) => string} */
 const by = (number, one, several) => (number === 1 ? one : several);
@@ -16,6 +17,8 @@ const named = (/** @type {number[]} */ ids) => (ids.length > 4 ? `${count(ids.le
 /** @type {(step: Step, object?: string) => string} */
 const verdict = ({ belief }, object = 'ihn') => `hält ${object} für ${BELIEFS[belief ?? 'dead']}`;
 const tally = (/** @type {Step} */ s) => `${s.nodes.length} von ${s.needed} ${by(s.needed, 'Antwort', 'Antworten')}`;
+const means = (/** @type {Step} */ s) => `${s.message}${s.timer && `, Timer „${s.timer}“`}`;
+const effect = (/** @type {Step} */ s) => (s.belief ? ` Knoten ${s.node} ${verdict(s, String(s.peer))}.` : '');
 /** @type {(name: string) => Teller} */
 const remedy = (name) => (s) => {
   const way = s.count > 1 ? `zu ${s.count} Repliken` : `von Knoten ${s.from} zu ${s.node}`;
@@ -26,7 +29,7 @@ const remedy = (name) => (s) => {
 const tellers = {
   'first-told': (s) => ({
     entry: `Knoten ${s.from} sagte es Knoten ${s.node}`,
-    caption: `Knoten ${s.node} hat es von Knoten ${s.from} (${s.message}).`,
+    caption: `Knoten ${s.node} hat es von Knoten ${s.from} (${means(s)}).`,
   }),
   noticed: (s) => {
     const source = s.from ? `hört von Knoten ${s.from} (${s.message}) und ` : '';
@@ -68,18 +71,17 @@ const tellers = {
     entry: `${count(s.count)} haben einen Verdacht`,
     caption: `${count(s.count)} haben einen Verdacht. Bestätigungen können ihre Timer kürzen.`,
   }),
-  confirmed: (s) => {
-    const shortened = `${s.count} ${by(s.count, 'Bestätigung kürzte', 'Bestätigungen kürzten')} den Timer`;
-    return {
-      during: 'Jede weitere gescheiterte Probe bestätigt den Verdacht und kürzt die Timer.',
-      entry: shortened,
-      caption: `${shortened} von Knoten ${s.node} auf ${s.time}.`,
-    };
-  },
-  'suspicion-expired': (s) => ({
-    entry: `Timer von Knoten ${s.node} lief ab`,
-    caption: `Bei Knoten ${s.node} lief der Timer zuerst ab. Er erklärt Knoten ${s.peer} für tot.`,
+  confirmed: (s) => ({
+    during: CONFIRMING,
+    entry: `Bestätigt von ${named(s.nodes)}`,
+    caption: `Die Bestätigung von ${named(s.nodes)} kürzte den Timer von Knoten ${s.node} auf ${s.time}.`,
   }),
+  'suspicion-expired': (s) => {
+    const [entry, result] = [`Timer von Knoten ${s.node} lief ab`, `Er erklärt Knoten ${s.peer} für tot.`];
+    if (s.nodes.length === 0) return { entry, caption: `Bei Knoten ${s.node} lief der Timer zuerst ab. ${result}` };
+    const caption = `Die Bestätigung von ${named(s.nodes)} beendete den Timer von Knoten ${s.node}. ${result}`;
+    return { during: CONFIRMING, entry, caption };
+  },
   reported: (s) => ({
     during: `Knoten ${s.node} zählt die Master, die Knoten ${s.peer} als ausgefallen melden.`,
     entry: `${s.nodes.length} Master einig: ${s.peer} ist ausgefallen`,
@@ -99,7 +101,7 @@ const tellers = {
   }),
   rejoined: (s) => ({
     entry: `Knoten ${s.node} erreichte die Mehrheit`,
-    caption: `Knoten ${s.node} hört wieder die Mehrheit der Master.`,
+    caption: `Knoten ${s.node} hört ${s.nodes.length > 0 ? `mit ${named(s.nodes)} ` : ''}wieder die Mehrheit der Master.`,
   }),
   'election-timeout': (s) => ({
     entry: `Wahl-Timeout bei Knoten ${s.node}`,
@@ -121,15 +123,24 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `Knoten ${s.from} erreichte Knoten ${s.node}`,
-    caption: `Knoten ${s.from} erreichte zuerst Knoten ${s.node} (${s.message}).`,
+    caption: `Knoten ${s.from} meldete sich bei Knoten ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
-    entry: `Zuerst hinüber: ${s.from} an ${s.node}`,
-    caption: `Zuerst hinüber: ${s.message} von Knoten ${s.from} an ${s.node}${s.timer && ` (Timer „${s.timer}“)`}.`,
+    entry: `Knoten ${s.from} erreichte ${s.node} wieder`,
+    caption: `Knoten ${s.from} erreichte Knoten ${s.node} wieder (${means(s)}).${effect(s)}`,
   }),
   resent: (s) => ({
     entry: `TCP kam von ${s.from} zu ${s.node} durch`,
-    caption: `TCPs nächster Versuch brachte eine wartende Nachricht (${s.message}) von Knoten ${s.from} zu ${s.node}.`,
+    caption: `TCPs nächster Versuch kam von Knoten ${s.from} zu ${s.node} durch (${s.message}).${effect(s)}`,
+  }),
+  answered: (s) => ({
+    during: `Knoten ${s.node} fragt selbst bei Knoten ${s.peer} an und wartet auf Antwort.`,
+    entry: `Knoten ${s.peer} antwortete Knoten ${s.node}`,
+    caption: `Knoten ${s.node} bekam Antwort von Knoten ${s.peer} (${s.message}) und hält ihn für lebendig.`,
+  }),
+  followed: (s) => ({
+    entry: `Knoten ${s.node} erfuhr, dass ${s.peer} führt`,
+    caption: `Knoten ${s.node} erfuhr, dass Knoten ${s.peer} führt, und kann es dort erneut versuchen.`,
   }),
   refuted: (s) => ({
     entry: `Knoten ${s.node} widersprach`,
@@ -165,7 +176,14 @@ const tellers = {
   },
   'handed-off': remedy('Hinted Handoff'),
   'read-repaired': remedy('Read Repair'),
-  repaired: remedy('Anti-Entropie'),
+  repaired: (s, question) =>
+    question.kind === 'update'
+      ? {
+          during: 'Gossip bringt es den übrigen nicht. Sie warten auf den regelmäßigen Abgleich.',
+          entry: `Anti-Entropie erreichte ${count(s.count)} Knoten`,
+          caption: 'Erst Anti-Entropie brachte es den übrigen.',
+        }
+      : remedy('Anti-Entropie')(s, question),
 };
 
 /** @type {typeof import('../en/steps.js').steps} */
@@ -173,13 +191,13 @@ export const steps = {
   steps: tellers,
   arrows: {
     steps: {
-      confirmed: 'gibt Bestätigung weiter',
       reported: 'Ausfallmeldung',
       'vote-refused': 'Stimme verweigert',
       'handed-off': 'Hinted Handoff',
       'read-repaired': 'Read Repair',
       repaired: 'Anti-Entropie',
     },
+    confirmedBy: (ids) => `bestätigt von ${list(ids)}`,
     tookOver: (node) => `${node} hat übernommen`,
     beliefs: {
       alive: (node) => `${node} lebt`,
@@ -191,5 +209,6 @@ export const steps = {
   first: 'zuerst',
   due: 'bei der nächsten Prüfung',
   kept: 'Gespeichertes ist noch da.',
+  nodes: (n) => `${n} Knoten`,
   by: { timer: 'Eigener Timer', disconnect: 'Eigene Verbindung', subject: 'Direkt gehört', message: 'Von anderen' },
 };

@@ -81,6 +81,7 @@ export const marks = {
     'election-delay': 'random delay',
     'election-retry': 'retry',
     votes: 'Votes',
+    confirmations: 'Confirmations',
     refusals: 'Refusals',
     'failure-reports': 'Reports',
     replies: 'Replies',

@@ -31,6 +31,8 @@ function tally({ nodes, needed }, { store }) {
   const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
   return `${nodes.length} of ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'answer', 'answers')}`;
 }
+const sender = (/** @type {Step} */ s) => `${s.timer ? `On its ${s.timer} timer, node` : 'Node'} ${s.from}`;
+const effect = (/** @type {Step} */ s) => (s.belief ? ` Node ${s.node} ${verdict(s, `node ${s.peer}`)}.` : '');
 /** @type {(name: string) => Teller} */
 const remedy = (name) => (s) => ({
   entry: s.count > 1 ? `${name} reached ${s.count} replicas` : `${name} from node ${s.from} to ${s.node}`,
@@ -41,7 +43,7 @@ const remedy = (name) => (s) => ({
 const tellers = {
   'first-told': (s) => ({
     entry: `Node ${s.from} told node ${s.node}`,
-    caption: `Node ${s.node} got it from node ${s.from} (${s.message}).`,
+    caption: `${sender(s)} sent it to node ${s.node} (${s.message}).`,
   }),
   noticed: (s) => {
     const source = s.from ? `heard from node ${s.from} (${s.message}), and ` : '';
@@ -59,7 +61,7 @@ const tellers = {
   unanswered: (s) => ({
     during: `Node ${s.node} waits for node ${s.peer} to answer its ${s.message}.`,
     entry: `Node ${s.node} got no answer from ${s.peer}`,
-    caption: `Node ${s.node}’s ${s.message} to node ${s.peer} timed out, so it ${verdict(s)}.`,
+    caption: `Node ${s.node}’s ${s.message} to node ${s.peer} timed out, so it ${verdict(s, `node ${s.peer}`)}.`,
   }),
   silence: (s) => ({
     entry: `Node ${s.node}’s ${s.timer || 'timer'} ran out`,
@@ -87,18 +89,22 @@ const tellers = {
       caption: `${entry}. Each runs a timer, which confirmations can shorten.`,
     };
   },
-  confirmed: (s) => {
-    const confirmations = `${s.count} ${by(s.count, 'confirmation', 'confirmations')}`;
-    return {
-      during: 'Any other node’s failed probe is a confirmation. Gossip passes it on.',
-      entry: `${confirmations} cut the timer`,
-      caption: `${confirmations} cut node ${s.node}’s suspicion timeout to ${s.time}.`,
-    };
-  },
-  'suspicion-expired': (s) => ({
-    entry: `Node ${s.node}’s timer ran out`,
-    caption: `Node ${s.node}’s timer ran out first, so it declares node ${s.peer} dead.`,
+  confirmed: (s) => ({
+    during: 'Any other node’s failed probe confirms the suspicion. Gossip passes that on.',
+    entry: `Confirmed by ${named(s.nodes)}`,
+    caption: `The suspicion was confirmed by ${named(s.nodes)}, which cut node ${s.node}’s timeout to ${s.time}.`,
   }),
+  'suspicion-expired': (s) =>
+    s.nodes.length > 0
+      ? {
+          during: 'Any other node’s failed probe confirms a suspicion, and shortens its timer.',
+          entry: `Node ${s.node}’s timer was cut to zero`,
+          caption: `Confirmations (${named(s.nodes)}) cut node ${s.node}’s timer to zero: it declares node ${s.peer} dead.`,
+        }
+      : {
+          entry: `Node ${s.node}’s timer ran out`,
+          caption: `Node ${s.node}’s timer ran out first, so it declares node ${s.peer} dead.`,
+        },
   reported: (s) => ({
     during: `Node ${s.node} counts the masters that report node ${s.peer} as failing.`,
     entry: `${s.nodes.length} masters agree: ${s.peer} has failed`,
@@ -118,7 +124,7 @@ const tellers = {
   }),
   rejoined: (s) => ({
     entry: `Node ${s.node} reached a majority`,
-    caption: `Node ${s.node} has now heard from a majority of the masters.`,
+    caption: `Node ${s.node} ${s.nodes.length > 0 ? `heard from ${named(s.nodes)}, so it ` : ''}reaches a majority of the masters.`,
   }),
   'election-timeout': (s) => ({
     entry: `Node ${s.node}’s election timer ran out`,
@@ -141,15 +147,24 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `Node ${s.from} reached node ${s.node}`,
-    caption: `Node ${s.from} first got through to node ${s.node} (${s.message}).`,
+    caption: `Node ${s.from} got through to node ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
-    entry: `First across: node ${s.from} to ${s.node}`,
-    caption: `First across: node ${s.from}’s ${s.message} to node ${s.node}${s.timer && `, on its ${s.timer} timer`}.`,
+    entry: `Node ${s.from} reached node ${s.node} again`,
+    caption: `${sender(s)} reached node ${s.node} again (${s.message}).${effect(s)}`,
   }),
   resent: (s) => ({
     entry: `TCP got through from ${s.from} to ${s.node}`,
-    caption: `TCP’s next retry delivered node ${s.from}’s waiting ${s.message} to node ${s.node}.`,
+    caption: `TCP’s next retry delivered node ${s.from}’s waiting ${s.message} to node ${s.node}.${effect(s)}`,
+  }),
+  answered: (s) => ({
+    during: `Node ${s.node} contacts node ${s.peer}, and waits for a reply.`,
+    entry: `Node ${s.peer} answered node ${s.node}`,
+    caption: `Node ${s.peer} answered node ${s.node}’s ${s.message}, so node ${s.node} marks it alive.`,
+  }),
+  followed: (s) => ({
+    entry: `Node ${s.node} learned that ${s.peer} leads`,
+    caption: `Node ${s.node} learned that node ${s.peer} leads, so it can retry its write there.`,
   }),
   refuted: (s) => ({
     entry: `Node ${s.node} refuted old news of itself`,
@@ -157,7 +172,7 @@ const tellers = {
   }),
   verified: (s) => ({
     entry: `Node ${s.node} checked on node ${s.peer}`,
-    caption: `Gossip told node ${s.node} about node ${s.peer}, and its ${s.message} confirmed that it is alive.`,
+    caption: `Gossip told node ${s.node} about node ${s.peer}, so it checked. The ${s.message} proves that ${s.peer} is alive.`,
   }),
   forwarded: (s) => ({
     entry: `Node ${s.from} passed it to node ${s.node}`,
@@ -187,7 +202,14 @@ const tellers = {
   },
   'handed-off': remedy('Hinted handoff'),
   'read-repaired': remedy('Read repair'),
-  repaired: remedy('Anti-entropy'),
+  repaired: (s, question) =>
+    question.kind === 'update'
+      ? {
+          during: 'Gossip does not bring it to the rest. Each waits for a periodic full sync.',
+          entry: `Anti-entropy reached ${count(s.count)} more`,
+          caption: 'Only anti-entropy brought it to the rest.',
+        }
+      : remedy('Anti-entropy')(s, question),
 };
 
 export const steps = {
@@ -195,13 +217,13 @@ export const steps = {
   arrows: {
     /** @type {Partial<Record<NarrativeStepId, string>>} */
     steps: {
-      confirmed: 'passes on a confirmation',
       reported: 'failure report',
       'vote-refused': 'vote refused',
       'handed-off': 'hinted handoff',
       'read-repaired': 'read repair',
       repaired: 'anti-entropy',
     },
+    confirmedBy: (/** @type {number[]} */ ids) => `confirmed by ${list(ids)}`,
     tookOver: (/** @type {number} */ node) => `${node} took over`,
     /** @type {Record<string, (node: number) => string>} */
     beliefs: {
@@ -214,6 +236,7 @@ export const steps = {
   first: 'first',
   due: 'at the next check',
   kept: 'Stored data survives a restart.',
+  nodes: (/** @type {number} */ n) => `${n} ${by(n, 'node', 'nodes')}`,
   by: {
     timer: 'Own timer',
     disconnect: 'Own connection',

@@ -81,6 +81,7 @@ export const marks = {
     'election-delay': 'espera aleatoria',
     'election-retry': 'reintento',
     votes: 'Votos',
+    confirmations: 'Confirmaciones',
     refusals: 'Rechazos',
     'failure-reports': 'Informes',
     replies: 'Respuestas',

@@ -9,12 +9,15 @@ const { count, list } = numbersIn('es-ES');
 const BELIEFS = { alive: 'vivo', suspect: 'sospechoso', dead: 'muerto', left: 'retirado' };
 /** @type {Record<string, string>} */
 const RESULTS = { acknowledged: 'confirmada', fresh: 'actual', stale: 'obsoleta', failed: 'fallida' };
+const CONFIRMING = 'Cada nuevo sondeo fallido confirma la sospecha y acorta los plazos.';
 
 /** @type {(number: number, one: string, several: string) => string} */
 const by = (number, one, several) => (number === 1 ? one : several);
 const named = (/** @type {number[]} */ ids) => (ids.length > 4 ? `${count(ids.length)} nodos` : list(ids));
 const verdict = (/** @type {Step} */ { belief }) => `da por ${BELIEFS[belief ?? 'dead']}`;
 const tally = (/** @type {Step} */ s) => `${s.nodes.length} de ${s.needed} ${by(s.needed, 'respuesta', 'respuestas')}`;
+const means = (/** @type {Step} */ s) => `${s.message}${s.timer && `, temporizador «${s.timer}»`}`;
+const effect = (/** @type {Step} */ s) => (s.belief ? ` El nodo ${s.node} ${verdict(s)} al ${s.peer}.` : '');
 /** @type {(name: string) => Teller} */
 const remedy = (name) => (s) => {
   const way = s.count > 1 ? `a ${s.count} réplicas` : `del nodo ${s.from} al ${s.node}`;
@@ -25,7 +28,7 @@ const remedy = (name) => (s) => {
 const tellers = {
   'first-told': (s) => ({
     entry: `El nodo ${s.from} avisó al ${s.node}`,
-    caption: `El nodo ${s.node} lo recibió del nodo ${s.from} (${s.message}).`,
+    caption: `El nodo ${s.node} lo recibió del nodo ${s.from} (${means(s)}).`,
   }),
   noticed: (s) => {
     const source = s.from ? `oye al nodo ${s.from} (${s.message}) y ` : '';
@@ -67,18 +70,17 @@ const tellers = {
     entry: `${count(s.count)} tienen una sospecha`,
     caption: `${count(s.count)} tienen una sospecha. Las confirmaciones pueden acortar sus plazos.`,
   }),
-  confirmed: (s) => {
-    const shortened = `${s.count} ${by(s.count, 'confirmación acortó', 'confirmaciones acortaron')} el plazo`;
-    return {
-      during: 'Cada nuevo sondeo fallido confirma la sospecha y acorta los plazos.',
-      entry: shortened,
-      caption: `${shortened} del nodo ${s.node} a ${s.time}.`,
-    };
-  },
-  'suspicion-expired': (s) => ({
-    entry: `Venció el plazo del nodo ${s.node}`,
-    caption: `El plazo del nodo ${s.node} venció primero. Da por muerto al nodo ${s.peer}.`,
+  confirmed: (s) => ({
+    during: CONFIRMING,
+    entry: `Confirmada por ${named(s.nodes)}`,
+    caption: `La confirmación de ${named(s.nodes)} acortó el plazo del nodo ${s.node} a ${s.time}.`,
   }),
+  'suspicion-expired': (s) => {
+    const [entry, result] = [`Venció el plazo del nodo ${s.node}`, `Da por muerto al nodo ${s.peer}.`];
+    if (s.nodes.length === 0) return { entry, caption: `El plazo del nodo ${s.node} venció primero. ${result}` };
+    const caption = `La confirmación de ${named(s.nodes)} agotó el plazo del nodo ${s.node}. ${result}`;
+    return { during: CONFIRMING, entry, caption };
+  },
   reported: (s) => ({
     during: `El nodo ${s.node} cuenta los maestros que informan del fallo del nodo ${s.peer}.`,
     entry: `${s.nodes.length} maestros coinciden: falló el ${s.peer}`,
@@ -98,7 +100,7 @@ const tellers = {
   }),
   rejoined: (s) => ({
     entry: `El nodo ${s.node} alcanzó a la mayoría`,
-    caption: `El nodo ${s.node} vuelve a oír a la mayoría de los maestros.`,
+    caption: `El nodo ${s.node} vuelve a oír a la mayoría de los maestros${s.nodes.length > 0 ? `, con ${named(s.nodes)}` : ''}.`,
   }),
   'election-timeout': (s) => ({
     entry: `Timeout de elección del nodo ${s.node}`,
@@ -120,15 +122,24 @@ const tellers = {
   },
   'first-message': (s) => ({
     entry: `El nodo ${s.from} contactó con el ${s.node}`,
-    caption: `El nodo ${s.from} contactó primero con el nodo ${s.node} (${s.message}).`,
+    caption: `El nodo ${s.from} contactó con el nodo ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
-    entry: `Primero en cruzar: del ${s.from} al ${s.node}`,
-    caption: `Primero en cruzar: ${s.message} del ${s.from} al ${s.node}${s.timer && ` (temporizador «${s.timer}»)`}.`,
+    entry: `El nodo ${s.from} volvió a llegar al ${s.node}`,
+    caption: `El nodo ${s.from} volvió a llegar al ${s.node} (${means(s)}).${effect(s)}`,
   }),
   resent: (s) => ({
     entry: `TCP llegó del nodo ${s.from} al ${s.node}`,
-    caption: `El siguiente intento de TCP llevó un mensaje en espera (${s.message}) del nodo ${s.from} al ${s.node}.`,
+    caption: `El siguiente intento de TCP llegó del nodo ${s.from} al ${s.node} (${s.message}).${effect(s)}`,
+  }),
+  answered: (s) => ({
+    during: `El nodo ${s.node} llama por su cuenta al nodo ${s.peer} y espera respuesta.`,
+    entry: `El nodo ${s.peer} respondió al ${s.node}`,
+    caption: `El nodo ${s.node} tuvo respuesta del nodo ${s.peer} (${s.message}) y lo da por vivo.`,
+  }),
+  followed: (s) => ({
+    entry: `El nodo ${s.node} supo que lidera el ${s.peer}`,
+    caption: `El nodo ${s.node} supo que lidera el nodo ${s.peer}, y puede reintentar allí su escritura.`,
   }),
   refuted: (s) => ({
     entry: `El nodo ${s.node} lo desmintió`,
@@ -162,7 +173,14 @@ const tellers = {
   },
   'handed-off': remedy('Entrega de hint'),
   'read-repaired': remedy('Reparación en lectura'),
-  repaired: remedy('Antientropía'),
+  repaired: (s, question) =>
+    question.kind === 'update'
+      ? {
+          during: 'El gossip no lo lleva a los demás. Esperan la sincronización periódica.',
+          entry: `La antientropía llegó a ${count(s.count)} más`,
+          caption: 'Solo la antientropía lo llevó a los demás.',
+        }
+      : remedy('Antientropía')(s, question),
 };
 
 /** @type {typeof import('../en/steps.js').steps} */
@@ -170,13 +188,13 @@ export const steps = {
   steps: tellers,
   arrows: {
     steps: {
-      confirmed: 'pasa una confirmación',
       reported: 'informe de fallo',
       'vote-refused': 'voto denegado',
       'handed-off': 'entrega de hint',
       'read-repaired': 'reparación en lectura',
       repaired: 'antientropía',
     },
+    confirmedBy: (ids) => `confirmada por ${list(ids)}`,
     tookOver: (node) => `${node} tomó el relevo`,
     beliefs: {
       alive: (node) => `${node} vive`,
@@ -188,5 +206,6 @@ export const steps = {
   first: 'primero',
   due: 'en la próxima revisión',
   kept: 'Lo guardado se conserva.',
+  nodes: (n) => `${n} ${by(n, 'nodo', 'nodos')}`,
   by: { timer: 'Plazo propio', disconnect: 'Conexión propia', subject: 'Directamente', message: 'Por otros' },
 };

@@ -48,6 +48,7 @@ impl NarrativeArrow {
             answer: None,
             subject: None,
             belief: None,
+            accusers: Vec::new(),
             step: None,
             until: None,
         }
@@ -81,7 +82,7 @@ impl Case<'_> {
             What::Counted(tally) => {
                 tally.subject == NodeId::NOBODY && tally.nodes.len() > usize::from(tally.nodes.contains(&incident.node))
             }
-            What::Confirmed(_) | What::Hinted => false,
+            What::Confirmed { .. } | What::Hinted => false,
             _ => true,
         };
         let request = incident.exchange().nth(1).filter(|request| was_requested && request.node == incident.node)?;

@@ -32,12 +32,18 @@ pub(super) enum What {
     Counted(Count),
     /// It was denied a vote. The subject is the leader that the voter follows.
     VoteRefused,
-    /// Its suspicion was shortened to this many microseconds in all.
-    Confirmed(f64),
+    /// These further accusers shortened its suspicion to `timeout` microseconds in all.
+    Confirmed { accusers: Vec<NodeId>, timeout: f64 },
     /// It took a hint.
     Hinted,
-    /// It got the first message of a returning node, or the first from another side of a healed partition.
+    /// It got a message from a returning node, or from another side of a healed partition.
     Contact,
+    /// It marked a master alive.
+    ReachedMaster,
+    /// It marked a node alive for which it has a hint.
+    ReachedOwner,
+    /// It heard of a new leader.
+    Followed,
     /// It raised its incarnation.
     Refuted,
     /// It was told that it is no longer a master.
@@ -53,6 +59,10 @@ impl Incident {
         if let What::Counted(tally) = &self.what { Some(tally) } else { None }
     }
 
+    pub fn accusers(&self) -> &[NodeId] {
+        if let What::Confirmed { accusers, .. } = &self.what { accusers } else { &[] }
+    }
+
     /// Returns the sender and kind of the message that triggered it.
     pub fn message(&self) -> Option<(NodeId, u8)> {
         let Some(Trigger::Message { from, kind, .. }) = self.trigger else { return None };
@@ -66,7 +76,7 @@ impl Incident {
             What::Answer { new: NodeAnswer::Down, .. } => None,
             What::Answer { .. } | What::Hinted | What::Demoted => Some(ArrowRole::Cause),
             What::Counted(tally) => tally.nodes.contains(&from).then_some(ArrowRole::Counted),
-            What::Confirmed(_) => Some(ArrowRole::Counted),
+            What::Confirmed { .. } | What::ReachedMaster => Some(ArrowRole::Counted),
             _ => Some(ArrowRole::LeadUp),
         }
     }

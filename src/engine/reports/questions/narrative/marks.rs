@@ -1,36 +1,26 @@
-//! Decides which arrows, findings, timers and tallies a narrative shows, and until when.
+//! Decides which arrows, findings and tallies a narrative shows, and until when.
 
 use super::incident::{Incident, What};
 use super::outline::Draft;
-use super::{
-    ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStepId as Id, NarrativeTally, NarrativeTimer,
-    client_of,
-};
-use crate::engine::reports::questions::{ClientVerdict, NodeAnswer, QuestionKind, Trigger};
-use crate::engine::reports::{RunningTimer, micros};
-use crate::observe::event::Kind;
+use super::{ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStepId as Id, NarrativeTally};
+use crate::engine::reports::questions::{NodeAnswer, QuestionKind, Trigger};
 use crate::protocol::{Belief, NodeId};
-use crate::time::Duration;
-
-/// A shorter wait for a periodic timer needs no explanation.
-const MIN_WAIT: Duration = Duration::from_secs(1);
-/// The same, where the step is not about that timer.
-const MIN_LONG_WAIT: Duration = Duration::from_secs(15);
-/// A timer that stops within this share of its length played no part.
-const MIN_TIMER_SHARE: f64 = 0.01;
+use std::cmp::Reverse;
 
 /// Returns whether a later incident at the same node takes the place of a cause.
 fn replaces(later: &Incident, cause: &Incident) -> bool {
     match (&later.what, &cause.what) {
         _ if later.node != cause.node || later.at == cause.at && later.trigger == cause.trigger => false,
         (What::Counted(new), What::Counted(old)) => new.id != old.id,
-        (What::Confirmed(_), What::Confirmed(_)) | (What::Hinted, _) | (_, What::Demoted) => false,
+        (What::Confirmed { .. }, What::Confirmed { .. })
+        | (What::Hinted, _)
+        | (_, What::Demoted | What::ReachedMaster) => false,
         // Who told a node is still of interest after it has crashed, and when it is back with the same answer.
         (What::Answer { new: NodeAnswer::Down, .. }, _) => false,
         (What::Answer { old: NodeAnswer::Down, new }, _) => Some(*new) != cause.answer(),
         (What::Answer { .. }, What::Counted(_)) => later.subject.is_some() || later.message().is_some(),
-        (What::Answer { .. }, _) | (What::Milestone(_), What::Confirmed(_)) => true,
-        (What::Counted(_) | What::Confirmed(_), _) => later.role() == Some(ArrowRole::Counted),
+        (What::Answer { .. }, _) | (What::Milestone(_), What::Confirmed { .. }) => true,
+        (What::Counted(_) | What::Confirmed { .. }, _) => later.role() == Some(ArrowRole::Counted),
         _ => false,
     }
 }
@@ -41,7 +31,7 @@ fn answer_of(incident: &Incident) -> NodeAnswer {
         // A replica is asked only while it refuses clients.
         What::Answer { new, .. } if *new != NodeAnswer::Unasked => *new,
         What::Counted(tally) if tally.subject != NodeId::NOBODY => NodeAnswer::Doubt,
-        What::Confirmed(_) | What::Hinted | What::Demoted => NodeAnswer::Doubt,
+        What::Confirmed { .. } | What::Hinted | What::Demoted => NodeAnswer::Doubt,
         _ => NodeAnswer::Yes,
     }
 }
@@ -68,10 +58,12 @@ impl Case<'_> {
             if let Some((arrow, role)) = NarrativeArrow::of(incident).zip(incident.role()) {
                 // The replies to a read do not bring the write that follows it.
                 let role = if step.is_some_and(|step| step.id == Id::ReadFirst) { ArrowRole::LeadUp } else { role };
-                let answer = (role != ArrowRole::LeadUp).then(|| answer_of(incident));
+                let is_stale = role == ArrowRole::Counted && self.is_read() && !self.says_yes(arrow.from, arrow.sent);
+                let answer = (role != ArrowRole::LeadUp && !is_stale).then(|| answer_of(incident));
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
                 let (subject, belief, step) = (incident.subject, incident.belief, step.map(|step| step.id));
-                arrows.push(NarrativeArrow { role, answer, subject, belief, step, until, ..arrow });
+                let accusers = incident.accusers().to_vec();
+                arrows.push(NarrativeArrow { role, answer, subject, belief, accusers, step, until, ..arrow });
             }
             let until = replaced.into_iter().chain(step_end).reduce(f64::min);
             arrows.extend(self.lead_ups_of(incident).into_iter().map(|arrow| NarrativeArrow { until, ..arrow }));
@@ -92,11 +84,18 @@ impl Case<'_> {
             arrows.extend(lead_ups.iter().map(|arrow| NarrativeArrow { until, ..arrow.clone() }));
         }
         let name = |arrow: &NarrativeArrow| (arrow.from, arrow.to, arrow.kind, arrow.sent as u64);
-        arrows.sort_by_key(|arrow| (name(arrow), arrow.role));
+        // A message that belongs to two steps stays for both.
+        let end = |arrow: &NarrativeArrow| arrow.until.map_or(u64::MAX, |until| until as u64);
+        arrows.sort_by_key(|arrow| (name(arrow), arrow.role, arrow.step.is_none(), Reverse(end(arrow))));
         arrows.dedup_by_key(|arrow| name(arrow));
         arrows.sort_by_key(|arrow| arrow.arrives as u64);
         narrative.arrows = arrows;
         narrative.timers = self.awaited_timers(drafts);
+    }
+
+    pub(super) fn says_yes(&self, node: NodeId, at: f64) -> bool {
+        let latest = self.record.changes.iter().rfind(|change| change.node == node && change.at <= at);
+        latest.map(|change| &change.answer).or(self.record.initial.get(node.index())) == Some(&NodeAnswer::Yes)
     }
 
     /// Returns when the next step or round takes the stage from the one that includes `at`.
@@ -133,51 +132,5 @@ impl Case<'_> {
         let is_earliest = is_about_fault && self.record.skipped == 0 && earlier.iter().all(|one| one.at == at);
         let is_first = answer.is_none() || milestone.is_some() || is_earliest && findings.is_empty();
         findings.push(Finding { node, at, until, kind, answer, is_first });
-    }
-
-    fn awaited_timers(&self, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
-        let mut timers = self.timers.to_vec();
-        if self.question.kind == QuestionKind::Replicas {
-            let verdict = client_of(self.question).map(|client| client.verdict);
-            timers.retain(|_| matches!(verdict, Some(ClientVerdict::Waiting | ClientVerdict::Failed)));
-        }
-        let has_run = |one: &NarrativeTimer| {
-            let same = self.timers.iter().filter(|other| (other.node, &other.timer.id) == (one.node, &one.timer.id));
-            let time: f64 = same.map(|other| other.until.unwrap_or(f64::INFINITY) - other.since).sum();
-            time > MIN_TIMER_SHARE * one.timer.length.unwrap_or_default()
-        };
-        let is_futile = |one: &NarrativeTimer| {
-            self.question.kind == QuestionKind::Leader
-                && self.lacks_majority(one.node)
-                && one.timer.subject == NodeId::NOBODY
-        };
-        timers.retain(|one| has_run(one) && !is_futile(one));
-        let is_over = |end: &f64| self.question.end.is_some() || *end < micros(self.world.now());
-        let end = self.evidence.as_ref().map(|evidence| evidence.end).filter(is_over);
-        for timer in &mut timers {
-            timer.until = timer.until.or(end);
-        }
-        for (previous, draft) in drafts.iter().zip(&drafts[1..]) {
-            let min_wait = match draft.step.id {
-                Id::Crossed | Id::FirstMessage | Id::HandedOff | Id::Repaired => MIN_WAIT,
-                _ => MIN_LONG_WAIT,
-            };
-            if draft.step.from != NodeId::NOBODY
-                && self.timers.is_empty()
-                && let Some(origin) = draft.incidents.last().and_then(|incident| incident.origin())
-                && let Kind::Timer { name, .. } = &origin.kind
-                && let wait = Duration::from_micros((micros(origin.at) - previous.step.at) as u64)
-                && wait >= min_wait
-            {
-                let timer = RunningTimer::new(name, NodeId::NOBODY, Some(wait), origin.at);
-                timers.push(NarrativeTimer {
-                    node: origin.node,
-                    since: previous.step.at,
-                    until: Some(timer.end),
-                    timer,
-                });
-            }
-        }
-        timers
     }
 }

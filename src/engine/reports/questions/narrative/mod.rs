@@ -7,8 +7,10 @@ mod evidence;
 mod incident;
 mod marks;
 mod outline;
+mod recovery;
 mod report;
 mod requests;
+mod timers;
 mod witness;
 
 pub use report::{

@@ -6,8 +6,9 @@ use super::{Case, NarrativeArrow, NarrativeStep, NarrativeStepId as Id};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger};
 use crate::observe::event::Kind;
-use crate::protocol::{Belief, NodeId, Shape};
+use crate::protocol::{Belief, NodeId};
 use crate::report::{Count, Detector, Reason};
+use std::collections::BTreeSet;
 
 const MAX_STEPS: usize = 6;
 /// The steps that give way, in this order, if there are too many or two coincide.
@@ -42,7 +43,8 @@ impl<'a> Draft<'a> {
         let (step, (from, kind)) = (&mut draft.step, incident.message().unzip());
         (step.from, step.kind) = (from.unwrap_or_default(), kind);
         (step.peer, step.belief, step.count) = (incident.subject.unwrap_or_default(), incident.belief, 1);
-        if let Some(Kind::Timer { name, .. }) = incident.origin().map(|origin| &origin.kind) {
+        let origin = incident.origin().filter(|origin| Some(origin.node) == from);
+        if let Some(Kind::Timer { name, .. }) = origin.map(|origin| &origin.kind) {
             step.timer = Some(name.to_string());
         }
         draft.incidents.push(incident);
@@ -91,11 +93,14 @@ impl Case<'_> {
     /// Returns every possible step, in order of time.
     pub(super) fn drafts(&self) -> Vec<Draft<'_>> {
         use QuestionKind::{Average, Back, Dead, Leader, Left, Members, Replicas, Service, Split, Update};
-        let mut drafts = vec![Draft::at(Id::Action, self.start, NodeId::NOBODY)];
-        drafts.extend(self.contact().into_iter().chain(self.demotion()));
+        let mut drafts = self.demotion();
         let own = match self.question.kind {
             Average => Vec::new(),
-            Update => vec![self.told().next().map(|first| Draft::of(Id::FirstTold, first))],
+            Update => vec![
+                self.new_leader(),
+                self.told().next().map(|first| Draft::of(Id::FirstTold, first)),
+                self.late_repair(),
+            ],
             Dead | Left | Split => self.detection(),
             Back | Members => self.reunion(),
             Service => self.failover(),
@@ -103,6 +108,8 @@ impl Case<'_> {
             Replicas => self.replication(),
         };
         drafts.extend(own.into_iter().flatten().chain(self.settlement()));
+        let contact = self.contact(&drafts);
+        drafts.splice(..0, [Draft::at(Id::Action, self.start, NodeId::NOBODY)].into_iter().chain(contact));
         drafts.sort_by(|a, b| a.step.at.total_cmp(&b.step.at));
         for Draft { step, incidents, lead_ups } in &mut drafts {
             lead_ups.extend(incidents.iter().filter_map(|incident| self.request_behind(incident)));
@@ -116,7 +123,7 @@ impl Case<'_> {
         drafts
     }
 
-    fn milestone(&self, id: StepId) -> Option<&Incident> {
+    pub(super) fn milestone(&self, id: StepId) -> Option<&Incident> {
         self.window().find(|incident| incident.what == What::Milestone(id))
     }
 
@@ -148,23 +155,6 @@ impl Case<'_> {
         let mut draft = draft.unwrap_or_else(|| Draft::at(Id::Settled, at, NodeId::NOBODY));
         draft.step.count = self.question.yes;
         (at > self.start).then_some(draft)
-    }
-
-    fn contact(&self) -> Option<Draft<'_>> {
-        let contact = self.window().find(|incident| incident.what == What::Contact)?;
-        let id = match self.question.action {
-            QuestionAction::Heal if self.was_held(contact) => Id::Resent,
-            QuestionAction::Heal => Id::Crossed,
-            _ => Id::FirstMessage,
-        };
-        Some(Draft::of(id, contact))
-    }
-
-    /// Returns whether an incident's message was written before the action, but left after it.
-    pub(super) fn was_held(&self, incident: &Incident) -> bool {
-        incident.handler.is_some()
-            && incident.exchange().next().is_none_or(|send| micros(send.at) < self.start)
-            && NarrativeArrow::of(incident).is_some_and(|arrow| arrow.sent >= self.start)
     }
 
     /// Names the mechanism by which a node came to suspect a peer, or to declare it dead.
@@ -209,22 +199,35 @@ impl Case<'_> {
 
     fn detection(&self) -> Vec<Option<Draft<'_>>> {
         let (suspicion, verdict) = (self.milestone(StepId::Suspected), self.milestone(StepId::DeclaredDead));
-        let confirmations = verdict.and_then(|verdict| {
-            let own = self.window().filter(|one| (one.node, one.subject) == (verdict.node, verdict.subject));
-            let own = own.filter(|one| matches!(one.what, What::Confirmed(_)) && one.at <= verdict.at);
-            let mut draft = Draft::merged(Id::Confirmed, own)?;
-            if let What::Confirmed(length) = draft.incidents.last()?.what {
-                draft.step.timeout = Some(length);
-            }
-            Some(draft)
-        });
+        let mut confirmations = verdict.and_then(|verdict| self.confirmations(verdict));
+        let mut accusation = verdict.map(|first| self.accusation(first));
+        // The last confirmation may cut the timeout to less than has already passed.
+        if let Some(accusation) = &mut accusation
+            && let Some(last) = confirmations.take_if(|last| last.step.at == accusation.step.at)
+        {
+            accusation.step.nodes = last.step.nodes;
+            accusation.incidents.extend(last.incidents);
+        }
         vec![
             suspicion.map(|first| self.accusation(first)),
             suspicion.and_then(|first| self.suspicion_spread(first, verdict)),
             confirmations,
-            verdict.map(|first| self.accusation(first)),
+            accusation,
             self.milestone(StepId::SeenLeaving).map(|first| Draft::of(Id::Noticed, first)),
         ]
+    }
+
+    /// Returns the step in which other accusers shorten the suspicion that ends in a verdict.
+    fn confirmations(&self, verdict: &Incident) -> Option<Draft<'_>> {
+        let own = self.window().filter(|one| (one.node, one.subject) == (verdict.node, verdict.subject));
+        let mut draft =
+            Draft::merged(Id::Confirmed, own.filter(|one| !one.accusers().is_empty() && one.at <= verdict.at))?;
+        let accusers: BTreeSet<_> = draft.incidents.iter().flat_map(|one| one.accusers()).copied().collect();
+        draft.step.nodes = Vec::from_iter(accusers);
+        if let What::Confirmed { timeout, .. } = draft.incidents.last()?.what {
+            draft.step.timeout = Some(timeout);
+        }
+        Some(draft)
     }
 
     /// Returns the step at which a suspicion has reached everyone, or all that it reaches before the verdict.
@@ -240,23 +243,6 @@ impl Case<'_> {
         (self.world.detector() == Some(Detector::Suspicion)).then_some(draft)
     }
 
-    fn reunion(&self) -> Vec<Option<Draft<'_>>> {
-        let refutation = self.window().find(|incident| incident.what == What::Refuted);
-        let first = self.milestone(StepId::SeenAlive);
-        let sighting = first.map(|first| self.verification(first).unwrap_or_else(|| Draft::of(Id::Noticed, first)));
-        vec![refutation.map(|first| Draft::of(Id::Refuted, first)), sighting]
-    }
-
-    /// Returns a step if news of a peer made the node probe it, and only the reply changed its mind.
-    pub(super) fn verification<'a>(&'a self, incident: &'a Incident) -> Option<Draft<'a>> {
-        let [reply, probe, news] = incident.exchange().take(3).collect::<Vec<_>>()[..] else { return None };
-        let is_check = Some(reply.node) == incident.subject && self.shape(probe) == Some(Shape::Probe);
-        let mut draft = Draft::of(Id::Verified, incident);
-        draft.step.nodes.push(news.node);
-        draft.lead_ups.extend(self.lead_up(news, incident.at));
-        (is_check && self.world.detector() != Some(Detector::Suspicion)).then_some(draft)
-    }
-
     fn victory(&self, id: StepId) -> Option<Draft<'_>> {
         let winner = self.milestone(id)?;
         Some(Draft::of(Id::Elected, winner).counting(self.growth(winner, &|tally| tally.id == VOTES)))
@@ -267,14 +253,6 @@ impl Case<'_> {
         let mut own = self.window().filter(|incident| incident.is_own_finding() && has_resigned(incident));
         let first = own.find(|incident| matches!(incident.what, What::Answer { old: NodeAnswer::Yes, .. }))?;
         Some(Draft::of(Id::SteppedDown, first))
-    }
-
-    fn demotion(&self) -> Vec<Draft<'_>> {
-        let Some(demotion) = self.window().find(|incident| incident.what == What::Demoted) else { return Vec::new() };
-        let mut later =
-            self.changes_to(NodeAnswer::Unasked).filter(|one| one.node == demotion.node && one.at > demotion.at);
-        let rejoin = later.next().filter(|_| self.question.action == QuestionAction::Heal);
-        [Draft::of(Id::Demoted, demotion)].into_iter().chain(rejoin.map(|one| Draft::of(Id::Rejoined, one))).collect()
     }
 
     fn failover(&self) -> Vec<Option<Draft<'_>>> {

@@ -64,7 +64,7 @@ pub struct NarrativeStep {
     pub count: u32,
     /// How many its tally needs.
     pub needed: u32,
-    /// The label of the timer that began it, or that ran out.
+    /// The label of the sender's timer that began it, or that ran out.
     pub timer: Option<String>,
     /// The length of the timeout that it is about.
     pub timeout: Option<f64>,
@@ -94,8 +94,9 @@ pub enum NarrativeStepId {
     ConnectionRefused,
     /// `count` nodes have a suspicion.
     SuspicionSpread,
-    /// `count` confirmations shorten a suspicion to `timeout`.
+    /// Confirmations by `nodes` shorten a suspicion to `timeout`.
     Confirmed,
+    /// If a confirmation ended it at once, `nodes` are all that confirmed it.
     SuspicionExpired,
     /// Failure reports reach a majority.
     Reported,
@@ -105,14 +106,14 @@ pub enum NarrativeStepId {
     SteppedDown,
     /// A master hears that another has its keys, and becomes a replica.
     Demoted,
-    /// That node reaches a majority again, and accepts clients.
+    /// That node reaches a majority again, now with `nodes`, and accepts clients.
     Rejoined,
     ElectionTimeout,
     VoteRefused,
     Elected,
-    /// The first message of a node that has started or resumed arrives.
+    /// A message from a node that has started or resumed arrives, and leads to the next step.
     FirstMessage,
-    /// The first message crosses a healed partition.
+    /// A message crosses a healed partition, and leads to the first change.
     Crossed,
     /// A message that TCP had held since before the heal arrives.
     Resent,
@@ -120,6 +121,10 @@ pub enum NarrativeStepId {
     Refuted,
     /// A node hears from `nodes` that a peer is alive, and checks with the peer itself.
     Verified,
+    /// A peer replies to a node's own message of this `kind`, so the node marks it alive.
+    Answered,
+    /// A server hears that `peer` leads.
+    Followed,
     /// A request is passed on to its coordinator.
     Forwarded,
     /// A coordinator has read the versions that its write will replace.
@@ -134,7 +139,7 @@ pub enum NarrativeStepId {
     Replied,
     HandedOff,
     ReadRepaired,
-    /// Anti-entropy brings a write.
+    /// Anti-entropy brings a write or an update.
     Repaired,
     /// The last node answers, or the last that can.
     Settled,
@@ -160,6 +165,8 @@ pub struct NarrativeArrow {
     pub subject: Option<NodeId>,
     /// What its receiver then believes about that node.
     pub belief: Option<Belief>,
+    /// Whose confirmations of a suspicion it brings.
+    pub accusers: Vec<NodeId>,
     /// The kind of step that it completes or counts in.
     pub step: Option<NarrativeStepId>,
     /// When it stops mattering.

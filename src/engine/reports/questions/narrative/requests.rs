@@ -16,7 +16,7 @@ const REPLIES: &str = "replies";
 impl Case<'_> {
     pub(super) fn replication(&self) -> Vec<Option<Draft<'_>>> {
         let mut drafts = client_of(self.question).map(|client| self.request(client)).unwrap_or_default();
-        drafts.push(self.hinting());
+        drafts.extend([self.hinting(), self.owner_sighting()]);
         for id in [Id::Resent, Id::HandedOff, Id::ReadRepaired, Id::Repaired] {
             drafts.push(Draft::merged(id, self.told().filter(|incident| self.remedy(incident) == Some(id))));
         }
@@ -33,7 +33,15 @@ impl Case<'_> {
         Some(draft)
     }
 
-    fn is_read(&self) -> bool {
+    /// Returns the step at which the first node to hand off a hint finds that its owner is back.
+    fn owner_sighting(&self) -> Option<Draft<'_>> {
+        let handoff = self.told().find(|incident| self.remedy(incident) == Some(Id::HandedOff))?;
+        let pair = (handoff.message()?.0, Some(handoff.node));
+        let mut sightings = self.window().filter(|one| one.what == What::ReachedOwner && one.at < handoff.at);
+        sightings.rfind(|one| (one.node, one.subject) == pair).map(|last| self.sighting(last))
+    }
+
+    pub(super) fn is_read(&self) -> bool {
         client_of(self.question).is_some_and(|client| !client.is_write && client.at == self.start)
     }
 
@@ -117,7 +125,8 @@ impl Case<'_> {
         let lead_ups: Vec<_> = requests.iter().filter_map(|send| self.lead_up(send, end)).collect();
         let first = requests.iter().take_while(|send| send.at == requests[0].at);
         let arrivals = first.clone().filter_map(|send| Some(self.lead_up(send, end)?.arrives));
-        let arrivals = arrivals.filter(|at| *at < end && self.hints().all(|hint| hint.at != *at));
+        let arrivals = arrivals
+            .filter(|at| (start < *at || start == self.start) && *at < end && self.hints().all(|hint| hint.at != *at));
         let mut draft = Draft::at(Id::Asked, arrivals.reduce(f64::min)?, coordinator);
         let replicas: BTreeSet<_> = first.filter_map(|send| send.receiver()).filter(|to| *to != coordinator).collect();
         draft.step.nodes = Vec::from_iter(replicas);

@@ -1,4 +1,4 @@
-//! Watches a traced replay for what the record leaves out: timers, tallies, hints and first contacts.
+//! Watches a traced replay for what the record leaves out: timers, tallies, hints and contacts.
 
 use super::NarrativeTimer;
 use super::incident::{Incident, What};
@@ -10,14 +10,15 @@ use crate::engine::reports::{RunningTimer, micros};
 use crate::lab::facts::is_master;
 use crate::observe::Observer;
 use crate::observe::event::Event;
-use crate::protocol::{NodeId, Protocol};
+use crate::protocol::{Belief, NodeId, Note, Protocol};
 use crate::report::{Count, Detector, Progress, Row, Status};
 use crate::sim::Simulation;
 use crate::sim::monitor::{Activity, Monitor};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The ids by which a protocol's reports take part in an election's steps.
+/// The ids by which a protocol's reports take part in the steps.
+const CONFIRMATIONS: &str = "confirmations";
 pub(super) const VOTES: &str = "votes";
 const REFUSALS: &str = "refusals";
 const ELECTION_TIMER: &str = "election-timeout";
@@ -40,6 +41,14 @@ struct Snapshot {
     hints: Vec<Row>,
     incarnation: Option<u32>,
     is_master: bool,
+    leader: Option<NodeId>,
+}
+
+impl Snapshot {
+    fn confirmers(&self, subject: NodeId) -> &[NodeId] {
+        let tally = self.tallies.iter().find(|tally| (tally.id, tally.subject) == (CONFIRMATIONS, subject));
+        tally.map_or(&[], |tally| &tally.nodes)
+    }
 }
 
 #[derive(Clone)]
@@ -53,7 +62,8 @@ pub(in crate::engine::reports) struct Witness {
     handlers: BTreeMap<(u64, NodeId), Vec<Handler>>,
     /// When each node began to suspect each other.
     suspicions: BTreeMap<(NodeId, NodeId), f64>,
-    has_contact: bool,
+    /// Every [`What::Contact`], by the id of its handler.
+    pub(super) contacts: BTreeMap<u64, Incident>,
     /// Each node that had a hint before the action, and whom that was for.
     pub(super) earlier_hints: Vec<(NodeId, NodeId)>,
     pub(super) incidents: Vec<Incident>,
@@ -76,7 +86,7 @@ impl Witness {
             nodes: Vec::new(),
             handlers: moments.map(|(at, node)| ((at as u64, node), Vec::new())).collect(),
             suspicions: BTreeMap::new(),
-            has_contact: false,
+            contacts: BTreeMap::new(),
             earlier_hints: Vec::new(),
             incidents: Vec::new(),
             timers: Vec::new(),
@@ -103,7 +113,8 @@ impl Witness {
         let mut hints = store.map(|store| world.copies(node, &store.key)).unwrap_or_default();
         hints.retain(|row| row.status == Status::Hint);
         if !world.is_up(node) || self.question.kind == QuestionKind::Update {
-            return Snapshot { hints, ..Snapshot::default() };
+            let leader = world.leadership(node).and_then(|own| own.leader);
+            return Snapshot { hints, leader, ..Snapshot::default() };
         }
         let is_reunion = matches!(self.question.kind, QuestionKind::Back | QuestionKind::Members);
         let mut progress = if is_reunion { Progress::default() } else { world.progress(node) };
@@ -120,6 +131,7 @@ impl Witness {
             hints,
             incarnation,
             is_master: world.has_shards() && is_master(world, node),
+            leader: None,
         }
     }
 
@@ -136,9 +148,24 @@ impl Witness {
                 handlers.push(Handler { trigger: trigger.clone(), event: event.cloned(), has_notes });
             }
             let snapshot = self.snapshot(world, node);
+            let incident = |what, subject, belief| Incident {
+                at,
+                node,
+                what,
+                subject,
+                belief,
+                trigger: Some(trigger.clone()),
+                handler: event.cloned(),
+            };
             for (what, subject) in self.compare(world, node, &snapshot, &trigger) {
-                let (trigger, handler) = (Some(trigger.clone()), event.cloned());
-                self.incidents.push(Incident { at, node, what, subject, belief: None, trigger, handler });
+                self.incidents.push(incident(what, subject, None));
+            }
+            if let (&Trigger::Message { from, .. }, Some(event)) = (&trigger, event) {
+                if self.is_contact(from, node) {
+                    self.contacts.insert(event.id, incident(What::Contact, None, None));
+                }
+                let sighting = self.sighting(world, from, activity);
+                self.incidents.extend(sighting.map(|what| incident(what, Some(from), Some(Belief::Alive))));
             }
             self.follow_timer(world, node, &snapshot.waits);
             self.nodes[node.index()] = snapshot;
@@ -154,7 +181,7 @@ impl Witness {
         trigger: &Trigger,
     ) -> Vec<(What, Option<NodeId>)> {
         let old = &self.nodes[node.index()];
-        let tallies = new.tallies.iter().filter(|tally| !old.tallies.contains(tally));
+        let tallies = new.tallies.iter().filter(|tally| tally.id != CONFIRMATIONS && !old.tallies.contains(tally));
         let leader_of_last = |tally: &Count| world.leadership(*tally.nodes.last()?)?.leader;
         let describe = |tally: &Count| match tally.id {
             REFUSALS => (What::VoteRefused, leader_of_last(tally)),
@@ -167,30 +194,47 @@ impl Witness {
             let pair = (node, timer.subject);
             match old.waits.iter().find(|old| old.id == SUSPICION && old.subject == timer.subject) {
                 None => drop(self.suspicions.insert(pair, micros(world.now()))),
-                Some(old) if timer.end < old.end - ROUNDING_MICROS => {
-                    let began = self.suspicions.get(&pair);
-                    found.extend(began.map(|began| (What::Confirmed(timer.end - began), Some(timer.subject))));
+                Some(earlier) if timer.end < earlier.end - ROUNDING_MICROS => {
+                    let mut accusers = new.confirmers(timer.subject).to_vec();
+                    accusers.retain(|accuser| !old.confirmers(timer.subject).contains(accuser));
+                    if let Some(began) = self.suspicions.get(&pair).filter(|_| !accusers.is_empty()) {
+                        found.push((What::Confirmed { accusers, timeout: timer.end - began }, Some(timer.subject)));
+                    }
                 }
                 Some(_) => {}
             }
         }
-        let &Trigger::Message { from, .. } = trigger else { return found };
+        if !matches!(trigger, Trigger::Message { .. }) {
+            return found;
+        }
         if old.incarnation.is_some() && new.incarnation > old.incarnation {
             found.push((What::Refuted, None));
         }
         if old.is_master && !new.is_master {
             found.push((What::Demoted, None));
         }
-        if !self.has_contact && self.is_contact(from, node) {
-            self.has_contact = true;
-            found.push((What::Contact, None));
+        if new.leader.is_some_and(|leader| leader != node) && new.leader != old.leader {
+            found.push((What::Followed, new.leader));
         }
         found
+    }
+
+    /// Returns what it means for the answer if a handler has marked the sender of its message alive.
+    fn sighting(&self, world: &dyn World, from: NodeId, activity: &Activity<'_>) -> Option<What> {
+        let is_sighting =
+            |note| matches!(note, Note::Believes { subject, belief: Belief::Alive, .. } if subject == from);
+        let (node, _) = activity.notes.iter().find(|(_, note)| is_sighting(*note))?;
+        match self.question.kind {
+            QuestionKind::Service => is_master(world, from).then_some(What::ReachedMaster),
+            _ => self.nodes[node.index()].hints.iter().any(|hint| hint.node == from).then_some(What::ReachedOwner),
+        }
     }
 
     fn is_contact(&self, from: NodeId, to: NodeId) -> bool {
         use QuestionAction::{Heal, Join, Restart, Resume};
         match self.question.action {
+            // A later read has its own story.
+            _ if self.start > self.question.start => false,
             Heal => self.sides.side(from) != self.sides.side(to),
             Restart | Resume | Join => from != to && self.question.subjects.contains(&from),
             _ => false,

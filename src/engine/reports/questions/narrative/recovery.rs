@@ -1,0 +1,99 @@
+//! The steps after a heal or a restart: how nodes get back in touch.
+
+use super::incident::{Incident, What};
+use super::outline::Draft;
+use super::{Case, NarrativeArrow, NarrativeStepId as Id};
+use crate::engine::reports::micros;
+use crate::engine::reports::questions::{NodeAnswer, QuestionAction, StepId};
+use crate::protocol::Shape;
+use crate::report::Detector;
+
+impl Case<'_> {
+    /// Returns the step for the contact that led to the earliest of `drafts`. Many others change nothing.
+    pub(super) fn contact(&self, drafts: &[Draft<'_>]) -> Option<Draft<'_>> {
+        let contacts = &self.evidence.as_ref()?.witness.contacts;
+        let origins = drafts.iter().flat_map(|draft| &draft.incidents).filter_map(|effect| {
+            let exchange = effect.lineage().take_while(|event| event.peer().is_some());
+            Some((effect.at, exchange.filter_map(|event| contacts.get(&event.id)).last()?))
+        });
+        let (effect_at, contact) = origins.min_by(|a, b| a.0.total_cmp(&b.0))?;
+        let id = match self.question.action {
+            QuestionAction::Heal if self.was_held(contact) => Id::Resent,
+            QuestionAction::Heal => Id::Crossed,
+            // Where others ask the node, its first message is only part of its answer.
+            _ if contact.at < effect_at && drafts.iter().all(|draft| draft.step.id != Id::Answered) => Id::FirstMessage,
+            _ => return None,
+        };
+        let mut draft = Draft::of(id, contact);
+        draft.lead_ups.extend(NarrativeArrow::of(contact));
+        let is_same = |one: &&Incident| (one.at, one.node) == (contact.at, contact.node) && one.belief.is_some();
+        if let Some(effect) = self.window().find(is_same) {
+            (draft.step.peer, draft.step.belief) = (effect.subject.unwrap_or_default(), effect.belief);
+        }
+        Some(draft)
+    }
+
+    /// Returns whether an incident's message was written before the action, but left after it.
+    pub(super) fn was_held(&self, incident: &Incident) -> bool {
+        incident.handler.is_some()
+            && incident.exchange().next().is_none_or(|send| micros(send.at) < self.start)
+            && NarrativeArrow::of(incident).is_some_and(|arrow| arrow.sent >= self.start)
+    }
+
+    pub(super) fn reunion(&self) -> Vec<Option<Draft<'_>>> {
+        let refutation = self.window().find(|incident| incident.what == What::Refuted);
+        vec![
+            refutation.map(|first| Draft::of(Id::Refuted, first)),
+            self.milestone(StepId::SeenAlive).map(|first| self.sighting(first)),
+        ]
+    }
+
+    /// Names the mechanism by which a node came to mark a peer alive.
+    pub(super) fn sighting<'a>(&'a self, incident: &'a Incident) -> Draft<'a> {
+        let mut draft = Draft::of(Id::Noticed, incident);
+        if let Some(request) = self.request_behind(incident).filter(|request| Some(request.to) == incident.subject) {
+            (draft.step.id, draft.step.kind) = (Id::Answered, Some(request.kind));
+        }
+        self.verification(incident).unwrap_or(draft)
+    }
+
+    /// Returns a step if news of a peer made the node probe it, and only the reply changed its mind.
+    pub(super) fn verification<'a>(&'a self, incident: &'a Incident) -> Option<Draft<'a>> {
+        let [reply, probe, news] = incident.exchange().take(3).collect::<Vec<_>>()[..] else { return None };
+        let is_check = Some(reply.node) == incident.subject && self.shape(probe) == Some(Shape::Probe);
+        let mut draft = Draft::of(Id::Verified, incident);
+        draft.step.nodes.push(news.node);
+        draft.lead_ups.extend(self.lead_up(news, incident.at));
+        (is_check && self.world.detector() != Some(Detector::Suspicion)).then_some(draft)
+    }
+
+    pub(super) fn demotion(&self) -> Vec<Draft<'_>> {
+        let Some(demotion) = self.window().find(|incident| incident.what == What::Demoted) else { return Vec::new() };
+        let own = self.window().filter(|incident| incident.node == demotion.node);
+        let serves = own.clone().find(|one| one.answer() == Some(NodeAnswer::Unasked) && one.at > demotion.at);
+        let rejoin = serves.filter(|_| self.question.action == QuestionAction::Heal).map(|serves| {
+            let mut draft = Draft::of(Id::Rejoined, serves);
+            let masters = own.filter(|one| one.what == What::ReachedMaster && one.at <= serves.at);
+            draft.step.nodes.extend(masters.clone().filter_map(|one| one.subject));
+            draft.incidents.extend(masters);
+            draft
+        });
+        [Draft::of(Id::Demoted, demotion)].into_iter().chain(rejoin).collect()
+    }
+
+    /// Returns the step at which a server that was waiting to pass on an update hears of a leader.
+    pub(super) fn new_leader(&self) -> Option<Draft<'_>> {
+        let first = self.told().next()?;
+        let mut own = self.window().filter(|one| first.message().is_some_and(|(from, _)| from == one.node));
+        own.rfind(|one| one.what == What::Followed && one.at < first.at).map(|one| Draft::of(Id::Followed, one))
+    }
+
+    /// Returns a step if only anti-entropy brings an update after a heal, although the nodes also gossip.
+    pub(super) fn late_repair(&self) -> Option<Draft<'_>> {
+        let mut kinds = self.told().filter_map(Incident::message).map(|(_, kind)| &self.kinds[usize::from(kind)]);
+        let is_late = self.question.action == QuestionAction::Heal
+            && self.world.detector() == Some(Detector::Suspicion)
+            && kinds.all(|kind| kind.shape == Shape::Repair);
+        Draft::merged(Id::Repaired, self.told()).filter(|_| is_late && self.question.end.is_some())
+    }
+}

@@ -1,0 +1,79 @@
+//! Decides which timers a narrative shows, and until when.
+
+use super::outline::Draft;
+use super::{Case, NarrativeStepId as Id, NarrativeTimer, client_of};
+use crate::engine::reports::questions::{ClientVerdict, QuestionKind};
+use crate::engine::reports::{RunningTimer, micros};
+use crate::observe::event::Kind;
+use crate::protocol::NodeId;
+use crate::time::Duration;
+
+/// A shorter wait for a periodic timer needs no explanation.
+const MIN_WAIT: Duration = Duration::from_secs(1);
+/// The same, where the step is not about that timer.
+const MIN_LONG_WAIT: Duration = Duration::from_secs(15);
+/// A timer that stops within this share of its length played no part.
+const MIN_TIMER_SHARE: f64 = 0.01;
+
+/// Returns the periodic timers that the steps' messages had to wait for, one at a time.
+fn periodic_waits(drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
+    let mut timers = Vec::new();
+    for (previous, draft) in drafts.iter().zip(&drafts[1..]).filter(|(_, draft)| draft.step.from != NodeId::NOBODY) {
+        let min_wait = match draft.step.id {
+            Id::Crossed | Id::FirstMessage | Id::HandedOff | Id::Repaired => MIN_WAIT,
+            _ => MIN_LONG_WAIT,
+        };
+        let mut since = previous.step.at;
+        for incident in &draft.incidents {
+            if let Some(origin) = incident.origin()
+                && let Kind::Timer { name, .. } = &origin.kind
+                && let wait = Duration::from_micros((micros(origin.at) - since) as u64)
+                && wait >= min_wait
+            {
+                let timer = RunningTimer::new(name, NodeId::NOBODY, Some(wait), origin.at);
+                timers.push(NarrativeTimer { node: origin.node, since, until: Some(timer.end), timer });
+            }
+            since = since.max(incident.at);
+        }
+    }
+    timers
+}
+
+impl Case<'_> {
+    pub(super) fn awaited_timers(&self, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
+        if self.timers.is_empty() {
+            return periodic_waits(drafts);
+        }
+        let mut timers = self.timers.to_vec();
+        if self.question.kind == QuestionKind::Replicas {
+            let verdict = client_of(self.question).map(|client| client.verdict);
+            timers.retain(|_| matches!(verdict, Some(ClientVerdict::Waiting | ClientVerdict::Failed)));
+        }
+        let has_run = |one: &NarrativeTimer| {
+            let same = self.timers.iter().filter(|other| (other.node, &other.timer.id) == (one.node, &one.timer.id));
+            let time: f64 = same.map(|other| other.until.unwrap_or(f64::INFINITY) - other.since).sum();
+            time > MIN_TIMER_SHARE * one.timer.length.unwrap_or_default()
+        };
+        let is_futile = |one: &NarrativeTimer| {
+            self.question.kind == QuestionKind::Leader
+                && self.lacks_majority(one.node)
+                && one.timer.subject == NodeId::NOBODY
+        };
+        timers.retain(|one| has_run(one) && !is_futile(one));
+        let is_over = |end: &f64| self.question.end.is_some() || *end < micros(self.world.now());
+        let end = self.evidence.as_ref().map(|evidence| evidence.end).filter(is_over);
+        for timer in &mut timers {
+            timer.until = timer.until.or(end);
+        }
+        if matches!(self.question.kind, QuestionKind::Dead | QuestionKind::Split) {
+            // A node that knows may still run a timer, such as one to forget the dead.
+            timers.retain(|one| !self.says_yes(one.node, one.since));
+            for one in &mut timers {
+                let own = self.record.changes.iter().filter(|change| change.node == one.node).map(|change| change.at);
+                let known = own.filter(|at| *at > one.since && self.says_yes(one.node, *at));
+                one.until = known.chain(one.until).reduce(f64::min);
+            }
+        }
+        timers
+    }
+}
