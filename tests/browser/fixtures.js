@@ -14,6 +14,10 @@ function skipCompositing() {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync('#stage canvas, #twin canvas { opacity: 0 }');
   document.adoptedStyleSheets = [sheet];
+  addEventListener('animationstart', ({ animationName, target }) => {
+    if (!['propose', 'fade-glow'].includes(animationName)) return;
+    for (const animation of target.getAnimations()) animation.finish();
+  });
   const { animate } = Element.prototype;
   Element.prototype.animate = function (keyframes, options) {
     return animate.call(this, keyframes, { ...options, duration: 0 });
