@@ -1,6 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import { existsSync } from 'node:fs';
 import { SITE } from './tests/browser/build-site.js';
+import { EXHAUSTIVE } from './tests/sampling.js';
 
 // No browser here calls home, and none needs a GPU: software drawing is the same everywhere.
 const QUIET = [
@@ -16,8 +17,11 @@ const QUIET = [
 // What `cargo xtask test` found, else the machine's, else the one that Playwright installed.
 const CHROMIUM = process.env.CHROMIUM || ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium', '/usr/bin/google-chrome'].find(existsSync);
 
+const OUTSIDE_SAMPLE = EXHAUSTIVE ? [] : [/@exhaustive/];
+
 export default defineConfig({
   testDir: 'tests/browser',
+  grepInvert: OUTSIDE_SAMPLE,
   globalSetup: './tests/browser/build-site.js',
   // `cargo xtask test` sets the variable.
   forbidOnly: Boolean(process.env.TEST_EXCEPTIONS_FILE),
@@ -39,7 +43,11 @@ export default defineConfig({
     // It comes first because it plays the whole course, which would otherwise end the run with one worker idle.
     { name: 'disk', grep: /@disk/, use: { baseURL: new URL('.', import.meta.url).href } },
     // Most tests: the current sources over HTTP, bundled as the tests start, so that an edit needs no other build.
-    { name: 'page', grepInvert: /@modules|@disk-only/, use: { baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/${SITE}/` } },
+    {
+      name: 'page',
+      grepInvert: [/@modules|@disk-only/, ...OUTSIDE_SAMPLE],
+      use: { baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/${SITE}/` },
+    },
     { name: 'modules', grep: /@modules/, use: { fullFrameRate: true, baseURL: `http://127.0.0.1:${process.env.PAGE_PORT}/` } },
   ],
   // The server takes a free port and says which, so that two clones can be tested at once.

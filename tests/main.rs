@@ -29,6 +29,7 @@ mod program;
 mod questions;
 mod recorded;
 mod repair;
+mod sampling;
 mod scenarios;
 mod sprint;
 mod stepper;
@@ -40,7 +41,4 @@ mod theory;
 #[cfg(feature = "cli")]
 mod what_if;
 
-/// Returns how many of `all` seeded repetitions to run: a quarter, unless `cargo xtask release` sets `EXHAUSTIVE`.
-fn repetitions(all: u32) -> u32 {
-    if std::env::var_os("EXHAUSTIVE").is_some() { all } else { all / 4 }
-}
+use sampling::repetitions;

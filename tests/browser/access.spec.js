@@ -1,5 +1,6 @@
 // Nobody is kept out: on a wall or on a phone, at any size of cluster.
 import { expect, expectAccessible, openRun, press, status, test } from './fixtures.js';
+import { sample } from './sampling.js';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -21,8 +22,8 @@ test('axe finds nothing serious in the help, the menu, or the opening on a proje
   }
 });
 
-test('axe finds nothing serious in large clusters', async ({ page }) => {
-  for (const nodes of [50, 10_000]) {
+test('axe finds nothing serious in large clusters @sampled', async ({ page }) => {
+  for (const nodes of sample(2, [50, 10_000], 1)) {
     await openRun(page, `nodes ${nodes}\nset zones 4\nat 0s inject 1`);
     await expectAccessible(page);
   }

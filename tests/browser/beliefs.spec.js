@@ -73,7 +73,7 @@ test('who is not there yet looks like nobody who crashed, and a click lets it jo
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeDisabled();
 });
 
-test('of a Redis Cluster too large for its ring to be drawn, the number counts the shards', async ({ page }) => {
+test('of a Redis Cluster too large for its ring to be drawn, the number counts the shards @exhaustive', async ({ page }) => {
   for (const [second, said] of [[2, '50 of 75 shards served'], [14, '0 of 75 shards served']]) {
     await stand(page, second, 'protocol redis\nnodes 150\nseed 1\nset node-timeout 5s\nat 1s kill 1-25,96-120');
     await expect(status(page)).toContainText(said);

@@ -3,6 +3,7 @@ import words from '../../www/words/en.js';
 import { speedUpClock } from './clock.js';
 import { expect, status, test } from './fixtures.js';
 import { finishStep } from './lesson.js';
+import { variant } from './sampling.js';
 
 const OPENING_CAPTIONS = [
   words.story.nothingYet(),
@@ -27,7 +28,7 @@ for (const [id, picture, viewport] of [
   ['swim', 'a view beside the stage'],
   ['replica-takes-over', 'hidden nodes'],
 ]) {
-  test(`no node moves when the lecturer acts in a lesson with ${picture}`, async ({ page }) => {
+  test(`no node moves when the lecturer acts in a lesson with ${picture}`, variant(id === 'swim'), async ({ page }) => {
     if (viewport) await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`index.html#lesson=${id}`);
@@ -43,16 +44,20 @@ for (const [card, nodes] of [
   ['fifty', 50],
   ['thousands', 10_000],
 ]) {
-  test(`the opening’s card for ${nodes} nodes shows a rumor that doubles and reaches everyone`, async ({ page }) => {
-    await speedUpClock(page);
-    await page.goto('index.html');
-    const choice = page.locator(`#onward [data-action=${card}]`);
-    for (const caption of OPENING_CAPTIONS) {
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText(caption);
-      await page.keyboard.press('PageDown');
-    }
-    await choice.click();
-    await expect(page.getByRole('button', { name: words.how.bar(2, 4) })).toBeVisible();
-    await expect(status(page)).toContainText(words.status.know(nodes, nodes));
-  });
+  test(
+    `the opening’s card for ${nodes} nodes shows a rumor that doubles and reaches everyone`,
+    variant(nodes === 50),
+    async ({ page }) => {
+      await speedUpClock(page);
+      await page.goto('index.html');
+      const choice = page.locator(`#onward [data-action=${card}]`);
+      for (const caption of OPENING_CAPTIONS) {
+        await expect(page.getByRole('heading', { level: 1 })).toHaveText(caption);
+        await page.keyboard.press('PageDown');
+      }
+      await choice.click();
+      await expect(page.getByRole('button', { name: words.how.bar(2, 4) })).toBeVisible();
+      await expect(status(page)).toContainText(words.status.know(nodes, nodes));
+    },
+  );
 }

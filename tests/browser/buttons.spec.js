@@ -3,6 +3,7 @@ import words from '../../www/words/en.js';
 import { speedUpClock } from './clock.js';
 import { expect, expectCaption, openRun, press, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
+import { variant } from './sampling.js';
 
 const [WHAT_IF] = words.actions.whatIf;
 const SCREENS = { projector: { width: 1366, height: 768 }, phone: { width: 390, height: 844 } };
@@ -28,44 +29,52 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
   test.describe(`on a ${screen}`, () => {
     test.use({ viewport });
 
-    test('the opening starts with four buttons, and the rest appear without moving any', async ({ page }) => {
-      await speedUpClock(page);
-      await page.goto('index.html');
-      await page.locator('.deck .proposed').waitFor();
-      await page.evaluate(() => document.fonts.ready);
-      const first = await boxes(page, '#deck .button');
-      expect(Object.keys(first)).toEqual(['inject', 'kill', 'restart', 'antiEntropy']);
-      await press(page, 'Inject');
-      await expect(page.getByRole('button', { name: words.actions.showRule[0] })).toBeVisible();
-      await expect.poll(() => page.evaluate(coveringButtons)).toEqual([]);
-      const all = await boxes(page, '#deck .button');
-      expect(all).toMatchObject(first);
-      expect(Object.keys(all)).toEqual(['play', 'newRun', ...Object.keys(first), 'partition', 'whatIf']);
-      for (const name of ['Partition', WHAT_IF, 'Heal', WHAT_IF, 'Pause', 'New run']) {
-        await press(page, name);
-        await expect.poll(() => boxes(page, '#deck .button'), `after ${name}`).toMatchObject(all);
-        await expect.poll(() => page.evaluate(coveringButtons), `after ${name}`).toEqual([]);
-      }
-    });
+    test(
+      'the opening starts with four buttons, and the rest appear without moving any',
+      variant(screen === 'phone'),
+      async ({ page }) => {
+        await speedUpClock(page);
+        await page.goto('index.html');
+        await page.locator('.deck .proposed').waitFor();
+        await page.evaluate(() => document.fonts.ready);
+        const first = await boxes(page, '#deck .button');
+        expect(Object.keys(first)).toEqual(['inject', 'kill', 'restart', 'antiEntropy']);
+        await press(page, 'Inject');
+        await expect(page.getByRole('button', { name: words.actions.showRule[0] })).toBeVisible();
+        await expect.poll(() => page.evaluate(coveringButtons)).toEqual([]);
+        const all = await boxes(page, '#deck .button');
+        expect(all).toMatchObject(first);
+        expect(Object.keys(all)).toEqual(['play', 'newRun', ...Object.keys(first), 'partition', 'whatIf']);
+        for (const name of ['Partition', WHAT_IF, 'Heal', WHAT_IF, 'Pause', 'New run']) {
+          await press(page, name);
+          await expect.poll(() => boxes(page, '#deck .button'), `after ${name}`).toMatchObject(all);
+          await expect.poll(() => page.evaluate(coveringButtons), `after ${name}`).toEqual([]);
+        }
+      },
+    );
 
-    test('a lesson keeps Previous, Next and What if in place, and always offers Leave', async ({ page }) => {
-      await speedUpClock(page);
-      await openRun(page, 'nodes 9');
-      await page.evaluate(() => document.fonts.ready);
-      const { whatIf } = await boxes(page, '#deck .button');
-      const places = [];
-      for (const role of ['first', 'question', 'answer', 'last']) {
-        const step = stepOf('four-nodes', role);
-        await page.goto(`index.html${step.hash}`);
-        await settled(page, step.key);
-        await expect(page.getByRole('button', { name: words.lesson.leave, exact: true })).toBeInViewport();
-        await expect.poll(() => boxes(page, '#deck .button'), role).toEqual({ whatIf });
-        places.push(await boxes(page, '.lesson .ways .button'));
-      }
-      expect(places).toEqual(places.map(() => places[0]));
-      await press(page, words.lesson.leave);
-      await expect(page.locator('#status')).toContainText('of 9 ');
-    });
+    test(
+      'a lesson keeps Previous, Next and What if in place, and always offers Leave',
+      variant(screen === 'projector'),
+      async ({ page }) => {
+        await speedUpClock(page);
+        await openRun(page, 'nodes 9');
+        await page.evaluate(() => document.fonts.ready);
+        const { whatIf } = await boxes(page, '#deck .button');
+        const places = [];
+        for (const role of ['first', 'question', 'answer', 'last']) {
+          const step = stepOf('four-nodes', role);
+          await page.goto(`index.html${step.hash}`);
+          await settled(page, step.key);
+          await expect(page.getByRole('button', { name: words.lesson.leave, exact: true })).toBeInViewport();
+          await expect.poll(() => boxes(page, '#deck .button'), role).toEqual({ whatIf });
+          places.push(await boxes(page, '.lesson .ways .button'));
+        }
+        expect(places).toEqual(places.map(() => places[0]));
+        await press(page, words.lesson.leave);
+        await expect(page.locator('#status')).toContainText('of 9 ');
+      },
+    );
   });
 }
 

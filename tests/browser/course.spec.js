@@ -3,6 +3,7 @@ import { GROUPS, sequenceOf } from '../../www/lessons/course.js';
 import words from '../../www/words/en.js';
 import { expect, press, test } from './fixtures.js';
 import { readAnswer, skipAnimation } from './lesson.js';
+import { sample } from './sampling.js';
 import { patternOf } from './text.js';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
@@ -56,8 +57,10 @@ async function play(page, { id, steps, terms, words: { takeaway } }) {
   }
 }
 
-for (const [group, lessons] of Object.entries(GROUPS)) {
-  test(`a remote plays every lesson in the group “${group}” @disk-only`, async ({ page }) => {
+for (const [group, all] of Object.entries(GROUPS)) {
+  test(`a remote plays the lessons in the group “${group}” @disk-only @sampled`, async ({ page }) => {
+    // The last lesson also leads to the next group.
+    const lessons = sample(all.length, all, all.length - 1);
     test.setTimeout(120_000 * lessons.length);
     await page.goto(`index.html?present#lesson=${lessons[0].id}`);
     for (const lesson of lessons) await test.step(lesson.id, () => play(page, lesson));

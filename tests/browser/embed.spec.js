@@ -6,6 +6,7 @@ import words from '../../www/words/en.js';
 import { block } from '../lessons/markdown.js';
 import { dropFile, expect, expectAccessible, lenientTest, linkTo, openRun, press, status, test } from './fixtures.js';
 import { settled } from './lesson.js';
+import { variant } from './sampling.js';
 import { lessonSnippet, playLongDeck, readFrame, SLIDE_TOOLS, writeDeck, writeLongDeck } from './slide-deck.js';
 
 const PAGE = 'www/dist/gossip-workshop.html';
@@ -54,7 +55,9 @@ const someFrames = (page) =>
   });
 
 for (const [tool, { current, build }] of Object.entries(SLIDE_TOOLS)) {
-  test(`a run and a lesson play in ${tool} slides, offline and by remote`, async ({ page, context }, info) => {
+  const [marp, reveal] = [variant(tool === 'marp'), variant(tool === 'reveal')];
+
+  test(`a run and a lesson play in ${tool} slides, offline and by remote`, reveal, async ({ page, context }, info) => {
     await openRun(page, 'nodes 7\nat 0s kill 2', '', PAGE);
     const run = await snippet(page, tool);
     const path = info.outputPath('deck.html');
@@ -109,7 +112,7 @@ for (const [tool, { current, build }] of Object.entries(SLIDE_TOOLS)) {
     await remote('PageUp', 'Run');
   });
 
-  test(`the cluster plays on slides 2, 9 and 20 in ${tool}, forward and back`, async ({ context }, info) => {
+  test(`the cluster plays on slides 2, 9 and 20 in ${tool}, forward and back`, reveal, async ({ context }, info) => {
     const { deck, errors } = await openDeck(context, await writeLongDeck(tool, info.outputPath()));
     await playLongDeck(tool, {
       press: (key) => deck.keyboard.press(key),
@@ -119,7 +122,7 @@ for (const [tool, { current, build }] of Object.entries(SLIDE_TOOLS)) {
     expect(errors).toEqual([]);
   });
 
-  test(`the speaker view of ${tool} steps the projected lesson, and follows it`, async ({ context }, info) => {
+  test(`the speaker view of ${tool} steps the projected lesson, and follows it`, marp, async ({ context }, info) => {
     const code = await lessonSnippet(tool, LESSON);
     const { deck, errors } = await openDeck(context, await writeDeck(tool, info.outputPath(), [code, 'Last']));
     const { view, copy } = await openSpeakerView(tool, deck);
@@ -143,7 +146,7 @@ for (const [tool, { current, build }] of Object.entries(SLIDE_TOOLS)) {
     expect(errors).toEqual([]);
   });
 
-  test(`the ${tool} snippet of release 49310147 still works, on a late slide`, async ({ context }, info) => {
+  test(`the ${tool} snippet of release 49310147 still works, on a late slide`, reveal, async ({ context }, info) => {
     const code = await readFile(new URL(`../released-4931014/embed-${tool}.html`, import.meta.url), 'utf8');
     const address = await writeDeck(tool, info.outputPath(), [...Array(5), code]);
     const { deck, errors } = await openDeck(context, address);

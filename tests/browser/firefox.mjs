@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { launch } from 'puppeteer-core';
 import { CHANGED_LABEL, withChangedEngine } from './changed-engine.js';
 import { playLongDeck, SLIDE_TOOLS, writeLongDeck } from './slide-deck.js';
+import { everyNth } from '../sampling.js';
 
 const TIMEOUT_MS = 120_000;
 // Puppeteer relaxes the rule that this test is about.
@@ -21,7 +22,7 @@ const browser = await launch({
 try {
   for (const file of process.argv.slice(2)) await opens(file);
   await withChangedEngine((_, files) => loadsEngine(process.argv.at(-1), files));
-  for (const tool of Object.keys(SLIDE_TOOLS)) await playsDeck(tool);
+  for (const tool of everyNth(2, Object.keys(SLIDE_TOOLS))) await playsDeck(tool);
 } finally {
   await browser.close();
 }

@@ -32,7 +32,7 @@ test('a held arrow key keeps stepping', async ({ page }) => {
   }).toPass({ intervals: [50], timeout: 60_000 });
 });
 
-test('a held key of a remote moves a lesson by one step', async ({ page }) => {
+test('a held key of a remote moves a lesson by one step @exhaustive', async ({ page }) => {
   await page.goto('index.html');
   await expect(status(page)).toContainText('of 4');
   await dropFile(page, 'talk.md', [...'ABCDEFGH'].map((title) => `# ${title}\n`).join('\n---\n\n'));

@@ -1,6 +1,7 @@
 // Nothing overlaps, nothing is cut off, and the stage keeps its room: whatever is open, at any text size, in any window.
 import words from '../../www/words/en.js';
 import { expect, linkTo, press, status, test } from './fixtures.js';
+import { variant } from './sampling.js';
 
 const SIZES = [[1024, 768], [1366, 768], [1920, 1080]];
 
@@ -32,7 +33,7 @@ const faults = () => {
 };
 
 for (const text of [1, 1.5]) {
-  test(`text size ${text}: workbench open or closed, presenting or not, in three windows`, async ({ page }) => {
+  test(`text size ${text}: workbench open or closed, presenting or not, in three windows`, variant(text === 1.5), async ({ page }) => {
     // A window in full screen cannot be resized.
     await page.addInitScript(() => Object.defineProperty(document, 'fullscreenEnabled', { value: false }));
     await page.goto(`index.html?text=${text}`);
@@ -89,7 +90,7 @@ test('on a phone and a tablet stage, sentence and button come first, and no less
 });
 
 for (const [lang, lessons] of [['en', 'Lessons'], ['de', 'Lektionen'], ['es', 'Lecciones']]) {
-  test(`a projector shows all lessons at once, in ${lang}`, async ({ page }) => {
+  test(`a projector shows all lessons at once, in ${lang}`, variant(lang === 'de'), async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.goto(`index.html?lang=${lang}`);
     await press(page, lessons);

@@ -30,7 +30,7 @@ test('on a phone, the cluster stays in view above a panel, and in place of code'
   }
 });
 
-test('on a short phone, a panel that does not fit scrolls, and says so', async ({ page }) => {
+test('on a short phone, a panel that does not fit scrolls, and says so @exhaustive', async ({ page }) => {
   await page.setViewportSize({ ...PHONE, height: 600 });
   const first = block('inject 1 pizza\nview stage, state');
   const markdown = ['# Cards', block('gossip 4\nnodes 4'), '## Four cards.', first, '## The end.'].join('\n\n');

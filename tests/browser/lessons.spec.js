@@ -5,6 +5,7 @@ import words from '../../www/words/en.js';
 import { expect, expectAccessible, expectCaption, press, status, test } from './fixtures.js';
 import { finishStep, lessonOf, readAnswer, settled, stepOf } from './lesson.js';
 import { patternOf } from './text.js';
+import { sample } from './sampling.js';
 
 const sentence = (page) => page.getByRole('heading', { level: 1 });
 const strip = (page, name) => page.getByRole('region', { name, exact: true });
@@ -43,7 +44,7 @@ test('a remote alone answers, locks, reveals, explains, and goes on to the next 
   await expect(stripOf(page, 'restart-node-3')).toBeVisible();
 });
 
-test('the remote cycles through the answers, and can go back to the previous lesson', async ({ page }) => {
+test('the remote cycles through the answers, and can go back to the previous lesson @exhaustive', async ({ page }) => {
   const question = stepOf('thousand', 'question');
   await page.goto(`index.html?present${question.hash}`);
   await expect(page.getByRole('radio')).toHaveCount(question.asks.length);
@@ -107,14 +108,14 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
   await expect(page.getByRole('dialog', { name: words.course.title })).toContainText(words.course.done(1, COURSE.length));
 });
 
-test('the lesson is in sight and whole, whatever else is open, at any size of window and text', async ({ page }) => {
+test('the lesson is in sight and whole, whatever else is open, at any size of window and text @sampled', async ({ page }) => {
   const question = stepOf('restart-node-3', 'question');
   await page.goto(`index.html${question.hash}`);
   await expect(stripOf(page, 'restart-node-3').getByRole('radio')).toHaveCount(question.asks.length);
   await page.keyboard.press('2');
   await page.keyboard.press('s');
   await expect(page.locator('#timeline')).toBeVisible();
-  for (const [width, height] of [[1920, 1080], [1366, 768], [1024, 768], [820, 1180], [390, 844]]) {
+  for (const [width, height] of sample(3, [[1920, 1080], [1366, 768], [1024, 768], [820, 1180], [390, 844]], 1)) {
     await page.setViewportSize({ width, height });
     for (const attributes of [[], ['data-workbench'], ['data-presenter'], ['data-presenter', 'data-workbench']]) {
       for (const text of ['1', '1.5']) {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import words from '../../www/words/en.js';
 import { speedUpClock } from './clock.js';
 import { dropFile, expect, expectCaption, linkTo, status, test } from './fixtures.js';
+import { sample } from './sampling.js';
 
 const released = (name) => readFileSync(new URL(`../released-4931014/${name}`, import.meta.url), 'utf8');
 const savedSetup = (page) =>
@@ -11,8 +12,8 @@ const savedSetup = (page) =>
     return JSON.parse(sessionStorage['gossip-workshop.run.1']).setup;
   });
 
-test('the runs of release 49310147 replay as they were saved', async ({ page }) => {
-  for (const name of ['cassandra-partition', 'redis-loss', 'serf-loss', 'swim-udp-blocked']) {
+test('the runs of release 49310147 replay as they were saved @sampled', async ({ page }) => {
+  for (const name of sample(4, ['cassandra-partition', 'redis-loss', 'serf-loss', 'swim-udp-blocked'], 2)) {
     await page.goto('index.html?nodes=7');
     await expect(status(page)).toContainText('of 7 ');
     await dropFile(page, `${name}.gossip`, released(`${name}.gossip`));
@@ -20,7 +21,7 @@ test('the runs of release 49310147 replay as they were saved', async ({ page }) 
   }
 });
 
-test('an address gets the TCP model, and a run that an earlier release kept does not', async ({ page }) => {
+test('an address gets the TCP model, and a run that an earlier release kept does not @exhaustive', async ({ page }) => {
   await page.goto('index.html?protocol=redis&nodes=6&loss=20%');
   await expect(status(page)).toContainText('6');
   await page.reload();
@@ -36,7 +37,7 @@ test('an address gets the TCP model, and a run that an earlier release kept does
   await expect.poll(async () => (await savedSetup(page)).knobs).toEqual({ loss: '20%', tcp: 'ideal' });
 });
 
-test('the lesson that release 49310147 stored opens with its image', async ({ page }) => {
+test('the lesson that release 49310147 stored opens with its image @exhaustive', async ({ page }) => {
   await page.goto('index.html?nodes=7');
   await page.evaluate(
     async ([items, [{ name, store, keys, values }]]) => {

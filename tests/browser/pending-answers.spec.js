@@ -2,6 +2,7 @@
 import { words } from '../../www/words/words.js';
 import { expect, openRun, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
+import { variant } from './sampling.js';
 import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 
 const plus = (page, name) => page.locator(`#what-if-${name} + button`).click();
@@ -54,8 +55,8 @@ const PENDING = {
   ],
 };
 
-for (const [name, [request, act]] of Object.entries(PENDING)) {
-  test(`Back wins over ${name}`, async ({ page }) => {
+for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries()) {
+  test(`Back wins over ${name}`, variant(index % 3 === 0), async ({ page }) => {
     await openTwoRuns(page);
     await action(page, 'revealResults');
     await expect(page.locator('.before .dot').first()).toBeVisible();
@@ -70,7 +71,7 @@ for (const [name, [request, act]] of Object.entries(PENDING)) {
   });
 }
 
-test('a lesson link wins over a change in What if', async ({ page }) => {
+test('a lesson link wins over a change in What if @exhaustive', async ({ page }) => {
   const step = stepOf('four-nodes', 'first');
   await openTwoRuns(page);
   await page.evaluate(holdRequests, ['prepareChange']);

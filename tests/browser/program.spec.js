@@ -30,7 +30,7 @@ test('a program that repairs nothing fails, and the run that shows it is on the 
   await expectAccessible(page);
 });
 
-test('what a program lacks is told in the visitor\'s language', async ({ page }) => {
+test('what a program lacks is told in the visitor\'s language @exhaustive', async ({ page }) => {
   await page.goto('index.html?lang=de#write');
   const { program, engine } = LANGUAGES.de;
   const translate = translatorOf(engine);
@@ -132,7 +132,7 @@ test('without storage the editor says so, and keeps the program while the tab is
   await expect(saveStatus(page)).toContainText(words.program.notSaved);
 });
 
-test('a message storm gets a verdict and a replay', async ({ page }) => {
+test('a message storm gets a verdict and a replay @exhaustive', async ({ page }) => {
   await speedUpClock(page);
   await page.goto('index.html#write');
   await editor(page).fill(read('../cases/programs/wrong-storm-b.py'));

@@ -46,7 +46,7 @@ test('SWIM that stays split after Heal offers Join, which the remote presses', a
   await expect(caption(page)).toHaveText('You told 3 nodes to join. All six see everyone.');
 });
 
-test('Partition cuts off a master or the leader, and Heal ends a client’s reply', async ({ page }) => {
+test('Partition cuts off a master or the leader, and Heal ends a client’s reply @exhaustive', async ({ page }) => {
   await openRun(page, 'protocol redis\nnodes 6');
   await press(page, 'Partition');
   await expectCaption(page, 'You cut off node 1. Which side serves clients?');

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { unpack } from '../../www/session/link.js';
 import words from '../../www/words/en.js';
 import { dropFile, expect, expectCaption, status, test } from './fixtures.js';
+import { sample } from './sampling.js';
 
 const FOLDER = new URL('../released-612d7fb/', import.meta.url);
 const released = (name) => readFileSync(new URL(name, FOLDER), 'utf8');
@@ -22,23 +23,26 @@ async function expectReplay(page, scenario) {
   else await expectCaption(page, words.share.same);
 }
 
-test('the files of release 612d7fbc replay, or name their correction', async ({ page }) => {
-  for (const name of RUNS) {
+test('the files of release 612d7fbc replay, or name their correction @sampled', async ({ page }) => {
+  for (const name of sample(6, RUNS, 1)) {
     await openOtherRun(page);
     await dropFile(page, name, released(name));
     await expectReplay(page, released(name));
   }
 });
 
-test('the links of release 612d7fbc replay, or name their correction', async ({ page }) => {
-  for (const link of LINKS.filter((hash) => hash.startsWith('#run='))) {
+test('the links of release 612d7fbc replay, or name their correction @sampled', async ({ page }) => {
+  for (const link of sample(
+    6,
+    LINKS.filter((hash) => hash.startsWith('#run=')),
+  )) {
     await page.goto('about:blank');
     await page.goto(`index.html${link}`);
     await expectReplay(page, await unpack(link));
   }
 });
 
-test('a lesson link of release 612d7fbc opens', async ({ page }) => {
+test('a lesson link of release 612d7fbc opens @exhaustive', async ({ page }) => {
   await page.goto(`index.html${LINKS.at(-1)}`);
   await expect(page.locator('body')).toContainText('Node 3 crashes');
 });

@@ -22,7 +22,7 @@ test('a run that was saved with words under a merge rule names the correction, a
   await afterCaption(page, (options) => expect(page.locator('#sentence')).toContainText('All four have', options));
 });
 
-test('a scenario error has its line and its identifiers in German', async ({ page }) => {
+test('a scenario error has its line and its identifiers in German @exhaustive', async ({ page }) => {
   await open(page, '?lang=de', 'typo.gossip', 'gossip 4\nnodes 4\nset stopp never\n');
   // Text without a translation appears in English.
   const german = (english) => de.engine[english] ?? english;

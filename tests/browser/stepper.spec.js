@@ -2,6 +2,7 @@
 import { words } from '../../www/words/words.js';
 import { speedUpClock } from './clock.js';
 import { expect, expectAccessible, press, test } from './fixtures.js';
+import { variant } from './sampling.js';
 
 const { program, stepper } = words;
 const { captions, notes } = stepper;
@@ -39,7 +40,9 @@ async function openFailure(page) {
 
 const followedNode = async (page) => Number(await page.getByRole('spinbutton', { name: stepper.node }).inputValue());
 
-test('from the opening to the rule, to the editor, to a failed test, to the line at fault', async ({ page }) => {
+test('from the opening to the rule, to the editor, to a failed test, to the line at fault @exhaustive', async ({
+  page,
+}) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await page.locator('.deck .proposed').click();
@@ -144,27 +147,31 @@ for (const viewport of [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
 ]) {
-  test(`the variables of the current line stay in view at ${viewport.width} pixels`, async ({ page }) => {
-    await page.setViewportSize(viewport);
-    const globals = Array.from({ length: 20 }, (_, index) => `unused${index} = ${index}; `).join('');
-    const text = OVERWRITES.replace('known = {}', `${globals}known = {}`);
-    await write(
-      page,
-      `limit = 0; ${text.replace('known[key] = value\n\ndef on_t', 'known[key] = value + limit\n\ndef on_t')}`,
-    );
-    await openFailure(page);
-    await expectLine(page, 9);
-    await expect(page.locator('.debugger .used dt')).toHaveText(['limit', 'known', 'key', 'value']);
-    for (const value of await page.locator('.debugger .used dd').all()) {
-      await expect(value).toBeInViewport({ ratio: 0.9 });
-    }
-  });
+  test(
+    `the variables of the current line stay in view at ${viewport.width} pixels`,
+    variant(viewport.width === 390),
+    async ({ page }) => {
+      await page.setViewportSize(viewport);
+      const globals = Array.from({ length: 20 }, (_, index) => `unused${index} = ${index}; `).join('');
+      const text = OVERWRITES.replace('known = {}', `${globals}known = {}`);
+      await write(
+        page,
+        `limit = 0; ${text.replace('known[key] = value\n\ndef on_t', 'known[key] = value + limit\n\ndef on_t')}`,
+      );
+      await openFailure(page);
+      await expectLine(page, 9);
+      await expect(page.locator('.debugger .used dt')).toHaveText(['limit', 'known', 'key', 'value']);
+      for (const value of await page.locator('.debugger .used dd').all()) {
+        await expect(value).toBeInViewport({ ratio: 0.9 });
+      }
+    },
+  );
 }
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('errors, and the line at fault, are visible without scrolling', async ({ page }) => {
+  test('errors, and the line at fault, are visible without scrolling @exhaustive', async ({ page }) => {
     await write(page, `${OVERWRITES}${'\n'.repeat(40)}if known\n${'\n'.repeat(40)}`);
     await press(page, program.run);
     await expect(page.getByRole('alert').filter({ hasText: 'SyntaxError' })).toBeInViewport({ ratio: 0.99 });

@@ -3,6 +3,7 @@ import { words } from '../../www/words/words.js';
 import { speedUpClock } from './clock.js';
 import { expect, expectAccessible, newProfile, openRun, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
+import { sample } from './sampling.js';
 
 const title = (page) => page.locator('#title');
 const opener = (page) => title(page).getByRole('button');
@@ -29,7 +30,9 @@ test('each choice starts a run, and is one step in the history', async ({ page }
   }
 });
 
-test('two clicks show the doubling, the next size recalls it, and latency still matters', async ({ page }) => {
+test('two clicks show the doubling, the next size recalls it, and latency still matters @exhaustive', async ({
+  page,
+}) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await choose(page, '50');
@@ -93,7 +96,7 @@ test('a phone shows the whole menu', async ({ browser, baseURL }) => {
   await expect(opener(page)).toHaveText('Riak · 8 nodes');
 });
 
-test('a link can fix the size or the system, and a lesson or an embed offers no choice', async ({ page }) => {
+test('a link can fix the size or the system, and a lesson or an embed offers no choice @sampled', async ({ page }) => {
   await openRun(page, 'nodes 5', '?lock=nodes');
   await opener(page).click();
   await expect(menu(page).getByRole('group', { name: words.title.nodes })).toHaveCount(0);
@@ -104,7 +107,7 @@ test('a link can fix the size or the system, and a lesson or an embed offers no 
   await opener(page).click();
   await expect(menu(page).getByRole('group')).toHaveCount(1);
 
-  for (const query of ['?lock=all', '?only=inject,kill', '?hide=settings', '?embed', '?hide=title']) {
+  for (const query of sample(3, ['?lock=all', '?only=inject,kill', '?hide=settings', '?embed', '?hide=title'])) {
     await openRun(page, 'nodes 5', query);
     await page.keyboard.press(';');
     await expect(title(page)).toHaveText('Rumor mongering · 5 nodes');

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import words from '../../www/words/en.js';
 import { speedUpClock } from './clock.js';
 import { dropFile, expect, expectCaption, linkTo, press, status, test } from './fixtures.js';
+import { sample } from './sampling.js';
 
 const FOLDER = new URL('../released-782aa22/', import.meta.url);
 const released = (name) => readFileSync(new URL(name, FOLDER), 'utf8');
@@ -31,8 +32,11 @@ test('a Cassandra write waits at a partition, and succeeds if it heals in time @
   expect(await drawn()).not.toMatch(/failed/i);
 });
 
-test('the files of release 782aa227 replay as they were saved', async ({ page }) => {
-  for (const name of readdirSync(FOLDER).filter((file) => file.endsWith('.gossip'))) {
+test('the files of release 782aa227 replay as they were saved @sampled', async ({ page }) => {
+  for (const name of sample(
+    7,
+    readdirSync(FOLDER).filter((file) => file.endsWith('.gossip')),
+  )) {
     await page.goto('index.html?nodes=7');
     await expect(status(page)).toContainText('of 7 ');
     await dropFile(page, name, released(name));

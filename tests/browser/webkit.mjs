@@ -6,6 +6,7 @@ import { addressOf } from '../../www/lessons/address.js';
 import { COURSE } from '../../www/lessons/course.js';
 import words from '../../www/words/en.js';
 import { archived } from '../links/archive.js';
+import { everyNth } from '../sampling.js';
 import { installClock } from './clock.js';
 import { playLongDeck, SLIDE_TOOLS, writeLongDeck } from './slide-deck.js';
 import { ENTER, eventually, WebKit } from './webkit-driver.js';
@@ -151,7 +152,7 @@ test('the editor takes typing, reports a mistake, and grades the starter program
   await eventually(async () => assert.notEqual(await textOf('.trials li.passed'), ''));
 });
 
-for (const tool of Object.keys(SLIDE_TOOLS)) {
+for (const tool of everyNth(2, Object.keys(SLIDE_TOOLS), 1)) {
   test(`the cluster plays on slides 2, 9 and 20 in ${tool}, forward and back`, async () => {
     await browser.goto(await writeLongDeck(tool, 'target/decks/webkit'));
     await playLongDeck(tool, {

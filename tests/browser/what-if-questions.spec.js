@@ -3,6 +3,7 @@
 import { words } from '../../www/words/words.js';
 import { speedUpClock } from './clock.js';
 import { expect, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { variant } from './sampling.js';
 import { ANY, patternOf } from './text.js';
 
 const MAX_ACTIONS = 3;
@@ -117,8 +118,8 @@ const QUESTIONS = {
   ],
 };
 
-for (const [question, [scenario, actions, expectAnswer]] of Object.entries(QUESTIONS)) {
-  test(question, async ({ page }) => {
+for (const [index, [question, [scenario, actions, expectAnswer]]] of Object.entries(QUESTIONS).entries()) {
+  test(question, variant(index % 3 === 0), async ({ page }) => {
     expect(actions.length).toBeLessThanOrEqual(MAX_ACTIONS);
     await speedUpClock(page);
     await openRun(page, scenario, '?present');

@@ -3,6 +3,7 @@ import { words } from '../../www/words/words.js';
 import { speedUpClock } from './clock.js';
 import { expect, expectAccessible, linkTo, newProfile, openRun, press, status, test } from './fixtures.js';
 import { lessonOf, settled, stepOf } from './lesson.js';
+import { sample } from './sampling.js';
 import { ANY, patternOf } from './text.js';
 import { pendingRequests, trackRequests } from './workers.js';
 
@@ -28,7 +29,9 @@ const selectByRemote = (page, control) =>
     expect(await control.evaluate((element) => getComputedStyle(element).outline)).toMatch(/solid 4px/);
   }).toPass({ intervals: [0] });
 
-test('a talk in Present: the opening, four questions, a lesson, a detour, and back @disk-only', async ({ page }) => {
+test('a talk in Present: the opening, four questions, a lesson, a detour, and back @disk-only @exhaustive', async ({
+  page,
+}) => {
   test.slow();
   await speedUpClock(page);
   await page.goto('index.html?present');
@@ -201,13 +204,13 @@ test('closing the row cancels the runs', async ({ page }) => {
   expect(await page.evaluate(() => window.requestCount('measure'))).toBe(started);
 });
 
-test('a link can lock a setting, or leave What if out', async ({ page }) => {
+test('a link can lock a setting, or leave What if out @sampled', async ({ page }) => {
   await openRun(page, RUMOR, '?lock=fanout,mode&present');
   await page.keyboard.press('s');
   await expect(field(page, 'fanout')).toBeDisabled();
   await expect(row(page).getByRole('radio').first()).toBeDisabled();
   await expect(field(page, 'loss')).toBeEnabled();
-  for (const query of ['?lock=all', '?only=inject,kill', '?hide=settings']) {
+  for (const query of sample(3, ['?lock=all', '?only=inject,kill', '?hide=settings'], 1)) {
     await openRun(page, RUMOR, query);
     await page.keyboard.press(',');
     await page.keyboard.press('k');
@@ -254,7 +257,10 @@ function overprinted() {
   );
 }
 
-test('on a phone, long labels stay apart, and the changed setting comes into view', async ({ browser, baseURL }) => {
+test('on a phone, long labels stay apart, and the changed setting comes into view @exhaustive', async ({
+  browser,
+  baseURL,
+}) => {
   const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
   await page.goto(linkTo('gossip 5\nprotocol heartbeat\nnodes 4\nat 1s kill 3\n', '?lang=de'));
   await page.locator('#deck [data-action=whatIf]').tap();

@@ -1,13 +1,14 @@
 //! The programs in `tests/cases/programs`, against their model-labelled verdicts in `expected.tsv`.
 
 use super::{SEED, assignment, first_failure};
+use crate::sampling::every_nth;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases/programs");
 
 /// Checks each case with this verdict. `check` gets the program, challenge, test and expected text.
-fn check_all(verdict: &str, check: impl Fn(&str, &str, &str, &str) -> Option<String>) {
+fn check_all(verdict: &str, step: usize, check: impl Fn(&str, &str, &str, &str) -> Option<String>) {
     let (mut checked, mut wrong) = (0, Vec::new());
-    for line in include_str!("../cases/programs/expected.tsv").lines().skip(1) {
+    for line in every_nth(step, include_str!("../cases/programs/expected.tsv").lines().skip(1)) {
         let mut cells = line.split('\t');
         let [file, challenge, expected, test, text] = std::array::from_fn(|_| cells.next().unwrap_or_default());
         assert!(["pass", "fail", "pass-or-refuse"].contains(&expected), "{line}");
@@ -22,12 +23,12 @@ fn check_all(verdict: &str, check: impl Fn(&str, &str, &str, &str) -> Option<Str
 
 #[test]
 fn correct_programs_pass() {
-    check_all("pass", |program, challenge, _, _| first_failure(&assignment(challenge), program, 2));
+    check_all("pass", 4, |program, challenge, _, _| first_failure(&assignment(challenge), program, 2));
 }
 
 #[test]
 fn unsupported_python_is_refused_by_name_at_its_line() {
-    check_all("pass-or-refuse", |program, challenge, _, feature| {
+    check_all("pass-or-refuse", 1, |program, challenge, _, feature| {
         first_failure(&assignment(challenge), program, 2)
             .filter(|says| !(says.contains("line ") && says.contains(feature)))
     });
@@ -35,7 +36,7 @@ fn unsupported_python_is_refused_by_name_at_its_line() {
 
 #[test]
 fn wrong_programs_fail_for_their_real_reason() {
-    check_all("fail", |program, challenge, test, reason| {
+    check_all("fail", 1, |program, challenge, test, reason| {
         let test = assignment(challenge).tests.into_iter().find(|other| other.name == test).expect(test);
         let says = [2, 20].into_iter().find_map(|runs| match test.grade(program, runs, SEED) {
             Ok(result) => result.failure.map(|failure| failure.says),

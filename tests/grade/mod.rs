@@ -59,7 +59,7 @@ fn every_challenge_has_a_solution_and_begins_unsolved() {
     assert_eq!(SOLUTIONS.map(|(name, _)| name).to_vec(), challenges::ALL.iter().map(|c| c.name).collect::<Vec<_>>());
     for (challenge, solution) in SOLUTIONS {
         let assignment = assignment(challenge);
-        assert_eq!(first_failure(&assignment, solution, 20), None, "{challenge}");
+        assert_eq!(first_failure(&assignment, solution, crate::repetitions(20)), None, "{challenge}");
         assert_ne!(first_failure(&assignment, &assignment.starter, 2), None, "{challenge} is solved from the start");
     }
 }

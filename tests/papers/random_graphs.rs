@@ -5,6 +5,7 @@
 //! random graph. No table of either paper is at hand, so what is held here is the theory, and the reference in 4,000 runs.
 
 use super::lab::{NEWS, ROUNDS, Run, Sample, informed, quiet, rumor};
+use crate::sampling::only_rows;
 use gossip_workshop::protocol::{Knowledge, NodeId};
 
 /// One turn of f contacts, of which the stop rule counts f sends.
@@ -16,7 +17,7 @@ fn reach(nodes: u32, fanout: u32, runs: u32) -> Sample {
 /// The share reached is π = 1 - e^(-fπ): infinitely many nodes, met by 10,000 within 4σ/√R and 0.0003.
 #[test]
 fn the_share_reached_depends_on_fanout_only() {
-    for fanout in [2, 3, 4, 5, 6] {
+    for fanout in only_rows(&[1], [2, 3, 4, 5, 6]) {
         let share = gossip_workshop::theory::laws::final_size(f64::from(fanout));
         reach(10_000, fanout, 30).is(&format!("fanout {fanout}"), share, 0.000_3);
     }
@@ -25,7 +26,7 @@ fn the_share_reached_depends_on_fanout_only() {
 /// With fanout 1 the message dies out: it walks until it meets itself, after about √(πn/2) nodes.
 #[test]
 fn with_fanout_1_the_message_dies_out() {
-    assert!(reach(10_000, 1, 20).values().all(|share| share < 0.06));
+    assert!(reach(10_000, 1, crate::repetitions(20)).values().all(|share| share < 0.06));
 }
 
 /// Everybody is reached with chance e^(-e^-c) at fanout ln n + c, a limit for many nodes that 1,000 meet within 0.02 beside
@@ -33,7 +34,7 @@ fn with_fanout_1_the_message_dies_out() {
 #[test]
 fn everybody_is_reached_as_often_as_in_a_random_graph() {
     let nodes = 1_000;
-    for (fanout, reference) in [(6, 0.090), (7, 0.414), (8, 0.725), (9, 0.889), (10, 0.960)] {
+    for (fanout, reference) in only_rows(&[1], [(6, 0.090), (7, 0.414), (8, 0.725), (9, 0.889), (10, 0.960)]) {
         let all: Sample = reach(nodes, fanout, 400).values().map(|share| f64::from(u8::from(share == 1.0))).collect();
         let theory = crate::laws::atomic_delivery(f64::from(fanout) - f64::from(nodes).ln());
         all.is(&format!("fanout {fanout} against the limit"), theory, 0.02);

@@ -4,6 +4,7 @@
 //! between. Bimodal Multicast (Birman et al. 1999) is named after that shape.
 
 use super::lab::{POISSON, ROUNDS, Sample, close, informed, quiet, rumor};
+use crate::sampling::only_rows;
 
 /// f contacts of which a share is lost: R₀ = f(1 - loss). Final size among the runs that took off, 4σ/√R and 1/n; the
 /// share of the others is the root of q = (loss + (1-loss)q)^f, a branching process that dies out. Nothing in between.
@@ -11,7 +12,9 @@ use super::lab::{POISSON, ROUNDS, Sample, close, informed, quiet, rumor};
 fn contacts_that_may_be_lost_give_two_outcomes() {
     let nodes = 1_000;
     // R₀ of 1.5, 2, 2.5 and 3; the sizes are those of the standard table.
-    for (fanout, loss, size) in [(3, 0.5, 0.58281), (4, 0.5, 0.79681), (5, 0.5, 0.89264), (4, 0.25, 0.94048)] {
+    for (fanout, loss, size) in
+        only_rows(&[1], [(3, 0.5, 0.58281), (4, 0.5, 0.79681), (5, 0.5, 0.89264), (4, 0.25, 0.94048)])
+    {
         let knobs = format!("{ROUNDS} fanout={fanout} stop=sends k={fanout} loss={loss}");
         let shares = rumor(nodes, &knobs).runs(300, quiet, informed);
         let (died, took): (Vec<f64>, Vec<f64>) = shares.into_iter().partition(|share| *share < size / 3.0);
@@ -30,7 +33,7 @@ fn contacts_that_may_be_lost_give_two_outcomes() {
 /// before the first contact, so nothing dies out. 4σ/√R and 2/n: fluctuations leave out a little more at finite n.
 #[test]
 fn only_the_mean_number_of_contacts_counts() {
-    for (k, size) in [(2, 0.79681), (3, 0.94048), (4, 0.98017)] {
+    for (k, size) in only_rows(&[0], [(2, 0.79681), (3, 0.94048), (4, 0.98017)]) {
         let knobs = format!("{POISSON} stop=coin feedback=false k={k}");
         let shares: Sample = rumor(1_000, &knobs).runs(200, quiet, informed).into_iter().collect();
         shares.is(&format!("R₀ = {k}"), size, 0.002);

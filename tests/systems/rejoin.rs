@@ -1,5 +1,6 @@
 //! Restarted memberlist nodes, held to memberlist's `Join`, Serf's `handleRejoin` and Consul's `retryJoin`.
 
+use crate::sampling::every_nth;
 use gossip_workshop::engine::Engine;
 use gossip_workshop::protocol::{Belief, Limit};
 use gossip_workshop::registry;
@@ -29,7 +30,7 @@ fn exchanges(protocol: &str, nodes: u32, contacts: u32, how: &str) -> (f64, Vec<
 fn nodes_that_restart_together_rejoin_the_others() {
     // The others have forgotten them, or do not reconnect in time.
     for protocol in ["swim", "serf; set reconnect-interval 24h", "consul; set reconnect-interval 24h"] {
-        for seed in 1..=60 {
+        for seed in every_nth(5, 1..=60) {
             let commands = "at 0s inject 1; at 1s kill 1-3; at 100s restart 1-3";
             let run = run(&format!("protocol {protocol}; nodes 6; seed {seed}; {commands}"), 110);
             assert!(are_one_cluster(&*run, &[1, 2, 3, 4, 5, 6]), "{protocol}, seed {seed}");

@@ -2,6 +2,7 @@
 //! mend, and that nothing is lost that was acknowledged.
 
 use super::cluster::{Run, System, advance, believes, facts, measure, said, stress};
+use crate::sampling::every_nth;
 use gossip_workshop::protocol::{Belief, NodeId};
 use gossip_workshop::time::Instant;
 use std::collections::BTreeSet;
@@ -143,7 +144,7 @@ fn copies(run: &Run, nodes: u32, key: &str) -> Vec<u32> {
 
 #[test]
 fn who_stands_in_gives_back_after_one_to_two_idle_minutes_and_a_lost_disk_is_filled_again() {
-    for seed in 1..=10 {
+    for seed in every_nth(5, 1..=10) {
         let keepers = copies(&RIAK.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
         assert_eq!(keepers.len(), 3);
         let victim = keepers[seed as usize % 3];

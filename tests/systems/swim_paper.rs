@@ -3,6 +3,7 @@
 
 use super::{Belief, NodeId, Run, cluster, crash, mean, run_until};
 use crate::laws::{swim_false_positive, swim_first_detection};
+use crate::sampling::every_nth;
 use std::collections::BTreeMap;
 
 /// SWIM's first version.
@@ -15,7 +16,7 @@ fn first_detection_takes_e_over_e_minus_one_periods() {
     // Random targets: exact. Round-robin with reshuffle: simulated for papers.md.
     let table =
         [("random", 8, swim_first_detection(8)), ("random", 32, swim_first_detection(32)), ("round-robin", 8, 1.462)];
-    for (targets, nodes, expected) in table {
+    for (targets, nodes, expected) in every_nth(2, table) {
         let runs = 1_200;
         let periods = |seed| {
             let (first, _) = crash(nodes, seed, 26.0, &[PLAIN, &[("targets", targets)]].concat());

@@ -1,6 +1,7 @@
 //! Partitions, cuts, slow networks and restarts in the protocols that use TCP, and what the engine reports of them.
 
 use super::{log, run, run_to};
+use crate::sampling::only_rows;
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::trace::{Delivery, Trace, TraceMessage};
 use gossip_workshop::time::Instant;
@@ -140,7 +141,7 @@ fn what_happened_to_an_earlier_process_spares_the_next_one() {
 
 #[test]
 fn queues_stay_bounded_in_a_long_partition_and_drain_after_it() {
-    for name in ["swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"] {
+    for name in only_rows(&[1, 3], ["swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"]) {
         let mut run = run(&format!("protocol {name}; nodes 8; at 5s partition 1-4 | 5-8; at 1800s heal"), 0.0);
         let mut peak = |from: u32, to: u32| {
             let waiting = (from..to).step_by(3).map(|time| {

@@ -3,6 +3,7 @@
 //! `faults.csv` has the real trials, and `docs/validation.md` the method. `--nocapture` shows the figures.
 
 use super::{log, run, run_to};
+use crate::sampling::every_nth;
 use gossip_workshop::protocol::Belief;
 
 /// One row of `faults.csv`.
@@ -39,10 +40,10 @@ fn mean(values: &[f64]) -> f64 {
 }
 
 /// The means may differ by three standard errors of the real trials, plus a fixed part and a share of the real mean.
-fn assert_agrees(figure: &str, (fixed, share): (f64, f64), model: impl Fn(&Cell) -> Vec<f64>) {
+fn assert_agrees(figure: &str, step: usize, (fixed, share): (f64, f64), model: impl Fn(&Cell) -> Vec<f64>) {
     let (cells, mut misses) = (cells(figure), Vec::new());
     assert!(!cells.is_empty());
-    for cell in cells {
+    for cell in every_nth(step, cells) {
         let (real, count) = (mean(&cell.trials), cell.trials.len() as f64);
         let variance = cell.trials.iter().map(|value| (value - real).powi(2)).sum::<f64>() / (count - 1.0);
         let (tolerance, simulated) = (fixed + share * real + 3.0 * (variance / count).sqrt(), mean(&model(&cell)));
@@ -70,7 +71,7 @@ fn cluster(cell: &Cell, seed: u32) -> (String, f64) {
 
 #[test]
 fn false_verdicts_are_as_frequent_as_in_real_clusters() {
-    assert_agrees("verdicts", (1.0, 0.15), |cell| {
+    assert_agrees("verdicts", 5, (1.0, 0.15), |cell| {
         let verdicts = |seed| {
             let (text, end) = cluster(cell, seed);
             run(&text, end).detection().false_positives
@@ -81,7 +82,7 @@ fn false_verdicts_are_as_frequent_as_in_real_clusters() {
 
 #[test]
 fn clusters_recover_as_fast_as_real_ones() {
-    assert_agrees("recovery", (0.3, 0.05), |cell| {
+    assert_agrees("recovery", 3, (0.3, 0.05), |cell| {
         let all = Vec::from_iter(1..=cell.nodes);
         let recovery = |seed| {
             let (text, end) = cluster(cell, seed);
@@ -100,7 +101,7 @@ fn clusters_recover_as_fast_as_real_ones() {
 /// A Redis `PUBLISH` stands for a message on an open connection, and a join for one on a new connection.
 #[test]
 fn one_message_arrives_when_it_does_on_linux() {
-    assert_agrees("arrival", (0.015, 0.05), |Cell { subject, fault, seconds, .. }| {
+    assert_agrees("arrival", 1, (0.015, 0.05), |Cell { subject, fault, seconds, .. }| {
         let (setup, send, name) = match *subject {
             "open" => ("protocol redis; set masters 2; set node-timeout 60s", "inject 1", "publish"),
             _ => ("protocol swim; set probe-interval 100h; set anti-entropy false", "join 1 via 2", "push-pull"),

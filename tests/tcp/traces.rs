@@ -209,7 +209,7 @@ fn check_schedules(seed: u64, cases: u32) {
 
 #[test]
 fn every_packet_meets_the_same_network() {
-    check_schedules(1, 25);
+    check_schedules(1, crate::repetitions(25));
 }
 
 #[test]

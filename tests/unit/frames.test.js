@@ -10,6 +10,7 @@ import { Page, settle, startEngine, textsOf } from '../frames/page.js';
 import { Record } from '../frames/record.js';
 import { counts, faultsOfCauses, TextWatch } from '../frames/step-rules.js';
 import { isSelected } from '../lessons/selected.js';
+import { everyNth } from '../sampling.js';
 import { glue, markupOf, PROJECTOR } from '../views/render.js';
 
 const TICK_MS = 100;
@@ -82,7 +83,10 @@ async function watch(track) {
   return faults;
 }
 
-for (const lesson of COURSE.filter(({ id }) => isSelected(id))) {
+for (const lesson of everyNth(
+  process.env.LESSON ? 1 : 3,
+  COURSE.filter(({ id }) => isSelected(id)),
+)) {
   test(`every frame of ${lesson.id} is true`, async () => {
     const track = await trackOf(lesson);
     const faults = [];

@@ -12,6 +12,7 @@ import { LONGEST } from '../lessons/check.js';
 import { glue, load } from '../lessons/load.js';
 import { block } from '../lessons/markdown.js';
 import { isSelected } from '../lessons/selected.js';
+import { everyNth } from '../sampling.js';
 
 const steps = (values) => values.slice(1).map((value, i) => (value === values[i] ? 0 : value - values[i]));
 const TRENDS = {
@@ -27,7 +28,10 @@ async function variationsOf(lesson) {
   return { takes, variations: await Promise.all(positions) };
 }
 
-for (const lesson of COURSE.filter(({ id, slider }) => slider && isSelected(id))) {
+for (const lesson of everyNth(
+  process.env.LESSON ? 1 : 3,
+  COURSE.filter(({ id, slider }) => slider && isSelected(id)),
+)) {
   test(`the slider of ${lesson.id} starts at the lesson's own run, and its claim holds at every value`, async (t) => {
     const { values, initial, claim = {}, runs = 1, facts } = lesson.slider;
     const isMedian = runs > 1 && facts !== undefined;

@@ -15,9 +15,13 @@ import { loadEngine } from '../lessons/engine.js';
 import { verdictsOf } from '../lessons/jury.js';
 import { seedsOf } from '../lessons/seeds.js';
 import { isSelected } from '../lessons/selected.js';
+import { EXHAUSTIVE } from '../sampling.js';
 
+/** These lessons always get all seeds, which the checks of shares need. */
+const FULLY_CHECKED = ['four-nodes', 'restart-node-3', 'thousand'];
 /** `SEEDS=200` searches longer, and `SEEDS=0` checks only the lesson's own run. */
-const OTHERS = Number(process.env.SEEDS ?? 40);
+const othersOf = ({ id }) =>
+  Number(process.env.SEEDS ?? (EXHAUSTIVE || process.env.LESSON || FULLY_CHECKED.includes(id) ? 40 : 3));
 /** Apart from the seeds that the shares were measured with, which are 1 to `runs`. */
 const FIRST_OTHER = 1_000_001;
 /** Standard deviations: one share in 1,400 lies farther out by chance. */
@@ -39,7 +43,7 @@ test('the course holds every lesson file, once', async () => {
 for (const file of files) {
   const { default: lesson } = await import(new URL(file, folder).href);
   if (!isSelected(lesson.id, file.replace('.js', ''))) continue;
-  const others = Math.min(OTHERS, lesson.others?.seeds ?? OTHERS);
+  const others = Math.min(othersOf(lesson), lesson.others?.seeds ?? Infinity);
 
   test(`${file} has no mistakes`, async () => {
     const source = await readFile(new URL(file, folder), 'utf8');
@@ -56,6 +60,8 @@ for (const file of files) {
       const agree = verdicts.filter(({ answer }) => answer === own.answer).length;
       assert.ok(2 * agree > verdicts.length, `the accepted answer is right in only ${agree} of ${verdicts.length} runs`);
     }
+    // A few runs say nothing about a share.
+    if (others < MIN_POLL) return;
     for (const [name, { share, runs }] of Object.entries(lesson.odds ?? {})) {
       const hits = verdicts.filter(({ happened }) => happened[name]).length;
       const deviation = Math.sqrt(share * (1 - share) * (1 / verdicts.length + 1 / runs));

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { layOut } from '../../www/views/sequence/layout.js';
+import { everyNth } from '../sampling.js';
 import { PHONE, PROJECTOR, view, WORKBENCH } from '../views/render.js';
 import { eventful, PROTOCOLS, traced } from '../views/tracing.js';
 
@@ -19,7 +20,7 @@ const messages = (events, clock) =>
       [name, node, peer, message.due > clock ? 'pending' : message.delivery].join(),
     );
 
-for (const protocol of PROTOCOLS) {
+for (const protocol of everyNth(3, PROTOCOLS)) {
   test(`${protocol}: the diagram draws the messages of the trace, in causal order`, async () => {
     const source = traced(eventful(protocol), 26);
     const all = messages(source.trace(), 26e6);

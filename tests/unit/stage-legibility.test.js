@@ -14,6 +14,7 @@ import { faceOf } from '../../www/stage/marks/nodes.js';
 import { GLOW } from '../../www/stage/visual-language.js';
 import { words } from '../../www/words/words.js';
 import { isSelected } from '../lessons/selected.js';
+import { EXHAUSTIVE } from '../sampling.js';
 import { glue, play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
 
@@ -83,7 +84,7 @@ for (const lesson of COURSE.filter(({ id }) => isSelected(id))) {
 }
 
 /** Each protocol takes every third size, starting at a different one. `cargo xtask release` checks them all. */
-const SIZE_STEP = process.env.EXHAUSTIVE ? 1 : 3;
+const SIZE_STEP = EXHAUSTIVE ? 1 : 3;
 
 for (const [index, { name }] of glue.catalog().protocols.entries()) {
   test(`${name} is legible with 4 to 12 nodes`, () => {

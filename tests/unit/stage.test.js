@@ -14,6 +14,7 @@ import { place } from '../../www/stage/layout/layout.js';
 import { pathBetween } from '../../www/stage/layout/paths.js';
 import { faceOf } from '../../www/stage/marks/nodes.js';
 import { neighbourTowards, nodeAt } from '../../www/stage/picking.js';
+import { everyNth } from '../sampling.js';
 
 const WALL = { width: 1920, height: 744, ratio: 1, number: true };
 const PHONE = { width: 390, height: 484, ratio: 2, number: true };
@@ -49,7 +50,7 @@ for (const size of [WALL, PHONE]) {
     test(`no message crosses the number of ${count} nodes on a stage of ${size.width} by ${size.height}`, () => {
       const layout = place(count, size);
       if (layout.style !== 'ring') return assert.ok(size === PHONE && count >= 24, 'a small stage puts its nodes in rows');
-      for (let from = 0; from < count; from += 1) {
+      for (const from of everyNth(count > 12 ? 7 : 1, [...Array(count).keys()])) {
         for (let to = 0; to < count; to += 1) {
           if (from === to) continue;
           const path = pathBetween(layout, from, to);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MIN_TEXT_PX } from '../../www/stage/visual-language.js';
+import { everyNth } from '../sampling.js';
 import { EXAMPLES } from '../views/examples.js';
 import { overlaps, textBoxes } from '../views/overlaps.js';
 import { PHONE, play, view, WORKBENCH } from '../views/render.js';
@@ -28,7 +29,7 @@ function assertLanguage({ markup }, what) {
   assert.doesNotMatch(markup, /--fresh/, what);
 }
 
-for (const protocol of PROTOCOLS) {
+for (const protocol of everyNth(3, PROTOCOLS, 1)) {
   test(`${protocol}: no text is small or covers other text, and nothing stays orange`, async () => {
     const crash = (nodes) => `protocol ${protocol}; nodes ${nodes}; seed 1; at 1s inject 1; at 2s kill 3`;
     for (const scenario of [crash(4), eventful(protocol), crash(12)]) {

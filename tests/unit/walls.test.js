@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { distanceTo } from '../../www/stage/layout/boxes.js';
 import { pathBetween, pointAt, shareAtCrossing, straightPath } from '../../www/stage/layout/paths.js';
+import { EXHAUSTIVE } from '../sampling.js';
 import { play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
 
@@ -57,7 +58,7 @@ function faultsOf({ layout, walls, run }) {
   return faults;
 }
 
-for (const [protocol, nodes, partitions] of PARTITIONS) {
+for (const [protocol, nodes, partitions] of PARTITIONS.filter(([, size]) => EXHAUSTIVE || size < 50)) {
   test(`walls enclose the sides, and stop only blocked arrows: ${protocol} with ${nodes} nodes`, () => {
     const faults = partitions.flatMap((sides) => {
       const { engine } = play(`protocol ${protocol}; nodes ${nodes}; at 0s partition ${sides}`, 0.1);

@@ -18,6 +18,9 @@ const MAX_PAGE_BYTES: usize = 4_500_000;
 /// Makes the Node and browser tests load the development engine instead of `pkg/`.
 const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
 
+/// Makes the tests take all of their cases instead of a sample.
+pub const EXHAUSTIVE_ENV: &[(&str, &str)] = &[("EXHAUSTIVE", "1")];
+
 type Check = fn(&Shell) -> Result<Outcome>;
 
 struct Step {
@@ -55,8 +58,8 @@ const STEPS: &[Step] = &[
     Step { name: "package", lane: Lane::Page, check: |shell| release::run_step(shell, "package"), quick: None },
     Step { name: "npm", lane: Lane::Page, check: |shell| release::run_step(shell, "npm"), quick: None },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
-    Step { name: "webkit", lane: Lane::AfterBuild, check: webkit, quick: None },
-    Step { name: "firefox", lane: Lane::AfterBuild, check: firefox, quick: None },
+    Step { name: "webkit", lane: Lane::AfterBuild, check: |shell| webkit(shell, &[]), quick: None },
+    Step { name: "firefox", lane: Lane::AfterBuild, check: |shell| firefox(shell, &[]), quick: None },
 ];
 
 /// Runs the named steps, or all, or what is `quick`, and says whether they passed. A failure doesn't stop the rest: one run shows
@@ -255,14 +258,24 @@ fn links(shell: &Shell) -> Result<Outcome> {
     passed(run_timed(shell, shell.node("--test").args(["--test-reporter=spec", "tests/unit/doc-links.test.js"])))
 }
 
+/// Runs the unit tests that `test` samples, with all of their cases.
+pub fn sampled_units(shell: &Shell) -> Result<Outcome> {
+    let is_sampled = |file: &Path| std::fs::read_to_string(file).is_ok_and(|source| source.contains("/sampling.js'"));
+    passed(run_timed(shell, unit_tests_where(shell, is_sampled)?.envs(EXHAUSTIVE_ENV.iter().copied())))
+}
+
 fn unit_tests(shell: &Shell) -> Result<Command> {
+    unit_tests_where(shell, |_| true)
+}
+
+fn unit_tests_where(shell: &Shell, is_wanted: fn(&Path) -> bool) -> Result<Command> {
     tools::node(shell)?;
     let folder =
         std::fs::read_dir(shell.root.join("tests/unit")).map_err(|problem| format!("tests/unit: {problem}"))?;
     let names = folder.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     let tests = names.filter(|name| name.ends_with(".test.js") && !tools::is_desktop_file(name));
     // Relative, because Node 21 and later read these as patterns, and the clone's path may have brackets.
-    let files = tests.map(|name| format!("tests/unit/{name}"));
+    let files = tests.map(|name| format!("tests/unit/{name}")).filter(|file| is_wanted(&shell.root.join(file)));
     let mut command = shell.node("--test");
     // Node's default leaves one core idle.
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
@@ -278,6 +291,11 @@ fn browser(shell: &Shell) -> Result<Outcome> {
         .and_then(|()| run_timed(shell, shell.node("--test").args(stopwatch)))
         .and_then(|()| browser_tests(shell, &["--grep", "@real", "--output", "test-results/real"], &[]));
     Ok(Outcome::PassedExcept(simulated?.into_iter().chain(real?).collect()))
+}
+
+/// Runs the browser tests that `test` samples or leaves out.
+pub fn sampled_browser_tests(shell: &Shell) -> Result<Outcome> {
+    browser_tests(shell, &["--grep", "@sampled|@exhaustive"], EXHAUSTIVE_ENV).map(Outcome::PassedExcept)
 }
 
 /// Whether the page opens, as modules and from disk.
@@ -309,19 +327,20 @@ fn missing_browser(reason: &'static str) -> Result<Outcome> {
 }
 
 /// Firefox's rules for local files differ from Chromium's, and Playwright can't drive an ordinary Firefox.
-fn firefox(shell: &Shell) -> Result<Outcome> {
+pub fn firefox(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
     tools::page_packages(shell)?;
     let Some(firefox) = browsers::firefox(shell) else {
         return missing_browser("Firefox was not found; set FIREFOX to its path");
     };
     let mut command = shell.node("tests/browser/firefox.mjs");
-    passed(run(command.args([INDEX, SINGLE_FILE]).env("FIREFOX", firefox)))
+    passed(run(command.args([INDEX, SINGLE_FILE]).env("FIREFOX", firefox).envs(env.iter().copied())))
 }
 
-fn webkit(shell: &Shell) -> Result<Outcome> {
+pub fn webkit(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
     tools::page_packages(shell)?;
     if !browsers::has_webkit(shell) {
         return missing_browser("WebKitWebDriver or Xvfb was not found; on Debian: webkit2gtk-driver, xvfb");
     }
-    passed(run_timed(shell, shell.node("--test-reporter=spec").args(["tests/browser/webkit.mjs", SINGLE_FILE])))
+    let mut command = shell.node("--test-reporter=spec");
+    passed(run_timed(shell, command.args(["tests/browser/webkit.mjs", SINGLE_FILE]).envs(env.iter().copied())))
 }

@@ -71,14 +71,13 @@ pub fn test_quick(shell: &Shell, changes: &Changes) -> Result {
     results.into_iter().collect()
 }
 
-/// Runs the long versions of the seeded tests.
+/// Runs the tests that `cargo xtask test` samples, with all of their seeds and rows.
 pub fn test_sweeps(shell: &Shell) -> Result {
-    let filters = ["detection::", "questions::random", "systems::redis_large::", "tcp::traces", "what_if::"];
     let mut command = cargo_test(shell, &["--test", "engine", "--", "--include-ignored"]);
-    command.args(["storms_break_nothing_and_all_agree", "no_scenario_breaks_anything", "acknowledged_is_lost"]);
-    // This one belongs to `soak`.
-    command.args(["--skip", "no_scenario_breaks_anything_or_takes_long"]);
-    run(command.args(filters).envs([("EXHAUSTIVE", "1"), ("SEEDS", "150"), ("QUESTION_SEEDS", "60")]))
+    command.args(include_str!("../../tests/sampled.txt").lines());
+    // These belong to `soak`.
+    command.args(["--skip", "no_scenario_breaks_anything_or_takes_long", "--skip", "for_as_long_as_one_likes"]);
+    run(command.envs([("EXHAUSTIVE", "1"), ("SEEDS", "150"), ("QUESTION_SEEDS", "60"), ("CLAIM_SEEDS", "1-4")]))
 }
 
 /// Runs the tests of `modules`, and has them rewrite the files that they would compare with.

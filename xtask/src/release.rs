@@ -5,7 +5,7 @@ mod windows;
 use crate::report::{Outcome, Record, passed, report};
 use crate::shell::{Result, Shell, ask, run};
 use crate::tools::at;
-use crate::{browsers, native, page, semver, tools};
+use crate::{browsers, checks, native, page, semver, tools};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -17,7 +17,10 @@ const STEPS: &[(&str, Step)] = &[
     ("build", |release| passed(page::build(release.shell))),
     ("translations", |release| passed(run(&mut release.shell.node("scripts/translations.mjs")))),
     ("what-if", |release| passed(run(&mut release.shell.node("tests/what-if/check.mjs")))),
-    ("lessons", |release| passed(check_lessons(release.shell))),
+    ("lessons", |release| checks::sampled_units(release.shell)),
+    ("browser", |release| checks::sampled_browser_tests(release.shell)),
+    ("webkit", |release| checks::webkit(release.shell, checks::EXHAUSTIVE_ENV)),
+    ("firefox", |release| checks::firefox(release.shell, checks::EXHAUSTIVE_ENV)),
     ("sweeps", |release| passed(native::test_sweeps(release.shell))),
     ("semver", |release| passed(semver::check(release.shell, semver::BASELINE))),
     ("package", |release| passed(package(release))),
@@ -147,12 +150,6 @@ impl Drop for Release<'_> {
 
 fn write(file: &Path, bytes: &[u8]) -> Result {
     file.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(file, bytes)).map_err(at(file))
-}
-
-/// Checks the lessons for all seeds and the stage at all sizes, which `cargo xtask test` only samples.
-fn check_lessons(shell: &Shell) -> Result {
-    let arguments = ["--test-reporter=spec", "tests/unit/lessons.test.js", "tests/unit/stage-legibility.test.js"];
-    run(shell.node("--test").args(arguments).envs([("SEEDS", "40"), ("EXHAUSTIVE", "1")]))
 }
 
 /// Skips Cargo's verification build, because the step `crates` builds the same archives.
