@@ -10,6 +10,9 @@ use crate::sim::aliases;
 use crate::sim::command::{self, Command, Timed};
 use std::collections::BTreeSet;
 
+/// The placeholder for nodes in every command's usage.
+const NODES: &str = "NODES";
+
 /// Returns the arguments of the process, without its name.
 fn arguments() -> Vec<String> {
     std::env::args_os().skip(1).map(|argument| argument.to_string_lossy().into()).collect()
@@ -49,12 +52,14 @@ pub fn advice(registry: &Registry) -> Option<String> {
     corrected(registry).map(|line| format!("Try: {line}"))
 }
 
-/// Explains the placeholder in a command's usage, if an error message has it.
-pub fn about_nodes(message: &str) -> &'static str {
-    match message.contains(" NODES") {
-        true => " NODES is 3, 1-3,9, zone 2, 30%, random or all. Masters and servers have the lowest numbers at first.",
-        false => "",
-    }
+/// Returns an error's message, and explains the placeholder for nodes if it quotes a usage that has one.
+pub fn explained(message: &str) -> String {
+    if message.contains(NODES) { format!("{message} {}", about_nodes()) } else { message.into() }
+}
+
+/// Says what can stand for the placeholder for nodes.
+pub fn about_nodes() -> String {
+    format!("{NODES} is 3, 1-3,9, zone 2, 30%, random or all. Masters and servers have the lowest numbers at first.")
 }
 
 /// Returns a command line to type in place of the one that was refused, if there is an obvious one.

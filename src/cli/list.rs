@@ -84,9 +84,9 @@ fn usages(catalog: &Catalog, wrapped: Option<usize>) -> String {
 
 fn commands(catalog: &Catalog) -> String {
     format!(
-        "Common commands (--at \"TIME COMMAND\", as in --at \"10s kill 1\")\n{}\n\
-         NODES is 3, 1-3,9, zone 2, 30%, random or all.\nYou can also write {}.\n",
+        "Common commands (--at \"TIME COMMAND\", as in --at \"10s kill 1\")\n{}\n{}\nYou can also write {}.\n",
         usages(catalog, Some(1)),
+        super::hints::about_nodes(),
         ALIASES.map(|(alias, name)| format!("{alias} for {name}")).join(", ")
     )
 }

@@ -111,8 +111,7 @@ pub fn main(registry: &Registry) -> ExitCode {
         Err(Failure::Failed) => ExitCode::FAILURE,
         Err(Failure::Wrong(problems)) => {
             for problem in &problems {
-                let (field, message) = (&problem.field, &problem.message);
-                diagnostic(format!("error: {field}: {message}{}", hints::about_nodes(message)));
+                diagnostic(format!("error: {}: {}", problem.field, hints::explained(&problem.message)));
             }
             ExitCode::from(2)
         }
