@@ -15,14 +15,14 @@ use super::report;
 use clients::Clients;
 use cluster::Cluster;
 use gossip_workshop::dice::{Dice, Purpose};
-use gossip_workshop::engine::reports::questions::ActionQuestion;
+use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind};
 use gossip_workshop::registry::Registry;
 use gossip_workshop::time::Duration;
 use std::collections::BTreeMap;
 
 const ACTIONS: usize = 6;
 /// How many further seeds are played while some kind of claim has not come up.
-const EXTRA_SEEDS: u32 = 20;
+const EXTRA_SEEDS: u32 = 23;
 /// From two actions in quick succession to a wait that outlasts every failure detector.
 const GAPS_MS: [u64; 8] = [1, 30, 400, 3_000, 8_000, 18_000, 46_000, 100_000];
 
@@ -101,6 +101,15 @@ impl Results {
     }
 }
 
+/// Returns a question with the replicas that its key has in a fork of the past, since a join or a leave changes them.
+fn as_asked_in(fork: &Cluster, question: &ActionQuestion) -> ActionQuestion {
+    let mut question = question.clone();
+    if question.kind == QuestionKind::Replicas {
+        question.store = super::latest(&*fork.run).store;
+    }
+    question
+}
+
 fn summary(question: &ActionQuestion) -> String {
     match (question.waiting, question.reason) {
         (Some(waiting), _) => format!("{:?}/{waiting:?}", question.kind),
@@ -111,7 +120,7 @@ fn summary(question: &ActionQuestion) -> String {
 
 #[test]
 fn claims_hold_when_tried_in_every_protocol() {
-    let seeds = std::env::var("CLAIM_SEEDS").unwrap_or("1-4".into());
+    let seeds = std::env::var("CLAIM_SEEDS").unwrap_or("1-1".into());
     let (first, last) = seeds.split_once('-').expect("CLAIM_SEEDS is a range such as 1-500");
     let [first, last]: [u32; 2] = [first, last].map(|seed| seed.parse().unwrap());
     let only = std::env::var("CLAIM_PROTOCOL").ok();

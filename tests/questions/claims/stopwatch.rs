@@ -1,7 +1,7 @@
 //! "So many say yes" and "it took so long": a fork asks every node after every event.
 
 use super::cluster::Cluster;
-use super::{Verdict, verdict};
+use super::{Verdict, as_asked_in, verdict};
 use crate::questions::micros;
 use gossip_workshop::engine::reports::questions::QuestionAction::{Failover, Inject, Leave, Write};
 use gossip_workshop::engine::reports::questions::{ActionQuestion, NodeAnswer, QuestionKind, QuestionOutcome};
@@ -37,7 +37,7 @@ pub fn check_time(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
         let now = fork.run.now();
         fork.run.advance(now, u64::MAX);
         if since.is_none() || now < aftermath_end {
-            since = fork.state().is_answered(question).then(|| since.unwrap_or(now));
+            since = fork.state().is_answered(&as_asked_in(&fork, question)).then(|| since.unwrap_or(now));
         }
         if fork.run.advance(until, 1) == 0 {
             break;

@@ -1,7 +1,7 @@
 //! "This message told that node": the trace has it, and the node's answer differs before and after.
 
 use super::cluster::Cluster;
-use super::{Verdict, verdict};
+use super::{Verdict, as_asked_in, verdict};
 use crate::questions::micros;
 use gossip_workshop::engine::reports::questions::{ActionQuestion, AnswerChange, NodeAnswer, Trigger};
 use gossip_workshop::engine::trace::{Trace, TraceEvent};
@@ -34,7 +34,7 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     }
 
     let mut fork = cluster.fork_at(micros(change.at - 1.0));
-    let says_yes = |fork: &Cluster| fork.state().ask(question, change.node.number()) == Some(true);
+    let says_yes = |fork: &Cluster| fork.state().ask(&as_asked_in(fork, question), change.node.number()) == Some(true);
     let before = says_yes(&fork);
     fork.wait(Duration::from_micros(1));
     verdict(!before && says_yes(&fork), || format!("nothing changed at {change:?}"))
