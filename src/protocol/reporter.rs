@@ -5,7 +5,8 @@ use crate::report::Origin;
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::report::{
-    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Quorums, Service, TradeOff, Version, common,
+    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, Service, TradeOff,
+    Version, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -175,6 +176,11 @@ pub trait Reporter<P: Protocol> {
 
     /// Returns what a node knows of a staged leave or a manual failover of `subject`, if the protocol reports that.
     fn command_phase(&self, node: &P::Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
+        None
+    }
+
+    /// Returns what a staged leave of `subject` needs after its commit, if the protocol's members must agree on one.
+    fn pending_leave(&self, node: &P::Node, subject: NodeId) -> Option<PendingLeave> {
         None
     }
 

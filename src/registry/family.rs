@@ -16,7 +16,8 @@ use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mai
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::report::{
-    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, Quorums, Service, TradeOff, Version,
+    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, PendingLeave, Quorums, Service,
+    TradeOff, Version,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -420,6 +421,10 @@ macro_rules! family {
 
             fn command_phase(&self, node: &Node, what: Intent, of: NodeId) -> Option<CommandPhase> {
                 match self { $(Self::$name(one) => one.reporter().command_phase(own!(Node::$name, node), what, of),)* }
+            }
+
+            fn pending_leave(&self, node: &Node, of: NodeId) -> Option<PendingLeave> {
+                match self { $(Self::$name(one) => one.reporter().pending_leave(own!(Node::$name, node), of),)* }
             }
 
             fn forwards(&self, message: &Message) -> Option<Intent> {

@@ -94,6 +94,18 @@ pub enum CommandPhase {
     Active,
 }
 
+/// What a committed leave still needs, as one node sees it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PendingLeave {
+    /// The members that have yet to agree to it.
+    pub members: Vec<NodeId>,
+    /// The nodes that have yet to receive data. Only the leaving node's list is used.
+    pub recipients: Vec<NodeId>,
+    /// Whether another staged change holds it up.
+    pub needs_commit: bool,
+}
+
 /// What a replica or master says when it gives up a manual failover. The log gives this line an id of its own.
 pub(crate) const FAILOVER_TIMED_OUT: &str = "Manual failover timed out.";
 

@@ -20,7 +20,7 @@ mod version;
 pub use caption::{Caption, Phase};
 pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
 pub(crate) use cluster::FAILOVER_TIMED_OUT;
-pub use cluster::{Category, CommandPhase, Intent, Leadership, Quorums};
+pub use cluster::{Category, CommandPhase, Intent, Leadership, PendingLeave, Quorums};
 pub use fact::{Fact, default_id};
 pub use freshness::RequestStatus;
 pub use measure::{Action, Measure, Reason, Unit};
@@ -111,9 +111,11 @@ impl Placement {
 
     /// Takes the ring's members clockwise from the key, each once. The first `replicas` store the key.
     pub fn new(clockwise: impl Iterator<Item = NodeId>, replicas: u32) -> Self {
-        let clockwise: Vec<_> = clockwise.take(replicas as usize + Self::SUCCESSORS).collect();
-        let is_full = clockwise.len() >= replicas as usize;
-        Self { replicas: clockwise.len().min(replicas as usize), is_full, clockwise, vnode_hosts: None }
+        // A walk of the ring does not know its length, and this is enough for the usual replica counts.
+        let mut nodes = Vec::with_capacity(2 * Self::SUCCESSORS);
+        nodes.extend(clockwise.take(replicas as usize + Self::SUCCESSORS));
+        let is_full = nodes.len() >= replicas as usize;
+        Self { replicas: nodes.len().min(replicas as usize), is_full, clockwise: nodes, vnode_hosts: None }
     }
 
     /// Returns the nodes that store the key.

@@ -107,6 +107,24 @@ fn a_question_without_an_answer_says_why() {
 }
 
 #[test]
+fn a_committed_riak_leave_is_stuck_until_the_fault_ends() {
+    for (fault, waiting, remedy) in [
+        ("kill 5", Waiting::Restart, "restart 5"),
+        ("freeze 1", Waiting::Resume, "thaw 1"),
+        ("isolate 5", Waiting::Heal, "heal"),
+        ("isolate 3", Waiting::Heal, "heal"),
+        ("set loss 100%", Waiting::Loss, "set loss 0%"),
+    ] {
+        let scenario = format!("riak; at 1s leave 3; at 2s commit 1; at 4s {fault}; at 300s {remedy}");
+        let [stuck, done] = [299.0, 700.0].map(|seconds| {
+            report(&*run_for(seconds, &scenario)).questions.into_iter().find(|one| one.kind == Kind::Left).unwrap()
+        });
+        assert_eq!((stuck.waiting, stuck.yes), (Some(waiting), 0), "{fault}");
+        assert_eq!((done.state, done.yes), (QuestionState::Answered, 5), "{fault}");
+    }
+}
+
+#[test]
 fn the_question_about_an_average_names_the_new_number() {
     let question = at(2.0, "push-sum; at 1s read 1 500");
     assert_eq!((question.kind, question.value.as_deref()), (Kind::Average, Some("500")));

@@ -12,7 +12,7 @@ use crate::observe::{Flight, Observer, Tally};
 use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
-use crate::report::{CommandPhase, Intent, Leadership, Origin};
+use crate::report::{CommandPhase, Intent, Leadership, Origin, PendingLeave};
 use crate::sim::Simulation;
 use crate::sim::command::{Selection, Timed};
 use crate::time::{Duration, Instant};
@@ -80,6 +80,7 @@ pub(super) trait World: Cluster {
     fn hub(&self) -> Option<NodeId>;
     fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool;
     fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase>;
+    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave>;
     fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)>;
     fn has_held_input(&self, node: NodeId) -> bool;
     fn is_reactive(&self) -> bool;
@@ -289,6 +290,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
         self.protocol().reporter().command_phase(self.node(node), intent, subject)
+    }
+
+    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave> {
+        self.protocol().reporter().pending_leave(self.node(node), subject)
     }
 
     fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)> {

@@ -15,7 +15,7 @@ use crate::kit::versioned;
 use crate::kit::views::Views;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
-use crate::report::{Cap, CommandPhase, Impact, Measure, Trend, Victims};
+use crate::report::{Cap, CommandPhase, Impact, Measure, PendingLeave, Trend, Victims};
 use crate::report::{
     Card, ClientRequest, Clients, Clocks, Fact, Holding, Intent, Item, Merkle, Placement, Progress, Quorums, Row,
     Schedule, Section, TradeOff, Version, common, short_hash,
@@ -148,6 +148,23 @@ impl Reporter<Self> for Riak {
             _ if node.plan.iter().any(|(planned, _)| *planned == subject) => CommandPhase::Staged,
             _ => CommandPhase::Absent,
         })
+    }
+
+    fn pending_leave(&self, node: &Node, subject: NodeId) -> Option<PendingLeave> {
+        use ring::Status::{Exiting, Joining, Leaving, Valid};
+        let ring = &node.ring;
+        let mut members = ring.with(|status| matches!(status, Leaving | Exiting | Valid));
+        let mut recipients = Vec::new();
+        if ring.status(subject) == Exiting {
+            // This is the last version that all must see before the claimant removes the node.
+            let unaware = ring.waits_for();
+            members.retain(|member| *member == ring.claimant || unaware.contains(member));
+        } else if ring.status(subject) == Leaving {
+            recipients.extend(ring.transfers.iter().filter(|transfer| !transfer.is_done).map(|transfer| transfer.to));
+            recipients.extend(node.hints.iter().map(|(owner, ..)| owner));
+        }
+        let is_staged = |member: &ring::Member| member.status == Joining && !member.returns;
+        Some(PendingLeave { members, recipients, needs_commit: ring.members.iter().any(is_staged) })
     }
 
     fn forwards(&self, message: &Message) -> Option<Intent> {

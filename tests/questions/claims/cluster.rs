@@ -247,6 +247,10 @@ impl State<'_> {
                 let report = self.cluster.run.reports().unwrap().estimates();
                 Some((report.estimates[node as usize - 1] / report.true_value? - 1.0).abs() <= 0.01)
             }
+            // A Riak node that is down is still in the ring.
+            QuestionKind::Left if self.cluster.has_command("commit") => {
+                is_witness().then(|| all(&is_subject, &[Belief::Left, Belief::Unknown]))
+            }
             QuestionKind::Dead | QuestionKind::Left => is_witness().then(|| all(&is_subject, &gone)),
             QuestionKind::Back => is_witness().then(|| all(&is_subject, &[Belief::Alive])),
             QuestionKind::Members => Some(all(&|other| self.is_running(other), &[Belief::Alive])),
@@ -307,13 +311,6 @@ impl State<'_> {
                     false => self.leader_of(*node).is_none(),
                 })
             }),
-            // Riak's nodes leave only after a commit.
-            QuestionKind::Left
-                if self.cluster.has_command("commit")
-                    && !self.cluster.commands.iter().any(|(_, text)| text.starts_with("commit")) =>
-            {
-                false
-            }
             kind => {
                 let is_watched = |subject: &NodeId| {
                     let is_witness = |node| self.has(node, bits::UP) && self.watches(node, subject.number());

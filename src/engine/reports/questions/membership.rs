@@ -4,12 +4,11 @@ use super::obstacles::{self, Islands};
 use super::sides::Sides;
 use super::survey::{Audience, Expected, Survey};
 use super::topic::{Outlook, Poll, Topic};
-use super::{NodeAnswer, Waiting, failover};
+use super::{NodeAnswer, Waiting, failover, staged_leave};
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
-use crate::report::{CommandPhase, Intent, Reason};
-use crate::sim::command::Command;
+use crate::report::Reason;
 
 /// Returns `None` if the topic is not about members, or if its subjects are not running and so cannot leave or return.
 pub(super) fn survey(topic: &Topic, world: &dyn World, sides: &Sides) -> Option<Survey> {
@@ -18,8 +17,9 @@ pub(super) fn survey(topic: &Topic, world: &dyn World, sides: &Sides) -> Option<
         Topic::Dead(nodes) => {
             (Expected::Gone, Audience::Others, nodes.iter().copied().filter(|node| !is_running(node)).collect())
         }
-        Topic::Left { nodes, .. } if nodes.iter().all(|node| world.truth(*node) != Truth::Paused) => {
-            (Expected::Gone, Audience::Others, nodes.clone())
+        Topic::Left { nodes, is_staged } if nodes.iter().all(|node| world.truth(*node) != Truth::Paused) => {
+            let is_agreed_on = *is_staged && nodes.iter().any(|node| world.pending_leave(*node, *node).is_some());
+            (if is_agreed_on { Expected::Removed } else { Expected::Gone }, Audience::Others, nodes.clone())
         }
         Topic::Back(nodes) if nodes.iter().any(is_running) => {
             (Expected::Alive, Audience::Others, nodes.iter().copied().filter(is_running).collect())
@@ -56,15 +56,18 @@ pub(super) fn ask(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Surv
 
 /// Sets the outlook of a poll that has the survey's answers.
 pub(super) fn judge(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey, poll: Poll) -> Poll {
-    // A node that the others merely cannot reach has not left.
     if let Topic::Left { nodes, is_staged: true } = topic
-        && let Some(outlook) = nodes.iter().find_map(|node| staging_outlook(world, *node))
+        && let Some(outlook) = nodes.iter().find_map(|node| staged_leave::staging_outlook(world, *node))
     {
         return poll.pending(outlook);
     }
     if poll.yes == poll.total {
         let is_complete = poll.unwatched.is_empty();
         return if is_complete { poll.unanimous(world) } else { poll.pending(Outlook::Never(Reason::Unwatched)) };
+    }
+    if survey.expected == Expected::Removed {
+        let outlook = staged_leave::committed_outlook(world, sides, &survey.subjects, &poll);
+        return poll.pending(outlook);
     }
     let is_running = |node: &NodeId| world.is_running(*node);
     let mut subjects = survey.subjects.iter();
@@ -119,30 +122,4 @@ fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Pol
     mistake
         .filter(|mistake| !is_still_rumored(mistake))
         .map_or(Outlook::Waiting(Waiting::Reconnect), |(node, subject)| obstacles::between(world, sides, node, subject))
-}
-
-/// Returns what a staged leave needs, unless it has begun.
-fn staging_outlook(world: &dyn World, subject: NodeId) -> Option<Outlook> {
-    let phases = world.nodes().filter_map(|node| world.command_phase(node, Intent::StageLeave, subject));
-    let (needed, without) = match phases.max() {
-        None => return (!is_committed(world)).then_some(Outlook::Waiting(Waiting::Commit)),
-        Some(CommandPhase::Absent) => (Intent::StageLeave, Outlook::Never(Reason::NotStaged)),
-        Some(CommandPhase::Staged) => (Intent::Commit, Outlook::Waiting(Waiting::Commit)),
-        Some(CommandPhase::Active) => return None,
-    };
-    Some(match world.forwarded_command(needed) {
-        None => without,
-        Some((_, to)) if world.is_frozen(to) => Outlook::Waiting(Waiting::Resume),
-        // It either arrives, or is lost when its connection times out.
-        Some(_) => Outlook::Waiting(Waiting::Departure),
-    })
-}
-
-/// Returns whether a commit has followed the latest staged leave.
-fn is_committed(world: &dyn World) -> bool {
-    let mut intents = world.commands()[..world.acted()].iter().rev().filter_map(|timed| match &timed.command {
-        Command::Own(own) => world.intent(&own.deed),
-        _ => None,
-    });
-    intents.find(|intent| matches!(intent, Intent::Commit | Intent::StageLeave)) == Some(Intent::Commit)
 }

@@ -19,6 +19,7 @@ mod report;
 mod round_errors;
 mod sides;
 mod spread;
+mod staged_leave;
 mod steps;
 mod stopwatch;
 mod store;

@@ -5,6 +5,7 @@
 
 use super::NodeAnswer;
 use super::sides::Sides;
+use super::staged_leave::is_removed;
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
@@ -20,6 +21,8 @@ pub(super) enum Expected {
     Alive,
     /// Neither alive nor suspected, as in the lab's detection times.
     Gone,
+    /// No longer a member. A node that the others merely cannot reach has not left.
+    Removed,
 }
 
 /// Who is asked about which subjects. No node is asked about itself, or about one that it does not monitor.
@@ -90,6 +93,7 @@ impl Survey {
             let Some(opinion) = census.opinions().get(subject.index()) else { return true };
             let members = opinion.of(Belief::Alive) + opinion.of(Belief::Suspect);
             match (self.expected, evidence) {
+                (Expected::Removed, _) => true,
                 (Expected::Gone, Evidence::Wrong) => members != companions[sides.side(*subject)],
                 (Expected::Alive, Evidence::Shaken) => members < world.tally().up,
                 _ => opinion.of(Belief::Alive) < world.tally().up,
@@ -106,6 +110,7 @@ impl Survey {
 
     fn fits(&self, evidence: Evidence, belief: Belief) -> bool {
         match (self.expected, evidence) {
+            (Expected::Removed, _) => !is_removed(belief),
             (Expected::Gone, Evidence::Wrong) => is_member(belief),
             (Expected::Alive, Evidence::Shaken) => !is_member(belief),
             _ => belief != Belief::Alive,
