@@ -1,9 +1,10 @@
-// Measures what a question adds to playback: node benches/questions.mjs [OLD_PKG]
+// Measures what a question adds to playback: node benches/questions.mjs [OLD_PKG] [--only REGEX]
 // Each run plays 60 frames per simulated second, with and without the report. The ratio is of the least CPU times.
 // A run always keeps its record. To include that cost, give the pkg/ of release 0.2.2, which keeps none, as the baseline.
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
 import { AnswerSummaries } from '../www/engine/answer-summary.js';
 import { instantiate } from '../www/engine/load.js';
 import { cpuMs } from './cpu-time.mjs';
@@ -50,9 +51,12 @@ async function playerOf(pkg, asks) {
   };
 }
 
+const { values, positionals } = parseArgs({ options: { only: { type: 'string' } }, allowPositionals: true });
+const scenarios = SCENARIOS.filter((scenario) => new RegExp(values.only ?? '').test(scenario));
+if (scenarios.length === 0) throw new Error(`--only matches none of these:\n${SCENARIOS.join('\n')}`);
 const pkg = fileURLToPath(new URL('../pkg', import.meta.url));
-const players = [await playerOf(process.argv[2] ?? pkg, false), await playerOf(pkg, true)];
-for (const scenario of SCENARIOS) {
+const players = [await playerOf(positionals[0] ?? pkg, false), await playerOf(pkg, true)];
+for (const scenario of scenarios) {
   const runs = Array.from({ length: REPEATS }, () => players.map((play) => play(scenario)));
   const [plain, asked] = [0, 1].map((side) => Math.min(...runs.map((pair) => pair[side])));
   console.log(`${scenario}: ${(asked / plain).toFixed(2)} times ${plain.toFixed(2)} ms per frame`);

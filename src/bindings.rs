@@ -31,6 +31,8 @@ use crate::time::Instant;
 use js_sys::{Array, Float64Array, Object, Reflect, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::sync::OnceLock;
 use wasm_bindgen::prelude::*;
 
@@ -214,9 +216,7 @@ impl Workshop {
     pub fn frame(&self, since_us: f64) -> JsValue {
         let frame = self.engine.frame(instant(since_us));
         let object: Object = to_js(&self.engine.status()).unchecked_into();
-        let put = |name: &str, column: &JsValue| {
-            Reflect::set(&object, &name.into(), column).expect("a plain object takes any field");
-        };
+        let put = |name, column: &JsValue| set_field(&object, name, column);
         put("state", &Uint8Array::from(&frame.state[..]));
         put("heard_round", &Uint16Array::from(&frame.heard_round[..]));
         put("heard_at", &Float64Array::from(&frame.heard_at[..]));
@@ -381,6 +381,14 @@ fn instant(micros: f64) -> Instant {
 
 fn to_js(value: &impl Serialize) -> JsValue {
     value.serialize(&Serializer::json_compatible()).expect("our own types serialise")
+}
+
+/// Sets a field of a plain object. Each name is converted only once, because that costs more than a small column.
+fn set_field(object: &JsValue, name: &'static str, value: &JsValue) {
+    thread_local!(static NAMES: RefCell<BTreeMap<&'static str, JsValue>> = RefCell::default());
+    NAMES
+        .with_borrow_mut(|names| Reflect::set(object, names.entry(name).or_insert_with(|| name.into()), value))
+        .expect("a plain object takes any field");
 }
 
 /// Adds the fields of `more`, which may be `None`, to an object.

@@ -1,6 +1,6 @@
 //! State cards, gauges and graphs for JavaScript. `www/views/reports.d.ts` describes queries and results.
 
-use super::{Workshop, refusal, to_js};
+use super::{Workshop, refusal, set_field, to_js};
 use crate::engine::reports::{Query, Reports};
 use crate::knob::Problem;
 use js_sys::{Array, Reflect, Uint8Array, Uint16Array};
@@ -28,15 +28,17 @@ impl Workshop {
         for (target, question) in Array::from(&Reflect::get(&object, &"questions".into())?).iter().zip(report.questions)
         {
             let answers: Vec<u8> = question.answers.iter().map(|answer| *answer as u8).collect();
-            Reflect::set(&target, &"answers".into(), &Uint8Array::from(&answers[..]))?;
-            Reflect::set(&target, &"side_of".into(), &Uint16Array::from(&question.side_of[..]))?;
+            set_field(&target, "answers", &Uint8Array::from(&answers[..]));
+            set_field(&target, "side_of", &Uint16Array::from(&question.side_of[..]));
         }
         Ok(object)
     }
 
     /// Returns who changed their answer to the question with this id, without the first `from` changes.
-    pub fn answer_record(&self, id: i32, from: u32) -> Result<JsValue, JsValue> {
-        Ok(to_js(&reports_of(self)?.answer_record(id, from)))
+    /// With `by_round`, it has only the last count of each round, and no single node's answer.
+    pub fn answer_record(&self, id: i32, from: u32, by_round: Option<bool>) -> Result<JsValue, JsValue> {
+        let record = reports_of(self)?.answer_record(id, from);
+        Ok(to_js(&record.map(|record| if by_round == Some(true) { record.by_round() } else { record })))
     }
 
     /// Returns how the question with this id came to its answer.

@@ -95,7 +95,7 @@ impl<P: Protocol, O: Observer> Cluster for Simulation<P, O> {
     }
 
     fn has_spread_ended(&self) -> bool {
-        let is_idle = || !self.is_undelivered(&|_, _, _| true) && self.protocol().reporter().is_reactive();
+        let is_idle = || self.protocol().reporter().is_reactive() && !self.is_undelivered(&|_, _, _| true);
         has_spread_ended(self) || is_idle()
     }
 

@@ -121,3 +121,16 @@ fn the_record_of_an_update_outlasts_a_kill_and_can_be_read_in_parts() {
     assert_eq!((rest.skipped, rest.initial), (5, vec![NodeAnswer::Yes; 6]));
     assert!(matches!(rest.changes[0].trigger, Trigger::Command { index: 1, .. }));
 }
+
+#[test]
+fn a_record_by_round_has_the_count_at_the_end_of_each_round() {
+    let mut run = begin("protocol rumor; nodes 50; set interval 1s; at 0s inject 1");
+    let mut informed = Vec::from_iter((0..30).map(|round| {
+        run.advance(micros(f64::from(round) * 1e6), u64::MAX);
+        latest(&*run).yes
+    }));
+    informed.dedup();
+    let record = run.reports().unwrap().answer_record(0, 0).unwrap().by_round();
+    assert!(informed.len() > 3 && record.initial.is_empty() && record.changes.is_empty());
+    assert_eq!(Vec::from_iter(record.counts.iter().map(|count| count.yes)), informed);
+}

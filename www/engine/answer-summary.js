@@ -78,7 +78,7 @@ export class AnswerSummaries {
    */
   #summarize(question, key) {
     const { id, kind, revision } = question;
-    const record = this.#engine.answer_record(id, revision);
+    const record = this.#engine.answer_record(id, revision, true);
     if (!record) return undefined;
     const round = kind === 'update' ? record.round : null;
     return {

@@ -185,7 +185,7 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   detection(): Detection;
   narrative(id: number): Rust.Narrative | null;
   questions(): Rust.Questions;
-  answer_record(id: number, from: number): Rust.AnswerRecord | null;
+  answer_record(id: number, from: number, byRound?: boolean): Rust.AnswerRecord | null;
   tables(): NodeView[];
   zones(): Uint16Array<ArrayBuffer>;
   /** The run's own: names may differ from the catalog's, where a program or the settings make them. */

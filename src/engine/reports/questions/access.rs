@@ -23,18 +23,21 @@ struct Reach {
 
 impl Reach {
     /// `side` holds the running nodes on the coordinator's side.
-    fn of(world: &dyn World, node: NodeId, side: &[NodeId], key: &str, quorums: Quorums) -> Self {
+    fn of(world: &dyn World, node: NodeId, side: &[NodeId], key: &str, quorums: Quorums, has_beliefs: bool) -> Self {
         let Some(placement) = world.placement(node, key) else { return Self::default() };
-        let has_beliefs = world.census().is_some();
         let is_reachable = |peer: &NodeId| world.is_running(*peer) && world.are_linked(node, *peer);
         let is_trusted = |peer: &NodeId| match has_beliefs {
             true => *peer == node || world.belief(node, *peer) == Belief::Alive,
             false => is_reachable(peer),
         };
         let owners = placement.owners();
+        let needed = quorums.read.max(quorums.write) as usize;
+        let is_usable = |peer: &NodeId| is_reachable(peer) && is_trusted(peer);
+        if owners.len() >= needed && owners.iter().all(is_usable) && world.accepts_clients(node) {
+            return Self { reachable: needed, usable: needed, may_hang: false };
+        }
         let candidates = if quorums.sloppy { placement.vnode_hosts.as_deref().unwrap_or(side) } else { owners };
         let reachable = || candidates.iter().copied().filter(is_reachable);
-        let needed = quorums.read.max(quorums.write) as usize;
         let usable = if world.accepts_clients(node) { reachable().filter(is_trusted).take(needed).count() } else { 0 };
 
         let is_silent = |peer: NodeId| !is_reachable(&peer) && is_trusted(&peer);
@@ -53,11 +56,12 @@ impl Reach {
 /// Says of each side whether a request succeeds at all of its running nodes, or at none.
 pub(super) fn judge_sides(world: &dyn World, sides: &Sides, key: &str, reports: &mut [QuestionSide]) {
     let Some(quorums) = world.quorums() else { return };
+    let has_beliefs = world.census().is_some();
     for (index, side) in reports.iter_mut().enumerate() {
         let here: Vec<_> = world.nodes().filter(|node| sides.side(*node) == index && world.is_running(*node)).collect();
         let mut reaches = Vec::new();
         for node in &here {
-            let reach = Reach::of(world, *node, &here, key, quorums);
+            let reach = Reach::of(world, *node, &here, key, quorums, has_beliefs);
             side.may_hang |= reach.may_hang;
             reaches.push(reach);
             if side.may_hang && reaches.len() >= MAX_PROVISIONAL_NODES {

@@ -103,6 +103,15 @@ impl Trigger {
 }
 
 impl AnswerRecord {
+    /// Returns the record with only the last count of each round, and without `initial` and `changes`.
+    /// If the protocol has no rounds, only the latest count is left.
+    pub fn by_round(mut self) -> Self {
+        self.skip(self.changes.len());
+        let round_of = |count: &AnswerCount| self.round.map(|round| ((count.at - self.start) / round).ceil());
+        let rounds = self.counts.chunk_by(|a, b| round_of(a) == round_of(b));
+        Self { counts: rounds.filter_map(<[_]>::last).copied().collect(), initial: Vec::new(), ..self }
+    }
+
     fn skip(&mut self, changes: usize) {
         for change in self.changes.drain(..changes.min(self.changes.len())) {
             self.initial[change.node.index()] = change.answer;

@@ -67,6 +67,13 @@ impl Timeline {
         &self.questions[..self.shown]
     }
 
+    /// Returns one of the shown questions, without the sides' access, and with a `store` only if it is about a write.
+    pub(super) fn question(&self, world: &dyn World, id: i32) -> Option<ActionQuestion> {
+        let ((_, shown), request) = self.shown().iter().zip([self.request, None]).find(|(shown, _)| shown.0 == id)?;
+        let store = shown.raised.topic.key().map(|key| store::view(world, key, request));
+        Some(ActionQuestion { store, ..shown.describe(world, &self.sides, id) })
+    }
+
     pub(super) fn report(&self, world: &dyn World) -> Questions {
         let (key, sides) = (store::current_key(world), &self.sides);
         let mut questions: Vec<ActionQuestion> = Vec::new();

@@ -72,7 +72,7 @@ impl Reports<'_> {
     pub fn narrative(&self, id: i32) -> Option<Narrative> {
         let world = self.present;
         let (_, shown) = Timeline::of(world).shown().iter().find(|(shown, _)| *shown == id)?;
-        let question = &self.questions().questions.into_iter().find(|question| question.id == id)?;
+        let question = &Timeline::of(world).question(world, id)?;
         let (record, kinds, now) = (&shown.record.read(0), &world.kinds(), micros(world.now()));
         // An estimate comes from many shares, so no single message is its cause.
         let has_causes = question.kind != QuestionKind::Average;
