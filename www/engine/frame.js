@@ -63,7 +63,12 @@ export function classOf(state) {
 export const isUp = ({ state }, index) => (state[index] & NODE.UP) !== 0;
 
 /** How many have not been there yet. @param {Frame} frame */
-export const absentIn = ({ state }) => state.reduce((sum, bits) => sum + (bits & NODE.ABSENT ? 1 : 0), 0);
+export function absentIn({ state }) {
+  // Each paint counts several times, and `reduce` is slow on a typed array.
+  let absent = 0;
+  for (let i = 0; i < state.length; i += 1) if (state[i] & NODE.ABSENT) absent += 1;
+  return absent;
+}
 
 /** How many were there and are not running now. @param {Frame} frame */
 export const downIn = (frame) => frame.nodes - frame.up - absentIn(frame);

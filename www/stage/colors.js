@@ -76,7 +76,10 @@ export function sorting({ look, word, rows, pausedLook = () => LOOKS.paused, ...
     legend(frame, clock) {
       /** @type {Map<Look, number>} */
       const nodes = new Map();
-      for (let i = 0; i < frame.nodes; i += 1) nodes.set(lookOf(frame, i, clock), (nodes.get(lookOf(frame, i, clock)) ?? 0) + 1);
+      for (let i = 0; i < frame.nodes; i += 1) {
+        const kind = lookOf(frame, i, clock);
+        nodes.set(kind, (nodes.get(kind) ?? 0) + 1);
+      }
       return [...rows(frame), ...notRunning()].map((row) => ({ ...row, nodes: nodes.get(row.look) ?? 0 })).filter((row) => row.nodes > 0);
     },
   };

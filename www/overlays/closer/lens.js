@@ -36,6 +36,20 @@ export function drawHovered(context, scene) {
   drawBrackets(context, x, y, radius + 3, palette.ink);
 }
 
+/**
+ * Returns the indexes of the nodes within `distance` of one node, along both axes.
+ * @param {Scene['layout']} layout
+ * @param {number} index
+ * @param {number} distance
+ */
+function nodesAround({ x, y }, index, distance) {
+  const found = [];
+  for (let i = 0; i < x.length; i += 1) {
+    if (Math.abs(x[i] - x[index]) < distance && Math.abs(y[i] - y[index]) < distance) found.push(i);
+  }
+  return found;
+}
+
 /** @param {Context} context @param {Scene} scene @param {number} index @returns {number} on which side of the node the lens stands: 1 right, -1 left */
 function drawLens(context, scene, index) {
   const { layout, palette, size } = scene;
@@ -44,7 +58,7 @@ function drawLens(context, scene, index) {
   const from = { x: layout.x[index], y: layout.y[index] };
   const side = from.x + 2 * reach + LENS.beside < size.width ? 1 : -1;
   const centre = { x: from.x + side * (reach + LENS.beside), y: Math.min(Math.max(from.y, reach + 4), size.height - reach - 4) };
-  const seen = [...layout.x.keys()].filter((i) => Math.max(Math.abs(layout.x[i] - from.x), Math.abs(layout.y[i] - from.y)) * closer < reach + SEEN);
+  const seen = nodesAround(layout, index, (reach + SEEN) / closer);
   const near = { ...scene, letters: Math.min(scene.letters, SEEN), layout: { ...layout, radius: SEEN, track: null, x: layout.x.slice(), y: layout.y.slice() } };
   context.save();
   context.beginPath();
